@@ -9,13 +9,23 @@ use derrno::{Domain, Row};
 
 fn main() {
     let mut code = String::new();
-    for domain in [Domain::DQLITE, Domain::FLUSS, Domain::JETSTREAM, Domain::NATS, Domain::ZOOKEEPER] {
+    for domain in [
+        Domain::DQLITE,
+        Domain::FLUSS,
+        Domain::JETSTREAM,
+        Domain::NATS,
+        Domain::ZOOKEEPER,
+    ] {
         let verdicts = rows(domain).map(|row| (row.native(), row.verdict().bits()));
         code += &module(domain.name(), "i32", &verdicts.collect());
     }
     let mut numbers = BTreeMap::new();
     for row in rows(Domain::JETSTREAM) {
-        numbers.extend(row.aliases().chain([row.name()]).map(|name| (name, row.native() as u32)));
+        numbers.extend(
+            row.aliases()
+                .chain([row.name()])
+                .map(|name| (name, row.native() as u32)),
+        );
     }
     code += &module("jetstream_names", "&str", &numbers);
     let out = std::env::var("OUT_DIR").expect("cargo sets OUT_DIR");
@@ -24,7 +34,11 @@ fn main() {
 }
 
 fn rows(domain: Domain) -> impl Iterator<Item = Row> {
-    domain.table().expect("its feature is enabled").rows().filter(|row| row.context() == 0)
+    domain
+        .table()
+        .expect("its feature is enabled")
+        .rows()
+        .filter(|row| row.context() == 0)
 }
 
 fn module<K>(name: &str, key_type: &str, entries: &BTreeMap<K, u32>) -> String

@@ -21,7 +21,16 @@ macro_rules! one_domain {
         }
     };
 }
-one_domain!(fluss, dqlite, sqlite, raft, nats, jetstream, nats_status, zookeeper);
+one_domain!(
+    fluss,
+    dqlite,
+    sqlite,
+    raft,
+    nats,
+    jetstream,
+    nats_status,
+    zookeeper
+);
 
 /// `main` passes this array to `black_box`, so the compiler cannot assume its contents.
 static WORDS: [AtomicU32; 256] = [const { AtomicU32::new(0) }; 256];
@@ -69,7 +78,8 @@ fn main() {
         let code = Code::new(domain, native);
         sum = sum.wrapping_add(floor(native));
         sum = sum.wrapping_add(classify(domain, native).bits());
-        sum = sum.wrapping_add(classifier_for(domain).map_or(0, |classify| classify(native).bits()));
+        sum =
+            sum.wrapping_add(classifier_for(domain).map_or(0, |classify| classify(native).bits()));
         sum = sum.wrapping_add(by_name(domain, word()).map_or(0, |code| code.native() as u32));
         let words = [name(code), message(code)].map(Option::unwrap_or_default);
         sum = sum.wrapping_add(words.map(|text| text.len() as u32).iter().sum());

@@ -34,7 +34,11 @@ impl Code {
     /// Creates a code without a context.
     #[must_use]
     pub const fn new(domain: Domain, native: i32) -> Code {
-        Code { domain, context: 0, native }
+        Code {
+            domain,
+            context: 0,
+            native,
+        }
     }
 
     /// Returns a copy of the code with the given context.
@@ -99,7 +103,9 @@ impl core::fmt::Display for ParseCodeError {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         f.write_str(match self {
             ParseCodeError::NoColon => "no `:` found; write domain:code, such as zookeeper:-101",
-            ParseCodeError::UnknownDomain => "unknown domain; write one such as zookeeper, or its number",
+            ParseCodeError::UnknownDomain => {
+                "unknown domain; write one such as zookeeper, or its number"
+            }
             ParseCodeError::UnknownName => "neither a number nor a name of this domain",
             ParseCodeError::NumberTooLarge => "the number does not fit in 32 bits",
             ParseCodeError::BadContext => "the context after `@` is not a number from 0 to 65535",

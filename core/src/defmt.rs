@@ -100,7 +100,11 @@ impl Format for Code {
 #[inline(always)]
 fn row_variant(code: Code) -> Option<u16> {
     let (domain, row) = code.locate()?;
-    Some(FIRST_ROWS.get(usize::from(domain.number()))?.wrapping_add(row))
+    Some(
+        FIRST_ROWS
+            .get(usize::from(domain.number()))?
+            .wrapping_add(row),
+    )
 }
 
 /// Writes the domain and the native code.
@@ -122,7 +126,11 @@ fn write_numbers(code: Code) {
 #[inline(never)]
 fn write_with_context(code: Code) {
     let row = row_variant(code);
-    export::u16(if row.is_some() { &CONTEXT_AND_ROW } else { &CONTEXT });
+    export::u16(if row.is_some() {
+        &CONTEXT_AND_ROW
+    } else {
+        &CONTEXT
+    });
     export::istr(&variants());
     write_numbers(code);
     export::u16(&code.context());

@@ -228,7 +228,11 @@ impl Kind {
 
     /// Returns the properties of the kind, or the properties of [`Kind::UNKNOWN`] if the number is unknown.
     const fn row(self) -> &'static KindRow {
-        if (self.0 as usize) < ROWS.len() { &ROWS[self.0 as usize] } else { &ROWS[1] }
+        if (self.0 as usize) < ROWS.len() {
+            &ROWS[self.0 as usize]
+        } else {
+            &ROWS[1]
+        }
     }
 
     /// Returns the name in snake case, such as `"not_found"`, or `"unknown"` if the kind is unknown to this build.
@@ -291,7 +295,11 @@ impl Kind {
     }
 
     pub(crate) const fn defaults(self) -> (Advice, Effect, Severity, Lost) {
-        if (self.0 as usize) < DEFAULTS.len() { DEFAULTS[self.0 as usize] } else { DEFAULTS[1] }
+        if (self.0 as usize) < DEFAULTS.len() {
+            DEFAULTS[self.0 as usize]
+        } else {
+            DEFAULTS[1]
+        }
     }
 }
 
@@ -300,7 +308,12 @@ const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
     let mut defaults = [(Advice::NONE, Effect::NONE, Severity::INFO, Lost::NOTHING); ROWS.len()];
     let mut i = 0;
     while i < ROWS.len() {
-        defaults[i] = (ROWS[i].advice, ROWS[i].effect, ROWS[i].severity, ROWS[i].lost);
+        defaults[i] = (
+            ROWS[i].advice,
+            ROWS[i].effect,
+            ROWS[i].severity,
+            ROWS[i].lost,
+        );
         i += 1;
     }
     defaults

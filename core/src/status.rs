@@ -35,5 +35,8 @@ pub const fn fallback(status: u16) -> Verdict {
 /// Returns a cautious verdict for a kind that was inferred from the status alone. The advice is always to stop, because
 /// recommending a retry or a fix could be wrong.
 const fn guess(kind: Kind) -> Verdict {
-    Verdict::from_kind(kind).with_effect(Effect::MAYBE_APPLIED).with_advice(Advice::STOP).unlisted()
+    Verdict::from_kind(kind)
+        .with_effect(Effect::MAYBE_APPLIED)
+        .with_advice(Advice::STOP)
+        .unlisted()
 }

@@ -31,7 +31,11 @@ impl Verdict {
     #[must_use]
     pub const fn from_kind(kind: Kind) -> Verdict {
         let (advice, effect, severity, lost) = kind.defaults();
-        Verdict(kind.0 as u32).with_advice(advice).with_effect(effect).with_severity(severity).with_lost(lost)
+        Verdict(kind.0 as u32)
+            .with_advice(advice)
+            .with_effect(effect)
+            .with_severity(severity)
+            .with_lost(lost)
     }
 
     /// Returns the verdict with its advice replaced.
@@ -175,7 +179,8 @@ impl Verdict {
     #[must_use]
     pub const fn may_retry(self, situation: Situation) -> bool {
         let continues = self.advice().number() == Advice::CONTINUE.number() && !self.is_unlisted();
-        continues && (!situation.contains(Situation::NON_ATOMIC) || self.is_safe_to_resend(situation))
+        continues
+            && (!situation.contains(Situation::NON_ATOMIC) || self.is_safe_to_resend(situation))
             || self.is_retryable(situation)
                 && self.is_safe_to_resend(situation)
                 && !self.ends_transaction(situation)
@@ -210,21 +215,26 @@ impl Verdict {
     /// Returns whether the advice calls for a retry. Returns `false` for an unlisted code.
     const fn is_retryable(self, situation: Situation) -> bool {
         let advice = self.advice().number();
-        let waits = advice == Advice::FIX_CONFIG.number() && situation.contains(Situation::CAN_WAIT);
+        let waits =
+            advice == Advice::FIX_CONFIG.number() && situation.contains(Situation::CAN_WAIT);
         let again = advice >= Advice::RETRY_NOW.number() && advice <= Advice::RECONNECT.number();
         (again || waits) && !self.is_unlisted()
     }
 
     /// Returns whether the request was not applied or a duplicate is harmless.
     const fn is_safe_to_resend(self, situation: Situation) -> bool {
-        let harmless = Situation::IDEMPOTENT.with(Situation::GUARDED).with(Situation::DEDUP);
+        let harmless = Situation::IDEMPOTENT
+            .with(Situation::GUARDED)
+            .with(Situation::DEDUP);
         let rejected = self.effect().number() == Effect::NOT_APPLIED.number();
-        rejected && !situation.contains(Situation::NON_ATOMIC) || situation.bits() & harmless.bits() != 0
+        rejected && !situation.contains(Situation::NON_ATOMIC)
+            || situation.bits() & harmless.bits() != 0
     }
 
     /// Returns whether the request was part of a transaction that has been lost.
     const fn ends_transaction(self, situation: Situation) -> bool {
-        situation.contains(Situation::IN_TRANSACTION) && self.lost().number() >= Lost::TRANSACTION.number()
+        situation.contains(Situation::IN_TRANSACTION)
+            && self.lost().number() >= Lost::TRANSACTION.number()
     }
 }
 

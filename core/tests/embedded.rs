@@ -19,7 +19,10 @@ use embedded_nal::{TcpErrorKind, nb};
 use embedded_storage::nor_flash::NorFlashErrorKind;
 
 /// Checks that the name of each error's code is `prefix` followed by the name of its variant.
-fn codes<E: ToCode + Into<Code> + Debug>(prefix: &str, errors: impl IntoIterator<Item = E>) -> Vec<Code> {
+fn codes<E: ToCode + Into<Code> + Debug>(
+    prefix: &str,
+    errors: impl IntoIterator<Item = E>,
+) -> Vec<Code> {
     let check = |error: E| {
         let name = format!("{prefix}{error:?}").replace(['(', ')'], "");
         assert_eq!(error.code().name(), Some(name.as_str()));
@@ -39,26 +42,50 @@ fn every_variant_has_its_own_code_and_every_code_has_a_variant() {
         NotConnected AddrInUse AddrNotAvailable BrokenPipe AlreadyExists InvalidInput InvalidData TimedOut Interrupted
         Unsupported OutOfMemory WriteZero);
     let converted = [
-        codes("I2c", variants!(i2c::ErrorKind: Bus ArbitrationLoss Overrun Other)),
-        codes("I2c", variants!(NoAcknowledgeSource: Address Data Unknown).map(i2c::ErrorKind::NoAcknowledge)),
-        codes("Spi", variants!(spi::ErrorKind: Overrun ModeFault FrameFormat ChipSelectFault Other)),
+        codes(
+            "I2c",
+            variants!(i2c::ErrorKind: Bus ArbitrationLoss Overrun Other),
+        ),
+        codes(
+            "I2c",
+            variants!(NoAcknowledgeSource: Address Data Unknown).map(i2c::ErrorKind::NoAcknowledge),
+        ),
+        codes(
+            "Spi",
+            variants!(spi::ErrorKind: Overrun ModeFault FrameFormat ChipSelectFault Other),
+        ),
         codes("Digital", [digital::ErrorKind::Other]),
         codes("Pwm", [pwm::ErrorKind::Other]),
         codes("Io", io),
         codes("Io", [ReadExactError::<ErrorKind>::UnexpectedEof]),
         codes("Io", [WriteFmtError::<ErrorKind>::FmtError]),
-        codes("NorFlash", variants!(NorFlashErrorKind: NotAligned OutOfBounds Other)),
+        codes(
+            "NorFlash",
+            variants!(NorFlashErrorKind: NotAligned OutOfBounds Other),
+        ),
         codes("Nal", variants!(TcpErrorKind: PipeClosed Other)),
         codes("Nal", [nb::Error::<TcpErrorKind>::WouldBlock]),
         codes("Tcp", [tcp::Error::ConnectionReset]),
-        codes("TcpConnect", variants!(tcp::ConnectError: InvalidState ConnectionReset TimedOut NoRoute)),
-        codes("TcpAccept", variants!(tcp::AcceptError: InvalidState InvalidPort ConnectionReset)),
+        codes(
+            "TcpConnect",
+            variants!(tcp::ConnectError: InvalidState ConnectionReset TimedOut NoRoute),
+        ),
+        codes(
+            "TcpAccept",
+            variants!(tcp::AcceptError: InvalidState InvalidPort ConnectionReset),
+        ),
         codes("UdpBind", variants!(udp::BindError: InvalidState NoRoute)),
-        codes("UdpSend", variants!(udp::SendError: NoRoute SocketNotBound PacketTooLarge)),
+        codes(
+            "UdpSend",
+            variants!(udp::SendError: NoRoute SocketNotBound PacketTooLarge),
+        ),
         codes("UdpRecv", [udp::RecvError::Truncated]),
         codes("Dns", variants!(dns::Error: InvalidName NameTooLong Failed)),
     ];
-    let rows: BTreeSet<Code> = embedded::TABLE.rows().map(|row| row.code().in_context(0)).collect();
+    let rows: BTreeSet<Code> = embedded::TABLE
+        .rows()
+        .map(|row| row.code().in_context(0))
+        .collect();
     assert_eq!(BTreeSet::from_iter(converted.concat()), rows);
 }
 
@@ -70,14 +97,18 @@ fn a_wrapper_has_the_code_of_its_inner_error() {
         &WriteFmtError::Other(timeout),
         &nb::Error::Other(timeout),
     ] {
-        assert_eq!((error.code(), error.verdict()), (timeout.code(), timeout.verdict()));
+        assert_eq!(
+            (error.code(), error.verdict()),
+            (timeout.code(), timeout.verdict())
+        );
     }
 }
 
 #[test]
 fn a_failed_bus_transfer_may_have_been_applied() {
-    for row in
-        embedded::TABLE.rows().filter(|row| row.name().starts_with("I2c") || row.name().starts_with("Spi"))
+    for row in embedded::TABLE
+        .rows()
+        .filter(|row| row.name().starts_with("I2c") || row.name().starts_with("Spi"))
     {
         let expected = if row.context() == embedded::SINGLE_OPERATION {
             Effect::NOT_APPLIED
@@ -85,10 +116,17 @@ fn a_failed_bus_transfer_may_have_been_applied() {
             Effect::MAYBE_APPLIED
         };
         assert_eq!(row.verdict().effect(), expected, "{row:?}");
-        assert!(row.name().starts_with("Spi") || row.verdict().may_retry(Situation::IDEMPOTENT), "{row:?}");
+        assert!(
+            row.name().starts_with("Spi") || row.verdict().may_retry(Situation::IDEMPOTENT),
+            "{row:?}"
+        );
     }
     assert!(!ErrorKind::TimedOut.verdict().may_retry(Situation::PLAIN));
-    assert!(tcp::ConnectError::TimedOut.verdict().may_retry(Situation::PLAIN));
+    assert!(
+        tcp::ConnectError::TimedOut
+            .verdict()
+            .may_retry(Situation::PLAIN)
+    );
 }
 
 #[test]

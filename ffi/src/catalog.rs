@@ -57,7 +57,11 @@ pub unsafe extern "C" fn derrno_parse(text: *const c_char, out: *mut derrno_code
 /// # Safety
 /// `name` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
 #[unsafe(no_mangle)]
-pub unsafe extern "C" fn derrno_find(domain: u16, name: *const c_char, out: *mut derrno_code) -> bool {
+pub unsafe extern "C" fn derrno_find(
+    domain: u16,
+    name: *const c_char,
+    out: *mut derrno_code,
+) -> bool {
     // SAFETY: the caller upholds the safety contracts of `string_bytes` and `store`.
     unsafe { store(Domain::new(domain).by_code_name(string_bytes(name)), out) }
 }
@@ -65,7 +69,12 @@ pub unsafe extern "C" fn derrno_find(domain: u16, name: *const c_char, out: *mut
 /// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char {
-    c_str(Code::from(code).row().and_then(|row| row.aliases_with_nul().nth(index)).unwrap_or("\0"))
+    c_str(
+        Code::from(code)
+            .row()
+            .and_then(|row| row.aliases_with_nul().nth(index))
+            .unwrap_or("\0"),
+    )
 }
 
 /// Finds the exception class that the system's client raises for a code. Returns false if there is none. Library only.
@@ -97,7 +106,10 @@ pub unsafe extern "C" fn derrno_row_at(
     out: *mut derrno_row,
     out_size: usize,
 ) -> bool {
-    let Some(row) = Domain::new(domain).table().and_then(|table| table.rows().nth(index)) else {
+    let Some(row) = Domain::new(domain)
+        .table()
+        .and_then(|table| table.rows().nth(index))
+    else {
         return false;
     };
     let flag = |is_set, flag| if is_set { flag } else { 0 };

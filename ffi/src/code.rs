@@ -36,8 +36,14 @@ pub struct derrno_code {
 impl From<Code> for derrno_code {
     #[inline]
     fn from(code: Code) -> derrno_code {
-        let context = derrno_context { number: code.context() };
-        derrno_code { domain: code.domain().number(), context, native: code.native() }
+        let context = derrno_context {
+            number: code.context(),
+        };
+        derrno_code {
+            domain: code.domain().number(),
+            context,
+            native: code.native(),
+        }
     }
 }
 
@@ -56,7 +62,11 @@ pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
     let domain_and_context = u32::from(code.domain) | u32::from(code.context.number) << 16;
     if domain_and_context <= LAST_DOMAIN {
         // `min` does not change the value, but lets the compiler eliminate the range check inside the lookup.
-        derrno::classify(Domain::new(domain_and_context.min(LAST_DOMAIN) as u16), code.native).bits()
+        derrno::classify(
+            Domain::new(domain_and_context.min(LAST_DOMAIN) as u16),
+            code.native,
+        )
+        .bits()
     } else {
         classify_slowly(code)
     }
@@ -83,7 +93,11 @@ extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
 /// # Safety
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
-pub unsafe extern "C" fn derrno_with_text(code: derrno_code, text: *const c_char, len: usize) -> derrno_code {
+pub unsafe extern "C" fn derrno_with_text(
+    code: derrno_code,
+    text: *const c_char,
+    len: usize,
+) -> derrno_code {
     let domain = Domain::new(code.domain);
     let native = (!domain.has_symbolic_codes()).then_some(code.native);
     // SAFETY: the caller upholds the safety contract of `bytes`.

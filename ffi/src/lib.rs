@@ -25,7 +25,9 @@ pub mod wire;
 extern crate std;
 
 #[cfg(not(any(feature = "std", panic = "abort")))]
-compile_error!("without the `std` feature, libderrno requires `panic = \"abort\"`: use `--profile clib`");
+compile_error!(
+    "without the `std` feature, libderrno requires `panic = \"abort\"`: use `--profile clib`"
+);
 
 /// This handler is never called, because no code path in the core crate panics.
 #[cfg(all(feature = "panic-handler", not(feature = "std")))]

@@ -83,9 +83,19 @@ unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &Event) {
     // SAFETY: the caller upholds the module's safety contract; `args` points to a length followed by that many words.
-    let (journal, args) =
-        unsafe { (open(words, slots), slice::from_raw_parts(event.args.add(1), *event.args as usize)) };
-    journal.log(event.code.code(), Severity::from_number(event.severity as u8), event.site, event.time, args);
+    let (journal, args) = unsafe {
+        (
+            open(words, slots),
+            slice::from_raw_parts(event.args.add(1), *event.args as usize),
+        )
+    };
+    journal.log(
+        event.code.code(),
+        Severity::from_number(event.severity as u8),
+        event.site,
+        event.time,
+        args,
+    );
 }
 
 #[unsafe(no_mangle)]
@@ -97,10 +107,16 @@ unsafe extern "C" fn derrno_journal_peek_(
 ) -> bool {
     // SAFETY: the caller upholds the module's safety contract.
     let journal = unsafe { open(words, slots) };
-    let Some(record) = journal.peek(Severity::from_number(min_severity as u8)) else { return false };
+    let Some(record) = journal.peek(Severity::from_number(min_severity as u8)) else {
+        return false;
+    };
     let code = record.code;
     out.write(PlainRecord {
-        code: PlainCode { domain: code.domain().number(), context: code.context(), native: code.native() },
+        code: PlainCode {
+            domain: code.domain().number(),
+            context: code.context(),
+            native: code.native(),
+        },
         time: record.time,
         site: record.site,
         sequence: record.sequence,
@@ -126,13 +142,18 @@ unsafe extern "C" fn derrno_journal_confirm_(words: *mut u32, slots: usize, sequ
 unsafe extern "C" fn derrno_journal_continue_(words: *mut u32, slots: usize, bookmark: &[u8; 6]) {
     let [low, high, sequence @ ..] = *bookmark;
     // SAFETY: the caller upholds the module's safety contract.
-    unsafe { open(words, slots) }
-        .continue_from(u16::from_le_bytes([low, high]), u32::from_le_bytes(sequence));
+    unsafe { open(words, slots) }.continue_from(
+        u16::from_le_bytes([low, high]),
+        u32::from_le_bytes(sequence),
+    );
 }
 
 #[unsafe(no_mangle)]
 extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainRecord) {
-    let args = plain.args.get(..plain.args_len as usize).unwrap_or(&plain.args);
+    let args = plain
+        .args
+        .get(..plain.args_len as usize)
+        .unwrap_or(&plain.args);
     let record = Record {
         code: plain.code.code(),
         args: Args::from_slice(args).unwrap_or_default(),
@@ -145,8 +166,10 @@ extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainReco
         sequence: plain.sequence,
         dropped: plain.dropped,
     };
-    let ([low, high, ..], [a, b, c, d]) =
-        (plain.current_boot.to_le_bytes(), record.next_sequence().to_le_bytes());
+    let ([low, high, ..], [a, b, c, d]) = (
+        plain.current_boot.to_le_bytes(),
+        record.next_sequence().to_le_bytes(),
+    );
     let frame = out.write(Frame {
         size: 0,
         sequence: record.sequence,

@@ -57,31 +57,51 @@ pub extern "C" fn derrno_kind_name(kind: u8) -> *const c_char {
 /// Returns the name of an advice value, such as "backoff".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_advice_name(advice: u8) -> *const c_char {
-    c_str(if advice > 15 { "unknown\0" } else { Advice::from_number(advice).name_with_nul() })
+    c_str(if advice > 15 {
+        "unknown\0"
+    } else {
+        Advice::from_number(advice).name_with_nul()
+    })
 }
 
 /// Returns the name of an effect, such as "maybe_applied".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_effect_name(effect: u8) -> *const c_char {
-    c_str(if effect > 3 { "unknown\0" } else { Effect::from_number(effect).name_with_nul() })
+    c_str(if effect > 3 {
+        "unknown\0"
+    } else {
+        Effect::from_number(effect).name_with_nul()
+    })
 }
 
 /// Returns the name of a severity, such as "warning".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_severity_name(severity: u8) -> *const c_char {
-    c_str(if severity > 3 { "unknown\0" } else { Severity::from_number(severity).name_with_nul() })
+    c_str(if severity > 3 {
+        "unknown\0"
+    } else {
+        Severity::from_number(severity).name_with_nul()
+    })
 }
 
 /// Returns the name of an origin, such as "server".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_origin_name(origin: u8) -> *const c_char {
-    c_str(if origin > 15 { "unknown\0" } else { Origin::from_number(origin).name_with_nul() })
+    c_str(if origin > 15 {
+        "unknown\0"
+    } else {
+        Origin::from_number(origin).name_with_nul()
+    })
 }
 
 /// Returns the name of a DERRNO_LOST_* value, such as "session".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_lost_name(lost: u8) -> *const c_char {
-    c_str(if lost > 7 { "unknown\0" } else { Lost::from_number(lost).name_with_nul() })
+    c_str(if lost > 7 {
+        "unknown\0"
+    } else {
+        Lost::from_number(lost).name_with_nul()
+    })
 }
 
 /// Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of this header.

@@ -34,7 +34,11 @@ pub extern "C" fn derrno_request_init_(
 
 /// See [`Request::poll`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_poll_(request: &mut Request, throttle: &mut ThrottleState, now: u32) -> u32 {
+pub extern "C" fn derrno_request_poll_(
+    request: &mut Request,
+    throttle: &mut ThrottleState,
+    now: u32,
+) -> u32 {
     match request.poll(throttle, now) {
         Step::Send | Step::Redo => POLL_SEND,
         Step::Verify => POLL_VERIFY,

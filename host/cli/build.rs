@@ -30,5 +30,8 @@ fn main() -> io::Result<()> {
         );
     }
     let out = env::var_os("OUT_DIR").expect("cargo sets OUT_DIR");
-    fs::write(Path::new(&out).join("c_sources.rs"), format!("&[\n{list}]\n"))
+    fs::write(
+        Path::new(&out).join("c_sources.rs"),
+        format!("&[\n{list}]\n"),
+    )
 }

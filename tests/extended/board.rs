@@ -1,6 +1,8 @@
 //! Runs the Rust firmware on one board. `make verify` runs it on all boards.
 
-use derrno_tests::board::{BOARDS, assert_expected_output, assert_no_panic_heap_or_state, programs};
+use derrno_tests::board::{
+    BOARDS, assert_expected_output, assert_no_panic_heap_or_state, programs,
+};
 use derrno_tests::elf::Elf;
 use derrno_tests::logger;
 

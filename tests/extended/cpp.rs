@@ -18,7 +18,16 @@ fn headers_compile_without_warnings_under_strict_flags() {
     let out = scratch("adopt-strict");
     let all = includes(|header| !header.contains("/client/") && !header.contains("/port/"))
         + "int main(void) { return 0; }\n";
-    write(&out, &[("all.c", &all), ("hpp.cpp", "#include <derrno.hpp>\nint main() { return 0; }\n")]);
+    write(
+        &out,
+        &[
+            ("all.c", &all),
+            (
+                "hpp.cpp",
+                "#include <derrno.hpp>\nint main() { return 0; }\n",
+            ),
+        ],
+    );
     let everything = ["-Weverything", "-Wno-padded", "-Werror"];
     let in_cpp = [
         "-Wno-c++98-compat",
@@ -26,15 +35,38 @@ fn headers_compile_without_warnings_under_strict_flags() {
         "-Wno-weak-vtables",
         "-Wno-exit-time-destructors",
     ];
-    let strict =
-        ["-Wall", "-Wextra", "-Wpedantic", "-Wold-style-cast", "-Wshadow", "-Wconversion", "-Werror"];
+    let strict = [
+        "-Wall",
+        "-Wextra",
+        "-Wpedantic",
+        "-Wold-style-cast",
+        "-Wshadow",
+        "-Wconversion",
+        "-Werror",
+    ];
     for (compiler, flags, file) in [
         ("clang", [&["-std=c99"][..], &everything].concat(), "all.c"),
-        ("clang++", [&["-std=c++17"][..], &everything, &in_cpp].concat(), "hpp.cpp"),
-        ("clang++", [&["-std=c++17", "-x", "c++"][..], &strict].concat(), "all.c"),
-        ("g++", [&["-std=c++17", "-x", "c++"][..], &strict].concat(), "all.c"),
+        (
+            "clang++",
+            [&["-std=c++17"][..], &everything, &in_cpp].concat(),
+            "hpp.cpp",
+        ),
+        (
+            "clang++",
+            [&["-std=c++17", "-x", "c++"][..], &strict].concat(),
+            "all.c",
+        ),
+        (
+            "g++",
+            [&["-std=c++17", "-x", "c++"][..], &strict].concat(),
+            "all.c",
+        ),
     ] {
         let mut command = Command::new(compiler);
-        run(command.args(flags).args(["-fsyntax-only", "-I"]).arg(root("include")).arg(out.join(file)));
+        run(command
+            .args(flags)
+            .args(["-fsyntax-only", "-I"])
+            .arg(root("include"))
+            .arg(out.join(file)));
     }
 }

@@ -11,8 +11,17 @@ use derrno_tests::workspace::{root, run, scratch, stdout};
 fn the_c_and_rust_loggers_stay_identical_through_resets_and_corruption() {
     let program = scratch("log-providers").join("compare");
     let mut gcc = Command::new("gcc");
-    gcc.args(WARNINGS).args(["-std=c99", "-O1", "-fsanitize=address,undefined", "-fno-sanitize-recover=all"]);
-    run(gcc.arg(root("tests/c/log_providers.c")).args(linked(&archive()[0])).arg("-o").arg(&program));
+    gcc.args(WARNINGS).args([
+        "-std=c99",
+        "-O1",
+        "-fsanitize=address,undefined",
+        "-fno-sanitize-recover=all",
+    ]);
+    run(gcc
+        .arg(root("tests/c/log_providers.c"))
+        .args(linked(&archive()[0]))
+        .arg("-o")
+        .arg(&program));
     print!("{}", stdout(&mut Command::new(program)));
 }
 
@@ -22,20 +31,39 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
     let program = out.join("log");
     let frames = |compiler: &str, flags: &[&str], provider: Vec<String>| {
         let mut cc = Command::new(compiler);
-        cc.args(WARNINGS).args(["-Wconversion", "-Wshadow"]).args(flags).arg(root("tests/c/log.c"));
-        run(cc.args(["-x", "none"]).args(provider).arg("-o").arg(&program));
+        cc.args(WARNINGS)
+            .args(["-Wconversion", "-Wshadow"])
+            .args(flags)
+            .arg(root("tests/c/log.c"));
+        run(cc
+            .args(["-x", "none"])
+            .args(provider)
+            .arg("-o")
+            .arg(&program));
         run(&mut Command::new(&program)).stdout
     };
     let expected = frames("gcc", &["-std=c99"], vendored(&vendor(&out, "errno --log")));
     for (compiler, standard) in STANDARDS {
-        let flags: &[&str] =
-            if compiler == "g++" { &[standard, "-Wold-style-cast", "-x", "c++"] } else { &[standard] };
-        assert_eq!(frames(compiler, flags, linked(&archive()[0])), expected, "{compiler} {standard}");
+        let flags: &[&str] = if compiler == "g++" {
+            &[standard, "-Wold-style-cast", "-x", "c++"]
+        } else {
+            &[standard]
+        };
+        assert_eq!(
+            frames(compiler, flags, linked(&archive()[0])),
+            expected,
+            "{compiler} {standard}"
+        );
     }
 
     let records = records(&expected);
-    let summary =
-        |record: &Record| (record.code.domain().number(), record.code.native(), record.args.to_vec());
+    let summary = |record: &Record| {
+        (
+            record.code.domain().number(),
+            record.code.native(),
+            record.args.to_vec(),
+        )
+    };
     assert_eq!(
         records.iter().take(6).map(summary).collect::<Vec<_>>(),
         [
@@ -47,26 +75,48 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
             (45, 17, vec![0x300, 4, 5]),
         ]
     );
-    assert_eq!((records[0].boot, records[0].sequence), (10, 100), "the bookmark");
+    assert_eq!(
+        (records[0].boot, records[0].sequence),
+        (10, 100),
+        "the bookmark"
+    );
     assert_eq!((records[4].site, records[5].site), (0x100, 0x200));
-    assert_eq!(records.iter().map(|record| record.count + record.dropped).sum::<u32>(), 1006);
+    assert_eq!(
+        records
+            .iter()
+            .map(|record| record.count + record.dropped)
+            .sum::<u32>(),
+        1006
+    );
 }
 
 #[test]
 fn misuse_does_not_compile() {
     let out = scratch("log-misuse");
     let compiles = |flag: &str, source: &str| {
-        write(&out, &[("misuse.c", &format!("#include <derrno/log.h>\n{source}"))]);
+        write(
+            &out,
+            &[("misuse.c", &format!("#include <derrno/log.h>\n{source}"))],
+        );
         let mut gcc = Command::new("gcc");
-        gcc.args(["-fsyntax-only", flag, "-I"]).arg(root("include")).arg(out.join("misuse.c"));
+        gcc.args(["-fsyntax-only", flag, "-I"])
+            .arg(root("include"))
+            .arg(out.join("misuse.c"));
         gcc.output().expect("gcc runs").status.success()
     };
-    let call = |arguments| format!("void f(struct derrno_code code) {{ DERRNO_LOG({arguments}); }}");
+    let call =
+        |arguments| format!("void f(struct derrno_code code) {{ DERRNO_LOG({arguments}); }}");
     assert!(compiles("-fhosted", "DERRNO_LOG_DEFINE(255);"));
     assert!(!compiles("-fhosted", "DERRNO_LOG_DEFINE(256);"));
     assert!(!compiles("-fhosted", "DERRNO_LOG_DEFINE(0);"));
-    assert!(!compiles("-ffreestanding", "DERRNO_LOG_DEFINE(8);"), "no port");
-    assert!(compiles("-ffreestanding", &call("code, 1, 2, 3, 4")), "logging needs no port");
+    assert!(
+        !compiles("-ffreestanding", "DERRNO_LOG_DEFINE(8);"),
+        "no port"
+    );
+    assert!(
+        compiles("-ffreestanding", &call("code, 1, 2, 3, 4")),
+        "logging needs no port"
+    );
     for arguments in ["code, 1, 2, 3, 4, 5", "code, 1, 2, 3, 4, 5, 6", "-110"] {
         assert!(!compiles("-fhosted", &call(arguments)), "{arguments}");
     }

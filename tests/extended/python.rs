@@ -14,13 +14,20 @@ fn program(name: &str) -> Command {
 
 /// Returns the Python code blocks in a Markdown page.
 fn blocks(page: &str) -> Vec<&str> {
-    page.split("```python\n").skip(1).filter_map(|rest| Some(rest.split_once("```")?.0)).collect()
+    page.split("```python\n")
+        .skip(1)
+        .filter_map(|rest| Some(rest.split_once("```")?.0))
+        .collect()
 }
 
 #[test]
 fn every_row_is_the_same_from_python_and_from_c() {
     let output = stdout(program("rows.py").arg(library().join("libderrno.so")));
-    let checked: u32 = output.split(' ').next().and_then(|number| number.parse().ok()).expect("a number");
+    let checked: u32 = output
+        .split(' ')
+        .next()
+        .and_then(|number| number.parse().ok())
+        .expect("a number");
     assert!(checked > 5_000, "{output}");
 }
 
@@ -29,7 +36,10 @@ fn custom_codes_are_loaded_from_a_csv_file() {
     let out = scratch("python-own");
     let file = out.join("pump.csv");
     std::fs::write(&file, read("examples/pump.csv")).expect("the file can be written");
-    assert_eq!(stdout(program("custom.py").arg(file)), "pump:2 NO_ANSWER is known\n");
+    assert_eq!(
+        stdout(program("custom.py").arg(file)),
+        "pump:2 NO_ANSWER is known\n"
+    );
 }
 
 #[test]
@@ -41,20 +51,37 @@ fn literal_types_match_the_tables() {
 #[test]
 fn mypy_reports_exactly_the_expected_errors() {
     let home = scratch("python-typed"); // mypy resolves imports from the directory of the checked file
-    std::fs::copy(root("tests/python/typed.py"), home.join("typed.py")).expect("the file can be written");
+    std::fs::copy(root("tests/python/typed.py"), home.join("typed.py"))
+        .expect("the file can be written");
     let mypy = |path: &Path| {
         let mut mypy = Command::new(python());
-        mypy.args(["-m", "mypy", "--strict", "--no-error-summary"]).arg(path).current_dir(&home);
+        mypy.args(["-m", "mypy", "--strict", "--no-error-summary"])
+            .arg(path)
+            .current_dir(&home);
         mypy.output().expect("Python runs")
     };
     let package = mypy(&root("host/python/derrno"));
-    assert!(package.status.success(), "{}", String::from_utf8_lossy(&package.stdout));
+    assert!(
+        package.status.success(),
+        "{}",
+        String::from_utf8_lossy(&package.stdout)
+    );
     // Compare the stub with the extension module. `_words` is excluded because mypy mistakes it for a stub.
-    std::fs::write(home.join("allowlist"), "derrno\\._words\\..*\nderrno\\._native\\.__all__\n")
-        .expect("the file can be written");
+    std::fs::write(
+        home.join("allowlist"),
+        "derrno\\._words\\..*\nderrno\\._native\\.__all__\n",
+    )
+    .expect("the file can be written");
     let mut stubtest = Command::new(python());
     run(stubtest
-        .args(["-m", "mypy.stubtest", "derrno", "--concise", "--allowlist", "allowlist"])
+        .args([
+            "-m",
+            "mypy.stubtest",
+            "derrno",
+            "--concise",
+            "--allowlist",
+            "allowlist",
+        ])
         .current_dir(&home));
     let output = String::from_utf8(mypy(Path::new("typed.py")).stdout).expect("text");
     let found: Vec<String> = output
@@ -85,7 +112,9 @@ fn wheel_runs_the_examples_in_a_clean_environment() {
         python.env_clear().env("PATH", "").current_dir(&home);
         python
     };
-    run(isolated().args(["-m", "pip", "install", "-q", "--no-index"]).arg(&wheel));
+    run(isolated()
+        .args(["-m", "pip", "install", "-q", "--no-index"])
+        .arg(&wheel));
     let page = read("docs/PYTHON.md") + &read("docs/RETRY.md");
     let examples = blocks(&page);
     assert!(examples.len() > 1, "the page has examples");

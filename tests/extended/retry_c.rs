@@ -14,37 +14,71 @@ fn source(name: &str) -> PathBuf {
 
 /// Runs a program linked against libderrno, and returns its output.
 fn with_library(out: &Path, name: &str, compiler: &str, flags: &[&str]) -> String {
-    stdout(&mut Command::new(compile(out, &source(name), "library", compiler, flags, &archive())))
+    stdout(&mut Command::new(compile(
+        out,
+        &source(name),
+        "library",
+        compiler,
+        flags,
+        &archive(),
+    )))
 }
 
 /// Builds a C program against a vendored copy, without using `include/`, runs it, and returns its output.
 fn with_vendored(out: &Path, name: &str, flags: &[&str]) -> String {
     let (copy, program) = (vendor(out, "errno --retry --names"), out.join("program"));
     let mut gcc = Command::new("gcc");
-    run(gcc.args(WARNINGS).args(flags).arg(source(name)).args(vendored(&copy)).arg("-o").arg(&program));
+    run(gcc
+        .args(WARNINGS)
+        .args(flags)
+        .arg(source(name))
+        .args(vendored(&copy))
+        .arg("-o")
+        .arg(&program));
     stdout(&mut Command::new(program))
 }
 
 #[test]
 fn the_c_state_machine_is_identical_to_the_rust_one() {
-    let flags = ["-std=gnu11", "-O1", "-fsanitize=undefined", "-fno-sanitize-recover=all"];
-    with_library(&scratch("retry-differential"), "differential.c", "gcc", &flags);
+    let flags = [
+        "-std=gnu11",
+        "-O1",
+        "-fsanitize=undefined",
+        "-fno-sanitize-recover=all",
+    ];
+    with_library(
+        &scratch("retry-differential"),
+        "differential.c",
+        "gcc",
+        &flags,
+    );
 }
 
 #[test]
 fn misuse_never_gives_a_wrong_outcome() {
     let out = scratch("retry-misuse");
-    for (compiler, standard) in STANDARDS.into_iter().filter(|(compiler, _)| !compiler.ends_with("++")) {
+    for (compiler, standard) in STANDARDS
+        .into_iter()
+        .filter(|(compiler, _)| !compiler.ends_with("++"))
+    {
         with_library(&out, "misuse.c", compiler, &[standard, "-Wconversion"]);
     }
-    with_vendored(&out, "misuse.c", &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat());
+    with_vendored(
+        &out,
+        "misuse.c",
+        &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat(),
+    );
 }
 
 #[test]
 fn random_call_sequences_never_block_spin_or_report_a_wrong_outcome() {
     let out = scratch("retry-sequences");
     let library = with_library(&out, "sequences.c", "gcc", &["-std=c99", "-O1"]);
-    let copy = with_vendored(&out, "sequences.c", &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat());
+    let copy = with_vendored(
+        &out,
+        "sequences.c",
+        &[&["-std=c99", "-DBOARD"], &SANITIZE[..]].concat(),
+    );
     assert_eq!(library, copy);
     print!("{library}");
 }
@@ -55,13 +89,20 @@ fn threads_fork_and_signals_are_safe_and_a_success_makes_no_system_call() {
     with_library(&out, "hosted.c", "gcc", &["-std=c99", "-O2", "-pthread"]);
     // With the vendored source, ThreadSanitizer also instruments the state machine. `-no-pie` lets the sanitizer start on
     // kernels with high ASLR entropy.
-    with_vendored(&out, "hosted.c", &["-std=c99", "-g", "-pthread", "-fsanitize=thread", "-no-pie"]);
+    with_vendored(
+        &out,
+        "hosted.c",
+        &["-std=c99", "-g", "-pthread", "-fsanitize=thread", "-no-pie"],
+    );
 }
 
 #[test]
 fn the_cpp_loop_verifies_and_survives_exceptions() {
     let out = scratch("retry-cpp");
-    for (compiler, flags) in [("g++", ["-std=c++11", "-DBOARD"]), ("clang++", ["-std=c++17", "-O1"])] {
+    for (compiler, flags) in [
+        ("g++", ["-std=c++11", "-DBOARD"]),
+        ("clang++", ["-std=c++17", "-O1"]),
+    ] {
         let flags = [&flags[..], &["-Wconversion", "-Wold-style-cast"]].concat();
         with_library(&out, "lambdas.cpp", compiler, &flags);
     }
@@ -75,7 +116,11 @@ fn mistakes_do_not_compile() {
         let text = format!(
             "#include <derrno/{header}>\nint f(struct derrno_retry *r) {{ (void)r; {body} return 0; }}\n"
         );
-        let name = if compiler == "gcc" { "case.c" } else { "case.cpp" };
+        let name = if compiler == "gcc" {
+            "case.c"
+        } else {
+            "case.cpp"
+        };
         write(&out, &[(name, &text)]);
         let mut command = Command::new(compiler);
         command
@@ -84,13 +129,29 @@ fn mistakes_do_not_compile() {
             .args(["-Wshadow", "-fsyntax-only", "-I"])
             .arg(root("include"))
             .arg(out.join(name));
-        command.output().expect("the compiler runs").status.success()
+        command
+            .output()
+            .expect("the compiler runs")
+            .status
+            .success()
     };
     for (right, wrong) in [
-        ("if (derrno_retry_outcome(r) == DERRNO_DONE) return 1;", "if (derrno_retry_outcome(r)) return 1;"),
-        ("return derrno_retry_outcome(r) != DERRNO_DONE;", "return !derrno_retry_outcome(r);"),
-        ("if (derrno_retry_poll(r).action == DERRNO_SEND) return 1;", "if (derrno_retry_poll(r)) return 1;"),
-        ("derrno_retry_report(r, derrno_ok());", "derrno_retry_report(r, 0);"),
+        (
+            "if (derrno_retry_outcome(r) == DERRNO_DONE) return 1;",
+            "if (derrno_retry_outcome(r)) return 1;",
+        ),
+        (
+            "return derrno_retry_outcome(r) != DERRNO_DONE;",
+            "return !derrno_retry_outcome(r);",
+        ),
+        (
+            "if (derrno_retry_poll(r).action == DERRNO_SEND) return 1;",
+            "if (derrno_retry_poll(r)) return 1;",
+        ),
+        (
+            "derrno_retry_report(r, derrno_ok());",
+            "derrno_retry_report(r, 0);",
+        ),
         (
             "derrno_retry_init(r, (struct derrno_retry_options){0});",
             "derrno_retry_init(r, DERRNO_IDEMPOTENT, 30);",
@@ -105,9 +166,14 @@ fn mistakes_do_not_compile() {
     }
 
     for (arguments, valid) in [("rv, errcode", true), ("errcode, rv", false)] {
-        let body = format!("int rv = 2; uint64_t errcode = 0; derrno_from_dqlite_client({arguments}, \"\");");
+        let body = format!(
+            "int rv = 2; uint64_t errcode = 0; derrno_from_dqlite_client({arguments}, \"\");"
+        );
         for compiler in ["gcc", "g++"] {
-            assert_eq!(compiles(compiler, "dqlite.h", &["-include", "derrno/retry.h"], &body), valid);
+            assert_eq!(
+                compiles(compiler, "dqlite.h", &["-include", "derrno/retry.h"], &body),
+                valid
+            );
         }
     }
 
@@ -117,10 +183,16 @@ fn mistakes_do_not_compile() {
     for (right, wrong) in [
         (" == DERRNO_DONE", ""),
         (".outcome() == DERRNO_DONE", ""),
-        ("std::chrono::seconds(1), DERRNO_GUARDED", "DERRNO_GUARDED, std::chrono::seconds(1)"),
+        (
+            "std::chrono::seconds(1), DERRNO_GUARDED",
+            "DERRNO_GUARDED, std::chrono::seconds(1)",
+        ),
         ("DERRNO_VERIFY_APPLIED", "true"),
     ] {
-        assert!(!compiles("g++", "retry.hpp", &[], &cpp.replace(right, wrong)), "{wrong:?} for {right:?}");
+        assert!(
+            !compiles("g++", "retry.hpp", &[], &cpp.replace(right, wrong)),
+            "{wrong:?} for {right:?}"
+        );
     }
 
     // In a freestanding build, retry.h requires a port and may include only the compiler's own headers.
@@ -133,6 +205,11 @@ fn mistakes_do_not_compile() {
         "-DDERRNO_LOCK()=0u",
         "-DDERRNO_UNLOCK(state)=(void)0",
     ];
-    assert!(compiles("gcc", "retry.h", &[&freestanding[..], &port].concat(), ""));
+    assert!(compiles(
+        "gcc",
+        "retry.h",
+        &[&freestanding[..], &port].concat(),
+        ""
+    ));
     assert!(!compiles("gcc", "retry.h", &freestanding, ""));
 }

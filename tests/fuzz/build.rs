@@ -4,7 +4,10 @@ fn main() {
     for path in ["../c", "../../include", "../../ffi/vendor"] {
         println!("cargo::rerun-if-changed={path}");
     }
-    for (name, file) in [("retry", "../c/retry/differential.c"), ("log", "../c/log_providers.c")] {
+    for (name, file) in [
+        ("retry", "../c/retry/differential.c"),
+        ("log", "../c/log_providers.c"),
+    ] {
         cc::Build::new()
             .file(file)
             .define("FUZZING", None)

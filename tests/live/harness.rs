@@ -13,7 +13,10 @@ use derrno_tests::workspace::{library, missing, python, read, root, run, stdout}
 pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {
     let end = Instant::now() + Duration::from_secs(60);
     while !condition() {
-        assert!(Instant::now() < end, "timed out after 60 s waiting until {what}");
+        assert!(
+            Instant::now() < end,
+            "timed out after 60 s waiting until {what}"
+        );
         std::thread::sleep(Duration::from_millis(10));
     }
 }
@@ -29,7 +32,11 @@ impl Server {
     pub(crate) fn start(command: &mut Command, log: &Path, ready: impl Fn() -> bool) -> Server {
         let output = std::fs::File::create(log).expect("the log can be created");
         let errors = output.try_clone().expect("the log can be shared");
-        let process = command.stdin(Stdio::null()).stdout(output).stderr(errors).spawn();
+        let process = command
+            .stdin(Stdio::null())
+            .stdout(output)
+            .stderr(errors)
+            .spawn();
         let process = process.unwrap_or_else(|error| missing(command, &error));
         let mut server = Server { process };
         let end = Instant::now() + Duration::from_secs(300);
@@ -53,20 +60,28 @@ impl Server {
     /// Sends SIGSTOP and waits until every thread has stopped, which can take a moment.
     pub(crate) fn freeze(&self) {
         run(Command::new("kill").args(["-STOP", &self.pid().to_string()]));
-        until("the server stops", || self.threads().iter().all(|state| *state == 'T'));
+        until("the server stops", || {
+            self.threads().iter().all(|state| *state == 'T')
+        });
     }
 
     /// Sends SIGCONT and waits until every thread has resumed.
     pub(crate) fn thaw(&self) {
         run(Command::new("kill").args(["-CONT", &self.pid().to_string()]));
-        until("the server resumes", || self.threads().iter().all(|state| *state != 'T'));
+        until("the server resumes", || {
+            self.threads().iter().all(|state| *state != 'T')
+        });
     }
 
     /// Returns the state of each thread, as reported by `/proc`.
     fn threads(&self) -> Vec<char> {
-        let tasks = std::fs::read_dir(format!("/proc/{}/task", self.pid())).expect("the server runs");
-        let stats = tasks.filter_map(|task| std::fs::read_to_string(task.ok()?.path().join("stat")).ok());
-        stats.filter_map(|stat| stat.rsplit_once(") ")?.1.chars().next()).collect()
+        let tasks =
+            std::fs::read_dir(format!("/proc/{}/task", self.pid())).expect("the server runs");
+        let stats =
+            tasks.filter_map(|task| std::fs::read_to_string(task.ok()?.path().join("stat")).ok());
+        stats
+            .filter_map(|stat| stat.rsplit_once(") ")?.1.chars().next())
+            .collect()
     }
 }
 
@@ -83,8 +98,13 @@ impl Drop for Server {
 /// test processes, and the kernel releases that lock on exit.
 pub(crate) fn free_port() -> u16 {
     static CLAIMS: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
-    let outgoing = std::fs::read_to_string("/proc/sys/net/ipv4/ip_local_port_range").expect("Linux");
-    let first: u16 = outgoing.split_whitespace().next().and_then(|port| port.parse().ok()).expect("a port");
+    let outgoing =
+        std::fs::read_to_string("/proc/sys/net/ipv4/ip_local_port_range").expect("Linux");
+    let first: u16 = outgoing
+        .split_whitespace()
+        .next()
+        .and_then(|port| port.parse().ok())
+        .expect("a port");
     let last = if first > 11_000 { first } else { u16::MAX };
     let free = (10_000..last).find_map(|port| {
         let claim = UdpSocket::bind(("127.0.0.1", port)).ok()?;
@@ -130,21 +150,37 @@ pub(crate) fn programs(path: &str, systems: &str, flags: &[&str]) -> [PathBuf; 2
 fn compiled(path: &str, vendored_systems: Option<&str>, flags: &[&str]) -> PathBuf {
     static BUILT: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
     let source = root(&locate(path));
-    let how = if vendored_systems.is_some() { "-vendored" } else { "" };
+    let how = if vendored_systems.is_some() {
+        "-vendored"
+    } else {
+        ""
+    };
     let out = library().join(format!("live-{}{how}", path.replace(['/', '.'], "-")));
     let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     if built.contains(&out) {
         return out;
     }
     let provider = match vendored_systems {
-        Some(systems) => {
-            vendored(&vendor(&out.with_extension("d"), &format!("{systems} --names --messages")))
-        }
+        Some(systems) => vendored(&vendor(
+            &out.with_extension("d"),
+            &format!("{systems} --names --messages"),
+        )),
         None => linked(&library().join("libderrno.a")),
     };
     let mut gcc = Command::new("gcc");
-    gcc.args(["-std=gnu11", "-g", "-Wall", "-Wextra", "-Wpedantic", "-Werror"]);
-    gcc.arg("-I").arg(root("tests/live")).arg(source).arg("-o").arg(&out);
+    gcc.args([
+        "-std=gnu11",
+        "-g",
+        "-Wall",
+        "-Wextra",
+        "-Wpedantic",
+        "-Werror",
+    ]);
+    gcc.arg("-I")
+        .arg(root("tests/live"))
+        .arg(source)
+        .arg("-o")
+        .arg(&out);
     run(gcc.args(provider).args(flags));
     built.push(out.clone());
     out
@@ -159,7 +195,8 @@ pub(crate) fn assert_output(command: &mut Command, expected: &str) {
 pub(crate) fn assert_text(output: &str, expected: &str) {
     let path = locate(expected);
     if std::env::var("DERRNO_LIVE").is_ok_and(|value| value == "write") {
-        return std::fs::write(root(&path), output).unwrap_or_else(|error| panic!("{path}: {error}"));
+        return std::fs::write(root(&path), output)
+            .unwrap_or_else(|error| panic!("{path}: {error}"));
     }
     assert_lines(output, &read(&path), &path);
 }
@@ -180,7 +217,11 @@ pub(crate) fn assert_output_for(version: &str, command: &mut Command, expected: 
             _ => {}
         }
     }
-    assert_lines(&stdout(command), &selected, &format!("{path} for version {version}"));
+    assert_lines(
+        &stdout(command),
+        &selected,
+        &format!("{path} for version {version}"),
+    );
 }
 
 fn assert_lines(output: &str, expected: &str, path: &str) {

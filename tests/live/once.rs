@@ -13,10 +13,17 @@ use derrno_tests::workspace::stdout;
 pub(crate) fn once(scenario: &mut Command, engine_in_c: &Path, languages: &[&str]) {
     let faults = std::env::var("DERRNO_FAULTS").unwrap_or_else(|_| "3".to_owned());
     scenario.env("DERRNO_FAULTS", faults);
-    scenario.env("DERRNO_ONCE", env!("CARGO_BIN_EXE_once")).env("DERRNO_ONCE_C", engine_in_c);
+    scenario
+        .env("DERRNO_ONCE", env!("CARGO_BIN_EXE_once"))
+        .env("DERRNO_ONCE_C", engine_in_c);
     let output = stdout(scenario);
     for language in languages {
-        assert!(output.contains(&format!("| derrno from {language}")), "{language}: {output}");
+        assert!(
+            output.contains(&format!("| derrno from {language}")),
+            "{language}: {output}"
+        );
     }
-    std::io::stderr().write_all(output.as_bytes()).expect("stderr is writable");
+    std::io::stderr()
+        .write_all(output.as_bytes())
+        .expect("stderr is writable");
 }

@@ -19,8 +19,11 @@ fn every_scenario_prints_its_expected_output() {
         if !live.is_dir() || live.join("mod.rs").exists() {
             continue;
         }
-        for expected in entries(&live).filter(|path| path.extension().is_some_and(|end| end == "txt")) {
-            let [system, name] = [system.file_name(), expected.file_stem()].map(|name| name.expect("a name"));
+        for expected in
+            entries(&live).filter(|path| path.extension().is_some_and(|end| end == "txt"))
+        {
+            let [system, name] =
+                [system.file_name(), expected.file_stem()].map(|name| name.expect("a name"));
             scenarios.push(format!("{}/{}", system.display(), name.display()));
         }
     }
@@ -29,7 +32,10 @@ fn every_scenario_prints_its_expected_output() {
         for scenario in &scenarios {
             scope.spawn(move || {
                 let mut program = script(&format!("{scenario}.py"));
-                assert_output(program.env("NODE_PATH", node_modules()), &format!("{scenario}.txt"));
+                assert_output(
+                    program.env("NODE_PATH", node_modules()),
+                    &format!("{scenario}.txt"),
+                );
             });
         }
     });

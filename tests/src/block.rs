@@ -18,8 +18,13 @@ pub fn check(path: &str, name: &str, text: &str, matches: impl Fn(&str, &str) ->
     let _guard = FILES.lock().unwrap_or_else(PoisonError::into_inner);
     let (open, close) = (format!("<!-- {name} -->\n"), format!("<!-- /{name} -->"));
     let mut file = read(path);
-    let start = file.find(&open).unwrap_or_else(|| panic!("{path} has no marker for {name}")) + open.len();
-    let end = file.find(&close).unwrap_or_else(|| panic!("{path} has no end marker for {name}"));
+    let start = file
+        .find(&open)
+        .unwrap_or_else(|| panic!("{path} has no marker for {name}"))
+        + open.len();
+    let end = file
+        .find(&close)
+        .unwrap_or_else(|| panic!("{path} has no end marker for {name}"));
     if write_mode() {
         file.replace_range(start..end, text);
         std::fs::write(root(path), file).unwrap_or_else(|error| panic!("{path}: {error}"));
@@ -39,7 +44,9 @@ pub fn with_tolerance(is_close: impl Fn(u64, u64) -> bool) -> impl Fn(&str, &str
         shown.clone().count() == measured.clone().count()
             && shown.zip(measured).all(|(shown, measured)| {
                 shown == measured
-                    || shown.parse().is_ok_and(|shown| measured.parse().is_ok_and(|now| is_close(shown, now)))
+                    || shown
+                        .parse()
+                        .is_ok_and(|shown| measured.parse().is_ok_and(|now| is_close(shown, now)))
             })
     }
 }

@@ -31,8 +31,18 @@ pub static BOARDS: [Board; 4] = [
         qemu: ARM,
         flags: &["-global", "nrf51-soc.flash-size=4194304"],
     },
-    Board { machine: "mps2-an385", target: "thumbv7m-none-eabi", qemu: ARM, flags: &[] },
-    Board { machine: "mps2-an386", target: "thumbv7em-none-eabihf", qemu: ARM, flags: &[] },
+    Board {
+        machine: "mps2-an385",
+        target: "thumbv7m-none-eabi",
+        qemu: ARM,
+        flags: &[],
+    },
+    Board {
+        machine: "mps2-an386",
+        target: "thumbv7em-none-eabihf",
+        qemu: ARM,
+        flags: &[],
+    },
     Board {
         machine: "virt",
         target: "riscv32imac-unknown-none-elf",
@@ -71,7 +81,10 @@ impl BoardOutput {
 /// Runs `derrno decode` on `frames`, and returns the decoded lines followed by the summary.
 pub fn decode(frames: &[u8]) -> String {
     let mut tool = Command::new(tool());
-    tool.arg("decode").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    tool.arg("decode")
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
     let mut tool = tool.spawn().expect("just built");
     let mut input = tool.stdin.take().expect("piped");
     // The exit status is ignored, because the summary reports the same losses.
@@ -79,14 +92,20 @@ pub fn decode(frames: &[u8]) -> String {
         scope.spawn(move || input.write_all(frames).expect("the tool reads its input"));
         tool.wait_with_output().expect("the tool exits")
     });
-    [output.stdout, output.stderr].map(|text| String::from_utf8(text).expect("UTF-8")).concat()
+    [output.stdout, output.stderr]
+        .map(|text| String::from_utf8(text).expect("UTF-8"))
+        .concat()
 }
 
 /// Decodes the records in a serial capture. Panics if the capture contains anything other than valid frames.
 pub fn records(frames: &[u8]) -> Vec<Record> {
-    let pieces = frames.split(|byte| *byte == 0).filter(|piece| !piece.is_empty());
+    let pieces = frames
+        .split(|byte| *byte == 0)
+        .filter(|piece| !piece.is_empty());
     pieces
-        .map(|piece| Record::from_frame(piece).unwrap_or_else(|error| panic!("{piece:02x?}: {error}")))
+        .map(|piece| {
+            Record::from_frame(piece).unwrap_or_else(|error| panic!("{piece:02x?}: {error}"))
+        })
         .collect()
 }
 
@@ -98,8 +117,13 @@ pub fn c_compiler(cpu: &str) -> Command {
     let flags = "-mthumb -std=c11 -Os -g -Wall -Wextra -Werror -ffunction-sections -fdata-sections --specs=nano.specs \
                  -nostartfiles -Wl,--gc-sections,--build-id,-z,noexecstack";
     let (mut gcc, board) = (Command::new("arm-none-eabi-gcc"), root(C_BOARD));
-    gcc.arg(format!("-mcpu={cpu}")).args(flags.split_whitespace());
-    gcc.arg("-I").arg(&board).arg("-T").arg(board.join("mps2-an385.ld")).arg(board.join("board.c"));
+    gcc.arg(format!("-mcpu={cpu}"))
+        .args(flags.split_whitespace());
+    gcc.arg("-I")
+        .arg(&board)
+        .arg("-T")
+        .arg(board.join("mps2-an385.ld"))
+        .arg(board.join("board.c"));
     gcc
 }
 
@@ -108,7 +132,10 @@ pub fn defmt(log: &[u8], program: &Path) -> String {
     let file = scratch(&format!("defmt-{:?}", std::thread::current().id())).join("log");
     std::fs::write(&file, log).expect("the log can be written");
     let mut print = Command::new(prepared("tools/bin/defmt-print", "setup-verify"));
-    print.arg("-e").arg(program).args(["--log-format", "{L} {s}"]);
+    print
+        .arg("-e")
+        .arg(program)
+        .args(["--log-format", "{L} {s}"]);
     stdout(print.stdin(std::fs::File::open(&file).expect("just written")))
 }
 
@@ -120,8 +147,12 @@ pub fn target() -> PathBuf {
 /// Returns a cargo command for another target, with the settings from examples/firmware.mk.
 pub fn cross_cargo(triple: &str, subcommand: &str) -> Command {
     let mut cargo = Command::new(root("tests/setup/cross-cargo"));
-    cargo.args([triple, subcommand, "--locked"]).env("CARGO_TARGET_DIR", target().join("firmware"));
-    cargo.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "s").env("CARGO_PROFILE_CLIB_OPT_LEVEL", "s");
+    cargo
+        .args([triple, subcommand, "--locked"])
+        .env("CARGO_TARGET_DIR", target().join("firmware"));
+    cargo
+        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "s")
+        .env("CARGO_PROFILE_CLIB_OPT_LEVEL", "s");
     cargo.env("DEFMT_LOG", "info");
     cargo
 }
@@ -130,19 +161,37 @@ pub fn cross_cargo(triple: &str, subcommand: &str) -> Command {
 #[must_use]
 pub fn cross_library(triple: &str) -> PathBuf {
     let mut cargo = cross_cargo(triple, "rustc");
-    cargo.current_dir(root("")).args(["-p", "derrno-ffi", "--crate-type", "staticlib", "--profile", "clib"]);
-    run(cargo.args(["--no-default-features", "--features", "all,log,panic-handler"]));
-    target().join("firmware").join(triple).join("clib/libderrno.a")
+    cargo.current_dir(root("")).args([
+        "-p",
+        "derrno-ffi",
+        "--crate-type",
+        "staticlib",
+        "--profile",
+        "clib",
+    ]);
+    run(cargo.args([
+        "--no-default-features",
+        "--features",
+        "all,log,panic-handler",
+    ]));
+    target()
+        .join("firmware")
+        .join(triple)
+        .join("clib/libderrno.a")
 }
 
 impl Board {
     /// Builds the programs in tests/firmware/rust on the first call, and returns the directory that contains them.
     pub fn build(&self) -> PathBuf {
         static BUILT: Mutex<Vec<&str>> = Mutex::new(Vec::new());
-        let mut built = BUILT.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+        let mut built = BUILT
+            .lock()
+            .unwrap_or_else(std::sync::PoisonError::into_inner);
         if !built.contains(&self.target) {
             let mut cargo = cross_cargo(self.target, "build");
-            run(cargo.current_dir(root("tests/firmware/rust")).arg("--release"));
+            run(cargo
+                .current_dir(root("tests/firmware/rust"))
+                .arg("--release"));
             built.push(self.target);
         }
         target().join("firmware").join(self.target).join("release")
@@ -150,7 +199,10 @@ impl Board {
 
     /// Builds a C program and returns its path.
     pub fn build_c(&self, source: &str) -> PathBuf {
-        assert_eq!(self.target, "thumbv7m-none-eabi", "the example has startup code only for this board");
+        assert_eq!(
+            self.target, "thumbv7m-none-eabi",
+            "the example has startup code only for this board"
+        );
         let directory = target().join("firmware/c");
         std::fs::create_dir_all(&directory).expect("the directory can be created");
         let program = directory.join(Path::new(source).file_stem().expect("a name"));
@@ -163,18 +215,31 @@ impl Board {
     /// Runs a program with its serial port connected to QEMU's standard input and output, and calls `peer` to communicate
     /// with it. Returns when both have finished.
     pub fn interact<T>(&self, program: &Path, peer: impl FnOnce(&mut Child) -> T) -> T {
-        let name = format!("{} on {}", program.file_name().expect("a name").display(), self.machine);
+        let name = format!(
+            "{} on {}",
+            program.file_name().expect("a name").display(),
+            self.machine
+        );
         let mut qemu = Command::new(self.qemu);
-        qemu.args(["-M", self.machine, "-display", "none", "-monitor", "none"]).args(self.flags);
-        qemu.args(["-chardev", "stdio,id=peer,signal=off", "-serial", "chardev:peer"]);
-        qemu.args(["-semihosting-config", "enable=on,target=native"]).arg("-kernel").arg(program);
+        qemu.args(["-M", self.machine, "-display", "none", "-monitor", "none"])
+            .args(self.flags);
+        qemu.args([
+            "-chardev",
+            "stdio,id=peer,signal=off",
+            "-serial",
+            "chardev:peer",
+        ]);
+        qemu.args(["-semihosting-config", "enable=on,target=native"])
+            .arg("-kernel")
+            .arg(program);
         qemu.stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut child = qemu.spawn().unwrap_or_else(|error| missing(&qemu, &error));
         let (finished, is_finished) = std::sync::mpsc::channel::<()>();
         let id = child.id().to_string();
         // Kill the board if it hangs. This closes its pipes, which unblocks `peer`.
         let watchdog = std::thread::spawn(move || {
-            if is_finished.recv_timeout(TIMEOUT) == Err(std::sync::mpsc::RecvTimeoutError::Timeout) {
+            if is_finished.recv_timeout(TIMEOUT) == Err(std::sync::mpsc::RecvTimeoutError::Timeout)
+            {
                 run(Command::new("kill").arg(&id));
             }
         });
@@ -195,15 +260,24 @@ impl Board {
         let name = program.file_name().expect("a name").to_string_lossy();
         let serial = scratch(&format!("firmware-{}-{name}", self.machine)).join("serial");
         let mut qemu = Command::new(self.qemu);
-        qemu.args(["-M", self.machine, "-nographic", "-monitor", "none"]).args(options);
-        qemu.args(["-semihosting-config", "enable=on,target=native"]).args(self.flags);
-        qemu.arg("-serial").arg(format!("file:{}", serial.display())).arg("-kernel").arg(program);
+        qemu.args(["-M", self.machine, "-nographic", "-monitor", "none"])
+            .args(options);
+        qemu.args(["-semihosting-config", "enable=on,target=native"])
+            .args(self.flags);
+        qemu.arg("-serial")
+            .arg(format!("file:{}", serial.display()))
+            .arg("-kernel")
+            .arg(program);
         let log = serial.with_file_name("host");
-        qemu.stdin(Stdio::null()).stdout(std::fs::File::create(&log).expect("a scratch file"));
+        qemu.stdin(Stdio::null())
+            .stdout(std::fs::File::create(&log).expect("a scratch file"));
         let child = qemu.spawn().unwrap_or_else(|error| missing(&qemu, &error));
         wait(child, &format!("{name} on {}", self.machine));
         let bytes = |path: &Path| std::fs::read(path).expect("QEMU created the file");
-        BoardOutput { host: bytes(&log), serial: bytes(&serial) }
+        BoardOutput {
+            host: bytes(&log),
+            serial: bytes(&serial),
+        }
     }
 }
 
@@ -229,7 +303,12 @@ pub fn programs(directory: &str) -> Vec<String> {
     for file in std::fs::read_dir(root(directory)).expect("the directory exists") {
         let path = file.expect("the directory is readable").path();
         if path.extension().is_some_and(|extension| extension == "txt") {
-            names.push(path.file_stem().expect("a name").to_string_lossy().into_owned());
+            names.push(
+                path.file_stem()
+                    .expect("a name")
+                    .to_string_lossy()
+                    .into_owned(),
+            );
         }
     }
     names.sort();
@@ -244,7 +323,12 @@ pub fn assert_expected_output(board: &Board, directory: &str, name: &str, progra
     if crate::block::write_mode() && output != read(&text) {
         std::fs::write(root(&text), &output).expect("the file is writable");
     }
-    assert_eq!(output, read(&text), "{text} on {}; DERRNO_GENERATE=write updates it", board.machine);
+    assert_eq!(
+        output,
+        read(&text),
+        "{text} on {}; DERRNO_GENERATE=write updates it",
+        board.machine
+    );
 }
 
 /// Checks that a program links no panic, formatting or heap code. A program without defmt must also have no writable
@@ -254,12 +338,28 @@ pub fn assert_no_panic_heap_or_state(name: &str, program: &Path) {
     let elf = Elf::read(program);
     // The panic handler is linked only if something calls it. `4core3fmt` is the mangled form of `core::fmt`.
     for part in ["panic", "4core3fmt", "alloc", "malloc", "sbrk"] {
-        let found = elf.symbols().find(|symbol| symbol.contains(part) && !symbol.contains("allow"));
-        assert_eq!(found, None, "{name} on {}: unexpected symbol containing `{part}`", program.display());
+        let found = elf
+            .symbols()
+            .find(|symbol| symbol.contains(part) && !symbol.contains("allow"));
+        assert_eq!(
+            found,
+            None,
+            "{name} on {}: unexpected symbol containing `{part}`",
+            program.display()
+        );
     }
     if elf.has_section(".defmt") {
-        assert!(!elf.flash_contains("not_found"), "{name}: kind names are in flash in {}", program.display());
+        assert!(
+            !elf.flash_contains("not_found"),
+            "{name}: kind names are in flash in {}",
+            program.display()
+        );
     } else {
-        assert_eq!(elf.writable_bytes(), 0, "{name}: unexpected writable static in {}", program.display());
+        assert_eq!(
+            elf.writable_bytes(),
+            0,
+            "{name}: unexpected writable static in {}",
+            program.display()
+        );
     }
 }

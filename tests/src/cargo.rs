@@ -12,9 +12,18 @@ pub fn build() -> &'static Path {
     BUILT.get_or_init(|| {
         // `--examples` enables the features of dev-dependencies, so the artifacts from `cargo test` are reused.
         let mut cargo = Command::new(env!("CARGO"));
-        cargo.current_dir(root("")).args(["build", "-q", "--lib", "--bins", "--examples", "--target-dir"]);
+        cargo.current_dir(root("")).args([
+            "build",
+            "-q",
+            "--lib",
+            "--bins",
+            "--examples",
+            "--target-dir",
+        ]);
         run(cargo.arg(target_path("")));
-        target_path("debug").canonicalize().expect("cargo has created it")
+        target_path("debug")
+            .canonicalize()
+            .expect("cargo has created it")
     })
 }
 
@@ -22,7 +31,11 @@ pub fn build() -> &'static Path {
 #[must_use]
 pub fn link_args() -> [String; 3] {
     let directory = build().display();
-    [format!("-L{directory}"), format!("-Wl,-rpath,{directory}"), "-lderrno".to_owned()]
+    [
+        format!("-L{directory}"),
+        format!("-Wl,-rpath,{directory}"),
+        "-lderrno".to_owned(),
+    ]
 }
 
 /// Returns a cargo command for the derrno-clients crate. All such commands share the build directory `clients`.
@@ -31,10 +44,21 @@ pub fn link_args() -> [String; 3] {
 #[must_use]
 pub fn clients(subcommand: &str) -> Command {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(root("core/clients")).env("CARGO_TARGET_DIR", target_path("clients"));
+    cargo
+        .current_dir(root("core/clients"))
+        .env("CARGO_TARGET_DIR", target_path("clients"));
     // Use Debian's librdkafka. Building it takes minutes, and the tests only need its error names.
-    let rdkafka =
-        format!("target.{}-unknown-linux-gnu.rdkafka.rustc-link-lib=['rdkafka']", std::env::consts::ARCH);
-    cargo.args([subcommand, "-q", "--locked", "--all-features", "--config", &rdkafka]);
+    let rdkafka = format!(
+        "target.{}-unknown-linux-gnu.rdkafka.rustc-link-lib=['rdkafka']",
+        std::env::consts::ARCH
+    );
+    cargo.args([
+        subcommand,
+        "-q",
+        "--locked",
+        "--all-features",
+        "--config",
+        &rdkafka,
+    ]);
     cargo
 }

@@ -16,11 +16,15 @@ pub type Line = HashMap<String, String>;
 /// If the file is missing or malformed.
 #[must_use]
 pub fn file(path: &str) -> Vec<Line> {
-    let mut reader = csv::Reader::from_path(root(path)).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let mut reader =
+        csv::Reader::from_path(root(path)).unwrap_or_else(|error| panic!("{path}: {error}"));
     let header = reader.headers().expect("a header line").clone();
     let read = |record: Result<csv::StringRecord, csv::Error>| {
         let record = record.unwrap_or_else(|error| panic!("{path}: {error}"));
-        let at = format!("{path}:{}", record.position().map_or(0, csv::Position::line));
+        let at = format!(
+            "{path}:{}",
+            record.position().map_or(0, csv::Position::line)
+        );
         header
             .iter()
             .zip(&record)
@@ -34,9 +38,15 @@ pub fn file(path: &str) -> Vec<Line> {
 /// Returns the lines of `upstream/<name>.csv` from every system that has such a file.
 #[must_use]
 pub fn upstream(name: &str) -> Vec<Line> {
-    let systems = std::fs::read_dir(root("systems")).expect("systems/").flatten();
-    let paths = systems
-        .map(|system| format!("systems/{}/upstream/{name}.csv", Path::new(&system.file_name()).display()));
+    let systems = std::fs::read_dir(root("systems"))
+        .expect("systems/")
+        .flatten();
+    let paths = systems.map(|system| {
+        format!(
+            "systems/{}/upstream/{name}.csv",
+            Path::new(&system.file_name()).display()
+        )
+    });
     let mut paths: Vec<_> = paths.filter(|path| root(path).exists()).collect();
     paths.sort();
     paths.iter().flat_map(|path| file(path)).collect()
@@ -46,8 +56,12 @@ pub fn upstream(name: &str) -> Vec<Line> {
 #[must_use]
 pub fn declared(domain: Domain) -> Vec<Line> {
     let directory = format!("systems/{}", domain.system());
-    let settings: toml::Table = read(&format!("{directory}/system.toml")).parse().expect("valid TOML");
-    let default = settings["domain"][domain.name()]["reference"].as_str().expect("a string");
+    let settings: toml::Table = read(&format!("{directory}/system.toml"))
+        .parse()
+        .expect("valid TOML");
+    let default = settings["domain"][domain.name()]["reference"]
+        .as_str()
+        .expect("a string");
     let (mut lines, mut current) = (file(&format!("{directory}/codes.csv")), String::new());
     lines.retain_mut(|line| {
         if !get(line, "domain").is_empty() {
@@ -79,7 +93,11 @@ pub fn table(domain: Domain) -> &'static Table {
 /// Returns the number of built-in codes, not counting variants.
 #[must_use]
 pub fn code_count() -> usize {
-    Domain::ALL.iter().flat_map(|domain| table(*domain).rows()).filter(|row| row.context() == 0).count()
+    Domain::ALL
+        .iter()
+        .flat_map(|domain| table(*domain).rows())
+        .filter(|row| row.context() == 0)
+        .count()
 }
 
 /// Returns whether a row has this name or alias. The empty name matches every row.
@@ -92,14 +110,24 @@ pub fn matches_name(row: &Row, name: &str) -> bool {
 #[must_use]
 pub fn parents(row: &Row) -> String {
     let inherited = row.parent().and_then(|parent| parent.second_parent());
-    let second = row.second_parent().filter(|second| Some(*second) != inherited);
-    row.parent().into_iter().chain(second).map(|parent| parent.name()).collect::<Vec<_>>().join(";")
+    let second = row
+        .second_parent()
+        .filter(|second| Some(*second) != inherited);
+    row.parent()
+        .into_iter()
+        .chain(second)
+        .map(|parent| parent.name())
+        .collect::<Vec<_>>()
+        .join(";")
 }
 
 /// Returns whether a verdict permits a retry: `yes`, `if idempotent` or `no`.
 #[must_use]
 pub fn retry_decision(verdict: Verdict) -> &'static str {
-    match (verdict.may_retry(Situation::PLAIN), verdict.may_retry(Situation::IDEMPOTENT)) {
+    match (
+        verdict.may_retry(Situation::PLAIN),
+        verdict.may_retry(Situation::IDEMPOTENT),
+    ) {
         (true, _) => "yes",
         (false, true) => "if idempotent",
         (false, false) => "no",

@@ -39,7 +39,10 @@ impl Suite {
     /// Prepares the calls in `directory`. Custom domains must be registered.
     #[must_use]
     pub fn new(directory: &Path, domains: &[&Definition]) -> Suite {
-        let mut suite = Suite { directory: directory.to_owned(), calls: Vec::new() };
+        let mut suite = Suite {
+            directory: directory.to_owned(),
+            calls: Vec::new(),
+        };
         let has_text_rules = domains.iter().any(|domain| domain.name == "errno");
         for domain in domains {
             suite.lookups(domain);
@@ -61,20 +64,42 @@ impl Suite {
         let mut input = Vec::new();
         for call in &suite.calls {
             input.extend(i64::from(call.operation as u8).to_ne_bytes());
-            call.numbers.iter().for_each(|number| input.extend(number.to_ne_bytes()));
+            call.numbers
+                .iter()
+                .for_each(|number| input.extend(number.to_ne_bytes()));
             for string in &call.strings {
-                input.extend(string.as_ref().map_or(-1, |text| text.len() as i64).to_ne_bytes());
+                input.extend(
+                    string
+                        .as_ref()
+                        .map_or(-1, |text| text.len() as i64)
+                        .to_ne_bytes(),
+                );
                 input.extend_from_slice(string.as_deref().unwrap_or("").as_bytes());
             }
         }
         std::fs::write(directory.join("calls"), input).expect("the calls can be written");
-        let header =
-            |domain: &&Definition| if domain.system.is_empty() { domain.name } else { domain.system };
-        let includes: String =
-            domains.iter().map(|domain| format!("#include <derrno/{}.h>\n", header(domain))).collect();
-        let list: String =
-            domains.iter().map(|domain| format!(" X({}, {})", domain.number, domain.name)).collect();
-        write(directory, &[("conformance_domains.h", &format!("{includes}#define DOMAINS(X){list}\n"))]);
+        let header = |domain: &&Definition| {
+            if domain.system.is_empty() {
+                domain.name
+            } else {
+                domain.system
+            }
+        };
+        let includes: String = domains
+            .iter()
+            .map(|domain| format!("#include <derrno/{}.h>\n", header(domain)))
+            .collect();
+        let list: String = domains
+            .iter()
+            .map(|domain| format!(" X({}, {})", domain.number, domain.name))
+            .collect();
+        write(
+            directory,
+            &[(
+                "conformance_domains.h",
+                &format!("{includes}#define DOMAINS(X){list}\n"),
+            )],
+        );
         suite
     }
 
@@ -84,13 +109,22 @@ impl Suite {
     pub fn run(&self, provider: &str, arguments: &[String]) -> String {
         let program = self.directory.join(provider);
         let mut cc = Command::new("cc");
-        cc.arg("-std=c99").args(WARNINGS).arg("-I").arg(&self.directory).arg(root("tests/c/conformance.c"));
+        cc.arg("-std=c99")
+            .args(WARNINGS)
+            .arg("-I")
+            .arg(&self.directory)
+            .arg(root("tests/c/conformance.c"));
         run(cc.args(arguments).arg("-o").arg(&program));
-        let output =
-            stdout(Command::new(program).stdin(File::open(self.directory.join("calls")).expect("the calls")));
+        let output = stdout(
+            Command::new(program)
+                .stdin(File::open(self.directory.join("calls")).expect("the calls")),
+        );
         assert_eq!(output.lines().count(), self.calls.len(), "{provider}");
         for (line, call) in output.lines().zip(&self.calls) {
-            assert!(line.starts_with(&call.expected), "{provider} returned `{line}` for {call:?}");
+            assert!(
+                line.starts_with(&call.expected),
+                "{provider} returned `{line}` for {call:?}"
+            );
         }
         output
     }
@@ -98,25 +132,49 @@ impl Suite {
     /// Checks that two providers produced the same output.
     pub fn compare(&self, library: &str, vendored: &str) {
         for ((library, vendored), call) in library.lines().zip(vendored.lines()).zip(&self.calls) {
-            assert_eq!(library, vendored, "the library (left) and the vendored copy differ on {call:?}");
+            assert_eq!(
+                library, vendored,
+                "the library (left) and the vendored copy differ on {call:?}"
+            );
         }
         println!("{} calls", self.calls.len());
     }
 
     fn call<const N: usize>(&mut self, operation: char, [a, b]: [i64; 2], strings: [&Text; N]) {
         let strings = std::array::from_fn(|i| strings.get(i).and_then(|text| (*text).clone()));
-        self.calls.push(Call { operation, numbers: [a, b, 0], strings, expected: String::new() });
+        self.calls.push(Call {
+            operation,
+            numbers: [a, b, 0],
+            strings,
+            expected: String::new(),
+        });
     }
 
     fn call_with_code(&mut self, operation: char, code: Code, text: Text, expected: String) {
-        let numbers = [code.domain().number().into(), code.native().into(), code.context().into()];
-        self.calls.push(Call { operation, numbers, strings: [text, None, None], expected });
+        let numbers = [
+            code.domain().number().into(),
+            code.native().into(),
+            code.context().into(),
+        ];
+        self.calls.push(Call {
+            operation,
+            numbers,
+            strings: [text, None, None],
+            expected,
+        });
     }
 
     fn lookup(&mut self, code: Code) {
-        let (name, message, text) =
-            (code.name().unwrap_or(""), code.message().unwrap_or(""), code.to_string());
-        let expected = format!("{:08x}|{name}|{text}|{}|{message}", code.verdict().bits(), text.len());
+        let (name, message, text) = (
+            code.name().unwrap_or(""),
+            code.message().unwrap_or(""),
+            code.to_string(),
+        );
+        let expected = format!(
+            "{:08x}|{name}|{text}|{}|{message}",
+            code.verdict().bits(),
+            text.len()
+        );
         self.call_with_code('L', code, None, expected);
     }
 
@@ -132,8 +190,14 @@ impl Suite {
             999,
             u16::MAX,
         ]));
-        for native in listed.iter().copied().chain([i32::MIN, -1, 0, 1, 100, 12_345, i32::MAX]) {
-            contexts.iter().for_each(|context| self.lookup(code(native).in_context(*context)));
+        for native in listed
+            .iter()
+            .copied()
+            .chain([i32::MIN, -1, 0, 1, 100, 12_345, i32::MAX])
+        {
+            contexts
+                .iter()
+                .for_each(|context| self.lookup(code(native).in_context(*context)));
         }
         (0..700).for_each(|status| self.lookup(code(i32::MAX).in_context(status)));
 
@@ -141,20 +205,28 @@ impl Suite {
         let contexts: Vec<u16> = contexts.into_iter().collect();
         // Try adjacent numbers, extended codes of a primary code, and numbers that have the same low 16 bits as a listed
         // number.
-        let near =
-            listed.iter().flat_map(|native| [1, -1, -127, 0x7f00, 0x10000].map(|by| native.wrapping_add(by)));
-        let far: Vec<i32> = (0..200).map(|_| random.next().cast_signed() >> random.below(32)).collect();
+        let near = listed
+            .iter()
+            .flat_map(|native| [1, -1, -127, 0x7f00, 0x10000].map(|by| native.wrapping_add(by)));
+        let far: Vec<i32> = (0..200)
+            .map(|_| random.next().cast_signed() >> random.below(32))
+            .collect();
         for native in near.chain(far).chain(-300..700).collect::<BTreeSet<_>>() {
             self.lookup(code(native));
             self.lookup(code(native).in_context(contexts[random.roll(contexts.len())]));
             // derrno_errno_classify() expects the platform's errno values, so its result is not compared with Rust.
             let bits = code(native).verdict().bits();
-            let expected = if domain.name == "errno" { String::new() } else { format!("{bits:08x}") };
+            let expected = if domain.name == "errno" {
+                String::new()
+            } else {
+                format!("{bits:08x}")
+            };
             self.call_with_code('D', code(native), None, expected);
         }
         let first = code(domain.rows[0].native).in_context(7);
-        (0..first.to_string().len() + 3)
-            .for_each(|size| self.call_with_code('F', first, Some(" ".repeat(size)), String::new()));
+        (0..first.to_string().len() + 3).for_each(|size| {
+            self.call_with_code('F', first, Some(" ".repeat(size)), String::new())
+        });
     }
 
     /// Adds lookups by error message: each row's text, near misses of that text, and the messages that identify a context
@@ -177,23 +249,37 @@ impl Suite {
                 format!("{hint}a: b"),
             ];
             cases.extend(
-                with_variants.iter().flat_map(|native| forms.clone().map(|text| (*native, Some(text)))),
+                with_variants
+                    .iter()
+                    .flat_map(|native| forms.clone().map(|text| (*native, Some(text)))),
             );
         }
-        for text in
-            ["max (1213486160 vs. 4)", "LEN369295616", "at 1213486160", "size 01213486160", "size 121348616"]
-        {
+        for text in [
+            "max (1213486160 vs. 4)",
+            "LEN369295616",
+            "at 1213486160",
+            "size 01213486160",
+            "size 121348616",
+        ] {
             cases.push((8, Some(text.to_owned())));
         }
-        cases.extend([36, 37].map(|gap| (8, Some(format!("the size{}1195725856", " ".repeat(gap))))));
+        cases.extend(
+            [36, 37].map(|gap| (8, Some(format!("the size{}1195725856", " ".repeat(gap))))),
+        );
 
         let number = Domain::new(domain.number);
         for (native, text) in cases {
             let code = Code::new(number, native).in_context(9);
             let bytes = text.as_deref().unwrap_or("").as_bytes();
-            let found =
-                number.by_text((domain.space != Space::Names).then_some(native), bytes).unwrap_or(code);
-            let expected = format!("{}:{}@{} ", found.domain().number(), found.native(), found.context());
+            let found = number
+                .by_text((domain.space != Space::Names).then_some(native), bytes)
+                .unwrap_or(code);
+            let expected = format!(
+                "{}:{}@{} ",
+                found.domain().number(),
+                found.native(),
+                found.context()
+            );
             self.call_with_code('T', code, text, expected);
         }
     }
@@ -202,20 +288,30 @@ impl Suite {
     fn adapters(&mut self, domain: &Definition) {
         let text = |text: &str| Some(text.to_owned());
         let extremes = [i32::MIN, i32::MAX, 999, 10_022, 11_001];
-        let numbers: Vec<i64> =
-            natives(domain).into_iter().chain(-130..260).chain(extremes).map(i64::from).collect();
+        let numbers: Vec<i64> = natives(domain)
+            .into_iter()
+            .chain(-130..260)
+            .chain(extremes)
+            .map(i64::from)
+            .collect();
         let mut with_numbers = |operation, seconds: &[i64]| {
-            numbers.iter().for_each(|a| seconds.iter().for_each(|b| self.call(operation, [*a, *b], [])));
+            numbers.iter().for_each(|a| {
+                seconds
+                    .iter()
+                    .for_each(|b| self.call(operation, [*a, *b], []))
+            });
         };
         match domain.name {
-            "errno" => "oe".chars().for_each(|operation| with_numbers(operation, &[0])),
+            "errno" => "oe"
+                .chars()
+                .for_each(|operation| with_numbers(operation, &[0])),
             "gai" => with_numbers('g', &[0]),
             "dqlite" => with_numbers('n', &[0]),
             "kafka" => with_numbers('k', &[-1, 0, 1, 2, 3]),
             "nats" => with_numbers('j', &[0, 1, 10_003, 10_077, -1]),
-            "zookeeper" => {
-                "zh".chars().for_each(|operation| with_numbers(operation, &[-113, -112, 0, 3, 999]))
-            }
+            "zookeeper" => "zh"
+                .chars()
+                .for_each(|operation| with_numbers(operation, &[-113, -112, 0, 3, 999])),
             _ => {}
         }
         for (native, message) in texts(domain) {
@@ -232,7 +328,9 @@ impl Suite {
                         [3, 1],
                         [-1, 5],
                     ];
-                    results.into_iter().for_each(|result| self.call('c', result, [&message]));
+                    results
+                        .into_iter()
+                        .for_each(|result| self.call('c', result, [&message]));
                 }
                 "fluss" => self.call('f', [number, 0], [&message]),
                 "nats_err" => {
@@ -248,21 +346,26 @@ impl Suite {
                 }
                 "mysql" => self.call('m', [number, 0], [&message, &text("42000")]),
                 "sqlstate" => {
-                    let state: String =
-                        (0..5).map(|i| char::from(b'0' + (native >> (6 * i) & 63) as u8)).collect();
-                    for severity in
-                        ["ERROR", "FATAL", "PANIC", "WARNING", "NOTICE", "INFO", "LOG", "DEBUG", "error", ""]
-                    {
+                    let state: String = (0..5)
+                        .map(|i| char::from(b'0' + (native >> (6 * i) & 63) as u8))
+                        .collect();
+                    for severity in [
+                        "ERROR", "FATAL", "PANIC", "WARNING", "NOTICE", "INFO", "LOG", "DEBUG",
+                        "error", "",
+                    ] {
                         self.call('s', [0, 0], [&message, &text(&state), &text(severity)]);
                     }
                 }
                 _ => {}
             }
         }
-        let classes = (b'0'..=b'5')
-            .flat_map(|a| b"0123456789AB".map(|b| format!("{}{}000", char::from(a), char::from(b))));
-        for state in
-            classes.map(Some).chain(["", "0", "08", "40p01", "4000", "400011"].map(text)).chain([None])
+        let classes = (b'0'..=b'5').flat_map(|a| {
+            b"0123456789AB".map(|b| format!("{}{}000", char::from(a), char::from(b)))
+        });
+        for state in classes
+            .map(Some)
+            .chain(["", "0", "08", "40p01", "4000", "400011"].map(text))
+            .chain([None])
         {
             match domain.name {
                 "mysql" => [0, 1290, 9999]
@@ -284,13 +387,18 @@ fn natives(domain: &Definition) -> BTreeSet<i32> {
 /// Returns test cases as (number, text) pairs. For each row, the texts are NULL, the row's text or name with its
 /// placeholders filled in, and near misses of that text.
 fn texts(domain: &Definition) -> Vec<(i32, Text)> {
-    let mut cases = vec![(12_345, Some("unknown".to_owned())), (0, Some(String::new())), (0, None)];
+    let mut cases = vec![
+        (12_345, Some("unknown".to_owned())),
+        (0, Some(String::new())),
+        (0, None),
+    ];
     let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());
     for row in &domain.rows {
         let pattern = if has_texts { row.text } else { row.name };
         let fill = |value: &str| {
             let part = |part: &str| {
-                part.split_once('}').map_or(part.to_owned(), |(_, rest)| format!("{value}{rest}"))
+                part.split_once('}')
+                    .map_or(part.to_owned(), |(_, rest)| format!("{value}{rest}"))
             };
             pattern.split('{').map(part).collect::<String>()
         };
@@ -298,8 +406,18 @@ fn texts(domain: &Definition) -> Vec<(i32, Text)> {
         let mut forms = vec![None, Some(format!("{text}!"))];
         if !pattern.is_empty() {
             let cut = text[..text.len() - 1].to_owned();
-            let located = ["(js.c:535): ", "(js.h:535): "].map(|location| format!("{location}{text}"));
-            forms.extend([fill(""), fill(pattern), text.to_uppercase(), cut, format!("!{text}")].map(Some));
+            let located =
+                ["(js.c:535): ", "(js.h:535): "].map(|location| format!("{location}{text}"));
+            forms.extend(
+                [
+                    fill(""),
+                    fill(pattern),
+                    text.to_uppercase(),
+                    cut,
+                    format!("!{text}"),
+                ]
+                .map(Some),
+            );
             forms.extend(located.map(Some));
             cases.push((row.native.wrapping_add(1), Some(text)));
         }

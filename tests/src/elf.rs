@@ -12,7 +12,8 @@ pub struct Elf(object::read::elf::ElfFile32<'static>);
 impl Elf {
     /// Reads and parses a file.
     pub fn read(path: &Path) -> Elf {
-        let bytes = std::fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let bytes =
+            std::fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         // The tests read only a few dozen programs, so leaking the memory is simpler than adding a lifetime parameter.
         let bytes: &'static [u8] = bytes.leak();
         Elf(object::read::elf::ElfFile32::parse(bytes).expect("a 32-bit ELF file"))
@@ -33,12 +34,16 @@ impl Elf {
 
     /// Returns the bytes at an address in flash.
     pub fn bytes_at(&self, address: u32, len: u32) -> Option<&[u8]> {
-        self.flash().find_map(|section| section.data_range(address.into(), len.into()).ok()?)
+        self.flash()
+            .find_map(|section| section.data_range(address.into(), len.into()).ok()?)
     }
 
     /// Returns the symbol of the function that contains an address.
     pub fn function_at(&self, address: u32) -> Option<&str> {
-        let mut functions = self.0.symbols().filter(|symbol| symbol.kind() == object::SymbolKind::Text);
+        let mut functions = self
+            .0
+            .symbols()
+            .filter(|symbol| symbol.kind() == object::SymbolKind::Text);
         // The lowest bit of a Thumb function's symbol is set.
         functions
             .find(|symbol| u64::from(address).wrapping_sub(symbol.address() & !1) < symbol.size())?
@@ -53,7 +58,11 @@ impl Elf {
 
     /// Returns the name of a software division routine, if one is linked. A Cortex-M0 has no divide instruction.
     pub fn division_routine(&self) -> Option<&str> {
-        self.symbols().find(|symbol| ["idiv", "divsi", "divdi"].iter().any(|part| symbol.contains(part)))
+        self.symbols().find(|symbol| {
+            ["idiv", "divsi", "divdi"]
+                .iter()
+                .any(|part| symbol.contains(part))
+        })
     }
 
     /// Returns the size of the sections in flash: code, constants and the initial values of statics.
@@ -63,14 +72,22 @@ impl Elf {
 
     /// Returns the total size of the symbols whose names end with `suffix`.
     pub fn symbol_bytes(&self, suffix: &str) -> u64 {
-        let named = self.0.symbols().filter(|symbol| symbol.name().is_ok_and(|name| name.ends_with(suffix)));
+        let named = self
+            .0
+            .symbols()
+            .filter(|symbol| symbol.name().is_ok_and(|name| name.ends_with(suffix)));
         named.map(|symbol| symbol.size()).sum()
     }
 
     /// Returns whether a string occurs in flash.
     pub fn flash_contains(&self, text: &str) -> bool {
-        let contains = |bytes: &[u8]| bytes.windows(text.len()).any(|window| window == text.as_bytes());
-        self.flash().any(|section| section.data().is_ok_and(contains))
+        let contains = |bytes: &[u8]| {
+            bytes
+                .windows(text.len())
+                .any(|window| window == text.as_bytes())
+        };
+        self.flash()
+            .any(|section| section.data().is_ok_and(contains))
     }
 
     /// Returns the size of the writable statics, excluding the `.uninit` section.
@@ -84,26 +101,51 @@ impl Elf {
 
     /// Returns the number of instructions in the function whose symbol contains `function`.
     pub fn instructions(&self, function: &str) -> u64 {
-        let symbol = self.0.symbols().find(|symbol| symbol.name().is_ok_and(|name| name.contains(function)));
+        let symbol = self
+            .0
+            .symbols()
+            .find(|symbol| symbol.name().is_ok_and(|name| name.contains(function)));
         let symbol = symbol.unwrap_or_else(|| panic!("no function {function}"));
         // The lowest bit of a Thumb function's address is set.
-        let (mut at, end) = (symbol.address() & !1, (symbol.address() & !1) + symbol.size());
-        let section = symbol.section_index().and_then(|index| self.0.section_by_index(index).ok());
+        let (mut at, end) = (
+            symbol.address() & !1,
+            (symbol.address() & !1) + symbol.size(),
+        );
+        let section = symbol
+            .section_index()
+            .and_then(|index| self.0.section_by_index(index).ok());
         let code = section.and_then(|section| section.data_range(at, symbol.size()).ok()?);
         let mut code = code.expect("a function has code").chunks_exact(2);
         let arm = self.0.architecture() == object::Architecture::Arm;
         // Mapping symbols mark where literal data starts and where code resumes.
-        let mapping_symbols =
-            self.0.symbols().filter(|symbol| symbol.name().is_ok_and(|name| name.starts_with('$')));
+        let mapping_symbols = self
+            .0
+            .symbols()
+            .filter(|symbol| symbol.name().is_ok_and(|name| name.starts_with('$')));
         let mapping_symbols: BTreeMap<_, _> = mapping_symbols
-            .map(|symbol| (symbol.address(), symbol.name().is_ok_and(|name| name.starts_with("$d"))))
+            .map(|symbol| {
+                (
+                    symbol.address(),
+                    symbol.name().is_ok_and(|name| name.starts_with("$d")),
+                )
+            })
             .collect();
         let mut instructions = 0;
         while at < end {
-            let half = code.next().map_or(0, |half| u16::from_le_bytes([half[0], half[1]]));
-            let is_wide = if arm { half >> 11 >= 0b11101 } else { half & 3 == 3 };
+            let half = code
+                .next()
+                .map_or(0, |half| u16::from_le_bytes([half[0], half[1]]));
+            let is_wide = if arm {
+                half >> 11 >= 0b11101
+            } else {
+                half & 3 == 3
+            };
             at += 2;
-            if mapping_symbols.range(..at).next_back().is_some_and(|(_, constants)| *constants) {
+            if mapping_symbols
+                .range(..at)
+                .next_back()
+                .is_some_and(|(_, constants)| *constants)
+            {
                 continue;
             }
             instructions += 1;
@@ -117,7 +159,9 @@ impl Elf {
 
     fn flash(&self) -> impl Iterator<Item = ElfSection32<'static, '_>> {
         self.0.sections().filter(|section| {
-            let SectionFlags::Elf { sh_flags } = section.flags() else { return false };
+            let SectionFlags::Elf { sh_flags } = section.flags() else {
+                return false;
+            };
             let kind = section.elf_section_header().sh_type.get(self.0.endian());
             sh_flags as u32 & elf::SHF_ALLOC != 0 && kind == elf::SHT_PROGBITS
         })

@@ -9,10 +9,16 @@ use crate::workspace::{read, root};
 pub fn all() -> Vec<String> {
     let (mut files, mut directories) = (Vec::new(), vec![String::new()]);
     while let Some(directory) = directories.pop() {
-        for entry in std::fs::read_dir(root("include").join(&directory)).expect("the directory exists") {
+        for entry in
+            std::fs::read_dir(root("include").join(&directory)).expect("the directory exists")
+        {
             let entry = entry.expect("the directory is readable");
             let path = format!("{directory}{}", entry.file_name().display());
-            if entry.path().is_dir() { directories.push(path + "/") } else { files.push(path) }
+            if entry.path().is_dir() {
+                directories.push(path + "/")
+            } else {
+                files.push(path)
+            }
         }
     }
     files.sort();
@@ -21,8 +27,12 @@ pub fn all() -> Vec<String> {
 
 /// Returns an `#include` line for each C header that passes the filter.
 pub fn includes(filter: impl Fn(&str) -> bool) -> String {
-    let headers = all().into_iter().filter(|header| header.ends_with(".h") && filter(header));
-    headers.map(|header| format!("#include <{header}>\n")).collect()
+    let headers = all()
+        .into_iter()
+        .filter(|header| header.ends_with(".h") && filter(header));
+    headers
+        .map(|header| format!("#include <{header}>\n"))
+        .collect()
 }
 
 /// Returns every function that a C header declares or defines, and whether it is inline.

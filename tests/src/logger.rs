@@ -8,15 +8,23 @@ use crate::elf::Elf;
 use crate::workspace::read;
 
 fn records(serial: &[u8]) -> Vec<Record> {
-    serial.split(|byte| *byte == 0).flat_map(Record::from_frame).collect()
+    serial
+        .split(|byte| *byte == 0)
+        .flat_map(Record::from_frame)
+        .collect()
 }
 
 /// Runs the `stress` program, and checks that each of its events was received or reported as dropped.
 pub fn accounts_for_every_event(board: &Board) {
     let (mut tracker, mut received, mut dropped, mut duplicates) = (Tracker::new(), [0; 2], 0, 0);
     for record in records(&board.run(&board.build().join("stress")).serial) {
-        let [source, native, n, not_n] = *record.args else { panic!("torn: {record:?}") };
-        assert!(native.cast_signed() == record.code.native() && n == !not_n, "torn: {record:?}");
+        let [source, native, n, not_n] = *record.args else {
+            panic!("torn: {record:?}")
+        };
+        assert!(
+            native.cast_signed() == record.code.native() && n == !not_n,
+            "torn: {record:?}"
+        );
         match tracker.track(&record) {
             Arrival::InOrder => {
                 received[source as usize] += record.count;
@@ -33,7 +41,9 @@ pub fn accounts_for_every_event(board: &Board) {
     );
     assert_eq!(thread + interrupt + dropped, 100_000, "{}", board.machine);
     assert!(
-        [thread, interrupt, dropped, duplicates].iter().all(|n| *n > 100),
+        [thread, interrupt, dropped, duplicates]
+            .iter()
+            .all(|n| *n > 100),
         "the test must exercise each case"
     );
 }
@@ -42,9 +52,13 @@ pub fn accounts_for_every_event(board: &Board) {
 pub fn reports_every_crash(board: &Board) {
     let program = board.build().join("crash");
     let (elf, records) = (Elf::read(&program), records(&board.run(&program).serial));
-    let actual: Vec<_> =
-        records.iter().map(|record| (record.code, record.count, record.boot, record.last_boot)).collect();
-    let (error, event) = (Code::new(Domain::ZOOKEEPER, -4), |native| Code::new(Domain::BOOT, native));
+    let actual: Vec<_> = records
+        .iter()
+        .map(|record| (record.code, record.count, record.boot, record.last_boot))
+        .collect();
+    let (error, event) = (Code::new(Domain::ZOOKEEPER, -4), |native| {
+        Code::new(Domain::BOOT, native)
+    });
     let expected = [
         (error, 5, 1, 5),
         (error, 5, 1, 5),
@@ -58,18 +72,40 @@ pub fn reports_every_crash(board: &Board) {
     ];
     assert_eq!(actual, expected, "{}", board.machine);
 
-    assert_eq!((&*records[0].args, records[0].time), (&[1, u32::MAX][..], 42));
+    assert_eq!(
+        (&*records[0].args, records[0].time),
+        (&[1, u32::MAX][..], 42)
+    );
     let function = |record: &Record| elf.function_at(record.site).unwrap_or_default();
-    assert!(records[..3].iter().all(|record| function(record).contains("three_call_sites")), "{records:x?}");
-    assert!(function(&records[6]).contains("undefined_instruction"), "{:x?}", records[6]);
+    assert!(
+        records[..3]
+            .iter()
+            .all(|record| function(record).contains("three_call_sites")),
+        "{records:x?}"
+    );
+    assert!(
+        function(&records[6]).contains("undefined_instruction"),
+        "{:x?}",
+        records[6]
+    );
 
     let hash = |hash: u32, word: &[u8; 4]| {
         (hash.rotate_left(5) ^ u32::from_le_bytes(*word)).wrapping_mul(0x9e37_79b1)
     };
-    assert_eq!(*records[3].args, [7, elf.section(".text").as_chunks().0.iter().fold(0, hash)]);
+    assert_eq!(
+        *records[3].args,
+        [7, elf.section(".text").as_chunks().0.iter().fold(0, hash)]
+    );
 
-    let [line, _, file, len] = *records[4].args else { panic!("{:?}", records[4]) };
+    let [line, _, file, len] = *records[4].args else {
+        panic!("{:?}", records[4])
+    };
     assert_eq!(elf.bytes_at(file, len), Some(&b"src/bin/crash.rs"[..]));
     let source = read("tests/firmware/rust/src/bin/crash.rs");
-    assert!(source.lines().nth(line as usize - 1).is_some_and(|line| line.contains("the first boot panics")));
+    assert!(
+        source
+            .lines()
+            .nth(line as usize - 1)
+            .is_some_and(|line| line.contains("the first boot panics"))
+    );
 }

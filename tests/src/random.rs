@@ -52,6 +52,9 @@ impl Random {
             record.dropped = self.number();
         }
         let args: Vec<_> = (0..self.below(5)).map(|_| self.number()).collect();
-        Record { args: Args::from_slice(&args).expect("at most four"), ..record }
+        Record {
+            args: Args::from_slice(&args).expect("at most four"),
+            ..record
+        }
     }
 }

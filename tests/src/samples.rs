@@ -26,16 +26,29 @@ fn sample(
     code: &'static str,
     message: &'static str,
 ) -> Sample {
-    Sample { decode, bytes: bytes.as_ref().to_vec(), code, message, closes: false, framed: true }
+    Sample {
+        decode,
+        bytes: bytes.as_ref().to_vec(),
+        code,
+        message,
+        closes: false,
+        framed: true,
+    }
 }
 
 impl Sample {
     fn closing(self) -> Sample {
-        Sample { closes: true, ..self }
+        Sample {
+            closes: true,
+            ..self
+        }
     }
 
     fn unframed(self) -> Sample {
-        Sample { framed: false, ..self }
+        Sample {
+            framed: false,
+            ..self
+        }
     }
 }
 
@@ -51,10 +64,17 @@ pub fn by_system() -> [(&'static str, Vec<Sample>); 7] {
         ("sqlstate", sqlstate_samples()),
         (
             "web",
-            [grpc_samples(), http_samples(), tls_samples(), http2_samples(), quic_samples(), mqtt_samples()]
-                .into_iter()
-                .flatten()
-                .collect(),
+            [
+                grpc_samples(),
+                http_samples(),
+                tls_samples(),
+                http2_samples(),
+                quic_samples(),
+                mqtt_samples(),
+            ]
+            .into_iter()
+            .flatten()
+            .collect(),
         ),
     ]
 }
@@ -62,7 +82,10 @@ pub fn by_system() -> [(&'static str, Vec<Sample>); 7] {
 /// Decodes hexadecimal digits, ignoring all other characters.
 pub fn hex(text: &str) -> Vec<u8> {
     let digits: Vec<u32> = text.chars().filter_map(|c| c.to_digit(16)).collect();
-    digits.chunks(2).map(|pair| (pair[0] * 16 + pair[1]) as u8).collect()
+    digits
+        .chunks(2)
+        .map(|pair| (pair[0] * 16 + pair[1]) as u8)
+        .collect()
 }
 
 /// Decodes a message from a current dqlite server.
@@ -114,19 +137,49 @@ fn fauna_200(body: &[u8]) -> Decoded<'_> {
 /// Fluss error frames and a success frame.
 fn fluss_samples() -> Vec<Sample> {
     vec![
-        sample(fluss::frame, hex("00000007 01 00000005 082E"), "fluss:46", ""),
-        sample(fluss::frame, hex("00000010 01 00000005 08FFFFFFFFFFFFFFFFFF01"), "fluss:-1", ""),
+        sample(
+            fluss::frame,
+            hex("00000007 01 00000005 082E"),
+            "fluss:46",
+            "",
+        ),
+        sample(
+            fluss::frame,
+            hex("00000010 01 00000005 08FFFFFFFFFFFFFFFFFF01"),
+            "fluss:-1",
+            "",
+        ),
         sample(fluss::frame, hex("00000003 02 082E"), "fluss:46", "").closing(),
         sample(fluss::frame, hex("00000005 00 00000005"), "", ""),
-        sample(fluss::frame, hex("0000000c 01 00000005 0801 1203 6f6f70"), "fluss:1", "oop"),
-        sample(fluss::frame, hex("00000008 01 00000005 08 8f4e"), "fluss:9999", ""),
+        sample(
+            fluss::frame,
+            hex("0000000c 01 00000005 0801 1203 6f6f70"),
+            "fluss:1",
+            "oop",
+        ),
+        sample(
+            fluss::frame,
+            hex("00000008 01 00000005 08 8f4e"),
+            "fluss:9999",
+            "",
+        ),
     ]
 }
 
 /// Well-formed and misframed dqlite messages, as observed with versions 1.11.1 and 1.18.6.
 fn dqlite_samples() -> Vec<Sample> {
     let names = [5, word("a"), word("b"), word("c"), word("d"), word("e")];
-    let rows = [2, word("jj"), word("kk"), 0x11, word("x"), 2, 0x11, word("y"), 2];
+    let rows = [
+        2,
+        word("jj"),
+        word("kk"),
+        0x11,
+        word("x"),
+        2,
+        0x11,
+        word("y"),
+        2,
+    ];
     vec![
         sample(
             wire,
@@ -136,21 +189,56 @@ fn dqlite_samples() -> Vec<Sample> {
             "dqlite:1@32",
             "near \"SELEC\": syntax error",
         ),
-        sample(wire, failure(&[], 10506, "disk I/O error"), "dqlite:10506@16", "disk I/O error"),
-        sample(wire, failure(&[], 10506, "leadership lost"), "dqlite:10506", "leadership lost"),
-        sample(wire, failure(&[], 12, "no database opened"), "dqlite:12@1", "no database opened"),
-        sample(wire, failure(&[], 5, "database is locked"), "dqlite:5@16", "database is locked"),
-        sample(wire, failure(&[], 0, "empty statement"), "dqlite:0@16", "empty statement"),
+        sample(
+            wire,
+            failure(&[], 10506, "disk I/O error"),
+            "dqlite:10506@16",
+            "disk I/O error",
+        ),
+        sample(
+            wire,
+            failure(&[], 10506, "leadership lost"),
+            "dqlite:10506",
+            "leadership lost",
+        ),
+        sample(
+            wire,
+            failure(&[], 12, "no database opened"),
+            "dqlite:12@1",
+            "no database opened",
+        ),
+        sample(
+            wire,
+            failure(&[], 5, "database is locked"),
+            "dqlite:5@16",
+            "database is locked",
+        ),
+        sample(
+            wire,
+            failure(&[], 0, "empty statement"),
+            "dqlite:0@16",
+            "empty statement",
+        ),
         sample(wire, failure(&[], 4242, "?"), "dqlite:4242@1", "?"),
         sample(wire, failure(&[], 1, ""), "dqlite:1@1", ""),
-        sample(legacy, failure(&[], 8202, "not leader"), "dqlite:8202@2", "not leader"),
+        sample(
+            legacy,
+            failure(&[], 8202, "not leader"),
+            "dqlite:8202@2",
+            "not leader",
+        ),
         sample(
             wire,
             failure(&names, 2067, "UNIQUE constraint failed: t.e"),
             "dqlite:2067@1",
             "UNIQUE constraint failed: t.e",
         ),
-        sample(wire, failure(&rows, 1, "malformed JSON"), "dqlite:1@1", "malformed JSON"),
+        sample(
+            wire,
+            failure(&rows, 1, "malformed JSON"),
+            "dqlite:1@1",
+            "malformed JSON",
+        ),
         sample(wire, hex("01000000 04000000 0000000000000000"), "", ""),
     ]
 }
@@ -161,17 +249,54 @@ fn zookeeper_samples() -> Vec<Sample> {
     let password = "00000010 00000000000000000000000000000000 00";
     let header = "00000001 0000000000000020 00000000";
     let failed = "ffffffff0000000000 00000000 ffffffff00ffffff99 ffffff99 ffffffff00fffffffe fffffffe ffffffff01ffffffff";
-    let created =
-        "00000001 00 00000000 00000002 2f61 00000002 00 00000000 0000000d 00 00000000 ffffffff01ffffffff";
-    let read = "ffffffff00ffffff9b ffffff9b 00000008 00 00000000 00000001 00000001 61 ffffffff01ffffffff";
+    let created = "00000001 00 00000000 00000002 2f61 00000002 00 00000000 0000000d 00 00000000 ffffffff01ffffffff";
+    let read =
+        "ffffffff00ffffff9b ffffff9b 00000008 00 00000000 00000001 00000001 61 ffffffff01ffffffff";
     vec![
-        sample(zookeeper::reply, reply("00000001 0000000000000020 ffffff9b"), "zookeeper:-101", ""),
-        sample(zookeeper::reply, reply("fffffffc 0000000000000000 ffffff8d"), "zookeeper:-115", "").closing(),
-        sample(zookeeper::reply, reply("00000001 ffffffffffffffff fffffffa"), "zookeeper:-6", "").closing(),
-        sample(zookeeper::reply, reply("00000001 0000000000000020 fffffffa"), "zookeeper:-6", ""),
-        sample(zookeeper::reply, reply("00000001 0000000000000020 00000000"), "", ""),
-        sample(zookeeper::reply, reply("ffffffff 0000000000000020 00000000 00000001 00000003"), "", ""),
-        sample(zookeeper::reply, reply("00000001 0000000000000020 ffff0000"), "zookeeper:-65536", ""),
+        sample(
+            zookeeper::reply,
+            reply("00000001 0000000000000020 ffffff9b"),
+            "zookeeper:-101",
+            "",
+        ),
+        sample(
+            zookeeper::reply,
+            reply("fffffffc 0000000000000000 ffffff8d"),
+            "zookeeper:-115",
+            "",
+        )
+        .closing(),
+        sample(
+            zookeeper::reply,
+            reply("00000001 ffffffffffffffff fffffffa"),
+            "zookeeper:-6",
+            "",
+        )
+        .closing(),
+        sample(
+            zookeeper::reply,
+            reply("00000001 0000000000000020 fffffffa"),
+            "zookeeper:-6",
+            "",
+        ),
+        sample(
+            zookeeper::reply,
+            reply("00000001 0000000000000020 00000000"),
+            "",
+            "",
+        ),
+        sample(
+            zookeeper::reply,
+            reply("ffffffff 0000000000000020 00000000 00000001 00000003"),
+            "",
+            "",
+        ),
+        sample(
+            zookeeper::reply,
+            reply("00000001 0000000000000020 ffff0000"),
+            "zookeeper:-65536",
+            "",
+        ),
         sample(
             zookeeper::connect,
             reply(&format!("00000000 00000000 0000000000000000 {password}")),
@@ -179,11 +304,36 @@ fn zookeeper_samples() -> Vec<Sample> {
             "",
         )
         .closing(),
-        sample(zookeeper::connect, reply(&format!("00000000 00001f40 0100000000000001 {password}")), "", ""),
-        sample(zookeeper::connect, reply("00000000 0000000000000000 ffffff89"), "zookeeper:-119", ""),
-        sample(zookeeper::multi, reply(&format!("{header} {failed}")), "zookeeper:-103@1", ""),
-        sample(zookeeper::multi, reply(&format!("{header} {created}")), "", ""),
-        sample(zookeeper::multi_read, reply(&format!("{header} {read}")), "zookeeper:-101", ""),
+        sample(
+            zookeeper::connect,
+            reply(&format!("00000000 00001f40 0100000000000001 {password}")),
+            "",
+            "",
+        ),
+        sample(
+            zookeeper::connect,
+            reply("00000000 0000000000000000 ffffff89"),
+            "zookeeper:-119",
+            "",
+        ),
+        sample(
+            zookeeper::multi,
+            reply(&format!("{header} {failed}")),
+            "zookeeper:-103@1",
+            "",
+        ),
+        sample(
+            zookeeper::multi,
+            reply(&format!("{header} {created}")),
+            "",
+            "",
+        ),
+        sample(
+            zookeeper::multi_read,
+            reply(&format!("{header} {read}")),
+            "zookeeper:-101",
+            "",
+        ),
     ]
 }
 
@@ -212,10 +362,21 @@ fn nats_samples() -> Vec<Sample> {
             r#"Permissions Violation for Publish to "it's.X""#,
         ),
         sample(nats::line, "-ERR\r\n", "nats_err:0", "").closing(),
-        sample(nats::line, "-ERR 'Something New'\r\n", "nats_err:0", "Something New").closing(),
+        sample(
+            nats::line,
+            "-ERR 'Something New'\r\n",
+            "nats_err:0",
+            "Something New",
+        )
+        .closing(),
         sample(nats::line, "INFO {\"ldm\":true}\r\n", "", ""),
         sample(nats::headers, "NATS/1.0 503\r\n\r\n", "nats_status:503", ""),
-        sample(nats::headers, "NATS/1.0 503\r\nNats-Subject: nobody.home\r\n\r\n", "nats_status:503", ""),
+        sample(
+            nats::headers,
+            "NATS/1.0 503\r\nNats-Subject: nobody.home\r\n\r\n",
+            "nats_status:503",
+            "",
+        ),
         sample(nats::headers, "NATS/1.0503\r\n\r\n", "nats_status:503", ""),
         sample(
             nats::headers,
@@ -223,8 +384,18 @@ fn nats_samples() -> Vec<Sample> {
             "nats_status:409@3",
             "Exceeded MaxRequestBatch of 5",
         ),
-        sample(nats::headers, "NATS/1.0 418 I'm a teapot\r\n\r\n", "nats_status:418", "I'm a teapot"),
-        sample(nats::headers, "NATS/1.0 100 Idle Heartbeat\r\nNats-Last-Consumer: 1\r\n\r\n", "", ""),
+        sample(
+            nats::headers,
+            "NATS/1.0 418 I'm a teapot\r\n\r\n",
+            "nats_status:418",
+            "I'm a teapot",
+        ),
+        sample(
+            nats::headers,
+            "NATS/1.0 100 Idle Heartbeat\r\nNats-Last-Consumer: 1\r\n\r\n",
+            "",
+            "",
+        ),
         sample(nats::headers, "NATS/1.0\r\nA: b\r\n\r\n", "", ""),
         sample(
             nats::headers,
@@ -238,10 +409,30 @@ fn nats_samples() -> Vec<Sample> {
             "nats_micro:VALIDATION_ERROR",
             "",
         ),
-        sample(nats::headers, "NATS/1.0\r\nnats-service-error: oops\r\n\r\n", "nats_micro:0", "oops"),
-        sample(nats::jetstream, js, "jetstream:10059@404", "stream not found"),
-        sample(nats::jetstream, r#"{"error":{"code":503}}"#, "jetstream:0@503", ""),
-        sample(nats::jetstream, r#"{"error":"stream not found"}"#, "jetstream:10059", "stream not found"),
+        sample(
+            nats::headers,
+            "NATS/1.0\r\nnats-service-error: oops\r\n\r\n",
+            "nats_micro:0",
+            "oops",
+        ),
+        sample(
+            nats::jetstream,
+            js,
+            "jetstream:10059@404",
+            "stream not found",
+        ),
+        sample(
+            nats::jetstream,
+            r#"{"error":{"code":503}}"#,
+            "jetstream:0@503",
+            "",
+        ),
+        sample(
+            nats::jetstream,
+            r#"{"error":"stream not found"}"#,
+            "jetstream:10059",
+            "stream not found",
+        ),
         sample(
             nats::jetstream,
             r#"{"code":404,"description":"consumer not found"}"#,
@@ -267,10 +458,30 @@ fn fauna_samples() -> Vec<Sample> {
             "fauna:abort@400",
             "no",
         ),
-        sample(fauna_503, r#"{"error":{"code":"time_out","message":"late"}}"#, "fauna:time_out@503", "late"),
-        sample(fauna_503, r#"{"error":"internal server error"}"#, "fauna:0@503", "internal server error"),
-        sample(fauna_400, r#"{"error":{"message":"schema"}}"#, "fauna:0@400", "schema"),
-        sample(fauna_400, r#"{"code":"unauthorized","message":"m"}"#, "fauna:unauthorized@400", "m"),
+        sample(
+            fauna_503,
+            r#"{"error":{"code":"time_out","message":"late"}}"#,
+            "fauna:time_out@503",
+            "late",
+        ),
+        sample(
+            fauna_503,
+            r#"{"error":"internal server error"}"#,
+            "fauna:0@503",
+            "internal server error",
+        ),
+        sample(
+            fauna_400,
+            r#"{"error":{"message":"schema"}}"#,
+            "fauna:0@400",
+            "schema",
+        ),
+        sample(
+            fauna_400,
+            r#"{"code":"unauthorized","message":"m"}"#,
+            "fauna:unauthorized@400",
+            "m",
+        ),
         sample(
             fauna_400,
             r#"{"errors":[{"code":"not found","description":"d"}]}"#,
@@ -292,7 +503,12 @@ fn fauna_samples() -> Vec<Sample> {
             "m",
         )
         .closing(),
-        sample(fauna::event, "{\"type\":\"status\",\"txn_ts\":1}\r\n", "", ""),
+        sample(
+            fauna::event,
+            "{\"type\":\"status\",\"txn_ts\":1}\r\n",
+            "",
+            "",
+        ),
     ]
 }
 
@@ -332,9 +548,15 @@ fn grpc_samples() -> Vec<Sample> {
 
 /// HTTP/1 responses from nginx 1.22.1 and other servers.
 fn http_samples() -> Vec<Sample> {
-    let busy = "HTTP/1.1 503 Service Temporarily Unavailable\r\nServer: nginx\r\nRetry-After: 3\r\n\r\n";
+    let busy =
+        "HTTP/1.1 503 Service Temporarily Unavailable\r\nServer: nginx\r\nRetry-After: 3\r\n\r\n";
     vec![
-        sample(http::response, busy, "http:503", "Service Temporarily Unavailable"),
+        sample(
+            http::response,
+            busy,
+            "http:503",
+            "Service Temporarily Unavailable",
+        ),
         sample(
             http::response,
             "HTTP/1.1 413 Content Too Large\r\nconnection: x, Close\r\n\r\n",
@@ -342,7 +564,13 @@ fn http_samples() -> Vec<Sample> {
             "Content Too Large",
         )
         .closing(),
-        sample(http::response, "HTTP/1.0 404 Not Found\r\n\r\n", "http:404", "Not Found").closing(),
+        sample(
+            http::response,
+            "HTTP/1.0 404 Not Found\r\n\r\n",
+            "http:404",
+            "Not Found",
+        )
+        .closing(),
         sample(
             http::response,
             "HTTP/1.0 404 Not Found\r\nConnection: keep-alive\r\n\r\n",
@@ -350,11 +578,31 @@ fn http_samples() -> Vec<Sample> {
             "Not Found",
         ),
         sample(http::response, "HTTP/1.1 504\n\n", "http:504", ""),
-        sample(http::response, "HTTP/2 307 \r\nlocation: /b\r\n\r\n", "http:307", ""),
-        sample(http::response, "HTTP/1.1 599 What\r\n\r\n", "http:599", "What"),
-        sample(http::response, "HTTP/1.1 999 What\r\n\r\n", "http:999", "What"),
+        sample(
+            http::response,
+            "HTTP/2 307 \r\nlocation: /b\r\n\r\n",
+            "http:307",
+            "",
+        ),
+        sample(
+            http::response,
+            "HTTP/1.1 599 What\r\n\r\n",
+            "http:599",
+            "What",
+        ),
+        sample(
+            http::response,
+            "HTTP/1.1 999 What\r\n\r\n",
+            "http:999",
+            "What",
+        ),
         sample(http::response, "HTTP/1.1 100 Continue\r\n\r\n", "", ""),
-        sample(http::response, "HTTP/1.1 204 No Content\r\nDate: x\r\n\r\n", "", ""),
+        sample(
+            http::response,
+            "HTTP/1.1 204 No Content\r\nDate: x\r\n\r\n",
+            "",
+            "",
+        ),
     ]
 }
 
@@ -373,7 +621,10 @@ fn tls_samples() -> Vec<Sample> {
 
 /// Builds a PostgreSQL message from its type byte and its strings.
 fn postgres(letter: u8, texts: &[&str]) -> Vec<u8> {
-    let mut body: Vec<u8> = texts.iter().flat_map(|text| [text.as_bytes(), b"\0"].concat()).collect();
+    let mut body: Vec<u8> = texts
+        .iter()
+        .flat_map(|text| [text.as_bytes(), b"\0"].concat())
+        .collect();
     if matches!(letter, b'E' | b'N') {
         body.push(0);
     }
@@ -385,8 +636,10 @@ fn postgres(letter: u8, texts: &[&str]) -> Vec<u8> {
 
 /// PostgreSQL errors, notices that report an error, and other messages.
 fn sqlstate_samples() -> Vec<Sample> {
-    let by_zero = hex("45 00000041 53 4552524f5200 56 4552524f5200 43 323230313200 \
-         4d 6469766973696f6e206279207a65726f00 46 696e742e6300 4c 38343100 52 696e743464697600 00");
+    let by_zero = hex(
+        "45 00000041 53 4552524f5200 56 4552524f5200 43 323230313200 \
+         4d 6469766973696f6e206279207a65726f00 46 696e742e6300 4c 38343100 52 696e743464697600 00",
+    );
     let message = sqlstate::message;
     vec![
         sample(message, by_zero, "sqlstate:22012", "division by zero"),
@@ -397,7 +650,13 @@ fn sqlstate_samples() -> Vec<Sample> {
             "Verklemmung",
         ),
         // Servers before version 9.6 do not send the V field.
-        sample(message, postgres(b'E', &["SFATAL", "C57P01", "Mend"]), "sqlstate:57P01", "end").closing(),
+        sample(
+            message,
+            postgres(b'E', &["SFATAL", "C57P01", "Mend"]),
+            "sqlstate:57P01",
+            "end",
+        )
+        .closing(),
         sample(
             message,
             postgres(b'E', &["VFATAL", "C3D000", "Mno such database"]),
@@ -405,34 +664,99 @@ fn sqlstate_samples() -> Vec<Sample> {
             "no such database",
         )
         .closing(),
-        sample(message, postgres(b'E', &["VERROR", "C53100", "Mfull"]), "sqlstate:53100@2", "full"),
-        sample(message, postgres(b'E', &["VPANIC", "C53100", "Mfull"]), "sqlstate:53100", "full").closing(),
+        sample(
+            message,
+            postgres(b'E', &["VERROR", "C53100", "Mfull"]),
+            "sqlstate:53100@2",
+            "full",
+        ),
+        sample(
+            message,
+            postgres(b'E', &["VPANIC", "C53100", "Mfull"]),
+            "sqlstate:53100",
+            "full",
+        )
+        .closing(),
         // An unlisted code in a known class, a code in an unknown class, an invalid code, and no code.
-        sample(message, postgres(b'E', &["VERROR", "C23999", "M"]), "sqlstate:23999", ""),
-        sample(message, postgres(b'E', &["VERROR", "CHY000", "Mgeneral"]), "sqlstate:HY000", "general"),
-        sample(message, postgres(b'E', &["VERROR", "C4000", "Mshort"]), "sqlstate:-1", "short"),
+        sample(
+            message,
+            postgres(b'E', &["VERROR", "C23999", "M"]),
+            "sqlstate:23999",
+            "",
+        ),
+        sample(
+            message,
+            postgres(b'E', &["VERROR", "CHY000", "Mgeneral"]),
+            "sqlstate:HY000",
+            "general",
+        ),
+        sample(
+            message,
+            postgres(b'E', &["VERROR", "C4000", "Mshort"]),
+            "sqlstate:-1",
+            "short",
+        ),
         sample(message, postgres(b'E', &[]), "sqlstate:-1", ""),
         // A user-defined function may raise an error with a success code.
-        sample(message, postgres(b'E', &["VERROR", "C02000", "Mnone"]), "sqlstate:P0001", "none"),
+        sample(
+            message,
+            postgres(b'E', &["VERROR", "C02000", "Mnone"]),
+            "sqlstate:P0001",
+            "none",
+        ),
         sample(
             message,
             postgres(
                 b'N',
-                &["VWARNING", "C01000", "Mcanceling wait for synchronous replication due to user request"],
+                &[
+                    "VWARNING",
+                    "C01000",
+                    "Mcanceling wait for synchronous replication due to user request",
+                ],
             ),
             "sqlstate:01000@7",
             "canceling wait for synchronous replication due to user request",
         ),
-        sample(message, postgres(b'N', &["VWARNING", "C57P02", "Mcrash"]), "sqlstate:57P02", "crash")
-            .closing(),
-        sample(message, postgres(b'N', &["VWARNING", "C25P01", "Mnone"]), "sqlstate:25P01@1", "none"),
-        sample(message, postgres(b'N', &["VNOTICE", "C42622", "Mcut"]), "", ""),
-        sample(message, postgres(b'N', &["VWARNING", "C01000", "Mother"]), "", ""),
+        sample(
+            message,
+            postgres(b'N', &["VWARNING", "C57P02", "Mcrash"]),
+            "sqlstate:57P02",
+            "crash",
+        )
+        .closing(),
+        sample(
+            message,
+            postgres(b'N', &["VWARNING", "C25P01", "Mnone"]),
+            "sqlstate:25P01@1",
+            "none",
+        ),
+        sample(
+            message,
+            postgres(b'N', &["VNOTICE", "C42622", "Mcut"]),
+            "",
+            "",
+        ),
+        sample(
+            message,
+            postgres(b'N', &["VWARNING", "C01000", "Mother"]),
+            "",
+            "",
+        ),
         sample(message, b"Z\0\0\0\x05E", "", ""),
         sample(message, postgres(b'C', &["ROLLBACK"]), "", ""),
-        sample(sqlstate::commit, postgres(b'C', &["ROLLBACK"]), "sqlstate:25P02@5", "ROLLBACK"),
+        sample(
+            sqlstate::commit,
+            postgres(b'C', &["ROLLBACK"]),
+            "sqlstate:25P02@5",
+            "ROLLBACK",
+        ),
         sample(sqlstate::commit, postgres(b'C', &["COMMIT"]), "", ""),
-        sample(sqlstate::commit, postgres(b'E', &["VERROR", "C40001", "Mlate"]), "sqlstate:40001", "late"),
+        sample(
+            sqlstate::commit,
+            postgres(b'E', &["VERROR", "C40001", "Mlate"]),
+            "sqlstate:40001",
+            "late",
+        ),
     ]
 }
 
@@ -447,21 +771,67 @@ fn connection(bytes: &[u8]) -> Decoded<'_> {
 /// HTTP/2 frames from h2 (PyPI) and nghttp2, decoded for stream 5 and for the whole connection.
 fn http2_samples() -> Vec<Sample> {
     let goaway = |last: u32, code: u32, debug: &str| {
-        let body = [&last.to_be_bytes()[..], &code.to_be_bytes()[..], debug.as_bytes()].concat();
-        [&(body.len() as u32).to_be_bytes()[1..], &[7, 0, 0, 0, 0, 0], &body].concat()
+        let body = [
+            &last.to_be_bytes()[..],
+            &code.to_be_bytes()[..],
+            debug.as_bytes(),
+        ]
+        .concat();
+        [
+            &(body.len() as u32).to_be_bytes()[1..],
+            &[7, 0, 0, 0, 0, 0],
+            &body,
+        ]
+        .concat()
     };
     vec![
-        sample(stream_5, hex("000004 03 00 00000005 00000007"), "http2:7@2", ""),
-        sample(stream_5, hex("000004 03 00 80000005 00000008"), "http2:8@2", ""),
-        sample(stream_5, hex("000004 03 00 00000005 00000002"), "http2:2@2", ""),
-        sample(stream_5, hex("000004 03 00 00000005 00000000"), "http2:0@2", ""),
-        sample(stream_5, hex("000004 03 00 00000005 ffffffff"), "http2:-1@2", ""),
+        sample(
+            stream_5,
+            hex("000004 03 00 00000005 00000007"),
+            "http2:7@2",
+            "",
+        ),
+        sample(
+            stream_5,
+            hex("000004 03 00 80000005 00000008"),
+            "http2:8@2",
+            "",
+        ),
+        sample(
+            stream_5,
+            hex("000004 03 00 00000005 00000002"),
+            "http2:2@2",
+            "",
+        ),
+        sample(
+            stream_5,
+            hex("000004 03 00 00000005 00000000"),
+            "http2:0@2",
+            "",
+        ),
+        sample(
+            stream_5,
+            hex("000004 03 00 00000005 ffffffff"),
+            "http2:-1@2",
+            "",
+        ),
         sample(stream_5, hex("000004 03 00 00000003 00000007"), "", ""), // another stream
-        sample(connection, hex("000004 03 00 00000003 00000007"), "http2:7@2", ""),
+        sample(
+            connection,
+            hex("000004 03 00 00000003 00000007"),
+            "http2:7@2",
+            "",
+        ),
         sample(stream_5, goaway(3, 0, ""), "http2:0@1", "").closing(),
         sample(stream_5, goaway(5, 0, ""), "", ""), // the response may still arrive
         sample(stream_5, goaway(0x7fff_ffff, 0, ""), "", ""),
-        sample(stream_5, goaway(5, 11, "too_many_pings"), "http2:11@3", "too_many_pings").closing(),
+        sample(
+            stream_5,
+            goaway(5, 11, "too_many_pings"),
+            "http2:11@3",
+            "too_many_pings",
+        )
+        .closing(),
         sample(stream_5, goaway(0x8000_0005, 7, ""), "http2:7@3", "").closing(),
         sample(connection, goaway(5, 0, "bye"), "http2:0@3", "bye").closing(),
         sample(connection, goaway(0, 99, ""), "http2:99@3", "").closing(),
@@ -490,7 +860,13 @@ fn mqtt_samples() -> Vec<Sample> {
         sample(new, hex("90 05 0001 00 01 8f"), "mqtt:143@2", ""),
         sample(new, hex("b0 04 0001 00 11"), "", ""),
         sample(new, hex("e0 01 9a"), "mqtt:154", "").closing(),
-        sample(new, hex("e0 0d 8b 0b 26 0001 61 0001 62 1f 0001 78"), "mqtt:139", "x").closing(),
+        sample(
+            new,
+            hex("e0 0d 8b 0b 26 0001 61 0001 62 1f 0001 78"),
+            "mqtt:139",
+            "x",
+        )
+        .closing(),
         sample(new, hex("e0 00"), "", ""),
         sample(new, hex("30 05 0001 61 00 78"), "", ""), // PUBLISH
         sample(new, hex("d0 00"), "", ""),               // PINGRESP
@@ -505,7 +881,13 @@ fn quic_samples() -> Vec<Sample> {
         sample(quic::frame, hex("1c 4178 06 00"), "tls_alert:120", "").closing(),
         sample(quic::frame, hex("1c 41ff 06 00"), "tls_alert:255", "").closing(),
         sample(quic::frame, hex("1c 80000010 00 4001 78"), "quic:16", "x").closing(),
-        sample(quic::frame, hex("1c c000000080000000 00 00"), "quic:2147483647", "").closing(),
+        sample(
+            quic::frame,
+            hex("1c c000000080000000 00 00"),
+            "quic:2147483647",
+            "",
+        )
+        .closing(),
         sample(quic::frame, hex("1d 4100 03 627965"), "http3:256@3", "bye").closing(),
         sample(quic::frame, hex("1d 410b 00"), "http3:267@3", "").closing(),
         sample(quic::frame, hex("1d 21 00"), "http3:33@3", "").closing(), // a reserved code, sent to exercise unknown-code handling
@@ -520,10 +902,17 @@ fn quic_samples() -> Vec<Sample> {
 /// copies.
 #[must_use]
 pub fn err_lines() -> Vec<String> {
-    let mut lines = vec!["-ERR\r\n".to_owned(), "-err ''\r\n".to_owned(), "-ERR 'it''s new'\r\n".to_owned()];
+    let mut lines = vec![
+        "-ERR\r\n".to_owned(),
+        "-err ''\r\n".to_owned(),
+        "-ERR 'it''s new'\r\n".to_owned(),
+    ];
     for row in derrno::nats_err::TABLE.rows() {
         for filling in ["a", "it's \"x\" (sid", "", "foo.bar, too many tokens"] {
-            let parts = row.name().split('{').map(|part| part.split_once('}').map_or(part, |(_, rest)| rest));
+            let parts = row
+                .name()
+                .split('{')
+                .map(|part| part.split_once('}').map_or(part, |(_, rest)| rest));
             let text = parts.collect::<Vec<_>>().join(filling);
             lines.extend([
                 format!("-ERR '{text}'\r\n"),

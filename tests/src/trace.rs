@@ -33,7 +33,12 @@ pub fn costs(program: &Path) -> BTreeMap<String, Cost> {
         &["-singlestep"]
     };
     let path = trace.to_str().expect("a UTF-8 path");
-    let names = BOARDS[0].run_with(program, &[step, &["-d", "exec,nochain", "-D", path]].concat()).host;
+    let names = BOARDS[0]
+        .run_with(
+            program,
+            &[step, &["-d", "exec,nochain", "-D", path]].concat(),
+        )
+        .host;
     let names = String::from_utf8(names).expect("the names are UTF-8");
 
     let elf = Elf::read(program);
@@ -57,12 +62,18 @@ pub fn costs(program: &Path) -> BTreeMap<String, Cost> {
             }
         }
     }
-    assert_eq!(measurements.len(), names.lines().count(), "each measurement has one name");
+    assert_eq!(
+        measurements.len(),
+        names.lines().count(),
+        "each measurement has one name"
+    );
 
     let mut costs = BTreeMap::<String, Cost>::new();
     for (name, cost) in names.lines().zip(&measurements).skip(1) {
         let highest = costs.entry(name.to_owned()).or_default();
-        highest.instructions = highest.instructions.max(cost.instructions - measurements[0].instructions);
+        highest.instructions = highest
+            .instructions
+            .max(cost.instructions - measurements[0].instructions);
         highest.masked = highest.masked.max(cost.masked);
     }
     costs

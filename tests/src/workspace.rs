@@ -7,7 +7,10 @@ use std::sync::OnceLock;
 /// Resolves a path relative to the workspace root.
 #[must_use]
 pub fn root(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("tests/ is inside the workspace").join(path)
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .parent()
+        .expect("tests/ is inside the workspace")
+        .join(path)
 }
 
 /// Reads a text file. `path` is relative to the workspace root.
@@ -29,7 +32,10 @@ pub fn scratch(name: &str) -> PathBuf {
 /// Returns a path under `target/` that persists between runs, for artifacts that are slow to build.
 #[must_use]
 pub fn target_path(name: &str) -> PathBuf {
-    scratch_root().parent().expect("the target directory").join(name)
+    scratch_root()
+        .parent()
+        .expect("the target directory")
+        .join(name)
 }
 
 fn scratch_root() -> PathBuf {
@@ -42,7 +48,11 @@ fn scratch_root() -> PathBuf {
 #[must_use]
 pub fn prepared(path: &str, make_target: &str) -> PathBuf {
     let path = target_path(path);
-    assert!(path.exists(), "{} is missing; run `make {make_target}`", path.display());
+    assert!(
+        path.exists(),
+        "{} is missing; run `make {make_target}`",
+        path.display()
+    );
     path
 }
 
@@ -66,7 +76,9 @@ pub fn install(destination: &Path, options: &[&str]) {
 /// Runs a make target with `DESTDIR` set to `destination`, using the prebuilt [`library`] and [`tool`].
 pub fn make(target: &str, destination: &Path, options: &[&str]) {
     let mut make = Command::new("make");
-    make.current_dir(root("")).args(["-s", target]).args(options);
+    make.current_dir(root(""))
+        .args(["-s", target])
+        .args(options);
     library();
     make.arg(format!("DESTDIR={}", destination.display()));
     run(make.arg(format!("TOOL={}", tool().display())));
@@ -77,10 +89,17 @@ pub fn installed(out: &Path) -> Vec<String> {
     install(out, &["PREFIX=/opt/derrno"]);
     let lib = out.join("opt/derrno/lib");
     let mut flags = Command::new("pkg-config");
-    let flags =
-        stdout(flags.env("PKG_CONFIG_PATH", lib.join("pkgconfig")).args(["--cflags", "--libs", "derrno"]));
+    let flags = stdout(
+        flags
+            .env("PKG_CONFIG_PATH", lib.join("pkgconfig"))
+            .args(["--cflags", "--libs", "derrno"]),
+    );
     let rpath = format!("-Wl,-rpath,{}", lib.display());
-    flags.split_whitespace().map(String::from).chain([rpath]).collect()
+    flags
+        .split_whitespace()
+        .map(String::from)
+        .chain([rpath])
+        .collect()
 }
 
 /// Returns the interpreter of a Python environment that contains derrno and the packages in tests/setup/requirements.txt
@@ -93,12 +112,19 @@ pub fn python() -> &'static Path {
 /// Returns the derrno wheel that is installed in [`python`].
 #[must_use]
 pub fn wheel() -> PathBuf {
-    let wheels = python().ancestors().nth(3).expect("the target directory").join("wheels");
+    let wheels = python()
+        .ancestors()
+        .nth(3)
+        .expect("the target directory")
+        .join("wheels");
     let name = format!("derrno-{}-", env!("CARGO_PKG_VERSION"));
-    let files = std::fs::read_dir(&wheels).expect("`make setup-test` creates it").filter_map(Result::ok);
-    let wheel = files
-        .map(|file| file.path())
-        .find(|path| path.file_name().is_some_and(|file| file.to_string_lossy().starts_with(&name)));
+    let files = std::fs::read_dir(&wheels)
+        .expect("`make setup-test` creates it")
+        .filter_map(Result::ok);
+    let wheel = files.map(|file| file.path()).find(|path| {
+        path.file_name()
+            .is_some_and(|file| file.to_string_lossy().starts_with(&name))
+    });
     wheel.unwrap_or_else(|| panic!("{}: no wheel", wheels.display()))
 }
 
@@ -168,7 +194,8 @@ pub fn nats_server() -> Command {
     }
 }
 
-const SETUP_HINT: &str = "run `make setup-test` or, for the tests of `make verify`, `make setup-verify`";
+const SETUP_HINT: &str =
+    "run `make setup-test` or, for the tests of `make verify`, `make setup-verify`";
 
 /// Panics with a setup hint when a program could not be started.
 pub fn missing(command: &Command, error: &std::io::Error) -> ! {
@@ -177,12 +204,19 @@ pub fn missing(command: &Command, error: &std::io::Error) -> ! {
 
 /// Runs a program, and panics with its output if it fails.
 pub fn run(command: &mut Command) -> Output {
-    let output = command.output().unwrap_or_else(|error| missing(command, &error));
-    let [stdout, stderr] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
+    let output = command
+        .output()
+        .unwrap_or_else(|error| missing(command, &error));
+    let [stdout, stderr] =
+        [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
     let lacks_module = stderr.contains("ModuleNotFoundError");
     let hint = if lacks_module { SETUP_HINT } else { "" };
     // Standard error comes first, so that the cause survives when a CI service truncates the message.
-    assert!(output.status.success(), "{command:?}: {}\n{stderr}{stdout}{hint}", output.status);
+    assert!(
+        output.status.success(),
+        "{command:?}: {}\n{stderr}{stdout}{hint}",
+        output.status
+    );
     output
 }
 

@@ -11,10 +11,20 @@ fn the_headers_have_at_most_130_public_functions() {
     let mut public = headers::functions();
     public.retain(|name, _| !name.ends_with('_'));
     for domain in derrno_codes::definitions() {
-        assert!(public.remove(&format!("derrno_{}_classify", domain.name)).is_some(), "{}", domain.name);
+        assert!(
+            public
+                .remove(&format!("derrno_{}_classify", domain.name))
+                .is_some(),
+            "{}",
+            domain.name
+        );
     }
     println!("{} public functions", public.len());
-    assert!(public.contains_key("derrno_from_libpq") && public.len() <= 130, "{:?}", public.keys());
+    assert!(
+        public.contains_key("derrno_from_libpq") && public.len() <= 130,
+        "{:?}",
+        public.keys()
+    );
 }
 
 #[test]
@@ -22,7 +32,10 @@ fn every_header_states_its_license() {
     let line = format!("SPDX-License-Identifier: {}", env!("CARGO_PKG_LICENSE"));
     for header in headers::all() {
         assert!(
-            read(&format!("include/{header}")).lines().take(2).any(|text| text.contains(&line)),
+            read(&format!("include/{header}"))
+                .lines()
+                .take(2)
+                .any(|text| text.contains(&line)),
             "{header}"
         );
     }
@@ -36,27 +49,45 @@ fn a_context_cannot_be_mistaken_for_a_code() {
             &out,
             &[(
                 "f.c",
-                &format!("#include <derrno/dqlite.h>\nvoid f(struct derrno_code *c) {{ {statement}; }}\n"),
+                &format!(
+                    "#include <derrno/dqlite.h>\nvoid f(struct derrno_code *c) {{ {statement}; }}\n"
+                ),
             )],
         );
         let mut cc = Command::new("cc");
-        cc.args(["-fsyntax-only", "-I"]).arg(root("include")).args(flags).arg(out.join("f.c"));
+        cc.args(["-fsyntax-only", "-I"])
+            .arg(root("include"))
+            .args(flags)
+            .arg(out.join("f.c"));
         cc.output().expect("cc runs").status.success()
     };
     let (code, context) = ("DERRNO_DQLITE_ERROR", "DERRNO_DQLITE_CONTEXT_WIRE");
     for (statement, right, wrong) in [
-        ("*c = derrno_from_native(DERRNO_DOMAIN_DQLITE, @)", code, context),
+        (
+            "*c = derrno_from_native(DERRNO_DOMAIN_DQLITE, @)",
+            code,
+            context,
+        ),
         ("*c = derrno_with_context(*c, @)", context, code),
         ("c->context = @", context, code),
         ("(void)(c->native == @)", code, context),
         ("derrno_decode_dqlite(@, NULL, 0, NULL, 0)", context, code),
     ] {
         assert!(compiles(&[], &statement.replace('@', right)), "{statement}");
-        assert!(!compiles(&[], &statement.replace('@', wrong)), "{statement}");
+        assert!(
+            !compiles(&[], &statement.replace('@', wrong)),
+            "{statement}"
+        );
     }
     // A positional initializer would put the number into the context and leave the native code at 0, which often means
     // success.
     let positional = "struct derrno_code code = {DERRNO_DOMAIN_DQLITE, @}; *c = code";
-    assert!(compiles(&["-Wall", "-Werror"], &positional.replace('@', "{0}, 5")));
-    assert!(!compiles(&["-Wall", "-Werror"], &positional.replace('@', "5")));
+    assert!(compiles(
+        &["-Wall", "-Werror"],
+        &positional.replace('@', "{0}, 5")
+    ));
+    assert!(!compiles(
+        &["-Wall", "-Werror"],
+        &positional.replace('@', "5")
+    ));
 }

@@ -16,7 +16,9 @@ fn row(domain: Domain, line: &Line) -> Option<Row> {
         native => native.parse().expect("a number"),
     };
     match (get(line, "context"), text) {
-        ("", "") => table.rows().find(|row| row.native() == native && matches_name(row, name)),
+        ("", "") => table
+            .rows()
+            .find(|row| row.native() == native && matches_name(row, name)),
         ("", text) => table.by_text(Some(native), text.as_bytes()),
         (context, _) => table.row_in(native, context.parse().expect("a number")),
     }
@@ -25,14 +27,17 @@ fn row(domain: Domain, line: &Line) -> Option<Row> {
 /// If no package lists all codes of a domain, `upstream/<domain>.csv` contains a list transcribed from upstream's source.
 #[test]
 fn transcribed_lists_and_tables_agree_in_both_directions() {
-    let lists = Domain::ALL.iter().map(|domain| (*domain, upstream(domain.name())));
+    let lists = Domain::ALL
+        .iter()
+        .map(|domain| (*domain, upstream(domain.name())));
     let lists: Vec<_> = lists.filter(|(_, lines)| !lines.is_empty()).collect();
     assert!(!lists.is_empty(), "no list was found");
     for (domain, lines) in lists {
         let mut seen = BTreeSet::new();
         for line in &lines {
             let at = get(line, "at");
-            let row = row(domain, line).unwrap_or_else(|| panic!("{at}: codes.csv has no such row"));
+            let row =
+                row(domain, line).unwrap_or_else(|| panic!("{at}: codes.csv has no such row"));
             seen.insert(row.index());
             let yes = |set: bool| if set { "yes" } else { "" };
             for (column, ours) in [
@@ -47,9 +52,18 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
             }
         }
         // Variants cannot be checked against a list that has only numbers and names.
-        let has_variants = ["context", "text"].iter().any(|column| lines[0].contains_key(*column));
-        for row in table(domain).rows().filter(|row| has_variants || row.context() == 0) {
-            assert!(seen.contains(&row.index()), "upstream/{domain}.csv has no line for {}", row.code());
+        let has_variants = ["context", "text"]
+            .iter()
+            .any(|column| lines[0].contains_key(*column));
+        for row in table(domain)
+            .rows()
+            .filter(|row| has_variants || row.context() == 0)
+        {
+            assert!(
+                seen.contains(&row.index()),
+                "upstream/{domain}.csv has no line for {}",
+                row.code()
+            );
         }
     }
 }
@@ -58,15 +72,21 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
 fn a_name_that_is_left_out_has_no_row() {
     for line in upstream("left-out") {
         let table = table(Domain::by_name(get(&line, "domain")).expect("a domain"));
-        assert!(table.by_name(get(&line, "name")).is_none(), "{}: the name has a row now", get(&line, "at"));
+        assert!(
+            table.by_name(get(&line, "name")).is_none(),
+            "{}: the name has a row now",
+            get(&line, "at")
+        );
     }
 }
 
 #[test]
 fn each_retry_difference_from_upstream_has_a_reason() {
     // Lines that name a client in the `by` column are checked by the `upstream` target, which runs that client.
-    let reasons: Vec<Line> =
-        upstream("retry").into_iter().filter(|line| get(line, "by").is_empty()).collect();
+    let reasons: Vec<Line> = upstream("retry")
+        .into_iter()
+        .filter(|line| get(line, "by").is_empty())
+        .collect();
     let (mut used, mut unexplained) = (BTreeSet::new(), Vec::new());
     for domain in Domain::ALL {
         for line in declared(*domain) {
@@ -75,8 +95,14 @@ fn each_retry_difference_from_upstream_has_a_reason() {
                 "false" => "no",
                 _ => continue,
             };
-            let key = (get(&line, "name"), get(&line, "context").parse().unwrap_or(0));
-            let row = table(*domain).rows().find(|row| (row.name(), row.context()) == key).expect("a row");
+            let key = (
+                get(&line, "name"),
+                get(&line, "context").parse().unwrap_or(0),
+            );
+            let row = table(*domain)
+                .rows()
+                .find(|row| (row.name(), row.context()) == key)
+                .expect("a row");
             let ours = retry_decision(row.verdict());
             let explains = |reason: &&Line| {
                 let (native, name) = (get(reason, "native"), get(reason, "name"));
@@ -86,7 +112,11 @@ fn each_retry_difference_from_upstream_has_a_reason() {
                     && (native.is_empty() || native == row.native().to_string())
                     && (matches_name(&row, name) || by_text() == Some(row))
             };
-            let found: Vec<_> = reasons.iter().filter(explains).map(|reason| get(reason, "at")).collect();
+            let found: Vec<_> = reasons
+                .iter()
+                .filter(explains)
+                .map(|reason| get(reason, "at"))
+                .collect();
             if ours != theirs && found.is_empty() {
                 unexplained.push(format!(
                     "{domain},{},{},{theirs},{ours},,<reason>",
@@ -97,10 +127,20 @@ fn each_retry_difference_from_upstream_has_a_reason() {
             used.extend(found);
         }
     }
-    assert!(unexplained.is_empty(), "add to the system's upstream/retry.csv:\n{}", unexplained.join("\n"));
-    let obsolete: Vec<_> =
-        reasons.iter().map(|line| get(line, "at")).filter(|at| !used.contains(at)).collect();
-    assert!(obsolete.is_empty(), "these lines no longer apply; remove them: {obsolete:#?}");
+    assert!(
+        unexplained.is_empty(),
+        "add to the system's upstream/retry.csv:\n{}",
+        unexplained.join("\n")
+    );
+    let obsolete: Vec<_> = reasons
+        .iter()
+        .map(|line| get(line, "at"))
+        .filter(|at| !used.contains(at))
+        .collect();
+    assert!(
+        obsolete.is_empty(),
+        "these lines no longer apply; remove them: {obsolete:#?}"
+    );
 }
 
 #[test]
@@ -122,7 +162,9 @@ fn each_kind_keeps_its_defaults_and_projections() {
             verdict.effect().name().into(),
             verdict.severity().name().into(),
         ];
-        let columns = ["number", "name", "family", "grpc", "http", "errno", "advice", "effect", "severity"];
+        let columns = [
+            "number", "name", "family", "grpc", "http", "errno", "advice", "effect", "severity",
+        ];
         for (column, ours) in columns.iter().zip(ours) {
             assert_eq!(ours, get(line, column), "kind {kind}: {column}");
         }

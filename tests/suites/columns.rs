@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use derrno::{Code, Domain, Row, Table, classify, status};
 
 fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows())
+    Domain::ALL
+        .iter()
+        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
 }
 
 #[test]
@@ -15,14 +17,22 @@ fn every_column_agrees_with_the_rows_in_every_context() {
     for definition in derrno_codes::definitions() {
         let domain = Domain::new(definition.number);
         let listed = definition.rows.iter().map(|row| row.native);
-        let natives: BTreeSet<i32> = listed.flat_map(|n| [n, n - 1, n + 256, n ^ i32::MIN]).collect();
+        let natives: BTreeSet<i32> = listed
+            .flat_map(|n| [n, n - 1, n + 256, n ^ i32::MIN])
+            .collect();
         let contexts = definition.rows.iter().map(|row| row.context);
         let named = definition.contexts.iter().map(|context| context.number);
         let contexts: BTreeSet<u16> = contexts.chain(named).chain([0, 404, u16::MAX]).collect();
-        for (native, context) in natives.iter().flat_map(|n| contexts.iter().map(move |c| (*n, *c))) {
+        for (native, context) in natives
+            .iter()
+            .flat_map(|n| contexts.iter().map(move |c| (*n, *c)))
+        {
             let code = Code::new(domain, native).in_context(context);
             let resolved = code.resolve();
-            let row = rows.get(&resolved).or_else(|| rows.get(&resolved.in_context(0))).copied();
+            let row = rows
+                .get(&resolved)
+                .or_else(|| rows.get(&resolved.in_context(0)))
+                .copied();
             let verdict = match row {
                 Some(row) => row.verdict(),
                 None if definition.status_is_context && context != 0 => status::fallback(context),
@@ -37,14 +47,28 @@ fn every_column_agrees_with_the_rows_in_every_context() {
                 row.map(|row| (row.name(), row.message())).unzip(),
                 "{code}"
             );
-            assert_eq!(code.name_with_nul().and_then(|name| name.strip_suffix('\0')), code.name(), "{code}");
             assert_eq!(
-                code.message_with_nul().and_then(|text| text.strip_suffix('\0')),
+                code.name_with_nul()
+                    .and_then(|name| name.strip_suffix('\0')),
+                code.name(),
+                "{code}"
+            );
+            assert_eq!(
+                code.message_with_nul()
+                    .and_then(|text| text.strip_suffix('\0')),
                 code.message(),
                 "{code}"
             );
-            assert_eq!(code.errno(), row.map_or(verdict.kind().errno(), |row| row.errno()), "{code}");
-            assert_eq!(code.parent(), row.and_then(|row| row.parent()).map(|row| row.code()), "{code}");
+            assert_eq!(
+                code.errno(),
+                row.map_or(verdict.kind().errno(), |row| row.errno()),
+                "{code}"
+            );
+            assert_eq!(
+                code.parent(),
+                row.and_then(|row| row.parent()).map(|row| row.code()),
+                "{code}"
+            );
             assert_eq!(code.closes(), row.is_some_and(|row| row.closes()), "{code}");
         }
     }
@@ -54,10 +78,20 @@ fn every_column_agrees_with_the_rows_in_every_context() {
 fn a_domain_finds_the_same_code_by_name_and_by_text_as_its_table() {
     for row in rows() {
         let (table, domain) = (row.table(), row.code().domain());
-        assert_eq!(domain.by_code_name(row.name()), table.by_name(row.name()).map(|row| row.code()));
-        let contexts = derrno_codes::domain(table.name()).expect("a built-in domain").contexts;
-        let patterns = contexts.iter().filter_map(|context| context.patterns.first());
-        for text in patterns.copied().chain([row.text(), row.name(), "length 1213486160"]) {
+        assert_eq!(
+            domain.by_code_name(row.name()),
+            table.by_name(row.name()).map(|row| row.code())
+        );
+        let contexts = derrno_codes::domain(table.name())
+            .expect("a built-in domain")
+            .contexts;
+        let patterns = contexts
+            .iter()
+            .filter_map(|context| context.patterns.first());
+        for text in patterns
+            .copied()
+            .chain([row.text(), row.name(), "length 1213486160"])
+        {
             let (native, text) = (Some(row.native()), text.as_bytes());
             assert_eq!(
                 domain.by_text(native, text),
@@ -71,8 +105,14 @@ fn a_domain_finds_the_same_code_by_name_and_by_text_as_its_table() {
 #[test]
 fn a_table_has_its_source_and_a_row_has_its_status() {
     for definition in derrno_codes::definitions() {
-        let table = Table::for_domain(Domain::new(definition.number)).expect("every system is enabled");
+        let table =
+            Table::for_domain(Domain::new(definition.number)).expect("every system is enabled");
         assert_eq!(table.source(), definition.source);
     }
-    assert_eq!(Code::new(Domain::JETSTREAM, 10037).row().map(|row| row.status()), Some(404));
+    assert_eq!(
+        Code::new(Domain::JETSTREAM, 10037)
+            .row()
+            .map(|row| row.status()),
+        Some(404)
+    );
 }

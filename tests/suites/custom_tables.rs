@@ -3,7 +3,8 @@
 
 use derrno::table::declare;
 use derrno::{
-    Advice, Code, Domain, Effect, Errno, Kind, Lost, Origin, RegisterError, Severity, Table, ToCode, Verdict,
+    Advice, Code, Domain, Effect, Errno, Kind, Lost, Origin, RegisterError, Severity, Table,
+    ToCode, Verdict,
 };
 use derrno_codes::{csv, custom};
 
@@ -27,7 +28,10 @@ enum ValveError<E> {
 type Error = ValveError<()>;
 
 fn rows(table: &'static Table) -> Vec<(Code, Verdict, &'static str, &'static str)> {
-    table.rows().map(|row| (row.code(), row.verdict(), row.name(), row.message())).collect()
+    table
+        .rows()
+        .map(|row| (row.code(), row.verdict(), row.name(), row.message()))
+        .collect()
 }
 
 #[test]
@@ -40,16 +44,27 @@ fn variant_has_its_declared_code_and_verdict() {
         .with_origin(Origin::CLIENT)
         .with_lost(Lost::HANDLE);
     assert_eq!((stuck.verdict(), stuck.name()), (verdict, "Stuck"));
-    assert_eq!(stuck.message(), r#"The "outer" valve {1} is stuck, or \ leaks; free it"#);
+    assert_eq!(
+        stuck.message(),
+        r#"The "outer" valve {1} is stuck, or \ leaks; free it"#
+    );
     assert_eq!(Code::from(stuck), Code::new(Domain::new(0xffff), i32::MAX));
 
     let timeout = Error::BusTimeout(());
-    assert_eq!((timeout.code().native(), timeout.message()), (i32::MIN, "bus timeout"));
-    assert_eq!(timeout.verdict(), Verdict::from_kind(Kind::TIMEOUT).with_origin(Origin::HOST));
+    assert_eq!(
+        (timeout.code().native(), timeout.message()),
+        (i32::MIN, "bus timeout")
+    );
+    assert_eq!(
+        timeout.verdict(),
+        Verdict::from_kind(Kind::TIMEOUT).with_origin(Origin::HOST)
+    );
     assert_eq!(Error::Idle.verdict(), Verdict::OK);
 
     for error in [Error::Stuck { position: 0 }, timeout, Error::Idle] {
-        let row = Error::table().row(error.code().native()).expect("every variant has a row");
+        let row = Error::table()
+            .row(error.code().native())
+            .expect("every variant has a row");
         assert_eq!(
             (row.verdict(), row.name(), row.message()),
             (error.verdict(), error.name(), error.message())
@@ -60,7 +75,8 @@ fn variant_has_its_declared_code_and_verdict() {
 
 #[test]
 fn the_export_describes_the_same_table() {
-    let domains = csv::read("valve.csv", Error::CSV.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
+    let domains =
+        csv::read("valve.csv", Error::CSV.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
     assert_eq!(rows(custom::table(&domains[0])), rows(Error::table()));
 }
 
@@ -77,32 +93,58 @@ fn the_host_reads_the_tables_from_a_section_that_is_not_loaded() {
     // Read the tables without registering them, because registration would affect the other tests in this process.
     let domains = custom::read("program", &elf).unwrap_or_else(|error| panic!("{error}"));
     let find = |name| domains.iter().find(|domain| domain.name == name);
-    assert_eq!(rows(custom::table(find("valve").expect("this file's enum"))), rows(Error::table()));
-    assert!(find("in_library").is_some(), "the enum of a library is missing; see tests/src/lib.rs");
+    assert_eq!(
+        rows(custom::table(find("valve").expect("this file's enum"))),
+        rows(Error::table())
+    );
+    assert!(
+        find("in_library").is_some(),
+        "the enum of a library is missing; see tests/src/lib.rs"
+    );
 
     for len in [4, 20, 64, 4096] {
-        assert!(custom::read("truncated", &elf[..len]).is_err(), "{len} bytes");
+        assert!(
+            custom::read("truncated", &elf[..len]).is_err(),
+            "{len} bytes"
+        );
     }
 }
 
 /// Declares a table in which the codes 1 and 2 have the same text.
 fn declared(number: u16, name: &'static str) -> &'static Table {
     let row = |native, name| {
-        declare::row(native, name, Verdict::from_kind(Kind::TIMEOUT), "it is late").text("a beat late")
+        declare::row(
+            native,
+            name,
+            Verdict::from_kind(Kind::TIMEOUT),
+            "it is late",
+        )
+        .text("a beat late")
     };
     let rows = Vec::leak(vec![row(1, "FIRST"), row(2, "SECOND")]);
-    Box::leak(Box::new(declare::table(Domain::new(number), name, "\0", rows)))
+    Box::leak(Box::new(declare::table(
+        Domain::new(number),
+        name,
+        "\0",
+        rows,
+    )))
 }
 
 #[test]
 fn a_declared_row_has_the_errno_of_its_kind_and_is_found_by_number_and_text() {
-    let row = declared(0x8000, "timer").by_pattern(Some(2), b"a beat late").expect("the text matches");
+    let row = declared(0x8000, "timer")
+        .by_pattern(Some(2), b"a beat late")
+        .expect("the text matches");
     assert_eq!((row.name(), row.errno()), ("SECOND", Errno::ETIMEDOUT));
 }
 
 #[test]
 fn only_the_exact_name_of_a_domain_is_built_in() {
-    assert!(Domain::ALL.iter().all(|domain| declare::is_builtin(domain.name())));
+    assert!(
+        Domain::ALL
+            .iter()
+            .all(|domain| declare::is_builtin(domain.name()))
+    );
     for name in ["", "mqt", "mqtts", "mqtx"] {
         assert!(!declare::is_builtin(name), "{name}");
     }
@@ -121,8 +163,16 @@ fn a_table_is_registered_only_with_a_free_number_and_a_valid_name() {
         (0xfd00, "timer_2", RegisterError::Taken("timer_2")),
         (0x8000, "metronome", RegisterError::Taken("timer_2")),
     ] {
-        assert_eq!(declared(number, name).register(), Err(error), "{number:#x} {name}");
+        assert_eq!(
+            declared(number, name).register(),
+            Err(error),
+            "{number:#x} {name}"
+        );
     }
     assert_eq!(declared(0xfd00, "metronome").register(), Ok(()));
-    assert!(RegisterError::Taken("timer_2").to_string().contains("timer_2"));
+    assert!(
+        RegisterError::Taken("timer_2")
+            .to_string()
+            .contains("timer_2")
+    );
 }

@@ -23,21 +23,42 @@ fn rejection(text: &[u8]) -> String {
 #[test]
 fn an_invalid_row_is_rejected_at_its_line() {
     for (row, expected) in [
-        (",,1,OVERHEAT,busy,the motor is hot\n", "`OVERHEAT` has the same number as `DRY_RUN`"),
+        (
+            ",,1,OVERHEAT,busy,the motor is hot\n",
+            "`OVERHEAT` has the same number as `DRY_RUN`",
+        ),
         (",,2,OVERHEAT,busy,\n", "`OVERHEAT` has no message"),
         (",,2,,busy,the motor is hot\n", "the name is missing"),
-        (",,2,OVERHEAT,busy,above 80 \u{b0}C\n", "`OVERHEAT` has a character outside printable ASCII"),
-        (&format!(",,2,OVERHEAT,busy,{}\n", "x".repeat(201)), "`OVERHEAT` has a message of more than 200"),
-        ("pomp,17,1,DRY_RUN,busy,the pump runs dry\n", "domain number 17 is reserved"),
+        (
+            ",,2,OVERHEAT,busy,above 80 \u{b0}C\n",
+            "`OVERHEAT` has a character outside printable ASCII",
+        ),
+        (
+            &format!(",,2,OVERHEAT,busy,{}\n", "x".repeat(201)),
+            "`OVERHEAT` has a message of more than 200",
+        ),
+        (
+            "pomp,17,1,DRY_RUN,busy,the pump runs dry\n",
+            "domain number 17 is reserved",
+        ),
     ] {
         let message = rejection(format!("{HEAD}{DRY}{row}").as_bytes());
-        assert!(message.starts_with(&format!("pump.csv:3: {expected}")), "{row}: {message}");
+        assert!(
+            message.starts_with(&format!("pump.csv:3: {expected}")),
+            "{row}: {message}"
+        );
     }
     let long = format!("{HEAD}{}", DRY.replace("DRY_RUN", &"A".repeat(65_536)));
-    assert_eq!(rejection(long.as_bytes()), "pump.csv:2: a name is longer than 65535 bytes; shorten it");
+    assert_eq!(
+        rejection(long.as_bytes()),
+        "pump.csv:2: a name is longer than 65535 bytes; shorten it"
+    );
     let twice = format!("{HEAD}{DRY},,2,DRY_RUN,busy,the motor is hot; let it cool down\n");
     let message = rejection(twice.as_bytes());
-    assert_eq!(message, "pump.csv:3: the name `DRY_RUN` is already used in line 2; rename one");
+    assert_eq!(
+        message,
+        "pump.csv:3: the name `DRY_RUN` is already used in line 2; rename one"
+    );
 }
 
 #[test]
@@ -49,25 +70,55 @@ fn an_invalid_cell_is_rejected_at_its_line() {
         )
     };
     for (file, expected) in [
-        (String::new(), "1: missing columns; add domain, domain_number, native, name, kind, message"),
+        (
+            String::new(),
+            "1: missing columns; add domain, domain_number, native, name, kind, message",
+        ),
         (HEAD.to_owned(), "1: the file has no rows"),
-        (with("colour", "red"), "1: unknown column `colour`; use domain, domain_number,"),
+        (
+            with("colour", "red"),
+            "1: unknown column `colour`; use domain, domain_number,",
+        ),
         (with("effect,effect", ","), "1: duplicate column `effect`"),
         (
             with("effect", "perhaps"),
             "2: unknown effect `perhaps`; use one of none, not_applied, maybe_applied, applied",
         ),
-        (with("origin", "moon"), "2: unknown origin `moon`; use one of "),
-        (with("errno", "EMOON"), "2: unknown errno `EMOON`; use one of "),
-        (with("status", "70000"), "2: invalid status `70000`; use a number from 0 to 65535"),
-        (with("status", "-1"), "2: invalid status `-1`; use a number from 0 to 65535"),
+        (
+            with("origin", "moon"),
+            "2: unknown origin `moon`; use one of ",
+        ),
+        (
+            with("errno", "EMOON"),
+            "2: unknown errno `EMOON`; use one of ",
+        ),
+        (
+            with("status", "70000"),
+            "2: invalid status `70000`; use a number from 0 to 65535",
+        ),
+        (
+            with("status", "-1"),
+            "2: invalid status `-1`; use a number from 0 to 65535",
+        ),
         (with("closes", "perhaps"), "2: unknown closes `perhaps`"),
         (with("text", "z\u{fc}"), "2: invalid text \"z\u{fc}\""),
-        (with("http", "404"), "2: http is `404`, but the other cells give `423`"),
-        (with("parent", "PumpError"), "2: custom codes cannot have exception classes"),
-        (with("raised_as", "PumpError"), "2: custom codes cannot have exception classes"),
+        (
+            with("http", "404"),
+            "2: http is `404`, but the other cells give `423`",
+        ),
+        (
+            with("parent", "PumpError"),
+            "2: custom codes cannot have exception classes",
+        ),
+        (
+            with("raised_as", "PumpError"),
+            "2: custom codes cannot have exception classes",
+        ),
         (with("mentions", "all"), "2: unknown mentions `all`"),
-        (with("effect", "none,more"), "2: the line has 8 cells, but the header has 7"),
+        (
+            with("effect", "none,more"),
+            "2: the line has 8 cells, but the header has 7",
+        ),
         (
             HEAD.to_owned() + &DRY.replace(",1,", ",0x1_,"),
             "2: invalid native `0x1_`; use a number from -2147483648 to",
@@ -76,34 +127,67 @@ fn an_invalid_cell_is_rejected_at_its_line() {
             HEAD.to_owned() + &DRY.replace(",1,", ",2147483648,"),
             "2: invalid native `2147483648`; use a number from",
         ),
-        (HEAD.to_owned() + &DRY.replace(",1,", ",,"), "2: the native code is missing"),
-        (HEAD.to_owned() + &DRY.replace("busy", "bizzy"), "2: unknown kind `bizzy`; use one of ok, "),
-        (HEAD.to_owned() + &DRY.replace("busy", ""), "2: the kind is missing"),
-        (HEAD.to_owned() + &DRY.replace("0x8001", ""), "2: `pump` has no number"),
+        (
+            HEAD.to_owned() + &DRY.replace(",1,", ",,"),
+            "2: the native code is missing",
+        ),
+        (
+            HEAD.to_owned() + &DRY.replace("busy", "bizzy"),
+            "2: unknown kind `bizzy`; use one of ok, ",
+        ),
+        (
+            HEAD.to_owned() + &DRY.replace("busy", ""),
+            "2: the kind is missing",
+        ),
+        (
+            HEAD.to_owned() + &DRY.replace("0x8001", ""),
+            "2: `pump` has no number",
+        ),
         (
             HEAD.to_owned() + &DRY.replace("0x8001", "65536"),
             "2: invalid domain_number `65536`; use a number from 32768",
         ),
-        (HEAD.to_owned() + &DRY.replace("pump,", ","), "2: the first row has no domain"),
-        (HEAD.to_owned() + DRY + &DRY.replace("0x8001", "0x8002"), "3: `pump` already has the number 32769"),
-        (HEAD.to_owned() + DRY + &DRY.replace("pump,", "valve,"), "3: `pump` already has this domain number"),
+        (
+            HEAD.to_owned() + &DRY.replace("pump,", ","),
+            "2: the first row has no domain",
+        ),
+        (
+            HEAD.to_owned() + DRY + &DRY.replace("0x8001", "0x8002"),
+            "3: `pump` already has the number 32769",
+        ),
+        (
+            HEAD.to_owned() + DRY + &DRY.replace("pump,", "valve,"),
+            "3: `pump` already has this domain number",
+        ),
         (
             HEAD.to_owned() + DRY + &DRY.replace("pump,0x8001", "valve,0x8002") + DRY,
             "4: the rows of `pump` are not adjacent",
         ),
-        (format!("{HEAD}\n\n{}", DRY.replace("busy", "bizzy")), "4: unknown kind `bizzy`"),
+        (
+            format!("{HEAD}\n\n{}", DRY.replace("busy", "bizzy")),
+            "4: unknown kind `bizzy`",
+        ),
     ] {
         let error = rejection(file.as_bytes());
-        assert!(error.starts_with(&format!("pump.csv:{expected}")), "{file}: {error}\nexpected {expected}");
+        assert!(
+            error.starts_with(&format!("pump.csv:{expected}")),
+            "{file}: {error}\nexpected {expected}"
+        );
     }
     // Spreadsheets on Windows write a byte order mark and CRLF line endings.
     let text = format!(
         "\u{feff}{HEAD}{DRY},,2,OVERHEAT,busy,the motor is hot; let it cool down\n,,3,DRY_RUN,busy,a; b\n"
     );
     let message = rejection(text.replace('\n', "\r\n").as_bytes());
-    assert_eq!(message, "pump.csv:4: the name `DRY_RUN` is already used in line 2; rename one");
+    assert_eq!(
+        message,
+        "pump.csv:4: the name `DRY_RUN` is already used in line 2; rename one"
+    );
     let latin = [HEAD.as_bytes(), b"p\xfcmp,0x8001,1,DRY_RUN,busy,a; b\n"].concat();
-    assert_eq!(rejection(&latin), "pump.csv:2: the line is not valid UTF-8; save the file as UTF-8");
+    assert_eq!(
+        rejection(&latin),
+        "pump.csv:2: the line is not valid UTF-8; save the file as UTF-8"
+    );
 }
 
 /// Returns a table that uses every verdict field value, extreme numbers, and strings that need escaping in C.
@@ -113,10 +197,16 @@ fn exhaustive_table() -> String {
     let mut file = "domain,domain_number,source,native,context,name,kind,message,advice,effect,severity,origin,lost,errno,\
                     status,aliases,text,closes,retired\n"
         .to_owned();
-    let mut numbers: BTreeSet<i32> = (0..400).map(|_| random.next() as i32 >> random.below(24)).collect();
+    let mut numbers: BTreeSet<i32> = (0..400)
+        .map(|_| random.next() as i32 >> random.below(24))
+        .collect();
     numbers.extend([i32::MIN, -1, 0, 1, i32::MAX]);
     for (i, native) in numbers.into_iter().enumerate() {
-        let domain = if i == 0 { "every,0xfffe,\"a \"\"test\"\" of \\ it\"" } else { ",," };
+        let domain = if i == 0 {
+            "every,0xfffe,\"a \"\"test\"\" of \\ it\""
+        } else {
+            ",,"
+        };
         let mut word = |names: Vec<&'static str>, at: usize| match random.below(3) {
             0 => String::new(),
             _ => names[at % names.len()].to_owned(),
@@ -127,9 +217,16 @@ fn exhaustive_table() -> String {
         let origin = word(Origin::ALL.iter().map(|one| one.name()).collect(), i / 5);
         let lost = word(Lost::ALL.iter().map(|one| one.name()).collect(), i / 7);
         let errno = word(Errno::ALL.iter().map(|one| one.name()).collect(), i / 2);
-        let rest = word(vec!["404,\"A {i}, B\",,,", ",,\"gone {x} \"\"y\"\"\",true,false"], i)
-            .replace("A {i}, B", &format!("ALSO {i}, TOO_{i}"));
-        let rest = if rest.is_empty() { ",,,,".to_owned() } else { rest };
+        let rest = word(
+            vec!["404,\"A {i}, B\",,,", ",,\"gone {x} \"\"y\"\"\",true,false"],
+            i,
+        )
+        .replace("A {i}, B", &format!("ALSO {i}, TOO_{i}"));
+        let rest = if rest.is_empty() {
+            ",,,,".to_owned()
+        } else {
+            rest
+        };
         let (kind, name) = (kinds[i % kinds.len()].name(), format!("N{i} \\ \"\"?\"\""));
         let message = "what \\ \"\"happened\"\" ??/ it's; do {this}";
         let _ = writeln!(
@@ -143,18 +240,30 @@ fn exhaustive_table() -> String {
 #[test]
 fn csv_table_and_its_c_header_return_the_same_verdicts() {
     let out = scratch("table-file");
-    let domains =
-        csv::read("every.csv", exhaustive_table().as_bytes()).unwrap_or_else(|error| panic!("{error}"));
-    let [domain] = domains.as_slice() else { panic!("one domain") };
+    let domains = csv::read("every.csv", exhaustive_table().as_bytes())
+        .unwrap_or_else(|error| panic!("{error}"));
+    let [domain] = domains.as_slice() else {
+        panic!("one domain")
+    };
     let table = custom::table(domain);
     assert!(table.rows().len() > 300);
     let natives: Vec<i32> = table.rows().map(|row| row.native()).collect();
-    let near = natives.iter().flat_map(|native| (-2..3).map(move |by: i32| native.wrapping_add(by)));
+    let near = natives
+        .iter()
+        .flat_map(|native| (-2..3).map(move |by: i32| native.wrapping_add(by)));
     let near: BTreeSet<i32> = near.collect();
     let mut expected = String::new();
     for native in &near {
-        let _ = writeln!(expected, "{native} {:#x}", table.verdict_in(*native, 0).bits());
-        assert_eq!(table.row(*native).is_some(), natives.contains(native), "{native}");
+        let _ = writeln!(
+            expected,
+            "{native} {:#x}",
+            table.verdict_in(*native, 0).bits()
+        );
+        assert_eq!(
+            table.row(*native).is_some(),
+            natives.contains(native),
+            "{native}"
+        );
     }
     for row in table.rows() {
         for name in row.aliases().chain([row.name()]) {
@@ -163,9 +272,12 @@ fn csv_table_and_its_c_header_return_the_same_verdicts() {
         }
     }
 
-    let lookup = format!("#include <derrno/lookup.h>\n{}", derrno_codegen::c::lookup(domain));
-    let header =
-        derrno_codegen::c::system_header(domain.name, &[domain], "", &lookup).expect("distinct names");
+    let lookup = format!(
+        "#include <derrno/lookup.h>\n{}",
+        derrno_codegen::c::lookup(domain)
+    );
+    let header = derrno_codegen::c::system_header(domain.name, &[domain], "", &lookup)
+        .expect("distinct names");
     std::fs::write(out.join("every.h"), header).expect("the file can be written");
     let numbers: Vec<String> = near.iter().map(|native| format!("{native}ll")).collect();
     let program = format!(
@@ -188,6 +300,9 @@ fn csv_table_and_its_c_header_return_the_same_verdicts() {
         "-I",
     ])
     .arg(root("include"));
-    run(gcc.arg(out.join("every.c")).arg("-o").arg(out.join("every")));
+    run(gcc
+        .arg(out.join("every.c"))
+        .arg("-o")
+        .arg(out.join("every")));
     assert_eq!(stdout(&mut Command::new(out.join("every"))), expected, "C");
 }

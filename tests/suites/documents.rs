@@ -9,7 +9,9 @@ use derrno_tests::workspace::{read, root, run, scratch, stdout};
 
 /// Splits off the first fenced block of a language, and returns it with the text that follows it.
 fn first_block<'a>(page: &'a str, language: &str) -> (&'a str, &'a str) {
-    let block = page.split_once(&format!("```{language}\n")).and_then(|(_, rest)| rest.split_once("```\n"));
+    let block = page
+        .split_once(&format!("```{language}\n"))
+        .and_then(|(_, rest)| rest.split_once("```\n"));
     block.unwrap_or_else(|| panic!("README.md has no ```{language} block at the expected place"))
 }
 
@@ -25,10 +27,16 @@ fn readme_c_program_prints_the_documented_output() {
     let archive = [archive, "-lpthread".to_owned(), "-ldl".to_owned()];
     for library in [archive, cargo::link_args()] {
         let mut cc = Command::new("cc");
-        cc.args(["-std=c99", "-Wall", "-Wextra", "-Werror", "main.c", "-o", "main", "-I"])
-            .arg(root("include"));
+        cc.args([
+            "-std=c99", "-Wall", "-Wextra", "-Werror", "main.c", "-o", "main", "-I",
+        ])
+        .arg(root("include"));
         run(cc.args(&library).current_dir(&out));
-        assert_eq!(stdout(&mut Command::new(out.join("main"))), output, "{library:?}");
+        assert_eq!(
+            stdout(&mut Command::new(out.join("main"))),
+            output,
+            "{library:?}"
+        );
     }
 }
 
@@ -42,12 +50,20 @@ fn readme_excerpts_match_their_sources() {
     let guide = without_digits(&read("docs/FIRMWARE.md"));
     for line in program.lines().chain(output.lines()) {
         let excerpt = without_digits(line.trim_end_matches("...").trim());
-        assert!(guide.contains(&excerpt), "docs/FIRMWARE.md does not have this line of README.md: {line}");
+        assert!(
+            guide.contains(&excerpt),
+            "docs/FIRMWARE.md does not have this line of README.md: {line}"
+        );
     }
-    let (_, table) = readme.split_once("| ns per lookup").expect("the README has the benchmark table");
+    let (_, table) = readme
+        .split_once("| ns per lookup")
+        .expect("the README has the benchmark table");
     for row in table.lines().skip(2).take_while(|row| !row.is_empty()) {
         let results = read("benches/RESULTS.md").replace(' ', "");
-        assert!(results.contains(&row.replace(' ', "")), "benches/RESULTS.md does not have this row: {row}");
+        assert!(
+            results.contains(&row.replace(' ', "")),
+            "benches/RESULTS.md does not have this row: {row}"
+        );
     }
 }
 
@@ -55,7 +71,8 @@ fn readme_excerpts_match_their_sources() {
 #[test]
 fn every_test_file_is_part_of_a_tier() {
     for directory in ["suites", "extended", "verify"] {
-        for entry in std::fs::read_dir(root("tests").join(directory)).expect("the directory exists") {
+        for entry in std::fs::read_dir(root("tests").join(directory)).expect("the directory exists")
+        {
             let path = entry.expect("the directory is readable").path();
             let name = path.file_stem().expect("a file name").display().to_string();
             let declared = name == "main"
@@ -68,7 +85,9 @@ fn every_test_file_is_part_of_a_tier() {
 
 /// Returns the Markdown pages whose links are checked.
 fn pages() -> Vec<PathBuf> {
-    let mut pages = ["README.md", "CONTRIBUTING.md", "tests/README.md"].map(root).to_vec();
+    let mut pages = ["README.md", "CONTRIBUTING.md", "tests/README.md"]
+        .map(root)
+        .to_vec();
     for directory in [
         "docs",
         "docs/systems",
@@ -89,15 +108,29 @@ fn pages() -> Vec<PathBuf> {
 /// Returns the link anchors of a page's headings.
 fn anchors(page: &str) -> BTreeSet<String> {
     let headings = page.lines().filter(|line| line.starts_with('#'));
-    let text = headings.map(|line| line.trim_start_matches('#').trim().to_lowercase().replace(' ', "-"));
-    text.map(|text| text.chars().filter(|c| c.is_alphanumeric() || "-_".contains(*c)).collect()).collect()
+    let text = headings.map(|line| {
+        line.trim_start_matches('#')
+            .trim()
+            .to_lowercase()
+            .replace(' ', "-")
+    });
+    text.map(|text| {
+        text.chars()
+            .filter(|c| c.is_alphanumeric() || "-_".contains(*c))
+            .collect()
+    })
+    .collect()
 }
 
 #[test]
 fn every_relative_link_resolves() {
     for page in pages() {
         let text = std::fs::read_to_string(&page).expect("the page can be read");
-        for link in text.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
+        for link in text
+            .split("](")
+            .skip(1)
+            .filter_map(|rest| rest.split(')').next())
+        {
             if link.starts_with("http") {
                 continue;
             }
@@ -107,7 +140,11 @@ fn every_relative_link_resolves() {
             } else {
                 page.parent().expect("a parent directory").join(file)
             };
-            assert!(target.exists(), "{}: the target of {link} does not exist", page.display());
+            assert!(
+                target.exists(),
+                "{}: the target of {link} does not exist",
+                page.display()
+            );
             if !anchor.is_empty() {
                 let contents = std::fs::read_to_string(&target).expect("a page");
                 assert!(

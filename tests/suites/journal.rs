@@ -3,7 +3,9 @@
 
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
-use derrno::log::{Arrival, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump};
+use derrno::log::{
+    Arrival, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump,
+};
 use derrno::{Code, Domain, Severity, boot};
 use derrno_tests::random::Random;
 use derrno_tests::workspace::read;
@@ -14,16 +16,27 @@ const fn code(native: i32) -> Code {
 
 fn words<const N: usize>(memory: &Memory<N>) -> &[AtomicU32] {
     // SAFETY: `Memory` is `repr(C)` and consists of atomic 32-bit words.
-    unsafe { std::slice::from_raw_parts(std::ptr::from_ref(memory).cast(), size_of::<Memory<N>>() / 4) }
+    unsafe {
+        std::slice::from_raw_parts(
+            std::ptr::from_ref(memory).cast(),
+            size_of::<Memory<N>>() / 4,
+        )
+    }
 }
 
 fn image<const N: usize>(memory: &Memory<N>) -> Vec<u32> {
-    words(memory).iter().map(|word| word.load(Relaxed)).collect()
+    words(memory)
+        .iter()
+        .map(|word| word.load(Relaxed))
+        .collect()
 }
 
 fn load<const N: usize>(image: &[u32]) -> Memory<N> {
     let memory = Memory::new();
-    words(&memory).iter().zip(image).for_each(|(word, value)| word.store(*value, Relaxed));
+    words(&memory)
+        .iter()
+        .zip(image)
+        .for_each(|(word, value)| word.store(*value, Relaxed));
     memory
 }
 
@@ -37,13 +50,20 @@ fn booted<const N: usize>(memory: &Memory<N>) -> RawJournal<'_> {
 }
 
 fn drain(journal: RawJournal<'_>) -> Vec<Record> {
-    let next = || journal.peek(Severity::INFO).inspect(|record| assert!(journal.confirm(record.sequence)));
+    let next = || {
+        journal
+            .peek(Severity::INFO)
+            .inspect(|record| assert!(journal.confirm(record.sequence)))
+    };
     std::iter::from_fn(next).collect()
 }
 
 /// Returns the native code, the repeat count and the number of dropped events for each record.
 fn summary(records: &[Record]) -> Vec<(i32, u32, u32)> {
-    records.iter().map(|record| (record.code.native(), record.count, record.dropped)).collect()
+    records
+        .iter()
+        .map(|record| (record.code.native(), record.count, record.dropped))
+        .collect()
 }
 
 #[test]
@@ -59,7 +79,17 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
     journal.log(code(1), Severity::ERROR, 0x100, 5, &[3]);
     let records = drain(journal);
     let first = Record::new(code(1), 10, [1]);
-    assert_eq!(records[0], Record { site: 0x100, count: 3, boot: 1, last_time: 5, last_boot: 2, ..first });
+    assert_eq!(
+        records[0],
+        Record {
+            site: 0x100,
+            count: 3,
+            boot: 1,
+            last_time: 5,
+            last_boot: 2,
+            ..first
+        }
+    );
     assert_eq!(summary(&records[1..]), [(1, 1, 0); 3]);
 }
 
@@ -70,7 +100,10 @@ fn a_fatal_record_survives_a_million_reconnect_errors() {
     journal.log(code(-1), Severity::FATAL, 0, 0, &[]);
     // Five different errors compete for the three remaining slots.
     (0..1_000_000).for_each(|n| journal.log(code(n % 5), Severity::ERROR, 0, n as u32, &[]));
-    assert_eq!(summary(&drain(journal)), [(-1, 1, 999_997), (2, 1, 0), (3, 1, 0), (4, 1, 0)]);
+    assert_eq!(
+        summary(&drain(journal)),
+        [(-1, 1, 999_997), (2, 1, 0), (3, 1, 0), (4, 1, 0)]
+    );
 }
 
 #[test]
@@ -78,8 +111,14 @@ fn a_full_journal_drops_the_oldest_of_the_least_severe_records() {
     let memory = Memory::<3>::new();
     let journal = booted(&memory);
     let (info, warning, error) = (Severity::INFO, Severity::WARNING, Severity::ERROR);
-    for (native, severity) in [(1, error), (2, warning), (2, warning), (3, warning), (4, warning), (5, info)]
-    {
+    for (native, severity) in [
+        (1, error),
+        (2, warning),
+        (2, warning),
+        (3, warning),
+        (4, warning),
+        (5, info),
+    ] {
         journal.log(code(native), severity, 0, 0, &[]);
     }
     assert_eq!(summary(&drain(journal)), [(1, 1, 3), (3, 1, 0), (4, 1, 0)]);
@@ -92,13 +131,28 @@ fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
         let journal = Journal::new(&memory, || 0);
         journal.log_boot(ResetReason::Software, version);
         journal.log(code(5), Severity::WARNING, 0x100, &[]);
-        journal.log(Code::new(Domain::BOOT, boot::PANIC), Severity::FATAL, 0, &[12, 3]);
+        journal.log(
+            Code::new(Domain::BOOT, boot::PANIC),
+            Severity::FATAL,
+            0,
+            &[12, 3],
+        );
     }
     let records = drain(memory.raw());
-    let boots: Vec<_> =
-        records.iter().map(|record| (record.code.native(), record.boot, record.last_boot)).collect();
+    let boots: Vec<_> = records
+        .iter()
+        .map(|record| (record.code.native(), record.boot, record.last_boot))
+        .collect();
     let reset = boot::RESET_SOFTWARE;
-    assert_eq!(boots, [(reset, 1, 100), (5, 1, 101), (boot::PANIC, 1, 101), (reset, 101, 101)]);
+    assert_eq!(
+        boots,
+        [
+            (reset, 1, 100),
+            (5, 1, 101),
+            (boot::PANIC, 1, 101),
+            (reset, 101, 101)
+        ]
+    );
 }
 
 #[test]
@@ -115,7 +169,10 @@ fn a_record_does_not_change_until_it_is_confirmed() {
     assert_eq!(journal.peek(Severity::FATAL), Some(sending));
     assert!(journal.confirm(sending.sequence));
     let next = journal.peek(Severity::INFO).unwrap();
-    assert!(!journal.confirm(sending.sequence), "a late confirmation must not remove the next record");
+    assert!(
+        !journal.confirm(sending.sequence),
+        "a late confirmation must not remove the next record"
+    );
     assert_eq!(drain(journal), [next]);
     assert_eq!((next.code, next.sequence, next.dropped), (code(2), 1, 1));
 }
@@ -129,7 +186,12 @@ fn every_event_from_several_threads_is_received_or_reported_as_dropped() {
     let log = |thread: u32| {
         let mut random = Random(u64::from(thread) + 1);
         for n in 0..EVENTS {
-            journal.log(code(random.below(40) as i32), Severity::from_number(thread as u8), thread, &[n, !n]);
+            journal.log(
+                code(random.below(40) as i32),
+                Severity::from_number(thread as u8),
+                thread,
+                &[n, !n],
+            );
         }
     };
     let receive = || {
@@ -154,7 +216,9 @@ fn every_event_from_several_threads_is_received_or_reported_as_dropped() {
     };
     std::thread::scope(|scope| {
         let receiver = scope.spawn(receive);
-        std::thread::scope(|scope| (0..THREADS).for_each(|thread| _ = scope.spawn(move || log(thread))));
+        std::thread::scope(|scope| {
+            (0..THREADS).for_each(|thread| _ = scope.spawn(move || log(thread)))
+        });
         finished.store(true, Relaxed);
         assert_eq!(receiver.join().unwrap(), THREADS * EVENTS);
     });
@@ -190,26 +254,55 @@ fn busy() -> Memory<6> {
 fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
     let original = image(&busy());
     let expected = drain(load::<6>(&original).raw());
-    let same = |a: &Record, b: &Record| Record { sequence: b.sequence, dropped: b.dropped, ..*a } == *b;
+    let same = |a: &Record, b: &Record| {
+        Record {
+            sequence: b.sequence,
+            dropped: b.dropped,
+            ..*a
+        } == *b
+    };
     for (at, word) in original.iter().enumerate() {
-        for value in (0..32).map(|bit| word ^ 1 << bit).chain([0, u32::MAX, !word, word.wrapping_add(1)]) {
+        for value in
+            (0..32)
+                .map(|bit| word ^ 1 << bit)
+                .chain([0, u32::MAX, !word, word.wrapping_add(1)])
+        {
             let mut corrupt = original.clone();
             corrupt[at] = value;
             let dumps = dump::find(&bytes(&corrupt));
-            let (running, rebooted) = (drain(load::<6>(&corrupt).raw()), drain(booted(&load::<6>(&corrupt))));
+            let (running, rebooted) = (
+                drain(load::<6>(&corrupt).raw()),
+                drain(booted(&load::<6>(&corrupt))),
+            );
             for records in [&running, &rebooted, &dumps[0].records] {
                 let case = format!("word {at} = {value:#x}: {records:#?}");
-                let missing = expected.iter().filter(|a| !records.iter().any(|b| same(a, b))).count();
+                let missing = expected
+                    .iter()
+                    .filter(|a| !records.iter().any(|b| same(a, b)))
+                    .count();
                 assert!(missing <= 1, "{case}");
                 // A merged record may be rolled back to the state it was in before its last event.
                 let invented = |a: &Record| {
-                    !expected.iter().any(|b| same(a, b) || a.code == b.code && a.count + 1 == b.count)
+                    !expected
+                        .iter()
+                        .any(|b| same(a, b) || a.code == b.code && a.count + 1 == b.count)
                 };
-                assert!(!records.iter().any(|record| record.count != 0 && invented(record)), "{case}");
-                let events: u32 = records.iter().map(|record| record.count + record.dropped).sum();
+                assert!(
+                    !records
+                        .iter()
+                        .any(|record| record.count != 0 && invented(record)),
+                    "{case}"
+                );
+                let events: u32 = records
+                    .iter()
+                    .map(|record| record.count + record.dropped)
+                    .sum();
                 assert_eq!(
                     events,
-                    expected.iter().map(|record| record.count + record.dropped).sum(),
+                    expected
+                        .iter()
+                        .map(|record| record.count + record.dropped)
+                        .sum(),
                     "{case}"
                 );
                 assert_eq!(records[0].sequence, expected[0].sequence, "{case}");
@@ -226,7 +319,16 @@ fn dropped_events_are_reported_when_no_record_is_left() {
     words(&memory)[45].fetch_xor(1, Relaxed);
     assert_eq!(journal.peek(Severity::FATAL), None);
     let report = Record::new(Code::new(Domain::BOOT, boot::DROPPED), 0, []);
-    assert_eq!(drain(journal), [Record { count: 0, dropped: 3, boot: 1, last_boot: 1, ..report }]);
+    assert_eq!(
+        drain(journal),
+        [Record {
+            count: 0,
+            dropped: 3,
+            boot: 1,
+            last_boot: 1,
+            ..report
+        }]
+    );
 }
 
 #[test]
@@ -234,7 +336,9 @@ fn a_lost_event_counter_is_rebuilt_from_the_records() {
     let memory = Memory::<2>::new();
     let journal = booted(&memory);
     (1..=2).for_each(|native| journal.log(code(native), Severity::ERROR, 0, 0, &[]));
-    words(&memory)[8..11].iter().for_each(|copy| copy.store(0, Relaxed)); // all three copies of `logged`
+    words(&memory)[8..11]
+        .iter()
+        .for_each(|copy| copy.store(0, Relaxed)); // all three copies of `logged`
     journal.recover();
     assert_eq!(summary(&drain(journal)), [(1, 1, 0), (2, 1, 0)]);
 }
@@ -243,19 +347,52 @@ fn a_lost_event_counter_is_rebuilt_from_the_records() {
 #[test]
 fn a_journal_written_by_the_first_release_is_still_read() {
     let text = read("tests/snapshots/journal.txt");
-    let golden: Vec<_> = text.split_whitespace().map(|word| u32::from_str_radix(word, 16).unwrap()).collect();
+    let golden: Vec<_> = text
+        .split_whitespace()
+        .map(|word| u32::from_str_radix(word, 16).unwrap())
+        .collect();
     assert_eq!(image(&busy()), golden);
     let records = drain(booted(&load::<6>(&golden)));
-    assert_eq!(summary(&records), [(-2, 1, 0), (-3, 1, 0), (-5, 1, 0), (-6, 2, 0), (-7, 1, 0), (9, 1, 0)]);
-    let first = Record { site: 0x800_0100, boot: 41, sequence: 5006, ..Record::new(code(-6), 100, [10]) };
-    assert_eq!(records[3], Record { count: 2, last_time: 7, last_boot: 42, ..first });
+    assert_eq!(
+        summary(&records),
+        [
+            (-2, 1, 0),
+            (-3, 1, 0),
+            (-5, 1, 0),
+            (-6, 2, 0),
+            (-7, 1, 0),
+            (9, 1, 0)
+        ]
+    );
+    let first = Record {
+        site: 0x800_0100,
+        boot: 41,
+        sequence: 5006,
+        ..Record::new(code(-6), 100, [10])
+    };
+    assert_eq!(
+        records[3],
+        Record {
+            count: 2,
+            last_time: 7,
+            last_boot: 42,
+            ..first
+        }
+    );
 
     // A firmware update may also change the number of slots.
     let mut random = Random(1);
-    let grown: Vec<_> = golden.iter().copied().chain((0..26).map(|_| random.next())).collect();
+    let grown: Vec<_> = golden
+        .iter()
+        .copied()
+        .chain((0..26).map(|_| random.next()))
+        .collect();
     assert_eq!(drain(booted(&load::<8>(&grown))), records);
     let shrunk = drain(booted(&load::<2>(&golden)));
-    assert_eq!(shrunk.last().unwrap().next_sequence(), records[5].next_sequence());
+    assert_eq!(
+        shrunk.last().unwrap().next_sequence(),
+        records[5].next_sequence()
+    );
 }
 
 #[test]
@@ -263,10 +400,15 @@ fn garbage_becomes_an_empty_journal_and_is_harmless_before_that() {
     let mut random = Random(2);
     for _ in 0..1000 {
         let memory = load::<4>(&(0..93).map(|_| random.number()).collect::<Vec<_>>());
-        memory.raw().log(code(1), Severity::ERROR, 0, 0, &[1, 2, 3, 4, 5]);
+        memory
+            .raw()
+            .log(code(1), Severity::ERROR, 0, 0, &[1, 2, 3, 4, 5]);
         memory.raw().peek(Severity::INFO);
         assert!(!memory.raw().recover());
-        assert_eq!((memory.raw().peek(Severity::INFO), memory.raw().boot()), (None, 1));
+        assert_eq!(
+            (memory.raw().peek(Severity::INFO), memory.raw().boot()),
+            (None, 1)
+        );
     }
 }
 
@@ -276,17 +418,29 @@ fn journals_are_found_anywhere_in_a_dump() {
     // The magic numbers also occur in the firmware's code.
     let literals = bytes(&[0x6e72_7264, 0x9a4c_31e7, 0x2000_0000, 16, 0x9e37_79b1]);
     let dumps = dump::find(&[&[0xff; 3], &literals[..], &journal, &[0; 64], &journal].concat());
-    assert_eq!(dumps.iter().map(|dump| dump.offset).collect::<Vec<_>>(), [23, 23 + journal.len() + 64]);
+    assert_eq!(
+        dumps.iter().map(|dump| dump.offset).collect::<Vec<_>>(),
+        [23, 23 + journal.len() + 64]
+    );
     for dump in dumps {
         assert_eq!(
-            (dump.slots, dump.boot, dump.image, dump.corrupt, dump.truncated),
+            (
+                dump.slots,
+                dump.boot,
+                dump.image,
+                dump.corrupt,
+                dump.truncated
+            ),
             (6, 42, 0xfeed_c0de, 0, false)
         );
         assert_eq!(dump.records, expected);
     }
     for len in 0..journal.len() {
         let dumps = dump::find(&journal[..len]);
-        assert!(dumps.iter().all(|dump| dump.truncated) && (len < 20 || dumps.len() == 1), "{len} bytes");
+        assert!(
+            dumps.iter().all(|dump| dump.truncated) && (len < 20 || dumps.len() == 1),
+            "{len} bytes"
+        );
     }
     let mut corrupt = image(&busy());
     corrupt[41 + 4] ^= 1;
@@ -323,7 +477,10 @@ fn the_macros_log_to_the_declared_journal() {
     }
 
     assert_eq!(Ok::<_, Code>(1).log_err(), Ok(1));
-    assert_eq!(Err::<(), _>(PumpError::LostCalibration).log_err(), Err(PumpError::LostCalibration));
+    assert_eq!(
+        Err::<(), _>(PumpError::LostCalibration).log_err(),
+        Err(PumpError::LostCalibration)
+    );
     (101..=104).for_each(|native| derrno::log!(code(native), true, -1i8));
     let records: Vec<_> =
         std::iter::from_fn(|| JOURNAL.peek().inspect(|record| JOURNAL.confirm(record))).collect();
@@ -332,13 +489,25 @@ fn the_macros_log_to_the_declared_journal() {
         (PumpError::LostCalibration.into(), 1),
         "a custom code is fatal"
     );
-    assert_eq!((records[3].code, records[3].time, &*records[3].args), (code(104), 42, &[1, u32::MAX][..]));
+    assert_eq!(
+        (records[3].code, records[3].time, &*records[3].args),
+        (code(104), 42, &[1, u32::MAX][..])
+    );
 
     // Log only one fault: a second would turn off the clock for every journal in this process.
     derrno::log::log_fault(0x100, 1, 2, 3);
     derrno::log::log_watchdog(4);
-    for (native, site, args) in [(boot::FAULT, 0x100, &[1, 2, 3][..]), (boot::WATCHDOG, 0, &[4])] {
-        let record = JOURNAL.peek().inspect(|record| JOURNAL.confirm(record)).expect("it was logged");
-        assert_eq!((record.code, record.site, &*record.args), (Code::new(Domain::BOOT, native), site, args));
+    for (native, site, args) in [
+        (boot::FAULT, 0x100, &[1, 2, 3][..]),
+        (boot::WATCHDOG, 0, &[4]),
+    ] {
+        let record = JOURNAL
+            .peek()
+            .inspect(|record| JOURNAL.confirm(record))
+            .expect("it was logged");
+        assert_eq!(
+            (record.code, record.site, &*record.args),
+            (Code::new(Domain::BOOT, native), site, args)
+        );
     }
 }

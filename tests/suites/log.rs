@@ -10,7 +10,10 @@ fn records() -> impl Iterator<Item = Record> {
 }
 
 fn largest() -> Record {
-    let (code, max) = (Code::new(Domain::new(u16::MAX), i32::MIN).in_context(u16::MAX), u32::MAX);
+    let (code, max) = (
+        Code::new(Domain::new(u16::MAX), i32::MIN).in_context(u16::MAX),
+        u32::MAX,
+    );
     let record = Record::new(code, max, [max; 4]);
     Record {
         site: max,
@@ -36,12 +39,26 @@ fn specified(record: &Record) -> Vec<u8> {
     }
     field!(3, code.context() != 0, code.context());
     field!(4, record.site != 0, record.site);
-    field!(5, (record.sequence, record.boot) != (0, 0), (record.sequence, record.boot));
-    field!(6, record.count != 1, (record.count, record.last_time, record.last_boot));
+    field!(
+        5,
+        (record.sequence, record.boot) != (0, 0),
+        (record.sequence, record.boot)
+    );
+    field!(
+        6,
+        record.count != 1,
+        (record.count, record.last_time, record.last_boot)
+    );
     field!(7, record.dropped != 0, record.dropped);
-    let head = postcard::to_extend(&(shape, code.domain().number(), code.native(), record.time), Vec::new());
+    let head = postcard::to_extend(
+        &(shape, code.domain().number(), code.native(), record.time),
+        Vec::new(),
+    );
     let bytes = [head.unwrap(), optional].concat();
-    record.args.iter().fold(bytes, |bytes, arg| postcard::to_extend(arg, bytes).unwrap())
+    record
+        .args
+        .iter()
+        .fold(bytes, |bytes, arg| postcard::to_extend(arg, bytes).unwrap())
 }
 
 fn framed(payload: &[u8]) -> Vec<u8> {
@@ -75,10 +92,15 @@ fn bit_flip_or_truncation_never_yields_another_record() {
             for bit in 0..8 {
                 let mut corrupt = frame.clone();
                 corrupt[at] ^= 1 << bit;
-                assert_eq!(Record::from_frame(&corrupt), Err(FrameError::Corrupt), "{record:?} at {at}");
+                assert_eq!(
+                    Record::from_frame(&corrupt),
+                    Err(FrameError::Corrupt),
+                    "{record:?} at {at}"
+                );
             }
             assert!(
-                Record::from_frame(&frame[..at]).is_err() && Record::from_frame(&frame[at + 1..]).is_err()
+                Record::from_frame(&frame[..at]).is_err()
+                    && Record::from_frame(&frame[at + 1..]).is_err()
             );
         }
     }
@@ -88,43 +110,88 @@ fn bit_flip_or_truncation_never_yields_another_record() {
 fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
     let cases: [(&[u8], FrameError); 10] = [
         (&[], FrameError::Corrupt),
-        (&[0, 9, 1], FrameError::Corrupt),                   // no timestamp
+        (&[0, 9, 1], FrameError::Corrupt), // no timestamp
         (&[5, 9, 1, 1, 1, 2, 3, 4, 5], FrameError::Corrupt), // five arguments
-        (&[0, 0x80, 0x80, 4, 1, 1], FrameError::Corrupt),    // a 17-bit domain
-        (&[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10], FrameError::Corrupt), // a 33-bit timestamp
-        (&[0, 9, 1, 0x80, 0x80, 0x80, 0x80, 0x80, 0], FrameError::Corrupt),
+        (&[0, 0x80, 0x80, 4, 1, 1], FrameError::Corrupt), // a 17-bit domain
+        (
+            &[0, 9, 1, 0xff, 0xff, 0xff, 0xff, 0x10],
+            FrameError::Corrupt,
+        ), // a 33-bit timestamp
+        (
+            &[0, 9, 1, 0x80, 0x80, 0x80, 0x80, 0x80, 0],
+            FrameError::Corrupt,
+        ),
         (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a merged record with a count of 1
         (&[0xff, 1, 9, 1, 1], FrameError::Corrupt),       // the highest shape of this version
         (&[0x80, 2, 9, 1, 1], FrameError::NewerVersion),
         (&[0xff; 100], FrameError::Corrupt),
     ];
     for (payload, error) in cases {
-        assert_eq!(Record::from_frame(&framed(payload)), Err(error), "{payload:?}");
-        assert!(postcard::from_bytes::<Record>(payload).is_err(), "{payload:?}");
+        assert_eq!(
+            Record::from_frame(&framed(payload)),
+            Err(error),
+            "{payload:?}"
+        );
+        assert!(
+            postcard::from_bytes::<Record>(payload).is_err(),
+            "{payload:?}"
+        );
     }
-    assert_eq!(Record::from_frame(&framed(&[0, 9, 1, 1, 1])), Err(FrameError::Corrupt), "a trailing byte");
+    assert_eq!(
+        Record::from_frame(&framed(&[0, 9, 1, 1, 1])),
+        Err(FrameError::Corrupt),
+        "a trailing byte"
+    );
     let long_and_newer = [&[0x80, 2][..], &[1; 128]].concat();
-    assert_eq!(Record::from_frame(&framed(&long_and_newer)), Err(FrameError::NewerVersion));
+    assert_eq!(
+        Record::from_frame(&framed(&long_and_newer)),
+        Err(FrameError::NewerVersion)
+    );
 }
 
 #[test]
 fn errors_and_arguments_can_be_printed() {
-    assert_ne!(FrameError::Foreign.to_string(), FrameError::Corrupt.to_string());
-    assert_eq!(format!("{:?}", Record::new(Code::new(Domain::ERRNO, 5), 0, [1, 2]).args), "[1, 2]");
+    assert_ne!(
+        FrameError::Foreign.to_string(),
+        FrameError::Corrupt.to_string()
+    );
+    assert_eq!(
+        format!(
+            "{:?}",
+            Record::new(Code::new(Domain::ERRNO, 5), 0, [1, 2]).args
+        ),
+        "[1, 2]"
+    );
 }
 
 #[test]
 fn text_and_defmt_frames_are_foreign() {
     // The last two are rzCOBS: a short frame, and the shortest one that ends in 0xff.
-    for piece in [&b""[..], b"\0", "température\r\n".as_bytes(), &[1, 2, 0x7c], &[0xff; 135]] {
-        assert_eq!(Record::from_frame(piece), Err(FrameError::Foreign), "{piece:?}");
+    for piece in [
+        &b""[..],
+        b"\0",
+        "température\r\n".as_bytes(),
+        &[1, 2, 0x7c],
+        &[0xff; 135],
+    ] {
+        assert_eq!(
+            Record::from_frame(piece),
+            Err(FrameError::Foreign),
+            "{piece:?}"
+        );
     }
 }
 
 #[test]
 fn the_tracker_reports_gaps_duplicates_and_restarts() {
     let plain = Record::new(Code::new(Domain::ERRNO, 5), 0, []);
-    let record = |sequence, dropped, count| Record { sequence, dropped, count, boot: 1, ..plain };
+    let record = |sequence, dropped, count| Record {
+        sequence,
+        dropped,
+        count,
+        boot: 1,
+        ..plain
+    };
     let mut tracker = Tracker::new();
     for (record, arrival) in [
         (record(u32::MAX - 4, 0, 1), Arrival::InOrder),
@@ -136,7 +203,12 @@ fn the_tracker_reports_gaps_duplicates_and_restarts() {
         (record(0, 0, 1), Arrival::Restart { missing: 0 }),
         (record(1, 0, 99), Arrival::InOrder),
         (record(2, 0, 1), Arrival::Restart { missing: 2 }),
-        (record(u32::MAX - 9, 0, 1), Arrival::Restart { missing: u32::MAX - 9 }),
+        (
+            record(u32::MAX - 9, 0, 1),
+            Arrival::Restart {
+                missing: u32::MAX - 9,
+            },
+        ),
         (record(0, 0, 1), Arrival::Restart { missing: 0 }), // not a gap of 9
     ] {
         assert_eq!(tracker.track(&record), arrival, "{record:?}");

@@ -20,7 +20,11 @@ struct Flash<const PAGE: usize> {
 
 impl<const PAGE: usize> Flash<PAGE> {
     fn new(pages: usize) -> Self {
-        Flash { bytes: vec![0xff; pages * PAGE], power: usize::MAX, erases: 0 }
+        Flash {
+            bytes: vec![0xff; pages * PAGE],
+            power: usize::MAX,
+            erases: 0,
+        }
     }
 
     fn change(&mut self, at: usize, value: u8) -> Result<(), NorFlashErrorKind> {
@@ -62,7 +66,9 @@ impl<const PAGE: usize> NorFlash for Flash<PAGE> {
 
     async fn write(&mut self, offset: u32, bytes: &[u8]) -> Result<(), NorFlashErrorKind> {
         assert!(offset.is_multiple_of(4) && bytes.len().is_multiple_of(4));
-        (offset as usize..).zip(bytes).try_for_each(|(at, byte)| self.change(at, self.bytes[at] & byte))
+        (offset as usize..)
+            .zip(bytes)
+            .try_for_each(|(at, byte)| self.change(at, self.bytes[at] & byte))
     }
 }
 
@@ -87,7 +93,12 @@ fn open<'a, const PAGE: usize>(
 
 /// Logs a typical event, with a call site and one argument.
 fn log(journal: &Journal<'_>, native: i32, severity: Severity, arg: u32) {
-    journal.log(Code::new(Domain::ERRNO, native), severity, 0x0800_4321, &[arg]);
+    journal.log(
+        Code::new(Domain::ERRNO, native),
+        severity,
+        0x0800_4321,
+        &[arg],
+    );
 }
 
 fn drain(
@@ -118,7 +129,13 @@ fn no_stored_record_is_lost_wherever_the_power_is_cut() {
     for power in 0.. {
         for ram_survives in [false, true] {
             let case = format!("cut after {power} bytes, RAM survives: {ram_survives}");
-            let (mut flash, mut host) = (Flash { power, ..Flash::<128>::new(4) }, Vec::new());
+            let (mut flash, mut host) = (
+                Flash {
+                    power,
+                    ..Flash::<128>::new(4)
+                },
+                Vec::new(),
+            );
             let (memory, blank, mut logged, mut stored) = (Memory::<4>::new(), Memory::new(), 0, 0);
             let journal = Journal::new(&memory, || 0);
             let result = open(&mut flash, &journal).and_then(|mut store| {
@@ -127,7 +144,11 @@ fn no_stored_record_is_lost_wherever_the_power_is_cut() {
                     logged += 1;
                     stored += block_on(store.save())?.min(1);
                     assert_eq!(stored, logged, "the flash has room");
-                    if n % 5 == 4 { drain(&mut store, &mut host) } else { Ok(()) }
+                    if n % 5 == 4 {
+                        drain(&mut store, &mut host)
+                    } else {
+                        Ok(())
+                    }
                 })
             });
             if result.is_ok() {
@@ -135,22 +156,34 @@ fn no_stored_record_is_lost_wherever_the_power_is_cut() {
                 println!("the power was cut at {power} points");
                 return;
             }
-            assert_eq!(result, Err(StoreError::Flash(NorFlashErrorKind::Other)), "{case}");
+            assert_eq!(
+                result,
+                Err(StoreError::Flash(NorFlashErrorKind::Other)),
+                "{case}"
+            );
 
             flash.power = usize::MAX;
             let journal = Journal::new(if ram_survives { &memory } else { &blank }, || 0);
             log(&journal, -1, Severity::ERROR, 0);
             let mut store = open(&mut flash, &journal).expect(&case);
             for _ in 0..2 {
-                block_on(store.save()).and_then(|_| drain(&mut store, &mut host)).expect(&case);
+                block_on(store.save())
+                    .and_then(|_| drain(&mut store, &mut host))
+                    .expect(&case);
             }
             let host = in_order(host, &case);
             let (last, earlier) = host.split_last().expect(&case);
             assert!(
-                earlier.iter().map(|record| record.code.native()).eq(0..earlier.len() as i32),
+                earlier
+                    .iter()
+                    .map(|record| record.code.native())
+                    .eq(0..earlier.len() as i32),
                 "{case}: {host:?}"
             );
-            assert!(earlier.len() >= if ram_survives { logged } else { stored }, "{case}: {host:?}");
+            assert!(
+                earlier.len() >= if ram_survives { logged } else { stored },
+                "{case}: {host:?}"
+            );
             assert_eq!(
                 (last.code.native(), last.boot),
                 (-1, if earlier.is_empty() { 1 } else { 2 }),
@@ -168,11 +201,18 @@ fn boots_are_counted_across_power_losses_even_if_the_store_is_drained() {
         let journal = Journal::new(&memory, || 0);
         log(&journal, 5, Severity::INFO, 0);
         let mut store = open(&mut flash, &journal).unwrap();
-        assert_eq!((journal.boot_count(), block_on(store.save())), (boot, Ok(1)));
+        assert_eq!(
+            (journal.boot_count(), block_on(store.save())),
+            (boot, Ok(1))
+        );
         drain(&mut store, &mut host).unwrap();
         block_on(store.confirm(&host[0])).unwrap();
     }
-    assert!(host.iter().map(|record| (record.sequence, record.boot)).eq((0..50).zip(1..)));
+    assert!(
+        host.iter()
+            .map(|record| (record.sequence, record.boot))
+            .eq((0..50).zip(1..))
+    );
 }
 
 #[test]
@@ -188,9 +228,17 @@ fn a_store_full_of_lesser_errors_still_accepts_a_fatal_record_and_overwrites_not
     assert_eq!(save(5, Severity::FATAL), 1);
     assert!((0..100).map(|_| save(6, Severity::FATAL)).sum::<usize>() < 10);
     for _ in 0..2 {
-        drain(&mut store, &mut host).and_then(|()| block_on(store.save())).unwrap();
+        drain(&mut store, &mut host)
+            .and_then(|()| block_on(store.save()))
+            .unwrap();
     }
-    assert_eq!(in_order(host, "full").iter().map(|record| record.count).sum::<u32>(), 201);
+    assert_eq!(
+        in_order(host, "full")
+            .iter()
+            .map(|record| record.count)
+            .sum::<u32>(),
+        201
+    );
 }
 
 #[test]
@@ -199,7 +247,10 @@ fn a_bad_range_or_foreign_data_is_an_error() {
     let journal = Journal::new(&memory, || 0);
     #[allow(clippy::reversed_empty_ranges)]
     for range in [0..0, 0..128, 4..260, 0..300, 256..640, 256..0] {
-        assert_eq!(block_on(Store::open(&mut flash, range, &journal)).err(), Some(StoreError::InvalidRange));
+        assert_eq!(
+            block_on(Store::open(&mut flash, range, &journal)).err(),
+            Some(StoreError::InvalidRange)
+        );
     }
     flash.bytes.fill(0);
     let mut store = open(&mut flash, &journal).unwrap();
@@ -210,7 +261,10 @@ fn a_bad_range_or_foreign_data_is_an_error() {
     );
     assert_ne!(Error::Corrupt.to_string(), Error::InvalidRange.to_string());
     assert!(format!("{store:?}").contains("0..512"), "{store:?}");
-    assert_eq!((block_on(store.erase()), block_on(store.save())), (Ok(()), Ok(1)));
+    assert_eq!(
+        (block_on(store.erase()), block_on(store.save())),
+        (Ok(()), Ok(1))
+    );
 }
 
 #[test]
@@ -228,14 +282,18 @@ fn a_record_that_is_larger_than_a_page_is_an_error_and_stays_in_the_journal() {
     let (mut flash, memory) = (Flash::<32>::new(4), Memory::<1>::new());
     let journal = Journal::new(&memory, || 0);
     log(&journal, 5, Severity::FATAL, u32::MAX);
-    assert_eq!(block_on(open(&mut flash, &journal).unwrap().save()), Err(StoreError::InvalidRange));
+    assert_eq!(
+        block_on(open(&mut flash, &journal).unwrap().save()),
+        Err(StoreError::InvalidRange)
+    );
     assert!(journal.peek().is_some());
 }
 
 #[test]
 fn the_flash_wear_matches_the_documentation() {
     const RECORDS: u32 = 2000;
-    let mut table = String::from("| the store is drained | page erases per 1000 records |\n| --- | --- |\n");
+    let mut table =
+        String::from("| the store is drained | page erases per 1000 records |\n| --- | --- |\n");
     for (label, batch) in [("after each record", 1), ("after 100 records", 100)] {
         let (mut flash, memory) = (Flash::<4096>::new(4), Memory::<4>::new());
         let journal = Journal::new(&memory, || 100_000);
@@ -247,8 +305,16 @@ fn the_flash_wear_matches_the_documentation() {
                 drain(&mut store, &mut Vec::new()).unwrap();
             }
         }
-        table += &format!("| {label} | {} |\n", (flash.erases * 1000).div_ceil(RECORDS as usize));
+        table += &format!(
+            "| {label} | {} |\n",
+            (flash.erases * 1000).div_ceil(RECORDS as usize)
+        );
     }
     println!("{table}");
-    block::check("docs/FIRMWARE.md", "flash-wear", &table, |shown, measured| shown == measured);
+    block::check(
+        "docs/FIRMWARE.md",
+        "flash-wear",
+        &table,
+        |shown, measured| shown == measured,
+    );
 }

@@ -3,11 +3,14 @@
 use std::collections::HashMap;
 
 use derrno::{
-    Advice, Code, Domain, Effect, Kind, Lost, Origin, ParseCodeError, Row, Severity, Situation, Verdict,
+    Advice, Code, Domain, Effect, Kind, Lost, Origin, ParseCodeError, Row, Severity, Situation,
+    Verdict,
 };
 
 fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows())
+    Domain::ALL
+        .iter()
+        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
 }
 
 #[test]
@@ -24,10 +27,17 @@ fn names_are_unique_and_find_their_rows() {
                 assert_eq!(table.by_name(name), Some(row), "{domain} {name}");
                 let other = names.insert(name, row);
                 assert!(other.is_none(), "{domain} {name} is taken by {other:?}");
-                for near in [format!("{name} "), format!("x{name}"), name[1..].into(), format!("{name}\0")] {
+                for near in [
+                    format!("{name} "),
+                    format!("x{name}"),
+                    name[1..].into(),
+                    format!("{name}\0"),
+                ] {
                     let found = table.by_name(&near);
                     assert!(
-                        found.is_none_or(|row| row.name() == near || row.aliases().any(|a| a == near)),
+                        found.is_none_or(
+                            |row| row.name() == near || row.aliases().any(|a| a == near)
+                        ),
                         "{near}"
                     );
                 }
@@ -44,7 +54,11 @@ fn messages_are_unique_within_a_domain() {
         for row in domain.table().expect("every system is enabled").rows() {
             let message = row.message();
             if let Some(other) = messages.insert(message, row) {
-                panic!("{} and {} have the same message: {message}", row.code(), other.code());
+                panic!(
+                    "{} and {} have the same message: {message}",
+                    row.code(),
+                    other.code()
+                );
             }
         }
     }
@@ -70,7 +84,11 @@ fn write_that_may_have_been_applied_is_not_retried() {
         if verdict.kind() == Kind::OK {
             assert_eq!(verdict, Verdict::OK, "{code}: all bits of ok must be zero");
         } else {
-            assert_ne!(verdict.origin(), Origin::UNKNOWN, "{code}: an error must have an origin");
+            assert_ne!(
+                verdict.origin(),
+                Origin::UNKNOWN,
+                "{code}: an error must have an origin"
+            );
         }
     }
 }
@@ -83,7 +101,10 @@ fn may_retry_and_may_redo_follow_from_the_verdict_and_the_situation() {
             let verdict = Verdict::from_bits(word);
             assert_eq!(verdict.bits(), word);
             let (kind, advice) = (word as u8, (word >> 8 & 15) as u8);
-            assert_eq!((verdict.kind().number(), verdict.advice().number()), (kind, advice));
+            assert_eq!(
+                (verdict.kind().number(), verdict.advice().number()),
+                (kind, advice)
+            );
             assert_eq!(u32::from(verdict.effect().number()), word >> 12 & 3);
             assert_eq!(u32::from(verdict.severity().number()), word >> 14 & 3);
             assert_eq!(u32::from(verdict.origin().number()), word >> 16 & 15);
@@ -110,7 +131,8 @@ fn may_retry_and_may_redo_follow_from_the_verdict_and_the_situation() {
                 let redo = advice == 5 && word >> 31 == 0;
                 assert_eq!(
                     verdict.may_retry(situation),
-                    sends && harmless && !gone || advice == 9 && word >> 31 == 0 && (atomic || idempotent),
+                    sends && harmless && !gone
+                        || advice == 9 && word >> 31 == 0 && (atomic || idempotent),
                     "{word:#x} {situation:?}"
                 );
                 let redo = (redo || sends && gone) && harmless;
@@ -119,15 +141,27 @@ fn may_retry_and_may_redo_follow_from_the_verdict_and_the_situation() {
         }
     }
     assert_eq!(Verdict::OK.bits(), 0);
-    assert_eq!([Advice::ALL.len(), Origin::ALL.len(), Severity::ALL.len(), Effect::ALL.len()], [10, 8, 4, 4]);
+    assert_eq!(
+        [
+            Advice::ALL.len(),
+            Origin::ALL.len(),
+            Severity::ALL.len(),
+            Effect::ALL.len()
+        ],
+        [10, 8, 4, 4]
+    );
     assert_eq!((Lost::ALL.len(), Situation::ALL.len()), (7, 8));
 }
 
 /// A naive reference implementation of `is_a`.
 fn descends_from(class: Row, ancestor: Row) -> bool {
     class == ancestor
-        || class.parent().is_some_and(|parent| descends_from(parent, ancestor))
-        || class.second_parent().is_some_and(|parent| descends_from(parent, ancestor))
+        || class
+            .parent()
+            .is_some_and(|parent| descends_from(parent, ancestor))
+        || class
+            .second_parent()
+            .is_some_and(|parent| descends_from(parent, ancestor))
 }
 
 #[test]
@@ -135,19 +169,47 @@ fn is_a_agrees_with_the_parent_links() {
     for domain in Domain::ALL {
         let table = domain.table().expect("every system is enabled");
         for (a, b) in table.rows().flat_map(|a| table.rows().map(move |b| (a, b))) {
-            assert_eq!(a.is_a(&b), descends_from(a, b), "{} is a {}", a.code(), b.code());
+            assert_eq!(
+                a.is_a(&b),
+                descends_from(a, b),
+                "{} is a {}",
+                a.code(),
+                b.code()
+            );
         }
-        let Some(classes) = table.classes() else { continue };
-        for (row, class) in table.rows().flat_map(|row| classes.rows().map(move |class| (row, class))) {
-            let expected = row.raised_as().is_some_and(|raised| descends_from(raised, class));
-            assert_eq!(row.is_a(&class), expected, "{} is a {}", row.code(), class.code());
-            assert_eq!(row.code().is_a(class.code()), expected, "{} is a {}", row.code(), class.code());
+        let Some(classes) = table.classes() else {
+            continue;
+        };
+        for (row, class) in table
+            .rows()
+            .flat_map(|row| classes.rows().map(move |class| (row, class)))
+        {
+            let expected = row
+                .raised_as()
+                .is_some_and(|raised| descends_from(raised, class));
+            assert_eq!(
+                row.is_a(&class),
+                expected,
+                "{} is a {}",
+                row.code(),
+                class.code()
+            );
+            assert_eq!(
+                row.code().is_a(class.code()),
+                expected,
+                "{} is a {}",
+                row.code(),
+                class.code()
+            );
             assert!(!class.is_a(&row), "a class is never a subclass of a code");
         }
     }
     let is_a = |code: &str, class: &str| code.parse::<Code>().unwrap().is_a(class.parse().unwrap());
     assert!(is_a("zookeeper:-112", "kazoo:SessionExpiredError"));
-    assert!(is_a("kazoo:ConnectionClosedError", "kazoo:SessionExpiredError"));
+    assert!(is_a(
+        "kazoo:ConnectionClosedError",
+        "kazoo:SessionExpiredError"
+    ));
     assert!(is_a("fluss:1", "fluss_java:RetriableException"));
     assert!(is_a("fauna:limit_exceeded", "fauna_driver:ThrottlingError"));
     assert!(is_a("jetstream:10059", "nats_py:NotFoundError"));
@@ -183,7 +245,10 @@ fn text_form_round_trips() {
         assert_eq!(text.parse(), Ok(code));
         assert_eq!(code.to_string(), text);
     }
-    assert_eq!(" zookeeper:ZNONODE ".parse(), Ok(Code::new(Domain::ZOOKEEPER, -101)));
+    assert_eq!(
+        " zookeeper:ZNONODE ".parse(),
+        Ok(Code::new(Domain::ZOOKEEPER, -101))
+    );
     assert_eq!("32769:7".parse(), Ok(Code::new(Domain::new(0x8001), 7)));
 }
 
@@ -225,7 +290,11 @@ fn context_disambiguates_a_number_with_several_meanings() {
         ("fluss:12@2", "not_leader", Effect::NOT_APPLIED),
         ("fluss:28@1", "no_quorum", Effect::APPLIED),
         ("fauna:time_out@440", "timeout", Effect::MAYBE_APPLIED),
-        ("fauna:forbidden@403", "permission_denied", Effect::NOT_APPLIED),
+        (
+            "fauna:forbidden@403",
+            "permission_denied",
+            Effect::NOT_APPLIED,
+        ),
         ("fauna:forbidden@410", "unsupported", Effect::NOT_APPLIED),
         ("fauna:0@503", "unavailable", Effect::MAYBE_APPLIED),
         ("fauna:0@404", "not_found", Effect::MAYBE_APPLIED),
@@ -251,43 +320,112 @@ fn context_disambiguates_a_number_with_several_meanings() {
     ] {
         let parsed: Code = code.parse().unwrap();
         let verdict = parsed.verdict();
-        assert_eq!((verdict.kind().name(), verdict.effect()), (kind, effect), "{code}");
+        assert_eq!(
+            (verdict.kind().name(), verdict.effect()),
+            (kind, effect),
+            "{code}"
+        );
     }
     let unlisted = |code: &str| code.parse::<Code>().unwrap().verdict();
-    assert!(unlisted("sqlite:65541").is_unlisted(), "an unknown extended code of BUSY");
+    assert!(
+        unlisted("sqlite:65541").is_unlisted(),
+        "an unknown extended code of BUSY"
+    );
     assert_eq!(unlisted("sqlite:65541").kind(), Kind::BUSY);
     assert_eq!(unlisted("zookeeper:-50").kind(), Kind::INTERNAL);
     assert_eq!(unlisted("zookeeper:-500").kind(), Kind::UNKNOWN);
-    assert!(unlisted("dqlite:8202").is_unlisted(), "legacy numbers need their context");
+    assert!(
+        unlisted("dqlite:8202").is_unlisted(),
+        "legacy numbers need their context"
+    );
 }
 
 #[test]
 fn text_selects_the_variant() {
     let found = |domain: Domain, native: i32, text: &str| {
-        domain.table().unwrap().by_text(Some(native), text.as_bytes()).map(|row| row.verdict().kind().name())
+        domain
+            .table()
+            .unwrap()
+            .by_text(Some(native), text.as_bytes())
+            .map(|row| row.verdict().kind().name())
     };
-    assert_eq!(found(Domain::DQLITE, 5, "a database for this connection is already open"), Some("misuse"));
+    assert_eq!(
+        found(
+            Domain::DQLITE,
+            5,
+            "a database for this connection is already open"
+        ),
+        Some("misuse")
+    );
     assert_eq!(found(Domain::DQLITE, 5, "DATABASE IS LOCKED"), Some("busy"));
-    assert_eq!(found(Domain::DQLITE, 1, "near \"SELEC\": syntax error"), Some("invalid_argument"));
-    assert_eq!(found(Domain::DQLITE, 1, "no such table: nope"), Some("not_found"));
-    assert_eq!(found(Domain::DQLITE, 1, "no such column: nope"), Some("not_found"));
-    assert_eq!(found(Domain::DQLITE, 1, "index nope already exists"), Some("already_exists"));
-    assert_eq!(found(Domain::DQLITE, 1, "server address already in use"), Some("already_exists"));
+    assert_eq!(
+        found(Domain::DQLITE, 1, "near \"SELEC\": syntax error"),
+        Some("invalid_argument")
+    );
+    assert_eq!(
+        found(Domain::DQLITE, 1, "no such table: nope"),
+        Some("not_found")
+    );
+    assert_eq!(
+        found(Domain::DQLITE, 1, "no such column: nope"),
+        Some("not_found")
+    );
+    assert_eq!(
+        found(Domain::DQLITE, 1, "index nope already exists"),
+        Some("already_exists")
+    );
+    assert_eq!(
+        found(Domain::DQLITE, 1, "server address already in use"),
+        Some("already_exists")
+    );
     assert_eq!(found(Domain::DQLITE, 5, "something else"), None);
-    assert_eq!(found(Domain::NATS_STATUS, 409, "Exceeded MaxRequestBatch of 5"), Some("too_large"));
-    assert_eq!(found(Domain::NATS_STATUS, 409, "Exceeded MaxRequestBatch"), None);
-    assert_eq!(found(Domain::NATS_STATUS, 500, "disk gone"), Some("internal"));
+    assert_eq!(
+        found(Domain::NATS_STATUS, 409, "Exceeded MaxRequestBatch of 5"),
+        Some("too_large")
+    );
+    assert_eq!(
+        found(Domain::NATS_STATUS, 409, "Exceeded MaxRequestBatch"),
+        None
+    );
+    assert_eq!(
+        found(Domain::NATS_STATUS, 500, "disk gone"),
+        Some("internal")
+    );
     // nats_GetLastError() prefixes the text with a source location.
     assert_eq!(
-        found(Domain::JETSTREAM, 10077, "(js.c:535): maximum messages exceeded"),
+        found(
+            Domain::JETSTREAM,
+            10077,
+            "(js.c:535): maximum messages exceeded"
+        ),
         Some("quota_exceeded")
     );
-    assert_eq!(found(Domain::JETSTREAM, 10071, "(js.c:535): wrong last sequence: 5"), Some("conflict"));
-    let line = |text: &str| derrno::nats_err::TABLE.by_text(None, text.as_bytes()).map(|row| row.native());
+    assert_eq!(
+        found(
+            Domain::JETSTREAM,
+            10071,
+            "(js.c:535): wrong last sequence: 5"
+        ),
+        Some("conflict")
+    );
+    let line = |text: &str| {
+        derrno::nats_err::TABLE
+            .by_text(None, text.as_bytes())
+            .map(|row| row.native())
+    };
     assert_eq!(line("authorization violation"), Some(1));
-    assert_eq!(line("Permissions Violation for Subscription to \"a.b\" using queue \"q\""), Some(23));
-    assert_eq!(line("Permissions Violation for Subscription to \"a.b\""), Some(22));
-    assert_eq!(line("Permissions Violation for Subscription to \"a.b\" (sid \"7\")"), Some(25));
+    assert_eq!(
+        line("Permissions Violation for Subscription to \"a.b\" using queue \"q\""),
+        Some(23)
+    );
+    assert_eq!(
+        line("Permissions Violation for Subscription to \"a.b\""),
+        Some(22)
+    );
+    assert_eq!(
+        line("Permissions Violation for Subscription to \"a.b\" (sid \"7\")"),
+        Some(25)
+    );
     assert_eq!(line("no such text"), None);
 }
 
@@ -297,13 +435,27 @@ fn errno_code_maps_to_itself() {
     use derrno::Errno;
     let table = Domain::ERRNO.table().expect("every system is enabled");
     for errno in Errno::ALL {
-        let row = table.row(errno.number().into()).unwrap_or_else(|| panic!("{errno:?} has no row"));
+        let row = table
+            .row(errno.number().into())
+            .unwrap_or_else(|| panic!("{errno:?} has no row"));
         assert_eq!(row.name(), errno.name());
-        assert!(table.rows().filter(|one| one.native() == row.native()).all(|one| one.errno() == *errno));
+        assert!(
+            table
+                .rows()
+                .filter(|one| one.native() == row.native())
+                .all(|one| one.errno() == *errno)
+        );
     }
     // Mapping a kind to an errno and back gives a kind with the same errno, except for the errno values listed here. Each
     // of these values is the closest match for some kind, but has a different meaning as an error code.
-    let exceptions = ["EDOM", "EACCES", "ECONNABORTED", "EILSEQ", "EIDRM", "EOWNERDEAD"];
+    let exceptions = [
+        "EDOM",
+        "EACCES",
+        "ECONNABORTED",
+        "EILSEQ",
+        "EIDRM",
+        "EOWNERDEAD",
+    ];
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
         let back = derrno::errno::classify(kind.errno().number().into()).kind();
         let agrees = back.errno() == kind.errno();
@@ -321,14 +473,28 @@ fn errno_code_maps_to_itself() {
 fn kind_round_trips_through_grpc() {
     use derrno::Grpc;
     let table = Domain::GRPC.table().expect("every system is enabled");
-    assert_eq!(table.rows().filter(|row| row.context() == 0).count(), Grpc::ALL.len());
+    assert_eq!(
+        table.rows().filter(|row| row.context() == 0).count(),
+        Grpc::ALL.len()
+    );
     for status in Grpc::ALL {
-        let row = table.row(status.number().into()).unwrap_or_else(|| panic!("{status:?} has no row"));
-        assert_eq!((row.name(), row.verdict().kind().grpc()), (status.name(), *status));
+        let row = table
+            .row(status.number().into())
+            .unwrap_or_else(|| panic!("{status:?} has no row"));
+        assert_eq!(
+            (row.name(), row.verdict().kind().grpc()),
+            (status.name(), *status)
+        );
     }
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
         let back = derrno::grpc::classify(kind.grpc().number().into());
-        assert_eq!(back.kind().grpc(), kind.grpc(), "{kind} is {:?}, which is {}", kind.grpc(), back.kind());
+        assert_eq!(
+            back.kind().grpc(),
+            kind.grpc(),
+            "{kind} is {:?}, which is {}",
+            kind.grpc(),
+            back.kind()
+        );
     }
 }
 
@@ -346,7 +512,9 @@ fn kind_round_trips_through_http() {
         assert!(!back.is_unlisted(), "{kind}: {} has no row", kind.http());
         let known = exceptions.iter().find(|(name, ..)| *name == kind.name());
         match known {
-            Some((_, status, becomes)) => assert_eq!((kind.http(), back.kind().name()), (*status, *becomes)),
+            Some((_, status, becomes)) => {
+                assert_eq!((kind.http(), back.kind().name()), (*status, *becomes))
+            }
             None => assert_eq!(
                 back.kind().http(),
                 kind.http(),
@@ -357,11 +525,22 @@ fn kind_round_trips_through_http() {
         }
     }
     // A row must not be classified as a success if its status class indicates a failure.
-    for row in Domain::HTTP.table().expect("every system is enabled").rows().filter(|row| row.context() == 0)
+    for row in Domain::HTTP
+        .table()
+        .expect("every system is enabled")
+        .rows()
+        .filter(|row| row.context() == 0)
     {
         let kind = row.verdict().kind();
-        let (ok, class) = (kind == Kind::OK, derrno::status::fallback(row.native() as u16).kind());
-        assert!(!ok || class == Kind::OK, "{}: its status class is a failure", row.code());
+        let (ok, class) = (
+            kind == Kind::OK,
+            derrno::status::fallback(row.native() as u16).kind(),
+        );
+        assert!(
+            !ok || class == Kind::OK,
+            "{}: its status class is a failure",
+            row.code()
+        );
     }
 }
 
@@ -372,7 +551,11 @@ fn status_that_a_proxy_may_have_caused_is_in_doubt() {
     for native in [404, 409, 410, 412, 503] {
         let code = Code::new(Domain::HTTP, native);
         assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
-        assert_eq!(code.in_context(FROM_ORIGIN).verdict().effect(), Effect::NOT_APPLIED, "{code}");
+        assert_eq!(
+            code.in_context(FROM_ORIGIN).verdict().effect(),
+            Effect::NOT_APPLIED,
+            "{code}"
+        );
     }
     for native in [408, 500, 502, 504] {
         let code = Code::new(Domain::HTTP, native).in_context(FROM_ORIGIN);
@@ -384,12 +567,20 @@ fn status_that_a_proxy_may_have_caused_is_in_doubt() {
 #[test]
 fn handshake_alert_is_not_applied() {
     use derrno::tls_alert::NOT_SENT;
-    for row in
-        Domain::TLS_ALERT.table().expect("every system is enabled").rows().filter(|row| !row.is_retired())
+    for row in Domain::TLS_ALERT
+        .table()
+        .expect("every system is enabled")
+        .rows()
+        .filter(|row| !row.is_retired())
     {
         let unsent = row.code().in_context(NOT_SENT).verdict();
         // Alert 100 is a warning on an established connection, so it does not end a handshake.
-        assert_eq!(unsent.effect() == Effect::NOT_APPLIED, row.native() != 100, "{}", row.code());
+        assert_eq!(
+            unsent.effect() == Effect::NOT_APPLIED,
+            row.native() != 100,
+            "{}",
+            row.code()
+        );
     }
 }
 
@@ -400,12 +591,22 @@ fn handshake_alert_is_not_applied() {
 fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
     // These codes guarantee that the request was not processed; see RFC 9113 section 8.7 and RFC 9114 section 4.1.1. The QUIC
     // codes are responses to the first packet of a connection.
-    let guarantees = [(Domain::HTTP2, 7), (Domain::HTTP3, 0x10b), (Domain::QUIC, 2), (Domain::QUIC, 11)];
+    let guarantees = [
+        (Domain::HTTP2, 7),
+        (Domain::HTTP3, 0x10b),
+        (Domain::QUIC, 2),
+        (Domain::QUIC, 11),
+    ];
     for (domain, ends_link) in [(Domain::HTTP2, 3), (Domain::HTTP3, 3), (Domain::QUIC, 0)] {
         for row in domain.table().expect("every system is enabled").rows() {
             let of = |context| row.code().in_context(context).verdict();
             let guaranteed = guarantees.contains(&(domain, row.native()));
-            assert_eq!(of(0).effect() == Effect::NOT_APPLIED, guaranteed, "{}", row.code());
+            assert_eq!(
+                of(0).effect() == Effect::NOT_APPLIED,
+                guaranteed,
+                "{}",
+                row.code()
+            );
             assert_eq!(of(1).effect(), Effect::NOT_APPLIED, "{}", row.code());
             if domain != Domain::QUIC {
                 let link = of(ends_link);
@@ -419,7 +620,11 @@ fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
         }
         for context in [0, 1, 2, 3] {
             let unlisted = Code::new(domain, 0x7777).in_context(context).verdict();
-            assert_eq!(unlisted.effect() == Effect::NOT_APPLIED, context == 1, "{domain}@{context}");
+            assert_eq!(
+                unlisted.effect() == Effect::NOT_APPLIED,
+                context == 1,
+                "{domain}@{context}"
+            );
             assert!(unlisted.is_unlisted() && !unlisted.may_retry(Situation::IDEMPOTENT));
         }
     }
@@ -437,7 +642,12 @@ fn unsent_grpc_request_is_not_applied() {
     let table = Domain::GRPC.table().expect("every system is enabled");
     for row in table.rows() {
         if [NOT_SENT, FROM_ORIGIN].contains(&row.context()) {
-            assert_eq!(row.verdict().effect(), Effect::NOT_APPLIED, "{}", row.code());
+            assert_eq!(
+                row.verdict().effect(),
+                Effect::NOT_APPLIED,
+                "{}",
+                row.code()
+            );
         }
     }
     // The statuses that the library itself generates according to gRPC's doc/statuscodes.md. UNKNOWN is excluded because it
@@ -457,7 +667,11 @@ fn close_and_fsync_are_never_retried() {
     for row in table.rows().filter(|row| row.native() < 600) {
         for context in [CLOSE, FSYNC] {
             let verdict = row.code().in_context(context).verdict();
-            assert!(!verdict.may_retry(Situation::IDEMPOTENT), "{} in context {context}", row.code());
+            assert!(
+                !verdict.may_retry(Situation::IDEMPOTENT),
+                "{} in context {context}",
+                row.code()
+            );
         }
     }
 }
@@ -467,14 +681,23 @@ fn platform_errno_numbers_round_trip() {
     use derrno::errno::Platform;
     for (number, platform) in (1..).zip(Platform::ALL) {
         assert_eq!(
-            (platform.id(), Platform::from_id(number).map(|one| one.name())),
+            (
+                platform.id(),
+                Platform::from_id(number).map(|one| one.name())
+            ),
             (number, Some(platform.name()))
         );
         let mut numbers = 0;
         for native in -2000..=0x1_0000 {
-            let Some(code) = platform.code(native) else { continue };
+            let Some(code) = platform.code(native) else {
+                continue;
+            };
             numbers += 1;
-            assert!(!code.verdict().is_unlisted() && code.context() == 0, "{} {native}", platform.name());
+            assert!(
+                !code.verdict().is_unlisted() && code.context() == 0,
+                "{} {native}",
+                platform.name()
+            );
             let back = platform.number(code).expect("a number");
             assert!(
                 back <= native && platform.code(back) == Some(code),
@@ -492,7 +715,10 @@ fn platform_errno_numbers_round_trip() {
     assert_eq!(Platform::NEWLIB.name(), "newlib");
     assert_eq!(Platform::from_id(0).map(|one| one.id()), None);
     assert_eq!(
-        Platform::CURRENT.code(110).map(|code| code.to_string()).as_deref(),
+        Platform::CURRENT
+            .code(110)
+            .map(|code| code.to_string())
+            .as_deref(),
         Some("errno:110 ETIMEDOUT")
     );
 }
@@ -501,12 +727,21 @@ fn platform_errno_numbers_round_trip() {
 #[test]
 fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
     use derrno::{Effect, kafka};
-    for err in (-300..300).chain([i32::MIN, i32::MAX]).filter(|err| *err != 0) {
+    for err in (-300..300)
+        .chain([i32::MIN, i32::MAX])
+        .filter(|err| *err != 0)
+    {
         for status in [1, 2, 3, -1, i32::MIN, i32::MAX] {
             let code = kafka::code(err, status);
             let is_ok = kafka::classify(err).is_ok();
-            assert!(is_ok || code.verdict().effect() != Effect::NOT_APPLIED, "{code} with status {status}");
-            assert!(!code.verdict().may_retry(Situation::PLAIN), "{code} with status {status}");
+            assert!(
+                is_ok || code.verdict().effect() != Effect::NOT_APPLIED,
+                "{code} with status {status}"
+            );
+            assert!(
+                !code.verdict().may_retry(Situation::PLAIN),
+                "{code} with status {status}"
+            );
             assert_eq!(code.native(), err);
         }
         // librdkafka can report status 0 (not persisted) even if an earlier attempt was stored, so that status never
@@ -522,7 +757,10 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
 fn kafka_retry_decisions_are_safe() {
     use derrno::kafka::classify;
     for err in [15, 16, 51, -185] {
-        assert!(!classify(err).may_retry(Situation::PLAIN) && classify(err).may_retry(Situation::IDEMPOTENT));
+        assert!(
+            !classify(err).may_retry(Situation::PLAIN)
+                && classify(err).may_retry(Situation::IDEMPOTENT)
+        );
         assert!(!classify(err).may_redo(Situation::IN_TRANSACTION), "{err}");
     }
     for err in [22, 25, 27, 49, 110, 113, 120, -142, -147] {
@@ -535,7 +773,10 @@ fn kafka_retry_decisions_are_safe() {
     );
     for err in [47, 48, 52, 82, 90, -144, -149, -150] {
         let all = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
-        assert!(!classify(err).may_retry(all) && !classify(err).may_redo(all), "{err}");
+        assert!(
+            !classify(err).may_retry(all) && !classify(err).may_redo(all),
+            "{err}"
+        );
     }
 }
 
@@ -546,9 +787,19 @@ fn nats_err_number_agrees_with_the_decoder() {
     let mut found = 0;
     for line in derrno_tests::samples::err_lines() {
         let text = derrno::wire::nats::line(line.as_bytes());
-        let derrno::wire::Decoded::Failed(failure) = text else { panic!("{line}: {text:?}") };
-        assert_eq!(derrno::nats_err::number(line.as_bytes()), failure.code.native(), "{line}");
+        let derrno::wire::Decoded::Failed(failure) = text else {
+            panic!("{line}: {text:?}")
+        };
+        assert_eq!(
+            derrno::nats_err::number(line.as_bytes()),
+            failure.code.native(),
+            "{line}"
+        );
         found += usize::from(failure.code.native() != 0);
     }
-    assert!(found > 2 * table.rows().len(), "{found} of {} texts", table.rows().len());
+    assert!(
+        found > 2 * table.rows().len(),
+        "{found} of {} texts",
+        table.rows().len()
+    );
 }

@@ -9,16 +9,25 @@ use derrno_tests::workspace::root;
 use derrno_text::{Confidence, Finding, Meaning, Scanner, recognise};
 
 fn code(text: &str) -> Code {
-    text.parse().unwrap_or_else(|error| panic!("{text}: {error}"))
+    text.parse()
+        .unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
 fn codes(found: &[Finding]) -> Vec<String> {
-    found.iter().map(|finding| finding.code().map_or("nothing".into(), |code| code.to_string())).collect()
+    found
+        .iter()
+        .map(|finding| {
+            finding
+                .code()
+                .map_or("nothing".into(), |code| code.to_string())
+        })
+        .collect()
 }
 
 #[test]
 fn sample_lines_get_their_expected_codes() {
-    let mut reader = csv::Reader::from_path(root("tests/text/lines.csv")).expect("tests/text/lines.csv");
+    let mut reader =
+        csv::Reader::from_path(root("tests/text/lines.csv")).expect("tests/text/lines.csv");
     let mut wrong = Vec::new();
     let mut lines = 0;
     for line in reader.records() {
@@ -27,12 +36,17 @@ fn sample_lines_get_their_expected_codes() {
         lines += 1;
         let matches = match &line[1] {
             "-" => found.is_empty(),
-            "nothing" => matches!(found.first().map(|first| first.meaning), Some(Meaning::Notice(_))),
+            "nothing" => matches!(
+                found.first().map(|first| first.meaning),
+                Some(Meaning::Notice(_))
+            ),
             first => {
                 let best = found.first().and_then(Finding::code);
                 let among = line[2].split(';').filter(|one| !one.is_empty()).map(code);
                 first.split(';').any(|one| best == Some(code(one)))
-                    && among.into_iter().all(|one| found.iter().any(|finding| finding.code() == Some(one)))
+                    && among
+                        .into_iter()
+                        .all(|one| found.iter().any(|finding| finding.code() == Some(one)))
             }
         };
         if !matches {
@@ -46,16 +60,25 @@ fn sample_lines_get_their_expected_codes() {
         }
     }
     println!("{lines} lines");
-    assert!(wrong.is_empty(), "{} of {lines} lines:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(
+        wrong.is_empty(),
+        "{} of {lines} lines:\n{}",
+        wrong.len(),
+        wrong.join("\n")
+    );
 }
 
 /// Arrow stores a column's strings without separators, but a match must not span two strings.
 #[test]
 fn scanning_a_column_matches_scanning_each_line() {
-    let mut reader = csv::Reader::from_path(root("tests/text/lines.csv")).expect("tests/text/lines.csv");
-    let lines = reader
-        .records()
-        .flat_map(|line| [line.expect("a valid CSV record")[0].replace('\n', " "), String::new()]);
+    let mut reader =
+        csv::Reader::from_path(root("tests/text/lines.csv")).expect("tests/text/lines.csv");
+    let lines = reader.records().flat_map(|line| {
+        [
+            line.expect("a valid CSV record")[0].replace('\n', " "),
+            String::new(),
+        ]
+    });
     let mut lines: Vec<String> = lines.collect();
     lines.extend(["database is lo".to_owned(), "cked (code 517)".to_owned()]);
     let mut column = Vec::new();
@@ -76,11 +99,22 @@ fn scanning_a_column_matches_scanning_each_line() {
 
 #[test]
 fn every_code_is_recognised_in_derrnos_own_format() {
-    let rows = Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows());
-    for code in rows.map(|row| row.code()).filter(|code| !code.verdict().is_ok()) {
+    let rows = Domain::ALL
+        .iter()
+        .filter_map(|domain| domain.table())
+        .flat_map(|table| table.rows());
+    for code in rows
+        .map(|row| row.code())
+        .filter(|code| !code.verdict().is_ok())
+    {
         let line = format!("x failed: {code} (y)");
         let found = recognise(line.as_bytes());
-        assert_eq!(found.first().and_then(Finding::code), Some(code), "{line}: {:?}", codes(&found));
+        assert_eq!(
+            found.first().and_then(Finding::code),
+            Some(code),
+            "{line}: {:?}",
+            codes(&found)
+        );
         assert_eq!(found[0].confidence, Confidence::Sure, "{line}");
     }
 }
@@ -89,13 +123,29 @@ fn every_code_is_recognised_in_derrnos_own_format() {
 /// program that embeds a known system.
 #[test]
 fn generic_leadership_text_is_only_possible_without_a_system_name() {
-    for line in ["core: leadership lost, standing by", "shard 7: not leader", "job 9: leadership lost"] {
+    for line in [
+        "core: leadership lost, standing by",
+        "shard 7: not leader",
+        "job 9: leadership lost",
+    ] {
         let found = recognise(line.as_bytes());
-        assert!(found.iter().all(|finding| finding.confidence == Confidence::Possible), "{line}: {found:?}");
+        assert!(
+            found
+                .iter()
+                .all(|finding| finding.confidence == Confidence::Possible),
+            "{line}: {found:?}"
+        );
     }
-    for line in ["k3s[7]: begin transaction: not leader", "lxd.daemon[7]: commit: leadership lost"] {
+    for line in [
+        "k3s[7]: begin transaction: not leader",
+        "lxd.daemon[7]: commit: leadership lost",
+    ] {
         let found = recognise(line.as_bytes());
-        assert_eq!(found.first().map(|first| first.confidence), Some(Confidence::Likely), "{line}");
+        assert_eq!(
+            found.first().map(|first| first.confidence),
+            Some(Confidence::Likely),
+            "{line}"
+        );
     }
     // A program that embeds a system also has error numbers of its own.
     assert_eq!(recognise(b"lxd: instance stopped, error code=5"), []);
@@ -105,7 +155,12 @@ fn generic_leadership_text_is_only_possible_without_a_system_name() {
 #[test]
 fn cause_without_its_code_number_is_not_certain() {
     let found = recognise(b"nats: error: stream store EOF");
-    assert!(found.iter().all(|finding| finding.confidence >= Confidence::Likely), "{found:?}");
+    assert!(
+        found
+            .iter()
+            .all(|finding| finding.confidence >= Confidence::Likely),
+        "{found:?}"
+    );
     let numbered = recognise(b"nats: error: stream store EOF (10057)");
     assert_eq!(numbered[0].confidence, Confidence::Sure, "{numbered:?}");
 }
@@ -136,15 +191,27 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
     match (client, row.code().domain()) {
         (Client::SERVER, Domain::JETSTREAM) => vec![
             ("the description", text.clone()),
-            ("the CLI", format!("nats: error: could not load: {text} ({native})")),
+            (
+                "the CLI",
+                format!("nats: error: could not load: {text} ({native})"),
+            ),
             ("nats.go, js", format!("nats: {text}")),
             (
                 "nats.go, jetstream",
                 format!("nats: API error: code={status} err_code={native} description={text}"),
             ),
-            ("nats.rs", format!("{text} (code {status}, error code {native})")),
-            ("nats.java", format!("io.nats.client.JetStreamApiException: {text} [{native}]")),
-            ("nats.net", format!("NATS.Client.JetStream.NatsJSApiException: {text}")),
+            (
+                "nats.rs",
+                format!("{text} (code {status}, error code {native})"),
+            ),
+            (
+                "nats.java",
+                format!("io.nats.client.JetStreamApiException: {text} [{native}]"),
+            ),
+            (
+                "nats.net",
+                format!("NATS.Client.JetStream.NatsJSApiException: {text}"),
+            ),
             ("nats.js", format!("JetStreamApiError: {text}")),
             (
                 "nats-py",
@@ -161,48 +228,95 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
         ],
         (Client::KEEPER, _) => vec![("", format!("KeeperErrorCode = {text} for /a/b"))],
         (Client::KEEPER_CLASS, _) => vec![
-            ("with its path", format!("org.apache.zookeeper.KeeperException${text}: x")),
+            (
+                "with its path",
+                format!("org.apache.zookeeper.KeeperException${text}: x"),
+            ),
             ("nested", format!("Caused by: KeeperException.{text}")),
         ],
         (Client::NODE_ZOOKEEPER, _) => vec![("", format!("Exception: {text}[{native}]@/a"))],
-        (Client::FQL_V4, _) => vec![("", format!(r#"{{"errors":[{{"position":[],"code":"{text}"}}]}}"#))],
+        (Client::FQL_V4, _) => vec![(
+            "",
+            format!(r#"{{"errors":[{{"position":[],"code":"{text}"}}]}}"#),
+        )],
         (Client::RUSQLITE, _) => {
-            vec![("", text.clone()), ("with its number", format!("Error code {native}: {text}"))]
+            vec![
+                ("", text.clone()),
+                ("with its number", format!("Error code {native}: {text}")),
+            ]
         }
         (Client::SQLITE3_ERRSTR | Client::SQLITE3_ERRMSG, _) => vec![
             ("", text.clone()),
             ("Python", format!("sqlite3.OperationalError: {text}")),
-            ("with its number", format!("Error: stepping, {text} ({native})")),
-            ("with number and name", format!("{text} ({native}) ({})", row.name())),
+            (
+                "with its number",
+                format!("Error: stepping, {text} ({native})"),
+            ),
+            (
+                "with number and name",
+                format!("{text} ({native}) ({})", row.name()),
+            ),
         ],
         (Client::NATS_C, _) => {
-            vec![("", text.clone()), ("with its number", format!("Error: {native} - {text}"))]
+            vec![
+                ("", text.clone()),
+                ("with its number", format!("Error: {native} - {text}")),
+            ]
         }
         (Client::NATS_NET, _) if text.contains(' ') => {
-            vec![("", text.clone()), ("its exception", format!("NATS.Client.Core.NatsException: {text}"))]
+            vec![
+                ("", text.clone()),
+                (
+                    "its exception",
+                    format!("NATS.Client.Core.NatsException: {text}"),
+                ),
+            ]
         }
         (Client::NATS_NET, _) => vec![("its class", format!("NATS.Client.Core.{text}: x"))],
         (Client::NATS_JS, _) if !text.contains(' ') => {
             vec![(
                 "its class",
-                format!("{text}: x\n    at f (/app/node_modules/@nats-io/nats-core/lib/core.js:1:1)"),
+                format!(
+                    "{text}: x\n    at f (/app/node_modules/@nats-io/nats-core/lib/core.js:1:1)"
+                ),
             )]
         }
         (Client::KAFKA, _) => {
-            vec![("", text.clone()), ("the Java log", format!("ERROR [o.a.k.c.p.Sender] kafka: {text}"))]
+            vec![
+                ("", text.clone()),
+                (
+                    "the Java log",
+                    format!("ERROR [o.a.k.c.p.Sender] kafka: {text}"),
+                ),
+            ]
         }
         (Client::KAFKA_CLASS, _) => {
-            vec![("with its path", format!("org.apache.kafka.common.errors.{text}: x"))]
+            vec![(
+                "with its path",
+                format!("org.apache.kafka.common.errors.{text}: x"),
+            )]
         }
         (Client::KAFKA_PYTHON, _) => vec![
-            ("with its path", format!("kafka.errors.{text}: [Error {native}] {text}: x")),
+            (
+                "with its path",
+                format!("kafka.errors.{text}: [Error {native}] {text}: x"),
+            ),
             ("its message", format!("[Error {native}] {text}")),
         ],
         (Client::RDKAFKA, _) => vec![
             ("", text.clone()),
-            ("confluent-kafka", format!("KafkaError{{code=ERR,val={native},str=\"{text}\"}}")),
-            ("the log", format!("%3|1.0|FAIL|rdkafka#producer-1| [thrd:b:9092/1]: b:9092/1: {text}")),
-            ("rust-rdkafka", format!("KafkaError (Message production error: X ({text}))")),
+            (
+                "confluent-kafka",
+                format!("KafkaError{{code=ERR,val={native},str=\"{text}\"}}"),
+            ),
+            (
+                "the log",
+                format!("%3|1.0|FAIL|rdkafka#producer-1| [thrd:b:9092/1]: b:9092/1: {text}"),
+            ),
+            (
+                "rust-rdkafka",
+                format!("KafkaError (Message production error: X ({text}))"),
+            ),
         ],
         (Client::FLUSS_RS, _) => vec![
             ("", text.clone()),
@@ -210,7 +324,10 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
                 "its API error",
                 format!("Fluss API Error: ApiError {{ code: {native}, message: \"{text}\" }}."),
             ),
-            ("pyfluss", format!("fluss.FlussError: FlussError(code={native}): {text}")),
+            (
+                "pyfluss",
+                format!("fluss.FlussError: FlussError(code={native}): {text}"),
+            ),
         ],
         (Client::TONIC, _) => vec![
             ("", text.clone()),
@@ -221,44 +338,84 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
         (Client::POSTGRES, _) => {
             let shown = Code::new(Domain::SQLSTATE, native).to_string();
             let characters = &shown["sqlstate:".len()..][..5];
-            let class = row.aliases().find(|alias| !alias.contains('_') && *alias != characters);
+            let class = row
+                .aliases()
+                .find(|alias| !alias.contains('_') && *alias != characters);
             vec![
                 ("psql", format!("ERROR:  {text}")),
                 ("psql, verbose", format!("ERROR:  {characters}: {text}")),
-                ("the log with %e", format!("2026-11-26 09:00:00 UTC [7] {characters} ERROR:  {text}")),
+                (
+                    "the log with %e",
+                    format!("2026-11-26 09:00:00 UTC [7] {characters} ERROR:  {text}"),
+                ),
                 ("lib/pq", format!("pq: {text}")),
                 ("pgx", format!("ERROR: {text} (SQLSTATE {characters})")),
-                ("JDBC", format!("org.postgresql.util.PSQLException: ERROR: {text}")),
-                ("JDBC, its state", format!("x failed: y SQLState: {characters}")),
-                ("PDO", format!("SQLSTATE[{characters}]: Y: 7 ERROR:  {text}")),
-                ("psycopg", format!("psycopg.errors.{}: {text}", class.unwrap_or("Error"))),
-                ("psycopg, its class", format!("raise psycopg.errors.{}", class.unwrap_or("Error"))),
+                (
+                    "JDBC",
+                    format!("org.postgresql.util.PSQLException: ERROR: {text}"),
+                ),
+                (
+                    "JDBC, its state",
+                    format!("x failed: y SQLState: {characters}"),
+                ),
+                (
+                    "PDO",
+                    format!("SQLSTATE[{characters}]: Y: 7 ERROR:  {text}"),
+                ),
+                (
+                    "psycopg",
+                    format!("psycopg.errors.{}: {text}", class.unwrap_or("Error")),
+                ),
+                (
+                    "psycopg, its class",
+                    format!("raise psycopg.errors.{}", class.unwrap_or("Error")),
+                ),
             ]
         }
         (Client::LIBPQ, _) => vec![
             ("psql", format!("psql: error: {text}")),
-            ("psycopg", format!("psycopg.OperationalError: consuming input failed: {text}")),
+            (
+                "psycopg",
+                format!("psycopg.OperationalError: consuming input failed: {text}"),
+            ),
         ],
         // These texts are generic, so they match only when they appear next to the name of their library.
         (Client::ESPHOME, _) => {
-            vec![("its log", format!("[W][wifi:557]: Event: Disconnected ssid='x' reason='{text}'"))]
+            vec![(
+                "its log",
+                format!("[W][wifi:557]: Event: Disconnected ssid='x' reason='{text}'"),
+            )]
         }
         (Client::LIBCOAP, _) => {
-            vec![("its client", format!("coap: {}.{:02} {text}", native / 100, native % 100))]
+            vec![(
+                "its client",
+                format!("coap: {}.{:02} {text}", native / 100, native % 100),
+            )]
         }
         (Client::MODEM_MANAGER, _) if native < 300 => vec![
             ("a modem, with AT+CMEE=2", format!("+CME ERROR: {text}")),
-            ("D-Bus", format!("GDBus.Error:org.freedesktop.ModemManager1.Error.MobileEquipment.X: {text}")),
+            (
+                "D-Bus",
+                format!(
+                    "GDBus.Error:org.freedesktop.ModemManager1.Error.MobileEquipment.X: {text}"
+                ),
+            ),
         ],
         (Client::MODEM_MANAGER, _) => vec![
             ("a modem, with AT+CMEE=2", format!("+CMS ERROR: {text}")),
-            ("D-Bus", format!("GDBus.Error:org.freedesktop.ModemManager1.Error.Message.X: {text}")),
+            (
+                "D-Bus",
+                format!("GDBus.Error:org.freedesktop.ModemManager1.Error.Message.X: {text}"),
+            ),
         ],
         (Client::GAMMU, _) => vec![
             ("its log", format!("CMS Error {native}: \"{text}\"")),
             ("a modem, with AT+CMEE=2", format!("+CMS ERROR: {text}")),
         ],
-        _ => vec![("", text.clone()), ("wrapped", format!("cannot go on: {text}"))],
+        _ => vec![
+            ("", text.clone()),
+            ("wrapped", format!("cannot go on: {text}")),
+        ],
     }
 }
 
@@ -271,8 +428,12 @@ fn every_client_text_is_recognised_in_each_format() {
             let (code, domain) = (row.code(), row.code().domain());
             // JetStream's descriptions are in the `text` column.
             let description = (Client::SERVER, row.text());
-            let described = domain == Domain::JETSTREAM && row.context() == 0 && !row.text().is_empty();
-            let texts = derrno_codes::prints(&row).iter().copied().chain(described.then_some(description));
+            let described =
+                domain == Domain::JETSTREAM && row.context() == 0 && !row.text().is_empty();
+            let texts = derrno_codes::prints(&row)
+                .iter()
+                .copied()
+                .chain(described.then_some(description));
             for (client, text) in texts {
                 for (form, line) in forms(&row, client, text) {
                     // A variant that has exactly this text is a more specific result.
@@ -282,7 +443,9 @@ fn every_client_text_is_recognised_in_each_format() {
                                 && found.row().is_some_and(|row| row.text() == text)
                     };
                     let hit = |line: &str| {
-                        recognise(line.as_bytes()).iter().any(|finding| finding.code().is_some_and(is_right))
+                        recognise(line.as_bytes())
+                            .iter()
+                            .any(|finding| finding.code().is_some_and(is_right))
                     };
                     let [hits, all] = counts.entry((client, form)).or_default();
                     *all += 1;
@@ -291,13 +454,16 @@ fn every_client_text_is_recognised_in_each_format() {
                         continue;
                     }
                     let is_named = || {
-                        [domain.name(), domain.system()].iter().any(|name| hit(&format!("{name}: {line}")))
+                        [domain.name(), domain.system()]
+                            .iter()
+                            .any(|name| hit(&format!("{name}: {line}")))
                     };
                     if form == "wrapped" && is_named() {
                         wrapped.insert([client.name().to_owned(), text.to_owned()]);
                     } else {
                         let found = codes(&recognise(line.as_bytes()));
-                        let message = format!("{client:?} {form}: {line}: expected {code}, found {found:?}");
+                        let message =
+                            format!("{client:?} {form}: {line}: expected {code}, found {found:?}");
                         missed.push((client, form.is_empty() && is_named(), message));
                     }
                 }
@@ -308,13 +474,23 @@ fn every_client_text_is_recognised_in_each_format() {
         println!("{:24} {form:24} {hits} of {all}", client.name());
     }
     // For some clients, most texts match only when they appear next to the name of the system.
-    let needs_no_system_name =
-        |client: &Client| counts.get(&(*client, "")).is_none_or(|[hits, all]| 2 * hits > *all);
+    let needs_no_system_name = |client: &Client| {
+        counts
+            .get(&(*client, ""))
+            .is_none_or(|[hits, all]| 2 * hits > *all)
+    };
     missed.retain(|(client, is_named, _)| !is_named || needs_no_system_name(client));
     let missed: Vec<_> = missed.into_iter().map(|(_, _, message)| message).collect();
-    assert!(missed.is_empty(), "{} missed:\n{}", missed.len(), missed.join("\n"));
+    assert!(
+        missed.is_empty(),
+        "{} missed:\n{}",
+        missed.len(),
+        missed.join("\n")
+    );
     wrapped.retain(|[client, _]| {
-        counts.keys().any(|(one, _)| one.name() == client && needs_no_system_name(one))
+        counts
+            .keys()
+            .any(|(one, _)| one.name() == client && needs_no_system_name(one))
     });
     // A generic text inside another message matches only if the system is named, as checked above. everyday.csv must list
     // each such text.
@@ -327,13 +503,19 @@ fn every_client_text_is_recognised_in_each_format() {
             [0, 1].map(|column| line[column].to_owned())
         })
         .collect();
-    let new: Vec<_> = wrapped.difference(&listed).map(|line| line.join(",")).collect();
+    let new: Vec<_> = wrapped
+        .difference(&listed)
+        .map(|line| line.join(","))
+        .collect();
     assert!(
         new.is_empty(),
         "not recognised inside another message, and missing from tests/text/everyday.csv:\n{}",
         new.join("\n")
     );
-    let stale: Vec<_> = listed.difference(&wrapped).map(|line| line.join(",")).collect();
+    let stale: Vec<_> = listed
+        .difference(&wrapped)
+        .map(|line| line.join(","))
+        .collect();
     assert!(
         stale.is_empty(),
         "these are now recognised; remove them from tests/text/everyday.csv:\n{}",
@@ -345,12 +527,18 @@ fn every_client_text_is_recognised_in_each_format() {
 fn span_refers_to_the_original_escaped_line() {
     let line = r#"{"log":"\u001b[31mfailed\u001b[0m\npq: relation \"orders\" does not exist\n"}"#;
     let span = recognise(line.as_bytes())[0].span.clone();
-    assert!(line[span.clone()].ends_with(r#"relation \"orders\" does not exist"#), "{}", &line[span]);
+    assert!(
+        line[span.clone()].ends_with(r#"relation \"orders\" does not exist"#),
+        "{}",
+        &line[span]
+    );
 }
 
 #[test]
 fn binary_and_truncated_input_does_not_panic() {
-    let random: Vec<u8> = (0_u32..300_000).map(|n| (n.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
+    let random: Vec<u8> = (0_u32..300_000)
+        .map(|n| (n.wrapping_mul(2_654_435_761) >> 13) as u8)
+        .collect();
     for bytes in [
         &b""[..],
         b"\0",
@@ -387,16 +575,24 @@ fn code_at_the_end_of_a_long_line_has_the_right_span() {
 /// error.
 fn causes(found: &[Finding], line: &str) -> Vec<String> {
     let answer = found[0].answer(&found[1..], line);
-    let best = answer.cause.as_ref().or(answer.candidates.first()).filter(|cause| cause.matched);
+    let best = answer
+        .cause
+        .as_ref()
+        .or(answer.candidates.first())
+        .filter(|cause| cause.matched);
     let identify = |(i, finding): (usize, &Finding)| match finding.meaning {
         Meaning::Notice(notice) => {
             (i == 0 || notice.message.ends_with(&best?.fix)).then(|| notice.text.to_owned())
         }
         Meaning::Code(code) => {
             let (best, row) = (best?, code.row()?);
-            match derrno_codes::causes(&row).iter().find(|cause| cause.summary == best.summary) {
+            match derrno_codes::causes(&row)
+                .iter()
+                .find(|cause| cause.summary == best.summary)
+            {
                 Some(cause) => cause.patterns.first().map(|pattern| (*pattern).to_owned()),
-                None => (i > 0 && best.summary == Answer::for_code(code).summary).then(|| code.to_string()),
+                None => (i > 0 && best.summary == Answer::for_code(code).summary)
+                    .then(|| code.to_string()),
             }
         }
     };
@@ -407,17 +603,27 @@ fn causes(found: &[Finding], line: &str) -> Vec<String> {
 /// yield the same code. If the `cause` column is not empty, every variation must also yield that cause.
 #[test]
 fn variations_of_a_line_get_the_same_code_and_cause() {
-    let mut reader = csv::Reader::from_path(root("tests/text/kinds.csv")).expect("tests/text/kinds.csv");
+    let mut reader =
+        csv::Reader::from_path(root("tests/text/kinds.csv")).expect("tests/text/kinds.csv");
     let mut wrong = Vec::new();
     for line in reader.records() {
         let line = line.expect("a valid CSV record");
         // `nothing` means that the line matches a notice instead of a code.
         let expected = (&line[1] != "nothing").then(|| code(&line[1]));
-        for (n, word, host) in
-            [("7", "pump", "db-1"), ("4711", "Orders_eu", "10.1.2.3"), ("90210", "x", "a.test")]
-        {
-            let expanded = line[0].replace("{n}", n).replace("{word}", word).replace("{host}", host);
-            let escaped = |text: &str| text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
+        for (n, word, host) in [
+            ("7", "pump", "db-1"),
+            ("4711", "Orders_eu", "10.1.2.3"),
+            ("90210", "x", "a.test"),
+        ] {
+            let expanded = line[0]
+                .replace("{n}", n)
+                .replace("{word}", word)
+                .replace("{host}", host);
+            let escaped = |text: &str| {
+                text.replace('\\', "\\\\")
+                    .replace('"', "\\\"")
+                    .replace('\n', "\\n")
+            };
             let quoted = escaped(&expanded);
             for wrapped in [
                 expanded.clone(),
@@ -428,28 +634,44 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
                 format!("{word}-{n} | {expanded}\n    at f ({word}.js:{n}:1)"),
                 format!("\x1b[1;31m{expanded}\x1b[0m"),
                 // A JSON log line inside Docker's JSON log.
-                format!("{{\"log\":\"{}\\n\"}}", escaped(&format!("{{\"msg\":\"failed\\n{quoted}\"}}"))),
+                format!(
+                    "{{\"log\":\"{}\\n\"}}",
+                    escaped(&format!("{{\"msg\":\"failed\\n{quoted}\"}}"))
+                ),
             ] {
                 let found = recognise(wrapped.as_bytes());
                 let best = found.first().map(Finding::code);
                 let matches = best.is_some_and(|best| match (best, expected) {
                     (Some(best), Some(expected)) => {
-                        best == expected || expected.context() == 0 && best.in_context(0) == expected
+                        best == expected
+                            || expected.context() == 0 && best.in_context(0) == expected
                     }
                     (best, expected) => best == expected,
                 });
                 if !matches {
-                    wrong.push(format!("{wrapped}\n    expected {}, found {:?}", &line[1], codes(&found)));
+                    wrong.push(format!(
+                        "{wrapped}\n    expected {}, found {:?}",
+                        &line[1],
+                        codes(&found)
+                    ));
                     continue;
                 }
                 let causes = causes(&found, &wrapped);
                 if !line[3].is_empty() && !causes.iter().any(|cause| *cause == line[3]) {
-                    wrong.push(format!("{wrapped}\n    expected the cause `{}`, found {causes:?}", &line[3]));
+                    wrong.push(format!(
+                        "{wrapped}\n    expected the cause `{}`, found {causes:?}",
+                        &line[3]
+                    ));
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "{} lines:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(
+        wrong.is_empty(),
+        "{} lines:\n{}",
+        wrong.len(),
+        wrong.join("\n")
+    );
 }
 
 /// Log lines from unsupported software must not be reported as errors of a supported system.
@@ -457,11 +679,17 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
 fn lines_from_other_software_are_not_recognised() {
     let corpus = derrno_tests::workspace::read("tests/text/foreign.log");
     let mut wrong = Vec::new();
-    for line in
-        corpus.lines().flat_map(|line| [line.to_owned(), format!("Nov 26 00:05:35 host program[77]: {line}")])
-    {
+    for line in corpus.lines().flat_map(|line| {
+        [
+            line.to_owned(),
+            format!("Nov 26 00:05:35 host program[77]: {line}"),
+        ]
+    }) {
         let found = recognise(line.as_bytes());
-        if found.first().is_some_and(|best| best.confidence != Confidence::Possible) {
+        if found
+            .first()
+            .is_some_and(|best| best.confidence != Confidence::Possible)
+        {
             wrong.push(format!("{line}\n    found {:?}", codes(&found)));
         }
     }

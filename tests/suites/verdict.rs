@@ -8,7 +8,10 @@ use derrno::{Code, Domain, Kind, Origin, Situation, Verdict, status, zookeeper};
 fn a_default_origin_applies_only_to_an_error_without_one() {
     let busy = Verdict::from_kind(Kind::BUSY);
     let from_client = busy.with_origin(Origin::CLIENT);
-    assert_eq!(busy.with_default_origin(Origin::HOST), busy.with_origin(Origin::HOST));
+    assert_eq!(
+        busy.with_default_origin(Origin::HOST),
+        busy.with_origin(Origin::HOST)
+    );
     assert_eq!(from_client.with_default_origin(Origin::HOST), from_client);
     assert_eq!(Verdict::OK.with_default_origin(Origin::HOST), Verdict::OK);
 }
@@ -21,7 +24,15 @@ fn setting_a_flag_twice_keeps_it() {
 
 #[test]
 fn a_kind_from_a_newer_release_behaves_like_unknown() {
-    let columns = |kind: Kind| (kind.name(), kind.family(), kind.grpc(), kind.http(), kind.errno());
+    let columns = |kind: Kind| {
+        (
+            kind.name(),
+            kind.family(),
+            kind.grpc(),
+            kind.http(),
+            kind.errno(),
+        )
+    };
     for kind in (Kind::COUNT..=u8::MAX).map(Kind::from_number) {
         assert_eq!(columns(kind), columns(Kind::UNKNOWN), "{kind:?}");
     }
@@ -32,7 +43,10 @@ fn formatted_values_contain_their_names() {
     let code = Code::new(Domain::ZOOKEEPER, zookeeper::CONNECTIONLOSS);
     let (verdict, row) = (code.verdict(), code.row().expect("a listed code"));
     for (text, name) in [
-        (format!("{verdict}"), "connection_lost, reconnect, maybe_applied"),
+        (
+            format!("{verdict}"),
+            "connection_lost, reconnect, maybe_applied",
+        ),
         (format!("{}", verdict.unlisted()), "unlisted"),
         (format!("{verdict:?}"), "connection_lost"),
         (format!("{:?}", verdict.kind()), "connection_lost"),
@@ -80,6 +94,10 @@ fn an_unlisted_code_gets_the_kind_of_its_status_but_is_never_retried() {
         (599, Kind::INTERNAL),
     ] {
         let verdict = status::fallback(number);
-        assert_eq!((verdict.kind(), verdict.may_retry(Situation::IDEMPOTENT)), (kind, false), "{number}");
+        assert_eq!(
+            (verdict.kind(), verdict.may_retry(Situation::IDEMPOTENT)),
+            (kind, false),
+            "{number}"
+        );
     }
 }

@@ -11,7 +11,10 @@ use derrno_tests::samples::{Sample, by_system, failure, hex, wire};
 mod fuzz;
 
 fn samples() -> Vec<Sample> {
-    by_system().into_iter().flat_map(|(_, samples)| samples).collect()
+    by_system()
+        .into_iter()
+        .flat_map(|(_, samples)| samples)
+        .collect()
 }
 
 #[test]
@@ -24,8 +27,16 @@ fn every_sample_decodes_as_expected() {
                 assert_eq!(length, sample.bytes.len(), "{shown}");
             }
             Decoded::Failed(failure) => {
-                assert_eq!(failure.code, sample.code.parse::<Code>().expect(sample.code), "{shown}");
-                assert_eq!(String::from_utf8_lossy(failure.message), sample.message, "{shown}");
+                assert_eq!(
+                    failure.code,
+                    sample.code.parse::<Code>().expect(sample.code),
+                    "{shown}"
+                );
+                assert_eq!(
+                    String::from_utf8_lossy(failure.message),
+                    sample.message,
+                    "{shown}"
+                );
                 assert_eq!(failure.closes, sample.closes, "{shown}");
                 assert_eq!(failure.length, sample.bytes.len(), "{shown}");
             }
@@ -42,7 +53,10 @@ fn every_prefix_of_a_sample_is_incomplete() {
             let shown = String::from_utf8_lossy(prefix).into_owned();
             match (sample.decode)(prefix) {
                 Decoded::Incomplete(missing) => {
-                    assert!(missing > 0 && missing <= sample.bytes.len() - cut, "{shown}: {missing}");
+                    assert!(
+                        missing > 0 && missing <= sample.bytes.len() - cut,
+                        "{shown}: {missing}"
+                    );
                 }
                 // A Fauna error with an empty body is complete, because the HTTP status is enough.
                 Decoded::Failed(failure) if failure.code.domain() == Domain::FAUNA && cut == 0 => {}
@@ -55,8 +69,11 @@ fn every_prefix_of_a_sample_is_incomplete() {
 #[test]
 fn trailing_bytes_do_not_change_the_result() {
     for sample in samples() {
-        let is_self_delimiting =
-            sample.framed && !matches!(sample.code.split(':').next(), Some("fauna" | "jetstream" | ""));
+        let is_self_delimiting = sample.framed
+            && !matches!(
+                sample.code.split(':').next(),
+                Some("fauna" | "jetstream" | "")
+            );
         if is_self_delimiting {
             let longer = [&sample.bytes[..], b"\xff\x00PING\r\n\r\n"].concat();
             let (a, b) = ((sample.decode)(&sample.bytes), (sample.decode)(&longer));
@@ -83,8 +100,15 @@ fn mutated_samples_satisfy_the_invariants() {
         }
         // Run the sample's own decoder, and then the decoders of a randomly chosen system.
         fuzz::check_invariants(&bytes, (sample.decode)(&bytes));
-        let all =
-            [fuzz::fluss, fuzz::dqlite, fuzz::zookeeper, fuzz::nats, fuzz::fauna, fuzz::web, fuzz::sqlstate];
+        let all = [
+            fuzz::fluss,
+            fuzz::dqlite,
+            fuzz::zookeeper,
+            fuzz::nats,
+            fuzz::fauna,
+            fuzz::web,
+            fuzz::sqlstate,
+        ];
         all[random.roll(all.len())](&bytes);
     }
 }
@@ -103,7 +127,11 @@ fn invalid_http_response_is_malformed_at_its_first_bad_byte() {
         ("HTTP/1.1 050 x\r\n\r\n", 8),
         ("HTTP/1.1 50x x\r\n\r\n", 8),
     ] {
-        assert_eq!(http::response(bytes.as_bytes()), Decoded::Malformed(at), "{bytes}");
+        assert_eq!(
+            http::response(bytes.as_bytes()),
+            Decoded::Malformed(at),
+            "{bytes}"
+        );
     }
 }
 
@@ -131,10 +159,18 @@ fn invalid_http2_or_unsupported_quic_frame_is_malformed() {
         ("000004 03 00 80000000 00000007", 5),         // RST_STREAM on stream 0
         ("000008 07 00 00000001 0000000000000000", 5), // GOAWAY on a nonzero stream
     ] {
-        assert_eq!(http2::frame(&hex(bytes), 5), Decoded::Malformed(at), "{bytes}");
+        assert_eq!(
+            http2::frame(&hex(bytes), 5),
+            Decoded::Malformed(at),
+            "{bytes}"
+        );
     }
     for bytes in ["06", "1e", "40", "ffffffffffffffff"] {
-        let other = if bytes == "40" { Decoded::Incomplete(1) } else { Decoded::Malformed(0) };
+        let other = if bytes == "40" {
+            Decoded::Incomplete(1)
+        } else {
+            Decoded::Malformed(0)
+        };
         assert_eq!(quic::frame(&hex(bytes)), other, "{bytes}");
     }
 }
@@ -149,8 +185,17 @@ fn detail_identifies_the_affected_stream_or_frame() {
             other => panic!("{other:?}"),
         }
     }
-    assert_eq!(detail(http2::frame(&hex("000004 03 00 00000005 00000007"), 0)), [0, 0, 0, 5]);
-    assert_eq!(detail(http2::frame(&hex("000008 07 00 00000000 00000003 00000000"), 5)), [0, 0, 0, 3]);
+    assert_eq!(
+        detail(http2::frame(&hex("000004 03 00 00000005 00000007"), 0)),
+        [0, 0, 0, 5]
+    );
+    assert_eq!(
+        detail(http2::frame(
+            &hex("000008 07 00 00000000 00000003 00000000"),
+            5
+        )),
+        [0, 0, 0, 3]
+    );
     assert_eq!(detail(quic::frame(&hex("04 4108 410b 00"))), [0x41, 0x08]);
     assert_eq!(detail(quic::frame(&hex("1c 0a 4108 00"))), [0x41, 0x08]);
     assert_eq!(detail(quic::frame(&hex("1d 410b 00"))), []);
@@ -160,13 +205,21 @@ fn detail_identifies_the_affected_stream_or_frame() {
 fn dqlite_failure_is_decoded_after_any_partial_result() {
     let mut random = Random(11);
     for _ in 0..100_000 {
-        let before: Vec<u64> =
-            (0..random.roll(12)).map(|_| (random.roll(1 << 31) as u64) << random.roll(33)).collect();
+        let before: Vec<u64> = (0..random.roll(12))
+            .map(|_| (random.roll(1 << 31) as u64) << random.roll(33))
+            .collect();
         let code = [1, 5, 517, 2067, 10250, 10506][random.roll(6)];
-        let text: String = (0..random.roll(40)).map(|_| (b' ' + random.roll(95) as u8) as char).collect();
+        let text: String = (0..random.roll(40))
+            .map(|_| (b' ' + random.roll(95) as u8) as char)
+            .collect();
         let bytes = failure(&before, code, &text);
-        let Decoded::Failed(found) = wire(&bytes) else { panic!("{before:?} {code} {text}") };
-        assert_eq!((found.code.native(), found.message), (code as i32, text.as_bytes()));
+        let Decoded::Failed(found) = wire(&bytes) else {
+            panic!("{before:?} {code} {text}")
+        };
+        assert_eq!(
+            (found.code.native(), found.message),
+            (code as i32, text.as_bytes())
+        );
         assert_eq!(found.detail.len(), 8 * before.len());
     }
 }
@@ -184,11 +237,28 @@ fn fluss_item_has_its_code_in_one_of_three_fields() {
     // bucket 7, code 12, text "no"
     let item = hex("0807 100c 1a02 6e6f");
     assert_eq!(code(fluss::item(&item, Second)), Some((12, b"no".to_vec())));
-    assert_eq!(code(fluss::item(&hex("080c 1202 6e6f"), First)), Some((12, b"no".to_vec())));
-    assert_eq!(code(fluss::item(&hex("0801 1005 180c"), Third)), Some((12, vec![])));
-    assert_eq!(code(fluss::item(&hex("0801 1005 1800"), Third)), None, "an explicit 0 is success");
-    assert_eq!(code(fluss::item(&[], First)), None, "a missing code means success");
-    assert!(matches!(fluss::item(&hex("08"), First), Decoded::Malformed(1)));
+    assert_eq!(
+        code(fluss::item(&hex("080c 1202 6e6f"), First)),
+        Some((12, b"no".to_vec()))
+    );
+    assert_eq!(
+        code(fluss::item(&hex("0801 1005 180c"), Third)),
+        Some((12, vec![]))
+    );
+    assert_eq!(
+        code(fluss::item(&hex("0801 1005 1800"), Third)),
+        None,
+        "an explicit 0 is success"
+    );
+    assert_eq!(
+        code(fluss::item(&[], First)),
+        None,
+        "a missing code means success"
+    );
+    assert!(matches!(
+        fluss::item(&hex("08"), First),
+        Decoded::Malformed(1)
+    ));
 }
 
 #[test]
@@ -196,14 +266,20 @@ fn each_operation_of_a_multi_has_its_result() {
     let failed = hex(
         "ffffffff0000000000 00000000 ffffffff00ffffff99 ffffff99 ffffffff00fffffffe fffffffe ffffffff01ffffffff",
     );
-    let codes: Vec<String> =
-        zookeeper::results(&failed, true).map(|result| result.code.to_string()).collect();
+    let codes: Vec<String> = zookeeper::results(&failed, true)
+        .map(|result| result.code.to_string())
+        .collect();
     assert_eq!(
         codes,
-        ["zookeeper:0@1 OK", "zookeeper:-103@1 BADVERSION", "zookeeper:-2@1 RUNTIMEINCONSISTENCY"]
+        [
+            "zookeeper:0@1 OK",
+            "zookeeper:-103@1 BADVERSION",
+            "zookeeper:-2@1 RUNTIMEINCONSISTENCY"
+        ]
     );
-    let kinds: Vec<&str> =
-        zookeeper::results(&failed, true).map(|result| result.code.verdict().kind().name()).collect();
+    let kinds: Vec<&str> = zookeeper::results(&failed, true)
+        .map(|result| result.code.verdict().kind().name())
+        .collect();
     assert_eq!(kinds, ["aborted", "conflict", "aborted"]);
 }
 
@@ -215,17 +291,32 @@ fn members_are_found_as_raw_slices() {
     assert_eq!(json::member(body, "esc\\\"aped"), Some(&b"null"[..]));
     assert_eq!(json::member(b"", "a"), None);
     assert_eq!(json::member(b"[1]", "a"), None);
-    assert_eq!(json::member(br#"{"a":1"#, "a"), Some(&b"1"[..]), "truncated input");
+    assert_eq!(
+        json::member(br#"{"a":1"#, "a"),
+        Some(&b"1"[..]),
+        "truncated input"
+    );
     let deep = |n: usize| format!("{}{}", "[".repeat(n), "]".repeat(n));
-    assert!(matches!(nats::jetstream(format!("{{\"a\":{}}}", deep(127)).as_bytes()), Decoded::NotAnError(_)));
-    assert!(matches!(nats::jetstream(format!("{{\"a\":{}}}", deep(128)).as_bytes()), Decoded::Malformed(_)));
+    assert!(matches!(
+        nats::jetstream(format!("{{\"a\":{}}}", deep(127)).as_bytes()),
+        Decoded::NotAnError(_)
+    ));
+    assert!(matches!(
+        nats::jetstream(format!("{{\"a\":{}}}", deep(128)).as_bytes()),
+        Decoded::Malformed(_)
+    ));
 }
 
 #[test]
 fn mutated_code_text_is_rejected_or_round_trips() {
     let mut random = Random(13);
-    let texts =
-        ["zookeeper:-101 NONODE", "fauna:time_out@503", "0x8001:7", "dqlite:5@16 SQLITE_BUSY", "nats_err:20"];
+    let texts = [
+        "zookeeper:-101 NONODE",
+        "fauna:time_out@503",
+        "0x8001:7",
+        "dqlite:5@16 SQLITE_BUSY",
+        "nats_err:20",
+    ];
     for round in 0..100_000 {
         let mut bytes = texts[round % texts.len()].as_bytes().to_vec();
         for _ in 0..random.roll(3) {
@@ -240,7 +331,9 @@ fn mutated_code_text_is_rejected_or_round_trips() {
 fn random_log_input_satisfies_the_invariants() {
     let mut random = Random(17);
     for _ in 0..20_000 {
-        let bytes: Vec<u8> = (0..random.roll(60)).map(|_| random.roll(256) as u8 & 0xf).collect();
+        let bytes: Vec<u8> = (0..random.roll(60))
+            .map(|_| random.roll(256) as u8 & 0xf)
+            .collect();
         fuzz::log(&bytes);
     }
 }
@@ -262,15 +355,25 @@ fn postgresql_message_with_a_wrong_length_or_terminator_is_malformed() {
     }
     assert_eq!(field(b"VERROR\0C40001\0\0", b'C'), Some(&b"40001"[..]));
     assert_eq!(field(b"VERROR\0C40001\0\0", b'D'), None);
-    assert_eq!(field(b"Dx\0Dy\0\0", b'D'), Some(&b"x"[..]), "the first of two");
+    assert_eq!(
+        field(b"Dx\0Dy\0\0", b'D'),
+        Some(&b"x"[..]),
+        "the first of two"
+    );
 }
 
 #[test]
 fn the_longest_tls_record_and_a_long_http2_frame_are_read_to_their_end() {
     use derrno::wire::{http2, tls};
-    assert_eq!(tls::record(&hex("17 0303 4800")), Decoded::Incomplete(0x4800));
+    assert_eq!(
+        tls::record(&hex("17 0303 4800")),
+        Decoded::Incomplete(0x4800)
+    );
     assert_eq!(tls::record(&hex("17 0303 4801")), Decoded::Malformed(3));
-    assert_eq!(http2::frame(&hex("010203 00 00 00000001"), 1), Decoded::Incomplete(0x01_0203));
+    assert_eq!(
+        http2::frame(&hex("010203 00 00 00000001"), 1),
+        Decoded::Incomplete(0x01_0203)
+    );
 }
 
 #[test]
@@ -296,10 +399,16 @@ fn unknown_fluss_fields_and_mqtt_properties_are_skipped() {
     };
     // Fields of 64 and 32 bits, the varint 128, and then the code and the text.
     let item = hex("29 0102030405060708 35 01020304 38 8001 080c 1202 6e6f");
-    assert_eq!(code_and_message(fluss::item(&item, fluss::CodeField::First)), (12, &b"no"[..]));
+    assert_eq!(
+        code_and_message(fluss::item(&item, fluss::CodeField::First)),
+        (12, &b"no"[..])
+    );
     // A DISCONNECT with a byte, a 32-bit integer, a varint and a string before the reason.
     let packet = hex("e0 15 8b 13 2401 1100000005 0b8001 1c000161 1f00026e6f");
-    assert_eq!(code_and_message(derrno::wire::mqtt::packet(&packet, 5)), (0x8b, &b"no"[..]));
+    assert_eq!(
+        code_and_message(derrno::wire::mqtt::packet(&packet, 5)),
+        (0x8b, &b"no"[..])
+    );
 }
 
 #[test]
@@ -312,7 +421,11 @@ fn mqtt_packet_must_have_a_valid_type_flags_and_length() {
         ("10 00", Decoded::Malformed(0)),                    // CONNECT
         ("30 8080808000", Decoded::Malformed(1)),            // a length of five bytes
     ] {
-        assert_eq!(derrno::wire::mqtt::packet(&hex(bytes), 5), expected, "{bytes}");
+        assert_eq!(
+            derrno::wire::mqtt::packet(&hex(bytes), 5),
+            expected,
+            "{bytes}"
+        );
     }
 }
 
@@ -331,7 +444,9 @@ fn invalid_dqlite_grpc_or_zookeeper_message_is_malformed_at_its_first_bad_byte()
 
 /// Returns ZooKeeper's reply to a multi with these results.
 fn multi_reply(results: &str) -> Vec<u8> {
-    let body = hex(&format!("00000001 0000000000000001 00000000 {results} ffffffff 01 ffffffff"));
+    let body = hex(&format!(
+        "00000001 0000000000000001 00000000 {results} ffffffff 01 ffffffff"
+    ));
     [&(body.len() as u32).to_be_bytes()[..], &body].concat()
 }
 
@@ -349,9 +464,14 @@ fn a_multi_is_read_past_every_kind_of_successful_result() {
 #[test]
 fn a_multi_reports_the_first_operation_that_failed_by_itself() {
     for (errors, expected) in [([-2, -101, -110], -101), ([0, -2, -2], 0)] {
-        let reply =
-            multi_reply(&errors.map(|error: i32| format!("ffffffff 00 {error:08x} {error:08x}")).concat());
-        let Decoded::Failed(failure) = zookeeper::multi(&reply) else { panic!("{errors:?}") };
+        let reply = multi_reply(
+            &errors
+                .map(|error: i32| format!("ffffffff 00 {error:08x} {error:08x}"))
+                .concat(),
+        );
+        let Decoded::Failed(failure) = zookeeper::multi(&reply) else {
+            panic!("{errors:?}")
+        };
         assert_eq!(failure.code.native(), expected, "{errors:?}");
     }
 }
@@ -360,8 +480,13 @@ fn a_multi_reports_the_first_operation_that_failed_by_itself() {
 fn a_fauna_body_that_is_not_an_object_leaves_only_the_status() {
     use derrno::wire::fauna;
     for (body, message) in [("[1]", "[1]"), (" ", "")] {
-        let Decoded::Failed(failure) = fauna::response(503, body.as_bytes()) else { panic!("{body}") };
-        assert_eq!((failure.code.context(), failure.message), (503, message.as_bytes()));
+        let Decoded::Failed(failure) = fauna::response(503, body.as_bytes()) else {
+            panic!("{body}")
+        };
+        assert_eq!(
+            (failure.code.context(), failure.message),
+            (503, message.as_bytes())
+        );
     }
     assert_eq!(fauna::response(200, b"[1]"), Decoded::NotAnError(3));
     assert_eq!(fauna::event(b"[1]\n"), Decoded::Malformed(0));
@@ -371,8 +496,12 @@ fn a_fauna_body_that_is_not_an_object_leaves_only_the_status() {
 /// `make verify` runs the complete JSONTestSuite.
 #[test]
 fn json_is_validated_strictly() {
-    let is_valid =
-        |value| matches!(nats::jetstream(format!("{{\"a\":{value}}}").as_bytes()), Decoded::NotAnError(_));
+    let is_valid = |value| {
+        matches!(
+            nats::jetstream(format!("{{\"a\":{value}}}").as_bytes()),
+            Decoded::NotAnError(_)
+        )
+    };
     for value in ["true", "false", "-1.5e+3", r#""\u00e9""#] {
         assert!(is_valid(value), "{value}");
     }

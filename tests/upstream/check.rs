@@ -17,7 +17,9 @@ const UNCHECKED_CLIENTS: &str = "tests/upstream/unchecked-clients.csv";
 /// empty.
 fn exceptions<const N: usize>(path: &str) -> BTreeSet<[String; N]> {
     let mut keys = BTreeSet::new();
-    let Ok(mut reader) = csv::Reader::from_path(root(path)) else { return keys };
+    let Ok(mut reader) = csv::Reader::from_path(root(path)) else {
+        return keys;
+    };
     for line in reader.records() {
         let line = line.unwrap_or_else(|error| panic!("{path}: {error}"));
         assert!(!line[N].is_empty(), "{path}: {line:?} has no reason");
@@ -40,32 +42,52 @@ fn explains(line: &Line, compared: &Compared, difference: &RetryDifference) -> b
     get(line, "domain") == compared.domain.name()
         && (native.is_empty() || native == difference.row.native().to_string())
         && matches_name(&difference.row, get(line, "name"))
-        && (get(line, "upstream"), get(line, "derrno")) == (difference.theirs.as_str(), difference.ours)
-        && (get(line, "by").is_empty() || get(line, "by").split(';').any(|by| by == compared.upstream))
+        && (get(line, "upstream"), get(line, "derrno"))
+            == (difference.theirs.as_str(), difference.ours)
+        && (get(line, "by").is_empty()
+            || get(line, "by").split(';').any(|by| by == compared.upstream))
 }
 
 /// Fails if a system has unexplained differences or recorded reasons that no longer apply, and lists all of them.
 pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
-    let domains: Vec<Domain> =
-        Domain::ALL.iter().copied().filter(|domain| domain.system() == system).collect();
+    let domains: Vec<Domain> = Domain::ALL
+        .iter()
+        .copied()
+        .filter(|domain| domain.system() == system)
+        .collect();
     let reasons = allowed(system);
-    let mut problems: Vec<_> = compared.iter().flat_map(|one| one.changes(&reasons)).collect();
-    compared.iter().for_each(|one| println!("{}", one.heading()));
+    let mut problems: Vec<_> = compared
+        .iter()
+        .flat_map(|one| one.changes(&reasons))
+        .collect();
+    compared
+        .iter()
+        .for_each(|one| println!("{}", one.heading()));
 
     let codes = compared.iter().flat_map(|one| {
         one.differences
             .iter()
             .map(|[name, how]| [one.upstream, one.domain.name(), name, how].map(str::to_owned))
     });
-    for (file, found) in [("allowed.csv", codes.collect()), ("allowed-texts.csv", texts::differences(texts))]
-    {
+    for (file, found) in [
+        ("allowed.csv", codes.collect()),
+        ("allowed-texts.csv", texts::differences(texts)),
+    ] {
         let path = format!("systems/{system}/upstream/{file}");
         let mut allowed = exceptions::<4>(&path);
         // If no package contains the source, the reasons for source differences are used only by `make compare`.
-        allowed.retain(|[by, ..]| by != SOURCE || compared.iter().any(|one| one.upstream == SOURCE));
-        problems
-            .extend(found.difference(&allowed).map(|key| format!("{path}: add {},<reason>", key.join(","))));
-        problems.extend(allowed.difference(&found).map(|key| format!("{path}: remove {}", key.join(","))));
+        allowed
+            .retain(|[by, ..]| by != SOURCE || compared.iter().any(|one| one.upstream == SOURCE));
+        problems.extend(
+            found
+                .difference(&allowed)
+                .map(|key| format!("{path}: add {},<reason>", key.join(","))),
+        );
+        problems.extend(
+            allowed
+                .difference(&found)
+                .map(|key| format!("{path}: remove {}", key.join(","))),
+        );
     }
 
     let retry = upstream("retry");
@@ -75,17 +97,30 @@ pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
             .iter()
             .filter(|difference| !retry.iter().any(|line| explains(line, one, difference)));
         problems.extend(unexplained.map(|difference| {
-            format!("retry.csv: add {},{},{},<reason>", one.domain, difference.describe(), one.upstream)
+            format!(
+                "retry.csv: add {},{},{},<reason>",
+                one.domain,
+                difference.describe(),
+                one.upstream
+            )
         }));
     }
-    for line in retry.iter().filter(|line| domains.iter().any(|domain| domain.name() == get(line, "domain")))
-    {
+    for line in retry.iter().filter(|line| {
+        domains
+            .iter()
+            .any(|domain| domain.name() == get(line, "domain"))
+    }) {
         for by in get(line, "by").split(';').filter(|by| !by.is_empty()) {
             let mut upstream = compared.iter().filter(|one| one.upstream == by);
-            if !upstream
-                .any(|one| one.retry_differences.iter().any(|difference| explains(line, one, difference)))
-            {
-                problems.push(format!("{}: remove {by}, which now agrees", get(line, "at")));
+            if !upstream.any(|one| {
+                one.retry_differences
+                    .iter()
+                    .any(|difference| explains(line, one, difference))
+            }) {
+                problems.push(format!(
+                    "{}: remove {by}, which now agrees",
+                    get(line, "at")
+                ));
             }
         }
     }
@@ -95,30 +130,47 @@ pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
         exceptions::<1>(path).contains(&[name.to_owned()]),
     ) {
         (true, true) => problems.push(format!("{path}: remove {name}, which is checked")),
-        (false, false) => {
-            problems.push(format!("{name} is not checked: check it, or give the reason in {path}"))
-        }
+        (false, false) => problems.push(format!(
+            "{name} is not checked: check it, or give the reason in {path}"
+        )),
         _ => {}
     };
     for domain in &domains {
-        covered(UNCHECKED_DOMAINS, domain.name(), compared.iter().any(|one| one.domain == *domain));
+        covered(
+            UNCHECKED_DOMAINS,
+            domain.name(),
+            compared.iter().any(|one| one.domain == *domain),
+        );
     }
     for client in texts::clients(&domains) {
-        covered(UNCHECKED_CLIENTS, client.name(), texts.iter().any(|[name, ..]| name == client.name()));
+        covered(
+            UNCHECKED_CLIENTS,
+            client.name(),
+            texts.iter().any(|[name, ..]| name == client.name()),
+        );
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
 fn every_system_has_a_check_or_a_reason() {
-    let (domains, clients) = (exceptions::<1>(UNCHECKED_DOMAINS), exceptions::<1>(UNCHECKED_CLIENTS));
+    let (domains, clients) = (
+        exceptions::<1>(UNCHECKED_DOMAINS),
+        exceptions::<1>(UNCHECKED_CLIENTS),
+    );
     for domain in Domain::ALL {
         let path = format!("systems/{}/upstream/mod.rs", domain.system());
         let is_excused = domains.contains(&[domain.name().to_owned()]);
-        assert!(root(&path).exists() || is_excused, "write {path}, or add {domain} to {UNCHECKED_DOMAINS}");
+        assert!(
+            root(&path).exists() || is_excused,
+            "write {path}, or add {domain} to {UNCHECKED_DOMAINS}"
+        );
     }
     let known = texts::clients(Domain::ALL);
     for [name] in clients {
-        assert!(known.iter().any(|client| client.name() == name), "{UNCHECKED_CLIENTS}: remove {name}");
+        assert!(
+            known.iter().any(|client| client.name() == name),
+            "{UNCHECKED_CLIENTS}: remove {name}"
+        );
     }
 }

@@ -23,7 +23,11 @@ pub(crate) fn code_list(domain: Domain) -> String {
             Domain::JETSTREAM => format!("{domain},{} {}\n", row.native(), row.status()),
             // Codes from older documentation have no status, so use 400, the status of a query error.
             Domain::FAUNA => {
-                format!("{domain},{} {}\n", row.name(), if row.status() == 0 { 400 } else { row.status() })
+                format!(
+                    "{domain},{} {}\n",
+                    row.name(),
+                    if row.status() == 0 { 400 } else { row.status() }
+                )
             }
             _ => format!("{domain},{}\n", row.native()),
         })
@@ -34,7 +38,9 @@ pub(crate) fn code_list(domain: Domain) -> String {
 /// Runs a program with the given input, and returns the facts that it prints.
 pub(crate) fn read_facts(command: &mut Command, input: &str) -> Vec<Fact> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped());
-    let mut child = command.spawn().unwrap_or_else(|error| missing(command, &error));
+    let mut child = command
+        .spawn()
+        .unwrap_or_else(|error| missing(command, &error));
     // This cannot deadlock: the programs either read all input first or produce little output.
     child
         .stdin
@@ -42,15 +48,29 @@ pub(crate) fn read_facts(command: &mut Command, input: &str) -> Vec<Fact> {
         .expect("piped")
         .write_all(input.as_bytes())
         .expect("failed to write the program's input");
-    let output = child.wait_with_output().expect("failed to wait for the program");
-    assert!(output.status.success(), "{command:?}: {}; see its output above", output.status);
-    let mut reader = csv::ReaderBuilder::new().has_headers(false).from_reader(output.stdout.as_slice());
+    let output = child
+        .wait_with_output()
+        .expect("failed to wait for the program");
+    assert!(
+        output.status.success(),
+        "{command:?}: {}; see its output above",
+        output.status
+    );
+    let mut reader = csv::ReaderBuilder::new()
+        .has_headers(false)
+        .from_reader(output.stdout.as_slice());
     reader
         .records()
         .map(|line| {
             let line = line.expect("a line of CSV");
-            let domain = Domain::by_name(&line[0]).unwrap_or_else(|| panic!("{line:?}: unknown domain"));
-            Fact { domain, code: line[1].into(), fact: line[2].into(), value: line[3].into() }
+            let domain =
+                Domain::by_name(&line[0]).unwrap_or_else(|| panic!("{line:?}: unknown domain"));
+            Fact {
+                domain,
+                code: line[1].into(),
+                fact: line[2].into(),
+                value: line[3].into(),
+            }
         })
         .collect()
 }
@@ -58,7 +78,9 @@ pub(crate) fn read_facts(command: &mut Command, input: &str) -> Vec<Fact> {
 /// Returns a command that calls a function in `systems/<system>/upstream/ask.py`.
 pub(crate) fn ask(system: &str, function: &str) -> Command {
     let mut command = Command::new(python());
-    command.arg(root(&format!("systems/{system}/upstream/ask.py"))).arg(function);
+    command
+        .arg(root(&format!("systems/{system}/upstream/ask.py")))
+        .arg(function);
     command.env(
         "PYTHONPATH",
         std::env::join_paths(["tests/upstream", "tests/python"].map(root)).expect("paths"),
@@ -69,7 +91,9 @@ pub(crate) fn ask(system: &str, function: &str) -> Command {
 /// Returns a command that runs a script from `systems/<system>/upstream/` with Node.js.
 pub(crate) fn node(system: &str, script: &str) -> Command {
     let mut command = Command::new("node");
-    command.arg(root(&format!("systems/{system}/upstream/{script}"))).env("NODE_PATH", node_modules());
+    command
+        .arg(root(&format!("systems/{system}/upstream/{script}")))
+        .env("NODE_PATH", node_modules());
     command
 }
 
@@ -81,7 +105,10 @@ pub(crate) fn python_client<const N: usize>(
     asks: Domain,
     domains: [Domain; N],
 ) -> [Compared; N] {
-    let facts = read_facts(&mut ask(system, &package.replace('-', "_")), &code_list(asks));
+    let facts = read_facts(
+        &mut ask(system, &package.replace('-', "_")),
+        &code_list(asks),
+    );
     let version = python_version(package);
     domains.map(|domain| Compared::new(domain, upstream, &version, &facts))
 }
@@ -97,25 +124,47 @@ pub(crate) fn printed(domain: Domain, program: &str) -> Vec<Fact> {
 }
 
 /// Compares a domain with a Python enum.
-pub(crate) fn python_enum(domain: Domain, upstream: &'static str, package: &str, path: &str) -> Compared {
+pub(crate) fn python_enum(
+    domain: Domain,
+    upstream: &'static str,
+    package: &str,
+    path: &str,
+) -> Compared {
     let (module, class) = path.rsplit_once('.').expect("a path");
-    let program =
-        format!("from {module} import {class} as all\nfor code in all: print(int(code), code.name)");
-    Compared::new(domain, upstream, &python_version(package), &printed(domain, &program))
+    let program = format!(
+        "from {module} import {class} as all\nfor code in all: print(int(code), code.name)"
+    );
+    Compared::new(
+        domain,
+        upstream,
+        &python_version(package),
+        &printed(domain, &program),
+    )
 }
 
 /// Returns the installed version of a PyPI package.
 pub(crate) fn python_version(package: &str) -> String {
-    let script = format!("import importlib.metadata; print(importlib.metadata.version('{package}'))");
-    stdout(Command::new(python()).args(["-c", &script])).trim().into()
+    let script =
+        format!("import importlib.metadata; print(importlib.metadata.version('{package}'))");
+    stdout(Command::new(python()).args(["-c", &script]))
+        .trim()
+        .into()
 }
 
 /// Returns the source directory of a module pinned in tests/setup/go/go.mod.
 pub(crate) fn go_module(path: &str) -> PathBuf {
     let pins = derrno_tests::workspace::read("tests/setup/go/go.mod");
-    let version =
-        pins.lines().find_map(|line| line.trim().strip_prefix(path)?.strip_prefix(' ')?.split(' ').next());
-    prepared(&format!("go/modules/{path}@{}", version.expect("a pinned module")), "setup-verify")
+    let version = pins.lines().find_map(|line| {
+        line.trim()
+            .strip_prefix(path)?
+            .strip_prefix(' ')?
+            .split(' ')
+            .next()
+    });
+    prepared(
+        &format!("go/modules/{path}@{}", version.expect("a pinned module")),
+        "setup-verify",
+    )
 }
 
 /// Returns the source directory of a crate, fetching it if necessary.
@@ -126,7 +175,9 @@ pub(crate) fn crate_source(name: &str, version: &str) -> PathBuf {
     cached_source(&package).unwrap_or_else(|| {
         // `cargo info` fetches a crate without its dependencies.
         let spec = format!("{name}@{version}");
-        run(Command::new(env!("CARGO")).current_dir(std::env::temp_dir()).args(["info", "-q", &spec]));
+        run(Command::new(env!("CARGO"))
+            .current_dir(std::env::temp_dir())
+            .args(["info", "-q", &spec]));
         cached_source(&package).unwrap_or_else(|| panic!("cargo info did not fetch {package}"))
     })
 }

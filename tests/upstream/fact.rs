@@ -17,7 +17,12 @@ pub(crate) struct Fact {
 
 impl Fact {
     pub(crate) fn name(domain: Domain, number: i64, name: &str) -> Fact {
-        Fact { domain, code: number.to_string(), fact: "name".into(), value: name.into() }
+        Fact {
+            domain,
+            code: number.to_string(),
+            fact: "name".into(),
+            value: name.into(),
+        }
     }
 }
 
@@ -58,23 +63,30 @@ pub(crate) struct Compared {
 fn template(text: &str) -> String {
     let mut parts = text.split('{');
     let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |all, part| all + "{}" + part.split_once('}').map_or(part, |(_, rest)| rest))
+    parts.fold(first, |all, part| {
+        all + "{}" + part.split_once('}').map_or(part, |(_, rest)| rest)
+    })
 }
 
 /// Returns the rows that are identified by a message, keyed by that message in the format of the `template` facts.
 fn templates(domain: Domain) -> BTreeMap<String, Row> {
-    let spelled = table(domain).rows().filter_map(|row| match (domain.has_symbolic_codes(), row.text()) {
-        (true, _) => Some((template(row.name()), row)),
-        (false, "") => None,
-        (false, text) => Some((format!("{} {}", row.native(), template(text)), row)),
-    });
+    let spelled =
+        table(domain)
+            .rows()
+            .filter_map(|row| match (domain.has_symbolic_codes(), row.text()) {
+                (true, _) => Some((template(row.name()), row)),
+                (false, "") => None,
+                (false, text) => Some((format!("{} {}", row.native(), template(text)), row)),
+            });
     spelled.collect()
 }
 
 /// Finds the row for `path.to.module.Class`, using the longest suffix that is a known name.
 fn class(domain: Domain, path: &str) -> Option<Row> {
     let starts = std::iter::once(0).chain(path.match_indices('.').map(|(dot, _)| dot + 1));
-    starts.filter_map(|start| path.get(start..)).find_map(|name| table(domain).by_name(name))
+    starts
+        .filter_map(|start| path.get(start..))
+        .find_map(|name| table(domain).by_name(name))
 }
 
 fn last(path: &str) -> &str {
@@ -95,7 +107,12 @@ fn row(domain: Domain, code: &str) -> Option<Row> {
 
 impl Compared {
     /// Compares a domain with upstream's facts, in both directions.
-    pub(crate) fn new(domain: Domain, upstream: &'static str, version: &str, facts: &[Fact]) -> Compared {
+    pub(crate) fn new(
+        domain: Domain,
+        upstream: &'static str,
+        version: &str,
+        facts: &[Fact],
+    ) -> Compared {
         let mut compared = Compared {
             domain,
             upstream,
@@ -105,19 +122,29 @@ impl Compared {
             retry_differences: Vec::new(),
             unknown: BTreeMap::new(),
         };
-        let (listed, facts): (Vec<_>, Vec<_>) =
-            facts.iter().filter(|fact| fact.domain == domain).partition(|fact| fact.fact == "template");
+        let (listed, facts): (Vec<_>, Vec<_>) = facts
+            .iter()
+            .filter(|fact| fact.domain == domain)
+            .partition(|fact| fact.fact == "template");
         let mut codes: BTreeSet<_> = listed.iter().map(|fact| template(&fact.value)).collect();
         if !codes.is_empty() {
             compared.check_templates(&codes);
         }
         let mut known = BTreeSet::new();
         let mut lists = false; // whether upstream lists its own codes, rather than only describing ours
-        for Fact { code, fact, value, .. } in facts {
-            let found = if fact == "name" { table(domain).by_name(value) } else { row(domain, code) };
-            codes.insert(
-                found.map_or_else(|| code.clone(), |row| format!("{} {}", row.native(), row.context())),
-            );
+        for Fact {
+            code, fact, value, ..
+        } in facts
+        {
+            let found = if fact == "name" {
+                table(domain).by_name(value)
+            } else {
+                row(domain, code)
+            };
+            codes.insert(found.map_or_else(
+                || code.clone(),
+                |row| format!("{} {}", row.native(), row.context()),
+            ));
             let Some(row) = found else {
                 let name = if fact == "name" { value } else { last(code) };
                 let number = code.parse().ok();
@@ -138,13 +165,22 @@ impl Compared {
             }
             compared.check_fact(row, code, fact, value);
         }
-        let mut base: Vec<_> = table(domain).rows().filter(|row| row.context() == 0).collect();
+        let mut base: Vec<_> = table(domain)
+            .rows()
+            .filter(|row| row.context() == 0)
+            .collect();
         base.dedup_by_key(|row| row.native());
-        for row in base.iter().filter(|row| lists && !known.contains(&row.native())) {
+        for row in base
+            .iter()
+            .filter(|row| lists && !known.contains(&row.native()))
+        {
             compared.differ(row.name(), "derrno only".into());
         }
         compared.codes = codes.len();
-        assert!(compared.codes > 2, "{upstream} reports too few codes for {domain}");
+        assert!(
+            compared.codes > 2,
+            "{upstream} reports too few codes for {domain}"
+        );
         compared
     }
 
@@ -155,7 +191,10 @@ impl Compared {
         for text in theirs.iter().filter(|text| !ours.contains_key(*text)) {
             self.differ(text, "upstream only".into());
         }
-        for (text, _) in ours.iter().filter(|(text, row)| !row.is_retired() && !theirs.contains(*text)) {
+        for (text, _) in ours
+            .iter()
+            .filter(|(text, row)| !row.is_retired() && !theirs.contains(*text))
+        {
             self.differ(text, "derrno only".into());
         }
     }
@@ -171,20 +210,31 @@ impl Compared {
             "sends" => (template(value), template(row.text())),
             "status" => (value.into(), row.status().to_string()),
             "class" => {
-                let theirs: Vec<_> = value.split(';').map(|path| resolve(self.domain, path)).collect();
+                let theirs: Vec<_> = value
+                    .split(';')
+                    .map(|path| resolve(self.domain, path))
+                    .collect();
                 (theirs.join(";"), parents(&row))
             }
             "alias" => (resolve(self.domain, value), row.name().into()),
             "raises" => {
-                let classes =
-                    table(self.domain).classes().expect("a domain whose codes are raised as classes");
-                (resolve(classes.domain(), value), row.raised_as().map_or("", |class| class.name()).into())
+                let classes = table(self.domain)
+                    .classes()
+                    .expect("a domain whose codes are raised as classes");
+                (
+                    resolve(classes.domain(), value),
+                    row.raised_as().map_or("", |class| class.name()).into(),
+                )
             }
             "severity" => (value.into(), row.verdict().severity().name().into()),
             "repeats" => {
                 let ours = retry_decision(row.verdict());
                 if ours != value {
-                    self.retry_differences.push(RetryDifference { row, theirs: value.into(), ours });
+                    self.retry_differences.push(RetryDifference {
+                        row,
+                        theirs: value.into(),
+                        ours,
+                    });
                 }
                 return;
             }
@@ -198,7 +248,10 @@ impl Compared {
             };
             let or_none = |word: String| if word.is_empty() { "none".into() } else { word };
             let fact = if fact == "class" { "parent" } else { fact };
-            self.differ(&name, format!("{fact} {} not {}", or_none(theirs), or_none(ours)));
+            self.differ(
+                &name,
+                format!("{fact} {} not {}", or_none(theirs), or_none(ours)),
+            );
         }
     }
 
@@ -209,11 +262,20 @@ impl Compared {
     /// Describes each difference that is not in `allowed` as a new, removed, renamed or changed code.
     pub(crate) fn changes(&self, allowed: &BTreeSet<[String; 4]>) -> Vec<String> {
         let domain = self.domain;
-        let is_gone = |row: &Row| self.differences.contains(&[row.name(), "derrno only"].map(String::from));
+        let is_gone = |row: &Row| {
+            self.differences
+                .contains(&[row.name(), "derrno only"].map(String::from))
+        };
         let renamed = |name: &str| self.unknown.get(name)?.1.filter(is_gone);
-        let old_names: Vec<_> = self.unknown.keys().filter_map(|name| Some(renamed(name)?.name())).collect();
+        let old_names: Vec<_> = self
+            .unknown
+            .keys()
+            .filter_map(|name| Some(renamed(name)?.name()))
+            .collect();
         let describe = |[name, how]: &[String; 2]| match (how.as_str(), renamed(name)) {
-            _ if allowed.contains(&[self.upstream, domain.name(), name, how].map(String::from)) => None,
+            _ if allowed.contains(&[self.upstream, domain.name(), name, how].map(String::from)) => {
+                None
+            }
             ("upstream only", Some(row)) => Some(format!("renamed: {} is now {name}", row.code())),
             ("upstream only", None) => Some(match self.unknown.get(name) {
                 Some((Some(number), _)) => format!("new: {domain}:{number} {name}"),
@@ -230,7 +292,13 @@ impl Compared {
 
     /// Returns a one-line summary of the comparison.
     pub(crate) fn heading(&self) -> String {
-        let Compared { domain, upstream, version, codes, .. } = self;
+        let Compared {
+            domain,
+            upstream,
+            version,
+            codes,
+            ..
+        } = self;
         let differences = self.differences.len() + self.retry_differences.len();
         format!("{domain}: {upstream} {version}, {codes} codes compared, {differences} differences")
     }

@@ -23,12 +23,37 @@ fn every_text_and_setting_is_in_its_package() {
 fn an_invented_text_or_setting_is_reported() {
     let path = scratch("printers").join("notices.toml");
     for (package, setting, pattern, is_traced) in [
-        ("sqlite", "busy_timeout", r#"match = "no such table: {name}""#, true),
-        ("sqlite", "busy_timeout", r#"match = "no such table: {name} was mislaid""#, false),
-        ("sqlite", "busy_timeout", r#"match = "no such table mislaid", fragments = ["no such table"]"#, true),
-        ("sqlite", "busy_timeout", r#"match = "no such table", fragments = ["mislaid"]"#, false),
+        (
+            "sqlite",
+            "busy_timeout",
+            r#"match = "no such table: {name}""#,
+            true,
+        ),
+        (
+            "sqlite",
+            "busy_timeout",
+            r#"match = "no such table: {name} was mislaid""#,
+            false,
+        ),
+        (
+            "sqlite",
+            "busy_timeout",
+            r#"match = "no such table mislaid", fragments = ["no such table"]"#,
+            true,
+        ),
+        (
+            "sqlite",
+            "busy_timeout",
+            r#"match = "no such table", fragments = ["mislaid"]"#,
+            false,
+        ),
         ("sqlite", "busy_timeout", r#"match = "{name}: 5""#, false),
-        ("sqlite", "busy.timeout", r#"match = "no such table""#, false),
+        (
+            "sqlite",
+            "busy.timeout",
+            r#"match = "no such table""#,
+            false,
+        ),
         ("kazoo", "busy_timeout", r#"match = "no such table""#, false),
     ] {
         let notice = format!(

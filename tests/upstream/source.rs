@@ -18,38 +18,66 @@ pub(crate) const SOURCE: &str = "source";
 pub(crate) fn compare(system: &str, directory: &Path) -> Vec<Compared> {
     let facts = read_facts(ask(system, "source").arg(directory), "");
     let name = directory.file_name().unwrap_or_default().to_string_lossy();
-    let domains = Domain::ALL.iter().filter(|domain| facts.iter().any(|fact| fact.domain == **domain));
+    let domains = Domain::ALL
+        .iter()
+        .filter(|domain| facts.iter().any(|fact| fact.domain == **domain));
     let compared = domains.map(|domain| {
         let mut compared = Compared::new(*domain, SOURCE, &name, &facts);
-        let is_retired = |name: &str| table(*domain).by_name(name).is_some_and(|row| row.is_retired());
-        compared.differences.retain(|[name, how]| how != "derrno only" || !is_retired(name));
+        let is_retired = |name: &str| {
+            table(*domain)
+                .by_name(name)
+                .is_some_and(|row| row.is_retired())
+        };
+        compared
+            .differences
+            .retain(|[name, how]| how != "derrno only" || !is_retired(name));
         compared
     });
     let compared: Vec<_> = compared.collect();
-    assert!(!compared.is_empty(), "{} defines no codes of {system}", directory.display());
+    assert!(
+        !compared.is_empty(),
+        "{} defines no codes of {system}",
+        directory.display()
+    );
     compared
 }
 
 fn changes(system: &str, directory: &Path) -> BTreeSet<String> {
     let (compared, allowed) = (compare(system, directory), allowed(system));
-    compared.iter().for_each(|one| println!("{}", one.heading()));
-    compared.iter().flat_map(|one| one.changes(&allowed)).collect()
+    compared
+        .iter()
+        .for_each(|one| println!("{}", one.heading()));
+    compared
+        .iter()
+        .flat_map(|one| one.changes(&allowed))
+        .collect()
 }
 
 #[test]
 #[ignore = "needs a checkout; run `make compare SYSTEM=... SOURCE=...`"]
 fn checkout_matches_the_tables() {
     let variable = |name| std::env::var(name).unwrap_or_else(|_| panic!("{name} is not set"));
-    let changes = changes(&variable("DERRNO_SYSTEM"), Path::new(&variable("DERRNO_SOURCE")));
-    assert!(changes.is_empty(), "upstream differs:\n{}", Vec::from_iter(changes).join("\n"));
+    let changes = changes(
+        &variable("DERRNO_SYSTEM"),
+        Path::new(&variable("DERRNO_SOURCE")),
+    );
+    assert!(
+        changes.is_empty(),
+        "upstream differs:\n{}",
+        Vec::from_iter(changes).join("\n")
+    );
 }
 
 #[test]
 fn new_removed_renamed_and_changed_codes_are_listed() {
-    let (release, checkout) = (go_module("github.com/nats-io/nats-server/v2"), scratch("upstream-checkout"));
+    let (release, checkout) = (
+        go_module("github.com/nats-io/nats-server/v2"),
+        scratch("upstream-checkout"),
+    );
     std::fs::create_dir(checkout.join("server")).expect("the directory can be created");
-    for file in
-        std::fs::read_dir(release.join("server")).expect("the module has a server directory").flatten()
+    for file in std::fs::read_dir(release.join("server"))
+        .expect("the module has a server directory")
+        .flatten()
     {
         let name = file.file_name().to_string_lossy().into_owned();
         if name == "errors.json" || file.path().extension().is_some_and(|end| end == "go") {
@@ -60,7 +88,8 @@ fn new_removed_renamed_and_changed_codes_are_listed() {
                 .replace(": 10040,", ": 19999,")
                 .replace("\"stream not found\"", "\"no such stream\"")
                 .replace("408 No Interest", "408 Nobody Listens");
-            std::fs::write(checkout.join("server").join(name), text).expect("the copy can be written");
+            std::fs::write(checkout.join("server").join(name), text)
+                .expect("the copy can be written");
         }
     }
     let expected = [

@@ -7,7 +7,8 @@ use derrno_tests::workspace::{node_modules, root, run, scratch, site, tool};
 /// Returns a command that runs a script in tests/browser.
 fn script(name: &str) -> Command {
     let mut node = Command::new("node");
-    node.arg(root("tests/browser").join(name)).env("NODE_PATH", node_modules());
+    node.arg(root("tests/browser").join(name))
+        .env("NODE_PATH", node_modules());
     node
 }
 
@@ -20,8 +21,17 @@ fn report_can_be_filtered_and_navigated_by_keyboard() {
     let line = "KeeperErrorCode = ConnectionLoss for </script><script>document.body.remove()</script><!--\n";
     std::fs::write(&hostile, line).expect("the file can be written");
     let mut scan = Command::new(tool());
-    scan.current_dir(root("examples/frozen-leader")).args(["scan", "--html"]).arg(&page);
-    run(scan.args(["shop.log", "zookeeper-1.log", "zookeeper-2.log", "zookeeper-3.log"]).arg(hostile));
+    scan.current_dir(root("examples/frozen-leader"))
+        .args(["scan", "--html"])
+        .arg(&page);
+    run(scan
+        .args([
+            "shop.log",
+            "zookeeper-1.log",
+            "zookeeper-2.log",
+            "zookeeper-3.log",
+        ])
+        .arg(hostile));
     run(script("report.mjs").arg(&page));
 }
 

@@ -8,9 +8,15 @@ use derrno_tests::workspace::{root, run, scratch, stdout};
 /// Returns a directory that contains only the toolchains and the basic utilities that the tests use.
 fn minimal_path() -> PathBuf {
     let directory = scratch("minimal-path");
-    let rust = Path::new(env!("CARGO")).parent().expect("the directory of the toolchain").to_owned();
+    let rust = Path::new(env!("CARGO"))
+        .parent()
+        .expect("the directory of the toolchain")
+        .to_owned();
     let path = std::env::var_os("PATH").expect("PATH is set");
-    let searched: Vec<_> = [rust].into_iter().chain(std::env::split_paths(&path)).collect();
+    let searched: Vec<_> = [rust]
+        .into_iter()
+        .chain(std::env::split_paths(&path))
+        .collect();
     for name in
         "cargo rustc rustdoc cargo-clippy clippy-driver cc as ld sh cat cut grep head sed setsid tail tr"
             .split(' ')
@@ -27,14 +33,29 @@ fn the_standard_commands_need_only_rust_and_cc() {
     let path = minimal_path();
     let cargo = |arguments: &str| {
         let mut cargo = Command::new(env!("CARGO"));
-        cargo.args(arguments.split(' ')).current_dir(root("")).env("PATH", &path);
+        cargo
+            .args(arguments.split(' '))
+            .current_dir(root(""))
+            .env("PATH", &path);
         cargo
     };
-    for arguments in ["check --workspace", "clippy --workspace", "doc --no-deps", "test", "build"] {
+    for arguments in [
+        "check --workspace",
+        "clippy --workspace",
+        "doc --no-deps",
+        "test",
+        "build",
+    ] {
         run(&mut cargo(arguments));
     }
     let explanation = stdout(&mut cargo("run -q -- explain -112"));
-    assert!(explanation.contains("zookeeper:-112 SESSIONEXPIRED"), "{explanation}");
+    assert!(
+        explanation.contains("zookeeper:-112 SESSIONEXPIRED"),
+        "{explanation}"
+    );
     let table = stdout(&mut cargo("bench -q -- zookeeper"));
-    assert!(table.contains("zookeeper") && !table.contains("jetstream"), "{table}");
+    assert!(
+        table.contains("zookeeper") && !table.contains("jetstream"),
+        "{table}"
+    );
 }

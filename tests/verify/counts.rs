@@ -39,9 +39,14 @@ const COLUMNS: [(&str, &str, &str); 4] = [
 
 /// Returns every listed code with its name, excluding variants.
 fn listed() -> Vec<(Code, String)> {
-    let tables = Domain::ALL.iter().map(|domain| domain.table().expect("every system is enabled"));
-    let rows = tables.flat_map(|table| table.rows()).filter(|row| row.context() == 0);
-    rows.map(|row| (row.code(), row.name().to_owned())).collect()
+    let tables = Domain::ALL
+        .iter()
+        .map(|domain| domain.table().expect("every system is enabled"));
+    let rows = tables
+        .flat_map(|table| table.rows())
+        .filter(|row| row.context() == 0);
+    rows.map(|row| (row.code(), row.name().to_owned()))
+        .collect()
 }
 
 /// Returns an unlisted code and name for each listed one. Some of the numbers are adjacent to a listed code, and others are
@@ -50,9 +55,18 @@ fn unlisted() -> Vec<(Code, String)> {
     let mut codes = Vec::new();
     for (i, (code, name)) in listed().into_iter().enumerate() {
         let native = code.native();
-        let near = [native + 1, native - 1, native ^ 0x100, native ^ i32::MIN, native ^ (i as i32) << 16];
+        let near = [
+            native + 1,
+            native - 1,
+            native ^ 0x100,
+            native ^ i32::MIN,
+            native ^ (i as i32) << 16,
+        ];
         let near = near.map(|native| Code::new(code.domain(), native));
-        let near: Vec<_> = near.into_iter().filter(|code| code.row().is_none()).collect();
+        let near: Vec<_> = near
+            .into_iter()
+            .filter(|code| code.row().is_none())
+            .collect();
         codes.push((near[i % near.len()], name + "_"));
     }
     codes
@@ -75,35 +89,66 @@ fn programs() -> BTreeMap<&'static str, PathBuf> {
     let c = |linkage: &'static str, library: PathBuf| {
         let program = out.join(linkage);
         let mut gcc = Command::new("gcc");
-        gcc.args(["-std=c11", "-O2", "-Wall", "-Wextra", "-Werror", "-Wl,-z,now", "-I"]).arg(root("include"));
-        gcc.arg(root("benches/counts/count.c")).arg(library).arg(format!("-Wl,-rpath,{}", out.display()));
+        gcc.args([
+            "-std=c11",
+            "-O2",
+            "-Wall",
+            "-Wextra",
+            "-Werror",
+            "-Wl,-z,now",
+            "-I",
+        ])
+        .arg(root("include"));
+        gcc.arg(root("benches/counts/count.c"))
+            .arg(library)
+            .arg(format!("-Wl,-rpath,{}", out.display()));
         run(gcc.arg("-o").arg(&program));
         (linkage, program)
     };
     let archive = c("a", release.join("libderrno.a"));
-    BTreeMap::from([("rust", release.join("count")), archive, c("so", out.join("libderrno.so.0"))])
+    BTreeMap::from([
+        ("rust", release.join("count")),
+        archive,
+        c("so", out.join("libderrno.so.0")),
+    ])
 }
 
 /// Runs a program under callgrind. Returns its output, and the call and instruction counts of each function.
 fn count(program: &Path, input: &Path) -> (String, BTreeMap<String, (u64, u64)>) {
     let log = input.with_extension("callgrind");
     let mut valgrind = Command::new("valgrind");
-    valgrind.args(["-q", "--tool=callgrind", "--compress-strings=no", "--compress-pos=no"]);
-    valgrind.arg(format!("--callgrind-out-file={}", log.display())).arg(program);
-    valgrind.stdin(std::fs::File::open(input).expect("just written")).stderr(Stdio::inherit());
+    valgrind.args([
+        "-q",
+        "--tool=callgrind",
+        "--compress-strings=no",
+        "--compress-pos=no",
+    ]);
+    valgrind
+        .arg(format!("--callgrind-out-file={}", log.display()))
+        .arg(program);
+    valgrind
+        .stdin(std::fs::File::open(input).expect("just written"))
+        .stderr(Stdio::inherit());
     let output = String::from_utf8(run(&mut valgrind).stdout).expect("a number");
     let log = std::fs::read_to_string(&log).expect("callgrind wrote its log");
     let mut costs = BTreeMap::<String, (u64, u64)>::new();
     let (mut called, mut calls) = ("", 0);
     for line in log.lines() {
-        let number = |at: usize| line.split(['=', ' ']).nth(at).and_then(|word| word.parse::<u64>().ok());
+        let number = |at: usize| {
+            line.split(['=', ' '])
+                .nth(at)
+                .and_then(|word| word.parse::<u64>().ok())
+        };
         if let Some(name) = line.strip_prefix("cfn=") {
             called = name;
         } else if line.starts_with("calls=") {
             calls = number(1).expect("callgrind counts calls");
         } else if calls > 0 {
             let cost = costs.entry(called.to_owned()).or_default();
-            *cost = (cost.0 + calls, cost.1 + number(1).expect("callgrind counts instructions"));
+            *cost = (
+                cost.0 + calls,
+                cost.1 + number(1).expect("callgrind counts instructions"),
+            );
             calls = 0;
         }
     }
@@ -114,13 +159,24 @@ fn count(program: &Path, input: &Path) -> (String, BTreeMap<String, (u64, u64)>)
 fn sum(codes: &[(Code, String)]) -> u32 {
     let operations: BTreeSet<_> = ROWS.iter().map(|row| row.1).collect();
     let sum = codes.iter().map(|(code, name)| {
-        let row =
-            code.domain().table().expect("every system is enabled").rows().find(|row| row.code() == *code);
-        let verdict = row.map_or_else(|| code.verdict(), |row| row.verdict()).bits();
+        let row = code
+            .domain()
+            .table()
+            .expect("every system is enabled")
+            .rows()
+            .find(|row| row.code() == *code);
+        let verdict = row
+            .map_or_else(|| code.verdict(), |row| row.verdict())
+            .bits();
         let times = 1 + u32::from(operations.contains(code.domain().name()));
         let words = row.map_or(0, |row| row.name().len() + row.message().len());
-        let native = row.filter(|row| row.name() == name).map_or(0, |row| row.native() as u32);
-        verdict.wrapping_mul(times).wrapping_add(native).wrapping_add((words + code.to_string().len()) as u32)
+        let native = row
+            .filter(|row| row.name() == name)
+            .map_or(0, |row| row.native() as u32);
+        verdict
+            .wrapping_mul(times)
+            .wrapping_add(native)
+            .wrapping_add((words + code.to_string().len()) as u32)
     });
     sum.fold(0, u32::wrapping_add)
 }
@@ -129,7 +185,9 @@ fn sum(codes: &[(Code, String)]) -> u32 {
 fn instruction_counts_match_the_documentation() {
     let programs = programs();
     let mut table = String::from("| instructions per call |");
-    COLUMNS.iter().for_each(|(label, ..)| table += &format!(" {label} | unlisted |"));
+    COLUMNS
+        .iter()
+        .for_each(|(label, ..)| table += &format!(" {label} | unlisted |"));
     table += &("\n| --- |".to_owned() + &" --- |".repeat(2 * COLUMNS.len()));
     let mut counted = BTreeMap::new();
     for (which, codes) in [("listed", listed()), ("unlisted", unlisted())] {

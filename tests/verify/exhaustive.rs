@@ -19,7 +19,11 @@ fn difference(verdict: Verdict, other: Verdict) -> u64 {
 ///
 /// The function sums the differences between the lookup and the fallback. No difference is negative, so if the total equals
 /// the sum over the rows alone, every other number must have the fallback verdict.
-fn check_domain(domain: Domain, classify: impl Fn(i32) -> Verdict, fallback: impl Fn(i32) -> Verdict) {
+fn check_domain(
+    domain: Domain,
+    classify: impl Fn(i32) -> Verdict,
+    fallback: impl Fn(i32) -> Verdict,
+) {
     let rows = domain.table().expect("every system is enabled").rows();
     let mut row_total = 0;
     for row in rows.filter(|row| row.context() == 0) {
@@ -36,7 +40,9 @@ fn check_domain(domain: Domain, classify: impl Fn(i32) -> Verdict, fallback: imp
     // sparse codes.
     const FAR: i32 = 1 << 20;
     const LOW: i32 = 1 << 12;
-    let mut total: u64 = (-FAR..FAR).map(|native| difference(classify(native), fallback(native))).sum();
+    let mut total: u64 = (-FAR..FAR)
+        .map(|native| difference(classify(native), fallback(native)))
+        .sum();
     let verdict = fallback(FAR);
     if (FAR..FAR + LOW).all(|native| fallback(native) == verdict) {
         total += sum(i32::MIN, -FAR - 1, 1, verdict, &classify);
@@ -48,14 +54,23 @@ fn check_domain(domain: Domain, classify: impl Fn(i32) -> Verdict, fallback: imp
             total += sum(FAR + low, i32::MAX - LOW + 1 + low, LOW, verdict, &classify);
         }
     }
-    assert_eq!(total, row_total, "{domain}: a number without a row does not have the fallback verdict");
+    assert_eq!(
+        total, row_total,
+        "{domain}: a number without a row does not have the fallback verdict"
+    );
     check_generic_lookup(domain, classify);
 }
 
 /// Sums the differences from `verdict` over `first..=last` in increments of `step`. This loop runs 2^32 times per domain, so
 /// it avoids overflow checks: 2^31 differences of 32 bits cannot reach 2^64.
 #[inline(always)]
-fn sum(first: i32, last: i32, step: i32, verdict: Verdict, classify: impl Fn(i32) -> Verdict) -> u64 {
+fn sum(
+    first: i32,
+    last: i32,
+    step: i32,
+    verdict: Verdict,
+    classify: impl Fn(i32) -> Verdict,
+) -> u64 {
     let (mut native, mut sum) = (first, 0_u64);
     loop {
         sum = sum.wrapping_add(difference(classify(native), verdict));
@@ -83,14 +98,20 @@ fn check_generic_lookup(domain: Domain, classify: impl Fn(i32) -> Verdict) {
         std::sync::LazyLock::new(|| tables::all(derrno_codes::definitions()));
     (-(1 << 17)..1 << 17).for_each(check);
     for &(stored, _) in &ALL.codes {
-        [stored.wrapping_sub(1), stored, stored.wrapping_add(1)].into_iter().for_each(check);
+        [stored.wrapping_sub(1), stored, stored.wrapping_add(1)]
+            .into_iter()
+            .for_each(check);
     }
     (i32::MIN..=i32::MAX).step_by(1021).for_each(check);
 }
 
 /// Returns the fallback verdict for an HTTP status class.
 fn status_class(native: i32) -> Verdict {
-    if (100..600).contains(&native) { derrno::status::fallback(native as u16) } else { UNKNOWN }
+    if (100..600).contains(&native) {
+        derrno::status::fallback(native as u16)
+    } else {
+        UNKNOWN
+    }
 }
 
 /// Returns a fallback function that yields the verdict of the primary code, marked as unlisted. For SQLite, the primary
@@ -111,12 +132,19 @@ fn primary<const CODES: usize>(table: &'static derrno::Table) -> impl Fn(i32) ->
 fn high_part(native: i32) -> Verdict {
     static HIGH: std::sync::LazyLock<[Verdict; 256]> = std::sync::LazyLock::new(|| {
         let mut high = [UNKNOWN; 256];
-        for row in derrno::mbedtls::TABLE.rows().filter(|row| row.context() == 0 && row.native() <= -0x1000) {
+        for row in derrno::mbedtls::TABLE
+            .rows()
+            .filter(|row| row.context() == 0 && row.native() <= -0x1000)
+        {
             high[(row.native() / -0x80) as usize] = row.verdict().unlisted();
         }
         high
     });
-    if (-0x7fff..0).contains(&native) { HIGH[(native / -0x80) as usize] } else { UNKNOWN }
+    if (-0x7fff..0).contains(&native) {
+        HIGH[(native / -0x80) as usize]
+    } else {
+        UNKNOWN
+    }
 }
 
 /// Expands to a domain's fallback for numbers without a row.
@@ -138,19 +166,28 @@ macro_rules! fallback {
     };
     (nats_micro) => {
         |native| {
-            let verdict = if native >= 400 { status_class(native) } else { UNKNOWN };
+            let verdict = if native >= 400 {
+                status_class(native)
+            } else {
+                UNKNOWN
+            };
             verdict.with_origin(derrno::Origin::APPLICATION)
         }
     };
     (zookeeper) => {
         |native| {
-            let kind = if (-99..0).contains(&native) { Kind::INTERNAL } else { Kind::UNKNOWN };
+            let kind = if (-99..0).contains(&native) {
+                Kind::INTERNAL
+            } else {
+                Kind::UNKNOWN
+            };
             Verdict::from_kind(kind).unlisted()
         }
     };
     (http) => {
         |native| {
-            let redirect = Verdict::from_kind(Kind::STALE_METADATA).with_effect(Effect::MAYBE_APPLIED);
+            let redirect =
+                Verdict::from_kind(Kind::STALE_METADATA).with_effect(Effect::MAYBE_APPLIED);
             if native / 100 == 3 {
                 redirect.with_advice(Advice::STOP).unlisted()
             } else {
@@ -167,16 +204,27 @@ macro_rules! fallback {
     (http3) => {
         |_| {
             let verdict = Verdict::from_kind(Kind::CONNECTION_LOST).with_lost(derrno::Lost::LINK);
-            verdict.with_severity(derrno::Severity::INFO).with_origin(derrno::Origin::TRANSPORT).unlisted()
+            verdict
+                .with_severity(derrno::Severity::INFO)
+                .with_origin(derrno::Origin::TRANSPORT)
+                .unlisted()
         }
     };
     (quic) => {
-        |_| UNKNOWN.with_origin(derrno::Origin::TRANSPORT).with_lost(derrno::Lost::LINK)
+        |_| {
+            UNKNOWN
+                .with_origin(derrno::Origin::TRANSPORT)
+                .with_lost(derrno::Lost::LINK)
+        }
     };
     (mosquitto) => {
         |native| {
             let is_reason = (0x80..=0xa2).contains(&native);
-            if is_reason { derrno::mqtt::classify(native).unlisted() } else { UNKNOWN }
+            if is_reason {
+                derrno::mqtt::classify(native).unlisted()
+            } else {
+                UNKNOWN
+            }
         }
     };
     ($other:ident) => {

@@ -7,11 +7,18 @@ use derrno_tests::workspace::{read, root, run, target_path};
 /// Returns the features declared in a manifest, excluding `default`.
 fn features(manifest: &str) -> Vec<String> {
     let text = read(manifest);
-    let (_, section) = text.split_once("[features]\n").expect("a section of features");
+    let (_, section) = text
+        .split_once("[features]\n")
+        .expect("a section of features");
     let section = section.split("\n[").next().unwrap_or(section);
-    let names =
-        section.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(" = "));
-    names.map(|(name, _)| name.to_owned()).filter(|name| name != "default").collect()
+    let names = section
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .filter_map(|line| line.split_once(" = "));
+    names
+        .map(|(name, _)| name.to_owned())
+        .filter(|name| name != "default")
+        .collect()
 }
 
 /// The builds run on two threads with separate target directories, because Cargo locks the directory. Both builds use the
@@ -19,10 +26,18 @@ fn features(manifest: &str) -> Vec<String> {
 #[test]
 fn each_feature_of_the_core_and_of_the_c_library_builds_alone() {
     let mut builds = Vec::new();
-    for (package, manifest) in [("derrno", "core/Cargo.toml"), ("derrno-ffi", "ffi/Cargo.toml")] {
+    for (package, manifest) in [
+        ("derrno", "core/Cargo.toml"),
+        ("derrno-ffi", "ffi/Cargo.toml"),
+    ] {
         let names = features(manifest);
         assert!(names.len() >= 5, "{manifest}: {names:?}");
-        builds.extend(names.into_iter().chain([String::new()]).map(|feature| (feature, package)));
+        builds.extend(
+            names
+                .into_iter()
+                .chain([String::new()])
+                .map(|feature| (feature, package)),
+        );
     }
     // Sort by feature, so that the C library reuses the build of the core with the same feature.
     builds.sort();
@@ -44,13 +59,18 @@ fn build(builds: &[(String, &str)], directory: &str) {
             "--offline",
             "--no-default-features",
         ]);
-        cargo.args(["-p", package, "--features", feature]).env("RUSTFLAGS", "-D warnings");
+        cargo
+            .args(["-p", package, "--features", feature])
+            .env("RUSTFLAGS", "-D warnings");
         if feature.starts_with("embassy-net") {
             cargo.args(["--features", "_embassy-net-ipv4"]); // normally enabled by the application
         }
         if *package == "derrno-ffi" {
             cargo.args(["--features", "panic-handler"]); // required without `std`
         }
-        run(cargo.env("CARGO_TARGET_DIR", target_path(&format!("scratch/{directory}"))));
+        run(cargo.env(
+            "CARGO_TARGET_DIR",
+            target_path(&format!("scratch/{directory}")),
+        ));
     }
 }

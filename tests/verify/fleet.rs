@@ -6,13 +6,17 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant, SystemTime};
 
-use derrno_tests::workspace::{self, fleet_python, read, root, run, scratch, stdout, tool, unpacked};
+use derrno_tests::workspace::{
+    self, fleet_python, read, root, run, scratch, stdout, tool, unpacked,
+};
 
 #[test]
 fn every_engine_returns_the_same_results() {
     let program = read("examples/fleet/fleet.py");
     let page = read("docs/PYTHON.md");
-    for line in page.lines().filter(|line| line.contains("create_function(") || line.contains("mapInArrow("))
+    for line in page
+        .lines()
+        .filter(|line| line.contains("create_function(") || line.contains("mapInArrow("))
     {
         assert!(
             program.contains(line),
@@ -22,10 +26,20 @@ fn every_engine_returns_the_same_results() {
     let data = scratch("fleet").join("data");
     let fleet = |args: &[&str]| {
         let mut python = Command::new(fleet_python());
-        python.arg(root("examples/fleet/fleet.py")).arg("--data").arg(&data).args(args);
+        python
+            .arg(root("examples/fleet/fleet.py"))
+            .arg("--data")
+            .arg(&data)
+            .args(args);
         // The jobs are short, so limit JIT compilation.
-        python.env("DERRNO", workspace::prepared("tools/bin/derrno", "setup-verify")); // the build with Parquet support
-        python.env("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        python.env(
+            "DERRNO",
+            workspace::prepared("tools/bin/derrno", "setup-verify"),
+        ); // the build with Parquet support
+        python.env(
+            "JAVA_TOOL_OPTIONS",
+            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+        );
         python
     };
     run(&mut fleet(&["make", "200000", "--devices", "1000"]));
@@ -35,9 +49,13 @@ fn every_engine_returns_the_same_results() {
         assert!(output.contains(&format!("| {engine} | 2 | ")), "{output}");
     }
     // The ZooKeeper leader froze at 22:17, so the earliest error must be the resulting connection loss.
-    let first = output.lines().skip_while(|line| *line != "began_first: 3 rows").nth(1);
+    let first = output
+        .lines()
+        .skip_while(|line| *line != "began_first: 3 rows")
+        .nth(1);
     assert!(
-        first.is_some_and(|line| line.contains(" 22:1") && line.contains("zookeeper:-4 CONNECTION")),
+        first
+            .is_some_and(|line| line.contains(" 22:1") && line.contains("zookeeper:-4 CONNECTION")),
         "{output}"
     );
 }
@@ -45,15 +63,27 @@ fn every_engine_returns_the_same_results() {
 #[test]
 fn clickhouse_runs_derrno_as_an_executable_function() {
     let mut python = Command::new(fleet_python());
-    let directory = fleet_python().parent().expect("bin").canonicalize().expect("the directory exists");
-    let path = format!("{}:{}", directory.display(), std::env::var("PATH").unwrap_or_default());
-    python.arg(root("tests/python/clickhouse.py")).arg(root("examples/fleet/clickhouse"));
+    let directory = fleet_python()
+        .parent()
+        .expect("bin")
+        .canonicalize()
+        .expect("the directory exists");
+    let path = format!(
+        "{}:{}",
+        directory.display(),
+        std::env::var("PATH").unwrap_or_default()
+    );
+    python
+        .arg(root("tests/python/clickhouse.py"))
+        .arg(root("examples/fleet/clickhouse"));
     run(python.arg(scratch("fleet-clickhouse")).env("PATH", path));
 }
 
 #[test]
 fn opentelemetry_exports_the_documented_attributes() {
-    run(Command::new(fleet_python()).arg(root("tests/python/otlp.py")).arg(root("docs/PYTHON.md")));
+    run(Command::new(fleet_python())
+        .arg(root("tests/python/otlp.py"))
+        .arg(root("docs/PYTHON.md")));
 }
 
 #[test]
@@ -66,18 +96,30 @@ fn prometheus_raises_the_alerts() {
 #[test]
 fn grafana_dashboard_is_valid_and_prometheus_answers_its_queries() {
     let mut python = Command::new(fleet_python());
-    python.arg(root("tests/python/dashboard.py")).arg(root("examples/fleet/dashboard.json")).arg(tool());
+    python
+        .arg(root("tests/python/dashboard.py"))
+        .arg(root("examples/fleet/dashboard.json"))
+        .arg(tool());
     run(python.arg(scratch("fleet-dashboard")));
 }
 
 /// Returns the command given in docs/TOOL.md for a program, with its paths replaced.
 fn documented_command(program: &str, paths: &[(&str, &str)]) -> String {
     let page = read("docs/TOOL.md");
-    let line = page.lines().find(|line| line.starts_with(&format!("| {program} | `")));
+    let line = page
+        .lines()
+        .find(|line| line.starts_with(&format!("| {program} | `")));
     let line = line.unwrap_or_else(|| panic!("docs/TOOL.md: no line for {program}"));
-    let mut command = line.split('`').nth(1).expect("a command").replace("\\|", "|");
+    let mut command = line
+        .split('`')
+        .nth(1)
+        .expect("a command")
+        .replace("\\|", "|");
     for (documented, actual) in paths {
-        assert!(command.contains(documented), "docs/TOOL.md: expected `{documented}` in: {command}");
+        assert!(
+            command.contains(documented),
+            "docs/TOOL.md: expected `{documented}` in: {command}"
+        );
         command = command.replace(documented, actual);
     }
     command
@@ -99,10 +141,18 @@ fn journald_lines_are_scanned() {
     let journal = scratch("fleet-journald").join("app.journal");
     let add = |number: u32| {
         let mut remote = workspace::server("usr/lib/systemd/systemd-journal-remote");
-        remote.arg("-o").arg(&journal).arg("-").stdin(Stdio::piped()).stderr(Stdio::null());
+        remote
+            .arg("-o")
+            .arg(&journal)
+            .arg("-")
+            .stdin(Stdio::piped())
+            .stderr(Stdio::null());
         let mut remote = remote.spawn().expect("systemd-journal-remote runs");
         // Use the current time, because journald rotates a file that has entries with future timestamps.
-        let now = SystemTime::UNIX_EPOCH.elapsed().expect("after 1970").as_micros();
+        let now = SystemTime::UNIX_EPOCH
+            .elapsed()
+            .expect("after 1970")
+            .as_micros();
         let entry = format!(
             "__REALTIME_TIMESTAMP={now}\n__MONOTONIC_TIMESTAMP={number}\n_BOOT_ID={:032}\nMESSAGE={LOST}{number}\n\n",
             1
@@ -118,7 +168,10 @@ fn journald_lines_are_scanned() {
         journal.display()
     );
     let tool = format!("exec {} scan", tool().display());
-    let command = documented_command("journald", &[("journalctl -f", &follow), ("derrno scan", &tool)]);
+    let command = documented_command(
+        "journald",
+        &[("journalctl -f", &follow), ("derrno scan", &tool)],
+    );
     let (reader, scan) = command.split_once(" | ").expect("a pipe");
     let shell = |line: &str| {
         let mut shell = Command::new("sh");
@@ -140,18 +193,30 @@ fn rsyslog_lines_are_scanned() {
     let directory = scratch("fleet-rsyslog");
     let at = |name: &str| directory.join(name).display().to_string();
     let (socket, found) = (at("log"), at("found.json"));
-    let paths =
-        [("/usr/local/bin/derrno", tool().to_str().expect("UTF-8")), ("/var/log/derrno.json", &found)];
+    let paths = [
+        ("/usr/local/bin/derrno", tool().to_str().expect("UTF-8")),
+        ("/var/log/derrno.json", &found),
+    ];
     let config = format!(
         "module(load=\"imuxsock\" SysSock.Use=\"off\")\ninput(type=\"imuxsock\" Socket=\"{socket}\")\n{}\n",
         documented_command("rsyslog", &paths)
     );
     std::fs::write(at("rsyslog.conf"), config).expect("the file can be written");
     let mut server = workspace::server("usr/sbin/rsyslogd");
-    server.env("RSYSLOG_MODDIR", unpacked(&format!("usr/lib/{}-linux-gnu/rsyslog/", std::env::consts::ARCH)));
-    server.args(["-n", "-f", &at("rsyslog.conf"), "-i", &at("pid")]).stderr(Stdio::piped());
+    server.env(
+        "RSYSLOG_MODDIR",
+        unpacked(&format!(
+            "usr/lib/{}-linux-gnu/rsyslog/",
+            std::env::consts::ARCH
+        )),
+    );
+    server
+        .args(["-n", "-f", &at("rsyslog.conf"), "-i", &at("pid")])
+        .stderr(Stdio::piped());
     let mut server = Running(server.spawn().expect("rsyslogd runs"));
-    wait_until("rsyslogd listens", &mut server.0, || Path::new(&socket).exists());
+    wait_until("rsyslogd listens", &mut server.0, || {
+        Path::new(&socket).exists()
+    });
     run(Command::new("logger").args(["-u", &socket, LOST]));
     let event = || std::fs::read_to_string(&found).is_ok_and(|text| text.contains(LOST));
     wait_until("the event is written", &mut server.0, event);
@@ -163,7 +228,10 @@ fn wait_until(what: &str, server: &mut Child, condition: impl Fn() -> bool) {
         if Instant::now() > end || server.try_wait().expect("a child").is_some() {
             let _ = server.kill();
             let mut output = String::new();
-            let _ = server.stderr.take().map(|mut stderr| stderr.read_to_string(&mut output));
+            let _ = server
+                .stderr
+                .take()
+                .map(|mut stderr| stderr.read_to_string(&mut output));
             panic!("the server exited or timed out while waiting until {what}: {output}");
         }
         std::thread::sleep(Duration::from_millis(20));

@@ -19,7 +19,10 @@ fn rustc(version: &str) -> Command {
         "Rust {version} is missing: run `make setup-verify`, which unpacks it"
     );
     let mut rustc = Command::new(usr.join("bin/rustc"));
-    rustc.env("LD_LIBRARY_PATH", usr.join("lib/x86_64-linux-gnu")).arg("--sysroot").arg(&usr);
+    rustc
+        .env("LD_LIBRARY_PATH", usr.join("lib/x86_64-linux-gnu"))
+        .arg("--sysroot")
+        .arg(&usr);
     rustc
 }
 
@@ -28,7 +31,17 @@ fn core_builds_with_its_minimum_rust_version() {
     let version = rust_version("core/Cargo.toml");
     let mut compiler = rustc(&version);
     let out = scratch("oldest-rust");
-    compiler.args(["--edition", "2024", "--crate-type", "rlib", "--emit", "metadata", "--out-dir"]).arg(&out);
+    compiler
+        .args([
+            "--edition",
+            "2024",
+            "--crate-type",
+            "rlib",
+            "--emit",
+            "metadata",
+            "--out-dir",
+        ])
+        .arg(&out);
     let text = read("core/Cargo.toml");
     let (_, features) = text.split_once("[features]\n").expect("features");
     let features = features.split("\n[").next().unwrap_or_default();

@@ -17,14 +17,26 @@ fn inline_lookups_agree_across_platforms() {
         ("i686-linux-gnu-gcc", &["-static"], Some("qemu-i386")),
         ("s390x-linux-gnu-gcc", &["-static"], Some("qemu-s390x")),
     ] {
-        let program =
-            inline_lookups(&out, compiler, &[&["-std=c99", "-O1", "-DCHECKSUMS"], flags].concat(), &[]);
+        let program = inline_lookups(
+            &out,
+            compiler,
+            &[&["-std=c99", "-O1", "-DCHECKSUMS"], flags].concat(),
+            &[],
+        );
         let output = match runner {
             Some(runner) => stdout(Command::new(runner).arg(&program)),
             None => stdout(&mut Command::new(&program)),
         };
-        assert_eq!(output.lines().count(), derrno::Domain::ALL.len(), "{output}");
-        assert_eq!(*expected.get_or_insert_with(|| output.clone()), output, "{compiler}");
+        assert_eq!(
+            output.lines().count(),
+            derrno::Domain::ALL.len(),
+            "{output}"
+        );
+        assert_eq!(
+            *expected.get_or_insert_with(|| output.clone()),
+            output,
+            "{compiler}"
+        );
         println!("{compiler}: {} lines match", output.lines().count());
     }
     // Check the headers for the MSVC target, as far as Clang can do so without Microsoft's C library.
@@ -39,7 +51,10 @@ fn inline_lookups_agree_across_platforms() {
     ]);
     write(
         &out,
-        &[("all.c", &includes(|header| read(&format!("include/{header}")).contains("DERRNO_SYSTEM_")))],
+        &[(
+            "all.c",
+            &includes(|header| read(&format!("include/{header}")).contains("DERRNO_SYSTEM_")),
+        )],
     );
     run(clang.arg("-I").arg(root("include")).arg(out.join("all.c")));
     println!("clang, x86_64-pc-windows-msvc: compiled");
@@ -52,7 +67,8 @@ impl Windows {
     /// Returns a command for one of Wine's programs.
     fn wine(&self, program: &str) -> Command {
         let mut wine = Command::new(format!("/usr/lib/wine/{program}"));
-        wine.env("WINEPREFIX", self.0.join("wine")).env("WINEDEBUG", "-all");
+        wine.env("WINEPREFIX", self.0.join("wine"))
+            .env("WINEDEBUG", "-all");
         wine
     }
 
@@ -79,8 +95,20 @@ fn c_and_cpp_tests_pass_on_windows() {
     let build_and_run = |compiler: &str, standard: &str, source: &str| {
         let program = out.join(source).with_extension("exe");
         let mut compile = Command::new(format!("x86_64-w64-mingw32-{compiler}"));
-        compile.args([standard, "-O1", "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-static", "-I"]);
-        compile.arg(root("include")).arg(root("tests/c").join(source)).arg(&library);
+        compile.args([
+            standard,
+            "-O1",
+            "-Wall",
+            "-Wextra",
+            "-Wpedantic",
+            "-Werror",
+            "-static",
+            "-I",
+        ]);
+        compile
+            .arg(root("include"))
+            .arg(root("tests/c").join(source))
+            .arg(&library);
         run(compile.args(["-lws2_32", "-o"]).arg(&program));
         windows.output(&program)
     };

@@ -10,19 +10,28 @@ use derrno_tests::workspace::{read, unpacked};
 /// name, a message or a protocol text.
 #[test]
 fn c_library_contains_no_client_texts_or_notes() {
-    let library =
-        std::fs::read(derrno_tests::workspace::library().join("libderrno.so")).expect("the library is built");
+    let library = std::fs::read(derrno_tests::workspace::library().join("libderrno.so"))
+        .expect("the library is built");
     let (mut linked, mut texts) = (Vec::new(), Vec::new());
-    for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
+    for row in Domain::ALL
+        .iter()
+        .filter_map(|domain| domain.table())
+        .flat_map(|table| table.rows())
+    {
         linked.extend(row.aliases().chain([row.name(), row.message(), row.text()]));
         texts.extend(
-            derrno_codes::prints(&row).iter().map(|(_, text)| *text).chain([derrno_codes::note(&row)]),
+            derrno_codes::prints(&row)
+                .iter()
+                .map(|(_, text)| *text)
+                .chain([derrno_codes::note(&row)]),
         );
     }
     texts.retain(|text| text.len() >= 12 && !linked.iter().any(|linked| linked.contains(text)));
     assert!(texts.len() > 300, "only {} texts to look for", texts.len());
-    let found: Vec<_> =
-        texts.into_iter().filter(|text| memchr::memmem::find(&library, text.as_bytes()).is_some()).collect();
+    let found: Vec<_> = texts
+        .into_iter()
+        .filter(|text| memchr::memmem::find(&library, text.as_bytes()).is_some())
+        .collect();
     assert!(found.is_empty(), "in libderrno.so: {found:?}");
 }
 
@@ -30,23 +39,36 @@ fn c_library_contains_no_client_texts_or_notes() {
 fn catalogue(path: &str) -> BTreeMap<String, String> {
     let path = unpacked(path);
     let bytes = std::fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    let number = |at: usize| u32::from_le_bytes(bytes[at..at + 4].try_into().expect("four bytes")) as usize;
-    assert_eq!(number(0), 0x9504_12de, "{} is not a catalogue", path.display());
-    let text = |at: usize| std::str::from_utf8(&bytes[number(at + 4)..][..number(at)]).unwrap_or_default();
+    let number =
+        |at: usize| u32::from_le_bytes(bytes[at..at + 4].try_into().expect("four bytes")) as usize;
+    assert_eq!(
+        number(0),
+        0x9504_12de,
+        "{} is not a catalogue",
+        path.display()
+    );
+    let text =
+        |at: usize| std::str::from_utf8(&bytes[number(at + 4)..][..number(at)]).unwrap_or_default();
     let with_placeholders = |text: &str| {
         let mut parts = text.split('%');
         let mut filled = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             // `%s`, `%zu`, `%1$s`
-            let end =
-                part.find(|c: char| c.is_ascii_alphabetic() && !"lzh".contains(c)).map_or(0, |end| end + 1);
+            let end = part
+                .find(|c: char| c.is_ascii_alphabetic() && !"lzh".contains(c))
+                .map_or(0, |end| end + 1);
             filled += "{x}";
             filled += &part[end..];
         }
         filled
     };
     (0..number(8))
-        .map(|i| (with_placeholders(text(number(12) + 8 * i)), with_placeholders(text(number(16) + 8 * i))))
+        .map(|i| {
+            (
+                with_placeholders(text(number(12) + 8 * i)),
+                with_placeholders(text(number(16) + 8 * i)),
+            )
+        })
         .collect()
 }
 
@@ -66,23 +88,40 @@ fn normalize_placeholders(text: &str) -> String {
 fn translations_match_the_catalogues() {
     let mut table = BTreeSet::new();
     for language in ["de", "es", "fr", "ja", "ru", "zh_CN"] {
-        let of = |name: &str| catalogue(&format!("usr/share/locale/{language}/LC_MESSAGES/{name}.mo"));
+        let of = |name: &str| {
+            catalogue(&format!(
+                "usr/share/locale/{language}/LC_MESSAGES/{name}.mo"
+            ))
+        };
         let (libc, postgres) = (of("libc"), of("postgres-15"));
-        for row in [Domain::ERRNO, Domain::GAI, Domain::SQLSTATE].iter().filter_map(|domain| domain.table()) {
+        for row in [Domain::ERRNO, Domain::GAI, Domain::SQLSTATE]
+            .iter()
+            .filter_map(|domain| domain.table())
+        {
             for row in row.rows().filter(|row| !row.verdict().is_ok()) {
-                let catalogue = if row.code().domain() == Domain::SQLSTATE { &postgres } else { &libc };
+                let catalogue = if row.code().domain() == Domain::SQLSTATE {
+                    &postgres
+                } else {
+                    &libc
+                };
                 let clients = [Client::STRERROR, Client::GAI_STRERROR, Client::POSTGRES];
-                for (_, text) in
-                    derrno_codes::prints(&row).iter().filter(|(client, _)| clients.contains(client))
+                for (_, text) in derrno_codes::prints(&row)
+                    .iter()
+                    .filter(|(client, _)| clients.contains(client))
                 {
                     let english = normalize_placeholders(text);
                     // A single word is too generic to be matched.
                     let translated = catalogue.get(&english).filter(|text| **text != english);
-                    if let Some(text) = translated.filter(|text| text.contains(' ') || !text.is_ascii()) {
+                    if let Some(text) =
+                        translated.filter(|text| text.contains(' ') || !text.is_ascii())
+                    {
                         let code = row.code().to_string();
                         let code = code.split(' ').next().unwrap_or_default();
                         // The recogniser matches only the first line of a multi-line message.
-                        table.insert(format!("{code}\t{}", text.lines().next().unwrap_or_default()));
+                        table.insert(format!(
+                            "{code}\t{}",
+                            text.lines().next().unwrap_or_default()
+                        ));
                     }
                 }
             }
@@ -90,10 +129,20 @@ fn translations_match_the_catalogues() {
     }
     // When upstream rewords a message, the old text stays in the file under "Earlier releases", because older servers still
     // print it.
-    let current = |path| read(path).split("# Earlier releases").next().unwrap_or_default().to_owned();
-    let files = current("systems/errno/translations.tsv") + &current("systems/sqlstate/translations.tsv");
-    let listed: BTreeSet<_> =
-        files.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect();
+    let current = |path| {
+        read(path)
+            .split("# Earlier releases")
+            .next()
+            .unwrap_or_default()
+            .to_owned()
+    };
+    let files =
+        current("systems/errno/translations.tsv") + &current("systems/sqlstate/translations.tsv");
+    let listed: BTreeSet<_> = files
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .map(str::to_owned)
+        .collect();
     let only = |a: &BTreeSet<String>, b| a.difference(b).cloned().collect::<Vec<_>>().join("\n");
     assert!(
         listed == table,
@@ -106,10 +155,14 @@ fn translations_match_the_catalogues() {
 /// Every text in sentences.tsv must be in PostgreSQL's catalogues, and must have the same SQLSTATE as in the rows.
 #[test]
 fn postgresql_texts_match_its_catalogues() {
-    let of = |name: &str| catalogue(&format!("usr/share/locale/de/LC_MESSAGES/{name}.mo")).into_keys();
+    let of =
+        |name: &str| catalogue(&format!("usr/share/locale/de/LC_MESSAGES/{name}.mo")).into_keys();
     // An entry with a plural form contains both forms, separated by a NUL.
     let singular = |text: String| text.split('\0').next().unwrap_or_default().to_owned();
-    let known: BTreeSet<_> = of("postgres-15").chain(of("plpgsql-15")).map(singular).collect();
+    let known: BTreeSet<_> = of("postgres-15")
+        .chain(of("plpgsql-15"))
+        .map(singular)
+        .collect();
     let table = read("systems/sqlstate/sentences.tsv");
     let table: BTreeMap<_, _> = table
         .lines()
@@ -117,12 +170,27 @@ fn postgresql_texts_match_its_catalogues() {
         .map(|(state, text)| (text, state))
         .collect();
     assert!(table.len() > 2000, "only {} texts", table.len());
-    let unknown: Vec<_> = table.keys().filter(|text| !known.contains(**text)).collect();
-    assert!(unknown.is_empty(), "not in the catalogues of PostgreSQL 15: {unknown:#?}");
+    let unknown: Vec<_> = table
+        .keys()
+        .filter(|text| !known.contains(**text))
+        .collect();
+    assert!(
+        unknown.is_empty(),
+        "not in the catalogues of PostgreSQL 15: {unknown:#?}"
+    );
     let mut compared = 0;
-    for row in Domain::SQLSTATE.table().into_iter().flat_map(|table| table.rows()) {
-        for (_, text) in derrno_codes::prints(&row).iter().filter(|(client, _)| *client == Client::POSTGRES) {
-            let Some(state) = table.get(normalize_placeholders(text).as_str()) else { continue };
+    for row in Domain::SQLSTATE
+        .table()
+        .into_iter()
+        .flat_map(|table| table.rows())
+    {
+        for (_, text) in derrno_codes::prints(&row)
+            .iter()
+            .filter(|(client, _)| *client == Client::POSTGRES)
+        {
+            let Some(state) = table.get(normalize_placeholders(text).as_str()) else {
+                continue;
+            };
             let code = row.code().in_context(0).to_string();
             assert!(
                 code.contains(&format!(":{state} ")),

@@ -31,11 +31,36 @@ pub struct Client {
 
 /// The clients that are measured.
 pub const CLIENTS: [Client; 5] = [
-    Client { name: "a throttle, 100 writes/s", interval_ms: 10, throttle: true, busy: true },
-    Client { name: "a throttle, 20 writes/s", interval_ms: 50, throttle: true, busy: true },
-    Client { name: "a throttle, 5 writes/s", interval_ms: 200, throttle: true, busy: false },
-    Client { name: "a throttle, 1 write/s", interval_ms: 1_000, throttle: true, busy: false },
-    Client { name: "no throttle", interval_ms: 50, throttle: false, busy: false },
+    Client {
+        name: "a throttle, 100 writes/s",
+        interval_ms: 10,
+        throttle: true,
+        busy: true,
+    },
+    Client {
+        name: "a throttle, 20 writes/s",
+        interval_ms: 50,
+        throttle: true,
+        busy: true,
+    },
+    Client {
+        name: "a throttle, 5 writes/s",
+        interval_ms: 200,
+        throttle: true,
+        busy: false,
+    },
+    Client {
+        name: "a throttle, 1 write/s",
+        interval_ms: 1_000,
+        throttle: true,
+        busy: false,
+    },
+    Client {
+        name: "no throttle",
+        interval_ms: 50,
+        throttle: false,
+        busy: false,
+    },
 ];
 
 struct Cluster {
@@ -71,7 +96,9 @@ pub fn stall_ratios(client: &Client) -> [f64; 2] {
                 cluster.now += TIGHT_LOOP_MS;
             }
         });
-        median_stall(frozen, |cluster, random| with_engine(client, cluster, random)) / by_hand
+        median_stall(frozen, |cluster, random| {
+            with_engine(client, cluster, random)
+        }) / by_hand
     })
 }
 
@@ -79,7 +106,12 @@ fn median_stall(frozen: bool, write: impl Fn(&mut Cluster, &mut Rng)) -> f64 {
     let (mut elections, mut random) = (Rng::with_seed(1), Rng::with_seed(2));
     let mut stalls = [0; FAILOVERS].map(|_| {
         let elected_at = WARM_UP_MS + elections.u32(1_500..3_000);
-        let mut cluster = Cluster { frozen, now: WARM_UP_MS, elected_at, attempts: 0 };
+        let mut cluster = Cluster {
+            frozen,
+            now: WARM_UP_MS,
+            elected_at,
+            attempts: 0,
+        };
         write(&mut cluster, &mut random);
         cluster.now - WARM_UP_MS
     });

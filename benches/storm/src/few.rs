@@ -19,7 +19,11 @@ pub type Served = [[f64; CLIENTS.len()]; FAULTS.len()];
 pub fn run(policy: &dyn DynPolicy) -> Served {
     FAULTS.map(|fault| {
         CLIENTS.map(|clients| {
-            SEEDS.map(|seed| served(policy, fault, clients, seed)).iter().sum::<f64>() / SEEDS.len() as f64
+            SEEDS
+                .map(|seed| served(policy, fault, clients, seed))
+                .iter()
+                .sum::<f64>()
+                / SEEDS.len() as f64
         })
     })
 }
@@ -28,8 +32,16 @@ fn served(policy: &dyn DynPolicy, fault: Fault, clients: u32, seed: u64) -> f64 
     let (from, to) = (5 * SECOND, 15 * SECOND);
     let scenario = Scenario {
         clients,
-        workload: Workload::Open { rate: 3.0 * f64::from(clients), until: to + 30 * SECOND },
-        build: ServerConfig { rate: 2_000.0, queue: 3 * SECOND, refusal: 100, full: Failure::Shed },
+        workload: Workload::Open {
+            rate: 3.0 * f64::from(clients),
+            until: to + 30 * SECOND,
+        },
+        build: ServerConfig {
+            rate: 2_000.0,
+            queue: 3 * SECOND,
+            refusal: 100,
+            full: Failure::Shed,
+        },
         servers: vec![vec![Phase { from, to, fault }]],
         timeout: SECOND,
         deadline: Some(30 * SECOND),

@@ -27,8 +27,9 @@ pub fn scenario(seed: u64) -> Scenario {
     let octave = 5 << rng.u32(0..12); // each power of two is equally likely
     let clients = (octave + rng.u32(0..octave)).min(20_000);
     let load = 0.4 + 0.5 * rng.f64();
-    let seconds =
-        |rng: &mut Rng, least: f64, most: f64| ((least + (most - least) * rng.f64()) * SECOND as f64) as Time;
+    let seconds = |rng: &mut Rng, least: f64, most: f64| {
+        ((least + (most - least) * rng.f64()) * SECOND as f64) as Time
+    };
     let mut phases = Vec::new();
     let mut time = 20 * SECOND;
     for _ in 0..FAULTS {
@@ -39,16 +40,26 @@ pub fn scenario(seed: u64) -> Scenario {
             2 => Fault::Slow(rng.u32(200..800)),
             3 => Fault::NoLeader,
             4 => Fault::Partly(rng.u32(100..900)),
-            _ => Fault::Answers { missing: rng.u32(0..800), broken: rng.u32(20..200) },
+            _ => Fault::Answers {
+                missing: rng.u32(0..800),
+                broken: rng.u32(20..200),
+            },
         };
-        phases.push(Phase { from: time, to, fault });
+        phases.push(Phase {
+            from: time,
+            to,
+            fault,
+        });
         time = to + seconds(&mut rng, 20.0, 40.0);
     }
     let last = phases.last().map_or(time, |phase| phase.to);
     let timeout = seconds(&mut rng, 0.3, 2.0);
     Scenario {
         clients,
-        workload: Workload::Open { rate: load * CAPACITY, until: last + AFTER },
+        workload: Workload::Open {
+            rate: load * CAPACITY,
+            until: last + AFTER,
+        },
         build: ServerConfig {
             rate: CAPACITY,
             queue: seconds(&mut rng, 0.2, 4.0),
@@ -84,8 +95,11 @@ pub fn run(policy: &dyn DynPolicy, seed: u64) -> Result {
         unreachable!("random scenarios are open-loop")
     };
     let ends = phases.iter().skip(1).map(|next| next.from).chain([until]);
-    let recoveries: Vec<f64> =
-        phases.iter().zip(ends).map(|(phase, end)| capped(&outcome, phase.to, end)).collect();
+    let recoveries: Vec<f64> = phases
+        .iter()
+        .zip(ends)
+        .map(|(phase, end)| capped(&outcome, phase.to, end))
+        .collect();
     let last = phases.last().map_or(0, |phase| phase.to);
     let mut bad = [0.0; 2];
     for phase in phases {
@@ -97,7 +111,10 @@ pub fn run(policy: &dyn DynPolicy, seed: u64) -> Result {
     Result {
         back: recovery(&outcome, last, until).is_finite(),
         recoveries,
-        served: [bad[0] / bad[1] * 100.0, f64::from(all.ok) / f64::from(all.offered) * 100.0],
+        served: [
+            bad[0] / bad[1] * 100.0,
+            f64::from(all.ok) / f64::from(all.offered) * 100.0,
+        ],
         sends: f64::from(all.sends) / f64::from(all.offered),
     }
 }

@@ -37,16 +37,40 @@ pub struct Storm {
 pub fn fleet(policy: &dyn DynPolicy, seed: u64) -> (u32, f64) {
     let scenario = Scenario {
         clients: CLIENTS,
-        workload: Workload::Herd { until: BROKER_DOWN + UNTIL },
-        build: ServerConfig { rate: 5_000.0, queue: SECOND, refusal: 10, full: Failure::Refused },
-        servers: vec![vec![Phase { from: 0, to: BROKER_DOWN, fault: Fault::Down }]],
+        workload: Workload::Herd {
+            until: BROKER_DOWN + UNTIL,
+        },
+        build: ServerConfig {
+            rate: 5_000.0,
+            queue: SECOND,
+            refusal: 10,
+            full: Failure::Refused,
+        },
+        servers: vec![vec![Phase {
+            from: 0,
+            to: BROKER_DOWN,
+            fault: Fault::Down,
+        }]],
         timeout: 5 * SECOND,
         deadline: None,
     };
     let outcome = policy.run(&scenario, seed);
-    let peak = outcome.bins.iter().skip((BROKER_DOWN / BIN) as usize).map(|bin| bin.sends).max().unwrap_or(0);
+    let peak = outcome
+        .bins
+        .iter()
+        .skip((BROKER_DOWN / BIN) as usize)
+        .map(|bin| bin.sends)
+        .max()
+        .unwrap_or(0);
     let all = outcome.sum(0, Time::MAX).ok == CLIENTS;
-    (peak, if all { (outcome.last - BROKER_DOWN) as f64 / SECOND as f64 } else { f64::INFINITY })
+    (
+        peak,
+        if all {
+            (outcome.last - BROKER_DOWN) as f64 / SECOND as f64
+        } else {
+            f64::INFINITY
+        },
+    )
 }
 
 /// Runs the reconnect storm.
@@ -55,8 +79,17 @@ pub fn run(policy: &dyn DynPolicy, refusal: u32, seed: u64) -> Storm {
     let scenario = Scenario {
         clients: CLIENTS,
         workload: Workload::Herd { until: UNTIL },
-        build: ServerConfig { rate: RATE, queue: SECOND, refusal, full: Failure::Refused },
-        servers: vec![vec![Phase { from: 0, to: DOWN, fault: Fault::Down }]],
+        build: ServerConfig {
+            rate: RATE,
+            queue: SECOND,
+            refusal,
+            full: Failure::Refused,
+        },
+        servers: vec![vec![Phase {
+            from: 0,
+            to: DOWN,
+            fault: Fault::Down,
+        }]],
         timeout: 5 * SECOND,
         deadline: None,
     };
@@ -64,8 +97,18 @@ pub fn run(policy: &dyn DynPolicy, refusal: u32, seed: u64) -> Storm {
     let all = outcome.sum(0, Time::MAX);
     let up = (DOWN / BIN) as usize;
     Storm {
-        connected: if all.ok == CLIENTS { outcome.last as f64 / SECOND as f64 } else { f64::INFINITY },
+        connected: if all.ok == CLIENTS {
+            outcome.last as f64 / SECOND as f64
+        } else {
+            f64::INFINITY
+        },
         sends: f64::from(all.sends) / f64::from(CLIENTS),
-        peak: outcome.bins.iter().skip(up).map(|bin| bin.sends).max().unwrap_or(0),
+        peak: outcome
+            .bins
+            .iter()
+            .skip(up)
+            .map(|bin| bin.sends)
+            .max()
+            .unwrap_or(0),
     }
 }

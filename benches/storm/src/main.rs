@@ -14,8 +14,10 @@ fn main() -> ExitCode {
     let measured = Measured::all();
     let text = report::text(&measured);
     print!("{text}");
-    let root =
-        Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("benches/storm is in the workspace");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .expect("benches/storm is in the workspace");
     let write = |path: &str, text: String| {
         fs::write(root.join(path), text).unwrap_or_else(|error| panic!("{path}: {error}"));
     };
@@ -24,7 +26,14 @@ fn main() -> ExitCode {
     write(PLOTS[1], plot::policies(&measured));
     let targets = targets(&measured);
     for target in targets.iter().filter(|target| !target.met) {
-        eprintln!("not met: {}: {}, not {}", target.what, target.measured, target.limit);
+        eprintln!(
+            "not met: {}: {}, not {}",
+            target.what, target.measured, target.limit
+        );
     }
-    if targets.iter().all(|target| target.met) { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    if targets.iter().all(|target| target.met) {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
+    }
 }

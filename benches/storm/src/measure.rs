@@ -51,10 +51,16 @@ impl Measured {
         reconnecting: Vec<&'static dyn DynPolicy>,
         writers: Vec<&'static Writer>,
     ) -> Self {
-        assert_eq!(policies[0].name(), NONE.name(), "the baseline must come first");
+        assert_eq!(
+            policies[0].name(),
+            NONE.name(),
+            "the baseline must come first"
+        );
         let runs = (0..heldout::COUNT).map(|number| heldout::FIRST + number);
-        let runs: Vec<_> =
-            policies.iter().flat_map(|policy| runs.clone().map(|seed| (*policy, seed))).collect();
+        let runs: Vec<_> = policies
+            .iter()
+            .flat_map(|policy| runs.clone().map(|seed| (*policy, seed)))
+            .collect();
         let results = each(&runs, |(policy, seed)| heldout::run(policy, seed));
         let results: Vec<_> = results.chunks(heldout::COUNT as usize).collect();
         Self {
@@ -64,11 +70,16 @@ impl Measured {
                 let [a, b, c] = SEEDS.map(|seed| herd::fleet(policy, seed));
                 (f64::from(a.0 + b.0 + c.0) / 3.0, a.1.max(b.1).max(c.1))
             }),
-            heldout: results.iter().map(|own| Summary::of(own, results[0])).collect(),
+            heldout: results
+                .iter()
+                .map(|own| Summary::of(own, results[0]))
+                .collect(),
             storms: each(&reconnecting, |policy| {
                 herd::REFUSALS.map(|refusal| herd::run(policy, refusal, SEEDS[0]))
             }),
-            once: each(&writers, |writer| (writer, once::run(writer, WRITES, SEEDS[0]))),
+            once: each(&writers, |writer| {
+                (writer, once::run(writer, WRITES, SEEDS[0]))
+            }),
             policies,
             reconnecting,
         }
@@ -94,7 +105,10 @@ fn row(policy: &dyn DynPolicy) -> Row {
             recovery: of(|figures| figures.recovery),
         }
     };
-    CASES.iter().map(|case| CLIENT_COUNTS.map(|clients| mean(case, clients))).collect()
+    CASES
+        .iter()
+        .map(|case| CLIENT_COUNTS.map(|clients| mean(case, clients)))
+        .collect()
 }
 
 /// Applies `work` to every item in parallel, and returns the results in order.
@@ -109,7 +123,9 @@ fn each<I: Copy + Sync, T: Send>(items: &[I], work: impl Fn(I) -> T + Sync) -> V
                     let at = next.fetch_add(1, Ordering::Relaxed);
                     let Some(item) = items.get(at) else { break };
                     let result = work(*item);
-                    done.lock().unwrap_or_else(PoisonError::into_inner).push((at, result));
+                    done.lock()
+                        .unwrap_or_else(PoisonError::into_inner)
+                        .push((at, result));
                 }
             });
         }

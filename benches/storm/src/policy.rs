@@ -72,7 +72,12 @@ pub trait Policy: Sync {
     /// Creates the state of a new client.
     fn client(&self) -> Self::Client;
     /// Starts a request. `deadline` is measured from the start of the scenario.
-    fn request(&self, client: &mut Self::Client, deadline: Option<Duration>, at: Moment) -> Self::Request;
+    fn request(
+        &self,
+        client: &mut Self::Client,
+        deadline: Option<Duration>,
+        at: Moment,
+    ) -> Self::Request;
     /// Called before each attempt.
     fn admit(&self, _: &mut Self::Client, _: &mut Self::Request, _: Moment) -> Admit {
         Admit::Go

@@ -57,26 +57,71 @@ const fn case(
     fault: Fault,
     queue: Time,
 ) -> Case {
-    Case { letter, title, metric, duration, fault, queue, servers: 1, load: LOAD, deadline: 5 * SECOND }
+    Case {
+        letter,
+        title,
+        metric,
+        duration,
+        fault,
+        queue,
+        servers: 1,
+        load: LOAD,
+        deadline: 5 * SECOND,
+    }
 }
 
 const HALF: Fault = Fault::Slow(500);
 
 /// All single-fault scenarios.
 pub const CASES: [Case; 8] = [
-    case('B', "refused for 20 s", Metric::Sends, 20 * SECOND, Fault::Down, 3 * SECOND),
-    case('C', "frozen for 10 s, a queue of 3 s", Metric::Recovery, 10 * SECOND, Fault::Frozen, 3 * SECOND),
+    case(
+        'B',
+        "refused for 20 s",
+        Metric::Sends,
+        20 * SECOND,
+        Fault::Down,
+        3 * SECOND,
+    ),
+    case(
+        'C',
+        "frozen for 10 s, a queue of 3 s",
+        Metric::Recovery,
+        10 * SECOND,
+        Fault::Frozen,
+        3 * SECOND,
+    ),
     Case {
         load: HIGH_LOAD,
-        ..case('D', "half speed for 20 s, a queue of 3 s", Metric::Recovery, 20 * SECOND, HALF, 3 * SECOND)
+        ..case(
+            'D',
+            "half speed for 20 s, a queue of 3 s",
+            Metric::Recovery,
+            20 * SECOND,
+            HALF,
+            3 * SECOND,
+        )
     },
     Case {
         load: HIGH_LOAD,
-        ..case('E', "half speed for 20 s, sheds at 0.5 s", Metric::Served, 20 * SECOND, HALF, SECOND / 4)
+        ..case(
+            'E',
+            "half speed for 20 s, sheds at 0.5 s",
+            Metric::Served,
+            20 * SECOND,
+            HALF,
+            SECOND / 4,
+        )
     },
     Case {
         deadline: 10 * SECOND,
-        ..case('F', "no leader for 3 s", Metric::Served, 3 * SECOND, Fault::NoLeader, 3 * SECOND)
+        ..case(
+            'F',
+            "no leader for 3 s",
+            Metric::Served,
+            3 * SECOND,
+            Fault::NoLeader,
+            3 * SECOND,
+        )
     },
     Case {
         servers: 3,
@@ -94,13 +139,23 @@ pub const CASES: [Case; 8] = [
         "80 % not found, 2 % failures, for 30 s",
         Metric::Served,
         30 * SECOND,
-        Fault::Answers { missing: 800, broken: 20 },
+        Fault::Answers {
+            missing: 800,
+            broken: 20,
+        },
         3 * SECOND,
     ),
     Case {
         load: HIGH_LOAD,
         deadline: 10 * SECOND,
-        ..case('I', "F at a load of 70 %", Metric::Served, 3 * SECOND, Fault::NoLeader, 3 * SECOND)
+        ..case(
+            'I',
+            "F at a load of 70 %",
+            Metric::Served,
+            3 * SECOND,
+            Fault::NoLeader,
+            3 * SECOND,
+        )
     },
 ];
 
@@ -109,10 +164,17 @@ impl Case {
     #[must_use]
     pub fn scenario(&self, clients: u32) -> Scenario {
         let mut servers = vec![Vec::new(); self.servers];
-        servers[0] = vec![Phase { from: FROM, to: FROM + self.duration, fault: self.fault }];
+        servers[0] = vec![Phase {
+            from: FROM,
+            to: FROM + self.duration,
+            fault: self.fault,
+        }];
         Scenario {
             clients,
-            workload: Workload::Open { rate: self.load, until: FROM + self.duration + AFTER },
+            workload: Workload::Open {
+                rate: self.load,
+                until: FROM + self.duration + AFTER,
+            },
             build: ServerConfig {
                 rate: CAPACITY / self.servers as f64,
                 queue: self.queue,

@@ -16,26 +16,39 @@ fn measured() -> &'static Measured {
     MEASURED.get_or_init(|| {
         // Measure only derrno and the writers that the tests below need.
         let bad = |name| ["retry all", "verify immediately"].contains(&name);
-        let writers =
-            WRITERS.iter().filter(|one| one.has_targets || one.target != Target::Id && bad(one.name));
-        Measured::of(vec![NONE, DERRNO], vec![DERRNO, NUMBERED], writers.collect())
+        let writers = WRITERS
+            .iter()
+            .filter(|one| one.has_targets || one.target != Target::Id && bad(one.name));
+        Measured::of(
+            vec![NONE, DERRNO],
+            vec![DERRNO, NUMBERED],
+            writers.collect(),
+        )
     })
 }
 
 fn policy(name: &str) -> &'static dyn DynPolicy {
-    *LOAD.iter().find(|policy| policy.name() == name).unwrap_or_else(|| panic!("{name} is not compared"))
+    *LOAD
+        .iter()
+        .find(|policy| policy.name() == name)
+        .unwrap_or_else(|| panic!("{name} is not compared"))
 }
 
 fn shown(path: &str) -> String {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    std::fs::read_to_string(root.join(path))
-        .unwrap_or_else(|error| panic!("{path}: {error}; run `cargo run --release -p derrno-storm`"))
+    std::fs::read_to_string(root.join(path)).unwrap_or_else(|error| {
+        panic!("{path}: {error}; run `cargo run --release -p derrno-storm`")
+    })
 }
 
 #[test]
 fn each_target_is_met() {
     for target in targets(measured()) {
-        assert!(target.met, "{}: {}, {}", target.what, target.measured, target.limit);
+        assert!(
+            target.met,
+            "{}: {}, {}",
+            target.what, target.measured, target.limit
+        );
     }
 }
 
@@ -67,18 +80,31 @@ fn seed_determines_the_run() {
 #[test]
 fn naive_loops_never_recover_from_a_freeze() {
     let case = &CASES[1];
-    for name in ["nats-py page, retry_with_backoff", "kazoo page, KazooRetry(3, 1, 2)", "immediate, 3 times"]
-    {
+    for name in [
+        "nats-py page, retry_with_backoff",
+        "kazoo page, KazooRetry(3, 1, 2)",
+        "immediate, 3 times",
+    ] {
         let figures = case.run(policy(name), CLIENT_COUNTS[0], SEEDS[0]);
-        assert!(figures.recovery.is_infinite(), "{name} recovers after {} s", figures.recovery);
+        assert!(
+            figures.recovery.is_infinite(),
+            "{name} recovers after {} s",
+            figures.recovery
+        );
     }
 }
 
 #[test]
 fn recovery_is_slower_without_a_shared_throttle() {
-    let [alone, shared] = ["derrno, without a throttle", "derrno"]
-        .map(|name| CASES[2].run(policy(name), CLIENT_COUNTS[2], SEEDS[0]).recovery);
-    assert!(alone > shared + 5.0, "{alone} s without a throttle, {shared} s with one");
+    let [alone, shared] = ["derrno, without a throttle", "derrno"].map(|name| {
+        CASES[2]
+            .run(policy(name), CLIENT_COUNTS[2], SEEDS[0])
+            .recovery
+    });
+    assert!(
+        alone > shared + 5.0,
+        "{alone} s without a throttle, {shared} s with one"
+    );
 }
 
 #[test]

@@ -47,13 +47,24 @@ async fn run(clients: &Clients, name: &str, request: &[&str]) -> Result<()> {
             writer_retries: number(retries),
             writer_enable_idempotence: idempotent == "true",
             writer_acks: acks.into(),
-            security_protocol: if password.is_empty() { "PLAINTEXT" } else { "sasl" }.into(),
+            security_protocol: if password.is_empty() {
+                "PLAINTEXT"
+            } else {
+                "sasl"
+            }
+            .into(),
             security_sasl_username: "guest".into(),
             security_sasl_password: password.into(),
             ..Config::default()
         };
-        let client = Client { connection: FlussConnection::new(config).await?, writers: Mutex::default() };
-        clients.lock().unwrap().insert(name.into(), Arc::new(client));
+        let client = Client {
+            connection: FlussConnection::new(config).await?,
+            writers: Mutex::default(),
+        };
+        clients
+            .lock()
+            .unwrap()
+            .insert(name.into(), Arc::new(client));
         return Ok(());
     }
     let client = clients.lock().unwrap()[name].clone();
@@ -64,20 +75,29 @@ async fn run(clients: &Clients, name: &str, request: &[&str]) -> Result<()> {
         ["drop_database", name] => admin.drop_database(name, false, false).await,
         ["create_table", table, buckets, key, value] => {
             let schema = Schema::builder().column("v", DataTypes::bigint()).build()?;
-            let descriptor = TableDescriptor::builder().schema(schema).property(key, value);
-            let descriptor = descriptor.distributed_by(Some(number(buckets)), Vec::new()).build()?;
+            let descriptor = TableDescriptor::builder()
+                .schema(schema)
+                .property(key, value);
+            let descriptor = descriptor
+                .distributed_by(Some(number(buckets)), Vec::new())
+                .build()?;
             admin.create_table(&path(table), &descriptor, false).await
         }
         ["drop_table", table] => admin.drop_table(&path(table), false).await,
         ["create_partition", table, key, value] => {
-            admin.create_partition(&path(table), &spec(key, value), false).await
+            admin
+                .create_partition(&path(table), &spec(key, value), false)
+                .await
         }
         ["drop_partition", table, key, value] => {
-            admin.drop_partition(&path(table), &spec(key, value), false).await
+            admin
+                .drop_partition(&path(table), &spec(key, value), false)
+                .await
         }
-        ["offset_at", table, time] => {
-            admin.list_offsets(&path(table), &[0], OffsetSpec::Timestamp(number(time))).await.map(drop)
-        }
+        ["offset_at", table, time] => admin
+            .list_offsets(&path(table), &[0], OffsetSpec::Timestamp(number(time)))
+            .await
+            .map(drop),
         ["lake_snapshot", table] => admin.get_latest_lake_snapshot(&path(table)).await.map(drop),
         ["open", table] => client.writer(table).await.map(drop),
         ["append", table, ref fields @ ..] => {
@@ -86,7 +106,12 @@ async fn run(clients: &Clients, name: &str, request: &[&str]) -> Result<()> {
             written.await
         }
         ["scan", table, offset] => {
-            let scanner = client.connection.get_table(&path(table)).await?.new_scan().create_log_scanner()?;
+            let scanner = client
+                .connection
+                .get_table(&path(table))
+                .await?
+                .new_scan()
+                .create_log_scanner()?;
             scanner.subscribe(0, number(offset)).await?;
             while scanner.poll(Duration::from_secs(1)).await?.is_empty() {}
             Ok(())
@@ -100,13 +125,25 @@ impl Client {
         if let Some(writer) = self.writers.lock().unwrap().get(table) {
             return Ok(writer.clone());
         }
-        let writer = self.connection.get_table(&path(table)).await?.new_append()?.create_writer()?;
-        Ok(self.writers.lock().unwrap().entry(table.into()).or_insert(Arc::new(writer)).clone())
+        let writer = self
+            .connection
+            .get_table(&path(table))
+            .await?
+            .new_append()?
+            .create_writer()?;
+        Ok(self
+            .writers
+            .lock()
+            .unwrap()
+            .entry(table.into())
+            .or_insert(Arc::new(writer))
+            .clone())
     }
 }
 
 fn number<T: std::str::FromStr>(text: &str) -> T {
-    text.parse().unwrap_or_else(|_| panic!("{text} is not a number"))
+    text.parse()
+        .unwrap_or_else(|_| panic!("{text} is not a number"))
 }
 
 fn path(table: &str) -> TablePath {

@@ -72,7 +72,9 @@ pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
 #[cfg(feature = "rusqlite")]
 #[must_use]
 pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Error) -> Code {
-    use ::rusqlite::ffi::{SQLITE_CONSTRAINT, SQLITE_CONSTRAINT_COMMITHOOK, SQLITE_CONSTRAINT_FOREIGNKEY};
+    use ::rusqlite::ffi::{
+        SQLITE_CONSTRAINT, SQLITE_CONSTRAINT_COMMITHOOK, SQLITE_CONSTRAINT_FOREIGNKEY,
+    };
     let code = code_of(error);
     // Foreign key and commit hook failures never leave partial writes. They can occur at COMMIT, when the change count
     // still refers to an earlier statement.
@@ -186,7 +188,9 @@ fn fluss(error: &::fluss::error::Error) -> Option<Code> {
 
 #[cfg(feature = "rdkafka")]
 fn kafka(error: &::rdkafka::error::KafkaError) -> Option<Code> {
-    error.rdkafka_error_code().map(|code| Code::new(Domain::KAFKA, code as i32))
+    error
+        .rdkafka_error_code()
+        .map(|code| Code::new(Domain::KAFKA, code as i32))
 }
 
 #[cfg(feature = "reqwest")]
@@ -196,7 +200,11 @@ fn http(error: &::reqwest::Error) -> Option<Code> {
     }
     let cause = error.source().and_then(find);
     if error.is_connect() {
-        let native = if error.is_timeout() { errno::ETIMEDOUT } else { errno::ECONNREFUSED };
+        let native = if error.is_timeout() {
+            errno::ETIMEDOUT
+        } else {
+            errno::ECONNREFUSED
+        };
         Some(cause.unwrap_or(errno_code(native)).in_context(CONNECT))
     } else if error.is_timeout() {
         Some(errno_code(errno::ETIMEDOUT))
@@ -209,7 +217,9 @@ fn http(error: &::reqwest::Error) -> Option<Code> {
 
 #[cfg(feature = "rusqlite")]
 fn sqlite(error: &::rusqlite::Error) -> Option<Code> {
-    error.sqlite_error().map(|error| Code::new(Domain::SQLITE, error.extended_code.into()))
+    error
+        .sqlite_error()
+        .map(|error| Code::new(Domain::SQLITE, error.extended_code.into()))
 }
 
 #[cfg(any(feature = "sqlx", feature = "tokio-postgres"))]
@@ -238,14 +248,23 @@ fn sqlx(error: &sqlx_core::Error) -> Option<Code> {
 #[cfg(feature = "tokio-postgres")]
 fn postgres(error: &::tokio_postgres::Error) -> Option<Code> {
     if let Some(reported) = error.as_db_error() {
-        let severity = reported.parsed_severity().map(|severity| severity.to_string()).unwrap_or_default();
-        return Some(derrno::sqlstate::failure(reported.code().code(), severity, reported.message()));
+        let severity = reported
+            .parsed_severity()
+            .map(|severity| severity.to_string())
+            .unwrap_or_default();
+        return Some(derrno::sqlstate::failure(
+            reported.code().code(),
+            severity,
+            reported.message(),
+        ));
     }
     match error.to_string() {
         text if text.starts_with("error connecting") || text.starts_with("timeout waiting") => {
             sqlstate("08001")
         }
-        text if text.starts_with("error communicating") || error.is_closed() && !text.is_empty() => {
+        text if text.starts_with("error communicating")
+            || error.is_closed() && !text.is_empty() =>
+        {
             sqlstate("08006")
         }
         _ => None,
@@ -302,10 +321,12 @@ mod nats {
     use std::error::Error;
 
     use async_nats::jetstream::context::{
-        CreateStreamError, CreateStreamErrorKind as Create, PublishError, PublishErrorKind as Publish,
-        RequestError as ApiError, RequestErrorKind as Api,
+        CreateStreamError, CreateStreamErrorKind as Create, PublishError,
+        PublishErrorKind as Publish, RequestError as ApiError, RequestErrorKind as Api,
     };
-    use async_nats::{ConnectError, ConnectErrorKind as Connect, RequestError, RequestErrorKind as Request};
+    use async_nats::{
+        ConnectError, ConnectErrorKind as Connect, RequestError, RequestErrorKind as Request,
+    };
     use derrno::{Code, Domain, nats as codes};
 
     /// About thirty of the client's error types wrap a JetStream error, each in a different way, but all of them
@@ -342,11 +363,15 @@ mod nats {
         } else if let Some(error) = error.downcast_ref::<ConnectError>() {
             match error.kind() {
                 Connect::ServerParse => codes::ADDRESS_MISSING,
-                Connect::Authentication | Connect::AuthorizationViolation => codes::CONNECTION_AUTH_FAILED,
+                Connect::Authentication | Connect::AuthorizationViolation => {
+                    codes::CONNECTION_AUTH_FAILED
+                }
                 Connect::Tls => codes::SSL_ERROR,
                 Connect::Configuration => codes::INVALID_CONFIG,
                 // In all of these cases, the request was not sent.
-                Connect::TimedOut | Connect::MaxReconnects | Connect::Dns | Connect::Io => codes::NO_SERVER,
+                Connect::TimedOut | Connect::MaxReconnects | Connect::Dns | Connect::Io => {
+                    codes::NO_SERVER
+                }
             }
         } else {
             return None;
@@ -379,7 +404,9 @@ mod nats {
         };
         // Wrapper error types add a prefix, so try each suffix of the description too. A catch-all pattern is used only
         // as a last resort.
-        let mut suffixes = description.match_indices(": ").filter_map(|(at, _)| row(&description[at + 2..]));
+        let mut suffixes = description
+            .match_indices(": ")
+            .filter_map(|(at, _)| row(&description[at + 2..]));
         let known = match row(description) {
             Some(row) if !row.text().starts_with('{') => Some(row),
             any => suffixes.find(|row| !row.text().starts_with('{')).or(any),

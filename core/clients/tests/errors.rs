@@ -13,7 +13,11 @@ fn displayed<E: AsError + ?Sized>(error: &E) -> String {
 }
 
 fn run<T>(what: impl Future<Output = T>) -> T {
-    tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(what)
+    tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .unwrap()
+        .block_on(what)
 }
 
 /// Returns a loopback address with no listener, and a UDP socket that reserves the port number.
@@ -45,11 +49,17 @@ fn io_error_keeps_its_os_number() {
     assert_eq!(displayed(&closed), "errno:104 ECONNRESET");
     assert!(may_retry(&closed, Situation::IDEMPOTENT) && !may_retry(&closed, Situation::PLAIN));
     let wraps = std::io::Error::other(std::io::Error::from_raw_os_error(111));
-    assert_eq!(displayed(&wraps), "errno:111 ECONNREFUSED", "the code comes from the wrapped error");
+    assert_eq!(
+        displayed(&wraps),
+        "errno:111 ECONNREFUSED",
+        "the code comes from the wrapped error"
+    );
     let boxed: Box<dyn std::error::Error + Send + Sync> = Box::new(closed);
     assert_eq!(displayed(&*boxed), "errno:104 ECONNRESET");
     let unknown = std::io::Error::other("not an OS error");
-    assert!(code_of(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Situation::IDEMPOTENT));
+    assert!(
+        code_of(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Situation::IDEMPOTENT)
+    );
 }
 
 #[test]
@@ -63,16 +73,37 @@ fn rusqlite_error_keeps_its_extended_code() {
     };
     let (one, two) = (open(), open());
     let fails = |db: &rusqlite::Connection, sql: &str| displayed(&db.execute(sql, []).unwrap_err());
-    one.execute_batch("PRAGMA journal_mode=WAL; CREATE TABLE t(v UNIQUE); INSERT INTO t VALUES(1)").unwrap();
-    assert_eq!(fails(&one, "INSERT INTO t VALUES(1)"), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
-    assert_eq!(fails(&one, "INSERT INTO nowhere VALUES(1)"), "sqlite:1 SQLITE_ERROR");
+    one.execute_batch("PRAGMA journal_mode=WAL; CREATE TABLE t(v UNIQUE); INSERT INTO t VALUES(1)")
+        .unwrap();
+    assert_eq!(
+        fails(&one, "INSERT INTO t VALUES(1)"),
+        "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE"
+    );
+    assert_eq!(
+        fails(&one, "INSERT INTO nowhere VALUES(1)"),
+        "sqlite:1 SQLITE_ERROR"
+    );
     one.execute_batch("BEGIN; SELECT * FROM t").unwrap();
-    two.execute_batch("BEGIN IMMEDIATE; INSERT INTO t VALUES(2)").unwrap();
-    assert_eq!(fails(&one, "INSERT INTO t VALUES(3)"), "sqlite:5 SQLITE_BUSY");
+    two.execute_batch("BEGIN IMMEDIATE; INSERT INTO t VALUES(2)")
+        .unwrap();
+    assert_eq!(
+        fails(&one, "INSERT INTO t VALUES(3)"),
+        "sqlite:5 SQLITE_BUSY"
+    );
     two.execute_batch("COMMIT").unwrap();
-    assert_eq!(fails(&one, "INSERT INTO t VALUES(3)"), "sqlite:517 SQLITE_BUSY_SNAPSHOT");
-    let unknown = two.query_row("SELECT v FROM t WHERE v = 9", [], |row| row.get::<_, i32>(0)).unwrap_err();
-    assert!(code_of(&unknown).verdict().is_unlisted(), "an empty result is not a SQLite error");
+    assert_eq!(
+        fails(&one, "INSERT INTO t VALUES(3)"),
+        "sqlite:517 SQLITE_BUSY_SNAPSHOT"
+    );
+    let unknown = two
+        .query_row("SELECT v FROM t WHERE v = 9", [], |row| {
+            row.get::<_, i32>(0)
+        })
+        .unwrap_err();
+    assert!(
+        code_of(&unknown).verdict().is_unlisted(),
+        "an empty result is not a SQLite error"
+    );
     std::fs::remove_dir_all(&directory).unwrap();
 }
 
@@ -84,7 +115,10 @@ fn api_error(json: &str) -> async_nats::jetstream::Error {
 fn jetstream_error_is_identified_by_number_and_description() {
     let code = |json: &str| code_of(&api_error(json));
     let missing = r#"{"code":404,"err_code":10059,"description":"stream not found"}"#;
-    assert_eq!(code(missing).to_string(), "jetstream:10059 JSStreamNotFoundErr");
+    assert_eq!(
+        code(missing).to_string(),
+        "jetstream:10059 JSStreamNotFoundErr"
+    );
     let full = r#"{"code":503,"err_code":10077,"description":"maximum bytes exceeded"}"#;
     assert_eq!(
         (code(full).verdict().kind(), code(full).verdict().effect()),
@@ -92,8 +126,16 @@ fn jetstream_error_is_identified_by_number_and_description() {
     );
     let store = code(r#"{"code":503,"err_code":10077,"description":"store is closed"}"#).verdict();
     assert_eq!(store.effect(), Effect::MAYBE_APPLIED);
-    assert_eq!(code(r#"{"code":404,"description":"stream not found"}"#).native(), 10059, "before 2.3");
-    assert!(code(r#"{"code":500,"err_code":19999,"description":"new"}"#).verdict().is_unlisted());
+    assert_eq!(
+        code(r#"{"code":404,"description":"stream not found"}"#).native(),
+        10059,
+        "before 2.3"
+    );
+    assert!(
+        code(r#"{"code":500,"err_code":19999,"description":"new"}"#)
+            .verdict()
+            .is_unlisted()
+    );
 
     // Wrapper types carry the JetStream error either in their kind or as their source.
     use async_nats::jetstream::context::{
@@ -104,7 +146,13 @@ fn jetstream_error_is_identified_by_number_and_description() {
     assert_eq!(code_of(&get), code(missing));
     let create = CreateStreamError::new(CreateStreamErrorKind::JetStream(api_error(full)));
     assert_eq!(code_of(&create), code(full));
-    assert_eq!(code_of(&PublishError::with_source(PublishErrorKind::Other, api_error(full))), code(full));
+    assert_eq!(
+        code_of(&PublishError::with_source(
+            PublishErrorKind::Other,
+            api_error(full)
+        )),
+        code(full)
+    );
 }
 
 #[test]
@@ -117,7 +165,10 @@ fn async_nats_error_is_identified_by_its_kind() {
         "nats:34 NATS_NO_RESPONDERS",
         "the underlying cause"
     );
-    assert_eq!(publish(PublishErrorKind::WrongLastSequence), "jetstream:10071 JSStreamWrongLastSequenceErrF");
+    assert_eq!(
+        publish(PublishErrorKind::WrongLastSequence),
+        "jetstream:10071 JSStreamWrongLastSequenceErrF"
+    );
     assert_eq!(
         displayed(&RequestError::new(RequestErrorKind::MaxPayloadExceeded)),
         "nats:21 NATS_MAX_PAYLOAD"
@@ -125,7 +176,11 @@ fn async_nats_error_is_identified_by_its_kind() {
     let timed_out = PublishError::new(PublishErrorKind::TimedOut);
     assert_eq!(displayed(&timed_out), "nats:26 NATS_TIMEOUT");
     assert!(!may_retry(&timed_out, Situation::PLAIN) && may_retry(&timed_out, Situation::DEDUP));
-    assert!(code_of(&PublishError::new(PublishErrorKind::Other)).verdict().is_unlisted());
+    assert!(
+        code_of(&PublishError::new(PublishErrorKind::Other))
+            .verdict()
+            .is_unlisted()
+    );
 }
 
 #[test]
@@ -136,21 +191,41 @@ fn refused_connection_maps_to_a_connect_error() {
         assert_eq!(displayed(&by_nats), "nats:6 NATS_NO_SERVER", "{by_nats}");
         let connector = zookeeper_client::Client::connector().with_fail_eagerly();
         let by_zookeeper = connector.connect(&address).await.err().unwrap();
-        assert_eq!(displayed(&by_zookeeper), "zookeeper:-4 CONNECTIONLOSS", "{by_zookeeper}");
+        assert_eq!(
+            displayed(&by_zookeeper),
+            "zookeeper:-4 CONNECTIONLOSS",
+            "{by_zookeeper}"
+        );
         let url = format!("http://{address}");
         let by_http = reqwest::get(&url).await.unwrap_err();
-        assert_eq!(displayed(&by_http), "errno:111@1 ECONNREFUSED", "{by_http:?}");
-        let by_grpc = tonic::transport::Endpoint::from_shared(url).unwrap().connect().await.unwrap_err();
+        assert_eq!(
+            displayed(&by_http),
+            "errno:111@1 ECONNREFUSED",
+            "{by_http:?}"
+        );
+        let by_grpc = tonic::transport::Endpoint::from_shared(url)
+            .unwrap()
+            .connect()
+            .await
+            .unwrap_err();
         assert_eq!(displayed(&by_grpc), "errno:111 ECONNREFUSED", "{by_grpc:?}");
         let (host, port) = address.split_once(':').unwrap();
         let config = format!("host={host} port={port} user=nobody");
-        let by_postgres = tokio_postgres::connect(&config, tokio_postgres::NoTls).await.err().unwrap();
+        let by_postgres = tokio_postgres::connect(&config, tokio_postgres::NoTls)
+            .await
+            .err()
+            .unwrap();
         assert_eq!(
             displayed(&by_postgres),
             "sqlstate:08001 sqlclient_unable_to_establish_sqlconnection",
             "{by_postgres:?}"
         );
-        for error in [&by_nats as &(dyn std::error::Error + 'static), &by_http, &by_grpc, &by_postgres] {
+        for error in [
+            &by_nats as &(dyn std::error::Error + 'static),
+            &by_http,
+            &by_grpc,
+            &by_postgres,
+        ] {
             assert!(may_retry(error, Situation::PLAIN), "{error:?}");
         }
     });
@@ -159,34 +234,61 @@ fn refused_connection_maps_to_a_connect_error() {
 #[test]
 fn reqwest_distinguishes_statuses_resets_and_timeouts() {
     let get = |address: String| run(async { reqwest::get(format!("http://{address}")).await });
-    let busy = get(serve(b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n"));
-    assert_eq!(displayed(&busy.unwrap().error_for_status().unwrap_err()), "http:503 Service Unavailable");
+    let busy = get(serve(
+        b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n",
+    ));
+    assert_eq!(
+        displayed(&busy.unwrap().error_for_status().unwrap_err()),
+        "http:503 Service Unavailable"
+    );
     let closed = get(serve(b"")).unwrap_err();
     assert_eq!(displayed(&closed), "errno:104 ECONNRESET", "{closed:?}");
     assert!(may_retry(&closed, Situation::IDEMPOTENT) && !may_retry(&closed, Situation::PLAIN));
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", silent.local_addr().unwrap());
-    let client = reqwest::Client::builder().timeout(Duration::from_millis(200)).build().unwrap();
+    let client = reqwest::Client::builder()
+        .timeout(Duration::from_millis(200))
+        .build()
+        .unwrap();
     let timed_out = run(async { client.get(url).send().await }).unwrap_err();
-    assert_eq!(displayed(&timed_out), "errno:110 ETIMEDOUT", "{timed_out:?}");
+    assert_eq!(
+        displayed(&timed_out),
+        "errno:110 ETIMEDOUT",
+        "{timed_out:?}"
+    );
 }
 
 /// Both clients receive the response from a PostgreSQL server that is starting up.
 #[test]
 fn postgres_error_keeps_its_sqlstate() {
-    const STARTING_UP: &[u8] = b"E\0\0\0\x39SFATAL\0VFATAL\0C57P03\0Mthe database system starts up\0\0";
+    const STARTING_UP: &[u8] =
+        b"E\0\0\0\x39SFATAL\0VFATAL\0C57P03\0Mthe database system starts up\0\0";
     let address = serve(STARTING_UP);
     let (host, port) = address.split_once(':').unwrap();
     let config = format!("host={host} port={port} user=nobody sslmode=disable");
-    let error = run(async { tokio_postgres::connect(&config, tokio_postgres::NoTls).await }).err().unwrap();
-    assert_eq!(displayed(&error), "sqlstate:57P03 cannot_connect_now", "{error:?}");
+    let error = run(async { tokio_postgres::connect(&config, tokio_postgres::NoTls).await })
+        .err()
+        .unwrap();
+    assert_eq!(
+        displayed(&error),
+        "sqlstate:57P03 cannot_connect_now",
+        "{error:?}"
+    );
 
     use sqlx_core::connection::Connection;
     let url = format!("postgres://nobody@{address}/nothing?sslmode=disable");
     let error = run(sqlx_postgres::PgConnection::connect(&url)).unwrap_err();
-    assert_eq!(displayed(&error), "sqlstate:57P03 cannot_connect_now", "{error:?}");
+    assert_eq!(
+        displayed(&error),
+        "sqlstate:57P03 cannot_connect_now",
+        "{error:?}"
+    );
     assert!(may_retry(&sqlx_core::Error::PoolTimedOut, Situation::PLAIN));
-    assert!(code_of(&sqlx_core::Error::RowNotFound).verdict().is_unlisted());
+    assert!(
+        code_of(&sqlx_core::Error::RowNotFound)
+            .verdict()
+            .is_unlisted()
+    );
 }
 
 #[test]
@@ -196,16 +298,28 @@ fn session_abandoned_by_zookeeper_client_is_lost() {
         assert_eq!(code_of(&error).verdict().lost(), Lost::SESSION, "{error}");
     }
     let exists = code_of(&E::NodeExists).verdict();
-    assert_eq!((exists.kind(), exists.advice()), (Kind::ALREADY_EXISTS, Advice::FIX_REQUEST));
+    assert_eq!(
+        (exists.kind(), exists.advice()),
+        (Kind::ALREADY_EXISTS, Advice::FIX_REQUEST)
+    );
     assert_eq!(code_of(&E::UnexpectedErrorCode(-122)).native(), -122);
-    assert!(code_of(&E::UnexpectedError("x".into())).verdict().is_unlisted());
+    assert!(
+        code_of(&E::UnexpectedError("x".into()))
+            .verdict()
+            .is_unlisted()
+    );
 }
 
 #[test]
 fn tonic_and_rdkafka_errors_keep_their_codes() {
-    assert_eq!(displayed(&tonic::Status::unavailable("down")), "grpc:14 UNAVAILABLE");
     assert_eq!(
-        displayed(&tonic::Status::unavailable("failed to connect to all addresses")),
+        displayed(&tonic::Status::unavailable("down")),
+        "grpc:14 UNAVAILABLE"
+    );
+    assert_eq!(
+        displayed(&tonic::Status::unavailable(
+            "failed to connect to all addresses"
+        )),
         "grpc:14 UNAVAILABLE"
     );
     use rdkafka::error::{KafkaError, RDKafkaErrorCode};
@@ -227,27 +341,45 @@ fn may_retry_works_as_a_backon_predicate() {
         }))
     };
     let backoff = ExponentialBuilder::default().with_min_delay(Duration::from_millis(1));
-    let end = run(async { publish.retry(backoff).when(|error| may_retry(error, Situation::DEDUP)).await });
-    assert_eq!((end.unwrap_err().kind(), sent.get()), (PublishErrorKind::MaxPayloadExceeded, 3));
+    let end = run(async {
+        publish
+            .retry(backoff)
+            .when(|error| may_retry(error, Situation::DEDUP))
+            .await
+    });
+    assert_eq!(
+        (end.unwrap_err().kind(), sent.get()),
+        (PublishErrorKind::MaxPayloadExceeded, 3)
+    );
 }
 
 /// The Fluss live tests cover the errors that need a cluster.
 #[test]
 fn fluss_rs_error_is_classified_by_its_code_or_variant() {
     use fluss::error::{ApiError, Error};
-    let unknown = Error::from(ApiError { code: 9999, message: String::new() });
+    let unknown = Error::from(ApiError {
+        code: 9999,
+        message: String::new(),
+    });
     assert_eq!(displayed(&unknown), "fluss:9999");
-    let broken = Error::from(fluss::error::RpcError::IO(std::io::ErrorKind::ConnectionRefused.into()));
+    let broken = Error::from(fluss::error::RpcError::IO(
+        std::io::ErrorKind::ConnectionRefused.into(),
+    ));
     assert_eq!(displayed(&broken), "fluss:1 NETWORK_EXCEPTION");
-    let closed = Error::WriterClosed { message: "the writer is closed".into() };
+    let closed = Error::WriterClosed {
+        message: "the writer is closed".into(),
+    };
     assert_eq!(code_of(&closed).verdict().kind(), Kind::CLOSED);
 }
 
 #[test]
 fn errors_with_success_codes_and_read_timeouts_are_in_doubt() {
     let socket = std::net::UdpSocket::bind("127.0.0.1:0").expect("a port");
-    socket.set_read_timeout(Some(Duration::from_millis(1))).expect("a valid timeout");
-    let done = rusqlite::Error::SqliteFailure(rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_DONE), None);
+    socket
+        .set_read_timeout(Some(Duration::from_millis(1)))
+        .expect("a valid timeout");
+    let done =
+        rusqlite::Error::SqliteFailure(rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_DONE), None);
     for code in [
         code_of(&socket.recv(&mut [0]).unwrap_err()),
         code_of(&std::io::Error::from_raw_os_error(0)),

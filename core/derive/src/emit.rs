@@ -15,14 +15,19 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
     let natives: Vec<_> = rows.iter().map(|row| row.native).collect();
     let names: Vec<_> = rows.iter().map(|row| &row.name).collect();
     let messages: Vec<_> = rows.iter().map(|row| &row.message).collect();
-    let constants: Vec<_> = (0..rows.len()).map(|i| format_ident!("__DERRNO_VERDICT_{i}")).collect();
+    let constants: Vec<_> = (0..rows.len())
+        .map(|i| format_ident!("__DERRNO_VERDICT_{i}"))
+        .collect();
     let verdicts = rows.iter().map(verdict);
 
     let source = format!("enum {ident}");
     let c_source = format!("{source}\0");
     let csv = csv(domain);
     let section = section(&csv);
-    let taken = format!("`{}` is the name of a built-in domain; choose another name", name.value());
+    let taken = format!(
+        "`{}` is the name of a built-in domain; choose another name",
+        name.value()
+    );
     let check_name = quote_spanned! {name.span()=>
         const _: () = ::core::assert!(!::derrno::table::declare::is_builtin(#name), #taken);
     };
@@ -95,20 +100,27 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
 /// constant at the attribute and suggests similar names.
 fn verdict(row: &Row) -> TokenStream {
     let kind = &row.kind;
-    let overrides = OVERRIDES.iter().zip(&row.overrides).filter_map(|(key, value)| {
-        let value = value.as_ref()?;
-        let method = format_ident!("with_{key}");
-        let type_name = format_ident!("{}{}", key[..1].to_ascii_uppercase(), &key[1..]);
-        Some(quote!(.#method(::derrno::#type_name::#value)))
-    });
+    let overrides = OVERRIDES
+        .iter()
+        .zip(&row.overrides)
+        .filter_map(|(key, value)| {
+            let value = value.as_ref()?;
+            let method = format_ident!("with_{key}");
+            let type_name = format_ident!("{}{}", key[..1].to_ascii_uppercase(), &key[1..]);
+            Some(quote!(.#method(::derrno::#type_name::#value)))
+        });
     quote!(::derrno::Verdict::from_kind(::derrno::Kind::#kind) #(#overrides)*)
 }
 
 fn csv(domain: &Domain) -> String {
-    let mut text = format!("domain,domain_number,native,name,kind,{},message\n", OVERRIDES.join(","));
+    let mut text = format!(
+        "domain,domain_number,native,name,kind,{},message\n",
+        OVERRIDES.join(",")
+    );
     for row in &domain.rows {
-        let word =
-            |constant: Option<&syn::Ident>| constant.map_or(String::new(), |c| c.to_string().to_lowercase());
+        let word = |constant: Option<&syn::Ident>| {
+            constant.map_or(String::new(), |c| c.to_string().to_lowercase())
+        };
         text += &format!(
             "{},{:#06x},{},{},{},{},\"{}\"\n",
             domain.name.value(),
@@ -116,7 +128,10 @@ fn csv(domain: &Domain) -> String {
             row.native,
             row.name,
             word(Some(&row.kind)),
-            row.overrides.each_ref().map(|value| word(value.as_ref())).join(","),
+            row.overrides
+                .each_ref()
+                .map(|value| word(value.as_ref()))
+                .join(","),
             row.message.replace('"', "\"\""),
         );
     }
@@ -129,7 +144,9 @@ fn csv(domain: &Domain) -> String {
 /// assembly without flags is never loaded, and linkers retain it by default.
 fn section(csv: &str) -> TokenStream {
     let escape = |byte: u8| match byte {
-        b' ' | b',' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),
+        b' ' | b',' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => {
+            char::from(byte).to_string()
+        }
         _ => format!("\\{byte:03o}"),
     };
     let escaped: String = csv.bytes().map(escape).collect();

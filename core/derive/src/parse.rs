@@ -4,7 +4,8 @@ use syn::ext::IdentExt;
 use syn::meta::ParseNestedMeta;
 use syn::parse::Parse;
 use syn::{
-    Attribute, Data, DeriveInput, Error, Expr, ExprLit, Ident, Lit, LitInt, LitStr, Result, UnOp, Variant,
+    Attribute, Data, DeriveInput, Error, Expr, ExprLit, Ident, Lit, LitInt, LitStr, Result, UnOp,
+    Variant,
 };
 
 /// The keys that override a kind's defaults. They are also column names in the CSV format.
@@ -60,7 +61,8 @@ pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
     let text = name.value();
     let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
     if !text.starts_with(|c: char| c.is_ascii_lowercase()) || !text.chars().all(is_allowed) {
-        let message = "a domain name starts with a letter and has only lower-case letters, digits and `_`";
+        let message =
+            "a domain name starts with a letter and has only lower-case letters, digits and `_`";
         return Err(Error::new_spanned(name, message));
     }
 
@@ -82,29 +84,41 @@ fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
     let error = |message: &str| Error::new_spanned(&variant.ident, format!("`{name}` {message}"));
 
     let (mut kind, mut overrides) = (None::<Ident>, [const { None }; OVERRIDES.len()]);
-    each_key(&variant.attrs, |key, meta| match OVERRIDES.iter().position(|known| *known == key) {
-        Some(i) => set(&mut overrides[i], meta),
-        None if key == "kind" => set(&mut kind, meta),
-        None => {
-            Err(meta.error("unknown key; use `kind`, `advice`, `effect`, `severity`, `origin` or `lost`"))
+    each_key(&variant.attrs, |key, meta| {
+        match OVERRIDES.iter().position(|known| *known == key) {
+            Some(i) => set(&mut overrides[i], meta),
+            None if key == "kind" => set(&mut kind, meta),
+            None => Err(meta.error(
+                "unknown key; use `kind`, `advice`, `effect`, `severity`, `origin` or `lost`",
+            )),
         }
     })?;
-    let kind =
-        kind.ok_or_else(|| error("needs a kind, such as `#[derrno(kind = TIMEOUT)]`; see `derrno::Kind`"))?;
+    let kind = kind.ok_or_else(|| {
+        error("needs a kind, such as `#[derrno(kind = TIMEOUT)]`; see `derrno::Kind`")
+    })?;
     let [_, _, _, origin, _] = &mut overrides;
     if origin.is_none() && kind != "OK" {
         *origin = default_origin.cloned();
     }
 
     let Some((_, discriminant)) = &variant.discriminant else {
-        return Err(error("needs an explicit number, such as `= 1`, so that stored logs keep their meaning"));
+        return Err(error(
+            "needs an explicit number, such as `= 1`, so that stored logs keep their meaning",
+        ));
     };
     let native = integer(discriminant).ok_or_else(|| {
-        Error::new_spanned(discriminant, "a code must be an integer literal that fits in an `i32`")
+        Error::new_spanned(
+            discriminant,
+            "a code must be an integer literal that fits in an `i32`",
+        )
     })?;
 
     let message = summary(&variant.attrs).unwrap_or_else(|| words(&name));
-    if !name.chars().chain(message.chars()).all(|c| matches!(c, ' '..='~')) {
+    if !name
+        .chars()
+        .chain(message.chars())
+        .all(|c| matches!(c, ' '..='~'))
+    {
         return Err(error(
             "must have only printable ASCII in its name and in the first paragraph of its documentation",
         ));
@@ -114,7 +128,14 @@ fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
             "has a message of more than 200 bytes; shorten the first paragraph of its documentation",
         ));
     }
-    Ok(Row { variant: variant.ident.clone(), native, name, message, kind, overrides })
+    Ok(Row {
+        variant: variant.ident.clone(),
+        native,
+        name,
+        message,
+        kind,
+        overrides,
+    })
 }
 
 /// Calls `visit` for each key in the `#[derrno(...)]` attributes.
@@ -122,8 +143,12 @@ fn each_key(
     attributes: &[Attribute],
     mut visit: impl FnMut(&str, &ParseNestedMeta<'_>) -> Result<()>,
 ) -> Result<()> {
-    for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("derrno")) {
-        attribute.parse_nested_meta(|meta| visit(&meta.path.require_ident()?.to_string(), &meta))?;
+    for attribute in attributes
+        .iter()
+        .filter(|attribute| attribute.path().is_ident("derrno"))
+    {
+        attribute
+            .parse_nested_meta(|meta| visit(&meta.path.require_ident()?.to_string(), &meta))?;
     }
     Ok(())
 }
@@ -142,8 +167,13 @@ fn set<T: Parse>(slot: &mut Option<T>, meta: &ParseNestedMeta<'_>) -> Result<()>
 fn integer(expression: &Expr) -> Option<i32> {
     fn wide(expression: &Expr) -> Option<i64> {
         match expression {
-            Expr::Lit(ExprLit { lit: Lit::Int(literal), .. }) => literal.base10_parse().ok(),
-            Expr::Unary(unary) if matches!(unary.op, UnOp::Neg(_)) => wide(&unary.expr)?.checked_neg(),
+            Expr::Lit(ExprLit {
+                lit: Lit::Int(literal),
+                ..
+            }) => literal.base10_parse().ok(),
+            Expr::Unary(unary) if matches!(unary.op, UnOp::Neg(_)) => {
+                wide(&unary.expr)?.checked_neg()
+            }
             Expr::Group(group) => wide(&group.expr), // passed through a `macro_rules!`
             _ => None,
         }
@@ -154,14 +184,27 @@ fn integer(expression: &Expr) -> Option<i32> {
 /// Returns the first paragraph of a doc comment as a single line, without the trailing period.
 fn summary(attributes: &[Attribute]) -> Option<String> {
     let mut text = String::new();
-    for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("doc")) {
+    for attribute in attributes
+        .iter()
+        .filter(|attribute| attribute.path().is_ident("doc"))
+    {
         let value = attribute.meta.require_name_value().map(|doc| &doc.value);
-        if let Ok(Expr::Lit(ExprLit { lit: Lit::Str(line), .. })) = value {
+        if let Ok(Expr::Lit(ExprLit {
+            lit: Lit::Str(line),
+            ..
+        })) = value
+        {
             text = text + &line.value() + "\n";
         }
     }
-    let lines = text.lines().map(str::trim).skip_while(|line| line.is_empty());
-    let paragraph = lines.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ");
+    let lines = text
+        .lines()
+        .map(str::trim)
+        .skip_while(|line| line.is_empty());
+    let paragraph = lines
+        .take_while(|line| !line.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ");
     let message = paragraph.trim_end_matches(['.', ' ']);
     (!message.is_empty()).then(|| message.to_owned())
 }
@@ -185,23 +228,54 @@ mod tests {
     /// Returns the error messages for a declaration.
     fn errors(source: &str) -> Vec<String> {
         let input = syn::parse_str(source).expect("valid Rust");
-        super::domain(&input).err().into_iter().flatten().map(|error| error.to_string()).collect()
+        super::domain(&input)
+            .err()
+            .into_iter()
+            .flatten()
+            .map(|error| error.to_string())
+            .collect()
     }
 
     #[test]
     fn an_invalid_domain_is_rejected_with_a_remedy() {
         for (attribute, expected) in [
             ("", "needs a domain number and a name"),
-            ("#[derrno(domain = 0x8001)]", "needs a domain number and a name"),
-            ("#[derrno(domain = 17, name = \"pump\")]", "from 0x8000 to 0xffff"),
-            ("#[derrno(domain = 0x10000, name = \"pump\")]", "from 0x8000 to 0xffff"),
-            ("#[derrno(domain = 0x8001, name = \"Pump\")]", "lower-case letters"),
-            ("#[derrno(domain = 0x8001, name = \"\")]", "lower-case letters"),
-            ("#[derrno(domain = 0x8001, name = \"pump\", domain = 0x8002)]", "duplicate key"),
-            ("#[derrno(number = 0x8001)]", "use `domain`, `name` or `origin`"),
+            (
+                "#[derrno(domain = 0x8001)]",
+                "needs a domain number and a name",
+            ),
+            (
+                "#[derrno(domain = 17, name = \"pump\")]",
+                "from 0x8000 to 0xffff",
+            ),
+            (
+                "#[derrno(domain = 0x10000, name = \"pump\")]",
+                "from 0x8000 to 0xffff",
+            ),
+            (
+                "#[derrno(domain = 0x8001, name = \"Pump\")]",
+                "lower-case letters",
+            ),
+            (
+                "#[derrno(domain = 0x8001, name = \"\")]",
+                "lower-case letters",
+            ),
+            (
+                "#[derrno(domain = 0x8001, name = \"pump\", domain = 0x8002)]",
+                "duplicate key",
+            ),
+            (
+                "#[derrno(number = 0x8001)]",
+                "use `domain`, `name` or `origin`",
+            ),
         ] {
-            let errors = errors(&format!("{attribute} enum E {{ #[derrno(kind = IO)] A = 1 }}"));
-            assert!(matches!(&errors[..], [error] if error.contains(expected)), "{attribute}: {errors:?}");
+            let errors = errors(&format!(
+                "{attribute} enum E {{ #[derrno(kind = IO)] A = 1 }}"
+            ));
+            assert!(
+                matches!(&errors[..], [error] if error.contains(expected)),
+                "{attribute}: {errors:?}"
+            );
         }
         for item in ["struct E;", "enum E {}"] {
             assert!(errors(item)[0].contains("an enum with variants"), "{item}");
@@ -210,16 +284,28 @@ mod tests {
 
     #[test]
     fn every_invalid_variant_is_reported() {
-        let long = format!("#[doc = \"{}\"] #[derrno(kind = IO)] A = 1", "x".repeat(201));
+        let long = format!(
+            "#[doc = \"{}\"] #[derrno(kind = IO)] A = 1",
+            "x".repeat(201)
+        );
         let (variants, expected): (Vec<&str>, Vec<&str>) = [
             ("A = 1", "`A` needs a kind"),
             ("#[derrno(kind = IO)] A", "`A` needs an explicit number"),
             ("#[derrno(kind = IO)] A = 1 + 1", "integer literal"),
             ("#[derrno(kind = IO)] A = 0x8000_0000", "fits in an `i32`"),
-            ("#[derrno(kind = IO, colour = RED)] A = 1", "use `kind`, `advice`"),
+            (
+                "#[derrno(kind = IO, colour = RED)] A = 1",
+                "use `kind`, `advice`",
+            ),
             ("#[derrno(kind = IO, kind = BUSY)] A = 1", "duplicate key"),
-            ("#[derrno(kind = Kind::IO)] A = 1", "only the name of the constant"),
-            ("#[doc = \"above 80 \u{b0}C\"] #[derrno(kind = IO)] A = 1", "printable ASCII"),
+            (
+                "#[derrno(kind = Kind::IO)] A = 1",
+                "only the name of the constant",
+            ),
+            (
+                "#[doc = \"above 80 \u{b0}C\"] #[derrno(kind = IO)] A = 1",
+                "printable ASCII",
+            ),
             (&long, "more than 200 bytes"),
         ]
         .into_iter()

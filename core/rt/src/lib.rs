@@ -82,7 +82,9 @@ pub fn fault() -> (u32, u32) {
     }
     // SAFETY: reading IPSR has no side effects. Only Cortex-M has that register, so the assembler rejects the
     // instruction on other processors.
-    unsafe { core::arch::asm!("mrs {}, IPSR", out(reg) _, options(nomem, nostack, preserves_flags)) };
+    unsafe {
+        core::arch::asm!("mrs {}, IPSR", out(reg) _, options(nomem, nostack, preserves_flags))
+    };
     // SAFETY: these are registers of the Cortex-M System Control Block, and reading them has no side effects.
     let read = |register: usize| unsafe { (register as *const u32).read_volatile() };
     match read(CFSR) {

@@ -34,7 +34,9 @@ impl From<Kind> for std::io::ErrorKind {
     fn from(kind: Kind) -> std::io::ErrorKind {
         use std::io::ErrorKind;
         match kind {
-            Kind::INVALID_ARGUMENT | Kind::OUT_OF_RANGE | Kind::CONSTRAINT => ErrorKind::InvalidInput,
+            Kind::INVALID_ARGUMENT | Kind::OUT_OF_RANGE | Kind::CONSTRAINT => {
+                ErrorKind::InvalidInput
+            }
             Kind::TOO_LARGE => ErrorKind::FileTooLarge,
             Kind::UNSUPPORTED => ErrorKind::Unsupported,
             Kind::UNAUTHENTICATED | Kind::PERMISSION_DENIED => ErrorKind::PermissionDenied,
@@ -82,7 +84,9 @@ impl From<Kind> for embedded_io::ErrorKind {
     fn from(kind: Kind) -> embedded_io::ErrorKind {
         use embedded_io::ErrorKind;
         match kind {
-            Kind::INVALID_ARGUMENT | Kind::OUT_OF_RANGE | Kind::CONSTRAINT => ErrorKind::InvalidInput,
+            Kind::INVALID_ARGUMENT | Kind::OUT_OF_RANGE | Kind::CONSTRAINT => {
+                ErrorKind::InvalidInput
+            }
             Kind::UNSUPPORTED => ErrorKind::Unsupported,
             Kind::UNAUTHENTICATED | Kind::PERMISSION_DENIED => ErrorKind::PermissionDenied,
             Kind::NOT_FOUND => ErrorKind::NotFound,

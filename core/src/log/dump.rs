@@ -51,7 +51,9 @@ fn length(slots: usize) -> usize {
 /// Returns a function that reads the next word, or returns 0 at the end of the input.
 fn words(mut bytes: &[u8]) -> impl FnMut() -> u32 {
     move || {
-        let Some((word, rest)) = bytes.split_first_chunk() else { return 0 };
+        let Some((word, rest)) = bytes.split_first_chunk() else {
+            return 0;
+        };
         bytes = rest;
         u32::from_le_bytes(*word)
     }
@@ -71,17 +73,32 @@ fn slot_count(bytes: &[u8]) -> Option<usize> {
 }
 
 fn read(bytes: &[u8], offset: usize, count: usize) -> Dump {
-    let (header, slots) = (Header::new(), (0..count).map(|_| Slot::new()).collect::<Vec<_>>());
+    let (header, slots) = (
+        Header::new(),
+        (0..count).map(|_| Slot::new()).collect::<Vec<_>>(),
+    );
     let mut next = words(bytes);
     header.fill(&mut next);
     slots.iter().for_each(|slot| slot.fill(&mut next));
 
     let journal = RawJournal::new(&header, &slots);
     let corrupt = journal.repair();
-    let drain = || journal.peek(Severity::INFO).filter(|record| journal.confirm(record.sequence));
+    let drain = || {
+        journal
+            .peek(Severity::INFO)
+            .filter(|record| journal.confirm(record.sequence))
+    };
     // A valid journal yields at most one record per slot, plus the outbox and a final report of dropped events. The
     // limit ensures that a forged journal cannot cause an endless loop.
     let records = core::iter::from_fn(drain).take(count + 2).collect();
     let truncated = bytes.len() < length(count);
-    Dump { offset, slots: count, truncated, corrupt, boot: journal.boot(), image: journal.image(), records }
+    Dump {
+        offset,
+        slots: count,
+        truncated,
+        corrupt,
+        boot: journal.boot(),
+        image: journal.image(),
+        records,
+    }
 }

@@ -111,7 +111,9 @@ impl Record {
             return Err(FrameError::Foreign);
         };
         let mut buffer = [0; MAX_CHUNK];
-        let mut bytes = checked_payload(encoded, &mut buffer).ok_or(FrameError::Corrupt)?.iter();
+        let mut bytes = checked_payload(encoded, &mut buffer)
+            .ok_or(FrameError::Corrupt)?
+            .iter();
         let shape = varint(&mut bytes).ok_or(FrameError::Corrupt)?;
         if shape > MAX_SHAPE {
             return Err(FrameError::NewerVersion);
@@ -215,7 +217,9 @@ fn put_byte(out: &mut impl Output, byte: u8) {
 #[inline(always)]
 fn end_run(out: &mut impl Output) {
     let (end, written) = (out.position() as u8, out.bytes());
-    let Some(first) = written.first_mut() else { return };
+    let Some(first) = written.first_mut() else {
+        return;
+    };
     let start = core::mem::replace(first, end);
     if let Some(distance) = written.get_mut(usize::from(start)) {
         *distance = end.wrapping_sub(start);
@@ -228,10 +232,16 @@ fn checked_payload<'a>(encoded: &[u8], buffer: &'a mut [u8; MAX_CHUNK]) -> Optio
     let (mut until_zero, mut crc) = (first.checked_sub(1)?, CRC_INITIAL);
     for (target, byte) in buffer.iter_mut().zip(rest) {
         let distance = byte.checked_sub(1)?;
-        (*target, until_zero) = if until_zero == 0 { (0, distance) } else { (*byte, until_zero - 1) };
+        (*target, until_zero) = if until_zero == 0 {
+            (0, distance)
+        } else {
+            (*byte, until_zero - 1)
+        };
         crc = crc_step(crc, *target);
     }
-    buffer.get(..rest.len().checked_sub(2)?).filter(|_| until_zero == 0 && crc == CRC_RESIDUE)
+    buffer
+        .get(..rest.len().checked_sub(2)?)
+        .filter(|_| until_zero == 0 && crc == CRC_RESIDUE)
 }
 
 fn varint(bytes: &mut core::slice::Iter<'_, u8>) -> Option<u32> {

@@ -125,7 +125,8 @@ impl<'a> RawJournal<'a> {
             {
                 let tail = &slot.tail;
                 header.undo.copy_from(tail);
-                tail.boots().set(tail.boots().get() & 0xffff | header.boot.get() << 16);
+                tail.boots()
+                    .set(tail.boots().get() & 0xffff | header.boot.get() << 16);
                 tail.count().set(tail.count().get().saturating_add(1));
                 tail.last_time().set(time);
                 tail.check().set(slot.computed_check(slot.meta.get()));
@@ -133,11 +134,15 @@ impl<'a> RawJournal<'a> {
             }
         }
 
-        let Some(slot) = least_valuable(self.slots, logged << ORDER_SHIFT) else { return };
+        let Some(slot) = least_valuable(self.slots, logged << ORDER_SHIFT) else {
+            return;
+        };
         if slot.meta.get() & LEVEL_MASK > level(severity) {
             return;
         }
-        let meta = logged << ORDER_SHIFT | (args.len().min(MAX_ARGS) as u32) << LEVEL_BITS | level(severity);
+        let meta = logged << ORDER_SHIFT
+            | (args.len().min(MAX_ARGS) as u32) << LEVEL_BITS
+            | level(severity);
         slot.meta.set(0);
         slot.key.set(key);
         slot.place.set(place);
@@ -162,7 +167,11 @@ impl<'a> RawJournal<'a> {
         if self.outbox_span().is_none() {
             self.fill_outbox(minimum)?;
         }
-        Some(header.outbox.to_record(header.boot_base.get(), self.sequence(), header.dropped.get()))
+        Some(header.outbox.to_record(
+            header.boot_base.get(),
+            self.sequence(),
+            header.dropped.get(),
+        ))
     }
 
     fn fill_outbox(&self, minimum: Severity) -> Option<()> {
@@ -181,10 +190,15 @@ impl<'a> RawJournal<'a> {
                 let place = place_of(boot::DROPPED);
                 outbox.fill(&mut zero);
                 outbox.meta.set(level(Severity::WARNING));
-                outbox.key.set(key_of(place, boot::DROPPED.native() as u32, 0));
+                outbox
+                    .key
+                    .set(key_of(place, boot::DROPPED.native() as u32, 0));
                 outbox.place.set(place);
                 outbox.tail.boots().set(self.boots());
-                outbox.tail.check().set(outbox.computed_check(level(Severity::WARNING)));
+                outbox
+                    .tail
+                    .check()
+                    .set(outbox.computed_check(level(Severity::WARNING)));
             }
             None => return None,
         }
@@ -200,8 +214,12 @@ impl<'a> RawJournal<'a> {
     /// Removes the record that [`peek`](Self::peek) returned, given its sequence number. Returns `false` and does nothing for any
     /// other number, so confirming a record twice is harmless.
     pub fn confirm(&self, sequence: u32) -> bool {
-        let Some(span) = self.outbox_span().filter(|_| sequence == self.sequence()) else { return false };
-        self.header.sent.set(self.header.sent.get().wrapping_add(span));
+        let Some(span) = self.outbox_span().filter(|_| sequence == self.sequence()) else {
+            return false;
+        };
+        self.header
+            .sent
+            .set(self.header.sent.get().wrapping_add(span));
         true
     }
 
@@ -218,7 +236,10 @@ impl<'a> RawJournal<'a> {
     /// Returns the current boot number, which starts at 1 and wraps around after 65,535.
     #[must_use]
     pub fn boot(&self) -> u16 {
-        self.header.boot.get().wrapping_add(self.header.boot_base.get()) as u16
+        self.header
+            .boot
+            .get()
+            .wrapping_add(self.header.boot_base.get()) as u16
     }
 
     /// Stores the image ID of the running firmware, for use by tools that read a RAM dump.
@@ -239,7 +260,10 @@ impl<'a> RawJournal<'a> {
 
     /// Returns the sequence number of the next record to send.
     fn sequence(&self) -> u32 {
-        self.header.sent.get().wrapping_add(self.header.sequence_base.get())
+        self.header
+            .sent
+            .get()
+            .wrapping_add(self.header.sequence_base.get())
     }
 
     /// Returns a slot's `boots` word with both the first and the last boot set to the current boot number.
@@ -255,7 +279,12 @@ impl<'a> RawJournal<'a> {
         let occupied = header.sequence.get() == header.sent.get()
             && header.seal.get() == header.computed_seal()
             && header.outbox.is_intact();
-        occupied.then(|| header.dropped.get().wrapping_add(header.outbox.tail.count().get()))
+        occupied.then(|| {
+            header
+                .dropped
+                .get()
+                .wrapping_add(header.outbox.tail.count().get())
+        })
     }
 }
 

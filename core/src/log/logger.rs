@@ -46,7 +46,11 @@ impl<'a> Journal<'a> {
     /// intended for tests.
     #[must_use]
     pub const fn new<const N: usize>(memory: &'a Memory<N>, clock: fn() -> u32) -> Journal<'a> {
-        Journal { raw: memory.raw(), clock, recovered: AtomicBool::new(false) }
+        Journal {
+            raw: memory.raw(),
+            clock,
+            recovered: AtomicBool::new(false),
+        }
     }
 
     /// Logs the reset reason and the firmware version. Call it once at startup, as soon as the clock is running.
@@ -65,7 +69,11 @@ impl<'a> Journal<'a> {
     /// [`log!`](crate::log!) supplies the severity and the site for you.
     #[inline(never)]
     pub fn log(&self, code: Code, severity: Severity, site: u32, args: &[u32]) {
-        let time = if SKIP_CLOCK.load(Relaxed) { 0 } else { (self.clock)() };
+        let time = if SKIP_CLOCK.load(Relaxed) {
+            0
+        } else {
+            (self.clock)()
+        };
         self.lock(|raw| raw.log(code, severity, site, time, args));
     }
 
@@ -139,7 +147,12 @@ impl<T, E: ToCode> LogErr for Result<T, E> {
 pub fn log_panic(info: &PanicInfo<'_>) {
     let args = info.location().map_or([0; 4], |location| {
         let file = location.file();
-        [location.line(), location.column(), file.as_ptr().addr() as u32, file.len() as u32]
+        [
+            location.line(),
+            location.column(),
+            file.as_ptr().addr() as u32,
+            file.len() as u32,
+        ]
     });
     log_crash(boot::PANIC, 0, &args);
 }
@@ -157,7 +170,13 @@ pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
 /// supervisor task. `task` is any number that identifies the stalled task.
 #[inline]
 pub fn log_watchdog(task: u32) {
-    derrno_rt::log(place_of(boot::WATCHDOG), boot::WATCHDOG.native(), 0, Severity::FATAL.number(), &[task]);
+    derrno_rt::log(
+        place_of(boot::WATCHDOG),
+        boot::WATCHDOG.native(),
+        0,
+        Severity::FATAL.number(),
+        &[task],
+    );
 }
 
 // This function and its callers are marked inline, so the journal's symbol is referenced only by programs that call
@@ -166,7 +185,13 @@ pub fn log_watchdog(task: u32) {
 fn log_crash(code: Code, site: u32, args: &[u32]) {
     SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);
     CRASHED.store(true, Relaxed);
-    derrno_rt::log(place_of(code), code.native(), site, Severity::FATAL.number(), args);
+    derrno_rt::log(
+        place_of(code),
+        code.native(),
+        site,
+        Severity::FATAL.number(),
+        args,
+    );
 }
 
 /// Implementation details of the macros. This module is not part of the public API.
@@ -180,14 +205,37 @@ pub mod private {
     /// The body of `log!`.
     #[inline(always)]
     pub fn log<const N: usize>(error: &(impl ToCode + ?Sized), site: u32, args: [u32; N]) {
-        const { assert!(N <= MAX_ARGS, "`log!` takes at most 4 arguments after the error") };
+        const {
+            assert!(
+                N <= MAX_ARGS,
+                "`log!` takes at most 4 arguments after the error"
+            )
+        };
         let code = error.code();
-        rt::log(place_of(code), code.native(), site, error.verdict().severity().number(), &args);
+        rt::log(
+            place_of(code),
+            code.native(),
+            site,
+            error.verdict().severity().number(),
+            &args,
+        );
     }
 
     /// The body of the function that `journal!` exports.
     #[inline(always)]
-    pub fn dispatch(journal: &Journal<'_>, place: u32, native: i32, site: u32, severity: u8, args: &[u32]) {
-        journal.log(code_of(place, native as u32), Severity::from_number(severity), site, args);
+    pub fn dispatch(
+        journal: &Journal<'_>,
+        place: u32,
+        native: i32,
+        site: u32,
+        severity: u8,
+        args: &[u32],
+    ) {
+        journal.log(
+            code_of(place, native as u32),
+            Severity::from_number(severity),
+            site,
+            args,
+        );
     }
 }

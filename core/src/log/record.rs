@@ -82,7 +82,9 @@ impl Record {
     /// Returns the sequence number of the record that follows this one.
     #[must_use]
     pub const fn next_sequence(&self) -> u32 {
-        self.sequence.wrapping_add(self.dropped).wrapping_add(self.count)
+        self.sequence
+            .wrapping_add(self.dropped)
+            .wrapping_add(self.count)
     }
 
     #[inline(always)]
@@ -151,7 +153,8 @@ impl Record {
             record.last_boot = record.boot;
         }
         if shape & REPEATED != 0 {
-            (record.count, record.last_time, record.last_boot) = (next()?, next()?, narrow(next()?)?);
+            (record.count, record.last_time, record.last_boot) =
+                (next()?, next()?, narrow(next()?)?);
         }
         if shape & DROPPED != 0 {
             record.dropped = next()?;
@@ -188,20 +191,32 @@ impl Args {
             words[i] = args[i];
             i += 1;
         }
-        Args { words, len: N as u8 }
+        Args {
+            words,
+            len: N as u8,
+        }
     }
 
     /// Creates arguments from a slice, or returns `None` if the slice is longer than [`MAX_ARGS`].
     #[must_use]
     pub fn from_slice(args: &[u32]) -> Option<Args> {
         let mut words = [0; MAX_ARGS];
-        words.iter_mut().zip(args).for_each(|(word, arg)| *word = *arg);
-        (args.len() <= MAX_ARGS).then_some(Args { words, len: args.len() as u8 })
+        words
+            .iter_mut()
+            .zip(args)
+            .for_each(|(word, arg)| *word = *arg);
+        (args.len() <= MAX_ARGS).then_some(Args {
+            words,
+            len: args.len() as u8,
+        })
     }
 
     /// Creates arguments from the first `len` words of a zero-padded array.
     pub(super) fn from_padded(words: [u32; MAX_ARGS], len: u32) -> Args {
-        Args { words, len: len.min(MAX_ARGS as u32) as u8 }
+        Args {
+            words,
+            len: len.min(MAX_ARGS as u32) as u8,
+        }
     }
 }
 

@@ -46,12 +46,19 @@ impl<'de> Visitor<'de> for RecordVisitor {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut fields: A) -> Result<Record, A::Error> {
-        let shape: u32 = fields.next_element()?.ok_or_else(|| A::Error::invalid_length(0, &self))?;
+        let shape: u32 = fields
+            .next_element()?
+            .ok_or_else(|| A::Error::invalid_length(0, &self))?;
         if shape > MAX_SHAPE {
             return Err(A::Error::custom("the record has a newer format"));
         }
         let mut failure = None;
-        let next = || fields.next_element().map_err(|error| failure = Some(error)).ok()?;
+        let next = || {
+            fields
+                .next_element()
+                .map_err(|error| failure = Some(error))
+                .ok()?
+        };
         Record::from_fields(shape, next)
             .ok_or_else(|| failure.unwrap_or_else(|| A::Error::custom("malformed record")))
     }

@@ -90,7 +90,9 @@ impl<E: fmt::Debug> fmt::Display for StoreError<E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             StoreError::Flash(error) => write!(f, "the flash driver failed: {error:?}"),
-            StoreError::InvalidRange => f.write_str("the flash range must be at least two whole erase pages"),
+            StoreError::InvalidRange => {
+                f.write_str("the flash range must be at least two whole erase pages")
+            }
             StoreError::Corrupt => f.write_str("the flash range is corrupt; erase it"),
         }
     }
@@ -115,7 +117,10 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
             return Err(StoreError::InvalidRange);
         }
         let config = QueueConfig::try_new(range).map_err(|_| StoreError::InvalidRange)?;
-        let mut store = Store { queue: QueueStorage::new(flash, config, Cache::new_uncached()), journal };
+        let mut store = Store {
+            queue: QueueStorage::new(flash, config, Cache::new_uncached()),
+            journal,
+        };
         match store.continue_numbering().await {
             Ok(()) | Err(StoreError::Corrupt) => Ok(store),
             Err(error) => Err(error),
@@ -129,7 +134,10 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
             newest = item.first_chunk::<BOOKMARK>().copied().or(newest);
         }
         if let Some([low, high, sequence @ ..]) = newest {
-            let (boot, sequence) = (u16::from_le_bytes([low, high]), u32::from_le_bytes(sequence));
+            let (boot, sequence) = (
+                u16::from_le_bytes([low, high]),
+                u32::from_le_bytes(sequence),
+            );
             self.journal.lock(|raw| raw.continue_from(boot, sequence));
         }
         Ok(())
@@ -158,9 +166,14 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         // call from returning.
         let limit = self.journal.lock(|raw| raw.capacity()) + 1;
         for saved in 0..limit {
-            let minimum =
-                if self.queue.space_left().await? > reserve { Severity::INFO } else { Severity::FATAL };
-            let Some(record) = self.journal.lock(|raw| raw.peek(minimum)) else { return Ok(saved) };
+            let minimum = if self.queue.space_left().await? > reserve {
+                Severity::INFO
+            } else {
+                Severity::FATAL
+            };
+            let Some(record) = self.journal.lock(|raw| raw.peek(minimum)) else {
+                return Ok(saved);
+            };
             let mut buffer = Buffer::new();
             let item = encode_item(&record, self.journal.boot_count(), &mut buffer);
             match self.queue.push(item, false).await {
@@ -205,7 +218,9 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         let mut buffer = Buffer::new();
         if !self.has_second_item(&mut buffer).await? {
             let item = encode_item(record, self.journal.boot_count(), &mut buffer);
-            self.queue.push(item.get(..BOOKMARK).unwrap_or_default(), false).await?;
+            self.queue
+                .push(item.get(..BOOKMARK).unwrap_or_default(), false)
+                .await?;
         }
         self.queue.pop(&mut buffer.0).await?;
         Ok(())
@@ -213,13 +228,18 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
 
     async fn has_second_item(&mut self, buffer: &mut Buffer) -> Result<bool, StoreError<F::Error>> {
         let mut items = self.queue.iter().await?;
-        Ok(items.next(&mut buffer.0).await?.is_some() && items.next(&mut buffer.0).await?.is_some())
+        Ok(
+            items.next(&mut buffer.0).await?.is_some()
+                && items.next(&mut buffer.0).await?.is_some(),
+        )
     }
 }
 
 impl<F: MultiwriteNorFlash> fmt::Debug for Store<'_, F> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Store").field("range", &self.queue.flash_range()).finish_non_exhaustive()
+        f.debug_struct("Store")
+            .field("range", &self.queue.flash_range())
+            .finish_non_exhaustive()
     }
 }
 
@@ -228,6 +248,8 @@ fn encode_item<'b>(record: &Record, boot: u16, buffer: &'b mut Buffer) -> &'b [u
     let (bookmark, rest) = buffer.0.split_at_mut(BOOKMARK);
     bookmark[..2].copy_from_slice(&boot.to_le_bytes());
     bookmark[2..].copy_from_slice(&record.next_sequence().to_le_bytes());
-    let frame = rest.first_chunk_mut::<MAX_FRAME>().map_or(0, |frame| record.encode_frame(frame).len());
+    let frame = rest
+        .first_chunk_mut::<MAX_FRAME>()
+        .map_or(0, |frame| record.encode_frame(frame).len());
     buffer.0.get(..BOOKMARK + frame).unwrap_or_default()
 }

@@ -50,12 +50,16 @@ impl Tracker {
         if !record.is_numbered() {
             return Arrival::InOrder;
         }
-        let Some(previous) = self.previous.replace(*record) else { return Arrival::InOrder };
+        let Some(previous) = self.previous.replace(*record) else {
+            return Arrival::InOrder;
+        };
         match record.sequence.wrapping_sub(previous.next_sequence()) {
             0 => Arrival::InOrder,
             _ if previous == *record => Arrival::Duplicate,
             missing @ ..0x8000_0000 if record.sequence != 0 => Arrival::Gap { missing },
-            _ => Arrival::Restart { missing: record.sequence },
+            _ => Arrival::Restart {
+                missing: record.sequence,
+            },
         }
     }
 }

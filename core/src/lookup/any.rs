@@ -95,7 +95,11 @@ mod hashed {
         // The mask is all ones if the numbers are equal, and 0 otherwise. A comparison would compile to a branch.
         let same = (((native ^ listed) as u32 as u64).wrapping_sub(1) >> 32) as u32;
         let verdict = region.unlisted ^ (word & same);
-        if verdict == DELEGATE { classify_in_domain(number, native) } else { Verdict::from_bits(verdict) }
+        if verdict == DELEGATE {
+            classify_in_domain(number, native)
+        } else {
+            Verdict::from_bits(verdict)
+        }
     }
 
     /// Returns the index of a code's base row in its domain's table.
@@ -120,16 +124,28 @@ mod tests {
     fn combined_table_matches_domain_lookups() {
         for number in 0..=u16::MAX {
             let domain = Domain::new(number);
-            let rows = domain.table().into_iter().flat_map(|table| table.rows()).map(|row| row.native());
-            let near = rows.flat_map(|native| (-300..300).map(move |by: i32| native.wrapping_add(by)));
+            let rows = domain
+                .table()
+                .into_iter()
+                .flat_map(|table| table.rows())
+                .map(|row| row.native());
+            let near =
+                rows.flat_map(|native| (-300..300).map(move |by: i32| native.wrapping_add(by)));
             let far = (0..4096).map(|i: i32| i.wrapping_mul(0x3e37_79b1));
             let numbers = near.chain(far.take(if domain.table().is_some() { 4096 } else { 16 }));
             for native in numbers.chain([i32::MIN, -1, 0, 1, i32::MAX]) {
-                assert_eq!(classify(domain, native), by_domain(domain, native), "{domain}:{native}");
+                assert_eq!(
+                    classify(domain, native),
+                    by_domain(domain, native),
+                    "{domain}:{native}"
+                );
                 #[cfg(all(target_pointer_width = "64", feature = "all"))]
                 assert_eq!(
                     row(domain, native),
-                    domain.table().and_then(|table| table.row(native)).map(|row| row.index()),
+                    domain
+                        .table()
+                        .and_then(|table| table.row(native))
+                        .map(|row| row.index()),
                     "{domain}:{native}"
                 );
             }

@@ -131,7 +131,10 @@ impl Code {
             return Some((self.domain(), any::row(self.domain(), self.native())?));
         }
         let code = self.resolve();
-        Some((code.domain(), columns::rows(code.domain())?.find(code.native(), code.context())?))
+        Some((
+            code.domain(),
+            columns::rows(code.domain())?.find(code.native(), code.context())?,
+        ))
     }
 
     /// Returns the code's row in a registered custom table.
@@ -151,7 +154,10 @@ impl Code {
     fn attributes(self) -> Option<Attributes> {
         match self.locate() {
             Some((domain, row)) => columns::attributes(domain)?.get(usize::from(row)).copied(),
-            None => self.custom_row().map(|row| Attributes { errno: row.errno(), closes: row.closes() }),
+            None => self.custom_row().map(|row| Attributes {
+                errno: row.errno(),
+                closes: row.closes(),
+            }),
         }
     }
 
@@ -180,11 +186,17 @@ impl Code {
     fn verdict_in_context(self) -> Verdict {
         let code = self.resolve();
         let (domain, native, context) = (code.domain(), code.native(), code.context());
-        if let Some((_, verdict)) = columns::variants(domain).and_then(|all| all.find(native, context)) {
+        if let Some((_, verdict)) =
+            columns::variants(domain).and_then(|all| all.find(native, context))
+        {
             return verdict;
         }
         let base = classify(domain, native);
-        if base.is_unlisted() { columns::unlisted_in(domain, context).unwrap_or(base) } else { base }
+        if base.is_unlisted() {
+            columns::unlisted_in(domain, context).unwrap_or(base)
+        } else {
+            base
+        }
     }
 
     /// Returns the code's name in the upstream system, or `None` if the code is unlisted.
@@ -227,14 +239,18 @@ impl Code {
     #[inline]
     #[must_use]
     pub fn errno(self) -> Errno {
-        self.attributes().map_or_else(|| self.verdict().kind().errno(), |attributes| attributes.errno)
+        self.attributes().map_or_else(
+            || self.verdict().kind().errno(),
+            |attributes| attributes.errno,
+        )
     }
 
     /// Returns whether the peer closes the connection after this error. Returns `false` for an unlisted code.
     #[inline]
     #[must_use]
     pub fn closes(self) -> bool {
-        self.attributes().is_some_and(|attributes| attributes.closes)
+        self.attributes()
+            .is_some_and(|attributes| attributes.closes)
     }
 
     /// Returns the parent of an exception class.

@@ -31,8 +31,9 @@ pub const FOREIGN_LENGTHS: &[&str] = &[
 
 /// A number is treated as a length only if one of these keywords appears in the preceding 40 bytes. This avoids
 /// mistaking a timestamp for a length.
-pub const LENGTH_KEYWORDS: &[&str] =
-    &["len", "size", "larger", "exceed", "max", "limit", "frame", "packet", "bytes"];
+pub const LENGTH_KEYWORDS: &[&str] = &[
+    "len", "size", "larger", "exceed", "max", "limit", "frame", "packet", "bytes",
+];
 
 impl Domain {
     /// Looks up a code by matching error text against the domain's patterns. If `native` is given, only codes with that
@@ -86,7 +87,8 @@ impl Domain {
     #[inline(always)]
     #[must_use]
     pub fn by_text(self, native: Option<i32>, text: &[u8]) -> Option<Code> {
-        let (Some(patterns), Some(variants)) = (columns::context_patterns(self), columns::variants(self))
+        let (Some(patterns), Some(variants)) =
+            (columns::context_patterns(self), columns::variants(self))
         else {
             return Some(registered(self)?.by_text(native, text)?.code());
         };
@@ -97,7 +99,8 @@ impl Domain {
             return Some(code);
         }
         let native = native?;
-        let context = contexts(patterns, text).find(|context| variants.find(native, *context).is_some())?;
+        let context =
+            contexts(patterns, text).find(|context| variants.find(native, *context).is_some())?;
         Some(Code::new(self, native).in_context(context))
     }
 }
@@ -107,10 +110,18 @@ impl Table {
     #[must_use]
     pub fn by_pattern(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
         match self.texts() {
-            Some(texts) => texts.find(native, text).and_then(|row| self.row_in(row.native, row.context)),
+            Some(texts) => texts
+                .find(native, text)
+                .and_then(|row| self.row_in(row.native, row.context)),
             None => {
-                let rows = self.rows().filter(|row| native.is_none_or(|native| native == row.native()));
-                pattern::best(rows.map(|row| (row.text().as_bytes(), row)), native.is_some(), text)
+                let rows = self
+                    .rows()
+                    .filter(|row| native.is_none_or(|native| native == row.native()));
+                pattern::best(
+                    rows.map(|row| (row.text().as_bytes(), row)),
+                    native.is_some(),
+                    text,
+                )
             }
         }
     }
@@ -123,7 +134,10 @@ impl Table {
             return wrong_port_row();
         }
         self.by_pattern(native, text).or_else(|| {
-            let variant = |context| self.row_in(native?, context).filter(|row| row.context() == context);
+            let variant = |context| {
+                self.row_in(native?, context)
+                    .filter(|row| row.context() == context)
+            };
             contexts(columns::context_patterns(self.domain())?, text).find_map(variant)
         })
     }
@@ -134,8 +148,12 @@ fn has_foreign_length(text: &[u8]) -> bool {
     text.split(|byte| !byte.is_ascii_digit()).any(|digits| {
         let before = text.get(usize::saturating_sub(at, 40)..at).unwrap_or(&[]);
         at += digits.len() + 1;
-        FOREIGN_LENGTHS.iter().any(|length| length.as_bytes() == digits)
-            && LENGTH_KEYWORDS.iter().any(|word| contains_ignore_case(before, word))
+        FOREIGN_LENGTHS
+            .iter()
+            .any(|length| length.as_bytes() == digits)
+            && LENGTH_KEYWORDS
+                .iter()
+                .any(|word| contains_ignore_case(before, word))
     })
 }
 
@@ -155,25 +173,37 @@ fn wrong_port_row() -> Option<Row> {
 /// Returns the contexts whose patterns appear in the error text. A call name matches only if it directly precedes the
 /// last colon-separated segment, as in `dial tcp: connect: timed out`.
 fn contexts(patterns: &[(u16, &str)], text: &[u8]) -> impl Iterator<Item = u16> {
-    let last = text.windows(2).rposition(|pair| pair == b": ").map_or(0, |at| at + 2);
+    let last = text
+        .windows(2)
+        .rposition(|pair| pair == b": ")
+        .map_or(0, |at| at + 2);
     let appears = move |pattern: &str| match pattern.ends_with(": ") {
         true => ends_with_call(text.get(..last).unwrap_or(&[]), pattern),
         false => contains_ignore_case(text, pattern),
     };
-    patterns.iter().filter(move |(_, pattern)| appears(pattern)).map(|(context, _)| *context)
+    patterns
+        .iter()
+        .filter(move |(_, pattern)| appears(pattern))
+        .map(|(context, _)| *context)
 }
 
 /// Returns whether `text` ends with the call name `call`, ignoring case. The match must start at a word boundary, so
 /// `connect: ` does not match `disconnect: `.
 #[must_use]
 pub fn ends_with_call(text: &[u8], call: &str) -> bool {
-    let parts = text.len().checked_sub(call.len()).and_then(|at| text.split_at_checked(at));
+    let parts = text
+        .len()
+        .checked_sub(call.len())
+        .and_then(|at| text.split_at_checked(at));
     parts.is_some_and(|(before, end)| {
-        end.eq_ignore_ascii_case(call.as_bytes()) && !before.last().is_some_and(u8::is_ascii_alphabetic)
+        end.eq_ignore_ascii_case(call.as_bytes())
+            && !before.last().is_some_and(u8::is_ascii_alphabetic)
     })
 }
 
 /// Returns whether `text` contains `phrase`, ignoring case.
 fn contains_ignore_case(text: &[u8], phrase: &str) -> bool {
-    (0..text.len()).filter_map(|at| text.get(at..)).any(|rest| pattern::starts_with(rest, phrase.as_bytes()))
+    (0..text.len())
+        .filter_map(|at| text.get(at..))
+        .any(|rest| pattern::starts_with(rest, phrase.as_bytes()))
 }

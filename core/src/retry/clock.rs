@@ -21,7 +21,10 @@ pub trait Clock {
 impl<F: FnMut(core::time::Duration) -> S, S: Future<Output = ()>> Clock for F {
     fn now_ms(&mut self) -> u32 {
         static START: std::sync::OnceLock<std::time::Instant> = std::sync::OnceLock::new();
-        START.get_or_init(std::time::Instant::now).elapsed().as_millis() as u32
+        START
+            .get_or_init(std::time::Instant::now)
+            .elapsed()
+            .as_millis() as u32
     }
 
     fn sleep_ms(&mut self, ms: u32) -> impl Future<Output = ()> {
@@ -52,7 +55,11 @@ impl<D: embedded_hal_async::delay::DelayNs, N: FnMut() -> u64> DelayClock<D, N> 
     ///
     /// `seed` should differ between devices, so that a fleet does not retry in lockstep. A serial number is sufficient.
     pub const fn new(delay: D, uptime_ms: N, seed: u32) -> Self {
-        DelayClock { delay, uptime_ms, state: seed }
+        DelayClock {
+            delay,
+            uptime_ms,
+            state: seed,
+        }
     }
 }
 
@@ -68,8 +75,11 @@ impl<D: embedded_hal_async::delay::DelayNs, N: FnMut() -> u64> Clock for DelayCl
 
     fn random(&mut self) -> u32 {
         // The time is mixed in so that requests with the same seed do not all draw the same numbers.
-        self.state =
-            self.state.wrapping_mul(0x2c92_77b5).wrapping_add(self.now_ms()).wrapping_add(0xac56_4b05);
+        self.state = self
+            .state
+            .wrapping_mul(0x2c92_77b5)
+            .wrapping_add(self.now_ms())
+            .wrapping_add(0xac56_4b05);
         self.state ^ self.state >> 16
     }
 }

@@ -39,19 +39,30 @@ impl Failure {
     /// Creates a failure with the code and verdict of `error`.
     #[must_use]
     pub fn new(error: &impl ToCode) -> Failure {
-        Failure { code: error.code(), verdict: error.verdict(), retry_after_ms: 0, unsent: false }
+        Failure {
+            code: error.code(),
+            verdict: error.verdict(),
+            retry_after_ms: 0,
+            unsent: false,
+        }
     }
 
     /// Marks the attempt as having failed before anything was sent, for example while connecting.
     #[must_use]
     pub const fn unsent(self) -> Failure {
-        Failure { unsent: true, ..self }
+        Failure {
+            unsent: true,
+            ..self
+        }
     }
 
     /// Sets how many milliseconds the server asked the client to wait.
     #[must_use]
     pub const fn retry_after(self, ms: u32) -> Failure {
-        Failure { retry_after_ms: ms, ..self }
+        Failure {
+            retry_after_ms: ms,
+            ..self
+        }
     }
 }
 
@@ -77,11 +88,22 @@ impl Classify for Failure {
 #[cfg(all(feature = "std", feature = "errno"))]
 impl Classify for std::io::Error {
     fn classify(&self) -> Failure {
-        let wrapped = self.get_ref().and_then(|inner| inner.downcast_ref::<Code>()).copied();
+        let wrapped = self
+            .get_ref()
+            .and_then(|inner| inner.downcast_ref::<Code>())
+            .copied();
         // `last_os_error` returns 0 after a failure that did not set errno. That value must not be classified as a
         // success.
-        let from_os = || self.raw_os_error().filter(|number| *number != 0).map(crate::errno::code);
-        Failure::new(&wrapped.or_else(from_os).unwrap_or(Code::new(crate::errno::DOMAIN, -1)))
+        let from_os = || {
+            self.raw_os_error()
+                .filter(|number| *number != 0)
+                .map(crate::errno::code)
+        };
+        Failure::new(
+            &wrapped
+                .or_else(from_os)
+                .unwrap_or(Code::new(crate::errno::DOMAIN, -1)),
+        )
     }
 }
 

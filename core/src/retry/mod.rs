@@ -147,7 +147,11 @@ impl Outcome {
 
 impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(if *self == Outcome::InDoubt { "in doubt" } else { self.name() })
+        f.pad(if *self == Outcome::InDoubt {
+            "in doubt"
+        } else {
+            self.name()
+        })
     }
 }
 

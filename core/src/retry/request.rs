@@ -215,8 +215,11 @@ impl Request {
         if self.has(IN_FLIGHT) {
             return Step::Wait(IN_FLIGHT_WAIT_MS);
         }
-        let mut wait =
-            if self.has(UNSHARED) { self.delay_ms(throttle, now) } else { until(self.ready_at, now) };
+        let mut wait = if self.has(UNSHARED) {
+            self.delay_ms(throttle, now)
+        } else {
+            until(self.ready_at, now)
+        };
         if self.attempts > 0 {
             self.check_next_attempt(wait, now);
         }
@@ -252,7 +255,11 @@ impl Request {
     ) {
         // An error in one step does not show whether the earlier steps were applied.
         let partial = self.situation.contains(Situation::NON_ATOMIC) && verdict.kind() != Kind::OK;
-        let verdict = if partial { verdict.with_effect(Effect::MAYBE_APPLIED) } else { verdict };
+        let verdict = if partial {
+            verdict.with_effect(Effect::MAYBE_APPLIED)
+        } else {
+            verdict
+        };
         self.record(throttle, verdict, retry_after_ms, now, random);
     }
 
@@ -268,9 +275,18 @@ impl Request {
         now: u32,
         random: u32,
     ) {
-        let verdict =
-            if verdict.kind() == Kind::OK { Verdict::from_kind(Kind::UNAVAILABLE) } else { verdict };
-        self.record(throttle, verdict.with_effect(Effect::NOT_APPLIED), retry_after_ms, now, random);
+        let verdict = if verdict.kind() == Kind::OK {
+            Verdict::from_kind(Kind::UNAVAILABLE)
+        } else {
+            verdict
+        };
+        self.record(
+            throttle,
+            verdict.with_effect(Effect::NOT_APPLIED),
+            retry_after_ms,
+            now,
+            random,
+        );
     }
 
     /// Records the result of [`Step::Verify`]. The call is ignored if no verification is in flight.
@@ -288,9 +304,12 @@ impl Request {
             Verification::Applied(()) => self.succeed(),
             Verification::Unknown => {
                 self.verifications = self.verifications.saturating_add(1);
-                self.ready_at = now.wrapping_add(self.backoff_ms(self.verifications.into(), random));
+                self.ready_at =
+                    now.wrapping_add(self.backoff_ms(self.verifications.into(), random));
             }
-            Verification::NotApplied if until(settled_at, self.started_at) > 0 => self.ready_at = settled_at,
+            Verification::NotApplied if until(settled_at, self.started_at) > 0 => {
+                self.ready_at = settled_at
+            }
             Verification::NotApplied => {
                 self.flags &= !IN_DOUBT;
                 if self.situation.contains(Situation::CAN_REDO) {
@@ -418,7 +437,9 @@ impl Request {
         self.phase = SEND; // the attempt is over, even if it was being continued
 
         let health = self.update_throttle(throttle, verdict, now, random);
-        if verdict.kind() == Kind::OK || verdict.effect() == Effect::APPLIED && !self.duplicate_is_suspect() {
+        if verdict.kind() == Kind::OK
+            || verdict.effect() == Effect::APPLIED && !self.duplicate_is_suspect()
+        {
             return self.succeed();
         }
         let may_be_own_write = self.has(IN_DOUBT) && verdict.kind().may_be_own_write();
@@ -455,8 +476,8 @@ impl Request {
     fn continue_attempt(&mut self, verdict: Verdict, now: u32) {
         self.phase = CONTINUE;
         // Rerunning a multi-step request would also repeat the steps that precede the unfinished one.
-        let repeats_steps =
-            self.situation.contains(Situation::NON_ATOMIC) && verdict.effect() != Effect::NOT_APPLIED;
+        let repeats_steps = self.situation.contains(Situation::NON_ATOMIC)
+            && verdict.effect() != Effect::NOT_APPLIED;
         let harmless = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
         if repeats_steps && self.situation.bits() & harmless.bits() == 0 {
             return self.stop(StopReason::NotIdempotent);
@@ -495,7 +516,12 @@ impl Request {
                 }
                 let duration_ms = until(now, self.started_at);
                 throttle.on_failure(
-                    &Incident { health, epoch: self.epoch, duration_ms, max_pause_ms },
+                    &Incident {
+                        health,
+                        epoch: self.epoch,
+                        duration_ms,
+                        max_pause_ms,
+                    },
                     now,
                     random,
                 );
@@ -550,14 +576,25 @@ impl Request {
 
     /// Returns the maximum wait allowed by a short timeout, or `u32::MAX` if there is no limit.
     fn max_wait_ms(&self) -> u32 {
-        if self.timeout_ms < SHORT_TIMEOUT_MS { (self.timeout_ms / 8).max(1) } else { u32::MAX }
+        if self.timeout_ms < SHORT_TIMEOUT_MS {
+            (self.timeout_ms / 8).max(1)
+        } else {
+            u32::MAX
+        }
     }
 
     /// Returns the backoff delay. Its upper bound is 10 ms after the first failure, and doubles with each failure up to
     /// 1.28 s, or up to 20.48 s if the caller can wait.
     fn backoff_ms(&self, failures: u32, random: u32) -> u32 {
-        let max_doublings = if self.situation.contains(Situation::CAN_WAIT) { 12 } else { 8 };
-        1 + jitter(random, self.max_wait_ms().min(5 << failures.min(max_doublings)))
+        let max_doublings = if self.situation.contains(Situation::CAN_WAIT) {
+            12
+        } else {
+            8
+        };
+        1 + jitter(
+            random,
+            self.max_wait_ms().min(5 << failures.min(max_doublings)),
+        )
     }
 
     fn schedule(&mut self, wait: u32, now: u32) {

@@ -20,7 +20,10 @@ const MAX_MS: u32 = NEVER - 1;
 /// ```
 #[must_use]
 pub fn http(value: &[u8]) -> u32 {
-    digits(value.trim_ascii()).unwrap_or(0).saturating_mul(1_000).min(MAX_MS)
+    digits(value.trim_ascii())
+        .unwrap_or(0)
+        .saturating_mul(1_000)
+        .min(MAX_MS)
 }
 
 /// Parses the value of gRPC's `grpc-retry-pushback-ms`. As in gRPC, a negative or malformed value means [`NEVER`].
@@ -47,8 +50,12 @@ pub fn grpc(value: &[u8]) -> u32 {
 #[must_use]
 pub fn fauna(body: &[u8]) -> u32 {
     use crate::wire::json;
-    let stats = json::whole(body).ok().and_then(|body| json::member(body, "stats"));
-    let hit = stats.and_then(|stats| json::member(stats, "rate_limits_hit")).and_then(json::first_element);
+    let stats = json::whole(body)
+        .ok()
+        .and_then(|body| json::member(body, "stats"));
+    let hit = stats
+        .and_then(|stats| json::member(stats, "rate_limits_hit"))
+        .and_then(json::first_element);
     if hit.is_some() { 1_000 } else { 0 }
 }
 

@@ -5,7 +5,8 @@ use core::sync::atomic::{AtomicBool, Ordering};
 use core::time::Duration;
 
 use super::{
-    Classify, Clock, Failure, NO_TIMEOUT, Request, RetryError, Step, Throttle, ThrottleState, Verification,
+    Classify, Clock, Failure, NO_TIMEOUT, Request, RetryError, Step, Throttle, ThrottleState,
+    Verification,
 };
 use crate::{Advice, Code, Lost, Situation, Verdict};
 
@@ -113,8 +114,14 @@ impl Retry<'_> {
     /// attempt, and `Duration::MAX` means no deadline. Finite timeouts are capped at 24.8 days.
     #[must_use]
     pub fn new(timeout: Duration, situation: Situation) -> Self {
-        let ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX).min(NO_TIMEOUT - 1);
-        let timeout_ms = if timeout == Duration::MAX { NO_TIMEOUT } else { ms };
+        let ms = u32::try_from(timeout.as_millis())
+            .unwrap_or(u32::MAX)
+            .min(NO_TIMEOUT - 1);
+        let timeout_ms = if timeout == Duration::MAX {
+            NO_TIMEOUT
+        } else {
+            ms
+        };
         Retry {
             timeout_ms,
             situation,
@@ -130,20 +137,40 @@ impl<'a, C> Retry<'a, C> {
     /// Sets a function that maps an error to a [`Code`], a [`Failure`] or any other [`Classify`] type.
     #[must_use]
     pub fn classify_with<E, R: Classify, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F> {
-        let Retry { timeout_ms, situation, throttle, on_retry, cancel_on, .. } = self;
-        Retry { timeout_ms, situation, classifier, throttle, on_retry, cancel_on }
+        let Retry {
+            timeout_ms,
+            situation,
+            throttle,
+            on_retry,
+            cancel_on,
+            ..
+        } = self;
+        Retry {
+            timeout_ms,
+            situation,
+            classifier,
+            throttle,
+            on_retry,
+            cancel_on,
+        }
     }
 
     /// Sets the throttle shared by all requests to this server.
     #[must_use]
     pub fn throttle(self, throttle: &'a Throttle) -> Self {
-        Retry { throttle: Some(throttle), ..self }
+        Retry {
+            throttle: Some(throttle),
+            ..self
+        }
     }
 
     /// Sets a function to call after each failed attempt for which a retry or a verification is planned.
     #[must_use]
     pub fn on_retry(self, on_retry: &'a (dyn Fn(&Attempt) + Sync)) -> Self {
-        Retry { on_retry: Some(on_retry), ..self }
+        Retry {
+            on_retry: Some(on_retry),
+            ..self
+        }
     }
 
     /// Sets a flag that stops the loop with [`Cancelled`](super::StopReason::Cancelled).
@@ -151,7 +178,10 @@ impl<'a, C> Retry<'a, C> {
     /// The flag is checked before each step and every 100 ms while waiting. It does not interrupt an attempt.
     #[must_use]
     pub fn cancel_on(self, flag: &'a AtomicBool) -> Self {
-        Retry { cancel_on: Some(flag), ..self }
+        Retry {
+            cancel_on: Some(flag),
+            ..self
+        }
     }
 
     /// Runs one request, and blocks the thread between attempts.
@@ -218,7 +248,14 @@ impl<'a, C> Retry<'a, C> {
         C: Classifier<E>,
         F: Future<Output = Result<T, E>>,
     {
-        self.drive(clock, (), |()| with_unit(send()), false, || ready(Verification::Unknown)).await
+        self.drive(
+            clock,
+            (),
+            |()| with_unit(send()),
+            false,
+            || ready(Verification::Unknown),
+        )
+        .await
     }
 
     /// Like [`run_async`](Self::run_async), but takes an async closure that borrows something mutably, such as a bus.
@@ -228,13 +265,18 @@ impl<'a, C> Retry<'a, C> {
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
-    pub async fn run_async_mut<T, E, S>(&self, clock: impl Clock, send: S) -> Result<T, RetryError<E>>
+    pub async fn run_async_mut<T, E, S>(
+        &self,
+        clock: impl Clock,
+        send: S,
+    ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
         S: AsyncFnMut() -> Result<T, E>,
     {
         let attempt = |mut send: S| async move { (send().await, send) };
-        self.drive(clock, send, attempt, false, || ready(Verification::Unknown)).await
+        self.drive(clock, send, attempt, false, || ready(Verification::Unknown))
+            .await
     }
 
     /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an in-doubt attempt was applied.
@@ -252,7 +294,8 @@ impl<'a, C> Retry<'a, C> {
         F: Future<Output = Result<T, E>>,
         V: Future<Output = Verification<T>>,
     {
-        self.drive(clock, (), |()| with_unit(send()), true, verify).await
+        self.drive(clock, (), |()| with_unit(send()), true, verify)
+            .await
     }
 
     /// Implements the retry loop. Each attempt takes ownership of `state` and returns it, so that the attempt's future
@@ -272,22 +315,39 @@ impl<'a, C> Retry<'a, C> {
         V: Future<Output = Verification<T>>,
     {
         let request = Request::new(clock.now_ms(), self.timeout_ms, self.situation);
-        let mut running =
-            Running::new(if can_verify { request.with_verify() } else { request }, self.throttle);
+        let mut running = Running::new(
+            if can_verify {
+                request.with_verify()
+            } else {
+                request
+            },
+            self.throttle,
+        );
         let (mut last_error, mut last_code) = (None, None);
         loop {
-            if self.cancel_on.is_some_and(|flag| flag.load(Ordering::Relaxed)) {
+            if self
+                .cancel_on
+                .is_some_and(|flag| flag.load(Ordering::Relaxed))
+            {
                 running.step(Request::cancel);
             }
             let now = clock.now_ms();
             match running.step(|request, throttle| request.poll(throttle, now)) {
                 Step::Wait(ms) => {
-                    clock.sleep_ms(if self.cancel_on.is_some() { ms.min(CANCEL_CHECK_MS) } else { ms }).await;
+                    clock
+                        .sleep_ms(if self.cancel_on.is_some() {
+                            ms.min(CANCEL_CHECK_MS)
+                        } else {
+                            ms
+                        })
+                        .await;
                 }
                 Step::Send | Step::Redo => match send(state).await {
                     (Ok(value), _) => {
                         let now = clock.now_ms();
-                        running.step(|request, throttle| request.report(throttle, Verdict::OK, 0, now, 0));
+                        running.step(|request, throttle| {
+                            request.report(throttle, Verdict::OK, 0, now, 0)
+                        });
                         return Ok(value);
                     }
                     (Err(error), returned) => {
@@ -303,11 +363,22 @@ impl<'a, C> Retry<'a, C> {
                         Verification::NotApplied => Verification::NotApplied,
                         Verification::Unknown => Verification::Unknown,
                     };
-                    running.request.report_verification(verification, clock.now_ms(), clock.random());
+                    running.request.report_verification(
+                        verification,
+                        clock.now_ms(),
+                        clock.random(),
+                    );
                 }
                 Step::Finished(outcome) => {
-                    let (reason, attempts) = (running.request.stop_reason(), running.request.attempts());
-                    return Err(RetryError { outcome, reason, attempts, code: last_code, error: last_error });
+                    let (reason, attempts) =
+                        (running.request.stop_reason(), running.request.attempts());
+                    return Err(RetryError {
+                        outcome,
+                        reason,
+                        attempts,
+                        code: last_code,
+                        error: last_error,
+                    });
                 }
             }
         }
@@ -316,12 +387,24 @@ impl<'a, C> Retry<'a, C> {
     /// Reports a failed attempt, and then calls `on_retry` after releasing the throttle's lock.
     fn report(&self, running: &mut Running<'_>, failure: Failure, now: u32, random: u32) {
         let delay_ms = running.step(|request, throttle| {
-            let report = if failure.unsent { Request::report_unsent } else { Request::report };
-            report(request, throttle, failure.verdict, failure.retry_after_ms, now, random);
+            let report = if failure.unsent {
+                Request::report_unsent
+            } else {
+                Request::report
+            };
+            report(
+                request,
+                throttle,
+                failure.verdict,
+                failure.retry_after_ms,
+                now,
+                random,
+            );
             request.delay_ms(throttle, now)
         });
         let (request, next) = (&running.request, running.request.planned_step());
-        let is_retry = !matches!(next, Step::Finished(_)) && failure.verdict.advice() != Advice::CONTINUE;
+        let is_retry =
+            !matches!(next, Step::Finished(_)) && failure.verdict.advice() != Advice::CONTINUE;
         if let Some(on_retry) = self.on_retry.filter(|_| is_retry) {
             let delay = Duration::from_millis(delay_ms.into());
             on_retry(&Attempt {
@@ -345,8 +428,16 @@ struct Running<'a> {
 
 impl<'a> Running<'a> {
     fn new(request: Request, shared: Option<&'a Throttle>) -> Self {
-        let request = if shared.is_some() { request } else { request.unshared() };
-        Running { request, shared, unshared: ThrottleState::new() }
+        let request = if shared.is_some() {
+            request
+        } else {
+            request.unshared()
+        };
+        Running {
+            request,
+            shared,
+            unshared: ThrottleState::new(),
+        }
     }
 
     fn step<R>(&mut self, step: impl FnOnce(&mut Request, &mut ThrottleState) -> R) -> R {
@@ -381,7 +472,10 @@ fn block_on<T>(future: impl Future<Output = T>) -> T {
     use core::task::{Context, Poll, Waker};
     let mut future = core::pin::pin!(future);
     loop {
-        if let Poll::Ready(value) = future.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+        if let Poll::Ready(value) = future
+            .as_mut()
+            .poll(&mut Context::from_waker(Waker::noop()))
+        {
             return value;
         }
     }

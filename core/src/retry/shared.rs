@@ -32,7 +32,12 @@ impl Throttle {
     #[cfg(feature = "std")]
     pub(super) fn with<R>(&self, step: impl FnOnce(&mut ThrottleState) -> R) -> R {
         // Every state is valid, so lock poisoning can be ignored.
-        step(&mut self.state.lock().unwrap_or_else(std::sync::PoisonError::into_inner))
+        step(
+            &mut self
+                .state
+                .lock()
+                .unwrap_or_else(std::sync::PoisonError::into_inner),
+        )
     }
 
     #[cfg(not(feature = "std"))]

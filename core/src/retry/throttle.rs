@@ -160,7 +160,11 @@ impl ThrottleState {
     #[must_use]
     pub const fn pause_ms(&self, now: u32) -> u32 {
         let left = self.paused_until.wrapping_sub(now);
-        if self.level == 0 || left > MAX_PAUSE_MS { 0 } else { left }
+        if self.level == 0 || left > MAX_PAUSE_MS {
+            0
+        } else {
+            left
+        }
     }
 
     pub(super) const fn epoch(&self) -> u8 {
@@ -181,7 +185,11 @@ impl ThrottleState {
                 // The longest pauses end exactly on time, so that a fleet's retries stay evenly spaced.
                 let exact = pause > 0 && self.level > FLEET_LEVEL;
                 let range = RECHECK_JITTER_MS.min(request.max_hold_ms / 4); // less for a short timeout
-                let extra = if exact { 0 } else { 1 + jitter(self.sequence.into(), range) };
+                let extra = if exact {
+                    0
+                } else {
+                    1 + jitter(self.sequence.into(), range)
+                };
                 return hold.min(pause.min(RECHECK_MS) + extra);
             }
         }
@@ -199,7 +207,8 @@ impl ThrottleState {
         let since_failure = now.wrapping_sub(self.last_failure_at);
         let hold = request.max_hold_ms.saturating_sub(request.waited_ms);
         // A backlog is not released all at once, because the burst would overload a server that is just recovering.
-        let is_backlog = !request.first || since_failure < request.waited_ms && request.max_hold_ms > 0;
+        let is_backlog =
+            !request.first || since_failure < request.waited_ms && request.max_hold_ms > 0;
         if is_backlog && self.pause_ms(now) > 0 {
             return u32::MAX;
         }
@@ -255,7 +264,11 @@ impl ThrottleState {
             return;
         }
         self.epoch = self.epoch.wrapping_add(1);
-        let before = if self.window == 0 { (self.count_in_flight() + 1) * SLOT } else { self.window.into() };
+        let before = if self.window == 0 {
+            (self.count_in_flight() + 1) * SLOT
+        } else {
+            self.window.into()
+        };
         self.set_window((before / 2).clamp(SLOT, MAX_WINDOW));
         if u32::from(self.window) >= 2 * SLOT {
             return;
@@ -263,7 +276,9 @@ impl ThrottleState {
 
         let level = usize::from(self.level.max(incident.lowest_level())).min(BACKOFF.len() - 1);
         let (shortest, longest) = BACKOFF[level];
-        let limit = incident.max_pause_ms.min(self.failover_limit(incident.health, now));
+        let limit = incident
+            .max_pause_ms
+            .min(self.failover_limit(incident.health, now));
         let (shortest, longest) = if limit < longest.into() {
             // A shortened pause restarts the backoff, which would otherwise reach 30 s within a few probes.
             self.level = 1;
@@ -279,15 +294,27 @@ impl ThrottleState {
     fn failover_limit(&self, health: Health, now: u32) -> u32 {
         // Probing a server that is timing out adds to its queue. The extra load is negligible only if the client's
         // normal request rate is far higher than its probe rate.
-        let busy_interval = if health == Health::TimedOut { MIN_PROBE_MS } else { BUSY_INTERVAL_MS };
+        let busy_interval = if health == Health::TimedOut {
+            MIN_PROBE_MS
+        } else {
+            BUSY_INTERVAL_MS
+        };
         let interval = u32::from(self.interval_ms);
-        let was_busy =
-            (1..=busy_interval).contains(&interval) && now.wrapping_sub(self.last_success_at) < FAILOVER_MS;
-        if was_busy && health != Health::Overloaded { interval.max(MIN_PROBE_MS) } else { u32::MAX }
+        let was_busy = (1..=busy_interval).contains(&interval)
+            && now.wrapping_sub(self.last_success_at) < FAILOVER_MS;
+        if was_busy && health != Health::Overloaded {
+            interval.max(MIN_PROBE_MS)
+        } else {
+            u32::MAX
+        }
     }
 
     fn set_window(&mut self, window: u32) {
-        self.window = if window > MAX_WINDOW { 0 } else { window as u16 };
+        self.window = if window > MAX_WINDOW {
+            0
+        } else {
+            window as u16
+        };
     }
 
     fn count_in_flight(&self) -> u32 {
@@ -297,7 +324,8 @@ impl ThrottleState {
 
     /// Returns the counter for attempts that started at `time`, or `None` if they have expired.
     fn counter(&mut self, time: u32) -> Option<&mut u16> {
-        self.in_flight.get_mut(periods_between(time, self.updated_at) as usize)
+        self.in_flight
+            .get_mut(periods_between(time, self.updated_at) as usize)
     }
 
     /// Expires attempts that started three or more periods ago, and resets the window if the throttle has been idle.
@@ -327,7 +355,8 @@ impl Incident {
             // A server that was silent for a second may have seconds of work queued. A bus that timed out after 10 ms
             // does not.
             Health::TimedOut => {
-                let too_short = |(_, longest): &&(u16, u16)| u32::from(*longest) / 16 < self.duration_ms;
+                let too_short =
+                    |(_, longest): &&(u16, u16)| u32::from(*longest) / 16 < self.duration_ms;
                 TIMED_OUT_LEVEL.min(BACKOFF.iter().take_while(too_short).count() as u8)
             }
             Health::Healthy | Health::NoSignal | Health::Unreachable => 0,

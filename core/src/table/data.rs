@@ -141,7 +141,15 @@ impl Meta {
         flags: u8,
     ) -> Meta {
         let (verdict, errno) = (Verdict::from_bits(verdict), Errno::from_number(errno));
-        Meta { native, verdict, context, status, raised_as, errno, flags }
+        Meta {
+            native,
+            verdict,
+            context,
+            status,
+            raised_as,
+            errno,
+            flags,
+        }
     }
 }
 
@@ -156,10 +164,16 @@ impl Attributes {
     /// Copies the attributes out of the rows, so that a program can link them without the other columns.
     #[must_use]
     pub const fn column<const N: usize>(rows: &[Meta; N]) -> [Attributes; N] {
-        let mut column = [Attributes { errno: Meta::EMPTY.errno, closes: false }; N];
+        let mut column = [Attributes {
+            errno: Meta::EMPTY.errno,
+            closes: false,
+        }; N];
         let mut i = 0;
         while i < N {
-            column[i] = Attributes { errno: rows[i].errno, closes: rows[i].flags & CLOSES != 0 };
+            column[i] = Attributes {
+                errno: rows[i].errno,
+                closes: rows[i].flags & CLOSES != 0,
+            };
             i += 1;
         }
         column

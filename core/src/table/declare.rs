@@ -9,9 +9,23 @@ use crate::verdict::Verdict;
 
 /// Creates a base row.
 #[must_use]
-pub const fn row(native: i32, name: &'static str, verdict: Verdict, message: &'static str) -> RowDecl {
-    let meta = Meta { native, verdict, errno: verdict.kind().errno(), ..Meta::EMPTY };
-    RowDecl { meta, texts: [name, message, ""], aliases: &[] }
+pub const fn row(
+    native: i32,
+    name: &'static str,
+    verdict: Verdict,
+    message: &'static str,
+) -> RowDecl {
+    let meta = Meta {
+        native,
+        verdict,
+        errno: verdict.kind().errno(),
+        ..Meta::EMPTY
+    };
+    RowDecl {
+        meta,
+        texts: [name, message, ""],
+        aliases: &[],
+    }
 }
 
 macro_rules! setters {

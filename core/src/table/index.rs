@@ -100,7 +100,11 @@ impl Index {
     #[inline(always)]
     const fn in_dense(&self, native: i32) -> u32 {
         let index = self.dense_index(native);
-        let verdict = if index < self.dense.len() { self.dense[index] } else { UNKNOWN.bits() };
+        let verdict = if index < self.dense.len() {
+            self.dense[index]
+        } else {
+            UNKNOWN.bits()
+        };
         verdict | ((native & self.mask != native) as u32) << 31
     }
 
@@ -117,7 +121,9 @@ impl Index {
     const fn slot(&self, native: i32) -> Option<usize> {
         match &self.hash {
             Hash::None => None,
-            Hash::Multiply(factor, shift) => Some(((native as u32).wrapping_mul(*factor) >> *shift) as usize),
+            Hash::Multiply(factor, shift) => {
+                Some(((native as u32).wrapping_mul(*factor) >> *shift) as usize)
+            }
             Hash::Perfect(perfect) => Some(perfect.slot(native as u32 as u64)),
         }
     }
@@ -163,8 +169,12 @@ impl RowIndex {
     /// Returns the base row of a number.
     pub(crate) fn base(&self, native: i32) -> Option<u16> {
         let index = self.index;
-        let is_match =
-            |slot: &usize| index.sparse.get(*slot).is_some_and(|entry| residue(*entry, native) >> 32 == 0);
+        let is_match = |slot: &usize| {
+            index
+                .sparse
+                .get(*slot)
+                .is_some_and(|entry| residue(*entry, native) >> 32 == 0)
+        };
         let row = match index.slot(native).filter(is_match) {
             Some(slot) => self.sparse.get(slot),
             None if native & index.mask == native => self.dense.get(index.dense_index(native)),
@@ -175,7 +185,11 @@ impl RowIndex {
 
     /// Returns the variant of a number for a context if there is one, and otherwise its base row.
     pub(crate) fn find(&self, native: i32, context: u16) -> Option<u16> {
-        let variant = if context == 0 { None } else { self.variants.find(native, context) };
+        let variant = if context == 0 {
+            None
+        } else {
+            self.variants.find(native, context)
+        };
         match variant {
             Some((slot, _)) => self.variant_rows.get(slot).copied(),
             None => self.base(native),

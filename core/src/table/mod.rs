@@ -83,7 +83,11 @@ impl Table {
         let id = match &self.0.indexes {
             Some(indexes) => indexes.rows.find(native, context)?,
             None => {
-                let find = |context| self.0.declared.binary_search_by_key(&(native, context), RowDecl::key);
+                let find = |context| {
+                    self.0
+                        .declared
+                        .binary_search_by_key(&(native, context), RowDecl::key)
+                };
                 find(context).or_else(|_| find(0)).ok()? as u16
             }
         };
@@ -116,7 +120,11 @@ impl Table {
 
     #[cold]
     fn find_declared(&self, name: &[u8]) -> Option<u16> {
-        self.0.declared.iter().position(|row| row.is_named(name)).map(|id| id as u16)
+        self.0
+            .declared
+            .iter()
+            .position(|row| row.is_named(name))
+            .map(|id| id as u16)
     }
 
     /// Returns all base rows and variants, sorted by number and then by context.

@@ -54,8 +54,9 @@ impl NameIndex {
         let (start, names) = (slot.start as usize, self.names.bytes());
         let column = usize::from(start >= names.len());
         let start = start.wrapping_sub(names.len().wrapping_mul(column));
-        let candidate =
-            [&self.names, &self.aliases][column].bytes().get(start..start.wrapping_add(name.len()))?;
+        let candidate = [&self.names, &self.aliases][column]
+            .bytes()
+            .get(start..start.wrapping_add(name.len()))?;
         (candidate == name).then_some((slot.row, meta))
     }
 }
@@ -71,9 +72,14 @@ impl NameIndex {
 pub fn sum(name: &[u8], halvings: u32) -> u64 {
     let sum = if let (Some(first), Some(last)) = (name.first_chunk(), name.last_chunk()) {
         let middle = word_to(name, (name.len() - 8) / 2 + 8);
-        let ends = u64::from_le_bytes(*first).wrapping_add(u64::from_le_bytes(*last).rotate_left(43));
+        let ends =
+            u64::from_le_bytes(*first).wrapping_add(u64::from_le_bytes(*last).rotate_left(43));
         let sum = ends.wrapping_add(middle.rotate_left(21));
-        if halvings == 0 { sum } else { mix_samples(sum, name, halvings) }
+        if halvings == 0 {
+            sum
+        } else {
+            mix_samples(sum, name, halvings)
+        }
     } else if let (Some(first), Some(last)) = (name.first_chunk(), name.last_chunk()) {
         u64::from(u32::from_le_bytes(*first)) | u64::from(u32::from_le_bytes(*last)) << 32
     } else {
@@ -100,5 +106,7 @@ const MIX: u64 = 0x9e37_79b9_7f4a_7c15;
 /// Reads the 8 bytes before offset `end`, which must be in range.
 #[inline(always)]
 fn word_to(name: &[u8], end: usize) -> u64 {
-    name.get(..end).and_then(<[u8]>::last_chunk).map_or(0, |bytes| u64::from_le_bytes(*bytes))
+    name.get(..end)
+        .and_then(<[u8]>::last_chunk)
+        .map_or(0, |bytes| u64::from_le_bytes(*bytes))
 }

@@ -20,7 +20,12 @@ impl Row {
     fn string(&self, column: Column) -> &'static str {
         match self.table.strings(column).get(self.id as usize) {
             Some(string) => string,
-            None => self.table.0.declared.get(self.id as usize).map_or("", |row| row.texts[column as usize]),
+            None => self
+                .table
+                .0
+                .declared
+                .get(self.id as usize)
+                .map_or("", |row| row.texts[column as usize]),
         }
     }
 
@@ -91,8 +96,16 @@ impl Row {
 
     /// Returns the alternative names of the code.
     pub fn aliases(&self) -> impl Iterator<Item = &'static str> + Clone {
-        let declared = self.table.0.declared.get(self.id as usize).map_or(&[][..], |row| row.aliases);
-        declared.iter().copied().chain(self.aliases_with_nul().map(super::strings::without_nul))
+        let declared = self
+            .table
+            .0
+            .declared
+            .get(self.id as usize)
+            .map_or(&[][..], |row| row.aliases);
+        declared
+            .iter()
+            .copied()
+            .chain(self.aliases_with_nul().map(super::strings::without_nul))
     }
 
     /// Returns the aliases with NUL terminators, for C.
@@ -101,7 +114,8 @@ impl Row {
         let Row { table, id } = *self;
         table.0.indexes.iter().flat_map(move |indexes| {
             let (aliases, rows) = (&indexes.names.aliases, indexes.names.alias_rows);
-            let range = rows.partition_point(|row| *row < id)..rows.partition_point(|row| *row <= id);
+            let range =
+                rows.partition_point(|row| *row < id)..rows.partition_point(|row| *row <= id);
             range.map(|alias| aliases.with_nul(alias))
         })
     }
@@ -144,7 +158,10 @@ impl Row {
     }
 
     fn sibling(&self, id: u16) -> Option<Row> {
-        (id != NONE).then_some(Row { table: self.table, id })
+        (id != NONE).then_some(Row {
+            table: self.table,
+            id,
+        })
     }
 
     /// Returns the exception class that the system's client raises for this code.

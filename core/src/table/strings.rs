@@ -59,7 +59,8 @@ impl Strings {
     fn slice(&self, i: usize, trim: usize) -> Option<&'static str> {
         // Reading the later offset first lets the compiler drop the second bounds check.
         let (next, start) = (self.starts.get(i + 1)?, self.starts.get(i)?);
-        self.text.get(*start as usize..(*next as usize).wrapping_sub(trim))
+        self.text
+            .get(*start as usize..(*next as usize).wrapping_sub(trim))
     }
 }
 

@@ -15,7 +15,11 @@ impl TextRow {
     /// Creates an entry. This is called by generated code.
     #[must_use]
     pub const fn new(native: i32, context: u16, start: u16) -> TextRow {
-        TextRow { native, context, start }
+        TextRow {
+            native,
+            context,
+            start,
+        }
     }
 }
 
@@ -30,7 +34,10 @@ pub struct Texts {
 impl Texts {
     /// Returns the row whose pattern matches best; see [`Domain::by_pattern`](crate::Domain::by_pattern).
     pub(crate) fn find(&self, native: Option<i32>, text: &[u8]) -> Option<TextRow> {
-        let rows = self.rows.iter().filter(|row| native.is_none_or(|native| native == row.native));
+        let rows = self
+            .rows
+            .iter()
+            .filter(|row| native.is_none_or(|native| native == row.native));
         let candidates = rows.map(|row| {
             let rest = self.bytes.get(row.start.into()..).unwrap_or(&[]);
             (pattern::split_at_byte(rest, 0).0, *row)

@@ -20,7 +20,12 @@ impl Node {
     /// Creates a node. This is called by generated code.
     #[must_use]
     pub const fn new(parent: u16, second_parent: u16, first: u16, last: u16) -> Node {
-        Node { parent, second_parent, first, last }
+        Node {
+            parent,
+            second_parent,
+            first,
+            last,
+        }
     }
 }
 

@@ -16,7 +16,11 @@ impl Variant {
     /// Creates a slot. This is called by generated code.
     #[must_use]
     pub const fn new(native: i32, context: u16, verdict: u32) -> Variant {
-        Variant { native, verdict, context }
+        Variant {
+            native,
+            verdict,
+            context,
+        }
     }
 
     /// Combines a number and a context into a hash key.
@@ -36,7 +40,10 @@ pub struct Variants {
 
 impl Variants {
     /// The table for a domain that has no variants.
-    pub const EMPTY: Variants = Variants { perfect: Perfect::EMPTY, slots: &[] };
+    pub const EMPTY: Variants = Variants {
+        perfect: Perfect::EMPTY,
+        slots: &[],
+    };
 
     /// Returns the slot and the verdict of the variant with exactly this number and context.
     pub(crate) fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {

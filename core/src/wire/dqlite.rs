@@ -41,7 +41,11 @@ fn decode(bytes: &[u8], context: u16) -> Result<Decoded<'_>, Decoded<'_>> {
     let mut input = Bytes::new(bytes);
     let words = u32::from_le_bytes(input.array()?);
     let [kind, schema, _, _] = input.array()?;
-    let body = input.take((words as usize).checked_mul(8).ok_or(Decoded::Malformed(0))?)?;
+    let body = input.take(
+        (words as usize)
+            .checked_mul(8)
+            .ok_or(Decoded::Malformed(0))?,
+    )?;
     if kind != 0 {
         return Ok(Decoded::NotAnError(input.at));
     }
@@ -59,9 +63,13 @@ fn decode(bytes: &[u8], context: u16) -> Result<Decoded<'_>, Decoded<'_>> {
     };
     let word = body.get(8 * code_at..).and_then(|rest| rest.first_chunk());
     let value = word.map_or(u64::MAX, |word| u64::from_le_bytes(*word));
-    let Ok(native) = i32::try_from(value) else { return Err(Decoded::Malformed(8 + 8 * code_at)) };
+    let Ok(native) = i32::try_from(value) else {
+        return Err(Decoded::Malformed(8 + 8 * code_at));
+    };
     let text = body.get(8 * (code_at + 1)..).unwrap_or(&[]);
-    let Some(end) = text.iter().position(|b| *b == 0) else { return Err(Decoded::Malformed(input.at)) };
+    let Some(end) = text.iter().position(|b| *b == 0) else {
+        return Err(Decoded::Malformed(input.at));
+    };
     let text = text.get(..end).unwrap_or(&[]);
     let code = dqlite::failure(native, text, context);
     let mut failure = Failure::new(code, text, input.at);

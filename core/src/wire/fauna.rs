@@ -82,7 +82,11 @@ pub fn event(bytes: &[u8]) -> Decoded<'_> {
 
 /// Returns a failure that has no code string.
 fn plain(status: u16, message: &[u8], length: usize) -> Failure<'_> {
-    Failure::new(Code::new(Domain::FAUNA, 0).in_context(status), message, length)
+    Failure::new(
+        Code::new(Domain::FAUNA, 0).in_context(status),
+        message,
+        length,
+    )
 }
 
 /// Decodes an error object or string.
@@ -91,11 +95,14 @@ fn failure(error: &[u8], status: u16, length: usize) -> Failure<'_> {
         return plain(status, text, length);
     }
     let text = |name| json::member(error, name).and_then(json::string);
-    let in_extensions =
-        || json::member(error, "extensions").and_then(|more| json::string(json::member(more, "code")?));
+    let in_extensions = || {
+        json::member(error, "extensions").and_then(|more| json::string(json::member(more, "code")?))
+    };
     let name = text("code").or_else(in_extensions).unwrap_or(&[]);
     let native = fauna::DOMAIN.by_code_name(name).map_or(0, Code::native);
-    let message = text("message").or_else(|| text("description")).unwrap_or(&[]);
+    let message = text("message")
+        .or_else(|| text("description"))
+        .unwrap_or(&[]);
     let code = Code::new(Domain::FAUNA, native).in_context(status);
     let mut failure = Failure::new(code, message, length);
     failure.detail = error;

@@ -81,9 +81,11 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 pub fn item(message: &[u8], code_field: CodeField) -> Decoded<'_> {
     match inside(code_and_text(message, code_field as u64), 0, message.len()) {
         Ok((None | Some(0), _)) => Decoded::NotAnError(message.len()),
-        Ok((Some(code), text)) => {
-            Decoded::Failed(Failure::new(Code::new(Domain::FLUSS, code), text, message.len()))
-        }
+        Ok((Some(code), text)) => Decoded::Failed(Failure::new(
+            Code::new(Domain::FLUSS, code),
+            text,
+            message.len(),
+        )),
         Err(malformed) => malformed,
     }
 }

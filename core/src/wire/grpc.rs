@@ -28,14 +28,22 @@ use crate::generated::grpc;
 #[must_use]
 pub fn trailers(lines: &[u8]) -> Decoded<'_> {
     let length = lines.len();
-    let Some(status) = header(lines, b"grpc-status") else { return Decoded::Malformed(length) };
-    let number = core::str::from_utf8(status).ok().and_then(|status| status.parse().ok());
+    let Some(status) = header(lines, b"grpc-status") else {
+        return Decoded::Malformed(length);
+    };
+    let number = core::str::from_utf8(status)
+        .ok()
+        .and_then(|status| status.parse().ok());
     let native = number.unwrap_or(grpc::UNKNOWN);
     if native == grpc::OK {
         return Decoded::NotAnError(length);
     }
     let message = header(lines, b"grpc-message").unwrap_or(&[]);
-    let known = if message.is_empty() { None } else { grpc::DOMAIN.by_pattern(Some(native), message) };
+    let known = if message.is_empty() {
+        None
+    } else {
+        grpc::DOMAIN.by_pattern(Some(native), message)
+    };
     let code = known.unwrap_or(Code::new(Domain::GRPC, native));
     let mut failure = Failure::new(code, message, length);
     failure.detail = lines;
@@ -85,7 +93,11 @@ fn frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 pub fn percent_decode(message: &[u8]) -> impl Iterator<Item = u8> + Clone + '_ {
     let mut rest = message;
     core::iter::from_fn(move || {
-        let digit = |byte: u8| char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok());
+        let digit = |byte: u8| {
+            char::from(byte)
+                .to_digit(16)
+                .and_then(|digit| u8::try_from(digit).ok())
+        };
         if let [b'%', high, low, tail @ ..] = rest {
             if let (Some(high), Some(low)) = (digit(*high), digit(*low)) {
                 rest = tail;

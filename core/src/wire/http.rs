@@ -31,23 +31,34 @@ pub fn response(bytes: &[u8]) -> Decoded<'_> {
     if let Some(at) = bytes.iter().zip(NAME).position(|(a, b)| a != b) {
         return Decoded::Malformed(at);
     }
-    let Some((length, lines)) = head(bytes) else { return Decoded::Incomplete(1) };
+    let Some((length, lines)) = head(bytes) else {
+        return Decoded::Incomplete(1);
+    };
     let first_end = bytes.iter().position(|b| *b == b'\n').unwrap_or(0);
-    let line = bytes.get(NAME.len()..first_end).unwrap_or(&[]).trim_ascii_end();
-    let version = line.iter().take_while(|b| b.is_ascii_digit() || **b == b'.').count();
+    let line = bytes
+        .get(NAME.len()..first_end)
+        .unwrap_or(&[])
+        .trim_ascii_end();
+    let version = line
+        .iter()
+        .take_while(|b| b.is_ascii_digit() || **b == b'.')
+        .count();
     let (version, rest) = line.split_at_checked(version).unwrap_or((line, &[]));
     let digits = rest.trim_ascii_start();
     let at = first_end - (first_end - NAME.len() - version.len()).min(first_end);
     if version.is_empty() || digits.len() == rest.len() {
         return Decoded::Malformed(at);
     }
-    let (Some(&[a @ b'1'..=b'9', b, c]), None | Some(b' ')) = (digits.get(..3), digits.get(3)) else {
+    let (Some(&[a @ b'1'..=b'9', b, c]), None | Some(b' ')) = (digits.get(..3), digits.get(3))
+    else {
         return Decoded::Malformed(at);
     };
     if !b.is_ascii_digit() || !c.is_ascii_digit() {
         return Decoded::Malformed(at);
     }
-    let number = [a, b, c].iter().fold(0, |number, digit| 10 * number + i32::from(digit - b'0'));
+    let number = [a, b, c]
+        .iter()
+        .fold(0, |number, digit| 10 * number + i32::from(digit - b'0'));
     let code = Code::new(Domain::HTTP, number);
     if code.verdict().kind() == crate::Kind::OK {
         return Decoded::NotAnError(length);
@@ -56,7 +67,9 @@ pub fn response(bytes: &[u8]) -> Decoded<'_> {
     failure.detail = lines;
     let connection = header(lines, b"connection").unwrap_or(&[]);
     let has_option = |word: &[u8]| {
-        connection.split(|b| *b == b',').any(|option| option.trim_ascii().eq_ignore_ascii_case(word))
+        connection
+            .split(|b| *b == b',')
+            .any(|option| option.trim_ascii().eq_ignore_ascii_case(word))
     };
     failure.closes |= has_option(b"close") || version == b"1.0" && !has_option(b"keep-alive");
     Decoded::Failed(failure)

@@ -72,7 +72,10 @@ struct Scan<'a> {
 
 impl<'a> Scan<'a> {
     fn peek(&self) -> Result<u8, Decoded<'a>> {
-        self.text.get(self.at).copied().ok_or(Decoded::Incomplete(1))
+        self.text
+            .get(self.at)
+            .copied()
+            .ok_or(Decoded::Incomplete(1))
     }
 
     fn skip_whitespace(&mut self) {
@@ -197,7 +200,10 @@ pub(crate) fn whole(text: &[u8]) -> Result<&[u8], Decoded<'_>> {
 /// ```
 #[must_use]
 pub fn member<'a>(object: &'a [u8], name: &str) -> Option<&'a [u8]> {
-    let mut scan = Scan { text: object, at: 0 };
+    let mut scan = Scan {
+        text: object,
+        at: 0,
+    };
     scan.skip_whitespace();
     scan.literal(b"{").ok()?;
     let mut found = None;
@@ -206,7 +212,9 @@ pub fn member<'a>(object: &'a [u8], name: &str) -> Option<&'a [u8]> {
         let Ok(key) = scan.key() else { return found };
         scan.skip_whitespace();
         let start = scan.at;
-        let Ok(end) = value(object, start) else { return found };
+        let Ok(end) = value(object, start) else {
+            return found;
+        };
         if key == name.as_bytes() {
             found = object.get(start..end);
         }

@@ -79,7 +79,13 @@ impl<'a> Failure<'a> {
     #[inline]
     #[must_use]
     pub fn new(code: Code, message: &'a [u8], length: usize) -> Failure<'a> {
-        Failure { code, message, detail: &[], closes: code.closes(), length }
+        Failure {
+            code,
+            message,
+            detail: &[],
+            closes: code.closes(),
+            length,
+        }
     }
 }
 
@@ -94,6 +100,8 @@ impl<'a> Failure<'a> {
 pub fn header<'a>(lines: &'a [u8], name: &[u8]) -> Option<&'a [u8]> {
     lines.split(|b| *b == b'\n').find_map(|line| {
         let (key, value) = line.split_at_checked(line.iter().position(|b| *b == b':')?)?;
-        key.trim_ascii().eq_ignore_ascii_case(name).then(|| value.get(1..).unwrap_or(&[]).trim_ascii())
+        key.trim_ascii()
+            .eq_ignore_ascii_case(name)
+            .then(|| value.get(1..).unwrap_or(&[]).trim_ascii())
     })
 }

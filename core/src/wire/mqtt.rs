@@ -36,7 +36,11 @@ fn read(bytes: &[u8], version: u8) -> Result<Decoded<'_>, Decoded<'_>> {
     // The flags must be 2 for PUBREL and 0 for all other types except PUBLISH, which may have any flags. Type 0 is
     // reserved, and only clients send CONNECT, SUBSCRIBE, UNSUBSCRIBE and PINGREQ packets.
     let flags = first & 15;
-    let flags_are_valid = if kind == 6 { flags == 2 } else { kind == 3 || flags == 0 };
+    let flags_are_valid = if kind == 6 {
+        flags == 2
+    } else {
+        kind == 3 || flags == 0
+    };
     if !flags_are_valid || matches!(kind, 0 | 1 | 8 | 10 | 12) {
         return Err(Decoded::Malformed(0));
     }
@@ -80,8 +84,16 @@ fn reason(kind: u8, body: &[u8], version: u8) -> Result<Option<Reason<'_>>, Deco
         // CONNACK: flags, then the code. In 3.1.1, nothing follows.
         2 => {
             let [_, code] = input.array()?;
-            let message = if is_v5 && input.left() > 0 { reason_string(&mut input)? } else { &[] };
-            Ok((code != 0).then_some(Reason { code, message, detail: &[] }))
+            let message = if is_v5 && input.left() > 0 {
+                reason_string(&mut input)?
+            } else {
+                &[]
+            };
+            Ok((code != 0).then_some(Reason {
+                code,
+                message,
+                detail: &[],
+            }))
         }
         // PUBACK, PUBREC, PUBREL, PUBCOMP: the packet ID, then an optional code and optional properties.
         4..=7 => {
@@ -91,10 +103,18 @@ fn reason(kind: u8, body: &[u8], version: u8) -> Result<Option<Reason<'_>>, Deco
         // SUBACK and UNSUBACK: the packet ID, then a code for each topic filter.
         9 | 11 => {
             input.take(2)?;
-            let message = if is_v5 { reason_string(&mut input)? } else { &[] };
+            let message = if is_v5 {
+                reason_string(&mut input)?
+            } else {
+                &[]
+            };
             let codes = input.rest();
             let code = codes.iter().copied().find(|code| *code >= 0x80);
-            Ok(code.map(|code| Reason { code, message, detail: codes }))
+            Ok(code.map(|code| Reason {
+                code,
+                message,
+                detail: codes,
+            }))
         }
         14 => optional_reason(&mut input, is_v5),
         _ => Ok(None),
@@ -102,13 +122,24 @@ fn reason(kind: u8, body: &[u8], version: u8) -> Result<Option<Reason<'_>>, Deco
 }
 
 /// Reads an optional code and its optional properties.
-fn optional_reason<'a>(input: &mut Bytes<'a>, is_v5: bool) -> Result<Option<Reason<'a>>, Decoded<'a>> {
+fn optional_reason<'a>(
+    input: &mut Bytes<'a>,
+    is_v5: bool,
+) -> Result<Option<Reason<'a>>, Decoded<'a>> {
     if !is_v5 || input.left() == 0 {
         return Ok(None);
     }
     let code = input.u8()?;
-    let message = if input.left() > 0 { reason_string(input)? } else { &[] };
-    Ok((code >= 0x80).then_some(Reason { code, message, detail: &[] }))
+    let message = if input.left() > 0 {
+        reason_string(input)?
+    } else {
+        &[]
+    };
+    Ok((code >= 0x80).then_some(Reason {
+        code,
+        message,
+        detail: &[],
+    }))
 }
 
 /// Reads the properties, and returns the reason string or an empty slice.

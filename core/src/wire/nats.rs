@@ -23,13 +23,23 @@ use crate::generated::{jetstream, nats_err, nats_micro, nats_status};
 /// ```
 #[must_use]
 pub fn line(bytes: &[u8]) -> Decoded<'_> {
-    let Some(end) = bytes.iter().position(|b| *b == b'\n') else { return Decoded::Incomplete(1) };
+    let Some(end) = bytes.iter().position(|b| *b == b'\n') else {
+        return Decoded::Incomplete(1);
+    };
     let length = end + 1;
     let Some(text) = nats_err::text(bytes.get(..end).unwrap_or(&[])) else {
         return Decoded::NotAnError(length);
     };
-    let known = if text.is_empty() { None } else { Domain::NATS_ERR.by_pattern(None, text) };
-    let mut failure = Failure::new(known.unwrap_or(Code::new(Domain::NATS_ERR, 0)), text, length);
+    let known = if text.is_empty() {
+        None
+    } else {
+        Domain::NATS_ERR.by_pattern(None, text)
+    };
+    let mut failure = Failure::new(
+        known.unwrap_or(Code::new(Domain::NATS_ERR, 0)),
+        text,
+        length,
+    );
     failure.closes |= known.is_none();
     Decoded::Failed(failure)
 }
@@ -54,20 +64,31 @@ pub fn headers(bytes: &[u8]) -> Decoded<'_> {
     if let Some(at) = bytes.iter().zip(VERSION).position(|(a, b)| a != b) {
         return Decoded::Malformed(at);
     }
-    let Some(end) = bytes.windows(4).position(|w| w == b"\r\n\r\n") else { return Decoded::Incomplete(1) };
+    let Some(end) = bytes.windows(4).position(|w| w == b"\r\n\r\n") else {
+        return Decoded::Incomplete(1);
+    };
     let length = end + 4;
     let block = bytes.get(VERSION.len()..end + 2).unwrap_or(&[]);
-    let line_end = block.windows(2).position(|w| w == b"\r\n").unwrap_or(block.len());
+    let line_end = block
+        .windows(2)
+        .position(|w| w == b"\r\n")
+        .unwrap_or(block.len());
     let (first, lines) = block.split_at_checked(line_end).unwrap_or((block, &[]));
     let lines = lines.strip_prefix(b"\r\n").unwrap_or(lines);
     let first = first.trim_ascii();
     if first.is_empty() {
         return service(lines, length);
     }
-    let status = first.get(..3).filter(|digits| digits.iter().all(u8::is_ascii_digit));
+    let status = first
+        .get(..3)
+        .filter(|digits| digits.iter().all(u8::is_ascii_digit));
     let next = first.get(3).copied().unwrap_or(b' ');
-    let (Some(&[a, b, c]), b' ') = (status, next) else { return Decoded::Malformed(VERSION.len()) };
-    let number = [a, b, c].iter().fold(0, |n, digit| 10 * n + i32::from(digit - b'0'));
+    let (Some(&[a, b, c]), b' ') = (status, next) else {
+        return Decoded::Malformed(VERSION.len());
+    };
+    let number = [a, b, c]
+        .iter()
+        .fold(0, |n, digit| 10 * n + i32::from(digit - b'0'));
     let description = first.get(3..).unwrap_or(&[]).trim_ascii();
     let known = nats_status::DOMAIN.by_pattern(Some(number), description);
     let code = known.unwrap_or(Code::new(Domain::NATS_STATUS, number));
@@ -86,7 +107,9 @@ fn service(lines: &[u8], length: usize) -> Decoded<'_> {
     if text.is_none() && code_text.is_none() {
         return Decoded::NotAnError(length);
     }
-    let name = code_text.and_then(|code| core::str::from_utf8(code).ok()).unwrap_or("");
+    let name = code_text
+        .and_then(|code| core::str::from_utf8(code).ok())
+        .unwrap_or("");
     let code = match (nats_micro::DOMAIN.by_code_name(name), name.parse()) {
         (Some(code), _) => code,
         (None, Ok(number @ 400..=599)) => Code::new(Domain::NATS_MICRO, number),
@@ -131,8 +154,12 @@ pub fn jetstream(body: &[u8]) -> Decoded<'_> {
         None | Some(b"null") => return Decoded::NotAnError(body.len()),
         Some(error) => error,
     };
-    let http = number(error, "code").and_then(|code| u16::try_from(code).ok()).unwrap_or(0);
-    let native = number(error, "err_code").and_then(|code| i32::try_from(code).ok()).unwrap_or(0);
+    let http = number(error, "code")
+        .and_then(|code| u16::try_from(code).ok())
+        .unwrap_or(0);
+    let native = number(error, "err_code")
+        .and_then(|code| i32::try_from(code).ok())
+        .unwrap_or(0);
     let described = json::member(error, "description").and_then(json::string);
     let text = described.or_else(|| json::string(error)).unwrap_or(&[]);
     let known = if text.is_empty() {
@@ -152,7 +179,9 @@ pub fn jetstream(body: &[u8]) -> Decoded<'_> {
 
 /// Returns whether an object that has no `error` member is itself an error object.
 fn is_bare_error(object: &[u8]) -> bool {
-    let described = json::member(object, "description").and_then(json::string).is_some();
+    let described = json::member(object, "description")
+        .and_then(json::string)
+        .is_some();
     number(object, "err_code").is_some_and(|code| code != 0)
         || described && number(object, "code").is_some_and(|code| code >= 400)
 }

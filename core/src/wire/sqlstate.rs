@@ -59,7 +59,11 @@ pub fn commit(bytes: &[u8]) -> Decoded<'_> {
     match whole(bytes) {
         Ok((b'C', body @ b"ROLLBACK\0")) => {
             let code = Code::new(Domain::SQLSTATE, IN_FAILED_SQL_TRANSACTION).in_context(AT_COMMIT);
-            Decoded::Failed(Failure::new(code, body.strip_suffix(b"\0").unwrap_or(body), HEAD + body.len()))
+            Decoded::Failed(Failure::new(
+                code,
+                body.strip_suffix(b"\0").unwrap_or(body),
+                HEAD + body.len(),
+            ))
         }
         _ => message(bytes),
     }
@@ -104,7 +108,11 @@ fn response(notice: bool, body: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
         if inside(at.u8(), HEAD, body.len())? == 0 {
             break;
         }
-        let text = at.rest().iter().position(|b| *b == 0).ok_or(Decoded::Malformed(HEAD + body.len()))?;
+        let text = at
+            .rest()
+            .iter()
+            .position(|b| *b == 0)
+            .ok_or(Decoded::Malformed(HEAD + body.len()))?;
         inside(at.take(text + 1), HEAD, body.len())?;
     }
     if at.left() > 0 {

@@ -43,7 +43,9 @@ fn read(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
         return Err(Decoded::Malformed(3));
     }
     let body = input.take(size)?;
-    let (ALERT, &[level, description]) = (kind, body) else { return Ok(Decoded::NotAnError(input.at)) };
+    let (ALERT, &[level, description]) = (kind, body) else {
+        return Ok(Decoded::NotAnError(input.at));
+    };
     if !(1..=2).contains(&level) {
         return Err(Decoded::Malformed(5));
     }

@@ -53,7 +53,13 @@ fn code(err: i32) -> Code {
 pub fn reply(bytes: &[u8]) -> Decoded<'_> {
     header(bytes).map_or_else(
         |stopped| stopped,
-        |Header { xid, zxid, err, body, length }| {
+        |Header {
+             xid,
+             zxid,
+             err,
+             body,
+             length,
+         }| {
             if err == OK {
                 return Decoded::NotAnError(length);
             }
@@ -83,7 +89,13 @@ fn header(bytes: &[u8]) -> Result<Header<'_>, Decoded<'_>> {
     let xid = header.i32_be()?;
     let zxid = header.i64_be()?;
     let err = header.i32_be()?;
-    Ok(Header { xid, zxid, err, body: frame.get(16..).unwrap_or(&[]), length })
+    Ok(Header {
+        xid,
+        zxid,
+        err,
+        body: frame.get(16..).unwrap_or(&[]),
+        length,
+    })
 }
 
 /// Decodes the reply to a connect request, which has no error field.
@@ -142,7 +154,9 @@ pub fn multi_read(bytes: &[u8]) -> Decoded<'_> {
 }
 
 fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<'_>> {
-    let Header { err, body, length, .. } = header(bytes)?;
+    let Header {
+        err, body, length, ..
+    } = header(bytes)?;
     if err != OK {
         return Ok(reply(bytes));
     }
@@ -150,7 +164,9 @@ fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<
     let mut iter = results(body, transaction);
     for result in iter.by_ref() {
         let side_effect = transaction && matches!(result.code.native(), OK | RUNTIME_INCONSISTENCY);
-        if result.failed && (found.is_none_or(|(_, was_side_effect)| was_side_effect && !side_effect)) {
+        if result.failed
+            && (found.is_none_or(|(_, was_side_effect)| was_side_effect && !side_effect))
+        {
             found = Some((result.code, side_effect));
         }
     }
@@ -182,7 +198,11 @@ pub struct OpResult {
 /// It stops at the end marker or at the first invalid byte.
 #[must_use]
 pub fn results(body: &[u8], transaction: bool) -> Results<'_> {
-    Results { input: Bytes::new(body), transaction, ended: false }
+    Results {
+        input: Bytes::new(body),
+        transaction,
+        ended: false,
+    }
 }
 
 /// An iterator over the results of a multi, created by [`results`].
@@ -217,9 +237,16 @@ impl<'a> Results<'a> {
             return None;
         }
         if op == -1 {
-            let err = if input.i32_be().ok()? == err { err } else { return None };
+            let err = if input.i32_be().ok()? == err {
+                err
+            } else {
+                return None;
+            };
             let code = code(err).in_context(if self.transaction { IN_MULTI } else { 0 });
-            return Some(OpResult { code, failed: !code.verdict().is_ok() });
+            return Some(OpResult {
+                code,
+                failed: !code.verdict().is_ok(),
+            });
         }
         const STAT: usize = 68;
         match op {
@@ -241,14 +268,20 @@ impl<'a> Results<'a> {
             }
             _ => return None,
         }
-        Some(OpResult { code: code(OK), failed: false })
+        Some(OpResult {
+            code: code(OK),
+            failed: false,
+        })
     }
 }
 
 /// Skips a string or buffer, which consists of a length (-1 for null) followed by its bytes.
 fn skip_buffer(input: &mut Bytes<'_>) -> Option<()> {
     let length = input.i32_be().ok()?;
-    input.take(usize::try_from(length).unwrap_or(0)).ok().map(|_| ())
+    input
+        .take(usize::try_from(length).unwrap_or(0))
+        .ok()
+        .map(|_| ())
 }
 
 impl Iterator for Results<'_> {

@@ -36,7 +36,10 @@ static SCENARIO: Mutex<Cell<Scenario>> = Mutex::new(Cell::new(Scenario::First));
 
 /// Returns the scenario and the milliseconds since boot.
 fn state() -> (Scenario, u64) {
-    (critical_section::with(|cs| SCENARIO.borrow(cs).get()), Instant::now().as_millis())
+    (
+        critical_section::with(|cs| SCENARIO.borrow(cs).get()),
+        Instant::now().as_millis(),
+    )
 }
 
 pub struct Board {
@@ -73,7 +76,12 @@ pub fn init() -> Board {
     core.SYST.clear_current();
     core.SYST.enable_interrupt();
     core.SYST.enable_counter();
-    Board { i2c: I2c, modem: Modem, flash, was_reset }
+    Board {
+        i2c: I2c,
+        modem: Modem,
+        flash,
+        was_reset,
+    }
 }
 
 /// Emulates a reset-cause register using a word of RAM, which is zero when QEMU starts.
@@ -90,7 +98,11 @@ fn take_reset_flag() -> bool {
 }
 
 pub fn motor_milliamps() -> u32 {
-    if let (Scenario::First, 200..300) = state() { 2400 } else { 800 }
+    if let (Scenario::First, 200..300) = state() {
+        2400
+    } else {
+        800
+    }
 }
 
 /// An I2C bus with a level sensor.
@@ -174,7 +186,10 @@ unsafe fn DefaultHandler(_irq: i16) {
     critical_section::with(|cs| {
         let millis = CLOCK.millis.borrow(cs);
         millis.set(millis.get() + 1);
-        CLOCK.timers.borrow_ref_mut(cs).next_expiration(millis.get());
+        CLOCK
+            .timers
+            .borrow_ref_mut(cs)
+            .next_expiration(millis.get());
     });
     if state().1 >= 2500 {
         semihosting::process::exit(0); // simulates a power cut: QEMU exits without warning and RAM is lost
@@ -235,13 +250,19 @@ impl Flash {
         if let Ok(file) = options.read(true).write(true).open(c"flash.bin") {
             return (Flash(file), false);
         }
-        let mut file = options.create(true).truncate(true).open(c"flash.bin").unwrap();
+        let mut file = options
+            .create(true)
+            .truncate(true)
+            .open(c"flash.bin")
+            .unwrap();
         (0..Flash::SIZE / 64).for_each(|_| file.write_all(&[0xff; 64]).unwrap());
         (Flash(file), true)
     }
 
     fn at(&mut self, offset: u32) -> Result<&mut File, NorFlashErrorKind> {
-        self.0.seek(SeekFrom::Start(offset.into())).map_err(failed)?;
+        self.0
+            .seek(SeekFrom::Start(offset.into()))
+            .map_err(failed)?;
         Ok(&mut self.0)
     }
 }
@@ -272,7 +293,10 @@ impl nor_flash::NorFlash for Flash {
 
     async fn erase(&mut self, from: u32, to: u32) -> Result<(), Self::Error> {
         let file = self.at(from)?;
-        (from..to).step_by(64).try_for_each(|_| file.write_all(&[0xff; 64])).map_err(failed)
+        (from..to)
+            .step_by(64)
+            .try_for_each(|_| file.write_all(&[0xff; 64]))
+            .map_err(failed)
     }
 
     /// As with real NOR flash, a write can only clear bits.
@@ -280,7 +304,9 @@ impl nor_flash::NorFlash for Flash {
         for (offset, byte) in (offset..).zip(bytes) {
             let mut old = [0];
             self.at(offset)?.read_exact(&mut old).map_err(failed)?;
-            self.at(offset)?.write_all(&[old[0] & byte]).map_err(failed)?;
+            self.at(offset)?
+                .write_all(&[old[0] & byte])
+                .map_err(failed)?;
         }
         Ok(())
     }

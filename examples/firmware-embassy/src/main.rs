@@ -16,7 +16,11 @@ use embedded_io::Write;
 const VERSION: u32 = 7;
 const SPEED_BY_LEVEL: [u8; 4] = [0, 40, 80, 100];
 
-derrno::journal!(JOURNAL, slots = 16, clock = || Instant::now().as_millis() as u32);
+derrno::journal!(
+    JOURNAL,
+    slots = 16,
+    clock = || Instant::now().as_millis() as u32
+);
 derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 
 #[derive(derrno::ToCode)]
@@ -46,7 +50,10 @@ async fn control(mut i2c: board::I2c) {
         let mut level = [0];
         let read = async || i2c.read(0x48, &mut level).await.log_err();
         let clock = DelayClock::new(Delay, || Instant::now().as_millis(), board::SERIAL_NUMBER);
-        match Retry::new(timeout, derrno::Situation::IDEMPOTENT).run_async_mut(clock, read).await {
+        match Retry::new(timeout, derrno::Situation::IDEMPOTENT)
+            .run_async_mut(clock, read)
+            .await
+        {
             Ok(()) if level == [0] => derrno::log!(PumpError::DryRun),
             Ok(()) => defmt::info!("speed {}%", SPEED_BY_LEVEL[usize::from(level[0])]), // a bug: no range check
             Err(error) => defmt::warn!("the sensor failed: {}", error.code),
@@ -56,9 +63,23 @@ async fn control(mut i2c: board::I2c) {
 
 #[embassy_executor::main]
 async fn main(spawner: embassy_executor::Spawner) {
-    let board::Board { i2c, mut modem, flash, was_reset } = board::init();
-    JOURNAL.log_boot(if was_reset { ResetReason::Software } else { ResetReason::PowerOn }, VERSION);
-    let mut store = Store::open(flash, 0..board::Flash::SIZE, &JOURNAL).await.unwrap();
+    let board::Board {
+        i2c,
+        mut modem,
+        flash,
+        was_reset,
+    } = board::init();
+    JOURNAL.log_boot(
+        if was_reset {
+            ResetReason::Software
+        } else {
+            ResetReason::PowerOn
+        },
+        VERSION,
+    );
+    let mut store = Store::open(flash, 0..board::Flash::SIZE, &JOURNAL)
+        .await
+        .unwrap();
     spawner.spawn(control(i2c).unwrap());
     loop {
         Timer::after_secs(1).await;

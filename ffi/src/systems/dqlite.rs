@@ -58,5 +58,9 @@ pub unsafe extern "C" fn derrno_decode_dqlite(
     out_size: usize,
 ) -> c_int {
     // SAFETY: the caller upholds the safety contract of `decode`.
-    unsafe { decode(data, len, out, out_size, |data| wire::dqlite::message(data, context.number)) }
+    unsafe {
+        decode(data, len, out, out_size, |data| {
+            wire::dqlite::message(data, context.number)
+        })
+    }
 }

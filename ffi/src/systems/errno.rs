@@ -11,5 +11,7 @@ use crate::code::derrno_code;
 /// domain 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
-    gai::code(Platform::CURRENT, rc).unwrap_or(Code::new(Domain::new(0), rc)).into()
+    gai::code(Platform::CURRENT, rc)
+        .unwrap_or(Code::new(Domain::new(0), rc))
+        .into()
 }

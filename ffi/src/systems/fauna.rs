@@ -21,12 +21,12 @@ pub unsafe extern "C" fn derrno_decode_fauna(
 ) -> c_int {
     // SAFETY: the caller upholds the safety contract of `decode`.
     unsafe {
-        decode(
-            data,
-            len,
-            out,
-            out_size,
-            |data| if status == 0 { event(data) } else { response(status, data) },
-        )
+        decode(data, len, out, out_size, |data| {
+            if status == 0 {
+                event(data)
+            } else {
+                response(status, data)
+            }
+        })
     }
 }

@@ -15,7 +15,11 @@ use crate::wire::{decode, derrno_decoded};
 /// # Safety
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
-pub unsafe extern "C" fn derrno_from_fluss(error_code: i32, text: *const c_char, len: usize) -> derrno_code {
+pub unsafe extern "C" fn derrno_from_fluss(
+    error_code: i32,
+    text: *const c_char,
+    len: usize,
+) -> derrno_code {
     // SAFETY: the caller upholds the safety contract of `bytes`.
     derrno::fluss::code(error_code, unsafe { bytes(text.cast(), len) }).into()
 }

@@ -20,5 +20,9 @@ pub unsafe extern "C" fn derrno_decode_http2(
     out_size: usize,
 ) -> c_int {
     // SAFETY: the caller upholds the safety contract of `decode`.
-    unsafe { decode(data, len, out, out_size, |data| derrno::wire::http2::frame(data, stream)) }
+    unsafe {
+        decode(data, len, out, out_size, |data| {
+            derrno::wire::http2::frame(data, stream)
+        })
+    }
 }

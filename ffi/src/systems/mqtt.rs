@@ -18,5 +18,9 @@ pub unsafe extern "C" fn derrno_decode_mqtt(
     out_size: usize,
 ) -> c_int {
     // SAFETY: the caller upholds the safety contract of `decode`.
-    unsafe { decode(data, len, out, out_size, |data| derrno::wire::mqtt::packet(data, version)) }
+    unsafe {
+        decode(data, len, out, out_size, |data| {
+            derrno::wire::mqtt::packet(data, version)
+        })
+    }
 }

@@ -18,7 +18,11 @@ use crate::wire::{decode, derrno_decoded};
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_nats_err(line: *const c_char, len: usize) -> derrno_code {
     // SAFETY: the caller upholds the safety contract of `bytes`.
-    Code::new(nats_err::DOMAIN, nats_err::number(unsafe { bytes(line.cast(), len) })).into()
+    Code::new(
+        nats_err::DOMAIN,
+        nats_err::number(unsafe { bytes(line.cast(), len) }),
+    )
+    .into()
 }
 
 /// Internal: use derrno_from_nats().

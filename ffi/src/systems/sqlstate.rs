@@ -22,8 +22,13 @@ pub unsafe extern "C" fn derrno_from_sqlstate(
     text: *const c_char,
 ) -> derrno_code {
     // SAFETY: the caller upholds the safety contract of `string_bytes`.
-    let (state, severity, text) =
-        unsafe { (string_bytes(state), string_bytes(severity), string_bytes(text)) };
+    let (state, severity, text) = unsafe {
+        (
+            string_bytes(state),
+            string_bytes(severity),
+            string_bytes(text),
+        )
+    };
     derrno::sqlstate::failure(state, severity, text).into()
 }
 

@@ -72,15 +72,23 @@ pub unsafe extern "C" fn derrno_zookeeper_result(
 ) -> bool {
     if at.is_null()
         || out.is_null()
-        || !matches!(part, DERRNO_ZOOKEEPER_PART_MULTI | DERRNO_ZOOKEEPER_PART_MULTI_READ)
+        || !matches!(
+            part,
+            DERRNO_ZOOKEEPER_PART_MULTI | DERRNO_ZOOKEEPER_PART_MULTI_READ
+        )
     {
         return false;
     }
     // SAFETY: `at` is not NULL, so the caller guarantees that it is readable. The caller also upholds the safety
     // contract of `bytes`.
     let (start, detail) = unsafe { (at.read(), bytes(detail, len)) };
-    let mut walk = results(detail.get(start..).unwrap_or(&[]), part == DERRNO_ZOOKEEPER_PART_MULTI);
-    let Some(result) = walk.next() else { return false };
+    let mut walk = results(
+        detail.get(start..).unwrap_or(&[]),
+        part == DERRNO_ZOOKEEPER_PART_MULTI,
+    );
+    let Some(result) = walk.next() else {
+        return false;
+    };
     // SAFETY: the caller upholds the safety contract of `write`.
     unsafe {
         write(at, detail.len() - walk.rest().len());

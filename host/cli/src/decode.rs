@@ -87,11 +87,18 @@ struct Decoder<W> {
 
 impl<W: Write> Decoder<W> {
     fn new(printer: Printer<W>) -> Decoder<W> {
-        Decoder { printer, history: History::default(), totals: Totals::default(), is_live: false }
+        Decoder {
+            printer,
+            history: History::default(),
+            totals: Totals::default(),
+            is_live: false,
+        }
     }
 
     fn record(&mut self, record: &Record) -> io::Result<()> {
-        self.history.add(record, &mut self.totals).map_or(Ok(()), |entry| self.printer.entry(&entry))
+        self.history
+            .add(record, &mut self.totals)
+            .map_or(Ok(()), |entry| self.printer.entry(&entry))
     }
 
     fn item(&mut self, item: Item<'_>) -> io::Result<()> {
@@ -135,7 +142,10 @@ impl<W: Write> Decoder<W> {
             }
             self.totals.corrupt_slots += journal.corrupt as u64;
             self.totals.truncated_journals += u64::from(journal.truncated);
-            journal.records.iter().try_for_each(|record| self.record(record))?;
+            journal
+                .records
+                .iter()
+                .try_for_each(|record| self.record(record))?;
         }
         Ok(journals.len())
     }
@@ -153,9 +163,14 @@ pub(crate) fn decode(args: &Decode) -> Outcome {
         return Err(Failure::missing_feature("parquet"));
     }
     if args.files.len() > 1 {
-        return Err(Failure::Usage("decode one log at a time, or use --parquet FILE for many".to_owned()));
+        return Err(Failure::Usage(
+            "decode one log at a time, or use --parquet FILE for many".to_owned(),
+        ));
     }
-    let name = args.files.first().map_or("-".into(), |path| path.display().to_string());
+    let name = args
+        .files
+        .first()
+        .map_or("-".into(), |path| path.display().to_string());
     let failed = |error| Failure::Io(name.clone(), error);
     let (input, len) = open(args).map_err(failed)?;
     let style = match AutoStream::choice(&stdout()) {
@@ -164,11 +179,16 @@ pub(crate) fn decode(args: &Decode) -> Outcome {
         _ => Style::Colored,
     };
     let out = BufWriter::with_capacity(64 << 10, stdout().lock());
-    let mut decoder = Decoder { is_live: args.follow, ..Decoder::new(Printer::new(out, style, firmware)) };
+    let mut decoder = Decoder {
+        is_live: args.follow,
+        ..Decoder::new(Printer::new(out, style, firmware))
+    };
     decoder.printer.keep_credentials = args.keep_credentials;
     let counts = if args.ram {
         if decoder.ram(&read_image(input).map_err(failed)?)? == 0 {
-            return Err(Failure::Unknown(format!("{name}: the dump contains no journal")));
+            return Err(Failure::Unknown(format!(
+                "{name}: the dump contains no journal"
+            )));
         }
         Counts::default()
     } else if args.flash {
@@ -183,10 +203,15 @@ pub(crate) fn decode(args: &Decode) -> Outcome {
     }
     if decoder.printer.masked > 0 {
         let masked = history::Count(decoder.printer.masked, "credential");
-        warn(format_args!("{masked} masked; use --keep-credentials to see them"));
+        warn(format_args!(
+            "{masked} masked; use --keep-credentials to see them"
+        ));
     }
     if decoder.totals.records == 0 && counts.unreadable_bytes > 0 && !args.flash {
-        writeln!(stderr(), "derrno: if this is a memory dump, use --ram or --flash")?;
+        writeln!(
+            stderr(),
+            "derrno: if this is a memory dump, use --ram or --flash"
+        )?;
     }
     Ok(status)
 }
@@ -202,11 +227,14 @@ fn report(totals: &Totals, counts: &Counts) -> io::Result<u8> {
 /// Reads an ELF file and registers its custom domains.
 fn load_firmware(path: &Path) -> Result<Firmware, Failure> {
     let name = path.display().to_string();
-    let bytes = File::open(path).and_then(read_image).map_err(|error| Failure::Io(name.clone(), error))?;
+    let bytes = File::open(path)
+        .and_then(read_image)
+        .map_err(|error| Failure::Io(name.clone(), error))?;
     let bytes = &*bytes.leak();
     let firmware = Firmware::parse(bytes)
         .map_err(|error| Failure::Usage(format!("{name}: not a valid ELF file: {error}")))?;
-    derrno_codes::custom::load_elf(&name, bytes).map_err(|invalid| Failure::Usage(invalid.to_string()))?;
+    derrno_codes::custom::load_elf(&name, bytes)
+        .map_err(|invalid| Failure::Usage(invalid.to_string()))?;
     Ok(firmware)
 }
 
@@ -230,7 +258,9 @@ fn read_stream(
     let mut buffer = vec![0; 64 << 10];
     loop {
         match input.read(&mut buffer) {
-            Ok(0) if decoder.is_live && len.is_some() => std::thread::sleep(Duration::from_millis(100)),
+            Ok(0) if decoder.is_live && len.is_some() => {
+                std::thread::sleep(Duration::from_millis(100))
+            }
             Ok(0) => break,
             Ok(read) => {
                 splitter.push(&buffer[..read], &mut |item| decoder.item(item))?;
@@ -240,7 +270,8 @@ fn read_stream(
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
             // The other end of a serial line has hung up.
             Err(error)
-                if len.is_none() && error.raw_os_error() == Some(rustix::io::Errno::IO.raw_os_error()) =>
+                if len.is_none()
+                    && error.raw_os_error() == Some(rustix::io::Errno::IO.raw_os_error()) =>
             {
                 break;
             }
@@ -259,12 +290,17 @@ fn open(args: &Decode) -> io::Result<(File, Option<u64>)> {
     if file.is_terminal() {
         // Raw mode would disable Ctrl-C on the user's own terminal.
         if tcgetsid(&file).is_ok() {
-            return Err(io::Error::other("the input is this terminal; specify a file or a serial device"));
+            return Err(io::Error::other(
+                "the input is this terminal; specify a file or a serial device",
+            ));
         }
         raw(&file, args.baud)?;
     }
     let metadata = file.metadata()?;
-    Ok((file, (metadata.is_file() && path != Path::new("-")).then_some(metadata.len())))
+    Ok((
+        file,
+        (metadata.is_file() && path != Path::new("-")).then_some(metadata.len()),
+    ))
 }
 
 fn raw(device: &impl rustix::fd::AsFd, baud: Option<u32>) -> io::Result<()> {
@@ -280,7 +316,9 @@ fn raw(device: &impl rustix::fd::AsFd, baud: Option<u32>) -> io::Result<()> {
 fn progress(len: Option<u64>) -> ProgressBar {
     match len {
         Some(len) if len > 16 << 20 && !stdout().is_terminal() => {
-            let style = ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {eta}");
+            let style = ProgressStyle::with_template(
+                "{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {eta}",
+            );
             ProgressBar::new(len).with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
         }
         _ => ProgressBar::hidden(),

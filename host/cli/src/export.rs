@@ -45,11 +45,21 @@ const COLUMNS: &[Column] = &[
     ("origin", |row| row.verdict().origin().name().into()),
     ("lost", |row| row.verdict().lost().name().into()),
     ("verdict", |row| row.verdict().bits().into()),
-    ("may_retry", |row| row.verdict().may_retry(Situation::PLAIN).into()),
-    ("may_retry_idempotent", |row| row.verdict().may_retry(Situation::IDEMPOTENT).into()),
+    ("may_retry", |row| {
+        row.verdict().may_retry(Situation::PLAIN).into()
+    }),
+    ("may_retry_idempotent", |row| {
+        row.verdict().may_retry(Situation::IDEMPOTENT).into()
+    }),
     ("message", |row| row.message().into()),
     ("text", |row| none_if_empty(row.text())),
-    ("status", |row| if row.status() == 0 { Value::Null } else { row.status().into() }),
+    ("status", |row| {
+        if row.status() == 0 {
+            Value::Null
+        } else {
+            row.status().into()
+        }
+    }),
     ("aliases", |row| row.aliases().collect()),
     ("parent", |row| name(row.parent())),
     ("second_parent", |row| name(row.second_parent())),
@@ -67,7 +77,11 @@ const COLUMNS: &[Column] = &[
 ];
 
 fn none_if_empty(text: &'static str) -> Value {
-    if text.is_empty() { Value::Null } else { text.into() }
+    if text.is_empty() {
+        Value::Null
+    } else {
+        text.into()
+    }
 }
 
 fn name(class: Option<Row>) -> Value {
@@ -80,7 +94,11 @@ pub(crate) fn object(code: Code) -> Value {
     map.insert("code".into(), code.to_string().into());
     let verdict = code.verdict();
     match code.row() {
-        Some(row) => map.extend(COLUMNS.iter().map(|(name, value)| ((*name).to_owned(), value(&row)))),
+        Some(row) => map.extend(
+            COLUMNS
+                .iter()
+                .map(|(name, value)| ((*name).to_owned(), value(&row))),
+        ),
         None => map.extend(
             [
                 ("domain", code.domain().to_string().into()),
@@ -128,7 +146,12 @@ fn text(value: Value) -> String {
 /// Prints the rows.
 pub(crate) fn export(format: Format, selection: &Selection, out: &mut impl Write) -> Outcome {
     let names = COLUMNS.iter().map(|(name, _)| *name);
-    let cells = |row: &Row| COLUMNS.iter().map(|(_, value)| text(value(row))).collect::<Vec<_>>();
+    let cells = |row: &Row| {
+        COLUMNS
+            .iter()
+            .map(|(_, value)| text(value(row)))
+            .collect::<Vec<_>>()
+    };
     match format {
         Format::Json => {
             let mut before = "[\n";
@@ -159,7 +182,10 @@ pub(crate) fn export(format: Format, selection: &Selection, out: &mut impl Write
             writeln!(out, "| {} |", names.collect::<Vec<_>>().join(" | "))?;
             writeln!(out, "|{}", " --- |".repeat(COLUMNS.len()))?;
             for row in selection.rows()? {
-                let cells: Vec<_> = cells(&row).iter().map(|cell| cell.replace('|', "\\|")).collect();
+                let cells: Vec<_> = cells(&row)
+                    .iter()
+                    .map(|cell| cell.replace('|', "\\|"))
+                    .collect();
                 writeln!(out, "| {} |", cells.join(" | "))?;
             }
         }

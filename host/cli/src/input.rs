@@ -15,13 +15,20 @@ pub(crate) fn open(path: &Path, flags: OFlags) -> io::Result<File> {
     if path == Path::new("-") {
         return Ok(io::stdin().as_fd().try_clone_to_owned()?.into());
     }
-    Ok(rustix::fs::open(path, flags | OFlags::RDONLY | OFlags::NOCTTY | OFlags::CLOEXEC, Mode::empty())?
-        .into())
+    Ok(rustix::fs::open(
+        path,
+        flags | OFlags::RDONLY | OFlags::NOCTTY | OFlags::CLOEXEC,
+        Mode::empty(),
+    )?
+    .into())
 }
 
 /// Waits until one of the files can be read without blocking. Returns `false` after the timeout or a signal.
 pub(crate) fn wait_readable(files: &[&File], timeout: Duration) -> io::Result<bool> {
-    let mut files: Vec<_> = files.iter().map(|file| PollFd::new(*file, PollFlags::IN)).collect();
+    let mut files: Vec<_> = files
+        .iter()
+        .map(|file| PollFd::new(*file, PollFlags::IN))
+        .collect();
     match poll(&mut files, Timespec::try_from(timeout).ok().as_ref()) {
         Err(Errno::INTR) => Ok(false),
         ready => Ok(ready? > 0),

@@ -177,7 +177,10 @@ fn man(out: &mut impl Write) -> io::Result<()> {
     page.render_title(out)?;
     page.render_name_section(out)?;
     page.render_synopsis_section(out)?;
-    for command in whole.get_subcommands().filter(|command| command.get_name() != "help") {
+    for command in whole
+        .get_subcommands()
+        .filter(|command| command.get_name() != "help")
+    {
         let section = clap_mangen::Man::new(command.clone());
         writeln!(out, ".SH \"derrno {}\"", command.get_name())?;
         section.render_description_section(out)?;
@@ -189,8 +192,11 @@ fn man(out: &mut impl Write) -> io::Result<()> {
 fn parse_arguments() -> Result<Cli, Failure> {
     Cli::try_parse().map_err(|error| {
         // clap quotes an invalid argument verbatim, and a glob can turn any file name into an argument.
-        let is_safe = |argument: &str| derrno_report::redact(argument.as_bytes(), false).0 == argument;
-        if !error.use_stderr() || std::env::args_os().all(|argument| is_safe(&argument.to_string_lossy())) {
+        let is_safe =
+            |argument: &str| derrno_report::redact(argument.as_bytes(), false).0 == argument;
+        if !error.use_stderr()
+            || std::env::args_os().all(|argument| is_safe(&argument.to_string_lossy()))
+        {
             error.exit();
         }
         Failure::Usage(error.to_string())
@@ -207,7 +213,9 @@ fn main() -> ExitCode {
     });
     let (status, message) = match outcome {
         Ok(status) => return ExitCode::from(status),
-        Err(Failure::Io(_, error)) if error.kind() == ErrorKind::BrokenPipe => return ExitCode::SUCCESS,
+        Err(Failure::Io(_, error)) if error.kind() == ErrorKind::BrokenPipe => {
+            return ExitCode::SUCCESS;
+        }
         Err(failure) => failure.into_parts(),
     };
     // A failure to write to standard error cannot be reported.

@@ -64,9 +64,14 @@ impl Server {
     /// Explains an error from a database, queue, lock service, gRPC, HTTP, TLS or the operating system: whether to retry,
     /// whether a write may have been applied, what was lost, and the likely causes.
     #[tool(annotations(read_only_hint = true, open_world_hint = false))]
-    async fn explain(&self, Parameters(Explain { text }): Parameters<Explain>) -> Result<String, String> {
+    async fn explain(
+        &self,
+        Parameters(Explain { text }): Parameters<Explain>,
+    ) -> Result<String, String> {
         if text.len() > MAX_TEXT {
-            return Err(format!("the text is longer than {MAX_TEXT} bytes; use `scan` for whole logs"));
+            return Err(format!(
+                "the text is longer than {MAX_TEXT} bytes; use `scan` for whole logs"
+            ));
         }
         // The leading space prevents `-` and `--all` from being parsed as standard input and an option.
         subcommand(vec!["explain".to_owned(), format!(" {text}")]).await
@@ -88,7 +93,12 @@ impl Server {
         }
         let roots = Arc::clone(&self.roots);
         let result = respond(move |out| {
-            scan::summarize(&files, &|path| open_below(&roots, path), &|| !context.ct.is_cancelled(), out)
+            scan::summarize(
+                &files,
+                &|path| open_below(&roots, path),
+                &|| !context.ct.is_cancelled(),
+                out,
+            )
         });
         let marked = |text| format!("{UNTRUSTED}{text}");
         result.await.map(marked).map_err(marked)
@@ -97,10 +107,25 @@ impl Server {
     /// Lists error codes, one per line: code, kind, advice, effect, severity and message.
     #[tool(annotations(read_only_hint = true, open_world_hint = false))]
     async fn list(&self, Parameters(list): Parameters<List>) -> Result<String, String> {
-        let List { domain, kind, advice, effect, severity } = list;
-        let filters = [("kind", kind), ("advice", advice), ("effect", effect), ("severity", severity)];
+        let List {
+            domain,
+            kind,
+            advice,
+            effect,
+            severity,
+        } = list;
+        let filters = [
+            ("kind", kind),
+            ("advice", advice),
+            ("effect", effect),
+            ("severity", severity),
+        ];
         let mut args = vec!["list".to_owned()];
-        args.extend(filters.into_iter().filter_map(|(name, value)| Some(format!("--{name}={}", value?))));
+        args.extend(
+            filters
+                .into_iter()
+                .filter_map(|(name, value)| Some(format!("--{name}={}", value?))),
+        );
         args.push("--".to_owned());
         args.extend(domain);
         subcommand(args).await
@@ -117,35 +142,61 @@ impl ServerHandler for Server {}
 fn open_below(roots: &[PathBuf], path: &Path) -> io::Result<File> {
     // All failures return the same error, so that a client cannot probe for files outside the roots.
     let refused = || {
-        let roots: Vec<_> = roots.iter().map(|root| root.display().to_string()).collect();
-        io::Error::new(ErrorKind::NotFound, format!("no such regular file below {}", roots.join(" or ")))
+        let roots: Vec<_> = roots
+            .iter()
+            .map(|root| root.display().to_string())
+            .collect();
+        io::Error::new(
+            ErrorKind::NotFound,
+            format!("no such regular file below {}", roots.join(" or ")),
+        )
     };
-    let path = roots.first().and_then(|root| fs::canonicalize(root.join(path)).ok());
-    let path = path.filter(|path| roots.iter().any(|root| path.starts_with(root)) && path.is_file());
+    let path = roots
+        .first()
+        .and_then(|root| fs::canonicalize(root.join(path)).ok());
+    let path =
+        path.filter(|path| roots.iter().any(|root| path.starts_with(root)) && path.is_file());
     // The flags and the second check guard against the file being replaced by a symlink or a pipe after the first
     // check.
-    let file = input::open(&path.ok_or_else(refused)?, OFlags::NOFOLLOW | OFlags::NONBLOCK)?;
-    if file.metadata()?.is_file() { Ok(file) } else { Err(refused()) }
+    let file = input::open(
+        &path.ok_or_else(refused)?,
+        OFlags::NOFOLLOW | OFlags::NONBLOCK,
+    )?;
+    if file.metadata()?.is_file() {
+        Ok(file)
+    } else {
+        Err(refused())
+    }
 }
 
 async fn subcommand(args: Vec<String>) -> Result<String, String> {
     respond(move |out| {
         let cli = Cli::try_parse_from(["derrno".to_owned()].into_iter().chain(args));
-        crate::run(cli.map_err(|usage| Failure::Usage(usage.to_string()))?.command, &[], out)
+        crate::run(
+            cli.map_err(|usage| Failure::Usage(usage.to_string()))?
+                .command,
+            &[],
+            out,
+        )
     })
     .await
 }
 
 /// Runs a command on another thread, and returns its output without colours. A non-zero exit status is treated as an
 /// error.
-async fn respond(command: impl FnOnce(&mut Vec<u8>) -> Outcome + Send + 'static) -> Result<String, String> {
+async fn respond(
+    command: impl FnOnce(&mut Vec<u8>) -> Outcome + Send + 'static,
+) -> Result<String, String> {
     let run = || {
         let mut out = Vec::new();
         let status = command(&mut out).map_err(|failure| truncate(failure.into_parts().1))?;
-        let text = truncate(anstream::adapter::strip_str(&String::from_utf8_lossy(&out)).to_string());
+        let text =
+            truncate(anstream::adapter::strip_str(&String::from_utf8_lossy(&out)).to_string());
         if status == 0 { Ok(text) } else { Err(text) }
     };
-    tokio::task::spawn_blocking(run).await.unwrap_or_else(|error| Err(error.to_string()))
+    tokio::task::spawn_blocking(run)
+        .await
+        .unwrap_or_else(|error| Err(error.to_string()))
 }
 
 fn truncate(text: String) -> String {
@@ -154,7 +205,11 @@ fn truncate(text: String) -> String {
     }
     let start = &text[..text.floor_char_boundary(MAX_OUTPUT)];
     let start = start.rsplit_once('\n').map_or(start, |(lines, _)| lines);
-    format!("Only {} of {} bytes are shown; narrow the request.\n\n{start}\n", start.len(), text.len())
+    format!(
+        "Only {} of {} bytes are shown; narrow the request.\n\n{start}\n",
+        start.len(),
+        text.len()
+    )
 }
 
 /// Serves requests until the client disconnects.
@@ -162,13 +217,22 @@ pub(crate) fn mcp(roots: &[PathBuf]) -> Outcome {
     let resolve = |root: &PathBuf| {
         fs::canonicalize(root).map_err(|error| Failure::Io(root.display().to_string(), error))
     };
-    let server = Server { roots: roots.iter().map(resolve).collect::<Result<_, _>>()? };
+    let server = Server {
+        roots: roots.iter().map(resolve).collect::<Result<_, _>>()?,
+    };
     let failed = |error: String| Failure::Io("the client".to_owned(), io::Error::other(error));
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()?;
     let outcome = runtime.block_on(async {
-        let service =
-            server.serve(rmcp::transport::stdio()).await.map_err(|error| failed(error.to_string()))?;
-        service.waiting().await.map_err(|error| failed(error.to_string()))?;
+        let service = server
+            .serve(rmcp::transport::stdio())
+            .await
+            .map_err(|error| failed(error.to_string()))?;
+        service
+            .waiting()
+            .await
+            .map_err(|error| failed(error.to_string()))?;
         Ok(0)
     });
     // The client has disconnected, so do not wait for running scans.

@@ -21,20 +21,36 @@ impl Output {
     /// Creates an output. The path `-` is standard output.
     pub(crate) fn create(path: &Path) -> io::Result<Output> {
         if path == Path::new("-") {
-            return Ok(Output { file: io::stdout().as_fd().try_clone_to_owned()?.into(), rename: None });
+            return Ok(Output {
+                file: io::stdout().as_fd().try_clone_to_owned()?.into(),
+                rename: None,
+            });
         }
         let existing = fs::metadata(path).ok();
-        if existing.as_ref().is_some_and(|existing| !existing.is_file()) {
-            return Ok(Output { file: File::create(path)?, rename: None });
+        if existing
+            .as_ref()
+            .is_some_and(|existing| !existing.is_file())
+        {
+            return Ok(Output {
+                file: File::create(path)?,
+                rename: None,
+            });
         }
         // If the path is a symbolic link, the link is preserved and its target is replaced.
         let path = fs::canonicalize(path).or_else(|_| std::path::absolute(path))?;
-        let permissions = existing.map_or(Permissions::from_mode(0o666), |existing| existing.permissions());
+        let permissions = existing.map_or(Permissions::from_mode(0o666), |existing| {
+            existing.permissions()
+        });
         let directory = path.parent().unwrap_or(&path);
-        let temporary =
-            tempfile::Builder::new().prefix(".derrno-").permissions(permissions).tempfile_in(directory)?;
+        let temporary = tempfile::Builder::new()
+            .prefix(".derrno-")
+            .permissions(permissions)
+            .tempfile_in(directory)?;
         let (file, temporary) = temporary.into_parts();
-        Ok(Output { file, rename: Some((temporary, path)) })
+        Ok(Output {
+            file,
+            rename: Some((temporary, path)),
+        })
     }
 
     pub(crate) fn file(&self) -> &File {
@@ -43,7 +59,9 @@ impl Output {
 
     /// Syncs the temporary file and renames it to the final path.
     pub(crate) fn commit(self) -> io::Result<()> {
-        let Some((temporary, path)) = self.rename else { return Ok(()) };
+        let Some((temporary, path)) = self.rename else {
+            return Ok(());
+        };
         self.file.sync_all()?;
         Ok(temporary.persist(path)?)
     }
@@ -61,7 +79,9 @@ pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Resu
     };
     let name = output.display();
     if inputs.iter().any(|input| is_same_file(input, &existing)) {
-        return Err(Failure::Usage(format!("{name} is also an input; choose another output file")));
+        return Err(Failure::Usage(format!(
+            "{name} is also an input; choose another output file"
+        )));
     }
     let mut start = Vec::new();
     File::open(output)
@@ -78,7 +98,10 @@ pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Resu
 /// Returns whether `input` refers to the given file, even under a different name. The path `-` is standard input.
 pub(crate) fn is_same_file(input: &Path, file: &Metadata) -> bool {
     let input = if input == Path::new("-") {
-        io::stdin().as_fd().try_clone_to_owned().and_then(|stdin| File::from(stdin).metadata())
+        io::stdin()
+            .as_fd()
+            .try_clone_to_owned()
+            .and_then(|stdin| File::from(stdin).metadata())
     } else {
         fs::metadata(input)
     };

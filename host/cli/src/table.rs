@@ -28,10 +28,15 @@ pub(crate) fn load(files: &[PathBuf]) -> Result<(), Failure> {
 pub(crate) fn table(args: &Args, out: &mut impl Write) -> Outcome {
     let file = args.file.display().to_string();
     let text = std::fs::read(&args.file).map_err(|error| Failure::Io(file.clone(), error))?;
-    let domains = custom::read(&file, &text).map_err(|invalid| Failure::Usage(invalid.to_string()))?;
+    let domains =
+        custom::read(&file, &text).map_err(|invalid| Failure::Usage(invalid.to_string()))?;
     for domain in &domains {
         let (name, number) = (domain.name, domain.number);
-        writeln!(out, "{name}, {number:#06x}: {} valid rows", domain.rows.len())?;
+        writeln!(
+            out,
+            "{name}, {number:#06x}: {} valid rows",
+            domain.rows.len()
+        )?;
     }
     Ok(0)
 }
@@ -54,6 +59,10 @@ impl TypedValueParser for DomainName {
     }
 
     fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
-        Some(Box::new(Domain::ALL.iter().map(|domain| PossibleValue::new(domain.name()))))
+        Some(Box::new(
+            Domain::ALL
+                .iter()
+                .map(|domain| PossibleValue::new(domain.name())),
+        ))
     }
 }

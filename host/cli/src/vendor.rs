@@ -37,17 +37,51 @@ pub(crate) struct Args {
 
 /// Runs `derrno vendor`. `tables` have already been loaded.
 pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
-    let Args { systems, out, names, messages, retry, log } = args;
+    let Args {
+        systems,
+        out,
+        names,
+        messages,
+        retry,
+        log,
+    } = args;
     let custom = custom::definitions();
     let builtin = || ALL.iter().flat_map(|domain| [domain.system, domain.name]);
-    let known = || builtin().chain(custom.iter().map(|domain| domain.name)).chain(["all"]);
-    if let Some(name) = systems.iter().find(|name| known().all(|known| known != *name)) {
+    let known = || {
+        builtin()
+            .chain(custom.iter().map(|domain| domain.name))
+            .chain(["all"])
+    };
+    if let Some(name) = systems
+        .iter()
+        .find(|name| known().all(|known| known != *name))
+    {
         let near = nearest(name, known());
-        return Err(Failure::Usage(format!("there is no system or custom domain `{name}`{near}")));
+        return Err(Failure::Usage(format!(
+            "there is no system or custom domain `{name}`{near}"
+        )));
     }
-    let tables = tables.iter().map(|file| file.display().to_string()).collect();
-    let options = Options { systems, tables, names, messages, retry, log };
-    let files = vendor::generate(&options, &SOURCES.iter().copied().collect(), definitions(), &custom);
-    files.map_err(Failure::Usage)?.write(&out).map_err(|error| Failure::Usage(error.to_string()))?;
+    let tables = tables
+        .iter()
+        .map(|file| file.display().to_string())
+        .collect();
+    let options = Options {
+        systems,
+        tables,
+        names,
+        messages,
+        retry,
+        log,
+    };
+    let files = vendor::generate(
+        &options,
+        &SOURCES.iter().copied().collect(),
+        definitions(),
+        &custom,
+    );
+    files
+        .map_err(Failure::Usage)?
+        .write(&out)
+        .map_err(|error| Failure::Usage(error.to_string()))?;
     Ok(0)
 }

@@ -11,7 +11,11 @@ pub(crate) fn string(text: &str) -> String {
 pub(crate) fn comment(text: &str) -> String {
     let text = escape(text.trim_end(), "");
     // A backslash at the end would continue the comment on the next line.
-    if text.ends_with('\\') { format!("// {text}.") } else { format!("// {text}") }
+    if text.ends_with('\\') {
+        format!("// {text}.")
+    } else {
+        format!("// {text}")
+    }
 }
 
 /// Escapes `special`, every byte that is not printable ASCII, and trigraphs, because `??/` is a backslash in C99.
@@ -32,7 +36,11 @@ fn escape(text: &str, special: &str) -> String {
 
 /// Returns an integer constant. `-2147483648` needs special handling, because `2147483648` does not fit in a C `int`.
 pub(crate) fn integer(number: i32) -> String {
-    if number == i32::MIN { "INT32_MIN".to_owned() } else { number.to_string() }
+    if number == i32::MIN {
+        "INT32_MIN".to_owned()
+    } else {
+        number.to_string()
+    }
 }
 
 /// Returns the narrowest unsigned type that can represent `max`.

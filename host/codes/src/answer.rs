@@ -68,8 +68,20 @@ impl Diagnosis {
     /// Creates a diagnosis from a cause. Set `matched` if the log line matches one of the cause's patterns.
     #[must_use]
     pub fn new(cause: &Cause, matched: bool) -> Diagnosis {
-        let Cause { summary, check, fix, source, .. } = *cause;
-        Diagnosis { summary: summary.to_owned(), check, fix: fix.to_owned(), source, matched }
+        let Cause {
+            summary,
+            check,
+            fix,
+            source,
+            ..
+        } = *cause;
+        Diagnosis {
+            summary: summary.to_owned(),
+            check,
+            fix: fix.to_owned(),
+            source,
+            matched,
+        }
     }
 }
 
@@ -112,15 +124,20 @@ impl Answer {
             .iter()
             .flat_map(causes)
             .filter(|cause| !cause.requires_match && cause.is_possible_on(platform));
-        answer.candidates =
-            common.take(Answer::MAX_CANDIDATES).map(|cause| Diagnosis::new(cause, false)).collect();
+        answer.candidates = common
+            .take(Answer::MAX_CANDIDATES)
+            .map(|cause| Diagnosis::new(cause, false))
+            .collect();
         answer
     }
 
     fn unlisted(code: Code) -> Answer {
         let verdict = code.verdict();
         let ranges = domain(code.domain().name()).map_or(&[][..], |domain| domain.ranges);
-        if let Some(range) = ranges.iter().find(|range| range.natives.contains(&code.native())) {
+        if let Some(range) = ranges
+            .iter()
+            .find(|range| range.natives.contains(&code.native()))
+        {
             return Answer::new(range.message, verdict, range.mentions);
         }
         let (then, mentions) = match verdict.advice() {
@@ -162,9 +179,10 @@ impl Answer {
             return self;
         }
         let verdict = self.verdict;
-        let is_for_client =
-            !matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::FIX_CONFIG | Advice::STOP)
-                && verdict.effect() != Effect::NONE;
+        let is_for_client = !matches!(
+            verdict.advice(),
+            Advice::FIX_REQUEST | Advice::FIX_CONFIG | Advice::STOP
+        ) && verdict.effect() != Effect::NONE;
         if verdict.effect() == Effect::MAYBE_APPLIED {
             self.what = format!("{}.", before_doubt(before_earlier_attempt(&self.summary)));
             let advice = before_earlier_attempt(&self.then);
@@ -184,7 +202,11 @@ impl Answer {
         let may_be_write = author != Author::Server && operation == Operation::Unknown;
         let invites_retry = !matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::CONTINUE);
         let needs_care = self.write_in_doubt && may_be_write && invites_retry;
-        self.caveat = if needs_care { IDEMPOTENT_ONLY.to_owned() } else { String::new() };
+        self.caveat = if needs_care {
+            IDEMPOTENT_ONLY.to_owned()
+        } else {
+            String::new()
+        };
         (self.write, self.write_in_doubt) = ("", false);
         self
     }
@@ -201,7 +223,11 @@ impl Answer {
                 self.write = self.describe_write();
             }
         }
-        Answer { cause: Some(cause), candidates: Vec::new(), ..self }
+        Answer {
+            cause: Some(cause),
+            candidates: Vec::new(),
+            ..self
+        }
     }
 
     /// Returns the non-empty sentences in display order, without the causes.
@@ -216,11 +242,15 @@ impl Answer {
         let verdict = self.verdict;
         match (verdict.effect(), self.mentions) {
             (Effect::NOT_APPLIED, _) if self.is_inferred => INFERRED,
-            _ if verdict.advice() == Advice::CONTINUE => "If you stop now, your write may have been applied.",
+            _ if verdict.advice() == Advice::CONTINUE => {
+                "If you stop now, your write may have been applied."
+            }
             (Effect::NONE, _) | (Effect::MAYBE_APPLIED, Mentions::Effect) => "",
             (Effect::APPLIED, _) => "Your write was applied.",
             (Effect::MAYBE_APPLIED, Mentions::Verification) => "Your write may have been applied.",
-            (Effect::MAYBE_APPLIED, _) => "Your write may have been applied: verify it before retrying.",
+            (Effect::MAYBE_APPLIED, _) => {
+                "Your write may have been applied: verify it before retrying."
+            }
             _ if verdict.advice() == Advice::REDO && verdict.lost() == Lost::TRANSACTION => {
                 "Nothing was written. Do not retry this statement by itself."
             }
@@ -233,8 +263,7 @@ impl Answer {
 const INFERRED: &str = "The write was probably not applied (inferred, not verified).";
 const IDEMPOTENT_ONLY: &str = "Retry the operation only if it is idempotent.";
 const UNLISTED: &str = "this code is not in the table of its domain";
-const UNLISTED_ADVICE: &str =
-    "look it up in the documentation of your release or vendor, and verify any write before retrying";
+const UNLISTED_ADVICE: &str = "look it up in the documentation of your release or vendor, and verify any write before retrying";
 
 /// Formats all sentences as one paragraph.
 impl fmt::Display for Answer {
@@ -248,33 +277,69 @@ impl fmt::Display for Answer {
 
 /// Truncates `text` before a clause that attributes the error to an earlier write attempt.
 fn before_earlier_attempt(text: &str) -> &str {
-    let mention = ["earlier attempt", "a retried "].iter().find_map(|words| text.find(words));
-    &text[..mention.and_then(|at| text[..at].rfind(", ")).unwrap_or(text.len())]
+    let mention = ["earlier attempt", "a retried "]
+        .iter()
+        .find_map(|words| text.find(words));
+    &text[..mention
+        .and_then(|at| text[..at].rfind(", "))
+        .unwrap_or(text.len())]
 }
 
 /// Removes a final clause that speculates about the write, such as `, and it may have been stored`.
 fn before_doubt(summary: &str) -> &str {
-    const CONJUNCTIONS: &[&str] = &[", and ", ", but ", ", so ", ", which ", ", though ", " and "];
-    const GUESSES: &[&str] =
-        &[", possibly after ", ", perhaps after ", ", perhaps because an earlier ", ", possibly while "];
-    let hedged = || CONJUNCTIONS.iter().find_map(|word| summary[..summary.find(" may ")? + 1].rfind(word));
-    let end = GUESSES.iter().find_map(|words| summary.find(words)).or_else(hedged);
+    const CONJUNCTIONS: &[&str] = &[
+        ", and ",
+        ", but ",
+        ", so ",
+        ", which ",
+        ", though ",
+        " and ",
+    ];
+    const GUESSES: &[&str] = &[
+        ", possibly after ",
+        ", perhaps after ",
+        ", perhaps because an earlier ",
+        ", possibly while ",
+    ];
+    let hedged = || {
+        CONJUNCTIONS
+            .iter()
+            .find_map(|word| summary[..summary.find(" may ")? + 1].rfind(word))
+    };
+    let end = GUESSES
+        .iter()
+        .find_map(|words| summary.find(words))
+        .or_else(hedged);
     &summary[..end.unwrap_or(summary.len())]
 }
 
 /// Truncates `advice` before the clause about verifying the write. Returns `""` if that clause comes first or is not
 /// found.
 fn before_verification(advice: &str) -> &str {
-    const OPENINGS: &[&str] = &["verify", "read back", "read it back", "check whether", "check what"];
+    const OPENINGS: &[&str] = &[
+        "verify",
+        "read back",
+        "read it back",
+        "check whether",
+        "check what",
+    ];
     let lower = advice.to_ascii_lowercase();
-    let start = OPENINGS.iter().filter_map(|opening| lower.find(opening)).min().unwrap_or(0);
-    advice[..start].rfind([',', ';']).map_or("", |end| &advice[..end])
+    let start = OPENINGS
+        .iter()
+        .filter_map(|opening| lower.find(opening))
+        .min()
+        .unwrap_or(0);
+    advice[..start]
+        .rfind([',', ';'])
+        .map_or("", |end| &advice[..end])
 }
 
 /// Returns advice that depends only on the verdict and does not assume a write.
 fn general_advice(verdict: Verdict) -> &'static str {
     match (verdict.advice(), verdict.lost()) {
-        (Advice::RECONNECT, Lost::SESSION) => "Open a new session, and recreate what the old one owned.",
+        (Advice::RECONNECT, Lost::SESSION) => {
+            "Open a new session, and recreate what the old one owned."
+        }
         (Advice::RECONNECT, Lost::HANDLE) => "Create a new client.",
         (Advice::RECONNECT, _) => "Reconnect, unless the client does so itself.",
         (Advice::REFRESH, _) => "Refresh the metadata or find the current leader.",
@@ -303,7 +368,9 @@ fn operator_advice(kind: Kind) -> &'static str {
             "This is expected while servers restart or leadership moves. If it persists, check that all servers are \
              running and can reach each other."
         }
-        Kind::TIMEOUT => "If this recurs, check the load, disk latency and network of the servers involved.",
+        Kind::TIMEOUT => {
+            "If this recurs, check the load, disk latency and network of the servers involved."
+        }
         Kind::THROTTLED | Kind::EXHAUSTED | Kind::QUOTA_EXCEEDED => {
             "If this recurs, find what consumes the resource, or raise the limit."
         }
@@ -350,7 +417,9 @@ pub const fn advice(advice: Advice) -> &'static str {
         Advice::FIX_REQUEST => "change the request or the state that it refers to",
         Advice::FIX_CONFIG => "an operator must change settings, credentials or capacity",
         Advice::STOP => "report the error and do not retry",
-        Advice::CONTINUE => "call the same function with the same arguments to continue the operation",
+        Advice::CONTINUE => {
+            "call the same function with the same arguments to continue the operation"
+        }
         _ => "unknown to this version",
     }
 }
@@ -360,20 +429,32 @@ mod tests {
     use super::*;
 
     fn rows(effect: Effect) -> impl Iterator<Item = derrno::Row> {
-        let tables = derrno::Domain::ALL.iter().filter_map(|domain| domain.table());
-        tables.flat_map(|table| table.rows()).filter(move |row| row.verdict().effect() == effect)
+        let tables = derrno::Domain::ALL
+            .iter()
+            .filter_map(|domain| domain.table());
+        tables
+            .flat_map(|table| table.rows())
+            .filter(move |row| row.verdict().effect() == effect)
     }
 
     fn with_cause(answer: Answer) -> Answer {
-        let cause = Diagnosis { summary: "a".into(), check: "", fix: "b".into(), source: "", matched: true };
+        let cause = Diagnosis {
+            summary: "a".into(),
+            check: "",
+            fix: "b".into(),
+            source: "",
+            matched: true,
+        };
         answer.because(cause, true)
     }
 
     #[test]
     fn settings_and_commands_are_not_capitalized() {
-        for (text, expected) in
-            [("wait", "Wait."), ("max_payload is 1 MB", "max_payload is 1 MB."), ("chown it", "chown it.")]
-        {
+        for (text, expected) in [
+            ("wait", "Wait."),
+            ("max_payload is 1 MB", "max_payload is 1 MB."),
+            ("chown it", "chown it."),
+        ] {
             assert_eq!(sentence(text), expected);
         }
     }
@@ -385,7 +466,12 @@ mod tests {
             let bare = Answer::for_code(row.code());
             let answer = with_cause(bare.clone().in_context(Author::Client, Operation::Write));
             assert!(answer.write_in_doubt, "{}", row.code());
-            assert_eq!(answer.write.is_empty(), bare.write.is_empty(), "{}: {answer}", row.code());
+            assert_eq!(
+                answer.write.is_empty(),
+                bare.write.is_empty(),
+                "{}: {answer}",
+                row.code()
+            );
         }
     }
 
@@ -415,8 +501,16 @@ mod tests {
     fn only_a_reviewed_row_says_that_nothing_was_written() {
         for row in rows(Effect::NOT_APPLIED) {
             let is_inferred = details(&row).evidence == Evidence::Inferred;
-            for answer in [Answer::for_code(row.code()), with_cause(Answer::for_code(row.code()))] {
-                assert_eq!(answer.write == INFERRED, is_inferred, "{}: {answer}", row.code());
+            for answer in [
+                Answer::for_code(row.code()),
+                with_cause(Answer::for_code(row.code())),
+            ] {
+                assert_eq!(
+                    answer.write == INFERRED,
+                    is_inferred,
+                    "{}: {answer}",
+                    row.code()
+                );
             }
         }
     }
@@ -424,7 +518,8 @@ mod tests {
     #[test]
     fn the_statement_about_the_write_does_not_depend_on_the_wording() {
         for kind in [Kind::TIMEOUT, Kind::THROTTLED] {
-            let write = |message| Answer::new(message, Verdict::from_kind(kind), Mentions::Nothing).write;
+            let write =
+                |message| Answer::new(message, Verdict::from_kind(kind), Mentions::Nothing).write;
             assert_eq!(
                 write("nothing was sent and it is lost, never rolled back; read and check"),
                 write("a; b")

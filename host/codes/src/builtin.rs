@@ -19,7 +19,8 @@ pub fn domain(name: &str) -> Option<&'static Domain> {
 
 /// The index of a row's domain in `ALL`, `DETAILS` and `CAUSES`, or `None` for a custom domain.
 fn domain_index(row: &Row) -> Option<usize> {
-    ALL.binary_search_by_key(&row.table().domain().number(), |domain| domain.number).ok()
+    ALL.binary_search_by_key(&row.table().domain().number(), |domain| domain.number)
+        .ok()
 }
 
 /// Returns the host-only columns of a row. A custom row has these columns only if it was loaded by [`custom::load`].
@@ -27,7 +28,9 @@ pub(crate) fn details(row: &Row) -> &'static Details {
     let found = match domain_index(row) {
         Some(index) => {
             let rows = DETAILS[index];
-            rows.binary_search_by_key(&row.index(), |(place, _)| *place).ok().map(|at| &rows[at].1)
+            rows.binary_search_by_key(&row.index(), |(place, _)| *place)
+                .ok()
+                .map(|at| &rows[at].1)
         }
         None => custom::details(row),
     };
@@ -56,7 +59,9 @@ pub fn evidence(row: &Row) -> Evidence {
 #[must_use]
 pub fn review(row: &Row) -> Option<&'static Review> {
     let key = (ALL[domain_index(row)?].system, details(row).review);
-    REVIEWS.iter().find(|review| (review.system, review.id) == key)
+    REVIEWS
+        .iter()
+        .find(|review| (review.system, review.id) == key)
 }
 
 /// Returns the caveat of a row; see [`Details::caveat`].
@@ -70,14 +75,20 @@ pub fn caveat(row: &Row) -> &'static str {
 pub fn definitions() -> &'static [Definition] {
     static DEFINITIONS: LazyLock<Vec<Definition>> = LazyLock::new(|| {
         ALL.iter()
-            .map(|domain| Definition { domain: domain.clone(), rows: rows(domain).map(decl).collect() })
+            .map(|domain| Definition {
+                domain: domain.clone(),
+                rows: rows(domain).map(decl).collect(),
+            })
             .collect()
     });
     &DEFINITIONS
 }
 
 fn rows(domain: &Domain) -> impl Iterator<Item = Row> + use<> {
-    derrno::Domain::new(domain.number).table().into_iter().flat_map(|table| table.rows())
+    derrno::Domain::new(domain.number)
+        .table()
+        .into_iter()
+        .flat_map(|table| table.rows())
 }
 
 fn decl(row: Row) -> RowDecl {
@@ -131,15 +142,25 @@ pub fn if_persistent(row: &Row) -> &'static str {
 
 fn group(row: &Row) -> Option<&'static CauseGroup> {
     let groups = CAUSES[domain_index(row)?];
-    let find = |name, context| groups.iter().find(|group| group.codes.contains(&(name, context)));
+    let find = |name, context| {
+        groups
+            .iter()
+            .find(|group| group.codes.contains(&(name, context)))
+    };
     let own = find(row.name(), row.context()).or_else(|| find("", row.context()));
     let base = || find(row.name(), 0).filter(|_| row.text().is_empty());
     own.or_else(base).or_else(|| {
-        let raisers = ALL.iter().filter(|domain| domain.classes == row.table().name());
-        let mut codes = raisers.flat_map(rows).filter(|code| code.raised_as() == Some(*row));
+        let raisers = ALL
+            .iter()
+            .filter(|domain| domain.classes == row.table().name());
+        let mut codes = raisers
+            .flat_map(rows)
+            .filter(|code| code.raised_as() == Some(*row));
         let code = codes.next()?;
         // An exception class that is raised for only one code shares that code's causes, regardless of how many
         // contexts the code has.
-        codes.all(|other| other.code().in_context(0) == code.code().in_context(0)).then(|| group(&code))?
+        codes
+            .all(|other| other.code().in_context(0) == code.code().in_context(0))
+            .then(|| group(&code))?
     })
 }

@@ -40,7 +40,9 @@ impl Cause {
     /// Returns `true` if the cause can occur on a platform, or if the platform is unknown.
     #[must_use]
     pub fn is_possible_on(&self, platform: Option<Platform>) -> bool {
-        self.platform.zip(platform).is_none_or(|(required, actual)| required.includes(actual))
+        self.platform
+            .zip(platform)
+            .is_none_or(|(required, actual)| required.includes(actual))
     }
 
     /// Returns the cause with the longest pattern that matches a line. In a tie, the first cause is chosen.
@@ -54,9 +56,18 @@ impl Cause {
     pub fn matches<'a>(causes: &'a [Cause], line: &str) -> Vec<&'a Cause> {
         let line = Unescaped::new(line.as_bytes());
         // A terminal can wrap a line anywhere.
-        let line = String::from_utf8_lossy(&line.bytes).to_ascii_lowercase().replace('\n', " ");
+        let line = String::from_utf8_lossy(&line.bytes)
+            .to_ascii_lowercase()
+            .replace('\n', " ");
         let score = |cause: &'a Cause| {
-            Some((cause.patterns.iter().filter_map(|pattern| match_length(pattern, &line)).max()?, cause))
+            Some((
+                cause
+                    .patterns
+                    .iter()
+                    .filter_map(|pattern| match_length(pattern, &line))
+                    .max()?,
+                cause,
+            ))
         };
         let mut scored: Vec<_> = causes.iter().filter_map(score).collect();
         scored.sort_by_key(|(length, _)| std::cmp::Reverse(*length));
@@ -69,7 +80,13 @@ impl Cause {
 /// `unlink {}: no such` matches `unlink /a: no such file`, but not `unlink a: open /b: no such file`.
 fn match_length(pattern: &str, line: &str) -> Option<usize> {
     // Most patterns fail this test, which is much cheaper than the search below.
-    if !line.contains(&pattern.split(['.', '{']).next()?.trim().to_ascii_lowercase()) {
+    if !line.contains(
+        &pattern
+            .split(['.', '{'])
+            .next()?
+            .trim()
+            .to_ascii_lowercase(),
+    ) {
         return None;
     }
     let (mut rest, mut length) = (line, 0);
@@ -94,6 +111,10 @@ fn strip_pattern<'a>(pattern: &str, text: &'a str) -> Option<&'a str> {
         return rest.filter(|rest| !(pattern.ends_with(is_digit) && rest.starts_with(is_digit)));
     };
     let rest = text.strip_prefix(literal)?;
-    let word = rest.bytes().take(MAX_WORD).take_while(|byte| !byte.is_ascii_whitespace()).count();
+    let word = rest
+        .bytes()
+        .take(MAX_WORD)
+        .take_while(|byte| !byte.is_ascii_whitespace())
+        .count();
     (0..=word).find_map(|end| strip_pattern(others, rest.get(end..)?))
 }

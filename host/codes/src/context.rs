@@ -16,7 +16,8 @@ pub fn is_between_servers(code: Code) -> bool {
         "INELIGIBLE_REPLICA_EXCEPTION",
         "IneligibleReplicaException",
     ];
-    code.domain().system() == Domain::FLUSS.system() && code.name().is_some_and(|name| FLUSS.contains(&name))
+    code.domain().system() == Domain::FLUSS.system()
+        && code.name().is_some_and(|name| FLUSS.contains(&name))
 }
 
 /// The program that wrote a log line.
@@ -114,6 +115,7 @@ impl Platform {
     /// Returns `true` if `other` is this platform or a member of this family of platforms.
     #[must_use]
     pub fn includes(self, other: Platform) -> bool {
-        self == other || self == Platform::Unix && matches!(other, Platform::Linux | Platform::MacOs)
+        self == other
+            || self == Platform::Unix && matches!(other, Platform::Linux | Platform::MacOs)
     }
 }

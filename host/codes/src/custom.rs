@@ -14,7 +14,10 @@ use crate::model::{Definition, Details};
 static LOADED: RwLock<Vec<&'static Definition>> = RwLock::new(Vec::new());
 
 fn invalid(file: &str, line: usize, message: String) -> Invalid {
-    Invalid { file: file.to_owned(), problems: vec![Problem { line, message }] }
+    Invalid {
+        file: file.to_owned(),
+        problems: vec![Problem { line, message }],
+    }
 }
 
 /// Parses the contents of a [CSV file](csv) or an ELF file and returns the domains without registering them. `file` is
@@ -38,17 +41,28 @@ pub fn read(file: &str, contents: &[u8]) -> Result<Vec<Definition>, Invalid> {
 
 /// `#[derive(ToCode)]` appends one NUL-terminated CSV file for each enum to the `.derrno` section.
 fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
-    let corrupt = |error: object::Error| invalid(file, 0, format!("cannot read the ELF file: {error}"));
+    let corrupt =
+        |error: object::Error| invalid(file, 0, format!("cannot read the ELF file: {error}"));
     let elf = object::File::parse(elf).map_err(corrupt)?;
     let mut domains = Vec::new();
-    for section in elf.sections().filter(|section| section.name() == Ok(".derrno")) {
-        for text in section.data().map_err(corrupt)?.split(|byte| *byte == 0).filter(|text| !text.is_empty())
+    for section in elf
+        .sections()
+        .filter(|section| section.name() == Ok(".derrno"))
+    {
+        for text in section
+            .data()
+            .map_err(corrupt)?
+            .split(|byte| *byte == 0)
+            .filter(|text| !text.is_empty())
         {
             domains.extend(csv::read(file, text)?);
         }
     }
     // Line numbers within an embedded table are meaningless to the user.
-    domains.iter_mut().flat_map(|domain| &mut domain.rows).for_each(|row| row.line = 0);
+    domains
+        .iter_mut()
+        .flat_map(|domain| &mut domain.rows)
+        .for_each(|row| row.line = 0);
     Ok(domains)
 }
 
@@ -82,12 +96,22 @@ fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Tab
         let table = table(&definition);
         match (table.register(), Table::for_domain(table.domain())) {
             (Ok(()), _) => {
-                LOADED.write().unwrap_or_else(PoisonError::into_inner).push(Box::leak(Box::new(definition)));
+                LOADED
+                    .write()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .push(Box::leak(Box::new(definition)));
                 tables.push(table);
             }
-            (Err(RegisterError::Taken(_)), Some(known)) if is_same(known, table) => tables.push(known),
+            (Err(RegisterError::Taken(_)), Some(known)) if is_same(known, table) => {
+                tables.push(known)
+            }
             (Err(error), _) => {
-                let first_line = definition.rows.iter().map(|row| row.line).min().unwrap_or(0);
+                let first_line = definition
+                    .rows
+                    .iter()
+                    .map(|row| row.line)
+                    .min()
+                    .unwrap_or(0);
                 return Err(invalid(file, first_line, error.to_string()));
             }
         }
@@ -98,7 +122,13 @@ fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Tab
 /// Returns the definitions of the tables that have been loaded, in load order.
 #[must_use]
 pub fn definitions() -> Vec<Definition> {
-    LOADED.read().unwrap_or_else(PoisonError::into_inner).iter().copied().cloned().collect()
+    LOADED
+        .read()
+        .unwrap_or_else(PoisonError::into_inner)
+        .iter()
+        .copied()
+        .cloned()
+        .collect()
 }
 
 /// Builds the table of a custom domain. The table is never freed.
@@ -127,14 +157,25 @@ pub fn table(definition: &Definition) -> &'static Table {
 /// Returns the host-only columns of a row in a loaded table.
 pub(crate) fn details(row: &Row) -> Option<&'static Details> {
     let loaded = LOADED.read().unwrap_or_else(PoisonError::into_inner);
-    let definition = loaded.iter().find(|definition| definition.number == row.table().domain().number())?;
-    definition.rows.get(usize::from(row.index())).map(|row| &row.details)
+    let definition = loaded
+        .iter()
+        .find(|definition| definition.number == row.table().domain().number())?;
+    definition
+        .rows
+        .get(usize::from(row.index()))
+        .map(|row| &row.details)
 }
 
 fn is_same(a: &'static Table, b: &'static Table) -> bool {
     let rows = |table: &'static Table| {
         table.rows().map(|row| {
-            (row.code(), row.verdict(), row.name(), row.message(), row.aliases().collect::<Vec<_>>())
+            (
+                row.code(),
+                row.verdict(),
+                row.name(),
+                row.message(),
+                row.aliases().collect::<Vec<_>>(),
+            )
         })
     };
     a.name() == b.name() && rows(a).eq(rows(b))

@@ -46,6 +46,12 @@ pub struct Review {
 /// Formats the finding, followed by the version and the sites in parentheses.
 impl fmt::Display for Review {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} ({}; {})", self.finding, self.upstream, self.sites.join("; "))
+        write!(
+            f,
+            "{} ({}; {})",
+            self.finding,
+            self.upstream,
+            self.sites.join("; ")
+        )
     }
 }

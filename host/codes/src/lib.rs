@@ -30,7 +30,10 @@ pub mod words;
 #[cfg(feature = "all")]
 pub use {
     answer::{Answer, Diagnosis, advice},
-    builtin::{cause_in, causes, caveat, definitions, domain, evidence, if_persistent, note, prints, review},
+    builtin::{
+        cause_in, causes, caveat, definitions, domain, evidence, if_persistent, note, prints,
+        review,
+    },
     generated::ALL,
 };
 

@@ -179,7 +179,12 @@ pub struct RowDecl {
 impl RowDecl {
     /// Creates a base row with the default verdict for its kind.
     #[must_use]
-    pub const fn new(native: i32, name: &'static str, kind: Kind, message: &'static str) -> RowDecl {
+    pub const fn new(
+        native: i32,
+        name: &'static str,
+        kind: Kind,
+        message: &'static str,
+    ) -> RowDecl {
         RowDecl {
             native,
             context: 0,

@@ -39,7 +39,9 @@ const WRITTEN: &[(&str, u8)] = &[
 ];
 
 /// The forms in which the ESC byte of a colour sequence appears in logs. It is often missing altogether.
-const ESC: &[&str] = &["\x1b", "u001b", "u001B", "x1b", "033", "e", "#033", "^[", "\u{241b}", "\u{fffd}", ""];
+const ESC: &[&str] = &[
+    "\x1b", "u001b", "u001B", "x1b", "033", "e", "#033", "^[", "\u{241b}", "\u{fffd}", "",
+];
 
 /// A prefilter that rejects most text without escapes. It is much faster than calling [`escape`] at each byte.
 fn may_have_escape(text: &[u8]) -> bool {
@@ -54,17 +56,25 @@ impl<'a> Unescaped<'a> {
     pub fn new(given: &'a [u8]) -> Unescaped<'a> {
         let (mut bytes, mut escapes, mut copied) = (Vec::new(), Vec::new(), 0);
         if !may_have_escape(given) {
-            return Unescaped { bytes: given.into(), escapes };
+            return Unescaped {
+                bytes: given.into(),
+                escapes,
+            };
         }
-        let is_candidate =
-            |byte: &u8| matches!(byte, b'\\' | b'&' | b'#' | b'[' | b'^' | 0x1b | 0xc2 | 0xe2 | 0xef);
-        let first_quote = LazyCell::new(|| given.iter().position(|byte| matches!(byte, b'"' | b'\'')));
+        let is_candidate = |byte: &u8| {
+            matches!(
+                byte,
+                b'\\' | b'&' | b'#' | b'[' | b'^' | 0x1b | 0xc2 | 0xe2 | 0xef
+            )
+        };
+        let first_quote =
+            LazyCell::new(|| given.iter().position(|byte| matches!(byte, b'"' | b'\'')));
         let mut at = 0;
         while let Some(passed) = given[at..].iter().position(is_candidate) {
             at += passed;
-            let Some((len, byte)) =
-                escape(&given[..at], &given[at..], || first_quote.is_some_and(|quote| quote < at))
-            else {
+            let Some((len, byte)) = escape(&given[..at], &given[at..], || {
+                first_quote.is_some_and(|quote| quote < at)
+            }) else {
                 at += 1;
                 continue;
             };
@@ -76,28 +86,48 @@ impl<'a> Unescaped<'a> {
             escapes.push((start..bytes.len(), at));
         }
         if escapes.is_empty() {
-            return Unescaped { bytes: given.into(), escapes };
+            return Unescaped {
+                bytes: given.into(),
+                escapes,
+            };
         }
         bytes.extend(&given[copied..]);
-        Unescaped { bytes: bytes.into(), escapes }
+        Unescaped {
+            bytes: bytes.into(),
+            escapes,
+        }
     }
 
     /// Maps a span of [`bytes`](Self::bytes) to the corresponding span of the input.
     #[must_use]
     pub fn place(&self, span: Range<usize>) -> Range<usize> {
-        let behind = |escapes: usize, at: usize| match escapes.checked_sub(1).map(|last| &self.escapes[last])
+        let behind = |escapes: usize, at: usize| match escapes
+            .checked_sub(1)
+            .map(|last| &self.escapes[last])
         {
             Some((here, end)) => end + at - here.end,
             None => at,
         };
-        let start = behind(self.escapes.partition_point(|(here, _)| here.end <= span.start), span.start);
-        let end = behind(self.escapes.partition_point(|(here, _)| here.start < span.end), span.end);
+        let start = behind(
+            self.escapes
+                .partition_point(|(here, _)| here.end <= span.start),
+            span.start,
+        );
+        let end = behind(
+            self.escapes
+                .partition_point(|(here, _)| here.start < span.end),
+            span.end,
+        );
         start..end.max(start)
     }
 }
 
 /// Returns the length of the escape at the start of `text`, and the byte that it represents (none for a colour code).
-fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option<(usize, Option<u8>)> {
+fn escape(
+    before: &[u8],
+    text: &[u8],
+    is_in_string: impl Fn() -> bool,
+) -> Option<(usize, Option<u8>)> {
     // A fast path for brackets, which most log lines contain.
     if text.starts_with(b"[") {
         return Some((colour(text)?, None));
@@ -105,12 +135,15 @@ fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option
     // Each level of nested logging doubles the backslashes.
     let slashes = text.iter().take_while(|byte| **byte == b'\\').count();
     let rest = &text[slashes..];
-    let coloured = |esc: &&str| Some(slashes + esc.len() + colour(rest.strip_prefix(esc.as_bytes())?)?);
+    let coloured =
+        |esc: &&str| Some(slashes + esc.len() + colour(rest.strip_prefix(esc.as_bytes())?)?);
     if let Some(len) = ESC.iter().find_map(coloured) {
         return Some((len, None));
     }
     if slashes == 0 {
-        let (written, byte) = WRITTEN.iter().find(|(written, _)| text.starts_with(written.as_bytes()))?;
+        let (written, byte) = WRITTEN
+            .iter()
+            .find(|(written, _)| text.starts_with(written.as_bytes()))?;
         return Some((written.len(), Some(*byte)));
     }
     let (len, byte) = match rest {
@@ -120,7 +153,9 @@ fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option
         [b'n', ..] => (1, b'\n'),
         [b'r', b'\\', ..] => (1, b'\r'),
         // A backslash in a PHP name, such as `app\tasks`, is not an escape.
-        [b't', ..] if !before.last().is_some_and(u8::is_ascii_alphabetic) || before.ends_with(b"\\n") => {
+        [b't', ..]
+            if !before.last().is_some_and(u8::is_ascii_alphabetic) || before.ends_with(b"\\n") =>
+        {
             (1, b'\t')
         }
         [b'u', b'0', b'0', high @ b'2'..=b'7', low, ..] if low.is_ascii_hexdigit() => {
@@ -134,7 +169,11 @@ fn escape(before: &[u8], text: &[u8], is_in_string: impl Fn() -> bool) -> Option
 /// Returns the length of a leading colour sequence such as `[1;31m`.
 fn colour(text: &[u8]) -> Option<usize> {
     let numbers = text.strip_prefix(b"[")?;
-    let len = numbers.iter().take(24).take_while(|byte| byte.is_ascii_digit() || **byte == b';').count();
+    let len = numbers
+        .iter()
+        .take(24)
+        .take_while(|byte| byte.is_ascii_digit() || **byte == b';')
+        .count();
     // `[30ms]` and `[5m]` are durations.
     let is_time = matches!(numbers.get(len + 1..), Some([b']', ..] | [b's', b']', ..]));
     (len > 0 && numbers.get(len) == Some(&b'm') && !is_time).then_some(len + 2)
@@ -144,7 +183,9 @@ fn colour(text: &[u8]) -> Option<usize> {
 fn is_in_path(text: &[u8]) -> bool {
     let near = &text[text.len().saturating_sub(260)..];
     let ends = |byte: &u8| matches!(byte, b':' | b'"' | b'\'' | b'\n');
-    let Some(colon) = near.iter().rposition(ends) else { return false };
+    let Some(colon) = near.iter().rposition(ends) else {
+        return false;
+    };
     match (&near[..colon], &near[colon..]) {
         ([.., before, _], _) if before.is_ascii_alphanumeric() => false,
         ([.., drive], [b':'] | [b':', b'\\', ..]) => drive.is_ascii_alphabetic(),
@@ -161,9 +202,18 @@ mod tests {
         for (given, text) in [
             ("\x1b[0;31mE (7) wifi\x1b[0m", "E (7) wifi"),
             ("[31merror[0m: #033[1mx", "error: x"),
-            (r#"a \\\"b\\\" \u003cc\u003e\r\n\tat d"#, "a \"b\" <c>\r\n\tat d"),
-            ("can\u{2019}t open &quot;a&quot;#012b", "can't open \"a\"\nb"),
-            (r"'open C:\\new\\temp\\x.db: busy\nnext", "'open C:\\new\\temp\\x.db: busy\nnext"),
+            (
+                r#"a \\\"b\\\" \u003cc\u003e\r\n\tat d"#,
+                "a \"b\" <c>\r\n\tat d",
+            ),
+            (
+                "can\u{2019}t open &quot;a&quot;#012b",
+                "can't open \"a\"\nb",
+            ),
+            (
+                r"'open C:\\new\\temp\\x.db: busy\nnext",
+                "'open C:\\new\\temp\\x.db: busy\nnext",
+            ),
             (r"open .\node_modules\x", ""),
             (r"at C:\Program Files\nodejs\a.js", ""),
             (r"yii\redis\Error in app\tasks, \x15", ""),
@@ -172,8 +222,13 @@ mod tests {
             let text = if text.is_empty() { given } else { text };
             let unescaped = Unescaped::new(given.as_bytes());
             assert_eq!(String::from_utf8_lossy(&unescaped.bytes), text);
-            for (start, end) in (0..=text.len()).flat_map(|end| (0..=end).map(move |start| (start, end))) {
-                assert!(unescaped.place(start..end).end <= given.len(), "{given}: {start}..{end}");
+            for (start, end) in
+                (0..=text.len()).flat_map(|end| (0..=end).map(move |start| (start, end)))
+            {
+                assert!(
+                    unescaped.place(start..end).end <= given.len(),
+                    "{given}: {start}..{end}"
+                );
             }
         }
     }

@@ -35,7 +35,9 @@ pub const fn lost(lost: Lost) -> &'static str {
         Lost::STATEMENT => "prepare, open or subscribe again",
         Lost::TRANSACTION => "run the transaction again from its BEGIN",
         Lost::LINK => "reconnect with the same handle; the server keeps its state",
-        Lost::SESSION => "open a new session, and recreate its locks, watches, transaction and statements",
+        Lost::SESSION => {
+            "open a new session, and recreate its locks, watches, transaction and statements"
+        }
         Lost::HANDLE => "close the client object and create a new one",
         Lost::NODE => "restart or replace the node",
         _ => "unknown to this version",
@@ -47,7 +49,10 @@ pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, Stri
     [
         ("a plain request", Situation::PLAIN),
         ("an idempotent request", Situation::IDEMPOTENT),
-        ("a request in a transaction", Situation::IN_TRANSACTION | Situation::CAN_REDO),
+        (
+            "a request in a transaction",
+            Situation::IN_TRANSACTION | Situation::CAN_REDO,
+        ),
     ]
     .into_iter()
     .map(move |(request, situation)| (request, first_step(verdict, situation)))
@@ -91,7 +96,9 @@ pub fn context(code: Code, row: Option<Row>) -> Option<String> {
     let named = decl.and_then(|decl| decl.contexts.iter().find(|named| named.number == context));
     Some(match named.map(|named| named.label) {
         Some(words) if !words.is_empty() => words.to_owned(),
-        _ if decl.is_some_and(|decl| decl.status_is_context) => format!("with HTTP status {context}"),
+        _ if decl.is_some_and(|decl| decl.status_is_context) => {
+            format!("with HTTP status {context}")
+        }
         _ => format!("in context {context}"),
     })
 }
@@ -102,7 +109,12 @@ pub fn context(code: Code, row: Option<Row>) -> Option<String> {
 pub fn chain(class: Row) -> String {
     let up = |class| std::iter::successors(Some(class), Row::parent);
     let mut text = format!("{}:", class.table().name());
-    let join = |first| up(first).map(|class| class.name()).collect::<Vec<_>>().join(" < ");
+    let join = |first| {
+        up(first)
+            .map(|class| class.name())
+            .collect::<Vec<_>>()
+            .join(" < ")
+    };
     text += &join(class);
     if let Some(second) = class.second_parent() {
         text += " and ";
@@ -116,7 +128,13 @@ pub fn chain(class: Row) -> String {
 #[must_use]
 pub fn page(row: &Row) -> Option<String> {
     let domain = domain(row.table().name())?;
-    let plain = |c: char| if c.is_ascii_alphanumeric() || "_-.".contains(c) { c } else { '_' };
+    let plain = |c: char| {
+        if c.is_ascii_alphanumeric() || "_-.".contains(c) {
+            c
+        } else {
+            '_'
+        }
+    };
     let name: String = row.name().chars().map(plain).collect();
     Some(match row.context() {
         0 => format!("{}/{name}", domain.name),
@@ -130,8 +148,12 @@ mod tests {
 
     #[test]
     fn the_longest_wait_is_reported() {
-        for verdict in [derrno::Kind::THROTTLED, derrno::Kind::NOT_LEADER, derrno::Kind::UNAVAILABLE]
-            .map(Verdict::from_kind)
+        for verdict in [
+            derrno::Kind::THROTTLED,
+            derrno::Kind::NOT_LEADER,
+            derrno::Kind::UNAVAILABLE,
+        ]
+        .map(Verdict::from_kind)
         {
             let wait = |random| {
                 let mut request = Request::new(0, 60_000, Situation::IDEMPOTENT);
@@ -140,7 +162,12 @@ mod tests {
                 request.report(&mut throttle, verdict, 0, 1_000, random);
                 request.delay_ms(&throttle, 1_000)
             };
-            assert_eq!((0..1 << 16).map(wait).max(), Some(wait(MAX_JITTER)), "{}", verdict.kind());
+            assert_eq!(
+                (0..1 << 16).map(wait).max(),
+                Some(wait(MAX_JITTER)),
+                "{}",
+                verdict.kind()
+            );
         }
     }
 }

@@ -31,14 +31,30 @@ impl Code {
 
 impl From<derrno::Code> for Code {
     fn from(code: derrno::Code) -> Code {
-        Code { code, note: String::new() }
+        Code {
+            code,
+            note: String::new(),
+        }
     }
 }
 
 impl From<&derrno_codes::Cause> for Cause {
     fn from(cause: &derrno_codes::Cause) -> Cause {
-        let derrno_codes::Cause { summary, check, fix, source, conclusive, .. } = *cause;
-        Cause { summary, check, fix, source, conclusive }
+        let derrno_codes::Cause {
+            summary,
+            check,
+            fix,
+            source,
+            conclusive,
+            ..
+        } = *cause;
+        Cause {
+            summary,
+            check,
+            fix,
+            source,
+            conclusive,
+        }
     }
 }
 
@@ -105,8 +121,15 @@ impl Code {
             },
         };
         // A name may denote a variant, which already has a context.
-        let code = if context == 0 { code } else { code.in_context(context) };
-        Ok(Code { code, note: note.to_owned() })
+        let code = if context == 0 {
+            code
+        } else {
+            code.in_context(context)
+        };
+        Ok(Code {
+            code,
+            note: note.to_owned(),
+        })
     }
 
     /// Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or "zookeeper:-101
@@ -123,17 +146,29 @@ impl Code {
 
     fn __reduce__<'py>(slf: &Bound<'py, Code>) -> PyResult<(Bound<'py, PyAny>, Parts)> {
         let this = slf.get();
-        let parts = (this.code.domain().number(), this.code.native(), this.code.context(), this.note.clone());
+        let parts = (
+            this.code.domain().number(),
+            this.code.native(),
+            this.code.context(),
+            this.note.clone(),
+        );
         Ok((slf.get_type().getattr("_restore")?, parts))
     }
 
     #[staticmethod]
     fn _restore(domain: u16, native: i32, context: u16, note: String) -> Code {
-        Code { code: derrno::Code::new(Domain::new(domain), native).in_context(context), note }
+        Code {
+            code: derrno::Code::new(Domain::new(domain), native).in_context(context),
+            note,
+        }
     }
 
     fn __str__(&self) -> String {
-        if self.code.domain().number() == 0 { "unknown".into() } else { self.code.to_string() }
+        if self.code.domain().number() == 0 {
+            "unknown".into()
+        } else {
+            self.code.to_string()
+        }
     }
 
     fn __repr__(&self) -> String {
@@ -143,7 +178,11 @@ impl Code {
     /// The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the domain is unknown.
     #[getter]
     fn domain(&self) -> String {
-        if self.code.domain().number() == 0 { String::new() } else { self.code.domain().to_string() }
+        if self.code.domain().number() == 0 {
+            String::new()
+        } else {
+            self.code.domain().to_string()
+        }
     }
 
     /// The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown name.
@@ -173,21 +212,27 @@ impl Code {
     /// A message that says what happened and what to do. An unlisted code has a generic message.
     #[getter]
     fn message(&self) -> &'static str {
-        self.code
-            .message()
-            .unwrap_or("derrno does not know this code; treat the outcome as unknown and look it up upstream")
+        self.code.message().unwrap_or(
+            "derrno does not know this code; treat the outcome as unknown and look it up upstream",
+        )
     }
 
     /// The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if unlisted).
     #[getter]
     fn evidence(&self) -> &'static str {
-        self.row().map_or(derrno_codes::Evidence::Inferred, |row| derrno_codes::evidence(&row)).name()
+        self.row()
+            .map_or(derrno_codes::Evidence::Inferred, |row| {
+                derrno_codes::evidence(&row)
+            })
+            .name()
     }
 
     /// Describes when the verdict is wrong (for example, in certain releases). None if there is no caveat.
     #[getter]
     fn caveat(&self) -> Option<&'static str> {
-        self.row().map(|row| derrno_codes::caveat(&row)).filter(|caveat| !caveat.is_empty())
+        self.row()
+            .map(|row| derrno_codes::caveat(&row))
+            .filter(|caveat| !caveat.is_empty())
     }
 
     /// The known causes of the error, most common first. The list may be empty.
@@ -315,7 +360,10 @@ impl Code {
     #[getter]
     fn parents(&self) -> Vec<Code> {
         let row = self.row();
-        let parents = row.map(|row| [row.parent(), row.second_parent()]).into_iter().flatten();
+        let parents = row
+            .map(|row| [row.parent(), row.second_parent()])
+            .into_iter()
+            .flatten();
         parents.flatten().map(|row| row.code().into()).collect()
     }
 
@@ -341,7 +389,13 @@ impl Code {
         in_transaction: bool,
         non_atomic: bool,
     ) -> bool {
-        self.verdict().may_retry(of_code(idempotent, guarded, dedup, in_transaction, non_atomic))
+        self.verdict().may_retry(of_code(
+            idempotent,
+            guarded,
+            dedup,
+            in_transaction,
+            non_atomic,
+        ))
     }
 
     /// Whether the whole transaction may be retried from the beginning. False for an unlisted code.
@@ -354,7 +408,13 @@ impl Code {
         in_transaction: bool,
         non_atomic: bool,
     ) -> bool {
-        self.verdict().may_redo(of_code(idempotent, guarded, dedup, in_transaction, non_atomic))
+        self.verdict().may_redo(of_code(
+            idempotent,
+            guarded,
+            dedup,
+            in_transaction,
+            non_atomic,
+        ))
     }
 }
 
@@ -399,7 +459,11 @@ fn of_code(
 /// Returns the names of all domains.
 #[pyfunction]
 pub(crate) fn domains() -> Vec<&'static str> {
-    Domain::ALL.iter().map(|domain| domain.name()).chain(Table::registered().map(Table::name)).collect()
+    Domain::ALL
+        .iter()
+        .map(|domain| domain.name())
+        .chain(Table::registered().map(Table::name))
+        .collect()
 }
 
 /// Loads custom codes from a CSV file, as `derrno --table` does, and returns the names of its domains.
@@ -423,11 +487,17 @@ pub(crate) fn load_table(path: std::path::PathBuf) -> PyResult<Vec<&'static str>
 #[pyfunction]
 pub(crate) fn rows(domain: DomainArg) -> PyResult<Vec<Code>> {
     let table = Table::for_domain(domain.domain()?);
-    Ok(table.map_or(Vec::new(), |table| table.rows().map(|row| row.code().into()).collect()))
+    Ok(table.map_or(Vec::new(), |table| {
+        table.rows().map(|row| row.code().into()).collect()
+    }))
 }
 
 #[pyfunction]
-pub(crate) fn by_text(domain: DomainArg, native: Option<i32>, text: &[u8]) -> PyResult<Option<Code>> {
+pub(crate) fn by_text(
+    domain: DomainArg,
+    native: Option<i32>,
+    text: &[u8],
+) -> PyResult<Option<Code>> {
     let row = Table::for_domain(domain.domain()?).and_then(|table| table.by_text(native, text));
     Ok(row.map(|row| row.code().into()))
 }
@@ -450,7 +520,9 @@ pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> Code {
 /// Returns a `(code, message, evidence, confidence)` tuple for each finding. For a notice, `code` is `None` and `message`
 /// explains the notice.
 #[pyfunction]
-pub(crate) fn recognise(text: &[u8]) -> Vec<(Option<Code>, &'static str, &'static str, &'static str)> {
+pub(crate) fn recognise(
+    text: &[u8],
+) -> Vec<(Option<Code>, &'static str, &'static str, &'static str)> {
     let found = derrno_text::recognise(text).into_iter().map(|found| {
         let (code, note) = match found.meaning {
             Meaning::Code(code) => (Some(code.into()), ""),
@@ -464,19 +536,36 @@ pub(crate) fn recognise(text: &[u8]) -> Vec<(Option<Code>, &'static str, &'stati
 #[pyfunction]
 pub(crate) fn vocabulary() -> Vec<(&'static str, Vec<&'static str>)> {
     use derrno::retry::{Outcome, StopReason};
-    let mut families: Vec<_> =
-        (0..Kind::COUNT).map(|number| Kind::from_number(number).family().name()).collect();
+    let mut families: Vec<_> = (0..Kind::COUNT)
+        .map(|number| Kind::from_number(number).family().name())
+        .collect();
     families.sort_unstable();
     families.dedup();
     vec![
         ("Family", families),
-        ("Kind", (0..Kind::COUNT).map(|number| Kind::from_number(number).name()).collect()),
+        (
+            "Kind",
+            (0..Kind::COUNT)
+                .map(|number| Kind::from_number(number).name())
+                .collect(),
+        ),
         ("Advice", words!(Advice)),
         ("Effect", words!(Effect)),
         ("Severity", words!(Severity)),
         ("Origin", words!(Origin)),
         ("Lost", words!(Lost)),
-        ("Outcome", [Outcome::Done, Outcome::Failed, Outcome::InDoubt].map(Outcome::name).to_vec()),
-        ("StopReason", (0..=u8::MAX).filter_map(StopReason::from_number).map(StopReason::name).collect()),
+        (
+            "Outcome",
+            [Outcome::Done, Outcome::Failed, Outcome::InDoubt]
+                .map(Outcome::name)
+                .to_vec(),
+        ),
+        (
+            "StopReason",
+            (0..=u8::MAX)
+                .filter_map(StopReason::from_number)
+                .map(StopReason::name)
+                .collect(),
+        ),
     ]
 }

@@ -21,16 +21,22 @@ pub(crate) fn scan_column<'py>(
 ) -> (Vec<(Code, bool)>, Bound<'py, PyBytes>) {
     static SCANNER: LazyLock<Scanner> = LazyLock::new(Scanner::new);
     let (codes, rows) = py.detach(|| {
-        let mut ends = ends.chunks_exact(8).map(|end| <[u8; 8]>::try_from(end).map_or(0, u64::from_ne_bytes));
+        let mut ends = ends
+            .chunks_exact(8)
+            .map(|end| <[u8; 8]>::try_from(end).map_or(0, u64::from_ne_bytes));
         let first = ends.next().unwrap_or(0);
         let ends: Vec<usize> = ends.map(|end| (end - first) as usize).collect();
         let mut codes = Vec::new();
         let mut places = HashMap::new();
         let mut rows = vec![0; ends.len() * 4];
         SCANNER.scan_column(column, &ends, |row, found| {
-            let Some(code) = found.first().and_then(Finding::code) else { return };
+            let Some(code) = found.first().and_then(Finding::code) else {
+                return;
+            };
             let start = row.checked_sub(1).map_or(0, |previous| ends[previous]);
-            let in_doubt = column.get(start..ends[row]).is_some_and(|line| found[0].write_in_doubt(line));
+            let in_doubt = column
+                .get(start..ends[row])
+                .is_some_and(|line| found[0].write_in_doubt(line));
             let place = *places.entry((code, in_doubt)).or_insert_with(|| {
                 codes.push((Code::from(code), in_doubt));
                 codes.len() as u32

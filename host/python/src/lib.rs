@@ -14,8 +14,8 @@ use pyo3::prelude::*;
 mod _native {
     #[pymodule_export]
     use crate::code::{
-        Cause, Code, by_text, domains, from_fluss, from_mysql, from_sqlstate, load_table, recognise, rows,
-        vocabulary,
+        Cause, Code, by_text, domains, from_fluss, from_mysql, from_sqlstate, load_table,
+        recognise, rows, vocabulary,
     };
     #[pymodule_export]
     use crate::column::scan_column;
@@ -23,8 +23,8 @@ mod _native {
     use crate::retry::{Request, Throttle, now};
     #[pymodule_export]
     use crate::wire::{
-        Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls, zookeeper,
-        zookeeper_results,
+        Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls,
+        zookeeper, zookeeper_results,
     };
 
     use pyo3::prelude::*;
@@ -38,7 +38,10 @@ mod _native {
 /// Lists the names of a verdict field's values.
 macro_rules! words {
     ($type:ty) => {
-        <$type>::ALL.iter().map(|word| word.name()).collect::<Vec<_>>()
+        <$type>::ALL
+            .iter()
+            .map(|word| word.name())
+            .collect::<Vec<_>>()
     };
 }
 
@@ -46,7 +49,10 @@ pub(crate) use words;
 
 /// Builds the request flags from keyword arguments.
 pub(crate) fn situation(flags: &[(bool, derrno::Situation)]) -> derrno::Situation {
-    flags.iter().filter(|(set, _)| *set).fold(derrno::Situation::PLAIN, |all, (_, flag)| all | *flag)
+    flags
+        .iter()
+        .filter(|(set, _)| *set)
+        .fold(derrno::Situation::PLAIN, |all, (_, flag)| all | *flag)
 }
 
 /// Fails with a ValueError.

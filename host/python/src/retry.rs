@@ -109,7 +109,14 @@ impl Request {
         ]);
         let timeout = timeout.map_or(NO_TIMEOUT, |seconds| ms(seconds).min(NO_TIMEOUT - 1));
         let request = retry::Request::new(now, timeout, situation);
-        Ok(Request { state: Mutex::new(if can_verify { request.with_verify() } else { request }), throttle })
+        Ok(Request {
+            state: Mutex::new(if can_verify {
+                request.with_verify()
+            } else {
+                request
+            }),
+            throttle,
+        })
     }
 
     #[getter]
@@ -125,7 +132,9 @@ impl Request {
     /// The stop reason's name and description.
     #[getter]
     fn stop_reason(&self) -> Option<(&'static str, String)> {
-        lock(&self.state).stop_reason().map(|reason| (StopReason::name(reason), reason.to_string()))
+        lock(&self.state)
+            .stop_reason()
+            .map(|reason| (StopReason::name(reason), reason.to_string()))
     }
 
     #[getter]
@@ -150,7 +159,14 @@ impl Request {
     /// Returns the name of the next step, and the delay in seconds if the step is "wait".
     fn poll(&self, now: u32) -> (&'static str, f64) {
         let step = self.step(|request, throttle| request.poll(throttle, now));
-        (name(step), if let Step::Wait(ms) = step { seconds(ms) } else { 0.0 })
+        (
+            name(step),
+            if let Step::Wait(ms) = step {
+                seconds(ms)
+            } else {
+                0.0
+            },
+        )
     }
 
     fn report_success(&self, now: u32) {
@@ -169,9 +185,19 @@ impl Request {
         in_doubt: bool,
     ) {
         let verdict = code.code.verdict();
-        let verdict = if in_doubt { verdict.with_effect(Effect::MAYBE_APPLIED) } else { verdict };
-        let report = if unsent { retry::Request::report_unsent } else { retry::Request::report };
-        self.step(|request, throttle| report(request, throttle, verdict, ms(retry_after), now, random));
+        let verdict = if in_doubt {
+            verdict.with_effect(Effect::MAYBE_APPLIED)
+        } else {
+            verdict
+        };
+        let report = if unsent {
+            retry::Request::report_unsent
+        } else {
+            retry::Request::report
+        };
+        self.step(|request, throttle| {
+            report(request, throttle, verdict, ms(retry_after), now, random)
+        });
     }
 
     fn report_verification(&self, applied: Option<bool>, now: u32, random: u32) {

@@ -37,8 +37,9 @@ impl Decoded {
             wire::Decoded::Malformed(at) => ("malformed", at, None),
         };
         let nothing: &[u8] = &[];
-        let (message, detail) =
-            failure.map_or((nothing, nothing), |failure| (failure.message, failure.detail));
+        let (message, detail) = failure.map_or((nothing, nothing), |failure| {
+            (failure.message, failure.detail)
+        });
         Decoded {
             status,
             length,
@@ -108,7 +109,9 @@ pub(crate) fn zookeeper_results(part: &str, detail: &[u8]) -> PyResult<Vec<Code>
         "multi_read" => false,
         _ => return unknown_part(part, "multi, multi_read"),
     };
-    Ok(wire::zookeeper::results(detail, transaction).map(|result| result.code.into()).collect())
+    Ok(wire::zookeeper::results(detail, transaction)
+        .map(|result| result.code.into())
+        .collect())
 }
 
 /// Decodes data from a NATS server.
@@ -164,7 +167,14 @@ pub(crate) fn sqlstate(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Deco
 /// 0.
 #[pyfunction]
 pub(crate) fn fauna(py: Python<'_>, status: u16, data: &[u8]) -> Decoded {
-    Decoded::of(py, if status == 0 { wire::fauna::event(data) } else { wire::fauna::response(status, data) })
+    Decoded::of(
+        py,
+        if status == 0 {
+            wire::fauna::event(data)
+        } else {
+            wire::fauna::response(status, data)
+        },
+    )
 }
 
 /// Decodes one TLS record. Only unencrypted alerts are treated as errors.

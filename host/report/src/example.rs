@@ -49,15 +49,28 @@ impl Location<'_> {
     pub(crate) fn example(&self, options: &Options) -> Example {
         let buffer = self.buffer;
         let line = line_at(buffer, self.words.start);
-        let words = self.words.start..self.words.end.min(line.end).min(self.words.start + MAX_CHARS / 2);
-        let window = line.start.max(words.start.saturating_sub(MARGIN))..line.end.min(words.end + MARGIN);
+        let words = self.words.start
+            ..self
+                .words
+                .end
+                .min(line.end)
+                .min(self.words.start + MAX_CHARS / 2);
+        let window =
+            line.start.max(words.start.saturating_sub(MARGIN))..line.end.min(words.end + MARGIN);
         let (text, mut masked) = redact_line(buffer, window, options.keep_credentials);
         let words = redact_excerpt(buffer, words, options.keep_credentials);
-        let words = if text.contains(&words) { words } else { String::new() };
+        let words = if text.contains(&words) {
+            words
+        } else {
+            String::new()
+        };
 
         let mut copy = |line: Range<usize>| {
-            let (text, count) =
-                redact_line(buffer, line.start..line.end.min(line.start + MARGIN), options.keep_credentials);
+            let (text, count) = redact_line(
+                buffer,
+                line.start..line.end.min(line.start + MARGIN),
+                options.keep_credentials,
+            );
             masked += count;
             shorten(text.trim_end(), "", MAX_CHARS)
         };
@@ -110,7 +123,10 @@ pub fn shorten(line: &str, words: &str, width: usize) -> String {
     if len - skip <= room {
         return dots.chars().chain(rest).collect();
     }
-    dots.chars().chain(rest.take(room.saturating_sub(DOTS.len()))).chain(DOTS.chars()).collect()
+    dots.chars()
+        .chain(rest.take(room.saturating_sub(DOTS.len())))
+        .chain(DOTS.chars())
+        .collect()
 }
 
 /// Returns the line that contains the offset, without its newline.
@@ -134,7 +150,10 @@ mod tests {
         for words in ["2026", "ERROR", "not leader", "shard 7"] {
             for width in words.len() + 6..100 {
                 let short = shorten(line, words, width);
-                assert!(short.contains(words) && short.chars().count() <= width, "{width}: {short}");
+                assert!(
+                    short.contains(words) && short.chars().count() <= width,
+                    "{width}: {short}"
+                );
             }
         }
         assert_eq!(shorten(line, "not leader", 80), line);

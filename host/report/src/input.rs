@@ -41,17 +41,24 @@ impl Encoding {
     fn detect(head: &[u8]) -> Option<Encoding> {
         // Without a byte order mark, UTF-16 is recognized by its ASCII characters.
         let is_utf16 = |low: usize| {
-            let ascii = head.chunks_exact(2).filter(|unit| unit[low] >= b'\t' && unit[1 - low] == 0).count();
+            let ascii = head
+                .chunks_exact(2)
+                .filter(|unit| unit[low] >= b'\t' && unit[1 - low] == 0)
+                .count();
             ascii >= 4 && ascii * 3 > head.len()
         };
         match head {
             [0x1f, 0x8b, ..] => Some(Encoding::Gzip),
             // Files written by pzstd start with a skippable frame.
-            [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => Some(Encoding::Zstd),
+            [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => {
+                Some(Encoding::Zstd)
+            }
             [b'B', b'Z', b'h', b'1'..=b'9', 0x31 | 0x17, ..] => Some(Encoding::Bzip2),
             [0xfd, b'7', b'z', b'X', b'Z', 0, ..] => Some(Encoding::Xz),
             _ if head.starts_with(&[0xff, 0xfe]) => Some(Encoding::Utf16(u16::from_le_bytes)),
-            _ if head.starts_with(&[0xfe, 0xff]) || is_utf16(1) => Some(Encoding::Utf16(u16::from_be_bytes)),
+            _ if head.starts_with(&[0xfe, 0xff]) || is_utf16(1) => {
+                Some(Encoding::Utf16(u16::from_be_bytes))
+            }
             _ => is_utf16(0).then_some(Encoding::Utf16(u16::from_le_bytes)),
         }
     }
@@ -60,12 +67,19 @@ impl Encoding {
         let source = BufReader::with_capacity(64 << 10, source);
         match self {
             Encoding::Gzip => Box::new(Gzip(Some(GzDecoder::new(source)))),
-            Encoding::Zstd => Box::new(Zstd { source, frame: FrameDecoder::new(), in_frame: false }),
+            Encoding::Zstd => Box::new(Zstd {
+                source,
+                frame: FrameDecoder::new(),
+                in_frame: false,
+            }),
             Encoding::Bzip2 => Box::new(bzip2::bufread::MultiBzDecoder::new(source)),
             Encoding::Xz => Box::new(lzma_rust2::XzReader::new_mem_limit(source, true, XZ_MEMORY)),
-            Encoding::Utf16(unit) => {
-                Box::new(Utf16 { source, unit, input: Vec::new(), output: Cursor::default() })
-            }
+            Encoding::Utf16(unit) => Box::new(Utf16 {
+                source,
+                unit,
+                input: Vec::new(),
+                output: Cursor::default(),
+            }),
         }
     }
 }
@@ -96,9 +110,15 @@ pub fn decode<'a>(source: impl Read + 'a) -> io::Result<Box<dyn Read + 'a>> {
         }
         check_text(&head)?;
         if head.first() == Some(&0) && head.iter().all(|byte| *byte == 0) {
-            return Ok(Box::new(AfterHole { source: Cursor::new(head).chain(source), is_checked: false }));
+            return Ok(Box::new(AfterHole {
+                source: Cursor::new(head).chain(source),
+                is_checked: false,
+            }));
         }
-        let text = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&head).to_vec();
+        let text = head
+            .strip_prefix("\u{feff}".as_bytes())
+            .unwrap_or(&head)
+            .to_vec();
         return Ok(Box::new(Cursor::new(text).chain(source)));
     }
     Err(invalid("compressed too many times"))
@@ -115,13 +135,18 @@ pub fn check_text(head: &[u8]) -> io::Result<()> {
         Some(Encoding::Utf16(_)) => "UTF-16 text cannot be read while it grows",
         Some(_) => "compressed data cannot be read while it grows",
         None if head.starts_with(b"PK\x03\x04") => "this is a zip archive; extract the logs first",
-        None if head.get(257..263).is_some_and(|magic| matches!(magic, b"ustar\0" | b"ustar ")) => {
+        None if head
+            .get(257..263)
+            .is_some_and(|magic| matches!(magic, b"ustar\0" | b"ustar ")) =>
+        {
             "this is a tar archive; extract the logs first"
         }
         None if head.starts_with(b"LPKSHHRH") => {
             "this is a systemd journal; pipe it through `journalctl --file`"
         }
-        None if head.starts_with(b"\x04\x22\x4d\x18") => "this is LZ4 data; pipe it through `lz4 -dc`",
+        None if head.starts_with(b"\x04\x22\x4d\x18") => {
+            "this is LZ4 data; pipe it through `lz4 -dc`"
+        }
         None if is_binary(head) => "this is binary data, not a text log",
         None => return Ok(()),
     }))
@@ -130,12 +155,16 @@ pub fn check_text(head: &[u8]) -> io::Result<()> {
 /// Returns whether more than 5 % of the bytes are control characters. In random data, the proportion is 10 %.
 fn is_binary(sample: &[u8]) -> bool {
     // Some text formats separate their fields with control characters.
-    if !sample.contains(&0) && !std::str::from_utf8(sample).is_err_and(|error| error.error_len().is_some()) {
+    if !sample.contains(&0)
+        && !std::str::from_utf8(sample).is_err_and(|error| error.error_len().is_some())
+    {
         return false;
     }
     // A crash leaves runs of NULs in a log, so a run counts as one character.
     let runs = || sample.chunk_by(|a, b| *a == 0 && *b == 0);
-    let controls = runs().filter(|run| matches!(run[0], 0..=6 | 0x0e..=0x1a | 0x1c..=0x1f | 0x7f)).count();
+    let controls = runs()
+        .filter(|run| matches!(run[0], 0..=6 | 0x0e..=0x1a | 0x1c..=0x1f | 0x7f))
+        .count();
     controls > 2 && controls * 20 > runs().count()
 }
 
@@ -144,7 +173,10 @@ struct Failing(Option<io::Error>);
 
 impl Read for Failing {
     fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
-        Err(self.0.take().unwrap_or_else(|| ErrorKind::UnexpectedEof.into()))
+        Err(self
+            .0
+            .take()
+            .unwrap_or_else(|| ErrorKind::UnexpectedEof.into()))
     }
 }
 
@@ -184,7 +216,12 @@ impl<R: BufRead> Read for Gzip<R> {
             let rest = member.get_mut().fill_buf()?;
             match rest.iter().take_while(|byte| **byte == 0).count() {
                 0 if rest.is_empty() => self.0 = None,
-                0 => self.0 = self.0.take().map(|member| GzDecoder::new(member.into_inner())),
+                0 => {
+                    self.0 = self
+                        .0
+                        .take()
+                        .map(|member| GzDecoder::new(member.into_inner()))
+                }
                 padding => member.get_mut().consume(padding),
             }
         }
@@ -201,7 +238,11 @@ struct Zstd<R> {
 
 impl<R: BufRead> Read for Zstd<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let Zstd { source, frame, in_frame } = self;
+        let Zstd {
+            source,
+            frame,
+            in_frame,
+        } = self;
         loop {
             if !*in_frame {
                 let window = match source.fill_buf()? {
@@ -220,10 +261,9 @@ impl<R: BufRead> Read for Zstd<R> {
                         ));
                     }
                     Ok(()) => *in_frame = true,
-                    Err(FrameDecoderError::ReadFrameHeaderError(ReadFrameHeaderError::SkipFrame {
-                        length,
-                        ..
-                    })) => {
+                    Err(FrameDecoderError::ReadFrameHeaderError(
+                        ReadFrameHeaderError::SkipFrame { length, .. },
+                    )) => {
                         if io::copy(&mut source.by_ref().take(length.into()), &mut io::sink())?
                             < length.into()
                         {
@@ -235,7 +275,9 @@ impl<R: BufRead> Read for Zstd<R> {
             } else if frame.can_collect() > 0 {
                 return frame.read(buffer);
             } else if !frame.is_finished() {
-                frame.decode_blocks(&mut *source, BlockDecodingStrategy::UptoBlocks(1)).map_err(invalid)?;
+                frame
+                    .decode_blocks(&mut *source, BlockDecodingStrategy::UptoBlocks(1))
+                    .map_err(invalid)?;
             } else if frame
                 .get_checksum_from_data()
                 .is_some_and(|sum| Some(sum) != frame.get_calculated_checksum())
@@ -267,7 +309,14 @@ impl<R: BufRead> Read for Utf16<R> {
             }
             self.input.extend_from_slice(chunk);
             self.source.consume(len);
-            let mut units: Vec<_> = self.input.as_chunks().0.iter().copied().map(self.unit).collect();
+            let mut units: Vec<_> = self
+                .input
+                .as_chunks()
+                .0
+                .iter()
+                .copied()
+                .map(self.unit)
+                .collect();
             units.pop_if(|last| (0xd800..0xdc00).contains(last));
             self.input.drain(..units.len() * 2);
             self.output = Cursor::new(String::from_utf16_lossy(&units));

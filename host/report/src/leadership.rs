@@ -29,10 +29,16 @@ const MESSAGES: &[(&str, Change)] = &[
     // etcd
     (" lost leader ", Change::Lost),
     ("became leader at term", Change::Elected),
-    ("stepped down to follower since quorum is not active", Change::SteppedDown),
+    (
+        "stepped down to follower since quorum is not active",
+        Change::SteppedDown,
+    ),
     // NATS JetStream
     ("JetStream cluster no metadata leader", Change::Lost),
-    ("Self is new JetStream cluster metadata leader", Change::Elected),
+    (
+        "Self is new JetStream cluster metadata leader",
+        Change::Elected,
+    ),
 ];
 
 /// A change that was reported in the file with index `file`.
@@ -46,7 +52,8 @@ pub(crate) struct Report {
 /// Returns the lines in a block that report a leadership change. Only lines with a log level are considered, which
 /// excludes access logs.
 pub(crate) fn changes(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Change)> {
-    static SEARCH: LazyLock<AhoCorasick> = LazyLock::new(|| searcher(MESSAGES.iter().map(|(text, _)| text)));
+    static SEARCH: LazyLock<AhoCorasick> =
+        LazyLock::new(|| searcher(MESSAGES.iter().map(|(text, _)| text)));
     let mut from = 0;
     std::iter::from_fn(move || {
         loop {

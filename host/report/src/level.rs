@@ -39,7 +39,9 @@ pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Leve
     std::iter::from_fn(move || {
         loop {
             let line = next.take()?;
-            next = SEARCH.find(&block[line.end..]).map(|hint| line_at(block, line.end + hint.end() - 1));
+            next = SEARCH
+                .find(&block[line.end..])
+                .map(|hint| line_at(block, line.end + hint.end() - 1));
             if let Some(mut level) = level(&block[line.clone()])
                 && level.severity != Severity::INFO
             {
@@ -52,7 +54,9 @@ pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Leve
 
 /// Builds a searcher. Leftmost matching enables its SIMD prefilter.
 pub(crate) fn searcher<T: AsRef<[u8]>>(patterns: impl IntoIterator<Item = T>) -> AhoCorasick {
-    let searcher = AhoCorasick::builder().match_kind(MatchKind::LeftmostFirst).build(patterns);
+    let searcher = AhoCorasick::builder()
+        .match_kind(MatchKind::LeftmostFirst)
+        .build(patterns);
     searcher.expect("a few short patterns fit in an automaton")
 }
 
@@ -68,7 +72,11 @@ pub(crate) fn level(line: &[u8]) -> Option<Level> {
 }
 
 fn parse_json(line: &[u8]) -> Option<Level> {
-    let severity = match LEVEL_KEYS.iter().find_map(|key| json_value(line, key)).map(|value| &line[value]) {
+    let severity = match LEVEL_KEYS
+        .iter()
+        .find_map(|key| json_value(line, key))
+        .map(|value| &line[value])
+    {
         // pino and Bunyan
         Some(b"40") => Severity::WARNING,
         Some(b"50") => Severity::ERROR,
@@ -81,20 +89,30 @@ fn parse_json(line: &[u8]) -> Option<Level> {
             Some(b"4") => Severity::WARNING,
             // Docker and journald wrap a line that may have its own level.
             _ => {
-                let inner = json_value(line, "\"log\"").or_else(|| json_value(line, "\"MESSAGE\""))?;
+                let inner =
+                    json_value(line, "\"log\"").or_else(|| json_value(line, "\"MESSAGE\""))?;
                 let Level { severity, message } = parse_text(&line[inner.clone()])?;
-                return Some(Level { severity, message: inner.start + message.start..inner.end });
+                return Some(Level {
+                    severity,
+                    message: inner.start + message.start..inner.end,
+                });
             }
         },
     };
-    let message = MESSAGE_KEYS.iter().find_map(|key| json_value(line, key)).unwrap_or(0..line.len());
+    let message = MESSAGE_KEYS
+        .iter()
+        .find_map(|key| json_value(line, key))
+        .unwrap_or(0..line.len());
     Some(Level { severity, message })
 }
 
 /// Finds the value of a JSON key, without its quotes.
 fn json_value(line: &[u8], key: &str) -> Option<Range<usize>> {
     let after_key = memchr::memmem::find(line, key.as_bytes())? + key.len();
-    let rest = line[after_key..].trim_ascii_start().strip_prefix(b":")?.trim_ascii_start();
+    let rest = line[after_key..]
+        .trim_ascii_start()
+        .strip_prefix(b":")?
+        .trim_ascii_start();
     let start = line.len() - rest.len();
     let Some(string) = rest.strip_prefix(b"\"") else {
         return Some(start..start + rest.iter().take_while(|b| b.is_ascii_digit()).count());
@@ -108,7 +126,10 @@ fn parse_text(line: &[u8]) -> Option<Level> {
     let (severity, end) = parse_letter_level(&line[start..])
         .map(|(severity, len)| (severity, start + len))
         .or_else(|| find_level_name(line))?;
-    Some(Level { severity, message: message_start(line, end)..line.len() })
+    Some(Level {
+        severity,
+        message: message_start(line, end)..line.len(),
+    })
 }
 
 /// Parses the one-letter level used by klog (`E1126 00:05:35.1 7 x.go:1] `) and ESP-IDF (`E (12345) `). Returns the
@@ -126,7 +147,10 @@ fn parse_letter_level(line: &[u8]) -> Option<(Severity, usize)> {
         [b'0' | b'1', b'0'..=b'9', b'0'..=b'3', b'0'..=b'9', b' ', ..] => b']',
         _ => return None,
     };
-    Some((severity, memchr::memchr(close, &line[..line.len().min(MAX_HEADER_LEN)])? + 1))
+    Some((
+        severity,
+        memchr::memchr(close, &line[..line.len().min(MAX_HEADER_LEN)])? + 1,
+    ))
 }
 
 /// Finds the first level name in a line, and returns its severity and end offset.
@@ -138,7 +162,11 @@ fn find_level_name(line: &[u8]) -> Option<(Severity, usize)> {
             continue;
         }
         let start = at;
-        at += line[at..].iter().take(MAX_HEADER_LEN).take_while(|b| b.is_ascii_alphanumeric()).count();
+        at += line[at..]
+            .iter()
+            .take(MAX_HEADER_LEN)
+            .take_while(|b| b.is_ascii_alphanumeric())
+            .count();
         if let Some(severity) = severity_from_name(&line[start..at])
             && is_level(&line[..start], &line[start..at], &line[at..])
         {
@@ -161,8 +189,11 @@ fn is_level(before: &[u8], word: &[u8], after: &[u8]) -> bool {
     let is_upper_case = word.iter().all(u8::is_ascii_uppercase);
     match (before.last(), after.first()) {
         // `[error]`, Apache's `[core:error]`, Zephyr's `<err>`, and zap's columns
-        (Some(b'[' | b':'), Some(b']')) | (Some(b'<'), Some(b'>')) | (Some(b'\t'), Some(b'\t')) => true,
-        (Some(b'_' | b'.' | b'/' | b'-' | b'='), _) | (_, Some(b'_' | b'.' | b'/' | b'-' | b'=')) => false,
+        (Some(b'[' | b':'), Some(b']')) | (Some(b'<'), Some(b'>')) | (Some(b'\t'), Some(b'\t')) => {
+            true
+        }
+        (Some(b'_' | b'.' | b'/' | b'-' | b'='), _)
+        | (_, Some(b'_' | b'.' | b'/' | b'-' | b'=')) => false,
         // PostgreSQL's `LOG:` is a level, but the word is otherwise too common.
         (_, next) if word.eq_ignore_ascii_case(b"log") => is_upper_case && next == Some(&b':'),
         _ if is_upper_case => true,
@@ -182,11 +213,13 @@ fn severity_from_name(word: &[u8]) -> Option<Severity> {
     lower.copy_from_slice(word);
     lower.make_ascii_lowercase();
     match &*lower {
-        b"trace" | b"debug" | b"dbg" | b"info" | b"inf" | b"notice" | b"note" | b"log" | b"statement"
-        | b"detail" => Some(Severity::INFO),
+        b"trace" | b"debug" | b"dbg" | b"info" | b"inf" | b"notice" | b"note" | b"log"
+        | b"statement" | b"detail" => Some(Severity::INFO),
         b"warn" | b"warning" | b"wrn" => Some(Severity::WARNING),
         b"error" | b"err" | b"severe" => Some(Severity::ERROR),
-        b"fatal" | b"ftl" | b"crit" | b"critical" | b"alert" | b"emerg" | b"panic" => Some(Severity::FATAL),
+        b"fatal" | b"ftl" | b"crit" | b"critical" | b"alert" | b"emerg" | b"panic" => {
+            Some(Severity::FATAL)
+        }
         _ => None,
     }
 }
@@ -196,9 +229,12 @@ fn message_start(line: &[u8], mut at: usize) -> usize {
     let head = &line[..line.len().min(at + 2 * MAX_HEADER_LEN)];
     // In many log4j layouts the message follows `[thread] - `, and in logfmt it follows `msg=`.
     for separator in [&b"] - "[..], b" msg="] {
-        let mut ends =
-            memchr::memchr_iter(separator[separator.len() - 2], &head[at..]).map(|end| at + end + 2);
-        if let Some(end) = ends.find(|end| head.get(at..*end).is_some_and(|text| text.ends_with(separator))) {
+        let mut ends = memchr::memchr_iter(separator[separator.len() - 2], &head[at..])
+            .map(|end| at + end + 2);
+        if let Some(end) = ends.find(|end| {
+            head.get(at..*end)
+                .is_some_and(|text| text.ends_with(separator))
+        }) {
             return end;
         }
     }
@@ -222,9 +258,11 @@ fn message_start(line: &[u8], mut at: usize) -> usize {
 /// Skips the ANSI colour sequence at `at`, if there is one.
 fn skip_colour(line: &[u8], at: usize) -> usize {
     match &line[at..] {
-        [0x1b, b'[', rest @ ..] => {
-            rest.iter().take(16).position(|b| *b == b'm').map_or(at, |len| at + len + 3)
-        }
+        [0x1b, b'[', rest @ ..] => rest
+            .iter()
+            .take(16)
+            .position(|b| *b == b'm')
+            .map_or(at, |len| at + len + 3),
         _ => at,
     }
 }
@@ -245,11 +283,26 @@ mod tests {
     #[test]
     fn common_formats_are_detected() {
         for (severity, line) in [
-            ("error", "[Thu Nov 26 00:05:35 2026] [error] [client 10.0.0.1] it broke"),
-            ("warning", "[Thu Nov 26 00:05:35.1 2026] [core:warn] [pid 7] it broke"),
-            ("fatal", "2026-11-26 00:05:35,123 FATAL [IPC Server handler 4] it broke"),
-            ("warning", "2026-11-26 00:05:35,123 - WARN  [Peer[myid=1](plain=x):Follower@128] - it broke"),
-            ("warning", "2026-11-26 00:05:35,123 WARN  org.x.Replica    [] - it broke"),
+            (
+                "error",
+                "[Thu Nov 26 00:05:35 2026] [error] [client 10.0.0.1] it broke",
+            ),
+            (
+                "warning",
+                "[Thu Nov 26 00:05:35.1 2026] [core:warn] [pid 7] it broke",
+            ),
+            (
+                "fatal",
+                "2026-11-26 00:05:35,123 FATAL [IPC Server handler 4] it broke",
+            ),
+            (
+                "warning",
+                "2026-11-26 00:05:35,123 - WARN  [Peer[myid=1](plain=x):Follower@128] - it broke",
+            ),
+            (
+                "warning",
+                "2026-11-26 00:05:35,123 WARN  org.x.Replica    [] - it broke",
+            ),
             ("warning", "261126 000535 148 WARN it broke\r"),
             ("error", "26/11/26 00:05:35 ERROR it broke"),
             ("error", "E1126 00:05:35.123456       7 x.go:1] it broke"),
@@ -260,17 +313,30 @@ mod tests {
             ("error", "[00:00:01.000,000] <err> it broke"),
             ("error", "[7] 2026/11/26 00:05:35.123 [ERR] it broke"),
             ("fatal", "2026-11-26 00:05:35 UTC [7] FATAL:  it broke"),
-            ("warning", "2026-11-26T00:05:35Z 0 [Warning] [MY-010068] [Server] it broke"),
+            (
+                "warning",
+                "2026-11-26T00:05:35Z 0 [Warning] [MY-010068] [Server] it broke",
+            ),
             ("error", "Nov 26 00:05:35 host sshd[7]: error: it broke"),
             ("error", "ERROR:it broke"),
-            ("warning", "time=\"2026-11-26T00:05:35Z\" level=warning msg=it broke"),
+            (
+                "warning",
+                "time=\"2026-11-26T00:05:35Z\" level=warning msg=it broke",
+            ),
             ("warning", r#"{"level":"warn","msg":"it broke"}"#),
             ("error", r#"{"message": "it broke", "severity": "ERROR"}"#),
             ("error", r#"{"level":50,"msg":"it broke"}"#),
             ("error", r#"{"PRIORITY" : "3", "MESSAGE" : "it broke"}"#),
-            ("error", r#"{"log":"00:05:35 ERROR it broke","stream":"stderr"}"#),
+            (
+                "error",
+                r#"{"log":"00:05:35 ERROR it broke","stream":"stderr"}"#,
+            ),
         ] {
-            assert_eq!(parse(line), Some((severity, "it broke".to_owned())), "{line}");
+            assert_eq!(
+                parse(line),
+                Some((severity, "it broke".to_owned())),
+                "{line}"
+            );
         }
     }
 
@@ -292,9 +358,11 @@ mod tests {
 
     #[test]
     fn truncated_lines_do_not_panic() {
-        for line in
-            [r#"{"level" : "error", "msg":"a\"b"}"#, "\x1b[31mE (1) [a] - b", "x ERROR\x1b[0m [a] - b msg=c"]
-        {
+        for line in [
+            r#"{"level" : "error", "msg":"a\"b"}"#,
+            "\x1b[31mE (1) [a] - b",
+            "x ERROR\x1b[0m [a] - b msg=c",
+        ] {
             for len in 0..=line.len() {
                 for (_, level) in warnings(&line.as_bytes()[..len]) {
                     assert!(level.message.start <= level.message.end && level.message.end <= len);

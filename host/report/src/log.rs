@@ -111,7 +111,10 @@ impl<'a> Log<'a> {
 
     /// Records that an input could not be read.
     pub fn fail(&mut self, name: &str, error: &io::Error) {
-        self.failures.push(FailedInput { file: printable(name), error: printable(&error.to_string()) });
+        self.failures.push(FailedInput {
+            file: printable(name),
+            error: printable(&error.to_string()),
+        });
     }
 
     /// Returns the inputs that could not be read completely.
@@ -161,8 +164,11 @@ impl<'a> Log<'a> {
     /// Processes the buffered events that are complete and are followed by enough context.
     fn process_complete_events(&mut self) {
         let pending = &self.buffer[self.processed..self.filled];
-        let end = memchr::memrchr(b'\n', &pending[..pending.len().saturating_sub(CONTEXT_BYTES)])
-            .map_or(0, |at| at + 1);
+        let end = memchr::memrchr(
+            b'\n',
+            &pending[..pending.len().saturating_sub(CONTEXT_BYTES)],
+        )
+        .map_or(0, |at| at + 1);
         let end = match last_event(&pending[..end]) {
             0 => end, // A single event fills the buffer.
             last => last,
@@ -184,7 +190,11 @@ impl<'a> Log<'a> {
         self.process(self.filled);
         // A line that is split into chunks is counted once, at its last chunk.
         self.lines = lines;
-        let overlap = if self.found == found { CONTEXT_BYTES } else { 0 };
+        let overlap = if self.found == found {
+            CONTEXT_BYTES
+        } else {
+            0
+        };
         self.processed -= overlap;
         self.bytes -= overlap as u64;
         self.compact();
@@ -217,7 +227,12 @@ impl<'a> Log<'a> {
     /// Processes the buffered events up to offset `end`.
     fn process(&mut self, end: usize) {
         let buffer = &self.buffer[..self.filled];
-        let block = Block { files: &self.files, buffer, range: self.processed..end, lines_before: self.line };
+        let block = Block {
+            files: &self.files,
+            buffer,
+            range: self.processed..end,
+            lines_before: self.line,
+        };
         self.found += self.summary.count(self.scanner, &self.options, &block);
         let text = &buffer[self.processed..end];
         let lines = count_lines(text);
@@ -234,7 +249,8 @@ impl<'a> Log<'a> {
 
     /// Merges the results of another `Log` into this one.
     pub fn add(&mut self, other: Log<'_>) {
-        self.summary.merge(other.summary, self.files.len(), &self.options);
+        self.summary
+            .merge(other.summary, self.files.len(), &self.options);
         self.files.extend(other.files);
         self.failures.extend(other.failures);
         self.lines += other.lines;

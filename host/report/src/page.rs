@@ -31,18 +31,30 @@ impl Log<'_> {
                 rest.merge(template.tally.clone(), 0, 0);
             }
         }
-        let mut rows: Vec<_> =
-            codes.iter().map(|(meaning, seen)| (code(*meaning, seen), &seen.tally)).collect();
+        let mut rows: Vec<_> = codes
+            .iter()
+            .map(|(meaning, seen)| (code(*meaning, seen), &seen.tally))
+            .collect();
         let unrecognised = |title: &str, severity: &str| json!({ "title": title, "severity": severity, "unrecognised": true });
-        rows.extend(templates.iter().map(|one| (unrecognised(&one.text(), one.severity.name()), &one.tally)));
+        rows.extend(
+            templates
+                .iter()
+                .map(|one| (unrecognised(&one.text(), one.severity.name()), &one.tally)),
+        );
         if rest.count > 0 {
             rows.push((unrecognised("(less common messages)", "warning"), &rest));
         }
 
         let lanes = rows.iter().flat_map(|(_, tally)| &tally.lanes);
         let step = lanes.map(|lane| lane.timeline.step()).max().unwrap_or(1000);
-        let axis = Axis { span: summary.span(), step };
-        let rows: Vec<_> = rows.into_iter().map(|(row, tally)| axis.row(row, tally)).collect();
+        let axis = Axis {
+            span: summary.span(),
+            step,
+        };
+        let rows: Vec<_> = rows
+            .into_iter()
+            .map(|(row, tally)| axis.row(row, tally))
+            .collect();
         let story = self.story().into_iter().map(|one| {
             json!({
                 "topic": one.topic, "label": one.label, "headline": one.headline, "detail": one.detail,
@@ -53,8 +65,15 @@ impl Log<'_> {
         if self.files().len() > LANES {
             lanes[LANES - 1] = format!("{} other files", self.files().len() - (LANES - 1));
         }
-        let failed = self.failures().iter().map(|input| json!({ "file": input.file, "error": input.error }));
-        let writes: Vec<_> = summary.writes_in_doubt.iter().map(|one| axis.example(one)).collect();
+        let failed = self
+            .failures()
+            .iter()
+            .map(|input| json!({ "file": input.file, "error": input.error }));
+        let writes: Vec<_> = summary
+            .writes_in_doubt
+            .iter()
+            .map(|one| axis.example(one))
+            .collect();
         json!({
             "files": self.files().len(), "lanes": lanes, "lines": self.lines(), "site": self.site(),
             "span": axis.span(axis.span), "zone": axis.zone(), "step": step, "failed": failed.collect::<Value>(),
@@ -77,12 +96,18 @@ impl Log<'_> {
         // The contents of a script element are not HTML-escaped, so log text must be prevented from closing the
         // element.
         let data = self.json().replace('<', "\\u003c");
-        let parts = [("TITLE", title.as_str()), ("STYLE", STYLE), ("SCRIPT", SCRIPT), ("DATA", &data)];
+        let parts = [
+            ("TITLE", title.as_str()),
+            ("STYLE", STYLE),
+            ("SCRIPT", SCRIPT),
+            ("DATA", &data),
+        ];
         let mut page = String::new();
         let mut rest = PAGE;
         for (name, text) in parts {
-            let (before, after) =
-                rest.split_once(&format!("@{name}@")).expect("report.html has each part once, in order");
+            let (before, after) = rest
+                .split_once(&format!("@{name}@"))
+                .expect("report.html has each part once, in order");
             page.push_str(before);
             page.push_str(text);
             rest = after;
@@ -115,15 +140,25 @@ impl Axis {
     /// Adds the counts, times and examples to a row.
     fn row(&self, mut row: Value, tally: &Tally) -> Value {
         let series = tally.lanes.iter().map(|lane| {
-            let counts = self.span(lane.span).map(|_| lane.timeline.counts(self.step)).unwrap_or_default();
-            let times: Vec<_> = counts.into_iter().map(|(at, count)| (self.local(at), count)).collect();
+            let counts = self
+                .span(lane.span)
+                .map(|_| lane.timeline.counts(self.step))
+                .unwrap_or_default();
+            let times: Vec<_> = counts
+                .into_iter()
+                .map(|(at, count)| (self.local(at), count))
+                .collect();
             json!({ "lane": lane.index, "count": lane.count, "times": times })
         });
         row["count"] = tally.count.into();
         row["span"] = json!(self.span(tally.span()));
         row["persisted"] = json!(self.span(tally.persisted()));
         row["series"] = series.collect();
-        row["examples"] = tally.examples.iter().map(|example| self.example(example)).collect();
+        row["examples"] = tally
+            .examples
+            .iter()
+            .map(|example| self.example(example))
+            .collect();
         row
     }
 

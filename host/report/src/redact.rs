@@ -28,13 +28,21 @@ const CONTINUATION_MARKS: &[&str] = &[" \\", " |", " |-", " >", " >-"];
 #[must_use]
 pub fn redact(line: &[u8], keep_credentials: bool) -> (String, u64) {
     let text = plain(line);
-    let (text, masked) = if keep_credentials { (text, 0) } else { mask_credentials(&text) };
+    let (text, masked) = if keep_credentials {
+        (text, 0)
+    } else {
+        mask_credentials(&text)
+    };
     (printable(text.trim_end()), masked)
 }
 
 /// Like [`redact`], for the line at `range` in `buffer`. If the line is indented, a credential is also masked when its
 /// name is at the end of the previous line, as in YAML, XML and wrapped command lines.
-pub(crate) fn redact_line(buffer: &[u8], range: Range<usize>, keep_credentials: bool) -> (String, u64) {
+pub(crate) fn redact_line(
+    buffer: &[u8],
+    range: Range<usize>,
+    keep_credentials: bool,
+) -> (String, u64) {
     let (text, masked) = redact(&buffer[range.clone()], keep_credentials);
     let value = text.trim_start();
     let is_continuation = value.len() < text.len() && buffer[..range.start].ends_with(b"\n");
@@ -44,13 +52,19 @@ pub(crate) fn redact_line(buffer: &[u8], range: Range<usize>, keep_credentials: 
     let before = &buffer[range.start.saturating_sub(MARGIN)..range.start - 1];
     let previous = plain(&before[line_at(before, before.len())]);
     let previous = previous.trim_end();
-    let name = CONTINUATION_MARKS.iter().find_map(|mark| previous.strip_suffix(mark)).unwrap_or(previous);
+    let name = CONTINUATION_MARKS
+        .iter()
+        .find_map(|mark| previous.strip_suffix(mark))
+        .unwrap_or(previous);
     let joined = format!("{name} {value}");
     let value_start = joined.len() - value.len();
     let mut found = find_credentials(&joined);
     found.retain(|secret| secret.start >= value_start);
     let indentation = &text[..text.len() - value.len()];
-    (indentation.to_owned() + &mask(&joined, value_start..joined.len(), &found), masked + found.len() as u64)
+    (
+        indentation.to_owned() + &mask(&joined, value_start..joined.len(), &found),
+        masked + found.len() as u64,
+    )
 }
 
 /// Like [`redact`], but returns only `range`, which must lie within one line of `buffer`. The rest of the line is searched
@@ -63,8 +77,13 @@ pub(crate) fn redact_excerpt(buffer: &[u8], range: Range<usize>, keep_credential
     let text = plain(&window[line.start..line.end.max(end)]);
     // An offset inside a colour sequence or a multi-byte character is mapped only approximately, but this does not
     // affect masking.
-    let [start, end] = [start, end].map(|at| text.floor_char_boundary(plain(&window[line.start..at]).len()));
-    let found = if keep_credentials { Vec::new() } else { find_credentials(&text) };
+    let [start, end] =
+        [start, end].map(|at| text.floor_char_boundary(plain(&window[line.start..at]).len()));
+    let found = if keep_credentials {
+        Vec::new()
+    } else {
+        find_credentials(&text)
+    };
     printable(mask(&text, start.min(end)..end, &found).trim_end())
 }
 
@@ -95,7 +114,10 @@ fn without_colours(text: &str) -> String {
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let rest = part.trim_start_matches(|c| matches!(c, '0'..='?'));
-        plain.push_str(rest.strip_prefix(|c| matches!(c, '@'..='~')).unwrap_or(rest));
+        plain.push_str(
+            rest.strip_prefix(|c| matches!(c, '@'..='~'))
+                .unwrap_or(rest),
+        );
     }
     plain
 }
@@ -113,7 +135,10 @@ pub fn mask_credentials(line: &str) -> (String, u64) {
 /// Copies a range of a line and masks any credentials that overlap that range.
 fn mask(line: &str, range: Range<usize>, credentials: &[Range<usize>]) -> String {
     let (mut masked, mut copied) = (String::with_capacity(range.len()), range.start);
-    for secret in credentials.iter().filter(|secret| secret.start < range.end && range.start < secret.end) {
+    for secret in credentials
+        .iter()
+        .filter(|secret| secret.start < range.end && range.start < secret.end)
+    {
         masked.push_str(&line[copied..secret.start.max(copied)]);
         masked.push_str(MASK);
         copied = secret.end.min(range.end);

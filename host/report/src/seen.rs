@@ -46,7 +46,11 @@ impl Seen {
             sure: 0,
             writes_in_doubt: 0,
             level: Severity::INFO,
-            others: rest.iter().filter(is_tied).filter_map(Finding::code).collect(),
+            others: rest
+                .iter()
+                .filter(is_tied)
+                .filter_map(Finding::code)
+                .collect(),
             causes: answer.cause.iter().cloned().collect(),
             priority: (is_in_doubt, answer.cause.is_none()),
             answer,
@@ -54,11 +58,18 @@ impl Seen {
     }
 
     /// Records an event that was just added to the tally.
-    pub(crate) fn record(&mut self, best: &Finding, rest: &[Finding], event: &[u8], is_in_doubt: bool) {
+    pub(crate) fn record(
+        &mut self,
+        best: &Finding,
+        rest: &[Finding],
+        event: &[u8],
+        is_in_doubt: bool,
+    ) {
         self.sure += u64::from(best.confidence == Confidence::Sure);
         self.writes_in_doubt += u64::from(is_in_doubt);
         // Explaining an event is much slower than detecting it, so only a sample of the events is explained.
-        let is_sampled = (2..=32).contains(&self.tally.count) || self.tally.count.is_multiple_of(251);
+        let is_sampled =
+            (2..=32).contains(&self.tally.count) || self.tally.count.is_multiple_of(251);
         // An event can have a cause only if the code has known causes or the event has other findings.
         let may_have_cause =
             |code: Code| !rest.is_empty() || code.row().is_some_and(|row| !causes(&row).is_empty());
@@ -70,11 +81,15 @@ impl Seen {
 
     fn merge_explanation(&mut self, other: Seen) {
         if other.priority > self.priority {
-            (self.answer, self.others, self.priority) = (other.answer, other.others, other.priority);
+            (self.answer, self.others, self.priority) =
+                (other.answer, other.others, other.priority);
         }
         for cause in other.causes {
             if self.causes.len() < MAX_CAUSES
-                && self.causes.iter().all(|known| known.summary != cause.summary)
+                && self
+                    .causes
+                    .iter()
+                    .all(|known| known.summary != cause.summary)
             {
                 self.causes.push(cause);
             }
@@ -86,7 +101,8 @@ impl Seen {
         self.sure += other.sure;
         self.writes_in_doubt += other.writes_in_doubt;
         self.level = higher(self.level, other.level);
-        self.tally.merge(std::mem::take(&mut other.tally), first_file, examples);
+        self.tally
+            .merge(std::mem::take(&mut other.tally), first_file, examples);
         self.merge_explanation(other);
     }
 }
@@ -109,7 +125,9 @@ pub fn title(meaning: Meaning) -> String {
 #[must_use]
 pub fn if_persistent(meaning: Meaning) -> &'static str {
     match meaning {
-        Meaning::Code(code) => code.row().map_or("", |row| derrno_codes::if_persistent(&row)),
+        Meaning::Code(code) => code
+            .row()
+            .map_or("", |row| derrno_codes::if_persistent(&row)),
         Meaning::Notice(_) => "",
     }
 }

@@ -35,8 +35,21 @@ pub struct Highlight {
 }
 
 impl Highlight {
-    fn new(topic: &'static str, label: &'static str, headline: String, detail: String) -> Highlight {
-        Highlight { topic, label, headline, detail, span: None, subject: None, silent_file: None }
+    fn new(
+        topic: &'static str,
+        label: &'static str,
+        headline: String,
+        detail: String,
+    ) -> Highlight {
+        Highlight {
+            topic,
+            label,
+            headline,
+            detail,
+            span: None,
+            subject: None,
+            silent_file: None,
+        }
     }
 }
 
@@ -69,7 +82,10 @@ impl Log<'_> {
         let other = match self.summary().below_warning {
             0 => String::new(),
             other => {
-                format!(" It recognised {} in lines with a lower level or none.", plural(other, "event"))
+                format!(
+                    " It recognised {} in lines with a lower level or none.",
+                    plural(other, "event")
+                )
             }
         };
         match known + unknown {
@@ -87,12 +103,18 @@ impl Log<'_> {
     #[must_use]
     pub fn files_without_zone(&self) -> Vec<&str> {
         let timed = || {
-            self.files().iter().zip(&self.summary().files).filter_map(|(name, file)| Some((name, file.span?)))
+            self.files()
+                .iter()
+                .zip(&self.summary().files)
+                .filter_map(|(name, file)| Some((name, file.span?)))
         };
         if timed().count() < 2 {
             return Vec::new();
         }
-        timed().filter(|(_, span)| span.first.zone.is_none()).map(|(name, _)| name.as_str()).collect()
+        timed()
+            .filter(|(_, span)| span.first.zone.is_none())
+            .map(|(name, _)| name.as_str())
+            .collect()
     }
 
     /// Returns notes on the limitations of the summary: unreadable inputs, unknown time zones and masking.
@@ -101,10 +123,15 @@ impl Log<'_> {
         let mut notes = Vec::new();
         if !self.failures().is_empty() {
             let files = list(self.failures().iter().map(|failure| failure.file.as_str()));
-            notes.push(format!("This summary is incomplete, because reading failed for {files}."));
+            notes.push(format!(
+                "This summary is incomplete, because reading failed for {files}."
+            ));
         }
         let (span, files) = (self.summary().span(), &self.summary().files);
-        let is_left_out = |own: Option<Span>| span.zip(own).is_some_and(|(all, own)| !all.is_comparable(own));
+        let is_left_out = |own: Option<Span>| {
+            span.zip(own)
+                .is_some_and(|(all, own)| !all.is_comparable(own))
+        };
         let undated: BTreeSet<_> = (self.files().iter().zip(files))
             .filter(|(_, file)| is_left_out(file.span))
             .map(|(name, _)| name.as_str())
@@ -113,15 +140,26 @@ impl Log<'_> {
         zoneless.retain(|name| !undated.contains(name));
         if !zoneless.is_empty() {
             notes.push(match span.and_then(|span| span.first.zone) {
-                None => "The files state no time zone, so their clocks are assumed to agree.".to_owned(),
-                Some(_) => format!("No time zone is stated in {}, so UTC is assumed.", list(zoneless)),
+                None => {
+                    "The files state no time zone, so their clocks are assumed to agree.".to_owned()
+                }
+                Some(_) => format!(
+                    "No time zone is stated in {}, so UTC is assumed.",
+                    list(zoneless)
+                ),
             });
         }
         if !undated.is_empty() {
-            notes.push(format!("The time range excludes {}, whose timestamps have no date.", list(undated)));
+            notes.push(format!(
+                "The time range excludes {}, whose timestamps have no date.",
+                list(undated)
+            ));
         }
         if self.masked() > 0 {
-            notes.push(format!("derrno masked {}.", plural(self.masked(), "credential")));
+            notes.push(format!(
+                "derrno masked {}.",
+                plural(self.masked(), "credential")
+            ));
         }
         notes
     }
@@ -131,14 +169,17 @@ impl Log<'_> {
     #[must_use]
     pub fn story(&self) -> Vec<Highlight> {
         let summary = self.summary();
-        let codes = summary.worst_first().into_iter().map(|(meaning, seen)| Row {
-            title: title(meaning),
-            what: Some(&seen.answer.what),
-            severity: meaning.verdict().severity(),
-            level: seen.level,
-            has_write_in_doubt: seen.writes_in_doubt > 0,
-            tally: &seen.tally,
-        });
+        let codes = summary
+            .worst_first()
+            .into_iter()
+            .map(|(meaning, seen)| Row {
+                title: title(meaning),
+                what: Some(&seen.answer.what),
+                severity: meaning.verdict().severity(),
+                level: seen.level,
+                has_write_in_doubt: seen.writes_in_doubt > 0,
+                tally: &seen.tally,
+            });
         let templates = summary.templates.all().iter().map(|template| Row {
             title: template.text(),
             what: None,
@@ -148,10 +189,22 @@ impl Log<'_> {
             tally: &template.tally,
         });
         let rows: Vec<_> = codes.chain(templates).collect();
-        let story = Story { log: self, span: summary.span(), rows };
+        let story = Story {
+            log: self,
+            span: summary.span(),
+            rows,
+        };
         let burst = story.burst();
         let leader_change = story.leader_change(burst.as_ref().and_then(|burst| burst.span));
-        [leader_change, story.most_severe(), burst, story.writes_in_doubt()].into_iter().flatten().collect()
+        [
+            leader_change,
+            story.most_severe(),
+            burst,
+            story.writes_in_doubt(),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
     }
 }
 
@@ -164,19 +217,33 @@ struct Story<'a> {
 impl Story<'_> {
     /// Converts milliseconds to a time in the summary's time zone.
     fn time(&self, ms: i64) -> Time {
-        Time { ms, zone: self.span.and_then(|span| span.first.zone) }
+        Time {
+            ms,
+            zone: self.span.and_then(|span| span.first.zone),
+        }
     }
 
     fn between(&self, first: i64, last: i64) -> Span {
-        Span { first: self.time(first), last: self.time(last) }
+        Span {
+            first: self.time(first),
+            last: self.time(last),
+        }
     }
 
     /// Formats a time. The date is omitted if the logs cover a single day.
     fn clock(&self, ms: i64) -> String {
-        let date = |time: Time| time.to_string().split_once(' ').map(|(date, _)| date.to_owned());
+        let date = |time: Time| {
+            time.to_string()
+                .split_once(' ')
+                .map(|(date, _)| date.to_owned())
+        };
         let text = self.time(ms).to_string();
         match text.split_once(' ') {
-            Some((_, clock)) if self.span.is_some_and(|span| date(span.first) == date(span.last)) => {
+            Some((_, clock))
+                if self
+                    .span
+                    .is_some_and(|span| date(span.first) == date(span.last)) =>
+            {
                 clock.to_owned()
             }
             _ => text,
@@ -195,71 +262,129 @@ impl Story<'_> {
     }
 
     fn lanes<'t>(&self, tally: &'t Tally) -> impl Iterator<Item = &'t Lane> {
-        tally.lanes.iter().filter(|lane| lane.span.is_some_and(|span| self.is_on_timeline(span)))
+        tally
+            .lanes
+            .iter()
+            .filter(|lane| lane.span.is_some_and(|span| self.is_on_timeline(span)))
     }
 
     /// Finds the row with the highest severity or log level. Harmless codes are excluded.
     fn most_severe(&self) -> Option<Highlight> {
-        let rows = self.rows.iter().rev().filter(|row| row.severity != Severity::INFO);
+        let rows = self
+            .rows
+            .iter()
+            .rev()
+            .filter(|row| row.severity != Severity::INFO);
         let row = rows.max_by_key(|row| {
             let severity = higher(row.severity, row.level).number();
-            (severity, row.has_write_in_doubt, row.what.is_some(), row.severity.number(), row.tally.count)
+            (
+                severity,
+                row.has_write_in_doubt,
+                row.what.is_some(),
+                row.severity.number(),
+                row.tally.count,
+            )
         })?;
         let span = row.tally.span().filter(|span| self.is_on_timeline(*span));
         let when = span.map_or(String::new(), |span| format!(" {}", self.when(span)));
-        let times =
-            if row.tally.count == 1 { "once".to_owned() } else { format!("{} times", row.tally.count) };
+        let times = if row.tally.count == 1 {
+            "once".to_owned()
+        } else {
+            format!("{} times", row.tally.count)
+        };
         let level = match row.level {
             Severity::INFO => String::new(),
             level => format!(", at level {}", level.name().to_uppercase()),
         };
         let (headline, detail) = match row.what {
-            Some(what) if level.is_empty() || row.tally.count == 1 => {
-                (what.to_owned(), format!("{} was logged {times}{when}{level}.", row.title))
-            }
+            Some(what) if level.is_empty() || row.tally.count == 1 => (
+                what.to_owned(),
+                format!("{} was logged {times}{when}{level}.", row.title),
+            ),
             Some(what) => {
                 let level = row.level.name().to_uppercase();
-                (what.to_owned(), format!("{} was logged {times}{when}, at levels up to {level}.", row.title))
+                (
+                    what.to_owned(),
+                    format!(
+                        "{} was logged {times}{when}, at levels up to {level}.",
+                        row.title
+                    ),
+                )
             }
-            None => (row.name(), format!("This unrecognised message was logged {times}{when}{level}.")),
+            None => (
+                row.name(),
+                format!("This unrecognised message was logged {times}{when}{level}."),
+            ),
         };
         let highlight = Highlight::new("most_severe", "Most severe", headline, detail);
-        Some(Highlight { span, subject: Some(row.title.clone()), ..highlight })
+        Some(Highlight {
+            span,
+            subject: Some(row.title.clone()),
+            ..highlight
+        })
     }
 
     /// Finds the period in which warnings and errors most exceed their average rate.
     fn burst(&self) -> Option<Highlight> {
         let dropped = &self.log.summary().templates.dropped;
         let tallies = || self.rows.iter().map(|row| row.tally).chain([dropped]);
-        let step = tallies().flat_map(|tally| self.lanes(tally)).map(|lane| lane.timeline.step()).max()?;
-        let counts = |tally| self.lanes(tally).flat_map(move |lane| lane.timeline.counts(step));
-        let harmful = || self.rows.iter().filter(|row| row.severity != Severity::INFO);
+        let step = tallies()
+            .flat_map(|tally| self.lanes(tally))
+            .map(|lane| lane.timeline.step())
+            .max()?;
+        let counts = |tally| {
+            self.lanes(tally)
+                .flat_map(move |lane| lane.timeline.counts(step))
+        };
+        let harmful = || {
+            self.rows
+                .iter()
+                .filter(|row| row.severity != Severity::INFO)
+        };
         let mut total = BTreeMap::new();
-        for (at, count) in harmful().map(|row| row.tally).chain([dropped]).flat_map(counts) {
+        for (at, count) in harmful()
+            .map(|row| row.tally)
+            .chain([dropped])
+            .flat_map(counts)
+        {
             *total.entry(at).or_default() += count;
         }
         let all = self.span?;
         let (first, last) = biggest_burst(&total, step, all.length() + step)?;
 
         let inside = |tally| -> u64 {
-            counts(tally).filter(|(at, _)| (first..=last).contains(at)).map(|(_, n)| n).sum()
+            counts(tally)
+                .filter(|(at, _)| (first..=last).contains(at))
+                .map(|(_, n)| n)
+                .sum()
         };
         let row = harmful().rev().max_by_key(|row| inside(row.tally))?;
         let span = self.between(first.max(all.first.ms), (last + step - 1).min(all.last.ms));
-        let (count, of): (u64, u64) = (tallies().map(inside).sum(), tallies().map(|tally| tally.count).sum());
+        let (count, of): (u64, u64) = (
+            tallies().map(inside).sum(),
+            tallies().map(|tally| tally.count).sum(),
+        );
         let headline = format!(
             "{count} of the {of} events occurred within {}, {}.",
             duration(span.length()),
             self.when(span)
         );
-        let unrecognised = if row.what.is_some() { "" } else { "the unrecognised message " };
+        let unrecognised = if row.what.is_some() {
+            ""
+        } else {
+            "the unrecognised message "
+        };
         let detail = format!(
             "The most frequent problem was {unrecognised}{} ({}).",
             row.name(),
             plural(inside(row.tally), "event")
         );
         let highlight = Highlight::new("burst", "Biggest burst", headline, detail);
-        Some(Highlight { span: Some(span), subject: Some(row.title.clone()), ..highlight })
+        Some(Highlight {
+            span: Some(span),
+            subject: Some(row.title.clone()),
+            ..highlight
+        })
     }
 
     /// Describes the election that is closest to the burst. An election at startup is routine, so a server must also have
@@ -276,7 +401,9 @@ impl Story<'_> {
         let losses = |at: i64| reports(Change::Lost, at - INCIDENT, at);
         let elected = reports(Change::Elected, i64::MIN, i64::MAX)
             .filter(|report| losses(report.time.ms).next().is_some())
-            .min_by_key(|report| (report.time.ms - burst.map_or(0, |burst| burst.first.ms)).abs())?;
+            .min_by_key(|report| {
+                (report.time.ms - burst.map_or(0, |burst| burst.first.ms)).abs()
+            })?;
         let at = elected.time.ms;
         let lost_at = losses(at).map(|report| report.time.ms).min()?;
         let name = |report: &Report| self.log.files().get(report.file).map_or("", String::as_str);
@@ -308,7 +435,12 @@ impl Story<'_> {
             );
             span = self.between(silence.first.ms, silence.last.ms);
         }
-        let highlight = Highlight::new("leader_change", "Leader change", headline.to_owned(), detail);
+        let highlight = Highlight::new(
+            "leader_change",
+            "Leader change",
+            headline.to_owned(),
+            detail,
+        );
         Some(Highlight {
             span: Some(span),
             silent_file: silent.map(|(file, _)| file.to_owned()),
@@ -318,11 +450,20 @@ impl Story<'_> {
 
     fn writes_in_doubt(&self) -> Option<Highlight> {
         let count = self.log.summary().writes_in_doubt();
-        let codes = self.rows.iter().filter(|row| row.has_write_in_doubt).map(|row| row.title.as_str());
+        let codes = self
+            .rows
+            .iter()
+            .filter(|row| row.has_write_in_doubt)
+            .map(|row| row.title.as_str());
         (count > 0).then(|| {
-            let headline =
-                format!("In {}, a client's write may or may not have been applied.", plural(count, "event"));
-            let detail = format!("Verify such writes before retrying them. See {}.", list(codes));
+            let headline = format!(
+                "In {}, a client's write may or may not have been applied.",
+                plural(count, "event")
+            );
+            let detail = format!(
+                "Verify such writes before retrying them. See {}.",
+                list(codes)
+            );
             Highlight::new("writes_in_doubt", "Writes in doubt", headline, detail)
         })
     }
@@ -335,8 +476,10 @@ fn biggest_burst(counts: &BTreeMap<i64, u64>, step: i64, length: i64) -> Option<
     let (first, last) = densest(counts, step, threshold)?;
     // With the average rate as the threshold, a long burst is estimated as too short, and a short burst as too long. A
     // second pass uses the rates inside and outside the burst.
-    let (count, inside) =
-        (counts.range(first..=last).map(|(_, n)| n).sum::<u64>() as f64, last - first + step);
+    let (count, inside) = (
+        counts.range(first..=last).map(|(_, n)| n).sum::<u64>() as f64,
+        last - first + step,
+    );
     let background = (total - count) / (length - inside).max(step) as f64;
     let refined = (1.5 * background).max(count / inside as f64 / 4.0);
     densest(counts, step, refined).or(Some((first, last)))
@@ -388,7 +531,11 @@ fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<_> = names.into_iter().collect();
     match names.split_last() {
         Some(_) if names.len() > MAX_NAMES => {
-            format!("{} and {} more", names[..MAX_NAMES].join(", "), names.len() - MAX_NAMES)
+            format!(
+                "{} and {} more",
+                names[..MAX_NAMES].join(", "),
+                names.len() - MAX_NAMES
+            )
         }
         Some((last, rest @ [_, ..])) => format!("{} and {last}", rest.join(", ")),
         _ => names.concat(),

@@ -83,13 +83,22 @@ impl Summary {
         }
         let file = block.files.len().saturating_sub(1);
         self.files.resize(file + 1, FileTimes::default());
-        let mut counter =
-            Counter { summary: self, options, block, file, position: (0, block.lines_before + 1), found: 0 };
+        let mut counter = Counter {
+            summary: self,
+            options,
+            block,
+            file,
+            position: (0, block.lines_before + 1),
+            found: 0,
+        };
 
         // If a very long line was split into chunks, only its first chunk has a level.
-        let is_continued = block.buffer[..block.range.start].last().is_some_and(|last| *last != b'\n');
-        let mut warnings =
-            level::warnings(text).filter(|(line, _)| line.start > 0 || !is_continued).peekable();
+        let is_continued = block.buffer[..block.range.start]
+            .last()
+            .is_some_and(|last| *last != b'\n');
+        let mut warnings = level::warnings(text)
+            .filter(|(line, _)| line.start > 0 || !is_continued)
+            .peekable();
         scanner.scan(text, |event, findings| {
             while let Some((line, level)) = warnings.next_if(|(line, _)| line.start < event.start) {
                 counter.unrecognised(line.start, &level);
@@ -113,8 +122,14 @@ impl Summary {
         // Parsing every timestamp would be slow, so the time range is derived from the first and last lines of each
         // block and from the events.
         let parse = |line| time(line, options.now);
-        let first = text.split(|b| *b == b'\n').take(NEARBY_LINES).find_map(parse);
-        let last = text.rsplit(|b| *b == b'\n').take(NEARBY_LINES).find_map(parse);
+        let first = text
+            .split(|b| *b == b'\n')
+            .take(NEARBY_LINES)
+            .find_map(parse);
+        let last = text
+            .rsplit(|b| *b == b'\n')
+            .take(NEARBY_LINES)
+            .find_map(parse);
         for time in first.into_iter().chain(last) {
             Span::at(time).add_to(&mut self.files[file].span);
         }
@@ -140,8 +155,10 @@ impl Summary {
         self.below_warning += other.below_warning;
         self.writes_in_doubt.extend(other.writes_in_doubt);
         self.writes_in_doubt.truncate(MAX_WRITES_IN_DOUBT);
-        let reports =
-            other.leadership.into_iter().map(|report| Report { file: first_file + report.file, ..report });
+        let reports = other.leadership.into_iter().map(|report| Report {
+            file: first_file + report.file,
+            ..report
+        });
         self.leadership.extend(reports);
         self.leadership.truncate(MAX_LEADERSHIP_REPORTS);
         self.files.resize(first_file, FileTimes::default());
@@ -151,10 +168,17 @@ impl Summary {
     /// Returns the codes and notices, ordered by severity, then by whether a write is in doubt, then by count.
     #[must_use]
     pub fn worst_first(&self) -> Vec<(Meaning, &Seen)> {
-        let mut all: Vec<_> = self.seen.iter().map(|(meaning, seen)| (*meaning, seen)).collect();
+        let mut all: Vec<_> = self
+            .seen
+            .iter()
+            .map(|(meaning, seen)| (*meaning, seen))
+            .collect();
         all.sort_by_cached_key(|(meaning, seen)| {
             let severity = meaning.verdict().severity().number();
-            (Reverse((severity, seen.writes_in_doubt > 0, seen.tally.count)), title(*meaning))
+            (
+                Reverse((severity, seen.writes_in_doubt > 0, seen.tally.count)),
+                title(*meaning),
+            )
         });
         all
     }
@@ -169,7 +193,11 @@ impl Summary {
     /// [`Options::only`] is set.
     #[must_use]
     pub fn lines_in_templates(&self) -> u64 {
-        self.templates.all().iter().map(|template| template.tally.count).sum::<u64>()
+        self.templates
+            .all()
+            .iter()
+            .map(|template| template.tally.count)
+            .sum::<u64>()
             + self.templates.dropped.count
     }
 
@@ -210,8 +238,13 @@ impl Summary {
         let tallies = tallies.chain(self.templates.all().iter().map(|template| &template.tally));
         // A line that is listed as an in-doubt write may also be an example line for its code.
         let mut lines = HashMap::new();
-        for example in tallies.flat_map(|tally| &tally.examples).chain(&self.writes_in_doubt) {
-            lines.entry((&example.file, example.line)).or_insert(example.masked);
+        for example in tallies
+            .flat_map(|tally| &tally.examples)
+            .chain(&self.writes_in_doubt)
+        {
+            lines
+                .entry((&example.file, example.line))
+                .or_insert(example.masked);
         }
         lines.values().sum()
     }
@@ -230,27 +263,39 @@ struct Counter<'a> {
 
 impl<'a> Counter<'a> {
     fn recognised(&mut self, event: Range<usize>, level: Severity, findings: &[Finding]) {
-        let Some((best, rest)) = findings.split_first() else { return };
+        let Some((best, rest)) = findings.split_first() else {
+            return;
+        };
         let (options, start) = (self.options, event.start);
         let event = &self.block.buffer[self.block.range.start..][event];
         let write_in_doubt = best.write_in_doubt(event);
         self.summary.recognised += u64::from(level != Severity::INFO);
         self.summary.below_warning += u64::from(level == Severity::INFO);
-        if options.only.as_deref().is_some_and(|word| !is_selected(word, best.meaning, write_in_doubt)) {
+        if options
+            .only
+            .as_deref()
+            .is_some_and(|word| !is_selected(word, best.meaning, write_in_doubt))
+        {
             return;
         }
         self.found += 1;
         let location = self.locate(start, start + best.span.start..start + best.span.end);
         let summary = &mut *self.summary;
-        let seen =
-            summary.seen.entry(best.meaning).or_insert_with(|| Seen::new(best, rest, event, write_in_doubt));
+        let seen = summary
+            .seen
+            .entry(best.meaning)
+            .or_insert_with(|| Seen::new(best, rest, event, write_in_doubt));
         seen.tally.add(self.file, location.time);
-        seen.tally.sample(options.examples, || location.example(options));
+        seen.tally
+            .sample(options.examples, || location.example(options));
         seen.level = higher(seen.level, level);
         seen.record(best, rest, event, write_in_doubt);
 
         // Only the HTML report lists these writes, and only the HTML report requests context lines.
-        if write_in_doubt && options.context > 0 && summary.writes_in_doubt.len() < MAX_WRITES_IN_DOUBT {
+        if write_in_doubt
+            && options.context > 0
+            && summary.writes_in_doubt.len() < MAX_WRITES_IN_DOUBT
+        {
             // The first line of a stack trace usually says what was being written.
             let first_line = line_at(event, 0);
             let words = if best.span.start < first_line.end {
@@ -259,8 +304,17 @@ impl<'a> Counter<'a> {
                 let message = level::level(&event[first_line]).map_or(0..0, |level| level.message);
                 location.start + message.start..location.start + message.end
             };
-            let options = Options { context: 0, ..options.clone() };
-            summary.writes_in_doubt.push(Location { words, ..location.clone() }.example(&options));
+            let options = Options {
+                context: 0,
+                ..options.clone()
+            };
+            summary.writes_in_doubt.push(
+                Location {
+                    words,
+                    ..location.clone()
+                }
+                .example(&options),
+            );
         }
         if options.events {
             summary.events.push(Event {
@@ -276,33 +330,63 @@ impl<'a> Counter<'a> {
     fn unrecognised(&mut self, start: usize, level: &Level) {
         let options = self.options;
         self.summary.unrecognised += 1;
-        if options.only.as_deref().is_some_and(|word| word != level.severity.name()) {
+        if options
+            .only
+            .as_deref()
+            .is_some_and(|word| word != level.severity.name())
+        {
             return;
         }
         let location = self.locate(start, level.message.clone());
-        let tally =
-            self.summary.templates.tally(level.severity, location.buffer, location.words.clone(), options);
+        let tally = self.summary.templates.tally(
+            level.severity,
+            location.buffer,
+            location.words.clone(),
+            options,
+        );
         tally.add(self.file, location.time);
-        tally.sample(Templates::example_limit(options), || location.example(options));
+        tally.sample(Templates::example_limit(options), || {
+            location.example(options)
+        });
     }
 
     /// Determines the line number and the time of an event.
     fn locate(&mut self, start: usize, words: Range<usize>) -> Location<'a> {
-        let (Block { files, buffer, range, .. }, now) = (self.block, self.options.now);
+        let (
+            Block {
+                files,
+                buffer,
+                range,
+                ..
+            },
+            now,
+        ) = (self.block, self.options.now);
         let offset = range.start;
-        self.position =
-            (start, self.position.1 + count_lines(&buffer[offset + self.position.0..offset + start]));
+        self.position = (
+            start,
+            self.position.1 + count_lines(&buffer[offset + self.position.0..offset + start]),
+        );
 
         let file = &mut self.summary.files[self.file];
         // An event without a timestamp inherits the timestamp of a preceding line.
-        let mut times =
-            lines_upwards(buffer, offset + start).take(NEARBY_LINES).filter_map(|line| time(line, now));
+        let mut times = lines_upwards(buffer, offset + start)
+            .take(NEARBY_LINES)
+            .filter_map(|line| time(line, now));
         if let Some(time) = times.next() {
             let longest = file.silence.map_or(MIN_SILENCE, Span::length);
-            if file.last_event.is_none_or(|last| time.ms - last.ms > longest) {
-                let gaps = times
-                    .scan(time, |later, first| Some(Span { first, last: std::mem::replace(later, first) }));
-                let silence = gaps.filter(|gap| gap.length() > longest).max_by_key(|gap| gap.length());
+            if file
+                .last_event
+                .is_none_or(|last| time.ms - last.ms > longest)
+            {
+                let gaps = times.scan(time, |later, first| {
+                    Some(Span {
+                        first,
+                        last: std::mem::replace(later, first),
+                    })
+                });
+                let silence = gaps
+                    .filter(|gap| gap.length() > longest)
+                    .max_by_key(|gap| gap.length());
                 file.silence = silence.or(file.silence);
             }
             file.last_event = Some(time);

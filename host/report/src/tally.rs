@@ -23,7 +23,10 @@ pub struct Span {
 
 impl Span {
     pub(crate) fn at(time: Time) -> Span {
-        Span { first: time, last: time }
+        Span {
+            first: time,
+            last: time,
+        }
     }
 
     /// Returns the length in milliseconds.
@@ -43,8 +46,16 @@ impl Span {
             return if self.first.has_date() { self } else { other };
         }
         Span {
-            first: if other.first.ms < self.first.ms { other.first } else { self.first },
-            last: if other.last.ms > self.last.ms { other.last } else { self.last },
+            first: if other.first.ms < self.first.ms {
+                other.first
+            } else {
+                self.first
+            },
+            last: if other.last.ms > self.last.ms {
+                other.last
+            } else {
+                self.last
+            },
         }
     }
 
@@ -67,7 +78,10 @@ impl Lane {
     /// Extends the lane's span to cover `span`. Returns `false` if `span` is ignored because it has no date but the
     /// lane's span does. If the timeline has no dates so far, the first span with a date resets it.
     fn extend_span(&mut self, span: Span) -> bool {
-        if self.span.is_some_and(|current| !current.is_comparable(span)) {
+        if self
+            .span
+            .is_some_and(|current| !current.is_comparable(span))
+        {
             if !span.first.has_date() {
                 return false;
             }
@@ -117,24 +131,37 @@ impl Tally {
     }
 
     fn keep_longer_run(&mut self, run: Span) {
-        if self.longest_run.is_none_or(|longest| run.length() > longest.length()) {
+        if self
+            .longest_run
+            .is_none_or(|longest| run.length() > longest.length())
+        {
             self.longest_run = Some(run);
         }
     }
 
     fn lane(&mut self, file: usize) -> &mut Lane {
         let index = file.min(LANES - 1);
-        let at = self.lanes.iter().position(|lane| lane.index == index).unwrap_or_else(|| {
-            self.lanes.push(Lane { index, ..Lane::default() });
-            self.lanes.len() - 1
-        });
+        let at = self
+            .lanes
+            .iter()
+            .position(|lane| lane.index == index)
+            .unwrap_or_else(|| {
+                self.lanes.push(Lane {
+                    index,
+                    ..Lane::default()
+                });
+                self.lanes.len() - 1
+            });
         &mut self.lanes[at]
     }
 
     /// Returns the times of the first and the last event.
     #[must_use]
     pub fn span(&self) -> Option<Span> {
-        self.lanes.iter().filter_map(|lane| lane.span).reduce(Span::union)
+        self.lanes
+            .iter()
+            .filter_map(|lane| lane.span)
+            .reduce(Span::union)
     }
 
     /// Returns the longest period in which the event recurred continuously: at least five times over at least a minute,
@@ -162,7 +189,10 @@ impl Tally {
 
     /// Drops every second example.
     fn halve_examples(&mut self) {
-        self.examples = std::mem::take(&mut self.examples).into_iter().step_by(2).collect();
+        self.examples = std::mem::take(&mut self.examples)
+            .into_iter()
+            .step_by(2)
+            .collect();
     }
 
     /// Merges another tally into this one. `first_file` is the index of that tally's first file in the merged file

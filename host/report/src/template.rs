@@ -40,7 +40,11 @@ impl Template {
     /// Returns the message, with `<*>` in place of the parts that vary.
     #[must_use]
     pub fn text(&self) -> String {
-        if self.words.is_empty() { "(no message)".to_owned() } else { self.words.join(" ") }
+        if self.words.is_empty() {
+            "(no message)".to_owned()
+        } else {
+            self.words.join(" ")
+        }
     }
 }
 
@@ -78,8 +82,13 @@ impl Templates {
                 options.keep_credentials,
             );
             let text = without_package(&text[..text.floor_char_boundary(MAX_BYTES)]);
-            let index =
-                self.insert(severity, text.split_whitespace().take(MAX_WORDS).map(generalize).collect());
+            let index = self.insert(
+                severity,
+                text.split_whitespace()
+                    .take(MAX_WORDS)
+                    .map(generalize)
+                    .collect(),
+            );
             if self.cache.len() == MAX_CACHED {
                 self.cache.clear();
             }
@@ -97,7 +106,15 @@ impl Templates {
         });
         let best = candidates
             .map(|(index, template)| {
-                (template.words.iter().zip(&words).filter(|(a, b)| a == b).count(), index)
+                (
+                    template
+                        .words
+                        .iter()
+                        .zip(&words)
+                        .filter(|(a, b)| a == b)
+                        .count(),
+                    index,
+                )
             })
             .max()
             .filter(|(equal, _)| equal * 100 >= words.len() * MIN_SIMILARITY);
@@ -112,14 +129,19 @@ impl Templates {
         if self.templates.len() == MAX_TEMPLATES {
             self.drop_rare();
         }
-        self.templates.push(Template { severity, tally: Tally::default(), words });
+        self.templates.push(Template {
+            severity,
+            tally: Tally::default(),
+            words,
+        });
         self.templates.len() - 1
     }
 
     /// Evicts the less frequent half of the templates. Their lines are still counted in `dropped`.
     fn drop_rare(&mut self) {
         self.cache.clear();
-        self.templates.sort_by_key(|template| Reverse((template.tally.count, template.severity.number())));
+        self.templates
+            .sort_by_key(|template| Reverse((template.tally.count, template.severity.number())));
         for template in self.templates.drain(MAX_TEMPLATES / 2..) {
             self.dropped.merge(template.tally, 0, 0);
         }
@@ -129,9 +151,16 @@ impl Templates {
     /// list.
     pub(crate) fn merge(&mut self, other: Templates, first_file: usize, options: &Options) {
         self.dropped.merge(other.dropped, first_file, 0);
-        for Template { severity, tally, words } in other.templates {
+        for Template {
+            severity,
+            tally,
+            words,
+        } in other.templates
+        {
             let index = self.insert(severity, words);
-            self.templates[index].tally.merge(tally, first_file, Templates::example_limit(options));
+            self.templates[index]
+                .tally
+                .merge(tally, first_file, Templates::example_limit(options));
         }
     }
 
@@ -142,7 +171,8 @@ impl Templates {
     /// Returns at most `limit` templates, most severe first. Templates are selected by frequency, but a third of the
     /// slots are reserved for the most severe templates, so that frequent warnings cannot hide a rare error.
     pub(crate) fn top(&self, limit: usize) -> Vec<&Template> {
-        let by_severity = |template: &&Template| Reverse((template.severity.number(), template.tally.count));
+        let by_severity =
+            |template: &&Template| Reverse((template.severity.number(), template.tally.count));
         let mut top: Vec<_> = self.templates.iter().collect();
         top.sort_by_key(by_severity);
         let reserved = limit.div_ceil(3).min(top.len());
@@ -160,7 +190,8 @@ fn fingerprint(severity: Severity, message: &[u8]) -> u64 {
     for &byte in message {
         let ends_run = !byte.is_ascii_alphanumeric();
         has_digit |= byte.is_ascii_digit();
-        hash = ((if has_digit { before_run } else { hash }) ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
+        hash = ((if has_digit { before_run } else { hash }) ^ u64::from(byte))
+            .wrapping_mul(0x100_0000_01b3);
         if ends_run {
             (before_run, has_digit) = (hash, false);
         }
@@ -174,7 +205,9 @@ fn without_package(message: &str) -> &str {
     match name.rsplit_once('.') {
         Some((package, class))
             if class.starts_with(|c: char| c.is_ascii_uppercase())
-                && package.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'.')) =>
+                && package
+                    .bytes()
+                    .all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'.')) =>
         {
             &message[package.len() + 1..]
         }
@@ -207,7 +240,14 @@ mod tests {
     use super::*;
 
     fn add(templates: &mut Templates, severity: Severity, message: &str) {
-        templates.tally(severity, message.as_bytes(), 0..message.len(), &Options::default()).add(0, None);
+        templates
+            .tally(
+                severity,
+                message.as_bytes(),
+                0..message.len(),
+                &Options::default(),
+            )
+            .add(0, None);
     }
 
     #[test]
@@ -220,8 +260,15 @@ mod tests {
         ] {
             add(&mut templates, Severity::WARNING, message);
         }
-        let found: Vec<_> = templates.top(9).iter().map(|one| (one.text(), one.tally.count)).collect();
-        assert_eq!(found[0], ("cannot reach <*>, user <*> gave up".to_owned(), 2));
+        let found: Vec<_> = templates
+            .top(9)
+            .iter()
+            .map(|one| (one.text(), one.tally.count))
+            .collect();
+        assert_eq!(
+            found[0],
+            ("cannot reach <*>, user <*> gave up".to_owned(), 2)
+        );
         assert_eq!(found.len(), 2);
     }
 
@@ -229,7 +276,11 @@ mod tests {
     fn memory_is_bounded_and_every_line_is_counted() {
         let mut templates = Templates::default();
         for n in 0..5000 {
-            let unique: String = n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'a')).collect();
+            let unique: String = n
+                .to_string()
+                .bytes()
+                .map(|digit| char::from(digit - b'0' + b'a'))
+                .collect();
             add(&mut templates, Severity::WARNING, &unique);
             // A common template that first appears after the table has filled up.
             if n >= 4000 {
@@ -237,7 +288,11 @@ mod tests {
             }
         }
         assert!(templates.all().len() <= MAX_TEMPLATES && templates.cache.len() <= MAX_CACHED);
-        let kept: u64 = templates.all().iter().map(|template| template.tally.count).sum();
+        let kept: u64 = templates
+            .all()
+            .iter()
+            .map(|template| template.tally.count)
+            .sum();
         assert_eq!(kept + templates.dropped.count, 6000);
         assert!(templates.top(1)[0].tally.count >= 999);
     }

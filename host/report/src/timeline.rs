@@ -30,10 +30,12 @@ impl Timeline {
         // Timestamps are usually in order, so check the last bucket first.
         match self.counts.last_mut() {
             Some(last) if last.0 == bucket => last.1 += count,
-            Some(last) if last.0 > bucket => match self.counts.binary_search_by_key(&bucket, |one| one.0) {
-                Ok(at) => self.counts[at].1 += count,
-                Err(at) => self.counts.insert(at, (bucket, count)),
-            },
+            Some(last) if last.0 > bucket => {
+                match self.counts.binary_search_by_key(&bucket, |one| one.0) {
+                    Ok(at) => self.counts[at].1 += count,
+                    Err(at) => self.counts.insert(at, (bucket, count)),
+                }
+            }
             _ => self.counts.push((bucket, count)),
         }
     }
@@ -68,7 +70,11 @@ impl Timeline {
         while timeline.step() < step {
             timeline.double_width();
         }
-        timeline.counts.into_iter().map(|(at, count)| (at * step, count)).collect()
+        timeline
+            .counts
+            .into_iter()
+            .map(|(at, count)| (at * step, count))
+            .collect()
     }
 }
 
@@ -87,10 +93,18 @@ mod tests {
         short.merge(long.clone());
         let step = long.step().max(short.step());
         let counts = [long.counts(step), short.counts(step)];
-        assert!(counts.iter().all(|counts| (256..=512).contains(&counts.len())), "{step}: {counts:?}");
+        assert!(
+            counts
+                .iter()
+                .all(|counts| (256..=512).contains(&counts.len())),
+            "{step}: {counts:?}"
+        );
         assert_eq!(step, 128_000);
         assert_eq!(
-            counts.iter().map(|one| one.iter().map(|at| at.1).sum::<u64>()).collect::<Vec<_>>(),
+            counts
+                .iter()
+                .map(|one| one.iter().map(|at| at.1).sum::<u64>())
+                .collect::<Vec<_>>(),
             [50_000, 50_001]
         );
         assert!(counts[0].iter().all(|(at, _)| at % step == 0) && counts[0].is_sorted());

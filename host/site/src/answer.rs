@@ -38,9 +38,13 @@ pub(crate) fn steps(verdict: Verdict) -> Markup {
 pub(crate) fn causes(row: &Row, answer: &Answer) -> Markup {
     let shown: Vec<_> = answer.cause.iter().chain(&answer.candidates).collect();
     let is_remaining = |cause: &&derrno_codes::Cause| {
-        cause.is_possible_on(answer.platform) && shown.iter().all(|one| one.summary != cause.summary)
+        cause.is_possible_on(answer.platform)
+            && shown.iter().all(|one| one.summary != cause.summary)
     };
-    let remaining: Vec<_> = derrno_codes::causes(row).iter().filter(is_remaining).collect();
+    let remaining: Vec<_> = derrno_codes::causes(row)
+        .iter()
+        .filter(is_remaining)
+        .collect();
     let if_persistent = derrno_codes::if_persistent(row);
     html! {
         @if !shown.is_empty() || !remaining.is_empty() {

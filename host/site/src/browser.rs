@@ -19,7 +19,8 @@ pub fn explain(text: &str) -> String {
         found.extend(guess(text.as_bytes()));
     }
     let Some((best, others)) = found.split_first() else {
-        return html! { p.none { "No known error code or message was found in this line." } }.into_string();
+        return html! { p.none { "No known error code or message was found in this line." } }
+            .into_string();
     };
     html! {
         (full(best.meaning, &best.answer(others, text)))
@@ -131,7 +132,10 @@ mod worker {
     /// Starts a new report.
     #[unsafe(no_mangle)]
     extern "C" fn start(now: f64) {
-        let options = Options { now: now as i64, ..Options::default() };
+        let options = Options {
+            now: now as i64,
+            ..Options::default()
+        };
         state().log = Some(Log::new(&SCANNER, options));
     }
 

@@ -13,7 +13,11 @@ use crate::frame::{Page, link};
 /// Renders the page of a code and its variants.
 pub(crate) fn page(row: Row, variants: &[Row]) -> String {
     let (domain, answer) = (row.table().name(), Answer::for_code(row.code()));
-    let title = format!("{domain} {}: {}", row.name(), answer.what.trim_end_matches('.'));
+    let title = format!(
+        "{domain} {}: {}",
+        row.name(),
+        answer.what.trim_end_matches('.')
+    );
     let up = "../../";
     Page { title: &title, about: &answer.to_string(), up }.with(html! {
         article.code data-effect=(row.verdict().effect()) {
@@ -44,7 +48,12 @@ pub(crate) fn number(code: Code) -> String {
     match code.domain() {
         domain if domain.has_symbolic_codes() => String::new(),
         // Extract the number from the formatted code, such as `57P01` from `sqlstate:57P01 admin_shutdown`.
-        _ => code.to_string().split([':', ' ']).nth(1).unwrap_or_default().to_owned(),
+        _ => code
+            .to_string()
+            .split([':', ' '])
+            .nth(1)
+            .unwrap_or_default()
+            .to_owned(),
     }
 }
 
@@ -107,7 +116,8 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
     let (name, domain) = (row.name(), row.table().domain());
     let retry = row.verdict().may_retry(Situation::IDEMPOTENT);
     let module = domain.name();
-    let constant = derrno_codes::domain(module).map_or(String::new(), |one| tables::rust_constant(one, name));
+    let constant =
+        derrno_codes::domain(module).map_or(String::new(), |one| tables::rust_constant(one, name));
     let upper = module.to_ascii_uppercase();
     let c = if domain.has_symbolic_codes() {
         format!(
@@ -130,7 +140,10 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
                  let retry = failed.may_retry(derrno::Situation::IDEMPOTENT); // {retry}"
             ),
         ),
-        ("C", format!("{c}\nbool retry = derrno_may_retry(failed, DERRNO_IDEMPOTENT); // {retry}")),
+        (
+            "C",
+            format!("{c}\nbool retry = derrno_may_retry(failed, DERRNO_IDEMPOTENT); // {retry}"),
+        ),
         (
             "Python",
             format!(
@@ -144,7 +157,8 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
 fn fields(row: &Row) -> Markup {
     let verdict = row.verdict();
     let kind = verdict.kind();
-    let field = |name: &str, text: &str| html! { @if !text.is_empty() { dt { (name) } dd { (text) } } };
+    let field =
+        |name: &str, text: &str| html! { @if !text.is_empty() { dt { (name) } dd { (text) } } };
     html! {
         section {
             h2 { "Details" }
@@ -180,10 +194,14 @@ mod tests {
             std::fs::read_to_string(format!("../../{path}")).expect("the file is in the workspace")
         };
         let systems = derrno_codegen::c::systems(derrno_codes::definitions());
-        let headers = systems.iter().map(|system| read(&format!("include/derrno/{system}.h")));
+        let headers = systems
+            .iter()
+            .map(|system| read(&format!("include/derrno/{system}.h")));
         let header: String = headers.chain([read("include/derrno.h")]).collect();
-        let macros: HashSet<_> =
-            header.lines().filter_map(|line| line.strip_prefix("#define ")?.split(' ').next()).collect();
+        let macros: HashSet<_> = header
+            .lines()
+            .filter_map(|line| line.strip_prefix("#define ")?.split(' ').next())
+            .collect();
         for table in crate::tables() {
             let module = read(&format!("core/src/generated/{}.rs", table.name()));
             let constants: HashSet<_> = module
@@ -192,9 +210,18 @@ mod tests {
                 .collect();
             for (row, _) in crate::codes(table).filter(|(row, _)| row.context() == 0) {
                 let [(_, rust), (_, c), _] = lines(&row);
-                let name = rust.split(')').next().and_then(|call| call.rsplit("::").next());
-                assert!(name.is_some_and(|name| constants.contains(name)), "{}: {rust}", row.code());
-                let names = c.split(['(', ' ', ',', ')']).filter(|word| word.starts_with("DERRNO_"));
+                let name = rust
+                    .split(')')
+                    .next()
+                    .and_then(|call| call.rsplit("::").next());
+                assert!(
+                    name.is_some_and(|name| constants.contains(name)),
+                    "{}: {rust}",
+                    row.code()
+                );
+                let names = c
+                    .split(['(', ' ', ',', ')'])
+                    .filter(|word| word.starts_with("DERRNO_"));
                 for name in names {
                     assert!(macros.contains(name), "{}: {c}", row.code());
                 }

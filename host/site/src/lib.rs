@@ -29,12 +29,18 @@ fn codes(table: &'static Table) -> impl Iterator<Item = (Row, Vec<Row>)> {
 /// Returns the relative path and the contents of every page.
 #[must_use]
 pub fn pages() -> Vec<(String, String)> {
-    let mut pages = vec![("index.html".to_owned(), start::page()), ("names.js".to_owned(), start::names())];
+    let mut pages = vec![
+        ("index.html".to_owned(), start::page()),
+        ("names.js".to_owned(), start::names()),
+    ];
     let mut page = |path: String, text: String| pages.push((format!("{path}/index.html"), text));
     for table in tables() {
         for (row, variants) in codes(table) {
             let path = derrno_codes::words::page(&row).unwrap_or_default();
-            page(path.split('#').next().unwrap_or_default().to_owned(), code::page(row, &variants));
+            page(
+                path.split('#').next().unwrap_or_default().to_owned(),
+                code::page(row, &variants),
+            );
         }
         page(table.name().to_owned(), lists::domain(table));
     }
@@ -67,23 +73,40 @@ mod tests {
     #[test]
     fn page_paths_are_unique_and_no_link_is_broken() {
         let all = super::pages();
-        let mut pages: HashMap<_, _> =
-            all.iter().map(|(path, text)| (PathBuf::from(path), text.as_str())).collect();
+        let mut pages: HashMap<_, _> = all
+            .iter()
+            .map(|(path, text)| (PathBuf::from(path), text.as_str()))
+            .collect();
         assert_eq!(pages.len(), all.len(), "two pages have the same path");
         // Some file systems are case-insensitive.
-        let lower: HashMap<_, _> = all.iter().map(|(path, _)| (path.to_lowercase(), path)).collect();
+        let lower: HashMap<_, _> = all
+            .iter()
+            .map(|(path, _)| (path.to_lowercase(), path))
+            .collect();
         assert_eq!(lower.len(), all.len(), "two paths differ only in case");
         pages.insert("site.css".into(), "");
         pages.insert("book/index.html".into(), "");
         for (path, text) in &all {
-            for link in text.split(" href=\"").skip(1).filter_map(|rest| rest.split('"').next()) {
-                if ["#", "data:", "https://"].iter().any(|start| link.starts_with(start)) {
+            for link in text
+                .split(" href=\"")
+                .skip(1)
+                .filter_map(|rest| rest.split('"').next())
+            {
+                if ["#", "data:", "https://"]
+                    .iter()
+                    .any(|start| link.starts_with(start))
+                {
                     continue;
                 }
                 let (file, place) = link.split_once('#').unwrap_or((link, ""));
                 let to = plain(&Path::new(path).parent().expect("a directory").join(file));
-                let there = pages.get(&to).unwrap_or_else(|| panic!("{path}: {link} is broken"));
-                assert!(place.is_empty() || there.contains(&format!("id=\"{place}\"")), "{path}: {link}");
+                let there = pages
+                    .get(&to)
+                    .unwrap_or_else(|| panic!("{path}: {link} is broken"));
+                assert!(
+                    place.is_empty() || there.contains(&format!("id=\"{place}\"")),
+                    "{path}: {link}"
+                );
             }
         }
     }

@@ -14,11 +14,13 @@ const UP: &str = "../";
 /// Returns the systems in the order of their first domain.
 pub(crate) fn systems() -> impl Iterator<Item = &'static str> {
     let mut seen = Vec::new();
-    tables().map(|table| table.domain().system()).filter(move |system| {
-        let new = !seen.contains(system);
-        seen.push(*system);
-        new
-    })
+    tables()
+        .map(|table| table.domain().system())
+        .filter(move |system| {
+            let new = !seen.contains(system);
+            seen.push(*system);
+            new
+        })
 }
 
 /// Renders a domain. A domain that is named after its system shares the system's page.
@@ -30,7 +32,9 @@ pub(crate) fn domain(table: &'static Table) -> String {
 }
 
 pub(crate) fn system(name: &str) -> String {
-    let mut all: Vec<_> = tables().filter(|table| table.domain().system() == name).collect();
+    let mut all: Vec<_> = tables()
+        .filter(|table| table.domain().system() == name)
+        .collect();
     all.sort_by_key(|table| table.name() != name);
     of(name, &all)
 }
@@ -54,7 +58,12 @@ fn of(title: &str, tables: &[&'static Table]) -> String {
 pub(crate) fn kind(kind: Kind) -> String {
     let title = kind.name().replace('_', " ");
     let about = format!("The error codes of every system that are classified as {title}.");
-    let rows = || tables().flat_map(codes).map(|(row, _)| row).filter(|row| row.verdict().kind() == kind);
+    let rows = || {
+        tables()
+            .flat_map(codes)
+            .map(|(row, _)| row)
+            .filter(|row| row.verdict().kind() == kind)
+    };
     Page { title: &format!("{title}, in every system"), about: &about, up: "../../" }.with(html! {
         h1 { (title) }
         p.about { "This kind maps to gRPC " (kind.grpc().name()) ", HTTP " (kind.http()) ", errno " (kind.errno().name()) "." }

@@ -32,13 +32,20 @@ fn main() -> Result<(), Box<dyn Error>> {
     write("site.js", include_str!("../page/site.js").to_owned())?;
     write(
         "site.css",
-        format!("{}\n{}", include_str!("../page/site.css"), include_str!("../../report/page/report.css")),
+        format!(
+            "{}\n{}",
+            include_str!("../page/site.css"),
+            include_str!("../../report/page/report.css")
+        ),
     )?;
     // A page cannot load modules unless it is served by a web server, so the report's module is inlined.
     let report = include_str!("../../report/page/report.js").replace("export ", "");
     write(
         "start.js",
-        format!("(() => {{\n\"use strict\";\n{report}\n{}}})();\n", include_str!("../page/start.js")),
+        format!(
+            "(() => {{\n\"use strict\";\n{report}\n{}}})();\n",
+            include_str!("../page/start.js")
+        ),
     )?;
     let mut packed = GzEncoder::new(Vec::new(), Compression::best());
     packed.write_all(&fs::read(wasm)?)?;

@@ -70,5 +70,8 @@ pub(crate) fn names() -> String {
         let page = derrno_codes::words::page(&row).unwrap_or_default();
         text += &format!("{page}\t{}\t{}\n", number(row.code()), names.join("\t"));
     }
-    format!("const codes = {};\n", serde_json::Value::from(text.trim_end()))
+    format!(
+        "const codes = {};\n",
+        serde_json::Value::from(text.trim_end())
+    )
 }

@@ -10,7 +10,10 @@ use crate::generated::translations::TRANSLATIONS;
 
 /// Returns the built-in tables, followed by the registered custom tables.
 pub(crate) fn tables() -> impl Iterator<Item = &'static Table> {
-    Domain::ALL.iter().filter_map(|domain| domain.table()).chain(Table::registered())
+    Domain::ALL
+        .iter()
+        .filter_map(|domain| domain.table())
+        .chain(Table::registered())
 }
 
 /// Returns each client's error messages for a row. `{x}` is a placeholder for a variable part.
@@ -27,7 +30,11 @@ pub(crate) fn names(row: &Row) -> impl Iterator<Item = &'static str> + use<'_> {
 pub(crate) fn raised_as(class: Code) -> Vec<Code> {
     let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
     tables
-        .filter(|table| table.classes().is_some_and(|classes| classes.domain() == class.domain()))
+        .filter(|table| {
+            table
+                .classes()
+                .is_some_and(|classes| classes.domain() == class.domain())
+        })
         .flat_map(|table| table.rows())
         .filter(|row| row.context() == 0 && row.raised_as().is_some_and(|row| row.code() == class))
         .map(|row| row.code())
@@ -43,5 +50,8 @@ pub(crate) fn translations(row: &Row) -> impl Iterator<Item = &'static str> + us
     });
     let code = row.code();
     let rest = &SORTED[SORTED.partition_point(|entry| entry.0 < code)..];
-    rest.iter().take_while(move |entry| entry.0 == code).flat_map(|entry| entry.1).copied()
+    rest.iter()
+        .take_while(move |entry| entry.0 == code)
+        .flat_map(|entry| entry.1)
+        .copied()
 }

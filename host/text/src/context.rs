@@ -31,7 +31,10 @@ impl LineContext {
     /// Infers the context from the log event that contains `finding`.
     #[must_use]
     pub fn from_event(event: &[u8], finding: &Finding) -> LineContext {
-        LineContext { author: author(event, finding), operation: operation(event, finding) }
+        LineContext {
+            author: author(event, finding),
+            operation: operation(event, finding),
+        }
     }
 
     /// Returns `true` if the failed operation is a write with an unknown outcome, and the event is not from a server's
@@ -101,7 +104,11 @@ fn author(event: &[u8], finding: &Finding) -> Author {
     let header = &first_line[..first_line.len().min(MAX_HEADER_LEN)];
     let before_error = &header[..header.len().min(finding.span.start)];
     let is_wrapped = finding.span.start < first_line.len() && has_any(before_error, &["Exception"]);
-    let searched = if is_wrapped && !has_any(before_error, SERVER_MARKERS) { before_error } else { header };
+    let searched = if is_wrapped && !has_any(before_error, SERVER_MARKERS) {
+        before_error
+    } else {
+        header
+    };
     if has_any(header, CLIENT_MARKERS) {
         Author::Client
     } else if has_any(searched, SERVER_MARKERS)
@@ -111,7 +118,9 @@ fn author(event: &[u8], finding: &Finding) -> Author {
         || wrapped_header(first_line, finding).is_some_and(has_server_format)
     {
         Author::Server
-    } else if finding.client.is_some_and(|client| ![Client::SERVER, Client::LOG].contains(&client))
+    } else if finding
+        .client
+        .is_some_and(|client| ![Client::SERVER, Client::LOG].contains(&client))
         && finding.code().is_some_and(is_request_system)
     {
         Author::Client
@@ -125,7 +134,8 @@ fn author(event: &[u8], finding: &Finding) -> Author {
 fn wrapped_header<'a>(line: &'a [u8], finding: &Finding) -> Option<&'a [u8]> {
     let from = finding.span.start.saturating_sub(MAX_HEADER_LEN);
     let before = line.get(from..finding.span.start)?;
-    let value_start = |opening: &str| Some(memmem::rfind(before, opening.as_bytes())? + opening.len());
+    let value_start =
+        |opening: &str| Some(memmem::rfind(before, opening.as_bytes())? + opening.len());
     let value = &line[from + value_start("\":\"").max(value_start("\": \""))?..];
     Some(&value[..value.len().min(MAX_HEADER_LEN)])
 }
@@ -143,33 +153,39 @@ fn has_server_format(line: &[u8]) -> bool {
         "#/#/# #:#:# [crit] #",
     ];
     let is_postgres = || {
-        let severity =
-            ["ERROR:  ", "FATAL:  ", "PANIC:  "].iter().find_map(|text| memmem::find(line, text.as_bytes()));
+        let severity = ["ERROR:  ", "FATAL:  ", "PANIC:  "]
+            .iter()
+            .find_map(|text| memmem::find(line, text.as_bytes()));
         // A client prints the severity at the start of the line, or after a prefix that ends in a colon.
         severity.is_some_and(|at| {
             let prefix = &line[..at];
             let has = |layout| {
-                memchr::memchr_iter(b'[', prefix).any(|open| strip_layout(&prefix[open..], layout).is_some())
+                memchr::memchr_iter(b'[', prefix)
+                    .any(|open| strip_layout(&prefix[open..], layout).is_some())
             };
             // `[#-#]` contains PostgreSQL's per-session line number, and is distinctive even without a timestamp.
             (has("[#-#] ") || has("[#]") && strip_layout(prefix, "#-#-# #:#:#").is_some())
                 && !has_any(prefix, &["Exception", "rror"])
         })
     };
-    starts.iter().any(|layout| strip_layout(line, layout).is_some())
+    starts
+        .iter()
+        .any(|layout| strip_layout(line, layout).is_some())
         || crate::untrusted::access_log_time(line).is_some()
         || is_postgres()
 }
 
 /// Strips a prefix that matches `layout`, in which `#` matches a number. Returns `None` if there is no such prefix.
 pub(crate) fn strip_layout<'a>(text: &'a [u8], layout: &str) -> Option<&'a [u8]> {
-    layout.bytes().try_fold(text, |rest, expected| match expected {
-        b'#' => {
-            let digits = rest.iter().take_while(|byte| byte.is_ascii_digit()).count();
-            (digits > 0).then(|| &rest[digits..])
-        }
-        _ => rest.strip_prefix(&[expected]),
-    })
+    layout
+        .bytes()
+        .try_fold(text, |rest, expected| match expected {
+            b'#' => {
+                let digits = rest.iter().take_while(|byte| byte.is_ascii_digit()).count();
+                (digits > 0).then(|| &rest[digits..])
+            }
+            _ => rest.strip_prefix(&[expected]),
+        })
 }
 
 /// Log formats, paths and messages that identify a platform. The first platform that matches is used.
@@ -196,7 +212,10 @@ pub(crate) fn platform(event: &[u8]) -> Option<Platform> {
     if has_esp_prefix(event) {
         return Some(Platform::EspIdf);
     }
-    PLATFORM_MARKS.iter().find(|(_, marks)| has_any(event, marks)).map(|(platform, _)| *platform)
+    PLATFORM_MARKS
+        .iter()
+        .find(|(_, marks)| has_any(event, marks))
+        .map(|(platform, _)| *platform)
 }
 
 /// Returns platform-specific advice for an errno code, to replace the default advice, which assumes Linux.
@@ -221,9 +240,9 @@ pub(crate) fn platform_advice(platform: Platform, code: Code) -> Option<&'static
 pub(crate) fn has_esp_prefix(text: &[u8]) -> bool {
     memchr::memchr_iter(b'(', text).any(|open| match text[..open] {
         [.., before, _, _] if before.is_ascii_alphanumeric() => false,
-        [.., b'E' | b'W' | b'I' | b'D', b' '] => {
-            ["(#) ", "(#:#:#.#) "].iter().any(|layout| strip_layout(&text[open..], layout).is_some())
-        }
+        [.., b'E' | b'W' | b'I' | b'D', b' '] => ["(#) ", "(#:#:#.#) "]
+            .iter()
+            .any(|layout| strip_layout(&text[open..], layout).is_some()),
         _ => false,
     })
 }

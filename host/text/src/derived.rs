@@ -15,19 +15,31 @@ pub(crate) fn none(_: &Row) -> Texts {
 }
 
 pub(crate) fn strerror_translations(row: &Row) -> Texts {
-    codes::translations(row).map(|text| (Client::STRERROR, text.into())).collect()
+    codes::translations(row)
+        .map(|text| (Client::STRERROR, text.into()))
+        .collect()
 }
 
 pub(crate) fn postgres_translations(row: &Row) -> Texts {
-    codes::translations(row).map(|text| (Client::POSTGRES, text.into())).collect()
+    codes::translations(row)
+        .map(|text| (Client::POSTGRES, text.into()))
+        .collect()
 }
 
 /// amqplib prints the number and the name, as in `Channel closed by server: 404 (NOT-FOUND)`.
 pub(crate) fn amqp(row: &Row) -> Texts {
-    let name = row.name().strip_prefix("AMQP_").filter(|_| row.native() > 300 && row.context() == 0);
-    name.map(|name| (Client::LOG, format!("{} ({})", row.native(), name.replace('_', "-")).into()))
-        .into_iter()
-        .collect()
+    let name = row
+        .name()
+        .strip_prefix("AMQP_")
+        .filter(|_| row.native() > 300 && row.context() == 0);
+    name.map(|name| {
+        (
+            Client::LOG,
+            format!("{} ({})", row.native(), name.replace('_', "-")).into(),
+        )
+    })
+    .into_iter()
+    .collect()
 }
 
 /// Fauna error names that contain a space belong to FQL v4.
@@ -40,21 +52,37 @@ pub(crate) fn fauna(row: &Row) -> Texts {
 /// Derives the formats of kafka-python (`[Error 6] NotLeaderForPartitionError`), kafka-go
 /// (`[6] Not Leader For Partition`) and ruby-kafka (`Kafka::UnknownMemberId`).
 pub(crate) fn kafka(row: &Row) -> Texts {
-    let classes = codes::prints(row).iter().filter(|(client, _)| *client == Client::KAFKA_PYTHON);
-    let classes =
-        classes.map(|(client, class)| (*client, format!("[Error {}] {class}", row.native()).into()));
-    let names =
-        || codes::names(row).filter(|name| row.context() == 0 && row.native() > 0 && name.contains('_'));
-    let go =
-        names().map(|name| format!("[{}] {}", row.native(), name.replace('_', " ").to_ascii_lowercase()));
+    let classes = codes::prints(row)
+        .iter()
+        .filter(|(client, _)| *client == Client::KAFKA_PYTHON);
+    let classes = classes
+        .map(|(client, class)| (*client, format!("[Error {}] {class}", row.native()).into()));
+    let names = || {
+        codes::names(row)
+            .filter(|name| row.context() == 0 && row.native() > 0 && name.contains('_'))
+    };
+    let go = names().map(|name| {
+        format!(
+            "[{}] {}",
+            row.native(),
+            name.replace('_', " ").to_ascii_lowercase()
+        )
+    });
     let ruby = names().map(|name| ["Kafka::"].into_iter().chain(name.split('_')).collect());
-    classes.chain(go.chain(ruby).map(|text: String| (Client::LOG, text.into()))).collect()
+    classes
+        .chain(
+            go.chain(ruby)
+                .map(|text: String| (Client::LOG, text.into())),
+        )
+        .collect()
 }
 
 /// Some clients print MQTT 5 reasons as identifiers: `SessionTakenOver` in MQTTnet, `SESSION_TAKEN_OVER` in HiveMQ.
 pub(crate) fn mqtt(row: &Row) -> Texts {
     let is_reason = row.code().domain() == Domain::MQTT && row.native() >= 0x80;
-    let texts = codes::prints(row).iter().filter(|(_, text)| is_reason && text.contains(' '));
+    let texts = codes::prints(row)
+        .iter()
+        .filter(|(_, text)| is_reason && text.contains(' '));
     // Skip names such as `ProtocolError`, which many unrelated libraries also use.
     let texts = texts.filter(|(_, text)| !text.ends_with("rror")).take(1);
     texts
@@ -68,17 +96,24 @@ pub(crate) fn mqtt(row: &Row) -> Texts {
 pub(crate) fn nats(row: &Row) -> Texts {
     let is_text = row.code().domain() == Domain::NATS_ERR;
     let name = codes::names(row).last().filter(|_| is_text);
-    name.map(|name| (Client::SERVER, name.into())).into_iter().collect()
+    name.map(|name| (Client::SERVER, name.into()))
+        .into_iter()
+        .collect()
 }
 
 /// redis-py omits the `ERR` prefix. A raw Redis reply consists of the error name followed by the message.
 pub(crate) fn redis(row: &Row) -> Texts {
-    let text = row.text().strip_prefix("ERR ").filter(|_| row.context() != 0);
+    let text = row
+        .text()
+        .strip_prefix("ERR ")
+        .filter(|_| row.context() != 0);
     let prints = |text| {
         ["{path}ResponseError", "of pipeline caused error"]
             .map(|prefix| (Client::LOG, format!("{prefix}: {text}").into()))
     };
-    let bare = codes::prints(row).iter().filter(|(client, _)| *client == Client::REDIS);
+    let bare = codes::prints(row)
+        .iter()
+        .filter(|(client, _)| *client == Client::REDIS);
     let bare = bare.map(|(client, text)| (*client, format!("{} {text}", row.name()).into()));
     text.into_iter().flat_map(prints).chain(bare).collect()
 }
@@ -86,7 +121,11 @@ pub(crate) fn redis(row: &Row) -> Texts {
 /// For an extended code, `sqlite3_errstr` returns the primary code's message. That message is added to the extended
 /// code only if the two codes have different kinds.
 pub(crate) fn sqlite(row: &Row) -> Texts {
-    let Some(primary) = row.table().row(row.native() & 0xff).filter(|_| row.native() > 0xff) else {
+    let Some(primary) = row
+        .table()
+        .row(row.native() & 0xff)
+        .filter(|_| row.native() > 0xff)
+    else {
         return Vec::new();
     };
     codes::prints(&primary)

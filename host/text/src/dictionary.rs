@@ -20,7 +20,11 @@ const PREFIX_LEN: usize = 16;
 pub(crate) enum Pattern {
     /// A system name. `named` contains the system's domains, and `inside` contains those of its underlying components.
     /// If `is_whole` is `false`, the name also matches as the prefix of a longer word.
-    System { named: Domains, inside: Domains, is_whole: bool },
+    System {
+        named: Domains,
+        inside: Domains,
+        is_whole: bool,
+    },
     /// The name of a program that embeds these domains.
     Host(Domains),
     /// The name of software that derrno does not cover.
@@ -48,7 +52,9 @@ impl Dictionary {
     pub(crate) fn new(filter: &Filter) -> Dictionary {
         let phrases = phrases::matching(filter);
         let forms = GROUPS.iter().flat_map(|system| system.codes);
-        let numbers: Vec<_> = forms.flat_map(|form| NumberFormat::matching(form, filter)).collect();
+        let numbers: Vec<_> = forms
+            .flat_map(|form| NumberFormat::matching(form, filter))
+            .collect();
         Dictionary::index(filter, phrases, numbers)
     }
 
@@ -67,13 +73,23 @@ impl Dictionary {
         entries.sort_by(|one, other| one.0.cmp(&other.0));
         let by_literal = || entries.chunk_by(|one, other| one.0 == other.0);
         let literals = Literals::new(by_literal().map(|same| same[0].0.clone()).collect());
-        let patterns = by_literal().map(|same| same.iter().map(|entry| entry.1).collect()).collect();
+        let patterns = by_literal()
+            .map(|same| same.iter().map(|entry| entry.1).collect())
+            .collect();
         let follows_variable = |(_, pattern): &(String, Pattern)| match *pattern {
             Pattern::Phrase(i) => phrases[i].anchor > 0 || phrases[i].variable_ends.0,
             _ => false,
         };
-        let matches_inside_word = by_literal().map(|same| same.iter().any(follows_variable)).collect();
-        Dictionary { literals, patterns, matches_inside_word, phrases, numbers }
+        let matches_inside_word = by_literal()
+            .map(|same| same.iter().any(follows_variable))
+            .collect();
+        Dictionary {
+            literals,
+            patterns,
+            matches_inside_word,
+            phrases,
+            numbers,
+        }
     }
 
     /// Returns the literals of the scanner's prefilter; see `Recogniser::literals`.
@@ -101,7 +117,13 @@ impl Dictionary {
             Pattern::Host(_) | Pattern::Other => false,
             // Numbers such as 0x8000 are too common, for example in hex dumps.
             Pattern::Derrno => !literal.starts_with("0x"),
-            Pattern::Number(i, _) => self.numbers[i].form.rules.iter().copied().flatten().any(is_sufficient),
+            Pattern::Number(i, _) => self.numbers[i]
+                .form
+                .rules
+                .iter()
+                .copied()
+                .flatten()
+                .any(is_sufficient),
             Pattern::Phrase(i) => {
                 let phrase = &self.phrases[i];
                 let is_word = phrase.stats.words < 2 && !phrase.pattern.contains('_');
@@ -110,37 +132,69 @@ impl Dictionary {
                     Condition::Numbered | Condition::Extended | Condition::After(_) => !is_word,
                     _ => phrase.evaluate_static(*condition) != Some(false),
                 };
-                phrase.rules.iter().any(|rule| is_sufficient(rule) && rule.0.iter().all(may_hold))
+                phrase
+                    .rules
+                    .iter()
+                    .any(|rule| is_sufficient(rule) && rule.0.iter().all(may_hold))
             }
         }
     }
 }
 
 fn prefix(text: &str) -> &str {
-    text.char_indices().nth(PREFIX_LEN).map_or(text, |(end, _)| &text[..end])
+    text.char_indices()
+        .nth(PREFIX_LEN)
+        .map_or(text, |(end, _)| &text[..end])
 }
 
 /// Calls `add` with each literal to index and its meaning.
-fn for_each_literal(phrases: &[Phrase], numbers: &[NumberFormat], mut add: impl FnMut(&str, Pattern)) {
+fn for_each_literal(
+    phrases: &[Phrase],
+    numbers: &[NumberFormat],
+    mut add: impl FnMut(&str, Pattern),
+) {
     for system in GROUPS {
-        let (named, inside) = (Domains::from_slice(system.domains), Domains::from_slice(system.inside));
+        let (named, inside) = (
+            Domains::from_slice(system.domains),
+            Domains::from_slice(system.inside),
+        );
         for word in system.words {
             let literal = word.trim_end_matches('*');
-            add(literal, Pattern::System { named, inside, is_whole: literal == *word });
+            add(
+                literal,
+                Pattern::System {
+                    named,
+                    inside,
+                    is_whole: literal == *word,
+                },
+            );
         }
         for host in system.hosts {
             add(host, Pattern::Host(named.union(inside)));
         }
     }
-    for domain in Domain::ALL.iter().filter(|domain| groups::find(**domain).is_none()) {
+    for domain in Domain::ALL
+        .iter()
+        .filter(|domain| groups::find(**domain).is_none())
+    {
         let named = Domains::from_slice(&[*domain]);
-        add(domain.system(), Pattern::System { named, inside: Domains::default(), is_whole: false });
+        add(
+            domain.system(),
+            Pattern::System {
+                named,
+                inside: Domains::default(),
+                is_whole: false,
+            },
+        );
     }
     for word in OTHER_SOFTWARE {
         add(word, Pattern::Other);
     }
     for (i, phrase) in phrases.iter().enumerate() {
-        add(prefix(&String::from_utf8_lossy(phrase.anchor())), Pattern::Phrase(i));
+        add(
+            prefix(&String::from_utf8_lossy(phrase.anchor())),
+            Pattern::Phrase(i),
+        );
     }
     for (i, number) in numbers.iter().enumerate() {
         add(number.prefix, Pattern::Number(i, number.requires_number()));
@@ -160,7 +214,10 @@ fn for_each_literal(phrases: &[Phrase], numbers: &[NumberFormat], mut add: impl 
 fn is_sufficient((conditions, confidence): &Rule) -> bool {
     use Condition::{Mentions, Named, NamedBefore, NamedDirectly, OwnPath};
     let needs_name = |condition: &Condition| {
-        matches!(condition, Named | NamedDirectly | NamedBefore | Mentions(_) | OwnPath)
+        matches!(
+            condition,
+            Named | NamedDirectly | NamedBefore | Mentions(_) | OwnPath
+        )
     };
     confidence.is_some_and(|confidence| confidence <= Confidence::Likely)
         && !conditions.iter().any(needs_name)

@@ -6,8 +6,10 @@ use derrno::Domain;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Domains(u64);
 
-const _: () =
-    assert!(Domain::LAST.number() < 64, "`Domains` has too few bits to represent every built-in domain");
+const _: () = assert!(
+    Domain::LAST.number() < 64,
+    "`Domains` has too few bits to represent every built-in domain"
+);
 
 impl Domains {
     pub(crate) fn from_slice(domains: &[Domain]) -> Domains {

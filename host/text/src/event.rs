@@ -43,9 +43,12 @@ pub(crate) struct TimestampCache<'a> {
 
 impl<'a> TimestampCache<'a> {
     fn end(&mut self, line: &'a [u8]) -> Option<usize> {
-        let is_same_format =
-            |(one, other): (&u8, &u8)| one == other || one.is_ascii_digit() && other.is_ascii_digit();
-        if (1..=line.len()).contains(&self.last.len()) && self.last.iter().zip(line).all(is_same_format) {
+        let is_same_format = |(one, other): (&u8, &u8)| {
+            one == other || one.is_ascii_digit() && other.is_ascii_digit()
+        };
+        if (1..=line.len()).contains(&self.last.len())
+            && self.last.iter().zip(line).all(is_same_format)
+        {
             return Some(self.last.len() - 1);
         }
         let (_, end) = find_timestamp(line, 0)?;
@@ -61,13 +64,23 @@ impl<'a> LineInfo<'a> {
                 .iter()
                 .any(|prefix| text.first() == prefix.first() && text.starts_with(prefix))
         };
-        if line.first().is_none_or(|first| matches!(first, b' ' | b'\t' | b'\r' | b'}' | b')'))
+        if line
+            .first()
+            .is_none_or(|first| matches!(first, b' ' | b'\t' | b'\r' | b'}' | b')'))
             || has_continuation_prefix(line)
         {
-            return LineInfo { has_time: false, is_continuation: true, text: line };
+            return LineInfo {
+                has_time: false,
+                is_continuation: true,
+                text: line,
+            };
         }
         let Some(end) = timestamps.end(line) else {
-            return LineInfo { has_time: false, is_continuation: false, text: line };
+            return LineInfo {
+                has_time: false,
+                is_continuation: false,
+                text: line,
+            };
         };
         let rest = line.get(end..).unwrap_or(&[]);
         let head = rest.get(..80).unwrap_or(rest);
@@ -78,17 +91,26 @@ impl<'a> LineInfo<'a> {
             [b' ', b'F' | b'P', b' ', ..] => Some(at + 2),
             _ => None,
         };
-        let begin = memchr::memchr3_iter(b']', b'F', b'P', head).find_map(prefix_end).unwrap_or(1);
+        let begin = memchr::memchr3_iter(b']', b'F', b'P', head)
+            .find_map(prefix_end)
+            .unwrap_or(1);
         let text = rest.get(begin..).unwrap_or(&[]);
         let is_continuation =
             text.starts_with(b"\t") || text.starts_with(b"    ") || has_continuation_prefix(text);
-        LineInfo { has_time: true, is_continuation, text }
+        LineInfo {
+            has_time: true,
+            is_continuation,
+            text,
+        }
     }
 
     /// Returns whether the line looks like `kazoo.exceptions.ConnectionLoss: ...`, which ends a Python traceback.
     fn is_exception(&self) -> bool {
-        let name =
-            self.text.iter().take_while(|b| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'.')).count();
+        let name = self
+            .text
+            .iter()
+            .take_while(|b| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'.'))
+            .count();
         let (name, rest) = self.text.split_at(name);
         let has = |predicate: fn(&u8) -> bool| name.iter().any(predicate);
         has(u8::is_ascii_uppercase)
@@ -98,7 +120,10 @@ impl<'a> LineInfo<'a> {
 
     /// Returns `false` if the line starts a new event regardless of the previous line.
     fn may_continue_event(&self) -> bool {
-        self.is_continuation || !self.has_time || self.text.starts_with(b"Traceback") || self.is_exception()
+        self.is_continuation
+            || !self.has_time
+            || self.text.starts_with(b"Traceback")
+            || self.is_exception()
     }
 
     /// Returns `true` if this line belongs to the same event as the line above it.
@@ -138,7 +163,8 @@ pub(crate) fn event_span<'a>(
     let mut last = current;
     while end + 1 < block.len() && end - start < MAX_EVENT_LEN {
         let next = end + 1;
-        let until = memchr::memchr(b'\n', slice(next..block.len())).map_or(block.len(), |len| next + len);
+        let until =
+            memchr::memchr(b'\n', slice(next..block.len())).map_or(block.len(), |len| next + len);
         let info = LineInfo::new(slice(next..until), timestamps);
         if !info.continues_event(&last) {
             break;
@@ -165,17 +191,28 @@ pub(crate) fn sort_root_cause_first(text: &[u8], found: &mut [Finding]) {
         return;
     }
     static MARKERS: LazyLock<[Finder<'static>; 3]> = LazyLock::new(|| {
-        ["Caused by:", "\nDuring handling of the above", "\nThe above exception was"].map(Finder::new)
+        [
+            "Caused by:",
+            "\nDuring handling of the above",
+            "\nThe above exception was",
+        ]
+        .map(Finder::new)
     });
     let [java, python @ ..] = &*MARKERS;
     let count = |finding: &Finding, marker: &Finder<'_>| {
-        marker.find_iter(text.get(..finding.span.start).unwrap_or(&[])).count()
+        marker
+            .find_iter(text.get(..finding.span.start).unwrap_or(&[]))
+            .count()
     };
     found.sort_by_cached_key(|finding| {
         let python_depth: usize = python.iter().map(|marker| count(finding, marker)).sum();
-        let start = memchr::memrchr(b'\n', text.get(..finding.span.start).unwrap_or(&[])).unwrap_or(0);
+        let start =
+            memchr::memrchr(b'\n', text.get(..finding.span.start).unwrap_or(&[])).unwrap_or(0);
         let is_warning_notice = finding.code().is_none()
-            && has_any(text.get(start..finding.span.start).unwrap_or(&[]), &["WARNING"]);
+            && has_any(
+                text.get(start..finding.span.start).unwrap_or(&[]),
+                &["WARNING"],
+            );
         (
             finding.rank().confidence == Confidence::Possible,
             is_warning_notice,
@@ -195,9 +232,17 @@ mod tests {
         let (mut events, mut from) = (Vec::new(), 0);
         while from < log.len() {
             let end = log[from..].find('\n').map_or(log.len(), |len| from + len);
-            let event = event_span(log.as_bytes(), from..end, from, &mut TimestampCache::default());
+            let event = event_span(
+                log.as_bytes(),
+                from..end,
+                from,
+                &mut TimestampCache::default(),
+            );
             let text = &log[event.clone()];
-            events.push((text.split('\n').next().unwrap_or(""), text.split('\n').count()));
+            events.push((
+                text.split('\n').next().unwrap_or(""),
+                text.split('\n').count(),
+            ));
             from = event.end + 1;
         }
         events
@@ -209,16 +254,25 @@ mod tests {
                     Caused by: org.x.BException: b\n\t... 2 more\n2026-11-26 00:05:36,123 INFO next\n";
         assert_eq!(
             events(java),
-            [("2026-11-26 00:05:35,123 ERROR sink", 5), ("2026-11-26 00:05:36,123 INFO next", 1)]
+            [
+                ("2026-11-26 00:05:35,123 ERROR sink", 5),
+                ("2026-11-26 00:05:36,123 INFO next", 1)
+            ]
         );
         let python = "ERROR:root:failed\nTraceback (most recent call last):\n  File \"x\", line 1\n    raise X\na.X: 1\n\n\
                       During handling of the above exception, another exception occurred:\n\n\
                       Traceback (most recent call last):\n  File \"x\", line 1\na.Y: 2\n\
                       Traceback (most recent call last):\n  File \"x\", line 1\na.Z: 3\nand so on\n";
         let traceback = "Traceback (most recent call last):";
-        assert_eq!(events(python), [("ERROR:root:failed", 11), (traceback, 3), ("and so on", 1)]);
+        assert_eq!(
+            events(python),
+            [("ERROR:root:failed", 11), (traceback, 3), ("and so on", 1)]
+        );
         // Syslog and container runtimes add a timestamp to every line.
-        for head in ["Nov 26 00:05:35 host app[7]: ", "2026-11-26T00:05:35.1Z stderr F "] {
+        for head in [
+            "Nov 26 00:05:35 host app[7]: ",
+            "2026-11-26T00:05:35.1Z stderr F ",
+        ] {
             let log = "E x\norg.x.AException: a\n\tat org.x.A(A.java:1)\nCaused by: b\nnext\n";
             let log: String = log.lines().map(|line| format!("{head}{line}\n")).collect();
             let sizes: Vec<_> = events(&log).into_iter().map(|(_, lines)| lines).collect();
@@ -231,6 +285,9 @@ mod tests {
         assert_eq!(events("a: 1\nb: 2\nc: 3").len(), 3);
         // A line without a timestamp joins the previous event only if it directly follows the timestamped line.
         assert_eq!(events("2026-11-26 00:05:35 a\nb: 2\nc: 3\nd: 4\n").len(), 3);
-        assert_eq!(last_event(b"2026-11-26 00:05:35 a\n2026-11-26 00:05:36 b\nx\n\ty\n"), 22);
+        assert_eq!(
+            last_event(b"2026-11-26 00:05:35 a\n2026-11-26 00:05:36 b\nx\n\ty\n"),
+            22
+        );
     }
 }

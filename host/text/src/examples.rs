@@ -10,7 +10,10 @@ use crate::finding::{Finding, Meaning, Origin};
 use crate::recognise::Recogniser;
 
 fn array<'a>(table: &'a Value, key: &str) -> &'a [Value] {
-    table.get(key).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+    table
+        .get(key)
+        .and_then(Value::as_array)
+        .map_or(&[], Vec::as_slice)
 }
 
 fn string<'a>(table: &'a Value, key: &str) -> Option<&'a str> {
@@ -18,15 +21,23 @@ fn string<'a>(table: &'a Value, key: &str) -> Option<&'a str> {
 }
 
 fn read(path: &Path) -> Value {
-    let text = if path.exists() { fs::read_to_string(path).unwrap() } else { String::new() };
+    let text = if path.exists() {
+        fs::read_to_string(path).unwrap()
+    } else {
+        String::new()
+    };
     Value::Table(text.parse::<Table>().unwrap())
 }
 
 /// Returns `true` if a finding was produced by `pattern`, or by a member of the list that `pattern` refers to. The list
 /// is looked up in `files`.
 fn comes_from(finding: &Finding, pattern: &Value, files: [&Value; 2]) -> bool {
-    let Origin::Pattern(text) = finding.origin else { return false };
-    let Some(name) = string(pattern, "list") else { return string(pattern, "match") == Some(text) };
+    let Origin::Pattern(text) = finding.origin else {
+        return false;
+    };
+    let Some(name) = string(pattern, "list") else {
+        return string(pattern, "match") == Some(text);
+    };
     match files.iter().find_map(|file| file.get("lists")?.get(name)) {
         Some(Value::Array(members)) => members.iter().any(|member| member.as_str() == Some(text)),
         // This test cannot read a list that is defined in Rust, so it accepts any pattern.
@@ -38,21 +49,34 @@ fn comes_from(finding: &Finding, pattern: &Value, files: [&Value; 2]) -> bool {
 fn each_example_is_matched_by_its_own_pattern_first() {
     let systems = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../systems");
     let shared = read(&systems.join("patterns.toml"));
-    let directories = fs::read_dir(&systems).unwrap().map(|entry| entry.unwrap().path());
+    let directories = fs::read_dir(&systems)
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
     let (mut count, mut failures) = (0, Vec::new());
-    for directory in directories.filter(|path| path.is_dir()).chain([systems.clone()]) {
+    for directory in directories
+        .filter(|path| path.is_dir())
+        .chain([systems.clone()])
+    {
         let mut check =
             |file: &str, entry: &Value, is_cause: bool, is_expected: &dyn Fn(&Finding) -> bool| {
                 // The generator requires an example for every entry, except for name forms that no built-in row uses.
-                let Some(example) = string(entry, "example") else { return };
+                let Some(example) = string(entry, "example") else {
+                    return;
+                };
                 let found = Recogniser::shared().recognise(example.as_bytes());
                 // Compare only every eighth example, to keep the test fast.
                 if count % 8 == 0 {
-                    let single = Recogniser::for_line(example.as_bytes()).recognise(example.as_bytes());
-                    assert_eq!(single, found, "the single-line index and the full index disagree: {example}");
+                    let single =
+                        Recogniser::for_line(example.as_bytes()).recognise(example.as_bytes());
+                    assert_eq!(
+                        single, found,
+                        "the single-line index and the full index disagree: {example}"
+                    );
                 }
                 // A cause always ranks below the code that it explains, so it is compared only with other notices.
-                let first = found.iter().find(|finding| !is_cause || finding.code().is_none());
+                let first = found
+                    .iter()
+                    .find(|finding| !is_cause || finding.code().is_none());
                 count += 1;
                 let is_first = first.is_some_and(is_expected);
                 let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
@@ -69,15 +93,21 @@ fn each_example_is_matched_by_its_own_pattern_first() {
             };
         let file = read(&directory.join("patterns.toml"));
         for group in file.as_table().unwrap().values() {
-            let domains: Vec<_> =
-                array(group, "domains").iter().flat_map(|name| Domain::by_name(name.as_str()?)).collect();
+            let domains: Vec<_> = array(group, "domains")
+                .iter()
+                .flat_map(|name| Domain::by_name(name.as_str()?))
+                .collect();
             for (key, origin) in [("text", Origin::Text as fn(_) -> _), ("name", Origin::Name)] {
                 // Skip the `[rules]` table, which may contain rule sets called `text` or `name`.
-                for (index, form) in
-                    array(group, key).iter().filter(|form| form.get("rules").is_some()).enumerate()
+                for (index, form) in array(group, key)
+                    .iter()
+                    .filter(|form| form.get("rules").is_some())
+                    .enumerate()
                 {
                     check("patterns.toml", form, false, &|first| {
-                        let is_in_group = first.code().is_some_and(|code| domains.contains(&code.domain()));
+                        let is_in_group = first
+                            .code()
+                            .is_some_and(|code| domains.contains(&code.domain()));
                         first.origin == origin(index) && (domains.is_empty() || is_in_group)
                     });
                 }
@@ -86,13 +116,23 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                 let code = string(entry, "code").map(|code| {
                     // Some names belong to rows that exist only in a specific context.
                     let (domain, name) = code.split('@').next().unwrap().split_once(':').unwrap();
-                    let named = || Domain::by_name(domain)?.table()?.rows().find(|row| row.name() == name);
-                    code.parse::<Code>().ok().or_else(|| Some(named()?.code())).unwrap().in_context(0)
+                    let named = || {
+                        Domain::by_name(domain)?
+                            .table()?
+                            .rows()
+                            .find(|row| row.name() == name)
+                    };
+                    code.parse::<Code>()
+                        .ok()
+                        .or_else(|| Some(named()?.code()))
+                        .unwrap()
+                        .in_context(0)
                 });
                 for pattern in array(entry, "patterns") {
                     check("patterns.toml", pattern, false, &|first| {
                         let found = first.code().map(|code| code.in_context(0));
-                        comes_from(first, pattern, [&file, &shared]) && (code.is_none() || code == found)
+                        comes_from(first, pattern, [&file, &shared])
+                            && (code.is_none() || code == found)
                     });
                 }
             }
@@ -101,7 +141,9 @@ fn each_example_is_matched_by_its_own_pattern_first() {
             let is_cause = entry.get("is_cause").and_then(Value::as_bool) == Some(true);
             for pattern in array(entry, "patterns") {
                 check("notices.toml", pattern, is_cause, &|first| {
-                    let Meaning::Notice(notice) = first.meaning else { return false };
+                    let Meaning::Notice(notice) = first.meaning else {
+                        return false;
+                    };
                     comes_from(first, pattern, [&file, &shared])
                         && string(entry, "message") == Some(notice.message)
                 });
@@ -109,5 +151,10 @@ fn each_example_is_matched_by_its_own_pattern_first() {
         }
     }
     assert!(count > 0, "no examples in {}", systems.display());
-    assert!(failures.is_empty(), "{} of {count} examples:\n{}", failures.len(), failures.join("\n"));
+    assert!(
+        failures.is_empty(),
+        "{} of {count} examples:\n{}",
+        failures.len(),
+        failures.join("\n")
+    );
 }

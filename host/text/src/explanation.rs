@@ -7,7 +7,8 @@ use crate::context::{LineContext, platform, platform_advice};
 use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
 
 /// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a higher-level error.
-const UNDERLYING_DOMAINS: &[Domain] = &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
+const UNDERLYING_DOMAINS: &[Domain] =
+    &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
 
 impl Meaning {
     /// Explains the code or notice without a log event as context. The explanation always includes the effect on a
@@ -34,12 +35,17 @@ impl Finding {
     pub fn answer<'a>(&self, others: impl IntoIterator<Item = &'a Finding>, event: &str) -> Answer {
         let context = LineContext::from_event(event.as_bytes(), self);
         let platform = platform(&Unescaped::new(event.as_bytes()).bytes);
-        let answer =
-            self.code().map_or_else(|| self.meaning.answer(), |code| Answer::on_platform(code, platform));
+        let answer = self.code().map_or_else(
+            || self.meaning.answer(),
+            |code| Answer::on_platform(code, platform),
+        );
         let mut answer = answer.in_context(context.author, context.operation);
-        let Some(code) = self.code() else { return answer };
+        let Some(code) = self.code() else {
+            return answer;
+        };
         // If the code is only a guess, do not claim that the write was not applied.
-        if self.confidence == Confidence::Possible && code.verdict().effect() == Effect::NOT_APPLIED {
+        if self.confidence == Confidence::Possible && code.verdict().effect() == Effect::NOT_APPLIED
+        {
             answer.write = "";
         }
         if let Some(advice) = platform.and_then(|platform| platform_advice(platform, code)) {
@@ -53,8 +59,10 @@ impl Finding {
         {
             answer.candidates.clear();
         }
-        let others: Vec<_> =
-            others.into_iter().filter(|other| other.confidence < Confidence::Possible).collect();
+        let others: Vec<_> = others
+            .into_iter()
+            .filter(|other| other.confidence < Confidence::Possible)
+            .collect();
         self.diagnose(answer, code, &others, event)
     }
 
@@ -68,9 +76,17 @@ impl Finding {
         let mut matches = matching_causes(code, platform, event);
         // A cause that matches within the error message itself is not specific enough, so prefer a conclusive match
         // elsewhere in the event.
-        let in_span = matching_causes(code, platform, event.get(self.span.clone()).unwrap_or_default());
-        let is_broad = matches.first().is_some_and(|best| !best.conclusive && in_span.contains(best));
-        let specific = matches.iter().position(|cause| cause.conclusive && !in_span.contains(cause));
+        let in_span = matching_causes(
+            code,
+            platform,
+            event.get(self.span.clone()).unwrap_or_default(),
+        );
+        let is_broad = matches
+            .first()
+            .is_some_and(|best| !best.conclusive && in_span.contains(best));
+        let specific = matches
+            .iter()
+            .position(|cause| cause.conclusive && !in_span.contains(cause));
         if let Some(specific) = specific.filter(|_| is_broad) {
             matches[..=specific].rotate_right(1);
         }
@@ -79,12 +95,17 @@ impl Finding {
         if let Some(cause) = confirmed_cause(code, platform, &matches).filter(|_| !is_guess) {
             return answer.because(Diagnosis::new(cause, true), cause.harmless);
         }
-        if let Some((cause, replaces_advice)) = others.iter().find_map(|other| other.as_cause_of(code)) {
+        if let Some((cause, replaces_advice)) =
+            others.iter().find_map(|other| other.as_cause_of(code))
+        {
             return answer.because(cause, replaces_advice);
         }
         // A certificate error implies that the connection succeeded, so do not look for an underlying error.
         if matches.is_empty() && code.domain() != Domain::X509 {
-            for underlying in others.iter().filter_map(|other| other.as_underlying_error(self)) {
+            for underlying in others
+                .iter()
+                .filter_map(|other| other.as_underlying_error(self))
+            {
                 matches = matching_causes(underlying, platform, event);
                 let cause = match confirmed_cause(underlying, platform, &matches) {
                     Some(cause) => Some(Diagnosis::new(cause, true)),
@@ -97,10 +118,15 @@ impl Finding {
                 }
             }
         }
-        let mut candidates: Vec<_> = matches.iter().map(|cause| Diagnosis::new(cause, true)).collect();
+        let mut candidates: Vec<_> = matches
+            .iter()
+            .map(|cause| Diagnosis::new(cause, true))
+            .collect();
         // A cause with `requires_match` describes a special case, to which the code's common causes do not apply.
         if !matches.first().is_some_and(|cause| cause.requires_match) {
-            answer.candidates.retain(|common| matches.iter().all(|cause| cause.summary != common.summary));
+            answer
+                .candidates
+                .retain(|common| matches.iter().all(|cause| cause.summary != common.summary));
             candidates.append(&mut answer.candidates);
         }
         candidates.truncate(Answer::MAX_CANDIDATES);
@@ -111,26 +137,46 @@ impl Finding {
     /// If this finding is a notice that explains a code, returns it as a cause of `code`. The flag is `true` if the
     /// cause's fix replaces the code's advice.
     fn as_cause_of(&self, code: Code) -> Option<(Diagnosis, bool)> {
-        let Meaning::Notice(notice) = self.meaning else { return None };
-        let (summary, fix) = notice.message.split_once("; ").filter(|_| notice.is_cause)?;
+        let Meaning::Notice(notice) = self.meaning else {
+            return None;
+        };
+        let (summary, fix) = notice
+            .message
+            .split_once("; ")
+            .filter(|_| notice.is_cause)?;
         // The code determines the outcome of a write, so omit a summary that would contradict that outcome.
-        let may_be_written = matches!(code.verdict().effect(), Effect::MAYBE_APPLIED | Effect::APPLIED);
-        let summary =
-            if notice.denies_write && may_be_written { notice.to_string() } else { summary.to_owned() };
-        let cause = Diagnosis { summary, check: "", fix: fix.to_owned(), source: "", matched: true };
+        let may_be_written = matches!(
+            code.verdict().effect(),
+            Effect::MAYBE_APPLIED | Effect::APPLIED
+        );
+        let summary = if notice.denies_write && may_be_written {
+            notice.to_string()
+        } else {
+            summary.to_owned()
+        };
+        let cause = Diagnosis {
+            summary,
+            check: "",
+            fix: fix.to_owned(),
+            source: "",
+            matched: true,
+        };
         Some((cause, notice.replaces_advice))
     }
 
     /// Returns this finding's code if it is a lower-level error that may have caused `upper`.
     fn as_underlying_error(&self, upper: &Finding) -> Option<Code> {
         let is_underlying = self.is_beside(upper) && self.tie.layer != upper.tie.layer;
-        self.code().filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.domain()))
+        self.code()
+            .filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.domain()))
     }
 
     /// Returns a note if the reported code is merely equivalent to the logged error, because that error comes from
     /// another library or uses another platform's numbering.
     fn note(&self, code: Code, platform: Option<Platform>, event: &str) -> String {
-        let Some(name) = code.name().filter(|name| !event.contains(name)) else { return String::new() };
+        let Some(name) = code.name().filter(|name| !event.contains(name)) else {
+            return String::new();
+        };
         if code.domain() == Domain::ERRNO && self.evidence == Evidence::Number {
             let text = event.get(self.span.clone()).unwrap_or_default();
             let mut numbers = text.split(|c: char| !c.is_ascii_digit());
@@ -138,20 +184,29 @@ impl Finding {
                 let platform = platform
                     .filter(|platform| *platform != Platform::Linux)
                     .map_or("This platform", Platform::name);
-                return format!("{platform} numbers errors differently; {code} is the Linux equivalent.");
+                return format!(
+                    "{platform} numbers errors differently; {code} is the Linux equivalent."
+                );
             }
         }
-        let is_mapped = self.client == Some(Client::LOG) && matches!(self.origin, Origin::Pattern(_));
-        let is_other_client =
-            |client_name: &str| self.client.is_some_and(|client| client.name() != client_name);
+        let is_mapped =
+            self.client == Some(Client::LOG) && matches!(self.origin, Origin::Pattern(_));
+        let is_other_client = |client_name: &str| {
+            self.client
+                .is_some_and(|client| client.name() != client_name)
+        };
         match library(code) {
             Some((library, client_name)) if is_other_client(client_name) => {
-                format!("{name} is the closest code in {library}; the line may come from another library.")
+                format!(
+                    "{name} is the closest code in {library}; the line may come from another library."
+                )
             }
             // These patterns also match messages from servers and host applications, which do not use the client's
             // codes.
             None if is_mapped && [Domain::ZOOKEEPER, Domain::FLUSS].contains(&code.domain()) => {
-                format!("The line does not contain {name}; it is the closest code for this message.")
+                format!(
+                    "The line does not contain {name}; it is the closest code for this message."
+                )
             }
             _ => String::new(),
         }
@@ -173,7 +228,9 @@ fn library(code: Code) -> Option<(&'static str, &'static str)> {
 }
 
 fn matching_causes(code: Code, platform: Option<Platform>, event: &str) -> Vec<&'static Cause> {
-    let mut matches = code.row().map_or(Vec::new(), |row| Cause::matches(derrno_codes::causes(&row), event));
+    let mut matches = code.row().map_or(Vec::new(), |row| {
+        Cause::matches(derrno_codes::causes(&row), event)
+    });
     matches.retain(|cause| cause.is_possible_on(platform));
     matches
 }
@@ -190,8 +247,9 @@ fn confirmed_cause(
         .filter(|cause| cause.conclusive && (cause.platform.is_none() || platform.is_some()))?;
     // Text that is part of the code's name does not distinguish between its causes.
     let row = code.row()?;
-    let has_alternatives =
-        derrno_codes::causes(&row).iter().any(|other| other != *best && !other.requires_match);
+    let has_alternatives = derrno_codes::causes(&row)
+        .iter()
+        .any(|other| other != *best && !other.requires_match);
     let is_generic = !Cause::matches(std::slice::from_ref(*best), row.name()).is_empty();
     (!(has_alternatives && is_generic)).then_some(*best)
 }
@@ -202,7 +260,8 @@ fn underlying_cause(code: Code) -> Option<Diagnosis> {
     let is_persistent = matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::FIX_CONFIG)
         || verdict.kind() == Kind::UNAVAILABLE;
     // Omit "nothing was sent" from the summary. It is true for this connection, but not necessarily for the request.
-    let Answer { summary, then, .. } = Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
+    let Answer { summary, then, .. } =
+        Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
     let fix = then.trim_end_matches('.').to_owned();
     (is_persistent && !fix.is_empty()).then_some(Diagnosis {
         summary,

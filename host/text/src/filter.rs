@@ -40,15 +40,22 @@ impl Filter {
         while let Some(byte) = pattern.get(at) {
             match byte {
                 // The rest of the pattern is optional or may be changed by unescaping, so it cannot be checked.
-                b'{' if matches!(pattern[..at], [.., b':', b' '] | [.., b' ', b'"']) => return true,
+                b'{' if matches!(pattern[..at], [.., b':', b' '] | [.., b' ', b'"']) => {
+                    return true;
+                }
                 b'\\' | b'&' | b'#' | b'^' | 0x1b | 0xc2 | 0xe2 | 0xef => return true,
-                b'[' if pattern[at + 1..].iter().find(|byte| !matches!(byte, b'0'..=b'9' | b';'))
+                b'[' if pattern[at + 1..]
+                    .iter()
+                    .find(|byte| !matches!(byte, b'0'..=b'9' | b';'))
                     == Some(&b'm') =>
                 {
                     return true;
                 }
                 b'{' => {
-                    at += pattern[at..].iter().take_while(|byte| **byte != b'}').count();
+                    at += pattern[at..]
+                        .iter()
+                        .take_while(|byte| **byte != b'}')
+                        .count();
                     run = 0;
                 }
                 b' ' if run > 0 && pattern.get(at + 1).copied().is_some_and(is_word) => run += 1,

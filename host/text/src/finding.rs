@@ -185,22 +185,50 @@ impl Finding {
     pub(crate) fn rank(&self) -> Rank {
         // `Fatal error during startup` ranks below the cause that follows it.
         if matches!(self.meaning, Meaning::Notice(notice) if notice.wraps_cause) {
-            return Rank { confidence: Confidence::Possible, tier: Tier::Last };
+            return Rank {
+                confidence: Confidence::Possible,
+                tier: Tier::Last,
+            };
         }
         let confidence = self.confidence;
         // A protocol only carries the errors of other systems, so it must not outrank a sure finding from such a
         // system.
-        let at_most_likely = if confidence == Confidence::Sure { Confidence::Likely } else { confidence };
+        let at_most_likely = if confidence == Confidence::Sure {
+            Confidence::Likely
+        } else {
+            confidence
+        };
         match self.tie.layer {
-            Layer::Peer => Rank { confidence, tier: Tier::First },
-            Layer::System => Rank { confidence, tier: Tier::System },
-            Layer::Protocol => Rank { confidence: at_most_likely, tier: Tier::Protocol },
-            Layer::Transport => Rank { confidence: at_most_likely, tier: Tier::LowLevel },
+            Layer::Peer => Rank {
+                confidence,
+                tier: Tier::First,
+            },
+            Layer::System => Rank {
+                confidence,
+                tier: Tier::System,
+            },
+            Layer::Protocol => Rank {
+                confidence: at_most_likely,
+                tier: Tier::Protocol,
+            },
+            Layer::Transport => Rank {
+                confidence: at_most_likely,
+                tier: Tier::LowLevel,
+            },
             // Any program can print an operating system error, so such an error is the best guess among low-confidence
             // findings.
-            Layer::Kernel if confidence == Confidence::Possible => Rank { confidence, tier: Tier::First },
-            Layer::Kernel => Rank { confidence, tier: Tier::LowLevel },
-            Layer::Cause => Rank { confidence, tier: Tier::Last },
+            Layer::Kernel if confidence == Confidence::Possible => Rank {
+                confidence,
+                tier: Tier::First,
+            },
+            Layer::Kernel => Rank {
+                confidence,
+                tier: Tier::LowLevel,
+            },
+            Layer::Cause => Rank {
+                confidence,
+                tier: Tier::Last,
+            },
         }
     }
 

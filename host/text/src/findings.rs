@@ -24,7 +24,10 @@ impl Findings {
                     self.codes.insert(code, finding);
                 }
             },
-            None if self.notices.iter().any(|old| old.meaning == finding.meaning) => {}
+            None if self
+                .notices
+                .iter()
+                .any(|old| old.meaning == finding.meaning) => {}
             None => self.notices.push(finding),
         }
     }
@@ -50,7 +53,9 @@ fn prefer_variants(found: &mut Vec<Finding>) {
     for variant in variants {
         let is_base = |finding: &Finding| finding.code() == Some(variant.in_context(0));
         if let Some(base) = found.iter().position(is_base) {
-            let duplicate = found.iter().position(|finding| finding.code() == Some(variant));
+            let duplicate = found
+                .iter()
+                .position(|finding| finding.code() == Some(variant));
             found[base].meaning = Meaning::Code(variant);
             found.remove(duplicate.map_or(base, |duplicate| duplicate.max(base)));
         }
@@ -61,7 +66,9 @@ fn prefer_variants(found: &mut Vec<Finding>) {
 /// their primary code, so `disk I/O error` next to `SQLITE_IOERR_SHMOPEN` refers only to that extended code.
 fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
     let number = |finding: &Finding, evidence| {
-        let code = finding.code().filter(|code| [Domain::SQLITE, Domain::DQLITE].contains(&code.domain()))?;
+        let code = finding
+            .code()
+            .filter(|code| [Domain::SQLITE, Domain::DQLITE].contains(&code.domain()))?;
         (finding.evidence == evidence).then_some(code.native())
     };
     let extended = |finding| number(finding, Evidence::Name).filter(|number| *number > 0xff);
@@ -77,7 +84,9 @@ fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
 fn drop_redundant(found: &mut Vec<Finding>) {
     let exact: Vec<(Code, Range<usize>, Evidence)> = found
         .iter()
-        .filter(|finding| finding.evidence <= Evidence::Number && finding.confidence == Confidence::Sure)
+        .filter(|finding| {
+            finding.evidence <= Evidence::Number && finding.confidence == Confidence::Sure
+        })
         .filter_map(|finding| Some((finding.code()?, finding.span.clone(), finding.evidence)))
         .collect();
     if exact.is_empty() {
@@ -88,11 +97,13 @@ fn drop_redundant(found: &mut Vec<Finding>) {
         let Some(code) = finding.code() else {
             let is_disjoint =
                 |at: &Range<usize>| at.end <= finding.span.start || finding.span.end <= at.start;
-            return finding.tie.layer == Layer::Cause || exact.iter().all(|(_, at, _)| is_disjoint(at));
+            return finding.tie.layer == Layer::Cause
+                || exact.iter().all(|(_, at, _)| is_disjoint(at));
         };
         let system = code.domain().system();
-        let mut same_system =
-            exact.iter().filter(|(other, ..)| !system.is_empty() && other.domain().system() == system);
+        let mut same_system = exact
+            .iter()
+            .filter(|(other, ..)| !system.is_empty() && other.domain().system() == system);
         match finding.evidence {
             Evidence::ExtendedNumber => true,
             Evidence::Number => !exact.iter().any(|(other, at, evidence)| {
@@ -102,8 +113,9 @@ fn drop_redundant(found: &mut Vec<Finding>) {
                     && (is_more_specific && other.native() != code.native()
                         || extends_past(at, finding) && *other != code)
             }),
-            Evidence::Class => same_system
-                .all(|(other, ..)| other.raised_as() == Some(code) || other.domain() == code.domain()),
+            Evidence::Class => same_system.all(|(other, ..)| {
+                other.raised_as() == Some(code) || other.domain() == code.domain()
+            }),
             _ => same_system.all(|(other, ..)| *other == code),
         }
     });

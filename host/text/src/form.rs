@@ -131,7 +131,11 @@ pub(crate) struct NameForm {
 pub(crate) type NumberMatcher = fn(Code, i32) -> Option<(Code, Evidence)>;
 
 /// The patterns for a notice.
-pub(crate) struct NoticeForm(pub(crate) &'static [&'static str], pub(crate) Rules, pub(crate) Notice);
+pub(crate) struct NoticeForm(
+    pub(crate) &'static [&'static str],
+    pub(crate) Rules,
+    pub(crate) Notice,
+);
 
 /// Rule sets that are evaluated as a single list. The first rule whose conditions all hold determines the result.
 pub(crate) type RuleList = &'static [&'static [Rule]];
@@ -158,7 +162,8 @@ pub(crate) const REJECT: Option<Confidence> = None;
 /// Returns `true` if a rule yields a sure finding based only on the form's own text and the text directly after it.
 /// Such a form is unique to its system, so it also accepts numbers that are not in the table.
 pub(crate) fn is_self_identifying((conditions, confidence): &Rule) -> bool {
-    let is_local = |condition: &Condition| matches!(condition, Condition::Before(_) | Condition::Between(..));
+    let is_local =
+        |condition: &Condition| matches!(condition, Condition::Before(_) | Condition::Between(..));
     let is_range = |condition: &Condition| matches!(condition, Condition::Between(..));
     *confidence == SURE
         && conditions.iter().all(is_local)

@@ -33,12 +33,23 @@ pub(crate) fn for_domain(domain: Domain) -> &'static Group {
 
 /// Returns a separate notice for each pattern, so that a finding can report which pattern matched.
 pub(crate) fn notices() -> impl Iterator<Item = (&'static Group, Rules, &'static Notice)> {
-    static CAUSES: Group = Group { layer: Layer::Cause, ..DEFAULT };
+    static CAUSES: Group = Group {
+        layer: Layer::Cause,
+        ..DEFAULT
+    };
     static ALL: LazyLock<Vec<(Rules, Notice)>> = LazyLock::new(|| {
         let each = |NoticeForm(texts, rules, notice): &'static NoticeForm| {
-            texts.iter().map(|text| (*rules, Notice { text, ..*notice }))
+            texts
+                .iter()
+                .map(|text| (*rules, Notice { text, ..*notice }))
         };
         NOTICES.iter().flat_map(each).collect()
     });
-    ALL.iter().map(|(rules, notice)| (if notice.is_cause { &CAUSES } else { &DEFAULT }, *rules, notice))
+    ALL.iter().map(|(rules, notice)| {
+        (
+            if notice.is_cause { &CAUSES } else { &DEFAULT },
+            *rules,
+            notice,
+        )
+    })
 }

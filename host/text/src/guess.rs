@@ -47,11 +47,16 @@ pub fn guess(line: &[u8]) -> Option<Finding> {
     let line = &*text.bytes;
     let words = Words::new(line);
     let rule = |rules: &[Rule], max_distance| {
-        rules.iter().find_map(|rule| Some((rule.0, words.match_groups(rule.1, max_distance)?)))
+        rules
+            .iter()
+            .find_map(|rule| Some((rule.0, words.match_groups(rule.1, max_distance)?)))
     };
     let code = |(code, span)| (Meaning::Code(code), span);
     let notice = |(text, groups): &'static (_, &[&[&str]])| {
-        Some((Meaning::Notice(text), words.match_groups(groups, MAX_DISTANCE)?))
+        Some((
+            Meaning::Notice(text),
+            words.match_groups(groups, MAX_DISTANCE)?,
+        ))
     };
     let filter = Filter::new(line);
     let named = Recogniser::named_domains(line, &filter);
@@ -75,11 +80,17 @@ pub fn guess(line: &[u8]) -> Option<Finding> {
         })
         .or_else(|| NOTICE_RULES.iter().find_map(notice))
         .or(short)?;
-    let base = if let Meaning::Code(code) = meaning { code } else { errno(0) };
+    let base = if let Meaning::Code(code) = meaning {
+        code
+    } else {
+        errno(0)
+    };
     let span = text.place(span);
     let is_trusted = !crate::untrusted::Untrusted::new(raw).taints(&span);
-    is_trusted
-        .then(|| Finding { meaning, ..code_finding(base, span, Evidence::Text, Confidence::Possible, false) })
+    is_trusted.then(|| Finding {
+        meaning,
+        ..code_finding(base, span, Evidence::Text, Confidence::Possible, false)
+    })
 }
 
 /// The maximum number of input bytes that are examined.
@@ -102,7 +113,8 @@ impl Words {
                 && at > start
                 && (byte(at - 1).is_ascii_lowercase() || byte(at + 1).is_ascii_lowercase());
             if at > start && (is_case_boundary || !is_letter(byte(at))) {
-                let word = String::from_utf8_lossy(line.get(start..at).unwrap_or(&[])).to_ascii_lowercase();
+                let word = String::from_utf8_lossy(line.get(start..at).unwrap_or(&[]))
+                    .to_ascii_lowercase();
                 words.push((word, start..at));
                 start = at;
             }
@@ -139,16 +151,28 @@ impl Words {
         };
         let len = keyword.split(' ').count();
         let matches_at = move |at: &usize| {
-            keyword.split(' ').zip(*at..).all(|(expected, at)| word_matches(self.get(at), expected))
+            keyword
+                .split(' ')
+                .zip(*at..)
+                .all(|(expected, at)| word_matches(self.get(at), expected))
         };
-        (0..self.0.len()).filter(matches_at).map(move |at| at..at + len)
+        (0..self.0.len())
+            .filter(matches_at)
+            .map(move |at| at..at + len)
     }
 
     /// Finds a keyword from the first group that appears near a keyword from each of the other groups. Returns the span
     /// that covers all of them.
-    fn match_groups(&self, groups: &[&[&'static str]], max_distance: usize) -> Option<Range<usize>> {
+    fn match_groups(
+        &self,
+        groups: &[&[&'static str]],
+        max_distance: usize,
+    ) -> Option<Range<usize>> {
         let (first, others) = groups.split_first()?;
-        let mut occurrences: Vec<_> = first.iter().flat_map(|keyword| self.occurrences(keyword)).collect();
+        let mut occurrences: Vec<_> = first
+            .iter()
+            .flat_map(|keyword| self.occurrences(keyword))
+            .collect();
         occurrences.sort_by_key(|occurrence| occurrence.start);
         occurrences.into_iter().find_map(|occurrence| {
             let is_near = |other: &Range<usize>| {
@@ -158,7 +182,10 @@ impl Words {
             };
             let mut all = occurrence.clone();
             for group in others {
-                let other = group.iter().flat_map(|keyword| self.occurrences(keyword)).find(is_near)?;
+                let other = group
+                    .iter()
+                    .flat_map(|keyword| self.occurrences(keyword))
+                    .find(is_near)?;
                 all = all.start.min(other.start)..all.end.max(other.end);
             }
             Some(self.0.get(all.start)?.1.start..self.0.get(all.end - 1)?.1.end)
@@ -172,20 +199,43 @@ const STATUS_LABELS: &[&str] = &[
     "status", "http", "https", "code", "error", "returned", "returns", "replied", "responded", "response", "got",
     "received", "answered",
 ];
-const FILLER_WORDS: &[&str] = &["with", "a", "an", "was", "is", "of", "by", "the", "unexpected"];
+const FILLER_WORDS: &[&str] = &[
+    "with",
+    "a",
+    "an",
+    "was",
+    "is",
+    "of",
+    "by",
+    "the",
+    "unexpected",
+];
 /// Units indicating that a number is not a status, as in `took 500 ms`.
 const UNITS: &[&str] = &[
-    "ms", "s", "sec", "seconds", "minutes", "bytes", "kb", "mb", "times", "rows", "items", "pages", "files",
+    "ms", "s", "sec", "seconds", "minutes", "bytes", "kb", "mb", "times", "rows", "items", "pages",
+    "files",
 ];
 
 /// Finds a 4xx or 5xx number that the preceding words label as a status.
 fn find_http_status(words: &Words) -> Option<(Code, Range<usize>)> {
     let is_labelled = |at: usize| {
-        let mut before = words.0.get(..at).unwrap_or(&[]).iter().rev().map(|(word, _)| word.as_str()).take(3);
-        before.find(|word| !FILLER_WORDS.contains(word)).is_some_and(|word| STATUS_LABELS.contains(&word))
+        let mut before = words
+            .0
+            .get(..at)
+            .unwrap_or(&[])
+            .iter()
+            .rev()
+            .map(|(word, _)| word.as_str())
+            .take(3);
+        before
+            .find(|word| !FILLER_WORDS.contains(word))
+            .is_some_and(|word| STATUS_LABELS.contains(&word))
     };
     words.0.iter().enumerate().find_map(|(at, (word, span))| {
-        let number = word.parse().ok().filter(|number| word.len() == 3 && (400..600).contains(number))?;
+        let number = word
+            .parse()
+            .ok()
+            .filter(|number| word.len() == 3 && (400..600).contains(number))?;
         let code = http(number);
         (is_labelled(at) && !UNITS.contains(&words.get(at + 1)) && code.row().is_some())
             .then(|| (code, span.clone()))
@@ -195,8 +245,9 @@ fn find_http_status(words: &Words) -> Option<(Code, Range<usize>)> {
 /// Finds a PostgreSQL server message in which the two spaces after `ERROR:` have been collapsed into one, as happens on
 /// web pages.
 fn find_postgres_message(line: &[u8]) -> Option<(Code, Range<usize>)> {
-    let mut prefixes =
-        ["ERROR: ", "FATAL: "].into_iter().flat_map(|word| memchr::memmem::find_iter(line, word));
+    let mut prefixes = ["ERROR: ", "FATAL: "]
+        .into_iter()
+        .flat_map(|word| memchr::memmem::find_iter(line, word));
     prefixes.find_map(|at| {
         let start = at + "ERROR: ".len();
         sentences::find(line.get(start..)?).map(|(code, len)| (code, start..start + len))
@@ -206,14 +257,17 @@ fn find_postgres_message(line: &[u8]) -> Option<(Code, Range<usize>)> {
 /// Returns the error rows of the mentioned systems. HTTP and errno are excluded, because the keyword rules cover them.
 fn error_rows(named: Domains) -> impl Iterator<Item = Row> {
     let is_named = move |domain: &&Domain| {
-        ![Domain::HTTP, Domain::ERRNO].contains(domain) && named.intersects(Domains::from_slice(&[**domain]))
+        ![Domain::HTTP, Domain::ERRNO].contains(domain)
+            && named.intersects(Domains::from_slice(&[**domain]))
     };
     let rows = Domain::ALL
         .iter()
         .filter(is_named)
         .filter_map(|domain| domain.table())
         .flat_map(|table| table.rows());
-    rows.filter(|row| row.context() == 0 && row.verdict().severity().number() > Severity::INFO.number())
+    rows.filter(|row| {
+        row.context() == 0 && row.verdict().severity().number() > Severity::INFO.number()
+    })
 }
 
 /// Finds the longest code name that belongs to a mentioned system, ignoring case and word separators. For example,
@@ -223,18 +277,38 @@ fn find_code_name(line: &Words, named: Domains) -> Option<(Code, Range<usize>)> 
     for row in error_rows(named) {
         let domain = row.code().domain();
         let is_affix = |word: &&str| {
-            ["rc", "er", "err", "error", "exception", domain.name(), domain.system()].contains(word)
+            [
+                "rc",
+                "er",
+                "err",
+                "error",
+                "exception",
+                domain.name(),
+                domain.system(),
+            ]
+            .contains(word)
         };
         for name in codes::names(&row).map(|name| Words::new(name.as_bytes())) {
-            let words: Vec<&str> =
-                name.0.iter().map(|(word, _)| word.as_str()).filter(|word| !is_affix(word)).collect();
+            let words: Vec<&str> = name
+                .0
+                .iter()
+                .map(|(word, _)| word.as_str())
+                .filter(|word| !is_affix(word))
+                .collect();
             let letters = words.concat();
             if words.len() > 1 && letters.len() > 9 {
-                found.extend(line.find_concatenated(&letters).map(|span| (letters.len(), row.code(), span)));
+                found.extend(
+                    line.find_concatenated(&letters)
+                        .map(|span| (letters.len(), row.code(), span)),
+                );
             }
         }
     }
-    found.into_iter().rev().max_by_key(|(letters, ..)| *letters).map(|(_, code, span)| (code, span))
+    found
+        .into_iter()
+        .rev()
+        .max_by_key(|(letters, ..)| *letters)
+        .map(|(_, code, span)| (code, span))
 }
 
 /// Replaces a generic authentication or permission error with a code of the same kind from a mentioned system, if such
@@ -242,9 +316,11 @@ fn find_code_name(line: &Words, named: Domains) -> Option<(Code, Range<usize>)> 
 fn system_specific_code(generic: Code, named: Domains) -> Code {
     let kind = generic.verdict().kind();
     let same = error_rows(named).filter(|row| {
-        [Kind::UNAUTHENTICATED, Kind::PERMISSION_DENIED].contains(&kind) && row.verdict().kind() == kind
+        [Kind::UNAUTHENTICATED, Kind::PERMISSION_DENIED].contains(&kind)
+            && row.verdict().kind() == kind
     });
-    same.min_by_key(|row| usize::MAX - derrno_codes::causes(row).len()).map_or(generic, |row| row.code())
+    same.min_by_key(|row| usize::MAX - derrno_codes::causes(row).len())
+        .map_or(generic, |row| row.code())
 }
 
 /// Maps an `x509` code, which is specific to OpenSSL, to its equivalent in the TLS library that the line mentions.
@@ -271,17 +347,23 @@ fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<u
     // "Unable to connect" is treated as a CoAP error only in a line that mentions CoAP.
     let needs_context = |phrase: &&Phrase| {
         phrase.rules.iter().all(|(conditions, _)| {
-            conditions.iter().any(|condition| matches!(condition, Condition::Mentions(_)))
+            conditions
+                .iter()
+                .any(|condition| matches!(condition, Condition::Mentions(_)))
         })
     };
     let candidates = phrases::fuzzy_candidates(filter);
-    let phrases = candidates.iter().filter(|phrase| is_failure(phrase) && !needs_context(phrase));
+    let phrases = candidates
+        .iter()
+        .filter(|phrase| is_failure(phrase) && !needs_context(phrase));
     let line_words: HashSet<&String> = line.0.iter().map(|(word, _)| word).collect();
     let found = phrases.filter_map(|phrase| {
         let literal = phrase.pattern.split(['{', '}']).step_by(2);
         let parts: Vec<Words> = literal.map(|part| Words::new(part.as_bytes())).collect();
-        let mut missing =
-            parts.iter().flat_map(|part| &part.0).filter(|(word, _)| !line_words.contains(word));
+        let mut missing = parts
+            .iter()
+            .flat_map(|part| &part.0)
+            .filter(|(word, _)| !line_words.contains(word));
         // Reject the message if the line lacks one of the message's numbers or proper names, or more than one of its
         // words.
         let is_significant = |(word, _): &(String, _)| {
@@ -309,7 +391,9 @@ fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<u
     });
     let is_base = |meaning: &Meaning| matches!(meaning, Meaning::Code(code) if code.context() == 0);
     // In a tie, the first candidate is chosen.
-    found.rev().max_by_key(|(words, meaning, _)| (*words, is_base(meaning)))
+    found
+        .rev()
+        .max_by_key(|(words, meaning, _)| (*words, is_base(meaning)))
 }
 
 /// Matches the words of a message against the line in order, starting at word index `from`. Returns the number of
@@ -322,7 +406,10 @@ fn match_words(
     mut allow_missing: bool,
 ) -> Option<(usize, Range<usize>)> {
     let is_negation = |word: &str| {
-        ["no", "not", "t", "cannot", "never", "failed", "unable", "invalid", "error"].contains(&word)
+        [
+            "no", "not", "t", "cannot", "never", "failed", "unable", "invalid", "error",
+        ]
+        .contains(&word)
     };
     let (mut at, mut count) = (from, 0);
     for (i, (word, _)) in parts.iter().flat_map(|part| part.0.iter().enumerate()) {
@@ -333,7 +420,8 @@ fn match_words(
         } else {
             1
         };
-        let next = (at..=at + max_gap).find(|at| line.get(*at) == word || is_negation(line.get(*at)));
+        let next =
+            (at..=at + max_gap).find(|at| line.get(*at) == word || is_negation(line.get(*at)));
         match next.filter(|at| line.get(*at) == word) {
             Some(next) => (at, count) = (next + 1, count + 1),
             None if allow_missing && !is_negation(word) && next.is_none() => allow_missing = false,
@@ -347,21 +435,32 @@ fn match_words(
 /// returns the last one, which is the root cause.
 fn find_strerror(line: &[u8], filter: &Filter) -> Option<(Code, Range<usize>)> {
     let (lower, is_ascii) = (line.to_ascii_lowercase(), line.is_ascii());
-    let tables = [Domain::ERRNO, Domain::GAI].into_iter().filter_map(|domain| domain.table());
+    let tables = [Domain::ERRNO, Domain::GAI]
+        .into_iter()
+        .filter_map(|domain| domain.table());
     let mut found: Vec<(Code, Range<usize>)> = Vec::new();
-    for row in tables
-        .flat_map(|table| table.rows())
-        .filter(|row| row.context() == 0 && !row.verdict().is_ok() && row.code() != errno(errno::EFAULT))
-    {
-        let prints = codes::prints(&row).iter().map(|(_, text)| *text).chain(codes::translations(&row));
-        let prints = prints
-            .filter(|text| if text.is_ascii() { filter.may_contain(text.as_bytes()) } else { !is_ascii });
-        for text in prints.filter(|text| text.split(' ').count() > 1 && text.len() > 9 && !text.contains('{'))
+    for row in tables.flat_map(|table| table.rows()).filter(|row| {
+        row.context() == 0 && !row.verdict().is_ok() && row.code() != errno(errno::EFAULT)
+    }) {
+        let prints = codes::prints(&row)
+            .iter()
+            .map(|(_, text)| *text)
+            .chain(codes::translations(&row));
+        let prints = prints.filter(|text| {
+            if text.is_ascii() {
+                filter.may_contain(text.as_bytes())
+            } else {
+                !is_ascii
+            }
+        });
+        for text in prints
+            .filter(|text| text.split(' ').count() > 1 && text.len() > 9 && !text.contains('{'))
         {
             let text = text.to_lowercase();
             let at = memchr::memmem::rfind(&lower, text.as_bytes()).map(|at| at..at + text.len());
             let is_whole = |at: &Range<usize>| {
-                let byte = |at: Option<usize>| at.and_then(|at| lower.get(at)).copied().unwrap_or(b' ');
+                let byte =
+                    |at: Option<usize>| at.and_then(|at| lower.get(at)).copied().unwrap_or(b' ');
                 !is_word(byte(at.start.checked_sub(1))) && !is_word(byte(Some(at.end)))
             };
             found.extend(at.filter(is_whole).map(|at| (row.code(), at)));
@@ -377,7 +476,12 @@ mod tests {
 
     fn guessed(line: &str) -> String {
         match guess(line.as_bytes()).map(|finding| finding.meaning) {
-            Some(Meaning::Code(code)) => code.to_string().split(' ').next().unwrap_or_default().to_owned(),
+            Some(Meaning::Code(code)) => code
+                .to_string()
+                .split(' ')
+                .next()
+                .unwrap_or_default()
+                .to_owned(),
             Some(Meaning::Notice(text)) => text.text.to_owned(),
             None => "-".to_owned(),
         }
@@ -392,20 +496,44 @@ mod tests {
             ("dns: the lookup of pump-7 took too long", "gai:-3"),
             ("fetched /a: answered with a 503", "http:503"),
             ("replied: status code 431", "http:431"),
-            ("the certificate of pump-7 is for another domain and does not match", "x509:62"),
+            (
+                "the certificate of pump-7 is for another domain and does not match",
+                "x509:62",
+            ),
             ("WorkerOutOfMemoryError", "errno:12"),
-            ("pump: verbinden: Verbindungsaufbau abgelehnt beim Start", "errno:111"),
-            ("could not open /a since permission denied by /b, giving up", "errno:13"),
+            (
+                "pump: verbinden: Verbindungsaufbau abgelehnt beim Start",
+                "errno:111",
+            ),
+            (
+                "could not open /a since permission denied by /b, giving up",
+                "errno:13",
+            ),
             // A known message with a word added or removed.
-            ("pump 7: consumer is already bound to a subscription", "jetstream:10105"),
-            ("pump 7: consumer is not already bound to a subscription", "-"),
-            ("Refusing session(0x7) request for client /10.0.0.1:7 as it has seen zxid 0x12", "zookeeper:-4"),
+            (
+                "pump 7: consumer is already bound to a subscription",
+                "jetstream:10105",
+            ),
+            (
+                "pump 7: consumer is not already bound to a subscription",
+                "-",
+            ),
+            (
+                "Refusing session(0x7) request for client /10.0.0.1:7 as it has seen zxid 0x12",
+                "zookeeper:-4",
+            ),
             ("pump: vacuum: database or disk is full", "sqlite:13"),
-            ("it says database is locked when the pump starts", "sqlite:5"),
+            (
+                "it says database is locked when the pump starts",
+                "sqlite:5",
+            ),
             ("ERROR: cannot drop columns from view", "sqlstate:42P16"),
             // A code from a system mentioned in the line.
             ("pump: mqtt says QuotaExceeded", "mqtt:151"),
-            ("pump: kafka has no login for us: password rejected", "kafka:-169"),
+            (
+                "pump: kafka has no login for us: password rejected",
+                "kafka:-169",
+            ),
             // The cause is unclear, so there is no code.
             ("pump 7: the peer took too long", "timeout"),
             ("pump 7 was unable to connect", "connection failure"),

@@ -61,7 +61,13 @@ impl<'a> Hit<'a> {
         matched: Matched<'a>,
         span: Range<usize>,
     ) -> Hit<'a> {
-        Hit { line, named, matched, span, numbered: OnceCell::new() }
+        Hit {
+            line,
+            named,
+            matched,
+            span,
+            numbered: OnceCell::new(),
+        }
     }
 
     /// Returns the first rule whose conditions all hold.
@@ -75,21 +81,40 @@ impl<'a> Hit<'a> {
 
     /// Returns the finding for a matched phrase, or `None` if no rule accepts the match or the hit is not a phrase.
     pub(crate) fn finding(&self) -> Option<Finding> {
-        let Matched::Phrase(phrase) = self.matched else { return None };
-        let mut rules = [phrase.rules.0, phrase.rules.1].into_iter().filter_map(|rules| self.rule(rules));
+        let Matched::Phrase(phrase) = self.matched else {
+            return None;
+        };
+        let mut rules = [phrase.rules.0, phrase.rules.1]
+            .into_iter()
+            .filter_map(|rules| self.rule(rules));
         let (conditions, confidence) =
             rules.find_map(|(conditions, confidence)| Some((conditions, (*confidence)?)))?;
-        let uses_number =
-            conditions.iter().any(|condition| matches!(condition, Condition::Numbered | Condition::Extended));
-        let numbered = if uses_number { self.numbered(phrase) } else { None };
-        let from_status =
-            || phrase.code().filter(|_| phrase.has_status).and_then(|code| self.with_status(phrase, code));
+        let uses_number = conditions
+            .iter()
+            .any(|condition| matches!(condition, Condition::Numbered | Condition::Extended));
+        let numbered = if uses_number {
+            self.numbered(phrase)
+        } else {
+            None
+        };
+        let from_status = || {
+            phrase
+                .code()
+                .filter(|_| phrase.has_status)
+                .and_then(|code| self.with_status(phrase, code))
+        };
         let (meaning, evidence, span) = match numbered {
-            Some(Numbered { code, evidence, at, .. }) => {
+            Some(Numbered {
+                code, evidence, at, ..
+            }) => {
                 let span = self.span.start.min(at.start)..self.span.end.max(at.end);
                 (Meaning::Code(*code), *evidence, span)
             }
-            None => (from_status().map_or(phrase.meaning, Meaning::Code), phrase.evidence, self.span.clone()),
+            None => (
+                from_status().map_or(phrase.meaning, Meaning::Code),
+                phrase.evidence,
+                self.span.clone(),
+            ),
         };
         let meaning = match meaning {
             Meaning::Code(code) => Meaning::Code(self.variant(code)),
@@ -122,9 +147,15 @@ impl<'a> Hit<'a> {
         }
         let applies = |variant: &&Variant| {
             variant.domain == code.domain()
-                && variant.conditions.iter().any(|condition| self.holds(*condition))
+                && variant
+                    .conditions
+                    .iter()
+                    .any(|condition| self.holds(*condition))
         };
-        let by_condition = groups::for_domain(code.domain()).variants.iter().filter(applies);
+        let by_condition = groups::for_domain(code.domain())
+            .variants
+            .iter()
+            .filter(applies);
         let matches_line = |pattern: &'static &'static str| match pattern.ends_with(": ") {
             true => patterns::ends_with_call(self.line.slice(0..self.span.start), pattern),
             // A stack trace can contain several system calls, such as a failed read followed by a refused connect, so
@@ -134,15 +165,22 @@ impl<'a> Hit<'a> {
             }
             false => self.line.mentions(std::slice::from_ref(pattern)),
         };
-        let has_row =
-            |context: u16| code.in_context(context).row().is_some_and(|row| row.context() == context);
-        let contexts = derrno_codes::domain(code.domain().name()).map_or(&[][..], |domain| domain.contexts);
+        let has_row = |context: u16| {
+            code.in_context(context)
+                .row()
+                .is_some_and(|row| row.context() == context)
+        };
+        let contexts =
+            derrno_codes::domain(code.domain().name()).map_or(&[][..], |domain| domain.contexts);
         let by_pattern = contexts
             .iter()
             .filter(|context| has_row(context.number) && context.patterns.iter().any(matches_line));
-        let mut candidates =
-            by_condition.map(|variant| variant.context).chain(by_pattern.map(|context| context.number));
-        candidates.find(|context| has_row(*context)).map_or(code, |context| code.in_context(context))
+        let mut candidates = by_condition
+            .map(|variant| variant.context)
+            .chain(by_pattern.map(|context| context.number));
+        candidates
+            .find(|context| has_row(*context))
+            .map_or(code, |context| code.in_context(context))
     }
 
     fn numbered(&self, phrase: &Phrase) -> Option<&Numbered> {
@@ -187,8 +225,13 @@ impl<'a> Hit<'a> {
     }
 
     fn boundaries(&self) -> (Boundary, Boundary) {
-        let boundary =
-            |is_variable: bool, boundary: Boundary| if is_variable { Boundary::Segment } else { boundary };
+        let boundary = |is_variable: bool, boundary: Boundary| {
+            if is_variable {
+                Boundary::Segment
+            } else {
+                boundary
+            }
+        };
         let variable_ends = self.variable_ends();
         (
             boundary(variable_ends.0, self.line.boundary_before(self.span.start)),
@@ -207,8 +250,12 @@ impl<'a> Hit<'a> {
             Matched::Phrase(phrase) => Some(phrase),
             Matched::Code(..) => None,
         };
-        let holds_for_phrase = || phrase.and_then(|phrase| phrase.evaluate_static(condition)) == Some(true);
-        let (before, after) = (|| line.slice(0..span.start), || line.slice(span.end..line.bytes.len()));
+        let holds_for_phrase =
+            || phrase.and_then(|phrase| phrase.evaluate_static(condition)) == Some(true);
+        let (before, after) = (
+            || line.slice(0..span.start),
+            || line.slice(span.end..line.bytes.len()),
+        );
         match condition {
             Condition::Not(condition) => !self.holds(*condition),
             Condition::Named => named.domains.union(named.inside).intersects(self.domain()),
@@ -227,19 +274,34 @@ impl<'a> Hit<'a> {
             Condition::EndsSegment => self.boundaries().1 == Boundary::Segment,
             Condition::WholeLine => {
                 let variable_ends = self.variable_ends();
-                let start = if variable_ends.0 { line.whole.start } else { span.start };
-                let end = if variable_ends.1 { line.whole.end } else { span.end };
+                let start = if variable_ends.0 {
+                    line.whole.start
+                } else {
+                    span.start
+                };
+                let end = if variable_ends.1 {
+                    line.whole.end
+                } else {
+                    span.end
+                };
                 line.is_whole(&(start..end)) && phrase.is_some_and(is_specific_enough)
             }
             Condition::Alone => line.is_whole(span),
             Condition::StartsLine => before().is_empty(),
             Condition::After(words) => words.iter().any(|word| {
-                let search_start =
-                    if self.variable_ends().0 { 0 } else { span.start.saturating_sub(word.len()) };
+                let search_start = if self.variable_ends().0 {
+                    0
+                } else {
+                    span.start.saturating_sub(word.len())
+                };
                 let before = line.slice(search_start..span.start);
-                before.windows(word.len()).any(|at| at.eq_ignore_ascii_case(word.as_bytes()))
+                before
+                    .windows(word.len())
+                    .any(|at| at.eq_ignore_ascii_case(word.as_bytes()))
             }),
-            Condition::Before(words) => words.iter().any(|word| after().starts_with(word.as_bytes())),
+            Condition::Before(words) => words
+                .iter()
+                .any(|word| after().starts_with(word.as_bytes())),
             Condition::AfterKey(keys) => keys.iter().any(|key| is_after_key(before(), key)),
             Condition::Earlier(word) => has_any(before(), &[word]),
             Condition::Later(word) => has_any(after(), &[word]),
@@ -256,16 +318,21 @@ impl<'a> Hit<'a> {
                 let rest = line.rest(span.end);
                 is_detail(rest) && !(self.text().ends_with(b"error") && rest.starts_with(b": "))
             }
-            Condition::WithText => {
-                phrase.and_then(Phrase::code).is_some_and(|code| self.has_adjacent_message(code))
+            Condition::WithText => phrase
+                .and_then(Phrase::code)
+                .is_some_and(|code| self.has_adjacent_message(code)),
+            Condition::ExactCase => {
+                phrase.is_some_and(|phrase| self.text() == phrase.pattern.as_bytes())
             }
-            Condition::ExactCase => phrase.is_some_and(|phrase| self.text() == phrase.pattern.as_bytes()),
             Condition::Capitals => self.text().iter().any(u8::is_ascii_uppercase),
             Condition::OwnPath => {
                 let path = line.path_start(span.start);
-                let mut occurrences =
-                    named.occurrences.iter().filter(|(at, ..)| at.start >= path && at.end <= span.start);
-                self.has_path() && occurrences.any(|(_, domains, _)| domains.intersects(self.domain()))
+                let mut occurrences = named
+                    .occurrences
+                    .iter()
+                    .filter(|(at, ..)| at.start >= path && at.end <= span.start);
+                self.has_path()
+                    && occurrences.any(|(_, domains, _)| domains.intersects(self.domain()))
             }
             Condition::AnyPath => self.has_path(),
             Condition::Numbered => phrase.is_some_and(|phrase| self.numbered(phrase).is_some()),
@@ -273,7 +340,9 @@ impl<'a> Hit<'a> {
                 .and_then(|phrase| self.numbered(phrase))
                 .is_some_and(|numbered| numbered.evidence == Evidence::ExtendedNumber),
             Condition::Between(min, max) => match self.matched {
-                Matched::Code(parsed, _) => parsed.number.is_some_and(|number| (min..=max).contains(&number)),
+                Matched::Code(parsed, _) => parsed
+                    .number
+                    .is_some_and(|number| (min..=max).contains(&number)),
                 Matched::Phrase(_) => holds_for_phrase(),
             },
             Condition::Quoted => match self.matched {
@@ -283,7 +352,9 @@ impl<'a> Hit<'a> {
                 }
                 Matched::Phrase(_) => false,
             },
-            Condition::KnownText => matches!(self.matched, Matched::Code(parsed, _) if parsed.has_known_text),
+            Condition::KnownText => {
+                matches!(self.matched, Matched::Code(parsed, _) if parsed.has_known_text)
+            }
             // These conditions depend only on the phrase, and are always false for a parsed code.
             Condition::Distinctive
             | Condition::OneWord
@@ -301,20 +372,30 @@ impl<'a> Hit<'a> {
 
     fn has_path(&self) -> bool {
         let path = self.line.path_start(self.span.start);
-        self.line.slice(path..self.span.start).iter().any(|b| matches!(b, b'.' | b'$'))
+        self.line
+            .slice(path..self.span.start)
+            .iter()
+            .any(|b| matches!(b, b'.' | b'$'))
     }
 
     /// Returns `true` if the system name directly precedes the match, as in `zk: ` or `a.b.KeeperException: `.
     fn is_named_before(&self) -> bool {
         let start = self.span.start;
         let search_start = start.saturating_sub(80);
-        let occurrences = self.named.occurrences.iter().rev().skip_while(|(at, ..)| at.start >= start);
-        occurrences.take_while(|(at, ..)| at.end > search_start).any(|(at, domains, inside)| {
-            let between = self.line.slice(at.end..start);
-            domains.union(*inside).intersects(self.domain())
-                && !between.contains(&b'\n')
-                && is_name_separator(between)
-        })
+        let occurrences = self
+            .named
+            .occurrences
+            .iter()
+            .rev()
+            .skip_while(|(at, ..)| at.start >= start);
+        occurrences
+            .take_while(|(at, ..)| at.end > search_start)
+            .any(|(at, domains, inside)| {
+                let between = self.line.slice(at.end..start);
+                domains.union(*inside).intersects(self.domain())
+                    && !between.contains(&b'\n')
+                    && is_name_separator(between)
+            })
     }
 
     /// Returns `true` if the match follows a function name, as in `read: ` or `open /x: `. If the match starts with a
@@ -325,14 +406,24 @@ impl<'a> Hit<'a> {
         if before.ends_with(b" (") && self.line.byte(self.span.end) == b')' && !is_lower {
             return true;
         }
-        let Some(before) = before.strip_suffix(b"\"").unwrap_or(before).strip_suffix(b": ") else {
+        let Some(before) = before
+            .strip_suffix(b"\"")
+            .unwrap_or(before)
+            .strip_suffix(b": ")
+        else {
             return false;
         };
         // Find the start of the current segment, as in `x: open /y: ` or `level=error msg="open /y: `.
         let begins = [": ", "=\"", "\n"]
             .map(|mark| Some(memchr::memmem::rfind(before, mark.as_bytes())? + mark.len()));
-        let part = before.get(begins.into_iter().flatten().max().unwrap_or(0)..).unwrap_or(before);
-        let first = part.iter().position(|b| is_word(*b)).and_then(|at| part.get(at..)).unwrap_or(&[]);
+        let part = before
+            .get(begins.into_iter().flatten().max().unwrap_or(0)..)
+            .unwrap_or(before);
+        let first = part
+            .iter()
+            .position(|b| is_word(*b))
+            .and_then(|at| part.get(at..))
+            .unwrap_or(&[]);
         let first = first.split(|b| *b == b' ').next().unwrap_or(&[]);
         let is_call = |call: &&str| first == call.as_bytes() || before.ends_with(call.as_bytes());
         !is_lower || CALLS.iter().any(is_call)
@@ -342,18 +433,31 @@ impl<'a> Hit<'a> {
     /// `= -1 ENOENT (No such file or directory)` or `broken pipe (EPIPE)`.
     fn has_adjacent_message(&self, code: Code) -> bool {
         let row = code.row();
-        let mut prints = row.iter().flat_map(codes::prints).map(|(_, text)| text.as_bytes());
+        let mut prints = row
+            .iter()
+            .flat_map(codes::prints)
+            .map(|(_, text)| text.as_bytes());
         let after = self.line.rest(self.span.end);
-        if let Some(text) = after.strip_prefix(b": ").or_else(|| after.strip_prefix(b" (")) {
+        if let Some(text) = after
+            .strip_prefix(b": ")
+            .or_else(|| after.strip_prefix(b" ("))
+        {
             // libuv uses different messages, but appends the function name: `ETXTBSY: text file is busy, unlink '/x'`.
-            let call = memchr::memmem::find(text, b", ").and_then(|at| text.get(at + 2..)).unwrap_or(&[]);
+            let call = memchr::memmem::find(text, b", ")
+                .and_then(|at| text.get(at + 2..))
+                .unwrap_or(&[]);
             let word = call.split(|b| !is_word(*b)).next().unwrap_or(&[]);
-            let begins =
-                |print: &[u8]| text.get(..print.len()).is_some_and(|at| at.eq_ignore_ascii_case(print));
+            let begins = |print: &[u8]| {
+                text.get(..print.len())
+                    .is_some_and(|at| at.eq_ignore_ascii_case(print))
+            };
             return CALLS.iter().any(|call| call.as_bytes() == word) || prints.any(begins);
         }
         let before = self.line.slice(0..self.span.start);
-        let Some(text) = before.strip_suffix(b" (").filter(|_| after.starts_with(b")")) else {
+        let Some(text) = before
+            .strip_suffix(b" (")
+            .filter(|_| after.starts_with(b")"))
+        else {
             return false;
         };
         let ends = |print: &[u8]| {
@@ -386,14 +490,20 @@ const CALLS: &[&str] = &[
 /// Returns `true` if a phrase is specific enough to be accepted as a match for the whole line.
 fn is_specific_enough(phrase: &Phrase) -> bool {
     let is_fixed = phrase.parts.len() == 1 && !phrase.variable_ends.0 && !phrase.variable_ends.1;
-    let is_long = !phrase.variable_ends.0 && (phrase.stats.words > 2 || phrase.parts[0].len() >= 12);
+    let is_long =
+        !phrase.variable_ends.0 && (phrase.stats.words > 2 || phrase.parts[0].len() >= 12);
     phrase.stats.is_distinctive() || is_fixed || is_long
 }
 
 fn is_after_call_name(before: &[u8]) -> bool {
-    let Some(before) = before.strip_suffix(b" ") else { return false };
+    let Some(before) = before.strip_suffix(b" ") else {
+        return false;
+    };
     let ends = |call: &&str| before.strip_suffix(call.as_bytes());
-    NODE_CALLS.iter().filter_map(ends).any(|before| before.last().is_none_or(|last| !is_word(*last)))
+    NODE_CALLS
+        .iter()
+        .filter_map(ends)
+        .any(|before| before.last().is_none_or(|last| !is_word(*last)))
 }
 
 /// Returns `true` if `"code":` or `code=` precedes offset `at`. ` .code=` and `code ==` are ignored because they
@@ -401,9 +511,14 @@ fn is_after_call_name(before: &[u8]) -> bool {
 fn is_after_code(line: &Line<'_>, at: usize) -> bool {
     let before = line.slice(at.saturating_sub(16)..at);
     let is_separator = |b: &u8| matches!(b, b'"' | b'\'' | b' ' | b':' | b'=');
-    let key: Vec<u8> = before.iter().copied().filter(|b| !is_separator(b)).collect();
-    let is_source =
-        [" .code", "code =="].iter().any(|marker| memchr::memmem::find(before, marker.as_bytes()).is_some());
+    let key: Vec<u8> = before
+        .iter()
+        .copied()
+        .filter(|b| !is_separator(b))
+        .collect();
+    let is_source = [" .code", "code =="]
+        .iter()
+        .any(|marker| memchr::memmem::find(before, marker.as_bytes()).is_some());
     key.ends_with(b"code") && !is_source && before.iter().any(|b| matches!(b, b':' | b'='))
 }
 
@@ -419,7 +534,10 @@ fn is_after_key(before: &[u8], key: &str) -> bool {
 /// colon, text in parentheses, a closing quote or `key=value`.
 fn is_detail(rest: &[u8]) -> bool {
     let pair = |rest: &[u8]| {
-        let word = rest.iter().take_while(|b| is_word(**b) || **b == b'.').count();
+        let word = rest
+            .iter()
+            .take_while(|b| is_word(**b) || **b == b'.')
+            .count();
         word > 0 && rest.get(word) == Some(&b'=')
     };
     match rest {
@@ -432,8 +550,11 @@ fn is_detail(rest: &[u8]) -> bool {
 /// Returns `true` if `between`, the text between a system name and a match, consists only of the rest of an identifier
 /// and a separator.
 fn is_name_separator(between: &[u8]) -> bool {
-    let rest: Vec<u8> =
-        between.iter().copied().skip_while(|b| is_word(*b) || matches!(b, b'.' | b'$' | b'-')).collect();
+    let rest: Vec<u8> = between
+        .iter()
+        .copied()
+        .skip_while(|b| is_word(*b) || matches!(b, b'.' | b'$' | b'-'))
+        .collect();
     let text = String::from_utf8_lossy(&rest);
     let text = text.trim_start_matches(['(', ')', ']', '\'', '"']);
     matches!(

@@ -7,7 +7,10 @@ use crate::notice::{Notice, NoticeKind};
 
 /// A code and its keyword groups. The line must contain one keyword from each group. A keyword is a word or a sequence
 /// of words, and a trailing `*` matches any suffix.
-pub(crate) struct Rule(pub(crate) Code, pub(crate) &'static [&'static [&'static str]]);
+pub(crate) struct Rule(
+    pub(crate) Code,
+    pub(crate) &'static [&'static [&'static str]],
+);
 
 pub(crate) const fn errno(native: i32) -> Code {
     Code::new(Domain::ERRNO, native)
@@ -32,7 +35,9 @@ const TIMED_OUT: &[&str] = &[
     "timed out", "timeout", "timeouts", "time out", "timedout", "deadline exceeded", "no response", "no answer",
     "no reply", "not respond*", "t respond", "not answer*", "took too long",
 ];
-const NEGATIONS: &[&str] = &["not", "cannot", "t", "unable", "fail*", "error", "errors", "no"];
+const NEGATIONS: &[&str] = &[
+    "not", "cannot", "t", "unable", "fail*", "error", "errors", "no",
+];
 #[rustfmt::skip]
 const CONNECT_FAILED: &[&str] = &[
     "not connect", "t connect", "cannot connect", "unable to connect", "fail* to connect", "connect failed",
@@ -115,7 +120,10 @@ const fn notice(text: &'static str, message: &'static str) -> Notice {
 
 /// Creates an in-doubt notice. `message` must advise the reader to verify the write.
 const fn in_doubt_notice(text: &'static str, message: &'static str) -> Notice {
-    Notice { mentions: Mentions::Verification, ..Notice::new(NoticeKind::InDoubt, text, message) }
+    Notice {
+        mentions: Mentions::Verification,
+        ..Notice::new(NoticeKind::InDoubt, text, message)
+    }
 }
 
 /// Rules for failures whose cause cannot be determined from the line. Timeouts and lost connections are listed before

@@ -28,7 +28,13 @@ pub(crate) struct Line<'a> {
 }
 
 pub(crate) fn is_word(byte: u8) -> bool {
-    static TABLE: [bool; 256] = byte_set(&[b'a'..=b'z', b'A'..=b'Z', b'0'..=b'9', b'_'..=b'_', 0x80..=0xff]);
+    static TABLE: [bool; 256] = byte_set(&[
+        b'a'..=b'z',
+        b'A'..=b'Z',
+        b'0'..=b'9',
+        b'_'..=b'_',
+        0x80..=0xff,
+    ]);
     TABLE[usize::from(byte)]
 }
 
@@ -48,8 +54,13 @@ pub(crate) const fn byte_set(mut ranges: &[RangeInclusive<u8>]) -> [bool; 256] {
 
 /// Returns a word in lower case, or an empty slice if it is longer than the buffer and therefore not a keyword.
 pub(crate) fn lower_case<'a>(word: &[u8], buffer: &'a mut [u8; 16]) -> &'a [u8] {
-    let Some(lower) = buffer.get_mut(..word.len()) else { return &[] };
-    lower.iter_mut().zip(word).for_each(|(lower, byte)| *lower = byte.to_ascii_lowercase());
+    let Some(lower) = buffer.get_mut(..word.len()) else {
+        return &[];
+    };
+    lower
+        .iter_mut()
+        .zip(word)
+        .for_each(|(lower, byte)| *lower = byte.to_ascii_lowercase());
     lower
 }
 
@@ -66,7 +77,9 @@ pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
     let slot = |pair: &[u8]| (usize::from(pair[0]) << 5 ^ usize::from(pair[1])) % 2048;
     let mut pairs = [false; 2048];
     text.windows(2).for_each(|pair| pairs[slot(pair)] = true);
-    words.iter().any(|word| word.as_bytes().windows(2).all(|pair| pairs[slot(pair)]) && string.contains(word))
+    words.iter().any(|word| {
+        word.as_bytes().windows(2).all(|pair| pairs[slot(pair)]) && string.contains(word)
+    })
 }
 
 fn is_blank(byte: u8) -> bool {
@@ -77,11 +90,32 @@ impl<'a> Line<'a> {
     pub(crate) fn new(bytes: &'a [u8]) -> Line<'a> {
         let is_content = |b: &u8| !is_blank(*b) && !matches!(b, b'"' | b'\'' | b'`');
         let start = bytes.iter().position(is_content).unwrap_or(bytes.len());
-        let end = bytes.iter().rposition(is_content).map_or(start, |last| last + 1);
+        let end = bytes
+            .iter()
+            .rposition(is_content)
+            .map_or(start, |last| last + 1);
         // A final full stop is not part of the message.
-        let end = if end > start + 1 && bytes.get(end - 1) == Some(&b'.') { end - 1 } else { end };
-        let lower = bytes.iter().map(|b| if *b == b'\n' { b' ' } else { b.to_ascii_lowercase() }).collect();
-        Line { bytes, lower, whole: start..end, mention_cache: RefCell::default() }
+        let end = if end > start + 1 && bytes.get(end - 1) == Some(&b'.') {
+            end - 1
+        } else {
+            end
+        };
+        let lower = bytes
+            .iter()
+            .map(|b| {
+                if *b == b'\n' {
+                    b' '
+                } else {
+                    b.to_ascii_lowercase()
+                }
+            })
+            .collect();
+        Line {
+            bytes,
+            lower,
+            whole: start..end,
+            mention_cache: RefCell::default(),
+        }
     }
 
     /// Returns `true` if the line contains one of these lower-case words.
@@ -90,7 +124,11 @@ impl<'a> Line<'a> {
         if self.bytes.len() < 512 {
             return search();
         }
-        *self.mention_cache.borrow_mut().entry((words.as_ptr().addr(), words.len())).or_insert_with(search)
+        *self
+            .mention_cache
+            .borrow_mut()
+            .entry((words.as_ptr().addr(), words.len()))
+            .or_insert_with(search)
     }
 
     pub(crate) fn byte(&self, at: usize) -> u8 {
@@ -118,15 +156,19 @@ impl<'a> Line<'a> {
             return Boundary::InsideToken;
         }
         if is_word(before) || matches!(before, b'.' | b'/' | b'$') {
-            return if is_word(self.byte(at)) { Boundary::InsideToken } else { Boundary::Word };
+            return if is_word(self.byte(at)) {
+                Boundary::InsideToken
+            } else {
+                Boundary::Word
+            };
         }
         let mut at = at;
         while matches!(self.before(at), b' ' | b'\t') && at > 0 {
             at -= 1;
         }
         match self.before(at) {
-            b':' | b'=' | b'>' | b'|' | b',' | b';' | b'(' | b')' | b'[' | b']' | b'{' | b'"' | b'\''
-            | b'`' | b'\n' | b'\r' | 0 => Boundary::Segment,
+            b':' | b'=' | b'>' | b'|' | b',' | b';' | b'(' | b')' | b'[' | b']' | b'{' | b'"'
+            | b'\'' | b'`' | b'\n' | b'\r' | 0 => Boundary::Segment,
             b'-' if self.before(at - 1) == b' ' => Boundary::Segment,
             _ => Boundary::Word,
         }
@@ -139,9 +181,11 @@ impl<'a> Line<'a> {
             return Boundary::InsideToken;
         }
         match next {
-            b'"' | b'\'' | b'`' | b')' | b']' | b'}' | b',' | b';' | b':' | b'|' | b'\n' | b'\r' | 0
-            | b'\\' | b'<' => Boundary::Segment,
-            b'.' if !is_word(self.byte(at + 1)) || self.starts_sentence(at + 1) => Boundary::Segment,
+            b'"' | b'\'' | b'`' | b')' | b']' | b'}' | b',' | b';' | b':' | b'|' | b'\n'
+            | b'\r' | 0 | b'\\' | b'<' => Boundary::Segment,
+            b'.' if !is_word(self.byte(at + 1)) || self.starts_sentence(at + 1) => {
+                Boundary::Segment
+            }
             b' ' | b'\t' => {
                 let mut at = at;
                 while matches!(self.byte(at), b' ' | b'\t') && at < self.bytes.len() {
@@ -162,7 +206,10 @@ impl<'a> Line<'a> {
     /// `database secret.Creating an optimized build`.
     fn starts_sentence(&self, at: usize) -> bool {
         let rest = self.slice(at + 1..self.bytes.len());
-        let letters = rest.iter().take_while(|letter| letter.is_ascii_lowercase()).count();
+        let letters = rest
+            .iter()
+            .take_while(|letter| letter.is_ascii_lowercase())
+            .count();
         self.byte(at).is_ascii_uppercase() && letters > 1 && rest.get(letters) == Some(&b' ')
     }
 
@@ -200,7 +247,10 @@ impl<'a> Line<'a> {
         let (from, until) = (at.saturating_sub(1000), self.bytes.len().min(at + 1000));
         let start = memchr::memrchr(b'\n', self.slice(from..at)).map_or(from, |end| from + end + 1);
         let mut ends = memchr::memchr_iter(b'\n', self.slice(at..until)).map(|len| at + len);
-        &self.lower[start..ends.find(|end| !matches!(self.byte(end + 1), b' ' | b'\t')).unwrap_or(until)]
+        &self.lower[start
+            ..ends
+                .find(|end| !matches!(self.byte(end + 1), b' ' | b'\t'))
+                .unwrap_or(until)]
     }
 
     fn is_in_double_colon(&self, at: usize) -> bool {
@@ -221,7 +271,11 @@ pub(crate) fn number(bytes: &[u8]) -> Option<(i32, usize)> {
         let text = std::str::from_utf8(rest.get(..len)?).ok()?;
         let value = u32::from_str_radix(text, 16).ok()? as i32;
         let continues = rest.get(len).is_some_and(|b| is_word(*b));
-        let value = if sign == 0 { value } else { value.wrapping_neg() };
+        let value = if sign == 0 {
+            value
+        } else {
+            value.wrapping_neg()
+        };
         return (len > 0 && !continues).then_some((value, sign + 2 + len));
     }
     let len = digits.iter().take_while(|b| b.is_ascii_digit()).count();
@@ -231,7 +285,9 @@ pub(crate) fn number(bytes: &[u8]) -> Option<(i32, usize)> {
     let text = std::str::from_utf8(bytes.get(..sign + len)?).ok()?;
     let value: i64 = text.parse().ok()?;
     // A negative 32-bit number may be printed as an unsigned value.
-    let value = i32::try_from(value).ok().or_else(|| u32::try_from(value).ok().map(|value| value as i32))?;
+    let value = i32::try_from(value)
+        .ok()
+        .or_else(|| u32::try_from(value).ok().map(|value| value as i32))?;
     Some((value, sign + len))
 }
 
@@ -243,7 +299,9 @@ const FILLER_WORDS: &[&str] = &[
 ];
 
 fn is_filler(word: &[u8]) -> bool {
-    FILLER_WORDS.iter().any(|filler| word.eq_ignore_ascii_case(filler.as_bytes()))
+    FILLER_WORDS
+        .iter()
+        .any(|filler| word.eq_ignore_ascii_case(filler.as_bytes()))
 }
 
 /// Returns the numbers next to a span, at most one on each side. Only punctuation and [`FILLER_WORDS`] may separate a
@@ -263,7 +321,11 @@ pub(crate) fn adjacent_numbers(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32
             }
             break;
         } else if is_word(byte) {
-            let len = line.slice(at..limit).iter().take_while(|b| is_word(**b)).count();
+            let len = line
+                .slice(at..limit)
+                .iter()
+                .take_while(|b| is_word(**b))
+                .count();
             if !is_filler(line.slice(at..at + len)) {
                 break;
             }
@@ -285,10 +347,13 @@ pub(crate) fn adjacent_numbers(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32
     while at > limit {
         let byte = line.before(at);
         if is_word(byte) {
-            let len = (1..=at - limit).take_while(|len| is_word(line.byte(at - len))).count();
+            let len = (1..=at - limit)
+                .take_while(|len| is_word(line.byte(at - len)))
+                .count();
             let start = at - len;
             if byte.is_ascii_digit() {
-                let signed = line.before(start) == b'-' && !is_word(line.before(start.saturating_sub(1)));
+                let signed =
+                    line.before(start) == b'-' && !is_word(line.before(start.saturating_sub(1)));
                 let from = start - usize::from(signed);
                 if let Some((value, len)) = number(line.slice(from..at))
                     && !matches!(line.before(from), b'.' | b':' | b'/')
@@ -313,10 +378,15 @@ pub(crate) fn adjacent_numbers(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32
 fn number_at_end(line: &Line<'_>, at: usize) -> Option<(i32, Range<usize>)> {
     let rest = line.rest(at);
     let rest = rest.get(..160).unwrap_or(rest);
-    let opens = rest.starts_with(b": ").then(|| memchr::memmem::find_iter(rest, b" (").map(|open| open + 2));
+    let opens = rest
+        .starts_with(b": ")
+        .then(|| memchr::memmem::find_iter(rest, b" (").map(|open| open + 2));
     opens.into_iter().flatten().find_map(|open| {
         let (value, len) = number(rest.get(open..)?)?;
-        let ends = matches!(rest.get(open + len..)?, [b')'] | [b')', b'"' | b'\'' | b'.', ..]);
+        let ends = matches!(
+            rest.get(open + len..)?,
+            [b')'] | [b')', b'"' | b'\'' | b'.', ..]
+        );
         ends.then_some((value, at + open..at + open + len))
     })
 }
@@ -328,19 +398,46 @@ mod tests {
     fn adjacent(text: &str, literal: &str) -> Vec<i32> {
         let at = text.find(literal).expect("the text contains the literal");
         let line = Line::new(text.as_bytes());
-        adjacent_numbers(&line, &(at..at + literal.len())).into_iter().map(|(number, _)| number).collect()
+        adjacent_numbers(&line, &(at..at + literal.len()))
+            .into_iter()
+            .map(|(number, _)| number)
+            .collect()
     }
 
     #[test]
     fn numbers_next_to_a_message_are_found() {
-        assert_eq!(adjacent("stream not found [10059]", "stream not found"), [10059]);
-        assert_eq!(adjacent("database is locked (5) (SQLITE_BUSY)", "database is locked"), [5]);
+        assert_eq!(
+            adjacent("stream not found [10059]", "stream not found"),
+            [10059]
+        );
+        assert_eq!(
+            adjacent("database is locked (5) (SQLITE_BUSY)", "database is locked"),
+            [5]
+        );
         assert_eq!(adjacent("SQLITE_BUSY (5): x", "SQLITE_BUSY"), [5]);
-        assert_eq!(adjacent("Exception: NODE_EXISTS[-110]@/x", "NODE_EXISTS"), [-110]);
-        assert_eq!(adjacent("Error: 5 - Connection Closed", "Connection Closed"), [5]);
-        assert_eq!(adjacent("(code: 517) database is locked", "database is locked"), [517]);
-        assert_eq!(adjacent("disk I/O error (code 4874, errno 28): , while", "disk I/O error"), [4874]);
-        assert_eq!(adjacent("at 10:04 not leader", "not leader"), [] as [i32; 0]);
+        assert_eq!(
+            adjacent("Exception: NODE_EXISTS[-110]@/x", "NODE_EXISTS"),
+            [-110]
+        );
+        assert_eq!(
+            adjacent("Error: 5 - Connection Closed", "Connection Closed"),
+            [5]
+        );
+        assert_eq!(
+            adjacent("(code: 517) database is locked", "database is locked"),
+            [517]
+        );
+        assert_eq!(
+            adjacent(
+                "disk I/O error (code 4874, errno 28): , while",
+                "disk I/O error"
+            ),
+            [4874]
+        );
+        assert_eq!(
+            adjacent("at 10:04 not leader", "not leader"),
+            [] as [i32; 0]
+        );
     }
 
     #[test]

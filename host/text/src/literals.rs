@@ -61,7 +61,13 @@ struct Entry {
 impl Entry {
     fn new(bytes: &[u8], literal: u32, gram: Range<usize>) -> Entry {
         let (offset, len) = (gram.start as u32, bytes.len() as u32);
-        Entry { hash: hash(folded(&bytes[gram])), literal, offset, len, ends: ends(bytes) }
+        Entry {
+            hash: hash(folded(&bytes[gram])),
+            literal,
+            offset,
+            len,
+            ends: ends(bytes),
+        }
     }
 }
 
@@ -70,7 +76,10 @@ impl Literals {
     pub(crate) fn new(literals: Vec<String>) -> Literals {
         // A 4-gram that is common in the literals, such as `tion`, is also common in logs.
         let mut counts = vec![0_u32; BUCKETS];
-        for gram in literals.iter().flat_map(|literal| literal.as_bytes().windows(4)) {
+        for gram in literals
+            .iter()
+            .flat_map(|literal| literal.as_bytes().windows(4))
+        {
             counts[bucket(hash_prefix(folded(gram), 4))] += 1;
         }
         let count = |gram: &[u8]| counts[bucket(hash_prefix(folded(gram), 4))];
@@ -95,13 +104,21 @@ impl Literals {
             covering_grams(literals[entry.literal as usize].as_bytes())
                 .for_each(|hash| short.add_to_filter(hash));
         }
-        Literals { literals, long: Grams::new(long), short, tiny: Grams::new(tiny) }
+        Literals {
+            literals,
+            long: Grams::new(long),
+            short,
+            tiny: Grams::new(tiny),
+        }
     }
 
     /// Returns the start of the next literal at or after `from`. If two literals overlap, the later one may be
     /// returned.
     pub(crate) fn find(&self, text: &[u8], from: usize) -> Option<usize> {
-        self.search(text.get(from..)?, |_, span| ControlFlow::Break(from + span.start)).break_value()
+        self.search(text.get(from..)?, |_, span| {
+            ControlFlow::Break(from + span.start)
+        })
+        .break_value()
     }
 
     /// Returns the index and the span of every occurrence of a literal, including overlapping ones, ordered by end
@@ -131,7 +148,13 @@ impl Literals {
                 if self.short.may_contain(hash_prefix(bytes, 4)) {
                     self.verify(&self.short, hash_prefix(bytes, 4), text, at, &mut each)?;
                     self.verify(&self.tiny, hash_prefix(bytes, 2), text, at, &mut each)?;
-                    self.verify(&self.tiny, hash_prefix(bytes >> 8, 2), text, at + 1, &mut each)?;
+                    self.verify(
+                        &self.tiny,
+                        hash_prefix(bytes >> 8, 2),
+                        text,
+                        at + 1,
+                        &mut each,
+                    )?;
                 }
             }
             at += 4;
@@ -153,9 +176,14 @@ impl Literals {
             return ControlFlow::Continue(());
         }
         for entry in grams.get(hash) {
-            let Some(start) = at.checked_sub(entry.offset as usize) else { continue };
+            let Some(start) = at.checked_sub(entry.offset as usize) else {
+                continue;
+            };
             let span = start..start + entry.len as usize;
-            let Some(found) = text.get(span.clone()).filter(|found| ends(found) == entry.ends) else {
+            let Some(found) = text
+                .get(span.clone())
+                .filter(|found| ends(found) == entry.ends)
+            else {
                 continue;
             };
             let literal = self.literals[entry.literal as usize].as_bytes();
@@ -188,8 +216,11 @@ impl Literals {
 impl Grams {
     fn new(mut entries: Vec<Entry>) -> Grams {
         entries.sort_unstable_by_key(|entry| entry.hash);
-        let mut grams =
-            Grams { filter: Box::new([u64::MAX; BUCKETS]), first: vec![0; BUCKETS], entries: Vec::new() };
+        let mut grams = Grams {
+            filter: Box::new([u64::MAX; BUCKETS]),
+            first: vec![0; BUCKETS],
+            entries: Vec::new(),
+        };
         for (index, entry) in entries.iter().enumerate().rev() {
             grams.add_to_filter(entry.hash);
             grams.first[bucket(entry.hash)] = index as u32 + 1;
@@ -212,7 +243,9 @@ impl Grams {
     fn get(&self, hash: u64) -> impl Iterator<Item = &Entry> {
         let first = (self.first[bucket(hash)] as usize).wrapping_sub(1);
         let entries = self.entries.get(first..).unwrap_or(&[]).iter();
-        entries.take_while(move |entry| entry.hash <= hash).filter(move |entry| entry.hash == hash)
+        entries
+            .take_while(move |entry| entry.hash <= hash)
+            .filter(move |entry| entry.hash == hash)
     }
 }
 
@@ -222,8 +255,15 @@ const CASELESS: u8 = 0x5f;
 /// Returns the first 8 bytes, case-folded and padded with zeros.
 #[inline(always)]
 fn folded(bytes: &[u8]) -> u64 {
-    let padded = || bytes.iter().rev().fold(0, |all, byte| all << 8 | u64::from(*byte));
-    bytes.first_chunk().map_or_else(padded, |first| u64::from_le_bytes(*first))
+    let padded = || {
+        bytes
+            .iter()
+            .rev()
+            .fold(0, |all, byte| all << 8 | u64::from(*byte))
+    };
+    bytes
+        .first_chunk()
+        .map_or_else(padded, |first| u64::from_le_bytes(*first))
         & u64::from_le_bytes([CASELESS; 8])
 }
 
@@ -261,7 +301,8 @@ fn covering_grams(literal: &[u8]) -> impl Iterator<Item = u64> {
     [0, 8].into_iter().flat_map(move |shift| {
         // Enumerates every combination of the bits outside the literal.
         let free = folded(&[CASELESS; 4]) & !(known << shift);
-        let others = std::iter::successors(Some(free), move |bits| Some(bits.checked_sub(1)? & free));
+        let others =
+            std::iter::successors(Some(free), move |bits| Some(bits.checked_sub(1)? & free));
         others.map(move |others| hash_prefix(bytes << shift | others, 4))
     })
 }
@@ -284,15 +325,20 @@ mod tests {
             .expect("the automaton can be built");
         let expected = |text: &[u8]| {
             let matches = automaton.find_overlapping_iter(text);
-            let mut found: Vec<_> =
-                matches.map(|found| (found.pattern().as_usize(), found.range())).collect();
+            let mut found: Vec<_> = matches
+                .map(|found| (found.pattern().as_usize(), found.range()))
+                .collect();
             found.sort_by_key(|(_, span)| (span.end, span.start));
             found
         };
         // The literals vary in case and alignment, and some are truncated.
         let mut text = Vec::new();
         for (i, literal) in all.iter().enumerate() {
-            let literal = if i % 2 == 0 { literal.to_ascii_uppercase() } else { literal.clone() };
+            let literal = if i % 2 == 0 {
+                literal.to_ascii_uppercase()
+            } else {
+                literal.clone()
+            };
             text.extend_from_slice(&literal.as_bytes()[..literal.len() - usize::from(i % 7 == 3)]);
             text.extend((0..i % 11).map(|filler| b"\n .0aeQz\xff"[(i + filler) % 9]));
         }
@@ -300,13 +346,17 @@ mod tests {
         assert!(found.len() > all.len() / 2 && found == expected(&text));
 
         // Each literal is found at the very start and the very end of the input, at every alignment.
-        for (literal, padding) in all.iter().flat_map(|literal| (0..4).map(move |padding| (literal, padding)))
+        for (literal, padding) in all
+            .iter()
+            .flat_map(|literal| (0..4).map(move |padding| (literal, padding)))
         {
             let text = "~".repeat(padding) + literal;
             let text = text.as_bytes();
             assert_eq!(literals.find_all(text), expected(text), "{literal}");
             assert!(
-                literals.find(text, padding).is_some_and(|at| (padding..text.len()).contains(&at)),
+                literals
+                    .find(text, padding)
+                    .is_some_and(|at| (padding..text.len()).contains(&at)),
                 "{literal}"
             );
         }

@@ -42,8 +42,12 @@ impl Notice {
     pub(crate) const fn new(kind: NoticeKind, text: &'static str, message: &'static str) -> Notice {
         let unknown = Verdict::from_kind(Kind::UNKNOWN);
         let verdict = match kind {
-            NoticeKind::Harmless => unknown.with_effect(Effect::NONE).with_severity(Severity::INFO),
-            NoticeKind::Warning => unknown.with_effect(Effect::NONE).with_severity(Severity::WARNING),
+            NoticeKind::Harmless => unknown
+                .with_effect(Effect::NONE)
+                .with_severity(Severity::INFO),
+            NoticeKind::Warning => unknown
+                .with_effect(Effect::NONE)
+                .with_severity(Severity::WARNING),
             NoticeKind::InDoubt => unknown,
         };
         Notice {

@@ -73,8 +73,14 @@ const PLACEHOLDERS: [(&str, Step); 9] = [
 
 impl NumberFormat {
     /// Returns a format for each pattern of a form, keeping only the patterns that pass the filter.
-    pub(crate) fn matching(form: &'static CodeForm, filter: &Filter) -> impl Iterator<Item = NumberFormat> {
-        let patterns = form.prints.iter().filter(|pattern| filter.may_match(pattern));
+    pub(crate) fn matching(
+        form: &'static CodeForm,
+        filter: &Filter,
+    ) -> impl Iterator<Item = NumberFormat> {
+        let patterns = form
+            .prints
+            .iter()
+            .filter(|pattern| filter.may_match(pattern));
         patterns.map(move |pattern| NumberFormat::new(form, pattern))
     }
 
@@ -88,8 +94,9 @@ impl NumberFormat {
             } else if let Some(after) = rest.strip_prefix("{*}") {
                 let (literal, after) = split_at_placeholder(after);
                 (Step::UpTo(literal.to_owned()), after)
-            } else if let Some((placeholder, step)) =
-                PLACEHOLDERS.into_iter().find(|(placeholder, _)| rest.starts_with(placeholder))
+            } else if let Some((placeholder, step)) = PLACEHOLDERS
+                .into_iter()
+                .find(|(placeholder, _)| rest.starts_with(placeholder))
             {
                 (step, &rest[placeholder.len()..])
             } else {
@@ -100,14 +107,28 @@ impl NumberFormat {
             rest = after;
         }
         let digits = prefix.len() - prefix.trim_end_matches(|c: char| c.is_ascii_digit()).len();
-        let digits = if matches!(steps.first(), Some(Step::Number)) { digits } else { 0 };
-        NumberFormat { form, pattern, prefix, digits, after_state: without_state.is_some(), steps }
+        let digits = if matches!(steps.first(), Some(Step::Number)) {
+            digits
+        } else {
+            0
+        };
+        NumberFormat {
+            form,
+            pattern,
+            prefix,
+            digits,
+            after_state: without_state.is_some(),
+            steps,
+        }
     }
 
     /// Returns `true` if a number must follow the prefix and any separators. This is the case for most formats with the
     /// prefix `error`.
     pub(crate) fn requires_number(&self) -> bool {
-        let first = self.steps.iter().find(|step| !matches!(step, Step::Separators));
+        let first = self
+            .steps
+            .iter()
+            .find(|step| !matches!(step, Step::Separators));
         self.digits == 0 && matches!(first, Some(Step::Number | Step::Status))
     }
 
@@ -120,19 +141,31 @@ impl NumberFormat {
         let mut found: Option<(Code, Evidence)> = None;
         let (mut parsed_number, mut is_listed, mut has_known_text) = (None, true, false);
         if self.after_state {
-            start = prefix.start.checked_sub(6).filter(|at| line.byte(at + 5) == b' ')?;
+            start = prefix
+                .start
+                .checked_sub(6)
+                .filter(|at| line.byte(at + 5) == b' ')?;
             value = start..start + 5;
-            found = Some((self.form.code)(domain, parse_sqlstate(line, start, domain)?)?);
+            found = Some((self.form.code)(
+                domain,
+                parse_sqlstate(line, start, domain)?,
+            )?);
         }
         for step in &self.steps {
             let rest = line.slice(at..line.bytes.len());
             match step {
                 Step::Literal(literal) => {
                     let actual = rest.get(..literal.len())?;
-                    at += actual.eq_ignore_ascii_case(literal.as_bytes()).then_some(literal.len())?;
+                    at += actual
+                        .eq_ignore_ascii_case(literal.as_bytes())
+                        .then_some(literal.len())?;
                 }
                 Step::Separators => {
-                    let len = rest.iter().take(8).take_while(|byte| is_separator(**byte)).count();
+                    let len = rest
+                        .iter()
+                        .take(8)
+                        .take_while(|byte| is_separator(**byte))
+                        .count();
                     at += (len > 0).then_some(len)?;
                 }
                 Step::UpTo(literal) => at += wildcard_range(rest).find(literal)? + literal.len(),
@@ -144,11 +177,25 @@ impl NumberFormat {
                         return None;
                     }
                     let (code, evidence) = match (self.form.code)(domain, number) {
-                        Some((code, evidence)) => (code, if is_status { Evidence::Status } else { evidence }),
+                        Some((code, evidence)) => (
+                            code,
+                            if is_status {
+                                Evidence::Status
+                            } else {
+                                evidence
+                            },
+                        ),
                         // Accept an unlisted number, because it may be from a newer release and the message after it
                         // may still identify the code.
                         None if self.has_text() => (Code::new(domain, number), Evidence::Status),
-                        None if !self.form.rules.iter().copied().flatten().any(is_self_identifying) => {
+                        None if !self
+                            .form
+                            .rules
+                            .iter()
+                            .copied()
+                            .flatten()
+                            .any(is_self_identifying) =>
+                        {
                             return None;
                         }
                         None => {
@@ -156,7 +203,8 @@ impl NumberFormat {
                             (unlisted(table, number)?, Evidence::Number)
                         }
                     };
-                    (found, parsed_number, value) = (Some((code, evidence)), Some(number), at..at + len);
+                    (found, parsed_number, value) =
+                        (Some((code, evidence)), Some(number), at..at + len);
                     at += len;
                 }
                 Step::Hex => {
@@ -166,8 +214,11 @@ impl NumberFormat {
                     if len < 3 || rest.get(len).is_some_and(|b| is_word(*b)) {
                         return None;
                     }
-                    (found, parsed_number, value) =
-                        (Some((self.form.code)(domain, number)?), Some(number), at..at + len);
+                    (found, parsed_number, value) = (
+                        Some((self.form.code)(domain, number)?),
+                        Some(number),
+                        at..at + len,
+                    );
                     at += len;
                 }
                 Step::Name => {
@@ -177,12 +228,17 @@ impl NumberFormat {
                 }
                 Step::LaterName => {
                     let starts_name = |offset: &usize| {
-                        !is_word(line.before(at + offset)) && line.byte(at + offset).is_ascii_uppercase()
+                        !is_word(line.before(at + offset))
+                            && line.byte(at + offset).is_ascii_uppercase()
                     };
                     let mut offsets = (0..wildcard_range(rest).0.len()).filter(starts_name);
-                    let (offset, (code, len)) =
-                        offsets.find_map(|offset| Some((offset, parse_name(table, rest.get(offset..)?)?)))?;
-                    (found, value) = (Some((code, Evidence::Number)), at + offset..at + offset + len);
+                    let (offset, (code, len)) = offsets.find_map(|offset| {
+                        Some((offset, parse_name(table, rest.get(offset..)?)?))
+                    })?;
+                    (found, value) = (
+                        Some((code, Evidence::Number)),
+                        at + offset..at + offset + len,
+                    );
                     at = value.end;
                 }
                 Step::Text => {
@@ -195,7 +251,9 @@ impl NumberFormat {
                         Some(_) if has_known_text => Evidence::Number,
                         Some(_) => Evidence::Status,
                     };
-                    let code = row.map_or(Code::new(domain, parsed_number.unwrap_or(0)), |row| row.code());
+                    let code = row.map_or(Code::new(domain, parsed_number.unwrap_or(0)), |row| {
+                        row.code()
+                    });
                     (found, value) = (Some((code, evidence)), at..at + len);
                     // If there is a number, the span ends after the number.
                     at += if parsed_number.is_none() { len } else { 0 };
@@ -207,14 +265,21 @@ impl NumberFormat {
                 }
                 Step::State => {
                     let native = parse_sqlstate(line, at, domain)?;
-                    (found, parsed_number, value) =
-                        (Some((self.form.code)(domain, native)?), Some(native), at..at + 5);
+                    (found, parsed_number, value) = (
+                        Some((self.form.code)(domain, native)?),
+                        Some(native),
+                        at..at + 5,
+                    );
                     at += 5;
                 }
             }
         }
         let (code, evidence) = found.filter(|(code, _)| !code.verdict().is_ok())?;
-        let code = if self.form.context == 0 { code } else { code.in_context(self.form.context) };
+        let code = if self.form.context == 0 {
+            code
+        } else {
+            code.in_context(self.form.context)
+        };
         Some(ParsedCode {
             code,
             evidence,
@@ -237,7 +302,10 @@ impl NumberFormat {
 
 /// Returns whether `rest` may start with a number, after any separators.
 pub(crate) fn has_number(rest: &[u8]) -> bool {
-    matches!(rest.iter().take(9).find(|byte| !is_separator(**byte)), Some(b'-' | b'0'..=b'9'))
+    matches!(
+        rest.iter().take(9).find(|byte| !is_separator(**byte)),
+        Some(b'-' | b'0'..=b'9')
+    )
 }
 
 fn is_separator(byte: u8) -> bool {
@@ -252,8 +320,14 @@ fn unlisted(table: &'static Table, number: i32) -> Option<Code> {
 
 /// Splits a pattern at its next placeholder or `=`.
 fn split_at_placeholder(pattern: &str) -> (&str, &str) {
-    let placeholders = PLACEHOLDERS.iter().map(|(placeholder, _)| *placeholder).chain(["{*}"]);
-    let end = placeholders.filter_map(|placeholder| pattern.find(placeholder)).min().unwrap_or(pattern.len());
+    let placeholders = PLACEHOLDERS
+        .iter()
+        .map(|(placeholder, _)| *placeholder)
+        .chain(["{*}"]);
+    let end = placeholders
+        .filter_map(|placeholder| pattern.find(placeholder))
+        .min()
+        .unwrap_or(pattern.len());
     pattern.split_at(end)
 }
 
@@ -267,7 +341,9 @@ fn wildcard_range(rest: &[u8]) -> WildcardRange<'_> {
 
 impl WildcardRange<'_> {
     fn find(&self, literal: &str) -> Option<usize> {
-        self.0.windows(literal.len().max(1)).position(|at| at.eq_ignore_ascii_case(literal.as_bytes()))
+        self.0
+            .windows(literal.len().max(1))
+            .position(|at| at.eq_ignore_ascii_case(literal.as_bytes()))
     }
 }
 
@@ -277,7 +353,8 @@ fn filler_len(rest: &[u8]) -> usize {
     let mut at = 0;
     while let Some(word) = WORDS.iter().find(|word| {
         let next = rest.get(at + 1..at + 1 + word.len());
-        rest.get(at) == Some(&b' ') && next.is_some_and(|next| next.eq_ignore_ascii_case(word.as_bytes()))
+        rest.get(at) == Some(&b' ')
+            && next.is_some_and(|next| next.eq_ignore_ascii_case(word.as_bytes()))
     }) {
         at += 1 + word.len();
     }
@@ -288,7 +365,9 @@ fn filler_len(rest: &[u8]) -> usize {
 fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
     let len = rest.iter().take(40).take_while(|b| is_word(**b)).count();
     let word = std::str::from_utf8(rest.get(..len)?).ok()?;
-    let row = table.by_name(word).or_else(|| table.by_name(word.to_ascii_uppercase()));
+    let row = table
+        .by_name(word)
+        .or_else(|| table.by_name(word.to_ascii_uppercase()));
     let row = row.or_else(|| table.by_name(word.to_ascii_lowercase()));
     let row = row.or_else(|| table.row(word.parse().ok()?))?;
     (!row.verdict().is_ok()).then(|| (row.code(), len))
@@ -300,7 +379,9 @@ fn message_len(rest: &[u8], before: u8) -> usize {
     if matches!(before, b'\'' | b'"') {
         return memchr::memrchr(before, rest).unwrap_or(rest.len());
     }
-    rest.iter().position(|b| matches!(b, b'\r' | b'\n' | b'"' | b'\\')).unwrap_or(rest.len())
+    rest.iter()
+        .position(|b| matches!(b, b'\r' | b'\n' | b'"' | b'\\'))
+        .unwrap_or(rest.len())
 }
 
 /// Parses a five-character SQLSTATE, which consists of digits and upper-case letters, into its native number.
@@ -308,6 +389,10 @@ fn parse_sqlstate(line: &Line<'_>, at: usize, domain: Domain) -> Option<i32> {
     let characters = line.slice(at..at + 5);
     let is_valid = |b: &u8| b.is_ascii_digit() || b.is_ascii_uppercase();
     let is_whole_word = !is_word(line.before(at)) && !is_word(line.byte(at + 5));
-    let characters = std::str::from_utf8(characters).ok().filter(|text| text.len() == 5)?;
-    domain.parse_native(characters).filter(|_| is_whole_word && characters.bytes().all(|b| is_valid(&b)))
+    let characters = std::str::from_utf8(characters)
+        .ok()
+        .filter(|text| text.len() == 5)?;
+    domain
+        .parse_native(characters)
+        .filter(|_| is_whole_word && characters.bytes().all(|b| is_valid(&b)))
 }

@@ -62,8 +62,15 @@ pub(crate) fn operation(event: &[u8], finding: &Finding) -> Operation {
     let (code, verdict) = (finding.code(), finding.meaning.verdict());
     let verbs = match code {
         Some(code) if !is_request_system(code) => {
-            let is_storage = matches!(verdict.kind(), Kind::IO | Kind::EXHAUSTED | Kind::QUOTA_EXCEEDED);
-            if is_storage && code.domain() == derrno::Domain::ERRNO { Verbs::File } else { Verbs::Transport }
+            let is_storage = matches!(
+                verdict.kind(),
+                Kind::IO | Kind::EXHAUSTED | Kind::QUOTA_EXCEEDED
+            );
+            if is_storage && code.domain() == derrno::Domain::ERRNO {
+                Verbs::File
+            } else {
+                Verbs::Transport
+            }
         }
         _ => Verbs::Request,
     };
@@ -80,7 +87,9 @@ pub(crate) fn operation(event: &[u8], finding: &Finding) -> Operation {
     };
     let implies_write = || {
         verdict.effect() == Effect::APPLIED
-            || code.and_then(Code::name).is_some_and(|name| WRITE_ERRORS.contains(&name))
+            || code
+                .and_then(Code::name)
+                .is_some_and(|name| WRITE_ERRORS.contains(&name))
     };
     match hint_in_line(error_line, verbs).or_else(in_other_lines) {
         Some(Hint::Connect) => Operation::Connect,
@@ -111,31 +120,45 @@ fn hint_in_line(line: &[u8], verbs: Verbs) -> Option<Hint> {
         explicit = explicit.or_else(|| method_or_statement(word, following));
         let mut buffer = [0; 16];
         let word = lower_case(word, &mut buffer);
-        let next = || words.clone().map(|(word, _)| word).find(|word| !is_one_of(word, FILLERS));
+        let next = || {
+            words
+                .clone()
+                .map(|(word, _)| word)
+                .find(|word| !is_one_of(word, FILLERS))
+        };
         // The next word is the verb's object only if no punctuation separates them: `create session` and
         // `createSession`, but not `create: session`.
-        let object = || next().filter(|_| !matches!(following, [b':' | b',' | b';' | b'(' | b')', ..]));
+        let object =
+            || next().filter(|_| !matches!(following, [b':' | b',' | b';' | b'(' | b')', ..]));
         let has_object = |objects| object().is_some_and(|object| is_one_of(object, objects));
         let hint = match word {
             b"connect" | b"connectx" | b"connecting" | b"dial" | b"dialing" | b"handshake"
             | b"authenticate" | b"authenticating" | b"getaddrinfo" => {
                 // "Kafka Connect" is a product name.
-                if is_one_of(before, &["kafka"]) { continue } else { return Some(Hint::Connect) }
+                if is_one_of(before, &["kafka"]) {
+                    continue;
+                } else {
+                    return Some(Hint::Connect);
+                }
             }
             b"establish" | b"established" if is_one_of(before, &["to", "be", "not", "cannot"]) => {
                 return Some(Hint::Connect);
             }
-            b"0x0" if is_one_of(before, &["session", "sessionid", "id"]) => return Some(Hint::Connect),
-            b"insert" | b"inserting" | b"upsert" | b"upserting" | b"commit" | b"committing" | b"publish"
-            | b"publishing" | b"produce" | b"producing" | b"upload" | b"uploading" => Hint::Write,
-            b"write" | b"writing" | b"pwrite" | b"fsync" | b"fdatasync" | b"save" | b"saving" | b"append"
-            | b"appending"
+            b"0x0" if is_one_of(before, &["session", "sessionid", "id"]) => {
+                return Some(Hint::Connect);
+            }
+            b"insert" | b"inserting" | b"upsert" | b"upserting" | b"commit" | b"committing"
+            | b"publish" | b"publishing" | b"produce" | b"producing" | b"upload" | b"uploading" => {
+                Hint::Write
+            }
+            b"write" | b"writing" | b"pwrite" | b"fsync" | b"fdatasync" | b"save" | b"saving"
+            | b"append" | b"appending"
                 if verbs != Verbs::Transport =>
             {
                 Hint::Write
             }
-            b"create" | b"creating" | b"update" | b"updating" | b"put" | b"set" | b"persist" | b"enqueue"
-            | b"multi" | b"txn"
+            b"create" | b"creating" | b"update" | b"updating" | b"put" | b"set" | b"persist"
+            | b"enqueue" | b"multi" | b"txn"
                 if verbs == Verbs::Request =>
             {
                 Hint::Write
@@ -145,21 +168,25 @@ fn hint_in_line(line: &[u8], verbs: Verbs) -> Option<Hint> {
             {
                 Hint::Write
             }
-            b"delete" | b"deleting" | b"remove" | b"unlink" if verbs != Verbs::Transport => Hint::Delete,
-            b"lookup" | b"fetch" | b"fetching" | b"exists" | b"list" | b"listing" | b"watch" | b"scan"
-            | b"subscribe" | b"consume" | b"download"
+            b"delete" | b"deleting" | b"remove" | b"unlink" if verbs != Verbs::Transport => {
+                Hint::Delete
+            }
+            b"lookup" | b"fetch" | b"fetching" | b"exists" | b"list" | b"listing" | b"watch"
+            | b"scan" | b"subscribe" | b"consume" | b"download"
                 if verbs == Verbs::Request && !is_one_of(before, &["node", "already", "not"]) =>
             {
                 Hint::Read
             }
             b"get" | b"read"
-                if verbs == Verbs::Request && (is_one_of(before, &["to"]) || has_object(DATA_OBJECTS)) =>
+                if verbs == Verbs::Request
+                    && (is_one_of(before, &["to"]) || has_object(DATA_OBJECTS)) =>
             {
                 Hint::Read
             }
             _ => continue,
         };
-        let is_noun = is_one_of(before, &["replica", "result", "not", "is", "read"]) && word == b"set";
+        let is_noun =
+            is_one_of(before, &["replica", "result", "not", "is", "read"]) && word == b"set";
         if !is_noun && !has_object(NON_DATA_OBJECTS) && verb.is_none_or(|verb| verb == Hint::Read) {
             verb = Some(hint);
         }
@@ -170,13 +197,18 @@ fn hint_in_line(line: &[u8], verbs: Verbs) -> Option<Hint> {
 /// Recognizes an HTTP method or an SQL statement.
 fn method_or_statement(word: &[u8], following: &[u8]) -> Option<Hint> {
     // Go prints `Post "https://..."`.
-    let is_request =
-        || [&b" \"http"[..], b" \\\"http", b" http"].iter().any(|text| following.starts_with(text));
+    let is_request = || {
+        [&b" \"http"[..], b" \\\"http", b" http"]
+            .iter()
+            .any(|text| following.starts_with(text))
+    };
     match word {
         b"GET" | b"HEAD" | b"OPTIONS" | b"PROPFIND" | b"SELECT" if !following.starts_with(b"_") => {
             Some(Hint::Read)
         }
-        b"POST" | b"PUT" | b"PATCH" | b"INSERT" | b"UPDATE" | b"COMMIT" if !following.starts_with(b"_") => {
+        b"POST" | b"PUT" | b"PATCH" | b"INSERT" | b"UPDATE" | b"COMMIT"
+            if !following.starts_with(b"_") =>
+        {
             Some(Hint::Write)
         }
         b"DELETE" if !following.starts_with(b"_") => Some(Hint::Delete),
@@ -204,21 +236,30 @@ const NON_DATA_OBJECTS: &[&str] = &[
 ];
 
 fn is_one_of(word: &[u8], words: &[&str]) -> bool {
-    words.iter().any(|other| word.eq_ignore_ascii_case(other.as_bytes()))
+    words
+        .iter()
+        .any(|other| word.eq_ignore_ascii_case(other.as_bytes()))
 }
 
 /// Returns the method name from a stack frame such as `at a.B.method(B.java:1)`, or `None` if the line is not a stack
 /// frame. Returns an empty name for frames in the runtime, the network layer or an exception class.
 fn frame_method(line: &[u8]) -> Option<&[u8]> {
     let frame = line.trim_ascii_start().strip_prefix(b"at ")?;
-    let name = frame.split(|byte| matches!(byte, b'(' | b' ')).next().unwrap_or(frame);
+    let name = frame
+        .split(|byte| matches!(byte, b'(' | b' '))
+        .next()
+        .unwrap_or(frame);
     let method = name.rsplit(|byte| *byte == b'.').next().unwrap_or(name);
     let is_runtime = ["java.", "sun.", "jdk.", "System."].iter().any(|prefix| name.starts_with(prefix.as_bytes()))
             // `KeeperException.create` constructs the exception; it is not a write.
         || has_any(name, &["netty", "Exception.", "Errors."])
         // A client refreshes its metadata for reads as well as writes.
         || has_any(name, &["MetadataUpdater."]);
-    Some(if is_runtime && method != b"connect" { &[] } else { method })
+    Some(if is_runtime && method != b"connect" {
+        &[]
+    } else {
+        method
+    })
 }
 
 /// An iterator over the words in a line, each paired with the text that follows it. Identifiers are split at
@@ -232,7 +273,10 @@ struct Words<'a> {
 
 impl<'a> Words<'a> {
     fn new(text: &'a [u8]) -> Words<'a> {
-        Words { rest: text, may_be_json: memchr::memchr(b'"', text).is_some() }
+        Words {
+            rest: text,
+            may_be_json: memchr::memchr(b'"', text).is_some(),
+        }
     }
 }
 
@@ -243,17 +287,27 @@ impl<'a> Iterator for Words<'a> {
         static STARTS_WORD: [bool; 256] = byte_set(&[b'a'..=b'z', b'A'..=b'Z', b'/'..=b'9']);
         static CONTINUES_WORD: [bool; 256] = byte_set(&[b'a'..=b'z', b'0'..=b'9']);
         loop {
-            let start = self.rest.iter().position(|byte| STARTS_WORD[usize::from(*byte)])?;
+            let start = self
+                .rest
+                .iter()
+                .position(|byte| STARTS_WORD[usize::from(*byte)])?;
             let text = &self.rest[start..];
             if text[0] == b'/' {
-                let len = text.iter().position(|byte| matches!(byte, b' ' | b'"' | b'\'' | b'\t'));
+                let len = text
+                    .iter()
+                    .position(|byte| matches!(byte, b' ' | b'"' | b'\'' | b'\t'));
                 self.rest = &text[len.unwrap_or(text.len())..];
                 continue;
             }
             let mut len = 1;
             loop {
-                len += text[len..].iter().take_while(|byte| CONTINUES_WORD[usize::from(**byte)]).count();
-                if text[len - 1].is_ascii_lowercase() || !text.get(len).is_some_and(u8::is_ascii_uppercase) {
+                len += text[len..]
+                    .iter()
+                    .take_while(|byte| CONTINUES_WORD[usize::from(**byte)])
+                    .count();
+                if text[len - 1].is_ascii_lowercase()
+                    || !text.get(len).is_some_and(u8::is_ascii_uppercase)
+                {
                     break;
                 }
                 len += 1;
@@ -274,7 +328,14 @@ impl<'a> Iterator for Words<'a> {
 /// operation.
 fn ends_json_key(rest: &[u8]) -> bool {
     const MAX_KEY: usize = 32;
-    let name = rest.iter().take(MAX_KEY).take_while(|byte| byte.is_ascii() && is_word(**byte)).count();
+    let name = rest
+        .iter()
+        .take(MAX_KEY)
+        .take_while(|byte| byte.is_ascii() && is_word(**byte))
+        .count();
     // A value must follow, because messages also quote a word before a colon: `"insert": failed`.
-    matches!(rest[name..], [b'"', b':', b'"' | b'{' | b'[' | b'0'..=b'9', ..] | [b'"', b':', b' ', b'"', ..])
+    matches!(
+        rest[name..],
+        [b'"', b':', b'"' | b'{' | b'[' | b'0'..=b'9', ..] | [b'"', b':', b' ', b'"', ..]
+    )
 }

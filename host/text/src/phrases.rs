@@ -40,13 +40,18 @@ fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phra
         // Some forms contain the row's number but not its name, such as `503 Server Error`.
         let is_nameless = |form: &NameForm| !form.prints.contains("{name}");
         let every_name = name_filter.is_some_and(|filter| {
-            system.names.iter().any(|form| is_nameless(form) && filter.may_match(form.prints))
+            system
+                .names
+                .iter()
+                .any(|form| is_nameless(form) && filter.may_match(form.prints))
         });
         for row in table.rows() {
             add_texts(&row, system, accepts, &mut phrases);
-            if let Some(filter) = name_filter.filter(|_| row.context() == 0 && !row.verdict().is_ok()) {
-                let names =
-                    codes::names(&row).filter(|name| every_name || filter.may_contain(name.as_bytes()));
+            if let Some(filter) =
+                name_filter.filter(|_| row.context() == 0 && !row.verdict().is_ok())
+            {
+                let names = codes::names(&row)
+                    .filter(|name| every_name || filter.may_contain(name.as_bytes()));
                 names.for_each(|name| add_name(&row, name, system, filter, &mut phrases));
             }
         }
@@ -55,13 +60,29 @@ fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phra
         for message in system.messages {
             for text in message.texts {
                 let start = phrases.len();
-                add_pattern(text, Meaning::Code(message.code), system, message.rules, accepts, &mut phrases);
-                phrases[start..].iter_mut().for_each(|phrase| phrase.client = Some(Client::LOG));
+                add_pattern(
+                    text,
+                    Meaning::Code(message.code),
+                    system,
+                    message.rules,
+                    accepts,
+                    &mut phrases,
+                );
+                phrases[start..]
+                    .iter_mut()
+                    .for_each(|phrase| phrase.client = Some(Client::LOG));
             }
         }
     }
     for (group, rules, notice) in groups::notices() {
-        add_pattern(notice.text, Meaning::Notice(notice), group, rules, accepts, &mut phrases);
+        add_pattern(
+            notice.text,
+            Meaning::Notice(notice),
+            group,
+            rules,
+            accepts,
+            &mut phrases,
+        );
     }
     phrases
 }
@@ -76,9 +97,16 @@ fn add_pattern(
     phrases: &mut Vec<Phrase>,
 ) {
     let others = openssl_variants(pattern);
-    for text in [pattern].into_iter().chain(others.iter().map(String::as_str)).filter(|text| accepts(text)) {
+    for text in [pattern]
+        .into_iter()
+        .chain(others.iter().map(String::as_str))
+        .filter(|text| accepts(text))
+    {
         let phrase = Phrase::from_pattern(text, meaning, None, group, rules);
-        phrases.extend(phrase.map(|phrase| Phrase { origin: Origin::Pattern(pattern), ..phrase }));
+        phrases.extend(phrase.map(|phrase| Phrase {
+            origin: Origin::Pattern(pattern),
+            ..phrase
+        }));
     }
 }
 
@@ -87,9 +115,16 @@ fn add_pattern(
 /// only the reason.
 fn openssl_variants(text: &str) -> Vec<String> {
     // `split_once` is slow, and few patterns contain `::`.
-    let is_candidate = memchr::memchr_iter(b':', text.as_bytes()).any(|at| text[at..].starts_with("::"));
-    let parts = if is_candidate { text.split_once(" routines::") } else { None };
-    let Some((library, reason)) = parts else { return Vec::new() };
+    let is_candidate =
+        memchr::memchr_iter(b':', text.as_bytes()).any(|at| text[at..].starts_with("::"));
+    let parts = if is_candidate {
+        text.split_once(" routines::")
+    } else {
+        None
+    };
+    let Some((library, reason)) = parts else {
+        return Vec::new();
+    };
     let name = reason.to_uppercase().replace(' ', "_");
     vec![
         format!("{library} routines:{{function}}:{reason}"),
@@ -106,36 +141,71 @@ fn openssl_variants(text: &str) -> Vec<String> {
 fn strip_trailing_placeholder(text: &str) -> Option<&str> {
     let (before, after) = text.split_at(memchr::memchr(b'{', text.as_bytes())?);
     // Only the last such placeholder may be stripped, and the remaining pattern must be a plain literal.
-    let quoted = || before.strip_suffix(" \"").filter(|_| !after.contains(" \"{"));
-    before.strip_suffix(": ").or_else(quoted).filter(|_| !after.contains(": {"))
+    let quoted = || {
+        before
+            .strip_suffix(" \"")
+            .filter(|_| !after.contains(" \"{"))
+    };
+    before
+        .strip_suffix(": ")
+        .or_else(quoted)
+        .filter(|_| !after.contains(": {"))
 }
 
 fn applies_to(domains: &[Domain], row: &Row) -> bool {
     domains.is_empty() || domains.contains(&row.code().domain())
 }
 
-fn add_texts(row: &Row, system: &'static Group, accepts: PatternFilter<'_>, phrases: &mut Vec<Phrase>) {
+fn add_texts(
+    row: &Row,
+    system: &'static Group,
+    accepts: PatternFilter<'_>,
+    phrases: &mut Vec<Phrase>,
+) {
     let derived = (system.derived)(row);
-    let printed = codes::prints(row).iter().copied().chain([(Client::SERVER, row.text())]);
+    let printed = codes::prints(row)
+        .iter()
+        .copied()
+        .chain([(Client::SERVER, row.text())]);
     let all = printed.chain(derived.iter().map(|(client, text)| (*client, &**text)));
     for (client, text) in all.filter(|(_, text)| !text.is_empty()) {
         let applies = |form: &TextForm| {
-            applies_to(form.domains, row) && (form.clients.is_empty() || form.clients.contains(&client))
+            applies_to(form.domains, row)
+                && (form.clients.is_empty() || form.clients.contains(&client))
         };
-        let Some(index) = system.texts.iter().position(applies) else { continue };
+        let Some(index) = system.texts.iter().position(applies) else {
+            continue;
+        };
         let form = &system.texts[index];
         let is_plain = form.prints == "{text}";
-        let text = if is_plain { text } else { &form.prints.replace("{text}", text) };
+        let text = if is_plain {
+            text
+        } else {
+            &form.prints.replace("{text}", text)
+        };
         if !accepts(text) {
             continue;
         }
         if is_plain && is_class(text) {
-            phrases.extend(name_phrase(row, system, &groups::CLASS, Origin::Text(index), text));
+            phrases.extend(name_phrase(
+                row,
+                system,
+                &groups::CLASS,
+                Origin::Text(index),
+                text,
+            ));
             continue;
         }
-        let short = strip_trailing_placeholder(text).filter(|short| TextStats::from_pattern(short).words > 2);
+        let short = strip_trailing_placeholder(text)
+            .filter(|short| TextStats::from_pattern(short).words > 2);
         for text in [Some(text), short].into_iter().flatten() {
-            let phrase = Phrase::from_pattern(text, Meaning::Code(row.code()), Some(row), system, form.rules);
+            let phrase = Phrase::from_pattern(
+                text,
+                Meaning::Code(row.code()),
+                Some(row),
+                system,
+                form.rules,
+            );
             phrases.extend(phrase.map(|phrase| Phrase {
                 client: Some(client),
                 origin: Origin::Text(index),
@@ -146,20 +216,35 @@ fn add_texts(row: &Row, system: &'static Group, accepts: PatternFilter<'_>, phra
     }
 }
 
-fn add_name(row: &Row, name: &str, system: &'static Group, filter: &Filter, phrases: &mut Vec<Phrase>) {
-    let forms = || system.names.iter().enumerate().filter(|(_, form)| applies_to(form.domains, row));
+fn add_name(
+    row: &Row,
+    name: &str,
+    system: &'static Group,
+    filter: &Filter,
+    phrases: &mut Vec<Phrase>,
+) {
+    let forms = || {
+        system
+            .names
+            .iter()
+            .enumerate()
+            .filter(|(_, form)| applies_to(form.domains, row))
+    };
     let selects = |names: Names| match names {
         Names::All => true,
         Names::First => name == row.name(),
-        Names::Prefixed(prefixes) => name.len() > 5 && prefixes.iter().any(|prefix| name.starts_with(prefix)),
+        Names::Prefixed(prefixes) => {
+            name.len() > 5 && prefixes.iter().any(|prefix| name.starts_with(prefix))
+        }
         Names::Classes => is_class(name),
         Names::TwoWords => name.contains('_') && name.bytes().all(|b| !b.is_ascii_lowercase()),
         Names::Others => false,
     };
-    let is_selected = forms().any(|(_, form)| !matches!(form.names, Names::First) && selects(form.names));
-    for (index, form) in
-        forms().filter(|(_, form)| selects(form.names) || matches!(form.names, Names::Others) && !is_selected)
-    {
+    let is_selected =
+        forms().any(|(_, form)| !matches!(form.names, Names::First) && selects(form.names));
+    for (index, form) in forms().filter(|(_, form)| {
+        selects(form.names) || matches!(form.names, Names::Others) && !is_selected
+    }) {
         // A name that contains a space is treated as a message, unless it follows its number like an HTTP reason
         // phrase.
         let is_name = form.prints != "{name}" || !name.contains(' ') && name.len() > 2;
@@ -194,7 +279,11 @@ fn name_phrase(
         stats: TextStats::from_name(name),
         number: form.number,
         has_status: form.has_status,
-        raised: if raised.len() <= 3 { raised } else { Vec::new() },
+        raised: if raised.len() <= 3 {
+            raised
+        } else {
+            Vec::new()
+        },
         pattern: printed,
         parts,
         variable_ends: (false, false),
@@ -270,9 +359,9 @@ impl Phrase {
             Condition::Success => self.is_success,
             Condition::TwoWordConstant => is_constant() && self.pattern.contains('_'),
             Condition::LongConstant => is_constant() && self.pattern.len() > 5,
-            Condition::Between(min, max) => {
-                self.code().is_some_and(|code| (min..=max).contains(&code.native()))
-            }
+            Condition::Between(min, max) => self
+                .code()
+                .is_some_and(|code| (min..=max).contains(&code.native())),
             Condition::HasSystem => self.code().is_some_and(|code| {
                 let name = self.pattern.to_ascii_lowercase();
                 name.contains(code.domain().name()) || name.contains(code.domain().system())
@@ -318,22 +407,27 @@ impl Phrase {
         system: &'static Group,
         rules: Rules,
     ) -> Option<Phrase> {
-        let lower = String::from_utf8_lossy(&Unescaped::new(pattern.as_bytes()).bytes).to_ascii_lowercase();
+        let lower =
+            String::from_utf8_lossy(&Unescaped::new(pattern.as_bytes()).bytes).to_ascii_lowercase();
         let mut parts: Vec<Vec<u8>> = Vec::new();
         let mut variable_ends = (lower.starts_with('{'), false);
         let mut rest = lower.as_str();
         while !rest.is_empty() {
-            let (literal, tail) =
-                rest.split_once('{').map_or((rest, None), |(literal, tail)| (literal, Some(tail)));
+            let (literal, tail) = rest
+                .split_once('{')
+                .map_or((rest, None), |(literal, tail)| (literal, Some(tail)));
             if !literal.is_empty() {
                 parts.push(literal.as_bytes().to_vec());
             }
-            rest = tail.and_then(|tail| tail.split_once('}')).map_or("", |(_, after)| after);
+            rest = tail
+                .and_then(|tail| tail.split_once('}'))
+                .map_or("", |(_, after)| after);
             variable_ends.1 = tail.is_some() && rest.is_empty();
         }
         // A final full stop is often omitted.
-        if let Some(last) =
-            parts.last_mut().filter(|last| last.len() > 3 && last.ends_with(b".") && !variable_ends.1)
+        if let Some(last) = parts
+            .last_mut()
+            .filter(|last| last.len() > 3 && last.ends_with(b".") && !variable_ends.1)
         {
             last.pop();
         }

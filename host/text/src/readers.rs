@@ -3,7 +3,8 @@
 
 use derrno::errno::Platform;
 use derrno::{
-    Code, Domain, errno, gai, mbedtls, memcached, modem, mosquitto, mqtt, mysql, paho, quic, sqlstate,
+    Code, Domain, errno, gai, mbedtls, memcached, modem, mosquitto, mqtt, mysql, paho, quic,
+    sqlstate,
 };
 
 use crate::finding::Evidence;
@@ -17,7 +18,8 @@ pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
 /// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client prints numbers for
 /// such codes.
 pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
-    (number == code.native() && !code.domain().has_symbolic_codes()).then_some((code, Evidence::Number))
+    (number == code.native() && !code.domain().has_symbolic_codes())
+        .then_some((code, Evidence::Number))
 }
 
 pub(crate) fn coap_class_4(domain: Domain, detail: i32) -> Option<(Code, Evidence)> {
@@ -38,12 +40,16 @@ pub(crate) fn positive(code: Code, number: i32) -> Option<(Code, Evidence)> {
 }
 
 pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
-    let code = Platform::NEWLIB.code(number.checked_abs()?).filter(|code| !code.verdict().is_ok())?;
+    let code = Platform::NEWLIB
+        .code(number.checked_abs()?)
+        .filter(|code| !code.verdict().is_ok())?;
     Some((code, Evidence::Number))
 }
 
 pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
-    let code = Platform::DARWIN.code(number).filter(|code| !code.verdict().is_ok())?;
+    let code = Platform::DARWIN
+        .code(number)
+        .filter(|code| !code.verdict().is_ok())?;
     Some((code, Evidence::Number))
 }
 
@@ -79,7 +85,9 @@ pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Ev
         Domain::GAI => derrno::gai::code(Platform::LINUX, number) == Some(code),
         _ => {
             let number = number.checked_abs().unwrap_or(number);
-            Platform::ALL.iter().any(|platform| platform.code(number) == Some(code))
+            Platform::ALL
+                .iter()
+                .any(|platform| platform.code(number) == Some(code))
         }
     };
     agrees.then_some((code, Evidence::Number))
@@ -106,10 +114,16 @@ pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Code, Evidence)
 /// Selects the variant of a code with the given HTTP status.
 pub(crate) fn fauna_status(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let status = u16::try_from(number).ok()?;
-    let rows = || code.domain().table().into_iter().flat_map(|table| table.rows());
+    let rows = || {
+        code.domain()
+            .table()
+            .into_iter()
+            .flat_map(|table| table.rows())
+    };
     let rows = || rows().filter(|row| row.native() == code.native());
-    let row =
-        rows().find(|row| row.context() == status).or_else(|| rows().find(|row| row.status() == status));
+    let row = rows()
+        .find(|row| row.context() == status)
+        .or_else(|| rows().find(|row| row.status() == status));
     row.map(|row| (row.code(), Evidence::Number))
 }
 
@@ -131,13 +145,17 @@ pub(crate) fn mbedtls_low_half(domain: Domain, digits: i32) -> Option<(Code, Evi
 
 /// Accepts a combined error that includes the code as one of its parts.
 pub(crate) fn mbedtls_part(code: Code, number: i32) -> Option<(Code, Evidence)> {
-    mbedtls::parts(number).contains(&code.native()).then_some((code, Evidence::Number))
+    mbedtls::parts(number)
+        .contains(&code.native())
+        .then_some((code, Evidence::Number))
 }
 
 /// Accepts a status code from the memcached binary protocol.
 pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let code = Code::new(domain, number).in_context(memcached::BINARY);
-    code.row().filter(|row| row.context() == memcached::BINARY).map(|_| (code, Evidence::Number))
+    code.row()
+        .filter(|row| row.context() == memcached::BINARY)
+        .map(|_| (code, Evidence::Number))
 }
 
 /// Looks up an SMS error number. Numbers below 256 have different meanings after `+CMS ERROR:` and `+CME ERROR:`.
@@ -150,9 +168,19 @@ pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Code, Evidence)>
 /// an out-of-memory error), and 16 if the broker stopped responding.
 pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     if number == mosquitto::MOSQ_ERR_PROXY {
-        return Some((Code::new(domain, number).in_context(mosquitto::PYTHON), Evidence::Number));
+        return Some((
+            Code::new(domain, number).in_context(mosquitto::PYTHON),
+            Evidence::Number,
+        ));
     }
-    listed(domain, if number == mosquitto::MOSQ_ERR_NOMEM { mosquitto::MOSQ_ERR_CONN_LOST } else { number })
+    listed(
+        domain,
+        if number == mosquitto::MOSQ_ERR_NOMEM {
+            mosquitto::MOSQ_ERR_CONN_LOST
+        } else {
+            number
+        },
+    )
 }
 
 /// Maps the reason codes of Paho's Java client.
@@ -173,7 +201,14 @@ pub(crate) fn mysql_with_sqlstate(domain: Domain, number: i32) -> Option<(Code, 
 
 /// Connector/J reports 0 for a lost connection.
 pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
-    mysql_with_sqlstate(domain, if number == 0 { mysql::CR_SERVER_LOST } else { number })
+    mysql_with_sqlstate(
+        domain,
+        if number == 0 {
+            mysql::CR_SERVER_LOST
+        } else {
+            number
+        },
+    )
 }
 
 /// The number takes precedence over the message, because newer servers may reword the message.
@@ -192,7 +227,11 @@ pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Code, Evidence
 
 /// Numbers above 255 are extended codes, which contain the primary code in their low byte.
 fn sqlite_evidence(number: i32) -> Evidence {
-    if number > 0xff { Evidence::ExtendedNumber } else { Evidence::Number }
+    if number > 0xff {
+        Evidence::ExtendedNumber
+    } else {
+        Evidence::Number
+    }
 }
 
 pub(crate) fn sqlite_number(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
@@ -218,7 +257,11 @@ pub(crate) fn sqlite_after_name(code: Code, number: i32) -> Option<(Code, Eviden
 /// Also accepts the primary number, which may be printed next to the message of an extended code.
 pub(crate) fn sqlite_primary(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let is_primary = number > 0 && number == code.native() & 0xff;
-    if is_primary { Some((code, Evidence::ExtendedNumber)) } else { sqlite_extended(code, number) }
+    if is_primary {
+        Some((code, Evidence::ExtendedNumber))
+    } else {
+        sqlite_extended(code, number)
+    }
 }
 
 /// Accepts an SQLSTATE if the code or its class is listed in the table. This excludes classes that PostgreSQL does not
@@ -232,5 +275,11 @@ pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Code,
 
 /// Maps any number to a connection failure.
 pub(crate) fn sqlstate_not_connected(domain: Domain, _: i32) -> Option<(Code, Evidence)> {
-    Some((Code::new(domain, sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION), Evidence::Status))
+    Some((
+        Code::new(
+            domain,
+            sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
+        ),
+        Evidence::Status,
+    ))
 }

@@ -72,7 +72,10 @@ impl Default for Recogniser {
 #[must_use]
 pub fn recognise(line: &[u8]) -> Vec<Finding> {
     static CALLS: AtomicUsize = AtomicUsize::new(0);
-    if SHARED.get().is_none() && line.len() <= WINDOW && CALLS.fetch_add(1, Relaxed) < MAX_SINGLE_LINE_CALLS {
+    if SHARED.get().is_none()
+        && line.len() <= WINDOW
+        && CALLS.fetch_add(1, Relaxed) < MAX_SINGLE_LINE_CALLS
+    {
         Recogniser::for_line(line).recognise(line)
     } else {
         Recogniser::shared().recognise(line)
@@ -83,13 +86,19 @@ impl Recogniser {
     /// Builds the index.
     #[must_use]
     pub fn new() -> Recogniser {
-        Recogniser { dictionary: Dictionary::new(&Filter::ALL), literals: OnceLock::new() }
+        Recogniser {
+            dictionary: Dictionary::new(&Filter::ALL),
+            literals: OnceLock::new(),
+        }
     }
 
     /// Builds an index that is valid for this line only.
     pub(crate) fn for_line(line: &[u8]) -> Recogniser {
         let filter = Filter::new(&Unescaped::new(line).bytes);
-        Recogniser { dictionary: Dictionary::new(&filter), literals: OnceLock::new() }
+        Recogniser {
+            dictionary: Dictionary::new(&filter),
+            literals: OnceLock::new(),
+        }
     }
 
     /// Returns the process-wide recogniser, which is built on first use.
@@ -117,7 +126,9 @@ impl Recogniser {
             if end == line.len() {
                 let mut found = found.ranked();
                 sort_root_cause_first(line, &mut found);
-                found.iter_mut().for_each(|finding| finding.span = text.place(finding.span.clone()));
+                found
+                    .iter_mut()
+                    .for_each(|finding| finding.span = text.place(finding.span.clone()));
                 return found;
             }
             start = end - OVERLAP;
@@ -128,13 +139,18 @@ impl Recogniser {
     /// sure or likely finding, unless the finding is based on a single common word next to a number, such as
     /// `unknown: -1`.
     pub fn literals(&self) -> impl Iterator<Item = &str> + Clone {
-        self.literals.get_or_init(|| self.dictionary.triggers()).iter().map(String::as_str)
+        self.literals
+            .get_or_init(|| self.dictionary.triggers())
+            .iter()
+            .map(String::as_str)
     }
 
     /// Returns the domains of the systems mentioned in a line. `filter` must have been built from the same line.
     pub(crate) fn named_domains(line: &[u8], filter: &Filter) -> Domains {
-        let systems =
-            Recogniser { dictionary: Dictionary::system_names_only(filter), literals: OnceLock::new() };
+        let systems = Recogniser {
+            dictionary: Dictionary::system_names_only(filter),
+            literals: OnceLock::new(),
+        };
         systems.look_up(&Line::new(line)).0.domains
     }
 
@@ -177,11 +193,14 @@ impl Recogniser {
         // A match inside a longer match is ignored, unless it indicates that the peer uses a different protocol.
         texts.sort_by_key(|hit| (hit.span.start, usize::MAX - hit.span.end));
         for (i, hit) in texts.iter().enumerate() {
-            let Matched::Phrase(phrase) = texts[i].matched else { continue };
+            let Matched::Phrase(phrase) = texts[i].matched else {
+                continue;
+            };
             let earlier = texts[..i].iter().rev();
             let near = earlier.take_while(|other| other.span.start + OVERLAP > hit.span.start);
-            let mut longer =
-                near.filter(|other| other.span.end >= hit.span.end && other.span.len() > hit.span.len());
+            let mut longer = near.filter(|other| {
+                other.span.end >= hit.span.end && other.span.len() > hit.span.len()
+            });
             let covers = |other: &Hit<'_>| {
                 other.finding().is_some_and(|other| {
                     (other.tie.layer == Layer::Cause) == (phrase.system.layer == Layer::Cause)
@@ -196,14 +215,17 @@ impl Recogniser {
 
     /// Keeps only the first few and the last few hits of each pattern, which bounds the work for a repetitive line.
     fn drop_repeats(&self, hits: &mut Vec<(Pattern, Range<usize>)>) {
-        let Dictionary { phrases, numbers, .. } = &self.dictionary;
+        let Dictionary {
+            phrases, numbers, ..
+        } = &self.dictionary;
         let index = |pattern: &Pattern| match pattern {
             Pattern::Phrase(i) => *i,
             Pattern::Number(i, _) => phrases.len() + i,
             _ => phrases.len() + numbers.len(),
         };
         let mut counts = vec![(0_u32, 0_u32); phrases.len() + numbers.len() + 1];
-        hits.iter().for_each(|(pattern, _)| counts[index(pattern)].1 += 1);
+        hits.iter()
+            .for_each(|(pattern, _)| counts[index(pattern)].1 += 1);
         hits.retain(|(pattern, _)| {
             let (before, after) = &mut counts[index(pattern)];
             (*before, *after) = (*before + 1, *after - 1);
@@ -227,11 +249,17 @@ impl Recogniser {
             let ends = !is_word(line.byte(span.end));
             let splits_token = !starts && is_word(line.byte(span.start));
             let mut number_follows = None;
-            let mut has_number =
-                || *number_follows.get_or_insert_with(|| has_number(line.slice(span.end..line.bytes.len())));
+            let mut has_number = || {
+                *number_follows
+                    .get_or_insert_with(|| has_number(line.slice(span.end..line.bytes.len())))
+            };
             for pattern in &self.dictionary.patterns[literal] {
                 match *pattern {
-                    Pattern::System { named: domains, inside, is_whole } => {
+                    Pattern::System {
+                        named: domains,
+                        inside,
+                        is_whole,
+                    } => {
                         let starts = starts || line.before(span.start) == b'_';
                         if starts && (!is_whole || ends || line.byte(span.end) == b'_') {
                             named.domains = named.domains.union(domains);
@@ -239,7 +267,9 @@ impl Recogniser {
                             named.occurrences.push((span.clone(), domains, inside));
                         }
                     }
-                    Pattern::Host(domains) if starts && ends => named.hosted = named.hosted.union(domains),
+                    Pattern::Host(domains) if starts && ends => {
+                        named.hosted = named.hosted.union(domains)
+                    }
                     Pattern::Other => named.others |= starts && ends,
                     Pattern::Host(_) => {}
                     Pattern::Number(_, requires_number) => {
@@ -279,17 +309,30 @@ impl Recogniser {
                 Condition::Mentions(words) => line.mentions(words),
                 _ => true,
             };
-            let mut accepting = format.form.rules.iter().copied().flatten().filter(|rule| rule.1.is_some());
+            let mut accepting = format
+                .form
+                .rules
+                .iter()
+                .copied()
+                .flatten()
+                .filter(|rule| rule.1.is_some());
             accepting.find(|(conditions, _)| conditions.iter().all(may_hold))?;
         }
         let parsed = format.parse(line, prefix)?;
-        let hit = Hit::new(line, named, Matched::Code(&parsed, domain), parsed.span.clone());
+        let hit = Hit::new(
+            line,
+            named,
+            Matched::Code(&parsed, domain),
+            parsed.span.clone(),
+        );
         let rule = hit.rule(format.form.rules)?;
         if !parsed.is_listed && !is_self_identifying(rule) {
             return None;
         }
         Some(rule.1.map(|confidence| {
-            let is_named = named.domains.intersects(Domains::from_slice(&[parsed.code.domain()]));
+            let is_named = named
+                .domains
+                .intersects(Domains::from_slice(&[parsed.code.domain()]));
             let found = code_finding(
                 hit.variant(parsed.code),
                 parsed.span.clone(),
@@ -297,7 +340,10 @@ impl Recogniser {
                 confidence,
                 is_named,
             );
-            Finding { origin: Origin::Pattern(format.pattern), ..found }
+            Finding {
+                origin: Origin::Pattern(format.pattern),
+                ..found
+            }
         }))
     }
 }
@@ -324,7 +370,13 @@ pub(crate) fn code_finding(
 ) -> Finding {
     let layer = groups::for_domain(code.domain()).layer;
     let is_retired = code.row().is_some_and(|row| row.is_retired());
-    let tie = TieBreak { layer, is_retired, is_named, weight: 0, contains_name_word: false };
+    let tie = TieBreak {
+        layer,
+        is_retired,
+        is_named,
+        weight: 0,
+        contains_name_word: false,
+    };
     Finding {
         meaning: Meaning::Code(code),
         span,
@@ -340,7 +392,8 @@ pub(crate) fn code_finding(
 /// literal byte to the last.
 fn match_phrase(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Option<Range<usize>> {
     if phrase.is_name {
-        return (!is_word(line.before(anchor.start)) && !is_word(line.byte(anchor.end))).then_some(anchor);
+        return (!is_word(line.before(anchor.start)) && !is_word(line.byte(anchor.end)))
+            .then_some(anchor);
     }
     // In a row's error message, a placeholder does not match quoted text: `Table 't' already exists` is not from
     // SQLite, which prints `table t already exists`. Other patterns match with or without quotes.
@@ -359,7 +412,9 @@ fn match_phrase(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Optio
     }
     let mut end = anchor.end;
     for part in after.get(1..).unwrap_or(&[]) {
-        let mut windows = line.lower[end..].windows(part.len()).take(MAX_PLACEHOLDER_LEN + 1);
+        let mut windows = line.lower[end..]
+            .windows(part.len())
+            .take(MAX_PLACEHOLDER_LEN + 1);
         let gap = windows.position(|at| at == part)?;
         if gap == 0 || is_quoted(end) {
             return None;
@@ -390,15 +445,29 @@ fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     // A name may contain spaces, so use the longest prefix that parses.
     let rest = rest.ok()?;
     let ends = (prefix.len() + 1..=rest.len()).rev();
-    let ends = ends.filter(|end| rest.is_char_boundary(*end) && !is_word(line.byte(prefix.start + end)));
-    let (code, end) = ends.filter_map(|end| Some((rest.get(..end)?.parse::<Code>().ok()?, end))).next()?;
+    let ends =
+        ends.filter(|end| rest.is_char_boundary(*end) && !is_word(line.byte(prefix.start + end)));
+    let (code, end) = ends
+        .filter_map(|end| Some((rest.get(..end)?.parse::<Code>().ok()?, end)))
+        .next()?;
     let is_known = code.row().is_some();
     if code.verdict().is_ok() || !is_known && code.domain() < Domain::FIRST_CUSTOM {
         return None;
     }
     // `nats:34` could be a host and port, so the finding is sure only if it includes a name or a minus sign.
     let text = rest.get(..end)?;
-    let is_sure = is_known && (code.domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));
-    let confidence = if is_sure { Confidence::Sure } else { Confidence::Possible };
-    Some(code_finding(code, prefix.start..prefix.start + end, Evidence::Number, confidence, false))
+    let is_sure =
+        is_known && (code.domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));
+    let confidence = if is_sure {
+        Confidence::Sure
+    } else {
+        Confidence::Possible
+    };
+    Some(code_finding(
+        code,
+        prefix.start..prefix.start + end,
+        Evidence::Number,
+        confidence,
+        false,
+    ))
 }

@@ -24,7 +24,10 @@ impl Scanner {
     #[must_use]
     pub fn new() -> Scanner {
         let recogniser = Recogniser::shared();
-        Scanner { literals: Literals::new(recogniser.literals().map(str::to_owned).collect()), recogniser }
+        Scanner {
+            literals: Literals::new(recogniser.literals().map(str::to_owned).collect()),
+            recogniser,
+        }
     }
 
     /// Calls `each` for every event in `block` that has a sure or likely finding. The callback receives the event's
@@ -36,8 +39,8 @@ impl Scanner {
     pub fn scan(&self, block: &[u8], mut each: impl FnMut(Range<usize>, &[Finding])) {
         let mut timestamps = TimestampCache::default();
         self.for_each_trigger(block, |at, from| {
-            let start =
-                memchr::memrchr(b'\n', block.get(from..at).unwrap_or(&[])).map_or(from, |end| from + end + 1);
+            let start = memchr::memrchr(b'\n', block.get(from..at).unwrap_or(&[]))
+                .map_or(from, |end| from + end + 1);
             let rest = block.get(at..).unwrap_or(&[]);
             let end = memchr::memchr(b'\n', rest).map_or(block.len(), |len| at + len);
             let event = event_span(block, start..end.max(start), from, &mut timestamps);
@@ -50,12 +53,25 @@ impl Scanner {
 
     /// Like [`scan`](Self::scan), but for strings that are stored contiguously, as in an Arrow column. `ends` contains
     /// the end offset of each string. `each` receives the index of the string instead of a byte range.
-    pub fn scan_column(&self, column: &[u8], ends: &[usize], mut each: impl FnMut(usize, &[Finding])) {
+    pub fn scan_column(
+        &self,
+        column: &[u8],
+        ends: &[usize],
+        mut each: impl FnMut(usize, &[Finding]),
+    ) {
         let mut row = 0;
         self.for_each_trigger(column, |at, from| {
-            row += ends.get(row..).unwrap_or(&[]).partition_point(|end| *end <= at);
-            let Some(end) = ends.get(row) else { return column.len() };
-            let start = row.checked_sub(1).and_then(|before| ends.get(before)).map_or(from, |start| *start);
+            row += ends
+                .get(row..)
+                .unwrap_or(&[])
+                .partition_point(|end| *end <= at);
+            let Some(end) = ends.get(row) else {
+                return column.len();
+            };
+            let start = row
+                .checked_sub(1)
+                .and_then(|before| ends.get(before))
+                .map_or(from, |start| *start);
             if let Some(found) = self.likely_findings(column, start..*end) {
                 each(row, &found);
             }
@@ -74,6 +90,9 @@ impl Scanner {
 
     fn likely_findings(&self, block: &[u8], line: Range<usize>) -> Option<Vec<Finding>> {
         let found = self.recogniser.recognise(block.get(line)?);
-        found.first().is_some_and(|best| best.confidence <= Confidence::Likely).then_some(found)
+        found
+            .first()
+            .is_some_and(|best| best.confidence <= Confidence::Likely)
+            .then_some(found)
     }
 }

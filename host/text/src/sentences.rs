@@ -28,11 +28,21 @@ pub(crate) fn find(rest: &[u8]) -> Option<(Code, usize)> {
     let line = memchr::memchr2(b'\n', b'\r', line).map_or(line, |end| &line[..end]);
     let first = *line.first()?;
     let (filter, line) = (Filter::new(line), String::from_utf8_lossy(line));
-    let candidates = [first, b'{'].into_iter().flat_map(|first| &BY_FIRST_BYTE[usize::from(first)]);
-    let matches = candidates.filter(|(text, _)| filter.may_match(text)).filter_map(|(text, code)| {
-        Some((*code, match_end(text, &line)?, text.split(PLACEHOLDER).map(str::len).sum::<usize>()))
-    });
-    matches.max_by_key(|(.., literal_len)| *literal_len).map(|(code, end, _)| (code, end.min(rest.len())))
+    let candidates = [first, b'{']
+        .into_iter()
+        .flat_map(|first| &BY_FIRST_BYTE[usize::from(first)]);
+    let matches = candidates
+        .filter(|(text, _)| filter.may_match(text))
+        .filter_map(|(text, code)| {
+            Some((
+                *code,
+                match_end(text, &line)?,
+                text.split(PLACEHOLDER).map(str::len).sum::<usize>(),
+            ))
+        });
+    matches
+        .max_by_key(|(.., literal_len)| *literal_len)
+        .map(|(code, end, _)| (code, end.min(rest.len())))
 }
 
 /// If `line` starts with a match for the pattern `text`, returns the end offset of the pattern's last literal part.
@@ -40,7 +50,11 @@ fn match_end(text: &str, line: &str) -> Option<usize> {
     let mut parts = text.split(PLACEHOLDER);
     let mut at = parts.next().filter(|first| line.starts_with(first))?.len();
     for part in parts {
-        at += line.get(at..)?.find(part).filter(|gap| *gap < MAX_PLACEHOLDER_LEN)? + part.len();
+        at += line
+            .get(at..)?
+            .find(part)
+            .filter(|gap| *gap < MAX_PLACEHOLDER_LEN)?
+            + part.len();
     }
     let continues = line.get(at..)?.starts_with(char::is_alphanumeric);
     (!continues || text.ends_with(PLACEHOLDER)).then_some(at)
@@ -54,8 +68,14 @@ mod tests {
     fn server_messages_map_to_their_sqlstate() {
         for (line, code) in [
             ("\"v\" is not a table", "sqlstate:42809"),
-            ("cannot drop columns from view\nSTATEMENT:  ALTER", "sqlstate:42P16"),
-            ("column \"a\" cannot be cast automatically to type integer\"}", "sqlstate:42804"),
+            (
+                "cannot drop columns from view\nSTATEMENT:  ALTER",
+                "sqlstate:42P16",
+            ),
+            (
+                "column \"a\" cannot be cast automatically to type integer\"}",
+                "sqlstate:42804",
+            ),
             ("the pump is not a table", "-"),
             ("cannot drop columns from viewers", "-"),
         ] {

@@ -70,11 +70,16 @@ impl TextStats {
         loop {
             let (literal, tail) = rest.split_once('{').unwrap_or((rest, ""));
             let is_letter = |c: char| c.is_alphanumeric() || c == '\'' || c == '_' || c == '/';
-            for word in literal.split(|c| !is_letter(c)).filter(|word| !word.is_empty()) {
+            for word in literal
+                .split(|c| !is_letter(c))
+                .filter(|word| !word.is_empty())
+            {
                 stats.words += 1;
                 stats.rare += usize::from(!is_stopword(word) && word.len() > 1);
                 stats.leader_words += usize::from(
-                    LEADER_WORDS.iter().any(|leader_word| leader_word.eq_ignore_ascii_case(word)),
+                    LEADER_WORDS
+                        .iter()
+                        .any(|leader_word| leader_word.eq_ignore_ascii_case(word)),
                 );
             }
             match tail.split_once('}') {
@@ -115,10 +120,20 @@ mod tests {
 
     #[test]
     fn messages_of_only_stopwords_are_not_distinctive() {
-        for text in ["connection closed", "{thing} already exists", "no such {thing}: {name}", "not found"] {
+        for text in [
+            "connection closed",
+            "{thing} already exists",
+            "no such {thing}: {name}",
+            "not found",
+        ] {
             assert!(!TextStats::from_pattern(text).is_distinctive(), "{text}");
         }
-        for text in ["database is locked", "not leader", "zk: node already exists", "stream not found"] {
+        for text in [
+            "database is locked",
+            "not leader",
+            "zk: node already exists",
+            "stream not found",
+        ] {
             assert!(TextStats::from_pattern(text).is_distinctive(), "{text}");
         }
         assert!(!TextStats::from_name("TimeoutError").is_distinctive());

@@ -36,12 +36,22 @@ const DATES: &[&[u8]] = &[
     b"^MM-DD_",  // logcat
 ];
 
-const MONTHS: &[&[u8]] =
-    &[b"Jan", b"Feb", b"Mar", b"Apr", b"May", b"Jun", b"Jul", b"Aug", b"Sep", b"Oct", b"Nov", b"Dec"];
+const MONTHS: &[&[u8]] = &[
+    b"Jan", b"Feb", b"Mar", b"Apr", b"May", b"Jun", b"Jul", b"Aug", b"Sep", b"Oct", b"Nov", b"Dec",
+];
 
 /// The keys of timestamp fields in JSON and logfmt.
 static KEYS: LazyLock<[Finder<'static>; 7]> = LazyLock::new(|| {
-    ["__REALTIME_TIMESTAMP\"", "\"ts\"", "timestamp\"", "\"time\"", "\"t\"", "ts=", "time="].map(Finder::new)
+    [
+        "__REALTIME_TIMESTAMP\"",
+        "\"ts\"",
+        "timestamp\"",
+        "\"time\"",
+        "\"t\"",
+        "ts=",
+        "time=",
+    ]
+    .map(Finder::new)
 });
 
 /// The timestamp of a line.
@@ -67,9 +77,18 @@ impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = self.ms.div_euclid(1000) + i64::from(self.zone.unwrap_or(0)) * 60;
         if self.has_date() || seconds < 0 {
-            DateTime::from_timestamp(seconds, 0).unwrap_or_default().naive_utc().fmt(f)
+            DateTime::from_timestamp(seconds, 0)
+                .unwrap_or_default()
+                .naive_utc()
+                .fmt(f)
         } else {
-            write!(f, "{:02}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60)
+            write!(
+                f,
+                "{:02}:{:02}:{:02}",
+                seconds / 3600,
+                seconds / 60 % 60,
+                seconds % 60
+            )
         }
     }
 }
@@ -86,13 +105,20 @@ pub fn time(line: &[u8], now: i64) -> Option<Time> {
 /// Returns a line's timestamp and the offset at which the timestamp ends.
 pub(crate) fn find_timestamp(line: &[u8], now: i64) -> Option<(Time, usize)> {
     let is_object = line.first() == Some(&b'{');
-    let head = line.get(..if is_object { MAX_OBJECT } else { MAX_PREFIX }).unwrap_or(line);
+    let head = line
+        .get(..if is_object { MAX_OBJECT } else { MAX_PREFIX })
+        .unwrap_or(line);
     let field = || {
         // Every key contains `"` or `=`, and most stack trace lines contain neither.
         memchr::memchr2(b'"', b'=', head)?;
         KEYS.iter().find_map(|key| {
             let at = key.find(head)? + key.needle().len();
-            let at = at + head.get(at..)?.iter().take_while(|b| matches!(b, b' ' | b'"' | b':')).count();
+            let at = at
+                + head
+                    .get(at..)?
+                    .iter()
+                    .take_while(|b| matches!(b, b' ' | b'"' | b':'))
+                    .count();
             let value = head.get(at..)?;
             let value = value.get(..48).unwrap_or(value);
             let (time, end) = unix_time(value).or_else(|| date_and_time(value, now))?;
@@ -115,12 +141,17 @@ pub(crate) fn find_timestamp(line: &[u8], now: i64) -> Option<(Time, usize)> {
 /// Parses exactly `len` digits at `at`.
 fn number(text: &[u8], at: usize, len: usize) -> Option<u32> {
     let digits = text.get(at..at + len)?;
-    digits.iter().try_fold(0_u32, |n, b| n.checked_mul(10)?.checked_add(char::from(*b).to_digit(10)?))
+    digits.iter().try_fold(0_u32, |n, b| {
+        n.checked_mul(10)?.checked_add(char::from(*b).to_digit(10)?)
+    })
 }
 
 /// Counts the digits at `at`.
 fn digits(text: &[u8], at: usize) -> usize {
-    text.iter().skip(at).take_while(|b| b.is_ascii_digit()).count()
+    text.iter()
+        .skip(at)
+        .take_while(|b| b.is_ascii_digit())
+        .count()
 }
 
 /// Parses an uptime as printed by dmesg (`[   12.345678]`) or ESP-IDF (`E (12345)`).
@@ -138,9 +169,19 @@ fn uptime(text: &[u8]) -> Option<(Time, usize)> {
             if !(1..=8).contains(&len) || end != at + len + ".345678".len() {
                 return None;
             }
-            (i64::from(number(text, at, len)?) * 1000 + i64::from(ms), end, b']')
+            (
+                i64::from(number(text, at, len)?) * 1000 + i64::from(ms),
+                end,
+                b']',
+            )
         }
-        [b'E' | b'W' | b'I' | b'D' | b'V', b' ', b'(', b'0'..=b'9', ..] => {
+        [
+            b'E' | b'W' | b'I' | b'D' | b'V',
+            b' ',
+            b'(',
+            b'0'..=b'9',
+            ..,
+        ] => {
             let len = digits(text, start + 3);
             (number(text, start + 3, len)?.into(), start + 3 + len, b')')
         }
@@ -156,7 +197,10 @@ fn hdfs(text: &[u8]) -> Option<(Time, usize)> {
     }
     let two = |at| number(text, at, 2);
     let date = NaiveDate::from_ymd_opt(2000 + two(0)?.cast_signed(), two(2)?, two(4)?)?;
-    let ms = date.and_hms_opt(two(7)?, two(9)?, two(11)?)?.and_utc().timestamp_millis();
+    let ms = date
+        .and_hms_opt(two(7)?, two(9)?, two(11)?)?
+        .and_utc()
+        .timestamp_millis();
     Some((Time { ms, zone: None }, 13))
 }
 
@@ -165,20 +209,46 @@ fn hdfs(text: &[u8]) -> Option<(Time, usize)> {
 fn unix_time(text: &[u8]) -> Option<(Time, usize)> {
     let len = digits(text, 0);
     if !matches!(len, 10 | 13 | 16 | 19)
-        || !matches!(text.get(len), None | Some(b'.' | b' ' | b'"' | b',' | b'}' | b']' | b':'))
+        || !matches!(
+            text.get(len),
+            None | Some(b'.' | b' ' | b'"' | b',' | b'}' | b']' | b':')
+        )
     {
         return None;
     }
     let (part, end) = fraction(text, len);
-    let part = if len == 10 { part } else { number(text, 10, 3)? };
-    Some((Time { ms: i64::from(number(text, 0, 10)?) * 1000 + i64::from(part), zone: Some(0) }, end))
+    let part = if len == 10 {
+        part
+    } else {
+        number(text, 10, 3)?
+    };
+    Some((
+        Time {
+            ms: i64::from(number(text, 0, 10)?) * 1000 + i64::from(part),
+            zone: Some(0),
+        },
+        end,
+    ))
 }
 
 /// Parses fractional seconds such as `.123456` or `,123` at offset `at`. Returns the milliseconds and the end offset.
 fn fraction(text: &[u8], at: usize) -> (u32, usize) {
-    let len = if matches!(text.get(at), Some(b'.' | b',')) { digits(text, at + 1) } else { 0 };
-    let digit = |i: usize| if i <= len { text.get(at + i).map_or(0, |b| u32::from(b - b'0')) } else { 0 };
-    (digit(1) * 100 + digit(2) * 10 + digit(3), at + if len == 0 { 0 } else { len + 1 })
+    let len = if matches!(text.get(at), Some(b'.' | b',')) {
+        digits(text, at + 1)
+    } else {
+        0
+    };
+    let digit = |i: usize| {
+        if i <= len {
+            text.get(at + i).map_or(0, |b| u32::from(b - b'0'))
+        } else {
+            0
+        }
+    };
+    (
+        digit(1) * 100 + digit(2) * 10 + digit(3),
+        at + if len == 0 { 0 } else { len + 1 },
+    )
 }
 
 /// Parses the first time of day that follows a date or starts the line.
@@ -198,7 +268,10 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
         };
         // A collector may prefix each line with the name of a rotated file: `api.log.2026-11-26_00:05:35`.
         let is_in_file_name = || {
-            let name = before.rsplit(|byte| matches!(byte, b' ' | b':')).next().unwrap_or(before);
+            let name = before
+                .rsplit(|byte| matches!(byte, b' ' | b':'))
+                .next()
+                .unwrap_or(before);
             name.windows(".log.".len()).any(|part| part == b".log.")
         };
         if before.ends_with(b"_") && is_in_file_name() {
@@ -213,9 +286,13 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
             end += 3;
         }
         let clock = NaiveTime::from_hms_milli_opt(hour, minute, second.min(59), ms)?;
-        let Some((mut year, month, day)) = DATES.iter().find_map(|format| date(before, format)) else {
+        let Some((mut year, month, day)) = DATES.iter().find_map(|format| date(before, format))
+        else {
             let ms = (clock - NaiveTime::MIN).num_milliseconds();
-            let starts_line = matches!(before, [] | [b'['] | [b'E' | b'W' | b'I' | b'D' | b'V', b' ', b'(']);
+            let starts_line = matches!(
+                before,
+                [] | [b'['] | [b'E' | b'W' | b'I' | b'D' | b'V', b' ', b'(']
+            );
             return starts_line.then_some((Time { ms, zone: None }, end));
         };
         // ctime and date(1) print the year at the end, either before or after the time zone.
@@ -232,7 +309,12 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
             end = trailing_year(end + len);
         }
         let in_year = |year| {
-            Some(NaiveDate::from_ymd_opt(year, month, day)?.and_time(clock).and_utc().timestamp_millis())
+            Some(
+                NaiveDate::from_ymd_opt(year, month, day)?
+                    .and_time(clock)
+                    .and_utc()
+                    .timestamp_millis(),
+            )
         };
         let ms = match year {
             Some(year) => in_year(year)?,
@@ -240,16 +322,27 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
                 // The log's local time can be ahead of `now` because of its time zone.
                 let tomorrow = now + 86_400_000;
                 let year = DateTime::from_timestamp_millis(tomorrow)?.year();
-                (year - 4..=year).rev().filter_map(in_year).find(|ms| *ms <= tomorrow)?
+                (year - 4..=year)
+                    .rev()
+                    .filter_map(in_year)
+                    .find(|ms| *ms <= tomorrow)?
             }
         };
         let zone = zone.and_then(|(minutes, _)| minutes);
-        Some((Time { ms: ms - i64::from(zone.unwrap_or(0)) * 60_000, zone }, end))
+        Some((
+            Time {
+                ms: ms - i64::from(zone.unwrap_or(0)) * 60_000,
+                zone,
+            },
+            end,
+        ))
     })
 }
 
 fn ends_word(after: &[u8]) -> bool {
-    !after.first().is_some_and(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
+    !after
+        .first()
+        .is_some_and(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
 }
 
 /// Parses the time zone after a time of day. Returns the UTC offset in minutes (`None` if the zone is ambiguous) and
@@ -259,7 +352,12 @@ fn zone(text: &[u8]) -> Option<(Option<i16>, usize)> {
         return Some((Some(0), 1));
     }
     let space = usize::from(text.first() == Some(&b' '));
-    let end = space + text.iter().skip(space).take_while(|b| b.is_ascii_uppercase()).count();
+    let end = space
+        + text
+            .iter()
+            .skip(space)
+            .take_while(|b| b.is_ascii_uppercase())
+            .count();
     let (name, after) = (text.get(space..end)?, text.get(end..)?);
     if matches!(name, b"" | b"UTC" | b"GMT")
         && let Some((minutes, len)) = offset(after, name.is_empty() && space == 1)
@@ -321,7 +419,9 @@ fn offset(text: &[u8], after_space: bool) -> Option<(i16, usize)> {
 
 /// Returns the year, month and day if `text` ends with a date in one of the [`DATES`] formats.
 fn date(text: &[u8], format: &[u8]) -> Option<(Option<i32>, u32, u32)> {
-    let (is_anchored, format) = format.strip_prefix(b"^").map_or((false, format), |format| (true, format));
+    let (is_anchored, format) = format
+        .strip_prefix(b"^")
+        .map_or((false, format), |format| (true, format));
     let (before, text) = text.split_at_checked(text.len().checked_sub(format.len())?)?;
     if is_anchored && !matches!(before, [] | [b'[']) {
         return None;
@@ -365,8 +465,16 @@ mod tests {
         let want = 1_795_651_535_000; // 2026-11-26 00:05:35
         for (line, part, zone) in [
             ("2026-11-26T00:05:35.123Z x", 123, Some(0)),
-            ("2026-11-26T02:05:35.123456789+02:00 stderr F x", 123, Some(120)),
-            ("2026-11-26 00:05:35,123 [myid:1] - WARN  [main:Learner@1] - x", 123, None),
+            (
+                "2026-11-26T02:05:35.123456789+02:00 stderr F x",
+                123,
+                Some(120),
+            ),
+            (
+                "2026-11-26 00:05:35,123 [myid:1] - WARN  [main:Learner@1] - x",
+                123,
+                None,
+            ),
             ("[7] 2026/11/26 00:05:35.123 [ERR] x", 123, None),
             ("2026-11-25 19:05:35.120 EST [7] ERROR:  x", 120, Some(-300)),
             ("2026-11-26 01:05:35.120 CET [7] ERROR:  x", 120, Some(60)),
@@ -394,26 +502,56 @@ mod tests {
                 Some(0),
             ),
             ("{\"ts\":1795651535.5,\"msg\":\"x\"}", 500, Some(0)),
-            ("{\"__REALTIME_TIMESTAMP\" : \"1795651535123456\", \"MESSAGE\" : \"x\"}", 123, Some(0)),
+            (
+                "{\"__REALTIME_TIMESTAMP\" : \"1795651535123456\", \"MESSAGE\" : \"x\"}",
+                123,
+                Some(0),
+            ),
             ("Nov 26 00:05:35 host x[7]: y", 0, None),
             ("E1126 00:05:35.123456       7 x.go:1] y", 123, None),
-            ("127.0.0.1 - - [26/Nov/2026:00:05:35 +0000] \"GET / HTTP/1.1\" 502 0", 0, Some(0)),
-            ("[Thu Nov 26 00:05:35.123456 2026] [core:error] x", 123, None),
+            (
+                "127.0.0.1 - - [26/Nov/2026:00:05:35 +0000] \"GET / HTTP/1.1\" 502 0",
+                0,
+                Some(0),
+            ),
+            (
+                "[Thu Nov 26 00:05:35.123456 2026] [core:error] x",
+                123,
+                None,
+            ),
             ("Nov 26, 2026 12:05:35 AM java.util.logging x", 0, None),
             ("7:M 26 Nov 2026 00:05:35.123 # x", 123, None),
             ("26/11/26 00:05:35 INFO SparkContext: x", 0, None),
             ("1795651535.123 x", 123, Some(0)),
             ("level=error ts=2026-11-26T00:05:35.123Z x", 123, Some(0)),
             ("web_1  | 2026-11-26 00:05:35 x", 0, None),
-            ("api.log.1.2026-11-27_13:55:31 2026-11-26 00:05:35.008 x", 8, None),
+            (
+                "api.log.1.2026-11-27_13:55:31 2026-11-26 00:05:35.008 x",
+                8,
+                None,
+            ),
         ] {
-            assert_eq!(time(line.as_bytes(), NOW), Some(Time { ms: want + part, zone }), "{line}");
+            assert_eq!(
+                time(line.as_bytes(), NOW),
+                Some(Time {
+                    ms: want + part,
+                    zone
+                }),
+                "{line}"
+            );
         }
-        let shown = |line: &str| time(line.as_bytes(), NOW).expect("the line has a timestamp").to_string();
-        assert_eq!(shown("2026-11-26T00:05:35.123+02:00"), "2026-11-26 00:05:35");
+        let shown = |line: &str| {
+            time(line.as_bytes(), NOW)
+                .expect("the line has a timestamp")
+                .to_string()
+        };
+        assert_eq!(
+            shown("2026-11-26T00:05:35.123+02:00"),
+            "2026-11-26 00:05:35"
+        );
         assert_eq!(shown("00:05:35.123 [main] x"), "00:05:35");
-        let (time, end) =
-            find_timestamp(b"00:05:35.123 [main] x", NOW).expect("a time of day without a date is parsed");
+        let (time, end) = find_timestamp(b"00:05:35.123 [main] x", NOW)
+            .expect("a time of day without a date is parsed");
         assert_eq!((time.ms, end), (335_123, 12));
         for line in [
             "",
@@ -431,9 +569,11 @@ mod tests {
 
     #[test]
     fn the_separator_determines_the_order_of_day_and_month() {
-        for (line, date) in
-            [("03/04/2026", "2026-03-04"), ("3/4/2026", "2026-03-04"), ("03.04.2026", "2026-04-03")]
-        {
+        for (line, date) in [
+            ("03/04/2026", "2026-03-04"),
+            ("3/4/2026", "2026-03-04"),
+            ("03.04.2026", "2026-04-03"),
+        ] {
             let time = time(format!("{line} 00:05:35").as_bytes(), NOW).expect(line);
             assert_eq!(time.to_string(), format!("{date} 00:05:35"));
         }
@@ -445,11 +585,19 @@ mod tests {
             ("E (12345) wifi: x", 12_345, "00:00:12"),
             ("\x1b[0;31mE (12345) wifi: x", 12_345, "00:00:12"),
             ("W (00:00:12.345) wifi: x", 12_345, "00:00:12"),
-            ("[   12.345678] rtc: setting the clock to 2026-11-26T00:05:35 UTC", 12_345, "00:00:12"),
+            (
+                "[   12.345678] rtc: setting the clock to 2026-11-26T00:05:35 UTC",
+                12_345,
+                "00:00:12",
+            ),
             ("<3>[360000.000001] x", 360_000_000, "100:00:00"),
         ] {
             let time = time(line.as_bytes(), NOW).expect(line);
-            assert_eq!((time.ms, time.has_date(), time.to_string().as_str()), (ms, false, shown), "{line}");
+            assert_eq!(
+                (time.ms, time.has_date(), time.to_string().as_str()),
+                (ms, false, shown),
+                "{line}"
+            );
         }
     }
 
@@ -457,7 +605,9 @@ mod tests {
     fn a_missing_year_resolves_to_the_most_recent_date() {
         let year = |line: &[u8], now| {
             let ms = time(line, now).expect("the line has a timestamp").ms;
-            DateTime::from_timestamp_millis(ms).expect("the timestamp is in range").year()
+            DateTime::from_timestamp_millis(ms)
+                .expect("the timestamp is in range")
+                .year()
         };
         assert_eq!(year(b"Nov 30 23:59:59 host x", NOW), 2026);
         assert_eq!(year(b"Dec 31 23:59:59 host x", NOW), 2025);

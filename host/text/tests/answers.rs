@@ -6,15 +6,31 @@ use derrno_text::{Author, LineContext, Operation, Recogniser};
 
 fn answer(line: &str) -> (Option<Code>, LineContext, Answer) {
     let found = Recogniser::shared().recognise(line.as_bytes());
-    let best = found.first().unwrap_or_else(|| panic!("nothing found in: {line}"));
-    let (context, answer) = (LineContext::from_event(line.as_bytes(), best), best.answer(&found[1..], line));
-    assert_eq!(answer.write_in_doubt, best.write_in_doubt(line.as_bytes()), "{line}");
-    assert_eq!(answer.write_in_doubt, context.write_in_doubt(best.meaning), "{line}");
+    let best = found
+        .first()
+        .unwrap_or_else(|| panic!("nothing found in: {line}"));
+    let (context, answer) = (
+        LineContext::from_event(line.as_bytes(), best),
+        best.answer(&found[1..], line),
+    );
+    assert_eq!(
+        answer.write_in_doubt,
+        best.write_in_doubt(line.as_bytes()),
+        "{line}"
+    );
+    assert_eq!(
+        answer.write_in_doubt,
+        context.write_in_doubt(best.meaning),
+        "{line}"
+    );
     (best.code(), context, answer)
 }
 
 fn code(text: &str) -> Option<Code> {
-    Some(text.parse().unwrap_or_else(|error| panic!("{text}: {error}")))
+    Some(
+        text.parse()
+            .unwrap_or_else(|error| panic!("{text}: {error}")),
+    )
 }
 
 const LOSS: &str = "KeeperErrorCode = ConnectionLoss for /orders/delete";
@@ -61,7 +77,10 @@ fn no_write_is_mentioned_unless_the_line_shows_one() {
             Operation::Read,
             "WARN org.apache.fluss.client.lookup.LookupSender [] - Get error lookup response. Error: NOT_LEADER_OR_FOLLOWER",
         ),
-        (Operation::Connect, "Could not connect through proxy p:5070, status code 503"),
+        (
+            Operation::Connect,
+            "Could not connect through proxy p:5070, status code 503",
+        ),
         (
             Operation::Connect,
             "Session 0x0 for server null, unexpected error, closing socket connection and attempting reconnect",
@@ -70,14 +89,29 @@ fn no_write_is_mentioned_unless_the_line_shows_one() {
             Operation::Unknown,
             "org.apache.fluss.exception.TimeoutException: a\n\tat org.apache.fluss.client.metadata.MetadataUpdater.checkAndUpdatePartitionMetadata(MetadataUpdater.java:192)",
         ),
-        (Operation::Unknown, "write tcp 10.0.0.1:1->10.0.0.2:443: write: broken pipe"),
-        (Operation::Unknown, &format!("Error creating bean with name 'a': {LOSS}")),
-        (Operation::Unknown, "POST /orders failed: HTTP/1.1 404 Not Found"),
-        (Operation::Unknown, "chdir(/a) failed: No such file or directory"),
+        (
+            Operation::Unknown,
+            "write tcp 10.0.0.1:1->10.0.0.2:443: write: broken pipe",
+        ),
+        (
+            Operation::Unknown,
+            &format!("Error creating bean with name 'a': {LOSS}"),
+        ),
+        (
+            Operation::Unknown,
+            "POST /orders failed: HTTP/1.1 404 Not Found",
+        ),
+        (
+            Operation::Unknown,
+            "chdir(/a) failed: No such file or directory",
+        ),
     ] {
         let (_, context, answer) = answer(line);
         assert_eq!(context.operation, operation, "{line}");
-        assert!(!answer.write_in_doubt && !answer.to_string().contains("write"), "{line}: {answer}");
+        assert!(
+            !answer.write_in_doubt && !answer.to_string().contains("write"),
+            "{line}: {answer}"
+        );
     }
 }
 
@@ -112,7 +146,9 @@ fn server_logs_get_no_client_advice() {
 fn a_cause_is_certain_only_if_the_line_proves_it() {
     let proven = answer("java.io.IOException: Packet len10350856 is out of range!").2;
     assert!(
-        proven.cause.is_some_and(|cause| cause.source.starts_with("https://"))
+        proven
+            .cause
+            .is_some_and(|cause| cause.source.starts_with("https://"))
             && proven.candidates.is_empty()
     );
     for line in [
@@ -122,33 +158,52 @@ fn a_cause_is_certain_only_if_the_line_proves_it() {
         "mbedtls_ssl_write returns: error: [write():211]: (0XFFFFFFB2) UNKNOWN ERROR CODE (004E)",
     ] {
         let answer = answer(line).2;
-        assert!(answer.cause.is_none() && (1..=3).contains(&answer.candidates.len()), "{line}: {answer:?}");
+        assert!(
+            answer.cause.is_none() && (1..=3).contains(&answer.candidates.len()),
+            "{line}: {answer:?}"
+        );
     }
 }
 
 #[test]
 fn a_failure_of_the_socket_below_tls_has_several_candidate_causes() {
-    assert!(answer("mbedtls_ssl_write returned -0x4e").2.candidates.len() > 1);
+    assert!(
+        answer("mbedtls_ssl_write returned -0x4e")
+            .2
+            .candidates
+            .len()
+            > 1
+    );
 }
 
 #[test]
 fn a_conclusive_match_outranks_a_longer_pattern() {
-    let broad =
-        "http2: server sent GOAWAY and closed the connection; LastStreamID=1, ErrCode=ENHANCE_YOUR_CALM";
+    let broad = "http2: server sent GOAWAY and closed the connection; LastStreamID=1, ErrCode=ENHANCE_YOUR_CALM";
     let line = format!(r#"{broad}, debug="too_many_pings""#);
     let (code, _, answer) = answer(&line);
-    let expected = derrno_codes::cause_in(&code.and_then(Code::row).expect("a row"), "too_many_pings");
-    let best = answer.cause.as_ref().or(answer.candidates.first()).expect("a cause");
+    let expected =
+        derrno_codes::cause_in(&code.and_then(Code::row).expect("a row"), "too_many_pings");
+    let best = answer
+        .cause
+        .as_ref()
+        .or(answer.candidates.first())
+        .expect("a cause");
     assert_eq!(Some(&*best.summary), expected.map(|cause| cause.summary));
 }
 
 #[test]
 fn the_platform_determines_numbering_and_advice() {
-    assert_eq!(answer("E (412) sdmmc_cmd: sdmmc_card_init: send_scr returned 0x109").0, code("esp:0x109"));
+    assert_eq!(
+        answer("E (412) sdmmc_cmd: sdmmc_card_init: send_scr returned 0x109").0,
+        code("esp:0x109")
+    );
     let (found, _, esp) = answer("E (9120) example: Socket failed: errno 113");
     assert_eq!(found, code("errno:ECONNABORTED"));
     assert!(!esp.note.is_empty());
-    assert_eq!(answer("FAILURE (9120) example: Socket failed: errno 113").0, code("errno:EHOSTUNREACH"));
+    assert_eq!(
+        answer("FAILURE (9120) example: Socket failed: errno 113").0,
+        code("errno:EHOSTUNREACH")
+    );
     let zephyr = answer("[00:00:02.114,000] <err> llext: Failed to copy regions, ret -12").2;
     let linux = answer("mmap: cannot allocate memory").2;
     assert!(zephyr.candidates.is_empty() && !linux.candidates.is_empty());
@@ -165,10 +220,14 @@ fn an_equivalent_code_from_another_library_gets_a_note() {
 
 #[test]
 fn fields_that_a_remote_party_controls_yield_no_finding() {
-    let access =
-        r#"10.0.0.1 - USER [10/Oct/2026:13:55:36 +0000] "GET /PATH HTTP/1.1" 200 7 "REFERER" "AGENT""#;
-    let mut templates = ["USER", "PATH", "REFERER", "AGENT"].map(|field| access.replace(field, "@")).to_vec();
-    templates.push(format!(r#"{{"log":"{}\n"}}"#, access.replace("AGENT", "@").replace('"', "\\\"")));
+    let access = r#"10.0.0.1 - USER [10/Oct/2026:13:55:36 +0000] "GET /PATH HTTP/1.1" 200 7 "REFERER" "AGENT""#;
+    let mut templates = ["USER", "PATH", "REFERER", "AGENT"]
+        .map(|field| access.replace(field, "@"))
+        .to_vec();
+    templates.push(format!(
+        r#"{{"log":"{}\n"}}"#,
+        access.replace("AGENT", "@").replace('"', "\\\"")
+    ));
     templates.extend(
         [
             r#"10.0.0.1 - - [10/Oct/2026:13:55:36 +0000] "@" 200 7"#,
@@ -186,13 +245,30 @@ fn fields_that_a_remote_party_controls_yield_no_finding() {
         ]
         .map(str::to_owned),
     );
-    for injected in ["SQLITE_CORRUPT", "sqlite: database disk image is malformed", LOSS] {
-        for line in templates.iter().map(|template| template.replace('@', injected)) {
-            assert_eq!(Recogniser::shared().recognise(line.as_bytes()), [], "{line}");
+    for injected in [
+        "SQLITE_CORRUPT",
+        "sqlite: database disk image is malformed",
+        LOSS,
+    ] {
+        for line in templates
+            .iter()
+            .map(|template| template.replace('@', injected))
+        {
+            assert_eq!(
+                Recogniser::shared().recognise(line.as_bytes()),
+                [],
+                "{line}"
+            );
         }
     }
-    assert_eq!(derrno_text::guess(access.replace("AGENT", "no such host").as_bytes()), None);
-    assert_eq!(Recogniser::shared().recognise(b"fetched https://a.test/SQLITE_CORRUPT?b=1"), []);
+    assert_eq!(
+        derrno_text::guess(access.replace("AGENT", "no such host").as_bytes()),
+        None
+    );
+    assert_eq!(
+        Recogniser::shared().recognise(b"fetched https://a.test/SQLITE_CORRUPT?b=1"),
+        []
+    );
 }
 
 #[test]
@@ -204,7 +280,10 @@ fn errors_next_to_untrusted_fields_are_still_found() {
         ),
         ("sqlite:11", "failed to create user: SQLITE_CORRUPT"),
         ("sqlite:11", r#"user=bob path="/a" error="SQLITE_CORRUPT""#),
-        ("sqlstate:28P01", r#"FATAL:  password authentication failed for user "SQLITE_CORRUPT""#),
+        (
+            "sqlstate:28P01",
+            r#"FATAL:  password authentication failed for user "SQLITE_CORRUPT""#,
+        ),
     ] {
         assert_eq!(answer(line).0, code(expected), "{line}");
     }
@@ -231,20 +310,34 @@ fn the_standard_error_message_does_not_match_a_cause() {
         r#"ERROR:  relation "orders" already exists"#,
     ] {
         let answer = answer(line).2;
-        assert!(answer.cause.is_none() && answer.candidates.iter().all(|cause| !cause.matched), "{line}");
+        assert!(
+            answer.cause.is_none() && answer.candidates.iter().all(|cause| !cause.matched),
+            "{line}"
+        );
     }
-    assert_eq!(answer("failed to ensure schema: locking protocol").2.candidates, []);
+    assert_eq!(
+        answer("failed to ensure schema: locking protocol")
+            .2
+            .candidates,
+        []
+    );
 }
 
 #[test]
 fn the_setting_in_the_line_identifies_the_exceeded_limit() {
     let class = "org.apache.kafka.common.errors.RecordTooLargeException";
-    for limit in ["the maximum request size you have configured with", "1048576, which is the value of"] {
+    for limit in [
+        "the maximum request size you have configured with",
+        "1048576, which is the value of",
+    ] {
         let line = format!(
             "{class}: The message is 4794004 bytes when serialized which is larger than {limit} the max.request.size configuration."
         );
         assert!(
-            answer(&line).2.cause.is_some_and(|cause| cause.summary.contains("max.request.size")),
+            answer(&line)
+                .2
+                .cause
+                .is_some_and(|cause| cause.summary.contains("max.request.size")),
             "{line}"
         );
     }
@@ -257,10 +350,16 @@ fn the_setting_in_the_line_identifies_the_exceeded_limit() {
 #[test]
 fn platform_specific_causes_require_evidence_of_the_platform() {
     assert_eq!(
-        answer("shmget(key=5432001, size=415776768, 03600) failed: Invalid argument").2.candidates,
+        answer("shmget(key=5432001, size=415776768, 03600) failed: Invalid argument")
+            .2
+            .candidates,
         []
     );
-    for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
+    for row in Domain::ALL
+        .iter()
+        .filter_map(|domain| domain.table())
+        .flat_map(|table| table.rows())
+    {
         for cause in Answer::for_code(row.code()).candidates {
             let platforms = ["Windows:", "ESP-IDF:", "MicroPython:", "Zephyr:"];
             assert!(
@@ -276,10 +375,18 @@ fn platform_specific_causes_require_evidence_of_the_platform() {
 fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
     let has = |line: &str, label: &str| {
         let answer = answer(line).2;
-        answer.cause.iter().chain(&answer.candidates).any(|cause| cause.summary.starts_with(label))
+        answer
+            .cause
+            .iter()
+            .chain(&answer.candidates)
+            .any(|cause| cause.summary.starts_with(label))
     };
     for (label, own, foreign) in [
-        ("Linux:", "open /data/a: operation not permitted", "open /Users/ann/a: operation not permitted"),
+        (
+            "Linux:",
+            "open /data/a: operation not permitted",
+            "open /Users/ann/a: operation not permitted",
+        ),
         (
             "Linux:",
             "ENOSPC: no space left on device, watch '/a'",
@@ -290,7 +397,11 @@ fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
             "EPERM: operation not permitted, chmod '/Users/a'",
             r"EPERM: operation not permitted, chmod 'C:\a'",
         ),
-        ("Docker:", "curl: (6) Could not resolve host: db", r"C:\> curl: (6) Could not resolve host: db"),
+        (
+            "Docker:",
+            "curl: (6) Could not resolve host: db",
+            r"C:\> curl: (6) Could not resolve host: db",
+        ),
         (
             "Docker:",
             "gaierror: [Errno -2] Name or service not known",
@@ -305,10 +416,18 @@ fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
         assert!(has(own, label), "{own}");
         assert!(!has(foreign, label), "{foreign}");
     }
-    for row in Domain::ALL.iter().filter_map(|domain| domain.table()).flat_map(|table| table.rows()) {
+    for row in Domain::ALL
+        .iter()
+        .filter_map(|domain| domain.table())
+        .flat_map(|table| table.rows())
+    {
         for cause in derrno_codes::causes(&row) {
-            let label = cause.summary.split_once(": ").map_or("", |(label, _)| label);
-            let is_platform = label == "Docker" || Platform::ALL.iter().any(|one| one.name() == label);
+            let label = cause
+                .summary
+                .split_once(": ")
+                .map_or("", |(label, _)| label);
+            let is_platform =
+                label == "Docker" || Platform::ALL.iter().any(|one| one.name() == label);
             assert_eq!(cause.platform.is_some(), is_platform, "{}", cause.summary);
         }
     }
@@ -316,16 +435,31 @@ fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
 
 #[test]
 fn a_platforms_cause_is_certain_only_if_the_line_shows_the_platform() {
-    assert_eq!(answer("ENOSPC: no space left on device, watch '/a'").2.cause, None);
-    assert!(answer("inotify_add_watch /a: no space left on device").2.cause.is_some());
+    assert_eq!(
+        answer("ENOSPC: no space left on device, watch '/a'")
+            .2
+            .cause,
+        None
+    );
+    assert!(
+        answer("inotify_add_watch /a: no space left on device")
+            .2
+            .cause
+            .is_some()
+    );
 }
 
 #[test]
 fn a_guess_uses_the_codes_of_the_mentioned_tls_library() {
-    assert_eq!(answer("0x2700 - X509 - Certificate verification failed").0, code("mbedtls:-9984"));
+    assert_eq!(
+        answer("0x2700 - X509 - Certificate verification failed").0,
+        code("mbedtls:-9984")
+    );
     let guess = |library| {
         let line = format!("{library} could not validate the certificate");
-        derrno_text::guess(line.as_bytes()).and_then(|finding| finding.code()).map(Code::domain)
+        derrno_text::guess(line.as_bytes())
+            .and_then(|finding| finding.code())
+            .map(Code::domain)
     };
     assert_eq!(guess("OpenSSL"), Some(Domain::X509));
     assert_eq!(guess("mbedTLS"), Some(Domain::MBEDTLS));
@@ -337,19 +471,30 @@ fn a_failure_to_load_the_database_is_not_a_lost_connection() {
     let line = "FATAL [main:QuorumPeer@400] - Unable to load database on disk \n\
                 Caused by: java.io.IOException: Unreasonable length = 6559049";
     let found = Recogniser::shared().recognise(line.as_bytes());
-    assert_eq!(found.iter().map(derrno_text::Finding::code).collect::<Vec<_>>(), [code("zookeeper:-3")]);
+    assert_eq!(
+        found
+            .iter()
+            .map(derrno_text::Finding::code)
+            .collect::<Vec<_>>(),
+        [code("zookeeper:-3")]
+    );
 }
 
 #[test]
 fn errors_that_servers_also_log_do_not_imply_a_write() {
-    let sequence =
-        "org.apache.fluss.exception.OutOfOrderSequenceException: Out of order batch sequence for writer 3";
+    let sequence = "org.apache.fluss.exception.OutOfOrderSequenceException: Out of order batch sequence for writer 3";
     assert!(!answer(sequence).2.write_in_doubt);
-    assert!(answer(&format!("failed to write the batch: {sequence}")).2.write_in_doubt);
+    assert!(
+        answer(&format!("failed to write the batch: {sequence}"))
+            .2
+            .write_in_doubt
+    );
     let fenced = Answer::for_code(code("fluss:24").expect("a code"));
     assert!(!fenced.write_in_doubt && fenced.write.is_empty());
     assert_eq!(
-        answer("update failed: org.apache.fluss.exception.FencedLeaderEpochException: a").1.author,
+        answer("update failed: org.apache.fluss.exception.FencedLeaderEpochException: a")
+            .1
+            .author,
         Author::Server
     );
 }
@@ -358,21 +503,45 @@ fn errors_that_servers_also_log_do_not_imply_a_write() {
 fn a_json_envelope_does_not_affect_author_or_operation() {
     let error = "FATAL:  terminating connection due to administrator command";
     for prefix in ["[20]: [3-1] db=a,user=b", "2026-11-26 09:00:00 UTC [7]"] {
-        let line = format!(r#"{{"insertId":"{}","textPayload":"{prefix} {error}"}}"#, "a".repeat(400));
+        let line = format!(
+            r#"{{"insertId":"{}","textPayload":"{prefix} {error}"}}"#,
+            "a".repeat(400)
+        );
         assert_eq!(
             answer(&line).1,
-            LineContext { author: Author::Server, operation: Operation::Unknown },
+            LineContext {
+                author: Author::Server,
+                operation: Operation::Unknown
+            },
             "{line}"
         );
     }
-    assert!(answer(&format!(r#"{{"insertId":"a","msg":"insert failed: {error}"}}"#)).2.write_in_doubt);
+    assert!(
+        answer(&format!(
+            r#"{{"insertId":"a","msg":"insert failed: {error}"}}"#
+        ))
+        .2
+        .write_in_doubt
+    );
 }
 
 #[test]
 fn a_missing_file_gets_no_note_about_a_retried_delete() {
     let open_advice = Answer::for_code(code("errno:2@4").expect("a code")).then;
-    assert_ne!(Answer::for_code(code("errno:2").expect("a code")).then, open_advice);
-    for call in ["chdir(/a) failed", "stat /a", "access /a", "failed to read a list: open /a"] {
-        assert_eq!(answer(&format!("{call}: No such file or directory")).2.then, open_advice, "{call}");
+    assert_ne!(
+        Answer::for_code(code("errno:2").expect("a code")).then,
+        open_advice
+    );
+    for call in [
+        "chdir(/a) failed",
+        "stat /a",
+        "access /a",
+        "failed to read a list: open /a",
+    ] {
+        assert_eq!(
+            answer(&format!("{call}: No such file or directory")).2.then,
+            open_advice,
+            "{call}"
+        );
     }
 }

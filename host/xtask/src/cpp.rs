@@ -14,7 +14,13 @@ pub(crate) fn generate() -> String {
     let mut text = TEMPLATE.to_owned();
     macro_rules! list {
         ($place:literal, $all:expr) => {
-            let escape = |name| if name == "continue" { "continue_" } else { name }; // a C++ keyword
+            let escape = |name| {
+                if name == "continue" {
+                    "continue_"
+                } else {
+                    name
+                }
+            }; // a C++ keyword
             let items = $all.map(|item| format!("{} = {}", escape(item.name()), item.number()));
             text = text.replace($place, &lines(items));
         };

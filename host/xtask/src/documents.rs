@@ -21,7 +21,11 @@ pub(crate) fn files(all: &[Definition]) -> Vec<(&'static str, String)> {
         ("docs/DOMAINS.md", "domains", domains(all)),
         ("docs/DOMAINS.md", "notes", notes(all)),
         ("docs/EVIDENCE.md", "evidence", evidence(all)),
-        ("docs/PYTHON.md", "kazoo", format!("```py\n{}```\n", read("examples/kazoo_retry.py"))),
+        (
+            "docs/PYTHON.md",
+            "kazoo",
+            format!("```py\n{}```\n", read("examples/kazoo_retry.py")),
+        ),
         ("docs/TAXONOMY.md", "kinds", kinds()),
         ("tests/README.md", "live", live(all)),
     ] {
@@ -37,9 +41,12 @@ pub(crate) fn files(all: &[Definition]) -> Vec<(&'static str, String)> {
 /// Returns the document with the table between the named markers replaced.
 fn with_block(path: &str, text: &str, name: &str, table: &str) -> String {
     let (open, close) = (format!("<!-- {name} -->\n"), format!("<!-- /{name} -->"));
-    let (before, rest) =
-        text.split_once(&open).unwrap_or_else(|| panic!("{path} has no start marker for {name}"));
-    let (_, after) = rest.split_once(&close).unwrap_or_else(|| panic!("{path} has no end marker for {name}"));
+    let (before, rest) = text
+        .split_once(&open)
+        .unwrap_or_else(|| panic!("{path} has no start marker for {name}"));
+    let (_, after) = rest
+        .split_once(&close)
+        .unwrap_or_else(|| panic!("{path} has no end marker for {name}"));
     format!("{before}{open}{table}{close}{after}")
 }
 
@@ -49,14 +56,26 @@ fn systems(all: &[Definition]) -> String {
     for domain in all {
         *systems.entry(domain.system).or_default() += counts(domain).0;
     }
-    let systems: Vec<String> = systems.iter().map(|(system, codes)| format!("`{system}` {codes}")).collect();
-    systems.chunks(7).map(|line| line.join(" · ")).collect::<Vec<_>>().join(" ·\n") + "\n"
+    let systems: Vec<String> = systems
+        .iter()
+        .map(|(system, codes)| format!("`{system}` {codes}"))
+        .collect();
+    systems
+        .chunks(7)
+        .map(|line| line.join(" · "))
+        .collect::<Vec<_>>()
+        .join(" ·\n")
+        + "\n"
 }
 
 /// Returns the number of codes and the number of variants in a domain.
 fn counts(domain: &Definition) -> (usize, usize) {
     let rows = &domain.rows;
-    let codes = rows.iter().map(|row| row.native).collect::<BTreeSet<_>>().len();
+    let codes = rows
+        .iter()
+        .map(|row| row.native)
+        .collect::<BTreeSet<_>>()
+        .len();
     (codes, rows.len() - codes)
 }
 
@@ -77,7 +96,11 @@ fn domains(all: &[Definition]) -> String {
 fn notes(all: &[Definition]) -> String {
     let mut text = String::from("| code | note |\n| --- | --- |\n");
     for domain in all {
-        for row in domain.rows.iter().filter(|row| !row.details.note.is_empty()) {
+        for row in domain
+            .rows
+            .iter()
+            .filter(|row| !row.details.note.is_empty())
+        {
             text += &format!("| {} | {} |\n", code(domain, row), row.details.note);
         }
     }
@@ -87,11 +110,16 @@ fn notes(all: &[Definition]) -> String {
 /// Formats a code in the same way as `derrno::Code`, whose `Display` implementation cannot be used here because it
 /// needs the compiled tables.
 fn code(domain: &Definition, row: &RowDecl) -> String {
-    let context = if row.context == 0 { String::new() } else { format!("@{}", row.context) };
+    let context = if row.context == 0 {
+        String::new()
+    } else {
+        format!("@{}", row.context)
+    };
     let characters =
         derrno::packed_sqlstate::unpack(row.native).filter(|_| domain.space == Space::Characters);
-    let native =
-        characters.map_or(row.native.to_string(), |text| String::from_utf8_lossy(&text).into_owned());
+    let native = characters.map_or(row.native.to_string(), |text| {
+        String::from_utf8_lossy(&text).into_owned()
+    });
     match domain.space {
         Space::Names => format!("{}:{}{context}", domain.name, row.name),
         _ => format!("{}:{native}{context} {}", domain.name, row.name),
@@ -126,9 +154,16 @@ fn subdirectories(directory: &Path) -> BTreeMap<String, PathBuf> {
         .into_iter()
         .flatten()
         .map(|entry| entry.expect("the directory can be read").path());
-    let name =
-        |path: &Path| path.file_name().expect("the path has a file name").to_string_lossy().into_owned();
-    paths.filter(|path| path.is_dir()).map(|path| (name(&path), path)).collect()
+    let name = |path: &Path| {
+        path.file_name()
+            .expect("the path has a file name")
+            .to_string_lossy()
+            .into_owned()
+    };
+    paths
+        .filter(|path| path.is_dir())
+        .map(|path| (name(&path), path))
+        .collect()
 }
 
 /// The module list of a test suite: one module for each `systems/<system>/<suite>/mod.rs`.
@@ -136,7 +171,8 @@ fn modules(suite: &str) -> String {
     let mut text = String::from("// Generated by `cargo xtask generate`. Do not edit.\n\n");
     for (system, directory) in subdirectories(&root("systems")) {
         if directory.join(suite).join("mod.rs").exists() {
-            text += &format!("#[path = \"../../systems/{system}/{suite}/mod.rs\"]\nmod {system};\n");
+            text +=
+                &format!("#[path = \"../../systems/{system}/{suite}/mod.rs\"]\nmod {system};\n");
         }
     }
     text
@@ -159,11 +195,18 @@ fn scenarios() -> BTreeMap<String, PathBuf> {
 fn peer(scenario: &Path) -> String {
     let mut text = std::fs::read_to_string(scenario.join("mod.rs")).unwrap_or_default();
     if text.is_empty() {
-        let program = texts(scenario).first().map(|path| path.with_extension("py"));
-        text = program.and_then(|path| std::fs::read_to_string(path).ok()).unwrap_or_default();
+        let program = texts(scenario)
+            .first()
+            .map(|path| path.with_extension("py"));
+        text = program
+            .and_then(|path| std::fs::read_to_string(path).ok())
+            .unwrap_or_default();
     }
     let line = text.lines().next().unwrap_or_default();
-    line.trim_start_matches("//! ").trim_start_matches("\"\"\"").trim_end_matches('.').to_owned()
+    line.trim_start_matches("//! ")
+        .trim_start_matches("\"\"\"")
+        .trim_end_matches('.')
+        .to_owned()
 }
 
 /// The outcomes observed for one code by reading back the write.
@@ -181,10 +224,19 @@ fn observations(scenario: &Path) -> Vec<(String, Observation)> {
         if what != "effect" {
             continue;
         }
-        let at = observations.iter().position(|(known, _)| *known == code).unwrap_or_else(|| {
-            observations.push((code.clone(), Observation { says, ..Observation::default() }));
-            observations.len() - 1
-        });
+        let at = observations
+            .iter()
+            .position(|(known, _)| *known == code)
+            .unwrap_or_else(|| {
+                observations.push((
+                    code.clone(),
+                    Observation {
+                        says,
+                        ..Observation::default()
+                    },
+                ));
+                observations.len() - 1
+            });
         match outcome.as_str() {
             "seen applied" => observations[at].1.applied = true,
             "seen not applied" | "never seen applied" => observations[at].1.not_applied = true,
@@ -201,19 +253,27 @@ pub(crate) fn read_back(system: &Path) -> Vec<String> {
         return Vec::new();
     }
     let scenarios = subdirectories(&live).into_values().chain([live.clone()]);
-    scenarios.flat_map(|scenario| observations(&scenario)).map(|(code, _)| code).collect()
+    scenarios
+        .flat_map(|scenario| observations(&scenario))
+        .map(|(code, _)| code)
+        .collect()
 }
 
 /// Counts each system's `not_applied` rows by evidence level.
 fn evidence(all: &[Definition]) -> String {
     let mut systems: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
     for domain in all {
-        for row in domain.rows.iter().filter(|row| row.verdict.effect() == Effect::NOT_APPLIED) {
+        for row in domain
+            .rows
+            .iter()
+            .filter(|row| row.verdict.effect() == Effect::NOT_APPLIED)
+        {
             systems.entry(domain.system).or_default()[row.details.evidence as usize] += 1;
         }
     }
     let total = [0, 1, 2].map(|level| systems.values().map(|counts| counts[level]).sum());
-    let mut text = String::from("| system | inferred | reviewed | tested |\n| --- | --- | --- | --- |\n");
+    let mut text =
+        String::from("| system | inferred | reviewed | tested |\n| --- | --- | --- | --- |\n");
     for (system, [inferred, reviewed, tested]) in systems.into_iter().chain([("all", total)]) {
         text += &format!("| {system} | {inferred} | {reviewed} | {tested} |\n");
     }
@@ -222,8 +282,11 @@ fn evidence(all: &[Definition]) -> String {
 
 /// Returns the files that hold the expected output of a scenario's programs.
 fn texts(directory: &Path) -> Vec<PathBuf> {
-    let files = std::fs::read_dir(directory).unwrap_or_else(|e| panic!("{}: {e}", directory.display()));
-    let mut texts: Vec<_> = files.map(|file| file.expect("the directory can be read").path()).collect();
+    let files =
+        std::fs::read_dir(directory).unwrap_or_else(|e| panic!("{}: {e}", directory.display()));
+    let mut texts: Vec<_> = files
+        .map(|file| file.expect("the directory can be read").path())
+        .collect();
     texts.retain(|path| path.extension().is_some_and(|ending| ending == "txt"));
     texts.sort();
     texts
@@ -233,7 +296,10 @@ fn texts(directory: &Path) -> Vec<PathBuf> {
 fn lines(scenario: &Path) -> Vec<[String; 4]> {
     let mut all = Vec::new();
     for path in texts(scenario) {
-        for line in std::fs::read_to_string(&path).expect("the file can be read").lines() {
+        for line in std::fs::read_to_string(&path)
+            .expect("the file can be read")
+            .lines()
+        {
             let mut parts: Vec<String> = line.rsplitn(4, " | ").map(str::to_owned).collect();
             parts.reverse();
             all.extend(<[String; 4]>::try_from(parts));
@@ -268,7 +334,10 @@ fn live(all: &[Definition]) -> String {
         }
         let observations = observations(scenario);
         let count = |fits: &dyn Fn(&Observation) -> bool| {
-            observations.iter().filter(|(_, observation)| fits(observation)).count()
+            observations
+                .iter()
+                .filter(|(_, observation)| fits(observation))
+                .count()
         };
         text += &format!(
             "| {name} | {codes} | {} | {errors} | {} | {} | {} | {} |\n",
@@ -288,8 +357,15 @@ fn effects() -> String {
     let mut text = String::from(
         "# Effects verified by reading back\n\nGenerated by `cargo xtask generate` from the expected output of the scenarios in `systems/*/live/`.\n\n| code | derrno says | read back |\n| --- | --- | --- |\n",
     );
-    for (code, observation) in scenarios().values().flat_map(|scenario| observations(scenario)) {
-        let seen = match (observation.says.as_str(), observation.applied, observation.not_applied) {
+    for (code, observation) in scenarios()
+        .values()
+        .flat_map(|scenario| observations(scenario))
+    {
+        let seen = match (
+            observation.says.as_str(),
+            observation.applied,
+            observation.not_applied,
+        ) {
             ("not_applied", false, _) => "never seen applied",
             ("applied", true, false) => "seen applied",
             ("maybe_applied", true, true) => "seen both ways",
@@ -299,6 +375,9 @@ fn effects() -> String {
         };
         text += &format!("| {code} | {} | {seen} |\n", observation.says);
     }
-    assert!(text.matches("seen both ways").count() > 10, "too few live scenarios were found");
+    assert!(
+        text.matches("seen both ways").count() > 10,
+        "too few live scenarios were found"
+    );
     text
 }

@@ -19,8 +19,12 @@ use std::path::Path;
 use source::Problems;
 
 /// The directories that hold only generated files. The generator deletes any other file in them.
-const GENERATED: [&str; 4] =
-    ["core/src/generated", "host/codes/src/generated", "host/text/src/generated", "tests/generated"];
+const GENERATED: [&str; 4] = [
+    "core/src/generated",
+    "host/codes/src/generated",
+    "host/text/src/generated",
+    "tests/generated",
+];
 
 /// The contents of the generated files, keyed by repository path.
 pub struct Files(BTreeMap<String, String>);
@@ -44,7 +48,11 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
     }
     files.extend(header::files(&data.domains));
     files.insert(cpp::PATH.to_owned(), cpp::generate());
-    files.extend(documents::files(&data.domains).into_iter().map(|(path, text)| (path.to_owned(), text)));
+    files.extend(
+        documents::files(&data.domains)
+            .into_iter()
+            .map(|(path, text)| (path.to_owned(), text)),
+    );
     Ok(Files(files))
 }
 
@@ -53,12 +61,17 @@ impl Files {
     #[must_use]
     pub fn stale(&self, root: &Path) -> BTreeSet<String> {
         let existing = GENERATED.into_iter().flat_map(|directory| {
-            let entries = std::fs::read_dir(root.join(directory)).into_iter().flatten().flatten();
+            let entries = std::fs::read_dir(root.join(directory))
+                .into_iter()
+                .flatten()
+                .flatten();
             entries.map(move |entry| format!("{directory}/{}", entry.file_name().to_string_lossy()))
         });
         let paths = existing.chain(self.0.keys().cloned());
         paths
-            .filter(|path| std::fs::read_to_string(root.join(path)).ok().as_ref() != self.0.get(path))
+            .filter(|path| {
+                std::fs::read_to_string(root.join(path)).ok().as_ref() != self.0.get(path)
+            })
             .collect()
     }
 

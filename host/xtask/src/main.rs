@@ -24,7 +24,8 @@ fn main() -> ExitCode {
 }
 
 fn generate() -> Result<(), String> {
-    let files = xtask::generate(&root("")).map_err(|problems| format!("{problems}No file was changed."))?;
+    let files =
+        xtask::generate(&root("")).map_err(|problems| format!("{problems}No file was changed."))?;
     files.write(&root("")).map_err(|error| error.to_string())?;
     // Snapshots and the program output in the guides must come from the compiled tables, so they are written by the
     // tests that normally check them.
@@ -35,16 +36,23 @@ fn generate() -> Result<(), String> {
         .status();
     match status {
         Ok(status) if status.success() => Ok(()),
-        Ok(_) => Err("The tables were written, but the snapshots were not; see the errors above.".to_owned()),
+        Ok(_) => Err(
+            "The tables were written, but the snapshots were not; see the errors above.".to_owned(),
+        ),
         Err(error) => Err(format!("cannot run cargo: {error}")),
     }
 }
 
 fn check() -> Result<(), String> {
-    let stale = xtask::generate(&root("")).map_err(|problems| problems.to_string())?.stale(&root(""));
+    let stale = xtask::generate(&root(""))
+        .map_err(|problems| problems.to_string())?
+        .stale(&root(""));
     if stale.is_empty() {
         return Ok(());
     }
-    let lines: String = stale.iter().map(|path| format!("{path} is stale\n")).collect();
+    let lines: String = stale
+        .iter()
+        .map(|path| format!("{path} is stale\n"))
+        .collect();
     Err(lines + "Run `cargo xtask generate`.")
 }

@@ -49,15 +49,24 @@ struct Pattern {
 /// Validates these keys in every system, and records any problems.
 pub(crate) fn check(root: &Path, problems: &mut Problems) {
     let packages = Source::read(root, PACKAGES, problems).and_then(|source| source.toml(problems));
-    let Some(packages): Option<BTreeMap<String, IgnoredAny>> = packages else { return };
+    let Some(packages): Option<BTreeMap<String, IgnoredAny>> = packages else {
+        return;
+    };
     for system in systems(root) {
         for name in ["causes.toml", "notices.toml"] {
-            let Some(source) = Source::read(root, &format!("systems/{system}/{name}"), problems) else {
+            let Some(source) = Source::read(root, &format!("systems/{system}/{name}"), problems)
+            else {
                 continue;
             };
             let file: File = source.toml(problems).unwrap_or_default();
-            for entry in file.notice.iter().chain(file.group.iter().flat_map(|group| &group.cause)) {
-                check_entry(entry, &packages, |offset, message| source.report(offset, message, problems));
+            for entry in file
+                .notice
+                .iter()
+                .chain(file.group.iter().flat_map(|group| &group.cause))
+            {
+                check_entry(entry, &packages, |offset, message| {
+                    source.report(offset, message, problems)
+                });
             }
         }
     }
@@ -75,18 +84,28 @@ fn check_entry(
         Some(Names::Several(names)) => names.as_slice(),
     };
     if names.is_empty() && !entry.patterns.is_empty() {
-        report(offset, "`printed_by` is missing; name the package that prints the text".to_owned());
+        report(
+            offset,
+            "`printed_by` is missing; name the package that prints the text".to_owned(),
+        );
     }
     for name in names.iter().filter(|name| !packages.contains_key(*name)) {
-        report(offset, format!("unknown package `{name}`; add it to {PACKAGES}"));
+        report(
+            offset,
+            format!("unknown package `{name}`; add it to {PACKAGES}"),
+        );
     }
     for pattern in &entry.patterns {
         let Pattern { example, fragments } = pattern.get_ref();
-        for fragment in fragments.iter().filter(|text| !example.to_lowercase().contains(&text.to_lowercase()))
+        for fragment in fragments
+            .iter()
+            .filter(|text| !example.to_lowercase().contains(&text.to_lowercase()))
         {
             report(
                 pattern.span().start,
-                format!("the example lacks the fragment `{fragment}`; fix the fragment or the example"),
+                format!(
+                    "the example lacks the fragment `{fragment}`; fix the fragment or the example"
+                ),
             );
         }
     }

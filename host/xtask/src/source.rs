@@ -29,7 +29,9 @@ impl Display for Problems {
         let mut sorted: Vec<_> = self.0.iter().collect();
         sorted.sort();
         sorted.dedup();
-        sorted.iter().try_for_each(|(path, line, message)| writeln!(f, "{path}:{line}: {message}"))
+        sorted
+            .iter()
+            .try_for_each(|(path, line, message)| writeln!(f, "{path}:{line}: {message}"))
     }
 }
 
@@ -46,7 +48,10 @@ impl Source {
     /// error and returns `None`.
     pub fn read(root: &Path, path: &str, problems: &mut Problems) -> Option<Source> {
         match std::fs::read_to_string(root.join(path)) {
-            Ok(text) => Some(Source { path: path.to_owned(), text }),
+            Ok(text) => Some(Source {
+                path: path.to_owned(),
+                text,
+            }),
             Err(error) if error.kind() == ErrorKind::NotFound => None,
             Err(error) => {
                 problems.add(path, 1, format!("cannot read the file: {error}"));
@@ -58,7 +63,12 @@ impl Source {
     /// Returns the 1-based line number for a byte offset, such as the start of a [`toml::Spanned`] value.
     #[must_use]
     pub fn line(&self, offset: usize) -> usize {
-        1 + self.text.bytes().take(offset).filter(|byte| *byte == b'\n').count()
+        1 + self
+            .text
+            .bytes()
+            .take(offset)
+            .filter(|byte| *byte == b'\n')
+            .count()
     }
 
     /// Records a problem at a byte offset in this file.
@@ -69,7 +79,11 @@ impl Source {
     /// Parses the file as TOML. On failure, records the error and returns `None`.
     pub fn toml<T: DeserializeOwned>(&self, problems: &mut Problems) -> Option<T> {
         let report = |error: toml::de::Error| {
-            self.report(error.span().map_or(0, |span| span.start), error.message(), problems);
+            self.report(
+                error.span().map_or(0, |span| span.start),
+                error.message(),
+                problems,
+            );
         };
         toml::from_str(&self.text).map_err(report).ok()
     }
@@ -78,10 +92,14 @@ impl Source {
 /// The names of the directories in `systems/`, sorted.
 #[must_use]
 pub fn systems(root: &Path) -> Vec<String> {
-    let entries = std::fs::read_dir(root.join("systems")).into_iter().flatten().flatten();
+    let entries = std::fs::read_dir(root.join("systems"))
+        .into_iter()
+        .flatten()
+        .flatten();
     let directories = entries.filter(|entry| entry.path().is_dir());
-    let mut names: Vec<_> =
-        directories.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+    let mut names: Vec<_> = directories
+        .map(|entry| entry.file_name().to_string_lossy().into_owned())
+        .collect();
     names.sort();
     names
 }

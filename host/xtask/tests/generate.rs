@@ -9,7 +9,10 @@ use xtask::source::root;
 fn no_committed_file_is_stale() {
     let files = xtask::generate(&root("")).unwrap_or_else(|problems| panic!("\n{problems}"));
     let stale = files.stale(&root(""));
-    assert!(stale.is_empty(), "{stale:#?} are stale; run `cargo xtask generate`");
+    assert!(
+        stale.is_empty(),
+        "{stale:#?} are stale; run `cargo xtask generate`"
+    );
 }
 
 /// Makes a copy of the data files in `systems/`.
@@ -49,13 +52,23 @@ fn documented(language: &str) -> String {
 #[test]
 fn the_two_documented_files_add_a_system() {
     let directory = copy_of_data("new-system");
-    add_valve(&directory, &[("codes.csv", &documented("csv")), ("system.toml", &documented("toml"))]);
+    add_valve(
+        &directory,
+        &[
+            ("codes.csv", &documented("csv")),
+            ("system.toml", &documented("toml")),
+        ],
+    );
     let orphan = directory.join("core/src/generated/removed_domain.rs");
     fs::create_dir_all(orphan.parent().unwrap()).unwrap();
     fs::write(&orphan, "").unwrap();
 
     let files = xtask::generate(&directory).unwrap_or_else(|problems| panic!("\n{problems}"));
-    assert!(files.stale(&directory).contains("core/src/generated/valve.rs"));
+    assert!(
+        files
+            .stale(&directory)
+            .contains("core/src/generated/valve.rs")
+    );
     files.write(&directory).unwrap();
     assert!(files.stale(&directory).is_empty() && !orphan.exists());
     for (path, text) in [
@@ -63,7 +76,12 @@ fn the_two_documented_files_add_a_system() {
         ("core/Cargo.toml", "\nvalve = []\n"),
         ("include/derrno/valve.h", "#define DERRNO_VALVE_STUCK 1"),
     ] {
-        assert!(fs::read_to_string(directory.join(path)).unwrap().contains(text), "{path} lacks {text}");
+        assert!(
+            fs::read_to_string(directory.join(path))
+                .unwrap()
+                .contains(text),
+            "{path} lacks {text}"
+        );
     }
 }
 
@@ -84,13 +102,22 @@ fn every_problem_is_reported_with_its_file_and_line() {
                   match = [{ pattern = \"old\", example = \"the valve is old and rusty\", fragments = [\"new\"] }]\n\
                   printed_by = [\"glibc\", \"no-such-package\"]\n";
     let texts = "domain,code,client,text\nvalve,STUCK@4,libvalve,stuck\n";
-    let files =
-        [("codes.csv", codes), ("system.toml", &system), ("causes.toml", causes), ("texts.csv", texts)];
+    let files = [
+        ("codes.csv", codes),
+        ("system.toml", &system),
+        ("causes.toml", causes),
+        ("texts.csv", texts),
+    ];
     add_valve(&directory, &files);
 
-    let report = xtask::generate(&directory).err().expect("the data is invalid").to_string();
-    let places: Vec<_> =
-        report.lines().filter_map(|line| line.strip_prefix("systems/valve/")?.split(": ").next()).collect();
+    let report = xtask::generate(&directory)
+        .err()
+        .expect("the data is invalid")
+        .to_string();
+    let places: Vec<_> = report
+        .lines()
+        .filter_map(|line| line.strip_prefix("systems/valve/")?.split(": ").next())
+        .collect();
     let rule = format!("system.toml:{}", documented("toml").lines().count() + 1);
     #[rustfmt::skip]
     let expected = [

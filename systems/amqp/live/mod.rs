@@ -26,17 +26,27 @@ fn scenario(mut client: Command) {
         command
     };
     // Otherwise the server would start epmd itself and leave it running.
-    let _names = Server::start(&mut at("usr/bin/epmd"), &home.join("names"), || is_listening(names));
+    let _names = Server::start(&mut at("usr/bin/epmd"), &home.join("names"), || {
+        is_listening(names)
+    });
     let mut server = at("usr/lib/rabbitmq/bin/rabbitmq-server");
     server.env("RUNNING_UNDER_SYSTEMD", "1"); // makes the script exec the server, so the PID stays the same
     server.env("RABBITMQ_NODENAME", format!("derrno-{port}@localhost"));
-    server.env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1").env("RABBITMQ_NODE_PORT", port.to_string());
-    server.env("RABBITMQ_DIST_PORT", peers.to_string()).env("RABBITMQ_LOGS", "-");
+    server
+        .env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1")
+        .env("RABBITMQ_NODE_PORT", port.to_string());
+    server
+        .env("RABBITMQ_DIST_PORT", peers.to_string())
+        .env("RABBITMQ_LOGS", "-");
     server.env("RABBITMQ_ENABLED_PLUGINS_FILE", home.join("plugins"));
-    server.env("RABBITMQ_MNESIA_BASE", &home).env("RABBITMQ_LOG_BASE", &home);
-    let limits =
-        "-rabbit max_message_size 1000 -rabbit consumer_timeout 1000 -rabbit channel_tick_interval 100";
+    server
+        .env("RABBITMQ_MNESIA_BASE", &home)
+        .env("RABBITMQ_LOG_BASE", &home);
+    let limits = "-rabbit max_message_size 1000 -rabbit consumer_timeout 1000 -rabbit channel_tick_interval 100";
     server.env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", limits);
     let server = Server::start(&mut server, &home.join("log"), || is_listening(port));
-    assert_output(client.args([port.to_string(), server.pid().to_string()]), "amqp/client.txt");
+    assert_output(
+        client.args([port.to_string(), server.pid().to_string()]),
+        "amqp/client.txt",
+    );
 }

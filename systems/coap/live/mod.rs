@@ -15,5 +15,8 @@ fn coap_errors_are_classified() {
     server.args(["-A", host, "-d", "1", "-p", &port.to_string()]);
     let ready = || TcpStream::connect((host, port)).is_ok(); // the server also listens on TCP
     let _server = Server::start(&mut server, &scratch("live-coap").join("log"), ready);
-    assert_output(Command::new(program("coap/client.c", &[])).arg(port.to_string()), "coap/client.txt");
+    assert_output(
+        Command::new(program("coap/client.c", &[])).arg(port.to_string()),
+        "coap/client.txt",
+    );
 }

@@ -22,9 +22,17 @@ fn coap() -> Compared {
     let codes = text.lines().filter_map(|line| {
         let (name, value) = line.trim().split_once('=')?;
         let (kind, value) = value.trim().split_once('(')?;
-        let name = name.trim().strip_prefix(kind).or(name.trim().strip_prefix("COAP_SIGNALING"))?;
+        let name = name
+            .trim()
+            .strip_prefix(kind)
+            .or(name.trim().strip_prefix("COAP_SIGNALING"))?;
         let number = value.split(')').next()?.parse().ok()?;
         Some(Fact::name(Domain::COAP, number, &format!("{kind}{name}")))
     });
-    Compared::new(Domain::COAP, "coap3/pdu.h", &version("libcoap3-dev"), &codes.collect::<Vec<_>>())
+    Compared::new(
+        Domain::COAP,
+        "coap3/pdu.h",
+        &version("libcoap3-dev"),
+        &codes.collect::<Vec<_>>(),
+    )
 }

@@ -17,8 +17,18 @@ fn matches_upstream() {
 
 /// Compares the enum in curl.h, excluding the legacy aliases.
 fn curl() -> Compared {
-    let text = header(&format!("{}-linux-gnu/curl/curl.h", std::env::consts::ARCH), "libcurl4-openssl-dev");
-    let codes = members(&text, "CURLE_OK").into_iter().filter(|(name, _)| name.starts_with("CURLE_"));
+    let text = header(
+        &format!("{}-linux-gnu/curl/curl.h", std::env::consts::ARCH),
+        "libcurl4-openssl-dev",
+    );
+    let codes = members(&text, "CURLE_OK")
+        .into_iter()
+        .filter(|(name, _)| name.starts_with("CURLE_"));
     let facts = codes.map(|(name, number)| Fact::name(Domain::CURL, number, &name));
-    Compared::new(Domain::CURL, "curl.h", &version("libcurl4-openssl-dev"), &facts.collect::<Vec<_>>())
+    Compared::new(
+        Domain::CURL,
+        "curl.h",
+        &version("libcurl4-openssl-dev"),
+        &facts.collect::<Vec<_>>(),
+    )
 }

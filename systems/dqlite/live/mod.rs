@@ -10,17 +10,24 @@ use std::process::Command;
 
 use derrno_tests::workspace::{scratch, stdout};
 
-use crate::harness::{Server, assert_output_for, free_port, is_listening, program, programs, script};
+use crate::harness::{
+    Server, assert_output_for, free_port, is_listening, program, programs, script,
+};
 use crate::once::once;
 
 fn pkg_config(options: &[&str]) -> String {
-    stdout(Command::new("pkg-config").args(options).arg("dqlite")).trim().to_owned()
+    stdout(Command::new("pkg-config").args(options).arg("dqlite"))
+        .trim()
+        .to_owned()
 }
 
 /// Calls `build` with the compiler flags that select libdqlite at both link time and run time.
 fn with_libdqlite<T>(build: impl FnOnce(&[&str]) -> T) -> T {
-    let flags =
-        format!("{} -Wl,-rpath,{}", pkg_config(&["--cflags", "--libs"]), pkg_config(&["--variable=libdir"]));
+    let flags = format!(
+        "{} -Wl,-rpath,{}",
+        pkg_config(&["--cflags", "--libs"]),
+        pkg_config(&["--variable=libdir"])
+    );
     build(&flags.split_whitespace().collect::<Vec<_>>())
 }
 
@@ -37,8 +44,15 @@ fn assert_output(command: &mut Command, expected: &str) {
 fn node(name: &str) -> (Server, u16) {
     let (directory, port) = (scratch(name), free_port());
     let mut command = Command::new(node_program());
-    command.args(["1", &format!("127.0.0.1:{port}")]).arg(directory.join("1"));
-    (Server::start(&mut command, &directory.join("1.log"), || is_listening(port)), port)
+    command
+        .args(["1", &format!("127.0.0.1:{port}")])
+        .arg(directory.join("1"));
+    (
+        Server::start(&mut command, &directory.join("1.log"), || {
+            is_listening(port)
+        }),
+        port,
+    )
 }
 
 /// Runs a scenario script that starts its own three-node cluster.
@@ -52,14 +66,19 @@ fn three(path: &str, name: &str) {
 #[test]
 fn single_node_errors_are_classified() {
     let (_node, port) = node("live-dqlite-single");
-    assert_output(script("dqlite/single.py").arg(port.to_string()), "dqlite/single.txt");
+    assert_output(
+        script("dqlite/single.py").arg(port.to_string()),
+        "dqlite/single.txt",
+    );
 }
 
 #[test]
 fn c_api_errors_are_classified() {
     for program in with_libdqlite(|flags| programs("dqlite/capi.c", "dqlite", flags)) {
         let mut calls = Command::new(program);
-        calls.arg(scratch("live-dqlite-capi")).arg(format!("127.0.0.1:{}", free_port()));
+        calls
+            .arg(scratch("live-dqlite-capi"))
+            .arg(format!("127.0.0.1:{}", free_port()));
         assert_output(&mut calls, "dqlite/capi.txt");
     }
 }
@@ -78,6 +97,13 @@ fn a_transaction_must_restart_from_begin_when_leadership_is_lost() {
 fn dqlite_on_three_nodes_inserts_once() {
     let ports = [(); 3].map(|()| free_port().to_string());
     let mut scenario = script("dqlite/once.py");
-    scenario.arg(node_program()).arg(scratch("live-once-dqlite")).args(ports);
-    once(&mut scenario, &program("dqlite/once.c", &[]), &["Rust", "C"]); // dqlitepy does not ship its native library
+    scenario
+        .arg(node_program())
+        .arg(scratch("live-once-dqlite"))
+        .args(ports);
+    once(
+        &mut scenario,
+        &program("dqlite/once.c", &[]),
+        &["Rust", "C"],
+    ); // dqlitepy does not ship its native library
 }

@@ -20,8 +20,14 @@ use crate::texts::texts_in;
 fn matches_upstream() {
     let compared = compare();
     let texts = [
-        texts_in(Client::STRERROR, &read_facts(&mut ask("errno", "errno"), "")),
-        texts_in(Client::GAI_STRERROR, &read_facts(&mut ask("errno", "gai"), "")),
+        texts_in(
+            Client::STRERROR,
+            &read_facts(&mut ask("errno", "errno"), ""),
+        ),
+        texts_in(
+            Client::GAI_STRERROR,
+            &read_facts(&mut ask("errno", "gai"), ""),
+        ),
         texts_in(Client::MUSL, &musl()),
     ]
     .concat();
@@ -53,11 +59,17 @@ fn compared(
             differences.insert([symbol.clone(), format!("{number} not {actual}")]);
         }
     }
-    for number in ours.into_iter().filter(|number| !theirs.values().any(|one| *one == i64::from(*number))) {
+    for number in ours
+        .into_iter()
+        .filter(|number| !theirs.values().any(|one| *one == i64::from(*number)))
+    {
         let actual = code(number).and_then(Code::name).unwrap_or("nothing");
         differences.insert([actual.to_owned(), "derrno only".to_owned()]);
     }
-    assert!(theirs.len() > 2, "{upstream} has too few codes for {domain}");
+    assert!(
+        theirs.len() > 2,
+        "{upstream} has too few codes for {domain}"
+    );
     let version = version.to_owned();
     Compared {
         domain,
@@ -77,7 +89,12 @@ fn libc(files: &[&str]) -> String {
         let path = source.join("src").join(file);
         std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
     };
-    files.iter().map(read).collect::<Vec<_>>().join("\n").replace("pub const ", "\npub const ")
+    files
+        .iter()
+        .map(read)
+        .collect::<Vec<_>>()
+        .join("\n")
+        .replace("pub const ", "\npub const ")
 }
 
 /// Compares the tables with the headers of every platform.
@@ -89,38 +106,73 @@ fn compare() -> Vec<Compared> {
         let text: Vec<_> = paths.iter().map(|path| header(path, package)).collect();
         (text.join("\n"), version(package))
     };
-    let mips = from_debian(&["/usr/mips-linux-gnu/include/asm/errno.h"], "linux-libc-dev-mips-cross");
+    let mips = from_debian(
+        &["/usr/mips-linux-gnu/include/asm/errno.h"],
+        "linux-libc-dev-mips-cross",
+    );
     // The architecture-specific headers include the generic ones, which are taken from this machine.
     let base = header("asm-generic/errno-base.h", "linux-libc-dev");
     let generic = base.clone() + "\n" + &header("asm-generic/errno.h", "linux-libc-dev");
-    let with = |front: &str, (text, version): (String, String)| (format!("{front}\n{text}"), version);
+    let with =
+        |front: &str, (text, version): (String, String)| (format!("{front}\n{text}"), version);
     // Drop the patch version, which changes with every security update.
-    let linux =
-        (generic.clone(), version("linux-libc-dev").splitn(3, '.').take(2).collect::<Vec<_>>().join("."));
+    let linux = (
+        generic.clone(),
+        version("linux-libc-dev")
+            .splitn(3, '.')
+            .take(2)
+            .collect::<Vec<_>>()
+            .join("."),
+    );
     let cross = |arch: &str, package: &str| {
-        from_debian(&[&format!("/usr/{arch}-linux-gnu/include/asm/errno.h")], package)
+        from_debian(
+            &[&format!("/usr/{arch}-linux-gnu/include/asm/errno.h")],
+            package,
+        )
     };
     let all: [(Platform, &'static str, (String, String)); 16] = [
         (Platform::LINUX, "errno.h of Linux", linux),
         (Platform::MIPS, "errno.h of MIPS", with(&base, mips)),
-        (Platform::SPARC, "errno.h of SPARC", with(&base, cross("sparc64", "linux-libc-dev-sparc64-cross"))),
-        (Platform::ALPHA, "errno.h of Alpha", with(&base, cross("alpha", "linux-libc-dev-alpha-cross"))),
-        (Platform::PARISC, "errno.h of PA-RISC", with(&base, cross("hppa", "linux-libc-dev-hppa-cross"))),
+        (
+            Platform::SPARC,
+            "errno.h of SPARC",
+            with(&base, cross("sparc64", "linux-libc-dev-sparc64-cross")),
+        ),
+        (
+            Platform::ALPHA,
+            "errno.h of Alpha",
+            with(&base, cross("alpha", "linux-libc-dev-alpha-cross")),
+        ),
+        (
+            Platform::PARISC,
+            "errno.h of PA-RISC",
+            with(&base, cross("hppa", "linux-libc-dev-hppa-cross")),
+        ),
         (
             Platform::POWERPC,
             "errno.h of PowerPC",
             with(&generic, cross("powerpc", "linux-libc-dev-powerpc-cross")),
         ),
-        (Platform::NEWLIB, "errno.h of newlib", from_debian(&["newlib/sys/errno.h"], "libnewlib-dev")),
+        (
+            Platform::NEWLIB,
+            "errno.h of newlib",
+            from_debian(&["newlib/sys/errno.h"], "libnewlib-dev"),
+        ),
         (
             Platform::NEWLIB,
             "errno.h of picolibc",
-            from_debian(&["/usr/lib/picolibc/arm-none-eabi/include/sys/errno.h"], "picolibc-arm-none-eabi"),
+            from_debian(
+                &["/usr/lib/picolibc/arm-none-eabi/include/sys/errno.h"],
+                "picolibc-arm-none-eabi",
+            ),
         ),
         (
             Platform::WINDOWS,
             "errno.h of mingw-w64",
-            from_debian(&["/usr/share/mingw-w64/include/errno.h"], "mingw-w64-common"),
+            from_debian(
+                &["/usr/share/mingw-w64/include/errno.h"],
+                "mingw-w64-common",
+            ),
         ),
         (
             Platform::WINSOCK,
@@ -134,27 +186,53 @@ fn compare() -> Vec<Compared> {
                 "mingw-w64-common",
             ),
         ),
-        (Platform::NUTTX, "libc for NuttX", from_crate(&["unix/nuttx/mod.rs"])),
-        (Platform::DARWIN, "libc for macOS", from_crate(&["unix/bsd/apple/mod.rs"])),
+        (
+            Platform::NUTTX,
+            "libc for NuttX",
+            from_crate(&["unix/nuttx/mod.rs"]),
+        ),
+        (
+            Platform::DARWIN,
+            "libc for macOS",
+            from_crate(&["unix/bsd/apple/mod.rs"]),
+        ),
         (
             Platform::FREEBSD,
             "libc for FreeBSD",
             from_crate(&[&format!("{bsd}/mod.rs"), &format!("{bsd}/freebsd/mod.rs")]),
         ),
-        (Platform::NETBSD, "libc for NetBSD", from_crate(&[&netlike, &format!("{net}/netbsd/mod.rs")])),
-        (Platform::OPENBSD, "libc for OpenBSD", from_crate(&[&netlike, &format!("{net}/openbsd/mod.rs")])),
-        (Platform::WASI, "libc for WASI", from_crate(&["wasi/mod.rs"])),
+        (
+            Platform::NETBSD,
+            "libc for NetBSD",
+            from_crate(&[&netlike, &format!("{net}/netbsd/mod.rs")]),
+        ),
+        (
+            Platform::OPENBSD,
+            "libc for OpenBSD",
+            from_crate(&[&netlike, &format!("{net}/openbsd/mod.rs")]),
+        ),
+        (
+            Platform::WASI,
+            "libc for WASI",
+            from_crate(&["wasi/mod.rs"]),
+        ),
     ];
     let mut comparisons = Vec::new();
     for (platform, upstream, (text, version)) in all {
         let winsock = platform.id() == Platform::WINSOCK.id();
         let mut theirs = symbols(&text, if winsock { &["WSA"] } else { &["E"] });
         // Winsock also has unrelated constants with small values. Only six of the small values are error codes.
-        theirs.retain(|_, number| !winsock || *number > 10_000 || [6, 8, 87, 995, 996, 997].contains(number));
+        theirs.retain(|_, number| {
+            !winsock || *number > 10_000 || [6, 8, 87, 995, 996, 997].contains(number)
+        });
         // Exclude range markers and other constants whose names only look like error codes.
         let other = ["EXIT_", "EAI_", "ELAST", "EXPR_", "EXTATTR_", "WSABASEERR"];
-        theirs.retain(|name, number| *number > 0 && !other.iter().any(|other| name.starts_with(other)));
-        let rows = table(Domain::ERRNO).rows().filter(|row| row.context() == 0 && row.native() != 0);
+        theirs.retain(|name, number| {
+            *number > 0 && !other.iter().any(|other| name.starts_with(other))
+        });
+        let rows = table(Domain::ERRNO)
+            .rows()
+            .filter(|row| row.context() == 0 && row.native() != 0);
         let ours = rows.filter_map(|row| platform.number(row.code()));
         // Kernel-internal codes are in include/linux/errno.h, which no package provides.
         let ours: BTreeSet<i32> = ours.filter(|number| !(512..600).contains(number)).collect();
@@ -168,15 +246,32 @@ fn compare() -> Vec<Compared> {
         ));
     }
     let gai = [
-        ("netdb.h of glibc", Platform::LINUX, from_debian(&["netdb.h"], "libc6-dev")),
-        ("netdb.h of lwIP", Platform::NEWLIB, from_debian(&["lwip/lwip/netdb.h"], "liblwip-dev")),
+        (
+            "netdb.h of glibc",
+            Platform::LINUX,
+            from_debian(&["netdb.h"], "libc6-dev"),
+        ),
+        (
+            "netdb.h of lwIP",
+            Platform::NEWLIB,
+            from_debian(&["lwip/lwip/netdb.h"], "liblwip-dev"),
+        ),
         ("ws2tcpip.h of mingw-w64", Platform::WINDOWS, {
             let directory = "/usr/share/mingw-w64/include";
-            let files = ["psdk_inc/_wsa_errnos.h", "winerror.h", "winsock2.h", "ws2tcpip.h"];
+            let files = [
+                "psdk_inc/_wsa_errnos.h",
+                "winerror.h",
+                "winsock2.h",
+                "ws2tcpip.h",
+            ];
             let files = files.map(|file| format!("{directory}/{file}"));
             from_debian(&files.each_ref().map(String::as_str), "mingw-w64-common")
         }),
-        ("libc for macOS, EAI_*", Platform::DARWIN, from_crate(&["unix/bsd/apple/mod.rs"])),
+        (
+            "libc for macOS, EAI_*",
+            Platform::DARWIN,
+            from_crate(&["unix/bsd/apple/mod.rs"]),
+        ),
         ("libc for OpenBSD, EAI_*", Platform::OPENBSD, {
             from_crate(&[&netlike, &format!("{net}/openbsd/mod.rs")])
         }),
@@ -188,7 +283,14 @@ fn compare() -> Vec<Compared> {
         // The rows are based on glibc. Other platforms define only some of these codes.
         let rows = table(Domain::GAI).rows().map(|row| row.native());
         let ours = rows.filter(|native| platform.id() == Platform::LINUX.id() && *native < 0);
-        comparisons.push(compared(Domain::GAI, upstream, &version, &theirs, code, ours));
+        comparisons.push(compared(
+            Domain::GAI,
+            upstream,
+            &version,
+            &theirs,
+            code,
+            ours,
+        ));
     }
     comparisons
 }

@@ -8,7 +8,12 @@ use crate::fact::{Compared, Fact};
 
 #[test]
 fn matches_upstream() {
-    let compared = [esp(Domain::ESP, "esp-wifi-sys-esp32", "", &["ESP_OK", "ESP_FAIL", "ESP_ERR_"])];
+    let compared = [esp(
+        Domain::ESP,
+        "esp-wifi-sys-esp32",
+        "",
+        &["ESP_OK", "ESP_FAIL", "ESP_ERR_"],
+    )];
     check("esp", &compared, &[]);
 }
 
@@ -17,12 +22,27 @@ const ESP: [&str; 2] = ["esp-wifi-sys-esp32", "0.3.0"];
 
 /// Compares the crate's constants from `esp_err.h`, `esp_wifi.h` and `esp_now.h`. The crate covers only part of
 /// ESP-IDF, so codes that are missing from it are ignored.
-pub(crate) fn esp(domain: Domain, upstream: &'static str, prefix: &str, marks: &[&str]) -> Compared {
+pub(crate) fn esp(
+    domain: Domain,
+    upstream: &'static str,
+    prefix: &str,
+    marks: &[&str],
+) -> Compared {
     let path = crate_source(ESP[0], ESP[1]).join("src/include.rs");
-    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let text = std::fs::read_to_string(&path)
+        .unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     let codes = text.lines().filter_map(|line| {
-        let (name, rest) = line.trim().strip_prefix("pub const ")?.strip_prefix(prefix)?.split_once(": ")?;
-        let number = rest.split_once("= ")?.1.trim_end_matches(';').parse().ok()?;
+        let (name, rest) = line
+            .trim()
+            .strip_prefix("pub const ")?
+            .strip_prefix(prefix)?
+            .split_once(": ")?;
+        let number = rest
+            .split_once("= ")?
+            .1
+            .trim_end_matches(';')
+            .parse()
+            .ok()?;
         let is_code = marks.iter().any(|mark| name.starts_with(mark)) && !name.ends_with("_BASE");
         is_code.then(|| Fact::name(domain, number, name))
     });

@@ -11,5 +11,9 @@ fn matches_upstream() {
     let module = go_module("go.etcd.io/etcd/client/v3");
     let version = module.file_name().expect("a name").to_string_lossy();
     let facts = read_facts(&mut ask("etcd", "client"), "");
-    check("etcd", &[Compared::new(Domain::ETCD, "etcd", &version, &facts)], &[]);
+    check(
+        "etcd",
+        &[Compared::new(Domain::ETCD, "etcd", &version, &facts)],
+        &[],
+    );
 }

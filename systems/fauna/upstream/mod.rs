@@ -26,7 +26,11 @@ fn matches_upstream() {
 
 fn node_version(package: &str) -> String {
     let path = node_modules().join(package).join("package.json");
-    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    let rest = text.split_once("\"version\": \"").expect("package.json has a version").1;
+    let text = std::fs::read_to_string(&path)
+        .unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let rest = text
+        .split_once("\"version\": \"")
+        .expect("package.json has a version")
+        .1;
     rest.split('"').next().unwrap_or("").into()
 }

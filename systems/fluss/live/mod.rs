@@ -9,7 +9,9 @@ use crate::harness::{assert_output, script};
 fn cluster_errors_and_effects_match_the_table() {
     run(clients("build").arg("--example=fluss"));
     let mut scenarios = script("fluss/errors.py");
-    scenarios.arg(scratch("live-fluss")).arg(target_path("clients/debug/examples/fluss"));
+    scenarios
+        .arg(scratch("live-fluss"))
+        .arg(target_path("clients/debug/examples/fluss"));
     assert_output(&mut scenarios, "fluss/errors.txt");
 }
 

@@ -18,12 +18,22 @@ const FLUSS_RS: &str = "1.0.0";
 
 #[test]
 fn matches_upstream() {
-    let rust = read_facts(&mut Command::new(fluss_rs(FLUSS_RS)), &code_list(Domain::FLUSS));
+    let rust = read_facts(
+        &mut Command::new(fluss_rs(FLUSS_RS)),
+        &code_list(Domain::FLUSS),
+    );
     let mut compared = Vec::from([Compared::new(Domain::FLUSS, "fluss-rs", FLUSS_RS, &rust)]);
-    compared.extend(python_client("fluss", "pyfluss", "pyfluss", Domain::FLUSS, [Domain::FLUSS]));
+    compared.extend(python_client(
+        "fluss",
+        "pyfluss",
+        "pyfluss",
+        Domain::FLUSS,
+        [Domain::FLUSS],
+    ));
     let java = java_facts();
     compared.extend(
-        [Domain::FLUSS, Domain::FLUSS_JAVA].map(|domain| Compared::new(domain, "Java", "0.9.1", &java)),
+        [Domain::FLUSS, Domain::FLUSS_JAVA]
+            .map(|domain| Compared::new(domain, "Java", "0.9.1", &java)),
     );
     let texts = texts_in(Client::FLUSS_RS, &rust);
     check("fluss", &compared, &texts);
@@ -38,14 +48,27 @@ fn the_java_texts_of_the_log_patterns_are_in_the_jars() {
 /// versions.
 fn java_facts() -> Vec<Fact> {
     let mut java = Command::new("java");
-    java.arg("-cp").arg(jars("fluss-server")).arg(root("systems/fluss/upstream/Ask.java"));
+    java.arg("-cp")
+        .arg(jars("fluss-server"))
+        .arg(root("systems/fluss/upstream/Ask.java"));
     let mut facts = read_facts(&mut java, "");
     for line in file("systems/fluss/upstream/newer.csv") {
         let domain = Domain::by_name(get(&line, "domain")).expect("a domain");
-        let [code, fact, value] = ["code", "fact", "value"].map(|column| get(&line, column).to_owned());
-        let in_jar = |known: &Fact| known.fact == fact && known.code.rsplit('.').next() == Some(&code);
-        assert!(!facts.iter().any(in_jar), "{}: remove this line, because the jar has it", get(&line, "at"));
-        facts.push(Fact { domain, code, fact, value });
+        let [code, fact, value] =
+            ["code", "fact", "value"].map(|column| get(&line, column).to_owned());
+        let in_jar =
+            |known: &Fact| known.fact == fact && known.code.rsplit('.').next() == Some(&code);
+        assert!(
+            !facts.iter().any(in_jar),
+            "{}: remove this line, because the jar has it",
+            get(&line, "at")
+        );
+        facts.push(Fact {
+            domain,
+            code,
+            fact,
+            value,
+        });
     }
     facts
 }

@@ -11,9 +11,19 @@ use crate::texts::texts_of;
 fn matches_upstream() {
     let tonic = crate_source("tonic", TONIC);
     let status = std::fs::read_to_string(tonic.join("src/status.rs")).expect("the source of tonic");
-    let mut compared =
-        Vec::from([Compared::new(Domain::GRPC, "tonic", TONIC, &numbered(&status, Domain::GRPC))]);
-    compared.extend(python_client("grpc", "grpcio", "grpcio", Domain::GRPC, [Domain::GRPC]));
+    let mut compared = Vec::from([Compared::new(
+        Domain::GRPC,
+        "tonic",
+        TONIC,
+        &numbered(&status, Domain::GRPC),
+    )]);
+    compared.extend(python_client(
+        "grpc",
+        "grpcio",
+        "grpcio",
+        Domain::GRPC,
+        [Domain::GRPC],
+    ));
     let texts = texts_of(ask("grpc", "tonic_texts").arg(tonic));
     check("grpc", &compared, &texts);
 }

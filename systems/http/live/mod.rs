@@ -7,7 +7,12 @@ use crate::harness::{assert_output, free_port, script};
 #[test]
 fn http_statuses_and_effects_match_the_table() {
     let mut answers = script("http/answers.py");
-    assert_output(answers.arg(scratch("live-http")).arg(free_port().to_string()), "http/answers.txt");
+    assert_output(
+        answers
+            .arg(scratch("live-http"))
+            .arg(free_port().to_string()),
+        "http/answers.txt",
+    );
 }
 
 #[test]

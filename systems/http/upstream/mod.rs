@@ -14,13 +14,24 @@ use crate::headers::version;
 fn matches_upstream() {
     let crate_http = crate_source("http", HTTP).join("src/status.rs");
     let crate_http = std::fs::read_to_string(&crate_http).expect("the source of the crate http");
-    let version =
-        stdout(Command::new(python()).args(["-c", "import sys; print('%d.%d' % sys.version_info[:2])"]));
+    let version = stdout(
+        Command::new(python()).args(["-c", "import sys; print('%d.%d' % sys.version_info[:2])"]),
+    );
     let phrases = "from http import HTTPStatus\nfor s in HTTPStatus: print(s.value, s.phrase)";
     let phrases = stdout(Command::new(python()).args(["-c", phrases]));
     let compared = [
-        Compared::new(Domain::HTTP, "http (crates.io)", HTTP, &in_macro(&crate_http)),
-        Compared::new(Domain::HTTP, "http.HTTPStatus", version.trim(), &lines(phrases.lines())),
+        Compared::new(
+            Domain::HTTP,
+            "http (crates.io)",
+            HTTP,
+            &in_macro(&crate_http),
+        ),
+        Compared::new(
+            Domain::HTTP,
+            "http.HTTPStatus",
+            version.trim(),
+            &lines(phrases.lines()),
+        ),
         nginx(),
     ];
     check("http", &compared, &[]);
@@ -44,8 +55,14 @@ fn in_macro(source: &str) -> Vec<Fact> {
 fn lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Fact> {
     let facts = lines.filter_map(|line| {
         let (number, phrase) = line.split_once(' ')?;
-        let number: i64 = number.parse().ok().filter(|number| (100..600).contains(number))?;
-        let fact = Fact { fact: "alias".into(), ..Fact::name(Domain::HTTP, number, phrase) };
+        let number: i64 = number
+            .parse()
+            .ok()
+            .filter(|number| (100..600).contains(number))?;
+        let fact = Fact {
+            fact: "alias".into(),
+            ..Fact::name(Domain::HTTP, number, phrase)
+        };
         (!phrase.is_empty()).then_some(fact)
     });
     facts.collect()
@@ -54,7 +71,10 @@ fn lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Fact> {
 /// Compares the status lines in the nginx binary.
 fn nginx() -> Compared {
     let program = std::fs::read(unpacked("usr/sbin/nginx")).expect("a readable program");
-    let texts = program.split(|byte| *byte == 0).filter_map(|text| std::str::from_utf8(text).ok());
-    let texts = texts.filter(|text| text.is_ascii() && text.len() > 5 && text.as_bytes()[3] == b' ');
+    let texts = program
+        .split(|byte| *byte == 0)
+        .filter_map(|text| std::str::from_utf8(text).ok());
+    let texts =
+        texts.filter(|text| text.is_ascii() && text.len() > 5 && text.as_bytes()[3] == b' ');
     Compared::new(Domain::HTTP, "nginx", &version("nginx"), &lines(texts))
 }

@@ -9,7 +9,10 @@ use crate::harness::{assert_output, programs, script};
 #[test]
 fn kafka_errors_and_effects_match_the_table() {
     let producers = programs("kafka/producer.c", "kafka", &["-lrdkafka"]);
-    assert_output(script("kafka/brokers.py").args(producers), "kafka/brokers.txt");
+    assert_output(
+        script("kafka/brokers.py").args(producers),
+        "kafka/brokers.txt",
+    );
 }
 
 #[test]

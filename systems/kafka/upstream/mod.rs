@@ -21,11 +21,25 @@ fn matches_upstream() {
             Domain::KAFKA,
             "rdkafka.h",
             &version("librdkafka-dev"),
-            &named(Domain::KAFKA, kafka(&header("librdkafka/rdkafka.h", "librdkafka-dev"))),
+            &named(
+                Domain::KAFKA,
+                kafka(&header("librdkafka/rdkafka.h", "librdkafka-dev")),
+            ),
         ),
-        Compared::new(Domain::KAFKA, "rd_kafka_get_err_descs", &version("librdkafka-dev"), &library),
+        Compared::new(
+            Domain::KAFKA,
+            "rd_kafka_get_err_descs",
+            &version("librdkafka-dev"),
+            &library,
+        ),
     ]);
-    compared.extend(python_client("kafka", "kafka-python", "kafka-python", Domain::KAFKA, [Domain::KAFKA]));
+    compared.extend(python_client(
+        "kafka",
+        "kafka-python",
+        "kafka-python",
+        Domain::KAFKA,
+        [Domain::KAFKA],
+    ));
     compared.extend(python_client(
         "kafka",
         "confluent-kafka",
@@ -33,7 +47,11 @@ fn matches_upstream() {
         Domain::KAFKA,
         [Domain::KAFKA],
     ));
-    let texts = [texts_in(Client::RDKAFKA, &library), texts_of(&mut ask("kafka", "kafka_texts"))].concat();
+    let texts = [
+        texts_in(Client::RDKAFKA, &library),
+        texts_of(&mut ask("kafka", "kafka_texts")),
+    ]
+    .concat();
     check("kafka", &compared, &texts);
 }
 
@@ -41,15 +59,20 @@ fn matches_upstream() {
 /// in librdkafka.
 fn java_comparison(version: &str, facts: &[Fact]) -> Compared {
     let mut compared = Compared::new(Domain::KAFKA, "kafka-clients", version, facts);
-    compared.differences.retain(|[name, how]| !(name.starts_with('_') && how == "derrno only"));
+    compared
+        .differences
+        .retain(|[name, how]| !(name.starts_with('_') && how == "derrno only"));
     compared
 }
 
 /// Returns librdkafka's codes without their prefix, including the legacy names that are defined as macros.
 fn kafka(header: &str) -> Codes {
-    let header = header.replace("\\\n", " ").replace("RD_KAFKA_RESP_ERR_", "");
-    let (older, plain): (Vec<_>, Vec<_>) =
-        header.lines().partition(|line| line.trim_start().starts_with("#define"));
+    let header = header
+        .replace("\\\n", " ")
+        .replace("RD_KAFKA_RESP_ERR_", "");
+    let (older, plain): (Vec<_>, Vec<_>) = header
+        .lines()
+        .partition(|line| line.trim_start().starts_with("#define"));
     let mut codes = members(&plain.join("\n"), "_BEGIN ");
     codes.remove("END_ALL");
     for line in older {

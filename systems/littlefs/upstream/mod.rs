@@ -18,7 +18,12 @@ const LITTLEFS: [&str; 2] = ["littlefs2-sys", "0.4.0"];
 
 fn littlefs() -> Compared {
     let path = crate_source(LITTLEFS[0], LITTLEFS[1]).join("littlefs/lfs.h");
-    let codes = members(&header(path.to_str().expect("a UTF-8 path"), LITTLEFS[0]), "LFS_ERR_OK");
-    let facts = codes.into_iter().map(|(name, number)| Fact::name(Domain::LITTLEFS, number, &name));
+    let codes = members(
+        &header(path.to_str().expect("a UTF-8 path"), LITTLEFS[0]),
+        "LFS_ERR_OK",
+    );
+    let facts = codes
+        .into_iter()
+        .map(|(name, number)| Fact::name(Domain::LITTLEFS, number, &name));
     Compared::new(Domain::LITTLEFS, "lfs.h", "2.9", &facts.collect::<Vec<_>>())
 }

@@ -10,8 +10,10 @@ use crate::texts::texts_of;
 
 #[test]
 fn matches_upstream() {
-    let mut codes =
-        members(&header("libmemcached-1.0/types/return.h", "libmemcached-dev"), "MEMCACHED_SUCCESS");
+    let mut codes = members(
+        &header("libmemcached-1.0/types/return.h", "libmemcached-dev"),
+        "MEMCACHED_SUCCESS",
+    );
     codes.extend(members(
         &header("memcached/protocol_binary.h", "memcached"),
         "PROTOCOL_BINARY_RESPONSE_SUCCESS",

@@ -19,11 +19,19 @@ fn matches_upstream() {
 /// codes, so they are compared with Gammu's error messages instead.
 fn modem() -> Compared {
     let text = header("ModemManager/ModemManager-errors.h", "modemmanager-dev");
-    let codes = ["MM_MOBILE_EQUIPMENT_ERROR_", "MM_MESSAGE_ERROR_"].into_iter().zip(["CME_", "CMS_"]);
+    let codes = ["MM_MOBILE_EQUIPMENT_ERROR_", "MM_MESSAGE_ERROR_"]
+        .into_iter()
+        .zip(["CME_", "CMS_"]);
     let facts = codes.flat_map(|(theirs, ours)| {
-        let first = if ours == "CME_" { "PHONE_FAILURE" } else { "ME_FAILURE" };
+        let first = if ours == "CME_" {
+            "PHONE_FAILURE"
+        } else {
+            "ME_FAILURE"
+        };
         let codes = members(&text, &[theirs, first].concat()).into_iter();
-        codes.map(move |(name, number)| Fact::name(Domain::MODEM, number, &name.replace(theirs, ours)))
+        codes.map(move |(name, number)| {
+            Fact::name(Domain::MODEM, number, &name.replace(theirs, ours))
+        })
     });
     Compared::new(
         Domain::MODEM,

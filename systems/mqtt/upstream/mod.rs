@@ -14,7 +14,10 @@ fn matches_upstream() {
         ("mqtt_protocol.h", "CONNACK_ACCEPTED"),
         ("lwip/lwip/apps/mqtt.h", "MQTT_CONNECT_ACCEPTED"), // from liblwip-dev
     ];
-    let paho = [("MQTTClient.h", "MQTTCLIENT_"), ("MQTTAsync.h", "MQTTASYNC_")];
+    let paho = [
+        ("MQTTClient.h", "MQTTCLIENT_"),
+        ("MQTTAsync.h", "MQTTASYNC_"),
+    ];
     let compared = [
         members_of(Domain::MQTT, "mqtt_protocol.h", "libmosquitto-dev", &mqtt),
         members_of(
@@ -29,7 +32,12 @@ fn matches_upstream() {
             "libmosquitto-dev",
             &[("mosquitto.h", "MOSQ_ERR_AUTH_CONTINUE")],
         ),
-        members_of(Domain::PAHO, "MQTTClient.h and MQTTAsync.h", "libpaho-mqtt-dev", &paho),
+        members_of(
+            Domain::PAHO,
+            "MQTTClient.h and MQTTAsync.h",
+            "libpaho-mqtt-dev",
+            &paho,
+        ),
     ];
     let texts = texts_of(&mut ask("mqtt", "mqtt_texts"));
     check("mqtt", &compared, &texts);

@@ -10,7 +10,10 @@ use crate::harness::{assert_output, free_port, programs, script};
 /// Runs a scenario, passing it the MySQL directory (if given) and `ports` free ports.
 fn scenario(name: &str, mysql: Option<&Path>, ports: usize) {
     let ports = (0..ports).map(|_| free_port().to_string());
-    assert_output(script(&format!("mysql/{name}.py")).args(mysql).args(ports), &format!("mysql/{name}.txt"));
+    assert_output(
+        script(&format!("mysql/{name}.py")).args(mysql).args(ports),
+        &format!("mysql/{name}.txt"),
+    );
 }
 
 #[test]
@@ -50,9 +53,15 @@ fn python_driver_exceptions_are_classified() {
 
 #[test]
 fn the_mysql_adapter_classifies_client_errors() {
-    for program in programs("mysql/header.c", "mysql", &["-I/usr/include/mariadb", "-lmariadb"]) {
+    for program in programs(
+        "mysql/header.c",
+        "mysql",
+        &["-I/usr/include/mariadb", "-lmariadb"],
+    ) {
         assert_output(
-            script("mysql/header.py").arg(free_port().to_string()).arg(program),
+            script("mysql/header.py")
+                .arg(free_port().to_string())
+                .arg(program),
             "mysql/header.txt",
         );
     }

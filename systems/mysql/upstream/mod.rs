@@ -22,7 +22,11 @@ fn matches_upstream() {
 
 /// Reads a source file from Connector/Python.
 fn connector(path: &str) -> String {
-    let packages = python().ancestors().nth(2).expect("the environment").join("lib");
+    let packages = python()
+        .ancestors()
+        .nth(2)
+        .expect("the environment")
+        .join("lib");
     let versions = std::fs::read_dir(&packages).expect("its packages");
     let paths = versions.map(|entry| entry.expect("an entry").path());
     let path: PathBuf = paths
@@ -54,9 +58,16 @@ fn messages() -> Vec<(i64, String, String)> {
             let name = line.split_whitespace().next().expect("a name");
             all.push((number, name.to_owned(), String::new()));
             number += 1;
-        } else if let (Some(text), Some(last)) = (line.trim().strip_prefix("eng "), all.last_mut()) {
-            let text = text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text);
-            last.2 = text.replace("\\n", "").replace("\\\"", "\"").replace("\\\\", "\\");
+        } else if let (Some(text), Some(last)) = (line.trim().strip_prefix("eng "), all.last_mut())
+        {
+            let text = text
+                .strip_prefix('"')
+                .and_then(|text| text.strip_suffix('"'))
+                .unwrap_or(text);
+            last.2 = text
+                .replace("\\n", "")
+                .replace("\\\"", "\"")
+                .replace("\\\\", "\\");
         }
     }
     all
@@ -67,7 +78,11 @@ const IN_SOURCE: &[&str] = &["MariaDB/server:sql/", "pingcap/tidb:"];
 
 /// Returns the numbers of the rows whose `reference` column points to one of `sources`.
 fn read_in(sources: &[&str]) -> Vec<i64> {
-    let read = |line: &&_| sources.iter().any(|source| get(line, "reference").starts_with(source));
+    let read = |line: &&_| {
+        sources
+            .iter()
+            .any(|source| get(line, "reference").starts_with(source))
+    };
     declared(Domain::MYSQL)
         .iter()
         .filter(read)
@@ -80,15 +95,22 @@ fn table_matches_mysql_message_list() {
     let messages = messages();
     // MariaDB's header covers the codes up to 3060. MariaDB may have reused the number of an obsolete code.
     let is_missing = |(number, name, _): &&(i64, String, String)| {
-        let rows = || table(Domain::MYSQL).rows().filter(|row| i64::from(row.native()) == *number);
-        let is_left = name.starts_with("OBSOLETE_") && rows().next().is_some() || name.ends_with("_UNUSED");
+        let rows = || {
+            table(Domain::MYSQL)
+                .rows()
+                .filter(|row| i64::from(row.native()) == *number)
+        };
+        let is_left =
+            name.starts_with("OBSOLETE_") && rows().next().is_some() || name.ends_with("_UNUSED");
         let has_name = |row| matches_name(&row, name) || row.name() == format!("{name}_MYSQL");
         *number > 3060 && !is_left && !rows().any(has_name)
     };
     let missing: Vec<_> = messages.iter().filter(is_missing).collect();
     assert!(missing.is_empty(), "the rows of mysql lack {missing:?}");
     let of_mysql = read_in(&["mysql/mysql-server:"]).into_iter();
-    let gone: Vec<_> = of_mysql.filter(|n| !messages.iter().any(|(number, ..)| number == n)).collect();
+    let gone: Vec<_> = of_mysql
+        .filter(|n| !messages.iter().any(|(number, ..)| number == n))
+        .collect();
     assert!(gone.is_empty(), "MySQL has no such number: {gone:?}");
 }
 
@@ -111,26 +133,48 @@ fn compare() -> Vec<Compared> {
             *number != 3230 && (*number < 4002 || *number == 4031 || (5050..6000).contains(number))
         })
         .filter(|(_, number)| *number > 3060 || table(Domain::MYSQL).row(*number as i32).is_some())
-        .map(|(name, number)| match table(Domain::MYSQL).by_name(format!("{name}_MYSQL")) {
-            Some(row) if i64::from(row.native()) == number => (row.name().to_owned(), number),
-            _ => (name, number),
-        })
+        .map(
+            |(name, number)| match table(Domain::MYSQL).by_name(format!("{name}_MYSQL")) {
+                Some(row) if i64::from(row.native()) == number => (row.name().to_owned(), number),
+                _ => (name, number),
+            },
+        )
         .collect();
     let alone = [read_in(&["mysql/mysql-server:"]), read_in(IN_SOURCE)].concat();
     let one = |upstream, version: String, ours: &[(String, i64)], others: &[(String, i64)]| {
-        let facts: Vec<_> =
-            ours.iter().map(|(name, number)| Fact::name(Domain::MYSQL, *number, name)).collect();
+        let facts: Vec<_> = ours
+            .iter()
+            .map(|(name, number)| Fact::name(Domain::MYSQL, *number, name))
+            .collect();
         let mut compared = Compared::new(Domain::MYSQL, upstream, &version, &facts);
         let in_other = |name: &str| {
-            let native = table(Domain::MYSQL).by_name(name).map(|row| i64::from(row.native()));
-            others.iter().map(|(_, number)| number).chain(&alone).any(|number| Some(*number) == native)
+            let native = table(Domain::MYSQL)
+                .by_name(name)
+                .map(|row| i64::from(row.native()));
+            others
+                .iter()
+                .map(|(_, number)| number)
+                .chain(&alone)
+                .any(|number| Some(*number) == native)
         };
-        compared.differences.retain(|[name, how]| how != "derrno only" || !in_other(name));
+        compared
+            .differences
+            .retain(|[name, how]| how != "derrno only" || !in_other(name));
         compared
     };
     vec![
-        one("mysqld_error.h, errmsg.h", version("libmariadb-dev"), &mariadb, &oracle),
-        one("mysql-connector-python", python_version("mysql-connector-python"), &oracle, &mariadb),
+        one(
+            "mysqld_error.h, errmsg.h",
+            version("libmariadb-dev"),
+            &mariadb,
+            &oracle,
+        ),
+        one(
+            "mysql-connector-python",
+            python_version("mysql-connector-python"),
+            &oracle,
+            &mariadb,
+        ),
     ]
 }
 
@@ -147,51 +191,97 @@ fn in_backticks(format: &str) -> String {
 /// Returns whether `text` contains the pattern's literal parts in order, with the first part at the very beginning.
 fn fits(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('{');
-    let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else { return false };
-    parts.map(|part| part.split_once('}').map_or(part, |(_, literal)| literal)).all(|part| {
-        let found = rest.find(part);
-        rest = found.map_or(rest, |at| &rest[at + part.len()..]);
-        found.is_some()
-    })
+    let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else {
+        return false;
+    };
+    parts
+        .map(|part| part.split_once('}').map_or(part, |(_, literal)| literal))
+        .all(|part| {
+            let found = rest.find(part);
+            rest = found.map_or(rest, |at| &rest[at + part.len()..]);
+            found.is_some()
+        })
 }
 
 #[test]
 fn every_text_is_in_a_server_or_client() {
-    let library = format!("/usr/lib/{}-linux-gnu/libmariadb.so.3", std::env::consts::ARCH);
-    let debian =
-        [unpacked("usr/share/mysql/english/errmsg.sys"), unpacked("usr/sbin/mariadbd"), library.into()];
+    let library = format!(
+        "/usr/lib/{}-linux-gnu/libmariadb.so.3",
+        std::env::consts::ARCH
+    );
+    let debian = [
+        unpacked("usr/share/mysql/english/errmsg.sys"),
+        unpacked("usr/sbin/mariadbd"),
+        library.into(),
+    ];
     let mut strings = Command::new("strings");
-    let strings = stdout(strings.args(["-n", "10"]).args(debian).arg(mysql().join("bin/mysqld")));
-    let mut known: Vec<String> =
-        strings.lines().filter(|text| text.contains(' ')).map(str::to_owned).collect();
-    known.extend(connector("locales/eng/client_error.py").split('"').map(str::to_owned));
+    let strings = stdout(
+        strings
+            .args(["-n", "10"])
+            .args(debian)
+            .arg(mysql().join("bin/mysqld")),
+    );
+    let mut known: Vec<String> = strings
+        .lines()
+        .filter(|text| text.contains(' '))
+        .map(str::to_owned)
+        .collect();
+    known.extend(
+        connector("locales/eng/client_error.py")
+            .split('"')
+            .map(str::to_owned),
+    );
     known.extend(messages().into_iter().map(|(_, _, text)| text));
     // Substitute the format arguments that distinguish rows with the same number.
-    for (format, filled) in [("the %s option", "the --read-only option"), ("Got error %d", "Got error 149")] {
-        let filled =
-            known.iter().filter(|text| text.contains(format)).map(|text| text.replace(format, filled));
+    for (format, filled) in [
+        ("the %s option", "the --read-only option"),
+        ("Got error %d", "Got error 149"),
+    ] {
+        let filled = known
+            .iter()
+            .filter(|text| text.contains(format))
+            .map(|text| text.replace(format, filled));
         known.extend(filled.collect::<Vec<_>>());
     }
     known.extend(
-        known.iter().filter(|text| text.contains("%`")).map(|text| in_backticks(text)).collect::<Vec<_>>(),
+        known
+            .iter()
+            .filter(|text| text.contains("%`"))
+            .map(|text| in_backticks(text))
+            .collect::<Vec<_>>(),
     );
     known.sort_unstable();
     let (mut checked, mut unknown) = (0, Vec::new());
     let in_source = read_in(IN_SOURCE);
-    for row in table(Domain::MYSQL).rows().filter(|row| !in_source.contains(&i64::from(row.native()))) {
-        let texts = derrno_codes::prints(&row).iter().filter(|(client, _)| *client == Client::MYSQL);
-        for text in texts.map(|(_, text)| *text).chain([row.text()]).filter(|text| !text.is_empty()) {
+    for row in table(Domain::MYSQL)
+        .rows()
+        .filter(|row| !in_source.contains(&i64::from(row.native())))
+    {
+        let texts = derrno_codes::prints(&row)
+            .iter()
+            .filter(|(client, _)| *client == Client::MYSQL);
+        for text in texts
+            .map(|(_, text)| *text)
+            .chain([row.text()])
+            .filter(|text| !text.is_empty())
+        {
             checked += 1;
             let bare = text.replace("'`{x}`'", "'{x}'"); // a name may be quoted in backticks
             let begins = bare.split('{').next().unwrap_or_default();
             let from = known.partition_point(|known| known.as_str() < begins);
-            let mut near = known[from..].iter().take_while(|known| known.starts_with(begins));
+            let mut near = known[from..]
+                .iter()
+                .take_while(|known| known.starts_with(begins));
             if !near.any(|known| fits(&bare, known)) {
                 unknown.push(format!("{}: {text}", row.code()));
             }
         }
     }
     println!("{checked} texts, {} of them unknown", unknown.len());
-    assert!(unknown.is_empty(), "no server or client has these texts:\n{}", unknown.join("\n"));
+    assert!(
+        unknown.is_empty(),
+        "no server or client has these texts:\n{}",
+        unknown.join("\n")
+    );
     assert!(checked - unknown.len() > 100, "{checked}");
 }

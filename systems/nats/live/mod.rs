@@ -8,7 +8,9 @@ use std::time::Duration;
 
 use derrno_tests::workspace::{installed, nats_server, root, run, scratch, stdout};
 
-use crate::harness::{Server, assert_output_for, free_port, is_listening, program, programs, script, until};
+use crate::harness::{
+    Server, assert_output_for, free_port, is_listening, program, programs, script, until,
+};
 use crate::once::once;
 
 /// A server configuration with low JetStream limits, an account without JetStream, and a restricted user.
@@ -56,7 +58,11 @@ const FEW: &str = "max_subscriptions: 2\n";
 /// Runs a scenario and compares its output with the expected output for the selected nats-server release.
 fn assert_output(command: &mut Command, expected: &str) {
     let version = stdout(nats_server().arg("--version"));
-    assert_output_for(version.trim().trim_start_matches("nats-server: v"), command, expected);
+    assert_output_for(
+        version.trim().trim_start_matches("nats-server: v"),
+        command,
+        expected,
+    );
 }
 
 /// Starts nats-server, and returns the server, its port and the path of its configuration file.
@@ -77,7 +83,10 @@ fn start_with(test: &str, name: &str, config: &str, others: &[u16]) -> (Server, 
 /// Starts or restarts nats-server on `port`.
 fn serve(config: &Path, port: u16, others: &[u16]) -> Server {
     let mut command = nats_server();
-    command.arg("-c").arg(config).args(["-a", "127.0.0.1", "-p", &port.to_string()]);
+    command
+        .arg("-c")
+        .arg(config)
+        .args(["-a", "127.0.0.1", "-p", &port.to_string()]);
     let ready = || is_listening(port) && others.iter().all(|&other| is_listening(other));
     Server::start(&mut command, &config.with_file_name("log"), ready)
 }
@@ -86,13 +95,17 @@ fn serve(config: &Path, port: u16, others: &[u16]) -> Server {
 fn nats_wire_errors_are_classified() {
     let others = [(); 3].map(|()| free_port());
     let names = ["@route@", "@leaf@", "@gateway@"].into_iter().zip(others);
-    let strict =
-        names.fold(STRICT.to_owned(), |config, (name, port)| config.replace(name, &port.to_string()));
+    let strict = names.fold(STRICT.to_owned(), |config, (name, port)| {
+        config.replace(name, &port.to_string())
+    });
     let (_full, full, _) = start("raw", "full", FULL);
     let (_strict, strict, _) = start_with("raw", "strict", &strict, &others);
     let (_few, few, _) = start("raw", "few", FEW);
     let (_impatient, impatient, _) = start("raw", "impatient", IMPATIENT);
-    let ports = [full, strict, few, impatient].into_iter().chain(others).map(|port| port.to_string());
+    let ports = [full, strict, few, impatient]
+        .into_iter()
+        .chain(others)
+        .map(|port| port.to_string());
     assert_output(script("nats/raw.py").args(ports), "nats/raw.txt");
 }
 
@@ -118,7 +131,10 @@ fn libnats_errors_are_classified() {
 fn the_nats_adapter_reads_the_error_code_and_text_after_the_call() {
     for program in programs("nats/header.c", "nats", &["-lnats"]) {
         let (_server, port, _) = start("header", "full", FULL);
-        assert_output(Command::new(program).arg(port.to_string()), "nats/header.txt");
+        assert_output(
+            Command::new(program).arg(port.to_string()),
+            "nats/header.txt",
+        );
     }
 }
 
@@ -126,20 +142,33 @@ fn the_nats_adapter_reads_the_error_code_and_text_after_the_call() {
 fn nats_effects_match_the_table() {
     let (server, port, config) = start("effect", "full", FULL);
     let (_impatient, impatient, _) = start("effect", "impatient", &format!("{FULL}{IMPATIENT}"));
-    let known = [port.to_string(), server.pid().to_string(), config, impatient.to_string()];
+    let known = [
+        port.to_string(),
+        server.pid().to_string(),
+        config,
+        impatient.to_string(),
+    ];
     assert_output(script("nats/effect.py").args(known), "nats/effect.txt");
 }
 
 #[test]
 fn cluster_errors_invalidate_the_state_listed_in_the_table() {
     let ports = [(); 6].map(|()| free_port().to_string());
-    assert_output(script("nats/cluster.py").arg(scratch("nats-cluster")).args(ports), "nats/cluster.txt");
+    assert_output(
+        script("nats/cluster.py")
+            .arg(scratch("nats-cluster"))
+            .args(ports),
+        "nats/cluster.txt",
+    );
 }
 
 #[test]
 fn a_full_disk_keeps_acknowledged_messages() {
     let mut full = script("nats/full.py");
-    assert_output(full.arg(scratch("nats-full")).arg(free_port().to_string()), "nats/full.txt");
+    assert_output(
+        full.arg(scratch("nats-full")).arg(free_port().to_string()),
+        "nats/full.txt",
+    );
 }
 
 /// Sends `lines` over a new connection and reads until `marker` appears. Returns the connection and the text
@@ -151,8 +180,14 @@ fn exchange(port: u16, lines: &str, marker: &str) -> (BufReader<TcpStream>, Stri
     let mut link = BufReader::new(link);
     let mut output = String::new();
     while !output.contains(marker) {
-        assert!(link.read_line(&mut output).expect("the server answers") > 0, "{output}");
-        assert!(!output.contains("-ERR") && !output.contains("\"error\""), "{output}");
+        assert!(
+            link.read_line(&mut output).expect("the server answers") > 0,
+            "{output}"
+        );
+        assert!(
+            !output.contains("-ERR") && !output.contains("\"error\""),
+            "{output}"
+        );
     }
     (link, output)
 }
@@ -160,7 +195,10 @@ fn exchange(port: u16, lines: &str, marker: &str) -> (BufReader<TcpStream>, Stri
 /// Creates a stream for the subjects `name.*`, with a message size limit of 100 bytes.
 fn stream(port: u16, name: &str) {
     let config = format!(r#"{{"name":"{name}","subjects":["{name}.*"],"max_msg_size":100}}"#);
-    let create = format!("SUB r 1\r\nPUB $JS.API.STREAM.CREATE.{name} r {}\r\n{config}\r\n", config.len());
+    let create = format!(
+        "SUB r 1\r\nPUB $JS.API.STREAM.CREATE.{name} r {}\r\n{config}\r\n",
+        config.len()
+    );
     exchange(port, &create, "\"config\":");
 }
 
@@ -168,8 +206,13 @@ fn stream(port: u16, name: &str) {
 fn stored(port: u16, name: &str) -> usize {
     let ask = format!("SUB r 1\r\nPUB $JS.API.STREAM.INFO.{name} r 0\r\n\r\n");
     let (_, output) = exchange(port, &ask, "\"messages\":");
-    let count = output.split("\"messages\":").nth(1).and_then(|rest| rest.split(',').next());
-    count.and_then(|count| count.parse().ok()).unwrap_or_else(|| panic!("{output}"))
+    let count = output
+        .split("\"messages\":")
+        .nth(1)
+        .and_then(|rest| rest.split(',').next());
+    count
+        .and_then(|count| count.parse().ok())
+        .unwrap_or_else(|| panic!("{output}"))
 }
 
 /// The example program, driven through its standard input and output.
@@ -182,11 +225,20 @@ struct Publisher {
 impl Publisher {
     fn new(example: &Path, login: &str, port: u16) -> Publisher {
         let mut command = Command::new(example);
-        command.arg(format!("nats://{login}@127.0.0.1:{port}")).stdin(Stdio::piped()).stdout(Stdio::piped());
+        command
+            .arg(format!("nats://{login}@127.0.0.1:{port}"))
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped());
         let mut process = command.spawn().expect("the example runs");
-        let (to, from) =
-            (process.stdin.take().expect("its input"), process.stdout.take().expect("its output"));
-        Publisher { process, to, from: BufReader::new(from) }
+        let (to, from) = (
+            process.stdin.take().expect("its input"),
+            process.stdout.take().expect("its output"),
+        );
+        Publisher {
+            process,
+            to,
+            from: BufReader::new(from),
+        }
     }
 
     fn send(&mut self, line: &str) {
@@ -233,7 +285,10 @@ fn the_nats_example_retries_only_when_it_is_safe() {
     let (_server, port, _) = start("example", "many", &many);
     let output = Publisher::new(&example, "store:wrong", port).line();
     let rejected = derrno::Code::new(derrno::Domain::NATS, derrno::nats::CONNECTION_AUTH_FAILED);
-    assert!(output.contains(rejected.message().expect("a listed code")), "{output}");
+    assert!(
+        output.contains(rejected.message().expect("a listed code")),
+        "{output}"
+    );
 
     // Each scenario uses a new stream, and is repeated if a slow machine delays a reply.
     let mut publisher = Publisher::new(&example, "store:store", port);
@@ -244,28 +299,39 @@ fn the_nats_example_retries_only_when_it_is_safe() {
             play(&mut publisher, &format!("s{number}"))
         });
     };
-    scenario("a publish with an ID is stored once", &mut |publisher, name| {
-        stream(port, name);
-        let once = (0..2).all(|_| {
-            publisher.send(&format!("{name}.x one id"));
-            publisher.line() == format!("{name}.x: done after 1 attempt\n")
-        });
-        assert_eq!(stored(port, name), 1);
-        once
-    });
-    scenario("an oversized message is not retried", &mut |publisher, name| {
-        stream(port, name);
-        publisher.send(&format!("{name}.x {} id", "x".repeat(101)));
-        let output = publisher.end();
-        output.contains(": failed after 1 attempt: ") && output.contains("JSStreamMessageExceedsMaximumErr")
-    });
+    scenario(
+        "a publish with an ID is stored once",
+        &mut |publisher, name| {
+            stream(port, name);
+            let once = (0..2).all(|_| {
+                publisher.send(&format!("{name}.x one id"));
+                publisher.line() == format!("{name}.x: done after 1 attempt\n")
+            });
+            assert_eq!(stored(port, name), 1);
+            once
+        },
+    );
+    scenario(
+        "an oversized message is not retried",
+        &mut |publisher, name| {
+            stream(port, name);
+            publisher.send(&format!("{name}.x {} id", "x".repeat(101)));
+            let output = publisher.end();
+            output.contains(": failed after 1 attempt: ")
+                && output.contains("JSStreamMessageExceedsMaximumErr")
+        },
+    );
     // With no responders, the publish was not applied, so it is retried even without a message ID.
-    scenario("a publish is retried until the stream exists", &mut |publisher, name| {
-        publisher.send(&format!("{name}.x one"));
-        let output = publisher.line();
-        stream(port, name);
-        publisher.end().contains(": done after ") && output == "attempt failed: NATS_NO_RESPONDERS\n"
-    });
+    scenario(
+        "a publish is retried until the stream exists",
+        &mut |publisher, name| {
+            publisher.send(&format!("{name}.x one"));
+            let output = publisher.line();
+            stream(port, name);
+            publisher.end().contains(": done after ")
+                && output == "attempt failed: NATS_NO_RESPONDERS\n"
+        },
+    );
     // If the subscriber never replies, the publish is in doubt, so it is retried only if it has a message ID.
     scenario("a publish gets no reply", &mut |publisher, name| {
         let silent = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
@@ -288,7 +354,11 @@ fn the_nats_example_retries_only_when_it_is_safe() {
 fn a_single_publisher_gets_every_message_acknowledged() {
     let (mut server, port, config) = start("lone", "store", FULL);
     stream(port, "lone");
-    let mut publisher = Publisher::new(&program("examples/nats.c", &["-lnats"]), "store:store", port);
+    let mut publisher = Publisher::new(
+        &program("examples/nats.c", &["-lnats"]),
+        "store:store",
+        port,
+    );
     for number in 0..30 {
         let message = format!("lone.{number} text id-{number}");
         match number {
@@ -307,7 +377,10 @@ fn a_single_publisher_gets_every_message_acknowledged() {
             _ => publisher.send(&message),
         }
         let output = publisher.end();
-        assert!(output.starts_with(&format!("lone.{number}: done after ")), "{output}");
+        assert!(
+            output.starts_with(&format!("lone.{number}: done after ")),
+            "{output}"
+        );
     }
     assert_eq!(stored(port, "lone"), 30);
 }
@@ -316,7 +389,11 @@ fn a_single_publisher_gets_every_message_acknowledged() {
 fn publish_once(name: &str, servers: usize) {
     let ports = (0..2 * servers).map(|_| free_port().to_string());
     let example = program("examples/nats.c", &["-lnats"]);
-    once(script("nats/once.py").arg(scratch(name)).args(ports), &example, &["Rust", "C", "Python"]);
+    once(
+        script("nats/once.py").arg(scratch(name)).args(ports),
+        &example,
+        &["Rust", "C", "Python"],
+    );
 }
 
 #[test]

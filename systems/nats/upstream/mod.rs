@@ -14,19 +14,36 @@ use crate::texts::{texts_in, texts_of};
 fn matches_upstream() {
     let status = header("nats/status.h", "libnats-dev");
     let statuses = members(&status, "NATS_OK ");
-    let last =
-        statuses.get("NATS_MAX_STATUS_VALUE").map(|end| end - 1).or_else(|| statuses.values().max().copied());
-    let library =
-        read_facts(ask("nats", "library").arg(last.expect("a status").to_string()), &code_list(Domain::NATS));
+    let last = statuses
+        .get("NATS_MAX_STATUS_VALUE")
+        .map(|end| end - 1)
+        .or_else(|| statuses.values().max().copied());
+    let library = read_facts(
+        ask("nats", "library").arg(last.expect("a status").to_string()),
+        &code_list(Domain::NATS),
+    );
     let mut compared = Vec::from([
-        Compared::new(Domain::NATS, "nats/status.h", &version("libnats-dev"), &named(Domain::NATS, statuses)),
+        Compared::new(
+            Domain::NATS,
+            "nats/status.h",
+            &version("libnats-dev"),
+            &named(Domain::NATS, statuses),
+        ),
         Compared::new(
             Domain::JETSTREAM,
             "nats/status.h",
             &version("libnats-dev"),
-            &named(Domain::JETSTREAM, members(&status, "JSAccountResourcesExceededErr")),
+            &named(
+                Domain::JETSTREAM,
+                members(&status, "JSAccountResourcesExceededErr"),
+            ),
         ),
-        Compared::new(Domain::NATS, "natsStatus_GetText", &version("libnats-dev"), &library),
+        Compared::new(
+            Domain::NATS,
+            "natsStatus_GetText",
+            &version("libnats-dev"),
+            &library,
+        ),
     ]);
     compared.extend(python_client(
         "nats",
@@ -35,7 +52,10 @@ fn matches_upstream() {
         Domain::JETSTREAM,
         [Domain::JETSTREAM, Domain::NATS_PY],
     ));
-    compared.extend(source::compare("nats", &go_module("github.com/nats-io/nats-server/v2")));
+    compared.extend(source::compare(
+        "nats",
+        &go_module("github.com/nats-io/nats-server/v2"),
+    ));
     let texts = [
         texts_of(&mut ask("nats", "nats_go_texts")),
         texts_of(&mut ask("nats", "nats_java_texts")),

@@ -6,5 +6,8 @@ use crate::harness::{assert_output, script};
 
 #[test]
 fn quic_errors_and_effects_match_the_table() {
-    assert_output(script("quic/ends.py").arg(scratch("live-quic")), "quic/ends.txt");
+    assert_output(
+        script("quic/ends.py").arg(scratch("live-quic")),
+        "quic/ends.txt",
+    );
 }

@@ -12,10 +12,20 @@ use crate::texts::texts_of;
 fn matches_upstream() {
     let compared = [
         from_defines(Domain::HTTP3, "nghttp3.h", "nghttp3", "NGHTTP3_"),
-        python_enum(Domain::HTTP3, "aioquic", "aioquic", "aioquic.h3.connection.ErrorCode"),
+        python_enum(
+            Domain::HTTP3,
+            "aioquic",
+            "aioquic",
+            "aioquic.h3.connection.ErrorCode",
+        ),
         from_defines(Domain::QUIC, "ngtcp2.h", "ngtcp2", ""),
         quinn(),
-        python_enum(Domain::QUIC, "aioquic", "aioquic", "aioquic.quic.packet.QuicErrorCode"),
+        python_enum(
+            Domain::QUIC,
+            "aioquic",
+            "aioquic",
+            "aioquic.quic.packet.QuicErrorCode",
+        ),
     ];
     let texts = texts_of(ask("quic", "quinn_texts").arg(crate_source("quinn-proto", QUINN)));
     check("quic", &compared, &texts);
@@ -41,12 +51,25 @@ fn from_defines(domain: Domain, upstream: &'static str, library: &str, prefix: &
         };
         known.then(|| Fact::name(domain, number, name))
     });
-    Compared::new(domain, upstream, &version(&package), &codes.collect::<Vec<_>>())
+    Compared::new(
+        domain,
+        upstream,
+        &version(&package),
+        &codes.collect::<Vec<_>>(),
+    )
 }
 
 /// Returns whether a name has the same suffix as one of the error code names in RFC 9000.
 fn has_error_suffix(name: &str) -> bool {
-    let ends = ["ERROR", "REFUSED", "VIOLATION", "TOKEN", "EXCEEDED", "REACHED", "PATH"];
+    let ends = [
+        "ERROR",
+        "REFUSED",
+        "VIOLATION",
+        "TOKEN",
+        "EXCEEDED",
+        "REACHED",
+        "PATH",
+    ];
     ends.iter().any(|end| name.ends_with(&format!("_{end}")))
 }
 
@@ -57,8 +80,15 @@ fn quinn() -> Compared {
     let codes = source.lines().filter_map(|line| {
         let (name, rest) = line.trim().split_once("(0x")?;
         let (number, text) = rest.split_once(") \"")?;
-        let number = i64::from_str_radix(number, 16).ok().filter(|_| text.ends_with("\";"))?;
+        let number = i64::from_str_radix(number, 16)
+            .ok()
+            .filter(|_| text.ends_with("\";"))?;
         Some(Fact::name(Domain::QUIC, number, name))
     });
-    Compared::new(Domain::QUIC, "quinn-proto", QUINN, &codes.collect::<Vec<_>>())
+    Compared::new(
+        Domain::QUIC,
+        "quinn-proto",
+        QUINN,
+        &codes.collect::<Vec<_>>(),
+    )
 }

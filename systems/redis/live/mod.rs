@@ -22,7 +22,17 @@ fn scenario(mut client: Command) {
         let (home, port) = (directory.join(name), free_port());
         std::fs::create_dir_all(&home).expect("the directory can be created");
         let mut server = workspace::server("usr/bin/redis-server");
-        server.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--save", "", "--dir"]).arg(&home);
+        server
+            .args([
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                &port.to_string(),
+                "--save",
+                "",
+                "--dir",
+            ])
+            .arg(&home);
         server.args(["--repl-diskless-sync-delay", "0", "--cluster-enabled"]);
         server.arg(if name == "cluster" { "yes" } else { "no" });
         let server = Server::start(&mut server, &home.join("log"), || is_listening(port));
@@ -39,8 +49,21 @@ fn the_event_loop_of_the_c_guide_stores_each_job_once() {
     for program in guide_programs(&out, "push.c", "redis errno", &["-luv"]) {
         let port = free_port();
         let mut server = workspace::server("usr/bin/redis-server");
-        server.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--save", "", "--dir"]).arg(&out);
+        server
+            .args([
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                &port.to_string(),
+                "--save",
+                "",
+                "--dir",
+            ])
+            .arg(&out);
         let _server = Server::start(&mut server, &out.join("log"), || is_listening(port));
-        assert_output(script("redis/guide.py").arg(port.to_string()).arg(program), "redis/guide.txt");
+        assert_output(
+            script("redis/guide.py").arg(port.to_string()).arg(program),
+            "redis/guide.txt",
+        );
     }
 }

@@ -8,7 +8,10 @@ use crate::harness::{assert_output, free_port, programs, script};
 /// Runs a scenario with `ports` free ports.
 fn scenario(name: &str, ports: usize) {
     let ports = (0..ports).map(|_| free_port().to_string());
-    assert_output(script(&format!("sqlstate/{name}.py")).args(ports), &format!("sqlstate/{name}.txt"));
+    assert_output(
+        script(&format!("sqlstate/{name}.py")).args(ports),
+        &format!("sqlstate/{name}.txt"),
+    );
 }
 
 #[test]
@@ -28,9 +31,15 @@ fn psycopg_exceptions_are_classified() {
 
 #[test]
 fn the_libpq_adapter_classifies_errors_without_a_sqlstate() {
-    for program in programs("sqlstate/header.c", "sqlstate --retry", &["-I/usr/include/postgresql", "-lpq"]) {
+    for program in programs(
+        "sqlstate/header.c",
+        "sqlstate --retry",
+        &["-I/usr/include/postgresql", "-lpq"],
+    ) {
         assert_output(
-            script("sqlstate/header.py").arg(free_port().to_string()).arg(program),
+            script("sqlstate/header.py")
+                .arg(free_port().to_string())
+                .arg(program),
             "sqlstate/header.txt",
         );
     }
@@ -43,10 +52,15 @@ fn psycopg2_and_asyncpg_exceptions_are_classified() {
 
 #[test]
 fn the_blocking_client_of_the_c_guide_stores_each_job_once() {
-    let (out, flags) = (scratch("live-guide-libpq"), ["-I/usr/include/postgresql", "-lpq"]);
+    let (out, flags) = (
+        scratch("live-guide-libpq"),
+        ["-I/usr/include/postgresql", "-lpq"],
+    );
     for program in guide_programs(&out, "enqueue.c", "sqlstate", &flags) {
         assert_output(
-            script("sqlstate/guide.py").arg(free_port().to_string()).arg(program),
+            script("sqlstate/guide.py")
+                .arg(free_port().to_string())
+                .arg(program),
             "sqlstate/guide.txt",
         );
     }

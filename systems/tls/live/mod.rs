@@ -6,5 +6,8 @@ use crate::harness::{assert_output, script};
 
 #[test]
 fn tls_alerts_and_effects_match_the_table() {
-    assert_output(script("tls/alerts.py").arg(scratch("live-tls")), "tls/alerts.txt");
+    assert_output(
+        script("tls/alerts.py").arg(scratch("live-tls")),
+        "tls/alerts.txt",
+    );
 }

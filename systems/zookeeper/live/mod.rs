@@ -8,7 +8,9 @@ use std::time::Duration;
 use derrno_tests::block;
 use derrno_tests::workspace::{python, root, scratch, stdout};
 
-use crate::harness::{Server, assert_output, assert_text, free_port, program, programs, script, until};
+use crate::harness::{
+    Server, assert_output, assert_text, free_port, program, programs, script, until,
+};
 use crate::once::once;
 
 /// Starts a server with `configuration` appended to its settings, and returns the server and its port.
@@ -24,7 +26,10 @@ fn server(name: &str, configuration: &str) -> (Server, String) {
     std::fs::write(&file, text).expect("the configuration can be written");
     let mut java = Command::new(root("systems/zookeeper/live/server"));
     java.arg(file);
-    (Server::start(&mut java, &home.join("log"), || serves(port)), port.to_string())
+    (
+        Server::start(&mut java, &home.join("log"), || serves(port)),
+        port.to_string(),
+    )
 }
 
 /// Returns whether the server is ready for requests. `ruok` succeeds too early, and the first probes may get
@@ -52,7 +57,10 @@ fn unauthenticated_and_throttled_requests_are_not_applied() {
     let guard = "request_throttle_max_requests=1\nthrottled_op_wait_time=1\n\
                  enforce.auth.enabled=true\nenforce.auth.schemes=digest\n";
     let (_server, port) = server("guarded", guard);
-    assert_output(script("zookeeper/guarded.py").arg(&port), "zookeeper/guarded.txt");
+    assert_output(
+        script("zookeeper/guarded.py").arg(&port),
+        "zookeeper/guarded.txt",
+    );
 }
 
 #[test]
@@ -60,15 +68,24 @@ fn a_create_on_a_frozen_server_may_be_applied() {
     let (server, port) = server("frozen", "");
     let client = program("zookeeper/client.c", &["-DTHREADED", "-lzookeeper_mt"]);
     let mut client = Command::new(client);
-    client.arg(format!("127.0.0.1:{port}")).arg(server.pid().to_string());
+    client
+        .arg(format!("127.0.0.1:{port}"))
+        .arg(server.pid().to_string());
     assert_output(&mut client, "zookeeper/client.txt");
 }
 
 #[test]
 fn the_zookeeper_adapter_reads_the_handle_state() {
     let (_server, port) = server("header", "");
-    for program in programs("zookeeper/header.c", "zookeeper errno", &["-DTHREADED", "-lzookeeper_mt"]) {
-        assert_output(Command::new(program).arg(format!("127.0.0.1:{port}")), "zookeeper/header.txt");
+    for program in programs(
+        "zookeeper/header.c",
+        "zookeeper errno",
+        &["-DTHREADED", "-lzookeeper_mt"],
+    ) {
+        assert_output(
+            Command::new(program).arg(format!("127.0.0.1:{port}")),
+            "zookeeper/header.txt",
+        );
     }
 }
 
@@ -78,7 +95,10 @@ fn ensemble_errors_invalidate_the_state_listed_in_the_table() {
     let ports = [(); 9].map(|()| free_port().to_string());
     let mut cluster = script("zookeeper/cluster.py");
     assert_output(
-        cluster.arg(handle).arg(scratch("zookeeper-ensemble")).args(ports),
+        cluster
+            .arg(handle)
+            .arg(scratch("zookeeper-ensemble"))
+            .args(ports),
         "zookeeper/cluster.txt",
     );
 }
@@ -87,14 +107,20 @@ fn ensemble_errors_invalidate_the_state_listed_in_the_table() {
 fn writes_rejected_for_a_local_session_or_by_a_read_only_server_are_not_applied() {
     let ports = [(); 9].map(|()| free_port().to_string());
     let mut local = script("zookeeper/local.py");
-    assert_output(local.arg(scratch("zookeeper-local")).args(ports), "zookeeper/local.txt");
+    assert_output(
+        local.arg(scratch("zookeeper-local")).args(ports),
+        "zookeeper/local.txt",
+    );
 }
 
 #[test]
 fn a_broken_connection_or_full_disk_leaves_a_create_in_doubt() {
     let (_server, port) = server("broken", "");
     let mut broken = script("zookeeper/broken.py");
-    broken.arg(&port).arg(scratch("zookeeper-full")).arg(free_port().to_string());
+    broken
+        .arg(&port)
+        .arg(scratch("zookeeper-full"))
+        .arg(free_port().to_string());
     assert_output(&mut broken, "zookeeper/broken.txt");
 }
 
@@ -102,16 +128,24 @@ fn a_broken_connection_or_full_disk_leaves_a_create_in_doubt() {
 fn kazoo_exceptions_match_their_codes() {
     let (server, port) = server("kazoo", "extendedTypesEnabled=true\nenforceQuota=true\n");
     let mut kazoo = script("zookeeper/raised.py");
-    assert_output(kazoo.arg(&port).arg(server.pid().to_string()), "zookeeper/raised.txt");
+    assert_output(
+        kazoo.arg(&port).arg(server.pid().to_string()),
+        "zookeeper/raised.txt",
+    );
 }
 
 /// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output shown in the guide.
 #[test]
 fn the_counter_example_matches_the_python_guide() {
     let (_server, port) = server("counter", "");
-    let output =
-        stdout(Command::new(python()).arg(root("examples/counter.py")).arg(format!("127.0.0.1:{port}")));
-    block::check("docs/PYTHON.md", "counter", &output, |shown, now| shown == now);
+    let output = stdout(
+        Command::new(python())
+            .arg(root("examples/counter.py"))
+            .arg(format!("127.0.0.1:{port}")),
+    );
+    block::check("docs/PYTHON.md", "counter", &output, |shown, now| {
+        shown == now
+    });
 }
 
 /// The example creates a node, stops on permanent errors, and verifies a create request sent to a frozen server.
@@ -120,11 +154,18 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
     let (server, port) = server("example", "");
     let example = program("examples/zookeeper.c", &["-DTHREADED", "-lzookeeper_mt"]);
     let mut example = Command::new(example);
-    example.arg(format!("127.0.0.1:{port}")).stdin(Stdio::piped()).stdout(Stdio::piped());
+    example
+        .arg(format!("127.0.0.1:{port}"))
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped());
     let mut example = example.spawn().expect("the example runs");
     let mut to = example.stdin.take().expect("its input");
     let mut from = BufReader::new(example.stdout.take().expect("its output")).lines();
-    let mut line = || from.next().expect("the example is still running").expect("UTF-8");
+    let mut line = || {
+        from.next()
+            .expect("the example is still running")
+            .expect("UTF-8")
+    };
 
     // Skips the failed attempts of a create operation and returns its outcome.
     let end = |line: &mut dyn FnMut() -> String| loop {
@@ -140,15 +181,20 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
         number += 1;
         let app = format!("/app-{number}");
         let requests = format!("{app} one\n{app} two\n/none{app} one\nrelative one\n");
-        to.write_all(requests.as_bytes()).expect("the example reads");
+        to.write_all(requests.as_bytes())
+            .expect("the example reads");
         let ends = [(); 4].map(|()| end(&mut line));
-        output = ends.iter().map(|line| line.replace(&app, "/app") + "\n").collect();
+        output = ends
+            .iter()
+            .map(|line| line.replace(&app, "/app") + "\n")
+            .collect();
         ends.iter().all(|line| line.contains(" after 1 attempt"))
     });
     until("the example finds what a frozen server has created", || {
         number += 1;
         server.freeze();
-        to.write_all(format!("/frozen-{number} one\n").as_bytes()).expect("the example reads");
+        to.write_all(format!("/frozen-{number} one\n").as_bytes())
+            .expect("the example reads");
         let first = line();
         server.thaw();
         let last = end(&mut line);
@@ -164,7 +210,11 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
 fn create_once(name: &str, servers: usize) {
     let ports = (0..3 * servers).map(|_| free_port().to_string());
     let example = program("examples/zookeeper.c", &["-DTHREADED", "-lzookeeper_mt"]);
-    once(script("zookeeper/once.py").arg(scratch(name)).args(ports), &example, &["Rust", "C", "Python"]);
+    once(
+        script("zookeeper/once.py").arg(scratch(name)).args(ports),
+        &example,
+        &["Rust", "C", "Python"],
+    );
 }
 
 #[test]

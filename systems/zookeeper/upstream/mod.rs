@@ -12,7 +12,10 @@ use crate::texts::{texts_in, texts_of};
 
 #[test]
 fn matches_upstream() {
-    let library = read_facts(&mut ask("zookeeper", "library"), &code_list(Domain::ZOOKEEPER));
+    let library = read_facts(
+        &mut ask("zookeeper", "library"),
+        &code_list(Domain::ZOOKEEPER),
+    );
     let mut compared = Vec::from([
         Compared::new(
             Domain::ZOOKEEPER,
@@ -20,10 +23,18 @@ fn matches_upstream() {
             &version("libzookeeper-mt-dev"),
             &named(
                 Domain::ZOOKEEPER,
-                members(&header("zookeeper/zookeeper.h", "libzookeeper-mt-dev"), "ZOK "),
+                members(
+                    &header("zookeeper/zookeeper.h", "libzookeeper-mt-dev"),
+                    "ZOK ",
+                ),
             ),
         ),
-        Compared::new(Domain::ZOOKEEPER, "zerror", &version("libzookeeper-mt-dev"), &library),
+        Compared::new(
+            Domain::ZOOKEEPER,
+            "zerror",
+            &version("libzookeeper-mt-dev"),
+            &library,
+        ),
         Compared::new(
             Domain::ZOOKEEPER,
             "KeeperException",
@@ -50,7 +61,10 @@ fn matches_upstream() {
 
 fn jar_version() -> String {
     let pins = read("tests/setup/java/jars.sha256");
-    let version =
-        pins.lines().find_map(|line| line.split_once(" zookeeper/zookeeper-")?.1.strip_suffix(".jar"));
+    let version = pins.lines().find_map(|line| {
+        line.split_once(" zookeeper/zookeeper-")?
+            .1
+            .strip_suffix(".jar")
+    });
     version.expect("a pinned jar").to_owned()
 }

@@ -12,7 +12,8 @@ fn main() {
         other => panic!("no board for {other}"),
     };
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
-    fs::copy(format!("boards/{board}.x"), out.join("memory.x")).expect("the board has a memory map");
+    fs::copy(format!("boards/{board}.x"), out.join("memory.x"))
+        .expect("the board has a memory map");
     println!("cargo::rustc-link-search={}", out.display());
     println!("cargo::rustc-link-arg-bins=-Tlink.x");
     println!("cargo::rustc-link-arg-bin=shared_uart=-Tdefmt.x");

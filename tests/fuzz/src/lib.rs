@@ -2,7 +2,8 @@
 
 use derrno::log::{MAX_FRAME, Record, dump};
 use derrno::wire::{
-    Decoded, dqlite, fauna, fluss, grpc, http, http2, json, mqtt, nats, quic, sqlstate, tls, zookeeper,
+    Decoded, dqlite, fauna, fluss, grpc, http, http2, json, mqtt, nats, quic, sqlstate, tls,
+    zookeeper,
 };
 use derrno::{Code, Domain};
 
@@ -13,7 +14,10 @@ pub fn check_invariants(bytes: &[u8], decoded: Decoded<'_>) {
         Decoded::Incomplete(missing) => assert!(missing > 0, "{bytes:?}"),
         Decoded::Malformed(at) => assert!(at <= bytes.len(), "{bytes:?}: {at}"),
         Decoded::Failed(failure) => {
-            assert!(failure.length <= bytes.len() && !failure.code.verdict().is_ok(), "{bytes:?}");
+            assert!(
+                failure.length <= bytes.len() && !failure.code.verdict().is_ok(),
+                "{bytes:?}"
+            );
             for slice in [failure.message, failure.detail] {
                 let all = bytes.as_ptr_range();
                 let part = slice.as_ptr_range();
@@ -23,7 +27,9 @@ pub fn check_invariants(bytes: &[u8], decoded: Decoded<'_>) {
                 );
             }
             let _ = json::member(failure.detail, "code");
-            zookeeper::results(failure.detail, true).take(1000).for_each(drop);
+            zookeeper::results(failure.detail, true)
+                .take(1000)
+                .for_each(drop);
         }
     }
 }
@@ -31,7 +37,11 @@ pub fn check_invariants(bytes: &[u8], decoded: Decoded<'_>) {
 /// Runs the Fluss decoders.
 pub fn fluss(bytes: &[u8]) {
     check_invariants(bytes, fluss::frame(bytes));
-    for code_field in [fluss::CodeField::First, fluss::CodeField::Second, fluss::CodeField::Third] {
+    for code_field in [
+        fluss::CodeField::First,
+        fluss::CodeField::Second,
+        fluss::CodeField::Third,
+    ] {
         check_invariants(bytes, fluss::item(bytes, code_field));
     }
 }
@@ -44,7 +54,12 @@ pub fn dqlite(bytes: &[u8]) {
 
 /// Runs the ZooKeeper decoders.
 pub fn zookeeper(bytes: &[u8]) {
-    for decode in [zookeeper::reply, zookeeper::connect, zookeeper::multi, zookeeper::multi_read] {
+    for decode in [
+        zookeeper::reply,
+        zookeeper::connect,
+        zookeeper::multi,
+        zookeeper::multi_read,
+    ] {
         check_invariants(bytes, decode(bytes));
     }
     zookeeper::results(bytes, false).take(1000).for_each(drop);
@@ -78,7 +93,13 @@ pub fn fauna(bytes: &[u8]) {
 
 /// Runs the gRPC, HTTP, HTTP/2, MQTT, QUIC and TLS decoders.
 pub fn web(bytes: &[u8]) {
-    for decode in [grpc::trailers, grpc::web, http::response, tls::record, quic::frame] {
+    for decode in [
+        grpc::trailers,
+        grpc::web,
+        http::response,
+        tls::record,
+        quic::frame,
+    ] {
         check_invariants(bytes, decode(bytes));
     }
     for stream in [0, 1, 5, u32::MAX] {
@@ -96,10 +117,18 @@ pub fn text(bytes: &[u8]) {
         let table = domain.table().expect("every system is enabled");
         let _ = table.by_text(None, bytes);
     }
-    let Ok(text) = std::str::from_utf8(bytes) else { return };
-    let Ok(code) = text.parse::<Code>() else { return };
+    let Ok(text) = std::str::from_utf8(bytes) else {
+        return;
+    };
+    let Ok(code) = text.parse::<Code>() else {
+        return;
+    };
     let printed = code.to_string();
-    assert_eq!(printed.parse(), Ok(code), "{text:?} is printed as {printed:?}");
+    assert_eq!(
+        printed.parse(),
+        Ok(code),
+        "{text:?} is printed as {printed:?}"
+    );
     let mut buffer = [0; 300];
     let length = code.write(&mut buffer);
     assert_eq!(&buffer[..length], printed.as_bytes());
@@ -113,8 +142,13 @@ pub fn log(bytes: &[u8]) {
         assert_eq!(round_trip(&record), Ok(record));
     }
     // The fuzzer would take a long time to find the magic numbers, so prepend them.
-    let start = [0x6e72_7264u32, 0x9a4c_31e7, 3, 3, 3].map(u32::to_le_bytes).concat();
+    let start = [0x6e72_7264u32, 0x9a4c_31e7, 3, 3, 3]
+        .map(u32::to_le_bytes)
+        .concat();
     for dump in dump::find(&[&start, bytes].concat()) {
-        assert!(dump.records.iter().all(|record| round_trip(record).is_ok()), "{dump:?}");
+        assert!(
+            dump.records.iter().all(|record| round_trip(record).is_ok()),
+            "{dump:?}"
+        );
     }
 }

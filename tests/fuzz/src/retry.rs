@@ -66,7 +66,11 @@ fn elapsed(from: u32, to: u32) -> i32 {
 impl World {
     pub fn new() -> World {
         let caller = Caller::new(0, NO_TIMEOUT, 0);
-        World { callers: [caller; REQUESTS], throttles: [ThrottleState::new(); THROTTLES], now: 0 }
+        World {
+            callers: [caller; REQUESTS],
+            throttles: [ThrottleState::new(); THROTTLES],
+            now: 0,
+        }
     }
 
     /// Makes one call, chosen by `next`. Returns the step if the call was a poll.
@@ -86,8 +90,19 @@ impl World {
             0 => *caller = Caller::new(now, number(next), next()),
             1..4 if caller.is_finished() => *caller = Caller::new(now, number(next), next()),
             8..13 if caller.is_sending() || rarely => {
-                let retry_after = if choice >> 16 & 3 == 0 { number(next) } else { 0 };
-                caller.report(throttle, verdict(next), choice >> 18 & 7 == 0, retry_after, now, random);
+                let retry_after = if choice >> 16 & 3 == 0 {
+                    number(next)
+                } else {
+                    0
+                };
+                caller.report(
+                    throttle,
+                    verdict(next),
+                    choice >> 18 & 7 == 0,
+                    retry_after,
+                    now,
+                    random,
+                );
             }
             13 if rarely => {
                 caller.request.cancel(throttle);
@@ -102,7 +117,9 @@ impl World {
                 }
                 caller.in_flight = None;
             }
-            8.. if caller.in_flight == Some(Step::Verify) || rarely => caller.verify(next(), now, random),
+            8.. if caller.in_flight == Some(Step::Verify) || rarely => {
+                caller.verify(next(), now, random)
+            }
             _ => polled = Some(caller.poll(throttle, now)),
         }
         caller.check_outcome();
@@ -115,9 +132,17 @@ impl Caller {
     fn new(now: u32, timeout: u32, options: u32) -> Caller {
         let (situation, can_verify) = (Situation::from_bits(options as u8), options & 0x100 != 0);
         let request = Request::new(now, timeout, situation);
-        let request = if can_verify { request.with_verify() } else { request };
+        let request = if can_verify {
+            request.with_verify()
+        } else {
+            request
+        };
         Caller {
-            request: if options & 0x200 != 0 { request.unshared() } else { request },
+            request: if options & 0x200 != 0 {
+                request.unshared()
+            } else {
+                request
+            },
             situation,
             can_verify: can_verify && !situation.contains(Situation::NON_ATOMIC),
             in_flight: None,
@@ -140,7 +165,10 @@ impl Caller {
 
     /// Checks that the outcome is either correct or in doubt.
     fn check_outcome(&self) {
-        let expected = match (self.in_doubt || self.continuing || self.in_flight.is_some(), self.applied) {
+        let expected = match (
+            self.in_doubt || self.continuing || self.in_flight.is_some(),
+            self.applied,
+        ) {
             (true, _) => Outcome::InDoubt,
             (false, true) => Outcome::Done,
             (false, false) => Outcome::Failed,
@@ -157,8 +185,14 @@ impl Caller {
         let was_finished = self.is_finished();
         let step = self.request.poll(throttle, now);
         let is = |flag| self.situation.contains(flag);
-        assert!(!was_finished || matches!(step, Step::Finished(_)), "{self:?}");
-        assert!(self.in_flight.is_none() || matches!(step, Step::Wait(_)), "{self:?}");
+        assert!(
+            !was_finished || matches!(step, Step::Finished(_)),
+            "{self:?}"
+        );
+        assert!(
+            self.in_flight.is_none() || matches!(step, Step::Wait(_)),
+            "{self:?}"
+        );
         match step {
             Step::Wait(ms) => {
                 assert!(
@@ -171,11 +205,15 @@ impl Caller {
             Step::Verify => assert!(self.can_verify && self.in_doubt, "{self:?}"),
             Step::Send if self.continuing => {}
             Step::Send | Step::Redo => {
-                let deduplicated = is(Situation::DEDUP) && elapsed(self.first_doubt_at, now) < 117_000;
+                let deduplicated =
+                    is(Situation::DEDUP) && elapsed(self.first_doubt_at, now) < 117_000;
                 let harmless = is(Situation::IDEMPOTENT)
                     || step == Step::Send && (is(Situation::GUARDED) || deduplicated);
                 assert!(!self.in_doubt || harmless, "{self:?}");
-                assert!(self.request.attempts() == 1 || self.request.remaining_ms(now) > 0, "{self:?}");
+                assert!(
+                    self.request.attempts() == 1 || self.request.remaining_ms(now) > 0,
+                    "{self:?}"
+                );
                 assert!(step == Step::Send || is(Situation::CAN_REDO), "{self:?}");
                 if !self.in_doubt {
                     self.first_doubt_at = now;
@@ -195,7 +233,11 @@ impl Caller {
         now: u32,
         random: u32,
     ) {
-        let report = if unsent { Request::report_unsent } else { Request::report };
+        let report = if unsent {
+            Request::report_unsent
+        } else {
+            Request::report
+        };
         report(&mut self.request, throttle, verdict, wait, now, random);
         let (expected, next) = (self.is_sending(), self.request.planned_step());
         self.in_flight = None;
@@ -215,11 +257,15 @@ impl Caller {
         let is = |flag| self.situation.contains(flag);
         if next == Step::Finished(Outcome::Done) {
             let says_applied = verdict.effect() == Effect::APPLIED && !is(Situation::NON_ATOMIC);
-            assert!(!unsent && (verdict.kind() == Kind::OK || says_applied), "{verdict:?} {self:?}");
+            assert!(
+                !unsent && (verdict.kind() == Kind::OK || says_applied),
+                "{verdict:?} {self:?}"
+            );
             (self.applied, self.in_doubt) = (true, false);
             return;
         }
-        let transaction_is_lost = is(Situation::IN_TRANSACTION) && verdict.lost() >= Lost::TRANSACTION;
+        let transaction_is_lost =
+            is(Situation::IN_TRANSACTION) && verdict.lost() >= Lost::TRANSACTION;
         let retryable = match verdict.advice() {
             Advice::RETRY_NOW | Advice::BACKOFF | Advice::REFRESH | Advice::RECONNECT => true,
             Advice::FIX_CONFIG => is(Situation::CAN_WAIT),
@@ -227,7 +273,10 @@ impl Caller {
         };
         match next {
             Step::Send => assert!(retryable && !transaction_is_lost, "{verdict:?} {self:?}"),
-            Step::Redo => assert!(retryable || verdict.advice() == Advice::REDO, "{verdict:?} {self:?}"),
+            Step::Redo => assert!(
+                retryable || verdict.advice() == Advice::REDO,
+                "{verdict:?} {self:?}"
+            ),
             _ => {}
         }
         assert!(
@@ -241,10 +290,17 @@ impl Caller {
     }
 
     fn verify(&mut self, choice: u32, now: u32, random: u32) {
-        let verification =
-            [Verification::Unknown, Verification::Applied(()), Verification::NotApplied][choice as usize % 3];
+        let verification = [
+            Verification::Unknown,
+            Verification::Applied(()),
+            Verification::NotApplied,
+        ][choice as usize % 3];
         self.request.report_verification(verification, now, random);
-        if self.in_flight.take_if(|step| *step == Step::Verify).is_some() {
+        if self
+            .in_flight
+            .take_if(|step| *step == Step::Verify)
+            .is_some()
+        {
             let settled = elapsed(self.started_at, self.last_doubt_at.wrapping_add(3_000)) <= 0;
             self.applied = verification == Verification::Applied(());
             self.in_doubt = !(self.applied || verification == Verification::NotApplied && settled);
@@ -254,14 +310,18 @@ impl Caller {
 
 /// Makes calls chosen by `bytes`, and then pseudorandom calls until the total reaches `least`.
 pub fn walk(bytes: &[u8], least: u64) {
-    let mut words =
-        bytes.chunks(4).map(|chunk| chunk.iter().fold(0, |word, byte| word << 8 | u32::from(*byte)));
+    let mut words = bytes.chunks(4).map(|chunk| {
+        chunk
+            .iter()
+            .fold(0, |word, byte| word << 8 | u32::from(*byte))
+    });
     let (mut world, mut state, mut calls) = (World::new(), bytes.len() as u64, 0);
     while words.len() > 0 || calls < least {
         world.call(&mut || {
             let word = words.next();
-            state =
-                (state ^ u64::from(word.unwrap_or(0))).wrapping_mul(0x5851_f42d_4c95_7f2d).wrapping_add(1);
+            state = (state ^ u64::from(word.unwrap_or(0)))
+                .wrapping_mul(0x5851_f42d_4c95_7f2d)
+                .wrapping_add(1);
             word.unwrap_or((state >> 32) as u32)
         });
         calls += 1;

@@ -12,7 +12,9 @@ static SCANNER: LazyLock<Scanner> = LazyLock::new(Scanner::new);
 ///
 /// The first three bytes select the read size and the padding, which creates a very long line.
 pub(crate) fn scan(bytes: &[u8]) {
-    let [mode, shift, piece, bytes @ ..] = bytes else { return };
+    let [mode, shift, piece, bytes @ ..] = bytes else {
+        return;
+    };
     // The padding moves the input across the end of the first or second 1 MiB buffer.
     let (filler, buffers) = match mode % 64 {
         0 => (b'x', 1),
@@ -22,7 +24,10 @@ pub(crate) fn scan(bytes: &[u8]) {
     };
     let padding = (buffers * (1_usize << 20)).saturating_sub(usize::from(*shift));
     let input = [&vec![filler; padding], bytes].concat();
-    let options = Options { events: true, ..Options::default() };
+    let options = Options {
+        events: true,
+        ..Options::default()
+    };
 
     // Scan the input as a file, which may be compressed. The limit guards against a decompression bomb.
     let mut file = Log::new(&SCANNER, options.clone());

@@ -32,8 +32,12 @@ trait Client {
 
 /// Runs the retry loop for one write and returns the outcome.
 fn once(client: &mut dyn Client, throttle: &mut ThrottleState, line: &[&str]) -> Outcome {
-    let mut request =
-        Request::new(now(), DEADLINE, client.situation(line) | Situation::CAN_RENEW).with_verify();
+    let mut request = Request::new(
+        now(),
+        DEADLINE,
+        client.situation(line) | Situation::CAN_RENEW,
+    )
+    .with_verify();
     loop {
         match request.poll(throttle, now()) {
             Step::Send | Step::Redo => {
@@ -41,7 +45,12 @@ fn once(client: &mut dyn Client, throttle: &mut ThrottleState, line: &[&str]) ->
                 let verdict = client.write(line).err().unwrap_or(Verdict::OK);
                 request.report(throttle, verdict, 0, now(), random());
                 if !verdict.is_ok() {
-                    println!("{}, {}: {:?}", verdict.kind(), verdict.effect(), request.planned_step());
+                    println!(
+                        "{}, {}: {:?}",
+                        verdict.kind(),
+                        verdict.effect(),
+                        request.planned_step()
+                    );
                 }
             }
             Step::Verify => {
@@ -81,7 +90,12 @@ struct Link {
 
 impl Link {
     fn new(ports: &[u16]) -> Link {
-        Link { ports: ports.to_vec(), next: 0, socket: None, bytes: Vec::new() }
+        Link {
+            ports: ports.to_vec(),
+            next: 0,
+            socket: None,
+            bytes: Vec::new(),
+        }
     }
 
     fn is_open(&self) -> bool {
@@ -104,14 +118,20 @@ impl Link {
         self.close();
         let socket = TcpStream::connect_timeout(&([127, 0, 0, 1], port).into(), TIMEOUT);
         let socket = socket.map_err(|_| Verdict::from_kind(Kind::UNAVAILABLE))?;
-        socket.set_read_timeout(Some(TIMEOUT)).expect("the timeout can be set");
+        socket
+            .set_read_timeout(Some(TIMEOUT))
+            .expect("the timeout can be set");
         self.socket = Some(socket);
         Ok(())
     }
 
     fn send(&mut self, bytes: &[u8]) -> Result<(), Verdict> {
         let sent = self.socket.as_mut().map(|socket| socket.write_all(bytes));
-        if matches!(sent, Some(Ok(()))) { Ok(()) } else { self.lost(Kind::CONNECTION_LOST) }
+        if matches!(sent, Some(Ok(()))) {
+            Ok(())
+        } else {
+            self.lost(Kind::CONNECTION_LOST)
+        }
     }
 
     /// Reads more bytes. A timeout closes the connection, because a late response would be mistaken for the response to the
@@ -123,7 +143,9 @@ impl Link {
                 self.bytes.extend(&part[..len]);
                 Ok(())
             }
-            Some(Err(error)) if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) => {
+            Some(Err(error))
+                if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) =>
+            {
                 self.lost(Kind::TIMEOUT)
             }
             _ => self.lost(Kind::CONNECTION_LOST),
@@ -175,7 +197,8 @@ impl Nats {
     fn handshake(&mut self) -> Result<(), Verdict> {
         self.link.open()?;
         self.link.read(wire::nats::line)?; // INFO
-        self.link.send(b"CONNECT {\"verbose\":false,\"headers\":true,\"no_responders\":true}\r\n")
+        self.link
+            .send(b"CONNECT {\"verbose\":false,\"headers\":true,\"no_responders\":true}\r\n")
     }
 
     /// Sends a request and waits for the response.
@@ -187,7 +210,10 @@ impl Nats {
             return Err(unsent(verdict));
         }
         self.request_id += 1;
-        let (id, inbox) = (self.request_id, format!("_INBOX.{}.{}", std::process::id(), self.request_id));
+        let (id, inbox) = (
+            self.request_id,
+            format!("_INBOX.{}.{}", std::process::id(), self.request_id),
+        );
         let head = format!("NATS/1.0\r\n{header}\r\n");
         let (header_len, total_len) = (head.len(), head.len() + body.len());
         self.link.send(
@@ -209,7 +235,11 @@ impl Nats {
                     if number(words.get(2)) != id as usize {
                         continue;
                     }
-                    let decode = if what == "MSG" { wire::nats::jetstream } else { wire::nats::headers };
+                    let decode = if what == "MSG" {
+                        wire::nats::jetstream
+                    } else {
+                        wire::nats::headers
+                    };
                     return match decode(&message) {
                         Decoded::NotAnError(_) => Ok(()),
                         Decoded::Failed(failure) => Err(failure.code.verdict()),
@@ -224,7 +254,11 @@ impl Nats {
 
 impl Client for Nats {
     fn situation(&self, line: &[&str]) -> Situation {
-        if line.len() > 2 { Situation::DEDUP } else { Situation::GUARDED }
+        if line.len() > 2 {
+            Situation::DEDUP
+        } else {
+            Situation::GUARDED
+        }
     }
 
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict> {
@@ -275,14 +309,25 @@ impl ZooKeeper {
         self.link.open()?;
         let [version, zxid, timeout] = [&[0; 4][..], &[0; 8], &6000_i32.to_be_bytes()];
         let session = self.session.to_be_bytes();
-        let body = [version, zxid, timeout, &session, &text(&self.password), &[0]].concat();
+        let body = [
+            version,
+            zxid,
+            timeout,
+            &session,
+            &text(&self.password),
+            &[0],
+        ]
+        .concat();
         self.link.send(&text(&body))?;
-        let response = self.link.read(wire::zookeeper::connect).inspect_err(|verdict| {
-            if verdict.kind() == Kind::SESSION_EXPIRED {
-                self.session = 0;
-                self.password = vec![0; 16];
-            }
-        })?;
+        let response = self
+            .link
+            .read(wire::zookeeper::connect)
+            .inspect_err(|verdict| {
+                if verdict.kind() == Kind::SESSION_EXPIRED {
+                    self.session = 0;
+                    self.password = vec![0; 16];
+                }
+            })?;
         self.session = i64::from_be_bytes(response[12..20].try_into().expect("eight bytes"));
         self.password = response[24..40].to_vec();
         Ok(())
@@ -310,15 +355,29 @@ fn text(bytes: &[u8]) -> Vec<u8> {
 
 impl Client for ZooKeeper {
     fn situation(&self, line: &[&str]) -> Situation {
-        if line[0].ends_with('-') { Situation::PLAIN } else { Situation::GUARDED }
+        if line[0].ends_with('-') {
+            Situation::PLAIN
+        } else {
+            Situation::GUARDED
+        }
     }
 
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict> {
-        let acl =
-            [&1_i32.to_be_bytes()[..], &31_i32.to_be_bytes(), &text(b"world"), &text(b"anyone")].concat();
+        let acl = [
+            &1_i32.to_be_bytes()[..],
+            &31_i32.to_be_bytes(),
+            &text(b"world"),
+            &text(b"anyone"),
+        ]
+        .concat();
         let flags = if line[0].ends_with('-') { 2_i32 } else { 0 };
-        let node =
-            [&text(line[0].as_bytes())[..], &text(line[1].as_bytes()), &acl, &flags.to_be_bytes()].concat();
+        let node = [
+            &text(line[0].as_bytes())[..],
+            &text(line[1].as_bytes()),
+            &acl,
+            &flags.to_be_bytes(),
+        ]
+        .concat();
         self.call(ZooKeeper::CREATE, &node).map(|_| ())
     }
 
@@ -328,9 +387,13 @@ impl Client for ZooKeeper {
         let (path, value) = (line[0].as_bytes(), line[1].as_bytes());
         let (parent, name) = line[0].rsplit_once('/').expect("a path");
         self.call(ZooKeeper::SYNC, &text(path))?;
-        let contains = |bytes: &[u8], part: &[u8]| bytes.windows(part.len()).any(|window| window == part);
+        let contains =
+            |bytes: &[u8], part: &[u8]| bytes.windows(part.len()).any(|window| window == part);
         if line[0].ends_with('-') {
-            let children = self.call(ZooKeeper::CHILDREN, &[text(parent.as_bytes()), vec![0]].concat())?;
+            let children = self.call(
+                ZooKeeper::CHILDREN,
+                &[text(parent.as_bytes()), vec![0]].concat(),
+            )?;
             return Ok(contains(&children, name.as_bytes()));
         }
         match self.call(ZooKeeper::GET, &[text(path), vec![0]].concat()) {
@@ -362,11 +425,14 @@ impl Dqlite {
         self.link.open()?;
         self.link.send(&word(1))?;
         let response = self.request(Dqlite::LEADER, &word(0))?;
-        let address =
-            response[8..].split(|byte| *byte == 0).next().and_then(|text| str::from_utf8(text).ok());
+        let address = response[8..]
+            .split(|byte| *byte == 0)
+            .next()
+            .and_then(|text| str::from_utf8(text).ok());
         let port = address.and_then(|address| address.rsplit_once(':')?.1.parse().ok());
         self.link.close();
-        self.link.open_to(port.ok_or(Verdict::from_kind(Kind::NO_LEADER))?)?;
+        self.link
+            .open_to(port.ok_or(Verdict::from_kind(Kind::NO_LEADER))?)?;
         self.link.send(&word(1))?;
         let database = [&padded("db")[..], &word(0), &padded("")].concat();
         self.request(Dqlite::OPEN, &database).map(|_| ())
@@ -375,7 +441,10 @@ impl Dqlite {
     fn request(&mut self, kind: u8, body: &[u8]) -> Result<Vec<u8>, Verdict> {
         let head = [(body.len() as u32 / 8).to_le_bytes(), [kind, 0, 0, 0]].concat();
         self.link.send(&[&head, body].concat())?;
-        Ok(self.link.read(|bytes| wire::dqlite::message(bytes, derrno::dqlite::WIRE))?.split_off(8))
+        Ok(self
+            .link
+            .read(|bytes| wire::dqlite::message(bytes, derrno::dqlite::WIRE))?
+            .split_off(8))
     }
 
     fn sql(&mut self, kind: u8, statement: &str) -> Result<Vec<u8>, Verdict> {
@@ -406,12 +475,18 @@ impl Client for Dqlite {
     }
 
     fn write(&mut self, line: &[&str]) -> Result<(), Verdict> {
-        self.sql(Dqlite::EXEC_SQL, &format!("INSERT INTO once VALUES ('{}')", line[0])).map(|_| ())
+        self.sql(
+            Dqlite::EXEC_SQL,
+            &format!("INSERT INTO once VALUES ('{}')", line[0]),
+        )
+        .map(|_| ())
     }
 
     fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict> {
         let query = format!("SELECT count(*) FROM once WHERE name = '{}'", line[0]);
-        let rows = self.sql(Dqlite::QUERY_SQL, &query).inspect_err(|_| self.link.close())?;
+        let rows = self
+            .sql(Dqlite::QUERY_SQL, &query)
+            .inspect_err(|_| self.link.close())?;
         // The value follows the column count, the column name (two words) and the type.
         Ok(rows[32..40] == word(1))
     }
@@ -429,8 +504,16 @@ fn main() {
     let ports: Vec<u16> = words.map(|port| port.parse().expect("a port")).collect();
     let link = Link::new(&ports);
     let mut client: Box<dyn Client> = match system.as_str() {
-        "nats" => Box::new(Nats { link, request_id: 0 }),
-        "zookeeper" => Box::new(ZooKeeper { link, session: 0, password: vec![0; 16], request_id: 0 }),
+        "nats" => Box::new(Nats {
+            link,
+            request_id: 0,
+        }),
+        "zookeeper" => Box::new(ZooKeeper {
+            link,
+            session: 0,
+            password: vec![0; 16],
+            request_id: 0,
+        }),
         "dqlite" => Box::new(Dqlite { link }),
         other => panic!("unknown system: {other}"),
     };

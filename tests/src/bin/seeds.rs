@@ -25,7 +25,11 @@ fn main() -> std::io::Result<()> {
         let name = format!("{}-{}-{}", code.domain(), code.native(), code.context());
         write("text", &name, code.to_string().as_bytes())?;
         // The first three bytes configure the fuzz target.
-        write("scan", &name, format!("   2026-11-26 00:05:35 CET ERROR token=x {code}\n").as_bytes())?;
+        write(
+            "scan",
+            &name,
+            format!("   2026-11-26 00:05:35 CET ERROR token=x {code}\n").as_bytes(),
+        )?;
         let mut bytes = [0; MAX_FRAME];
         let length = Record::new(code, 0, []).encode_frame(&mut bytes).len();
         write("log", &name, &bytes[..length])?;

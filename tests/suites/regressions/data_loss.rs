@@ -6,7 +6,11 @@ use derrno::{Code, Effect, Severity, Situation};
 #[test]
 fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
     let decoded = [
-        derrno::sqlstate::failure("57014", "ERROR", "canceling statement due to statement timeout"),
+        derrno::sqlstate::failure(
+            "57014",
+            "ERROR",
+            "canceling statement due to statement timeout",
+        ),
         derrno::sqlstate::failure("57014", "ERROR", "canceling statement due to user request"),
         derrno::kafka::code(19, 0),
         derrno::kafka::code(-192, 0),
@@ -28,7 +32,9 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
             || verdict.may_retry(Situation::PLAIN)
             || verdict.may_redo(Situation::PLAIN)
     };
-    let all = decoded.into_iter().chain(named.map(|code| code.parse().unwrap()));
+    let all = decoded
+        .into_iter()
+        .chain(named.map(|code| code.parse().unwrap()));
     let wrong: Vec<String> = all.filter(is_unsafe).map(|code| code.to_string()).collect();
     assert!(wrong.is_empty(), "these must be in doubt: {wrong:#?}");
 }
@@ -36,12 +42,17 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
 #[test]
 fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_attempt() {
     use derrno::{fluss, kafka};
-    let fluss =
-        [9, 14, 29, 44, 70, 72].map(|native| (Code::new(fluss::DOMAIN, native), fluss::SINGLE_ATTEMPT));
+    let fluss = [9, 14, 29, 44, 70, 72]
+        .map(|native| (Code::new(fluss::DOMAIN, native), fluss::SINGLE_ATTEMPT));
     let kafka = [2, 14, 19].map(|native| (Code::new(kafka::DOMAIN, native), kafka::SINGLE_ATTEMPT));
     for (code, single_attempt) in fluss.into_iter().chain(kafka) {
         assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
-        assert!(code.in_context(single_attempt).verdict().may_retry(Situation::PLAIN), "{code}");
+        assert!(
+            code.in_context(single_attempt)
+                .verdict()
+                .may_retry(Situation::PLAIN),
+            "{code}"
+        );
     }
     // The server can return these codes after appending the record, even if the client made only one attempt.
     let after_append = [
@@ -70,7 +81,10 @@ fn nats_store_recovery_warnings_are_not_harmless() {
         "Consumer '$G > S > C' error on store update from snapshot entry: bad ack floor",
     ];
     for text in lines {
-        assert!(!is_harmless(&format!("[2412] 2026/12/25 21:40:08.293115 [WRN] {text}")), "{text}");
+        assert!(
+            !is_harmless(&format!("[2412] 2026/12/25 21:40:08.293115 [WRN] {text}")),
+            "{text}"
+        );
     }
 }
 
@@ -94,7 +108,11 @@ fn lines_that_can_accompany_lost_data_or_lost_security_are_not_harmless() {
 fn a_zxid_gap_is_not_harmless() {
     assert!(is_harmless("WARN Got zxid 0x100000009 expected 0x1"));
     let found = derrno_text::recognise(b"WARN Got zxid 0x100000009 expected 0x100000005");
-    assert!(found.iter().all(|finding| finding.meaning.verdict().severity() != Severity::INFO));
+    assert!(
+        found
+            .iter()
+            .all(|finding| finding.meaning.verdict().severity() != Severity::INFO)
+    );
 }
 
 fn is_harmless(line: &str) -> bool {

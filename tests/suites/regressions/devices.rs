@@ -27,6 +27,10 @@ fn a_context_rules_out_the_sent_request() {
         ("esp:ESP_ERR_HTTP_CONNECT", 2, Kind::UNAVAILABLE),
     ] {
         in_doubt(code.parse().unwrap(), kind);
-        refused(format!("{code}@{context}").parse().unwrap(), kind, Advice::BACKOFF);
+        refused(
+            format!("{code}@{context}").parse().unwrap(),
+            kind,
+            Advice::BACKOFF,
+        );
     }
 }

@@ -26,13 +26,28 @@ fn resolved(native: u8, text: &str) -> String {
 
 #[test]
 fn dqlite_variant_matches_only_its_own_text() {
-    assert_eq!(resolved(15, "locking protocol"), "sqlite:15 SQLITE_PROTOCOL");
+    assert_eq!(
+        resolved(15, "locking protocol"),
+        "sqlite:15 SQLITE_PROTOCOL"
+    );
     assert_eq!(failure(15, "locking protocol").verdict().kind(), Kind::BUSY);
-    assert_eq!(resolved(15, "bad format version"), "dqlite:15@1 SQLITE_PROTOCOL");
-    assert_eq!(resolved(12, "unknown operation"), "sqlite:12 SQLITE_NOTFOUND");
+    assert_eq!(
+        resolved(15, "bad format version"),
+        "dqlite:15@1 SQLITE_PROTOCOL"
+    );
+    assert_eq!(
+        resolved(12, "unknown operation"),
+        "sqlite:12 SQLITE_NOTFOUND"
+    );
     assert_eq!(resolved(4, "query aborted"), "sqlite:4 SQLITE_ABORT");
-    assert_eq!(resolved(23, "access to t.x is prohibited"), "sqlite:23 SQLITE_AUTH");
-    assert_eq!(resolved(25, "column index out of range"), "sqlite:25 SQLITE_RANGE");
+    assert_eq!(
+        resolved(23, "access to t.x is prohibited"),
+        "sqlite:23 SQLITE_AUTH"
+    );
+    assert_eq!(
+        resolved(25, "column index out of range"),
+        "sqlite:25 SQLITE_RANGE"
+    );
 }
 
 #[test]
@@ -40,7 +55,10 @@ fn failure_with_code_0_is_neither_a_success_nor_an_empty_statement() {
     in_doubt(failure(0, "something else"), Kind::UNKNOWN);
     in_doubt("dqlite:0@1".parse().unwrap(), Kind::UNKNOWN);
     in_doubt("dqlite:0@3".parse().unwrap(), Kind::UNKNOWN);
-    assert_eq!(failure(0, "empty statement").verdict().effect(), Effect::NOT_APPLIED);
+    assert_eq!(
+        failure(0, "empty statement").verdict().effect(),
+        Effect::NOT_APPLIED
+    );
 }
 
 #[test]
@@ -50,22 +68,41 @@ fn raft_text_with_code_1_is_a_raft_error_not_an_sql_error() {
         ("operation canceled", "raft:13 RAFT_CANCELED"),
         ("out of memory", "raft:1 RAFT_NOMEM"),
         ("Not enough disk space", "raft:22 RAFT_NOSPACE"),
-        ("System or raft limit met or exceeded", "raft:23 RAFT_TOOMANY"),
+        (
+            "System or raft limit met or exceeded",
+            "raft:23 RAFT_TOOMANY",
+        ),
     ] {
         assert_eq!(resolved(1, text), expected);
-        assert_eq!(failure(1, text).verdict().effect(), Effect::MAYBE_APPLIED, "{text}");
-        assert!(!failure(1, text).verdict().may_retry(Situation::PLAIN), "{text}");
+        assert_eq!(
+            failure(1, text).verdict().effect(),
+            Effect::MAYBE_APPLIED,
+            "{text}"
+        );
+        assert!(
+            !failure(1, text).verdict().may_retry(Situation::PLAIN),
+            "{text}"
+        );
     }
     in_doubt(failure(1, "unknown error"), Kind::UNKNOWN); // raft 0.15 reports a full disk this way
-    assert_eq!(resolved(1, "near \"x\": syntax error"), "dqlite:1@32 SQLITE_ERROR");
+    assert_eq!(
+        resolved(1, "near \"x\": syntax error"),
+        "dqlite:1@32 SQLITE_ERROR"
+    );
 }
 
 #[test]
 fn raft_write_failure_with_a_stale_sqlite_text_is_in_doubt() {
     in_doubt(failure(10, "no more rows available"), Kind::IO);
-    assert_eq!(failure(10, "no more rows available").to_string(), "dqlite:10@17 SQLITE_IOERR");
+    assert_eq!(
+        failure(10, "no more rows available").to_string(),
+        "dqlite:10@17 SQLITE_IOERR"
+    );
     assert_eq!(resolved(10, "disk I/O error"), "sqlite:10 SQLITE_IOERR");
-    assert_eq!(failure(7, "no more rows available").verdict().kind(), Kind::NOT_LEADER);
+    assert_eq!(
+        failure(7, "no more rows available").verdict().kind(),
+        Kind::NOT_LEADER
+    );
     // The message "not an error" does not select a variant.
     assert_eq!(resolved(1, "not an error"), "sqlite:1 SQLITE_ERROR");
     assert_eq!(resolved(10, "not an error"), "sqlite:10 SQLITE_IOERR");
@@ -75,18 +112,30 @@ fn raft_write_failure_with_a_stale_sqlite_text_is_in_doubt() {
 fn libdqlite_return_values_differ_from_wire_codes() {
     assert_eq!(dqlite::code(1).to_string(), "dqlite:1 DQLITE_ERROR");
     assert_eq!(dqlite::code(18).to_string(), "raft:18 RAFT_IOERR");
-    assert_eq!(dqlite::failure(1, b"no such table: t", dqlite::WIRE).verdict().kind(), Kind::NOT_FOUND);
+    assert_eq!(
+        dqlite::failure(1, b"no such table: t", dqlite::WIRE)
+            .verdict()
+            .kind(),
+        Kind::NOT_FOUND
+    );
 }
 
 #[test]
 fn an_interrupt_on_the_wire_means_that_the_leader_stepped_down() {
     in_doubt(failure(9, "interrupted"), Kind::LEADERSHIP_LOST);
-    assert!(failure(9, "interrupted").verdict().may_retry(Situation::IDEMPOTENT));
+    assert!(
+        failure(9, "interrupted")
+            .verdict()
+            .may_retry(Situation::IDEMPOTENT)
+    );
 }
 
 #[test]
 fn request_with_several_statements_is_not_retried() {
-    for code in [failure(5, "database is locked"), dqlite::failure(10250, b"not leader", dqlite::WIRE)] {
+    for code in [
+        failure(5, "database is locked"),
+        dqlite::failure(10250, b"not leader", dqlite::WIRE),
+    ] {
         assert!(code.verdict().may_retry(Situation::PLAIN), "{code}");
         assert!(!code.verdict().may_retry(Situation::NON_ATOMIC), "{code}");
     }

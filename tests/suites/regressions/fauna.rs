@@ -23,20 +23,35 @@ fn an_unlisted_409_is_a_conflict() {
 #[test]
 fn fql_v4_codes_with_spaces_are_recognised() {
     let v4 = |status, code: &str| {
-        response(status, &format!(r#"{{"errors":[{{"position":[],"code":"{code}","description":"d"}}]}}"#))
+        response(
+            status,
+            &format!(r#"{{"errors":[{{"position":[],"code":"{code}","description":"d"}}]}}"#),
+        )
     };
     for (status, code, expected) in [
-        (409, "contended transaction", "fauna:contended_transaction@409"),
+        (
+            409,
+            "contended transaction",
+            "fauna:contended_transaction@409",
+        ),
         (404, "instance not found", "fauna:document_not_found@404"),
         (400, "instance not unique", "fauna:constraint_failure@400"),
-        (400, "instance already exists", "fauna:document_id_exists@400"),
+        (
+            400,
+            "instance already exists",
+            "fauna:document_id_exists@400",
+        ),
         (403, "permission denied", "fauna:permission_denied@403"),
         (401, "unauthorized", "fauna:unauthorized@401"),
         (404, "not found", "fauna:not_found@404"),
         (400, "bad request", "fauna:bad request@400"),
         (429, "too many requests", "fauna:too many requests@429"),
         (408, "request timeout", "fauna:request timeout@408"),
-        (503, "cluster uninitialized", "fauna:cluster uninitialized@503"),
+        (
+            503,
+            "cluster uninitialized",
+            "fauna:cluster uninitialized@503",
+        ),
         (500, "hello timeout", "fauna:hello timeout@500"),
         (412, "precondition failed", "fauna:precondition failed@412"),
         (413, "request too large", "fauna:request_size_exceeded@413"),
@@ -59,9 +74,14 @@ fn code_in_graphql_extensions_is_recognised() {
     let code = response(200, body);
     assert_eq!(code, "fauna:contended_transaction".parse().unwrap());
     assert_eq!(code.verdict().advice(), Advice::REDO);
-    let Decoded::Failed(failure) = fauna::response(200, body.as_bytes()) else { panic!("an error") };
+    let Decoded::Failed(failure) = fauna::response(200, body.as_bytes()) else {
+        panic!("an error")
+    };
     assert_eq!(failure.message, b"Transaction was aborted.");
     // A validation error has no code, but is still an error.
-    let unnamed = response(200, r#"{"data":null,"errors":[{"message":"Cannot query field."}]}"#);
+    let unnamed = response(
+        200,
+        r#"{"data":null,"errors":[{"message":"Cannot query field."}]}"#,
+    );
     assert!(unnamed.verdict().is_unlisted() && !unnamed.verdict().may_retry(Situation::IDEMPOTENT));
 }

@@ -18,13 +18,24 @@ fn client_error_is_identified_by_its_text() {
     );
     let bad = fluss::code(-2, b"Fluss hitting row convert error no such column.");
     refused(bad, Kind::INVALID_ARGUMENT, Advice::FIX_REQUEST);
-    in_doubt(fluss::code(-2, b"Fluss hitting unexpected rpc error oops: Io"), Kind::CONNECTION_LOST);
-    let offset =
-        fluss::code(-2, b"Fluss hitting unexpected error The fetching offset 7 is out of range: m: None");
+    in_doubt(
+        fluss::code(-2, b"Fluss hitting unexpected rpc error oops: Io"),
+        Kind::CONNECTION_LOST,
+    );
+    let offset = fluss::code(
+        -2,
+        b"Fluss hitting unexpected error The fetching offset 7 is out of range: m: None",
+    );
     assert_eq!(offset.verdict(), fluss::classify(19));
-    in_doubt(fluss::code(-2, b"Fluss hitting unexpected error what: None"), Kind::UNKNOWN);
+    in_doubt(
+        fluss::code(-2, b"Fluss hitting unexpected error what: None"),
+        Kind::UNKNOWN,
+    );
     // The text does not affect a server error code.
-    assert_eq!(fluss::code(44, b"Fluss writer closed: x."), Code::new(Domain::FLUSS, 44));
+    assert_eq!(
+        fluss::code(44, b"Fluss writer closed: x."),
+        Code::new(Domain::FLUSS, 44)
+    );
     assert!(fluss::code(0, b"").verdict().is_ok());
     assert_eq!(fluss::code(9999, b"new"), Code::new(Domain::FLUSS, 9999));
 }

@@ -15,8 +15,15 @@ use derrno::{Advice, Code, Effect, Kind, Situation};
 /// Asserts that a code has this kind, may have been applied, and does not permit retrying a plain request.
 fn in_doubt(code: Code, kind: Kind) {
     let verdict = code.verdict();
-    assert_eq!((verdict.kind(), verdict.effect()), (kind, Effect::MAYBE_APPLIED), "{code}");
-    assert!(!verdict.may_retry(Situation::PLAIN) && !verdict.may_redo(Situation::PLAIN), "{code}");
+    assert_eq!(
+        (verdict.kind(), verdict.effect()),
+        (kind, Effect::MAYBE_APPLIED),
+        "{code}"
+    );
+    assert!(
+        !verdict.may_retry(Situation::PLAIN) && !verdict.may_redo(Situation::PLAIN),
+        "{code}"
+    );
 }
 
 /// Asserts that a code has this kind and advice, and that the request was not applied.

@@ -15,21 +15,36 @@ fn body(text: &str) -> Code {
 
 /// Decodes a response with this status, `err_code` and description.
 fn response(http: u16, err_code: i32, description: &str) -> Code {
-    body(&format!(r#"{{"error":{{"code":{http},"err_code":{err_code},"description":"{description}"}}}}"#))
+    body(&format!(
+        r#"{{"error":{{"code":{http},"err_code":{err_code},"description":"{description}"}}}}"#
+    ))
 }
 
 #[test]
 fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
     // On a three-server cluster, the message turned out to have been stored after the leader stepped down.
-    in_doubt(response(503, 10077, "Error creating msg block file: no space left on device"), Kind::IO);
+    in_doubt(
+        response(
+            503,
+            10077,
+            "Error creating msg block file: no space left on device",
+        ),
+        Kind::IO,
+    );
     in_doubt(response(503, 10077, "store is closed"), Kind::IO);
     in_doubt(response(503, 10077, ""), Kind::QUOTA_EXCEEDED);
-    for full in
-        ["maximum messages exceeded", "maximum bytes exceeded", "maximum messages per subject exceeded"]
-    {
+    for full in [
+        "maximum messages exceeded",
+        "maximum bytes exceeded",
+        "maximum messages per subject exceeded",
+    ] {
         in_doubt(response(503, 10077, full), Kind::QUOTA_EXCEEDED);
     }
-    refused(response(503, 10077, "message too large"), Kind::TOO_LARGE, Advice::FIX_REQUEST);
+    refused(
+        response(503, 10077, "message too large"),
+        Kind::TOO_LARGE,
+        Advice::FIX_REQUEST,
+    );
 }
 
 #[test]
@@ -37,10 +52,34 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
     use Advice as A;
     use Kind as K;
     let causes = [
-        (500, 10012, "ack policy can not be updated", K::INVALID_ARGUMENT, A::FIX_REQUEST),
-        (500, 10012, "can not update pull consumer to push based", K::INVALID_ARGUMENT, A::FIX_REQUEST),
-        (400, 10005, r#"preferred server \"n1\" is already leader"#, K::ALREADY_EXISTS, A::FIX_REQUEST),
-        (400, 10005, r#"preferred server \"n9\" not known"#, K::NOT_FOUND, A::FIX_REQUEST),
+        (
+            500,
+            10012,
+            "ack policy can not be updated",
+            K::INVALID_ARGUMENT,
+            A::FIX_REQUEST,
+        ),
+        (
+            500,
+            10012,
+            "can not update pull consumer to push based",
+            K::INVALID_ARGUMENT,
+            A::FIX_REQUEST,
+        ),
+        (
+            400,
+            10005,
+            r#"preferred server \"n1\" is already leader"#,
+            K::ALREADY_EXISTS,
+            A::FIX_REQUEST,
+        ),
+        (
+            400,
+            10005,
+            r#"preferred server \"n9\" not known"#,
+            K::NOT_FOUND,
+            A::FIX_REQUEST,
+        ),
         (
             400,
             10005,
@@ -48,41 +87,102 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
             K::EXHAUSTED,
             A::FIX_CONFIG,
         ),
-        (500, 10041, "raft: cannot remove the last peer", K::FAILED_PRECONDITION, A::FIX_REQUEST),
-        (500, 10049, "subjects overlap with an existing stream", K::ALREADY_EXISTS, A::FIX_REQUEST),
+        (
+            500,
+            10041,
+            "raft: cannot remove the last peer",
+            K::FAILED_PRECONDITION,
+            A::FIX_REQUEST,
+        ),
+        (
+            500,
+            10049,
+            "subjects overlap with an existing stream",
+            K::ALREADY_EXISTS,
+            A::FIX_REQUEST,
+        ),
         (500, 10051, "sealed stream", K::READ_ONLY, A::FIX_REQUEST),
-        (500, 10057, "message delete not permitted", K::UNSUPPORTED, A::FIX_REQUEST),
+        (
+            500,
+            10057,
+            "message delete not permitted",
+            K::UNSUPPORTED,
+            A::FIX_REQUEST,
+        ),
         (500, 10057, "stream store EOF", K::NOT_FOUND, A::FIX_REQUEST),
-        (500, 10069, "change to limits violates consumers: a, b", K::FAILED_PRECONDITION, A::FIX_REQUEST),
-        (500, 10110, "stream purge not permitted", K::UNSUPPORTED, A::FIX_REQUEST),
-        (500, 10111, "rollup not permitted", K::UNSUPPORTED, A::FIX_CONFIG),
+        (
+            500,
+            10069,
+            "change to limits violates consumers: a, b",
+            K::FAILED_PRECONDITION,
+            A::FIX_REQUEST,
+        ),
+        (
+            500,
+            10110,
+            "stream purge not permitted",
+            K::UNSUPPORTED,
+            A::FIX_REQUEST,
+        ),
+        (
+            500,
+            10111,
+            "rollup not permitted",
+            K::UNSUPPORTED,
+            A::FIX_CONFIG,
+        ),
     ];
     for (http, err_code, text, kind, advice) in causes {
         refused(response(http, err_code, text), kind, advice);
     }
     // If the cause is unknown, the same codes are in doubt.
-    for err_code in [10012, 10041, 10048, 10049, 10050, 10051, 10057, 10069, 10110] {
+    for err_code in [
+        10012, 10041, 10048, 10049, 10050, 10051, 10057, 10069, 10110,
+    ] {
         in_doubt(response(500, err_code, "something new"), Kind::INTERNAL);
     }
 }
 
 #[test]
 fn sequence_mismatch_is_in_doubt_because_the_entry_was_committed() {
-    in_doubt(response(503, 10063, "expected stream sequence does not match"), Kind::OUT_OF_SEQUENCE);
+    in_doubt(
+        response(503, 10063, "expected stream sequence does not match"),
+        Kind::OUT_OF_SEQUENCE,
+    );
 }
 
 #[test]
 fn body_without_err_code_is_identified_by_its_description() {
-    let old =
-        |http: u16, text: &str| body(&format!(r#"{{"error":{{"code":{http},"description":"{text}"}}}}"#));
-    assert_eq!(old(404, "stream not found").to_string(), "jetstream:10059@404 JSStreamNotFoundErr");
+    let old = |http: u16, text: &str| {
+        body(&format!(
+            r#"{{"error":{{"code":{http},"description":"{text}"}}}}"#
+        ))
+    };
+    assert_eq!(
+        old(404, "stream not found").to_string(),
+        "jetstream:10059@404 JSStreamNotFoundErr"
+    );
     assert_eq!(old(400, "wrong last sequence: 7").native(), 10071);
-    assert_eq!(old(503, "JetStream not enabled for account").native(), 10039);
-    refused(old(503, "message too large"), Kind::TOO_LARGE, Advice::FIX_REQUEST);
-    assert_eq!(body(r#"{"error":"stream not found"}"#).native(), 10059, "an error that is a string");
+    assert_eq!(
+        old(503, "JetStream not enabled for account").native(),
+        10039
+    );
+    refused(
+        old(503, "message too large"),
+        Kind::TOO_LARGE,
+        Advice::FIX_REQUEST,
+    );
+    assert_eq!(
+        body(r#"{"error":"stream not found"}"#).native(),
+        10059,
+        "an error that is a string"
+    );
     // An unknown description falls back to the status class.
     let unknown = old(404, "no such thing");
-    assert_eq!((unknown.native(), unknown.verdict().kind()), (0, Kind::NOT_FOUND));
+    assert_eq!(
+        (unknown.native(), unknown.verdict().kind()),
+        (0, Kind::NOT_FOUND)
+    );
     assert!(unknown.verdict().is_unlisted());
 }
 
@@ -90,53 +190,90 @@ fn body_without_err_code_is_identified_by_its_description() {
 fn a_bare_error_object_is_an_error() {
     let bare = r#"{"code":404,"err_code":10059,"description":"stream not found"}"#;
     assert_eq!(body(bare).native(), 10059);
-    assert_eq!(body(r#"{"code":503,"description":"JetStream not enabled"}"#).native(), 10076);
+    assert_eq!(
+        body(r#"{"code":503,"description":"JetStream not enabled"}"#).native(),
+        10076
+    );
     assert_eq!(body(r#"{"err_code":10059}"#).native(), 10059);
-    for success in
-        [r#"{"stream":"S","seq":7}"#, r#"{"code":7,"description":"of the caller"}"#, r#"{"err_code":0}"#]
-    {
-        assert!(matches!(nats::jetstream(success.as_bytes()), Decoded::NotAnError(_)), "{success}");
+    for success in [
+        r#"{"stream":"S","seq":7}"#,
+        r#"{"code":7,"description":"of the caller"}"#,
+        r#"{"err_code":0}"#,
+    ] {
+        assert!(
+            matches!(nats::jetstream(success.as_bytes()), Decoded::NotAnError(_)),
+            "{success}"
+        );
     }
 }
 
 #[test]
 fn request_rejected_by_one_cluster_member_may_be_stored_by_another() {
     // The leader also receives the request that this server rejects.
-    in_doubt(response(500, 10009, "JetStream cluster can not handle request"), Kind::NOT_LEADER);
+    in_doubt(
+        response(500, 10009, "JetStream cluster can not handle request"),
+        Kind::NOT_LEADER,
+    );
     in_doubt(
         body(r#"{"error":{"code":503,"description":"raft: not leader"},"stream":"S","seq":0}"#),
         Kind::NOT_LEADER,
     );
     // The Raft group has already committed the message, and another replica may have room to store it.
-    in_doubt(response(503, 10023, "insufficient resources"), Kind::EXHAUSTED);
-    in_doubt(response(400, 10002, "resource limits exceeded for account"), Kind::QUOTA_EXCEEDED);
+    in_doubt(
+        response(503, 10023, "insufficient resources"),
+        Kind::EXHAUSTED,
+    );
+    in_doubt(
+        response(400, 10002, "resource limits exceeded for account"),
+        Kind::QUOTA_EXCEEDED,
+    );
 }
 
 #[test]
 fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
     // This was observed with code 10071 on a three-server cluster running version 2.15.3.
     for err_code in [10070, 10071, 10164] {
-        in_doubt(response(400, err_code, "wrong last sequence: 7"), Kind::CONFLICT);
+        in_doubt(
+            response(400, err_code, "wrong last sequence: 7"),
+            Kind::CONFLICT,
+        );
         let single_replica =
             Code::new(Domain::JETSTREAM, err_code).in_context(derrno::jetstream::SINGLE_REPLICA);
         refused(single_replica, Kind::CONFLICT, Advice::REDO);
     }
     in_doubt(response(429, 10167, "too many requests"), Kind::THROTTLED);
-    in_doubt(response(400, 10005, "no replacement peer connected"), Kind::UNAVAILABLE);
-    in_doubt(response(400, 10005, "no suitable peers for placement, peer offline"), Kind::UNAVAILABLE);
+    in_doubt(
+        response(400, 10005, "no replacement peer connected"),
+        Kind::UNAVAILABLE,
+    );
+    in_doubt(
+        response(400, 10005, "no suitable peers for placement, peer offline"),
+        Kind::UNAVAILABLE,
+    );
 }
 
 #[test]
 fn a_member_can_fail_after_the_assignment_was_committed() {
-    in_doubt(response(500, 10012, "error creating store for consumer"), Kind::IO);
-    in_doubt(response(500, 10047, "insufficient storage resources available"), Kind::QUOTA_EXCEEDED);
+    in_doubt(
+        response(500, 10012, "error creating store for consumer"),
+        Kind::IO,
+    );
+    in_doubt(
+        response(500, 10047, "insufficient storage resources available"),
+        Kind::QUOTA_EXCEEDED,
+    );
     in_doubt(response(404, 10059, "stream not found"), Kind::NOT_FOUND);
 }
 
 #[test]
 fn a_connection_limit_also_closes_established_connections() {
-    for text in ["maximum connections exceeded", "maximum account active connections exceeded"] {
-        let row = derrno::nats_err::TABLE.by_text(None, text.as_bytes()).expect("a row");
+    for text in [
+        "maximum connections exceeded",
+        "maximum account active connections exceeded",
+    ] {
+        let row = derrno::nats_err::TABLE
+            .by_text(None, text.as_bytes())
+            .expect("a row");
         in_doubt(row.code(), Kind::THROTTLED);
     }
 }
@@ -161,19 +298,30 @@ fn jetstream_error_code_applies_only_to_some_statuses() {
         (5, 10059, "nats:5"),
         (i32::MIN, i32::MAX, "nats:-2147483648"),
     ] {
-        assert_eq!(derrno::nats::code(status, jerr), code.parse().unwrap(), "{status}, {jerr}");
+        assert_eq!(
+            derrno::nats::code(status, jerr),
+            code.parse().unwrap(),
+            "{status}, {jerr}"
+        );
     }
 }
 
 #[test]
 fn service_error_code_has_a_message() {
-    let block = b"NATS/1.0\r\nNats-Service-Error: no such order\r\nNats-Service-Error-Code: 404\r\n\r\n";
-    let Decoded::Failed(failure) = nats::headers(block) else { panic!("an error") };
+    let block =
+        b"NATS/1.0\r\nNats-Service-Error: no such order\r\nNats-Service-Error-Code: 404\r\n\r\n";
+    let Decoded::Failed(failure) = nats::headers(block) else {
+        panic!("an error")
+    };
     assert!(failure.code.message().is_some());
     in_doubt(failure.code, Kind::NOT_FOUND);
     assert!(
         !failure.code.verdict().may_retry(Situation::IDEMPOTENT),
         "a service's own code guarantees nothing"
     );
-    assert_eq!(Code::new(Domain::NATS_MICRO, 499).message(), None, "499 is not a standard HTTP status");
+    assert_eq!(
+        Code::new(Domain::NATS_MICRO, 499).message(),
+        None,
+        "499 is not a standard HTTP status"
+    );
 }

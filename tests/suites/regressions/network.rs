@@ -5,7 +5,8 @@ use derrno::{Advice, Code, Kind};
 use super::{in_doubt, refused};
 
 fn code(text: &str) -> Code {
-    text.parse().unwrap_or_else(|error| panic!("{text}: {error}"))
+    text.parse()
+        .unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
 #[test]

@@ -28,7 +28,11 @@ const CONTINUE: [&str; 17] = [
 ];
 
 /// Codes for a call that had no effect, so calling again is an ordinary retry.
-const NOT_STARTED: [&str; 3] = ["errno:EAGAIN@1", "curl:CURLE_AGAIN", "lwip:ERR_WOULDBLOCK@3"];
+const NOT_STARTED: [&str; 3] = [
+    "errno:EAGAIN@1",
+    "curl:CURLE_AGAIN",
+    "lwip:ERR_WOULDBLOCK@3",
+];
 
 /// Codes for an in-progress operation for which calling again would start a second operation or is not known to resume the
 /// first one.
@@ -47,27 +51,40 @@ const WAIT_ELSEWHERE: [&str; 11] = [
 ];
 
 fn codes<const N: usize>(texts: [&str; N]) -> [Code; N] {
-    texts.map(|text| text.parse().unwrap_or_else(|error| panic!("{text}: {error}")))
+    texts.map(|text| {
+        text.parse()
+            .unwrap_or_else(|error| panic!("{text}: {error}"))
+    })
 }
 
 fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows())
+    Domain::ALL
+        .iter()
+        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
 }
 
 #[test]
 fn the_list_is_complete() {
     let mut listed = codes(CONTINUE);
     listed.sort();
-    let mut found: Vec<Code> =
-        rows().filter(|row| row.verdict().advice() == Advice::CONTINUE).map(|row| row.code()).collect();
+    let mut found: Vec<Code> = rows()
+        .filter(|row| row.verdict().advice() == Advice::CONTINUE)
+        .map(|row| row.code())
+        .collect();
     found.sort();
     assert_eq!(found, listed);
 
     let known = [&listed[..], &codes(NOT_STARTED), &codes(WAIT_ELSEWHERE)].concat();
     for row in rows().filter(|row| row.context() == 0) {
         let name = row.name().to_ascii_uppercase().replace('_', "");
-        let is_suspect = ["WANTREAD", "WANTWRITE", "WOULDBLOCK"].iter().any(|word| name.contains(word));
-        assert!(!is_suspect || known.contains(&row.code()), "decide whether {} continues", row.code());
+        let is_suspect = ["WANTREAD", "WANTWRITE", "WOULDBLOCK"]
+            .iter()
+            .any(|word| name.contains(word));
+        assert!(
+            !is_suspect || known.contains(&row.code()),
+            "decide whether {} continues",
+            row.code()
+        );
     }
 }
 
@@ -75,10 +92,22 @@ fn the_list_is_complete() {
 fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call() {
     for code in codes(CONTINUE) {
         let verdict = code.verdict();
-        assert_eq!((verdict.effect(), verdict.severity()), (Effect::MAYBE_APPLIED, Severity::INFO), "{code}");
+        assert_eq!(
+            (verdict.effect(), verdict.severity()),
+            (Effect::MAYBE_APPLIED, Severity::INFO),
+            "{code}"
+        );
         let read_back = Answer::new("", Verdict::from_kind(Kind::TIMEOUT), Mentions::Nothing).write;
-        assert_ne!(Answer::for_code(code).write, read_back, "{code}: continuing needs no read-back");
-        for situation in [Situation::PLAIN, Situation::IDEMPOTENT, Situation::IN_TRANSACTION] {
+        assert_ne!(
+            Answer::for_code(code).write,
+            read_back,
+            "{code}: continuing needs no read-back"
+        );
+        for situation in [
+            Situation::PLAIN,
+            Situation::IDEMPOTENT,
+            Situation::IN_TRANSACTION,
+        ] {
             let mut caller = Caller::with_timeout(60_000, situation);
             (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));
             assert_eq!(caller.request.attempts(), 1, "{code}");
@@ -98,7 +127,10 @@ fn operation_interrupted_by_the_deadline_is_in_doubt() {
             caller.report(code.verdict(), 0);
         }
         assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Deadline), "{code}");
-        assert!((1_900..=2_000).contains(&caller.now.wrapping_sub(start)), "{code}");
+        assert!(
+            (1_900..=2_000).contains(&caller.now.wrapping_sub(start)),
+            "{code}"
+        );
     }
 }
 
@@ -117,9 +149,17 @@ fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
 #[test]
 fn request_is_not_retried_if_that_could_apply_it_twice() {
     for code in codes(WAIT_ELSEWHERE) {
-        assert_eq!(Caller::new(Situation::PLAIN).attempt(code.verdict()), IN_DOUBT, "{code}");
+        assert_eq!(
+            Caller::new(Situation::PLAIN).attempt(code.verdict()),
+            IN_DOUBT,
+            "{code}"
+        );
     }
     for code in codes(CONTINUE) {
-        assert_eq!(Caller::new(Situation::NON_ATOMIC).attempt(code.verdict()), IN_DOUBT, "{code}");
+        assert_eq!(
+            Caller::new(Situation::NON_ATOMIC).attempt(code.verdict()),
+            IN_DOUBT,
+            "{code}"
+        );
     }
 }

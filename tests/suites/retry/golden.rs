@@ -24,8 +24,11 @@ const SHOWN: [u16; 10] = [0, 1, 4, 8, VERIFY, VERIFY | 4, 2, 34, VERIFY | 34, 16
 /// second attempt follows.
 fn decision(verdict: Verdict, options: u16, doubt: bool) -> char {
     let situation = Situation::from_bits(options as u8);
-    let mut caller =
-        if options & VERIFY == 0 { Caller::new(situation) } else { Caller::verifying(situation) };
+    let mut caller = if options & VERIFY == 0 {
+        Caller::new(situation)
+    } else {
+        Caller::verifying(situation)
+    };
     if doubt {
         caller.poll();
         caller.request.abandon(&mut caller.throttle, caller.now, 0);
@@ -46,21 +49,33 @@ fn decision(verdict: Verdict, options: u16, doubt: bool) -> char {
 /// Returns one line for each distinct verdict. Severity and origin must not affect a decision.
 fn lines() -> Vec<String> {
     let (mut lines, mut seen) = (BTreeMap::new(), std::collections::HashSet::new());
-    for row in Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows()) {
+    for row in Domain::ALL
+        .iter()
+        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
+    {
         let verdict = row.verdict();
         if !seen.insert(verdict) {
             continue;
         }
-        let (kind, advice, effect, lost) =
-            (verdict.kind(), verdict.advice(), verdict.effect(), verdict.lost());
+        let (kind, advice, effect, lost) = (
+            verdict.kind(),
+            verdict.advice(),
+            verdict.effect(),
+            verdict.lost(),
+        );
         let mut digest = 0xcbf2_9ce4_8422_2325_u64;
         for situation in 0..2 * VERIFY {
             for doubt in [false, true] {
-                digest = (digest ^ decision(verdict, situation, doubt) as u64).wrapping_mul(0x100_0000_01b3);
+                digest = (digest ^ decision(verdict, situation, doubt) as u64)
+                    .wrapping_mul(0x100_0000_01b3);
             }
         }
-        let decisions =
-            |doubt| SHOWN.map(|situation| decision(verdict, situation, doubt)).iter().collect::<String>();
+        let decisions = |doubt| {
+            SHOWN
+                .map(|situation| decision(verdict, situation, doubt))
+                .iter()
+                .collect::<String>()
+        };
         let decisions = format!("{} {} {digest:016x}", decisions(false), decisions(true));
         let before = lines
             .entry((kind.number(), format!("{kind} {advice} {effect} {lost}")))
@@ -72,23 +87,36 @@ fn lines() -> Vec<String> {
             row.code()
         );
     }
-    lines.into_iter().map(|((_, words), decisions)| format!("{words}: {decisions}")).collect()
+    lines
+        .into_iter()
+        .map(|((_, words), decisions)| format!("{words}: {decisions}"))
+        .collect()
 }
 
 #[test]
 fn generated_decisions_are_up_to_date() {
     let actual = lines();
     if write_mode() {
-        let text = actual.iter().fold(HEAD.to_owned(), |text, line| text + line + "\n");
+        let text = actual
+            .iter()
+            .fold(HEAD.to_owned(), |text, line| text + line + "\n");
         return std::fs::write(root(FILE), text).expect("the snapshot can be written");
     }
     let snapshot = read(FILE);
-    let snapshot: std::collections::BTreeSet<&str> =
-        snapshot.lines().filter(|line| !line.starts_with('#')).collect();
-    let current: std::collections::BTreeSet<&str> = actual.iter().map(String::as_str).collect();
-    let changes: Vec<String> = (snapshot.difference(&current).map(|line| format!("- {line}")))
-        .chain(current.difference(&snapshot).map(|line| format!("+ {line}")))
+    let snapshot: std::collections::BTreeSet<&str> = snapshot
+        .lines()
+        .filter(|line| !line.starts_with('#'))
         .collect();
+    let current: std::collections::BTreeSet<&str> = actual.iter().map(String::as_str).collect();
+    let changes: Vec<String> = (snapshot
+        .difference(&current)
+        .map(|line| format!("- {line}")))
+    .chain(
+        current
+            .difference(&snapshot)
+            .map(|line| format!("+ {line}")),
+    )
+    .collect();
     assert!(
         changes.is_empty(),
         "the decisions have changed; if that is intended, run `cargo xtask generate`:\n{}",

@@ -15,16 +15,31 @@ fn any_bit_pattern_is_accepted_as_a_verdict() {
     let busy = Verdict::from_kind(Kind::BUSY);
     assert_eq!(after(busy.unlisted()), (FAILED, Some(StopReason::Unlisted)));
     for advice in (Advice::ALL.len() as u8..=15).map(Advice::from_number) {
-        assert_eq!(after(busy.with_advice(advice)), (FAILED, Some(StopReason::NotRetryable)), "{advice:?}");
+        assert_eq!(
+            after(busy.with_advice(advice)),
+            (FAILED, Some(StopReason::NotRetryable)),
+            "{advice:?}"
+        );
     }
     for reserved in 23..31 {
-        assert_eq!(after(Verdict::from_bits(busy.bits() | 1 << reserved)), after(busy), "bit {reserved}");
+        assert_eq!(
+            after(Verdict::from_bits(busy.bits() | 1 << reserved)),
+            after(busy),
+            "bit {reserved}"
+        );
     }
     for kind in Kind::COUNT..=255 {
         let of = |kind: u8| Verdict::from_bits(busy.bits() & !0xff | u32::from(kind));
-        assert_eq!(after(of(kind)), after(of(Kind::UNKNOWN.number())), "kind {kind}");
+        assert_eq!(
+            after(of(kind)),
+            after(of(Kind::UNKNOWN.number())),
+            "kind {kind}"
+        );
     }
-    assert_eq!(Caller::new(Situation::PLAIN).attempt(busy.with_effect(Effect::NONE)), IN_DOUBT);
+    assert_eq!(
+        Caller::new(Situation::PLAIN).attempt(busy.with_effect(Effect::NONE)),
+        IN_DOUBT
+    );
 }
 
 #[test]
@@ -63,17 +78,29 @@ fn polling_during_an_attempt_does_not_start_another() {
         assert!(matches!(caller.poll(), Step::Wait(1..)));
         caller.now += 100;
     }
-    assert_eq!((caller.report(Verdict::OK, 0), caller.request.attempts()), (DONE, 1));
+    assert_eq!(
+        (caller.report(Verdict::OK, 0), caller.request.attempts()),
+        (DONE, 1)
+    );
 }
 
 #[test]
 fn a_report_without_an_attempt_ends_in_doubt() {
-    for earlier in [None, Some(Kind::OK), Some(Kind::BUSY), Some(Kind::NOT_FOUND)] {
+    for earlier in [
+        None,
+        Some(Kind::OK),
+        Some(Kind::BUSY),
+        Some(Kind::NOT_FOUND),
+    ] {
         for kind in [Kind::OK, Kind::BUSY] {
             let mut caller = Caller::new(Situation::IDEMPOTENT);
             earlier.map(|kind| caller.fail(kind));
             caller.report(Verdict::from_kind(kind), 0);
-            assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Misuse), "{earlier:?}, then {kind}");
+            assert_eq!(
+                caller.stopped(),
+                (IN_DOUBT, StopReason::Misuse),
+                "{earlier:?}, then {kind}"
+            );
         }
     }
 }
@@ -83,8 +110,14 @@ fn a_verification_that_was_not_requested_is_ignored() {
     let mut caller = Caller::verifying(Situation::PLAIN);
     caller.fail(Kind::TIMEOUT);
     let before = caller.request;
-    for verification in [Verification::Applied(()), Verification::NotApplied, Verification::Unknown] {
-        caller.request.report_verification(verification, caller.now, 0);
+    for verification in [
+        Verification::Applied(()),
+        Verification::NotApplied,
+        Verification::Unknown,
+    ] {
+        caller
+            .request
+            .report_verification(verification, caller.now, 0);
         assert_eq!(caller.request, before);
     }
 }
@@ -93,14 +126,22 @@ fn a_verification_that_was_not_requested_is_ignored() {
 fn a_loop_without_a_deadline_never_spins() {
     let retry_now = Verdict::from_kind(Kind::BUSY).with_advice(Advice::RETRY_NOW);
     for random in 0..100 {
-        let mut reporting = Caller { random, ..Caller::new(Situation::IDEMPOTENT) };
+        let mut reporting = Caller {
+            random,
+            ..Caller::new(Situation::IDEMPOTENT)
+        };
         let (mut skipping, start) = (reporting.clone(), reporting.now);
         for _ in 0..500 {
             reporting.attempt(retry_now);
             skipping.wait();
-            skipping.request.abandon(&mut skipping.throttle, skipping.now, random);
+            skipping
+                .request
+                .abandon(&mut skipping.throttle, skipping.now, random);
         }
-        assert!(reporting.now.min(skipping.now) - start >= 498, "every retry but one waits");
+        assert!(
+            reporting.now.min(skipping.now) - start >= 498,
+            "every retry but one waits"
+        );
     }
 }
 
@@ -137,12 +178,21 @@ fn retry_after_is_parsed_from_any_bytes() {
     ] {
         assert_eq!(http(value), ms, "{value:?}");
     }
-    for (value, ms) in [(&b"0"[..], 0), (b"15", 15), (b"-5", NEVER), (b"", NEVER), (b"soon", NEVER)] {
+    for (value, ms) in [
+        (&b"0"[..], 0),
+        (b"15", 15),
+        (b"-5", NEVER),
+        (b"", NEVER),
+        (b"soon", NEVER),
+    ] {
         assert_eq!(grpc(value), ms, "{value:?}");
     }
     assert_eq!(grpc(b"4294967295"), u32::MAX - 1);
     for (body, ms) in [
-        (&br#"{"stats":{"rate_limits_hit":["compute","read"]}}"#[..], 1_000),
+        (
+            &br#"{"stats":{"rate_limits_hit":["compute","read"]}}"#[..],
+            1_000,
+        ),
         (br#"{"stats":{"rate_limits_hit":[]}}"#, 0),
         (br#"{"stats":{}}"#, 0),
         (b"[]", 0),
@@ -151,9 +201,15 @@ fn retry_after_is_parsed_from_any_bytes() {
     ] {
         assert_eq!(fauna(body), ms, "{body:?}");
     }
-    for (pressure, ms) in
-        [(0.0, 0), (0.1, 29), (0.5, 750), (0.999, 2_993), (1.0, 3_000), (9.0, 3_000), (-1.0, 0)]
-    {
+    for (pressure, ms) in [
+        (0.0, 0),
+        (0.1, 29),
+        (0.5, 750),
+        (0.999, 2_993),
+        (1.0, 3_000),
+        (9.0, 3_000),
+        (-1.0, 0),
+    ] {
         assert_eq!(fluss(f32::to_bits(pressure)), ms, "{pressure}");
     }
     for bits in [f32::NAN.to_bits(), f32::NEG_INFINITY.to_bits(), 1, u32::MAX] {

@@ -51,7 +51,12 @@ struct Model {
 impl Model {
     fn call(&mut self, timeout: u32) -> Call {
         let request = Request::new(self.now as u32, timeout, Situation::IDEMPOTENT);
-        Call { request, created_at: self.now, polls: 0, in_flight: false }
+        Call {
+            request,
+            created_at: self.now,
+            polls: 0,
+            in_flight: false,
+        }
     }
 
     /// Runs the innermost request of a task for one step, and returns how long the task then sleeps.
@@ -61,17 +66,29 @@ impl Model {
         if std::mem::take(&mut call.in_flight) {
             let failed = self.now < self.recovers_at;
             let verdict = Verdict::from_kind(if failed { self.outage } else { Kind::OK });
-            call.request.report(&mut self.throttle, verdict, 0, now, self.random.next());
-            self.last_failure_at = if failed { self.now } else { self.last_failure_at };
+            call.request
+                .report(&mut self.throttle, verdict, 0, now, self.random.next());
+            self.last_failure_at = if failed {
+                self.now
+            } else {
+                self.last_failure_at
+            };
         }
         let (age, unsent) = (self.now - call.created_at, call.request.attempts() == 0);
         call.polls += 1;
-        assert!(call.polls <= 60 + age / 10, "seed {seed}: {} polls in {age} ms", call.polls);
+        assert!(
+            call.polls <= 60 + age / 10,
+            "seed {seed}: {} polls in {age} ms",
+            call.polls
+        );
 
         let step = call.request.poll(&mut self.throttle, now);
         if unsent && call.created_at > self.last_failure_at {
             assert!(age <= 1_000, "seed {seed}: unsent for {age} ms");
-            assert!(!matches!(step, Step::Finished(_)), "seed {seed}: a request failed without an attempt");
+            assert!(
+                !matches!(step, Step::Finished(_)),
+                "seed {seed}: a request failed without an attempt"
+            );
             self.longest_hold = self.longest_hold.max(age);
         }
         match step {
@@ -83,7 +100,9 @@ impl Model {
                     call.request.cancel(&mut self.throttle);
                     calls.pop();
                 }
-                Body::Skip => call.request.abandon(&mut self.throttle, now, self.random.next()),
+                Body::Skip => call
+                    .request
+                    .abandon(&mut self.throttle, now, self.random.next()),
                 Body::Nest if depth < 8 => {
                     call.in_flight = true;
                     let inner = self.call(30_000);
@@ -103,7 +122,13 @@ impl Model {
 fn play(seed: u64) -> u64 {
     let mut random = Random(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
     let mut bodies = vec![Body::Report];
-    for body in [Body::Report, Body::Leak, Body::Cancel, Body::Skip, Body::Nest] {
+    for body in [
+        Body::Report,
+        Body::Leak,
+        Body::Cancel,
+        Body::Skip,
+        Body::Nest,
+    ] {
         bodies.extend(std::iter::repeat_n(body, [0, 0, 1, 4][random.roll(4)]));
     }
     // The 32-bit clock wraps during most scenarios.
@@ -116,17 +141,26 @@ fn play(seed: u64) -> u64 {
         max_latency: [1, 50, 2_000][random.roll(3)],
         now: start,
         recovers_at: start + [100, 3_000, 30_000][random.roll(3)],
-        outage: [Kind::UNAVAILABLE, Kind::THROTTLED, Kind::NO_LEADER, Kind::TIMEOUT][random.roll(4)],
+        outage: [
+            Kind::UNAVAILABLE,
+            Kind::THROTTLED,
+            Kind::NO_LEADER,
+            Kind::TIMEOUT,
+        ][random.roll(4)],
         last_failure_at: 0,
         longest_hold: 0,
         random,
     };
     // The longest pause is 30 s.
-    let (healed_at, mut next_arrival, mut tasks) = (model.recovers_at + 45_000, start, Vec::<Task>::new());
+    let (healed_at, mut next_arrival, mut tasks) =
+        (model.recovers_at + 45_000, start, Vec::<Task>::new());
     while model.now < healed_at + 2_000 {
         if model.now == next_arrival {
             let timeout = [0, 300, 5_000, 30_000, NO_TIMEOUT][model.random.roll(5)];
-            tasks.push(Task { calls: vec![model.call(timeout)], wake_at: model.now });
+            tasks.push(Task {
+                calls: vec![model.call(timeout)],
+                wake_at: model.now,
+            });
             next_arrival += 1 + u64::from(model.random.below(gap));
         }
         for task in &mut tasks {
@@ -135,11 +169,17 @@ fn play(seed: u64) -> u64 {
             }
         }
         tasks.retain(|task| !task.calls.is_empty());
-        model.now = tasks.iter().map(|task| task.wake_at).fold(next_arrival, u64::min);
+        model.now = tasks
+            .iter()
+            .map(|task| task.wake_at)
+            .fold(next_arrival, u64::min);
     }
     for call in tasks.iter().filter_map(|task| task.calls.last()) {
         let starved = call.request.attempts() == 0 && call.created_at < healed_at;
-        assert!(!starved, "seed {seed}: a request from the outage is still unsent");
+        assert!(
+            !starved,
+            "seed {seed}: a request from the outage is still unsent"
+        );
     }
     model.longest_hold
 }

@@ -49,7 +49,10 @@ impl Caller {
 
     fn verifying(situation: Situation) -> Caller {
         let caller = Caller::new(situation);
-        Caller { request: caller.request.with_verify(), ..caller }
+        Caller {
+            request: caller.request.with_verify(),
+            ..caller
+        }
     }
 
     /// Replaces the request with a new one, and keeps the throttle.
@@ -73,7 +76,13 @@ impl Caller {
     }
 
     fn report(&mut self, verdict: Verdict, retry_after: u32) -> Step {
-        self.request.report(&mut self.throttle, verdict, retry_after, self.now, self.random);
+        self.request.report(
+            &mut self.throttle,
+            verdict,
+            retry_after,
+            self.now,
+            self.random,
+        );
         self.request.planned_step()
     }
 
@@ -81,7 +90,11 @@ impl Caller {
     fn attempt(&mut self, verdict: Verdict) -> Step {
         let step = self.wait();
         assert!(matches!(step, Step::Send | Step::Redo), "{step:?}");
-        self.now = self.now.wrapping_add(if verdict.kind() == Kind::TIMEOUT { 1_000 } else { 0 });
+        self.now = self.now.wrapping_add(if verdict.kind() == Kind::TIMEOUT {
+            1_000
+        } else {
+            0
+        });
         self.report(verdict, 0)
     }
 
@@ -91,7 +104,8 @@ impl Caller {
 
     fn verify(&mut self, verification: Verification) -> Step {
         assert_eq!(self.wait(), Step::Verify);
-        self.request.report_verification(verification, self.now, self.random);
+        self.request
+            .report_verification(verification, self.now, self.random);
         self.request.planned_step()
     }
 
@@ -103,6 +117,9 @@ impl Caller {
 
     /// Returns the planned step and the stop reason of a request that has stopped.
     fn stopped(&self) -> (Step, StopReason) {
-        (self.request.planned_step(), self.request.stop_reason().expect("the request has stopped"))
+        (
+            self.request.planned_step(),
+            self.request.stop_reason().expect("the request has stopped"),
+        )
     }
 }

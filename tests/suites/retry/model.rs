@@ -89,9 +89,19 @@ fn run(
     fates: &[Fate],
     inconclusive: u8,
 ) -> (Outcome, u32, usize) {
-    let mut run = Run { server, now: 1, effects: 0, stored: None, late: Vec::new() };
+    let mut run = Run {
+        server,
+        now: 1,
+        effects: 0,
+        stored: None,
+        late: Vec::new(),
+    };
     let request = Request::new(run.now, 60_000, situation);
-    let mut request = if verify { request.with_verify() } else { request };
+    let mut request = if verify {
+        request.with_verify()
+    } else {
+        request
+    };
     let mut used = 0;
     let mut verifications = 0_u8;
     let mut throttle = ThrottleState::new();
@@ -121,7 +131,13 @@ fn run(
                     Err(timeout)
                 }
             };
-            request.report(&mut throttle, verdict.err().unwrap_or(Verdict::OK), 0, run.now, 1);
+            request.report(
+                &mut throttle,
+                verdict.err().unwrap_or(Verdict::OK),
+                0,
+                run.now,
+                1,
+            );
             continue;
         }
         let now = run.now + if let Step::Wait(ms) = step { ms } else { 0 };
@@ -153,9 +169,13 @@ fn all(server: Server, situation: Situation, verify: bool) -> (u32, u32) {
         loop {
             let fates = digits.map(|digit| FATES[digit]);
             let (outcome, effects, used) = run(server, (situation, verify), &fates, inconclusive);
-            let case =
-                format!("{server:?}, {situation:?}, {fates:?}, {inconclusive} inconclusive verifications");
-            assert!(effects <= 1 || situation.contains(Situation::IDEMPOTENT), "{case}: {effects} effects");
+            let case = format!(
+                "{server:?}, {situation:?}, {fates:?}, {inconclusive} inconclusive verifications"
+            );
+            assert!(
+                effects <= 1 || situation.contains(Situation::IDEMPOTENT),
+                "{case}: {effects} effects"
+            );
             match outcome {
                 Outcome::Done => assert!(effects >= 1, "{case}: reported as applied"),
                 Outcome::Failed => assert_eq!(effects, 0, "{case}: reported as not applied"),
@@ -163,7 +183,12 @@ fn all(server: Server, situation: Situation, verify: bool) -> (u32, u32) {
             }
             schedules += 1;
             // Advance to the next schedule, skipping those that differ only in unused fates.
-            let Some(at) = (0..used.min(4)).rev().find(|at| digits[*at] + 1 < FATES.len()) else { break };
+            let Some(at) = (0..used.min(4))
+                .rev()
+                .find(|at| digits[*at] + 1 < FATES.len())
+            else {
+                break;
+            };
             digits[at] += 1;
             digits[at + 1..].fill(0);
         }
@@ -195,7 +220,13 @@ fn every_schedule_applies_the_write_at_most_once_and_never_reports_a_wrong_outco
 #[test]
 fn the_model_detects_a_duplicate_after_an_early_verification() {
     // An attempt that arrives after the last verification duplicates the write.
-    let mut run = Run { server: Server::Append, now: 0, effects: 0, stored: None, late: vec![(3, 5_000)] };
+    let mut run = Run {
+        server: Server::Append,
+        now: 0,
+        effects: 0,
+        stored: None,
+        late: vec![(3, 5_000)],
+    };
     run.event(3_000);
     assert!(run.stored.is_none(), "the verification finds nothing");
     run.deliver(3_000);

@@ -12,7 +12,8 @@ use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
 use derrno::retry::{
-    Attempt, Classify, Clock, DelayClock, Failure, Outcome, Retry, StopReason, Throttle, Verification,
+    Attempt, Classify, Clock, DelayClock, Failure, Outcome, Retry, StopReason, Throttle,
+    Verification,
 };
 use derrno::{Code, Kind, Situation, Verdict, retry, zookeeper};
 
@@ -58,17 +59,26 @@ fn poll_once<T>(future: impl Future<Output = T>) -> Option<T> {
 /// before storing the line and another before responding. The request "?LINE" asks whether a line is stored.
 fn server() -> (SocketAddr, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
-    let (address, written) = (listener.local_addr().expect("bound"), Arc::new(Mutex::new(Vec::new())));
+    let (address, written) = (
+        listener.local_addr().expect("bound"),
+        Arc::new(Mutex::new(Vec::new())),
+    );
     let seen = Arc::clone(&written);
     std::thread::spawn(move || {
         for (number, stream) in listener.incoming().enumerate() {
             let mut stream = stream.expect("a connection");
             let mut line = String::new();
-            BufReader::new(&stream).read_line(&mut line).expect("a line");
+            BufReader::new(&stream)
+                .read_line(&mut line)
+                .expect("a line");
             let mut written = seen.lock().expect("no thread panicked");
             if let Some(query) = line.strip_prefix('?') {
                 stream
-                    .write_all(if written.iter().any(|line| line == query) { b"y" } else { b"n" })
+                    .write_all(if written.iter().any(|line| line == query) {
+                        b"y"
+                    } else {
+                        b"n"
+                    })
                     .expect("the client is connected");
                 continue;
             }
@@ -114,7 +124,12 @@ fn threads_that_share_a_throttle_write_each_line_once() {
     });
     let mut written = written.lock().expect("no thread panicked").clone();
     written.sort();
-    assert_eq!(written, (0..4).map(|thread| format!("line {thread}\n")).collect::<Vec<_>>());
+    assert_eq!(
+        written,
+        (0..4)
+            .map(|thread| format!("line {thread}\n"))
+            .collect::<Vec<_>>()
+    );
 }
 
 /// Runs `scenario` with a throttle that has room for one attempt, and returns how long the next request is held back.
@@ -125,17 +140,25 @@ fn hold_after(scenario: impl FnOnce(&Retry<'_>, &Virtual)) -> u32 {
     poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts")));
     scenario(&retry, &clock);
     let start = clock.now.get();
-    assert_eq!(poll_once(retry.run_async(&clock, async || Ok::<_, Code>(()))), Some(Ok(())));
+    assert_eq!(
+        poll_once(retry.run_async(&clock, async || Ok::<_, Code>(()))),
+        Some(Ok(()))
+    );
     clock.now.get() - start
 }
 
 #[test]
 fn a_dropped_future_and_a_panic_free_their_slots() {
     let hang = std::future::pending::<Result<(), Code>>;
-    assert_eq!(hold_after(|retry, clock| assert!(poll_once(retry.run_async(clock, hang)).is_none())), 0);
+    assert_eq!(
+        hold_after(|retry, clock| assert!(poll_once(retry.run_async(clock, hang)).is_none())),
+        0
+    );
     let hold = hold_after(|retry, clock| {
         let send = async || -> Result<(), Code> { std::panic::resume_unwind(Box::new(())) };
-        assert!(catch_unwind(AssertUnwindSafe(|| poll_once(retry.run_async(clock, send)))).is_err());
+        assert!(
+            catch_unwind(AssertUnwindSafe(|| poll_once(retry.run_async(clock, send)))).is_err()
+        );
     });
     assert_eq!(hold, 0);
     let hold = hold_after(|retry, clock| {
@@ -143,16 +166,25 @@ fn a_dropped_future_and_a_panic_free_their_slots() {
         poll_once(&mut leaked);
         std::mem::forget(leaked);
     });
-    assert!((1..=1_000).contains(&hold), "a forgotten future keeps its slot for a while: {hold} ms");
+    assert!(
+        (1..=1_000).contains(&hold),
+        "a forgotten future keeps its slot for a while: {hold} ms"
+    );
 }
 
 #[test]
 fn callbacks_can_run_requests_through_the_same_throttle() {
     // This deadlocks if the lock is held during any callback.
     static THROTTLE: Throttle = Throttle::new();
-    let nested = || Retry::new(Duration::ZERO, Situation::PLAIN).throttle(&THROTTLE).run(|| Ok::<_, Code>(7));
+    let nested = || {
+        Retry::new(Duration::ZERO, Situation::PLAIN)
+            .throttle(&THROTTLE)
+            .run(|| Ok::<_, Code>(7))
+    };
     let on_retry = |_: &Attempt| assert_eq!(nested(), Ok(7));
-    let retry = Retry::new(MINUTE, Situation::PLAIN).throttle(&THROTTLE).on_retry(&on_retry);
+    let retry = Retry::new(MINUTE, Situation::PLAIN)
+        .throttle(&THROTTLE)
+        .on_retry(&on_retry);
     let retry = retry.classify_with(|code: &Code| nested().map(|_| *code).expect("it succeeds"));
     let send = || nested().map_or(Ok(0), |_| Err(LOST));
     let verify = || nested().map_or(Verification::Unknown, Verification::Applied);
@@ -164,7 +196,10 @@ fn a_successful_first_attempt_neither_sleeps_nor_draws_a_random_number() {
     let (throttle, clock) = (Throttle::new(), Virtual::default());
     let retry = Retry::new(MINUTE, Situation::PLAIN);
     for retry in [retry, retry.throttle(&throttle)] {
-        assert_eq!(poll_once(retry.run_async(&clock, async || Ok::<_, Code>(7))), Some(Ok(7)));
+        assert_eq!(
+            poll_once(retry.run_async(&clock, async || Ok::<_, Code>(7))),
+            Some(Ok(7))
+        );
     }
     assert_eq!((clock.now.get(), clock.draws.get()), (0, 0));
 }
@@ -179,10 +214,16 @@ fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
         time.now.set(time.now.get() + 25);
         Err::<(), _>(Code::new(derrno::errno::DOMAIN, derrno::errno::ETIMEDOUT))
     };
-    let result =
-        poll_once(Retry::new(Duration::from_secs(2), Situation::IDEMPOTENT).run_async_mut(clock, read));
-    let error = result.expect("it does not yield").expect_err("the bus is stuck");
-    assert_eq!((error.reason, error.attempts), (Some(StopReason::Deadline), reads));
+    let result = poll_once(
+        Retry::new(Duration::from_secs(2), Situation::IDEMPOTENT).run_async_mut(clock, read),
+    );
+    let error = result
+        .expect("it does not yield")
+        .expect_err("the bus is stuck");
+    assert_eq!(
+        (error.reason, error.attempts),
+        (Some(StopReason::Deadline), reads)
+    );
     assert!(
         reads >= 7 && (1_700..=2_025).contains(&time.now.get()),
         "{reads} reads in {} ms",
@@ -195,15 +236,26 @@ fn the_async_loop_can_be_spawned_on_tokio() {
     static THROTTLE: Throttle = Throttle::new();
     async fn send(attempts: &AtomicU32, key: &str) -> Result<usize, Code> {
         tokio::task::yield_now().await;
-        if attempts.fetch_add(1, Ordering::Relaxed) < 2 { Err(LOST) } else { Ok(key.len()) }
+        if attempts.fetch_add(1, Ordering::Relaxed) < 2 {
+            Err(LOST)
+        } else {
+            Ok(key.len())
+        }
     }
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .expect("a runtime");
     let task = runtime.spawn(async {
         let (attempts, key) = (AtomicU32::new(0), String::from("key"));
         let retry = Retry::new(MINUTE, Situation::IDEMPOTENT).throttle(&THROTTLE);
         let verify = || async { Verification::Applied(key.len()) };
-        retry.run_async(tokio::time::sleep, || send(&attempts, &key)).await?;
-        retry.run_async_with_verify(tokio::time::sleep, || send(&attempts, &key), verify).await
+        retry
+            .run_async(tokio::time::sleep, || send(&attempts, &key))
+            .await?;
+        retry
+            .run_async_with_verify(tokio::time::sleep, || send(&attempts, &key), verify)
+            .await
     });
     assert_eq!(runtime.block_on(task).expect("no thread panicked"), Ok(3));
 }
@@ -211,17 +263,36 @@ fn the_async_loop_can_be_spawned_on_tokio() {
 #[test]
 fn the_error_says_why_the_loop_stopped() {
     let (seen, clock) = (Mutex::new(Vec::new()), Virtual::default());
-    let log = |attempt: &Attempt| seen.lock().expect("no thread panicked").push(attempt.number);
+    let log = |attempt: &Attempt| {
+        seen.lock()
+            .expect("no thread panicked")
+            .push(attempt.number)
+    };
     let refused = || io::Error::from_raw_os_error(111);
     let options = Retry::new(Duration::from_millis(300), Situation::PLAIN).on_retry(&log);
     let result = poll_once(options.run_async(&clock, async || Err::<(), _>(refused())));
-    let error = result.expect("it does not yield").expect_err("the server is down");
-    assert_eq!((error.outcome, error.reason), (Outcome::Failed, Some(StopReason::Deadline)));
+    let error = result
+        .expect("it does not yield")
+        .expect_err("the server is down");
+    assert_eq!(
+        (error.outcome, error.reason),
+        (Outcome::Failed, Some(StopReason::Deadline))
+    );
     assert!(!error.in_doubt());
-    assert_eq!(std::error::Error::source(&error).map(ToString::to_string), Some(refused().to_string()));
-    assert!(error.attempts > 2 && seen.into_inner().expect("no thread panicked").starts_with(&[1, 2]));
+    assert_eq!(
+        std::error::Error::source(&error).map(ToString::to_string),
+        Some(refused().to_string())
+    );
+    assert!(
+        error.attempts > 2
+            && seen
+                .into_inner()
+                .expect("no thread panicked")
+                .starts_with(&[1, 2])
+    );
 
-    let error = retry(MINUTE, Situation::PLAIN, || Err::<(), _>(LOST)).expect_err("the response is lost");
+    let error =
+        retry(MINUTE, Situation::PLAIN, || Err::<(), _>(LOST)).expect_err("the response is lost");
     assert!(error.in_doubt());
     assert_eq!(
         error.to_string(),
@@ -232,29 +303,42 @@ fn the_error_says_why_the_loop_stopped() {
 #[test]
 fn an_io_error_without_a_number_is_not_a_success() {
     for error in [io::Error::from_raw_os_error(0), io::Error::other("custom")] {
-        assert!(error.classify().verdict.is_unlisted() && !error.classify().verdict.is_ok(), "{error}");
+        assert!(
+            error.classify().verdict.is_unlisted() && !error.classify().verdict.is_ok(),
+            "{error}"
+        );
     }
 }
 
 #[test]
 fn a_flag_cancels_the_loop() {
-    for (failure, outcome) in
-        [(Failure::new(&LOST), Outcome::InDoubt), (Failure::new(&LOST).unsent(), Outcome::Failed)]
-    {
+    for (failure, outcome) in [
+        (Failure::new(&LOST), Outcome::InDoubt),
+        (Failure::new(&LOST).unsent(), Outcome::Failed),
+    ] {
         let stop = AtomicBool::new(false);
-        let result = Retry::new(Duration::MAX, Situation::IDEMPOTENT).cancel_on(&stop).run(|| {
-            stop.store(true, Ordering::Relaxed);
-            Err::<(), _>(failure)
-        });
+        let result = Retry::new(Duration::MAX, Situation::IDEMPOTENT)
+            .cancel_on(&stop)
+            .run(|| {
+                stop.store(true, Ordering::Relaxed);
+                Err::<(), _>(failure)
+            });
         let error = result.expect_err("it is cancelled");
-        assert_eq!((error.outcome, error.reason, error.attempts), (outcome, Some(StopReason::Cancelled), 1));
+        assert_eq!(
+            (error.outcome, error.reason, error.attempts),
+            (outcome, Some(StopReason::Cancelled), 1)
+        );
     }
 }
 
 #[test]
 fn a_classifier_can_override_the_verdict_and_the_wait() {
     let busy = |code: &Code| {
-        Failure { verdict: Verdict::from_kind(Kind::BUSY), ..Failure::new(code) }.retry_after(5_000)
+        Failure {
+            verdict: Verdict::from_kind(Kind::BUSY),
+            ..Failure::new(code)
+        }
+        .retry_after(5_000)
     };
     let (clock, mut results) = (Virtual::default(), [Err(LOST), Ok(7)].into_iter());
     let retry = Retry::new(MINUTE, Situation::PLAIN).classify_with(busy);
@@ -268,25 +352,44 @@ fn a_classifier_can_override_the_verdict_and_the_wait() {
 #[test]
 fn on_retry_is_not_called_if_no_retry_follows() {
     let on_retry = |attempt: &Attempt| panic!("{attempt:?}");
-    assert!(Retry::new(MINUTE, Situation::PLAIN).on_retry(&on_retry).run(|| Err::<(), _>(LOST)).is_err());
+    assert!(
+        Retry::new(MINUTE, Situation::PLAIN)
+            .on_retry(&on_retry)
+            .run(|| Err::<(), _>(LOST))
+            .is_err()
+    );
 }
 
 #[test]
 fn only_the_maximum_duration_means_no_deadline() {
     let wait_49_days = Failure::new(&LOST).retry_after(u32::MAX - 1);
-    for (timeout, expected) in [(Duration::MAX, Ok(())), (Duration::MAX / 2, Err(Some(StopReason::Deadline)))]
-    {
+    for (timeout, expected) in [
+        (Duration::MAX, Ok(())),
+        (Duration::MAX / 2, Err(Some(StopReason::Deadline))),
+    ] {
         let (clock, mut results) = (Virtual::default(), [Err(wait_49_days), Ok(())].into_iter());
         let retry = Retry::new(timeout, Situation::IDEMPOTENT);
-        let result = poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts")));
-        assert_eq!(result.expect("it does not yield").map_err(|error| error.reason), expected);
+        let result =
+            poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts")));
+        assert_eq!(
+            result
+                .expect("it does not yield")
+                .map_err(|error| error.reason),
+            expected
+        );
     }
 }
 
 #[test]
 fn a_sleep_function_provides_jitter() {
     let mut clock = tokio::time::sleep;
-    assert!((0..100).map(|_| clock.random()).collect::<BTreeSet<_>>().len() > 90);
+    assert!(
+        (0..100)
+            .map(|_| clock.random())
+            .collect::<BTreeSet<_>>()
+            .len()
+            > 90
+    );
 }
 
 /// The state machine needs 15 random low bits.
@@ -294,11 +397,15 @@ fn a_sleep_function_provides_jitter() {
 fn devices_that_fail_together_draw_different_jitter_whichever_bits_of_their_seeds_differ() {
     let time = Virtual::default();
     for shift in [0, 16] {
-        let draws: Vec<_> =
-            (0..1_000).map(|serial| DelayClock::new(&time, || 5_000, serial << shift).random()).collect();
+        let draws: Vec<_> = (0..1_000)
+            .map(|serial| DelayClock::new(&time, || 5_000, serial << shift).random())
+            .collect();
         for bit in 0..15 {
             let ones = draws.iter().filter(|draw| *draw >> bit & 1 == 1).count();
-            assert!((400..600).contains(&ones), "seeds << {shift}: bit {bit} is set in {ones} of 1000 draws");
+            assert!(
+                (400..600).contains(&ones),
+                "seeds << {shift}: bit {bit} is set in {ones} of 1000 draws"
+            );
         }
     }
 }

@@ -19,9 +19,13 @@ proptest! {
 
 #[test]
 fn a_long_walk_keeps_the_invariants() {
-    let setting =
-        |name, default| std::env::var(name).map_or(default, |value| value.parse::<u64>().expect("a number"));
-    let (steps, seed) = (setting("DERRNO_STEPS", 2_000_000), setting("DERRNO_SEED", 1));
+    let setting = |name, default| {
+        std::env::var(name).map_or(default, |value| value.parse::<u64>().expect("a number"))
+    };
+    let (steps, seed) = (
+        setting("DERRNO_STEPS", 2_000_000),
+        setting("DERRNO_SEED", 1),
+    );
     let (mut random, mut world, mut counts) = (Random(seed), World::new(), [0_u64; 7]);
     for step in (0..steps).filter_map(|_| world.call(&mut || random.next())) {
         counts[match step {
@@ -34,6 +38,11 @@ fn a_long_walk_keeps_the_invariants() {
             Step::Verify => 6,
         }] += 1;
     }
-    println!("{steps} steps from seed {seed}; done, failed, in doubt, wait, send, redo, verify: {counts:?}");
-    assert!(counts.iter().all(|count| *count > steps / 10_000), "every step must occur: {counts:?}");
+    println!(
+        "{steps} steps from seed {seed}; done, failed, in doubt, wait, send, redo, verify: {counts:?}"
+    );
+    assert!(
+        counts.iter().all(|count| *count > steps / 10_000),
+        "every step must occur: {counts:?}"
+    );
 }

@@ -32,7 +32,9 @@ fn headers() -> String {
     }
     for system in derrno_codegen::c::systems(derrno_codes::definitions()) {
         let header = read(&format!("include/derrno/{system}.h")).replace("\\\n", "");
-        let (constants, rest) = header.split_once("// BEGIN lookup").expect("the header has lookups");
+        let (constants, rest) = header
+            .split_once("// BEGIN lookup")
+            .expect("the header has lookups");
         text += constants;
         text += rest.split_once("// END lookup").expect("the lookups end").1;
     }
@@ -58,7 +60,11 @@ fn declared(text: &str) -> Declaration {
         None => (text, ""),
     };
     let at = text.rfind([' ', '*']).map_or(0, |at| at + 1);
-    Declaration { kind: text[..at].trim().into(), name: text[at..].into(), array: array.into() }
+    Declaration {
+        kind: text[..at].trim().into(),
+        name: text[at..].into(),
+        array: array.into(),
+    }
 }
 
 /// The declarations in a header.
@@ -84,13 +90,17 @@ fn header(text: &str) -> Header {
             if !in_codes
                 && !define.ends_with("_H")
                 && define != "H"
-                && !["SYSTEM_", "VERSION ", "VERDICT_"].iter().any(|not| define.starts_with(not))
+                && !["SYSTEM_", "VERSION ", "VERDICT_"]
+                    .iter()
+                    .any(|not| define.starts_with(not))
             {
                 header.defines.push(code["#define ".len()..].to_owned());
             }
         } else if let Some(inline) = code.strip_prefix("static inline ") {
             let prototype = inline.split(" {").next().expect("a body");
-            header.inlines.insert(function_name(prototype).into(), prototype.into());
+            header
+                .inlines
+                .insert(function_name(prototype).into(), prototype.into());
             if !code.ends_with('}') {
                 lines.by_ref().find(|line| *line == "}");
             }
@@ -100,16 +110,30 @@ fn header(text: &str) -> Header {
             // Not a declaration.
         } else {
             open += &format!(" {code}");
-            let (whole, is_struct) = (open.trim(), open.trim().starts_with("struct") && open.contains('{'));
+            let (whole, is_struct) = (
+                open.trim(),
+                open.trim().starts_with("struct") && open.contains('{'),
+            );
             if is_struct && whole.ends_with("};") {
-                let (name, rest) = whole["struct ".len()..].split_once(" {").expect("a struct has a body");
+                let (name, rest) = whole["struct ".len()..]
+                    .split_once(" {")
+                    .expect("a struct has a body");
                 let fields = rest.trim_end_matches("};").split(';').map(str::trim);
-                let fields = fields.filter(|field| !field.is_empty()).map(declared).collect();
+                let fields = fields
+                    .filter(|field| !field.is_empty())
+                    .map(declared)
+                    .collect();
                 header.structs.insert(name.into(), Struct { fields });
             } else if !is_struct && whole.ends_with(';') {
-                let prototype = whole.trim_end_matches(';').split_whitespace().collect::<Vec<_>>().join(" ");
+                let prototype = whole
+                    .trim_end_matches(';')
+                    .split_whitespace()
+                    .collect::<Vec<_>>()
+                    .join(" ");
                 if prototype.contains('(') {
-                    header.functions.insert(function_name(&prototype).into(), prototype);
+                    header
+                        .functions
+                        .insert(function_name(&prototype).into(), prototype);
                 }
             } else if !whole.is_empty() {
                 continue;
@@ -128,7 +152,9 @@ fn function_name(prototype: &str) -> &str {
 
 /// Returns the parameters of a prototype.
 fn parameters(prototype: &str) -> Vec<Declaration> {
-    let inside = prototype.split_once('(').map_or("", |(_, rest)| rest.trim_end_matches(')'));
+    let inside = prototype
+        .split_once('(')
+        .map_or("", |(_, rest)| rest.trim_end_matches(')'));
     inside.split(", ").map(declared).collect()
 }
 
@@ -141,18 +167,34 @@ fn fixed(name: &str, header: &Header) -> Option<String> {
         let parameters = parameters(prototype);
         for one in parameters.iter().filter(|one| pointer(&one.kind)) {
             let size = format!("{}_size", one.name);
-            if !parameters.iter().any(|other| other.name == size || other.name == "stride") {
+            if !parameters
+                .iter()
+                .any(|other| other.name == size || other.name == "stride")
+            {
                 return Some(format!("{function}() does not take its size"));
             }
         }
         let value = |kind: &str| kind == format!("struct {name}");
-        let returned = prototype.split(function.as_str()).next().unwrap_or_default().trim();
+        let returned = prototype
+            .split(function.as_str())
+            .next()
+            .unwrap_or_default()
+            .trim();
         if value(returned) || parameters.iter().any(|one| value(&one.kind)) {
             return Some(format!("{function}() passes it by value"));
         }
     }
-    let holds = |other: &&Struct| other.fields.iter().any(|field| field.kind == format!("struct {name}"));
-    header.structs.values().find(holds).map(|_| "another struct contains it".to_owned())
+    let holds = |other: &&Struct| {
+        other
+            .fields
+            .iter()
+            .any(|field| field.kind == format!("struct {name}"))
+    };
+    header
+        .structs
+        .values()
+        .find(holds)
+        .map(|_| "another struct contains it".to_owned())
 }
 
 /// Returns the lines of the snapshot.
@@ -161,11 +203,20 @@ fn snapshot_lines(header: &Header, version: u32) -> Vec<String> {
         "#include <derrno/log.h>\n#include <derrno/retry_state.h>\n#include <stdio.h>\n#define S struct\nint main(void) {\n",
     );
     for (name, one) in &header.structs {
-        let rule = if fixed(name, header).is_some() { "fixed" } else { "grows" };
+        let rule = if fixed(name, header).is_some() {
+            "fixed"
+        } else {
+            "grows"
+        };
         program += &format!(
             "    printf(\"struct {name} {rule} size %zu align %zu\\n\", sizeof(S {name}), _Alignof(S {name}));\n"
         );
-        for Declaration { kind, name: field, array } in &one.fields {
+        for Declaration {
+            kind,
+            name: field,
+            array,
+        } in &one.fields
+        {
             program += &format!(
                 "    printf(\"field {name} at %zu size %zu: {kind} {field}{array}\\n\", offsetof(S {name}, {field}), \
                  sizeof(((S {name} *)0)->{field}));\n"
@@ -182,10 +233,29 @@ fn snapshot_lines(header: &Header, version: u32) -> Vec<String> {
         .arg(out.join("abi.c"));
     run(compile.arg("-I").arg(root("include")));
     let mut lines = vec![format!("abi {version}")];
-    lines.extend(stdout(&mut Command::new(out.join("abi"))).lines().map(str::to_owned));
-    lines.extend(header.functions.values().map(|prototype| format!("function {prototype}")));
-    lines.extend(header.inlines.values().map(|prototype| format!("inline {prototype}")));
-    lines.extend(header.defines.iter().map(|define| format!("constant {define}")));
+    lines.extend(
+        stdout(&mut Command::new(out.join("abi")))
+            .lines()
+            .map(str::to_owned),
+    );
+    lines.extend(
+        header
+            .functions
+            .values()
+            .map(|prototype| format!("function {prototype}")),
+    );
+    lines.extend(
+        header
+            .inlines
+            .values()
+            .map(|prototype| format!("inline {prototype}")),
+    );
+    lines.extend(
+        header
+            .defines
+            .iter()
+            .map(|define| format!("constant {define}")),
+    );
     lines
 }
 
@@ -197,7 +267,10 @@ fn growing(line: &str) -> Option<&str> {
 
 /// Returns the number after `word`, as in `size 8` or `at 16`.
 fn number(line: &str, word: &str) -> usize {
-    let number = line.split(&format!(" {word} ")).nth(1).and_then(|rest| rest.split([' ', ':']).next());
+    let number = line
+        .split(&format!(" {word} "))
+        .nth(1)
+        .and_then(|rest| rest.split([' ', ':']).next());
     number.and_then(|number| number.parse().ok()).unwrap_or(0)
 }
 
@@ -209,36 +282,62 @@ fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
     let current: Vec<&str> = current.iter().map(String::as_str).collect();
     let known = |lines: &[&str], line: &str| lines.contains(&line);
     let version = |lines: &[&str]| {
-        lines.iter().find_map(|line| line.strip_prefix("abi ")?.parse::<u32>().ok()).unwrap_or(0)
+        lines
+            .iter()
+            .find_map(|line| line.strip_prefix("abi ")?.parse::<u32>().ok())
+            .unwrap_or(0)
     };
     if version(&current) > version(snapshot) {
         return Vec::new();
     }
     let grown = |line: &str| {
-        let same =
-            |other: &&str| growing(other) == growing(line) && number(other, "size") >= number(line, "size");
+        let same = |other: &&str| {
+            growing(other) == growing(line) && number(other, "size") >= number(line, "size")
+        };
         growing(line).is_some() && current.iter().any(same)
     };
-    let gone = snapshot.iter().filter(|line| !known(&current, line) && !grown(line));
+    let gone = snapshot
+        .iter()
+        .filter(|line| !known(&current, line) && !grown(line));
     let gone = gone.map(|line| format!("no longer true: {line}"));
     let inside = |line: &str| {
-        let name = line.strip_prefix("field ").and_then(|rest| rest.split(' ').next());
+        let name = line
+            .strip_prefix("field ")
+            .and_then(|rest| rest.split(' ').next());
         let before = snapshot.iter().find(|line| {
-            name.is_some() && line.strip_prefix("struct ").and_then(|rest| rest.split(' ').next()) == name
+            name.is_some()
+                && line
+                    .strip_prefix("struct ")
+                    .and_then(|rest| rest.split(' ').next())
+                    == name
         });
-        before.is_some_and(|before| growing(before).is_none() || number(line, "at") < number(before, "size"))
+        before.is_some_and(|before| {
+            growing(before).is_none() || number(line, "at") < number(before, "size")
+        })
     };
-    let new = current.iter().filter(|line| !known(snapshot, line) && inside(line));
-    gone.chain(new.map(|line| format!("not at the end: {line}"))).collect()
+    let new = current
+        .iter()
+        .filter(|line| !known(snapshot, line) && inside(line));
+    gone.chain(new.map(|line| format!("not at the end: {line}")))
+        .collect()
 }
 
 #[test]
 fn generated_abi_snapshot_only_grows() {
     let header = header(&headers());
-    let version = header.defines.iter().find_map(|define| define.strip_prefix("DERRNO_ABI_VERSION "));
-    let version = version.and_then(|number| number.parse().ok()).expect("derrno.h has DERRNO_ABI_VERSION");
+    let version = header
+        .defines
+        .iter()
+        .find_map(|define| define.strip_prefix("DERRNO_ABI_VERSION "));
+    let version = version
+        .and_then(|number| number.parse().ok())
+        .expect("derrno.h has DERRNO_ABI_VERSION");
     let current = snapshot_lines(&header, version);
-    let snapshot = if root(FILE).exists() { read(FILE) } else { String::new() };
+    let snapshot = if root(FILE).exists() {
+        read(FILE)
+    } else {
+        String::new()
+    };
     let snapshot: Vec<&str> = snapshot.lines().collect();
     let breaking_changes = breaking_changes(&snapshot, &current);
     assert!(
@@ -249,20 +348,35 @@ fn generated_abi_snapshot_only_grows() {
     );
     if write_mode() {
         // Existing lines keep their order, so that a diff shows only the additions.
-        let kept = snapshot.iter().copied().filter(|line| current.iter().any(|one| one == line));
-        let new = current.iter().map(String::as_str).filter(|line| !snapshot.contains(line));
-        let text = kept.chain(new).map(|line| format!("{line}\n")).collect::<String>();
+        let kept = snapshot
+            .iter()
+            .copied()
+            .filter(|line| current.iter().any(|one| one == line));
+        let new = current
+            .iter()
+            .map(String::as_str)
+            .filter(|line| !snapshot.contains(line));
+        let text = kept
+            .chain(new)
+            .map(|line| format!("{line}\n"))
+            .collect::<String>();
         std::fs::write(root(FILE), text).expect("the snapshot can be written");
         return;
     }
-    let new: Vec<&String> = current.iter().filter(|line| !snapshot.contains(&line.as_str())).collect();
+    let new: Vec<&String> = current
+        .iter()
+        .filter(|line| !snapshot.contains(&line.as_str()))
+        .collect();
     assert!(
         new.is_empty(),
         "{} new lines in the ABI, such as `{}`: pin them with `cargo xtask generate`",
         new.len(),
         new[0]
     );
-    assert!(header.structs.len() >= 4 && header.functions.len() > 40, "too few declarations were found");
+    assert!(
+        header.structs.len() >= 4 && header.functions.len() > 40,
+        "too few declarations were found"
+    );
 }
 
 const SMALL: &str = "\
@@ -285,19 +399,30 @@ void derrno_state_step(struct derrno_state *state);
 #[test]
 fn header_parser_finds_every_declaration() {
     let small = header(SMALL);
-    assert_eq!(small.functions["derrno_rows"], "size_t derrno_rows(struct derrno_row *out, size_t stride)");
+    assert_eq!(
+        small.functions["derrno_rows"],
+        "size_t derrno_rows(struct derrno_row *out, size_t stride)"
+    );
     assert_eq!(small.structs["derrno_state"].fields[0].array, "[4]");
     assert_eq!(small.structs["derrno_state"].fields[1].kind, "const char *");
     assert!(fixed("derrno_row", &small).is_none());
-    assert_eq!(fixed("derrno_state", &small).as_deref(), Some("derrno_state_step() does not take its size"));
+    assert_eq!(
+        fixed("derrno_state", &small).as_deref(),
+        Some("derrno_state_step() does not take its size")
+    );
     // tests/extended/c.rs compares the declared functions with the library's symbols.
     let whole = header(&headers());
     let text = headers();
     for name in whole.functions.keys().chain(whole.inlines.keys()) {
-        assert!(name.starts_with("derrno_") && text.contains(&format!("{name}(")), "{name}");
+        assert!(
+            name.starts_with("derrno_") && text.contains(&format!("{name}(")),
+            "{name}"
+        );
     }
     // A function that returns a struct also starts with `struct`, but its line does not open a body.
-    let declared = text.lines().filter(|line| line.starts_with("struct derrno_") && line.ends_with('{'));
+    let declared = text
+        .lines()
+        .filter(|line| line.starts_with("struct derrno_") && line.ends_with('{'));
     assert_eq!(declared.count(), whole.structs.len());
 }
 
@@ -318,7 +443,14 @@ fn breaking_change_is_rejected_unless_the_abi_version_increases() {
     };
     assert_eq!(breaking_changes(&old, &old.map(str::to_owned)), [""; 0]);
     assert_eq!(
-        breaking_changes(&old, &[&old.map(str::to_owned)[..], &["function int g(void)".to_owned()]].concat()),
+        breaking_changes(
+            &old,
+            &[
+                &old.map(str::to_owned)[..],
+                &["function int g(void)".to_owned()]
+            ]
+            .concat()
+        ),
         [""; 0]
     );
     assert_eq!(
@@ -327,10 +459,22 @@ fn breaking_change_is_rejected_unless_the_abi_version_increases() {
         "a field at the end"
     );
     let and = |new: &str| [&old.map(str::to_owned)[..], &[new.to_owned()]].concat();
-    assert_eq!(breaking_changes(&old, &and("function int g(void)")), [""; 0]);
-    assert_eq!(breaking_changes(&old, &and("field derrno_row at 8 size 4: int32_t b")), [""; 0]);
-    for inside in ["field derrno_row at 4 size 4: int32_t b", "field derrno_state at 16 size 4: int32_t b"] {
-        assert_eq!(breaking_changes(&old, &and(inside)), [format!("not at the end: {inside}")]);
+    assert_eq!(
+        breaking_changes(&old, &and("function int g(void)")),
+        [""; 0]
+    );
+    assert_eq!(
+        breaking_changes(&old, &and("field derrno_row at 8 size 4: int32_t b")),
+        [""; 0]
+    );
+    for inside in [
+        "field derrno_row at 4 size 4: int32_t b",
+        "field derrno_state at 16 size 4: int32_t b",
+    ] {
+        assert_eq!(
+            breaking_changes(&old, &and(inside)),
+            [format!("not at the end: {inside}")]
+        );
     }
     for (line, text) in [
         (1, "struct derrno_row grows size 4 align 4"),
@@ -342,7 +486,8 @@ fn breaking_change_is_rejected_unless_the_abi_version_increases() {
         (5, "constant DERRNO_A 2"),
     ] {
         assert!(
-            breaking_changes(&old, &with(line, text)).contains(&format!("no longer true: {}", old[line])),
+            breaking_changes(&old, &with(line, text))
+                .contains(&format!("no longer true: {}", old[line])),
             "{text}"
         );
         let mut raised = with(line, text);

@@ -19,7 +19,9 @@ use derrno_tests::block::write_mode;
 use derrno_tests::workspace::{read, root};
 
 const FILE: &str = "tests/snapshots/codes.txt";
-const FIELDS: [&str; 7] = ["kind", "advice", "effect", "severity", "origin", "lost", "flags"];
+const FIELDS: [&str; 7] = [
+    "kind", "advice", "effect", "severity", "origin", "lost", "flags",
+];
 
 const HEADER: &str = "\
 # Every code, written by `cargo xtask generate`.
@@ -30,10 +32,17 @@ const HEADER: &str = "\
 fn constants() -> HashMap<(String, i32), String> {
     let mut constants = HashMap::new();
     let systems = derrno_codegen::c::systems(derrno_codes::definitions());
-    let headers: String = systems.iter().map(|system| read(&format!("include/derrno/{system}.h"))).collect();
+    let headers: String = systems
+        .iter()
+        .map(|system| read(&format!("include/derrno/{system}.h")))
+        .collect();
     for section in headers.split("\n// Codes of ").skip(1) {
         let (domain, rest) = section.split_once(": ").expect("a domain");
-        for define in rest.lines().skip(1).map_while(|line| line.strip_prefix("#define ")) {
+        for define in rest
+            .lines()
+            .skip(1)
+            .map_while(|line| line.strip_prefix("#define "))
+        {
             let (name, number) = define.split_once(' ').expect("a number");
             let number = number.trim_matches(['(', ')']).parse().expect("a number");
             constants.insert((domain.to_owned(), number), name.to_owned());
@@ -60,16 +69,29 @@ fn line(row: &Row, constants: &HashMap<(String, i32), String>) -> String {
         flags,
     ];
     let constant = constants.get(&(row.code().domain().to_string(), row.native()));
-    let mut names: Vec<String> = constant.filter(|_| row.context() == 0).cloned().into_iter().collect();
+    let mut names: Vec<String> = constant
+        .filter(|_| row.context() == 0)
+        .cloned()
+        .into_iter()
+        .collect();
     names.extend(row.aliases().map(str::to_owned));
-    let names = if names.is_empty() { String::new() } else { format!(" | {}", names.join(", ")) };
+    let names = if names.is_empty() {
+        String::new()
+    } else {
+        format!(" | {}", names.join(", "))
+    };
     format!("{} | {}{names}", row.code(), fields.join(" | "))
 }
 
 fn current() -> String {
-    let rows = Domain::ALL.iter().flat_map(|domain| domain.table().expect("every system is enabled").rows());
+    let rows = Domain::ALL
+        .iter()
+        .flat_map(|domain| domain.table().expect("every system is enabled").rows());
     let constants = constants();
-    HEADER.to_owned() + &rows.map(|row| line(&row, &constants) + "\n").collect::<String>()
+    HEADER.to_owned()
+        + &rows
+            .map(|row| line(&row, &constants) + "\n")
+            .collect::<String>()
 }
 
 /// Parses a snapshot into the fields of each code.
@@ -86,7 +108,11 @@ fn removed(old: &str, new: &str) -> Vec<String> {
     let (old, new) = (by_code(old), by_code(new));
     let names = |fields: &[&str]| {
         let names = fields.get(FIELDS.len()).copied().unwrap_or_default();
-        names.split(", ").map(str::to_owned).filter(|name| !name.is_empty()).collect::<Vec<_>>()
+        names
+            .split(", ")
+            .map(str::to_owned)
+            .filter(|name| !name.is_empty())
+            .collect::<Vec<_>>()
     };
     let mut removed = Vec::new();
     for (code, before) in old {
@@ -94,7 +120,9 @@ fn removed(old: &str, new: &str) -> Vec<String> {
             None => removed.push(code.to_owned()),
             Some(current) => {
                 let current = names(current);
-                let lost = names(&before).into_iter().filter(|name| !current.contains(name));
+                let lost = names(&before)
+                    .into_iter()
+                    .filter(|name| !current.contains(name));
                 removed.extend(lost.map(|name| format!("{code}: {name}")));
             }
         }
@@ -108,11 +136,16 @@ fn changes<'a>(old: &'a str, new: &'a str) -> Vec<(&'a str, Vec<String>)> {
     let (old, new) = (by_code(old), by_code(new));
     let mut changed = Vec::new();
     for (code, fields) in new {
-        let Some(before) = old.get(code) else { continue };
-        let differ =
-            FIELDS.iter().zip(before.iter().zip(fields)).filter(|(_, (before, after))| *before != after);
-        let texts: Vec<_> =
-            differ.map(|(field, (before, after))| format!("{field} {before} -> {after}")).collect();
+        let Some(before) = old.get(code) else {
+            continue;
+        };
+        let differ = FIELDS
+            .iter()
+            .zip(before.iter().zip(fields))
+            .filter(|(_, (before, after))| *before != after);
+        let texts: Vec<_> = differ
+            .map(|(field, (before, after))| format!("{field} {before} -> {after}"))
+            .collect();
         if !texts.is_empty() {
             changed.push((code, texts));
         }
@@ -125,20 +158,36 @@ fn changes<'a>(old: &'a str, new: &'a str) -> Vec<(&'a str, Vec<String>)> {
 /// entries are required.
 fn reclassified(changelog: &str) -> Option<Vec<String>> {
     let versions: Vec<&str> = changelog.split("\n## ").skip(1).collect();
-    let unreleased =
-        |version: &str| version.lines().next().is_some_and(|title| title.contains("(unreleased)"));
+    let unreleased = |version: &str| {
+        version
+            .lines()
+            .next()
+            .is_some_and(|title| title.contains("(unreleased)"))
+    };
     if versions.iter().all(|version| unreleased(version)) {
         return None;
     }
     let open = versions.iter().filter(|version| unreleased(version));
     let sections = open.filter_map(|version| version.split_once("\n### Reclassified\n"));
-    let items = sections.flat_map(|(_, rest)| rest.split("\n#").next().unwrap_or(rest).split("\n- ").skip(1));
-    Some(items.map(|item| item.split_whitespace().collect::<Vec<_>>().join(" ")).collect())
+    let items = sections.flat_map(|(_, rest)| {
+        rest.split("\n#")
+            .next()
+            .unwrap_or(rest)
+            .split("\n- ")
+            .skip(1)
+    });
+    Some(
+        items
+            .map(|item| item.split_whitespace().collect::<Vec<_>>().join(" "))
+            .collect(),
+    )
 }
 
 /// Returns the changes that the changelog does not list.
 fn undocumented(old: &str, new: &str, changelog: &str) -> Vec<String> {
-    let Some(items) = reclassified(changelog) else { return Vec::new() };
+    let Some(items) = reclassified(changelog) else {
+        return Vec::new();
+    };
     let mut missing = Vec::new();
     for (code, texts) in changes(old, new) {
         let prefix = format!("`{code}`: ");
@@ -158,7 +207,14 @@ fn undocumented(old: &str, new: &str, changelog: &str) -> Vec<String> {
 
 #[test]
 fn generated_code_snapshot_loses_nothing_and_changed_verdicts_are_in_the_changelog() {
-    let (snapshot, current) = (if root(FILE).exists() { read(FILE) } else { String::new() }, current());
+    let (snapshot, current) = (
+        if root(FILE).exists() {
+            read(FILE)
+        } else {
+            String::new()
+        },
+        current(),
+    );
     assert_eq!(
         by_code(&current).len() + HEADER.lines().count(),
         current.lines().count(),
@@ -182,11 +238,21 @@ fn generated_code_snapshot_loses_nothing_and_changed_verdicts_are_in_the_changel
         std::fs::write(root(FILE), current).expect("the snapshot can be written");
         return;
     }
-    let lines = |text: &str| text.lines().map(str::to_owned).collect::<std::collections::BTreeSet<_>>();
+    let lines = |text: &str| {
+        text.lines()
+            .map(str::to_owned)
+            .collect::<std::collections::BTreeSet<_>>()
+    };
     let (snapshot, current) = (lines(&snapshot), lines(&current));
-    let all: Vec<String> = (snapshot.difference(&current).map(|line| format!("- {line}")))
-        .chain(current.difference(&snapshot).map(|line| format!("+ {line}")))
-        .collect();
+    let all: Vec<String> = (snapshot
+        .difference(&current)
+        .map(|line| format!("- {line}")))
+    .chain(
+        current
+            .difference(&snapshot)
+            .map(|line| format!("+ {line}")),
+    )
+    .collect();
     assert!(
         all.is_empty(),
         "{FILE} is stale; run `cargo xtask generate` and review the diff. The changes are:\n{}",
@@ -212,22 +278,38 @@ fn removed_number_or_name_is_detected() {
     let old = "zookeeper:-4 CONNECTIONLOSS | a | b | c | d | e | f | - | DERRNO_LOSS, ZLOSS\n";
     let with = |from: &str, to: &str| removed(old, &old.replace(from, to));
     assert_eq!(with("-4", "-5"), ["zookeeper:-4 CONNECTIONLOSS"]);
-    assert_eq!(with(" CONNECTIONLOSS", " LOSS"), ["zookeeper:-4 CONNECTIONLOSS"]);
+    assert_eq!(
+        with(" CONNECTIONLOSS", " LOSS"),
+        ["zookeeper:-4 CONNECTIONLOSS"]
+    );
     assert_eq!(with(", ZLOSS", ""), ["zookeeper:-4 CONNECTIONLOSS: ZLOSS"]);
-    assert_eq!(with("DERRNO_LOSS", "NEW, DERRNO_GONE"), ["zookeeper:-4 CONNECTIONLOSS: DERRNO_LOSS"]);
+    assert_eq!(
+        with("DERRNO_LOSS", "NEW, DERRNO_GONE"),
+        ["zookeeper:-4 CONNECTIONLOSS: DERRNO_LOSS"]
+    );
     assert_eq!(with("ZLOSS", "ZLOSS, MORE"), [""; 0]);
 }
 
 #[test]
 fn changelog_entries_are_not_required_before_the_first_release() {
-    assert_eq!(undocumented(OLD, &changed(), "# Changelog\n\n## 0.1.0 (unreleased)\n\nFirst.\n"), [""; 0]);
+    assert_eq!(
+        undocumented(
+            OLD,
+            &changed(),
+            "# Changelog\n\n## 0.1.0 (unreleased)\n\nFirst.\n"
+        ),
+        [""; 0]
+    );
 }
 
 #[test]
 fn changelog_entry_needs_every_changed_field_and_evidence() {
-    let log = |items: &str| format!("# Changelog\n\n## 0.2.0 (unreleased)\n\n{items}\n## 0.1.0\n\nFirst.\n");
-    let required =
-        ["- `zookeeper:-4 CONNECTIONLOSS`: advice reconnect -> backoff, lost link -> session. <evidence>"];
+    let log = |items: &str| {
+        format!("# Changelog\n\n## 0.2.0 (unreleased)\n\n{items}\n## 0.1.0\n\nFirst.\n")
+    };
+    let required = [
+        "- `zookeeper:-4 CONNECTIONLOSS`: advice reconnect -> backoff, lost link -> session. <evidence>",
+    ];
     let whole = "- `zookeeper:-4 CONNECTIONLOSS`: advice reconnect -> backoff,\n  lost link -> session. Seen on a \
                  server that was cut off.\n";
     for rejected in [
@@ -239,9 +321,17 @@ fn changelog_entry_needs_every_changed_field_and_evidence() {
     ] {
         assert_eq!(undocumented(OLD, &changed(), &log(&rejected)), required, "{rejected}");
     }
-    assert_eq!(undocumented(OLD, &changed(), &log(&format!("### Reclassified\n\n{whole}"))), [""; 0]);
+    assert_eq!(
+        undocumented(
+            OLD,
+            &changed(),
+            &log(&format!("### Reclassified\n\n{whole}"))
+        ),
+        [""; 0]
+    );
     assert_eq!(undocumented(OLD, OLD, &log("")), [""; 0], "nothing changed");
     // An entry for an earlier version does not count.
-    let earlier = format!("# Changelog\n\n## 0.2.0\n\n### Reclassified\n\n{whole}\n## 0.1.0\n\nFirst.\n");
+    let earlier =
+        format!("# Changelog\n\n## 0.2.0\n\n### Reclassified\n\n{whole}\n## 0.1.0\n\nFirst.\n");
     assert_eq!(undocumented(OLD, &changed(), &earlier), required);
 }

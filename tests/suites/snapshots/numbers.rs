@@ -17,35 +17,76 @@ fn stable_numbers() -> Vec<String> {
     // Setting a field to its maximum value yields the field's mask.
     let ok = Verdict::OK;
     for (field, word) in [
-        ("kind", Verdict::from_kind(Kind::from_number(255)).bits() & 0xff),
+        (
+            "kind",
+            Verdict::from_kind(Kind::from_number(255)).bits() & 0xff,
+        ),
         ("advice", ok.with_advice(Advice::from_number(15)).bits()),
         ("effect", ok.with_effect(Effect::from_number(3)).bits()),
-        ("severity", ok.with_severity(Severity::from_number(3)).bits()),
+        (
+            "severity",
+            ok.with_severity(Severity::from_number(3)).bits(),
+        ),
         ("origin", ok.with_origin(Origin::from_number(15)).bits()),
         ("lost", ok.with_lost(Lost::from_number(7)).bits()),
         ("unlisted", ok.unlisted().bits()),
     ] {
         lines.push(format!("layout {field} {word:#010x}"));
     }
-    lines
-        .extend((0..Kind::COUNT).map(Kind::from_number).map(|kind| format!("kind {} {kind}", kind.number())));
-    lines.extend(Advice::ALL.iter().map(|advice| format!("advice {} {advice}", advice.number())));
-    lines.extend(Effect::ALL.iter().map(|effect| format!("effect {} {effect}", effect.number())));
-    lines.extend(Severity::ALL.iter().map(|severity| format!("severity {} {severity}", severity.number())));
-    lines.extend(Origin::ALL.iter().map(|origin| format!("origin {} {origin}", origin.number())));
-    lines.extend(Lost::ALL.iter().map(|lost| format!("lost {} {lost}", lost.number())));
-    lines.extend(Situation::ALL.iter().map(|(flag, name)| format!("situation {} {name}", flag.bits())));
+    lines.extend(
+        (0..Kind::COUNT)
+            .map(Kind::from_number)
+            .map(|kind| format!("kind {} {kind}", kind.number())),
+    );
+    lines.extend(
+        Advice::ALL
+            .iter()
+            .map(|advice| format!("advice {} {advice}", advice.number())),
+    );
+    lines.extend(
+        Effect::ALL
+            .iter()
+            .map(|effect| format!("effect {} {effect}", effect.number())),
+    );
+    lines.extend(
+        Severity::ALL
+            .iter()
+            .map(|severity| format!("severity {} {severity}", severity.number())),
+    );
+    lines.extend(
+        Origin::ALL
+            .iter()
+            .map(|origin| format!("origin {} {origin}", origin.number())),
+    );
+    lines.extend(
+        Lost::ALL
+            .iter()
+            .map(|lost| format!("lost {} {lost}", lost.number())),
+    );
+    lines.extend(
+        Situation::ALL
+            .iter()
+            .map(|(flag, name)| format!("situation {} {name}", flag.bits())),
+    );
     let outcomes = [Outcome::Done, Outcome::Failed, Outcome::InDoubt];
     lines.extend(outcomes.map(|outcome| format!("outcome {} {}", outcome as u8, outcome.name())));
     let reasons = (0..=u8::MAX).filter_map(StopReason::from_number);
     lines.extend(reasons.map(|reason| format!("stop_reason {} {}", reason as u8, reason.name())));
-    lines.extend(Domain::ALL.iter().map(|domain| format!("domain {} {domain}", domain.number())));
+    lines.extend(
+        Domain::ALL
+            .iter()
+            .map(|domain| format!("domain {} {domain}", domain.number())),
+    );
     lines
 }
 
 #[test]
 fn generated_number_snapshot_only_grows() {
-    let snapshot = if root(FILE).exists() { read(FILE) } else { String::new() };
+    let snapshot = if root(FILE).exists() {
+        read(FILE)
+    } else {
+        String::new()
+    };
     let snapshot: Vec<&str> = snapshot.lines().collect();
     let current = stable_numbers();
     let set: HashSet<&str> = current.iter().map(String::as_str).collect();
@@ -57,9 +98,18 @@ fn generated_number_snapshot_only_grows() {
         );
     }
     let known: HashSet<&str> = snapshot.iter().copied().collect();
-    let new: Vec<&str> = current.iter().map(String::as_str).filter(|line| !known.contains(line)).collect();
+    let new: Vec<&str> = current
+        .iter()
+        .map(String::as_str)
+        .filter(|line| !known.contains(line))
+        .collect();
     if write_mode() {
-        let text = snapshot.iter().copied().chain(new).map(|line| format!("{line}\n")).collect::<String>();
+        let text = snapshot
+            .iter()
+            .copied()
+            .chain(new)
+            .map(|line| format!("{line}\n"))
+            .collect::<String>();
         std::fs::write(root(FILE), text).expect("the snapshot can be written");
     } else {
         assert!(

@@ -19,12 +19,20 @@ const LAST_LINES: [&str; 8] = [
 ];
 
 fn listed_codes() -> Vec<Code> {
-    let natives = (-300..=2100).chain(10_000..10_200).chain(0x100_0000..0x100_0100);
+    let natives = (-300..=2100)
+        .chain(10_000..10_200)
+        .chain(0x100_0000..0x100_0100);
     let sample = |domain: &'static Domain| {
         let codes = natives.clone().map(|native| Code::new(*domain, native));
-        codes.filter(|code| !code.verdict().is_unlisted()).step_by(9)
+        codes
+            .filter(|code| !code.verdict().is_unlisted())
+            .step_by(9)
     };
-    Domain::ALL.iter().filter(|domain| **domain != Domain::BOOT).flat_map(sample).collect()
+    Domain::ALL
+        .iter()
+        .filter(|domain| **domain != Domain::BOOT)
+        .flat_map(sample)
+        .collect()
 }
 
 #[test]
@@ -33,7 +41,9 @@ fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
     let program = board.build().join("shared_uart");
     assert_no_panic_heap_or_state("shared_uart", &program);
     assert!(
-        !["NONODE", "ETIMEDOUT", "zookeeper"].iter().any(|name| Elf::read(&program).flash_contains(name))
+        !["NONODE", "ETIMEDOUT", "zookeeper"]
+            .iter()
+            .any(|name| Elf::read(&program).flash_contains(name))
     );
     let (serial, codes) = (board.run(&program).serial, listed_codes());
 
@@ -43,22 +53,44 @@ fn defmt_prints_names_that_are_not_in_flash_and_shares_a_uart_with_frames() {
     for (line, code) in lines.iter().zip(&codes) {
         assert_eq!(*line, format!("ERROR {code} 1000"));
     }
-    let (carrier, last_lines) = lines[codes.len()..].split_last().expect("more lines follow");
+    let (carrier, last_lines) = lines[codes.len()..]
+        .split_last()
+        .expect("more lines follow");
     assert_eq!(last_lines, LAST_LINES);
     assert!(carrier.starts_with("INFO  frame ["), "{carrier}");
 
     let decoded = board::decode(&serial);
     let (events, records) = (codes.len() + 5, codes.len() + 1);
-    let summary: Vec<_> = decoded.lines().filter(|line| line.starts_with("derrno: ")).collect();
-    assert!(summary[0].contains(&format!(" {events} events in {records} records")), "{summary:?}");
-    assert!(summary[0].ends_with("bytes of defmt") && !summary[0].contains("text"), "{summary:?}");
-    assert!(summary.len() == 2 && summary[1].contains("no event is missing"), "{summary:?}");
+    let summary: Vec<_> = decoded
+        .lines()
+        .filter(|line| line.starts_with("derrno: "))
+        .collect();
+    assert!(
+        summary[0].contains(&format!(" {events} events in {records} records")),
+        "{summary:?}"
+    );
+    assert!(
+        summary[0].ends_with("bytes of defmt") && !summary[0].contains("text"),
+        "{summary:?}"
+    );
+    assert!(
+        summary.len() == 2 && summary[1].contains("no event is missing"),
+        "{summary:?}"
+    );
 
     // The defmt message for a code consists of the code, a timestamp, one argument and a delimiter.
-    let pieces =
-        serial.split(|byte| *byte == 0).filter(|piece| piece.last().is_some_and(|last| *last != 0xff));
-    let longest = pieces.take(codes.len()).map(|piece| piece.len() + 1).max().expect("there are lines");
-    println!("{} codes through defmt, at most {longest} bytes each", codes.len());
+    let pieces = serial
+        .split(|byte| *byte == 0)
+        .filter(|piece| piece.last().is_some_and(|last| *last != 0xff));
+    let longest = pieces
+        .take(codes.len())
+        .map(|piece| piece.len() + 1)
+        .max()
+        .expect("there are lines");
+    println!(
+        "{} codes through defmt, at most {longest} bytes each",
+        codes.len()
+    );
     assert!(longest <= 16, "{longest} bytes");
 }
 
@@ -67,22 +99,42 @@ fn the_short_rust_examples_of_the_guide_run() {
     let source = read("tests/firmware/rust/src/bin/guide.rs");
     let guide = read("docs/FIRMWARE.md");
     // The first block is the embassy application, which has a test of its own.
-    let examples: Vec<_> =
-        guide.split("```").filter_map(|block| block.strip_prefix("rust\n")).skip(1).collect();
+    let examples: Vec<_> = guide
+        .split("```")
+        .filter_map(|block| block.strip_prefix("rust\n"))
+        .skip(1)
+        .collect();
     assert!(!examples.is_empty());
     for example in examples {
-        assert!(source.contains(example), "copy this example to guide.rs and call it:\n{example}");
+        assert!(
+            source.contains(example),
+            "copy this example to guide.rs and call it:\n{example}"
+        );
     }
 
     let program = BOARDS[0].build().join("guide");
     let serial = BOARDS[0].run(&program).serial;
     let printed = board::defmt(&serial, &program);
     let lines: Vec<_> = printed.lines().collect();
-    assert!(lines[0] == "WARN  read failed: errno:5 EIO" && guide.contains(lines[0]), "{printed}");
-    assert!(lines[1].contains("errno:5 EIO [1] at 1.500 in boot 1"), "{printed}");
-    assert!(lines.len() == 4 && lines[3].ends_with("postcard round trip: true"), "{printed}");
+    assert!(
+        lines[0] == "WARN  read failed: errno:5 EIO" && guide.contains(lines[0]),
+        "{printed}"
+    );
+    assert!(
+        lines[1].contains("errno:5 EIO [1] at 1.500 in boot 1"),
+        "{printed}"
+    );
+    assert!(
+        lines.len() == 4 && lines[3].ends_with("postcard round trip: true"),
+        "{printed}"
+    );
     let decoded = board::decode(&serial);
-    for part in ["errno:5 EIO [1] at 0x", "errno:16 EBUSY [2] at 0x", "2 records", "no event is missing"] {
+    for part in [
+        "errno:5 EIO [1] at 0x",
+        "errno:16 EBUSY [2] at 0x",
+        "2 records",
+        "no event is missing",
+    ] {
         assert!(decoded.contains(part), "{decoded}");
     }
 }

@@ -14,7 +14,9 @@ const SOURCE: &str = "examples/firmware-embassy/src/main.rs";
 /// The directory in which `make firmware` wrote the serial capture and the flash image.
 static RUN: LazyLock<PathBuf> = LazyLock::new(|| {
     let mut make = Command::new("make");
-    make.current_dir(root("")).args(["-s", "firmware"]).arg(format!("DERRNO={}", tool().display()));
+    make.current_dir(root(""))
+        .args(["-s", "firmware"])
+        .arg(format!("DERRNO={}", tool().display()));
     assert!(stdout(&mut make).contains("PANIC"));
     board::target().join("firmware/embassy")
 });
@@ -26,7 +28,11 @@ fn program() -> PathBuf {
 /// Runs `derrno decode` and returns its output and summary. Panics if the tool fails or reports lost events.
 fn decode(options: &[&str], elf: Option<&Path>, input: &Path) -> String {
     let mut decode = Command::new(tool());
-    decode.current_dir(root("examples/firmware-embassy")).arg("decode").args(options).arg(input);
+    decode
+        .current_dir(root("examples/firmware-embassy"))
+        .arg("decode")
+        .args(options)
+        .arg(input);
     if let Some(elf) = elf {
         decode.arg("--elf").arg(elf);
     }
@@ -38,7 +44,10 @@ fn decode(options: &[&str], elf: Option<&Path>, input: &Path) -> String {
 
 /// Returns the location of the line in main.rs that contains `text`, as `derrno decode` prints it.
 fn line_of(text: &str) -> String {
-    let line = read(SOURCE).lines().position(|line| line.contains(text)).expect(text);
+    let line = read(SOURCE)
+        .lines()
+        .position(|line| line.contains(text))
+        .expect(text);
     format!(" at src/main.rs:{}:", line + 1)
 }
 
@@ -47,7 +56,10 @@ fn expected_lines() -> Vec<(&'static str, String)> {
     vec![
         ("-- boot 1", String::new()),
         ("RESET_POWER_ON", " version 7:".to_owned()),
-        ("pump:2 Overcurrent x", format!("[2400]{}", line_of("log!(PumpError::Overcurrent"))),
+        (
+            "pump:2 Overcurrent x",
+            format!("[2400]{}", line_of("log!(PumpError::Overcurrent")),
+        ),
         ("embedded:I2cNoAcknowledgeAddress x", line_of("i2c.read(")),
         ("PANIC", line_of("a bug")),
         ("-- boot 2", String::new()),
@@ -60,10 +72,16 @@ fn expected_lines() -> Vec<(&'static str, String)> {
 }
 
 fn assert_lines(output: &str, expected: &[(&str, String)]) {
-    let lines: Vec<_> = output.lines().filter(|line| !line.starts_with("derrno: ")).collect();
+    let lines: Vec<_> = output
+        .lines()
+        .filter(|line| !line.starts_with("derrno: "))
+        .collect();
     assert_eq!(lines.len(), expected.len(), "{output}");
     for (line, (code, site)) in lines.iter().zip(expected) {
-        assert!(line.contains(code) && line.contains(site), "expected {code}{site} in\n{output}");
+        assert!(
+            line.contains(code) && line.contains(site),
+            "expected {code}{site} in\n{output}"
+        );
     }
 }
 
@@ -71,33 +89,59 @@ fn assert_lines(output: &str, expected: &[(&str, String)]) {
 fn serial_capture_shows_a_panic_a_reset_and_a_power_cut() {
     let output = decode(&[], Some(&program()), &RUN.join("serial"));
     assert_lines(&output, &expected_lines());
-    assert!(output.contains("2 reboots") && output.contains("lost power"), "{output}");
+    assert!(
+        output.contains("2 reboots") && output.contains("lost power"),
+        "{output}"
+    );
     // Timestamps and counts depend on the compiler.
     let words = |text: &str| text.replace(|c: char| c.is_ascii_digit() || c == ' ', "");
     let shown = format!("```text\n{output}```\n");
-    block::check("docs/FIRMWARE.md", "story", &shown, |shown, now| words(shown) == words(now));
+    block::check("docs/FIRMWARE.md", "story", &shown, |shown, now| {
+        words(shown) == words(now)
+    });
 
-    let log = board::defmt(&std::fs::read(RUN.join("serial")).expect("the capture exists"), &program());
-    assert!(log.lines().count() > 10 && log.lines().all(|line| line == "INFO  speed 80%"), "{log}");
+    let log = board::defmt(
+        &std::fs::read(RUN.join("serial")).expect("the capture exists"),
+        &program(),
+    );
+    assert!(
+        log.lines().count() > 10 && log.lines().all(|line| line == "INFO  speed 80%"),
+        "{log}"
+    );
 }
 
 #[test]
 fn flash_image_contains_the_same_events() {
-    assert_lines(&decode(&["--flash"], Some(&program()), &RUN.join("flash.bin")), &expected_lines());
+    assert_lines(
+        &decode(&["--flash"], Some(&program()), &RUN.join("flash.bin")),
+        &expected_lines(),
+    );
 }
 
 #[test]
 fn no_line_is_shown_without_the_right_elf_file() {
     let mut bytes = std::fs::read(program()).expect("the program exists");
-    let text =
-        object::File::parse(&*bytes).expect("ELF").section_by_name(".text").expect("code").file_range();
+    let text = object::File::parse(&*bytes)
+        .expect("ELF")
+        .section_by_name(".text")
+        .expect("code")
+        .file_range();
     bytes[text.expect("the code is in the file").0 as usize + 100] ^= 1;
     let other = scratch("embassy-other").join("pump");
     std::fs::write(&other, bytes).expect("the directory is writable");
-    for (elf, custom) in [(None, "0x8001:2 x"), (Some(&*other), "pump:2 Overcurrent x")] {
+    for (elf, custom) in [
+        (None, "0x8001:2 x"),
+        (Some(&*other), "pump:2 Overcurrent x"),
+    ] {
         let output = decode(&[], elf, &RUN.join("serial"));
-        assert!(!output.contains(".rs") && output.contains(custom), "{output}");
-        assert!(output.contains("I2cNoAcknowledgeAddress") && output.contains("PANIC on line"), "{output}");
+        assert!(
+            !output.contains(".rs") && output.contains(custom),
+            "{output}"
+        );
+        assert!(
+            output.contains("I2cNoAcknowledgeAddress") && output.contains("PANIC on line"),
+            "{output}"
+        );
         assert_eq!(output.contains("other firmware"), elf.is_some(), "{output}");
     }
 }
@@ -109,11 +153,20 @@ fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
     // With these options, the reset that follows the panic stops the processor instead of restarting it.
     let options = "60 qemu-system-arm -M mps2-an385 -display none -serial none -icount shift=6,sleep=off \
                    -semihosting-config enable=on,target=native -S -no-reboot -no-shutdown -qmp stdio -kernel";
-    qemu.args(options.split_whitespace()).arg(program()).current_dir(&directory);
-    let mut qemu = qemu.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("QEMU starts");
+    qemu.args(options.split_whitespace())
+        .arg(program())
+        .current_dir(&directory);
+    let mut qemu = qemu
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("QEMU starts");
     let mut commands = qemu.stdin.take().expect("piped");
-    let mut replies = BufReader::new(qemu.stdout.take().expect("piped")).lines().map_while(Result::ok);
-    let dump = r#""pmemsave", "arguments": {"val": 536870912, "size": 16384, "filename": "ram.bin"}"#;
+    let mut replies = BufReader::new(qemu.stdout.take().expect("piped"))
+        .lines()
+        .map_while(Result::ok);
+    let dump =
+        r#""pmemsave", "arguments": {"val": 536870912, "size": 16384, "filename": "ram.bin"}"#;
     for (command, reply) in [
         (r#""qmp_capabilities""#, "return"),
         (r#""cont""#, "STOP"),
@@ -121,10 +174,16 @@ fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
         (r#""quit""#, "return"),
     ] {
         writeln!(commands, r#"{{"execute": {command}}}"#).expect("QEMU reads commands");
-        assert!(replies.any(|line| line.contains(reply)), "no reply to {command}");
+        assert!(
+            replies.any(|line| line.contains(reply)),
+            "no reply to {command}"
+        );
     }
     qemu.wait().expect("QEMU exits");
-    assert_lines(&decode(&["--ram"], Some(&program()), &directory.join("ram.bin")), &expected_lines()[..5]);
+    assert_lines(
+        &decode(&["--ram"], Some(&program()), &directory.join("ram.bin")),
+        &expected_lines()[..5],
+    );
 }
 
 /// "Glue" means every line that the application needs only for derrno, excluding imports and the statements that log an
@@ -132,16 +191,27 @@ fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
 #[test]
 fn the_guide_shows_the_application_which_needs_at_most_15_lines_of_glue() {
     let source = read(SOURCE);
-    block::check("docs/FIRMWARE.md", "embassy", &format!("```rust\n{source}```\n"), |shown, now| {
-        shown == now
-    });
-    let code =
-        source.lines().map(str::trim).filter(|line| !line.starts_with("//") && !line.starts_with("use "));
-    let names = ["derrno", "JOURNAL", "store", "record", "Retry", "Clock", "timeout"];
-    let glue: Vec<_> =
-        code.filter(|line| !line.contains("log!(") && names.iter().any(|name| line.contains(name))).collect();
+    block::check(
+        "docs/FIRMWARE.md",
+        "embassy",
+        &format!("```rust\n{source}```\n"),
+        |shown, now| shown == now,
+    );
+    let code = source
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.starts_with("//") && !line.starts_with("use "));
+    let names = [
+        "derrno", "JOURNAL", "store", "record", "Retry", "Clock", "timeout",
+    ];
+    let glue: Vec<_> = code
+        .filter(|line| !line.contains("log!(") && names.iter().any(|name| line.contains(name)))
+        .collect();
     println!("{} lines of glue:\n{}", glue.len(), glue.join("\n"));
     assert!(glue.len() <= 15);
     let board = read("examples/firmware-embassy/src/board.rs");
-    assert!(!board.contains("derrno::"), "the board support must not hide glue");
+    assert!(
+        !board.contains("derrno::"),
+        "the board support must not hide glue"
+    );
 }

@@ -33,27 +33,47 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
 fn costs_in_c() -> BTreeMap<String, Cost> {
     let out = scratch("logger-cost");
     let (mut gcc, program) = (c_compiler("cortex-m0"), out.join("log_cost_c"));
-    gcc.args(vendored(&vendor(&out, "zookeeper --log"))).arg(root("tests/firmware/logger/cost.c"));
+    gcc.args(vendored(&vendor(&out, "zookeeper --log")))
+        .arg(root("tests/firmware/logger/cost.c"));
     run(gcc.arg("-o").arg(&program));
     trace::costs(&program)
 }
 
 #[test]
 fn logging_cost_matches_the_guide_and_is_within_limits() {
-    let (rust, c) = (trace::costs(&BOARDS[0].build().join("log_cost")), costs_in_c());
+    let (rust, c) = (
+        trace::costs(&BOARDS[0].build().join("log_cost")),
+        costs_in_c(),
+    );
     let of_defmt = |percent| Some(rust["defmt"].instructions * percent / 100);
     let rows = [
         ("defmt", "a plain defmt line with rzCOBS, no checksum", None),
         ("postcard", "postcard with COBS, no checksum", None),
         ("frame", "encode a frame, with a checksum", of_defmt(85)),
-        ("frame from a journal", "encode a frame with a call site, boot number and sequence number", None),
+        (
+            "frame from a journal",
+            "encode a frame with a call site, boot number and sequence number",
+            None,
+        ),
         ("log new", "log a new error", Some(550)),
         ("log repeat", "log a repeated error", Some(550)),
-        ("peek", "peek (in C, this includes encoding the frame)", None),
+        (
+            "peek",
+            "peek (in C, this includes encoding the frame)",
+            None,
+        ),
         ("confirm", "confirm", None),
         ("recover", "verify the journal, once after each reset", None),
-        ("code through defmt", "a ZooKeeper code through defmt, with its name", of_defmt(130)),
-        ("hashed code through defmt", "an mbedTLS code through defmt, with its name", None),
+        (
+            "code through defmt",
+            "a ZooKeeper code through defmt, with its name",
+            of_defmt(130),
+        ),
+        (
+            "hashed code through defmt",
+            "an mbedTLS code through defmt, with its name",
+            None,
+        ),
     ];
     let mut table = String::from(
         "| instructions | Rust | with interrupts disabled | C | with interrupts disabled |
@@ -61,7 +81,9 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
 ",
     );
     let cells = |cost: Option<&Cost>| {
-        cost.map_or("|".to_owned(), |cost| format!("{} | {}", cost.instructions, cost.masked))
+        cost.map_or("|".to_owned(), |cost| {
+            format!("{} | {}", cost.instructions, cost.masked)
+        })
     };
     for (name, label, _) in rows {
         table += &format!(
@@ -72,7 +94,10 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
         );
     }
     println!("{table}");
-    assert!(c.keys().all(|name| rust.contains_key(name)) && c.contains_key("log new"), "{c:?}");
+    assert!(
+        c.keys().all(|name| rust.contains_key(name)) && c.contains_key("log new"),
+        "{c:?}"
+    );
     for (name, label, limit) in rows {
         for cost in [rust.get(name), c.get(name)].into_iter().flatten() {
             assert!(

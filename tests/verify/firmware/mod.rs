@@ -10,7 +10,9 @@ mod log;
 mod peer;
 mod sizes;
 
-use derrno_tests::board::{BOARDS, assert_expected_output, assert_no_panic_heap_or_state, programs};
+use derrno_tests::board::{
+    BOARDS, assert_expected_output, assert_no_panic_heap_or_state, programs,
+};
 use derrno_tests::elf;
 
 #[test]
@@ -39,7 +41,12 @@ fn the_retry_engine_is_free_of_panics_heap_state_and_divisions() {
         for name in ["size-retry", "peer"] {
             let program = board.build().join(name);
             assert_no_panic_heap_or_state(name, &program);
-            assert_eq!(elf::Elf::read(&program).division_routine(), None, "{name} on {}", board.machine);
+            assert_eq!(
+                elf::Elf::read(&program).division_routine(),
+                None,
+                "{name} on {}",
+                board.machine
+            );
         }
     }
 }

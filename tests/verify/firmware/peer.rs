@@ -47,14 +47,19 @@ struct Peer {
 impl Peer {
     fn message(&mut self) -> (u8, u32, u32) {
         let mut bytes = [0; 9];
-        self.from_board.read_exact(&mut bytes).expect("the board sends a message");
-        let number = |at: usize| u32::from_le_bytes(bytes[at..at + 4].try_into().expect("four bytes"));
+        self.from_board
+            .read_exact(&mut bytes)
+            .expect("the board sends a message");
+        let number =
+            |at: usize| u32::from_le_bytes(bytes[at..at + 4].try_into().expect("four bytes"));
         (bytes[0], number(1), number(5))
     }
 
     fn respond(&mut self, letter: u8, number: u32) {
         let ([a, b, c, d], [e, f, g, h]) = (self.now.to_le_bytes(), number.to_le_bytes());
-        self.to_board.write_all(&[letter, a, b, c, d, e, f, g, h]).expect("the board reads its input");
+        self.to_board
+            .write_all(&[letter, a, b, c, d, e, f, g, h])
+            .expect("the board reads its input");
     }
 
     /// Delivers a request at the given time, and returns the response's type letter.
@@ -64,7 +69,11 @@ impl Peer {
                 || self.situation.contains(Situation::DEDUP) && at - stored < DEDUP_WINDOW
         });
         if known {
-            return if self.situation.contains(Situation::GUARDED) { b'x' } else { b'o' };
+            return if self.situation.contains(Situation::GUARDED) {
+                b'x'
+            } else {
+                b'o'
+            };
         }
         self.effects += 1;
         self.stored = Some(at);
@@ -136,7 +145,11 @@ impl Peer {
         let (situation, verify) = situations[self.count.writes as usize % situations.len()];
         self.situation = situation;
         (self.effects, self.stored, self.late_response) = (0, None, None);
-        let letter = if self.count.writes < WRITES { b'n' } else { b'e' };
+        let letter = if self.count.writes < WRITES {
+            b'n'
+        } else {
+            b'e'
+        };
         self.respond(letter, u32::from(situation.bits()) | u32::from(verify) << 8);
     }
 
@@ -198,9 +211,17 @@ fn board_writes_once_over_a_lossy_link() {
             "{}: {count:?}",
             board.machine
         );
-        assert!(count.faults >= 30 && count.attempts > count.writes, "{}: {count:?}", board.machine);
+        assert!(
+            count.faults >= 30 && count.attempts > count.writes,
+            "{}: {count:?}",
+            board.machine
+        );
         // Only writes with neither verification nor an ID may end in doubt.
-        assert!(count.in_doubt > 0 && count.in_doubt < WRITES / 4, "{}: {count:?}", board.machine);
+        assert!(
+            count.in_doubt > 0 && count.in_doubt < WRITES / 4,
+            "{}: {count:?}",
+            board.machine
+        );
         counts.push(count);
     }
     assert!(

@@ -13,15 +13,35 @@ use derrno_tests::elf::Elf;
 /// Each program's name, its description, and the maximum number of bytes that it may add to an empty program.
 const USES: [(&str, &str, Option<u64>); 11] = [
     ("one", "classify ZooKeeper codes", Some(1024)),
-    ("numbers", "classify numeric Fluss, dqlite, NATS and ZooKeeper codes", Some(6 * 1024)),
-    ("sensor", "classify mbedTLS, MQTT, lwIP and ESP-IDF codes", Some(6 * 1024)),
+    (
+        "numbers",
+        "classify numeric Fluss, dqlite, NATS and ZooKeeper codes",
+        Some(6 * 1024),
+    ),
+    (
+        "sensor",
+        "classify mbedTLS, MQTT, lwIP and ESP-IDF codes",
+        Some(6 * 1024),
+    ),
     ("all", "classify codes of all domains", None), // the limit is 10 bytes per code
     ("names", "all domains, with names", None),
     ("messages", "all domains, with names and messages", None),
     ("frame", "encode a record as a frame", None),
-    ("logger", "complete logger with crash handlers and lwIP verdicts", None), // 4 KB on a Cortex-M0
-    ("logger-errno", "complete logger with errno verdicts and C library errno translation", None),
-    ("retry", "complete retry engine, including a caller", Some(4100)),
+    (
+        "logger",
+        "complete logger with crash handlers and lwIP verdicts",
+        None,
+    ), // 4 KB on a Cortex-M0
+    (
+        "logger-errno",
+        "complete logger with errno verdicts and C library errno translation",
+        None,
+    ),
+    (
+        "retry",
+        "complete retry engine, including a caller",
+        Some(4100),
+    ),
     (ENGINE, ENGINE_LABEL, Some(3900)),
 ];
 
@@ -48,7 +68,9 @@ fn measure() -> Vec<[u64; BOARDS.len()]> {
 /// Returns the header of a table with one column per board.
 fn heading(label: &str) -> String {
     let mut text = format!("| {label} |");
-    BOARDS.iter().for_each(|board| text += &format!(" {} |", board.target));
+    BOARDS
+        .iter()
+        .for_each(|board| text += &format!(" {} |", board.target));
     text + "\n| --- |" + &" --- |".repeat(BOARDS.len())
 }
 
@@ -73,8 +95,18 @@ fn check_guide_block(name: &str, table: &str) {
 }
 
 /// The lookup functions in the `cost` program.
-const LOOKUPS: [&str; 10] =
-    ["floor", "zookeeper", "jetstream", "nats", "fluss", "raft", "nats_status", "dqlite", "sqlite", "any"];
+const LOOKUPS: [&str; 10] = [
+    "floor",
+    "zookeeper",
+    "jetstream",
+    "nats",
+    "fluss",
+    "raft",
+    "nats_status",
+    "dqlite",
+    "sqlite",
+    "any",
+];
 
 /// The results of the `cost` program on one board, in instructions and bytes.
 struct Cost {
@@ -90,54 +122,86 @@ struct Cost {
 fn cost(board: &Board) -> Cost {
     let program = board.build().join("cost");
     let output = board.run(&program).host;
-    let mut words =
-        output.chunks(4).map(|word| u32::from_le_bytes(word.try_into().expect("whole words")).into());
+    let mut words = output
+        .chunks(4)
+        .map(|word| u32::from_le_bytes(word.try_into().expect("whole words")).into());
     let mut word = || words.next().expect("as many words as the program sends");
     let [length, calls, known, stack, no_lookup]: [u64; 5] = std::array::from_fn(|_| word());
     let by = |calls: u64| {
-        move |ticks: u64, nothing: u64| ((ticks - nothing) * length + known * calls / 2) / (known * calls)
+        move |ticks: u64, nothing: u64| {
+            ((ticks - nothing) * length + known * calls / 2) / (known * calls)
+        }
     };
     let each = by(calls);
     let elf = Elf::read(&program);
     let listing = |function: &str| elf.instructions(&format!("4cost{}{function}", function.len()));
     // Subtracting the call overhead also removes the instructions of `no_lookup` itself, so add them back.
-    let lookups = LOOKUPS.map(|label| (each(word(), no_lookup) + listing("no_lookup"), listing(label)));
+    let lookups = LOOKUPS.map(|label| {
+        (
+            each(word(), no_lookup) + listing("no_lookup"),
+            listing(label),
+        )
+    });
     let [calls, nothing, decision_stack, kinds]: [u64; 4] = std::array::from_fn(|_| word());
     let kinds: Vec<u64> = (0..kinds).map(|_| by(calls)(word(), nothing)).collect();
     let average = kinds.iter().sum::<u64>() / kinds.len() as u64;
     let maximum = kinds.into_iter().max().expect("there are kinds");
-    Cost { stack, lookups: lookups.into(), decision: [average, maximum, decision_stack] }
+    Cost {
+        stack,
+        lookups: lookups.into(),
+        decision: [average, maximum, decision_stack],
+    }
 }
 
 #[test]
 fn instruction_counts_match_the_documentation() {
     let costs: Vec<_> = BOARDS.iter().map(cost).collect();
     let line = |label: &str, value: fn(&Cost) -> u64| {
-        costs.iter().fold(format!("| {label} |"), |line, cost| line + &format!(" {} |", value(cost))) + "\n"
+        costs.iter().fold(format!("| {label} |"), |line, cost| {
+            line + &format!(" {} |", value(cost))
+        }) + "\n"
     };
     check_guide_block(
         "cost",
         &[
             heading("instructions (mean)") + "\n",
             line("classify a ZooKeeper code", |cost| cost.lookups[1].0),
-            line("one retry attempt (poll and report)", |cost| cost.decision[0]),
-            line("one retry attempt, for the most expensive kind", |cost| cost.decision[1]),
+            line("one retry attempt (poll and report)", |cost| {
+                cost.decision[0]
+            }),
+            line("one retry attempt, for the most expensive kind", |cost| {
+                cost.decision[1]
+            }),
             line("stack usage of classify, in bytes", |cost| cost.stack),
-            line("stack usage of poll and report, in bytes", |cost| cost.decision[2]),
+            line("stack usage of poll and report, in bytes", |cost| {
+                cost.decision[2]
+            }),
         ]
         .concat(),
     );
     for (board, cost) in BOARDS.iter().zip(&costs) {
         let [_, instructions, stack] = cost.decision;
-        assert!(instructions <= 650, "{}: {instructions} instructions per decision", board.target);
-        assert!(stack <= 200, "{}: {stack} bytes of stack per decision", board.target);
+        assert!(
+            instructions <= 650,
+            "{}: {instructions} instructions per decision",
+            board.target
+        );
+        assert!(
+            stack <= 200,
+            "{}: {stack} bytes of stack per decision",
+            board.target
+        );
     }
     let mut table = String::from("| instructions per lookup |");
-    BOARDS.iter().for_each(|board| table += &format!(" {} | listing |", board.target));
+    BOARDS
+        .iter()
+        .for_each(|board| table += &format!(" {} | listing |", board.target));
     table += &("\n| --- |".to_owned() + &" --- |".repeat(2 * BOARDS.len()));
     for (i, label) in LOOKUPS.iter().enumerate() {
         table += &format!("\n| {label} |");
-        costs.iter().for_each(|cost| table += &format!(" {} | {} |", cost.lookups[i].0, cost.lookups[i].1));
+        costs
+            .iter()
+            .for_each(|cost| table += &format!(" {} | {} |", cost.lookups[i].0, cost.lookups[i].1));
     }
     table += "\n";
     println!("{table}");
@@ -151,9 +215,18 @@ fn flash_sizes_match_the_guide_and_are_within_limits() {
     check_guide_block("sizes", &table(&sizes));
     for ((name, label, limit), row) in USES.iter().zip(&sizes) {
         let limit = limit.or((*name == "all").then(|| 10 * code_count() as u64));
-        assert!(*label != ENGINE_LABEL || row[0] <= 3400, "{}: {} bytes", BOARDS[0].target, row[0]);
+        assert!(
+            *label != ENGINE_LABEL || row[0] <= 3400,
+            "{}: {} bytes",
+            BOARDS[0].target,
+            row[0]
+        );
         for (board, bytes) in BOARDS.iter().zip(row) {
-            assert!(limit.is_none_or(|limit| *bytes <= limit), "{label}, {}: {bytes} bytes", board.target);
+            assert!(
+                limit.is_none_or(|limit| *bytes <= limit),
+                "{label}, {}: {bytes} bytes",
+                board.target
+            );
         }
     }
 }
@@ -166,12 +239,18 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
     let directory = board.build();
     let mut cargo = cross_cargo(board.target, "build");
     cargo.current_dir(root("tests/firmware/rust"));
-    cargo.args(["--release", "--no-default-features", "--features", "four-systems"]);
+    cargo.args([
+        "--release",
+        "--no-default-features",
+        "--features",
+        "four-systems",
+    ]);
     run(cargo.args(["--bin", "size-four-verdict", "--bin", "size-four-names"]));
 
     let program = |name: &str| Elf::read(&directory.join(format!("size-{name}")));
-    let message =
-        derrno::Code::new(derrno::Domain::LWIP, derrno::lwip::ERR_ARG).message().expect("a message");
+    let message = derrno::Code::new(derrno::Domain::LWIP, derrno::lwip::ERR_ARG)
+        .message()
+        .expect("a message");
     for (name, limit, has_names) in [
         ("verdict", 64_000, false),
         ("four-verdict", 9_000, false),
@@ -196,10 +275,19 @@ fn the_names_of_a_custom_enum_are_in_the_elf_file_and_not_in_flash() {
     for board in &BOARDS {
         let path = board.build().join("size-custom");
         let contents = std::fs::read(&path).expect("the program");
-        let domains =
-            derrno_codes::custom::read("size-custom", &contents).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!((domains[0].name, domains[0].rows[1].name), ("pump", "NoResponse"), "{}", board.target);
-        assert!(!Elf::read(&path).flash_contains("NoResponse"), "{}", board.target);
+        let domains = derrno_codes::custom::read("size-custom", &contents)
+            .unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(
+            (domains[0].name, domains[0].rows[1].name),
+            ("pump", "NoResponse"),
+            "{}",
+            board.target
+        );
+        assert!(
+            !Elf::read(&path).flash_contains("NoResponse"),
+            "{}",
+            board.target
+        );
     }
 }
 
@@ -207,14 +295,20 @@ fn the_names_of_a_custom_enum_are_in_the_elf_file_and_not_in_flash() {
 /// { title: "caller" label: "..\n56 bytes (static)" }` and `edge: { sourcename: "caller" targetname: "callee" ..`.
 fn stack_usage(graph: &str, function: &str) -> u64 {
     let fields = |kind| {
-        let lines = graph.lines().filter(move |line: &&str| line.starts_with(kind));
+        let lines = graph
+            .lines()
+            .filter(move |line: &&str| line.starts_with(kind));
         lines.map(|line| line.split('"').collect::<Vec<_>>())
     };
-    let node = fields("node: ").find(|node| node[1] == function).unwrap_or_else(|| panic!("no {function}"));
+    let node = fields("node: ")
+        .find(|node| node[1] == function)
+        .unwrap_or_else(|| panic!("no {function}"));
     let (_, bytes) = node[3].rsplit_once("\\n").expect("a multi-line label");
     let (bytes, qualifier) = bytes.split_once(" bytes ").expect("a stack size");
     assert_eq!(qualifier, "(static)", "{function}");
-    let called = fields("edge: ").filter(|edge| edge[1] == function).map(|edge| stack_usage(graph, edge[3]));
+    let called = fields("edge: ")
+        .filter(|edge| edge[1] == function)
+        .map(|edge| stack_usage(graph, edge[3]));
     bytes.parse::<u64>().expect("a number") + called.max().unwrap_or(0)
 }
 
@@ -235,10 +329,15 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
         "-ffreestanding",
     ]);
     gcc.args(["-fcallgraph-info=su", "-I"]).arg(root("include"));
-    run(gcc.arg("-c").arg(root("ffi/vendor/retry.c")).arg("-o").arg(&object));
+    run(gcc
+        .arg("-c")
+        .arg(root("ffi/vendor/retry.c"))
+        .arg("-o")
+        .arg(&object));
     let elf = Elf::read(&object);
     assert_eq!(elf.division_routine(), None);
-    let graph = std::fs::read_to_string(out.join("engine.ci")).expect("gcc writes it beside the object");
+    let graph =
+        std::fs::read_to_string(out.join("engine.ci")).expect("gcc writes it beside the object");
     let flash = elf.flash_bytes();
     let [report, poll] =
         ["derrno_request_report_", "derrno_request_poll_"].map(|name| stack_usage(&graph, name));
@@ -251,5 +350,8 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
         ),
     );
     assert!(flash <= 3300, "{flash} bytes of flash");
-    assert!(report.max(poll) <= 160, "{report} and {poll} bytes of stack");
+    assert!(
+        report.max(poll) <= 160,
+        "{report} and {poll} bytes of stack"
+    );
 }

@@ -31,7 +31,12 @@ fn project(directory: &Path, import: &str) {
          add_executable(cpp main.cpp)\ntarget_link_libraries(cpp PRIVATE derrno::derrno)\n\
          add_library(plugin MODULE plugin.c)\ntarget_link_libraries(plugin PRIVATE derrno::static)\n"
     );
-    let files = [("CMakeLists.txt", lists.as_str()), ("main.c", C), ("main.cpp", CPP), ("plugin.c", PLUGIN)];
+    let files = [
+        ("CMakeLists.txt", lists.as_str()),
+        ("main.c", C),
+        ("main.cpp", CPP),
+        ("plugin.c", PLUGIN),
+    ];
     write(directory, &files);
 }
 
@@ -39,18 +44,38 @@ fn project(directory: &Path, import: &str) {
 fn build(directory: &Path, options: &[String]) {
     let out = directory.join("build");
     let mut cmake = Command::new("cmake");
-    run(cmake.arg("-S").arg(directory).arg("-B").arg(&out).args(options));
+    run(cmake
+        .arg("-S")
+        .arg(directory)
+        .arg("-B")
+        .arg(&out)
+        .args(options));
     run(Command::new("cmake").arg("--build").arg(&out));
     for program in ["shared", "archive", "cpp"] {
-        assert_eq!(stdout(&mut Command::new(out.join(program))), EXPECTED_OUTPUT, "{program}");
+        assert_eq!(
+            stdout(&mut Command::new(out.join(program))),
+            EXPECTED_OUTPUT,
+            "{program}"
+        );
     }
-    let linked = stdout(Command::new("readelf").args(["-d", "-W"]).arg(out.join("shared")));
+    let linked = stdout(
+        Command::new("readelf")
+            .args(["-d", "-W"])
+            .arg(out.join("shared")),
+    );
     assert!(linked.contains("libderrno.so.0"), "{linked}");
     assert_no_derrno_exports(&out.join("libplugin.so"));
 }
 
 /// Checks that a shared library linked with libderrno.a does not re-export derrno's functions.
 fn assert_no_derrno_exports(plugin: &Path) {
-    let exported = stdout(Command::new("nm").args(["-D", "--defined-only"]).arg(plugin));
-    assert!(exported.contains(" plugin") && !exported.contains("derrno_"), "{exported}");
+    let exported = stdout(
+        Command::new("nm")
+            .args(["-D", "--defined-only"])
+            .arg(plugin),
+    );
+    assert!(
+        exported.contains(" plugin") && !exported.contains("derrno_"),
+        "{exported}"
+    );
 }

@@ -23,10 +23,14 @@ impl TempDir {
     /// Runs a shell command in a subdirectory, as a new user would, and returns its output.
     fn shell(&self, directory: &str, line: &str) -> String {
         let mut shell = Command::new("sh");
-        shell.args(["-ec", line]).current_dir(self.0.join(directory));
+        shell
+            .args(["-ec", line])
+            .current_dir(self.0.join(directory));
         shell.env("DERRNO", root("").canonicalize().expect("the path exists"));
         // Reuse the repository's build artifacts, and install into the temporary directory.
-        shell.env("CARGO_TARGET_DIR", target_path("")).env("CARGO_INSTALL_ROOT", self.0.join("tool"));
+        shell
+            .env("CARGO_TARGET_DIR", target_path(""))
+            .env("CARGO_INSTALL_ROOT", self.0.join("tool"));
         let programs = [
             self.0.join("venv/bin"),
             self.0.join("tool/bin"),
@@ -48,8 +52,9 @@ impl Drop for TempDir {
 #[test]
 fn each_readme_installation_command_works_in_an_empty_directory() {
     let readme = read("README.md");
-    let table =
-        readme.split_once("<!-- front -->\n").and_then(|(_, rest)| rest.split_once("<!-- /front -->"));
+    let table = readme
+        .split_once("<!-- front -->\n")
+        .and_then(|(_, rest)| rest.split_once("<!-- /front -->"));
     let temp = TempDir::new("front");
     let (mut kinds, rust) = (
         Vec::new(),
@@ -59,23 +64,40 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
     let manifest = "[package]\nname = \"user\"\nversion = \"0.0.0\"\nedition = \"2024\"\n";
     let lists = "cmake_minimum_required(VERSION 3.14)\nproject(user C)\nfind_package(derrno CONFIG REQUIRED)\n\
                  add_executable(prog prog.c)\ntarget_link_libraries(prog PRIVATE derrno::derrno)\n";
-    for row in table.expect("the README has the installation table").0.lines().skip(2) {
+    for row in table
+        .expect("the README has the installation table")
+        .0
+        .lines()
+        .skip(2)
+    {
         let cells: Vec<&str> = row.split(" | ").collect();
-        let [kind, command_cell, _] = cells[..] else { panic!("{row}") };
+        let [kind, command_cell, _] = cells[..] else {
+            panic!("{row}")
+        };
         let kind = kind.trim_start_matches("| ");
-        let command = command_cell.split('`').nth(1).unwrap_or_else(|| panic!("no command: {row}"));
+        let command = command_cell
+            .split('`')
+            .nth(1)
+            .unwrap_or_else(|| panic!("no command: {row}"));
         kinds.push(kind.to_owned());
         let output = match kind {
             "Rust" => {
-                write(&temp.0, &[("rust/Cargo.toml", manifest), ("rust/src/main.rs", rust)]);
+                write(
+                    &temp.0,
+                    &[("rust/Cargo.toml", manifest), ("rust/src/main.rs", rust)],
+                );
                 temp.shell("rust", command);
                 temp.shell("rust", "CARGO_TARGET_DIR=target cargo run -q")
             }
             "C" => {
                 write(&temp.0, &[("c/prog.c", C)]);
                 temp.shell("c", command);
-                let flags = "$(PKG_CONFIG_PATH=local/lib/pkgconfig pkg-config --cflags --libs derrno)";
-                temp.shell("c", &format!("cc prog.c {flags} -Wl,-rpath,$PWD/local/lib && ./a.out"))
+                let flags =
+                    "$(PKG_CONFIG_PATH=local/lib/pkgconfig pkg-config --cflags --libs derrno)";
+                temp.shell(
+                    "c",
+                    &format!("cc prog.c {flags} -Wl,-rpath,$PWD/local/lib && ./a.out"),
+                )
             }
             "C++" => {
                 write(&temp.0, &[("c/prog.cpp", CPP)]);
@@ -90,36 +112,54 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
             "Python" => {
                 temp.shell("", "python3 -m venv venv");
                 let _guard = DIST_LOCK.lock();
-                temp.shell("", &format!("PIP_QUIET=1 PIP_DISABLE_PIP_VERSION_CHECK=1 {command}"));
-                let program =
-                    "import derrno; c = derrno.from_error('zookeeper', -4); print(f'{c.kind}, {c.effect}')";
+                temp.shell(
+                    "",
+                    &format!("PIP_QUIET=1 PIP_DISABLE_PIP_VERSION_CHECK=1 {command}"),
+                );
+                let program = "import derrno; c = derrno.from_error('zookeeper', -4); print(f'{c.kind}, {c.effect}')";
                 temp.shell("", &format!("python -c \"{program}\""))
             }
             "firmware in C" => {
                 let prog = "#include <derrno/zookeeper.h>\nint test(void);\nint test(void) { return \
                             derrno_effect(derrno_zookeeper_classify(-4)); }\n";
                 write(&temp.0, &[("board/prog.c", prog)]);
-                temp.shell("board", &command.replacen("derrno", &tool().display().to_string(), 1));
+                temp.shell(
+                    "board",
+                    &command.replacen("derrno", &tool().display().to_string(), 1),
+                );
                 let cc = "arm-none-eabi-gcc -mcpu=cortex-m0 -mthumb -std=c99 -Os -ffreestanding -Iderrno";
                 temp.shell("board", &format!("{cc} -c prog.c derrno/derrno.c"));
                 EXPECTED_OUTPUT.to_owned()
             }
             "firmware in Rust" => {
-                write(&temp.0, &[("device/Cargo.toml", manifest), ("device/src/main.rs", rust)]);
+                write(
+                    &temp.0,
+                    &[
+                        ("device/Cargo.toml", manifest),
+                        ("device/src/main.rs", rust),
+                    ],
+                );
                 temp.shell("device", command);
                 temp.shell("device", "CARGO_TARGET_DIR=target cargo run -q")
             }
             "the host tool" => {
                 // This only checks that the tool builds, so disable optimization.
-                let build_dirs = "CARGO_BUILD_BUILD_DIR=$CARGO_TARGET_DIR CARGO_TARGET_DIR=$PWD/target";
+                let build_dirs =
+                    "CARGO_BUILD_BUILD_DIR=$CARGO_TARGET_DIR CARGO_TARGET_DIR=$PWD/target";
                 let unoptimized = ["derrno", "derrno-codes", "derrno-text"]
                     .map(|name| format!(" --config profile.dev.package.{name}.opt-level=0"));
                 temp.shell(
                     "",
-                    &format!("{build_dirs} {command} -q --locked --profile dev{}", unoptimized.concat()),
+                    &format!(
+                        "{build_dirs} {command} -q --locked --profile dev{}",
+                        unoptimized.concat()
+                    ),
                 );
                 let output = temp.shell("", "derrno explain zookeeper:-4");
-                assert!(output.starts_with("zookeeper:-4 CONNECTIONLOSS\n"), "{output}");
+                assert!(
+                    output.starts_with("zookeeper:-4 CONNECTIONLOSS\n"),
+                    "{output}"
+                );
                 EXPECTED_OUTPUT.to_owned()
             }
             other => panic!("no test exists for {other}"),
@@ -137,13 +177,22 @@ fn follow_c_tutorial() {
     let temp = TempDir::new("c-tutorial");
     guide_file(&temp.0, "insert.c");
     let page = read("docs/C.md");
-    let blocks: Vec<&str> =
-        page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
-    let [install, build, _lock, vendor] = blocks[..] else { panic!("{blocks:?}") };
-    assert!(temp.shell("", &format!("{install}{build}")).ends_with("\nstored\n"));
+    let blocks: Vec<&str> = page
+        .split("```sh\n")
+        .skip(1)
+        .filter_map(|rest| rest.split("```").next())
+        .collect();
+    let [install, build, _lock, vendor] = blocks[..] else {
+        panic!("{blocks:?}")
+    };
+    assert!(
+        temp.shell("", &format!("{install}{build}"))
+            .ends_with("\nstored\n")
+    );
 
     let tool = format!("derrno() {{ '{}' \"$@\"; }}", tool().display());
-    let script = format!("{tool}\nrm -r local insert\n{vendor}sqlite3 jobs.db 'DELETE FROM jobs'\n./insert");
+    let script =
+        format!("{tool}\nrm -r local insert\n{vendor}sqlite3 jobs.db 'DELETE FROM jobs'\n./insert");
     assert_eq!(temp.shell("", &script).lines().last(), Some("stored"));
 }
 
@@ -152,10 +201,15 @@ fn follow_c_tutorial() {
 fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
     let temp = TempDir::new(example);
     let readme = read(&format!("examples/{example}/README.md"));
-    let blocks: Vec<&str> =
-        readme.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+    let blocks: Vec<&str> = readme
+        .split("```sh\n")
+        .skip(1)
+        .filter_map(|rest| rest.split("```").next())
+        .collect();
     // Fail the test if the board hangs.
-    let commands = blocks.concat().replace(program, &format!("timeout 600 {program}"));
+    let commands = blocks
+        .concat()
+        .replace(program, &format!("timeout 600 {program}"));
     temp.shell(
         "",
         &format!(
@@ -169,5 +223,8 @@ fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
 #[test]
 fn rust_firmware_builds_outside_the_repository_as_its_readme_describes() {
     let output = run_readme_commands("firmware-embassy", "cargo run", "firmware/outside");
-    assert!(output.contains("PANIC at src/main.rs:") && output.contains("-- boot 3"), "{output}");
+    assert!(
+        output.contains("PANIC at src/main.rs:") && output.contains("-- boot 3"),
+        "{output}"
+    );
 }

@@ -46,7 +46,10 @@ impl Count {
 #[must_use]
 pub fn run(writer: &Writer, writes: u32, seed: u64) -> Count {
     let mut rng = Rng::with_seed(seed);
-    let mut count = Count { writes, ..Count::default() };
+    let mut count = Count {
+        writes,
+        ..Count::default()
+    };
     for _ in 0..writes {
         let mut server = Server::new(writer.target, rng.fork());
         let reported = writers::write(writer, &mut server, &mut rng);

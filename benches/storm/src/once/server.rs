@@ -49,7 +49,16 @@ pub(super) struct Server {
 impl Server {
     pub(super) fn new(target: Target, mut rng: Rng) -> Self {
         let others = target == Target::Create && rng.u32(0..20) == 0;
-        Self { target, rng, now: 0, asked: 0, late: Vec::new(), applied: 0, stored: None, others }
+        Self {
+            target,
+            rng,
+            now: 0,
+            asked: 0,
+            late: Vec::new(),
+            applied: 0,
+            stored: None,
+            others,
+        }
     }
 
     pub(super) fn sleep(&mut self, ms: u32) {
@@ -121,7 +130,11 @@ impl Server {
 
     fn apply(&mut self, time: u32) -> Response {
         match self.target {
-            Target::Id if self.stored.is_some_and(|stored| time < stored + DEDUP_WINDOW) => {
+            Target::Id
+                if self
+                    .stored
+                    .is_some_and(|stored| time < stored + DEDUP_WINDOW) =>
+            {
                 return Response::Ok;
             }
             Target::Create if self.others || self.applied > 0 => return Response::Exists,

@@ -36,30 +36,57 @@ enum Strategy {
 }
 
 const fn writer(target: Target, name: &'static str, strategy: Strategy) -> Writer {
-    Writer { name, target, has_targets: false, strategy }
+    Writer {
+        name,
+        target,
+        has_targets: false,
+        strategy,
+    }
 }
 
 const fn with_derrno(target: Target, situation: Situation, verify: bool) -> Writer {
-    Writer { name: "derrno", target, has_targets: true, strategy: Strategy::Engine { situation, verify } }
+    Writer {
+        name: "derrno",
+        target,
+        has_targets: true,
+        strategy: Strategy::Engine { situation, verify },
+    }
 }
 
 /// All writers.
 pub const WRITERS: [Writer; 9] = [
     writer(Target::Append, "retry all", Strategy::All),
-    writer(Target::Append, "may_retry on each failure", Strategy::MayRetry(Situation::PLAIN)),
-    writer(Target::Append, "verify immediately", Strategy::VerifyImmediately),
+    writer(
+        Target::Append,
+        "may_retry on each failure",
+        Strategy::MayRetry(Situation::PLAIN),
+    ),
+    writer(
+        Target::Append,
+        "verify immediately",
+        Strategy::VerifyImmediately,
+    ),
     with_derrno(Target::Append, Situation::PLAIN, true),
     writer(Target::Id, "retry all", Strategy::All),
     with_derrno(Target::Id, Situation::DEDUP, false),
     writer(Target::Create, "retry all", Strategy::All),
-    writer(Target::Create, "may_retry, as idempotent", Strategy::MayRetry(Situation::IDEMPOTENT)),
+    writer(
+        Target::Create,
+        "may_retry, as idempotent",
+        Strategy::MayRetry(Situation::IDEMPOTENT),
+    ),
     with_derrno(Target::Create, Situation::GUARDED, true),
 ];
 
 /// Returns the verdict of a real code that represents the response.
 fn of(response: Response) -> Verdict {
     static VERDICTS: LazyLock<[Verdict; 3]> = LazyLock::new(|| {
-        ["sqlite:SQLITE_BUSY", "zookeeper:NODEEXISTS", "zookeeper:OPERATIONTIMEOUT"].map(verdict)
+        [
+            "sqlite:SQLITE_BUSY",
+            "zookeeper:NODEEXISTS",
+            "zookeeper:OPERATIONTIMEOUT",
+        ]
+        .map(verdict)
     });
     match response {
         Response::Ok => Verdict::from_kind(derrno::Kind::OK),
@@ -72,7 +99,9 @@ fn of(response: Response) -> Verdict {
 pub(super) fn write(writer: &Writer, server: &mut Server, rng: &mut Rng) -> Reported {
     match &writer.strategy {
         Strategy::All => by_hand(server, rng, |_| true),
-        Strategy::MayRetry(situation) => by_hand(server, rng, |response| of(response).may_retry(*situation)),
+        Strategy::MayRetry(situation) => {
+            by_hand(server, rng, |response| of(response).may_retry(*situation))
+        }
         Strategy::VerifyImmediately => verify_immediately(server, rng),
         Strategy::Engine { situation, verify } => engine(server, rng, *situation, *verify),
     }
@@ -90,7 +119,11 @@ fn by_hand(server: &mut Server, rng: &mut Rng, again: impl Fn(Response) -> bool)
             Response::Ok => return Reported::Applied,
             Response::Exists => return Reported::NotApplied,
             response if !again(response) || server.now > TIMEOUT_MS => {
-                return if response == Response::Timeout { Reported::InDoubt } else { Reported::NotApplied };
+                return if response == Response::Timeout {
+                    Reported::InDoubt
+                } else {
+                    Reported::NotApplied
+                };
             }
             _ => back_off(server, rng, attempts),
         }
@@ -125,8 +158,14 @@ fn verify_immediately(server: &mut Server, rng: &mut Rng) -> Reported {
 fn engine(server: &mut Server, rng: &mut Rng, situation: Situation, verify: bool) -> Reported {
     const START: u32 = u32::MAX - 2_000;
     let request = Request::new(START, TIMEOUT_MS, situation).unshared();
-    let (mut request, mut throttle) =
-        (if verify { request.with_verify() } else { request }, ThrottleState::new());
+    let (mut request, mut throttle) = (
+        if verify {
+            request.with_verify()
+        } else {
+            request
+        },
+        ThrottleState::new(),
+    );
     loop {
         let now = |server: &Server| START.wrapping_add(server.now);
         match request.poll(&mut throttle, now(server)) {

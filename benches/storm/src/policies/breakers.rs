@@ -55,7 +55,11 @@ impl<B: Breaker> Policy for Guarded<B> {
             request.generation = generation;
             return Admit::Go;
         }
-        let wait = if self.loops_when_open { (self.wait)(request.retries, &mut at) } else { None };
+        let wait = if self.loops_when_open {
+            (self.wait)(request.retries, &mut at)
+        } else {
+            None
+        };
         request.retries += 1;
         wait.map_or(Admit::Refuse, Admit::Wait)
     }
@@ -79,7 +83,9 @@ impl<B: Breaker> Policy for Guarded<B> {
 
 pub(super) const GOBREAKER: Guarded<Consecutive> = Guarded {
     name: "gobreaker",
-    basis: Basis::Source("sony/gobreaker: defaults; wrapped in 3 retries with a backoff of 100 to 400 ms"),
+    basis: Basis::Source(
+        "sony/gobreaker: defaults; wrapped in 3 retries with a backoff of 100 to 400 ms",
+    ),
     breaker: || Consecutive::new(6, Duration::from_secs(60), 1),
     wait: |retries, at| (retries < 3).then(|| at.jitter(Duration::from_millis(100 << retries))),
     loops_when_open: false,
@@ -87,7 +93,9 @@ pub(super) const GOBREAKER: Guarded<Consecutive> = Guarded {
 
 pub(super) const NATS_PY_PAGE: Guarded<Consecutive> = Guarded {
     name: "nats-py page, CircuitBreaker(3, 30)",
-    basis: Basis::Page("nats-py, error handling: breaker around the call, retry_with_backoff around it"),
+    basis: Basis::Page(
+        "nats-py, error handling: breaker around the call, retry_with_backoff around it",
+    ),
     breaker: || Consecutive::new(3, Duration::from_secs(30), u32::MAX),
     wait: |retries, _| (retries < 3).then(|| Duration::from_secs(1 << retries)),
     loops_when_open: true,
@@ -104,7 +112,15 @@ pub(super) const RESILIENCE4J: Guarded<Window> = Guarded {
 pub(super) const POLLY: Guarded<Window> = Guarded {
     name: "Polly",
     basis: Basis::Documented("Polly 8: CircuitBreakerStrategyOptions, RetryStrategyOptions"),
-    breaker: || Window::new(Extent::Time(Duration::from_secs(30)), 100, 0.1, Duration::from_secs(5), 1),
+    breaker: || {
+        Window::new(
+            Extent::Time(Duration::from_secs(30)),
+            100,
+            0.1,
+            Duration::from_secs(5),
+            1,
+        )
+    },
     wait: |retries, _| (retries < 3).then(|| Duration::from_secs(2)),
     loops_when_open: false,
 };
@@ -129,7 +145,15 @@ pub(super) struct Consecutive {
 
 impl Consecutive {
     fn new(limit: u32, open: Duration, probes: u32) -> Self {
-        Self { limit, open, probes, state: State::Closed, generation: 0, failures: 0, admitted: 0 }
+        Self {
+            limit,
+            open,
+            probes,
+            state: State::Closed,
+            generation: 0,
+            failures: 0,
+            admitted: 0,
+        }
     }
 
     fn enter(&mut self, state: State) {
@@ -196,7 +220,18 @@ impl Window {
     fn new(extent: Extent, least: usize, share: f64, open: Duration, probes: usize) -> Self {
         let calls = VecDeque::new();
         let state = State::Closed;
-        Self { extent, least, share, open, probes, state, generation: 0, calls, failures: 0, admitted: 0 }
+        Self {
+            extent,
+            least,
+            share,
+            open,
+            probes,
+            state,
+            generation: 0,
+            calls,
+            failures: 0,
+            admitted: 0,
+        }
     }
 
     fn enter(&mut self, state: State) {
@@ -206,10 +241,14 @@ impl Window {
     }
 
     fn forget(&mut self, now: Duration) {
-        while self.calls.front().is_some_and(|(time, _)| match self.extent {
-            Extent::Calls(most) => self.calls.len() > most,
-            Extent::Time(length) => *time + length < now,
-        }) {
+        while self
+            .calls
+            .front()
+            .is_some_and(|(time, _)| match self.extent {
+                Extent::Calls(most) => self.calls.len() > most,
+                Extent::Time(length) => *time + length < now,
+            })
+        {
             let failed = self.calls.pop_front().is_some_and(|(_, good)| !good);
             self.failures -= usize::from(failed);
         }
@@ -239,7 +278,11 @@ impl Breaker for Window {
         self.calls.push_back((now, good));
         self.failures += usize::from(!good);
         self.forget(now);
-        let least = if self.state == State::HalfOpen { self.probes } else { self.least };
+        let least = if self.state == State::HalfOpen {
+            self.probes
+        } else {
+            self.least
+        };
         if self.calls.len() < least {
             return;
         }

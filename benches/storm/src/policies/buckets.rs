@@ -56,7 +56,13 @@ impl Policy for Aws {
         AwsRequest::default()
     }
 
-    fn failed(&self, tokens: &mut u32, request: &mut AwsRequest, failure: Failure, mut at: Moment) -> Next {
+    fn failed(
+        &self,
+        tokens: &mut u32,
+        request: &mut AwsRequest,
+        failure: Failure,
+        mut at: Moment,
+    ) -> Next {
         let cost = (self.cost)(failure);
         if request.retries == 2 || *tokens < cost {
             return Next::GiveUp;
@@ -146,7 +152,13 @@ impl Policy for Mongo {
         MongoRequest::default()
     }
 
-    fn failed(&self, tokens: &mut u32, request: &mut MongoRequest, failure: Failure, mut at: Moment) -> Next {
+    fn failed(
+        &self,
+        tokens: &mut u32,
+        request: &mut MongoRequest,
+        failure: Failure,
+        mut at: Moment,
+    ) -> Next {
         let overload = failure == Failure::Shed;
         if request.sends > 0 && !overload {
             *tokens = (*tokens + 10).min(10_000);

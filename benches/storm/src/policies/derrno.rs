@@ -28,18 +28,42 @@ pub(crate) fn verdict(code: &str) -> Verdict {
 
 /// The codes that represent each failure and "not found", with their expected kinds and effects.
 const CODES: [(&str, Kind, Effect); 6] = [
-    ("nats:NATS_NO_SERVER", Kind::UNAVAILABLE, Effect::NOT_APPLIED),
-    ("zookeeper:THROTTLEDOP", Kind::THROTTLED, Effect::NOT_APPLIED),
-    ("etcd:ErrProposalDropped", Kind::NO_LEADER, Effect::NOT_APPLIED),
-    ("zookeeper:OPERATIONTIMEOUT", Kind::TIMEOUT, Effect::MAYBE_APPLIED),
-    ("zookeeper:CONNECTIONLOSS", Kind::CONNECTION_LOST, Effect::MAYBE_APPLIED),
+    (
+        "nats:NATS_NO_SERVER",
+        Kind::UNAVAILABLE,
+        Effect::NOT_APPLIED,
+    ),
+    (
+        "zookeeper:THROTTLEDOP",
+        Kind::THROTTLED,
+        Effect::NOT_APPLIED,
+    ),
+    (
+        "etcd:ErrProposalDropped",
+        Kind::NO_LEADER,
+        Effect::NOT_APPLIED,
+    ),
+    (
+        "zookeeper:OPERATIONTIMEOUT",
+        Kind::TIMEOUT,
+        Effect::MAYBE_APPLIED,
+    ),
+    (
+        "zookeeper:CONNECTIONLOSS",
+        Kind::CONNECTION_LOST,
+        Effect::MAYBE_APPLIED,
+    ),
     ("zookeeper:NONODE", Kind::NOT_FOUND, Effect::NOT_APPLIED),
 ];
 
 static VERDICTS: LazyLock<[Verdict; 6]> = LazyLock::new(|| {
     CODES.map(|(code, kind, effect)| {
         let verdict = verdict(code);
-        assert_eq!((verdict.kind(), verdict.effect()), (kind, effect), "the verdict of {code} has changed");
+        assert_eq!(
+            (verdict.kind(), verdict.effect()),
+            (kind, effect),
+            "the verdict of {code} has changed"
+        );
         verdict
     })
 });
@@ -100,7 +124,11 @@ impl Derrno {
     /// Returns the current tick and the jitter, which is random or derived from the serial number.
     fn moment(&self, request: &Request, at: Moment) -> (u32, u32) {
         let now = tick(at.now);
-        if self.numbered { (now, request.spread(at.client, now)) } else { now_and_random(at) }
+        if self.numbered {
+            (now, request.spread(at.client, now))
+        } else {
+            now_and_random(at)
+        }
     }
 }
 
@@ -109,7 +137,11 @@ impl Policy for Derrno {
     type Request = Request;
 
     fn name(&self) -> &'static str {
-        if self.numbered { "derrno, with serial numbers" } else { "derrno" }
+        if self.numbered {
+            "derrno, with serial numbers"
+        } else {
+            "derrno"
+        }
     }
 
     fn basis(&self) -> Basis {
@@ -176,7 +208,13 @@ impl Policy for Unthrottled {
         poll(request, throttle, &at)
     }
 
-    fn failed(&self, (): &mut (), (request, throttle): &mut Unshared, failure: Failure, at: Moment) -> Next {
+    fn failed(
+        &self,
+        (): &mut (),
+        (request, throttle): &mut Unshared,
+        failure: Failure,
+        at: Moment,
+    ) -> Next {
         report(request, throttle, of(failure), now_and_random(at))
     }
 }

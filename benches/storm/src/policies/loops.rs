@@ -52,8 +52,12 @@ fn all(_: Failure) -> bool {
     true
 }
 
-pub(super) const NONE: Loop =
-    Loop { name: "no retry", basis: Basis::Plain, waits: |_| Box::new(std::iter::empty()), retries_on: all };
+pub(super) const NONE: Loop = Loop {
+    name: "no retry",
+    basis: Basis::Plain,
+    waits: |_| Box::new(std::iter::empty()),
+    retries_on: all,
+};
 
 pub(super) const IMMEDIATE: Loop = Loop {
     name: "immediate, 3 times",
@@ -107,7 +111,9 @@ pub(super) const BACKON: Loop = Loop {
     name: "backon, with jitter",
     basis: Basis::Crate("backon: ExponentialBuilder"),
     waits: |mut rng| {
-        let builder = backon::ExponentialBuilder::default().with_jitter().with_jitter_seed(rng.u64(..));
+        let builder = backon::ExponentialBuilder::default()
+            .with_jitter()
+            .with_jitter_seed(rng.u64(..));
         Box::new(builder.build())
     },
     retries_on: all,
@@ -144,6 +150,10 @@ pub(super) fn doubled(first: Duration, limit: Duration) -> impl Iterator<Item = 
 }
 
 /// Returns the delays of [`doubled`] with full jitter applied.
-pub(super) fn full_jitter(mut rng: Rng, first: Duration, limit: Duration) -> impl Iterator<Item = Duration> {
+pub(super) fn full_jitter(
+    mut rng: Rng,
+    first: Duration,
+    limit: Duration,
+) -> impl Iterator<Item = Duration> {
     doubled(first, limit).map(move |wait| wait.mul_f64(rng.f64()))
 }

@@ -9,7 +9,12 @@ use super::loops::{self, Loop};
 use crate::policy::Basis;
 
 const fn reconnect(name: &'static str, basis: Basis, waits: loops::Begin) -> Loop {
-    Loop { name, basis, waits, retries_on: |_| true }
+    Loop {
+        name,
+        basis,
+        waits,
+        retries_on: |_| true,
+    }
 }
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -26,15 +31,17 @@ pub(super) const NATS_C: Loop = reconnect(
     |mut rng| Box::new(repeat_with(move || 2 * SECOND + SECOND.mul_f64(0.1 * rng.f64())).take(60)),
 );
 
-pub(super) const NATS_TLS: Loop =
-    reconnect("nats.c with TLS", Basis::Documented("nats.c: reconnectJitterTLS 1 s"), |mut rng| {
-        Box::new(repeat_with(move || 2 * SECOND + SECOND.mul_f64(rng.f64())).take(60))
-    });
+pub(super) const NATS_TLS: Loop = reconnect(
+    "nats.c with TLS",
+    Basis::Documented("nats.c: reconnectJitterTLS 1 s"),
+    |mut rng| Box::new(repeat_with(move || 2 * SECOND + SECOND.mul_f64(rng.f64())).take(60)),
+);
 
-pub(super) const ESP_MQTT: Loop =
-    reconnect("esp-mqtt", Basis::Documented("esp-mqtt: reconnect_timeout_ms 10000"), |_| {
-        Box::new(repeat(10 * SECOND))
-    });
+pub(super) const ESP_MQTT: Loop = reconnect(
+    "esp-mqtt",
+    Basis::Documented("esp-mqtt: reconnect_timeout_ms 10000"),
+    |_| Box::new(repeat(10 * SECOND)),
+);
 
 /// A backoff of 500 ms to 5 s, as in the library's demos.
 pub(super) const FREERTOS: Loop = reconnect(
@@ -54,10 +61,11 @@ pub(super) const LIBRDKAFKA: Loop = reconnect(
     },
 );
 
-pub(super) const KAZOO: Loop =
-    reconnect("kazoo, reconnect", Basis::Source("kazoo/retry.py: connection_retry"), |rng| {
-        Box::new(loops::kazoo(rng, SECOND / 10))
-    });
+pub(super) const KAZOO: Loop = reconnect(
+    "kazoo, reconnect",
+    Basis::Source("kazoo/retry.py: connection_retry"),
+    |rng| Box::new(loops::kazoo(rng, SECOND / 10)),
+);
 
 /// The delays are 100, 200, 400 and 800 ms, and 1 s from then on, without jitter.
 pub(super) const GO_DQLITE: Loop = reconnect(
@@ -66,13 +74,23 @@ pub(super) const GO_DQLITE: Loop = reconnect(
     |_| Box::new(loops::doubled(SECOND / 10, SECOND)),
 );
 
-pub(super) const BACKON_PLAIN: Loop =
-    reconnect("backon, without jitter", Basis::Crate("backon: ExponentialBuilder"), |_| {
-        Box::new(backon::ExponentialBuilder::default().without_max_times().build())
-    });
+pub(super) const BACKON_PLAIN: Loop = reconnect(
+    "backon, without jitter",
+    Basis::Crate("backon: ExponentialBuilder"),
+    |_| {
+        Box::new(
+            backon::ExponentialBuilder::default()
+                .without_max_times()
+                .build(),
+        )
+    },
+);
 
-pub(super) const BACKON: Loop =
-    reconnect("backon, reconnect", Basis::Crate("backon: ExponentialBuilder, with jitter"), |mut rng| {
+pub(super) const BACKON: Loop = reconnect(
+    "backon, reconnect",
+    Basis::Crate("backon: ExponentialBuilder, with jitter"),
+    |mut rng| {
         let builder = backon::ExponentialBuilder::default().without_max_times();
         Box::new(builder.with_jitter().with_jitter_seed(rng.u64(..)).build())
-    });
+    },
+);

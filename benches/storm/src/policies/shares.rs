@@ -32,7 +32,13 @@ impl Policy for Tower {
         0
     }
 
-    fn failed(&self, budget: &mut TpsBudget, retries: &mut u32, _: Failure, mut at: Moment) -> Next {
+    fn failed(
+        &self,
+        budget: &mut TpsBudget,
+        retries: &mut u32,
+        _: Failure,
+        mut at: Moment,
+    ) -> Next {
         if *retries == 3 || !clock::at(at.now, || budget.withdraw()) {
             return Next::GiveUp;
         }
@@ -59,7 +65,11 @@ pub(super) struct Balance {
 impl Balance {
     fn add(&mut self, now: Duration, amount: i64) {
         let second = now.as_secs();
-        while self.seconds.front().is_some_and(|(old, _)| old + 10 <= second) {
+        while self
+            .seconds
+            .front()
+            .is_some_and(|(old, _)| old + 10 <= second)
+        {
             self.sum -= self.seconds.pop_front().map_or(0, |(_, amount)| amount);
         }
         self.sum += amount;
@@ -89,7 +99,10 @@ impl Policy for Finagle {
     }
 
     fn client(&self) -> Balance {
-        Balance { seconds: VecDeque::new(), sum: 0 }
+        Balance {
+            seconds: VecDeque::new(),
+            sum: 0,
+        }
     }
 
     fn request(&self, account: &mut Balance, _: Option<Duration>, at: Moment) -> i64 {
@@ -186,11 +199,22 @@ const RETRIES: usize = 2;
 impl Counts {
     fn add(&mut self, now: Duration, what: usize) {
         let block = now.as_secs() / 10;
-        while self.blocks.front().is_some_and(|(old, _)| old + 12 <= block) {
+        while self
+            .blocks
+            .front()
+            .is_some_and(|(old, _)| old + 12 <= block)
+        {
             let (_, counts) = self.blocks.pop_front().unwrap_or_default();
-            self.sum.iter_mut().zip(counts).for_each(|(sum, count)| *sum -= count);
+            self.sum
+                .iter_mut()
+                .zip(counts)
+                .for_each(|(sum, count)| *sum -= count);
         }
-        if self.blocks.back().is_none_or(|(newest, _)| *newest != block) {
+        if self
+            .blocks
+            .back()
+            .is_none_or(|(newest, _)| *newest != block)
+        {
             self.blocks.push_back((block, [0; 3]));
         }
         if let Some((_, counts)) = self.blocks.back_mut() {
@@ -224,7 +248,11 @@ impl Policy for Sre {
         counts.add(at.now, REQUESTS);
         let [requests, accepts, _] = counts.sum.map(f64::from);
         let reject = (requests - 1.0 - 2.0 * accepts) / requests;
-        if at.random.f64() < reject { Admit::Refuse } else { Admit::Go }
+        if at.random.f64() < reject {
+            Admit::Refuse
+        } else {
+            Admit::Go
+        }
     }
 
     fn failed(&self, counts: &mut Counts, retries: &mut u32, _: Failure, mut at: Moment) -> Next {

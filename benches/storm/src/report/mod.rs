@@ -25,20 +25,45 @@ pub fn text(measured: &Measured) -> String {
         .replace("{LOAD}", &LOAD.to_string())
         .replace("{HIGH_LOAD}", &HIGH_LOAD.to_string());
     let intro = include_str!("targets.md");
-    let mut text = format!("{head}\n## Targets\n\n{intro}\n{}", target_table(&targets(measured)));
+    let mut text = format!(
+        "{head}\n## Targets\n\n{intro}\n{}",
+        target_table(&targets(measured))
+    );
     text += "\n![Requests served during and after a server freeze](freeze.svg)\n";
     text += "\n![Scenarios without recovery, and time until all clients have reconnected](rivals.svg)\n";
     text += "\n## Summary\n\n";
     text += &format!("{}\n", summary(measured));
-    text +=
-        &format!("\n## A few clients with long deadlines\n\n{}\n{}", include_str!("few.md"), few(measured));
-    text += &format!("\n## A lone client in a failover\n\n{}\n{}", include_str!("failover.md"), failover());
+    text += &format!(
+        "\n## A few clients with long deadlines\n\n{}\n{}",
+        include_str!("few.md"),
+        few(measured)
+    );
+    text += &format!(
+        "\n## A lone client in a failover\n\n{}\n{}",
+        include_str!("failover.md"),
+        failover()
+    );
     text += &format!("\n## Single faults\n\n{}\n{}", cases(), scenarios(measured));
-    text +=
-        &format!("\n## {COUNT} random scenarios\n\n{}\n{}", include_str!("heldout.md"), heldout(measured));
-    text += &format!("\n## The reconnect storm\n\n{}\n{}", include_str!("herd.md"), storms(measured));
-    text += &format!("\n## Lost and duplicated writes\n\n{}\n{}", include_str!("once.md"), once(measured));
-    text += &format!("\n## The policies\n\n{}\n{}", include_str!("policies.md"), basis(measured));
+    text += &format!(
+        "\n## {COUNT} random scenarios\n\n{}\n{}",
+        include_str!("heldout.md"),
+        heldout(measured)
+    );
+    text += &format!(
+        "\n## The reconnect storm\n\n{}\n{}",
+        include_str!("herd.md"),
+        storms(measured)
+    );
+    text += &format!(
+        "\n## Lost and duplicated writes\n\n{}\n{}",
+        include_str!("once.md"),
+        once(measured)
+    );
+    text += &format!(
+        "\n## The policies\n\n{}\n{}",
+        include_str!("policies.md"),
+        basis(measured)
+    );
     text
 }
 
@@ -46,7 +71,12 @@ pub fn text(measured: &Measured) -> String {
 fn markdown(grid: &[Vec<String>]) -> String {
     let line = |cells: &[String]| format!("| {} |\n", cells.join(" | "));
     let rule: Vec<String> = grid[0].iter().map(|_| "---".to_owned()).collect();
-    line(&grid[0]) + &line(&rule) + &grid[1..].iter().map(|cells| line(cells)).collect::<String>()
+    line(&grid[0])
+        + &line(&rule)
+        + &grid[1..]
+            .iter()
+            .map(|cells| line(cells))
+            .collect::<String>()
 }
 
 fn row<const N: usize>(cells: [&str; N]) -> Vec<String> {
@@ -66,7 +96,11 @@ pub fn target_table(targets: &[Target]) -> String {
 
 /// Formats a number, or `∞` if it is not finite.
 fn number(value: f64, digits: usize) -> String {
-    if value.is_finite() { format!("{value:.digits$}") } else { "∞".to_owned() }
+    if value.is_finite() {
+        format!("{value:.digits$}")
+    } else {
+        "∞".to_owned()
+    }
 }
 
 fn cell(case: &Case, figures: &Figures) -> String {
@@ -103,11 +137,22 @@ fn cases() -> String {
 #[must_use]
 pub fn scenario_row(policy: &dyn DynPolicy, scenarios: &Row) -> String {
     let cells = CASES.iter().zip(scenarios).map(|(case, by_clients)| {
-        by_clients.iter().map(|figures| cell(case, figures)).collect::<Vec<_>>().join(" / ")
+        by_clients
+            .iter()
+            .map(|figures| cell(case, figures))
+            .collect::<Vec<_>>()
+            .join(" / ")
     });
-    let sends =
-        scenarios[4].iter().map(|figures| number(figures.attempts, 2)).collect::<Vec<_>>().join(" / ");
-    format!("| {} | {} | {sends} |\n", policy.name(), cells.collect::<Vec<_>>().join(" | "))
+    let sends = scenarios[4]
+        .iter()
+        .map(|figures| number(figures.attempts, 2))
+        .collect::<Vec<_>>()
+        .join(" / ");
+    format!(
+        "| {} | {} | {sends} |\n",
+        policy.name(),
+        cells.collect::<Vec<_>>().join(" | ")
+    )
 }
 
 fn scenarios(measured: &Measured) -> String {
@@ -115,7 +160,10 @@ fn scenarios(measured: &Measured) -> String {
     for case in &CASES {
         text += &format!(" {} |", case.letter);
     }
-    text += &format!(" F, attempts per request |\n|{}\n", " --- |".repeat(CASES.len() + 2));
+    text += &format!(
+        " F, attempts per request |\n|{}\n",
+        " --- |".repeat(CASES.len() + 2)
+    );
     for (policy, scenarios) in measured.policies.iter().zip(&measured.scenarios) {
         text += &scenario_row(*policy, scenarios);
     }
@@ -141,7 +189,12 @@ fn heldout(measured: &Measured) -> String {
         "attempts per request",
     ])];
     for (policy, summary) in measured.policies.iter().zip(&measured.heldout) {
-        let Summary { never, slower, served, sends } = summary;
+        let Summary {
+            never,
+            slower,
+            served,
+            sends,
+        } = summary;
         grid.push(row([
             policy.name(),
             &never.to_string(),
@@ -190,11 +243,21 @@ fn once(measured: &Measured) -> String {
             WriteKind::Id => "ID, deduplicated for 2 minutes",
             WriteKind::Create => "create",
         };
-        let numbers = [count.lost, count.doubled, count.wrong, count.doubt].map(|count| count.to_string());
+        let numbers =
+            [count.lost, count.doubled, count.wrong, count.doubt].map(|count| count.to_string());
         let [lost, doubled, wrong, doubt] = &numbers;
         let sends = format!("{:.2}", count.sends as f64 / f64::from(count.writes));
         let known = format!("{:.2}", count.known());
-        grid.push(row([target, writer.name, lost, doubled, wrong, doubt, &known, &sends]));
+        grid.push(row([
+            target,
+            writer.name,
+            lost,
+            doubled,
+            wrong,
+            doubt,
+            &known,
+            &sends,
+        ]));
     }
     markdown(&grid)
 }
@@ -218,8 +281,15 @@ fn basis(measured: &Measured) -> String {
 }
 
 /// The policies shown in the summary and the timeline.
-const SHOWN: [&str; 7] =
-    ["no retry", "nats-py page, retry_with_backoff", "kazoo", "AWS standard 2.1", "gRPC", "Envoy", "derrno"];
+const SHOWN: [&str; 7] = [
+    "no retry",
+    "nats-py page, retry_with_backoff",
+    "kazoo",
+    "AWS standard 2.1",
+    "gRPC",
+    "Envoy",
+    "derrno",
+];
 
 /// Formats the summary table.
 #[must_use]

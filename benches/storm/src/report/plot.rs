@@ -69,37 +69,85 @@ pub fn freeze(policies: &[&dyn DynPolicy]) -> String {
         body += &words("quiet middle", x(time), TOP + HEIGHT + 18.0, &label);
     }
     for (line, name) in SHOWN.iter().enumerate() {
-        let policy = policies.iter().find(|policy| policy.name() == *name).expect("the policy is listed");
+        let policy = policies
+            .iter()
+            .find(|policy| policy.name() == *name)
+            .expect("the policy is listed");
         let outcome = policy.run(&case.scenario(CLIENT_COUNTS[0]), SEEDS[0]);
         let points = (from..to).step_by(SECOND as usize).map(|time| {
             let second = outcome.sum(time, time + SECOND);
             let share = f64::from(second.ok) / f64::from(second.offered.max(1));
             format!("{:.1} {:.1}", x(time + SECOND / 2), y(share))
         });
-        body += &format!("<path class=\"l{line}\" d=\"M{}\"/>\n", points.collect::<Vec<_>>().join("L"));
+        body += &format!(
+            "<path class=\"l{line}\" d=\"M{}\"/>\n",
+            points.collect::<Vec<_>>().join("L")
+        );
         let (left, at) = (WIDTH - 220.0, TOP + 12.0 + 20.0 * line as f64);
         body += &format!("<path class=\"l{line}\" d=\"M{left} {at}h22\"/>");
         body += &words("", left + 28.0, at + 4.0, name);
     }
-    page(TOP + HEIGHT + 34.0, "Requests served during and after a server freeze", &body)
+    page(
+        TOP + HEIGHT + 34.0,
+        "Requests served during and after a server freeze",
+        &body,
+    )
 }
 
 /// Plots two bar charts: the number of scenarios that never recover, and the time until all clients have reconnected.
 #[must_use]
 pub fn policies(measured: &Measured) -> String {
-    let names =
-        |policies: &[&'static dyn DynPolicy]| policies.iter().map(|policy| policy.name()).collect::<Vec<_>>();
-    let never = measured.heldout.iter().map(|summary| f64::from(summary.never)).collect::<Vec<_>>();
-    let storm = measured.storms.iter().map(|[expensive, _]| expensive.connected).collect::<Vec<_>>();
+    let names = |policies: &[&'static dyn DynPolicy]| {
+        policies
+            .iter()
+            .map(|policy| policy.name())
+            .collect::<Vec<_>>()
+    };
+    let never = measured
+        .heldout
+        .iter()
+        .map(|summary| f64::from(summary.never))
+        .collect::<Vec<_>>();
+    let storm = measured
+        .storms
+        .iter()
+        .map(|[expensive, _]| expensive.connected)
+        .collect::<Vec<_>>();
     let (mut body, mut y) = (String::new(), 24.0);
     let title = format!("Of {COUNT} random scenarios, those without recovery");
-    body += &bars(&title, &names(&measured.policies), &never, COUNT as f64, None, &mut y);
-    let title = "Seconds until 10,000 clients have reconnected (a rejection costs 10 %; dashed: ideal)";
-    body += &bars(title, &names(&measured.reconnecting), &storm, 120.0, Some(IDEAL), &mut y);
-    page(y, "Scenarios without recovery, and time until all clients have reconnected", &body)
+    body += &bars(
+        &title,
+        &names(&measured.policies),
+        &never,
+        COUNT as f64,
+        None,
+        &mut y,
+    );
+    let title =
+        "Seconds until 10,000 clients have reconnected (a rejection costs 10 %; dashed: ideal)";
+    body += &bars(
+        title,
+        &names(&measured.reconnecting),
+        &storm,
+        120.0,
+        Some(IDEAL),
+        &mut y,
+    );
+    page(
+        y,
+        "Scenarios without recovery, and time until all clients have reconnected",
+        &body,
+    )
 }
 
-fn bars(title: &str, names: &[&str], values: &[f64], most: f64, ideal: Option<f64>, y: &mut f64) -> String {
+fn bars(
+    title: &str,
+    names: &[&str],
+    values: &[f64],
+    most: f64,
+    ideal: Option<f64>,
+    y: &mut f64,
+) -> String {
     const LEFT: f64 = 280.0;
     const HEIGHT: f64 = 17.0;
     let x = |value: f64| LEFT + value.min(most) / most * (WIDTH - LEFT - 80.0);
@@ -107,8 +155,16 @@ fn bars(title: &str, names: &[&str], values: &[f64], most: f64, ideal: Option<f6
     *y += HEIGHT;
     let top = *y - 6.0;
     for (name, value) in names.iter().zip(values) {
-        let class = if name.starts_with("derrno") { "derrno" } else { "rival" };
-        let text = if value.is_finite() { format!("{value:.0}") } else { "never".to_owned() };
+        let class = if name.starts_with("derrno") {
+            "derrno"
+        } else {
+            "rival"
+        };
+        let text = if value.is_finite() {
+            format!("{value:.0}")
+        } else {
+            "never".to_owned()
+        };
         body += &words("label", LEFT - 8.0, *y + 8.0, name);
         body += &format!(
             "<rect class=\"{class}\" x=\"{LEFT}\" y=\"{:.1}\" width=\"{:.1}\" height=\"{}\" rx=\"2\"/>",

@@ -91,13 +91,15 @@ impl Outcome {
     #[must_use]
     pub fn sum(&self, from: Time, to: Time) -> Bin {
         let clip = |time: Time| (time / BIN).min(self.bins.len() as u64) as usize;
-        self.bins[clip(from)..clip(to)].iter().fold(Bin::default(), |sum, bin| Bin {
-            offered: sum.offered + bin.offered,
-            ok: sum.ok + bin.ok,
-            refused: sum.refused + bin.refused,
-            attempts: sum.attempts + bin.attempts,
-            sends: sum.sends + bin.sends,
-        })
+        self.bins[clip(from)..clip(to)]
+            .iter()
+            .fold(Bin::default(), |sum, bin| Bin {
+                offered: sum.offered + bin.offered,
+                ok: sum.ok + bin.ok,
+                refused: sum.refused + bin.refused,
+                attempts: sum.attempts + bin.attempts,
+                sends: sum.sends + bin.sends,
+            })
     }
 }
 
@@ -132,7 +134,11 @@ pub fn run<R: Policy>(policy: &R, scenario: &Scenario, seed: u64) -> Outcome {
         clients: (0..scenario.clients).map(|_| policy.client()).collect(),
         live: Vec::new(),
         free: Vec::new(),
-        servers: scenario.servers.iter().map(|phases| Server::new(scenario.build, phases)).collect(),
+        servers: scenario
+            .servers
+            .iter()
+            .map(|phases| Server::new(scenario.build, phases))
+            .collect(),
         queue: Queue::default(),
         outcome: Outcome::default(),
         server_rng: Rng::with_seed(seed ^ 0x5e4e),
@@ -191,17 +197,36 @@ fn exponential(rng: &mut Rng) -> f64 {
 /// Builds the `Moment` that is passed to a policy.
 macro_rules! moment {
     ($world:ident, $now:expr, $client:expr) => {
-        Moment { now: Duration::from_micros($now), random: &mut $world.client_rng, client: $client }
+        Moment {
+            now: Duration::from_micros($now),
+            random: &mut $world.client_rng,
+            client: $client,
+        }
     };
 }
 
 impl<R: Policy> World<'_, R> {
     fn begin(&mut self, now: Time, client: u32) -> u32 {
-        let deadline = self.scenario.deadline.map_or(Time::MAX, |allowed| now + allowed);
-        let told = self.scenario.deadline.map(|allowed| Duration::from_micros(now + allowed));
-        let state = self.policy.request(&mut self.clients[client as usize], told, moment!(self, now, client));
+        let deadline = self
+            .scenario
+            .deadline
+            .map_or(Time::MAX, |allowed| now + allowed);
+        let told = self
+            .scenario
+            .deadline
+            .map(|allowed| Duration::from_micros(now + allowed));
+        let state = self.policy.request(
+            &mut self.clients[client as usize],
+            told,
+            moment!(self, now, client),
+        );
         self.outcome.bin(now).offered += 1;
-        let live = Some(InFlight { client, began: now, deadline, state });
+        let live = Some(InFlight {
+            client,
+            began: now,
+            deadline,
+            state,
+        });
         match self.free.pop() {
             Some(index) => {
                 self.live[index as usize] = live;
@@ -221,16 +246,22 @@ impl<R: Policy> World<'_, R> {
 
     /// Processes one event. Returns `false` if the queue is empty.
     fn step(&mut self) -> bool {
-        let Some((now, request, what)) = self.queue.take() else { return false };
-        let live = self.live[request as usize].as_mut().expect("a request with an event is in flight");
+        let Some((now, request, what)) = self.queue.take() else {
+            return false;
+        };
+        let live = self.live[request as usize]
+            .as_mut()
+            .expect("a request with an event is in flight");
         let client = &mut self.clients[live.client as usize];
         match what {
             Event::Send => self.send(now, request),
             Event::Good | Event::Missing => {
                 if what == Event::Good {
-                    self.policy.succeeded(client, &mut live.state, moment!(self, now, live.client));
+                    self.policy
+                        .succeeded(client, &mut live.state, moment!(self, now, live.client));
                 } else {
-                    self.policy.missed(client, &mut live.state, moment!(self, now, live.client));
+                    self.policy
+                        .missed(client, &mut live.state, moment!(self, now, live.client));
                 }
                 let began = live.began;
                 self.outcome.bin(began).ok += 1;
@@ -239,7 +270,12 @@ impl<R: Policy> World<'_, R> {
             }
             Event::Bad(number) => {
                 let failure = Event::failure(number);
-                match self.policy.failed(client, &mut live.state, failure, moment!(self, now, live.client)) {
+                match self.policy.failed(
+                    client,
+                    &mut live.state,
+                    failure,
+                    moment!(self, now, live.client),
+                ) {
                     Next::Wait(wait) => {
                         let (time, deadline) = (now + wait.as_micros() as Time, live.deadline);
                         self.later(time, deadline, request);
@@ -248,7 +284,8 @@ impl<R: Policy> World<'_, R> {
                 }
             }
             Event::Deadline => {
-                self.policy.dropped(client, &mut live.state, moment!(self, now, live.client));
+                self.policy
+                    .dropped(client, &mut live.state, moment!(self, now, live.client));
                 self.end(request);
             }
         }
@@ -257,17 +294,28 @@ impl<R: Policy> World<'_, R> {
 
     /// Schedules the next attempt, or the deadline if that comes first.
     fn later(&mut self, time: Time, deadline: Time, request: u32) {
-        let what = if time < deadline { Event::Send } else { Event::Deadline };
+        let what = if time < deadline {
+            Event::Send
+        } else {
+            Event::Deadline
+        };
         self.queue.put(time.min(deadline), request, what);
     }
 
     fn send(&mut self, now: Time, request: u32) {
-        let live = self.live[request as usize].as_mut().expect("the request is in flight");
+        let live = self.live[request as usize]
+            .as_mut()
+            .expect("the request is in flight");
         let client = &mut self.clients[live.client as usize];
         let (began, deadline) = (live.began, live.deadline);
-        match self.policy.admit(client, &mut live.state, moment!(self, now, live.client)) {
+        match self
+            .policy
+            .admit(client, &mut live.state, moment!(self, now, live.client))
+        {
             Admit::Go => {}
-            Admit::Wait(wait) => return self.later(now + wait.as_micros() as Time, deadline, request),
+            Admit::Wait(wait) => {
+                return self.later(now + wait.as_micros() as Time, deadline, request);
+            }
             Admit::Refuse => {
                 self.outcome.bin(began).refused += 1;
                 return self.end(request);
@@ -289,7 +337,8 @@ impl<R: Policy> World<'_, R> {
         if time <= expires {
             self.queue.put(time, request, what);
         } else {
-            self.queue.put(expires, request, Event::bad(Failure::Timeout));
+            self.queue
+                .put(expires, request, Event::bad(Failure::Timeout));
         }
     }
 }

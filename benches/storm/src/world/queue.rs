@@ -18,12 +18,22 @@ pub(crate) enum Event {
     Deadline,
 }
 
-const FAILURES: [Failure; 5] =
-    [Failure::Refused, Failure::Shed, Failure::NoLeader, Failure::Timeout, Failure::Lost];
+const FAILURES: [Failure; 5] = [
+    Failure::Refused,
+    Failure::Shed,
+    Failure::NoLeader,
+    Failure::Timeout,
+    Failure::Lost,
+];
 
 impl Event {
     pub(crate) fn bad(failure: Failure) -> Self {
-        Self::Bad(FAILURES.iter().position(|known| *known == failure).unwrap_or(0) as u8)
+        Self::Bad(
+            FAILURES
+                .iter()
+                .position(|known| *known == failure)
+                .unwrap_or(0) as u8,
+        )
     }
 
     pub(crate) fn failure(number: u8) -> Failure {

@@ -92,7 +92,11 @@ pub(crate) struct Server {
 impl Server {
     /// `phases` must be in order and must not overlap.
     pub(crate) fn new(build: ServerConfig, phases: &[Phase]) -> Self {
-        let mut intervals = vec![Interval { from: 0, done: 0, speed: 1000 }];
+        let mut intervals = vec![Interval {
+            from: 0,
+            done: 0,
+            speed: 1000,
+        }];
         for phase in phases {
             let speed = match phase.fault {
                 Fault::Frozen => 0,
@@ -122,10 +126,18 @@ impl Server {
 
     /// Handles an arriving request. `now` must not decrease between calls.
     pub(crate) fn take(&mut self, now: Time, random: &mut Rng) -> Reply {
-        while self.phases.get(self.phase).is_some_and(|phase| phase.to <= now) {
+        while self
+            .phases
+            .get(self.phase)
+            .is_some_and(|phase| phase.to <= now)
+        {
             self.phase += 1;
         }
-        let fault = self.phases.get(self.phase).filter(|phase| phase.from <= now).map(|phase| phase.fault);
+        let fault = self
+            .phases
+            .get(self.phase)
+            .filter(|phase| phase.from <= now)
+            .map(|phase| phase.fault);
         let chance = |random: &mut Rng, thousandths: u32| random.u32(0..1000) < thousandths;
         let done = self.done(now);
         match fault {
@@ -142,12 +154,18 @@ impl Server {
         if self.queue.len() >= self.room {
             // A frozen server cannot even reject a request.
             let frozen = fault == Some(Fault::Frozen);
-            return if frozen { Reply::Silence } else { self.refuse(now, done, self.full) };
+            return if frozen {
+                Reply::Silence
+            } else {
+                self.refuse(now, done, self.full)
+            };
         }
         self.taken = self.taken.max(done) + self.work;
         self.queue.push_back(self.taken);
         let answered = self.when(self.taken) + ROUND_TRIP;
-        let Some(Fault::Answers { missing, broken }) = fault else { return Reply::Good(answered) };
+        let Some(Fault::Answers { missing, broken }) = fault else {
+            return Reply::Good(answered);
+        };
         match random.u32(0..1000) {
             roll if roll < missing => Reply::Missing(answered),
             roll if roll < missing + broken => Reply::Bad(answered, Failure::Refused),
@@ -163,7 +181,11 @@ impl Server {
 
     /// Returns the cumulative work that could have been done by `now`.
     fn done(&mut self, now: Time) -> u64 {
-        while self.intervals.get(self.interval + 1).is_some_and(|next| next.from <= now) {
+        while self
+            .intervals
+            .get(self.interval + 1)
+            .is_some_and(|next| next.from <= now)
+        {
             self.interval += 1;
         }
         let here = &self.intervals[self.interval];
@@ -173,7 +195,11 @@ impl Server {
     /// Returns the time at which the cumulative work reaches `work`.
     fn when(&self, work: u64) -> Time {
         let mut at = self.interval;
-        while self.intervals.get(at + 1).is_some_and(|next| next.done < work) {
+        while self
+            .intervals
+            .get(at + 1)
+            .is_some_and(|next| next.done < work)
+        {
             at += 1;
         }
         let here = &self.intervals[at];

@@ -109,7 +109,13 @@ impl Header {
     }
 
     pub(super) fn counters(&self) -> [&Counter; 5] {
-        [&self.boot, &self.logged, &self.sent, &self.boot_base, &self.sequence_base]
+        [
+            &self.boot,
+            &self.logged,
+            &self.sent,
+            &self.boot_base,
+            &self.sequence_base,
+        ]
     }
 
     /// Sets every word to `next()`, in address order.
@@ -128,7 +134,10 @@ impl Header {
 
     /// Computes the seal, which is a checksum of the outbox, its dropped count and its sequence number.
     pub(super) fn computed_seal(&self) -> u32 {
-        mix(mix(self.outbox.tail.check().get(), self.dropped.get()), self.sequence.get())
+        mix(
+            mix(self.outbox.tail.check().get(), self.dropped.get()),
+            self.sequence.get(),
+        )
     }
 }
 
@@ -228,7 +237,9 @@ impl Slot {
         macro_rules! unrolled {
             ($($word:expr),*) => { $(hash = mix(hash, $word.get());)* };
         }
-        unrolled!(self.key, self.place, self.site, self.time, a, b, c, d, boots, count, last_time);
+        unrolled!(
+            self.key, self.place, self.site, self.time, a, b, c, d, boots, count, last_time
+        );
         hash
     }
 
@@ -252,7 +263,10 @@ impl Slot {
         let [a, b, c, d] = &self.args;
         Record {
             code: code_of(place, key_of(place, self.key.get(), site)),
-            args: Args::from_padded([a.get(), b.get(), c.get(), d.get()], self.meta.get() >> LEVEL_BITS & 7),
+            args: Args::from_padded(
+                [a.get(), b.get(), c.get(), d.get()],
+                self.meta.get() >> LEVEL_BITS & 7,
+            ),
             site,
             time: self.time.get(),
             boot: boots.wrapping_add(boot_base) as u16,
@@ -280,7 +294,10 @@ impl<const N: usize> Memory<N> {
     #[must_use]
     pub const fn new() -> Memory<N> {
         const { assert!(N >= 1 && N <= MAX_SLOTS, "a journal has 1 to 255 slots") };
-        Memory { header: Header::new(), slots: [const { Slot::new() }; N] }
+        Memory {
+            header: Header::new(),
+            slots: [const { Slot::new() }; N],
+        }
     }
 }
 

@@ -62,9 +62,13 @@ const SCRIPT: [Step; 19] = [
 fn run(journal: RawJournal<'_>, index: usize) {
     match SCRIPT[index] {
         Recover => _ = journal.recover(),
-        Log(native, severity) => {
-            journal.log(Code::new(Domain::ERRNO, native), severity, 0x100, index as u32, &[7])
-        }
+        Log(native, severity) => journal.log(
+            Code::new(Domain::ERRNO, native),
+            severity,
+            0x100,
+            index as u32,
+            &[7],
+        ),
         Peek => _ = journal.peek(Severity::INFO),
         Confirm => assert!(journal.confirm(journal.sequence())),
     }
@@ -91,7 +95,12 @@ fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
     while let Some(record) = journal.peek(Severity::INFO) {
         assert!(journal.confirm(record.sequence));
         if record.count != 0 {
-            records.push((record.code.native(), record.count, record.time, record.last_time));
+            records.push((
+                record.code.native(),
+                record.count,
+                record.time,
+                record.last_time,
+            ));
         }
     }
     (records, journal.sequence())
@@ -101,7 +110,8 @@ fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
 fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
     let mut resets = 0;
     for (index, step) in SCRIPT.iter().enumerate() {
-        let ((old, old_total), (new, new_total)) = (contents(&after(index)), contents(&after(index + 1)));
+        let ((old, old_total), (new, new_total)) =
+            (contents(&after(index)), contents(&after(index + 1)));
         // A record that the step replaces may already have been removed before its replacement is written.
         let mut between = old.clone();
         between.retain(|record| new.iter().any(|other| other.0 == record.0));
@@ -142,9 +152,14 @@ fn a_crash_during_any_write_is_logged() {
         for stores in 0..30 {
             let memory = after(index);
             reset_after(stores, || run(memory.raw(), index));
-            memory.raw().log(Code::new(Domain::ERRNO, 99), Severity::FATAL, 0, 0, &[]);
+            memory
+                .raw()
+                .log(Code::new(Domain::ERRNO, 99), Severity::FATAL, 0, 0, &[]);
             let (records, _) = contents(&memory);
-            assert!(records.contains(&(99, 1, 0, 0)), "step {index} after {stores} stores: {records:?}");
+            assert!(
+                records.contains(&(99, 1, 0, 0)),
+                "step {index} after {stores} stores: {records:?}"
+            );
         }
     }
 }

@@ -49,22 +49,43 @@ impl Firmware {
     /// Parses an ELF file. Missing or corrupt debug information is a [warning](Self::warnings), not an error.
     pub(super) fn parse(bytes: &'static [u8]) -> Result<Firmware, object::Error> {
         let file = object::File::parse(bytes)?;
-        let build_id = file.build_id().ok().flatten().and_then(|id| id.first_chunk().copied());
-        let text = file.section_by_name(".text").and_then(|section| section.data().ok());
-        let ids = build_id.map(u32::from_le_bytes).into_iter().chain(text.map(checksum)).collect();
+        let build_id = file
+            .build_id()
+            .ok()
+            .flatten()
+            .and_then(|id| id.first_chunk().copied());
+        let text = file
+            .section_by_name(".text")
+            .and_then(|section| section.data().ok());
+        let ids = build_id
+            .map(u32::from_le_bytes)
+            .into_iter()
+            .chain(text.map(checksum))
+            .collect();
         let mut warnings = Vec::new();
         let lines = if file.section_by_name(".debug_line").is_none() {
-            warnings.push("the ELF file has no debug information; build with `debug = true` or `-g`");
+            warnings
+                .push("the ELF file has no debug information; build with `debug = true` or `-g`");
             None
         } else {
             let lines = debug_information(&file);
             warnings.extend(
-                lines.is_none().then_some("the ELF file's debug information is corrupt or compressed"),
+                lines
+                    .is_none()
+                    .then_some("the ELF file's debug information is corrupt or compressed"),
             );
             lines
         };
         let directory = std::env::current_dir().unwrap_or_default();
-        Ok(Firmware { file, lines, ids, boots: HashMap::new(), last_was_other: false, directory, warnings })
+        Ok(Firmware {
+            file,
+            lines,
+            ids,
+            boots: HashMap::new(),
+            last_was_other: false,
+            directory,
+            warnings,
+        })
     }
 
     /// Returns warnings about addresses that could not be resolved or verified.
@@ -88,7 +109,11 @@ impl Firmware {
         if let (true, [_, image, ..]) = (is_reset(record.code), &record.args[..]) {
             // A merged record can skip boots, which may have run different firmware.
             let later = record.last_boot.wrapping_sub(record.boot);
-            let between = if u32::from(later) + 1 == record.count { 1..later.min(256) } else { 0..0 };
+            let between = if u32::from(later) + 1 == record.count {
+                1..later.min(256)
+            } else {
+                0..0
+            };
             for offset in between.chain([0, later]) {
                 self.set_image(record.boot.wrapping_add(offset), *image);
             }
@@ -116,18 +141,30 @@ impl Firmware {
     }
 
     /// Returns the location of a Rust panic, whose file name is stored in the firmware's flash.
-    pub(super) fn locate_panic(&mut self, boot: u16, line: u32, name: u32, len: u32) -> Option<Location> {
+    pub(super) fn locate_panic(
+        &mut self,
+        boot: u16,
+        line: u32,
+        name: u32,
+        len: u32,
+    ) -> Option<Location> {
         self.resolve(boot, |firmware| {
             let sections = firmware.file.sections();
             let bytes = sections
-                .filter(|section| matches!(section.kind(), Text | Data | ReadOnlyData | ReadOnlyString))
+                .filter(|section| {
+                    matches!(section.kind(), Text | Data | ReadOnlyData | ReadOnlyString)
+                })
                 .find_map(|section| section.data_range(name.into(), len.into()).ok()?)
                 .filter(|_| (1..=MAX_FILE_NAME).contains(&len))?;
             Some((std::str::from_utf8(bytes).ok()?.to_owned(), line))
         })
     }
 
-    fn resolve(&mut self, boot: u16, find: impl FnOnce(&Self) -> Option<(String, u32)>) -> Option<Location> {
+    fn resolve(
+        &mut self,
+        boot: u16,
+        find: impl FnOnce(&Self) -> Option<(String, u32)>,
+    ) -> Option<Location> {
         let is_verified = match self.boots.get(&boot) {
             Some(true) => true,
             None if !self.last_was_other => false,
@@ -140,18 +177,31 @@ impl Firmware {
         if !is_verified {
             self.warn("a line marked `?` is only right if the device ran this ELF file; its boot reported no image ID");
         }
-        let file = Path::new(&file).strip_prefix(&self.directory).unwrap_or(Path::new(&file));
-        Some(Location { file: file.display().to_string(), line, is_verified })
+        let file = Path::new(&file)
+            .strip_prefix(&self.directory)
+            .unwrap_or(Path::new(&file));
+        Some(Location {
+            file: file.display().to_string(),
+            line,
+            is_verified,
+        })
     }
 
     fn find_line(&self, address: u64) -> Option<(String, u32)> {
         let contains = |section: &object::Section<'_, '_>| {
-            address.checked_sub(section.address()).is_some_and(|offset| offset < section.size())
+            address
+                .checked_sub(section.address())
+                .is_some_and(|offset| offset < section.size())
         };
-        self.file.sections().find(|section| section.kind() == Text && contains(section))?;
+        self.file
+            .sections()
+            .find(|section| section.kind() == Text && contains(section))?;
         let lines = self.lines.as_ref()?;
         let known = |location: addr2line::Location<'_>| {
-            Some((location.file?.to_owned(), location.line.filter(|line| *line != 0)?))
+            Some((
+                location.file?.to_owned(),
+                location.line.filter(|line| *line != 0)?,
+            ))
         };
         let mut frames = lines.find_frames(address).skip_all_loads().ok()?;
         let mut skipped = false;
@@ -170,9 +220,17 @@ impl Firmware {
 
 /// Whether an inlined frame belongs to derrno's logger or to Rust's standard library rather than to the calling code.
 fn is_library(frame: &Frame<'_, Reader>) -> bool {
-    let name = frame.function.as_ref().and_then(|function| function.raw_name().ok()).unwrap_or_default();
-    let file =
-        frame.location.as_ref().and_then(|location| location.file).unwrap_or_default().replace('\\', "/");
+    let name = frame
+        .function
+        .as_ref()
+        .and_then(|function| function.raw_name().ok())
+        .unwrap_or_default();
+    let file = frame
+        .location
+        .as_ref()
+        .and_then(|location| location.file)
+        .unwrap_or_default()
+        .replace('\\', "/");
     // With `debug = "line-tables-only"`, function names do not include the crate name.
     name.contains("9derrno_rt")
         || name.contains("6derrno3log")
@@ -183,19 +241,36 @@ fn is_library(frame: &Frame<'_, Reader>) -> bool {
 
 /// Computes the image ID of a `.text` section.
 fn checksum(text: &[u8]) -> u32 {
-    let words = text.as_chunks().0.iter().map(|word| u32::from_le_bytes(*word));
-    words.fold(0, |sum, word| (sum.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1))
+    let words = text
+        .as_chunks()
+        .0
+        .iter()
+        .map(|word| u32::from_le_bytes(*word));
+    words.fold(0, |sum, word| {
+        (sum.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1)
+    })
 }
 
 fn debug_information(file: &object::File<'static>) -> Option<Context<Reader>> {
-    let endian = if file.is_little_endian() { RunTimeEndian::Little } else { RunTimeEndian::Big };
+    let endian = if file.is_little_endian() {
+        RunTimeEndian::Little
+    } else {
+        RunTimeEndian::Big
+    };
     let load = |id: SectionId| -> Result<Reader, ()> {
-        let data = match file.section_by_name(id.name()).map(|section| section.uncompressed_data()) {
+        let data = match file
+            .section_by_name(id.name())
+            .map(|section| section.uncompressed_data())
+        {
             None => &[],
             Some(Ok(std::borrow::Cow::Borrowed(data))) => data,
             Some(_) => return Err(()),
         };
-        let data = if id == SectionId::DebugLine { without_discarded_code(file, data) } else { data };
+        let data = if id == SectionId::DebugLine {
+            without_discarded_code(file, data)
+        } else {
+            data
+        };
         Ok(EndianSlice::new(data, endian))
     };
     let dwarf = Dwarf::load(load).ok()?;
@@ -218,10 +293,25 @@ fn without_discarded_code(file: &object::File<'_>, lines: &'static [u8]) -> &'st
         return lines;
     }
     let width = if file.is_64() { 8 } else { 4 };
-    let set_address_0 =
-        &[0, width as u8 + 1, gimli::DW_LNE_set_address.0, 0, 0, 0, 0, 0, 0, 0, 0][..3 + width];
+    let set_address_0 = &[
+        0,
+        width as u8 + 1,
+        gimli::DW_LNE_set_address.0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+    ][..3 + width];
     let patched = lines.to_vec().leak();
-    for (at, _) in lines.windows(3 + width).enumerate().filter(|(_, window)| *window == set_address_0) {
+    for (at, _) in lines
+        .windows(3 + width)
+        .enumerate()
+        .filter(|(_, window)| *window == set_address_0)
+    {
         patched[at + 3..][..width].fill(0xff);
     }
     patched

@@ -51,8 +51,12 @@ struct Rows {
 
 impl Rows {
     fn push(&mut self, item: Item<'_>, history: &mut History) -> io::Result<()> {
-        let Item::Record(record) = item else { return Ok(()) };
-        let Some(entry) = history.add(record, &mut self.totals) else { return Ok(()) };
+        let Item::Record(record) = item else {
+            return Ok(());
+        };
+        let Some(entry) = history.add(record, &mut self.totals) else {
+            return Ok(());
+        };
         let text = |text: &str| Cell::Text(text.into());
         let number = |number: u32| Cell::Number(number.into());
         if self.verdicts.len() > MAX_CACHED {
@@ -61,10 +65,20 @@ impl Rows {
         let code = record.code;
         let verdict = self.verdicts.entry(code).or_insert_with(|| {
             let verdict = code.verdict();
-            let (kind, advice, effect) =
-                (verdict.kind().name(), verdict.advice().name(), verdict.effect().name());
-            [&code.to_string(), kind, advice, effect, verdict.severity().name(), verdict.lost().name()]
-                .map(text)
+            let (kind, advice, effect) = (
+                verdict.kind().name(),
+                verdict.advice().name(),
+                verdict.effect().name(),
+            );
+            [
+                &code.to_string(),
+                kind,
+                advice,
+                effect,
+                verdict.severity().name(),
+                verdict.lost().name(),
+            ]
+            .map(text)
         });
         let args: Vec<_> = record.args.iter().map(u32::to_string).collect();
         let event = [
@@ -72,7 +86,11 @@ impl Rows {
             self.received.clone(),
             number(record.time),
             number(record.count),
-            if args.is_empty() { Cell::Null } else { text(&args.join(" ")) },
+            if args.is_empty() {
+                Cell::Null
+            } else {
+                text(&args.join(" "))
+            },
         ];
         let numbering = [
             record.boot.into(),
@@ -83,7 +101,12 @@ impl Rows {
             entry.missing,
             record.site,
         ];
-        self.table.push(event.into_iter().chain(verdict.iter().cloned()).chain(numbering.map(number)))
+        self.table.push(
+            event
+                .into_iter()
+                .chain(verdict.iter().cloned())
+                .chain(numbering.map(number)),
+        )
     }
 }
 
@@ -91,7 +114,11 @@ impl Rows {
 pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
     let start = Instant::now();
     let stdin = [PathBuf::from("-")];
-    let inputs = if args.files.is_empty() { &stdin[..] } else { &args.files };
+    let inputs = if args.files.is_empty() {
+        &stdin[..]
+    } else {
+        &args.files
+    };
     output::check(path, b"PAR1", inputs)?;
     let interrupt = Interrupt::register()?;
     let rows = Rows {
@@ -111,12 +138,22 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
         failed: 0,
     };
     // The output file may be inside an input directory.
-    let written = [std::fs::metadata(path), fleet.rows.table.output.file().metadata()];
+    let written = [
+        std::fs::metadata(path),
+        fleet.rows.table.output.file().metadata(),
+    ];
     let is_output = |input: &Path| {
-        written.iter().flatten().any(|file| file.is_file() && output::is_same_file(input, file))
+        written
+            .iter()
+            .flatten()
+            .any(|file| file.is_file() && output::is_same_file(input, file))
     };
     for path in inputs {
-        let entries = WalkDir::new(if path == Path::new("-") { Path::new("/dev/stdin") } else { path });
+        let entries = WalkDir::new(if path == Path::new("-") {
+            Path::new("/dev/stdin")
+        } else {
+            path
+        });
         for entry in entries.into_iter().take_while(|_| !interrupt.is_set()) {
             match entry {
                 Ok(entry) if entry.file_type().is_dir() || is_output(entry.path()) => {}
@@ -126,9 +163,19 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
             }
         }
     }
-    let Fleet { rows, splitter, logs, failed, .. } = fleet;
+    let Fleet {
+        rows,
+        splitter,
+        logs,
+        failed,
+        ..
+    } = fleet;
     rows.table.finish()?;
-    warn(format_args!("{} in {:.1} s", Count(logs, "log"), start.elapsed().as_secs_f64()));
+    warn(format_args!(
+        "{} in {:.1} s",
+        Count(logs, "log"),
+        start.elapsed().as_secs_f64()
+    ));
     let status = report(&rows.totals, &splitter.counts)?;
     if interrupt.is_set() {
         warn("interrupted; the table has the records that were read so far");
@@ -162,7 +209,12 @@ impl Fleet {
         let open = || {
             let file = self.interrupt.open(path)?;
             let written = file.file.metadata()?.modified()?;
-            Ok((file, written.duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis())))
+            Ok((
+                file,
+                written
+                    .duration_since(UNIX_EPOCH)
+                    .map_or(0, |since| since.as_millis()),
+            ))
         };
         let (mut file, written) = match open() {
             Ok(file) => file,
@@ -194,7 +246,9 @@ impl Fleet {
                 Ok(line) => line,
                 Err(error) => return self.skip(path.display(), error),
             };
-            let Some((received, name, bytes)) = std::str::from_utf8(&line).ok().and_then(parse_line) else {
+            let Some((received, name, bytes)) =
+                std::str::from_utf8(&line).ok().and_then(parse_line)
+            else {
                 let place = format!("{}:{number}", path.display());
                 self.skip(place, "expected a time, a device name and bytes in hex")?;
                 continue;
@@ -219,7 +273,9 @@ impl Fleet {
 fn name(path: &Path) -> String {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     match name.rsplit_once('.') {
-        Some((name, ending)) if !name.is_empty() && ending.starts_with(|c: char| c.is_ascii_alphabetic()) => {
+        Some((name, ending))
+            if !name.is_empty() && ending.starts_with(|c: char| c.is_ascii_alphabetic()) =>
+        {
             name.to_owned()
         }
         _ => name.into_owned(),

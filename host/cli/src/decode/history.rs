@@ -40,7 +40,11 @@ impl History {
         // Record 0 is left to the tracker, because a device that restarts its numbering often logs an identical first
         // record.
         let is_resent = record.sequence != 0 && self.recent.contains(record);
-        let arrival = if is_resent { Arrival::Duplicate } else { self.tracker.track(record) };
+        let arrival = if is_resent {
+            Arrival::Duplicate
+        } else {
+            self.tracker.track(record)
+        };
         let (missing, is_restart) = match arrival {
             Arrival::Duplicate => {
                 totals.duplicates += 1;
@@ -61,7 +65,12 @@ impl History {
         totals.events += u64::from(record.count);
         totals.dropped += u64::from(record.dropped);
         totals.missing += u64::from(missing);
-        let mut entry = Entry { record, missing, is_restart, is_new_boot: false };
+        let mut entry = Entry {
+            record,
+            missing,
+            is_restart,
+            is_new_boot: false,
+        };
         if !record.is_numbered() {
             totals.unnumbered += 1;
             return Some(entry);
@@ -79,15 +88,26 @@ impl History {
         };
         // Boot numbers wrap around, and a merged record can end in a later boot than the one in which the next record
         // starts.
-        let later = record.last_boot.wrapping_sub(latest).cast_signed().max(0).cast_unsigned();
+        let later = record
+            .last_boot
+            .wrapping_sub(latest)
+            .cast_signed()
+            .max(0)
+            .cast_unsigned();
         totals.reboots += u64::from(later);
-        let lost_power = [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.code.native());
-        totals.lost_power |= is_restart || previous.is_some() && is_reset(record.code) && lost_power;
+        let lost_power =
+            [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.code.native());
+        totals.lost_power |=
+            is_restart || previous.is_some() && is_reset(record.code) && lost_power;
         if is_reset(record.code) {
             // Deep sleep can power down the RAM, and a firmware update can move the journal. A flash store keeps the
             // sequence numbers continuous in both cases, so no gap would reveal the loss.
-            let is_update = self.firmware.replace(record.args).is_some_and(|before| before != record.args);
-            let is_unclear = [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.code.native());
+            let is_update = self
+                .firmware
+                .replace(record.args)
+                .is_some_and(|before| before != record.args);
+            let is_unclear =
+                [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.code.native());
             totals.may_have_lost_journal |= previous.is_some() && (is_update || is_unclear);
         }
         entry.is_new_boot = previous != Some(record.boot);
@@ -98,7 +118,8 @@ impl History {
 
 /// Whether a code reports a reset. The arguments of a reset record are the firmware version and the image ID.
 pub(super) fn is_reset(code: Code) -> bool {
-    code.domain() == Domain::BOOT && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
+    code.domain() == Domain::BOOT
+        && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
 }
 
 /// The totals for all inputs.
@@ -127,17 +148,32 @@ impl Totals {
             (self.dropped, "event", " dropped on the device"),
             (self.missing, "event", " lost in transit"),
             (counts.corrupt_frames, "corrupt frame", ""),
-            (counts.newer_frames, "frame", " in a newer format (update derrno)"),
+            (
+                counts.newer_frames,
+                "frame",
+                " in a newer format (update derrno)",
+            ),
             (counts.unreadable_bytes, "unreadable byte", ""),
             (self.corrupt_slots, "corrupt journal slot", ""),
-            (self.truncated_journals, "journal", " cut off by the end of the dump"),
+            (
+                self.truncated_journals,
+                "journal",
+                " cut off by the end of the dump",
+            ),
         ])
     }
 
     /// Returns the lines of the summary. The log is reported as complete only if the sequence numbers prove it.
     pub(super) fn summary(&self, counts: &Counts) -> Vec<String> {
-        let mut read = vec![format!("{} in {}", Count(self.events, "event"), Count(self.records, "record"))];
-        read.extend(nonzero([(self.reboots, "reboot", ""), (self.duplicates, "duplicate", " ignored")]));
+        let mut read = vec![format!(
+            "{} in {}",
+            Count(self.events, "event"),
+            Count(self.records, "record")
+        )];
+        read.extend(nonzero([
+            (self.reboots, "reboot", ""),
+            (self.duplicates, "duplicate", " ignored"),
+        ]));
         read.extend(nonzero([
             (counts.text_bytes, "byte", " of text"),
             (counts.defmt_bytes, "byte", " of defmt"),
@@ -147,15 +183,23 @@ impl Totals {
         let losses = self.losses(counts);
         if !losses.is_empty() {
             lines.push(losses.join(", "));
-        } else if self.records > 0 && self.unnumbered == 0 && !self.lost_power && !self.may_have_lost_journal
+        } else if self.records > 0
+            && self.unnumbered == 0
+            && !self.lost_power
+            && !self.may_have_lost_journal
         {
             lines.push("no event is missing between the first record and the last".to_owned());
         }
         if self.earlier > 0 {
-            lines.push(format!("the input starts after {}", Count(self.earlier, "earlier event")));
+            lines.push(format!(
+                "the input starts after {}",
+                Count(self.earlier, "earlier event")
+            ));
         }
         if self.lost_power {
-            lines.push("the device lost power; events that were only in RAM cannot be counted".to_owned());
+            lines.push(
+                "the device lost power; events that were only in RAM cannot be counted".to_owned(),
+            );
         } else if self.may_have_lost_journal {
             lines.push(
                 "a reset may have cleared the journal; events that were only in RAM cannot be counted"
@@ -164,7 +208,9 @@ impl Totals {
         }
         if self.unnumbered > 0 {
             let records = Count(self.unnumbered, "record");
-            lines.push(format!("gaps cannot be detected around {records} without a sequence number"));
+            lines.push(format!(
+                "gaps cannot be detected around {records} without a sequence number"
+            ));
         }
         lines
     }
@@ -172,7 +218,9 @@ impl Totals {
 
 fn nonzero<const N: usize>(counts: [(u64, &str, &str); N]) -> Vec<String> {
     let counts = counts.into_iter().filter(|(count, ..)| *count > 0);
-    counts.map(|(count, noun, rest)| format!("{}{rest}", Count(count, noun))).collect()
+    counts
+        .map(|(count, noun, rest)| format!("{}{rest}", Count(count, noun)))
+        .collect()
 }
 
 /// A number followed by a noun, which is pluralized as needed.
@@ -180,6 +228,12 @@ pub(super) struct Count<'a>(pub(super) u64, pub(super) &'a str);
 
 impl Display for Count<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}{}", self.0, self.1, if self.0 == 1 { "" } else { "s" })
+        write!(
+            f,
+            "{} {}{}",
+            self.0,
+            self.1,
+            if self.0 == 1 { "" } else { "s" }
+        )
     }
 }

@@ -35,7 +35,11 @@ impl Interrupt {
     }
 
     pub(super) fn open(&self, path: &Path) -> io::Result<Interruptible> {
-        Ok(Interruptible { file: input::open(path, OFlags::empty())?, interrupt: self.clone(), drained: 0 })
+        Ok(Interruptible {
+            file: input::open(path, OFlags::empty())?,
+            interrupt: self.clone(),
+            drained: 0,
+        })
     }
 }
 

@@ -36,14 +36,25 @@ pub(super) struct Printer<W> {
 
 impl<W: Write> Printer<W> {
     pub(super) fn new(out: W, style: Style, firmware: Option<Firmware>) -> Printer<W> {
-        Printer { out, firmware, keep_credentials: false, masked: 0, style, descriptions: HashMap::new() }
+        Printer {
+            out,
+            firmware,
+            keep_credentials: false,
+            masked: 0,
+            style,
+            descriptions: HashMap::new(),
+        }
     }
 
     /// Prints text that the device sent between frames.
     pub(super) fn text(&mut self, text: &str) -> io::Result<()> {
         for line in text.lines() {
             let line = anstream::adapter::strip_str(line.trim_matches('\r')).to_string();
-            let (line, masked) = if self.keep_credentials { (line, 0) } else { mask_credentials(&line) };
+            let (line, masked) = if self.keep_credentials {
+                (line, 0)
+            } else {
+                mask_credentials(&line)
+            };
             self.masked += masked;
             let line = printable(&line);
             match self.style {
@@ -65,13 +76,26 @@ impl<W: Write> Printer<W> {
         if self.descriptions.len() > MAX_CACHED {
             self.descriptions.clear();
         }
-        let Printer { out, firmware, style, descriptions, .. } = self;
-        let (head, tail) = descriptions.entry(record.code).or_insert_with(|| describe(record.code, *style));
-        let location = firmware.as_mut().and_then(|firmware| match (boot_code(record), &record.args[..]) {
-            (Some(boot::PANIC), &[line, _, name, len]) => firmware.locate_panic(record.boot, line, name, len),
-            _ if record.site != 0 => firmware.locate(record.boot, record.site),
-            _ => None,
-        });
+        let Printer {
+            out,
+            firmware,
+            style,
+            descriptions,
+            ..
+        } = self;
+        let (head, tail) = descriptions
+            .entry(record.code)
+            .or_insert_with(|| describe(record.code, *style));
+        let location =
+            firmware
+                .as_mut()
+                .and_then(|firmware| match (boot_code(record), &record.args[..]) {
+                    (Some(boot::PANIC), &[line, _, name, len]) => {
+                        firmware.locate_panic(record.boot, line, name, len)
+                    }
+                    _ if record.site != 0 => firmware.locate(record.boot, record.site),
+                    _ => None,
+                });
         if *style == Style::Json {
             return write_json(out, entry, location, tail);
         }
@@ -81,7 +105,12 @@ impl<W: Write> Printer<W> {
         }
         write!(out, "{:>10} {head}", Seconds(record.time))?;
         if record.count != 1 {
-            write!(out, " x{} until {}", record.count, Seconds(record.last_time))?;
+            write!(
+                out,
+                " x{} until {}",
+                record.count,
+                Seconds(record.last_time)
+            )?;
             if record.last_boot != record.boot {
                 write!(out, " in boot {}", record.last_boot)?;
             }
@@ -98,13 +127,24 @@ fn boot_code(record: &Record) -> Option<i32> {
 /// Writes the restarts, losses and reboots that occurred between the previous record and this one.
 fn write_notices(out: &mut impl Write, entry: &Entry<'_>) -> io::Result<()> {
     if entry.is_restart {
-        writeln!(out, "-- the device lost its journal and started numbering again")?;
+        writeln!(
+            out,
+            "-- the device lost its journal and started numbering again"
+        )?;
     }
     if entry.missing > 0 {
-        writeln!(out, "-- {} lost in transit", Count(entry.missing.into(), "event"))?;
+        writeln!(
+            out,
+            "-- {} lost in transit",
+            Count(entry.missing.into(), "event")
+        )?;
     }
     if entry.record.dropped > 0 {
-        writeln!(out, "-- {} dropped on the device", Count(entry.record.dropped.into(), "event"))?;
+        writeln!(
+            out,
+            "-- {} dropped on the device",
+            Count(entry.record.dropped.into(), "event")
+        )?;
     }
     if entry.is_new_boot {
         writeln!(out, "-- boot {}", entry.record.boot)?;
@@ -127,8 +167,8 @@ fn write_details(
         (Some(boot::PANIC), _) | (_, []) => {}
         (Some(boot::FAULT), &[link, status, address]) => {
             // The link register points past the call, and its lowest bit selects Thumb mode.
-            let call =
-                firmware.and_then(|firmware| firmware.locate(record.boot, (link & !1).checked_sub(1)?));
+            let call = firmware
+                .and_then(|firmware| firmware.locate(record.boot, (link & !1).checked_sub(1)?));
             return write!(
                 out,
                 " at {site}, link register {}, status {status:#x}, address {address:#x}",
@@ -137,7 +177,11 @@ fn write_details(
         }
         (_, args) => write!(out, " {args:?}")?,
     }
-    if has_site { write!(out, " at {site}") } else { Ok(()) }
+    if has_site {
+        write!(out, " at {site}")
+    } else {
+        Ok(())
+    }
 }
 
 fn write_json(
@@ -146,10 +190,25 @@ fn write_json(
     location: Option<Location>,
     tail: &str,
 ) -> io::Result<()> {
-    let Record { time, boot, count, last_time, last_boot, sequence, dropped, site, .. } = entry.record;
-    let Entry { missing, is_restart, .. } = entry;
-    let location = location
-        .map(|at| json!({ "file": printable(&at.file), "line": at.line, "verified": at.is_verified }));
+    let Record {
+        time,
+        boot,
+        count,
+        last_time,
+        last_boot,
+        sequence,
+        dropped,
+        site,
+        ..
+    } = entry.record;
+    let Entry {
+        missing,
+        is_restart,
+        ..
+    } = entry;
+    let location = location.map(
+        |at| json!({ "file": printable(&at.file), "line": at.line, "verified": at.is_verified }),
+    );
     writeln!(
         out,
         "{{\"time\":{time},\"boot\":{boot},\"count\":{count},\"last_time\":{last_time},\"last_boot\":{last_boot},\
@@ -179,15 +238,28 @@ fn describe(code: Code, style: Style) -> (String, String) {
             ("message", json!(message)),
             ("listed", json!(!verdict.is_unlisted())),
         ];
-        return (String::new(), fields.map(|(name, value)| format!(",\"{name}\":{value}")).concat());
+        return (
+            String::new(),
+            fields
+                .map(|(name, value)| format!(",\"{name}\":{value}"))
+                .concat(),
+        );
     }
-    let color =
-        if style == Style::Colored { severity_style(verdict.severity()) } else { anstyle::Style::new() };
+    let color = if style == Style::Colored {
+        severity_style(verdict.severity())
+    } else {
+        anstyle::Style::new()
+    };
     let head = format!("{:7} {text}", Styled(color, verdict.severity()));
     let mut tail = String::new();
     // A reset or a crash is not the result of a request, so there is nothing to retry.
     if code.domain() != Domain::BOOT {
-        tail = format!(": {}, do {}, write {}", verdict.kind(), verdict.advice(), verdict.effect());
+        tail = format!(
+            ": {}, do {}, write {}",
+            verdict.kind(),
+            verdict.advice(),
+            verdict.effect()
+        );
         if verdict.lost() != Lost::NOTHING {
             tail += &format!(", lost {}", verdict.lost());
         }
@@ -195,7 +267,9 @@ fn describe(code: Code, style: Style) -> (String, String) {
     match message.as_deref() {
         Some("") => {}
         Some(message) => tail += &format!(": {message}"),
-        None if code.domain() >= Domain::FIRST_CUSTOM && Table::for_domain(code.domain()).is_none() => {
+        None if code.domain() >= Domain::FIRST_CUSTOM
+            && Table::for_domain(code.domain()).is_none() =>
+        {
             tail += ": custom code; use --table, or --elf for Rust firmware, to see its name";
         }
         None => tail += ": unknown code",
@@ -220,7 +294,13 @@ impl Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.1 {
             Some(at) => {
-                write!(f, "{}:{}{}", printable(&at.file), at.line, if at.is_verified { "" } else { "?" })
+                write!(
+                    f,
+                    "{}:{}{}",
+                    printable(&at.file),
+                    at.line,
+                    if at.is_verified { "" } else { "?" }
+                )
             }
             None => write!(f, "{:#010x}", self.0),
         }

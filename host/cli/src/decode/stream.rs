@@ -43,7 +43,11 @@ pub(super) struct Counts {
 
 impl Counts {
     pub(super) fn total(&self) -> u64 {
-        self.frame_bytes + self.text_bytes + self.defmt_bytes + self.storage_bytes + self.unreadable_bytes
+        self.frame_bytes
+            + self.text_bytes
+            + self.defmt_bytes
+            + self.storage_bytes
+            + self.unreadable_bytes
     }
 }
 
@@ -61,7 +65,10 @@ pub(super) struct Splitter {
 
 impl Splitter {
     pub(super) fn for_flash() -> Splitter {
-        Splitter { is_flash: true, ..Splitter::default() }
+        Splitter {
+            is_flash: true,
+            ..Splitter::default()
+        }
     }
 
     /// Reads the next chunk.
@@ -95,14 +102,23 @@ impl Splitter {
     }
 
     /// Ends the stream. The splitter can then be reused for another stream.
-    pub(super) fn finish(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
+    pub(super) fn finish(
+        &mut self,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
         self.end_segment(false, emit)
     }
 
     /// Emits the pending text up to `end`, except for the bytes that were already emitted.
-    fn show(&mut self, end: usize, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
+    fn show(
+        &mut self,
+        end: usize,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
         if end > self.shown {
-            emit(Item::Text(&String::from_utf8_lossy(&self.pending[self.shown..end])))?;
+            emit(Item::Text(&String::from_utf8_lossy(
+                &self.pending[self.shown..end],
+            )))?;
             self.shown = end;
         }
         Ok(())
@@ -110,10 +126,16 @@ impl Splitter {
 
     /// Counts and discards the beginning of a segment that is too long to be a frame. A segment is the data between two
     /// delimiters.
-    fn discard_front(&mut self, emit: &mut impl FnMut(Item<'_>) -> io::Result<()>) -> io::Result<()> {
+    fn discard_front(
+        &mut self,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
         // The remainder is still too long to be mistaken for a frame.
         let front = &self.pending[..self.pending.len() - 2 * MAX_FRAME];
-        let line_end = front.iter().rposition(|byte| *byte == b'\n').map(|at| at + 1);
+        let line_end = front
+            .iter()
+            .rposition(|byte| *byte == b'\n')
+            .map(|at| at + 1);
         let starts_character = |at: &usize| self.pending[*at] & 0xc0 != 0x80;
         let end = line_end
             .filter(|end| *end > front.len() / 2)
@@ -137,7 +159,11 @@ impl Splitter {
         is_delimited: bool,
         emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
     ) -> io::Result<()> {
-        let result = if self.pending.is_empty() { Ok(()) } else { self.classify(is_delimited, emit) };
+        let result = if self.pending.is_empty() {
+            Ok(())
+        } else {
+            self.classify(is_delimited, emit)
+        };
         self.pending.clear();
         self.shown = 0;
         result
@@ -159,7 +185,9 @@ impl Splitter {
                 return self.unreadable("frame in a newer format", len, emit);
             }
             // In flash, item headers and erased bytes can look like the end of a frame.
-            Err(FrameError::Corrupt) => !self.is_flash || len >= MIN_FRAME && segment[len - 2] != TRAILER,
+            Err(FrameError::Corrupt) => {
+                !self.is_flash || len >= MIN_FRAME && segment[len - 2] != TRAILER
+            }
             Err(_) => has_corrupt_end(segment),
         };
         if is_corrupt {
@@ -189,7 +217,11 @@ impl Splitter {
                 Err(_) => {}
             }
         }
-        *if has_record { &mut self.counts.frame_bytes } else { &mut self.counts.defmt_bytes } += len as u64;
+        *if has_record {
+            &mut self.counts.frame_bytes
+        } else {
+            &mut self.counts.defmt_bytes
+        } += len as u64;
         Ok(())
     }
 
@@ -215,7 +247,9 @@ fn has_corrupt_end(segment: &[u8]) -> bool {
 /// Returns the bytes as a string if they are valid UTF-8 without unexpected control characters.
 fn as_text(bytes: &[u8]) -> Option<&str> {
     let is_printed = |c: char| !c.is_control() || matches!(c, '\t' | '\r' | '\n' | '\x1b');
-    std::str::from_utf8(bytes).ok().filter(|text| text.chars().all(is_printed))
+    std::str::from_utf8(bytes)
+        .ok()
+        .filter(|text| text.chars().all(is_printed))
 }
 
 /// Distinguishes text from a few binary bytes that happen to be printable.
@@ -231,7 +265,11 @@ fn decode_rzcobs(segment: &[u8]) -> Option<Vec<u8>> {
         let literals = match marker {
             ..0x80 => {
                 for bit in (0..7).rev() {
-                    output.push(if marker >> bit & 1 == 0 { input.next()? } else { 0 });
+                    output.push(if marker >> bit & 1 == 0 {
+                        input.next()?
+                    } else {
+                        0
+                    });
                 }
                 0
             }

@@ -18,7 +18,12 @@ pub(super) fn frame(record: &Record) -> Vec<u8> {
 }
 
 fn event(boot: u16, sequence: u32) -> Record {
-    Record { boot, last_boot: boot, sequence, ..Record::new(TIMEOUT, 1000 * sequence, []) }
+    Record {
+        boot,
+        last_boot: boot,
+        sequence,
+        ..Record::new(TIMEOUT, 1000 * sequence, [])
+    }
 }
 
 fn stream(records: &[Record]) -> Vec<u8> {
@@ -40,11 +45,14 @@ impl Decoded {
         let counts = read(&mut decoder);
         let decoded = Decoded { decoder, counts };
         let output = decoded.output();
-        assert!(!output.contains(|c: char| c.is_control() && !"\n\t".contains(c)), "{output:?}");
+        assert!(
+            !output.contains(|c: char| c.is_control() && !"\n\t".contains(c)),
+            "{output:?}"
+        );
         if style == Style::Json {
-            output
-                .lines()
-                .for_each(|line| drop(serde_json::from_str::<serde_json::Value>(line).expect(line)));
+            output.lines().for_each(|line| {
+                drop(serde_json::from_str::<serde_json::Value>(line).expect(line))
+            });
         }
         decoded
     }
@@ -54,7 +62,10 @@ impl Decoded {
     }
 
     fn notices(&self) -> Vec<&str> {
-        self.output().lines().filter_map(|line| line.strip_prefix("-- ")).collect()
+        self.output()
+            .lines()
+            .filter_map(|line| line.strip_prefix("-- "))
+            .collect()
     }
 
     fn summary(&self) -> Vec<String> {
@@ -69,8 +80,12 @@ impl Decoded {
 /// Decodes a stream that arrives in chunks, and checks that every byte is counted.
 fn in_chunks(style: Style, bytes: &[u8], size: usize) -> Decoded {
     let decoded = Decoded::new(style, None, |decoder| {
-        let (mut splitter, mut emit) = (Splitter::default(), |item: super::Item<'_>| decoder.item(item));
-        bytes.chunks(size).for_each(|chunk| splitter.push(chunk, &mut emit).unwrap());
+        let (mut splitter, mut emit) = (Splitter::default(), |item: super::Item<'_>| {
+            decoder.item(item)
+        });
+        bytes
+            .chunks(size)
+            .for_each(|chunk| splitter.push(chunk, &mut emit).unwrap());
         splitter.finish(&mut emit).unwrap();
         splitter.counts
     });
@@ -86,14 +101,38 @@ const COMPLETE: &str = "no event is missing between the first record and the las
 
 #[test]
 fn drops_gaps_duplicates_and_reboots_are_reported() {
-    let dropped = Record { dropped: 5, ..event(1, 1) };
-    let merged = Record { count: 3, last_time: 42, last_boot: 4, ..event(2, 9) };
-    let decoded = decode(&stream(&[event(1, 0), dropped, dropped, merged, event(3, 12)]));
+    let dropped = Record {
+        dropped: 5,
+        ..event(1, 1)
+    };
+    let merged = Record {
+        count: 3,
+        last_time: 42,
+        last_boot: 4,
+        ..event(2, 9)
+    };
+    let decoded = decode(&stream(&[
+        event(1, 0),
+        dropped,
+        dropped,
+        merged,
+        event(3, 12),
+    ]));
     assert_eq!(
         decoded.notices(),
-        ["boot 1", "5 events dropped on the device", "2 events lost in transit", "boot 2", "boot 3"]
+        [
+            "boot 1",
+            "5 events dropped on the device",
+            "2 events lost in transit",
+            "boot 2",
+            "boot 3"
+        ]
     );
-    assert!(decoded.output().contains("9.000 warning errno:110 ETIMEDOUT x3 until 0.042 in boot 4:"));
+    assert!(
+        decoded
+            .output()
+            .contains("9.000 warning errno:110 ETIMEDOUT x3 until 0.042 in boot 4:")
+    );
     assert_eq!(
         decoded.summary(),
         [
@@ -106,24 +145,49 @@ fn drops_gaps_duplicates_and_reboots_are_reported() {
 #[test]
 fn a_resent_batch_is_not_a_loss_and_a_restart_is_not_a_duplicate() {
     let summary = |sequences: &[u32]| {
-        decode(&stream(&sequences.iter().map(|sequence| event(1, *sequence)).collect::<Vec<_>>())).summary()
+        decode(&stream(
+            &sequences
+                .iter()
+                .map(|sequence| event(1, *sequence))
+                .collect::<Vec<_>>(),
+        ))
+        .summary()
     };
-    assert_eq!(summary(&[0, 1, 2, 3, 1, 2, 3, 4]), ["5 events in 5 records, 3 duplicates ignored", COMPLETE]);
-    assert_eq!(summary(&[0, 1, 2, 0, 1, 2])[0], "6 events in 6 records, 1 reboot");
+    assert_eq!(
+        summary(&[0, 1, 2, 3, 1, 2, 3, 4]),
+        ["5 events in 5 records, 3 duplicates ignored", COMPLETE]
+    );
+    assert_eq!(
+        summary(&[0, 1, 2, 0, 1, 2])[0],
+        "6 events in 6 records, 1 reboot"
+    );
 }
 
 #[test]
 fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
-    let is_complete =
-        |records: &[Record]| decode(&stream(records)).summary().iter().any(|line| line == COMPLETE);
-    let power_on = Record { code: Code::new(Domain::BOOT, boot::RESET_POWER_ON), ..event(2, 2) };
+    let is_complete = |records: &[Record]| {
+        decode(&stream(records))
+            .summary()
+            .iter()
+            .any(|line| line == COMPLETE)
+    };
+    let power_on = Record {
+        code: Code::new(Domain::BOOT, boot::RESET_POWER_ON),
+        ..event(2, 2)
+    };
     assert!(is_complete(&[event(1, 0), event(1, 1), event(2, 2)]));
     assert!(is_complete(&[power_on, event(2, 3)]));
     assert!(!is_complete(&[]));
     assert!(!is_complete(&[Record::new(TIMEOUT, 0, [])]));
     assert!(!is_complete(&[event(1, 0), event(1, 2)]));
-    assert!(!is_complete(&[event(1, 0), event(1, 1), event(1, 0)]), "the journal lost power");
-    assert!(!is_complete(&[event(1, 0), event(1, 1), power_on]), "unsaved events leave no gap");
+    assert!(
+        !is_complete(&[event(1, 0), event(1, 1), event(1, 0)]),
+        "the journal lost power"
+    );
+    assert!(
+        !is_complete(&[event(1, 0), event(1, 1), power_on]),
+        "unsaved events leave no gap"
+    );
     let reset = |reason, version, boot, sequence| Record {
         code: Code::new(Domain::BOOT, reason),
         args: Record::new(TIMEOUT, 0, [version]).args,
@@ -131,11 +195,28 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
     };
     let first = reset(boot::RESET_POWER_ON, 7, 1, 0);
     assert!(is_complete(&[first, reset(boot::RESET_SOFTWARE, 7, 2, 1)]));
-    assert!(!is_complete(&[first, reset(boot::RESET_SOFTWARE, 8, 2, 1)]), "an update can move the journal");
-    assert!(!is_complete(&[first, reset(boot::RESET_UNKNOWN, 7, 2, 1)]), "it may have been a power cut");
-    assert!(!is_complete(&[first, reset(boot::RESET_WAKE, 7, 2, 1)]), "the RAM may have been off");
-    assert!(!is_complete(&[first, first]), "a power cycle looks like a duplicate");
-    assert!(decode(&frame(&event(1, 7))).summary().iter().any(|line| line.contains("7 earlier events")));
+    assert!(
+        !is_complete(&[first, reset(boot::RESET_SOFTWARE, 8, 2, 1)]),
+        "an update can move the journal"
+    );
+    assert!(
+        !is_complete(&[first, reset(boot::RESET_UNKNOWN, 7, 2, 1)]),
+        "it may have been a power cut"
+    );
+    assert!(
+        !is_complete(&[first, reset(boot::RESET_WAKE, 7, 2, 1)]),
+        "the RAM may have been off"
+    );
+    assert!(
+        !is_complete(&[first, first]),
+        "a power cycle looks like a duplicate"
+    );
+    assert!(
+        decode(&frame(&event(1, 7)))
+            .summary()
+            .iter()
+            .any(|line| line.contains("7 earlier events"))
+    );
 }
 
 #[test]
@@ -145,7 +226,13 @@ fn logged_events_equal_those_received_dropped_and_missing() {
     journal.recover();
     let mut bytes = Vec::new();
     for n in 0..1000 {
-        journal.log(Code::new(Domain::ERRNO, n % 7 + n / 100), Severity::ERROR, 0, 0, &[]);
+        journal.log(
+            Code::new(Domain::ERRNO, n % 7 + n / 100),
+            Severity::ERROR,
+            0,
+            0,
+            &[],
+        );
         while let Some(record) = journal.peek(Severity::INFO).filter(|_| n % 10 == 9) {
             if n % 70 != 29 {
                 bytes.extend(frame(&record));
@@ -162,20 +249,33 @@ fn logged_events_equal_those_received_dropped_and_missing() {
 fn text_and_defmt_between_frames_are_not_losses() {
     let (first, second) = (frame(&event(1, 0)), frame(&event(1, 1)));
     let long = "\u{b0}".repeat(9000);
-    let bytes = [b"\x1b[32mok\x1b[0m\r\nversion 3", &first[..], DEFMT, &second, long.as_bytes()].concat();
+    let bytes = [
+        b"\x1b[32mok\x1b[0m\r\nversion 3",
+        &first[..],
+        DEFMT,
+        &second,
+        long.as_bytes(),
+    ]
+    .concat();
     for size in [1, 7, usize::MAX] {
         let decoded = in_chunks(Style::Plain, &bytes, size);
-        assert!(decoded.output().starts_with("ok\nversion 3\n-- boot 1\n"), "{}", decoded.output());
+        assert!(
+            decoded.output().starts_with("ok\nversion 3\n-- boot 1\n"),
+            "{}",
+            decoded.output()
+        );
         assert_eq!(decoded.output().matches('\u{b0}').count(), 9000);
-        assert_eq!((decoded.counts.defmt_bytes, decoded.decoder.totals.records), (4, 2));
+        assert_eq!(
+            (decoded.counts.defmt_bytes, decoded.decoder.totals.records),
+            (4, 2)
+        );
         assert!(!decoded.has_losses(), "{:?}", decoded.summary());
     }
 }
 
 #[test]
 fn a_device_cannot_control_the_terminal() {
-    let text =
-        "title \x1b]0;owned\x07\n\0clear \x1b[2J\x1bc screen\n\0over\rwrite \u{202e}text\n\0c1 \u{9b}2J\n";
+    let text = "title \x1b]0;owned\x07\n\0clear \x1b[2J\x1bc screen\n\0over\rwrite \u{202e}text\n\0c1 \u{9b}2J\n";
     for style in [Style::Plain, Style::Json] {
         let decoded = in_chunks(style, text.as_bytes(), usize::MAX);
         assert!(decoded.output().contains("write") && !decoded.output().contains('\u{202e}'));
@@ -207,7 +307,10 @@ fn a_truncated_capture_loses_only_the_incomplete_frame() {
     for at in 0..bytes.len() {
         let (head, tail) = (decode(&bytes[..at]), decode(&bytes[at..]));
         let received = head.decoder.totals.records + tail.decoder.totals.records;
-        assert!(received == 3 || received == 2 && head.has_losses() && tail.has_losses(), "cut at {at}");
+        assert!(
+            received == 3 || received == 2 && head.has_losses() && tail.has_losses(),
+            "cut at {at}"
+        );
     }
 }
 
@@ -216,17 +319,35 @@ fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
     let page = |sequences: std::ops::Range<u32>| {
         // A sequential-storage item consists of a CRC, a length, a CRC of the length, and then a bookmark.
         let item = |n: u32| {
-            [b"\x91\x82\x73\xff\x15\0\x33\xff\x01\0", &n.to_le_bytes()[..], &frame(&event(1, n))].concat()
+            [
+                b"\x91\x82\x73\xff\x15\0\x33\xff\x01\0",
+                &n.to_le_bytes()[..],
+                &frame(&event(1, n)),
+            ]
+            .concat()
         };
         let mut page: Vec<u8> = sequences.flat_map(item).collect();
         page.resize(8192, 0xff);
         page
     };
     let mut image = [page(256..260), page(250..256)].concat();
-    let flash = |image: &[u8]| Decoded::new(Style::Plain, None, |decoder| decoder.flash(image).unwrap());
-    assert_eq!((flash(&image).decoder.totals.records, &flash(&image).summary()[1][..]), (10, COMPLETE));
+    let flash =
+        |image: &[u8]| Decoded::new(Style::Plain, None, |decoder| decoder.flash(image).unwrap());
+    assert_eq!(
+        (
+            flash(&image).decoder.totals.records,
+            &flash(&image).summary()[1][..]
+        ),
+        (10, COMPLETE)
+    );
     image[20] ^= 1;
-    assert_eq!((flash(&image).counts.corrupt_frames, flash(&image).decoder.totals.missing), (1, 1));
+    assert_eq!(
+        (
+            flash(&image).counts.corrupt_frames,
+            flash(&image).decoder.totals.missing
+        ),
+        (1, 1)
+    );
 }
 
 /// Arbitrary records, with a bias towards the `boot` domain, whose arguments the printer interprets.
@@ -235,17 +356,43 @@ pub(super) fn records() -> impl Strategy<Value = Record> {
     let word = || prop_oneof![0..3_u32, 0..0x2000_u32, Just(u32::MAX), any::<u32>()];
     let args = prop::collection::vec(word(), 0..=4);
     (code, args, prop::array::uniform8(word())).prop_map(|((domain, native), args, words)| {
-        let [site, time, boot, count, last_time, last_boot, sequence, dropped] = words;
-        let (code, args) =
-            (Code::new(Domain::new(domain), native), derrno::log::Args::from_slice(&args).unwrap());
+        let [
+            site,
+            time,
+            boot,
+            count,
+            last_time,
+            last_boot,
+            sequence,
+            dropped,
+        ] = words;
+        let (code, args) = (
+            Code::new(Domain::new(domain), native),
+            derrno::log::Args::from_slice(&args).unwrap(),
+        );
         let (boot, last_boot) = (boot as u16, last_boot as u16);
-        Record { code, args, site, time, boot, count, last_time, last_boot, sequence, dropped }
+        Record {
+            code,
+            args,
+            site,
+            time,
+            boot,
+            count,
+            last_time,
+            last_boot,
+            sequence,
+            dropped,
+        }
     })
 }
 
 /// A mix of frames, the start of a journal, text, defmt, long runs and noise.
 fn hostile_input() -> impl Strategy<Value = Vec<u8>> {
-    let journal = |slots: u32| [0x6e72_7264, 0x9a4c_31e7, slots, slots, slots].map(u32::to_le_bytes).concat();
+    let journal = |slots: u32| {
+        [0x6e72_7264, 0x9a4c_31e7, slots, slots, slots]
+            .map(u32::to_le_bytes)
+            .concat()
+    };
     let part = prop_oneof![
         4 => records().prop_map(|record| frame(&record)),
         2 => prop::collection::vec(any::<u8>(), 0..200),

@@ -20,7 +20,10 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let row = code.row();
     let shown: Vec<_> = answer.cause.iter().chain(&answer.candidates).collect();
-    let all = row.iter().flat_map(derrno_codes::causes).filter(|cause| cause.is_possible_on(answer.platform));
+    let all = row
+        .iter()
+        .flat_map(derrno_codes::causes)
+        .filter(|cause| cause.is_possible_on(answer.platform));
     let remaining: Vec<_> = all
         .filter(|cause| shown.iter().all(|one| one.summary != cause.summary))
         .map(|cause| Diagnosis::new(cause, false))
@@ -29,10 +32,22 @@ pub(super) fn write(
         writeln!(out, "\n{} (shown by the line)", Styled(LABEL, "Cause"))?;
         write_cause(cause, "", "", width, out)?;
     } else if !answer.candidates.is_empty() {
-        let more = if full || remaining.is_empty() { "" } else { "; --full lists more" };
-        writeln!(out, "\n{} (not confirmed{more})", Styled(LABEL, "Possible causes"))?;
+        let more = if full || remaining.is_empty() {
+            ""
+        } else {
+            "; --full lists more"
+        };
+        writeln!(
+            out,
+            "\n{} (not confirmed{more})",
+            Styled(LABEL, "Possible causes")
+        )?;
         for cause in &answer.candidates {
-            let hint = if cause.matched { " (suggested by the line)" } else { "" };
+            let hint = if cause.matched {
+                " (suggested by the line)"
+            } else {
+                ""
+            };
             write_cause(cause, hint, cause.check, width, out)?;
         }
     }
@@ -47,7 +62,11 @@ pub(super) fn write(
     }
     match row.as_ref().map_or("", derrno_codes::if_persistent) {
         "" => Ok(()),
-        meaning => writeln!(out, "\n{}: {meaning}", Styled(LABEL, "If the error persists")),
+        meaning => writeln!(
+            out,
+            "\n{}: {meaning}",
+            Styled(LABEL, "If the error persists")
+        ),
     }
 }
 
@@ -61,10 +80,21 @@ fn write_cause(
     for line in wrapped(&format!("{}{hint}", cause.summary), width.saturating_sub(2)) {
         writeln!(out, "  {line}")?;
     }
-    for (label, text) in [("check", check), ("fix", &cause.fix), ("source", cause.source)] {
-        for (i, line) in wrapped(text, width.saturating_sub(INDENT)).iter().enumerate() {
+    for (label, text) in [
+        ("check", check),
+        ("fix", &cause.fix),
+        ("source", cause.source),
+    ] {
+        for (i, line) in wrapped(text, width.saturating_sub(INDENT))
+            .iter()
+            .enumerate()
+        {
             let label = if i == 0 { label } else { "" };
-            writeln!(out, "    {}  {line}", Styled(LABEL, format_args!("{label:6}")))?;
+            writeln!(
+                out,
+                "    {}  {line}",
+                Styled(LABEL, format_args!("{label:6}"))
+            )?;
         }
     }
     Ok(())

@@ -21,7 +21,9 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
     {
         object["if_persistent"] = derrno_codes::if_persistent(&row).into();
         let causes = derrno_codes::causes(&row).iter();
-        object["causes"] = causes.map(|cause| diagnosis(&Diagnosis::new(cause, false))).collect();
+        object["causes"] = causes
+            .map(|cause| diagnosis(&Diagnosis::new(cause, false)))
+            .collect();
     }
     if let Some(finding) = &candidate.finding {
         let context = LineContext::from_event(input.as_bytes(), finding);
@@ -42,6 +44,12 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
 }
 
 fn diagnosis(cause: &Diagnosis) -> Value {
-    let Diagnosis { summary, check, fix, source, matched } = cause;
+    let Diagnosis {
+        summary,
+        check,
+        fix,
+        source,
+        matched,
+    } = cause;
     json!({ "summary": summary, "check": check, "fix": fix, "source": source, "matched": matched })
 }

@@ -79,7 +79,9 @@ impl Explain {
             words => words.join(" "),
         };
         match text.trim() {
-            "" => Err(Failure::Usage("specify a <CODE>, or pass a log line on standard input".to_owned())),
+            "" => Err(Failure::Usage(
+                "specify a <CODE>, or pass a log line on standard input".to_owned(),
+            )),
             text => Ok(text.to_owned()),
         }
     }
@@ -95,20 +97,31 @@ struct Candidate {
 impl Candidate {
     /// Returns `true` if the two candidates were found in different parts of the line.
     fn is_beside(&self, other: &Candidate) -> bool {
-        self.finding.as_ref().zip(other.finding.as_ref()).is_some_and(|(one, other)| one.is_beside(other))
+        self.finding
+            .as_ref()
+            .zip(other.finding.as_ref())
+            .is_some_and(|(one, other)| one.is_beside(other))
     }
 
     /// Explains the candidate. `all` contains all candidates for the same line.
     fn answer(&self, all: &[Candidate], line: &str) -> Answer {
-        let Some(finding) = &self.finding else { return self.meaning.answer() };
+        let Some(finding) = &self.finding else {
+            return self.meaning.answer();
+        };
         let others = all.iter().filter_map(|other| other.finding.as_ref());
         finding.answer(others.filter(|other| *other != finding), line)
     }
 
     /// Describes the confidence in the code, which is independent of the confidence in its cause.
     fn confidence(&self) -> String {
-        let Some(finding) = &self.finding else { return String::new() };
-        let subject = if finding.code().is_some() { "code" } else { "known message" };
+        let Some(finding) = &self.finding else {
+            return String::new();
+        };
+        let subject = if finding.code().is_some() {
+            "code"
+        } else {
+            "known message"
+        };
         let evidence = finding.evidence.name().replace('_', " ");
         match finding.confidence {
             Confidence::Possible => format!("{subject}: a guess, other programs print this too"),
@@ -119,7 +132,9 @@ impl Candidate {
     /// Returns the name of the program whose message was matched, or `""`.
     fn printed_by(&self) -> &'static str {
         let client = self.finding.as_ref().and_then(|finding| finding.client);
-        client.filter(|client| *client != Client::LOG).map_or("", Client::name)
+        client
+            .filter(|client| *client != Client::LOG)
+            .map_or("", Client::name)
     }
 }
 
@@ -130,11 +145,19 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
     // The other errors quote parts of the input, in which a credential may no longer be recognizable.
     let has_credentials = || derrno_report::redact(text.as_bytes(), false).1 > 0;
     let candidates = candidates(&text).map_err(|failure| {
-        if has_credentials() { Failure::Unknown(full::NOT_FOUND.to_owned()) } else { failure }
+        if has_credentials() {
+            Failure::Unknown(full::NOT_FOUND.to_owned())
+        } else {
+            failure
+        }
     })?;
     if args.json {
-        let found: Vec<_> = candidates.iter().map(|one| json::candidate(one, &candidates, &text)).collect();
-        let object = json!({ "input": derrno_report::redact(text.as_bytes(), false).0, "found": found });
+        let found: Vec<_> = candidates
+            .iter()
+            .map(|one| json::candidate(one, &candidates, &text))
+            .collect();
+        let object =
+            json!({ "input": derrno_report::redact(text.as_bytes(), false).0, "found": found });
         serde_json::to_writer(&mut *out, &object).map_err(std::io::Error::from)?;
         writeln!(out)?;
         return Ok(0);
@@ -145,12 +168,22 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
         if i > 0 {
             writeln!(out)?;
         }
-        write(candidate, &candidate.answer(&candidates, &text), args.full, width, out)?;
+        write(
+            candidate,
+            &candidate.answer(&candidates, &text),
+            args.full,
+            width,
+            out,
+        )?;
     }
     // A match in another part of the line may be the cause. A match in the same part is an alternative interpretation.
-    let (beside, instead): (Vec<_>, Vec<_>) =
-        others.iter().partition(|other| other.is_beside(&candidates[0]));
-    for (title, group) in [("Also in this line", beside), ("Less likely meanings", instead)] {
+    let (beside, instead): (Vec<_>, Vec<_>) = others
+        .iter()
+        .partition(|other| other.is_beside(&candidates[0]));
+    for (title, group) in [
+        ("Also in this line", beside),
+        ("Less likely meanings", instead),
+    ] {
         if !group.is_empty() {
             writeln!(out, "\n{} (--all explains each)", Styled(LABEL, title))?;
         }
@@ -173,21 +206,39 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     let mut codes = query.meanings();
     if !query.name.is_empty() {
         let has_name = |code: &Code| {
-            code.row().is_some_and(|row| row.aliases().chain([row.name()]).any(|name| name == query.name))
+            code.row().is_some_and(|row| {
+                row.aliases()
+                    .chain([row.name()])
+                    .any(|name| name == query.name)
+            })
         };
         codes.retain(has_name);
     }
     if !codes.is_empty() {
         // A multi-word name may also be the error message of another program.
-        let mut printed =
-            if query.code.contains(' ') { found(query.domain, &query.code) } else { Vec::new() };
+        let mut printed = if query.code.contains(' ') {
+            found(query.domain, &query.code)
+        } else {
+            Vec::new()
+        };
         // If the query includes the domain, such a name is a bare code, so its explanation includes the effect.
         for one in printed.iter_mut().filter(|_| query.domain.is_some()) {
-            one.finding.take_if(|finding| finding.code().is_some_and(|code| codes.contains(&code)));
+            one.finding
+                .take_if(|finding| finding.code().is_some_and(|code| codes.contains(&code)));
         }
-        codes.retain(|code| printed.iter().all(|one| one.meaning != Meaning::Code(*code)));
-        let asked = |code| Candidate { meaning: Meaning::Code(code), finding: None };
-        return Ok(printed.into_iter().chain(codes.into_iter().map(asked)).collect());
+        codes.retain(|code| {
+            printed
+                .iter()
+                .all(|one| one.meaning != Meaning::Code(*code))
+        });
+        let asked = |code| Candidate {
+            meaning: Meaning::Code(code),
+            finding: None,
+        };
+        return Ok(printed
+            .into_iter()
+            .chain(codes.into_iter().map(asked))
+            .collect());
     }
     let wrong_name = || {
         Failure::Usage(format!(
@@ -196,12 +247,18 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
         ))
     };
     // `10:04 not leader` begins with a time, not a domain.
-    let by_name = text.split_once(':').is_some_and(|(before, _)| Domain::by_name(before).is_some());
+    let by_name = text
+        .split_once(':')
+        .is_some_and(|(before, _)| Domain::by_name(before).is_some());
     if !query.name.is_empty() && by_name {
         return Err(wrong_name());
     }
     let is_kind = (0..Kind::COUNT).any(|kind| Kind::from_number(kind).name() == text);
-    let mut found_here = if is_kind { Vec::new() } else { found(None, text) };
+    let mut found_here = if is_kind {
+        Vec::new()
+    } else {
+        found(None, text)
+    };
     if found_here.is_empty() && query.domain.is_some() {
         found_here = found(query.domain, &query.code);
     }
@@ -214,8 +271,13 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     }
     // A single word is more likely to be a mistyped name.
     let guessed = guess(text.as_bytes()).filter(|_| text.contains(' '));
-    let Some(finding) = guessed else { return Err(Failure::Unknown(full::unknown(text, before, &query))) };
-    Ok(vec![Candidate { meaning: finding.meaning, finding: Some(finding) }])
+    let Some(finding) = guessed else {
+        return Err(Failure::Unknown(full::unknown(text, before, &query)));
+    };
+    Ok(vec![Candidate {
+        meaning: finding.meaning,
+        finding: Some(finding),
+    }])
 }
 
 /// Returns the findings in a line, optionally limited to one domain.
@@ -225,23 +287,49 @@ fn found(domain: Option<Domain>, text: &str) -> Vec<Candidate> {
         Some(error) if !error.contains('\'') => format!("-ERR '{error}'"),
         _ => text.to_owned(),
     };
-    let of_domain = |code: Option<Code>| domain.is_none() || code.map(|code| code.domain()) == domain;
-    let candidate = |finding: Finding| Candidate { meaning: finding.meaning, finding: Some(finding) };
-    recognise(quoted.as_bytes()).into_iter().filter(|one| of_domain(one.code())).map(candidate).collect()
+    let of_domain =
+        |code: Option<Code>| domain.is_none() || code.map(|code| code.domain()) == domain;
+    let candidate = |finding: Finding| Candidate {
+        meaning: finding.meaning,
+        finding: Some(finding),
+    };
+    recognise(quoted.as_bytes())
+        .into_iter()
+        .filter(|one| of_domain(one.code()))
+        .map(candidate)
+        .collect()
 }
 
 /// Writes a candidate: its title, its explanation, its fields if `full` is set, and its causes.
-fn write(candidate: &Candidate, answer: &Answer, full: bool, width: usize, out: &mut impl Write) -> Outcome {
+fn write(
+    candidate: &Candidate,
+    answer: &Answer,
+    full: bool,
+    width: usize,
+    out: &mut impl Write,
+) -> Outcome {
     let (title, style) = title(candidate);
     let confidence = candidate.confidence();
     // Right-align the confidence if there is room.
-    let gap = width.min(80).saturating_sub(title.len() + confidence.len()).max(2);
-    let confidence = if confidence.is_empty() { confidence } else { format!("{:gap$}{confidence}", "") };
+    let gap = width
+        .min(80)
+        .saturating_sub(title.len() + confidence.len())
+        .max(2);
+    let confidence = if confidence.is_empty() {
+        confidence
+    } else {
+        format!("{:gap$}{confidence}", "")
+    };
     writeln!(out, "{}{confidence}", Styled(style.bold(), title))?;
-    for line in answer.sentences().flat_map(|sentence| wrapped(sentence, width)) {
+    for line in answer
+        .sentences()
+        .flat_map(|sentence| wrapped(sentence, width))
+    {
         writeln!(out, "{line}")?;
     }
-    let Meaning::Code(code) = candidate.meaning else { return Ok(0) };
+    let Meaning::Code(code) = candidate.meaning else {
+        return Ok(0);
+    };
     if full {
         writeln!(out)?;
         full::write(code, candidate.printed_by(), out)?;
@@ -264,10 +352,22 @@ fn title(candidate: &Candidate) -> (String, Style) {
 fn write_briefly(candidate: &Candidate, width: usize, out: &mut impl Write) -> Outcome {
     const MIN_WIDTH: usize = 28;
     let (title, style) = title(candidate);
-    let is_guess = candidate.finding.as_ref().is_some_and(|one| one.confidence == Confidence::Possible);
-    let what = candidate.meaning.answer().in_context(Author::Unknown, Operation::Unknown).what;
+    let is_guess = candidate
+        .finding
+        .as_ref()
+        .is_some_and(|one| one.confidence == Confidence::Possible);
+    let what = candidate
+        .meaning
+        .answer()
+        .in_context(Author::Unknown, Operation::Unknown)
+        .what;
     let text = format!("{}{what}", if is_guess { "(a guess) " } else { "" });
     let lines = wrapped(&text, width.saturating_sub(title.len() + 4).max(MIN_WIDTH));
-    writeln!(out, "  {}  {}", Styled(style, title), lines.join("\n      "))?;
+    writeln!(
+        out,
+        "  {}  {}",
+        Styled(style, title),
+        lines.join("\n      ")
+    )?;
     Ok(0)
 }

@@ -34,23 +34,38 @@ impl<'a> Query<'a> {
         let (code, name) = match text.split_once(' ') {
             Some((number, name))
                 if number.split('@').next().is_some_and(|head| {
-                    self::number(head).is_some() || domain.is_some_and(|one| one.parse_native(head).is_some())
+                    self::number(head).is_some()
+                        || domain.is_some_and(|one| one.parse_native(head).is_some())
                 }) =>
             {
                 (number, name.trim())
             }
             _ => (text, ""),
         };
-        match code.rsplit_once('@').and_then(|(code, context)| Some((code, context.parse().ok()?))) {
-            Some((code, context)) => Query { domain, code: signed(code), context: Some(context), name },
-            None => Query { domain, code: signed(code), context: None, name },
+        match code
+            .rsplit_once('@')
+            .and_then(|(code, context)| Some((code, context.parse().ok()?)))
+        {
+            Some((code, context)) => Query {
+                domain,
+                code: signed(code),
+                context: Some(context),
+                name,
+            },
+            None => Query {
+                domain,
+                code: signed(code),
+                context: None,
+                name,
+            },
         }
     }
 
     /// Parses the code as a number in `domain`. A domain whose codes are names or SQLSTATEs matches only if the query
     /// names that domain.
     fn number(&self, domain: Domain) -> Option<i32> {
-        let numbered = self.domain.is_some() || !domain.has_symbolic_codes() && !domain.is_sqlstate();
+        let numbered =
+            self.domain.is_some() || !domain.has_symbolic_codes() && !domain.is_sqlstate();
         domain.parse_native(&self.code).filter(|_| numbered)
     }
 
@@ -60,9 +75,20 @@ impl<'a> Query<'a> {
         if number == Some(row.native()) || row.name() == code {
             return Some(Fit::Exact);
         }
-        let name = row.name().eq_ignore_ascii_case(code).then_some(Fit::NameWithoutCase);
-        let aliases = row.aliases().filter(|alias| alias.eq_ignore_ascii_case(code));
-        let aliases = aliases.map(|alias| if alias == code { Fit::Alias } else { Fit::AliasWithoutCase });
+        let name = row
+            .name()
+            .eq_ignore_ascii_case(code)
+            .then_some(Fit::NameWithoutCase);
+        let aliases = row
+            .aliases()
+            .filter(|alias| alias.eq_ignore_ascii_case(code));
+        let aliases = aliases.map(|alias| {
+            if alias == code {
+                Fit::Alias
+            } else {
+                Fit::AliasWithoutCase
+            }
+        });
         aliases.chain(name).min()
     }
 
@@ -77,7 +103,10 @@ impl<'a> Query<'a> {
                         let retired = code.row().is_some_and(|row| row.is_retired());
                         let variant = code.row().is_some_and(|row| row.context() != 0);
                         let key = (holds_classes(table), retired, variant, code);
-                        found.entry(key).and_modify(|old: &mut Fit| *old = fit.min(*old)).or_insert(fit);
+                        found
+                            .entry(key)
+                            .and_modify(|old: &mut Fit| *old = fit.min(*old))
+                            .or_insert(fit);
                     }
                 }
             }
@@ -90,7 +119,9 @@ impl<'a> Query<'a> {
         if self.domain.is_none() && codes.iter().any(has_context) {
             codes.retain(|code| self.context.is_none() || has_context(code));
         }
-        if let Some((domain, native)) = self.domain.and_then(|one| Some((one, one.parse_native(&self.code)?)))
+        if let Some((domain, native)) = self
+            .domain
+            .and_then(|one| Some((one, one.parse_native(&self.code)?)))
         {
             let code = Code::new(domain, native).in_context(self.context.unwrap_or(0));
             if codes.is_empty() {
@@ -136,7 +167,10 @@ fn number(text: &str) -> Option<i32> {
     let unsigned = |value: u32| i32::from_ne_bytes(value.to_ne_bytes());
     match text.strip_prefix("0x").or_else(|| text.strip_prefix("0X")) {
         Some(hex) => u32::from_str_radix(hex, 16).ok().map(unsigned),
-        None => text.parse().ok().or_else(|| text.parse().ok().map(unsigned)),
+        None => text
+            .parse()
+            .ok()
+            .or_else(|| text.parse().ok().map(unsigned)),
     }
 }
 

@@ -6,7 +6,15 @@ use super::{Explain, explain};
 
 fn prints(code: &str, all: bool, full: bool, json: bool) -> String {
     let mut out = Vec::new();
-    let done = explain(Explain { code: vec![code.to_owned()], all, full, json }, &mut out);
+    let done = explain(
+        Explain {
+            code: vec![code.to_owned()],
+            all,
+            full,
+            json,
+        },
+        &mut out,
+    );
     assert!(done.is_ok(), "derrno explain '{code}'");
     anstream::adapter::strip_str(&String::from_utf8(out).expect("UTF-8")).to_string()
 }
@@ -26,12 +34,23 @@ fn titles(code: &str) -> Vec<String> {
         .split("\n\n")
         .filter(|block| !block.starts_with("Possible causes") && !block.starts_with("Cause"));
     blocks
-        .map(|block| block.lines().next().unwrap_or_default().split("  ").next().unwrap().to_owned())
+        .map(|block| {
+            block
+                .lines()
+                .next()
+                .unwrap_or_default()
+                .split("  ")
+                .next()
+                .unwrap()
+                .to_owned()
+        })
         .collect()
 }
 
 fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows())
+    Domain::ALL
+        .iter()
+        .flat_map(|domain| domain.table().expect("all features are on").rows())
 }
 
 #[test]
@@ -39,19 +58,33 @@ fn every_row_is_explained_by_its_code() {
     for row in rows() {
         let code = row.code().to_string();
         // Query a variant by number, because its name may be a prefix of another name.
-        assert_eq!(titles(&code)[0], row.code().to_string(), "derrno explain '{code}'");
+        assert_eq!(
+            titles(&code)[0],
+            row.code().to_string(),
+            "derrno explain '{code}'"
+        );
         let text = full(&code);
         for word in [row.verdict().kind().name(), row.table().source()]
             .into_iter()
             .chain(row.message().split("; ").map(|part| &part[1..]))
         {
-            assert!(text.contains(word), "derrno explain '{code}' does not say: {word}");
+            assert!(
+                text.contains(word),
+                "derrno explain '{code}' does not say: {word}"
+            );
         }
         for cause in derrno_codes::causes(&row) {
-            for word in
-                [cause.summary, cause.check, cause.fix, cause.source, derrno_codes::if_persistent(&row)]
-            {
-                assert!(text.contains(word), "derrno explain '{code}' does not say: {word}");
+            for word in [
+                cause.summary,
+                cause.check,
+                cause.fix,
+                cause.source,
+                derrno_codes::if_persistent(&row),
+            ] {
+                assert!(
+                    text.contains(word),
+                    "derrno explain '{code}' does not say: {word}"
+                );
             }
         }
     }
@@ -60,7 +93,11 @@ fn every_row_is_explained_by_its_code() {
 #[test]
 fn every_row_is_found_by_its_names() {
     for row in rows().filter(|row| row.context() == 0) {
-        for name in row.aliases().chain([row.name()]).filter(|name| !name.contains('@')) {
+        for name in row
+            .aliases()
+            .chain([row.name()])
+            .filter(|name| !name.contains('@'))
+        {
             let found = titles(&format!("{}:{name}", row.table().name()));
             assert!(
                 found.contains(&row.code().to_string()),
@@ -73,11 +110,16 @@ fn every_row_is_found_by_its_names() {
 
 #[test]
 fn notes_are_printed_with_full_and_json() {
-    let noted: Vec<_> = rows().filter(|row| !derrno_codes::note(row).is_empty()).collect();
+    let noted: Vec<_> = rows()
+        .filter(|row| !derrno_codes::note(row).is_empty())
+        .collect();
     assert!(noted.len() > 30, "{} notes", noted.len());
     for row in noted {
         let code = row.code().to_string();
-        assert!(full(&code).contains(&format!("\n  note      {}\n", derrno_codes::note(&row))), "{code}");
+        assert!(
+            full(&code).contains(&format!("\n  note      {}\n", derrno_codes::note(&row))),
+            "{code}"
+        );
         let json: serde_json::Value = serde_json::from_str(&json(&code)).expect("JSON");
         assert_eq!(json["found"][0]["note"], derrno_codes::note(&row), "{code}");
     }

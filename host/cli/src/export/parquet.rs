@@ -11,7 +11,10 @@ use crate::show::{Failure, tables};
 
 /// Writes the selected rows to standard output.
 pub(super) fn export(selection: &Selection) -> Result<(), Failure> {
-    let mut table = Table::new(&COLUMNS.iter().map(field).collect::<Vec<_>>(), Path::new("-"))?;
+    let mut table = Table::new(
+        &COLUMNS.iter().map(field).collect::<Vec<_>>(),
+        Path::new("-"),
+    )?;
     for row in selection.rows()? {
         table.push(COLUMNS.iter().map(|(_, value)| cell(value(&row))))?;
     }
@@ -32,7 +35,9 @@ fn cell(value: Value) -> Cell {
 /// Returns the Parquet schema field for a column. The type is inferred from the first non-null value among all rows,
 /// whether or not they are selected.
 fn field((name, value): &Column) -> String {
-    let found = tables(None).flat_map(|table| table.rows()).map(|row| cell(value(&row)));
+    let found = tables(None)
+        .flat_map(|table| table.rows())
+        .map(|row| cell(value(&row)));
     match found.into_iter().find(|cell| !matches!(cell, Cell::Null)) {
         Some(Cell::Number(_)) => format!("int64 {name}"),
         Some(Cell::Flag(_)) => format!("boolean {name}"),

@@ -54,7 +54,11 @@ impl<'a> Source<'a> {
         let file = input::open(path, OFlags::empty())?;
         let is_file = path != Path::new("-") && file.metadata()?.is_file();
         log.begin(&path.display().to_string());
-        let state = if is_file { State::Current } else { State::Stream };
+        let state = if is_file {
+            State::Current
+        } else {
+            State::Stream
+        };
         Ok(Source {
             path: path.into(),
             file,
@@ -69,24 +73,33 @@ impl<'a> Source<'a> {
     /// Returns whether the path now refers to a different file.
     fn is_replaced(&self) -> bool {
         let id = |file: io::Result<Metadata>| {
-            file.ok().filter(Metadata::is_file).map(|file| (file.dev(), file.ino()))
+            file.ok()
+                .filter(Metadata::is_file)
+                .map(|file| (file.dev(), file.ino()))
         };
         self.state == State::Current
-            && id(fs::metadata(&self.path)).is_some_and(|named| Some(named) != id(self.file.metadata()))
+            && id(fs::metadata(&self.path))
+                .is_some_and(|named| Some(named) != id(self.file.metadata()))
     }
 
     /// Reads one chunk, and returns `true` if more data may be available.
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<bool> {
         let fresh = if self.state == State::Stream {
             let is_readable = wait_readable(&[&self.file], Duration::ZERO)?;
-            let len = if is_readable { self.file.read(buffer)? } else { 0 };
+            let len = if is_readable {
+                self.file.read(buffer)?
+            } else {
+                0
+            };
             if is_readable && len == 0 {
                 self.state = State::Closed;
             }
             0..len
         } else {
             // A single call reads both the old and the new bytes, so a truncation cannot occur between the two.
-            let len = self.file.read_at(buffer, self.offset - self.tail.len() as u64)?;
+            let len = self
+                .file
+                .read_at(buffer, self.offset - self.tail.len() as u64)?;
             if !buffer[..len].starts_with(&self.tail) {
                 self.recover();
                 return Ok(true);
@@ -126,7 +139,9 @@ impl<'a> Source<'a> {
             None => Err(io::Error::other("no rotated copy was found")),
         };
         if let Err(error) = result {
-            warn(format_args!("{name} was truncated, and its last lines may be lost: {error}"));
+            warn(format_args!(
+                "{name} was truncated, and its last lines may be lost: {error}"
+            ));
         }
         self.log.begin(&name);
         self.offset = 0;
@@ -156,7 +171,11 @@ impl<'a> Source<'a> {
         copies.sort();
         copies.iter().rev().find_map(|(_, path)| {
             let mut copy = decode(File::open(path).ok()?).ok()?;
-            io::copy(&mut copy.by_ref().take(self.offset - self.tail.len() as u64), &mut io::sink()).ok()?;
+            io::copy(
+                &mut copy.by_ref().take(self.offset - self.tail.len() as u64),
+                &mut io::sink(),
+            )
+            .ok()?;
             let mut tail = vec![0; self.tail.len()];
             copy.read_exact(&mut tail).ok()?;
             (tail == self.tail).then_some(copy)
@@ -173,7 +192,10 @@ struct Printer<'a> {
 
 impl Printer<'_> {
     fn events(&mut self, log: &mut Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
-        let repeats = self.args.repeats.unwrap_or(if self.args.json { u64::MAX } else { 10 });
+        let repeats = self
+            .args
+            .repeats
+            .unwrap_or(if self.args.json { u64::MAX } else { 10 });
         for event in log.take_events() {
             let printed = self.printed.entry(event.meaning).or_default();
             *printed += 1;
@@ -188,10 +210,21 @@ impl Printer<'_> {
                 Meaning::Code(code) => format!("{code}  {}", code.verdict().kind()),
                 Meaning::Notice(notice) => notice.to_string(),
             };
-            let doubt = if event.write_in_doubt { ", write in doubt" } else { "" };
-            writeln!(out, "{title}{doubt}: {}:{}: {}", event.line.file, event.line.line, event.line.text)?;
+            let doubt = if event.write_in_doubt {
+                ", write in doubt"
+            } else {
+                ""
+            };
+            writeln!(
+                out,
+                "{title}{doubt}: {}:{}: {}",
+                event.line.file, event.line.line, event.line.text
+            )?;
             if *printed == repeats {
-                writeln!(out, "(further lines with this code are counted but not printed)")?;
+                writeln!(
+                    out,
+                    "(further lines with this code are counted but not printed)"
+                )?;
             }
         }
         Ok(())
@@ -199,7 +232,12 @@ impl Printer<'_> {
 }
 
 /// Follows regular files indefinitely, and other inputs until they end.
-pub(super) fn follow(args: &Scan, scanner: &Scanner, files: &[PathBuf], out: &mut impl Write) -> Outcome {
+pub(super) fn follow(
+    args: &Scan,
+    scanner: &Scanner,
+    files: &[PathBuf],
+    out: &mut impl Write,
+) -> Outcome {
     let new_log = || Log::new(scanner, args.options());
     let fail = |log: &mut Log<'_>, path: &Path, error: &io::Error| {
         warn(format_args!("{}: {error}", path.display()));
@@ -213,7 +251,11 @@ pub(super) fn follow(args: &Scan, scanner: &Scanner, files: &[PathBuf], out: &mu
             Err(error) => fail(&mut closed, path, &error),
         }
     }
-    let mut printer = Printer { args, printed: HashMap::new(), messages: HashMap::new() };
+    let mut printer = Printer {
+        args,
+        printed: HashMap::new(),
+        messages: HashMap::new(),
+    };
     let mut last_summary = Instant::now();
     let mut buffer = vec![0; CHUNK];
     while !sources.is_empty() {
@@ -244,17 +286,27 @@ pub(super) fn follow(args: &Scan, scanner: &Scanner, files: &[PathBuf], out: &mu
             closed.add(source.log);
         }
         sources.extend(replacements);
-        if args.every.is_some_and(|every| last_summary.elapsed() >= every) {
+        if args
+            .every
+            .is_some_and(|every| last_summary.elapsed() >= every)
+        {
             let mut all = closed.clone();
-            sources.iter().for_each(|source| all.add(source.log.clone()));
+            sources
+                .iter()
+                .for_each(|source| all.add(source.log.clone()));
             print::summary(args, &all, out)?;
             printer.printed.clear();
             last_summary = Instant::now();
         }
         out.flush()?;
         if !has_more && !sources.is_empty() {
-            let streams = sources.iter().filter(|source| source.state == State::Stream);
-            wait_readable(&streams.map(|source| &source.file).collect::<Vec<_>>(), POLL)?;
+            let streams = sources
+                .iter()
+                .filter(|source| source.state == State::Stream);
+            wait_readable(
+                &streams.map(|source| &source.file).collect::<Vec<_>>(),
+                POLL,
+            )?;
         }
     }
     if closed.bytes() > 0 || closed.failures().is_empty() {

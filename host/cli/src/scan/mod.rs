@@ -69,7 +69,11 @@ fn interval(text: &str) -> Result<Duration, String> {
         Some(digits) => (digits, 1),
         None => (text, 1),
     };
-    match digits.parse::<u64>().ok().and_then(|n| n.checked_mul(factor)) {
+    match digits
+        .parse::<u64>()
+        .ok()
+        .and_then(|n| n.checked_mul(factor))
+    {
         Some(seconds) if seconds > 0 => Ok(Duration::from_secs(seconds)),
         _ => Err("expected an interval such as 30s, 1m or 2h".to_owned()),
     }
@@ -80,7 +84,11 @@ fn filter_values() -> impl TypedValueParser<Value = String> {
     let effects = Effect::ALL.iter().map(|effect| effect.name());
     let advice = Advice::ALL.iter().map(|advice| advice.name());
     let severities = Severity::ALL.iter().map(|severity| severity.name());
-    let mut words: Vec<_> = effects.chain(advice).chain(severities).chain(kinds).collect();
+    let mut words: Vec<_> = effects
+        .chain(advice)
+        .chain(severities)
+        .chain(kinds)
+        .collect();
     let mut seen = std::collections::BTreeSet::new();
     words.retain(|word| seen.insert(*word));
     PossibleValuesParser::new(words)
@@ -88,7 +96,9 @@ fn filter_values() -> impl TypedValueParser<Value = String> {
 
 impl Scan {
     fn options(&self) -> Options {
-        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        let now = SystemTime::now()
+            .duration_since(UNIX_EPOCH)
+            .unwrap_or_default();
         let (examples, context) = if self.html.is_some() { (8, 4) } else { (1, 0) };
         Options {
             examples: self.examples.unwrap_or(examples),
@@ -105,7 +115,11 @@ impl Scan {
 /// Runs `derrno scan`.
 pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
     let scanner = Scanner::new();
-    let files = if args.files.is_empty() { vec![PathBuf::from("-")] } else { args.files.clone() };
+    let files = if args.files.is_empty() {
+        vec![PathBuf::from("-")]
+    } else {
+        args.files.clone()
+    };
     if args.follow {
         return follow::follow(args, &scanner, &files, out);
     }
@@ -113,7 +127,14 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
         output::check(path, REPORT_SIGNATURE, &files)?;
     }
     let bar = progress(&files);
-    let log = read_all(args, &scanner, &files, &|path| input::open(path, OFlags::empty()), &|| true, &bar);
+    let log = read_all(
+        args,
+        &scanner,
+        &files,
+        &|path| input::open(path, OFlags::empty()),
+        &|| true,
+        &bar,
+    );
     bar.finish_and_clear();
     // An empty result must not be mistaken for a clean log, or replace an earlier report.
     let has_result = log.bytes() > 0 || log.failures().len() < files.len();
@@ -126,8 +147,11 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
     }
     written?;
     if has_result {
-        let (found, lines, bytes, files) = (log.found(), log.lines(), log.bytes(), log.files().len());
-        warn(format_args!("{found} events in {lines} lines, {bytes} bytes of {files} files"));
+        let (found, lines, bytes, files) =
+            (log.found(), log.lines(), log.bytes(), log.files().len());
+        warn(format_args!(
+            "{found} events in {lines} lines, {bytes} bytes of {files} files"
+        ));
     }
     Ok(exit_status(&log))
 }
@@ -137,8 +161,15 @@ fn write(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure
         print::summary(args, log, out)?;
         return Ok(out.flush()?);
     };
-    let save = |output: Output| output.file().write_all(log.html().as_bytes()).and_then(|()| output.commit());
-    Output::create(path).and_then(save).map_err(|error| Failure::Io(path.display().to_string(), error))
+    let save = |output: Output| {
+        output
+            .file()
+            .write_all(log.html().as_bytes())
+            .and_then(|()| output.commit())
+    };
+    Output::create(path)
+        .and_then(save)
+        .map_err(|error| Failure::Io(path.display().to_string(), error))
 }
 
 /// Opens `files` with `open` and prints their text summary. Reading stops when `proceed` returns `false`.
@@ -150,7 +181,14 @@ pub(crate) fn summarize(
     out: &mut impl Write,
 ) -> Outcome {
     let (args, scanner) = (Scan::default(), Scanner::new());
-    let log = read_all(&args, &scanner, files, open, proceed, &ProgressBar::hidden());
+    let log = read_all(
+        &args,
+        &scanner,
+        files,
+        open,
+        proceed,
+        &ProgressBar::hidden(),
+    );
     // Failures are printed first, because a long result may be truncated.
     for input in log.failures() {
         writeln!(out, "{}: {}", input.file, input.error)?;
@@ -169,8 +207,13 @@ fn progress(files: &[PathBuf]) -> ProgressBar {
     if !stderr().is_terminal() || files.iter().any(|file| file == Path::new("-")) {
         return ProgressBar::hidden();
     }
-    let size = files.iter().filter_map(|file| file.metadata().ok()).map(|file| file.len()).sum();
-    let style = ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {eta}");
+    let size = files
+        .iter()
+        .filter_map(|file| file.metadata().ok())
+        .map(|file| file.len())
+        .sum();
+    let style =
+        ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {eta}");
     ProgressBar::new(size).with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
 }
 
@@ -185,7 +228,10 @@ fn read_all<'a>(
 ) -> Log<'a> {
     let options = args.options();
     let read = |path: &Path| {
-        let (mut log, name) = (Log::new(scanner, options.clone()), path.display().to_string());
+        let (mut log, name) = (
+            Log::new(scanner, options.clone()),
+            path.display().to_string(),
+        );
         match open(path) {
             Ok(file) => log.scan(&name, bar.wrap_read(file), proceed),
             Err(error) => log.fail(&name, &error),

@@ -29,7 +29,11 @@ pub(super) fn summary(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Resul
     } else if args.json {
         json(log, out)
     } else {
-        Ok(Text { out, width: width() }.summary(log)?)
+        Ok(Text {
+            out,
+            width: width(),
+        }
+        .summary(log)?)
     }
 }
 
@@ -42,8 +46,13 @@ struct Text<W> {
 impl<W: Write> Text<W> {
     fn summary(&mut self, log: &Log<'_>) -> io::Result<()> {
         let summary = log.summary();
-        let (lines, files) = (plural(log.lines(), "line"), plural(log.files().len() as u64, "file"));
-        let range = summary.span().map_or("without timestamps".to_owned(), range);
+        let (lines, files) = (
+            plural(log.lines(), "line"),
+            plural(log.files().len() as u64, "file"),
+        );
+        let range = summary
+            .span()
+            .map_or("without timestamps".to_owned(), range);
         self.paragraph(0, &format!("Read {lines} in {files}, {range}."))?;
         for sentence in [log.coverage()].into_iter().chain(log.notes()) {
             self.paragraph(0, &sentence)?;
@@ -66,14 +75,17 @@ impl<W: Write> Text<W> {
         if !templates.is_empty() {
             writeln!(self.out, "\n{}", Styled(LABEL.bold(), "Not recognised"))?;
             for template in &templates {
-                let text =
-                    shorten(&template.text(), "", self.width.saturating_sub(INDENT + "  warning".len()));
+                let text = shorten(
+                    &template.text(),
+                    "",
+                    self.width.saturating_sub(INDENT + "  warning".len()),
+                );
                 self.heading(&template.tally, &text, template.severity)?;
                 self.times(&template.tally, "")?;
                 self.examples(&template.tally.examples)?;
             }
-            let rest =
-                summary.lines_in_templates() - templates.iter().map(|one| one.tally.count).sum::<u64>();
+            let rest = summary.lines_in_templates()
+                - templates.iter().map(|one| one.tally.count).sum::<u64>();
             if rest > 0 {
                 writeln!(self.out, "{rest:>8}  in less common messages")?;
             }
@@ -92,19 +104,37 @@ impl<W: Write> Text<W> {
         self.heading(&seen.tally, &title(meaning), meaning.verdict().severity())?;
         self.paragraph(INDENT, &seen.answer.to_string())?;
         if (1..seen.tally.count).contains(&seen.writes_in_doubt) {
-            self.field("in doubt", &format!("{} of these events", seen.writes_in_doubt))?;
+            self.field(
+                "in doubt",
+                &format!("{} of these events", seen.writes_in_doubt),
+            )?;
         }
-        self.field("or", &seen.others.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "))?;
+        self.field(
+            "or",
+            &seen
+                .others
+                .iter()
+                .map(ToString::to_string)
+                .collect::<Vec<_>>()
+                .join(", "),
+        )?;
         self.times(&seen.tally, if_persistent(meaning))?;
-        let scope = if seen.tally.count == 1 { "" } else { "in at least some events, " };
+        let scope = if seen.tally.count == 1 {
+            ""
+        } else {
+            "in at least some events, "
+        };
         for cause in &seen.causes {
             self.field("cause", &format!("{scope}{}: {}", cause.summary, cause.fix))?;
             self.field("source", cause.source)?;
         }
         if seen.causes.is_empty() {
             for cause in &seen.answer.candidates {
-                let check =
-                    if cause.check.is_empty() { String::new() } else { format!(" ({})", cause.check) };
+                let check = if cause.check.is_empty() {
+                    String::new()
+                } else {
+                    format!(" ({})", cause.check)
+                };
                 self.field("possibly", &format!("{}{check}", cause.summary))?;
             }
         }
@@ -122,35 +152,62 @@ impl<W: Write> Text<W> {
 
     fn times(&mut self, tally: &Tally, if_persistent: &str) -> io::Result<()> {
         self.field("logged", &tally.span().map(range).unwrap_or_default())?;
-        let Some(run) = tally.persisted() else { return Ok(()) };
+        let Some(run) = tally.persisted() else {
+            return Ok(());
+        };
         let hint = if if_persistent.is_empty() {
             String::new()
         } else {
             format!(", which suggests that {if_persistent}")
         };
-        self.field("persisted", &format!("for {} from {}{hint}", duration(run.length()), run.first))
+        self.field(
+            "persisted",
+            &format!("for {} from {}{hint}", duration(run.length()), run.first),
+        )
     }
 
     fn examples(&mut self, examples: &[Example]) -> io::Result<()> {
-        for Example { file, line, text, words, .. } in examples {
+        for Example {
+            file,
+            line,
+            text,
+            words,
+            ..
+        } in examples
+        {
             let place = format!("{file}:{line}: ");
             // If the path is long, let the line wrap rather than cut off the error.
-            let room = self.width.saturating_sub(INDENT + LABEL_WIDTH + place.chars().count()).max(60);
+            let room = self
+                .width
+                .saturating_sub(INDENT + LABEL_WIDTH + place.chars().count())
+                .max(60);
             let label = Styled(LABEL, format!("{:LABEL_WIDTH$}", "example"));
-            writeln!(self.out, "{:INDENT$}{label}{place}{}", "", shorten(text, words, room))?;
+            writeln!(
+                self.out,
+                "{:INDENT$}{label}{place}{}",
+                "",
+                shorten(text, words, room)
+            )?;
         }
         Ok(())
     }
 
     fn paragraph(&mut self, indent: usize, text: &str) -> io::Result<()> {
         let lines = wrapped(text, self.width.saturating_sub(indent));
-        lines.iter().try_for_each(|line| writeln!(self.out, "{:indent$}{line}", ""))
+        lines
+            .iter()
+            .try_for_each(|line| writeln!(self.out, "{:indent$}{line}", ""))
     }
 
     /// Prints a label and its text, unless the text is empty.
     fn field(&mut self, mut label: &str, text: &str) -> io::Result<()> {
         for line in wrapped(text, self.width.saturating_sub(INDENT + LABEL_WIDTH)) {
-            writeln!(self.out, "{:INDENT$}{}{line}", "", Styled(LABEL, format!("{label:LABEL_WIDTH$}")))?;
+            writeln!(
+                self.out,
+                "{:INDENT$}{}{line}",
+                "",
+                Styled(LABEL, format!("{label:LABEL_WIDTH$}"))
+            )?;
             label = "";
         }
         Ok(())
@@ -164,7 +221,12 @@ fn range(mut span: Span) -> String {
         None => String::new(),
         Some(0) => " UTC".to_owned(),
         Some(east) => {
-            format!(" {}{:02}:{:02}", if east < 0 { '-' } else { '+' }, east.abs() / 60, east.abs() % 60)
+            format!(
+                " {}{:02}:{:02}",
+                if east < 0 { '-' } else { '+' },
+                east.abs() / 60,
+                east.abs() % 60
+            )
         }
     };
     match (span.first.to_string(), span.last.to_string()) {
@@ -183,11 +245,16 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
             "if_persistent": if_persistent(meaning),
             "causes": diagnoses(&seen.causes), "candidates": diagnoses(&seen.answer.candidates),
         });
-        json_line(&merged([identity(meaning), counts(&seen.tally), details]), out)?;
+        json_line(
+            &merged([identity(meaning), counts(&seen.tally), details]),
+            out,
+        )?;
     }
-    for template @ Template { severity, tally, .. } in summary.templates(JSON_TEMPLATES) {
-        let identity =
-            json!({ "type": "unrecognised", "template": template.text(), "level": severity.name() });
+    for template @ Template {
+        severity, tally, ..
+    } in summary.templates(JSON_TEMPLATES)
+    {
+        let identity = json!({ "type": "unrecognised", "template": template.text(), "level": severity.name() });
         json_line(&merged([identity, counts(tally)]), out)?;
     }
     let story = log.story().into_iter().map(|one| {
@@ -196,7 +263,10 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
             json!({ "topic": one.topic, "text": text, "subject": one.subject, "silent_file": one.silent_file });
         merged([highlight, ends(one.span)])
     });
-    let failed = log.failures().iter().map(|failure| json!({ "file": failure.file, "error": failure.error }));
+    let failed = log
+        .failures()
+        .iter()
+        .map(|failure| json!({ "file": failure.file, "error": failure.error }));
     let totals = json!({
         "type": "summary", "files": log.files().len(), "lines": log.lines(), "bytes": log.bytes(), "events": log.found(),
         "recognised": summary.recognised(), "unrecognised": summary.unrecognised(),
@@ -214,7 +284,13 @@ pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
     let LineContext { author, operation } = event.context;
     let message = messages
         .entry((event.meaning, event.context))
-        .or_insert_with(|| event.meaning.answer().in_context(author, operation).to_string());
+        .or_insert_with(|| {
+            event
+                .meaning
+                .answer()
+                .in_context(author, operation)
+                .to_string()
+        });
     let details = json!({
         "type": "event", "message": message, "confidence": event.confidence.name(), "write_in_doubt": event.write_in_doubt,
         "author": author.name(), "operation": operation.name(),
@@ -272,35 +348,72 @@ fn metrics(log: &Log<'_>, out: &mut impl Write) -> io::Result<()> {
         let (effect, severity) = (verdict.effect().name(), verdict.severity().name());
         let mut labels = labels(*meaning);
         if let Meaning::Code(_) = meaning {
-            labels += &format!(",kind=\"{}\",advice=\"{}\"", verdict.kind().name(), verdict.advice().name());
+            labels += &format!(
+                ",kind=\"{}\",advice=\"{}\"",
+                verdict.kind().name(),
+                verdict.advice().name()
+            );
         }
         let count = seen.tally.count;
-        writeln!(out, "derrno_errors_total{{{labels},effect=\"{effect}\",severity=\"{severity}\"}} {count}")?;
+        writeln!(
+            out,
+            "derrno_errors_total{{{labels},effect=\"{effect}\",severity=\"{severity}\"}} {count}"
+        )?;
     }
-    describe("writes_in_doubt", "counter", "Events in which a client's write may have been applied.", out)?;
+    describe(
+        "writes_in_doubt",
+        "counter",
+        "Events in which a client's write may have been applied.",
+        out,
+    )?;
     for (meaning, seen) in codes.iter().filter(|(_, seen)| seen.writes_in_doubt > 0) {
-        writeln!(out, "derrno_writes_in_doubt_total{{{}}} {}", labels(*meaning), seen.writes_in_doubt)?;
+        writeln!(
+            out,
+            "derrno_writes_in_doubt_total{{{}}} {}",
+            labels(*meaning),
+            seen.writes_in_doubt
+        )?;
     }
     for (name, help, count) in [
-        ("recognised", "Events at level WARN or above that were recognised.", summary.recognised()),
-        ("unrecognised", "Lines at level WARN or above that were not recognised.", summary.unrecognised()),
+        (
+            "recognised",
+            "Events at level WARN or above that were recognised.",
+            summary.recognised(),
+        ),
+        (
+            "unrecognised",
+            "Lines at level WARN or above that were not recognised.",
+            summary.unrecognised(),
+        ),
         ("lines", "Lines read.", log.lines()),
         ("bytes", "Bytes read.", log.bytes()),
     ] {
         describe(name, "counter", help, out)?;
         writeln!(out, "derrno_{name}_total {count}")?;
     }
-    describe("failed_inputs", "gauge", "Inputs that could not be read completely.", out)?;
+    describe(
+        "failed_inputs",
+        "gauge",
+        "Inputs that could not be read completely.",
+        out,
+    )?;
     writeln!(out, "derrno_failed_inputs {}\n# EOF", log.failures().len())
 }
 
 fn describe(name: &str, kind: &str, help: &str, out: &mut impl Write) -> io::Result<()> {
-    writeln!(out, "# TYPE derrno_{name} {kind}\n# HELP derrno_{name} {help}")
+    writeln!(
+        out,
+        "# TYPE derrno_{name} {kind}\n# HELP derrno_{name} {help}"
+    )
 }
 
 /// Returns the labels that identify a code or a notice.
 fn labels(meaning: Meaning) -> String {
-    let escape = |text: &str| text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
+    let escape = |text: &str| {
+        text.replace('\\', "\\\\")
+            .replace('"', "\\\"")
+            .replace('\n', "\\n")
+    };
     match meaning {
         Meaning::Code(code) => format!(
             "domain=\"{}\",native=\"{}\",context=\"{}\",name=\"{}\"",

@@ -27,7 +27,10 @@ pub(crate) fn decode(args: &[&str], bytes: &[u8]) -> Output {
     let (mut stdin, bytes) = (child.stdin.take().expect("piped"), bytes.to_vec());
     let writer = std::thread::spawn(move || stdin.write_all(&bytes));
     let output = child.wait_with_output().expect("derrno ends");
-    writer.join().expect("the writer ends").expect("derrno reads all");
+    writer
+        .join()
+        .expect("the writer ends")
+        .expect("derrno reads all");
     output
 }
 
@@ -37,7 +40,10 @@ fn lines(args: &[&str], records: &[Record]) -> (Vec<String>, i32) {
     records.iter().for_each(|record| push(record, &mut capture));
     let output = decode(args, &capture);
     let text = String::from_utf8(output.stdout).expect("UTF-8");
-    (text.lines().map(str::to_owned).collect(), output.status.code().expect("an exit status"))
+    (
+        text.lines().map(str::to_owned).collect(),
+        output.status.code().expect("an exit status"),
+    )
 }
 
 fn code(text: &str) -> Code {
@@ -59,7 +65,10 @@ fn each_record_is_one_line() {
         Record::new(code("zookeeper:-9999"), 1, []),
         Record::new(system(boot::RESET_PIN), 2, [7, 0xabcd]),
         Record::new(system(boot::PANIC), 3, [42, 9, 0x1000, 11]),
-        Record { site: 0x200, ..Record::new(system(boot::FAULT), 4, [0x301, 0x8200, 0x5000_0000]) },
+        Record {
+            site: 0x200,
+            ..Record::new(system(boot::FAULT), 4, [0x301, 0x8200, 0x5000_0000])
+        },
     ];
     let (mut lines, status) = lines(&[], &records);
     for (line, record) in lines.iter_mut().zip(&records) {
@@ -79,7 +88,11 @@ fn each_record_is_one_line() {
 
 #[test]
 fn json_has_every_field_and_a_loss_sets_the_exit_status() {
-    let first = Record { boot: 1, last_boot: 1, ..Record::new(code("0x8001:-7"), 0, []) };
+    let first = Record {
+        boot: 1,
+        last_boot: 1,
+        ..Record::new(code("0x8001:-7"), 0, [])
+    };
     let second = Record::new(code("zookeeper:NONODE"), 1234, [7, 9]);
     let second = Record {
         boot: 2,
@@ -92,8 +105,10 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
         ..second
     };
     let (lines, status) = lines(&["--json"], &[first, second]);
-    let objects: Vec<serde_json::Value> =
-        lines.iter().map(|line| serde_json::from_str(line).expect("JSON")).collect();
+    let objects: Vec<serde_json::Value> = lines
+        .iter()
+        .map(|line| serde_json::from_str(line).expect("JSON"))
+        .collect();
     assert_eq!(
         objects[1],
         serde_json::json!({
@@ -104,13 +119,21 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
             "origin": "server", "lost": "nothing", "message": second.code.message(), "listed": true
         })
     );
-    assert_eq!((&objects[0]["domain"], &objects[0]["listed"], status), (&"0x8001".into(), &false.into(), 1));
-    assert_eq!(decode(&["--json"], b"boot ok\r\n").stdout, b"{\"text\":\"boot ok\"}\n");
+    assert_eq!(
+        (&objects[0]["domain"], &objects[0]["listed"], status),
+        (&"0x8001".into(), &false.into(), 1)
+    );
+    assert_eq!(
+        decode(&["--json"], b"boot ok\r\n").stdout,
+        b"{\"text\":\"boot ok\"}\n"
+    );
 }
 
 #[test]
 fn every_code_is_decoded() {
-    let rows = Domain::ALL.iter().flat_map(|domain| domain.table().expect("all features are on").rows());
+    let rows = Domain::ALL
+        .iter()
+        .flat_map(|domain| domain.table().expect("all features are on").rows());
     let records: Vec<_> = rows.map(|row| Record::new(row.code(), 0, [])).collect();
     let (lines, status) = lines(&[], &records);
     assert_eq!((lines.len(), status), (records.len(), 0));
@@ -129,8 +152,7 @@ fn following_reports_where_bytes_are_unreadable() {
     capture[6] ^= 0x10;
     let output = decode(&["--follow"], &capture);
     let errors = String::from_utf8_lossy(&output.stderr);
-    let expected =
-        "derrno: unrecognized data at offset 0, length 2\nderrno: corrupt frame at offset 4, length 8\n";
+    let expected = "derrno: unrecognized data at offset 0, length 2\nderrno: corrupt frame at offset 4, length 8\n";
     assert!(
         errors.starts_with(expected) && errors.contains("1 corrupt frame, 10 unreadable bytes"),
         "{errors}"
@@ -152,16 +174,24 @@ fn input_that_cannot_be_read_is_an_error() {
 #[test]
 fn endless_garbage_is_decoded_in_bounded_memory() {
     let tool = env!("CARGO_BIN_EXE_derrno");
-    let script =
-        format!("head -c 64000000 /dev/zero | tr '\\0' '\\7' | (ulimit -v 65536; exec '{tool}' decode) 2>&1");
-    let output = std::process::Command::new("sh").args(["-c", &script]).output().expect("sh starts");
+    let script = format!(
+        "head -c 64000000 /dev/zero | tr '\\0' '\\7' | (ulimit -v 65536; exec '{tool}' decode) 2>&1"
+    );
+    let output = std::process::Command::new("sh")
+        .args(["-c", &script])
+        .output()
+        .expect("sh starts");
     let said = String::from_utf8_lossy(&output.stdout);
     assert!(said.contains(" 64000000 unreadable bytes"), "{said}");
 }
 
 fn follow(path: &str) -> (Child, BufReader<std::process::ChildStdout>) {
     let mut command = derrno(&["decode", "--follow", path]);
-    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("derrno starts");
+    let mut child = command
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("derrno starts");
     let lines = BufReader::new(child.stdout.take().expect("piped"));
     (child, lines)
 }
@@ -179,7 +209,10 @@ fn a_growing_file_is_followed() {
     let (mut child, mut lines) = follow(path.to_str().expect("UTF-8"));
     for time in 0..3 {
         let mut bytes = Vec::new();
-        push(&Record::new(Code::new(Domain::RAFT, 1), time, []), &mut bytes);
+        push(
+            &Record::new(Code::new(Domain::RAFT, 1), time, []),
+            &mut bytes,
+        );
         let (first, second) = bytes.split_at(3);
         file.write_all(first).expect("writes");
         file.write_all(second).expect("writes");
@@ -193,11 +226,14 @@ fn a_growing_file_is_followed() {
 
 /// Returns the controlling side of a new pseudo-terminal, and the path of the other side.
 fn pseudo_terminal() -> (std::os::fd::OwnedFd, String) {
-    let device =
-        openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC).expect("a pseudo terminal");
+    let device = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC)
+        .expect("a pseudo terminal");
     grantpt(&device).expect("granted");
     unlockpt(&device).expect("unlocked");
-    let name = ptsname(&device, Vec::new()).expect("a name").into_string().expect("UTF-8");
+    let name = ptsname(&device, Vec::new())
+        .expect("a name")
+        .into_string()
+        .expect("UTF-8");
     (device, name)
 }
 
@@ -205,17 +241,30 @@ fn pseudo_terminal() -> (std::os::fd::OwnedFd, String) {
 fn a_serial_device_delivers_every_byte() {
     let (device, name) = pseudo_terminal();
     let (mut child, mut lines) = follow(&name);
-    let is_raw = || !tcgetattr(&device).expect("settings").local_modes.contains(LocalModes::ICANON);
+    let is_raw = || {
+        !tcgetattr(&device)
+            .expect("settings")
+            .local_modes
+            .contains(LocalModes::ICANON)
+    };
     wait_until("the device is in raw mode", is_raw);
     let mut device = std::fs::File::from(device);
     // Arguments that a terminal would interpret as newline, end of file, interrupt and stop.
     let mut bytes = Vec::new();
-    push(&Record::new(Code::new(Domain::RAFT, 1), 13, [10, 4, 3, 19]), &mut bytes);
+    push(
+        &Record::new(Code::new(Domain::RAFT, 1), 13, [10, 4, 3, 19]),
+        &mut bytes,
+    );
     device.write_all(&bytes).expect("writes");
     assert!(line(&mut lines).contains(" [10, 4, 3, 19]: "));
     drop(device);
     let mut said = String::new();
-    child.stderr.take().expect("piped").read_to_string(&mut said).expect("text");
+    child
+        .stderr
+        .take()
+        .expect("piped")
+        .read_to_string(&mut said)
+        .expect("text");
     assert!(said.starts_with("derrno: 1 event in 1 record\n"), "{said}");
     assert_eq!(child.wait().expect("derrno ends").code(), Some(0));
 }
@@ -226,7 +275,19 @@ fn the_users_terminal_is_not_switched_to_raw_mode() {
     let (terminal, name) = pseudo_terminal();
     // The first terminal that a session leader opens becomes its controlling terminal.
     let mut command = std::process::Command::new("setsid");
-    command.args(["--wait", "sh", "-c", "exec \"$0\" decode < \"$1\"", env!("CARGO_BIN_EXE_derrno"), &name]);
+    command.args([
+        "--wait",
+        "sh",
+        "-c",
+        "exec \"$0\" decode < \"$1\"",
+        env!("CARGO_BIN_EXE_derrno"),
+        &name,
+    ]);
     assert_eq!(Running::start(&mut command).exit_code(), Some(2));
-    assert!(tcgetattr(&terminal).expect("settings").local_modes.contains(LocalModes::ISIG));
+    assert!(
+        tcgetattr(&terminal)
+            .expect("settings")
+            .local_modes
+            .contains(LocalModes::ISIG)
+    );
 }

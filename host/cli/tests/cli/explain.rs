@@ -17,7 +17,16 @@ fn titles(code: &str) -> Vec<String> {
         .filter(|block| !block.starts_with("Possible causes") && !block.starts_with("Cause"));
     // The confidence is printed to the right of the title.
     blocks
-        .map(|block| block.lines().next().unwrap_or_default().split("  ").next().unwrap().to_owned())
+        .map(|block| {
+            block
+                .lines()
+                .next()
+                .unwrap_or_default()
+                .split("  ")
+                .next()
+                .unwrap()
+                .to_owned()
+        })
         .collect()
 }
 
@@ -25,21 +34,39 @@ fn titles(code: &str) -> Vec<String> {
 fn every_spelling_of_a_code_gives_the_same_answer() {
     let best = |args: &[&str]| {
         let text = prints(&[&["explain", "--full"], args].concat());
-        text.split("\nLess likely").next().unwrap_or_default().to_owned()
+        text.split("\nLess likely")
+            .next()
+            .unwrap_or_default()
+            .to_owned()
     };
     let expected = best(&["zookeeper:-112"]);
-    assert!(expected.starts_with("zookeeper:-112 SESSIONEXPIRED\n"), "{expected}");
-    for code in ["-112", "SESSIONEXPIRED", "ZSESSIONEXPIRED", "zookeeper:-112 SESSIONEXPIRED"] {
+    assert!(
+        expected.starts_with("zookeeper:-112 SESSIONEXPIRED\n"),
+        "{expected}"
+    );
+    for code in [
+        "-112",
+        "SESSIONEXPIRED",
+        "ZSESSIONEXPIRED",
+        "zookeeper:-112 SESSIONEXPIRED",
+    ] {
         assert_eq!(best(&[code]), expected, "{code}");
     }
-    assert_eq!(best(&["zookeeper:-112", "SESSIONEXPIRED"]), expected, "as two arguments");
+    assert_eq!(
+        best(&["zookeeper:-112", "SESSIONEXPIRED"]),
+        expected,
+        "as two arguments"
+    );
 }
 
 #[test]
 fn a_line_gets_its_code_and_cause_and_fields_only_with_full() {
     let line = "java.io.IOException: Packet len10350856 is out of range!";
     let text = prints(&["explain", line]);
-    assert!(text.starts_with("zookeeper:-4 CONNECTIONLOSS ") && text.contains("jute.maxbuffer"), "{text}");
+    assert!(
+        text.starts_with("zookeeper:-4 CONNECTIONLOSS ") && text.contains("jute.maxbuffer"),
+        "{text}"
+    );
     let full = prints(&["explain", "--full", line]);
     for field in ["connection_lost", "maybe_applied", "severity"] {
         assert!(!text.contains(field) && full.contains(field), "{field}");
@@ -67,31 +94,59 @@ fn the_most_likely_meaning_comes_first() {
     // An exact match precedes a case-insensitive one, even if its domain has a higher number.
     assert_eq!(
         titles("UNAUTHORIZED"),
-        ["nats_micro:UNAUTHORIZED", "fauna:unauthorized", "http:401 Unauthorized"]
+        [
+            "nats_micro:UNAUTHORIZED",
+            "fauna:unauthorized",
+            "http:401 Unauthorized"
+        ]
     );
     assert_eq!(
         titles("unauthorized"),
-        ["fauna:unauthorized", "nats_micro:UNAUTHORIZED", "http:401 Unauthorized"]
+        [
+            "fauna:unauthorized",
+            "nats_micro:UNAUTHORIZED",
+            "http:401 Unauthorized"
+        ]
     );
 }
 
 #[test]
 fn a_sqlstate_is_looked_up_by_its_five_characters() {
-    let all = ["", "@3", "@6"].map(|context| format!("sqlstate:40001{context} serialization_failure"));
-    for code in
-        ["40001", "sqlstate:40001", "serialization_failure", "SerializationFailure", "sqlstate:16777220"]
-    {
+    let all =
+        ["", "@3", "@6"].map(|context| format!("sqlstate:40001{context} serialization_failure"));
+    for code in [
+        "40001",
+        "sqlstate:40001",
+        "serialization_failure",
+        "SerializationFailure",
+        "sqlstate:16777220",
+    ] {
         assert_eq!(titles(code), all, "{code}");
     }
-    assert_eq!(titles("sqlstate:40P01 deadlock_detected"), ["sqlstate:40P01 deadlock_detected"]);
+    assert_eq!(
+        titles("sqlstate:40P01 deadlock_detected"),
+        ["sqlstate:40P01 deadlock_detected"]
+    );
     // 12485 is the packed value of 53300, but is also five characters long.
     assert_eq!(titles("sqlstate:12485"), ["sqlstate:12485"]);
-    assert_eq!(titles("sqlstate:012485"), ["sqlstate:53300 too_many_connections"]);
+    assert_eq!(
+        titles("sqlstate:012485"),
+        ["sqlstate:53300 too_many_connections"]
+    );
     // A code without a row falls back to its class. A bare 2 does not match SQLSTATE 20000, even though that SQLSTATE
     // packs to 2.
     let class = prints(&["explain", "--full", "sqlstate:40999"]);
-    assert!(class.starts_with("sqlstate:40999\n") && class.contains("kind      aborted"), "{class}");
-    assert!(titles("2").iter().all(|title| !title.starts_with("sqlstate")), "{:?}", titles("2"));
+    assert!(
+        class.starts_with("sqlstate:40999\n") && class.contains("kind      aborted"),
+        "{class}"
+    );
+    assert!(
+        titles("2")
+            .iter()
+            .all(|title| !title.starts_with("sqlstate")),
+        "{:?}",
+        titles("2")
+    );
 }
 
 #[test]
@@ -101,12 +156,21 @@ fn a_context_selects_one_meaning_and_all_are_listed_without_it() {
     assert_eq!(titles("time_out").len(), 3);
     assert_eq!(
         titles("zookeeper:-2"),
-        ["zookeeper:-2 RUNTIMEINCONSISTENCY", "zookeeper:-2@1 RUNTIMEINCONSISTENCY"]
+        [
+            "zookeeper:-2 RUNTIMEINCONSISTENCY",
+            "zookeeper:-2@1 RUNTIMEINCONSISTENCY"
+        ]
     );
     let multi = prints(&["explain", "--full", "zookeeper:-2@1"]);
-    assert!(multi.contains("\n  when      result of one operation in a failed multi\n"), "{multi}");
+    assert!(
+        multi.contains("\n  when      result of one operation in a failed multi\n"),
+        "{multi}"
+    );
     // dqlite's wire protocol carries SQLite codes.
-    assert_eq!(titles("dqlite:2067"), ["dqlite:2067", "dqlite:2067@1 SQLITE_CONSTRAINT_UNIQUE"]);
+    assert_eq!(
+        titles("dqlite:2067"),
+        ["dqlite:2067", "dqlite:2067@1 SQLITE_CONSTRAINT_UNIQUE"]
+    );
 }
 
 #[test]
@@ -117,22 +181,36 @@ fn the_text_of_an_error_is_found() {
         prints(&["explain", "-ERR", "Authorization Violation"]).starts_with(refused[0]),
         "without the quotes, as a shell passes it"
     );
-    assert_eq!(titles("Exceeded MaxRequestBatch of 5"), ["nats_status:409@3 Conflict"]);
+    assert_eq!(
+        titles("Exceeded MaxRequestBatch of 5"),
+        ["nats_status:409@3 Conflict"]
+    );
 }
 
 #[test]
 fn an_unlisted_number_of_a_domain_gets_the_fallback() {
     let text = prints(&["explain", "--full", "zookeeper:-50"]);
-    assert!(text.starts_with("zookeeper:-50\nThis code is not in the table of its domain.\n"), "{text}");
+    assert!(
+        text.starts_with("zookeeper:-50\nThis code is not in the table of its domain.\n"),
+        "{text}"
+    );
     assert!(text.contains("kind      internal"), "{text}");
-    assert!(prints(&["explain", "0x8001:7"]).starts_with("0x8001:7\nThis code is not in the table"));
+    assert!(
+        prints(&["explain", "0x8001:7"]).starts_with("0x8001:7\nThis code is not in the table")
+    );
 }
 
 #[test]
 fn a_mistyped_name_or_domain_is_an_error_with_a_suggestion() {
     for (code, said) in [
-        ("nonod", "no domain has a code `nonod`; did you mean `NONODE`, `ZNONODE`, `NoNodeError`?"),
-        ("zookeper:-101", "unknown domain `zookeper`; did you mean `zookeeper`?\n`derrno list` lists them"),
+        (
+            "nonod",
+            "no domain has a code `nonod`; did you mean `NONODE`, `ZNONODE`, `NoNodeError`?",
+        ),
+        (
+            "zookeper:-101",
+            "unknown domain `zookeper`; did you mean `zookeeper`?\n`derrno list` lists them",
+        ),
         (
             "zookeeper:NONOD",
             "zookeeper has no code `NONOD`; did you mean `NONODE`, `ZNONODE`?\n`derrno list zookeeper` lists them",
@@ -145,30 +223,57 @@ fn a_mistyped_name_or_domain_is_an_error_with_a_suggestion() {
         ("99999999999", "no domain has a code `99999999999`"),
         ("0x8001:x", "no domain has a code `0x8001:x`"),
     ] {
-        assert_eq!(fails(&["explain", code], 1), format!("derrno: {said}\n"), "{code}");
+        assert_eq!(
+            fails(&["explain", code], 1),
+            format!("derrno: {said}\n"),
+            "{code}"
+        );
     }
-    assert!(fails(&["explain"], 2).contains("<CODE>"), "nothing on standard input");
+    assert!(
+        fails(&["explain"], 2).contains("<CODE>"),
+        "nothing on standard input"
+    );
 }
 
 #[test]
 fn an_argument_that_is_not_understood_is_a_usage_error() {
     for (args, said) in [
-        (&["2067", "foo", "bar"][..], "`foo bar` is not the name of 2067"),
-        (&["zookeeper:-101", "SESSIONEXPIRED"], "`SESSIONEXPIRED` is not the name of -101"),
-        (&["zookeeper:-50", "NONODE"], "`NONODE` is not the name of -50"),
+        (
+            &["2067", "foo", "bar"][..],
+            "`foo bar` is not the name of 2067",
+        ),
+        (
+            &["zookeeper:-101", "SESSIONEXPIRED"],
+            "`SESSIONEXPIRED` is not the name of -101",
+        ),
+        (
+            &["zookeeper:-50", "NONODE"],
+            "`NONODE` is not the name of -50",
+        ),
         (&["2067", "--jsn"], "explain has no such option"),
         (&["--jsn", "2067"], "--jsn"),
     ] {
         let args = [&["explain"], args].concat();
-        assert!(fails(&args, 2).contains(said), "{args:?}: {}", fails(&args, 2));
+        assert!(
+            fails(&args, 2).contains(said),
+            "{args:?}: {}",
+            fails(&args, 2)
+        );
     }
-    assert_eq!(titles("-101 ZNONODE"), ["zookeeper:-101 NONODE"], "an alias is a name, too");
+    assert_eq!(
+        titles("-101 ZNONODE"),
+        ["zookeeper:-101 NONODE"],
+        "an alias is a name, too"
+    );
 }
 
 #[test]
 fn colours_are_used_only_on_a_terminal_or_on_request() {
     let with = |name: &str| {
-        let output = derrno(&["explain", "-101"]).env(name, "1").output().expect("derrno starts");
+        let output = derrno(&["explain", "-101"])
+            .env(name, "1")
+            .output()
+            .expect("derrno starts");
         output.stdout.contains(&0x1b)
     };
     assert!(with("CLICOLOR_FORCE"));
@@ -179,21 +284,29 @@ fn colours_are_used_only_on_a_terminal_or_on_request() {
 /// Runs the program with `input` on standard input, and returns its output.
 fn piped(args: &[&str], input: &str) -> String {
     let mut command = derrno(args);
-    command.stdin(std::process::Stdio::piped()).stdout(std::process::Stdio::piped());
+    command
+        .stdin(std::process::Stdio::piped())
+        .stdout(std::process::Stdio::piped());
     let mut child = command.spawn().expect("derrno starts");
     std::io::Write::write_all(&mut child.stdin.take().expect("piped"), input.as_bytes())
         .expect("derrno reads");
     let output = child.wait_with_output().expect("derrno ends");
-    assert!(output.status.success(), "derrno {args:?}: {}", output.status);
+    assert!(
+        output.status.success(),
+        "derrno {args:?}: {}",
+        output.status
+    );
     String::from_utf8(output.stdout).expect("derrno prints UTF-8")
 }
 
 #[test]
 fn a_log_line_is_explained_whole_and_from_standard_input() {
-    let line =
-        "nats: API error: code=503 err_code=10008 description=JetStream system temporarily unavailable";
+    let line = "nats: API error: code=503 err_code=10008 description=JetStream system temporarily unavailable";
     let text = prints(&["explain", line]);
-    assert!(text.starts_with("jetstream:10008 JSClusterNotAvailErr  "), "{text}");
+    assert!(
+        text.starts_with("jetstream:10008 JSClusterNotAvailErr  "),
+        "{text}"
+    );
     let words: Vec<&str> = ["explain"].into_iter().chain(line.split(' ')).collect();
     assert_eq!(prints(&words), text, "as separate arguments");
     assert_eq!(piped(&["explain", "-"], line), text);
@@ -205,10 +318,16 @@ fn a_log_line_is_explained_whole_and_from_standard_input() {
 #[test]
 fn other_meanings_get_one_line_each() {
     let text = prints(&["explain", "database is locked"]);
-    let (best, others) =
-        text.split_once("\nLess likely meanings (--all explains each)\n").expect("several candidates");
+    let (best, others) = text
+        .split_once("\nLess likely meanings (--all explains each)\n")
+        .expect("several candidates");
     assert!(best.starts_with("sqlite:5 SQLITE_BUSY  "), "{text}");
-    assert!(others.lines().any(|line| line.starts_with("  sqlite:517 SQLITE_BUSY_SNAPSHOT  ")), "{text}");
+    assert!(
+        others
+            .lines()
+            .any(|line| line.starts_with("  sqlite:517 SQLITE_BUSY_SNAPSHOT  ")),
+        "{text}"
+    );
     assert!(others.lines().all(|line| line.starts_with("  ")), "{text}");
     let all = prints(&["explain", "database is locked", "--all", "--full"]);
     assert!(all.contains("\nsqlite:517 SQLITE_BUSY_SNAPSHOT  "), "{all}");
@@ -216,18 +335,32 @@ fn other_meanings_get_one_line_each() {
 
 #[test]
 fn other_errors_in_the_line_are_listed_apart_from_alternatives() {
-    let text = prints(&["explain", "kazoo.exceptions.NoNodeError: open /x: permission denied"]);
-    let (also, instead) =
-        ["\nAlso in this line (--all explains each)\n", "\nLess likely meanings (--all explains each)\n"]
-            .map(|title| text.find(title).unwrap_or_else(|| panic!("{text}")))
-            .into();
-    assert!(text[also..instead].contains("\n  errno:13 EACCES  "), "{text}");
-    assert!(text[instead..].contains("\n  zookeeper:-101 NONODE  "), "{text}");
+    let text = prints(&[
+        "explain",
+        "kazoo.exceptions.NoNodeError: open /x: permission denied",
+    ]);
+    let (also, instead) = [
+        "\nAlso in this line (--all explains each)\n",
+        "\nLess likely meanings (--all explains each)\n",
+    ]
+    .map(|title| text.find(title).unwrap_or_else(|| panic!("{text}")))
+    .into();
+    assert!(
+        text[also..instead].contains("\n  errno:13 EACCES  "),
+        "{text}"
+    );
+    assert!(
+        text[instead..].contains("\n  zookeeper:-101 NONODE  "),
+        "{text}"
+    );
 }
 
 #[test]
 fn generic_text_is_only_a_guess() {
-    assert_eq!(best("leader of shard 7: not leader")["confidence"], "possible");
+    assert_eq!(
+        best("leader of shard 7: not leader")["confidence"],
+        "possible"
+    );
     assert_eq!(best("lxd shard 7: not leader")["confidence"], "likely");
     // An error message ranks above a code name with the same words.
     assert!(
@@ -239,7 +372,10 @@ fn generic_text_is_only_a_guess() {
 
 #[test]
 fn keyword_match_is_reported_as_a_guess() {
-    let text = prints(&["explain", "ssh: Could not resolve hostname zk1: no such host"]);
+    let text = prints(&[
+        "explain",
+        "ssh: Could not resolve hostname zk1: no such host",
+    ]);
     assert!(text.starts_with("gai:-2 EAI_NONAME  "), "{text}");
     assert!(!text.contains("Nothing was written"), "{text}");
 }
@@ -252,15 +388,31 @@ fn a_line_without_a_code_is_not_an_unknown_domain_or_a_write_in_doubt() {
         "10:04 all is well on this host today",
     ] {
         let message = fails(&["explain", line], 1);
-        assert!(["domain", "doubt", "write"].iter().all(|word| !message.contains(word)), "{line}: {message}");
+        assert!(
+            ["domain", "doubt", "write"]
+                .iter()
+                .all(|word| !message.contains(word)),
+            "{line}: {message}"
+        );
     }
 }
 
 #[test]
 fn a_line_may_begin_with_a_number() {
-    for head in ["15 4711 [main]", "10:04", "09:00:01.123 -", "2026-11-26 09:00:01"] {
-        let text = prints(&["explain", &format!("{head} KeeperErrorCode = NoNode for /x")]);
-        assert!(text.starts_with("zookeeper:-101 NONODE  "), "{head}: {text}");
+    for head in [
+        "15 4711 [main]",
+        "10:04",
+        "09:00:01.123 -",
+        "2026-11-26 09:00:01",
+    ] {
+        let text = prints(&[
+            "explain",
+            &format!("{head} KeeperErrorCode = NoNode for /x"),
+        ]);
+        assert!(
+            text.starts_with("zookeeper:-101 NONODE  "),
+            "{head}: {text}"
+        );
     }
 }
 
@@ -271,9 +423,14 @@ fn a_deadline_error_is_listed_beside_the_underlying_error() {
         "nats: API error: code=404 err_code=10059 description=stream not found: context deadline exceeded",
     ]);
     assert!(text.starts_with("jetstream:10059 "), "{text}");
-    let also =
-        text.split_once("\nAlso in this line (--all explains each)\n").unwrap_or_else(|| panic!("{text}")).1;
-    assert!(also.starts_with("  \"context deadline exceeded\"  "), "{text}");
+    let also = text
+        .split_once("\nAlso in this line (--all explains each)\n")
+        .unwrap_or_else(|| panic!("{text}"))
+        .1;
+    assert!(
+        also.starts_with("  \"context deadline exceeded\"  "),
+        "{text}"
+    );
 }
 
 #[test]
@@ -282,7 +439,10 @@ fn a_write_is_in_doubt_for_a_bare_code_and_for_a_line_that_shows_a_write() {
         ("zookeeper:-4", true),
         ("insert order: driver: bad connection", true),
         ("driver: bad connection", false),
-        ("getData failed: KeeperErrorCode = ConnectionLoss for /a", false),
+        (
+            "getData failed: KeeperErrorCode = ConnectionLoss for /a",
+            false,
+        ),
     ] {
         let found = best(input);
         assert_eq!(
@@ -290,13 +450,22 @@ fn a_write_is_in_doubt_for_a_bare_code_and_for_a_line_that_shows_a_write() {
             (&"maybe_applied".into(), &in_doubt.into()),
             "{input}"
         );
-        assert_eq!(prints(&["explain", input]).contains("may have been applied"), in_doubt, "{input}");
+        assert_eq!(
+            prints(&["explain", input]).contains("may have been applied"),
+            in_doubt,
+            "{input}"
+        );
     }
 }
 
 #[test]
 fn unsigned_and_hex_numbers_are_accepted() {
-    for number in ["4294967195", "0xffffff9b", "zookeeper:4294967195", "zookeeper:0xffffff9b"] {
+    for number in [
+        "4294967195",
+        "0xffffff9b",
+        "zookeeper:4294967195",
+        "zookeeper:0xffffff9b",
+    ] {
         assert_eq!(titles(number)[0], "zookeeper:-101 NONODE", "{number}");
     }
     assert_eq!(titles("sqlite:0x205")[0], "sqlite:517 SQLITE_BUSY_SNAPSHOT");
@@ -311,42 +480,86 @@ fn json_has_stable_keys() {
     assert_eq!(answer["input"], "zk: node already exists");
     let found = &answer["found"][0];
     assert_eq!(
-        [&found["code"], &found["kind"], &found["confidence"], &found["evidence"], &found["client"]],
-        ["zookeeper:-110 NODEEXISTS", "already_exists", "sure", "text", "go-zookeeper"]
+        [
+            &found["code"],
+            &found["kind"],
+            &found["confidence"],
+            &found["evidence"],
+            &found["client"]
+        ],
+        [
+            "zookeeper:-110 NODEEXISTS",
+            "already_exists",
+            "sure",
+            "text",
+            "go-zookeeper"
+        ]
     );
     assert_eq!(found["span"], serde_json::json!([0, 23]));
-    assert_eq!(object(&["explain", "-101", "--json"])["found"][0]["native"], -101);
-    assert_eq!(object(&["explain", "--json", "not an error"])["found"][0]["effect"], "maybe_applied");
-    assert_eq!(object(&["explain", "--json", "zookeeper:-50"])["found"][0]["kind"], "internal");
+    assert_eq!(
+        object(&["explain", "-101", "--json"])["found"][0]["native"],
+        -101
+    );
+    assert_eq!(
+        object(&["explain", "--json", "not an error"])["found"][0]["effect"],
+        "maybe_applied"
+    );
+    assert_eq!(
+        object(&["explain", "--json", "zookeeper:-50"])["found"][0]["kind"],
+        "internal"
+    );
 }
 
 #[test]
 fn the_page_url_is_printed_if_the_site_is_configured() {
     let site = "https://codes.example/";
-    let output =
-        derrno(&["explain", "fauna:time_out@503"]).env("DERRNO_SITE", site).output().expect("derrno starts");
+    let output = derrno(&["explain", "fauna:time_out@503"])
+        .env("DERRNO_SITE", site)
+        .output()
+        .expect("derrno starts");
     let text = String::from_utf8(output.stdout).expect("text");
-    assert!(text.ends_with("\n\nhttps://codes.example/fauna/time_out#@503\n"), "{text}");
+    assert!(
+        text.ends_with("\n\nhttps://codes.example/fauna/time_out#@503\n"),
+        "{text}"
+    );
 }
 
 #[test]
 fn at_most_three_candidate_causes_are_printed_with_their_sources() {
     let line = "KeeperErrorCode = ConnectionLoss for /a";
-    let (found, brief, full) = (best(line), prints(&["explain", line]), prints(&["explain", "--full", line]));
+    let (found, brief, full) = (
+        best(line),
+        prints(&["explain", line]),
+        prints(&["explain", "--full", line]),
+    );
     assert!(found["cause"].is_null());
     let candidates = found["candidates"].as_array().expect("candidates");
     assert_eq!(candidates.len(), 3);
     for cause in found["causes"].as_array().expect("causes") {
-        let texts = ["summary", "check", "source"].map(|key| cause[key].as_str().expect("a string"));
-        assert_eq!(texts.iter().all(|text| brief.contains(text)), candidates.contains(cause), "{cause}");
+        let texts =
+            ["summary", "check", "source"].map(|key| cause[key].as_str().expect("a string"));
+        assert_eq!(
+            texts.iter().all(|text| brief.contains(text)),
+            candidates.contains(cause),
+            "{cause}"
+        );
         assert!(texts.iter().all(|text| full.contains(text)), "{cause}");
     }
 }
 
 #[test]
 fn a_variant_does_not_inherit_causes_that_contradict_it() {
-    for (code, variant) in [("errno:28", 7), ("errno:98", 1), ("grpc:4", 1), ("curl:28", 1)] {
-        assert_ne!(best(code)["causes"], best(&format!("{code}@{variant}"))["causes"], "{code}");
+    for (code, variant) in [
+        ("errno:28", 7),
+        ("errno:98", 1),
+        ("grpc:4", 1),
+        ("curl:28", 1),
+    ] {
+        assert_ne!(
+            best(code)["causes"],
+            best(&format!("{code}@{variant}"))["causes"],
+            "{code}"
+        );
     }
 }
 
@@ -358,6 +571,12 @@ fn an_extended_code_that_is_named_has_no_siblings() {
 
 #[test]
 fn the_number_and_text_that_pdo_passes_on_are_certain() {
-    let text = prints(&["explain", "SQLSTATE[HY000]: General error: 10 disk I/O error"]);
-    assert!(text.starts_with("sqlite:10 ") && text.contains("sure, "), "{text}");
+    let text = prints(&[
+        "explain",
+        "SQLSTATE[HY000]: General error: 10 disk I/O error",
+    ]);
+    assert!(
+        text.starts_with("sqlite:10 ") && text.contains("sure, "),
+        "{text}"
+    );
 }

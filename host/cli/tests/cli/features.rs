@@ -5,8 +5,14 @@ use crate::tool::fails;
 #[test]
 #[cfg(not(feature = "parquet"))]
 fn parquet_names_its_feature() {
-    for args in [["decode", "--parquet", "-"], ["export", "--format", "parquet"]] {
-        assert!(fails(&args, 2).contains("cargo install --path host/cli --features parquet"), "{args:?}");
+    for args in [
+        ["decode", "--parquet", "-"],
+        ["export", "--format", "parquet"],
+    ] {
+        assert!(
+            fails(&args, 2).contains("cargo install --path host/cli --features parquet"),
+            "{args:?}"
+        );
     }
 }
 

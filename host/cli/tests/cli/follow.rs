@@ -10,11 +10,20 @@ use crate::tool::{Running, derrno, directory, wait_until};
 
 /// Returns error lines that end in the given names.
 fn lines(names: &[&str]) -> String {
-    names.iter().map(|name| format!("KeeperErrorCode = ConnectionLoss for /{name}\n")).collect()
+    names
+        .iter()
+        .map(|name| format!("KeeperErrorCode = ConnectionLoss for /{name}\n"))
+        .collect()
 }
 
 fn append(path: &Path, names: &[&str]) {
-    File::options().append(true).create(true).open(path).unwrap().write_all(lines(names).as_bytes()).unwrap();
+    File::options()
+        .append(true)
+        .create(true)
+        .open(path)
+        .unwrap()
+        .write_all(lines(names).as_bytes())
+        .unwrap();
 }
 
 /// Asserts that the next events come from the lines with these names.
@@ -65,7 +74,11 @@ fn no_line_is_lost_when_the_log_is_copied_and_truncated() {
         while_stopped(&follower, || {
             append(&log, &["before"]);
             fs::copy(&log, log.with_extension("log.1")).unwrap();
-            fs::write(log.with_extension("log.unrelated"), lines(&["unrelated"; 9])).unwrap();
+            fs::write(
+                log.with_extension("log.unrelated"),
+                lines(&["unrelated"; 9]),
+            )
+            .unwrap();
             fs::write(&log, lines(new)).unwrap();
         });
         expect(&follower, &["before"]);
@@ -79,9 +92,19 @@ fn no_line_is_lost_when_the_log_is_copied_and_truncated() {
 fn an_input_that_cannot_be_followed_is_an_error() {
     let compressed = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/data/log.gz");
     for input in ["/no/such/file", "/", compressed] {
-        assert_eq!(Running::start(&mut derrno(&["scan", "--follow", input])).exit_code(), Some(2), "{input}");
+        assert_eq!(
+            Running::start(&mut derrno(&["scan", "--follow", input])).exit_code(),
+            Some(2),
+            "{input}"
+        );
     }
-    let mut follower = Running::start(&mut derrno(&["scan", "--follow", "--json", "/no/such/file", "-"]));
+    let mut follower = Running::start(&mut derrno(&[
+        "scan",
+        "--follow",
+        "--json",
+        "/no/such/file",
+        "-",
+    ]));
     follower.write(lines(&["a"]));
     expect(&follower, &["a"]);
     follower.child.stdin.take();
@@ -90,7 +113,13 @@ fn an_input_that_cannot_be_followed_is_an_error() {
 
 #[test]
 fn counts_are_printed_while_standard_input_is_quiet() {
-    let follower = Running::start(&mut derrno(&["scan", "--follow", "--metrics", "--every", "1s"]));
+    let follower = Running::start(&mut derrno(&[
+        "scan",
+        "--follow",
+        "--metrics",
+        "--every",
+        "1s",
+    ]));
     while follower.line() != "# EOF" {}
 }
 
@@ -100,8 +129,14 @@ fn repeats_are_limited_except_in_json() {
     for (args, expected) in [(&["--repeats", "2"][..], 2), (&[], 10), (&["--json"], 30)] {
         let mut follower = Running::start(derrno(&["scan", "--follow"]).args(args));
         follower.write(&input);
-        let printed =
-            std::iter::repeat_with(|| follower.line()).take_while(|line| !line.contains("NODEEXISTS"));
-        assert_eq!(printed.filter(|line| line.contains("CONNECTIONLOSS")).count(), expected, "{args:?}");
+        let printed = std::iter::repeat_with(|| follower.line())
+            .take_while(|line| !line.contains("NODEEXISTS"));
+        assert_eq!(
+            printed
+                .filter(|line| line.contains("CONNECTIONLOSS"))
+                .count(),
+            expected,
+            "{args:?}"
+        );
     }
 }

@@ -19,7 +19,10 @@ impl Client {
     fn start(root: Option<&Path>) -> Client {
         let mut command = derrno(&["mcp"]);
         command.args(root.iter().flat_map(|root| [Path::new("--root"), root]));
-        let mut client = Client { server: Running::start(&mut command), id: 0 };
+        let mut client = Client {
+            server: Running::start(&mut command),
+            id: 0,
+        };
         let info = json!({ "name": "test", "version": "1" });
         client.request(
             "initialize",
@@ -39,13 +42,26 @@ impl Client {
         self.send(json!({ "id": self.id, "method": method, "params": params }));
         let mut responses =
             std::iter::repeat_with(|| serde_json::from_str::<Value>(&self.server.line()).unwrap());
-        responses.find(|response| response["id"] == self.id).unwrap()["result"].take()
+        responses
+            .find(|response| response["id"] == self.id)
+            .unwrap()["result"]
+            .take()
     }
 
     fn call(&mut self, tool: &str, arguments: Value) -> Result<String, String> {
-        let result = self.request("tools/call", json!({ "name": tool, "arguments": arguments }));
-        let text = result["content"][0]["text"].as_str().expect("text").to_owned();
-        if result["isError"] == true { Err(text) } else { Ok(text) }
+        let result = self.request(
+            "tools/call",
+            json!({ "name": tool, "arguments": arguments }),
+        );
+        let text = result["content"][0]["text"]
+            .as_str()
+            .expect("text")
+            .to_owned();
+        if result["isError"] == true {
+            Err(text)
+        } else {
+            Ok(text)
+        }
     }
 }
 
@@ -53,21 +69,39 @@ impl Client {
 fn the_tools_return_what_the_subcommands_print() {
     let mut client = Client::start(None);
     let tools = client.request("tools/list", json!({}));
-    let names: Vec<_> = tools["tools"].as_array().expect("tools").iter().map(|tool| &tool["name"]).collect();
+    let names: Vec<_> = tools["tools"]
+        .as_array()
+        .expect("tools")
+        .iter()
+        .map(|tool| &tool["name"])
+        .collect();
     assert_eq!(names, ["explain", "list", "scan"]);
-    assert_eq!(client.call("explain", json!({ "text": "-112" })), Ok(prints(&["explain", "-112"])));
+    assert_eq!(
+        client.call("explain", json!({ "text": "-112" })),
+        Ok(prints(&["explain", "-112"]))
+    );
     assert_eq!(client.call("list", json!({})), Ok(prints(&["list"])));
     let timeouts = prints(&["list", "kazoo", "--kind", "timeout"]);
-    assert_eq!(client.call("list", json!({ "domain": "kazoo", "kind": "timeout" })), Ok(timeouts));
+    assert_eq!(
+        client.call("list", json!({ "domain": "kazoo", "kind": "timeout" })),
+        Ok(timeouts)
+    );
     for (tool, arguments) in [
         ("explain", json!({ "text": "-" })),
         ("explain", json!({ "text": "--all" })),
         ("explain", json!({ "text": LINE.repeat(10_000) })),
         ("list", json!({ "kind": "none" })),
         ("list", json!({ "domain": "--table=/dev/stdin" })),
-        ("scan", json!({ "files": [concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml")] })),
+        (
+            "scan",
+            json!({ "files": [concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml")] }),
+        ),
     ] {
-        assert!(client.call(tool, arguments).is_err(), "request {}", client.id);
+        assert!(
+            client.call(tool, arguments).is_err(),
+            "request {}",
+            client.id
+        );
     }
     client.server.child.stdin.take();
     assert_eq!(client.server.exit_code(), Some(0));
@@ -79,27 +113,66 @@ fn scan_reads_only_regular_files_below_the_roots() {
     let (root, outside) = (directory.join("logs"), directory.join("logs-private"));
     fs::create_dir(&root).unwrap();
     fs::write(&outside, "zk: node already exists\n").unwrap();
-    fs::write(root.join("app.log"), format!("{} password=hunter2 {LINE}", "x".repeat(1 << 20))).unwrap();
+    fs::write(
+        root.join("app.log"),
+        format!("{} password=hunter2 {LINE}", "x".repeat(1 << 20)),
+    )
+    .unwrap();
     std::os::unix::fs::symlink(&outside, root.join("link")).unwrap();
-    assert!(Command::new("mkfifo").arg(root.join("pipe")).status().unwrap().success());
+    assert!(
+        Command::new("mkfifo")
+            .arg(root.join("pipe"))
+            .status()
+            .unwrap()
+            .success()
+    );
     let mut client = Client::start(Some(&root));
 
-    let text = client.call("scan", json!({ "files": ["app.log", root.join("app.log")] })).unwrap();
-    assert!(text.contains("CONNECTIONLOSS") && !text.contains("hunter2"), "{text}");
+    let text = client
+        .call(
+            "scan",
+            json!({ "files": ["app.log", root.join("app.log")] }),
+        )
+        .unwrap();
+    assert!(
+        text.contains("CONNECTIONLOSS") && !text.contains("hunter2"),
+        "{text}"
+    );
     assert!(text.lines().next().unwrap().contains("untrusted"), "{text}");
-    for file in ["../logs-private", outside.to_str().unwrap(), "link", "pipe", ".", "-", "/dev/stdin"] {
-        let text = client.call("scan", json!({ "files": [file, "app.log"] })).expect_err(file);
-        assert!(text.contains("CONNECTIONLOSS") && !text.contains("NODEEXISTS"), "{file}: {text}");
+    for file in [
+        "../logs-private",
+        outside.to_str().unwrap(),
+        "link",
+        "pipe",
+        ".",
+        "-",
+        "/dev/stdin",
+    ] {
+        let text = client
+            .call("scan", json!({ "files": [file, "app.log"] }))
+            .expect_err(file);
+        assert!(
+            text.contains("CONNECTIONLOSS") && !text.contains("NODEEXISTS"),
+            "{file}: {text}"
+        );
     }
 }
 
 #[test]
 fn results_are_bounded() {
     let mut client = Client::start(Some(&directory("mcp-bounds")));
-    let list = client.call("list", json!({ "effect": "not_applied" })).unwrap();
-    let scan = client.call("scan", json!({ "files": vec!["missing"; 2000] })).unwrap_err();
+    let list = client
+        .call("list", json!({ "effect": "not_applied" }))
+        .unwrap();
+    let scan = client
+        .call("scan", json!({ "files": vec!["missing"; 2000] }))
+        .unwrap_err();
     for text in [list, scan] {
-        assert!((30_000..34_000).contains(&text.len()), "{} bytes", text.len());
+        assert!(
+            (30_000..34_000).contains(&text.len()),
+            "{} bytes",
+            text.len()
+        );
     }
 }
 

@@ -15,14 +15,23 @@ fn run(directory: &Path, line: &str) -> Option<i32> {
         None => (line, Stdio::null()),
     };
     let args: Vec<_> = args.split(' ').collect();
-    derrno(&args).current_dir(directory).stdin(stdin).output().unwrap().status.code()
+    derrno(&args)
+        .current_dir(directory)
+        .stdin(stdin)
+        .output()
+        .unwrap()
+        .status
+        .code()
 }
 
 /// Asserts that a command fails and leaves `file` unchanged.
 fn assert_refused(directory: &Path, line: &str, file: &str) {
     let before = fs::read(directory.join(file)).unwrap();
     let status = run(directory, line);
-    assert!(fs::read(directory.join(file)).unwrap() == before, "`derrno {line}` overwrote {file}");
+    assert!(
+        fs::read(directory.join(file)).unwrap() == before,
+        "`derrno {line}` overwrote {file}"
+    );
     assert_eq!(status, Some(2), "derrno {line}");
 }
 
@@ -38,14 +47,24 @@ fn assert_protects_files(name: &str, command: &str) {
     // A new file, the output of an earlier run, an empty file and a device may all be written to.
     fs::write(directory.join("empty"), "").unwrap();
     for output in ["out", "out", "empty", "/dev/null"] {
-        assert_eq!(run(&directory, &format!("{command} {output} a.log")), Some(0), "{output}");
+        assert_eq!(
+            run(&directory, &format!("{command} {output} a.log")),
+            Some(0),
+            "{output}"
+        );
     }
 
     // The output of an earlier run is also protected if it is used as an input, even under a different name.
     std::os::unix::fs::symlink("out", directory.join("symlink")).unwrap();
     fs::hard_link(directory.join("out"), directory.join("hardlink")).unwrap();
-    for args in ["out b.log ./out", "symlink out", "out symlink", "hardlink out", "out < out", "out - < out"]
-    {
+    for args in [
+        "out b.log ./out",
+        "symlink out",
+        "out symlink",
+        "hardlink out",
+        "out < out",
+        "out - < out",
+    ] {
         assert_refused(&directory, &format!("{command} {args}"), "out");
     }
 }
@@ -68,9 +87,15 @@ fn parquet_output_in_the_input_directory_is_not_read_as_a_log() {
     fs::write(directory.join("a.log"), LOG).unwrap();
     assert_refused(&directory, "decode --parquet a.log .", "a.log");
     for _ in 0..2 {
-        let output = derrno(&["decode", "--parquet", "out", "."]).current_dir(&directory).output().unwrap();
+        let output = derrno(&["decode", "--parquet", "out", "."])
+            .current_dir(&directory)
+            .output()
+            .unwrap();
         let summary = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success() && summary.contains(" 1 log "), "{summary}");
+        assert!(
+            output.status.success() && summary.contains(" 1 log "),
+            "{summary}"
+        );
     }
 }
 
@@ -83,8 +108,11 @@ fn a_failed_write_leaves_the_earlier_report_and_no_other_file() {
     // The file size limit simulates a full disk.
     let script = "trap '' XFSZ; ulimit -f 1; exec \"$0\" scan --html out a.log";
     let mut limited = std::process::Command::new("sh");
-    let output =
-        limited.args(["-c", script, env!("CARGO_BIN_EXE_derrno")]).current_dir(&directory).output().unwrap();
+    let output = limited
+        .args(["-c", script, env!("CARGO_BIN_EXE_derrno")])
+        .current_dir(&directory)
+        .output()
+        .unwrap();
     assert_eq!(output.status.code(), Some(2));
     assert!(fs::read(directory.join("out")).unwrap() == before);
     assert_refused(&directory, "scan --html out missing.log", "out");

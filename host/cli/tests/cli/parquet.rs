@@ -15,7 +15,8 @@ type Rows = Vec<Vec<(String, Option<String>)>>;
 
 /// Returns the rows of a Parquet file as strings keyed by column, with `None` for a null cell.
 fn read(file: &Path) -> Rows {
-    let reader = SerializedFileReader::new(File::open(file).expect("the file")).expect("a Parquet file");
+    let reader =
+        SerializedFileReader::new(File::open(file).expect("the file")).expect("a Parquet file");
     let text = |field: &Field| match field {
         Field::Null => None,
         Field::Str(text) => Some(text.clone()),
@@ -23,7 +24,9 @@ fn read(file: &Path) -> Rows {
     };
     let rows = reader.get_row_iter(None).expect("rows");
     let cells = |row: parquet::record::Row| {
-        row.get_column_iter().map(|(name, field)| (name.clone(), text(field))).collect()
+        row.get_column_iter()
+            .map(|(name, field)| (name.clone(), text(field)))
+            .collect()
     };
     rows.map(|row| cells(row.expect("a row"))).collect()
 }
@@ -41,12 +44,17 @@ fn the_export_has_the_same_cells_as_csv() {
         let text = prints(&args("csv"));
         let mut csv = csv::Reader::from_reader(text.as_bytes());
         let names = csv.headers().expect("names").clone();
-        let csv: Vec<_> = csv.records().map(|record| record.expect("a record")).collect();
+        let csv: Vec<_> = csv
+            .records()
+            .map(|record| record.expect("a record"))
+            .collect();
         let output = derrno(&args("parquet")).output().expect("derrno starts");
         let rows = read_bytes("export.parquet", &output.stdout);
         assert_eq!(rows.len(), csv.len());
         for (record, row) in csv.iter().zip(&rows) {
-            let cells = row.iter().map(|(name, cell)| (name.as_str(), cell.as_deref().unwrap_or("")));
+            let cells = row
+                .iter()
+                .map(|(name, cell)| (name.as_str(), cell.as_deref().unwrap_or("")));
             assert!(cells.eq(names.iter().zip(record)), "{record:?}");
         }
     }
@@ -65,11 +73,23 @@ fn a_fleet_becomes_one_table() {
     let _ = std::fs::remove_dir_all(&home);
     std::fs::create_dir_all(home.join("logs/7")).expect("a scratch directory");
     let mut capture = b"boot ok\n".to_vec();
-    push(&Record { count: 3, ..Record::new(Code::new(Domain::ZOOKEEPER, -112), 1234, [7, 9]) }, &mut capture);
-    push(&Record::new(Code::new(Domain::ZOOKEEPER, -9999), 0, []), &mut capture);
+    push(
+        &Record {
+            count: 3,
+            ..Record::new(Code::new(Domain::ZOOKEEPER, -112), 1234, [7, 9])
+        },
+        &mut capture,
+    );
+    push(
+        &Record::new(Code::new(Domain::ZOOKEEPER, -9999), 0, []),
+        &mut capture,
+    );
     for name in ["pump-1.log", "7/10.0.0.7", "7/empty"] {
-        std::fs::write(home.join("logs").join(name), if name == "7/empty" { &[] } else { &capture[..] })
-            .expect("a scratch file");
+        std::fs::write(
+            home.join("logs").join(name),
+            if name == "7/empty" { &[] } else { &capture[..] },
+        )
+        .expect("a scratch file");
     }
     let table = home.join("devices.parquet");
     let (logs, table) = (home.join("logs"), table.to_str().expect("UTF-8"));
@@ -86,41 +106,81 @@ fn a_fleet_becomes_one_table() {
     rows.sort();
     let row = |row: &[(String, Option<String>)]| -> Vec<String> {
         let cells = row.iter().filter(|(name, _)| name != "received");
-        cells.map(|(name, cell)| format!("{name}={}", cell.as_deref().unwrap_or("NULL"))).collect()
+        cells
+            .map(|(name, cell)| format!("{name}={}", cell.as_deref().unwrap_or("NULL")))
+            .collect()
     };
-    assert_eq!((rows.len(), row(&rows[1])[0].as_str()), (4, "device=10.0.0.7"));
+    assert_eq!(
+        (rows.len(), row(&rows[1])[0].as_str()),
+        (4, "device=10.0.0.7")
+    );
     let expected = "device=pump-1 time=1234 count=3 args=7 9 code=zookeeper:-112 SESSIONEXPIRED kind=session_expired \
                     advice=reconnect effect=maybe_applied severity=error lost=session boot=0 last_time=1234 last_boot=0 \
                     sequence=0 dropped=0 missing=0 site=0";
-    assert!(rows.iter().any(|cells| row(cells).join(" ") == expected), "{rows:?}");
-    assert!(rows.iter().any(|cells| row(cells)[4] == "code=zookeeper:-9999"), "{rows:?}");
+    assert!(
+        rows.iter().any(|cells| row(cells).join(" ") == expected),
+        "{rows:?}"
+    );
+    assert!(
+        rows.iter()
+            .any(|cells| row(cells)[4] == "code=zookeeper:-9999"),
+        "{rows:?}"
+    );
 
     let hex: String = capture.iter().map(|byte| format!("{byte:02x}")).collect();
-    let stream = format!("1795000000.5 site 1/pump {hex}\n1795000001 other \nnoise\n1795000001 other 0\n");
+    let stream =
+        format!("1795000000.5 site 1/pump {hex}\n1795000001 other \nnoise\n1795000001 other 0\n");
     let output = decode(&["--lines", "--parquet", "-"], stream.as_bytes());
     assert_eq!(output.status.code(), Some(2));
     let said = String::from_utf8_lossy(&output.stderr);
-    let wrong =
-        |line| format!("derrno: /dev/stdin:{line}: expected a time, a device name and bytes in hex\n");
-    assert!(said.starts_with(&(wrong(3) + &wrong(4) + "derrno: 2 logs in ")), "{said}");
+    let wrong = |line| {
+        format!("derrno: /dev/stdin:{line}: expected a time, a device name and bytes in hex\n")
+    };
+    assert!(
+        said.starts_with(&(wrong(3) + &wrong(4) + "derrno: 2 logs in ")),
+        "{said}"
+    );
     let rows = read_bytes("stream.parquet", &output.stdout);
     assert_eq!(rows.len(), 2);
     assert_eq!(rows[0][0].1.as_deref(), Some("site 1/pump"));
-    assert_eq!(rows[0][1].1.as_deref(), Some("2026-11-18 11:06:40.500 +00:00"));
+    assert_eq!(
+        rows[0][1].1.as_deref(),
+        Some("2026-11-18 11:06:40.500 +00:00")
+    );
 }
 
 #[test]
 fn interleaved_devices_are_tracked_separately() {
     let line = |(device, sequence): (&str, u32)| {
         let mut frame = Vec::new();
-        push(&Record { boot: 1, sequence, ..Record::new(Code::new(Domain::RAFT, 1), 0, []) }, &mut frame);
-        format!("1 {device} {}\n", frame.iter().map(|byte| format!("{byte:02x}")).collect::<String>())
+        push(
+            &Record {
+                boot: 1,
+                sequence,
+                ..Record::new(Code::new(Domain::RAFT, 1), 0, [])
+            },
+            &mut frame,
+        );
+        format!(
+            "1 {device} {}\n",
+            frame
+                .iter()
+                .map(|byte| format!("{byte:02x}"))
+                .collect::<String>()
+        )
     };
-    let stream = [("a", 0), ("b", 50), ("a", 1), ("b", 50), ("b", 54)].map(line).concat();
+    let stream = [("a", 0), ("b", 50), ("a", 1), ("b", 50), ("b", 54)]
+        .map(line)
+        .concat();
     let output = decode(&["--lines", "--parquet", "-"], stream.as_bytes());
     let rows = read_bytes("interleaved.parquet", &output.stdout);
     let missing = rows.iter().flatten().filter(|(name, _)| name == "missing");
-    assert_eq!(missing.filter_map(|(_, cell)| cell.as_deref()).collect::<Vec<_>>(), ["0", "0", "0", "3"]);
+    assert_eq!(
+        missing
+            .filter_map(|(_, cell)| cell.as_deref())
+            .collect::<Vec<_>>(),
+        ["0", "0", "0", "3"]
+    );
     assert_eq!(output.status.code(), Some(1));
 }
 
@@ -133,7 +193,11 @@ fn neither_invalid_utf8_nor_ctrl_c_loses_records() {
     let mut decoder = Running::start(derrno(&["decode", "--lines", "--parquet"]).arg(&table));
     decoder.write(b"1 \xff 00\n");
     // This exceeds the pipe's capacity, so the program has started reading by the time the write returns.
-    decoder.write((0..10_000).map(|device| format!("1 device-{device} {hex}\n")).collect::<String>());
+    decoder.write(
+        (0..10_000)
+            .map(|device| format!("1 device-{device} {hex}\n"))
+            .collect::<String>(),
+    );
     assert!(!table.exists(), "an incomplete file is visible");
     decoder.signal("INT");
     assert_eq!(decoder.exit_code(), Some(130));

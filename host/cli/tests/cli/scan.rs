@@ -30,7 +30,11 @@ fn objects(text: &str) -> Vec<serde_json::Value> {
 /// Runs the program and returns its standard output and standard error.
 fn scanned(args: &[&str]) -> (String, String) {
     let output = derrno(args).output().expect("derrno starts");
-    assert!(output.status.success(), "derrno {args:?}: {}", String::from_utf8_lossy(&output.stderr));
+    assert!(
+        output.status.success(),
+        "derrno {args:?}: {}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     let text = |bytes| String::from_utf8(bytes).expect("derrno prints UTF-8");
     (text(output.stdout), text(output.stderr))
 }
@@ -41,9 +45,15 @@ fn codes_are_counted() {
     let log = log.to_str().expect("a UTF-8 path");
     let found = objects(&scanned(&["scan", "--json", "--examples", "5", log]).0);
     assert_eq!(found.len(), 3, "{found:?}");
-    let loss = found.iter().find(|one| one["native"] == -4).expect("CONNECTIONLOSS");
+    let loss = found
+        .iter()
+        .find(|one| one["native"] == -4)
+        .expect("CONNECTIONLOSS");
     assert_eq!([&loss["count"], &loss["sure"]], [2, 2]);
-    assert_eq!([&loss["first"], &loss["last"]], ["2026-11-26 00:05:36", "2026-11-26 00:05:38"]);
+    assert_eq!(
+        [&loss["first"], &loss["last"]],
+        ["2026-11-26 00:05:36", "2026-11-26 00:05:38"]
+    );
     assert_eq!(loss["examples"][1]["line"], 4);
     let text = scanned(&["scan", log]).0;
     assert!(
@@ -87,26 +97,50 @@ grpc._channel._InactiveRpcError: <_InactiveRpcError of RPC that terminated with:
 fn a_stack_trace_is_one_event_with_the_code_of_its_root_cause() {
     let log = file("traces.log", TRACES.as_bytes());
     let found = objects(&scanned(&["scan", "--json", log.to_str().expect("text")]).0);
-    let codes: Vec<_> =
-        found.iter().map(|one| (one["code"].as_str().expect("a code"), &one["count"])).collect();
+    let codes: Vec<_> = found
+        .iter()
+        .map(|one| (one["code"].as_str().expect("a code"), &one["count"]))
+        .collect();
     assert_eq!(codes.len(), 2, "{codes:?}");
-    assert!(codes.iter().any(|(code, count)| code.starts_with("kafka:29 ") && **count == 1), "{codes:?}");
-    assert!(codes.iter().any(|(code, count)| code.starts_with("grpc:8@16 ") && **count == 1), "{codes:?}");
-    let kafka = found.iter().find(|one| one["domain"] == "kafka").expect("a Kafka code");
+    assert!(
+        codes
+            .iter()
+            .any(|(code, count)| code.starts_with("kafka:29 ") && **count == 1),
+        "{codes:?}"
+    );
+    assert!(
+        codes
+            .iter()
+            .any(|(code, count)| code.starts_with("grpc:8@16 ") && **count == 1),
+        "{codes:?}"
+    );
+    let kafka = found
+        .iter()
+        .find(|one| one["domain"] == "kafka")
+        .expect("a Kafka code");
     assert_eq!(kafka["examples"][0]["line"], 6);
 }
 
 #[test]
 fn colour_codes_are_stripped() {
-    let log = file("colours.log", b"\x1b[1;31mERROR\x1b[0m exec: \x1b[1mdatabase is locked\x1b[0m\n");
+    let log = file(
+        "colours.log",
+        b"\x1b[1;31mERROR\x1b[0m exec: \x1b[1mdatabase is locked\x1b[0m\n",
+    );
     let (out, _) = scanned(&["scan", log.to_str().expect("text")]);
-    assert!(out.contains("sqlite:5 ") && out.contains(":1: ERROR exec: database is locked\n"), "{out}");
+    assert!(
+        out.contains("sqlite:5 ") && out.contains(":1: ERROR exec: database is locked\n"),
+        "{out}"
+    );
 }
 
 #[test]
 fn metrics_have_stable_names_and_labels() {
-    let (text, _) =
-        scanned(&["scan", "--metrics", file("metrics.log", LOG.as_bytes()).to_str().expect("text")]);
+    let (text, _) = scanned(&[
+        "scan",
+        "--metrics",
+        file("metrics.log", LOG.as_bytes()).to_str().expect("text"),
+    ]);
     assert!(
         text.contains(
             "derrno_errors_total{domain=\"zookeeper\",native=\"-4\",context=\"0\",name=\"CONNECTIONLOSS\",\
@@ -114,7 +148,10 @@ fn metrics_have_stable_names_and_labels() {
         ),
         "{text}"
     );
-    assert!(text.contains("\nderrno_lines_total 6\n") && text.ends_with("# EOF\n"), "{text}");
+    assert!(
+        text.contains("\nderrno_lines_total 6\n") && text.ends_with("# EOF\n"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -123,16 +160,27 @@ fn the_metric_for_alerts_counts_only_writes() {
 ERROR getData: KeeperErrorCode = ConnectionLoss for /x
 ERROR setData: KeeperErrorCode = ConnectionLoss for /x
 "#;
-    let (text, _) =
-        scanned(&["scan", "--metrics", file("alert.log", log.as_bytes()).to_str().expect("text")]);
-    let series: Vec<_> =
-        text.lines().filter(|line| line.starts_with("derrno_writes_in_doubt_total")).collect();
-    assert!(matches!(series[..], [one] if one.contains("CONNECTIONLOSS") && one.ends_with(" 1")), "{text}");
+    let (text, _) = scanned(&[
+        "scan",
+        "--metrics",
+        file("alert.log", log.as_bytes()).to_str().expect("text"),
+    ]);
+    let series: Vec<_> = text
+        .lines()
+        .filter(|line| line.starts_with("derrno_writes_in_doubt_total"))
+        .collect();
+    assert!(
+        matches!(series[..], [one] if one.contains("CONNECTIONLOSS") && one.ends_with(" 1")),
+        "{text}"
+    );
 }
 
 #[test]
 fn the_summary_links_to_the_source_of_a_proven_cause() {
-    let log = file("source.log", b"ERROR java.io.IOException: Packet len10350856 is out of range!\n");
+    let log = file(
+        "source.log",
+        b"ERROR java.io.IOException: Packet len10350856 is out of range!\n",
+    );
     let log = log.to_str().expect("text");
     let found = objects(&scanned(&["scan", "--json", log]).0);
     let source = found[0]["causes"][0]["source"].as_str().expect("a source");
@@ -147,17 +195,38 @@ fn an_unknown_filter_is_an_error() {
 #[test]
 fn a_json_message_mentions_a_write_only_if_the_line_shows_one() {
     let messages = |args: &[&str], verbs: &[&str]| -> Vec<bool> {
-        let line =
-            |verb| format!("2026-11-26T00:05:36Z ERROR {verb}: KeeperErrorCode = ConnectionLoss for /x\n");
-        let log = file("messages.log", verbs.iter().map(line).collect::<String>().as_bytes());
+        let line = |verb| {
+            format!("2026-11-26T00:05:36Z ERROR {verb}: KeeperErrorCode = ConnectionLoss for /x\n")
+        };
+        let log = file(
+            "messages.log",
+            verbs.iter().map(line).collect::<String>().as_bytes(),
+        );
         let input = std::fs::File::open(log).expect("the file is readable");
         let output = derrno(args).stdin(input).output().expect("derrno starts");
         let found = objects(&String::from_utf8_lossy(&output.stdout));
-        assert!(found.iter().all(|one| one["effect"] == "maybe_applied"), "{found:?}");
-        found.iter().map(|one| one["message"].as_str().expect("a message").contains("write")).collect()
+        assert!(
+            found.iter().all(|one| one["effect"] == "maybe_applied"),
+            "{found:?}"
+        );
+        found
+            .iter()
+            .map(|one| {
+                one["message"]
+                    .as_str()
+                    .expect("a message")
+                    .contains("write")
+            })
+            .collect()
     };
-    let events = messages(&["scan", "--follow", "--json"], &["getData", "setData", "getData"]);
+    let events = messages(
+        &["scan", "--follow", "--json"],
+        &["getData", "setData", "getData"],
+    );
     assert_eq!(events[..3], [false, true, false]);
     assert_eq!(messages(&["scan", "--json"], &["getData"]), [false]);
-    assert_eq!(messages(&["scan", "--json"], &["getData", "setData"]), [true]);
+    assert_eq!(
+        messages(&["scan", "--json"], &["getData", "setData"]),
+        [true]
+    );
 }

@@ -29,7 +29,12 @@ fn piped(args: &[&str], input: &[u8]) -> String {
         .stderr(Stdio::null())
         .spawn()
         .expect("derrno");
-    child.stdin.take().expect("a pipe").write_all(input).expect("written");
+    child
+        .stdin
+        .take()
+        .expect("a pipe")
+        .write_all(input)
+        .expect("written");
     let output = child.wait_with_output().expect("derrno ends");
     assert!(output.status.success());
     String::from_utf8(output.stdout).expect("UTF-8")
@@ -60,7 +65,10 @@ fn custom_codes_are_decoded_by_name() {
          \u{20}    0.005 error   0x8002:7: unknown, do stop, write maybe_applied: custom code; use --table, or --elf for Rust firmware, to see its name\n"
     );
     let json = piped(&["decode", "--json", "--table", &table], &log);
-    assert!(json.contains("\"code\":\"pump:7 NO_ANSWER\",\"domain\":\"pump\""), "{json}");
+    assert!(
+        json.contains("\"code\":\"pump:7 NO_ANSWER\",\"domain\":\"pump\""),
+        "{json}"
+    );
 }
 
 #[test]
@@ -68,23 +76,36 @@ fn every_subcommand_knows_the_codes_of_a_table() {
     let table = file("explain.csv", PUMP);
     for asked in ["pump:7", "0x8001:7", "NO_ANSWER", "no_answer"] {
         let said = prints(&["--table", &table, "explain", asked]);
-        assert!(said.starts_with("pump:7 NO_ANSWER\nThe controller is silent.\n"), "{said}");
+        assert!(
+            said.starts_with("pump:7 NO_ANSWER\nThe controller is silent.\n"),
+            "{said}"
+        );
         assert!(said.contains("pump:7@3 NO_ANSWER"), "{said}");
     }
     let text = prints(&["explain", "--table", &table, "gateway: valve 3 is silent"]);
     assert!(text.starts_with("pump:7 NO_ANSWER  "), "{text}");
     assert!(
-        prints(&["list", "--table", &table, "pump", "--kind", "io"]).starts_with("pump:7@3 NO_ANSWER  io ")
+        prints(&["list", "--table", &table, "pump", "--kind", "io"])
+            .starts_with("pump:7@3 NO_ANSWER  io ")
     );
     assert!(prints(&["list", "--table", &table]).contains("\n32769  pump "));
     let log = b"a\n12:00 pump:7 NO_ANSWER\n12:01 NO_ANSWER\n12:02 gateway: valve 12 is silent\nNO_ANSWERS\n";
     let counted = piped(&["scan", "--table", &table], log);
-    assert!(counted.contains("       3  pump:7 NO_ANSWER  warning\n"), "{counted}");
-    assert!(!piped(&["scan"], log).contains("pump"), "the codes are unknown without the table");
+    assert!(
+        counted.contains("       3  pump:7 NO_ANSWER  warning\n"),
+        "{counted}"
+    );
+    assert!(
+        !piped(&["scan"], log).contains("pump"),
+        "the codes are unknown without the table"
+    );
     // The exported file is itself a valid table.
     let exported = prints(&["export", "--table", &table, "--format", "csv", "pump"]);
     let again = file("again.csv", exported.as_bytes());
-    assert_eq!(prints(&["export", "--table", &again, "--format", "csv", "pump"]), exported);
+    assert_eq!(
+        prints(&["export", "--table", &again, "--format", "csv", "pump"]),
+        exported
+    );
     assert_eq!(prints(&["table", &again]), "pump, 0x8001: 3 valid rows\n");
 }
 
@@ -92,15 +113,29 @@ fn every_subcommand_knows_the_codes_of_a_table() {
 fn an_invalid_table_fails_every_subcommand_with_its_line_number() {
     let wrong = file("wrong.csv", &PUMP.to_ascii_uppercase());
     assert!(
-        fails(&["--table", &wrong, "list"], 2).contains("wrong.csv:1: unknown column `DOMAIN`; use domain,")
+        fails(&["--table", &wrong, "list"], 2)
+            .contains("wrong.csv:1: unknown column `DOMAIN`; use domain,")
     );
-    let zookeeper =
-        file("zookeeper.csv", &String::from_utf8_lossy(PUMP).replace("pump,0", "zookeeper,0").into_bytes());
+    let zookeeper = file(
+        "zookeeper.csv",
+        &String::from_utf8_lossy(PUMP)
+            .replace("pump,0", "zookeeper,0")
+            .into_bytes(),
+    );
     let said = fails(&["--table", &zookeeper, "list"], 2);
-    assert!(said.contains("zookeeper.csv:2: the name of a domain is lower-case letters"), "{said}");
-    let (one, two) = (file("one.csv", PUMP), file("two.csv", &[PUMP, b",,,9,,NEW,io,new; look,\n"].concat()));
+    assert!(
+        said.contains("zookeeper.csv:2: the name of a domain is lower-case letters"),
+        "{said}"
+    );
+    let (one, two) = (
+        file("one.csv", PUMP),
+        file("two.csv", &[PUMP, b",,,9,,NEW,io,new; look,\n"].concat()),
+    );
     let said = fails(&["--table", &one, "--table", &two, "list"], 2);
-    assert!(said.contains("two.csv:2: the number or the name is taken by the domain `pump`"), "{said}");
+    assert!(
+        said.contains("two.csv:2: the number or the name is taken by the domain `pump`"),
+        "{said}"
+    );
     assert!(prints(&["--table", &one, "--table", &one, "list", "pump"]).contains("pump:1 DRY_RUN"));
     assert!(fails(&["--table", "/nowhere.csv", "list"], 2).contains("/nowhere.csv: No such file"));
     assert!(

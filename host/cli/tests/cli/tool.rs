@@ -18,9 +18,16 @@ pub(crate) fn derrno(args: &[&str]) -> Command {
 
 /// Asserts that the program succeeds without a warning, and returns its standard output.
 pub(crate) fn prints(args: &[&str]) -> String {
-    let Output { status, stdout, stderr } = derrno(args).output().expect("derrno starts");
+    let Output {
+        status,
+        stdout,
+        stderr,
+    } = derrno(args).output().expect("derrno starts");
     let stderr = String::from_utf8_lossy(&stderr);
-    assert!(status.success() && stderr.is_empty(), "derrno {args:?}: {status}\n{stderr}");
+    assert!(
+        status.success() && stderr.is_empty(),
+        "derrno {args:?}: {status}\n{stderr}"
+    );
     String::from_utf8(stdout).expect("derrno prints UTF-8")
 }
 
@@ -60,33 +67,55 @@ pub(crate) struct Running {
 
 impl Running {
     pub(crate) fn start(command: &mut Command) -> Running {
-        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("derrno starts");
+        let mut child = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .expect("derrno starts");
         let stdout = BufReader::new(child.stdout.take().unwrap());
         let (sender, lines) = channel();
         std::thread::spawn(move || {
-            stdout.lines().map_while(Result::ok).all(|line| sender.send(line).is_ok())
+            stdout
+                .lines()
+                .map_while(Result::ok)
+                .all(|line| sender.send(line).is_ok())
         });
         Running { child, lines }
     }
 
     pub(crate) fn write(&mut self, bytes: impl AsRef<[u8]>) {
-        self.child.stdin.as_mut().unwrap().write_all(bytes.as_ref()).expect("derrno reads its input");
+        self.child
+            .stdin
+            .as_mut()
+            .unwrap()
+            .write_all(bytes.as_ref())
+            .expect("derrno reads its input");
     }
 
     pub(crate) fn line(&self) -> String {
-        self.lines.recv_timeout(TIMEOUT).expect("derrno prints another line")
+        self.lines
+            .recv_timeout(TIMEOUT)
+            .expect("derrno prints another line")
     }
 
     /// Sends a signal such as `INT`.
     pub(crate) fn signal(&self, name: &str) {
         let command = format!("kill -{name} {}", self.child.id());
-        assert!(Command::new("sh").args(["-c", &command]).status().unwrap().success());
+        assert!(
+            Command::new("sh")
+                .args(["-c", &command])
+                .status()
+                .unwrap()
+                .success()
+        );
     }
 
     /// Returns a field of /proc/PID/status.
     pub(crate) fn status(&self, field: &str) -> String {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.child.id())).unwrap();
-        let value = status.lines().find_map(|line| line.strip_prefix(field)?.split_whitespace().nth(1));
+        let value = status
+            .lines()
+            .find_map(|line| line.strip_prefix(field)?.split_whitespace().nth(1));
         value.expect(field).to_owned()
     }
 

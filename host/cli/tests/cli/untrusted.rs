@@ -34,9 +34,15 @@ fn credentials_are_masked_unless_the_user_keeps_them() {
                2026-11-26 00:05:35 ERROR zk://app:hunter2@zk KeeperErrorCode = ConnectionLoss for /a\n\
                2026-11-26 00:05:36 ERROR the frobnicator rejected api_key=hunter3\n";
     fs::write(directory.join("log"), log).unwrap();
-    for args in SCANS.into_iter().chain([&["decode"][..], &["decode", "--json"]]) {
+    for args in SCANS
+        .into_iter()
+        .chain([&["decode"][..], &["decode", "--json"]])
+    {
         let output = run(&directory, args, "log");
-        assert!(!output.contains("hunter") && output.contains("app:***@zk"), "{args:?}: {output}");
+        assert!(
+            !output.contains("hunter") && output.contains("app:***@zk"),
+            "{args:?}: {output}"
+        );
         assert!(
             run(&directory, &[args, &["--keep-credentials"]].concat(), "log").contains("hunter2"),
             "{args:?}"
@@ -62,7 +68,10 @@ fn a_message_that_seems_to_start_inside_a_credential_does_not_reveal_it() {
     fs::write(directory.join("log"), log).unwrap();
     for args in SCANS {
         let output = run(&directory, args, "log");
-        assert!(!output.contains("hunter") && output.contains("frobnicator"), "{args:?}: {output}");
+        assert!(
+            !output.contains("hunter") && output.contains("frobnicator"),
+            "{args:?}: {output}"
+        );
     }
 }
 
@@ -70,10 +79,15 @@ fn a_message_that_seems_to_start_inside_a_credential_does_not_reveal_it() {
 fn control_and_bidi_characters_never_reach_the_output() {
     let directory = directory("untrusted-controls");
     let name = format!("log{HOSTILE}");
-    let log =
-        format!("{HOSTILE} KeeperErrorCode = ConnectionLoss for /{HOSTILE}\nERROR frobnicated {HOSTILE}\n");
+    let log = format!(
+        "{HOSTILE} KeeperErrorCode = ConnectionLoss for /{HOSTILE}\nERROR frobnicated {HOSTILE}\n"
+    );
     fs::write(directory.join(&name), log).unwrap();
-    fs::write(directory.join("device"), "device text \x1b]0;title\x1b\\ \u{202e}\u{200f}\n").unwrap();
+    fs::write(
+        directory.join("device"),
+        "device text \x1b]0;title\x1b\\ \u{202e}\u{200f}\n",
+    )
+    .unwrap();
     fs::write(directory.join("table"), format!("domain,{HOSTILE}\n")).unwrap();
     let (missing, option) = (format!("missing{HOSTILE}"), format!("--{HOSTILE}"));
     let mut commands = vec![
@@ -96,7 +110,10 @@ fn control_and_bidi_characters_never_reach_the_output() {
         let found = ["\x1b]", "\x07", "\u{9b}", "\u{202e}", "\u{200f}"]
             .into_iter()
             .find(|text| output.contains(text));
-        assert!(!output.is_empty() && found.is_none(), "{args:?} printed {found:?}");
+        assert!(
+            !output.is_empty() && found.is_none(),
+            "{args:?} printed {found:?}"
+        );
     }
 }
 
@@ -106,17 +123,38 @@ fn a_line_break_in_a_table_cannot_inject_source_code() {
     let columns = ["domain", "source", "name", "message", "aliases", "text"];
     // The last table has no hostile cell and must be accepted.
     for hostile in 0..=columns.len() {
-        let mut cells = ["pump", "pump.h", "DRY", "the pump is dry", "EMPTY", "runs dry"].map(str::to_owned);
+        let mut cells = [
+            "pump",
+            "pump.h",
+            "DRY",
+            "the pump is dry",
+            "EMPTY",
+            "runs dry",
+        ]
+        .map(str::to_owned);
         if let Some(cell) = cells.get_mut(hostile) {
             *cell = format!("\"{cell}\n#error injected\"");
         }
-        let table =
-            format!("{},domain_number,native,kind\n{},0x8001,1,busy\n", columns.join(","), cells.join(","));
+        let table = format!(
+            "{},domain_number,native,kind\n{},0x8001,1,busy\n",
+            columns.join(","),
+            cells.join(",")
+        );
         fs::write(directory.join("table.csv"), &table).unwrap();
-        for args in [&["table", "table.csv"][..], &["--table", "table.csv", "vendor", "errno", "--out", "c"]]
-        {
-            let status = derrno(args).current_dir(&directory).output().unwrap().status;
-            assert_eq!(status.success(), hostile == columns.len(), "{args:?}: {table}");
+        for args in [
+            &["table", "table.csv"][..],
+            &["--table", "table.csv", "vendor", "errno", "--out", "c"],
+        ] {
+            let status = derrno(args)
+                .current_dir(&directory)
+                .output()
+                .unwrap()
+                .status;
+            assert_eq!(
+                status.success(),
+                hostile == columns.len(),
+                "{args:?}: {table}"
+            );
         }
     }
 }

@@ -16,21 +16,45 @@ fn empty_directory(name: &str) -> PathBuf {
 }
 
 fn arguments<'a>(out: &'a Path, others: &'a str) -> Vec<&'a str> {
-    ["vendor", "--out", out.to_str().expect("UTF-8")].into_iter().chain(others.split(' ')).collect()
+    ["vendor", "--out", out.to_str().expect("UTF-8")]
+        .into_iter()
+        .chain(others.split(' '))
+        .collect()
 }
 
 #[test]
 fn the_tool_has_the_c_files_of_the_repository() {
     let out = empty_directory("vendor-sources");
-    assert_eq!(prints(&arguments(&out, "zookeeper --log lwip --names --retry zookeeper --messages")), "");
+    assert_eq!(
+        prints(&arguments(
+            &out,
+            "zookeeper --log lwip --names --retry zookeeper --messages"
+        )),
+        ""
+    );
     let systems = vec!["lwip".to_owned(), "zookeeper".to_owned()];
-    let options =
-        Options { systems, tables: Vec::new(), names: true, messages: true, retry: true, log: true };
-    let sources = Sources::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("c")).expect("the C files");
+    let options = Options {
+        systems,
+        tables: Vec::new(),
+        names: true,
+        messages: true,
+        retry: true,
+        log: true,
+    };
+    let sources =
+        Sources::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("c")).expect("the C files");
     let files = generate(&options, &sources, derrno_codes::definitions(), &[]).expect("a copy");
     for (path, text) in files.iter() {
-        assert!(fs::read_to_string(out.join(path)).is_ok_and(|written| written == text), "{path}");
-        assert_eq!(text.matches("SPDX-License-Identifier: Apache-2.0 OR MIT").count(), 1, "{path}");
+        assert!(
+            fs::read_to_string(out.join(path)).is_ok_and(|written| written == text),
+            "{path}"
+        );
+        assert_eq!(
+            text.matches("SPDX-License-Identifier: Apache-2.0 OR MIT")
+                .count(),
+            1,
+            "{path}"
+        );
     }
     assert!(out.join("derrno/errno.h").exists() && out.join("derrno/client/zookeeper.h").exists());
     assert!(!out.join("derrno/nats.h").exists() && !out.join("derrno/client/nats.h").exists());
@@ -48,13 +72,20 @@ fn the_quoted_command_regenerates_the_copy() {
     let tool = env!("CARGO_BIN_EXE_derrno");
     let first = Command::new(tool)
         .current_dir(&out)
-        .args(["--table", table, "vendor", "pump", "lwip", "--names", "--out=a"])
+        .args([
+            "--table", table, "vendor", "pump", "lwip", "--names", "--out=a",
+        ])
         .status();
     assert!(first.expect("the tool runs").success());
     let source = fs::read_to_string(out.join("a/derrno.c")).expect("derrno.c");
-    let command = source.lines().find_map(|line| line.strip_prefix("//     derrno ")).expect("the command");
-    let again =
-        Command::new("sh").current_dir(&out).args(["-c", &format!("\"$0\" {command}"), tool]).status();
+    let command = source
+        .lines()
+        .find_map(|line| line.strip_prefix("//     derrno "))
+        .expect("the command");
+    let again = Command::new("sh")
+        .current_dir(&out)
+        .args(["-c", &format!("\"$0\" {command}"), tool])
+        .status();
     assert!(again.expect("sh runs").success());
     assert!(fs::read_to_string(out.join("DIR/derrno.c")).is_ok_and(|again| again == source));
 }
@@ -64,8 +95,14 @@ fn other_files_are_never_overwritten_or_deleted() {
     let out = empty_directory("vendor-overwrite");
     fs::write(out.join("derrno.h"), "mine").expect("a file");
     assert!(fails(&arguments(&out, "lwip"), 2).contains("derrno.h"));
-    assert_eq!(fs::read_to_string(out.join("derrno.h")).expect("the file"), "mine");
-    assert!(!out.join("derrno.c").exists(), "nothing is written if one file is in the way");
+    assert_eq!(
+        fs::read_to_string(out.join("derrno.h")).expect("the file"),
+        "mine"
+    );
+    assert!(
+        !out.join("derrno.c").exists(),
+        "nothing is written if one file is in the way"
+    );
 
     fs::remove_file(out.join("derrno.h")).expect("the file");
     std::os::unix::fs::symlink("elsewhere", out.join("derrno.h")).expect("a link");

@@ -35,7 +35,11 @@ pub fn lookup(domain: &Definition) -> String {
         Hash::None => (0, 0, "derrno_dense_(&table"),
         Hash::Multiply(factor, shift) => (*factor, *shift, "derrno_sparse_(&table"),
         Hash::Perfect(hash) => {
-            body += &array("uint16_t displacements", &hash.displacements, u16::to_string);
+            body += &array(
+                "uint16_t displacements",
+                &hash.displacements,
+                u16::to_string,
+            );
             let _ = writeln!(
                 body,
                 "    static const struct derrno_hash_ hash = {{displacements, {}, {}, {}, {}}};",

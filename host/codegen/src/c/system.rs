@@ -48,8 +48,11 @@ pub fn system_header(
     // If the linked library or vendored copy lacks this system, its constants would compile but be classified as
     // unknown.
     let vendored = format!("DERRNO_VENDORED_{}", system.to_ascii_uppercase());
-    let condition =
-        if domains.iter().any(|domain| is_custom(domain)) { "" } else { "defined(DERRNO_VENDORED) && " };
+    let condition = if domains.iter().any(|domain| is_custom(domain)) {
+        ""
+    } else {
+        "defined(DERRNO_VENDORED) && "
+    };
     let _ = writeln!(
         text,
         "#if {condition}!defined({vendored})\n#error \"{system} is not vendored; add it to `derrno vendor`\"\n#endif"
@@ -59,12 +62,20 @@ pub fn system_header(
     }
     text += "\n";
     for domain in domains {
-        let _ = writeln!(text, "#define {} {}", domain_constant(domain), domain.number);
+        let _ = writeln!(
+            text,
+            "#define {} {}",
+            domain_constant(domain),
+            domain.number
+        );
     }
     text.extend(domains.iter().map(|domain| contexts(domain)));
     text += &codes(domains.iter().copied())?;
     // The declarations come last because they include inline functions that use the constants and the lookups.
-    let _ = write!(text, "\n// BEGIN lookup\n{lookups}// END lookup\n{declarations}\n#endif\n");
+    let _ = write!(
+        text,
+        "\n// BEGIN lookup\n{lookups}// END lookup\n{declarations}\n#endif\n"
+    );
     Ok(text)
 }
 
@@ -75,20 +86,33 @@ fn is_custom(domain: &Definition) -> bool {
 /// Returns `DERRNO_DOMAIN_ZOOKEEPER` for a built-in domain, and `PUMP_DOMAIN` for a custom one.
 fn domain_constant(domain: &Definition) -> String {
     let upper = domain.name.to_ascii_uppercase();
-    if is_custom(domain) { format!("{upper}_DOMAIN") } else { format!("DERRNO_DOMAIN_{upper}") }
+    if is_custom(domain) {
+        format!("{upper}_DOMAIN")
+    } else {
+        format!("DERRNO_DOMAIN_{upper}")
+    }
 }
 
 fn contexts(domain: &Definition) -> String {
     if domain.contexts.is_empty() {
         return String::new();
     }
-    let mut text =
-        format!("\n// Contexts in the {} domain, for use with derrno_with_context().\n", domain.name);
+    let mut text = format!(
+        "\n// Contexts in the {} domain, for use with derrno_with_context().\n",
+        domain.name
+    );
     for context in domain.contexts {
         let (upper, name) = (domain.name.to_ascii_uppercase(), context.name);
-        let _ = write!(text, "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT({})", context.number);
-        let _ =
-            if context.label.is_empty() { writeln!(text) } else { writeln!(text, " // {}", context.label) };
+        let _ = write!(
+            text,
+            "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT({})",
+            context.number
+        );
+        let _ = if context.label.is_empty() {
+            writeln!(text)
+        } else {
+            writeln!(text, " // {}", context.label)
+        };
     }
     text
 }
@@ -101,7 +125,11 @@ fn contexts(domain: &Definition) -> String {
 pub fn codes<'a>(domains: impl Iterator<Item = &'a Definition>) -> Result<String, String> {
     let (mut text, mut taken) = (String::new(), HashMap::new());
     for domain in domains.filter(|domain| domain.space != Space::Names) {
-        let _ = writeln!(text, "\n{}", comment(&format!("Codes of {}: {}.", domain.name, domain.source)));
+        let _ = writeln!(
+            text,
+            "\n{}",
+            comment(&format!("Codes of {}: {}.", domain.name, domain.source))
+        );
         let upper = domain.name.to_ascii_uppercase();
         taken.insert(domain_constant(domain), domain.name);
         for row in domain.rows.iter().filter(|row| row.context == 0) {
@@ -112,7 +140,10 @@ pub fn codes<'a>(domains: impl Iterator<Item = &'a Definition>) -> Result<String
             };
             let _ = writeln!(text, "#define {name} {}", number(row.native));
             if let Some(other) = taken.insert(name.clone(), row.name) {
-                return Err(format!("`{other}` and `{}` would both be {name} in C; rename one", row.name));
+                return Err(format!(
+                    "`{other}` and `{}` would both be {name} in C; rename one",
+                    row.name
+                ));
             }
         }
     }

@@ -17,18 +17,31 @@ pub fn vocabulary() -> String {
             }
         };
     }
-    section!("Kind: what happened.", "KIND", (0..Kind::COUNT).map(Kind::from_number));
+    section!(
+        "Kind: what happened.",
+        "KIND",
+        (0..Kind::COUNT).map(Kind::from_number)
+    );
     section!("Advice: what the caller should do.", "ADVICE", Advice::ALL);
-    section!("Effect: whether a write was applied.", "EFFECT", Effect::ALL);
+    section!(
+        "Effect: whether a write was applied.",
+        "EFFECT",
+        Effect::ALL
+    );
     section!("Severity.", "SEVERITY", Severity::ALL);
-    section!("Origin: which component reported the error.", "ORIGIN", Origin::ALL);
+    section!(
+        "Origin: which component reported the error.",
+        "ORIGIN",
+        Origin::ALL
+    );
     section!(
         "Lost: the resource that the error invalidated. It must be replaced before the next attempt.",
         "LOST",
         Lost::ALL
     );
 
-    text += "\n// Flags that describe a request, combined with |. 0 means a non-idempotent write.\n";
+    text +=
+        "\n// Flags that describe a request, combined with |. 0 means a non-idempotent write.\n";
     for &(flag, name) in Situation::ALL.iter() {
         let meaning = match name {
             "IDEMPOTENT" => "applying the request twice has the same effect as applying it once",
@@ -48,7 +61,10 @@ pub fn vocabulary() -> String {
 
     text += "\n// The default verdict of each kind, for errors that are not in any table.\n";
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
-        let (name, bits) = (kind.name().to_ascii_uppercase(), Verdict::from_kind(kind).bits());
+        let (name, bits) = (
+            kind.name().to_ascii_uppercase(),
+            Verdict::from_kind(kind).bits(),
+        );
         let _ = writeln!(text, "#define DERRNO_VERDICT_{name} {bits:#010x}u");
     }
     text

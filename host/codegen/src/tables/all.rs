@@ -38,23 +38,31 @@ impl All {
 /// Builds the combined table. The largest domain is placed first, so that the others can fill its gaps.
 pub(super) fn all(mut parts: Vec<Part>) -> All {
     parts.sort_by_key(|part| Reverse(part.codes.len()));
-    let (mut codes, mut rows, mut regions) = (Vec::new(), Vec::new(), BTreeMap::<u16, Region>::new());
+    let (mut codes, mut rows, mut regions) =
+        (Vec::new(), Vec::new(), BTreeMap::<u16, Region>::new());
     for part in parts {
         let mut region = region(&part.codes);
         let mut slots = BTreeMap::new();
         for code in &part.codes {
             slots.entry(region.slot(code.0)).or_insert(code);
         }
-        region.unlisted = part.unlisted.filter(|_| slots.len() == part.codes.len()).unwrap_or(DELEGATE);
+        region.unlisted = part
+            .unlisted
+            .filter(|_| slots.len() == part.codes.len())
+            .unwrap_or(DELEGATE);
         // No two codes may share a slot, and a lookup must never match another domain's entry.
         let fits = |first: &u32| {
-            let region = Region { first: *first, ..region };
+            let region = Region {
+                first: *first,
+                ..region
+            };
             let is_free = |native: i32| {
                 let slot = region.slot(native);
                 codes.get(slot).is_none_or(|code| *code == (0, 0))
                     && regions.values().all(|other| other.slot(native) != slot)
             };
-            let is_found = |(slot, code): (usize, &(i32, u32))| code.1 != 0 && region.slot(code.0) == slot;
+            let is_found =
+                |(slot, code): (usize, &(i32, u32))| code.1 != 0 && region.slot(code.0) == slot;
             slots.values().all(|code| is_free(code.0)) && !codes.iter().enumerate().any(is_found)
         };
         region.first = (0..).find(fits).expect("there is always room at the end");
@@ -69,21 +77,39 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
         }
         regions.insert(part.domain, region);
     }
-    All { codes, rows, domains: regions.into_values().collect() }
+    All {
+        codes,
+        rows,
+        domains: regions.into_values().collect(),
+    }
 }
 
 /// Finds the smallest region that gives each code its own slot. If there is no such region, for example because the
 /// codes are numerous and scattered, returns the region with the fewest collisions.
 fn region(codes: &[(i32, Entry)]) -> Region {
-    let mut best = (usize::MAX, Region { factor: 0, mask: 0, first: 0, unlisted: 0 });
+    let mut best = (
+        usize::MAX,
+        Region {
+            factor: 0,
+            mask: 0,
+            first: 0,
+            unlisted: 0,
+        },
+    );
     let mut slots = codes.len().next_power_of_two();
     while slots <= (3 * codes.len()).next_power_of_two() {
         // A factor slightly above 2^32 keeps adjacent numbers together and offsets distant groups relative to each
         // other.
-        for more in (0..20_000_u64).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32 >> (i % 24)) {
-            let region = Region { factor: 1 << 32 | more, mask: slots as u32 - 1, ..best.1 };
+        for more in (0..20_000_u64).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32 >> (i % 24))
+        {
+            let region = Region {
+                factor: 1 << 32 | more,
+                mask: slots as u32 - 1,
+                ..best.1
+            };
             let mut taken = vec![false; slots];
-            let collides = |code: &&(i32, Entry)| std::mem::replace(&mut taken[region.slot(code.0)], true);
+            let collides =
+                |code: &&(i32, Entry)| std::mem::replace(&mut taken[region.slot(code.0)], true);
             let collisions = codes.iter().filter(collides).take(best.0).count();
             if collisions == 0 {
                 return region;

@@ -16,13 +16,19 @@ const CUSTOM_DOMAINS: u16 = 256;
 /// Panics if a name contains `|`, or if the number of variants is outside the range that defmt sends as a `u16`.
 #[must_use]
 pub fn defmt_variants(domains: &[Definition]) -> String {
-    let count = domains.iter().map(|domain| domain.number + 1).max().unwrap_or(0);
+    let count = domains
+        .iter()
+        .map(|domain| domain.number + 1)
+        .max()
+        .unwrap_or(0);
     let by_number = |number| domains.iter().find(|domain| domain.number == number);
     let numbers = (0..count).chain(0x8000..0x8000 + CUSTOM_DOMAINS);
     let mut variants: Vec<String> = numbers
         .map(|number| match by_number(number) {
             // Five decimal digits would be mistaken for a SQLSTATE.
-            Some(domain) if domain.space == Space::Characters => format!("{}:{{=i32:#x}}", domain.name),
+            Some(domain) if domain.space == Space::Characters => {
+                format!("{}:{{=i32:#x}}", domain.name)
+            }
             Some(domain) => format!("{}:{{=i32}}", domain.name),
             None => format!("{number:#06x}:{{=i32}}"),
         })
@@ -32,10 +38,20 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
     let mut first_rows = Vec::new();
     for domain in (0..count).map(by_number) {
         first_rows.push(variants.len());
-        variants.extend(domain.iter().flat_map(|domain| domain.rows.iter().map(|row| text(domain, row))));
+        variants.extend(
+            domain
+                .iter()
+                .flat_map(|domain| domain.rows.iter().map(|row| text(domain, row))),
+        );
     }
-    assert!((257..=0xffff).contains(&variants.len()), "defmt would not send the variant as a u16");
-    let lines: Vec<_> = variants.iter().map(|variant| variant.escape_default().to_string()).collect();
+    assert!(
+        (257..=0xffff).contains(&variants.len()),
+        "defmt would not send the variant as a u16"
+    );
+    let lines: Vec<_> = variants
+        .iter()
+        .map(|variant| variant.escape_default().to_string())
+        .collect();
     format!(
         "/// The first variants are the built-in domains, by number. Each takes a native code.\n\
          pub(crate) const DOMAINS: u16 = {count};\n\
@@ -58,11 +74,18 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
 
 /// Returns a row's code as `Display` prints it, without a context.
 fn text(domain: &Definition, row: &RowDecl) -> String {
-    assert!(!row.name.contains('|'), "{}: defmt cannot print `{}`", domain.name, row.name);
+    assert!(
+        !row.name.contains('|'),
+        "{}: defmt cannot print `{}`",
+        domain.name,
+        row.name
+    );
     let name = row.name.replace('{', "{{").replace('}', "}}");
     match (domain.space, packed_sqlstate::unpack(row.native)) {
         (Space::Names, _) => format!("{}:{name}", domain.name),
-        (Space::Characters, Some(state)) => format!("{}:{} {name}", domain.name, state.escape_ascii()),
+        (Space::Characters, Some(state)) => {
+            format!("{}:{} {name}", domain.name, state.escape_ascii())
+        }
         _ => format!("{}:{} {name}", domain.name, row.native),
     }
 }

@@ -60,7 +60,13 @@ pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) 
     let mut offer = |low: i32, len: i64, mask: i32| {
         for block in 0..4 {
             if len <= 1 << 16 && len <= 4 * numbers.len() as i64 + 64 {
-                let index = in_range(entries, outside, (low, len as usize), (mask, primary), block);
+                let index = in_range(
+                    entries,
+                    outside,
+                    (low, len as usize),
+                    (mask, primary),
+                    block,
+                );
                 // Count only the data that `classify` uses. Counting the rows too made ZooKeeper's lookup slower.
                 let hash = match &index.hash {
                     Hash::Perfect(perfect) => 2 * perfect.displacements.len() + MIN_SAVING,
@@ -76,7 +82,11 @@ pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) 
     offer(numbers[0], 1, -1);
     if primary < -1 {
         // Zero is not a primary code.
-        let codes = || numbers.iter().filter(|native| **native != 0 && **native & primary == **native);
+        let codes = || {
+            numbers
+                .iter()
+                .filter(|native| **native != 0 && **native & primary == **native)
+        };
         let (first, last) = (
             codes().min().expect("the domain has a primary code"),
             codes().max().expect("the domain has a primary code"),
@@ -89,7 +99,17 @@ pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) 
             primary.trailing_zeros(),
         );
     } else if primary != -1 {
-        offer(0, i64::from(numbers.iter().map(|native| native & primary).max().unwrap_or(0)) + 1, primary);
+        offer(
+            0,
+            i64::from(
+                numbers
+                    .iter()
+                    .map(|native| native & primary)
+                    .max()
+                    .unwrap_or(0),
+            ) + 1,
+            primary,
+        );
     } else {
         // Move outliers at either end of the range into the hash table. Estimate the sizes first, because finding a
         // hash is slow.
@@ -100,11 +120,18 @@ pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) 
                     i64::from(numbers[last]) - i64::from(numbers[first]) + 1,
                     numbers.len() - 1 - last + first,
                 );
-                ranges.push((len + 2 * (out + out / 2).next_power_of_two() as i64, numbers[first], len));
+                ranges.push((
+                    len + 2 * (out + out / 2).next_power_of_two() as i64,
+                    numbers[first],
+                    len,
+                ));
             }
         }
         ranges.sort_unstable();
-        ranges.iter().take(4).for_each(|(_, low, len)| offer(*low, *len, -1));
+        ranges
+            .iter()
+            .take(4)
+            .for_each(|(_, low, len)| offer(*low, *len, -1));
     }
     best.expect("a range of one number is always a candidate").1
 }
@@ -118,8 +145,11 @@ fn in_range(
 ) -> Index {
     let size = 1 << block;
     let len = len.next_multiple_of(size);
-    let verdict =
-        |place: usize| entries.get(&low.wrapping_add(place as i32)).map_or(outside, |entry| entry.verdict);
+    let verdict = |place: usize| {
+        entries
+            .get(&low.wrapping_add(place as i32))
+            .map_or(outside, |entry| entry.verdict)
+    };
     // If the primary code is in the upper bits, it is the last number of its block: -0x2500 covers -0x257f to -0x2500.
     let upper = mask < -1;
     let most = |block: Vec<u32>| {
@@ -131,11 +161,15 @@ fn in_range(
             .max_by_key(|one| block.iter().filter(|other| other == one).count())
             .expect("a block is not empty")
     };
-    let mut dense: Vec<u32> =
-        (0..len / size).map(|i| most((0..size).map(|j| verdict(i * size + j)).collect())).collect();
+    let mut dense: Vec<u32> = (0..len / size)
+        .map(|i| most((0..size).map(|j| verdict(i * size + j)).collect()))
+        .collect();
     dense.push(outside);
     let row = |place: usize| {
-        entries.get(&low.wrapping_add(place as i32)).and_then(|entry| entry.row).unwrap_or(NONE)
+        entries
+            .get(&low.wrapping_add(place as i32))
+            .and_then(|entry| entry.row)
+            .unwrap_or(NONE)
     };
     let dense_rows = match block {
         0 => (0..len).map(row).collect(),
@@ -145,21 +179,40 @@ fn in_range(
     let others: Vec<(i32, Entry)> = entries
         .iter()
         .map(|(native, entry)| (*native, *entry))
-        .filter(|(native, entry)| match usize::try_from(i64::from(*native) - i64::from(low)) {
-            Ok(place) if place < len && upper => *native & mask != *native,
-            Ok(place) if place < len => {
-                block > 0 && (entry.row.is_some() || dense[place >> block] != entry.verdict)
-            }
-            _ => entry.row.is_some() || entry.verdict != outside,
-        })
+        .filter(
+            |(native, entry)| match usize::try_from(i64::from(*native) - i64::from(low)) {
+                Ok(place) if place < len && upper => *native & mask != *native,
+                Ok(place) if place < len => {
+                    block > 0 && (entry.row.is_some() || dense[place >> block] != entry.verdict)
+                }
+                _ => entry.row.is_some() || entry.verdict != outside,
+            },
+        )
         .collect();
     let (hash, slots) = hash(&others, if upper { 0 } else { MAX_SIMPLE_HASH });
     let sparse = slots
         .iter()
-        .map(|slot| slot.map_or(u64::MAX, |i| (others[i].0 as u64) << 33 | u64::from(others[i].1.verdict)))
+        .map(|slot| {
+            slot.map_or(u64::MAX, |i| {
+                (others[i].0 as u64) << 33 | u64::from(others[i].1.verdict)
+            })
+        })
         .collect();
-    let sparse_rows = slots.iter().map(|slot| slot.and_then(|i| others[i].1.row).unwrap_or(NONE)).collect();
-    Index { dense, low, block, mask, primary, sparse, hash, dense_rows, sparse_rows }
+    let sparse_rows = slots
+        .iter()
+        .map(|slot| slot.and_then(|i| others[i].1.row).unwrap_or(NONE))
+        .collect();
+    Index {
+        dense,
+        low,
+        block,
+        mask,
+        primary,
+        sparse,
+        hash,
+        dense_rows,
+        sparse_rows,
+    }
 }
 
 /// Returns a hash function for the sparse entries, together with the entry assigned to each slot. For up to `few`
@@ -176,9 +229,15 @@ fn hash(others: &[(i32, Entry)], few: usize) -> (Hash, Vec<Option<usize>>) {
         }
         return (Hash::Multiply(factor, shift), found);
     }
-    let keys: Vec<u64> = others.iter().map(|(native, _)| u64::from(*native as u32)).collect();
+    let keys: Vec<u64> = others
+        .iter()
+        .map(|(native, _)| u64::from(*native as u32))
+        .collect();
     // An entry does not store the top bit of its number, so the number with that bit flipped must map to another slot.
-    let apart = |found: &Perfect| keys.iter().all(|key| found.slot(*key) != found.slot(key ^ 1 << 31));
+    let apart = |found: &Perfect| {
+        keys.iter()
+            .all(|key| found.slot(*key) != found.slot(key ^ 1 << 31))
+    };
     let found = tight(&keys, apart).expect("distinct numbers have a perfect hash");
     let slots = found.slots.clone();
     (Hash::Perfect(found), slots)
@@ -199,6 +258,9 @@ fn factor(others: &[(i32, Entry)]) -> Option<(usize, u32)> {
                 !std::mem::replace(&mut taken[slot], true)
             })
         };
-        (1..4000_u32).map(|i| i.wrapping_mul(0xa35d_2622) | 1).find(fits).map(|factor| (slots, factor))
+        (1..4000_u32)
+            .map(|i| i.wrapping_mul(0xa35d_2622) | 1)
+            .find(fits)
+            .map(|factor| (slots, factor))
     })
 }

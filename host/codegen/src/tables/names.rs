@@ -23,13 +23,20 @@ pub(super) struct Names {
 /// Panics if no perfect hash is found, which has never been observed.
 pub(super) fn names(names: &[&str]) -> Names {
     for halvings in 0..16 {
-        let sums: Vec<u64> = names.iter().map(|name| sum(name.as_bytes(), halvings)).collect();
+        let sums: Vec<u64> = names
+            .iter()
+            .map(|name| sum(name.as_bytes(), halvings))
+            .collect();
         let mut seen = HashMap::new();
         if sums.iter().all(|sum| seen.insert(sum, ()).is_none())
             && let Some(perfect) = tight(&sums, |_| true)
         {
             let slots = perfect.slots.iter().map(|slot| slot.unwrap_or(0)).collect();
-            return Names { halvings, perfect, slots };
+            return Names {
+                halvings,
+                perfect,
+                slots,
+            };
         }
     }
     panic!("no perfect hash was found for these names; please report this bug");

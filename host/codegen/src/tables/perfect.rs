@@ -54,18 +54,30 @@ pub(crate) fn perfect(
             let (bucket, home) = hash(key, factor);
             filled[bucket].push((key, home));
         }
-        let mut order: Vec<usize> = (0..buckets).filter(|bucket| !filled[*bucket].is_empty()).collect();
+        let mut order: Vec<usize> = (0..buckets)
+            .filter(|bucket| !filled[*bucket].is_empty())
+            .collect();
         order.sort_by_key(|bucket| std::cmp::Reverse(filled[*bucket].len()));
-        let mut found = Perfect { factor, displacements: vec![0; buckets], slots: vec![None; slots] };
+        let mut found = Perfect {
+            factor,
+            displacements: vec![0; buckets],
+            slots: vec![None; slots],
+        };
         for bucket in order {
             let slot = |by: u16, home: u16| usize::from(home.wrapping_add(by) & wrap);
             let keys = &mut filled[bucket];
             keys.sort_unstable_by_key(|(_, home)| *home);
             let differ = keys.windows(2).all(|pair| pair[0].1 != pair[1].1);
             let fits = |by: &u16| {
-                differ && keys.iter().all(|(_, home)| found.slots.get(slot(*by, *home)) == Some(&None))
+                differ
+                    && keys
+                        .iter()
+                        .all(|(_, home)| found.slots.get(slot(*by, *home)) == Some(&None))
             };
-            let Some(by) = (0..slots).map(|slot| (slot as u16).wrapping_sub(keys[0].1)).find(fits) else {
+            let Some(by) = (0..slots)
+                .map(|slot| (slot as u16).wrapping_sub(keys[0].1))
+                .find(fits)
+            else {
                 factor = factor.wrapping_mul(FACTOR);
                 continue 'factors;
             };

@@ -18,7 +18,11 @@ use super::{All, all, entries};
 ///
 /// # Errors
 /// Fails if two codes would have the same constant.
-pub fn module(domain: &Definition, classes: Option<&Definition>, taken: &[&str]) -> Result<String, String> {
+pub fn module(
+    domain: &Definition,
+    classes: Option<&Definition>,
+    taken: &[&str],
+) -> Result<String, String> {
     let name = domain.name;
     let mut text = "use crate::table::generated::*;\n\n".to_owned();
     for context in domain.contexts {
@@ -65,29 +69,58 @@ fn numbers(domain: &Definition, text: &mut String) {
         Some(first) if first.context == 0 => *row,
         _ => NONE,
     };
-    *text += &array("static DENSE_ROWS", "u16", index.dense_rows.iter().map(base));
-    *text += &array("static SPARSE_ROWS", "u16", index.sparse_rows.iter().map(base));
+    *text += &array(
+        "static DENSE_ROWS",
+        "u16",
+        index.dense_rows.iter().map(base),
+    );
+    *text += &array(
+        "static SPARSE_ROWS",
+        "u16",
+        index.sparse_rows.iter().map(base),
+    );
     *text += "pub(crate) static ROW_INDEX: RowIndex = RowIndex {\n    \
               index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,\n};\n";
 }
 
 /// Returns the source of `VARIANTS` (the hash table of rows that have a context) and the accompanying row indexes.
 fn variants(domain: &Definition) -> String {
-    let rows: Vec<_> = domain.rows.iter().enumerate().filter(|(_, row)| row.context != 0).collect();
+    let rows: Vec<_> = domain
+        .rows
+        .iter()
+        .enumerate()
+        .filter(|(_, row)| row.context != 0)
+        .collect();
     if rows.is_empty() {
         return "pub(crate) const VARIANTS: Variants = Variants::EMPTY;\nstatic VARIANT_ROWS: [u16; 0] = [];\n".to_owned();
     }
-    let keys: Vec<u64> = rows.iter().map(|(_, row)| Variant::key(row.native, row.context)).collect();
+    let keys: Vec<u64> = rows
+        .iter()
+        .map(|(_, row)| Variant::key(row.native, row.context))
+        .collect();
     let hash = tight(&keys, |_| true).expect("distinct keys have a perfect hash");
-    let used = hash.slots.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+    let used = hash
+        .slots
+        .iter()
+        .rposition(Option::is_some)
+        .map_or(0, |last| last + 1);
     let slots = || hash.slots[..used].iter().map(|slot| slot.map(|i| rows[i]));
     let variant = |slot: Option<(usize, &RowDecl)>| match slot {
-        Some((_, row)) => format!("Variant::new({}, {}, {:#x})", row.native, row.context, row.verdict.bits()),
+        Some((_, row)) => format!(
+            "Variant::new({}, {}, {:#x})",
+            row.native,
+            row.context,
+            row.verdict.bits()
+        ),
         None => "Variant::new(0, 0, 0)".to_owned(),
     };
     array("static VARIANT_SLOTS", "Variant", slots().map(variant))
         + &array("static VARIANT_DISPLACEMENTS", "u16", &hash.displacements)
-        + &array("static VARIANT_ROWS", "u16", slots().map(|slot| slot.map_or(NONE, |(i, _)| i as u16)))
+        + &array(
+            "static VARIANT_ROWS",
+            "u16",
+            slots().map(|slot| slot.map_or(NONE, |(i, _)| i as u16)),
+        )
         + &format!(
             "pub(crate) static VARIANTS: Variants = Variants {{\n    slots: &VARIANT_SLOTS,\n    perfect: {},\n}};\n",
             perfect(&hash, "VARIANT_DISPLACEMENTS")
@@ -107,27 +140,41 @@ fn texts(domain: &Definition) -> String {
                 "{}: the texts exceed 64 KiB; widen `TextRow::start`",
                 domain.name
             );
-            rows.push(format!("TextRow::new({}, {}, {start})", row.native, row.context));
+            rows.push(format!(
+                "TextRow::new({}, {}, {start})",
+                row.native, row.context
+            ));
         }
         start += text.len() + 1;
     }
     let patterns = domain.contexts.iter().flat_map(|context| {
-        context.patterns.iter().map(|pattern| format!("({}, {pattern:?})", context.number))
+        context
+            .patterns
+            .iter()
+            .map(|pattern| format!("({}, {pattern:?})", context.number))
     });
-    strings("TEXTS", domain.rows.iter().filter(|_| has_texts).map(|row| row.text))
-        + &array("static TEXT_ROWS", "TextRow", rows)
+    strings(
+        "TEXTS",
+        domain.rows.iter().filter(|_| has_texts).map(|row| row.text),
+    ) + &array("static TEXT_ROWS", "TextRow", rows)
         + &format!(
             "pub(crate) static TEXT_RULES: Texts = Texts {{ rows: &TEXT_ROWS, bytes: {}.bytes() }};\n",
             if has_texts { "TEXTS" } else { "NAMES" }
         )
-        + &array("pub(crate) static CONTEXT_PATTERNS", "(u16, &str)", patterns)
+        + &array(
+            "pub(crate) static CONTEXT_PATTERNS",
+            "(u16, &str)",
+            patterns,
+        )
 }
 
 /// Returns the source of `TABLE` and its remaining columns.
 fn table(domain: &Definition, classes: Option<&Definition>) -> String {
     let rows = &domain.rows;
     let place = |rows: &[RowDecl], name: &str| {
-        rows.iter().position(|row| !name.is_empty() && row.name == name).map_or(NONE, |place| place as u16)
+        rows.iter()
+            .position(|row| !name.is_empty() && row.name == name)
+            .map_or(NONE, |place| place as u16)
     };
     let mut text = format!(
         "// Number, verdict, context, status, class, errno, flags.\nstatic META: [Meta; {}] = [\n",
@@ -146,25 +193,38 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         );
     }
     text += "];\n";
-    text +=
-        &format!("pub(crate) static ATTRIBUTES: [Attributes; {}] = Attributes::column(&META);\n", rows.len());
+    text += &format!(
+        "pub(crate) static ATTRIBUTES: [Attributes; {}] = Attributes::column(&META);\n",
+        rows.len()
+    );
 
     let parents: Vec<Option<usize>> = rows
         .iter()
-        .map(|row| Some(place(rows, row.parent)).filter(|at| *at != NONE).map(usize::from))
+        .map(|row| {
+            Some(place(rows, row.parent))
+                .filter(|at| *at != NONE)
+                .map(usize::from)
+        })
         .collect();
     // The class's second parent or, if it has none, the second parent of the nearest ancestor that does.
     let second = |i: usize| {
         let up = std::iter::successors(Some(i), |i| parents[*i]);
-        up.map(|i| place(rows, rows[i].second_parent)).find(|at| *at != NONE).unwrap_or(NONE)
+        up.map(|i| place(rows, rows[i].second_parent))
+            .find(|at| *at != NONE)
+            .unwrap_or(NONE)
     };
-    let nodes = intervals(&parents).into_iter().enumerate().map(|(i, interval)| {
-        let (first, last) = interval.expect("the parents do not form a cycle");
-        let parent = parents[i].map_or(NONE, |parent| parent as u16);
-        let second_parent = second(i);
-        format!("Node::new({parent}, {second_parent}, {first}, {last})")
-    });
-    let are_classes = rows.iter().any(|row| !row.parent.is_empty() || !row.second_parent.is_empty());
+    let nodes = intervals(&parents)
+        .into_iter()
+        .enumerate()
+        .map(|(i, interval)| {
+            let (first, last) = interval.expect("the parents do not form a cycle");
+            let parent = parents[i].map_or(NONE, |parent| parent as u16);
+            let second_parent = second(i);
+            format!("Node::new({parent}, {second_parent}, {first}, {last})")
+        });
+    let are_classes = rows
+        .iter()
+        .any(|row| !row.parent.is_empty() || !row.second_parent.is_empty());
     text += &array("static NODES", "Node", nodes.filter(|_| are_classes));
 
     let aliases: Vec<(&str, usize)> = rows
@@ -172,26 +232,44 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         .enumerate()
         .flat_map(|(i, row)| row.aliases.iter().map(move |alias| (*alias, i)))
         .collect();
-    let all: Vec<(&str, usize)> =
-        rows.iter().enumerate().map(|(i, row)| (row.name, i)).chain(aliases.iter().copied()).collect();
+    let all: Vec<(&str, usize)> = rows
+        .iter()
+        .enumerate()
+        .map(|(i, row)| (row.name, i))
+        .chain(aliases.iter().copied())
+        .collect();
     text += &strings("NAMES", rows.iter().map(|row| row.name));
     text += &strings("ALIASES", aliases.iter().map(|(alias, _)| *alias));
     text += &strings("MESSAGES", rows.iter().map(|row| row.message));
 
-    let starts: Vec<usize> =
-        all.iter().scan(0, |end, (name, _)| Some(std::mem::replace(end, *end + name.len() + 1))).collect();
+    let starts: Vec<usize> = all
+        .iter()
+        .scan(0, |end, (name, _)| {
+            Some(std::mem::replace(end, *end + name.len() + 1))
+        })
+        .collect();
     // A variant is looked up by the name of its base row.
-    let is_first = |i: &usize| *i == 0 || *i >= rows.len() || rows[*i].native != rows[*i - 1].native;
+    let is_first =
+        |i: &usize| *i == 0 || *i >= rows.len() || rows[*i].native != rows[*i - 1].native;
     let found_by: Vec<usize> = (0..all.len()).filter(is_first).collect();
     let hash = names(&found_by.iter().map(|i| all[*i].0).collect::<Vec<_>>());
     let slots = hash.slots.iter().map(|slot| found_by[*slot]);
     let slot = |i: usize| format!("Slot::new({}, {}, {})", starts[i], all[i].0.len(), all[i].1);
     text += &array("static NAME_SLOTS", "Slot", slots.map(slot));
-    text += &array("static NAME_DISPLACEMENTS", "u16", &hash.perfect.displacements);
-    text += &array("static ALIAS_ROWS", "u16", aliases.iter().map(|(_, row)| row));
+    text += &array(
+        "static NAME_DISPLACEMENTS",
+        "u16",
+        &hash.perfect.displacements,
+    );
+    text += &array(
+        "static ALIAS_ROWS",
+        "u16",
+        aliases.iter().map(|(_, row)| row),
+    );
 
-    let classes =
-        classes.map_or("None".to_owned(), |classes| format!("Some(&super::{}::TABLE)", classes.name));
+    let classes = classes.map_or("None".to_owned(), |classes| {
+        format!("Some(&super::{}::TABLE)", classes.name)
+    });
     text + &format!(
         "pub(crate) static NAME_INDEX: NameIndex = NameIndex {{\n    \
              halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,\n    \
@@ -216,21 +294,31 @@ fn unlisted_in(domain: &Definition) -> String {
         )
     };
     if domain.status_is_context {
-        return function("context", "if context == 0 { None } else { Some(status::fallback(context)) }");
+        return function(
+            "context",
+            "if context == 0 { None } else { Some(status::fallback(context)) }",
+        );
     }
     let bits = |native, context| domain.fallback(native, context).bits();
-    let differs =
-        domain.contexts.iter().filter(|context| bits(i32::MIN, context.number) != bits(i32::MIN, 0));
+    let differs = domain
+        .contexts
+        .iter()
+        .filter(|context| bits(i32::MIN, context.number) != bits(i32::MIN, 0));
     let arms: String = differs
         .map(|context| {
             let verdict = bits(i32::MIN, context.number);
             assert!(
-                [i32::MAX, -1, 0, 1, 1000].iter().all(|native| bits(*native, context.number) == verdict),
+                [i32::MAX, -1, 0, 1, 1000]
+                    .iter()
+                    .all(|native| bits(*native, context.number) == verdict),
                 "{}: in context {}, all unlisted numbers must have the same verdict",
                 domain.name,
                 context.name
             );
-            format!("{} => Some(Verdict::from_bits({verdict:#x})), ", context.name)
+            format!(
+                "{} => Some(Verdict::from_bits({verdict:#x})), ",
+                context.name
+            )
         })
         .collect();
     match arms.as_str() {
@@ -248,9 +336,17 @@ const ITEMS: &str = "ALIASES ALIASES_AT ALIAS_ROWS
 /// Generates a constant for each code, with the code's message as its doc comment.
 fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
     let contexts = domain.contexts.iter().map(|context| context.name);
-    let mut names: HashMap<String, &str> =
-        taken.iter().copied().chain(contexts).map(|name| (name.to_owned(), "another item")).collect();
-    names.extend(ITEMS.split_whitespace().map(|name| (name.to_owned(), "a generated item")));
+    let mut names: HashMap<String, &str> = taken
+        .iter()
+        .copied()
+        .chain(contexts)
+        .map(|name| (name.to_owned(), "another item"))
+        .collect();
+    names.extend(
+        ITEMS
+            .split_whitespace()
+            .map(|name| (name.to_owned(), "a generated item")),
+    );
     let mut text = String::new();
     for row in domain.rows.iter().filter(|row| row.context == 0) {
         let name = rust_constant(domain, row.name);
@@ -260,10 +356,16 @@ fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
                 domain.name, row.name
             ));
         }
-        let retired = if row.retired { " No current release sends it." } else { "" };
+        let retired = if row.retired {
+            " No current release sends it."
+        } else {
+            ""
+        };
         let message = escaped(row.message);
-        text +=
-            &format!("/// `{}`: {message}.{retired}\npub const {name}: i32 = {};\n", row.name, row.native);
+        text += &format!(
+            "/// `{}`: {message}.{retired}\npub const {name}: i32 = {};\n",
+            row.name, row.native
+        );
     }
     Ok(text)
 }
@@ -272,9 +374,17 @@ fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
 #[must_use]
 pub fn rust_constant(domain: &Domain, name: &str) -> String {
     // A class keeps its domain prefix, as it does upstream: `KazooTimeoutError` is not `TimeoutError`.
-    let word = if domain.space == Space::Names { "" } else { domain.name };
+    let word = if domain.space == Space::Names {
+        ""
+    } else {
+        domain.name
+    };
     let name = constant(word, name);
-    if name.starts_with(|first: char| first.is_ascii_digit()) { format!("CODE_{name}") } else { name }
+    if name.starts_with(|first: char| first.is_ascii_digit()) {
+        format!("CODE_{name}")
+    } else {
+        name
+    }
 }
 
 /// Escapes the characters that rustdoc would read as links or markup.
@@ -292,39 +402,67 @@ fn escaped(sentence: &str) -> String {
 /// Converts a name to a constant: `JSStreamNotFoundErr` in `jetstream` becomes `STREAM_NOT_FOUND_ERR`.
 #[must_use]
 pub fn constant(domain: &str, name: &str) -> String {
-    let camel = name.strip_prefix("JS").filter(|_| domain == "jetstream").unwrap_or(name);
+    let camel = name
+        .strip_prefix("JS")
+        .filter(|_| domain == "jetstream")
+        .unwrap_or(name);
     // These product names are single words.
-    let camel = camel.replace("TiDB", "Tidb").replace("TiKV", "Tikv").replace("TiFlash", "Tiflash");
+    let camel = camel
+        .replace("TiDB", "Tidb")
+        .replace("TiKV", "Tikv")
+        .replace("TiFlash", "Tiflash");
     let letters: Vec<char> = camel.chars().collect();
     let mut upper = String::new();
     for (i, letter) in letters.iter().enumerate() {
         let begins = i > 0
             && letter.is_uppercase()
-            && (letters[i - 1].is_lowercase() || letters.get(i + 1).is_some_and(|next| next.is_lowercase()))
+            && (letters[i - 1].is_lowercase()
+                || letters.get(i + 1).is_some_and(|next| next.is_lowercase()))
             && letters[i - 1].is_alphanumeric();
         if begins {
             upper.push('_');
         }
-        upper.push(if letter.is_alphanumeric() { letter.to_ascii_uppercase() } else { '_' });
+        upper.push(if letter.is_alphanumeric() {
+            letter.to_ascii_uppercase()
+        } else {
+            '_'
+        });
     }
-    let words = upper.split('_').filter(|word| !word.is_empty()).collect::<Vec<_>>().join("_");
+    let words = upper
+        .split('_')
+        .filter(|word| !word.is_empty())
+        .collect::<Vec<_>>()
+        .join("_");
     let prefix = format!("{}_", domain.to_ascii_uppercase());
-    words.strip_prefix(&prefix).filter(|_| !domain.is_empty()).unwrap_or(&words).to_owned()
+    words
+        .strip_prefix(&prefix)
+        .filter(|_| !domain.is_empty())
+        .unwrap_or(&words)
+        .to_owned()
 }
 
 /// Returns the source of `core/src/generated/domains.rs`, which lists the domains.
 #[must_use]
 pub fn list(domains: &[Definition]) -> String {
-    let mut text = "/// Passes the list of domains to the macro `$then`: number, constant, module, cargo\n\
+    let mut text =
+        "/// Passes the list of domains to the macro `$then`: number, constant, module, cargo\n\
                     /// feature, and whether its codes are numbers, names or five characters.\n\
                     macro_rules! domains {\n    ($then:ident) => {\n        $then! {\n"
-        .to_owned();
+            .to_owned();
     for domain in domains {
-        let Domain { number, name, system, summary: doc, .. } = domain.domain;
+        let Domain {
+            number,
+            name,
+            system,
+            summary: doc,
+            ..
+        } = domain.domain;
         let space = format!("{:?}", domain.space).to_ascii_lowercase();
         let upper = name.to_ascii_uppercase();
-        let _ =
-            write!(text, "            /// {doc}\n            {number} {upper} {name} {system:?} {space};\n");
+        let _ = write!(
+            text,
+            "            /// {doc}\n            {number} {upper} {name} {system:?} {space};\n"
+        );
     }
     text + "        }\n    };\n}\npub(crate) use domains;\n"
 }
@@ -333,14 +471,29 @@ pub fn list(domains: &[Definition]) -> String {
 #[must_use]
 pub fn combined_source(domains: &[Definition]) -> String {
     let all = all(domains);
-    let region = |Region { factor, mask, first, unlisted }: &Region| {
-        format!("Region {{ factor: {factor:#x}, mask: {mask}, first: {first}, unlisted: {unlisted:#x} }}")
+    let region = |Region {
+                      factor,
+                      mask,
+                      first,
+                      unlisted,
+                  }: &Region| {
+        format!(
+            "Region {{ factor: {factor:#x}, mask: {mask}, first: {first}, unlisted: {unlisted:#x} }}"
+        )
     };
     let code = |(native, word): &(i32, u32)| format!("({native}, {word:#x})");
     "use crate::table::generated::Region;\n\n".to_owned()
-        + &array("pub(crate) static CODES", "(i32, u32)", all.codes.iter().map(code))
+        + &array(
+            "pub(crate) static CODES",
+            "(i32, u32)",
+            all.codes.iter().map(code),
+        )
         + &array("pub(crate) static ROWS", "u16", &all.rows)
-        + &array("pub(crate) static DOMAINS", "Region", all.domains.iter().map(region))
+        + &array(
+            "pub(crate) static DOMAINS",
+            "Region",
+            all.domains.iter().map(region),
+        )
         + &delegated(domains, &all)
 }
 
@@ -348,7 +501,12 @@ pub fn combined_source(domains: &[Definition]) -> String {
 fn delegated(domains: &[Definition], all: &All) -> String {
     let delegated = domains.iter().filter(|domain| all.delegates(domain));
     let arms: String = delegated
-        .map(|domain| format!("        {} => super::{}::classify(native),\n", domain.number, domain.name))
+        .map(|domain| {
+            format!(
+                "        {} => super::{}::classify(native),\n",
+                domain.number, domain.name
+            )
+        })
         .collect();
     format!(
         "\n/// Calls the lookup of a domain that the combined table does not cover completely.\n#[cold]\n\
@@ -389,12 +547,19 @@ fn array<T: Display>(head: &str, kind: &str, items: impl IntoIterator<Item = T>)
 
 /// Returns a column of NUL-terminated strings, one per line, and their offsets.
 fn strings<'a>(name: &str, all: impl IntoIterator<Item = &'a str>) -> String {
-    let (mut text, mut at, mut starts) =
-        (format!("pub(crate) static {name}: Strings = Strings::new(\"\\\n"), 0, vec![0]);
+    let (mut text, mut at, mut starts) = (
+        format!("pub(crate) static {name}: Strings = Strings::new(\"\\\n"),
+        0,
+        vec![0],
+    );
     for string in all {
         // A leading space would be stripped as indentation.
         let line = string.replace('\\', "\\\\").replace('"', "\\\"");
-        text += &if let Some(rest) = line.strip_prefix(' ') { format!("\\x20{rest}") } else { line };
+        text += &if let Some(rest) = line.strip_prefix(' ') {
+            format!("\\x20{rest}")
+        } else {
+            line
+        };
         text += "\\0\\\n";
         at += string.len() + 1;
         starts.push(at);

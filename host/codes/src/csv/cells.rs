@@ -1,11 +1,20 @@
 //! Parses one CSV record into a row.
 
-use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, packed_sqlstate};
+use derrno::{
+    Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, packed_sqlstate,
+};
 
 use crate::evidence::Evidence;
 use crate::model::{Details, Mentions, RowDecl};
 
-const REQUIRED: [&str; 6] = ["domain", "domain_number", "native", "name", "kind", "message"];
+const REQUIRED: [&str; 6] = [
+    "domain",
+    "domain_number",
+    "native",
+    "name",
+    "kind",
+    "message",
+];
 #[rustfmt::skip]
 const OPTIONAL: [&str; 26] = [
     "context", "advice", "effect", "severity", "origin", "lost", "text", "status", "aliases", "errno", "closes", "retired",
@@ -18,10 +27,16 @@ type Derive = fn(&str, &RowDecl) -> String;
 /// The columns of `derrno export` that are derived from other columns. A file may include them as long as their values
 /// are consistent with those columns.
 const DERIVED: [(&str, Derive); 7] = [
-    ("family", |_, row| row.verdict.kind().family().name().to_owned()),
+    ("family", |_, row| {
+        row.verdict.kind().family().name().to_owned()
+    }),
     ("verdict", |_, row| row.verdict.bits().to_string()),
-    ("may_retry", |_, row| row.verdict.may_retry(Situation::PLAIN).to_string()),
-    ("may_retry_idempotent", |_, row| row.verdict.may_retry(Situation::IDEMPOTENT).to_string()),
+    ("may_retry", |_, row| {
+        row.verdict.may_retry(Situation::PLAIN).to_string()
+    }),
+    ("may_retry_idempotent", |_, row| {
+        row.verdict.may_retry(Situation::IDEMPOTENT).to_string()
+    }),
     ("grpc", |_, row| row.verdict.kind().grpc().name().to_owned()),
     ("http", |_, row| row.verdict.kind().http().to_string()),
     ("code", |domain, row| match row.context {
@@ -35,14 +50,23 @@ pub(super) fn check_header(columns: &csv::StringRecord) -> Vec<String> {
     let mut errors = Vec::new();
     for (i, column) in columns.iter().enumerate() {
         let known = REQUIRED.into_iter().chain(OPTIONAL);
-        if !known.clone().chain(DERIVED.map(|(name, _)| name)).any(|name| name == column) {
-            errors.push(format!("unknown column `{column}`; use {}", known.collect::<Vec<_>>().join(", ")));
+        if !known
+            .clone()
+            .chain(DERIVED.map(|(name, _)| name))
+            .any(|name| name == column)
+        {
+            errors.push(format!(
+                "unknown column `{column}`; use {}",
+                known.collect::<Vec<_>>().join(", ")
+            ));
         } else if columns.iter().take(i).any(|other| other == column) {
             errors.push(format!("duplicate column `{column}`; remove one"));
         }
     }
-    let missing: Vec<_> =
-        REQUIRED.into_iter().filter(|name| columns.iter().all(|one| one != *name)).collect();
+    let missing: Vec<_> = REQUIRED
+        .into_iter()
+        .filter(|name| columns.iter().all(|one| one != *name))
+        .collect();
     if !missing.is_empty() {
         errors.push(format!("missing columns; add {}", missing.join(", ")));
     }
@@ -98,7 +122,11 @@ pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdi
         "origin" Origin with_origin;
         "lost" Lost with_lost;
     }
-    if errors.is_empty() { Ok(verdict) } else { Err(errors) }
+    if errors.is_empty() {
+        Ok(verdict)
+    } else {
+        Err(errors)
+    }
 }
 
 /// Parses a cell as the name of one of the values in `all`. Returns `None` if the cell is empty or invalid.
@@ -109,10 +137,16 @@ fn word<T: Copy>(
     name: impl Fn(T) -> &'static str,
     errors: &mut Vec<String>,
 ) -> Option<T> {
-    let found = all.iter().copied().find(|value| !cell.is_empty() && name(*value) == cell);
+    let found = all
+        .iter()
+        .copied()
+        .find(|value| !cell.is_empty() && name(*value) == cell);
     if found.is_none() && !cell.is_empty() {
         let names: Vec<_> = all.iter().map(|value| name(*value)).collect();
-        errors.push(format!("unknown {column} `{cell}`; use one of {}", names.join(", ")));
+        errors.push(format!(
+            "unknown {column} `{cell}`; use one of {}",
+            names.join(", ")
+        ));
     }
     found
 }
@@ -142,7 +176,9 @@ impl<'a> Cells<'a> {
         };
         let value = value.and_then(|value| T::try_from(value).ok());
         if value.is_none() {
-            self.errors.push(format!("invalid {column} `{cell}`; use a number from {range}"));
+            self.errors.push(format!(
+                "invalid {column} `{cell}`; use a number from {range}"
+            ));
         }
         value
     }
@@ -151,23 +187,35 @@ impl<'a> Cells<'a> {
     fn native(&mut self) -> Option<i32> {
         let cell = self.get("native");
         if cell.is_empty() {
-            self.errors.push("the native code is missing; fill in the column `native`".to_owned());
+            self.errors
+                .push("the native code is missing; fill in the column `native`".to_owned());
         }
-        let characters = cell.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\''));
+        let characters = cell
+            .strip_prefix('\'')
+            .and_then(|rest| rest.strip_suffix('\''));
         let packed = characters.and_then(|text| packed_sqlstate::pack(text.as_bytes()));
         packed.or_else(|| self.number("native", "-2147483648 to 2147483647"))
     }
 
     fn flag(&mut self, column: &str) -> bool {
         let name = |value| if value { "true" } else { "false" };
-        word(column, self.get(column), &[true, false], name, &mut self.errors).unwrap_or(false)
+        word(
+            column,
+            self.get(column),
+            &[true, false],
+            name,
+            &mut self.errors,
+        )
+        .unwrap_or(false)
     }
 
     /// Validates a text cell and leaks it, because tables require `'static` strings.
     pub(super) fn text(&mut self, column: &str) -> &'static str {
         let cell = self.get(column);
         if !printable(cell.as_bytes()) {
-            self.errors.push(format!("invalid {column} {cell:?}; use only printable ASCII"));
+            self.errors.push(format!(
+                "invalid {column} {cell:?}; use only printable ASCII"
+            ));
         }
         cell.to_owned().leak()
     }
@@ -176,22 +224,46 @@ impl<'a> Cells<'a> {
     /// message.
     pub(super) fn row(&mut self, domain: &str, line: usize, builtin: bool) -> Option<RowDecl> {
         let (name, message) = (self.get("name"), self.get("message"));
-        let inherited = ["kind", "advice", "effect", "severity", "origin", "lost", "errno", "message"];
+        let inherited = [
+            "kind", "advice", "effect", "severity", "origin", "lost", "errno", "message",
+        ];
         if !builtin || inherited.iter().any(|column| !self.get(column).is_empty()) {
             self.errors.extend(check_texts(name, message, builtin));
             if self.get("kind").is_empty() {
-                self.errors.push("the kind is missing; fill in the column `kind`".to_owned());
+                self.errors
+                    .push("the kind is missing; fill in the column `kind`".to_owned());
             }
         }
         let verdict = verdict(Verdict::from_kind(Kind::UNKNOWN), |column| self.get(column));
-        let verdict =
-            verdict.map_err(|errors| self.errors.extend(errors)).unwrap_or(Verdict::from_kind(Kind::UNKNOWN));
-        let errno = word("errno", self.get("errno"), Errno::ALL, Errno::name, &mut self.errors);
-        let mentions =
-            word("mentions", self.get("mentions"), Mentions::ALL, Mentions::name, &mut self.errors);
-        let evidence =
-            word("evidence", self.get("evidence"), Evidence::ALL, Evidence::name, &mut self.errors);
-        let aliases = self.text("aliases").split(',').map(str::trim).filter(|alias| !alias.is_empty());
+        let verdict = verdict
+            .map_err(|errors| self.errors.extend(errors))
+            .unwrap_or(Verdict::from_kind(Kind::UNKNOWN));
+        let errno = word(
+            "errno",
+            self.get("errno"),
+            Errno::ALL,
+            Errno::name,
+            &mut self.errors,
+        );
+        let mentions = word(
+            "mentions",
+            self.get("mentions"),
+            Mentions::ALL,
+            Mentions::name,
+            &mut self.errors,
+        );
+        let evidence = word(
+            "evidence",
+            self.get("evidence"),
+            Evidence::ALL,
+            Evidence::name,
+            &mut self.errors,
+        );
+        let aliases = self
+            .text("aliases")
+            .split(',')
+            .map(str::trim)
+            .filter(|alias| !alias.is_empty());
         self.flag("upstream_retry"); // validated here, and compared with the verdict by a test
         let row = RowDecl {
             context: self.number("context", "0 to 65535").unwrap_or(0),

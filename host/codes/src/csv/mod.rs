@@ -71,9 +71,15 @@ impl std::error::Error for Invalid {}
 pub fn read(file: &str, text: &[u8]) -> Result<Vec<Definition>, Invalid> {
     let (mut domains, problems) = parse(text, false);
     if !problems.is_empty() {
-        return Err(Invalid { file: file.to_owned(), problems });
+        return Err(Invalid {
+            file: file.to_owned(),
+            problems,
+        });
     }
-    for definition in domains.iter_mut().filter(|definition| definition.source.is_empty()) {
+    for definition in domains
+        .iter_mut()
+        .filter(|definition| definition.source.is_empty())
+    {
         definition.domain.source = file.to_owned().leak();
     }
     Ok(domains)
@@ -94,26 +100,44 @@ fn parse(text: &[u8], builtin: bool) -> (Vec<Definition>, Vec<Problem>) {
     let (columns, records) = records(text, &mut report);
     let header_errors = cells::check_header(&columns);
     if !header_errors.is_empty() {
-        header_errors.into_iter().for_each(|message| report(1, message));
+        header_errors
+            .into_iter()
+            .for_each(|message| report(1, message));
         return (domains, problems);
     }
     for (line, record) in &records {
-        let mut cells = Cells { columns: &columns, record, errors: Vec::new() };
+        let mut cells = Cells {
+            columns: &columns,
+            record,
+            errors: Vec::new(),
+        };
         let definition = select_domain(&mut cells, &mut domains, builtin);
         let row = cells.row(definition.name, *line, builtin);
         let classes = ["parent", "second_parent", "raised_as"];
-        for column in classes.into_iter().filter(|column| !builtin && !cells.get(column).is_empty()) {
-            report(*line, format!("custom codes cannot have exception classes; leave `{column}` empty"));
+        for column in classes
+            .into_iter()
+            .filter(|column| !builtin && !cells.get(column).is_empty())
+        {
+            report(
+                *line,
+                format!("custom codes cannot have exception classes; leave `{column}` empty"),
+            );
         }
         definition.rows.extend(row);
-        cells.errors.into_iter().for_each(|message| report(*line, message));
+        cells
+            .errors
+            .into_iter()
+            .for_each(|message| report(*line, message));
     }
     for definition in &mut domains {
         definition.rows.sort_by_key(|row| (row.native, row.context));
         check_rows(&definition.rows, &mut report);
     }
     if domains.is_empty() && problems.is_empty() {
-        problems.push(Problem { line: 1, message: "the file has no rows; add at least one".to_owned() });
+        problems.push(Problem {
+            line: 1,
+            message: "the file has no rows; add at least one".to_owned(),
+        });
     }
     problems.sort_by_key(|problem| problem.line);
     (domains, problems)
@@ -128,26 +152,50 @@ pub fn records(
     // The csv crate's own line numbers are wrong after blank lines and with CRLF line endings.
     let newlines: Vec<usize> = (0..text.len()).filter(|at| text[*at] == b'\n').collect();
     let line = |position: Option<&csv::Position>| {
-        let from = position.and_then(|position| usize::try_from(position.byte()).ok()).unwrap_or(0);
-        let start = from + text.iter().skip(from).take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
+        let from = position
+            .and_then(|position| usize::try_from(position.byte()).ok())
+            .unwrap_or(0);
+        let start = from
+            + text
+                .iter()
+                .skip(from)
+                .take_while(|byte| matches!(byte, b'\r' | b'\n'))
+                .count();
         1 + newlines.partition_point(|at| *at < start)
     };
     let mut failed = |error: csv::Error| {
         let message = match error.kind() {
-            csv::ErrorKind::UnequalLengths { expected_len, len, .. } => {
+            csv::ErrorKind::UnequalLengths {
+                expected_len, len, ..
+            } => {
                 format!(
                     "the line has {len} cells, but the header has {expected_len}; quote cells that contain a comma"
                 )
             }
-            csv::ErrorKind::Utf8 { .. } => "the line is not valid UTF-8; save the file as UTF-8".to_owned(),
+            csv::ErrorKind::Utf8 { .. } => {
+                "the line is not valid UTF-8; save the file as UTF-8".to_owned()
+            }
             _ => error.to_string(),
         };
         report(line(error.position()), message);
     };
-    let mut reader = csv::ReaderBuilder::new().trim(csv::Trim::All).from_reader(text);
-    let columns = reader.headers().cloned().map_err(&mut failed).unwrap_or_default();
-    let records = reader.records().filter_map(|record| record.map_err(&mut failed).ok());
-    (columns, records.map(|record| (line(record.position()), record)).collect())
+    let mut reader = csv::ReaderBuilder::new()
+        .trim(csv::Trim::All)
+        .from_reader(text);
+    let columns = reader
+        .headers()
+        .cloned()
+        .map_err(&mut failed)
+        .unwrap_or_default();
+    let records = reader
+        .records()
+        .filter_map(|record| record.map_err(&mut failed).ok());
+    (
+        columns,
+        records
+            .map(|record| (line(record.position()), record))
+            .collect(),
+    )
 }
 
 /// Returns the domain of a record, creating the domain if this is the domain's first record.
@@ -157,14 +205,24 @@ fn select_domain<'a>(
     builtin: bool,
 ) -> &'a mut Definition {
     let (name, source) = (cells.text("domain"), cells.text("source"));
-    let range = if builtin { "1 to 32767" } else { "32768 (0x8000) to 65535" };
+    let range = if builtin {
+        "1 to 32767"
+    } else {
+        "32768 (0x8000) to 65535"
+    };
     let number: Option<u16> = cells.number("domain_number", range);
     let last = domains.len().checked_sub(1);
-    let known = if name.is_empty() { last } else { domains.iter().position(|domain| domain.name == name) };
+    let known = if name.is_empty() {
+        last
+    } else {
+        domains.iter().position(|domain| domain.name == name)
+    };
     if let Some(at) = known {
         let known = &domains[at];
         if Some(at) != last {
-            cells.errors.push(format!("the rows of `{name}` are not adjacent; move this one up"));
+            cells.errors.push(format!(
+                "the rows of `{name}` are not adjacent; move this one up"
+            ));
         }
         if number.is_some_and(|number| number != known.number) {
             cells.errors.push(format!(
@@ -183,21 +241,32 @@ fn select_domain<'a>(
     let is_custom = |number| number >= derrno::Domain::FIRST_CUSTOM.number();
     let taken_by = domains.iter().find(|other| Some(other.number) == number);
     cells.errors.extend(match (number, taken_by) {
-        _ if name.is_empty() => Some("the first row has no domain; fill in the column `domain`".to_owned()),
-        (None, _) if cells.get("domain_number").is_empty() => {
-            Some(format!("`{name}` has no number; fill in the column `domain_number`"))
+        _ if name.is_empty() => {
+            Some("the first row has no domain; fill in the column `domain`".to_owned())
         }
-        (Some(number), _) if !builtin && !is_custom(number) => {
-            Some(format!("domain number {number} is reserved for derrno; use one from {range}"))
-        }
-        (Some(number), _) if builtin && (number == 0 || is_custom(number)) => {
-            Some(format!("invalid domain_number `{number}`; use a number from {range}"))
-        }
-        (_, Some(other)) => Some(format!("`{}` already has this domain number; use another one", other.name)),
+        (None, _) if cells.get("domain_number").is_empty() => Some(format!(
+            "`{name}` has no number; fill in the column `domain_number`"
+        )),
+        (Some(number), _) if !builtin && !is_custom(number) => Some(format!(
+            "domain number {number} is reserved for derrno; use one from {range}"
+        )),
+        (Some(number), _) if builtin && (number == 0 || is_custom(number)) => Some(format!(
+            "invalid domain_number `{number}`; use a number from {range}"
+        )),
+        (_, Some(other)) => Some(format!(
+            "`{}` already has this domain number; use another one",
+            other.name
+        )),
         _ => None,
     });
-    let domain = Domain { source, ..Domain::new(number.unwrap_or(0), name) };
-    domains.push(Definition { domain, rows: Vec::new() });
+    let domain = Domain {
+        source,
+        ..Domain::new(number.unwrap_or(0), name)
+    };
+    domains.push(Definition {
+        domain,
+        rows: Vec::new(),
+    });
     let last = domains.len() - 1;
     &mut domains[last]
 }
@@ -214,21 +283,36 @@ fn check_rows(rows: &[RowDecl], report: &mut impl FnMut(usize, String)) {
             let (name, other) = (row.name, other.name);
             report(
                 row.line,
-                format!("`{name}` has the same number as `{other}`; change the number or add a context"),
+                format!(
+                    "`{name}` has the same number as `{other}`; change the number or add a context"
+                ),
             );
         }
         let before = names;
         names += 1 + row.aliases.len();
         if before <= MAX_NAMES && names > MAX_NAMES {
-            report(row.line, format!("a domain can have at most {MAX_NAMES} rows and aliases; split it"));
+            report(
+                row.line,
+                format!("a domain can have at most {MAX_NAMES} rows and aliases; split it"),
+            );
         }
         // A lookup by name finds only the first row for each number, so other rows with that number may reuse a name.
         let is_first = previous.is_none_or(|previous| previous.native != row.native);
-        for name in is_first.then_some(row.name).into_iter().chain(row.aliases.iter().copied()) {
+        for name in is_first
+            .then_some(row.name)
+            .into_iter()
+            .chain(row.aliases.iter().copied())
+        {
             if name.len() > usize::from(u16::MAX) {
-                report(row.line, "a name is longer than 65535 bytes; shorten it".to_owned());
+                report(
+                    row.line,
+                    "a name is longer than 65535 bytes; shorten it".to_owned(),
+                );
             } else if let Some(other) = owners.insert(name, row.line) {
-                report(row.line, format!("the name `{name}` is already used in line {other}; rename one"));
+                report(
+                    row.line,
+                    format!("the name `{name}` is already used in line {other}; rename one"),
+                );
             }
         }
     }

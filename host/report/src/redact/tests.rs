@@ -80,9 +80,14 @@ const LINES: &[&str] = &[
 fn credentials_are_masked_and_nothing_else_is() {
     for line in LINES {
         let parts = line.split(['«', '»']).enumerate();
-        let expected: String = parts.map(|(i, part)| if i % 2 == 1 { MASK } else { part }).collect();
+        let expected: String = parts
+            .map(|(i, part)| if i % 2 == 1 { MASK } else { part })
+            .collect();
         let input = line.replace(['«', '»'], "");
-        assert_eq!(redact(input.as_bytes(), false), (expected.clone(), line.matches('«').count() as u64));
+        assert_eq!(
+            redact(input.as_bytes(), false),
+            (expected.clone(), line.matches('«').count() as u64)
+        );
         assert_eq!(redact(expected.as_bytes(), false), (expected, 0));
         assert_eq!(redact(input.as_bytes(), true), (input, 0));
     }
@@ -96,7 +101,10 @@ fn a_credential_is_masked_when_its_name_is_on_the_previous_line() {
         (r#"  "password":"#, "\t\"«a b»\","),
         ("- name: DB_PASSWORD", "  value: «hunter»"),
         (r#"  "name": "DB_PASSWORD","#, r#"  "value": "«hunter»""#),
-        ("  <name>javax.jdo.option.ConnectionPassword</name>", "  <value>«hunter»</value>"),
+        (
+            "  <name>javax.jdo.option.ConnectionPassword</name>",
+            "  <value>«hunter»</value>",
+        ),
         ("<password>", "  «hunter»"),
         (r"psql --password \", "  «hunter» --token «abc»"),
         // No credentials
@@ -104,10 +112,15 @@ fn a_credential_is_masked_when_its_name_is_on_the_previous_line() {
         ("  password: hunter", "  user: app"),
         ("  secret:", "    secretName: db"),
         ("- name: DB_PASSWORD", "  valueFrom:"),
-        ("java.io.IOException: invalid token", "\tat org.example.Client2.connect(Client2.java:7)"),
+        (
+            "java.io.IOException: invalid token",
+            "\tat org.example.Client2.connect(Client2.java:7)",
+        ),
     ] {
         let parts = line.split(['«', '»']).enumerate();
-        let expected: String = parts.map(|(i, part)| if i % 2 == 1 { MASK } else { part }).collect();
+        let expected: String = parts
+            .map(|(i, part)| if i % 2 == 1 { MASK } else { part })
+            .collect();
         let buffer = format!("first\n{previous}\n{}", line.replace(['«', '»'], ""));
         let range = line_at(buffer.as_bytes(), buffer.len());
         let masked = line.matches('«').count() as u64;
@@ -121,12 +134,16 @@ fn a_credential_is_masked_when_its_name_is_on_the_previous_line() {
 
 #[test]
 fn colours_do_not_hide_a_credential() {
-    assert_eq!(redact(b"\x1b[36mpassword\x1b[0m=x", false), ("password=***".to_owned(), 1));
+    assert_eq!(
+        redact(b"\x1b[36mpassword\x1b[0m=x", false),
+        ("password=***".to_owned(), 1)
+    );
 }
 
 #[test]
 fn an_excerpt_reveals_no_part_of_a_credential() {
-    let line = "first\nopen db://app:QQQQ@h \x1b[1mpassword\x1b[0m='QQ é QQ' failed\nlast".as_bytes();
+    let line =
+        "first\nopen db://app:QQQQ@h \x1b[1mpassword\x1b[0m='QQ é QQ' failed\nlast".as_bytes();
     let bounds = line_at(line, 6);
     for start in bounds.clone() {
         for end in start..=bounds.end {
@@ -134,5 +151,8 @@ fn an_excerpt_reveals_no_part_of_a_credential() {
             assert!(!excerpt.contains('Q'), "{start}..{end}: {excerpt}");
         }
     }
-    assert_eq!(redact_excerpt(line, bounds.clone(), false), redact(&line[bounds], false).0);
+    assert_eq!(
+        redact_excerpt(line, bounds.clone(), false),
+        redact(&line[bounds], false).0
+    );
 }

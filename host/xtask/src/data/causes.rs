@@ -70,28 +70,47 @@ pub(super) fn read(
     all: &mut BTreeMap<&'static str, Vec<CauseGroup>>,
     problems: &mut Problems,
 ) {
-    let Some(file) = source.toml::<File>(problems) else { return };
+    let Some(file) = source.toml::<File>(problems) else {
+        return;
+    };
     let file: &'static File = Box::leak(Box::new(file));
     let mut report = |offset, message| source.report(offset, message, problems);
     let entries = || file.group.iter().flat_map(|group| &group.get_ref().cause);
     let mut by_id = HashMap::new();
     for entry in entries() {
-        if entry.get_ref().id.as_ref().is_some_and(|id| by_id.insert(id, entry.get_ref()).is_some()) {
-            report(entry.span().start, "another cause has this id; rename one".to_owned());
+        if entry
+            .get_ref()
+            .id
+            .as_ref()
+            .is_some_and(|id| by_id.insert(id, entry.get_ref()).is_some())
+        {
+            report(
+                entry.span().start,
+                "another cause has this id; rename one".to_owned(),
+            );
         }
-        check_entry(entry.get_ref()).into_iter().for_each(|message| report(entry.span().start, message));
+        check_entry(entry.get_ref())
+            .into_iter()
+            .for_each(|message| report(entry.span().start, message));
     }
     let mut seen = HashSet::new();
     let mut lists: Vec<&[Cause]> = Vec::new();
     for spanned in &file.group {
         let (offset, group) = (spanned.span().start, spanned.get_ref());
         let Some(domain) = domains.iter().find(|domain| domain.name == group.domain) else {
-            report(offset, format!("unknown domain `{}`; use one from codes.csv", group.domain));
+            report(
+                offset,
+                format!("unknown domain `{}`; use one from codes.csv", group.domain),
+            );
             continue;
         };
         let mut causes = Vec::new();
         for entry in &group.cause {
-            match entry.get_ref().same_as.as_ref().map_or(Ok(&entry.get_ref()), |id| by_id.get(id).ok_or(id))
+            match entry
+                .get_ref()
+                .same_as
+                .as_ref()
+                .map_or(Ok(&entry.get_ref()), |id| by_id.get(id).ok_or(id))
             {
                 Ok(entry) => causes.push(cause(entry)),
                 Err(id) => report(
@@ -100,12 +119,30 @@ pub(super) fn read(
                 ),
             }
         }
-        for code in group.codes.iter().filter(|code| !seen.insert((domain.name, *code))) {
-            report(offset, format!("`{code}` is already in another group; merge the two"));
+        for code in group
+            .codes
+            .iter()
+            .filter(|code| !seen.insert((domain.name, *code)))
+        {
+            report(
+                offset,
+                format!("`{code}` is already in another group; merge the two"),
+            );
         }
-        let codes = group.codes.iter().map(|code| split_code(code)).collect::<Vec<_>>().leak();
-        let group = CauseGroup { codes, if_persistent: &group.if_persistent, causes: causes.leak() };
-        check_group(&group, domain).into_iter().for_each(|message| report(offset, message));
+        let codes = group
+            .codes
+            .iter()
+            .map(|code| split_code(code))
+            .collect::<Vec<_>>()
+            .leak();
+        let group = CauseGroup {
+            codes,
+            if_persistent: &group.if_persistent,
+            causes: causes.leak(),
+        };
+        check_group(&group, domain)
+            .into_iter()
+            .for_each(|message| report(offset, message));
         lists.push(group.causes);
         all.entry(domain.name).or_default().push(group);
     }
@@ -120,7 +157,12 @@ fn cause(entry: &'static Entry) -> Cause {
         check: &entry.check,
         fix: &entry.fix,
         source: &entry.source,
-        patterns: entry.patterns.iter().map(|one| one.get_ref().pattern.as_str()).collect::<Vec<_>>().leak(),
+        patterns: entry
+            .patterns
+            .iter()
+            .map(|one| one.get_ref().pattern.as_str())
+            .collect::<Vec<_>>()
+            .leak(),
         conclusive: entry.conclusive,
         requires_match: entry.requires_match,
         harmless: entry.harmless,
@@ -129,30 +171,52 @@ fn cause(entry: &'static Entry) -> Cause {
 }
 
 fn platform(name: &str) -> Option<Platform> {
-    Platform::ALL.iter().copied().find(|platform| platform.name() == name)
+    Platform::ALL
+        .iter()
+        .copied()
+        .find(|platform| platform.name() == name)
 }
 
 fn check_entry(entry: &Entry) -> Vec<String> {
     if entry.same_as.is_some() {
-        let is_alone = *entry == Entry { same_as: entry.same_as.clone(), ..Entry::default() };
+        let is_alone = *entry
+            == Entry {
+                same_as: entry.same_as.clone(),
+                ..Entry::default()
+            };
         return Vec::from_iter(
-            (!is_alone).then(|| "`same_as` cannot be combined with other keys; remove them".to_owned()),
+            (!is_alone)
+                .then(|| "`same_as` cannot be combined with other keys; remove them".to_owned()),
         );
     }
     let mut errors = Vec::new();
-    if [&entry.summary, &entry.fix, &entry.source].iter().any(|text| text.is_empty()) {
+    if [&entry.summary, &entry.fix, &entry.source]
+        .iter()
+        .any(|text| text.is_empty())
+    {
         errors.push("a cause needs `summary`, `fix` and `source`; add the missing keys".to_owned());
     }
-    if let Some(name) = entry.platform.as_deref().filter(|name| platform(name).is_none()) {
-        let names: Vec<_> = Platform::ALL.iter().map(|platform| platform.name()).collect();
-        errors.push(format!("unknown platform `{name}`; use one of {}", names.join(", ")));
+    if let Some(name) = entry
+        .platform
+        .as_deref()
+        .filter(|name| platform(name).is_none())
+    {
+        let names: Vec<_> = Platform::ALL
+            .iter()
+            .map(|platform| platform.name())
+            .collect();
+        errors.push(format!(
+            "unknown platform `{name}`; use one of {}",
+            names.join(", ")
+        ));
     }
     // `derrno explain` prints up to three causes, so each field must be short.
     errors.extend(check_text("summary", &entry.summary, 80));
     errors.extend(check_text("check", &entry.check, 80));
     errors.extend(check_text("fix", &entry.fix, 130));
     errors.extend(
-        destroys(&entry.fix).map(|words| format!("the fix advises `{words}`; add a warning about the risk")),
+        destroys(&entry.fix)
+            .map(|words| format!("the fix advises `{words}`; add a warning about the risk")),
     );
     errors
 }
@@ -164,10 +228,17 @@ fn check_text(key: &str, text: &str, limit: usize) -> Option<String> {
 
 fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
     let mut errors = Vec::from_iter(check_text("if_persistent", group.if_persistent, 100));
-    let claims_no_write =
-        |cause: &&Cause| ["nothing was", "nothing came"].iter().any(|text| cause.fix.contains(text));
+    let claims_no_write = |cause: &&Cause| {
+        ["nothing was", "nothing came"]
+            .iter()
+            .any(|text| cause.fix.contains(text))
+    };
     for &(name, context) in group.codes {
-        match domain.rows.iter().find(|row| (row.name == name || name.is_empty()) && row.context == context) {
+        match domain
+            .rows
+            .iter()
+            .find(|row| (row.name == name || name.is_empty()) && row.context == context)
+        {
             None => errors.push(format!(
                 "`{}` has no row `{name}` in context {context}; use a name from codes.csv",
                 domain.name
@@ -184,7 +255,9 @@ fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
         }
         // An empty group stops a variant from inheriting the causes of its base row.
         if group.causes.is_empty() && context == 0 {
-            errors.push(format!("the group of `{name}` has no causes; add one or remove the group"));
+            errors.push(format!(
+                "the group of `{name}` has no causes; add one or remove the group"
+            ));
         }
     }
     errors
@@ -192,20 +265,40 @@ fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
 
 /// Checks that each example matches its pattern, and that its cause is the best match in at least one of the groups
 /// containing that cause.
-fn check_examples(entry: &'static Entry, lists: &[&[Cause]], report: &mut impl FnMut(usize, String)) {
+fn check_examples(
+    entry: &'static Entry,
+    lists: &[&[Cause]],
+    report: &mut impl FnMut(usize, String),
+) {
     let own = cause(entry);
-    let rivals: Vec<_> = lists.iter().filter(|causes| causes.contains(&own)).collect();
+    let rivals: Vec<_> = lists
+        .iter()
+        .filter(|causes| causes.contains(&own))
+        .collect();
     for (i, pattern) in entry.patterns.iter().enumerate() {
         let example = &pattern.get_ref().example;
-        let winners: Vec<_> = rivals.iter().filter_map(|causes| Cause::best_match(causes, example)).collect();
-        if Cause::best_match(&[Cause { patterns: &own.patterns[i..=i], ..own }], example).is_none() {
+        let winners: Vec<_> = rivals
+            .iter()
+            .filter_map(|causes| Cause::best_match(causes, example))
+            .collect();
+        if Cause::best_match(
+            &[Cause {
+                patterns: &own.patterns[i..=i],
+                ..own
+            }],
+            example,
+        )
+        .is_none()
+        {
             report(
                 pattern.span().start,
                 "the pattern does not match its example; fix the pattern or the example".to_owned(),
             );
         } else if let Some(winner) = winners.first().filter(|_| !winners.contains(&&own)) {
-            let message =
-                format!("the example selects the cause `{}`; make the pattern more specific", winner.summary);
+            let message = format!(
+                "the example selects the cause `{}`; make the pattern more specific",
+                winner.summary
+            );
             report(pattern.span().start, message);
         }
     }

@@ -29,7 +29,13 @@ pub(crate) struct Data {
 pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
     let mut data = Data::default();
     for name in systems(root) {
-        let files = ["codes.csv", "system.toml", "texts.csv", "causes.toml", "reviews.toml"];
+        let files = [
+            "codes.csv",
+            "system.toml",
+            "texts.csv",
+            "causes.toml",
+            "reviews.toml",
+        ];
         let [codes, settings, texts, causes, reviews] =
             files.map(|file| Source::read(root, &format!("systems/{name}/{file}"), problems));
         let (Some(codes), Some(settings)) = (codes, settings) else {
@@ -41,7 +47,9 @@ pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
         let mut domains = rows::read(&codes, name.leak(), problems);
         system::apply(&settings, &mut domains, &mut data.descriptions, problems);
         rows::complete(&codes, &mut domains, problems);
-        let reviews = reviews.map_or(Vec::new(), |source| reviews::read(&source, &domains, problems));
+        let reviews = reviews.map_or(Vec::new(), |source| {
+            reviews::read(&source, &domains, problems)
+        });
         reviews::check(&codes, &domains, &reviews, &read_back, problems);
         data.reviews.extend(reviews);
         if let Some(texts) = texts {
@@ -59,7 +67,11 @@ pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
 
 /// Reports domains that have the same number or name.
 fn check_identities(domains: &[Definition], problems: &mut Problems) {
-    let free = 1 + domains.iter().map(|domain| domain.number).max().unwrap_or(0);
+    let free = 1 + domains
+        .iter()
+        .map(|domain| domain.number)
+        .max()
+        .unwrap_or(0);
     for domain in domains {
         let path = format!("systems/{}/codes.csv", domain.system);
         let line = domain.rows.iter().map(|row| row.line).min().unwrap_or(1);
@@ -68,14 +80,20 @@ fn check_identities(domains: &[Definition], problems: &mut Problems) {
                 problems.add(
                     &path,
                     line,
-                    format!("`{}` has the same domain number; {free} is free", other.name),
+                    format!(
+                        "`{}` has the same domain number; {free} is free",
+                        other.name
+                    ),
                 );
             }
             if other.name == domain.name {
                 problems.add(
                     &path,
                     line,
-                    format!("systems/{} has the same domain name; rename one", other.system),
+                    format!(
+                        "systems/{} has the same domain name; rename one",
+                        other.system
+                    ),
                 );
             }
         }

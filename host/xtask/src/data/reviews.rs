@@ -18,10 +18,22 @@ struct Entry {
 }
 
 /// Parses a system's reviews, and reports any that are incomplete or unused.
-pub(super) fn read(source: &Source, domains: &[Definition], problems: &mut Problems) -> Vec<Review> {
+pub(super) fn read(
+    source: &Source,
+    domains: &[Definition],
+    problems: &mut Problems,
+) -> Vec<Review> {
     let entries: BTreeMap<Spanned<String>, Entry> = source.toml(problems).unwrap_or_default();
     let mut reviews = Vec::new();
-    for (id, Entry { upstream, sites, finding }) in entries {
+    for (
+        id,
+        Entry {
+            upstream,
+            sites,
+            finding,
+        },
+    ) in entries
+    {
         let mut report = |message| source.report(id.span().start, message, problems);
         if !upstream.contains('@') {
             report("`upstream` has no version; write `project@version`");
@@ -29,15 +41,27 @@ pub(super) fn read(source: &Source, domains: &[Definition], problems: &mut Probl
         if sites.is_empty() || sites.iter().any(|site| !site.contains(": ")) || finding.is_empty() {
             report("a review needs a `finding` and its `sites`, each written as `file: function`");
         }
-        if domains.iter().flat_map(|domain| &domain.rows).all(|row| row.details.review != id.get_ref()) {
+        if domains
+            .iter()
+            .flat_map(|domain| &domain.rows)
+            .all(|row| row.details.review != id.get_ref())
+        {
             report("no row uses this review; refer to it in the `review` column, or delete it");
         }
         reviews.push(Review {
             system: domains.first().map_or("", |domain| domain.system),
             id: id.into_inner().leak(),
             upstream: upstream.leak(),
-            sites: sites.into_iter().map(|site| &*site.leak()).collect::<Vec<_>>().leak(),
-            finding: finding.split_whitespace().collect::<Vec<_>>().join(" ").leak(),
+            sites: sites
+                .into_iter()
+                .map(|site| &*site.leak())
+                .collect::<Vec<_>>()
+                .leak(),
+            finding: finding
+                .split_whitespace()
+                .collect::<Vec<_>>()
+                .join(" ")
+                .leak(),
         });
     }
     reviews
@@ -52,12 +76,17 @@ pub(super) fn check(
     read_back: &[String],
     problems: &mut Problems,
 ) {
-    let tested: BTreeSet<_> = read_back.iter().filter_map(|code| line_of(code, domains)).collect();
+    let tested: BTreeSet<_> = read_back
+        .iter()
+        .filter_map(|code| line_of(code, domains))
+        .collect();
     for row in domains.iter().flat_map(|domain| &domain.rows) {
         let (evidence, review) = (row.details.evidence, row.details.review);
         // An exception class with no verdict of its own shares the review of the corresponding code.
-        let is_tested =
-            || tested.contains(&row.line) || raisers(row, domains).any(|code| tested.contains(&code.line));
+        let is_tested = || {
+            tested.contains(&row.line)
+                || raisers(row, domains).any(|code| tested.contains(&code.line))
+        };
         let message = if evidence == Evidence::Inferred && permits_retry(row) {
             "allows retrying a non-idempotent write; review it, or set its effect to `maybe_applied`"
         } else if evidence == Evidence::Inferred && !review.is_empty() {
@@ -80,7 +109,10 @@ fn permits_retry(row: &RowDecl) -> bool {
 }
 
 fn raisers<'a>(class: &'a RowDecl, domains: &'a [Definition]) -> impl Iterator<Item = &'a RowDecl> {
-    domains.iter().flat_map(|domain| &domain.rows).filter(|code| code.raised_as == class.name)
+    domains
+        .iter()
+        .flat_map(|domain| &domain.rows)
+        .filter(|code| code.raised_as == class.name)
 }
 
 /// Returns the line of `codes.csv` that defines a code, given in display form such as `dqlite:5@18 SQLITE_BUSY` or
@@ -95,8 +127,14 @@ fn line_of(code: &str, domains: &[Definition]) -> Option<usize> {
     let (native, context) = super::rows::split_code(native);
     let name = name.unwrap_or(native);
     let find = |domain: &Definition, context| {
-        domain.rows.iter().find(|row| (row.name, row.context) == (name, context)).map(|row| row.line)
+        domain
+            .rows
+            .iter()
+            .find(|row| (row.name, row.context) == (name, context))
+            .map(|row| row.line)
     };
     // Without a row for the context, the base row applies. For dqlite, that may be a SQLite or raft row.
-    find(home, context).or_else(|| find(home, 0)).or_else(|| domains.iter().find_map(|other| find(other, 0)))
+    find(home, context)
+        .or_else(|| find(home, 0))
+        .or_else(|| domains.iter().find_map(|other| find(other, 0)))
 }

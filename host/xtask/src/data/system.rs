@@ -21,7 +21,10 @@ struct Settings {
     summary: String,
     description: String,
     source: String,
-    #[expect(dead_code, reason = "required for readers and the upstream checks; no table contains it")]
+    #[expect(
+        dead_code,
+        reason = "required for readers and the upstream checks; no table contains it"
+    )]
     reference: String,
     space: Option<String>,
     origin: Option<String>,
@@ -79,22 +82,39 @@ pub(super) fn apply(
     descriptions: &mut BTreeMap<&'static str, String>,
     problems: &mut Problems,
 ) {
-    let Some(file) = source.toml::<File>(problems) else { return };
+    let Some(file) = source.toml::<File>(problems) else {
+        return;
+    };
     let mut report = |offset, message| source.report(offset, message, problems);
     let names: Vec<&str> = domains.iter().map(|domain| domain.name).collect();
-    for name in names.iter().filter(|name| !file.domain.contains_key(**name)) {
-        report(0, format!("codes.csv has the domain `{name}`; add a table [domain.{name}]"));
+    for name in names
+        .iter()
+        .filter(|name| !file.domain.contains_key(**name))
+    {
+        report(
+            0,
+            format!("codes.csv has the domain `{name}`; add a table [domain.{name}]"),
+        );
     }
     let mut rules = Vec::new();
     for (name, mut settings) in file.domain {
         let offset = name.span().start;
         let Some(at) = names.iter().position(|known| known == name.get_ref()) else {
-            report(offset, format!("codes.csv has no domain `{name}`; add its rows or remove this table"));
+            report(
+                offset,
+                format!("codes.csv has no domain `{name}`; add its rows or remove this table"),
+            );
             continue;
         };
-        if let Some(classes) = settings.classes.as_ref().filter(|classes| !names.contains(&classes.as_str()))
+        if let Some(classes) = settings
+            .classes
+            .as_ref()
+            .filter(|classes| !names.contains(&classes.as_str()))
         {
-            report(offset, format!("unknown `classes` domain `{classes}`; name a domain of this system"));
+            report(
+                offset,
+                format!("unknown `classes` domain `{classes}`; name a domain of this system"),
+            );
         }
         descriptions.insert(names[at], std::mem::take(&mut settings.description));
         rules.push((at, std::mem::take(&mut settings.unlisted)));
@@ -125,7 +145,10 @@ fn configure(
                 .rows
                 .iter_mut()
                 .for_each(|row| row.verdict = row.verdict.with_default_origin(*origin)),
-            None => report(offset, format!("unknown origin `{name}`; use one of {:?}", Origin::ALL)),
+            None => report(
+                offset,
+                format!("unknown origin `{name}`; use one of {:?}", Origin::ALL),
+            ),
         }
     }
     let space = match settings.space.as_deref().unwrap_or("numbers") {
@@ -133,7 +156,10 @@ fn configure(
         "names" => Space::Names,
         "characters" => Space::Characters,
         other => {
-            report(offset, format!("unknown space `{other}`; use numbers, names or characters"));
+            report(
+                offset,
+                format!("unknown space `{other}`; use numbers, names or characters"),
+            );
             Space::Numbers
         }
     };
@@ -141,31 +167,60 @@ fn configure(
     for entry in settings.context {
         let (offset, entry) = (entry.span().start, entry.into_inner());
         if entry.number == 0
-            || contexts.iter().any(|other| other.number == entry.number || other.name == entry.name)
+            || contexts
+                .iter()
+                .any(|other| other.number == entry.number || other.name == entry.name)
         {
-            report(offset, "a context must have a unique name and a unique, nonzero number".to_owned());
+            report(
+                offset,
+                "a context must have a unique name and a unique, nonzero number".to_owned(),
+            );
         }
         contexts.push(Context {
             name: entry.name.leak(),
             number: entry.number,
             label: entry.label.leak(),
             description: entry.description.leak(),
-            patterns: entry.patterns.into_iter().map(|text| &*text.leak()).collect::<Vec<_>>().leak(),
+            patterns: entry
+                .patterns
+                .into_iter()
+                .map(|text| &*text.leak())
+                .collect::<Vec<_>>()
+                .leak(),
         });
     }
     let ranges = settings.range.into_iter().map(|entry| {
-        let (offset, RangeEntry { native: [low, high], message, mentions }) =
-            (entry.span().start, entry.into_inner());
+        let (
+            offset,
+            RangeEntry {
+                native: [low, high],
+                message,
+                mentions,
+            },
+        ) = (entry.span().start, entry.into_inner());
         if !message.contains("; ") {
-            report(offset, "the message has no advice; write `what it is; what to do`".to_owned());
+            report(
+                offset,
+                "the message has no advice; write `what it is; what to do`".to_owned(),
+            );
         }
         let name = mentions.as_deref().unwrap_or("nothing");
-        let mentions =
-            Mentions::ALL.iter().copied().find(|known| known.name() == name).unwrap_or_else(|| {
-                report(offset, format!("unknown `mentions` value `{name}`; use effect or verification"));
+        let mentions = Mentions::ALL
+            .iter()
+            .copied()
+            .find(|known| known.name() == name)
+            .unwrap_or_else(|| {
+                report(
+                    offset,
+                    format!("unknown `mentions` value `{name}`; use effect or verification"),
+                );
                 Mentions::Nothing
             });
-        Range { natives: low..=high, message: message.leak(), mentions }
+        Range {
+            natives: low..=high,
+            message: message.leak(),
+            mentions,
+        }
     });
     let old = &definition.domain;
     definition.domain = Domain {
@@ -175,7 +230,9 @@ fn configure(
         classes: settings.classes.unwrap_or_default().leak(),
         contexts: contexts.leak(),
         status_is_context: settings.status_is_context,
-        span: settings.span.map_or(old.span.clone(), |[low, high]| low..=high),
+        span: settings
+            .span
+            .map_or(old.span.clone(), |[low, high]| low..=high),
         primary_mask: settings.primary_mask.unwrap_or(-1),
         ranges: ranges.collect::<Vec<_>>().leak(),
         ..*old
@@ -186,7 +243,9 @@ fn configure(
 fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Unlisted>, String> {
     let context = rule.context.as_ref().map(|name| {
         let found = domain.contexts.iter().find(|context| context.name == name);
-        found.map(|context| context.number).ok_or(format!("unknown context `{name}`; declare it first"))
+        found
+            .map(|context| context.number)
+            .ok_or(format!("unknown context `{name}`; declare it first"))
     });
     let context = context.transpose()?;
     let verdict = |base| {
@@ -206,13 +265,19 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
             return Err("`like` needs a range; add `native = [low, high]`".to_owned());
         }
         None => {
-            return Ok(vec![Unlisted { natives: i32::MIN..=i32::MAX, context, verdict: verdict(unknown)? }]);
+            return Ok(vec![Unlisted {
+                natives: i32::MIN..=i32::MAX,
+                context,
+                verdict: verdict(unknown)?,
+            }]);
         }
         Some(_) if context.is_some() => {
             return Err("a rule cannot have both `native` and `context`; remove one".to_owned());
         }
         Some(range) if range.iter().all(|native| domain.span.contains(native)) => range,
-        Some(_) => return Err("the range is outside the domain's `span`; widen the span".to_owned()),
+        Some(_) => {
+            return Err("the range is outside the domain's `span`; widen the span".to_owned());
+        }
     };
     let mut rules: Vec<Unlisted> = Vec::new();
     for native in low..=high {
@@ -224,14 +289,21 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
                 let other = other.ok_or(format!(
                     "unknown `like` value `{name}`; use http_status or a domain of this system"
                 ))?;
-                let row = other.rows.iter().find(|row| (row.native, row.context) == (native, 0));
+                let row = other
+                    .rows
+                    .iter()
+                    .find(|row| (row.native, row.context) == (native, 0));
                 row.map_or(unknown, |row| row.verdict)
             }
         };
         let verdict = verdict(base)?;
         match rules.last_mut() {
             Some(last) if last.verdict == verdict => last.natives = *last.natives.start()..=native,
-            _ => rules.push(Unlisted { natives: native..=native, context, verdict }),
+            _ => rules.push(Unlisted {
+                natives: native..=native,
+                context,
+                verdict,
+            }),
         }
     }
     Ok(rules)

@@ -15,10 +15,16 @@ const SOURCES: [&str; 5] = ["code.rs", "generic.rs", "names.rs", "catalog.rs", "
 
 /// Returns the path and the contents of each header.
 pub(crate) fn files(domains: &[Definition]) -> Vec<(String, String)> {
-    let errno = domains.iter().find(|domain| domain.name == "errno").expect("errno is a domain");
+    let errno = domains
+        .iter()
+        .find(|domain| domain.name == "errno")
+        .expect("errno is a domain");
     let mut files = vec![("include/derrno.h".to_owned(), main_header(errno))];
     for system in c::systems(domains) {
-        let domains: Vec<&Definition> = domains.iter().filter(|domain| domain.system == system).collect();
+        let domains: Vec<&Definition> = domains
+            .iter()
+            .filter(|domain| domain.system == system)
+            .collect();
         let lookups: String = domains.iter().map(|domain| c::lookup(domain)).collect();
         let lookups = format!("#include <derrno/lookup.h>\n{lookups}");
         let mut declarations = declarations(system);
@@ -28,13 +34,20 @@ pub(crate) fn files(domains: &[Definition]) -> Vec<(String, String)> {
             _ => {}
         }
         let header = c::system_header(system, &domains, &declarations, &lookups);
-        files.push((format!("include/derrno/{system}.h"), header.expect("the constants were checked")));
+        files.push((
+            format!("include/derrno/{system}.h"),
+            header.expect("the constants were checked"),
+        ));
     }
     files
 }
 
 fn main_header(errno: &Definition) -> String {
-    let no_response = errno.rows.iter().find(|row| row.name == "NO_RESPONSE").expect("errno has this row");
+    let no_response = errno
+        .rows
+        .iter()
+        .find(|row| row.name == "NO_RESPONSE")
+        .expect("errno has this row");
     let inline = include_str!("inline.h")
         .replace("@ERRNO@", &errno.number.to_string())
         .replace("@NO_RESPONSE@", &no_response.native.to_string());
@@ -47,7 +60,9 @@ fn main_header(errno: &Definition) -> String {
     );
     let mut config = config();
     config.header = Some(include_str!("front.h").trim().into());
-    config.sys_includes = ["stdbool.h", "stddef.h", "stdint.h"].map(String::from).into();
+    config.sys_includes = ["stdbool.h", "stddef.h", "stdint.h"]
+        .map(String::from)
+        .into();
     config.after_includes = Some(constants);
     config.trailer = Some(inline.trim().into());
     config.export.include = vec!["derrno_decoded".into()];
@@ -63,7 +78,9 @@ fn declarations(system: &str) -> String {
     let mut config = config();
     // The structs are defined in another file, so cbindgen does not know that they need a tag.
     let tagged = |name: &str| (name.to_owned(), format!("struct {name}"));
-    config.export.rename = ["derrno_code", "derrno_context", "derrno_decoded"].map(tagged).into();
+    config.export.rename = ["derrno_code", "derrno_context", "derrno_decoded"]
+        .map(tagged)
+        .into();
     format!("\n{}\n", bindings(config, &[&file]).trim())
 }
 
@@ -72,23 +89,45 @@ fn errno_functions(errno: &Definition) -> String {
     let (mut symbols, mut winsock) = (String::new(), Vec::new());
     let rows = || errno.rows.iter().filter(|row| row.context == 0);
     for row in rows() {
-        for name in [row.name].iter().chain(row.aliases).filter(|name| name.starts_with('E')) {
-            let _ = writeln!(symbols, "#ifdef {name}\n        {{{name}, {}}},\n#endif", row.native);
+        for name in [row.name]
+            .iter()
+            .chain(row.aliases)
+            .filter(|name| name.starts_with('E'))
+        {
+            let _ = writeln!(
+                symbols,
+                "#ifdef {name}\n        {{{name}, {}}},\n#endif",
+                row.native
+            );
         }
     }
     // `errno::Platform` needs the generated table, so Winsock's number-to-symbol mapping is parsed from its source file
     // instead.
     let source = read("core/src/systems/errno.rs");
-    let list = source.split_once(" WINSOCK \"").and_then(|(_, rest)| rest.split(['[', ']']).nth(1));
-    for pair in list.expect("errno.rs lists Winsock").split_whitespace().collect::<Vec<_>>().chunks(2) {
-        let row = rows().find(|row| row.name == pair[1]).expect("each symbol has a row");
+    let list = source
+        .split_once(" WINSOCK \"")
+        .and_then(|(_, rest)| rest.split(['[', ']']).nth(1));
+    for pair in list
+        .expect("errno.rs lists Winsock")
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .chunks(2)
+    {
+        let row = rows()
+            .find(|row| row.name == pair[1])
+            .expect("each symbol has a row");
         winsock.push(format!("{{{}, {}}},", pair[0], row.native));
     }
-    let winsock: String = winsock.chunks(7).map(|line| format!("        {}\n", line.join(" "))).collect();
+    let winsock: String = winsock
+        .chunks(7)
+        .map(|line| format!("        {}\n", line.join(" ")))
+        .collect();
     let include = "\n#ifdef __has_include // a freestanding build may have no <errno.h>\n#if __has_include(<errno.h>)\n\
                    #include <errno.h>\n#endif\n#else\n#include <errno.h>\n#endif\n";
     include.to_owned()
-        + &include_str!("errno.h").replace("@SYMBOLS@\n", &symbols).replace("@WINSOCK@\n", &winsock)
+        + &include_str!("errno.h")
+            .replace("@SYMBOLS@\n", &symbols)
+            .replace("@WINSOCK@\n", &winsock)
 }
 
 fn config() -> cbindgen::Config {
@@ -112,9 +151,15 @@ fn bindings(config: cbindgen::Config, files: &[&str]) -> String {
         builder = builder.with_src(root("ffi/src").join(file));
     }
     let mut text = Vec::new();
-    builder.generate().expect("cbindgen can read the crate ffi").write(&mut text);
+    builder
+        .generate()
+        .expect("cbindgen can read the crate ffi")
+        .write(&mut text);
     let (mut header, mut in_safety) = (String::new(), false);
-    for line in String::from_utf8(text).expect("cbindgen writes UTF-8").lines() {
+    for line in String::from_utf8(text)
+        .expect("cbindgen writes UTF-8")
+        .lines()
+    {
         if line == "// # Safety" {
             in_safety = true;
             header.truncate(header.trim_end_matches("//\n").len());

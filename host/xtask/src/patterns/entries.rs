@@ -4,14 +4,21 @@ use toml::Spanned;
 use toml::de::DeValue;
 
 use super::schema::{
-    CodeForm, Group, Layer, Message, Name, NameForm, Notice, Pattern, Rules, Select, TextForm, Variant,
+    CodeForm, Group, Layer, Message, Name, NameForm, Notice, Pattern, Rules, Select, TextForm,
+    Variant,
 };
 use super::scope::{Scope, in_order, slice};
 use crate::warnings::destroys;
 
 /// Formats a slice expression with one item per line.
 fn lines(items: impl IntoIterator<Item = String>) -> String {
-    format!("&[{}]", items.into_iter().map(|item| format!("\n  {item},")).collect::<String>())
+    format!(
+        "&[{}]",
+        items
+            .into_iter()
+            .map(|item| format!("\n  {item},"))
+            .collect::<String>()
+    )
 }
 
 impl Scope<'_> {
@@ -21,23 +28,36 @@ impl Scope<'_> {
         let mut items = self.definitions("shared", &mut file);
         for key in ["other_software", "class_rules", "default"] {
             let Some(value) = file.remove(key) else {
-                self.problems.add(&self.source.path, 1, format!("`{key}` is missing; restore it"));
+                self.problems.add(
+                    &self.source.path,
+                    1,
+                    format!("`{key}` is missing; restore it"),
+                );
                 continue;
             };
             items += &match key {
                 "other_software" => {
                     let words: Vec<Name> = self.parse(value).unwrap_or_default();
-                    format!("pub(crate) const OTHER_SOFTWARE: &[&str] = {};\n", self.lower_case(&words))
+                    format!(
+                        "pub(crate) const OTHER_SOFTWARE: &[&str] = {};\n",
+                        self.lower_case(&words)
+                    )
                 }
                 "class_rules" => {
                     let rules: Rules = self.parse(value).unwrap_or_default();
-                    format!("pub(crate) const CLASS_RULES: Rules = {};\n", self.rules(&rules, &Vec::new()))
+                    format!(
+                        "pub(crate) const CLASS_RULES: Rules = {};\n",
+                        self.rules(&rules, &Vec::new())
+                    )
                 }
                 _ => format!("pub(crate) const DEFAULT: Group = {};\n", self.group(value)),
             };
         }
         for (key, _) in in_order(file) {
-            self.report(&key, format!("unknown key `{key}`; groups belong in a system's directory"));
+            self.report(
+                &key,
+                format!("unknown key `{key}`; groups belong in a system's directory"),
+            );
         }
         items
     }
@@ -52,7 +72,10 @@ impl Scope<'_> {
         let mut file = self.document();
         *items += &self.definitions(system, &mut file);
         for (name, value) in in_order(file) {
-            groups.push((name.to_string(), format!("// {system}: {name}\n{},\n", self.group(value))));
+            groups.push((
+                name.to_string(),
+                format!("// {system}: {name}\n{},\n", self.group(value)),
+            ));
         }
     }
 
@@ -66,7 +89,10 @@ impl Scope<'_> {
                 format!("unknown key `{key}`; this file may only contain `[[notice]]` entries"),
             );
         }
-        notices.iter().flat_map(|notice| self.notice(notice)).collect()
+        notices
+            .iter()
+            .flat_map(|notice| self.notice(notice))
+            .collect()
     }
 
     /// Translates a file of tab-separated codes and messages. Consecutive messages for the same code share an entry.
@@ -77,12 +103,19 @@ impl Scope<'_> {
             match line.trim_end_matches(['\r', '\n']).split_once('\t') {
                 _ if line.starts_with('#') => {}
                 Some((code, text)) => rows.push((self.code(&at(code)), text)),
-                None => self.report(&at(line), "expected a code and a message, separated by a tab"),
+                None => self.report(
+                    &at(line),
+                    "expected a code and a message, separated by a tab",
+                ),
             }
             offset += line.len();
         }
         let entry = |rows: &[(String, &str)]| {
-            format!("({}, {}),\n", rows[0].0, lines(rows.iter().map(|(_, text)| format!("{text:?}"))))
+            format!(
+                "({}, {}),\n",
+                rows[0].0,
+                lines(rows.iter().map(|(_, text)| format!("{text:?}")))
+            )
         };
         rows.chunk_by(|a, b| a.0 == b.0).map(entry).collect()
     }
@@ -96,7 +129,9 @@ impl Scope<'_> {
         let names: Vec<NameForm> = self.entries(&mut table, "name");
         let variants: Vec<Variant> = self.entries(&mut table, "variant");
         let messages: Vec<Message> = self.entries(&mut table, "message");
-        let group: Group = self.parse(Spanned::new(span, DeValue::Table(table))).unwrap_or_default();
+        let group: Group = self
+            .parse(Spanned::new(span, DeValue::Table(table)))
+            .unwrap_or_default();
         let texts = lines(texts.iter().map(|form| self.text_form(form)));
         let names = lines(names.iter().map(|form| self.name_form(form)));
         format!(
@@ -123,7 +158,8 @@ impl Scope<'_> {
 
     fn lower_case(&mut self, words: &[Name]) -> String {
         for word in words {
-            if word.get_ref().len() < 2 || word.get_ref().contains(|c: char| c.is_ascii_uppercase()) {
+            if word.get_ref().len() < 2 || word.get_ref().contains(|c: char| c.is_ascii_uppercase())
+            {
                 self.report(
                     word,
                     format!("`{word}` must be in lower case, and at least two characters long"),
@@ -135,7 +171,10 @@ impl Scope<'_> {
 
     fn example(&mut self, example: &Name) {
         if example.get_ref().trim().is_empty() {
-            self.report(example, "the example is empty; paste a log line that the pattern matches");
+            self.report(
+                example,
+                "the example is empty; paste a log line that the pattern matches",
+            );
         }
     }
 
@@ -150,7 +189,11 @@ impl Scope<'_> {
         let runs = patterns.chunk_by(|a, b| a.list.is_none() && b.list.is_none());
         runs.map(|run| match &run[0].list {
             Some(name) => self.list(name.get_ref(), name),
-            None => slice(run.iter().flat_map(|pattern| &pattern.text).map(|text| format!("{text:?}"))),
+            None => slice(
+                run.iter()
+                    .flat_map(|pattern| &pattern.text)
+                    .map(|text| format!("{text:?}")),
+            ),
         })
         .collect()
     }
@@ -158,33 +201,49 @@ impl Scope<'_> {
     fn code_form(&mut self, form: &CodeForm) -> Vec<String> {
         let (domain, rules) = (self.domain(&form.domain), self.rule_list(&form.rules));
         let read = self.function("readers", form.read.as_ref(), "listed");
-        let context =
-            form.context.as_ref().map_or(0, |name| self.context(form.domain.get_ref(), name.get_ref(), name));
+        let context = form.context.as_ref().map_or(0, |name| {
+            self.context(form.domain.get_ref(), name.get_ref(), name)
+        });
         let entry = |prints| {
             format!(
                 "CodeForm {{ domain: {domain}, context: {context}, code: {read}, rules: {rules}, prints: {prints} }}"
             )
         };
-        self.patterns(&form.patterns).into_iter().map(entry).collect()
+        self.patterns(&form.patterns)
+            .into_iter()
+            .map(entry)
+            .collect()
     }
 
     fn text_form(&mut self, form: &TextForm) -> String {
         self.example(&form.example);
-        if let Some(format) = form.format.as_ref().filter(|format| !format.get_ref().contains("{text}")) {
+        if let Some(format) = form
+            .format
+            .as_ref()
+            .filter(|format| !format.get_ref().contains("{text}"))
+        {
             self.report(format, "the format must contain `{text}`");
         }
         format!(
             "TextForm {{ domains: {}, clients: {}, prints: {:?}, number: {}, rules: {} }}",
             self.domain_list(&form.domains),
-            slice(form.clients.iter().map(|client| format!("Client::new({:?})", client.get_ref()))),
-            form.format.as_ref().map_or("{text}", |format| format.get_ref()),
+            slice(
+                form.clients
+                    .iter()
+                    .map(|client| format!("Client::new({:?})", client.get_ref()))
+            ),
+            form.format
+                .as_ref()
+                .map_or("{text}", |format| format.get_ref()),
             self.function("readers", form.number.as_ref(), "same"),
             self.rules(&form.rules, &form.fallback),
         )
     }
 
     fn name_form(&mut self, form: &NameForm) -> String {
-        form.example.iter().for_each(|example| self.example(example));
+        form.example
+            .iter()
+            .for_each(|example| self.example(example));
         let names = match &form.select {
             Select::Prefixed(prefixes) => format!("Prefixed(&{prefixes:?})"),
             keyword => format!("{keyword:?}"),
@@ -194,7 +253,9 @@ impl Scope<'_> {
              has_status: {}, rules: {} }}",
             self.domain_list(&form.domains),
             form.evidence,
-            form.format.as_ref().map_or("{name}", |format| format.get_ref()),
+            form.format
+                .as_ref()
+                .map_or("{name}", |format| format.get_ref()),
             self.function("readers", form.number.as_ref(), "same"),
             form.has_status,
             self.rules(&form.rules, &form.fallback),
@@ -205,15 +266,30 @@ impl Scope<'_> {
         format!(
             "Variant {{ domain: {}, context: {}, conditions: {} }}",
             self.domain(&variant.domain),
-            self.context(variant.domain.get_ref(), variant.context.get_ref(), &variant.context),
-            slice(variant.if_any.iter().map(|condition| self.condition(condition))),
+            self.context(
+                variant.domain.get_ref(),
+                variant.context.get_ref(),
+                &variant.context
+            ),
+            slice(
+                variant
+                    .if_any
+                    .iter()
+                    .map(|condition| self.condition(condition))
+            ),
         )
     }
 
     fn message(&mut self, message: &Message) -> Vec<String> {
-        let (code, rules) = (self.code(&message.code), self.rules(&message.rules, &message.fallback));
+        let (code, rules) = (
+            self.code(&message.code),
+            self.rules(&message.rules, &message.fallback),
+        );
         let entry = |texts| format!("Messages {{ code: {code}, rules: {rules}, texts: {texts} }}");
-        self.patterns(&message.patterns).into_iter().map(entry).collect()
+        self.patterns(&message.patterns)
+            .into_iter()
+            .map(entry)
+            .collect()
     }
 
     fn notice(&mut self, notice: &Notice) -> Vec<String> {
@@ -225,10 +301,16 @@ impl Scope<'_> {
             );
         }
         if notice.is_cause && !message.contains("; ") {
-            self.report(&notice.message, "write the message as `what happened; what to do`");
+            self.report(
+                &notice.message,
+                "write the message as `what happened; what to do`",
+            );
         }
         if !notice.is_cause && (notice.denies_write || notice.replaces_advice) {
-            self.report(&notice.message, "`denies_write` and `replaces_advice` need `is_cause = true`");
+            self.report(
+                &notice.message,
+                "`denies_write` and `replaces_advice` need `is_cause = true`",
+            );
         }
         let flags = [
             ("is_cause", notice.is_cause),
@@ -236,17 +318,26 @@ impl Scope<'_> {
             ("replaces_advice", notice.replaces_advice),
             ("wraps_cause", notice.wraps_cause),
         ];
-        let mut fields: String =
-            flags.iter().filter(|flag| flag.1).map(|flag| format!("{}: true, ", flag.0)).collect();
+        let mut fields: String = flags
+            .iter()
+            .filter(|flag| flag.1)
+            .map(|flag| format!("{}: true, ", flag.0))
+            .collect();
         if let Some(mentions) = &notice.mentions {
             fields += &format!("mentions: derrno_codes::Mentions::{mentions:?}, ");
         }
-        let mut value = format!("Notice::new(NoticeKind::{:?}, \"\", {message:?})", notice.kind);
+        let mut value = format!(
+            "Notice::new(NoticeKind::{:?}, \"\", {message:?})",
+            notice.kind
+        );
         if !fields.is_empty() {
             value = format!("Notice {{ {fields}..{value} }}");
         }
         let rules = self.rules(&notice.rules, &notice.fallback);
         let entry = |texts| format!("NoticeForm({texts}, {rules}, {value}),\n");
-        self.patterns(&notice.patterns).into_iter().map(entry).collect()
+        self.patterns(&notice.patterns)
+            .into_iter()
+            .map(entry)
+            .collect()
     }
 }

@@ -24,18 +24,40 @@ pub(crate) fn generate(
     let (mut translations, mut sentences) = (String::new(), String::new());
     match Source::read(root, "systems/patterns.toml", problems) {
         Some(source) => {
-            let mut scope = Scope { root, domains, source: &source, names: &mut shared, problems };
+            let mut scope = Scope {
+                root,
+                domains,
+                source: &source,
+                names: &mut shared,
+                problems,
+            };
             items += &scope.shared_file();
         }
-        None => problems.add("systems/patterns.toml", 1, "the file is missing; restore it"),
+        None => problems.add(
+            "systems/patterns.toml",
+            1,
+            "the file is missing; restore it",
+        ),
     }
     for system in systems(root) {
         let mut names = shared.clone();
-        for file in ["patterns.toml", "notices.toml", "translations.tsv", "sentences.tsv"] {
-            let Some(source) = Source::read(root, &format!("systems/{system}/{file}"), problems) else {
+        for file in [
+            "patterns.toml",
+            "notices.toml",
+            "translations.tsv",
+            "sentences.tsv",
+        ] {
+            let Some(source) = Source::read(root, &format!("systems/{system}/{file}"), problems)
+            else {
                 continue;
             };
-            let mut scope = Scope { root, domains, source: &source, names: &mut names, problems };
+            let mut scope = Scope {
+                root,
+                domains,
+                source: &source,
+                names: &mut names,
+                problems,
+            };
             match file {
                 "patterns.toml" => scope.patterns_file(&system, &mut items, &mut groups),
                 "notices.toml" => notices += &scope.notices_file(),
@@ -64,6 +86,11 @@ pub(crate) fn generate(
         ("sentences", texts("SENTENCES", &sentences)),
         ("translations", texts("TRANSLATIONS", &translations)),
     ]
-    .map(|(name, text)| (format!("host/text/src/generated/{name}.rs"), format!("{HEADER}{text}")))
+    .map(|(name, text)| {
+        (
+            format!("host/text/src/generated/{name}.rs"),
+            format!("{HEADER}{text}"),
+        )
+    })
     .into()
 }

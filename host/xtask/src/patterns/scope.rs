@@ -33,13 +33,24 @@ pub(super) struct Scope<'a> {
 
 /// Formats a slice expression such as `&[a, b]`.
 pub(super) fn slice(items: impl IntoIterator<Item = impl Display>) -> String {
-    format!("&[{}]", items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", "))
+    format!(
+        "&[{}]",
+        items
+            .into_iter()
+            .map(|item| item.to_string())
+            .collect::<Vec<_>>()
+            .join(", ")
+    )
 }
 
 /// Returns the entries of a table in file order.
 pub(super) fn in_order(table: DeTable<'_>) -> Vec<(Name, Spanned<DeValue<'_>>)> {
-    let owned =
-        |(key, value): (Spanned<_>, _)| (Spanned::new(key.span(), String::from(key.into_inner())), value);
+    let owned = |(key, value): (Spanned<_>, _)| {
+        (
+            Spanned::new(key.span(), String::from(key.into_inner())),
+            value,
+        )
+    };
     let mut entries: Vec<_> = table.into_iter().map(owned).collect();
     entries.sort_by_key(|(key, _)| key.span().start);
     entries
@@ -51,7 +62,11 @@ impl<'a> Scope<'a> {
     }
 
     fn report_toml(&mut self, error: &toml::de::Error, fallback: usize) {
-        self.source.report(error.span().map_or(fallback, |span| span.start), error.message(), self.problems);
+        self.source.report(
+            error.span().map_or(fallback, |span| span.start),
+            error.message(),
+            self.problems,
+        );
     }
 
     pub(super) fn document(&mut self) -> DeTable<'a> {
@@ -61,13 +76,19 @@ impl<'a> Scope<'a> {
 
     pub(super) fn parse<T: DeserializeOwned>(&mut self, value: Spanned<DeValue<'_>>) -> Option<T> {
         let start = value.span().start;
-        T::deserialize(ValueDeserializer::from(value)).map_err(|error| self.report_toml(&error, start)).ok()
+        T::deserialize(ValueDeserializer::from(value))
+            .map_err(|error| self.report_toml(&error, start))
+            .ok()
     }
 
     pub(super) fn table<'i>(&mut self, value: Spanned<DeValue<'i>>) -> DeTable<'i> {
         let start = value.span().start;
         let DeValue::Table(table) = value.into_inner() else {
-            self.source.report(start, "expected a table; move this key below a `[header]`", self.problems);
+            self.source.report(
+                start,
+                "expected a table; move this key below a `[header]`",
+                self.problems,
+            );
             return DeTable::default();
         };
         table
@@ -75,8 +96,14 @@ impl<'a> Scope<'a> {
 
     /// Removes and parses an array of tables. Each table is parsed separately, so that one mistake does not hide the
     /// next.
-    pub(super) fn entries<T: DeserializeOwned>(&mut self, table: &mut DeTable<'_>, key: &str) -> Vec<T> {
-        let Some(value) = table.remove(key) else { return Vec::new() };
+    pub(super) fn entries<T: DeserializeOwned>(
+        &mut self,
+        table: &mut DeTable<'_>,
+        key: &str,
+    ) -> Vec<T> {
+        let Some(value) = table.remove(key) else {
+            return Vec::new();
+        };
         let start = value.span().start;
         let DeValue::Array(entries) = value.into_inner() else {
             self.source.report(
@@ -86,17 +113,26 @@ impl<'a> Scope<'a> {
             );
             return Vec::new();
         };
-        entries.into_iter().filter_map(|entry| self.parse(entry)).collect()
+        entries
+            .into_iter()
+            .filter_map(|entry| self.parse(entry))
+            .collect()
     }
 
     /// Removes `[lists]` and `[rules]` from the file, and returns their definitions as Rust constants.
     pub(super) fn definitions(&mut self, prefix: &str, file: &mut DeTable<'_>) -> String {
         let mut items = String::new();
         for section in ["lists", "rules"] {
-            let table = file.remove(section).map(|value| self.table(value)).unwrap_or_default();
+            let table = file
+                .remove(section)
+                .map(|value| self.table(value))
+                .unwrap_or_default();
             for (name, value) in in_order(table) {
                 let key = name.get_ref().clone();
-                if !key.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_')) {
+                if !key
+                    .bytes()
+                    .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
+                {
                     self.report(&name, format!("write `{key}` in snake case"));
                 }
                 let constant = format!("{prefix}_{section}_{key}").to_uppercase();
@@ -115,7 +151,10 @@ impl<'a> Scope<'a> {
                     self.names.rules.insert(key, (constant, rules)).is_some()
                 };
                 if is_taken {
-                    self.report(&name, "systems/patterns.toml defines this name too; choose another");
+                    self.report(
+                        &name,
+                        "systems/patterns.toml defines this name too; choose another",
+                    );
                 }
             }
         }
@@ -124,7 +163,10 @@ impl<'a> Scope<'a> {
 
     pub(super) fn list<T>(&mut self, name: &str, at: &Spanned<T>) -> String {
         self.names.lists.get(name).cloned().unwrap_or_else(|| {
-            self.report(at, format!("unknown list `{name}`; define it in `[lists]`, or write `[{name:?}]`"));
+            self.report(
+                at,
+                format!("unknown list `{name}`; define it in `[lists]`, or write `[{name:?}]`"),
+            );
             String::new()
         })
     }
@@ -160,13 +202,22 @@ impl<'a> Scope<'a> {
             NameOr::Name(name) => self.names.rules.get(name).cloned().unwrap_or_else(|| {
                 self.report(
                     item,
-                    format!("unknown rule set `{name}`; define it in `[rules]` before its first use"),
+                    format!(
+                        "unknown rule set `{name}`; define it in `[rules]` before its first use"
+                    ),
                 );
                 Default::default()
             }),
             NameOr::Value(rule) => {
-                let conditions = slice(rule.conditions.iter().map(|condition| self.condition(condition)));
-                let rule = format!("({conditions}, {})", format!("{:?}", rule.then).to_uppercase());
+                let conditions = slice(
+                    rule.conditions
+                        .iter()
+                        .map(|condition| self.condition(condition)),
+                );
+                let rule = format!(
+                    "({conditions}, {})",
+                    format!("{:?}", rule.then).to_uppercase()
+                );
                 (slice([&rule]), vec![rule])
             }
         }
@@ -177,12 +228,18 @@ impl<'a> Scope<'a> {
     }
 
     pub(super) fn rules(&mut self, rules: &Rules, fallback: &Rules) -> String {
-        format!("Rules({}, {})", self.rule_list(rules), self.rule_list(fallback))
+        format!(
+            "Rules({}, {})",
+            self.rule_list(rules),
+            self.rule_list(fallback)
+        )
     }
 
     /// The path of a function in a module of `derrno-text`.
     pub(super) fn function(&mut self, module: &str, name: Option<&Name>, default: &str) -> String {
-        let Some(name) = name else { return format!("{module}::{default}") };
+        let Some(name) = name else {
+            return format!("{module}::{default}");
+        };
         let path = format!("host/text/src/{module}.rs");
         let text = std::fs::read_to_string(self.root.join(&path)).unwrap_or_default();
         if !text.contains(&format!("pub(crate) fn {name}(")) {
@@ -192,17 +249,29 @@ impl<'a> Scope<'a> {
     }
 
     pub(super) fn domain(&mut self, name: &Name) -> String {
-        if !self.domains.iter().any(|domain| domain.name == name.get_ref()) {
-            self.report(name, format!("unknown domain `{name}`; use one that a system.toml declares"));
+        if !self
+            .domains
+            .iter()
+            .any(|domain| domain.name == name.get_ref())
+        {
+            self.report(
+                name,
+                format!("unknown domain `{name}`; use one that a system.toml declares"),
+            );
         }
         format!("Domain::{}", name.get_ref().to_uppercase())
     }
 
     /// Resolves a context, given by name or by number, to its number.
     pub(super) fn context<T>(&mut self, domain: &str, context: &str, at: &Spanned<T>) -> u16 {
-        let mut contexts =
-            self.domains.iter().filter(|known| known.name == domain).flat_map(|known| known.contexts);
-        let named = contexts.find(|known| known.name == context).map(|known| known.number);
+        let mut contexts = self
+            .domains
+            .iter()
+            .filter(|known| known.name == domain)
+            .flat_map(|known| known.contexts);
+        let named = contexts
+            .find(|known| known.name == context)
+            .map(|known| known.number);
         named.or_else(|| context.parse().ok()).unwrap_or_else(|| {
             self.report(
                 at,
@@ -214,16 +283,27 @@ impl<'a> Scope<'a> {
 
     /// Translates a code written as `domain:NAME` or `domain:number`, optionally followed by `@context`.
     pub(super) fn code(&mut self, code: &Name) -> String {
-        let (base, context) = code.get_ref().rsplit_once('@').unwrap_or((code.get_ref(), "0"));
+        let (base, context) = code
+            .get_ref()
+            .rsplit_once('@')
+            .unwrap_or((code.get_ref(), "0"));
         let (name, row) = base.split_once(':').unwrap_or_default();
-        let native = self.domains.iter().find(|domain| domain.name == name).and_then(|domain| {
-            let named = domain.rows.iter().find(|known| known.name == row).map(|known| known.native);
-            let number = || match domain.space {
-                Space::Characters => derrno::packed_sqlstate::pack(row.as_bytes()),
-                _ => row.parse().ok(),
-            };
-            named.or_else(number)
-        });
+        let native = self
+            .domains
+            .iter()
+            .find(|domain| domain.name == name)
+            .and_then(|domain| {
+                let named = domain
+                    .rows
+                    .iter()
+                    .find(|known| known.name == row)
+                    .map(|known| known.native);
+                let number = || match domain.space {
+                    Space::Characters => derrno::packed_sqlstate::pack(row.as_bytes()),
+                    _ => row.parse().ok(),
+                };
+                named.or_else(number)
+            });
         let Some(native) = native else {
             self.report(
                 code,

@@ -14,6 +14,10 @@ enum PumpError {
 }
 
 derrno_firmware::measured!(|bits| {
-    let error = if bits == 0 { PumpError::DryRun } else { PumpError::NoResponse };
+    let error = if bits == 0 {
+        PumpError::DryRun
+    } else {
+        PumpError::NoResponse
+    };
     error.verdict().bits() ^ error.code().native() as u32
 });

@@ -45,7 +45,14 @@ derrno_firmware::measured!(|native| {
     let mut request = new(any(), any(), Situation::from_bits(any() as u8));
     black_box((&mut request, &mut throttle));
     black_box(poll(&mut request, &mut throttle, any()));
-    report(&mut request, &mut throttle, Verdict::from_bits(any()), any(), any(), any());
+    report(
+        &mut request,
+        &mut throttle,
+        Verdict::from_bits(any()),
+        any(),
+        any(),
+        any(),
+    );
     black_box((&mut request, &mut throttle));
     cancel(&mut request, &mut throttle);
     report_verification(&mut request, black_box(Verification::Unknown), any(), any());

@@ -6,8 +6,11 @@
 use derrno::{Code, Domain};
 use derrno_firmware::{board::send, done, entry};
 
-const SEEN: [(Domain, i32, u16); 3] =
-    [(Domain::ZOOKEEPER, -101, 0), (Domain::NATS, 1, 0), (Domain::ZOOKEEPER, -9999, 0)];
+const SEEN: [(Domain, i32, u16); 3] = [
+    (Domain::ZOOKEEPER, -101, 0),
+    (Domain::NATS, 1, 0),
+    (Domain::ZOOKEEPER, -9999, 0),
+];
 
 #[entry]
 fn main() -> ! {
@@ -17,7 +20,11 @@ fn main() -> ! {
         let len = code.write(&mut text);
         send(text.get(..len).unwrap_or(&text));
         let verdict = code.verdict();
-        for word in [verdict.kind().name(), verdict.advice().name(), verdict.effect().name()] {
+        for word in [
+            verdict.kind().name(),
+            verdict.advice().name(),
+            verdict.effect().name(),
+        ] {
             send(b" ");
             send(word.as_bytes());
         }

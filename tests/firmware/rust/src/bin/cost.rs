@@ -46,17 +46,28 @@ fn time(work: impl FnOnce()) -> u32 {
 
 /// Returns [`CALLS`] codes from a domain, alternating between listed and unlisted ones.
 fn codes(domain: Domain) -> impl Iterator<Item = Code> {
-    let natives = domain.table().into_iter().flat_map(|table| table.rows()).map(|row| row.native());
+    let natives = domain
+        .table()
+        .into_iter()
+        .flat_map(|table| table.rows())
+        .map(|row| row.native());
     let both = natives.flat_map(|native| [native, native ^ 1 << 20]);
-    both.cycle().take(CALLS as usize).map(move |native| Code::new(domain, native))
+    both.cycle()
+        .take(CALLS as usize)
+        .map(move |native| Code::new(domain, native))
 }
 
 /// Returns the total number of ticks taken to look up each code once.
 fn lookups(codes: impl Iterator<Item = Code>, classify: fn(Domain, i32) -> Verdict) -> u32 {
     let mut all = [Code::new(Domain::SQLITE, 0); CALLS as usize];
-    all.iter_mut().zip(codes).for_each(|(slot, code)| *slot = code);
+    all.iter_mut()
+        .zip(codes)
+        .for_each(|(slot, code)| *slot = code);
     let classify = black_box(classify);
-    time(|| all.iter().for_each(|code| _ = black_box(classify(code.domain(), code.native()))))
+    time(|| {
+        all.iter()
+            .for_each(|code| _ = black_box(classify(code.domain(), code.native())))
+    })
 }
 
 /// Returns immediately, to measure the call overhead.
@@ -108,13 +119,19 @@ fn stack(work: fn(Domain, i32) -> Verdict, native: i32) -> u32 {
     }
     black_box(black_box(work)(Domain::ZOOKEEPER, black_box(native)));
     // SAFETY: these are the words that were written above.
-    (1..=256).rev().find(|i| unsafe { word(*i).read_volatile() } != PAINT).unwrap_or(0) as u32 * 4
+    (1..=256)
+        .rev()
+        .find(|i| unsafe { word(*i).read_volatile() } != PAINT)
+        .unwrap_or(0) as u32
+        * 4
 }
 
 /// The states are static so that they do not count toward the stack usage of a decision.
 static mut STATES: (Request, ThrottleState) = INITIAL;
-const INITIAL: (Request, ThrottleState) =
-    (Request::new(0, 60_000, Situation::GUARDED).with_verify(), ThrottleState::new());
+const INITIAL: (Request, ThrottleState) = (
+    Request::new(0, 60_000, Situation::GUARDED).with_verify(),
+    ThrottleState::new(),
+);
 /// The number of decisions that are timed for each kind.
 const DECISIONS: u32 = 100;
 
@@ -125,15 +142,26 @@ fn decide(_: Domain, native: i32) -> Verdict {
     let (request, throttle) = unsafe { &mut *(&raw mut STATES) };
     *request = black_box(&INITIAL).0;
     request.poll(throttle, black_box(4_711));
-    request.report(throttle, Verdict::from_bits(native.cast_unsigned()), 0, 4_711, native.cast_unsigned());
+    request.report(
+        throttle,
+        Verdict::from_bits(native.cast_unsigned()),
+        0,
+        4_711,
+        native.cast_unsigned(),
+    );
     Verdict::from_bits(request.outcome() as u32)
 }
 
 fn decisions(kind: u8, decide: fn(Domain, i32) -> Verdict) -> u32 {
     // SAFETY: as in `decide`.
     unsafe { STATES = INITIAL };
-    decide(Domain::SQLITE, Verdict::from_kind(Kind::TIMEOUT).bits().cast_signed());
-    let word = Verdict::from_kind(Kind::from_number(kind)).bits().cast_signed();
+    decide(
+        Domain::SQLITE,
+        Verdict::from_kind(Kind::TIMEOUT).bits().cast_signed(),
+    );
+    let word = Verdict::from_kind(Kind::from_number(kind))
+        .bits()
+        .cast_signed();
     let decide = black_box(decide);
     time(|| (0..DECISIONS).for_each(|_| _ = black_box(decide(Domain::SQLITE, black_box(word)))))
 }
@@ -152,12 +180,20 @@ fn main() -> ! {
     ];
     let send = |number: u32| host(&number.to_le_bytes());
     numbers.into_iter().for_each(send);
-    DOMAINS.iter().for_each(|(domain, classify)| send(lookups(codes(*domain), *classify)));
+    DOMAINS
+        .iter()
+        .for_each(|(domain, classify)| send(lookups(codes(*domain), *classify)));
     let all = || DOMAINS.iter().map(|(domain, _)| codes(*domain));
-    send(lookups((0..).flat_map(|i| all().filter_map(move |mut codes| codes.nth(i))), any));
+    send(lookups(
+        (0..).flat_map(|i| all().filter_map(move |mut codes| codes.nth(i))),
+        any,
+    ));
     send(DECISIONS);
     send(decisions(0, no_lookup));
-    send(stack(decide, Verdict::from_kind(Kind::TIMEOUT).bits().cast_signed()));
+    send(stack(
+        decide,
+        Verdict::from_kind(Kind::TIMEOUT).bits().cast_signed(),
+    ));
     send(Kind::COUNT.into());
     (0..Kind::COUNT).for_each(|kind| send(decisions(kind, decide)));
     done()

@@ -51,7 +51,14 @@ mod application {
         // Logging before `log_boot` works too.
         three_call_sites();
         let boot = JOURNAL.boot_count();
-        JOURNAL.log_boot(if boot == 1 { ResetReason::PowerOn } else { ResetReason::Software }, 7);
+        JOURNAL.log_boot(
+            if boot == 1 {
+                ResetReason::PowerOn
+            } else {
+                ResetReason::Software
+            },
+            7,
+        );
         match boot {
             1 => panic!("the first boot panics"),
             2 => crate::undefined_instruction(),
@@ -76,7 +83,10 @@ mod application {
     fn three_call_sites() {
         derrno::log!(ERROR, 1u8, -1i32);
         derrno::log!(ERROR);
-        black_box(Err::<(), _>(())).map_err(|()| ERROR).log_err().ok();
+        black_box(Err::<(), _>(()))
+            .map_err(|()| ERROR)
+            .log_err()
+            .ok();
         Ok::<(), Code>(()).log_err().ok();
     }
 }

@@ -10,10 +10,20 @@ use derrno_firmware::{board::send, done, entry};
 const SEEN: [Record; 8] = [
     Record::new(Code::new(Domain::ZOOKEEPER, -101), 10, []),
     Record::new(Code::new(Domain::NATS, 26), 20, [3]),
-    Record { count: 300, ..Record::new(Code::new(Domain::DQLITE, 5).in_context(16), 0x1_0000, []) },
+    Record {
+        count: 300,
+        ..Record::new(Code::new(Domain::DQLITE, 5).in_context(16), 0x1_0000, [])
+    },
     Record::new(Code::new(Domain::SQLITE, 2067), 0, []),
-    Record::new(Code::new(Domain::JETSTREAM, 10071), u32::MAX, [1, 0, u32::MAX, 70_000]),
-    Record { count: u32::MAX, ..Record::new(Code::new(Domain::FLUSS, 43), 70_001, []) },
+    Record::new(
+        Code::new(Domain::JETSTREAM, 10071),
+        u32::MAX,
+        [1, 0, u32::MAX, 70_000],
+    ),
+    Record {
+        count: u32::MAX,
+        ..Record::new(Code::new(Domain::FLUSS, 43), 70_001, [])
+    },
     Record::new(Code::new(Domain::ZOOKEEPER, -9999), 70_002, []),
     Record::new(Code::new(Domain::new(0x8001), 1), 70_003, []),
 ];

@@ -35,7 +35,11 @@ fn drain(mut publish: impl FnMut(&[u8]) -> bool) {
     }
 }
 
-fn status_message(level: u8, last_error: Option<Record>, buffer: &mut [u8]) -> postcard::Result<&mut [u8]> {
+fn status_message(
+    level: u8,
+    last_error: Option<Record>,
+    buffer: &mut [u8],
+) -> postcard::Result<&mut [u8]> {
     postcard::to_slice(&(level, last_error), buffer)
 }
 
@@ -48,8 +52,12 @@ fn main() -> ! {
     derrno::log!(derrno::errno::code(16), 2);
     drain(|_| false);
     let (record, mut buffer) = (JOURNAL.peek(), [0; 80]);
-    let message = status_message(3, record, &mut buffer).and_then(|bytes| postcard::from_bytes(bytes));
-    defmt::println!("postcard round trip: {}", record.is_some() && message == Ok((3_u8, record)));
+    let message =
+        status_message(3, record, &mut buffer).and_then(|bytes| postcard::from_bytes(bytes));
+    defmt::println!(
+        "postcard round trip: {}",
+        record.is_some() && message == Ok((3_u8, record))
+    );
     drain(|frame| {
         send(frame);
         true

@@ -97,14 +97,23 @@ fn log(native: i32) {
 fn encoders() {
     defmt::error!("the first frame is longer");
     measure("defmt", &mut || {
-        defmt::error!("zookeeper {=i32} {=u32}", black_box(NATIVE), black_box(ARGUMENT))
+        defmt::error!(
+            "zookeeper {=i32} {=u32}",
+            black_box(NATIVE),
+            black_box(ARGUMENT)
+        )
     });
     // The mbedTLS table uses a perfect hash, whose 64-bit multiplication is a function call on a Cortex-M0.
     for (name, code) in [
         ("code through defmt", Code::new(Domain::ZOOKEEPER, NATIVE)),
-        ("hashed code through defmt", Code::new(Domain::MBEDTLS, -0x7780)),
+        (
+            "hashed code through defmt",
+            Code::new(Domain::MBEDTLS, -0x7780),
+        ),
     ] {
-        measure(name, &mut || defmt::error!("{} {=u32}", black_box(&code), black_box(ARGUMENT)));
+        measure(name, &mut || {
+            defmt::error!("{} {=u32}", black_box(&code), black_box(ARGUMENT))
+        });
     }
     let mut buffer = [0; MAX_FRAME];
     let fields = (Domain::ZOOKEEPER.number(), NATIVE, TIME, ARGUMENT);
@@ -112,9 +121,19 @@ fn encoders() {
         _ = black_box(postcard::to_slice_cobs(black_box(&fields), &mut buffer).is_ok())
     });
     let plain = Record::new(Code::new(Domain::ZOOKEEPER, NATIVE), TIME, [ARGUMENT]);
-    measure("frame", &mut || _ = black_box(&black_box(&plain).to_frame()));
-    let full = Record { site: 0x4321, sequence: 1000, boot: 3, last_boot: 3, ..plain };
-    measure("frame from a journal", &mut || _ = black_box(&black_box(&full).to_frame()));
+    measure("frame", &mut || {
+        _ = black_box(&black_box(&plain).to_frame())
+    });
+    let full = Record {
+        site: 0x4321,
+        sequence: 1000,
+        boot: 3,
+        last_boot: 3,
+        ..plain
+    };
+    measure("frame from a journal", &mut || {
+        _ = black_box(&black_box(&full).to_frame())
+    });
 }
 
 fn journal() {

@@ -36,7 +36,10 @@ impl Peer {
     }
 
     fn random(&mut self) -> u32 {
-        self.random = self.random.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+        self.random = self
+            .random
+            .wrapping_mul(1_664_525)
+            .wrapping_add(1_013_904_223);
         self.random
     }
 }
@@ -44,7 +47,11 @@ impl Peer {
 /// The low byte of `options` holds the situation flags, and bit 8 enables verification.
 fn write(peer: &mut Peer, throttle: &mut ThrottleState, options: u32) -> (Outcome, u32) {
     let request = Request::new(peer.now, TIMEOUT, Situation::from_bits(options as u8));
-    let mut request = if options & 0x100 == 0 { request } else { request.with_verify() };
+    let mut request = if options & 0x100 == 0 {
+        request
+    } else {
+        request.with_verify()
+    };
     loop {
         match request.poll(throttle, peer.now) {
             Step::Send | Step::Redo => {
@@ -59,7 +66,13 @@ fn write(peer: &mut Peer, throttle: &mut ThrottleState, options: u32) -> (Outcom
                     b'x' => Kind::ALREADY_EXISTS,
                     _ => Kind::TIMEOUT,
                 };
-                request.report(throttle, Verdict::from_kind(kind), 0, peer.now, peer.random());
+                request.report(
+                    throttle,
+                    Verdict::from_kind(kind),
+                    0,
+                    peer.now,
+                    peer.random(),
+                );
             }
             Step::Verify => {
                 let verification = match peer.message(b'l', 0, 0).0 {

@@ -19,11 +19,21 @@ defmt::timestamp!("{=u32}", 100_000);
 fn listed_codes() -> u32 {
     let mut sequence = 0;
     for domain in Domain::ALL.iter().filter(|domain| **domain != Domain::BOOT) {
-        let natives = (-300..=2100).chain(10_000..10_200).chain(0x100_0000..0x100_0100);
+        let natives = (-300..=2100)
+            .chain(10_000..10_200)
+            .chain(0x100_0000..0x100_0100);
         let codes = natives.map(|native| Code::new(*domain, native));
-        for code in codes.filter(|code| !code.verdict().is_unlisted()).step_by(9) {
+        for code in codes
+            .filter(|code| !code.verdict().is_unlisted())
+            .step_by(9)
+        {
             defmt::error!("{} {=u32}", code, 1000);
-            let record = Record { sequence, boot: 1, last_boot: 1, ..Record::new(code, sequence * 37, []) };
+            let record = Record {
+                sequence,
+                boot: 1,
+                last_boot: 1,
+                ..Record::new(code, sequence * 37, [])
+            };
             send(record.encode_frame(&mut [0; MAX_FRAME]));
             sequence += 1;
         }
@@ -47,7 +57,15 @@ fn main() -> ! {
     }
     let plain = Record::new(Code::new(Domain::ERRNO, 110), 1234, []);
     let full = Record::new(plain.code, 1234, [3, 4]);
-    let full = Record { sequence, boot: 1, count: 5, last_time: 9000, last_boot: 2, site: 0x4321, ..full };
+    let full = Record {
+        sequence,
+        boot: 1,
+        count: 5,
+        last_time: 9000,
+        last_boot: 2,
+        site: 0x4321,
+        ..full
+    };
     defmt::info!("{}", plain);
     defmt::info!("{}", Record { dropped: 6, ..full });
     // If defmt owns the channel, a derrno frame is logged as a byte slice.

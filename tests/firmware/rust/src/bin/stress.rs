@@ -26,7 +26,10 @@ fn log(source: u32, n: u32) {
 }
 
 #[cfg_attr(target_arch = "arm", cortex_m_rt::exception)]
-#[cfg_attr(target_arch = "riscv32", riscv_rt::core_interrupt(riscv::interrupt::Interrupt::MachineTimer))]
+#[cfg_attr(
+    target_arch = "riscv32",
+    riscv_rt::core_interrupt(riscv::interrupt::Interrupt::MachineTimer)
+)]
 #[allow(non_snake_case)]
 fn SysTick() {
     timer_handled();
@@ -39,7 +42,9 @@ fn SysTick() {
 
 /// Tries to send one record, and returns whether a record was available.
 fn drain(attempt: u32) -> bool {
-    let Some(record) = JOURNAL.peek() else { return false };
+    let Some(record) = JOURNAL.peek() else {
+        return false;
+    };
     let frame = record.to_frame();
     match attempt % 8 {
         0 => send(frame.get(..5).unwrap_or_default()), // the send is cut off
