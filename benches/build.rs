@@ -1,5 +1,5 @@
-//! Generates two of the alternatives that derrno is compared with: a `match` and a phf map. Each has the same rows as
-//! derrno's tables.
+//! Generates two of the alternatives that derrno is compared with: a `match` and a phf map. Each
+//! has the same rows as derrno's tables.
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;

@@ -14,7 +14,8 @@ mod rivals {
     include!(concat!(env!("OUT_DIR"), "/rivals.rs"));
 }
 
-/// The number of keys per pass. It is large enough that the branch predictor cannot learn the key sequence.
+/// The number of keys per pass. It is large enough that the branch predictor cannot learn the key
+/// sequence.
 const KEYS: usize = 262_144;
 const ROUNDS: usize = 21;
 const COLUMNS: [&str; 6] = [
@@ -31,7 +32,8 @@ const MISSING: u32 = Verdict::from_kind(Kind::UNKNOWN).unlisted().bits();
 /// Looks up every key and returns the sum of the results.
 type Pass<'a> = Box<dyn Fn() -> u32 + 'a>;
 
-/// Creates a pass. The loop is monomorphized for each lookup function, so that the lookup can be inlined.
+/// Creates a pass. The loop is monomorphized for each lookup function, so that the lookup can be
+/// inlined.
 fn pass<'a, K: Copy>(keys: &'a [K], lookup: impl Fn(K) -> u32 + 'a) -> Pass<'a> {
     Box::new(move || {
         black_box(keys)
@@ -40,7 +42,8 @@ fn pass<'a, K: Copy>(keys: &'a [K], lookup: impl Fn(K) -> u32 + 'a) -> Pass<'a> 
     })
 }
 
-/// Returns the thread's CPU time. On a busy machine, wall-clock time would penalize passes longer than a time slice.
+/// Returns the thread's CPU time. On a busy machine, wall-clock time would penalize passes longer
+/// than a time slice.
 fn cpu_nanoseconds() -> f64 {
     let time = clock_gettime(ClockId::ThreadCPUTime);
     time.tv_sec as f64 * 1e9 + time.tv_nsec as f64
@@ -52,7 +55,8 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
     values[values.len() / 2]
 }
 
-/// Measures one case and prints its row. `generated` contains the passes for the `match` and the phf map, if any.
+/// Measures one case and prints its row. `generated` contains the passes for the `match` and the
+/// phf map, if any.
 fn compare<K: Copy + Ord + Hash>(
     name: &str,
     entries: &BTreeMap<K, u32>,
@@ -60,8 +64,8 @@ fn compare<K: Copy + Ord + Hash>(
     derrno: impl Fn(K) -> u32,
     generated: [Option<Pass<'_>>; 2],
 ) {
-    // Check correctness before timing. Only listed codes are checked, because derrno can classify some unlisted codes
-    // that the alternatives cannot.
+    // Check correctness before timing. Only listed codes are checked, because derrno can classify
+    // some unlisted codes that the alternatives cannot.
     assert!(
         entries.iter().all(|(key, value)| derrno(*key) == *value),
         "{name}: derrno is wrong"
@@ -142,7 +146,8 @@ fn draw<K: Copy>(from: &[K], random: &mut Rng) -> K {
     from[random.usize(..from.len())]
 }
 
-/// Benchmarks one domain's `classify`, first with only listed codes and then with 50 % unlisted codes.
+/// Benchmarks one domain's `classify`, first with only listed codes and then with 50 % unlisted
+/// codes.
 fn one_domain(
     wanted: &dyn Fn(&str) -> bool,
     domain: Domain,

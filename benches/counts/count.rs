@@ -1,5 +1,5 @@
-//! Runs every operation on each input line (`domain native name`) and prints a checksum. Each operation is a separate
-//! function, so that callgrind reports its cost.
+//! Runs every operation on each input line (`domain native name`) and prints a checksum. Each
+//! operation is a separate function, so that callgrind reports its cost.
 
 use std::hint::black_box;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};

@@ -2,14 +2,16 @@
 
 use crate::domain::Domain;
 
-/// An eight-byte error code, consisting of a domain, a native number, and the context in which it was received.
+/// An eight-byte error code, consisting of a domain, a native number, and the context in which it
+/// was received.
 ///
-/// The native number is the system's own error number. If a system identifies errors only by name, derrno assigns each
-/// name a stable number starting at 1, and uses 0 for an unknown name. The context is 0 if there is none. Each domain's
-/// module documents its contexts, such as [`crate::zookeeper::IN_MULTI`].
+/// The native number is the system's own error number. If a system identifies errors only by name,
+/// derrno assigns each name a stable number starting at 1, and uses 0 for an unknown name. The
+/// context is 0 if there is none. Each domain's module documents its contexts, such as
+/// [`crate::zookeeper::IN_MULTI`].
 ///
-/// A code can be created from any number, even one that is not in the table, so the original number is always
-/// preserved.
+/// A code can be created from any number, even one that is not in the table, so the original number
+/// is always preserved.
 ///
 /// ```
 /// use derrno::{Code, Domain, Effect};
@@ -66,8 +68,9 @@ impl Code {
     }
 }
 
-/// Returns the code for a request that was sent but received no response. Use it for a timeout, an unexpected end of
-/// file or a broken connection when the client library provides no error code. The result is never a success.
+/// Returns the code for a request that was sent but received no response. Use it for a timeout, an
+/// unexpected end of file or a broken connection when the client library provides no error code.
+/// The result is never a success.
 ///
 /// ```
 /// use derrno::{Effect, Situation, no_response};

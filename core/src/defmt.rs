@@ -1,5 +1,5 @@
-//! Formats codes, verdicts and records when the `defmt` feature is enabled. Their names are stored only in the ELF file
-//! and use no flash.
+//! Formats codes, verdicts and records when the `defmt` feature is enabled. Their names are stored
+//! only in the ELF file and use no flash.
 
 use defmt::{Format, Formatter, Str, export, write};
 
@@ -13,8 +13,8 @@ use crate::log::Record;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 
-/// Logs through defmt at the level that matches a verdict's severity: `error!` for fatal and error, `warn!` for
-/// warning, and `info!` for info. The calling crate must depend on `defmt`.
+/// Logs through defmt at the level that matches a verdict's severity: `error!` for fatal and error,
+/// `warn!` for warning, and `info!` for info. The calling crate must depend on `defmt`.
 ///
 /// ```ignore
 /// let verdict = derrno::zookeeper::classify(rc);
@@ -71,11 +71,12 @@ impl Format for Domain {
     }
 }
 
-/// Prints a code as `Display` does: `errno:110 ETIMEDOUT`. A code with a context is followed by the code that it
-/// resolves to: `dqlite:5@1 (sqlite:5 SQLITE_BUSY)`. Unlisted codes, custom codes and codes from disabled systems are
-/// printed as numbers.
-// This overrides the same two hidden methods as `#[derive(Format)]`. Doing so lets a code be sent as an enum
-// discriminant computed at run time, whereas `write!` would need a match arm in flash for each code.
+/// Prints a code as `Display` does: `errno:110 ETIMEDOUT`. A code with a context is followed by the
+/// code that it resolves to: `dqlite:5@1 (sqlite:5 SQLITE_BUSY)`. Unlisted codes, custom codes and
+/// codes from disabled systems are printed as numbers.
+// This overrides the same two hidden methods as `#[derive(Format)]`. Doing so lets a code be sent
+// as an enum discriminant computed at run time, whereas `write!` would need a match arm in flash
+// for each code.
 impl Format for Code {
     fn format(&self, f: Formatter<'_>) {
         write!(f, "{}", self);
@@ -140,8 +141,8 @@ fn write_with_context(code: Code) {
     }
 }
 
-/// Prints, for example, `errno:110 ETIMEDOUT [3] at 1.234 in boot 2, 5 times until 9.000 in boot 2`. Parts that are
-/// absent from the record are left out.
+/// Prints, for example, `errno:110 ETIMEDOUT [3] at 1.234 in boot 2, 5 times until 9.000 in boot
+/// 2`. Parts that are absent from the record are left out.
 impl Format for Record {
     fn format(&self, f: Formatter<'_>) {
         write!(f, "{}", self.code);

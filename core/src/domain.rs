@@ -1,9 +1,10 @@
 //! Domain numbers, names and systems. This module does not depend on the tables.
 
-/// A set of error codes that share a numbering scheme. A domain either belongs to one built-in system or is a custom
-/// domain. Custom domain numbers start at 0x8000.
+/// A set of error codes that share a numbering scheme. A domain either belongs to one built-in
+/// system or is a custom domain. Custom domain numbers start at 0x8000.
 ///
-/// This is not an `enum`, because a record from another device may have a domain that is unknown to this build.
+/// This is not an `enum`, because a record from another device may have a domain that is unknown to
+/// this build.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(transparent)]
 pub struct Domain(u16);
@@ -25,8 +26,8 @@ macro_rules! identities {
             /// The built-in domain with the highest number.
             pub const LAST: Domain = Domain::ALL[Domain::ALL.len() - 1];
 
-            /// Returns the name, such as `"zookeeper"`, or `""` for an unknown or custom domain. `Display` also prints
-            /// the name of a registered custom domain.
+            /// Returns the name, such as `"zookeeper"`, or `""` for an unknown or custom domain.
+            /// `Display` also prints the name of a registered custom domain.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self.0 {
@@ -52,8 +53,9 @@ macro_rules! identities {
                 }
             }
 
-            /// Returns the system that the domain belongs to, which is also the name of its Cargo feature: `"dqlite"`
-            /// for SQLite's codes, for example. Returns `""` for an unknown or custom domain.
+            /// Returns the system that the domain belongs to, which is also the name of its Cargo
+            /// feature: `"dqlite"` for SQLite's codes, for example. Returns `""` for an unknown or
+            /// custom domain.
             #[must_use]
             pub const fn system(self) -> &'static str {
                 match self.0 {
@@ -62,8 +64,8 @@ macro_rules! identities {
                 }
             }
 
-            /// Returns whether the system identifies its errors by name, in which case the native numbers are assigned
-            /// by derrno.
+            /// Returns whether the system identifies its errors by name, in which case the native
+            /// numbers are assigned by derrno.
             #[must_use]
             pub const fn has_symbolic_codes(self) -> bool {
                 match self.0 {
@@ -72,8 +74,8 @@ macro_rules! identities {
                 }
             }
 
-            /// Returns whether the domain's codes are five-character SQLSTATEs packed into a number. For example, the
-            /// native number for `sqlstate:40001` is 16777220.
+            /// Returns whether the domain's codes are five-character SQLSTATEs packed into a
+            /// number. For example, the native number for `sqlstate:40001` is 16777220.
             #[must_use]
             pub const fn is_sqlstate(self) -> bool {
                 match self.0 {
@@ -83,7 +85,8 @@ macro_rules! identities {
             }
         }
 
-        /// The domain names as a defmt enum, so that the strings are stored on the host and not in flash.
+        /// The domain names as a defmt enum, so that the strings are stored on the host and not in
+        /// flash.
         #[cfg(feature = "defmt")]
         #[derive(Clone, Copy, defmt::Format)]
         #[allow(non_camel_case_types)]

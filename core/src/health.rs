@@ -1,12 +1,14 @@
 //! Server health, as indicated by an error.
 
-/// The health of the server, as inferred from a response; see [`Kind::health`](crate::Kind::health).
+/// The health of the server, as inferred from a response; see
+/// [`Kind::health`](crate::Kind::health).
 ///
 /// The retry engine uses this to decide how long to back off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Health {
-    /// The server responded normally. The request succeeded, was invalid, or conflicted with another request.
+    /// The server responded normally. The request succeeded, was invalid, or conflicted with
+    /// another request.
     Healthy = 0,
     /// The error carries no information about the server's health.
     NoSignal = 1,

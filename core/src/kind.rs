@@ -6,8 +6,8 @@ use crate::vocabulary::{Advice, Effect, Lost, Severity};
 
 /// A group of related [kinds](Kind).
 ///
-/// Match on the family when the kind is more detailed than you need. Unlike kinds, families are never stored or
-/// transmitted, so this is a closed `enum`.
+/// Match on the family when the kind is more detailed than you need. Unlike kinds, families are
+/// never stored or transmitted, so this is a closed `enum`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Family {
@@ -48,8 +48,8 @@ impl Family {
 
 /// What happened, in terms that are the same for every system.
 ///
-/// This is not an `enum`, because a verdict from a newer device may have a kind that is unknown to this build. The
-/// number of such a kind is preserved. Match on the constants:
+/// This is not an `enum`, because a verdict from a newer device may have a kind that is unknown to
+/// this build. The number of such a kind is preserved. Match on the constants:
 ///
 /// ```
 /// use derrno::Kind;
@@ -115,7 +115,8 @@ macro_rules! kinds {
 
 #[rustfmt::skip]
 kinds! {
-    /// The operation succeeded. This includes notices, and results such as "row", "done" and "nothing to do".
+    /// The operation succeeded. This includes notices, and results such as "row", "done" and
+    /// "nothing to do".
     0 OK "ok" None OK 200 OK NONE NONE INFO NOTHING Healthy;
     /// The code is a generic failure, or is not in the table.
     ///
@@ -124,8 +125,8 @@ kinds! {
     /// The request or configuration is invalid, regardless of the system's state.
     ///
     /// If the same request would succeed in another state, the kind is
-    /// [`FAILED_PRECONDITION`](Kind::FAILED_PRECONDITION). If the peer's response cannot be parsed, it is
-    /// [`PROTOCOL`](Kind::PROTOCOL).
+    /// [`FAILED_PRECONDITION`](Kind::FAILED_PRECONDITION). If the peer's response cannot be parsed,
+    /// it is [`PROTOCOL`](Kind::PROTOCOL).
     2 INVALID_ARGUMENT "invalid_argument" Request INVALID_ARGUMENT 400 EINVAL FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy;
     /// An offset or index is outside the range that currently exists.
     3 OUT_OF_RANGE "out_of_range" Request OUT_OF_RANGE 416 ERANGE FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy;
@@ -141,7 +142,8 @@ kinds! {
     7 UNSUPPORTED "unsupported" Request UNIMPLEMENTED 501 ENOTSUP FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
     /// The credentials are missing or invalid, or could not be obtained.
     ///
-    /// If the caller is authenticated but not authorized, the kind is [`PERMISSION_DENIED`](Kind::PERMISSION_DENIED).
+    /// If the caller is authenticated but not authorized, the kind is
+    /// [`PERMISSION_DENIED`](Kind::PERMISSION_DENIED).
     8 UNAUTHENTICATED "unauthenticated" Access UNAUTHENTICATED 401 EACCES FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
     /// The caller is authenticated, but is not allowed to perform the operation.
     9 PERMISSION_DENIED "permission_denied" Access PERMISSION_DENIED 403 EPERM FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
@@ -151,8 +153,8 @@ kinds! {
     11 NOT_FOUND "not_found" State NOT_FOUND 404 ENOENT FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
     /// The object being created or registered already exists.
     12 ALREADY_EXISTS "already_exists" State ALREADY_EXISTS 409 EEXIST FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
-    /// The request is valid, but the system is not in the required state. The state must be changed before the request
-    /// can succeed.
+    /// The request is valid, but the system is not in the required state. The state must be changed
+    /// before the request can succeed.
     ///
     /// If the condition will clear on its own, the kind is [`BUSY`](Kind::BUSY).
     13 FAILED_PRECONDITION "failed_precondition" State FAILED_PRECONDITION 400 ENOTEMPTY FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy own_write;
@@ -160,10 +162,11 @@ kinds! {
     14 READ_ONLY "read_only" State FAILED_PRECONDITION 405 EROFS FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
     /// A concurrent change caused a compare-and-set, snapshot or serialization conflict.
     15 CONFLICT "conflict" State ABORTED 409 ESTALE REDO NOT_APPLIED WARNING NOTHING Healthy own_write;
-    /// A lock or another running operation is blocking the request. The same request can succeed later.
+    /// A lock or another running operation is blocking the request. The same request can succeed
+    /// later.
     16 BUSY "busy" State UNAVAILABLE 423 EBUSY BACKOFF NOT_APPLIED WARNING NOTHING Healthy;
-    /// The operation was rolled back or skipped, because another part of the request failed or the application aborted
-    /// it.
+    /// The operation was rolled back or skipped, because another part of the request failed or the
+    /// application aborted it.
     17 ABORTED "aborted" State ABORTED 409 ECANCELED REDO NOT_APPLIED WARNING NOTHING Healthy own_write;
     /// A newer epoch or owner has superseded the caller, which must stop.
     18 FENCED "fenced" State FAILED_PRECONDITION 409 EOWNERDEAD STOP NOT_APPLIED ERROR NOTHING Healthy own_write;
@@ -179,8 +182,8 @@ kinds! {
     23 NO_LEADER "no_leader" Cluster UNAVAILABLE 503 EAGAIN REFRESH NOT_APPLIED WARNING NOTHING NoLeader;
     /// The leader stepped down while it was processing the request.
     ///
-    /// The next leader may still apply the request. If the node rejected the request without processing it, the kind is
-    /// [`NOT_LEADER`](Kind::NOT_LEADER).
+    /// The next leader may still apply the request. If the node rejected the request without
+    /// processing it, the kind is [`NOT_LEADER`](Kind::NOT_LEADER).
     24 LEADERSHIP_LOST "leadership_lost" Cluster UNAVAILABLE 503 EOWNERDEAD REFRESH MAYBE_APPLIED ERROR NOTHING NoLeader;
     /// Too few replicas or peers are available or in sync.
     25 NO_QUORUM "no_quorum" Cluster UNAVAILABLE 503 EAGAIN BACKOFF NOT_APPLIED ERROR NOTHING NoLeader;
@@ -196,7 +199,8 @@ kinds! {
     30 CANCELLED "cancelled" Link CANCELLED 499 ECANCELED STOP MAYBE_APPLIED INFO NOTHING NoSignal;
     /// The request rate or the amount of work in flight is too high. The condition is temporary.
     31 THROTTLED "throttled" Capacity RESOURCE_EXHAUSTED 429 EAGAIN BACKOFF NOT_APPLIED WARNING NOTHING Overloaded;
-    /// A configured limit on a count or a size was reached. The condition persists until someone intervenes.
+    /// A configured limit on a count or a size was reached. The condition persists until someone
+    /// intervenes.
     32 QUOTA_EXCEEDED "quota_exceeded" Capacity RESOURCE_EXHAUSTED 429 EDQUOT FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
     /// A resource such as memory, disk space or file descriptors is exhausted.
     33 EXHAUSTED "exhausted" Capacity RESOURCE_EXHAUSTED 507 ENOSPC BACKOFF NOT_APPLIED ERROR NOTHING Overloaded;
@@ -226,7 +230,8 @@ impl Kind {
         self.0
     }
 
-    /// Returns the properties of the kind, or the properties of [`Kind::UNKNOWN`] if the number is unknown.
+    /// Returns the properties of the kind, or the properties of [`Kind::UNKNOWN`] if the number is
+    /// unknown.
     const fn row(self) -> &'static KindRow {
         if (self.0 as usize) < ROWS.len() {
             &ROWS[self.0 as usize]
@@ -235,7 +240,8 @@ impl Kind {
         }
     }
 
-    /// Returns the name in snake case, such as `"not_found"`, or `"unknown"` if the kind is unknown to this build.
+    /// Returns the name in snake case, such as `"not_found"`, or `"unknown"` if the kind is unknown
+    /// to this build.
     #[must_use]
     pub const fn name(self) -> &'static str {
         let number = self.0 as usize;
@@ -261,8 +267,8 @@ impl Kind {
         self.row().grpc
     }
 
-    /// Returns the closest HTTP status, such as 404. The result may be 499 (client closed request), which is widely
-    /// used but not registered with IANA.
+    /// Returns the closest HTTP status, such as 404. The result may be 499 (client closed request),
+    /// which is widely used but not registered with IANA.
     #[must_use]
     pub const fn http(self) -> u16 {
         self.row().http
@@ -282,8 +288,8 @@ impl Kind {
         self.retry_columns().0
     }
 
-    /// Returns whether an earlier attempt of the same request can cause this kind of error. For example, retrying a
-    /// create request whose response was lost fails with "already exists".
+    /// Returns whether an earlier attempt of the same request can cause this kind of error. For
+    /// example, retrying a create request whose response was lost fails with "already exists".
     #[must_use]
     pub const fn may_be_own_write(self) -> bool {
         self.retry_columns().1
@@ -303,7 +309,8 @@ impl Kind {
     }
 }
 
-/// The defaults are stored separately from `ROWS`, so that building a verdict at run time does not link all of `ROWS`.
+/// The defaults are stored separately from `ROWS`, so that building a verdict at run time does not
+/// link all of `ROWS`.
 const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
     let mut defaults = [(Advice::NONE, Effect::NONE, Severity::INFO, Lost::NOTHING); ROWS.len()];
     let mut i = 0;
@@ -319,7 +326,8 @@ const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
     defaults
 };
 
-/// The fields that the retry engine reads. Like `DEFAULTS`, they are stored separately to avoid linking all of `ROWS`.
+/// The fields that the retry engine reads. Like `DEFAULTS`, they are stored separately to avoid
+/// linking all of `ROWS`.
 const RETRY_COLUMNS: &[(Health, bool)] = &{
     let mut columns = [(Health::NoSignal, false); ROWS.len()];
     let mut i = 0;

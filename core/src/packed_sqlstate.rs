@@ -1,9 +1,11 @@
-//! Packs the five characters of a SQLSTATE into a number, as PostgreSQL does. Each character takes six bits and is
-//! stored as its offset from the character `0`. The first character is in the lowest bits.
+//! Packs the five characters of a SQLSTATE into a number, as PostgreSQL does. Each character takes
+//! six bits and is stored as its offset from the character `0`. The first character is in the
+//! lowest bits.
 //!
 //! For example, `40001` is 4 + (1 << 24), or 16777220.
 
-/// Returns the packed number for a SQLSTATE, or `None` if `text` is not five digits or upper-case letters.
+/// Returns the packed number for a SQLSTATE, or `None` if `text` is not five digits or upper-case
+/// letters.
 #[must_use]
 pub const fn pack(text: &[u8]) -> Option<i32> {
     let &[a, b, c, d, e] = text else { return None };
@@ -18,7 +20,8 @@ pub const fn pack(text: &[u8]) -> Option<i32> {
     Some(packed)
 }
 
-/// Returns the SQLSTATE that a number encodes, or `None` if the number is not a valid packed SQLSTATE.
+/// Returns the SQLSTATE that a number encodes, or `None` if the number is not a valid packed
+/// SQLSTATE.
 #[must_use]
 pub const fn unpack(native: i32) -> Option<[u8; 5]> {
     let (mut text, mut i) = ([0; 5], 0);

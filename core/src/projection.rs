@@ -7,8 +7,9 @@ pub struct Grpc(u8);
 
 /// A POSIX errno value, numbered as on Linux.
 ///
-/// The numbers match those of the `errno` domain, which are the ones that Linux uses on every architecture except
-/// Alpha, MIPS, PA-RISC and SPARC. `errno::Platform` translates them for other platforms.
+/// The numbers match those of the `errno` domain, which are the ones that Linux uses on every
+/// architecture except Alpha, MIPS, PA-RISC and SPARC. `errno::Platform` translates them for other
+/// platforms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(transparent)]
 pub struct Errno(u8);

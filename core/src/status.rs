@@ -6,10 +6,11 @@ use crate::vocabulary::{Advice, Effect};
 
 /// Returns the verdict for an unlisted code that was accompanied by this HTTP-like status.
 ///
-/// Statuses from 100 to 399 map to `ok`, 4xx to `invalid_argument`, 5xx to `internal`, and any other number to
-/// `unknown`. The exceptions are 401 (`unauthenticated`), 403 (`permission_denied`), 404 (`not_found`), 408, 440, 499
-/// and 504 (`timeout`), 409 (`conflict`), 412 (`failed_precondition`), 413 (`too_large`), 429 (`throttled`), 501
-/// (`unsupported`), and 502 and 503 (`unavailable`).
+/// Statuses from 100 to 399 map to `ok`, 4xx to `invalid_argument`, 5xx to `internal`, and any
+/// other number to `unknown`. The exceptions are 401 (`unauthenticated`), 403
+/// (`permission_denied`), 404 (`not_found`), 408, 440, 499 and 504 (`timeout`), 409 (`conflict`),
+/// 412 (`failed_precondition`), 413 (`too_large`), 429 (`throttled`), 501 (`unsupported`), and 502
+/// and 503 (`unavailable`).
 ///
 /// The verdict is marked unlisted, and its effect is never "not applied".
 #[must_use]
@@ -32,8 +33,8 @@ pub const fn fallback(status: u16) -> Verdict {
     }
 }
 
-/// Returns a cautious verdict for a kind that was inferred from the status alone. The advice is always to stop, because
-/// recommending a retry or a fix could be wrong.
+/// Returns a cautious verdict for a kind that was inferred from the status alone. The advice is
+/// always to stop, because recommending a retry or a fix could be wrong.
 const fn guess(kind: Kind) -> Verdict {
     Verdict::from_kind(kind)
         .with_effect(Effect::MAYBE_APPLIED)

@@ -6,8 +6,8 @@ use crate::table::Table;
 macro_rules! tables {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
         impl Domain {
-            /// Returns the table for a built-in domain, or `None` if the domain is unknown or its Cargo feature is
-            /// disabled. This links every column of every enabled domain.
+            /// Returns the table for a built-in domain, or `None` if the domain is unknown or its
+            /// Cargo feature is disabled. This links every column of every enabled domain.
             #[must_use]
             pub const fn table(self) -> Option<&'static Table> {
                 match self.number() {

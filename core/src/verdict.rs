@@ -27,7 +27,8 @@ impl Verdict {
 
     const UNLISTED: u32 = 1 << 31;
 
-    /// Creates a verdict with the default advice, effect, severity and lost resource for `kind`, and an unknown origin.
+    /// Creates a verdict with the default advice, effect, severity and lost resource for `kind`,
+    /// and an unknown origin.
     #[must_use]
     pub const fn from_kind(kind: Kind) -> Verdict {
         let (advice, effect, severity, lost) = kind.defaults();
@@ -62,7 +63,8 @@ impl Verdict {
         self.replace(16, Origin::MASK, origin.number())
     }
 
-    /// Returns the verdict with this origin, unless the verdict is a success or already has an origin.
+    /// Returns the verdict with this origin, unless the verdict is a success or already has an
+    /// origin.
     #[doc(hidden)]
     #[must_use]
     pub const fn with_default_origin(self, origin: Origin) -> Verdict {
@@ -95,7 +97,8 @@ impl Verdict {
         self.0
     }
 
-    /// Creates a verdict from its bits. Every value is valid; reserved bits are preserved and ignored.
+    /// Creates a verdict from its bits. Every value is valid; reserved bits are preserved and
+    /// ignored.
     #[must_use]
     pub const fn from_bits(bits: u32) -> Verdict {
         Verdict(bits)
@@ -131,13 +134,15 @@ impl Verdict {
         Origin::from_number((self.0 >> 16) as u8)
     }
 
-    /// Returns the resource that the error invalidated, which must be replaced before the next attempt.
+    /// Returns the resource that the error invalidated, which must be replaced before the next
+    /// attempt.
     #[must_use]
     pub const fn lost(self) -> Lost {
         Lost::from_number((self.0 >> 20) as u8)
     }
 
-    /// Returns whether the code is missing from the table. If so, the other fields hold the domain's fallback values.
+    /// Returns whether the code is missing from the table. If so, the other fields hold the
+    /// domain's fallback values.
     #[must_use]
     pub const fn is_unlisted(self) -> bool {
         self.0 & Verdict::UNLISTED != 0
@@ -153,21 +158,22 @@ impl Verdict {
     ///
     /// This is true if all of the following hold:
     ///
-    /// - The advice is `retry_now`, `backoff`, `refresh` or `reconnect`, or it is `fix_config` and the caller
-    ///   [can wait](Situation::CAN_WAIT).
+    /// - The advice is `retry_now`, `backoff`, `refresh` or `reconnect`, or it is `fix_config` and
+    ///   the caller [can wait](Situation::CAN_WAIT).
     /// - The request was definitely not applied, or a duplicate is harmless because the request is
-    ///   [`IDEMPOTENT`](Situation::IDEMPOTENT), [`GUARDED`](Situation::GUARDED) or [`DEDUP`](Situation::DEDUP).
-    /// - The request is not [`IN_TRANSACTION`](Situation::IN_TRANSACTION), or its transaction survived (`lost` is less
-    ///   than `transaction`). Retrying one statement of a lost transaction would commit it without the earlier ones;
-    ///   see [`may_redo`](Verdict::may_redo) instead.
+    ///   [`IDEMPOTENT`](Situation::IDEMPOTENT), [`GUARDED`](Situation::GUARDED) or
+    ///   [`DEDUP`](Situation::DEDUP).
+    /// - The request is not [`IN_TRANSACTION`](Situation::IN_TRANSACTION), or its transaction
+    ///   survived (`lost` is less than `transaction`). Retrying one statement of a lost transaction
+    ///   would commit it without the earlier ones; see [`may_redo`](Verdict::may_redo) instead.
     ///
-    /// The result is also true if the advice is [`CONTINUE`](Advice::CONTINUE), unless the request is `NON_ATOMIC` and
-    /// unsafe to retry.
+    /// The result is also true if the advice is [`CONTINUE`](Advice::CONTINUE), unless the request
+    /// is `NON_ATOMIC` and unsafe to retry.
     ///
-    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error is treated as possibly applied. Returns `false` for an
-    /// unlisted code. The [retry engine](mod@crate::retry) retries a request if this method allows it. A `GUARDED`
-    /// retry can fail with "already exists" because the first attempt succeeded; in that case, verify whether the
-    /// existing data came from your request.
+    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error is treated as possibly applied.
+    /// Returns `false` for an unlisted code. The [retry engine](mod@crate::retry) retries a request
+    /// if this method allows it. A `GUARDED` retry can fail with "already exists" because the first
+    /// attempt succeeded; in that case, verify whether the existing data came from your request.
     ///
     /// ```
     /// use derrno::Situation;
@@ -190,12 +196,13 @@ impl Verdict {
     ///
     /// This is true if both of the following hold:
     ///
-    /// - The advice is `redo`. Alternatively, the request was [`IN_TRANSACTION`](Situation::IN_TRANSACTION), the
-    ///   transaction was lost (`lost` is `transaction` or greater), and the advice is one that
-    ///   [`may_retry`](Verdict::may_retry) accepts.
-    /// - The request was definitely not applied, or running the transaction twice is harmless, as defined for
-    ///   [`may_retry`](Verdict::may_retry). Otherwise, if a COMMIT may have been applied, verify its outcome instead of
-    ///   rerunning the transaction.
+    /// - The advice is `redo`. Alternatively, the request was
+    ///   [`IN_TRANSACTION`](Situation::IN_TRANSACTION), the transaction was lost (`lost` is
+    ///   `transaction` or greater), and the advice is one that [`may_retry`](Verdict::may_retry)
+    ///   accepts.
+    /// - The request was definitely not applied, or running the transaction twice is harmless, as
+    ///   defined for [`may_retry`](Verdict::may_retry). Otherwise, if a COMMIT may have been
+    ///   applied, verify its outcome instead of rerunning the transaction.
     ///
     /// Returns `false` for an unlisted code.
     ///

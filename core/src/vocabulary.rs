@@ -4,8 +4,8 @@ macro_rules! vocabulary {
     ($($(#[$doc:meta])* $type:ident $bits:literal { $($(#[$item:meta])* $number:literal $ident:ident $name:literal)* })*) => { $(
         $(#[$doc])*
         ///
-        /// This is not an `enum`, because a verdict from a newer device may have a value that is unknown to this build.
-        /// The number of such a value is preserved.
+        /// This is not an `enum`, because a verdict from a newer device may have a value that is
+        /// unknown to this build. The number of such a value is preserved.
         #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
         #[repr(transparent)]
         pub struct $type(u8);
@@ -31,7 +31,8 @@ macro_rules! vocabulary {
                 self.0
             }
 
-            /// Returns the name in snake case, or `"unknown"` if the value is unknown to this build.
+            /// Returns the name in snake case, or `"unknown"` if the value is unknown to this
+            /// build.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self.0 {
@@ -93,23 +94,24 @@ vocabulary! {
         7 FIX_CONFIG "fix_config"
         /// Report the error, and do not retry.
         8 STOP "stop"
-        /// The operation is still running: call the same function with the same arguments to continue it. This does not
-        /// resend the request, so it is safe even if the request is not idempotent. If the caller stops instead, the
-        /// request is in doubt.
+        /// The operation is still running: call the same function with the same arguments to
+        /// continue it. This does not resend the request, so it is safe even if the request is not
+        /// idempotent. If the caller stops instead, the request is in doubt.
         9 CONTINUE "continue"
     }
 
     /// Whether a write was applied.
     ///
-    /// The effect assumes that the request was a write, and reflects the worst case across all situations in which the
-    /// code can occur. Only the caller knows whether the request was a read or was idempotent; see [`Situation`].
+    /// The effect assumes that the request was a write, and reflects the worst case across all
+    /// situations in which the code can occur. Only the caller knows whether the request was a read
+    /// or was idempotent; see [`Situation`].
     Effect 2 {
         /// Not applicable, because nothing failed.
         0 NONE "none"
         /// The request was definitely not applied.
         1 NOT_APPLIED "not_applied"
-        /// The request may have been applied. Unless the request is idempotent, check whether it was applied before
-        /// retrying.
+        /// The request may have been applied. Unless the request is idempotent, check whether it
+        /// was applied before retrying.
         2 MAYBE_APPLIED "maybe_applied"
         /// The request was applied. Treat the error as a success or as a duplicate.
         3 APPLIED "applied"
@@ -147,22 +149,27 @@ vocabulary! {
         7 HOST "host"
     }
 
-    /// The largest resource that an error invalidated. The caller must replace it before the next attempt.
+    /// The largest resource that an error invalidated. The caller must replace it before the next
+    /// attempt.
     ///
-    /// Do not replace anything larger. For example, ZooKeeper's error -4 means that only the *link* was lost: the
-    /// handle reconnects by itself and keeps its session, including its ephemeral nodes and locks. An application that
-    /// closes the handle and opens another one releases those locks.
+    /// Do not replace anything larger. For example, ZooKeeper's error -4 means that only the *link*
+    /// was lost: the handle reconnects by itself and keeps its session, including its ephemeral
+    /// nodes and locks. An application that closes the handle and opens another one releases those
+    /// locks.
     Lost 3 {
         /// Nothing was lost. The request can be retried on the same connection.
         0 NOTHING "nothing"
-        /// A prepared statement, cursor, scanner, subscription or consumer was lost. Recreate it before retrying.
+        /// A prepared statement, cursor, scanner, subscription or consumer was lost. Recreate it
+        /// before retrying.
         1 STATEMENT "statement"
         /// The open transaction was rolled back or has a stale snapshot. Run it again from `BEGIN`.
         2 TRANSACTION "transaction"
-        /// The connection was lost, but the client's state on the server survives. Reconnect with the *same* handle.
+        /// The connection was lost, but the client's state on the server survives. Reconnect with
+        /// the *same* handle.
         3 LINK "link"
-        /// The session was lost, along with everything that it owned: ephemeral nodes, watches, locks, open
-        /// transactions, prepared statements and writer IDs. Open a new session and recreate them.
+        /// The session was lost, along with everything that it owned: ephemeral nodes, watches,
+        /// locks, open transactions, prepared statements and writer IDs. Open a new session and
+        /// recreate them.
         4 SESSION "session"
         /// The client object is unusable. Close it and create a new one.
         5 HANDLE "handle"
@@ -173,8 +180,9 @@ vocabulary! {
 
 /// Flags that describe what the caller knows about a request. Combine them with `|`.
 ///
-/// [`Verdict::may_retry`](crate::Verdict::may_retry), [`Verdict::may_redo`](crate::Verdict::may_redo) and the retry
-/// engine all take these flags. A request without flags is a plain write. Unknown bits are preserved and ignored.
+/// [`Verdict::may_retry`](crate::Verdict::may_retry),
+/// [`Verdict::may_redo`](crate::Verdict::may_redo) and the retry engine all take these flags. A
+/// request without flags is a plain write. Unknown bits are preserved and ignored.
 ///
 /// ```
 /// use derrno::Situation;
@@ -202,24 +210,27 @@ macro_rules! situations {
 }
 
 situations! {
-    /// Applying the request several times has the same effect as applying it once. Reads are idempotent.
+    /// Applying the request several times has the same effect as applying it once. Reads are
+    /// idempotent.
     1 IDEMPOTENT
     /// The request is one statement of an open transaction.
     2 IN_TRANSACTION
-    /// The server would reject a duplicate, because the request is a create operation or is protected by an expected
-    /// version, a sequence number or a unique key.
+    /// The server would reject a duplicate, because the request is a create operation or is
+    /// protected by an expected version, a sequence number or a unique key.
     4 GUARDED
-    /// The request carries an ID that the server uses to discard duplicates for at least two minutes.
+    /// The request carries an ID that the server uses to discard duplicates for at least two
+    /// minutes.
     8 DEDUP
-    /// The request has several statements or steps that do not form a single transaction. Any failure after sending is
-    /// in doubt, because the earlier steps may have been applied.
+    /// The request has several statements or steps that do not form a single transaction. Any
+    /// failure after sending is in doubt, because the earlier steps may have been applied.
     16 NON_ATOMIC
     /// Each attempt runs a whole transaction, or rereads the data that the request depends on.
     32 CAN_REDO
-    /// The caller replaces a lost session or handle before the next attempt, for example by taking a new one from a
-    /// pool.
+    /// The caller replaces a lost session or handle before the next attempt, for example by taking
+    /// a new one from a pool.
     64 CAN_RENEW
-    /// The caller can wait for someone else to fix the problem, such as a full queue or a missing permission.
+    /// The caller can wait for someone else to fix the problem, such as a full queue or a missing
+    /// permission.
     128 CAN_WAIT
 }
 

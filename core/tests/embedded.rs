@@ -1,4 +1,5 @@
-//! Converts every error from the embedded Rust crates. `make test` runs this test with all features enabled.
+//! Converts every error from the embedded Rust crates. `make test` runs this test with all features
+//! enabled.
 #![cfg(all(
     feature = "embedded-hal",
     feature = "embedded-io",

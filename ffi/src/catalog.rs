@@ -1,5 +1,5 @@
-//! Functions that search and list the tables, and that convert codes to other error schemes. Vendored source omits
-//! these functions.
+//! Functions that search and list the tables, and that convert codes to other error schemes.
+//! Vendored source omits these functions.
 
 use core::ffi::{c_char, c_int};
 
@@ -17,7 +17,8 @@ pub const DERRNO_ROW_RETIRED: u32 = 2;
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_row {
-    /// The row's code. Pass it to derrno_classify(), derrno_name() and derrno_message() to get the other columns.
+    /// The row's code. Pass it to derrno_classify(), derrno_name() and derrno_message() to get the
+    /// other columns.
     pub code: derrno_code,
     /// DERRNO_ROW_* flags.
     pub flags: u32,
@@ -25,7 +26,8 @@ pub struct derrno_row {
     pub status: u32,
     /// For an exception class, the native numbers of its parent classes, or 0.
     pub parents: [i32; 2],
-    /// The system's own error message for the code, or "". `{x}` is a placeholder for a variable part.
+    /// The system's own error message for the code, or "". `{x}` is a placeholder for a variable
+    /// part.
     pub text: *const c_char,
 }
 
@@ -41,8 +43,8 @@ unsafe fn store(code: Option<Code>, out: *mut derrno_code) -> bool {
     code.is_some()
 }
 
-/// Parses the output of derrno_format(), or a short form such as "zookeeper:-101" or "zookeeper:NONODE". Returns false
-/// if `text` is NULL or is not a valid code. Library only.
+/// Parses the output of derrno_format(), or a short form such as "zookeeper:-101" or
+/// "zookeeper:NONODE". Returns false if `text` is NULL or is not a valid code. Library only.
 ///
 /// # Safety
 /// `text` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
@@ -52,7 +54,8 @@ pub unsafe extern "C" fn derrno_parse(text: *const c_char, out: *mut derrno_code
     unsafe { store(self::text(text).and_then(|text| text.parse().ok()), out) }
 }
 
-/// Looks up a code by its exact name or alias, in constant time. Returns false if there is none. Library only.
+/// Looks up a code by its exact name or alias, in constant time. Returns false if there is none.
+/// Library only.
 ///
 /// # Safety
 /// `name` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
@@ -66,7 +69,8 @@ pub unsafe extern "C" fn derrno_find(
     unsafe { store(Domain::new(domain).by_code_name(string_bytes(name)), out) }
 }
 
-/// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library only.
+/// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library
+/// only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char {
     c_str(
@@ -77,7 +81,8 @@ pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char
     )
 }
 
-/// Finds the exception class that the system's client raises for a code. Returns false if there is none. Library only.
+/// Finds the exception class that the system's client raises for a code. Returns false if there is
+/// none. Library only.
 ///
 /// # Safety
 /// `out` is NULL or points to a writable code.
@@ -87,15 +92,15 @@ pub unsafe extern "C" fn derrno_raised_as(code: derrno_code, out: *mut derrno_co
     unsafe { store(Code::from(code).raised_as(), out) }
 }
 
-/// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Library
-/// only.
+/// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of
+/// `ancestor`. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_is_a(code: derrno_code, ancestor: derrno_code) -> bool {
     Code::from(code).is_a(ancestor.into())
 }
 
-/// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number and context.
-/// Returns false if `index` is out of range or the domain is unknown. Library only.
+/// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number
+/// and context. Returns false if `index` is out of range or the domain is unknown. Library only.
 ///
 /// # Safety
 /// `out` is NULL or points to `out_size` writable bytes.
@@ -126,8 +131,8 @@ pub unsafe extern "C" fn derrno_row_at(
     true
 }
 
-/// Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown error to EIO.
-/// Library only.
+/// Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown
+/// error to EIO. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_errno(code: derrno_code) -> c_int {
     Code::from(code).errno().number().into()

@@ -6,13 +6,14 @@ use derrno::{Code, Domain};
 
 use crate::pointer::bytes;
 
-/// The classification of a code, packed into 32 bits. Read its fields with derrno_effect(), derrno_may_retry() and the
-/// other accessors.
+/// The classification of a code, packed into 32 bits. Read its fields with derrno_effect(),
+/// derrno_may_retry() and the other accessors.
 pub type derrno_verdict = u32;
 
-/// Where or how an error occurred, which can change the meaning of an error number. For example, after ETIMEDOUT from
-/// connect() no request was sent, but after ETIMEDOUT from read() the request may have been applied. This type is a
-/// struct so that passing an error number in its place is a compile error.
+/// Where or how an error occurred, which can change the meaning of an error number. For example,
+/// after ETIMEDOUT from connect() no request was sent, but after ETIMEDOUT from read() the request
+/// may have been applied. This type is a struct so that passing an error number in its place is a
+/// compile error.
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_context {
@@ -20,8 +21,8 @@ pub struct derrno_context {
     pub number: u16,
 }
 
-/// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is classified as
-/// unknown, never as a success.
+/// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is
+/// classified as unknown, never as a success.
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_code {
@@ -54,14 +55,16 @@ impl From<derrno_code> for Code {
     }
 }
 
-/// Returns the verdict for a code in constant time. An unknown number or domain gets a conservative verdict for which
-/// derrno_is_unlisted() is true. A context that does not apply to the number is ignored.
+/// Returns the verdict for a code in constant time. An unknown number or domain gets a conservative
+/// verdict for which derrno_is_unlisted() is true. A context that does not apply to the number is
+/// ignored.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
     // One comparison checks both that there is no context and that the domain is built in.
     let domain_and_context = u32::from(code.domain) | u32::from(code.context.number) << 16;
     if domain_and_context <= LAST_DOMAIN {
-        // `min` does not change the value, but lets the compiler eliminate the range check inside the lookup.
+        // `min` does not change the value, but lets the compiler eliminate the range check inside
+        // the lookup.
         derrno::classify(
             Domain::new(domain_and_context.min(LAST_DOMAIN) as u16),
             code.native,
@@ -83,12 +86,13 @@ extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
     Code::from(code).verdict().bits()
 }
 
-/// Refines a code using its error message, given as `len` bytes at `text`. Matching is case-insensitive. Returns `code`
-/// unchanged if `text` is NULL or is not recognized. In a domain without error numbers, such as Redis, the message
-/// alone determines the code.
+/// Refines a code using its error message, given as `len` bytes at `text`. Matching is
+/// case-insensitive. Returns `code` unchanged if `text` is NULL or is not recognized. In a domain
+/// without error numbers, such as Redis, the message alone determines the code.
 ///
-/// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass such messages if
-/// your client retries internally, or if a server forwarded the message from one of its own failed calls.
+/// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass
+/// such messages if your client retries internally, or if a server forwarded the message from one
+/// of its own failed calls.
 ///
 /// # Safety
 /// `text` is NULL or points to `len` bytes.

@@ -10,8 +10,9 @@ pub extern "C" fn derrno_ok() -> derrno_code {
     Code::new(errno::DOMAIN, errno::OK).into()
 }
 
-/// Returns the code for "the request was sent, but no response arrived": a timeout, an end of file or a broken
-/// connection. It is never a success, and the write may have been applied. Requires the errno system.
+/// Returns the code for "the request was sent, but no response arrived": a timeout, an end of file
+/// or a broken connection. It is never a success, and the write may have been applied. Requires the
+/// errno system.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_no_response() -> derrno_code {
     derrno::no_response().into()

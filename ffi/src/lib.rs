@@ -1,7 +1,8 @@
 //! The C ABI of derrno.
 //!
-//! cbindgen generates `include/derrno.h` from the top-level modules, and the declarations in `include/derrno/<system>.h`
-//! from [`systems`]. The doc comments become the headers' comments, so they are written for C programmers.
+//! cbindgen generates `include/derrno.h` from the top-level modules, and the declarations in
+//! `include/derrno/<system>.h` from [`systems`]. The doc comments become the headers' comments, so
+//! they are written for C programmers.
 
 #![no_std]
 #![allow(non_camel_case_types)] // the types use their C names
@@ -20,7 +21,8 @@ pub mod systems;
 pub mod verdict;
 pub mod wire;
 
-// With `std`, a panic that reaches an `extern "C"` function aborts the process instead of unwinding into C.
+// With `std`, a panic that reaches an `extern "C"` function aborts the process instead of unwinding
+// into C.
 #[cfg(feature = "std")]
 extern crate std;
 

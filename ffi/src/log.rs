@@ -1,9 +1,9 @@
-//! The library functions that `derrno/log.h` declares and calls while holding the lock. `ffi/vendor/log.c` implements the same
-//! functions in C.
+//! The library functions that `derrno/log.h` declares and calls while holding the lock.
+//! `ffi/vendor/log.c` implements the same functions in C.
 //!
 //! # Safety
-//! Only the header calls these functions. It passes a journal of `41 + 13 * slots` words, holds the journal's lock, and passes
-//! valid pointers to the structures below.
+//! Only the header calls these functions. It passes a journal of `41 + 13 * slots` words, holds the
+//! journal's lock, and passes valid pointers to the structures below.
 
 use core::mem::MaybeUninit;
 use core::slice;
@@ -69,8 +69,9 @@ struct Frame {
 /// See the module documentation.
 unsafe fn open<'a>(words: *mut u32, slots: usize) -> RawJournal<'a> {
     let header = words.cast::<Header>();
-    // SAFETY: the caller provides exactly enough words for a header and `slots` slots. Both types consist of `AtomicU32`s, so
-    // they are word-aligned, any contents are valid, and they may be changed through shared references.
+    // SAFETY: the caller provides exactly enough words for a header and `slots` slots. Both types
+    // consist of `AtomicU32`s, so they are word-aligned, any contents are valid, and they may be
+    // changed through shared references.
     unsafe { RawJournal::new(&*header, slice::from_raw_parts(header.add(1).cast(), slots)) }
 }
 
@@ -82,7 +83,8 @@ unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
 
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &Event) {
-    // SAFETY: the caller upholds the module's safety contract; `args` points to a length followed by that many words.
+    // SAFETY: the caller upholds the module's safety contract; `args` points to a length followed
+    // by that many words.
     let (journal, args) = unsafe {
         (
             open(words, slots),

@@ -7,7 +7,8 @@ use derrno::{Advice, Code, Domain, Effect, Kind, Lost, Origin, Severity};
 use crate::code::derrno_code;
 use crate::pointer::{buffer, c_str};
 
-/// The ABI version. Within one ABI version, functions and constants may be added, but are never changed or removed.
+/// The ABI version. Within one ABI version, functions and constants may be added, but are never
+/// changed or removed.
 pub const DERRNO_ABI_VERSION: u32 = 1;
 
 /// Returns the system's own name for a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
@@ -16,7 +17,8 @@ pub extern "C" fn derrno_name(code: derrno_code) -> *const c_char {
     c_str(Code::from(code).name_with_nul().unwrap_or("\0"))
 }
 
-/// Returns a message that says what happened and what to do. An unlisted code gets a generic message.
+/// Returns a message that says what happened and what to do. An unlisted code gets a generic
+/// message.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_message(code: derrno_code) -> *const c_char {
     const UNLISTED: &str =
@@ -24,8 +26,9 @@ pub extern "C" fn derrno_message(code: derrno_code) -> *const c_char {
     c_str(Code::from(code).message_with_nul().unwrap_or(UNLISTED))
 }
 
-/// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(), this function
-/// writes at most `size` bytes including the NUL, and returns the length of the complete text. `buf` may be NULL.
+/// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(),
+/// this function writes at most `size` bytes including the NUL, and returns the length of the
+/// complete text. `buf` may be NULL.
 ///
 /// # Safety
 /// `buf` is NULL or points to `size` writable bytes.
@@ -47,8 +50,8 @@ pub extern "C" fn derrno_domain_name(domain: u16) -> *const c_char {
     c_str(Domain::new(domain).name_with_nul())
 }
 
-/// Returns the name of a kind, such as "not_found". This function and the next five return "unknown" for an unknown
-/// number.
+/// Returns the name of a kind, such as "not_found". This function and the next five return
+/// "unknown" for an unknown number.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_kind_name(kind: u8) -> *const c_char {
     c_str(Kind::from_number(kind).name_with_nul())
@@ -104,7 +107,8 @@ pub extern "C" fn derrno_lost_name(lost: u8) -> *const c_char {
     })
 }
 
-/// Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of this header.
+/// Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of
+/// this header.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_version() -> *const c_char {
     c_str(concat!(env!("CARGO_PKG_VERSION"), "\0"))

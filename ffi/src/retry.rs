@@ -1,9 +1,9 @@
-//! The retry state machine for C. `include/derrno/retry_state.h` declares these functions and mirrors the two state types;
-//! `ffi/vendor/retry.c` is the equivalent C implementation.
+//! The retry state machine for C. `include/derrno/retry_state.h` declares these functions and
+//! mirrors the two state types; `ffi/vendor/retry.c` is the equivalent C implementation.
 //!
-//! Only the inline functions of `include/derrno/retry.h` call the `derrno_request_` functions. The callers pass pointers to
-//! distinct struct members to which they have exclusive access. Every bit pattern is valid for both types, so it is sound to
-//! use references here.
+//! Only the inline functions of `include/derrno/retry.h` call the `derrno_request_` functions. The
+//! callers pass pointers to distinct struct members to which they have exclusive access. Every bit
+//! pattern is valid for both types, so it is sound to use references here.
 
 use core::ffi::c_char;
 
@@ -12,7 +12,8 @@ use derrno::{Situation, Verdict};
 
 use crate::pointer::bytes;
 
-// Special results of `derrno_request_poll_`. Any other result is a delay of 1 to `i32::MAX` milliseconds.
+// Special results of `derrno_request_poll_`. Any other result is a delay of 1 to `i32::MAX`
+// milliseconds.
 const POLL_FINISHED: u32 = 0;
 const POLL_SEND: u32 = u32::MAX;
 const POLL_VERIFY: u32 = u32::MAX - 1;

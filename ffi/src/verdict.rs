@@ -1,6 +1,7 @@
 //! Exported versions of the verdict accessors, for programs that load the library at run time.
 //!
-//! derrno.h defines each of them as a `static inline` function of the same name (host/xtask/src/header/inline.h).
+//! derrno.h defines each of them as a `static inline` function of the same name
+//! (host/xtask/src/header/inline.h).
 
 use derrno::{Situation, Verdict};
 

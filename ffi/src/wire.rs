@@ -17,13 +17,15 @@ pub const DERRNO_DECODED_INCOMPLETE: c_int = 2;
 /// Decoder result: the input is not a valid message in this protocol.
 pub const DERRNO_DECODED_MALFORMED: c_int = 3;
 
-/// The output of a derrno_decode_*() function. The decoders are declared in each system's header and return a
-/// DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field except `length` is zero. Library only.
+/// The output of a derrno_decode_*() function. The decoders are declared in each system's header
+/// and return a DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field
+/// except `length` is zero. Library only.
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_decoded {
-    /// The length of the protocol message in bytes. For DERRNO_DECODED_INCOMPLETE, this is the minimum number of
-    /// missing bytes. For DERRNO_DECODED_MALFORMED, it is the offset of the first invalid byte.
+    /// The length of the protocol message in bytes. For DERRNO_DECODED_INCOMPLETE, this is the
+    /// minimum number of missing bytes. For DERRNO_DECODED_MALFORMED, it is the offset of the first
+    /// invalid byte.
     pub length: usize,
     /// The error code.
     pub code: derrno_code,
@@ -31,8 +33,8 @@ pub struct derrno_decoded {
     pub message: *const u8,
     /// The length of `message` in bytes.
     pub message_len: usize,
-    /// Additional error data, such as header lines or the results of a ZooKeeper multi request. It points into the
-    /// input.
+    /// Additional error data, such as header lines or the results of a ZooKeeper multi request. It
+    /// points into the input.
     pub detail: *const u8,
     /// The length of `detail` in bytes.
     pub detail_len: usize,
@@ -40,7 +42,8 @@ pub struct derrno_decoded {
     pub closes: bool,
 }
 
-/// Runs a decoder on a C buffer, writes the result to `out`, and returns a `DERRNO_DECODED_*` value.
+/// Runs a decoder on a C buffer, writes the result to `out`, and returns a `DERRNO_DECODED_*`
+/// value.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

@@ -1,5 +1,5 @@
-//! Embeds the C files that `derrno vendor` copies. `c/` contains symlinks to them so that they are included in the
-//! published crate.
+//! Embeds the C files that `derrno vendor` copies. `c/` contains symlinks to them so that they are
+//! included in the published crate.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};

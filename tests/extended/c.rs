@@ -1,5 +1,6 @@
-//! Tests every function and every row of the shipped C library, with both static and dynamic linking. The tests also run
-//! under valgrind and the sanitizers. The library's symbols and dependencies are checked as well.
+//! Tests every function and every row of the shipped C library, with both static and dynamic
+//! linking. The tests also run under valgrind and the sanitizers. The library's symbols and
+//! dependencies are checked as well.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -83,8 +84,8 @@ fn adapters_never_turn_a_failure_into_a_success() {
     }
 }
 
-/// Builds a program with `body` as its `main` function, links it against libderrno.a, and returns the executable's
-/// contents.
+/// Builds a program with `body` as its `main` function, links it against libderrno.a, and returns
+/// the executable's contents.
 fn linked(out: &Path, body: &str) -> Vec<u8> {
     let source = format!(
         "#include <derrno/dqlite.h>\nint main(int n, char **args) {{ (void)args; {body} }}\n"
@@ -153,7 +154,8 @@ fn a_shared_library_that_embeds_the_archive_exports_none_of_its_symbols() {
     );
 }
 
-/// Copies the shared library to a file named after its soname, as an installer would, and returns the new path.
+/// Copies the shared library to a file named after its soname, as an installer would, and returns
+/// the new path.
 fn soname_link(out: &Path, library: &Path) -> PathBuf {
     let link = out.join("libderrno.so.0");
     std::fs::copy(library, &link).expect("the library can be copied");
@@ -247,8 +249,8 @@ fn sanitizers_report_no_errors() {
     }
 }
 
-/// Returns the functions that the library must define: the non-inline functions declared in the headers, and the verdict
-/// accessors.
+/// Returns the functions that the library must define: the non-inline functions declared in the
+/// headers, and the verdict accessors.
 fn declared() -> BTreeSet<String> {
     let by_log_define = [
         "derrno_log_lock_",
@@ -288,7 +290,8 @@ fn both_libraries_define_what_the_headers_declare_and_nothing_else() {
     );
 }
 
-/// Callers that do not use the header, such as Python's ctypes, need the inline accessors to be exported as symbols.
+/// Callers that do not use the header, such as Python's ctypes, need the inline accessors to be
+/// exported as symbols.
 #[test]
 fn a_program_that_loads_the_library_at_run_time_finds_each_accessor() {
     let out = scratch("c-loaded");

@@ -6,7 +6,8 @@ use std::process::Command;
 use derrno_tests::c::{archive, compile, guide_programs, write};
 use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout};
 
-/// Runs each C or C++ code block that is followed by a `text` block, and compares the program's output with that text.
+/// Runs each C or C++ code block that is followed by a `text` block, and compares the program's
+/// output with that text.
 #[test]
 fn c_guide_programs_print_the_documented_output() {
     let out = scratch("c-guide");
@@ -39,7 +40,8 @@ fn c_guide_programs_print_the_documented_output() {
         assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
         count += 1;
     }
-    // These programs are run by the next test, or against real servers by the live tests for `sqlstate` and `redis`.
+    // These programs are run by the next test, or against real servers by the live tests for
+    // `sqlstate` and `redis`.
     let named = ["insert.c", "threads.c", "insert.cpp", "enqueue.c", "push.c"];
     let programs = blocks
         .iter()
@@ -94,8 +96,8 @@ fn c_guide_sqlite_programs_store_each_row_once() {
     }
 }
 
-/// Inserts the code block in docs/RETRY.md that starts with `prefix` into a template from tests/readme, and returns the
-/// path of the resulting file.
+/// Inserts the code block in docs/RETRY.md that starts with `prefix` into a template from
+/// tests/readme, and returns the path of the resulting file.
 fn with_loop(out: &Path, name: &str, prefix: &str) -> PathBuf {
     let page = read("docs/RETRY.md");
     let block = page
@@ -143,8 +145,8 @@ fn the_demo_and_the_tour_run_against_real_dqlite_nodes() {
                 .env("CARGO", env!("CARGO")),
         )
     };
-    // The demo itself fails if a loop that uses derrno duplicates or loses a write. This test also checks that the
-    // faults interrupted some writes.
+    // The demo itself fails if a loop that uses derrno duplicates or loses a write. This test also
+    // checks that the faults interrupted some writes.
     let table = make(&["demo", "FAULTS=4"]);
     let in_doubt = |row: &str| -> u32 {
         let line = table

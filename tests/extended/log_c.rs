@@ -1,4 +1,5 @@
-//! Tests `derrno/log.h` on the host, with both providers. tests/verify/firmware/c_logger.rs runs it on boards.
+//! Tests `derrno/log.h` on the host, with both providers. tests/verify/firmware/c_logger.rs runs it
+//! on boards.
 
 use std::process::Command;
 

@@ -1,5 +1,5 @@
-//! The tests that `make test` adds: they cover the shipped library (called from C and C++), the Python package and one
-//! board.
+//! The tests that `make test` adds: they cover the shipped library (called from C and C++), the
+//! Python package and one board.
 
 mod board;
 mod c;

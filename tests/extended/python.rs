@@ -1,4 +1,5 @@
-//! Tests the Python package's results and type stubs, and installs the wheel in a fresh environment.
+//! Tests the Python package's results and type stubs, and installs the wheel in a fresh
+//! environment.
 
 use std::path::Path;
 use std::process::Command;
@@ -47,7 +48,8 @@ fn literal_types_match_the_tables() {
     run(&mut program("words.py"));
 }
 
-/// The package must pass mypy. In typed.py, which uses every function, mypy must report exactly the marked lines.
+/// The package must pass mypy. In typed.py, which uses every function, mypy must report exactly the
+/// marked lines.
 #[test]
 fn mypy_reports_exactly_the_expected_errors() {
     let home = scratch("python-typed"); // mypy resolves imports from the directory of the checked file
@@ -66,7 +68,8 @@ fn mypy_reports_exactly_the_expected_errors() {
         "{}",
         String::from_utf8_lossy(&package.stdout)
     );
-    // Compare the stub with the extension module. `_words` is excluded because mypy mistakes it for a stub.
+    // Compare the stub with the extension module. `_words` is excluded because mypy mistakes it for
+    // a stub.
     std::fs::write(
         home.join("allowlist"),
         "derrno\\._words\\..*\nderrno\\._native\\.__all__\n",
@@ -98,8 +101,8 @@ fn mypy_reports_exactly_the_expected_errors() {
     assert_eq!(found, expected, "{output}");
 }
 
-/// Installs the wheel in a new environment outside the repository, without a compiler or network access, and runs the
-/// examples from the guides.
+/// Installs the wheel in a new environment outside the repository, without a compiler or network
+/// access, and runs the examples from the guides.
 #[test]
 fn wheel_runs_the_examples_in_a_clean_environment() {
     let wheel = wheel();

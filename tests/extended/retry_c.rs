@@ -24,7 +24,8 @@ fn with_library(out: &Path, name: &str, compiler: &str, flags: &[&str]) -> Strin
     )))
 }
 
-/// Builds a C program against a vendored copy, without using `include/`, runs it, and returns its output.
+/// Builds a C program against a vendored copy, without using `include/`, runs it, and returns its
+/// output.
 fn with_vendored(out: &Path, name: &str, flags: &[&str]) -> String {
     let (copy, program) = (vendor(out, "errno --retry --names"), out.join("program"));
     let mut gcc = Command::new("gcc");
@@ -87,8 +88,8 @@ fn random_call_sequences_never_block_spin_or_report_a_wrong_outcome() {
 fn threads_fork_and_signals_are_safe_and_a_success_makes_no_system_call() {
     let out = scratch("retry-hosted");
     with_library(&out, "hosted.c", "gcc", &["-std=c99", "-O2", "-pthread"]);
-    // With the vendored source, ThreadSanitizer also instruments the state machine. `-no-pie` lets the sanitizer start on
-    // kernels with high ASLR entropy.
+    // With the vendored source, ThreadSanitizer also instruments the state machine. `-no-pie` lets
+    // the sanitizer start on kernels with high ASLR entropy.
     with_vendored(
         &out,
         "hosted.c",
@@ -195,7 +196,8 @@ fn mistakes_do_not_compile() {
         );
     }
 
-    // In a freestanding build, retry.h requires a port and may include only the compiler's own headers.
+    // In a freestanding build, retry.h requires a port and may include only the compiler's own
+    // headers.
     let builtin = stdout(Command::new("gcc").arg("-print-file-name=include"));
     let freestanding = ["-ffreestanding", "-nostdinc", "-isystem", builtin.trim()];
     let port = [

@@ -27,8 +27,9 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    /// Starts a server and waits until `ready` returns `true`. Panics with the server's log if the server exits or is not
-    /// ready within five minutes. RabbitMQ can take more than a minute on a busy machine.
+    /// Starts a server and waits until `ready` returns `true`. Panics with the server's log if the
+    /// server exits or is not ready within five minutes. RabbitMQ can take more than a minute on a
+    /// busy machine.
     pub(crate) fn start(command: &mut Command, log: &Path, ready: impl Fn() -> bool) -> Server {
         let output = std::fs::File::create(log).expect("the log can be created");
         let errors = output.try_clone().expect("the log can be shared");
@@ -94,8 +95,8 @@ impl Drop for Server {
 
 /// Reserves a loopback TCP port until this process exits.
 ///
-/// The port is below the ephemeral range if possible. Binding the UDP port with the same number serves as a lock between
-/// test processes, and the kernel releases that lock on exit.
+/// The port is below the ephemeral range if possible. Binding the UDP port with the same number
+/// serves as a lock between test processes, and the kernel releases that lock on exit.
 pub(crate) fn free_port() -> u16 {
     static CLAIMS: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
     let outgoing =
@@ -120,7 +121,8 @@ pub(crate) fn is_listening(port: u16) -> bool {
     TcpStream::connect(("127.0.0.1", port)).is_ok()
 }
 
-/// Expands `nats/raw.py` to `systems/nats/live/raw.py`. A path in `examples/` is returned unchanged.
+/// Expands `nats/raw.py` to `systems/nats/live/raw.py`. A path in `examples/` is returned
+/// unchanged.
 fn locate(path: &str) -> String {
     match path.split_once('/').expect("a path such as `nats/raw.py`") {
         ("examples", _) => path.to_owned(),
@@ -136,8 +138,8 @@ pub(crate) fn script(path: &str) -> Command {
     command
 }
 
-/// Compiles a C scenario against libderrno.a. Each scenario is compiled only once, because another test may be running the
-/// executable.
+/// Compiles a C scenario against libderrno.a. Each scenario is compiled only once, because another
+/// test may be running the executable.
 pub(crate) fn program(path: &str, flags: &[&str]) -> PathBuf {
     compiled(path, None, flags)
 }
@@ -201,10 +203,11 @@ pub(crate) fn assert_text(output: &str, expected: &str) {
     assert_lines(output, &read(&path), &path);
 }
 
-/// Like [`assert_output`], but for a file whose contents depend on the server's `version`. Such a file is never rewritten.
+/// Like [`assert_output`], but for a file whose contents depend on the server's `version`. Such a
+/// file is never rewritten.
 ///
-/// The lines after `#if 2.9` apply to the 2.9 series, and those after an optional `#else` to any other version. `#endif`
-/// ends the block.
+/// The lines after `#if 2.9` apply to the 2.9 series, and those after an optional `#else` to any
+/// other version. `#endif` ends the block.
 pub(crate) fn assert_output_for(version: &str, command: &mut Command, expected: &str) {
     let path = locate(expected);
     let (mut selected, mut applies) = (String::new(), true);

@@ -1,5 +1,6 @@
-//! Performs writes through the retry engine from Rust, C and Python while faults are injected into real servers. Each
-//! write must be stored at most once, and the outcome reported to the client must be correct.
+//! Performs writes through the retry engine from Rust, C and Python while faults are injected into
+//! real servers. Each write must be stored at most once, and the outcome reported to the client
+//! must be correct.
 //!
 //! `DERRNO_FAULTS` sets the number of faults (default 3).
 
@@ -9,7 +10,8 @@ use std::process::Command;
 
 use derrno_tests::workspace::stdout;
 
-/// Runs a system's `once.py` and prints its statistics, bypassing the output capture of `cargo test`.
+/// Runs a system's `once.py` and prints its statistics, bypassing the output capture of
+/// `cargo test`.
 pub(crate) fn once(scenario: &mut Command, engine_in_c: &Path, languages: &[&str]) {
     let faults = std::env::var("DERRNO_FAULTS").unwrap_or_else(|_| "3".to_owned());
     scenario.env("DERRNO_FAULTS", faults);

@@ -1,4 +1,5 @@
-//! The short soak test, which injects every kind of fault once into each system. See README.md in this directory.
+//! The short soak test, which injects every kind of fault once into each system. See README.md in
+//! this directory.
 
 use std::io::Write;
 use std::process::Command;
@@ -36,8 +37,9 @@ fn assert_exposed(system: &str, code: &str) {
     panic!("no seed exposed {code}");
 }
 
-/// Asserts that a short soak test completes without a violation. A server sometimes fails to recover from a fault. derrno
-/// is not responsible for that, so such a round is reported and rerun with another seed. A violation is never retried.
+/// Asserts that a short soak test completes without a violation. A server sometimes fails to
+/// recover from a fault. derrno is not responsible for that, so such a round is reported and rerun
+/// with another seed. A violation is never retried.
 fn assert_no_violation(system: &str) {
     for seed in 1..=3 {
         let output = short_soak(system)

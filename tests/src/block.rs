@@ -1,5 +1,5 @@
-//! Checks the generated blocks in the documentation. A test compares the text between two markers with its own results,
-//! or rewrites the text if `DERRNO_GENERATE=write` is set.
+//! Checks the generated blocks in the documentation. A test compares the text between two markers
+//! with its own results, or rewrites the text if `DERRNO_GENERATE=write` is set.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -11,7 +11,8 @@ pub fn write_mode() -> bool {
     std::env::var("DERRNO_GENERATE").is_ok_and(|value| value == "write")
 }
 
-/// Compares the block `<!-- name -->` of a file with `text` using `matches`, or rewrites the block in write mode.
+/// Compares the block `<!-- name -->` of a file with `text` using `matches`, or rewrites the block
+/// in write mode.
 pub fn check(path: &str, name: &str, text: &str, matches: impl Fn(&str, &str) -> bool) {
     // Two tests may write the same file.
     static FILES: Mutex<()> = Mutex::new(());
@@ -36,8 +37,8 @@ pub fn check(path: &str, name: &str, text: &str, matches: impl Fn(&str, &str) ->
     }
 }
 
-/// Returns a predicate that compares two Markdown tables. Text cells must be equal, and numeric cells must satisfy
-/// `is_close`.
+/// Returns a predicate that compares two Markdown tables. Text cells must be equal, and numeric
+/// cells must satisfy `is_close`.
 pub fn with_tolerance(is_close: impl Fn(u64, u64) -> bool) -> impl Fn(&str, &str) -> bool {
     move |shown, measured| {
         let [shown, measured] = [shown, measured].map(|text| text.split('|').map(str::trim));

@@ -63,8 +63,8 @@ pub struct BoardOutput {
 }
 
 impl BoardOutput {
-    /// Returns the output as text. A defmt log is decoded using `program`. Serial output that contains a zero byte is
-    /// treated as frames and decoded with `derrno decode`.
+    /// Returns the output as text. A defmt log is decoded using `program`. Serial output that
+    /// contains a zero byte is treated as frames and decoded with `derrno decode`.
     pub fn text(&self, program: &Path) -> String {
         let host = if Elf::read(program).has_section(".defmt") {
             defmt(&self.host, program)
@@ -97,7 +97,8 @@ pub fn decode(frames: &[u8]) -> String {
         .concat()
 }
 
-/// Decodes the records in a serial capture. Panics if the capture contains anything other than valid frames.
+/// Decodes the records in a serial capture. Panics if the capture contains anything other than
+/// valid frames.
 pub fn records(frames: &[u8]) -> Vec<Record> {
     let pieces = frames
         .split(|byte| *byte == 0)
@@ -112,7 +113,8 @@ pub fn records(frames: &[u8]) -> Vec<Record> {
 /// The directory with the startup code and the linker script for C programs.
 pub const C_BOARD: &str = "examples/firmware-freertos";
 
-/// Returns a command that links a C program for mps2-an385. A Cortex-M0 build also runs on the micro:bit.
+/// Returns a command that links a C program for mps2-an385. A Cortex-M0 build also runs on the
+/// micro:bit.
 pub fn c_compiler(cpu: &str) -> Command {
     let flags = "-mthumb -std=c11 -Os -g -Wall -Wextra -Werror -ffunction-sections -fdata-sections --specs=nano.specs \
                  -nostartfiles -Wl,--gc-sections,--build-id,-z,noexecstack";
@@ -181,7 +183,8 @@ pub fn cross_library(triple: &str) -> PathBuf {
 }
 
 impl Board {
-    /// Builds the programs in tests/firmware/rust on the first call, and returns the directory that contains them.
+    /// Builds the programs in tests/firmware/rust on the first call, and returns the directory that
+    /// contains them.
     pub fn build(&self) -> PathBuf {
         static BUILT: Mutex<Vec<&str>> = Mutex::new(Vec::new());
         let mut built = BUILT
@@ -212,8 +215,8 @@ impl Board {
         program
     }
 
-    /// Runs a program with its serial port connected to QEMU's standard input and output, and calls `peer` to communicate
-    /// with it. Returns when both have finished.
+    /// Runs a program with its serial port connected to QEMU's standard input and output, and calls
+    /// `peer` to communicate with it. Returns when both have finished.
     pub fn interact<T>(&self, program: &Path, peer: impl FnOnce(&mut Child) -> T) -> T {
         let name = format!(
             "{} on {}",
@@ -297,7 +300,8 @@ fn wait(mut child: Child, what: &str) {
     }
 }
 
-/// Returns the names of the programs in a directory that have a `.txt` file with their expected output.
+/// Returns the names of the programs in a directory that have a `.txt` file with their expected
+/// output.
 pub fn programs(directory: &str) -> Vec<String> {
     let mut names = Vec::new();
     for file in std::fs::read_dir(root(directory)).expect("the directory exists") {
@@ -331,12 +335,13 @@ pub fn assert_expected_output(board: &Board, directory: &str, name: &str, progra
     );
 }
 
-/// Checks that a program links no panic, formatting or heap code. A program without defmt must also have no writable
-/// statics. defmt's encoder needs such statics, so for a program that uses defmt, the function checks for kind names in
-/// flash instead.
+/// Checks that a program links no panic, formatting or heap code. A program without defmt must also
+/// have no writable statics. defmt's encoder needs such statics, so for a program that uses defmt,
+/// the function checks for kind names in flash instead.
 pub fn assert_no_panic_heap_or_state(name: &str, program: &Path) {
     let elf = Elf::read(program);
-    // The panic handler is linked only if something calls it. `4core3fmt` is the mangled form of `core::fmt`.
+    // The panic handler is linked only if something calls it. `4core3fmt` is the mangled form of
+    // `core::fmt`.
     for part in ["panic", "4core3fmt", "alloc", "malloc", "sbrk"] {
         let found = elf
             .symbols()

@@ -54,8 +54,9 @@ pub fn archive() -> Vec<PathBuf> {
     vec![library().join("libderrno.a")]
 }
 
-/// Generates a vendored copy from the C files in the working tree, like `derrno vendor ARGUMENTS --out OUT/vendored`, and
-/// returns its directory. The path in `--table=FILE` is either absolute or relative to the repository root.
+/// Generates a vendored copy from the C files in the working tree, like
+/// `derrno vendor ARGUMENTS --out OUT/vendored`, and returns its directory. The path in
+/// `--table=FILE` is either absolute or relative to the repository root.
 pub fn vendor(out: &Path, arguments: &str) -> PathBuf {
     let mut options = Options::default();
     for word in arguments.split_whitespace() {
@@ -99,7 +100,8 @@ pub fn linked(archive: &Path) -> Vec<String> {
     ]
 }
 
-/// Extracts the code block in docs/C.md whose first comment names `file`, writes it to `out`, and returns its path.
+/// Extracts the code block in docs/C.md whose first comment names `file`, writes it to `out`, and
+/// returns its path.
 pub fn guide_file(out: &Path, file: &str) -> PathBuf {
     let page = read("docs/C.md");
     let mut blocks = page
@@ -118,7 +120,8 @@ pub fn guide_file(out: &Path, file: &str) -> PathBuf {
     out.join(file)
 }
 
-/// Builds a program from docs/C.md twice: against the library, and against a vendored copy of `systems`.
+/// Builds a program from docs/C.md twice: against the library, and against a vendored copy of
+/// `systems`.
 pub fn guide_programs(out: &Path, file: &str, systems: &str, flags: &[&str]) -> [PathBuf; 2] {
     let source = guide_file(out, file);
     let copy = vendored(&vendor(out, &format!("{systems} --retry --names")));

@@ -6,11 +6,13 @@ use std::sync::OnceLock;
 
 use crate::workspace::{root, run, target_path};
 
-/// Runs `cargo build` once and returns the directory that contains the tool, `libderrno.a` and `libderrno.so`.
+/// Runs `cargo build` once and returns the directory that contains the tool, `libderrno.a` and
+/// `libderrno.so`.
 pub fn build() -> &'static Path {
     static BUILT: OnceLock<PathBuf> = OnceLock::new();
     BUILT.get_or_init(|| {
-        // `--examples` enables the features of dev-dependencies, so the artifacts from `cargo test` are reused.
+        // `--examples` enables the features of dev-dependencies, so the artifacts from `cargo test`
+        // are reused.
         let mut cargo = Command::new(env!("CARGO"));
         cargo.current_dir(root("")).args([
             "build",
@@ -38,9 +40,11 @@ pub fn link_args() -> [String; 3] {
     ]
 }
 
-/// Returns a cargo command for the derrno-clients crate. All such commands share the build directory `clients`.
+/// Returns a cargo command for the derrno-clients crate. All such commands share the build
+/// directory `clients`.
 ///
-/// The crate is a separate workspace because it pulls in hundreds of crates that nothing else needs.
+/// The crate is a separate workspace because it pulls in hundreds of crates that nothing else
+/// needs.
 #[must_use]
 pub fn clients(subcommand: &str) -> Command {
     let mut cargo = Command::new(env!("CARGO"));

@@ -7,7 +7,8 @@ use derrno::{Domain, Row, Situation, Table, Verdict};
 
 use crate::workspace::{read, root};
 
-/// One CSV record, keyed by column name. The extra key `at` contains the file name and the line number.
+/// One CSV record, keyed by column name. The extra key `at` contains the file name and the line
+/// number.
 pub type Line = HashMap<String, String>;
 
 /// Reads a CSV file. `path` is relative to the repository root.
@@ -52,7 +53,8 @@ pub fn upstream(name: &str) -> Vec<Line> {
     paths.iter().flat_map(|path| file(path)).collect()
 }
 
-/// Returns a domain's lines from its `codes.csv`. An empty `reference` is filled in from `system.toml`.
+/// Returns a domain's lines from its `codes.csv`. An empty `reference` is filled in from
+/// `system.toml`.
 #[must_use]
 pub fn declared(domain: Domain) -> Vec<Line> {
     let directory = format!("systems/{}", domain.system());

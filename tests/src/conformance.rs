@@ -1,8 +1,9 @@
-//! The conformance suite for the C API: a list of calls for which both providers (the library and the vendored source) must
-//! return the same results.
+//! The conformance suite for the C API: a list of calls for which both providers (the library and
+//! the vendored source) must return the same results.
 //!
-//! `tests/c/conformance.c` makes the calls. Lookups and text rules are compared with the Rust API. libderrno's adapters are
-//! themselves the Rust implementation, so adapters are checked by comparing the providers with each other.
+//! `tests/c/conformance.c` makes the calls. Lookups and text rules are compared with the Rust API.
+//! libderrno's adapters are themselves the Rust implementation, so adapters are checked by
+//! comparing the providers with each other.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -103,8 +104,8 @@ impl Suite {
         suite
     }
 
-    /// Builds the C program with `arguments`, which select the provider, and checks the program's output against the Rust
-    /// API.
+    /// Builds the C program with `arguments`, which select the provider, and checks the program's
+    /// output against the Rust API.
     #[must_use]
     pub fn run(&self, provider: &str, arguments: &[String]) -> String {
         let program = self.directory.join(provider);
@@ -178,7 +179,8 @@ impl Suite {
         self.call_with_code('L', code, None, expected);
     }
 
-    /// Adds lookups of every listed number in every context of its domain, and of unlisted numbers in a sample of contexts.
+    /// Adds lookups of every listed number in every context of its domain, and of unlisted numbers
+    /// in a sample of contexts.
     fn lookups(&mut self, domain: &Definition) {
         let code = |native| Code::new(Domain::new(domain.number), native);
         let listed = natives(domain);
@@ -203,8 +205,8 @@ impl Suite {
 
         let mut random = Random(domain.number.into());
         let contexts: Vec<u16> = contexts.into_iter().collect();
-        // Try adjacent numbers, extended codes of a primary code, and numbers that have the same low 16 bits as a listed
-        // number.
+        // Try adjacent numbers, extended codes of a primary code, and numbers that have the same
+        // low 16 bits as a listed number.
         let near = listed
             .iter()
             .flat_map(|native| [1, -1, -127, 0x7f00, 0x10000].map(|by| native.wrapping_add(by)));
@@ -214,7 +216,8 @@ impl Suite {
         for native in near.chain(far).chain(-300..700).collect::<BTreeSet<_>>() {
             self.lookup(code(native));
             self.lookup(code(native).in_context(contexts[random.roll(contexts.len())]));
-            // derrno_errno_classify() expects the platform's errno values, so its result is not compared with Rust.
+            // derrno_errno_classify() expects the platform's errno values, so its result is not
+            // compared with Rust.
             let bits = code(native).verdict().bits();
             let expected = if domain.name == "errno" {
                 String::new()
@@ -229,8 +232,8 @@ impl Suite {
         });
     }
 
-    /// Adds lookups by error message: each row's text, near misses of that text, and the messages that identify a context
-    /// or a wrong port.
+    /// Adds lookups by error message: each row's text, near misses of that text, and the messages
+    /// that identify a context or a wrong port.
     fn text_rules(&mut self, domain: &Definition) {
         let mut cases: Vec<(i32, Text)> = texts(domain);
         let hints = domain.contexts.iter().flat_map(|context| context.patterns);
@@ -384,8 +387,8 @@ fn natives(domain: &Definition) -> BTreeSet<i32> {
     domain.rows.iter().map(|row| row.native).collect()
 }
 
-/// Returns test cases as (number, text) pairs. For each row, the texts are NULL, the row's text or name with its
-/// placeholders filled in, and near misses of that text.
+/// Returns test cases as (number, text) pairs. For each row, the texts are NULL, the row's text or
+/// name with its placeholders filled in, and near misses of that text.
 fn texts(domain: &Definition) -> Vec<(i32, Text)> {
     let mut cases = vec![
         (12_345, Some("unknown".to_owned())),

@@ -14,7 +14,8 @@ impl Elf {
     pub fn read(path: &Path) -> Elf {
         let bytes =
             std::fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        // The tests read only a few dozen programs, so leaking the memory is simpler than adding a lifetime parameter.
+        // The tests read only a few dozen programs, so leaking the memory is simpler than adding a
+        // lifetime parameter.
         let bytes: &'static [u8] = bytes.leak();
         Elf(object::read::elf::ElfFile32::parse(bytes).expect("a 32-bit ELF file"))
     }
@@ -56,7 +57,8 @@ impl Elf {
         self.0.symbols().filter_map(|symbol| symbol.name().ok())
     }
 
-    /// Returns the name of a software division routine, if one is linked. A Cortex-M0 has no divide instruction.
+    /// Returns the name of a software division routine, if one is linked. A Cortex-M0 has no divide
+    /// instruction.
     pub fn division_routine(&self) -> Option<&str> {
         self.symbols().find(|symbol| {
             ["idiv", "divsi", "divdi"]
@@ -65,7 +67,8 @@ impl Elf {
         })
     }
 
-    /// Returns the size of the sections in flash: code, constants and the initial values of statics.
+    /// Returns the size of the sections in flash: code, constants and the initial values of
+    /// statics.
     pub fn flash_bytes(&self) -> u64 {
         self.flash().map(|section| section.size()).sum()
     }

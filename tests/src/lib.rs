@@ -1,4 +1,5 @@
-//! Shared test helpers: data file readers, protocol samples, and functions that build and run programs.
+//! Shared test helpers: data file readers, protocol samples, and functions that build and run
+//! programs.
 
 pub mod block;
 pub mod board;
@@ -24,7 +25,8 @@ struct RetryGuide;
 #[doc = include_str!("../../README.md")]
 pub mod readme {}
 
-/// An enum that no program uses. Its table must still end up in the ELF file of any program that links this library.
+/// An enum that no program uses. Its table must still end up in the ELF file of any program that
+/// links this library.
 #[derive(derrno::ToCode)]
 #[derrno(domain = 0xfff0, name = "in_library")]
 pub enum InLibrary {

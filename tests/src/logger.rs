@@ -14,7 +14,8 @@ fn records(serial: &[u8]) -> Vec<Record> {
         .collect()
 }
 
-/// Runs the `stress` program, and checks that each of its events was received or reported as dropped.
+/// Runs the `stress` program, and checks that each of its events was received or reported as
+/// dropped.
 pub fn accounts_for_every_event(board: &Board) {
     let (mut tracker, mut received, mut dropped, mut duplicates) = (Tracker::new(), [0; 2], 0, 0);
     for record in records(&board.run(&board.build().join("stress")).serial) {
@@ -48,7 +49,8 @@ pub fn accounts_for_every_event(board: &Board) {
     );
 }
 
-/// Runs the `crash` program, and checks that its resets, panics, fault and call sites are all reported.
+/// Runs the `crash` program, and checks that its resets, panics, fault and call sites are all
+/// reported.
 pub fn reports_every_crash(board: &Board) {
     let program = board.build().join("crash");
     let (elf, records) = (Elf::read(&program), records(&board.run(&program).serial));

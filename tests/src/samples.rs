@@ -1,4 +1,5 @@
-//! Protocol messages and their expected decodings. They are used by the decoder tests and as seeds for the fuzzer.
+//! Protocol messages and their expected decodings. They are used by the decoder tests and as seeds
+//! for the fuzzer.
 
 use derrno::wire::{
     Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls, zookeeper,
@@ -97,8 +98,8 @@ fn legacy(bytes: &[u8]) -> Decoded<'_> {
     dqlite::message(bytes, derrno::dqlite::LEGACY)
 }
 
-/// Builds a dqlite FAILURE message. `before` is the partial result, in 64-bit words, that the server wrote before it
-/// failed.
+/// Builds a dqlite FAILURE message. `before` is the partial result, in 64-bit words, that the
+/// server wrote before it failed.
 pub fn failure(before: &[u64], code: u64, text: &str) -> Vec<u8> {
     let mut body: Vec<u8> = before.iter().flat_map(|word| word.to_le_bytes()).collect();
     body.extend(code.to_le_bytes());
@@ -677,7 +678,8 @@ fn sqlstate_samples() -> Vec<Sample> {
             "full",
         )
         .closing(),
-        // An unlisted code in a known class, a code in an unknown class, an invalid code, and no code.
+        // An unlisted code in a known class, a code in an unknown class, an invalid code, and no
+        // code.
         sample(
             message,
             postgres(b'E', &["VERROR", "C23999", "M"]),
@@ -898,8 +900,8 @@ fn quic_samples() -> Vec<Sample> {
     ]
 }
 
-/// Returns a NATS `-ERR` line for each known text with its placeholders filled in, together with uppercase and altered
-/// copies.
+/// Returns a NATS `-ERR` line for each known text with its placeholders filled in, together with
+/// uppercase and altered copies.
 #[must_use]
 pub fn err_lines() -> Vec<String> {
     let mut lines = vec![

@@ -1,8 +1,8 @@
 //! Counts the instructions that a Cortex-M0 executes, using QEMU's execution trace.
 //!
-//! For each measurement, the program prints a line with its name over semihosting, and then calls `bench_start()`, does the work and
-//! calls `bench_stop()`. The first measurement must do nothing, because its count is the overhead that is subtracted from
-//! the others.
+//! For each measurement, the program prints a line with its name over semihosting, and then calls
+//! `bench_start()`, does the work and calls `bench_stop()`. The first measurement must do nothing,
+//! because its count is the overhead that is subtracted from the others.
 
 use std::collections::BTreeMap;
 use std::path::Path;

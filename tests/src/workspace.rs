@@ -43,8 +43,8 @@ fn scratch_root() -> PathBuf {
     target.join("scratch")
 }
 
-/// Returns a path under `target/` that is created by a make target. Panics with the name of that make target if the path
-/// is missing.
+/// Returns a path under `target/` that is created by a make target. Panics with the name of that
+/// make target if the path is missing.
 #[must_use]
 pub fn prepared(path: &str, make_target: &str) -> PathBuf {
     let path = target_path(path);
@@ -56,7 +56,8 @@ pub fn prepared(path: &str, make_target: &str) -> PathBuf {
     path
 }
 
-/// Returns the directory that contains the release build of the C library, as installed by `make install`.
+/// Returns the directory that contains the release build of the C library, as installed by
+/// `make install`.
 pub fn library() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("clib", "lib"))
@@ -73,7 +74,8 @@ pub fn install(destination: &Path, options: &[&str]) {
     make("install-files", destination, options);
 }
 
-/// Runs a make target with `DESTDIR` set to `destination`, using the prebuilt [`library`] and [`tool`].
+/// Runs a make target with `DESTDIR` set to `destination`, using the prebuilt [`library`] and
+/// [`tool`].
 pub fn make(target: &str, destination: &Path, options: &[&str]) {
     let mut make = Command::new("make");
     make.current_dir(root(""))
@@ -84,7 +86,8 @@ pub fn make(target: &str, destination: &Path, options: &[&str]) {
     run(make.arg(format!("TOOL={}", tool().display())));
 }
 
-/// Installs derrno under `out`, and returns the compiler and linker flags that pkg-config reports for it.
+/// Installs derrno under `out`, and returns the compiler and linker flags that pkg-config reports
+/// for it.
 pub fn installed(out: &Path) -> Vec<String> {
     install(out, &["PREFIX=/opt/derrno"]);
     let lib = out.join("opt/derrno/lib");
@@ -102,8 +105,8 @@ pub fn installed(out: &Path) -> Vec<String> {
         .collect()
 }
 
-/// Returns the interpreter of a Python environment that contains derrno and the packages in tests/setup/requirements.txt
-/// and requirements-verify.txt.
+/// Returns the interpreter of a Python environment that contains derrno and the packages in
+/// tests/setup/requirements.txt and requirements-verify.txt.
 pub fn python() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("python/bin/python", "setup-test"))
@@ -134,7 +137,8 @@ pub fn node_modules() -> &'static Path {
     FOUND.get_or_init(|| prepared("node/node_modules", "setup-verify"))
 }
 
-/// Returns the directory in which `make setup-verify` installs MySQL and an initialized data directory.
+/// Returns the directory in which `make setup-verify` installs MySQL and an initialized data
+/// directory.
 pub fn mysql() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("mysql", "setup-verify"))
@@ -152,19 +156,22 @@ pub fn site() -> &'static Path {
     FOUND.get_or_init(|| prepared("site", "site"))
 }
 
-/// Returns the interpreter of a Python environment that contains derrno and the query engines used by examples/fleet.
+/// Returns the interpreter of a Python environment that contains derrno and the query engines used
+/// by examples/fleet.
 pub fn fleet_python() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("fleet/bin/python", "setup-verify"))
 }
 
-/// Returns the directory containing the tools that validate the ESP-IDF, PlatformIO and Zephyr manifests.
+/// Returns the directory containing the tools that validate the ESP-IDF, PlatformIO and Zephyr
+/// manifests.
 pub fn embedded_tools() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| prepared("embedded/bin", "setup-verify"))
 }
 
-/// Returns the path of a file from an unpacked Debian package, such as `usr/share/java/zookeeper.jar`.
+/// Returns the path of a file from an unpacked Debian package, such as
+/// `usr/share/java/zookeeper.jar`.
 #[must_use]
 pub fn unpacked(path: &str) -> PathBuf {
     prepared(&format!("servers/{path}"), "setup-verify")
@@ -184,7 +191,8 @@ pub fn go_program(name: &str) -> PathBuf {
     prepared(&format!("go/bin/{name}"), "setup-verify")
 }
 
-/// Returns a command that runs Debian's nats-server, or the current release if `DERRNO_SERVERS=current` is set.
+/// Returns a command that runs Debian's nats-server, or the current release if
+/// `DERRNO_SERVERS=current` is set.
 #[must_use]
 pub fn nats_server() -> Command {
     if std::env::var_os("DERRNO_SERVERS").is_some_and(|value| value == "current") {
@@ -211,7 +219,8 @@ pub fn run(command: &mut Command) -> Output {
         [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
     let lacks_module = stderr.contains("ModuleNotFoundError");
     let hint = if lacks_module { SETUP_HINT } else { "" };
-    // Standard error comes first, so that the cause survives when a CI service truncates the message.
+    // Standard error comes first, so that the cause survives when a CI service truncates the
+    // message.
     assert!(
         output.status.success(),
         "{command:?}: {}\n{stderr}{stdout}{hint}",

@@ -1,4 +1,5 @@
-//! Checks that the C API stays within its limit on public functions, and that its types reject common mistakes at compile time.
+//! Checks that the C API stays within its limit on public functions, and that its types reject
+//! common mistakes at compile time.
 
 use std::process::Command;
 
@@ -79,8 +80,8 @@ fn a_context_cannot_be_mistaken_for_a_code() {
             "{statement}"
         );
     }
-    // A positional initializer would put the number into the context and leave the native code at 0, which often means
-    // success.
+    // A positional initializer would put the number into the context and leave the native code at
+    // 0, which often means success.
     let positional = "struct derrno_code code = {DERRNO_DOMAIN_DQLITE, @}; *c = code";
     assert!(compiles(
         &["-Wall", "-Werror"],

@@ -1,5 +1,5 @@
-//! Compares the tables with the hand-written CSV files in `systems/*/upstream`. The `upstream` test target compares the
-//! tables with upstream's own headers and packages.
+//! Compares the tables with the hand-written CSV files in `systems/*/upstream`. The `upstream` test
+//! target compares the tables with upstream's own headers and packages.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +24,8 @@ fn row(domain: Domain, line: &Line) -> Option<Row> {
     }
 }
 
-/// If no package lists all codes of a domain, `upstream/<domain>.csv` contains a list transcribed from upstream's source.
+/// If no package lists all codes of a domain, `upstream/<domain>.csv` contains a list transcribed
+/// from upstream's source.
 #[test]
 fn transcribed_lists_and_tables_agree_in_both_directions() {
     let lists = Domain::ALL
@@ -82,7 +83,8 @@ fn a_name_that_is_left_out_has_no_row() {
 
 #[test]
 fn each_retry_difference_from_upstream_has_a_reason() {
-    // Lines that name a client in the `by` column are checked by the `upstream` target, which runs that client.
+    // Lines that name a client in the `by` column are checked by the `upstream` target, which runs
+    // that client.
     let reasons: Vec<Line> = upstream("retry")
         .into_iter()
         .filter(|line| get(line, "by").is_empty())

@@ -1,5 +1,5 @@
-//! The methods of `Code` and `Domain` read individual columns through their own indexes. The results must agree with a
-//! linear search of the rows.
+//! The methods of `Code` and `Domain` read individual columns through their own indexes. The
+//! results must agree with a linear search of the rows.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,5 @@
-//! Tests custom domains declared with `#[derive(ToCode)]`. The macro's error messages are tested in its own crate.
+//! Tests custom domains declared with `#[derive(ToCode)]`. The macro's error messages are tested in
+//! its own crate.
 #![forbid(unsafe_code)]
 
 use derrno::table::declare;
@@ -90,7 +91,8 @@ fn the_host_reads_the_tables_from_a_section_that_is_not_loaded() {
     let section = file.section_by_name(".derrno").expect("the section");
     assert_eq!(section.flags(), SectionFlags::Elf { sh_flags: 0 });
 
-    // Read the tables without registering them, because registration would affect the other tests in this process.
+    // Read the tables without registering them, because registration would affect the other tests
+    // in this process.
     let domains = custom::read("program", &elf).unwrap_or_else(|error| panic!("{error}"));
     let find = |name| domains.iter().find(|domain| domain.name == name);
     assert_eq!(

@@ -190,7 +190,8 @@ fn an_invalid_cell_is_rejected_at_its_line() {
     );
 }
 
-/// Returns a table that uses every verdict field value, extreme numbers, and strings that need escaping in C.
+/// Returns a table that uses every verdict field value, extreme numbers, and strings that need
+/// escaping in C.
 fn exhaustive_table() -> String {
     let mut random = Random(17);
     let kinds: Vec<Kind> = (0..Kind::COUNT).map(Kind::from_number).collect();

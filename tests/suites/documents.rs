@@ -40,7 +40,8 @@ fn readme_c_program_prints_the_documented_output() {
     }
 }
 
-/// Digits are ignored, because the firmware output comes from QEMU runs whose timestamps and counts vary.
+/// Digits are ignored, because the firmware output comes from QEMU runs whose timestamps and counts
+/// vary.
 #[test]
 fn readme_excerpts_match_their_sources() {
     let without_digits = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");

@@ -1,5 +1,5 @@
-//! Tests the journal's retention, loss reporting and recovery from corruption. Resets in the middle of a write are covered
-//! by the core crate's unit tests.
+//! Tests the journal's retention, loss reporting and recovery from corruption. Resets in the middle
+//! of a write are covered by the core crate's unit tests.
 
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
@@ -224,8 +224,8 @@ fn every_event_from_several_threads_is_received_or_reported_as_dropped() {
     });
 }
 
-/// Returns a journal in which every part of the layout is in use: the base counters, the outbox, and slots that are merged,
-/// unmerged or freed.
+/// Returns a journal in which every part of the layout is in use: the base counters, the outbox,
+/// and slots that are merged, unmerged or freed.
 fn busy() -> Memory<6> {
     let memory = Memory::new();
     let journal = booted(&memory);
@@ -343,7 +343,8 @@ fn a_lost_event_counter_is_rebuilt_from_the_records() {
     assert_eq!(summary(&drain(journal)), [(1, 1, 0), (2, 1, 0)]);
 }
 
-/// The snapshot represents journals on devices in the field. If this test fails, fix the code, not the snapshot.
+/// The snapshot represents journals on devices in the field. If this test fails, fix the code, not
+/// the snapshot.
 #[test]
 fn a_journal_written_by_the_first_release_is_still_read() {
     let text = read("tests/snapshots/journal.txt");

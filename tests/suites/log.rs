@@ -1,4 +1,5 @@
-//! Compares the encoding of records and frames with the output of the `postcard`, `cobs` and `crc` crates.
+//! Compares the encoding of records and frames with the output of the `postcard`, `cobs` and `crc`
+//! crates.
 
 use derrno::log::{Arrival, FrameError, MAX_FRAME, Record, ResetReason, Tracker};
 use derrno::{Code, Domain, Severity, boot};

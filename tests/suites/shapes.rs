@@ -1,4 +1,5 @@
-//! Checks each index layout that the generator produces, in Rust and in C, against the rows that it was built from.
+//! Checks each index layout that the generator produces, in Rust and in C, against the rows that it
+//! was built from.
 
 use std::fmt::Write;
 use std::process::{Command, Stdio};
@@ -36,7 +37,8 @@ fn scatter(i: i32) -> i32 {
     (i as u32).wrapping_mul(0x9e37_79b1).rotate_left(11) as i32
 }
 
-/// Returns the test domains, each with its expected hash: 0 for none, 1 for multiplicative and 2 for perfect.
+/// Returns the test domains, each with its expected hash: 0 for none, 1 for multiplicative and 2
+/// for perfect.
 fn shapes() -> [(Definition, u8); 7] {
     let classes = [1000, 3000].into_iter();
     [

@@ -1,4 +1,5 @@
-//! Tests the flash store on a simulated NOR flash chip whose power can be cut during any write or erase.
+//! Tests the flash store on a simulated NOR flash chip whose power can be cut during any write or
+//! erase.
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};

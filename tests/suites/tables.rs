@@ -446,8 +446,9 @@ fn errno_code_maps_to_itself() {
                 .all(|one| one.errno() == *errno)
         );
     }
-    // Mapping a kind to an errno and back gives a kind with the same errno, except for the errno values listed here. Each
-    // of these values is the closest match for some kind, but has a different meaning as an error code.
+    // Mapping a kind to an errno and back gives a kind with the same errno, except for the errno
+    // values listed here. Each of these values is the closest match for some kind, but has a
+    // different meaning as an error code.
     let exceptions = [
         "EDOM",
         "EACCES",
@@ -498,8 +499,8 @@ fn kind_round_trips_through_grpc() {
     }
 }
 
-/// Mapping a kind to an HTTP status and back gives a kind with the same status, except for three kinds whose status has a
-/// different meaning in HTTP.
+/// Mapping a kind to an HTTP status and back gives a kind with the same status, except for three
+/// kinds whose status has a different meaning in HTTP.
 #[test]
 fn kind_round_trips_through_http() {
     let exceptions = [
@@ -544,7 +545,8 @@ fn kind_round_trips_through_http() {
     }
 }
 
-/// These statuses prove that nothing was applied only if they come from the origin server after a single attempt.
+/// These statuses prove that nothing was applied only if they come from the origin server after a
+/// single attempt.
 #[test]
 fn status_that_a_proxy_may_have_caused_is_in_doubt() {
     use derrno::http::FROM_ORIGIN;
@@ -584,13 +586,13 @@ fn handshake_alert_is_not_applied() {
     }
 }
 
-/// A request that was sent is classified as not applied only if the standard guarantees this. A request that was never sent
-/// or processed is always classified as not applied. This also holds for unlisted codes, although they do not permit a
-/// retry.
+/// A request that was sent is classified as not applied only if the standard guarantees this. A
+/// request that was never sent or processed is always classified as not applied. This also holds
+/// for unlisted codes, although they do not permit a retry.
 #[test]
 fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
-    // These codes guarantee that the request was not processed; see RFC 9113 section 8.7 and RFC 9114 section 4.1.1. The QUIC
-    // codes are responses to the first packet of a connection.
+    // These codes guarantee that the request was not processed; see RFC 9113 section 8.7 and RFC
+    // 9114 section 4.1.1. The QUIC codes are responses to the first packet of a connection.
     let guarantees = [
         (Domain::HTTP2, 7),
         (Domain::HTTP3, 0x10b),
@@ -650,16 +652,16 @@ fn unsent_grpc_request_is_not_applied() {
             );
         }
     }
-    // The statuses that the library itself generates according to gRPC's doc/statuscodes.md. UNKNOWN is excluded because it
-    // comes from the server.
+    // The statuses that the library itself generates according to gRPC's doc/statuscodes.md.
+    // UNKNOWN is excluded because it comes from the server.
     for native in [1, 4, 8, 13, 14, 16] {
         let code = Code::new(Domain::GRPC, native).in_context(NOT_SENT);
         assert_eq!(code.verdict().effect(), Effect::NOT_APPLIED, "{code}");
     }
 }
 
-/// A failed `close` still releases the descriptor, and a failed `fsync` clears the error. A retry could therefore close
-/// another file or falsely report success.
+/// A failed `close` still releases the descriptor, and a failed `fsync` clears the error. A retry
+/// could therefore close another file or falsely report success.
 #[test]
 fn close_and_fsync_are_never_retried() {
     use derrno::errno::{CLOSE, FSYNC};
@@ -744,15 +746,15 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
             );
             assert_eq!(code.native(), err);
         }
-        // librdkafka can report status 0 (not persisted) even if an earlier attempt was stored, so that status never
-        // changes the effect.
+        // librdkafka can report status 0 (not persisted) even if an earlier attempt was stored, so
+        // that status never changes the effect.
         let (without_status, with_status) = (kafka::classify(err), kafka::code(err, 0).verdict());
         assert_eq!(without_status.effect(), with_status.effect(), "{err}");
     }
 }
 
-/// An in-doubt commit is retried but never redone. A consumer that has lost its partitions does not resend an old commit. A
-/// fenced client stops.
+/// An in-doubt commit is retried but never redone. A consumer that has lost its partitions does not
+/// resend an old commit. A fenced client stops.
 #[test]
 fn kafka_retry_decisions_are_safe() {
     use derrno::kafka::classify;

@@ -1,5 +1,5 @@
-//! Tests the recogniser on typical log lines, on each client's error messages in that client's output formats, and on binary
-//! input.
+//! Tests the recogniser on typical log lines, on each client's error messages in that client's
+//! output formats, and on binary input.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -119,8 +119,8 @@ fn every_code_is_recognised_in_derrnos_own_format() {
     }
 }
 
-/// Any system with leader election can print these phrases, so they count only as a possible match unless the line names a
-/// program that embeds a known system.
+/// Any system with leader election can print these phrases, so they count only as a possible match
+/// unless the line names a program that embeds a known system.
 #[test]
 fn generic_leadership_text_is_only_possible_without_a_system_name() {
     for line in [
@@ -177,12 +177,13 @@ fn expanded(pattern: &str) -> String {
     text + rest
 }
 
-/// Returns the log lines that a client can print for a row's text, each paired with the name of its format.
+/// Returns the log lines that a client can print for a row's text, each paired with the name of its
+/// format.
 fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
     let text = expanded(text);
     let (native, status) = (row.native(), row.status());
-    // If the text is not an error, is a single word, or ends with a placeholder that would absorb a number, test only the
-    // bare text.
+    // If the text is not an error, is a single word, or ends with a placeholder that would absorb a
+    // number, test only the bare text.
     let open = client == Client::SQLITE3_ERRMSG && text.ends_with("x7");
     if row.verdict().is_ok() || open || text == "interrupted" {
         return vec![("", text)];
@@ -334,7 +335,8 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
             ("wrapped", format!("cannot go on: {text}")),
             ("its status", format!("code: '{text}', message: \"m\"")),
         ],
-        // These texts could come from any database, so each line has a PostgreSQL client name or severity prefix.
+        // These texts could come from any database, so each line has a PostgreSQL client name or
+        // severity prefix.
         (Client::POSTGRES, _) => {
             let shown = Code::new(Domain::SQLSTATE, native).to_string();
             let characters = &shown["sqlstate:".len()..][..5];
@@ -379,7 +381,8 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
                 format!("psycopg.OperationalError: consuming input failed: {text}"),
             ),
         ],
-        // These texts are generic, so they match only when they appear next to the name of their library.
+        // These texts are generic, so they match only when they appear next to the name of their
+        // library.
         (Client::ESPHOME, _) => {
             vec![(
                 "its log",
@@ -492,8 +495,8 @@ fn every_client_text_is_recognised_in_each_format() {
             .keys()
             .any(|(one, _)| one.name() == client && needs_no_system_name(one))
     });
-    // A generic text inside another message matches only if the system is named, as checked above. everyday.csv must list
-    // each such text.
+    // A generic text inside another message matches only if the system is named, as checked above.
+    // everyday.csv must list each such text.
     let mut reader =
         csv::Reader::from_path(root("tests/text/everyday.csv")).expect("tests/text/everyday.csv");
     let listed: BTreeSet<[String; 2]> = reader
@@ -571,8 +574,8 @@ fn code_at_the_end_of_a_long_line_has_the_right_span() {
     assert_eq!(best.confidence, Confidence::Sure);
 }
 
-/// Returns an identifier for each cause or notice that an answer uses: either its first pattern or the code of an underlying
-/// error.
+/// Returns an identifier for each cause or notice that an answer uses: either its first pattern or
+/// the code of an underlying error.
 fn causes(found: &[Finding], line: &str) -> Vec<String> {
     let answer = found[0].answer(&found[1..], line);
     let best = answer
@@ -599,8 +602,9 @@ fn causes(found: &[Finding], line: &str) -> Vec<String> {
     found.iter().enumerate().filter_map(identify).collect()
 }
 
-/// Expands each line of kinds.csv with different names and numbers, and wraps it in several log formats. Every variation must
-/// yield the same code. If the `cause` column is not empty, every variation must also yield that cause.
+/// Expands each line of kinds.csv with different names and numbers, and wraps it in several log
+/// formats. Every variation must yield the same code. If the `cause` column is not empty, every
+/// variation must also yield that cause.
 #[test]
 fn variations_of_a_line_get_the_same_code_and_cause() {
     let mut reader =

@@ -1,5 +1,5 @@
-//! Compares the vendored C source with the library. `tests/verify/vendor.rs` adds other compilers, sanitizers and size
-//! limits.
+//! Compares the vendored C source with the library. `tests/verify/vendor.rs` adds other compilers,
+//! sanitizers and size limits.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -29,8 +29,8 @@ fn both_providers_conform() {
     suite.compare(&suite.run("library", &library()), &suite.run("copy", &copy));
 }
 
-/// CSV cells that try to break out of a C string or comment. Each `#error` would fail the build if it were treated as
-/// code.
+/// CSV cells that try to break out of a C string or comment. Each `#error` would fail the build if
+/// it were treated as code.
 const HOSTILE: [&str; 6] = [
     "*/ #error",
     "/* \"; #error \\",
@@ -60,7 +60,8 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
             ",,{native},65535,\"A{i} {cell}\",io,it broke; fix it,\"{cell}\","
         );
     }
-    // Add a table with a single row, a table that exactly fills an 8-bit index, and a table with scattered numbers.
+    // Add a table with a single row, a table that exactly fills an 8-bit index, and a table with
+    // scattered numbers.
     for (domain, number, rows, step) in [
         ("single", 0xfe02, 1, 1),
         ("full", 0xfe03, 256, 1),
@@ -134,7 +135,8 @@ fn custom_domain_cannot_use_a_path_or_a_reserved_name() {
     assert!(attempt("pump", ["DRY_RUN", "dry-run"]).is_err_and(|error| error.contains("dry-run")));
 }
 
-/// Returns the compiler's errors if a program with these includes and this expression does not build.
+/// Returns the compiler's errors if a program with these includes and this expression does not
+/// build.
 fn build(
     out: &Path,
     includes: &[&str],

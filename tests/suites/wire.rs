@@ -1,4 +1,5 @@
-//! Tests the decoders on sample messages, on every prefix of those messages, and on corrupt and random input.
+//! Tests the decoders on sample messages, on every prefix of those messages, and on corrupt and
+//! random input.
 
 use derrno::wire::{Decoded, fluss, json, nats, zookeeper};
 use derrno::{Code, Domain};
@@ -175,7 +176,8 @@ fn invalid_http2_or_unsupported_quic_frame_is_malformed() {
     }
 }
 
-/// A client with many requests in flight uses the `detail` field to identify the requests that failed.
+/// A client with many requests in flight uses the `detail` field to identify the requests that
+/// failed.
 #[test]
 fn detail_identifies_the_affected_stream_or_frame() {
     use derrno::wire::{http2, quic};

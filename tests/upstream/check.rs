@@ -1,4 +1,5 @@
-//! Checks that every difference from upstream has a recorded reason, and that every recorded reason is still needed.
+//! Checks that every difference from upstream has a recorded reason, and that every recorded reason
+//! is still needed.
 
 use std::collections::BTreeSet;
 
@@ -13,8 +14,8 @@ use crate::texts::{self, Text};
 const UNCHECKED_DOMAINS: &str = "tests/upstream/unchecked-domains.csv";
 const UNCHECKED_CLIENTS: &str = "tests/upstream/unchecked-clients.csv";
 
-/// Reads the first `N` columns of a CSV file in which the following column holds a reason. A missing file is treated as
-/// empty.
+/// Reads the first `N` columns of a CSV file in which the following column holds a reason. A
+/// missing file is treated as empty.
 fn exceptions<const N: usize>(path: &str) -> BTreeSet<[String; N]> {
     let mut keys = BTreeSet::new();
     let Ok(mut reader) = csv::Reader::from_path(root(path)) else {
@@ -48,7 +49,8 @@ fn explains(line: &Line, compared: &Compared, difference: &RetryDifference) -> b
             || get(line, "by").split(';').any(|by| by == compared.upstream))
 }
 
-/// Fails if a system has unexplained differences or recorded reasons that no longer apply, and lists all of them.
+/// Fails if a system has unexplained differences or recorded reasons that no longer apply, and
+/// lists all of them.
 pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
     let domains: Vec<Domain> = Domain::ALL
         .iter()
@@ -75,7 +77,8 @@ pub(crate) fn check(system: &str, compared: &[Compared], texts: &[Text]) {
     ] {
         let path = format!("systems/{system}/upstream/{file}");
         let mut allowed = exceptions::<4>(&path);
-        // If no package contains the source, the reasons for source differences are used only by `make compare`.
+        // If no package contains the source, the reasons for source differences are used only by
+        // `make compare`.
         allowed
             .retain(|[by, ..]| by != SOURCE || compared.iter().any(|one| one.upstream == SOURCE));
         problems.extend(

@@ -12,8 +12,8 @@ use derrno_tests::workspace::{missing, node_modules, prepared, python, root, run
 
 use crate::fact::{Compared, Fact};
 
-/// Returns a domain's codes as the `domain,code` lines that the query programs read. A code includes its status if the
-/// client's behaviour depends on the status.
+/// Returns a domain's codes as the `domain,code` lines that the query programs read. A code
+/// includes its status if the client's behaviour depends on the status.
 pub(crate) fn code_list(domain: Domain) -> String {
     let codes: BTreeSet<String> = table(domain)
         .rows()
@@ -21,7 +21,8 @@ pub(crate) fn code_list(domain: Domain) -> String {
         .filter(|row| domain != Domain::FAUNA || !row.name().contains(' '))
         .map(|row| match domain {
             Domain::JETSTREAM => format!("{domain},{} {}\n", row.native(), row.status()),
-            // Codes from older documentation have no status, so use 400, the status of a query error.
+            // Codes from older documentation have no status, so use 400, the status of a query
+            // error.
             Domain::FAUNA => {
                 format!(
                     "{domain},{} {}\n",
@@ -97,7 +98,8 @@ pub(crate) fn node(system: &str, script: &str) -> Command {
     command
 }
 
-/// Queries a PyPI package through the `ask.py` function of the same name, and compares `domains` with the result.
+/// Queries a PyPI package through the `ask.py` function of the same name, and compares `domains`
+/// with the result.
 pub(crate) fn python_client<const N: usize>(
     system: &str,
     package: &str,

@@ -55,7 +55,8 @@ pub(crate) struct Compared {
     /// Each difference: the row's name (or upstream's, if there is no row) and a description.
     pub(crate) differences: BTreeSet<[String; 2]>,
     pub(crate) retry_differences: Vec<RetryDifference>,
-    /// Maps each name that only upstream defines to its number (if any) and to the row with the same number or text.
+    /// Maps each name that only upstream defines to its number (if any) and to the row with the
+    /// same number or text.
     pub(crate) unknown: BTreeMap<String, (Option<i32>, Option<Row>)>,
 }
 
@@ -68,7 +69,8 @@ fn template(text: &str) -> String {
     })
 }
 
-/// Returns the rows that are identified by a message, keyed by that message in the format of the `template` facts.
+/// Returns the rows that are identified by a message, keyed by that message in the format of the
+/// `template` facts.
 fn templates(domain: Domain) -> BTreeMap<String, Row> {
     let spelled =
         table(domain)
@@ -184,8 +186,8 @@ impl Compared {
         compared
     }
 
-    /// Compares the texts that upstream sends with the texts that identify the rows. Upstream is not expected to send the
-    /// text of a retired row.
+    /// Compares the texts that upstream sends with the texts that identify the rows. Upstream is
+    /// not expected to send the text of a retired row.
     fn check_templates(&mut self, theirs: &BTreeSet<String>) {
         let ours = templates(self.domain);
         for text in theirs.iter().filter(|text| !ours.contains_key(*text)) {
@@ -259,7 +261,8 @@ impl Compared {
         self.differences.insert([name.into(), how]);
     }
 
-    /// Describes each difference that is not in `allowed` as a new, removed, renamed or changed code.
+    /// Describes each difference that is not in `allowed` as a new, removed, renamed or changed
+    /// code.
     pub(crate) fn changes(&self, allowed: &BTreeSet<[String; 4]>) -> Vec<String> {
         let domain = self.domain;
         let is_gone = |row: &Row| {

@@ -12,8 +12,8 @@ use crate::fact::{Compared, Fact};
 /// The constants in a header, keyed by name.
 pub(crate) type Codes = BTreeMap<String, i64>;
 
-/// Returns a header without its comments. A relative path is resolved against `/usr/include`. A copy under `target/servers`
-/// takes precedence over the installed header.
+/// Returns a header without its comments. A relative path is resolved against `/usr/include`. A
+/// copy under `target/servers` takes precedence over the installed header.
 pub(crate) fn header(path: &str, package: &str) -> String {
     let installed = Path::new("/usr/include").join(path);
     let copy = target_path("servers").join(installed.strip_prefix("/").expect("an absolute path"));
@@ -65,7 +65,8 @@ pub(crate) fn members(header: &str, first: &str) -> Codes {
     codes
 }
 
-/// Returns the macros whose names start with `prefix` and whose values are a number or `(NAME | (n<<8))`, in header order.
+/// Returns the macros whose names start with `prefix` and whose values are a number or
+/// `(NAME | (n<<8))`, in header order.
 pub(crate) fn defines(header: &str, prefix: &str) -> Vec<(String, i64)> {
     let mut codes: Vec<(String, i64)> = Vec::new();
     for line in header.lines() {
@@ -99,8 +100,8 @@ pub(crate) fn defines(header: &str, prefix: &str) -> Vec<(String, i64)> {
     codes
 }
 
-/// Returns the C or Rust constants whose names start with one of the prefixes. A value may be a number, a sum or another
-/// constant, optionally wrapped in a cast or a macro.
+/// Returns the C or Rust constants whose names start with one of the prefixes. A value may be a
+/// number, a sum or another constant, optionally wrapped in a cast or a macro.
 pub(crate) fn symbols(text: &str, prefixes: &[&str]) -> BTreeMap<String, i64> {
     let mut values: BTreeMap<String, String> = BTreeMap::new();
     for line in text.lines() {

@@ -1,4 +1,5 @@
-//! Upstream checks: every table is compared, in both directions, with upstream's own headers, libraries and packages.
+//! Upstream checks: every table is compared, in both directions, with upstream's own headers,
+//! libraries and packages.
 //!
 //! Each system's check is in `systems/<system>/upstream/`; this directory contains the shared code.
 

@@ -1,4 +1,5 @@
-//! Checks that the message texts and settings of causes and notices occur in the packages listed in `printed_by`.
+//! Checks that the message texts and settings of causes and notices occur in the packages listed in
+//! `printed_by`.
 
 use std::io::Write;
 use std::process::Command;
@@ -14,8 +15,8 @@ fn check() -> Command {
 #[test]
 fn every_text_and_setting_is_in_its_package() {
     let counts = stdout(&mut check());
-    // The test harness captures `println!` output, but the number of unchecked entries should be logged even when the
-    // test passes.
+    // The test harness captures `println!` output, but the number of unchecked entries should be
+    // logged even when the test passes.
     std::io::stderr().write_all(counts.as_bytes()).unwrap();
 }
 

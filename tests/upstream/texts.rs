@@ -10,7 +10,8 @@ use derrno_tests::workspace::stdout;
 
 use crate::fact::Fact;
 
-/// A message printed by upstream: the client, the code (empty if upstream does not provide one) and the text.
+/// A message printed by upstream: the client, the code (empty if upstream does not provide one) and
+/// the text.
 pub(crate) type Text = [String; 3];
 
 /// A code and its text.
@@ -49,7 +50,8 @@ pub(crate) fn clients(domains: &[Domain]) -> BTreeSet<Client> {
         .collect()
 }
 
-/// Returns every difference between upstream's texts and the rows' texts, as `[client, code, text, difference]`.
+/// Returns every difference between upstream's texts and the rows' texts, as
+/// `[client, code, text, difference]`.
 pub(crate) fn differences(texts: &[Text]) -> BTreeSet<[String; 4]> {
     let known = clients(Domain::ALL);
     let mut theirs: BTreeMap<Client, BTreeSet<Print>> = BTreeMap::new();
@@ -130,7 +132,8 @@ fn ours(clients: &BTreeSet<Client>) -> BTreeMap<Client, BTreeSet<Print>> {
     all
 }
 
-/// Returns whether the client merely forwards a JetStream error description, which has its own column.
+/// Returns whether the client merely forwards a JetStream error description, which has its own
+/// column.
 fn forwards_server_text(client: Client, text: &str) -> bool {
     let text = text.strip_prefix("nats: ").unwrap_or(text);
     let row = Domain::JETSTREAM

@@ -5,7 +5,8 @@ use std::process::Command;
 
 use derrno_tests::workspace::{root, run, scratch, stdout};
 
-/// Returns a directory that contains only the toolchains and the basic utilities that the tests use.
+/// Returns a directory that contains only the toolchains and the basic utilities that the tests
+/// use.
 fn minimal_path() -> PathBuf {
     let directory = scratch("minimal-path");
     let rust = Path::new(env!("CARGO"))

@@ -1,7 +1,8 @@
-//! Counts the instructions executed by each operation with callgrind, which gives exact results even on a busy machine.
+//! Counts the instructions executed by each operation with callgrind, which gives exact results
+//! even on a busy machine.
 //!
-//! The Rust and C programs in benches/counts run each operation on the same codes. Each operation is a function, and the
-//! count includes the function's callees and its return instruction.
+//! The Rust and C programs in benches/counts run each operation on the same codes. Each operation
+//! is a function, and the count includes the function's callees and its return instruction.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -49,8 +50,8 @@ fn listed() -> Vec<(Code, String)> {
         .collect()
 }
 
-/// Returns an unlisted code and name for each listed one. Some of the numbers are adjacent to a listed code, and others are
-/// far away.
+/// Returns an unlisted code and name for each listed one. Some of the numbers are adjacent to a
+/// listed code, and others are far away.
 fn unlisted() -> Vec<(Code, String)> {
     let mut codes = Vec::new();
     for (i, (code, name)) in listed().into_iter().enumerate() {
@@ -113,7 +114,8 @@ fn programs() -> BTreeMap<&'static str, PathBuf> {
     ])
 }
 
-/// Runs a program under callgrind. Returns its output, and the call and instruction counts of each function.
+/// Runs a program under callgrind. Returns its output, and the call and instruction counts of each
+/// function.
 fn count(program: &Path, input: &Path) -> (String, BTreeMap<String, (u64, u64)>) {
     let log = input.with_extension("callgrind");
     let mut valgrind = Command::new("valgrind");

@@ -1,8 +1,8 @@
-//! Checks that all 2^32 numbers in every domain have a verdict, and that the verdict is marked as unlisted if and only if
-//! the number has no row.
+//! Checks that all 2^32 numbers in every domain have a verdict, and that the verdict is marked as
+//! unlisted if and only if the number has no row.
 //!
-//! The expected verdicts are computed independently of the lookup, from the rows and from a copy of each domain's fallback
-//! rule. The generic `classify` is then compared with each domain's lookup.
+//! The expected verdicts are computed independently of the lookup, from the rows and from a copy of
+//! each domain's fallback rule. The generic `classify` is then compared with each domain's lookup.
 
 use derrno::{Advice, Domain, Effect, Kind, Verdict};
 use derrno_codegen::tables;
@@ -15,10 +15,12 @@ fn difference(verdict: Verdict, other: Verdict) -> u64 {
     u64::from(verdict.bits() ^ other.bits())
 }
 
-/// Checks a domain's lookup for every number. `fallback` returns the expected verdict for a number without a row.
+/// Checks a domain's lookup for every number. `fallback` returns the expected verdict for a number
+/// without a row.
 ///
-/// The function sums the differences between the lookup and the fallback. No difference is negative, so if the total equals
-/// the sum over the rows alone, every other number must have the fallback verdict.
+/// The function sums the differences between the lookup and the fallback. No difference is
+/// negative, so if the total equals the sum over the rows alone, every other number must have the
+/// fallback verdict.
 fn check_domain(
     domain: Domain,
     classify: impl Fn(i32) -> Verdict,
@@ -35,9 +37,9 @@ fn check_domain(
         );
         row_total += difference(row.verdict(), fallback(native));
     }
-    // For native codes of large magnitude, the fallback depends only on the low 12 bits, so the test calls it once per
-    // 12-bit pattern. The fallback is usually constant, which lets the compiler eliminate the loop for a domain without
-    // sparse codes.
+    // For native codes of large magnitude, the fallback depends only on the low 12 bits, so the
+    // test calls it once per 12-bit pattern. The fallback is usually constant, which lets the
+    // compiler eliminate the loop for a domain without sparse codes.
     const FAR: i32 = 1 << 20;
     const LOW: i32 = 1 << 12;
     let mut total: u64 = (-FAR..FAR)
@@ -61,8 +63,9 @@ fn check_domain(
     check_generic_lookup(domain, classify);
 }
 
-/// Sums the differences from `verdict` over `first..=last` in increments of `step`. This loop runs 2^32 times per domain, so
-/// it avoids overflow checks: 2^31 differences of 32 bits cannot reach 2^64.
+/// Sums the differences from `verdict` over `first..=last` in increments of `step`. This loop runs
+/// 2^32 times per domain, so it avoids overflow checks: 2^31 differences of 32 bits cannot reach
+/// 2^64.
 #[inline(always)]
 fn sum(
     first: i32,
@@ -83,9 +86,10 @@ fn sum(
 
 /// Compares the generic `classify` with a domain's own lookup.
 ///
-/// Checking every number would take minutes and is unnecessary. A number that is not in the combined table gets either the
-/// domain's constant fallback or the result of the domain's own lookup. It is therefore enough to check the numbers that any
-/// domain has in that table. Numbers near 0 and a sample of the whole range are checked as well.
+/// Checking every number would take minutes and is unnecessary. A number that is not in the
+/// combined table gets either the domain's constant fallback or the result of the domain's own
+/// lookup. It is therefore enough to check the numbers that any domain has in that table. Numbers
+/// near 0 and a sample of the whole range are checked as well.
 fn check_generic_lookup(domain: Domain, classify: impl Fn(i32) -> Verdict) {
     let check = |native: i32| {
         assert_eq!(
@@ -114,9 +118,10 @@ fn status_class(native: i32) -> Verdict {
     }
 }
 
-/// Returns a fallback function that yields the verdict of the primary code, marked as unlisted. For SQLite, the primary
-/// code is the low byte, even if the number is negative, as in `sqlite3_errstr()`. For SQLSTATE, the primary code is the
-/// class, which is stored in the low 12 bits.
+/// Returns a fallback function that yields the verdict of the primary code, marked as unlisted. For
+/// SQLite, the primary code is the low byte, even if the number is negative, as in
+/// `sqlite3_errstr()`. For SQLSTATE, the primary code is the class, which is stored in the low 12
+/// bits.
 fn primary<const CODES: usize>(table: &'static derrno::Table) -> impl Fn(i32) -> Verdict {
     let mut verdicts = [UNKNOWN; CODES];
     for row in table.rows().filter(|row| row.context() == 0) {
@@ -127,8 +132,8 @@ fn primary<const CODES: usize>(table: &'static derrno::Table) -> impl Fn(i32) ->
     move |native| verdicts[native as usize % CODES]
 }
 
-/// Returns the fallback for mbedTLS: the verdict of the high-level part, which is the code rounded toward zero to a multiple
-/// of 128.
+/// Returns the fallback for mbedTLS: the verdict of the high-level part, which is the code rounded
+/// toward zero to a multiple of 128.
 fn high_part(native: i32) -> Verdict {
     static HIGH: std::sync::LazyLock<[Verdict; 256]> = std::sync::LazyLock::new(|| {
         let mut high = [UNKNOWN; 256];

@@ -1,4 +1,5 @@
-//! Checks that the core and the C library build with each Cargo feature on its own, and with no features enabled.
+//! Checks that the core and the C library build with each Cargo feature on its own, and with no
+//! features enabled.
 
 use std::process::Command;
 
@@ -21,8 +22,9 @@ fn features(manifest: &str) -> Vec<String> {
         .collect()
 }
 
-/// The builds run on two threads with separate target directories, because Cargo locks the directory. Both builds use the
-/// profile of the shipped C library, which can be built without `std`.
+/// The builds run on two threads with separate target directories, because Cargo locks the
+/// directory. Both builds use the profile of the shipped C library, which can be built without
+/// `std`.
 #[test]
 fn each_feature_of_the_core_and_of_the_c_library_builds_alone() {
     let mut builds = Vec::new();

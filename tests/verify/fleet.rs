@@ -1,5 +1,5 @@
-//! Runs examples/fleet on a small data set with each query engine, and tests the integrations with ClickHouse,
-//! OpenTelemetry, Prometheus, Grafana, journald and rsyslog.
+//! Runs examples/fleet on a small data set with each query engine, and tests the integrations with
+//! ClickHouse, OpenTelemetry, Prometheus, Grafana, journald and rsyslog.
 
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
@@ -48,7 +48,8 @@ fn every_engine_returns_the_same_results() {
     for engine in ["DuckDB", "Polars", "ClickHouse", "Spark"] {
         assert!(output.contains(&format!("| {engine} | 2 | ")), "{output}");
     }
-    // The ZooKeeper leader froze at 22:17, so the earliest error must be the resulting connection loss.
+    // The ZooKeeper leader froze at 22:17, so the earliest error must be the resulting connection
+    // loss.
     let first = output
         .lines()
         .skip_while(|line| *line != "began_first: 3 rows")
@@ -148,7 +149,8 @@ fn journald_lines_are_scanned() {
             .stdin(Stdio::piped())
             .stderr(Stdio::null());
         let mut remote = remote.spawn().expect("systemd-journal-remote runs");
-        // Use the current time, because journald rotates a file that has entries with future timestamps.
+        // Use the current time, because journald rotates a file that has entries with future
+        // timestamps.
         let now = SystemTime::UNIX_EPOCH
             .elapsed()
             .expect("after 1970")

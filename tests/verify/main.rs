@@ -1,4 +1,5 @@
-//! The tests that `make verify` adds: they cover every board and platform, packaging, and the exhaustive lookups.
+//! The tests that `make verify` adds: they cover every board and platform, packaging, and the
+//! exhaustive lookups.
 
 mod browser;
 mod c;

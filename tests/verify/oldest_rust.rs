@@ -11,7 +11,8 @@ fn rust_version(manifest: &str) -> String {
     rest.split('"').next().expect("a version").to_owned()
 }
 
-/// Returns a command that runs the given version of rustc, which the setup scripts unpack from Debian's packages.
+/// Returns a command that runs the given version of rustc, which the setup scripts unpack from
+/// Debian's packages.
 fn rustc(version: &str) -> Command {
     let usr = target_path(&format!("rust-{version}/usr"));
     assert!(

@@ -1,4 +1,5 @@
-//! Tests the headers with other C libraries, word sizes and byte orders, and tests the library on Windows.
+//! Tests the headers with other C libraries, word sizes and byte orders, and tests the library on
+//! Windows.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -39,7 +40,8 @@ fn inline_lookups_agree_across_platforms() {
         );
         println!("{compiler}: {} lines match", output.lines().count());
     }
-    // Check the headers for the MSVC target, as far as Clang can do so without Microsoft's C library.
+    // Check the headers for the MSVC target, as far as Clang can do so without Microsoft's C
+    // library.
     let mut clang = Command::new("clang");
     clang.args([
         "--target=x86_64-pc-windows-msvc",

@@ -1,4 +1,5 @@
-//! Tests the Python package together with other packages: clients, retry libraries and query engines.
+//! Tests the Python package together with other packages: clients, retry libraries and query
+//! engines.
 
 use std::process::Command;
 
@@ -28,7 +29,8 @@ fn system_pages_print_the_documented_output() {
     }
 }
 
-/// Applies the third-party decorators from docs/PYTHON.md to a function that fails on every other call.
+/// Applies the third-party decorators from docs/PYTHON.md to a function that fails on every other
+/// call.
 #[test]
 fn other_retry_libraries_can_use_derrno_as_a_predicate() {
     let page = read("docs/PYTHON.md");

@@ -1,4 +1,5 @@
-//! Tests the C retry loop in an autotools project, and with other C libraries, word sizes and byte orders.
+//! Tests the C retry loop in an autotools project, and with other C libraries, word sizes and byte
+//! orders.
 
 use std::process::Command;
 
@@ -53,8 +54,8 @@ fn the_autotools_project_of_the_c_guide_builds_with_either_provider() {
     }
 }
 
-/// `-std=c99` hides `clock_gettime`, so the POSIX port declares the function itself. The symbol has a different name on
-/// 32-bit platforms with a 64-bit `time_t`.
+/// `-std=c99` hides `clock_gettime`, so the POSIX port declares the function itself. The symbol has
+/// a different name on 32-bit platforms with a 64-bit `time_t`.
 #[test]
 fn retry_loop_and_posix_port_agree_across_platforms() {
     let out = scratch("retry-machines");

@@ -6,8 +6,8 @@ use derrno::Domain;
 use derrno_codes::Client;
 use derrno_tests::workspace::{read, unpacked};
 
-/// Client texts and notes are for the host tools only. The C library must not contain such a text unless the text is also a
-/// name, a message or a protocol text.
+/// Client texts and notes are for the host tools only. The C library must not contain such a text
+/// unless the text is also a name, a message or a protocol text.
 #[test]
 fn c_library_contains_no_client_texts_or_notes() {
     let library = std::fs::read(derrno_tests::workspace::library().join("libderrno.so"))
@@ -35,7 +35,8 @@ fn c_library_contains_no_client_texts_or_notes() {
     assert!(found.is_empty(), "in libderrno.so: {found:?}");
 }
 
-/// Reads a gettext catalogue as a map from English texts to translations, with `{x}` for each placeholder.
+/// Reads a gettext catalogue as a map from English texts to translations, with `{x}` for each
+/// placeholder.
 fn catalogue(path: &str) -> BTreeMap<String, String> {
     let path = unpacked(path);
     let bytes = std::fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
@@ -127,8 +128,8 @@ fn translations_match_the_catalogues() {
             }
         }
     }
-    // When upstream rewords a message, the old text stays in the file under "Earlier releases", because older servers still
-    // print it.
+    // When upstream rewords a message, the old text stays in the file under "Earlier releases",
+    // because older servers still print it.
     let current = |path| {
         read(path)
             .split("# Earlier releases")
@@ -152,7 +153,8 @@ fn translations_match_the_catalogues() {
     );
 }
 
-/// Every text in sentences.tsv must be in PostgreSQL's catalogues, and must have the same SQLSTATE as in the rows.
+/// Every text in sentences.tsv must be in PostgreSQL's catalogues, and must have the same SQLSTATE
+/// as in the rows.
 #[test]
 fn postgresql_texts_match_its_catalogues() {
     let of =

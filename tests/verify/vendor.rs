@@ -1,4 +1,5 @@
-//! Tests the vendored C source with every compiler and the sanitizers, and measures the code size of both providers.
+//! Tests the vendored C source with every compiler and the sanitizers, and measures the code size
+//! of both providers.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -63,8 +64,8 @@ fn the_shipped_library_and_a_sanitized_copy_conform() {
     suite.compare(&suite.run("library", &library), &suite.run("copy", &copy));
 }
 
-/// A vendored copy of one system includes the systems that its codes and adapters refer to, so it gives the same results as
-/// a full copy.
+/// A vendored copy of one system includes the systems that its codes and adapters refer to, so it
+/// gives the same results as a full copy.
 #[test]
 fn each_system_conforms_alone_and_its_client_adapters_link() {
     let systems: BTreeSet<_> = definitions().iter().map(|domain| domain.system).collect();
@@ -96,8 +97,8 @@ fn each_system_conforms_alone_and_its_client_adapters_link() {
                     &format!("#include <derrno/client/{}>\n", name.display()),
                 )],
             );
-            // Non-inline functions have hidden visibility, so a missing definition is a link error even in a shared
-            // library.
+            // Non-inline functions have hidden visibility, so a missing definition is a link error
+            // even in a shared library.
             let mut gcc = compiler("gcc", &copy);
             gcc.args([
                 "-I/usr/include/postgresql",
@@ -189,7 +190,8 @@ fn sizes(size: &str, file: &Path) -> [usize; 3] {
     })
 }
 
-/// Returns the flash size of a Cortex-M0 program that links only `function` from the vendored source.
+/// Returns the flash size of a Cortex-M0 program that links only `function` from the vendored
+/// source.
 fn flash(copy: &Path, function: &str) -> usize {
     let mut gcc = compiler("arm-none-eabi-gcc", copy);
     gcc.args(CORTEX_M0).args(DISCARD_UNUSED).args([
@@ -237,7 +239,8 @@ fn firmware_links_only_the_columns_that_it_uses() {
             verdicts <= 400 + 11 * rows.len() && verdicts <= 9 * 1024,
             "{systems}: verdicts"
         );
-        // On top of the space for the rows, each string needs space for its characters and an offset.
+        // On top of the space for the rows, each string needs space for its characters and an
+        // offset.
         assert!(
             (name_bytes..=verdicts + name_bytes + 3 * rows.len()).contains(&names),
             "{systems}: names"
@@ -259,8 +262,8 @@ fn firmware_links_only_the_columns_that_it_uses() {
     );
 }
 
-/// Returns the number of bytes that tests/c/retry_size.c adds to an empty program, first without and then with dqlite's
-/// client adapter.
+/// Returns the number of bytes that tests/c/retry_size.c adds to an empty program, first without
+/// and then with dqlite's client adapter.
 fn retry_loop(out: &Path, provider: &[String]) -> [usize; 2] {
     write(
         out,
@@ -301,8 +304,9 @@ fn the_retry_loop_is_small_with_either_provider() {
         .current_dir(root(""))
         .args(["-s", "lib", "SYSTEMS=dqlite errno"])
         .env("CARGO_TARGET_DIR", &target));
-    // The size goal for dqlite and errno was 16 KB. The loop needs 8 KB of code and the verdicts need 6 KB of data. The
-    // adapter's text rules do not fit in the remaining space, but writes would be misclassified without them.
+    // The size goal for dqlite and errno was 16 KB. The loop needs 8 KB of code and the verdicts
+    // need 6 KB of data. The adapter's text rules do not fit in the remaining space, but writes
+    // would be misclassified without them.
     let results = [
         (
             "the full library",

@@ -1,8 +1,9 @@
-//! Measures how long a single client's writes stall during a failover, compared with a tight hand-written retry loop.
+//! Measures how long a single client's writes stall during a failover, compared with a tight
+//! hand-written retry loop.
 //!
-//! The leader of a three-node cluster is killed or frozen, and the election takes 1.5 to 3 s. The client tries the
-//! nodes in turn. Connections to the old leader are refused or time out, and the other nodes respond with "not the
-//! leader".
+//! The leader of a three-node cluster is killed or frozen, and the election takes 1.5 to 3 s. The
+//! client tries the nodes in turn. Connections to the old leader are refused or time out, and the
+//! other nodes respond with "not the leader".
 
 use derrno::retry::{Request, Step, ThrottleState};
 use derrno::{Kind, Situation, Verdict};
@@ -86,8 +87,8 @@ impl Cluster {
     }
 }
 
-/// Returns the ratio of the client's median stall time to that of the hand-written loop, for both a killed and a
-/// frozen leader.
+/// Returns the ratio of the client's median stall time to that of the hand-written loop, for both a
+/// killed and a frozen leader.
 #[must_use]
 pub fn stall_ratios(client: &Client) -> [f64; 2] {
     [false, true].map(|frozen| {

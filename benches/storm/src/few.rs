@@ -1,5 +1,5 @@
-//! Simulates a few clients with long deadlines. The server is unavailable for 10 s, and each request has a 30 s
-//! deadline.
+//! Simulates a few clients with long deadlines. The server is unavailable for 10 s, and each
+//! request has a 30 s deadline.
 
 use crate::policies::DynPolicy;
 use crate::policy::Failure;
@@ -11,7 +11,8 @@ pub const CLIENTS: [u32; 3] = [1, 10, 100];
 /// The outage types to simulate.
 pub const FAULTS: [Fault; 2] = [Fault::Frozen, Fault::Down];
 
-/// The percentage of requests started during the outage that succeed in time, by fault and number of clients.
+/// The percentage of requests started during the outage that succeed in time, by fault and number
+/// of clients.
 pub type Served = [[f64; CLIENTS.len()]; FAULTS.len()];
 
 /// Runs every combination of fault and number of clients.

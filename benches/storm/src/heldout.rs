@@ -1,5 +1,5 @@
-//! Randomly generated scenarios. Use different seeds when tuning the engine, so that these scenarios remain a
-//! held-out test set.
+//! Randomly generated scenarios. Use different seeds when tuning the engine, so that these
+//! scenarios remain a held-out test set.
 
 use fastrand::Rng;
 
@@ -19,8 +19,9 @@ const FAULTS: u64 = 5;
 /// The time allowed for recovery after the last fault.
 const AFTER: Time = 60 * SECOND;
 
-/// Generates a scenario with 5 to 20,000 clients, a load of 0.4 to 0.9, five faults of 1 to 20 s, a queue of 0.2 to
-/// 4 s, a rejection cost of 2 to 50 % of the cost of a request, and a timeout of 0.3 to 2 s.
+/// Generates a scenario with 5 to 20,000 clients, a load of 0.4 to 0.9, five faults of 1 to 20 s, a
+/// queue of 0.2 to 4 s, a rejection cost of 2 to 50 % of the cost of a request, and a timeout of
+/// 0.3 to 2 s.
 #[must_use]
 pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::with_seed(seed);

@@ -14,8 +14,8 @@ const RATE: f64 = 500.0;
 /// The time at which the simulation stops.
 const UNTIL: Time = 1_200 * SECOND;
 
-/// The ideal time in seconds to reconnect all clients, assuming that no handshake is wasted and the server is never
-/// idle.
+/// The ideal time in seconds to reconnect all clients, assuming that no handshake is wasted and the
+/// server is never idle.
 pub const IDEAL: f64 = DOWN as f64 / SECOND as f64 + CLIENTS as f64 / RATE;
 /// The cost of a rejection to the server, in thousandths of a handshake.
 pub const REFUSALS: [u32; 2] = [100, 10];
@@ -23,7 +23,8 @@ pub const REFUSALS: [u32; 2] = [100, 10];
 /// The result of a reconnect storm.
 #[derive(Clone, Copy, Debug)]
 pub struct Storm {
-    /// The time in seconds until the last client connected, or infinity if that took over 20 minutes.
+    /// The time in seconds until the last client connected, or infinity if that took over 20
+    /// minutes.
     pub connected: f64,
     /// Attempts per client.
     pub sends: f64,
@@ -31,8 +32,8 @@ pub struct Storm {
     pub peak: u32,
 }
 
-/// Simulates a fleet whose broker is down for 5 minutes. Returns the peak number of attempts in any 0.1 s interval
-/// and the longest wait in seconds, both measured after the broker restarts.
+/// Simulates a fleet whose broker is down for 5 minutes. Returns the peak number of attempts in any
+/// 0.1 s interval and the longest wait in seconds, both measured after the broker restarts.
 #[must_use]
 pub fn fleet(policy: &dyn DynPolicy, seed: u64) -> (u32, f64) {
     let scenario = Scenario {

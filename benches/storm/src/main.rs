@@ -1,5 +1,5 @@
-//! Runs all simulations, prints the report, and rewrites README.md and its plots: `cargo run --release -p
-//! derrno-storm`.
+//! Runs all simulations, prints the report, and rewrites README.md and its plots:
+//! `cargo run --release -p derrno-storm`.
 
 use std::fs;
 use std::path::Path;

@@ -13,10 +13,11 @@ pub const SEEDS: [u64; 3] = [1, 2, 3];
 pub const CAPACITY: f64 = 2_000.0;
 /// The offered load in requests per second.
 pub const LOAD: f64 = 0.5 * CAPACITY;
-/// The higher load used in scenarios D, E and I. D and E need it because a server running at half speed could still
-/// keep up with `LOAD`.
+/// The higher load used in scenarios D, E and I. D and E need it because a server running at half
+/// speed could still keep up with `LOAD`.
 pub const HIGH_LOAD: f64 = 0.7 * CAPACITY;
-/// The start time of the fault. It is late enough for retry budgets and sliding windows to fill up first.
+/// The start time of the fault. It is late enough for retry budgets and sliding windows to fill up
+/// first.
 pub const FROM: Time = 20 * SECOND;
 /// The time allowed for recovery after the fault.
 const AFTER: Time = 30 * SECOND;
@@ -206,9 +207,11 @@ impl Case {
 /// The results of a scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Figures {
-    /// The number of attempts sent during the fault, divided by the number of requests started in the same period.
+    /// The number of attempts sent during the fault, divided by the number of requests started in
+    /// the same period.
     pub sends: f64,
-    /// The average number of attempts for requests started during the fault, including attempts made after it.
+    /// The average number of attempts for requests started during the fault, including attempts
+    /// made after it.
     pub attempts: f64,
     /// The percentage of requests started during the fault that succeeded.
     pub served: f64,
@@ -218,8 +221,8 @@ pub struct Figures {
     pub recovery: f64,
 }
 
-/// Returns the number of seconds from `from` until at least 95 % of new requests are served in every remaining
-/// second, or infinity if that does not happen before `until`.
+/// Returns the number of seconds from `from` until at least 95 % of new requests are served in
+/// every remaining second, or infinity if that does not happen before `until`.
 #[must_use]
 pub fn recovery(outcome: &Outcome, from: Time, until: Time) -> f64 {
     let healthy = |at: &Time| {

@@ -115,7 +115,8 @@ pub fn targets(measured: &Measured) -> Vec<Target> {
         .iter()
         .map(|(own, none)| none.served - own.served)
         .reduce(f64::max);
-    // Backing off has a cost here, because it leaves the server partly idle if the server sheds load early.
+    // Backing off has a cost here, because it leaves the server partly idle if the server sheds
+    // load early.
     all.push(most(
         "E: percentage points served below no retry",
         6.5,

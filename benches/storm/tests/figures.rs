@@ -1,5 +1,5 @@
-//! Checks the results of derrno and "no retry" against the targets and benches/storm/README.md. Also checks that the
-//! simulation distinguishes good retry policies from bad ones.
+//! Checks the results of derrno and "no retry" against the targets and benches/storm/README.md.
+//! Also checks that the simulation distinguishes good retry policies from bad ones.
 
 use std::path::Path;
 use std::sync::OnceLock;

@@ -1,6 +1,7 @@
 //! Reads requests from standard input, runs them with fluss-rs, and prints the code of each error.
 //!
-//! The Fluss live tests use this program. The protocol is described in systems/fluss/live/clients.py.
+//! The Fluss live tests use this program. The protocol is described in
+//! systems/fluss/live/clients.py.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};

@@ -13,7 +13,8 @@
 //! assert_eq!(code.verdict().effect(), Effect::NOT_APPLIED);
 //! ```
 //!
-//! With `backon`, the retry condition is one line: `publish.retry(backoff).when(|e| may_retry(e, Situation::DEDUP))`.
+//! With `backon`, the retry condition is one line: `publish.retry(backoff).when(|e| may_retry(e,
+//! Situation::DEDUP))`.
 //!
 //! | feature | the code is taken from |
 //! | --- | --- |
@@ -34,16 +35,19 @@ use std::io;
 use derrno::errno::{self, CONNECT, Platform};
 use derrno::{Code, Domain, Kind, Situation};
 
-/// Returns whether the request may be retried, by applying [`Verdict::may_retry`](derrno::Verdict::may_retry) to the
-/// error's [code](code_of). Returns `false` for an unknown error.
+/// Returns whether the request may be retried, by applying
+/// [`Verdict::may_retry`](derrno::Verdict::may_retry) to the error's [code](code_of). Returns
+/// `false` for an unknown error.
 pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
     code_of(error).verdict().may_retry(situation)
 }
 
-/// Returns the code of the first recognized error in the [`source`](Error::source) chain, starting with `error` itself.
+/// Returns the code of the first recognized error in the [`source`](Error::source) chain, starting
+/// with `error` itself.
 ///
-/// An unknown error, or an error that carries a success code, maps to a code in domain 0. Such a code is unlisted, is
-/// treated as possibly applied, and is never retried. For a boxed error, write `code_of(&*boxed)`.
+/// An unknown error, or an error that carries a success code, maps to a code in domain 0. Such a
+/// code is unlisted, is treated as possibly applied, and is never retried. For a boxed error, write
+/// `code_of(&*boxed)`.
 #[must_use]
 pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
     let code = find(error.as_error()).unwrap_or(Code::new(Domain::new(0), 0));
@@ -56,11 +60,12 @@ pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
     }
 }
 
-/// Like [`code_of`], but also detects a constraint error that left changes to earlier rows in place, as `OR FAIL`,
-/// `ON CONFLICT FAIL` and `RAISE(FAIL)` do. Call it before the next statement on `connection`.
+/// Like [`code_of`], but also detects a constraint error that left changes to earlier rows in
+/// place, as `OR FAIL`, `ON CONFLICT FAIL` and `RAISE(FAIL)` do. Call it before the next statement
+/// on `connection`.
 ///
-/// SQLite's change count excludes rows written by triggers, so use [`Situation::NON_ATOMIC`] if a trigger writes before
-/// such a failure.
+/// SQLite's change count excludes rows written by triggers, so use [`Situation::NON_ATOMIC`] if a
+/// trigger writes before such a failure.
 ///
 /// ```
 /// let db = rusqlite::Connection::open_in_memory().unwrap();
@@ -76,8 +81,8 @@ pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite:
         SQLITE_CONSTRAINT, SQLITE_CONSTRAINT_COMMITHOOK, SQLITE_CONSTRAINT_FOREIGNKEY,
     };
     let code = code_of(error);
-    // Foreign key and commit hook failures never leave partial writes. They can occur at COMMIT, when the change count
-    // still refers to an earlier statement.
+    // Foreign key and commit hook failures never leave partial writes. They can occur at COMMIT,
+    // when the change count still refers to an earlier statement.
     let can_keep_rows = code.native() & 0xff == SQLITE_CONSTRAINT
         && ![SQLITE_CONSTRAINT_FOREIGNKEY, SQLITE_CONSTRAINT_COMMITHOOK].contains(&code.native());
     if can_keep_rows && connection.changes() != 0 {
@@ -87,8 +92,8 @@ pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite:
     }
 }
 
-/// The argument type of [`code_of`]. This trait is implemented for every error type and for the `dyn Error` trait
-/// objects.
+/// The argument type of [`code_of`]. This trait is implemented for every error type and for the
+/// `dyn Error` trait objects.
 pub trait AsError {
     /// Returns the error as a trait object.
     fn as_error(&self) -> &(dyn Error + 'static);
@@ -155,7 +160,8 @@ fn errno_code(native: i32) -> Code {
     Code::new(Domain::ERRNO, native)
 }
 
-/// Classifies an I/O error by its OS error number, falling back to the wrapped error and then to its kind.
+/// Classifies an I/O error by its OS error number, falling back to the wrapped error and then to
+/// its kind.
 fn io_error(error: &io::Error) -> Option<Code> {
     use io::ErrorKind as Kind;
     if let Some(number) = error.raw_os_error() {
@@ -275,8 +281,8 @@ fn postgres(error: &::tokio_postgres::Error) -> Option<Code> {
 fn grpc(error: &::tonic::Status) -> Option<Code> {
     let native = error.code() as i32;
     let row = derrno::grpc::TABLE.by_text(Some(native), error.message().as_bytes());
-    // Ignore error text that says "not sent", because it may describe a downstream call that the server made after
-    // applying the write.
+    // Ignore error text that says "not sent", because it may describe a downstream call that the
+    // server made after applying the write.
     let code = Code::new(Domain::GRPC, native);
     Some(
         row.map(|row| row.code())
@@ -295,7 +301,8 @@ fn zookeeper(error: &zookeeper_client::Error) -> Option<Code> {
         E::Unimplemented => -6,
         E::RuntimeInconsistent => -2,
         E::NoHosts | E::ConnectionLoss => -4,
-        // The client treats its session as expired after any of these errors, and the handle becomes unusable.
+        // The client treats its session as expired after any of these errors, and the handle
+        // becomes unusable.
         E::Timeout | E::SessionMoved | E::SessionExpired => -112,
         E::ClientClosed => -116,
         E::NoNode => -101,
@@ -329,9 +336,9 @@ mod nats {
     };
     use derrno::{Code, Domain, nats as codes};
 
-    /// About thirty of the client's error types wrap a JetStream error, each in a different way, but all of them
-    /// display it in the form `stream not found (code 404, error code 10059)`. Client-side errors are identified by
-    /// their error kind.
+    /// About thirty of the client's error types wrap a JetStream error, each in a different way,
+    /// but all of them display it in the form `stream not found (code 404, error code 10059)`.
+    /// Client-side errors are identified by their error kind.
     pub(crate) fn recognize(error: &(dyn Error + 'static)) -> Option<Code> {
         if let Some(code) = api_error(&error.to_string()) {
             return Some(code);
@@ -381,7 +388,8 @@ mod nats {
 
     fn publish(kind: Publish) -> Option<Code> {
         let native = match kind {
-            // There was no responder: no stream listens on the subject, or JetStream is still starting.
+            // There was no responder: no stream listens on the subject, or JetStream is still
+            // starting.
             Publish::StreamNotFound => codes::NO_RESPONDERS,
             Publish::TimedOut | Publish::BrokenPipe => codes::TIMEOUT, // sent, but no response arrived
             Publish::MaxPayloadExceeded => codes::MAX_PAYLOAD,
@@ -402,8 +410,8 @@ mod nats {
             let native = Some(native).filter(|native| *native != 0);
             derrno::jetstream::TABLE.by_text(native, text.as_bytes())
         };
-        // Wrapper error types add a prefix, so try each suffix of the description too. A catch-all pattern is used only
-        // as a last resort.
+        // Wrapper error types add a prefix, so try each suffix of the description too. A catch-all
+        // pattern is used only as a last resort.
         let mut suffixes = description
             .match_indices(": ")
             .filter_map(|(at, _)| row(&description[at + 2..]));

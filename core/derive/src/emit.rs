@@ -46,18 +46,20 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
                 /// The table of these codes in the CSV format that `derrno --table` reads.
                 pub const CSV: &'static str = #csv;
 
-                /// Returns the name of the variant. Calling this method links all names into the program.
+                /// Returns the name of the variant. Calling this method links all names into the
+                /// program.
                 pub const fn name(&self) -> &'static str {
                     match *self { #(Self::#variants { .. } => #names,)* }
                 }
 
-                /// Returns the message for the variant. Calling this method links all messages into the program.
+                /// Returns the message for the variant. Calling this method links all messages into
+                /// the program.
                 pub const fn message(&self) -> &'static str {
                     match *self { #(Self::#variants { .. } => #messages,)* }
                 }
 
-                /// Returns the table of these codes. Calling this function links all names and messages into the
-                /// program.
+                /// Returns the table of these codes. Calling this function links all names and
+                /// messages into the program.
                 pub fn table() -> &'static ::derrno::Table {
                     static TABLE: ::derrno::Table = ::derrno::table::declare::table(
                         ::derrno::Domain::new(#number),
@@ -96,8 +98,8 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
     }
 }
 
-/// Generates the verdict expression for a variant. The identifiers keep their spans, so the compiler reports an unknown
-/// constant at the attribute and suggests similar names.
+/// Generates the verdict expression for a variant. The identifiers keep their spans, so the
+/// compiler reports an unknown constant at the attribute and suggests similar names.
 fn verdict(row: &Row) -> TokenStream {
     let kind = &row.kind;
     let overrides = OVERRIDES
@@ -140,8 +142,8 @@ fn csv(domain: &Domain) -> String {
 
 /// Appends the table and a NUL to the ELF section `.derrno`.
 ///
-/// `#[link_section]` would create a loadable section, unless a linker script says otherwise. A section declared in
-/// assembly without flags is never loaded, and linkers retain it by default.
+/// `#[link_section]` would create a loadable section, unless a linker script says otherwise. A
+/// section declared in assembly without flags is never loaded, and linkers retain it by default.
 fn section(csv: &str) -> TokenStream {
     let escape = |byte: u8| match byte {
         b' ' | b',' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => {
@@ -166,8 +168,8 @@ fn section(csv: &str) -> TokenStream {
         mod __derrno_section {
             ::core::arch::global_asm!(#assembly);
 
-            // Forces the linker to include this module's object file from a library, even if it is otherwise
-            // unreferenced.
+            // Forces the linker to include this module's object file from a library, even if it is
+            // otherwise unreferenced.
             #[used]
             static KEEP: [u8; 0] = [];
         }

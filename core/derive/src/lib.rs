@@ -1,4 +1,5 @@
-//! The derive macro for `derrno`. Enable derrno's `derive` feature instead of depending on this crate directly.
+//! The derive macro for `derrno`. Enable derrno's `derive` feature instead of depending on this
+//! crate directly.
 #![forbid(unsafe_code)]
 
 mod emit;

@@ -1,20 +1,23 @@
-//! The parts of derrno's firmware logger that need `unsafe`: reading processor registers, and calling the journal that
-//! the application declares. They are in a separate crate so that `derrno` can forbid unsafe code.
+//! The parts of derrno's firmware logger that need `unsafe`: reading processor registers, and
+//! calling the journal that the application declares. They are in a separate crate so that `derrno`
+//! can forbid unsafe code.
 //!
 //! Use them through `derrno::log`. This crate has no stable API.
 #![no_std]
 
 unsafe extern "Rust" {
-    /// Logs an event to the application's journal. `place` holds the domain in its low 16 bits and the context in its
-    /// high 16 bits.
+    /// Logs an event to the application's journal. `place` holds the domain in its low 16 bits and
+    /// the context in its high 16 bits.
     // SAFETY: `derrno::journal!` defines this symbol as a safe function with the same signature.
     #[link_name = "derrno_journal_is_not_declared"]
     pub safe fn log(place: u32, native: i32, site: u32, severity: u8, args: &[u32]);
 }
 
-/// Returns the address of an instruction in the caller, or 0 on processors other than 32-bit Arm and RISC-V.
+/// Returns the address of an instruction in the caller, or 0 on processors other than 32-bit Arm
+/// and RISC-V.
 ///
-/// `LINE` makes the assembly text of each call site different, so that the compiler cannot merge two call sites.
+/// `LINE` makes the assembly text of each call site different, so that the compiler cannot merge
+/// two call sites.
 #[inline(always)]
 #[must_use]
 pub fn site<const LINE: u32>() -> u32 {
@@ -33,8 +36,8 @@ pub fn site<const LINE: u32>() -> u32 {
     address
 }
 
-/// Returns the program's `.text` section. The slice is empty unless the linker script defines `__stext` and `__etext`,
-/// as the `cortex-m-rt` and `riscv-rt` scripts do.
+/// Returns the program's `.text` section. The slice is empty unless the linker script defines
+/// `__stext` and `__etext`, as the `cortex-m-rt` and `riscv-rt` scripts do.
 #[must_use]
 pub fn text() -> &'static [u32] {
     #[allow(unused_mut, unused_assignments)]
@@ -64,9 +67,9 @@ pub fn text() -> &'static [u32] {
     unsafe { core::slice::from_raw_parts(start, (end.addr() - start.addr()) / 4) }
 }
 
-/// Returns the Configurable Fault Status Register and the faulting address. Either value is 0 if the processor does not
-/// provide it. Call this function from a fault handler. Calling it is a compile error on Arm processors other than
-/// Cortex-M.
+/// Returns the Configurable Fault Status Register and the faulting address. Either value is 0 if
+/// the processor does not provide it. Call this function from a fault handler. Calling it is a
+/// compile error on Arm processors other than Cortex-M.
 #[cfg(all(target_os = "none", target_arch = "arm"))]
 #[inline]
 #[must_use]
@@ -76,16 +79,18 @@ pub fn fault() -> (u32, u32) {
     const BFAR: usize = 0xe000_ed38;
     const MMARVALID: u32 = 1 << 7;
     const BFARVALID: u32 = 1 << 15;
-    // Armv6-M, which has none of these registers, is the only Cortex-M architecture without atomic instructions.
+    // Armv6-M, which has none of these registers, is the only Cortex-M architecture without atomic
+    // instructions.
     if cfg!(not(target_has_atomic = "32")) {
         return (0, 0);
     }
-    // SAFETY: reading IPSR has no side effects. Only Cortex-M has that register, so the assembler rejects the
-    // instruction on other processors.
+    // SAFETY: reading IPSR has no side effects. Only Cortex-M has that register, so the assembler
+    // rejects the instruction on other processors.
     unsafe {
         core::arch::asm!("mrs {}, IPSR", out(reg) _, options(nomem, nostack, preserves_flags))
     };
-    // SAFETY: these are registers of the Cortex-M System Control Block, and reading them has no side effects.
+    // SAFETY: these are registers of the Cortex-M System Control Block, and reading them has no
+    // side effects.
     let read = |register: usize| unsafe { (register as *const u32).read_volatile() };
     match read(CFSR) {
         status if status & MMARVALID != 0 => (status, read(MMFAR)),

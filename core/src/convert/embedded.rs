@@ -1,10 +1,13 @@
-//! Codes for errors from the embedded Rust crates. Their verdicts are defined in `systems/embedded/codes.csv`.
+//! Codes for errors from the embedded Rust crates. Their verdicts are defined in
+//! `systems/embedded/codes.csv`.
 
 use crate::{Code, ToCode, Verdict, embedded};
 
-/// Implements `ToCode` and `From` with a `match` that maps each variant to a constant in the `embedded` module.
+/// Implements `ToCode` and `From` with a `match` that maps each variant to a constant in the
+/// `embedded` module.
 ///
-/// A `#[non_exhaustive]` enum needs a final `_ => 0` arm, which maps unknown variants to the unlisted code.
+/// A `#[non_exhaustive]` enum needs a final `_ => 0` arm, which maps unknown variants to the
+/// unlisted code.
 macro_rules! codes {
     ($($type:ty { $($pattern:pat => $native:expr,)* })*) => {$(
         impl ToCode for $type {
@@ -29,7 +32,8 @@ macro_rules! codes {
     )*};
 }
 
-/// Like `codes!`, for an enum with one unit variant and an `Other` variant that wraps another error.
+/// Like `codes!`, for an enum with one unit variant and an `Other` variant that wraps another
+/// error.
 #[cfg(any(feature = "embedded-io", feature = "embedded-nal"))]
 macro_rules! wrapper {
     ($type:ty where E: $bound:path { $variant:ident => $native:ident, Other($error:ident) => $inner:expr }) => {

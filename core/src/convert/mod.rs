@@ -1,9 +1,10 @@
-//! Conversions between codes and the error types of other crates. The conversions for each crate are enabled by a Cargo
-//! feature.
+//! Conversions between codes and the error types of other crates. The conversions for each crate
+//! are enabled by a Cargo feature.
 //!
 //! Some conversions need no feature:
 //!
-//! - [`Code`] implements `core::error::Error`, so `?` converts it to `Box<dyn Error>` or `anyhow::Error`.
+//! - [`Code`] implements `core::error::Error`, so `?` converts it to `Box<dyn Error>` or
+//!   `anyhow::Error`.
 //! - `tonic::Code::from(i32::from(kind.grpc().number()))` converts a kind to a gRPC status.
 //! - `tracing` accepts a code as `error = %code`.
 
@@ -122,9 +123,10 @@ impl From<Kind> for http::StatusCode {
     }
 }
 
-/// Serializes as a string in human-readable formats such as JSON (`"zookeeper:-101 NONODE"`), and as the tuple
-/// `(domain, context, native)` in binary formats such as postcard. [`as_numbers`](crate::as_numbers) uses numbers in
-/// every format. Deserializing a string that is not a valid code returns an error.
+/// Serializes as a string in human-readable formats such as JSON (`"zookeeper:-101 NONODE"`), and
+/// as the tuple `(domain, context, native)` in binary formats such as postcard.
+/// [`as_numbers`](crate::as_numbers) uses numbers in every format. Deserializing a string that is
+/// not a valid code returns an error.
 ///
 /// ```
 /// use derrno::{Code, Domain};

@@ -1,5 +1,5 @@
-//! The codes of the `boot` domain. Their severities are hard-coded in the logger, so that the logger does not need to
-//! link the domain's table.
+//! The codes of the `boot` domain. Their severities are hard-coded in the logger, so that the
+//! logger does not need to link the domain's table.
 
 use crate::code::Code;
 use crate::domain::Domain;

@@ -15,7 +15,8 @@ pub struct Dump {
     pub offset: usize,
     /// The number of slots.
     pub slots: usize,
-    /// Whether the dump ends partway through the journal. The events in the missing slots are reported as dropped.
+    /// Whether the dump ends partway through the journal. The events in the missing slots are
+    /// reported as dropped.
     pub truncated: bool,
     /// The number of corrupt slots. Their events are reported as dropped.
     pub corrupt: usize,
@@ -27,8 +28,8 @@ pub struct Dump {
     pub records: Vec<Record>,
 }
 
-/// Returns the journals in a RAM dump from a little-endian device. The dump may start at any address and contain
-/// arbitrary data.
+/// Returns the journals in a RAM dump from a little-endian device. The dump may start at any
+/// address and contain arbitrary data.
 #[must_use]
 pub fn find(bytes: &[u8]) -> Vec<Dump> {
     let (mut dumps, mut offset) = (Vec::new(), 0);
@@ -59,7 +60,8 @@ fn words(mut bytes: &[u8]) -> impl FnMut() -> u32 {
     }
 }
 
-/// Returns the number of slots if the bytes start with a journal header. One corrupt word is tolerated.
+/// Returns the number of slots if the bytes start with a journal header. One corrupt word is
+/// tolerated.
 fn slot_count(bytes: &[u8]) -> Option<usize> {
     let mut next = words(bytes);
     let wrong_magic = usize::from(next() != MAGIC[0]) + usize::from(next() != MAGIC[1]);
@@ -88,8 +90,8 @@ fn read(bytes: &[u8], offset: usize, count: usize) -> Dump {
             .peek(Severity::INFO)
             .filter(|record| journal.confirm(record.sequence))
     };
-    // A valid journal yields at most one record per slot, plus the outbox and a final report of dropped events. The
-    // limit ensures that a forged journal cannot cause an endless loop.
+    // A valid journal yields at most one record per slot, plus the outbox and a final report of
+    // dropped events. The limit ensures that a forged journal cannot cause an endless loop.
     let records = core::iter::from_fn(drain).take(count + 2).collect();
     let truncated = bytes.len() < length(count);
     Dump {

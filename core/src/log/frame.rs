@@ -1,8 +1,8 @@
 //! Frames: records with a checksum, delimited for a byte stream.
 //!
-//! The encoder performs varint encoding, CRC calculation and COBS framing in one pass. Chaining the `postcard`, `crc`
-//! and `cobs` crates would take several times as many instructions; the tests check that both approaches produce the
-//! same bytes.
+//! The encoder performs varint encoding, CRC calculation and COBS framing in one pass. Chaining the
+//! `postcard`, `crc` and `cobs` crates would take several times as many instructions; the tests
+//! check that both approaches produce the same bytes.
 
 use core::fmt;
 
@@ -18,8 +18,8 @@ pub type Frame = heapless::Vec<u8, MAX_FRAME>;
 /// The last byte before the closing delimiter.
 const TRAILER: u8 = 0xff;
 
-/// The maximum frame length in any format version, excluding delimiters. A longer chunk that ends in `TRAILER` may be a
-/// defmt frame.
+/// The maximum frame length in any format version, excluding delimiters. A longer chunk that ends
+/// in `TRAILER` may be a defmt frame.
 const MAX_CHUNK: usize = 134;
 
 /// The initial value of the CRC register, and its residue after a record with a correct checksum.
@@ -48,11 +48,13 @@ fn crc_step(crc: u32, byte: u8) -> u32 {
 /// An error returned when decoding a frame fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FrameError {
-    /// The bytes do not end with derrno's frame trailer. They may be text, a defmt frame or a truncated frame.
+    /// The bytes do not end with derrno's frame trailer. They may be text, a defmt frame or a
+    /// truncated frame.
     Foreign,
     /// The bytes end with derrno's frame trailer, but the checksum or the contents are invalid.
     Corrupt,
-    /// The frame is intact, but its record uses a newer format than this version of derrno supports.
+    /// The frame is intact, but its record uses a newer format than this version of derrno
+    /// supports.
     NewerVersion,
 }
 
@@ -88,7 +90,8 @@ impl Record {
     #[must_use]
     #[inline(never)]
     pub fn to_frame(&self) -> Frame {
-        // With neither function inlined, the compiler builds the vector in the caller's memory instead of copying it there.
+        // With neither function inlined, the compiler builds the vector in the caller's memory
+        // instead of copying it there.
         #[inline(never)]
         fn fill(record: &Record, frame: &mut Frame) {
             *frame = Frame::new();
@@ -99,11 +102,13 @@ impl Record {
         frame
     }
 
-    /// Decodes one frame, with or without its delimiters. To read a stream, split it at each zero byte.
+    /// Decodes one frame, with or without its delimiters. To read a stream, split it at each zero
+    /// byte.
     ///
     /// # Errors
     ///
-    /// Returns an error if the bytes are anything other than one intact frame. An empty slice is [`FrameError::Foreign`].
+    /// Returns an error if the bytes are anything other than one intact frame. An empty slice is
+    /// [`FrameError::Foreign`].
     pub fn from_frame(frame: &[u8]) -> Result<Record, FrameError> {
         let chunk = frame.strip_prefix(&[0]).unwrap_or(frame);
         let chunk = chunk.strip_suffix(&[0]).unwrap_or(chunk);
@@ -174,8 +179,8 @@ impl Output for Frame {
     }
 }
 
-/// Encodes a frame. During encoding, the first byte temporarily stores the position of the pending COBS code byte,
-/// which is filled in when the next zero byte is reached.
+/// Encodes a frame. During encoding, the first byte temporarily stores the position of the pending
+/// COBS code byte, which is filled in when the next zero byte is reached.
 #[inline(always)]
 fn encode(record: &Record, out: &mut impl Output) {
     out.put(1);
@@ -213,7 +218,8 @@ fn put_byte(out: &mut impl Output, byte: u8) {
     out.put(byte);
 }
 
-/// Ends the current COBS block: writes its length to the pending code byte, and marks the next position as pending.
+/// Ends the current COBS block: writes its length to the pending code byte, and marks the next
+/// position as pending.
 #[inline(always)]
 fn end_run(out: &mut impl Output) {
     let (end, written) = (out.position() as u8, out.bytes());

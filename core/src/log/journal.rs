@@ -12,10 +12,12 @@ use super::{boot, keep_branch};
 use crate::code::Code;
 use crate::vocabulary::Severity;
 
-/// A journal without a lock or a clock, for bindings to other languages. Rust firmware uses `Journal` instead.
+/// A journal without a lock or a clock, for bindings to other languages. Rust firmware uses
+/// `Journal` instead.
 ///
-/// Call [`recover`](Self::recover) once per boot before any other method, and never run two operations at the same
-/// time. Violating either rule can lose records, but it is memory-safe and does not panic.
+/// Call [`recover`](Self::recover) once per boot before any other method, and never run two
+/// operations at the same time. Violating either rule can lose records, but it is memory-safe and
+/// does not panic.
 #[derive(Clone, Copy, Debug)]
 pub struct RawJournal<'a> {
     header: &'a Header,
@@ -30,7 +32,8 @@ impl<const N: usize> Memory<N> {
     }
 }
 
-/// This is a named function rather than a closure at each call site, so that `fill` is instantiated only once.
+/// This is a named function rather than a closure at each call site, so that `fill` is instantiated
+/// only once.
 fn zero() -> u32 {
     0
 }
@@ -42,15 +45,15 @@ fn level(severity: Severity) -> u32 {
 }
 
 impl<'a> RawJournal<'a> {
-    /// Creates a view of a journal. The journal can be found in a RAM dump only if the header is immediately followed
-    /// by 1 to [`MAX_SLOTS`] slots.
+    /// Creates a view of a journal. The journal can be found in a RAM dump only if the header is
+    /// immediately followed by 1 to [`MAX_SLOTS`] slots.
     #[must_use]
     pub const fn new(header: &'a Header, slots: &'a [Slot]) -> RawJournal<'a> {
         RawJournal { header, slots }
     }
 
-    /// Repairs any damage caused by a reset or a corrupt word, and increments the boot count. If the memory contained
-    /// no journal, this initializes an empty journal and returns `false`.
+    /// Repairs any damage caused by a reset or a corrupt word, and increments the boot count. If
+    /// the memory contained no journal, this initializes an empty journal and returns `false`.
     pub fn recover(&self) -> bool {
         let header = self.header;
         let [first, second] = &header.magic;
@@ -70,7 +73,8 @@ impl<'a> RawJournal<'a> {
         found
     }
 
-    /// Restores or frees each slot that is not intact. Returns the number of slots that could not be restored.
+    /// Restores or frees each slot that is not intact. Returns the number of slots that could not
+    /// be restored.
     pub(super) fn repair(&self) -> usize {
         let (header, outbox) = (self.header, &self.header.outbox);
         let sending = self.outbox_span();
@@ -99,11 +103,12 @@ impl<'a> RawJournal<'a> {
         corrupt
     }
 
-    /// Logs an event. `site` is a code address or 0, and `time` is in milliseconds. Arguments after the first [`MAX_ARGS`] are
-    /// ignored.
+    /// Logs an event. `site` is a code address or 0, and `time` is in milliseconds. Arguments after
+    /// the first [`MAX_ARGS`] are ignored.
     ///
-    /// The event is merged into a record with the same code and site if there is one. Otherwise it takes a free slot,
-    /// or replaces the oldest of the least severe records. The event is dropped if every stored record is more severe.
+    /// The event is merged into a record with the same code and site if there is one. Otherwise it
+    /// takes a free slot, or replaces the oldest of the least severe records. The event is dropped
+    /// if every stored record is more severe.
     #[inline]
     pub fn log(&self, code: Code, severity: Severity, site: u32, time: u32, args: &[u32]) {
         let header = self.header;
@@ -115,8 +120,8 @@ impl<'a> RawJournal<'a> {
         let arg = |index: usize| args.get(index).copied().unwrap_or(0);
         let mut rest = self.slots.iter();
         while let Some(slot) = next_with_key(&mut rest, key) {
-            // Reset events from different firmware versions, and panics on different lines, differ only in their
-            // arguments.
+            // Reset events from different firmware versions, and panics on different lines, differ
+            // only in their arguments.
             let same_args = || slot.args[0].get() == arg(0) && slot.args[1].get() == arg(1);
             if slot.place.get() == place
                 && slot.site.get() == site
@@ -159,9 +164,11 @@ impl<'a> RawJournal<'a> {
         slot.meta.set(meta);
     }
 
-    /// Returns the record to send next, which is the oldest one whose severity is at least `minimum`.
+    /// Returns the record to send next, which is the oldest one whose severity is at least
+    /// `minimum`.
     ///
-    /// Until it is [confirmed](Self::confirm), that record cannot change or be dropped, and every call returns it.
+    /// Until it is [confirmed](Self::confirm), that record cannot change or be dropped, and every
+    /// call returns it.
     pub fn peek(&self, minimum: Severity) -> Option<Record> {
         let header = self.header;
         if self.outbox_span().is_none() {
@@ -211,8 +218,8 @@ impl<'a> RawJournal<'a> {
         Some(())
     }
 
-    /// Removes the record that [`peek`](Self::peek) returned, given its sequence number. Returns `false` and does nothing for any
-    /// other number, so confirming a record twice is harmless.
+    /// Removes the record that [`peek`](Self::peek) returned, given its sequence number. Returns
+    /// `false` and does nothing for any other number, so confirming a record twice is harmless.
     pub fn confirm(&self, sequence: u32) -> bool {
         let Some(span) = self.outbox_span().filter(|_| sequence == self.sequence()) else {
             return false;
@@ -223,9 +230,10 @@ impl<'a> RawJournal<'a> {
         true
     }
 
-    /// Resumes the boot and sequence numbering of a journal that was erased by a power loss. `boot` is that journal's
-    /// last boot number, and `sequence` is the sequence number of its next record. The call has no effect once
-    /// [`peek`](Self::peek) has returned a record from this journal.
+    /// Resumes the boot and sequence numbering of a journal that was erased by a power loss. `boot`
+    /// is that journal's last boot number, and `sequence` is the sequence number of its next
+    /// record. The call has no effect once [`peek`](Self::peek) has returned a record from this
+    /// journal.
     pub fn continue_from(&self, boot: u16, sequence: u32) {
         if self.header.sent.get() == 0 && self.outbox_span().is_none() {
             self.header.boot_base.set(boot.into());
@@ -266,14 +274,16 @@ impl<'a> RawJournal<'a> {
             .wrapping_add(self.header.sequence_base.get())
     }
 
-    /// Returns a slot's `boots` word with both the first and the last boot set to the current boot number.
+    /// Returns a slot's `boots` word with both the first and the last boot set to the current boot
+    /// number.
     #[inline(always)]
     fn boots(&self) -> u32 {
         let boot = self.header.boot.get();
         boot << 16 | boot & 0xffff
     }
 
-    /// Returns the number of events that the record in the outbox accounts for, or `None` if the outbox is empty.
+    /// Returns the number of events that the record in the outbox accounts for, or `None` if the
+    /// outbox is empty.
     fn outbox_span(&self) -> Option<u32> {
         let header = self.header;
         let occupied = header.sequence.get() == header.sent.get()
@@ -298,8 +308,8 @@ fn next_with_key<'a>(slots: &mut core::slice::Iter<'a, Slot>, key: u32) -> Optio
     found
 }
 
-/// Returns a free slot if there is one, and otherwise the oldest slot with the lowest severity. `now` is the ordinal of
-/// the newest event, shifted to its position in `meta`.
+/// Returns a free slot if there is one, and otherwise the oldest slot with the lowest severity.
+/// `now` is the ordinal of the newest event, shifted to its position in `meta`.
 #[inline(never)]
 fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     let (mut found, mut lowest) = (slots.first()?, u32::MAX);
@@ -313,7 +323,8 @@ fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     Some(found)
 }
 
-/// Returns the oldest slot whose severity is at least `minimum`, and the total number of events in all slots.
+/// Returns the oldest slot whose severity is at least `minimum`, and the total number of events in
+/// all slots.
 #[inline(never)]
 fn oldest(slots: &[Slot], logged: u32, minimum: Severity) -> (Option<&Slot>, u32) {
     let now = logged << ORDER_SHIFT | ((1 << ORDER_SHIFT) - 1);

@@ -15,20 +15,23 @@ use crate::vocabulary::Severity;
 /// Set by the first panic or fault.
 static CRASHED: AtomicBool = AtomicBool::new(false);
 
-/// Set by a second panic or fault, which the clock callback may have caused while the first crash was being logged.
+/// Set by a second panic or fault, which the clock callback may have caused while the first crash
+/// was being logged.
 static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 
 /// A log of recent errors in RAM. Declare it with [`journal!`](crate::journal).
 ///
-/// - A repeated error from the same call site is merged into the existing record, which keeps the arguments of the
-///   first event and the timestamps of the first and last events.
-/// - When every slot is in use, the oldest of the least severe records is dropped. The next record that is sent reports
-///   how many events were dropped. The count is exact while fewer than 2<sup>32</sup> events are waiting to be sent.
-/// - The records survive a reset, even one in the middle of a write. A corrupt word causes the loss of at most one
-///   record.
+/// - A repeated error from the same call site is merged into the existing record, which keeps the
+///   arguments of the first event and the timestamps of the first and last events.
+/// - When every slot is in use, the oldest of the least severe records is dropped. The next record
+///   that is sent reports how many events were dropped. The count is exact while fewer than
+///   2<sup>32</sup> events are waiting to be sent.
+/// - The records survive a reset, even one in the middle of a write. A corrupt word causes the loss
+///   of at most one record.
 ///
-/// Every method may be called from any task or interrupt handler. Each call holds a [critical section] for a time that
-/// is proportional to the number of slots. The first call after a reset takes longer, because it verifies the records.
+/// Every method may be called from any task or interrupt handler. Each call holds a [critical
+/// section] for a time that is proportional to the number of slots. The first call after a reset
+/// takes longer, because it verifies the records.
 ///
 /// [critical section]: https://docs.rs/critical-section
 #[derive(Debug)]
@@ -39,11 +42,11 @@ pub struct Journal<'a> {
 }
 
 impl<'a> Journal<'a> {
-    /// Creates a journal backed by `memory`, preserving any records that are already there. `clock` returns the number
-    /// of milliseconds since boot.
+    /// Creates a journal backed by `memory`, preserving any records that are already there. `clock`
+    /// returns the number of milliseconds since boot.
     ///
-    /// [`log!`](crate::log!) only writes to the journal that [`journal!`](crate::journal) declares. This function is
-    /// intended for tests.
+    /// [`log!`](crate::log!) only writes to the journal that [`journal!`](crate::journal) declares.
+    /// This function is intended for tests.
     #[must_use]
     pub const fn new<const N: usize>(memory: &'a Memory<N>, clock: fn() -> u32) -> Journal<'a> {
         Journal {
@@ -53,10 +56,12 @@ impl<'a> Journal<'a> {
         }
     }
 
-    /// Logs the reset reason and the firmware version. Call it once at startup, as soon as the clock is running.
+    /// Logs the reset reason and the firmware version. Call it once at startup, as soon as the
+    /// clock is running.
     ///
-    /// The record also contains a hash of the program's code, which `derrno decode` uses to identify the matching ELF
-    /// file. Computing the hash reads all the code once, with interrupts enabled.
+    /// The record also contains a hash of the program's code, which `derrno decode` uses to
+    /// identify the matching ELF file. Computing the hash reads all the code once, with interrupts
+    /// enabled.
     pub fn log_boot(&self, reason: ResetReason, version: u32) {
         let hash = |hash: u32, word: &u32| (hash.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1);
         let image = derrno_rt::text().iter().fold(0, hash);
@@ -64,7 +69,8 @@ impl<'a> Journal<'a> {
         self.lock(|raw| raw.set_image(image));
     }
 
-    /// Logs an event with an explicit severity and call site (0 for none). Arguments after the fourth are ignored.
+    /// Logs an event with an explicit severity and call site (0 for none). Arguments after the
+    /// fourth are ignored.
     ///
     /// [`log!`](crate::log!) supplies the severity and the site for you.
     #[inline(never)]
@@ -79,21 +85,22 @@ impl<'a> Journal<'a> {
 
     /// Returns the oldest record without removing it, or `None` if there is nothing to send.
     ///
-    /// Every call returns the same record until you [`confirm`](Self::confirm) it, so nothing is lost if a send fails,
-    /// is cancelled or is interrupted by a reset. Later events go into a new record.
+    /// Every call returns the same record until you [`confirm`](Self::confirm) it, so nothing is
+    /// lost if a send fails, is cancelled or is interrupted by a reset. Later events go into a new
+    /// record.
     #[must_use]
     pub fn peek(&self) -> Option<Record> {
         self.lock(|raw| raw.peek(Severity::INFO))
     }
 
-    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if the record was
-    /// already removed.
+    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if
+    /// the record was already removed.
     pub fn confirm(&self, record: &Record) {
         self.lock(|raw| raw.confirm(record.sequence));
     }
 
-    /// Returns the current boot number, starting at 1. The count restarts after a power loss, unless a `Store` restores
-    /// it from flash.
+    /// Returns the current boot number, starting at 1. The count restarts after a power loss,
+    /// unless a `Store` restores it from flash.
     #[must_use]
     pub fn boot_count(&self) -> u16 {
         self.lock(RawJournal::boot)
@@ -119,7 +126,8 @@ impl<'a> Journal<'a> {
 
 /// Adds [`log_err`](LogErr::log_err) to `Result`.
 pub trait LogErr: Sized {
-    /// Logs the error, if there is one, along with the current call site. Returns the result unchanged.
+    /// Logs the error, if there is one, along with the current call site. Returns the result
+    /// unchanged.
     ///
     /// ```
     /// use derrno::log::LogErr;
@@ -142,7 +150,8 @@ impl<T, E: ToCode> LogErr for Result<T, E> {
     }
 }
 
-/// Logs a panic with its location. The message is not logged. [`crash_handlers!`](crate::crash_handlers) calls this for you.
+/// Logs a panic with its location. The message is not logged.
+/// [`crash_handlers!`](crate::crash_handlers) calls this for you.
 #[inline]
 pub fn log_panic(info: &PanicInfo<'_>) {
     let args = info.location().map_or([0; 4], |location| {
@@ -159,15 +168,16 @@ pub fn log_panic(info: &PanicInfo<'_>) {
 
 /// Logs a processor fault. [`crash_handlers!`](crate::crash_handlers) calls this for you.
 ///
-/// `pc` is the address of the faulting instruction, `lr` the return address, `status` the CFSR on Cortex-M or `mcause`
-/// on RISC-V, and `address` the address that was accessed. Pass 0 for any value that is not known.
+/// `pc` is the address of the faulting instruction, `lr` the return address, `status` the CFSR on
+/// Cortex-M or `mcause` on RISC-V, and `address` the address that was accessed. Pass 0 for any
+/// value that is not known.
 #[inline]
 pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
     log_crash(boot::FAULT, pc, &[lr, status, address]);
 }
 
-/// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning interrupt, or from a
-/// supervisor task. `task` is any number that identifies the stalled task.
+/// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning
+/// interrupt, or from a supervisor task. `task` is any number that identifies the stalled task.
 #[inline]
 pub fn log_watchdog(task: u32) {
     derrno_rt::log(
@@ -179,8 +189,9 @@ pub fn log_watchdog(task: u32) {
     );
 }
 
-// This function and its callers are marked inline, so the journal's symbol is referenced only by programs that call
-// them. Otherwise a library that merely enables the `logger` feature would fail to link.
+// This function and its callers are marked inline, so the journal's symbol is referenced only by
+// programs that call them. Otherwise a library that merely enables the `logger` feature would fail
+// to link.
 #[inline]
 fn log_crash(code: Code, site: u32, args: &[u32]) {
     SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);

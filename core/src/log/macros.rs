@@ -1,4 +1,5 @@
-//! The logger's macros. The `unsafe` attributes in their expansions do not trigger `#![forbid(unsafe_code)]` in the caller.
+//! The logger's macros. The `unsafe` attributes in their expansions do not trigger
+//! `#![forbid(unsafe_code)]` in the caller.
 
 /// Declares the program's [`Journal`](crate::log::Journal), which [`log!`](crate::log!) writes to.
 ///
@@ -7,16 +8,19 @@
 /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 /// ```
 ///
-/// - `slots` is the number of records to keep, from 1 to 255. The journal uses `164 + 52 * slots` bytes of RAM.
-/// - `clock` is a `fn() -> u32` that returns the number of milliseconds since boot. It is called on every log call,
-///   including those in interrupt handlers.
-/// - An optional `section = ".name"` names a linker section that the startup code does not initialize. The default on bare-metal
-///   targets is `.uninit.derrno`, which `cortex-m-rt` and `riscv-rt` provide. That section moves when the size of the program's
-///   variables changes. To keep records across a firmware update, use a section at a fixed address.
+/// - `slots` is the number of records to keep, from 1 to 255. The journal uses `164 + 52 * slots`
+///   bytes of RAM.
+/// - `clock` is a `fn() -> u32` that returns the number of milliseconds since boot. It is called on
+///   every log call, including those in interrupt handlers.
+/// - An optional `section = ".name"` names a linker section that the startup code does not
+///   initialize. The default on bare-metal targets is `.uninit.derrno`, which `cortex-m-rt` and
+///   `riscv-rt` provide. That section moves when the size of the program's variables changes. To
+///   keep records across a firmware update, use a section at a fixed address.
 ///
-/// The program must provide a `critical-section` implementation, and must use this macro exactly once. Otherwise
-/// linking fails with an undefined or duplicate symbol error for `derrno_journal_is_not_declared`. In a debugger, the
-/// journal's memory is available under the symbol `DERRNO_JOURNAL`.
+/// The program must provide a `critical-section` implementation, and must use this macro exactly
+/// once. Otherwise linking fails with an undefined or duplicate symbol error for
+/// `derrno_journal_is_not_declared`. In a debugger, the journal's memory is available under the
+/// symbol `DERRNO_JOURNAL`.
 #[macro_export]
 macro_rules! journal {
     ($visibility:vis $name:ident, slots = $slots:expr, clock = $clock:expr $(,)?) => {
@@ -28,8 +32,9 @@ macro_rules! journal {
     (@declare $visibility:vis $name:ident, $slots:expr, $clock:expr, $($placement:tt)+) => {
         /// The program's error log.
         $visibility static $name: $crate::log::Journal<'static> = {
-            // SAFETY: the memory consists of atomic integers, so any contents are valid after a reset. `used` prevents
-            // the compiler from assuming that the memory contains its initial value.
+            // SAFETY: the memory consists of atomic integers, so any contents are valid after a
+            // reset. `used` prevents the compiler from assuming that the memory contains its
+            // initial value.
             #[$($placement)+]
             #[unsafe(no_mangle)]
             #[used]
@@ -46,12 +51,12 @@ macro_rules! journal {
     };
 }
 
-/// Logs an error with the current time, the call site and up to four arguments. It can be used in any task or interrupt
-/// handler, and never waits for I/O.
+/// Logs an error with the current time, the call site and up to four arguments. It can be used in
+/// any task or interrupt handler, and never waits for I/O.
 ///
-/// The error can be any value that implements [`ToCode`](crate::ToCode); the macro only borrows it. Each argument is
-/// converted with `as u32`. The call site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeated errors
-/// are merged based on their code alone.
+/// The error can be any value that implements [`ToCode`](crate::ToCode); the macro only borrows it.
+/// Each argument is converted with `as u32`. The call site is recorded on 32-bit Arm and RISC-V;
+/// elsewhere it is 0, and repeated errors are merged based on their code alone.
 ///
 /// ```
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
@@ -75,15 +80,17 @@ macro_rules! log {
     };
 }
 
-/// Defines a panic handler and a fault handler that log the crash and then call the given `fn() -> !`, which usually resets the device.
+/// Defines a panic handler and a fault handler that log the crash and then call the given
+/// `fn() -> !`, which usually resets the device.
 ///
 /// ```ignore
 /// derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 /// ```
 ///
-/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`, and `ExceptionHandler` on RISC-V, which
-/// requires `riscv-rt`. If you use another runtime, or need to do more work before the reset, write your own handlers
-/// and call [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
+/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`, and
+/// `ExceptionHandler` on RISC-V, which requires `riscv-rt`. If you use another runtime, or need to
+/// do more work before the reset, write your own handlers and call
+/// [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
 #[macro_export]
 macro_rules! crash_handlers {
     ($reset:expr $(,)?) => {
@@ -105,7 +112,8 @@ macro_rules! crash_handlers {
                 ($reset)()
             }
 
-            // SAFETY: `riscv-rt` calls this symbol with this signature for exceptions that have no handler of their own.
+            // SAFETY: `riscv-rt` calls this symbol with this signature for exceptions that have no
+            // handler of their own.
             #[cfg(target_arch = "riscv32")]
             #[unsafe(export_name = "ExceptionHandler")]
             extern "C" fn derrno_exception(frame: &::riscv_rt::TrapFrame) -> ! {

@@ -1,4 +1,5 @@
-//! An error log for firmware. The device stores and sends numbers, and `derrno decode` turns them into text.
+//! An error log for firmware. The device stores and sends numbers, and `derrno decode` turns them
+//! into text.
 //!
 //! ```
 //! # #[cfg(feature = "logger")] {
@@ -62,7 +63,8 @@ pub use record::{Args, MAX_ARGS, Record};
 pub use store::{Store, StoreError};
 pub use tracker::{Arrival, Tracker};
 
-/// Stops the compiler from turning an `if` into conditional moves, which a Cortex-M0 has to emulate at twice the cost.
+/// Stops the compiler from turning an `if` into conditional moves, which a Cortex-M0 has to emulate
+/// at twice the cost.
 #[inline(always)]
 fn keep_branch() {
     core::sync::atomic::compiler_fence(core::sync::atomic::Ordering::SeqCst);

@@ -10,7 +10,8 @@ use crate::domain::Domain;
 /// The maximum number of arguments in a record.
 pub const MAX_ARGS: usize = 4;
 
-// The bits of the shape field. The shape is encoded first, and indicates which optional fields are present.
+// The bits of the shape field. The shape is encoded first, and indicates which optional fields are
+// present.
 const ARGS: u32 = 7;
 const CONTEXT: u32 = 1 << 3;
 const SITE: u32 = 1 << 4;
@@ -21,7 +22,8 @@ pub(super) const MAX_SHAPE: u32 = 0xff;
 
 /// One or more occurrences of an error at one call site.
 ///
-/// Records usually come from a journal, which fills in every field. To send an error without a journal, use [`Record::new`].
+/// Records usually come from a journal, which fills in every field. To send an error without a
+/// journal, use [`Record::new`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
     /// The error.
@@ -36,9 +38,11 @@ pub struct Record {
     pub boot: u16,
     /// The number of events. The count is 0 in a record that only reports `dropped`.
     pub count: u32,
-    /// The time of the last event. If `count` is 1, this field is not encoded, and is decoded as `time`.
+    /// The time of the last event. If `count` is 1, this field is not encoded, and is decoded as
+    /// `time`.
     pub last_time: u32,
-    /// The boot in which the last event occurred. If `count` is 1, this field is not encoded, and is decoded as `boot`.
+    /// The boot in which the last event occurred. If `count` is 1, this field is not encoded, and
+    /// is decoded as `boot`.
     pub last_boot: u16,
     /// The sequence number, which is the total number of events covered by earlier records. See
     /// [`Tracker`](super::Tracker).
@@ -73,7 +77,8 @@ impl Record {
         }
     }
 
-    /// Returns whether the record came from a journal, in which case `sequence` and `boot` are meaningful.
+    /// Returns whether the record came from a journal, in which case `sequence` and `boot` are
+    /// meaningful.
     #[must_use]
     pub const fn is_numbered(&self) -> bool {
         self.sequence | self.boot as u32 != 0
@@ -135,8 +140,8 @@ impl Record {
         }
     }
 
-    /// Reads the fields that follow `shape`. Returns `None` if a field is missing or out of range, or if the encoder
-    /// would have produced a different shape for this record.
+    /// Reads the fields that follow `shape`. Returns `None` if a field is missing or out of range,
+    /// or if the encoder would have produced a different shape for this record.
     pub(super) fn from_fields(shape: u32, mut next: impl FnMut() -> Option<u32>) -> Option<Record> {
         let narrow = |field: u32| u16::try_from(field).ok();
         let (domain, zigzag) = (Domain::new(narrow(next()?)?), next()?);
@@ -167,8 +172,8 @@ impl Record {
     }
 }
 
-/// Up to [`MAX_ARGS`] numbers that describe an event, such as a bus address or a length. This type dereferences to a
-/// slice.
+/// Up to [`MAX_ARGS`] numbers that describe an event, such as a bus address or a length. This type
+/// dereferences to a slice.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Args {
     /// The words after the first `len` are 0.
@@ -177,7 +182,8 @@ pub struct Args {
 }
 
 impl Args {
-    /// Creates arguments from an array. Passing an array longer than [`MAX_ARGS`] is a compile error.
+    /// Creates arguments from an array. Passing an array longer than [`MAX_ARGS`] is a compile
+    /// error.
     ///
     /// ```compile_fail
     /// let args = derrno::log::Args::new([1, 2, 3, 4, 5]);

@@ -1,4 +1,5 @@
-//! Serializes a record as a tuple. With postcard, the result is identical to the payload of a frame.
+//! Serializes a record as a tuple. With postcard, the result is identical to the payload of a
+//! frame.
 
 use core::fmt;
 

@@ -12,11 +12,12 @@ use super::logger::Journal;
 use super::record::Record;
 use crate::vocabulary::Severity;
 
-/// The length of the bookmark at the start of each item. A bookmark consists of a boot number and a sequence number.
+/// The length of the bookmark at the start of each item. A bookmark consists of a boot number and a
+/// sequence number.
 const BOOKMARK: usize = 6;
 
-/// A buffer large enough for an item of any format version, padded to the largest flash word size. Some flash drivers
-/// require aligned buffers.
+/// A buffer large enough for an item of any format version, padded to the largest flash word size.
+/// Some flash drivers require aligned buffers.
 #[repr(align(4))]
 struct Buffer([u8; 160]);
 
@@ -46,17 +47,18 @@ impl Buffer {
 /// # fn main() {}
 /// ```
 ///
-/// A record leaves the journal only after it is in flash, and leaves flash only when you confirm it. If the power fails
-/// or a future is cancelled in between, the record may be delivered twice; [`Tracker`](super::Tracker) and
-/// `derrno decode` detect such duplicates. Do not also drain the journal directly: a record that you remove from the
-/// journal is never saved to flash.
+/// A record leaves the journal only after it is in flash, and leaves flash only when you confirm
+/// it. If the power fails or a future is cancelled in between, the record may be delivered twice;
+/// [`Tracker`](super::Tracker) and `derrno decode` detect such duplicates. Do not also drain the
+/// journal directly: a record that you remove from the journal is never saved to flash.
 ///
-/// Repeated errors are merged only while they are in RAM, so the interval between calls to [`save`](Self::save)
-/// determines both the flash wear and how many records can be lost in a power failure. No records are lost on a reset,
-/// regardless of the interval. See the firmware guide for measurements.
+/// Repeated errors are merged only while they are in RAM, so the interval between calls to
+/// [`save`](Self::save) determines both the flash wear and how many records can be lost in a power
+/// failure. No records are lost on a reset, regardless of the interval. See the firmware guide for
+/// measurements.
 ///
-/// The flash must allow a word to be written twice between erases. Most serial NOR flash and the nRF52's internal flash
-/// allow this, but flash with error-correcting codes does not.
+/// The flash must allow a word to be written twice between erases. Most serial NOR flash and the
+/// nRF52's internal flash allow this, but flash with error-correcting codes does not.
 pub struct Store<'a, F: MultiwriteNorFlash> {
     queue: QueueStorage<F, Cache<Uncached, Uncached, Uncached>>,
     journal: &'a Journal<'a>,
@@ -69,10 +71,11 @@ pub struct Store<'a, F: MultiwriteNorFlash> {
 pub enum StoreError<E> {
     /// The flash driver failed.
     Flash(E),
-    /// The range does not consist of at least two whole erase pages within the flash, or `sequential-storage` does not
-    /// support the flash's geometry.
+    /// The range does not consist of at least two whole erase pages within the flash, or
+    /// `sequential-storage` does not support the flash's geometry.
     InvalidRange,
-    /// The range contains other data, or is too corrupt to repair. [`Store::erase`] makes it usable again.
+    /// The range contains other data, or is too corrupt to repair. [`Store::erase`] makes it usable
+    /// again.
     Corrupt,
 }
 
@@ -101,13 +104,14 @@ impl<E: fmt::Debug> fmt::Display for StoreError<E> {
 impl<E: fmt::Debug> core::error::Error for StoreError<E> {}
 
 impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
-    /// Opens the store in a range of flash offsets. The range must be erased before its first use. After a power loss,
-    /// this also restores the journal's boot count and sequence numbering from the last saved record.
+    /// Opens the store in a range of flash offsets. The range must be erased before its first use.
+    /// After a power loss, this also restores the journal's boot count and sequence numbering from
+    /// the last saved record.
     ///
     /// # Errors
     ///
-    /// See [`StoreError`]. A corrupt range is reported by the other methods instead, so that you can still open the
-    /// store and [`erase`](Self::erase) it.
+    /// See [`StoreError`]. A corrupt range is reported by the other methods instead, so that you
+    /// can still open the store and [`erase`](Self::erase) it.
     pub async fn open(
         flash: F,
         range: Range<u32>,
@@ -143,7 +147,8 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         Ok(())
     }
 
-    /// Deletes every stored record by erasing the range. Use this to recover from [`StoreError::Corrupt`].
+    /// Deletes every stored record by erasing the range. Use this to recover from
+    /// [`StoreError::Corrupt`].
     ///
     /// # Errors
     ///
@@ -154,16 +159,17 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
 
     /// Moves the journal's records to flash and returns the number of records moved.
     ///
-    /// Stored records are never overwritten. The last quarter of the range is reserved for fatal records. A full store
-    /// is not an error: a record that does not fit stays in the journal until the store has been drained.
+    /// Stored records are never overwritten. The last quarter of the range is reserved for fatal
+    /// records. A full store is not an error: a record that does not fit stays in the journal until
+    /// the store has been drained.
     ///
     /// # Errors
     ///
     /// See [`StoreError`].
     pub async fn save(&mut self) -> Result<usize, StoreError<F::Error>> {
         let reserve = self.queue.flash_range().len() as u32 / 4;
-        // The limit covers every record that is currently in the journal. Without it, an error storm could prevent the
-        // call from returning.
+        // The limit covers every record that is currently in the journal. Without it, an error
+        // storm could prevent the call from returning.
         let limit = self.journal.lock(|raw| raw.capacity()) + 1;
         for saved in 0..limit {
             let minimum = if self.queue.space_left().await? > reserve {
@@ -196,7 +202,8 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
             if let Some(Ok(record)) = item.get(BOOKMARK..).map(Record::from_frame) {
                 return Ok(Some(record));
             }
-            // The item is a bare bookmark, or an unreadable record, which the host will report as a gap.
+            // The item is a bare bookmark, or an unreadable record, which the host will report as a
+            // gap.
             if !self.has_second_item(&mut buffer).await? {
                 break;
             }
@@ -205,8 +212,8 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         Ok(None)
     }
 
-    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if the record was
-    /// already removed.
+    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if
+    /// the record was already removed.
     ///
     /// # Errors
     ///

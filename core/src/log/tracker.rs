@@ -20,8 +20,8 @@ pub struct Tracker {
 /// How a record relates to the one before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Arrival {
-    /// No records are known to be missing. This is also the result for the first record and for records without a
-    /// sequence number.
+    /// No records are known to be missing. This is also the result for the first record and for
+    /// records without a sequence number.
     InOrder,
     /// The device sent the previous record again. Do not count it twice.
     Duplicate,
@@ -30,8 +30,8 @@ pub enum Arrival {
         /// The number of events in the lost records.
         missing: u32,
     },
-    /// The sequence numbers restarted, usually because the device lost power. Any records in the journal at that time
-    /// are lost.
+    /// The sequence numbers restarted, usually because the device lost power. Any records in the
+    /// journal at that time are lost.
     Restart {
         /// The number of events lost in transit since the restart.
         missing: u32,

@@ -1,7 +1,7 @@
 //! Classifies a code whose domain is known only at run time.
 //!
-//! On 64-bit targets with the `all` feature, one table holds the codes of all domains, so that no branch depends on the
-//! domain or on the number:
+//! On 64-bit targets with the `all` feature, one table holds the codes of all domains, so that no
+//! branch depends on the domain or on the number:
 //!
 //! ```text
 //! region = domains[domain]
@@ -9,17 +9,19 @@
 //! result = region.unlisted xor (the slot's value if the slot's number equals the native number, otherwise 0)
 //! ```
 //!
-//! Each code has a slot in the region of its domain. The slot holds the code's verdict XORed with the domain's verdict
-//! for unlisted numbers. A factor near 2^32 keeps adjacent numbers in the same cache line. Regions may overlap, and the
-//! generator ensures that a lookup never matches a code from another domain.
+//! Each code has a slot in the region of its domain. The slot holds the code's verdict XORed with
+//! the domain's verdict for unlisted numbers. A factor near 2^32 keeps adjacent numbers in the same
+//! cache line. Regions may overlap, and the generator ensures that a lookup never matches a code
+//! from another domain.
 //!
-//! For example, ZooKeeper's region has a factor of 2^32 and a mask of 127, so -4 maps to slot 124. That slot holds -4
-//! and 0x8032cc1a, and XORing the latter with `unlisted` (0x8000a801) gives the verdict 0x0032641b. 4711 maps to slot
-//! 103, which holds a different number, so its verdict is `unlisted`.
+//! For example, ZooKeeper's region has a factor of 2^32 and a mask of 127, so -4 maps to slot 124.
+//! That slot holds -4 and 0x8032cc1a, and XORing the latter with `unlisted` (0x8000a801) gives the
+//! verdict 0x0032641b. 4711 maps to slot 103, which holds a different number, so its verdict is
+//! `unlisted`.
 //!
-//! If unlisted numbers fall back to a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is `DELEGATE`, and a rarely
-//! taken branch calls the per-domain lookup function. The same applies if a domain has so many scattered codes that a
-//! few of them have no slot.
+//! If unlisted numbers fall back to a primary code (SQLite, SQLSTATE, mbedTLS), `unlisted` is
+//! `DELEGATE`, and a rarely taken branch calls the per-domain lookup function. The same applies if
+//! a domain has so many scattered codes that a few of them have no slot.
 //!
 //! Other builds use the per-domain lookup functions, which use less flash.
 
@@ -28,8 +30,9 @@ use crate::verdict::Verdict;
 
 /// Returns the verdict for a native number, in constant time.
 ///
-/// An unlisted number gets its domain's fallback verdict. For an unknown, custom or disabled domain, the kind is
-/// [`Kind::UNKNOWN`](crate::Kind::UNKNOWN). Both results are marked [unlisted](Verdict::is_unlisted).
+/// An unlisted number gets its domain's fallback verdict. For an unknown, custom or disabled
+/// domain, the kind is [`Kind::UNKNOWN`](crate::Kind::UNKNOWN). Both results are marked
+/// [unlisted](Verdict::is_unlisted).
 ///
 /// ```
 /// use derrno::{Domain, Kind, classify};
@@ -92,7 +95,8 @@ mod hashed {
         }
         let region = &DOMAINS[number];
         let (listed, word) = SLOTS[region.slot(native) & (SLOTS.len() - 1)];
-        // The mask is all ones if the numbers are equal, and 0 otherwise. A comparison would compile to a branch.
+        // The mask is all ones if the numbers are equal, and 0 otherwise. A comparison would
+        // compile to a branch.
         let same = (((native ^ listed) as u32 as u64).wrapping_sub(1) >> 32) as u32;
         let verdict = region.unlisted ^ (word & same);
         if verdict == DELEGATE {
@@ -119,7 +123,8 @@ mod hashed {
 mod tests {
     use super::*;
 
-    /// The combined table and the per-domain lookups are generated separately, so comparing them checks both.
+    /// The combined table and the per-domain lookups are generated separately, so comparing them
+    /// checks both.
     #[test]
     fn combined_table_matches_domain_lookups() {
         for number in 0..=u16::MAX {

@@ -1,10 +1,12 @@
 //! Looks up a single column of a domain's table by domain number.
 //!
-//! The linker keeps whatever a reachable static points to, and a [`Table`](crate::Table) points to every column. Each
-//! function here refers to a single column, so a program links only the columns that it reads. The functions are always
-//! inlined, so a caller that passes a constant domain links only that domain's column.
+//! The linker keeps whatever a reachable static points to, and a [`Table`](crate::Table) points to
+//! every column. Each function here refers to a single column, so a program links only the columns
+//! that it reads. The functions are always inlined, so a caller that passes a constant domain links
+//! only that domain's column.
 //!
-//! Each function returns `None` for a domain that is unknown, custom, or disabled by its Cargo feature.
+//! Each function returns `None` for a domain that is unknown, custom, or disabled by its Cargo
+//! feature.
 
 use crate::domain::{Domain, domains};
 use crate::table::generated::{Attributes, NameIndex, RowIndex, Strings, Texts, Variants};
@@ -23,7 +25,8 @@ macro_rules! columns {
             context_patterns CONTEXT_PATTERNS [(u16, &'static str)],
         );
 
-        /// Returns the fallback verdict for a domain's unlisted numbers in this context, if the context defines one.
+        /// Returns the fallback verdict for a domain's unlisted numbers in this context, if the
+        /// context defines one.
         #[inline(always)]
         pub(super) fn unlisted_in(domain: Domain, context: u16) -> Option<Verdict> {
             match (domain.number(), context) {

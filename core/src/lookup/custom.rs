@@ -24,8 +24,8 @@ pub(super) fn find(domain: Domain) -> Option<&'static Table> {
 pub enum RegisterError {
     /// The domain number is below 0x8000. That range is reserved for built-in domains.
     Reserved,
-    /// The name is invalid or belongs to a built-in domain. A name must start with a letter and contain only lower-case
-    /// letters, digits and `_`.
+    /// The name is invalid or belongs to a built-in domain. A name must start with a letter and
+    /// contain only lower-case letters, digits and `_`.
     BadName,
     /// The domain number or name is already in use. The value is the name of the conflicting table.
     Taken(&'static str),
@@ -53,14 +53,14 @@ impl core::error::Error for RegisterError {}
 impl Table {
     /// Registers a custom table for the lifetime of the program.
     ///
-    /// [`Code`](crate::Code) can then look up, print and parse the table's codes. [`Domain::by_name`] and
-    /// [`Table::for_domain`] also find the table. [`classify`](crate::classify) is a `const fn` and uses only the
-    /// built-in tables.
+    /// [`Code`](crate::Code) can then look up, print and parse the table's codes.
+    /// [`Domain::by_name`] and [`Table::for_domain`] also find the table.
+    /// [`classify`](crate::classify) is a `const fn` and uses only the built-in tables.
     ///
     /// # Errors
     ///
-    /// Fails if the domain number or name is invalid or already in use, or if the registry is full. Registering the
-    /// same table again succeeds.
+    /// Fails if the domain number or name is invalid or already in use, or if the registry is full.
+    /// Registering the same table again succeeds.
     ///
     /// ```
     /// # #[cfg(feature = "derive")] {

@@ -27,8 +27,8 @@ pub trait ToCode {
 
     /// Returns the verdict for the error.
     ///
-    /// Prefer this to `code().verdict()`. An implementation can override it to link only its own domain, and to
-    /// classify custom codes without registering their table.
+    /// Prefer this to `code().verdict()`. An implementation can override it to link only its own
+    /// domain, and to classify custom codes without registering their table.
     fn verdict(&self) -> Verdict {
         Code::verdict(self.code())
     }
@@ -50,7 +50,8 @@ impl<T: ToCode + ?Sized> ToCode for &T {
     }
 }
 
-/// Returns the registered table for a custom domain. Always returns `None` without the `custom` feature.
+/// Returns the registered table for a custom domain. Always returns `None` without the `custom`
+/// feature.
 #[inline(always)]
 fn registered(domain: Domain) -> Option<&'static Table> {
     #[cfg(feature = "custom")]
@@ -78,8 +79,8 @@ impl Domain {
         registered(self).map_or(self.name(), Table::name)
     }
 
-    /// Returns the code with exactly this name or alias, or `None` if the name or the domain is unknown. The name need
-    /// not be UTF-8.
+    /// Returns the code with exactly this name or alias, or `None` if the name or the domain is
+    /// unknown. The name need not be UTF-8.
     ///
     /// ```
     /// use derrno::Domain;
@@ -100,8 +101,8 @@ impl Domain {
 }
 
 impl Table {
-    /// Returns the table for a built-in or registered domain, or `None` if the domain is unknown or its Cargo feature
-    /// is disabled. This links every column of every enabled domain.
+    /// Returns the table for a built-in or registered domain, or `None` if the domain is unknown or
+    /// its Cargo feature is disabled. This links every column of every enabled domain.
     #[must_use]
     pub fn for_domain(domain: Domain) -> Option<&'static Table> {
         registered(domain).or(domain.table())
@@ -109,10 +110,11 @@ impl Table {
 }
 
 /// Each method links only the columns that it reads: [`verdict`](Code::verdict) links no names, and
-/// [`name`](Code::name) links no messages. [`row`](Code::row) and the methods for exception classes link everything.
+/// [`name`](Code::name) links no messages. [`row`](Code::row) and the methods for exception classes
+/// link everything.
 impl Code {
-    /// Returns the code whose row describes this code. The result is the code itself, except for a dqlite failure that
-    /// carries a SQLite or raft code.
+    /// Returns the code whose row describes this code. The result is the code itself, except for a
+    /// dqlite failure that carries a SQLite or raft code.
     #[inline]
     #[must_use]
     pub fn resolve(self) -> Code {
@@ -161,8 +163,9 @@ impl Code {
         }
     }
 
-    /// Returns the code's row: the variant for its context if there is one, and otherwise the base row. Returns `None`
-    /// for an unlisted code, an unknown domain, or a custom domain that is not registered.
+    /// Returns the code's row: the variant for its context if there is one, and otherwise the base
+    /// row. Returns `None` for an unlisted code, an unknown domain, or a custom domain that is not
+    /// registered.
     #[must_use]
     pub fn row(self) -> Option<Row> {
         match self.locate() {
@@ -171,8 +174,8 @@ impl Code {
         }
     }
 
-    /// Returns the verdict for the code in its context, in constant time. An unlisted code gets the fallback verdict
-    /// for its domain and context.
+    /// Returns the verdict for the code in its context, in constant time. An unlisted code gets the
+    /// fallback verdict for its domain and context.
     #[inline]
     #[must_use]
     pub fn verdict(self) -> Verdict {
@@ -209,7 +212,8 @@ impl Code {
         }
     }
 
-    /// Returns a one-sentence message that describes what happened and what to do, or `None` if the code is unlisted.
+    /// Returns a one-sentence message that describes what happened and what to do, or `None` if the
+    /// code is unlisted.
     #[inline]
     #[must_use]
     pub fn message(self) -> Option<&'static str> {
@@ -235,7 +239,8 @@ impl Code {
         self.c_string(columns::messages)
     }
 
-    /// Returns the closest errno. For an unlisted code, the errno is derived from the kind of its verdict.
+    /// Returns the closest errno. For an unlisted code, the errno is derived from the kind of its
+    /// verdict.
     #[inline]
     #[must_use]
     pub fn errno(self) -> Errno {
@@ -245,7 +250,8 @@ impl Code {
         )
     }
 
-    /// Returns whether the peer closes the connection after this error. Returns `false` for an unlisted code.
+    /// Returns whether the peer closes the connection after this error. Returns `false` for an
+    /// unlisted code.
     #[inline]
     #[must_use]
     pub fn closes(self) -> bool {
@@ -265,8 +271,8 @@ impl Code {
         Some(self.row()?.raised_as()?.code())
     }
 
-    /// Returns whether this code is the class `ancestor` or a subclass of it, or is raised as such a class. Returns
-    /// `false` if either code is unlisted.
+    /// Returns whether this code is the class `ancestor` or a subclass of it, or is raised as such
+    /// a class. Returns `false` if either code is unlisted.
     ///
     /// ```
     /// use derrno::{Code, Domain};

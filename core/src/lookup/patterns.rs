@@ -5,8 +5,9 @@ use crate::code::Code;
 use crate::domain::Domain;
 use crate::table::{Row, Table, pattern};
 
-/// The values that result from reading the first four bytes of another protocol as a length prefix. Such a length in an
-/// error message indicates a connection to the wrong port, rather than a size limit that is too low.
+/// The values that result from reading the first four bytes of another protocol as a length prefix.
+/// Such a length in an error message indicates a connection to the wrong port, rather than a size
+/// limit that is too low.
 pub const FOREIGN_LENGTHS: &[&str] = &[
     "1213486160", // HTTP
     "1195725856", // GET and a space
@@ -29,23 +30,24 @@ pub const FOREIGN_LENGTHS: &[&str] = &[
     "352518400", // 15 03 01 00
 ];
 
-/// A number is treated as a length only if one of these keywords appears in the preceding 40 bytes. This avoids
-/// mistaking a timestamp for a length.
+/// A number is treated as a length only if one of these keywords appears in the preceding 40 bytes.
+/// This avoids mistaking a timestamp for a length.
 pub const LENGTH_KEYWORDS: &[&str] = &[
     "len", "size", "larger", "exceed", "max", "limit", "frame", "packet", "bytes",
 ];
 
 impl Domain {
-    /// Looks up a code by matching error text against the domain's patterns. If `native` is given, only codes with that
-    /// number are considered.
+    /// Looks up a code by matching error text against the domain's patterns. If `native` is given,
+    /// only codes with that number are considered.
     ///
-    /// If several patterns match, the one with the most literal characters wins. A pattern that consists only of a
-    /// placeholder (`{err}`) matches only if `native` is the number of that pattern's code. If the domain has no
-    /// patterns, its code names are matched instead. Matching is case-insensitive, and ignores the source location that
-    /// `nats_GetLastError` prepends, such as `(js.c:535): `.
+    /// If several patterns match, the one with the most literal characters wins. A pattern that
+    /// consists only of a placeholder (`{err}`) matches only if `native` is the number of that
+    /// pattern's code. If the domain has no patterns, its code names are matched instead. Matching
+    /// is case-insensitive, and ignores the source location that `nats_GetLastError` prepends, such
+    /// as `(js.c:535): `.
     ///
-    /// The running time is proportional to the number of patterns. This method links only the patterns, and only one
-    /// domain's patterns if `self` is a constant.
+    /// The running time is proportional to the number of patterns. This method links only the
+    /// patterns, and only one domain's patterns if `self` is a constant.
     #[inline(always)]
     #[must_use]
     pub fn by_pattern(self, native: Option<i32>, text: &[u8]) -> Option<Code> {
@@ -56,18 +58,19 @@ impl Domain {
         Some(Code::new(self, row.native).in_context(row.context))
     }
 
-    /// Identifies a code from its error text and, if available, the accompanying error number `native`. The first rule
-    /// that applies wins:
+    /// Identifies a code from its error text and, if available, the accompanying error number
+    /// `native`. The first rule that applies wins:
     ///
-    /// 1. The text reports a length whose four bytes are `HTTP`, `GET ` or the start of a TLS record. This indicates a
-    ///    connection to the wrong port, so `native` is ignored and the result is `errno:71@8`, or `None` without the
-    ///    `errno` feature.
+    /// 1. The text reports a length whose four bytes are `HTTP`, `GET ` or the start of a TLS
+    ///    record. This indicates a connection to the wrong port, so `native` is ignored and the
+    ///    result is `errno:71@8`, or `None` without the `errno` feature.
     /// 2. The text matches one of the domain's patterns; see [`Domain::by_pattern`].
-    /// 3. The text indicates a context for which the error number has a variant. For example, the text may name the
-    ///    call that failed, or state that the request was not sent.
+    /// 3. The text indicates a context for which the error number has a variant. For example, the
+    ///    text may name the call that failed, or state that the request was not sent.
     ///
-    /// Rule 3 describes a single attempt. If your client retries internally, or a server forwards an error from a
-    /// downstream call, an earlier write may still have been applied. Use [`Domain::by_pattern`] in that case.
+    /// Rule 3 describes a single attempt. If your client retries internally, or a server forwards
+    /// an error from a downstream call, an earlier write may still have been applied. Use
+    /// [`Domain::by_pattern`] in that case.
     ///
     /// ```
     /// # #[cfg(feature = "all")] {
@@ -106,7 +109,8 @@ impl Domain {
 }
 
 impl Table {
-    /// Returns the row of the code that [`Domain::by_pattern`] would find. The table need not be registered.
+    /// Returns the row of the code that [`Domain::by_pattern`] would find. The table need not be
+    /// registered.
     #[must_use]
     pub fn by_pattern(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
         match self.texts() {
@@ -126,8 +130,8 @@ impl Table {
         }
     }
 
-    /// Returns the row of the code that [`Domain::by_text`] would find. The row may belong to another table. This table
-    /// need not be registered.
+    /// Returns the row of the code that [`Domain::by_text`] would find. The row may belong to
+    /// another table. This table need not be registered.
     #[must_use]
     pub fn by_text(&'static self, native: Option<i32>, text: &[u8]) -> Option<Row> {
         if has_foreign_length(text) {
@@ -170,8 +174,8 @@ fn wrong_port_row() -> Option<Row> {
     None
 }
 
-/// Returns the contexts whose patterns appear in the error text. A call name matches only if it directly precedes the
-/// last colon-separated segment, as in `dial tcp: connect: timed out`.
+/// Returns the contexts whose patterns appear in the error text. A call name matches only if it
+/// directly precedes the last colon-separated segment, as in `dial tcp: connect: timed out`.
 fn contexts(patterns: &[(u16, &str)], text: &[u8]) -> impl Iterator<Item = u16> {
     let last = text
         .windows(2)
@@ -187,8 +191,8 @@ fn contexts(patterns: &[(u16, &str)], text: &[u8]) -> impl Iterator<Item = u16> 
         .map(|(context, _)| *context)
 }
 
-/// Returns whether `text` ends with the call name `call`, ignoring case. The match must start at a word boundary, so
-/// `connect: ` does not match `disconnect: `.
+/// Returns whether `text` ends with the call name `call`, ignoring case. The match must start at a
+/// word boundary, so `connect: ` does not match `disconnect: `.
 #[must_use]
 pub fn ends_with_call(text: &[u8], call: &str) -> bool {
     let parts = text

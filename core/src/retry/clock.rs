@@ -1,16 +1,18 @@
 //! The time source and random number generator used by the retry loop.
 
-/// Provides the current time, a sleep function and random numbers to [`Retry::run_async`](super::Retry::run_async).
+/// Provides the current time, a sleep function and random numbers to
+/// [`Retry::run_async`](super::Retry::run_async).
 ///
-/// With `std`, any sleep function such as `tokio::time::sleep` can be used as a clock, with the time taken from
-/// `std::time::Instant`. On a device, use `DelayClock`. Implement the trait yourself for simulated time, including
-/// tokio's paused clock. All requests that share a [`Throttle`](super::Throttle) must use the same time source.
+/// With `std`, any sleep function such as `tokio::time::sleep` can be used as a clock, with the
+/// time taken from `std::time::Instant`. On a device, use `DelayClock`. Implement the trait
+/// yourself for simulated time, including tokio's paused clock. All requests that share a
+/// [`Throttle`](super::Throttle) must use the same time source.
 pub trait Clock {
     /// Returns a monotonic time in milliseconds. It may wrap at 2^32.
     fn now_ms(&mut self) -> u32;
 
-    /// Sleeps for `ms` milliseconds; `ms` is at least 1. Implementations must round the duration up to a timer tick,
-    /// never down to zero.
+    /// Sleeps for `ms` milliseconds; `ms` is at least 1. Implementations must round the duration up
+    /// to a timer tick, never down to zero.
     fn sleep_ms(&mut self, ms: u32) -> impl Future<Output = ()>;
 
     /// Returns a random number for jitter. It is only called after a failure.
@@ -38,7 +40,8 @@ impl<F: FnMut(core::time::Duration) -> S, S: Future<Output = ()>> Clock for F {
     }
 }
 
-/// A [`Clock`] for a device, built from an `embedded-hal-async` delay and a function that returns the uptime.
+/// A [`Clock`] for a device, built from an `embedded-hal-async` delay and a function that returns
+/// the uptime.
 ///
 /// With embassy: `DelayClock::new(Delay, || Instant::now().as_millis(), serial_number)`.
 #[cfg(feature = "embedded-hal-async")]
@@ -53,7 +56,8 @@ pub struct DelayClock<D, N> {
 impl<D: embedded_hal_async::delay::DelayNs, N: FnMut() -> u64> DelayClock<D, N> {
     /// Creates a clock. `uptime_ms` must return milliseconds, not ticks.
     ///
-    /// `seed` should differ between devices, so that a fleet does not retry in lockstep. A serial number is sufficient.
+    /// `seed` should differ between devices, so that a fleet does not retry in lockstep. A serial
+    /// number is sufficient.
     pub const fn new(delay: D, uptime_ms: N, seed: u32) -> Self {
         DelayClock {
             delay,
@@ -74,7 +78,8 @@ impl<D: embedded_hal_async::delay::DelayNs, N: FnMut() -> u64> Clock for DelayCl
     }
 
     fn random(&mut self) -> u32 {
-        // The time is mixed in so that requests with the same seed do not all draw the same numbers.
+        // The time is mixed in so that requests with the same seed do not all draw the same
+        // numbers.
         self.state = self
             .state
             .wrapping_mul(0x2c92_77b5)

@@ -7,8 +7,8 @@ use crate::{Code, ToCode, Verdict};
 
 /// A description of a failed attempt, used as input to the retry loop.
 ///
-/// Build one in [`Retry::classify_with`](super::Retry::classify_with) if you have more information than the error code
-/// provides:
+/// Build one in [`Retry::classify_with`](super::Retry::classify_with) if you have more information
+/// than the error code provides:
 ///
 /// ```
 /// use derrno::retry::Failure;
@@ -29,9 +29,11 @@ pub struct Failure {
     pub code: Code,
     /// The verdict to act on.
     pub verdict: Verdict,
-    /// How long the server asked the client to wait, or 0 if it did not; see [`retry_after`](super::retry_after).
+    /// How long the server asked the client to wait, or 0 if it did not; see
+    /// [`retry_after`](super::retry_after).
     pub retry_after_ms: u32,
-    /// Whether the attempt failed before anything was sent, in which case it cannot have been applied.
+    /// Whether the attempt failed before anything was sent, in which case it cannot have been
+    /// applied.
     pub unsent: bool,
 }
 
@@ -66,7 +68,8 @@ impl Failure {
     }
 }
 
-/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type and for `std::io::Error`.
+/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type and for
+/// `std::io::Error`.
 pub trait Classify {
     /// Describes the failed attempt.
     fn classify(&self) -> Failure;
@@ -84,7 +87,8 @@ impl Classify for Failure {
     }
 }
 
-/// Uses the wrapped [`Code`] or the OS error number. An error with neither is [unlisted](Verdict::is_unlisted).
+/// Uses the wrapped [`Code`] or the OS error number. An error with neither is
+/// [unlisted](Verdict::is_unlisted).
 #[cfg(all(feature = "std", feature = "errno"))]
 impl Classify for std::io::Error {
     fn classify(&self) -> Failure {
@@ -92,8 +96,8 @@ impl Classify for std::io::Error {
             .get_ref()
             .and_then(|inner| inner.downcast_ref::<Code>())
             .copied();
-        // `last_os_error` returns 0 after a failure that did not set errno. That value must not be classified as a
-        // success.
+        // `last_os_error` returns 0 after a failure that did not set errno. That value must not be
+        // classified as a success.
         let from_os = || {
             self.raw_os_error()
                 .filter(|number| *number != 0)
@@ -111,8 +115,9 @@ impl Classify for std::io::Error {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RetryError<E> {
-    /// Whether the request was applied. This is [`Outcome::Done`] if the error shows that the request was applied, as a
-    /// "duplicate message" error does. In that case there is no value to return.
+    /// Whether the request was applied. This is [`Outcome::Done`] if the error shows that the
+    /// request was applied, as a "duplicate message" error does. In that case there is no value to
+    /// return.
     pub outcome: Outcome,
     /// Why the loop stopped; `None` if the outcome is [`Outcome::Done`].
     pub reason: Option<StopReason>,

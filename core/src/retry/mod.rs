@@ -13,21 +13,24 @@
 //! # }
 //! ```
 //!
-//! You supply a timeout and a [`Situation`](crate::Situation), which describes whether the request is safe to retry.
-//! All other decisions are based on the error code. *In doubt* means that the request may have been applied: report
-//! this to the user, and check whether the request was applied before you retry it.
+//! You supply a timeout and a [`Situation`](crate::Situation), which describes whether the request
+//! is safe to retry. All other decisions are based on the error code. *In doubt* means that the
+//! request may have been applied: report this to the user, and check whether the request was
+//! applied before you retry it.
 //!
-//! The outcome takes all attempts into account, not only the last error. If the first attempt times out and the second
-//! is rejected, the first may still have been applied, and the outcome is in doubt.
+//! The outcome takes all attempts into account, not only the last error. If the first attempt times
+//! out and the second is rejected, the first may still have been applied, and the outcome is in
+//! doubt.
 //!
-//! `Retry` implements the retry loop. It requires the `std` feature, or `embedded-hal-async` on a device. Requests to
-//! one server should share a `Throttle`; see [`ThrottleState`] for details of how long they wait. For a guide, see
-//! `docs/RETRY.md` in the repository.
+//! `Retry` implements the retry loop. It requires the `std` feature, or `embedded-hal-async` on a
+//! device. Requests to one server should share a `Throttle`; see [`ThrottleState`] for details of
+//! how long they wait. For a guide, see `docs/RETRY.md` in the repository.
 //!
 //! # Without the loop
 //!
-//! The loop drives two small state machines, which an event loop or firmware can also use directly: a [`Request`] for
-//! each operation and a [`ThrottleState`] for each server. Neither uses a clock, heap or lock.
+//! The loop drives two small state machines, which an event loop or firmware can also use directly:
+//! a [`Request`] for each operation and a [`ThrottleState`] for each server. Neither uses a clock,
+//! heap or lock.
 //!
 //! ```
 //! # fn now() -> u32 { 0 }
@@ -57,17 +60,20 @@
 //!
 //! # How a result is handled
 //!
-//! 1. A code that means "the operation is still in progress" does not end the attempt. The same call is made again
-//!    after 1 to 32 ms.
+//! 1. A code that means "the operation is still in progress" does not end the attempt. The same
+//!    call is made again after 1 to 32 ms.
 //! 2. The throttle records the server health that the response indicates.
-//! 3. A success, or an error that shows that the request was already applied, ends the request as done.
-//! 4. Any effect other than "not applied" puts the request in doubt until it is verified or an attempt succeeds.
+//! 3. A success, or an error that shows that the request was already applied, ends the request as
+//!    done.
+//! 4. Any effect other than "not applied" puts the request in doubt until it is verified or an
+//!    attempt succeeds.
 //! 5. An unlisted code stops the request.
-//! 6. Advice that rules out a retry also stops the request, unless an earlier attempt may have caused the error and the
-//!    caller can verify whether it did. A lost transaction is only ever retried from the beginning.
+//! 6. Advice that rules out a retry also stops the request, unless an earlier attempt may have
+//!    caused the error and the caller can verify whether it did. A lost transaction is only ever
+//!    retried from the beginning.
 //! 7. A lost session stops the request, unless the caller can renew the session.
-//! 8. If the request is in doubt and a retry could apply it twice, the request is verified first. If verification is
-//!    not possible, the request stops.
+//! 8. If the request is in doubt and a retry could apply it twice, the request is verified first.
+//!    If verification is not possible, the request stops.
 //! 9. If the next step would start at or after the deadline, the request stops immediately.
 
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
@@ -112,7 +118,8 @@ pub enum Step {
     /// Run the whole transaction from the beginning, and report the result. This requires
     /// [`CAN_REDO`](crate::Situation::CAN_REDO).
     Redo,
-    /// Check whether the request was applied, and report the result. This requires [`Request::with_verify`].
+    /// Check whether the request was applied, and report the result. This requires
+    /// [`Request::with_verify`].
     Verify,
     /// Poll again after this many milliseconds (at least 1). Polling earlier is harmless.
     Wait(u32),
@@ -171,7 +178,8 @@ pub enum StopReason {
     Deadline = 4,
     /// The server asked the client not to retry.
     Pushback = 5,
-    /// A session or handle was lost, and the caller did not set [`CAN_RENEW`](crate::Situation::CAN_RENEW).
+    /// A session or handle was lost, and the caller did not set
+    /// [`CAN_RENEW`](crate::Situation::CAN_RENEW).
     SessionLost = 6,
     /// The caller cancelled the request.
     Cancelled = 7,
@@ -233,14 +241,16 @@ impl fmt::Display for StopReason {
 pub enum Verification<T = ()> {
     /// The check failed or was inconclusive. The check is retried after a backoff delay.
     Unknown,
-    /// This request was applied, as opposed to an identical request from another client. The retry loop returns the
-    /// contained value.
+    /// This request was applied, as opposed to an identical request from another client. The retry
+    /// loop returns the contained value.
     Applied(T),
-    /// No part of the request was applied. The read must be authoritative: a stale replica can cause a duplicate write.
+    /// No part of the request was applied. The read must be authoritative: a stale replica can
+    /// cause a duplicate write.
     NotApplied,
 }
 
-/// Maps `random` to a number below `n`, or to 0 if `n` is 0. Only the low 15 bits of `random` need to be random.
+/// Maps `random` to a number below `n`, or to 0 if `n` is 0. Only the low 15 bits of `random` need
+/// to be random.
 ///
 /// This uses two 16-bit products because a Cortex-M0 has no 64-bit multiplication.
 #[cfg_attr(not(target_pointer_width = "64"), inline(never))]

@@ -8,22 +8,24 @@ use crate::kind::Kind;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Situation};
 
-/// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case the clock steps
-/// backward.
+/// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case
+/// the clock steps backward.
 const MAX_TIMEOUT_MS: u32 = i32::MAX as u32 - 0xffff;
 /// How long a failed attempt may remain in transit and still be applied by the server.
 const LATE_ARRIVAL_MS: u32 = 3_000;
-/// How long a [`Situation::DEDUP`] request may be resent, given that servers remember an ID for two minutes.
+/// How long a [`Situation::DEDUP`] request may be resent, given that servers remember an ID for two
+/// minutes.
 const DEDUP_MS: u32 = 120_000 - LATE_ARRIVAL_MS;
 /// If the timeout is below this threshold, each wait is limited to an eighth of the timeout.
 const SHORT_TIMEOUT_MS: u32 = 4_000;
-/// The maximum pause after a "not the leader" response, while the cluster may be holding an election.
+/// The maximum pause after a "not the leader" response, while the cluster may be holding an
+/// election.
 const ELECTION_PROBE_MS: u32 = 400;
 /// The delay that `poll` returns while a result is outstanding.
 const IN_FLIGHT_WAIT_MS: u32 = 1_000;
 
-// What the request does next. These are integers, not an enum, because C callers own the memory. Any other value is
-// treated as finished.
+// What the request does next. These are integers, not an enum, because C callers own the memory.
+// Any other value is treated as finished.
 const FINISHED: u8 = 0;
 const SEND: u8 = 1;
 const REDO: u8 = 2;
@@ -44,11 +46,13 @@ const UNSHARED: u8 = 16;
 /// The caller can verify whether the request was applied.
 const CAN_VERIFY: u8 = 32;
 
-/// The state machine for a single request. It has no clock, lock or source of randomness of its own.
+/// The state machine for a single request. It has no clock, lock or source of randomness of its
+/// own.
 ///
-/// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. `now` is a monotonic time in
-/// milliseconds and may wrap around. `random` is any number whose low 15 bits are random; it is not used after a
-/// success. Pass the same [`ThrottleState`] to every call. See the [module documentation](super) for an example.
+/// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. `now` is a
+/// monotonic time in milliseconds and may wrap around. `random` is any number whose low 15 bits are
+/// random; it is not used after a success. Pass the same [`ThrottleState`] to every call. See the
+/// [module documentation](super) for an example.
 ///
 /// Every bit pattern is valid, and an all-zero value represents a failed request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,7 +84,8 @@ pub struct Request {
 }
 
 impl Request {
-    /// Creates a request that may be retried for `timeout_ms` milliseconds, or indefinitely with [`NO_TIMEOUT`].
+    /// Creates a request that may be retried for `timeout_ms` milliseconds, or indefinitely with
+    /// [`NO_TIMEOUT`].
     ///
     /// A timeout of 0 allows one attempt. Finite timeouts are capped at 24.8 days.
     #[must_use]
@@ -105,10 +110,11 @@ impl Request {
         }
     }
 
-    /// Declares that the caller can check whether the request was applied, which enables [`Step::Verify`].
+    /// Declares that the caller can check whether the request was applied, which enables
+    /// [`Step::Verify`].
     ///
-    /// This has no effect on a [`Situation::NON_ATOMIC`] request, because checking one step does not show whether the
-    /// other steps were applied.
+    /// This has no effect on a [`Situation::NON_ATOMIC`] request, because checking one step does
+    /// not show whether the other steps were applied.
     #[must_use]
     pub const fn with_verify(mut self) -> Request {
         if !self.situation.contains(Situation::NON_ATOMIC) {
@@ -119,15 +125,16 @@ impl Request {
 
     /// Declares that no other request uses the [`ThrottleState`].
     ///
-    /// No other request can then shorten a pause, so the request stops as soon as a pause would outlast its deadline.
+    /// No other request can then shorten a pause, so the request stops as soon as a pause would
+    /// outlast its deadline.
     #[must_use]
     pub const fn unshared(mut self) -> Request {
         self.flags |= UNSHARED;
         self
     }
 
-    /// Returns the outcome that the request would have if it stopped now. An attempt that has not been reported is in
-    /// doubt.
+    /// Returns the outcome that the request would have if it stopped now. An attempt that has not
+    /// been reported is in doubt.
     #[must_use]
     pub const fn outcome(&self) -> Outcome {
         if self.has(IN_DOUBT | IN_FLIGHT) || self.phase == CONTINUE {
@@ -145,14 +152,15 @@ impl Request {
         StopReason::from_number(self.stop_reason)
     }
 
-    /// Returns the number of attempts that have been started. Continuing an attempt does not count as a new attempt.
+    /// Returns the number of attempts that have been started. Continuing an attempt does not count
+    /// as a new attempt.
     #[must_use]
     pub const fn attempts(&self) -> u32 {
         self.attempts
     }
 
-    /// Returns the resource that the latest failure invalidated. The caller must replace it before the next attempt or
-    /// verification.
+    /// Returns the resource that the latest failure invalidated. The caller must replace it before
+    /// the next attempt or verification.
     #[must_use]
     pub const fn lost(&self) -> Lost {
         self.lost
@@ -168,7 +176,8 @@ impl Request {
         }
     }
 
-    /// Returns the next step after any pending wait, without starting the step. The result is never [`Step::Wait`].
+    /// Returns the next step after any pending wait, without starting the step. The result is never
+    /// [`Step::Wait`].
     #[must_use]
     pub const fn planned_step(&self) -> Step {
         match self.phase {
@@ -179,8 +188,8 @@ impl Request {
         }
     }
 
-    /// Estimates the number of milliseconds until the planned step. The actual delay can change if other requests share
-    /// the throttle.
+    /// Estimates the number of milliseconds until the planned step. The actual delay can change if
+    /// other requests share the throttle.
     #[must_use]
     pub fn delay_ms(&self, throttle: &ThrottleState, now: u32) -> u32 {
         match self.phase {
@@ -190,24 +199,25 @@ impl Request {
         }
     }
 
-    /// Returns a value to pass as `random` so that devices with consecutive serial numbers retry at evenly spaced
-    /// times.
+    /// Returns a value to pass as `random` so that devices with consecutive serial numbers retry at
+    /// evenly spaced times.
     ///
-    /// After an outage of a minute or more, each device then reconnects at its own offset within each 30 s cycle, and
-    /// the peak load is a third lower than with random jitter. Create the request when the connection is lost, with
-    /// [`NO_TIMEOUT`]. Non-consecutive serial numbers work as well as random numbers.
+    /// After an outage of a minute or more, each device then reconnects at its own offset within
+    /// each 30 s cycle, and the peak load is a third lower than with random jitter. Create the
+    /// request when the connection is lost, with [`NO_TIMEOUT`]. Non-consecutive serial numbers
+    /// work as well as random numbers.
     #[must_use]
     pub const fn spread(&self, serial: u32, now: u32) -> u32 {
-        // `jitter` multiplies by 0x9e3779b1, which turns this factor into -2^32 / 29,900. As a result, the pause is
-        // shortened by the time already elapsed in the current 29.9 s cycle.
+        // `jitter` multiplies by 0x9e3779b1, which turns this factor into -2^32 / 29,900. As a
+        // result, the pause is shortened by the time already elapsed in the current 29.9 s cycle.
         const PER_MS: u32 = 0x6616_5224;
         serial.wrapping_add(PER_MS.wrapping_mul(now.wrapping_sub(self.created_at)))
     }
 
     /// Returns the next step for the caller to perform.
     ///
-    /// After [`Step::Send`], [`Step::Redo`] or [`Step::Verify`], this method returns [`Step::Wait`] until the result is
-    /// reported, even past the deadline.
+    /// After [`Step::Send`], [`Step::Redo`] or [`Step::Verify`], this method returns [`Step::Wait`]
+    /// until the result is reported, even past the deadline.
     pub fn poll(&mut self, throttle: &mut ThrottleState, now: u32) -> Step {
         if self.is_finished() {
             return self.planned_step();
@@ -242,9 +252,9 @@ impl Request {
 
     /// Records the result of an attempt. Call it for successes too, with [`Verdict::OK`].
     ///
-    /// `retry_after_ms` is how long the server asked the client to wait. Pass 0 if the server requested no delay, or
-    /// [`NEVER`] if it asked the client not to retry. Reporting a result when no attempt is in flight ends the request
-    /// in doubt, with [`StopReason::Misuse`].
+    /// `retry_after_ms` is how long the server asked the client to wait. Pass 0 if the server
+    /// requested no delay, or [`NEVER`] if it asked the client not to retry. Reporting a result
+    /// when no attempt is in flight ends the request in doubt, with [`StopReason::Misuse`].
     pub fn report(
         &mut self,
         throttle: &mut ThrottleState,
@@ -263,8 +273,8 @@ impl Request {
         self.record(throttle, verdict, retry_after_ms, now, random);
     }
 
-    /// Records an attempt that failed before anything was sent, for example while connecting. The attempt counts as not
-    /// applied.
+    /// Records an attempt that failed before anything was sent, for example while connecting. The
+    /// attempt counts as not applied.
     ///
     /// A success verdict is not valid here, and is treated as [`Kind::UNAVAILABLE`].
     pub fn report_unsent(
@@ -291,9 +301,9 @@ impl Request {
 
     /// Records the result of [`Step::Verify`]. The call is ignored if no verification is in flight.
     ///
-    /// An attempt can reach the server late, so [`Verification::NotApplied`] is trusted only if the verification
-    /// started at least 3 s after the attempt was reported. Otherwise another verification is scheduled for the end of
-    /// those 3 s.
+    /// An attempt can reach the server late, so [`Verification::NotApplied`] is trusted only if the
+    /// verification started at least 3 s after the attempt was reported. Otherwise another
+    /// verification is scheduled for the end of those 3 s.
     pub fn report_verification(&mut self, verification: Verification, now: u32, random: u32) {
         if self.phase != VERIFY || !self.has(IN_FLIGHT) {
             return;
@@ -324,11 +334,12 @@ impl Request {
         }
     }
 
-    /// Gives up on the attempt or verification in flight, if there is one, without stopping the request.
+    /// Gives up on the attempt or verification in flight, if there is one, without stopping the
+    /// request.
     ///
-    /// The attempt is treated as having received no response: it may have been applied, and it is retried after a
-    /// backoff delay if that is safe. The throttle does not count it as a server failure. A blocking loop calls this
-    /// when the loop body ends without reporting a result.
+    /// The attempt is treated as having received no response: it may have been applied, and it is
+    /// retried after a backoff delay if that is safe. The throttle does not count it as a server
+    /// failure. A blocking loop calls this when the loop body ends without reporting a result.
     pub fn abandon(&mut self, throttle: &mut ThrottleState, now: u32, random: u32) {
         if self.phase == VERIFY {
             self.report_verification(Verification::Unknown, now, random);
@@ -343,8 +354,8 @@ impl Request {
         }
     }
 
-    /// Stops the request with [`StopReason::Cancelled`], unless it has already finished. Any attempt in flight is
-    /// considered in doubt.
+    /// Stops the request with [`StopReason::Cancelled`], unless it has already finished. Any
+    /// attempt in flight is considered in doubt.
     pub fn cancel(&mut self, throttle: &mut ThrottleState) {
         if !self.is_finished() {
             if self.take_in_flight(throttle) {
@@ -363,7 +374,8 @@ impl Request {
         !matches!(self.phase, SEND | REDO | VERIFY | CONTINUE)
     }
 
-    /// Returns whether the planned or current step is a new attempt, which needs a slot in the throttle.
+    /// Returns whether the planned or current step is a new attempt, which needs a slot in the
+    /// throttle.
     const fn is_sending(&self) -> bool {
         matches!(self.phase, SEND | REDO)
     }
@@ -385,7 +397,8 @@ impl Request {
         (self.phase, self.stop_reason) = (FINISHED, reason as u8);
     }
 
-    /// Starts an attempt and returns 0, or returns the number of milliseconds by which the throttle delays it.
+    /// Starts an attempt and returns 0, or returns the number of milliseconds by which the throttle
+    /// delays it.
     fn start_attempt(&mut self, throttle: &mut ThrottleState, now: u32) -> u32 {
         let slot_request = SlotRequest {
             first: self.attempts == 0,
@@ -424,7 +437,8 @@ impl Request {
         random: u32,
     ) {
         if !self.take_in_flight(throttle) {
-            // The caller reported an attempt that `poll` did not start. A late report after `cancel` changes nothing.
+            // The caller reported an attempt that `poll` did not start. A late report after
+            // `cancel` changes nothing.
             if !(self.is_finished() && self.has(IN_DOUBT)) {
                 self.flags |= IN_DOUBT;
                 self.stop(StopReason::Misuse);
@@ -465,8 +479,9 @@ impl Request {
         }
         self.schedule(wait, now);
         if self.phase == VERIFY {
-            // A verification does not occupy a throttle slot. It waits for the throttle's pause, but for at most half
-            // of the remaining time, so that it can still run before the deadline.
+            // A verification does not occupy a throttle slot. It waits for the throttle's pause,
+            // but for at most half of the remaining time, so that it can still run before the
+            // deadline.
             let pause = throttle.pause_ms(now).min(self.remaining_ms(now) / 2);
             self.ready_at = now.wrapping_add(wait.max(pause));
         }
@@ -475,7 +490,8 @@ impl Request {
     /// Schedules the next call for an operation that is still running.
     fn continue_attempt(&mut self, verdict: Verdict, now: u32) {
         self.phase = CONTINUE;
-        // Rerunning a multi-step request would also repeat the steps that precede the unfinished one.
+        // Rerunning a multi-step request would also repeat the steps that precede the unfinished
+        // one.
         let repeats_steps = self.situation.contains(Situation::NON_ATOMIC)
             && verdict.effect() != Effect::NOT_APPLIED;
         let harmless = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
@@ -496,8 +512,8 @@ impl Request {
         random: u32,
     ) -> Health {
         let mut health = verdict.kind().health();
-        // On the first attempt, "not the leader" is just a redirect. On a retry, it means that an election is under
-        // way.
+        // On the first attempt, "not the leader" is just a redirect. On a retry, it means that an
+        // election is under way.
         if verdict.kind() == Kind::NOT_LEADER && self.attempts > 1 {
             health = Health::Unreachable;
         }
@@ -530,8 +546,8 @@ impl Request {
         health
     }
 
-    /// Returns whether a "duplicate" response needs to be verified. If every earlier attempt was rejected, the server
-    /// may have remembered the ID of a message that it did not store.
+    /// Returns whether a "duplicate" response needs to be verified. If every earlier attempt was
+    /// rejected, the server may have remembered the ID of a message that it did not store.
     fn duplicate_is_suspect(&self) -> bool {
         self.attempts > 1
             && !self.has(IN_DOUBT)
@@ -539,8 +555,8 @@ impl Request {
             && self.situation.contains(Situation::DEDUP)
     }
 
-    /// Chooses the next phase after a failure. `may_be_own_write` means that an earlier attempt may have caused the
-    /// failure.
+    /// Chooses the next phase after a failure. `may_be_own_write` means that an earlier attempt may
+    /// have caused the failure.
     fn next_phase(&self, verdict: Verdict, may_be_own_write: bool) -> Result<u8, StopReason> {
         if verdict.is_unlisted() {
             return Err(StopReason::Unlisted);
@@ -583,8 +599,8 @@ impl Request {
         }
     }
 
-    /// Returns the backoff delay. Its upper bound is 10 ms after the first failure, and doubles with each failure up to
-    /// 1.28 s, or up to 20.48 s if the caller can wait.
+    /// Returns the backoff delay. Its upper bound is 10 ms after the first failure, and doubles
+    /// with each failure up to 1.28 s, or up to 20.48 s if the caller can wait.
     fn backoff_ms(&self, failures: u32, random: u32) -> u32 {
         let max_doublings = if self.situation.contains(Situation::CAN_WAIT) {
             12
@@ -602,8 +618,8 @@ impl Request {
         self.check_next_attempt(wait, now);
     }
 
-    /// Switches to verification, or stops the request, if a resend could apply the write twice. Also stops the request
-    /// if `wait` would reach the deadline.
+    /// Switches to verification, or stops the request, if a resend could apply the write twice.
+    /// Also stops the request if `wait` would reach the deadline.
     fn check_next_attempt(&mut self, wait: u32, now: u32) {
         if self.is_sending() && self.has(IN_DOUBT) && !self.is_safe_to_resend(now) {
             if !self.has(CAN_VERIFY) {
@@ -620,8 +636,8 @@ impl Request {
     fn is_safe_to_resend(&self, now: u32) -> bool {
         let is = |flag| self.situation.contains(flag);
         let deduplicated = is(Situation::DEDUP) && until(now, self.first_doubt_at) < DEDUP_MS;
-        // A transaction that is redone reads new versions and gets new IDs, so neither `GUARDED` nor `DEDUP` protects
-        // it.
+        // A transaction that is redone reads new versions and gets new IDs, so neither `GUARDED`
+        // nor `DEDUP` protects it.
         is(Situation::IDEMPOTENT) || self.phase == SEND && (is(Situation::GUARDED) || deduplicated)
     }
 }

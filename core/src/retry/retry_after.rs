@@ -1,4 +1,5 @@
-//! Parses server-requested retry delays into milliseconds, for use with [`Request::report`](super::Request::report).
+//! Parses server-requested retry delays into milliseconds, for use with
+//! [`Request::report`](super::Request::report).
 //!
 //! Every function accepts any input. A result of 0 means that the server did not request a delay.
 
@@ -10,7 +11,8 @@ const MAX_MS: u32 = NEVER - 1;
 
 /// Parses the value of the `Retry-After` HTTP header, which is specified in whole seconds.
 ///
-/// Returns 0 for any value that is not a number. This includes dates, because interpreting them requires a wall clock.
+/// Returns 0 for any value that is not a number. This includes dates, because interpreting them
+/// requires a wall clock.
 ///
 /// ```
 /// use derrno::retry::retry_after::http;
@@ -26,7 +28,8 @@ pub fn http(value: &[u8]) -> u32 {
         .min(MAX_MS)
 }
 
-/// Parses the value of gRPC's `grpc-retry-pushback-ms`. As in gRPC, a negative or malformed value means [`NEVER`].
+/// Parses the value of gRPC's `grpc-retry-pushback-ms`. As in gRPC, a negative or malformed value
+/// means [`NEVER`].
 ///
 /// ```
 /// use derrno::retry::retry_after::{NEVER, grpc};
@@ -38,7 +41,8 @@ pub fn grpc(value: &[u8]) -> u32 {
     digits(value).map_or(NEVER, |ms| ms.min(MAX_MS))
 }
 
-/// Parses the body of Fauna's HTTP 429 response. Returns one second if a per-second rate limit was hit, and otherwise 0.
+/// Parses the body of Fauna's HTTP 429 response. Returns one second if a per-second rate limit was
+/// hit, and otherwise 0.
 ///
 /// ```
 /// use derrno::retry::retry_after::fauna;
@@ -59,13 +63,13 @@ pub fn fauna(body: &[u8]) -> u32 {
     if hit.is_some() { 1_000 } else { 0 }
 }
 
-/// Converts the `pressure` field of a Fluss put response to a delay. The argument is the bit pattern of an `f32` from 0
-/// to 1.
+/// Converts the `pressure` field of a Fluss put response to a delay. The argument is the bit
+/// pattern of an `f32` from 0 to 1.
 ///
 /// As in Fluss's own writer, the delay is 3 s times the square of the pressure.
 ///
-/// Error code 72 implies full pressure, so use `fluss(1_f32.to_bits())`, which returns 3000. Returns 0 for a negative
-/// value or NaN.
+/// Error code 72 implies full pressure, so use `fluss(1_f32.to_bits())`, which returns 3000.
+/// Returns 0 for a negative value or NaN.
 ///
 /// ```
 /// use derrno::retry::retry_after::fluss;

@@ -1,4 +1,5 @@
-//! The retry loop. There is a single implementation, which is async; the blocking functions poll it.
+//! The retry loop. There is a single implementation, which is async; the blocking functions poll
+//! it.
 
 use core::future::ready;
 use core::sync::atomic::{AtomicBool, Ordering};
@@ -58,8 +59,8 @@ pub fn retry<T, E: Classify>(
 /// # }
 /// ```
 ///
-/// The loop does not reconnect. Unless the client library reconnects automatically, `send` and `verify` must open a new
-/// connection when the previous connection has been lost.
+/// The loop does not reconnect. Unless the client library reconnects automatically, `send` and
+/// `verify` must open a new connection when the previous connection has been lost.
 #[derive(Clone, Copy)]
 pub struct Retry<'a, C = DefaultClassifier> {
     timeout_ms: u32,
@@ -110,8 +111,9 @@ impl<E, R: Classify, F: Fn(&E) -> R> Classifier<E> for F {
 impl Retry<'_> {
     /// Creates a retry loop that stops retrying once `timeout` has elapsed.
     ///
-    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. A zero timeout allows one
-    /// attempt, and `Duration::MAX` means no deadline. Finite timeouts are capped at 24.8 days.
+    /// The timeout does not interrupt an attempt, so give each attempt a timeout of its own. A zero
+    /// timeout allows one attempt, and `Duration::MAX` means no deadline. Finite timeouts are
+    /// capped at 24.8 days.
     #[must_use]
     pub fn new(timeout: Duration, situation: Situation) -> Self {
         let ms = u32::try_from(timeout.as_millis())
@@ -134,7 +136,8 @@ impl Retry<'_> {
 }
 
 impl<'a, C> Retry<'a, C> {
-    /// Sets a function that maps an error to a [`Code`], a [`Failure`] or any other [`Classify`] type.
+    /// Sets a function that maps an error to a [`Code`], a [`Failure`] or any other [`Classify`]
+    /// type.
     #[must_use]
     pub fn classify_with<E, R: Classify, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F> {
         let Retry {
@@ -164,7 +167,8 @@ impl<'a, C> Retry<'a, C> {
         }
     }
 
-    /// Sets a function to call after each failed attempt for which a retry or a verification is planned.
+    /// Sets a function to call after each failed attempt for which a retry or a verification is
+    /// planned.
     #[must_use]
     pub fn on_retry(self, on_retry: &'a (dyn Fn(&Attempt) + Sync)) -> Self {
         Retry {
@@ -175,7 +179,8 @@ impl<'a, C> Retry<'a, C> {
 
     /// Sets a flag that stops the loop with [`Cancelled`](super::StopReason::Cancelled).
     ///
-    /// The flag is checked before each step and every 100 ms while waiting. It does not interrupt an attempt.
+    /// The flag is checked before each step and every 100 ms while waiting. It does not interrupt
+    /// an attempt.
     #[must_use]
     pub fn cancel_on(self, flag: &'a AtomicBool) -> Self {
         Retry {
@@ -196,10 +201,12 @@ impl<'a, C> Retry<'a, C> {
         block_on(self.run_async(sleep, || ready(send())))
     }
 
-    /// Like [`run`](Self::run), but calls `verify` to find out whether an in-doubt attempt was applied.
+    /// Like [`run`](Self::run), but calls `verify` to find out whether an in-doubt attempt was
+    /// applied.
     ///
-    /// An attempt can reach the server late, so [`Verification::NotApplied`] leads to a retry only once 3 s have passed
-    /// since the attempt failed. `verify` is not called if the error is not retryable in the first place.
+    /// An attempt can reach the server late, so [`Verification::NotApplied`] leads to a retry only
+    /// once 3 s have passed since the attempt failed. `verify` is not called if the error is not
+    /// retryable in the first place.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
@@ -215,7 +222,8 @@ impl<'a, C> Retry<'a, C> {
         block_on(self.run_async_with_verify(sleep, || ready(send()), || ready(verify())))
     }
 
-    /// Runs one request asynchronously. `clock` is a sleep function such as `tokio::time::sleep`, or any other [`Clock`].
+    /// Runs one request asynchronously. `clock` is a sleep function such as `tokio::time::sleep`,
+    /// or any other [`Clock`].
     ///
     /// ```
     /// # #[cfg(feature = "std")] {
@@ -234,8 +242,8 @@ impl<'a, C> Retry<'a, C> {
     /// ```
     ///
     /// # Cancel safety
-    /// Dropping the future frees its slot in the throttle. The outcome is then unavailable, so treat the request as in
-    /// doubt, or use [`cancel_on`](Self::cancel_on) instead.
+    /// Dropping the future frees its slot in the throttle. The outcome is then unavailable, so
+    /// treat the request as in doubt, or use [`cancel_on`](Self::cancel_on) instead.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
@@ -258,10 +266,11 @@ impl<'a, C> Retry<'a, C> {
         .await
     }
 
-    /// Like [`run_async`](Self::run_async), but takes an async closure that borrows something mutably, such as a bus.
+    /// Like [`run_async`](Self::run_async), but takes an async closure that borrows something
+    /// mutably, such as a bus.
     ///
-    /// The compiler usually cannot prove that this future is `Send`. This is not a problem with embassy, but use
-    /// `run_async` with `tokio::spawn`.
+    /// The compiler usually cannot prove that this future is `Send`. This is not a problem with
+    /// embassy, but use `run_async` with `tokio::spawn`.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
@@ -279,7 +288,8 @@ impl<'a, C> Retry<'a, C> {
             .await
     }
 
-    /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an in-doubt attempt was applied.
+    /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an in-doubt
+    /// attempt was applied.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
@@ -298,9 +308,9 @@ impl<'a, C> Retry<'a, C> {
             .await
     }
 
-    /// Implements the retry loop. Each attempt takes ownership of `state` and returns it, so that the attempt's future
-    /// can borrow from the state. The alternative, an `AsyncFnMut` bound, would prevent every caller's future from
-    /// being `Send`.
+    /// Implements the retry loop. Each attempt takes ownership of `state` and returns it, so that
+    /// the attempt's future can borrow from the state. The alternative, an `AsyncFnMut` bound,
+    /// would prevent every caller's future from being `Send`.
     async fn drive<T, E, S, F, V>(
         &self,
         mut clock: impl Clock,
@@ -418,8 +428,8 @@ impl<'a, C> Retry<'a, C> {
     }
 }
 
-/// A request and its throttle. If this guard is dropped because of a panic or a cancelled future, it cancels the
-/// request and frees the throttle slot.
+/// A request and its throttle. If this guard is dropped because of a panic or a cancelled future,
+/// it cancels the request and frees the throttle slot.
 struct Running<'a> {
     request: Request,
     shared: Option<&'a Throttle>,

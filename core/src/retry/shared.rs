@@ -4,11 +4,11 @@ use super::ThrottleState;
 
 /// Coordinates the requests to one server, so that they back off together. Create one per server.
 ///
-/// Without a throttle, each request backs off on its own, and thousands of such requests can keep a server from
-/// recovering. [`ThrottleState`] describes the algorithm.
+/// Without a throttle, each request backs off on its own, and thousands of such requests can keep a
+/// server from recovering. [`ThrottleState`] describes the algorithm.
 ///
-/// The lock is a `std::sync::Mutex`, or a critical section without `std`. The lock is held for one step of the state
-/// machine, and never while sleeping, sending or running a callback.
+/// The lock is a `std::sync::Mutex`, or a critical section without `std`. The lock is held for one
+/// step of the state machine, and never while sleeping, sending or running a callback.
 #[derive(Debug)]
 pub struct Throttle {
     #[cfg(feature = "std")]

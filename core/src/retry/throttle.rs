@@ -5,8 +5,9 @@ use crate::health::Health;
 
 /// The shortest and longest pause at each backoff level, in milliseconds.
 ///
-/// The last two levels distribute the retries of a fleet of clients evenly over 30 s, and then preserve that
-/// distribution. Their pauses are 100 ms shorter than 30 s to leave time for the request to reach the server.
+/// The last two levels distribute the retries of a fleet of clients evenly over 30 s, and then
+/// preserve that distribution. Their pauses are 100 ms shorter than 30 s to leave time for the
+/// request to reach the server.
 const BACKOFF: [(u16, u16); 13] = [
     (0, 25),
     (0, 50),
@@ -32,7 +33,8 @@ const TIMED_OUT_LEVEL: u8 = 8;
 /// The level that distributes a fleet's retries over 30 s.
 const FLEET_LEVEL: u8 = 11;
 
-/// The number of window units that one attempt occupies. A healthy response widens the window by one unit.
+/// The number of window units that one attempt occupies. A healthy response widens the window by
+/// one unit.
 const SLOT: u32 = 32;
 /// If the window grows beyond this size, the limit on attempts in flight is lifted.
 const MAX_WINDOW: u32 = 1_000 * SLOT;
@@ -54,37 +56,42 @@ const MIN_PROBE_MS: u32 = 100;
 /// The longest interval between successes that is recorded. This is also the initial estimate.
 const MAX_INTERVAL_MS: u32 = 8_000;
 
-/// A request that is held back polls again within this time, plus jitter, because other requests may have succeeded in
-/// the meantime.
+/// A request that is held back polls again within this time, plus jitter, because other requests
+/// may have succeeded in the meantime.
 const RECHECK_MS: u32 = 500;
 const RECHECK_JITTER_MS: u32 = 100;
 
-/// A client's backoff state for one server. This is the state inside a `Throttle`, without the lock.
+/// A client's backoff state for one server. This is the state inside a `Throttle`, without the
+/// lock.
 ///
-/// While the server is healthy, every request is sent immediately. After a failure, the throttle limits the number of
-/// attempts in flight (the *window*, as in TCP) and can suspend retries for a while (the *pause*).
+/// While the server is healthy, every request is sent immediately. After a failure, the throttle
+/// limits the number of attempts in flight (the *window*, as in TCP) and can suspend retries for a
+/// while (the *pause*).
 ///
-/// - A failure halves the window. Once the window is down to one attempt, each failure starts a pause: up to 25 ms at
-///   first, doubling up to a maximum of 30 s. The first pause is longer for some failures: up to 0.8 s for overload, up
-///   to 1.6 s for a missing leader, and up to 16 times the duration of the attempt (at most 6.4 s) for a timeout.
-/// - If the client was completing at least two requests per second successfully, then for 10 s after the last success
-///   the pause is capped at the average interval between successes, or 100 ms if that is longer. A busy client thus
-///   notices the end of a failover quickly, and the combined probe rate of many clients stays close to the server's
-///   previous load. After a timeout, the cap applies only if the client had at least ten successes per second. The cap
+/// - A failure halves the window. Once the window is down to one attempt, each failure starts a
+///   pause: up to 25 ms at first, doubling up to a maximum of 30 s. The first pause is longer for
+///   some failures: up to 0.8 s for overload, up to 1.6 s for a missing leader, and up to 16 times
+///   the duration of the attempt (at most 6.4 s) for a timeout.
+/// - If the client was completing at least two requests per second successfully, then for 10 s
+///   after the last success the pause is capped at the average interval between successes, or 100
+///   ms if that is longer. A busy client thus notices the end of a failover quickly, and the
+///   combined probe rate of many clients stays close to the server's previous load. After a
+///   timeout, the cap applies only if the client had at least ten successes per second. The cap
 ///   never applies after an overload response.
 /// - A healthy response widens the window by 1/32 of an attempt and halves the pause.
 ///
-/// A throttle cannot block a healthy server, even if attempts are nested or their results are never reported:
+/// A throttle cannot block a healthy server, even if attempts are nested or their results are never
+/// reported:
 ///
 /// - A new request is held back for at most 0.8 s, unless another attempt fails in that time.
-/// - Outside a pause, if no result arrives for 0.8 s, one waiting request is allowed to start even if the window is
-///   full.
+/// - Outside a pause, if no result arrives for 0.8 s, one waiting request is allowed to start even
+///   if the window is full.
 /// - An attempt is no longer counted as in flight after 2 to 3 s.
-/// - Once the server is responding and has not failed for 5 s, the window limit is lifted if it delays a request by
-///   0.8 s.
+/// - Once the server is responding and has not failed for 5 s, the window limit is lifted if it
+///   delays a request by 0.8 s.
 ///
-/// An all-zero value is the initial state, and every bit pattern is valid. All requests that share a state must use the
-/// same clock.
+/// An all-zero value is the initial state, and every bit pattern is valid. All requests that share
+/// a state must use the same clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[repr(C)]
 pub struct ThrottleState {
@@ -94,10 +101,11 @@ pub struct ThrottleState {
     updated_at: u32,
     last_success_at: u32,
     last_failure_at: u32,
-    /// When the server last responded or failed, or when a backlogged request last started even though the window was
-    /// full.
+    /// When the server last responded or failed, or when a backlogged request last started even
+    /// though the window was full.
     last_progress_at: u32,
-    /// Attempts in flight that started in the period of `updated_at`, and in each of the two periods before it.
+    /// Attempts in flight that started in the period of `updated_at`, and in each of the two
+    /// periods before it.
     in_flight: [u16; 3],
     /// The limit on attempts in flight, in units of 1/[`SLOT`]; 0 means no limit.
     window: u16,
@@ -107,8 +115,8 @@ pub struct ThrottleState {
     sequence: u16,
     /// The index in [`BACKOFF`] of the next pause.
     level: u8,
-    /// Incremented when a failure shrinks the window. Attempts that started earlier failed in the same incident, and do
-    /// not shrink it again.
+    /// Incremented when a failure shrinks the window. Attempts that started earlier failed in the
+    /// same incident, and do not shrink it again.
     epoch: u8,
     /// 1 if the latest response was healthy.
     responding: u8,
@@ -171,8 +179,8 @@ impl ThrottleState {
         self.epoch
     }
 
-    /// Tries to acquire a slot. Returns 0 on success, and otherwise the number of milliseconds to wait before trying
-    /// again.
+    /// Tries to acquire a slot. Returns 0 on success, and otherwise the number of milliseconds to
+    /// wait before trying again.
     pub(super) fn acquire(&mut self, request: &SlotRequest, now: u32) -> u32 {
         self.expire(now);
         let (pause, in_flight) = (self.pause_ms(now), self.count_in_flight());
@@ -182,7 +190,8 @@ impl ThrottleState {
             let hold = self.override_window(request, now);
             if hold > 0 {
                 self.sequence = self.sequence.wrapping_add(1);
-                // The longest pauses end exactly on time, so that a fleet's retries stay evenly spaced.
+                // The longest pauses end exactly on time, so that a fleet's retries stay evenly
+                // spaced.
                 let exact = pause > 0 && self.level > FLEET_LEVEL;
                 let range = RECHECK_JITTER_MS.min(request.max_hold_ms / 4); // less for a short timeout
                 let extra = if exact {
@@ -199,14 +208,16 @@ impl ThrottleState {
         0
     }
 
-    /// Returns 0 if a request may start even though the window is full. Otherwise returns the maximum remaining delay.
+    /// Returns 0 if a request may start even though the window is full. Otherwise returns the
+    /// maximum remaining delay.
     ///
-    /// This prevents a deadlock, because the slots may be held by abandoned attempts or by attempts that are waiting
-    /// for this request.
+    /// This prevents a deadlock, because the slots may be held by abandoned attempts or by attempts
+    /// that are waiting for this request.
     fn override_window(&mut self, request: &SlotRequest, now: u32) -> u32 {
         let since_failure = now.wrapping_sub(self.last_failure_at);
         let hold = request.max_hold_ms.saturating_sub(request.waited_ms);
-        // A backlog is not released all at once, because the burst would overload a server that is just recovering.
+        // A backlog is not released all at once, because the burst would overload a server that is
+        // just recovering.
         let is_backlog =
             !request.first || since_failure < request.waited_ms && request.max_hold_ms > 0;
         if is_backlog && self.pause_ms(now) > 0 {
@@ -280,7 +291,8 @@ impl ThrottleState {
             .max_pause_ms
             .min(self.failover_limit(incident.health, now));
         let (shortest, longest) = if limit < longest.into() {
-            // A shortened pause restarts the backoff, which would otherwise reach 30 s within a few probes.
+            // A shortened pause restarts the backoff, which would otherwise reach 30 s within a few
+            // probes.
             self.level = 1;
             (limit.div_ceil(4), limit)
         } else {
@@ -290,10 +302,11 @@ impl ThrottleState {
         self.paused_until = now.wrapping_add(shortest + jitter(random, longest - shortest + 1));
     }
 
-    /// Returns the longest pause while the outage may be due to a failover, or `u32::MAX` if there is no limit.
+    /// Returns the longest pause while the outage may be due to a failover, or `u32::MAX` if there
+    /// is no limit.
     fn failover_limit(&self, health: Health, now: u32) -> u32 {
-        // Probing a server that is timing out adds to its queue. The extra load is negligible only if the client's
-        // normal request rate is far higher than its probe rate.
+        // Probing a server that is timing out adds to its queue. The extra load is negligible only
+        // if the client's normal request rate is far higher than its probe rate.
         let busy_interval = if health == Health::TimedOut {
             MIN_PROBE_MS
         } else {
@@ -328,7 +341,8 @@ impl ThrottleState {
             .get_mut(periods_between(time, self.updated_at) as usize)
     }
 
-    /// Expires attempts that started three or more periods ago, and resets the window if the throttle has been idle.
+    /// Expires attempts that started three or more periods ago, and resets the window if the
+    /// throttle has been idle.
     fn expire(&mut self, now: u32) {
         // Threads read the clock before they take the lock, so `now` can be slightly in the past.
         if self.counter(now).is_some() {
@@ -352,8 +366,8 @@ impl Incident {
         match self.health {
             Health::Overloaded => OVERLOADED_LEVEL,
             Health::NoLeader => NO_LEADER_LEVEL,
-            // A server that was silent for a second may have seconds of work queued. A bus that timed out after 10 ms
-            // does not.
+            // A server that was silent for a second may have seconds of work queued. A bus that
+            // timed out after 10 ms does not.
             Health::TimedOut => {
                 let too_short =
                     |(_, longest): &&(u16, u16)| u32::from(*longest) / 16 < self.duration_ms;
@@ -364,7 +378,8 @@ impl Incident {
     }
 }
 
-/// Returns how many period boundaries lie between two times. The result is huge if `to` is in an earlier period.
+/// Returns how many period boundaries lie between two times. The result is huge if `to` is in an
+/// earlier period.
 const fn periods_between(from: u32, to: u32) -> u32 {
     (to >> PERIOD_BITS).wrapping_sub(from >> PERIOD_BITS) & (u32::MAX >> PERIOD_BITS)
 }

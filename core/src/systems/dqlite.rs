@@ -4,10 +4,11 @@ use super::*;
 
 /// Returns the code whose row describes `native` in `context`.
 ///
-/// The code is unchanged if it has no context, or if dqlite has a row for exactly that context. Otherwise, a context
-/// derived from raft's error text resolves to that raft code, and a number above 1000 resolves to dqlite's base row if
-/// there is one. Any other number is a SQLite code, so FAILURE 5 resolves to `sqlite:5`. A number that means success in
-/// SQLite remains an unlisted dqlite code.
+/// The code is unchanged if it has no context, or if dqlite has a row for exactly that context.
+/// Otherwise, a context derived from raft's error text resolves to that raft code, and a number
+/// above 1000 resolves to dqlite's base row if there is one. Any other number is a SQLite code, so
+/// FAILURE 5 resolves to `sqlite:5`. A number that means success in SQLite remains an unlisted
+/// dqlite code.
 ///
 /// ```
 /// use derrno::dqlite::{OTHER_TEXT, RAFT, WIRE, resolve};
@@ -37,10 +38,12 @@ pub fn resolve(native: i32, context: u16) -> Code {
     }
 }
 
-/// Returns the code for the result of a `dqlite_node_*` call. For a FAILURE response, use [`failure`].
+/// Returns the code for the result of a `dqlite_node_*` call. For a FAILURE response, use
+/// [`failure`].
 ///
-/// The numbers 1, 2 and 3 are dqlite's own codes. Up to dqlite 1.11.1, `dqlite_node_create` and `dqlite_node_start`
-/// could also return raft codes, so a number from 4 to 24 is treated as a raft code unless dqlite has a row for it.
+/// The numbers 1, 2 and 3 are dqlite's own codes. Up to dqlite 1.11.1, `dqlite_node_create` and
+/// `dqlite_node_start` could also return raft codes, so a number from 4 to 24 is treated as a raft
+/// code unless dqlite has a row for it.
 ///
 /// ```
 /// use derrno::dqlite::code;
@@ -52,14 +55,19 @@ pub fn resolve(native: i32, context: u16) -> Code {
 #[must_use]
 pub fn code(rc: i32) -> Code {
     let code = Code::new(DOMAIN, rc);
-    if classify(rc).is_unlisted() && (4..=24).contains(&rc) { Code::new(Domain::RAFT, rc) } else { code }
+    if classify(rc).is_unlisted() && (4..=24).contains(&rc) {
+        Code::new(Domain::RAFT, rc)
+    } else {
+        code
+    }
 }
 
 /// Returns the code for the error number and error text of a FAILURE response.
 ///
-/// Error text that dqlite itself generates selects the matching variant. The number 1 with the text of raft error `n`
-/// gets the context `RAFT + n`. Any other text is assumed to come from SQLite. `context` is used if the text does not
-/// determine a context: pass [`WIRE`], or [`LEGACY`] for a server older than 1.6.
+/// Error text that dqlite itself generates selects the matching variant. The number 1 with the text
+/// of raft error `n` gets the context `RAFT + n`. Any other text is assumed to come from SQLite.
+/// `context` is used if the text does not determine a context: pass [`WIRE`], or [`LEGACY`] for a
+/// server older than 1.6.
 ///
 /// ```
 /// use derrno::{Effect, dqlite};
@@ -76,25 +84,33 @@ pub fn failure(native: i32, text: &[u8], context: u16) -> Code {
     if let Some(row) = TEXT_RULES.find(Some(native), text) {
         return code.in_context(row.context);
     }
-    let raft = if native == 1 { crate::raft::TEXT_RULES.find(None, text) } else { None };
+    let raft = if native == 1 {
+        crate::raft::TEXT_RULES.find(None, text)
+    } else {
+        None
+    };
     if let Some(row) = raft {
         return code.in_context(RAFT.saturating_add(row.native as u16));
     }
-    // The `WIRE` variant of this number applies only to one specific error message, which this text did not match.
-    let is_other = !text.is_empty() && TEXT_ROWS.iter().any(|row| (row.native, row.context) == (native, WIRE));
+    // The `WIRE` variant of this number applies only to one specific error message, which this text
+    // did not match.
+    let is_other = !text.is_empty()
+        && TEXT_ROWS
+            .iter()
+            .any(|row| (row.native, row.context) == (native, WIRE));
     code.in_context(if is_other { OTHER_TEXT } else { context })
 }
 
 /// Returns the code for a result from dqlite's C client (`src/client/protocol.h`).
 ///
-/// `rv` is 0 on success, and 1 if the server sent a FAILURE with `failure_code` and `message`. For any other `rv`, this
-/// returns [`no_response`](crate::no_response) and ignores the other two arguments, which may be left over from an
-/// earlier FAILURE.
+/// `rv` is 0 on success, and 1 if the server sent a FAILURE with `failure_code` and `message`. For
+/// any other `rv`, this returns [`no_response`](crate::no_response) and ignores the other two
+/// arguments, which may be left over from an earlier FAILURE.
 ///
-/// The client also returns 1 when the connection breaks in the middle of a response. An `rv` of 1 with no message or
-/// with a failure code of 0 is therefore also treated as no response, except for the server's "empty statement" error.
-/// Clear the client's `errcode` before each request, because otherwise the previous FAILURE will be mistaken for the
-/// response.
+/// The client also returns 1 when the connection breaks in the middle of a response. An `rv` of 1
+/// with no message or with a failure code of 0 is therefore also treated as no response, except for
+/// the server's "empty statement" error. Clear the client's `errcode` before each request, because
+/// otherwise the previous FAILURE will be mistaken for the response.
 ///
 /// ```
 /// use derrno::{dqlite::from_client, no_response};
@@ -111,7 +127,11 @@ pub fn from_client(rv: i32, failure_code: u64, message: Option<&[u8]>) -> Code {
         (1, Ok(native), Some(text)) => {
             let code = failure(native, text, WIRE);
             let is_cleared = native == 0 && matches!(code.context(), WIRE | OTHER_TEXT);
-            if is_cleared { crate::no_response() } else { code }
+            if is_cleared {
+                crate::no_response()
+            } else {
+                code
+            }
         }
         _ => crate::no_response(),
     }

@@ -2,14 +2,16 @@
 
 use crate::{Code, Domain};
 
-/// Returns the code for a call that failed on the current platform with errno `number`. The number may also be negated.
+/// Returns the code for a call that failed on the current platform with errno `number`. The number
+/// may also be negated.
 ///
-/// The number is translated with [`Platform::CURRENT`], so a host decodes the code correctly even if the device's C library
-/// numbers errors differently. `Code::new(Domain::ERRNO, number)` would skip that translation.
+/// The number is translated with [`Platform::CURRENT`], so a host decodes the code correctly even
+/// if the device's C library numbers errors differently. `Code::new(Domain::ERRNO, number)` would
+/// skip that translation.
 ///
-/// The result is never a success. A number that the platform does not define is preserved as a negative, unlisted code.
-/// The same applies to -1, which is usually the call's return value rather than `-EPERM`. If `number` is 0, the result
-/// is [`no_response`](crate::no_response).
+/// The result is never a success. A number that the platform does not define is preserved as a
+/// negative, unlisted code. The same applies to -1, which is usually the call's return value rather
+/// than `-EPERM`. If `number` is 0, the result is [`no_response`](crate::no_response).
 ///
 /// ```
 /// use derrno::errno;
@@ -58,7 +60,8 @@ macro_rules! platforms {
 
 #[rustfmt::skip]
 platforms! {
-    /// Linux on x86, Arm, RISC-V, s390 and LoongArch, as well as lwIP. The table uses these numbers.
+    /// Linux on x86, Arm, RISC-V, s390 and LoongArch, as well as lwIP. The table uses these
+    /// numbers.
     1 LINUX "linux" 600 [];
     /// Linux on MIPS.
     2 MIPS "mips" 0 [
@@ -162,7 +165,8 @@ platforms! {
         135 ENOMEDIUM 136 ENOSHARE 137 ECASECLASH 138 EILSEQ 139 EOVERFLOW 140 ECANCELED 141 ENOTRECOVERABLE
         142 EOWNERDEAD 143 ESTRPIPE
     ];
-    /// The minimal C library of older Zephyr releases. For newer releases, use [`Platform::NEWLIB`].
+    /// The minimal C library of older Zephyr releases. For newer releases, use
+    /// [`Platform::NEWLIB`].
     9 ZEPHYR "zephyr_minimal" 0 [
         1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
         13 EACCES 14 EFAULT 15 ENOTEMPTY 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
@@ -286,12 +290,26 @@ platforms! {
 
 impl Platform {
     /// A platform whose error numbers are unknown to derrno.
-    const UNKNOWN: Platform = Platform { number: 0, name: "", unchanged_below: 0, numbers: &[] };
+    const UNKNOWN: Platform = Platform {
+        number: 0,
+        name: "",
+        unchanged_below: 0,
+        numbers: &[],
+    };
 
-    /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib and picolibc. On an
-    /// unsupported operating system, every error number is unlisted.
-    pub const CURRENT: Platform = if cfg!(any(target_os = "linux", target_os = "android", target_os = "emscripten")) {
-        if cfg!(any(target_arch = "mips", target_arch = "mips64", target_arch = "mips32r6", target_arch = "mips64r6")) {
+    /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib
+    /// and picolibc. On an unsupported operating system, every error number is unlisted.
+    pub const CURRENT: Platform = if cfg!(any(
+        target_os = "linux",
+        target_os = "android",
+        target_os = "emscripten"
+    )) {
+        if cfg!(any(
+            target_arch = "mips",
+            target_arch = "mips64",
+            target_arch = "mips32r6",
+            target_arch = "mips64r6"
+        )) {
             Platform::MIPS
         } else if cfg!(any(target_arch = "sparc", target_arch = "sparc64")) {
             Platform::SPARC
@@ -300,7 +318,12 @@ impl Platform {
         } else {
             Platform::LINUX
         }
-    } else if cfg!(any(target_os = "none", target_os = "espidf", target_os = "rtems", target_os = "cygwin")) {
+    } else if cfg!(any(
+        target_os = "none",
+        target_os = "espidf",
+        target_os = "rtems",
+        target_os = "cygwin"
+    )) {
         Platform::NEWLIB
     } else if cfg!(target_vendor = "apple") {
         Platform::DARWIN
@@ -323,10 +346,14 @@ impl Platform {
     /// Returns the platform with this [ID](Platform::id), or `None` if there is none.
     #[must_use]
     pub fn from_id(id: u8) -> Option<Platform> {
-        Platform::ALL.iter().copied().find(|platform| platform.number == id)
+        Platform::ALL
+            .iter()
+            .copied()
+            .find(|platform| platform.number == id)
     }
 
-    /// Returns the platform's ID, which starts at 1 and never changes, or 0 for an unknown platform.
+    /// Returns the platform's ID, which starts at 1 and never changes, or 0 for an unknown
+    /// platform.
     #[must_use]
     pub const fn id(&self) -> u8 {
         self.number
@@ -338,7 +365,8 @@ impl Platform {
         self.name
     }
 
-    /// Returns the code that has this number on the platform, or `None` if the platform does not define the number.
+    /// Returns the code that has this number on the platform, or `None` if the platform does not
+    /// define the number.
     #[must_use]
     pub fn code(&self, number: i32) -> Option<Code> {
         let to_code = |native| Some(Code::new(Domain::ERRNO, native));
@@ -346,26 +374,32 @@ impl Platform {
             return to_code(0);
         }
         let listed = u16::try_from(number).ok();
-        let listed = listed.and_then(|number| self.numbers.iter().find(|(theirs, _)| *theirs == number));
+        let listed =
+            listed.and_then(|number| self.numbers.iter().find(|(theirs, _)| *theirs == number));
         match listed {
             Some((_, ours)) => to_code(i32::from(*ours)),
-            None if number < self.unchanged_below && !super::classify(number).is_unlisted() => to_code(number),
+            None if number < self.unchanged_below && !super::classify(number).is_unlisted() => {
+                to_code(number)
+            }
             None => None,
         }
     }
 
-    /// Implements [`code`] for this platform. Inlining lets the linker keep only this platform's numbers.
+    /// Implements [`code`] for this platform. Inlining lets the linker keep only this platform's
+    /// numbers.
     #[inline]
     fn failure(&self, number: i32) -> Code {
         match number {
             0 => crate::no_response(),
             -1 | i32::MIN => Code::new(Domain::ERRNO, number),
-            _ => self.code(number.abs()).unwrap_or(Code::new(Domain::ERRNO, -number.abs())),
+            _ => self
+                .code(number.abs())
+                .unwrap_or(Code::new(Domain::ERRNO, -number.abs())),
         }
     }
 
-    /// Returns the platform's number for a code, or the lowest number if there are several. Returns `None` if the
-    /// platform has no such error or the code is from another domain.
+    /// Returns the platform's number for a code, or the lowest number if there are several. Returns
+    /// `None` if the platform has no such error or the code is from another domain.
     #[must_use]
     pub fn number(&self, code: Code) -> Option<i32> {
         if code.domain() != Domain::ERRNO || super::classify(code.native()).is_unlisted() {
@@ -377,7 +411,10 @@ impl Platform {
         if code.native() < self.unchanged_below {
             return Some(code.native());
         }
-        let listed = self.numbers.iter().find(|(_, ours)| i32::from(*ours) == code.native());
+        let listed = self
+            .numbers
+            .iter()
+            .find(|(_, ours)| i32::from(*ours) == code.native());
         listed.map(|(theirs, _)| i32::from(*theirs))
     }
 }
@@ -400,7 +437,12 @@ mod tests {
             for number in (-1200..1200).chain([i32::MIN, i32::MAX]) {
                 let code = platform.failure(number);
                 assert!(!code.verdict().is_ok(), "{} {number}", platform.name());
-                if number != 0 && number.checked_abs().and_then(|number| platform.code(number)).is_none() {
+                if number != 0
+                    && number
+                        .checked_abs()
+                        .and_then(|number| platform.code(number))
+                        .is_none()
+                {
                     assert!(code.verdict().is_unlisted(), "{} {number}", platform.name());
                     assert_eq!(code.native().unsigned_abs(), number.unsigned_abs());
                 }

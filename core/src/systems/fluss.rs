@@ -2,10 +2,11 @@
 
 use super::*;
 
-/// Returns the code for an error number and error text from pyfluss (`FlussError`) or libfluss (`Result`).
+/// Returns the code for an error number and error text from pyfluss (`FlussError`) or libfluss
+/// (`Result`).
 ///
-/// A server error number is preserved, and 0 means success. All client-side failures have the number -2, so the error
-/// text selects the variant. Unrecognized text results in `fluss:-2`.
+/// A server error number is preserved, and 0 means success. All client-side failures have the
+/// number -2, so the error text selects the variant. Unrecognized text results in `fluss:-2`.
 ///
 /// ```
 /// use derrno::{Kind, fluss};
@@ -15,5 +16,7 @@ use super::*;
 /// ```
 #[must_use]
 pub fn code(error_code: i32, text: &[u8]) -> Code {
-    DOMAIN.by_pattern(Some(error_code), text).unwrap_or(Code::new(DOMAIN, error_code))
+    DOMAIN
+        .by_pattern(Some(error_code), text)
+        .unwrap_or(Code::new(DOMAIN, error_code))
 }

@@ -3,8 +3,8 @@
 use super::*;
 use crate::errno::Platform;
 
-/// The error numbers on BSD, macOS, Android and RTEMS, followed by those on lwIP and ESP-IDF. The two sets do not
-/// overlap.
+/// The error numbers on BSD, macOS, Android and RTEMS, followed by those on lwIP and ESP-IDF. The
+/// two sets do not overlap.
 #[rustfmt::skip]
 const POSITIVE: &[(i32, i32)] = &[
     (1, EAI_ADDRFAMILY), (2, EAI_AGAIN), (3, EAI_BADFLAGS), (4, EAI_FAIL), (5, EAI_FAMILY), (6, EAI_MEMORY),
@@ -20,10 +20,11 @@ const WINDOWS: &[(i32, i32)] = &[
     (11001, EAI_NONAME), (11002, EAI_AGAIN), (11003, EAI_FAIL), (11004, EAI_NODATA),
 ];
 
-/// Returns the code for the result of `getaddrinfo` on a platform, or `None` if the platform does not define the
-/// number.
+/// Returns the code for the result of `getaddrinfo` on a platform, or `None` if the platform does
+/// not define the number.
 ///
-/// Negative numbers are interpreted the same way on all platforms. Positive numbers have different meanings on Windows.
+/// Negative numbers are interpreted the same way on all platforms. Positive numbers have different
+/// meanings on Windows.
 ///
 /// ```
 /// use derrno::{errno::Platform, gai};

@@ -5,11 +5,11 @@ use crate::Effect;
 
 /// Returns the code for a message's `err` and its `rd_kafka_message_status`.
 ///
-/// Status 1 (possibly persisted) puts every error in doubt, because an earlier attempt may have been stored. Status 2
-/// combined with an error is treated as status 1. Status 0 (not persisted) is not taken as proof that the write failed,
-/// because librdkafka also reports it after the leader has appended the message. If an error is in doubt but the table
-/// has no variant for that case, the result is the same number in domain 0, which is classified as unknown and possibly
-/// applied.
+/// Status 1 (possibly persisted) puts every error in doubt, because an earlier attempt may have
+/// been stored. Status 2 combined with an error is treated as status 1. Status 0 (not persisted) is
+/// not taken as proof that the write failed, because librdkafka also reports it after the leader
+/// has appended the message. If an error is in doubt but the table has no variant for that case,
+/// the result is the same number in domain 0, which is classified as unknown and possibly applied.
 ///
 /// ```
 /// use derrno::Effect;

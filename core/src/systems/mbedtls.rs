@@ -1,7 +1,7 @@
 //! Helpers for mbedTLS error codes.
 
-/// Splits a number into its high-level and low-level codes. A missing part is 0. A positive number is negated first,
-/// because logs often omit the sign.
+/// Splits a number into its high-level and low-level codes. A missing part is 0. A positive number
+/// is negated first, because logs often omit the sign.
 ///
 /// ```
 /// use derrno::mbedtls::{ERR_ASN1_UNEXPECTED_TAG, ERR_X509_INVALID_EXTENSIONS, parts};

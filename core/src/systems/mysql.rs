@@ -2,10 +2,11 @@
 
 use super::*;
 
-/// Returns the code for an error number, its SQLSTATE and its error text. The SQLSTATE and the text may be empty.
+/// Returns the code for an error number, its SQLSTATE and its error text. The SQLSTATE and the text
+/// may be empty.
 ///
-/// If the number has several meanings, the error text selects the variant. If the number is unlisted, it is classified
-/// by its SQLSTATE.
+/// If the number has several meanings, the error text selects the variant. If the number is
+/// unlisted, it is classified by its SQLSTATE.
 ///
 /// ```
 /// use derrno::{Advice, mysql::failure};
@@ -27,7 +28,9 @@ pub fn failure(number: i32, state: impl AsRef<[u8]>, text: impl AsRef<[u8]>) -> 
     match state.as_ref() {
         [b'0', b'8', ..] => code.in_context(BROKEN),
         [b'4', b'0', ..] => code.in_context(ROLLED_BACK),
-        [b'0', b'A', ..] | [b'2', b'1'..=b'8', ..] | [b'4', b'2' | b'4', ..] => code.in_context(REFUSED),
+        [b'0', b'A', ..] | [b'2', b'1'..=b'8', ..] | [b'4', b'2' | b'4', ..] => {
+            code.in_context(REFUSED)
+        }
         _ => code,
     }
 }

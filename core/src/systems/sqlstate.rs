@@ -3,8 +3,8 @@
 use super::*;
 use crate::packed_sqlstate;
 
-/// Returns the code for a SQLSTATE, even an unlisted one. Returns `None` unless the string consists of five digits or
-/// upper-case letters.
+/// Returns the code for a SQLSTATE, even an unlisted one. Returns `None` unless the string consists
+/// of five digits or upper-case letters.
 ///
 /// ```
 /// use derrno::{Advice, sqlstate};
@@ -18,11 +18,11 @@ pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
     packed_sqlstate::pack(characters.as_ref()).map(|native| Code::new(Domain::SQLSTATE, native))
 }
 
-/// Returns the code for a server error, given its SQLSTATE, its English severity (field `V`, or empty), and its text.
-/// The severity and the text select a variant if there is one.
+/// Returns the code for a server error, given its SQLSTATE, its English severity (field `V`, or
+/// empty), and its text. The severity and the text select a variant if there is one.
 ///
-/// An invalid SQLSTATE maps to `sqlstate:-1`. If a function raised an error with a success SQLSTATE such as `02000`,
-/// the result is P0001, the meaning of which is application-defined.
+/// An invalid SQLSTATE maps to `sqlstate:-1`. If a function raised an error with a success SQLSTATE
+/// such as `02000`, the result is P0001, the meaning of which is application-defined.
 ///
 /// ```
 /// use derrno::sqlstate::failure;
@@ -32,7 +32,11 @@ pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
 /// assert_eq!(failure("23505", "ERROR", "").to_string(), "sqlstate:23505 unique_violation");
 /// ```
 #[must_use]
-pub fn failure(characters: impl AsRef<[u8]>, severity: impl AsRef<[u8]>, text: impl AsRef<[u8]>) -> Code {
+pub fn failure(
+    characters: impl AsRef<[u8]>,
+    severity: impl AsRef<[u8]>,
+    text: impl AsRef<[u8]>,
+) -> Code {
     let code = code(characters).unwrap_or(Code::new(Domain::SQLSTATE, -1));
     if let Some(code) = DOMAIN.by_pattern(Some(code.native()), text.as_ref()) {
         return code;
@@ -46,5 +50,7 @@ pub fn failure(characters: impl AsRef<[u8]>, severity: impl AsRef<[u8]>, text: i
     if matches!(context, AS_ERROR | AS_FATAL) && classify(code.native()).is_ok() {
         return Code::new(Domain::SQLSTATE, RAISE_EXCEPTION);
     }
-    VARIANTS.find(code.native(), context).map_or(code, |_| code.in_context(context))
+    VARIANTS
+        .find(code.native(), context)
+        .map_or(code, |_| code.in_context(context))
 }

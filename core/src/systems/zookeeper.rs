@@ -2,12 +2,14 @@
 
 use super::*;
 
-/// Returns the code for the result of a libzookeeper call or completion, given the state of its handle.
+/// Returns the code for the result of a libzookeeper call or completion, given the state of its
+/// handle.
 ///
-/// A negative `rc` is a ZooKeeper code, and 0 means success. A positive `rc` is an errno, which `zookeeper_init` and
-/// `zoo_set_servers` report before they send anything. `state` is the result of `zoo_state`, or 0 if it is unknown. The
-/// state of a dead handle takes precedence over `rc`: if the connection was lost and the session has since expired, the
-/// result is the code for an expired session.
+/// A negative `rc` is a ZooKeeper code, and 0 means success. A positive `rc` is an errno, which
+/// `zookeeper_init` and `zoo_set_servers` report before they send anything. `state` is the result
+/// of `zoo_state`, or 0 if it is unknown. The state of a dead handle takes precedence over `rc`: if
+/// the connection was lost and the session has since expired, the result is the code for an expired
+/// session.
 ///
 /// ```
 /// use derrno::zookeeper::code;
@@ -27,9 +29,9 @@ pub const fn code(rc: i32, state: i32) -> Code {
 
 /// Returns the code for the state of a handle, as reported by `zoo_state` or by a session event.
 ///
-/// State -112 means that the session expired, and state -113 means that authentication failed (code -115). A connected
-/// handle maps to OK, even if the server is read-only. A disconnected handle maps to -4 (CONNECTIONLOSS). An unknown
-/// state keeps its number and is unlisted.
+/// State -112 means that the session expired, and state -113 means that authentication failed (code
+/// -115). A connected handle maps to OK, even if the server is read-only. A disconnected handle
+/// maps to -4 (CONNECTIONLOSS). An unknown state keeps its number and is unlisted.
 ///
 /// ```
 /// use derrno::zookeeper::state;
@@ -44,10 +46,10 @@ pub const fn state(state: i32) -> Code {
     let native = match state {
         EXPIRED => -112,
         AUTH_FAILED => -115,
-        3 | 5 => 0,                 // connected, connected to a read-only server
-        0 | 1 | 2 | 7 | 999 => -4,  // closed, connecting, associating, TLS, not connected
-        // Other negative numbers are not valid states. Domain 0 prevents them from being interpreted as ZooKeeper
-        // codes.
+        3 | 5 => 0,                // connected, connected to a read-only server
+        0 | 1 | 2 | 7 | 999 => -4, // closed, connecting, associating, TLS, not connected
+        // Other negative numbers are not valid states. Domain 0 prevents them from being
+        // interpreted as ZooKeeper codes.
         i32::MIN..=-1 => return Code::new(Domain::new(0), state),
         _ => state,
     };

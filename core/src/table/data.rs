@@ -11,8 +11,8 @@ use crate::verdict::Verdict;
 
 /// The table of all codes in one domain.
 ///
-/// Referring to a table links all its columns, including names and messages. The methods of [`Code`](crate::Code) and
-/// [`Domain`] link only the columns that they read.
+/// Referring to a table links all its columns, including names and messages. The methods of
+/// [`Code`](crate::Code) and [`Domain`] link only the columns that they read.
 pub struct Table(pub(super) Data);
 
 /// A row of a table, which describes one code.
@@ -45,7 +45,8 @@ pub struct Indexes {
     pub unlisted_in: fn(u16) -> Option<Verdict>,
 }
 
-/// The contents of a table. A built-in table has generated arrays, whereas a custom table has only `declared` rows.
+/// The contents of a table. A built-in table has generated arrays, whereas a custom table has only
+/// `declared` rows.
 pub struct Data {
     /// The domain.
     pub domain: Domain,
@@ -128,8 +129,8 @@ impl Meta {
     /// A placeholder with no meaningful values.
     pub(super) const EMPTY: Meta = Meta::new(0, 0, 0, 0, NONE, 0, 0);
 
-    /// Creates a row. This is called by generated code. `raised_as` is a row index in the exception class table, or
-    /// [`NONE`].
+    /// Creates a row. This is called by generated code. `raised_as` is a row index in the exception
+    /// class table, or [`NONE`].
     #[must_use]
     pub const fn new(
         native: i32,
@@ -153,7 +154,8 @@ impl Meta {
     }
 }
 
-/// The columns that [`Code::errno`](crate::Code::errno) and [`Code::closes`](crate::Code::closes) read.
+/// The columns that [`Code::errno`](crate::Code::errno) and [`Code::closes`](crate::Code::closes)
+/// read.
 #[derive(Clone, Copy)]
 pub struct Attributes {
     pub(crate) errno: Errno,
@@ -161,7 +163,8 @@ pub struct Attributes {
 }
 
 impl Attributes {
-    /// Copies the attributes out of the rows, so that a program can link them without the other columns.
+    /// Copies the attributes out of the rows, so that a program can link them without the other
+    /// columns.
     #[must_use]
     pub const fn column<const N: usize>(rows: &[Meta; N]) -> [Attributes; N] {
         let mut column = [Attributes {

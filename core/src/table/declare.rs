@@ -1,5 +1,5 @@
-//! Builds the table for a custom domain. `#[derive(ToCode)]` and the CSV reader use this module after validating their
-//! input.
+//! Builds the table for a custom domain. `#[derive(ToCode)]` and the CSV reader use this module
+//! after validating their input.
 
 use super::data::{CLOSES, Data, Meta, RETIRED, RowDecl, Table};
 use super::strings::{Column, Strings};
@@ -70,7 +70,8 @@ impl RowDecl {
     }
 }
 
-/// Creates a table. `source` must end with a NUL, and `rows` must be sorted by number and then by context.
+/// Creates a table. `source` must end with a NUL, and `rows` must be sorted by number and then by
+/// context.
 #[must_use]
 pub const fn table(
     domain: Domain,

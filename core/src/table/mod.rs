@@ -1,7 +1,7 @@
 //! The tables of codes and their rows.
 //!
-//! The built-in tables are constant arrays, generated from the repository's `systems` directory. A custom table comes
-//! from `#[derive(ToCode)]` or from a CSV file.
+//! The built-in tables are constant arrays, generated from the repository's `systems` directory. A
+//! custom table comes from `#[derive(ToCode)]` or from a CSV file.
 
 mod data;
 #[doc(hidden)]
@@ -77,7 +77,8 @@ impl Table {
         self.row_in(native, 0)
     }
 
-    /// Returns the variant of a native number for a context if there is one, and otherwise its base row.
+    /// Returns the variant of a native number for a context if there is one, and otherwise its base
+    /// row.
     #[must_use]
     pub fn row_in(&'static self, native: i32, context: u16) -> Option<Row> {
         let id = match &self.0.indexes {
@@ -94,7 +95,8 @@ impl Table {
         Some(self.row_at(id))
     }
 
-    /// Returns the verdict for a native number in a context. An unlisted number gets the domain's fallback verdict.
+    /// Returns the verdict for a native number in a context. An unlisted number gets the domain's
+    /// fallback verdict.
     #[must_use]
     pub fn verdict_in(&'static self, native: i32, context: u16) -> Verdict {
         match (self.row_in(native, context), &self.0.indexes) {

@@ -44,7 +44,8 @@ impl NameIndex {
     #[inline(always)]
     pub(crate) fn find(&self, name: &[u8]) -> Option<(u16, &'static Meta)> {
         let slot = self.perfect.slot(sum(name, self.halvings));
-        // An unknown name may hash past the end of the table. Clamping avoids a branch that would be mispredicted.
+        // An unknown name may hash past the end of the table. Clamping avoids a branch that would
+        // be mispredicted.
         let slot = self.slots.get(slot.min(self.slots.len().checked_sub(1)?))?;
         if usize::from(slot.len) != name.len() {
             return None;
@@ -61,12 +62,12 @@ impl NameIndex {
     }
 }
 
-/// Computes a fingerprint of a name. The fingerprint is the same on every target, and combines the length with the
-/// first, middle and last 8 bytes, or with all bytes of a shorter name.
+/// Computes a fingerprint of a name. The fingerprint is the same on every target, and combines the
+/// length with the first, middle and last 8 bytes, or with all bytes of a shorter name.
 ///
-/// Two long names may differ only in bytes that are not sampled. The generator then increases `halvings` until the
-/// fingerprints differ: a value of 1 also samples 8 bytes at each quarter of the name, a value of 2 does so at each
-/// eighth, and so on.
+/// Two long names may differ only in bytes that are not sampled. The generator then increases
+/// `halvings` until the fingerprints differ: a value of 1 also samples 8 bytes at each quarter of
+/// the name, a value of 2 does so at each eighth, and so on.
 #[inline(always)]
 #[must_use]
 pub fn sum(name: &[u8], halvings: u32) -> u64 {

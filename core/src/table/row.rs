@@ -80,15 +80,16 @@ impl Row {
         self.string(Column::Message)
     }
 
-    /// Returns the text with a NUL terminator, for C. It is `"\0"` for a custom table, whose strings are not terminated.
+    /// Returns the text with a NUL terminator, for C. It is `"\0"` for a custom table, whose
+    /// strings are not terminated.
     #[must_use]
     #[doc(hidden)]
     pub fn text_with_nul(&self) -> &'static str {
         self.table.strings(Column::Text).with_nul(self.id as usize)
     }
 
-    /// Returns the upstream system's error text for the code, or `""` if there is none. Variable parts appear as
-    /// placeholders such as `{x}`.
+    /// Returns the upstream system's error text for the code, or `""` if there is none. Variable
+    /// parts appear as placeholders such as `{x}`.
     #[must_use]
     pub fn text(&self) -> &'static str {
         self.string(Column::Text)
@@ -120,7 +121,8 @@ impl Row {
         })
     }
 
-    /// Returns the HTTP-like status that the upstream system sends with the code, or 0 if there is none.
+    /// Returns the HTTP-like status that the upstream system sends with the code, or 0 if there is
+    /// none.
     #[must_use]
     pub fn status(&self) -> u16 {
         self.meta().status
@@ -150,8 +152,8 @@ impl Row {
         self.sibling(self.table.0.nodes.get(self.id as usize)?.parent)
     }
 
-    /// Returns the second base class of an exception class with multiple inheritance. If this class has none, the
-    /// nearest ancestor's second base class is returned.
+    /// Returns the second base class of an exception class with multiple inheritance. If this class
+    /// has none, the nearest ancestor's second base class is returned.
     #[must_use]
     pub fn second_parent(&self) -> Option<Row> {
         self.sibling(self.table.0.nodes.get(self.id as usize)?.second_parent)
@@ -172,8 +174,8 @@ impl Row {
         (id != NONE).then_some(Row { table, id })
     }
 
-    /// Returns whether this class is `ancestor` or a subclass of it. If the row is an error code rather than a class,
-    /// this tests the exception class that the client raises for it.
+    /// Returns whether this class is `ancestor` or a subclass of it. If the row is an error code
+    /// rather than a class, this tests the exception class that the client raises for it.
     #[must_use]
     pub fn is_a(&self, ancestor: &Row) -> bool {
         if core::ptr::eq(self.table, ancestor.table) {

@@ -1,5 +1,6 @@
-//! A column of strings, stored as one concatenated string and an array of offsets. This avoids a linker relocation per
-//! string. Each string is followed by a NUL, so that it can be used as a C string.
+//! A column of strings, stored as one concatenated string and an array of offsets. This avoids a
+//! linker relocation per string. Each string is followed by a NUL, so that it can be used as a C
+//! string.
 
 /// The string columns of a table.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,7 +29,8 @@ impl Strings {
     /// A column without strings.
     pub(super) const EMPTY: Strings = Strings::new("", &[]);
 
-    /// Creates a column. `starts` contains the offset of each string, followed by the length of `text`.
+    /// Creates a column. `starts` contains the offset of each string, followed by the length of
+    /// `text`.
     #[must_use]
     pub const fn new(text: &'static str, starts: &'static [u32]) -> Strings {
         Strings { text, starts }

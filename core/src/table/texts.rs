@@ -32,7 +32,8 @@ pub struct Texts {
 }
 
 impl Texts {
-    /// Returns the row whose pattern matches best; see [`Domain::by_pattern`](crate::Domain::by_pattern).
+    /// Returns the row whose pattern matches best; see
+    /// [`Domain::by_pattern`](crate::Domain::by_pattern).
     pub(crate) fn find(&self, native: Option<i32>, text: &[u8]) -> Option<TextRow> {
         let rows = self
             .rows

@@ -2,8 +2,9 @@
 
 /// The position of a class in the hierarchy.
 ///
-/// Classes are numbered in preorder in the tree formed by their first parents, so a class and its descendants have the
-/// numbers `first..=last`. `second_parent` is inherited from the nearest ancestor that has one.
+/// Classes are numbered in preorder in the tree formed by their first parents, so a class and its
+/// descendants have the numbers `first..=last`. `second_parent` is inherited from the nearest
+/// ancestor that has one.
 #[derive(Clone, Copy)]
 pub struct Node {
     /// The parent.

@@ -3,7 +3,8 @@
 use super::hash::Perfect;
 use crate::verdict::Verdict;
 
-/// A slot of [`Variants`]. An empty slot has context 0. Packing reduces the size from 12 bytes to 10.
+/// A slot of [`Variants`]. An empty slot has context 0. Packing reduces the size from 12 bytes
+/// to 10.
 #[derive(Clone, Copy)]
 #[repr(C, packed(2))]
 pub struct Variant {

@@ -73,8 +73,8 @@ impl<'a> Bytes<'a> {
     }
 }
 
-/// Converts the result of reading within a complete frame: missing bytes make the frame malformed rather than
-/// incomplete, and offsets become relative to the start of the frame.
+/// Converts the result of reading within a complete frame: missing bytes make the frame malformed
+/// rather than incomplete, and offsets become relative to the start of the frame.
 pub(super) fn inside<'a, T>(
     result: Result<T, Decoded<'a>>,
     start: usize,

@@ -6,10 +6,10 @@
 //! mis-framed:  column count | names | rows ... | code u64 LE | text, NUL-padded
 //! ```
 //!
-//! If a query fails while the server is stepping through its rows, the partial result remains in front of the error
-//! code. A naive reader then mistakes the column count for the code, so a UNIQUE violation with five columns appears as
-//! BUSY. This decoder searches from the end instead: only the last word of the text contains a NUL, and the top byte of
-//! the code is 0.
+//! If a query fails while the server is stepping through its rows, the partial result remains in
+//! front of the error code. A naive reader then mistakes the column count for the code, so a UNIQUE
+//! violation with five columns appears as BUSY. This decoder searches from the end instead: only
+//! the last word of the text contains a NUL, and the top byte of the code is 0.
 
 use super::bytes::Bytes;
 use super::{Decoded, Failure};
@@ -17,11 +17,12 @@ use crate::generated::dqlite;
 
 /// Decodes one response from a server.
 ///
-/// `context` is [`dqlite::WIRE`], or [`dqlite::LEGACY`] for a server older than 1.6. The code of a failure is derived
-/// from its number and text by [`dqlite::failure`]. `detail` is the partial result that precedes the code, and is empty
-/// in a correctly framed message.
+/// `context` is [`dqlite::WIRE`], or [`dqlite::LEGACY`] for a server older than 1.6. The code of a
+/// failure is derived from its number and text by [`dqlite::failure`]. `detail` is the partial
+/// result that precedes the code, and is empty in a correctly framed message.
 ///
-/// A code that does not fit in 31 bits is reported as malformed, because no server sends such a code.
+/// A code that does not fit in 31 bits is reported as malformed, because no server sends such a
+/// code.
 ///
 /// ```
 /// use derrno::wire::{Decoded, dqlite::message};

@@ -7,16 +7,17 @@ use crate::generated::fauna;
 
 /// Decodes a response from its HTTP status and its complete body.
 ///
-/// This function accepts `{"error":{"code":..}}`, `{"error":"text"}`, `{"code":..,"message":..}`, FQL v4's
-/// `{"errors":[{"code":..}]}`, and GraphQL's `{"errors":[{"message":..,"extensions":{"code":..}}]}`, which is sent with
-/// status 200. If there are several errors, the first is used.
+/// This function accepts `{"error":{"code":..}}`, `{"error":"text"}`, `{"code":..,"message":..}`,
+/// FQL v4's `{"errors":[{"code":..}]}`, and GraphQL's
+/// `{"errors":[{"message":..,"extensions":{"code":..}}]}`, which is sent with status 200. If there
+/// are several errors, the first is used.
 ///
-/// The code string selects the code, and the status becomes its context. An unknown or missing code string results in
-/// `fauna:0`, which is classified by the status. A status of 400 or more is always an error; if its body is not JSON,
-/// the body becomes the `message`.
+/// The code string selects the code, and the status becomes its context. An unknown or missing code
+/// string results in `fauna:0`, which is classified by the status. A status of 400 or more is
+/// always an error; if its body is not JSON, the body becomes the `message`.
 ///
-/// `message` is not unescaped. `detail` is the error object, from which [`json::member`] can extract `abort`,
-/// `constraint_failures` and the code string.
+/// `message` is not unescaped. `detail` is the error object, from which [`json::member`] can
+/// extract `abort`, `constraint_failures` and the code string.
 ///
 /// ```
 /// use derrno::wire::{Decoded, fauna::response, json::member};
@@ -53,8 +54,8 @@ pub fn response(status: u16, body: &[u8]) -> Decoded<'_> {
 
 /// Decodes one event of a stream or feed, which is a JSON object followed by CR LF.
 ///
-/// An event whose type is not `error` yields [`Decoded::NotAnError`]. The result is [`Decoded::Incomplete`] until the
-/// end of the line has arrived.
+/// An event whose type is not `error` yields [`Decoded::NotAnError`]. The result is
+/// [`Decoded::Incomplete`] until the end of the line has arrived.
 #[must_use]
 pub fn event(bytes: &[u8]) -> Decoded<'_> {
     let Some(end) = bytes.iter().position(|b| *b == b'\n') else {

@@ -5,15 +5,16 @@
 //! length u32 BE | type u8 |                     protobuf    type 2: the server closes the connection
 //! ```
 //!
-//! Most read and write errors are reported per bucket or item *inside* a success frame. Decode those errors with
-//! [`item`].
+//! Most read and write errors are reported per bucket or item *inside* a success frame. Decode
+//! those errors with [`item`].
 
 use super::bytes::{Bytes, inside};
 use super::{Decoded, Failure};
 use crate::code::Code;
 use crate::domain::Domain;
 
-/// The protobuf field that holds the error code in an item's message. The error text is in the next field.
+/// The protobuf field that holds the error code in an item's message. The error text is in the next
+/// field.
 ///
 /// | variant | messages |
 /// | --- | --- |
@@ -74,7 +75,8 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     }
 }
 
-/// Decodes the protobuf message of one item. The result is [`Decoded::NotAnError`] if the error code is absent or 0.
+/// Decodes the protobuf message of one item. The result is [`Decoded::NotAnError`] if the error
+/// code is absent or 0.
 ///
 /// The input is exactly one message, so it is never incomplete.
 #[must_use]
@@ -90,7 +92,8 @@ pub fn item(message: &[u8], code_field: CodeField) -> Decoded<'_> {
     }
 }
 
-/// Extracts the code and the text from a protobuf message. If a field is repeated, the last value is used.
+/// Extracts the code and the text from a protobuf message. If a field is repeated, the last value
+/// is used.
 fn code_and_text(message: &[u8], code_field: u64) -> Result<(Option<i32>, &[u8]), Decoded<'_>> {
     let mut input = Bytes::new(message);
     let (mut code, mut text): (_, &[u8]) = (None, &[]);

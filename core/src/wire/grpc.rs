@@ -6,14 +6,17 @@ use crate::code::Code;
 use crate::domain::Domain;
 use crate::generated::grpc;
 
-/// Decodes the trailers of a call, or the headers of a trailers-only response, given as `name: value` lines.
+/// Decodes the trailers of a call, or the headers of a trailers-only response, given as
+/// `name: value` lines.
 ///
-/// The error text selects the variant of the code. `message` is the raw value of `grpc-message`; use [`percent_decode`]
-/// to decode it. `detail` contains all the lines; use [`header`] to find `grpc-retry-pushback-ms`, and
-/// [`retry_after::grpc`](crate::retry::retry_after::grpc) to parse it.
+/// The error text selects the variant of the code. `message` is the raw value of `grpc-message`;
+/// use [`percent_decode`] to decode it. `detail` contains all the lines; use [`header`] to find
+/// `grpc-retry-pushback-ms`, and [`retry_after::grpc`](crate::retry::retry_after::grpc) to parse
+/// it.
 ///
-/// As in gRPC, a status that is not a number becomes 2 (UNKNOWN). Input without a status is reported as malformed. In
-/// that case, classify the HTTP status or the stream reset instead; see [`derrno::grpc`](crate::grpc).
+/// As in gRPC, a status that is not a number becomes 2 (UNKNOWN). Input without a status is
+/// reported as malformed. In that case, classify the HTTP status or the stream reset instead; see
+/// [`derrno::grpc`](crate::grpc).
 ///
 /// ```
 /// use derrno::retry::retry_after;
@@ -50,8 +53,9 @@ pub fn trailers(lines: &[u8]) -> Decoded<'_> {
     Decoded::Failed(failure)
 }
 
-/// Decodes a gRPC-Web frame, which has a flags byte, a four-byte length, and either a message or [`trailers`]. A
-/// message yields [`Decoded::NotAnError`]. Compressed trailers are reported as malformed.
+/// Decodes a gRPC-Web frame, which has a flags byte, a four-byte length, and either a message or
+/// [`trailers`]. A message yields [`Decoded::NotAnError`]. Compressed trailers are reported as
+/// malformed.
 ///
 /// ```
 /// use derrno::wire::{Decoded, grpc};
@@ -84,7 +88,8 @@ fn frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     })
 }
 
-/// Percent-decodes a `grpc-message`. Anything other than `%` followed by two hexadecimal digits is left unchanged.
+/// Percent-decodes a `grpc-message`. Anything other than `%` followed by two hexadecimal digits is
+/// left unchanged.
 ///
 /// ```
 /// use derrno::wire::grpc::percent_decode;

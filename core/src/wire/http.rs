@@ -4,16 +4,16 @@ use super::{Decoded, Failure, header};
 use crate::code::Code;
 use crate::domain::Domain;
 
-/// Decodes the head of a response: the status line, the headers and the empty line. The caller must read or skip the
-/// body.
+/// Decodes the head of a response: the status line, the headers and the empty line. The caller must
+/// read or skip the body.
 ///
-/// A successful or informational (1xx) status yields [`Decoded::NotAnError`]. `message` is the reason phrase. `detail`
-/// contains the header lines; use [`header`] to find `Retry-After`, and
-/// [`retry_after::http`](crate::retry::retry_after::http) to parse it. [`closes`](Failure::closes) is determined by the
-/// `Connection` header, and defaults to `true` for HTTP/1.0.
+/// A successful or informational (1xx) status yields [`Decoded::NotAnError`]. `message` is the
+/// reason phrase. `detail` contains the header lines; use [`header`] to find `Retry-After`, and
+/// [`retry_after::http`](crate::retry::retry_after::http) to parse it. [`closes`](Failure::closes)
+/// is determined by the `Connection` header, and defaults to `true` for HTTP/1.0.
 ///
-/// A line may end with a bare LF, as RFC 9112 allows. A status line such as `HTTP/2 503`, which curl prints, is
-/// accepted too.
+/// A line may end with a bare LF, as RFC 9112 allows. A status line such as `HTTP/2 503`, which
+/// curl prints, is accepted too.
 ///
 /// ```
 /// use derrno::retry::retry_after;

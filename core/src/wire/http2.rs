@@ -6,19 +6,21 @@ use crate::code::Code;
 use crate::domain::Domain;
 use crate::generated::http2::{GOAWAY, NOT_SENT, RESET};
 
-/// Decodes one frame for the request on `stream`. RST_STREAM on that stream and GOAWAY are errors; other frames are
-/// not.
+/// Decodes one frame for the request on `stream`. RST_STREAM on that stream and GOAWAY are errors;
+/// other frames are not.
 ///
-/// The context is [`RESET`] for RST_STREAM, [`NOT_SENT`] if the stream's ID is above the last stream ID of a GOAWAY,
-/// and [`GOAWAY`] otherwise. A GOAWAY with NO_ERROR is not an error for a stream at or below its last stream ID,
-/// because the response may still arrive. If `stream` is 0, RST_STREAM on any stream and every GOAWAY are errors.
+/// The context is [`RESET`] for RST_STREAM, [`NOT_SENT`] if the stream's ID is above the last
+/// stream ID of a GOAWAY, and [`GOAWAY`] otherwise. A GOAWAY with NO_ERROR is not an error for a
+/// stream at or below its last stream ID, because the response may still arrive. If `stream` is 0,
+/// RST_STREAM on any stream and every GOAWAY are errors.
 ///
-/// `message` is the debug data of a GOAWAY. `detail` is the four-byte ID of the stream that was reset, or of the last
-/// stream that may be processed, from which you can determine the outcome of other streams. [`closes`](Failure::closes)
-/// is true for GOAWAY, after which you must not open any more streams. An error number above 2147483647 becomes a
-/// negative, unlisted code.
+/// `message` is the debug data of a GOAWAY. `detail` is the four-byte ID of the stream that was
+/// reset, or of the last stream that may be processed, from which you can determine the outcome of
+/// other streams. [`closes`](Failure::closes) is true for GOAWAY, after which you must not open any
+/// more streams. An error number above 2147483647 becomes a negative, unlisted code.
 ///
-/// An HTTP/1 response (`HTTP/`) from a server that does not support HTTP/2 is reported as malformed.
+/// An HTTP/1 response (`HTTP/`) from a server that does not support HTTP/2 is reported as
+/// malformed.
 ///
 /// ```
 /// use derrno::wire::{Decoded, http2::frame};

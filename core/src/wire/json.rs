@@ -1,6 +1,7 @@
 //! A minimal JSON reader that validates its input and returns members as raw slices.
 //!
-//! It follows RFC 8259 strictly, and does not recurse, copy or unescape. Nesting is limited to 128 levels.
+//! It follows RFC 8259 strictly, and does not recurse, copy or unescape. Nesting is limited to 128
+//! levels.
 
 use super::Decoded;
 
@@ -189,9 +190,9 @@ pub(crate) fn whole(text: &[u8]) -> Result<&[u8], Decoded<'_>> {
 
 /// Returns the raw value of a member of a JSON object, or `None` if there is no such member.
 ///
-/// `object` must be one valid JSON object, such as the [`Failure::detail`](super::Failure::detail) returned by a JSON
-/// decoder. A string value includes its quotes and escapes. Names are compared without unescaping, and if several
-/// members have the same name, the last one is used.
+/// `object` must be one valid JSON object, such as the [`Failure::detail`](super::Failure::detail)
+/// returned by a JSON decoder. A string value includes its quotes and escapes. Names are compared
+/// without unescaping, and if several members have the same name, the last one is used.
 ///
 /// ```
 /// use derrno::wire::json::member;

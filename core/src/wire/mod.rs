@@ -1,6 +1,7 @@
 //! Decoders that extract the error, if any, from the bytes received by a client.
 //!
-//! A decoder accepts any input, and never allocates, copies or panics. It returns one of four results:
+//! A decoder accepts any input, and never allocates, copies or panics. It returns one of four
+//! results:
 //!
 //! | result | meaning |
 //! | --- | --- |
@@ -9,8 +10,8 @@
 //! | [`Decoded::Incomplete`] | the input is valid so far, but more bytes are needed |
 //! | [`Decoded::Malformed`] | the input is invalid at the given offset |
 //!
-//! The returned slices borrow from the input. A peer's text may be truncated or contain invalid UTF-8, and must never
-//! be used as a format string.
+//! The returned slices borrow from the input. A peer's text may be truncated or contain invalid
+//! UTF-8, and must never be used as a format string.
 
 // Which methods are used depends on the enabled decoders.
 #[allow(dead_code)]
@@ -51,10 +52,11 @@ pub enum Decoded<'a> {
     NotAnError(usize),
     /// A complete message that is an error.
     Failed(Failure<'a>),
-    /// The message is incomplete. The value is the minimum number of missing bytes, which is never 0.
+    /// The message is incomplete. The value is the minimum number of missing bytes, which is
+    /// never 0.
     Incomplete(usize),
-    /// The input is not valid in this protocol. The value is the offset of the first invalid byte, or the length of the
-    /// input if it ends prematurely and no more bytes can follow.
+    /// The input is not valid in this protocol. The value is the offset of the first invalid byte,
+    /// or the length of the input if it ends prematurely and no more bytes can follow.
     Malformed(usize),
 }
 
@@ -66,7 +68,8 @@ pub struct Failure<'a> {
     pub code: Code,
     /// The peer's error text without framing or quotes. It is empty if there is none.
     pub message: &'a [u8],
-    /// Additional data such as rows or headers, as documented by each decoder. It is empty if there is none.
+    /// Additional data such as rows or headers, as documented by each decoder. It is empty if there
+    /// is none.
     pub detail: &'a [u8],
     /// Whether the peer closes the connection after this error.
     pub closes: bool,
@@ -89,8 +92,8 @@ impl<'a> Failure<'a> {
     }
 }
 
-/// Returns the trimmed value of a header in `Name: value` lines, or `None` if it is absent. The name is
-/// case-insensitive.
+/// Returns the trimmed value of a header in `Name: value` lines, or `None` if it is absent. The
+/// name is case-insensitive.
 ///
 /// ```
 /// assert_eq!(derrno::wire::header(b"A: b\r\nRetry-After: 3\r\n", b"retry-after"), Some(&b"3"[..]));

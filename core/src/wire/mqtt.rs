@@ -8,12 +8,14 @@ use crate::generated::mqtt::{ACK, CONNACK};
 
 /// Decodes one packet from a broker. `version` is 5 for MQTT 5, or 4 for MQTT 3.1.1.
 ///
-/// A negative CONNACK, PUBACK, PUBREC, PUBREL, PUBCOMP, SUBACK or UNSUBACK is an error, and so is a DISCONNECT with an
-/// error reason. The packet type selects the context, such as [`CONNACK`] or [`ACK`]. For a SUBACK, the code is the
-/// reason code for the first rejected topic filter, and `detail` has one byte for each filter. `message` is MQTT 5's
-/// reason string. A 3.1.1 broker's response to a version 5 CONNECT is also accepted.
+/// A negative CONNACK, PUBACK, PUBREC, PUBREL, PUBCOMP, SUBACK or UNSUBACK is an error, and so is a
+/// DISCONNECT with an error reason. The packet type selects the context, such as [`CONNACK`] or
+/// [`ACK`]. For a SUBACK, the code is the reason code for the first rejected topic filter, and
+/// `detail` has one byte for each filter. `message` is MQTT 5's reason string. A 3.1.1 broker's
+/// response to a version 5 CONNECT is also accepted.
 ///
-/// In MQTT 3.1.1 a PUBACK cannot report an error, so the broker may have silently dropped an unauthorized message.
+/// In MQTT 3.1.1 a PUBACK cannot report an error, so the broker may have silently dropped an
+/// unauthorized message.
 ///
 /// ```
 /// use derrno::wire::{Decoded, mqtt::packet};
@@ -33,8 +35,9 @@ fn read(bytes: &[u8], version: u8) -> Result<Decoded<'_>, Decoded<'_>> {
     let mut input = Bytes::new(bytes);
     let first = input.u8()?;
     let kind = first >> 4;
-    // The flags must be 2 for PUBREL and 0 for all other types except PUBLISH, which may have any flags. Type 0 is
-    // reserved, and only clients send CONNECT, SUBSCRIBE, UNSUBSCRIBE and PINGREQ packets.
+    // The flags must be 2 for PUBREL and 0 for all other types except PUBLISH, which may have any
+    // flags. Type 0 is reserved, and only clients send CONNECT, SUBSCRIBE, UNSUBSCRIBE and PINGREQ
+    // packets.
     let flags = first & 15;
     let flags_are_valid = if kind == 6 {
         flags == 2
@@ -95,7 +98,8 @@ fn reason(kind: u8, body: &[u8], version: u8) -> Result<Option<Reason<'_>>, Deco
                 detail: &[],
             }))
         }
-        // PUBACK, PUBREC, PUBREL, PUBCOMP: the packet ID, then an optional code and optional properties.
+        // PUBACK, PUBREC, PUBREL, PUBCOMP: the packet ID, then an optional code and optional
+        // properties.
         4..=7 => {
             input.take(2)?;
             optional_reason(&mut input, is_v5)

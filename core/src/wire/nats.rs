@@ -7,11 +7,13 @@ use crate::generated::{jetstream, nats_err, nats_micro, nats_status};
 
 /// Decodes one control line from the server, including its CR LF. Only `-ERR 'text'` is an error.
 ///
-/// The text ends at the last quote, because it may include a subject that contains a quote. `-ERR` without any text is
-/// accepted, and case is ignored. Unrecognized text results in `nats_err:0` with [`closes`](Failure::closes) set,
-/// because most errors close the connection and the line does not say whether this error does.
+/// The text ends at the last quote, because it may include a subject that contains a quote. `-ERR`
+/// without any text is accepted, and case is ignored. Unrecognized text results in `nats_err:0`
+/// with [`closes`](Failure::closes) set, because most errors close the connection and the line does
+/// not say whether this error does.
 ///
-/// [`Decoded::NotAnError`] holds the length of the control line. The caller must skip any payload that follows.
+/// [`Decoded::NotAnError`] holds the length of the control line. The caller must skip any payload
+/// that follows.
 ///
 /// ```
 /// use derrno::wire::{Decoded, nats::line};
@@ -46,12 +48,13 @@ pub fn line(bytes: &[u8]) -> Decoded<'_> {
 
 /// Decodes the header block of a message (`NATS/1.0 503 ...`, header lines, empty line).
 ///
-/// A status such as 100 or 204, or no status at all, is not an error unless there is a service error header.
+/// A status such as 100 or 204, or no status at all, is not an error unless there is a service
+/// error header.
 ///
-/// For an error status, `message` is the description, which also selects the variant of the code, and `detail` contains
-/// the header lines. For a service error, `message` is the value of `Nats-Service-Error`, and `detail` is the value of
-/// `Nats-Service-Error-Code`, which may be any text. A number from 400 to 599 is preserved, and any other unknown code
-/// maps to `nats_micro:0`.
+/// For an error status, `message` is the description, which also selects the variant of the code,
+/// and `detail` contains the header lines. For a service error, `message` is the value of
+/// `Nats-Service-Error`, and `detail` is the value of `Nats-Service-Error-Code`, which may be any
+/// text. A number from 400 to 599 is preserved, and any other unknown code maps to `nats_micro:0`.
 ///
 /// ```
 /// use derrno::wire::{Decoded, nats::headers};
@@ -122,13 +125,14 @@ fn service(lines: &[u8], length: usize) -> Decoded<'_> {
 
 /// Decodes the JSON body of a JetStream API reply or publish ack, or a bare error object.
 ///
-/// The code is taken from `err_code`. Its context is the HTTP-like status in `code`, unless the description selects a
-/// variant. Servers older than 2.3 send no `err_code`, so the description selects the code; an unrecognized description
-/// results in `jetstream:0`, which is classified by `code`. If `error` is a string, it is treated as the description.
+/// The code is taken from `err_code`. Its context is the HTTP-like status in `code`, unless the
+/// description selects a variant. Servers older than 2.3 send no `err_code`, so the description
+/// selects the code; an unrecognized description results in `jetstream:0`, which is classified by
+/// `code`. If `error` is a string, it is treated as the description.
 ///
-/// `message` is the description, which is not unescaped. `detail` is the whole error object, for use with
-/// [`json::member`]. Unknown members are ignored. A body without `error` is an error only if it has an `err_code`, or a
-/// description and a `code` of 400 or more.
+/// `message` is the description, which is not unescaped. `detail` is the whole error object, for
+/// use with [`json::member`]. Unknown members are ignored. A body without `error` is an error only
+/// if it has an `err_code`, or a description and a `code` of 400 or more.
 ///
 /// ```
 /// use derrno::wire::{Decoded, nats::jetstream};

@@ -8,14 +8,15 @@ use crate::generated::{http3, quic};
 
 /// Decodes one decrypted QUIC frame.
 ///
-/// A transport CONNECTION_CLOSE (0x1c) maps to a `quic` code, or a `tls_alert` code if it carries an alert. An
-/// application CONNECTION_CLOSE (0x1d), RESET_STREAM (4) and STOP_SENDING (5) map to an `http3` code whose context
-/// identifies the frame. PADDING and PING are not errors. Any other frame is reported as malformed, because finding its
-/// length would require a full QUIC parser.
+/// A transport CONNECTION_CLOSE (0x1c) maps to a `quic` code, or a `tls_alert` code if it carries
+/// an alert. An application CONNECTION_CLOSE (0x1d), RESET_STREAM (4) and STOP_SENDING (5) map to
+/// an `http3` code whose context identifies the frame. PADDING and PING are not errors. Any other
+/// frame is reported as malformed, because finding its length would require a full QUIC parser.
 ///
-/// `message` is the reason phrase of a CONNECTION_CLOSE. `detail` is the encoded stream ID, or the type of the frame
-/// that caused the error. [`closes`](Failure::closes) is true for CONNECTION_CLOSE. Peers deliberately send error codes
-/// above 2147483647; such codes are clamped to that value, which is unlisted.
+/// `message` is the reason phrase of a CONNECTION_CLOSE. `detail` is the encoded stream ID, or the
+/// type of the frame that caused the error. [`closes`](Failure::closes) is true for
+/// CONNECTION_CLOSE. Peers deliberately send error codes above 2147483647; such codes are clamped
+/// to that value, which is unlisted.
 ///
 /// ```
 /// use derrno::wire::{Decoded, quic::frame};
@@ -74,7 +75,8 @@ fn native<'a>(input: &mut Bytes<'a>) -> Result<i32, Decoded<'a>> {
     Ok(i32::try_from(varint(input)?).unwrap_or(i32::MAX))
 }
 
-/// Reads a variable-length integer. The top two bits of the first byte give its length: 1, 2, 4 or 8 bytes.
+/// Reads a variable-length integer. The top two bits of the first byte give its length: 1, 2, 4 or
+/// 8 bytes.
 fn varint<'a>(input: &mut Bytes<'a>) -> Result<u64, Decoded<'a>> {
     let first = input.u8()?;
     let mut value = u64::from(first & 0x3f);

@@ -1,8 +1,10 @@
-//! Decodes the backend messages of PostgreSQL protocol version 3, which CockroachDB and connection poolers also use.
+//! Decodes the backend messages of PostgreSQL protocol version 3, which CockroachDB and connection
+//! poolers also use.
 //!
-//! A message has a type byte, a four-byte length that includes itself, and a body. The body of an `E` or `N` message is
-//! a NUL-terminated list of fields, each with a type byte and a NUL-terminated string. Field `C` is the SQLSTATE, `V`
-//! is the severity in English, and `M` is the message.
+//! A message has a type byte, a four-byte length that includes itself, and a body. The body of an
+//! `E` or `N` message is a NUL-terminated list of fields, each with a type byte and a
+//! NUL-terminated string. Field `C` is the SQLSTATE, `V` is the severity in English, and `M` is the
+//! message.
 
 use super::bytes::{Bytes, inside};
 use super::{Decoded, Failure};
@@ -12,15 +14,17 @@ use crate::generated::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, failure};
 
 /// Decodes one message from the server.
 ///
-/// An ErrorResponse is an error. A NoticeResponse is an error in three cases: a commit was not confirmed by any
-/// standby, the session is ending (57P01 or 57P02), or COMMIT was issued outside a transaction. Other notices and
-/// messages are not errors.
+/// An ErrorResponse is an error. A NoticeResponse is an error in three cases: a commit was not
+/// confirmed by any standby, the session is ending (57P01 or 57P02), or COMMIT was issued outside a
+/// transaction. Other notices and messages are not errors.
 ///
-/// The code comes from [`failure`]. The decoder cannot tell whether COMMIT had been sent or whether the server is
-/// CockroachDB, so the caller must add those contexts. The severity can also cause `closes` to be set. `message` is
-/// field `M`, and `detail` contains all the fields; use [`field`] to extract them.
+/// The code comes from [`failure`]. The decoder cannot tell whether COMMIT had been sent or whether
+/// the server is CockroachDB, so the caller must add those contexts. The severity can also cause
+/// `closes` to be set. `message` is field `M`, and `detail` contains all the fields; use [`field`]
+/// to extract them.
 ///
-/// The response to an SSLRequest is a single byte, not a message, so do not pass it to this function.
+/// The response to an SSLRequest is a single byte, not a message, so do not pass it to this
+/// function.
 ///
 /// ```
 /// use derrno::wire::{Decoded, sqlstate::{field, message}};
@@ -44,9 +48,9 @@ pub fn message(bytes: &[u8]) -> Decoded<'_> {
     }
 }
 
-/// Decodes the response to COMMIT. This is like [`message`], except that a CommandComplete with the tag `ROLLBACK`
-/// results in `25P02` in the context [`AT_COMMIT`]. That tag means that the transaction had already failed and was
-/// rolled back; the server sends no error code for it.
+/// Decodes the response to COMMIT. This is like [`message`], except that a CommandComplete with the
+/// tag `ROLLBACK` results in `25P02` in the context [`AT_COMMIT`]. That tag means that the
+/// transaction had already failed and was rolled back; the server sends no error code for it.
 ///
 /// ```
 /// use derrno::{Effect, wire::{Decoded, sqlstate::commit}};
@@ -69,8 +73,9 @@ pub fn commit(bytes: &[u8]) -> Decoded<'_> {
     }
 }
 
-/// Returns the first field of the given type in an ErrorResponse or NoticeResponse, or `None` if there is none. Field
-/// types include `V` (severity), `D` (detail), `H` (hint) and `n` (constraint).
+/// Returns the first field of the given type in an ErrorResponse or NoticeResponse, or `None` if
+/// there is none. Field types include `V` (severity), `D` (detail), `H` (hint) and `n`
+/// (constraint).
 #[must_use]
 pub fn field(fields: &[u8], letter: u8) -> Option<&[u8]> {
     let mut rest = fields;

@@ -7,9 +7,10 @@ use crate::domain::Domain;
 
 /// Decodes one TLS record. Only an unencrypted alert, which is a seven-byte record, is an error.
 ///
-/// After the handshake, alerts are encrypted and only the TLS library can read them. In TLS 1.3 they look like
-/// application data, which is not an error. In earlier versions, they have a different length, and are reported as
-/// malformed. [`closes`](Failure::closes) is false for a warning that leaves the connection open.
+/// After the handshake, alerts are encrypted and only the TLS library can read them. In TLS 1.3
+/// they look like application data, which is not an error. In earlier versions, they have a
+/// different length, and are reported as malformed. [`closes`](Failure::closes) is false for a
+/// warning that leaves the connection open.
 ///
 /// ```
 /// use derrno::wire::{Decoded, tls::record};

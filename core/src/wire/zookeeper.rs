@@ -1,4 +1,5 @@
-//! Decodes ZooKeeper reply headers, multi results and connect responses. All integers are big-endian.
+//! Decodes ZooKeeper reply headers, multi results and connect responses. All integers are
+//! big-endian.
 //!
 //! ```text
 //! length i32 | xid i32 | zxid i64 | err i32 | body ...         any reply but the first
@@ -34,11 +35,13 @@ fn code(err: i32) -> Code {
     Code::new(Domain::ZOOKEEPER, err)
 }
 
-/// Decodes the reply to any request other than connect or multi. Watch events and pings are not errors.
+/// Decodes the reply to any request other than connect or multi. Watch events and pings are not
+/// errors.
 ///
-/// The server closes the connection after an authentication failure, which has xid -4, and after an unknown operation,
-/// which is reported as `zookeeper:-6` with zxid -1. The reply to a disabled operation has a different zxid and leaves
-/// the connection open. `detail` is whatever follows the header, and is normally empty.
+/// The server closes the connection after an authentication failure, which has xid -4, and after an
+/// unknown operation, which is reported as `zookeeper:-6` with zxid -1. The reply to a disabled
+/// operation has a different zxid and leaves the connection open. `detail` is whatever follows the
+/// header, and is normally empty.
 ///
 /// The header of a failed multi has error code 0, so use [`multi`] for those replies.
 ///
@@ -100,9 +103,9 @@ fn header(bytes: &[u8]) -> Result<Header<'_>, Decoded<'_>> {
 
 /// Decodes the reply to a connect request, which has no error field.
 ///
-/// A timeout of 0 means that the session has expired. The result is then `zookeeper:-112`, and the server closes the
-/// connection. A read-only server without local sessions sends a 16-byte reply header instead, which decodes to
-/// `zookeeper:-119`.
+/// A timeout of 0 means that the session has expired. The result is then `zookeeper:-112`, and the
+/// server closes the connection. A read-only server without local sessions sends a 16-byte reply
+/// header instead, which decodes to `zookeeper:-119`.
 #[must_use]
 pub fn connect(bytes: &[u8]) -> Decoded<'_> {
     decode_connect(bytes).unwrap_or_else(|stopped| stopped)
@@ -137,8 +140,9 @@ fn decode_connect(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 
 /// Decodes the reply to a multi (transaction).
 ///
-/// Like `zoo_multi`, this returns the code of the operation that failed, which is the first code that is neither 0
-/// (rolled back) nor -2 (not run). `detail` is the list of results; iterate over it with [`results`].
+/// Like `zoo_multi`, this returns the code of the operation that failed, which is the first code
+/// that is neither 0 (rolled back) nor -2 (not run). `detail` is the list of results; iterate over
+/// it with [`results`].
 #[must_use]
 pub fn multi(bytes: &[u8]) -> Decoded<'_> {
     decode_multi(bytes, true).unwrap_or_else(|stopped| stopped)
@@ -146,8 +150,8 @@ pub fn multi(bytes: &[u8]) -> Decoded<'_> {
 
 /// Decodes the reply to a multiRead, whose operations fail independently.
 ///
-/// Returns the code of the first operation that failed; the others may have succeeded. `detail` is the list of results;
-/// iterate over it with [`results`].
+/// Returns the code of the first operation that failed; the others may have succeeded. `detail` is
+/// the list of results; iterate over it with [`results`].
 #[must_use]
 pub fn multi_read(bytes: &[u8]) -> Decoded<'_> {
     decode_multi(bytes, false).unwrap_or_else(|stopped| stopped)
@@ -193,7 +197,8 @@ pub struct OpResult {
     pub failed: bool,
 }
 
-/// Returns an iterator over the results that follow the header of a multi (if `transaction` is true) or a multiRead.
+/// Returns an iterator over the results that follow the header of a multi (if `transaction` is
+/// true) or a multiRead.
 ///
 /// It stops at the end marker or at the first invalid byte.
 #[must_use]

@@ -1,8 +1,9 @@
-//! Board support for QEMU's mps2-an385. It stands in for a HAL and `defmt-rtt`, and does not use derrno.
+//! Board support for QEMU's mps2-an385. It stands in for a HAL and `defmt-rtt`, and does not use
+//! derrno.
 //!
-//! QEMU emulates the processor, the UART and the timers. The sensor, the motor and the modem are simulated here, and
-//! fail as described by each [`Scenario`]. The flash is backed by the file `flash.bin` on the host, so it persists
-//! after QEMU exits.
+//! QEMU emulates the processor, the UART and the timers. The sensor, the motor and the modem are
+//! simulated here, and fail as described by each [`Scenario`]. The flash is backed by the file
+//! `flash.bin` on the host, so it persists after QEMU exits.
 
 use core::cell::{Cell, RefCell};
 use core::mem::MaybeUninit;
@@ -24,9 +25,11 @@ const TIMER_IRQ: usize = 8;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Scenario {
-    /// The flash is blank. The sensor stops responding while the motor stalls, and later returns an impossible value.
+    /// The flash is blank. The sensor stops responding while the motor stalls, and later returns an
+    /// impossible value.
     First,
-    /// The firmware has reset itself. The tank runs dry, the modem has no signal, and then the power fails.
+    /// The firmware has reset itself. The tank runs dry, the modem has no signal, and then the
+    /// power fails.
     AfterReset,
     /// QEMU has been restarted, and everything works.
     AfterPowerCut,
@@ -63,7 +66,8 @@ pub fn init() -> Board {
     critical_section::with(|cs| SCENARIO.borrow(cs).set(scenario));
 
     let mut core = cortex_m::Peripherals::take().unwrap();
-    // SAFETY: these are the registers of the board's UART and timer, and nothing else uses them yet.
+    // SAFETY: these are the registers of the board's UART and timer, and nothing else uses them
+    // yet.
     unsafe {
         UART.add(4).write_volatile(16); // BAUDDIV
         UART.add(2).write_volatile(1); // CTRL: transmit
@@ -89,7 +93,8 @@ fn take_reset_flag() -> bool {
     #[unsafe(link_section = ".uninit.board")]
     static mut RUNNING: MaybeUninit<u32> = MaybeUninit::uninit();
     let running = (&raw mut RUNNING).cast::<u32>();
-    // SAFETY: only this function uses the word, before any interrupt is enabled, and QEMU has initialized it.
+    // SAFETY: only this function uses the word, before any interrupt is enabled, and QEMU has
+    // initialized it.
     unsafe {
         let was_running = running.read_volatile() != 0;
         running.write_volatile(1);
@@ -204,8 +209,8 @@ static mut RESTORE: RestoreState = RestoreState::invalid();
 
 defmt::timestamp!("{=u32:ms}", Instant::now().as_millis() as u32);
 
-// SAFETY: a critical section lasts from `acquire` to `release`, so nothing else accesses the statics. No `Format`
-// implementation in this program logs anything.
+// SAFETY: a critical section lasts from `acquire` to `release`, so nothing else accesses the
+// statics. No `Format` implementation in this program logs anything.
 unsafe impl defmt::Logger for UartLogger {
     fn acquire() {
         unsafe {

@@ -15,12 +15,14 @@ use crate::wire::{decode, derrno_decoded};
 ///   if (rv == 0) rv = clientRecvResult(&client, &id, &changes, &context);
 ///   struct derrno_code code = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
 ///
-/// `rv` is 0 on success, and 1 if the server sent a FAILURE response with `failure_code` and `message`. For any other
-/// `rv`, those two arguments are ignored and the result is derrno_no_response(). The result is also derrno_no_response()
-/// if `rv` is 1 but `message` is NULL or `failure_code` is 0 (except for the server's "empty statement" error).
+/// `rv` is 0 on success, and 1 if the server sent a FAILURE response with `failure_code` and
+/// `message`. For any other `rv`, those two arguments are ignored and the result is
+/// derrno_no_response(). The result is also derrno_no_response() if `rv` is 1 but `message` is NULL
+/// or `failure_code` is 0 (except for the server's "empty statement" error).
 ///
-/// Clear `errcode` before each request, as above. The client also returns 1 when the connection breaks in the middle of a
-/// response, in which case the previous FAILURE's code and message are left in place.
+/// Clear `errcode` before each request, as above. The client also returns 1 when the connection
+/// breaks in the middle of a response, in which case the previous FAILURE's code and message are
+/// left in place.
 ///
 /// # Safety
 /// If `rv` is 1, `message` is NULL or a NUL-terminated string.
@@ -37,15 +39,16 @@ pub unsafe extern "C" fn derrno_from_dqlite_client(
     dqlite::from_client(rv, failure_code, message).into()
 }
 
-/// Returns the code for the result of a dqlite_node_*() function. In old dqlite releases, these functions can also return
-/// raft error codes. Do not pass a return value from the C client, because its numbers have different meanings.
+/// Returns the code for the result of a dqlite_node_*() function. In old dqlite releases, these
+/// functions can also return raft error codes. Do not pass a return value from the C client,
+/// because its numbers have different meanings.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_code {
     dqlite::code(rc).into()
 }
 
-/// Decodes a response from a dqlite server. `context` is DERRNO_DQLITE_CONTEXT_WIRE, or DERRNO_DQLITE_CONTEXT_LEGACY
-/// for a server older than 1.6. Library only.
+/// Decodes a response from a dqlite server. `context` is DERRNO_DQLITE_CONTEXT_WIRE, or
+/// DERRNO_DQLITE_CONTEXT_LEGACY for a server older than 1.6. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

@@ -1,4 +1,5 @@
-//! The adapter for `getaddrinfo`. `derrno_from_errno` is inline, because it needs the C compiler's `<errno.h>`.
+//! The adapter for `getaddrinfo`. `derrno_from_errno` is inline, because it needs the C compiler's
+//! `<errno.h>`.
 
 use core::ffi::c_int;
 
@@ -7,8 +8,8 @@ use derrno::{Code, Domain, gai};
 
 use crate::code::derrno_code;
 
-/// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is returned unchanged, in
-/// domain 0.
+/// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is returned
+/// unchanged, in domain 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
     gai::code(Platform::CURRENT, rc)

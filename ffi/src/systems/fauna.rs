@@ -6,8 +6,8 @@ use derrno::wire::fauna::{event, response};
 
 use crate::wire::{decode, derrno_decoded};
 
-/// Decodes the HTTP status and the complete body of a Fauna response. If `status` is 0, the input is decoded as one
-/// line of an event stream or feed. Library only.
+/// Decodes the HTTP status and the complete body of a Fauna response. If `status` is 0, the input
+/// is decoded as one line of an event stream or feed. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

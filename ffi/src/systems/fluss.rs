@@ -9,8 +9,8 @@ use crate::code::derrno_code;
 use crate::pointer::bytes;
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a libfluss `Result`. All client-side errors have the number -2, so the error message in `text`
-/// is used to distinguish them. `text` may be NULL.
+/// Returns the code for a libfluss `Result`. All client-side errors have the number -2, so the
+/// error message in `text` is used to distinguish them. `text` may be NULL.
 ///
 /// # Safety
 /// `text` is NULL or points to `len` bytes.
@@ -34,7 +34,8 @@ pub const DERRNO_FLUSS_PART_ITEM_2: c_int = 2;
 pub const DERRNO_FLUSS_PART_ITEM_3: c_int = 3;
 
 /// Decodes a response from a Fluss server.
-/// `part` is a DERRNO_FLUSS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
+/// `part` is a DERRNO_FLUSS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
+/// Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

@@ -12,8 +12,8 @@ pub const DERRNO_GRPC_PART_TRAILERS: c_int = 0;
 /// For derrno_decode_grpc(): a gRPC-Web frame.
 pub const DERRNO_GRPC_PART_WEB: c_int = 1;
 
-/// Decodes the final status of a gRPC call. The message remains percent-encoded.
-/// `part` is a DERRNO_GRPC_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
+/// Decodes the final status of a gRPC call. The message remains percent-encoded. `part` is a
+/// DERRNO_GRPC_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

@@ -4,8 +4,9 @@ use core::ffi::c_int;
 
 use crate::wire::{decode, derrno_decoded};
 
-/// Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. Negative acknowledgements, and DISCONNECT
-/// packets with an error reason code, are treated as errors. Library only.
+/// Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. Negative
+/// acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
+/// Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

@@ -10,8 +10,8 @@ use crate::code::derrno_code;
 use crate::pointer::bytes;
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a server's "-ERR" line, or for just the message in that line. Returns an unlisted code if
-/// `line` is NULL or is not recognized.
+/// Returns the code for a server's "-ERR" line, or for just the message in that line. Returns an
+/// unlisted code if `line` is NULL or is not recognized.
 ///
 /// # Safety
 /// `line` is NULL or points to `len` bytes.
@@ -39,7 +39,8 @@ pub const DERRNO_NATS_PART_HEADERS: c_int = 1;
 pub const DERRNO_NATS_PART_JETSTREAM: c_int = 2;
 
 /// Decodes data from a NATS server.
-/// `part` is a DERRNO_NATS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
+/// `part` is a DERRNO_NATS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
+/// Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

@@ -4,8 +4,8 @@ use core::ffi::c_int;
 
 use crate::wire::{decode, derrno_decoded};
 
-/// Decodes a decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING frames are treated as errors. Their
-/// codes belong to the QUIC, TLS alert or HTTP/3 domain. Library only.
+/// Decodes a decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING frames are
+/// treated as errors. Their codes belong to the QUIC, TLS alert or HTTP/3 domain. Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

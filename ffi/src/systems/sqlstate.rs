@@ -9,9 +9,9 @@ use crate::code::derrno_code;
 use crate::pointer::string_bytes;
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a five-character SQLSTATE. `severity` (in English, such as "ERROR") and the error message in
-/// `text` refine the code; both may be NULL. Returns the unlisted code -1 if `state` is NULL or invalid. With libpq,
-/// use derrno_from_libpq().
+/// Returns the code for a five-character SQLSTATE. `severity` (in English, such as "ERROR") and the
+/// error message in `text` refine the code; both may be NULL. Returns the unlisted code -1 if
+/// `state` is NULL or invalid. With libpq, use derrno_from_libpq().
 ///
 /// # Safety
 /// Each argument is NULL or a NUL-terminated string.
@@ -34,11 +34,13 @@ pub unsafe extern "C" fn derrno_from_sqlstate(
 
 /// For derrno_decode_sqlstate(): any message.
 pub const DERRNO_SQLSTATE_PART_MESSAGE: c_int = 0;
-/// For derrno_decode_sqlstate(): the response to COMMIT, where the command tag ROLLBACK is also an error.
+/// For derrno_decode_sqlstate(): the response to COMMIT, where the command tag ROLLBACK is also an
+/// error.
 pub const DERRNO_SQLSTATE_PART_COMMIT: c_int = 1;
 
 /// Decodes a message from a PostgreSQL server (protocol version 3).
-/// `part` is a DERRNO_SQLSTATE_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
+/// `part` is a DERRNO_SQLSTATE_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
+/// Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.

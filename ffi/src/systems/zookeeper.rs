@@ -9,8 +9,8 @@ use crate::code::derrno_code;
 use crate::pointer::{bytes, write};
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a libzookeeper connection state, from zoo_state() or a session event. Returns an unlisted code
-/// for an unknown state.
+/// Returns the code for a libzookeeper connection state, from zoo_state() or a session event.
+/// Returns an unlisted code for an unknown state.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_zookeeper_state(state: i32) -> derrno_code {
     derrno::zookeeper::state(state).into()
@@ -32,7 +32,8 @@ pub const DERRNO_ZOOKEEPER_PART_MULTI: c_int = 2;
 pub const DERRNO_ZOOKEEPER_PART_MULTI_READ: c_int = 3;
 
 /// Decodes a reply from a ZooKeeper server.
-/// `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
+/// `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
+/// Library only.
 ///
 /// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
@@ -56,9 +57,10 @@ pub unsafe extern "C" fn derrno_decode_zookeeper(
     }
 }
 
-/// Iterates over the results of a multi request. Pass the same `part` that you passed to derrno_decode_zookeeper(),
-/// along with the `detail` field of that function's output. Set `*at` to 0 before the first call. Returns false after
-/// the last result, if the input is malformed, or if a pointer is NULL. Library only.
+/// Iterates over the results of a multi request. Pass the same `part` that you passed to
+/// derrno_decode_zookeeper(), along with the `detail` field of that function's output. Set `*at` to
+/// 0 before the first call. Returns false after the last result, if the input is malformed, or if a
+/// pointer is NULL. Library only.
 ///
 /// # Safety
 /// `detail` is NULL or points to `len` bytes; `at` and `out` are NULL or point to a writable value.
@@ -79,8 +81,8 @@ pub unsafe extern "C" fn derrno_zookeeper_result(
     {
         return false;
     }
-    // SAFETY: `at` is not NULL, so the caller guarantees that it is readable. The caller also upholds the safety
-    // contract of `bytes`.
+    // SAFETY: `at` is not NULL, so the caller guarantees that it is readable. The caller also
+    // upholds the safety contract of `bytes`.
     let (start, detail) = unsafe { (at.read(), bytes(detail, len)) };
     let mut walk = results(
         detail.get(start..).unwrap_or(&[]),

@@ -29,22 +29,25 @@ use history::{History, Totals};
 use print::{Printer, Style};
 use stream::{Counts, Item, Splitter};
 
-/// The maximum size of a RAM dump, flash image or ELF file. Unlike streams, these files are read entirely into memory.
+/// The maximum size of a RAM dump, flash image or ELF file. Unlike streams, these files are read
+/// entirely into memory.
 const MAX_IMAGE: u64 = 1 << 30;
 
 /// The arguments of `derrno decode`.
 #[derive(clap::Args)]
 pub(crate) struct Decode {
-    /// The file or serial device to read; if omitted or `-`, standard input is read. With --parquet, any number of
-    /// files and directories may be given
+    /// The file or serial device to read; if omitted or `-`, standard input is read. With
+    /// --parquet, any number of files and directories may be given
     files: Vec<PathBuf>,
-    /// The firmware's ELF file, used to look up the source lines of call sites and the names of custom codes
+    /// The firmware's ELF file, used to look up the source lines of call sites and the names of
+    /// custom codes
     ///
-    /// Source lines are shown only for boots whose image ID matches the ELF file. If a boot did not report an image ID,
-    /// its source lines are marked with a trailing `?`.
+    /// Source lines are shown only for boots whose image ID matches the ELF file. If a boot did not
+    /// report an image ID, its source lines are marked with a trailing `?`.
     #[arg(long, value_name = "FILE")]
     elf: Option<PathBuf>,
-    /// Treat the input as a dump of the device's RAM, and print the records that the journal has not yet sent
+    /// Treat the input as a dump of the device's RAM, and print the records that the journal has
+    /// not yet sent
     #[arg(long, conflicts_with_all = ["flash", "follow", "baud"])]
     ram: bool,
     /// Treat the input as an image of the device's flash, and print its records, oldest first
@@ -64,14 +67,15 @@ pub(crate) struct Decode {
     baud: Option<u32>,
     /// Write the records from multiple devices to a Parquet file, or to standard output with `-`
     ///
-    /// Each input file is the log of one device and is named after that device: `pump-7.log` belongs to `pump-7`. The
-    /// columns are device, received (the time at which the file was written), time, count and args; code, kind, advice,
-    /// effect, severity and lost as in `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing and
-    /// site as with --json. Requires a build with `--features parquet`.
+    /// Each input file is the log of one device and is named after that device: `pump-7.log`
+    /// belongs to `pump-7`. The columns are device, received (the time at which the file was
+    /// written), time, count and args; code, kind, advice, effect, severity and lost as in
+    /// `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing and site as with
+    /// --json. Requires a build with `--features parquet`.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "baud", "ram", "flash"])]
     parquet: Option<PathBuf>,
-    /// With --parquet: read input lines that each contain a Unix timestamp, a device name and hex-encoded bytes, as
-    /// printed by `mosquitto_sub -F '%U %t %x'`
+    /// With --parquet: read input lines that each contain a Unix timestamp, a device name and
+    /// hex-encoded bytes, as printed by `mosquitto_sub -F '%U %t %x'`
     #[arg(long, requires = "parquet")]
     lines: bool,
 }
@@ -113,8 +117,8 @@ impl<W: Write> Decoder<W> {
         }
     }
 
-    /// Prints the records of a flash image. The flash store uses its pages as a ring buffer, so the records must be
-    /// sorted.
+    /// Prints the records of a flash image. The flash store uses its pages as a ring buffer, so the
+    /// records must be sorted.
     fn flash(&mut self, image: &[u8]) -> io::Result<Counts> {
         let (mut splitter, mut records) = (Splitter::for_flash(), Vec::new());
         let mut collect = |item: Item<'_>| {
@@ -283,7 +287,8 @@ fn read_stream(
     Ok(splitter.counts)
 }
 
-/// Opens the input and returns its length if it is a regular file. A serial device is switched to raw mode.
+/// Opens the input and returns its length if it is a regular file. A serial device is switched to
+/// raw mode.
 fn open(args: &Decode) -> io::Result<(File, Option<u64>)> {
     let path = args.files.first().map_or(Path::new("-"), PathBuf::as_path);
     let file = input::open(path, OFlags::empty())?;

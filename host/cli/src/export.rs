@@ -19,8 +19,8 @@ pub(crate) enum Format {
     Json,
     /// Comma-separated values with a header line
     Csv,
-    /// Apache Parquet, for tools such as DuckDB, ClickHouse, Polars and Spark; requires a build with
-    /// `--features parquet`
+    /// Apache Parquet, for tools such as DuckDB, ClickHouse, Polars and Spark; requires a build
+    /// with `--features parquet`
     Parquet,
     /// A Markdown table
     Markdown,
@@ -28,9 +28,10 @@ pub(crate) enum Format {
 
 type Column = (&'static str, fn(&Row) -> Value);
 
-/// The columns. Their names and order are stable, and new ones are added at the end. A missing value is null (JSON,
-/// Parquet) or empty. Aliases are an array (JSON) or are separated by a comma and a space. `code` has the same format
-/// throughout derrno, so it can be used to join with other tables.
+/// The columns. Their names and order are stable, and new ones are added at the end. A missing
+/// value is null (JSON, Parquet) or empty. Aliases are an array (JSON) or are separated by a comma
+/// and a space. `code` has the same format throughout derrno, so it can be used to join with other
+/// tables.
 const COLUMNS: &[Column] = &[
     ("domain", |row| row.table().name().into()),
     ("domain_number", |row| row.table().domain().number().into()),

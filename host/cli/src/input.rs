@@ -23,7 +23,8 @@ pub(crate) fn open(path: &Path, flags: OFlags) -> io::Result<File> {
     .into())
 }
 
-/// Waits until one of the files can be read without blocking. Returns `false` after the timeout or a signal.
+/// Waits until one of the files can be read without blocking. Returns `false` after the timeout or
+/// a signal.
 pub(crate) fn wait_readable(files: &[&File], timeout: Duration) -> io::Result<bool> {
     let mut files: Vec<_> = files
         .iter()

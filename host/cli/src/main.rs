@@ -1,7 +1,9 @@
-//! `derrno` explains the error codes of distributed systems, finds them in logs, and decodes device logs.
+//! `derrno` explains the error codes of distributed systems, finds them in logs, and decodes device
+//! logs.
 //!
-//! The exit status is 0 on success, 1 if a code is unknown or a device log shows data loss, and 2 for a usage or I/O
-//! error. If standard output is closed, as with `| head`, the program exits silently with status 0.
+//! The exit status is 0 on success, 1 if a code is unknown or a device log shows data loss, and 2
+//! for a usage or I/O error. If standard output is closed, as with `| head`, the program exits
+//! silently with status 0.
 #![forbid(unsafe_code)]
 
 mod decode;
@@ -37,8 +39,8 @@ use show::{Failure, Outcome};
     after_help = "Exit status: 0 on success, 1 for an unknown code or losses in a device log, 2 for a usage or I/O error."
 )]
 struct Cli {
-    /// Load custom codes from a CSV file with the same columns as `derrno export`, or from an ELF file that uses
-    /// `#[derive(ToCode)]` (may be repeated)
+    /// Load custom codes from a CSV file with the same columns as `derrno export`, or from an ELF
+    /// file that uses `#[derive(ToCode)]` (may be repeated)
     #[arg(long, value_name = "FILE", global = true)]
     table: Vec<PathBuf>,
     #[command(subcommand)]
@@ -49,21 +51,23 @@ struct Cli {
 enum Command {
     /// Explain a number, a name, an error message or a log line
     ///
-    /// CODE is a number (-101, 4294967195, 0xffffff9b) or a case-insensitive name (NONODE), optionally with a domain
-    /// and a context (zookeeper:-101, fauna:time_out@503). It can also be an exception, a log line or a response
-    /// (KeeperErrorCode = NoNode for /x); multiple arguments are joined with spaces. For this kind of input, a write is
-    /// reported as in doubt only if the text shows that the operation was a write.
+    /// CODE is a number (-101, 4294967195, 0xffffff9b) or a case-insensitive name (NONODE),
+    /// optionally with a domain and a context (zookeeper:-101, fauna:time_out@503). It can also be
+    /// an exception, a log line or a response (KeeperErrorCode = NoNode for /x); multiple arguments
+    /// are joined with spaces. For this kind of input, a write is reported as in doubt only if the
+    /// text shows that the operation was a write.
     ///
-    /// The most likely meaning is explained in full, and the others get one line each. Exact matches of a name or
-    /// number come first, followed by aliases, case-insensitive matches of names and aliases, and finally error
-    /// messages. Within each group, server codes precede client exception classes, current codes precede retired ones,
-    /// base rows precede context-specific rows, and domains are ordered by number.
+    /// The most likely meaning is explained in full, and the others get one line each. Exact
+    /// matches of a name or number come first, followed by aliases, case-insensitive matches of
+    /// names and aliases, and finally error messages. Within each group, server codes precede
+    /// client exception classes, current codes precede retired ones, base rows precede
+    /// context-specific rows, and domains are ordered by number.
     Explain(explain::Explain),
     /// List the domains, or the codes that match a filter
     ///
-    /// Without arguments, prints one line per domain: number, name, codes, variants, source. With a domain or a filter,
-    /// prints one line per code: code, kind, advice, effect, severity, message. `derrno export` prints every code in a
-    /// machine-readable format.
+    /// Without arguments, prints one line per domain: number, name, codes, variants, source. With a
+    /// domain or a filter, prints one line per code: code, kind, advice, effect, severity, message.
+    /// `derrno export` prints every code in a machine-readable format.
     List(Selection),
     /// Print codes with all their columns
     Export {
@@ -75,38 +79,44 @@ enum Command {
     },
     /// Decode a device's log from a stream, a flash image or a RAM dump
     ///
-    /// Each record is printed on one line: seconds since boot, severity, code, `xCOUNT until TIME` if the event was
-    /// repeated, [ARGUMENTS], the call site, and then the verdict and the message. Lines that start with `--` report
-    /// boots, drops and gaps. Text between frames is printed, and defmt frames are skipped. A summary is written to
-    /// standard error. Exit status: 0 if no data loss was detected, 1 if events were lost or bytes were unreadable, 2
-    /// if the input could not be read.
+    /// Each record is printed on one line: seconds since boot, severity, code, `xCOUNT until TIME`
+    /// if the event was repeated, [ARGUMENTS], the call site, and then the verdict and the message.
+    /// Lines that start with `--` report boots, drops and gaps. Text between frames is printed, and
+    /// defmt frames are skipped. A summary is written to standard error. Exit status: 0 if no data
+    /// loss was detected, 1 if events were lost or bytes were unreadable, 2 if the input could not
+    /// be read.
     Decode(decode::Decode),
     /// Count the errors in logs and explain them, most severe first
     ///
-    /// An event is a log line or a stack trace. Each event is counted once, under the best match that `derrno explain`
-    /// finds for it; guesses are ignored. Codes are sorted by severity, then by whether a write is in doubt, then by count.
-    /// The exit status is 0 if all input was read, and 2 if an input could not be read.
+    /// An event is a log line or a stack trace. Each event is counted once, under the best match
+    /// that `derrno explain` finds for it; guesses are ignored. Codes are sorted by severity, then
+    /// by whether a write is in doubt, then by count. The exit status is 0 if all input was read,
+    /// and 2 if an input could not be read.
     Scan(scan::Scan),
     /// Validate a table of custom codes
     ///
-    /// The table is a CSV file with the same columns as `derrno export`. The required columns are domain,
-    /// domain_number (0x8000 and up), native, name, kind and message. An empty domain cell inherits the value from the
-    /// row above. Other empty cells take the default values for the row's kind. Use `--table FILE` to load the codes in
-    /// another subcommand.
+    /// The table is a CSV file with the same columns as `derrno export`. The required columns are
+    /// domain, domain_number (0x8000 and up), native, name, kind and message. An empty domain cell
+    /// inherits the value from the row above. Other empty cells take the default values for the
+    /// row's kind. Use `--table FILE` to load the codes in another subcommand.
     Table(table::Args),
     /// Write the C API as source code, for programs that do not link against the library
     ///
-    /// Writes derrno.h, derrno.c and the headers in derrno/ for the given systems and their dependencies. The source is
-    /// freestanding C99 and gives the same results as the library. Using an omitted system or feature causes a
-    /// compile-time or link-time error. Files that this command did not write are never overwritten.
+    /// Writes derrno.h, derrno.c and the headers in derrno/ for the given systems and their
+    /// dependencies. The source is freestanding C99 and gives the same results as the library.
+    /// Using an omitted system or feature causes a compile-time or link-time error. Files that this
+    /// command did not write are never overwritten.
     ///
     /// Example: derrno vendor dqlite errno --retry --out third_party/derrno
     Vendor(vendor::Args),
-    /// Expose the explain, scan and list commands to an AI assistant over the Model Context Protocol
+    /// Expose the explain, scan and list commands to an AI assistant over the Model Context
+    /// Protocol
     ///
-    /// The server communicates over standard input and output. Requires a build with `--features mcp`.
+    /// The server communicates over standard input and output. Requires a build with
+    /// `--features mcp`.
     Mcp {
-        /// Allow scan to read regular files under this directory (may be repeated); by default, no files can be read
+        /// Allow scan to read regular files under this directory (may be repeated); by default, no
+        /// files can be read
         #[arg(long, value_name = "DIR")]
         root: Vec<PathBuf>,
     },
@@ -191,7 +201,8 @@ fn man(out: &mut impl Write) -> io::Result<()> {
 
 fn parse_arguments() -> Result<Cli, Failure> {
     Cli::try_parse().map_err(|error| {
-        // clap quotes an invalid argument verbatim, and a glob can turn any file name into an argument.
+        // clap quotes an invalid argument verbatim, and a glob can turn any file name into an
+        // argument.
         let is_safe =
             |argument: &str| derrno_report::redact(argument.as_bytes(), false).0 == argument;
         if !error.use_stderr()

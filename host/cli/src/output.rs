@@ -10,7 +10,8 @@ use tempfile::TempPath;
 
 use crate::show::Failure;
 
-/// An output file that is written atomically. Dropping it without [`Output::commit`] leaves an existing file unchanged.
+/// An output file that is written atomically. Dropping it without [`Output::commit`] leaves an
+/// existing file unchanged.
 pub(crate) struct Output {
     file: File,
     /// The temporary and final paths. Standard output, pipes and devices are written directly.
@@ -67,11 +68,12 @@ impl Output {
     }
 }
 
-/// Fails if `output` is one of `inputs`, or is an existing file that does not start with `signature` and is therefore
-/// not the output of an earlier run. The second check catches `--html *.log`, where glob expansion turns the first log
-/// into the output file.
+/// Fails if `output` is one of `inputs`, or is an existing file that does not start with
+/// `signature` and is therefore not the output of an earlier run. The second check catches
+/// `--html *.log`, where glob expansion turns the first log into the output file.
 ///
-/// The path `-` is standard output or standard input. Empty files and devices may always be written to.
+/// The path `-` is standard output or standard input. Empty files and devices may always be written
+/// to.
 pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Result<(), Failure> {
     let existing = match fs::metadata(output) {
         Ok(existing) if output != Path::new("-") && existing.is_file() => existing,
@@ -95,7 +97,8 @@ pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Resu
     Ok(())
 }
 
-/// Returns whether `input` refers to the given file, even under a different name. The path `-` is standard input.
+/// Returns whether `input` refers to the given file, even under a different name. The path `-` is
+/// standard input.
 pub(crate) fn is_same_file(input: &Path, file: &Metadata) -> bool {
     let input = if input == Path::new("-") {
         io::stdin()

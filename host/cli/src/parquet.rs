@@ -34,7 +34,8 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    /// Creates a table. `columns` use Parquet's schema syntax, such as `int64 count`. The path `-` is standard output.
+    /// Creates a table. `columns` use Parquet's schema syntax, such as `int64 count`. The path `-`
+    /// is standard output.
     pub(crate) fn new(columns: &[impl AsRef<str>], path: &Path) -> Result<Table, Failure> {
         let create =
             Output::create(path).and_then(|output| Ok((output.file().try_clone()?, output)));

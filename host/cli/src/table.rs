@@ -12,7 +12,8 @@ use crate::show::{Failure, Outcome};
 /// The arguments of `derrno table`.
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// A CSV file with the same columns as `derrno export`, or an ELF file that uses `#[derive(ToCode)]`
+    /// A CSV file with the same columns as `derrno export`, or an ELF file that uses
+    /// `#[derive(ToCode)]`
     file: PathBuf,
 }
 
@@ -41,8 +42,8 @@ pub(crate) fn table(args: &Args, out: &mut impl Write) -> Outcome {
     Ok(0)
 }
 
-/// Accepts any domain name, because custom tables are loaded after the arguments are parsed. Shell completion offers the
-/// built-in names.
+/// Accepts any domain name, because custom tables are loaded after the arguments are parsed. Shell
+/// completion offers the built-in names.
 #[derive(Clone)]
 pub(crate) struct DomainName;
 

@@ -14,8 +14,8 @@ const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/c_sources.r
 /// The arguments of `derrno vendor`.
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The systems to include, such as dqlite or errno, or domains loaded with `--table`; use `all` for every built-in
-    /// system
+    /// The systems to include, such as dqlite or errno, or domains loaded with `--table`; use `all`
+    /// for every built-in system
     #[arg(required = true, value_name = "SYSTEM")]
     systems: Vec<String>,
     /// The directory to write to; it is created if necessary

@@ -2,7 +2,8 @@
 
 use std::fmt::Write;
 
-/// Returns a string literal. Escapes are octal, because a hexadecimal escape would consume any digits that follow it.
+/// Returns a string literal. Escapes are octal, because a hexadecimal escape would consume any
+/// digits that follow it.
 pub(crate) fn string(text: &str) -> String {
     format!("\"{}\"", escape(text, "\\\""))
 }
@@ -18,7 +19,8 @@ pub(crate) fn comment(text: &str) -> String {
     }
 }
 
-/// Escapes `special`, every byte that is not printable ASCII, and trigraphs, because `??/` is a backslash in C99.
+/// Escapes `special`, every byte that is not printable ASCII, and trigraphs, because `??/` is a
+/// backslash in C99.
 fn escape(text: &str, special: &str) -> String {
     let mut escaped = String::new();
     for byte in text.bytes() {
@@ -34,7 +36,8 @@ fn escape(text: &str, special: &str) -> String {
     escaped
 }
 
-/// Returns an integer constant. `-2147483648` needs special handling, because `2147483648` does not fit in a C `int`.
+/// Returns an integer constant. `-2147483648` needs special handling, because `2147483648` does not
+/// fit in a C `int`.
 pub(crate) fn integer(number: i32) -> String {
     if number == i32::MIN {
         "INT32_MIN".to_owned()

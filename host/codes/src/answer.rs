@@ -10,7 +10,8 @@ use crate::context::{Author, Operation, Platform, is_between_servers};
 use crate::evidence::Evidence;
 use crate::model::{Details, Mentions};
 
-/// The explanation of a failure, as printed by `derrno explain`, `derrno scan`, the report and the site.
+/// The explanation of a failure, as printed by `derrno explain`, `derrno scan`, the report and the
+/// site.
 ///
 /// ```
 /// use derrno::{Code, Domain};
@@ -24,10 +25,11 @@ use crate::model::{Details, Mentions};
 pub struct Answer {
     /// What happened.
     pub what: String,
-    /// What happened, without a full stop or any claim about the write. Use it when this failure is the cause of
-    /// another failure.
+    /// What happened, without a full stop or any claim about the write. Use it when this failure is
+    /// the cause of another failure.
     pub summary: String,
-    /// The outcome of the write. Empty if there is no write, or if `what` already states the outcome.
+    /// The outcome of the write. Empty if there is no write, or if `what` already states the
+    /// outcome.
     pub write: &'static str,
     /// Whether the failed operation is a write that may have been applied.
     pub write_in_doubt: bool,
@@ -35,11 +37,13 @@ pub struct Answer {
     pub then: String,
     /// An exception to the statement about the write, or `""`.
     pub caveat: String,
-    /// A note on how the code relates to the log line when the line does not contain the code itself, or `""`.
+    /// A note on how the code relates to the log line when the line does not contain the code
+    /// itself, or `""`.
     pub note: String,
     /// The cause, if the log line contains conclusive evidence of it.
     pub cause: Option<Diagnosis>,
-    /// Up to [`MAX_CANDIDATES`](Answer::MAX_CANDIDATES) possible causes, best first. Empty if the cause is known.
+    /// Up to [`MAX_CANDIDATES`](Answer::MAX_CANDIDATES) possible causes, best first. Empty if the
+    /// cause is known.
     pub candidates: Vec<Diagnosis>,
     /// The platform that the log line comes from, if it is known.
     pub platform: Option<Platform>,
@@ -49,7 +53,8 @@ pub struct Answer {
     is_inferred: bool,
 }
 
-/// A cause as presented in an [`Answer`]: either an entry in `causes.toml`, or another error in the same line.
+/// A cause as presented in an [`Answer`]: either an entry in `causes.toml`, or another error in the
+/// same line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
     /// What went wrong.
@@ -58,14 +63,16 @@ pub struct Diagnosis {
     pub check: &'static str,
     /// How to fix the problem.
     pub fix: String,
-    /// The URL of a document that describes the cause, or `""` if the cause is another error in the same line.
+    /// The URL of a document that describes the cause, or `""` if the cause is another error in the
+    /// same line.
     pub source: &'static str,
     /// Whether the log line contains evidence of this cause.
     pub matched: bool,
 }
 
 impl Diagnosis {
-    /// Creates a diagnosis from a cause. Set `matched` if the log line matches one of the cause's patterns.
+    /// Creates a diagnosis from a cause. Set `matched` if the log line matches one of the cause's
+    /// patterns.
     #[must_use]
     pub fn new(cause: &Cause, matched: bool) -> Diagnosis {
         let Cause {
@@ -89,8 +96,8 @@ impl Answer {
     /// The maximum number of candidate causes in an answer.
     pub const MAX_CANDIDATES: usize = 3;
 
-    /// Explains any code, whether or not it is listed. The failed operation is assumed to be a write, unless the code
-    /// only occurs between servers.
+    /// Explains any code, whether or not it is listed. The failed operation is assumed to be a
+    /// write, unless the code only occurs between servers.
     #[must_use]
     pub fn for_code(code: Code) -> Answer {
         Answer::on_platform(code, None)
@@ -171,8 +178,9 @@ impl Answer {
         answer
     }
 
-    /// Adapts the answer to a log line. Statements about a write are removed unless the line shows a client's write. If a
-    /// server logged the line, advice for a client is replaced with advice for the operator.
+    /// Adapts the answer to a log line. Statements about a write are removed unless the line shows
+    /// a client's write. If a server logged the line, advice for a client is replaced with advice
+    /// for the operator.
     #[must_use]
     pub fn in_context(mut self, author: Author, operation: Operation) -> Answer {
         if operation == Operation::Write && author != Author::Server {
@@ -198,7 +206,8 @@ impl Answer {
                 rest => format!("{rest}."),
             };
         }
-        // The answer will not mention an in-doubt write, so it must warn against a retry that could duplicate a write.
+        // The answer will not mention an in-doubt write, so it must warn against a retry that could
+        // duplicate a write.
         let may_be_write = author != Author::Server && operation == Operation::Unknown;
         let invites_retry = !matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::CONTINUE);
         let needs_care = self.write_in_doubt && may_be_write && invites_retry;
@@ -211,13 +220,15 @@ impl Answer {
         self
     }
 
-    /// Sets the confirmed cause, whose fix replaces the code's advice. Advice to reconnect or to rerun the transaction
-    /// applies regardless of the cause, so it is kept unless `is_harmless` is set.
+    /// Sets the confirmed cause, whose fix replaces the code's advice. Advice to reconnect or to
+    /// rerun the transaction applies regardless of the cause, so it is kept unless `is_harmless` is
+    /// set.
     #[must_use]
     pub fn because(mut self, cause: Diagnosis, is_harmless: bool) -> Answer {
         if is_harmless || !matches!(self.verdict.advice(), Advice::RECONNECT | Advice::REDO) {
             self.then.clear();
-            // The effect still comes from the code, because unrelated text may have selected the cause.
+            // The effect still comes from the code, because unrelated text may have selected the
+            // cause.
             if self.mentions == Mentions::Verification && !self.write.is_empty() {
                 self.mentions = Mentions::Nothing;
                 self.write = self.describe_write();
@@ -313,8 +324,8 @@ fn before_doubt(summary: &str) -> &str {
     &summary[..end.unwrap_or(summary.len())]
 }
 
-/// Truncates `advice` before the clause about verifying the write. Returns `""` if that clause comes first or is not
-/// found.
+/// Truncates `advice` before the clause about verifying the write. Returns `""` if that clause
+/// comes first or is not found.
 fn before_verification(advice: &str) -> &str {
     const OPENINGS: &[&str] = &[
         "verify",
@@ -351,7 +362,8 @@ fn general_advice(verdict: Verdict) -> &'static str {
     }
 }
 
-/// Returns advice for a server operator about an error from which clients and peers normally recover.
+/// Returns advice for a server operator about an error from which clients and peers normally
+/// recover.
 fn operator_advice(kind: Kind) -> &'static str {
     match kind {
         Kind::SESSION_EXPIRED => {

@@ -23,7 +23,8 @@ fn domain_index(row: &Row) -> Option<usize> {
         .ok()
 }
 
-/// Returns the host-only columns of a row. A custom row has these columns only if it was loaded by [`custom::load`].
+/// Returns the host-only columns of a row. A custom row has these columns only if it was loaded by
+/// [`custom::load`].
 pub(crate) fn details(row: &Row) -> &'static Details {
     let found = match domain_index(row) {
         Some(index) => {
@@ -70,7 +71,8 @@ pub fn caveat(row: &Row) -> &'static str {
     details(row).caveat
 }
 
-/// Returns every built-in domain with its rows, sorted by number. The first call copies the rows out of the tables.
+/// Returns every built-in domain with its rows, sorted by number. The first call copies the rows
+/// out of the tables.
 #[must_use]
 pub fn definitions() -> &'static [Definition] {
     static DEFINITIONS: LazyLock<Vec<Definition>> = LazyLock::new(|| {
@@ -115,8 +117,9 @@ fn decl(row: Row) -> RowDecl {
 
 /// Returns the causes of a row, most frequent first. The slice is empty if no causes are known.
 ///
-/// A row with a context and no causes inherits the causes of its base row, unless it has its own `text` and is therefore
-/// a different error. An exception class that is raised for exactly one code inherits the causes of that code.
+/// A row with a context and no causes inherits the causes of its base row, unless it has its own
+/// `text` and is therefore a different error. An exception class that is raised for exactly one
+/// code inherits the causes of that code.
 #[must_use]
 pub fn causes(row: &Row) -> &'static [Cause] {
     group(row).map_or(&[], |group| group.causes)
@@ -157,8 +160,8 @@ fn group(row: &Row) -> Option<&'static CauseGroup> {
             .flat_map(rows)
             .filter(|code| code.raised_as() == Some(*row));
         let code = codes.next()?;
-        // An exception class that is raised for only one code shares that code's causes, regardless of how many
-        // contexts the code has.
+        // An exception class that is raised for only one code shares that code's causes, regardless
+        // of how many contexts the code has.
         codes
             .all(|other| other.code().in_context(0) == code.code().in_context(0))
             .then(|| group(&code))?

@@ -14,7 +14,8 @@ pub struct Cause {
     pub fix: &'static str,
     /// The document or discussion that describes the cause.
     pub source: &'static str,
-    /// Case-insensitive patterns that indicate the cause. `...` matches any text and `{}` matches one word.
+    /// Case-insensitive patterns that indicate the cause. `...` matches any text and `{}` matches
+    /// one word.
     pub patterns: &'static [&'static str],
     /// Whether a match proves the cause. If not, a match only makes this the most likely cause.
     pub conclusive: bool,
@@ -45,13 +46,15 @@ impl Cause {
             .is_none_or(|(required, actual)| required.includes(actual))
     }
 
-    /// Returns the cause with the longest pattern that matches a line. In a tie, the first cause is chosen.
+    /// Returns the cause with the longest pattern that matches a line. In a tie, the first cause is
+    /// chosen.
     #[must_use]
     pub fn best_match<'a>(causes: &'a [Cause], line: &str) -> Option<&'a Cause> {
         Cause::matches(causes, line).first().copied()
     }
 
-    /// Returns the causes that match a line, sorted by the length of the matching pattern, longest first.
+    /// Returns the causes that match a line, sorted by the length of the matching pattern, longest
+    /// first.
     #[must_use]
     pub fn matches<'a>(causes: &'a [Cause], line: &str) -> Vec<&'a Cause> {
         let line = Unescaped::new(line.as_bytes());
@@ -77,7 +80,8 @@ impl Cause {
 
 /// Returns the length of a pattern, excluding `...`, if the pattern matches a lower-case line.
 ///
-/// `unlink {}: no such` matches `unlink /a: no such file`, but not `unlink a: open /b: no such file`.
+/// `unlink {}: no such` matches `unlink /a: no such file`, but not
+/// `unlink a: open /b: no such file`.
 fn match_length(pattern: &str, line: &str) -> Option<usize> {
     // Most patterns fail this test, which is much cheaper than the search below.
     if !line.contains(
@@ -102,7 +106,8 @@ fn match_length(pattern: &str, line: &str) -> Option<usize> {
 /// The maximum length of a word that `{}` matches, in bytes.
 const MAX_WORD: usize = 256;
 
-/// Matches `pattern` at the start of `text` and returns the remaining text. The pattern must not contain `...`.
+/// Matches `pattern` at the start of `text` and returns the remaining text. The pattern must not
+/// contain `...`.
 fn strip_pattern<'a>(pattern: &str, text: &'a str) -> Option<&'a str> {
     let Some((literal, others)) = pattern.split_once("{}") else {
         // `:5432` does not match `:54321`.

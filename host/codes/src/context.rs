@@ -1,8 +1,10 @@
-//! The circumstances of an error: the program that logged it, the failed operation and the platform.
+//! The circumstances of an error: the program that logged it, the failed operation and the
+//! platform.
 
 use derrno::{Code, Domain};
 
-/// Returns `true` if a code only occurs in requests between servers, and never in response to a client's write.
+/// Returns `true` if a code only occurs in requests between servers, and never in response to a
+/// client's write.
 #[must_use]
 pub fn is_between_servers(code: Code) -> bool {
     // Fluss's responses to AdjustIsr and to the coordinator's requests.

@@ -1,4 +1,5 @@
-//! Reads and registers tables of custom codes from a CSV file or an ELF file, as `derrno --table FILE` does.
+//! Reads and registers tables of custom codes from a CSV file or an ELF file, as
+//! `derrno --table FILE` does.
 
 use std::path::Path;
 use std::sync::{PoisonError, RwLock};
@@ -20,8 +21,8 @@ fn invalid(file: &str, line: usize, message: String) -> Invalid {
     }
 }
 
-/// Parses the contents of a [CSV file](csv) or an ELF file and returns the domains without registering them. `file` is
-/// used in error messages.
+/// Parses the contents of a [CSV file](csv) or an ELF file and returns the domains without
+/// registering them. `file` is used in error messages.
 ///
 /// # Errors
 ///
@@ -66,26 +67,28 @@ fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
     Ok(domains)
 }
 
-/// Reads a CSV file or an ELF file and registers its tables for the whole program; see [`Table::register`].
+/// Reads a CSV file or an ELF file and registers its tables for the whole program; see
+/// [`Table::register`].
 ///
 /// Loading the same tables again has no effect.
 ///
 /// # Errors
 ///
-/// Fails if the file cannot be [read], or if a different table already uses the number or name of one of the file's
-/// domains.
+/// Fails if the file cannot be [read], or if a different table already uses the number or name of
+/// one of the file's domains.
 pub fn load(path: &Path) -> Result<Vec<&'static Table>, Invalid> {
     let file = path.display().to_string();
     let contents = std::fs::read(path).map_err(|error| invalid(&file, 0, error.to_string()))?;
     register(&file, read(&file, &contents)?)
 }
 
-/// Registers any tables that are embedded in an ELF file. A file without tables is not an error. `file` is used in
-/// error messages.
+/// Registers any tables that are embedded in an ELF file. A file without tables is not an error.
+/// `file` is used in error messages.
 ///
 /// # Errors
 ///
-/// Fails if the contents are corrupt, or if a different table already uses the number or name of one of the domains.
+/// Fails if the contents are corrupt, or if a different table already uses the number or name of
+/// one of the domains.
 pub fn load_elf(file: &str, elf: &[u8]) -> Result<Vec<&'static Table>, Invalid> {
     register(file, read_elf(file, elf)?)
 }

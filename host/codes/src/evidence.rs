@@ -2,14 +2,17 @@
 
 use std::fmt;
 
-/// How thoroughly a row's effect has been verified. The variants are ordered from weakest to strongest.
+/// How thoroughly a row's effect has been verified. The variants are ordered from weakest to
+/// strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Evidence {
-    /// The effect is inferred from the error kind. It has not been checked against the upstream source.
+    /// The effect is inferred from the error kind. It has not been checked against the upstream
+    /// source.
     Inferred,
     /// Every place where upstream raises the code was reviewed; see [`Review`].
     Reviewed,
-    /// The row has been reviewed, and a test triggers the error on the real system and reads the data back.
+    /// The row has been reviewed, and a test triggers the error on the real system and reads the
+    /// data back.
     Tested,
 }
 

@@ -1,11 +1,12 @@
 //! Additional information about each code, for programs that explain errors to people.
 //!
-//! The `derrno` crate provides what an application needs: verdicts, names and messages. This crate adds the error
-//! messages that clients print ([`Details::prints`]), common [causes](Cause), and the sentences that the command-line
-//! tool prints. It also reads tables of custom codes from [CSV](csv).
+//! The `derrno` crate provides what an application needs: verdicts, names and messages. This crate
+//! adds the error messages that clients print ([`Details::prints`]), common [causes](Cause), and
+//! the sentences that the command-line tool prints. It also reads tables of custom codes from
+//! [CSV](csv).
 //!
-//! The built-in data is generated from the repository's `systems` directory. It requires the `all` feature, which is
-//! enabled by default.
+//! The built-in data is generated from the repository's `systems` directory. It requires the `all`
+//! feature, which is enabled by default.
 #![forbid(unsafe_code)]
 
 #[cfg(feature = "all")]

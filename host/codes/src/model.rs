@@ -14,7 +14,8 @@ pub struct Domain {
     pub number: u16,
     /// The name, such as `"zookeeper"`.
     pub name: &'static str,
-    /// The system that the domain belongs to. This is also the name of its Cargo feature. Empty for a custom domain.
+    /// The system that the domain belongs to. This is also the name of its Cargo feature. Empty for
+    /// a custom domain.
     pub system: &'static str,
     /// The form of the native codes: numbers, names or characters.
     pub space: Space,
@@ -28,13 +29,15 @@ pub struct Domain {
     pub contexts: &'static [Context],
     /// Whether a code's context is the HTTP-like status that accompanies the code.
     pub status_is_context: bool,
-    /// The verdicts for numbers that have no row. The first rule that applies wins; the default is `unknown`.
+    /// The verdicts for numbers that have no row. The first rule that applies wins; the default is
+    /// `unknown`.
     pub unlisted: &'static [Unlisted],
-    /// The range that the lookup table covers. Outside this range, [`unlisted`](Domain::unlisted) does not depend on
-    /// the number.
+    /// The range that the lookup table covers. Outside this range, [`unlisted`](Domain::unlisted)
+    /// does not depend on the number.
     pub span: RangeInclusive<i32>,
-    /// The bits of a number that form its primary code, or -1. A number without a row gets the verdict of its primary
-    /// code. For example, with `0xff`, SQLite's extended codes fall back to their lowest eight bits.
+    /// The bits of a number that form its primary code, or -1. A number without a row gets the
+    /// verdict of its primary code. For example, with `0xff`, SQLite's extended codes fall back to
+    /// their lowest eight bits.
     pub primary_mask: i32,
     /// Messages for numbers without a row. The first range that contains the number wins.
     pub ranges: &'static [Range],
@@ -92,12 +95,14 @@ pub struct Context {
     pub name: &'static str,
     /// The context number, which is never 0.
     pub number: u16,
-    /// A short description of when the context applies, or `""` if the row's `text` identifies the context.
+    /// A short description of when the context applies, or `""` if the row's `text` identifies the
+    /// context.
     pub label: &'static str,
     /// The documentation for the constant.
     pub description: &'static str,
-    /// Lower-case patterns that identify the context in an error message. A pattern that ends in `: ` is the name of a
-    /// call, as printed by `perror` and Go, and matches only directly before the code's message.
+    /// Lower-case patterns that identify the context in an error message. A pattern that ends in
+    /// `: ` is the name of a call, as printed by `perror` and Go, and matches only directly before
+    /// the code's message.
     pub patterns: &'static [&'static str],
 }
 
@@ -122,7 +127,8 @@ pub struct Range {
     pub mentions: Mentions,
 }
 
-/// A domain and its rows, which are the input to the code generator. It dereferences to the [`Domain`].
+/// A domain and its rows, which are the input to the code generator. It dereferences to the
+/// [`Domain`].
 #[derive(Clone)]
 pub struct Definition {
     /// The properties shared by all rows.
@@ -152,7 +158,8 @@ pub struct RowDecl {
     pub verdict: Verdict,
     /// The message, in the form `what happened; what to do`.
     pub message: &'static str,
-    /// The text that upstream sends with the code, with `{x}` as a placeholder for a variable part, or `""`.
+    /// The text that upstream sends with the code, with `{x}` as a placeholder for a variable part,
+    /// or `""`.
     pub text: &'static str,
     /// The HTTP-like status that upstream sends with the code, or 0.
     pub status: u16,
@@ -209,14 +216,15 @@ impl RowDecl {
 /// The columns of a row that are omitted from firmware and the C library.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Details {
-    /// The messages that clients print for the code, with `{x}` as a placeholder for a variable part.
+    /// The messages that clients print for the code, with `{x}` as a placeholder for a variable
+    /// part.
     pub prints: &'static [(Client, &'static str)],
     /// Another meaning of the number, for example in an older release, or `""`.
     pub note: &'static str,
     /// What the row's message already says about the write.
     pub mentions: Mentions,
-    /// What happened, without the message's claim about the write, or `""` if the message makes none. It is shown when
-    /// this code is the cause of another error.
+    /// What happened, without the message's claim about the write, or `""` if the message makes
+    /// none. It is shown when this code is the cause of another error.
     pub summary: &'static str,
     /// A sentence to print after the message, or `""`.
     pub addendum: &'static str,

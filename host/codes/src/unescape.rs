@@ -1,4 +1,5 @@
-//! Removes the colour codes and escape sequences that a terminal, a log format or a web page added to a message.
+//! Removes the colour codes and escape sequences that a terminal, a log format or a web page added
+//! to a message.
 
 use std::borrow::Cow;
 use std::cell::LazyCell;
@@ -15,7 +16,8 @@ use std::ops::Range;
 pub struct Unescaped<'a> {
     /// The text, borrowed if nothing was escaped.
     pub bytes: Cow<'a, [u8]>,
-    /// For each escape: the span of its replacement in `bytes`, and the escape's end offset in the input.
+    /// For each escape: the span of its replacement in `bytes`, and the escape's end offset in the
+    /// input.
     escapes: Vec<(Range<usize>, usize)>,
 }
 
@@ -38,12 +40,14 @@ const WRITTEN: &[(&str, u8)] = &[
     ("\u{a0}", b' '),
 ];
 
-/// The forms in which the ESC byte of a colour sequence appears in logs. It is often missing altogether.
+/// The forms in which the ESC byte of a colour sequence appears in logs. It is often missing
+/// altogether.
 const ESC: &[&str] = &[
     "\x1b", "u001b", "u001B", "x1b", "033", "e", "#033", "^[", "\u{241b}", "\u{fffd}", "",
 ];
 
-/// A prefilter that rejects most text without escapes. It is much faster than calling [`escape`] at each byte.
+/// A prefilter that rejects most text without escapes. It is much faster than calling [`escape`] at
+/// each byte.
 fn may_have_escape(text: &[u8]) -> bool {
     memchr::memchr3(b'\\', b'&', b'#', text).is_some()
         || !text.is_ascii()
@@ -51,7 +55,8 @@ fn may_have_escape(text: &[u8]) -> bool {
 }
 
 impl<'a> Unescaped<'a> {
-    /// Unescapes arbitrary bytes. A Windows path keeps its backslashes, so `C:\new` contains no newline.
+    /// Unescapes arbitrary bytes. A Windows path keeps its backslashes, so `C:\new` contains no
+    /// newline.
     #[must_use]
     pub fn new(given: &'a [u8]) -> Unescaped<'a> {
         let (mut bytes, mut escapes, mut copied) = (Vec::new(), Vec::new(), 0);
@@ -122,7 +127,8 @@ impl<'a> Unescaped<'a> {
     }
 }
 
-/// Returns the length of the escape at the start of `text`, and the byte that it represents (none for a colour code).
+/// Returns the length of the escape at the start of `text`, and the byte that it represents (none
+/// for a colour code).
 fn escape(
     before: &[u8],
     text: &[u8],

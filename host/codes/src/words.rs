@@ -5,8 +5,8 @@ use derrno::{Code, Effect, Lost, Row, Situation, Verdict};
 
 use crate::builtin::domain;
 
-/// Describes an effect. The description refers to this attempt only, because a retry can fail with "already exists"
-/// after an earlier attempt succeeded.
+/// Describes an effect. The description refers to this attempt only, because a retry can fail with
+/// "already exists" after an earlier attempt succeeded.
 #[must_use]
 pub fn effect(verdict: Verdict) -> &'static str {
     match verdict.effect() {
@@ -44,7 +44,8 @@ pub const fn lost(lost: Lost) -> &'static str {
     }
 }
 
-/// Returns a label and the retry engine's first step after a failure for each of the three kinds of request.
+/// Returns a label and the retry engine's first step after a failure for each of the three kinds of
+/// request.
 pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, String)> {
     [
         ("a plain request", Situation::PLAIN),
@@ -61,7 +62,8 @@ pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, Stri
 /// The random value that yields the longest backoff delay.
 const MAX_JITTER: u32 = 0xf174_d0af;
 
-/// Describes the retry engine's next step and its maximum delay, assuming that the first attempt fails after one second.
+/// Describes the retry engine's next step and its maximum delay, assuming that the first attempt
+/// fails after one second.
 fn first_step(verdict: Verdict, situation: Situation) -> String {
     let (mut request, mut throttle) = (Request::new(0, 60_000, situation), ThrottleState::new());
     request.poll(&mut throttle, 0);
@@ -103,8 +105,8 @@ pub fn context(code: Code, row: Option<Row>) -> Option<String> {
     })
 }
 
-/// Formats an exception class and its ancestors, as in `kazoo:NoNodeError < ZookeeperError < KazooException`. If there
-/// is a second parent, it is appended along with its ancestors.
+/// Formats an exception class and its ancestors, as in `kazoo:NoNodeError < ZookeeperError <
+/// KazooException`. If there is a second parent, it is appended along with its ancestors.
 #[must_use]
 pub fn chain(class: Row) -> String {
     let up = |class| std::iter::successors(Some(class), Row::parent);
@@ -123,8 +125,8 @@ pub fn chain(class: Row) -> String {
     text
 }
 
-/// Returns the stable path of a code's page on the site: `zookeeper/CONNECTIONLOSS`, or `fauna/time_out#@503` for a
-/// variant. Returns `None` for a custom row.
+/// Returns the stable path of a code's page on the site: `zookeeper/CONNECTIONLOSS`, or
+/// `fauna/time_out#@503` for a variant. Returns `None` for a custom row.
 #[must_use]
 pub fn page(row: &Row) -> Option<String> {
     let domain = domain(row.table().name())?;

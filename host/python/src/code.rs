@@ -9,9 +9,11 @@ use pyo3::types::PyType;
 
 use crate::{situation, value_error, words};
 
-/// An error code and its classification. A code consists of a domain, a native number and a context.
+/// An error code and its classification. A code consists of a domain, a native number and a
+/// context.
 ///
-/// Two codes are equal if all three parts are equal. `str(code)` returns, for example, "zookeeper:-101 NONODE".
+/// Two codes are equal if all three parts are equal. `str(code)` returns, for example,
+/// "zookeeper:-101 NONODE".
 #[pyclass(frozen, eq, ord, hash, module = "derrno")]
 #[derive(Clone)]
 pub(crate) struct Code {
@@ -132,8 +134,8 @@ impl Code {
         })
     }
 
-    /// Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or "zookeeper:-101
-    /// NONODE".
+    /// Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or
+    /// "zookeeper:-101 NONODE".
     ///
     /// Raises ValueError for any other text.
     #[classmethod]
@@ -175,7 +177,8 @@ impl Code {
         format!("<derrno.Code {}>", self.__str__())
     }
 
-    /// The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the domain is unknown.
+    /// The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the
+    /// domain is unknown.
     #[getter]
     fn domain(&self) -> String {
         if self.code.domain().number() == 0 {
@@ -197,7 +200,8 @@ impl Code {
         self.code.context()
     }
 
-    /// Explains how `from_error()` inferred this code or why it could not identify the error. May be "".
+    /// Explains how `from_error()` inferred this code or why it could not identify the error. May
+    /// be "".
     #[getter]
     fn note(&self) -> &str {
         &self.note
@@ -217,7 +221,8 @@ impl Code {
         )
     }
 
-    /// The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if unlisted).
+    /// The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if
+    /// unlisted).
     #[getter]
     fn evidence(&self) -> &'static str {
         self.row()
@@ -227,7 +232,8 @@ impl Code {
             .name()
     }
 
-    /// Describes when the verdict is wrong (for example, in certain releases). None if there is no caveat.
+    /// Describes when the verdict is wrong (for example, in certain releases). None if there is no
+    /// caveat.
     #[getter]
     fn caveat(&self) -> Option<&'static str> {
         self.row()
@@ -259,7 +265,8 @@ impl Code {
         self.row().map_or(Vec::new(), |row| row.aliases().collect())
     }
 
-    /// The 32-bit verdict, which packs the kind, advice, effect, severity, origin, lost and unlisted fields.
+    /// The 32-bit verdict, which packs the kind, advice, effect, severity, origin, lost and
+    /// unlisted fields.
     #[getter]
     #[pyo3(name = "verdict")]
     fn word(&self) -> u32 {
@@ -373,13 +380,14 @@ impl Code {
         self.code.raised_as().map(Code::from)
     }
 
-    /// Whether this code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Always
-    /// False for an unlisted code.
+    /// Whether this code, or the exception class raised for it, is `ancestor` or a subclass of
+    /// `ancestor`. Always False for an unlisted code.
     fn is_a(&self, ancestor: &Code) -> bool {
         self.code.is_a(ancestor.code)
     }
 
-    /// Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for the flags.
+    /// Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for the
+    /// flags.
     #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
     fn may_retry(
         &self,
@@ -466,11 +474,12 @@ pub(crate) fn domains() -> Vec<&'static str> {
         .collect()
 }
 
-/// Loads custom codes from a CSV file, as `derrno --table` does, and returns the names of its domains.
+/// Loads custom codes from a CSV file, as `derrno --table` does, and returns the names of its
+/// domains.
 ///
-/// The codes then work like built-in ones: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`. To have them
-/// recognized in log lines, load the table before the first line is scanned. A table cannot be unloaded, but
-/// loading the same file again is harmless.
+/// The codes then work like built-in ones: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`.
+/// To have them recognized in log lines, load the table before the first line is scanned. A table
+/// cannot be unloaded, but loading the same file again is harmless.
 ///
 /// Raises ValueError, with the file name and line number, if the file is invalid.
 #[pyfunction]
@@ -481,7 +490,8 @@ pub(crate) fn load_table(path: std::path::PathBuf) -> PyResult<Vec<&'static str>
     }
 }
 
-/// Returns every code in a domain, including variants. The list is empty for an unknown domain number.
+/// Returns every code in a domain, including variants. The list is empty for an unknown domain
+/// number.
 ///
 /// Raises ValueError for an unknown domain name.
 #[pyfunction]
@@ -517,8 +527,8 @@ pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> Code {
     derrno::fluss::code(error_code, text).into()
 }
 
-/// Returns a `(code, message, evidence, confidence)` tuple for each finding. For a notice, `code` is `None` and `message`
-/// explains the notice.
+/// Returns a `(code, message, evidence, confidence)` tuple for each finding. For a notice, `code`
+/// is `None` and `message` explains the notice.
 #[pyfunction]
 pub(crate) fn recognise(
     text: &[u8],

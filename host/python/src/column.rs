@@ -9,8 +9,9 @@ use pyo3::types::PyBytes;
 
 use crate::code::Code;
 
-/// Returns a dictionary-encoded result: the distinct `(code, write_in_doubt)` pairs, and a 32-bit index for each row.
-/// The index is the 1-based position of the row's pair, or 0 if the row has no code.
+/// Returns a dictionary-encoded result: the distinct `(code, write_in_doubt)` pairs, and a 32-bit
+/// index for each row. The index is the 1-based position of the row's pair, or 0 if the row has no
+/// code.
 ///
 /// `ends` contains 64-bit offsets: the start of the first line, followed by the end of each line.
 #[pyfunction]

@@ -1,4 +1,5 @@
-//! The extension module of the Python package: codes, decoders and the retry engine as Python objects.
+//! The extension module of the Python package: codes, decoders and the retry engine as Python
+//! objects.
 //!
 //! The Python API is documented in `derrno/_native.pyi`. The only unsafe code is PyO3's.
 #![forbid(unsafe_code)]

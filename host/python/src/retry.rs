@@ -10,12 +10,14 @@ use pyo3::prelude::*;
 use crate::code::Code;
 use crate::{situation, value_error};
 
-/// Locks a mutex, ignoring poisoning because every state is valid. No Python code runs while a lock is held.
+/// Locks a mutex, ignoring poisoning because every state is valid. No Python code runs while a lock
+/// is held.
 fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Converts seconds to milliseconds, rounding up and saturating. Returns 0 for a negative value or NaN.
+/// Converts seconds to milliseconds, rounding up and saturating. Returns 0 for a negative value or
+/// NaN.
 fn ms(seconds: f64) -> u32 {
     (seconds * 1000.0).ceil() as u32
 }
@@ -31,7 +33,8 @@ pub(crate) fn now() -> u32 {
     START.elapsed().as_millis() as u32
 }
 
-/// Coordinates the requests to one server, so that they back off together. This class is thread-safe.
+/// Coordinates the requests to one server, so that they back off together. This class is
+/// thread-safe.
 #[pyclass(frozen, module = "derrno")]
 pub(crate) struct Throttle(Mutex<ThrottleState>);
 

@@ -11,11 +11,11 @@ use crate::value_error;
 /// The result of a decoder.
 #[pyclass(frozen, get_all, module = "derrno.wire")]
 pub(crate) struct Decoded {
-    /// "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed, or "malformed"
-    /// if the input is invalid.
+    /// "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed, or
+    /// "malformed" if the input is invalid.
     status: &'static str,
-    /// The length of a complete message, the minimum number of missing bytes if "incomplete", or the offset of
-    /// the first invalid byte if "malformed".
+    /// The length of a complete message, the minimum number of missing bytes if "incomplete", or
+    /// the offset of the first invalid byte if "malformed".
     length: usize,
     /// If "failed", the code, including its context.
     code: Option<Code>,
@@ -23,8 +23,8 @@ pub(crate) struct Decoded {
     closes: bool,
     /// If "failed", the peer's error message as raw bytes, which may not be valid UTF-8.
     message: Py<PyBytes>,
-    /// If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi request,
-    /// header lines, a service's error code, or the JSON error object.
+    /// If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a
+    /// multi request, header lines, a service's error code, or the JSON error object.
     detail: Py<PyBytes>,
 }
 
@@ -57,8 +57,8 @@ fn unknown_part<T>(part: &str, parts: &str) -> PyResult<T> {
 
 /// Decodes a Fluss response.
 ///
-/// `part` is "frame" for a complete frame, or "item_1", "item_2" or "item_3" for the protobuf message of an item
-/// whose code is in that field. Any other value raises ValueError.
+/// `part` is "frame" for a complete frame, or "item_1", "item_2" or "item_3" for the protobuf
+/// message of an item whose code is in that field. Any other value raises ValueError.
 #[pyfunction]
 pub(crate) fn fluss(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
     let decoded = match part {
@@ -116,8 +116,8 @@ pub(crate) fn zookeeper_results(part: &str, detail: &[u8]) -> PyResult<Vec<Code>
 
 /// Decodes data from a NATS server.
 ///
-/// `part` is "line" for a control line, "headers" for the header block of a message, or "jetstream" for the JSON
-/// body of a JetStream reply. Any other value raises ValueError.
+/// `part` is "line" for a control line, "headers" for the header block of a message, or "jetstream"
+/// for the JSON body of a JetStream reply. Any other value raises ValueError.
 #[pyfunction]
 pub(crate) fn nats(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
     let decoded = match part {
@@ -131,8 +131,8 @@ pub(crate) fn nats(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded>
 
 /// Decodes the final status of a gRPC call.
 ///
-/// `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value raises
-/// ValueError.
+/// `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value
+/// raises ValueError.
 #[pyfunction]
 pub(crate) fn grpc(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
     let decoded = match part {
@@ -151,8 +151,8 @@ pub(crate) fn http(py: Python<'_>, data: &[u8]) -> Decoded {
 
 /// Decodes a message from a PostgreSQL server.
 ///
-/// `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an error. Any other
-/// value raises ValueError.
+/// `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an
+/// error. Any other value raises ValueError.
 #[pyfunction]
 pub(crate) fn sqlstate(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
     let decoded = match part {
@@ -163,8 +163,8 @@ pub(crate) fn sqlstate(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Deco
     Ok(Decoded::of(py, decoded))
 }
 
-/// Decodes the HTTP status and complete body of a Fauna response, or one line of an event stream if `status` is
-/// 0.
+/// Decodes the HTTP status and complete body of a Fauna response, or one line of an event stream if
+/// `status` is 0.
 #[pyfunction]
 pub(crate) fn fauna(py: Python<'_>, status: u16, data: &[u8]) -> Decoded {
     Decoded::of(
@@ -185,8 +185,8 @@ pub(crate) fn tls(py: Python<'_>, data: &[u8]) -> Decoded {
 
 /// Decodes one HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
 ///
-/// GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a graceful GOAWAY
-/// that still covers the stream.
+/// GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a
+/// graceful GOAWAY that still covers the stream.
 #[pyfunction]
 pub(crate) fn http2(py: Python<'_>, stream: u32, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::http2::frame(data, stream))
@@ -194,13 +194,15 @@ pub(crate) fn http2(py: Python<'_>, stream: u32, data: &[u8]) -> Decoded {
 
 /// Decodes one packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1.
 ///
-/// Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
+/// Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as
+/// errors.
 #[pyfunction]
 pub(crate) fn mqtt(py: Python<'_>, version: u8, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::mqtt::packet(data, version))
 }
 
-/// Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as errors.
+/// Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as
+/// errors.
 #[pyfunction]
 pub(crate) fn quic(py: Python<'_>, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::quic::frame(data))

@@ -104,8 +104,8 @@ impl Location<'_> {
     }
 }
 
-/// Shortens a line to `width` characters, keeping `words` visible. The start of the line is removed first, because it
-/// usually contains a timestamp and a thread name.
+/// Shortens a line to `width` characters, keeping `words` visible. The start of the line is removed
+/// first, because it usually contains a timestamp and a thread name.
 #[must_use]
 pub fn shorten(line: &str, words: &str, width: usize) -> String {
     const DOTS: &str = "...";

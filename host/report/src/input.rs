@@ -1,4 +1,5 @@
-//! Decodes an input into UTF-8 text. Compressed and UTF-16 input is converted, and other binary data is rejected.
+//! Decodes an input into UTF-8 text. Compressed and UTF-16 input is converted, and other binary
+//! data is rejected.
 
 use std::fmt::Display;
 use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
@@ -13,8 +14,8 @@ const SAMPLE: usize = 4096;
 const MAX_LAYERS: usize = 3;
 /// The memory limit of the xz decoder, in KiB. `xz -9` needs 65 MiB.
 const XZ_MEMORY: u32 = 256 << 10;
-/// The maximum zstd window size, which is also the default limit of `zstd -d`. ruzstd does not check the first frame's
-/// window.
+/// The maximum zstd window size, which is also the default limit of `zstd -d`. ruzstd does not
+/// check the first frame's window.
 const ZSTD_WINDOW: u64 = 128 << 20;
 
 type Source<'a> = Box<dyn Read + 'a>;
@@ -88,7 +89,8 @@ fn invalid(message: impl Display) -> io::Error {
     io::Error::new(ErrorKind::InvalidData, message.to_string())
 }
 
-/// Returns a reader for the text in `source`. The format is detected from the contents, not from a file name.
+/// Returns a reader for the text in `source`. The format is detected from the contents, not from a
+/// file name.
 ///
 /// # Errors
 ///
@@ -152,7 +154,8 @@ pub fn check_text(head: &[u8]) -> io::Result<()> {
     }))
 }
 
-/// Returns whether more than 5 % of the bytes are control characters. In random data, the proportion is 10 %.
+/// Returns whether more than 5 % of the bytes are control characters. In random data, the
+/// proportion is 10 %.
 fn is_binary(sample: &[u8]) -> bool {
     // Some text formats separate their fields with control characters.
     if !sample.contains(&0)
@@ -180,8 +183,8 @@ impl Read for Failing {
     }
 }
 
-/// A reader that checks that a file's leading NULs are followed by text. logrotate's `copytruncate` can leave such
-/// NULs.
+/// A reader that checks that a file's leading NULs are followed by text. logrotate's `copytruncate`
+/// can leave such NULs.
 struct AfterHole<R> {
     source: R,
     is_checked: bool,
@@ -203,7 +206,8 @@ impl<R: Read> Read for AfterHole<R> {
     }
 }
 
-/// Decodes a sequence of gzip members. Unlike flate2's `MultiGzDecoder`, it skips zero padding after a member.
+/// Decodes a sequence of gzip members. Unlike flate2's `MultiGzDecoder`, it skips zero padding
+/// after a member.
 struct Gzip<R>(Option<GzDecoder<R>>);
 
 impl<R: BufRead> Read for Gzip<R> {

@@ -1,5 +1,5 @@
-//! Finds the lines in which a server reports a change of leader. These lines are often logged at INFO and carry no
-//! error code, but they explain the errors around them.
+//! Finds the lines in which a server reports a change of leader. These lines are often logged at
+//! INFO and carry no error code, but they explain the errors around them.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -49,8 +49,8 @@ pub(crate) struct Report {
     pub(crate) time: Time,
 }
 
-/// Returns the lines in a block that report a leadership change. Only lines with a log level are considered, which
-/// excludes access logs.
+/// Returns the lines in a block that report a leadership change. Only lines with a log level are
+/// considered, which excludes access logs.
 pub(crate) fn changes(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Change)> {
     static SEARCH: LazyLock<AhoCorasick> =
         LazyLock::new(|| searcher(MESSAGES.iter().map(|(text, _)| text)));

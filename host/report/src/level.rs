@@ -8,11 +8,13 @@ use derrno::Severity;
 
 use crate::example::line_at;
 
-/// The number of bytes that are searched for a level in a plain-text line and in a JSON object, respectively.
+/// The number of bytes that are searched for a level in a plain-text line and in a JSON object,
+/// respectively.
 const MAX_HEADER_LEN: usize = 160;
 const MAX_JSON_LEN: usize = 4096;
 
-/// Every line at WARN or above contains one of these strings. A SIMD search for them skips most lines without parsing.
+/// Every line at WARN or above contains one of these strings. A SIMD search for them skips most
+/// lines without parsing.
 #[rustfmt::skip]
 const HINTS: &[&str] = &[
     "WARN", "Warn", "warn", "WRN", "wrn", "ERR", "Err", "err", "FATA", "Fata", "fata", "FTL", "CRIT", "Crit", "crit",
@@ -31,7 +33,8 @@ pub(crate) struct Level {
     pub(crate) message: Range<usize>,
 }
 
-/// Returns the lines in a block that were logged at WARN or above. All ranges are relative to the block.
+/// Returns the lines in a block that were logged at WARN or above. All ranges are relative to the
+/// block.
 pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Level)> {
     static SEARCH: LazyLock<AhoCorasick> = LazyLock::new(|| searcher(HINTS));
     // The hints for klog include the preceding newline, so the first line is always parsed.
@@ -60,7 +63,8 @@ pub(crate) fn searcher<T: AsRef<[u8]>>(patterns: impl IntoIterator<Item = T>) ->
     searcher.expect("a few short patterns fit in an automaton")
 }
 
-/// Returns the level of a line. Only the first level name is used, so `INFO status is ERROR` is not an error.
+/// Returns the level of a line. Only the first level name is used, so `INFO status is ERROR` is not
+/// an error.
 pub(crate) fn level(line: &[u8]) -> Option<Level> {
     let line = line.trim_ascii_end();
     match line {
@@ -132,8 +136,8 @@ fn parse_text(line: &[u8]) -> Option<Level> {
     })
 }
 
-/// Parses the one-letter level used by klog (`E1126 00:05:35.1 7 x.go:1] `) and ESP-IDF (`E (12345) `). Returns the
-/// severity and the length of the header.
+/// Parses the one-letter level used by klog (`E1126 00:05:35.1 7 x.go:1] `) and ESP-IDF
+/// (`E (12345) `). Returns the severity and the length of the header.
 fn parse_letter_level(line: &[u8]) -> Option<(Severity, usize)> {
     let (severity, rest) = match line.split_first()? {
         (b'I' | b'D' | b'V', rest) => (Severity::INFO, rest),
@@ -176,8 +180,8 @@ fn find_level_name(line: &[u8]) -> Option<(Severity, usize)> {
     None
 }
 
-/// Returns `true` if a word such as `error` is used as a log level, rather than as part of a sentence, an identifier or
-/// a path.
+/// Returns `true` if a word such as `error` is used as a log level, rather than as part of a
+/// sentence, an identifier or a path.
 fn is_level(before: &[u8], word: &[u8], after: &[u8]) -> bool {
     if before.ends_with(b"level=") || before.ends_with(b"level=\"") || before.ends_with(b"lvl=") {
         return true;
@@ -224,7 +228,8 @@ fn severity_from_name(word: &[u8]) -> Option<Severity> {
     }
 }
 
-/// Skips the punctuation and the bracketed fields, such as the thread, between the level and the message.
+/// Skips the punctuation and the bracketed fields, such as the thread, between the level and the
+/// message.
 fn message_start(line: &[u8], mut at: usize) -> usize {
     let head = &line[..line.len().min(at + 2 * MAX_HEADER_LEN)];
     // In many log4j layouts the message follows `[thread] - `, and in logfmt it follows `msg=`.
@@ -271,8 +276,8 @@ fn skip_colour(line: &[u8], at: usize) -> usize {
 mod tests {
     use super::*;
 
-    /// Returns the severity and the message. The line is placed second in its block, so that it must pass the `HINTS`
-    /// prefilter.
+    /// Returns the severity and the message. The line is placed second in its block, so that it
+    /// must pass the `HINTS` prefilter.
     fn parse(line: &str) -> Option<(&'static str, String)> {
         let block = format!("first\n{line}\nlast");
         let (range, level) = warnings(block.as_bytes()).next()?;

@@ -16,7 +16,8 @@
 //! assert!(log.html().starts_with("<!doctype html>"));
 //! ```
 //!
-//! The crate uses no files, threads or clocks, so it runs in a browser. Its memory use does not grow with the length of a log.
+//! The crate uses no files, threads or clocks, so it runs in a browser. Its memory use does not
+//! grow with the length of a log.
 #![forbid(unsafe_code)]
 
 mod example;

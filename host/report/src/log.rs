@@ -11,9 +11,11 @@ use crate::summary::{Block, Event, Summary};
 
 /// The maximum size of the buffer. A longer line is scanned in chunks of this size.
 const MAX_BUFFER_LEN: usize = 1 << 20;
-/// The maximum size of a single read. The buffer grows in these increments, so a small file needs little memory.
+/// The maximum size of a single read. The buffer grows in these increments, so a small file needs
+/// little memory.
 const READ_SIZE: usize = 64 << 10;
-/// The number of bytes kept before and after the scanned range, to provide context lines for events.
+/// The number of bytes kept before and after the scanned range, to provide context lines for
+/// events.
 const CONTEXT_BYTES: usize = 8 << 10;
 
 /// Options that control which data a [`Log`] collects.
@@ -25,8 +27,8 @@ pub struct Options {
     pub context: usize,
     /// Selects only the events with this effect, advice, severity or kind.
     pub only: Option<String>,
-    /// The current time in milliseconds since the Unix epoch. It is used to infer the year of timestamps that have
-    /// none.
+    /// The current time in milliseconds since the Unix epoch. It is used to infer the year of
+    /// timestamps that have none.
     pub now: i64,
     /// Whether to collect the individual events for [`Log::take_events`].
     pub events: bool,
@@ -55,7 +57,8 @@ impl Default for Options {
 pub struct Log<'a> {
     scanner: &'a Scanner,
     options: Options,
-    /// The bytes before offset `processed` have been processed, and the bytes before offset `filled` are valid.
+    /// The bytes before offset `processed` have been processed, and the bytes before offset
+    /// `filled` are valid.
     buffer: Vec<u8>,
     processed: usize,
     filled: usize,
@@ -89,10 +92,11 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Reads and scans a whole input, which may be compressed or encoded in UTF-16. Stops early if `proceed` returns
-    /// `false`.
+    /// Reads and scans a whole input, which may be compressed or encoded in UTF-16. Stops early if
+    /// `proceed` returns `false`.
     ///
-    /// If an error occurs, it is added to [`Log::failures`]. Lines that were read before the error are still counted.
+    /// If an error occurs, it is added to [`Log::failures`]. Lines that were read before the error
+    /// are still counted.
     pub fn scan(&mut self, name: &str, source: impl Read, mut proceed: impl FnMut() -> bool) {
         let result = decode(source).and_then(|mut text| {
             self.begin(name);
@@ -133,7 +137,8 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Appends plain-text data to the current file. The data does not have to end at a line boundary.
+    /// Appends plain-text data to the current file. The data does not have to end at a line
+    /// boundary.
     pub fn push(&mut self, mut bytes: &[u8]) {
         while let Ok(1..) = self.read(&mut bytes) {}
     }
@@ -183,8 +188,9 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Processes one chunk of a line that does not fit in the buffer. An error message may cross the chunk boundary, so
-    /// the last bytes are scanned again with the next chunk, unless that could count an error twice.
+    /// Processes one chunk of a line that does not fit in the buffer. An error message may cross
+    /// the chunk boundary, so the last bytes are scanned again with the next chunk, unless that
+    /// could count an error twice.
     fn process_line_chunk(&mut self) {
         let (found, lines) = (self.found, self.lines);
         self.process(self.filled);
@@ -208,8 +214,8 @@ impl<'a> Log<'a> {
         self.processed -= from;
     }
 
-    /// Processes all complete lines without waiting for the rest of the last event. Use this when following a growing
-    /// log.
+    /// Processes all complete lines without waiting for the rest of the last event. Use this when
+    /// following a growing log.
     pub fn flush(&mut self) {
         if let Some(last) = memchr::memrchr(b'\n', &self.buffer[self.processed..self.filled]) {
             self.process(self.processed + last + 1);
@@ -242,7 +248,8 @@ impl<'a> Log<'a> {
         self.processed = end;
     }
 
-    /// Returns the events found since the last call. The result is empty unless [`Options::events`] is set.
+    /// Returns the events found since the last call. The result is empty unless [`Options::events`]
+    /// is set.
     pub fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.summary.events)
     }

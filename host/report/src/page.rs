@@ -18,9 +18,9 @@ const MAX_TEMPLATES: usize = 30;
 impl Log<'_> {
     /// Returns the data for `render` in `page/report.js`.
     ///
-    /// Times are milliseconds since the Unix epoch in the log's local time, which is `zone` minutes east of UTC. Each
-    /// row has a series for each of the `lanes` in which it occurs, with the start time and count of every non-empty
-    /// `step`.
+    /// Times are milliseconds since the Unix epoch in the log's local time, which is `zone` minutes
+    /// east of UTC. Each row has a series for each of the `lanes` in which it occurs, with the
+    /// start time and count of every non-empty `step`.
     #[must_use]
     pub fn json(&self) -> String {
         let summary = self.summary();
@@ -93,8 +93,8 @@ impl Log<'_> {
             [one, rest @ ..] => format!("{one} and {} more", rest.len()),
         };
         let title = title.replace('&', "&amp;").replace('<', "&lt;");
-        // The contents of a script element are not HTML-escaped, so log text must be prevented from closing the
-        // element.
+        // The contents of a script element are not HTML-escaped, so log text must be prevented from
+        // closing the element.
         let data = self.json().replace('<', "\\u003c");
         let parts = [
             ("TITLE", title.as_str()),

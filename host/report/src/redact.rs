@@ -16,8 +16,8 @@ pub(crate) const MARGIN: usize = 4096;
 /// Line endings that announce a value on the next line, in a shell command or a YAML block scalar.
 const CONTINUATION_MARKS: &[&str] = &[" \\", " |", " |-", " >", " >-"];
 
-/// Prepares one line for output: removes colours, masks credentials unless `keep_credentials` is set, and applies
-/// [`printable`]. Returns the text and the number of masked credentials.
+/// Prepares one line for output: removes colours, masks credentials unless `keep_credentials` is
+/// set, and applies [`printable`]. Returns the text and the number of masked credentials.
 ///
 /// Do not truncate the line first, because a credential is recognized by the text around it.
 ///
@@ -36,8 +36,9 @@ pub fn redact(line: &[u8], keep_credentials: bool) -> (String, u64) {
     (printable(text.trim_end()), masked)
 }
 
-/// Like [`redact`], for the line at `range` in `buffer`. If the line is indented, a credential is also masked when its
-/// name is at the end of the previous line, as in YAML, XML and wrapped command lines.
+/// Like [`redact`], for the line at `range` in `buffer`. If the line is indented, a credential is
+/// also masked when its name is at the end of the previous line, as in YAML, XML and wrapped
+/// command lines.
 pub(crate) fn redact_line(
     buffer: &[u8],
     range: Range<usize>,
@@ -67,16 +68,17 @@ pub(crate) fn redact_line(
     )
 }
 
-/// Like [`redact`], but returns only `range`, which must lie within one line of `buffer`. The rest of the line is searched
-/// too, so a credential is masked even if the range starts or ends inside it.
+/// Like [`redact`], but returns only `range`, which must lie within one line of `buffer`. The rest
+/// of the line is searched too, so a credential is masked even if the range starts or ends inside
+/// it.
 pub(crate) fn redact_excerpt(buffer: &[u8], range: Range<usize>, keep_credentials: bool) -> String {
     let from = range.start.saturating_sub(MARGIN);
     let window = &buffer[from..buffer.len().min(range.end + MARGIN)];
     let (start, end) = (range.start - from, range.end - from);
     let line = line_at(window, start);
     let text = plain(&window[line.start..line.end.max(end)]);
-    // An offset inside a colour sequence or a multi-byte character is mapped only approximately, but this does not
-    // affect masking.
+    // An offset inside a colour sequence or a multi-byte character is mapped only approximately,
+    // but this does not affect masking.
     let [start, end] =
         [start, end].map(|at| text.floor_char_boundary(plain(&window[line.start..at]).len()));
     let found = if keep_credentials {
@@ -92,7 +94,8 @@ fn plain(line: &[u8]) -> String {
     without_colours(&String::from_utf8_lossy(line)).replace(['\0', '\t', '\r', '\n'], " ")
 }
 
-/// Escapes the characters that could control a terminal, reorder displayed text, or hide text from a reader.
+/// Escapes the characters that could control a terminal, reorder displayed text, or hide text from
+/// a reader.
 #[must_use]
 pub fn printable(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
@@ -122,10 +125,12 @@ fn without_colours(text: &str) -> String {
     plain
 }
 
-/// Replaces the credentials in one line with `***`. Returns the text and the number of masked credentials.
+/// Replaces the credentials in one line with `***`. Returns the text and the number of masked
+/// credentials.
 ///
-/// This is a heuristic. It finds passwords in URLs and command lines, the values of fields such as `password`, `token`
-/// and `api_key`, HTTP authorization headers, private keys, and tokens with a well-known prefix.
+/// This is a heuristic. It finds passwords in URLs and command lines, the values of fields such as
+/// `password`, `token` and `api_key`, HTTP authorization headers, private keys, and tokens with a
+/// well-known prefix.
 #[must_use]
 pub fn mask_credentials(line: &str) -> (String, u64) {
     let found = find_credentials(line);

@@ -18,22 +18,26 @@ pub struct Seen {
     pub sure: u64,
     /// The number of events that may be a client's write with an unknown outcome.
     pub writes_in_doubt: u64,
-    /// The highest level at which an event was logged, or `info` if none was logged at WARN or above.
+    /// The highest level at which an event was logged, or `info` if none was logged at WARN or
+    /// above.
     pub level: Severity,
     /// Other codes that match the representative event equally well.
     pub others: Vec<Code>,
-    /// The explanation of a representative event. An event with an in-doubt write is preferred. Next, an event without
-    /// a confirmed cause is preferred, because its advice applies to the code in general.
+    /// The explanation of a representative event. An event with an in-doubt write is preferred.
+    /// Next, an event without a confirmed cause is preferred, because its advice applies to the
+    /// code in general.
     pub answer: Answer,
-    /// The causes for which at least one event contains conclusive evidence. Only a sample of the events is examined.
+    /// The causes for which at least one event contains conclusive evidence. Only a sample of the
+    /// events is examined.
     pub causes: Vec<Diagnosis>,
-    /// The priority of the representative event: whether it involves an in-doubt write, and whether it has no confirmed
-    /// cause.
+    /// The priority of the representative event: whether it involves an in-doubt write, and whether
+    /// it has no confirmed cause.
     priority: (bool, bool),
 }
 
 impl Seen {
-    /// Creates an entry from the explanation of the first event. The event itself is not counted yet.
+    /// Creates an entry from the explanation of the first event. The event itself is not counted
+    /// yet.
     pub(crate) fn new(best: &Finding, rest: &[Finding], event: &[u8], is_in_doubt: bool) -> Seen {
         let answer = best.answer(rest, &String::from_utf8_lossy(event));
         let is_tied = |other: &&Finding| {
@@ -67,10 +71,12 @@ impl Seen {
     ) {
         self.sure += u64::from(best.confidence == Confidence::Sure);
         self.writes_in_doubt += u64::from(is_in_doubt);
-        // Explaining an event is much slower than detecting it, so only a sample of the events is explained.
+        // Explaining an event is much slower than detecting it, so only a sample of the events is
+        // explained.
         let is_sampled =
             (2..=32).contains(&self.tally.count) || self.tally.count.is_multiple_of(251);
-        // An event can have a cause only if the code has known causes or the event has other findings.
+        // An event can have a cause only if the code has known causes or the event has other
+        // findings.
         let may_have_cause =
             |code: Code| !rest.is_empty() || code.row().is_some_and(|row| !causes(&row).is_empty());
         let may_differ = || !self.priority.1 || best.code().is_some_and(may_have_cause);
@@ -96,7 +102,8 @@ impl Seen {
         }
     }
 
-    /// Merges the events from another log. `first_file` is the index of that log's first file in the merged file list.
+    /// Merges the events from another log. `first_file` is the index of that log's first file in
+    /// the merged file list.
     pub(crate) fn merge(&mut self, mut other: Seen, first_file: usize, examples: usize) {
         self.sure += other.sure;
         self.writes_in_doubt += other.writes_in_doubt;

@@ -98,8 +98,8 @@ impl Log<'_> {
         }
     }
 
-    /// Returns the files whose times cannot be compared reliably with those of the other files, because their
-    /// timestamps have no time zone or no date.
+    /// Returns the files whose times cannot be compared reliably with those of the other files,
+    /// because their timestamps have no time zone or no date.
     #[must_use]
     pub fn files_without_zone(&self) -> Vec<&str> {
         let timed = || {
@@ -117,7 +117,8 @@ impl Log<'_> {
             .collect()
     }
 
-    /// Returns notes on the limitations of the summary: unreadable inputs, unknown time zones and masking.
+    /// Returns notes on the limitations of the summary: unreadable inputs, unknown time zones and
+    /// masking.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
@@ -164,8 +165,8 @@ impl Log<'_> {
         notes
     }
 
-    /// Returns the overview: a change of leader, the most severe finding, the biggest burst, and the in-doubt writes. A
-    /// topic is omitted if the logs contain no evidence for it.
+    /// Returns the overview: a change of leader, the most severe finding, the biggest burst, and
+    /// the in-doubt writes. A topic is omitted if the logs contain no evidence for it.
     #[must_use]
     pub fn story(&self) -> Vec<Highlight> {
         let summary = self.summary();
@@ -387,8 +388,8 @@ impl Story<'_> {
         })
     }
 
-    /// Describes the election that is closest to the burst. An election at startup is routine, so a server must also have
-    /// reported the loss of the previous leader.
+    /// Describes the election that is closest to the burst. An election at startup is routine, so a
+    /// server must also have reported the loss of the previous leader.
     fn leader_change(&self, burst: Option<Span>) -> Option<Highlight> {
         let summary = self.log.summary();
         let reports = |change, from: i64, to: i64| {
@@ -408,7 +409,8 @@ impl Story<'_> {
         let lost_at = losses(at).map(|report| report.time.ms).min()?;
         let name = |report: &Report| self.log.files().get(report.file).map_or("", String::as_str);
 
-        // A server that was silent throughout the election and stepped down afterwards was the unresponsive leader.
+        // A server that was silent throughout the election and stepped down afterwards was the
+        // unresponsive leader.
         let silent = reports(Change::SteppedDown, at, i64::MAX).find_map(|report| {
             let silence = summary.files.get(report.file)?.silence?;
             let is_match = report.file != elected.file
@@ -474,8 +476,8 @@ fn biggest_burst(counts: &BTreeMap<i64, u64>, step: i64, length: i64) -> Option<
     let total = counts.values().sum::<u64>() as f64;
     let threshold = 1.25 * total / length as f64;
     let (first, last) = densest(counts, step, threshold)?;
-    // With the average rate as the threshold, a long burst is estimated as too short, and a short burst as too long. A
-    // second pass uses the rates inside and outside the burst.
+    // With the average rate as the threshold, a long burst is estimated as too short, and a short
+    // burst as too long. A second pass uses the rates inside and outside the burst.
     let (count, inside) = (
         counts.range(first..=last).map(|(_, n)| n).sum::<u64>() as f64,
         last - first + step,
@@ -485,8 +487,8 @@ fn biggest_burst(counts: &BTreeMap<i64, u64>, step: i64, length: i64) -> Option<
     densest(counts, step, refined).or(Some((first, last)))
 }
 
-/// Returns the first and the last step of the period whose count most exceeds `rate` events per millisecond (Kadane's
-/// algorithm). Returns `None` if the excess could be random variation.
+/// Returns the first and the last step of the period whose count most exceeds `rate` events per
+/// millisecond (Kadane's algorithm). Returns `None` if the excess could be random variation.
 fn densest(counts: &BTreeMap<i64, u64>, step: i64, rate: f64) -> Option<(i64, i64)> {
     // Timestamps may have a resolution of one second.
     let expected = |first: i64, last: i64| rate * (last - first + step.max(1000)) as f64;

@@ -74,8 +74,8 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// Counts the events in a block from the most recent file. Returns the number of events that were recognised and
-    /// selected.
+    /// Counts the events in a block from the most recent file. Returns the number of events that
+    /// were recognised and selected.
     pub(crate) fn count(&mut self, scanner: &Scanner, options: &Options, block: &Block<'_>) -> u64 {
         let text = &block.buffer[block.range.clone()];
         if text.is_empty() {
@@ -119,8 +119,8 @@ impl Summary {
                 self.leadership.push(Report { change, file, time });
             }
         }
-        // Parsing every timestamp would be slow, so the time range is derived from the first and last lines of each
-        // block and from the events.
+        // Parsing every timestamp would be slow, so the time range is derived from the first and
+        // last lines of each block and from the events.
         let parse = |line| time(line, options.now);
         let first = text
             .split(|b| *b == b'\n')
@@ -136,8 +136,8 @@ impl Summary {
         found
     }
 
-    /// Merges another summary into this one. `first_file` is the index of that summary's first file in the merged file
-    /// list.
+    /// Merges another summary into this one. `first_file` is the index of that summary's first file
+    /// in the merged file list.
     pub(crate) fn merge(&mut self, other: Summary, first_file: usize, options: &Options) {
         for (meaning, mut theirs) in other.seen {
             if let Some(ours) = self.seen.get_mut(&meaning) {
@@ -165,7 +165,8 @@ impl Summary {
         self.files.extend(other.files);
     }
 
-    /// Returns the codes and notices, ordered by severity, then by whether a write is in doubt, then by count.
+    /// Returns the codes and notices, ordered by severity, then by whether a write is in doubt,
+    /// then by count.
     #[must_use]
     pub fn worst_first(&self) -> Vec<(Meaning, &Seen)> {
         let mut all: Vec<_> = self
@@ -183,14 +184,15 @@ impl Summary {
         all
     }
 
-    /// Returns at most `limit` templates of unrecognised lines: the most common and the most severe.
+    /// Returns at most `limit` templates of unrecognised lines: the most common and the most
+    /// severe.
     #[must_use]
     pub fn templates(&self, limit: usize) -> Vec<&Template> {
         self.templates.top(limit)
     }
 
-    /// Returns the number of lines in all templates. This is less than [`Summary::unrecognised`] only if
-    /// [`Options::only`] is set.
+    /// Returns the number of lines in all templates. This is less than [`Summary::unrecognised`]
+    /// only if [`Options::only`] is set.
     #[must_use]
     pub fn lines_in_templates(&self) -> u64 {
         self.templates
@@ -219,7 +221,8 @@ impl Summary {
         self.seen.values().map(|seen| seen.writes_in_doubt).sum()
     }
 
-    /// Returns the time range of the logs. The range uses the logs' time zone if they all share one, and UTC otherwise.
+    /// Returns the time range of the logs. The range uses the logs' time zone if they all share
+    /// one, and UTC otherwise.
     #[must_use]
     pub fn span(&self) -> Option<Span> {
         let spans = || self.files.iter().filter_map(|file| file.span);

@@ -5,8 +5,8 @@ use derrno_text::Time;
 use crate::example::Example;
 use crate::timeline::Timeline;
 
-/// The maximum number of timeline lanes. Each file gets its own lane, except that the last lane is shared by all
-/// remaining files.
+/// The maximum number of timeline lanes. Each file gets its own lane, except that the last lane is
+/// shared by all remaining files.
 pub(crate) const LANES: usize = 16;
 
 /// The maximum gap, in milliseconds, between two events in the same run.
@@ -35,12 +35,14 @@ impl Span {
         self.last.ms - self.first.ms
     }
 
-    /// Returns `true` if both spans have a date or neither does. Otherwise their times cannot be compared.
+    /// Returns `true` if both spans have a date or neither does. Otherwise their times cannot be
+    /// compared.
     pub(crate) fn is_comparable(self, other: Span) -> bool {
         self.first.has_date() == other.first.has_date()
     }
 
-    /// Returns the smallest span that covers both spans. If only one span has a date, the other is ignored.
+    /// Returns the smallest span that covers both spans. If only one span has a date, the other is
+    /// ignored.
     pub(crate) fn union(self, other: Span) -> Span {
         if !self.is_comparable(other) {
             return if self.first.has_date() { self } else { other };
@@ -75,8 +77,9 @@ pub(crate) struct Lane {
 }
 
 impl Lane {
-    /// Extends the lane's span to cover `span`. Returns `false` if `span` is ignored because it has no date but the
-    /// lane's span does. If the timeline has no dates so far, the first span with a date resets it.
+    /// Extends the lane's span to cover `span`. Returns `false` if `span` is ignored because it has
+    /// no date but the lane's span does. If the timeline has no dates so far, the first span with a
+    /// date resets it.
     fn extend_span(&mut self, span: Span) -> bool {
         if self
             .span
@@ -164,15 +167,16 @@ impl Tally {
             .reduce(Span::union)
     }
 
-    /// Returns the longest period in which the event recurred continuously: at least five times over at least a minute,
-    /// with no gap longer than a minute. Returns `None` if there is no such period.
+    /// Returns the longest period in which the event recurred continuously: at least five times
+    /// over at least a minute, with no gap longer than a minute. Returns `None` if there is no such
+    /// period.
     #[must_use]
     pub fn persisted(&self) -> Option<Span> {
         self.longest_run
     }
 
-    /// Stores the most recently counted event as an example if it falls on the sampling interval. At most `limit`
-    /// examples are kept.
+    /// Stores the most recently counted event as an example if it falls on the sampling interval.
+    /// At most `limit` examples are kept.
     pub(crate) fn sample(&mut self, limit: usize, example: impl FnOnce() -> Example) {
         let is_wanted = match limit {
             0 | 1 => self.examples.len() < limit,
@@ -195,8 +199,8 @@ impl Tally {
             .collect();
     }
 
-    /// Merges another tally into this one. `first_file` is the index of that tally's first file in the merged file
-    /// list.
+    /// Merges another tally into this one. `first_file` is the index of that tally's first file in
+    /// the merged file list.
     pub(crate) fn merge(&mut self, other: Tally, first_file: usize, limit: usize) {
         self.count += other.count;
         for theirs in other.lanes {

@@ -1,10 +1,10 @@
 //! Groups unrecognised lines into templates with the Drain algorithm (He et al., ICWS 2017).
 //!
-//! A line is compared only with templates that have the same level, word count and first word. The line is assigned to
-//! the most similar template, and the words that differ become wildcards.
+//! A line is compared only with templates that have the same level, word count and first word. The
+//! line is assigned to the most similar template, and the words that differ become wildcards.
 //!
-//! Existing crates are unsuitable: `logdrain` reads the system clock, which is unavailable in a browser, and `drain3`
-//! rejects new templates once it is full.
+//! Existing crates are unsuitable: `logdrain` reads the system clock, which is unavailable in a
+//! browser, and `drain3` rejects new templates once it is full.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -52,7 +52,8 @@ impl Template {
 #[derive(Clone, Default)]
 pub(crate) struct Templates {
     templates: Vec<Template>,
-    /// Maps the [`fingerprint`] of a message to its template, so that most lines are never split into words.
+    /// Maps the [`fingerprint`] of a message to its template, so that most lines are never split
+    /// into words.
     cache: HashMap<u64, usize>,
     /// Counts the lines whose templates were evicted to limit memory use.
     pub(crate) dropped: Tally,
@@ -75,7 +76,8 @@ impl Templates {
         let message = &buffer[range.clone()];
         let key = fingerprint(severity, &message[..message.len().min(MAX_BYTES)]);
         let index = self.cache.get(&key).copied().unwrap_or_else(|| {
-            // Mask credentials first, because a wildcard could replace the keyword that identifies a credential.
+            // Mask credentials first, because a wildcard could replace the keyword that identifies
+            // a credential.
             let text = redact_excerpt(
                 buffer,
                 range.start..range.end.min(range.start + 4 * MAX_BYTES),
@@ -147,8 +149,8 @@ impl Templates {
         }
     }
 
-    /// Merges the templates from another log. `first_file` is the index of that log's first file in the merged file
-    /// list.
+    /// Merges the templates from another log. `first_file` is the index of that log's first file in
+    /// the merged file list.
     pub(crate) fn merge(&mut self, other: Templates, first_file: usize, options: &Options) {
         self.dropped.merge(other.dropped, first_file, 0);
         for Template {
@@ -168,8 +170,9 @@ impl Templates {
         &self.templates
     }
 
-    /// Returns at most `limit` templates, most severe first. Templates are selected by frequency, but a third of the
-    /// slots are reserved for the most severe templates, so that frequent warnings cannot hide a rare error.
+    /// Returns at most `limit` templates, most severe first. Templates are selected by frequency,
+    /// but a third of the slots are reserved for the most severe templates, so that frequent
+    /// warnings cannot hide a rare error.
     pub(crate) fn top(&self, limit: usize) -> Vec<&Template> {
         let by_severity =
             |template: &&Template| Reverse((template.severity.number(), template.tally.count));
@@ -215,7 +218,8 @@ fn without_package(message: &str) -> &str {
     }
 }
 
-/// Replaces the numbers and identifiers in a word with wildcards: `to=10.0.0.1:80,` becomes `to=<*>,`.
+/// Replaces the numbers and identifiers in a word with wildcards: `to=10.0.0.1:80,` becomes
+/// `to=<*>,`.
 fn generalize(word: &str) -> String {
     let mut result = String::with_capacity(word.len());
     for piece in word.split_inclusive(|c: char| !c.is_ascii_alphanumeric()) {

@@ -63,8 +63,8 @@ impl Timeline {
         }
     }
 
-    /// Returns the start time and count of each non-empty bucket, for a bucket width of `step`. `step` must be this
-    /// timeline's bucket width multiplied by a power of two.
+    /// Returns the start time and count of each non-empty bucket, for a bucket width of `step`.
+    /// `step` must be this timeline's bucket width multiplied by a power of two.
     pub(crate) fn counts(&self, step: i64) -> Vec<(i64, u64)> {
         let mut timeline = self.clone();
         while timeline.step() < step {

@@ -34,7 +34,8 @@ pub(crate) fn steps(verdict: Verdict) -> Markup {
     }
 }
 
-/// Renders the confirmed cause or the candidate causes. The code's other causes go in a collapsed section.
+/// Renders the confirmed cause or the candidate causes. The code's other causes go in a collapsed
+/// section.
 pub(crate) fn causes(row: &Row, answer: &Answer) -> Markup {
     let shown: Vec<_> = answer.cause.iter().chain(&answer.candidates).collect();
     let is_remaining = |cause: &&derrno_codes::Cause| {

@@ -71,7 +71,8 @@ mod worker {
     use derrno_report::{Log, Options};
     use derrno_text::Scanner;
 
-    // SAFETY: `read` in page/worker.js writes at most `length` bytes to `to`, and returns the number written.
+    // SAFETY: `read` in page/worker.js writes at most `length` bytes to `to`, and returns the
+    // number written.
     #[link(wasm_import_module = "env")]
     unsafe extern "C" {
         safe fn read(to: *mut u8, length: usize) -> usize;
@@ -139,7 +140,8 @@ mod worker {
         state().log = Some(Log::new(&SCANNER, options));
     }
 
-    /// Scans the file whose name is in the input buffer. The report lists the files that could not be read.
+    /// Scans the file whose name is in the input buffer. The report lists the files that could not
+    /// be read.
     #[unsafe(no_mangle)]
     extern "C" fn scan() {
         let mut state = state();

@@ -43,11 +43,13 @@ fn anchor(row: &Row) -> Option<String> {
     (row.context() != 0).then(|| format!("@{}", row.context()))
 }
 
-/// Formats the code's number in upstream's notation. Returns an empty string if the domain has only names.
+/// Formats the code's number in upstream's notation. Returns an empty string if the domain has only
+/// names.
 pub(crate) fn number(code: Code) -> String {
     match code.domain() {
         domain if domain.has_symbolic_codes() => String::new(),
-        // Extract the number from the formatted code, such as `57P01` from `sqlstate:57P01 admin_shutdown`.
+        // Extract the number from the formatted code, such as `57P01` from
+        // `sqlstate:57P01 admin_shutdown`.
         _ => code
             .to_string()
             .split([':', ' '])

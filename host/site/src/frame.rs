@@ -2,7 +2,8 @@
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-/// The content security policy. It makes the browser block any request that could leak the user's log.
+/// The content security policy. It makes the browser block any request that could leak the user's
+/// log.
 const POLICY: &str = "default-src 'none'; style-src 'self' file: 'unsafe-inline'; img-src data:; worker-src blob:; \
                       script-src 'self' file: blob: 'unsafe-inline' 'wasm-unsafe-eval'; base-uri 'none'; form-action 'self' file:";
 
@@ -10,7 +11,8 @@ const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'
                     height='16' rx='4' fill='%231f5fbf'/%3E%3Cpath d='M5 5l3 3-3 3M9 11h3' fill='none' stroke='%23fff' \
                     stroke-width='1.6'/%3E%3C/svg%3E";
 
-/// A page. `up` is its relative path to the site's root: "" for the start page, `../../` for a code's page.
+/// A page. `up` is its relative path to the site's root: "" for the start page, `../../` for a
+/// code's page.
 pub(crate) struct Page<'a> {
     pub(crate) title: &'a str,
     /// The description for search engines.
@@ -59,7 +61,8 @@ impl Page<'_> {
     }
 }
 
-/// Returns a relative link to a page. It includes `index.html` so that the site works without a server.
+/// Returns a relative link to a page. It includes `index.html` so that the site works without a
+/// server.
 pub(crate) fn link(up: &str, page: &str) -> String {
     match page.split_once('#') {
         Some((page, place)) => format!("{up}{page}/index.html#{place}"),

@@ -1,5 +1,5 @@
-//! The catalogue as a static site, which `make site` generates. The start page runs this crate as WebAssembly, so an
-//! explanation of a log line looks the same as a code's reference page.
+//! The catalogue as a static site, which `make site` generates. The start page runs this crate as
+//! WebAssembly, so an explanation of a log line looks the same as a code's reference page.
 
 mod answer;
 pub mod browser;
@@ -17,7 +17,8 @@ fn tables() -> impl Iterator<Item = &'static Table> {
     Domain::ALL.iter().filter_map(|domain| domain.table())
 }
 
-/// Groups the rows by number. Each group becomes one page and consists of the first row and its context variants.
+/// Groups the rows by number. Each group becomes one page and consists of the first row and its
+/// context variants.
 fn codes(table: &'static Table) -> impl Iterator<Item = (Row, Vec<Row>)> {
     let mut codes: BTreeMap<i32, Vec<Row>> = BTreeMap::new();
     for row in table.rows() {

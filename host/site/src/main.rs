@@ -38,7 +38,8 @@ fn main() -> Result<(), Box<dyn Error>> {
             include_str!("../../report/page/report.css")
         ),
     )?;
-    // A page cannot load modules unless it is served by a web server, so the report's module is inlined.
+    // A page cannot load modules unless it is served by a web server, so the report's module is
+    // inlined.
     let report = include_str!("../../report/page/report.js").replace("export ", "");
     write(
         "start.js",

@@ -1,4 +1,5 @@
-//! Prints the literals of the `derrno scan` prefilter, one per line, so that benchmarks can pass them to ripgrep.
+//! Prints the literals of the `derrno scan` prefilter, one per line, so that benchmarks can pass
+//! them to ripgrep.
 use std::io::Write;
 
 fn main() -> std::io::Result<()> {

@@ -1,4 +1,5 @@
-//! Detects the context of a log event: the program that logged it, the operation that failed, and the platform.
+//! Detects the context of a log event: the program that logged it, the operation that failed, and
+//! the platform.
 
 use derrno::{Code, Domain, Effect, Kind};
 use derrno_codes::{Author, Client, Operation, Platform, is_between_servers};
@@ -37,8 +38,8 @@ impl LineContext {
         }
     }
 
-    /// Returns `true` if the failed operation is a write with an unknown outcome, and the event is not from a server's
-    /// log.
+    /// Returns `true` if the failed operation is a write with an unknown outcome, and the event is
+    /// not from a server's log.
     #[must_use]
     pub fn write_in_doubt(self, meaning: Meaning) -> bool {
         meaning.verdict().effect() == Effect::MAYBE_APPLIED
@@ -48,7 +49,8 @@ impl LineContext {
 }
 
 impl Finding {
-    /// Equivalent to [`LineContext::write_in_doubt`], but faster because it evaluates the context lazily.
+    /// Equivalent to [`LineContext::write_in_doubt`], but faster because it evaluates the context
+    /// lazily.
     #[must_use]
     pub fn write_in_doubt(&self, event: &[u8]) -> bool {
         self.meaning.verdict().effect() == Effect::MAYBE_APPLIED
@@ -57,7 +59,8 @@ impl Finding {
     }
 }
 
-/// The number of bytes at the start of an event that are used to identify the program that logged it.
+/// The number of bytes at the start of an event that are used to identify the program that logged
+/// it.
 const MAX_HEADER_LEN: usize = 320;
 
 /// Logger names, thread names and line formats of servers and proxies.
@@ -83,7 +86,8 @@ const SERVER_MARKERS: &[&str] = &[
     "sshd-session[", "ftpd[", "inetd[", "smtpd[", " dovecot: ", "wsgi.server",
 ];
 
-/// Messages that only the ZooKeeper server logs. They identify lines that are quoted without their header.
+/// Messages that only the ZooKeeper server logs. They identify lines that are quoted without their
+/// header.
 #[rustfmt::skip]
 const SERVER_MESSAGES: &[&str] = &[
     "Expiring session 0x", "additional data from client", "Cannot open channel to", "when following the leader",
@@ -91,8 +95,8 @@ const SERVER_MESSAGES: &[&str] = &[
     "Got user-level KeeperException", "shutdown while sock still open", "ZooKeeperServer not running",
 ];
 
-/// Logger names of client libraries. These take precedence over server markers, because clients also log the server's
-/// exceptions.
+/// Logger names of client libraries. These take precedence over server markers, because clients
+/// also log the server's exceptions.
 #[rustfmt::skip]
 const CLIENT_MARKERS: &[&str] = &[
     "ClientCnxn", "kazoo.", "curator.", "fluss.client.", "kafka.clients.", "[Producer clientId", "[Consumer clientId", "rdkafka#",
@@ -100,7 +104,8 @@ const CLIENT_MARKERS: &[&str] = &[
 
 fn author(event: &[u8], finding: &Finding) -> Author {
     let first_line = event.split(|byte| *byte == b'\n').next().unwrap_or(event);
-    // A client may log the server's stack trace after the error, so server markers after the error are ignored.
+    // A client may log the server's stack trace after the error, so server markers after the error
+    // are ignored.
     let header = &first_line[..first_line.len().min(MAX_HEADER_LEN)];
     let before_error = &header[..header.len().min(finding.span.start)];
     let is_wrapped = finding.span.start < first_line.len() && has_any(before_error, &["Exception"]);
@@ -129,8 +134,8 @@ fn author(event: &[u8], finding: &Finding) -> Author {
     }
 }
 
-/// Returns the start of the JSON string that contains the finding. Log collectors wrap the original line in such a
-/// string.
+/// Returns the start of the JSON string that contains the finding. Log collectors wrap the original
+/// line in such a string.
 fn wrapped_header<'a>(line: &'a [u8], finding: &Finding) -> Option<&'a [u8]> {
     let from = finding.span.start.saturating_sub(MAX_HEADER_LEN);
     let before = line.get(from..finding.span.start)?;
@@ -140,7 +145,8 @@ fn wrapped_header<'a>(line: &'a [u8], finding: &Finding) -> Option<&'a [u8]> {
     Some(&value[..value.len().min(MAX_HEADER_LEN)])
 }
 
-/// Returns `true` if a line has the format of an access log, or of a NATS, Redis, nginx or PostgreSQL server log.
+/// Returns `true` if a line has the format of an access log, or of a NATS, Redis, nginx or
+/// PostgreSQL server log.
 fn has_server_format(line: &[u8]) -> bool {
     // `#` matches a number.
     let starts = [
@@ -156,14 +162,16 @@ fn has_server_format(line: &[u8]) -> bool {
         let severity = ["ERROR:  ", "FATAL:  ", "PANIC:  "]
             .iter()
             .find_map(|text| memmem::find(line, text.as_bytes()));
-        // A client prints the severity at the start of the line, or after a prefix that ends in a colon.
+        // A client prints the severity at the start of the line, or after a prefix that ends in a
+        // colon.
         severity.is_some_and(|at| {
             let prefix = &line[..at];
             let has = |layout| {
                 memchr::memchr_iter(b'[', prefix)
                     .any(|open| strip_layout(&prefix[open..], layout).is_some())
             };
-            // `[#-#]` contains PostgreSQL's per-session line number, and is distinctive even without a timestamp.
+            // `[#-#]` contains PostgreSQL's per-session line number, and is distinctive even
+            // without a timestamp.
             (has("[#-#] ") || has("[#]") && strip_layout(prefix, "#-#-# #:#:#").is_some())
                 && !has_any(prefix, &["Exception", "rror"])
         })
@@ -175,7 +183,8 @@ fn has_server_format(line: &[u8]) -> bool {
         || is_postgres()
 }
 
-/// Strips a prefix that matches `layout`, in which `#` matches a number. Returns `None` if there is no such prefix.
+/// Strips a prefix that matches `layout`, in which `#` matches a number. Returns `None` if there is
+/// no such prefix.
 pub(crate) fn strip_layout<'a>(text: &'a [u8], layout: &str) -> Option<&'a [u8]> {
     layout
         .bytes()
@@ -188,7 +197,8 @@ pub(crate) fn strip_layout<'a>(text: &'a [u8], layout: &str) -> Option<&'a [u8]>
         })
 }
 
-/// Log formats, paths and messages that identify a platform. The first platform that matches is used.
+/// Log formats, paths and messages that identify a platform. The first platform that matches is
+/// used.
 #[rustfmt::skip]
 const PLATFORM_MARKS: &[(Platform, &[&str])] = &[
     (Platform::EspIdf, &["[E][", "[W]["]),
@@ -218,7 +228,8 @@ pub(crate) fn platform(event: &[u8]) -> Option<Platform> {
         .map(|(platform, _)| *platform)
 }
 
-/// Returns platform-specific advice for an errno code, to replace the default advice, which assumes Linux.
+/// Returns platform-specific advice for an errno code, to replace the default advice, which assumes
+/// Linux.
 pub(crate) fn platform_advice(platform: Platform, code: Code) -> Option<&'static str> {
     let is_out_of_memory = code.domain() == Domain::ERRNO
         && code.verdict().kind() == Kind::EXHAUSTED
@@ -236,7 +247,8 @@ pub(crate) fn platform_advice(platform: Platform, code: Code) -> Option<&'static
     }
 }
 
-/// Returns `true` if `text` contains an ESP-IDF log prefix, such as `E (412) ` or `W (10:04:05.123) `.
+/// Returns `true` if `text` contains an ESP-IDF log prefix, such as `E (412) ` or
+/// `W (10:04:05.123) `.
 pub(crate) fn has_esp_prefix(text: &[u8]) -> bool {
     memchr::memchr_iter(b'(', text).any(|open| match text[..open] {
         [.., before, _, _] if before.is_ascii_alphanumeric() => false,

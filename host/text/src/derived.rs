@@ -1,5 +1,5 @@
-//! Functions that derive additional client error messages from a row. The `derived` key in `patterns.toml` selects one
-//! of these functions.
+//! Functions that derive additional client error messages from a row. The `derived` key in
+//! `patterns.toml` selects one of these functions.
 
 use std::borrow::Cow;
 
@@ -77,7 +77,8 @@ pub(crate) fn kafka(row: &Row) -> Texts {
         .collect()
 }
 
-/// Some clients print MQTT 5 reasons as identifiers: `SessionTakenOver` in MQTTnet, `SESSION_TAKEN_OVER` in HiveMQ.
+/// Some clients print MQTT 5 reasons as identifiers: `SessionTakenOver` in MQTTnet,
+/// `SESSION_TAKEN_OVER` in HiveMQ.
 pub(crate) fn mqtt(row: &Row) -> Texts {
     let is_reason = row.code().domain() == Domain::MQTT && row.native() >= 0x80;
     let texts = codes::prints(row)
@@ -101,7 +102,8 @@ pub(crate) fn nats(row: &Row) -> Texts {
         .collect()
 }
 
-/// redis-py omits the `ERR` prefix. A raw Redis reply consists of the error name followed by the message.
+/// redis-py omits the `ERR` prefix. A raw Redis reply consists of the error name followed by the
+/// message.
 pub(crate) fn redis(row: &Row) -> Texts {
     let text = row
         .text()
@@ -118,8 +120,8 @@ pub(crate) fn redis(row: &Row) -> Texts {
     text.into_iter().flat_map(prints).chain(bare).collect()
 }
 
-/// For an extended code, `sqlite3_errstr` returns the primary code's message. That message is added to the extended
-/// code only if the two codes have different kinds.
+/// For an extended code, `sqlite3_errstr` returns the primary code's message. That message is added
+/// to the extended code only if the two codes have different kinds.
 pub(crate) fn sqlite(row: &Row) -> Texts {
     let Some(primary) = row
         .table()

@@ -12,14 +12,16 @@ use crate::literals::Literals;
 use crate::number_formats::NumberFormat;
 use crate::phrases::{self, Phrase};
 
-/// The number of characters of a phrase that are indexed. A prefix of this length rarely occurs by chance.
+/// The number of characters of a phrase that are indexed. A prefix of this length rarely occurs by
+/// chance.
 const PREFIX_LEN: usize = 16;
 
 /// The meaning of an indexed literal.
 #[derive(Clone, Copy)]
 pub(crate) enum Pattern {
-    /// A system name. `named` contains the system's domains, and `inside` contains those of its underlying components.
-    /// If `is_whole` is `false`, the name also matches as the prefix of a longer word.
+    /// A system name. `named` contains the system's domains, and `inside` contains those of its
+    /// underlying components. If `is_whole` is `false`, the name also matches as the prefix of a
+    /// longer word.
     System {
         named: Domains,
         inside: Domains,
@@ -128,7 +130,8 @@ impl Dictionary {
                 let phrase = &self.phrases[i];
                 let is_word = phrase.stats.words < 2 && !phrase.pattern.contains('_');
                 let may_hold = |condition: &Condition| match condition {
-                    // A single word, as in `unknown: -1`, occurs in too many lines to be a useful trigger.
+                    // A single word, as in `unknown: -1`, occurs in too many lines to be a useful
+                    // trigger.
                     Condition::Numbered | Condition::Extended | Condition::After(_) => !is_word,
                     _ => phrase.evaluate_static(*condition) != Some(false),
                 };
@@ -209,8 +212,8 @@ fn for_each_literal(
     }
 }
 
-/// Returns `true` if a rule can yield a likely or sure finding in a line that does not mention the system. Other rules
-/// need no trigger, because the system name already acts as a trigger.
+/// Returns `true` if a rule can yield a likely or sure finding in a line that does not mention the
+/// system. Other rules need no trigger, because the system name already acts as a trigger.
 fn is_sufficient((conditions, confidence): &Rule) -> bool {
     use Condition::{Mentions, Named, NamedBefore, NamedDirectly, OwnPath};
     let needs_name = |condition: &Condition| {

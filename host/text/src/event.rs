@@ -17,7 +17,8 @@ struct LineInfo<'a> {
     has_time: bool,
     /// Whether the line continues a stack trace, regardless of the previous line.
     is_continuation: bool,
-    /// The text without the timestamp and the prefix that syslog, journald or a container runtime adds.
+    /// The text without the timestamp and the prefix that syslog, journald or a container runtime
+    /// adds.
     text: &'a [u8],
 }
 
@@ -33,8 +34,8 @@ const CONTINUATION_PREFIXES: &[&[u8]] = &[
     b"Stack backtrace:",
 ];
 
-/// Finds the end of each line's timestamp. The lines of a log usually share a format, so the last format is cached and
-/// a timestamp is parsed only when the format changes.
+/// Finds the end of each line's timestamp. The lines of a log usually share a format, so the last
+/// format is cached and a timestamp is parsed only when the format changes.
 #[derive(Default)]
 pub(crate) struct TimestampCache<'a> {
     /// The start of the last parsed line, up to and including the byte after its timestamp.
@@ -84,7 +85,8 @@ impl<'a> LineInfo<'a> {
         };
         let rest = line.get(end..).unwrap_or(&[]);
         let head = rest.get(..80).unwrap_or(rest);
-        // Syslog and container runtimes insert `host app[7]: ` or `stderr F ` between the timestamp and the message.
+        // Syslog and container runtimes insert `host app[7]: ` or `stderr F ` between the timestamp
+        // and the message.
         let prefix_end = |at: usize| match &head[at.saturating_sub(1)..] {
             [_, b']', b':', b' ', ..] if at > 0 => Some(at + 3),
             [b']', b':', b' ', ..] if at == 0 => Some(3),
@@ -104,7 +106,8 @@ impl<'a> LineInfo<'a> {
         }
     }
 
-    /// Returns whether the line looks like `kazoo.exceptions.ConnectionLoss: ...`, which ends a Python traceback.
+    /// Returns whether the line looks like `kazoo.exceptions.ConnectionLoss: ...`, which ends a
+    /// Python traceback.
     fn is_exception(&self) -> bool {
         let name = self
             .text
@@ -141,7 +144,8 @@ impl<'a> LineInfo<'a> {
     }
 }
 
-/// Returns the byte range of the event that contains `line`. The returned range starts at or after offset `from`.
+/// Returns the byte range of the event that contains `line`. The returned range starts at or after
+/// offset `from`.
 pub(crate) fn event_span<'a>(
     block: &'a [u8],
     line: Range<usize>,
@@ -174,8 +178,8 @@ pub(crate) fn event_span<'a>(
     start..end
 }
 
-/// Returns the offset of the last event in a block of complete lines, or 0 if the block is empty. All earlier events
-/// are complete, but the last event may continue in the next block.
+/// Returns the offset of the last event in a block of complete lines, or 0 if the block is empty.
+/// All earlier events are complete, but the last event may continue in the next block.
 #[must_use]
 pub fn last_event(block: &[u8]) -> usize {
     let end = block.len() - usize::from(block.last() == Some(&b'\n'));
@@ -183,9 +187,9 @@ pub fn last_event(block: &[u8]) -> usize {
     event_span(block, start..end, 0, &mut TimestampCache::default()).start
 }
 
-/// Sorts the root cause first among findings of equal rank. In Java, the root cause follows the last `Caused by:`; in
-/// Python, it is in the first traceback. A notice on a `WARNING` line ranks lower, because a routine startup warning
-/// does not explain why a process exited.
+/// Sorts the root cause first among findings of equal rank. In Java, the root cause follows the
+/// last `Caused by:`; in Python, it is in the first traceback. A notice on a `WARNING` line ranks
+/// lower, because a routine startup warning does not explain why a process exited.
 pub(crate) fn sort_root_cause_first(text: &[u8], found: &mut [Finding]) {
     if found.len() < 2 || memchr::memchr(b'\n', text).is_none() {
         return;
@@ -283,7 +287,8 @@ mod tests {
     #[test]
     fn lines_without_a_timestamp_are_separate_events() {
         assert_eq!(events("a: 1\nb: 2\nc: 3").len(), 3);
-        // A line without a timestamp joins the previous event only if it directly follows the timestamped line.
+        // A line without a timestamp joins the previous event only if it directly follows the
+        // timestamped line.
         assert_eq!(events("2026-11-26 00:05:35 a\nb: 2\nc: 3\nd: 4\n").len(), 3);
         assert_eq!(
             last_event(b"2026-11-26 00:05:35 a\n2026-11-26 00:05:36 b\nx\n\ty\n"),

@@ -29,8 +29,8 @@ fn read(path: &Path) -> Value {
     Value::Table(text.parse::<Table>().unwrap())
 }
 
-/// Returns `true` if a finding was produced by `pattern`, or by a member of the list that `pattern` refers to. The list
-/// is looked up in `files`.
+/// Returns `true` if a finding was produced by `pattern`, or by a member of the list that `pattern`
+/// refers to. The list is looked up in `files`.
 fn comes_from(finding: &Finding, pattern: &Value, files: [&Value; 2]) -> bool {
     let Origin::Pattern(text) = finding.origin else {
         return false;
@@ -59,7 +59,8 @@ fn each_example_is_matched_by_its_own_pattern_first() {
     {
         let mut check =
             |file: &str, entry: &Value, is_cause: bool, is_expected: &dyn Fn(&Finding) -> bool| {
-                // The generator requires an example for every entry, except for name forms that no built-in row uses.
+                // The generator requires an example for every entry, except for name forms that no
+                // built-in row uses.
                 let Some(example) = string(entry, "example") else {
                     return;
                 };
@@ -73,15 +74,16 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                         "the single-line index and the full index disagree: {example}"
                     );
                 }
-                // A cause always ranks below the code that it explains, so it is compared only with other notices.
+                // A cause always ranks below the code that it explains, so it is compared only with
+                // other notices.
                 let first = found
                     .iter()
                     .find(|finding| !is_cause || finding.code().is_none());
                 count += 1;
                 let is_first = first.is_some_and(is_expected);
                 let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
-                // A code with `Sure` confidence can suppress an outranked notice entirely. The notice is still useful,
-                // because it suppresses shorter matches within its span.
+                // A code with `Sure` confidence can suppress an outranked notice entirely. The
+                // notice is still useful, because it suppresses shorter matches within its span.
                 let is_in_line = string(entry, "match").is_some_and(|text| example.contains(text));
                 if is_first == is_outranked || !(found.iter().any(is_expected) || is_in_line) {
                     let actual = first.map(|first| (first.origin, first.code()));

@@ -1,4 +1,5 @@
-//! Explains a log event. The explanation includes only statements and causes for which the event contains evidence.
+//! Explains a log event. The explanation includes only statements and causes for which the event
+//! contains evidence.
 
 use derrno::{Advice, Code, Domain, Effect, Kind};
 use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Platform, Unescaped};
@@ -6,13 +7,14 @@ use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Platform
 use crate::context::{LineContext, platform, platform_advice};
 use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
 
-/// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a higher-level error.
+/// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a
+/// higher-level error.
 const UNDERLYING_DOMAINS: &[Domain] =
     &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
 
 impl Meaning {
-    /// Explains the code or notice without a log event as context. The explanation always includes the effect on a
-    /// write.
+    /// Explains the code or notice without a log event as context. The explanation always includes
+    /// the effect on a write.
     #[must_use]
     pub fn answer(self) -> Answer {
         match self {
@@ -23,7 +25,8 @@ impl Meaning {
 }
 
 impl Finding {
-    /// Explains the finding in the context of its log event. `others` contains the remaining findings in that event.
+    /// Explains the finding in the context of its log event. `others` contains the remaining
+    /// findings in that event.
     ///
     /// ```
     /// let line = "java.io.IOException: Packet len10350856 is out of range!";
@@ -74,8 +77,8 @@ impl Finding {
     fn diagnose(&self, mut answer: Answer, code: Code, others: &[&Finding], event: &str) -> Answer {
         let platform = answer.platform;
         let mut matches = matching_causes(code, platform, event);
-        // A cause that matches within the error message itself is not specific enough, so prefer a conclusive match
-        // elsewhere in the event.
+        // A cause that matches within the error message itself is not specific enough, so prefer a
+        // conclusive match elsewhere in the event.
         let in_span = matching_causes(
             code,
             platform,
@@ -100,7 +103,8 @@ impl Finding {
         {
             return answer.because(cause, replaces_advice);
         }
-        // A certificate error implies that the connection succeeded, so do not look for an underlying error.
+        // A certificate error implies that the connection succeeded, so do not look for an
+        // underlying error.
         if matches.is_empty() && code.domain() != Domain::X509 {
             for underlying in others
                 .iter()
@@ -122,7 +126,8 @@ impl Finding {
             .iter()
             .map(|cause| Diagnosis::new(cause, true))
             .collect();
-        // A cause with `requires_match` describes a special case, to which the code's common causes do not apply.
+        // A cause with `requires_match` describes a special case, to which the code's common causes
+        // do not apply.
         if !matches.first().is_some_and(|cause| cause.requires_match) {
             answer
                 .candidates
@@ -134,8 +139,8 @@ impl Finding {
         answer
     }
 
-    /// If this finding is a notice that explains a code, returns it as a cause of `code`. The flag is `true` if the
-    /// cause's fix replaces the code's advice.
+    /// If this finding is a notice that explains a code, returns it as a cause of `code`. The flag
+    /// is `true` if the cause's fix replaces the code's advice.
     fn as_cause_of(&self, code: Code) -> Option<(Diagnosis, bool)> {
         let Meaning::Notice(notice) = self.meaning else {
             return None;
@@ -144,7 +149,8 @@ impl Finding {
             .message
             .split_once("; ")
             .filter(|_| notice.is_cause)?;
-        // The code determines the outcome of a write, so omit a summary that would contradict that outcome.
+        // The code determines the outcome of a write, so omit a summary that would contradict that
+        // outcome.
         let may_be_written = matches!(
             code.verdict().effect(),
             Effect::MAYBE_APPLIED | Effect::APPLIED
@@ -171,8 +177,8 @@ impl Finding {
             .filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.domain()))
     }
 
-    /// Returns a note if the reported code is merely equivalent to the logged error, because that error comes from
-    /// another library or uses another platform's numbering.
+    /// Returns a note if the reported code is merely equivalent to the logged error, because that
+    /// error comes from another library or uses another platform's numbering.
     fn note(&self, code: Code, platform: Option<Platform>, event: &str) -> String {
         let Some(name) = code.name().filter(|name| !event.contains(name)) else {
             return String::new();
@@ -201,8 +207,8 @@ impl Finding {
                     "{name} is the closest code in {library}; the line may come from another library."
                 )
             }
-            // These patterns also match messages from servers and host applications, which do not use the client's
-            // codes.
+            // These patterns also match messages from servers and host applications, which do not
+            // use the client's codes.
             None if is_mapped && [Domain::ZOOKEEPER, Domain::FLUSS].contains(&code.domain()) => {
                 format!(
                     "The line does not contain {name}; it is the closest code for this message."
@@ -213,8 +219,8 @@ impl Finding {
     }
 }
 
-/// Returns the name of the client library that defines a code, and the name of the [`Client`] that represents that
-/// library.
+/// Returns the name of the client library that defines a code, and the name of the [`Client`] that
+/// represents that library.
 fn library(code: Code) -> Option<(&'static str, &'static str)> {
     Some(match code.domain() {
         Domain::NATS => ("nats.c", "natsStatus_GetText"),
@@ -254,12 +260,14 @@ fn confirmed_cause(
     (!(has_alternatives && is_generic)).then_some(*best)
 }
 
-/// Converts an underlying error into a cause. Returns `None` for a transient error, such as a connection reset.
+/// Converts an underlying error into a cause. Returns `None` for a transient error, such as a
+/// connection reset.
 fn underlying_cause(code: Code) -> Option<Diagnosis> {
     let verdict = code.verdict();
     let is_persistent = matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::FIX_CONFIG)
         || verdict.kind() == Kind::UNAVAILABLE;
-    // Omit "nothing was sent" from the summary. It is true for this connection, but not necessarily for the request.
+    // Omit "nothing was sent" from the summary. It is true for this connection, but not necessarily
+    // for the request.
     let Answer { summary, then, .. } =
         Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
     let fix = then.trim_end_matches('.').to_owned();

@@ -1,5 +1,5 @@
-//! A prefilter that selects the phrases that may occur in a line, so that explaining one line does not require the full
-//! index.
+//! A prefilter that selects the phrases that may occur in a line, so that explaining one line does
+//! not require the full index.
 
 use crate::line::is_word;
 
@@ -25,21 +25,23 @@ impl Filter {
         Filter { bits: Some(bits) }
     }
 
-    /// Returns `false` if `text` definitely does not occur in the line. The comparison ignores case and treats newlines
-    /// as spaces.
+    /// Returns `false` if `text` definitely does not occur in the line. The comparison ignores case
+    /// and treats newlines as spaces.
     pub(crate) fn may_contain(&self, text: &[u8]) -> bool {
         let Some(bits) = &self.bits else { return true };
         text.windows(GRAM).all(|gram| is_set(bits, gram))
     }
 
-    /// Returns `false` if `pattern` definitely does not match the line. `{x}` in the pattern is a placeholder.
+    /// Returns `false` if `pattern` definitely does not match the line. `{x}` in the pattern is a
+    /// placeholder.
     pub(crate) fn may_match(&self, pattern: &str) -> bool {
         let Some(bits) = &self.bits else { return true };
         let pattern = pattern.as_bytes();
         let (mut at, mut run) = (0, 0);
         while let Some(byte) = pattern.get(at) {
             match byte {
-                // The rest of the pattern is optional or may be changed by unescaping, so it cannot be checked.
+                // The rest of the pattern is optional or may be changed by unescaping, so it cannot
+                // be checked.
                 b'{' if matches!(pattern[..at], [.., b':', b' '] | [.., b' ', b'"']) => {
                     return true;
                 }
@@ -70,8 +72,9 @@ impl Filter {
         true
     }
 
-    /// Returns `false` if the line is definitely not a fuzzy match for `pattern`. A fuzzy match requires at least three
-    /// words. One word may be missing from the line if the pattern has six or more words.
+    /// Returns `false` if the line is definitely not a fuzzy match for `pattern`. A fuzzy match
+    /// requires at least three words. One word may be missing from the line if the pattern has six
+    /// or more words.
     pub(crate) fn may_resemble(&self, pattern: &str) -> bool {
         let Some(bits) = &self.bits else { return true };
         let pattern = pattern.as_bytes();

@@ -40,15 +40,17 @@ impl Evidence {
     }
 }
 
-/// The confidence that a line reports a given code, ordered from highest to lowest. This says nothing about the
-/// confidence in the error's cause.
+/// The confidence that a line reports a given code, ordered from highest to lowest. This says
+/// nothing about the confidence in the error's cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Confidence {
     /// The matched text identifies the code unambiguously.
     Sure,
-    /// The text matches one of the system's messages, but nothing else in the line confirms the system.
+    /// The text matches one of the system's messages, but nothing else in the line confirms the
+    /// system.
     Likely,
-    /// Other programs print the same text, so the code is correct only if the line comes from this system.
+    /// Other programs print the same text, so the code is correct only if the line comes from this
+    /// system.
     Possible,
 }
 
@@ -84,8 +86,9 @@ impl Meaning {
     }
 }
 
-/// The position of a system in an error chain. For example, `rpc error: ... connect: connection refused` contains a
-/// gRPC error that wraps an errno error. The layer closest to the application ranks first.
+/// The position of a system in an error chain. For example,
+/// `rpc error: ... connect: connection refused` contains a gRPC error that wraps an errno error.
+/// The layer closest to the application ranks first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layer {
     /// The peer uses a different protocol, which invalidates every other finding in the line.
@@ -114,7 +117,8 @@ pub struct Finding {
     pub evidence: Evidence,
     /// How certain the identification is.
     pub confidence: Confidence,
-    /// The program that prints the matched message, or `None` if the match is not a known error message.
+    /// The program that prints the matched message, or `None` if the match is not a known error
+    /// message.
     pub client: Option<Client>,
     pub(crate) tie: TieBreak,
     pub(crate) origin: Origin,
@@ -160,8 +164,8 @@ pub(crate) struct TieBreak {
     pub(crate) is_named: bool,
     /// The number of literal bytes in the pattern.
     pub(crate) weight: usize,
-    /// Whether the message contains the last word of the code's name. For example, `UNIQUE constraint failed` contains
-    /// the last word of `SQLITE_CONSTRAINT_UNIQUE`.
+    /// Whether the message contains the last word of the code's name. For example,
+    /// `UNIQUE constraint failed` contains the last word of `SQLITE_CONSTRAINT_UNIQUE`.
     pub(crate) contains_name_word: bool,
 }
 
@@ -191,8 +195,8 @@ impl Finding {
             };
         }
         let confidence = self.confidence;
-        // A protocol only carries the errors of other systems, so it must not outrank a sure finding from such a
-        // system.
+        // A protocol only carries the errors of other systems, so it must not outrank a sure
+        // finding from such a system.
         let at_most_likely = if confidence == Confidence::Sure {
             Confidence::Likely
         } else {
@@ -215,8 +219,8 @@ impl Finding {
                 confidence: at_most_likely,
                 tier: Tier::LowLevel,
             },
-            // Any program can print an operating system error, so such an error is the best guess among low-confidence
-            // findings.
+            // Any program can print an operating system error, so such an error is the best guess
+            // among low-confidence findings.
             Layer::Kernel if confidence == Confidence::Possible => Rank {
                 confidence,
                 tier: Tier::First,

@@ -45,8 +45,9 @@ impl Findings {
     }
 }
 
-/// Replaces a base code with its more specific variant if both were found. A variant is identified by a function name,
-/// or by the message next to a status: `code = ResourceExhausted desc = ... message larger than max`.
+/// Replaces a base code with its more specific variant if both were found. A variant is identified
+/// by a function name, or by the message next to a status: `code = ResourceExhausted desc = ...
+/// message larger than max`.
 fn prefer_variants(found: &mut Vec<Finding>) {
     let codes = found.iter().filter_map(Finding::code);
     let variants: Vec<Code> = codes.filter(|code| code.context() != 0).collect();
@@ -62,8 +63,9 @@ fn prefer_variants(found: &mut Vec<Finding>) {
     }
 }
 
-/// Drops the other SQLite codes that share a message with a named extended code. Extended codes use the message of
-/// their primary code, so `disk I/O error` next to `SQLITE_IOERR_SHMOPEN` refers only to that extended code.
+/// Drops the other SQLite codes that share a message with a named extended code. Extended codes use
+/// the message of their primary code, so `disk I/O error` next to `SQLITE_IOERR_SHMOPEN` refers
+/// only to that extended code.
 fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
     let number = |finding: &Finding, evidence| {
         let code = finding
@@ -79,8 +81,8 @@ fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
     }
 }
 
-/// Drops findings made redundant by an error number with `Sure` confidence, such as other codes with the same message,
-/// or an unrelated exception class from the same system.
+/// Drops findings made redundant by an error number with `Sure` confidence, such as other codes
+/// with the same message, or an unrelated exception class from the same system.
 fn drop_redundant(found: &mut Vec<Finding>) {
     let exact: Vec<(Code, Range<usize>, Evidence)> = found
         .iter()
@@ -121,19 +123,20 @@ fn drop_redundant(found: &mut Vec<Finding>) {
     });
 }
 
-/// Returns `true` if `other` is an extended code whose low byte is `code`, such as 517 and 5 in SQLite.
+/// Returns `true` if `other` is an extended code whose low byte is `code`, such as 517 and 5 in
+/// SQLite.
 fn is_extended_code_of(other: Code, evidence: Evidence, code: Code) -> bool {
     evidence == Evidence::ExtendedNumber && other.native() & 0xff == code.native()
 }
 
-/// Returns `true` if the sure finding at `at` covers the number of a less certain finding. For example, the message in
-/// `errno=60(Operation timed out)` shows that 60 is a macOS error number.
+/// Returns `true` if the sure finding at `at` covers the number of a less certain finding. For
+/// example, the message in `errno=60(Operation timed out)` shows that 60 is a macOS error number.
 fn reinterprets(at: &Range<usize>, finding: &Finding) -> bool {
     finding.confidence != Confidence::Sure && at.contains(&(finding.span.end - 1))
 }
 
-/// Returns `true` if the match at `at` contains the finding and extends past it, as `sqlstate:40001@3` does for
-/// `sqlstate:40001`.
+/// Returns `true` if the match at `at` contains the finding and extends past it, as
+/// `sqlstate:40001@3` does for `sqlstate:40001`.
 fn extends_past(at: &Range<usize>, finding: &Finding) -> bool {
     at.start <= finding.span.start && at.end > finding.span.end
 }

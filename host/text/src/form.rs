@@ -1,4 +1,5 @@
-//! The types used by the generated pattern tables. `systems/README.md` describes their source files.
+//! The types used by the generated pattern tables. `systems/README.md` describes their source
+//! files.
 
 use derrno::{Code, Domain};
 
@@ -12,19 +13,20 @@ use crate::notice::Notice;
 pub(crate) struct Group {
     /// The domains of the system's codes.
     pub(crate) domains: &'static [Domain],
-    /// The domains of the system's underlying components. For example, a line that mentions dqlite may contain an
-    /// SQLite code.
+    /// The domains of the system's underlying components. For example, a line that mentions dqlite
+    /// may contain an SQLite code.
     pub(crate) inside: &'static [Domain],
     /// Lower-case keywords that identify the system. A trailing `*` matches any suffix.
     pub(crate) words: &'static [&'static str],
-    /// Programs that embed the system. If a line mentions such a program, the system's error messages become likely
-    /// matches. Its error numbers do not, because each program has its own numbering.
+    /// Programs that embed the system. If a line mentions such a program, the system's error
+    /// messages become likely matches. Its error numbers do not, because each program has its own
+    /// numbering.
     pub(crate) hosts: &'static [&'static str],
     /// Prefixes that client libraries add to the system's error messages.
     pub(crate) prefixes: &'static [&'static str],
     pub(crate) layer: Layer,
-    /// Forms that contain a code's number or name. If several forms have the same prefix, they are tried in system
-    /// order and the first match is used.
+    /// Forms that contain a code's number or name. If several forms have the same prefix, they are
+    /// tried in system order and the first match is used.
     pub(crate) codes: &'static [CodeForm],
     /// Forms for the rows' error messages. Only the first applicable form is used.
     pub(crate) texts: &'static [TextForm],
@@ -34,7 +36,8 @@ pub(crate) struct Group {
     pub(crate) derived: fn(&Row) -> Texts,
     /// Messages that imply a code without naming it.
     pub(crate) messages: &'static [Messages],
-    /// Conditions that select a variant of a code, in addition to the patterns defined by the code's contexts.
+    /// Conditions that select a variant of a code, in addition to the patterns defined by the
+    /// code's contexts.
     pub(crate) variants: &'static [Variant],
 }
 
@@ -54,7 +57,8 @@ pub(crate) struct Variant {
 
 /// A message format that contains the code's number or name, such as `rpc error: code={name}`.
 ///
-/// The text before the first `{` or `=` is the prefix, which is added to the search index. The rest may contain:
+/// The text before the first `{` or `=` is the prefix, which is added to the search index. The rest
+/// may contain:
 ///
 /// | syntax | matches |
 /// | --- | --- |
@@ -117,7 +121,8 @@ pub(crate) struct NameForm {
     /// The domains that the form applies to, or empty if it applies to all of the system's domains.
     pub(crate) domains: &'static [Domain],
     pub(crate) names: Names,
-    /// The pattern, in which `{name}`, `{number}` and `{hex}` are placeholders for the row's name and number.
+    /// The pattern, in which `{name}`, `{number}` and `{hex}` are placeholders for the row's name
+    /// and number.
     pub(crate) prints: &'static str,
     pub(crate) number: NumberMatcher,
     /// Whether an HTTP status anywhere in the line may be used as the number.
@@ -126,8 +131,8 @@ pub(crate) struct NameForm {
     pub(crate) rules: Rules,
 }
 
-/// Combines the code of a matched message or name with an adjacent number. Returns the resulting code and the kind of
-/// evidence, or `None` if the number is inconsistent with the code.
+/// Combines the code of a matched message or name with an adjacent number. Returns the resulting
+/// code and the kind of evidence, or `None` if the number is inconsistent with the code.
 pub(crate) type NumberMatcher = fn(Code, i32) -> Option<(Code, Evidence)>;
 
 /// The patterns for a notice.
@@ -137,10 +142,12 @@ pub(crate) struct NoticeForm(
     pub(crate) Notice,
 );
 
-/// Rule sets that are evaluated as a single list. The first rule whose conditions all hold determines the result.
+/// Rule sets that are evaluated as a single list. The first rule whose conditions all hold
+/// determines the result.
 pub(crate) type RuleList = &'static [&'static [Rule]];
 
-/// A pattern's primary rules, and the fallback rules that are tried if the primary rules yield no finding.
+/// A pattern's primary rules, and the fallback rules that are tried if the primary rules yield no
+/// finding.
 #[derive(Clone, Copy)]
 pub(crate) struct Rules(pub(crate) RuleList, pub(crate) RuleList);
 
@@ -150,8 +157,8 @@ impl Rules {
     }
 }
 
-/// A list of conditions, and the confidence of a match that satisfies all of them. A confidence of `None` rejects the
-/// match.
+/// A list of conditions, and the confidence of a match that satisfies all of them. A confidence of
+/// `None` rejects the match.
 pub(crate) type Rule = (&'static [Condition], Option<Confidence>);
 
 pub(crate) const SURE: Option<Confidence> = Some(Confidence::Sure);
@@ -159,8 +166,9 @@ pub(crate) const LIKELY: Option<Confidence> = Some(Confidence::Likely);
 pub(crate) const POSSIBLE: Option<Confidence> = Some(Confidence::Possible);
 pub(crate) const REJECT: Option<Confidence> = None;
 
-/// Returns `true` if a rule yields a sure finding based only on the form's own text and the text directly after it.
-/// Such a form is unique to its system, so it also accepts numbers that are not in the table.
+/// Returns `true` if a rule yields a sure finding based only on the form's own text and the text
+/// directly after it. Such a form is unique to its system, so it also accepts numbers that are not
+/// in the table.
 pub(crate) fn is_self_identifying((conditions, confidence): &Rule) -> bool {
     let is_local =
         |condition: &Condition| matches!(condition, Condition::Before(_) | Condition::Between(..));
@@ -182,8 +190,8 @@ pub(crate) enum Condition {
     NamedDirectly,
     /// The system's name directly precedes the match, as in `zk: ` or `a.b.KeeperException: `.
     NamedBefore,
-    /// The line mentions a program that embeds the system. For `esp` and `errno`, an ESP-IDF log prefix such as
-    /// `E (412) ` also satisfies this condition.
+    /// The line mentions a program that embeds the system. For `esp` and `errno`, an ESP-IDF log
+    /// prefix such as `E (412) ` also satisfies this condition.
     Hosted,
     /// The line mentions any system that derrno covers, or a program that embeds such a system.
     AnyNamed,
@@ -199,14 +207,15 @@ pub(crate) enum Condition {
     StartsSegment,
     /// The match ends a segment.
     EndsSegment,
-    /// The match, including its variable parts, spans the whole line, and its pattern is not too generic.
+    /// The match, including its variable parts, spans the whole line, and its pattern is not too
+    /// generic.
     WholeLine,
     /// The match spans the whole line, apart from quotes and a final full stop.
     Alone,
     /// The match is at the start of the line.
     StartsLine,
-    /// One of these strings directly precedes the match, ignoring case. If the pattern starts with a placeholder, the
-    /// string may occur anywhere before the match.
+    /// One of these strings directly precedes the match, ignoring case. If the pattern starts with
+    /// a placeholder, the string may occur anywhere before the match.
     After(&'static [&'static str]),
     /// One of these strings directly follows the match.
     Before(&'static [&'static str]),
@@ -220,13 +229,15 @@ pub(crate) enum Condition {
     Near(&'static [&'static str]),
     /// The match follows `"code":` or `code=`.
     AfterCode,
-    /// The match follows a function name in the style of Go and `perror`, such as `read: ` or `open /x: `.
+    /// The match follows a function name in the style of Go and `perror`, such as `read: ` or
+    /// `open /x: `.
     AfterCall,
     /// The match follows a function name in the style of Node.js, such as `connect `.
     AfterCallName,
     /// More words follow on the same line.
     MoreWords,
-    /// The match is followed by details rather than by the rest of a sentence: `: 10.0.0.1:80`, ` (x)` or ` key=value`.
+    /// The match is followed by details rather than by the rest of a sentence: `: 10.0.0.1:80`,
+    /// ` (x)` or ` key=value`.
     DetailFollows,
     /// The matched name appears next to its error message or to a function name.
     WithText,
@@ -238,8 +249,8 @@ pub(crate) enum Condition {
     OneWord,
     /// The phrase equals one of these strings.
     Is(&'static [&'static str]),
-    /// Apart from stopwords, the phrase contains only words such as `leader`, which are common to all systems with
-    /// leader election.
+    /// Apart from stopwords, the phrase contains only words such as `leader`, which are common to
+    /// all systems with leader election.
     OnlyLeaderWords,
     /// The phrase has at least four words, and at least two of them are not stopwords.
     VeryDistinctive,

@@ -1,16 +1,19 @@
 //! Guesses the meaning of a line that matches no known client format.
 //!
 //! Every program has its own wording for a refused connection or an out-of-memory condition:
-//! `Bail: Too many files open`, `ConnectTimeoutException`, `replied with status code 431`. The rules therefore match
-//! keywords that occur near each other, in any order.
+//! `Bail: Too many files open`, `ConnectTimeoutException`, `replied with status code 431`. The
+//! rules therefore match keywords that occur near each other, in any order.
 //!
 //! For example, in `sync[7]: The certificate of db-1 seems to have expired`:
-//! 1. [`Words`] splits the line, including identifiers such as `OutOfMemoryError`, into lower-case words.
+//! 1. [`Words`] splits the line, including identifiers such as `OutOfMemoryError`, into lower-case
+//!    words.
 //! 2. The line contains no number that is labelled as an HTTP status.
-//! 3. The first rule in [`TLS_RULES`] matches, because `certificate` and `expired` are near each other.
+//! 3. The first rule in [`TLS_RULES`] matches, because `certificate` and `expired` are near each
+//!    other.
 //!
-//! The same keywords can also describe a setting or occur in prose, so the result is only a guess. If the keywords do
-//! not identify a specific failure, as with a closed connection, the result is a notice that suggests what to check.
+//! The same keywords can also describe a setting or occur in prose, so the result is only a guess.
+//! If the keywords do not identify a specific failure, as with a closed connection, the result is a
+//! notice that suggests what to check.
 
 use std::collections::HashSet;
 use std::ops::Range;
@@ -29,9 +32,9 @@ use crate::phrases::Phrase;
 use crate::recognise::{Recogniser, code_finding};
 use crate::{phrases, sentences};
 
-/// Guesses the meaning of a line in which [`recognise`](crate::recognise()) finds nothing. Returns `None` if there is
-/// no guess. The confidence is always [`Confidence::Possible`], so programs should not act on the result. Only the
-/// first 16 KiB are examined.
+/// Guesses the meaning of a line in which [`recognise`](crate::recognise()) finds nothing. Returns
+/// `None` if there is no guess. The confidence is always [`Confidence::Possible`], so programs
+/// should not act on the result. Only the first 16 KiB are examined.
 ///
 /// ```
 /// use derrno_text::{guess, recognise};
@@ -161,8 +164,8 @@ impl Words {
             .map(move |at| at..at + len)
     }
 
-    /// Finds a keyword from the first group that appears near a keyword from each of the other groups. Returns the span
-    /// that covers all of them.
+    /// Finds a keyword from the first group that appears near a keyword from each of the other
+    /// groups. Returns the span that covers all of them.
     fn match_groups(
         &self,
         groups: &[&[&'static str]],
@@ -193,7 +196,8 @@ impl Words {
     }
 }
 
-/// Words that introduce an HTTP status. [`FILLER_WORDS`] may appear between such a word and the number.
+/// Words that introduce an HTTP status. [`FILLER_WORDS`] may appear between such a word and the
+/// number.
 #[rustfmt::skip]
 const STATUS_LABELS: &[&str] = &[
     "status", "http", "https", "code", "error", "returned", "returns", "replied", "responded", "response", "got",
@@ -242,8 +246,8 @@ fn find_http_status(words: &Words) -> Option<(Code, Range<usize>)> {
     })
 }
 
-/// Finds a PostgreSQL server message in which the two spaces after `ERROR:` have been collapsed into one, as happens on
-/// web pages.
+/// Finds a PostgreSQL server message in which the two spaces after `ERROR:` have been collapsed
+/// into one, as happens on web pages.
 fn find_postgres_message(line: &[u8]) -> Option<(Code, Range<usize>)> {
     let mut prefixes = ["ERROR: ", "FATAL: "]
         .into_iter()
@@ -254,7 +258,8 @@ fn find_postgres_message(line: &[u8]) -> Option<(Code, Range<usize>)> {
     })
 }
 
-/// Returns the error rows of the mentioned systems. HTTP and errno are excluded, because the keyword rules cover them.
+/// Returns the error rows of the mentioned systems. HTTP and errno are excluded, because the
+/// keyword rules cover them.
 fn error_rows(named: Domains) -> impl Iterator<Item = Row> {
     let is_named = move |domain: &&Domain| {
         ![Domain::HTTP, Domain::ERRNO].contains(domain)
@@ -270,8 +275,9 @@ fn error_rows(named: Domains) -> impl Iterator<Item = Row> {
     })
 }
 
-/// Finds the longest code name that belongs to a mentioned system, ignoring case and word separators. For example,
-/// clients print `MQTT_RC_NOT_AUTHORIZED` as `NotAuthorized`, `not_authorized` or `Not authorized`.
+/// Finds the longest code name that belongs to a mentioned system, ignoring case and word
+/// separators. For example, clients print `MQTT_RC_NOT_AUTHORIZED` as `NotAuthorized`,
+/// `not_authorized` or `Not authorized`.
 fn find_code_name(line: &Words, named: Domains) -> Option<(Code, Range<usize>)> {
     let mut found = Vec::new();
     for row in error_rows(named) {
@@ -311,8 +317,9 @@ fn find_code_name(line: &Words, named: Domains) -> Option<(Code, Range<usize>)> 
         .map(|(_, code, span)| (code, span))
 }
 
-/// Replaces a generic authentication or permission error with a code of the same kind from a mentioned system, if such
-/// a code exists. If there are several, the code with the most known causes is chosen.
+/// Replaces a generic authentication or permission error with a code of the same kind from a
+/// mentioned system, if such a code exists. If there are several, the code with the most known
+/// causes is chosen.
 fn system_specific_code(generic: Code, named: Domains) -> Code {
     let kind = generic.verdict().kind();
     let same = error_rows(named).filter(|row| {
@@ -323,8 +330,8 @@ fn system_specific_code(generic: Code, named: Domains) -> Code {
         .map_or(generic, |row| row.code())
 }
 
-/// Maps an `x509` code, which is specific to OpenSSL, to its equivalent in the TLS library that the line mentions.
-/// Returns `None` if derrno has no table for that library.
+/// Maps an `x509` code, which is specific to OpenSSL, to its equivalent in the TLS library that the
+/// line mentions. Returns `None` if derrno has no table for that library.
 fn tls_library_code(code: Code, line: &[u8]) -> Option<Code> {
     const MBEDTLS_VERIFY_FAILED: Code = Code::new(Domain::MBEDTLS, -0x2700);
     let line = String::from_utf8_lossy(line).to_ascii_lowercase();
@@ -338,8 +345,9 @@ fn tls_library_code(code: Code, line: &[u8]) -> Option<Code> {
     }
 }
 
-/// Finds the known error message that has the most words in common with the line, and returns the word count, meaning
-/// and span. This fuzzy match tolerates a word that changed between releases, or a missing client prefix.
+/// Finds the known error message that has the most words in common with the line, and returns the
+/// word count, meaning and span. This fuzzy match tolerates a word that changed between releases,
+/// or a missing client prefix.
 fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<usize>)> {
     let is_failure = |phrase: &&Phrase| {
         !phrase.is_name && phrase.meaning.verdict().severity().number() > Severity::INFO.number()
@@ -364,8 +372,8 @@ fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<u
             .iter()
             .flat_map(|part| &part.0)
             .filter(|(word, _)| !line_words.contains(word));
-        // Reject the message if the line lacks one of the message's numbers or proper names, or more than one of its
-        // words.
+        // Reject the message if the line lacks one of the message's numbers or proper names, or
+        // more than one of its words.
         let is_significant = |(word, _): &(String, _)| {
             let is_name = phrase
                 .pattern
@@ -396,9 +404,10 @@ fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<u
         .max_by_key(|(words, meaning, _)| (*words, is_base(meaning)))
 }
 
-/// Matches the words of a message against the line in order, starting at word index `from`. Returns the number of
-/// matched words and their span. The line may contain one extra word between two message words, or up to twelve in
-/// place of a placeholder. If `allow_missing` is set, one message word may be missing. A negation is never skipped.
+/// Matches the words of a message against the line in order, starting at word index `from`. Returns
+/// the number of matched words and their span. The line may contain one extra word between two
+/// message words, or up to twelve in place of a placeholder. If `allow_missing` is set, one message
+/// word may be missing. A negation is never skipped.
 fn match_words(
     line: &Words,
     from: usize,
@@ -431,8 +440,8 @@ fn match_words(
     (count > 0).then(|| (count, line.0[from].1.start..line.0[at - 1].1.end))
 }
 
-/// Finds a `strerror` or `gai_strerror` message anywhere in the line, in any known language. If there are several,
-/// returns the last one, which is the root cause.
+/// Finds a `strerror` or `gai_strerror` message anywhere in the line, in any known language. If
+/// there are several, returns the last one, which is the root cause.
 fn find_strerror(line: &[u8], filter: &Filter) -> Option<(Code, Range<usize>)> {
     let (lower, is_ascii) = (line.to_ascii_lowercase(), line.is_ascii());
     let tables = [Domain::ERRNO, Domain::GAI]

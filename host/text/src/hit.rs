@@ -79,7 +79,8 @@ impl<'a> Hit<'a> {
             .find(|(conditions, _)| conditions.iter().all(|condition| self.holds(*condition)))
     }
 
-    /// Returns the finding for a matched phrase, or `None` if no rule accepts the match or the hit is not a phrase.
+    /// Returns the finding for a matched phrase, or `None` if no rule accepts the match or the hit
+    /// is not a phrase.
     pub(crate) fn finding(&self) -> Option<Finding> {
         let Matched::Phrase(phrase) = self.matched else {
             return None;
@@ -123,7 +124,8 @@ impl<'a> Hit<'a> {
         let tie = TieBreak {
             layer: phrase.system.layer,
             is_retired: phrase.is_retired,
-            // A sure notice identifies the program that logged it, so it is treated like a mention of that program.
+            // A sure notice identifies the program that logged it, so it is treated like a mention
+            // of that program.
             is_named: self.holds(Condition::NamedDirectly)
                 || phrase.code().is_none() && confidence == Confidence::Sure,
             weight: phrase.weight(),
@@ -140,7 +142,8 @@ impl<'a> Hit<'a> {
         })
     }
 
-    /// Returns the variant of a code indicated by the line, or the code itself if no such variant has a row.
+    /// Returns the variant of a code indicated by the line, or the code itself if no such variant
+    /// has a row.
     pub(crate) fn variant(&self, code: Code) -> Code {
         if code.context() != 0 {
             return code;
@@ -158,8 +161,8 @@ impl<'a> Hit<'a> {
             .filter(applies);
         let matches_line = |pattern: &'static &'static str| match pattern.ends_with(": ") {
             true => patterns::ends_with_call(self.line.slice(0..self.span.start), pattern),
-            // A stack trace can contain several system calls, such as a failed read followed by a refused connect, so
-            // search only this line and its stack frames.
+            // A stack trace can contain several system calls, such as a failed read followed by a
+            // refused connect, so search only this line and its stack frames.
             false if code.domain() == Domain::ERRNO => {
                 has_any(self.line.with_frames(self.span.start), &[pattern])
             }
@@ -215,8 +218,8 @@ impl<'a> Hit<'a> {
         }
     }
 
-    /// Returns whether the pattern starts with a placeholder, and whether it ends with one. Such a placeholder extends
-    /// to the corresponding end of the line.
+    /// Returns whether the pattern starts with a placeholder, and whether it ends with one. Such a
+    /// placeholder extends to the corresponding end of the line.
     fn variable_ends(&self) -> (bool, bool) {
         match self.matched {
             Matched::Phrase(phrase) => phrase.variable_ends,
@@ -378,7 +381,8 @@ impl<'a> Hit<'a> {
             .any(|b| matches!(b, b'.' | b'$'))
     }
 
-    /// Returns `true` if the system name directly precedes the match, as in `zk: ` or `a.b.KeeperException: `.
+    /// Returns `true` if the system name directly precedes the match, as in `zk: ` or
+    /// `a.b.KeeperException: `.
     fn is_named_before(&self) -> bool {
         let start = self.span.start;
         let search_start = start.saturating_sub(80);
@@ -398,8 +402,8 @@ impl<'a> Hit<'a> {
             })
     }
 
-    /// Returns `true` if the match follows a function name, as in `read: ` or `open /x: `. If the match starts with a
-    /// lower-case letter, the function must be listed in [`CALLS`].
+    /// Returns `true` if the match follows a function name, as in `read: ` or `open /x: `. If the
+    /// match starts with a lower-case letter, the function must be listed in [`CALLS`].
     fn is_after_call(&self) -> bool {
         let is_lower = self.line.byte(self.span.start).is_ascii_lowercase();
         let before = self.line.slice(0..self.span.start);
@@ -413,7 +417,8 @@ impl<'a> Hit<'a> {
         else {
             return false;
         };
-        // Find the start of the current segment, as in `x: open /y: ` or `level=error msg="open /y: `.
+        // Find the start of the current segment, as in `x: open /y: ` or
+        // `level=error msg="open /y: `.
         let begins = [": ", "=\"", "\n"]
             .map(|mark| Some(memchr::memmem::rfind(before, mark.as_bytes())? + mark.len()));
         let part = before
@@ -429,8 +434,9 @@ impl<'a> Hit<'a> {
         !is_lower || CALLS.iter().any(is_call)
     }
 
-    /// Returns `true` if the code's error message is next to its name, as in `ENOENT: no such file or directory`,
-    /// `= -1 ENOENT (No such file or directory)` or `broken pipe (EPIPE)`.
+    /// Returns `true` if the code's error message is next to its name, as in
+    /// `ENOENT: no such file or directory`, `= -1 ENOENT (No such file or directory)` or
+    /// `broken pipe (EPIPE)`.
     fn has_adjacent_message(&self, code: Code) -> bool {
         let row = code.row();
         let mut prints = row
@@ -442,7 +448,8 @@ impl<'a> Hit<'a> {
             .strip_prefix(b": ")
             .or_else(|| after.strip_prefix(b" ("))
         {
-            // libuv uses different messages, but appends the function name: `ETXTBSY: text file is busy, unlink '/x'`.
+            // libuv uses different messages, but appends the function name:
+            // `ETXTBSY: text file is busy, unlink '/x'`.
             let call = memchr::memmem::find(text, b", ")
                 .and_then(|at| text.get(at + 2..))
                 .unwrap_or(&[]);
@@ -468,8 +475,8 @@ impl<'a> Hit<'a> {
     }
 }
 
-/// Function names that Node.js prints before an error name. Words such as `close` are omitted because they also occur
-/// in prose.
+/// Function names that Node.js prints before an error name. Words such as `close` are omitted
+/// because they also occur in prose.
 #[rustfmt::skip]
 const NODE_CALLS: &[&str] = &[
     "accept", "bind", "connect", "getaddrinfo", "listen", "mkdir", "open", "read", "recv", "rename", "rmdir", "scandir",
@@ -506,8 +513,8 @@ fn is_after_call_name(before: &[u8]) -> bool {
         .any(|before| before.last().is_none_or(|last| !is_word(*last)))
 }
 
-/// Returns `true` if `"code":` or `code=` precedes offset `at`. ` .code=` and `code ==` are ignored because they
-/// indicate source code.
+/// Returns `true` if `"code":` or `code=` precedes offset `at`. ` .code=` and `code ==` are ignored
+/// because they indicate source code.
 fn is_after_code(line: &Line<'_>, at: usize) -> bool {
     let before = line.slice(at.saturating_sub(16)..at);
     let is_separator = |b: &u8| matches!(b, b'"' | b'\'' | b' ' | b':' | b'=');
@@ -530,8 +537,8 @@ fn is_after_key(before: &[u8], key: &str) -> bool {
     })
 }
 
-/// Returns `true` if `rest` starts with details rather than the rest of a sentence. Details can be an address after a
-/// colon, text in parentheses, a closing quote or `key=value`.
+/// Returns `true` if `rest` starts with details rather than the rest of a sentence. Details can be
+/// an address after a colon, text in parentheses, a closing quote or `key=value`.
 fn is_detail(rest: &[u8]) -> bool {
     let pair = |rest: &[u8]| {
         let word = rest
@@ -547,8 +554,8 @@ fn is_detail(rest: &[u8]) -> bool {
     }
 }
 
-/// Returns `true` if `between`, the text between a system name and a match, consists only of the rest of an identifier
-/// and a separator.
+/// Returns `true` if `between`, the text between a system name and a match, consists only of the
+/// rest of an identifier and a separator.
 fn is_name_separator(between: &[u8]) -> bool {
     let rest: Vec<u8> = between
         .iter()

@@ -5,8 +5,8 @@ use derrno_codes::Mentions;
 
 use crate::notice::{Notice, NoticeKind};
 
-/// A code and its keyword groups. The line must contain one keyword from each group. A keyword is a word or a sequence
-/// of words, and a trailing `*` matches any suffix.
+/// A code and its keyword groups. The line must contain one keyword from each group. A keyword is a
+/// word or a sequence of words, and a trailing `*` matches any suffix.
 pub(crate) struct Rule(
     pub(crate) Code,
     pub(crate) &'static [&'static [&'static str]],
@@ -44,7 +44,8 @@ const CONNECT_FAILED: &[&str] = &[
     "connection fail*", "to connect",
 ];
 
-/// Rules for TLS failures, which occur before any request is sent. One example is `The handshake operation timed out`.
+/// Rules for TLS failures, which occur before any request is sent. One example is
+/// `The handshake operation timed out`.
 #[rustfmt::skip]
 pub(crate) const TLS_RULES: &[Rule] = &[
     Rule(x509(x509::V_ERR_CERT_HAS_EXPIRED), &[CERTIFICATE, &["expired", "out of date", "no longer valid"]]),
@@ -126,8 +127,9 @@ const fn in_doubt_notice(text: &'static str, message: &'static str) -> Notice {
     }
 }
 
-/// Rules for failures whose cause cannot be determined from the line. Timeouts and lost connections are listed before
-/// connection failures, so that a guess never wrongly implies that nothing was sent.
+/// Rules for failures whose cause cannot be determined from the line. Timeouts and lost connections
+/// are listed before connection failures, so that a guess never wrongly implies that nothing was
+/// sent.
 #[rustfmt::skip]
 pub(crate) static NOTICE_RULES: &[(Notice, &[&[&str]])] = &[
     (notice("TLS handshake failure",

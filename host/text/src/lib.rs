@@ -1,7 +1,8 @@
 //! Finds derrno's error codes in log lines.
 //!
-//! Errors are usually available only as text, such as a wrapped Go error, a Java exception or a server log line.
-//! [`recognise`] finds the codes in such a line, and reports the position, evidence and confidence of each.
+//! Errors are usually available only as text, such as a wrapped Go error, a Java exception or a
+//! server log line. [`recognise`] finds the codes in such a line, and reports the position,
+//! evidence and confidence of each.
 //!
 //! ```
 //! use derrno_text::{Evidence, Confidence, recognise};
@@ -14,10 +15,11 @@
 //! assert!(recognise(b"ssh: Could not resolve hostname zk1: no such host").is_empty());
 //! ```
 //!
-//! Evidence is ranked from most to least specific: extended number, number, name, message text, exception class,
-//! status. A bare number in prose is not treated as an error code. A generic message matches only if the line also
-//! identifies the system; otherwise, [`guess()`] can provide a best guess for a human reader. Colour codes, JSON escapes
-//! and HTML escapes do not prevent a match. Lines may have any length and may contain NULs or invalid UTF-8.
+//! Evidence is ranked from most to least specific: extended number, number, name, message text,
+//! exception class, status. A bare number in prose is not treated as an error code. A generic
+//! message matches only if the line also identifies the system; otherwise, [`guess()`] can provide
+//! a best guess for a human reader. Colour codes, JSON escapes and HTML escapes do not prevent a
+//! match. Lines may have any length and may contain NULs or invalid UTF-8.
 #![forbid(unsafe_code)]
 
 mod codes;

@@ -18,12 +18,13 @@ pub(crate) enum Boundary {
 /// A log line, or one window of a long line.
 pub(crate) struct Line<'a> {
     pub(crate) bytes: &'a [u8],
-    /// The line in lower case, with newlines replaced by spaces because terminals and email clients can wrap text
-    /// anywhere.
+    /// The line in lower case, with newlines replaced by spaces because terminals and email clients
+    /// can wrap text anywhere.
     pub(crate) lower: Vec<u8>,
     /// The span of the line without surrounding whitespace, quotes and a final full stop.
     pub(crate) whole: Range<usize>,
-    /// Caches the results of [`Line::mentions`] for a long line. The key is the address and length of the word list.
+    /// Caches the results of [`Line::mentions`] for a long line. The key is the address and length
+    /// of the word list.
     mention_cache: RefCell<BTreeMap<(usize, usize), bool>>,
 }
 
@@ -52,7 +53,8 @@ pub(crate) const fn byte_set(mut ranges: &[RangeInclusive<u8>]) -> [bool; 256] {
     table
 }
 
-/// Returns a word in lower case, or an empty slice if it is longer than the buffer and therefore not a keyword.
+/// Returns a word in lower case, or an empty slice if it is longer than the buffer and therefore
+/// not a keyword.
 pub(crate) fn lower_case<'a>(word: &[u8], buffer: &'a mut [u8; 16]) -> &'a [u8] {
     let Some(lower) = buffer.get_mut(..word.len()) else {
         return &[];
@@ -64,8 +66,8 @@ pub(crate) fn lower_case<'a>(word: &[u8], buffer: &'a mut [u8; 16]) -> &'a [u8] 
     lower
 }
 
-/// Returns `true` if `text` contains any of the words. For short inputs, this is faster than building a searcher for
-/// each word.
+/// Returns `true` if `text` contains any of the words. For short inputs, this is faster than
+/// building a searcher for each word.
 pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
     let string = LazyCell::new(|| {
         std::str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Into::into)
@@ -73,7 +75,8 @@ pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
     if words.len() < 8 {
         return words.iter().any(|word| string.contains(word));
     }
-    // For a long word list, it is faster to prefilter the words by the byte pairs that occur in the text.
+    // For a long word list, it is faster to prefilter the words by the byte pairs that occur in the
+    // text.
     let slot = |pair: &[u8]| (usize::from(pair[0]) << 5 ^ usize::from(pair[1])) % 2048;
     let mut pairs = [false; 2048];
     text.windows(2).for_each(|pair| pairs[slot(pair)] = true);
@@ -218,7 +221,8 @@ impl<'a> Line<'a> {
         span.start <= self.whole.start && span.end >= self.whole.end
     }
 
-    /// Returns the start of the path that ends at `at`. A path consists of word characters, dots, `$` and `::`.
+    /// Returns the start of the path that ends at `at`. A path consists of word characters, dots,
+    /// `$` and `::`.
     pub(crate) fn path_start(&self, at: usize) -> usize {
         let mut start = at;
         while start > 0 && at - start < 200 {
@@ -241,8 +245,8 @@ impl<'a> Line<'a> {
         memchr::memchr(b'\n', rest).map_or(rest, |end| &rest[..end])
     }
 
-    /// Returns the line that contains `at` and the indented lines below it, in lower case and limited to 1000 bytes on
-    /// each side.
+    /// Returns the line that contains `at` and the indented lines below it, in lower case and
+    /// limited to 1000 bytes on each side.
     pub(crate) fn with_frames(&self, at: usize) -> &[u8] {
         let (from, until) = (at.saturating_sub(1000), self.bytes.len().min(at + 1000));
         let start = memchr::memrchr(b'\n', self.slice(from..at)).map_or(from, |end| from + end + 1);
@@ -259,8 +263,8 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Parses a leading number such as `-4`, `517`, `0xfffffffc`, `-0x2700` or `4294967292`, and returns it with its
-/// length.
+/// Parses a leading number such as `-4`, `517`, `0xfffffffc`, `-0x2700` or `4294967292`, and
+/// returns it with its length.
 pub(crate) fn number(bytes: &[u8]) -> Option<(i32, usize)> {
     let (digits, sign) = match bytes {
         [b'-', rest @ ..] => (rest, 1),
@@ -304,9 +308,10 @@ fn is_filler(word: &[u8]) -> bool {
         .any(|filler| word.eq_ignore_ascii_case(filler.as_bytes()))
 }
 
-/// Returns the numbers next to a span, at most one on each side. Only punctuation and [`FILLER_WORDS`] may separate a
-/// number from the span. If no number follows directly, a parenthesized number at the end of the sentence is used
-/// instead, as in `unable to open database file: out of memory (14)`.
+/// Returns the numbers next to a span, at most one on each side. Only punctuation and
+/// [`FILLER_WORDS`] may separate a number from the span. If no number follows directly, a
+/// parenthesized number at the end of the sentence is used instead, as in `unable to open database
+/// file: out of memory (14)`.
 pub(crate) fn adjacent_numbers(line: &Line<'_>, span: &Range<usize>) -> Vec<(i32, Range<usize>)> {
     let mut found = Vec::new();
     // Search forward, skipping punctuation and filler words.

@@ -1,12 +1,13 @@
 //! Searches text for thousands of literals simultaneously, ignoring ASCII case.
 //!
-//! An Aho-Corasick automaton reads every byte, and with this many literals its states do not fit in the CPU cache. This
-//! implementation instead samples only every fourth position. It indexes several n-grams of each literal, chosen so
-//! that exactly one of them falls on a sampled position wherever the literal occurs.
+//! An Aho-Corasick automaton reads every byte, and with this many literals its states do not fit in
+//! the CPU cache. This implementation instead samples only every fourth position. It indexes
+//! several n-grams of each literal, chosen so that exactly one of them falls on a sampled position
+//! wherever the literal occurs.
 //!
-//! For example, `broken pipe` is indexed as `broken p`, `roken pi`, `oken pip` and `ken pipe`. In `write: broken pipe`,
-//! the 8-gram at position 8 is `roken pi`, which starts 1 byte into the literal. The literal may therefore start at
-//! position 7, which a full comparison then confirms.
+//! For example, `broken pipe` is indexed as `broken p`, `roken pi`, `oken pip` and `ken pipe`. In
+//! `write: broken pipe`, the 8-gram at position 8 is `roken pi`, which starts 1 byte into the
+//! literal. The literal may therefore start at position 7, which a full comparison then confirms.
 
 use std::ops::{ControlFlow, Range};
 
@@ -17,16 +18,18 @@ pub(crate) struct Literals {
     long: Grams,
     /// The 4-grams of literals of 5 to 10 bytes, which are looked up at every second position.
     short: Grams,
-    /// The first 2 bytes of shorter literals. They are looked up only where the filter for `short` reports a match, so
-    /// that filter also contains every 4-gram that can cover such a literal.
+    /// The first 2 bytes of shorter literals. They are looked up only where the filter for `short`
+    /// reports a match, so that filter also contains every 4-gram that can cover such a literal.
     tiny: Grams,
 }
 
 /// A hash table of n-grams.
 struct Grams {
-    /// A Bloom filter that rules out most positions. Each n-gram clears a few bits in its bucket's word.
+    /// A Bloom filter that rules out most positions. Each n-gram clears a few bits in its bucket's
+    /// word.
     filter: Box<[u64; BUCKETS]>,
-    /// For each bucket, one plus the index of its first entry in `entries`, or 0 if the bucket is empty.
+    /// For each bucket, one plus the index of its first entry in `entries`, or 0 if the bucket is
+    /// empty.
     first: Vec<u32>,
     /// Sorted by hash, and therefore by bucket.
     entries: Vec<Entry>,
@@ -34,7 +37,8 @@ struct Grams {
 
 const BUCKETS: usize = 1 << 14;
 
-/// Pseudo-random bit masks with up to five bits set. Loading a mask is faster than computing five shifts.
+/// Pseudo-random bit masks with up to five bits set. Loading a mask is faster than computing five
+/// shifts.
 static BITS: [u64; 1024] = {
     let (mut all, mut random, mut i) = ([0; 1024], 1, 0);
     while i < 5 * all.len() {
@@ -52,8 +56,8 @@ struct Entry {
     literal: u32,
     /// The offset of the n-gram in the literal.
     offset: u32,
-    /// The length of the literal, and its first and last bytes (see [`ends`]). Many literals share an n-gram, and
-    /// comparing these two fields rules out most of them.
+    /// The length of the literal, and its first and last bytes (see [`ends`]). Many literals share
+    /// an n-gram, and comparing these two fields rules out most of them.
     len: u32,
     ends: u32,
 }
@@ -112,8 +116,8 @@ impl Literals {
         }
     }
 
-    /// Returns the start of the next literal at or after `from`. If two literals overlap, the later one may be
-    /// returned.
+    /// Returns the start of the next literal at or after `from`. If two literals overlap, the later
+    /// one may be returned.
     pub(crate) fn find(&self, text: &[u8], from: usize) -> Option<usize> {
         self.search(text.get(from..)?, |_, span| {
             ControlFlow::Break(from + span.start)
@@ -121,8 +125,8 @@ impl Literals {
         .break_value()
     }
 
-    /// Returns the index and the span of every occurrence of a literal, including overlapping ones, ordered by end
-    /// offset and then by start offset.
+    /// Returns the index and the span of every occurrence of a literal, including overlapping ones,
+    /// ordered by end offset and then by start offset.
     pub(crate) fn find_all(&self, text: &[u8]) -> Vec<(usize, Range<usize>)> {
         let mut all = Vec::with_capacity(32);
         let _ = self.search(text, |literal, span| {
@@ -162,7 +166,8 @@ impl Literals {
         ControlFlow::Continue(())
     }
 
-    /// Calls `each` for every literal that occurs in `text` and whose n-gram at position `at` has this hash.
+    /// Calls `each` for every literal that occurs in `text` and whose n-gram at position `at` has
+    /// this hash.
     #[inline(always)]
     fn verify<B>(
         &self,
@@ -194,8 +199,9 @@ impl Literals {
         ControlFlow::Continue(())
     }
 
-    /// Returns the first sampled position that passes a filter or is less than 8 bytes from the end. This is the hot
-    /// loop of a scan. It is not inlined so that its variables stay in registers.
+    /// Returns the first sampled position that passes a filter or is less than 8 bytes from the
+    /// end. This is the hot loop of a scan. It is not inlined so that its variables stay in
+    /// registers.
     #[inline(never)]
     fn skip(&self, text: &[u8]) -> usize {
         let mut rest = text;
@@ -295,7 +301,8 @@ fn bits(hash: u64) -> u64 {
     BITS[(hash >> 40) as usize % BITS.len()]
 }
 
-/// Returns the hashes of all 4-grams in which a literal of up to 4 bytes starts at the first or the second byte.
+/// Returns the hashes of all 4-grams in which a literal of up to 4 bytes starts at the first or the
+/// second byte.
 fn covering_grams(literal: &[u8]) -> impl Iterator<Item = u64> {
     let (bytes, known) = (folded(literal), (1_u64 << (8 * literal.len())) - 1);
     [0, 8].into_iter().flat_map(move |shift| {
@@ -345,7 +352,8 @@ mod tests {
         let found = literals.find_all(&text);
         assert!(found.len() > all.len() / 2 && found == expected(&text));
 
-        // Each literal is found at the very start and the very end of the input, at every alignment.
+        // Each literal is found at the very start and the very end of the input, at every
+        // alignment.
         for (literal, padding) in all
             .iter()
             .flat_map(|literal| (0..4).map(move |padding| (literal, padding)))

@@ -5,24 +5,26 @@ use std::fmt;
 use derrno::{Effect, Kind, Severity, Verdict};
 use derrno_codes::Mentions;
 
-/// A known log message that does not correspond to an error code. It may be common to many different failures, refer to
-/// a configuration setting, or not indicate a failure at all.
+/// A known log message that does not correspond to an error code. It may be common to many
+/// different failures, refer to a configuration setting, or not indicate a failure at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Notice {
     /// The pattern that matches the log message.
     pub text: &'static str,
     /// A description of the problem and the recommended action, separated by a semicolon.
     pub message: &'static str,
-    /// The effect on a write, and the severity. A severity of `info` means that the message is not an error.
+    /// The effect on a write, and the severity. A severity of `info` means that the message is not
+    /// an error.
     pub verdict: Verdict,
     /// The information about the write that `message` already includes.
     pub(crate) mentions: Mentions,
     /// Whether the notice explains a code in the same line. Such a notice ranks below that code.
     pub(crate) is_cause: bool,
-    /// Whether the description claims that nothing was changed. If so, the description is omitted when the code
-    /// indicates that the write may have been applied.
+    /// Whether the description claims that nothing was changed. If so, the description is omitted
+    /// when the code indicates that the write may have been applied.
     pub(crate) denies_write: bool,
-    /// Whether the notice, when used as a cause, replaces all of the code's advice, including advice to reconnect.
+    /// Whether the notice, when used as a cause, replaces all of the code's advice, including
+    /// advice to reconnect.
     pub(crate) replaces_advice: bool,
     /// Whether the log message merely wraps the actual cause. Such a notice ranks last.
     pub(crate) wraps_cause: bool,

@@ -1,4 +1,5 @@
-//! Parses a code that follows a fixed prefix, as in `rpc error: code = Unavailable` or `(os error 28)`.
+//! Parses a code that follows a fixed prefix, as in `rpc error: code = Unavailable` or
+//! `(os error 28)`.
 
 use std::ops::Range;
 
@@ -10,8 +11,8 @@ use crate::form::{CodeForm, is_self_identifying};
 use crate::line::{Line, is_word, number};
 use crate::sentences;
 
-/// The maximum number of bytes that `{*}` matches. This must be enough to skip the debug data before the code in a
-/// GOAWAY message.
+/// The maximum number of bytes that `{*}` matches. This must be enough to skip the debug data
+/// before the code in a GOAWAY message.
 const MAX_WILDCARD_LEN: usize = 160;
 
 /// An element of a [`CodeForm`] pattern after its prefix.
@@ -50,7 +51,8 @@ pub(crate) struct ParsedCode {
     pub(crate) code: Code,
     pub(crate) evidence: Evidence,
     pub(crate) number: Option<i32>,
-    /// Whether the number is in the table. An unlisted number is accepted only if the form is unique to its system.
+    /// Whether the number is in the table. An unlisted number is accepted only if the form is
+    /// unique to its system.
     pub(crate) is_listed: bool,
     /// Whether the text that `{text}` matched is a known error message.
     pub(crate) has_known_text: bool,
@@ -122,8 +124,8 @@ impl NumberFormat {
         }
     }
 
-    /// Returns `true` if a number must follow the prefix and any separators. This is the case for most formats with the
-    /// prefix `error`.
+    /// Returns `true` if a number must follow the prefix and any separators. This is the case for
+    /// most formats with the prefix `error`.
     pub(crate) fn requires_number(&self) -> bool {
         let first = self
             .steps
@@ -185,8 +187,8 @@ impl NumberFormat {
                                 evidence
                             },
                         ),
-                        // Accept an unlisted number, because it may be from a newer release and the message after it
-                        // may still identify the code.
+                        // Accept an unlisted number, because it may be from a newer release and the
+                        // message after it may still identify the code.
                         None if self.has_text() => (Code::new(domain, number), Evidence::Status),
                         None if !self
                             .form
@@ -312,8 +314,8 @@ fn is_separator(byte: u8) -> bool {
     matches!(byte, b' ' | b':' | b'=' | b'"' | b'\'' | b'(' | b'[')
 }
 
-/// Returns the code for a number that is not in the table, such as a vendor-specific code after `+CMS ERROR:`. Returns
-/// `None` for zero, which means success.
+/// Returns the code for a number that is not in the table, such as a vendor-specific code after
+/// `+CMS ERROR:`. Returns `None` for zero, which means success.
 fn unlisted(table: &'static Table, number: i32) -> Option<Code> {
     (number != 0 && table.row(number).is_none()).then(|| Code::new(table.domain(), number))
 }
@@ -347,7 +349,8 @@ impl WildcardRange<'_> {
     }
 }
 
-/// Returns the length of the leading filler words, including the space before each word and a trailing `:` or `=`.
+/// Returns the length of the leading filler words, including the space before each word and a
+/// trailing `:` or `=`.
 fn filler_len(rest: &[u8]) -> usize {
     const WORDS: [&str; 5] = ["error", "status", "code", "response", "client"];
     let mut at = 0;
@@ -361,7 +364,8 @@ fn filler_len(rest: &[u8]) -> usize {
     at + usize::from(matches!(rest.get(at), Some(b':' | b'=')))
 }
 
-/// Parses a code name in any client's spelling, or a number. Returns the code and the length of the word.
+/// Parses a code name in any client's spelling, or a number. Returns the code and the length of the
+/// word.
 fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
     let len = rest.iter().take(40).take_while(|b| is_word(**b)).count();
     let word = std::str::from_utf8(rest.get(..len)?).ok()?;
@@ -373,8 +377,8 @@ fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
     (!row.verdict().is_ok()).then(|| (row.code(), len))
 }
 
-/// Returns the length of an error message. A quoted message extends to the last quote, and an unquoted message to the
-/// end of the line or enclosing string.
+/// Returns the length of an error message. A quoted message extends to the last quote, and an
+/// unquoted message to the end of the line or enclosing string.
 fn message_len(rest: &[u8], before: u8) -> usize {
     if matches!(before, b'\'' | b'"') {
         return memchr::memrchr(before, rest).unwrap_or(rest.len());
@@ -384,7 +388,8 @@ fn message_len(rest: &[u8], before: u8) -> usize {
         .unwrap_or(rest.len())
 }
 
-/// Parses a five-character SQLSTATE, which consists of digits and upper-case letters, into its native number.
+/// Parses a five-character SQLSTATE, which consists of digits and upper-case letters, into its
+/// native number.
 fn parse_sqlstate(line: &Line<'_>, at: usize, domain: Domain) -> Option<i32> {
     let characters = line.slice(at..at + 5);
     let is_valid = |b: &u8| b.is_ascii_digit() || b.is_ascii_uppercase();

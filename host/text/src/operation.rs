@@ -1,7 +1,8 @@
 //! Infers which operation failed from a log event.
 //!
-//! The operation is inferred from an HTTP method, an SQL statement, a verb in the message or a method name in the stack
-//! trace. Socket `read` and `write` calls are ignored, because every request involves both.
+//! The operation is inferred from an HTTP method, an SQL statement, a verb in the message or a
+//! method name in the stack trace. Socket `read` and `write` calls are ignored, because every
+//! request involves both.
 
 use derrno::{Code, Effect, Kind};
 use derrno_codes::Operation;
@@ -20,8 +21,8 @@ const REQUEST_SYSTEMS: &[&str] = &[
     "zookeeper",
 ];
 
-/// In-doubt codes that can result only from a client's write. Sequence errors are excluded, because a server also
-/// raises them while recovering or replicating a log.
+/// In-doubt codes that can result only from a client's write. Sequence errors are excluded, because
+/// a server also raises them while recovering or replicating a log.
 #[rustfmt::skip]
 const WRITE_ERRORS: &[&str] = &[
     "SQLITE_IOERR_LEADERSHIP_LOST", "errIoErrLeadershipLostLegacy", "RAFT_LEADERSHIPLOST", "SQLITE_IOERR_WRITE",
@@ -94,7 +95,8 @@ pub(crate) fn operation(event: &[u8], finding: &Finding) -> Operation {
     match hint_in_line(error_line, verbs).or_else(in_other_lines) {
         Some(Hint::Connect) => Operation::Connect,
         Some(Hint::Read) => Operation::Read,
-        // A "not found" error is in doubt only for a delete, because an earlier attempt may have removed the object.
+        // A "not found" error is in doubt only for a delete, because an earlier attempt may have
+        // removed the object.
         Some(Hint::Write)
             if verdict.kind() == Kind::NOT_FOUND && verdict.effect() == Effect::MAYBE_APPLIED =>
         {
@@ -106,8 +108,9 @@ pub(crate) fn operation(event: &[u8], finding: &Finding) -> Operation {
     }
 }
 
-/// Infers the operation from one line. A connection failure takes precedence over the request that needed the
-/// connection. An HTTP method or SQL statement takes precedence over a verb, and a write verb over a read verb.
+/// Infers the operation from one line. A connection failure takes precedence over the request that
+/// needed the connection. An HTTP method or SQL statement takes precedence over a verb, and a write
+/// verb over a read verb.
 fn hint_in_line(line: &[u8], verbs: Verbs) -> Option<Hint> {
     let mut words = Words::new(frame_method(line).unwrap_or(line));
     let (mut explicit, mut verb, mut previous) = (None, None, &[][..]);
@@ -126,8 +129,8 @@ fn hint_in_line(line: &[u8], verbs: Verbs) -> Option<Hint> {
                 .map(|(word, _)| word)
                 .find(|word| !is_one_of(word, FILLERS))
         };
-        // The next word is the verb's object only if no punctuation separates them: `create session` and
-        // `createSession`, but not `create: session`.
+        // The next word is the verb's object only if no punctuation separates them:
+        // `create session` and `createSession`, but not `create: session`.
         let object =
             || next().filter(|_| !matches!(following, [b':' | b',' | b';' | b'(' | b')', ..]));
         let has_object = |objects| object().is_some_and(|object| is_one_of(object, objects));
@@ -226,7 +229,8 @@ const FILLERS: &[&str] = &["a", "an", "the", "new", "to", "from", "on", "up"];
 /// Objects that make `get` a read operation.
 const DATA_OBJECTS: &[&str] = &["data", "children", "acl"];
 
-/// Objects indicating that a verb refers to the connection or the program itself, rather than to stored data.
+/// Objects indicating that a verb refers to the connection or the program itself, rather than to
+/// stored data.
 #[rustfmt::skip]
 const NON_DATA_OBJECTS: &[&str] = &[
     "additional", "admin", "ahead", "bean", "buffer", "channel", "client", "command", "communication", "conn", "connection",
@@ -241,8 +245,9 @@ fn is_one_of(word: &[u8], words: &[&str]) -> bool {
         .any(|other| word.eq_ignore_ascii_case(other.as_bytes()))
 }
 
-/// Returns the method name from a stack frame such as `at a.B.method(B.java:1)`, or `None` if the line is not a stack
-/// frame. Returns an empty name for frames in the runtime, the network layer or an exception class.
+/// Returns the method name from a stack frame such as `at a.B.method(B.java:1)`, or `None` if the
+/// line is not a stack frame. Returns an empty name for frames in the runtime, the network layer or
+/// an exception class.
 fn frame_method(line: &[u8]) -> Option<&[u8]> {
     let frame = line.trim_ascii_start().strip_prefix(b"at ")?;
     let name = frame
@@ -262,9 +267,9 @@ fn frame_method(line: &[u8]) -> Option<&[u8]> {
     })
 }
 
-/// An iterator over the words in a line, each paired with the text that follows it. Identifiers are split at
-/// underscores and at camel-case boundaries. Paths, URLs, JSON keys and all but the last component of a dotted name are
-/// skipped.
+/// An iterator over the words in a line, each paired with the text that follows it. Identifiers are
+/// split at underscores and at camel-case boundaries. Paths, URLs, JSON keys and all but the last
+/// component of a dotted name are skipped.
 #[derive(Clone)]
 struct Words<'a> {
     rest: &'a [u8],
@@ -324,8 +329,8 @@ impl<'a> Iterator for Words<'a> {
     }
 }
 
-/// Returns `true` if `rest` is the remainder of a JSON key. A key such as `insertId` names a log field, not the
-/// operation.
+/// Returns `true` if `rest` is the remainder of a JSON key. A key such as `insertId` names a log
+/// field, not the operation.
 fn ends_json_key(rest: &[u8]) -> bool {
     const MAX_KEY: usize = 32;
     let name = rest

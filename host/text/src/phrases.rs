@@ -1,5 +1,5 @@
-//! Builds the phrases to search for: each row's error messages and names as clients print them, and the patterns of log
-//! messages and notices.
+//! Builds the phrases to search for: each row's error messages and names as clients print them, and
+//! the patterns of log messages and notices.
 
 use derrno::{Code, Domain};
 use derrno_codes::Unescaped;
@@ -110,9 +110,9 @@ fn add_pattern(
     }
 }
 
-/// Returns the alternative formats of an OpenSSL message such as `SSL routines::wrong version number`. OpenSSL before
-/// 3.0 includes a function name, Python and BoringSSL print the constant, pyOpenSSL prints a tuple, and Ruby prints
-/// only the reason.
+/// Returns the alternative formats of an OpenSSL message such as
+/// `SSL routines::wrong version number`. OpenSSL before 3.0 includes a function name, Python and
+/// BoringSSL print the constant, pyOpenSSL prints a tuple, and Ruby prints only the reason.
 fn openssl_variants(text: &str) -> Vec<String> {
     // `split_once` is slow, and few patterns contain `::`.
     let is_candidate =
@@ -137,10 +137,12 @@ fn openssl_variants(text: &str) -> Vec<String> {
     ]
 }
 
-/// Strips a trailing placeholder that follows `: ` or is in quotes, because programs often omit that part of a message.
+/// Strips a trailing placeholder that follows `: ` or is in quotes, because programs often omit
+/// that part of a message.
 fn strip_trailing_placeholder(text: &str) -> Option<&str> {
     let (before, after) = text.split_at(memchr::memchr(b'{', text.as_bytes())?);
-    // Only the last such placeholder may be stripped, and the remaining pattern must be a plain literal.
+    // Only the last such placeholder may be stripped, and the remaining pattern must be a plain
+    // literal.
     let quoted = || {
         before
             .strip_suffix(" \"")
@@ -245,8 +247,8 @@ fn add_name(
     for (index, form) in forms().filter(|(_, form)| {
         selects(form.names) || matches!(form.names, Names::Others) && !is_selected
     }) {
-        // A name that contains a space is treated as a message, unless it follows its number like an HTTP reason
-        // phrase.
+        // A name that contains a space is treated as a message, unless it follows its number like
+        // an HTTP reason phrase.
         let is_name = form.prints != "{name}" || !name.contains(' ') && name.len() > 2;
         if is_name && filter.may_match(form.prints) {
             phrases.extend(name_phrase(row, system, form, Origin::Name(index), name));
@@ -309,7 +311,8 @@ pub(crate) struct Phrase {
     pub(crate) variable_ends: (bool, bool),
     /// The index of the anchor, which is the literal part that is added to the search index.
     pub(crate) anchor: usize,
-    /// Whether the phrase is a code name. A name must end at a word boundary and may follow a package path.
+    /// Whether the phrase is a code name. A name must end at a word boundary and may follow a
+    /// package path.
     pub(crate) is_name: bool,
     pub(crate) stats: TextStats,
     pub(crate) number: NumberMatcher,
@@ -319,7 +322,8 @@ pub(crate) struct Phrase {
     pub(crate) is_success: bool,
     pub(crate) is_retired: bool,
     pub(crate) contains_name_word: bool,
-    /// The codes that clients raise as this exception class. Empty if there are more than three such codes.
+    /// The codes that clients raise as this exception class. Empty if there are more than three
+    /// such codes.
     pub(crate) raised: Vec<Code>,
 }
 
@@ -341,7 +345,8 @@ impl Phrase {
         self.parts.iter().map(Vec::len).sum()
     }
 
-    /// Evaluates a condition that depends only on the phrase. Returns `None` for a condition that depends on the line.
+    /// Evaluates a condition that depends only on the phrase. Returns `None` for a condition that
+    /// depends on the line.
     pub(crate) fn evaluate_static(&self, condition: Condition) -> Option<bool> {
         let is_constant = || self.pattern.bytes().all(|b| !b.is_ascii_lowercase());
         Some(match condition {
@@ -398,8 +403,8 @@ impl Phrase {
         }
     }
 
-    /// Parses a pattern in which `{x}` is a placeholder. Returns `None` if the pattern has too little literal text to
-    /// search for.
+    /// Parses a pattern in which `{x}` is a placeholder. Returns `None` if the pattern has too
+    /// little literal text to search for.
     fn from_pattern(
         pattern: &str,
         meaning: Meaning,

@@ -1,5 +1,5 @@
-//! Functions that map a number in a log line to a code. The `read` and `number` keys in `patterns.toml` refer to these
-//! functions.
+//! Functions that map a number in a log line to a code. The `read` and `number` keys in
+//! `patterns.toml` refer to these functions.
 
 use derrno::errno::Platform;
 use derrno::{
@@ -15,8 +15,8 @@ pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     (!row.verdict().is_ok()).then(|| (row.code(), Evidence::Number))
 }
 
-/// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client prints numbers for
-/// such codes.
+/// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client
+/// prints numbers for such codes.
 pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
     (number == code.native() && !code.domain().has_symbolic_codes())
         .then_some((code, Evidence::Number))
@@ -79,7 +79,8 @@ pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Code, Evidence)> 
     Some((Code::new(Domain::ERRNO, native), Evidence::Number))
 }
 
-/// Accepts the code's number on any platform. For a `getaddrinfo` code, only the Linux number is accepted.
+/// Accepts the code's number on any platform. For a `getaddrinfo` code, only the Linux number is
+/// accepted.
 pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Evidence)> {
     let agrees = match code.domain() {
         Domain::GAI => derrno::gai::code(Platform::LINUX, number) == Some(code),
@@ -106,7 +107,8 @@ pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Code, Ev
     newlib_errno(domain, number).or_else(|| listed(domain, number.checked_abs()?))
 }
 
-/// Extracts the disconnect reason from the high byte. A reason of 0 means that the application disconnected.
+/// Extracts the disconnect reason from the high byte. A reason of 0 means that the application
+/// disconnected.
 pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     listed(domain, number >> 8 & 0xff)
 }
@@ -158,14 +160,15 @@ pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Code, Evi
         .map(|_| (code, Evidence::Number))
 }
 
-/// Looks up an SMS error number. Numbers below 256 have different meanings after `+CMS ERROR:` and `+CME ERROR:`.
+/// Looks up an SMS error number. Numbers below 256 have different meanings after `+CMS ERROR:` and
+/// `+CME ERROR:`.
 pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let row = domain.table()?.row_in(number, modem::SMS)?;
     Some((row.code(), Evidence::Number))
 }
 
-/// Maps the argument of a disconnect callback to a code. Paho's Python client passes 1 for a lost connection (not for
-/// an out-of-memory error), and 16 if the broker stopped responding.
+/// Maps the argument of a disconnect callback to a code. Paho's Python client passes 1 for a lost
+/// connection (not for an out-of-memory error), and 16 if the broker stopped responding.
 pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     if number == mosquitto::MOSQ_ERR_PROXY {
         return Some((
@@ -194,7 +197,8 @@ pub(crate) fn paho_java(domain: Domain, number: i32) -> Option<(Code, Evidence)>
     }
 }
 
-/// Accepts a MySQL error number that is printed with its SQLSTATE. The number is more specific, so it ranks higher.
+/// Accepts a MySQL error number that is printed with its SQLSTATE. The number is more specific, so
+/// it ranks higher.
 pub(crate) fn mysql_with_sqlstate(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     listed(domain, number).map(|(code, _)| (code, Evidence::ExtendedNumber))
 }
@@ -238,7 +242,8 @@ pub(crate) fn sqlite_number(domain: Domain, number: i32) -> Option<(Code, Eviden
     listed(domain, number).map(|(code, _)| (code, sqlite_evidence(number)))
 }
 
-/// Accepts the code's own number or one of its extended codes. dqlite defines additional extended codes above 1000.
+/// Accepts the code's own number or one of its extended codes. dqlite defines additional extended
+/// codes above 1000.
 pub(crate) fn sqlite_extended(code: Code, number: i32) -> Option<(Code, Evidence)> {
     if number > 0xff && number & 0xff == code.native() & 0xff {
         let dqlite_code = listed(Domain::DQLITE, number).filter(|_| number > 1000);
@@ -264,8 +269,8 @@ pub(crate) fn sqlite_primary(code: Code, number: i32) -> Option<(Code, Evidence)
     }
 }
 
-/// Accepts an SQLSTATE if the code or its class is listed in the table. This excludes classes that PostgreSQL does not
-/// use.
+/// Accepts an SQLSTATE if the code or its class is listed in the table. This excludes classes that
+/// PostgreSQL does not use.
 pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
     let code = Code::new(domain, number);
     let verdict = code.verdict();

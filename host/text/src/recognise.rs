@@ -1,14 +1,15 @@
 //! Finds the codes and notices in a log line.
 //!
 //! For example, in `zk: set /a: node exists (-110)`:
-//! 1. A single search for all literals finds `zk`, a keyword for ZooKeeper, and `node exists`, the message of
-//!    zookeeper:-110.
-//! 2. [`match_phrase`] locates the whole message, bytes 12 to 23, and checks that it does not start or end inside a
-//!    word.
-//! 3. The first rule for ZooKeeper messages requires the row's number next to the message (`Numbered`) and a mention of
-//!    the system (`Named`). Both conditions hold, so the confidence is `Sure`.
-//! 4. [`Findings`] keeps the best finding for each code, and drops findings that a more specific finding makes
-//!    redundant.
+//! 1. A single search for all literals finds `zk`, a keyword for ZooKeeper, and `node exists`, the
+//!    message of zookeeper:-110.
+//! 2. [`match_phrase`] locates the whole message, bytes 12 to 23, and checks that it does not start
+//!    or end inside a word.
+//! 3. The first rule for ZooKeeper messages requires the row's number next to the message
+//!    (`Numbered`) and a mention of the system (`Named`). Both conditions hold, so the confidence
+//!    is `Sure`.
+//! 4. [`Findings`] keeps the best finding for each code, and drops findings that a more specific
+//!    finding makes redundant.
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -32,18 +33,19 @@ use crate::number_formats::has_number;
 use crate::phrases::Phrase;
 use crate::untrusted::Untrusted;
 
-/// Long lines are processed in windows of this size. A system name affects only the matches in the same window.
+/// Long lines are processed in windows of this size. A system name affects only the matches in the
+/// same window.
 const WINDOW: usize = 64 << 10;
 /// The overlap between consecutive windows, which prevents a message from being split.
 const OVERLAP: usize = 4 << 10;
 /// The maximum number of bytes that a placeholder matches.
 const MAX_PLACEHOLDER_LEN: usize = 512;
-/// If a window has more hits than this limit, only the first and last [`KEPT_REPEATS`] hits of each pattern are
-/// evaluated.
+/// If a window has more hits than this limit, only the first and last [`KEPT_REPEATS`] hits of each
+/// pattern are evaluated.
 const MAX_HITS: usize = 512;
 const KEPT_REPEATS: u32 = 4;
-/// The number of calls to [`recognise`] that use a single-line index before the full index is built. Building a
-/// single-line index costs about a twentieth as much as building the full index.
+/// The number of calls to [`recognise`] that use a single-line index before the full index is
+/// built. Building a single-line index costs about a twentieth as much as building the full index.
 const MAX_SINGLE_LINE_CALLS: usize = 8;
 
 /// Finds codes in log lines, using an index of all known error messages and code names.
@@ -60,15 +62,17 @@ impl Default for Recogniser {
     }
 }
 
-/// Returns the findings in a line, best first. The result is empty if the line contains no known code or message.
+/// Returns the findings in a line, best first. The result is empty if the line contains no known
+/// code or message.
 ///
-/// If several findings tie for first place, all of them are returned; compare [`Finding::confidence`] and
-/// [`Finding::evidence`] to detect a tie. Codes from custom tables that were registered before the first call are also
-/// recognised: in derrno's own format (`pump:7`), by their error message, or by a constant name with at least two
-/// words.
+/// If several findings tie for first place, all of them are returned; compare
+/// [`Finding::confidence`] and [`Finding::evidence`] to detect a tie. Codes from custom tables that
+/// were registered before the first call are also recognised: in derrno's own format (`pump:7`), by
+/// their error message, or by a constant name with at least two words.
 ///
-/// The first few calls build a small index for just the given line, which is faster for a program that explains only
-/// one line. Later calls use [`Recogniser::shared`]. The results are the same either way.
+/// The first few calls build a small index for just the given line, which is faster for a program
+/// that explains only one line. Later calls use [`Recogniser::shared`]. The results are the same
+/// either way.
 #[must_use]
 pub fn recognise(line: &[u8]) -> Vec<Finding> {
     static CALLS: AtomicUsize = AtomicUsize::new(0);
@@ -135,9 +139,9 @@ impl Recogniser {
         }
     }
 
-    /// Returns the lower-case literals that the scanner uses as a prefilter. A line that contains none of them has no
-    /// sure or likely finding, unless the finding is based on a single common word next to a number, such as
-    /// `unknown: -1`.
+    /// Returns the lower-case literals that the scanner uses as a prefilter. A line that contains
+    /// none of them has no sure or likely finding, unless the finding is based on a single common
+    /// word next to a number, such as `unknown: -1`.
     pub fn literals(&self) -> impl Iterator<Item = &str> + Clone {
         self.literals
             .get_or_init(|| self.dictionary.triggers())
@@ -145,7 +149,8 @@ impl Recogniser {
             .map(String::as_str)
     }
 
-    /// Returns the domains of the systems mentioned in a line. `filter` must have been built from the same line.
+    /// Returns the domains of the systems mentioned in a line. `filter` must have been built from
+    /// the same line.
     pub(crate) fn named_domains(line: &[u8], filter: &Filter) -> Domains {
         let systems = Recogniser {
             dictionary: Dictionary::system_names_only(filter),
@@ -190,7 +195,8 @@ impl Recogniser {
                 _ => {}
             }
         }
-        // A match inside a longer match is ignored, unless it indicates that the peer uses a different protocol.
+        // A match inside a longer match is ignored, unless it indicates that the peer uses a
+        // different protocol.
         texts.sort_by_key(|hit| (hit.span.start, usize::MAX - hit.span.end));
         for (i, hit) in texts.iter().enumerate() {
             let Matched::Phrase(phrase) = texts[i].matched else {
@@ -213,7 +219,8 @@ impl Recogniser {
         found
     }
 
-    /// Keeps only the first few and the last few hits of each pattern, which bounds the work for a repetitive line.
+    /// Keeps only the first few and the last few hits of each pattern, which bounds the work for a
+    /// repetitive line.
     fn drop_repeats(&self, hits: &mut Vec<(Pattern, Range<usize>)>) {
         let Dictionary {
             phrases, numbers, ..
@@ -291,8 +298,8 @@ impl Recogniser {
         (named, hits)
     }
 
-    /// Parses the code after a prefix. Returns `None` if the format does not match or no rule applies, and `Some(None)`
-    /// if a rule rejects the match.
+    /// Parses the code after a prefix. Returns `None` if the format does not match or no rule
+    /// applies, and `Some(None)` if a rule rejects the match.
     fn parse_code(
         &self,
         i: usize,
@@ -348,8 +355,8 @@ impl Recogniser {
     }
 }
 
-/// Adds the finding for a phrase. If the phrase is an exception class, also adds the codes that are raised as that
-/// class.
+/// Adds the finding for a phrase. If the phrase is an exception class, also adds the codes that are
+/// raised as that class.
 fn add_finding(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Finding>) {
     let Some(finding) = finding else { return };
     found.extend(phrase.raised.iter().map(|code| Finding {
@@ -388,15 +395,16 @@ pub(crate) fn code_finding(
     }
 }
 
-/// Matches the rest of a phrase around its anchor, which was found at `anchor`. Returns the range from the first
-/// literal byte to the last.
+/// Matches the rest of a phrase around its anchor, which was found at `anchor`. Returns the range
+/// from the first literal byte to the last.
 fn match_phrase(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Option<Range<usize>> {
     if phrase.is_name {
         return (!is_word(line.before(anchor.start)) && !is_word(line.byte(anchor.end)))
             .then_some(anchor);
     }
-    // In a row's error message, a placeholder does not match quoted text: `Table 't' already exists` is not from
-    // SQLite, which prints `table t already exists`. Other patterns match with or without quotes.
+    // In a row's error message, a placeholder does not match quoted text:
+    // `Table 't' already exists` is not from SQLite, which prints `table t already exists`. Other
+    // patterns match with or without quotes.
     let is_row_message = phrase.client.is_some_and(|client| client != Client::LOG);
     let is_quoted = |at| is_row_message && matches!(line.byte(at), b'\'' | b'"' | b'`');
     let (before, after) = phrase.parts.split_at(phrase.anchor);
@@ -421,7 +429,8 @@ fn match_phrase(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Optio
         }
         end += gap + part.len();
     }
-    // Patterns other than a row's error message may start or end between the components of a class name or path.
+    // Patterns other than a row's error message may start or end between the components of a class
+    // name or path.
     let splits_token = |boundary, at| {
         boundary == Boundary::InsideToken
             && (is_row_message || is_word(line.before(at)) && is_word(line.byte(at)))
@@ -431,8 +440,8 @@ fn match_phrase(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Optio
     (!splits_token).then_some(start..end)
 }
 
-/// Parses a code in derrno's own output format, such as `zookeeper:-101 NONODE`, `fauna:time_out@503`,
-/// `nats_err:Stale Connection` or `0x8002:-14`.
+/// Parses a code in derrno's own output format, such as `zookeeper:-101 NONODE`,
+/// `fauna:time_out@503`, `nats_err:Stale Connection` or `0x8002:-14`.
 fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     // `http://` is common and never a code.
     let follows = line.byte(prefix.end);
@@ -454,7 +463,8 @@ fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     if code.verdict().is_ok() || !is_known && code.domain() < Domain::FIRST_CUSTOM {
         return None;
     }
-    // `nats:34` could be a host and port, so the finding is sure only if it includes a name or a minus sign.
+    // `nats:34` could be a host and port, so the finding is sure only if it includes a name or a
+    // minus sign.
     let text = rest.get(..end)?;
     let is_sure =
         is_known && (code.domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));

@@ -7,7 +7,8 @@ use crate::finding::{Confidence, Finding};
 use crate::literals::Literals;
 use crate::recognise::Recogniser;
 
-/// Finds the log events that contain a code or a known message. Build one `Scanner` and share it between threads.
+/// Finds the log events that contain a code or a known message. Build one `Scanner` and share it
+/// between threads.
 pub struct Scanner {
     literals: Literals,
     recogniser: &'static Recogniser,
@@ -30,12 +31,12 @@ impl Scanner {
         }
     }
 
-    /// Calls `each` for every event in `block` that has a sure or likely finding. The callback receives the event's
-    /// byte range, excluding the final newline, and its findings, with the root cause first. An event is a line
-    /// together with its stack trace and continuation lines.
+    /// Calls `each` for every event in `block` that has a sure or likely finding. The callback
+    /// receives the event's byte range, excluding the final newline, and its findings, with the
+    /// root cause first. An event is a line together with its stack trace and continuation lines.
     ///
-    /// `block` should end at an event boundary; see [`last_event`](crate::last_event). An event that is split across
-    /// blocks is treated as two events.
+    /// `block` should end at an event boundary; see [`last_event`](crate::last_event). An event
+    /// that is split across blocks is treated as two events.
     pub fn scan(&self, block: &[u8], mut each: impl FnMut(Range<usize>, &[Finding])) {
         let mut timestamps = TimestampCache::default();
         self.for_each_trigger(block, |at, from| {
@@ -51,8 +52,9 @@ impl Scanner {
         });
     }
 
-    /// Like [`scan`](Self::scan), but for strings that are stored contiguously, as in an Arrow column. `ends` contains
-    /// the end offset of each string. `each` receives the index of the string instead of a byte range.
+    /// Like [`scan`](Self::scan), but for strings that are stored contiguously, as in an Arrow
+    /// column. `ends` contains the end offset of each string. `each` receives the index of the
+    /// string instead of a byte range.
     pub fn scan_column(
         &self,
         column: &[u8],
@@ -79,8 +81,8 @@ impl Scanner {
         });
     }
 
-    /// Calls `on_match` with the offset of each trigger literal and the offset at which that search started. The
-    /// callback returns the offset at which to resume.
+    /// Calls `on_match` with the offset of each trigger literal and the offset at which that search
+    /// started. The callback returns the offset at which to resume.
     fn for_each_trigger(&self, block: &[u8], mut on_match: impl FnMut(usize, usize) -> usize) {
         let mut from = 0;
         while let Some(at) = self.literals.find(block, from) {

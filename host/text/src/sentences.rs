@@ -1,6 +1,8 @@
-//! Finds the SQLSTATE of a PostgreSQL message that is printed without its code, such as `ERROR:  "v" is not a table`.
+//! Finds the SQLSTATE of a PostgreSQL message that is printed without its code, such as
+//! `ERROR:  "v" is not a table`.
 //!
-//! `systems/sqlstate/sentences.tsv` lists the messages in the server's source code along with their SQLSTATEs.
+//! `systems/sqlstate/sentences.tsv` lists the messages in the server's source code along with their
+//! SQLSTATEs.
 
 use std::sync::LazyLock;
 
@@ -45,7 +47,8 @@ pub(crate) fn find(rest: &[u8]) -> Option<(Code, usize)> {
         .map(|(code, end, _)| (code, end.min(rest.len())))
 }
 
-/// If `line` starts with a match for the pattern `text`, returns the end offset of the pattern's last literal part.
+/// If `line` starts with a match for the pattern `text`, returns the end offset of the pattern's
+/// last literal part.
 fn match_end(text: &str, line: &str) -> Option<usize> {
     let mut parts = text.split(PLACEHOLDER);
     let mut at = parts.next().filter(|first| line.starts_with(first))?.len();

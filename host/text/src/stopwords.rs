@@ -1,5 +1,5 @@
-//! Stopwords: generic words that occur in the error messages of any program. A message that consists only of stopwords
-//! is recognised only if the line also mentions the message's system.
+//! Stopwords: generic words that occur in the error messages of any program. A message that
+//! consists only of stopwords is recognised only if the line also mentions the message's system.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -40,7 +40,8 @@ const STOPWORDS: &[&str] = &[
     "yet", "you",
 ];
 
-/// Words that are common to all leader-based systems and therefore do not identify a particular system.
+/// Words that are common to all leader-based systems and therefore do not identify a particular
+/// system.
 const LEADER_WORDS: &[&str] = &["leader", "leadership"];
 
 /// Returns `true` if `word` is a stopword, ignoring case.
@@ -89,7 +90,8 @@ impl TextStats {
         }
     }
 
-    /// Counts the words in an identifier. For example, `NoNodeError` and `NO_NODE_ERROR` both have three words.
+    /// Counts the words in an identifier. For example, `NoNodeError` and `NO_NODE_ERROR` both have
+    /// three words.
     pub(crate) fn from_name(name: &str) -> TextStats {
         let mut spaced = String::new();
         let mut before = ' ';
@@ -103,7 +105,8 @@ impl TextStats {
         TextStats::from_pattern(&spaced)
     }
 
-    /// Returns `true` if the message is distinctive enough to be recognised in a line that does not mention its system.
+    /// Returns `true` if the message is distinctive enough to be recognised in a line that does not
+    /// mention its system.
     pub(crate) fn is_distinctive(self) -> bool {
         self.rare > 0 && self.words > 1
     }

@@ -13,9 +13,9 @@ const MAX_OBJECT: usize = 4096;
 /// A timestamp less than ten years after the Unix epoch is treated as an uptime or a time of day.
 const MIN_DATE_MS: i64 = 10 * 365 * 86_400_000;
 
-/// The date formats that may precede a time of day. `Y`, `M` and `D` match digits, `N` matches a letter of the month
-/// name, and `L` matches klog's severity letter. `-` matches any separator within a date, `_` matches any separator
-/// after the date, and `^` matches the start of the line.
+/// The date formats that may precede a time of day. `Y`, `M` and `D` match digits, `N` matches a
+/// letter of the month name, and `L` matches klog's severity letter. `-` matches any separator
+/// within a date, `_` matches any separator after the date, and `^` matches the start of the line.
 const DATES: &[&[u8]] = &[
     b"YYYY-MM-DD_",   // ISO 8601, log4j, Go, nginx's error log
     b"DD-NNN-YYYY_",  // access logs, Tomcat, Redis
@@ -57,22 +57,26 @@ static KEYS: LazyLock<[Finder<'static>; 7]> = LazyLock::new(|| {
 /// The timestamp of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Time {
-    /// Milliseconds since the Unix epoch, in UTC or, if `zone` is `None`, in the log's local time. If the timestamp has
-    /// no date, this is the number of milliseconds since midnight or since boot.
+    /// Milliseconds since the Unix epoch, in UTC or, if `zone` is `None`, in the log's local time.
+    /// If the timestamp has no date, this is the number of milliseconds since midnight or since
+    /// boot.
     pub ms: i64,
-    /// The UTC offset in minutes, or `None` if the time zone is missing or ambiguous, such as `CST`.
+    /// The UTC offset in minutes, or `None` if the time zone is missing or ambiguous, such as
+    /// `CST`.
     pub zone: Option<i16>,
 }
 
 impl Time {
-    /// Returns `false` for an uptime or a time of day, which cannot be compared with the times in another log.
+    /// Returns `false` for an uptime or a time of day, which cannot be compared with the times in
+    /// another log.
     #[must_use]
     pub fn has_date(self) -> bool {
         self.ms >= MIN_DATE_MS
     }
 }
 
-/// Formats the time as `2026-11-26 00:05:35` in the log's own time zone, or as `00:05:35` if it has no date.
+/// Formats the time as `2026-11-26 00:05:35` in the log's own time zone, or as `00:05:35` if it has
+/// no date.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = self.ms.div_euclid(1000) + i64::from(self.zone.unwrap_or(0)) * 60;
@@ -95,8 +99,8 @@ impl fmt::Display for Time {
 
 /// Returns the timestamp of a line; docs/TOOL.md lists the supported formats.
 ///
-/// If the timestamp has no year, the most recent matching date is assumed. `now` is the current time in milliseconds
-/// since the Unix epoch.
+/// If the timestamp has no year, the most recent matching date is assumed. `now` is the current
+/// time in milliseconds since the Unix epoch.
 #[must_use]
 pub fn time(line: &[u8], now: i64) -> Option<Time> {
     find_timestamp(line, now).map(|(time, _)| time)
@@ -204,8 +208,8 @@ fn hdfs(text: &[u8]) -> Option<(Time, usize)> {
     Some((Time { ms, zone: None }, 13))
 }
 
-/// Parses a Unix timestamp in seconds, milliseconds, microseconds or nanoseconds. The number of digits determines the
-/// unit.
+/// Parses a Unix timestamp in seconds, milliseconds, microseconds or nanoseconds. The number of
+/// digits determines the unit.
 fn unix_time(text: &[u8]) -> Option<(Time, usize)> {
     let len = digits(text, 0);
     if !matches!(len, 10 | 13 | 16 | 19)
@@ -231,7 +235,8 @@ fn unix_time(text: &[u8]) -> Option<(Time, usize)> {
     ))
 }
 
-/// Parses fractional seconds such as `.123456` or `,123` at offset `at`. Returns the milliseconds and the end offset.
+/// Parses fractional seconds such as `.123456` or `,123` at offset `at`. Returns the milliseconds
+/// and the end offset.
 fn fraction(text: &[u8], at: usize) -> (u32, usize) {
     let len = if matches!(text.get(at), Some(b'.' | b',')) {
         digits(text, at + 1)
@@ -266,7 +271,8 @@ fn date_and_time(text: &[u8], now: i64) -> Option<(Time, usize)> {
             [before @ .., _] => (before, number(text, colon - 1, 1)?),
             [] => return None,
         };
-        // A collector may prefix each line with the name of a rotated file: `api.log.2026-11-26_00:05:35`.
+        // A collector may prefix each line with the name of a rotated file:
+        // `api.log.2026-11-26_00:05:35`.
         let is_in_file_name = || {
             let name = before
                 .rsplit(|byte| matches!(byte, b' ' | b':'))
@@ -345,8 +351,8 @@ fn ends_word(after: &[u8]) -> bool {
         .is_some_and(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
 }
 
-/// Parses the time zone after a time of day. Returns the UTC offset in minutes (`None` if the zone is ambiguous) and
-/// the length in bytes.
+/// Parses the time zone after a time of day. Returns the UTC offset in minutes (`None` if the zone
+/// is ambiguous) and the length in bytes.
 fn zone(text: &[u8]) -> Option<(Option<i16>, usize)> {
     if text.first() == Some(&b'Z') {
         return Some((Some(0), 1));
@@ -387,15 +393,16 @@ fn zone(text: &[u8]) -> Option<(Option<i16>, usize)> {
         b"PST" | b"AKDT" => -480,
         b"AKST" => -540,
         b"HST" => -600,
-        // These abbreviations are ambiguous: Central or China; India, Ireland or Israel; Atlantic or Arabia.
+        // These abbreviations are ambiguous: Central or China; India, Ireland or Israel; Atlantic
+        // or Arabia.
         b"CST" | b"IST" | b"AST" => return ends_word(after).then_some((None, end)),
         _ => return None,
     };
     ends_word(after).then_some((Some(minutes), end))
 }
 
-/// Parses a UTC offset such as `+01:00`, `+0100` or `+01`, and returns the offset in minutes and the parsed length in
-/// bytes. `after_space` is `true` if a space precedes the offset.
+/// Parses a UTC offset such as `+01:00`, `+0100` or `+01`, and returns the offset in minutes and
+/// the parsed length in bytes. `after_space` is `true` if a space precedes the offset.
 fn offset(text: &[u8], after_space: bool) -> Option<(i16, usize)> {
     let sign = match text.first()? {
         b'+' => 1,
@@ -407,8 +414,8 @@ fn offset(text: &[u8], after_space: bool) -> Option<(i16, usize)> {
         2 if text.get(3) == Some(&b':') && digits(text, 4) == 2 => {
             (number(text, 1, 2)?, number(text, 4, 2)?, 6)
         }
-        // After a space, `-12` could be an error code, so it is accepted only if the rest of PostgreSQL's log prefix
-        // follows.
+        // After a space, `-12` could be an error code, so it is accepted only if the rest of
+        // PostgreSQL's log prefix follows.
         2 if matches!(text.get(3..)?, [b' ', b'[', ..] | [b':', ..]) => (number(text, 1, 2)?, 0, 3),
         len @ (1 | 2) if !after_space => (number(text, 1, len)?, 0, 1 + len),
         _ => return None,

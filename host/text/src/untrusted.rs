@@ -1,8 +1,8 @@
-//! Locates the fields of a log line that a remote party controls: URLs, request headers, user names and logged SQL
-//! statements.
+//! Locates the fields of a log line that a remote party controls: URLs, request headers, user names
+//! and logged SQL statements.
 //!
-//! Anyone can send `User-Agent: SQLITE_CORRUPT`, so text in these fields never produces a finding. The fields are
-//! located in the raw line, where quotes inside a value are still escaped.
+//! Anyone can send `User-Agent: SQLITE_CORRUPT`, so text in these fields never produces a finding.
+//! The fields are located in the raw line, where quotes inside a value are still escaped.
 
 use std::ops::Range;
 
@@ -11,7 +11,8 @@ use memchr::memmem;
 use crate::context::strip_layout;
 use crate::line::{byte_set, lower_case};
 
-/// The maximum path length to examine. This bounds the work for a line that repeats a key many times.
+/// The maximum path length to examine. This bounds the work for a line that repeats a key many
+/// times.
 const MAX_PATH: usize = 4096;
 
 /// Finds the remote-controlled parts of a log event. Each line is parsed lazily, on first access.
@@ -181,7 +182,8 @@ fn untrusted_value(line: &[u8], key: Range<usize>) -> Option<Range<usize>> {
         | b"referrer" | b"http_referer" | b"url" | b"uri" | b"request_uri" | b"requesturi"
         | b"path" | b"query_string" | b"request" | b"host" => {
             let value = assigned_value(line, &key)?;
-            // Exclude the trailing HTTP version, because a finding for the response status may start there.
+            // Exclude the trailing HTTP version, because a finding for the response status may
+            // start there.
             let protocol =
                 memmem::rfind(&line[value.clone()], b" HTTP/").filter(|at| value.len() - at <= 9);
             Some(value.start..protocol.map_or(value.end, |at| value.start + at))
@@ -201,8 +203,8 @@ fn is_ssh(before: &[u8]) -> bool {
     memmem::find(&before[..before.len().min(128)], b"sshd").is_some()
 }
 
-/// Returns the span of the value in `key=value`, `key="value"`, `"key": "value"` or `, key: "value"`. Returns `None`
-/// for prose such as `create user: text`.
+/// Returns the span of the value in `key=value`, `key="value"`, `"key": "value"` or
+/// `, key: "value"`. Returns `None` for prose such as `create user: text`.
 fn assigned_value(line: &[u8], key: &Range<usize>) -> Option<Range<usize>> {
     let rest = &line[key.end..];
     if rest.starts_with(b"=") {
@@ -229,8 +231,8 @@ fn assigned_value(line: &[u8], key: &Range<usize>) -> Option<Range<usize>> {
     quoted(line, line.len() - value.len() + padding)
 }
 
-/// Returns the span of the text inside the quoted string at offset `at`. The quotes may be escaped, which happens when
-/// one log format wraps another.
+/// Returns the span of the text inside the quoted string at offset `at`. The quotes may be escaped,
+/// which happens when one log format wraps another.
 fn quoted(line: &[u8], at: usize) -> Option<Range<usize>> {
     let depth = line
         .get(at..)?
@@ -266,8 +268,8 @@ pub(crate) fn access_log_time(line: &[u8]) -> Option<Range<usize>> {
     })
 }
 
-/// Returns the untrusted fields of an access log line: the user name, the request line up to the HTTP version, and all
-/// later quoted strings.
+/// Returns the untrusted fields of an access log line: the user name, the request line up to the
+/// HTTP version, and all later quoted strings.
 fn access_log_fields(line: &[u8], time: Range<usize>) -> Vec<Range<usize>> {
     let mut fields = Vec::new();
     fields.extend(memmem::find(&line[..time.start], b" - ").map(|ident| ident..time.start));
@@ -277,8 +279,8 @@ fn access_log_fields(line: &[u8], time: Range<usize>) -> Vec<Range<usize>> {
     let protocol =
         memmem::rfind(&line[request.clone()], b" HTTP/").filter(|at| request.len() - at <= 9);
     fields.push(request.start..protocol.map_or(request.end, |at| request.start + at));
-    // Not every server escapes quotes, so everything between the first and last quote after the request line is
-    // untrusted.
+    // Not every server escapes quotes, so everything between the first and last quote after the
+    // request line is untrusted.
     let after = line.len().min(request.end + (request.start - time.end));
     let rest = &line[after..];
     if let (Some(first), Some(last)) = (memchr::memchr(b'"', rest), memchr::memrchr(b'"', rest)) {

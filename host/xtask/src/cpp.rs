@@ -1,4 +1,5 @@
-//! Generates `include/derrno.hpp` by filling in derrno.hpp.in with the names and numbers of the taxonomy.
+//! Generates `include/derrno.hpp` by filling in derrno.hpp.in with the names and numbers of the
+//! taxonomy.
 
 use std::fmt::Write;
 

@@ -1,5 +1,5 @@
-//! Generates `tests/generated/`, and the Markdown tables between markers such as `<!-- kinds -->` and
-//! `<!-- /kinds -->`.
+//! Generates `tests/generated/`, and the Markdown tables between markers such as `<!-- kinds -->`
+//! and `<!-- /kinds -->`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -107,8 +107,8 @@ fn notes(all: &[Definition]) -> String {
     text
 }
 
-/// Formats a code in the same way as `derrno::Code`, whose `Display` implementation cannot be used here because it
-/// needs the compiled tables.
+/// Formats a code in the same way as `derrno::Code`, whose `Display` implementation cannot be used
+/// here because it needs the compiled tables.
 fn code(domain: &Definition, row: &RowDecl) -> String {
     let context = if row.context == 0 {
         String::new()
@@ -148,7 +148,8 @@ fn kinds() -> String {
     text
 }
 
-/// Returns a directory's subdirectories, keyed by name. The map is empty if the directory does not exist.
+/// Returns a directory's subdirectories, keyed by name. The map is empty if the directory does not
+/// exist.
 fn subdirectories(directory: &Path) -> BTreeMap<String, PathBuf> {
     let paths = std::fs::read_dir(directory)
         .into_iter()
@@ -178,8 +179,8 @@ fn modules(suite: &str) -> String {
     text
 }
 
-/// Returns the live scenario directories, keyed by name. Each is either a system's `live/` directory or a subdirectory of
-/// `live/` named after a domain.
+/// Returns the live scenario directories, keyed by name. Each is either a system's `live/`
+/// directory or a subdirectory of `live/` named after a domain.
 fn scenarios() -> BTreeMap<String, PathBuf> {
     let mut scenarios = BTreeMap::new();
     for (system, directory) in subdirectories(&root("systems")) {

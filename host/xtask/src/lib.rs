@@ -1,4 +1,5 @@
-//! The generator: turns the data in `systems/` and the `ffi` crate into Rust tables, C headers and documentation tables.
+//! The generator: turns the data in `systems/` and the `ffi` crate into Rust tables, C headers and
+//! documentation tables.
 //!
 //! It is built without the tables that it writes, so it still runs when they are stale or missing.
 
@@ -57,7 +58,8 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
 }
 
 impl Files {
-    /// Returns the paths below `root` that differ from these files, are missing, or are no longer generated.
+    /// Returns the paths below `root` that differ from these files, are missing, or are no longer
+    /// generated.
     #[must_use]
     pub fn stale(&self, root: &Path) -> BTreeSet<String> {
         let existing = GENERATED.into_iter().flat_map(|directory| {

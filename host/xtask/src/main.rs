@@ -27,8 +27,8 @@ fn generate() -> Result<(), String> {
     let files =
         xtask::generate(&root("")).map_err(|problems| format!("{problems}No file was changed."))?;
     files.write(&root("")).map_err(|error| error.to_string())?;
-    // Snapshots and the program output in the guides must come from the compiled tables, so they are written by the
-    // tests that normally check them.
+    // Snapshots and the program output in the guides must come from the compiled tables, so they
+    // are written by the tests that normally check them.
     let status = Command::new(env!("CARGO"))
         .args(["test", "--quiet", "--tests", "--no-fail-fast", "generated"])
         .env("DERRNO_GENERATE", "write")

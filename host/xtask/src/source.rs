@@ -11,7 +11,8 @@ use serde::de::DeserializeOwned;
 pub struct Problems(Vec<(String, usize, String)>);
 
 impl Problems {
-    /// Records a problem at the given 1-based line number in a file. The message says what is wrong and how to fix it.
+    /// Records a problem at the given 1-based line number in a file. The message says what is wrong
+    /// and how to fix it.
     pub fn add(&mut self, path: &str, line: usize, message: impl Display) {
         self.0.push((path.to_owned(), line, message.to_string()));
     }
@@ -44,8 +45,8 @@ pub struct Source {
 }
 
 impl Source {
-    /// Reads a file below `root`. Returns `None` if the file does not exist. If the file cannot be read, records the
-    /// error and returns `None`.
+    /// Reads a file below `root`. Returns `None` if the file does not exist. If the file cannot be
+    /// read, records the error and returns `None`.
     pub fn read(root: &Path, path: &str, problems: &mut Problems) -> Option<Source> {
         match std::fs::read_to_string(root.join(path)) {
             Ok(text) => Some(Source {
@@ -60,7 +61,8 @@ impl Source {
         }
     }
 
-    /// Returns the 1-based line number for a byte offset, such as the start of a [`toml::Spanned`] value.
+    /// Returns the 1-based line number for a byte offset, such as the start of a [`toml::Spanned`]
+    /// value.
     #[must_use]
     pub fn line(&self, offset: usize) -> usize {
         1 + self
@@ -112,8 +114,8 @@ pub(crate) fn read(path: &str) -> String {
 /// Returns the absolute path of a file in this repository.
 #[must_use]
 pub fn root(path: &str) -> PathBuf {
-    // `cargo run` also sets this variable at run time, and that value is correct even if the repository was moved after
-    // the build.
+    // `cargo run` also sets this variable at run time, and that value is correct even if the
+    // repository was moved after the build.
     let manifest =
         std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
     Path::new(&manifest).join("../..").join(path)

@@ -1,5 +1,5 @@
-//! The Rust source of the built-in data: the tables of `derrno`, the host-only data of `derrno-codes`, and the cargo
-//! features that select systems.
+//! The Rust source of the built-in data: the tables of `derrno`, the host-only data of
+//! `derrno-codes`, and the cargo features that select systems.
 
 use std::collections::BTreeMap;
 
@@ -119,8 +119,8 @@ fn module(data: &Data, domain: &Definition) -> Result<String, String> {
     ))
 }
 
-/// Returns the manifest with one feature per system between its markers. `prefix` names the crate that the features are
-/// forwarded to.
+/// Returns the manifest with one feature per system between its markers. `prefix` names the crate
+/// that the features are forwarded to.
 fn features(manifest: &str, prefix: &str, domains: &[Definition]) -> Option<String> {
     let (before, rest) = manifest.split_once("# <systems>")?;
     let (_, after) = rest.split_once("# </systems>")?;
@@ -137,8 +137,8 @@ fn features(manifest: &str, prefix: &str, domains: &[Definition]) -> Option<Stri
         .chain(systems.keys().map(|name| format!("{name:?}")))
         .collect();
     let each = list(&systems, |(system, domains)| {
-        // A system's C header includes the headers of the systems that it requires, so their features must be enabled
-        // too.
+        // A system's C header includes the headers of the systems that it requires, so their
+        // features must be enabled too.
         let required = if prefix.is_empty() {
             &[]
         } else {

@@ -15,8 +15,8 @@ fn matches_upstream() {
     check("coap", &compared, &texts);
 }
 
-/// Parses enum members such as `COAP_RESPONSE_CODE_NOT_FOUND = COAP_RESPONSE_CODE(404)` and `COAP_SIGNALING_CSM =
-/// COAP_SIGNALING_CODE(701)`.
+/// Parses enum members such as `COAP_RESPONSE_CODE_NOT_FOUND =
+/// COAP_RESPONSE_CODE(404)` and `COAP_SIGNALING_CSM = COAP_SIGNALING_CODE(701)`.
 fn coap() -> Compared {
     let text = header("coap3/pdu.h", "libcoap3-dev");
     let codes = text.lines().filter_map(|line| {

@@ -1,7 +1,8 @@
 //! libdqlite (one and three nodes), using the C API and the wire protocol.
 //!
-//! Each node runs in its own process. Failed writes are read back to see whether they were applied. The library is
-//! located with pkg-config, so set `PKG_CONFIG_PATH` to select a different installation.
+//! Each node runs in its own process. Failed writes are read back to see whether they were applied.
+//! The library is located with pkg-config, so set `PKG_CONFIG_PATH` to select a different
+//! installation.
 
 mod sqlite;
 
@@ -35,7 +36,8 @@ fn node_program() -> PathBuf {
     with_libdqlite(|flags| program("dqlite/node.c", flags))
 }
 
-/// Runs a scenario and compares its output with the expected output for the selected libdqlite release.
+/// Runs a scenario and compares its output with the expected output for the selected libdqlite
+/// release.
 fn assert_output(command: &mut Command, expected: &str) {
     assert_output_for(&pkg_config(&["--modversion"]), command, expected);
 }

@@ -1,4 +1,5 @@
-//! Compares the tables with the headers and error messages of dqlite, SQLite and raft, and with dqlitepy and rusqlite.
+//! Compares the tables with the headers and error messages of dqlite, SQLite and raft, and with
+//! dqlitepy and rusqlite.
 
 use derrno::Domain;
 use derrno_codes::Client;
@@ -77,8 +78,8 @@ fn sqlite_codes() -> Codes {
         .collect()
 }
 
-/// Returns rusqlite's error messages, with SQLite's constant names replaced by their numbers. Constants without a
-/// message are skipped, because rusqlite prints only their names.
+/// Returns rusqlite's error messages, with SQLite's constant names replaced by their numbers.
+/// Constants without a message are skipped, because rusqlite prints only their names.
 fn rusqlite() -> Vec<Text> {
     let sources = [
         crate_source("rusqlite", "0.37.0"),

@@ -1,5 +1,5 @@
-//! Compares the errno and getaddrinfo tables with the headers of every platform whose headers are available as a
-//! package, and with the error messages of glibc and musl.
+//! Compares the errno and getaddrinfo tables with the headers of every platform whose headers are
+//! available as a package, and with the error messages of glibc and musl.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -37,7 +37,8 @@ fn matches_upstream() {
 /// The version of the libc crate to compare with.
 const LIBC: &str = "0.2.191";
 
-/// Compares one header with derrno. `code` maps a number to a code, and `ours` lists the numbers that derrno defines.
+/// Compares one header with derrno. `code` maps a number to a code, and `ours` lists the numbers
+/// that derrno defines.
 fn compared(
     domain: Domain,
     upstream: &'static str,
@@ -110,7 +111,8 @@ fn compare() -> Vec<Compared> {
         &["/usr/mips-linux-gnu/include/asm/errno.h"],
         "linux-libc-dev-mips-cross",
     );
-    // The architecture-specific headers include the generic ones, which are taken from this machine.
+    // The architecture-specific headers include the generic ones, which are taken from this
+    // machine.
     let base = header("asm-generic/errno-base.h", "linux-libc-dev");
     let generic = base.clone() + "\n" + &header("asm-generic/errno.h", "linux-libc-dev");
     let with =
@@ -221,7 +223,8 @@ fn compare() -> Vec<Compared> {
     for (platform, upstream, (text, version)) in all {
         let winsock = platform.id() == Platform::WINSOCK.id();
         let mut theirs = symbols(&text, if winsock { &["WSA"] } else { &["E"] });
-        // Winsock also has unrelated constants with small values. Only six of the small values are error codes.
+        // Winsock also has unrelated constants with small values. Only six of the small values are
+        // error codes.
         theirs.retain(|_, number| {
             !winsock || *number > 10_000 || [6, 8, 87, 995, 996, 997].contains(number)
         });

@@ -20,8 +20,8 @@ fn matches_upstream() {
 /// The name and version of the crate that contains ESP-IDF 5.x's Wi-Fi constants.
 const ESP: [&str; 2] = ["esp-wifi-sys-esp32", "0.3.0"];
 
-/// Compares the crate's constants from `esp_err.h`, `esp_wifi.h` and `esp_now.h`. The crate covers only part of
-/// ESP-IDF, so codes that are missing from it are ignored.
+/// Compares the crate's constants from `esp_err.h`, `esp_wifi.h` and `esp_now.h`. The crate covers
+/// only part of ESP-IDF, so codes that are missing from it are ignored.
 pub(crate) fn esp(
     domain: Domain,
     upstream: &'static str,

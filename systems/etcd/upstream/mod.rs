@@ -1,4 +1,5 @@
-//! Compares the table with the errors in etcd's Go packages clientv3 and rpctypes (shared by the server and clients).
+//! Compares the table with the errors in etcd's Go packages clientv3 and rpctypes (shared by the
+//! server and clients).
 
 use derrno::Domain;
 

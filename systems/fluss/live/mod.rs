@@ -1,4 +1,5 @@
-//! Fluss 0.9.1 (three tablet servers), using pyfluss, the Java and Rust clients and the wire protocol.
+//! Fluss 0.9.1 (three tablet servers), using pyfluss, the Java and Rust clients and the wire
+//! protocol.
 
 use derrno_tests::cargo::clients;
 use derrno_tests::workspace::{run, scratch, target_path};

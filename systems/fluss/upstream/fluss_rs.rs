@@ -1,5 +1,6 @@
-//! Prints the name, message and retriable flag of each code in fluss-rs. Only the source file that defines the error
-//! enum is compiled, because the whole client takes minutes to build. The codes to check are read from stdin.
+//! Prints the name, message and retriable flag of each code in fluss-rs. Only the source file that
+//! defines the error enum is compiled, because the whole client takes minutes to build. The codes
+//! to check are read from stdin.
 #![allow(dead_code, missing_docs)]
 
 mod proto {
@@ -11,7 +12,10 @@ mod proto {
 }
 
 mod upstream {
-    include!(concat!(env!("FLUSS_RS_SOURCE"), "/src/rpc/fluss_api_error.rs"));
+    include!(concat!(
+        env!("FLUSS_RS_SOURCE"),
+        "/src/rpc/fluss_api_error.rs"
+    ));
 }
 
 fn main() {
@@ -26,9 +30,19 @@ fn main() {
     }
     for line in std::io::stdin().lines() {
         let line = line.expect("a line of text");
-        let code = line.rsplit(',').next().and_then(|number| number.parse().ok()).expect("a number");
-        let error = upstream::ApiError { code, message: String::new() };
-        println!("fluss,{code},repeats,{}", if error.is_retriable() { "yes" } else { "no" });
+        let code = line
+            .rsplit(',')
+            .next()
+            .and_then(|number| number.parse().ok())
+            .expect("a number");
+        let error = upstream::ApiError {
+            code,
+            message: String::new(),
+        };
+        println!(
+            "fluss,{code},repeats,{}",
+            if error.is_retriable() { "yes" } else { "no" }
+        );
     }
 }
 

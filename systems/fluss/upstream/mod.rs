@@ -44,8 +44,8 @@ fn the_java_texts_of_the_log_patterns_are_in_the_jars() {
     run(&mut ask("fluss", "check_patterns"));
 }
 
-/// Returns the codes and classes in the server's jar, plus the entries in `newer.csv`, which come from later Fluss
-/// versions.
+/// Returns the codes and classes in the server's jar, plus the entries in `newer.csv`, which come
+/// from later Fluss versions.
 fn java_facts() -> Vec<Fact> {
     let mut java = Command::new("java");
     java.arg("-cp")
@@ -73,7 +73,8 @@ fn java_facts() -> Vec<Fact> {
     facts
 }
 
-/// Builds the program that queries fluss-rs, using only the source file that defines the crate's error codes.
+/// Builds the program that queries fluss-rs, using only the source file that defines the crate's
+/// error codes.
 fn fluss_rs(version: &str) -> PathBuf {
     let source = crate_source("fluss-rs", version);
     let program = scratch("upstream-fluss").join("fluss");

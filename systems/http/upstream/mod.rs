@@ -40,7 +40,8 @@ fn matches_upstream() {
 /// The version of the `http` crate to compare with.
 const HTTP: &str = "1.5.0";
 
-/// Parses the `http` crate's statuses, such as `(404, NOT_FOUND, "Not Found");`, using the phrase as the name.
+/// Parses the `http` crate's statuses, such as `(404, NOT_FOUND, "Not Found");`, using the phrase
+/// as the name.
 fn in_macro(source: &str) -> Vec<Fact> {
     let entries = source.lines().filter_map(|line| {
         let (number, rest) = line.trim().strip_prefix('(')?.split_once(", ")?;
@@ -50,8 +51,8 @@ fn in_macro(source: &str) -> Vec<Fact> {
     entries.collect()
 }
 
-/// Parses `number phrase` lines. The lines need not cover every status, but each phrase must be the name or an alias
-/// of the corresponding row.
+/// Parses `number phrase` lines. The lines need not cover every status, but each phrase must be the
+/// name or an alias of the corresponding row.
 fn lines<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Fact> {
     let facts = lines.filter_map(|line| {
         let (number, phrase) = line.split_once(' ')?;

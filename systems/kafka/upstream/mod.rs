@@ -55,8 +55,8 @@ fn matches_upstream() {
     check("kafka", &compared, &texts);
 }
 
-/// Compares the broker's codes with those of the Java client. Client-side codes are ignored, because they exist only
-/// in librdkafka.
+/// Compares the broker's codes with those of the Java client. Client-side codes are ignored,
+/// because they exist only in librdkafka.
 fn java_comparison(version: &str, facts: &[Fact]) -> Compared {
     let mut compared = Compared::new(Domain::KAFKA, "kafka-clients", version, facts);
     compared
@@ -65,7 +65,8 @@ fn java_comparison(version: &str, facts: &[Fact]) -> Compared {
     compared
 }
 
-/// Returns librdkafka's codes without their prefix, including the legacy names that are defined as macros.
+/// Returns librdkafka's codes without their prefix, including the legacy names that are defined as
+/// macros.
 fn kafka(header: &str) -> Codes {
     let header = header
         .replace("\\\n", " ")

@@ -1,4 +1,5 @@
-//! Compares the table with Debian's mbedTLS 2 and with the copy of mbedTLS 3 that is bundled in a Rust crate.
+//! Compares the table with Debian's mbedTLS 2 and with the copy of mbedTLS 3 that is bundled in a
+//! Rust crate.
 
 use std::path::Path;
 

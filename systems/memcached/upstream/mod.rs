@@ -1,4 +1,5 @@
-//! Compares the table with the headers of libmemcached and memcached, and with libmemcached's error messages.
+//! Compares the table with the headers of libmemcached and memcached, and with libmemcached's error
+//! messages.
 
 use derrno::Domain;
 

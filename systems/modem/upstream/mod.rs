@@ -15,8 +15,8 @@ fn matches_upstream() {
     check("modem", &compared, &texts);
 }
 
-/// Compares the `+CME ERROR:` codes and the `+CMS ERROR:` codes from 300 upwards. No header defines the lower CMS
-/// codes, so they are compared with Gammu's error messages instead.
+/// Compares the `+CME ERROR:` codes and the `+CMS ERROR:` codes from 300 upwards. No header defines
+/// the lower CMS codes, so they are compared with Gammu's error messages instead.
 fn modem() -> Compared {
     let text = header("ModemManager/ModemManager-errors.h", "modemmanager-dev");
     let codes = ["MM_MOBILE_EQUIPMENT_ERROR_", "MM_MESSAGE_ERROR_"]

@@ -1,5 +1,5 @@
-//! Compares the table with MariaDB's headers, MySQL's error list, Connector/Python, and the error messages in the
-//! server and client binaries.
+//! Compares the table with MariaDB's headers, MySQL's error list, Connector/Python, and the error
+//! messages in the server and client binaries.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -73,7 +73,8 @@ fn messages() -> Vec<(i64, String, String)> {
     all
 }
 
-/// Neither TiDB nor MariaDB 11 and later is available as a package, so their codes were taken from the source code.
+/// Neither TiDB nor MariaDB 11 and later is available as a package, so their codes were taken from
+/// the source code.
 const IN_SOURCE: &[&str] = &["MariaDB/server:sql/", "pingcap/tidb:"];
 
 /// Returns the numbers of the rows whose `reference` column points to one of `sources`.
@@ -93,7 +94,8 @@ fn read_in(sources: &[&str]) -> Vec<i64> {
 #[test]
 fn table_matches_mysql_message_list() {
     let messages = messages();
-    // MariaDB's header covers the codes up to 3060. MariaDB may have reused the number of an obsolete code.
+    // MariaDB's header covers the codes up to 3060. MariaDB may have reused the number of an
+    // obsolete code.
     let is_missing = |(number, name, _): &&(i64, String, String)| {
         let rows = || {
             table(Domain::MYSQL)
@@ -114,8 +116,8 @@ fn table_matches_mysql_message_list() {
     assert!(gone.is_empty(), "MySQL has no such number: {gone:?}");
 }
 
-/// Compares the table with MariaDB and Connector/Python. Each has codes that the other lacks, so a row only needs to
-/// appear in one of them.
+/// Compares the table with MariaDB and Connector/Python. Each has codes that the other lacks, so a
+/// row only needs to appear in one of them.
 fn compare() -> Vec<Compared> {
     let mariadb: Vec<(String, i64)> = ["mariadb/mysqld_error.h", "mariadb/errmsg.h"]
         .iter()
@@ -127,8 +129,8 @@ fn compare() -> Vec<Compared> {
         .filter_map(|line| line.split_once(" = "))
         .filter_map(|(name, number)| Some((name.to_owned(), number.parse().ok()?)))
         .filter(|(name, _)| !name.starts_with("OBSOLETE_") && !name.contains("UNUSED"))
-        // Connector/Python's list is off by one at 3230. In MariaDB, the codes from 4002 to 5026 have different
-        // meanings, except for 4031.
+        // Connector/Python's list is off by one at 3230. In MariaDB, the codes from 4002 to 5026
+        // have different meanings, except for 4031.
         .filter(|(_, number)| {
             *number != 3230 && (*number < 4002 || *number == 4031 || (5050..6000).contains(number))
         })
@@ -188,7 +190,8 @@ fn in_backticks(format: &str) -> String {
     })
 }
 
-/// Returns whether `text` contains the pattern's literal parts in order, with the first part at the very beginning.
+/// Returns whether `text` contains the pattern's literal parts in order, with the first part at the
+/// very beginning.
 fn fits(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('{');
     let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else {

@@ -13,7 +13,8 @@ use crate::harness::{
 };
 use crate::once::once;
 
-/// A server configuration with low JetStream limits, an account without JetStream, and a restricted user.
+/// A server configuration with low JetStream limits, an account without JetStream, and a restricted
+/// user.
 const FULL: &str = r#"
 max_payload: 8192
 max_control_line: 512
@@ -31,8 +32,8 @@ accounts {
 }
 "#;
 
-/// A server configuration with a limit of one connection, a three-second authentication timeout, and route, leaf node
-/// and gateway ports.
+/// A server configuration with a limit of one connection, a three-second authentication timeout,
+/// and route, leaf node and gateway ports.
 const STRICT: &str = r#"
 max_connections: 1
 authorization {timeout: 3}
@@ -46,7 +47,8 @@ leafnodes {listen: "127.0.0.1:@leaf@"}
 gateway {name: strict, listen: "127.0.0.1:@gateway@"}
 "#;
 
-/// A server configuration that pings every second and disconnects a client after two unanswered pings.
+/// A server configuration that pings every second and disconnects a client after two unanswered
+/// pings.
 const IMPATIENT: &str = r#"
 ping_interval: "1s"
 ping_max: 2
@@ -55,7 +57,8 @@ ping_max: 2
 /// A server configuration with a limit of two subscriptions.
 const FEW: &str = "max_subscriptions: 2\n";
 
-/// Runs a scenario and compares its output with the expected output for the selected nats-server release.
+/// Runs a scenario and compares its output with the expected output for the selected nats-server
+/// release.
 fn assert_output(command: &mut Command, expected: &str) {
     let version = stdout(nats_server().arg("--version"));
     assert_output_for(
@@ -171,8 +174,8 @@ fn a_full_disk_keeps_acknowledged_messages() {
     );
 }
 
-/// Sends `lines` over a new connection and reads until `marker` appears. Returns the connection and the text
-/// read.
+/// Sends `lines` over a new connection and reads until `marker` appears. Returns the connection and
+/// the text read.
 fn exchange(port: u16, lines: &str, marker: &str) -> (BufReader<TcpStream>, String) {
     let mut link = TcpStream::connect(("127.0.0.1", port)).expect("the server listens");
     let login = r#"CONNECT {"user":"store","pass":"store","verbose":false}"#;
@@ -332,7 +335,8 @@ fn the_nats_example_retries_only_when_it_is_safe() {
                 && output == "attempt failed: NATS_NO_RESPONDERS\n"
         },
     );
-    // If the subscriber never replies, the publish is in doubt, so it is retried only if it has a message ID.
+    // If the subscriber never replies, the publish is in doubt, so it is retried only if it has a
+    // message ID.
     scenario("a publish gets no reply", &mut |publisher, name| {
         let silent = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
         publisher.send(&format!("{name}.x one"));
@@ -349,7 +353,8 @@ fn the_nats_example_retries_only_when_it_is_safe() {
     });
 }
 
-/// Publishes 30 messages with IDs while the server is frozen for 2.5 seconds and later stopped for 3 seconds.
+/// Publishes 30 messages with IDs while the server is frozen for 2.5 seconds and later stopped for
+/// 3 seconds.
 #[test]
 fn a_single_publisher_gets_every_message_acknowledged() {
     let (mut server, port, config) = start("lone", "store", FULL);

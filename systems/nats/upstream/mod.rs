@@ -1,4 +1,5 @@
-//! Compares the tables with nats-server's source, nats.c, nats-py, nats.rs, nats.js, nats.go and nats.java.
+//! Compares the tables with nats-server's source, nats.c, nats-py, nats.rs, nats.js, nats.go and
+//! nats.java.
 
 use derrno::Domain;
 use derrno_codes::Client;

@@ -34,7 +34,8 @@ fn matches_upstream() {
 /// The version of quinn-proto to compare with.
 const QUINN: &str = "0.11.19";
 
-/// Compares the `#define`s in the header from `lib<library>-dev`, after stripping `prefix` from their names.
+/// Compares the `#define`s in the header from `lib<library>-dev`, after stripping `prefix` from
+/// their names.
 fn from_defines(domain: Domain, upstream: &'static str, library: &str, prefix: &str) -> Compared {
     let package = format!("lib{library}-dev");
     let header = header(&format!("{library}/{library}.h"), &package);

@@ -1,4 +1,5 @@
-//! Compares the table with PostgreSQL's list of codes, psycopg's exception classes and the server's error messages.
+//! Compares the table with PostgreSQL's list of codes, psycopg's exception classes and the server's
+//! error messages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -27,8 +28,8 @@ fn make_sqlstate(characters: &str) -> i64 {
         .fold(0, |number, byte| number << 6 | i64::from(byte - b'0'))
 }
 
-/// Parses errcodes.txt. Each line contains the SQLSTATE, a category (E, W or S), the macro name, and usually a
-/// condition name.
+/// Parses errcodes.txt. Each line contains the SQLSTATE, a category (E, W or S), the macro name,
+/// and usually a condition name.
 fn errcodes() -> Vec<Fact> {
     let path = "usr/share/postgresql/15/errcodes.txt";
     let text = std::fs::read_to_string(unpacked(path)).expect("a readable file");

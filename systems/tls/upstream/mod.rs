@@ -1,4 +1,5 @@
-//! Compares the tables with the alerts and certificate errors of OpenSSL, rustls, GnuTLS and mbedTLS.
+//! Compares the tables with the alerts and certificate errors of OpenSSL, rustls, GnuTLS and
+//! mbedTLS.
 
 use derrno::Domain;
 

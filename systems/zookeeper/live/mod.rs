@@ -13,7 +13,8 @@ use crate::harness::{
 };
 use crate::once::once;
 
-/// Starts a server with `configuration` appended to its settings, and returns the server and its port.
+/// Starts a server with `configuration` appended to its settings, and returns the server and its
+/// port.
 fn server(name: &str, configuration: &str) -> (Server, String) {
     let home = scratch(&format!("zookeeper-{name}"));
     let port = free_port();
@@ -32,8 +33,8 @@ fn server(name: &str, configuration: &str) -> (Server, String) {
     )
 }
 
-/// Returns whether the server is ready for requests. `ruok` succeeds too early, and the first probes may get
-/// no response.
+/// Returns whether the server is ready for requests. `ruok` succeeds too early, and the first
+/// probes may get no response.
 fn serves(port: u16) -> bool {
     let ask = || {
         let mut output = String::new();
@@ -134,7 +135,8 @@ fn kazoo_exceptions_match_their_codes() {
     );
 }
 
-/// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output shown in the guide.
+/// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output
+/// shown in the guide.
 #[test]
 fn the_counter_example_matches_the_python_guide() {
     let (_server, port) = server("counter", "");
@@ -148,7 +150,8 @@ fn the_counter_example_matches_the_python_guide() {
     });
 }
 
-/// The example creates a node, stops on permanent errors, and verifies a create request sent to a frozen server.
+/// The example creates a node, stops on permanent errors, and verifies a create request sent to a
+/// frozen server.
 #[test]
 fn the_example_verifies_a_create_on_a_frozen_server() {
     let (server, port) = server("example", "");
@@ -175,7 +178,8 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
         }
     };
 
-    // Repeat the scenario if the connection is lost or a create request times out on a slow machine.
+    // Repeat the scenario if the connection is lost or a create request times out on a slow
+    // machine.
     let (mut number, mut output) = (0, String::new());
     until("each request completes in one attempt", || {
         number += 1;

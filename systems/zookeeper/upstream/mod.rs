@@ -1,4 +1,5 @@
-//! Compares the tables with ZooKeeper's C and Java clients, kazoo, go-zookeeper and node-zookeeper-client.
+//! Compares the tables with ZooKeeper's C and Java clients, kazoo, go-zookeeper and
+//! node-zookeeper-client.
 
 use derrno::Domain;
 use derrno_codes::Client;

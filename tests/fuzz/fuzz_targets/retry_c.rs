@@ -16,6 +16,7 @@ unsafe extern "C" {
 }
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    // SAFETY: the pointer and length describe a live slice, and only the fuzzer's one thread uses the C file's statics.
+    // SAFETY: the pointer and length describe a live slice, and only the fuzzer's one thread uses
+    // the C file's statics.
     assert!(unsafe { derrno_retry_agrees(bytes.as_ptr(), bytes.len(), 1_000) });
 });

@@ -7,7 +7,8 @@ use derrno::wire::{
 };
 use derrno::{Code, Domain};
 
-/// Checks that all offsets and slices are within the input, and that a failure never has a success verdict.
+/// Checks that all offsets and slices are within the input, and that a failure never has a success
+/// verdict.
 pub fn check_invariants(bytes: &[u8], decoded: Decoded<'_>) {
     match decoded {
         Decoded::NotAnError(length) => assert!(length <= bytes.len(), "{bytes:?}"),
@@ -134,8 +135,8 @@ pub fn text(bytes: &[u8]) {
     assert_eq!(&buffer[..length], printed.as_bytes());
 }
 
-/// Checks that reading frames and RAM dumps never panics, and that each record round-trips through encoding and
-/// decoding.
+/// Checks that reading frames and RAM dumps never panics, and that each record round-trips through
+/// encoding and decoding.
 pub fn log(bytes: &[u8]) {
     let round_trip = |record: &Record| Record::from_frame(record.encode_frame(&mut [0; MAX_FRAME]));
     for record in bytes.split(|byte| *byte == 0).flat_map(Record::from_frame) {

@@ -1,4 +1,5 @@
-//! Drives the retry engine with arbitrary calls and an arbitrary clock, and checks its invariants after each call.
+//! Drives the retry engine with arbitrary calls and an arbitrary clock, and checks its invariants
+//! after each call.
 //!
 //! The fuzz target and the property tests share this file.
 

@@ -1,4 +1,5 @@
-//! Invariants of `derrno scan` for any input. The fuzz target and a property test of the CLI share this file.
+//! Invariants of `derrno scan` for any input. The fuzz target and a property test of the CLI share
+//! this file.
 
 use std::sync::LazyLock;
 
@@ -8,7 +9,8 @@ use serde_json::Value;
 
 static SCANNER: LazyLock<Scanner> = LazyLock::new(Scanner::new);
 
-/// Checks that scanning never panics, that every byte is counted once, and that a report contains only printable text.
+/// Checks that scanning never panics, that every byte is counted once, and that a report contains
+/// only printable text.
 ///
 /// The first three bytes select the read size and the padding, which creates a very long line.
 pub(crate) fn scan(bytes: &[u8]) {
@@ -29,7 +31,8 @@ pub(crate) fn scan(bytes: &[u8]) {
         ..Options::default()
     };
 
-    // Scan the input as a file, which may be compressed. The limit guards against a decompression bomb.
+    // Scan the input as a file, which may be compressed. The limit guards against a decompression
+    // bomb.
     let mut file = Log::new(&SCANNER, options.clone());
     let mut reads = 0..100;
     file.scan("fuzz", &input[..], || reads.next().is_some());

@@ -1,8 +1,9 @@
-//! Performs one write for each line of standard input, using the retry engine and plain sockets. Usage: `once SYSTEM
-//! PORT...`
+//! Performs one write for each line of standard input, using the retry engine and plain sockets.
+//! Usage: `once SYSTEM PORT...`
 //!
-//! The live tests run this program while they inject faults into the servers. For each failed attempt, the program prints
-//! the verdict and the engine's next step. After each write it prints `NAME: done`, `NAME: failed` or `NAME: in doubt`.
+//! The live tests run this program while they inject faults into the servers. For each failed
+//! attempt, the program prints the verdict and the engine's next step. After each write it prints
+//! `NAME: done`, `NAME: failed` or `NAME: in doubt`.
 
 use std::hash::{BuildHasher, RandomState};
 use std::io::{ErrorKind, Read, Write};
@@ -18,7 +19,8 @@ const DEADLINE: u32 = 30_000;
 /// The timeout for connecting and for each read.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-/// A client for one system. `line` contains the fields of an input line, the first of which is the name of the write.
+/// A client for one system. `line` contains the fields of an input line, the first of which is the
+/// name of the write.
 trait Client {
     /// Returns the situation flags of the request.
     fn situation(&self, line: &[&str]) -> Situation;
@@ -79,7 +81,8 @@ fn random() -> u32 {
     RandomState::new().hash_one(0) as u32
 }
 
-/// A connection to one of the servers. The connection is opened on demand, and each reconnect uses the next server.
+/// A connection to one of the servers. The connection is opened on demand, and each reconnect uses
+/// the next server.
 struct Link {
     ports: Vec<u16>,
     next: usize,
@@ -134,8 +137,8 @@ impl Link {
         }
     }
 
-    /// Reads more bytes. A timeout closes the connection, because a late response would be mistaken for the response to the
-    /// next request.
+    /// Reads more bytes. A timeout closes the connection, because a late response would be mistaken
+    /// for the response to the next request.
     fn fill(&mut self) -> Result<(), Verdict> {
         let mut part = [0; 65536];
         match self.socket.as_mut().map(|socket| socket.read(&mut part)) {
@@ -164,7 +167,8 @@ impl Link {
         Ok(self.bytes.drain(..length).collect())
     }
 
-    /// Returns the next complete message, or, if the message is an error, the verdict for that error.
+    /// Returns the next complete message, or, if the message is an error, the verdict for that
+    /// error.
     fn read(&mut self, decode: impl Fn(&[u8]) -> Decoded<'_>) -> Result<Vec<u8>, Verdict> {
         loop {
             match decode(&self.bytes) {
@@ -186,8 +190,8 @@ fn unsent(verdict: Verdict) -> Verdict {
     verdict.with_effect(Effect::NOT_APPLIED)
 }
 
-/// A client for the JetStream stream "once". An input line consists of a subject, a payload and an optional message ID.
-/// Without an ID, the message must be the first on its subject.
+/// A client for the JetStream stream "once". An input line consists of a subject, a payload and an
+/// optional message ID. Without an ID, the message must be the first on its subject.
 struct Nats {
     link: Link,
     request_id: u32,
@@ -290,7 +294,8 @@ fn found<T>(read: Result<T, Verdict>) -> Result<bool, Verdict> {
     }
 }
 
-/// A ZooKeeper client. An input line consists of a path and a value. A path that ends with "-" creates a sequential node.
+/// A ZooKeeper client. An input line consists of a path and a value. A path that ends with "-"
+/// creates a sequential node.
 struct ZooKeeper {
     link: Link,
     session: i64,
@@ -381,8 +386,8 @@ impl Client for ZooKeeper {
         self.call(ZooKeeper::CREATE, &node).map(|_| ())
     }
 
-    /// This connection was opened after the in-doubt attempt, and a session can write through only one connection.
-    /// Therefore, no delayed write can arrive after the sync.
+    /// This connection was opened after the in-doubt attempt, and a session can write through only
+    /// one connection. Therefore, no delayed write can arrive after the sync.
     fn verify(&mut self, line: &[&str]) -> Result<bool, Verdict> {
         let (path, value) = (line[0].as_bytes(), line[1].as_bytes());
         let (parent, name) = line[0].rsplit_once('/').expect("a path");
@@ -409,7 +414,8 @@ impl Client for ZooKeeper {
     }
 }
 
-/// A dqlite client for the table `once (name TEXT PRIMARY KEY)`. An input line is the name to insert.
+/// A dqlite client for the table `once (name TEXT PRIMARY KEY)`. An input line is the name to
+/// insert.
 struct Dqlite {
     link: Link,
 }

@@ -1,5 +1,5 @@
-//! Writes the fuzzer's seed corpus to the given directory: the decoder samples, plus a selection of codes in three forms (text, log line and
-//! frame).
+//! Writes the fuzzer's seed corpus to the given directory: the decoder samples, plus a selection of
+//! codes in three forms (text, log line and frame).
 
 use std::path::Path;
 

@@ -1,5 +1,5 @@
-//! Regression tests for verdicts that led to duplicate writes or hid data loss. The reasons are documented with the
-//! affected rows and notices.
+//! Regression tests for verdicts that led to duplicate writes or hid data loss. The reasons are
+//! documented with the affected rows and notices.
 
 use derrno::{Code, Effect, Severity, Situation};
 
@@ -54,7 +54,8 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
             "{code}"
         );
     }
-    // The server can return these codes after appending the record, even if the client made only one attempt.
+    // The server can return these codes after appending the record, even if the client made only
+    // one attempt.
     let after_append = [
         Code::new(fluss::DOMAIN, 12).in_context(fluss::SINGLE_ATTEMPT),
         Code::new(kafka::DOMAIN, 6).in_context(kafka::SINGLE_ATTEMPT),
@@ -64,8 +65,8 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
     }
 }
 
-/// With a truncated block file, nats-server 2.10.27 lost 400 of 1,000 acknowledged messages and logged only the
-/// first two of these lines.
+/// With a truncated block file, nats-server 2.10.27 lost 400 of 1,000 acknowledged messages and
+/// logged only the first two of these lines.
 #[test]
 fn nats_store_recovery_warnings_are_not_harmless() {
     let lines = [
@@ -102,8 +103,8 @@ fn lines_that_can_accompany_lost_data_or_lost_security_are_not_harmless() {
     }
 }
 
-/// A gap in the zxid sequence must not be mistaken for the first proposal after an election, which reports
-/// `expected 0x1`.
+/// A gap in the zxid sequence must not be mistaken for the first proposal after an election, which
+/// reports `expected 0x1`.
 #[test]
 fn a_zxid_gap_is_not_harmless() {
     assert!(is_harmless("WARN Got zxid 0x100000009 expected 0x1"));

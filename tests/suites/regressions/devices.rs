@@ -1,4 +1,5 @@
-//! Regression tests for embedded network stacks and modems. Each system's reviews.toml cites the upstream code paths.
+//! Regression tests for embedded network stacks and modems. Each system's reviews.toml cites the
+//! upstream code paths.
 
 use derrno::{Advice, Kind};
 

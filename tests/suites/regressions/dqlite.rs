@@ -19,7 +19,8 @@ fn failure(native: u8, text: &str) -> Code {
     }
 }
 
-/// Returns the formatted code for a FAILURE message, after resolving it to the domain that defines it.
+/// Returns the formatted code for a FAILURE message, after resolving it to the domain that defines
+/// it.
 fn resolved(native: u8, text: &str) -> String {
     failure(native, text).resolve().to_string()
 }

@@ -1,5 +1,5 @@
-//! Regression tests for responses that were once mapped to the wrong code. The verdict of each row is pinned by
-//! tests/snapshots/codes.txt.
+//! Regression tests for responses that were once mapped to the wrong code. The verdict of each row
+//! is pinned by tests/snapshots/codes.txt.
 
 mod data_loss;
 mod devices;
@@ -12,7 +12,8 @@ mod zookeeper;
 
 use derrno::{Advice, Code, Effect, Kind, Situation};
 
-/// Asserts that a code has this kind, may have been applied, and does not permit retrying a plain request.
+/// Asserts that a code has this kind, may have been applied, and does not permit retrying a plain
+/// request.
 fn in_doubt(code: Code, kind: Kind) {
     let verdict = code.verdict();
     assert_eq!(

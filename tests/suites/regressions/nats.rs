@@ -22,7 +22,8 @@ fn response(http: u16, err_code: i32, description: &str) -> Code {
 
 #[test]
 fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
-    // On a three-server cluster, the message turned out to have been stored after the leader stepped down.
+    // On a three-server cluster, the message turned out to have been stored after the leader
+    // stepped down.
     in_doubt(
         response(
             503,
@@ -218,7 +219,8 @@ fn request_rejected_by_one_cluster_member_may_be_stored_by_another() {
         body(r#"{"error":{"code":503,"description":"raft: not leader"},"stream":"S","seq":0}"#),
         Kind::NOT_LEADER,
     );
-    // The Raft group has already committed the message, and another replica may have room to store it.
+    // The Raft group has already committed the message, and another replica may have room to store
+    // it.
     in_doubt(
         response(503, 10023, "insufficient resources"),
         Kind::EXHAUSTED,
@@ -280,8 +282,8 @@ fn a_connection_limit_also_closes_established_connections() {
 
 #[test]
 fn jetstream_error_code_applies_only_to_some_statuses() {
-    // "No responders" used to be classified as `backoff` or `fix_config`, depending on whether the status or the JetStream
-    // code was used.
+    // "No responders" used to be classified as `backoff` or `fix_config`, depending on whether the
+    // status or the JetStream code was used.
     let no_responders = derrno::nats::code(34, 10076);
     assert_eq!(no_responders.to_string(), "nats:34 NATS_NO_RESPONDERS");
     assert_eq!(no_responders.verdict().advice(), Advice::BACKOFF);

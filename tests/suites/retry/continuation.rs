@@ -34,8 +34,8 @@ const NOT_STARTED: [&str; 3] = [
     "lwip:ERR_WOULDBLOCK@3",
 ];
 
-/// Codes for an in-progress operation for which calling again would start a second operation or is not known to resume the
-/// first one.
+/// Codes for an in-progress operation for which calling again would start a second operation or is
+/// not known to resume the first one.
 const WAIT_ELSEWHERE: [&str; 11] = [
     "errno:EAGAIN", // also returned when a blocking `recv` times out
     "errno:EINPROGRESS",

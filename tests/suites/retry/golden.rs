@@ -1,5 +1,5 @@
-//! Compares the engine's decisions with tests/snapshots/decisions.txt, for every row's verdict in every situation.
-//! `cargo xtask generate` writes that file.
+//! Compares the engine's decisions with tests/snapshots/decisions.txt, for every row's verdict in
+//! every situation. `cargo xtask generate` writes that file.
 
 use std::collections::BTreeMap;
 
@@ -20,8 +20,8 @@ const HEAD: &str = "# What the retry engine does after a failure, by kind, advic
 const VERIFY: u16 = 0x100;
 const SHOWN: [u16; 10] = [0, 1, 4, 8, VERIFY, VERIFY | 4, 2, 34, VERIFY | 34, 16];
 
-/// Returns the letter that represents the decision in the snapshot, or `-` if the first attempt is in doubt and no
-/// second attempt follows.
+/// Returns the letter that represents the decision in the snapshot, or `-` if the first attempt is
+/// in doubt and no second attempt follows.
 fn decision(verdict: Verdict, options: u16, doubt: bool) -> char {
     let situation = Situation::from_bits(options as u8);
     let mut caller = if options & VERIFY == 0 {

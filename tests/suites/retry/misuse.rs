@@ -1,5 +1,6 @@
-//! A model of careless callers that share a throttle. They break out of loops, drop futures, skip reports and nest
-//! requests. These mistakes occur in random order, mixed with ordinary traffic, both before and after an outage.
+//! A model of careless callers that share a throttle. They break out of loops, drop futures, skip
+//! reports and nest requests. These mistakes occur in random order, mixed with ordinary traffic,
+//! both before and after an outage.
 
 use derrno::retry::{NO_TIMEOUT, Request, Step, ThrottleState};
 use derrno::{Kind, Situation, Verdict};
@@ -59,7 +60,8 @@ impl Model {
         }
     }
 
-    /// Runs the innermost request of a task for one step, and returns how long the task then sleeps.
+    /// Runs the innermost request of a task for one step, and returns how long the task then
+    /// sleeps.
     fn step(&mut self, calls: &mut Vec<Call>) -> u32 {
         let (now, seed, depth) = (self.now as u32, self.seed, calls.len());
         let call = calls.last_mut().expect("the task has a request");
@@ -118,7 +120,8 @@ impl Model {
     }
 }
 
-/// Runs one scenario, and returns the longest time that a new request to the healthy server was held back.
+/// Runs one scenario, and returns the longest time that a new request to the healthy server was
+/// held back.
 fn play(seed: u64) -> u64 {
     let mut random = Random(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
     let mut bodies = vec![Body::Report];

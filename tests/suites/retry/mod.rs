@@ -20,7 +20,8 @@ const DONE: Step = Step::Finished(Outcome::Done);
 const FAILED: Step = Step::Finished(Outcome::Failed);
 const IN_DOUBT: Step = Step::Finished(Outcome::InDoubt);
 
-/// A request and its throttle on a virtual clock. The methods that report a result return the planned step.
+/// A request and its throttle on a virtual clock. The methods that report a result return the
+/// planned step.
 #[derive(Clone)]
 struct Caller {
     throttle: ThrottleState,
@@ -86,7 +87,8 @@ impl Caller {
         self.request.planned_step()
     }
 
-    /// Makes the next attempt. A timeout advances the clock by one second; any other result is immediate.
+    /// Makes the next attempt. A timeout advances the clock by one second; any other result is
+    /// immediate.
     fn attempt(&mut self, verdict: Verdict) -> Step {
         let step = self.wait();
         assert!(matches!(step, Step::Send | Step::Redo), "{step:?}");

@@ -1,7 +1,9 @@
-//! Enumerates all schedules of up to four attempts between one client and one server over a lossy network.
+//! Enumerates all schedules of up to four attempts between one client and one server over a lossy
+//! network.
 //!
-//! Each attempt is answered, rejected, lost, left without a response, or delayed by one to three later events. In every
-//! schedule the write must be applied at most once, and the outcome must be either correct or in doubt.
+//! Each attempt is answered, rejected, lost, left without a response, or delayed by one to three
+//! later events. In every schedule the write must be applied at most once, and the outcome must be
+//! either correct or in doubt.
 
 use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
 use derrno::{Kind, Lost, Situation, Verdict};
@@ -36,8 +38,8 @@ enum Server {
     Id,
 }
 
-/// The maximum delay of a request. This is just below the 3 s threshold after which the engine trusts a "not applied"
-/// verification.
+/// The maximum delay of a request. This is just below the 3 s threshold after which the engine
+/// trusts a "not applied" verification.
 const LATE_MS: u32 = 2_900;
 
 struct Run {
@@ -45,12 +47,14 @@ struct Run {
     now: u32,
     effects: u32,
     stored: Option<u32>,
-    /// The delayed requests: for each, the number of events until it arrives, and its latest arrival time.
+    /// The delayed requests: for each, the number of events until it arrives, and its latest
+    /// arrival time.
     late: Vec<(u8, u32)>,
 }
 
 impl Run {
-    /// Delivers a request. Returns `false` if the server rejects it because the item already exists.
+    /// Delivers a request. Returns `false` if the server rejects it because the item already
+    /// exists.
     fn deliver(&mut self, now: u32) -> bool {
         let known = match self.server {
             Server::Append => false,
@@ -82,7 +86,8 @@ impl Run {
     }
 }
 
-/// Runs one schedule. Returns the outcome, the number of times the write was applied, and the number of fates used.
+/// Runs one schedule. Returns the outcome, the number of times the write was applied, and the
+/// number of fates used.
 fn run(
     server: Server,
     (situation, verify): (Situation, bool),

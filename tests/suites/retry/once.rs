@@ -1,5 +1,5 @@
-//! Tests the handling of requests that may have been applied. The comments cite issues in which other projects had the same
-//! problem.
+//! Tests the handling of requests that may have been applied. The comments cite issues in which
+//! other projects had the same problem.
 
 use derrno::retry::{Outcome, Step, StopReason, Verification};
 use derrno::{Advice, Effect, Kind, Lost, Situation, Verdict};
@@ -276,7 +276,8 @@ fn a_statement_is_not_retried_after_its_transaction_was_lost() {
 
 #[test]
 fn a_guard_does_not_protect_a_body_that_is_redone() {
-    // If the body were rerun, it would read the version that it had just written and increment the value again.
+    // If the body were rerun, it would read the version that it had just written and increment the
+    // value again.
     let mut caller = Caller::new(Situation::GUARDED | Situation::CAN_REDO);
     assert_eq!(caller.fail(Kind::CONFLICT), Step::Redo);
     assert_eq!(caller.fail(Kind::TIMEOUT), IN_DOUBT);

@@ -55,8 +55,9 @@ fn poll_once<T>(future: impl Future<Output = T>) -> Option<T> {
     }
 }
 
-/// Starts a server that stores one line per connection. In every group of three connections, the server closes one
-/// before storing the line and another before responding. The request "?LINE" asks whether a line is stored.
+/// Starts a server that stores one line per connection. In every group of three connections, the
+/// server closes one before storing the line and another before responding. The request "?LINE"
+/// asks whether a line is stored.
 fn server() -> (SocketAddr, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
     let (address, written) = (
@@ -132,7 +133,8 @@ fn threads_that_share_a_throttle_write_each_line_once() {
     );
 }
 
-/// Runs `scenario` with a throttle that has room for one attempt, and returns how long the next request is held back.
+/// Runs `scenario` with a throttle that has room for one attempt, and returns how long the next
+/// request is held back.
 fn hold_after(scenario: impl FnOnce(&Retry<'_>, &Virtual)) -> u32 {
     let (throttle, clock) = (Throttle::new(), Virtual::default());
     let retry = Retry::new(MINUTE, Situation::IDEMPOTENT).throttle(&throttle);

@@ -1,4 +1,5 @@
-//! Tests how long the throttle makes requests wait. The comments cite issues in which other projects ran into each pitfall.
+//! Tests how long the throttle makes requests wait. The comments cite issues in which other
+//! projects ran into each pitfall.
 
 use derrno::retry::{NO_TIMEOUT, Request, Step, StopReason, ThrottleState};
 use derrno::{Kind, Situation, Verdict};
@@ -6,7 +7,8 @@ use derrno_tests::random::Random;
 
 use super::{Caller, IN_DOUBT};
 
-/// Returns the longest pause observed after each of `count` consecutive failures, sampled over many jitter values.
+/// Returns the longest pause observed after each of `count` consecutive failures, sampled over many
+/// jitter values.
 fn longest_pauses(caller: &Caller, kind: Kind, count: usize) -> Vec<u32> {
     let mut longest = vec![0; count];
     for random in 0..5_000 {
@@ -145,7 +147,8 @@ fn a_bus_timeout_gets_several_attempts_in_two_seconds() {
     }
 }
 
-/// Returns the peak number of reconnects in any 100 ms interval when 10,000 devices reconnect after a five-minute outage.
+/// Returns the peak number of reconnects in any 100 ms interval when 10,000 devices reconnect after
+/// a five-minute outage.
 fn fleet_peak(mut random: impl FnMut(&Request, u32, u32) -> u32) -> u32 {
     const OUTAGE: u32 = 300_000;
     let mut bins = vec![0; 301];
@@ -166,7 +169,8 @@ fn fleet_peak(mut random: impl FnMut(&Request, u32, u32) -> u32) -> u32 {
     bins.into_iter().max().unwrap_or(0)
 }
 
-// Finagle, Polly, resilience4j, librdkafka, agenda#1748, openclaw#68543: a whole fleet reconnects at once
+// Finagle, Polly, resilience4j, librdkafka, agenda#1748, openclaw#68543: a whole fleet reconnects
+// at once
 #[test]
 fn a_fleet_reconnects_evenly_over_half_a_minute() {
     let mut random = Random(3);
@@ -291,7 +295,8 @@ fn an_unshared_request_stops_as_soon_as_the_pause_outlasts_its_deadline() {
     assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Deadline));
 }
 
-// crosspaste#4547, scylla#638, esp8266-weather#11, meshtastic#11281: wall clocks, and ticks that wrap
+// crosspaste#4547, scylla#638, esp8266-weather#11, meshtastic#11281: wall clocks, and ticks that
+// wrap
 #[test]
 fn a_clock_jump_does_not_delay_a_new_request() {
     for jump in [1, 40_000, 1 << 30, 1 << 31, u32::MAX - 40_000] {

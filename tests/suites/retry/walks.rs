@@ -1,5 +1,5 @@
-//! Checks that the engine's invariants hold for arbitrary calls in any order. `make fuzz` runs the same random walk for
-//! longer.
+//! Checks that the engine's invariants hold for arbitrary calls in any order. `make fuzz` runs the
+//! same random walk for longer.
 
 use derrno::retry::{Outcome, Step};
 use derrno_tests::random::Random;

@@ -1,8 +1,9 @@
-//! Compares the C ABI with tests/snapshots/abi.txt. The ABI consists of the layout of every struct, and the prototypes
-//! and constants that the headers share with the library. The error code constants are in codes.txt.
+//! Compares the C ABI with tests/snapshots/abi.txt. The ABI consists of the layout of every struct,
+//! and the prototypes and constants that the headers share with the library. The error code
+//! constants are in codes.txt.
 //!
-//! A C program for x86-64 prints the layouts. `cargo xtask generate` appends new lines; any other change is rejected
-//! unless `DERRNO_ABI_VERSION` in ffi/src/names.rs increases.
+//! A C program for x86-64 prints the layouts. `cargo xtask generate` appends new lines; any other
+//! change is rejected unless `DERRNO_ABI_VERSION` in ffi/src/names.rs increases.
 
 use std::collections::BTreeMap;
 use std::process::Command;
@@ -12,10 +13,12 @@ use derrno_tests::workspace::{read, root, run, scratch, stdout};
 
 const FILE: &str = "tests/snapshots/abi.txt";
 
-/// Returns the headers that declare linked functions, without the inline lookups and multi-line macros.
+/// Returns the headers that declare linked functions, without the inline lookups and multi-line
+/// macros.
 fn headers() -> String {
     let mut text = read("include/derrno.h") + &read("include/derrno/retry_state.h");
-    // Most of log.h is inline code. Only its structs, its sizes and the journal's functions are shared with the library.
+    // Most of log.h is inline code. Only its structs, its sizes and the journal's functions are
+    // shared with the library.
     let mut in_struct = false;
     for line in read("include/derrno/log.h").lines() {
         in_struct |= line.starts_with("struct ") && line.ends_with('{');
@@ -158,9 +161,11 @@ fn parameters(prototype: &str) -> Vec<Declaration> {
     inside.split(", ").map(declared).collect()
 }
 
-/// Returns the reason why a struct can never grow, or `None` if every function that takes the struct also takes its size.
+/// Returns the reason why a struct can never grow, or `None` if every function that takes the
+/// struct also takes its size.
 ///
-/// The size of a parameter `out` is passed as `size_t out_size`, and the size of an array element as `size_t stride`.
+/// The size of a parameter `out` is passed as `size_t out_size`, and the size of an array element
+/// as `size_t stride`.
 fn fixed(name: &str, header: &Header) -> Option<String> {
     let pointer = |kind: &str| kind.trim_start_matches("const ") == format!("struct {name} *");
     for (function, prototype) in &header.functions {
@@ -276,8 +281,8 @@ fn number(line: &str, word: &str) -> usize {
 
 /// Returns the changes that would break an existing binary, unless the ABI version has increased.
 ///
-/// An extensible struct may get larger and may gain fields after its previous end. A new field must not occupy former
-/// padding, because an older program does not initialize that memory.
+/// An extensible struct may get larger and may gain fields after its previous end. A new field must
+/// not occupy former padding, because an older program does not initialize that memory.
 fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
     let current: Vec<&str> = current.iter().map(String::as_str).collect();
     let known = |lines: &[&str], line: &str| lines.contains(&line);
@@ -419,7 +424,8 @@ fn header_parser_finds_every_declaration() {
             "{name}"
         );
     }
-    // A function that returns a struct also starts with `struct`, but its line does not open a body.
+    // A function that returns a struct also starts with `struct`, but its line does not open a
+    // body.
     let declared = text
         .lines()
         .filter(|line| line.starts_with("struct derrno_") && line.ends_with('{'));

@@ -1,8 +1,9 @@
 //! Compares the number, name, verdict and aliases of every code with tests/snapshots/codes.txt.
 //!
-//! A number is never renamed, and no alias or C constant is ever removed. A verdict may be corrected. Before the first
-//! release, `cargo xtask generate` records the change for review in the diff. After that, a changed verdict is rejected
-//! until CHANGELOG.md lists it, so that users can see how an upgrade affects their retry loops:
+//! A number is never renamed, and no alias or C constant is ever removed. A verdict may be
+//! corrected. Before the first release, `cargo xtask generate` records the change for review in the
+//! diff. After that, a changed verdict is rejected until CHANGELOG.md lists it, so that users can
+//! see how an upgrade affects their retry loops:
 //!
 //! ```text
 //! ## 0.2.0 (unreleased)
@@ -131,7 +132,8 @@ fn removed(old: &str, new: &str) -> Vec<String> {
     removed
 }
 
-/// Returns the changed fields of each code that is in both snapshots, such as `advice reconnect -> backoff`.
+/// Returns the changed fields of each code that is in both snapshots, such as
+/// `advice reconnect -> backoff`.
 fn changes<'a>(old: &'a str, new: &'a str) -> Vec<(&'a str, Vec<String>)> {
     let (old, new) = (by_code(old), by_code(new));
     let mut changed = Vec::new();
@@ -154,8 +156,8 @@ fn changes<'a>(old: &'a str, new: &'a str) -> Vec<(&'a str, Vec<String>)> {
     changed
 }
 
-/// Returns the items under `### Reclassified` for the unreleased version, or `None` before the first release, when no
-/// entries are required.
+/// Returns the items under `### Reclassified` for the unreleased version, or `None` before the
+/// first release, when no entries are required.
 fn reclassified(changelog: &str) -> Option<Vec<String>> {
     let versions: Vec<&str> = changelog.split("\n## ").skip(1).collect();
     let unreleased = |version: &str| {

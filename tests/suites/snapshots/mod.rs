@@ -1,4 +1,5 @@
-//! Checks the stability guarantees against tests/snapshots. `cargo xtask generate` records the changes that are permitted.
+//! Checks the stability guarantees against tests/snapshots. `cargo xtask generate` records the
+//! changes that are permitted.
 
 mod abi;
 mod codes;

@@ -1,5 +1,5 @@
-//! Tests the C logger and its ports on emulated boards, with the real FreeRTOS and LittleFS. The programs are in
-//! tests/firmware/logger.
+//! Tests the C logger and its ports on emulated boards, with the real FreeRTOS and LittleFS. The
+//! programs are in tests/firmware/logger.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -124,7 +124,8 @@ fn assert_complete(records: &[Record]) {
 
 #[test]
 fn under_stress_every_event_is_received_or_reported_as_dropped() {
-    // The default lock also covers an interrupt whose priority is too high to call the FreeRTOS API.
+    // The default lock also covers an interrupt whose priority is too high to call the FreeRTOS
+    // API.
     for lock in [
         "-DTIMER_PRIORITY=0",
         "-DTIMER_PRIORITY=0x80 -DDERRNO_IN_ISR=xPortIsInsideInterrupt",
@@ -208,7 +209,8 @@ fn the_cortex_m_port_records_errno_call_sites_faults_and_hangs() {
         );
         let records = records(&serial(&elf));
         assert_complete(&records);
-        // newlib numbers these errors 116 and 128. Without translation, they would be misread as ESTALE and EKEYREVOKED.
+        // newlib numbers these errors 116 and 128. Without translation, they would be misread as
+        // ESTALE and EKEYREVOKED.
         let not_connected = Code::new(Domain::ERRNO, 107);
         let codes: Vec<_> = records.iter().map(|record| record.code).collect();
         assert_eq!(
@@ -413,8 +415,8 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
     let mut table = String::from(
         "| flash on a Cortex-M0: the logger, its port and its handlers | bytes |\n| --- | --- |\n",
     );
-    // The larger systems exceed 4 KB: mqtt has three domains, and errno has 250 codes and a translation table for the C
-    // library's errno values.
+    // The larger systems exceed 4 KB: mqtt has three domains, and errno has 250 codes and a
+    // translation table for the C library's errno values.
     for (system, limit) in [
         ("lwip", 4096),
         ("coap", 4096),
@@ -445,8 +447,8 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
     );
 }
 
-/// The test disconnects the network, stops the broker, and makes the broker's certificate invalid. The number of retries
-/// varies from run to run.
+/// The test disconnects the network, stops the broker, and makes the broker's certificate invalid.
+/// The number of retries varies from run to run.
 #[test]
 fn the_mqtt_example_publishes_why_it_was_disconnected() {
     let output = make("firmware-mqtt");

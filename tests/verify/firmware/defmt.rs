@@ -1,5 +1,5 @@
-//! Tests logging codes with defmt, and sharing one serial port between defmt and derrno. The real `defmt-print` decodes the
-//! output.
+//! Tests logging codes with defmt, and sharing one serial port between defmt and derrno. The real
+//! `defmt-print` decodes the output.
 
 use derrno::{Code, Domain};
 use derrno_tests::board::{self, BOARDS, assert_no_panic_heap_or_state};

@@ -1,4 +1,5 @@
-//! Runs examples/firmware-embassy in QEMU, and decodes its serial output, its flash image and a RAM dump.
+//! Runs examples/firmware-embassy in QEMU, and decodes its serial output, its flash image and a RAM
+//! dump.
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
@@ -25,7 +26,8 @@ fn program() -> PathBuf {
     RUN.join("../thumbv7m-none-eabi/release/pump")
 }
 
-/// Runs `derrno decode` and returns its output and summary. Panics if the tool fails or reports lost events.
+/// Runs `derrno decode` and returns its output and summary. Panics if the tool fails or reports
+/// lost events.
 fn decode(options: &[&str], elf: Option<&Path>, input: &Path) -> String {
     let mut decode = Command::new(tool());
     decode
@@ -150,7 +152,8 @@ fn no_line_is_shown_without_the_right_elf_file() {
 fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
     let directory = scratch("embassy-ram");
     let mut qemu = Command::new("timeout");
-    // With these options, the reset that follows the panic stops the processor instead of restarting it.
+    // With these options, the reset that follows the panic stops the processor instead of
+    // restarting it.
     let options = "60 qemu-system-arm -M mps2-an385 -display none -serial none -icount shift=6,sleep=off \
                    -semihosting-config enable=on,target=native -S -no-reboot -no-shutdown -qmp stdio -kernel";
     qemu.args(options.split_whitespace())
@@ -186,8 +189,8 @@ fn the_ram_of_a_board_that_stopped_after_its_panic_holds_the_cause() {
     );
 }
 
-/// "Glue" means every line that the application needs only for derrno, excluding imports and the statements that log an
-/// error.
+/// "Glue" means every line that the application needs only for derrno, excluding imports and the
+/// statements that log an error.
 #[test]
 fn the_guide_shows_the_application_which_needs_at_most_15_lines_of_glue() {
     let source = read(SOURCE);

@@ -25,7 +25,8 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
     let bytes = flash("size-logger") - flash("size-nothing");
     println!("a complete logger takes {bytes} bytes");
     assert!(bytes <= 4096, "{bytes} bytes");
-    // The programs are built with every system, so this fails if logging an errno links in any other table.
+    // The programs are built with every system, so this fails if logging an errno links in any
+    // other table.
     let bytes = flash("size-logger-errno") - flash("size-nothing");
     assert!(bytes <= 7168, "{bytes} bytes with errno");
 }

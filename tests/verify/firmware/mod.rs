@@ -1,7 +1,7 @@
 //! Runs derrno on boards in QEMU.
 //!
-//! The programs are in tests/firmware/rust/src/bin and tests/firmware/c. The `.txt` file next to a program contains its
-//! expected output.
+//! The programs are in tests/firmware/rust/src/bin and tests/firmware/c. The `.txt` file next to a
+//! program contains its expected output.
 
 mod c_logger;
 mod defmt;

@@ -1,5 +1,6 @@
-//! The host side of tests/firmware/rust/src/bin/peer.rs. It simulates a server, a network that loses and delays messages,
-//! and a clock that advances only in response to messages from the board.
+//! The host side of tests/firmware/rust/src/bin/peer.rs. It simulates a server, a network that
+//! loses and delays messages, and a clock that advances only in response to messages from the
+//! board.
 
 use std::io::{Read as _, Write as _};
 use std::process::{Child, ChildStdin, ChildStdout};

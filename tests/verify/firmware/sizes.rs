@@ -1,5 +1,5 @@
-//! Measures flash size, instruction counts and stack usage, and checks them against their limits and the figures in
-//! docs/FIRMWARE.md.
+//! Measures flash size, instruction counts and stack usage, and checks them against their limits
+//! and the figures in docs/FIRMWARE.md.
 
 use std::process::Command;
 
@@ -10,7 +10,8 @@ use derrno_tests::workspace::{root, run, scratch};
 use derrno_tests::board::{BOARDS, Board, cross_cargo};
 use derrno_tests::elf::Elf;
 
-/// Each program's name, its description, and the maximum number of bytes that it may add to an empty program.
+/// Each program's name, its description, and the maximum number of bytes that it may add to an
+/// empty program.
 const USES: [(&str, &str, Option<u64>); 11] = [
     ("one", "classify ZooKeeper codes", Some(1024)),
     (
@@ -83,7 +84,8 @@ fn table(sizes: &[[u64; BOARDS.len()]]) -> String {
     text + "\n"
 }
 
-/// Compares a block in docs/FIRMWARE.md with the measurements, allowing for small differences between compiler releases.
+/// Compares a block in docs/FIRMWARE.md with the measurements, allowing for small differences
+/// between compiler releases.
 fn check_guide_block(name: &str, table: &str) {
     println!("{table}");
     block::check(
@@ -111,14 +113,16 @@ const LOOKUPS: [&str; 10] = [
 /// The results of the `cost` program on one board, in instructions and bytes.
 struct Cost {
     stack: u64,
-    /// For each lookup, the average number of instructions executed and the number of instructions in its disassembly.
+    /// For each lookup, the average number of instructions executed and the number of instructions
+    /// in its disassembly.
     lookups: Vec<(u64, u64)>,
-    /// For a retry decision, the average and maximum instruction counts over all kinds, and the stack usage in bytes.
+    /// For a retry decision, the average and maximum instruction counts over all kinds, and the
+    /// stack usage in bytes.
     decision: [u64; 3],
 }
 
-/// Runs the `cost` program. Each instruction takes one nanosecond in QEMU, so timing a loop of known length gives the number
-/// of instructions per tick.
+/// Runs the `cost` program. Each instruction takes one nanosecond in QEMU, so timing a loop of
+/// known length gives the number of instructions per tick.
 fn cost(board: &Board) -> Cost {
     let program = board.build().join("cost");
     let output = board.run(&program).host;
@@ -135,7 +139,8 @@ fn cost(board: &Board) -> Cost {
     let each = by(calls);
     let elf = Elf::read(&program);
     let listing = |function: &str| elf.instructions(&format!("4cost{}{function}", function.len()));
-    // Subtracting the call overhead also removes the instructions of `no_lookup` itself, so add them back.
+    // Subtracting the call overhead also removes the instructions of `no_lookup` itself, so add
+    // them back.
     let lookups = LOOKUPS.map(|label| {
         (
             each(word(), no_lookup) + listing("no_lookup"),
@@ -291,8 +296,9 @@ fn the_names_of_a_custom_enum_are_in_the_elf_file_and_not_in_flash() {
     }
 }
 
-/// Returns the maximum stack usage of a function and its callees, from GCC's call graph. The graph has lines such as `node:
-/// { title: "caller" label: "..\n56 bytes (static)" }` and `edge: { sourcename: "caller" targetname: "callee" ..`.
+/// Returns the maximum stack usage of a function and its callees, from GCC's call graph. The graph
+/// has lines such as `node: { title: "caller" label: "..\n56 bytes (static)" }` and `edge: {
+/// sourcename: "caller" targetname: "callee" ..`.
 fn stack_usage(graph: &str, function: &str) -> u64 {
     let fields = |kind| {
         let lines = graph

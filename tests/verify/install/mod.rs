@@ -1,4 +1,5 @@
-//! Tests derrno as external projects use it: installed, from a Debian package, and from a release archive.
+//! Tests derrno as external projects use it: installed, from a Debian package, and from a release
+//! archive.
 
 mod installed;
 mod readme;

@@ -167,12 +167,13 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
         assert_eq!(output, EXPECTED_OUTPUT, "{kind}");
     }
     assert_eq!(kinds.len(), 8, "{kinds:?}");
-    // This is part of the same test because both steps install the library, and each installation relinks it.
+    // This is part of the same test because both steps install the library, and each installation
+    // relinks it.
     follow_c_tutorial();
 }
 
-/// Runs the shell commands in docs/C.md that install the library and build `insert.c`, first with the library and then with a
-/// vendored copy.
+/// Runs the shell commands in docs/C.md that install the library and build `insert.c`, first with
+/// the library and then with a vendored copy.
 fn follow_c_tutorial() {
     let temp = TempDir::new("c-tutorial");
     guide_file(&temp.0, "insert.c");
@@ -196,8 +197,9 @@ fn follow_c_tutorial() {
     assert_eq!(temp.shell("", &script).lines().last(), Some("stored"));
 }
 
-/// Runs the commands in an example's README, which copy the example out of the repository, and returns their output. The
-/// build output goes to a directory under `target/`, so that earlier artifacts are reused.
+/// Runs the commands in an example's README, which copy the example out of the repository, and
+/// returns their output. The build output goes to a directory under `target/`, so that earlier
+/// artifacts are reused.
 fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
     let temp = TempDir::new(example);
     let readme = read(&format!("examples/{example}/README.md"));

@@ -70,8 +70,8 @@ fn the_crates_can_be_published() {
     run(doc.env("RUSTDOCFLAGS", "-D warnings"));
 }
 
-/// Removes stale copies of the crates. Cargo unpacks and builds a package only once per path and version, so it would
-/// otherwise verify the copy from an earlier run.
+/// Removes stale copies of the crates. Cargo unpacks and builds a package only once per path and
+/// version, so it would otherwise verify the copy from an earlier run.
 fn remove_unpacked_crates(crates: &[&str]) {
     for file in std::fs::read_dir(target_path("debug/deps"))
         .into_iter()
@@ -105,10 +105,12 @@ fn remove_unpacked_crates(crates: &[&str]) {
     }
 }
 
-/// Serializes the tests that build the firmware archive or the wheel, because they share an output directory.
+/// Serializes the tests that build the firmware archive or the wheel, because they share an output
+/// directory.
 pub(crate) static DIST_LOCK: Mutex<()> = Mutex::new(());
 
-/// Builds the firmware archive under `out`, and returns the directory that holds the archive's contents.
+/// Builds the firmware archive under `out`, and returns the directory that holds the archive's
+/// contents.
 fn firmware_archive(out: &Path) -> PathBuf {
     let mut make = Command::new("make");
     make.current_dir(root(""))
@@ -118,7 +120,8 @@ fn firmware_archive(out: &Path) -> PathBuf {
     out.join(concat!("dist-embedded/derrno-", env!("CARGO_PKG_VERSION")))
 }
 
-/// Builds the component for a Cortex-M0 with plain CMake, and with stubs for the CMake functions of ESP-IDF and Zephyr.
+/// Builds the component for a Cortex-M0 with plain CMake, and with stubs for the CMake functions of
+/// ESP-IDF and Zephyr.
 #[test]
 fn the_embedded_component_links_only_the_names_of_the_chosen_system() {
     let out = scratch("adopt-embedded");
@@ -175,7 +178,8 @@ fn the_embedded_component_links_only_the_names_of_the_chosen_system() {
     }
 }
 
-/// Validates the ESP-IDF, PlatformIO and Zephyr manifests with each platform's own tool, without contacting a registry.
+/// Validates the ESP-IDF, PlatformIO and Zephyr manifests with each platform's own tool, without
+/// contacting a registry.
 #[test]
 fn embedded_manifests_are_accepted_by_their_tools() {
     let out = scratch("adopt-registries");
@@ -227,8 +231,8 @@ fn embedded_manifests_are_accepted_by_their_tools() {
     );
 }
 
-/// Two builds must be identical, the source archive must match the files that Git tracks, and the other artifacts must work
-/// from C and Python.
+/// Two builds must be identical, the source archive must match the files that Git tracks, and the
+/// other artifacts must work from C and Python.
 #[test]
 fn release_is_complete_and_reproducible() {
     let out = scratch("adopt-dist");
@@ -333,7 +337,8 @@ fn release_is_complete_and_reproducible() {
         .current_dir(&out);
     assert_eq!(stdout(&mut python), "maybe_applied\n");
 
-    // The extension module links third-party crates, so the wheel must include their license notices.
+    // The extension module links third-party crates, so the wheel must include their license
+    // notices.
     let licenses = "import importlib.metadata\nfor file in sorted(importlib.metadata.files('derrno')):\n    \
                     if file.parent.name == 'licenses': print(file.read_text('utf-8'), end='')";
     let mut python = Command::new(out.join("venv/bin/python"));

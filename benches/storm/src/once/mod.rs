@@ -1,4 +1,5 @@
-//! Counts the writes that are lost, duplicated, misreported or left in doubt when messages are lost or delayed.
+//! Counts the writes that are lost, duplicated, misreported or left in doubt when messages are lost
+//! or delayed.
 
 mod server;
 mod writers;

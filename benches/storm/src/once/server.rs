@@ -65,8 +65,8 @@ impl Server {
         self.now += ms;
     }
 
-    /// Sends the write. Of all attempts, 8 % are rejected as busy, 5 % are dropped, 12 % are delayed, and 10 % reach
-    /// the server but get no response.
+    /// Sends the write. Of all attempts, 8 % are rejected as busy, 5 % are dropped, 12 % are
+    /// delayed, and 10 % reach the server but get no response.
     pub(super) fn send(&mut self) -> Response {
         self.asked += 1;
         match self.rng.u32(0..100) {

@@ -19,7 +19,8 @@ pub struct Writer {
     pub name: &'static str,
     /// The kind of write that the client sends.
     pub target: Target,
-    /// Whether this client must meet the targets. This is set for clients that use the engine as intended.
+    /// Whether this client must meet the targets. This is set for clients that use the engine as
+    /// intended.
     pub has_targets: bool,
     strategy: Strategy,
 }

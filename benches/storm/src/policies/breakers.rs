@@ -1,4 +1,5 @@
-//! Circuit breakers inside retry loops: gobreaker, resilience4j, Polly, and the example in the nats-py documentation.
+//! Circuit breakers inside retry loops: gobreaker, resilience4j, Polly, and the example in the
+//! nats-py documentation.
 
 use std::collections::VecDeque;
 use std::time::Duration;

@@ -22,7 +22,8 @@ pub(super) const AWS_2_0: Aws = Aws {
     base: |_| Duration::from_secs(1),
 };
 
-/// A retry costs 14 tokens, or 5 when throttled. The backoff starts at 50 ms, or 1 s when throttled.
+/// A retry costs 14 tokens, or 5 when throttled. The backoff starts at 50 ms, or 1 s when
+/// throttled.
 pub(super) const AWS_2_1: Aws = Aws {
     name: "AWS standard 2.1",
     basis: Basis::Documented("AWS_NEW_RETRIES_2026: standard retry"),
@@ -79,9 +80,9 @@ impl Policy for Aws {
     }
 }
 
-/// gRPC, configured as in the gRPC retry proposal: 4 attempts, a backoff of 100 ms to 1 s, and 10 tokens. A failure
-/// costs one token, a success refunds a tenth of a token, and retries stop when 5 tokens are left. In this
-/// simulation, timeouts are retried too.
+/// gRPC, configured as in the gRPC retry proposal: 4 attempts, a backoff of 100 ms to 1 s, and 10
+/// tokens. A failure costs one token, a success refunds a tenth of a token, and retries stop when 5
+/// tokens are left. In this simulation, timeouts are retried too.
 pub(super) struct Grpc;
 
 impl Policy for Grpc {
@@ -120,9 +121,9 @@ impl Policy for Grpc {
     }
 }
 
-/// MongoDB's drivers retry a failed operation once, without delay. They retry an overload error up to 4 more times
-/// with a backoff of 100 ms to 10 s. Each such retry costs one of 1000 tokens, and a success refunds a tenth of a
-/// token.
+/// MongoDB's drivers retry a failed operation once, without delay. They retry an overload error up
+/// to 4 more times with a backoff of 100 ms to 10 s. Each such retry costs one of 1000 tokens, and
+/// a success refunds a tenth of a token.
 pub(super) struct Mongo;
 
 #[derive(Default)]

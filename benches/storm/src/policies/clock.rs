@@ -36,7 +36,8 @@ pub(super) fn at<T>(now: Duration, what: impl FnOnce() -> T) -> T {
         let shown = Instant::now().saturating_duration_since(clock.zero);
         match now.checked_sub(shown) {
             Some(ahead) if !ahead.is_zero() => {
-                // The first poll advances the clock. The rest of the future only yields to other tasks.
+                // The first poll advances the clock. The rest of the future only yields to other
+                // tasks.
                 let _ = pin!(advance(ahead)).poll(&mut Context::from_waker(Waker::noop()));
             }
             Some(_) => {}

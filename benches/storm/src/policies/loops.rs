@@ -66,7 +66,8 @@ pub(super) const IMMEDIATE: Loop = Loop {
     retries_on: all,
 };
 
-/// The documented loop waits `backoff_factor ** attempt` seconds, which gives delays of 1, 2 and 4 s.
+/// The documented loop waits `backoff_factor ** attempt` seconds, which gives delays of 1, 2 and 4
+/// s.
 pub(super) const NATS_PY_PAGE: Loop = Loop {
     name: "nats-py page, retry_with_backoff",
     basis: Basis::Page("nats-py, error handling"),
@@ -96,7 +97,8 @@ pub(super) const KAZOO: Loop = Loop {
     retries_on: all,
 };
 
-/// Returns the delays of `KazooRetry`, which applies ±40 % jitter and then doubles the jittered delay.
+/// Returns the delays of `KazooRetry`, which applies ±40 % jitter and then doubles the jittered
+/// delay.
 pub(super) fn kazoo(mut rng: Rng, delay: Duration) -> impl Iterator<Item = Duration> {
     let mut delay = delay;
     std::iter::from_fn(move || {
@@ -106,7 +108,8 @@ pub(super) fn kazoo(mut rng: Rng, delay: Duration) -> impl Iterator<Item = Durat
     })
 }
 
-/// backon's defaults (3 retries, doubling from 1 s up to 60 s), with jitter enabled as shown in its documentation.
+/// backon's defaults (3 retries, doubling from 1 s up to 60 s), with jitter enabled as shown in its
+/// documentation.
 pub(super) const BACKON: Loop = Loop {
     name: "backon, with jitter",
     basis: Basis::Crate("backon: ExponentialBuilder"),
@@ -119,8 +122,8 @@ pub(super) const BACKON: Loop = Loop {
     retries_on: all,
 };
 
-/// The example from the tokio-retry README, with delays of 10, 100 and 1000 ms. The crate's jitter cannot be seeded, so
-/// the simulation applies its own.
+/// The example from the tokio-retry README, with delays of 10, 100 and 1000 ms. The crate's jitter
+/// cannot be seeded, so the simulation applies its own.
 pub(super) const TOKIO_RETRY: Loop = Loop {
     name: "tokio-retry, with jitter",
     basis: Basis::Crate("tokio-retry: ExponentialBackoff"),
@@ -131,8 +134,8 @@ pub(super) const TOKIO_RETRY: Loop = Loop {
     retries_on: all,
 };
 
-/// The backoff grows from `retry.backoff.ms` (100) to `retry.backoff.max.ms` (1000), with ±20 % jitter and unlimited
-/// retries.
+/// The backoff grows from `retry.backoff.ms` (100) to `retry.backoff.max.ms` (1000), with ±20 %
+/// jitter and unlimited retries.
 pub(super) const LIBRDKAFKA: Loop = Loop {
     name: "librdkafka",
     basis: Basis::Documented("rdkafka_broker.c: rd_kafka_buf_retry"),

@@ -50,8 +50,8 @@ pub(super) const FREERTOS: Loop = reconnect(
     |rng| Box::new(loops::full_jitter(rng, SECOND / 2, 5 * SECOND)),
 );
 
-/// The backoff grows from `reconnect.backoff.ms` (100) to `reconnect.backoff.max.ms` (10,000), with -25 % to +50 %
-/// jitter.
+/// The backoff grows from `reconnect.backoff.ms` (100) to `reconnect.backoff.max.ms` (10,000), with
+/// -25 % to +50 % jitter.
 pub(super) const LIBRDKAFKA: Loop = reconnect(
     "librdkafka, reconnect",
     Basis::Documented("rdkafka_broker.c: rd_kafka_broker_update_reconnect_backoff"),

@@ -1,4 +1,5 @@
-//! Policies whose retry budget is proportional to the traffic: tower, Finagle, Envoy and the Google SRE book.
+//! Policies whose retry budget is proportional to the traffic: tower, Finagle, Envoy and the Google
+//! SRE book.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -8,8 +9,8 @@ use tower::retry::budget::{Budget, TpsBudget};
 use super::clock;
 use crate::policy::{Admit, Basis, Failure, Moment, Next, Policy};
 
-/// tower's default budget: 20 % of the successes in the last 10 s, plus 10 retries per second. The surrounding loop
-/// retries 3 times with a backoff of 50 ms to 1 s.
+/// tower's default budget: 20 % of the successes in the last 10 s, plus 10 retries per second. The
+/// surrounding loop retries 3 times with a backoff of 50 ms to 1 s.
 pub(super) struct Tower;
 
 impl Policy for Tower {
@@ -52,8 +53,9 @@ impl Policy for Tower {
     }
 }
 
-/// Finagle's requeue filter. Each request adds 0.2 retries to the budget for 10 s, in addition to a reserve of 10
-/// retries per second. A request may use up to 20 % of the balance and is retried without delay.
+/// Finagle's requeue filter. Each request adds 0.2 retries to the budget for 10 s, in addition to a
+/// reserve of 10 retries per second. A request may use up to 20 % of the balance and is retried
+/// without delay.
 pub(super) struct Finagle;
 
 /// The net deposits per second, oldest first, in fifths of a retry.
@@ -121,8 +123,8 @@ impl Policy for Finagle {
     }
 }
 
-/// Envoy retries 3 times with a backoff of 25 to 250 ms. Concurrent retries are limited to 20 % of the active
-/// requests, or 3, whichever is greater.
+/// Envoy retries 3 times with a backoff of 25 to 250 ms. Concurrent retries are limited to 20 % of
+/// the active requests, or 3, whichever is greater.
 pub(super) struct Envoy;
 
 #[derive(Default)]
@@ -180,9 +182,9 @@ impl Policy for Envoy {
     }
 }
 
-/// Adaptive throttling from the SRE book. The client rejects a request locally with probability (requests − 2 ·
-/// accepts) / (requests + 1), counted over two minutes. It makes at most 3 attempts, and retries only while retries
-/// make up less than 10 % of all requests.
+/// Adaptive throttling from the SRE book. The client rejects a request locally with probability
+/// (requests − 2 · accepts) / (requests + 1), counted over two minutes. It makes at most 3
+/// attempts, and retries only while retries make up less than 10 % of all requests.
 pub(super) struct Sre;
 
 /// Counts for the last two minutes, in buckets of 10 s.

@@ -34,7 +34,8 @@ fn words(class: &str, x: f64, y: f64, text: &str) -> String {
     format!("<text class=\"{class}\" x=\"{x:.1}\" y=\"{y:.1}\">{text}</text>\n")
 }
 
-/// Plots the fraction of requests served against their start time in seconds, for scenario C with 10,000 clients.
+/// Plots the fraction of requests served against their start time in seconds, for scenario C with
+/// 10,000 clients.
 #[must_use]
 pub fn freeze(policies: &[&dyn DynPolicy]) -> String {
     const LEFT: f64 = 48.0;
@@ -94,7 +95,8 @@ pub fn freeze(policies: &[&dyn DynPolicy]) -> String {
     )
 }
 
-/// Plots two bar charts: the number of scenarios that never recover, and the time until all clients have reconnected.
+/// Plots two bar charts: the number of scenarios that never recover, and the time until all clients
+/// have reconnected.
 #[must_use]
 pub fn policies(measured: &Measured) -> String {
     let names = |policies: &[&'static dyn DynPolicy]| {

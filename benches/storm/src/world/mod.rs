@@ -61,7 +61,8 @@ pub struct Bin {
     pub offered: u32,
     /// Requests started in this interval that succeeded before their deadline.
     pub ok: u32,
-    /// Requests started in this interval that the client rejected locally, before the first attempt or a retry.
+    /// Requests started in this interval that the client rejected locally, before the first attempt
+    /// or a retry.
     pub refused: u32,
     /// All attempts made for the requests started in this interval.
     pub attempts: u32,
@@ -120,8 +121,8 @@ struct World<'a, R: Policy> {
     servers: Vec<Server>,
     queue: Queue,
     outcome: Outcome,
-    /// Servers and clients use separate random number generators, so that neither of them affects the request arrival
-    /// times.
+    /// Servers and clients use separate random number generators, so that neither of them affects
+    /// the request arrival times.
     server_rng: Rng,
     client_rng: Rng,
 }
@@ -173,8 +174,8 @@ pub fn run<R: Policy>(policy: &R, scenario: &Scenario, seed: u64) -> Outcome {
     world.outcome
 }
 
-/// Samples an exponential distribution with mean 1. Von Neumann's method avoids the logarithm, whose result differs
-/// between machines.
+/// Samples an exponential distribution with mean 1. Von Neumann's method avoids the logarithm,
+/// whose result differs between machines.
 fn exponential(rng: &mut Rng) -> f64 {
     let mut whole = 0.0;
     loop {

@@ -44,7 +44,8 @@ impl Event {
 /// Events ordered by time, then by insertion order. Each request has at most one pending event.
 #[derive(Default)]
 pub(crate) struct Queue {
-    /// The time, sequence number and request are packed into one integer because comparisons dominate the run time.
+    /// The time, sequence number and request are packed into one integer because comparisons
+    /// dominate the run time.
     heap: BinaryHeap<Reverse<u128>>,
     number: u32,
     /// The pending event of each request.

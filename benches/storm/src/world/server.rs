@@ -18,7 +18,8 @@ pub enum Fault {
     Slow(u32),
     /// The server responds to every request with "no leader".
     NoLeader,
-    /// The server refuses the given fraction of requests, in thousandths, like a load balancer with some dead backends.
+    /// The server refuses the given fraction of requests, in thousandths, like a load balancer with
+    /// some dead backends.
     Partly(u32),
     /// The server is healthy, but some responses are errors.
     Answers {

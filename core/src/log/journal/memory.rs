@@ -13,13 +13,14 @@ pub(in crate::log) const MAGIC: [u32; 2] = [0x6e72_7264, 0x9a4c_31e7];
 
 const MULTIPLIER: u32 = 0x9e37_79b1;
 
-/// The fields of a slot's `meta` word: the level, then the number of arguments, then the event's ordinal.
+/// The fields of a slot's `meta` word: the level, then the number of arguments, then the event's
+/// ordinal.
 pub(super) const LEVEL_BITS: u32 = 3;
 pub(super) const LEVEL_MASK: u32 = (1 << LEVEL_BITS) - 1;
 pub(super) const ORDER_SHIFT: u32 = 6;
 
-/// A word of journal memory. It is atomic so that a `static` can hold it without `unsafe`; the journal's lock provides
-/// the synchronization.
+/// A word of journal memory. It is atomic so that a `static` can hold it without `unsafe`; the
+/// journal's lock provides the synchronization.
 #[derive(Debug)]
 #[repr(transparent)]
 pub(super) struct Word(AtomicU32);
@@ -34,7 +35,8 @@ impl Word {
         self.0.load(Ordering::Relaxed)
     }
 
-    /// Stores a value. The stores happen in program order, because recovery after a reset depends on that order.
+    /// Stores a value. The stores happen in program order, because recovery after a reset depends
+    /// on that order.
     #[inline(always)]
     pub(super) fn set(&self, value: u32) {
         #[cfg(test)]
@@ -44,7 +46,8 @@ impl Word {
     }
 }
 
-/// A number that is stored three times, so that it survives one corrupt copy, or a reset during an update.
+/// A number that is stored three times, so that it survives one corrupt copy, or a reset during an
+/// update.
 #[derive(Debug)]
 #[repr(transparent)]
 pub(super) struct Counter([Word; 3]);
@@ -132,7 +135,8 @@ impl Header {
         }
     }
 
-    /// Computes the seal, which is a checksum of the outbox, its dropped count and its sequence number.
+    /// Computes the seal, which is a checksum of the outbox, its dropped count and its sequence
+    /// number.
     pub(super) fn computed_seal(&self) -> u32 {
         mix(
             mix(self.outbox.tail.check().get(), self.dropped.get()),
@@ -228,12 +232,14 @@ impl Slot {
         self.tail.copy_from(&source.tail);
     }
 
-    /// Computes the checksum of the slot with the given `meta` word. A change to any single word changes the result.
+    /// Computes the checksum of the slot with the given `meta` word. A change to any single word
+    /// changes the result.
     #[inline(never)]
     pub(super) fn computed_check(&self, meta: u32) -> u32 {
         let ([a, b, c, d], [boots, count, last_time, _]) = (&self.args, &self.tail.0);
         let mut hash = mix(MULTIPLIER, meta);
-        // A loop would take twice as long on a Cortex-M0, and is not unrolled when optimizing for size.
+        // A loop would take twice as long on a Cortex-M0, and is not unrolled when optimizing for
+        // size.
         macro_rules! unrolled {
             ($($word:expr),*) => { $(hash = mix(hash, $word.get());)* };
         }
@@ -279,9 +285,11 @@ impl Slot {
     }
 }
 
-/// The memory of a journal with `N` slots, where `N` is 1 to [`MAX_SLOTS`]. It occupies `164 + 52 * N` bytes.
+/// The memory of a journal with `N` slots, where `N` is 1 to [`MAX_SLOTS`]. It occupies
+/// `164 + 52 * N` bytes.
 ///
-/// `journal!` declares one for you. Every bit pattern is valid, so it can be placed in RAM that the startup code does not initialize.
+/// `journal!` declares one for you. Every bit pattern is valid, so it can be placed in RAM that the
+/// startup code does not initialize.
 #[derive(Debug)]
 #[repr(C)]
 pub struct Memory<const N: usize> {

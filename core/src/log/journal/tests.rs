@@ -36,7 +36,8 @@ enum Step {
 
 use Step::{Confirm, Log, Peek, Recover};
 
-/// Covers a cold start, free slots, merging, replacing, dropping, and sending with and without dropped events.
+/// Covers a cold start, free slots, merging, replacing, dropping, and sending with and without
+/// dropped events.
 const SCRIPT: [Step; 19] = [
     Recover,
     Log(1, Severity::FATAL),
@@ -87,8 +88,8 @@ fn after(steps: usize) -> Memory<3> {
     memory
 }
 
-/// Recovers the journal and drains it. Returns the code, count and timestamps of each record, and the total number of
-/// events accounted for.
+/// Recovers the journal and drains it. Returns the code, count and timestamps of each record, and
+/// the total number of events accounted for.
 fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
     let (journal, mut records) = (memory.raw(), Vec::new());
     journal.recover();
@@ -112,7 +113,8 @@ fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
     for (index, step) in SCRIPT.iter().enumerate() {
         let ((old, old_total), (new, new_total)) =
             (contents(&after(index)), contents(&after(index + 1)));
-        // A record that the step replaces may already have been removed before its replacement is written.
+        // A record that the step replaces may already have been removed before its replacement is
+        // written.
         let mut between = old.clone();
         between.retain(|record| new.iter().any(|other| other.0 == record.0));
         for stores in 0.. {
@@ -144,8 +146,8 @@ fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
     assert!(resets > 300, "only {resets} stores were interrupted");
 }
 
-/// A fault or a non-maskable interrupt can arrive inside the critical section. Its handler logs an event and never
-/// returns.
+/// A fault or a non-maskable interrupt can arrive inside the critical section. Its handler logs an
+/// event and never returns.
 #[test]
 fn a_crash_during_any_write_is_logged() {
     for (index, _) in SCRIPT.iter().enumerate().skip(1) {

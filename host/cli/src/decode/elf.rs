@@ -1,4 +1,5 @@
-//! `--elf`: resolves code addresses to source lines, unless the records come from different firmware.
+//! `--elf`: resolves code addresses to source lines, unless the records come from different
+//! firmware.
 
 #[cfg(all(test, target_os = "linux"))]
 mod tests;
@@ -14,7 +15,8 @@ use object::{Object, ObjectSection, ObjectSymbol, SymbolKind};
 
 use super::history::is_reset;
 
-/// addr2line recurses into nested entries, so debug information nested more deeply than this could overflow the stack.
+/// addr2line recurses into nested entries, so debug information nested more deeply than this could
+/// overflow the stack.
 const MAX_DEPTH: isize = 200;
 
 /// The maximum length of a panic's source file name that is read from the firmware.
@@ -46,7 +48,8 @@ pub(super) struct Firmware {
 }
 
 impl Firmware {
-    /// Parses an ELF file. Missing or corrupt debug information is a [warning](Self::warnings), not an error.
+    /// Parses an ELF file. Missing or corrupt debug information is a [warning](Self::warnings), not
+    /// an error.
     pub(super) fn parse(bytes: &'static [u8]) -> Result<Firmware, object::Error> {
         let file = object::File::parse(bytes)?;
         let build_id = file
@@ -120,7 +123,8 @@ impl Firmware {
         }
     }
 
-    /// Records which firmware was running during a boot. An ID of 0 means that the firmware is unknown.
+    /// Records which firmware was running during a boot. An ID of 0 means that the firmware is
+    /// unknown.
     pub(super) fn set_image(&mut self, boot: u16, image: u32) {
         if image == 0 {
             return;
@@ -218,7 +222,8 @@ impl Firmware {
     }
 }
 
-/// Whether an inlined frame belongs to derrno's logger or to Rust's standard library rather than to the calling code.
+/// Whether an inlined frame belongs to derrno's logger or to Rust's standard library rather than to
+/// the calling code.
 fn is_library(frame: &Frame<'_, Reader>) -> bool {
     let name = frame
         .function
@@ -280,8 +285,9 @@ fn debug_information(file: &object::File<'static>) -> Option<Context<Reader>> {
     Context::from_dwarf(dwarf).ok()
 }
 
-/// Linkers move the line entries of discarded functions to address 0. On a chip whose flash starts there, these entries
-/// would shadow those of real code, so this function moves them to the address that DWARF reserves for discarded code.
+/// Linkers move the line entries of discarded functions to address 0. On a chip whose flash starts
+/// there, these entries would shadow those of real code, so this function moves them to the address
+/// that DWARF reserves for discarded code.
 fn without_discarded_code(file: &object::File<'_>, lines: &'static [u8]) -> &'static [u8] {
     let is_function_at_0 = |symbol: object::Symbol<'_, '_>| {
         symbol.kind() == SymbolKind::Text

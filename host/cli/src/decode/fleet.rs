@@ -184,7 +184,8 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
     Ok(if failed > 0 { 2 } else { status })
 }
 
-/// Reads logs into the table. Its methods return only output errors; input errors are reported and skipped.
+/// Reads logs into the table. Its methods return only output errors; input errors are reported and
+/// skipped.
 struct Fleet {
     rows: Rows,
     interrupt: Interrupt,
@@ -269,7 +270,8 @@ impl Fleet {
     }
 }
 
-/// Returns a file's name without an extension such as `.log`. A name such as `10.0.0.7` is left intact.
+/// Returns a file's name without an extension such as `.log`. A name such as `10.0.0.7` is left
+/// intact.
 fn name(path: &Path) -> String {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     match name.rsplit_once('.') {

@@ -19,7 +19,8 @@ pub(super) struct Entry<'a> {
     pub(super) is_new_boot: bool,
 }
 
-/// The number of recent records to remember, so that resent records can be recognized as duplicates.
+/// The number of recent records to remember, so that resent records can be recognized as
+/// duplicates.
 const RESEND_WINDOW: usize = 32;
 
 /// The tracking state of one device.
@@ -37,8 +38,8 @@ pub(super) struct History {
 impl History {
     /// Adds a record to the totals. Returns `None` for a duplicate.
     pub(super) fn add<'a>(&mut self, record: &'a Record, totals: &mut Totals) -> Option<Entry<'a>> {
-        // Record 0 is left to the tracker, because a device that restarts its numbering often logs an identical first
-        // record.
+        // Record 0 is left to the tracker, because a device that restarts its numbering often logs
+        // an identical first record.
         let is_resent = record.sequence != 0 && self.recent.contains(record);
         let arrival = if is_resent {
             Arrival::Duplicate
@@ -48,7 +49,8 @@ impl History {
         let (missing, is_restart) = match arrival {
             Arrival::Duplicate => {
                 totals.duplicates += 1;
-                // If a device loses power after logging only its reset, its next reset record is identical.
+                // If a device loses power after logging only its reset, its next reset record is
+                // identical.
                 totals.may_have_lost_journal |= record.sequence == 0 && is_reset(record.code);
                 return None;
             }
@@ -86,8 +88,8 @@ impl History {
                 (None, record.boot)
             }
         };
-        // Boot numbers wrap around, and a merged record can end in a later boot than the one in which the next record
-        // starts.
+        // Boot numbers wrap around, and a merged record can end in a later boot than the one in
+        // which the next record starts.
         let later = record
             .last_boot
             .wrapping_sub(latest)
@@ -100,8 +102,9 @@ impl History {
         totals.lost_power |=
             is_restart || previous.is_some() && is_reset(record.code) && lost_power;
         if is_reset(record.code) {
-            // Deep sleep can power down the RAM, and a firmware update can move the journal. A flash store keeps the
-            // sequence numbers continuous in both cases, so no gap would reveal the loss.
+            // Deep sleep can power down the RAM, and a firmware update can move the journal. A
+            // flash store keeps the sequence numbers continuous in both cases, so no gap would
+            // reveal the loss.
             let is_update = self
                 .firmware
                 .replace(record.args)
@@ -116,7 +119,8 @@ impl History {
     }
 }
 
-/// Whether a code reports a reset. The arguments of a reset record are the firmware version and the image ID.
+/// Whether a code reports a reset. The arguments of a reset record are the firmware version and the
+/// image ID.
 pub(super) fn is_reset(code: Code) -> bool {
     code.domain() == Domain::BOOT
         && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
@@ -163,7 +167,8 @@ impl Totals {
         ])
     }
 
-    /// Returns the lines of the summary. The log is reported as complete only if the sequence numbers prove it.
+    /// Returns the lines of the summary. The log is reported as complete only if the sequence
+    /// numbers prove it.
     pub(super) fn summary(&self, counts: &Counts) -> Vec<String> {
         let mut read = vec![format!(
             "{} in {}",

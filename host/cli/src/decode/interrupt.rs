@@ -13,7 +13,8 @@ use signal_hook::flag;
 
 use crate::input::{self, wait_readable};
 
-/// The maximum number of bytes to read after a signal. A pipe can hold this much data that has already been written.
+/// The maximum number of bytes to read after a signal. A pipe can hold this much data that has
+/// already been written.
 const DRAIN: usize = 1 << 20;
 
 /// Records whether SIGINT or SIGTERM has arrived. A second signal terminates the process.

@@ -13,7 +13,8 @@ use super::elf::{Firmware, Location};
 use super::history::{Count, Entry, is_reset};
 use crate::show::{Styled, severity_style};
 
-/// The maximum number of cached descriptions. A corrupt or hostile device can send any number of distinct codes.
+/// The maximum number of cached descriptions. A corrupt or hostile device can send any number of
+/// distinct codes.
 pub(super) const MAX_CACHED: usize = 1 << 14;
 
 #[derive(Clone, Copy, PartialEq)]

@@ -1,4 +1,5 @@
-//! Splits a byte stream into derrno frames, text and defmt frames. Every byte is counted exactly once.
+//! Splits a byte stream into derrno frames, text and defmt frames. Every byte is counted exactly
+//! once.
 
 use std::io;
 
@@ -32,7 +33,8 @@ pub(super) struct Counts {
     /// Bytes of intact derrno frames, including any enclosing defmt frames, and all delimiters.
     pub(super) frame_bytes: u64,
     pub(super) text_bytes: u64,
-    /// Bytes that are valid in defmt's encoding. That encoding has no checksum, so noise is sometimes counted here.
+    /// Bytes that are valid in defmt's encoding. That encoding has no checksum, so noise is
+    /// sometimes counted here.
     pub(super) defmt_bytes: u64,
     /// Erased bytes and file system metadata in a flash image.
     pub(super) storage_bytes: u64,
@@ -90,7 +92,8 @@ impl Splitter {
                 self.counts.frame_bytes += 1;
             }
         }
-        // A complete line of text is emitted immediately. It stays buffered in case it is the start of a frame.
+        // A complete line of text is emitted immediately. It stays buffered in case it is the start
+        // of a frame.
         if let Some(text) = as_text(&self.pending)
             && text.ends_with('\n')
             && has_words(text)
@@ -124,8 +127,8 @@ impl Splitter {
         Ok(())
     }
 
-    /// Counts and discards the beginning of a segment that is too long to be a frame. A segment is the data between two
-    /// delimiters.
+    /// Counts and discards the beginning of a segment that is too long to be a frame. A segment is
+    /// the data between two delimiters.
     fn discard_front(
         &mut self,
         emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
@@ -257,7 +260,8 @@ fn has_words(text: &str) -> bool {
     text.len() > MAX_FRAME || text.chars().filter(|c| c.is_alphanumeric()).count() > 3
 }
 
-/// Decodes rzCOBS, defmt's default encoding, which is decoded back to front. Returns `None` if the bytes are not valid.
+/// Decodes rzCOBS, defmt's default encoding, which is decoded back to front. Returns `None` if the
+/// bytes are not valid.
 fn decode_rzcobs(segment: &[u8]) -> Option<Vec<u8>> {
     let mut input = segment.iter().rev().copied();
     let mut output = Vec::new();

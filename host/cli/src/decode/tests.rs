@@ -317,7 +317,8 @@ fn a_truncated_capture_loses_only_the_incomplete_frame() {
 #[test]
 fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
     let page = |sequences: std::ops::Range<u32>| {
-        // A sequential-storage item consists of a CRC, a length, a CRC of the length, and then a bookmark.
+        // A sequential-storage item consists of a CRC, a length, a CRC of the length, and then a
+        // bookmark.
         let item = |n: u32| {
             [
                 b"\x91\x82\x73\xff\x15\0\x33\xff\x01\0",
@@ -350,7 +351,8 @@ fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
     );
 }
 
-/// Arbitrary records, with a bias towards the `boot` domain, whose arguments the printer interprets.
+/// Arbitrary records, with a bias towards the `boot` domain, whose arguments the printer
+/// interprets.
 pub(super) fn records() -> impl Strategy<Value = Record> {
     let code = prop_oneof![(Just(Domain::BOOT.number()), 0..20), any::<(u16, i32)>()];
     let word = || prop_oneof![0..3_u32, 0..0x2000_u32, Just(u32::MAX), any::<u32>()];

@@ -10,7 +10,8 @@ use crate::show::{LABEL, Styled};
 /// The width of a cause's labels, including their indentation.
 const INDENT: usize = 12;
 
-/// Writes the confirmed cause or the candidate causes. If `full` is set, also writes the code's remaining causes.
+/// Writes the confirmed cause or the candidate causes. If `full` is set, also writes the code's
+/// remaining causes.
 pub(super) fn write(
     code: Code,
     answer: &Answer,

@@ -145,7 +145,8 @@ pub(super) fn unknown(text: &str, domain: Option<&str>, query: &Query<'_>) -> St
     }
 }
 
-/// Returns `; did you mean ...?` with up to three similar names, closest first, or `""` if there are none.
+/// Returns `; did you mean ...?` with up to three similar names, closest first, or `""` if there
+/// are none.
 pub(crate) fn nearest(name: &str, names: impl Iterator<Item = &'static str>) -> String {
     let name = name.to_ascii_lowercase();
     let mut near: Vec<(f64, &str)> = names

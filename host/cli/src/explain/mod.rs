@@ -24,13 +24,15 @@ use crate::show::{Failure, LABEL, Outcome, Styled, page, severity_style};
 /// The arguments of `derrno explain`.
 #[derive(clap::Args)]
 pub(crate) struct Explain {
-    /// A number, name, error message or log line, or [DOMAIN:]CODE[@CONTEXT]; `-` reads from standard input
+    /// A number, name, error message or log line, or [DOMAIN:]CODE[@CONTEXT]; `-` reads from
+    /// standard input
     #[arg(allow_hyphen_values = true, value_name = "CODE", value_parser = parse_argument)]
     code: Vec<String>,
     /// Explain every possible meaning, not just the most likely one
     #[arg(long)]
     all: bool,
-    /// Also print every known cause, the verdict, the retry engine's first step, aliases and sources
+    /// Also print every known cause, the verdict, the retry engine's first step, aliases and
+    /// sources
     #[arg(long)]
     full: bool,
     /// Print one JSON object with the input and every possible meaning
@@ -38,8 +40,8 @@ pub(crate) struct Explain {
     json: bool,
 }
 
-/// Validates a positional argument. The argument may start with `-`, like `-101` and `-ERR`, but must not look like an
-/// unknown option.
+/// Validates a positional argument. The argument may start with `-`, like `-101` and `-ERR`, but
+/// must not look like an unknown option.
 fn parse_argument(word: &str) -> Result<String, &'static str> {
     match word {
         "--all" | "--full" | "--json" => Ok(word.to_owned()),
@@ -142,7 +144,8 @@ impl Candidate {
 pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
     let args = args.with_trailing_options();
     let text = args.text()?;
-    // The other errors quote parts of the input, in which a credential may no longer be recognizable.
+    // The other errors quote parts of the input, in which a credential may no longer be
+    // recognizable.
     let has_credentials = || derrno_report::redact(text.as_bytes(), false).1 > 0;
     let candidates = candidates(&text).map_err(|failure| {
         if has_credentials() {
@@ -176,7 +179,8 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
             out,
         )?;
     }
-    // A match in another part of the line may be the cause. A match in the same part is an alternative interpretation.
+    // A match in another part of the line may be the cause. A match in the same part is an
+    // alternative interpretation.
     let (beside, instead): (Vec<_>, Vec<_>) = others
         .iter()
         .partition(|other| other.is_beside(&candidates[0]));
@@ -194,7 +198,8 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
     Ok(0)
 }
 
-/// Looks up the input as a number or name, and falls back to treating it as a log line. The result is never empty.
+/// Looks up the input as a number or name, and falls back to treating it as a log line. The result
+/// is never empty.
 fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     let (before, query) = match text.split_once(':') {
         Some((before, code)) => match domain(before) {
@@ -221,7 +226,8 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
         } else {
             Vec::new()
         };
-        // If the query includes the domain, such a name is a bare code, so its explanation includes the effect.
+        // If the query includes the domain, such a name is a bare code, so its explanation includes
+        // the effect.
         for one in printed.iter_mut().filter(|_| query.domain.is_some()) {
             one.finding
                 .take_if(|finding| finding.code().is_some_and(|code| codes.contains(&code)));
@@ -265,7 +271,8 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     if !found_here.is_empty() {
         return Ok(found_here);
     }
-    // A number followed by more than three words is assumed to be a log line, not a code and its name.
+    // A number followed by more than three words is assumed to be a log line, not a code and its
+    // name.
     if !query.name.is_empty() && query.name.split_whitespace().nth(3).is_none() {
         return Err(wrong_name());
     }

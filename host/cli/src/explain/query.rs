@@ -61,8 +61,8 @@ impl<'a> Query<'a> {
         }
     }
 
-    /// Parses the code as a number in `domain`. A domain whose codes are names or SQLSTATEs matches only if the query
-    /// names that domain.
+    /// Parses the code as a number in `domain`. A domain whose codes are names or SQLSTATEs matches
+    /// only if the query names that domain.
     fn number(&self, domain: Domain) -> Option<i32> {
         let numbered =
             self.domain.is_some() || !domain.has_symbolic_codes() && !domain.is_sqlstate();
@@ -114,7 +114,8 @@ impl<'a> Query<'a> {
         let mut found: Vec<_> = found.into_iter().map(|(key, fit)| (fit, key)).collect();
         found.sort();
         let mut codes: Vec<_> = found.into_iter().map(|(_, (_, _, _, code))| code).collect();
-        // If the query specifies a context but no domain, keep only the domains that define that context, if there are any.
+        // If the query specifies a context but no domain, keep only the domains that define that
+        // context, if there are any.
         let has_context = |code: &Code| code.row().map(|row| row.context()) == self.context;
         if self.domain.is_none() && codes.iter().any(has_context) {
             codes.retain(|code| self.context.is_none() || has_context(code));
@@ -140,7 +141,8 @@ impl<'a> Query<'a> {
         codes
     }
 
-    /// Returns the code of a row in the requested context, or in every context to which the row's alias may apply.
+    /// Returns the code of a row in the requested context, or in every context to which the row's
+    /// alias may apply.
     fn contexts(&self, row: Row) -> Vec<Code> {
         match self.context {
             Some(context) => vec![row.code().in_context(context)],

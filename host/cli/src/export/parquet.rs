@@ -32,8 +32,8 @@ fn cell(value: Value) -> Cell {
     }
 }
 
-/// Returns the Parquet schema field for a column. The type is inferred from the first non-null value among all rows,
-/// whether or not they are selected.
+/// Returns the Parquet schema field for a column. The type is inferred from the first non-null
+/// value among all rows, whether or not they are selected.
 fn field((name, value): &Column) -> String {
     let found = tables(None)
         .flat_map(|table| table.rows())

@@ -17,12 +17,13 @@ use crate::show::{Failure, Outcome, warn};
 
 /// How often files are checked for new lines.
 const POLL: Duration = Duration::from_millis(100);
-/// How long a renamed file stays open after its last line. The logging process keeps writing to the renamed file until
-/// the process reopens its log.
+/// How long a renamed file stays open after its last line. The logging process keeps writing to the
+/// renamed file until the process reopens its log.
 const LINGER: Duration = Duration::from_secs(60);
 /// The maximum number of bytes to read from one input before the next input is polled.
 const CHUNK: usize = 64 << 10;
-/// The number of bytes that are re-read to detect that a file was truncated and has since grown again.
+/// The number of bytes that are re-read to detect that a file was truncated and has since grown
+/// again.
 const TAIL: usize = 1024;
 
 /// An open input.
@@ -96,7 +97,8 @@ impl<'a> Source<'a> {
             }
             0..len
         } else {
-            // A single call reads both the old and the new bytes, so a truncation cannot occur between the two.
+            // A single call reads both the old and the new bytes, so a truncation cannot occur
+            // between the two.
             let len = self
                 .file
                 .read_at(buffer, self.offset - self.tail.len() as u64)?;
@@ -126,7 +128,8 @@ impl<'a> Source<'a> {
         Ok(has_more)
     }
 
-    /// Rewinds the file after a truncation. Any unread lines are first recovered from logrotate's copy.
+    /// Rewinds the file after a truncation. Any unread lines are first recovered from logrotate's
+    /// copy.
     fn recover(&mut self) {
         let name = self.path.display().to_string();
         let result = match self.find_copy() {
@@ -148,8 +151,8 @@ impl<'a> Source<'a> {
         self.tail.clear();
     }
 
-    /// Finds a recent file such as `app.log.1` or `app-2.log.gz` that continues from the last position read in
-    /// `app.log`, and returns a reader for its unread part.
+    /// Finds a recent file such as `app.log.1` or `app-2.log.gz` that continues from the last
+    /// position read in `app.log`, and returns a reader for its unread part.
     fn find_copy(&self) -> Option<Box<dyn Read>> {
         let stem = self.path.file_stem()?.as_encoded_bytes();
         let directory = self.path.with_file_name(".");

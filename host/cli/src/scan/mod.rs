@@ -1,4 +1,5 @@
-//! `derrno scan`: counts the errors in logs, and prints a summary or writes a report. It runs in constant memory.
+//! `derrno scan`: counts the errors in logs, and prints a summary or writes a report. It runs in
+//! constant memory.
 
 mod follow;
 mod print;
@@ -29,16 +30,18 @@ const BATCH: usize = 256;
 /// The arguments of `derrno scan`.
 #[derive(clap::Args, Default)]
 pub(crate) struct Scan {
-    /// Text or JSON log files in UTF-8 or UTF-16, optionally compressed with gzip, zstd, bzip2 or xz; if omitted or
-    /// `-`, standard input is read
+    /// Text or JSON log files in UTF-8 or UTF-16, optionally compressed with gzip, zstd, bzip2 or
+    /// xz; if omitted or `-`, standard input is read
     files: Vec<PathBuf>,
-    /// Keep reading as the files grow, even across log rotation, and print each event as it is found
+    /// Keep reading as the files grow, even across log rotation, and print each event as it is
+    /// found
     #[arg(long)]
     follow: bool,
     /// With --follow: print the running totals at this interval, such as 30s, 1m or 2h
     #[arg(long, value_name = "TIME", value_parser = interval, requires = "follow")]
     every: Option<Duration>,
-    /// With --follow: print at most N lines per code in each interval [default: 10, or all with --json]
+    /// With --follow: print at most N lines per code in each interval [default: 10, or all with
+    /// --json]
     #[arg(long, value_name = "N")]
     repeats: Option<u64>,
     /// Count only the codes with this effect, advice, severity or kind
@@ -172,7 +175,8 @@ fn write(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure
         .map_err(|error| Failure::Io(path.display().to_string(), error))
 }
 
-/// Opens `files` with `open` and prints their text summary. Reading stops when `proceed` returns `false`.
+/// Opens `files` with `open` and prints their text summary. Reading stops when `proceed` returns
+/// `false`.
 #[cfg(feature = "mcp")]
 pub(crate) fn summarize(
     files: &[PathBuf],

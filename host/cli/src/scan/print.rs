@@ -18,7 +18,8 @@ use crate::show::{Failure, LABEL, Styled, severity_style};
 const INDENT: usize = 10;
 /// The width of a label, including its trailing space.
 const LABEL_WIDTH: usize = 10;
-/// The maximum number of unrecognised-line templates to print in text and JSON output, respectively.
+/// The maximum number of unrecognised-line templates to print in text and JSON output,
+/// respectively.
 const TEXT_TEMPLATES: usize = 10;
 const JSON_TEMPLATES: usize = 100;
 
@@ -235,7 +236,8 @@ fn range(mut span: Span) -> String {
     }
 }
 
-/// Prints one object per code, one per template, and one for the whole scan. The `type` key distinguishes them.
+/// Prints one object per code, one per template, and one for the whole scan. The `type` key
+/// distinguishes them.
 fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     let summary = log.summary();
     for (meaning, seen) in summary.worst_first() {
@@ -279,7 +281,8 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
 /// A cache of event explanations.
 pub(super) type Messages = HashMap<(Meaning, LineContext), String>;
 
-/// Returns the JSON object for a single event. Its `message` makes only claims for which the line contains evidence.
+/// Returns the JSON object for a single event. Its `message` makes only claims for which the line
+/// contains evidence.
 pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
     let LineContext { author, operation } = event.context;
     let message = messages

@@ -133,8 +133,8 @@ fn a_sqlstate_is_looked_up_by_its_five_characters() {
         titles("sqlstate:012485"),
         ["sqlstate:53300 too_many_connections"]
     );
-    // A code without a row falls back to its class. A bare 2 does not match SQLSTATE 20000, even though that SQLSTATE
-    // packs to 2.
+    // A code without a row falls back to its class. A bare 2 does not match SQLSTATE 20000, even
+    // though that SQLSTATE packs to 2.
     let class = prints(&["explain", "--full", "sqlstate:40999"]);
     assert!(
         class.starts_with("sqlstate:40999\n") && class.contains("kind      aborted"),

@@ -83,8 +83,8 @@ fn compressed_and_utf16_logs_are_read() {
             text.into_bytes(),
         ]);
     }
-    // Input still counts as text if it contains NULs left by `copytruncate` or a crash, Latin-1 characters, or control
-    // characters used as separators.
+    // Input still counts as text if it contains NULs left by `copytruncate` or a crash, Latin-1
+    // characters, or control characters used as separators.
     let half = LINE.repeat(200).into_bytes();
     inputs.push([&[0; 100_000][..], &half, &half].concat());
     inputs.push([&b"caf\xe9\n"[..], &[0; 2000], &half, &half].concat());
@@ -264,8 +264,8 @@ fn an_error_in_a_very_long_line_is_found_once() {
     }
 }
 
-/// Returns the program's peak memory use in MiB, measured while the program is still waiting for the end of its
-/// standard input.
+/// Returns the program's peak memory use in MiB, measured while the program is still waiting for
+/// the end of its standard input.
 fn peak_memory(scan: &Running) -> u64 {
     scan.status("VmHWM").parse::<u64>().unwrap() >> 10
 }
@@ -295,7 +295,8 @@ fn memory_does_not_grow_with_the_number_of_files() {
             .arg("-")
             .current_dir(&directory),
     );
-    // This exceeds the pipe's capacity, so the write returns only after the program has reached its last input.
+    // This exceeds the pipe's capacity, so the write returns only after the program has reached its
+    // last input.
     scan.write("nothing\n".repeat(1 << 18));
     println!("{} MiB", peak_memory(&scan));
     assert!(peak_memory(&scan) < 150);

@@ -8,7 +8,8 @@ use crate::tool::{derrno, directory};
 
 const LOG: &str = "KeeperErrorCode = ConnectionLoss for /a\n";
 
-/// Runs a command line in `directory` and returns its exit status. A trailing `< FILE` redirects standard input.
+/// Runs a command line in `directory` and returns its exit status. A trailing `< FILE` redirects
+/// standard input.
 fn run(directory: &Path, line: &str) -> Option<i32> {
     let (args, stdin) = match line.split_once(" < ") {
         Some((args, file)) => (args, fs::File::open(directory.join(file)).unwrap().into()),
@@ -54,7 +55,8 @@ fn assert_protects_files(name: &str, command: &str) {
         );
     }
 
-    // The output of an earlier run is also protected if it is used as an input, even under a different name.
+    // The output of an earlier run is also protected if it is used as an input, even under a
+    // different name.
     std::os::unix::fs::symlink("out", directory.join("symlink")).unwrap();
     fs::hard_link(directory.join("out"), directory.join("hardlink")).unwrap();
     for args in [

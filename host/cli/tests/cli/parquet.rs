@@ -65,8 +65,8 @@ fn an_output_that_cannot_be_created_is_an_error() {
     assert!(fails(&["decode", "--parquet", "/no/such/file"], 2).contains("/no/such/file"));
 }
 
-/// Device logs are combined into one table, whether they come from files or from the lines of a stream. An unreadable
-/// input does not prevent the others from being read.
+/// Device logs are combined into one table, whether they come from files or from the lines of a
+/// stream. An unreadable input does not prevent the others from being read.
 #[test]
 fn a_fleet_becomes_one_table() {
     let home = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("fleet");
@@ -192,7 +192,8 @@ fn neither_invalid_utf8_nor_ctrl_c_loses_records() {
     let hex: String = frame.iter().map(|byte| format!("{byte:02x}")).collect();
     let mut decoder = Running::start(derrno(&["decode", "--lines", "--parquet"]).arg(&table));
     decoder.write(b"1 \xff 00\n");
-    // This exceeds the pipe's capacity, so the program has started reading by the time the write returns.
+    // This exceeds the pipe's capacity, so the program has started reading by the time the write
+    // returns.
     decoder.write(
         (0..10_000)
             .map(|device| format!("1 device-{device} {hex}\n"))

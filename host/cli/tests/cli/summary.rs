@@ -224,8 +224,8 @@ fn a_frozen_leader_is_identified() {
     );
     assert!(scan.highlight("writes_in_doubt").is_some());
 
-    // Without the old leader's log, nothing shows that the leader was frozen. The server logs do not show any in-doubt
-    // writes.
+    // Without the old leader's log, nothing shows that the leader was frozen. The server logs do
+    // not show any in-doubt writes.
     let scan = Scan::new(&[], &files[1..3]);
     assert_eq!(
         scan.highlight("leader_change").expect("an election")["silent_file"],

@@ -1,5 +1,5 @@
-//! A domain's inline lookup. It uses the same arrays as the Rust lookup, and relies on `include/derrno/lookup.h` to
-//! read them.
+//! A domain's inline lookup. It uses the same arrays as the Rust lookup, and relies on
+//! `include/derrno/lookup.h` to read them.
 
 use std::fmt::{LowerHex, Write};
 
@@ -9,8 +9,8 @@ use crate::tables::{Hash, index};
 
 /// Returns the name of the function that maps a domain's native numbers to verdicts.
 ///
-/// `derrno_errno_classify` takes the C library's errno values, so it is a wrapper around the errno domain's lookup
-/// function.
+/// `derrno_errno_classify` takes the C library's errno values, so it is a wrapper around the errno
+/// domain's lookup function.
 #[must_use]
 pub fn lookup_name(domain: &Definition) -> String {
     match domain.name {
@@ -19,8 +19,8 @@ pub fn lookup_name(domain: &Definition) -> String {
     }
 }
 
-/// Returns the definition of the function named by [`lookup_name`]. The arrays are local, so an unused lookup adds
-/// nothing to the binary.
+/// Returns the definition of the function named by [`lookup_name`]. The arrays are local, so an
+/// unused lookup adds nothing to the binary.
 #[must_use]
 pub fn lookup(domain: &Definition) -> String {
     let index = index(domain);

@@ -1,4 +1,5 @@
-//! Generates C source: the constants of `derrno.h`, and each system's header with its constants and inline lookups.
+//! Generates C source: the constants of `derrno.h`, and each system's header with its constants and
+//! inline lookups.
 
 mod lookup;
 mod system;

@@ -15,8 +15,8 @@ pub fn systems(domains: &[Definition]) -> BTreeSet<&'static str> {
     domains.iter().map(|domain| domain.system).collect()
 }
 
-/// Returns the other systems whose codes a system's C functions can return. The system's header includes the headers of
-/// those systems.
+/// Returns the other systems whose codes a system's C functions can return. The system's header
+/// includes the headers of those systems.
 #[must_use]
 pub fn required_systems(system: &str) -> &'static [&'static str] {
     match system {
@@ -27,8 +27,8 @@ pub fn required_systems(system: &str) -> &'static [&'static str] {
     }
 }
 
-/// Returns a system's header. `lookups` defines or declares each domain's [`lookup_name`](super::lookup_name), and
-/// `declarations` declares the system's other functions.
+/// Returns a system's header. `lookups` defines or declares each domain's
+/// [`lookup_name`](super::lookup_name), and `declarations` declares the system's other functions.
 ///
 /// # Errors
 ///
@@ -45,8 +45,8 @@ pub fn system_header(
          #ifndef {guard}\n#define {guard}\n\n#include <derrno.h>\n",
         env!("CARGO_PKG_LICENSE")
     );
-    // If the linked library or vendored copy lacks this system, its constants would compile but be classified as
-    // unknown.
+    // If the linked library or vendored copy lacks this system, its constants would compile but be
+    // classified as unknown.
     let vendored = format!("DERRNO_VENDORED_{}", system.to_ascii_uppercase());
     let condition = if domains.iter().any(|domain| is_custom(domain)) {
         ""
@@ -71,7 +71,8 @@ pub fn system_header(
     }
     text.extend(domains.iter().map(|domain| contexts(domain)));
     text += &codes(domains.iter().copied())?;
-    // The declarations come last because they include inline functions that use the constants and the lookups.
+    // The declarations come last because they include inline functions that use the constants and
+    // the lookups.
     let _ = write!(
         text,
         "\n// BEGIN lookup\n{lookups}// END lookup\n{declarations}\n#endif\n"

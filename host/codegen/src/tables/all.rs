@@ -19,7 +19,8 @@ pub(super) struct Part {
 
 /// The table of all domains.
 pub struct All {
-    /// Each slot holds a number and its verdict, XORed with the domain's unlisted verdict. An empty slot holds 0.
+    /// Each slot holds a number and its verdict, XORed with the domain's unlisted verdict. An empty
+    /// slot holds 0.
     pub codes: Vec<(i32, u32)>,
     /// The row in each slot.
     pub rows: Vec<u16>,
@@ -35,7 +36,8 @@ impl All {
     }
 }
 
-/// Builds the combined table. The largest domain is placed first, so that the others can fill its gaps.
+/// Builds the combined table. The largest domain is placed first, so that the others can fill its
+/// gaps.
 pub(super) fn all(mut parts: Vec<Part>) -> All {
     parts.sort_by_key(|part| Reverse(part.codes.len()));
     let (mut codes, mut rows, mut regions) =
@@ -84,8 +86,9 @@ pub(super) fn all(mut parts: Vec<Part>) -> All {
     }
 }
 
-/// Finds the smallest region that gives each code its own slot. If there is no such region, for example because the
-/// codes are numerous and scattered, returns the region with the fewest collisions.
+/// Finds the smallest region that gives each code its own slot. If there is no such region, for
+/// example because the codes are numerous and scattered, returns the region with the fewest
+/// collisions.
 fn region(codes: &[(i32, Entry)]) -> Region {
     let mut best = (
         usize::MAX,
@@ -98,8 +101,8 @@ fn region(codes: &[(i32, Entry)]) -> Region {
     );
     let mut slots = codes.len().next_power_of_two();
     while slots <= (3 * codes.len()).next_power_of_two() {
-        // A factor slightly above 2^32 keeps adjacent numbers together and offsets distant groups relative to each
-        // other.
+        // A factor slightly above 2^32 keeps adjacent numbers together and offsets distant groups
+        // relative to each other.
         for more in (0..20_000_u64).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32 >> (i % 24))
         {
             let region = Region {

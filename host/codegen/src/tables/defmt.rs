@@ -1,7 +1,8 @@
 //! Generates the format string that defmt's decoder uses to print a code.
 //!
-//! The decoder treats a string of the form `a|b|c` as an enum: the device sends the index of a variant, and the host
-//! prints that variant. Using one string for all domains keeps a code as small on the wire as an `i32`.
+//! The decoder treats a string of the form `a|b|c` as an enum: the device sends the index of a
+//! variant, and the host prints that variant. Using one string for all domains keeps a code as
+//! small on the wire as an `i32`.
 
 use derrno::packed_sqlstate;
 use derrno_codes::{Definition, RowDecl, Space};
@@ -13,7 +14,8 @@ const CUSTOM_DOMAINS: u16 = 256;
 ///
 /// # Panics
 ///
-/// Panics if a name contains `|`, or if the number of variants is outside the range that defmt sends as a `u16`.
+/// Panics if a name contains `|`, or if the number of variants is outside the range that defmt
+/// sends as a `u16`.
 #[must_use]
 pub fn defmt_variants(domains: &[Definition]) -> String {
     let count = domains

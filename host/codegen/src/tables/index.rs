@@ -1,4 +1,5 @@
-//! Chooses the dense range and the hash table for a domain, as described in `core/src/table/index.rs`.
+//! Chooses the dense range and the hash table for a domain, as described in
+//! `core/src/table/index.rs`.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +16,8 @@ pub struct Entry {
     pub row: Option<u16>,
 }
 
-/// The lookup structure for a domain's numbers. The fields mirror `derrno::table::generated::Index`.
+/// The lookup structure for a domain's numbers. The fields mirror
+/// `derrno::table::generated::Index`.
 pub struct Index {
     /// The verdicts of the dense range, followed by the verdict for all numbers outside that range.
     pub dense: Vec<u32>,
@@ -52,8 +54,8 @@ const MIN_SAVING: usize = 256;
 /// The maximum number of sparse entries for a simple multiplicative hash.
 const MAX_SIMPLE_HASH: usize = 128;
 
-/// Returns the smallest index that maps the numbers in `entries` to their entries and all other numbers to `outside`.
-/// If the domain has primary codes, they form the dense range.
+/// Returns the smallest index that maps the numbers in `entries` to their entries and all other
+/// numbers to `outside`. If the domain has primary codes, they form the dense range.
 pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) -> Index {
     let numbers: Vec<i32> = entries.keys().copied().collect();
     let mut best: Option<(usize, Index)> = None;
@@ -67,7 +69,8 @@ pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) 
                     (mask, primary),
                     block,
                 );
-                // Count only the data that `classify` uses. Counting the rows too made ZooKeeper's lookup slower.
+                // Count only the data that `classify` uses. Counting the rows too made ZooKeeper's
+                // lookup slower.
                 let hash = match &index.hash {
                     Hash::Perfect(perfect) => 2 * perfect.displacements.len() + MIN_SAVING,
                     _ => 0,
@@ -111,8 +114,8 @@ pub(super) fn index(entries: &BTreeMap<i32, Entry>, outside: u32, primary: i32) 
             primary,
         );
     } else {
-        // Move outliers at either end of the range into the hash table. Estimate the sizes first, because finding a
-        // hash is slow.
+        // Move outliers at either end of the range into the hash table. Estimate the sizes first,
+        // because finding a hash is slow.
         let mut ranges = Vec::new();
         for first in 0..numbers.len().min(MAX_SIMPLE_HASH) {
             for last in (first..numbers.len()).rev().take(MAX_SIMPLE_HASH - first) {
@@ -150,7 +153,8 @@ fn in_range(
             .get(&low.wrapping_add(place as i32))
             .map_or(outside, |entry| entry.verdict)
     };
-    // If the primary code is in the upper bits, it is the last number of its block: -0x2500 covers -0x257f to -0x2500.
+    // If the primary code is in the upper bits, it is the last number of its block: -0x2500 covers
+    // -0x257f to -0x2500.
     let upper = mask < -1;
     let most = |block: Vec<u32>| {
         if upper {
@@ -215,8 +219,9 @@ fn in_range(
     }
 }
 
-/// Returns a hash function for the sparse entries, together with the entry assigned to each slot. For up to `few`
-/// entries, the hash is a single multiplication, which is faster but needs more slots.
+/// Returns a hash function for the sparse entries, together with the entry assigned to each slot.
+/// For up to `few` entries, the hash is a single multiplication, which is faster but needs more
+/// slots.
 fn hash(others: &[(i32, Entry)], few: usize) -> (Hash, Vec<Option<usize>>) {
     if others.is_empty() {
         return (Hash::None, Vec::new());
@@ -233,7 +238,8 @@ fn hash(others: &[(i32, Entry)], few: usize) -> (Hash, Vec<Option<usize>>) {
         .iter()
         .map(|(native, _)| u64::from(*native as u32))
         .collect();
-    // An entry does not store the top bit of its number, so the number with that bit flipped must map to another slot.
+    // An entry does not store the top bit of its number, so the number with that bit flipped must
+    // map to another slot.
     let apart = |found: &Perfect| {
         keys.iter()
             .all(|key| found.slot(*key) != found.slot(key ^ 1 << 31))

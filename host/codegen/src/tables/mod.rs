@@ -23,8 +23,8 @@ pub const UNKNOWN: u32 = derrno::Verdict::from_kind(derrno::Kind::UNKNOWN)
     .unlisted()
     .bits();
 
-/// Returns an entry for each number that has a row or lies within the domain's span, together with the verdict for all
-/// other numbers.
+/// Returns an entry for each number that has a row or lies within the domain's span, together with
+/// the verdict for all other numbers.
 fn entries(domain: &Definition) -> (BTreeMap<i32, Entry>, u32) {
     let unlisted = |native| domain.fallback(native, 0).bits();
     // A number whose primary code has no row is unknown.

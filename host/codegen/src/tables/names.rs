@@ -1,4 +1,5 @@
-//! Builds a domain's hash table of names, and the intervals that encode its exception class hierarchy.
+//! Builds a domain's hash table of names, and the intervals that encode its exception class
+//! hierarchy.
 
 use std::collections::HashMap;
 
@@ -42,8 +43,8 @@ pub(super) fn names(names: &[&str]) -> Names {
     panic!("no perfect hash was found for these names; please report this bug");
 }
 
-/// Numbers the classes in preorder, and returns one interval per class, covering the class and its descendants. A class
-/// whose parents form a cycle gets `None`.
+/// Numbers the classes in preorder, and returns one interval per class, covering the class and its
+/// descendants. A class whose parents form a cycle gets `None`.
 pub(super) fn intervals(parents: &[Option<usize>]) -> Vec<Option<(u16, u16)>> {
     fn walk(
         class: Option<usize>,

@@ -36,9 +36,10 @@ impl Perfect {
     }
 }
 
-/// Finds a displacement for each bucket, largest bucket first, so that each key has its own slot. `hash` returns a
-/// key's bucket and home slot for a given multiplier. Candidates that the `good` predicate rejects are skipped. Returns
-/// `None` if there is no such hash, for example because of duplicate keys.
+/// Finds a displacement for each bucket, largest bucket first, so that each key has its own slot.
+/// `hash` returns a key's bucket and home slot for a given multiplier. Candidates that the `good`
+/// predicate rejects are skipped. Returns `None` if there is no such hash, for example because of
+/// duplicate keys.
 pub(crate) fn perfect(
     keys: usize,
     buckets: usize,
@@ -94,11 +95,12 @@ pub(crate) fn perfect(
     None
 }
 
-/// Like [`perfect`], but hashes 64-bit keys with a single multiplication and uses only slightly more slots than there
-/// are keys.
+/// Like [`perfect`], but hashes 64-bit keys with a single multiplication and uses only slightly
+/// more slots than there are keys.
 pub(super) fn tight(keys: &[u64], good: impl Fn(&Perfect) -> bool) -> Option<Perfect> {
     let slots = keys.len() + keys.len() / 32 + 2;
-    // With more than about 1,200 keys, suitable multipliers are too rare unless the buckets are half as full.
+    // With more than about 1,200 keys, suitable multipliers are too rare unless the buckets are
+    // half as full.
     let thirds = if keys.len() > 1200 { 4 } else { 2 };
     let buckets = (keys.len() * thirds / 3 + 2).next_power_of_two();
     let (shift, homes) = (shift(buckets), homes(slots));

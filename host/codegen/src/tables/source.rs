@@ -1,4 +1,5 @@
-//! Writes the tables as Rust source: one module for each domain, the list of domains, and the combined table.
+//! Writes the tables as Rust source: one module for each domain, the list of domains, and the
+//! combined table.
 
 use std::collections::HashMap;
 use std::fmt::{Display, Write};
@@ -11,10 +12,11 @@ use super::names::{intervals, names};
 use super::perfect::{Perfect, tight};
 use super::{All, all, entries};
 
-/// Returns the source of a domain's module: constants for its contexts and codes, its table and its lookup.
+/// Returns the source of a domain's module: constants for its contexts and codes, its table and its
+/// lookup.
 ///
-/// `classes` is the domain that contains the corresponding exception classes. `taken` lists the constants defined in the
-/// hand-written part of the module.
+/// `classes` is the domain that contains the corresponding exception classes. `taken` lists the
+/// constants defined in the hand-written part of the module.
 ///
 /// # Errors
 /// Fails if two codes would have the same constant.
@@ -83,7 +85,8 @@ fn numbers(domain: &Definition, text: &mut String) {
               index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,\n};\n";
 }
 
-/// Returns the source of `VARIANTS` (the hash table of rows that have a context) and the accompanying row indexes.
+/// Returns the source of `VARIANTS` (the hash table of rows that have a context) and the
+/// accompanying row indexes.
 fn variants(domain: &Definition) -> String {
     let rows: Vec<_> = domain
         .rows
@@ -127,8 +130,8 @@ fn variants(domain: &Definition) -> String {
         )
 }
 
-/// Returns the source of the message-matching rules: each row's upstream message, and the patterns that identify a
-/// context.
+/// Returns the source of the message-matching rules: each row's upstream message, and the patterns
+/// that identify a context.
 fn texts(domain: &Definition) -> String {
     let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());
     let (mut rows, mut start) = (Vec::new(), 0);
@@ -206,7 +209,8 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
                 .map(usize::from)
         })
         .collect();
-    // The class's second parent or, if it has none, the second parent of the nearest ancestor that does.
+    // The class's second parent or, if it has none, the second parent of the nearest ancestor that
+    // does.
     let second = |i: usize| {
         let up = std::iter::successors(Some(i), |i| parents[*i]);
         up.map(|i| place(rows, rows[i].second_parent))
@@ -286,7 +290,8 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
     )
 }
 
-/// Generates `unlisted_in`, which returns a context's fallback verdict for unlisted numbers, if it defines one.
+/// Generates `unlisted_in`, which returns a context's fallback verdict for unlisted numbers, if it
+/// defines one.
 fn unlisted_in(domain: &Definition) -> String {
     let function = |parameter: &str, body: &str| {
         format!(
@@ -373,7 +378,8 @@ fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
 /// Returns the name of a code's constant in its domain's module.
 #[must_use]
 pub fn rust_constant(domain: &Domain, name: &str) -> String {
-    // A class keeps its domain prefix, as it does upstream: `KazooTimeoutError` is not `TimeoutError`.
+    // A class keeps its domain prefix, as it does upstream: `KazooTimeoutError` is not
+    // `TimeoutError`.
     let word = if domain.space == Space::Names {
         ""
     } else {
@@ -399,7 +405,8 @@ fn escaped(sentence: &str) -> String {
     text
 }
 
-/// Converts a name to a constant: `JSStreamNotFoundErr` in `jetstream` becomes `STREAM_NOT_FOUND_ERR`.
+/// Converts a name to a constant: `JSStreamNotFoundErr` in `jetstream` becomes
+/// `STREAM_NOT_FOUND_ERR`.
 #[must_use]
 pub fn constant(domain: &str, name: &str) -> String {
     let camel = name
@@ -497,7 +504,8 @@ pub fn combined_source(domains: &[Definition]) -> String {
         + &delegated(domains, &all)
 }
 
-/// Generates `classify_in_domain`, the fallback lookup for domains that the combined table does not cover completely.
+/// Generates `classify_in_domain`, the fallback lookup for domains that the combined table does not
+/// cover completely.
 fn delegated(domains: &[Definition], all: &All) -> String {
     let delegated = domains.iter().filter(|domain| all.delegates(domain));
     let arms: String = delegated

@@ -24,8 +24,8 @@ const OPTIONAL: [&str; 26] = [
 
 type Derive = fn(&str, &RowDecl) -> String;
 
-/// The columns of `derrno export` that are derived from other columns. A file may include them as long as their values
-/// are consistent with those columns.
+/// The columns of `derrno export` that are derived from other columns. A file may include them as
+/// long as their values are consistent with those columns.
 const DERIVED: [(&str, Derive); 7] = [
     ("family", |_, row| {
         row.verdict.kind().family().name().to_owned()
@@ -79,7 +79,8 @@ pub fn printable(text: &[u8]) -> bool {
     text.iter().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
-/// Validates the name and the message of a row. The format of the message is only enforced for built-in rows.
+/// Validates the name and the message of a row. The format of the message is only enforced for
+/// built-in rows.
 fn check_texts(name: &str, message: &str, builtin: bool) -> Option<String> {
     let problem = if name.is_empty() {
         return Some("the name is missing; fill in the column `name`".to_owned());
@@ -97,8 +98,8 @@ fn check_texts(name: &str, message: &str, builtin: bool) -> Option<String> {
     Some(format!("`{name}` {problem}"))
 }
 
-/// Builds a verdict from the named fields that `get` returns. An empty field takes the default value for the kind, and
-/// an empty `kind` keeps `base`.
+/// Builds a verdict from the named fields that `get` returns. An empty field takes the default
+/// value for the kind, and an empty `kind` keeps `base`.
 ///
 /// # Errors
 ///
@@ -129,7 +130,8 @@ pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdi
     }
 }
 
-/// Parses a cell as the name of one of the values in `all`. Returns `None` if the cell is empty or invalid.
+/// Parses a cell as the name of one of the values in `all`. Returns `None` if the cell is empty or
+/// invalid.
 fn word<T: Copy>(
     column: &str,
     cell: &str,
@@ -220,8 +222,8 @@ impl<'a> Cells<'a> {
         cell.to_owned().leak()
     }
 
-    /// Parses the row, or returns `None` if the row has no number. A built-in row may omit both its verdict and its
-    /// message.
+    /// Parses the row, or returns `None` if the row has no number. A built-in row may omit both its
+    /// verdict and its message.
     pub(super) fn row(&mut self, domain: &str, line: usize, builtin: bool) -> Option<RowDecl> {
         let (name, message) = (self.get("name"), self.get("message"));
         let inherited = [

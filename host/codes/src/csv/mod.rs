@@ -1,8 +1,9 @@
 //! The CSV format for rows. Custom tables and derrno's built-in tables use the same format.
 //!
-//! The first line names the columns, in any order. `domain`, `domain_number`, `native`, `name`, `kind` and `message`
-//! are required; `systems/README.md` in the repository describes all of them. An empty `domain`, `domain_number` or
-//! `source` cell inherits the value from the row above. The rows of a domain must be adjacent, but may be in any order.
+//! The first line names the columns, in any order. `domain`, `domain_number`, `native`, `name`,
+//! `kind` and `message` are required; `systems/README.md` in the repository describes all of them.
+//! An empty `domain`, `domain_number` or `source` cell inherits the value from the row above. The
+//! rows of a domain must be adjacent, but may be in any order.
 //!
 //! ```
 //! let file = b"domain,domain_number,native,name,kind,message,effect\n\
@@ -26,7 +27,8 @@ pub use cells::{printable, verdict};
 
 use crate::model::{Definition, Domain, RowDecl};
 
-/// The maximum number of rows and aliases in a domain, which is limited by the 16-bit hash of the name index.
+/// The maximum number of rows and aliases in a domain, which is limited by the 16-bit hash of the
+/// name index.
 const MAX_NAMES: usize = 63_000;
 
 /// One error in a file.
@@ -62,8 +64,8 @@ impl fmt::Display for Invalid {
 
 impl std::error::Error for Invalid {}
 
-/// Parses a file of custom codes and returns its domains in file order. `file` is used in error messages and as the
-/// default `source`. The rows' strings are never freed.
+/// Parses a file of custom codes and returns its domains in file order. `file` is used in error
+/// messages and as the default `source`. The rows' strings are never freed.
 ///
 /// # Errors
 ///
@@ -85,10 +87,11 @@ pub fn read(file: &str, text: &[u8]) -> Result<Vec<Definition>, Invalid> {
     Ok(domains)
 }
 
-/// Parses the `codes.csv` of a built-in system, and returns whatever could be parsed, together with the errors.
+/// Parses the `codes.csv` of a built-in system, and returns whatever could be parsed, together with
+/// the errors.
 ///
-/// Unlike custom domains, built-in domains have numbers below 0x8000 and may declare exception classes. A class
-/// row may leave its verdict and message empty, for the caller to fill in.
+/// Unlike custom domains, built-in domains have numbers below 0x8000 and may declare exception
+/// classes. A class row may leave its verdict and message empty, for the caller to fill in.
 #[must_use]
 pub fn read_builtin(text: &[u8]) -> (Vec<Definition>, Vec<Problem>) {
     parse(text, true)
@@ -143,8 +146,8 @@ fn parse(text: &[u8], builtin: bool) -> (Vec<Definition>, Vec<Problem>) {
     (domains, problems)
 }
 
-/// Splits any CSV file into its header and its records, each with its line number. Malformed records are reported and
-/// skipped.
+/// Splits any CSV file into its header and its records, each with its line number. Malformed
+/// records are reported and skipped.
 pub fn records(
     text: &[u8],
     report: &mut impl FnMut(usize, String),
@@ -296,7 +299,8 @@ fn check_rows(rows: &[RowDecl], report: &mut impl FnMut(usize, String)) {
                 format!("a domain can have at most {MAX_NAMES} rows and aliases; split it"),
             );
         }
-        // A lookup by name finds only the first row for each number, so other rows with that number may reuse a name.
+        // A lookup by name finds only the first row for each number, so other rows with that number
+        // may reuse a name.
         let is_first = previous.is_none_or(|previous| previous.native != row.native);
         for name in is_first
             .then_some(row.name)

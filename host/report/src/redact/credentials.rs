@@ -13,7 +13,8 @@ const PASSWORD_NAMES: &[&str] = &[
     "storepass",
     "keypass",
 ];
-/// Suffixes of field names that also occur in error messages, as in `failed to refresh token: connection refused`.
+/// Suffixes of field names that also occur in error messages, as in
+/// `failed to refresh token: connection refused`.
 const SECRET_NAMES: &[&str] = &[
     "secret",
     "token",
@@ -42,7 +43,8 @@ const KEY_KINDS: &[&str] = &[
     "fauna",
     "faunadb",
 ];
-/// HTTP authentication schemes, which precede the credential. The first two also occur outside the `Authorization` header.
+/// HTTP authentication schemes, which precede the credential. The first two also occur outside the
+/// `Authorization` header.
 const SCHEMES: &[&str] = &[
     "bearer ",
     "basic ",
@@ -56,8 +58,8 @@ const HARMLESS: &[&str] = &[
     "yes", "no", "true", "false", "null", "none", "nil", "<nil>", "hidden", "redacted", "simple",
     "kerberos", "token",
 ];
-/// Words that are assumed to continue an error message, as in `cannot get secret: permission denied`. Any other word in
-/// that position is masked.
+/// Words that are assumed to continue an error message, as in
+/// `cannot get secret: permission denied`. Any other word in that position is masked.
 #[rustfmt::skip]
 const MESSAGE_WORDS: &[&str] = &[
     "a", "access", "an", "auth", "authentication", "authorization", "bad", "can't", "cannot", "connection", "context", "could",
@@ -74,8 +76,8 @@ const PASSWORD_OPTIONS: &[(&str, &str)] = &[
 ];
 /// The characters between two arguments, in a command line or in a list such as `["-a", "x"]`.
 const ARGUMENT_SEPARATORS: &[char] = &[' ', ',', '"', '\'', '\\'];
-/// Strings that can separate a field name from its value. Kubernetes and Hadoop put the name and the value in separate
-/// fields.
+/// Strings that can separate a field name from its value. Kubernetes and Hadoop put the name and
+/// the value in separate fields.
 const SEPARATORS: &[&str] = &[
     "=>",
     "->",
@@ -115,7 +117,8 @@ pub(super) fn find_credentials(line: &str) -> Vec<Range<usize>> {
     if is_pem_line(line.trim()) {
         return std::iter::once(0..line.len()).collect();
     }
-    // JAAS lists accounts as `user_NAME="password"`, either after the login module or on lines of their own.
+    // JAAS lists accounts as `user_NAME="password"`, either after the login module or on lines of
+    // their own.
     let is_jaas = line.contains("LoginModule")
         || line.trim_start().starts_with("user_") && line.matches('=').count() == 1;
     let (mut found, mut at, mut password_option) = (Vec::new(), 0, None);
@@ -156,7 +159,8 @@ pub(super) fn find_credentials(line: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Returns the suffix of `rest` that starts with the value of a short option. `rest` is the text after the option.
+/// Returns the suffix of `rest` that starts with the value of a short option. `rest` is the text
+/// after the option.
 fn argument(rest: &str) -> &str {
     let in_list = rest.trim_start_matches(['\\', '"', '\'']).strip_prefix(',');
     in_list.unwrap_or(rest).trim_start_matches(' ')
@@ -217,8 +221,9 @@ fn is_pem_line(line: &str) -> bool {
         && has(u8::is_ascii_lowercase)
 }
 
-/// Finds the password in `rest` if `word` is the scheme of a URL, or the user name in a connection string for Go's
-/// MySQL driver (`user:password@tcp(host)`) or Oracle's JDBC driver (`thin:user/password@host`).
+/// Finds the password in `rest` if `word` is the scheme of a URL, or the user name in a connection
+/// string for Go's MySQL driver (`user:password@tcp(host)`) or Oracle's JDBC driver
+/// (`thin:user/password@host`).
 fn url_password(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     // No password is this long, and the limit keeps the search linear.
     let rest = &rest[..rest.floor_char_boundary(512)];
@@ -252,10 +257,11 @@ fn url_password(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     }
 }
 
-/// Returns the offset of the `@` that ends the user name and password in a URL whose scheme has been removed.
+/// Returns the offset of the `@` that ends the user name and password in a URL whose scheme has
+/// been removed.
 ///
-/// A password can contain an unescaped `/`, `?` or `@`, so `a:12/b@c` is ambiguous: `a` can be a user or a host. It is
-/// assumed to be a user unless there is good evidence of a host.
+/// A password can contain an unescaped `/`, `?` or `@`, so `a:12/b@c` is ambiguous: `a` can be a
+/// user or a host. It is assumed to be a user unless there is good evidence of a host.
 fn userinfo_end(scheme: &str, url: &str) -> Option<usize> {
     let authority = url.split(['/', '?']).next()?;
     let Some((host, port)) = authority.rsplit_once(':') else {
@@ -285,7 +291,8 @@ fn userinfo_end(scheme: &str, url: &str) -> Option<usize> {
     }
 }
 
-/// Finds the password in `rest` if `word` introduces `user:password`, as in `curl -u` and ZooKeeper's digest scheme.
+/// Finds the password in `rest` if `word` introduces `user:password`, as in `curl -u` and
+/// ZooKeeper's digest scheme.
 fn user_password(word: &str, rest: &str) -> Option<Range<usize>> {
     let rest = &rest[..rest.floor_char_boundary(512)];
     let (user, text) = if matches!(word, "-u" | "--user" | "--proxy-user")
@@ -383,7 +390,8 @@ fn named_value(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
     }
 }
 
-/// Returns the suffix of `rest` that starts with the value, if a value follows `name` without a separator such as `=`.
+/// Returns the suffix of `rest` that starts with the value, if a value follows `name` without a
+/// separator such as `=`.
 fn value_without_separator<'a>(name: &str, is_password: bool, rest: &'a str) -> Option<&'a str> {
     let is_quoted = |text: &str| text.trim_start_matches('\\').starts_with(['"', '\'']);
     // `--password x`, also in a list of arguments: `["--password", "x"]`
@@ -398,7 +406,8 @@ fn value_without_separator<'a>(name: &str, is_password: bool, rest: &'a str) -> 
     if let Some(text) = rest.strip_prefix('(') {
         return Some(text).filter(|text| is_password && is_quoted(text));
     }
-    // In a sentence, the value must be quoted or contain a digit: `PASSWORD 'x'`, `the token is 4f9a7c2e`.
+    // In a sentence, the value must be quoted or contain a digit: `PASSWORD 'x'`,
+    // `the token is 4f9a7c2e`.
     let text = rest.strip_prefix(" is ").or(rest.strip_prefix(' '))?;
     let word = &text[..prefix_len(text, is_word)];
     let is_setting = matches!(name, "requirepass" | "masterauth") && !is_prose(word);
@@ -409,8 +418,8 @@ fn value_without_separator<'a>(name: &str, is_password: bool, rest: &'a str) -> 
     (is_setting || is_random || is_password && is_quoted(text)).then_some(text)
 }
 
-/// Skips the opening part of a wrapper around a value: Go prints a header as `[value]`, and Rust prints an option as
-/// `Some("value")`.
+/// Skips the opening part of a wrapper around a value: Go prints a header as `[value]`, and Rust
+/// prints an option as `Some("value")`.
 fn unwrapped(mut text: &str) -> &str {
     // The limit keeps the search linear.
     for _ in 0..3 {
@@ -480,7 +489,8 @@ fn value(text: &str) -> Range<usize> {
         }
         return quote.len()..quote.len() + end.unwrap_or(body.len());
     }
-    // ODBC and SQL Server's JDBC driver use braces for quoting. In Spring's `{noop}x`, they are part of the value.
+    // ODBC and SQL Server's JDBC driver use braces for quoting. In Spring's `{noop}x`, they are
+    // part of the value.
     let is_last = |after: &str| {
         after.is_empty() || after.starts_with([';', ',', '&', ' ', '"', '\'', '\\', ')'])
     };
@@ -495,7 +505,8 @@ fn value(text: &str) -> Range<usize> {
     {
         return 1..1 + len;
     }
-    // A password can contain `&`, `;` and `,`, so these end the value only if another field follows.
+    // A password can contain `&`, `;` and `,`, so these end the value only if another field
+    // follows.
     let starts_field = |next: &str| {
         let after_name = next.trim_start_matches(is_word);
         next.is_empty() || next.starts_with([' ', '"']) || after_name.starts_with('=')

@@ -263,8 +263,8 @@ fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
     errors
 }
 
-/// Checks that each example matches its pattern, and that its cause is the best match in at least one of the groups
-/// containing that cause.
+/// Checks that each example matches its pattern, and that its cause is the best match in at least
+/// one of the groups containing that cause.
 fn check_examples(
     entry: &'static Entry,
     lists: &[&[Cause]],

@@ -1,4 +1,5 @@
-//! Loads and validates the rows, client texts and causes of all systems. `systems/README.md` describes the files.
+//! Loads and validates the rows, client texts and causes of all systems. `systems/README.md`
+//! describes the files.
 
 mod causes;
 mod reviews;

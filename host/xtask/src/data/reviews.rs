@@ -67,8 +67,8 @@ pub(super) fn read(
     reviews
 }
 
-/// Reports the rows whose verdict claims more than their evidence supports. `read_back` lists, in display form, the
-/// codes whose effect a live scenario verified by reading the data back.
+/// Reports the rows whose verdict claims more than their evidence supports. `read_back` lists, in
+/// display form, the codes whose effect a live scenario verified by reading the data back.
 pub(super) fn check(
     codes: &Source,
     domains: &[Definition],
@@ -82,7 +82,8 @@ pub(super) fn check(
         .collect();
     for row in domains.iter().flat_map(|domain| &domain.rows) {
         let (evidence, review) = (row.details.evidence, row.details.review);
-        // An exception class with no verdict of its own shares the review of the corresponding code.
+        // An exception class with no verdict of its own shares the review of the corresponding
+        // code.
         let is_tested = || {
             tested.contains(&row.line)
                 || raisers(row, domains).any(|code| tested.contains(&code.line))
@@ -115,8 +116,8 @@ fn raisers<'a>(class: &'a RowDecl, domains: &'a [Definition]) -> impl Iterator<I
         .filter(|code| code.raised_as == class.name)
 }
 
-/// Returns the line of `codes.csv` that defines a code, given in display form such as `dqlite:5@18 SQLITE_BUSY` or
-/// `fauna:time_out@503`.
+/// Returns the line of `codes.csv` that defines a code, given in display form such as
+/// `dqlite:5@18 SQLITE_BUSY` or `fauna:time_out@503`.
 fn line_of(code: &str, domains: &[Definition]) -> Option<usize> {
     let (domain, rest) = code.split_once(':')?;
     let home = domains.iter().find(|known| known.name == domain)?;
@@ -133,7 +134,8 @@ fn line_of(code: &str, domains: &[Definition]) -> Option<usize> {
             .find(|row| (row.name, row.context) == (name, context))
             .map(|row| row.line)
     };
-    // Without a row for the context, the base row applies. For dqlite, that may be a SQLite or raft row.
+    // Without a row for the context, the base row applies. For dqlite, that may be a SQLite or raft
+    // row.
     find(home, context)
         .or_else(|| find(home, 0))
         .or_else(|| domains.iter().find_map(|other| find(other, 0)))

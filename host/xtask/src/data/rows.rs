@@ -24,7 +24,8 @@ pub(super) fn read(
     domains
 }
 
-/// Fills in the class rows that have no verdict of their own, and runs the checks that depend on `system.toml`.
+/// Fills in the class rows that have no verdict of their own, and runs the checks that depend on
+/// `system.toml`.
 pub(super) fn complete(source: &Source, domains: &mut [Definition], problems: &mut Problems) {
     let before = domains.to_vec();
     for Definition { domain, rows } in domains.iter_mut() {

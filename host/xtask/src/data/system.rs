@@ -120,7 +120,8 @@ pub(super) fn apply(
         rules.push((at, std::mem::take(&mut settings.unlisted)));
         configure(&mut domains[at], settings, offset, &mut report);
     }
-    // A rule may copy the verdicts of another domain, so every row's origin must be set by this point.
+    // A rule may copy the verdicts of another domain, so every row's origin must be set by this
+    // point.
     for (at, rules) in rules {
         let mut unlisted = Vec::new();
         for rule in rules {

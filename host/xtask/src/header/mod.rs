@@ -1,7 +1,8 @@
 //! The C headers `derrno.h` and `derrno/<system>.h`.
 //!
-//! cbindgen produces their types and functions from the `ffi` crate. It cannot see constants defined by macros or data
-//! files, and cannot generate inline functions, so those are added as text.
+//! cbindgen produces their types and functions from the `ffi` crate. It cannot see constants
+//! defined by macros or data files, and cannot generate inline functions, so those are added as
+//! text.
 
 use std::fmt::Write;
 
@@ -10,7 +11,8 @@ use derrno_codes::Definition;
 
 use crate::source::{read, root};
 
-/// The files in `ffi/src` from which `derrno.h` is generated, in the order in which they appear in the header.
+/// The files in `ffi/src` from which `derrno.h` is generated, in the order in which they appear in
+/// the header.
 const SOURCES: [&str; 5] = ["code.rs", "generic.rs", "names.rs", "catalog.rs", "wire.rs"];
 
 /// Returns the path and the contents of each header.
@@ -101,8 +103,8 @@ fn errno_functions(errno: &Definition) -> String {
             );
         }
     }
-    // `errno::Platform` needs the generated table, so Winsock's number-to-symbol mapping is parsed from its source file
-    // instead.
+    // `errno::Platform` needs the generated table, so Winsock's number-to-symbol mapping is parsed
+    // from its source file instead.
     let source = read("core/src/systems/errno.rs");
     let list = source
         .split_once(" WINSOCK \"")
@@ -144,7 +146,8 @@ fn config() -> cbindgen::Config {
     }
 }
 
-/// Runs cbindgen on files in `ffi/src`, and removes the `# Safety` sections, which are for readers of the Rust source.
+/// Runs cbindgen on files in `ffi/src`, and removes the `# Safety` sections, which are for readers
+/// of the Rust source.
 fn bindings(config: cbindgen::Config, files: &[&str]) -> String {
     let mut builder = cbindgen::Builder::new().with_config(config);
     for file in files {

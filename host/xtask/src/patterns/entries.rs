@@ -95,7 +95,8 @@ impl Scope<'_> {
             .collect()
     }
 
-    /// Translates a file of tab-separated codes and messages. Consecutive messages for the same code share an entry.
+    /// Translates a file of tab-separated codes and messages. Consecutive messages for the same
+    /// code share an entry.
     pub(super) fn texts_file(&mut self) -> String {
         let (mut rows, mut offset) = (Vec::new(), 0);
         for line in self.source.text.split_inclusive('\n') {
@@ -178,7 +179,8 @@ impl Scope<'_> {
         }
     }
 
-    /// Returns expressions of type `&[&str]`: one for each named list, and one for each run of patterns between them.
+    /// Returns expressions of type `&[&str]`: one for each named list, and one for each run of
+    /// patterns between them.
     fn patterns(&mut self, patterns: &[Pattern]) -> Vec<String> {
         for pattern in patterns {
             self.example(&pattern.example);

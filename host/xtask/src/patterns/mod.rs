@@ -1,4 +1,5 @@
-//! Generates the tables of `derrno-text` from the patterns, notices and upstream texts in `systems/`.
+//! Generates the tables of `derrno-text` from the patterns, notices and upstream texts in
+//! `systems/`.
 
 mod entries;
 mod schema;

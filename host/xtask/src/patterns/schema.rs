@@ -18,7 +18,8 @@ pub(super) enum NameOr<T> {
     Value(T),
 }
 
-/// Unlike `#[serde(untagged)]`, this preserves error messages and source positions from within the value.
+/// Unlike `#[serde(untagged)]`, this preserves error messages and source positions from within the
+/// value.
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for NameOr<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         struct Visitor<T>(PhantomData<T>);
@@ -41,8 +42,8 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for NameOr<T> {
     }
 }
 
-/// Declares enums whose variants are written in snake case in TOML and have the same names as their counterparts in
-/// `derrno-text`.
+/// Declares enums whose variants are written in snake case in TOML and have the same names as their
+/// counterparts in `derrno-text`.
 macro_rules! keywords {
     ($($name:ident { $($variants:tt)* })*) => {$(
         #[derive(Debug, Deserialize)]

@@ -21,8 +21,8 @@ pub(super) struct Names {
     rules: BTreeMap<String, (String, Vec<String>)>,
 }
 
-/// A file that is being translated. After reporting a problem, the methods return a placeholder so that the rest of the
-/// file can still be checked.
+/// A file that is being translated. After reporting a problem, the methods return a placeholder so
+/// that the rest of the file can still be checked.
 pub(super) struct Scope<'a> {
     pub root: &'a Path,
     pub domains: &'a [Definition],
@@ -94,8 +94,8 @@ impl<'a> Scope<'a> {
         table
     }
 
-    /// Removes and parses an array of tables. Each table is parsed separately, so that one mistake does not hide the
-    /// next.
+    /// Removes and parses an array of tables. Each table is parsed separately, so that one mistake
+    /// does not hide the next.
     pub(super) fn entries<T: DeserializeOwned>(
         &mut self,
         table: &mut DeTable<'_>,
@@ -119,7 +119,8 @@ impl<'a> Scope<'a> {
             .collect()
     }
 
-    /// Removes `[lists]` and `[rules]` from the file, and returns their definitions as Rust constants.
+    /// Removes `[lists]` and `[rules]` from the file, and returns their definitions as Rust
+    /// constants.
     pub(super) fn definitions(&mut self, prefix: &str, file: &mut DeTable<'_>) -> String {
         let mut items = String::new();
         for section in ["lists", "rules"] {
@@ -196,7 +197,8 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// Translates a rule or a rule set. Returns an expression of type `&[Rule]`, and one expression per rule.
+    /// Translates a rule or a rule set. Returns an expression of type `&[Rule]`, and one expression
+    /// per rule.
     fn expand(&mut self, item: &Spanned<NameOr<Rule>>) -> (String, Vec<String>) {
         match item.get_ref() {
             NameOr::Name(name) => self.names.rules.get(name).cloned().unwrap_or_else(|| {
@@ -281,7 +283,8 @@ impl<'a> Scope<'a> {
         })
     }
 
-    /// Translates a code written as `domain:NAME` or `domain:number`, optionally followed by `@context`.
+    /// Translates a code written as `domain:NAME` or `domain:number`, optionally followed by
+    /// `@context`.
     pub(super) fn code(&mut self, code: &Name) -> String {
         let (base, context) = code
             .get_ref()

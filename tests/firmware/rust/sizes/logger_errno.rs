@@ -1,4 +1,5 @@
-//! A complete logger: the journal, the crash handlers, the reset record, an errno with its verdict, and the drain loop.
+//! A complete logger: the journal, the crash handlers, the reset record, an errno with its verdict,
+//! and the drain loop.
 #![no_std]
 #![no_main]
 use core::hint::black_box;

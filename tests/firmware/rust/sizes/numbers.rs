@@ -1,4 +1,5 @@
-//! Classifies the numeric codes of Fluss, dqlite, NATS and ZooKeeper. Only the domains named here are linked.
+//! Classifies the numeric codes of Fluss, dqlite, NATS and ZooKeeper. Only the domains named here
+//! are linked.
 #![no_std]
 #![no_main]
 use derrno::{Domain, dqlite, fluss, jetstream, nats, nats_status, raft, sqlite, zookeeper};

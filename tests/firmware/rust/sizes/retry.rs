@@ -1,5 +1,5 @@
-//! Uses the whole retry state machine. Each call is wrapped in a separate function, so that all code outside `main` can be
-//! attributed to the engine.
+//! Uses the whole retry state machine. Each call is wrapped in a separate function, so that all
+//! code outside `main` can be attributed to the engine.
 #![no_std]
 #![no_main]
 use core::hint::black_box;

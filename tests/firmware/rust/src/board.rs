@@ -131,7 +131,8 @@ pub fn timer_handled() {}
 #[cfg(target_arch = "riscv32")]
 pub fn start_timer() {
     timer_handled();
-    // SAFETY: the program defines the handler, and nothing here relies on interrupts being disabled.
+    // SAFETY: the program defines the handler, and nothing here relies on interrupts being
+    // disabled.
     unsafe {
         riscv::register::mie::set_mtimer();
         riscv::interrupt::enable();
@@ -143,8 +144,8 @@ pub fn start_timer() {
 pub fn timer_handled() {
     const MTIMECMP: *mut u32 = 0x200_4000 as *mut u32;
     const MTIME: *const u32 = 0x200_bff8 as *const u32;
-    // SAFETY: these are the board's timer registers. A tick is 100 ns. No program runs long enough for the low word to
-    // wrap.
+    // SAFETY: these are the board's timer registers. A tick is 100 ns. No program runs long enough
+    // for the low word to wrap.
     unsafe {
         MTIMECMP.write_volatile(MTIME.read_volatile().wrapping_add(PERIOD / 100));
         MTIMECMP.add(1).write_volatile(0);

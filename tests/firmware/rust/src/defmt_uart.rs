@@ -1,5 +1,5 @@
-//! A defmt logger that writes to the serial port. Programs that use it include this file by path, because only those
-//! programs link defmt's sections.
+//! A defmt logger that writes to the serial port. Programs that use it include this file by path,
+//! because only those programs link defmt's sections.
 
 use derrno_firmware::board::send;
 

@@ -1,4 +1,5 @@
-//! Board support for the test programs: console output, a serial port, a timer and a reset function.
+//! Board support for the test programs: console output, a serial port, a timer and a reset
+//! function.
 
 #![no_std]
 
@@ -40,7 +41,8 @@ pub fn any_code(bits: i32) -> derrno::Code {
     core::hint::black_box(derrno::Code::new(derrno::Domain::new(0), bits))
 }
 
-/// Defines a program that does nothing but call `$work` in a loop, with an argument that is opaque to the optimizer.
+/// Defines a program that does nothing but call `$work` in a loop, with an argument that is opaque
+/// to the optimizer.
 #[macro_export]
 macro_rules! measured {
     ($work:expr) => {

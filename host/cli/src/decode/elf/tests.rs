@@ -14,7 +14,8 @@ use crate::decode::print::Style;
 use crate::decode::stream::Counts;
 use crate::decode::tests::{Decoded, records};
 
-/// Links a program at a low address, where the line entries of its large discarded function overlap those of real code.
+/// Links a program at a low address, where the line entries of its large discarded function overlap
+/// those of real code.
 fn compile(name: &str, flags: &str, body: &str) -> &'static [u8] {
     let unused = "v++;\n".repeat(200);
     let assembly =
@@ -88,8 +89,8 @@ fn decode(style: Style, firmware: Firmware, records: &[Record]) -> Decoded {
     })
 }
 
-/// Assigns sequence numbers to the records. Returns the call site printed for the last record, and the number of
-/// warnings.
+/// Assigns sequence numbers to the records. Returns the call site printed for the last record, and
+/// the number of warnings.
 fn site(program: &'static [u8], records: &[Record]) -> (String, usize) {
     let mut next = 0;
     let number = |record: &Record| {

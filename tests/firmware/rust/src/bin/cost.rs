@@ -1,4 +1,5 @@
-//! Measures the run time and stack usage of derrno. The host converts the raw timer ticks to instructions.
+//! Measures the run time and stack usage of derrno. The host converts the raw timer ticks to
+//! instructions.
 //!
 //! The program sends these 32-bit numbers, in order:
 //!
@@ -6,7 +7,8 @@
 //!
 //! 2. The stack usage of `classify`, in bytes.
 //!
-//! 3. The ticks for `CALLS` calls to `no_lookup`, to `floor`, to each domain's lookup, and to `any`.
+//! 3. The ticks for `CALLS` calls to `no_lookup`, to `floor`, to each domain's lookup, and to
+//!    `any`.
 //!
 //! 4. [`DECISIONS`], the ticks for that many empty calls, and the stack usage of a retry decision.
 //!
@@ -75,7 +77,8 @@ fn no_lookup(_: Domain, _: i32) -> Verdict {
     Verdict::OK
 }
 
-/// Defines a separate function for each domain's lookup, so that the test can count its instructions.
+/// Defines a separate function for each domain's lookup, so that the test can count its
+/// instructions.
 macro_rules! domains {
     ($($domain:ident)*) => {
         $(#[inline(never)]

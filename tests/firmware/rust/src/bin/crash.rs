@@ -1,9 +1,11 @@
-//! Crashes in a different way on each boot, and then sends the journal. tests/src/logger.rs checks the received records.
+//! Crashes in a different way on each boot, and then sends the journal. tests/src/logger.rs checks
+//! the received records.
 
 #![no_std]
 #![no_main]
 
-// The support library defines its own panic handler, so this program includes only the board module.
+// The support library defines its own panic handler, so this program includes only the board
+// module.
 #[allow(dead_code)]
 #[path = "../board.rs"]
 mod board;

@@ -1,4 +1,5 @@
-//! Sends boot noise on the serial port, followed by frames with errors from several systems and one custom domain.
+//! Sends boot noise on the serial port, followed by frames with errors from several systems and one
+//! custom domain.
 
 #![no_std]
 #![no_main]

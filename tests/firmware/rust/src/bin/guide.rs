@@ -1,4 +1,5 @@
-//! Runs the short Rust examples in docs/FIRMWARE.md. A test checks that each one appears here unchanged.
+//! Runs the short Rust examples in docs/FIRMWARE.md. A test checks that each one appears here
+//! unchanged.
 
 #![no_std]
 #![no_main]

@@ -1,5 +1,6 @@
-//! The logger's benchmark. For each measurement the program prints a line with its name, and then runs the operation
-//! between calls to `bench_start` and `bench_stop`. The host counts the instructions in QEMU's trace.
+//! The logger's benchmark. For each measurement the program prints a line with its name, and then
+//! runs the operation between calls to `bench_start` and `bench_stop`. The host counts the
+//! instructions in QEMU's trace.
 
 #![no_std]
 #![no_main]
@@ -22,7 +23,8 @@ fn clock() -> u32 {
 derrno::journal!(JOURNAL, slots = 16, clock = clock);
 defmt::timestamp!("{=u32}", clock());
 
-/// A minimal defmt logger: like `defmt-rtt`, it takes a critical section and copies the encoded bytes to a ring buffer.
+/// A minimal defmt logger: like `defmt-rtt`, it takes a critical section and copies the encoded
+/// bytes to a ring buffer.
 mod defmt_logger {
     use critical_section::RestoreState;
 
@@ -45,7 +47,8 @@ mod defmt_logger {
         }
     }
 
-    // SAFETY: the statics are only used inside the critical section, and this program never nests log calls.
+    // SAFETY: the statics are only used inside the critical section, and this program never nests
+    // log calls.
     #[allow(static_mut_refs)]
     unsafe impl defmt::Logger for Logger {
         fn acquire() {
@@ -103,7 +106,8 @@ fn encoders() {
             black_box(ARGUMENT)
         )
     });
-    // The mbedTLS table uses a perfect hash, whose 64-bit multiplication is a function call on a Cortex-M0.
+    // The mbedTLS table uses a perfect hash, whose 64-bit multiplication is a function call on a
+    // Cortex-M0.
     for (name, code) in [
         ("code through defmt", Code::new(Domain::ZOOKEEPER, NATIVE)),
         (
@@ -137,8 +141,8 @@ fn encoders() {
 }
 
 fn journal() {
-    // Unlisted codes all have the same severity, so each one replaces the oldest record. Each slot is therefore measured
-    // once.
+    // Unlisted codes all have the same severity, so each one replaces the oldest record. Each slot
+    // is therefore measured once.
     (0..16).for_each(|n| log(-1000 - n));
     for n in 16..32 {
         measure("log new", &mut || log(-1000 - n));

@@ -1,9 +1,10 @@
-//! Uses the retry engine to send writes over the serial port to a peer that rejects, loses and delays messages. The peer is
-//! tests/verify/firmware/peer.rs, which also controls the clock.
+//! Uses the retry engine to send writes over the serial port to a peer that rejects, loses and
+//! delays messages. The peer is tests/verify/firmware/peer.rs, which also controls the clock.
 //!
-//! Each message is nine bytes: a letter and two 32-bit numbers. The board sends `p` (write, with the attempt number), `l`
-//! (verify), `s` (sleep, with the duration in milliseconds) or `d` (done, with the outcome and the number of attempts). The
-//! peer responds with a letter, the current time and, for `p`, the attempt number.
+//! Each message is nine bytes: a letter and two 32-bit numbers. The board sends `p` (write, with
+//! the attempt number), `l` (verify), `s` (sleep, with the duration in milliseconds) or `d` (done,
+//! with the outcome and the number of attempts). The peer responds with a letter, the current time
+//! and, for `p`, the attempt number.
 
 #![no_std]
 #![no_main]

@@ -1,4 +1,5 @@
-//! Sends defmt frames and derrno frames over one serial port. tests/verify/firmware/defmt.rs reads both kinds.
+//! Sends defmt frames and derrno frames over one serial port. tests/verify/firmware/defmt.rs reads
+//! both kinds.
 
 #![no_std]
 #![no_main]

@@ -1,5 +1,5 @@
-//! Logs 100,000 events from thread mode and from a timer interrupt, while draining the journal over a link that stalls
-//! and fails. tests/src/logger.rs checks that every event is accounted for.
+//! Logs 100,000 events from thread mode and from a timer interrupt, while draining the journal over
+//! a link that stalls and fails. tests/src/logger.rs checks that every event is accounted for.
 
 #![no_std]
 #![no_main]
