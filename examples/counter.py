@@ -1,7 +1,8 @@
-"""Increments a kazoo counter 40 times while the response to every fifth write is dropped, first using kazoo's retry
-logic and then using derrno's.
+"""Increments a kazoo counter 40 times while the response to every fifth write is dropped, first
+using kazoo's retry logic and then using derrno's.
 
-The argument is a ZooKeeper address, such as 127.0.0.1:2181. Prints the reported outcomes and the stored values.
+The argument is a ZooKeeper address, such as 127.0.0.1:2181. Prints the reported outcomes and the
+stored values.
 """
 
 import asyncio
@@ -21,8 +22,8 @@ async def frame(stream):
 
 
 async def lossy(server):
-    """Starts a proxy that drops the connection instead of forwarding the response to every fifth write. Returns the
-    proxy's address.
+    """Starts a proxy that drops the connection instead of forwarding the response to every fifth
+    write. Returns the proxy's address.
     """
     writes = 0
 
@@ -57,8 +58,8 @@ async def lossy(server):
 
 
 def count(zk, path):
-    """Increments a counter 40 times. Returns the number of successful increments, the number of in-doubt increments,
-    and the stored value.
+    """Increments a counter 40 times. Returns the number of successful increments, the number of
+    in-doubt increments, and the stored value.
     """
     connected = threading.Semaphore(0)
     zk.start()

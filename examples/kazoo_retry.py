@@ -1,4 +1,6 @@
-"""Import this module to make kazoo use derrno's retries for `client.retry`, the recipes, and the connection itself."""
+"""Import this module to make kazoo use derrno's retries for `client.retry`, the recipes, and the
+connection itself.
+"""
 
 import derrno
 from kazoo.retry import InterruptedError, KazooRetry, RetryFailedError
@@ -12,7 +14,10 @@ def call(self, function, *args, **kwargs):
         self._attempts += 1
         if derrno.from_error(error).kind == "closed":  # the application has stopped the client
             raise error
-        delay, self._cur_delay = self._cur_delay, min(self._cur_delay * self.backoff, self.max_delay)
+        delay, self._cur_delay = (
+            self._cur_delay,
+            min(self._cur_delay * self.backoff, self.max_delay),
+        )
         return delay
 
     def check_attempts(attempt=None):
@@ -28,8 +33,17 @@ def call(self, function, *args, **kwargs):
 
     self.reset()
     idempotent = getattr(function, "__name__", "") in IDEMPOTENT.split()
-    reconnect = (lambda lost: None) if self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions else None  # kazoo reconnects by itself
-    retry = derrno.retry(self.deadline, idempotent=idempotent, reconnect=reconnect, retry_after=retry_after, on_retry=check_attempts, sleep=sleep)
+    reconnect = (
+        (lambda lost: None) if self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions else None
+    )  # kazoo reconnects by itself
+    retry = derrno.retry(
+        self.deadline,
+        idempotent=idempotent,
+        reconnect=reconnect,
+        retry_after=retry_after,
+        on_retry=check_attempts,
+        sleep=sleep,
+    )
     try:
         return retry(function)(*args, **kwargs)
     except derrno.RetryError as error:

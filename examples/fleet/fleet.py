@@ -1,4 +1,5 @@
-"""Generates a fleet's logs, queries them with several engines, and measures each engine's throughput.
+"""Generates a fleet's logs, queries them with several engines, and measures each engine's
+throughput.
 
     fleet.py make 1000000         # write the logs and the tables of events, devices and codes to ./data
     fleet.py ask                  # run every query on every engine, with one and with two cores
@@ -25,14 +26,18 @@ QUERIES = {file.stem: file.read_text() for file in sorted(HERE.glob("*.sql"))}
 BATCH = 1 << 20
 START = np.datetime64("2026-11-26T00:00", "ms")
 DAY = 86_400_000
-# The ZooKeeper leader freezes at 22:17, and its sessions expire at 22:20. LINES gives the weight of each line in each
-# of the three phases.
+# The ZooKeeper leader freezes at 22:17, and its sessions expire at 22:20. LINES gives the weight of
+# each line in each of the three phases.
 PHASES = [0, 22 * 60 + 17, 22 * 60 + 20]
 LINES = {
     "INFO request {} served in {} ms": (9500, 9500, 9500),
     "DEBUG cache miss for basket {}": (470, 470, 470),
     "WARN db: database is locked (code 517), statement {}": (10, 10, 10),
-    "ERROR could not serialize access due to concurrent update (SQLSTATE 40001), order {}": (9, 9, 9),
+    "ERROR could not serialize access due to concurrent update (SQLSTATE 40001), order {}": (
+        9,
+        9,
+        9,
+    ),
     "WARN kafka: Broker: Not leader for partition [orders/{}]": (6, 6, 6),
     "WARN zk: create failed: KeeperErrorCode = ConnectionLoss for /locks/{}": (1, 500, 400),
     "ERROR zk: KeeperErrorCode = Session expired for /locks/{}": (0, 0, 300),
@@ -42,9 +47,17 @@ SERVICES = ["basket", "orders", "payments", "search", "stock"]
 
 
 def logs(records: int, seed: int = 1):
-    """Yields one day's worth of log lines in chronological order, in tables of about a million rows."""
+    """Yields one day's worth of log lines in chronological order, in tables of about a million
+    rows.
+    """
     text_rng = random.Random(seed)
-    lines = pa.array([form.format(text_rng.randrange(10**6), text_rng.randrange(900)) for form in LINES for _ in range(1000)])
+    lines = pa.array(
+        [
+            form.format(text_rng.randrange(10**6), text_rng.randrange(900))
+            for form in LINES
+            for _ in range(1000)
+        ]
+    )
     services, hosts = pa.array(SERVICES), pa.array([f"host-{i}" for i in range(1000)])
     for begin in range(0, records, BATCH):
         rng = np.random.default_rng([seed, begin])
@@ -53,19 +66,34 @@ def logs(records: int, seed: int = 1):
         kinds = np.empty(len(at), int)
         for phase in range(len(PHASES)):
             weights = np.array([by_phase[phase] for by_phase in LINES.values()], float)
-            kinds[phases == phase] = rng.choice(len(LINES), (phases == phase).sum(), p=weights / weights.sum())
+            kinds[phases == phase] = rng.choice(
+                len(LINES), (phases == phase).sum(), p=weights / weights.sum()
+            )
         pick = lambda words: words.take(pa.array(rng.integers(0, len(words), len(at))))
-        columns = {"time": pa.array(START + at, pa.timestamp("ms", "UTC")), "service": pick(services), "host": pick(hosts)}
-        yield pa.table(columns | {"line": lines.take(pa.array(kinds * 1000 + rng.integers(0, 1000, len(at))))})
+        columns = {
+            "time": pa.array(START + at, pa.timestamp("ms", "UTC")),
+            "service": pick(services),
+            "host": pick(hosts),
+        }
+        yield pa.table(
+            columns | {"line": lines.take(pa.array(kinds * 1000 + rng.integers(0, 1000, len(at))))}
+        )
 
 
 def frame(domain: int, native: int, millis: int) -> bytes:
     """Encodes a record without a sequence number; see core/src/log/WIRE.md."""
 
     def varint(number: int) -> bytes:
-        return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
+        return (
+            bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
+        )
 
-    record = b"\0" + varint(domain) + varint(native * 2 if native >= 0 else -native * 2 - 1) + varint(millis)
+    record = (
+        b"\0"
+        + varint(domain)
+        + varint(native * 2 if native >= 0 else -native * 2 - 1)
+        + varint(millis)
+    )
     check = 0xFFFF
     for byte in record:
         check ^= byte
@@ -78,9 +106,16 @@ def frame(domain: int, native: int, millis: int) -> bytes:
 def devices(count: int, directory: pathlib.Path, seed: int = 1) -> None:
     """Writes a small log file for each device, with 1,000 files per directory."""
     rng = random.Random(seed)
-    codes = [derrno.from_error("zookeeper", native) for native in (-4, -101, -112)] + [derrno.from_error("mqtt", 142), derrno.from_error("errno", 110)]
+    codes = [derrno.from_error("zookeeper", native) for native in (-4, -101, -112)] + [
+        derrno.from_error("mqtt", 142),
+        derrno.from_error("errno", 110),
+    ]
     numbers = {name: number for number, name in enumerate(derrno.domains(), 1)}
-    frames = [frame(numbers[code.domain], code.native, rng.randrange(10**6)) for code in codes for _ in range(100)]
+    frames = [
+        frame(numbers[code.domain], code.native, rng.randrange(10**6))
+        for code in codes
+        for _ in range(100)
+    ]
     for device in range(count):
         home = directory / f"{device // 1000:04}"
         if device % 1000 == 0:
@@ -91,7 +126,9 @@ def devices(count: int, directory: pathlib.Path, seed: int = 1) -> None:
 def make(records: int, pumps: int, data: pathlib.Path) -> None:
     tool = shutil.which(os.environ.get("DERRNO", "derrno"))
     if tool is None:
-        sys.exit("derrno is not on the PATH; `cargo install --path host/cli --features parquet` installs it in ~/.cargo/bin")
+        sys.exit(
+            "derrno is not on the PATH; `cargo install --path host/cli --features parquet` installs it in ~/.cargo/bin"
+        )
     if data.exists():
         sys.exit(f"{data} already exists; remove it first")
     for name in "logs", "events":
@@ -102,12 +139,16 @@ def make(records: int, pumps: int, data: pathlib.Path) -> None:
         start = time.perf_counter()
         events = table.drop_columns("line")
         for name, column in zip((codes := derrno.scan(table["line"])).column_names, codes.columns):
-            events = events.append_column(name, column if name == "write_in_doubt" else column.cast(pa.string()))
+            events = events.append_column(
+                name, column if name == "write_in_doubt" else column.cast(pa.string())
+            )
         events = events.filter(events["code"].is_valid())
         seconds += time.perf_counter() - start
         found += len(events)
         pq.write_table(events, data / f"events/{number:04}.parquet", compression="zstd")
-    print(f"{records} lines, {found} with a code: {records / seconds / 1e6:.2f} million lines per second")
+    print(
+        f"{records} lines, {found} with a code: {records / seconds / 1e6:.2f} million lines per second"
+    )
     devices(pumps, data / "devices")
     run = lambda *args, **to: subprocess.run([tool, *args], check=True, **to)
     run("decode", "--parquet", data / "devices.parquet", data / "devices")
@@ -126,14 +167,18 @@ def with_code(batches):
 
 code.__module__ = with_code.__module__ = "__main__"  # makes Spark serialize the functions by value
 FOUND = "CREATE VIEW found AS SELECT *, code(line) AS code FROM logs"
-QUERIES["find"] = "SELECT code, count(*) AS events FROM found WHERE code IS NOT NULL GROUP BY code ORDER BY code"
+QUERIES["find"] = (
+    "SELECT code, count(*) AS events FROM found WHERE code IS NOT NULL GROUP BY code ORDER BY code"
+)
 
 
 def duckdb(tables):
     import duckdb
 
     duckdb.sql("SET TimeZone = 'UTC'")
-    duckdb.create_function("code", code, ["VARCHAR"], "VARCHAR", type="arrow", null_handling="special")
+    duckdb.create_function(
+        "code", code, ["VARCHAR"], "VARCHAR", type="arrow", null_handling="special"
+    )
     for name, files in tables.items():
         duckdb.sql(f"CREATE VIEW {name} AS FROM '{files}'")
     duckdb.sql(FOUND)
@@ -144,7 +189,9 @@ def polars(tables):
     import polars
 
     frames = {name: polars.scan_parquet(files) for name, files in tables.items()}
-    found = frames["logs"].with_columns(code=polars.col("line").map_batches(lambda lines: polars.Series(code(lines)), polars.String))
+    found = frames["logs"].with_columns(
+        code=polars.col("line").map_batches(lambda lines: polars.Series(code(lines)), polars.String)
+    )
     context = polars.SQLContext(frames | {"found": found})
     return lambda sql: context.execute(sql, eager=True).to_arrow()
 
@@ -163,8 +210,14 @@ def clickhouse(tables):
 def spark(tables):
     from pyspark.sql import SparkSession
 
-    os.environ["PYSPARK_PYTHON"] = sys.executable  # otherwise Spark's workers use whichever python3 they find
-    options = {"spark.sql.session.timeZone": "UTC", "spark.ui.enabled": "false", "spark.log.level": "ERROR"}
+    os.environ["PYSPARK_PYTHON"] = (
+        sys.executable
+    )  # otherwise Spark's workers use whichever python3 they find
+    options = {
+        "spark.sql.session.timeZone": "UTC",
+        "spark.ui.enabled": "false",
+        "spark.log.level": "ERROR",
+    }
     session = SparkSession.builder.config(map=options).getOrCreate()
     for name, files in tables.items():
         session.read.parquet(files).createOrReplaceTempView(name)
@@ -180,7 +233,12 @@ ENGINES = {"DuckDB": duckdb, "Polars": polars, "ClickHouse": clickhouse, "Spark"
 def ask(engine: str, cores: int, data: pathlib.Path) -> dict:
     """Runs every query on one engine. Returns each query's duration in seconds and its result rows."""
     os.sched_setaffinity(0, sorted(os.sched_getaffinity(0))[:cores])
-    files = {"logs": "logs/*.parquet", "events": "events/*.parquet", "devices": "devices.parquet", "codes": "codes.parquet"}
+    files = {
+        "logs": "logs/*.parquet",
+        "events": "events/*.parquet",
+        "devices": "devices.parquet",
+        "codes": "codes.parquet",
+    }
     answer = ENGINES[engine]({name: str(data / path) for name, path in files.items()})
     results = {}
     for name, sql in QUERIES.items():
@@ -194,32 +252,52 @@ def ask_all(engines: list[str], cores: list[int], data: pathlib.Path) -> None:
     """Prints the results and each engine's throughput. Exits if two engines disagree."""
     count = lambda path: sum(pq.read_metadata(file).num_rows for file in data.glob(path))
     events = count("events/*.parquet")
-    rows = dict.fromkeys(QUERIES, events) | {"find": count("logs/*.parquet"), "lost_sessions": count("devices.parquet")}
+    rows = dict.fromkeys(QUERIES, events) | {
+        "find": count("logs/*.parquet"),
+        "lost_sessions": count("devices.parquet"),
+    }
     first, figures = None, []
     for engine in engines:
         for core_count in cores:
             # Use a new process, because an engine sizes its thread pool at start-up.
-            with concurrent.futures.ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as pool:
+            with concurrent.futures.ProcessPoolExecutor(
+                1, multiprocessing.get_context("spawn")
+            ) as pool:
                 results = pool.submit(ask, engine, core_count, data).result()
             first = first or results
             for name, (_, answer) in results.items():
                 if answer != first[name][1]:
-                    raise SystemExit(f"{name}: {engine} returned {answer[:3]}, but {engines[0]} returned {first[name][1][:3]}")
+                    raise SystemExit(
+                        f"{name}: {engine} returned {answer[:3]}, but {engines[0]} returned {first[name][1][:3]}"
+                    )
             speeds = (f"{rows[name] / seconds / 1e6:.3g}" for name, (seconds, _) in results.items())
             figures.append(f"| {engine} | {core_count} | {' | '.join(speeds)} |")
     for name, (_, answer) in first.items():
-        print(f"{name}: {len(answer)} rows", *(" ".join(map(str, row)) for row in answer[:3]), sep="\n    ")
+        print(
+            f"{name}: {len(answer)} rows",
+            *(" ".join(map(str, row)) for row in answer[:3]),
+            sep="\n    ",
+        )
     print(f"\nMillions of rows per second:\n\n| engine | cores | {' | '.join(first)} |")
     print("| --- " * (len(first) + 2) + "|", *figures, sep="\n")
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--data", type=pathlib.Path, default="data", help="the data directory")
     commands = parser.add_subparsers(dest="command", required=True)
     maker = commands.add_parser("make", help="generate a day of logs")
-    maker.add_argument("lines", type=int, help="the number of log lines; memory use does not grow with it")
-    maker.add_argument("--devices", type=int, default=10_000, help="the number of devices, each with a small log file")
+    maker.add_argument(
+        "lines", type=int, help="the number of log lines; memory use does not grow with it"
+    )
+    maker.add_argument(
+        "--devices",
+        type=int,
+        default=10_000,
+        help="the number of devices, each with a small log file",
+    )
     asker = commands.add_parser("ask", help="run every query on every engine")
     asker.add_argument("--engines", nargs="+", choices=ENGINES, default=list(ENGINES))
     asker.add_argument("--cores", nargs="+", type=int, default=[1, 2])

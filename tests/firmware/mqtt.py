@@ -1,6 +1,8 @@
-"""Runs examples/firmware-mqtt through a link failure, a broker shutdown, and expired and untrusted broker certificates.
+"""Runs examples/firmware-mqtt through a link failure, a broker shutdown, and expired and untrusted
+broker certificates.
 
-Prints the log that the board has published. Arguments: the firmware, a directory for keys and logs, and the `derrno` command.
+Prints the log that the board has published. Arguments: the firmware, a directory for keys and logs,
+and the `derrno` command.
 """
 
 import pathlib
@@ -19,13 +21,43 @@ def openssl(*words):
 
 
 def ca(name):
-    openssl("req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj", f"/CN={name}",
-            "-days", "2", "-keyout", f"{name}.key", "-out", f"{name}.pem")
+    openssl(
+        "req",
+        "-x509",
+        "-newkey",
+        "ec",
+        "-pkeyopt",
+        "ec_paramgen_curve:prime256v1",
+        "-nodes",
+        "-subj",
+        f"/CN={name}",
+        "-days",
+        "2",
+        "-keyout",
+        f"{name}.key",
+        "-out",
+        f"{name}.pem",
+    )
 
 
 def certificate(name, ca="ca", days="2"):
-    openssl("x509", "-req", "-in", "broker.csr", "-CA", f"{ca}.pem", "-CAkey", f"{ca}.key", "-CAcreateserial", "-days", days,
-            "-extfile", "names", "-out", f"{name}.pem")
+    openssl(
+        "x509",
+        "-req",
+        "-in",
+        "broker.csr",
+        "-CA",
+        f"{ca}.pem",
+        "-CAkey",
+        f"{ca}.key",
+        "-CAcreateserial",
+        "-days",
+        days,
+        "-extfile",
+        "names",
+        "-out",
+        f"{name}.pem",
+    )
 
 
 def use_certificate(name):
@@ -52,8 +84,24 @@ def monitor(command):
 
 def subscribe(*options):
     """Runs a subscriber with a persistent session, and returns the messages that it received."""
-    command = [*process.server("usr/bin/mosquitto_sub"), "-h", "localhost", "-p", PORT, "--cafile", HOME / "ca.pem",
-               "-t", "errors/pump", "-q", "1", "-c", "-i", "host", "-N", *options]
+    command = [
+        *process.server("usr/bin/mosquitto_sub"),
+        "-h",
+        "localhost",
+        "-p",
+        PORT,
+        "--cafile",
+        HOME / "ca.pem",
+        "-t",
+        "errors/pump",
+        "-q",
+        "1",
+        "-c",
+        "-i",
+        "host",
+        "-N",
+        *options,
+    ]
     return subprocess.run(command, check=True, capture_output=True, timeout=process.TIMEOUT).stdout
 
 
@@ -72,8 +120,21 @@ allow_anonymous true
 persistence true
 persistence_location {HOME}/
 """)
-openssl("req", "-new", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj", "/CN=broker",
-        "-keyout", "broker.key", "-out", "broker.csr")
+openssl(
+    "req",
+    "-new",
+    "-newkey",
+    "ec",
+    "-pkeyopt",
+    "ec_paramgen_curve:prime256v1",
+    "-nodes",
+    "-subj",
+    "/CN=broker",
+    "-keyout",
+    "broker.key",
+    "-out",
+    "broker.csr",
+)
 ca("ca")
 ca("other")
 certificate("good")
@@ -81,15 +142,36 @@ certificate("expired", days="-1")
 certificate("untrusted", "other")
 
 use_certificate("good")
-broker = process.Server([*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"], HOME / "broker.log",
-                        lambda: socket.create_connection(("127.0.0.1", int(PORT))))
+broker = process.Server(
+    [*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"],
+    HOME / "broker.log",
+    lambda: socket.create_connection(("127.0.0.1", int(PORT))),
+)
 broker.up()
 subscribe("-E")
 console, offset = HOME / "board.log", 0
 with console.open("w") as output:
-    board = process.child(["qemu-system-arm", "-M", "mps2-an385", "-display", "none", "-monitor", "stdio", "-nic", "user,id=link",
-                           "-semihosting-config", f"enable=on,target=native,arg=pump,arg={PORT},arg=ca.pem", "-kernel", PROGRAM],
-                          cwd=HOME, stdin=subprocess.PIPE, stdout=output, text=True)
+    board = process.child(
+        [
+            "qemu-system-arm",
+            "-M",
+            "mps2-an385",
+            "-display",
+            "none",
+            "-monitor",
+            "stdio",
+            "-nic",
+            "user,id=link",
+            "-semihosting-config",
+            f"enable=on,target=native,arg=pump,arg={PORT},arg=ca.pem",
+            "-kernel",
+            PROGRAM,
+        ],
+        cwd=HOME,
+        stdin=subprocess.PIPE,
+        stdout=output,
+        text=True,
+    )
 
 expect_line("connected")
 monitor("set_link link off")

@@ -1,5 +1,5 @@
-"""Tests the ClickHouse server configuration files with chdb's embedded engine, which expects the XML file to be named
-udf_config.xml.
+"""Tests the ClickHouse server configuration files with chdb's embedded engine, which expects the
+XML file to be named udf_config.xml.
 """
 
 import pathlib
@@ -14,4 +14,7 @@ shutil.copyfile(source / "derrno_function.xml", home / "udf_config.xml")
 lines = "KeeperErrorCode = ConnectionLoss for /x", "all is well", "database is locked (code 517)"
 sql = f"SELECT code(if(number % 4 = 3, '', {list(lines)}[number % 4 + 1])) AS found, count(*) FROM numbers(100000) GROUP BY found ORDER BY found"
 reported = str(chdb.query(sql, udf_path=str(home)))
-assert reported == '"sqlite:517 SQLITE_BUSY_SNAPSHOT",25000\n"zookeeper:-4 CONNECTIONLOSS",25000\n\\N,50000\n', reported
+assert (
+    reported
+    == '"sqlite:517 SQLITE_BUSY_SNAPSHOT",25000\n"zookeeper:-4 CONNECTIONLOSS",25000\n\\N,50000\n'
+), reported

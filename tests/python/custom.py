@@ -10,16 +10,26 @@ assert derrno.from_error("pump", 2).unlisted
 assert derrno.load_table(path) == ["pump"] == derrno.load_table(str(path))
 assert "pump" in derrno.domains()
 code = derrno.from_error("pump", 2)
-assert (code.name, code.kind, code.effect, code.unlisted) == ("NO_ANSWER", "timeout", "maybe_applied", False)
+assert (code.name, code.kind, code.effect, code.unlisted) == (
+    "NO_ANSWER",
+    "timeout",
+    "maybe_applied",
+    False,
+)
 assert derrno.from_error("pump", "NO_ANSWER") == code == derrno.from_error("pump:NO_ANSWER")
 assert derrno.from_error("12:00:01 pump 3 said NO_ANSWER") == code
 assert derrno.Code(0x8001, 2) == code and derrno.Code.parse(str(code)) == code
 assert [row.native for row in derrno.rows("pump")] == [1, 2]
-assert derrno.from_error("pump", 8).unlisted and not derrno.from_error("pump", 8).may_retry(idempotent=True)
+assert derrno.from_error("pump", 8).unlisted and not derrno.from_error("pump", 8).may_retry(
+    idempotent=True
+)
 
 text = path.read_text()
 for wrong, reported in [
-    (text.replace("pump,0x8001", "pomp,0x8001"), ":2: the number or the name is taken by the domain `pump`"),
+    (
+        text.replace("pump,0x8001", "pomp,0x8001"),
+        ":2: the number or the name is taken by the domain `pump`",
+    ),
     (text.replace("timeout", "tiemout"), ":3: unknown kind `tiemout`"),
 ]:
     other = path.with_name("other.csv")

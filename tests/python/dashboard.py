@@ -1,4 +1,6 @@
-"""Validates the dashboard with Grafana's SDK, and runs each of its queries in Prometheus against the metrics from `scan`."""
+"""Validates the dashboard with Grafana's SDK, and runs each of its queries in Prometheus against
+the metrics from `scan`.
+"""
 
 import http.server
 import json
@@ -34,7 +36,9 @@ def assert_subset(part, whole, at=""):
 
 
 register_default_plugins()
-assert_subset(board, json.loads(JSONEncoder().encode(Dashboard.from_json(json.loads(json.dumps(board))))))
+assert_subset(
+    board, json.loads(JSONEncoder().encode(Dashboard.from_json(json.loads(json.dumps(board)))))
+)
 
 log = directory / "app.log"
 
@@ -45,7 +49,9 @@ class Exporter(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         with log.open("a") as lines:
             lines.write("ERROR create failed: KeeperErrorCode = ConnectionLoss for /jobs\n")
-        page = subprocess.run([derrno, "scan", "--metrics", log], stdout=subprocess.PIPE, check=True).stdout
+        page = subprocess.run(
+            [derrno, "scan", "--metrics", log], stdout=subprocess.PIPE, check=True
+        ).stdout
         self.send_response(200)
         self.send_header("Content-Type", "application/openmetrics-text; version=1.0.0")
         self.end_headers()
@@ -61,12 +67,21 @@ threading.Thread(target=exporter.serve_forever, daemon=True).start()
     f"scrape_configs: [{{job_name: derrno, scrape_interval: 1s, static_configs: [{{targets: ['127.0.0.1:{exporter.server_port}']}}]}}]"
 )
 prometheus = subprocess.Popen(
-    [*process.server("usr/bin/prometheus"), f"--config.file={directory}/prometheus.yml", f"--storage.tsdb.path={directory}/data", "--web.listen-address=127.0.0.1:0"],
+    [
+        *process.server("usr/bin/prometheus"),
+        f"--config.file={directory}/prometheus.yml",
+        f"--storage.tsdb.path={directory}/data",
+        "--web.listen-address=127.0.0.1:0",
+    ],
     stderr=subprocess.PIPE,
     text=True,
 )
 try:
-    address = next(line for line in prometheus.stderr if "Listening on" in line).split("address=")[1].split()[0]
+    address = (
+        next(line for line in prometheus.stderr if "Listening on" in line)
+        .split("address=")[1]
+        .split()[0]
+    )
     next(line for line in prometheus.stderr if "ready to receive web requests" in line)
     threading.Thread(target=prometheus.stderr.read, daemon=True).start()
     for panel in board["panels"]:

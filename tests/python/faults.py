@@ -1,6 +1,8 @@
-"""Compares derrno's retry engine with the retry loops from the clients' documentation while faults are injected.
+"""Compares derrno's retry engine with the retry loops from the clients' documentation while faults
+are injected.
 
-DERRNO_FAULTS is the number of faults. DERRNO_ONCE and DERRNO_ONCE_C are the paths of the Rust and C clients.
+DERRNO_FAULTS is the number of faults. DERRNO_ONCE and DERRNO_ONCE_C are the paths of the Rust and C
+clients.
 """
 
 import functools
@@ -25,7 +27,13 @@ class Program:
     """
 
     def __init__(self, *command, line):
-        self.process = child(list(map(str, command)), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
+        self.process = child(
+            list(map(str, command)),
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+            bufsize=1,
+        )
         self.line, self.failures, self.said = line, 0, {}
 
     def __call__(self, name):
@@ -35,7 +43,13 @@ class Program:
             what, _, how = said.rstrip().partition(": ")
             lines.append(said.rstrip())
             if what == line.split()[0] and not how.startswith("goes on"):
-                return DOUBT if how.startswith(("perhaps", "in doubt")) else REFUSED if how.startswith(("not", "failed")) else None
+                return (
+                    DOUBT
+                    if how.startswith(("perhaps", "in doubt"))
+                    else REFUSED
+                    if how.startswith(("not", "failed"))
+                    else None
+                )
             self.failures += 1
         raise AssertionError(f"{self.process.args} exited with {self.process.wait()}")
 
@@ -67,8 +81,9 @@ def engine(write, *, failure, run=lambda done: done, **said):
 def run_faults(scenario, clients, faults, read_stored, pace=0.01, settled=lambda: None):
     """Injects the faults in turn while the clients write, then checks every outcome.
 
-    `clients` is a list of (description, write function) pairs. `read_stored` returns how many times each name was stored.
-    `settled` is called with writes paused and must wait until the servers have recovered.
+    `clients` is a list of (description, write function) pairs. `read_stored` returns how many times
+    each name was stored. `settled` is called with writes paused and must wait until the servers
+    have recovered.
     """
     writes = History([write for _, write in clients], pace)
     writes.await_writes("no fault yet", WRITES)
@@ -81,16 +96,35 @@ def run_faults(scenario, clients, faults, read_stored, pace=0.01, settled=lambda
     failed = False
     for kind in dict.fromkeys(kind for kind, _ in clients):
         of_kind = [at for at, (each, _) in enumerate(clients) if each == kind]
-        anomalies = [sum(each, []) for each in zip(*(writes.anomalies(at, present) for at in of_kind))]
+        anomalies = [
+            sum(each, []) for each in zip(*(writes.anomalies(at, present) for at in of_kind))
+        ]
         figures = [FAULTS, sum(len(writes.outcomes[at]) for at in of_kind), *map(len, anomalies)]
-        print("|", " | ".join([scenario, kind, *(f"{count} {what}" for count, what in zip(figures, COLUMNS))]), "|", flush=True)
+        print(
+            "|",
+            " | ".join(
+                [scenario, kind, *(f"{count} {what}" for count, what in zip(figures, COLUMNS))]
+            ),
+            "|",
+            flush=True,
+        )
         *wrong, doubt = anomalies
-        # Reporting every write as in doubt would be correct but useless, so allow only one in-doubt write per client per
-        # fault. Plain writes are exempt because they have no way to resolve the doubt.
-        if kind.startswith("derrno") and (any(wrong) or len(doubt) > FAULTS * len(of_kind) and not kind.endswith("plain")):
+        # Reporting every write as in doubt would be correct but useless, so allow only one in-doubt
+        # write per client per fault. Plain writes are exempt because they have no way to resolve
+        # the doubt.
+        if kind.startswith("derrno") and (
+            any(wrong) or len(doubt) > FAULTS * len(of_kind) and not kind.endswith("plain")
+        ):
             failed = True
             for name in sum(anomalies, []):
                 said = getattr(clients[int(name.split("-")[0])][1], "said", {}).get(name, [])
-                print(f"{kind}: {name}, stored {present[name]} times", *said, sep="\n  ", file=sys.stderr)
+                print(
+                    f"{kind}: {name}, stored {present[name]} times",
+                    *said,
+                    sep="\n  ",
+                    file=sys.stderr,
+                )
     if failed:
-        sys.exit(f"{scenario}: a write was lost, duplicated or misreported, or too many are in doubt")
+        sys.exit(
+            f"{scenario}: a write was lost, duplicated or misreported, or too many are in doubt"
+        )

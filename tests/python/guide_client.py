@@ -1,12 +1,17 @@
-"""A fixture for the examples in docs/PYTHON.md: a kazoo-like client that applies its first write but loses the response."""
+"""A fixture for the examples in docs/PYTHON.md: a kazoo-like client that applies its first write
+but loses the response.
+"""
 
 import derrno
+
 
 class ConnectionLoss(Exception):
     __module__ = "kazoo.exceptions"
 
+
 class NodeExistsError(Exception):
     __module__ = "kazoo.exceptions"
+
 
 class Client:
     nodes, losses = {}, 1
@@ -22,5 +27,6 @@ class Client:
             self.losses -= 1
             raise ConnectionLoss
         return path
+
 
 client = zk = Client()

@@ -13,16 +13,24 @@ REFUSED = "not applied, without a code"
 class History:
     """Runs clients that write until they are stopped.
 
-    A client is a function that writes a name and returns None on success, or a code, DOUBT or REFUSED on failure. A client
-    that retries internally counts its failed attempts in its `failures` attribute.
+    A client is a function that writes a name and returns None on success, or a code, DOUBT or
+    REFUSED on failure. A client that retries internally counts its failed attempts in its
+    `failures` attribute.
     """
 
     def __init__(self, clients, pace=0.01):
         self.clients, self.pace = clients, pace
-        self.outcomes, self.failures, self.written = [{} for _ in clients], [0] * len(clients), [0] * len(clients)
+        self.outcomes, self.failures, self.written = (
+            [{} for _ in clients],
+            [0] * len(clients),
+            [0] * len(clients),
+        )
         self.error, self.stop, self.may_write = None, threading.Event(), threading.Event()
         self.may_write.set()
-        self.threads = [threading.Thread(target=self.work, args=each, daemon=True) for each in enumerate(clients)]
+        self.threads = [
+            threading.Thread(target=self.work, args=each, daemon=True)
+            for each in enumerate(clients)
+        ]
         for thread in self.threads:
             thread.start()
 
@@ -48,11 +56,14 @@ class History:
 
     def failed(self):
         """Returns the number of failures each client has seen."""
-        return [count + getattr(client, "failures", 0) for count, client in zip(self.failures, self.clients)]
+        return [
+            count + getattr(client, "failures", 0)
+            for count, client in zip(self.failures, self.clients)
+        ]
 
     def inject_for_all(self, what, fault, heal, writes):
-        """Injects a fault and heals it once every client has either seen a failure or completed two writes. One write is not
-        enough, because its response may already be in flight.
+        """Injects a fault and heals it once every client has either seen a failure or completed two
+        writes. One write is not enough, because its response may already be in flight.
 
         Returns after every client has completed `writes` more writes.
         """
@@ -61,7 +72,13 @@ class History:
         written = list(self.written)
         until(
             f"each client notices: {what}",
-            lambda: self.check() or all(a > b or c > d + 1 for a, b, c, d in zip(self.failed(), failures, self.written, written)),
+            lambda: (
+                self.check()
+                or all(
+                    a > b or c > d + 1
+                    for a, b, c, d in zip(self.failed(), failures, self.written, written)
+                )
+            ),
         )
         heal()
         self.await_writes(what, writes)
@@ -77,7 +94,10 @@ class History:
 
     def await_writes(self, what, writes=1):
         written = list(self.written)
-        until(f"each client writes again: {what}", lambda: self.check() or all(a >= b + writes for a, b in zip(self.written, written)))
+        until(
+            f"each client writes again: {what}",
+            lambda: self.check() or all(a >= b + writes for a, b in zip(self.written, written)),
+        )
 
     def end(self):
         self.stop.set()
@@ -87,10 +107,12 @@ class History:
         self.check()
 
     def present(self, read_stored):
-        """Polls `read_stored` until it includes every acknowledged write, since a server may lag. Returns the last result on
-        timeout.
+        """Polls `read_stored` until it includes every acknowledged write, since a server may lag.
+        Returns the last result on timeout.
         """
-        acknowledged = {name for outcomes in self.outcomes for name, how in outcomes.items() if how is None}
+        acknowledged = {
+            name for outcomes in self.outcomes for name, how in outcomes.items() if how is None
+        }
         end = time.monotonic() + TIMEOUT
         while True:
             try:
@@ -111,7 +133,12 @@ class History:
         lost = [name for name, how in outcomes if how is None and not counts[name]]
         duplicated = [name for name, _ in outcomes if counts[name] > 1]
         wrong = [name for name, how in outcomes if is_not_applied(how) and counts[name]]
-        return lost, duplicated, wrong, [name for name, how in outcomes if how is not None and not is_not_applied(how)]
+        return (
+            lost,
+            duplicated,
+            wrong,
+            [name for name, how in outcomes if how is not None and not is_not_applied(how)],
+        )
 
 
 def is_not_applied(outcome):

@@ -1,5 +1,5 @@
-"""Exports the attributes shown in the guide with the OpenTelemetry SDK, and checks the log record that arrives at the
-receiver.
+"""Exports the attributes shown in the guide with the OpenTelemetry SDK, and checks the log record
+that arrives at the receiver.
 """
 
 import http.server
@@ -18,7 +18,11 @@ got = []
 
 class Receiver(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
-        got.append(ExportLogsServiceRequest.FromString(self.rfile.read(int(self.headers["Content-Length"]))))
+        got.append(
+            ExportLogsServiceRequest.FromString(
+                self.rfile.read(int(self.headers["Content-Length"]))
+            )
+        )
         self.send_response(200)
         self.end_headers()
 
@@ -32,7 +36,14 @@ to = OTLPLogExporter(f"http://127.0.0.1:{server.server_port}/v1/logs")
 provider = LoggerProvider()
 provider.add_log_record_processor(SimpleLogRecordProcessor(to))
 scope = {"code": derrno.from_error("zookeeper", -4)}
-exec(next(line for line in pathlib.Path(sys.argv[1]).read_text().splitlines() if line.startswith("attributes = ")), scope)
+exec(
+    next(
+        line
+        for line in pathlib.Path(sys.argv[1]).read_text().splitlines()
+        if line.startswith("attributes = ")
+    ),
+    scope,
+)
 provider.get_logger("orders").emit(body="write failed", attributes=scope["attributes"])
 provider.shutdown()
 (record,) = got[0].resource_logs[0].scope_logs[0].log_records

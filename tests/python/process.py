@@ -1,7 +1,7 @@
 """Helpers for starting, freezing and polling processes and sockets.
 
-A multithreaded process keeps running for a moment after kill() returns, so each helper waits for its signal to take effect.
-On timeout, the helper exits with an error message.
+A multithreaded process keeps running for a moment after kill() returns, so each helper waits for
+its signal to take effect. On timeout, the helper exits with an error message.
 """
 
 import atexit
@@ -18,7 +18,9 @@ import time
 
 TIMEOUT = 60  # seconds
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SERVERS = ROOT / os.environ.get("CARGO_TARGET_DIR", "target") / "servers"  # where `make` unpacks Debian packages
+SERVERS = (
+    ROOT / os.environ.get("CARGO_TARGET_DIR", "target") / "servers"
+)  # where `make` unpacks Debian packages
 CURRENT = os.environ.get("DERRNO_SERVERS") == "current"  # use current releases instead of Debian's
 
 
@@ -36,7 +38,9 @@ def go_program(name):
 
 
 def nats_server():
-    """Returns the command prefix that runs Debian's nats-server, or the current release if CURRENT is set."""
+    """Returns the command prefix that runs Debian's nats-server, or the current release if CURRENT
+    is set.
+    """
     return [go_program("nats-server")] if CURRENT else server("usr/sbin/nats-server")
 
 
@@ -45,14 +49,18 @@ class NotYet(Exception):
 
 
 def exit_now(status=0):
-    """Exits without finalizing the interpreter, which can abort the process while pyfluss's threads are running."""
+    """Exits without finalizing the interpreter, which can abort the process while pyfluss's threads
+    are running.
+    """
     atexit._run_exitfuncs()
     sys.stdout.flush()
     os._exit(status)
 
 
 def until(what, found, seconds=TIMEOUT):
-    """Polls `found` until it returns a true value, and returns that value. Ignores connection errors and exits on timeout."""
+    """Polls `found` until it returns a true value, and returns that value. Ignores connection
+    errors and exits on timeout.
+    """
     errors = []
     if result := within(seconds, found, errors):
         return result
@@ -78,7 +86,10 @@ def states(pid):
     """Counts the threads of a process by state. The result is empty if the process is gone."""
     count = collections.Counter()
     for thread in os.listdir(f"/proc/{pid}/task") if os.path.exists(f"/proc/{pid}/task") else ():
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError), open(f"/proc/{pid}/task/{thread}/stat") as stat:
+        with (
+            contextlib.suppress(FileNotFoundError, ProcessLookupError),
+            open(f"/proc/{pid}/task/{thread}/stat") as stat,
+        ):
             count[stat.read().rsplit(")", 1)[1].split()[0]] += 1
     return count
 
@@ -109,14 +120,18 @@ def frozen(*pids):
 
 
 def unread(port, client=None):
-    """Returns the number of bytes received on a port but not yet read, from all clients or only from `client`."""
+    """Returns the number of bytes received on a port but not yet read, from all clients or only
+    from `client`.
+    """
     peer = f":{client.getsockname()[1]:04X}" if client else ""
     total = 0
     for table in "/proc/net/tcp", "/proc/net/tcp6":
         with open(table) as lines:
             for line in lines:
                 _, local, remote, state, queues, *_ = line.split()
-                if local.endswith(f":{port:04X}") and remote.endswith(peer) and state != "0A":  # skip listening sockets
+                if (
+                    local.endswith(f":{port:04X}") and remote.endswith(peer) and state != "0A"
+                ):  # skip listening sockets
                     total += int(queues.split(":")[1], 16)
     return total
 
@@ -133,7 +148,9 @@ _CLAIMS = []
 
 
 def free_port():
-    """Reserves a loopback port until this program exits, using the same lock as `free_port` in tests/live/harness.rs."""
+    """Reserves a loopback port until this program exits, using the same lock as `free_port` in
+    tests/live/harness.rs.
+    """
     first = int(pathlib.Path("/proc/sys/net/ipv4/ip_local_port_range").read_text().split()[0])
     for port in range(10_000, first if first > 11_000 else 65_535):
         claim = socket.socket(type=socket.SOCK_DGRAM)
@@ -154,7 +171,9 @@ def child(command, **options):
     parent = os.getpid()
 
     def end_with_parent():
-        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)  # a write past the file size limit then fails, as on a full disk
+        signal.signal(
+            signal.SIGXFSZ, signal.SIG_IGN
+        )  # a write past the file size limit then fails, as on a full disk
         ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
         if os.getppid() != parent:
             os._exit(1)
@@ -175,7 +194,9 @@ class Server:
         self.pid = self.process.pid
 
     def up(self):
-        """Waits until the server is ready. The timeout is longer than usual, because several servers may start at once."""
+        """Waits until the server is ready. The timeout is longer than usual, because several
+        servers may start at once.
+        """
         return until(f"the server is ready ({self.log})", self.ready, 5 * TIMEOUT)
 
     def end(self, how=signal.SIGKILL):

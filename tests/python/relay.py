@@ -40,18 +40,24 @@ class Relay:
             self.dropping = False
 
     def lose_once(self, what, marker):
-        """Closes the next connection that sends `marker`, dropping the "request", its "response", or "nothing",
-        according to `what`.
+        """Closes the next connection that sends `marker`, dropping the "request", its "response",
+        or "nothing", according to `what`.
         """
         self.loss = None if what == "nothing" else (what, marker)
 
     def _accept(self):
         with contextlib.suppress(OSError):
             while True:
-                threading.Thread(target=self._serve, args=(self.listener.accept()[0],), daemon=True).start()
+                threading.Thread(
+                    target=self._serve, args=(self.listener.accept()[0],), daemon=True
+                ).start()
 
     def _serve(self, client):
-        with contextlib.suppress(OSError), client, socket.create_connection(("127.0.0.1", self.target)) as server:
+        with (
+            contextlib.suppress(OSError),
+            client,
+            socket.create_connection(("127.0.0.1", self.target)) as server,
+        ):
             doomed = threading.Event()
 
             def pass_request(data):
@@ -64,7 +70,9 @@ class Relay:
             def pass_response(_):
                 return self.flowing.wait() and not self.dropping and not doomed.is_set()
 
-            responses = threading.Thread(target=_copy, args=(server, client, pass_response), daemon=True)
+            responses = threading.Thread(
+                target=_copy, args=(server, client, pass_response), daemon=True
+            )
             responses.start()
             _copy(client, server, pass_request)
             responses.join()

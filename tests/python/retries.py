@@ -22,11 +22,21 @@ class Failed(Exception):
 
 
 def classify(error):
-    return derrno.from_error("zookeeper", error.name) if isinstance(error, Failed) else derrno.from_error(error)
+    return (
+        derrno.from_error("zookeeper", error.name)
+        if isinstance(error, Failed)
+        else derrno.from_error(error)
+    )
 
 
 # A test below asserts the verdicts of these codes, so a change to their rows is detected.
-LOST, EXISTS, MISSING, BUSY, EXPIRED = "CONNECTIONLOSS", "NODEEXISTS", "NONODE", "THROTTLEDOP", "SESSIONEXPIRED"
+LOST, EXISTS, MISSING, BUSY, EXPIRED = (
+    "CONNECTIONLOSS",
+    "NODEEXISTS",
+    "NONODE",
+    "THROTTLEDOP",
+    "SESSIONEXPIRED",
+)
 DENIED = "NOAUTH"
 
 
@@ -51,7 +61,9 @@ class Clock(unittest.TestCase):
         self.sent = 0
 
     def function(self, *ends, takes=0):
-        """Returns a function that produces each outcome in turn, raising exceptions and returning other values."""
+        """Returns a function that produces each outcome in turn, raising exceptions and returning
+        other values.
+        """
 
         def send(*args, **kwargs):
             self.sent += 1
@@ -75,10 +87,20 @@ class Clock(unittest.TestCase):
 
 class Decisions(Clock):
     def test_the_example_codes_have_the_expected_verdicts(self):
-        reported = [(code.effect, code.advice, code.lost) for code in (derrno.from_error("zookeeper", name) for name in (LOST, EXISTS, MISSING, BUSY))]
+        reported = [
+            (code.effect, code.advice, code.lost)
+            for code in (
+                derrno.from_error("zookeeper", name) for name in (LOST, EXISTS, MISSING, BUSY)
+            )
+        ]
         self.assertEqual(
             reported,
-            [("maybe_applied", "reconnect", "link"), ("not_applied", "fix_request", "nothing"), ("not_applied", "fix_request", "nothing"), ("not_applied", "backoff", "nothing")],
+            [
+                ("maybe_applied", "reconnect", "link"),
+                ("not_applied", "fix_request", "nothing"),
+                ("not_applied", "fix_request", "nothing"),
+                ("not_applied", "backoff", "nothing"),
+            ],
         )
         self.assertEqual(derrno.from_error("zookeeper", EXPIRED).lost, "session")
 
@@ -93,8 +115,13 @@ class Decisions(Clock):
 
     def test_a_request_in_doubt_is_not_retried(self):
         error = self.retry_error(Failed(LOST), "done")
-        self.assertEqual((error.in_doubt, error.reason, error.attempts, self.sent), (True, "not_idempotent", 1, 1))
-        self.assertEqual((str(error.code), error.__cause__.name), ("zookeeper:-4 CONNECTIONLOSS", LOST))
+        self.assertEqual(
+            (error.in_doubt, error.reason, error.attempts, self.sent),
+            (True, "not_idempotent", 1, 1),
+        )
+        self.assertEqual(
+            (str(error.code), error.__cause__.name), ("zookeeper:-4 CONNECTIONLOSS", LOST)
+        )
 
     def test_an_idempotent_request_is_retried(self):
         self.assertEqual(self.call(Failed(LOST), "done", idempotent=True), "done")
@@ -113,7 +140,9 @@ class Decisions(Clock):
         with self.assertRaises(KeyError):
             self.call(KeyError("x"))
         error = self.retry_error(Failed(LOST), KeyError("x"), guarded=True)
-        self.assertEqual((error.in_doubt, error.reason, type(error.__cause__)), (True, "unlisted", KeyError))
+        self.assertEqual(
+            (error.in_doubt, error.reason, type(error.__cause__)), (True, "unlisted", KeyError)
+        )
 
     def test_it_stops_instead_of_sleeping_past_the_deadline(self):
         start = self.ms
@@ -125,8 +154,13 @@ class Decisions(Clock):
     def test_retry_after(self):
         self.call(Failed(BUSY), "done", retry_after=lambda error: 7.0)
         self.assertGreaterEqual(sum(self.waits), 7.0)
-        self.assertEqual(self.retry_error(Failed(BUSY), retry_after=lambda error: math.inf).reason, "pushback")
-        self.assertEqual(self.retry_error(Failed(BUSY), timeout=60.0, retry_after=lambda error: 61.0).reason, "deadline")
+        self.assertEqual(
+            self.retry_error(Failed(BUSY), retry_after=lambda error: math.inf).reason, "pushback"
+        )
+        self.assertEqual(
+            self.retry_error(Failed(BUSY), timeout=60.0, retry_after=lambda error: 61.0).reason,
+            "deadline",
+        )
 
     def test_the_defaults_outlast_a_20_second_outage(self):
         """The server is unresponsive for 20 seconds, and each attempt takes one second."""
@@ -144,7 +178,9 @@ class Decisions(Clock):
     def test_functions_can_share_a_throttle(self):
         throttle = derrno.Throttle()
         with self.assertRaises(RetryError):
-            retry(2, throttle=throttle, classify_with=classify, idempotent=True)(self.function(Failed(BUSY)))()
+            retry(2, throttle=throttle, classify_with=classify, idempotent=True)(
+                self.function(Failed(BUSY))
+            )()
         self.sent = 0
         self.assertEqual(retry(throttle=throttle)(self.function("done"))(), "done")
 
@@ -168,10 +204,11 @@ class Decisions(Clock):
         with self.assertRaises(InterruptedError):
             self.call(Failed(BUSY), "done", sleep=interrupted)
 
-
     def test_a_wait_ends_when_the_custom_sleep_returns(self):
         waits = []
-        self.assertEqual(self.retry_error(Failed(BUSY), timeout=5.0, sleep=waits.append).reason, "deadline")
+        self.assertEqual(
+            self.retry_error(Failed(BUSY), timeout=5.0, sleep=waits.append).reason, "deadline"
+        )
         self.assertTrue(2 < round(sum(waits), 3) <= 5 and len(waits) < 50, waits)
 
 
@@ -190,7 +227,10 @@ class Verification(Clock):
         self.assertGreaterEqual(seen[1][2], 3000)
 
     def test_a_guarded_write_that_conflicts_with_its_own_first_attempt_is_verified(self):
-        self.assertEqual(self.call(Failed(LOST), Failed(EXISTS), guarded=True, verify=lambda: Applied("ours")), "ours")
+        self.assertEqual(
+            self.call(Failed(LOST), Failed(EXISTS), guarded=True, verify=lambda: Applied("ours")),
+            "ours",
+        )
         with self.assertRaises(Failed):  # definitely created by another client
             self.call(Failed(LOST), Failed(EXISTS), guarded=True, verify=lambda: NOT_APPLIED)
         self.assertEqual(self.sent, 3)
@@ -264,24 +304,36 @@ class Termination(Clock):
         inner = retry(2, classify_with=classify)(self.function(Failed(BUSY)))
         with self.assertRaises(RetryError) as caught:
             retry(idempotent=True)(inner)()
-        self.assertEqual((caught.exception.reason, caught.exception.attempts), ("deadline", self.sent))
+        self.assertEqual(
+            (caught.exception.reason, caught.exception.attempts), ("deadline", self.sent)
+        )
 
     def test_retry_error_can_be_pickled(self):
         error = self.retry_error(Failed(LOST))
         again = pickle.loads(pickle.dumps(error))
-        self.assertEqual((str(again), again.reason, again.code), (str(error), error.reason, error.code))
+        self.assertEqual(
+            (str(again), again.reason, again.code), (str(error), error.reason, error.code)
+        )
 
 
 class Reconnecting(Clock):
     def test_reconnect_runs_before_the_next_attempt(self):
         replaced = []
-        self.assertEqual(self.call(Failed(EXPIRED), "done", idempotent=True, reconnect=replaced.append), "done")
+        self.assertEqual(
+            self.call(Failed(EXPIRED), "done", idempotent=True, reconnect=replaced.append), "done"
+        )
         self.assertEqual(replaced, ["session"])
 
     def test_reconnect_also_runs_after_backoff_advice(self):
         code, replaced = derrno.from_error("dqlitepy", "ClusterQuorumLostError"), []
         self.assertEqual((code.advice, code.lost), ("backoff", "session"))
-        self.call(Failed(BUSY), "done", classify_with=lambda error: code, idempotent=True, reconnect=replaced.append)
+        self.call(
+            Failed(BUSY),
+            "done",
+            classify_with=lambda error: code,
+            idempotent=True,
+            reconnect=replaced.append,
+        )
         self.assertEqual(replaced, ["session"])
 
     def test_without_reconnect_the_original_error_is_reported(self):
@@ -298,7 +350,9 @@ class Reconnecting(Clock):
             if end := ends.pop(0):
                 raise end
 
-        self.assertEqual(self.call(Failed(EXPIRED), "done", idempotent=True, reconnect=reconnect), "done")
+        self.assertEqual(
+            self.call(Failed(EXPIRED), "done", idempotent=True, reconnect=reconnect), "done"
+        )
         self.assertEqual((ends, self.sent), ([], 2))
 
     def test_a_failing_reconnect_stops_at_the_deadline_or_at_a_bug(self):
@@ -306,7 +360,9 @@ class Reconnecting(Clock):
             raise error
 
         error, start = Failed(BUSY), self.ms
-        ended = self.retry_error(Failed(EXPIRED), "done", idempotent=True, reconnect=reconnect, timeout=5.0)
+        ended = self.retry_error(
+            Failed(EXPIRED), "done", idempotent=True, reconnect=reconnect, timeout=5.0
+        )
         self.assertEqual((ended.reason, self.sent), ("deadline", 1))
         self.assertLessEqual(self.ms, start + 5000)
         error = TypeError("a defect")
@@ -378,7 +434,9 @@ class Coroutines(Clock):
 
 
 class Misuse(Clock):
-    """No matter how a loop is nested or exited, the throttle must not block requests to a healthy server."""
+    """No matter how a loop is nested or exited, the throttle must not block requests to a healthy
+    server.
+    """
 
     def after_one_reset(self):
         """Returns a decorator whose throttle has room for one attempt."""
@@ -437,14 +495,19 @@ class Misuse(Clock):
             self.assert_sent_within_a_second(decorator)
 
     def test_an_outer_loop_keeps_the_doubt_of_an_inner_one(self):
-        inner = retry(guarded=True, reraise=True, classify_with=classify)(self.function(Failed(LOST), Failed(DENIED)))
+        inner = retry(guarded=True, reraise=True, classify_with=classify)(
+            self.function(Failed(LOST), Failed(DENIED))
+        )
         with self.assertRaises(RetryError) as caught:
             retry(can_wait=True, classify_with=classify)(inner)()
         self.assertEqual((caught.exception.outcome, self.sent), ("in_doubt", 2))
 
     def test_any_failure_of_a_non_atomic_request_is_in_doubt(self):
         for name in BUSY, MISSING:
-            self.assertEqual((self.retry_error(Failed(name), "done", non_atomic=True).outcome, self.sent), ("in_doubt", 1))
+            self.assertEqual(
+                (self.retry_error(Failed(name), "done", non_atomic=True).outcome, self.sent),
+                ("in_doubt", 1),
+            )
         self.assertFalse(classify(Failed(BUSY)).may_retry(non_atomic=True))
 
     def test_odd_timeouts(self):
@@ -455,7 +518,9 @@ class Misuse(Clock):
 
     def test_cancel_on(self):
         event = threading.Event()
-        error = self.retry_error(Failed(LOST), idempotent=True, cancel_on=event, on_retry=lambda attempt: event.set())
+        error = self.retry_error(
+            Failed(LOST), idempotent=True, cancel_on=event, on_retry=lambda attempt: event.set()
+        )
         self.assertEqual((error.outcome, error.reason, self.sent), ("in_doubt", "cancelled", 1))
 
     def test_a_success_draws_no_random_number(self):

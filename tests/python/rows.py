@@ -1,4 +1,5 @@
-"""Compares the Python package with the C library for every row in every context, and for unlisted numbers.
+"""Compares the Python package with the C library for every row in every context, and for unlisted
+numbers.
 
 Takes the path of libderrno.so and prints the number of codes compared.
 """
@@ -14,7 +15,18 @@ class Code(c.Structure):
 
 
 lib = c.CDLL(sys.argv[1])
-for name in "name", "message", "kind_name", "advice_name", "effect_name", "severity_name", "origin_name", "lost_name", "domain_name", "alias":
+for name in (
+    "name",
+    "message",
+    "kind_name",
+    "advice_name",
+    "effect_name",
+    "severity_name",
+    "origin_name",
+    "lost_name",
+    "domain_name",
+    "alias",
+):
     getattr(lib, f"derrno_{name}").restype = c.c_char_p
 for name in "may_retry", "may_redo", "is_unlisted", "raised_as", "row_at":
     getattr(lib, f"derrno_{name}").restype = c.c_bool
@@ -40,14 +52,33 @@ def raised(code):
 def same(domain, number, native, context):
     ours, theirs = derrno.Code(domain, native, context), Code(number, context, native)
     word = lib.derrno_classify(theirs)
-    pairs = [(ours.verdict, word), (str(ours), text(theirs)), (ours.unlisted, lib.derrno_is_unlisted(word))]
+    pairs = [
+        (ours.verdict, word),
+        (str(ours), text(theirs)),
+        (ours.unlisted, lib.derrno_is_unlisted(word)),
+    ]
     for words in "kind", "advice", "effect", "severity", "origin", "lost":
-        pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}_name")(getattr(lib, f"derrno_{words}")(word)).decode()))
+        pairs.append(
+            (
+                getattr(ours, words),
+                getattr(lib, f"derrno_{words}_name")(
+                    getattr(lib, f"derrno_{words}")(word)
+                ).decode(),
+            )
+        )
     for words in "name", "message":
         pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}")(theirs).decode()))
-    pairs.append((ours.grpc, lib.derrno_name(Code(NUMBERS["grpc"], 0, lib.derrno_to_grpc(word))).decode()))
+    pairs.append(
+        (ours.grpc, lib.derrno_name(Code(NUMBERS["grpc"], 0, lib.derrno_to_grpc(word))).decode())
+    )
     pairs.append(((ours.aliases + [""])[0], lib.derrno_alias(theirs, c.c_size_t(0)).decode()))
-    pairs.append((ours.raised_as and (NUMBERS[ours.raised_as.domain], ours.raised_as.native, ours.raised_as.context), raised(theirs)))
+    pairs.append(
+        (
+            ours.raised_as
+            and (NUMBERS[ours.raised_as.domain], ours.raised_as.native, ours.raised_as.context),
+            raised(theirs),
+        )
+    )
     for flags in range(16):
         reported = {name: bool(flags & flag) for name, flag in FLAGS.items()}
         pairs.append((ours.may_retry(**reported), lib.derrno_may_retry(word, flags)))
@@ -57,13 +88,17 @@ def same(domain, number, native, context):
 
 
 domains = derrno.domains()
-NUMBERS = {name.decode(): number for number in range(1, 256) if (name := lib.derrno_domain_name(number))}  # numbers may have gaps
+NUMBERS = {
+    name.decode(): number for number in range(1, 256) if (name := lib.derrno_domain_name(number))
+}  # numbers may have gaps
 assert list(NUMBERS) == list(domains), "the C library has other domains"
 asked = 0
 for domain, number in NUMBERS.items():
     assert lib.derrno_domain_name(number).decode() == domain
     rows = derrno.rows(domain)
-    assert [lib.derrno_row_at(number, c.c_size_t(len(rows) + i), None, c.c_size_t(0)) for i in (-1, 0)] == [True, False], domain
+    assert [
+        lib.derrno_row_at(number, c.c_size_t(len(rows) + i), None, c.c_size_t(0)) for i in (-1, 0)
+    ] == [True, False], domain
     contexts = {row.context for row in rows} | {0, 503, 65535}
     for native in {row.native for row in rows} | set(UNLISTED):
         for context in contexts:
@@ -72,5 +107,8 @@ for domain, number in NUMBERS.items():
 cause = derrno.Code("errno", "EADDRNOTAVAIL", 1).causes[0]
 assert "ip_local_port_range" in cause.fix and cause.summary and cause.check and cause.source, cause
 line = "zookeeper.ClientCnxn: Packet len10350856 is out of range!"
-assert "jute.maxbuffer" in derrno.from_error(line).cause_in(line).fix and derrno.from_error(line).cause_in("zk: lost") is None
+assert (
+    "jute.maxbuffer" in derrno.from_error(line).cause_in(line).fix
+    and derrno.from_error(line).cause_in("zk: lost") is None
+)
 print(asked, "codes, the same from Python and from C")

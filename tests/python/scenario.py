@@ -33,10 +33,20 @@ _seen = set()
 
 
 def effect_seen(code, applied):
-    """Asserts that `code.effect` is consistent with whether the write was applied, and prints each distinct result once."""
+    """Asserts that `code.effect` is consistent with whether the write was applied, and prints each
+    distinct result once.
+    """
     reported = code.effect
-    assert reported in ("maybe_applied", "applied" if applied else "not_applied"), f"{code}: {reported}, but applied is {applied}"
-    seen = "seen applied" if applied else "never seen applied" if reported == "not_applied" else "seen not applied"
+    assert reported in ("maybe_applied", "applied" if applied else "not_applied"), (
+        f"{code}: {reported}, but applied is {applied}"
+    )
+    seen = (
+        "seen applied"
+        if applied
+        else "never seen applied"
+        if reported == "not_applied"
+        else "seen not applied"
+    )
     line = f"effect | {code} | {reported} | {seen}"
     if line not in _seen:
         _seen.add(line)

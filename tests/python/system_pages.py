@@ -1,8 +1,8 @@
-"""Runs the Python code blocks on a page in docs/systems, and compares each block's output with the text block that
-follows it.
+"""Runs the Python code blocks on a page in docs/systems, and compares each block's output with the
+text block that follows it.
 
-Arguments: the name of the system, and an empty directory for its server. Each page states which server or mock
-its examples use.
+Arguments: the name of the system, and an empty directory for its server. Each page states which
+server or mock its examples use.
 """
 
 import ast
@@ -24,8 +24,8 @@ from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
 
 
 def losing(error):
-    """Returns the `lose_response` helper used by the pages, which makes the next call to a method succeed and then raise
-    `error`.
+    """Returns the `lose_response` helper used by the pages, which makes the next call to a method
+    succeed and then raise `error`.
     """
 
     def lose_response(client, method):
@@ -46,7 +46,8 @@ def losing(error):
     return lose_response
 
 
-# Each of these functions yields the global variables that a page's examples use, and then cleans up.
+# Each of these functions yields the global variables that a page's examples use, and then cleans
+# up.
 
 
 async def dqlite(directory):
@@ -55,7 +56,9 @@ async def dqlite(directory):
     no_leader = NoLeaderError(1, "client_leader")
     yield {
         "node": SimpleNamespace(start=Mock(side_effect=NodeStartError(1, "node_start"))),
-        "client": SimpleNamespace(leader=Mock(side_effect=[no_leader, no_leader, "127.0.0.1:9001"])),
+        "client": SimpleNamespace(
+            leader=Mock(side_effect=[no_leader, no_leader, "127.0.0.1:9001"])
+        ),
     }
 
 
@@ -69,9 +72,36 @@ async def nats(directory):
     connection = await servers.connect()
 
     tls_port, key, certificate = free_port(), f"{directory}/key.pem", f"{directory}/certificate.pem"
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test", "-keyout", key, "-out", certificate],
-                   check=True, capture_output=True)
-    command = [*nats_server(), "-a", "127.0.0.1", "-p", str(tls_port), "--tls", "--tlskey", key, "--tlscert", certificate]
+    subprocess.run(
+        [
+            "openssl",
+            "req",
+            "-x509",
+            "-newkey",
+            "ed25519",
+            "-nodes",
+            "-subj",
+            "/CN=test",
+            "-keyout",
+            key,
+            "-out",
+            certificate,
+        ],
+        check=True,
+        capture_output=True,
+    )
+    command = [
+        *nats_server(),
+        "-a",
+        "127.0.0.1",
+        "-p",
+        str(tls_port),
+        "--tls",
+        "--tlskey",
+        key,
+        "--tlscert",
+        certificate,
+    ]
     log = pathlib.Path(directory, "tls.log")
     Server(command, log, lambda: "Server is ready" in log.read_text()).up()
 
@@ -89,7 +119,9 @@ async def zookeeper(directory):
     from kazoo.client import KazooClient
     from kazoo.exceptions import ConnectionLoss
 
-    client = KazooClient(Ensemble(directory, [free_port() for _ in range(3)]).names, timeout=TIMEOUT)
+    client = KazooClient(
+        Ensemble(directory, [free_port() for _ in range(3)]).names, timeout=TIMEOUT
+    )
     client.start(TIMEOUT)
     yield {"zk": client, "lose_response": losing(ConnectionLoss)}
     client.stop()
@@ -103,7 +135,12 @@ async def fluss(directory):
         "drop_partition": ErrorCode.PARTITION_NOT_EXISTS,
         "list_databases": ErrorCode.AUTHENTICATE_EXCEPTION,
     }
-    admin = SimpleNamespace(**{method: AsyncMock(side_effect=FlussError(method, code)) for method, code in errors.items()})
+    admin = SimpleNamespace(
+        **{
+            method: AsyncMock(side_effect=FlussError(method, code))
+            for method, code in errors.items()
+        }
+    )
     with refusing() as port:
         yield {"admin": admin, "address": f"127.0.0.1:{port}"}
 
@@ -133,7 +170,11 @@ async def fauna(directory):
 
     server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    yield {"client": Client(endpoint=f"http://127.0.0.1:{server.server_port}", secret="x", max_attempts=1)}
+    yield {
+        "client": Client(
+            endpoint=f"http://127.0.0.1:{server.server_port}", secret="x", max_attempts=1
+        )
+    }
     assert not responses, responses
 
 
@@ -142,14 +183,20 @@ async def main(system, directory):
     page = (ROOT / f"docs/systems/{system}.md").read_text()
     blocks = re.findall(r"^```(\w*)\n(.*?)^```", page, re.M | re.S)
     languages = [language for language, _ in blocks]
-    assert blocks and languages == ["python", "text"] * (len(blocks) // 2), "each example must be followed by its output"
+    assert blocks and languages == ["python", "text"] * (len(blocks) // 2), (
+        "each example must be followed by its output"
+    )
     async for names in globals()[system](directory):
         for (_, source), (_, expected) in zip(blocks[::2], blocks[1::2]):
             with contextlib.redirect_stdout(io.StringIO()) as output:
-                result = eval(compile(source, f"{system}.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names)
+                result = eval(
+                    compile(source, f"{system}.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names
+                )
                 if result:
                     await result
-            assert output.getvalue() == expected, f"this example of {system}.md:\n{source}\nprinted:\n{output.getvalue()}"
+            assert output.getvalue() == expected, (
+                f"this example of {system}.md:\n{source}\nprinted:\n{output.getvalue()}"
+            )
 
 
 asyncio.run(main(*sys.argv[1:]))

@@ -1,4 +1,6 @@
-"""Tests the setup scripts against stubs for id, sudo, apt-get, rustc and cargo. Nothing is installed."""
+"""Tests the setup scripts against stubs for id, sudo, apt-get, rustc and cargo. Nothing is
+installed.
+"""
 
 import os
 import pathlib
@@ -29,16 +31,29 @@ class Sandbox(unittest.TestCase):
 
     def calls(self, name):
         log = self.home / "calls"
-        return [line for line in (log.read_text() if log.exists() else "").splitlines() if line.startswith(name + " ")]
+        return [
+            line
+            for line in (log.read_text() if log.exists() else "").splitlines()
+            if line.startswith(name + " ")
+        ]
 
     def script(self, name, *arguments, stdin=subprocess.DEVNULL):
-        return subprocess.run([HERE / name, *arguments], env=self.environment, stdin=stdin, capture_output=True, text=True, timeout=60)
+        return subprocess.run(
+            [HERE / name, *arguments],
+            env=self.environment,
+            stdin=stdin,
+            capture_output=True,
+            text=True,
+            timeout=60,
+        )
 
 
 class Consent(Sandbox):
     def setUp(self):
         super().setUp()
-        (self.home / "list").write_text("demo,test install frob libfrob-dev\ntest install ls coreutils\nverify install nix other\n")
+        (self.home / "list").write_text(
+            "demo,test install frob libfrob-dev\ntest install ls coreutils\nverify install nix other\n"
+        )
         self.environment["DERRNO_PACKAGES"] = str(self.home / "list")
         self.stub("apt-get")
         self.stub("sudo", 'exec "$@"')
@@ -54,7 +69,9 @@ class Consent(Sandbox):
     def assert_installed(self, result):
         self.assertEqual(result.returncode, 0, result.stderr)
         (install,) = (call for call in self.calls("apt-get") if " install " in call)
-        self.assertEqual({"libfrob-dev", "coreutils", "other"} & set(install.split()), {"libfrob-dev"})
+        self.assertEqual(
+            {"libfrob-dev", "coreutils", "other"} & set(install.split()), {"libfrob-dev"}
+        )
 
     def assert_refused(self, result):
         self.assertNotEqual(result.returncode, 0)
@@ -107,11 +124,21 @@ class CrossToolchain(Sandbox):
         self.assertEqual(self.calls("cargo"), ["cargo build --target thumbv7m-none-eabi -q"])
 
     def test_otherwise_debians_toolchain_builds_core(self):
-        self.assertEqual(self.script("cross-cargo", "--has", "thumbv6m-none-eabi", "thumbv7m-none-eabi").returncode, 1)
-        self.assertIn("rustup target add", self.script("cross-cargo", "thumbv6m-none-eabi", "build").stderr)
+        self.assertEqual(
+            self.script(
+                "cross-cargo", "--has", "thumbv6m-none-eabi", "thumbv7m-none-eabi"
+            ).returncode,
+            1,
+        )
+        self.assertIn(
+            "rustup target add", self.script("cross-cargo", "thumbv6m-none-eabi", "build").stderr
+        )
         (self.home / "usr/lib/rustlib/src/rust/library").mkdir(parents=True)
         self.script("cross-cargo", "thumbv6m-none-eabi", "build")
-        self.assertEqual(self.calls("usr/bin/cargo"), ["usr/bin/cargo build -Zbuild-std=core --target thumbv6m-none-eabi"])
+        self.assertEqual(
+            self.calls("usr/bin/cargo"),
+            ["usr/bin/cargo build -Zbuild-std=core --target thumbv6m-none-eabi"],
+        )
         self.assertEqual(self.calls("cargo"), [])
 
 

@@ -3,10 +3,12 @@
 A system's driver is `systems/<system>/live/soak.py`. It defines:
 
 - `Cluster`, a subclass of `Driver`.
-- `connect(**settings)`, a context manager that yields a function `write(value)`. It runs in a writer process. If
-  `connect` is an asynchronous context manager, `write` must be a coroutine function.
+- `connect(**settings)`, a context manager that yields a function `write(value)`. It runs in a
+  writer process. If `connect` is an asynchronous context manager, `write` must be a coroutine
+  function.
 
-`write` stores an integer with a single client call. The soak test passes any exception to `derrno.from_error`.
+`write` stores an integer with a single client call. The soak test passes any exception to
+`derrno.from_error`.
 """
 
 import contextlib
@@ -33,12 +35,16 @@ def load(system):
 
 
 class Failed(Exception):
-    """Carries a code produced by a decoder or by a program in another language: `raise Failed(code, text)`."""
+    """Carries a code produced by a decoder or by a program in another language:
+    `raise Failed(code, text)`.
+    """
 
 
 @dataclasses.dataclass
 class Writer:
-    """One client configuration. It runs in its own process, so a client that hangs does not block the others."""
+    """One client configuration. It runs in its own process, so a client that hangs does not block
+    the others.
+    """
 
     name: str
     settings: dict  # the arguments of `connect`
@@ -47,14 +53,18 @@ class Writer:
     pace_after_failure: float = 0.02
     patience: int = 50  # a lane reconnects after this many consecutive failures, or when the verdict requires it
     stays_after: tuple = ()  # error kinds after which a lane ignores `lost`, like a client without derrno
-    may_duplicate: bool = False  # the client resends without deduplication, so a duplicate is not derrno's fault
+    may_duplicate: bool = (
+        False  # the client resends without deduplication, so a duplicate is not derrno's fault
+    )
 
 
 class Driver:
-    """A cluster that exists for one round. The constructor starts it, with settings drawn from `self.random`.
+    """A cluster that exists for one round. The constructor starts it, with settings drawn from
+    `self.random`.
 
-    A fault is a context manager method. The method selects its target and calls `aim()`, which returns when many writes are
-    in flight. The method then immediately injects the fault and yields. It heals the fault on exit.
+    A fault is a context manager method. The method selects its target and calls `aim()`, which
+    returns when many writes are in flight. The method then immediately injects the fault and
+    yields. It heals the fault on exit.
     """
 
     name = ""  # shown in RESULTS.md
@@ -74,8 +84,8 @@ class Driver:
         raise NotImplementedError
 
     def read(self):
-        """Returns all stored values, including duplicates. The call is retried if it raises an exception. Values below 1
-        are ignored.
+        """Returns all stored values, including duplicates. The call is retried if it raises an
+        exception. Values below 1 are ignored.
         """
         raise NotImplementedError
 
@@ -84,7 +94,9 @@ class Driver:
         return self.nodes[0]
 
     def needs_no_fault(self, code):
-        """Returns whether the writers get this code even without a fault. Such a failure is checked but not counted."""
+        """Returns whether the writers get this code even without a fault. Such a failure is checked
+        but not counted.
+        """
         return False
 
     def relay(self, port):
@@ -93,18 +105,24 @@ class Driver:
         return self.relays[-1].port
 
     def revive(self):
-        """Starts every node that has exited. This is called repeatedly while waiting for writes to succeed."""
+        """Starts every node that has exited. This is called repeatedly while waiting for writes to
+        succeed.
+        """
         for node in self.nodes:
             if node.process.poll() is not None:
                 node.start()
 
     def settle(self):
-        """Waits until the cluster is ready for the next fault. Writes are already succeeding by the time this is called."""
+        """Waits until the cluster is ready for the next fault. Writes are already succeeding by the
+        time this is called.
+        """
         for node in self.nodes:
             if not process.within(process.TIMEOUT, lambda: self.revive() or node.ready()):
                 print(f"restarting a node that hangs ({node.log})", flush=True)
                 node.end()
-                process.until(f"a node is ready ({node.log})", lambda: self.revive() or node.ready())
+                process.until(
+                    f"a node is ready ({node.log})", lambda: self.revive() or node.ready()
+                )
 
     def close(self):
         for node in self.nodes:
@@ -113,14 +131,24 @@ class Driver:
             relay.close()
 
     def victims(self):
-        """Selects the leader, one follower, all followers, the leader and one follower, or all nodes."""
+        """Selects the leader, one follower, all followers, the leader and one follower, or all
+        nodes.
+        """
         choice, other = self.random.randrange(7), self.random.randrange(len(self.nodes))
         leader = self.leader() or self.nodes[0]
         followers = [node for node in self.nodes if node is not leader]
         if not followers:
             return [leader]
         follower = followers[other % len(followers)]
-        return [[leader], [leader], [follower], followers, followers, [leader, follower], self.nodes][choice]
+        return [
+            [leader],
+            [leader],
+            [follower],
+            followers,
+            followers,
+            [leader, follower],
+            self.nodes,
+        ][choice]
 
     def pids(self, nodes):
         """Returns the processes that make up the nodes."""
@@ -163,10 +191,11 @@ class Driver:
 
     @contextlib.contextmanager
     def fill_disk(self, aim):
-        """Makes file writes fail by setting a file size limit, which does not require privileges. The error is EFBIG, not
-        ENOSPC.
+        """Makes file writes fail by setting a file size limit, which does not require privileges.
+        The error is EFBIG, not ENOSPC.
 
-        The nodes are restarted afterwards, because many servers do not recover from a failed write by themselves.
+        The nodes are restarted afterwards, because many servers do not recover from a failed write
+        by themselves.
         """
         victims = self.victims()
         pids = self.pids(victims)

@@ -20,7 +20,12 @@ import driver
 SPAWN = multiprocessing.get_context("spawn")  # client libraries with threads do not survive a fork
 WINDOW = 0.05  # a fault must be injected within this many seconds after `aim` returns
 VALUES_PER_LANE = 1_000_000
-NEW_CONNECTION = ("link", "session", "handle", "node")  # the values of `lost` that require a new connection
+NEW_CONNECTION = (
+    "link",
+    "session",
+    "handle",
+    "node",
+)  # the values of `lost` that require a new connection
 
 
 @dataclasses.dataclass
@@ -29,7 +34,9 @@ class Write:
     writer: driver.Writer
     began: float
     ended: float = float("inf")
-    code: derrno.Code | None = dataclasses.field(default_factory=derrno.no_response)  # None if acknowledged
+    code: derrno.Code | None = dataclasses.field(
+        default_factory=derrno.no_response
+    )  # None if acknowledged
     text: str = "the call did not return"
 
 
@@ -38,9 +45,13 @@ class Shared:
 
     def __init__(self, lanes):
         self.stop = SPAWN.RawValue("b")
-        self.burst = SPAWN.RawArray("d", 2)  # the start and end of the period in which lanes write without pausing
+        self.burst = SPAWN.RawArray(
+            "d", 2
+        )  # the start and end of the period in which lanes write without pausing
         self.busy = SPAWN.RawArray("b", lanes)
-        self.succeeded = SPAWN.RawArray("d", lanes)  # when each lane began its last successful write
+        self.succeeded = SPAWN.RawArray(
+            "d", lanes
+        )  # when each lane began its last successful write
 
 
 class Lane:
@@ -48,7 +59,11 @@ class Lane:
 
     def __init__(self, number, writer, shared, log):
         self.number, self.writer, self.shared, self.log = number, writer, shared, log
-        self.values, self.failures, self.must_reconnect = itertools.count(number * VALUES_PER_LANE + 1), 0, False
+        self.values, self.failures, self.must_reconnect = (
+            itertools.count(number * VALUES_PER_LANE + 1),
+            0,
+            False,
+        )
 
     def record(self, *fields):
         os.write(self.log, json.dumps(fields).encode() + b"\n")
@@ -56,7 +71,9 @@ class Lane:
     def pauses(self):
         """Yields the pause before each write, until the lane must reconnect or stop."""
         self.failures, self.must_reconnect = 0, False
-        while not (self.shared.stop.value or self.must_reconnect or self.failures >= self.writer.patience):
+        while not (
+            self.shared.stop.value or self.must_reconnect or self.failures >= self.writer.patience
+        ):
             now, (start, end) = time.monotonic(), self.shared.burst
             if self.failures:
                 yield self.writer.pace_after_failure * random.uniform(0.5, 1.5)
@@ -74,9 +91,16 @@ class Lane:
             yield value
         except Exception as error:
             code = error.args[0] if isinstance(error, driver.Failed) else derrno.from_error(error)
-            self.record(value, time.monotonic(), [code.domain or 0, code.native, code.context], f"{error!r:.300} {code.note}")
+            self.record(
+                value,
+                time.monotonic(),
+                [code.domain or 0, code.native, code.context],
+                f"{error!r:.300} {code.note}",
+            )
             self.failures += 1
-            self.must_reconnect = code.closes or (code.lost in NEW_CONNECTION and code.kind not in self.writer.stays_after)
+            self.must_reconnect = code.closes or (
+                code.lost in NEW_CONNECTION and code.kind not in self.writer.stays_after
+            )
         else:
             self.record(value, time.monotonic(), None, "")
             self.failures, self.shared.succeeded[self.number] = 0, began
@@ -84,7 +108,9 @@ class Lane:
 
     @contextlib.contextmanager
     def connecting(self):
-        """Logs a connection failure. This does not count as a failed write, because no value was passed to the client."""
+        """Logs a connection failure. This does not count as a failed write, because no value was
+        passed to the client.
+        """
         try:
             yield
         except Exception as error:
@@ -142,28 +168,43 @@ class Writers:
         self.processes = []
         for writer, lanes, path in zip(writers, self.lanes, self.paths):
             path.touch()
-            self.processes.append(SPAWN.Process(target=work, args=(system, writer, lanes, self.shared, path), daemon=True))
+            self.processes.append(
+                SPAWN.Process(
+                    target=work, args=(system, writer, lanes, self.shared, path), daemon=True
+                )
+            )
             self.processes[-1].start()
 
     def stalled(self, since):
-        """Returns the names of the writers that have not had a successful write since the given time."""
+        """Returns the names of the writers that have not had a successful write since the given
+        time.
+        """
         for writer, each in zip(self.writers, self.processes):
             assert each.is_alive(), f"the writer '{writer.name}' exited with {each.exitcode}"
-        return [w.name for w, lanes in zip(self.writers, self.lanes) if all(self.shared.succeeded[n] < since for n in lanes)]
+        return [
+            w.name
+            for w, lanes in zip(self.writers, self.lanes)
+            if all(self.shared.succeeded[n] < since for n in lanes)
+        ]
 
     def burst(self, lead):
-        """Makes all lanes write concurrently without pausing. Returns `lead` seconds into the burst, once half of the
-        lanes are busy.
+        """Makes all lanes write concurrently without pausing. Returns `lead` seconds into the
+        burst, once half of the lanes are busy.
         """
         start = time.monotonic() + 1.5 * max(writer.pace for writer in self.writers)
         self.shared.burst[:] = start, start + lead + 2 * WINDOW
         time.sleep(max(0, start + lead - time.monotonic()))
-        while 2 * sum(self.shared.busy) < len(self.shared.busy) and time.monotonic() < start + lead + WINDOW:
+        while (
+            2 * sum(self.shared.busy) < len(self.shared.busy)
+            and time.monotonic() < start + lead + WINDOW
+        ):
             time.sleep(0.0005)
         self.shared.burst[1] = time.monotonic() + WINDOW
 
     def stop(self, timeout):
-        """Stops the writers. A write that does not return within `timeout` seconds remains in doubt."""
+        """Stops the writers. A write that does not return within `timeout` seconds remains in
+        doubt.
+        """
         self.shared.stop.value, end = True, time.monotonic() + timeout
         for each in self.processes:
             each.join(max(0, end - time.monotonic()))

@@ -1,5 +1,5 @@
-"""Downloads and reads the packages listed in systems/packages.toml. `make setup-verify` runs this file to download
-them.
+"""Downloads and reads the packages listed in systems/packages.toml. `make setup-verify` runs this
+file to download them.
 """
 
 import glob
@@ -39,14 +39,32 @@ def output(*command, **options):
 
 def conda(pins, into):
     for pin in pins:
-        output("micromamba", "create", "-y", "-q", "--no-deps", "--always-copy", "-c", "conda-forge", "-p", into / pin, pin)
+        output(
+            "micromamba",
+            "create",
+            "-y",
+            "-q",
+            "--no-deps",
+            "--always-copy",
+            "-c",
+            "conda-forge",
+            "-p",
+            into / pin,
+            pin,
+        )
     return [into / pin / "bin" for pin in pins]
 
 
 def debian(pins, into):
     table = into / "packages.txt"
     table.write_text("".join("printers download {1} {0}\n".format(*pin.split("=")) for pin in pins))
-    output(ROOT / "tests/setup/debian", "--into", into, "printers", env={**os.environ, "DERRNO_PACKAGES": str(table)})
+    output(
+        ROOT / "tests/setup/debian",
+        "--into",
+        into,
+        "printers",
+        env={**os.environ, "DERRNO_PACKAGES": str(table)},
+    )
     return [next(into.glob(pin.split("=")[0] + "_*.deb")) for pin in pins]
 
 
@@ -68,12 +86,21 @@ def maven(pins, into):
         "</plugin></plugins></build></project>"
     )
     repository = f"-Dmaven.repo.local={TARGET}/jars/.repository"
-    subprocess.run(["mvn", "-q", "-B", repository, f"-DoutputDirectory={into}", "dependency:copy"], cwd=into, check=True)
+    subprocess.run(
+        ["mvn", "-q", "-B", repository, f"-DoutputDirectory={into}", "dependency:copy"],
+        cwd=into,
+        check=True,
+    )
     return [into / f"{artifact}-{version}.jar" for _, artifact, version in pins]
 
 
 def npm(pins, into):
-    return [into / name for name in output("npm", "pack", "--silent", "--ignore-scripts", *pins, cwd=into, text=True).split()]
+    return [
+        into / name
+        for name in output(
+            "npm", "pack", "--silent", "--ignore-scripts", *pins, cwd=into, text=True
+        ).split()
+    ]
 
 
 def pypi(pins, into):
@@ -83,8 +110,8 @@ def pypi(pins, into):
     return [wheels[pin.lower().replace("-", "_")] for pin in pins]
 
 
-# Each function downloads the pinned packages into a directory, and returns their archives or directories in the same
-# order.
+# Each function downloads the pinned packages into a directory, and returns their archives or
+# directories in the same order.
 REGISTRIES = {registry.__name__: registry for registry in (conda, debian, go, maven, npm, pypi)}
 
 
@@ -93,11 +120,18 @@ def archive(source):
 
 
 def download(registry):
-    sources = {source for sources in PACKAGES.values() for source in sources if source.startswith(registry + ":")}
+    sources = {
+        source
+        for sources in PACKAGES.values()
+        for source in sources
+        if source.startswith(registry + ":")
+    }
     sources = sorted(source for source in sources if not archive(source).exists())
     if sources:
         with tempfile.TemporaryDirectory(dir=DOWNLOADS) as into:
-            paths = REGISTRIES[registry]([source.partition(":")[2] for source in sources], Path(into))
+            paths = REGISTRIES[registry](
+                [source.partition(":")[2] for source in sources], Path(into)
+            )
             for source, path in zip(sources, paths, strict=True):
                 shutil.move(path, archive(source))
 
@@ -127,8 +161,13 @@ def expand(data):
 def commit_files(pin, checkouts):
     repository, commit = pin.split("@")
     git = ["git", "-C", Path(checkouts, repository.replace("/", "+"))]
-    entries = (entry.split("\t", 1) for entry in output(*git, "ls-tree", "-rz", commit, text=True).split("\0")[:-1])
-    blobs = [head.split()[2] for head, name in entries if " blob " in head and not IGNORED.search(name)]
+    entries = (
+        entry.split("\t", 1)
+        for entry in output(*git, "ls-tree", "-rz", commit, text=True).split("\0")[:-1]
+    )
+    blobs = [
+        head.split()[2] for head, name in entries if " blob " in head and not IGNORED.search(name)
+    ]
     return [output(*git, "cat-file", "--batch=", input="\n".join(blobs).encode())]
 
 
@@ -136,7 +175,9 @@ def local_files(pattern):
     if "$GOROOT" in pattern:
         pattern = pattern.replace("$GOROOT", output("go", "env", "GOROOT", text=True).strip())
     if "$JAVA_HOME" in pattern:
-        pattern = pattern.replace("$JAVA_HOME", str(Path(shutil.which("java")).resolve().parents[1]))
+        pattern = pattern.replace(
+            "$JAVA_HOME", str(Path(shutil.which("java")).resolve().parents[1])
+        )
     paths = [Path(path) for path in glob.glob(str(TARGET / pattern))]
     if not paths:
         sys.exit(f"{TARGET / pattern} is missing; run `make setup-verify`")

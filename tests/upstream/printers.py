@@ -1,9 +1,11 @@
-"""Searches for each cause's and notice's texts and settings in the packages listed in its `printed_by` field.
+"""Searches for each cause's and notice's texts and settings in the packages listed in its
+`printed_by` field.
 
 Usage: printers.py [--checkouts DIRECTORY] [FILE...]
 
-Packages that are pinned to a commit are searched only if DIRECTORY is given. That directory must contain a clone of each
-repository, named OWNER+NAME. By default, every system's causes.toml and notices.toml are checked.
+Packages that are pinned to a commit are searched only if DIRECTORY is given. That directory must
+contain a clone of each repository, named OWNER+NAME. By default, every system's causes.toml and
+notices.toml are checked.
 """
 
 import argparse
@@ -17,8 +19,8 @@ from pathlib import Path
 from ahocorasick_rs import BytesAhoCorasick
 from packages import PACKAGES, ROOT, contents
 
-# The search ignores case, spaces and quotes, so it also finds a string that the source splits over several lines.
-# For message texts, the search ignores all other punctuation too.
+# The search ignores case, spaces and quotes, so it also finds a string that the source splits over
+# several lines. For message texts, the search ignores all other punctuation too.
 LOWER_CASE = bytes(range(256)).lower()
 JOINERS = b"_.-"
 IGNORED = bytes(set(range(256)) - set((string.ascii_letters + string.digits).encode() + JOINERS))
@@ -28,7 +30,9 @@ MIN_LENGTH = 4
 # Placeholders, numbers, and the colon that separates a message from the message it wraps.
 VARIABLE = re.compile(r"\{[^{}]*\}|\.\.\.|\b(?:0x[0-9a-f]+|\d+)\b|: ")
 # `name`, `name()` or `name=value`, alone or after a command that sets it.
-SETTING = re.compile(r"(?:(?:CONFIG [GS]ET|SET(?: GLOBAL)?|SHOW|PRAGMA|sysctl(?: -w)?) )?(?:--?D?)?([A-Za-z][\w.-]*)(?:\(\)| ?[=:].*)?")
+SETTING = re.compile(
+    r"(?:(?:CONFIG [GS]ET|SET(?: GLOBAL)?|SHOW|PRAGMA|sysctl(?: -w)?) )?(?:--?D?)?([A-Za-z][\w.-]*)(?:\(\)| ?[=:].*)?"
+)
 COMPOUND = re.compile(r"\w[_.-]\w|[a-z][A-Z]")
 FILE_NAME = re.compile(r"\.(conf|cnf|cfg|ya?ml|json|xml|h|csv|ini|log|properties|pem|db|sh|py)$")
 SYSCTL = re.compile(r"^(net|fs|vm|kernel)\.(\w+\.)*")
@@ -48,14 +52,20 @@ def settings(entry):
     if "settings" in entry:
         return entry["settings"]
     prose = " ".join(entry.get(key, "") for key in ("message", "summary", "check", "fix"))
-    names = [match[1] for span in re.findall("`([^`]+)`", prose) if (match := SETTING.fullmatch(span))]
+    names = [
+        match[1] for span in re.findall("`([^`]+)`", prose) if (match := SETTING.fullmatch(span))
+    ]
     # The manual pages write a sysctl name as a path, and Kconfig files omit the prefix.
-    names = [SYSCTL.sub("", name).removeprefix("CONFIG_") for name in names if COMPOUND.search(name)]
+    names = [
+        SYSCTL.sub("", name).removeprefix("CONFIG_") for name in names if COMPOUND.search(name)
+    ]
     return [name for name in names if not FILE_NAME.search(name)]
 
 
 def is_value(pattern):
-    """Returns whether a cause's pattern matches only a value in the message, such as a port or part of the user's SQL."""
+    """Returns whether a cause's pattern matches only a value in the message, such as a port or part
+    of the user's SQL.
+    """
     return "pattern" in pattern and pattern.get("fragments") == []
 
 
@@ -70,7 +80,9 @@ def claims(entry):
 
 def entries(path):
     file = tomllib.loads(path.read_text())
-    return file.get("notice", []) + [cause for group in file.get("group", []) for cause in group.get("cause", [])]
+    return file.get("notice", []) + [
+        cause for group in file.get("group", []) for cause in group.get("cause", [])
+    ]
 
 
 def printed_by(entry):
@@ -85,7 +97,10 @@ def search(corpus, wanted):
         group = [claim for claim in wanted if claim[0] == kind]
         if group:
             automaton = BytesAhoCorasick([normalize(*claim) for claim in group])
-            found.update(group[match[0]] for match in automaton.find_matches_as_indexes(haystack, overlapping=True))
+            found.update(
+                group[match[0]]
+                for match in automaton.find_matches_as_indexes(haystack, overlapping=True)
+            )
     return found
 
 
@@ -98,8 +113,15 @@ def main():
     parser.add_argument("--checkouts", type=Path)
     parser.add_argument("files", type=Path, nargs="*")
     arguments = parser.parse_args()
-    files = arguments.files or sorted([*ROOT.glob("systems/*/causes.toml"), *ROOT.glob("systems/*/notices.toml")])
-    checked = [(path, entry) for path in files for entry in entries(path) if patterns(entry) or settings(entry)]
+    files = arguments.files or sorted(
+        [*ROOT.glob("systems/*/causes.toml"), *ROOT.glob("systems/*/notices.toml")]
+    )
+    checked = [
+        (path, entry)
+        for path in files
+        for entry in entries(path)
+        if patterns(entry) or settings(entry)
+    ]
 
     wanted = defaultdict(set)
     for _, entry in checked:
@@ -108,20 +130,40 @@ def main():
     found = {}
     for package in wanted:
         if arguments.checkouts or not is_commit(package):
-            data = (file for source in PACKAGES[package] for file in contents(source, arguments.checkouts))
-            found[package] = search(b"\n".join(file.translate(LOWER_CASE, IGNORED) for file in data), wanted[package])
+            data = (
+                file
+                for source in PACKAGES[package]
+                for file in contents(source, arguments.checkouts)
+            )
+            found[package] = search(
+                b"\n".join(file.translate(LOWER_CASE, IGNORED) for file in data), wanted[package]
+            )
 
-    problems = [] if arguments.files else [f"no entry names the package {name}" for name in PACKAGES.keys() - wanted]
+    problems = (
+        []
+        if arguments.files
+        else [f"no entry names the package {name}" for name in PACKAGES.keys() - wanted]
+    )
     counts = Counter()
     for path, entry in checked:
         names = printed_by(entry)
-        missing = [claim for claim in claims(entry) if not any(claim in found.get(name, ()) for name in names)]
+        missing = [
+            claim
+            for claim in claims(entry)
+            if not any(claim in found.get(name, ()) for name in names)
+        ]
         texts = [pattern for pattern in patterns(entry) if not is_value(pattern)]
-        errors = [f"{pattern['example']!r} has no literal part" for pattern in texts if not literal_parts(pattern)]
+        errors = [
+            f"{pattern['example']!r} has no literal part"
+            for pattern in texts
+            if not literal_parts(pattern)
+        ]
         if missing and not all(name in found for name in names):
             counts["unchecked"] += 1
         else:
-            errors += [f"the {kind} {text!r} is not in `printed_by` {names}" for kind, text in missing]
+            errors += [
+                f"the {kind} {text!r} is not in `printed_by` {names}" for kind, text in missing
+            ]
             counts["traced" if claims(entry) else "values"] += not errors
         problems += [f"{path}: {error}" for error in errors]
     summary = "causes and notices: {traced} traced, {unchecked} not checked without --checkouts, {values} match only values"

@@ -1,7 +1,9 @@
-"""errno for distributed systems: classifies exceptions, error messages and numbers, and retries requests safely.
+"""errno for distributed systems: classifies exceptions, error messages and numbers, and retries
+requests safely.
 
-`from_error` returns the `Code` for an error, which says what happened and what to do. `retry` retries a request as
-long as retrying is safe and could succeed. The `wire` module decodes errors from received bytes.
+`from_error` returns the `Code` for an error, which says what happened and what to do. `retry`
+retries a request as long as retrying is safe and could succeed. The `wire` module decodes errors
+from received bytes.
 """
 
 from . import wire

@@ -25,43 +25,56 @@ class Cause:
         """The URL of the document that describes the cause."""
     @property
     def conclusive(self) -> bool:
-        """Whether a match by `Code.cause_in` is conclusive evidence of this cause, rather than a hint."""
+        """Whether a match by `Code.cause_in` is conclusive evidence of this cause, rather than a
+        hint.
+        """
 
 @final
 class Code:
-    """An error code and its classification. A code consists of a domain, a native number and a context.
+    """An error code and its classification. A code consists of a domain, a native number and a
+    context.
 
-    Two codes are equal if all three parts are equal. `str(code)` returns, for example, "zookeeper:-101 NONODE".
+    Two codes are equal if all three parts are equal. `str(code)` returns, for example,
+    "zookeeper:-101 NONODE".
     """
 
-    def __new__(cls, domain: str | int, native: int | str, context: int = 0, *, note: str = "") -> Code:
+    def __new__(
+        cls, domain: str | int, native: int | str, context: int = 0, *, note: str = ""
+    ) -> Code:
         """Creates a code. The domain and the native code may each be a name or a number.
 
-        A number that is not in the table produces an unlisted code. Raises ValueError for an unknown domain or
-        name, and TypeError or OverflowError if the number exceeds 32 bits or the context exceeds 16 bits.
-        `from_error()` also accepts a domain and a code, but never raises an exception.
+        A number that is not in the table produces an unlisted code. Raises ValueError for an
+        unknown domain or name, and TypeError or OverflowError if the number exceeds 32 bits or the
+        context exceeds 16 bits. `from_error()` also accepts a domain and a code, but never raises
+        an exception.
         """
 
     @classmethod
     def parse(cls, text: str) -> Code:
-        """Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or "zookeeper:-101
-        NONODE".
+        """Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or
+        "zookeeper:-101 NONODE".
 
         Raises ValueError for any other text.
         """
 
     @property
     def domain(self) -> str:
-        """The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the domain is unknown."""
+        """The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the
+        domain is unknown.
+        """
     @property
     def native(self) -> int:
-        """The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown name."""
+        """The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown
+        name.
+        """
     @property
     def context(self) -> int:
         """The context that refines the code, such as Fauna's HTTP status, or 0 if there is none."""
     @property
     def note(self) -> str:
-        """Explains how `from_error()` inferred this code or why it could not identify the error. May be ""."""
+        """Explains how `from_error()` inferred this code or why it could not identify the error.
+        May be "".
+        """
     @property
     def name(self) -> str:
         """The system's own name for the code, or "" for an unlisted code."""
@@ -70,10 +83,14 @@ class Code:
         """A message that says what happened and what to do. An unlisted code has a generic message."""
     @property
     def evidence(self) -> str:
-        """The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if unlisted)."""
+        """The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if
+        unlisted).
+        """
     @property
     def caveat(self) -> str | None:
-        """Describes when the verdict is wrong (for example, in certain releases). None if there is no caveat."""
+        """Describes when the verdict is wrong (for example, in certain releases). None if there is
+        no caveat.
+        """
     @property
     def causes(self) -> list[Cause]:
         """The known causes of the error, most common first. The list may be empty."""
@@ -87,7 +104,9 @@ class Code:
         """Alternative names for the code."""
     @property
     def verdict(self) -> int:
-        """The 32-bit verdict, which packs the kind, advice, effect, severity, origin, lost and unlisted fields."""
+        """The 32-bit verdict, which packs the kind, advice, effect, severity, origin, lost and
+        unlisted fields.
+        """
     @property
     def kind(self) -> Kind:
         """What happened."""
@@ -108,7 +127,9 @@ class Code:
         """Which component reported the error."""
     @property
     def lost(self) -> Lost:
-        """The largest resource invalidated by the error. It must be replaced before the next attempt."""
+        """The largest resource invalidated by the error. It must be replaced before the next
+        attempt.
+        """
     @property
     def unlisted(self) -> bool:
         """Whether the code is missing from the table. The verdict is then the domain's fallback."""
@@ -140,8 +161,8 @@ class Code:
     def raised_as(self) -> Code | None:
         """The exception class that the system's client raises for this code, or None."""
     def is_a(self, ancestor: Code) -> bool:
-        """Whether this code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Always
-        False for an unlisted code.
+        """Whether this code, or the exception class raised for it, is `ancestor` or a subclass of
+        `ancestor`. Always False for an unlisted code.
         """
     def may_retry(
         self,
@@ -152,7 +173,9 @@ class Code:
         in_transaction: bool = False,
         non_atomic: bool = False,
     ) -> bool:
-        """Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for the flags."""
+        """Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for
+        the flags.
+        """
     def may_redo(
         self,
         *,
@@ -162,7 +185,9 @@ class Code:
         in_transaction: bool = False,
         non_atomic: bool = False,
     ) -> bool:
-        """Whether the whole transaction may be retried from the beginning. False for an unlisted code."""
+        """Whether the whole transaction may be retried from the beginning. False for an unlisted
+        code.
+        """
     def __lt__(self, other: Code, /) -> bool: ...
     def __le__(self, other: Code, /) -> bool: ...
     def __gt__(self, other: Code, /) -> bool: ...
@@ -174,17 +199,19 @@ def domains() -> list[str]:
     """Returns the names of all domains."""
 
 def load_table(path: str | os.PathLike[str]) -> list[str]:
-    """Loads custom codes from a CSV file, as `derrno --table` does, and returns the names of its domains.
+    """Loads custom codes from a CSV file, as `derrno --table` does, and returns the names of its
+    domains.
 
-    The codes then work like built-in ones: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`. To have them
-    recognized in log lines, load the table before the first line is scanned. A table cannot be unloaded, but
-    loading the same file again is harmless.
+    The codes then work like built-in ones: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`.
+    To have them recognized in log lines, load the table before the first line is scanned. A table
+    cannot be unloaded, but loading the same file again is harmless.
 
     Raises ValueError, with the file name and line number, if the file is invalid.
     """
 
 def rows(domain: str | int) -> list[Code]:
-    """Returns every code in a domain, including variants. The list is empty for an unknown domain number.
+    """Returns every code in a domain, including variants. The list is empty for an unknown domain
+    number.
 
     Raises ValueError for an unknown domain name.
     """
@@ -197,9 +224,12 @@ def recognise(text: bytes) -> list[tuple[Code | None, str, str, str]]: ...
 def scan_column(ends: bytes, column: bytes) -> tuple[list[tuple[Code, bool]], bytes]: ...
 def vocabulary() -> list[tuple[str, list[str]]]: ...
 def now() -> int: ...
+
 @final
 class Throttle:
-    """Coordinates the requests to one server, so that they back off together. This class is thread-safe."""
+    """Coordinates the requests to one server, so that they back off together. This class is
+    thread-safe.
+    """
 
     def __new__(cls) -> Throttle: ...
     @property
@@ -238,7 +268,9 @@ class Request:
     def delay(self, now: int) -> float: ...
     def poll(self, now: int) -> tuple[str, float]: ...
     def report_success(self, now: int) -> None: ...
-    def report_failure(self, code: Code, retry_after: float, now: int, random: int, *, unsent: bool, in_doubt: bool) -> None: ...
+    def report_failure(
+        self, code: Code, retry_after: float, now: int, random: int, *, unsent: bool, in_doubt: bool
+    ) -> None: ...
     def report_verification(self, applied: bool | None, now: int, random: int) -> None: ...
     def cancel(self) -> None: ...
 
@@ -248,13 +280,13 @@ class Decoded:
 
     @property
     def status(self) -> str:
-        """"not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed, or "malformed"
-        if the input is invalid.
+        """ "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed,
+        or "malformed" if the input is invalid.
         """
     @property
     def length(self) -> int:
-        """The length of a complete message, the minimum number of missing bytes if "incomplete", or the offset of
-        the first invalid byte if "malformed".
+        """The length of a complete message, the minimum number of missing bytes if "incomplete", or
+        the offset of the first invalid byte if "malformed".
         """
     @property
     def code(self) -> Code | None:
@@ -267,15 +299,15 @@ class Decoded:
         """If "failed", the peer's error message as raw bytes, which may not be valid UTF-8."""
     @property
     def detail(self) -> bytes:
-        """If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a multi request,
-        header lines, a service's error code, or the JSON error object.
+        """If "failed", any additional data: the rows before a mis-framed FAILURE, the results of a
+        multi request, header lines, a service's error code, or the JSON error object.
         """
 
 def fluss(part: str, data: bytes) -> Decoded:
     """Decodes a Fluss response.
 
-    `part` is "frame" for a complete frame, or "item_1", "item_2" or "item_3" for the protobuf message of an item
-    whose code is in that field. Any other value raises ValueError.
+    `part` is "frame" for a complete frame, or "item_1", "item_2" or "item_3" for the protobuf
+    message of an item whose code is in that field. Any other value raises ValueError.
     """
 
 def dqlite(part: str, data: bytes) -> Decoded:
@@ -299,24 +331,25 @@ def zookeeper_results(part: str, detail: bytes) -> list[Code]:
 def nats(part: str, data: bytes) -> Decoded:
     """Decodes data from a NATS server.
 
-    `part` is "line" for a control line, "headers" for the header block of a message, or "jetstream" for the JSON
-    body of a JetStream reply. Any other value raises ValueError.
+    `part` is "line" for a control line, "headers" for the header block of a message, or "jetstream"
+    for the JSON body of a JetStream reply. Any other value raises ValueError.
     """
 
 def grpc(part: str, data: bytes) -> Decoded:
     """Decodes the final status of a gRPC call.
 
-    `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value raises
-    ValueError.
+    `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value
+    raises ValueError.
     """
 
 def http(data: bytes) -> Decoded:
     """Decodes the head of an HTTP/1 response."""
+
 def sqlstate(part: str, data: bytes) -> Decoded:
     """Decodes a message from a PostgreSQL server.
 
-    `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an error. Any other
-    value raises ValueError.
+    `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an
+    error. Any other value raises ValueError.
     """
 
 def tls(data: bytes) -> Decoded:
@@ -325,20 +358,23 @@ def tls(data: bytes) -> Decoded:
 def http2(stream: int, data: bytes) -> Decoded:
     """Decodes one HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
 
-    GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a graceful GOAWAY
-    that still covers the stream.
+    GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a
+    graceful GOAWAY that still covers the stream.
     """
 
 def mqtt(version: int, data: bytes) -> Decoded:
     """Decodes one packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1.
 
-    Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
+    Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as
+    errors.
     """
 
 def quic(data: bytes) -> Decoded:
-    """Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as errors."""
+    """Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as
+    errors.
+    """
 
 def fauna(status: int, data: bytes) -> Decoded:
-    """Decodes the HTTP status and complete body of a Fauna response, or one line of an event stream if `status` is
-    0.
+    """Decodes the HTTP status and complete body of a Fauna response, or one line of an event stream
+    if `status` is 0.
     """

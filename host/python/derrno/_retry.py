@@ -54,13 +54,16 @@ Verification: TypeAlias = Applied[Any] | NotApplied | None
 
 
 class RetryError(Exception):
-    """Raised when a request stops without succeeding. The last attempt's exception, if there is one, is the `__cause__`.
+    """Raised when a request stops without succeeding. The last attempt's exception, if there is
+    one, is the `__cause__`.
 
-    `outcome` is "failed" or "in_doubt", `reason` says why the loop stopped, `attempts` is the number of attempts made,
-    and `code` is the code of the last error.
+    `outcome` is "failed" or "in_doubt", `reason` says why the loop stopped, `attempts` is the
+    number of attempts made, and `code` is the code of the last error.
     """
 
-    def __init__(self, message: str, outcome: Outcome, reason: StopReason, attempts: int, code: Code | None) -> None:
+    def __init__(
+        self, message: str, outcome: Outcome, reason: StopReason, attempts: int, code: Code | None
+    ) -> None:
         super().__init__(message, outcome, reason, attempts, code)
         self.outcome, self.reason, self.attempts, self.code = outcome, reason, attempts, code
 
@@ -74,9 +77,11 @@ class RetryError(Exception):
 
 
 class Attempt:
-    """One attempt. Put the request in a `with attempt:` block, which catches any exception that the request raises.
+    """One attempt. Put the request in a `with attempt:` block, which catches any exception that the
+    request raises.
 
-    `number` starts at 1. After a failure, `code` is the code of the error and `delay` is the expected wait in seconds.
+    `number` starts at 1. After a failure, `code` is the code of the error and `delay` is the
+    expected wait in seconds.
     """
 
     code: Code | None = None
@@ -89,8 +94,8 @@ class Attempt:
 
     @property
     def remaining(self) -> float | None:
-        """The number of seconds until the deadline, or None if there is no deadline. Use it as the request's own
-        timeout.
+        """The number of seconds until the deadline, or None if there is no deadline. Use it as the
+        request's own timeout.
         """
         return self._run.request.remaining(self._run.now())
 
@@ -100,7 +105,9 @@ class Attempt:
         self._entered = True
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, _: TracebackType | None) -> bool:
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, _: TracebackType | None
+    ) -> bool:
         if error is None:
             self._run.request.report_success(self._run.now())
         elif isinstance(error, Exception):
@@ -113,7 +120,8 @@ class Attempt:
 
 
 class retry:
-    """Retries a request as long as retrying is safe and could succeed. Use it as a decorator or as a loop.
+    """Retries a request as long as retrying is safe and could succeed. Use it as a decorator or as
+    a loop.
 
     ```
     @derrno.retry(30, idempotent=True)
@@ -124,47 +132,58 @@ class retry:
             client.create(path, data)
     ```
 
-    With asyncio, decorate an `async def` or use `async for`. `verify`, `reconnect` and `sleep` may then be coroutine
-    functions.
+    With asyncio, decorate an `async def` or use `async for`. `verify`, `reconnect` and `sleep` may
+    then be coroutine functions.
 
-    No retry is started once `timeout` seconds have passed. A timeout of zero or less allows a single attempt, and None
-    means no deadline. The timeout does not interrupt an attempt, so give each attempt a timeout of its own.
+    No retry is started once `timeout` seconds have passed. A timeout of zero or less allows a
+    single attempt, and None means no deadline. The timeout does not interrupt an attempt, so give
+    each attempt a timeout of its own.
 
-    By default, a request is retried only if it is known not to have been applied. The following flags describe the
-    request:
+    By default, a request is retried only if it is known not to have been applied. The following
+    flags describe the request:
 
-    - `idempotent`: applying the request several times has the same effect as applying it once. Reads are idempotent.
-    - `guarded`: the server rejects a duplicate, as with a create, an expected version or a unique key.
-    - `dedup`: the request has an ID that the server uses to discard duplicates for at least two minutes.
-    - `non_atomic`: the request has several separate steps, so any failure is in doubt. `verify` is not called.
+    - `idempotent`: applying the request several times has the same effect as applying it once.
+      Reads are idempotent.
+    - `guarded`: the server rejects a duplicate, as with a create, an expected version or a unique
+      key.
+    - `dedup`: the request has an ID that the server uses to discard duplicates for at least two
+      minutes.
+    - `non_atomic`: the request has several separate steps, so any failure is in doubt. `verify` is
+      not called.
     - `in_transaction`: the request is one statement of an open transaction.
-    - `can_redo`: each attempt runs a whole transaction, or rereads the data that the request depends on.
-    - `can_wait`: keep retrying while an operator fixes the problem, such as a full queue or a missing permission.
+    - `can_redo`: each attempt runs a whole transaction, or rereads the data that the request
+      depends on.
+    - `can_wait`: keep retrying while an operator fixes the problem, such as a full queue or a
+      missing permission.
 
     The other options are:
 
-    - `verify`: checks whether an in-doubt request was applied. It returns `Applied(result)` or `NOT_APPLIED`; None or
-      an exception means unknown. It receives the arguments of the decorated call, or no arguments when `retry` is used
-      as a loop.
-    - `reconnect`: called with the lost resource, such as "link" or "session", before the next attempt or verification.
-      Without this callback, a lost session or handle stops the request. An exception from the callback counts as an
-      unsent attempt.
-    - `throttle`: a `Throttle` to share with other requests to the same server. By default, all calls made through this
-      object share one throttle.
-    - `on_retry`: called with the `Attempt` after each failure that will be followed by a retry or a verification. The
-      "derrno" logger reports the same events at level INFO.
-    - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s while waiting.
-    - `reraise`: raises the client's last exception instead of `RetryError`, with an added `in_doubt` attribute.
-    - `retry_after`: maps an exception to the server's requested delay in seconds: 0 for no delay, or `math.inf` for no
-      retry.
+    - `verify`: checks whether an in-doubt request was applied. It returns `Applied(result)` or
+      `NOT_APPLIED`; None or an exception means unknown. It receives the arguments of the decorated
+      call, or no arguments when `retry` is used as a loop.
+    - `reconnect`: called with the lost resource, such as "link" or "session", before the next
+      attempt or verification. Without this callback, a lost session or handle stops the request. An
+      exception from the callback counts as an unsent attempt.
+    - `throttle`: a `Throttle` to share with other requests to the same server. By default, all
+      calls made through this object share one throttle.
+    - `on_retry`: called with the `Attempt` after each failure that will be followed by a retry or a
+      verification. The "derrno" logger reports the same events at level INFO.
+    - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s
+      while waiting.
+    - `reraise`: raises the client's last exception instead of `RetryError`, with an added
+      `in_doubt` attribute.
+    - `retry_after`: maps an exception to the server's requested delay in seconds: 0 for no delay,
+      or `math.inf` for no retry.
     - `classify_with`: maps an exception to its code. The default is `from_error`.
-    - `sleep`: replaces `time.sleep` or `asyncio.sleep`, and may raise an exception to stop the request. The delay is
-      considered to have elapsed when the function returns, so a test can pass `sleep=lambda seconds: None`.
+    - `sleep`: replaces `time.sleep` or `asyncio.sleep`, and may raise an exception to stop the
+      request. The delay is considered to have elapsed when the function returns, so a test can pass
+      `sleep=lambda seconds: None`.
 
-    Unless an earlier attempt is in doubt, two kinds of exception propagate unchanged: unknown exceptions, and
-    non-retryable errors after which the request is known not to have been applied. Any other failure raises
-    `RetryError`. If the request turns out to have been applied, the call returns the result from `verify`, or None if
-    the error itself showed that the request was applied.
+    Unless an earlier attempt is in doubt, two kinds of exception propagate unchanged: unknown
+    exceptions, and non-retryable errors after which the request is known not to have been applied.
+    Any other failure raises `RetryError`. If the request turns out to have been applied, the call
+    returns the result from `verify`, or None if the error itself showed that the request was
+    applied.
 
     `KeyboardInterrupt` and task cancellation propagate immediately; treat the request as in doubt.
     """
@@ -192,7 +211,12 @@ class retry:
     ) -> None:
         self._timeout, self._reraise, self._sleep = timeout, reraise, sleep
         self._throttle = Throttle() if throttle is None else throttle
-        self._verify, self._reconnect, self._on_retry, self._cancel_on = verify, reconnect, on_retry, cancel_on
+        self._verify, self._reconnect, self._on_retry, self._cancel_on = (
+            verify,
+            reconnect,
+            on_retry,
+            cancel_on,
+        )
         self._retry_after, self._classify = retry_after, classify_with
         self._flags = {
             "idempotent": idempotent,
@@ -230,7 +254,9 @@ class retry:
                     if inspect.isawaitable(run.result):
                         if inspect.iscoroutine(run.result):
                             run.result.close()
-                        raise TypeError("the function returned an awaitable; decorate a coroutine function instead")
+                        raise TypeError(
+                            "the function returned an awaitable; decorate a coroutine function instead"
+                        )
             return cast(R, run.result)
 
         return call
@@ -242,7 +268,8 @@ class retry:
         return _Run(self).attempts_async()
 
 
-# A step is an attempt to run, a number of seconds to sleep, or a callback whose result is sent back to the generator.
+# A step is an attempt to run, a number of seconds to sleep, or a callback whose result is sent back
+# to the generator.
 _Step: TypeAlias = Attempt | float | Callable[[], Any]
 
 
@@ -256,7 +283,9 @@ class _Raised:
 class _Run:
     """One request, from its first attempt to its outcome."""
 
-    def __init__(self, options: retry, args: tuple[Any, ...] = (), kwargs: dict[str, Any] | None = None) -> None:
+    def __init__(
+        self, options: retry, args: tuple[Any, ...] = (), kwargs: dict[str, Any] | None = None
+    ) -> None:
         self.options, self.args, self.kwargs = options, args, kwargs or {}
         self.skipped_ms = 0  # the waiting time that a custom `sleep` skipped
         self.request = Request(self.now(), options._timeout, options._throttle, **options._flags)
@@ -274,11 +303,21 @@ class _Run:
         self.error = error
         self.code = attempt.code = code = options._classify(error)
         retry_after = options._retry_after(error) if options._retry_after else 0.0
-        in_doubt = getattr(error, "in_doubt", None) is True  # from a nested loop, whose last error may look harmless
-        request.report_failure(code, retry_after, self.now(), _random(), unsent=unsent, in_doubt=in_doubt)
+        in_doubt = (
+            getattr(error, "in_doubt", None) is True
+        )  # from a nested loop, whose last error may look harmless
+        request.report_failure(
+            code, retry_after, self.now(), _random(), unsent=unsent, in_doubt=in_doubt
+        )
         if request.planned != "finished" and code.advice != "continue":
             attempt.delay = request.delay(self.now())
-            _log.info("attempt %d: %s; next: %s in %.1f s", attempt.number, code, request.planned, attempt.delay)
+            _log.info(
+                "attempt %d: %s; next: %s in %.1f s",
+                attempt.number,
+                code,
+                request.planned,
+                attempt.delay,
+            )
             if options._on_retry:
                 options._on_retry(attempt)
 
@@ -295,8 +334,8 @@ class _Run:
         self.request.report_verification(applied, self.now(), _random())
 
     def steps(self) -> Generator[_Step, Any, None]:
-        """Runs the retry loop without doing any I/O. The request's throttle slot is released no matter how the loop
-        exits.
+        """Runs the retry loop without doing any I/O. The request's throttle slot is released no
+        matter how the loop exits.
         """
         options, request = self.options, self.request
         to_replace: Lost = "nothing"
@@ -309,9 +348,14 @@ class _Run:
                 if step == "finished":
                     return self.finish()
                 if step == "wait":
-                    seconds, began = seconds if options._cancel_on is None else min(seconds, _CANCEL_CHECK), self.now()
+                    seconds, began = (
+                        seconds if options._cancel_on is None else min(seconds, _CANCEL_CHECK),
+                        self.now(),
+                    )
                     yield seconds
-                    self.skipped_ms += max(0, round(seconds * 1000) - ((self.now() - began) & 0xFFFFFFFF))
+                    self.skipped_ms += max(
+                        0, round(seconds * 1000) - ((self.now() - began) & 0xFFFFFFFF)
+                    )
                     continue
                 if step != "verify":
                     self.earlier_doubt = in_doubt
@@ -328,12 +372,16 @@ class _Run:
                         continue
                     to_replace = "nothing"
                 if step == "verify" and options._verify:
-                    self.report_verification((yield functools.partial(options._verify, *self.args, **self.kwargs)))
+                    self.report_verification(
+                        (yield functools.partial(options._verify, *self.args, **self.kwargs))
+                    )
                     continue
                 attempt = Attempt(self)
                 yield attempt
                 if not attempt._reported:
-                    raise RuntimeError("put the request in a `with attempt:` block; it may have been applied")
+                    raise RuntimeError(
+                        "put the request in a `with attempt:` block; it may have been applied"
+                    )
         finally:
             request.cancel()
 
@@ -346,7 +394,9 @@ class _Run:
     def fail(self, reason: StopReason, description: str) -> NoReturn:
         outcome, attempts = self.request.outcome, self.request.attempts
         self_explanatory = reason == "unlisted" or (reason, outcome) == ("not_retryable", "failed")
-        if self.error is not None and (self.options._reraise or self_explanatory and not self.earlier_doubt):
+        if self.error is not None and (
+            self.options._reraise or self_explanatory and not self.earlier_doubt
+        ):
             with contextlib.suppress(AttributeError):  # the exception has slots, or is a RetryError
                 self.error.in_doubt = outcome == "in_doubt"  # type: ignore[attr-defined]
             raise self.error
@@ -400,5 +450,7 @@ def _resume(steps: Generator[_Step, Any, None], result: Any) -> _Step | None:
 
 
 def _random() -> int:
-    """Avoids the `random` module, because processes that seed it identically would all retry at the same moment."""
+    """Avoids the `random` module, because processes that seed it identically would all retry at the
+    same moment.
+    """
     return int.from_bytes(os.urandom(4), "little")

@@ -1,4 +1,6 @@
-"""Runs header.c against a Python HTTP server and a port whose backlog is full. Argument: the compiled program."""
+"""Runs header.c against a Python HTTP server and a port whose backlog is full. Argument: the
+compiled program.
+"""
 
 import http.server
 import socket
@@ -29,7 +31,9 @@ ended = threading.Event()
 server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Answers)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 
-full = socket.create_server(("127.0.0.1", 0), backlog=0)  # never calls accept(), so one connection fills the backlog
+full = socket.create_server(
+    ("127.0.0.1", 0), backlog=0
+)  # never calls accept(), so one connection fills the backlog
 waiting = socket.create_connection(full.getsockname())
 
 addresses = [f"http://127.0.0.1:{each[1]}" for each in (server.server_address, full.getsockname())]

@@ -1,4 +1,5 @@
-"""Provokes wire protocol errors in a three-node dqlite cluster. See nodes.py for the command-line arguments.
+"""Provokes wire protocol errors in a three-node dqlite cluster. See nodes.py for the command-line
+arguments.
 
 Each failed write is read back from the next leader to see whether it was applied.
 """
@@ -22,8 +23,8 @@ effects = set()  # (code, context, applied)
 def note(what, failure, native, applied):
     """Prints a failure once and records whether its write was applied.
 
-    Returns False to ask the caller to retry if an election changed the error code, or if a maybe_applied write was not
-    applied.
+    Returns False to ask the caller to retry if an election changed the error code, or if a
+    maybe_applied write was not applied.
     """
     code = failure.code
     assert not (applied and code.effect == "not_applied"), f"{what}: {code}, but applied"
@@ -45,11 +46,15 @@ def rows(link, n):
 
 
 def refused_by_a_follower():
-    """Sends every leader-only request to a former leader. A 1.18.6 follower would also reject OPEN and PREPARE."""
+    """Sends every leader-only request to a former leader. A 1.18.6 follower would also reject OPEN
+    and PREPARE.
+    """
     port, link = connect_to_leader()
     before = link.must(CLUSTER, word(1))
     n = next(numbers)
-    statement = struct.unpack_from("<II", link.must(PREPARE, word(0), text(f"INSERT INTO log VALUES ({n})")))[1]
+    statement = struct.unpack_from(
+        "<II", link.must(PREPARE, word(0), text(f"INSERT INTO log VALUES ({n})"))
+    )[1]
     if transfer(link, followers(port)[0]) is None:
         return None
     asked = [
@@ -82,7 +87,12 @@ def leadership_moves_away_and_back():
     applied = rows(latest(), n) > 0
     if (away.code.native, back.code.native) != (NOT_LEADER, NOT_FOUND):
         return None
-    return all([note("leadership moved away", away, NOT_LEADER, applied), note("leadership moved back", back, NOT_FOUND, applied)])
+    return all(
+        [
+            note("leadership moved away", away, NOT_LEADER, applied),
+            note("leadership moved back", back, NOT_FOUND, applied),
+        ]
+    )
 
 
 def with_frozen_followers(what, request, applied):
@@ -98,24 +108,36 @@ def with_frozen_followers(what, request, applied):
     link = latest()
     if (failure.code.native, again.code.native) != (LEADERSHIP_LOST, NOT_LEADER):
         return None  # the leader stepped down before the request arrived
-    return note(what, failure, LEADERSHIP_LOST, applied(link)) and note("the same connection afterwards", again, NOT_LEADER, rows(link, n) > 0)
+    return note(what, failure, LEADERSHIP_LOST, applied(link)) and note(
+        "the same connection afterwards", again, NOT_LEADER, rows(link, n) > 0
+    )
 
 
 def insert():
     n = next(numbers)
     request = EXEC_SQL, word(0), text(f"INSERT INTO log VALUES ({n})")
-    return with_frozen_followers("INSERT, followers frozen", request, lambda link: rows(link, n) > 0)
+    return with_frozen_followers(
+        "INSERT, followers frozen", request, lambda link: rows(link, n) > 0
+    )
 
 
 def add():
     member = absent_member(next(numbers))
-    return with_frozen_followers("ADD, followers frozen", (ADD, member), lambda link: member in link.must(CLUSTER, word(1)))
+    return with_frozen_followers(
+        "ADD, followers frozen", (ADD, member), lambda link: member in link.must(CLUSTER, word(1))
+    )
 
 
 def interrupted():
     """The leader steps down during a query whose rows the client has not read yet."""
     port, link = connect_to_leader()
-    link.must(QUERY_SQL, word(0), text("WITH RECURSIVE endless(i) AS (VALUES (1) UNION ALL SELECT i FROM endless) SELECT zeroblob(4000) FROM endless"))
+    link.must(
+        QUERY_SQL,
+        word(0),
+        text(
+            "WITH RECURSIVE endless(i) AS (VALUES (1) UNION ALL SELECT i FROM endless) SELECT zeroblob(4000) FROM endless"
+        ),
+    )
     transfer(Link(port), followers(port)[0])
     while (failure := scenario.decode("dqlite", "wire", link.receive())).status != "failed":
         pass
@@ -124,13 +146,19 @@ def interrupted():
 
 
 def full_disk():
-    """The leader reports a full disk, but the followers store the write and keep it after the leader dies."""
+    """The leader reports a full disk, but the followers store the write and keep it after the
+    leader dies.
+    """
     port, link = connect_to_leader()
     pid = NODES[port].pid
-    resource.prlimit(pid, resource.RLIMIT_FSIZE, (2**20, resource.prlimit(pid, resource.RLIMIT_FSIZE)[1]))
+    resource.prlimit(
+        pid, resource.RLIMIT_FSIZE, (2**20, resource.prlimit(pid, resource.RLIMIT_FSIZE)[1])
+    )
     try:
         for n in numbers:  # preallocated space absorbs the first writes
-            reply = link.ask(EXEC_SQL, word(0), text(f"INSERT INTO log VALUES ({n}), (zeroblob(1000000))"))
+            reply = link.ask(
+                EXEC_SQL, word(0), text(f"INSERT INTO log VALUES ({n}), (zeroblob(1000000))")
+            )
             failure = scenario.decode("dqlite", "wire", reply)
             if failure.status == "failed":
                 break
@@ -152,5 +180,5 @@ for _ in range(3):
 until("leadership is lost under ADD", add)
 if not OLD:  # 1.18.3 and later interrupt the statement
     until("a statement is interrupted", interrupted)
-for (native, context, applied) in sorted(effects):
+for native, context, applied in sorted(effects):
     scenario.effect_seen(derrno.Code("dqlite", native, context), applied)

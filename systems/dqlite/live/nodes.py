@@ -1,6 +1,8 @@
-"""A three-node dqlite cluster. Scenarios pass their arguments to `start`: PROGRAM DIRECTORY PORT PORT PORT
+"""A three-node dqlite cluster. Scenarios pass their arguments to `start`: PROGRAM DIRECTORY PORT
+PORT PORT
 
-An election can happen at any time on a busy machine, so steps that need a stable leader are retried.
+An election can happen at any time on a busy machine, so steps that need a stable leader are
+retried.
 """
 
 import os
@@ -21,7 +23,11 @@ def node(program, directory, id, port, settings):
             return True
 
     directory = os.path.join(directory, str(id))
-    return Server([program, str(id), f"127.0.0.1:{port}", directory, *map(str, settings)], directory + ".log", listens)
+    return Server(
+        [program, str(id), f"127.0.0.1:{port}", directory, *map(str, settings)],
+        directory + ".log",
+        listens,
+    )
 
 
 def connect_to_leader():
@@ -39,7 +45,9 @@ def connect_to_leader():
 
 
 def latest():
-    """Returns a connection to a leader that has just committed a write, so its reads are up to date."""
+    """Returns a connection to a leader that has just committed a write, so its reads are up to
+    date.
+    """
 
     def found():
         _, link = connect_to_leader()
@@ -69,17 +77,23 @@ def join():
 
 
 def transfer(link, port):
-    """Transfers leadership to `port` and returns a connection to it, or None if another node became leader."""
+    """Transfers leadership to `port` and returns a connection to it, or None if another node became
+    leader.
+    """
     link.must(TRANSFER, word(PORTS.index(port) + 1))
     now, link = connect_to_leader()
     return link if now == port else None
 
 
 def start(program, directory, *ports, settings=()):
-    """Starts the nodes and joins them into a cluster. `settings` holds the optional arguments for node.c."""
+    """Starts the nodes and joins them into a cluster. `settings` holds the optional arguments for
+    node.c.
+    """
     PORTS[:] = map(int, ports)
     NODES.clear()
-    NODES.update({port: node(program, directory, id, port, settings) for id, port in enumerate(PORTS, 1)})
+    NODES.update(
+        {port: node(program, directory, id, port, settings) for id, port in enumerate(PORTS, 1)}
+    )
     for each in NODES.values():
         each.up()
     until("the nodes join", join)

@@ -1,5 +1,5 @@
-"""Inserts rows with a primary key into a dqlite cluster while its leader is frozen and killed. See nodes.py for the
-arguments.
+"""Inserts rows with a primary key into a dqlite cluster while its leader is frozen and killed. See
+nodes.py for the arguments.
 """
 
 import collections
@@ -21,7 +21,8 @@ class NoLeader(Exception):
 def documented_loop():
     """Returns a client that uses the NoLeaderError loop from dqlitepy's documentation.
 
-    The client speaks the wire protocol directly, because the PyPI package does not include its native library.
+    The client speaks the wire protocol directly, because the PyPI package does not include its
+    native library.
     """
     link = None
 
@@ -33,13 +34,19 @@ def documented_loop():
                 if port is None:
                     raise NoLeader(derrno.Code("dqlite", NOT_LEADER))
                 link = Link(port, 1, database="db")
-            answer = scenario.decode("dqlite", "wire", link.ask(EXEC_SQL, word(0), text(f"INSERT INTO once VALUES ('{name}')")))
+            answer = scenario.decode(
+                "dqlite",
+                "wire",
+                link.ask(EXEC_SQL, word(0), text(f"INSERT INTO once VALUES ('{name}')")),
+            )
         except (OSError, EOFError, NotYet):
             link = None
             raise NoLeader(DOUBT)
         if answer.status == "failed":
             link = None
-            raise (NoLeader if answer.code.native in (NOT_LEADER, LEADERSHIP_LOST) else NotYet)(answer.code)
+            raise (NoLeader if answer.code.native in (NOT_LEADER, LEADERSHIP_LOST) else NotYet)(
+                answer.code
+            )
 
     def write(name):
         max_retries = 5
@@ -59,7 +66,9 @@ def documented_loop():
 
 def settled():
     """Waits until all nodes agree on a leader that accepts requests."""
-    until("the nodes agree on a leader", lambda: len({leader([port]) for port in PORTS} | {None}) == 2)
+    until(
+        "the nodes agree on a leader", lambda: len({leader([port]) for port in PORTS} | {None}) == 2
+    )
     connect_to_leader()
 
 

@@ -1,7 +1,8 @@
 """Provokes wire protocol errors on a single dqlite node. Usage: single.py PORT
 
-A second connection reads the tables before and after each rejected request, to check that not_applied codes leave the
-data unchanged. Requests that crash dqlite 1.11.1 are omitted, except for the final one.
+A second connection reads the tables before and after each rejected request, to check that
+not_applied codes leave the data unchanged. Requests that crash dqlite 1.11.1 are omitted, except
+for the final one.
 """
 
 import sys
@@ -81,15 +82,34 @@ execute("rtree", "INSERT INTO box VALUES (1, 5, 1)")
 execute("type of a rowid", "INSERT INTO place VALUES ('text', 'there')")
 execute("parameter type", "INSERT INTO plain VALUES (?)", params=b"\x01\x63" + bytes(6) + word(1))
 if OLD:  # 1.18.6 ignores the extra parameter
-    execute("parameters", "INSERT INTO plain VALUES (?)", params=b"\x02\x01\x01" + bytes(5) + word(1) + word(2))
+    execute(
+        "parameters",
+        "INSERT INTO plain VALUES (?)",
+        params=b"\x02\x01\x01" + bytes(5) + word(1) + word(2),
+    )
 refuse("empty", one, QUERY_SQL, word(0), text("-- INSERT"))
 refuse("statement id", one, EXEC, word(77 << 32))
 
-# The failure is sent after a partial result set, so a naive reader sees the column count and the first column name.
-failure = refuse("mis-framed", one, QUERY_SQL, word(0), text("SELECT json(value) AS jj, 2 AS kk FROM json_each('[1, 2, \"{\"]')"))
+# The failure is sent after a partial result set, so a naive reader sees the column count and the
+# first column name.
+failure = refuse(
+    "mis-framed",
+    one,
+    QUERY_SQL,
+    word(0),
+    text("SELECT json(value) AS jj, 2 AS kk FROM json_each('[1, 2, \"{\"]')"),
+)
 detail = failure.detail
-print(f"mis-framed | {int.from_bytes(detail[:8], 'little')} columns, then {detail[8:10].decode()}, and rows: {len(detail) > 24}")
-failure = refuse("mis-framed RETURNING", one, QUERY_SQL, word(0), text("INSERT INTO place VALUES (2, 'here') RETURNING id"))
+print(
+    f"mis-framed | {int.from_bytes(detail[:8], 'little')} columns, then {detail[8:10].decode()}, and rows: {len(detail) > 24}"
+)
+failure = refuse(
+    "mis-framed RETURNING",
+    one,
+    QUERY_SQL,
+    word(0),
+    text("INSERT INTO place VALUES (2, 'here') RETURNING id"),
+)
 assert failure.detail
 
 two.sql("BEGIN IMMEDIATE")
@@ -102,7 +122,8 @@ execute("a stale snapshot", "INSERT INTO plain VALUES (2)", link=two)
 two.sql("ROLLBACK", "PRAGMA query_only = 1")
 execute("query_only", "INSERT INTO plain VALUES (2)", link=two)
 
-# The write is applied despite the error. Outside a transaction, the next write would crash the node.
+# The write is applied despite the error. Outside a transaction, the next write would crash the
+# node.
 rows = observer.number("SELECT count(*) FROM plain")
 one.sql("BEGIN")
 failure = one.fail(EXEC_SQL, word(0), text("INSERT INTO plain VALUES (2) RETURNING a"))

@@ -1,6 +1,7 @@
 """The soak driver for dqlite.
 
-No client library is available for download, so the driver uses the wire protocol and derrno's decoder.
+No client library is available for download, so the driver uses the wire protocol and derrno's
+decoder.
 """
 
 import contextlib
@@ -13,14 +14,16 @@ from driver import Driver, Failed, Writer
 from process import ROOT, NotYet, free_port, until
 from wire import EXEC, EXEC_SQL, PREPARE, TRANSFER, VERSION, Link, leader, pkg_config, text, word
 
-# A database has at most one write in progress. No database name is a prefix of another, because dqlite 1.11 would mix
-# up the two databases.
+# A database has at most one write in progress. No database name is a prefix of another, because
+# dqlite 1.11 would mix up the two databases.
 DATABASES = [f"db{number:02}" for number in range(32)]
 
 
 @contextlib.contextmanager
 def connect(routes, style):
-    """`routes` maps each node's port to the port to connect to. If no node reports a leader, a random node is used."""
+    """`routes` maps each node's port to the port to connect to. If no node reports a leader, a
+    random node is used.
+    """
     ports = random.sample(list(routes), len(routes))
     link = Link(routes[leader(ports) or ports[0]], 2, database=random.choice(DATABASES))
 
@@ -37,7 +40,9 @@ def connect(routes, style):
 
     def write(value):
         if style == "prepared":
-            request(EXEC, statement, bytes([1, 1, 0, 0, 0, 0, 0, 0]), word(value))  # one integer parameter
+            request(
+                EXEC, statement, bytes([1, 1, 0, 0, 0, 0, 0, 0]), word(value)
+            )  # one integer parameter
         elif style == "transaction":
             try:
                 for sql in "BEGIN", f"INSERT INTO log VALUES ({value})", "COMMIT":
@@ -47,10 +52,16 @@ def connect(routes, style):
                     execute("ROLLBACK")
                 raise
         else:
-            execute(f"INSERT INTO log VALUES ({value})" + (";\n" if style == "trailing newline" else ""))
+            execute(
+                f"INSERT INTO log VALUES ({value})" + (";\n" if style == "trailing newline" else "")
+            )
 
     with link.socket:
-        statement = link.must(PREPARE, word(0), text("INSERT INTO log VALUES (?)"))[:8] if style == "prepared" else None
+        statement = (
+            link.must(PREPARE, word(0), text("INSERT INTO log VALUES (?)"))[:8]
+            if style == "prepared"
+            else None
+        )
         yield write
 
 
@@ -63,12 +74,26 @@ class Cluster(Driver):
         super().__init__(directory, random)
         self.version, (libraries,) = VERSION, pkg_config("--variable=libdir")
         flags = [*pkg_config("--cflags", "--libs"), f"-Wl,-rpath,{libraries}"]
-        subprocess.run(["gcc", ROOT / "systems/dqlite/live/node.c", "-o", directory / "node", *flags], check=True)
-        self.settings = {"network latency": random.choice([20, 40]), "snapshot threshold": random.choice([256, 8192])}
-        nodes.start(directory / "node", directory, *(free_port() for _ in range(3)), settings=self.settings.values())
+        subprocess.run(
+            ["gcc", ROOT / "systems/dqlite/live/node.c", "-o", directory / "node", *flags],
+            check=True,
+        )
+        self.settings = {
+            "network latency": random.choice([20, 40]),
+            "snapshot threshold": random.choice([256, 8192]),
+        }
+        nodes.start(
+            directory / "node",
+            directory,
+            *(free_port() for _ in range(3)),
+            settings=self.settings.values(),
+        )
         self.nodes = list(nodes.NODES.values())
         for database in DATABASES:
-            until(f"{database} has a table", lambda: self.open(database, "CREATE TABLE IF NOT EXISTS log (n)"))
+            until(
+                f"{database} has a table",
+                lambda: self.open(database, "CREATE TABLE IF NOT EXISTS log (n)"),
+            )
 
     def open(self, database, sql):
         """Connects to the leader and runs a statement."""
@@ -80,14 +105,29 @@ class Cluster(Driver):
         return link
 
     def writers(self):
-        direct, relayed = {port: port for port in nodes.PORTS}, {port: self.relay(port) for port in nodes.PORTS}
-        styles = {"statement": relayed, "trailing newline": direct, "prepared": direct, "transaction": relayed}
+        direct, relayed = (
+            {port: port for port in nodes.PORTS},
+            {port: self.relay(port) for port in nodes.PORTS},
+        )
+        styles = {
+            "statement": relayed,
+            "trailing newline": direct,
+            "prepared": direct,
+            "transaction": relayed,
+        }
         options = dict(lanes=5, pace=0.15, patience=15, stays_after=("not_leader",))
-        return [Writer(style, dict(routes=routes, style=style), **options) for style, routes in styles.items()]
+        return [
+            Writer(style, dict(routes=routes, style=style), **options)
+            for style, routes in styles.items()
+        ]
 
     def read(self):
         links = (self.open(database, "INSERT INTO log VALUES (0)") for database in DATABASES)
-        return [int(value) for link in links for value in link.string("SELECT group_concat(n, ' ') FROM log").split()]
+        return [
+            int(value)
+            for link in links
+            for value in link.string("SELECT group_concat(n, ' ') FROM log").split()
+        ]
 
     def leader(self):
         return nodes.NODES.get(leader(nodes.PORTS))

@@ -31,11 +31,16 @@ def run(link, n):
 def ledger(n):
     """Returns the number of stored debits and credits for transaction `n`."""
     link = latest()
-    return tuple(link.number(f"SELECT count(*) FROM log WHERE n = '{what} {n}'") for what in ("debit", "credit"))
+    return tuple(
+        link.number(f"SELECT count(*) FROM log WHERE n = '{what} {n}'")
+        for what in ("debit", "credit")
+    )
 
 
 def begin_transfer():
-    """Runs the first half of a transaction on the leader. Returns the port, the connection and the transaction number."""
+    """Runs the first half of a transaction on the leader. Returns the port, the connection and the
+    transaction number.
+    """
     port, link = connect_to_leader()
     n = next(numbers)
     link.sql("BEGIN", entry("debit", n))
@@ -59,7 +64,9 @@ def moved_and_back():
 
 
 def lost():
-    """The followers are frozen, and the leader steps down while the credit waits on an earlier log entry."""
+    """The followers are frozen, and the leader steps down while the credit waits on an earlier log
+    entry.
+    """
     port, link, n = begin_transfer()
     _, other = connect_to_leader()
     away = pids(followers(port))
@@ -85,8 +92,8 @@ def lost_at_commit():
 
 
 def lost_at_commit_and_discarded():
-    """Like lost_at_commit, but the followers are killed before they read the log entry, and then elect a leader that
-    does not have it.
+    """Like lost_at_commit, but the followers are killed before they read the log entry, and then
+    elect a leader that does not have it.
     """
     port, link, n = begin_transfer()
     link.sql(entry("credit", n))
@@ -104,7 +111,9 @@ def lost_at_commit_and_discarded():
 
 
 def refused(provoke, native):
-    """Calls `provoke` until it fails with `native`. An intervening election can produce other codes."""
+    """Calls `provoke` until it fails with `native`. An intervening election can produce other
+    codes.
+    """
 
     def found():
         failure, n = provoke()
@@ -133,17 +142,29 @@ def whole(provoke, native):
 
 def halves(provoke, native):
     until(f"a leader accepts the credit after {native}", lambda: half(provoke, native))
-    failure = until(f"a leader accepts the transaction after {native}", lambda: whole(provoke, native))
-    scenario.lost(failure.code, "session", "retrying the statement stores only the credit; retrying the transaction stores both")
+    failure = until(
+        f"a leader accepts the transaction after {native}", lambda: whole(provoke, native)
+    )
+    scenario.lost(
+        failure.code,
+        "session",
+        "retrying the statement stores only the credit; retrying the transaction stores both",
+    )
 
 
 def commit_applied():
-    """Retrying a transaction after an in-doubt COMMIT without checking the outcome first applies the transaction twice."""
+    """Retrying a transaction after an in-doubt COMMIT without checking the outcome first applies
+    the transaction twice.
+    """
     failure, n = refused(lost_at_commit, LEADERSHIP_LOST)
     stored_rows = ledger(n)
     assert stored_rows in {(0, 0), (1, 1)}, "the transaction is atomic"
     again = send(connect_to_leader()[1], "COMMIT")
-    assert again is not None and b"no transaction is active" in again.message or again.code.native == NOT_LEADER, again
+    assert (
+        again is not None
+        and b"no transaction is active" in again.message
+        or again.code.native == NOT_LEADER
+    ), again
     run(connect_to_leader()[1], n)
     if stored_rows == (0, 0) or again.code.native == NOT_LEADER:
         return None
@@ -165,7 +186,11 @@ halves(moved_and_back, NOT_FOUND)
 if OLD:  # in 1.18.6, a statement inside a transaction does not wait for earlier entries
     halves(lost, LEADERSHIP_LOST)
 failure = until("a COMMIT in doubt is applied", commit_applied)
-scenario.lost(failure.code, "session", "after an applied COMMIT, retrying COMMIT fails and retrying the transaction stores it twice")
+scenario.lost(
+    failure.code,
+    "session",
+    "after an applied COMMIT, retrying COMMIT fails and retrying the transaction stores it twice",
+)
 scenario.effect_seen(failure.code, True)
 failure = until("a COMMIT in doubt is not applied", commit_not_applied)
 scenario.effect_seen(failure.code, False)

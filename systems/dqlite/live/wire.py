@@ -16,7 +16,9 @@ def pkg_config(*options):
 
 
 (VERSION,) = pkg_config("--modversion")
-OLD = VERSION.startswith("1.11.")  # the release in Debian; all others are expected to behave like 1.18.6
+OLD = VERSION.startswith(
+    "1.11."
+)  # the release in Debian; all others are expected to behave like 1.18.6
 
 
 def word(value):
@@ -42,7 +44,9 @@ class Link:
         self.socket.sendall(struct.pack("<IBBH", len(body) // 8, kind, 0, 0) + body)
 
     def ask(self, kind, *body):
-        """Sends a request and returns the complete reply. Raises EOFError if the node closes the connection."""
+        """Sends a request and returns the complete reply. Raises EOFError if the node closes the
+        connection.
+        """
         self.send(kind, *body)
         return self.receive()
 
@@ -75,7 +79,9 @@ class Link:
             self.must(EXEC_SQL, word(0), text(statement), params)
 
     def value(self, statement):
-        """Runs a query that selects a single value, and returns the reply bytes from that value onwards."""
+        """Runs a query that selects a single value, and returns the reply bytes from that value
+        onwards.
+        """
         rows = self.must(QUERY_SQL, word(0), text(statement))
         name = rows.index(0, 8) // 8 * 8 + 8  # skip the column count and the padded name
         return rows[name + 8 :]  # skip the row's type header

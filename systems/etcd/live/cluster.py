@@ -1,4 +1,5 @@
-"""Provokes errors in a two-member etcd cluster through its HTTP gateway, including writes that fail but are applied.
+"""Provokes errors in a two-member etcd cluster through its HTTP gateway, including writes that fail
+but are applied.
 
 One member is frozen while the other has writes pending. Arguments: a directory and four free ports.
 """
@@ -31,7 +32,9 @@ def failed(what, path, **body):
 
 def key_exists(key):
     """Returns whether a key exists, retrying because reads can fail during an election."""
-    read = process.until("a read succeeds", lambda: (answer := post(LEADER, "kv/range", key=key))[0] and answer)
+    read = process.until(
+        "a read succeeds", lambda: (answer := post(LEADER, "kv/range", key=key))[0] and answer
+    )
     return "kvs" in read[1]
 
 
@@ -75,13 +78,20 @@ def without_a_quorum():
         answers[key] = post(leader, "kv/put", key=key, value="v")[1]
 
     def is_logged(key):
-        """Returns whether the leader logged the put before stepping down. If so, the put fails during the freeze."""
+        """Returns whether the leader logged the put before stepping down. If so, the put fails
+        during the freeze.
+        """
         leader = process.until("a member leads", lambda: next(filter(leads, MEMBERS), None))
-        with process.frozen(*(server.pid for client, server in MEMBERS.items() if client != leader)):
+        with process.frozen(
+            *(server.pid for client, server in MEMBERS.items() if client != leader)
+        ):
             thread = threading.Thread(target=put, args=(leader, key))
             thread.start()
             pending = b"etcd_server_proposals_pending "
-            process.until("the leader logs the write or steps down", lambda: metric(leader, pending) or not leads(leader))
+            process.until(
+                "the leader logs the write or steps down",
+                lambda: metric(leader, pending) or not leads(leader),
+            )
             if had := metric(leader, pending) == 1:
                 thread.join()
         thread.join()
@@ -94,20 +104,26 @@ def without_a_quorum():
 
 
 def during_a_transfer():
-    """A leader drops all writes while it waits for the target of a leadership transfer to take over."""
+    """A leader drops all writes while it waits for the target of a leadership transfer to take
+    over.
+    """
     leader = process.until("a member leads", lambda: next(filter(leads, MEMBERS), None))
     (other,) = set(MEMBERS) - {leader}
     target = post(other, "maintenance/status")[1]["header"]["member_id"]
     key, logged = f"dropped{next(numbers)}", len(MEMBERS[leader].log.read_text())
 
     def transfer():
-        with contextlib.suppress(TimeoutError):  # the request never completes if the transfer is aborted
+        with contextlib.suppress(
+            TimeoutError
+        ):  # the request never completes if the transfer is aborted
             post(leader, "maintenance/transfer-leadership", timeout=2, targetID=target)
 
     with process.frozen(MEMBERS[other].pid):
         thread = threading.Thread(target=transfer)
         thread.start()
-        process.within(2, lambda: "starts to transfer leadership" in MEMBERS[leader].log.read_text()[logged:])
+        process.within(
+            2, lambda: "starts to transfer leadership" in MEMBERS[leader].log.read_text()[logged:]
+        )
         _, answer = post(leader, "kv/put", key=key, value="v")
     thread.join()
     code = derrno.from_error(answer["message"])
@@ -120,7 +136,9 @@ def during_a_transfer():
 
 
 def over_the_quota():
-    """Four writes pass the quota check and are applied, but the writes that exceed the quota return an error."""
+    """Four writes pass the quota check and are applied, but the writes that exceed the quota return
+    an error.
+    """
     answers = {}
 
     def put(key):
@@ -132,10 +150,16 @@ def over_the_quota():
     with process.frozen(FOLLOWER):
         for each in puts:
             each.start()
-        process.until("the member has all writes", lambda: metric(LEADER, received_puts) == before + 4)
+        process.until(
+            "the member has all writes", lambda: metric(LEADER, received_puts) == before + 4
+        )
     for each in puts:
         each.join()
-    refused = {key: derrno.from_error(answer["message"]) for key, (succeeded, answer) in answers.items() if not succeeded}
+    refused = {
+        key: derrno.from_error(answer["message"])
+        for key, (succeeded, answer) in answers.items()
+        if not succeeded
+    }
     codes = {code for key, code in refused.items() if code.name == "ErrNoSpace" and key_exists(key)}
     if not codes:
         return False  # on a busy machine the writes may time out first
@@ -148,13 +172,23 @@ def over_the_quota():
 
 
 def cluster(name):
-    """Starts a cluster. Returns the members by port, the leader's port and the follower's process ID."""
+    """Starts a cluster. Returns the members by port, the leader's port and the follower's process
+    ID.
+    """
     home = HOME / name
     home.mkdir()
     # Commit each write immediately, so that it counts towards the quota.
-    members = start(home, PORTS, {"quota-backend-bytes": 4_000_000, "backend-batch-limit": 1, "log-level": "info"})
+    members = start(
+        home,
+        PORTS,
+        {"quota-backend-bytes": 4_000_000, "backend-batch-limit": 1, "log-level": "info"},
+    )
     leader = process.until("a member leads", lambda: next(filter(leads, members), None))
-    return members, leader, next(server.pid for client, server in members.items() if client != leader)
+    return (
+        members,
+        leader,
+        next(server.pid for client, server in members.items() if client != leader),
+    )
 
 
 MEMBERS, LEADER, FOLLOWER = cluster("first")

@@ -10,8 +10,13 @@ import process
 
 def post(port, path, timeout=process.TIMEOUT, **body):
     """Sends a request and returns (succeeded, response)."""
-    body = {name: base64.b64encode(each.encode()).decode() if name in ("key", "value") else each for name, each in body.items()}
-    request = urllib.request.Request(f"http://127.0.0.1:{port}/v3/{path}", json.dumps(body).encode())
+    body = {
+        name: base64.b64encode(each.encode()).decode() if name in ("key", "value") else each
+        for name, each in body.items()
+    }
+    request = urllib.request.Request(
+        f"http://127.0.0.1:{port}/v3/{path}", json.dumps(body).encode()
+    )
     try:
         with urllib.request.urlopen(request, timeout=timeout) as answer:
             return True, json.load(answer)
@@ -25,17 +30,31 @@ def leads(client):
 
 
 def member(home, client, peer, settings):
-    own = {"name": f"m{peer}", "data-dir": home / str(peer), "log-level": "error", "logger": "zap"} | settings
+    own = {
+        "name": f"m{peer}",
+        "data-dir": home / str(peer),
+        "log-level": "error",
+        "logger": "zap",
+    } | settings
     own |= {f"{who}-client-urls": f"http://127.0.0.1:{client}" for who in ("listen", "advertise")}
-    own |= {f"{who}-peer-urls": f"http://127.0.0.1:{peer}" for who in ("listen", "initial-advertise")}
+    own |= {
+        f"{who}-peer-urls": f"http://127.0.0.1:{peer}" for who in ("listen", "initial-advertise")
+    }
     command = [process.go_program("etcd"), *(f"--{name}={value}" for name, value in own.items())]
-    return process.Server(command, home / f"log{peer}", lambda: post(client, "kv/range", key="x")[0])
+    return process.Server(
+        command, home / f"log{peer}", lambda: post(client, "kv/range", key="x")[0]
+    )
 
 
 def start(home, ports, settings):
     """Starts a member for each pair of client and peer ports. Returns the members by client port."""
-    settings = settings | {"initial-cluster": ",".join(f"m{peer}=http://127.0.0.1:{peer}" for peer in ports[1::2])}
-    members = {client: member(home, client, peer, settings) for client, peer in zip(ports[::2], ports[1::2])}
+    settings = settings | {
+        "initial-cluster": ",".join(f"m{peer}=http://127.0.0.1:{peer}" for peer in ports[1::2])
+    }
+    members = {
+        client: member(home, client, peer, settings)
+        for client, peer in zip(ports[::2], ports[1::2])
+    }
     for each in members.values():
         each.up()
     return members

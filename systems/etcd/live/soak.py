@@ -22,7 +22,11 @@ def connect(port, transaction=False, require_leader=False, timeout=1):
 
         def write(value):
             put = field(1, f"soak/{value}".encode())
-            call(field(2, field(2, put)) if transaction else put, timeout=timeout, metadata=[("hasleader", "true")] * require_leader)
+            call(
+                field(2, field(2, put)) if transaction else put,
+                timeout=timeout,
+                metadata=[("hasleader", "true")] * require_leader,
+            )
 
         grpc.channel_ready_future(channel).result(2)
         yield write
@@ -46,12 +50,24 @@ class Cluster(Driver):
 
     def writers(self):
         styles = [{}, dict(transaction=True, timeout=3), dict(require_leader=True)]
-        direct = [Writer(f"member {port}, {style}", dict(port=port, **style), lanes=6, pace=0.25) for port, style in zip(self.members, styles)]
+        direct = [
+            Writer(f"member {port}, {style}", dict(port=port, **style), lanes=6, pace=0.25)
+            for port, style in zip(self.members, styles)
+        ]
         return [*direct, Writer("relayed", dict(port=self.relay(min(self.members))), pace=0.25)]
 
     def read(self):
-        keys = post(self.leader_port(), "kv/range", key="soak/", range_end=base64.b64encode(b"soak0").decode())[1]["kvs"]
-        return [int(base64.b64decode(each["key"])[5:]) for each in keys for _ in range(int(each["version"]))]
+        keys = post(
+            self.leader_port(),
+            "kv/range",
+            key="soak/",
+            range_end=base64.b64encode(b"soak0").decode(),
+        )[1]["kvs"]
+        return [
+            int(base64.b64decode(each["key"])[5:])
+            for each in keys
+            for _ in range(int(each["version"]))
+        ]
 
     def leader_port(self):
         return until("a member leads", lambda: next(filter(leads, self.members), None))

@@ -1,9 +1,10 @@
 """A scripted server, using the Python and JavaScript drivers.
 
-No Fauna server is available from the package registries, so this test cannot show whether a real server applies a write.
+No Fauna server is available from the package registries, so this test cannot show whether a real
+server applies a write.
 
-Each label is the class that the JavaScript driver throws, followed by the Python driver's class if that is different.
-The differences are explained in ../upstream/allowed.csv.
+Each label is the class that the JavaScript driver throws, followed by the Python driver's class if
+that is different. The differences are explained in ../upstream/allowed.csv.
 """
 
 import csv
@@ -21,12 +22,22 @@ from fauna.query import EventSource
 from process import TIMEOUT, refusing
 
 LONG = timedelta(seconds=TIMEOUT)
-STATS = {"compute_ops": 1, "read_ops": 0, "write_ops": 0, "query_time_ms": 2, "contention_retries": 0,
-         "storage_bytes_read": 0, "storage_bytes_write": 0, "rate_limits_hit": []}
+STATS = {
+    "compute_ops": 1,
+    "read_ops": 0,
+    "write_ops": 0,
+    "query_time_ms": 2,
+    "contention_retries": 0,
+    "storage_bytes_read": 0,
+    "storage_bytes_write": 0,
+    "rate_limits_hit": [],
+}
 
 
 def table(path):
-    with open(pathlib.Path(__file__).parents[1] / "upstream" / path, newline="", encoding="utf-8") as text:
+    with open(
+        pathlib.Path(__file__).parents[1] / "upstream" / path, newline="", encoding="utf-8"
+    ) as text:
         return list(csv.DictReader(text))
 
 
@@ -48,16 +59,26 @@ def answer(name, status):
 
 
 def javascript(port, stream, script):
-    print(json.dumps({"port": port, "stream": stream, "script": script}), file=node.stdin, flush=True)
+    print(
+        json.dumps({"port": port, "stream": stream, "script": script}), file=node.stdin, flush=True
+    )
     name = node.stdout.readline().strip()
     assert name, f"the JavaScript driver returned no result for {script}"
     return name
 
 
 def python(port, stream, script):
-    client = Client(endpoint=f"http://127.0.0.1:{port}", secret="x", max_attempts=1,
-                    http_connect_timeout=LONG, http_read_timeout=LONG, http_write_timeout=LONG, http_pool_timeout=LONG,
-                    query_timeout=LONG, client_buffer_timeout=LONG)
+    client = Client(
+        endpoint=f"http://127.0.0.1:{port}",
+        secret="x",
+        max_attempts=1,
+        http_connect_timeout=LONG,
+        http_read_timeout=LONG,
+        http_write_timeout=LONG,
+        http_pool_timeout=LONG,
+        query_timeout=LONG,
+        client_buffer_timeout=LONG,
+    )
     try:
         if stream:
             with client.stream(EventSource(script)) as events:
@@ -77,8 +98,8 @@ def provoke(status, body, ports=None):
 
 
 def show(before, js, py, code):
-    """Prints the result. An exception class may be classified as not_applied only if the error code is also classified
-    that way.
+    """Prints the result. An exception class may be classified as not_applied only if the error code
+    is also classified that way.
     """
     for name in (js, py):
         seen = derrno.Code("fauna_driver", name).effect
@@ -90,13 +111,20 @@ def code(name, status):
     body = answer(name, status)
     js, error = provoke(status, body)
     assert isinstance(error, FaunaError) and error.code == name, (name, error)
-    assert error.status_code == (status if status != 200 else 400), (name, error)  # events have no status code
+    assert error.status_code == (status if status != 200 else 400), (
+        name,
+        error,
+    )  # events have no status code
     failure = scenario.decode("fauna", 0 if status == 200 else status, body.encode())
     assert failure.status == "failed" and failure.message == b"m", name
     assert failure.code.raised_as.name == js, (name, status, js)
     py = type(error).__name__
     difference = f"raises {py} not {js}"
-    assert py == js or {(name, difference), (f"{name} {status}", difference)} & ALLOWED, (name, status, difference)
+    assert py == js or {(name, difference), (f"{name} {status}", difference)} & ALLOWED, (
+        name,
+        status,
+        difference,
+    )
     show("", js, py, failure.code)
 
 
@@ -114,8 +142,17 @@ def link(name, *arguments):
     scenario.show(name, derrno.Code("fauna_driver", js))
 
 
-ALLOWED = {(row["name"], row["difference"]) for row in table("allowed.csv") if row["upstream"] == "fauna (PyPI)"}
-node = subprocess.Popen(["node", pathlib.Path(__file__).with_name("driver.js")], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+ALLOWED = {
+    (row["name"], row["difference"])
+    for row in table("allowed.csv")
+    if row["upstream"] == "fauna (PyPI)"
+}
+node = subprocess.Popen(
+    ["node", pathlib.Path(__file__).with_name("driver.js")],
+    stdin=subprocess.PIPE,
+    stdout=subprocess.PIPE,
+    text=True,
+)
 PORTS = [int(port) for port in node.stdout.readline().split()]
 rows = table("fauna.csv")
 in_context = {row["name"] for row in rows if row["context"]}

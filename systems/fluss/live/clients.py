@@ -1,10 +1,11 @@
 """A common interface to pyfluss, the Java client and the Rust client.
 
-`start(connection, operation, *arguments)` returns a future of a `Result`. The operation "connect" creates the named
-connection. The Java and Rust programs read one request per line (`id connection operation arguments...`) and write
-`id code text` when the request completes. The fields are separated by tabs, and form feeds replace newlines in the
-error text. The code is empty on success. For an exception that has no code, it is "?", and derrno classifies the
-exception by its message.
+`start(connection, operation, *arguments)` returns a future of a `Result`. The operation "connect"
+creates the named connection. The Java and Rust programs read one request per line
+(`id connection operation arguments...`) and write `id code text` when the request completes. The
+fields are separated by tabs, and form feeds replace newlines in the error text. The code is empty
+on success. For an exception that has no code, it is "?", and derrno classifies the exception by its
+message.
 """
 
 import asyncio
@@ -30,7 +31,11 @@ SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 3  # context numbers
 
 def in_context(code, context):
     """Adds a context to a code if the context changes the code's effect."""
-    specific = derrno.Code("fluss", code.native, code.context or context) if code.domain == "fluss" else code
+    specific = (
+        derrno.Code("fluss", code.native, code.context or context)
+        if code.domain == "fluss"
+        else code
+    )
     return specific if specific.effect != code.effect else code
 
 
@@ -42,16 +47,23 @@ class Client:
         return self.start(connection, operation, *arguments).result(TIMEOUT)
 
     def do(self, connection, operation, *arguments):
-        """Retries an operation until it succeeds, and returns its output. A write may be applied more than once.
+        """Retries an operation until it succeeds, and returns its output. A write may be applied
+        more than once.
 
-        In pyfluss 1.0.0, a write that is sent during a leader change can stall permanently. A stalled write is therefore
-        retried on a new connection.
+        In pyfluss 1.0.0, a write that is sent during a leader change can stall permanently. A
+        stalled write is therefore retried on a new connection.
         """
 
         def attempt():
             future = self.start(connection, operation, *arguments)
-            if operation in ("append", "upsert") and not concurrent.futures.wait([future], STALL_TIMEOUT).done:
-                print(f"{self.name} stalled during {operation} {arguments}; reconnecting", file=sys.stderr)
+            if (
+                operation in ("append", "upsert")
+                and not concurrent.futures.wait([future], STALL_TIMEOUT).done
+            ):
+                print(
+                    f"{self.name} stalled during {operation} {arguments}; reconnecting",
+                    file=sys.stderr,
+                )
                 self.do(connection, "connect", *self.settings[connection])
                 raise NotYet("the write stalled")
             code, text = future.result(TIMEOUT)
@@ -61,7 +73,9 @@ class Client:
 
         return until(f"{self.name} can {operation} {arguments}", attempt)[0]
 
-    def connect(self, connection, bootstrap, retries=UNLIMITED, idempotent=True, acks="all", password=""):
+    def connect(
+        self, connection, bootstrap, retries=UNLIMITED, idempotent=True, acks="all", password=""
+    ):
         self.settings[connection] = bootstrap, retries, str(idempotent).lower(), acks, password
         self.do(connection, "connect", *self.settings[connection])
 
@@ -70,7 +84,9 @@ class Program(Client):
     def __init__(self, name, command, log=None):
         super().__init__(name)
         self.ids, self.pending, self.lock = itertools.count(), {}, threading.Lock()
-        self.process = child(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)
+        self.process = child(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True
+        )
         threading.Thread(target=self._receive, daemon=True).start()
 
     def start(self, *request):
@@ -84,12 +100,25 @@ class Program(Client):
         for line in self.process.stdout:
             number, code, text = line.rstrip("\n").split("\t", 2)
             text = text.replace("\f", "\n")
-            self.pending.pop(number).set_result(Result(derrno.from_error(text) if code == "?" else derrno.Code.parse(code) if code else None, text))
+            self.pending.pop(number).set_result(
+                Result(
+                    derrno.from_error(text)
+                    if code == "?"
+                    else derrno.Code.parse(code)
+                    if code
+                    else None,
+                    text,
+                )
+            )
 
 
 def java(classes, log=None, request_timeout="30s"):
     """Starts Client.java from the compiled classes in the directory `classes`."""
-    return Program("Java", jvm.java("fluss-client", *JAVA_OPTIONS, "Client", request_timeout, classes=classes), log)
+    return Program(
+        "Java",
+        jvm.java("fluss-client", *JAVA_OPTIONS, "Client", request_timeout, classes=classes),
+        log,
+    )
 
 
 def compile_java(classes):
@@ -109,10 +138,20 @@ class Connection:
     """Implements the operations with pyfluss."""
 
     async def connect(self, bootstrap, retries, idempotent, acks, password):
-        config = fluss.Config({"bootstrap.servers": bootstrap, "writer.retries": str(retries), "writer.enable-idempotence": idempotent})
+        config = fluss.Config(
+            {
+                "bootstrap.servers": bootstrap,
+                "writer.retries": str(retries),
+                "writer.enable-idempotence": idempotent,
+            }
+        )
         config.writer_acks, config.writer_batch_timeout_ms = acks, 10
         if password:
-            config.security_protocol, config.security_sasl_username, config.security_sasl_password = "sasl", "guest", password
+            (
+                config.security_protocol,
+                config.security_sasl_username,
+                config.security_sasl_password,
+            ) = "sasl", "guest", password
         self.connection = await fluss.FlussConnection.create(config)
         self.admin, self.tables = self.connection.get_admin(), {}
 
@@ -130,11 +169,25 @@ class Connection:
     async def drop_database(self, name):
         await self.admin.drop_database(name, cascade=False)
 
-    async def create_table(self, table, buckets=1, key="table.replication.factor", value="3", primary_keys=None, options=None):
-        """Creates a table with the column "v". A table with primary keys or options also has the text column "t"."""
-        columns = [("v", pyarrow.int64())] + [("t", pyarrow.string())] * bool(primary_keys or options)
+    async def create_table(
+        self,
+        table,
+        buckets=1,
+        key="table.replication.factor",
+        value="3",
+        primary_keys=None,
+        options=None,
+    ):
+        """Creates a table with the column "v". A table with primary keys or options also has the
+        text column "t".
+        """
+        columns = [("v", pyarrow.int64())] + [("t", pyarrow.string())] * bool(
+            primary_keys or options
+        )
         schema = fluss.Schema(pyarrow.schema(columns), primary_keys)
-        descriptor = fluss.TableDescriptor(schema, bucket_count=buckets, properties={key: value}, **(options or {}))
+        descriptor = fluss.TableDescriptor(
+            schema, bucket_count=buckets, properties={key: value}, **(options or {})
+        )
         await self.admin.create_table(path(table), descriptor)
 
     async def drop_table(self, table):
@@ -189,7 +242,9 @@ class Python(Client):
         return self.submit(lambda: getattr(self.connections[connection], operation)(*arguments))
 
     def submit(self, call):
-        """Runs the async function `call` on the event loop's thread, and returns a future of its `Result`."""
+        """Runs the async function `call` on the event loop's thread, and returns a future of its
+        `Result`.
+        """
 
         async def run():
             try:
@@ -200,7 +255,13 @@ class Python(Client):
         return asyncio.run_coroutine_threadsafe(run(), self.loop)
 
     def read(self, connection, table):
-        """Returns all values in a log table. A negative value is appended first to mark the end of the log."""
+        """Returns all values in a log table. A negative value is appended first to mark the end of
+        the log.
+        """
         barrier = next(self.barriers)
         self.do(connection, "append", table, barrier)
-        return [value for value in self.do(connection, "scan", table, fluss.EARLIEST_OFFSET, barrier) if value >= 0]
+        return [
+            value
+            for value in self.do(connection, "scan", table, fluss.EARLIEST_OFFSET, barrier)
+            if value >= 0
+        ]

@@ -12,7 +12,10 @@ from kazoo.exceptions import NoNodeError
 from process import TIMEOUT, Server, free_port, until
 
 HERE = pathlib.Path(__file__).parent
-JAVA_OPTIONS = ["--add-opens=java.base/java.nio=ALL-UNNAMED", f"-Dlog4j.configurationFile={HERE}/log4j2.properties"]
+JAVA_OPTIONS = [
+    "--add-opens=java.base/java.nio=ALL-UNNAMED",
+    f"-Dlog4j.configurationFile={HERE}/log4j2.properties",
+]
 ZOOKEEPER = "org.apache.fluss.shaded.zookeeper3.org.apache.zookeeper.server.ZooKeeperServerMain"
 SETTINGS = {
     "default.replication.factor": 3,
@@ -40,8 +43,8 @@ def is_listening(port):
 
 
 def is_serving(port):
-    """Returns whether ZooKeeper has finished starting. It accepts connections earlier, but may never respond on those
-    connections.
+    """Returns whether ZooKeeper has finished starting. It accepts connections earlier, but may
+    never respond on those connections.
     """
     with socket.create_connection(("127.0.0.1", port), timeout=2) as link:
         link.sendall(b"srvr")
@@ -55,19 +58,37 @@ class Node(Server):
         self.cluster, self.registration = cluster, registration
         internal, self.port, self.secure_port = free_port(), free_port(), free_port()
         listeners = f"INTERNAL://127.0.0.1:{internal},SECURE://127.0.0.1:{self.secure_port},CLIENT://127.0.0.1:"
-        settings = settings | {"bind.listeners": f"{listeners}{self.port}", "advertised.listeners": f"{listeners}{advertise(self.port)}"}
-        command = jvm.java("fluss-server", *JAVA_OPTIONS, f"org.apache.fluss.server.{main}", "--configDir", cluster.directory, classes=cluster.plugins)
+        settings = settings | {
+            "bind.listeners": f"{listeners}{self.port}",
+            "advertised.listeners": f"{listeners}{advertise(self.port)}",
+        }
+        command = jvm.java(
+            "fluss-server",
+            *JAVA_OPTIONS,
+            f"org.apache.fluss.server.{main}",
+            "--configDir",
+            cluster.directory,
+            classes=cluster.plugins,
+        )
         command += [f"-D{key}={value}" for key, value in settings.items()]
-        super().__init__(command, cluster.directory / f"{name}.log", lambda: cluster.zookeeper.exists(registration) and is_listening(self.port))
+        super().__init__(
+            command,
+            cluster.directory / f"{name}.log",
+            lambda: cluster.zookeeper.exists(registration) and is_listening(self.port),
+        )
 
     def crash(self):
-        """Kills the node and removes its registration, to avoid waiting for its ZooKeeper session to expire."""
+        """Kills the node and removes its registration, to avoid waiting for its ZooKeeper session
+        to expire.
+        """
         self.end()
         with contextlib.suppress(NoNodeError):
             self.cluster.zookeeper.delete(self.registration)
 
     def restart(self, *settings):
-        """Crashes the node if it is running, then starts it with additional settings in `key=value` form."""
+        """Crashes the node if it is running, then starts it with additional settings in `key=value`
+        form.
+        """
         self.crash()
         self.command += [f"-D{setting}" for setting in settings]
         self.start()
@@ -77,7 +98,8 @@ class Node(Server):
 class Fluss:
     """A running cluster.
 
-    `advertise` maps a tablet server's port to its advertised port. `plugins` is added to the class path.
+    `advertise` maps a tablet server's port to its advertised port. `plugins` is added to the class
+    path.
     """
 
     def __init__(self, directory, settings, advertise=lambda port: port, plugins=None):
@@ -86,8 +108,14 @@ class Fluss:
             f"dataDir={directory}/zookeeper\nclientPort={port}\nclientPortAddress=127.0.0.1\n"
             "tickTime=500\nmaxSessionTimeout=300000\nforceSync=no\nadmin.enableServer=false\n"
         )
-        settings = SETTINGS | {"zookeeper.address": f"127.0.0.1:{port}", "remote.data.dir": directory / "remote"} | settings
-        (directory / "server.yaml").write_text("".join(f"{key}: {value}\n" for key, value in settings.items()))
+        settings = (
+            SETTINGS
+            | {"zookeeper.address": f"127.0.0.1:{port}", "remote.data.dir": directory / "remote"}
+            | settings
+        )
+        (directory / "server.yaml").write_text(
+            "".join(f"{key}: {value}\n" for key, value in settings.items())
+        )
         command = jvm.java("fluss-server", *JAVA_OPTIONS, ZOOKEEPER, directory / "zoo.cfg")
         self.keeper = Server(command, directory / "zookeeper.log", lambda: is_serving(port))
         self.keeper.up()
@@ -95,11 +123,27 @@ class Fluss:
         self.zookeeper = KazooClient(f"127.0.0.1:{port}", timeout=TIMEOUT)
         self.zookeeper.start(TIMEOUT)
         self.zookeeper.chroot = self.zookeeper.create("/fluss")
-        self.coordinator = Node(self, "coordinator", "coordinator.CoordinatorServer", "/coordinators/active", {}, lambda port: port)
+        self.coordinator = Node(
+            self,
+            "coordinator",
+            "coordinator.CoordinatorServer",
+            "/coordinators/active",
+            {},
+            lambda port: port,
+        )
         self.tablets = []
         for number in range(3):
             own = {"tablet-server.id": number, "data.dir": directory / f"data-{number}"}
-            self.tablets.append(Node(self, f"tablet-{number}", "tablet.TabletServer", f"/tabletservers/ids/{number}", own, advertise))
+            self.tablets.append(
+                Node(
+                    self,
+                    f"tablet-{number}",
+                    "tablet.TabletServer",
+                    f"/tabletservers/ids/{number}",
+                    own,
+                    advertise,
+                )
+            )
         for node in self.coordinator, *self.tablets:
             node.up()
         self.bootstrap = f"127.0.0.1:{self.coordinator.port}"
@@ -122,23 +166,35 @@ class Fluss:
                 for name in children:
                     yield from walk(f"{path}/{name}")
 
-        roots = "/metadata/databases", "/tabletservers/server_tags", "/cluster", "/config", "/producers", "/fluss-acls"
+        roots = (
+            "/metadata/databases",
+            "/tabletservers/server_tags",
+            "/cluster",
+            "/config",
+            "/producers",
+            "/fluss-acls",
+        )
         return dict(node for root in roots for node in walk(root))
 
     def prepare_table(self, table):
-        """Creates a table's empty ZooKeeper node and waits until the coordinator has read it. Call this before creating
-        a table.
+        """Creates a table's empty ZooKeeper node and waits until the coordinator has read it. Call
+        this before creating a table.
 
-        Fluss creates the node and then fills it. In 0.9.1, TableChangeWatcher misses the table if it first reads the
-        node after the second step, and the table then never gets a leader.
+        Fluss creates the node and then fills it. In 0.9.1, TableChangeWatcher misses the table if
+        it first reads the node after the second step, and the table then never gets a leader.
         """
         database, name = table.split(".")
         path = f"/metadata/databases/{database}/tables/{name}"
 
         def events():
-            return self.coordinator.log.read_bytes().count(f"Received NODE_CREATED event (path: {path})".encode())
+            return self.coordinator.log.read_bytes().count(
+                f"Received NODE_CREATED event (path: {path})".encode()
+            )
 
-        until(f"the database {database} exists", lambda: self.zookeeper.exists(f"/metadata/databases/{database}"))
+        until(
+            f"the database {database} exists",
+            lambda: self.zookeeper.exists(f"/metadata/databases/{database}"),
+        )
         before = events()
         self.zookeeper.create(path, makepath=True)
         until(f"the coordinator has read {path}", lambda: events() > before)
@@ -148,20 +204,27 @@ class Fluss:
         return self.read("/metadata/databases/{}/tables/{}".format(*table.split(".")))["table_id"]
 
     def bucket(self, table):
-        """Returns the leader, the in-sync set and the epochs of a table's first bucket, or None if no leader has been
-        elected yet.
+        """Returns the leader, the in-sync set and the epochs of a table's first bucket, or None if
+        no leader has been elected yet.
         """
         with contextlib.suppress(NoNodeError):
             return self.read(f"/tabletservers/tables/{self.table_id(table)}/buckets/0/leader_isr")
 
     def replicas(self, table):
-        """Waits until all three replicas are in sync. Returns the leader, followed by the other replicas in election
-        order.
+        """Waits until all three replicas are in sync. Returns the leader, followed by the other
+        replicas in election order.
         """
 
         def in_sync():  # a race in Replica.maybeShrinkIsr can drop a new leader from the in-sync set
-            return (bucket := self.bucket(table)) and len({bucket["leader"], *bucket["isr"]} - {-1}) == 3 and bucket
+            return (
+                (bucket := self.bucket(table))
+                and len({bucket["leader"], *bucket["isr"]} - {-1}) == 3
+                and bucket
+            )
 
         leader = until(f"{table} is in sync", in_sync)["leader"]
         assignment = self.read(f"/tabletservers/tables/{self.table_id(table)}")["buckets"]["0"]
-        return [self.tablets[number] for number in sorted(assignment, key=lambda number: number != leader)]
+        return [
+            self.tablets[number]
+            for number in sorted(assignment, key=lambda number: number != leader)
+        ]

@@ -1,5 +1,5 @@
-"""Runs all scenarios on one cluster. The arguments are an empty directory and the program built from
-core/clients/examples/fluss.rs.
+"""Runs all scenarios on one cluster. The arguments are an empty directory and the program built
+from core/clients/examples/fluss.rs.
 """
 
 import pathlib
@@ -47,19 +47,26 @@ LOG_FRAGMENTS = [
 
 
 def error_texts(stage):
-    """Checks that the text of each error, as an application would log it, is classified with the same effect as the
-    error's code.
+    """Checks that the text of each error, as an application would log it, is classified with the
+    same effect as the error's code.
 
     The kind may be unknown, because some texts contain several codes.
     """
     for what, client, code, text in stage.errors:
         found = derrno.from_error(text)
-        assert found.effect == code.effect and found.kind in (code.kind, "unknown"), f"{what}: {client.name} reports {code}, but its text is {found}:\n{text}"
+        assert found.effect == code.effect and found.kind in (code.kind, "unknown"), (
+            f"{what}: {client.name} reports {code}, but its text is {found}:\n{text}"
+        )
 
 
 def java_log(stage):
     """Checks how derrno classifies the Java client's log lines and exception messages."""
-    lines = stage.java_log.read_text().splitlines() + [line for _, client, _, text in stage.errors if client is stage.java for line in text.splitlines()]
+    lines = stage.java_log.read_text().splitlines() + [
+        line
+        for _, client, _, text in stage.errors
+        if client is stage.java
+        for line in text.splitlines()
+    ]
     for fragment in LOG_FRAGMENTS:
         matching = [line for line in lines if re.search(fragment, line)]
         assert matching, f"the Java client did not print {fragment!r}"

@@ -20,9 +20,13 @@ def log_size(stage, node, table):
 def until_replicated(stage, table, leader, successor, size):
     """Waits until the leader's log has grown beyond `size` and the successor has all of it.
 
-    Growth of the successor's log alone is not enough, because it may still be fetching an earlier write.
+    Growth of the successor's log alone is not enough, because it may still be fetching an earlier
+    write.
     """
-    until(f"a write to {table} is replicated", lambda: size < log_size(stage, successor, table) == log_size(stage, leader, table))
+    until(
+        f"a write to {table} is replicated",
+        lambda: size < log_size(stage, successor, table) == log_size(stage, leader, table),
+    )
 
 
 def append_until_replicated(stage, connection, table, leader, successor):
@@ -32,36 +36,59 @@ def append_until_replicated(stage, connection, table, leader, successor):
         size, value = log_size(stage, leader, table), next(stage.values)
         writes[client] = value, client.start(connection, "append", table, value)
         until_replicated(stage, table, leader, successor, size)
-    return lambda: {client: (value, future.result(TIMEOUT)) for client, (value, future) in writes.items()}
+    return lambda: {
+        client: (value, future.result(TIMEOUT)) for client, (value, future) in writes.items()
+    }
 
 
 def frozen_followers(stage):
-    """The leader appends the write and removes the followers from the in-sync set. The request times out after 30 s.
+    """The leader appends the write and removes the followers from the in-sync set. The request
+    times out after 30 s.
 
-    A client that retries then gets error 29 and reports only that error, although its first attempt was stored.
+    A client that retries then gets error 29 and reports only that error, although its first attempt
+    was stored.
     """
     leader, *followers = stage.create(table := "fluss.stalled")
     value, batch = raw.new_batch(stage)
-    writers = {"once": ONCE, "3 retries": {"retries": 3, "idempotent": False}, "3 retries, idempotent": {"retries": 3}}
+    writers = {
+        "once": ONCE,
+        "3 retries": {"retries": 3, "idempotent": False},
+        "3 retries, idempotent": {"retries": 3},
+    }
     for name, settings in writers.items():
         stage.writer(name, table, **settings)
     stage.fluss.replicas(table)
     with frozen(*(node.pid for node in followers)):
         pending = {name: stage.append(name, table) for name in writers}
-        timeout = raw.first_item("the followers do not respond in time", raw.produce(leader.port, stage.fluss.table_id(table), batch, 100))
+        timeout = raw.first_item(
+            "the followers do not respond in time",
+            raw.produce(leader.port, stage.fluss.table_id(table), batch, 100),
+        )
         results = {name: wait() for name, wait in pending.items()}
         refused = stage.append("once", table)()
     stage.fluss.replicas(table)
     stored = stage.read(table)
     scenario.effect_seen(timeout, value in stored)
-    assert all(stored[each] == 1 for writes in results.values() for each, _ in writes.values()), (results, stored)
+    assert all(stored[each] == 1 for writes in results.values() for each, _ in writes.values()), (
+        results,
+        stored,
+    )
     for name, writes in results.items():
-        stage.written(f"both followers freeze during a write, {name}", table, writes, SINGLE_ATTEMPT if name == "once" else 0)
-    stage.written("write while both followers are out of sync, once", table, refused, SINGLE_ATTEMPT)
+        stage.written(
+            f"both followers freeze during a write, {name}",
+            table,
+            writes,
+            SINGLE_ATTEMPT if name == "once" else 0,
+        )
+    stage.written(
+        "write while both followers are out of sync, once", table, refused, SINGLE_ATTEMPT
+    )
 
 
 def demoted_leader(stage):
-    """The leader loses its registration while it waits for a frozen follower, as if its ZooKeeper session had expired."""
+    """The leader loses its registration while it waits for a frozen follower, as if its ZooKeeper
+    session had expired.
+    """
     leader, successor, straggler = stage.create(table := "fluss.demoted")
     stage.writer("once", table, **ONCE)
     stage.writer("acks=1", table, acks="1", **ONCE)
@@ -70,15 +97,25 @@ def demoted_leader(stage):
         wait = append_until_replicated(stage, "once", table, leader, successor)
         registration, _ = stage.fluss.zookeeper.get(leader.registration)
         stage.fluss.zookeeper.delete(leader.registration)
-        until("the successor is elected", lambda: stage.fluss.bucket(table)["leader"] == stage.fluss.tablets.index(successor))
+        until(
+            "the successor is elected",
+            lambda: stage.fluss.bucket(table)["leader"] == stage.fluss.tablets.index(successor),
+        )
         stage.fluss.zookeeper.create(leader.registration, registration)
         writes = wait()
     stage.written("the leader steps down during a write, once", table, writes, SINGLE_ATTEMPT)
-    stage.written("write to the former leader with acks=1, once", table, stage.append("acks=1", table)(), SINGLE_ATTEMPT_ACKS_LEADER)
+    stage.written(
+        "write to the former leader with acks=1, once",
+        table,
+        stage.append("acks=1", table)(),
+        SINGLE_ATTEMPT_ACKS_LEADER,
+    )
 
 
 def killed_leader(stage):
-    """The leader dies while it waits for a frozen follower. The other follower has the writes and takes over."""
+    """The leader dies while it waits for a frozen follower. The other follower has the writes and
+    takes over.
+    """
     leader, successor, straggler = stage.create(table := "fluss.killed")
     stage.writer("once", table, **ONCE)
     stage.fluss.replicas(table)
@@ -90,10 +127,17 @@ def killed_leader(stage):
 
 
 def example(stage):
-    """Kills the leader when one of the example's writes has reached the successor but has not been acknowledged yet."""
+    """Kills the leader when one of the example's writes has reached the successor but has not been
+    acknowledged yet.
+    """
     table, orders = "fluss.orders", range(1, 7)
     stage.fluss.prepare_table(table)
-    program = child([sys.executable, ROOT / "examples/fluss_orders.py", stage.fluss.bootstrap], stdin=PIPE, stdout=PIPE, text=True)
+    program = child(
+        [sys.executable, ROOT / "examples/fluss_orders.py", stage.fluss.bootstrap],
+        stdin=PIPE,
+        stdout=PIPE,
+        text=True,
+    )
     print(*orders[:2], sep="\n", file=program.stdin, flush=True)
     assert "order 2: stored\n" in program.stdout
     leader, successor, straggler = stage.fluss.replicas(table)
@@ -107,7 +151,10 @@ def example(stage):
     output = program.stdout.read()
     stage.python.connect("main", stage.fluss.bootstrap)
     # pyfluss's threads occasionally abort the interpreter during shutdown.
-    assert program.wait(TIMEOUT) in (0, -signal.SIGABRT) and "order 3: fluss:1 NETWORK_EXCEPTION (maybe_applied)" in output, output
+    assert (
+        program.wait(TIMEOUT) in (0, -signal.SIGABRT)
+        and "order 3: fluss:1 NETWORK_EXCEPTION (maybe_applied)" in output
+    ), output
     changes = stage.python.do("main", "scan", table, 0, orders[-1], "id")
     assert changes == list(orders), changes
     leader.restart()

@@ -1,4 +1,6 @@
-"""Encodes and decodes Fluss's RPC frames and protobuf messages, in order to build requests that no client would send."""
+"""Encodes and decodes Fluss's RPC frames and protobuf messages, in order to build requests that no
+client would send.
+"""
 
 import collections
 import socket
@@ -6,7 +8,15 @@ import struct
 
 from process import TIMEOUT
 
-API_VERSIONS, DROP_DATABASE, METADATA, PRODUCE_LOG, FETCH_LOG, PUT_KV, ADJUST_ISR = 1000, 1002, 1012, 1014, 1015, 1016, 1020
+API_VERSIONS, DROP_DATABASE, METADATA, PRODUCE_LOG, FETCH_LOG, PUT_KV, ADJUST_ISR = (
+    1000,
+    1002,
+    1012,
+    1014,
+    1015,
+    1016,
+    1020,
+)
 LAKE_TIERING_HEARTBEAT = 1042
 OK, ERROR = 0, 1  # response frame types
 
@@ -21,7 +31,9 @@ def varint(value):
 
 
 def message(*values):
-    """Encodes a message whose fields 1, 2, ... are integers or bytes. A field that is None is omitted."""
+    """Encodes a message whose fields 1, 2, ... are integers or bytes. A field that is None is
+    omitted.
+    """
     out = b""
     for number, value in enumerate(values, 1):
         if isinstance(value, int):
@@ -46,7 +58,10 @@ def fields(data):
 
 def exchange(port, data):
     """Sends bytes on a new connection, and returns the response frame."""
-    with socket.create_connection(("127.0.0.1", port), TIMEOUT) as link, link.makefile("rb") as stream:
+    with (
+        socket.create_connection(("127.0.0.1", port), TIMEOUT) as link,
+        link.makefile("rb") as stream,
+    ):
         link.sendall(data)
         length = stream.read(4)
         return length + stream.read(int.from_bytes(length, "big"))

@@ -1,4 +1,6 @@
-"""Sends requests that the official clients never send, and parses the responses with derrno's wire decoder."""
+"""Sends requests that the official clients never send, and parses the responses with derrno's wire
+decoder.
+"""
 
 import struct
 
@@ -13,7 +15,10 @@ ALL = -1  # the acks setting
 def failure(what, part, data, context=0):
     """Decodes a frame or an item that is expected to contain an error."""
     decoded = scenario.decode("fluss", part, data)
-    assert decoded.status == "failed" and decoded.length == len(data) and not decoded.closes, (what, data)
+    assert decoded.status == "failed" and decoded.length == len(data) and not decoded.closes, (
+        what,
+        data,
+    )
     code = in_context(decoded.code, context)
     scenario.show(what, code)
     return code
@@ -21,17 +26,25 @@ def failure(what, part, data, context=0):
 
 def first_item(what, frame, context=SINGLE_ATTEMPT):
     """Decodes a write's error, which is reported either for the whole frame or for its only bucket."""
-    return failure(what, "item_3", body(frame)[1], context) if frame[4] == protocol.OK else failure(what, "frame", frame, context)
+    return (
+        failure(what, "item_3", body(frame)[1], context)
+        if frame[4] == protocol.OK
+        else failure(what, "frame", frame, context)
+    )
 
 
 def fetch(port, table_id, offset, projection=None):
     """Sends a fetch request, and returns the response item for the first bucket."""
-    table = message(table_id, int(projection is not None), projection, message(None, 0, offset, 1 << 20))
+    table = message(
+        table_id, int(projection is not None), projection, message(None, 0, offset, 1 << 20)
+    )
     return fields(body(request(port, protocol.FETCH_LOG, message(-1, 1 << 20, table, 0, 0)))[1])[2]
 
 
 def produce(port, table_id, batch, timeout_ms=60_000):
-    return request(port, protocol.PRODUCE_LOG, message(ALL, table_id, timeout_ms, message(None, 0, batch)))
+    return request(
+        port, protocol.PRODUCE_LOG, message(ALL, table_id, timeout_ms, message(None, 0, batch))
+    )
 
 
 def new_batch(stage):
@@ -53,8 +66,18 @@ def log_table(stage):
     table_id, (value, batch) = stage.fluss.table_id(table), new_batch(stage)
     stage.read(table)
     codes = [
-        first_item("a batch with a wrong checksum", produce(leader.port, table_id, batch[:-1] + bytes([batch[-1] ^ 1]))),
-        first_item("a batch with a gap in its sequence", produce(leader.port, table_id, batch[:21] + checksummed(batch[25:40] + struct.pack("<i", 5) + batch[44:]))),
+        first_item(
+            "a batch with a wrong checksum",
+            produce(leader.port, table_id, batch[:-1] + bytes([batch[-1] ^ 1])),
+        ),
+        first_item(
+            "a batch with a gap in its sequence",
+            produce(
+                leader.port,
+                table_id,
+                batch[:21] + checksummed(batch[25:40] + struct.pack("<i", 5) + batch[44:]),
+            ),
+        ),
         first_item("a write before authentication", produce(leader.secure_port, table_id, batch)),
     ]
     stored = stage.read(table)
@@ -64,7 +87,9 @@ def log_table(stage):
     assert stage.read(table)[value] == 1, "the unmodified batch is valid"
 
     failure("fetch beyond the end of the log", "item_3", fetch(leader.port, table_id, 1000))
-    failure("project a missing column", "item_3", fetch(leader.port, table_id, 0, projection=bytes([9])))
+    failure(
+        "project a missing column", "item_3", fetch(leader.port, table_id, 0, projection=bytes([9]))
+    )
     frame = protocol.exchange(leader.port, struct.pack(">i", -1) + bytes(8))
     closing = scenario.decode("fluss", "frame", frame)
     assert closing.closes and closing.length == len(frame), frame
@@ -72,17 +97,26 @@ def log_table(stage):
 
 
 def delete_key_1(stage, table, schema=1, columns=None):
-    record = struct.pack("<i", 2) + b"\x01\x01"  # the key length and the key; omitting the row means a delete
+    record = (
+        struct.pack("<i", 2) + b"\x01\x01"
+    )  # the key length and the key; omitting the row means a delete
     batch = b"\0" + checksummed(struct.pack("<hbqii", schema, 0, -1, -1, 1) + record)
     bucket = message(None, 0, struct.pack("<i", len(batch)) + batch)
     leader, *_ = stage.fluss.replicas(table)
-    return request(leader.port, protocol.PUT_KV, message(ALL, stage.fluss.table_id(table), 60_000, columns, bucket))
+    return request(
+        leader.port,
+        protocol.PUT_KV,
+        message(ALL, stage.fluss.table_id(table), 60_000, columns, bucket),
+    )
 
 
 def primary_key_table(stage):
     stage.create(table := "fluss.keys", 1, "table.replication.factor", "3", ["v"])
     stage.python.do("main", "upsert", table, 1, "kept")
-    for what, change in ("a write with a future schema", {"schema": 9}), ("a partial update without the key", {"columns": bytes([1])}):
+    for what, change in (
+        ("a write with a future schema", {"schema": 9}),
+        ("a partial update without the key", {"columns": bytes([1])}),
+    ):
         code = first_item(what, delete_key_1(stage, table, **change))
         scenario.effect_seen(code, stage.python.do("main", "lookup", table, 1) is None)
     delete_key_1(stage, table)
@@ -90,7 +124,9 @@ def primary_key_table(stage):
 
 
 def in_sync_set(stage):
-    """Sends invalid AdjustIsr requests. A leader normally uses this request to change the in-sync set."""
+    """Sends invalid AdjustIsr requests. A leader normally uses this request to change the in-sync
+    set.
+    """
     table = "fluss.raw"
     stage.fluss.replicas(table)
     before = stage.fluss.bucket(table)
@@ -101,25 +137,49 @@ def in_sync_set(stage):
         ("a replica that is not running", {"isr": [before["leader"], 9]}),
     ]:
         state = before | {"isr": [before["leader"]]} | change
-        bucket = message(None, 0, state["leader_epoch"], bytes(state["isr"]), state["coordinator_epoch"], state["bucket_epoch"])
-        frame = request(stage.fluss.coordinator.port, protocol.ADJUST_ISR, message(before["leader"], message(stage.fluss.table_id(table), bucket)))
+        bucket = message(
+            None,
+            0,
+            state["leader_epoch"],
+            bytes(state["isr"]),
+            state["coordinator_epoch"],
+            state["bucket_epoch"],
+        )
+        frame = request(
+            stage.fluss.coordinator.port,
+            protocol.ADJUST_ISR,
+            message(before["leader"], message(stage.fluss.table_id(table), bucket)),
+        )
         code = failure(f"change the in-sync set with {what}", "item_3", fields(body(frame)[1])[2])
         scenario.effect_seen(code, stage.fluss.bucket(table) != before)
 
 
 def lake(stage):
-    """Provokes lake storage errors. Enabling the lake changes the key encoding of all tables created afterwards."""
+    """Provokes lake storage errors. Enabling the lake changes the key encoding of all tables
+    created afterwards.
+    """
     for client in stage.clients:
         client.connect("main", stage.fluss.bootstrap)
     stage.java.do("main", "configure", "datalake.format", "paimon")
     tiered = "fluss.tiered", 1, "table.datalake.enabled", "true"
     stage.create(*tiered)
     heartbeat = message(message(stage.fluss.table_id("fluss.tiered"), 0, 99))
-    response = body(request(stage.fluss.coordinator.port, protocol.LAKE_TIERING_HEARTBEAT, heartbeat))
+    response = body(
+        request(stage.fluss.coordinator.port, protocol.LAKE_TIERING_HEARTBEAT, heartbeat)
+    )
     failure("a heartbeat of a superseded tiering job", "item_1", fields(response[3])[2])
     stage.python.do("main", "drop_table", "fluss.tiered")
     stage.refused("create a table that remains in the lake", "create_table", *tiered)
 
-    stage.create(table := "fluss.encoded", 1, "table.replication.factor", "3", ["v", "t"], {"bucket_keys": ["v"]})
+    stage.create(
+        table := "fluss.encoded",
+        1,
+        "table.replication.factor",
+        "3",
+        ["v", "t"],
+        {"bucket_keys": ["v"]},
+    )
     stage.java.do("main", "upsert", table, 1, "kept")
-    first_item("an old API version on a table with the new key encoding", delete_key_1(stage, table))
+    first_item(
+        "an old API version on a table with the new key encoding", delete_key_1(stage, table)
+    )

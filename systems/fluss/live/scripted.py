@@ -1,6 +1,8 @@
-"""Sends pyfluss the codes that errors.py cannot provoke on a real cluster, and checks that pyfluss reports them unchanged.
+"""Sends pyfluss the codes that errors.py cannot provoke on a real cluster, and checks that pyfluss
+reports them unchanged.
 
-The scripted server handles the connection setup. A request to drop the database "d<N>", such as "d-1", fails with code N.
+The scripted server handles the connection setup. A request to drop the database "d<N>", such as
+"d-1", fails with code N.
 """
 
 import csv
@@ -38,7 +40,10 @@ class Responder(socketserver.StreamRequestHandler):
 
     def respond(self, api, body):
         if api == protocol.API_VERSIONS:
-            return protocol.OK, b"".join(message(message(key, 0, 0)) for key in (api, protocol.DROP_DATABASE, protocol.METADATA))
+            return protocol.OK, b"".join(
+                message(message(key, 0, 0))
+                for key in (api, protocol.DROP_DATABASE, protocol.METADATA)
+            )
         if api == protocol.METADATA:
             node = message(1, b"127.0.0.1", self.server.server_address[1])
             return protocol.OK, message(node, node)
@@ -49,9 +54,15 @@ def check_coverage():
     """Checks that each code is covered by either errors.py or this script, but not by both."""
     here = pathlib.Path(__file__).parent
     with open(here.parent / "codes.csv", newline="", encoding="utf-8") as table:
-        known = {int(row["native"]) for row in csv.DictReader(table) if row["domain"] == "fluss" and row["kind"] != "ok"}
+        known = {
+            int(row["native"])
+            for row in csv.DictReader(table)
+            if row["domain"] == "fluss" and row["kind"] != "ok"
+        }
     provoked = set(map(int, re.findall(r"\| fluss:(-?\d+)", (here / "errors.txt").read_text())))
-    scripted = {native for reason, natives in REASONS.items() for native in natives if reason != "unknown"}
+    scripted = {
+        native for reason, natives in REASONS.items() for native in natives if reason != "unknown"
+    }
     assert known - provoked == scripted, (known - provoked) ^ scripted
 
 
@@ -65,6 +76,9 @@ for reason, natives in REASONS.items():
     for native in natives:
         code, _ = client.call("main", "drop_database", f"d{native}")
         decoded = scenario.decode("fluss", "frame", Responder.sent)
-        assert code == decoded.code and code.native == native and decoded.message == b"scripted", (native, code)
+        assert code == decoded.code and code.native == native and decoded.message == b"scripted", (
+            native,
+            code,
+        )
         scenario.show(f"scripted, {reason}", code)
 process.exit_now()

@@ -18,10 +18,17 @@ OPENING = threading.Lock()
 
 @functools.cache
 def connected(bootstrap, retries, idempotent, classes=None, timeout=None):
-    """Returns a client with the connection "shared". All lanes share the client, so that several batches are in flight."""
+    """Returns a client with the connection "shared". All lanes share the client, so that several
+    batches are in flight.
+    """
     client = clients.java(classes, request_timeout=timeout) if classes else clients.Python()
-    for request in ("connect", bootstrap, retries, str(idempotent).lower(), "all", ""), ("open", TABLE):
-        while client.start("shared", *request).result().code is not None:  # the soak runner enforces a timeout
+    for request in (
+        ("connect", bootstrap, retries, str(idempotent).lower(), "all", ""),
+        ("open", TABLE),
+    ):
+        while (
+            client.start("shared", *request).result().code is not None
+        ):  # the soak runner enforces a timeout
             time.sleep(1)
     return client
 
@@ -32,8 +39,8 @@ def connect(**settings):
         client = connected(**settings)
 
     def write(value):
-        # A stalled write takes 30 s to fail. If retries are disabled, most lanes stop waiting earlier and move on to
-        # new values.
+        # A stalled write takes 30 s to fail. If retries are disabled, most lanes stop waiting
+        # earlier and move on to new values.
         patience = 40 if settings["retries"] or value // VALUES_PER_LANE % 4 == 0 else 2
         try:
             code, text = client.start("shared", "append", TABLE, value).result(patience)
@@ -41,16 +48,29 @@ def connect(**settings):
             raise Failed(derrno.no_response(), "the write did not end") from None
         if code is None:
             return
-        if code.name == "TABLE_NOT_EXIST":  # pyfluss discards its table metadata when no tablet server is reachable
+        if (
+            code.name == "TABLE_NOT_EXIST"
+        ):  # pyfluss discards its table metadata when no tablet server is reachable
             client.call("shared", "open", TABLE)
-        raise Failed(clients.in_context(code, 0 if settings["retries"] else clients.SINGLE_ATTEMPT), text)
+        raise Failed(
+            clients.in_context(code, 0 if settings["retries"] else clients.SINGLE_ATTEMPT), text
+        )
 
     yield write
 
 
 class Cluster(Driver):
     name = "Fluss"
-    faults = ("kill", "restart", "fill_disk", *["outage"] * 2, *["stall"] * 5, *["freeze"] * 27, *["drop_replies"] * 12, *["delay_replies"] * 5)  # the JVM is slow to start
+    faults = (
+        "kill",
+        "restart",
+        "fill_disk",
+        *["outage"] * 2,
+        *["stall"] * 5,
+        *["freeze"] * 27,
+        *["drop_replies"] * 12,
+        *["delay_replies"] * 5,
+    )  # the JVM is slow to start
     faults_per_round = len(faults)
     duration = (0.5, 5)
 
@@ -71,15 +91,31 @@ class Cluster(Driver):
 
     def writers(self):
         def writer(name, retries, idempotent, lanes, **more):
-            settings = dict(bootstrap=self.fluss.bootstrap, retries=retries, idempotent=idempotent, **more)
+            settings = dict(
+                bootstrap=self.fluss.bootstrap, retries=retries, idempotent=idempotent, **more
+            )
             name = f"{name}, {retries} retries" + ", idempotent" * idempotent
-            return Writer(name, settings, lanes, pace=0.4, pace_after_failure=0.5 if retries else 0.05, may_duplicate=retries > 0 and not idempotent)
+            return Writer(
+                name,
+                settings,
+                lanes,
+                pace=0.4,
+                pace_after_failure=0.5 if retries else 0.05,
+                may_duplicate=retries > 0 and not idempotent,
+            )
 
         retries = self.random.choice([1, 3, 10])
         return [
             writer("pyfluss", 0, False, lanes=20),
             writer("pyfluss", retries, self.random.choice([False, True]), lanes=4),
-            writer("Java", retries, self.random.choice([False, True]), lanes=4, classes=str(self.directory), timeout=self.random.choice(["1s", "3s"])),
+            writer(
+                "Java",
+                retries,
+                self.random.choice([False, True]),
+                lanes=4,
+                classes=str(self.directory),
+                timeout=self.random.choice(["1s", "3s"]),
+            ),
         ]
 
     def leader(self):
@@ -88,14 +124,18 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def stall(self, aim, seconds=10):
-        """Freezes both followers for longer than any other fault, so that they drop out of the in-sync set."""
+        """Freezes both followers for longer than any other fault, so that they drop out of the
+        in-sync set.
+        """
         leader = self.leader()
         with frozen_by(aim, self.pids(node for node in self.nodes if node is not leader)):
             time.sleep(seconds)
             yield
 
     def outage(self, aim):
-        """Stalls the followers until the writes in flight have timed out, after which the leader rejects new writes."""
+        """Stalls the followers until the writes in flight have timed out, after which the leader
+        rejects new writes.
+        """
         return self.stall(aim, seconds=42)
 
     def revive(self):
@@ -106,7 +146,9 @@ class Cluster(Driver):
         super().revive()
 
     def settle(self):
-        if not process.within(4 * process.TIMEOUT, lambda: self.revive() or len(self.fluss.bucket(TABLE)["isr"]) == 3):
+        if not process.within(
+            4 * process.TIMEOUT, lambda: self.revive() or len(self.fluss.bucket(TABLE)["isr"]) == 3
+        ):
             raise TimeoutError(f"the replicas are not in sync: {self.fluss.bucket(TABLE)}")
 
     def read(self):

@@ -67,31 +67,48 @@ class Stage:
         return codes
 
     def fails(self, what, *request, by=None, connection="main", context=0):
-        """Runs a request with each client in `by`, expecting it to fail. Returns the distinct error codes."""
+        """Runs a request with each client in `by`, expecting it to fail. Returns the distinct error
+        codes.
+        """
         results = {client: client.call(connection, *request) for client in by or self.clients}
         return list(dict.fromkeys(self.show(what, results, context).values()))
 
     def refused(self, what, *request, **options):
-        """Like `fails`, but for an administrative request. Also checks whether the data in ZooKeeper has changed."""
+        """Like `fails`, but for an administrative request. Also checks whether the data in
+        ZooKeeper has changed.
+        """
         before = self.fluss.state()
         for code in self.fails(what, *request, context=SINGLE_ATTEMPT, **options):
             scenario.effect_seen(code, self.fluss.state() != before)
 
     def written(self, what, table, writes, context=0):
-        """Checks whether failed writes are stored in the table. `writes` maps each client to `(value, result)`."""
-        codes, stored = self.show(what, {client: result for client, (_, result) in writes.items()}, context), self.read(table)
+        """Checks whether failed writes are stored in the table. `writes` maps each client to
+        `(value, result)`.
+        """
+        codes, stored = (
+            self.show(what, {client: result for client, (_, result) in writes.items()}, context),
+            self.read(table),
+        )
         for client, (value, _) in writes.items():
             scenario.effect_seen(codes[client], value in stored)
 
     def append(self, connection, table):
-        """Starts writing a new value with each client. Returns a function that waits for the results."""
+        """Starts writing a new value with each client. Returns a function that waits for the
+        results.
+        """
         values = {client: next(self.values) for client in self.clients}
-        futures = {client: client.start(connection, "append", table, value) for client, value in values.items()}
-        return lambda: {client: (values[client], future.result(clients.TIMEOUT)) for client, future in futures.items()}
+        futures = {
+            client: client.start(connection, "append", table, value)
+            for client, value in values.items()
+        }
+        return lambda: {
+            client: (values[client], future.result(clients.TIMEOUT))
+            for client, future in futures.items()
+        }
 
     def writer(self, connection, table, **settings):
-        """Connects each client and writes once, so that the client has cached the table's metadata and connected to the
-        leader.
+        """Connects each client and writes once, so that the client has cached the table's metadata
+        and connected to the leader.
         """
         for client in self.clients:
             client.connect(connection, self.fluss.bootstrap, **settings)

@@ -16,25 +16,42 @@ def pyfluss():
         if name.isupper() and isinstance(number, int):
             print_fact("fluss", number, "name", name)
     for number in input_codes("fluss"):
-        print_fact("fluss", number, "repeats", "yes" if FlussError("m", int(number)).is_retriable else "no")
+        print_fact(
+            "fluss", number, "repeats", "yes" if FlussError("m", int(number)).is_retriable else "no"
+        )
 
 
 def source(directory):
-    errors = read_source(directory, "fluss-rpc/src/main/java/org/apache/fluss/rpc/protocol/Errors.java")
+    errors = read_source(
+        directory, "fluss-rpc/src/main/java/org/apache/fluss/rpc/protocol/Errors.java"
+    )
     for name, number in re.findall(r"^    ([A-Z_0-9]+)\(\s*(-?\d+),", errors, re.M):
         print_fact("fluss", number, "name", name)
 
 
 def check_patterns():
-    """Checks that the literal parts of each message in patterns.toml occur in a class file of the client or the server."""
-    elsewhere = {"no alive tablet server in cluster", "java.io.FileNotFoundException"}  # these come from Fluss 0.5 to 0.8 and from the JDK
+    """Checks that the literal parts of each message in patterns.toml occur in a class file of the
+    client or the server.
+    """
+    elsewhere = {
+        "no alive tablet server in cluster",
+        "java.io.FileNotFoundException",
+    }  # these come from Fluss 0.5 to 0.8 and from the JDK
     classes = b""
     for name in "fluss-client", "fluss-server":
         with zipfile.ZipFile(next(jvm.jars(name).glob(f"{name}-*.jar"))) as jar:
-            classes += b"".join(jar.read(file) for file in jar.namelist() if re.match(r"org/apache/fluss/(?!shaded/).*\.class$", file))
+            classes += b"".join(
+                jar.read(file)
+                for file in jar.namelist()
+                if re.match(r"org/apache/fluss/(?!shaded/).*\.class$", file)
+            )
     messages = tomllib.loads((ROOT / "systems/fluss/patterns.toml").read_text())["fluss"]["message"]
     patterns = {pattern["match"] for message in messages for pattern in message["patterns"]}
-    absent = {pattern for pattern in patterns if any(part.strip().encode() not in classes for part in re.split(r"\{\w*\}", pattern))}
+    absent = {
+        pattern
+        for pattern in patterns
+        if any(part.strip().encode() not in classes for part in re.split(r"\{\w*\}", pattern))
+    }
     assert absent == elsewhere, absent ^ elsewhere
 
 

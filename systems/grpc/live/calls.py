@@ -1,7 +1,7 @@
 """Provokes errors between a grpcio client and server, and checks whether each write was applied.
 
-The server stores a version number for each key. A handler can be paused before or after its write, so that the
-connection breaks, the deadline expires or the call is cancelled at that point.
+The server stores a version number for each key. A handler can be paused before or after its write,
+so that the connection breaks, the deadline expires or the call is cancelled at that point.
 """
 
 import itertools
@@ -30,7 +30,9 @@ def wait(what, event):
 
 
 class Hold:
-    """Pauses the handler for one key at a chosen point, and signals when the handler reaches that point."""
+    """Pauses the handler for one key at a chosen point, and signals when the handler reaches that
+    point.
+    """
 
     def __init__(self, where):
         self.where = where
@@ -42,7 +44,9 @@ class Hold:
             wait("the handler is resumed", self.on)
 
     def resume(self, known=True):
-        """Resumes the handler. If `known` is set, first waits until the server has noticed that the client has gone away."""
+        """Resumes the handler. If `known` is set, first waits until the server has noticed that the
+        client has gone away.
+        """
         if known:
             wait("the server knows that its caller is gone", self.gone)
         self.on.set()
@@ -83,7 +87,9 @@ class Service(grpc.GenericRpcHandler):
                 hold.done.set()
 
         reads = reject_bytes if method == "unread" else same
-        return grpc.unary_unary_rpc_method_handler(handle, reads, reject_bytes if method == "unsent" else same)
+        return grpc.unary_unary_rpc_method_handler(
+            handle, reads, reject_bytes if method == "unsent" else same
+        )
 
     def create(self, key, context):
         if key in self.versions:
@@ -168,7 +174,9 @@ def channel(port, **options):
 
 SERVICE, SERVER, PORT = serve(options=[("grpc.max_receive_message_length", 3000)])
 numbers = itertools.count()
-CHANNEL = channel(PORT, **{"grpc.max_receive_message_length": 2000, "grpc.max_send_message_length": 9000})
+CHANNEL = channel(
+    PORT, **{"grpc.max_receive_message_length": 2000, "grpc.max_send_message_length": 9000}
+)
 
 
 def start(method, key, over=None, timeout=TIMEOUT, size=0, **options):
@@ -212,7 +220,14 @@ def plain():
     read_back(end("method that the server does not have", call), "h")
     call = start("create", "i", timeout=-1)
     read_back(end("deadline that has already passed", call, NOT_SENT), "i")
-    for name in ("INVALID_ARGUMENT", "PERMISSION_DENIED", "OUT_OF_RANGE", "DATA_LOSS", "UNAUTHENTICATED", "UNAVAILABLE"):
+    for name in (
+        "INVALID_ARGUMENT",
+        "PERMISSION_DENIED",
+        "OUT_OF_RANGE",
+        "DATA_LOSS",
+        "UNAUTHENTICATED",
+        "UNAVAILABLE",
+    ):
         read_back(end(f"handler that refuses with {name}", start("refuses_before", name)), name)
     unwritten = CHANNEL.unary_unary("/test/create", reject_bytes, same)
     try:
@@ -241,20 +256,27 @@ def held(method, key, where, over=None):
 
 
 def held_in_time(method, key, where):
-    """Like `held`, but with a deadline. Retries if the deadline expires before the handler is paused."""
+    """Like `held`, but with a deadline. Retries if the deadline expires before the handler is
+    paused.
+    """
 
     def attempt():
         name = f"{key}-{next(numbers)}"
         hold = SERVICE.holds[name] = Hold(where)
         call = start(method, name, timeout=3)
-        until(f"the handler of {name} is paused {where} its write, or the deadline passes", lambda: hold.arrived.is_set() or call.done())
+        until(
+            f"the handler of {name} is paused {where} its write, or the deadline passes",
+            lambda: hold.arrived.is_set() or call.done(),
+        )
         return (call, hold, name) if hold.arrived.is_set() else None
 
     return until(f"a handler of {key} is paused {where} its write", attempt)
 
 
 def abandoned():
-    """A deadline or cancellation stops the client from waiting, but the handler may still perform the write."""
+    """A deadline or cancellation stops the client from waiting, but the handler may still perform
+    the write.
+    """
     for method, where in (("stubborn", "before"), ("create", "after"), ("create", "before")):
         key = f"deadline {method} {where}".replace(" ", "-")
         call, hold, name = held_in_time(method, key, where)
@@ -271,7 +293,8 @@ def abandoned():
 
 def cut():
     for where in ("before", "after"):
-        # Use a new channel each time, because a call fails if it starts before the channel detects the broken connection.
+        # Use a new channel each time, because a call fails if it starts before the channel detects
+        # the broken connection.
         proxy = Proxy(PORT)
         over = channel(proxy.port)
         key = f"cut-{where}"
@@ -283,15 +306,24 @@ def cut():
     deadline, tries = time.monotonic() + TIMEOUT, 0
     while start("create", f"cut-again-{tries}", over, wait_for_ready=True).exception(TIMEOUT):
         tries += 1
-        assert time.monotonic() < deadline, f"timed out after {TIMEOUT} s waiting until the channel connects again"
-    scenario.lost(code, "link", "the same channel reconnects automatically and carries the next call")
+        assert time.monotonic() < deadline, (
+            f"timed out after {TIMEOUT} s waiting until the channel connects again"
+        )
+    scenario.lost(
+        code, "link", "the same channel reconnects automatically and carries the next call"
+    )
 
 
 def retried():
-    """The library retries a call that was already applied, as the service config allows, so the retry conflicts with
-    the first attempt.
+    """The library retries a call that was already applied, as the service config allows, so the
+    retry conflicts with the first attempt.
     """
-    for method, before, after in (("create", 0, 1), ("delete", 1, 0), ("first_version", 0, 1), ("open", 1, 2)):
+    for method, before, after in (
+        ("create", 0, 1),
+        ("delete", 1, 0),
+        ("first_version", 0, 1),
+        ("open", 1, 2),
+    ):
         proxy = Proxy(PORT)
         over = channel(proxy.port, **{"grpc.service_config": RETRY_CONFIG})
         key = f"again-{method}"
@@ -329,7 +361,12 @@ def trailers():
     link = socket.create_connection(("127.0.0.1", PORT), timeout=TIMEOUT)
     http = H2Connection(H2Configuration(client_side=True, header_encoding=None))
     http.initiate_connection()
-    headers = [(":method", "POST"), (":scheme", "http"), (":path", "/test/throws_after"), (":authority", "test")]
+    headers = [
+        (":method", "POST"),
+        (":scheme", "http"),
+        (":path", "/test/throws_after"),
+        (":authority", "test"),
+    ]
     http.send_headers(1, [*headers, ("te", "trailers"), ("content-type", "application/grpc")])
     http.send_data(1, b"\0\0\0\0\1o", end_stream=True)
     lines, ended = b"", False

@@ -1,7 +1,9 @@
-"""Provokes error responses with and without an nginx proxy, and checks whether each write was applied.
+"""Provokes error responses with and without an nginx proxy, and checks whether each write was
+applied.
 
-Two origin servers share a table of keys, and the path selects their behaviour. nginx either never retries or, as it does by
-default, fails over to the second server. Arguments: a directory and a port for nginx.
+Two origin servers share a table of keys, and the path selects their behaviour. nginx either never
+retries or, as it does by default, fails over to the second server. Arguments: a directory and a
+port for nginx.
 """
 
 import http.server
@@ -162,7 +164,17 @@ def start_nginx():
     user = "user root;" if os.geteuid() == 0 else ""
     config = CONFIG % {"home": HOME, "port": PORT, "first": FIRST, "second": SECOND, "user": user}
     (HOME / "nginx.conf").write_text(config)
-    nginx = subprocess.Popen([*process.server("usr/sbin/nginx"), "-p", HOME, "-c", HOME / "nginx.conf", "-e", HOME / "error.log"])
+    nginx = subprocess.Popen(
+        [
+            *process.server("usr/sbin/nginx"),
+            "-p",
+            HOME,
+            "-c",
+            HOME / "nginx.conf",
+            "-e",
+            HOME / "error.log",
+        ]
+    )
 
     def listens():
         assert nginx.poll() is None, (HOME / "error.log").read_text()
@@ -186,7 +198,9 @@ def send(method, path, port=PORT, headers="", body="", version="HTTP/1.1"):
 
 
 def receive(link):
-    """Returns the decoded response head, or None if the server closed the connection without sending one."""
+    """Returns the decoded response head, or None if the server closed the connection without
+    sending one.
+    """
     data = b""
     while True:
         try:
@@ -202,7 +216,9 @@ def receive(link):
 
 
 def expect_status(what, answer, status, context=0, closes=None):
-    assert answer.status == "failed" and answer.code.native == status, f"{what}: {answer.status} {answer.code}"
+    assert answer.status == "failed" and answer.code.native == status, (
+        f"{what}: {answer.status} {answer.code}"
+    )
     assert closes is None or answer.closes == closes, f"{what}: closes {answer.closes}"
     code = derrno.Code("http", status, context)
     scenario.show(what, code)
@@ -225,7 +241,13 @@ def proxied():
     ask("server that breaks after the write", 502, "POST", "/once/do-break/a", "a")
     ask("server that breaks before the write", 502, "POST", "/once/refuse-break/b", "b")
     ask("upstream refuses the connection", 502, "POST", "/nobody/do/c", "c")
-    ask("a proxy that returns 503 after the server wrote and failed", 503, "POST", "/mapped/do-break/d", "d")
+    ask(
+        "a proxy that returns 503 after the server wrote and failed",
+        503,
+        "POST",
+        "/mapped/do-break/d",
+        "d",
+    )
     ask("the same before the write", 503, "POST", "/mapped/refuse-break/e", "e")
     for what, key in (("hold", "f"), ("polite", "g")):
         holds[key] = threading.Event(), Hold()
@@ -236,28 +258,61 @@ def proxied():
         wait("the handler finishes", holds[key][1].done)
         read_back(code, key in versions)
     # The proxy generates these responses without contacting the origin.
-    ask("body over the limit of the proxy", 413, "POST", "/once/do/h", "h", body="x" * 200, closes=True)
+    ask(
+        "body over the limit of the proxy",
+        413,
+        "POST",
+        "/once/do/h",
+        "h",
+        body="x" * 200,
+        closes=True,
+    )
     ask("method not allowed on a file", 405, "POST", "/static/file", "file")
     ask("URI over the limit", 414, "POST", "/once/do/" + "i" * 2000, "i" * 2000, closes=True)
-    ask("header without a colon", 400, "POST", "/once/do/j", "j", headers="Host test: x: y\r\nHost: z\r\n", closes=True)
-    ask("unknown transfer coding", 501, "POST", "/once/do/k", "k", headers="Transfer-Encoding: x\r\n")
+    ask(
+        "header without a colon",
+        400,
+        "POST",
+        "/once/do/j",
+        "j",
+        headers="Host test: x: y\r\nHost: z\r\n",
+        closes=True,
+    )
+    ask(
+        "unknown transfer coding",
+        501,
+        "POST",
+        "/once/do/k",
+        "k",
+        headers="Transfer-Encoding: x\r\n",
+    )
     ask("unsupported HTTP version", 505, "POST", "/once/do/l", "l", version="HTTP/3.0")
     ask("no credentials", 401, "POST", "/private/do/m", "m")
     ask("forbidden to all", 403, "POST", "/denied/do/n", "n")
     assert receive(send("POST", "/limited/do/first")).status == "not_an_error"
     ask("more requests than the limit", 503, "POST", "/limited/do/o", "o")
     ask("more requests than the limit, as 429", 429, "POST", "/limited429/do/p", "p")
-    expect_status("range after the end of a file", receive(send("GET", "/static/file", headers="Range: bytes=50-60\r\n")), 416)
+    expect_status(
+        "range after the end of a file",
+        receive(send("GET", "/static/file", headers="Range: bytes=50-60\r\n")),
+        416,
+    )
     for status in (301, 302, 303, 307, 308):
         ask(f"redirect of a write, {status}", status, "POST", f"/moved/{status}/do/q", "q")
 
 
 def retried():
-    """By default, nginx retries a PUT or DELETE on the second server if the first one fails, even if the write was
-    already applied.
+    """By default, nginx retries a PUT or DELETE on the second server if the first one fails, even
+    if the write was already applied.
     """
     versions.update({"r": 1, "s": 1})
-    ask("DELETE, done by the first server and sent to the second", 404, "DELETE", "/both/do-break/r", "r")
+    ask(
+        "DELETE, done by the first server and sent to the second",
+        404,
+        "DELETE",
+        "/both/do-break/r",
+        "r",
+    )
     versions["r"] = 1
     match = 'If-Match: "1"\r\n'
     ask("PUT with a version, the same", 412, "PUT", "/both/do-break/s", "s", headers=match)

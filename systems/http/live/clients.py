@@ -1,4 +1,5 @@
-"""Classifies exceptions from httpx, requests, aiohttp, redis-py and boto3, using only the exception object.
+"""Classifies exceptions from httpx, requests, aiohttp, redis-py and boto3, using only the exception
+object.
 
 A local Python server simulates AWS. For Redis, only connection failures are covered.
 """
@@ -57,7 +58,9 @@ def raised(what, call, *arguments, **options):
     try:
         call(*arguments, **options)
     except Exception as error:
-        return scenario.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error))
+        return scenario.show(
+            f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error)
+        )
     raise AssertionError(f"{what}: no exception")
 
 
@@ -80,13 +83,17 @@ def by_aiohttp(url, timeout=None):
 
 
 def taken_once():
-    """Returns the port of a server that reads one request, closes the connection without responding, and stops listening."""
+    """Returns the port of a server that reads one request, closes the connection without
+    responding, and stops listening.
+    """
     listener = socket.create_server(("127.0.0.1", 0))
 
     def serve():
         link = listener.accept()[0]
         listener.close()
-        while b"CLIENT" in (response := link.recv(9999)):  # redis-py sends CLIENT commands on connect
+        while b"CLIENT" in (
+            response := link.recv(9999)
+        ):  # redis-py sends CLIENT commands on connect
             link.sendall(b"+OK\r\n" * response.count(b"CLIENT"))
         link.close()
 
@@ -96,7 +103,9 @@ def taken_once():
 
 def retrying_session():
     session = requests.Session()
-    session.mount("http://", requests.adapters.HTTPAdapter(max_retries=urllib3.Retry(1, allowed_methods=None)))
+    session.mount(
+        "http://", requests.adapters.HTTPAdapter(max_retries=urllib3.Retry(1, allowed_methods=None))
+    )
     return session
 
 
@@ -104,7 +113,9 @@ ended = threading.Event()
 server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Answers)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 here = f"http://127.0.0.1:{server.server_port}"
-full = socket.create_server(("127.0.0.1", 0), backlog=0)  # never calls accept(), so one connection fills the backlog
+full = socket.create_server(
+    ("127.0.0.1", 0), backlog=0
+)  # never calls accept(), so one connection fills the backlog
 waiting = socket.create_connection(full.getsockname())
 nowhere = f"http://127.0.0.1:{full.getsockname()[1]}"
 
@@ -122,11 +133,23 @@ with refusing() as port:
         raised("TLS to a plaintext server", get, f"https{here[4:]}/200")
 
     raised("connection refused", redis.Redis(port=port).get, "key")
-    raised("connect timeout", redis.Redis(port=full.getsockname()[1], socket_connect_timeout=0.3).get, "key")
+    raised(
+        "connect timeout",
+        redis.Redis(port=full.getsockname()[1], socket_connect_timeout=0.3).get,
+        "key",
+    )
 
     def bucket(url, attempts=1):
-        settings = botocore.config.Config(retries={"total_max_attempts": attempts}, connect_timeout=0.3, s3={"addressing_style": "path"})
-        keys = {"aws_access_key_id": "key", "aws_secret_access_key": "secret", "region_name": "here"}
+        settings = botocore.config.Config(
+            retries={"total_max_attempts": attempts},
+            connect_timeout=0.3,
+            s3={"addressing_style": "path"},
+        )
+        keys = {
+            "aws_access_key_id": "key",
+            "aws_secret_access_key": "secret",
+            "region_name": "here",
+        }
         return boto3.client("s3", endpoint_url=url, config=settings, **keys)
 
     raised("connection refused", bucket(refused).put_object, Bucket="b", Key="k")
@@ -134,10 +157,24 @@ with refusing() as port:
     raised("unexpected version", bucket(here).put_object, Bucket="b", Key="k")
     raised("too many requests", bucket(here).put_object, Bucket="slow", Key="k")
 
-# These clients retry internally, so a refused connection does not prove that the first attempt was not applied.
-raised("server gone after the first attempt", retrying_session().post, f"http://127.0.0.1:{taken_once()}")
-raised("server gone after the first attempt", redis.Redis(port=taken_once(), protocol=2, retry=Retry(NoBackoff(), 1)).incr, "key")
-raised("server gone after the first attempt", bucket(f"http://127.0.0.1:{taken_once()}", 2).put_object, Bucket="b", Key="k")
+# These clients retry internally, so a refused connection does not prove that the first attempt was
+# not applied.
+raised(
+    "server gone after the first attempt",
+    retrying_session().post,
+    f"http://127.0.0.1:{taken_once()}",
+)
+raised(
+    "server gone after the first attempt",
+    redis.Redis(port=taken_once(), protocol=2, retry=Retry(NoBackoff(), 1)).incr,
+    "key",
+)
+raised(
+    "server gone after the first attempt",
+    bucket(f"http://127.0.0.1:{taken_once()}", 2).put_object,
+    Bucket="b",
+    Key="k",
+)
 raised("throttled after a first attempt", bucket(here, 2).put_object, Bucket="slow", Key="k")
 
 # The error applies to the redirected request, not the original one.

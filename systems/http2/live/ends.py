@@ -1,7 +1,9 @@
-"""Makes nginx end HTTP/2 streams and connections, and checks whether the affected writes were applied.
+"""Makes nginx end HTTP/2 streams and connections, and checks whether the affected writes were
+applied.
 
-This program builds its own frames, so it can violate the protocol. An origin server behind nginx stores the keys, and can be
-paused so that the error arrives during a request. Arguments: a directory and a port for nginx.
+This program builds its own frames, so it can violate the protocol. An origin server behind nginx
+stores the keys, and can be paused so that the error arrives during a request. Arguments: a
+directory and a port for nginx.
 """
 
 import os
@@ -16,7 +18,14 @@ import derrno
 import scenario
 from derrno import wire
 from hpack import Encoder
-from hyperframe.frame import DataFrame, HeadersFrame, PingFrame, RstStreamFrame, SettingsFrame, WindowUpdateFrame
+from hyperframe.frame import (
+    DataFrame,
+    HeadersFrame,
+    PingFrame,
+    RstStreamFrame,
+    SettingsFrame,
+    WindowUpdateFrame,
+)
 from process import TIMEOUT, child, server, until
 
 HOME, PORT = pathlib.Path(sys.argv[1]), int(sys.argv[2])
@@ -57,7 +66,8 @@ def wait(what, event):
 class Hold:
     """The events that control a paused handler.
 
-    `arrived` is set when the handler pauses, setting `on` resumes it, and `done` is set when it finishes.
+    `arrived` is set when the handler pauses, setting `on` resumes it, and `done` is set when it
+    finishes.
     """
 
     def __init__(self):
@@ -65,7 +75,9 @@ class Hold:
 
 
 class Origin(socketserver.StreamRequestHandler):
-    """Handles `/how/key`. The `write` mode stores the key, `leave` does not, and `break` truncates the response."""
+    """Handles `/how/key`. The `write` mode stores the key, `leave` does not, and `break` truncates
+    the response.
+    """
 
     def handle(self):
         path = self.rfile.readline().split()[1].decode()
@@ -108,10 +120,24 @@ class Nginx:
 
     def __init__(self, requests=1000):
         user = "user root;" if os.geteuid() == 0 else ""
-        config = CONFIG % {"home": HOME, "port": PORT, "origin": ORIGIN, "user": user, "requests": requests}
+        config = CONFIG % {
+            "home": HOME,
+            "port": PORT,
+            "origin": ORIGIN,
+            "user": user,
+            "requests": requests,
+        }
         (HOME / "nginx.conf").write_text(config)
         HOME.chmod(0o755)
-        command = [*server("usr/sbin/nginx"), "-p", HOME, "-c", HOME / "nginx.conf", "-e", HOME / "error.log"]
+        command = [
+            *server("usr/sbin/nginx"),
+            "-p",
+            HOME,
+            "-c",
+            HOME / "nginx.conf",
+            "-e",
+            HOME / "error.log",
+        ]
         self.process = child(command)
 
         def listens():
@@ -136,12 +162,22 @@ class Link:
 
     def send(self, *frames):
         """Sends the frames in a single write."""
-        self.socket.sendall(b"".join(frame if isinstance(frame, bytes) else frame.serialize() for frame in frames))
+        self.socket.sendall(
+            b"".join(frame if isinstance(frame, bytes) else frame.serialize() for frame in frames)
+        )
 
     def request(self, path, body=None, **headers):
-        """Returns a request's HEADERS frame and stream ID. If `body` is set, the stream is left open."""
+        """Returns a request's HEADERS frame and stream ID. If `body` is set, the stream is left
+        open.
+        """
         stream, self.next = self.next, self.next + 2
-        named = [(":method", "POST"), (":scheme", "http"), (":authority", "test"), (":path", path), *headers.items()]
+        named = [
+            (":method", "POST"),
+            (":scheme", "http"),
+            (":authority", "test"),
+            (":path", path),
+            *headers.items(),
+        ]
         if body is not None:
             named.append(("content-length", str(body)))
         flags = ["END_HEADERS"] if body is not None else ["END_HEADERS", "END_STREAM"]
@@ -169,7 +205,9 @@ class Link:
         return frame
 
     def end(self, stream):
-        """Returns a stream's decoded failure, "answered" after a complete response, or None if the connection was closed."""
+        """Returns a stream's decoded failure, "answered" after a complete response, or None if the
+        connection was closed.
+        """
         while (frame := self.frame()) is not None:
             answer = scenario.decode("http2", stream, frame)
             if answer.status == "failed":
@@ -260,15 +298,26 @@ def resets():
         key = f"{how}-early"
         stream = link.ask(f"/{how}-early/{key}", body=50)
         assert link.end(stream) == "answered", "the response arrives first"
-        code = expect_error(f"response before the end of the request, {how}", link.end(stream), 0, RESET)
+        code = expect_error(
+            f"response before the end of the request, {how}", link.end(stream), 0, RESET
+        )
         scenario.effect_seen(code, key in keys)
         assert link.end(link.ask("/leave/again")) == "answered"
         link.socket.close()
-        scenario.lost(code, "nothing", "after five stream resets, the same connection carries the next request")
+        scenario.lost(
+            code,
+            "nothing",
+            "after five stream resets, the same connection carries the next request",
+        )
 
 
 def raw(kind, stream, payload):
-    return len(payload).to_bytes(3) + bytes([kind, 4 if kind == 1 else 0]) + stream.to_bytes(4) + payload
+    return (
+        len(payload).to_bytes(3)
+        + bytes([kind, 4 if kind == 1 else 0])
+        + stream.to_bytes(4)
+        + payload
+    )
 
 
 def goaways():
@@ -296,11 +345,15 @@ def goaways():
         link = Link()
         assert link.end(link.ask("/leave/next")) == "answered"
         link.socket.close()
-        scenario.lost(code, "link", "the server closes the connection, and a new one carries the next request")
+        scenario.lost(
+            code, "link", "the server closes the connection, and a new one carries the next request"
+        )
 
 
 def full():
-    """nginx allows two requests per connection, so its GOAWAY reports the second stream as the last stream ID."""
+    """nginx allows two requests per connection, so its GOAWAY reports the second stream as the last
+    stream ID.
+    """
     nginx = Nginx(requests=2)
     link = Link()
     assert link.end(link.ask("/write/first")) == "answered"
@@ -317,7 +370,9 @@ def full():
     assert answers[taken] == "answered" and "second" in keys, answers
     code = expect_error("stream above the last one of a GOAWAY", answers[late], 0, NOT_SENT)
     scenario.effect_seen(code, "third" in keys)
-    scenario.lost(code, "link", "the server closes the connection, and a new one carries the next request")
+    scenario.lost(
+        code, "link", "the server closes the connection, and a new one carries the next request"
+    )
     link = Link()
     assert link.end(link.ask("/write/third")) == "answered" and "third" in keys
     # The last stream continues and receives its response, unless the connection is lost first.
@@ -329,7 +384,9 @@ def full():
         while not frames or frames[-1][3] != 7:
             frames.append(link.frame())
         answer = scenario.decode("http2", 0, frames[-1])
-        assert scenario.decode("http2", stream, frames[-1]).status == "not_an_error", "its response may still arrive"
+        assert scenario.decode("http2", stream, frames[-1]).status == "not_an_error", (
+            "its response may still arrive"
+        )
         code = expect_error(f"GOAWAY without an error, and then nothing, {how}", answer, 0, GOAWAY)
         nginx.kill()
         assert link.end(stream) is None, "the connection ends"
@@ -342,9 +399,22 @@ def full():
 def by_curl():
     for how in ("write", "leave"):
         url = f"http://127.0.0.1:{PORT}/{how}-break/curl-{how}"
-        command = ["curl", "-sS", "--http2-prior-knowledge", "--noproxy", "*", "-X", "POST", "-o", "/dev/null", url]
+        command = [
+            "curl",
+            "-sS",
+            "--http2-prior-knowledge",
+            "--noproxy",
+            "*",
+            "-X",
+            "POST",
+            "-o",
+            "/dev/null",
+            url,
+        ]
         try:
-            response = subprocess.run(command, capture_output=True, timeout=TIMEOUT, text=True, check=False)
+            response = subprocess.run(
+                command, capture_output=True, timeout=TIMEOUT, text=True, check=False
+            )
         except FileNotFoundError:
             sys.exit("curl is missing; install the Debian package `curl`")
         code = derrno.from_error(response.stderr.strip())

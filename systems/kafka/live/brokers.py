@@ -46,7 +46,9 @@ def java_log(path):
 def main():
     directory = pathlib.Path(tempfile.mkdtemp(prefix="derrno-kafka-"))  # kept if a scenario fails
     # A frozen follower leaves the in-sync set but is never fenced, so the leader does not change.
-    kafka = Kafka(directory, {"replica.lag.time.max.ms": 5000, "broker.session.timeout.ms": 600_000})
+    kafka = Kafka(
+        directory, {"replica.lag.time.max.ms": 5000, "broker.session.timeout.ms": 600_000}
+    )
     java("java.lang.System").setErr(java("java.io.PrintStream")(str(directory / "client.log")))
     for scenario in (
         records.invalid_records,

@@ -1,6 +1,7 @@
 """A common interface to the Kafka clients, which classifies their errors as an application would.
 
-A producer's `send` queues a record. It returns a function that waits for the result, which is a `Failure` or None.
+A producer's `send` queues a record. It returns a function that waits for the result, which is a
+`Failure` or None.
 """
 
 import collections
@@ -27,11 +28,18 @@ _load, _loading = functools.cache(lambda: jvm.load("kafka", LOGGING)), threading
 
 def in_context(code, context):
     """Adds a context to a Kafka code that does not already have one."""
-    return derrno.Code("kafka", code.native, context) if code.domain == "kafka" and not code.context else code
+    return (
+        derrno.Code("kafka", code.native, context)
+        if code.domain == "kafka" and not code.context
+        else code
+    )
 
 
 def as_texts(settings):
-    return {name: str(value).lower() if isinstance(value, bool) else str(value) for name, value in settings.items()}
+    return {
+        name: str(value).lower() if isinstance(value, bool) else str(value)
+        for name, value in settings.items()
+    }
 
 
 @functools.cache
@@ -45,10 +53,14 @@ def java(name):
 
 
 def properties(settings):
-    """Converts settings for the Java client, which expects credentials in a different format than librdkafka does."""
+    """Converts settings for the Java client, which expects credentials in a different format than
+    librdkafka does.
+    """
     settings = as_texts(settings)
     if user := settings.pop("sasl.username", None):
-        settings["sasl.jaas.config"] = f'{PLAIN_LOGIN} username="{user}" password="{settings.pop("sasl.password")}";'
+        settings["sasl.jaas.config"] = (
+            f'{PLAIN_LOGIN} username="{user}" password="{settings.pop("sasl.password")}";'
+        )
     return java("java.util.HashMap")(settings)
 
 
@@ -87,9 +99,16 @@ def message(name, /, **fields):
     for field, value in fields.items():
         name = field.title().replace("_", "")
         if isinstance(value, list):  # some lists have their own collection type
-            setter = next(method for method in data.getClass().getMethods() if method.getName() == f"set{name}")
+            setter = next(
+                method
+                for method in data.getClass().getMethods()
+                if method.getName() == f"set{name}"
+            )
             kind = setter.getParameterTypes()[0]
-            items, value = value, java("java.util.ArrayList" if kind.isInterface() else kind.getName())()
+            items, value = (
+                value,
+                java("java.util.ArrayList" if kind.isInterface() else kind.getName())(),
+            )
             for item in items:
                 value.add(item)
         getattr(data, f"set{name}")(value)
@@ -98,13 +117,22 @@ def message(name, /, **fields):
 
 def call(node, version, data):
     """Sends one request on a new connection, and returns the response."""
-    header = java(".common.requests.RequestHeader")(java(".common.protocol.ApiKeys").forId(data.apiKey()), version, "raw", 1)
-    request = java(".common.requests.RequestUtils").serialize(header.data(), header.headerVersion(), data, version)
+    header = java(".common.requests.RequestHeader")(
+        java(".common.protocol.ApiKeys").forId(data.apiKey()), version, "raw", 1
+    )
+    request = java(".common.requests.RequestUtils").serialize(
+        header.data(), header.headerVersion(), data, version
+    )
     request = bytes(java(".common.utils.Utils").toArray(request))
-    with socket.create_connection(("127.0.0.1", node.port), TIMEOUT) as connection, connection.makefile("rb") as responses:
+    with (
+        socket.create_connection(("127.0.0.1", node.port), TIMEOUT) as connection,
+        connection.makefile("rb") as responses,
+    ):
         connection.sendall(len(request).to_bytes(4) + request)
         response = responses.read(int.from_bytes(responses.read(4)))
-    return java(".common.requests.AbstractResponse").parseResponse(java("java.nio.ByteBuffer").wrap(response), header)
+    return java(".common.requests.AbstractResponse").parseResponse(
+        java("java.nio.ByteBuffer").wrap(response), header
+    )
 
 
 def error_of(response):
@@ -114,13 +142,28 @@ def error_of(response):
 def prefer(kafka, topic, replicas):
     """Reorders the replicas of a topic, so that the first replica becomes the preferred leader."""
     replicas = list(map(java("java.lang.Integer"), replicas))
-    data = message("AlterPartitionReassignmentsRequestData$ReassignablePartition", replicas=replicas)
-    data = message("AlterPartitionReassignmentsRequestData$ReassignableTopic", name=topic, partitions=[data])
-    assert error_of(call(kafka.controller, 0, message("AlterPartitionReassignmentsRequestData", topics=[data]))) == 0
+    data = message(
+        "AlterPartitionReassignmentsRequestData$ReassignablePartition", replicas=replicas
+    )
+    data = message(
+        "AlterPartitionReassignmentsRequestData$ReassignableTopic", name=topic, partitions=[data]
+    )
+    assert (
+        error_of(
+            call(
+                kafka.controller,
+                0,
+                message("AlterPartitionReassignmentsRequestData", topics=[data]),
+            )
+        )
+        == 0
+    )
 
 
 def elect_preferred_leaders(kafka):
-    """Sends the election request directly to the controller, because an admin client might pick a frozen broker."""
+    """Sends the election request directly to the controller, because an admin client might pick a
+    frozen broker.
+    """
     call(kafka.controller, 2, message("ElectLeadersRequestData", topic_partitions=None))
 
 
@@ -131,11 +174,15 @@ class Java:
         self.context = SINGLE_ATTEMPT if settings.get("retries") == 0 else 0
         self.name = "Java, single attempt" if self.context else "Java"
         serializer = java(".common.serialization.StringSerializer")
-        self.producer = java(".clients.producer.KafkaProducer")(properties({"linger.ms": 0, **settings}), serializer(), serializer())
+        self.producer = java(".clients.producer.KafkaProducer")(
+            properties({"linger.ms": 0, **settings}), serializer(), serializer()
+        )
 
     def send(self, topic, value, partition=0, timestamp=0):
         timestamp = java("java.lang.Long")(timestamp) if timestamp else None
-        record = java(".clients.producer.ProducerRecord")(topic, java("java.lang.Integer")(partition), timestamp, None, value)
+        record = java(".clients.producer.ProducerRecord")(
+            topic, java("java.lang.Integer")(partition), timestamp, None, value
+        )
         futures = []
         failure = java_failure(lambda: futures.append(self.producer.send(record)), self.context)
         return lambda: failure or java_failure(futures[0].get, self.context)
@@ -154,7 +201,9 @@ class Confluent:
 
     def send(self, topic, value, partition=0, timestamp=0):
         report = queue.SimpleQueue()
-        options = dict(partition=partition, timestamp=timestamp, on_delivery=lambda error, _: report.put(error))
+        options = dict(
+            partition=partition, timestamp=timestamp, on_delivery=lambda error, _: report.put(error)
+        )
         failure = confluent_failure(lambda: self.producer.produce(topic, value, **options))
 
         def wait():
@@ -163,7 +212,11 @@ class Confluent:
             error = report.get()
             return error and Failure(derrno.from_error(error), str(error))
 
-        return (lambda: failure._replace(code=in_context(failure.code, SINGLE_ATTEMPT))) if failure else wait
+        return (
+            (lambda: failure._replace(code=in_context(failure.code, SINGLE_ATTEMPT)))
+            if failure
+            else wait
+        )
 
     def close(self):
         self.producer.purge()
@@ -176,8 +229,12 @@ class C:
     name = "librdkafka"
 
     def __init__(self, program, settings):
-        arguments = [word for pair in as_texts({"linger.ms": 0, **settings}).items() for word in pair]
-        self.process = child([program, *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        arguments = [
+            word for pair in as_texts({"linger.ms": 0, **settings}).items() for word in pair
+        ]
+        self.process = child(
+            [program, *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+        )
 
     def send(self, topic, value, partition=0, timestamp=0):
         print(topic, partition, timestamp, value, file=self.process.stdin, flush=True)

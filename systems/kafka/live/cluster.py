@@ -48,8 +48,8 @@ SETTINGS = {
 class Node(Server):
     """A cluster node. Node 0 is the controller, and the other nodes are brokers.
 
-    A broker has three listeners: DIRECT on `port`, RELAYED behind `relay`, and SASL, on which the user `guest` is
-    subject to ACLs.
+    A broker has three listeners: DIRECT on `port`, RELAYED behind `relay`, and SASL, on which the
+    user `guest` is subject to ACLs.
     """
 
     def __init__(self, directory, number, port, settings):
@@ -58,19 +58,35 @@ class Node(Server):
         settings = {**SETTINGS, **settings, "node.id": number, "log.dirs": data}
         if number:
             self.relay, self.sasl_port = Relay(free_port()), free_port()
-            listeners = f"DIRECT://127.0.0.1:{port},SASL://127.0.0.1:{self.sasl_port},RELAYED://127.0.0.1:"
-            settings["process.roles"], settings["listeners"] = "broker", f"{listeners}{self.relay.target}"
+            listeners = (
+                f"DIRECT://127.0.0.1:{port},SASL://127.0.0.1:{self.sasl_port},RELAYED://127.0.0.1:"
+            )
+            settings["process.roles"], settings["listeners"] = (
+                "broker",
+                f"{listeners}{self.relay.target}",
+            )
             settings["advertised.listeners"] = f"{listeners}{self.relay.port}"
         else:
-            settings["process.roles"], settings["listeners"] = "controller", f"CONTROLLER://127.0.0.1:{port}"
+            settings["process.roles"], settings["listeners"] = (
+                "controller",
+                f"CONTROLLER://127.0.0.1:{port}",
+            )
         config.write_text("".join(f"{name}={value}\n" for name, value in settings.items()))
         if number:
             data.mkdir()  # equivalent to formatting the broker's storage, without starting a JVM
-            (data / "meta.properties").write_text(f"version=1\ncluster.id={CLUSTER_ID}\nnode.id={number}\n")
+            (data / "meta.properties").write_text(
+                f"version=1\ncluster.id={CLUSTER_ID}\nnode.id={number}\n"
+            )
         else:
-            tool = jvm.java("kafka", "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", config)
+            tool = jvm.java(
+                "kafka", "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", config
+            )
             subprocess.run(tool, check=True, stdout=subprocess.DEVNULL)
-        super().__init__(jvm.java("kafka", LOGGING, "kafka.Kafka", config), directory / f"node-{number}.log", self.is_listening)
+        super().__init__(
+            jvm.java("kafka", LOGGING, "kafka.Kafka", config),
+            directory / f"node-{number}.log",
+            self.is_listening,
+        )
 
     def is_listening(self):
         socket.create_connection(("127.0.0.1", self.port)).close()
@@ -78,7 +94,9 @@ class Node(Server):
 
     def has_appended(self, topic, value):
         """Returns whether a value is in this broker's log file, even if it has not been committed."""
-        return any(value.encode() in segment.read_bytes() for segment in self.data.glob(f"{topic}-0/*.log"))
+        return any(
+            value.encode() in segment.read_bytes() for segment in self.data.glob(f"{topic}-0/*.log")
+        )
 
 
 @contextlib.contextmanager
@@ -91,18 +109,30 @@ def polling():
 
 
 class Kafka:
-    """A running cluster. `direct`, `relayed` and `sasl` are the bootstrap addresses of the three listeners."""
+    """A running cluster. `direct`, `relayed` and `sasl` are the bootstrap addresses of the three
+    listeners.
+    """
 
     def __init__(self, directory, settings):
         ports = [free_port() for _ in range(4)]
         settings = {"controller.quorum.voters": f"0@127.0.0.1:{ports[0]}", **settings}
-        self.controller, *self.brokers = (Node(directory, number, port, settings) for number, port in enumerate(ports))
+        self.controller, *self.brokers = (
+            Node(directory, number, port, settings) for number, port in enumerate(ports)
+        )
         self.direct, self.relayed, self.sasl = (
             ",".join(f"127.0.0.1:{port}" for port in listener)
-            for listener in zip(*((broker.port, broker.relay.port, broker.sasl_port) for broker in self.brokers))
+            for listener in zip(
+                *((broker.port, broker.relay.port, broker.sasl_port) for broker in self.brokers)
+            )
         )
-        self.client = {"bootstrap.servers": self.direct, "log_level": 0, "reconnect.backoff.max.ms": 200}
-        assert within(START_TIMEOUT, lambda: all(broker.ready() for broker in self.brokers)), f"a broker did not start; see {directory}"
+        self.client = {
+            "bootstrap.servers": self.direct,
+            "log_level": 0,
+            "reconnect.backoff.max.ms": 200,
+        }
+        assert within(START_TIMEOUT, lambda: all(broker.ready() for broker in self.brokers)), (
+            f"a broker did not start; see {directory}"
+        )
         self.admin, self.numbers = AdminClient(self.client), itertools.count(1)
         until("all brokers are registered", lambda: len(self.metadata().brokers) == 3)
 
@@ -129,24 +159,47 @@ class Kafka:
         return f"{prefix}-{next(self.numbers)}"
 
     def create(self, config=(), name=None):
-        """Creates a single-partition topic that is replicated to all brokers and led by broker 1. Returns its name."""
-        name, config = name or self.unique("topic"), {key: str(value) for key, value in dict(config).items()}
-        self.admin.create_topics([NewTopic(name, 1, replica_assignment=[[1, 2, 3]], config=config)])[name].result(TIMEOUT)
+        """Creates a single-partition topic that is replicated to all brokers and led by broker 1.
+        Returns its name.
+        """
+        name, config = (
+            name or self.unique("topic"),
+            {key: str(value) for key, value in dict(config).items()},
+        )
+        self.admin.create_topics(
+            [NewTopic(name, 1, replica_assignment=[[1, 2, 3]], config=config)]
+        )[name].result(TIMEOUT)
         for broker in self.brokers:
             until(f"broker {broker.number} has {name}", (broker.data / f"{name}-0").exists)
         self.await_in_sync(name)
         return name
 
     def stored(self, topic):
-        """Counts the committed values in a topic. A record is appended first, so that all earlier appends are visible."""
+        """Counts the committed values in a topic. A record is appended first, so that all earlier
+        appends are visible.
+        """
         reports = []
-        producer = Producer({**self.client, "acks": "all", "linger.ms": 0, "message.timeout.ms": TIMEOUT * 1000})
-        producer.produce(topic, b"0", key=b"0", on_delivery=lambda error, message: reports.append((error, message.offset())))
+        producer = Producer(
+            {**self.client, "acks": "all", "linger.ms": 0, "message.timeout.ms": TIMEOUT * 1000}
+        )
+        producer.produce(
+            topic,
+            b"0",
+            key=b"0",
+            on_delivery=lambda error, message: reports.append((error, message.offset())),
+        )
         producer.flush()
         [(error, end)] = reports
         if error:
             raise KafkaException(error)
-        consumer = Consumer({**self.client, "group.id": "reader", "enable.auto.commit": False, "fetch.wait.max.ms": 10})
+        consumer = Consumer(
+            {
+                **self.client,
+                "group.id": "reader",
+                "enable.auto.commit": False,
+                "fetch.wait.max.ms": 10,
+            }
+        )
         with contextlib.closing(consumer):
             consumer.assign([TopicPartition(topic, 0, 0)])
             values = collections.Counter()

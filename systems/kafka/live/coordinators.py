@@ -19,17 +19,38 @@ def check(what, failure):
 
 
 class Transactional:
-    """A common interface to the transaction methods of both producers. Each method returns a `Failure` or None."""
+    """A common interface to the transaction methods of both producers. Each method returns a
+    `Failure` or None.
+    """
 
     def __init__(self, kind, kafka, settings=()):
-        settings = {"bootstrap.servers": kafka.relayed, "transactional.id": kafka.unique("producer"), **dict(settings)}
-        self.client, self.settings = kind(settings if kind is Java else settings | {"log_level": 0}), settings
+        settings = {
+            "bootstrap.servers": kafka.relayed,
+            "transactional.id": kafka.unique("producer"),
+            **dict(settings),
+        }
+        self.client, self.settings = (
+            kind(settings if kind is Java else settings | {"log_level": 0}),
+            settings,
+        )
         self.name, producer = self.client.name, self.client.producer
         if kind is Java:
-            failure, calls = java_failure, (producer.initTransactions, producer.beginTransaction, producer.commitTransaction)
+            failure, calls = (
+                java_failure,
+                (producer.initTransactions, producer.beginTransaction, producer.commitTransaction),
+            )
         else:
-            failure, calls = confluent_failure, (producer.init_transactions, producer.begin_transaction, producer.commit_transaction)
-        self.init, self.begin, self.commit = (lambda *timeout, call=call: failure(lambda: call(*timeout)) for call in calls)
+            failure, calls = (
+                confluent_failure,
+                (
+                    producer.init_transactions,
+                    producer.begin_transaction,
+                    producer.commit_transaction,
+                ),
+            )
+        self.init, self.begin, self.commit = (
+            lambda *timeout, call=call: failure(lambda: call(*timeout)) for call in calls
+        )
 
 
 def succeeds(*failures):
@@ -39,7 +60,10 @@ def succeeds(*failures):
 def transactions(kafka):
     topic = kafka.create(ANY_REPLICA)
     for kind in Java, Confluent:
-        for what, settings in ("a long transaction timeout", {"transaction.timeout.ms": 1_000_000}), ("no permission", guest(kafka)):
+        for what, settings in (
+            ("a long transaction timeout", {"transaction.timeout.ms": 1_000_000}),
+            ("no permission", guest(kafka)),
+        ):
             refused = Transactional(kind, kafka, settings)
             check(f"initializing with {what} ({refused.name})", refused.init())
             refused.client.close()
@@ -50,7 +74,9 @@ def transactions(kafka):
         [sent] = send(kafka, [first.client], topic)
         second = Transactional(kind, kafka, first.settings)
         succeeds(sent.wait(), second.init())
-        failed = [(sent.value, check(f"a commit by a fenced producer ({first.name})", first.commit()))]
+        failed = [
+            (sent.value, check(f"a commit by a fenced producer ({first.name})", first.commit()))
+        ]
         failed += results("a record from a fenced producer", send(kafka, [first.client], topic))
         read_back(kafka, topic, absent=failed)
 
@@ -68,17 +94,30 @@ def transactions(kafka):
 
 def committed(kafka, group, topic):
     """Returns whether a group has a committed offset for a topic."""
-    with contextlib.closing(confluent_kafka.Consumer({**kafka.client, "group.id": group})) as consumer:
-        return consumer.committed([confluent_kafka.TopicPartition(topic, 0)], TIMEOUT)[0].offset >= 0
+    with contextlib.closing(
+        confluent_kafka.Consumer({**kafka.client, "group.id": group})
+    ) as consumer:
+        return (
+            consumer.committed([confluent_kafka.TopicPartition(topic, 0)], TIMEOUT)[0].offset >= 0
+        )
 
 
 @contextlib.contextmanager
 def consumers(kafka, group, settings=()):
     """Yields a Java consumer and a confluent-kafka consumer."""
-    settings = {"bootstrap.servers": kafka.direct, "group.id": group, "enable.auto.commit": False, **dict(settings)}
+    settings = {
+        "bootstrap.servers": kafka.direct,
+        "group.id": group,
+        "enable.auto.commit": False,
+        **dict(settings),
+    }
     deserializer = java(".common.serialization.IntegerDeserializer")
-    first = java(".clients.consumer.KafkaConsumer")(properties(settings | {"auto.offset.reset": "none"}), deserializer(), deserializer())
-    second = confluent_kafka.Consumer(settings | {"log_level": 0, "auto.offset.reset": "error", "enable.partition.eof": True})
+    first = java(".clients.consumer.KafkaConsumer")(
+        properties(settings | {"auto.offset.reset": "none"}), deserializer(), deserializer()
+    )
+    second = confluent_kafka.Consumer(
+        settings | {"log_level": 0, "auto.offset.reset": "error", "enable.partition.eof": True}
+    )
     with contextlib.closing(first), contextlib.closing(second):
         yield first, second
 
@@ -91,9 +130,16 @@ def offsets(kafka):
     def commit(what, first, second=None, metadata=""):
         offset = java(".clients.consumer.OffsetAndMetadata")(1, metadata)
         position = confluent_kafka.TopicPartition(topic, 0, 1, metadata)
-        codes = [check(f"{what} (Java)", java_failure(lambda: first.commitSync(java("java.util.Map").of(partition, offset))))]
+        codes = [
+            check(
+                f"{what} (Java)",
+                java_failure(lambda: first.commitSync(java("java.util.Map").of(partition, offset))),
+            )
+        ]
         if second is not None:
-            failure = confluent_failure(lambda: second.commit(offsets=[position], asynchronous=False))
+            failure = confluent_failure(
+                lambda: second.commit(offsets=[position], asynchronous=False)
+            )
             codes.append(check(f"{what} (confluent-kafka)", failure))
         applied = committed(kafka, group, topic)
         for code in codes:
@@ -103,10 +149,16 @@ def offsets(kafka):
         commit("a commit without permission", first)
     with consumers(kafka, group) as (first, second), consumers(kafka, group) as (_, member):
         commit("a commit with long metadata", first, second, "x" * 5000)
-        check("a commit of nothing (confluent-kafka)", confluent_failure(lambda: second.commit(asynchronous=False)))
+        check(
+            "a commit of nothing (confluent-kafka)",
+            confluent_failure(lambda: second.commit(asynchronous=False)),
+        )
 
         def poll():
-            return until("a poll fails", lambda: java_failure(lambda: first.poll(java("java.time.Duration").ofMillis(100))))
+            return until(
+                "a poll fails",
+                lambda: java_failure(lambda: first.poll(java("java.time.Duration").ofMillis(100))),
+            )
 
         first.assign([partition])
         check("no offset and no reset policy (Java)", poll())
@@ -120,8 +172,14 @@ def offsets(kafka):
         member.subscribe([topic])
         until("the member joins", lambda: (member.poll(0.05), member.assignment())[1])
         commit("a commit by a consumer outside the group", first, second)
-        check("deleting a group that has a member", confluent_failure(kafka.admin.delete_consumer_groups([group])[group].result))
-    check("deleting a missing group", confluent_failure(kafka.admin.delete_consumer_groups(["missing"])["missing"].result))
+        check(
+            "deleting a group that has a member",
+            confluent_failure(kafka.admin.delete_consumer_groups([group])[group].result),
+        )
+    check(
+        "deleting a missing group",
+        confluent_failure(kafka.admin.delete_consumer_groups(["missing"])["missing"].result),
+    )
 
 
 def topics(kafka):
@@ -134,13 +192,27 @@ def topics(kafka):
     }
     codes = []
     for what, (name, partitions, replicas, config) in requests.items():
-        new = java(".clients.admin.NewTopic")(name, partitions, java("java.lang.Short")(replicas).shortValue()).configs(config)
-        codes.append(check(f"creating a topic with {what} (Java)", java_failure(admin.createTopics([new]).all().get)))
-        future = kafka.admin.create_topics([NewTopic(name, partitions, replicas, config=config)])[name]
+        new = java(".clients.admin.NewTopic")(
+            name, partitions, java("java.lang.Short")(replicas).shortValue()
+        ).configs(config)
+        codes.append(
+            check(
+                f"creating a topic with {what} (Java)",
+                java_failure(admin.createTopics([new]).all().get),
+            )
+        )
+        future = kafka.admin.create_topics([NewTopic(name, partitions, replicas, config=config)])[
+            name
+        ]
         assert confluent_failure(future.result).code == codes[-1], what
-    existing = kafka.create()  # once the brokers see this topic, they have also seen all earlier changes
+    existing = (
+        kafka.create()
+    )  # once the brokers see this topic, they have also seen all earlier changes
     applied = any(name in kafka.metadata().topics for name, *_ in requests.values())
     for code in codes:
         effect_seen(code, applied)
-    check("creating a topic twice", confluent_failure(kafka.admin.create_topics([NewTopic(existing, 1)])[existing].result))
+    check(
+        "creating a topic twice",
+        confluent_failure(kafka.admin.create_topics([NewTopic(existing, 1)])[existing].result),
+    )
     admin.close()

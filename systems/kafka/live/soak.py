@@ -1,6 +1,7 @@
 """The soak driver for Kafka, using the Java client, confluent-kafka and kafka-python.
 
-All writers use acks=all, and the topic requires two in-sync replicas, so Kafka must not lose an acknowledged record.
+All writers use acks=all, and the topic requires two in-sync replicas, so Kafka must not lose an
+acknowledged record.
 """
 
 import contextlib
@@ -10,7 +11,17 @@ import threading
 import time
 
 import derrno
-from clients import NO_RETRIES, SINGLE_ATTEMPT, Confluent, Failure, Java, elect_preferred_leaders, in_context, java, prefer
+from clients import (
+    NO_RETRIES,
+    SINGLE_ATTEMPT,
+    Confluent,
+    Failure,
+    Java,
+    elect_preferred_leaders,
+    in_context,
+    java,
+    prefer,
+)
 from cluster import START_TIMEOUT, Kafka
 from driver import Driver, Failed, Writer, send
 from kafka import KafkaProducer
@@ -24,7 +35,9 @@ class KafkaPython:
     """kafka-python's producer, which must be configured for a single attempt."""
 
     def __init__(self, settings):
-        self.producer = KafkaProducer(**{name.replace(".", "_"): value for name, value in settings.items()})
+        self.producer = KafkaProducer(
+            **{name.replace(".", "_"): value for name, value in settings.items()}
+        )
 
     def send(self, topic, value):
         def wait():
@@ -43,7 +56,9 @@ _producers, _creating, _lanes = [], threading.Lock(), itertools.count()
 
 @contextlib.contextmanager
 def connect(client, configurations):
-    """The lanes of a writer share one producer per configuration, so that batches contain several records."""
+    """The lanes of a writer share one producer per configuration, so that batches contain several
+    records.
+    """
     with _creating:
         _producers[:] = _producers or map(CLIENTS[client], configurations)
     producer = _producers[next(_lanes) % len(_producers)]
@@ -57,7 +72,16 @@ def connect(client, configurations):
 
 class Cluster(Driver):
     name = "Kafka"
-    faults = ("kill", "restart", "fill_disk", "delay_replies", "drop_replies", *["transfer"] * 2, *["freeze"] * 4, *["stall"] * 3)
+    faults = (
+        "kill",
+        "restart",
+        "fill_disk",
+        "delay_replies",
+        "drop_replies",
+        *["transfer"] * 2,
+        *["freeze"] * 4,
+        *["stall"] * 3,
+    )
     faults_per_round = 28
     duration = (0.5, 7)
 
@@ -70,13 +94,18 @@ class Cluster(Driver):
         }
         self.kafka = Kafka(directory, self.settings)
         self.version = java(".common.utils.internals.AppInfoParser").getVersion()
-        self.nodes, self.relays = self.kafka.brokers, [broker.relay for broker in self.kafka.brokers]
+        self.nodes, self.relays = (
+            self.kafka.brokers,
+            [broker.relay for broker in self.kafka.brokers],
+        )
         self.kafka.create(name=TOPIC)
 
     def writers(self):
         def writer(name, client, *variants, **options):
             configurations = [self.producer_settings() | variant for variant in variants]
-            return Writer(name, dict(client=client, configurations=configurations), pace=0.8, **options)
+            return Writer(
+                name, dict(client=client, configurations=configurations), pace=0.8, **options
+            )
 
         def some_retries(idempotent):
             return {"retries": self.random.randint(1, 4), "enable.idempotence": idempotent}
@@ -87,8 +116,19 @@ class Cluster(Driver):
         return [
             writer("Java", "java", NO_RETRIES, NO_RETRIES, some_retries(True), lanes=24),
             writer("kafka-python", "kafka-python", NO_RETRIES),
-            writer("librdkafka", "confluent-kafka", some_retries(False) | timeout(15_000), may_duplicate=True, pace_after_failure=0.5),
-            writer("librdkafka, idempotent", "confluent-kafka", {"enable.idempotence": True} | timeout(4000), pace_after_failure=0.5),
+            writer(
+                "librdkafka",
+                "confluent-kafka",
+                some_retries(False) | timeout(15_000),
+                may_duplicate=True,
+                pace_after_failure=0.5,
+            ),
+            writer(
+                "librdkafka, idempotent",
+                "confluent-kafka",
+                {"enable.idempotence": True} | timeout(4000),
+                pace_after_failure=0.5,
+            ),
         ]
 
     def producer_settings(self):
@@ -110,7 +150,9 @@ class Cluster(Driver):
     def settle(self):
         def is_settled():
             self.revive()
-            return all(node.ready() for node in self.nodes) and len(self.kafka.partition(TOPIC).isrs) == len(self.nodes)
+            return all(node.ready() for node in self.nodes) and len(
+                self.kafka.partition(TOPIC).isrs
+            ) == len(self.nodes)
 
         assert within(START_TIMEOUT, is_settled), "a broker did not rejoin the in-sync replicas"
 

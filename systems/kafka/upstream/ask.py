@@ -8,7 +8,9 @@ from upstream import library_texts, main, path, print_fact, writer
 
 
 def kafka_python():
-    """Prints which errors are retriable. kafka_texts() compares the names of the classes that have an error number."""
+    """Prints which errors are retriable. kafka_texts() compares the names of the classes that have
+    an error number.
+    """
     import kafka.errors
 
     for name, cls in vars(kafka.errors).items():
@@ -16,7 +18,12 @@ def kafka_python():
             continue
         number = getattr(cls, "errno", None)
         if number != 0:
-            print_fact("kafka", path(cls) if number is None else number, "repeats", "yes" if cls.retriable else "no")
+            print_fact(
+                "kafka",
+                path(cls) if number is None else number,
+                "repeats",
+                "yes" if cls.retriable else "no",
+            )
 
 
 def confluent_kafka():
@@ -42,7 +49,12 @@ def java_client():
     for error in errors:
         print_fact("kafka", error.code(), "name", error.name())
         if error.code():
-            print_fact("kafka", error.code(), "repeats", "yes" if isinstance(error.exception(), RetriableException) else "no")
+            print_fact(
+                "kafka",
+                error.code(),
+                "repeats",
+                "yes" if isinstance(error.exception(), RetriableException) else "no",
+            )
 
 
 def java_version():
@@ -50,14 +62,18 @@ def java_version():
 
 
 def kafka_texts():
-    """Prints the class names and error messages of the Java and Python clients, except for code 0 (success)."""
+    """Prints the class names and error messages of the Java and Python clients, except for code 0
+    (success).
+    """
     import confluent_kafka
     import kafka.errors
 
     for error in java_errors():
         if error.code():
             writer.writerow(["Kafka", error.code(), error.message()])
-            writer.writerow(["Kafka class", error.code(), error.exception().getClass().getSimpleName()])
+            writer.writerow(
+                ["Kafka class", error.code(), error.exception().getClass().getSimpleName()]
+            )
     for name, cls in vars(kafka.errors).items():
         if inspect.isclass(cls) and getattr(cls, "errno", None):
             writer.writerow(["kafka-python", cls.errno, name])
@@ -71,7 +87,9 @@ def librdkafka():
         _fields_ = [("code", ctypes.c_int), ("name", ctypes.c_char_p), ("text", ctypes.c_char_p)]
 
     descriptions, count = ctypes.POINTER(Description)(), ctypes.c_size_t()
-    ctypes.CDLL("librdkafka.so").rd_kafka_get_err_descs(ctypes.byref(descriptions), ctypes.byref(count))
+    ctypes.CDLL("librdkafka.so").rd_kafka_get_err_descs(
+        ctypes.byref(descriptions), ctypes.byref(count)
+    )
     known = {each.code: each for each in descriptions[: count.value] if each.name}
     for code, each in known.items():
         print_fact("kafka", code, "name", each.name.decode())

@@ -18,7 +18,9 @@ class Flash(UserContext):
 
     def __init__(self, blocks=BLOCKS, buffer=None):
         super().__init__(BLOCK * blocks, buffer)
-        self.config = lfs.LFSConfig(self, block_size=BLOCK, block_count=blocks, name_max=20, file_max=7000)
+        self.config = lfs.LFSConfig(
+            self, block_size=BLOCK, block_count=blocks, name_max=20, file_max=7000
+        )
 
     def prog(self, cfg, block, off, data):
         return self.failing_prog or super().prog(cfg, block, off, data)
@@ -40,7 +42,9 @@ def formatted():
 
 
 def write(system, name, *parts):
-    """Writes a file and always closes it. A successful close does not imply that the writes succeeded."""
+    """Writes a file and always closes it. A successful close does not imply that the writes
+    succeeded.
+    """
     file = lfs.file_open(system, name, "w")
     try:
         for part in parts:

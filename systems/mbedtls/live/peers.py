@@ -1,5 +1,5 @@
-"""Provokes mbedTLS client errors with a faulty OpenSSL server, network or certificate, and checks whether the request was
-applied. Arguments: the client program and a directory for keys.
+"""Provokes mbedTLS client errors with a faulty OpenSSL server, network or certificate, and checks
+whether the request was applied. Arguments: the client program and a directory for keys.
 """
 
 import pathlib
@@ -25,9 +25,35 @@ def openssl(*words):
 
 def certificate(name, days="2"):
     (HOME / "extension").write_text("subjectAltName=DNS:x")
-    openssl("req", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=x", "-keyout", f"{name}.key", "-out", f"{name}.csr")
-    openssl("x509", "-req", "-in", f"{name}.csr", "-CA", "ca.pem", "-CAkey", "ca.key", "-CAcreateserial", "-days", days,
-            "-extfile", "extension", "-out", f"{name}.pem")
+    openssl(
+        "req",
+        "-newkey",
+        "rsa:2048",
+        "-nodes",
+        "-subj",
+        "/CN=x",
+        "-keyout",
+        f"{name}.key",
+        "-out",
+        f"{name}.csr",
+    )
+    openssl(
+        "x509",
+        "-req",
+        "-in",
+        f"{name}.csr",
+        "-CA",
+        "ca.pem",
+        "-CAkey",
+        "ca.key",
+        "-CAcreateserial",
+        "-days",
+        days,
+        "-extfile",
+        "extension",
+        "-out",
+        f"{name}.pem",
+    )
 
 
 def reset(link):
@@ -36,7 +62,9 @@ def reset(link):
 
 
 class Server:
-    """Accepts one connection and calls `talk(connection, server)`. `applied` collects the lines that were read."""
+    """Accepts one connection and calls `talk(connection, server)`. `applied` collects the lines
+    that were read.
+    """
 
     def __init__(self, talk, name="server", **options):
         self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -74,28 +102,87 @@ def unread(link, server):
 
 
 def failed(what, server, call, number, name="x", ca="ca.pem"):
-    result = subprocess.run([CLIENT, str(server.port), HOME / ca, name, "pay 1"], capture_output=True, text=True, check=True)
+    result = subprocess.run(
+        [CLIENT, str(server.port), HOME / ca, name, "pay 1"],
+        capture_output=True,
+        text=True,
+        check=True,
+    )
     server.thread.join()
     at, returned = result.stdout.split()
     assert (at, int(returned)) == (call, number), f"{what}: {result.stdout}"
-    code, plain = (derrno.Code("mbedtls", number, context) for context in (NOT_SENT if call == "handshake" else 0, 0))
-    code = plain if code.message == plain.message else code  # not every code has a variant for this context
+    code, plain = (
+        derrno.Code("mbedtls", number, context)
+        for context in (NOT_SENT if call == "handshake" else 0, 0)
+    )
+    code = (
+        plain if code.message == plain.message else code
+    )  # not every code has a variant for this context
     scenario.show(what, code)
     scenario.effect_seen(code, bool(server.applied))
     line = f"mbedtls_ssl_{call} returned -0x{-number:04X}"
     assert derrno.from_error(line).native == number, f"{line} is {derrno.from_error(line)}"
 
 
-openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=ca", "-days", "2", "-keyout", "ca.key", "-out", "ca.pem")
+openssl(
+    "req",
+    "-x509",
+    "-newkey",
+    "rsa:2048",
+    "-nodes",
+    "-subj",
+    "/CN=ca",
+    "-days",
+    "2",
+    "-keyout",
+    "ca.key",
+    "-out",
+    "ca.pem",
+)
 certificate("server")
 certificate("late", "-1")
 
 failed("the certificate has expired", Server(secure, "late"), "handshake", -0x2700)
 failed("the certificate is for another name", Server(secure), "handshake", -0x2700, "y")
-failed("the server supports only TLS 1.3", Server(secure, minimum_version=ssl.TLSVersion.TLSv1_3), "handshake", -0x7780)
-failed("the server does not use TLS", Server(lambda link, server: link.sendall(b"220 ready\r\n") or link.recv(999)), "handshake", -0x7200)
-failed("the server closes during the handshake", Server(lambda link, server: link.recv(999)), "handshake", -0x7280)
-failed("the server resets during the handshake", Server(lambda link, server: link.recv(999) and reset(link)), "handshake", -0x50)
-failed("the line is read, and the server sends close_notify", Server(lambda link, server: secure(link, server).unwrap()), "read", -0x7880)
-failed("the line is read, and the server resets", Server(lambda link, server: reset(secure(link, server))), "read", -0x50)
-failed("the line is unread, and the server resets", Server(lambda link, server: reset(unread(link, server))), "read", -0x50)
+failed(
+    "the server supports only TLS 1.3",
+    Server(secure, minimum_version=ssl.TLSVersion.TLSv1_3),
+    "handshake",
+    -0x7780,
+)
+failed(
+    "the server does not use TLS",
+    Server(lambda link, server: link.sendall(b"220 ready\r\n") or link.recv(999)),
+    "handshake",
+    -0x7200,
+)
+failed(
+    "the server closes during the handshake",
+    Server(lambda link, server: link.recv(999)),
+    "handshake",
+    -0x7280,
+)
+failed(
+    "the server resets during the handshake",
+    Server(lambda link, server: link.recv(999) and reset(link)),
+    "handshake",
+    -0x50,
+)
+failed(
+    "the line is read, and the server sends close_notify",
+    Server(lambda link, server: secure(link, server).unwrap()),
+    "read",
+    -0x7880,
+)
+failed(
+    "the line is read, and the server resets",
+    Server(lambda link, server: reset(secure(link, server))),
+    "read",
+    -0x50,
+)
+failed(
+    "the line is unread, and the server resets",
+    Server(lambda link, server: reset(unread(link, server))),
+    "read",
+    -0x50,
+)

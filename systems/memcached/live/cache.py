@@ -1,7 +1,7 @@
 """memcached, using libmemcached and the wire protocols.
 
-The scenarios make the server run out of memory, freeze it, and kill it during a write. Values are read back afterwards,
-except from the killed server, which loses all its data.
+The scenarios make the server run out of memory, freeze it, and kill it during a write. Values are
+read back afterwards, except from the killed server, which loses all its data.
 """
 
 import contextlib
@@ -32,13 +32,28 @@ class Cache(process.Server):
         home.mkdir()
         ports = home / "ports"
         os.environ["MEMCACHED_PORT_FILENAME"] = str(ports)
-        command = [*process.server("usr/bin/memcached"), "-u", "root", "-l", "127.0.0.1", "-p", "-1", "-U", "0", *options]
-        super().__init__(command, home / "log", lambda: ports.exists() and ports.read_text().endswith("\n"))
+        command = [
+            *process.server("usr/bin/memcached"),
+            "-u",
+            "root",
+            "-l",
+            "127.0.0.1",
+            "-p",
+            "-1",
+            "-U",
+            "0",
+            *options,
+        ]
+        super().__init__(
+            command, home / "log", lambda: ports.exists() and ports.read_text().endswith("\n")
+        )
         self.up()
         self.port = int(ports.read_text().split()[-1])
 
     def ask(self, *lines):
-        """Sends the lines and returns everything that the server sends before it closes the connection."""
+        """Sends the lines and returns everything that the server sends before it closes the
+        connection.
+        """
         with socket.create_connection(("127.0.0.1", self.port), process.TIMEOUT) as link:
             with contextlib.suppress(ConnectionError):
                 link.sendall(b"".join(line + b"\r\n" for line in (*lines, b"quit")))
@@ -52,8 +67,12 @@ class Cache(process.Server):
         """Sends a binary protocol request and returns its status."""
         sizes = len(key), len(extras), 0, 0, len(key) + len(extras) + len(value)
         with socket.create_connection(("127.0.0.1", self.port), process.TIMEOUT) as link:
-            link.sendall(struct.pack(">BBHBBHIIQ", 0x80, opcode, *sizes, 0, 0) + extras + key + value)
-            return derrno.Code("memcached", struct.unpack(">6xH", link.recv(8, socket.MSG_WAITALL))[0], 1)
+            link.sendall(
+                struct.pack(">BBHBBHIIQ", 0x80, opcode, *sizes, 0, 0) + extras + key + value
+            )
+            return derrno.Code(
+                "memcached", struct.unpack(">6xH", link.recv(8, socket.MSG_WAITALL))[0], 1
+            )
 
 
 class Client:
@@ -63,31 +82,50 @@ class Client:
         LIB.memcached_behavior_set(self.handle, POLL_TIMEOUT, ctypes.c_uint64(timeout_ms))
 
     def code(self, number):
-        """Returns the code for a number, and checks that the recogniser finds the same code in the error message."""
+        """Returns the code for a number, and checks that the recogniser finds the same code in the
+        error message.
+        """
         code = derrno.Code("memcached", number)
         message = LIB.memcached_last_error_message(self.handle)
         if b"Connection refused" in message:
             code = derrno.Code("memcached", number, 2)
         found = derrno._native.recognise(b"libmemcached: " + message)
-        assert number in (0, 9) or b"SUCCESS" in message or any(code == one[0] for one in found), f"{code}: {message} {found}"
+        assert number in (0, 9) or b"SUCCESS" in message or any(code == one[0] for one in found), (
+            f"{code}: {message} {found}"
+        )
         return code
 
     def store(self, verb, key, value, cas=()):
         """Calls memcached_set(), memcached_add() or a similar function, and returns its code."""
         call = getattr(LIB, f"memcached_{verb}")
-        sizes = [ctypes.c_size_t(len(key)), value, ctypes.c_size_t(len(value)), ctypes.c_long(0), ctypes.c_uint32(0)]
+        sizes = [
+            ctypes.c_size_t(len(key)),
+            value,
+            ctypes.c_size_t(len(value)),
+            ctypes.c_long(0),
+            ctypes.c_uint32(0),
+        ]
         return self.code(call(self.handle, key, *sizes, *map(ctypes.c_uint64, cas)))
 
     def get(self, key):
         size, flags, result = ctypes.c_size_t(), ctypes.c_uint32(), ctypes.c_int()
         value = LIB.memcached_get(
-            self.handle, key, ctypes.c_size_t(len(key)), ctypes.byref(size), ctypes.byref(flags), ctypes.byref(result)
+            self.handle,
+            key,
+            ctypes.c_size_t(len(key)),
+            ctypes.byref(size),
+            ctypes.byref(flags),
+            ctypes.byref(result),
         )
         return self.code(result.value), value and ctypes.string_at(value, size.value)
 
     def increment(self, key):
         count = ctypes.c_uint64()
-        return self.code(LIB.memcached_increment(self.handle, key, ctypes.c_size_t(len(key)), ctypes.c_uint32(1), ctypes.byref(count)))
+        return self.code(
+            LIB.memcached_increment(
+                self.handle, key, ctypes.c_size_t(len(key)), ctypes.c_uint32(1), ctypes.byref(count)
+            )
+        )
 
 
 def show(what, code):
@@ -96,7 +134,9 @@ def show(what, code):
 
 
 def answers(cache):
-    """Provokes text protocol errors, which are identified by their text, and binary protocol errors."""
+    """Provokes text protocol errors, which are identified by their text, and binary protocol
+    errors.
+    """
     cache.ask(b"set text 0 0 1", b"a")
     for what, *lines in (
         ("an unknown command", b"nosuch"),
@@ -139,12 +179,19 @@ def frozen(cache):
     client.store("set", b"count", b"5")
     client.store("set", b"name", b"old")
     for what, write, key, after in (
-        ("a set while the server is frozen", lambda: client.store("set", b"name", b"new"), b"name", b"new"),
+        (
+            "a set while the server is frozen",
+            lambda: client.store("set", b"name", b"new"),
+            b"name",
+            b"new",
+        ),
         ("an incr while the server is frozen", lambda: client.increment(b"count"), b"count", b"6"),
     ):
         with process.frozen(cache.pid):
             code = show(what, write())
-        scenario.effect_seen(code, process.until("the write is applied", lambda: cache.value(key) == after))
+        scenario.effect_seen(
+            code, process.until("the write is applied", lambda: cache.value(key) == after)
+        )
 
 
 def killed(cache):
@@ -175,7 +222,9 @@ def too_many_connections(home):
     cache = Cache(home, "-c", "16", "-t", "1")
     with contextlib.ExitStack() as links:
         while True:
-            link = links.enter_context(socket.create_connection(("127.0.0.1", cache.port), process.TIMEOUT))
+            link = links.enter_context(
+                socket.create_connection(("127.0.0.1", cache.port), process.TIMEOUT)
+            )
             link.sendall(b"version\r\n")
             if not (answer := link.recv(100)).startswith(b"VERSION"):
                 break

@@ -8,16 +8,23 @@ from upstream import SERVERS, main, writer
 def modem_texts():
     """Extracts error messages from the binaries.
 
-    ModemManager stores them in arrays of relocated pointers, indexed by code. Gammu stores records consisting of a code
-    and a 60-byte string.
+    ModemManager stores them in arrays of relocated pointers, indexed by code. Gammu stores records
+    consisting of a code and a 60-byte string.
     """
     program = (SERVERS / "usr/sbin/ModemManager").read_bytes()
     texts = {}
-    sections, count = struct.unpack_from("<Q", program, 40)[0], struct.unpack_from("<H", program, 60)[0]
+    sections, count = (
+        struct.unpack_from("<Q", program, 40)[0],
+        struct.unpack_from("<H", program, 60)[0],
+    )
     for i in range(count):
         kind, _, _, offset, size = struct.unpack_from("<4xI4Q", program, sections + 64 * i)
-        if kind == 4:  # .rela.dyn: address, type (R_X86_64_RELATIVE or R_AARCH64_RELATIVE) and addend
-            for where, relocation, what in struct.iter_unpack("<QQq", program[offset : offset + size]):
+        if (
+            kind == 4
+        ):  # .rela.dyn: address, type (R_X86_64_RELATIVE or R_AARCH64_RELATIVE) and addend
+            for where, relocation, what in struct.iter_unpack(
+                "<QQq", program[offset : offset + size]
+            ):
                 if relocation in (8, 1027) and 0 < what < len(program):
                     texts[where] = program[what : program.index(b"\0", what)]
     for text, numbers in (b"Phone failure", range(234)), (b"ME failure", range(300, 501)):

@@ -1,7 +1,8 @@
-"""Makes mosquitto reject clients and messages and close connections, using raw MQTT 3.1.1 and 5 packets.
+"""Makes mosquitto reject clients and messages and close connections, using raw MQTT 3.1.1 and 5
+packets.
 
-A subscriber checks whether each message was delivered by waiting for a later marker message. Arguments: a directory and a
-free port.
+A subscriber checks whether each message was delivered by waiting for a later marker message.
+Arguments: a directory and a free port.
 """
 
 import ctypes
@@ -45,14 +46,25 @@ def packet(first, body):
 class Link:
     """A connection that decodes every packet it receives."""
 
-    def __init__(self, version, client="", password="right", user="me", keep_alive=0, clean=CLEAN, level=None):
+    def __init__(
+        self, version, client="", password="right", user="me", keep_alive=0, clean=CLEAN, level=None
+    ):
         self.version, self.data = version, b""
         self.socket = socket.create_connection(("127.0.0.1", PORT), timeout=process.TIMEOUT)
         properties = b"\0" if version == 5 else b""
         flags = clean | (NAMED if user else 0)
         named = text(user) + text(password) if user else b""
-        self.send(packet(0x10, text("MQTT") + bytes([level or version, flags]) + keep_alive.to_bytes(2, "big") + properties
-                         + text(client) + named))
+        self.send(
+            packet(
+                0x10,
+                text("MQTT")
+                + bytes([level or version, flags])
+                + keep_alive.to_bytes(2, "big")
+                + properties
+                + text(client)
+                + named,
+            )
+        )
 
     def send(self, data):
         self.socket.sendall(data)
@@ -107,9 +119,15 @@ def delivered(message):
 def start():
     (HOME / "acl").write_text("user me\ntopic readwrite free/#\n")
     (HOME / "broker.conf").write_text(CONFIG)
-    subprocess.run([*process.server("usr/bin/mosquitto_passwd"), "-b", "-c", HOME / "users", "me", "right"], check=True, capture_output=True)
+    subprocess.run(
+        [*process.server("usr/bin/mosquitto_passwd"), "-b", "-c", HOME / "users", "me", "right"],
+        check=True,
+        capture_output=True,
+    )
     log = (HOME / "broker.log").open("w")
-    broker = subprocess.Popen([*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"], stdout=log, stderr=log)
+    broker = subprocess.Popen(
+        [*process.server("usr/sbin/mosquitto"), "-c", HOME / "broker.conf"], stdout=log, stderr=log
+    )
     process.until("mosquitto listens", lambda: socket.create_connection(("127.0.0.1", PORT)))
     return broker
 
@@ -137,7 +155,10 @@ def messages():
         ("a retained message", lambda link: link.publish("free/x", b"three", retain=1)),
         ("QoS 2", lambda link: link.publish("free/x", b"three", qos=2)),
         ("a packet that is too large", lambda link: link.publish("free/x", b"three" * 500)),
-        ("a topic alias that is too high", lambda link: link.publish("free/x", b"three", properties=b"\3\x23\0\7")),
+        (
+            "a topic alias that is too high",
+            lambda link: link.publish("free/x", b"three", properties=b"\3\x23\0\7"),
+        ),
         ("a topic with a wildcard", lambda link: link.publish("free/#", b"three")),
     ):
         link = Link(5).open()
@@ -148,17 +169,24 @@ def messages():
 
 
 def without_a_connection():
-    """libmosquitto reports that it is not connected, but queues a QoS 1 message to send on the next connection."""
+    """libmosquitto reports that it is not connected, but queues a QoS 1 message to send on the next
+    connection.
+    """
     library = ctypes.CDLL("libmosquitto.so.1")
     library.mosquitto_new.restype = ctypes.c_void_p
     library.mosquitto_lib_init()
     client = ctypes.c_void_p(library.mosquitto_new(None, True, None))
     library.mosquitto_username_pw_set(client, b"me", b"right")
     for qos, message in (0, b"four"), (1, b"five"):
-        result = library.mosquitto_publish(client, None, b"free/x", len(message), message, qos, False)
+        result = library.mosquitto_publish(
+            client, None, b"free/x", len(message), message, qos, False
+        )
         code = derrno.from_error("mosquitto", result)
         scenario.show(f"no connection, QoS {qos}", code)
-    assert library.mosquitto_connect(client, b"127.0.0.1", PORT, 60) == 0 and library.mosquitto_loop_start(client) == 0
+    assert (
+        library.mosquitto_connect(client, b"127.0.0.1", PORT, 60) == 0
+        and library.mosquitto_loop_start(client) == 0
+    )
     process.until("the QoS 1 message arrives", lambda: delivered(b"five"))
     scenario.effect_seen(code, True)
     scenario.effect_seen(code, delivered(b"four"))

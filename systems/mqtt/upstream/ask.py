@@ -10,13 +10,20 @@ def mqtt_texts():
 
     Skips libmosquitto's code 14, whose message is strerror(errno).
     """
+
     def describe(library, function, numbers):
         call = getattr(ctypes.CDLL(library), function)
         call.restype = ctypes.c_char_p
         texts = {(number, (call(number) or b"").decode()) for number in numbers}
-        return {(number, text) for number, text in texts if number and text and not text.startswith("Unknown")}
+        return {
+            (number, text)
+            for number, text in texts
+            if number and text and not text.startswith("Unknown")
+        }
 
-    mosquitto = describe("libmosquitto.so.1", "mosquitto_strerror", [*range(-4, 14), *range(15, 32)])
+    mosquitto = describe(
+        "libmosquitto.so.1", "mosquitto_strerror", [*range(-4, 14), *range(15, 32)]
+    )
     mosquitto |= describe("libmosquitto.so.1", "mosquitto_connack_string", range(1, 6))
     mosquitto |= describe("libmosquitto.so.1", "mosquitto_reason_string", range(1, 163))
     paho = describe("libpaho-mqtt3c.so.1", "MQTTReasonCode_toString", range(3, 163))

@@ -1,4 +1,6 @@
-"""Classifies exceptions from PyMySQL, mysqlclient, Connector/Python and SQLAlchemy. Argument: a free port."""
+"""Classifies exceptions from PyMySQL, mysqlclient, Connector/Python and SQLAlchemy. Argument: a
+free port.
+"""
 
 import socket
 import sys
@@ -21,11 +23,18 @@ def raised(what, call, *arguments, **how):
     try:
         call(*arguments)
     except Exception as error:
-        return scenario.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error, **how))
+        return scenario.show(
+            f"{what}: {type(error).__module__}.{type(error).__name__}",
+            derrno.from_error(error, **how),
+        )
     raise AssertionError(f"{what}: no exception")
 
 
-for driver, options in (pymysql, {"read_timeout": 1}), (MySQLdb, {"read_timeout": 1}), (mysql.connector, {"read_timeout": 1, "use_pure": True}):
+for driver, options in (
+    (pymysql, {"read_timeout": 1}),
+    (MySQLdb, {"read_timeout": 1}),
+    (mysql.connector, {"read_timeout": 1, "use_pure": True}),
+):
 
     def connect(port=server.port, **more):
         return driver.connect(port=port, **ADDRESS, **options, **more)
@@ -41,14 +50,21 @@ for driver, options in (pymysql, {"read_timeout": 1}), (MySQLdb, {"read_timeout"
     server.gone(number)
     raised("a terminated session", execute, link, "SELECT 1")
     raised("a statement after it", execute, link, "SELECT 1")
-    raised("a response that takes too long", execute, connect(database="test"), f"INSERT INTO log SELECT {number} + SLEEP(60)")
+    raised(
+        "a response that takes too long",
+        execute,
+        connect(database="test"),
+        f"INSERT INTO log SELECT {number} + SLEEP(60)",
+    )
     with refusing() as port:
         raised("connection refused", connect, port)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         threading.Thread(target=lambda: silent.accept()[0].close()).start()
         raised("a server that hangs up", connect, silent.getsockname()[1])
 
-with sqlalchemy.create_engine(f"mysql+pymysql://root@127.0.0.1:{server.port}/test").connect() as link:
+with sqlalchemy.create_engine(
+    f"mysql+pymysql://root@127.0.0.1:{server.port}/test"
+).connect() as link:
     insert = sqlalchemy.text("INSERT INTO log VALUES (0)")
     raised("a duplicate key", link.execute, insert)
     link.rollback()

@@ -1,7 +1,8 @@
-"""Checks which writes are stored after a statement, transaction or session fails, and what happens on retry.
+"""Checks which writes are stored after a statement, transaction or session fails, and what happens
+on retry.
 
-Arguments: two free ports. The first server has the default settings. The second has a low connection limit and enables
-innodb_rollback_on_timeout.
+Arguments: two free ports. The first server has the default settings. The second has a low
+connection limit and enables innodb_rollback_on_timeout.
 """
 
 import struct
@@ -15,15 +16,21 @@ from process import until
 IN_BLOCK, CONNECTING, STATEMENT, STATEMENT_ONLY = 1, 2, 3, 4
 server = MariaDB(int(sys.argv[1]))
 root = Link(server.port)
-root.do("CREATE TABLE account (id INT PRIMARY KEY, amount INT) ENGINE=InnoDB", "INSERT INTO account VALUES (1, 10), (2, 10)")
+root.do(
+    "CREATE TABLE account (id INT PRIMARY KEY, amount INT) ENGINE=InnoDB",
+    "INSERT INTO account VALUES (1, 10), (2, 10)",
+)
 root.do("CREATE USER app IDENTIFIED BY 'right'", "GRANT ALL ON test.* TO app")
 
 
-# --- A deadlock rolls back the whole transaction. The victim is the transaction that has made fewer changes.
+# --- A deadlock rolls back the whole transaction. The victim is the transaction that has made fewer
+# changes.
 
 victim, n = server.begin_write()
 other = Link(server.port)
-other.do("BEGIN", *(insert(n + 1000 + i) for i in range(9)), "UPDATE account SET amount = 1 WHERE id = 2")
+other.do(
+    "BEGIN", *(insert(n + 1000 + i) for i in range(9)), "UPDATE account SET amount = 1 WHERE id = 2"
+)
 victim.do("UPDATE account SET amount = 2 WHERE id = 1")
 later = Background(victim, "UPDATE account SET amount = 2 WHERE id = 2")
 server.waits(victim)
@@ -36,11 +43,15 @@ victim.do("BEGIN", insert(n), "UPDATE account SET amount = 2 WHERE id = 2", "COM
 assert server.is_stored(n)
 scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
 
-# --- A lock wait timeout rolls back the statement or the whole transaction, depending on a server setting
+# --- A lock wait timeout rolls back the statement or the whole transaction, depending on a server
+# setting
 
 other.do("BEGIN", "UPDATE account SET amount = 3 WHERE id = 1")
 link, n = server.begin_write()
-code = link.fails("SET innodb_lock_wait_timeout = 1", f"INSERT INTO log SELECT {n + 1000} FROM account WHERE id = 1 FOR UPDATE")
+code = link.fails(
+    "SET innodb_lock_wait_timeout = 1",
+    f"INSERT INTO log SELECT {n + 1000} FROM account WHERE id = 1 FOR UPDATE",
+)
 statement_only = Code("mysql", code.native, STATEMENT_ONLY)
 server.check_stored("a lock wait timeout", n + 1000, code, False)
 scenario.effect_seen(statement_only, False)
@@ -49,14 +60,20 @@ link.do("COMMIT")
 assert server.is_stored(n), "the statement before it is stored"
 scenario.lost(statement_only, "nothing", "a later COMMIT stores the earlier statement")
 
-small = MariaDB(int(sys.argv[2]), innodb_rollback_on_timeout="ON", max_connections=10, max_allowed_packet=1024)
+small = MariaDB(
+    int(sys.argv[2]), innodb_rollback_on_timeout="ON", max_connections=10, max_allowed_packet=1024
+)
 few = Link(small.port)
-few.do("CREATE USER app", "GRANT ALL ON test.* TO app", "BEGIN", "UPDATE log SET n = -1 WHERE n = 0")
+few.do(
+    "CREATE USER app", "GRANT ALL ON test.* TO app", "BEGIN", "UPDATE log SET n = -1 WHERE n = 0"
+)
 link, n = small.begin_write()
 assert link.fails("SET innodb_lock_wait_timeout = 1", "UPDATE log SET n = -2 WHERE n = 0") == code
 few.do("ROLLBACK")
 link.do("COMMIT")
-assert not Link(small.port).value("SELECT count(*) FROM log WHERE n = %s", (n,)), "the earlier statement is rolled back"
+assert not Link(small.port).value("SELECT count(*) FROM log WHERE n = %s", (n,)), (
+    "the earlier statement is rolled back"
+)
 link.do("BEGIN", insert(n), "UPDATE log SET n = -2 WHERE n = 0", "COMMIT")
 scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
 
@@ -64,7 +81,12 @@ scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores i
 
 link, n = server.begin_write()
 root.do("UPDATE account SET amount = 4 WHERE id = 1")
-link.do("ROLLBACK", "SET innodb_snapshot_isolation = ON", "START TRANSACTION WITH CONSISTENT SNAPSHOT", insert(n))
+link.do(
+    "ROLLBACK",
+    "SET innodb_snapshot_isolation = ON",
+    "START TRANSACTION WITH CONSISTENT SNAPSHOT",
+    insert(n),
+)
 root.do("UPDATE account SET amount = 5 WHERE id = 1")
 code = link.fails("UPDATE account SET amount = amount + 1 WHERE id = 1")
 link.do("COMMIT")
@@ -79,7 +101,12 @@ root.do("CREATE TABLE later (n INT) ENGINE=InnoDB")
 scenario.show("a table created after the snapshot", link.fails("SELECT * FROM later"))
 
 n = next(numbers)
-server.check_stored("a write in a transaction that is READ ONLY", n, Link(server.port).fails("START TRANSACTION READ ONLY", insert(n)), False)
+server.check_stored(
+    "a write in a transaction that is READ ONLY",
+    n,
+    Link(server.port).fails("START TRANSACTION READ ONLY", insert(n)),
+    False,
+)
 
 # --- DDL and BEGIN implicitly commit the open transaction
 
@@ -101,7 +128,12 @@ for what, end in [("KILL QUERY", "KILL QUERY {}"), ("KILL", "KILL {}")]:
     root.do(end.format(link.id))
     server.check_stored(f"{what} while it runs", n, later.ended(), False)
 n = next(numbers)
-server.check_stored("a statement timeout", n, Link(server.port).fails("SET max_statement_time = 0.1", SLOW.format(n)), False)
+server.check_stored(
+    "a statement timeout",
+    n,
+    Link(server.port).fails("SET max_statement_time = 0.1", SLOW.format(n)),
+    False,
+)
 
 # The client times out, but the server keeps running the statement.
 other.do("BEGIN", "UPDATE account SET amount = 6 WHERE id = 1")
@@ -144,7 +176,11 @@ def refused(what, where=server, **options):
 refused("a wrong password", user="app", password="wrong")
 refused("a missing database", database="nothing")
 refused("a database without access", user="app", password="right", database="mysql")
-root.do("CREATE USER one IDENTIFIED BY 'x' WITH MAX_USER_CONNECTIONS 1", "CREATE USER locked ACCOUNT LOCK", "GRANT ALL ON test.* TO one")
+root.do(
+    "CREATE USER one IDENTIFIED BY 'x' WITH MAX_USER_CONNECTIONS 1",
+    "CREATE USER locked ACCOUNT LOCK",
+    "GRANT ALL ON test.* TO one",
+)
 keep = Link(server.port, "one", password="x")
 refused("a connection over the user's limit", user="one", password="x")
 refused("a locked account", user="locked", database=None)
@@ -170,4 +206,7 @@ link.link._write_bytes(struct.pack("<IB", 1, 0x7F))
 link.link._next_seq_id = 1
 scenario.show("an invalid command", failure(link.link._read_packet))
 link, n = until("a connection is free again", small.answers), next(numbers)
-scenario.show("a statement that is too long", link.fails(f"INSERT INTO test.log VALUES ({n}, '{'x' * 50000}')"))
+scenario.show(
+    "a statement that is too long",
+    link.fails(f"INSERT INTO test.log VALUES ({n}, '{'x' * 50000}')"),
+)

@@ -30,8 +30,18 @@ def status(name):
 
 # The Galera arbitrator votes but stores no data.
 options = f"base_dir={node.home};gmcast.listen_addr=tcp://127.0.0.1:{TWO};{TIMES}"
-arbitrator = [*server("usr/bin/garbd"), "--address", f"gcomm://127.0.0.1:{ONE}", "--group", "derrno", "--options", options]
-arbitrator = Server(arbitrator, os.path.join(node.home, "arbitrator"), lambda: status("cluster_size") == "2")
+arbitrator = [
+    *server("usr/bin/garbd"),
+    "--address",
+    f"gcomm://127.0.0.1:{ONE}",
+    "--group",
+    "derrno",
+    "--options",
+    options,
+]
+arbitrator = Server(
+    arbitrator, os.path.join(node.home, "arbitrator"), lambda: status("cluster_size") == "2"
+)
 arbitrator.up()
 link = Link(PORT)
 link.do("BEGIN", "INSERT INTO log VALUES (1)")
@@ -46,4 +56,6 @@ until("the node serves again", lambda: status("ready") == "ON")
 scenario.effect_seen(code, node.is_stored(2))
 link.do("INSERT INTO log VALUES (2)", "COMMIT")
 assert node.is_stored(1) and node.is_stored(2)
-scenario.lost(code, "nothing", "retrying the statement on the same connection and committing stores it once")
+scenario.lost(
+    code, "nothing", "retrying the statement on the same connection and committing stores it once"
+)

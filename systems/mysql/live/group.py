@@ -34,20 +34,25 @@ def member(number):
         **options,
     )
     # Each member created its tables independently, so discard the resulting transaction history.
-    recovery = "CHANGE REPLICATION SOURCE TO SOURCE_USER = 'root' FOR CHANNEL 'group_replication_recovery'"
+    recovery = (
+        "CHANGE REPLICATION SOURCE TO SOURCE_USER = 'root' FOR CHANNEL 'group_replication_recovery'"
+    )
     Link(server.port).do("RESET BINARY LOGS AND GTIDS", recovery, "START GROUP_REPLICATION")
     until("the member is online", lambda: state(server) == "ONLINE")
     return server
 
 
 def state(server):
-    return Link(server.port).value("SELECT member_state FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid")
+    return Link(server.port).value(
+        "SELECT member_state FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid"
+    )
 
 
 one, two = member(0), member(1)
 root = Link(one.port)
 
-# --- Both members update the same row. The error code depends on whether the remote update has already been applied.
+# --- Both members update the same row. The error code depends on whether the remote update has
+# already been applied.
 
 root.do("CREATE TABLE held (n INT PRIMARY KEY)")
 until("both have the table", lambda: Link(two.port).do("SHOW TABLES LIKE 'held'"))
@@ -56,7 +61,12 @@ for value, replicated in (-1, False), (-2, True):
     link.do(f"UPDATE log SET n = {value - 10} WHERE n = {value + 1}")
     if not replicated:
         root.do("LOCK TABLES held READ")  # blocks the other member's changes
-    Link(two.port).do("BEGIN", f"INSERT INTO held VALUES ({value})", f"UPDATE log SET n = {value} WHERE n = {value + 1}", "COMMIT")
+    Link(two.port).do(
+        "BEGIN",
+        f"INSERT INTO held VALUES ({value})",
+        f"UPDATE log SET n = {value} WHERE n = {value + 1}",
+        "COMMIT",
+    )
     if replicated:
         until("the change is replicated", lambda: one.is_stored(value))
     code = link.fails("COMMIT")
@@ -79,7 +89,8 @@ link.do("BEGIN", insert(n), "COMMIT")
 assert one.is_stored(n)
 scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
 
-# --- Without a quorum, the first member reports a failure although the second member has received the write
+# --- Without a quorum, the first member reports a failure although the second member has received
+# the write
 
 root.do("SET GLOBAL group_replication_unreachable_majority_timeout = 1")
 n = next(numbers)

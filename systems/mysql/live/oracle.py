@@ -28,7 +28,11 @@ root.do(
 
 link, n = server.begin_write()
 other = Link(server.port)
-other.do("BEGIN", *(insert(next(numbers)) for _ in range(9)), "UPDATE account SET amount = 1 WHERE id = 2")
+other.do(
+    "BEGIN",
+    *(insert(next(numbers)) for _ in range(9)),
+    "UPDATE account SET amount = 1 WHERE id = 2",
+)
 link.do("UPDATE account SET amount = 2 WHERE id = 1")
 later = Background(link, "UPDATE account SET amount = 2 WHERE id = 2")
 server.waits(link)
@@ -67,23 +71,38 @@ def check_statement_rollback(what, link, n, code, context=0):
     link.do("COMMIT")
     scenario.show(what, code)
     assert server.is_stored(n), f"{what}: the statement before it is stored"
-    assert root.value("SELECT amount FROM account WHERE id = 1") == 10, f"{what}: the statement itself is rolled back"
+    assert root.value("SELECT amount FROM account WHERE id = 1") == 10, (
+        f"{what}: the statement itself is rolled back"
+    )
     code = derrno.Code("mysql", code.native, context or code.context)
     scenario.effect_seen(code, False)
     scenario.lost(code, "nothing", "a later COMMIT stores the earlier statement")
 
 
 link, n = server.begin_write()
-check_statement_rollback("a lock wait timeout", link, n, link.fails("SET innodb_lock_wait_timeout = 1", WAITS), STATEMENT_ONLY)
+check_statement_rollback(
+    "a lock wait timeout",
+    link,
+    n,
+    link.fails("SET innodb_lock_wait_timeout = 1", WAITS),
+    STATEMENT_ONLY,
+)
 link, n = server.begin_write()
-check_statement_rollback("a NOWAIT lock", link, n, link.fails("SELECT * FROM account WHERE id = 1 FOR UPDATE NOWAIT"))
+check_statement_rollback(
+    "a NOWAIT lock", link, n, link.fails("SELECT * FROM account WHERE id = 1 FOR UPDATE NOWAIT")
+)
 link, n = server.begin_write()
 later = Background(link, WAITS)
 server.waits(link)
 root.do(f"KILL QUERY {link.id}")
 check_statement_rollback("KILL QUERY while it waits", link, n, later.ended())
 link, n = server.begin_write()
-check_statement_rollback("a SELECT timeout", link, n, link.fails("SET max_execution_time = 100", "SELECT 1 FROM (SELECT SLEEP(60)) AS long_one"))
+check_statement_rollback(
+    "a SELECT timeout",
+    link,
+    n,
+    link.fails("SET max_execution_time = 100", "SELECT 1 FROM (SELECT SLEEP(60)) AS long_one"),
+)
 other.do("ROLLBACK")
 
 for what, sql in [
@@ -100,7 +119,12 @@ for what, sql in [
 # --- A read-only server, as after a failover
 
 n = next(numbers)
-server.check_stored("a write in a transaction that is READ ONLY", n, Link(server.port).fails("START TRANSACTION READ ONLY", insert(n)), False)
+server.check_stored(
+    "a write in a transaction that is READ ONLY",
+    n,
+    Link(server.port).fails("START TRANSACTION READ ONLY", insert(n)),
+    False,
+)
 for option, user in ("read_only", "app"), ("super_read_only", "root"):
     link, n = server.begin_write(user=user)
     root.do(f"SET GLOBAL {option} = ON")
@@ -109,7 +133,9 @@ for option, user in ("read_only", "app"), ("super_read_only", "root"):
     root.do("SET GLOBAL read_only = OFF")
     link.do("BEGIN", insert(n), "COMMIT")
     assert server.is_stored(n)
-    scenario.lost(code, "transaction", "retrying the transaction on a writable server stores it once")
+    scenario.lost(
+        code, "transaction", "retrying the transaction on a writable server stores it once"
+    )
 
 # --- A server that shuts down while a statement is waiting
 

@@ -14,7 +14,8 @@ import scenario
 from process import TIMEOUT, SERVERS, Server, server, until
 
 SLEEPS = "SELECT 1 FROM information_schema.PROCESSLIST WHERE id = {} AND state = 'User sleep'"
-# INNODB_TRX is unsuitable, because its cache is never refreshed if it is polled more than ten times a second.
+# INNODB_TRX is unsuitable, because its cache is never refreshed if it is polled more than ten times
+# a second.
 LOCKED = "SHOW GLOBAL STATUS WHERE Variable_name = 'Innodb_row_lock_current_waits' AND Value > 0"
 
 numbers = itertools.count(1)  # keys for the log table
@@ -28,7 +29,17 @@ class Link:
     """An autocommit connection."""
 
     def __init__(self, port, user="root", **options):
-        self.link = pymysql.connect(**{"host": "127.0.0.1", "port": port, "user": user, "database": "test", "autocommit": True, "ssl_disabled": True} | options)
+        self.link = pymysql.connect(
+            **{
+                "host": "127.0.0.1",
+                "port": port,
+                "user": user,
+                "database": "test",
+                "autocommit": True,
+                "ssl_disabled": True,
+            }
+            | options
+        )
         self.id = self.link.thread_id()
 
     def do(self, *statements):
@@ -97,16 +108,35 @@ class MariaDB(Server):
         } | {name.replace("_", "-"): value for name, value in settings.items()}
         command = [*program, *(f"--{name}={value}" for name, value in settings.items())]
         super().__init__(command, os.path.join(self.home, "log"), lambda: self.answers())
-        self.up().do("CREATE DATABASE test", "CREATE TABLE test.log (n INT PRIMARY KEY) ENGINE=InnoDB", "INSERT INTO test.log VALUES (0)")
+        self.up().do(
+            "CREATE DATABASE test",
+            "CREATE TABLE test.log (n INT PRIMARY KEY) ENGINE=InnoDB",
+            "INSERT INTO test.log VALUES (0)",
+        )
 
     def installed(self, data):
         """Initialises the data directory and returns the command that starts the server."""
         # MariaDB refuses to run as root without --user=root.
-        options = ["--no-defaults", f"--basedir={SERVERS / 'usr'}", *(["--user=root"] if os.getuid() == 0 else [])]
-        install = [*options, f"--datadir={data}", "--auth-root-authentication-method=normal", "--skip-test-db"]
-        # On startup, a server deletes all temporary tables in TMPDIR, so each server needs a separate TMPDIR.
+        options = [
+            "--no-defaults",
+            f"--basedir={SERVERS / 'usr'}",
+            *(["--user=root"] if os.getuid() == 0 else []),
+        ]
+        install = [
+            *options,
+            f"--datadir={data}",
+            "--auth-root-authentication-method=normal",
+            "--skip-test-db",
+        ]
+        # On startup, a server deletes all temporary tables in TMPDIR, so each server needs a
+        # separate TMPDIR.
         environment = os.environ | {"TMPDIR": self.home}
-        subprocess.run(server("usr/bin/mariadb-install-db") + install, check=True, stdout=subprocess.DEVNULL, env=environment)
+        subprocess.run(
+            server("usr/bin/mariadb-install-db") + install,
+            check=True,
+            stdout=subprocess.DEVNULL,
+            env=environment,
+        )
         return [*server("usr/sbin/mariadbd"), *options, "--skip-name-resolve"]
 
     def answers(self):
@@ -117,21 +147,32 @@ class MariaDB(Server):
             return None
 
     def waits(self, link, query=LOCKED):
-        """Waits until the connection's statement is blocked, that is, until the given query returns a row."""
+        """Waits until the connection's statement is blocked, that is, until the given query returns
+        a row.
+        """
         other = Link(self.port)
         until(f"connection {link.id} waits ({self.log})", lambda: other.do(query.format(link.id)))
 
     def gone(self, number):
         """Waits until the server has closed a connection."""
         other = Link(self.port)
-        until(f"connection {number} ends ({self.log})", lambda: not other.value("SELECT 1 FROM information_schema.PROCESSLIST WHERE id = %s", (number,)))
+        until(
+            f"connection {number} ends ({self.log})",
+            lambda: (
+                not other.value(
+                    "SELECT 1 FROM information_schema.PROCESSLIST WHERE id = %s", (number,)
+                )
+            ),
+        )
 
     def is_stored(self, n):
         """Returns whether log entry `n` is stored."""
         return bool(Link(self.port).value("SELECT count(*) FROM log WHERE n = %s", (n,)))
 
     def begin_write(self, **options):
-        """Starts a transaction that inserts a log entry. Returns the connection and the entry's number."""
+        """Starts a transaction that inserts a log entry. Returns the connection and the entry's
+        number.
+        """
         link, n = Link(self.port, **options), next(numbers)
         link.do("BEGIN", insert(n))
         return link, n
@@ -152,4 +193,10 @@ class MySQL(MariaDB):
 
     def installed(self, data):
         shutil.copytree(os.path.join(self.directory, "data"), data)
-        return [os.path.join(self.directory, "bin/mysqld"), "--no-defaults", "--user=root", "--mysqlx=OFF", "--innodb-redo-log-capacity=8M"]
+        return [
+            os.path.join(self.directory, "bin/mysqld"),
+            "--no-defaults",
+            "--user=root",
+            "--mysqlx=OFF",
+            "--innodb-redo-log-capacity=8M",
+        ]

@@ -14,7 +14,15 @@ from servers import Link, MySQL
 @contextlib.contextmanager
 def connect(library, port, transaction=False, contended=False):
     plain = {"ssl_mode": "DISABLED"} if library == "MySQLdb" else {"ssl_disabled": True}
-    options = dict(host="127.0.0.1", port=port, user="writer", database="test", autocommit=True, connect_timeout=5, **plain)
+    options = dict(
+        host="127.0.0.1",
+        port=port,
+        user="writer",
+        database="test",
+        autocommit=True,
+        connect_timeout=5,
+        **plain,
+    )
     with contextlib.closing(importlib.import_module(library).connect(**options)) as connection:
         cursor = connection.cursor()
 
@@ -22,7 +30,8 @@ def connect(library, port, transaction=False, contended=False):
             if not transaction:
                 return cursor.execute(f"INSERT INTO soak (n) VALUES ({value})")
             try:
-                # If the ROLLBACK in the error path was killed, BEGIN would commit the failed transaction.
+                # If the ROLLBACK in the error path was killed, BEGIN would commit the failed
+                # transaction.
                 cursor.execute("ROLLBACK")
                 cursor.execute("BEGIN")
                 cursor.execute(f"INSERT INTO soak (n) VALUES ({value})")
@@ -40,7 +49,14 @@ def connect(library, port, transaction=False, contended=False):
 
 class Cluster(Driver):
     name = "MySQL"
-    faults = (*Driver.faults, "exhaust_descriptors", "terminate", "lock", *2 * ["cancel"], *4 * ["demote"])
+    faults = (
+        *Driver.faults,
+        "exhaust_descriptors",
+        "terminate",
+        "lock",
+        *2 * ["cancel"],
+        *4 * ["demote"],
+    )
     faults_per_round = 30
 
     def __init__(self, directory, random):
@@ -78,8 +94,15 @@ class Cluster(Driver):
         return [
             Writer("PyMySQL", dict(library="pymysql", port=relayed)),
             Writer("mysqlclient", dict(library="MySQLdb", port=port)),
-            Writer("Connector/Python, transaction", dict(library="mysql.connector", port=relayed, transaction=True)),
-            Writer("mysqlclient, contended", dict(library="MySQLdb", port=port, transaction=True, contended=True), lanes=2),
+            Writer(
+                "Connector/Python, transaction",
+                dict(library="mysql.connector", port=relayed, transaction=True),
+            ),
+            Writer(
+                "mysqlclient, contended",
+                dict(library="MySQLdb", port=port, transaction=True, contended=True),
+                lanes=2,
+            ),
         ]
 
     def read(self):

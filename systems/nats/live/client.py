@@ -1,7 +1,7 @@
 """Provokes nats-py exceptions with a real nats-server.
 
-If an exception has an err_code, derrno must map that code to the exception's class. Arguments: the client ports of the FULL
-and IMPATIENT servers in mod.rs.
+If an exception has an err_code, derrno must map that code to the exception's class. Arguments: the
+client ports of the FULL and IMPATIENT servers in mod.rs.
 """
 
 import asyncio
@@ -22,12 +22,20 @@ heard = asyncio.Queue()  # errors passed to the nats-py error callback
 
 
 async def connect(login=STORE, port=FULL, **options):
-    options = {"user": login["user"], "password": login["pass"], "error_cb": heard.put, "ping_interval": 60, "connect_timeout": TIMEOUT} | options
+    options = {
+        "user": login["user"],
+        "password": login["pass"],
+        "error_cb": heard.put,
+        "ping_interval": 60,
+        "connect_timeout": TIMEOUT,
+    } | options
     return await nats.connect(f"nats://127.0.0.1:{port}", **options)
 
 
 def raised(what, error, code=None):
-    """Prints the exception's class. `code` is the server's code for exceptions that do not preserve it."""
+    """Prints the exception's class. `code` is the server's code for exceptions that do not preserve
+    it.
+    """
     path = f"{type(error).__module__}.{type(error).__qualname__}"
     names = {name: row for row in derrno.rows("nats_py") for name in (row.name, *row.aliases)}
     known = names.get(path) or names[type(error).__name__]
@@ -41,7 +49,9 @@ def raised(what, error, code=None):
         return found
     assert found in (known, code), f"{what}: {found}"
     if code:
-        assert code.raised_as == known and code.is_a(known), f"{what}: {code} was raised as {error!r}"
+        assert code.raised_as == known and code.is_a(known), (
+            f"{what}: {code} was raised as {error!r}"
+        )
     return known
 
 
@@ -54,11 +64,18 @@ async def fails(what, awaitable, code=None):
 
 
 async def stream_states():
-    """Returns the configuration and state of every stream. Ignores the consumer count, because idle consumers expire."""
+    """Returns the configuration and state of every stream. Ignores the consumer count, because idle
+    consumers expire.
+    """
     nc = await connect()
-    streams = json.loads((await nc.request("$JS.API.STREAM.LIST", timeout=TIMEOUT)).data)["streams"] or []
+    streams = (
+        json.loads((await nc.request("$JS.API.STREAM.LIST", timeout=TIMEOUT)).data)["streams"] or []
+    )
     await nc.close()
-    return sorted(json.dumps([each["config"], each["state"] | {"consumer_count": None}], sort_keys=True) for each in streams)
+    return sorted(
+        json.dumps([each["config"], each["state"] | {"consumer_count": None}], sort_keys=True)
+        for each in streams
+    )
 
 
 async def writes(what, awaitable, code=None):
@@ -78,7 +95,9 @@ async def expect_error(what, kind):
 
 async def basics():
     nc = await connect()
-    await nc.jetstream(timeout=TIMEOUT).add_stream(name="CORE", subjects=["a", "a.>"], no_ack=True, storage="memory")
+    await nc.jetstream(timeout=TIMEOUT).add_stream(
+        name="CORE", subjects=["a", "a.>"], no_ack=True, storage="memory"
+    )
     await nc.close()
     refusing = {"max_reconnect_attempts": 1, "reconnect_time_wait": 0.01, "error_cb": heard.put}
     await fails("connection refused", nats.connect("nats://127.0.0.1:1", **refusing))
@@ -124,7 +143,9 @@ async def basics():
 async def links():
     """Provokes errors with connections that break or stop responding."""
     async with Proxy(FULL) as proxy:
-        nc = await connect(port=proxy.port, reconnect_time_wait=0.2, pending_size=100, max_reconnect_attempts=-1)
+        nc = await connect(
+            port=proxy.port, reconnect_time_wait=0.2, pending_size=100, max_reconnect_attempts=-1
+        )
         proxy.down = False
         await fails("flush without a response", nc.flush(0.1))
         proxy.server.close()
@@ -135,7 +156,9 @@ async def links():
         await fails("publish over the buffer while reconnecting", nc.publish("a", b"x" * 200))
         await nc.close()
     async with Proxy(FULL) as proxy:
-        nc = await connect(port=proxy.port, allow_reconnect=False, ping_interval=0.1, max_outstanding_pings=1)
+        nc = await connect(
+            port=proxy.port, allow_reconnect=False, ping_interval=0.1, max_outstanding_pings=1
+        )
         proxy.down = False
         await until("the connection is closed", lambda: nc.is_closed)
         raised("unanswered client pings", nc.last_error)
@@ -146,15 +169,21 @@ async def links():
         raised("unanswered server pings", nc.last_error)
     async with Proxy(FULL) as proxy:
         nc, other = await connect(port=proxy.port), await connect()
-        await other.jetstream(timeout=TIMEOUT).add_stream(name="GAP", subjects=["gap"], storage="memory")
-        sub = await nc.jetstream(timeout=TIMEOUT).subscribe("gap", idle_heartbeat=0.3, config=nats.js.api.ConsumerConfig(ack_policy="none"))
+        await other.jetstream(timeout=TIMEOUT).add_stream(
+            name="GAP", subjects=["gap"], storage="memory"
+        )
+        sub = await nc.jetstream(timeout=TIMEOUT).subscribe(
+            "gap", idle_heartbeat=0.3, config=nats.js.api.ConsumerConfig(ack_policy="none")
+        )
         await other.jetstream(timeout=TIMEOUT).publish("gap")
         await sub.next_msg(TIMEOUT)
         proxy.down = False
         await other.jetstream(timeout=TIMEOUT).publish("gap", b"second")
         await until("the second message is lost", lambda: b"second" in proxy.dropped["down"])
         proxy.down = True
-        await expect_error("message lost before a heartbeat", nats.js.errors.ConsumerSequenceMismatchError)
+        await expect_error(
+            "message lost before a heartbeat", nats.js.errors.ConsumerSequenceMismatchError
+        )
         await nc.close()
         await other.close()
 
@@ -165,28 +194,47 @@ async def jetstream():
     await js.add_stream(name="P", subjects=["p.>"], storage="memory", allow_direct=True)
     await js.publish("p.a")
     await fails("missing stream", js.stream_info("NONE"))
-    await writes("unexpected last sequence", js.publish("p.a", headers={"Nats-Expected-Last-Sequence": "9"}))
+    await writes(
+        "unexpected last sequence", js.publish("p.a", headers={"Nats-Expected-Last-Sequence": "9"})
+    )
     await writes("three replicas on one server", js.add_stream(name="N", num_replicas=3))
     await fails("no JetStream for the account", plain.jetstream(timeout=TIMEOUT).account_info())
     await fails("no JetStream on the server", tight.jetstream(timeout=TIMEOUT).account_info())
-    await fails("direct get without a selector", js.get_msg("P", direct=True), derrno.Code("nats_status", 408, 5))
-    await fails("direct get of a missing message", js.get_msg("P", 9, direct=True), derrno.Code("nats_status", 404, 2))
+    await fails(
+        "direct get without a selector",
+        js.get_msg("P", direct=True),
+        derrno.Code("nats_status", 408, 5),
+    )
+    await fails(
+        "direct get of a missing message",
+        js.get_msg("P", 9, direct=True),
+        derrno.Code("nats_status", 404, 2),
+    )
     await fails("publish to no stream", js.publish("nowhere"))
     busy = nc.jetstream(timeout=TIMEOUT, publish_async_max_pending=0)
-    await writes("one publish too many waits for its ack", busy.publish_async("p.a", wait_stall=0.1))
+    await writes(
+        "one publish too many waits for its ack", busy.publish_async("p.a", wait_stall=0.1)
+    )
     pull = await js.pull_subscribe("p.a", "pull")
     message = (await pull.fetch(timeout=TIMEOUT))[0]
     await message.ack()
     await fails("second ack", message.ack())
-    await fails("fetch with no messages", pull.fetch(timeout=0.5), derrno.Code("nats_status", 408, 1))
+    await fails(
+        "fetch with no messages", pull.fetch(timeout=0.5), derrno.Code("nats_status", 408, 1)
+    )
 
     async def only_heartbeats():
         try:
             await pull.fetch(timeout=1, heartbeat=0.2)
-        except nats.errors.TimeoutError as error:  # if a heartbeat is late, the base class is raised
+        except (
+            nats.errors.TimeoutError
+        ) as error:  # if a heartbeat is late, the base class is raised
             return error if type(error) is not nats.errors.TimeoutError else None
 
-    raised("fetch with only heartbeats", await until("heartbeats come, and no message", only_heartbeats))
+    raised(
+        "fetch with only heartbeats",
+        await until("heartbeats come, and no message", only_heartbeats),
+    )
     for each in nc, plain, tight:
         await each.close()
 
@@ -198,7 +246,9 @@ async def stores():
     await fails("bucket name with a dot", js.key_value("a.b"))
     await writes("history of 100", js.create_key_value(bucket="h", history=100))
     if not CURRENT:  # nats-server 2.15 supports limit markers
-        await writes("markers on an old server", js.create_key_value(bucket="h", limit_marker_ttl=60))
+        await writes(
+            "markers on an old server", js.create_key_value(bucket="h", limit_marker_ttl=60)
+        )
     await js.add_stream(name="KV_odd", subjects=["odd"], storage="memory")
     await fails("stream that is not a bucket", js.key_value("odd"))
     kv = await js.create_key_value(bucket="kv", storage="memory")
@@ -228,7 +278,13 @@ async def services():
     await service.add_endpoint(name="e", handler=handler)
     await nc.flush()
     link = Link(FULL, STORE)
-    for what, code in {"service that crashed": "", "service that says 404": "404", "service that says 503": "503", "service with a known symbolic code": "VALIDATION_ERROR", "service with an unknown symbolic code": "OUT_OF_TEA"}.items():
+    for what, code in {
+        "service that crashed": "",
+        "service that says 404": "404",
+        "service that says 503": "503",
+        "service with a known symbolic code": "VALIDATION_ERROR",
+        "service with an unknown symbolic code": "OUT_OF_TEA",
+    }.items():
         scenario.show(what, refused(await asyncio.to_thread(link.ask, "e", code.encode())))
     await nc.close()
 

@@ -1,4 +1,5 @@
-"""Checks which client state each error invalidates, and whether the write was applied, in a three-server NATS cluster.
+"""Checks which client state each error invalidates, and whether the write was applied, in a
+three-server NATS cluster.
 
 See servers.py for the arguments.
 """
@@ -28,8 +29,8 @@ def port_of(nc):
 
 
 async def receives(sub, publish):
-    """Publishes until the subscription receives a message, because subscriptions take a moment to propagate between
-    servers.
+    """Publishes until the subscription receives a message, because subscriptions take a moment to
+    propagate between servers.
     """
 
     async def received():
@@ -49,12 +50,14 @@ async def link_lost():
     sub = await nc.subscribe("news")
 
     async def ends():
-        """Kills the server and returns the EOF error, if any. A server that dies with unread data sends a TCP reset
-        instead.
+        """Kills the server and returns the EOF error, if any. A server that dies with unread data
+        sends a TCP reset instead.
         """
         reconnects, home = nc.stats["reconnects"], SERVERS[port_of(nc)]
         home.end()
-        await until("the client reconnects", lambda: nc.is_connected and nc.stats["reconnects"] > reconnects)
+        await until(
+            "the client reconnects", lambda: nc.is_connected and nc.stats["reconnects"] > reconnects
+        )
         await receives(sub, lambda: other.publish("news"))
         home.start()
         await asyncio.to_thread(home.up)
@@ -75,7 +78,11 @@ async def link_lost():
             return False
 
     await until("the request gets no responders", nobody_listens)
-    scenario.lost(nats_py(error), "link", "the subscription survives a reconnect, but not closing and recreating the connection")
+    scenario.lost(
+        nats_py(error),
+        "link",
+        "the subscription survives a reconnect, but not closing and recreating the connection",
+    )
     return nc, sub, again, other
 
 
@@ -94,7 +101,11 @@ async def closed():
             pass
     sub = await again.subscribe("news")
     await receives(sub, lambda: other.publish("news"))
-    scenario.lost(code, "handle", "connection and subscription are dead; a new connection with a new subscription receives")
+    scenario.lost(
+        code,
+        "handle",
+        "connection and subscription are dead; a new connection with a new subscription receives",
+    )
     await again.close()
     await other.close()
 
@@ -108,18 +119,30 @@ def pull(link, consumer):
 
 
 def make_consumer():
-    ask("CONSUMER.DURABLE.CREATE.pulled.c", {"stream_name": "pulled", "config": {"durable_name": "c", "ack_policy": "none"}})
+    ask(
+        "CONSUMER.DURABLE.CREATE.pulled.c",
+        {"stream_name": "pulled", "config": {"durable_name": "c", "ack_policy": "none"}},
+    )
 
 
 def stored(link, body):
     """Publishes until the server has learned about the stream and stores the message."""
-    process.until("the stream accepts a message", lambda: link.ask("pulled", body).status == "not_an_error")
+    process.until(
+        "the stream accepts a message", lambda: link.ask("pulled", body).status == "not_an_error"
+    )
     return True
 
 
 def served(port):
-    """Returns whether a pull request sent through this server reaches the consumer and gets a reply."""
-    return api(Link(port, {}, timeout=2), "CONSUMER.MSG.NEXT.pulled.c", {"batch": 1, "expires": 10**9}).status == "not_an_error"
+    """Returns whether a pull request sent through this server reaches the consumer and gets a
+    reply.
+    """
+    return (
+        api(
+            Link(port, {}, timeout=2), "CONSUMER.MSG.NEXT.pulled.c", {"batch": 1, "expires": 10**9}
+        ).status
+        == "not_an_error"
+    )
 
 
 def answered(link, since):
@@ -131,16 +154,22 @@ def answered(link, since):
 
 
 def consumer_deleted(port):
-    """After a consumer is deleted, pull requests get no reply on any connection until the consumer is recreated."""
+    """After a consumer is deleted, pull requests get no reply on any connection until the consumer
+    is recreated.
+    """
     link, other = Link(port, {}), Link(port, {})
     ask("STREAM.CREATE.pulled", {"name": "pulled", "subjects": ["pulled"], "storage": "memory"})
     make_consumer()
     # The consumer may be on another server, so the pull request can take a moment to arrive.
-    process.until("a pull waits", lambda: pull(link, "c") and ask("CONSUMER.INFO.pulled.c").get("num_waiting"))
+    process.until(
+        "a pull waits", lambda: pull(link, "c") and ask("CONSUMER.INFO.pulled.c").get("num_waiting")
+    )
 
     def deleted():
         response = api(other, "CONSUMER.DELETE.pulled.c")
-        return response.status == "not_an_error" or refused(response).name == "JSConsumerNotFoundErr"
+        return (
+            response.status == "not_an_error" or refused(response).name == "JSConsumerNotFoundErr"
+        )
 
     process.until("the consumer is deleted", deleted)
     code = refused(link.until("HMSG")[1])
@@ -154,14 +183,19 @@ def consumer_deleted(port):
     for each, since in links:
         alive = pull(each, "c")
         stored(other, b"more")
-        assert answered(each, since) == alive, "got a reply to a pull from before the consumer was recreated"
-    scenario.lost(code, "statement", "pulls get no reply on any connection until the consumer is recreated")
+        assert answered(each, since) == alive, (
+            "got a reply to a pull from before the consumer was recreated"
+        )
+    scenario.lost(
+        code, "statement", "pulls get no reply on any connection until the consumer is recreated"
+    )
 
 
 async def publish_fails(to, *frozen_ones):
     """Publishes to the servers in `to` while the other servers are frozen.
 
-    Returns the subject and the code. The code is None if a leader change prevented the publish from timing out.
+    Returns the subject and the code. The code is None if a leader change prevented the publish from
+    timing out.
     """
     nc = await connect(servers=[f"nats://127.0.0.1:{port}" for port in to])
     subject = f"kept.{next(numbers)}"
@@ -180,7 +214,9 @@ async def publish_fails(to, *frozen_ones):
 async def killed_under():
     """The stream leader is frozen and then killed before it reads the published message."""
     port = await asyncio.to_thread(leader, "kept")
-    subject, code = await publish_fails([other for other in PORTS if other != port], SERVERS[port].pid)
+    subject, code = await publish_fails(
+        [other for other in PORTS if other != port], SERVERS[port].pid
+    )
     SERVERS[port].end()
     SERVERS[port].start()
     await asyncio.to_thread(current, "kept")
@@ -191,7 +227,9 @@ async def killed_under():
 
 
 async def no_quorum():
-    """The leader stores a message that it cannot replicate in time. The message is lost if another server is elected."""
+    """The leader stores a message that it cannot replicate in time. The message is lost if another
+    server is elected.
+    """
     port = await asyncio.to_thread(leader, "kept")
     others = [server.pid for other, server in SERVERS.items() if other != port]
     try:
@@ -208,8 +246,8 @@ async def no_quorum():
 def no_meta_leader(port):
     """With two of three servers frozen, there is soon no meta leader to create a stream.
 
-    The frozen leader may process the request when it resumes, so the effect is not printed. In 2.9.10, the remaining server
-    may never notice that the leader is gone.
+    The frozen leader may process the request when it resumes, so the effect is not printed. In
+    2.9.10, the remaining server may never notice that the leader is gone.
     """
     link = None
 
@@ -222,7 +260,11 @@ def no_meta_leader(port):
         except (OSError, EOFError):
             link = None  # the outcome is in doubt
             return None
-        return response if response.status == "failed" and refused(response).name == "JSClusterNotAvailErr" else None
+        return (
+            response
+            if response.status == "failed" and refused(response).name == "JSClusterNotAvailErr"
+            else None
+        )
 
     with frozen(*(server.pid for other, server in SERVERS.items() if other != port)):
         response = process.within(20, unavailable)
@@ -256,10 +298,17 @@ def set_storage_limit(port, size):
 
 def until_full(port, name):
     make(name)
-    process.until("the server is the leader", lambda: leader(name) == port or ask(f"STREAM.LEADER.STEPDOWN.{name}") and leader(name) == port)
+    process.until(
+        "the server is the leader",
+        lambda: (
+            leader(name) == port or ask(f"STREAM.LEADER.STEPDOWN.{name}") and leader(name) == port
+        ),
+    )
     link, others = Link(port, {}), [other for other in PORTS if other != port]
     size, sids = 50_000, {}
-    with frozen(*(SERVERS[other].pid for other in others)):  # all messages are then committed at once, but only some of them fit
+    with frozen(
+        *(SERVERS[other].pid for other in others)
+    ):  # all messages are then committed at once, but only some of them fit
         for number in range(100):
             inbox = link.listen()
             sids[link.sid] = subject = f"{name}.{number}"
@@ -275,7 +324,10 @@ def until_full(port, name):
     def kept():
         """Returns whether the other servers report having the message."""
         links = (Link(other, {}, timeout=2) for other in others)
-        states = (json.loads(api(each, f"STREAM.INFO.{name}", {"subjects_filter": ">"}).data)["state"] for each in links)
+        states = (
+            json.loads(api(each, f"STREAM.INFO.{name}", {"subjects_filter": ">"}).data)["state"]
+            for each in links
+        )
         return any(subject in (state.get("subjects") or {}) for state in states)
 
     if refused(response).name == "JSInsufficientResourcesErr":
@@ -287,7 +339,9 @@ def until_full(port, name):
 
 
 def no_block():
-    """The leader reports that it cannot create its next block file, but the followers create theirs."""
+    """The leader reports that it cannot create its next block file, but the followers create
+    theirs.
+    """
     name = f"broken{next(numbers)}"
     make(name)
     port = leader(name)
@@ -305,7 +359,9 @@ def no_block():
     if response.status != "failed" or refused(response).native != 10077:
         ask(f"STREAM.DELETE.{name}")
         return None  # the leader had already changed
-    process.until("the others have the message", lambda: f"{name}.{number}" in stored_subjects(name))
+    process.until(
+        "the others have the message", lambda: f"{name}.{number}" in stored_subjects(name)
+    )
     show("the stream leader cannot create a file", response)
     scenario.effect_seen(refused(response), True)
     return True
@@ -319,15 +375,25 @@ def show(what, response):
 async def main():
     await closed()
     await asyncio.to_thread(consumer_deleted, min(PORTS))
-    if not process.CURRENT:  # nats-server 2.15 checks the storage limit only before it proposes a message
-        await asyncio.to_thread(process.until, "the leader reports insufficient storage", out_of_space)
+    if (
+        not process.CURRENT
+    ):  # nats-server 2.15 checks the storage limit only before it proposes a message
+        await asyncio.to_thread(
+            process.until, "the leader reports insufficient storage", out_of_space
+        )
     await asyncio.to_thread(make, "kept")
     await until("a publish is lost when the leader is killed", killed_under)
     await until("a publish is applied that timed out", no_quorum)
     alone = itertools.cycle(PORTS)
-    await asyncio.to_thread(process.until, "stream creation fails without a meta leader", lambda: no_meta_leader(next(alone)))
+    await asyncio.to_thread(
+        process.until,
+        "stream creation fails without a meta leader",
+        lambda: no_meta_leader(next(alone)),
+    )
     if not process.CURRENT:  # nats-server 2.15 does not respond after an I/O error
-        await asyncio.to_thread(process.until, "the leader reports that it cannot create a file", no_block)
+        await asyncio.to_thread(
+            process.until, "the leader reports that it cannot create a file", no_block
+        )
 
 
 start(*sys.argv[1:])

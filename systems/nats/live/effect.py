@@ -1,9 +1,10 @@
 """Checks the effect of each code by provoking it with a publish and then reading the stream.
 
-Each code is provoked several times. A not_applied message must never be stored. A maybe_applied code is provoked both
-when the message reaches the server and when it does not.
+Each code is provoked several times. A not_applied message must never be stored. A maybe_applied
+code is provoked both when the message reaches the server and when it does not.
 
-Arguments: a server's port, process ID and configuration file, and the port of a server with a short ping interval.
+Arguments: a server's port, process ID and configuration file, and the port of a server with a short
+ping interval.
 """
 
 import asyncio
@@ -24,7 +25,11 @@ from process import TIMEOUT
 
 PORT, PID, CONFIG, IMPATIENT = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3], int(sys.argv[4])
 TIMES = 5
-SLOW = OSError, EOFError, nats.errors.Error  # raised if a slow machine drops the connection during setup
+SLOW = (
+    OSError,
+    EOFError,
+    nats.errors.Error,
+)  # raised if a slow machine drops the connection during setup
 numbers = itertools.count()
 one_at_a_time = asyncio.Lock()
 
@@ -34,7 +39,12 @@ async def ignore(_):
 
 
 async def connect(login=STORE, port=PORT, **options):
-    return await nats.connect(f"nats://127.0.0.1:{port}", user=login["user"], password=login["pass"], **{"error_cb": ignore, "connect_timeout": TIMEOUT} | options)
+    return await nats.connect(
+        f"nats://127.0.0.1:{port}",
+        user=login["user"],
+        password=login["pass"],
+        **{"error_cb": ignore, "connect_timeout": TIMEOUT} | options,
+    )
 
 
 def class_code(error):
@@ -65,20 +75,28 @@ async def stored(reader, subject):
 
 
 async def effect(port, stream, applied, provoke, *arguments):
-    """Provokes an error with TIMES concurrent publishes and reads them back. Retries if the machine was too slow."""
+    """Provokes an error with TIMES concurrent publishes and reads them back. Retries if the machine
+    was too slow.
+    """
     if not asyncio.iscoroutinefunction(provoke):
         provoke = functools.partial(asyncio.to_thread, provoke)
-    code = await until(f"{provoke} {arguments}, applied: {applied}", lambda: provoked(port, stream, applied, provoke, *arguments))
+    code = await until(
+        f"{provoke} {arguments}, applied: {applied}",
+        lambda: provoked(port, stream, applied, provoke, *arguments),
+    )
     scenario.effect_seen(code, applied)
 
 
 async def provoked(port, stream, applied, provoke, *arguments):
-    """Returns the error code if all publishes failed with the same code and had the expected effect.
+    """Returns the error code if all publishes failed with the same code and had the expected
+    effect.
 
     Otherwise returns None.
     """
     subjects = [f"{stream}.{next(numbers)}" for _ in range(TIMES)]
-    codes = await asyncio.gather(*(provoke(subject, *arguments) for subject in subjects), return_exceptions=True)
+    codes = await asyncio.gather(
+        *(provoke(subject, *arguments) for subject in subjects), return_exceptions=True
+    )
     nc = await connect(READER, port)
     reader = nc.jetstream(timeout=TIMEOUT)
     if stream == "late":
@@ -100,8 +118,16 @@ async def provoked(port, stream, applied, provoke, *arguments):
         if isinstance(error, BaseException) and not isinstance(error, SLOW):
             raise error
     for code, is_stored in zip(codes, seen):
-        assert not is_stored or isinstance(code, BaseException) or code.effect != "not_applied", f"{code}, but the message was stored"
-    return codes[0] if len(set(map(str, codes))) == 1 and not isinstance(codes[0], BaseException) and any(seen) == applied else None
+        assert not is_stored or isinstance(code, BaseException) or code.effect != "not_applied", (
+            f"{code}, but the message was stored"
+        )
+    return (
+        codes[0]
+        if len(set(map(str, codes))) == 1
+        and not isinstance(codes[0], BaseException)
+        and any(seen) == applied
+        else None
+    )
 
 
 # --- Connections that break during a publish ---
@@ -145,7 +171,9 @@ async def link_cut(subject, way):
 async def silent(subject, port, ways, before, options):
     """Drops traffic before or after a publish until the client or the server closes the connection."""
     async with Proxy(port) as proxy:
-        nc = await connect(port=proxy.port, allow_reconnect=False, max_outstanding_pings=10**6, **options)
+        nc = await connect(
+            port=proxy.port, allow_reconnect=False, max_outstanding_pings=10**6, **options
+        )
         if before:
             await nc.publish(subject)
             await nc.flush()
@@ -168,7 +196,9 @@ def no_pong(subject, line=lambda subject: f"PUB {subject} 0\r\n"):
 
 
 def revoke_password():
-    """Changes the user's password and reloads the server, which disconnects the user's open connections."""
+    """Changes the user's password and reloads the server, which disconnects the user's open
+    connections.
+    """
     before = f"password: {STORE['pass']}}}"
     STORE["pass"] += "x"
     with open(CONFIG) as file:
@@ -280,7 +310,9 @@ async def draining(subject):
 async def buffer_full(subject):
     """Overflows the reconnect buffer, then lets the client reconnect."""
     async with Proxy(PORT) as proxy:
-        nc = await connect(port=proxy.port, reconnect_time_wait=0.1, pending_size=100, max_reconnect_attempts=-1)
+        nc = await connect(
+            port=proxy.port, reconnect_time_wait=0.1, pending_size=100, max_reconnect_attempts=-1
+        )
         proxy.open.clear()
         proxy.cut()
         await until("the connection is lost", lambda: not nc.is_connected)
@@ -294,12 +326,16 @@ async def buffer_full(subject):
 
 async def main():
     nc = await connect(READER, IMPATIENT)
-    await nc.jetstream(timeout=TIMEOUT).add_stream(name="plain", subjects=["plain.>"], storage="memory")
+    await nc.jetstream(timeout=TIMEOUT).add_stream(
+        name="plain", subjects=["plain.>"], storage="memory"
+    )
     await nc.close()
     nc = await connect(READER)
     reader = nc.jetstream(timeout=TIMEOUT)
     await reader.add_stream(name="plain", subjects=["plain.>"], max_msg_size=1000, storage="memory")
-    await reader.add_stream(name="full", subjects=["full.>"], max_msgs=1, discard="new", storage="memory")
+    await reader.add_stream(
+        name="full", subjects=["full.>"], max_msgs=1, discard="new", storage="memory"
+    )
     await reader.publish("full.first")
     await reader.add_stream(name="sealed", subjects=["sealed.>"], storage="memory")
     await reader.update_stream(name="sealed", subjects=["sealed.>"], storage="memory", sealed=True)
@@ -308,15 +344,27 @@ async def main():
     await nc.flush()
     ways = (True, "down"), (False, "up")
     for applied, provoke, *arguments in [
-        *((applied, provoke, way) for provoke in (reply_lost, flush_lost, link_cut) for applied, way in ways),
+        *(
+            (applied, provoke, way)
+            for provoke in (reply_lost, flush_lost, link_cut)
+            for applied, way in ways
+        ),
         (True, silent, PORT, ["down"], True, {"ping_interval": 0.1}),
         (False, silent, PORT, ["up", "down"], False, {"ping_interval": 0.1}),
         (True, silent, IMPATIENT, ["up"], True, {}),
         (False, silent, IMPATIENT, ["up"], False, {}),
         (True, no_pong),
         (False, no_pong, half),
-        *((whole, provoke, whole) for provoke in (password_revoked, client_password_revoked) for whole in (True, False)),
-        *((publishes, handler_fails, publishes, code) for code in ("500", "404", "503", "OUT_OF_TEA") for publishes in (True, False)),
+        *(
+            (whole, provoke, whole)
+            for provoke in (password_revoked, client_password_revoked)
+            for whole in (True, False)
+        ),
+        *(
+            (publishes, handler_fails, publishes, code)
+            for code in ("500", "404", "503", "OUT_OF_TEA")
+            for publishes in (True, False)
+        ),
     ]:
         port = IMPATIENT if provoke is no_pong or IMPATIENT in arguments else PORT
         await effect(port, "plain", applied, provoke, *arguments)
@@ -336,7 +384,12 @@ async def main():
         (answered, {"Nats-Rollup": "all"}),
         (from_client, lambda nc, subject: nc.publish(subject, b"x" * 9000)),
         (from_client, lambda nc, subject: nc.publish(subject, headers={"k k": "v"})),
-        (from_client, lambda nc, subject: nc.jetstream(publish_async_max_pending=0).publish_async(subject, wait_stall=0.01)),
+        (
+            from_client,
+            lambda nc, subject: nc.jetstream(publish_async_max_pending=0).publish_async(
+                subject, wait_stall=0.01
+            ),
+        ),
         (from_client, closed),
         (draining,),
         (buffer_full,),
@@ -345,7 +398,9 @@ async def main():
     await effect(PORT, "sealed", False, answered, {})
     await effect(PORT, "full", False, answered, {})
     await effect(PORT, "late", False, answered, {})
-    await effect(PORT, "late", False, from_client, lambda nc, subject: nc.jetstream().publish(subject))
+    await effect(
+        PORT, "late", False, from_client, lambda nc, subject: nc.jetstream().publish(subject)
+    )
     await nc.close()
 
 

@@ -1,5 +1,5 @@
-"""Fills a server's disk, and checks that the server keeps the acknowledged messages and does not store the message that
-failed.
+"""Fills a server's disk, and checks that the server keeps the acknowledged messages and does not
+store the message that failed.
 
 Arguments: a directory and a port.
 """
@@ -26,11 +26,17 @@ def start():
         file.write(f'listen: "127.0.0.1:{PORT}"\njetstream {{store_dir: "{DIRECTORY}"}}\n')
     # A file size limit simulates a full disk.
     command = ["prlimit", f"--fsize={LIMIT}", *process.nats_server(), "-c", config]
-    return Server(command, os.path.join(DIRECTORY, "log"), lambda: api(Link(PORT, {}, timeout=1), "INFO").status == "not_an_error")
+    return Server(
+        command,
+        os.path.join(DIRECTORY, "log"),
+        lambda: api(Link(PORT, {}, timeout=1), "INFO").status == "not_an_error",
+    )
 
 
 async def publish_until_full():
-    """Returns the indices of the acknowledged messages, and the exception raised for the message that does not fit."""
+    """Returns the indices of the acknowledged messages, and the exception raised for the message
+    that does not fit.
+    """
     nc = await nats.connect(f"nats://127.0.0.1:{PORT}", connect_timeout=TIMEOUT)
     js, stored = nc.jetstream(timeout=TIMEOUT), []
     await js.add_stream(name="full", subjects=["full.*"])
@@ -62,4 +68,6 @@ server.up()
 stored_subjects = asyncio.run(subjects())
 assert {f"full.{each}" for each in stored} <= stored_subjects, "an acknowledged message is gone"
 scenario.effect_seen(derrno.from_error(error), f"full.{FIT}" in stored_subjects)
-print("history | the disk is full | the server stops replying, and acknowledged messages are stored")
+print(
+    "history | the disk is full | the server stops replying, and acknowledged messages are stored"
+)

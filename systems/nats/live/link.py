@@ -11,12 +11,14 @@ import time
 import scenario
 import process
 
-STORE, READER, NARROW, PLAIN = ({"user": user, "pass": user} for user in ("store", "reader", "narrow", "plain"))
+STORE, READER, NARROW, PLAIN = (
+    {"user": user, "pass": user} for user in ("store", "reader", "narrow", "plain")
+)
 
 
 async def until(what, found):
-    """Polls `found`, which may be a coroutine function, until it returns a true value. Returns that value, or fails on
-    timeout.
+    """Polls `found`, which may be a coroutine function, until it returns a true value. Returns that
+    value, or fails on timeout.
     """
     end = time.monotonic() + process.TIMEOUT
     while True:
@@ -28,7 +30,9 @@ async def until(what, found):
 
 
 class Link:
-    """A connection that sends CONNECT unless `connect` is None, and answers pings unless `mute` is set."""
+    """A connection that sends CONNECT unless `connect` is None, and answers pings unless `mute` is
+    set.
+    """
 
     numbers = itertools.count()
 
@@ -37,10 +41,18 @@ class Link:
         self.bytes, self.port, self.mute = b"", port, mute
         self.sid, self.inbox = 0, f"_INBOX.{next(self.numbers)}"
         if connect is not None:
-            self.send("CONNECT " + json.dumps({"verbose": False, "protocol": 1, "headers": True, "no_responders": True} | connect))
+            self.send(
+                "CONNECT "
+                + json.dumps(
+                    {"verbose": False, "protocol": 1, "headers": True, "no_responders": True}
+                    | connect
+                )
+            )
 
     def send(self, line, payload=None):
-        self.socket.sendall(line.encode() + b"\r\n" + (b"" if payload is None else payload + b"\r\n"))
+        self.socket.sendall(
+            line.encode() + b"\r\n" + (b"" if payload is None else payload + b"\r\n")
+        )
 
     def more(self):
         """Reads more data. Returns False at the end of the stream."""
@@ -58,7 +70,9 @@ class Link:
         return taken
 
     def next(self):
-        """Returns the next operation and its decoded content, or ("", None) if the server closed the connection."""
+        """Returns the next operation and its decoded content, or ("", None) if the server closed
+        the connection.
+        """
         while True:
             response = scenario.decode("nats", "line", self.bytes)
             if response.status != "incomplete":
@@ -73,10 +87,15 @@ class Link:
         if operation == "HMSG":
             block, total = self.take(int(words[-1]) + 2), int(words[-1])
             response = scenario.decode("nats", "headers", block)
-            assert response.status in ("not_an_error", "failed") and response.length == int(words[-2]) <= total
+            assert (
+                response.status in ("not_an_error", "failed")
+                and response.length == int(words[-2]) <= total
+            )
             return operation, response
         if operation == "PING" and not self.mute:
-            with contextlib.suppress(OSError):  # a server that is closing the connection may still have an error to deliver
+            with contextlib.suppress(
+                OSError
+            ):  # a server that is closing the connection may still have an error to deliver
                 self.send("PONG")
         return operation, response
 
@@ -103,7 +122,11 @@ class Link:
     def ask(self, subject, body=b"", headers=None):
         """Sends a request and returns the first reply, as a decoded header block or JetStream body."""
         inbox = self.listen()
-        block = b"NATS/1.0\r\n" + "".join(f"{k}: {v}\r\n" for k, v in (headers or {}).items()).encode() + b"\r\n"
+        block = (
+            b"NATS/1.0\r\n"
+            + "".join(f"{k}: {v}\r\n" for k, v in (headers or {}).items()).encode()
+            + b"\r\n"
+        )
         self.send(f"HPUB {subject} {inbox} {len(block)} {len(block + body)}", block + body)
         operation, response = self.until("MSG", "HMSG")
         if not operation:
@@ -113,7 +136,10 @@ class Link:
 
 def api(link, subject, body=None):
     """Sends a JetStream API request and returns the reply."""
-    return link.ask("$JS.API." + subject, b"" if body is None else body if isinstance(body, bytes) else json.dumps(body).encode())
+    return link.ask(
+        "$JS.API." + subject,
+        b"" if body is None else body if isinstance(body, bytes) else json.dumps(body).encode(),
+    )
 
 
 def must_succeed(link, subject, body=None):
@@ -172,7 +198,9 @@ class Proxy:
         sink.close() if way == "up" else sink.write_eof()
 
     def cut(self):
-        """Closes the connections so that the client sees EOF rather than a reset, even if there is unread data."""
+        """Closes the connections so that the client sees EOF rather than a reset, even if there is
+        unread data.
+        """
         while self.far:
             self.far.pop().transport.abort()
         for each in self.near:

@@ -1,7 +1,8 @@
-"""Checks that each JetStream publish is stored exactly once despite faults. See servers.py for the arguments.
+"""Checks that each JetStream publish is stored exactly once despite faults. See servers.py for the
+arguments.
 
-With a single server, the faults are freezing it, killing it, and killing it while it is frozen. In a cluster, the
-stream leader is killed.
+With a single server, the faults are freezing it, killing it, and killing it while it is frozen. In
+a cluster, the stream leader is killed.
 """
 
 import asyncio
@@ -26,7 +27,9 @@ async def retry_with_backoff(operation, max_retries=3, backoff_factor=2.0, excep
 
 
 def documented_loop():
-    """Returns a client that uses the documented loop, with the exceptions and timeout from the documentation's example."""
+    """Returns a client that uses the documented loop, with the exceptions and timeout from the
+    documentation's example.
+    """
     loop = asyncio.new_event_loop()
     stream = loop.run_until_complete(connect()).jetstream()
 
@@ -39,7 +42,12 @@ def documented_loop():
                 raise
 
         try:
-            loop.run_until_complete(retry_with_backoff(publish, exceptions=(nats.errors.TimeoutError, nats.errors.ConnectionClosedError)))
+            loop.run_until_complete(
+                retry_with_backoff(
+                    publish,
+                    exceptions=(nats.errors.TimeoutError, nats.errors.ConnectionClosedError),
+                )
+            )
         except nats.errors.Error as error:
             return nats_py(error) or DOUBT
 
@@ -48,8 +56,8 @@ def documented_loop():
 
 
 def derrno_client(with_id):
-    """Returns a client that uses derrno.retry, with either a message ID or a precondition that the subject has no
-    messages.
+    """Returns a client that uses derrno.retry, with either a message ID or a precondition that the
+    subject has no messages.
     """
     loop = asyncio.new_event_loop()
     stream = loop.run_until_complete(connect()).jetstream()
@@ -65,11 +73,20 @@ def derrno_client(with_id):
             return derrno.NOT_APPLIED
         return derrno.Applied()
 
-    return engine(publish, verify=verify, dedup=with_id, guarded=not with_id, run=loop.run_until_complete, failure=nats.errors.Error)
+    return engine(
+        publish,
+        verify=verify,
+        dedup=with_id,
+        guarded=not with_id,
+        run=loop.run_until_complete,
+        failure=nats.errors.Error,
+    )
 
 
 def killed(server, first=lambda pid: None):
-    """Returns two functions. The first calls `first` and kills the server, and the second restarts the server."""
+    """Returns two functions. The first calls `first` and kills the server, and the second restarts
+    the server.
+    """
     return lambda: (first(server.pid), server.end()), lambda: back(server)
 
 
@@ -92,11 +109,16 @@ clients = [("retry_with_backoff from the docs, nats-py", documented_loop()) for 
 clients += [("derrno from Python, nats-py, with an id", derrno_client(True)) for _ in range(2)]
 clients += [("derrno from Python, nats-py, guarded", derrno_client(False)) for _ in range(2)]
 clients += [("derrno from C, nats.c, with an id", Program(C, URL, line=with_id)) for _ in range(2)]
-clients += [("derrno from Rust, with an id", Program(RUST, "nats", *PORTS, line=with_id)) for _ in range(2)]
-clients += [("derrno from Rust, guarded", Program(RUST, "nats", *PORTS, line=without)) for _ in range(2)]
+clients += [
+    ("derrno from Rust, with an id", Program(RUST, "nats", *PORTS, line=with_id)) for _ in range(2)
+]
+clients += [
+    ("derrno from Rust, guarded", Program(RUST, "nats", *PORTS, line=without)) for _ in range(2)
+]
 only = next(iter(SERVERS.values()))
 if len(SERVERS) == 1:
-    # Single server only: in 2.9.10, a new leader may store an acknowledged message twice if it has no ID or guard.
+    # Single server only: in 2.9.10, a new leader may store an acknowledged message twice if it has
+    # no ID or guard.
     clients += [("derrno from C, nats.c, plain", Program(C, URL, line=without))]
     faults = [
         ("the server is frozen", lambda: freeze(only.pid), lambda: thaw(only.pid)),
@@ -105,5 +127,13 @@ if len(SERVERS) == 1:
     ]
 else:
     faults = [("the leader is killed", leader_killed, lambda: back(away))]
-names = lambda: collections.Counter({subject.removeprefix("once."): count for subject, count in stored_subjects("once").items()})
-run_faults("JetStream, one server" if len(SERVERS) == 1 else "JetStream, three servers", clients, faults, names, settled=lambda: current("once"))
+names = lambda: collections.Counter(
+    {subject.removeprefix("once."): count for subject, count in stored_subjects("once").items()}
+)
+run_faults(
+    "JetStream, one server" if len(SERVERS) == 1 else "JetStream, three servers",
+    clients,
+    faults,
+    names,
+    settled=lambda: current("once"),
+)

@@ -1,7 +1,7 @@
 """Provokes nats-server errors on the wire, passing every received byte through derrno's decoders.
 
-Arguments: the client ports of the FULL, STRICT, FEW and IMPATIENT servers in mod.rs, then the route, leaf node and gateway
-ports of STRICT.
+Arguments: the client ports of the FULL, STRICT, FEW and IMPATIENT servers in mod.rs, then the
+route, leaf node and gateway ports of STRICT.
 """
 
 import json
@@ -27,7 +27,18 @@ def account(link):
 
     streams = listed("STREAM.LIST", "streams", "config", "state")
     names = [json.loads(each)[0]["name"] for each in streams]
-    return streams, [listed("CONSUMER.LIST." + name, "consumers", "name", "config", "delivered", "ack_floor", "num_pending") for name in names]
+    return streams, [
+        listed(
+            "CONSUMER.LIST." + name,
+            "consumers",
+            "name",
+            "config",
+            "delivered",
+            "ack_floor",
+            "num_pending",
+        )
+        for name in names
+    ]
 
 
 def unchanged(what, link, subject, body=None):
@@ -39,7 +50,9 @@ def unchanged(what, link, subject, body=None):
 
 
 def alone():
-    """Connects to the server that allows one connection, retrying until the previous connection has been released."""
+    """Connects to the server that allows one connection, retrying until the previous connection has
+    been released.
+    """
 
     def logged_in():
         link = Link(STRICT, STORE)
@@ -55,12 +68,16 @@ def not_in_time():
     """
     link = Link(STRICT)
     operation, response = link.until("-ERR")
-    return None if operation and refused(response).name == "maximum connections exceeded" else (link, operation, response)
+    return (
+        None
+        if operation and refused(response).name == "maximum connections exceeded"
+        else (link, operation, response)
+    )
 
 
 def line(what, link, *lines):
-    """Sends lines that provoke an -ERR response, and checks that the connection closes only if the code's row has
-    `closes` set.
+    """Sends lines that provoke an -ERR response, and checks that the connection closes only if the
+    code's row has `closes` set.
     """
     for each in lines:
         link.send(*each) if isinstance(each, tuple) else link.send(each)
@@ -80,8 +97,12 @@ def expect_error(what, link, operation, response):
 
 
 def heard(link, subject):
-    """Returns whether a connection receives a message on a subject that it was not allowed to subscribe to."""
-    other = Link(FULL, STORE if "." in subject else PLAIN) if link.port == FULL else Link(link.port, {})
+    """Returns whether a connection receives a message on a subject that it was not allowed to
+    subscribe to.
+    """
+    other = (
+        Link(FULL, STORE if "." in subject else PLAIN) if link.port == FULL else Link(link.port, {})
+    )
     other.send(f"PUB {subject} 0", b"")
     assert other.alive()
     link.send("PING")
@@ -130,26 +151,78 @@ def lines():
 
 def refusals(link):
     """Provokes JetStream API errors."""
-    pull = {"durable_name": "pull", "ack_policy": "explicit", "max_batch": 5, "max_expires": 60 * 10**9, "max_bytes": 1000, "max_waiting": 2}
-    must_succeed(link, "STREAM.CREATE.S", {"name": "S", "subjects": ["s.>"], "max_msg_size": 100, "storage": "memory"})
-    must_succeed(link, "STREAM.CREATE.GUARDED", {"name": "GUARDED", "subjects": ["g"], "deny_delete": True, "deny_purge": True, "storage": "memory"})
-    must_succeed(link, "STREAM.CREATE.QUEUE", {"name": "QUEUE", "subjects": ["q.>"], "retention": "workqueue", "storage": "memory"})
-    must_succeed(link, "STREAM.CREATE.MIRROR", {"name": "MIRROR", "mirror": {"name": "S"}, "storage": "memory"})
+    pull = {
+        "durable_name": "pull",
+        "ack_policy": "explicit",
+        "max_batch": 5,
+        "max_expires": 60 * 10**9,
+        "max_bytes": 1000,
+        "max_waiting": 2,
+    }
+    must_succeed(
+        link,
+        "STREAM.CREATE.S",
+        {"name": "S", "subjects": ["s.>"], "max_msg_size": 100, "storage": "memory"},
+    )
+    must_succeed(
+        link,
+        "STREAM.CREATE.GUARDED",
+        {
+            "name": "GUARDED",
+            "subjects": ["g"],
+            "deny_delete": True,
+            "deny_purge": True,
+            "storage": "memory",
+        },
+    )
+    must_succeed(
+        link,
+        "STREAM.CREATE.QUEUE",
+        {"name": "QUEUE", "subjects": ["q.>"], "retention": "workqueue", "storage": "memory"},
+    )
+    must_succeed(
+        link,
+        "STREAM.CREATE.MIRROR",
+        {"name": "MIRROR", "mirror": {"name": "S"}, "storage": "memory"},
+    )
     # The reported stream state keeps changing until the mirror has caught up.
     assert link.ask("s.first").status == "not_an_error"
-    until("the mirror has the message of its origin", lambda: json.loads(api(link, "STREAM.INFO.MIRROR").data)["state"]["messages"] == 1)
+    until(
+        "the mirror has the message of its origin",
+        lambda: json.loads(api(link, "STREAM.INFO.MIRROR").data)["state"]["messages"] == 1,
+    )
     must_succeed(link, "CONSUMER.DURABLE.CREATE.S.pull", {"stream_name": "S", "config": pull})
-    must_succeed(link, "CONSUMER.DURABLE.CREATE.S.push", {"stream_name": "S", "config": {"durable_name": "push", "ack_policy": "explicit", "deliver_subject": "d"}})
-    must_succeed(link, "CONSUMER.DURABLE.CREATE.QUEUE.one", {"stream_name": "QUEUE", "config": {"durable_name": "one", "ack_policy": "explicit", "filter_subject": "q.a"}})
+    must_succeed(
+        link,
+        "CONSUMER.DURABLE.CREATE.S.push",
+        {
+            "stream_name": "S",
+            "config": {"durable_name": "push", "ack_policy": "explicit", "deliver_subject": "d"},
+        },
+    )
+    must_succeed(
+        link,
+        "CONSUMER.DURABLE.CREATE.QUEUE.one",
+        {
+            "stream_name": "QUEUE",
+            "config": {"durable_name": "one", "ack_policy": "explicit", "filter_subject": "q.a"},
+        },
+    )
 
     def stream(**config):
         return "STREAM.CREATE.N", {"name": "N", "subjects": ["n"], "storage": "memory"} | config
 
     def consumer(of="S", **config):
-        return "CONSUMER.CREATE." + of, {"stream_name": of, "config": {"ack_policy": "explicit"} | config}
+        return "CONSUMER.CREATE." + of, {
+            "stream_name": of,
+            "config": {"ack_policy": "explicit"} | config,
+        }
 
     def durable(name, **config):
-        return "CONSUMER.DURABLE.CREATE.S." + name, {"stream_name": "S", "config": {"ack_policy": "explicit"} | config}
+        return "CONSUMER.DURABLE.CREATE.S." + name, {
+            "stream_name": "S",
+            "config": {"ack_policy": "explicit"} | config,
+        }
 
     for what, (subject, body) in {
         "a body that is not JSON": ("STREAM.CREATE.N", b"{"),
@@ -162,7 +235,10 @@ def refusals(link):
         "three replicas on one server": stream(num_replicas=3),
         "mirror and sources": stream(subjects=[], mirror={"name": "S"}, sources=[{"name": "S"}]),
         "a mirror with subjects": stream(mirror={"name": "S"}),
-        "an update of a mirror's origin": ("STREAM.UPDATE.MIRROR", {"name": "MIRROR", "mirror": {"name": "QUEUE"}, "storage": "memory"}),
+        "an update of a mirror's origin": (
+            "STREAM.UPDATE.MIRROR",
+            {"name": "MIRROR", "mirror": {"name": "QUEUE"}, "storage": "memory"},
+        ),
         "a path as stream name": ("STREAM.CREATE.a/b", {"name": "a/b"}),
         "more memory than the account has": stream(max_bytes=10**9),
         "more disk than the account has": stream(max_bytes=10**9, storage="file"),
@@ -181,7 +257,9 @@ def refusals(link):
         "wildcards in the delivery subject": consumer(deliver_subject="d.*"),
         "max_waiting of a push consumer": consumer(deliver_subject="e", max_waiting=5),
         "a delivery subject of the stream": consumer(deliver_subject="s.d"),
-        "max_ack_pending without acks": consumer(deliver_subject="e", ack_policy="none", max_ack_pending=5),
+        "max_ack_pending without acks": consumer(
+            deliver_subject="e", ack_policy="none", max_ack_pending=5
+        ),
         "a heartbeat of 1 ms": consumer(deliver_subject="e", idle_heartbeat=10**6),
         "a heartbeat of a pull consumer": consumer(idle_heartbeat=10**9),
         "flow control of a pull consumer": consumer(flow_control=True),
@@ -195,7 +273,9 @@ def refusals(link):
         "no acks on a work queue": consumer("QUEUE", ack_policy="none"),
         "a second unfiltered work queue consumer": consumer("QUEUE"),
         "an overlapping work queue consumer": consumer("QUEUE", filter_subject="q.a"),
-        "a work queue consumer with deliver last": consumer("QUEUE", filter_subject="q.b", deliver_policy="last"),
+        "a work queue consumer with deliver last": consumer(
+            "QUEUE", filter_subject="q.b", deliver_policy="last"
+        ),
     }.items():
         unchanged(what, link, subject, body)
     # nats-server 2.15 has no stream templates, and accepts these consumer configurations.
@@ -212,11 +292,16 @@ def refusals(link):
 
 
 def limits(link):
-    """Provokes errors from the account's consumer and stream limits, and from an account without JetStream."""
+    """Provokes errors from the account's consumer and stream limits, and from an account without
+    JetStream.
+    """
     shown("no JetStream for the account", api(Link(FULL, PLAIN), "INFO"))
 
     def consumer(name):
-        return f"CONSUMER.DURABLE.CREATE.S.{name}", {"stream_name": "S", "config": {"durable_name": name, "ack_policy": "explicit"}}
+        return f"CONSUMER.DURABLE.CREATE.S.{name}", {
+            "stream_name": "S",
+            "config": {"durable_name": name, "ack_policy": "explicit"},
+        }
 
     def stream(name):
         return f"STREAM.CREATE.{name}", {"name": name, "subjects": [name], "storage": "memory"}
@@ -233,10 +318,23 @@ def limits(link):
 
 def publishes(link):
     """Checks that publishes rejected by JetStream are not stored."""
-    must_succeed(link, "STREAM.CREATE.FULL", {"name": "FULL", "subjects": ["full"], "max_msgs": 1, "discard": "new", "storage": "memory"})
+    must_succeed(
+        link,
+        "STREAM.CREATE.FULL",
+        {
+            "name": "FULL",
+            "subjects": ["full"],
+            "max_msgs": 1,
+            "discard": "new",
+            "storage": "memory",
+        },
+    )
     assert link.ask("s.a", b"1").status == "not_an_error"
     assert link.ask("full", b"1").status == "not_an_error"
-    until("the mirror has it too", lambda: json.loads(api(link, "STREAM.INFO.MIRROR").data)["state"]["messages"] == 2)
+    until(
+        "the mirror has it too",
+        lambda: json.loads(api(link, "STREAM.INFO.MIRROR").data)["state"]["messages"] == 2,
+    )
     for what, subject, body, headers in [
         ("a message over the stream's limit", "s.a", b"x" * 101, {}),
         ("unexpected stream", "s.a", b"", {"Nats-Expected-Stream": "T"}),
@@ -249,7 +347,18 @@ def publishes(link):
         response = link.ask(subject, body, headers)
         shown(what, response)
         scenario.effect_seen(refused(response), account(link) != before)
-    must_succeed(link, "STREAM.UPDATE.FULL", {"name": "FULL", "subjects": ["full"], "max_msgs": 1, "discard": "new", "storage": "memory", "sealed": True})
+    must_succeed(
+        link,
+        "STREAM.UPDATE.FULL",
+        {
+            "name": "FULL",
+            "subjects": ["full"],
+            "max_msgs": 1,
+            "discard": "new",
+            "storage": "memory",
+            "sealed": True,
+        },
+    )
     before = account(link)
     response = link.ask("full", b"3")
     shown("a sealed stream", response)
@@ -259,7 +368,11 @@ def publishes(link):
 def statuses(link):
     """Provokes status headers: no responders, failed pull requests and failed direct gets."""
     shown("no responders", link.ask("nobody.home"))
-    must_succeed(link, "STREAM.CREATE.DIRECT", {"name": "DIRECT", "subjects": ["d.>"], "allow_direct": True, "storage": "memory"})
+    must_succeed(
+        link,
+        "STREAM.CREATE.DIRECT",
+        {"name": "DIRECT", "subjects": ["d.>"], "allow_direct": True, "storage": "memory"},
+    )
     for what, body in {
         "direct get of a missing message": b'{"seq":9}',
         "direct get without a body": b"",
@@ -276,7 +389,11 @@ def statuses(link):
         ("pull over max_batch", "pull", {"batch": 6}),
         ("pull longer than allowed", "pull", {"expires": 61 * second}),
         ("pull of more bytes than allowed", "pull", {"max_bytes": 2000, "batch": 1}),
-        ("pull of fewer bytes than a message", "pull", {"max_bytes": 1, "batch": 1, "expires": second}),
+        (
+            "pull of fewer bytes than a message",
+            "pull",
+            {"max_bytes": 1, "batch": 1, "expires": second},
+        ),
     ]:
         shown(what, api(link, next + consumer, body))
     while api(link, next + "pull", {"batch": 1, "no_wait": True}).status == "not_an_error":

@@ -1,6 +1,7 @@
 """Runs a single JetStream server or a cluster.
 
-Scenarios pass their arguments to `start`: a directory, then the client port and route port of each server.
+Scenarios pass their arguments to `start`: a directory, then the client port and route port of each
+server.
 """
 
 import collections
@@ -21,7 +22,11 @@ def server(directory, port, route, jetstream):
     home = os.path.join(directory, str(port))
     os.makedirs(home)
     routes = ", ".join(f'"nats://127.0.0.1:{each}"' for each in PORTS.values())
-    cluster = f'cluster {{name: three, listen: "127.0.0.1:{route}", routes: [{routes}]}}' if len(PORTS) > 1 else ""
+    cluster = (
+        f'cluster {{name: three, listen: "127.0.0.1:{route}", routes: [{routes}]}}'
+        if len(PORTS) > 1
+        else ""
+    )
     with open(os.path.join(home, "server.conf"), "w") as file:
         file.write(f"""
 server_name: "{port}"
@@ -43,7 +48,15 @@ def nats_py(error):
 
 async def connect(**options):
     servers = [f"nats://127.0.0.1:{port}" for port in PORTS]
-    return await nats.connect(**{"servers": servers, "reconnect_time_wait": 0.1, "max_reconnect_attempts": -1, "error_cb": ignore} | options)
+    return await nats.connect(
+        **{
+            "servers": servers,
+            "reconnect_time_wait": 0.1,
+            "max_reconnect_attempts": -1,
+            "error_cb": ignore,
+        }
+        | options
+    )
 
 
 async def ignore(_):
@@ -51,7 +64,9 @@ async def ignore(_):
 
 
 def ask(subject, body=None):
-    """Sends a JetStream request to each server in turn until one succeeds, and returns the parsed reply."""
+    """Sends a JetStream request to each server in turn until one succeeds, and returns the parsed
+    reply.
+    """
 
     def asked():
         for port in PORTS:
@@ -67,7 +82,9 @@ def ask(subject, body=None):
 
 def leader(stream):
     """Returns the port of a stream's leader."""
-    name = process.until(f"{stream} has a leader", lambda: ask(f"STREAM.INFO.{stream}")["cluster"].get("leader"))
+    name = process.until(
+        f"{stream} has a leader", lambda: ask(f"STREAM.INFO.{stream}")["cluster"].get("leader")
+    )
     return int(name)
 
 
@@ -79,14 +96,19 @@ def make(stream, **config):
 
 
 def current(stream):
-    """Waits until every replica of the stream has caught up, which rarely happens while writes are in progress.
+    """Waits until every replica of the stream has caught up, which rarely happens while writes are
+    in progress.
 
     After a freeze, a 2.9.10 server may stay behind until it is restarted.
     """
 
     def replicas():
         cluster = ask(f"STREAM.INFO.{stream}").get("cluster", {})
-        return len(PORTS) == 1 or cluster.get("leader") and all(each["current"] and not each.get("offline") for each in cluster["replicas"])
+        return (
+            len(PORTS) == 1
+            or cluster.get("leader")
+            and all(each["current"] and not each.get("offline") for each in cluster["replicas"])
+        )
 
     if not process.within(20, replicas):
         for each in SERVERS.values():
@@ -97,10 +119,14 @@ def current(stream):
 
 
 def stored_subjects(stream):
-    """Returns the message count for each subject. The reply is paginated, with 100,000 subjects per page."""
+    """Returns the message count for each subject. The reply is paginated, with 100,000 subjects per
+    page.
+    """
     subjects = collections.Counter()
     while True:
-        state = ask(f"STREAM.INFO.{stream}", {"subjects_filter": ">", "offset": len(subjects)})["state"]
+        state = ask(f"STREAM.INFO.{stream}", {"subjects_filter": ">", "offset": len(subjects)})[
+            "state"
+        ]
         subjects.update(state.get("subjects") or {})
         if len(subjects) >= state.get("num_subjects", 0):
             return subjects
@@ -108,10 +134,14 @@ def stored_subjects(stream):
 
 
 def start(directory, *ports, jetstream=""):
-    """Starts the servers. `jetstream` contains extra settings for the `jetstream` configuration block."""
+    """Starts the servers. `jetstream` contains extra settings for the `jetstream` configuration
+    block.
+    """
     PORTS.clear()
     PORTS.update(zip(map(int, ports[0::2]), map(int, ports[1::2])))
     SERVERS.clear()
-    SERVERS.update({port: server(directory, port, route, jetstream) for port, route in PORTS.items()})
+    SERVERS.update(
+        {port: server(directory, port, route, jetstream) for port, route in PORTS.items()}
+    )
     for each in SERVERS.values():
         each.up()

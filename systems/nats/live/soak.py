@@ -11,7 +11,9 @@ from process import free_port, nats_server
 
 @contextlib.asynccontextmanager
 async def connect(ports, header=None, timeout=1, **options):
-    connection = await servers.connect(servers=[f"nats://127.0.0.1:{port}" for port in ports], connect_timeout=1, **options)
+    connection = await servers.connect(
+        servers=[f"nats://127.0.0.1:{port}" for port in ports], connect_timeout=1, **options
+    )
     stream = connection.jetstream(timeout=timeout)
 
     async def write(value):
@@ -32,11 +34,18 @@ class Cluster(Driver):
 
     def __init__(self, directory, random):
         super().__init__(directory, random)
-        self.version = subprocess.check_output([*nats_server(), "-v"], text=True).split("v")[-1].strip()
-        # Compression is left disabled. With it enabled, a 2.15.3 server on two occasions took more than a minute to
-        # restore the stream.
-        self.settings = {"duplicate_window": random.choice([120, 5]) * 10**9, "allow_direct": random.choice([False, True])}
-        servers.start(directory, *(free_port() for _ in range(6)), jetstream="sync_interval: always")
+        self.version = (
+            subprocess.check_output([*nats_server(), "-v"], text=True).split("v")[-1].strip()
+        )
+        # Compression is left disabled. With it enabled, a 2.15.3 server on two occasions took more
+        # than a minute to restore the stream.
+        self.settings = {
+            "duplicate_window": random.choice([120, 5]) * 10**9,
+            "allow_direct": random.choice([False, True]),
+        }
+        servers.start(
+            directory, *(free_port() for _ in range(6)), jetstream="sync_interval: always"
+        )
         self.nodes = list(servers.SERVERS.values())
         servers.make("soak", **self.settings)
 
@@ -46,11 +55,16 @@ class Cluster(Driver):
             Writer("plain", dict(ports=relayed)),
             Writer("message ID, long timeout", dict(ports=direct, header="Nats-Msg-Id", timeout=4)),
             Writer("guarded", dict(ports=relayed, header="Nats-Expected-Last-Subject-Sequence")),
-            Writer("no reconnects", dict(ports=direct, allow_reconnect=False, max_reconnect_attempts=1)),
+            Writer(
+                "no reconnects", dict(ports=direct, allow_reconnect=False, max_reconnect_attempts=1)
+            ),
         ]
 
     def read(self):
-        return [int(subject.removeprefix("soak.")) for subject in servers.stored_subjects("soak").elements()]
+        return [
+            int(subject.removeprefix("soak."))
+            for subject in servers.stored_subjects("soak").elements()
+        ]
 
     def leader(self):
         return servers.SERVERS[servers.leader("soak")]

@@ -11,7 +11,20 @@ import tempfile
 
 import jvm
 import process
-from upstream import displayed, go_errors, input_codes, library_texts, main, path, print_fact, raised, read_source, texts, tree, writer
+from upstream import (
+    displayed,
+    go_errors,
+    input_codes,
+    library_texts,
+    main,
+    path,
+    print_fact,
+    raised,
+    read_source,
+    texts,
+    tree,
+    writer,
+)
 
 STRING = r'"((?:[^"\\\n]|\\.)*)"'  # a Go string literal
 
@@ -23,14 +36,17 @@ def source(directory):
         print_fact("jetstream", number, "name", error["constant"])
         if number in rows("jetstream", "native"):
             print_fact("jetstream", number, "status", error["code"])
-            # A placeholder description does not identify the error, so the corresponding row has no text.
+            # A placeholder description does not identify the error, so the corresponding row has no
+            # text.
             print_fact("jetstream", number, "sends", re.sub(r"^{\w+}$", "", error["description"]))
     code = read_source(directory, "server/*.go")
 
     def template(text):
         return re.sub("%[sdv]", "{}", text.replace("%q", '"{}"').replace('\\"', '"'))
 
-    statuses = re.findall(r'"NATS/1\.0 (\d+) ([^"\\]+)\\r', code) + re.findall(rf"sendErr\((\d+), (?:fmt\.Sprintf\()?{STRING}", code)
+    statuses = re.findall(r'"NATS/1\.0 (\d+) ([^"\\]+)\\r', code) + re.findall(
+        rf"sendErr\((\d+), (?:fmt\.Sprintf\()?{STRING}", code
+    )
     for number, text in statuses:
         print_fact("nats_status", "", "template", f"{number} {template(text)}")
     variables = dict(re.findall(rf"(Err\w+) = errors\.New\({STRING}", code))
@@ -38,8 +54,13 @@ def source(directory):
     sent = re.findall(rf'{send}(?:fmt\.Sprintf\()?(?!"%s ){STRING}', code)
     sent += re.findall(rf"errTxt :?= fmt\.Sprintf\({STRING}.*\n(?:.*\n){{0,4}}.*{send}errTxt", code)
     sent += [variables[name] for name in re.findall(rf"{send}(Err\w+)\.Error", code)]
-    # Other messages are passed to sendErr in variables, so this only checks that they occur in the source.
-    present = [name for name in rows("nats_err", "name") if all(part.strip() in code for part in re.split('"?{.*?}"?', name))]
+    # Other messages are passed to sendErr in variables, so this only checks that they occur in the
+    # source.
+    present = [
+        name
+        for name in rows("nats_err", "name")
+        if all(part.strip() in code for part in re.split('"?{.*?}"?', name))
+    ]
     for text in [*map(template, sent), *present]:
         print_fact("nats_err", "", "template", text)
 
@@ -51,20 +72,32 @@ def rows(domain, column):
 
 
 def nats_go_texts():
-    for _, text in go_errors(["github.com/nats-io/nats.go", "github.com/nats-io/nats.go/jetstream"]):
+    for _, text in go_errors(
+        ["github.com/nats-io/nats.go", "github.com/nats-io/nats.go/jetstream"]
+    ):
         # Skip API errors, which are identified by the numeric codes that precede the description.
         if "err_code=" not in text:
             writer.writerow(["nats.go", "", text])
 
 
 def nats_java_texts():
-    """Prints the client's constant messages, and the messages of errors that are provoked on a real server."""
+    """Prints the client's constant messages, and the messages of errors that are provoked on a real
+    server.
+    """
     jvm.load("nats")
     from java.time import Duration
     from jpype import JClass  # `import io.nats` would find Python's `io`
 
-    names = "Nats", "Options", "JetStreamOptions", "support.NatsJetStreamClientError", "support.Status"
-    Nats, Options, JetStreamOptions, NatsJetStreamClientError, Status = (JClass(f"io.nats.client.{name}") for name in names)
+    names = (
+        "Nats",
+        "Options",
+        "JetStreamOptions",
+        "support.NatsJetStreamClientError",
+        "support.Status",
+    )
+    Nats, Options, JetStreamOptions, NatsJetStreamClientError, Status = (
+        JClass(f"io.nats.client.{name}") for name in names
+    )
 
     for field in NatsJetStreamClientError.class_.getFields():
         if field.getType() == NatsJetStreamClientError.class_:
@@ -74,24 +107,47 @@ def nats_java_texts():
 
     def provoke(call, variable=None):
         text = raised(call).getMessage()
-        writer.writerow(["nats.java", "", f"{text.partition(': ')[0]}: {{{variable}}}" if variable else text])
+        writer.writerow(
+            ["nats.java", "", f"{text.partition(': ')[0]}: {{{variable}}}" if variable else text]
+        )
 
     def connect(login="me:secret"):
-        return Nats.connect(Options.builder().server(f"nats://{login}@127.0.0.1:{port}").connectionTimeout(patience).build())
+        return Nats.connect(
+            Options.builder()
+            .server(f"nats://{login}@127.0.0.1:{port}")
+            .connectionTimeout(patience)
+            .build()
+        )
 
     port, patience = process.free_port(), Duration.ofSeconds(process.TIMEOUT)
     provoke(connect, "servers")
-    command = [process.go_program("nats-server"), "-a", "127.0.0.1", "-p", str(port), "--user", "me", "--pass", "secret"]
+    command = [
+        process.go_program("nats-server"),
+        "-a",
+        "127.0.0.1",
+        "-p",
+        str(port),
+        "--user",
+        "me",
+        "--pass",
+        "secret",
+    ]
     with tempfile.NamedTemporaryFile() as log:
-        server = process.Server(command, log.name, lambda: socket.create_connection(("127.0.0.1", port)))
+        server = process.Server(
+            command, log.name, lambda: socket.create_connection(("127.0.0.1", port))
+        )
         server.up()
         provoke(lambda: connect("me:wrong"), "text")
         connection = connect()
         connection.subscribe("silent")
-        stream = connection.jetStream(JetStreamOptions.builder().requestTimeout(Duration.ofMillis(10)).build())
+        stream = connection.jetStream(
+            JetStreamOptions.builder().requestTimeout(Duration.ofMillis(10)).build()
+        )
         provoke(lambda: stream.publish("silent", b""))
         connection.publish("silent", b"")
-        connection.drain(patience)  # the drain cannot finish, because the subscription has unread messages
+        connection.drain(
+            patience
+        )  # the drain cannot finish, because the subscription has unread messages
         provoke(lambda: connection.subscribe("other"))
         closed = connect()
         closed.close()
@@ -106,7 +162,9 @@ def nats_py():
     for line in input_codes("jetstream"):
         number, status = line.split(" ")
         error = {"code": int(status), "err_code": int(number), "description": "d"}
-        print_fact("jetstream", number, "raises", path(type(raised(lambda: APIError.from_error(error)))))
+        print_fact(
+            "jetstream", number, "raises", path(type(raised(lambda: APIError.from_error(error))))
+        )
 
 
 def nats_py_texts():
@@ -132,7 +190,9 @@ def nats_rs_texts(directory):
 
 
 def library(last):
-    """Prints libnats's messages up to the status `last`. For higher values, natsStatus_GetText reads out of bounds."""
+    """Prints libnats's messages up to the status `last`. For higher values, natsStatus_GetText
+    reads out of bounds.
+    """
     text, valid = texts("libnats.so", "natsStatus_GetText"), range(int(last) + 1)
     library_texts("nats", lambda number: number in valid and text(number), valid)
 

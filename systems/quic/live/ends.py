@@ -1,8 +1,9 @@
-"""Makes aioquic end QUIC and HTTP/3 streams and connections, and checks whether the affected requests were applied.
+"""Makes aioquic end QUIC and HTTP/3 streams and connections, and checks whether the affected
+requests were applied.
 
-Both peers run in this process and exchange datagrams directly, so there is no delay or loss. The client deliberately
-violates the protocol, and the unmodified aioquic server reacts to each violation. Every error frame is decoded from its
-raw bytes. Argument: a directory for keys.
+Both peers run in this process and exchange datagrams directly, so there is no delay or loss. The
+client deliberately violates the protocol, and the unmodified aioquic server reacts to each
+violation. Every error frame is decoded from its raw bytes. Argument: a directory for keys.
 """
 
 import logging
@@ -24,8 +25,22 @@ HEADERS = [(b":method", b"POST"), (b":scheme", b"https"), (b":authority", b"test
 
 
 def make_certificate():
-    command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-days", "2",
-               "-keyout", HOME / "key.pem", "-out", HOME / "cert.pem"]
+    command = [
+        "openssl",
+        "req",
+        "-x509",
+        "-newkey",
+        "rsa:2048",
+        "-nodes",
+        "-subj",
+        "/CN=test",
+        "-days",
+        "2",
+        "-keyout",
+        HOME / "key.pem",
+        "-out",
+        HOME / "cert.pem",
+    ]
     try:
         subprocess.run(command, check=True, capture_output=True)
     except FileNotFoundError:
@@ -55,7 +70,9 @@ class Client(QuicConnection):
 
 
 class Pair:
-    """A client and a server. The server stores the key for `/write/key` but not for `/leave/key`, and responds on demand."""
+    """A client and a server. The server stores the key for `/write/key` but not for `/leave/key`,
+    and responds on demand.
+    """
 
     def __init__(self, protocols=("h3",), with_http3=True):
         mine = QuicConfiguration(is_client=True, alpn_protocols=list(protocols), verify_mode=0)
@@ -64,7 +81,8 @@ class Pair:
         self.client = Client(configuration=mine)
         self.client.connect(("127.0.0.1", 2), now=0.0)
         self.server = QuicConnection(
-            configuration=theirs, original_destination_connection_id=self.client.original_destination_connection_id
+            configuration=theirs,
+            original_destination_connection_id=self.client.original_destination_connection_id,
         )
         self.keys, self.seen, self.now = set(), [], 0.0
         self.http = self.served = None
@@ -103,14 +121,19 @@ class Pair:
 
     def ask(self, how, key):
         stream = self.client.get_next_available_stream_id()
-        self.http.send_headers(stream, [*HEADERS, (b":path", f"/{how}/{key}".encode())], end_stream=True)
+        self.http.send_headers(
+            stream, [*HEADERS, (b":path", f"/{how}/{key}".encode())], end_stream=True
+        )
         self.carry()
         return stream
 
     def answer(self, stream):
         self.served.send_headers(stream, [(b":status", b"200")], end_stream=True)
         self.carry()
-        return any(isinstance(response, HeadersReceived) and response.stream_id == stream for response in self.seen)
+        return any(
+            isinstance(response, HeadersReceived) and response.stream_id == stream
+            for response in self.seen
+        )
 
     def write(self, stream, data, end=False):
         self.client.send_stream_data(stream, data, end)
@@ -125,8 +148,14 @@ class Pair:
 
 def expect_error(what, frame, expected, context=None):
     answer = wire.quic(frame)
-    code = answer.code if context is None else derrno.Code(answer.code.domain, answer.code.native, context)
-    assert answer.status == "failed" and str(code).split(" ")[0] == expected, f"{what}: {code}, not {expected}"
+    code = (
+        answer.code
+        if context is None
+        else derrno.Code(answer.code.domain, answer.code.native, context)
+    )
+    assert answer.status == "failed" and str(code).split(" ")[0] == expected, (
+        f"{what}: {code}, not {expected}"
+    )
     scenario.show(what, code)
     return code
 
@@ -144,13 +173,17 @@ def connection_faults():
         pair.write(pair.client.get_next_available_stream_id(), encode_frame(0, b"x"))
 
     def not_qpack(pair):
-        pair.write(pair.client.get_next_available_stream_id(), encode_frame(1, b"\x00\x00\xff\xff\xff\xff"))
+        pair.write(
+            pair.client.get_next_available_stream_id(), encode_frame(1, b"\x00\x00\xff\xff\xff\xff")
+        )
 
     def cut_frame(pair):
         pair.write(pair.client.get_next_available_stream_id(), b"\x01\x40", True)
 
     def no_method(pair):
-        headers = pair.http._encode_headers(pair.client.get_next_available_stream_id(), [(b":path", b"/leave/x")])
+        headers = pair.http._encode_headers(
+            pair.client.get_next_available_stream_id(), [(b":path", b"/leave/x")]
+        )
         pair.write(pair.client.get_next_available_stream_id(), encode_frame(1, headers), True)
 
     def second_control(pair):
@@ -163,13 +196,20 @@ def connection_faults():
         pair.write(pair.http._local_control_stream_id, encode_frame(4, b""))
 
     def lower_push(pair):
-        pair.write(pair.http._local_control_stream_id, encode_frame(13, b"\x08") + encode_frame(13, b"\x04"))
+        pair.write(
+            pair.http._local_control_stream_id,
+            encode_frame(13, b"\x08") + encode_frame(13, b"\x04"),
+        )
 
     def encoder(pair):
-        pair.write(pair.http._local_encoder_stream_id, b"\x3f\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff")
+        pair.write(
+            pair.http._local_encoder_stream_id, b"\x3f\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff"
+        )
 
     def decoder(pair):
-        pair.write(pair.http._local_decoder_stream_id, b"\x3f\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff")
+        pair.write(
+            pair.http._local_decoder_stream_id, b"\x3f\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff"
+        )
 
     def many_streams(pair):
         pair.client._remote_max_streams_bidi = 10000
@@ -205,7 +245,9 @@ def connection_faults():
             scenario.effect_seen(code, "key" in pair.keys)
         again = Pair()
         assert again.answer(again.ask("write", "key"))
-        scenario.lost(code, "link", "the server closes the connection, and a new one carries the next request")
+        scenario.lost(
+            code, "link", "the server closes the connection, and a new one carries the next request"
+        )
 
 
 def settings():
@@ -229,14 +271,21 @@ def decided():
     scenario.effect_seen(code, "rejected" in pair.keys)
     assert pair.answer(pair.ask("write", "rejected")) and "rejected" in pair.keys
     scenario.lost(code, "nothing", "the same connection carries the same request again")
-    for what, number in (("fails internally", 0x102), ("is overloaded", 0x107), ("gives up", 0x10C), ("got an incomplete request", 0x10D),
-                         ("requires HTTP/1.1", 0x110)):
+    for what, number in (
+        ("fails internally", 0x102),
+        ("is overloaded", 0x107),
+        ("gives up", 0x10C),
+        ("got an incomplete request", 0x10D),
+        ("requires HTTP/1.1", 0x110),
+    ):
         for how in ("write", "leave"):
             pair = Pair()
             stream = pair.ask(how, "key")
             pair.server.reset_stream(stream, number)
             pair.carry()
-            code = expect_error(f"server that {what}, {how}", pair.client.ends[-1], f"http3:{number}@2")
+            code = expect_error(
+                f"server that {what}, {how}", pair.client.ends[-1], f"http3:{number}@2"
+            )
             scenario.effect_seen(code, "key" in pair.keys)
             assert pair.answer(pair.ask("leave", "next"))
             scenario.lost(code, "nothing", "the same connection carries the next request")

@@ -1,4 +1,6 @@
-"""Runs the push.c example from docs/C.md against Redis. Arguments: the server's port and the compiled program."""
+"""Runs the push.c example from docs/C.md against Redis. Arguments: the server's port and the
+compiled program.
+"""
 
 import socket
 import subprocess
@@ -19,7 +21,13 @@ def ask(command):
 
 def push(job, lose):
     relay.lose_once(lose, b"RPUSH")
-    done = subprocess.run([program, str(relay.port), job], stdout=subprocess.PIPE, text=True, timeout=TIMEOUT, check=False)
+    done = subprocess.run(
+        [program, str(relay.port), job],
+        stdout=subprocess.PIPE,
+        text=True,
+        timeout=TIMEOUT,
+        check=False,
+    )
     outcome = done.stdout.strip().partition(":")[0]
     print(f"{job}, {lose} lost: {outcome}, {ask('LRANGE jobs 0 -1').count(job)} stored")
 

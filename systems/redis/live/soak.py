@@ -1,7 +1,7 @@
 """The soak driver for Redis, using redis-py.
 
-Replication is asynchronous, so the primary is changed only with FAILOVER, which waits for the replica to catch up. A
-node keeps its role across restarts.
+Replication is asynchronous, so the primary is changed only with FAILOVER, which waits for the
+replica to catch up. A node keeps its role across restarts.
 """
 
 import contextlib
@@ -15,7 +15,9 @@ from redis.retry import Retry
 
 
 def client(port, retries=0, timeout=1):
-    return redis.Redis("127.0.0.1", port, socket_timeout=timeout, retry=Retry(ConstantBackoff(0.05), retries))
+    return redis.Redis(
+        "127.0.0.1", port, socket_timeout=timeout, retry=Retry(ConstantBackoff(0.05), retries)
+    )
 
 
 def role(port):
@@ -32,7 +34,13 @@ def connect(ports, style, retries=0):
             if style == "transaction":
                 primary.pipeline().rpush("log", value).incr("count").execute()
             elif style == "script":
-                primary.eval("redis.call('RPUSH', KEYS[1], ARGV[1]) redis.call('INCR', KEYS[2])", 2, "log", "count", value)
+                primary.eval(
+                    "redis.call('RPUSH', KEYS[1], ARGV[1]) redis.call('INCR', KEYS[2])",
+                    2,
+                    "log",
+                    "count",
+                    value,
+                )
             else:
                 primary.rpush("log", value)
 
@@ -51,7 +59,9 @@ class Cluster(Driver):
             "appendfsync": "always",
             "min-replicas-to-write": random.choice([0, 1]),
             "min-replicas-max-lag": 1,
-            "key-load-delay": random.choice([0, 50]),  # in microseconds; keeps a restarting server in LOADING for longer
+            "key-load-delay": random.choice(
+                [0, 50]
+            ),  # in microseconds; keeps a restarting server in LOADING for longer
             "busy-reply-threshold": 50,
             "repl-diskless-sync-delay": 0,
             "shutdown-timeout": 1,
@@ -60,17 +70,27 @@ class Cluster(Driver):
         for port in self.ports:
             home = directory / str(port)
             home.mkdir()
-            settings = self.settings | {"port": port, "bind": "127.0.0.1", "dir": home, "save": '""'}
+            settings = self.settings | {
+                "port": port,
+                "bind": "127.0.0.1",
+                "dir": home,
+                "save": '""',
+            }
             if self.nodes:
                 settings["replicaof"] = f"127.0.0.1 {self.ports[0]}"
-            (home / "redis.conf").write_text("".join(f"{name} {value}\n" for name, value in settings.items()))
+            (home / "redis.conf").write_text(
+                "".join(f"{name} {value}\n" for name, value in settings.items())
+            )
             command = [*server("usr/bin/redis-server"), home / "redis.conf"]
             self.nodes.append(Server(command, home / "log", lambda port=port: role(port)))
         self.settle()
         self.version = self.primary().info()["redis_version"]
 
     def primary_port(self):
-        return until("a node is the primary", lambda: next((port for port in self.ports if role(port) == "master"), None))
+        return until(
+            "a node is the primary",
+            lambda: next((port for port in self.ports if role(port) == "master"), None),
+        )
 
     def primary(self):
         return client(self.primary_port(), timeout=60)
@@ -79,7 +99,12 @@ class Cluster(Driver):
         direct, relayed = self.ports, [self.relay(port) for port in self.ports]
         return [
             Writer("command", dict(ports=relayed, style="command"), patience=20),
-            Writer("command, 3 retries", dict(ports=relayed, style="command", retries=3), patience=20, may_duplicate=True),
+            Writer(
+                "command, 3 retries",
+                dict(ports=relayed, style="command", retries=3),
+                patience=20,
+                may_duplicate=True,
+            ),
             Writer("transaction", dict(ports=direct, style="transaction"), patience=20),
             Writer("script", dict(ports=direct, style="script"), patience=20),
         ]
@@ -98,7 +123,11 @@ class Cluster(Driver):
             self.revive()
             with contextlib.suppress(redis.RedisError):
                 states = [client(port).info() for port in self.ports]
-                idle = all(each["master_failover_state"] == "no-failover" and not each["aof_rewrite_in_progress"] for each in states)
+                idle = all(
+                    each["master_failover_state"] == "no-failover"
+                    and not each["aof_rewrite_in_progress"]
+                    for each in states
+                )
                 return idle and any(each.get("master_link_status") == "up" for each in states)
 
         until("the replica is connected", replicates)

@@ -9,16 +9,22 @@ from postgres import OWNER, Postgres
 from process import refusing
 
 server = Postgres(int(sys.argv[1]))
-server.link().do("CREATE TABLE log (n bigint UNIQUE)", "INSERT INTO log VALUES (1)", "CREATE ROLE secret LOGIN PASSWORD 'right'")
+server.link().do(
+    "CREATE TABLE log (n bigint UNIQUE)",
+    "INSERT INTO log VALUES (1)",
+    "CREATE ROLE secret LOGIN PASSWORD 'right'",
+)
 
 
 def connect(**options):
-    return psycopg.connect(**{"host": "127.0.0.1", "port": server.port, "user": OWNER, "dbname": "postgres"} | options)
+    return psycopg.connect(
+        **{"host": "127.0.0.1", "port": server.port, "user": OWNER, "dbname": "postgres"} | options
+    )
 
 
 def raised(what, call, *arguments):
-    """Prints the code of the exception that a call raises, and checks that the exception class alone maps to the same
-    SQLSTATE.
+    """Prints the code of the exception that a call raises, and checks that the exception class
+    alone maps to the same SQLSTATE.
     """
     try:
         call(*arguments)
@@ -26,8 +32,15 @@ def raised(what, call, *arguments):
         code = derrno.from_error(error)
         scenario.show(f"{what}: {type(error).__name__}", code)
         if error.sqlstate:
-            assert derrno.from_error(type(error)()).native == code.native == derrno.Code("sqlstate", error.sqlstate).native
-            assert type(error).__name__ in code.aliases or type(error).__name__ in derrno.Code("sqlstate", error.sqlstate).aliases
+            assert (
+                derrno.from_error(type(error)()).native
+                == code.native
+                == derrno.Code("sqlstate", error.sqlstate).native
+            )
+            assert (
+                type(error).__name__ in code.aliases
+                or type(error).__name__ in derrno.Code("sqlstate", error.sqlstate).aliases
+            )
         return code
     raise AssertionError(f"{what}: no exception")
 
@@ -47,12 +60,17 @@ with connect() as link:
 
 with connect(autocommit=True) as link:
     link.execute("CREATE TABLE steps (n int UNIQUE)")
-    link.execute("CREATE PROCEDURE twice() LANGUAGE plpgsql AS 'BEGIN INSERT INTO steps VALUES (1); COMMIT; INSERT INTO steps VALUES (1); END'")
+    link.execute(
+        "CREATE PROCEDURE twice() LANGUAGE plpgsql AS 'BEGIN INSERT INTO steps VALUES (1); COMMIT; INSERT INTO steps VALUES (1); END'"
+    )
     try:
         link.execute("CALL twice()")
         raise AssertionError("the second INSERT succeeded")
     except psycopg.errors.UniqueViolation as error:
-        assert (derrno.from_error(error).effect, server.link().value("SELECT count(*) FROM steps")) == ("maybe_applied", "1")
+        assert (
+            derrno.from_error(error).effect,
+            server.link().value("SELECT count(*) FROM steps"),
+        ) == ("maybe_applied", "1")
 
 link = connect()
 link.execute("INSERT INTO log VALUES (2)")
@@ -67,7 +85,10 @@ server.kill(link.info.backend_pid)
 raised("a session whose backend was killed", link.execute, "SELECT 1")
 assert server.link().value("SELECT count(*) FROM log") == "1"
 
-for what, options in [("a wrong password", {"user": "secret", "password": "wrong"}), ("no such database", {"dbname": "nothing"})]:
+for what, options in [
+    ("a wrong password", {"user": "secret", "password": "wrong"}),
+    ("no such database", {"dbname": "nothing"}),
+]:
     raised(what, lambda options=options: connect(**options))
 with refusing() as port:
     raised("connection refused", lambda: connect(port=port))

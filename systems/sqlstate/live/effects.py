@@ -1,4 +1,5 @@
-"""Checks which writes are stored after a session, a COMMIT or the server fails, and what happens on retry.
+"""Checks which writes are stored after a session, a COMMIT or the server fails, and what happens on
+retry.
 
 Arguments: two free ports. The first server is killed, and the second has a low connection limit.
 """
@@ -16,7 +17,11 @@ from process import freeze, until
 IN_BLOCK = 4
 numbers = itertools.count(1)
 server = Postgres(int(sys.argv[1]), deadlock_timeout="50ms")
-server.link().do("CREATE TABLE log (n bigint)", "CREATE TABLE account (id int PRIMARY KEY, amount int)", "INSERT INTO account VALUES (1, 10), (2, 10)")
+server.link().do(
+    "CREATE TABLE log (n bigint)",
+    "CREATE TABLE account (id int PRIMARY KEY, amount int)",
+    "INSERT INTO account VALUES (1, 10), (2, 10)",
+)
 
 
 def insert(n):
@@ -33,7 +38,8 @@ def begin_write():
 def idle(link):
     """Waits until a backend is idle, and returns another connection.
 
-    A backend that receives a signal while it is still sending data exits without sending a final error message.
+    A backend that receives a signal while it is still sending data exits without sending a final
+    error message.
     """
     waits, other = server.waits(link, "ClientRead")
     assert waits
@@ -60,7 +66,9 @@ def check_stored(what, n, code, stored):
 
 
 def check_retry(code, n, link):
-    """Checks that nothing was stored, retries the transaction from BEGIN, and checks whether the session survived."""
+    """Checks that nothing was stored, retries the transaction from BEGIN, and checks whether the
+    session survived.
+    """
     assert server.count_stored(n) == 0
     try:
         lives = link.query("ROLLBACK").state == "I"
@@ -68,7 +76,11 @@ def check_retry(code, n, link):
         lives = False
     server.link().do("BEGIN", insert(n), "COMMIT")
     assert server.count_stored(n) == 1
-    scenario.lost(code, "transaction" if lives else "session", "retrying the transaction from BEGIN stores it once")
+    scenario.lost(
+        code,
+        "transaction" if lives else "session",
+        "retrying the transaction from BEGIN stores it once",
+    )
 
 
 def restart():
@@ -90,8 +102,14 @@ def no_standby():
 
 def set_standby(name):
     link = server.link()
-    link.do("SET synchronous_commit = local", f"ALTER SYSTEM SET synchronous_standby_names = '{name}'", "SELECT pg_reload_conf()")
-    until("the setting is read", lambda: server.link().value("SHOW synchronous_standby_names") == name)
+    link.do(
+        "SET synchronous_commit = local",
+        f"ALTER SYSTEM SET synchronous_standby_names = '{name}'",
+        "SELECT pg_reload_conf()",
+    )
+    until(
+        "the setting is read", lambda: server.link().value("SHOW synchronous_standby_names") == name
+    )
 
 
 def held(ask):
@@ -99,7 +117,8 @@ def held(ask):
 
     Returns the waiting connection, a second connection and the row's key.
 
-    Retries are needed because the process that enables the wait may reload the setting later than the other processes.
+    Retries are needed because the process that enables the wait may reload the setting later than
+    the other processes.
     """
 
     def tried():
@@ -179,7 +198,9 @@ with no_standby():
     link, other, n = held(committing)
     other.do(f"SELECT pg_cancel_backend({link.pid})")
     response = link.until_ready()
-    assert response.state == "I" and response.tags == ["COMMIT"], "a cancel does not fail the COMMIT"
+    assert response.state == "I" and response.tags == ["COMMIT"], (
+        "a cancel does not fail the COMMIT"
+    )
     check_stored("cancelled while COMMIT waits for a standby", n, response.code, True)
 
     link, other, n = held(committing)
@@ -256,7 +277,8 @@ first.do(rows[0])
 second.do(rows[1])
 first.ask(rows[1])
 blocked(first)
-# Each backend checks for a deadlock after deadlock_timeout. The backend that detects the deadlock is aborted.
+# Each backend checks for a deadlock after deadlock_timeout. The backend that detects the deadlock
+# is aborted.
 response = second.query(rows[0])
 loser, winner, n = (second, first, m) if response.failures else (first, second, n)
 code = (response if response.failures else first.until_ready()).code
@@ -269,7 +291,12 @@ check_retry(code, n, loser)
 holder = server.link()
 holder.do("BEGIN", rows[0])
 link, n = begin_write()
-check_stored("a NOWAIT lock", n, link.query("SELECT * FROM account WHERE id = 1 FOR UPDATE NOWAIT").code, False)
+check_stored(
+    "a NOWAIT lock",
+    n,
+    link.query("SELECT * FROM account WHERE id = 1 FOR UPDATE NOWAIT").code,
+    False,
+)
 link, n = begin_write()
 link.do("SET lock_timeout = 20")
 check_stored("a lock timeout", n, link.query(rows[0]).code, False)
@@ -336,7 +363,10 @@ def login_failures():
     return other.login.failures
 
 
-scenario.show("a login during the shutdown", until("the server rejects new connections", login_failures)[0].code)
+scenario.show(
+    "a login during the shutdown",
+    until("the server rejects new connections", login_failures)[0].code,
+)
 server.process.send_signal(signal.SIGINT)  # fast shutdown: disconnects the clients
 code = ended(link.until_ready())
 restart()

@@ -1,4 +1,5 @@
-"""Provokes each statement error after a write in the same query, and checks whether the write was stored.
+"""Provokes each statement error after a write in the same query, and checks whether the write was
+stored.
 
 Argument: a free port.
 """
@@ -9,7 +10,9 @@ import sys
 import scenario
 from postgres import Postgres
 
-server = Postgres(int(sys.argv[1]), max_prepared_transactions=0, temp_file_limit="64kB", work_mem="64kB")
+server = Postgres(
+    int(sys.argv[1]), max_prepared_transactions=0, temp_file_limit="64kB", work_mem="64kB"
+)
 link = server.link()
 numbers = itertools.count(1)
 
@@ -126,11 +129,20 @@ for what, sql in [
     ("two primary keys", "CREATE TABLE u (a int PRIMARY KEY, b int PRIMARY KEY)"),
     ("an index on a mutable function", "CREATE INDEX ON t ((now()))"),
     ("a parameter of unknown type", "PREPARE two AS SELECT $1 IS NULL"),
-    ("an invalid recursion", "WITH RECURSIVE r AS (SELECT 1 UNION ALL SELECT 1 FROM r, r AS s) SELECT * FROM r"),
+    (
+        "an invalid recursion",
+        "WITH RECURSIVE r AS (SELECT 1 UNION ALL SELECT 1 FROM r, r AS s) SELECT * FROM r",
+    ),
     ("a window function in WHERE", "SELECT 1 FROM t WHERE rank() OVER () = 1"),
     ("two collations", "SELECT 'a' COLLATE \"C\" < 'b' COLLATE \"POSIX\""),
-    ("an indeterminate collation", "SELECT 1 FROM (SELECT 'a' COLLATE \"C\" AS a, 'b' COLLATE \"POSIX\" AS b) AS s WHERE a < b"),
-    ("an unknown foreign data wrapper option", "CREATE SERVER s FOREIGN DATA WRAPPER postgres_fdw OPTIONS (nothing '1')"),
+    (
+        "an indeterminate collation",
+        "SELECT 1 FROM (SELECT 'a' COLLATE \"C\" AS a, 'b' COLLATE \"POSIX\" AS b) AS s WHERE a < b",
+    ),
+    (
+        "an unknown foreign data wrapper option",
+        "CREATE SERVER s FOREIGN DATA WRAPPER postgres_fdw OPTIONS (nothing '1')",
+    ),
     ("an unreachable foreign server", "SELECT * FROM there"),
     ("an invalid name", "SELECT 'a..b'::regclass"),
     ("a grant option for PUBLIC", "GRANT SELECT ON t TO PUBLIC WITH GRANT OPTION"),
@@ -144,21 +156,37 @@ for what, sql in [
     ("currval before nextval", "SELECT currval('unused')"),
     ("a setting that needs a restart", "SET shared_buffers = 1"),
     ("an uncommitted enum label", "ALTER TYPE mood ADD VALUE 'new'; SELECT 'new'::mood"),
-    ("temp_file_limit exceeded", "SELECT count(*) FROM (SELECT n FROM generate_series(1, 100000) AS n ORDER BY n DESC OFFSET 1) AS s"),
+    (
+        "temp_file_limit exceeded",
+        "SELECT count(*) FROM (SELECT n FROM generate_series(1, 100000) AS n ORDER BY n DESC OFFSET 1) AS s",
+    ),
     ("a statement that takes too long", "SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)"),
     ("an exception of a function", block("RAISE EXCEPTION 'no';")),
     ("an exception with a code of success", block("RAISE EXCEPTION USING ERRCODE = '02000';")),
     ("a code of a known class", block("RAISE EXCEPTION USING ERRCODE = '23999';")),
     ("a code of an unknown class", block("RAISE EXCEPTION USING ERRCODE = 'ZZ001';")),
-    ("INTO STRICT with no rows", block("DECLARE n int; BEGIN SELECT 1 INTO STRICT n WHERE false; END;")),
-    ("INTO STRICT with several rows", block("DECLARE n int; BEGIN SELECT x INTO STRICT n FROM generate_series(1, 2) AS x; END;")),
+    (
+        "INTO STRICT with no rows",
+        block("DECLARE n int; BEGIN SELECT 1 INTO STRICT n WHERE false; END;"),
+    ),
+    (
+        "INTO STRICT with several rows",
+        block("DECLARE n int; BEGIN SELECT x INTO STRICT n FROM generate_series(1, 2) AS x; END;"),
+    ),
     ("an ASSERT", block("ASSERT false;")),
     ("a CASE without the branch", block("CASE 1 WHEN 2 THEN NULL; END CASE;")),
-    ("diagnostics outside a handler", block("DECLARE s text; BEGIN GET STACKED DIAGNOSTICS s = MESSAGE_TEXT; END;")),
+    (
+        "diagnostics outside a handler",
+        block("DECLARE s text; BEGIN GET STACKED DIAGNOSTICS s = MESSAGE_TEXT; END;"),
+    ),
 ]:
     n = next(numbers)
     response = link.query(f"INSERT INTO log VALUES ({n}); {sql}")
-    assert response.state == "I" and len(response.failures) == 1, (what, response.state, [each.message for each in response.failures])
+    assert response.state == "I" and len(response.failures) == 1, (
+        what,
+        response.state,
+        [each.message for each in response.failures],
+    )
     scenario.show(what, response.code)
     scenario.effect_seen(response.code, server.count_stored(n) > 0)
 

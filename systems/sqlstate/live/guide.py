@@ -1,4 +1,6 @@
-"""Runs the enqueue.c example from docs/C.md against PostgreSQL. Arguments: a free port and the compiled program."""
+"""Runs the enqueue.c example from docs/C.md against PostgreSQL. Arguments: a free port and the
+compiled program.
+"""
 
 import subprocess
 import sys
@@ -14,7 +16,11 @@ link.do("CREATE TABLE jobs (id text PRIMARY KEY)")
 
 def enqueue(job, lose):
     relay.lose_once(lose, b"INSERT")
-    command = [program, f"host=127.0.0.1 port={relay.port} user={OWNER} dbname=postgres sslmode=disable", job]
+    command = [
+        program,
+        f"host=127.0.0.1 port={relay.port} user={OWNER} dbname=postgres sslmode=disable",
+        job,
+    ]
     done = subprocess.run(command, stdout=subprocess.PIPE, text=True, timeout=TIMEOUT, check=False)
     outcome = done.stdout.strip().partition(":")[0]
     stored = link.value(f"SELECT count(*) FROM jobs WHERE id = '{job}'")

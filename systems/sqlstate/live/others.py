@@ -17,7 +17,9 @@ ADDRESS = {"host": "127.0.0.1", "port": server.port, "user": OWNER}
 
 
 def shown(what, error, **how):
-    scenario.show(f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error, **how))
+    scenario.show(
+        f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error, **how)
+    )
 
 
 def raised(what, call, *arguments, **how):
@@ -45,7 +47,10 @@ raised("an unresolvable host name", lambda: psycopg2.connect(host="nobody.invali
 
 async def through_asyncpg():
     link = await asyncpg.connect(database="postgres", **ADDRESS)
-    for what, sql in [("a duplicate key", "INSERT INTO log VALUES (1)"), ("a syntax error", "SELEC 1")]:
+    for what, sql in [
+        ("a duplicate key", "INSERT INTO log VALUES (1)"),
+        ("a syntax error", "SELEC 1"),
+    ]:
         try:
             await link.execute(sql)
         except asyncpg.PostgresError as error:
@@ -53,10 +58,15 @@ async def through_asyncpg():
     # The backend is killed during the statement and sends no error.
     waits = asyncio.ensure_future(link.execute("SELECT pg_sleep(60)"))
     other = await asyncpg.connect(database="postgres", **ADDRESS)
-    while not await other.fetchval("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"):
+    while not await other.fetchval(
+        "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+    ):
         await asyncio.sleep(0.01)
     server.kill(link.get_server_pid())
-    for what, call in [("a backend that was killed", waits), ("a statement after it", link.execute("SELECT 1"))]:
+    for what, call in [
+        ("a backend that was killed", waits),
+        ("a statement after it", link.execute("SELECT 1")),
+    ]:
         try:
             await call
         except Exception as error:
@@ -67,7 +77,9 @@ asyncio.run(through_asyncpg())
 
 # SQLAlchemy wraps the driver's exception.
 server.link()
-with sqlalchemy.create_engine(f"postgresql+psycopg2://{OWNER}@127.0.0.1:{server.port}/postgres").connect() as link:
+with sqlalchemy.create_engine(
+    f"postgresql+psycopg2://{OWNER}@127.0.0.1:{server.port}/postgres"
+).connect() as link:
     insert = sqlalchemy.text("INSERT INTO log VALUES (1)")
     raised("a duplicate key", link.execute, insert)
     link.rollback()

@@ -1,4 +1,6 @@
-"""Runs PostgreSQL on loopback, with a wire protocol client that passes every message through derrno's decoder."""
+"""Runs PostgreSQL on loopback, with a wire protocol client that passes every message through
+derrno's decoder.
+"""
 
 import atexit
 import contextlib
@@ -53,14 +55,18 @@ class Link:
         return data
 
     def until_ready(self, password=""):
-        """Reads messages up to ReadyForQuery. The result's `state` is empty if the connection was closed first."""
+        """Reads messages up to ReadyForQuery. The result's `state` is empty if the connection was
+        closed first.
+        """
         response = Response()
         with contextlib.suppress(EOFError, ConnectionResetError, BrokenPipeError):
             while not response.state:
                 head = self.read(5)
                 data = head + self.read(int.from_bytes(head[1:], "big") - 4)
                 answer = scenario.decode("sqlstate", "commit" if self.commits else "message", data)
-                assert answer.status in ("not_an_error", "failed") and answer.length == len(data), data
+                assert answer.status in ("not_an_error", "failed") and answer.length == len(data), (
+                    data
+                )
                 if answer.status == "failed":
                     response.failures.append(answer)
                 body = data[5:]
@@ -71,7 +77,9 @@ class Link:
                 elif head[:1] == b"C":
                     response.tags.append(body[:-1].decode())
                 elif head[:1] == b"D":
-                    response.rows.append(body[6:].decode(errors="replace"))  # assumes a single column
+                    response.rows.append(
+                        body[6:].decode(errors="replace")
+                    )  # assumes a single column
                 elif head[:1] == b"Z":
                     response.state = body.decode()
         self.commits = False
@@ -90,7 +98,10 @@ class Link:
         """Runs statements that must succeed, and returns the response to the last one."""
         for sql in statements:
             response = self.query(sql)
-            assert response.state and not response.failures, (sql, [(each.code, each.message) for each in response.failures])
+            assert response.state and not response.failures, (
+                sql,
+                [(each.code, each.message) for each in response.failures],
+            )
         return response
 
     def value(self, sql):
@@ -100,8 +111,8 @@ class Link:
 def programs(home):
     """Returns the commands for initdb and postgres.
 
-    Both programs refuse to run as root, so they are run as `nobody` if the current user is root. They are first copied
-    to `home`, because that user may have no access to the source tree.
+    Both programs refuse to run as root, so they are run as `nobody` if the current user is root.
+    They are first copied to `home`, because that user may have no access to the source tree.
     """
     if os.getuid() != 0:
         return server(BIN + "initdb"), server(BIN + "postgres")
@@ -113,9 +124,18 @@ def programs(home):
     nobody = pwd.getpwnam("nobody")
     subprocess.run(["chown", "-hR", f"{nobody.pw_uid}:{nobody.pw_gid}", home], check=True)
     # Changing the user clears the parent-death signal, so setpriv sets it again.
-    front = ["setpriv", f"--reuid={nobody.pw_uid}", f"--regid={nobody.pw_gid}", "--clear-groups", "--pdeathsig=KILL"]
+    front = [
+        "setpriv",
+        f"--reuid={nobody.pw_uid}",
+        f"--regid={nobody.pw_gid}",
+        "--clear-groups",
+        "--pdeathsig=KILL",
+    ]
     front += ["env", f"LD_LIBRARY_PATH={os.path.join(home, libraries)}"]
-    return [*front, os.path.join(home, BIN, "initdb")], [*front, os.path.join(home, BIN, "postgres")]
+    return [*front, os.path.join(home, BIN, "initdb")], [
+        *front,
+        os.path.join(home, BIN, "postgres"),
+    ]
 
 
 class Postgres(Server):
@@ -130,9 +150,16 @@ class Postgres(Server):
         initdb += ["-D", data, "-A", "trust", "-U", OWNER, "-E", "UTF8", "--no-locale", "-N"]
         subprocess.run(initdb, check=True, stdout=subprocess.DEVNULL, cwd="/")
         with open(os.path.join(data, "pg_hba.conf"), "w", encoding="utf-8") as rules:
-            rules.write("host all stranger 127.0.0.1/32 reject\nhost all secret 127.0.0.1/32 password\nhost all all 127.0.0.1/32 trust\n")
+            rules.write(
+                "host all stranger 127.0.0.1/32 reject\nhost all secret 127.0.0.1/32 password\nhost all all 127.0.0.1/32 trust\n"
+            )
         command = [*postgres, "-D", data, "-p", str(port)]
-        settings = {"listen_addresses": "127.0.0.1", "unix_socket_directories": "", "fsync": "off", "jit": "off"} | settings
+        settings = {
+            "listen_addresses": "127.0.0.1",
+            "unix_socket_directories": "",
+            "fsync": "off",
+            "jit": "off",
+        } | settings
         for name, value in settings.items():
             command += ["-c", f"{name}={value}"]
         super().__init__(command, os.path.join(self.home, "log"), self.serves)
@@ -167,7 +194,13 @@ class Postgres(Server):
         asked = f"SELECT 1 FROM pg_stat_activity WHERE pid = {link.pid} AND wait_event = '{event}'"
 
         def backend_state():
-            return "waits" if other.value(asked) else "answered" if select.select([link.socket], [], [], 0)[0] else None
+            return (
+                "waits"
+                if other.value(asked)
+                else "answered"
+                if select.select([link.socket], [], [], 0)[0]
+                else None
+            )
 
         return until(f"backend {link.pid} waits for {event}", backend_state) == "waits", other
 

@@ -13,12 +13,21 @@ from process import free_port
 
 
 def open_connection(port, options=""):
-    return psycopg.connect(host="127.0.0.1", port=port, user=OWNER, dbname="postgres", connect_timeout=5, options=options)
+    return psycopg.connect(
+        host="127.0.0.1",
+        port=port,
+        user=OWNER,
+        dbname="postgres",
+        connect_timeout=5,
+        options=options,
+    )
 
 
 @contextlib.contextmanager
 def connect(port, style, options=""):
-    with contextlib.closing(open_connection(port, "-c application_name=writer " + options)) as connection:
+    with contextlib.closing(
+        open_connection(port, "-c application_name=writer " + options)
+    ) as connection:
         connection.autocommit = style in ("simple", "extended")
 
         def write(value):
@@ -27,8 +36,8 @@ def connect(port, style, options=""):
             elif style == "extended":
                 connection.execute("INSERT INTO log VALUES (%s)", (value,))
             else:
-                # Avoid connection.transaction(). Once the BEGIN that it sends has been cancelled, every later call
-                # fails an assertion.
+                # Avoid connection.transaction(). Once the BEGIN that it sends has been cancelled,
+                # every later call fails an assertion.
                 try:
                     connection.execute("INSERT INTO log VALUES (%s)", (value,))
                     if style == "contended":
@@ -86,9 +95,27 @@ class Cluster(Driver):
         port, relayed = self.server.port, self.relay(self.server.port)
         return [
             Writer("simple protocol", dict(port=port, style="simple")),
-            Writer("extended protocol, lock timeout", dict(port=relayed, style="extended", options="-c lock_timeout=10")),
-            Writer("transaction, timeouts", dict(port=relayed, style="transaction", options="-c statement_timeout=200 -c lock_timeout=20")),
-            Writer("serializable", dict(port=port, style="contended", options="-c default_transaction_isolation=serializable"), lanes=2),
+            Writer(
+                "extended protocol, lock timeout",
+                dict(port=relayed, style="extended", options="-c lock_timeout=10"),
+            ),
+            Writer(
+                "transaction, timeouts",
+                dict(
+                    port=relayed,
+                    style="transaction",
+                    options="-c statement_timeout=200 -c lock_timeout=20",
+                ),
+            ),
+            Writer(
+                "serializable",
+                dict(
+                    port=port,
+                    style="contended",
+                    options="-c default_transaction_isolation=serializable",
+                ),
+                lanes=2,
+            ),
         ]
 
     def read(self):
@@ -99,13 +126,20 @@ class Cluster(Driver):
 
     def pids(self, nodes):
         pid = self.server.pid
-        return [pid, *map(int, pathlib.Path(f"/proc/{pid}/task/{pid}/children").read_text().split())]
+        return [
+            pid,
+            *map(int, pathlib.Path(f"/proc/{pid}/task/{pid}/children").read_text().split()),
+        ]
 
     def backends(self):
-        return list(map(int, self.sql("SELECT pid FROM pg_stat_activity WHERE application_name = 'writer'")))
+        return list(
+            map(int, self.sql("SELECT pid FROM pg_stat_activity WHERE application_name = 'writer'"))
+        )
 
     def close(self):
-        self.server.end(signal.SIGQUIT)  # unlike SIGKILL, this terminates the backends and frees the shared memory
+        self.server.end(
+            signal.SIGQUIT
+        )  # unlike SIGKILL, this terminates the backends and frees the shared memory
         super().close()
         shutil.copy(self.server.log, self.directory)
         shutil.rmtree(self.server.home)
@@ -119,12 +153,14 @@ class Cluster(Driver):
         yield
 
     def restart(self, aim):
-        return self._ended(aim, self.random.choice([signal.SIGINT, signal.SIGQUIT]))  # fast or immediate shutdown
+        return self._ended(
+            aim, self.random.choice([signal.SIGINT, signal.SIGQUIT])
+        )  # fast or immediate shutdown
 
     @contextlib.contextmanager
     def fill_disk(self, aim):
-        """Limits the file size for the backends only, so that the server can recover when one of them fails to write
-        the WAL.
+        """Limits the file size for the backends only, so that the server can recover when one of
+        them fails to write the WAL.
         """
         backends = self.backends()
         aim()
@@ -158,7 +194,10 @@ class Cluster(Driver):
     def demote(self, aim):
         """Makes the server read-only, as some failover tools do with a former primary."""
         link = self.server.link()
-        link.do("SET default_transaction_read_only = off", "ALTER SYSTEM SET default_transaction_read_only = on")
+        link.do(
+            "SET default_transaction_read_only = off",
+            "ALTER SYSTEM SET default_transaction_read_only = on",
+        )
         aim()
         send([self.server.pid], signal.SIGHUP)
         yield

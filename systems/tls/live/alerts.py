@@ -1,8 +1,9 @@
-"""Provokes OpenSSL alerts and certificate errors, and checks whether the preceding request was applied.
+"""Provokes OpenSSL alerts and certificate errors, and checks whether the preceding request was
+applied.
 
-The server uses Python's ssl module, and treats each line as a request that it applies and answers. Plaintext alerts are
-decoded from their raw bytes, and encrypted alerts are recognised from OpenSSL's error text. Argument: a directory for
-keys.
+The server uses Python's ssl module, and treats each line as a request that it applies and answers.
+Plaintext alerts are decoded from their raw bytes, and encrypted alerts are recognised from
+OpenSSL's error text. Argument: a directory for keys.
 """
 
 import contextlib
@@ -30,15 +31,54 @@ def openssl(*words):
 
 
 def authority(name):
-    openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={name}", "-days", "2",
-            "-keyout", f"{name}.key", "-out", f"{name}.pem")
+    openssl(
+        "req",
+        "-x509",
+        "-newkey",
+        "rsa:2048",
+        "-nodes",
+        "-subj",
+        f"/CN={name}",
+        "-days",
+        "2",
+        "-keyout",
+        f"{name}.key",
+        "-out",
+        f"{name}.pem",
+    )
 
 
 def certificate(name, issuer, days="2", extension=None):
     (HOME / "extension").write_text(extension or "basicConstraints=CA:FALSE")
-    openssl("req", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.csr")
-    openssl("x509", "-req", "-in", f"{name}.csr", "-CA", f"{issuer}.pem", "-CAkey", f"{issuer}.key",
-            "-CAcreateserial", "-days", days, "-extfile", "extension", "-out", f"{name}.pem")
+    openssl(
+        "req",
+        "-newkey",
+        "rsa:2048",
+        "-nodes",
+        "-subj",
+        f"/CN={name}",
+        "-keyout",
+        f"{name}.key",
+        "-out",
+        f"{name}.csr",
+    )
+    openssl(
+        "x509",
+        "-req",
+        "-in",
+        f"{name}.csr",
+        "-CA",
+        f"{issuer}.pem",
+        "-CAkey",
+        f"{issuer}.key",
+        "-CAcreateserial",
+        "-days",
+        days,
+        "-extfile",
+        "extension",
+        "-out",
+        f"{name}.pem",
+    )
 
 
 def context(side, name=None, trusts="ca", **options):
@@ -77,8 +117,11 @@ class Server:
                 self.talk(secure)
             except OSError:
                 pass
-            # Drain the socket, because closing it with unread data would send a reset and discard the alert.
-            with contextlib.suppress(ConnectionResetError):  # a client that rejects the certificate disconnects immediately
+            # Drain the socket, because closing it with unread data would send a reset and discard
+            # the alert.
+            with contextlib.suppress(
+                ConnectionResetError
+            ):  # a client that rejects the certificate disconnects immediately
                 while socket.socket.recv(secure, 4096):
                     pass
             secure.close()
@@ -105,7 +148,9 @@ def wait(what, event):
 def recognised(what, error, number, in_context=0):
     """Prints and returns the code recognised in OpenSSL's error text."""
     code = derrno.from_error(str(error))
-    assert code.domain == "tls_alert" and code.native == number, f"{what}: {error} is {code}: {code.note}"
+    assert code.domain == "tls_alert" and code.native == number, (
+        f"{what}: {error} is {code}: {code.note}"
+    )
     if in_context:
         code = derrno.Code("tls_alert", number, in_context)
     scenario.show(what, code)
@@ -113,8 +158,12 @@ def recognised(what, error, number, in_context=0):
 
 
 def refused(what, server, ssl_context, number, line=b"pay 1\n"):
-    """In TLS 1.3, the client completes its handshake and sends its first request before the alert arrives."""
-    link = ssl_context.wrap_socket(socket.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT), server_hostname="x")
+    """In TLS 1.3, the client completes its handshake and sends its first request before the alert
+    arrives.
+    """
+    link = ssl_context.wrap_socket(
+        socket.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT), server_hostname="x"
+    )
     assert link.version() == "TLSv1.3"
     link.sendall(line)
     try:
@@ -166,7 +215,9 @@ def certificates():
 
 def handshakes():
     new = Server(context(ssl.PROTOCOL_TLS_SERVER, "server", minimum_version=ssl.TLSVersion.TLSv1_3))
-    in_the_clear("TLS 1.2 client, TLS 1.3 server", new, client(maximum_version=ssl.TLSVersion.TLSv1_2), 70)
+    in_the_clear(
+        "TLS 1.2 client, TLS 1.3 server", new, client(maximum_version=ssl.TLSVersion.TLSv1_2), 70
+    )
     ssl_context = context(ssl.PROTOCOL_TLS_SERVER, "server", maximum_version=ssl.TLSVersion.TLSv1_2)
     ssl_context.set_ciphers("ECDHE-RSA-AES256-GCM-SHA384")
     mine = client(maximum_version=ssl.TLSVersion.TLSv1_2)
@@ -174,15 +225,25 @@ def handshakes():
     in_the_clear("no common cipher", Server(ssl_context), mine, 40)
     # The SNI callback can reject a server name with any alert.
     by_name = context(ssl.PROTOCOL_TLS_SERVER, "server")
-    by_name.sni_callback = lambda link, name, ssl_context: int(name.partition(".")[0].removeprefix("alert"))
+    by_name.sni_callback = lambda link, name, ssl_context: int(
+        name.partition(".")[0].removeprefix("alert")
+    )
     server = Server(by_name)
     for number in (112, 49, 80, 115):
-        in_the_clear(f"server that refuses a name with {number}", server, client(), number, f"alert{number}.test")
+        in_the_clear(
+            f"server that refuses a name with {number}",
+            server,
+            client(),
+            number,
+            f"alert{number}.test",
+        )
 
 
 def connect(server):
     ssl_context = client()
-    return ssl_context.wrap_socket(socket.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT), server_hostname="x")
+    return ssl_context.wrap_socket(
+        socket.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT), server_hostname="x"
+    )
 
 
 def closed():
@@ -205,7 +266,8 @@ def closed():
 def tampered():
     """Flips a bit in transit.
 
-    The corrupt record is not applied but the previous record is. The client sees the same alert in both cases.
+    The corrupt record is not applied but the previous record is. The client sees the same alert in
+    both cases.
     """
     for what, whole in (("the request itself", 0), ("the request after it", 1)):
         server = Server(context(ssl.PROTOCOL_TLS_SERVER, "server"))
@@ -245,11 +307,15 @@ def tampered():
 
 
 def reasons():
-    """Python, curl and s_client each reject a certificate, with different messages that must map to the same code."""
+    """Python, curl and s_client each reject a certificate, with different messages that must map to
+    the same code.
+    """
     certificate("named", "ca", extension="subjectAltName=DNS:named")
     certificate("late-server", "ca", "-1", "subjectAltName=DNS:x")
     certificate("for-clients", "ca", extension="subjectAltName=DNS:x\nextendedKeyUsage=clientAuth")
-    (HOME / "chain.pem").write_text((HOME / "stranger.pem").read_text() + (HOME / "other.pem").read_text())
+    (HOME / "chain.pem").write_text(
+        (HOME / "stranger.pem").read_text() + (HOME / "other.pem").read_text()
+    )
     (HOME / "chain.key").write_text((HOME / "stranger.key").read_text())
     scenarios = (
         ("expired certificate", "late-server", "x", 10),
@@ -269,14 +335,47 @@ def reasons():
                 ssl_context.wrap_socket(link, server_hostname=host).sendall(b"pay 4\n")
             raise AssertionError(f"{what}: Python accepted the certificate")
         except ssl.SSLCertVerificationError as error:
-            assert derrno.from_error(error) == code and derrno.from_error(str(error)) == code, f"{what}: {error} is {derrno.from_error(str(error))}"
-        curl = subprocess.run(["curl", "-sS", "-m", str(TIMEOUT), "--cacert", "ca.pem", "--resolve", f"{host}:{server.port}:127.0.0.1",
-                               f"https://{host}:{server.port}/"], capture_output=True, text=True, cwd=HOME)
-        assert curl.returncode == 60 and derrno.from_error(curl.stderr) == code, f"{what}: {curl.stderr} is {derrno.from_error(curl.stderr)}"
+            assert derrno.from_error(error) == code and derrno.from_error(str(error)) == code, (
+                f"{what}: {error} is {derrno.from_error(str(error))}"
+            )
+        curl = subprocess.run(
+            [
+                "curl",
+                "-sS",
+                "-m",
+                str(TIMEOUT),
+                "--cacert",
+                "ca.pem",
+                "--resolve",
+                f"{host}:{server.port}:127.0.0.1",
+                f"https://{host}:{server.port}/",
+            ],
+            capture_output=True,
+            text=True,
+            cwd=HOME,
+        )
+        assert curl.returncode == 60 and derrno.from_error(curl.stderr) == code, (
+            f"{what}: {curl.stderr} is {derrno.from_error(curl.stderr)}"
+        )
         if number != 62:  # s_client does not check the host name by default
-            response = subprocess.run(["openssl", "s_client", "-connect", f"127.0.0.1:{server.port}", "-CAfile", "ca.pem",
-                                   "-verify_return_error"], capture_output=True, text=True, stdin=subprocess.DEVNULL, cwd=HOME)
-            line = next(line for line in response.stderr.splitlines() if line.startswith("verify error:"))
+            response = subprocess.run(
+                [
+                    "openssl",
+                    "s_client",
+                    "-connect",
+                    f"127.0.0.1:{server.port}",
+                    "-CAfile",
+                    "ca.pem",
+                    "-verify_return_error",
+                ],
+                capture_output=True,
+                text=True,
+                stdin=subprocess.DEVNULL,
+                cwd=HOME,
+            )
+            line = next(
+                line for line in response.stderr.splitlines() if line.startswith("verify error:")
+            )
             assert derrno.from_error(line) == code, f"{what}: {line} is {derrno.from_error(line)}"
         scenario.show(what, code)
         scenario.effect_seen(code, bool(server.lines))

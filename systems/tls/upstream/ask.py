@@ -45,7 +45,9 @@ def gnutls_texts():
     library = ctypes.CDLL("libgnutls.so.30")
     for bit in range(5, 22):
         output = Datum()
-        library.gnutls_certificate_verification_status_print(ctypes.c_uint(1 << bit), 1, ctypes.byref(output), 0)
+        library.gnutls_certificate_verification_status_print(
+            ctypes.c_uint(1 << bit), 1, ctypes.byref(output), 0
+        )
         if text := output.data.decode().removeprefix("The certificate is NOT trusted. ").strip():
             writer.writerow(["GnuTLS", "", text])
 

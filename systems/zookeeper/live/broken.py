@@ -58,7 +58,12 @@ class Cut:
 
 
 def kazoo(port):
-    client = KazooClient(f"127.0.0.1:{port}", timeout=60, connection_retry={"max_tries": -1}, command_retry={"max_tries": -1})
+    client = KazooClient(
+        f"127.0.0.1:{port}",
+        timeout=60,
+        connection_retry={"max_tries": -1},
+        command_retry={"max_tries": -1},
+    )
     client.start(60)
     return client
 
@@ -95,16 +100,24 @@ def cut(way, applied):
 
 
 def full_disk():
-    """A server exits when it runs out of space for its log. After a restart, the unacknowledged node does not exist."""
+    """A server exits when it runs out of space for its log. After a restart, the unacknowledged
+    node does not exist.
+    """
     home = os.path.join(DIRECTORY, "full")
     os.makedirs(home)
     config = os.path.join(home, "zoo.cfg")
     with open(config, "w") as file:
-        file.write(f"dataDir={home}\nclientPort={OTHER}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
-                   "tickTime=500\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n")
+        file.write(
+            f"dataDir={home}\nclientPort={OTHER}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
+            "tickTime=500\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
+        )
     java = [ZOOKEEPER, config, "-Dzookeeper.preAllocSize=64"]
     # A file size limit simulates a full disk.
-    server = Server(["prlimit", "--fsize=400000", *java], os.path.join(home, "log"), lambda: "Mode:" in ask(OTHER, b"srvr"))
+    server = Server(
+        ["prlimit", "--fsize=400000", *java],
+        os.path.join(home, "log"),
+        lambda: "Mode:" in ask(OTHER, b"srvr"),
+    )
     server.up()
     client, made = kazoo(OTHER), 0
     while True:
@@ -122,7 +135,9 @@ def full_disk():
     existing = set(client.retry(client.get_children, "/"))
     assert {f"full-{number}" for number in range(made)} <= existing, "an acknowledged node is gone"
     connection_lost(f"full-{made}" in existing)
-    print("history | the transaction log is full | the server exits, and acknowledged nodes are stored")
+    print(
+        "history | the transaction log is full | the server exits, and acknowledged nodes are stored"
+    )
     client.stop()
     server.end()
 

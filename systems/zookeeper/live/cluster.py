@@ -1,6 +1,8 @@
-"""Checks which client state each error invalidates, and whether the write was applied, in a three-server ensemble.
+"""Checks which client state each error invalidates, and whether the write was applied, in a
+three-server ensemble.
 
-Arguments: the program built from handle.c, a directory, then the client, peer and election ports of each server.
+Arguments: the program built from handle.c, a directory, then the client, peer and election ports of
+each server.
 """
 
 import itertools
@@ -23,7 +25,12 @@ class Handle:
     """A subprocess that holds a libzookeeper handle."""
 
     def __init__(self, session_ms):
-        self.process = child([PROGRAM, ensemble.names, str(session_ms)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.process = child(
+            [PROGRAM, ensemble.names, str(session_ms)],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        )
         self.pid = self.process.pid
 
     def say(self, word, path="-"):
@@ -37,7 +44,9 @@ class Handle:
         return self.result()
 
     def must(self, word, path="-"):
-        """Runs a command that must succeed. Raises NotYet if the connection or session was lost again."""
+        """Runs a command that must succeed. Raises NotYet if the connection or session was lost
+        again.
+        """
         if (result := self.ask(word, path)) in LINK_OR_SESSION:
             raise NotYet(word, path, result)
         assert result == 0, (word, path, result)
@@ -48,7 +57,9 @@ class Handle:
         return ensemble.servers[port], port
 
     def sent(self, word, path):
-        """Sends a request to the frozen server, and waits until the request is in the server's socket buffer."""
+        """Sends a request to the frozen server, and waits until the request is in the server's
+        socket buffer.
+        """
         server, port = self.server()
         if states(server.pid).keys() != {"T"}:
             raise NotYet("the handle has gone to another server")
@@ -86,15 +97,24 @@ def contender_gets(path):
 
 
 def session_survives(native, provoke):
-    """Checks that the lock is kept if the same handle is reused, but lost if the handle is closed and reopened."""
+    """Checks that the lock is kept if the same handle is reused, but lost if the handle is closed
+    and reopened.
+    """
     for rebuilt in False, True:
-        until(f"a session survives a connection lost with {native}", lambda: survives(native, provoke, rebuilt))
-    scenario.lost(zookeeper(native), "link", "the same handle keeps its lock, a new one has lost it")
+        until(
+            f"a session survives a connection lost with {native}",
+            lambda: survives(native, provoke, rebuilt),
+        )
+    scenario.lost(
+        zookeeper(native), "link", "the same handle keeps its lock, a new one has lost it"
+    )
     scenario.effect_seen(zookeeper(native), False)
 
 
 def survives(native, provoke, rebuilt):
-    """Returns False if, on a slow machine, the connection was lost too early or the session was lost as well."""
+    """Returns False if, on a slow machine, the connection was lost too early or the session was
+    lost as well.
+    """
     lock, path, late = (f"/{what}{native}-{next(numbers)}" for what in ("lock", LONG, "late"))
     handle = Handle(12000)
     handle.must("ephemeral", lock)
@@ -145,10 +165,11 @@ def silent_under(handle, path):
 
 
 def session_expires():
-    """A client is frozen for longer than its session timeout, so its handle becomes invalid and another client takes
-    its lock.
+    """A client is frozen for longer than its session timeout, so its handle becomes invalid and
+    another client takes its lock.
 
-    The servers are frozen while the client reconnects, so that a create request is pending when the expiry is reported.
+    The servers are frozen while the client reconnects, so that a create request is pending when the
+    expiry is reported.
     """
     handle, number = Handle(4000), next(numbers)
     lock, path, after_it = f"/lock-112-{number}", f"/write-112-{number}", f"/after-112-{number}"
@@ -162,7 +183,9 @@ def session_expires():
     results = {handle.ask("answer")}
     while (after := handle.ask("create", path)) in AGAIN:
         results.add(after)
-    assert after == native_of("INVALIDSTATE") and not applied(path), after  # the handle is permanently invalid
+    assert after == native_of("INVALIDSTATE") and not applied(path), (
+        after
+    )  # the handle is permanently invalid
     handle.must("rebuild")
     handle.must("create", after_it)
     # The other client's session may also have expired during the freeze.
@@ -172,12 +195,18 @@ def session_expires():
         return None  # the connection was lost again
     for code in map(zookeeper, ("SESSIONEXPIRED", after)):
         scenario.effect_seen(code, False)
-    scenario.lost(zookeeper("SESSIONEXPIRED"), "session", "another client has the lock, and only a new handle works")
+    scenario.lost(
+        zookeeper("SESSIONEXPIRED"),
+        "session",
+        "another client has the lock, and only a new handle works",
+    )
     return True
 
 
 def closed_under():
-    """The handle is closed while a create request is pending, and the server is killed before it reads the request."""
+    """The handle is closed while a create request is pending, and the server is killed before it
+    reads the request.
+    """
     handle, path = Handle(12000), f"/{LONG}-{next(numbers)}"
     server, _ = handle.server()
     freeze(server.pid)
@@ -198,7 +227,10 @@ def closed_under():
 def configuration_without_quorum():
     """Requests a new configuration whose servers are not running."""
     link = raw.Link(min(ensemble.servers))
-    five = ",".join(f"server.{id}=127.0.0.1:{id}:{id + 100}:participant;127.0.0.1:{id + 200}" for id in range(10, 15))
+    five = ",".join(
+        f"server.{id}=127.0.0.1:{id}:{id + 100}:participant;127.0.0.1:{id + 200}"
+        for id in range(10, 15)
+    )
     before = link.ask(raw.GET, raw.get("/zookeeper/config")).data[16:]
     reply = link.ask(raw.RECONFIG, raw.text(five) + NULL + NULL + struct.pack(">q", -1))
     after = link.ask(raw.GET, raw.get("/zookeeper/config")).data[16:]
@@ -216,18 +248,30 @@ def holds(lock):
 
 
 def lock_of_kazoo():
-    """Checks that a kazoo Lock survives a lost connection, but is lost if the client is closed and recreated."""
+    """Checks that a kazoo Lock survives a lost connection, but is lost if the client is closed and
+    recreated.
+    """
     for rebuilt in False, True:
         code = until("a kazoo session survives a lost connection", lambda: lock_survives(rebuilt))
-    scenario.lost(code, "link", "the same client keeps its kazoo Lock, but a recreated client loses it")
+    scenario.lost(
+        code, "link", "the same client keeps its kazoo Lock, but a recreated client loses it"
+    )
 
 
 def lock_survives(rebuilt):
-    """Returns the code for the lost connection, or None if the session was also lost because the machine is slow."""
+    """Returns the code for the lost connection, or None if the session was also lost because the
+    machine is slow.
+    """
     number = next(numbers)
     lost, over = threading.Event(), threading.Event()
     holder = KazooClient(ensemble.names, timeout=12)
-    holder.add_listener(lambda state: (over if state == KazooState.LOST else lost).set() if state != KazooState.CONNECTED else None)
+    holder.add_listener(
+        lambda state: (
+            (over if state == KazooState.LOST else lost).set()
+            if state != KazooState.CONNECTED
+            else None
+        )
+    )
     holder.start(60)
     lock = holder.Lock(f"/recipe-{number}", "holder")
     assert lock.acquire(timeout=60)
@@ -238,7 +282,9 @@ def lock_survives(rebuilt):
             raise NotYet("the client has gone to another server")
         path, before = f"/{LONG}-recipe-{number}", unread(port)
         result = holder.create_async(path)
-        until("the create is sent", lambda: unread(port) > before + len(path))  # an unsent request would stay queued
+        until(
+            "the create is sent", lambda: unread(port) > before + len(path)
+        )  # an unsent request would stay queued
     finally:
         restart(ensemble.servers[port])
     try:
@@ -279,7 +325,9 @@ def server_of(client):
         raise NotYet("the client is not connected") from None
 
 
-LONG = "write" + 60 * "-"  # longer than any background traffic, so the request can be detected in the socket buffer
+LONG = (
+    "write" + 60 * "-"
+)  # longer than any background traffic, so the request can be detected in the socket buffer
 NULL = struct.pack(">i", -1)
 AGAIN = [native_of(name) for name in ("CONNECTIONLOSS", "OPERATIONTIMEOUT", "SESSIONEXPIRED")]
 LINK_OR_SESSION = [*AGAIN, native_of("INVALIDSTATE")]

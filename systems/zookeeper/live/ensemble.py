@@ -29,9 +29,18 @@ class Ensemble:
     def __init__(self, directory, ports, configuration="", properties=()):
         self.directory, self.configuration, self.properties = directory, configuration, properties
         triples = [ports[at : at + 3] for at in range(0, len(ports), 3)]
-        peers = "".join(f"server.{id}=127.0.0.1:{peer}:{election}\n" for id, (_, peer, election) in enumerate(triples, 1))
-        peers = "reconfigEnabled=true\nskipACL=yes\nstandaloneEnabled=false\n" + peers if len(triples) > 1 else ""
-        self.servers = {client: self.server(id, client, peers) for id, (client, _, _) in enumerate(triples, 1)}
+        peers = "".join(
+            f"server.{id}=127.0.0.1:{peer}:{election}\n"
+            for id, (_, peer, election) in enumerate(triples, 1)
+        )
+        peers = (
+            "reconfigEnabled=true\nskipACL=yes\nstandaloneEnabled=false\n" + peers
+            if len(triples) > 1
+            else ""
+        )
+        self.servers = {
+            client: self.server(id, client, peers) for id, (client, _, _) in enumerate(triples, 1)
+        }
         self.names = ",".join(f"127.0.0.1:{port}" for port in self.servers)
         for server in self.servers.values():
             server.up()
@@ -43,9 +52,12 @@ class Ensemble:
             file.write(str(id))
         config = os.path.join(home, "zoo.cfg")
         with open(config, "w") as file:
-            file.write(f"dataDir={home}\nclientPort={port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
-                       "tickTime=500\ninitLimit=60\nsyncLimit=6\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
-                       + self.configuration + peers)
+            file.write(
+                f"dataDir={home}\nclientPort={port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
+                "tickTime=500\ninitLimit=60\nsyncLimit=6\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
+                + self.configuration
+                + peers
+            )
         java = [ZOOKEEPER, config, *self.properties]
         return Server(java, os.path.join(home, "log"), lambda: "Mode:" in ask(port, b"srvr"))
 
@@ -53,14 +65,21 @@ class Ensemble:
         """Waits until there is one leader and all other servers are followers."""
 
         def modes():
-            return [ask(port, b"srvr").partition("Mode: ")[2].split("\n")[0] for port in self.servers]
+            return [
+                ask(port, b"srvr").partition("Mode: ")[2].split("\n")[0] for port in self.servers
+            ]
 
-        until("one server leads, the others follow", lambda: sorted(modes()) == ["follower"] * (len(self.servers) - 1) + ["leader"])
+        until(
+            "one server leads, the others follow",
+            lambda: sorted(modes()) == ["follower"] * (len(self.servers) - 1) + ["leader"],
+        )
 
     def leader(self):
         """Returns the leader's port."""
 
         def found():
-            return next((port for port in self.servers if "Mode: leader" in ask(port, b"srvr")), None)
+            return next(
+                (port for port in self.servers if "Mode: leader" in ask(port, b"srvr")), None
+            )
 
         return until("a server leads", found)

@@ -15,7 +15,10 @@ assert reply.status == "failed" and reply.closes and stranger.closed()
 scenario.show("create without required authentication", reply.code)
 
 link = Link(port)
-assert link.ask(AUTH, b"\0\0\0\0" + text("digest") + text("me:secret"), xid=-4).status == "not_an_error"
+assert (
+    link.ask(AUTH, b"\0\0\0\0" + text("digest") + text("me:secret"), xid=-4).status
+    == "not_an_error"
+)
 
 
 def answer(number, body):
@@ -42,7 +45,9 @@ scenario.effect_seen(reply.code, exists("/ttl"))
 
 
 def burst():
-    """Sends a burst of create requests and verifies each reply. The number of throttled requests depends on the machine."""
+    """Sends a burst of create requests and verifies each reply. The number of throttled requests
+    depends on the machine.
+    """
     names = [f"/burst-{next(numbers)}" for _ in range(400)]
     for name in names:
         link.send(CREATE, create(name))
@@ -50,7 +55,9 @@ def burst():
     dropped = {name: reply.code for name, reply in replies.items() if reply.status == "failed"}
     assert {code.name for code in dropped.values()} <= {"THROTTLEDOP"}, dropped
     for name in names:
-        assert exists(name) == (name not in dropped), f"{name}: the reply does not match whether the node exists"
+        assert exists(name) == (name not in dropped), (
+            f"{name}: the reply does not match whether the node exists"
+        )
     return list(dropped.values())[10:]
 
 

@@ -1,8 +1,8 @@
-"""Generates the logs in examples/frozen-leader: an online shop stores orders in a three-server ensemble whose leader is
-frozen.
+"""Generates the logs in examples/frozen-leader: an online shop stores orders in a three-server
+ensemble whose leader is frozen.
 
-Arguments: an output directory, then the client, peer and election ports of each server. This is not a test. The logs are
-committed because the leader and the timestamps differ on every run.
+Arguments: an output directory, then the client, peer and election ports of each server. This is not
+a test. The logs are committed because the leader and the timestamps differ on every run.
 """
 
 import logging
@@ -20,9 +20,14 @@ from process import SERVERS, freeze, thaw
 
 OUT, *PORTS = sys.argv[1:]
 # Enables server logging with the classes and settings from Debian's package.
-JARS = ":".join(f"{SERVERS}/usr/share/java/{jar}.jar" for jar in ("slf4j-api", "slf4j-log4j12", "log4j-1.2"))
-LOGS = [f"-Xbootclasspath/a:{JARS}", f"-Dlog4j.configuration=file:{SERVERS}/etc/zookeeper/conf_example/log4j.properties",
-        "-Dzookeeper.root.logger=INFO,CONSOLE"]
+JARS = ":".join(
+    f"{SERVERS}/usr/share/java/{jar}.jar" for jar in ("slf4j-api", "slf4j-log4j12", "log4j-1.2")
+)
+LOGS = [
+    f"-Xbootclasspath/a:{JARS}",
+    f"-Dlog4j.configuration=file:{SERVERS}/etc/zookeeper/conf_example/log4j.properties",
+    "-Dzookeeper.root.logger=INFO,CONSOLE",
+]
 
 
 def save(client, name, over):
@@ -41,13 +46,19 @@ directory = tempfile.mkdtemp()
 ensemble = Ensemble(directory, list(map(int, PORTS)), properties=LOGS)
 ensemble.settled()
 shop_log = os.path.join(directory, "shop")
-logging.basicConfig(filename=shop_log, level=logging.INFO, format="%(asctime)s %(levelname)s %(name)s: %(message)s")
+logging.basicConfig(
+    filename=shop_log, level=logging.INFO, format="%(asctime)s %(levelname)s %(name)s: %(message)s"
+)
 leader = ensemble.leader()
 ports = [leader, *(port for port in ensemble.servers if port != leader)]
 over, threads, clients = threading.Event(), [], []
 for at, name in enumerate(["till", "web", "stock", "mail"]):
     first = at % len(ports)
-    client = KazooClient(",".join(f"127.0.0.1:{port}" for port in ports[first:] + ports[:first]), timeout=4, randomize_hosts=False)
+    client = KazooClient(
+        ",".join(f"127.0.0.1:{port}" for port in ports[first:] + ports[:first]),
+        timeout=4,
+        randomize_hosts=False,
+    )
     client.start(60)
     client.ensure_path("/orders")
     clients.append(client)
@@ -87,7 +98,9 @@ def written(name, source):
     text = re.sub(r'File "[^"]*/', 'File "', text).replace("incident.py", "shop.py")
     text = re.sub(r"/\S*/\d/version-2", "/var/lib/zookeeper/version-2", text)
     for id, port in enumerate(ensemble.servers, 1):
-        text = text.replace(f"127.0.0.1(127.0.0.1):{port}", f"10.0.0.{id}:2181").replace(f"127.0.0.1:{port}", f"10.0.0.{id}:2181")
+        text = text.replace(f"127.0.0.1(127.0.0.1):{port}", f"10.0.0.{id}:2181").replace(
+            f"127.0.0.1:{port}", f"10.0.0.{id}:2181"
+        )
     for at, port in enumerate(PORTS):
         text = text.replace(port, str((2181, 2888, 3888)[at % 3]))
     with open(os.path.join(OUT, name), "w") as log:

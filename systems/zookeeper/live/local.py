@@ -1,5 +1,5 @@
-"""Checks that writes are not applied when they are rejected because the session is local or because the server is
-read-only and has no quorum.
+"""Checks that writes are not applied when they are rejected because the session is local or because
+the server is read-only and has no quorum.
 
 Arguments: a directory, then the client, peer and election ports of each server.
 """
@@ -30,13 +30,31 @@ def established(link):
 
 
 DIRECTORY, *PORTS = sys.argv[1:]
-ensemble = Ensemble(DIRECTORY, list(map(int, PORTS)), "localSessionsEnabled=true\n", ["-Dreadonlymode.enabled=true"])
+ensemble = Ensemble(
+    DIRECTORY, list(map(int, PORTS)), "localSessionsEnabled=true\n", ["-Dreadonlymode.enabled=true"]
+)
 port, *others = ensemble.servers
-outcomes = [until("a follower answers", lambda: refused("an ephemeral node of a local session", Link(port), "/ephemeral", EPHEMERAL))]
+outcomes = [
+    until(
+        "a follower answers",
+        lambda: refused(
+            "an ephemeral node of a local session", Link(port), "/ephemeral", EPHEMERAL
+        ),
+    )
+]
 for other in others:
     ensemble.servers[other].end()
 until("the server that is left is read-only", lambda: "Mode: read-only" in ask(port, b"srvr"))
-outcomes.append(until("the server accepts a session", lambda: refused("a write to the last remaining server", established(Link(port, read_only=True)), "/alone")))
+outcomes.append(
+    until(
+        "the server accepts a session",
+        lambda: refused(
+            "a write to the last remaining server",
+            established(Link(port, read_only=True)),
+            "/alone",
+        ),
+    )
+)
 for other in others:
     ensemble.servers[other].start()
     ensemble.servers[other].up()

@@ -1,7 +1,8 @@
-"""Checks that each ZooKeeper create request is applied exactly once despite faults. See ensemble.py for the arguments.
+"""Checks that each ZooKeeper create request is applied exactly once despite faults. See ensemble.py
+for the arguments.
 
-With a single server, the faults are freezing it, killing it, and killing it while it is frozen. In an ensemble, the
-leader is frozen.
+With a single server, the faults are freezing it, killing it, and killing it while it is frozen. In
+an ensemble, the leader is frozen.
 """
 
 import collections
@@ -18,7 +19,9 @@ from process import freeze, thaw
 
 
 def documented_loop(line):
-    """Returns a client that uses the retry helper from the "Exception Handling" page of the kazoo documentation."""
+    """Returns a client that uses the retry helper from the "Exception Handling" page of the kazoo
+    documentation.
+    """
     zk = KazooClient(ensemble.names, timeout=4)
     zk.start(60)
 
@@ -96,7 +99,10 @@ def leader_thawed():
 def existing():
     """Counts the nodes by name after a sync, ignoring the ten-digit suffix of sequence nodes."""
     observer.retry(observer.sync, "/once")
-    return collections.Counter(name.rpartition("-")[0] if name.count("-") > 1 else name for name in observer.retry(observer.get_children, "/once"))
+    return collections.Counter(
+        name.rpartition("-")[0] if name.count("-") > 1 else name
+        for name in observer.retry(observer.get_children, "/once")
+    )
 
 
 DIRECTORY, *PORTS = sys.argv[1:]
@@ -105,21 +111,45 @@ observer = KazooClient(ensemble.names, timeout=10, command_retry={"max_tries": -
 observer.start(60)
 observer.retry(observer.create, "/once")
 plain, sequence = (lambda name: f"/once/{name} {name}"), (lambda name: f"/once/{name}- {name}")
-clients = [("KazooRetry from the docs, sequence nodes", documented_loop(sequence)) for _ in range(2)]
+clients = [
+    ("KazooRetry from the docs, sequence nodes", documented_loop(sequence)) for _ in range(2)
+]
 clients += [("KazooRetry from the docs", documented_loop(plain)) for _ in range(2)]
-clients += [("derrno from C, libzookeeper", Program(C, ensemble.names, line=plain)) for _ in range(2)]
-clients += [("derrno from Python, kazoo, sequence nodes", derrno_client(sequence, True)) for _ in range(2)]
+clients += [
+    ("derrno from C, libzookeeper", Program(C, ensemble.names, line=plain)) for _ in range(2)
+]
+clients += [
+    ("derrno from Python, kazoo, sequence nodes", derrno_client(sequence, True)) for _ in range(2)
+]
 clients += [("derrno from Python, kazoo", derrno_client(plain)) for _ in range(2)]
-clients += [("derrno from Rust, sequence nodes", Program(RUST, "zookeeper", *ensemble.servers, line=sequence)) for _ in range(2)]
-clients += [("derrno from Rust", Program(RUST, "zookeeper", *ensemble.servers, line=plain)) for _ in range(2)]
+clients += [
+    (
+        "derrno from Rust, sequence nodes",
+        Program(RUST, "zookeeper", *ensemble.servers, line=sequence),
+    )
+    for _ in range(2)
+]
+clients += [
+    ("derrno from Rust", Program(RUST, "zookeeper", *ensemble.servers, line=plain))
+    for _ in range(2)
+]
 only = next(iter(ensemble.servers.values()))
 if len(ensemble.servers) == 1:
     faults = [
         ("the server is frozen", lambda: freeze(only.pid), lambda: thaw(only.pid)),
         ("the server is killed", lambda: only.end(), lambda: back(only)),
-        ("the server is killed while it is frozen", lambda: (freeze(only.pid), only.end()), lambda: back(only)),
+        (
+            "the server is killed while it is frozen",
+            lambda: (freeze(only.pid), only.end()),
+            lambda: back(only),
+        ),
     ]
 else:
     faults = [("the leader is frozen", leader_frozen, leader_thawed)]
-run_faults("ZooKeeper, one server" if len(ensemble.servers) == 1 else "ZooKeeper, three servers", clients, faults, existing)
+run_faults(
+    "ZooKeeper, one server" if len(ensemble.servers) == 1 else "ZooKeeper, three servers",
+    clients,
+    faults,
+    existing,
+)
 observer.stop()

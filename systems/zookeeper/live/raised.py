@@ -1,4 +1,6 @@
-"""Checks that, for each error from a real server, kazoo raises the exception class that derrno maps to that error's code."""
+"""Checks that, for each error from a real server, kazoo raises the exception class that derrno maps
+to that error's code.
+"""
 
 import itertools
 import sys
@@ -23,10 +25,14 @@ def connect(timeout):
 
 
 def check_class(what, error, context=0):
-    """Asserts that an exception's class matches its code. Results of a failed multi request need a context."""
+    """Asserts that an exception's class matches its code. Results of a failed multi request need a
+    context.
+    """
     code = derrno.Code("zookeeper", error.code, context)
     name = type(error).__name__
-    assert derrno.from_error(error) == code.raised_as, f"{what}: {derrno.from_error(error)}, not {code.raised_as}"
+    assert derrno.from_error(error) == code.raised_as, (
+        f"{what}: {derrno.from_error(error)}, not {code.raised_as}"
+    )
     scenario.show(f"{what} | {name}", code)
     return code
 
@@ -48,7 +54,9 @@ def seen(code, applied):
 def state(path="/"):
     """Returns every node with its data."""
     children = sorted(zk.get_children(path))
-    return [(path, zk.get(path))] + [line for child in children for line in state(f"{path.rstrip('/')}/{child}")]
+    return [(path, zk.get(path))] + [
+        line for child in children for line in state(f"{path.rstrip('/')}/{child}")
+    ]
 
 
 def refused(what, call, *arguments, **options):
@@ -62,7 +70,10 @@ for path in ("/full/child", "/quota", "/zookeeper/quota/quota"):
     zk.ensure_path(path)
 zk.create("/ephemeral", ephemeral=True)
 zk.create("/locked", acl=[make_acl("world", "anyone", read=True)])
-zk.create("/zookeeper/quota/quota/zookeeper_limits", b"count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=1")
+zk.create(
+    "/zookeeper/quota/quota/zookeeper_limits",
+    b"count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=1",
+)
 zk.create("/zookeeper/quota/quota/zookeeper_stats", b"count=1,bytes=0")
 
 raises("get a missing node", zk.get, "/none")
@@ -72,16 +83,28 @@ refused("set with the wrong version", zk.set, "/full", b"", version=77)
 refused("delete a node that has children", zk.delete, "/full")
 refused("create below an ephemeral node", zk.create, "/ephemeral/new")
 refused("set a node with a read-only ACL", zk.set, "/locked", b"")
-refused("create with an ACL of an unknown scheme", zk.create, "/new", acl=[ACL(31, Id("nope", "x"))])
+refused(
+    "create with an ACL of an unknown scheme", zk.create, "/new", acl=[ACL(31, Id("nope", "x"))]
+)
 refused("create beyond a hard quota", zk.create, "/quota/new")
-refused("reconfigure while reconfiguration is disabled", zk.reconfig, "server.9=127.0.0.1:1:1;1", None, None)
+refused(
+    "reconfigure while reconfiguration is disabled",
+    zk.reconfig,
+    "server.9=127.0.0.1:1:1;1",
+    None,
+    None,
+)
 refused("delete the root", zk.delete, "/")
 
 transaction = zk.transaction()
 transaction.create("/new")
 transaction.delete("/full", version=77)
 transaction.delete("/full/child")
-whats = ("rolled back in a transaction", "the cause of the failed transaction", "not run in a transaction")
+whats = (
+    "rolled back in a transaction",
+    "the cause of the failed transaction",
+    "not run in a transaction",
+)
 before = state()
 for what, error in zip(whats, transaction.commit(), strict=True):
     seen(check_class(what, error, IN_MULTI), state() != before)
@@ -94,15 +117,18 @@ stranger.stop()
 def frozen_under():
     """Returns the error from a create request that a frozen server applies after resuming.
 
-    Returns None if the connection was lost before the request was sent, or if the session expired before the server
-    read it.
+    Returns None if the connection was lost before the request was sent, or if the session expired
+    before the server read it.
     """
     path = f"/{'frozen' + 60 * '-'}-{next(numbers)}"
     client = connect(4)
     with frozen(server):
         before = unread(port)
         result = client.create_async(path)
-        until("the create is sent, or the connection is dropped", lambda: unread(port) > before + len(path) or not client.connected)
+        until(
+            "the create is sent, or the connection is dropped",
+            lambda: unread(port) > before + len(path) or not client.connected,
+        )
         if unread(port) <= before + len(path):
             return None
         try:
@@ -118,7 +144,8 @@ def frozen_under():
     return lost if existing else None
 
 
-# The Python guide relies on lock sequence numbers increasing with each holder, so that they work as fencing tokens.
+# The Python guide relies on lock sequence numbers increasing with each holder, so that they work as
+# fencing tokens.
 lock, holders = zk.Lock("/fenced"), []
 for _ in range(3):
     with lock:

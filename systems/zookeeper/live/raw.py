@@ -6,7 +6,18 @@ import struct
 import scenario
 from process import TIMEOUT
 
-CREATE, DELETE, GET, SET, MULTI, RECONFIG, CREATE_TTL, MULTI_READ, AUTH, CLOSE = 1, 2, 4, 5, 14, 16, 21, 22, 100, -11
+CREATE, DELETE, GET, SET, MULTI, RECONFIG, CREATE_TTL, MULTI_READ, AUTH, CLOSE = (
+    1,
+    2,
+    4,
+    5,
+    14,
+    16,
+    21,
+    22,
+    100,
+    -11,
+)
 OPEN_ACL = struct.pack(">ii", 1, 31) + b"\0\0\0\5world\0\0\0\6anyone"
 
 
@@ -47,7 +58,10 @@ class Link:
         self.socket.sendall(text(body))
         self.answer = self.read("connect")
         if self.answer.status == "not_an_error":
-            self.session, self.password = struct.unpack_from(">q", self.answer.data, 12)[0], self.answer.data[24:40]
+            self.session, self.password = (
+                struct.unpack_from(">q", self.answer.data, 12)[0],
+                self.answer.data[24:40],
+            )
 
     def read(self, part="reply"):
         """Reads and decodes the next message."""
@@ -65,7 +79,9 @@ class Link:
 
     def send(self, number, body=b"", xid=None):
         self.xid += 1
-        self.socket.sendall(text(struct.pack(">ii", self.xid if xid is None else xid, number) + body))
+        self.socket.sendall(
+            text(struct.pack(">ii", self.xid if xid is None else xid, number) + body)
+        )
 
     def ask(self, number, body=b"", part="reply", xid=None):
         self.send(number, body, xid)

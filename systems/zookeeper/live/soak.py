@@ -22,7 +22,12 @@ starting, lasting = threading.Lock(), contextlib.ExitStack()
 
 @contextlib.contextmanager
 def session(hosts, read_only=False):
-    client = KazooClient(hosts, timeout=4, read_only=read_only, connection_retry=KazooRetry(max_tries=-1, max_delay=0.3))
+    client = KazooClient(
+        hosts,
+        timeout=4,
+        read_only=read_only,
+        connection_retry=KazooRetry(max_tries=-1, max_delay=0.3),
+    )
     client.start(60)
     try:
         yield client
@@ -44,7 +49,8 @@ def shared_session(hosts):
 def kazoo(hosts, read_only=False, multi=False):
     """Connects with kazoo.
 
-    With `read_only`, each connection opens a new session, because a read-only server accepts only new sessions.
+    With `read_only`, each connection opens a new session, because a read-only server accepts only
+    new sessions.
     """
 
     def write(value):
@@ -57,7 +63,9 @@ def kazoo(hosts, read_only=False, multi=False):
             raise result
 
     with starting:
-        opened = session(hosts, True) if read_only else contextlib.nullcontext(shared_session(hosts))
+        opened = (
+            session(hosts, True) if read_only else contextlib.nullcontext(shared_session(hosts))
+        )
     with opened as client:
         yield write
 
@@ -67,11 +75,17 @@ def libzookeeper(hosts, read_only):
     library = ctypes.CDLL("libzookeeper_mt.so.2")
     library.zoo_set_debug_level(0)
     library.zookeeper_init.restype = ctypes.c_void_p
-    handle = ctypes.c_void_p(library.zookeeper_init(hosts.encode(), None, 4000, None, None, READ_ONLY if read_only else 0))
+    handle = ctypes.c_void_p(
+        library.zookeeper_init(
+            hosts.encode(), None, 4000, None, None, READ_ONLY if read_only else 0
+        )
+    )
     acl = ctypes.byref(ctypes.c_int.in_dll(library, "ZOO_OPEN_ACL_UNSAFE"))
 
     def write(value):
-        if status := library.zoo_create(handle, f"/soak/{value}-".encode(), b"", 0, acl, SEQUENCE, None, 0):
+        if status := library.zoo_create(
+            handle, f"/soak/{value}-".encode(), b"", 0, acl, SEQUENCE, None, 0
+        ):
             raise Failed(derrno.from_error("zookeeper", status))
 
     yield write
@@ -84,7 +98,13 @@ def connect(client, **settings):
 
 class Cluster(Driver):
     name = "ZooKeeper"
-    faults = (*Driver.faults, *6 * ["freeze"], *3 * ["lose_quorum"], "delay_replies", "drop_replies")
+    faults = (
+        *Driver.faults,
+        *6 * ["freeze"],
+        *3 * ["lose_quorum"],
+        "delay_replies",
+        "drop_replies",
+    )
     faults_per_round = 17
     duration = (0.2, 2)
 
@@ -100,7 +120,9 @@ class Cluster(Driver):
         }
         properties = [f"-D{name}={value}" for name, value in self.settings.items()]
         configuration = "tickTime=250\ninitLimit=40\nlocalSessionsEnabled=true\nlocalSessionsUpgradingEnabled=true\n"  # for read-only mode
-        self.ensemble = Ensemble(directory, [free_port() for _ in range(9)], configuration, properties)
+        self.ensemble = Ensemble(
+            directory, [free_port() for _ in range(9)], configuration, properties
+        )
         self.ensemble.settled()
         self.nodes = list(self.ensemble.servers.values())
         self.version = ask(self.ensemble.leader(), b"srvr").split()[2].partition("-")[0]
@@ -108,17 +130,30 @@ class Cluster(Driver):
             KazooRetry(max_tries=10)(client.ensure_path, "/soak")
 
     def writers(self):
-        direct, relayed = self.ensemble.names, ",".join(f"127.0.0.1:{self.relay(port)}" for port in self.ensemble.servers)
+        direct, relayed = (
+            self.ensemble.names,
+            ",".join(f"127.0.0.1:{self.relay(port)}" for port in self.ensemble.servers),
+        )
         shared = [
             Writer("kazoo", dict(client="kazoo", hosts=relayed), lanes=8, pace=0.25),
-            Writer("kazoo, multi", dict(client="kazoo", hosts=direct, multi=True), lanes=8, pace=0.25),
+            Writer(
+                "kazoo, multi", dict(client="kazoo", hosts=direct, multi=True), lanes=8, pace=0.25
+            ),
         ]
-        # Each of these writers is configured with a single server, so it stays connected when that server becomes
-        # read-only.
-        options = dict(lanes=5, pace=0.25, pace_after_failure=0.01, patience=500, stays_after=("read_only",))
+        # Each of these writers is configured with a single server, so it stays connected when that
+        # server becomes read-only.
+        options = dict(
+            lanes=5, pace=0.25, pace_after_failure=0.01, patience=500, stays_after=("read_only",)
+        )
         return shared + [
-            Writer(f"{client} on {port}", dict(client=client, hosts=f"127.0.0.1:{port}", read_only=True), **options)
-            for client, port in zip(["libzookeeper", "kazoo", "libzookeeper"], self.ensemble.servers)
+            Writer(
+                f"{client} on {port}",
+                dict(client=client, hosts=f"127.0.0.1:{port}", read_only=True),
+                **options,
+            )
+            for client, port in zip(
+                ["libzookeeper", "kazoo", "libzookeeper"], self.ensemble.servers
+            )
         ]
 
     def read(self):
@@ -135,8 +170,8 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def lose_quorum(self, aim):
-        """Freezes two servers long enough for the third to detect the loss of quorum and, two seconds later, become
-        read-only.
+        """Freezes two servers long enough for the third to detect the loss of quorum and, two
+        seconds later, become read-only.
         """
         with frozen_by(aim, self.pids(self.random.sample(self.nodes, 2))):
             time.sleep(7)

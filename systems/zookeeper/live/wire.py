@@ -1,4 +1,6 @@
-"""Decodes the error replies of a real ZooKeeper server, and checks that rejected requests are not applied."""
+"""Decodes the error replies of a real ZooKeeper server, and checks that rejected requests are not
+applied.
+"""
 
 import itertools
 import struct
@@ -12,12 +14,24 @@ from raw import *
 port = int(sys.argv[1])
 link = Link(port)
 assert link.answer.status == "not_an_error"
-NODES = ["/wire", "/wire/full", "/wire/new", "/wire/ephemeral", "/wire/ephemeral/new", "/wire/none/new", "/wire/locked", "/wire/quota", "/wire/quota/new"]
+NODES = [
+    "/wire",
+    "/wire/full",
+    "/wire/new",
+    "/wire/ephemeral",
+    "/wire/ephemeral/new",
+    "/wire/none/new",
+    "/wire/locked",
+    "/wire/quota",
+    "/wire/quota/new",
+]
 
 
 def state():
     """Returns the contents of the test nodes, without the reply headers."""
-    return [(reply.status, reply.data[20:]) for reply in (link.ask(GET, get(path)) for path in NODES)]
+    return [
+        (reply.status, reply.data[20:]) for reply in (link.ask(GET, get(path)) for path in NODES)
+    ]
 
 
 def fails(what, number, body=b"", to=None, part="reply", xid=None):
@@ -47,7 +61,13 @@ link.must(CREATE, create("/wire/ephemeral", flags=1))
 link.must(CREATE, create("/wire/locked", acl=READ_ACL))
 for path in ("/zookeeper/quota/wire", "/zookeeper/quota/wire/quota"):
     link.must(CREATE, create(path))
-link.must(CREATE, create("/zookeeper/quota/wire/quota/zookeeper_limits", b"count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=1"))
+link.must(
+    CREATE,
+    create(
+        "/zookeeper/quota/wire/quota/zookeeper_limits",
+        b"count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=1",
+    ),
+)
 link.must(CREATE, create("/zookeeper/quota/wire/quota/zookeeper_stats", b"count=1,bytes=0"))
 
 fails("get a missing node", GET, get("/wire/none"))
@@ -57,10 +77,18 @@ refused("set with the wrong version", SET, put("/wire/full", b"x", 77))
 refused("delete a node that has children", DELETE, delete("/wire/full"))
 refused("create below an ephemeral node", CREATE, create("/wire/ephemeral/new"))
 refused("create with flags that do not exist", CREATE, create("/wire/new", flags=77))
-refused("create with an ACL of an unknown scheme", CREATE, create("/wire/new", acl=struct.pack(">ii", 1, 31) + text("nope") + text("x")))
+refused(
+    "create with an ACL of an unknown scheme",
+    CREATE,
+    create("/wire/new", acl=struct.pack(">ii", 1, 31) + text("nope") + text("x")),
+)
 refused("set a node with a read-only ACL", SET, put("/wire/locked", b"x"))
 refused("create beyond a hard quota", CREATE, create("/wire/quota/new"))
-refused("reconfigure while reconfiguration is disabled", 16, text("server.9=127.0.0.1:1:1;1") + text("") + text("") + struct.pack(">q", -1))
+refused(
+    "reconfigure while reconfiguration is disabled",
+    16,
+    text("server.9=127.0.0.1:1:1;1") + text("") + text("") + struct.pack(">q", -1),
+)
 fails("remove a missing watch", 18, text("/wire") + struct.pack(">i", 3))
 other = Link(port)
 reply = fails("an operation the server does not know", 999, create("/wire/new"), to=other)
@@ -71,13 +99,33 @@ reply = fails("a create with a truncated body", CREATE, text("/wire/new"), Link(
 scenario.effect_seen(reply.code, state() != before)
 
 part = "multi"
-reply = refused("a multi whose second operation fails", MULTI, multi((CREATE, create("/wire/new")), (13, delete("/wire/full", 77)), (DELETE, delete("/wire/full/child"))), part)
-for which, code in zip(("first: rolled back", "second: the cause", "third: not run"), wire.zookeeper_results(part, reply.detail), strict=True):
+reply = refused(
+    "a multi whose second operation fails",
+    MULTI,
+    multi(
+        (CREATE, create("/wire/new")),
+        (13, delete("/wire/full", 77)),
+        (DELETE, delete("/wire/full/child")),
+    ),
+    part,
+)
+for which, code in zip(
+    ("first: rolled back", "second: the cause", "third: not run"),
+    wire.zookeeper_results(part, reply.detail),
+    strict=True,
+):
     scenario.show(f"  its {which}", code)
     scenario.effect_seen(code, False)  # verified by `refused`
 part = "multi_read"
-reply = fails("a multiRead of a missing and an existing node", MULTI_READ, multi((GET, get("/wire/none")), (GET, get("/wire"))), part=part)
-for which, code in zip(("first", "second"), wire.zookeeper_results(part, reply.detail), strict=True):
+reply = fails(
+    "a multiRead of a missing and an existing node",
+    MULTI_READ,
+    multi((GET, get("/wire/none")), (GET, get("/wire"))),
+    part=part,
+)
+for which, code in zip(
+    ("first", "second"), wire.zookeeper_results(part, reply.detail), strict=True
+):
     scenario.show(f"  its {which}", code)
 
 other = Link(port)
@@ -92,7 +140,10 @@ early.send(CREATE, create("/wire/before-login"))
 early.send(AUTH, struct.pack(">i", 0) + text("nope") + text("x"), xid=-4)
 while (failed := early.read()).status == "not_an_error":
     pass
-until("the create before the login is applied", lambda: link.ask(GET, get("/wire/before-login")).status == "not_an_error")
+until(
+    "the create before the login is applied",
+    lambda: link.ask(GET, get("/wire/before-login")).status == "not_an_error",
+)
 scenario.effect_seen(failed.code, True)
 
 
@@ -101,7 +152,9 @@ def expires_in_flight():
 
     The request is applied unless the session expired before the server read it.
     """
-    of_session, in_flight = (f"/wire/{what}-{next(numbers)}" for what in ("of-the-session", "in-flight"))
+    of_session, in_flight = (
+        f"/wire/{what}-{next(numbers)}" for what in ("of-the-session", "in-flight")
+    )
     lost = Link(port, 1000)
     lost.must(CREATE, create(of_session, flags=1))
     lost.send(CREATE, create(in_flight))

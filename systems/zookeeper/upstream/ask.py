@@ -3,7 +3,20 @@
 import re
 
 import jvm
-from upstream import c_enum, go_errors, input_codes, is_retried, library_texts, main, path, print_fact, read_source, texts, tree, writer
+from upstream import (
+    c_enum,
+    go_errors,
+    input_codes,
+    is_retried,
+    library_texts,
+    main,
+    path,
+    print_fact,
+    read_source,
+    texts,
+    tree,
+    writer,
+)
 
 
 def kazoo():
@@ -54,11 +67,15 @@ def go_zookeeper_texts():
 
 def source(directory):
     """Extracts the codes from the source of the Java and C clients."""
-    java = read_source(directory, "zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java")
+    java = read_source(
+        directory, "zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java"
+    )
     numbers = dict(re.findall(r"int (\w+) = (-?\d+);", java))
     for name, value in re.findall(r"^ +([A-Z_]+) ?\((-?\w+)\)[,;]", java, re.M):
         print_fact("zookeeper", numbers.get(value, value), "name", name)
-    for name, number in c_enum(read_source(directory, "zookeeper-client/zookeeper-client-c/include/zookeeper.h"), "ZOK"):
+    for name, number in c_enum(
+        read_source(directory, "zookeeper-client/zookeeper-client-c/include/zookeeper.h"), "ZOK"
+    ):
         print_fact("zookeeper", number, "name", name)
 
 
