@@ -1,4 +1,5 @@
-// Benchmarks ZooKeeper code lookups from C against bsearch() and libzookeeper's zerror(). Run it with `make bench-c`.
+// Benchmarks ZooKeeper code lookups from C against bsearch() and libzookeeper's zerror(). Run it
+// with `make bench-c`.
 #include <derrno/zookeeper.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,7 +9,10 @@
 // KEYS is large enough that the branch predictor cannot learn the key sequence.
 enum { KEYS = 262144, ROUNDS = 21, LOWEST = -200 };
 static int32_t keys[KEYS];
-static struct entry { int32_t native; derrno_verdict verdict; } entries[1 - LOWEST];
+static struct entry {
+    int32_t native;
+    derrno_verdict verdict;
+} entries[1 - LOWEST];
 static size_t count;
 
 static int by_native(const void *key, const void *entry) {
@@ -30,7 +34,8 @@ static int by_value(const void *a, const void *b) {
     }
 PASS(inline_verdict, derrno_zookeeper_classify(key))
 PASS(library_verdict, derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, key)))
-PASS(searched_verdict, ((const struct entry *)bsearch(&key, entries, count, sizeof *entries, by_native))->verdict)
+PASS(searched_verdict,
+     ((const struct entry *)bsearch(&key, entries, count, sizeof *entries, by_native))->verdict)
 PASS(library_message, *derrno_message(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, key)))
 PASS(zookeeper_message, *zerror(key))
 
@@ -54,7 +59,8 @@ static double now(void) {
 
 int main(void) {
     for (int32_t native = LOWEST; native <= 0; native++) {
-        const derrno_verdict verdict = derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native));
+        const derrno_verdict verdict =
+            derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native));
         if (!derrno_is_unlisted(verdict)) entries[count++] = (struct entry){native, verdict};
     }
     for (size_t i = 0; i < KEYS; i++) keys[i] = entries[(size_t)rand() % count].native;

@@ -1,7 +1,7 @@
 // A NATS JetStream publisher that stores each message at most once, whatever happens to the server.
 //
-// Each input line contains a subject, a payload and optionally a message ID. A publish that is in doubt is retried only
-// if it has an ID, because the stream then drops the duplicate.
+// Each input line contains a subject, a payload and optionally a message ID. A publish that is in
+// doubt is retried only if it has an ID, because the stream then drops the duplicate.
 //
 //     cc nats.c $(pkg-config --cflags --libs derrno) -lnats
 //     echo "orders.new message id" | ./a.out nats://127.0.0.1:4222
@@ -13,7 +13,8 @@
 static struct derrno_throttle throttle;
 
 static struct derrno_retry_options options_for(uint32_t flags) {
-    return (struct derrno_retry_options){.timeout_ms = 30000, .flags = flags, .throttle = &throttle};
+    return (struct derrno_retry_options){
+        .timeout_ms = 30000, .flags = flags, .throttle = &throttle};
 }
 
 // Only the first connection needs a retry loop. After that, nats.c reconnects automatically.
@@ -36,7 +37,8 @@ static void publish(jsCtx *js, const char *subject, const char *text, const char
     derrno_retry_init(&retry, options_for(id ? DERRNO_DEDUP : 0));
     while (derrno_retry_next(&retry)) {
         jsErrCode js_error = 0;
-        natsStatus status = js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &js_error);
+        natsStatus status =
+            js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &js_error);
         struct derrno_code code = derrno_from_nats(status, &js_error);
         derrno_retry_report(&retry, code);
         if (status != NATS_OK) {

@@ -28,7 +28,9 @@ static void renew_session(void) {
     }
 }
 
-static void ignore(int result, const char *path, const void *data) { (void)result, (void)path, (void)data; }
+static void ignore(int result, const char *path, const void *data) {
+    (void)result, (void)path, (void)data;
+}
 
 static enum derrno_verification has_our_value(void *arg) {
     const struct node *node = arg;
@@ -38,28 +40,31 @@ static enum derrno_verification has_our_value(void *arg) {
     if (derrno_zookeeper_ready(zh) != ZOK) {
         return DERRNO_VERIFY_UNKNOWN;
     }
-    zoo_async(zh, node->path, ignore, NULL); // sync first, so that the read sees every committed write
+    zoo_async(zh, node->path, ignore,
+              NULL); // sync first, so that the read sees every committed write
     const int result = zoo_get(zh, node->path, 0, found, &length, NULL);
     if (result != ZOK && result != ZNONODE) {
         return DERRNO_VERIFY_UNKNOWN;
     }
-    const bool ours = result == ZOK && length == (int)strlen(node->value) && memcmp(found, node->value, (size_t)length) == 0;
+    const bool ours = result == ZOK && length == (int)strlen(node->value) &&
+                      memcmp(found, node->value, (size_t)length) == 0;
     return ours ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
 }
 
 static void create(struct node *node) {
     struct derrno_retry retry;
     derrno_retry_init(&retry, (struct derrno_retry_options){
-        .timeout_ms = 30000,
-        .flags = DERRNO_GUARDED | DERRNO_CAN_RENEW,
-        .throttle = &throttle,
-        .verify = has_our_value,
-        .arg = node,
-    });
+                                  .timeout_ms = 30000,
+                                  .flags = DERRNO_GUARDED | DERRNO_CAN_RENEW,
+                                  .throttle = &throttle,
+                                  .verify = has_our_value,
+                                  .arg = node,
+                              });
     while (derrno_retry_next(&retry)) {
         renew_session();
         struct derrno_code code = DERRNO_ZOOKEEPER_CALL(
-            zh, zoo_create(zh, node->path, node->value, (int)strlen(node->value), &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0));
+            zh, zoo_create(zh, node->path, node->value, (int)strlen(node->value),
+                           &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0));
         derrno_retry_report(&retry, code);
         if (!derrno_is_ok(derrno_classify(code))) {
             printf("attempt failed: %s\n", derrno_name(code));

@@ -1,4 +1,5 @@
-// The C counterpart of count.rs. It covers the library calls and the inline lookups, each in a separate function.
+// The C counterpart of count.rs. It covers the library calls and the inline lookups, each in a
+// separate function.
 #include <derrno/dqlite.h>
 #include <derrno/fluss.h>
 #include <derrno/nats.h>
@@ -10,10 +11,14 @@
 #define MEASURED __attribute__((noipa)) static // never inlined or specialized for its arguments
 
 #define CLASSIFY(domain) \
-    MEASURED derrno_verdict inline_##domain(int32_t native) { return derrno_##domain##_classify(native); }
-#define CASE(domain) case DOMAIN_##domain: return inline_##domain;
+    MEASURED derrno_verdict inline_##domain(int32_t native) { \
+        return derrno_##domain##_classify(native); \
+    }
+#define CASE(domain) \
+    case DOMAIN_##domain: return inline_##domain;
 #define FOR_EACH(what) \
-    what(fluss) what(dqlite) what(sqlite) what(raft) what(nats) what(jetstream) what(nats_status) what(zookeeper)
+    what(fluss) what(dqlite) what(sqlite) what(raft) what(nats) what(jetstream) what(nats_status) \
+        what(zookeeper)
 enum {
     DOMAIN_fluss = DERRNO_DOMAIN_FLUSS,
     DOMAIN_dqlite = DERRNO_DOMAIN_DQLITE,
@@ -40,11 +45,15 @@ MEASURED uint32_t inline_floor(int32_t native) {
 MEASURED derrno_verdict call_classify(struct derrno_code code) { return derrno_classify(code); }
 MEASURED const char *call_name(struct derrno_code code) { return derrno_name(code); }
 MEASURED const char *call_message(struct derrno_code code) { return derrno_message(code); }
-MEASURED bool call_by_name(uint16_t domain, const char *name, struct derrno_code *out) { return derrno_find(domain, name, out); }
-MEASURED size_t call_format(char *buffer, size_t size, struct derrno_code code) { return derrno_format(buffer, size, code); }
+MEASURED bool call_by_name(uint16_t domain, const char *name, struct derrno_code *out) {
+    return derrno_find(domain, name, out);
+}
+MEASURED size_t call_format(char *buffer, size_t size, struct derrno_code code) {
+    return derrno_format(buffer, size, code);
+}
 
-// Returns the combined length of a code's name and message. An unlisted code has a message in C but not in Rust, so
-// this returns 0 for it to make both programs print the same checksum.
+// Returns the combined length of a code's name and message. An unlisted code has a message in C but
+// not in Rust, so this returns 0 for it to make both programs print the same checksum.
 static uint32_t bytes(const char *name, const char *message) {
     return *name ? (uint32_t)(strlen(name) + strlen(message)) : 0;
 }
@@ -59,8 +68,10 @@ int main(void) {
         const struct derrno_code code = {.domain = domain, .native = native};
         struct derrno_code found = {0};
         call_by_name(domain, name, &found);
-        sum += (uint32_t)call_format(buffer, sizeof buffer, code) + (uint32_t)found.native + (classify ? classify(native) : 0);
-        sum += call_classify(code) + inline_floor(native) + bytes(call_name(code), call_message(code));
+        sum += (uint32_t)call_format(buffer, sizeof buffer, code) + (uint32_t)found.native +
+               (classify ? classify(native) : 0);
+        sum +=
+            call_classify(code) + inline_floor(native) + bytes(call_name(code), call_message(code));
     }
     printf("%" PRIu32 "\n", sum);
     return 0;

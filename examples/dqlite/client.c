@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 enum { LEADER = 0, OPEN = 3, EXEC_SQL = 8, QUERY_SQL = 9, ADD = 12, ASSIGN = 13 }; // request types
-enum { FAILURE = 0 };                                                             // response type
+enum { FAILURE = 0 }; // response type
 enum { CONNECT_TIMEOUT_MS = 200, REQUEST_TIMEOUT_MS = 1000 };
 
 void client_close(struct client *client) {
@@ -29,9 +29,10 @@ static void set_timeout(struct client *client, int ms) {
     setsockopt(client->fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
 }
 
-// Sends a request and reads the response body. The request body is `words` 64-bit words long: `word` comes first, and
-// `text` is copied to word offset `text_at`.
-static int request(struct client *client, uint8_t type, uint64_t word, const char *text, size_t text_at, size_t words) {
+// Sends a request and reads the response body. The request body is `words` 64-bit words long:
+// `word` comes first, and `text` is copied to word offset `text_at`.
+static int request(struct client *client, uint8_t type, uint64_t word, const char *text,
+                   size_t text_at, size_t words) {
     uint64_t message[64] = {words | (uint64_t)type << 32, word}, header;
     if (words >= 64) {
         return fail(client, CLIENT_ERROR);
@@ -51,7 +52,8 @@ static int request(struct client *client, uint8_t type, uint64_t word, const cha
     }
     if ((uint8_t)(header >> 32) == FAILURE) {
         memcpy(&client->errcode, client->response, 8);
-        snprintf(client->errmsg, sizeof client->errmsg, "%.127s", (const char *)client->response + 8);
+        snprintf(client->errmsg, sizeof client->errmsg, "%.127s",
+                 (const char *)client->response + 8);
         return fail(client, CLIENT_RECEIVED_FAILURE);
     }
     return CLIENT_OK;
@@ -61,8 +63,9 @@ static size_t words_of(const char *text) { return strlen(text) / 8 + 1; }
 
 // Connects to a node, and succeeds only if that node reports itself as the leader.
 static int connect_if_leader(struct client *client, int node) {
-    const struct sockaddr_in address = {
-        .sin_family = AF_INET, .sin_port = htons((uint16_t)client->port), .sin_addr = {htonl(0x7f000100 + (uint32_t)node)}};
+    const struct sockaddr_in address = {.sin_family = AF_INET,
+                                        .sin_port = htons((uint16_t)client->port),
+                                        .sin_addr = {htonl(0x7f000100 + (uint32_t)node)}};
     const uint64_t version = 1;
     client->fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     set_timeout(client, CONNECT_TIMEOUT_MS);
@@ -79,7 +82,8 @@ int client_connect(struct client *client) {
         return CLIENT_OK;
     }
     for (int asked = 0; asked < NODES; asked++) {
-        client->node = client->node % NODES + 1; // start with the node after the one that just failed
+        client->node =
+            client->node % NODES + 1; // start with the node after the one that just failed
         if (connect_if_leader(client, client->node) == CLIENT_OK) {
             set_timeout(client, REQUEST_TIMEOUT_MS);
             return request(client, OPEN, 0, client->database, 0, words_of(client->database) + 2);
@@ -88,11 +92,14 @@ int client_connect(struct client *client) {
     return CLIENT_ERROR;
 }
 
-int client_exec(struct client *client, const char *sql) { return request(client, EXEC_SQL, 0, sql, 1, 1 + words_of(sql)); }
+int client_exec(struct client *client, const char *sql) {
+    return request(client, EXEC_SQL, 0, sql, 1, 1 + words_of(sql));
+}
 
 int client_query(struct client *client, const char *sql, int64_t *result) {
     const int rv = request(client, QUERY_SQL, 0, sql, 1, 1 + words_of(sql));
-    if (rv == CLIENT_OK) { // the number of columns, the name of the column, its type, and then the value
+    if (rv ==
+        CLIENT_OK) { // the number of columns, the name of the column, its type, and then the value
         const size_t words = 1 + words_of((const char *)client->response + 8) + 1;
         if (8 * words + 8 > sizeof client->response) {
             return fail(client, CLIENT_ERROR);
@@ -105,7 +112,9 @@ int client_query(struct client *client, const char *sql, int64_t *result) {
 int client_add_voter(struct client *client, int node) {
     char address[32];
     snprintf(address, sizeof address, "127.0.1.%d:%d", node, client->port);
-    request(client, ADD, (uint64_t)node, address, 1, 1 + words_of(address)); // fails if an earlier call already added the node
+    request(client, ADD, (uint64_t)node, address, 1,
+            1 + words_of(address)); // fails if an earlier call already added the node
     const int rv = client_connect(client);
-    return rv != CLIENT_OK ? rv : request(client, ASSIGN, (uint64_t)node, "", 0, 2); // role 0 is voter
+    return rv != CLIENT_OK ? rv
+                           : request(client, ASSIGN, (uint64_t)node, "", 0, 2); // role 0 is voter
 }

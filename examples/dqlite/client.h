@@ -1,5 +1,5 @@
-// A minimal blocking dqlite client. libdqlite does not install the header for its own client (src/client/protocol.h),
-// so this one is used instead and has the same return values.
+// A minimal blocking dqlite client. libdqlite does not install the header for its own client
+// (src/client/protocol.h), so this one is used instead and has the same return values.
 #ifndef CLIENT_H
 #define CLIENT_H
 
@@ -22,10 +22,11 @@ struct client {
 int client_connect(struct client *client);
 void client_close(struct client *client);
 
-// These functions close the connection on any error, so that a late response is never mistaken for the response to the
-// next request.
+// These functions close the connection on any error, so that a late response is never mistaken for
+// the response to the next request.
 int client_exec(struct client *client, const char *sql);
-int client_query(struct client *client, const char *sql, int64_t *result); // for queries that return a single integer
+int client_query(struct client *client, const char *sql,
+                 int64_t *result); // for queries that return a single integer
 int client_add_voter(struct client *client, int node);
 
 #endif

@@ -1,10 +1,11 @@
-// Four clients insert rows into a three-node dqlite cluster while its leader is killed and frozen. Each client uses a
-// separate database and one of the retry loops in insert.h. Afterwards, the reported outcomes are compared with the
-// stored rows.
+// Four clients insert rows into a three-node dqlite cluster while its leader is killed and frozen.
+// Each client uses a separate database and one of the retry loops in insert.h. Afterwards, the
+// reported outcomes are compared with the stored rows.
 //
 //     demo DIRECTORY [FAULTS]      DIRECTORY must not exist; FAULTS is 1 to 1000, by default 10
 //
-// The exit status is 1 if a loop that uses derrno duplicated or lost a write, and 2 if the demo could not run.
+// The exit status is 1 if a loop that uses derrno duplicated or lost a write, and 2 if the demo
+// could not run.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <dqlite.h>
@@ -36,7 +37,7 @@ static long now_ms(void) {
     return now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
-#define WAIT_UNTIL(condition, what)                                      \
+#define WAIT_UNTIL(condition, what) \
     for (const long end = now_ms() + 90000; !(condition); usleep(10000)) \
         if (now_ms() > end) die("timed out waiting until " what)
 
@@ -50,7 +51,8 @@ static _Noreturn void run_node(const char *id, const char *address, const char *
     dqlite_node *node;
     signal(SIGPIPE, SIG_IGN);
     mkdir(data, 0700);
-    if (dqlite_node_create(strtoull(id, NULL, 10), address, data, &node) != 0 || dqlite_node_set_bind_address(node, address) != 0 ||
+    if (dqlite_node_create(strtoull(id, NULL, 10), address, data, &node) != 0 ||
+        dqlite_node_set_bind_address(node, address) != 0 ||
         dqlite_node_set_network_latency_ms(node, 40) != 0 || dqlite_node_start(node) != 0) {
         die("a node did not start");
     }
@@ -66,7 +68,8 @@ static void start_node(int node) {
     snprintf(data, sizeof data, "%s/%d", directory, node);
     nodes[node] = fork();
     if (nodes[node] == 0) {
-        prctl(PR_SET_PDEATHSIG, SIGKILL); // ensures that no node outlives the demo, even if it is frozen
+        prctl(PR_SET_PDEATHSIG,
+              SIGKILL); // ensures that no node outlives the demo, even if it is frozen
         execl("/proc/self/exe", "demo", "--node", id, address, data, (char *)NULL);
         _exit(2);
     }
@@ -84,7 +87,8 @@ static int free_port(void) {
     struct sockaddr_in address = {.sin_family = AF_INET};
     socklen_t size = sizeof address;
     const int fd = socket(AF_INET, SOCK_STREAM, 0);
-    if (bind(fd, (struct sockaddr *)&address, size) != 0 || getsockname(fd, (struct sockaddr *)&address, &size) != 0) {
+    if (bind(fd, (struct sockaddr *)&address, size) != 0 ||
+        getsockname(fd, (struct sockaddr *)&address, &size) != 0) {
         die("no free port");
     }
     close(fd);
@@ -93,13 +97,15 @@ static int free_port(void) {
 
 // Runs an idempotent statement.
 static void exec(struct client *client, const char *sql) {
-    WAIT_UNTIL(client_connect(client) == CLIENT_OK && client_exec(client, sql) == CLIENT_OK, "a statement succeeds");
+    WAIT_UNTIL(client_connect(client) == CLIENT_OK && client_exec(client, sql) == CLIENT_OK,
+               "a statement succeeds");
 }
 
 // Runs a query on the current leader.
 static int query(struct client *client, const char *sql) {
     int64_t result = 0;
-    WAIT_UNTIL(client_connect(client) == CLIENT_OK && client_exec(client, "UPDATE fence SET n = n + 1") == CLIENT_OK &&
+    WAIT_UNTIL(client_connect(client) == CLIENT_OK &&
+                   client_exec(client, "UPDATE fence SET n = n + 1") == CLIENT_OK &&
                    client_query(client, sql, &result) == CLIENT_OK,
                "a query succeeds");
     return (int)result;
@@ -107,7 +113,8 @@ static int query(struct client *client, const char *sql) {
 
 static struct client open_database(const char *name) {
     struct client client = {.port = port, .database = name, .fd = -1};
-    exec(&client, "CREATE TABLE IF NOT EXISTS orders (id)"); // no unique key, so that duplicates are visible
+    exec(&client,
+         "CREATE TABLE IF NOT EXISTS orders (id)"); // no unique key, so that duplicates are visible
     exec(&client, "CREATE TABLE IF NOT EXISTS fence AS SELECT 0 AS n");
     return client;
 }
@@ -129,7 +136,10 @@ static struct writer writers[WRITERS] = {
     {.name = "retry every error", .database = "naive", .insert = insert_naively},
     {.name = "careful, by hand", .database = "careful", .insert = insert_carefully},
     {.name = "derrno", .database = "derrno", .insert = insert, .uses_derrno = true},
-    {.name = "derrno with verify", .database = "verify", .insert = insert_and_verify, .uses_derrno = true},
+    {.name = "derrno with verify",
+     .database = "verify",
+     .insert = insert_and_verify,
+     .uses_derrno = true},
 };
 static atomic_int fault;
 static atomic_bool finished;
@@ -164,7 +174,8 @@ static void *write_rows(void *arg) {
     for (size_t i = 0; i < count; i++) {
         const bool in_doubt = exceptions[i].outcome == DERRNO_IN_DOUBT;
         writer->in_doubt += in_doubt;
-        *(in_doubt ? &writer->stored_and_in_doubt : &writer->stored_but_failed) += is_stored(writer, exceptions[i].id);
+        *(in_doubt ? &writer->stored_and_in_doubt : &writer->stored_but_failed) +=
+            is_stored(writer, exceptions[i].id);
     }
     free(exceptions);
     return NULL;
@@ -193,17 +204,20 @@ static void fail_leader(struct client *admin, bool freeze) {
     wait_for_progress();
 }
 
-static int compare(const void *a, const void *b) { return (*(const long *)a > *(const long *)b) - (*(const long *)a < *(const long *)b); }
+static int compare(const void *a, const void *b) {
+    return (*(const long *)a > *(const long *)b) - (*(const long *)a < *(const long *)b);
+}
 
 // Prints one row of the table. Returns whether every outcome reported to the writer was correct.
 static bool report(struct writer *writer, int faults) {
     const int rows = query(&writer->client, "SELECT count(*) FROM orders");
     const int distinct = query(&writer->client, "SELECT count(DISTINCT id) FROM orders");
-    const int lost = writer->done - (distinct - writer->stored_and_in_doubt - writer->stored_but_failed);
+    const int lost =
+        writer->done - (distinct - writer->stored_and_in_doubt - writer->stored_but_failed);
     qsort(writer->stall_ms, (size_t)faults, sizeof(long), compare);
     const long median = (writer->stall_ms[(faults - 1) / 2] + writer->stall_ms[faults / 2]) / 2;
-    printf("%-18s %7d %11d %5d %9d %9d %10ld ms\n", writer->name, writer->writes, rows - distinct, lost, writer->stored_but_failed,
-           writer->in_doubt, median);
+    printf("%-18s %7d %11d %5d %9d %9d %10ld ms\n", writer->name, writer->writes, rows - distinct,
+           lost, writer->stored_but_failed, writer->in_doubt, median);
     return rows == distinct && lost == 0 && writer->stored_but_failed == 0;
 }
 
@@ -222,7 +236,9 @@ int main(int argc, char **argv) {
     }
     struct client admin = open_database("admin");
     for (int node = 2; node <= NODES; node++) {
-        WAIT_UNTIL(client_connect(&admin) == CLIENT_OK && client_add_voter(&admin, node) == CLIENT_OK, "a node joins");
+        WAIT_UNTIL(client_connect(&admin) == CLIENT_OK &&
+                       client_add_voter(&admin, node) == CLIENT_OK,
+                   "a node joins");
     }
 
     for (int i = 0; i < WRITERS; i++) {
@@ -239,7 +255,8 @@ int main(int argc, char **argv) {
     finished = true;
 
     bool correct = true;
-    printf("\n\n%-18s %7s %11s %5s %9s %9s %13s\n", "retry loop", "writes", "duplicated", "lost", "phantom", "in doubt", "median stall");
+    printf("\n\n%-18s %7s %11s %5s %9s %9s %13s\n", "retry loop", "writes", "duplicated", "lost",
+           "phantom", "in doubt", "median stall");
     for (int i = 0; i < WRITERS; i++) {
         pthread_join(writers[i].thread, NULL);
         correct &= report(&writers[i], faults) || !writers[i].uses_derrno;

@@ -1,4 +1,5 @@
-// Four ways to insert one row. Each has a 30-second timeout and returns the outcome that it would report.
+// Four ways to insert one row. Each has a 30-second timeout and returns the outcome that it would
+// report.
 #ifndef INSERT_H
 #define INSERT_H
 

@@ -31,7 +31,8 @@ enum derrno_outcome insert_carefully(struct client *client, int id) {
         if (rv == CLIENT_OK) {
             return DERRNO_DONE;
         }
-        if (rv != CLIENT_RECEIVED_FAILURE || (client->errcode != SQLITE_BUSY && client->errcode != SQLITE_IOERR_NOT_LEADER)) {
+        if (rv != CLIENT_RECEIVED_FAILURE ||
+            (client->errcode != SQLITE_BUSY && client->errcode != SQLITE_IOERR_NOT_LEADER)) {
             return DERRNO_IN_DOUBT;
         }
     }

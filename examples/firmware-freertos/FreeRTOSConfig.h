@@ -6,11 +6,11 @@
 
 // A failed assertion in the kernel or the application is logged before the device resets.
 #define configASSERT(condition) \
-    do {                        \
-        if (!(condition)) {     \
+    do { \
+        if (!(condition)) { \
             DERRNO_LOG_PANIC(); \
-            board_reset();      \
-        }                       \
+            board_reset(); \
+        } \
     } while (0)
 
 // The tests override these values.

@@ -10,7 +10,8 @@ enum { TIMER_IRQ = 8, POWERED = 0x600db007 };
 int main(void);
 extern uint32_t data_start[], data_end[], data_load[], bss_start[], bss_end[], stack_top[];
 
-// A real chip has a reset-reason register. QEMU's board does not, so the register is emulated in RAM.
+// A real chip has a reset-reason register. QEMU's board does not, so the register is emulated in
+// RAM.
 __attribute__((section(".noinit"))) static uint32_t powered, resets;
 
 void Reset_Handler(void) {
@@ -35,8 +36,8 @@ __attribute__((section(".vectors"), used)) static const struct {
     uint32_t *stack;
     void (*handlers[16 + TIMER_IRQ])(void);
 } vectors = {stack_top,
-             {Reset_Handler, NMI_Handler, HardFault_Handler, [10] = SVC_Handler, [13] = PendSV_Handler, SysTick_Handler,
-              [15 + TIMER_IRQ] = TIMER0_Handler}};
+             {Reset_Handler, NMI_Handler, HardFault_Handler, [10] = SVC_Handler,
+              [13] = PendSV_Handler, SysTick_Handler, [15 + TIMER_IRQ] = TIMER0_Handler}};
 
 bool board_send(const void *bytes, size_t size) {
     UART(0x10) = 16; // BAUDDIV
@@ -51,21 +52,22 @@ bool board_send(const void *bytes, size_t size) {
 
 void board_start_systick(uint32_t hz) {
     REGISTER(0xe000e014u) = BOARD_CLOCK_HZ / hz - 1; // RVR
-    REGISTER(0xe000e010u) = 7;                       // CSR: enable the counter and its interrupt, using the processor clock
+    REGISTER(0xe000e010u) =
+        7; // CSR: enable the counter and its interrupt, using the processor clock
 }
 
 void board_start_timer(uint32_t hz, uint8_t priority) {
-    TIMER(0x08) = BOARD_CLOCK_HZ / hz - 1;        // RELOAD
-    TIMER(0x00) = 9;                              // CTRL: enable the timer and its interrupt
+    TIMER(0x08) = BOARD_CLOCK_HZ / hz - 1; // RELOAD
+    TIMER(0x00) = 9; // CTRL: enable the timer and its interrupt
     REGISTER(0xe000e400u + TIMER_IRQ) = priority; // NVIC_IPR
-    REGISTER(0xe000e100u) = 1u << TIMER_IRQ;      // NVIC_ISER
+    REGISTER(0xe000e100u) = 1u << TIMER_IRQ; // NVIC_ISER
 }
 
 void board_clear_timer(void) { TIMER(0x0c) = 1; }
 
 void board_feed_watchdog(uint32_t ms) {
     WATCHDOG(0x00) = BOARD_CLOCK_HZ / 1000 * ms; // LOAD
-    WATCHDOG(0x08) = 1;                          // CONTROL: enable the interrupt
+    WATCHDOG(0x08) = 1; // CONTROL: enable the interrupt
 }
 
 uint32_t board_resets(void) { return resets; }

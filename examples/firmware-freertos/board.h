@@ -17,7 +17,8 @@ bool board_send(const void *bytes, size_t size);
 // Calls SysTick_Handler() `hz` times a second. FreeRTOS does this itself.
 void board_start_systick(uint32_t hz);
 
-// Calls TIMER0_Handler() `hz` times a second, at the given NVIC priority (0 is highest). The handler must clear the interrupt.
+// Calls TIMER0_Handler() `hz` times a second, at the given NVIC priority (0 is highest). The
+// handler must clear the interrupt.
 void board_start_timer(uint32_t hz, uint8_t priority);
 void board_clear_timer(void);
 

@@ -3,7 +3,8 @@
 
 #include <lfs.h>
 
-// Mounts LittleFS on the board's flash, which is formatted on first use. Returns 0 or a negative LittleFS error.
+// Mounts LittleFS on the board's flash, which is formatted on first use. Returns 0 or a negative
+// LittleFS error.
 int flash_mount(lfs_t *lfs);
 
 #endif

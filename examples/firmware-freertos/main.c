@@ -1,5 +1,6 @@
-// A FreeRTOS device in which two tasks and an interrupt log errors, and a third task saves them to LittleFS. The device fails
-// an assertion, faults, hangs, and finally loses power. Once power is restored, the device uploads its log.
+// A FreeRTOS device in which two tasks and an interrupt log errors, and a third task saves them to
+// LittleFS. The device fails an assertion, faults, hangs, and finally loses power. Once power is
+// restored, the device uploads its log.
 #include <derrno/port/freertos.h>
 
 #include <derrno/errno.h>
@@ -18,13 +19,16 @@ DERRNO_LOG_DEFINE(16);
 DERRNO_FAULT_HANDLER(HardFault_Handler);
 DERRNO_WATCHDOG_HANDLER(NMI_Handler);
 
-// Stub drivers that return a negative errno value. The network is reachable only if the command line is "online".
+// Stub drivers that return a negative errno value. The network is reachable only if the command
+// line is "online".
 static int read_sensor(int address) { return address == SENSOR_ADDRESS ? -ETIMEDOUT : 0; }
 
 static int connect_to_server(void) {
     char line[8];
     uint32_t buffer[] = {(uint32_t)line, sizeof line};
-    return board_semihost(0x15, buffer) == 0 && strcmp(line, "online") == 0 ? 0 : -ENETUNREACH; // SYS_GET_CMDLINE
+    return board_semihost(0x15, buffer) == 0 && strcmp(line, "online") == 0
+               ? 0
+               : -ENETUNREACH; // SYS_GET_CMDLINE
 }
 
 static volatile bool connected;
@@ -46,15 +50,16 @@ static void sensor_task(void *unused) {
     // Each boot ends differently.
     configASSERT(board_resets() != 0);
     if (board_resets() == 1) *(volatile uint32_t *)0xf0000000 = 1;
-    while (board_resets() == 2) {
-    }
+    while (board_resets() == 2) {}
     board_power_off(0);
 }
 
 static void network_task(void *unused) {
     (void)unused;
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT, .flags = DERRNO_IDEMPOTENT | DERRNO_CAN_WAIT});
+    derrno_retry_init(&retry,
+                      (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT,
+                                                    .flags = DERRNO_IDEMPOTENT | DERRNO_CAN_WAIT});
     while (derrno_retry_next(&retry)) {
         const int rc = connect_to_server();
         const struct derrno_code code = rc < 0 ? derrno_from_errno(rc) : derrno_ok();
@@ -72,7 +77,8 @@ static void storage_task(void *unused) {
     if (rc == 0) rc = store_open(&lfs);
     configASSERT(rc == 0);
     for (;;) {
-        // Repeated events are merged while they are in the journal, so saving less often reduces flash wear.
+        // Repeated events are merged while they are in the journal, so saving less often reduces
+        // flash wear.
         vTaskDelay(pdMS_TO_TICKS(550));
         rc = store_save();
         if (rc == 0 && connected) rc = store_upload(board_send);
@@ -82,7 +88,8 @@ static void storage_task(void *unused) {
 }
 
 int main(void) {
-    derrno_log_boot(board_resets() == 0 ? DERRNO_BOOT_RESET_POWER_ON : DERRNO_BOOT_RESET_SOFTWARE, VERSION, board_build_id);
+    derrno_log_boot(board_resets() == 0 ? DERRNO_BOOT_RESET_POWER_ON : DERRNO_BOOT_RESET_SOFTWARE,
+                    VERSION, board_build_id);
     board_start_timer(40, 0);
     xTaskCreate(sensor_task, "sensor", 256, NULL, 3, NULL);
     xTaskCreate(network_task, "network", 256, NULL, 2, NULL);

@@ -1,5 +1,5 @@
-// The frames are appended to numbered files. The bookmark is an attribute of the last file, so LittleFS commits a frame and its
-// bookmark together.
+// The frames are appended to numbered files. The bookmark is an attribute of the last file, so
+// LittleFS commits a frame and its bookmark together.
 #include "store.h"
 
 #include <derrno/log.h>
@@ -28,7 +28,8 @@ static int find_files(void) {
     first = last = last_size = 0;
     while ((rc = lfs_dir_read(fs, &directory, &info)) > 0) { // entries are sorted by name
         if (info.type != LFS_TYPE_REG) continue;
-        if (found && info.size == 0) continue; // power failed after the file was created, so it has no bookmark
+        if (found && info.size == 0)
+            continue; // power failed after the file was created, so it has no bookmark
         last = strtoul(info.name, NULL, 16);
         last_size = info.size;
         if (!found) first = last;
@@ -54,7 +55,8 @@ static int append(unsigned long number, struct derrno_frame *frame) {
     struct lfs_attr bookmark = {BOOKMARK, &frame->bookmark, sizeof frame->bookmark};
     const struct lfs_file_config config = {.buffer = cache, .attrs = &bookmark, .attr_count = 1};
     lfs_file_t file;
-    const int opened = lfs_file_opencfg(fs, &file, path(number), LFS_O_WRONLY | LFS_O_CREAT | LFS_O_APPEND, &config);
+    const int opened = lfs_file_opencfg(fs, &file, path(number),
+                                        LFS_O_WRONLY | LFS_O_CREAT | LFS_O_APPEND, &config);
     if (opened < 0) return opened;
     const int written = lfs_file_write(fs, &file, frame->bytes, frame->size);
     const int closed = lfs_file_close(fs, &file); // commits the data unless the write failed
@@ -63,7 +65,8 @@ static int append(unsigned long number, struct derrno_frame *frame) {
 
 int store_save(void) {
     struct derrno_frame frame;
-    while (last - first < MAX_FILES * 3 / 4 ? derrno_log_peek(&frame) : derrno_log_peek_fatal(&frame)) {
+    while (last - first < MAX_FILES * 3 / 4 ? derrno_log_peek(&frame)
+                                            : derrno_log_peek_fatal(&frame)) {
         const bool fits = last_size + frame.size <= STORE_FILE_SIZE;
         if (!fits && last - first + 1 >= MAX_FILES) break;
         const int rc = append(fits ? last : last + 1, &frame);
@@ -82,10 +85,10 @@ static int upload_first(bool (*send)(const void *bytes, size_t size)) {
     lfs_file_t file;
     int rc = lfs_file_opencfg(fs, &file, path(first), LFS_O_RDWR, &config);
     if (rc < 0) return rc;
-    while ((rc = lfs_file_read(fs, &file, bytes, sizeof bytes)) > 0 && send(bytes, rc)) {
-    }
+    while ((rc = lfs_file_read(fs, &file, bytes, sizeof bytes)) > 0 && send(bytes, rc)) {}
     const bool sent = rc == 0;
-    if (sent && first == last) rc = lfs_file_truncate(fs, &file, 0); // keep the last file, because it holds the bookmark
+    if (sent && first == last)
+        rc = lfs_file_truncate(fs, &file, 0); // keep the last file, because it holds the bookmark
     const int closed = lfs_file_close(fs, &file);
     if (rc >= 0) rc = closed;
     if (rc >= 0 && sent && first != last) rc = lfs_remove(fs, path(first));

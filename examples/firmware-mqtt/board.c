@@ -1,4 +1,5 @@
-// QEMU's mps2-an385 board: start-up code, a clock, an lwIP driver for its LAN9118 network chip, and entropy for mbedTLS.
+// QEMU's mps2-an385 board: start-up code, a clock, an lwIP driver for its LAN9118 network chip, and
+// entropy for mbedTLS.
 #include "board.h"
 
 #include <fcntl.h>
@@ -14,10 +15,25 @@
 
 #define REGISTER(address) (*(volatile uint32_t *)(address))
 #define LAN(offset) REGISTER(0x40200000 + (offset))
-enum { RX_DATA = 0, TX_DATA = 0x20, RX_STATUS = 0x40, TX_CFG = 0x70, RX_FIFO_INF = 0x7c, MAC_COMMAND = 0xa4, MAC_DATA = 0xa8 };
-enum { MAC_CONTROL = 1, MAC_ADDRESS_HIGH, MAC_ADDRESS_LOW, MII_ACCESS = 6, MII_DATA }; // accessed through MAC_COMMAND
+enum {
+    RX_DATA = 0,
+    TX_DATA = 0x20,
+    RX_STATUS = 0x40,
+    TX_CFG = 0x70,
+    RX_FIFO_INF = 0x7c,
+    MAC_COMMAND = 0xa4,
+    MAC_DATA = 0xa8
+};
+enum {
+    MAC_CONTROL = 1,
+    MAC_ADDRESS_HIGH,
+    MAC_ADDRESS_LOW,
+    MII_ACCESS = 6,
+    MII_DATA
+}; // accessed through MAC_COMMAND
 
-static const ip4_addr_t ADDRESS = IPADDR4_INIT_BYTES(10, 0, 2, 15), MASK = IPADDR4_INIT_BYTES(255, 255, 255, 0),
+static const ip4_addr_t ADDRESS = IPADDR4_INIT_BYTES(10, 0, 2, 15),
+                        MASK = IPADDR4_INIT_BYTES(255, 255, 255, 0),
                         HOST = IPADDR4_INIT_BYTES(10, 0, 2, 2);
 static struct netif network;
 static uint32_t frame[512];
@@ -101,7 +117,8 @@ void board_run(uint32_t ms) {
     const uint32_t start = now;
     do {
         const int link = has_link();
-        if (link != netif_is_link_up(&network)) { // removing the address makes lwIP close its connections
+        if (link !=
+            netif_is_link_up(&network)) { // removing the address makes lwIP close its connections
             link ? netif_set_link_up(&network) : netif_set_link_down(&network);
             netif_set_ipaddr(&network, link ? &ADDRESS : IP4_ADDR_ANY4);
         }

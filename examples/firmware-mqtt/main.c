@@ -1,6 +1,6 @@
-// An MQTT client over TLS, using lwIP and mbedTLS. In the demo, the network link goes down, the broker stops, and the
-// broker's certificate becomes invalid. The client reconnects each time. It logs why each connection ended, and
-// publishes the log once it is connected again.
+// An MQTT client over TLS, using lwIP and mbedTLS. In the demo, the network link goes down, the
+// broker stops, and the broker's certificate becomes invalid. The client reconnects each time. It
+// logs why each connection ended, and publishes the log once it is connected again.
 #include "board.h"
 
 #include <lwip/altcp_tls.h>
@@ -28,28 +28,35 @@ static mqtt_client_t client;
 static enum { CONNECTING, CONNECTED, ENDED } state;
 static struct derrno_code cause; // why the connection ended
 
-// Keeps only the first error, because it comes from the lowest layer and is therefore the most specific.
+// Keeps only the first error, because it comes from the lowest layer and is therefore the most
+// specific.
 static void set_cause(struct derrno_code code) {
     if (cause.domain == 0) cause = code;
 }
 
-// lwIP discards mbedTLS's error, so the linker inserts this wrapper to capture it: -Wl,--wrap=mbedtls_ssl_handshake.
+// lwIP discards mbedTLS's error, so the linker inserts this wrapper to capture it:
+// -Wl,--wrap=mbedtls_ssl_handshake.
 int __real_mbedtls_ssl_handshake(mbedtls_ssl_context *tls);
 int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
     const int error = __real_mbedtls_ssl_handshake(tls);
     if (error == MBEDTLS_ERR_X509_CERT_VERIFY_FAILED) {
         const uint32_t flags = mbedtls_ssl_get_verify_result(tls);
-        const int32_t reason = flags & MBEDTLS_X509_BADCERT_EXPIRED       ? DERRNO_X509_V_ERR_CERT_HAS_EXPIRED
-                               : flags & MBEDTLS_X509_BADCERT_NOT_TRUSTED ? DERRNO_X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
-                                                                          : DERRNO_X509_V_ERR_UNSPECIFIED;
+        const int32_t reason = flags & MBEDTLS_X509_BADCERT_EXPIRED
+                                   ? DERRNO_X509_V_ERR_CERT_HAS_EXPIRED
+                               : flags & MBEDTLS_X509_BADCERT_NOT_TRUSTED
+                                   ? DERRNO_X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
+                                   : DERRNO_X509_V_ERR_UNSPECIFIED;
         set_cause(derrno_from_native(DERRNO_DOMAIN_X509, reason));
-    } else if (error != 0 && error != MBEDTLS_ERR_SSL_WANT_READ && error != MBEDTLS_ERR_SSL_WANT_WRITE) {
-        set_cause(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_MBEDTLS, error), DERRNO_MBEDTLS_CONTEXT_NOT_SENT));
+    } else if (error != 0 && error != MBEDTLS_ERR_SSL_WANT_READ &&
+               error != MBEDTLS_ERR_SSL_WANT_WRITE) {
+        set_cause(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_MBEDTLS, error),
+                                      DERRNO_MBEDTLS_CONTEXT_NOT_SENT));
     }
     return error;
 }
 
-// lwIP's MQTT client discards the TCP error, so this callback is run before the client's own callback.
+// lwIP's MQTT client discards the TCP error, so this callback is run before the client's own
+// callback.
 static altcp_err_fn mqtt_on_tcp_error;
 static void on_tcp_error(void *arg, err_t error) {
     const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_LWIP, error);
@@ -68,7 +75,8 @@ static void log_cause(void) {
     printf("lost %u:%ld\n", cause.domain, (long)cause.native);
 }
 
-static struct derrno_code connect_to_broker(uint16_t port, const struct mqtt_connect_client_info_t *info) {
+static struct derrno_code connect_to_broker(uint16_t port,
+                                            const struct mqtt_connect_client_info_t *info) {
     static const ip_addr_t broker = IPADDR4_INIT_BYTES(10, 0, 2, 2); // the host, as seen from QEMU
     cause.domain = 0;
     state = CONNECTING;
@@ -92,7 +100,9 @@ static void on_published(void *result, err_t error) { *(err_t *)result = error; 
 static bool publish(const struct derrno_frame *frame) {
     static err_t result;
     result = ERR_INPROGRESS;
-    if (mqtt_publish(&client, "errors/pump", frame->bytes, frame->size, 1, 0, on_published, &result) != ERR_OK) return false;
+    if (mqtt_publish(&client, "errors/pump", frame->bytes, frame->size, 1, 0, on_published,
+                     &result) != ERR_OK)
+        return false;
     while (result == ERR_INPROGRESS && state == CONNECTED) board_run(1);
     if (result == ERR_OK) puts("published");
     return result == ERR_OK;
@@ -103,18 +113,24 @@ int main(int argc, char **argv) {
     static unsigned char ca[2000];
     FILE *file = argc == 3 ? fopen(argv[2], "r") : NULL;
     if (file == NULL) return 1;
-    struct altcp_tls_config *tls = altcp_tls_create_config_client(ca, fread(ca, 1, sizeof ca - 1, file) + 1);
+    struct altcp_tls_config *tls =
+        altcp_tls_create_config_client(ca, fread(ca, 1, sizeof ca - 1, file) + 1);
     if (tls == NULL) return 1;
-    mbedtls_ssl_conf_authmode((mbedtls_ssl_config *)tls, MBEDTLS_SSL_VERIFY_REQUIRED); // lwIP 2.1 accepts any certificate
-    const struct mqtt_connect_client_info_t info = {.client_id = "pump", .keep_alive = 60, .tls_config = tls};
+    mbedtls_ssl_conf_authmode((mbedtls_ssl_config *)tls,
+                              MBEDTLS_SSL_VERIFY_REQUIRED); // lwIP 2.1 accepts any certificate
+    const struct mqtt_connect_client_info_t info = {
+        .client_id = "pump", .keep_alive = 60, .tls_config = tls};
 
     board_start();
     derrno_log_boot(DERRNO_BOOT_RESET_UNKNOWN, 1, NULL);
     for (;;) {
         struct derrno_retry retry;
         derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT,
-                                                                .flags = DERRNO_IDEMPOTENT | DERRNO_CAN_RENEW | DERRNO_CAN_WAIT});
-        while (derrno_retry_next(&retry)) derrno_retry_report(&retry, connect_to_broker(atoi(argv[1]), &info));
+                                                                .flags = DERRNO_IDEMPOTENT |
+                                                                         DERRNO_CAN_RENEW |
+                                                                         DERRNO_CAN_WAIT});
+        while (derrno_retry_next(&retry))
+            derrno_retry_report(&retry, connect_to_broker(atoi(argv[1]), &info));
         if (derrno_retry_outcome(&retry) != DERRNO_DONE) return 1; // only new firmware can fix this
 
         struct derrno_frame frame;
@@ -122,6 +138,8 @@ int main(int argc, char **argv) {
         puts("connected");
         while (state == CONNECTED) board_run(1);
         log_cause();
-        board_run(rand() % 1000); // add jitter, because all devices disconnect together when the broker stops
+        board_run(
+            rand() %
+            1000); // add jitter, because all devices disconnect together when the broker stops
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// An error log for firmware. Events are recorded in a RAM journal that survives a reset, and are read out as binary frames for
-// `derrno decode`.
+// An error log for firmware. Events are recorded in a RAM journal that survives a reset, and are
+// read out as binary frames for `derrno decode`.
 //
 //     #include <derrno/port/freertos.h>                          // the lock and the clock; see <derrno/port.h>
 //     #include <derrno/log.h>
@@ -12,8 +12,8 @@
 //     struct derrno_frame frame;                                 // in the task that sends or stores the log
 //     while (derrno_log_peek(&frame) && send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
 //
-// Each function acquires the port's lock internally. The functions never block, allocate memory or fail. See docs/FIRMWARE.md for
-// a guide.
+// Each function acquires the port's lock internally. The functions never block, allocate memory or
+// fail. See docs/FIRMWARE.md for a guide.
 #ifndef DERRNO_LOG_H
 #define DERRNO_LOG_H
 
@@ -30,64 +30,78 @@ extern "C" {
 // The size of the longest frame, in bytes.
 #define DERRNO_MAX_FRAME 75
 
-// The boot count and the sequence number. Save the bookmark in persistent storage so that both counters resume after a power
-// loss.
+// The boot count and the sequence number. Save the bookmark in persistent storage so that both
+// counters resume after a power loss.
 struct derrno_bookmark {
     uint8_t bytes[6];
 };
 
-// One record, encoded for a serial line, a message or a file. Frames are self-delimiting, so they can be concatenated. They can
-// also share a serial line with text, as long as nothing is written in the middle of a frame.
+// One record, encoded for a serial line, a message or a file. Frames are self-delimiting, so they
+// can be concatenated. They can also share a serial line with text, as long as nothing is written
+// in the middle of a frame.
 struct derrno_frame {
     size_t size;
     uint32_t sequence_;
-    struct derrno_bookmark bookmark; // the position after this frame; only persistent storage needs it
+    struct derrno_bookmark
+        bookmark; // the position after this frame; only persistent storage needs it
     uint8_t bytes[DERRNO_MAX_FRAME];
 };
 
-// DERRNO_LOG(code, ...) logs a struct derrno_code with the time, the call site and up to four integers, each converted to
-// uint32_t. Every argument is evaluated once.
+// DERRNO_LOG(code, ...) logs a struct derrno_code with the time, the call site and up to four
+// integers, each converted to uint32_t. Every argument is evaluated once.
 //
-// If the journal already has a record with the same code and call site, the event is merged into that record. A merged record
-// stores the first event's arguments, a count, and the first and last timestamps. When the journal is full, the oldest record
-// with the lowest severity is evicted. If the new event's severity is lower still, the new event is discarded instead. The next
-// frame reports how many events were discarded.
+// If the journal already has a record with the same code and call site, the event is merged into
+// that record. A merged record stores the first event's arguments, a count, and the first and last
+// timestamps. When the journal is full, the oldest record with the lowest severity is evicted. If
+// the new event's severity is lower still, the new event is discarded instead. The next frame
+// reports how many events were discarded.
 //
-// Call sites are recorded on 32-bit targets with GCC and Clang. Elsewhere, all events with the same code are merged.
+// Call sites are recorded on 32-bit targets with GCC and Clang. Elsewhere, all events with the same
+// code are merged.
 #define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
 
-// Logs boot:PANIC with the line number and the call site. Use this macro when an assertion fails, and then reset the processor.
-#define DERRNO_LOG_PANIC() DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), __LINE__)
+// Logs boot:PANIC with the line number and the call site. Use this macro when an assertion fails,
+// and then reset the processor.
+#define DERRNO_LOG_PANIC() \
+    DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), __LINE__)
 
-// Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other number is logged as
-// DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's version number. `build_id` points to the GNU build ID, or is NULL.
-// The first four bytes of the ID are logged, so that `derrno decode --elf` can reject a mismatched ELF file.
+// Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other
+// number is logged as DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's version number.
+// `build_id` points to the GNU build ID, or is NULL. The first four bytes of the ID are logged, so
+// that `derrno decode --elf` can reject a mismatched ELF file.
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id);
 
-// Logs boot:FAULT with the address of the faulting instruction, the return address, a status register and the address that was
-// accessed. Pass 0 for any unknown value. The ports provide fault handlers that call this function.
+// Logs boot:FAULT with the address of the faulting instruction, the return address, a status
+// register and the address that was accessed. Pass 0 for any unknown value. The ports provide fault
+// handlers that call this function.
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address);
 
-// Logs boot:WATCHDOG with the address at which the firmware hung and the task's identifier. Either argument may be 0.
+// Logs boot:WATCHDOG with the address at which the firmware hung and the task's identifier. Either
+// argument may be 0.
 static inline void derrno_log_watchdog(uint32_t pc, uint32_t task);
 
-// Encodes the oldest record. Returns false, and sets `frame->size` to 0, if there is nothing to report. Until the frame is
-// confirmed, its record can be neither changed nor discarded, and every call returns the same frame, even after a reset.
+// Encodes the oldest record. Returns false, and sets `frame->size` to 0, if there is nothing to
+// report. Until the frame is confirmed, its record can be neither changed nor discarded, and every
+// call returns the same frame, even after a reset.
 static inline bool derrno_log_peek(struct derrno_frame *frame);
 
-// Like derrno_log_peek(), but returns only fatal records. Use it when storage is nearly full. Other records stay in the journal.
-// An unconfirmed frame is still returned first, regardless of its severity.
+// Like derrno_log_peek(), but returns only fatal records. Use it when storage is nearly full. Other
+// records stay in the journal. An unconfirmed frame is still returned first, regardless of its
+// severity.
 static inline bool derrno_log_peek_fatal(struct derrno_frame *frame);
 
-// Removes the record of a frame that has been sent or stored. Does nothing if the frame is empty or was already confirmed.
+// Removes the record of a frame that has been sent or stored. Does nothing if the frame is empty or
+// was already confirmed.
 static inline void derrno_log_confirm(const struct derrno_frame *frame);
 
-// Restores the boot count and the sequence number from the bookmark of the last stored frame. Call this function at every boot,
-// before the first derrno_log_peek(). It does nothing if the journal survived a reset with its numbering intact.
+// Restores the boot count and the sequence number from the bookmark of the last stored frame. Call
+// this function at every boot, before the first derrno_log_peek(). It does nothing if the journal
+// survived a reset with its numbering intact.
 static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 
-// Places the journal in memory that the start-up code does not clear. Zephyr and ESP-IDF provide the section; other linker
-// scripts need `.noinit (NOLOAD) : { *(.noinit*) } > RAM`. Define this macro to use another section or compiler.
+// Places the journal in memory that the start-up code does not clear. Zephyr and ESP-IDF provide
+// the section; other linker scripts need `.noinit (NOLOAD) : { *(.noinit*) } > RAM`. Define this
+// macro to use another section or compiler.
 #ifndef DERRNO_NOINIT
 #if defined __ELF__ && defined __GNUC__
 #define DERRNO_NOINIT __attribute__((section(".noinit")))
@@ -96,40 +110,42 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 #endif
 #endif
 
-// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 164 bytes of RAM, plus 52 for each record.
-// Use this macro once, at file scope, after including a port. Other source files can log without including a port.
-#define DERRNO_LOG_DEFINE(slots)                                                                      \
-    DERRNO_NOINIT uint32_t derrno_journal[DERRNO_JOURNAL_WORDS_(slots)];                              \
-    const size_t derrno_log_slots_ = (slots);                                                         \
-    uint32_t derrno_log_lock_(void) {                                                                 \
-        static bool recovered;                                                                        \
-        const uint32_t state = DERRNO_LOCK();                                                         \
-        if (!recovered) {                                                                             \
-            derrno_journal_recover_(derrno_journal, (slots));                                         \
-            recovered = true;                                                                         \
-        }                                                                                             \
-        return state;                                                                                 \
-    }                                                                                                 \
-    void derrno_log_unlock_(uint32_t state) {                                                         \
-        (void)state;                                                                                  \
-        DERRNO_UNLOCK(state);                                                                         \
-    }                                                                                                 \
-    void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site) {               \
-        const uint32_t severity = derrno_severity(derrno_classify(code));                             \
-        const struct derrno_event_ event = {code, severity, site, DERRNO_NOW_MS(), args};             \
-        const uint32_t state = derrno_log_lock_();                                                    \
-        derrno_journal_log_(derrno_journal, (slots), &event);                                         \
-        (void)state;                                                                                  \
-        DERRNO_UNLOCK(state);                                                                         \
-    }                                                                                                 \
-    DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_code code, const uint32_t *args) {           \
-        derrno_log_at_(code, args, DERRNO_CALL_SITE_());                                              \
-    }                                                                                                 \
+// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 164 bytes of
+// RAM, plus 52 for each record. Use this macro once, at file scope, after including a port. Other
+// source files can log without including a port.
+#define DERRNO_LOG_DEFINE(slots) \
+    DERRNO_NOINIT uint32_t derrno_journal[DERRNO_JOURNAL_WORDS_(slots)]; \
+    const size_t derrno_log_slots_ = (slots); \
+    uint32_t derrno_log_lock_(void) { \
+        static bool recovered; \
+        const uint32_t state = DERRNO_LOCK(); \
+        if (!recovered) { \
+            derrno_journal_recover_(derrno_journal, (slots)); \
+            recovered = true; \
+        } \
+        return state; \
+    } \
+    void derrno_log_unlock_(uint32_t state) { \
+        (void)state; \
+        DERRNO_UNLOCK(state); \
+    } \
+    void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site) { \
+        const uint32_t severity = derrno_severity(derrno_classify(code)); \
+        const struct derrno_event_ event = {code, severity, site, DERRNO_NOW_MS(), args}; \
+        const uint32_t state = derrno_log_lock_(); \
+        derrno_journal_log_(derrno_journal, (slots), &event); \
+        (void)state; \
+        DERRNO_UNLOCK(state); \
+    } \
+    DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_code code, const uint32_t *args) { \
+        derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
+    } \
     typedef char derrno_a_journal_has_1_to_255_slots_[(slots) >= 1 && (slots) <= 255 ? 1 : -1]
 
 // The rest of this file is internal. core/src/log/WIRE.md specifies the journal and the frame.
 
-// Without a port, DERRNO_LOG_DEFINE calls these constants instead of the macros, and fails to compile. This header cannot use
+// Without a port, DERRNO_LOG_DEFINE calls these constants instead of the macros, and fails to
+// compile. This header cannot use
 // #error, because FreeRTOSConfig.h may include it before the port.
 enum { DERRNO_LOCK, DERRNO_UNLOCK, DERRNO_NOW_MS }; // include a header from <derrno/port/...>
 
@@ -145,16 +161,19 @@ struct derrno_event_ {
 struct derrno_record_ {
     struct derrno_code code;
     uint32_t time, site, sequence, boot, count, last_time, last_boot, dropped;
-    uint32_t args[5];      // same layout as derrno_event_.args
+    uint32_t args[5]; // same layout as derrno_event_.args
     uint32_t current_boot; // for the bookmark
 };
 
-// Provided by libderrno or derrno.c. These functions use neither the lock nor the clock, and accept any contents of `journal`.
+// Provided by libderrno or derrno.c. These functions use neither the lock nor the clock, and accept
+// any contents of `journal`.
 void derrno_journal_recover_(uint32_t *journal, size_t slots);
 void derrno_journal_log_(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
-bool derrno_journal_peek_(uint32_t *journal, size_t slots, uint32_t min_severity, struct derrno_record_ *record);
+bool derrno_journal_peek_(uint32_t *journal, size_t slots, uint32_t min_severity,
+                          struct derrno_record_ *record);
 void derrno_journal_confirm_(uint32_t *journal, size_t slots, uint32_t sequence);
-void derrno_journal_continue_(uint32_t *journal, size_t slots, const struct derrno_bookmark *bookmark);
+void derrno_journal_continue_(uint32_t *journal, size_t slots,
+                              const struct derrno_bookmark *bookmark);
 void derrno_log_encode_(struct derrno_frame *frame, const struct derrno_record_ *record);
 
 // Provided by DERRNO_LOG_DEFINE.
@@ -174,8 +193,8 @@ void derrno_log_here_(struct derrno_code code, const uint32_t *args);
 #endif
 // Yields an even address that lies within the call instruction.
 #define DERRNO_CALL_SITE_() ((DERRNO_RETURN_ADDRESS_() - 2u) & ~1u)
-// Placed after each call, so that the compiler can neither turn the call into a tail call nor merge it with a call on another
-// line.
+// Placed after each call, so that the compiler can neither turn the call into a tail call nor merge
+// it with a call on another line.
 #define DERRNO_KEEP_CALL_SITE_() __asm__ volatile("" : : "i"(__LINE__))
 #else
 #define DERRNO_NOINLINE_
@@ -183,22 +202,25 @@ void derrno_log_here_(struct derrno_code code, const uint32_t *args);
 #define DERRNO_KEEP_CALL_SITE_() (void)0
 #endif
 
-#define DERRNO_LOG_CALL_(code, ...)                      \
-    do {                                                 \
-        const uint32_t derrno_args_[] = {__VA_ARGS__};   \
-        derrno_log_here_(code, derrno_args_);            \
-        DERRNO_KEEP_CALL_SITE_();                        \
+#define DERRNO_LOG_CALL_(code, ...) \
+    do { \
+        const uint32_t derrno_args_[] = {__VA_ARGS__}; \
+        derrno_log_here_(code, derrno_args_); \
+        DERRNO_KEEP_CALL_SITE_(); \
     } while (0)
 #define DERRNO_ARG_(value) DERRNO_CAST(uint32_t, value)
 #define DERRNO_LOG0_(code) DERRNO_LOG_CALL_(code, 0)
 #define DERRNO_LOG1_(code, a) DERRNO_LOG_CALL_(code, 1, DERRNO_ARG_(a))
 #define DERRNO_LOG2_(code, a, b) DERRNO_LOG_CALL_(code, 2, DERRNO_ARG_(a), DERRNO_ARG_(b))
-#define DERRNO_LOG3_(code, a, b, c) DERRNO_LOG_CALL_(code, 3, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c))
-#define DERRNO_LOG4_(code, a, b, c, d) DERRNO_LOG_CALL_(code, 4, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c), DERRNO_ARG_(d))
+#define DERRNO_LOG3_(code, a, b, c) \
+    DERRNO_LOG_CALL_(code, 3, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c))
+#define DERRNO_LOG4_(code, a, b, c, d) \
+    DERRNO_LOG_CALL_(code, 4, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c), DERRNO_ARG_(d))
 #define DERRNO_LOG5_(...) derrno_log_takes_at_most_four_arguments_
 #define DERRNO_LOG_SEVENTH_(code, a, b, c, d, e, name, ...) name
 #define DERRNO_LOG_SELECT_(...) \
-    DERRNO_LOG_SEVENTH_(__VA_ARGS__, DERRNO_LOG5_, DERRNO_LOG4_, DERRNO_LOG3_, DERRNO_LOG2_, DERRNO_LOG1_, DERRNO_LOG0_, ~)(__VA_ARGS__)
+    DERRNO_LOG_SEVENTH_(__VA_ARGS__, DERRNO_LOG5_, DERRNO_LOG4_, DERRNO_LOG3_, DERRNO_LOG2_, \
+                        DERRNO_LOG1_, DERRNO_LOG0_, ~)(__VA_ARGS__)
 
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id) {
     const bool known = reason >= DERRNO_BOOT_RESET_UNKNOWN && reason <= DERRNO_BOOT_RESET_LOCKUP;
@@ -211,7 +233,9 @@ static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8
     args[0] = 2;
     args[1] = version;
     args[2] = image;
-    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, known ? reason : DERRNO_BOOT_RESET_UNKNOWN), args, 0);
+    derrno_log_at_(
+        derrno_from_native(DERRNO_DOMAIN_BOOT, known ? reason : DERRNO_BOOT_RESET_UNKNOWN), args,
+        0);
 }
 
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address) {
@@ -227,20 +251,26 @@ static inline void derrno_log_watchdog(uint32_t pc, uint32_t task) {
 static inline bool derrno_log_peek_(struct derrno_frame *frame, uint32_t min_severity) {
     struct derrno_record_ record;
     const uint32_t state = derrno_log_lock_();
-    const bool found = derrno_journal_peek_(derrno_journal, derrno_log_slots_, min_severity, &record);
+    const bool found =
+        derrno_journal_peek_(derrno_journal, derrno_log_slots_, min_severity, &record);
     derrno_log_unlock_(state);
     frame->size = 0;
     if (found) derrno_log_encode_(frame, &record);
     return found;
 }
 
-static inline bool derrno_log_peek(struct derrno_frame *frame) { return derrno_log_peek_(frame, DERRNO_SEVERITY_INFO); }
+static inline bool derrno_log_peek(struct derrno_frame *frame) {
+    return derrno_log_peek_(frame, DERRNO_SEVERITY_INFO);
+}
 
-static inline bool derrno_log_peek_fatal(struct derrno_frame *frame) { return derrno_log_peek_(frame, DERRNO_SEVERITY_FATAL); }
+static inline bool derrno_log_peek_fatal(struct derrno_frame *frame) {
+    return derrno_log_peek_(frame, DERRNO_SEVERITY_FATAL);
+}
 
 static inline void derrno_log_confirm(const struct derrno_frame *frame) {
     const uint32_t state = derrno_log_lock_();
-    if (frame->size != 0) derrno_journal_confirm_(derrno_journal, derrno_log_slots_, frame->sequence_);
+    if (frame->size != 0)
+        derrno_journal_confirm_(derrno_journal, derrno_log_slots_, frame->sequence_);
     derrno_log_unlock_(state);
 }
 

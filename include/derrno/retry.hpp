@@ -38,17 +38,21 @@ private:
 // The retry options for one request; see struct derrno_retry_options.
 class retry_options {
 public:
-    // A timeout of zero or less allows one attempt. A timeout of 2^32 - 1 ms or more, such as `hours::max()`, never expires.
+    // A timeout of zero or less allows one attempt. A timeout of 2^32 - 1 ms or more, such as
+    // `hours::max()`, never expires.
     template <class Rep, class Period>
     retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags = 0) noexcept {
         const double ms = std::chrono::duration<double, std::milli>(timeout).count();
-        options_.timeout_ms = ms >= DERRNO_NO_TIMEOUT ? DERRNO_NO_TIMEOUT : ms > 0 ? static_cast<std::uint32_t>(ms) : 0;
+        options_.timeout_ms = ms >= DERRNO_NO_TIMEOUT ? DERRNO_NO_TIMEOUT
+                              : ms > 0                ? static_cast<std::uint32_t>(ms)
+                                                      : 0;
         options_.flags = flags;
     }
 
     // As above, but with a throttle shared by all requests to the same server.
     template <class Rep, class Period>
-    retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags, throttle &shared) noexcept
+    retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags,
+                  throttle &shared) noexcept
         : retry_options(timeout, flags) {
         options_.throttle = shared.get();
     }
@@ -60,7 +64,8 @@ public:
         copy.options_.cancel_on = reinterpret_cast<const volatile int *>(&flag);
         return copy;
     }
-    retry_options cancel_on(const std::atomic<int> &&) const = delete; // a temporary would never change
+    retry_options
+    cancel_on(const std::atomic<int> &&) const = delete; // a temporary would never change
 
     // Returns the C options.
     const ::derrno_retry_options &get() const noexcept { return options_; }
@@ -69,7 +74,8 @@ private:
     ::derrno_retry_options options_{};
 };
 
-// The result of an attempt. A request normally returns a derrno_code, which converts implicitly to this type.
+// The result of an attempt. A request normally returns a derrno_code, which converts implicitly to
+// this type.
 class attempt {
 public:
     // See derrno_retry_report().
@@ -85,7 +91,9 @@ public:
     }
 
     // Reports this result to a request.
-    void report_to(::derrno_retry &state) const { ::derrno_retry_record_(&state, code_, verdict_, sent_, retry_after_ms_); }
+    void report_to(::derrno_retry &state) const {
+        ::derrno_retry_record_(&state, code_, verdict_, sent_, retry_after_ms_);
+    }
 
 private:
     ::derrno_code code_;
@@ -94,13 +102,16 @@ private:
     bool sent_ = true;
 };
 
-// The final result of a request. Each member function corresponds to the derrno_retry_ function of the same name.
+// The final result of a request. Each member function corresponds to the derrno_retry_ function of
+// the same name.
 class DERRNO_NODISCARD_ retry_result {
 public:
     explicit retry_result(const ::derrno_retry &state) noexcept : state_(state) {}
 
     ::derrno_outcome outcome() const noexcept { return ::derrno_retry_outcome(&state_); }
-    ::derrno_stop_reason stop_reason() const noexcept { return ::derrno_retry_stop_reason(&state_); }
+    ::derrno_stop_reason stop_reason() const noexcept {
+        return ::derrno_retry_stop_reason(&state_);
+    }
     ::derrno_code code() const noexcept { return ::derrno_retry_code(&state_); }
     std::uint32_t attempts() const noexcept { return ::derrno_retry_attempts(&state_); }
 
@@ -117,8 +128,7 @@ private:
 
 namespace detail {
 
-template <class Request>
-retry_result run(::derrno_retry_options options, Request &request) {
+template <class Request> retry_result run(::derrno_retry_options options, Request &request) {
     struct scope { // frees the throttle's slot if the request throws
         ::derrno_retry state;
         ~scope() { ::derrno_retry_cancel(&state); }
@@ -133,18 +143,19 @@ retry_result run(::derrno_retry_options options, Request &request) {
 
 } // namespace detail
 
-// Calls `request` until it succeeds, a retry would be pointless or unsafe, or the timeout expires. `request` must return a
-// derrno_code or a derrno::attempt, even on success. derrno::to_code() in <derrno.hpp> converts a std::error_code to a
-// derrno_code.
+// Calls `request` until it succeeds, a retry would be pointless or unsafe, or the timeout expires.
+// `request` must return a derrno_code or a derrno::attempt, even on success. derrno::to_code() in
+// <derrno.hpp> converts a std::error_code to a derrno_code.
 //
-// If `request` throws, the exception propagates and no further attempt is made. In that case, the request may have been applied.
-template <class Request>
-retry_result retry(const retry_options &options, Request &&request) {
+// If `request` throws, the exception propagates and no further attempt is made. In that case, the
+// request may have been applied.
+template <class Request> retry_result retry(const retry_options &options, Request &&request) {
     return detail::run(options.get(), request);
 }
 
 // As above, but calls `verify` to check whether an in-doubt attempt was applied. `verify` returns
-// DERRNO_VERIFY_APPLIED, DERRNO_VERIFY_NOT_APPLIED or DERRNO_VERIFY_UNKNOWN. Exceptions from `verify` also propagate.
+// DERRNO_VERIFY_APPLIED, DERRNO_VERIFY_NOT_APPLIED or DERRNO_VERIFY_UNKNOWN. Exceptions from
+// `verify` also propagate.
 template <class Request, class Verify>
 retry_result retry(const retry_options &options, Request &&request, Verify &&verify) {
     auto call = [&verify]() -> ::derrno_verification { return verify(); };

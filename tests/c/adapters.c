@@ -1,6 +1,7 @@
-// Checks that the adapters never report a failure as a success, or an in-doubt request as having a definite outcome,
-// when given plausible but unusual arguments: NULL, 0, stale state, and a return value that contradicts the handle.
-// more_adapters.c covers the clients that only `make verify` installs.
+// Checks that the adapters never report a failure as a success, or an in-doubt request as having a
+// definite outcome, when given plausible but unusual arguments: NULL, 0, stale state, and a return
+// value that contradicts the handle. more_adapters.c covers the clients that only `make verify`
+// installs.
 #include <derrno/client/nats.h>
 #include <derrno/client/sqlite.h>
 #include <derrno/client/zookeeper.h>
@@ -15,9 +16,11 @@ static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_cla
 static void any_client(void) {
     const struct derrno_code zeroed = {0};
     CHECK_IN_DOUBT(zeroed);
-    CHECK(ok(derrno_ok()) && derrno_may_retry(derrno_classify(derrno_no_response()), DERRNO_IDEMPOTENT));
+    CHECK(ok(derrno_ok()) &&
+          derrno_may_retry(derrno_classify(derrno_no_response()), DERRNO_IDEMPOTENT));
     for (unsigned context = 0; context <= 0xffff; context++) {
-        CHECK_IN_DOUBT(derrno_with_context(derrno_no_response(), DERRNO_CONTEXT((uint16_t)context)));
+        CHECK_IN_DOUBT(
+            derrno_with_context(derrno_no_response(), DERRNO_CONTEXT((uint16_t)context)));
     }
 }
 
@@ -28,7 +31,8 @@ static void errno_values(void) {
     CHECK_IN_DOUBT(derrno_from_errno(-1)); // the return value, passed instead of errno
     CHECK_IN_DOUBT(derrno_from_errno(EAGAIN)); // recv() after SO_RCVTIMEO
     CHECK_IN_DOUBT(derrno_from_errno(INT_MIN));
-    CHECK_IN_DOUBT(derrno_from_errno(1030)); // a byte count, which happens to equal one of derrno's own codes
+    CHECK_IN_DOUBT(
+        derrno_from_errno(1030)); // a byte count, which happens to equal one of derrno's own codes
     CHECK_CODE(derrno_from_errno(-ECONNRESET), "errno:104 ECONNRESET");
     for (int error = -70000; error <= 70000; error++) CHECK(!ok(derrno_from_errno(error)));
 }
@@ -46,13 +50,16 @@ static int receive(uint64_t code, const char *message) {
 }
 
 static void dqlite_client(void) {
-    CHECK(ok(derrno_from_dqlite_client(0, 10250, "not leader"))); // an earlier FAILURE is still in the struct
+    CHECK(ok(derrno_from_dqlite_client(0, 10250,
+                                       "not leader"))); // an earlier FAILURE is still in the struct
     CHECK(effect(derrno_from_dqlite_client(1, 10250, "not leader")) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(derrno_from_dqlite_client(1, 10506, "leadership lost"));
     const int broken[] = {2, 3, 4, -1, INT_MIN};
     for (size_t i = 0; i < sizeof broken / sizeof *broken; i++) {
-        CHECK_CODE(derrno_from_dqlite_client(broken[i], 10250, "not leader"), "errno:1100 NO_RESPONSE");
-        CHECK_IN_DOUBT(derrno_from_dqlite_client(broken[i], 0, (const char *)1)); // a failed clientOpen() does not set errmsg
+        CHECK_CODE(derrno_from_dqlite_client(broken[i], 10250, "not leader"),
+                   "errno:1100 NO_RESPONSE");
+        CHECK_IN_DOUBT(derrno_from_dqlite_client(
+            broken[i], 0, (const char *)1)); // a failed clientOpen() does not set errmsg
     }
     // The client returns 1 without storing a FAILURE if it cannot read the body of a response.
     CHECK_CODE(derrno_from_dqlite_client(1, 0, NULL), "errno:1100 NO_RESPONSE");
@@ -60,22 +67,27 @@ static void dqlite_client(void) {
     CHECK_CODE(derrno_from_dqlite_client(1, 0, "database is locked"), "errno:1100 NO_RESPONSE");
     CHECK_CODE(derrno_from_dqlite_client(1, 0, "empty statement"), "dqlite:0@16 SQLITE_OK");
     CHECK_IN_DOUBT(derrno_from_dqlite_client(1, UINT64_C(1) << 32 | 5, "database is locked"));
-    for (uint64_t code = 0; code < 70000; code++) CHECK(!ok(derrno_from_dqlite_client(1, code, "")));
+    for (uint64_t code = 0; code < 70000; code++)
+        CHECK(!ok(derrno_from_dqlite_client(1, code, "")));
 
     // GCC evaluates function arguments from right to left.
     receive(10250, "not leader");
-    CHECK_IN_DOUBT(derrno_from_dqlite_client(receive(10506, "leadership lost"), client.errcode, client.errmsg));
+    CHECK_IN_DOUBT(derrno_from_dqlite_client(receive(10506, "leadership lost"), client.errcode,
+                                             client.errmsg));
 }
 
 static void sqlite(void) {
     sqlite3 *db;
     CHECK(sqlite3_open(":memory:", &db) == SQLITE_OK);
-    CHECK_CODE(derrno_from_sqlite(db, SQLITE_IOERR), "sqlite:10 SQLITE_IOERR"); // the handle reports no error
-    const int rc = sqlite3_exec(db, "CREATE TABLE t (v UNIQUE); INSERT INTO t VALUES (1), (1)", NULL, NULL, NULL);
+    CHECK_CODE(derrno_from_sqlite(db, SQLITE_IOERR),
+               "sqlite:10 SQLITE_IOERR"); // the handle reports no error
+    const int rc = sqlite3_exec(db, "CREATE TABLE t (v UNIQUE); INSERT INTO t VALUES (1), (1)",
+                                NULL, NULL, NULL);
     CHECK_CODE(derrno_from_sqlite(db, rc), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
     CHECK_CODE(derrno_from_sqlite(NULL, rc), "sqlite:19 SQLITE_CONSTRAINT");
     CHECK_IN_DOUBT(derrno_from_sqlite(db, SQLITE_IOERR)); // the handle still holds an earlier error
-    CHECK(ok(derrno_from_sqlite(db, SQLITE_OK)) && !ok(derrno_from_sqlite(db, -1)) && !ok(derrno_from_sqlite(db, -256)));
+    CHECK(ok(derrno_from_sqlite(db, SQLITE_OK)) && !ok(derrno_from_sqlite(db, -1)) &&
+          !ok(derrno_from_sqlite(db, -256)));
     sqlite3_close(db);
 }
 
@@ -87,17 +99,24 @@ static void sqlite_unfinished_and_partial_writes(void) {
     sqlite3 *db;
     sqlite3_stmt *insert, *read;
     CHECK(sqlite3_open(":memory:", &db) == SQLITE_OK);
-    CHECK(ok(exec(db, "PRAGMA foreign_keys = ON; CREATE TABLE t (v UNIQUE); CREATE TABLE f (v UNIQUE ON CONFLICT FAIL);"
-                      "CREATE TABLE child (v REFERENCES t (v) DEFERRABLE INITIALLY DEFERRED);"
-                      "CREATE TRIGGER g AFTER INSERT ON t WHEN new.v = 9 BEGIN SELECT RAISE(FAIL, 'no'); END")));
-    CHECK(sqlite3_prepare_v2(db, "INSERT INTO t VALUES (1) RETURNING v", -1, &insert, NULL) == SQLITE_OK);
+    CHECK(ok(exec(
+        db,
+        "PRAGMA foreign_keys = ON; CREATE TABLE t (v UNIQUE); CREATE TABLE f (v UNIQUE ON CONFLICT "
+        "FAIL);"
+        "CREATE TABLE child (v REFERENCES t (v) DEFERRABLE INITIALLY DEFERRED);"
+        "CREATE TRIGGER g AFTER INSERT ON t WHEN new.v = 9 BEGIN SELECT RAISE(FAIL, 'no'); END")));
+    CHECK(sqlite3_prepare_v2(db, "INSERT INTO t VALUES (1) RETURNING v", -1, &insert, NULL) ==
+          SQLITE_OK);
     CHECK(sqlite3_prepare_v2(db, "SELECT v FROM t", -1, &read, NULL) == SQLITE_OK);
     const struct derrno_code first_row = derrno_from_sqlite(db, sqlite3_step(insert));
     CHECK_IN_DOUBT(first_row);
     CHECK_CODE(first_row, "sqlite:100@3 SQLITE_ROW");
-    CHECK_IN_DOUBT(exec(db, "INSERT INTO t VALUES (2)")); // this is committed together with the unfinished statement
+    CHECK_IN_DOUBT(exec(
+        db,
+        "INSERT INTO t VALUES (2)")); // this is committed together with the unfinished statement
     CHECK(ok(derrno_from_sqlite(db, sqlite3_step(insert))));
-    CHECK(ok(derrno_from_sqlite(db, sqlite3_step(read))) && ok(exec(db, "INSERT INTO t VALUES (3)")));
+    CHECK(ok(derrno_from_sqlite(db, sqlite3_step(read))) &&
+          ok(exec(db, "INSERT INTO t VALUES (3)")));
     sqlite3_finalize(insert);
     sqlite3_finalize(read);
 
@@ -126,7 +145,8 @@ static void nats(void) {
 static void zookeeper(void) {
     CHECK_IN_DOUBT(derrno_from_zookeeper(NULL, ZCONNECTIONLOSS));
     CHECK(derrno_zookeeper_ready(NULL) == ZINVALIDSTATE && !ok(DERRNO_ZOOKEEPER_CALL(NULL, ZOK)));
-    // The state of the handle must neither turn a failure into a success nor resolve a request that is in doubt.
+    // The state of the handle must neither turn a failure into a success nor resolve a request that
+    // is in doubt.
     const int states[] = {0, 1, 2, 3, 5, 999, -112, -113};
     for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
         for (int rc = -200; rc < 0; rc++) {

@@ -1,4 +1,5 @@
-// Calls every function in derrno.h and the system headers with valid and invalid input. Compiles as C99, C11, C2x and C++17.
+// Calls every function in derrno.h and the system headers with valid and invalid input. Compiles as
+// C99, C11, C2x and C++17.
 #include <derrno.h> // included first, to check that the header is self-contained
 #include <derrno.h>
 #include <derrno/dqlite.h>
@@ -34,10 +35,13 @@ static void classify_is_total(void) {
     CHECK(!derrno_is_unlisted(v) && !derrno_is_ok(v) && !derrno_may_retry(v, DERRNO_IDEMPOTENT));
     CHECK(derrno_is_ok(derrno_classify(CODE(ZOOKEEPER, 0))));
     v = derrno_classify(CODE(ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS));
-    CHECK(derrno_lost(v) == DERRNO_LOST_LINK && !derrno_may_retry(v, DERRNO_IDEMPOTENT | DERRNO_IN_TRANSACTION));
-    CHECK(derrno_may_redo(v, DERRNO_IDEMPOTENT | DERRNO_IN_TRANSACTION) && !derrno_may_redo(v, DERRNO_IDEMPOTENT));
+    CHECK(derrno_lost(v) == DERRNO_LOST_LINK &&
+          !derrno_may_retry(v, DERRNO_IDEMPOTENT | DERRNO_IN_TRANSACTION));
+    CHECK(derrno_may_redo(v, DERRNO_IDEMPOTENT | DERRNO_IN_TRANSACTION) &&
+          !derrno_may_redo(v, DERRNO_IDEMPOTENT));
     CHECK(derrno_may_retry(v, DERRNO_IDEMPOTENT) && !derrno_may_retry(v, 0));
-    CHECK(derrno_may_retry(v, DERRNO_GUARDED) && derrno_may_retry(v, DERRNO_DEDUP) && !derrno_may_retry(v, DERRNO_NON_ATOMIC));
+    CHECK(derrno_may_retry(v, DERRNO_GUARDED) && derrno_may_retry(v, DERRNO_DEDUP) &&
+          !derrno_may_retry(v, DERRNO_NON_ATOMIC));
 
     const int32_t natives[] = {INT_MIN, -9999, -1, 0, 1, 4711, INT_MAX};
     for (unsigned domain = 0; domain <= 0xffff; domain++) {
@@ -54,28 +58,41 @@ static void classify_is_total(void) {
 
 static void context_changes_the_verdict(void) {
     CHECK(derrno_is_ok(derrno_classify(CODE(ZOOKEEPER, 0))));
-    CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(ZOOKEEPER, 0), DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI))) == DERRNO_KIND_ABORTED);
-    CHECK(derrno_effect(derrno_classify(derrno_with_context(CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER), DERRNO_FLUSS_CONTEXT_ACKS_ALL))) ==
+    CHECK(derrno_kind(derrno_classify(derrno_with_context(
+              CODE(ZOOKEEPER, 0), DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI))) == DERRNO_KIND_ABORTED);
+    CHECK(derrno_effect(derrno_classify(derrno_with_context(
+              CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER), DERRNO_FLUSS_CONTEXT_ACKS_ALL))) ==
           DERRNO_EFFECT_MAYBE_APPLIED);
-    CHECK(derrno_effect(derrno_classify(derrno_with_context(CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER), DERRNO_FLUSS_CONTEXT_SINGLE_ATTEMPT_ACKS_LEADER))) ==
-          DERRNO_EFFECT_NOT_APPLIED);
-    CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE))) == DERRNO_KIND_BUSY);
-    CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(DQLITE, 8202), DERRNO_DQLITE_CONTEXT_LEGACY))) == DERRNO_KIND_NOT_LEADER);
-    CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(FAUNA, 0), DERRNO_CONTEXT(404)))) == DERRNO_KIND_NOT_FOUND);
-    CHECK(derrno_is_unlisted(derrno_classify(derrno_with_context(CODE(FAUNA, 0), DERRNO_CONTEXT(404)))));
-    CHECK(derrno_classify(derrno_with_context(CODE(RAFT, 8), DERRNO_CONTEXT(0xffff))) == derrno_classify(CODE(RAFT, 8)));
-    CHECK(derrno_is_unlisted(derrno_classify(derrno_with_context(derrno_from_native(0, 0), DERRNO_CONTEXT(0xffff)))));
+    CHECK(derrno_effect(derrno_classify(derrno_with_context(
+              CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER),
+              DERRNO_FLUSS_CONTEXT_SINGLE_ATTEMPT_ACKS_LEADER))) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK(derrno_kind(derrno_classify(derrno_with_context(
+              CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE))) == DERRNO_KIND_BUSY);
+    CHECK(derrno_kind(derrno_classify(derrno_with_context(
+              CODE(DQLITE, 8202), DERRNO_DQLITE_CONTEXT_LEGACY))) == DERRNO_KIND_NOT_LEADER);
+    CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(FAUNA, 0), DERRNO_CONTEXT(404)))) ==
+          DERRNO_KIND_NOT_FOUND);
+    CHECK(derrno_is_unlisted(
+        derrno_classify(derrno_with_context(CODE(FAUNA, 0), DERRNO_CONTEXT(404)))));
+    CHECK(derrno_classify(derrno_with_context(CODE(RAFT, 8), DERRNO_CONTEXT(0xffff))) ==
+          derrno_classify(CODE(RAFT, 8)));
+    CHECK(derrno_is_unlisted(
+        derrno_classify(derrno_with_context(derrno_from_native(0, 0), DERRNO_CONTEXT(0xffff)))));
 }
 
 static void strings_are_never_null(void) {
     CHECK_STR(derrno_name(CODE(ZOOKEEPER, -101)), "NONODE");
-    CHECK_STR(derrno_name(derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE)), "SQLITE_BUSY");
+    CHECK_STR(derrno_name(derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE)),
+              "SQLITE_BUSY");
     CHECK_STR(derrno_name(CODE(ZOOKEEPER, 4711)), "");
     CHECK_STR(derrno_name(derrno_from_native(999, 0)), "");
     const char *unlisted = derrno_message(CODE(ZOOKEEPER, 4711));
-    CHECK(*derrno_message(CODE(ZOOKEEPER, -101)) != '\0' && strcmp(derrno_message(CODE(ZOOKEEPER, -101)), unlisted) != 0);
+    CHECK(*derrno_message(CODE(ZOOKEEPER, -101)) != '\0' &&
+          strcmp(derrno_message(CODE(ZOOKEEPER, -101)), unlisted) != 0);
     CHECK(*unlisted != '\0');
-    CHECK_STR(derrno_message(derrno_with_context(derrno_from_native(999, INT_MIN), DERRNO_CONTEXT(0xffff))), unlisted);
+    CHECK_STR(derrno_message(
+                  derrno_with_context(derrno_from_native(999, INT_MIN), DERRNO_CONTEXT(0xffff))),
+              unlisted);
     CHECK_STR(derrno_alias(CODE(ZOOKEEPER, -101), 0), "ZNONODE");
     CHECK_STR(derrno_alias(CODE(ZOOKEEPER, -101), 1), "");
     CHECK_STR(derrno_alias(CODE(ZOOKEEPER, 4711), (size_t)-1), "");
@@ -87,9 +104,11 @@ static void format_truncates_and_terminates(void) {
     CHECK(derrno_format(NULL, 0, CODE(ZOOKEEPER, -101)) == length);
     CHECK(derrno_format(NULL, 100, CODE(ZOOKEEPER, -101)) == length);
     char untouched[] = "x"; // a negative size that was converted to size_t
-    CHECK(derrno_format(untouched, (size_t)-1, CODE(ZOOKEEPER, -101)) == length && untouched[0] == 'x');
+    CHECK(derrno_format(untouched, (size_t)-1, CODE(ZOOKEEPER, -101)) == length &&
+          untouched[0] == 'x');
     for (size_t len = 0; len <= length + 2; len++) {
-        char *buf = (char *)malloc(len ? len : 1); // so that valgrind and the sanitizers detect an overrun
+        char *buf =
+            (char *)malloc(len ? len : 1); // so that valgrind and the sanitizers detect an overrun
         CHECK(derrno_format(buf, len, CODE(ZOOKEEPER, -101)) == length);
         if (len > 0) {
             const size_t kept = len - 1 < length ? len - 1 : length;
@@ -100,7 +119,8 @@ static void format_truncates_and_terminates(void) {
     char buf[64];
     derrno_format(buf, sizeof buf, CODE(ZOOKEEPER, INT_MIN));
     CHECK_STR(buf, "zookeeper:-2147483648");
-    derrno_format(buf, sizeof buf, derrno_with_context(derrno_from_native(0x8001, 7), DERRNO_CONTEXT(65535)));
+    derrno_format(buf, sizeof buf,
+                  derrno_with_context(derrno_from_native(0x8001, 7), DERRNO_CONTEXT(65535)));
     CHECK_STR(buf, "0x8001:7@65535");
     derrno_format(buf, sizeof buf, derrno_with_context(CODE(FAUNA, 52), DERRNO_CONTEXT(503)));
     CHECK_STR(buf, "fauna:time_out@503");
@@ -108,64 +128,86 @@ static void format_truncates_and_terminates(void) {
 
 static void codes_are_found(void) {
     struct derrno_code code = {1, {2}, 3};
-    CHECK(derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "ZNONODE", &code) && code.native == -101 && code.context.number == 0);
+    CHECK(derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "ZNONODE", &code) && code.native == -101 &&
+          code.context.number == 0);
     CHECK(derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "NONODE", NULL));
     code.native = 42;
-    CHECK(!derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "nonode", &code) && !derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "", &code));
-    CHECK(!derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "\xff\xfe", &code) && !derrno_find(DERRNO_DOMAIN_ZOOKEEPER, NULL, &code));
+    CHECK(!derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "nonode", &code) &&
+          !derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "", &code));
+    CHECK(!derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "\xff\xfe", &code) &&
+          !derrno_find(DERRNO_DOMAIN_ZOOKEEPER, NULL, &code));
     CHECK(!derrno_find(999, "NONODE", &code) && code.native == 42);
 
-    CHECK(derrno_parse("fauna:time_out@503", &code) && code.domain == DERRNO_DOMAIN_FAUNA && code.context.number == 503);
+    CHECK(derrno_parse("fauna:time_out@503", &code) && code.domain == DERRNO_DOMAIN_FAUNA &&
+          code.context.number == 503);
     CHECK(derrno_parse("zookeeper:-101 NONODE", &code) && code.native == -101);
-    CHECK(!derrno_parse("zookeeper", &code) && !derrno_parse(NULL, &code) && !derrno_parse("", NULL));
+    CHECK(!derrno_parse("zookeeper", &code) && !derrno_parse(NULL, &code) &&
+          !derrno_parse("", NULL));
 }
 
-static struct derrno_code refined(struct derrno_code code, const char *text) { return derrno_with_text(code, text, strlen(text)); }
+static struct derrno_code refined(struct derrno_code code, const char *text) {
+    return derrno_with_text(code, text, strlen(text));
+}
 
 static void text_refines_a_code(void) {
-    const struct derrno_code busy = derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE);
+    const struct derrno_code busy =
+        derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE);
     CHECK_CODE(refined(busy, "database is locked"), "dqlite:5@16 SQLITE_BUSY");
     CHECK(IN(derrno_with_text(busy, "database is locked", 3), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK(IN(derrno_with_text(busy, NULL, 10), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK(IN(derrno_with_text(busy, "database is locked", (size_t)-1), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK_CODE(refined(derrno_from_native(999, 5), "database is locked"), "0x03e7:5");
     CHECK(refined(CODE(JETSTREAM, 10077), "maximum messages exceeded").context.number == 1);
-    CHECK(refined(CODE(JETSTREAM, 10077), "(js.c:535): maximum messages exceeded").context.number == 1); // nats_GetLastError()
-    const char *unsent = "received context error while waiting for new LB policy update: context deadline exceeded";
+    CHECK(refined(CODE(JETSTREAM, 10077), "(js.c:535): maximum messages exceeded").context.number ==
+          1); // nats_GetLastError()
+    const char *unsent =
+        "received context error while waiting for new LB policy update: context deadline exceeded";
     CHECK(IN(refined(CODE(GRPC, 4), unsent), DERRNO_GRPC_CONTEXT_NOT_SENT));
     CHECK(refined(CODE(GRPC, 5), unsent).context.number == 0); // this status has no such variant
-    const char *port = "Invalid response size 1213486160 (0..100000000): increase receive.message.max.bytes";
+    const char *port =
+        "Invalid response size 1213486160 (0..100000000): increase receive.message.max.bytes";
     CHECK_CODE(refined(CODE(KAFKA, -195), port), "errno:71@8 EPROTO");
-    CHECK(refined(CODE(KAFKA, -195), port + 22).domain == DERRNO_DOMAIN_KAFKA); // a number, but not a length
+    CHECK(refined(CODE(KAFKA, -195), port + 22).domain ==
+          DERRNO_DOMAIN_KAFKA); // a number, but not a length
 }
 
 static void adapters_return_codes(void) {
     CHECK_CODE(derrno_from_errno(ETIMEDOUT), "errno:110 ETIMEDOUT");
     CHECK_CODE(derrno_from_gai(-2), "gai:-2 EAI_NONAME");
-    CHECK(derrno_from_gai(4711).native == 4711 && derrno_is_unlisted(derrno_classify(derrno_from_gai(4711))));
-    CHECK_CODE(derrno_from_sqlstate("57014", "ERROR", "canceling statement due to statement timeout"), "sqlstate:57014@8 query_canceled");
+    CHECK(derrno_from_gai(4711).native == 4711 &&
+          derrno_is_unlisted(derrno_classify(derrno_from_gai(4711))));
+    CHECK_CODE(
+        derrno_from_sqlstate("57014", "ERROR", "canceling statement due to statement timeout"),
+        "sqlstate:57014@8 query_canceled");
     const derrno_verdict by_class = derrno_classify(derrno_from_sqlstate("23999", NULL, NULL));
     CHECK(derrno_kind(by_class) == DERRNO_KIND_CONSTRAINT && derrno_is_unlisted(by_class));
     CHECK(derrno_from_sqlstate(NULL, "ERROR", NULL).native == -1);
     const char closed[] = "Fluss writer closed: the writer is closed.";
-    CHECK(derrno_kind(derrno_classify(derrno_from_fluss(-2, closed, strlen(closed)))) == DERRNO_KIND_CLOSED);
-    CHECK(derrno_from_fluss(-2, NULL, 10).native == -2 && derrno_from_fluss(-2, NULL, 10).context.number == 0);
+    CHECK(derrno_kind(derrno_classify(derrno_from_fluss(-2, closed, strlen(closed)))) ==
+          DERRNO_KIND_CLOSED);
+    CHECK(derrno_from_fluss(-2, NULL, 10).native == -2 &&
+          derrno_from_fluss(-2, NULL, 10).context.number == 0);
     CHECK_CODE(derrno_from_zookeeper_state(-113), "zookeeper:-115 AUTHFAILED");
     CHECK(derrno_is_unlisted(derrno_classify(derrno_from_zookeeper_state(-4))));
     CHECK_CODE(derrno_from_dqlite_node(1), "dqlite:1 DQLITE_ERROR");
     CHECK_CODE(derrno_from_dqlite_node(12), "raft:12 RAFT_CORRUPT");
     const char stale[] = "-ERR 'Stale Connection'\r\n";
-    CHECK(derrno_advice(derrno_classify(derrno_from_nats_err(stale, strlen(stale)))) == DERRNO_ADVICE_RECONNECT);
+    CHECK(derrno_advice(derrno_classify(derrno_from_nats_err(stale, strlen(stale)))) ==
+          DERRNO_ADVICE_RECONNECT);
     CHECK(derrno_is_unlisted(derrno_classify(derrno_from_nats_err(NULL, 3))));
 }
 
 static void classes_have_parents(void) {
     struct derrno_code raised = {0, {0}, 0}, base = raised;
-    CHECK(derrno_raised_as(CODE(ZOOKEEPER, -101), &raised) && derrno_parse("kazoo:ZookeeperError", &base));
+    CHECK(derrno_raised_as(CODE(ZOOKEEPER, -101), &raised) &&
+          derrno_parse("kazoo:ZookeeperError", &base));
     CHECK_STR(derrno_name(raised), "NoNodeError");
-    CHECK(derrno_is_a(CODE(ZOOKEEPER, -101), base) && derrno_is_a(raised, base) && !derrno_is_a(base, raised));
-    CHECK(!derrno_is_a(CODE(ZOOKEEPER, 4711), base) && !derrno_is_a(raised, derrno_from_native(999, 1)));
-    CHECK(!derrno_raised_as(CODE(RAFT, 8), &raised) && derrno_raised_as(CODE(ZOOKEEPER, -101), NULL));
+    CHECK(derrno_is_a(CODE(ZOOKEEPER, -101), base) && derrno_is_a(raised, base) &&
+          !derrno_is_a(base, raised));
+    CHECK(!derrno_is_a(CODE(ZOOKEEPER, 4711), base) &&
+          !derrno_is_a(raised, derrno_from_native(999, 1)));
+    CHECK(!derrno_raised_as(CODE(RAFT, 8), &raised) &&
+          derrno_raised_as(CODE(ZOOKEEPER, -101), NULL));
 }
 
 static void rows_are_copied(void) {
@@ -173,10 +215,14 @@ static void rows_are_copied(void) {
     CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 8, &row, sizeof row));
     CHECK_CODE(row.code, "raft:8 RAFT_LEADERSHIPLOST");
     CHECK_STR(row.text, "server has lost leadership");
-    CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 24, NULL, sizeof row) && !derrno_row_at(DERRNO_DOMAIN_RAFT, 25, &row, sizeof row));
-    CHECK(!derrno_row_at(DERRNO_DOMAIN_RAFT, (size_t)-1, &row, sizeof row) && !derrno_row_at(999, 0, &row, sizeof row));
-    CHECK(derrno_row_at(DERRNO_DOMAIN_NATS_ERR, 0, &row, sizeof row) && row.flags == DERRNO_ROW_CLOSES);
-    CHECK(derrno_row_at(DERRNO_DOMAIN_KAZOO, 1, &row, sizeof row) && row.parents[0] == 1 && row.parents[1] == 0);
+    CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 24, NULL, sizeof row) &&
+          !derrno_row_at(DERRNO_DOMAIN_RAFT, 25, &row, sizeof row));
+    CHECK(!derrno_row_at(DERRNO_DOMAIN_RAFT, (size_t)-1, &row, sizeof row) &&
+          !derrno_row_at(999, 0, &row, sizeof row));
+    CHECK(derrno_row_at(DERRNO_DOMAIN_NATS_ERR, 0, &row, sizeof row) &&
+          row.flags == DERRNO_ROW_CLOSES);
+    CHECK(derrno_row_at(DERRNO_DOMAIN_KAZOO, 1, &row, sizeof row) && row.parents[0] == 1 &&
+          row.parents[1] == 0);
 
     // Simulate callers that were compiled with smaller and larger versions of the struct.
     struct {
@@ -186,7 +232,8 @@ static void rows_are_copied(void) {
     memset(&longer, 0xff, sizeof longer);
     CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 1, &longer.row, sizeof row.code));
     CHECK(longer.row.code.native == 1 && longer.row.flags == 0xffffffffu);
-    CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 2, &longer.row, sizeof longer) && longer.row.code.native == 2 && longer.added == 0);
+    CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 2, &longer.row, sizeof longer) &&
+          longer.row.code.native == 2 && longer.added == 0);
 }
 
 static void numbers_have_names(void) {
@@ -198,21 +245,30 @@ static void numbers_have_names(void) {
     CHECK_STR(derrno_severity_name(DERRNO_SEVERITY_FATAL), "fatal");
     CHECK_STR(derrno_origin_name(DERRNO_ORIGIN_HOST), "host");
     CHECK_STR(derrno_lost_name(DERRNO_LOST_SESSION), "session");
-    const char *unknown[] = {derrno_kind_name(255),   derrno_advice_name(255), derrno_effect_name(255), derrno_severity_name(255),
-                             derrno_origin_name(255), derrno_lost_name(255),   derrno_lost_name(7)};
+    const char *unknown[] = {derrno_kind_name(255),   derrno_advice_name(255),
+                             derrno_effect_name(255), derrno_severity_name(255),
+                             derrno_origin_name(255), derrno_lost_name(255),
+                             derrno_lost_name(7)};
     for (size_t i = 0; i < sizeof unknown / sizeof *unknown; i++) CHECK_STR(unknown[i], "unknown");
-    CHECK(derrno_to_grpc(DERRNO_VERDICT_NOT_FOUND) == 5 && derrno_to_http(DERRNO_VERDICT_NOT_FOUND) == 404);
+    CHECK(derrno_to_grpc(DERRNO_VERDICT_NOT_FOUND) == 5 &&
+          derrno_to_http(DERRNO_VERDICT_NOT_FOUND) == 404);
     CHECK(derrno_to_grpc(0xffffffffu) == 2 && derrno_to_http(0xffffffffu) == 500);
-    CHECK(derrno_to_errno(CODE(SQLITE, DERRNO_SQLITE_NOMEM)) == 12 && derrno_to_errno(derrno_from_native(999, 0)) == 5);
+    CHECK(derrno_to_errno(CODE(SQLITE, DERRNO_SQLITE_NOMEM)) == 12 &&
+          derrno_to_errno(derrno_from_native(999, 0)) == 5);
     CHECK_STR(derrno_version(), DERRNO_VERSION);
 }
 
 static void verdict_fields_can_be_replaced(void) {
-    CHECK(derrno_advice(DERRNO_WITH_ADVICE(DERRNO_VERDICT_BUSY, DERRNO_ADVICE_STOP)) == DERRNO_ADVICE_STOP);
-    CHECK(DERRNO_WITH_EFFECT(DERRNO_VERDICT_BUSY, DERRNO_EFFECT_APPLIED) == (DERRNO_VERDICT_BUSY | 0x3000u));
-    CHECK(derrno_severity(DERRNO_WITH_SEVERITY(DERRNO_VERDICT_BUSY, DERRNO_SEVERITY_FATAL)) == DERRNO_SEVERITY_FATAL);
-    CHECK(derrno_origin(DERRNO_WITH_ORIGIN(DERRNO_VERDICT_BUSY, DERRNO_ORIGIN_HOST)) == DERRNO_ORIGIN_HOST);
-    CHECK(derrno_lost(DERRNO_WITH_LOST(DERRNO_VERDICT_CLOSED, DERRNO_LOST_NODE)) == DERRNO_LOST_NODE);
+    CHECK(derrno_advice(DERRNO_WITH_ADVICE(DERRNO_VERDICT_BUSY, DERRNO_ADVICE_STOP)) ==
+          DERRNO_ADVICE_STOP);
+    CHECK(DERRNO_WITH_EFFECT(DERRNO_VERDICT_BUSY, DERRNO_EFFECT_APPLIED) ==
+          (DERRNO_VERDICT_BUSY | 0x3000u));
+    CHECK(derrno_severity(DERRNO_WITH_SEVERITY(DERRNO_VERDICT_BUSY, DERRNO_SEVERITY_FATAL)) ==
+          DERRNO_SEVERITY_FATAL);
+    CHECK(derrno_origin(DERRNO_WITH_ORIGIN(DERRNO_VERDICT_BUSY, DERRNO_ORIGIN_HOST)) ==
+          DERRNO_ORIGIN_HOST);
+    CHECK(derrno_lost(DERRNO_WITH_LOST(DERRNO_VERDICT_CLOSED, DERRNO_LOST_NODE)) ==
+          DERRNO_LOST_NODE);
 }
 
 // Simulates callers that were built with an older, smaller struct and with a newer, larger struct.
@@ -222,10 +278,12 @@ static void decoders_respect_the_callers_struct_size(void) {
         struct derrno_decoded known;
         uint64_t newer;
     } longer;
-    const size_t sizes[] = {0, sizeof(size_t), offsetof(struct derrno_decoded, closes), sizeof(struct derrno_decoded), sizeof longer};
+    const size_t sizes[] = {0, sizeof(size_t), offsetof(struct derrno_decoded, closes),
+                            sizeof(struct derrno_decoded), sizeof longer};
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         memset(&longer, 0x55, sizeof longer);
-        CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &longer.known, sizes[i]) == DERRNO_DECODED_FAILED);
+        CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &longer.known,
+                                  sizes[i]) == DERRNO_DECODED_FAILED);
         const uint8_t *bytes = (const uint8_t *)&longer;
         for (size_t k = sizes[i]; k < sizeof longer; k++) {
             CHECK(bytes[k] == 0x55); // bytes beyond the caller's struct are untouched
@@ -242,113 +300,184 @@ static int decode_nats(int part, const char *text, struct derrno_decoded *out) {
 static void received_bytes_are_decoded(void) {
     struct derrno_decoded d;
     const uint8_t fluss[] = {0, 0, 0, 3, 2, 8, 46};
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &d, sizeof d) == DERRNO_DECODED_FAILED);
+    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &d, sizeof d) ==
+          DERRNO_DECODED_FAILED);
     CHECK(d.length == sizeof fluss && d.closes == 1 && d.message_len == 0);
-    CHECK(d.code.domain == DERRNO_DOMAIN_FLUSS && d.code.native == DERRNO_FLUSS_AUTHENTICATE_EXCEPTION);
+    CHECK(d.code.domain == DERRNO_DOMAIN_FLUSS &&
+          d.code.native == DERRNO_FLUSS_AUTHENTICATE_EXCEPTION);
     CHECK(derrno_kind(derrno_classify(d.code)) == DERRNO_KIND_UNAUTHENTICATED);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, 6, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE && d.length == 1);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_1, fluss + 5, 2, NULL, 0) == DERRNO_DECODED_FAILED);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_2, fluss + 5, 2, NULL, 0) == DERRNO_DECODED_NOT_AN_ERROR);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_3, fluss + 5, 1, &d, sizeof d) == DERRNO_DECODED_MALFORMED && d.length == 1);
-    CHECK(derrno_decode_fluss(77, fluss, sizeof fluss, &d, sizeof d) == DERRNO_DECODED_MALFORMED && d.code.domain == 0);
-    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, NULL, 7, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE && d.length == 4);
+    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, 6, &d, sizeof d) ==
+              DERRNO_DECODED_INCOMPLETE &&
+          d.length == 1);
+    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_1, fluss + 5, 2, NULL, 0) ==
+          DERRNO_DECODED_FAILED);
+    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_2, fluss + 5, 2, NULL, 0) ==
+          DERRNO_DECODED_NOT_AN_ERROR);
+    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_ITEM_3, fluss + 5, 1, &d, sizeof d) ==
+              DERRNO_DECODED_MALFORMED &&
+          d.length == 1);
+    CHECK(derrno_decode_fluss(77, fluss, sizeof fluss, &d, sizeof d) == DERRNO_DECODED_MALFORMED &&
+          d.code.domain == 0);
+    CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, NULL, 7, &d, sizeof d) ==
+              DERRNO_DECODED_INCOMPLETE &&
+          d.length == 4);
 
-    const uint8_t zookeeper[] = {0, 0, 0, 16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 32, 0xff, 0xff, 0xff, 0x9b};
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_REPLY, zookeeper, sizeof zookeeper, &d, sizeof d) == DERRNO_DECODED_FAILED);
+    const uint8_t zookeeper[] = {0, 0, 0, 16, 0, 0,  0,    1,    0,    0,
+                                 0, 0, 0, 0,  0, 32, 0xff, 0xff, 0xff, 0x9b};
+    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_REPLY, zookeeper, sizeof zookeeper, &d,
+                                  sizeof d) == DERRNO_DECODED_FAILED);
     CHECK(d.code.native == DERRNO_ZOOKEEPER_NONODE);
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI, zookeeper, sizeof zookeeper, NULL, 0) == DERRNO_DECODED_FAILED);
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI_READ, zookeeper, sizeof zookeeper, NULL, 0) == DERRNO_DECODED_FAILED);
-    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_CONNECT, zookeeper, 3, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE);
-    CHECK(derrno_decode_zookeeper(-1, zookeeper, sizeof zookeeper, NULL, 0) == DERRNO_DECODED_MALFORMED);
+    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI, zookeeper, sizeof zookeeper, NULL,
+                                  0) == DERRNO_DECODED_FAILED);
+    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI_READ, zookeeper, sizeof zookeeper,
+                                  NULL, 0) == DERRNO_DECODED_FAILED);
+    CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_CONNECT, zookeeper, 3, &d, sizeof d) ==
+          DERRNO_DECODED_INCOMPLETE);
+    CHECK(derrno_decode_zookeeper(-1, zookeeper, sizeof zookeeper, NULL, 0) ==
+          DERRNO_DECODED_MALFORMED);
 
     uint8_t dqlite[40] = {4, 0, 0, 0, 0, 0, 0, 0, 12};
     memcpy(dqlite + 16, "no database opened", 18);
-    CHECK(derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, dqlite, sizeof dqlite, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == 12 && d.message_len == 18 && memcmp(d.message, "no database opened", 18) == 0);
-    CHECK(d.message > dqlite && d.detail_len == 0 && derrno_advice(derrno_classify(d.code)) == DERRNO_ADVICE_RECONNECT);
-    CHECK(derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, NULL, 0, NULL, 0) == DERRNO_DECODED_INCOMPLETE);
+    CHECK(derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, dqlite, sizeof dqlite, &d, sizeof d) ==
+          DERRNO_DECODED_FAILED);
+    CHECK(d.code.native == 12 && d.message_len == 18 &&
+          memcmp(d.message, "no database opened", 18) == 0);
+    CHECK(d.message > dqlite && d.detail_len == 0 &&
+          derrno_advice(derrno_classify(d.code)) == DERRNO_ADVICE_RECONNECT);
+    CHECK(derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, NULL, 0, NULL, 0) ==
+          DERRNO_DECODED_INCOMPLETE);
 
-    CHECK(decode_nats(DERRNO_NATS_PART_LINE, "-ERR 'Stale Connection'\r\n", &d) == DERRNO_DECODED_FAILED && d.closes == 1);
-    CHECK(decode_nats(DERRNO_NATS_PART_HEADERS, "NATS/1.0 503\r\n\r\n", &d) == DERRNO_DECODED_FAILED && d.code.native == 503);
-    CHECK(decode_nats(DERRNO_NATS_PART_JETSTREAM, "{\"error\":{\"code\":404,\"err_code\":10059}}", &d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND_ERR && d.code.context.number == 404 && d.detail_len == 29);
-    const char fatal[] = "E\0\0\0\x19VFATAL\0C40001\0Mlate\0"; // the literal's NUL terminates the field list
-    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)fatal, sizeof fatal, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(IN(d.code, DERRNO_SQLSTATE_CONTEXT_AS_FATAL) && d.closes == 1 && d.length == sizeof fatal && d.message_len == 4);
+    CHECK(decode_nats(DERRNO_NATS_PART_LINE, "-ERR 'Stale Connection'\r\n", &d) ==
+              DERRNO_DECODED_FAILED &&
+          d.closes == 1);
+    CHECK(decode_nats(DERRNO_NATS_PART_HEADERS, "NATS/1.0 503\r\n\r\n", &d) ==
+              DERRNO_DECODED_FAILED &&
+          d.code.native == 503);
+    CHECK(decode_nats(DERRNO_NATS_PART_JETSTREAM, "{\"error\":{\"code\":404,\"err_code\":10059}}",
+                      &d) == DERRNO_DECODED_FAILED);
+    CHECK(d.code.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND_ERR && d.code.context.number == 404 &&
+          d.detail_len == 29);
+    const char fatal[] =
+        "E\0\0\0\x19VFATAL\0C40001\0Mlate\0"; // the literal's NUL terminates the field list
+    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)fatal, sizeof fatal,
+                                 &d, sizeof d) == DERRNO_DECODED_FAILED);
+    CHECK(IN(d.code, DERRNO_SQLSTATE_CONTEXT_AS_FATAL) && d.closes == 1 &&
+          d.length == sizeof fatal && d.message_len == 4);
     const char rollback[] = "C\0\0\0\x0dROLLBACK";
-    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)rollback, sizeof rollback, &d, sizeof d) == DERRNO_DECODED_NOT_AN_ERROR);
-    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_COMMIT, (const uint8_t *)rollback, sizeof rollback, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION && derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_NOT_APPLIED);
-    CHECK(derrno_decode_sqlstate(2, (const uint8_t *)rollback, sizeof rollback, &d, sizeof d) == DERRNO_DECODED_MALFORMED);
-    const char head[] = "HTTP/1.1 503 Service Unavailable\r\n\r\n", trailers[] = "grpc-status: 14\r\n\r\n";
-    CHECK(derrno_decode_http((const uint8_t *)head, strlen(head), &d, sizeof d) == DERRNO_DECODED_FAILED && d.code.native == 503);
-    CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_TRAILERS, (const uint8_t *)trailers, strlen(trailers), &d, sizeof d) == DERRNO_DECODED_FAILED);
+    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)rollback,
+                                 sizeof rollback, &d, sizeof d) == DERRNO_DECODED_NOT_AN_ERROR);
+    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_COMMIT, (const uint8_t *)rollback,
+                                 sizeof rollback, &d, sizeof d) == DERRNO_DECODED_FAILED);
+    CHECK(d.code.native == DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION &&
+          derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK(derrno_decode_sqlstate(2, (const uint8_t *)rollback, sizeof rollback, &d, sizeof d) ==
+          DERRNO_DECODED_MALFORMED);
+    const char head[] = "HTTP/1.1 503 Service Unavailable\r\n\r\n",
+               trailers[] = "grpc-status: 14\r\n\r\n";
+    CHECK(derrno_decode_http((const uint8_t *)head, strlen(head), &d, sizeof d) ==
+              DERRNO_DECODED_FAILED &&
+          d.code.native == 503);
+    CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_TRAILERS, (const uint8_t *)trailers, strlen(trailers),
+                             &d, sizeof d) == DERRNO_DECODED_FAILED);
     CHECK(d.code.native == DERRNO_GRPC_UNAVAILABLE);
     const char web[] = "\x80\0\0\0\x10grpc-status: 5\r\n";
-    CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_WEB, (const uint8_t *)web, sizeof web - 1, &d, sizeof d) == DERRNO_DECODED_FAILED);
+    CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_WEB, (const uint8_t *)web, sizeof web - 1, &d,
+                             sizeof d) == DERRNO_DECODED_FAILED);
     CHECK(d.code.native == DERRNO_GRPC_NOT_FOUND);
     const char limited[] = "{\"stats\":{\"rate_limits_hit\":[\"read\"]}}";
-    CHECK(derrno_retry_after_fauna(limited, strlen(limited)) == 1000 && derrno_retry_after_fauna(NULL, 3) == 0);
+    CHECK(derrno_retry_after_fauna(limited, strlen(limited)) == 1000 &&
+          derrno_retry_after_fauna(NULL, 3) == 0);
     const uint8_t record[] = {21, 3, 3, 0, 2, 2, 40};
-    CHECK(derrno_decode_tls(record, sizeof record, &d, sizeof d) == DERRNO_DECODED_FAILED && d.code.native == 40);
+    CHECK(derrno_decode_tls(record, sizeof record, &d, sizeof d) == DERRNO_DECODED_FAILED &&
+          d.code.native == 40);
     CHECK(decode_nats(3, "", &d) == DERRNO_DECODED_MALFORMED);
 
-    // GOAWAY with last stream ID 3: stream 5 was not processed, but stream 3 may still get a response.
+    // GOAWAY with last stream ID 3: stream 5 was not processed, but stream 3 may still get a
+    // response.
     const uint8_t goaway[] = {0, 0, 9, 7, 0, 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 'x'};
-    CHECK(derrno_decode_http2(5, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED && d.closes == 1);
-    CHECK(IN(d.code, DERRNO_HTTP2_CONTEXT_NOT_SENT) && derrno_may_retry(derrno_classify(d.code), 0) && d.message_len == 1 && d.detail_len == 4);
-    CHECK(derrno_decode_http2(3, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_NOT_AN_ERROR && d.length == sizeof goaway);
+    CHECK(derrno_decode_http2(5, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED &&
+          d.closes == 1);
+    CHECK(IN(d.code, DERRNO_HTTP2_CONTEXT_NOT_SENT) &&
+          derrno_may_retry(derrno_classify(d.code), 0) && d.message_len == 1 && d.detail_len == 4);
+    CHECK(derrno_decode_http2(3, goaway, sizeof goaway, &d, sizeof d) ==
+              DERRNO_DECODED_NOT_AN_ERROR &&
+          d.length == sizeof goaway);
     CHECK(derrno_decode_http2(0, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(IN(d.code, DERRNO_HTTP2_CONTEXT_GOAWAY) && derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_MAYBE_APPLIED);
+    CHECK(IN(d.code, DERRNO_HTTP2_CONTEXT_GOAWAY) &&
+          derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_MAYBE_APPLIED);
     CHECK(derrno_decode_http2(5, goaway, 9, NULL, 0) == DERRNO_DECODED_INCOMPLETE);
     const uint8_t refused[] = {0x20, 2, 0, 5};
-    CHECK(derrno_decode_mqtt(4, refused, sizeof refused, &d, sizeof d) == DERRNO_DECODED_FAILED && d.closes == 1);
-    CHECK(d.code.native == DERRNO_MQTT_CONNACK_REFUSED_NOT_AUTHORIZED && IN(d.code, DERRNO_MQTT_CONTEXT_CONNACK));
+    CHECK(derrno_decode_mqtt(4, refused, sizeof refused, &d, sizeof d) == DERRNO_DECODED_FAILED &&
+          d.closes == 1);
+    CHECK(d.code.native == DERRNO_MQTT_CONNACK_REFUSED_NOT_AUTHORIZED &&
+          IN(d.code, DERRNO_MQTT_CONTEXT_CONNACK));
     const uint8_t alert[] = {0x1c, 0x41, 0x78, 6, 0}; // 0x178
-    CHECK(derrno_decode_quic(alert, sizeof alert, &d, sizeof d) == DERRNO_DECODED_FAILED && d.closes == 1);
+    CHECK(derrno_decode_quic(alert, sizeof alert, &d, sizeof d) == DERRNO_DECODED_FAILED &&
+          d.closes == 1);
     CHECK(d.code.domain == DERRNO_DOMAIN_TLS_ALERT && d.code.native == 0x178 - 0x100);
     const uint8_t rejected[] = {4, 8, 0x41, 0x0b, 0};
-    CHECK(derrno_decode_quic(rejected, sizeof rejected, &d, sizeof d) == DERRNO_DECODED_FAILED && d.closes == 0);
-    CHECK(d.code.native == DERRNO_HTTP3_H3_REQUEST_REJECTED && IN(d.code, DERRNO_HTTP3_CONTEXT_RESET));
+    CHECK(derrno_decode_quic(rejected, sizeof rejected, &d, sizeof d) == DERRNO_DECODED_FAILED &&
+          d.closes == 0);
+    CHECK(d.code.native == DERRNO_HTTP3_H3_REQUEST_REJECTED &&
+          IN(d.code, DERRNO_HTTP3_CONTEXT_RESET));
     CHECK(derrno_decode_quic(alert, 3, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE && d.length == 1);
 
     const char late[] = "{\"error\":{\"code\":\"time_out\",\"message\":\"late\"}}";
-    CHECK(derrno_decode_fauna(503, (const uint8_t *)late, strlen(late), &d, sizeof d) == DERRNO_DECODED_FAILED && d.code.context.number == 503);
-    CHECK(derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_MAYBE_APPLIED && d.message_len == 4);
-    CHECK(derrno_decode_fauna(0, (const uint8_t *)late, strlen(late), &d, sizeof d) == DERRNO_DECODED_INCOMPLETE);
+    CHECK(derrno_decode_fauna(503, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
+              DERRNO_DECODED_FAILED &&
+          d.code.context.number == 503);
+    CHECK(derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
+          d.message_len == 4);
+    CHECK(derrno_decode_fauna(0, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
+          DERRNO_DECODED_INCOMPLETE);
     CHECK(derrno_decode_fauna(200, NULL, 0, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE);
 }
 
 static void multi_results_can_be_iterated(void) {
     // A create that was rolled back, a failed check, a delete that did not run, and the end marker.
-    const uint8_t multi[] = {0xff, 0xff, 0xff, 0xff, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, 0xff, 0xff, 0, 0xff, 0xff,
-                             0xff, 0x99, 0xff, 0xff, 0xff, 0x99, 0xff, 0xff, 0xff, 0xff, 0, 0xff, 0xff, 0xff, 0xfe, 0xff,
-                             0xff, 0xff, 0xfe, 0xff, 0xff, 0xff, 0xff, 1, 0xff, 0xff, 0xff, 0xff};
-    const int32_t natives[] = {DERRNO_ZOOKEEPER_OK, DERRNO_ZOOKEEPER_BADVERSION, DERRNO_ZOOKEEPER_RUNTIMEINCONSISTENCY};
+    const uint8_t multi[] = {0xff, 0xff, 0xff, 0xff, 0,    0,    0,    0,    0,    0,
+                             0,    0,    0,    0xff, 0xff, 0xff, 0xff, 0,    0xff, 0xff,
+                             0xff, 0x99, 0xff, 0xff, 0xff, 0x99, 0xff, 0xff, 0xff, 0xff,
+                             0,    0xff, 0xff, 0xff, 0xfe, 0xff, 0xff, 0xff, 0xfe, 0xff,
+                             0xff, 0xff, 0xff, 1,    0xff, 0xff, 0xff, 0xff};
+    const int32_t natives[] = {DERRNO_ZOOKEEPER_OK, DERRNO_ZOOKEEPER_BADVERSION,
+                               DERRNO_ZOOKEEPER_RUNTIMEINCONSISTENCY};
     struct derrno_code code = {0, {0}, 77};
     size_t at = 0;
     for (int i = 0; i < 3; i++) {
-        CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, &code) == 1);
+        CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at,
+                                      &code) == 1);
         CHECK(at == (size_t)(i + 1) * 13 && code.native == natives[i]);
-        CHECK(code.domain == DERRNO_DOMAIN_ZOOKEEPER && IN(code, DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI));
+        CHECK(code.domain == DERRNO_DOMAIN_ZOOKEEPER &&
+              IN(code, DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI));
     }
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, &code) == 0 && at == 39);
+    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, &code) ==
+              0 &&
+          at == 39);
     at = 13;
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI_READ, multi, sizeof multi, &at, &code) == 1 && code.context.number == 0);
+    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI_READ, multi, sizeof multi, &at,
+                                  &code) == 1 &&
+          code.context.number == 0);
 
     const size_t bad[] = {1, sizeof multi, sizeof multi + 1, (size_t)-1};
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         at = bad[i];
         code.native = 77;
-        CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, &code) == 0);
+        CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at,
+                                      &code) == 0);
         CHECK(at == bad[i] && code.native == 77);
     }
     at = 0;
     CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, 12, &at, &code) == 0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_REPLY, multi, sizeof multi, &at, &code) == 0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, NULL, sizeof multi, &at, &code) == 0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, NULL) == 0 && at == 0);
-    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, NULL, &code) == 0);
+    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_REPLY, multi, sizeof multi, &at, &code) ==
+          0);
+    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, NULL, sizeof multi, &at, &code) ==
+          0);
+    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, NULL) ==
+              0 &&
+          at == 0);
+    CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, NULL, &code) ==
+          0);
 }
 
 int main(void) {

@@ -11,12 +11,12 @@
 
 static int failures;
 
-#define CHECK(what)                                                                                                    \
-    do {                                                                                                               \
-        if (!(what)) {                                                                                                 \
-            std::printf("%s:%d: %s\n", __FILE__, __LINE__, #what);                                                    \
-            failures++;                                                                                                \
-        }                                                                                                              \
+#define CHECK(what) \
+    do { \
+        if (!(what)) { \
+            std::printf("%s:%d: %s\n", __FILE__, __LINE__, #what); \
+            failures++; \
+        } \
     } while (0)
 
 namespace {
@@ -29,12 +29,15 @@ void rows() {
         for (std::size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++, seen++) {
             const std::error_code ec = derrno::make_error_code(row.code);
             const derrno_code back = derrno::to_code(ec);
-            CHECK(back.domain == domain && back.context.number == row.code.context.number && back.native == row.code.native);
+            CHECK(back.domain == domain && back.context.number == row.code.context.number &&
+                  back.native == row.code.native);
             CHECK(ec == derrno::make_error_code(row.code) && ec.value() == row.code.native);
-            CHECK(std::string(ec.category().name()) == derrno_domain_name(domain) && ec.message() == derrno_message(row.code));
+            CHECK(std::string(ec.category().name()) == derrno_domain_name(domain) &&
+                  ec.message() == derrno_message(row.code));
             CHECK(derrno::classify(ec).bits() == derrno_classify(row.code));
             const int kind = derrno_kind(derrno_classify(row.code));
-            CHECK(ec == static_cast<derrno::kind>(kind) && ec != static_cast<derrno::kind>(kind + 1));
+            CHECK(ec == static_cast<derrno::kind>(kind) &&
+                  ec != static_cast<derrno::kind>(kind + 1));
         }
     }
     CHECK(seen > 900);
@@ -42,14 +45,19 @@ void rows() {
 }
 
 void conditions() {
-    std::error_code ec = derrno::make_error_code(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_NONODE));
+    std::error_code ec = derrno::make_error_code(
+        derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_NONODE));
     CHECK(ec == derrno::kind::not_found && ec.default_error_condition().message() == "not_found");
     const derrno::verdict verdict = derrno::classify(ec);
-    CHECK(verdict.advice() == derrno::advice::fix_request && verdict.effect() == derrno::effect::not_applied);
+    CHECK(verdict.advice() == derrno::advice::fix_request &&
+          verdict.effect() == derrno::effect::not_applied);
     CHECK(!verdict.may_retry() && !verdict.is_ok() && !verdict.is_unlisted());
 
-    // Without their contexts, these codes would be misclassified as a success and a definite failure.
-    CHECK(!derrno::classify(derrno::make_error_code(derrno_from_dqlite_client(1, 0, "empty statement"))).is_ok());
+    // Without their contexts, these codes would be misclassified as a success and a definite
+    // failure.
+    CHECK(!derrno::classify(
+               derrno::make_error_code(derrno_from_dqlite_client(1, 0, "empty statement")))
+               .is_ok());
     ec = derrno::make_error_code(derrno_from_dqlite_client(1, 1, "I/O error"));
     CHECK(derrno::classify(ec).effect() == derrno::effect::maybe_applied);
 
@@ -57,15 +65,19 @@ void conditions() {
     ec = derrno::make_error_code(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, -4711));
     CHECK(derrno::classify(ec).is_unlisted() && ec.value() == -4711);
     ec = derrno::make_error_code(derrno_from_native(4711, 7));
-    CHECK(std::string(ec.category().name()) == "unknown" && ec == derrno::kind::unknown && derrno::to_code(ec).domain == 4711);
+    CHECK(std::string(ec.category().name()) == "unknown" && ec == derrno::kind::unknown &&
+          derrno::to_code(ec).domain == 4711);
     ec = std::make_error_code(std::io_errc::stream);
-    CHECK(derrno::classify(ec).is_unlisted() && ec != derrno::kind::unknown && derrno::to_code(ec).native == ec.value());
+    CHECK(derrno::classify(ec).is_unlisted() && ec != derrno::kind::unknown &&
+          derrno::to_code(ec).native == ec.value());
     CHECK(derrno::classify(std::error_code()).is_ok());
-    CHECK(std::error_condition(4711, derrno::make_error_condition(derrno::kind::ok).category()).message() == "unknown");
+    CHECK(std::error_condition(4711, derrno::make_error_condition(derrno::kind::ok).category())
+              .message() == "unknown");
 }
 
 #ifndef _WIN32
-// Categories are compared by address, so threads that create the same category concurrently must get the same object.
+// Categories are compared by address, so threads that create the same category concurrently must
+// get the same object.
 void threads() {
     static const std::error_category *seen[2][500];
     std::atomic<int> arrived{0};
@@ -84,9 +96,11 @@ void threads() {
 
 void exceptions() {
     try {
-        throw derrno::error(derrno_with_context(derrno_from_errno(EIO), DERRNO_ERRNO_CONTEXT_FSYNC));
+        throw derrno::error(
+            derrno_with_context(derrno_from_errno(EIO), DERRNO_ERRNO_CONTEXT_FSYNC));
     } catch (const std::system_error &thrown) {
-        CHECK(thrown.code() == derrno::kind::io && derrno::to_code(thrown.code()).context.number == DERRNO_ERRNO_CONTEXT_FSYNC.number);
+        CHECK(thrown.code() == derrno::kind::io &&
+              derrno::to_code(thrown.code()).context.number == DERRNO_ERRNO_CONTEXT_FSYNC.number);
         CHECK(std::string(thrown.what()).find("errno:5@3 EIO") == 0);
     }
 }
@@ -95,7 +109,8 @@ void exceptions() {
 void with_boost() {
     const derrno_code code = derrno_from_dqlite_client(1, 1, "I/O error");
     const boost::system::error_code ec = derrno::boost::make_error_code(code);
-    CHECK(derrno::boost::classify(ec).bits() == derrno_classify(code) && ec == derrno::classify(code).kind());
+    CHECK(derrno::boost::classify(ec).bits() == derrno_classify(code) &&
+          ec == derrno::classify(code).kind());
     CHECK(ec != derrno::kind::ok && ec.message() == derrno_message(code));
     CHECK(derrno::boost::classify(boost::system::error_code()).is_ok());
 }

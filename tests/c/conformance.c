@@ -1,8 +1,9 @@
-// The C side of the conformance suite, tests/src/conformance.rs. It is built unchanged against each provider.
+// The C side of the conformance suite, tests/src/conformance.rs. It is built unchanged against each
+// provider.
 //
-// Reads calls from standard input and prints one line for each. A call consists of four int64_t values (the operation
-// and three numbers) and three strings. Each string is encoded as an int64_t length (-1 for NULL) followed by that many
-// bytes.
+// Reads calls from standard input and prints one line for each. A call consists of four int64_t
+// values (the operation and three numbers) and three strings. Each string is encoded as an int64_t
+// length (-1 for NULL) followed by that many bytes.
 #include "conformance_domains.h" // includes the systems under test, and defines DOMAINS(X)
 
 #include <inttypes.h>
@@ -34,13 +35,15 @@ static struct string read_string(void) {
 }
 
 static inline void print_code(struct derrno_code code) {
-    printf("%u:%" PRId32 "@%u %08" PRIx32, code.domain, code.native, code.context.number, derrno_classify(code));
+    printf("%u:%" PRId32 "@%u %08" PRIx32, code.domain, code.native, code.context.number,
+           derrno_classify(code));
 }
 
 static void print_lookup(struct derrno_code code) {
     char text[400];
     const size_t len = derrno_format(text, sizeof text, code);
-    printf("%08" PRIx32 "|%s|%s|%zu|%s", derrno_classify(code), derrno_name(code), text, len, derrno_message(code));
+    printf("%08" PRIx32 "|%s|%s|%zu|%s", derrno_classify(code), derrno_name(code), text, len,
+           derrno_message(code));
 }
 
 static void print_truncated(struct derrno_code code, size_t size) {
@@ -52,7 +55,8 @@ static void print_truncated(struct derrno_code code, size_t size) {
 }
 
 static derrno_verdict classify_in_domain(uint16_t domain, int32_t native) {
-#define X(number, name) if (domain == number) return derrno_##name##_classify(native);
+#define X(number, name) \
+    if (domain == number) return derrno_##name##_classify(native);
     DOMAINS(X)
     abort();
 }
@@ -66,9 +70,9 @@ static void call(const int64_t number[4], const struct string string[3]) {
     case 'F': print_truncated(code, string[0].len); break;
     case 'D': printf("%08" PRIx32, classify_in_domain(code.domain, b)); break;
     case 'W':
-        printf("%s %s %s %s %s %s %s %s", derrno_kind_name(word), derrno_advice_name(word), derrno_effect_name(word),
-               derrno_severity_name(word), derrno_origin_name(word), derrno_lost_name(word),
-               derrno_domain_name(code.domain), derrno_version());
+        printf("%s %s %s %s %s %s %s %s", derrno_kind_name(word), derrno_advice_name(word),
+               derrno_effect_name(word), derrno_severity_name(word), derrno_origin_name(word),
+               derrno_lost_name(word), derrno_domain_name(code.domain), derrno_version());
         break;
 #ifdef DERRNO_DOMAIN_ERRNO
     case 'T': print_code(derrno_with_text(code, string[0].bytes, string[0].len)); break;
@@ -77,7 +81,9 @@ static void call(const int64_t number[4], const struct string string[3]) {
     case 'g': print_code(derrno_from_gai(a)); break;
 #endif
 #ifdef DERRNO_DOMAIN_DQLITE
-    case 'c': print_code(derrno_from_dqlite_client(a, (uint64_t)number[2], string[0].terminated)); break;
+    case 'c':
+        print_code(derrno_from_dqlite_client(a, (uint64_t)number[2], string[0].terminated));
+        break;
     case 'n': print_code(derrno_from_dqlite_node(a)); break;
 #endif
 #ifdef DERRNO_DOMAIN_FLUSS
@@ -94,7 +100,10 @@ static void call(const int64_t number[4], const struct string string[3]) {
     case 'r': print_code(derrno_from_nats_err(string[0].bytes, string[0].len)); break;
 #endif
 #ifdef DERRNO_DOMAIN_SQLSTATE
-    case 's': print_code(derrno_from_sqlstate(string[1].terminated, string[2].terminated, string[0].terminated)); break;
+    case 's':
+        print_code(
+            derrno_from_sqlstate(string[1].terminated, string[2].terminated, string[0].terminated));
+        break;
 #endif
 #ifdef DERRNO_DOMAIN_ZOOKEEPER
     case 'z': print_code(derrno_zookeeper_code_(a, b)); break;

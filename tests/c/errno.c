@@ -6,8 +6,10 @@ int main(void) {
     static const struct {
         int local;
         int32_t native;
-    } cases[] = {{EPERM, 1},        {EAGAIN, 11},     {ENOTCONN, 107}, {ETIMEDOUT, 110},           {-ETIMEDOUT, 110},
-                 {ECONNREFUSED, 111}, {EOPNOTSUPP, 95}, {4711, -4711},   {0, DERRNO_ERRNO_NO_RESPONSE}, {-1, -1}};
+    } cases[] = {{EPERM, 1},       {EAGAIN, 11},      {ENOTCONN, 107},
+                 {ETIMEDOUT, 110}, {-ETIMEDOUT, 110}, {ECONNREFUSED, 111},
+                 {EOPNOTSUPP, 95}, {4711, -4711},     {0, DERRNO_ERRNO_NO_RESPONSE},
+                 {-1, -1}};
     int wrong = 0;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         wrong += derrno_from_errno(cases[i].local).native != cases[i].native;

@@ -1,5 +1,5 @@
-// Compares the accessors loaded with dlsym() with the inline accessors in the header, for every row's verdict and for
-// arbitrary bit patterns, with every combination of flags.
+// Compares the accessors loaded with dlsym() with the inline accessors in the header, for every
+// row's verdict and for arbitrary bit patterns, with every combination of flags.
 #include <derrno.h>
 #include <dlfcn.h>
 
@@ -7,7 +7,8 @@
 
 static void *library;
 
-// dlsym() returns a data pointer, which ISO C does not allow a program to cast to a function pointer.
+// dlsym() returns a data pointer, which ISO C does not allow a program to cast to a function
+// pointer.
 static void find(const char *name, void *function) {
     void *found = dlsym(library, name);
     CHECK(found != NULL);
@@ -36,8 +37,10 @@ static void check_against_header(derrno_verdict v, const uint32_t *situations, s
     SITUATIONS(may_retry);
     SITUATIONS(may_redo);
     if (failures) return; // a function is missing
-    CHECK(kind(v) == derrno_kind(v) && advice(v) == derrno_advice(v) && effect(v) == derrno_effect(v));
-    CHECK(severity(v) == derrno_severity(v) && origin(v) == derrno_origin(v) && lost(v) == derrno_lost(v));
+    CHECK(kind(v) == derrno_kind(v) && advice(v) == derrno_advice(v) &&
+          effect(v) == derrno_effect(v));
+    CHECK(severity(v) == derrno_severity(v) && origin(v) == derrno_origin(v) &&
+          lost(v) == derrno_lost(v));
     CHECK(is_unlisted(v) == derrno_is_unlisted(v) && is_ok(v) == derrno_is_ok(v));
     for (size_t i = 0; i < count; i++) {
         CHECK(may_retry(v, situations[i]) == derrno_may_retry(v, situations[i]));

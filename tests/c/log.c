@@ -1,4 +1,5 @@
-// Uses <derrno/log.h> as an application would, in both C and C++, and writes the frames to standard output.
+// Uses <derrno/log.h> as an application would, in both C and C++, and writes the frames to standard
+// output.
 #include <stdio.h>
 
 static unsigned uptime;

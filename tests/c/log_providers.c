@@ -1,10 +1,12 @@
-// Runs the same operations on two journals, one using ffi/vendor/log.c and the other using the Rust functions in
-// ffi/src/log.rs. Aborts if their memory contents or frames ever differ.
+// Runs the same operations on two journals, one using ffi/vendor/log.c and the other using the Rust
+// functions in ffi/src/log.rs. Aborts if their memory contents or frames ever differ.
 //
-// Some operations on the C journal are interrupted by a simulated reset during a memory write. Until a word is deliberately
-// corrupted, every event must still be either received or reported as dropped.
+// Some operations on the C journal are interrupted by a simulated reset during a memory write.
+// Until a word is deliberately corrupted, every event must still be either received or reported as
+// dropped.
 //
-// The fuzz target `log_c` compiles this file with FUZZING defined, and calls compare_loggers() itself.
+// The fuzz target `log_c` compiles this file with FUZZING defined, and calls compare_loggers()
+// itself.
 #include <setjmp.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,21 +37,23 @@ static void before_store(void) {
 #undef derrno_journal_continue_
 #undef derrno_log_encode_
 
-#define CHECK(condition) ((condition) ? (void)0 : (fprintf(stderr, "line %d: %s\n", __LINE__, #condition), abort()))
+#define CHECK(condition) \
+    ((condition) ? (void)0 : (fprintf(stderr, "line %d: %s\n", __LINE__, #condition), abort()))
 
 static const uint8_t *input, *input_end;
 static uint32_t *in_c, *in_rust;
 static size_t slots, bytes;
 static struct events {
     uint32_t completed, begun; // number of logging calls
-    uint32_t confirmed;        // events accounted for by confirmed frames
+    uint32_t confirmed; // events accounted for by confirmed frames
     bool corrupted;
 } events;
 static unsigned long operations, resets, frames;
 
 static uint8_t next_byte(void) { return input < input_end ? *input++ : 0; }
 
-// Usually returns a small number, so that events repeat. Otherwise returns a number of any bit length.
+// Usually returns a small number, so that events repeat. Otherwise returns a number of any bit
+// length.
 static uint32_t next_number(void) {
     const uint8_t choice = next_byte();
     uint32_t number = 0;
@@ -60,7 +64,8 @@ static uint32_t next_number(void) {
 }
 
 static void log_event(void) {
-    const uint32_t args[] = {next_byte() % 5, next_number(), next_number(), next_number(), next_number()};
+    const uint32_t args[] = {next_byte() % 5, next_number(), next_number(), next_number(),
+                             next_number()};
     struct derrno_event_ event = {.args = args};
     event.code.domain = (uint16_t)(DERRNO_DOMAIN_BOOT + next_number());
     event.code.context.number = (uint16_t)next_number();
@@ -74,7 +79,8 @@ static void log_event(void) {
     derrno_journal_log_(in_rust, slots, &event);
 }
 
-// Peeks at the next frame in both journals and optionally confirms it. Returns whether there was a frame.
+// Peeks at the next frame in both journals and optionally confirms it. Returns whether there was a
+// frame.
 static bool send(uint32_t min_severity, bool confirm) {
     struct derrno_record_ records[2];
     struct derrno_frame c, rust;
@@ -83,12 +89,15 @@ static bool send(uint32_t min_severity, bool confirm) {
     if (!found) return false;
     c_encode(&c, &records[0]);
     derrno_log_encode_(&rust, &records[1]);
-    CHECK(c.size == rust.size && c.size <= DERRNO_MAX_FRAME && memcmp(c.bytes, rust.bytes, c.size) == 0);
-    CHECK(c.sequence_ == rust.sequence_ && memcmp(&c.bookmark, &rust.bookmark, sizeof c.bookmark) == 0);
+    CHECK(c.size == rust.size && c.size <= DERRNO_MAX_FRAME &&
+          memcmp(c.bytes, rust.bytes, c.size) == 0);
+    CHECK(c.sequence_ == rust.sequence_ &&
+          memcmp(&c.bookmark, &rust.bookmark, sizeof c.bookmark) == 0);
     frames++;
 
     // A receiver counts a frame when it arrives, and ignores any duplicates.
-    const uint32_t sequence = records[0].sequence - log_get(in_c + LOG_SEQUENCE_BASE), span = records[0].dropped + records[0].count;
+    const uint32_t sequence = records[0].sequence - log_get(in_c + LOG_SEQUENCE_BASE),
+                   span = records[0].dropped + records[0].count;
     CHECK(events.corrupted || sequence == events.confirmed || sequence + span == events.confirmed);
     events.confirmed = sequence + span;
 
@@ -123,7 +132,8 @@ static void operate(uint8_t choice) {
 
 // Returns the number of events in the slots and the outbox.
 static uint32_t kept(void) {
-    const uint32_t in_slots = UINT32_MAX - log_not_kept(in_c + LOG_SLOTS, in_c + bytes / 4, UINT32_MAX);
+    const uint32_t in_slots =
+        UINT32_MAX - log_not_kept(in_c + LOG_SLOTS, in_c + bytes / 4, UINT32_MAX);
     return in_slots + (log_outbox_is_occupied(in_c) ? in_c[LOG_OUTBOX + LOG_COUNT] : 0);
 }
 
@@ -153,7 +163,8 @@ static void operate_until_reset(uint8_t choice) {
     memcpy(in_rust, in_c, bytes);
     recover();
     // The old record is evicted before the new one is fully written, so one event may be missing.
-    CHECK(events.corrupted || kept() == kept_before || kept() == kept_if_completed || kept() + 1 == kept_if_completed);
+    CHECK(events.corrupted || kept() == kept_before || kept() == kept_if_completed ||
+          kept() + 1 == kept_if_completed);
 }
 
 void compare_loggers(const uint8_t *data, size_t size);
@@ -173,7 +184,8 @@ void compare_loggers(const uint8_t *data, size_t size) {
         CHECK(memcmp(in_c, in_rust, bytes) == 0);
     }
     for (size_t i = 0; send(DERRNO_SEVERITY_INFO, true); i++) CHECK(i < slots + 2);
-    CHECK(events.corrupted || (events.confirmed >= events.completed && events.confirmed <= events.begun));
+    CHECK(events.corrupted ||
+          (events.confirmed >= events.completed && events.confirmed <= events.begun));
     free(in_c);
     free(in_rust);
 }
@@ -183,7 +195,8 @@ int main(void) {
     uint64_t state = 1;
     while (operations < 1000000) {
         uint8_t data[4000];
-        for (size_t i = 0; i < sizeof data; i++) data[i] = (uint8_t)((state = state * 6364136223846793005u + 1) >> 56);
+        for (size_t i = 0; i < sizeof data; i++)
+            data[i] = (uint8_t)((state = state * 6364136223846793005u + 1) >> 56);
         compare_loggers(data, sizeof data);
     }
     CHECK(resets > 10000 && frames > 100000);

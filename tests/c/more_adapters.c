@@ -1,5 +1,5 @@
-// Like adapters.c, but for the clients that only `make verify` installs. The cases that need a real server are in
-// systems/*/live.
+// Like adapters.c, but for the clients that only `make verify` installs. The cases that need a real
+// server are in systems/*/live.
 #include <arpa/inet.h>
 #include <derrno/client/curl.h>
 #include <derrno/client/hiredis.h>
@@ -15,8 +15,8 @@
 static bool ok(struct derrno_code code) { return derrno_is_ok(derrno_classify(code)); }
 static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
 
-// A scripted HTTP server that accepts one connection and reads one request for each response. An empty response closes the
-// connection.
+// A scripted HTTP server that accepts one connection and reads one request for each response. An
+// empty response closes the connection.
 struct server {
     int listener;
     const char *responses[3];
@@ -28,7 +28,8 @@ static void *serve(void *arg) {
     const int fd = accept(server->listener, NULL, NULL);
     close(server->listener);
     for (const char *const *response = server->responses; *response; response++) {
-        if (read(fd, request, sizeof request) <= 0 || write(fd, *response, strlen(*response)) < 0) break;
+        if (read(fd, request, sizeof request) <= 0 || write(fd, *response, strlen(*response)) < 0)
+            break;
     }
     close(fd);
     return NULL;
@@ -39,7 +40,8 @@ static struct derrno_code post(struct server server) {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t size = sizeof address;
     server.listener = socket(AF_INET, SOCK_STREAM, 0);
-    CHECK(bind(server.listener, (struct sockaddr *)&address, size) == 0 && listen(server.listener, 1) == 0);
+    CHECK(bind(server.listener, (struct sockaddr *)&address, size) == 0 &&
+          listen(server.listener, 1) == 0);
     CHECK(getsockname(server.listener, (struct sockaddr *)&address, &size) == 0);
     pthread_t thread;
     pthread_create(&thread, NULL, serve, &server);
@@ -56,7 +58,8 @@ static struct derrno_code post(struct server server) {
         curl_easy_getinfo(curl, CURLINFO_REDIRECT_COUNT, &redirects);
     }
     pthread_join(thread, NULL);
-    CHECK(effect(derrno_from_curl(curl, curl_easy_perform(curl))) == DERRNO_EFFECT_NOT_APPLIED); // the server is gone
+    CHECK(effect(derrno_from_curl(curl, curl_easy_perform(curl))) ==
+          DERRNO_EFFECT_NOT_APPLIED); // the server is gone
     curl_easy_cleanup(curl);
     return code;
 }
@@ -66,13 +69,17 @@ static void curl(void) {
     CHECK_IN_DOUBT(derrno_from_curl(NULL, CURLE_OK));
     const char *done = "HTTP/1.1 204 No Content\r\n\r\n";
     CHECK(ok(post((struct server){.responses = {done}})));
-    // The server dies after reading a request on a reused connection. libcurl silently retries, but cannot reconnect.
+    // The server dies after reading a request on a reused connection. libcurl silently retries, but
+    // cannot reconnect.
     CHECK_IN_DOUBT(post((struct server){.responses = {done, ""}}));
     // The server applies the request and redirects to an unreachable result URL.
-    CHECK_IN_DOUBT(post((struct server){.responses = {"HTTP/1.1 303 See Other\r\nLocation: /result\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"}}));
+    CHECK_IN_DOUBT(post(
+        (struct server){.responses = {"HTTP/1.1 303 See Other\r\nLocation: /result\r\nConnection: "
+                                      "close\r\nContent-Length: 0\r\n\r\n"}}));
     // The server applies the request and redirects, but the request for the result is throttled.
     const char *throttled = "HTTP/1.1 429 Too Many Requests\r\nContent-Length: 0\r\n\r\n";
-    const char *see_other = "HTTP/1.1 303 See Other\r\nLocation: /result\r\nContent-Length: 0\r\n\r\n";
+    const char *see_other =
+        "HTTP/1.1 303 See Other\r\nLocation: /result\r\nContent-Length: 0\r\n\r\n";
     CHECK_IN_DOUBT(post((struct server){.responses = {see_other, throttled}}));
     CHECK(effect(post((struct server){.responses = {throttled}})) == DERRNO_EFFECT_NOT_APPLIED);
 }
@@ -80,27 +87,36 @@ static void curl(void) {
 static redisReply *parse(const char *bytes) {
     redisReader *reader = redisReaderCreate();
     void *reply = NULL;
-    CHECK(redisReaderFeed(reader, bytes, strlen(bytes)) == REDIS_OK && redisReaderGetReply(reader, &reply) == REDIS_OK && reply);
+    CHECK(redisReaderFeed(reader, bytes, strlen(bytes)) == REDIS_OK &&
+          redisReaderGetReply(reader, &reply) == REDIS_OK && reply);
     redisReaderFree(reader);
     return reply;
 }
 
 static void hiredis(void) {
-    const redisContext healthy = {.flags = REDIS_CONNECTED}; // as in an asynchronous callback after a disconnect
+    const redisContext healthy = {
+        .flags = REDIS_CONNECTED}; // as in an asynchronous callback after a disconnect
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, NULL));
     CHECK_IN_DOUBT(derrno_from_hiredis(NULL, NULL));
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-\r\n")));
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-OK\r\n")));
     CHECK(ok(derrno_from_hiredis(NULL, parse("*2\r\n:1\r\n+OK\r\n"))));
-    CHECK(effect(derrno_from_hiredis(&healthy, parse("-LOADING Redis is loading\r\n"))) == DERRNO_EFFECT_NOT_APPLIED);
-    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("*2\r\n:1\r\n-LOADING Redis is loading\r\n")));
+    CHECK(effect(derrno_from_hiredis(&healthy, parse("-LOADING Redis is loading\r\n"))) ==
+          DERRNO_EFFECT_NOT_APPLIED);
+    CHECK_IN_DOUBT(
+        derrno_from_hiredis(&healthy, parse("*2\r\n:1\r\n-LOADING Redis is loading\r\n")));
     // Each of these errors can occur after a write was applied.
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-ERR EXEC without MULTI\r\n")));
-    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-ERR Target instance replied with error: BUSYKEY\r\n")));
-    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-NOGROUP No such key 's' script: 1a, on @user_script:1.\r\n")));
-    CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-INVALIDOBJ Corrupted HLL object detected script: 1a, on @user_script:1.\r\n")));
     CHECK_IN_DOUBT(derrno_from_hiredis(
-        &healthy, parse("-ERR string exceeds maximum allowed size (proto-max-bulk-len) script: 1a, on @user_script:1.\r\n")));
+        &healthy, parse("-ERR Target instance replied with error: BUSYKEY\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(
+        &healthy, parse("-NOGROUP No such key 's' script: 1a, on @user_script:1.\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(
+        &healthy,
+        parse("-INVALIDOBJ Corrupted HLL object detected script: 1a, on @user_script:1.\r\n")));
+    CHECK_IN_DOUBT(derrno_from_hiredis(
+        &healthy, parse("-ERR string exceeds maximum allowed size (proto-max-bulk-len) script: 1a, "
+                        "on @user_script:1.\r\n")));
 }
 
 static void libpq(void) {
@@ -108,7 +124,8 @@ static void libpq(void) {
     CHECK_IN_DOUBT(derrno_from_libpq_commit(NULL, NULL));
     // Inspect the results of earlier statements after a reconnect attempt has failed.
     PGconn *refused = PQconnectdb("host=127.0.0.1 port=1");
-    PGresult *broken = PQmakeEmptyPGresult(NULL, PGRES_FATAL_ERROR), *done = PQmakeEmptyPGresult(NULL, PGRES_COMMAND_OK);
+    PGresult *broken = PQmakeEmptyPGresult(NULL, PGRES_FATAL_ERROR),
+             *done = PQmakeEmptyPGresult(NULL, PGRES_COMMAND_OK);
     CHECK(effect(derrno_from_libpq(refused, NULL)) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(derrno_from_libpq(refused, broken));
     CHECK_IN_DOUBT(derrno_from_libpq(NULL, broken));
@@ -119,7 +136,8 @@ static void libpq(void) {
 static void mysql(void) {
     MYSQL *mysql = mysql_init(NULL);
     CHECK(ok(derrno_from_mysql(mysql, 0)));
-    CHECK_IN_DOUBT(derrno_from_mysql(mysql, 1)); // the error is on a statement handle, or a later call has cleared it
+    CHECK_IN_DOUBT(derrno_from_mysql(
+        mysql, 1)); // the error is on a statement handle, or a later call has cleared it
     CHECK_IN_DOUBT(derrno_from_mysql_before_commit(mysql, 1));
     CHECK(mysql_real_connect(mysql, "127.0.0.1", "root", NULL, NULL, 1, NULL, 0) == NULL);
     CHECK(effect(derrno_from_mysql(mysql, 1)) == DERRNO_EFFECT_NOT_APPLIED);
@@ -135,11 +153,13 @@ static void rabbitmq(void) {
         {.reply_type = AMQP_RESPONSE_NONE},
         {.reply_type = AMQP_RESPONSE_LIBRARY_EXCEPTION},
         {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION},
-        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION, .reply = {AMQP_CONNECTION_CLOSE_METHOD, &close}},
+        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION,
+         .reply = {AMQP_CONNECTION_CLOSE_METHOD, &close}},
         {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION, .reply = {AMQP_BASIC_ACK_METHOD, &close}},
         {.reply_type = (amqp_response_type_enum)77},
     };
-    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) CHECK_IN_DOUBT(derrno_from_rabbitmq(replies[i]));
+    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++)
+        CHECK_IN_DOUBT(derrno_from_rabbitmq(replies[i]));
     CHECK(ok(derrno_from_rabbitmq((amqp_rpc_reply_t){.reply_type = AMQP_RESPONSE_NORMAL})));
 }
 
@@ -147,7 +167,8 @@ static void rdkafka(void) {
     CHECK_IN_DOUBT(derrno_from_rdkafka(NULL));
     for (int32_t err = -200; err < 200; err++) {
         if (!ok(derrno_from_native(DERRNO_DOMAIN_KAFKA, err))) {
-            CHECK(effect(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_POSSIBLY_PERSISTED)) >= DERRNO_EFFECT_MAYBE_APPLIED);
+            CHECK(effect(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_POSSIBLY_PERSISTED)) >=
+                  DERRNO_EFFECT_MAYBE_APPLIED);
             CHECK(!ok(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
         }
     }

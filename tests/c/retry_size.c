@@ -1,11 +1,13 @@
-// A retry loop around dqlite's client, as an application would write it. The size tests link it with each provider.
+// A retry loop around dqlite's client, as an application would write it. The size tests link it
+// with each provider.
 #include <derrno/dqlite.h>
 #include <derrno/retry.h>
 #include <stdio.h>
 
 static struct derrno_throttle throttle;
 
-// The client's simulated results: the database is locked, the connection breaks, and then the statement succeeds.
+// The client's simulated results: the database is locked, the connection breaks, and then the
+// statement succeeds.
 static const struct {
     int rv;
     uint64_t code;
@@ -21,10 +23,13 @@ static const struct {
 int main(void) {
     struct derrno_retry retry;
     unsigned sent = 0;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT, .throttle = &throttle});
+    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000,
+                                                            .flags = DERRNO_IDEMPOTENT,
+                                                            .throttle = &throttle});
     for (; sent < 3 && derrno_retry_next(&retry); sent++) {
         derrno_retry_report(&retry, CODE(results[sent]));
     }
-    printf("%s after %u attempts\n", derrno_retry_outcome(&retry) == DERRNO_DONE ? "done" : "not done", sent);
+    printf("%s after %u attempts\n",
+           derrno_retry_outcome(&retry) == DERRNO_DONE ? "done" : "not done", sent);
     return 0;
 }

@@ -1,4 +1,5 @@
-// Tests derrno_from_errno() on Windows, with errno values from the C runtime and socket errors from WSAGetLastError().
+// Tests derrno_from_errno() on Windows, with errno values from the C runtime and socket errors from
+// WSAGetLastError().
 #include <winsock2.h>
 
 #include <derrno/errno.h>

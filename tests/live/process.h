@@ -1,7 +1,7 @@
 // Helpers that freeze and resume a server.
 //
-// A multithreaded process keeps running for a moment after kill() returns, so each helper waits for its signal to take
-// effect. On timeout, the helper exits with an error message.
+// A multithreaded process keeps running for a moment after kill() returns, so each helper waits for
+// its signal to take effect. On timeout, the helper exits with an error message.
 #include <dirent.h>
 #include <signal.h>
 #include <stdio.h>
@@ -17,14 +17,14 @@ static inline double seconds(void) {
 }
 
 // Polls `condition` until it holds. Exits after 60 seconds.
-#define UNTIL(what, condition)                                                    \
-    do {                                                                          \
-        for (double until_ = seconds() + 60; !(condition); usleep(5000)) {        \
-            if (seconds() > until_) {                                             \
+#define UNTIL(what, condition) \
+    do { \
+        for (double until_ = seconds() + 60; !(condition); usleep(5000)) { \
+            if (seconds() > until_) { \
                 fprintf(stderr, "timed out after 60 s waiting until %s\n", what); \
-                exit(1);                                                          \
-            }                                                                     \
-        }                                                                         \
+                exit(1); \
+            } \
+        } \
     } while (0)
 
 // Counts the stopped and running threads of a process.
@@ -83,7 +83,8 @@ static inline long unread(int port) {
             unsigned local, state;
             unsigned long queue;
             // Skip listening sockets (state 0x0A), whose queue counts connections.
-            if (sscanf(line, "%*d: %*[^:]:%x %*s %x %*[^:]:%lx", &local, &state, &queue) == 3 && (int)local == port && state != 0x0A) {
+            if (sscanf(line, "%*d: %*[^:]:%x %*s %x %*[^:]:%lx", &local, &state, &queue) == 3 &&
+                (int)local == port && state != 0x0A) {
                 total += (long)queue;
             }
         }

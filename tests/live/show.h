@@ -6,7 +6,8 @@ static inline void show(const char *what, struct derrno_code code) {
     char text[200];
     derrno_verdict v = derrno_classify(code);
     derrno_format(text, sizeof text, code);
-    printf("%s | %s | %s | %s\n", what, text, derrno_kind_name(derrno_kind(v)), derrno_effect_name(derrno_effect(v)));
+    printf("%s | %s | %s | %s\n", what, text, derrno_kind_name(derrno_kind(v)),
+           derrno_effect_name(derrno_effect(v)));
     fflush(stdout);
 }
 
@@ -20,7 +21,7 @@ static inline void advise_in(const char *what, struct derrno_code code, uint32_t
            : derrno_may_retry(v, situation)                     ? "retry"
            : derrno_may_retry(v, situation | DERRNO_IDEMPOTENT) ? "retry if idempotent"
            : derrno_may_redo(v, DERRNO_IN_TRANSACTION)          ? "redo from the start"
-                                                         : "do not retry");
+                                                                : "do not retry");
     fflush(stdout);
 }
 

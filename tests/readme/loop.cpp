@@ -10,11 +10,11 @@ static int attempts;
 // The response to the first attempt is lost.
 static struct derrno_code delete_node(const char *path) {
     const bool lost = path[0] == '/' && attempts++ == 0;
-    return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, lost ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK);
+    return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER,
+                              lost ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK);
 }
 
 int main() {
     const char *path = "/old";
-LOOP
-    std::cout << result.to_string() << '\n';
+    LOOP std::cout << result.to_string() << '\n';
 }

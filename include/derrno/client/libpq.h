@@ -12,8 +12,8 @@
 //     struct derrno_code code = derrno_libpq_end(conn, result);
 //     PQclear(result);
 //
-// If you send COMMIT yourself, use derrno_from_libpq_commit() for the COMMIT and derrno_from_libpq_before_commit() for the
-// preceding statements.
+// If you send COMMIT yourself, use derrno_from_libpq_commit() for the COMMIT and
+// derrno_from_libpq_before_commit() for the preceding statements.
 #ifndef DERRNO_CLIENT_LIBPQ_H
 #define DERRNO_CLIENT_LIBPQ_H
 
@@ -24,18 +24,22 @@
 #include <libpq-fe.h>
 #endif
 
-static inline struct derrno_code derrno_libpq_code_(int32_t native) { return derrno_from_native(DERRNO_DOMAIN_SQLSTATE, native); }
+static inline struct derrno_code derrno_libpq_code_(int32_t native) {
+    return derrno_from_native(DERRNO_DOMAIN_SQLSTATE, native);
+}
 
-// Returns the code for a failed connection attempt. libpq provides no SQLSTATE in this case, so this function matches the
-// server's English error message. An unrecognized message maps to 08001.
+// Returns the code for a failed connection attempt. libpq provides no SQLSTATE in this case, so
+// this function matches the server's English error message. An unrecognized message maps to 08001.
 static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
     const char *text = PQerrorMessage(conn);
     if (strstr(text, "authentication failed") || PQconnectionNeedsPassword(conn)) {
         return derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_PASSWORD);
     }
-    if (strstr(text, "pg_hba.conf")) return derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_AUTHORIZATION_SPECIFICATION);
+    if (strstr(text, "pg_hba.conf"))
+        return derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_AUTHORIZATION_SPECIFICATION);
     if (strstr(text, "FATAL:  database ") && strstr(text, "does not exist")) {
-        return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_CATALOG_NAME), DERRNO_SQLSTATE_CONTEXT_AS_FATAL);
+        return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_CATALOG_NAME),
+                                   DERRNO_SQLSTATE_CONTEXT_AS_FATAL);
     }
     return derrno_libpq_code_(DERRNO_SQLSTATE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION);
 }
@@ -44,75 +48,90 @@ static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
 static inline struct derrno_code derrno_libpq_connection_(const PGconn *conn) {
     if (conn == DERRNO_NULL_) return derrno_libpq_code_(-1);
     if (PQstatus(conn) == CONNECTION_OK) {
-        const bool idle = PQtransactionStatus(conn) != PQTRANS_ACTIVE && *PQerrorMessage(conn) == '\0';
+        const bool idle =
+            PQtransactionStatus(conn) != PQTRANS_ACTIVE && *PQerrorMessage(conn) == '\0';
         return derrno_libpq_code_(idle ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
     }
     // The server reports its version when it accepts a connection.
-    if (PQparameterStatus(conn, "server_version") == DERRNO_NULL_) return derrno_libpq_refused_(conn);
+    if (PQparameterStatus(conn, "server_version") == DERRNO_NULL_)
+        return derrno_libpq_refused_(conn);
     return derrno_libpq_code_(strstr(PQerrorMessage(conn), "no connection to the server")
                                   ? DERRNO_SQLSTATE_CONNECTION_DOES_NOT_EXIST
                                   : DERRNO_SQLSTATE_CONNECTION_FAILURE);
 }
 
 static inline bool derrno_libpq_rolled_back_(PGresult *result) {
-    return PQresultStatus(result) == PGRES_COMMAND_OK && strcmp(PQcmdStatus(result), "ROLLBACK") == 0;
+    return PQresultStatus(result) == PGRES_COMMAND_OK &&
+           strcmp(PQcmdStatus(result), "ROLLBACK") == 0;
 }
 
 static inline struct derrno_code derrno_libpq_not_committed_(void) {
-    return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION), DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
+    return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION),
+                               DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
 }
 
-// Returns the code for a result. If the connection broke during the statement, the code is 08006, which is in doubt.
+// Returns the code for a result. If the connection broke during the statement, the code is 08006,
+// which is in doubt.
 //
-// A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also responds with that tag to a
-// COMMIT of a failed transaction.
+// A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also
+// responds with that tag to a COMMIT of a failed transaction.
 //
-// Intermediate results (the start of a COPY, or a row in single-row mode) are classified as in doubt. Pass the statement's final
-// result instead.
+// Intermediate results (the start of a COPY, or a row in single-row mode) are classified as in
+// doubt. Pass the statement's final result instead.
 //
-// If `result` is NULL, the code describes the state of the connection, so call this function before using `conn` again. The
-// code is then a success only if the connection is open, has no error and has no query in progress.
+// If `result` is NULL, the code describes the state of the connection, so call this function before
+// using `conn` again. The code is then a success only if the connection is open, has no error and
+// has no query in progress.
 static inline struct derrno_code derrno_from_libpq(const PGconn *conn, PGresult *result) {
     const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
     const ExecStatusType status = PQresultStatus(result);
     if (result == DERRNO_NULL_) return derrno_libpq_connection_(conn);
     if (state != DERRNO_NULL_) {
-        const struct derrno_code code = derrno_from_sqlstate(state, PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED),
-                                                             PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY));
+        const struct derrno_code code =
+            derrno_from_sqlstate(state, PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED),
+                                 PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY));
         return status == PGRES_FATAL_ERROR ? derrno_failure_(code) : code;
     }
     if (status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE) {
-        return derrno_libpq_code_(PQstatus(conn) == CONNECTION_OK ? -1 : DERRNO_SQLSTATE_CONNECTION_FAILURE);
+        return derrno_libpq_code_(
+            PQstatus(conn) == CONNECTION_OK ? -1 : DERRNO_SQLSTATE_CONNECTION_FAILURE);
     }
     // An aborted command in a pipeline did not run, because an earlier one failed.
-    if (status == PGRES_PIPELINE_ABORTED) return derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION);
+    if (status == PGRES_PIPELINE_ABORTED)
+        return derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION);
     // ROLLBACK TO SAVEPOINT has the same tag, but leaves the transaction open.
-    if (derrno_libpq_rolled_back_(result) && PQtransactionStatus(conn) != PQTRANS_INTRANS) return derrno_libpq_not_committed_();
-    const bool finished = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK || status == PGRES_EMPTY_QUERY ||
-                          status == PGRES_PIPELINE_SYNC || status == PGRES_NONFATAL_ERROR;
+    if (derrno_libpq_rolled_back_(result) && PQtransactionStatus(conn) != PQTRANS_INTRANS)
+        return derrno_libpq_not_committed_();
+    const bool finished = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ||
+                          status == PGRES_EMPTY_QUERY || status == PGRES_PIPELINE_SYNC ||
+                          status == PGRES_NONFATAL_ERROR;
     return derrno_libpq_code_(finished ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
 }
 
-// Returns the code for the result of COMMIT or COMMIT AND CHAIN. The command tag ROLLBACK always maps to 25P02, and a NULL
-// result is never a success.
+// Returns the code for the result of COMMIT or COMMIT AND CHAIN. The command tag ROLLBACK always
+// maps to 25P02, and a NULL result is never a success.
 static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
     if (derrno_libpq_rolled_back_(result)) return derrno_libpq_not_committed_();
     return result == DERRNO_NULL_ ? derrno_failure_(code) : code;
 }
 
-// Returns the code for a statement that was sent after BEGIN but before any COMMIT or PREPARE TRANSACTION. If the connection
-// broke or the statement was cancelled or timed out, the code reports that the transaction was not applied.
-static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn, PGresult *result) {
+// Returns the code for a statement that was sent after BEGIN but before any COMMIT or PREPARE
+// TRANSACTION. If the connection broke or the statement was cancelled or timed out, the code
+// reports that the transaction was not applied.
+static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn,
+                                                                 PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
     const struct derrno_code in_block = derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_IN_BLOCK);
     const bool resolved = derrno_effect(derrno_classify(code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
                           derrno_effect(derrno_classify(in_block)) == DERRNO_EFFECT_NOT_APPLIED;
     if (result == DERRNO_NULL_ && PQstatus(conn) == CONNECTION_OK) return derrno_failure_(code);
     if (resolved && PQtransactionStatus(conn) == PQTRANS_INERROR &&
-        (code.native == DERRNO_SQLSTATE_QUERY_CANCELED || code.native == DERRNO_SQLSTATE_LOCK_NOT_AVAILABLE)) {
+        (code.native == DERRNO_SQLSTATE_QUERY_CANCELED ||
+         code.native == DERRNO_SQLSTATE_LOCK_NOT_AVAILABLE)) {
         const bool timed_out = code.context.number == DERRNO_SQLSTATE_CONTEXT_TIMED_OUT.number;
-        return timed_out ? derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_TIMED_OUT_IN_BLOCK) : in_block;
+        return timed_out ? derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_TIMED_OUT_IN_BLOCK)
+                         : in_block;
     }
     return PQstatus(conn) == CONNECTION_BAD && resolved ? in_block : code;
 }
@@ -122,21 +141,24 @@ static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
     return PQstatus(conn) == CONNECTION_OK;
 }
 
-// Reconnects if necessary, and returns whether the connection is open. A new session does not inherit the old session's settings,
-// LISTEN registrations or prepared statements. If the result is false, derrno_from_libpq(conn, NULL) returns the reason.
+// Reconnects if necessary, and returns whether the connection is open. A new session does not
+// inherit the old session's settings, LISTEN registrations or prepared statements. If the result is
+// false, derrno_from_libpq(conn, NULL) returns the reason.
 //
-// `retry` points to the request's struct derrno_retry. If the request has the DERRNO_IN_TRANSACTION flag, the macro never
-// reconnects, because the statement would then run outside its transaction. This is a macro so that the rest of this header works
-// without <derrno/retry.h>.
+// `retry` points to the request's struct derrno_retry. If the request has the DERRNO_IN_TRANSACTION
+// flag, the macro never reconnects, because the statement would then run outside its transaction.
+// This is a macro so that the rest of this header works without <derrno/retry.h>.
 #define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->options_.flags)
 
-// Ends a transaction, given the `result` of its last statement. Sends COMMIT if that statement succeeded, and ROLLBACK
-// otherwise. Returns the code of the failed statement or of the COMMIT. Do not send COMMIT yourself: if its response were
-// lost, this function would wrongly report that the transaction was not applied.
+// Ends a transaction, given the `result` of its last statement. Sends COMMIT if that statement
+// succeeded, and ROLLBACK otherwise. Returns the code of the failed statement or of the COMMIT. Do
+// not send COMMIT yourself: if its response were lost, this function would wrongly report that the
+// transaction was not applied.
 static inline struct derrno_code derrno_libpq_end(PGconn *conn, PGresult *result) {
     struct derrno_code code = derrno_from_libpq_before_commit(conn, result);
     const bool commits = derrno_is_ok(derrno_classify(code));
-    PGresult *end = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, commits ? "COMMIT" : "ROLLBACK") : DERRNO_NULL_;
+    PGresult *end = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, commits ? "COMMIT" : "ROLLBACK")
+                                                    : DERRNO_NULL_;
     if (commits) code = derrno_from_libpq_commit(conn, end);
     PQclear(end);
     return code;

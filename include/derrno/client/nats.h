@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The adapter for nats.c. If nats.h is not installed as <nats/nats.h>, include it before this header.
+// The adapter for nats.c. If nats.h is not installed as <nats/nats.h>, include it before this
+// header.
 //
 //     jsErrCode js_err = 0;
 //     struct derrno_code code = derrno_from_nats(js_Publish(&ack, js, subject, data, length, NULL, &js_err), &js_err);
@@ -15,32 +16,39 @@
 #endif
 
 // One JetStream error number can have several causes, which the error message distinguishes.
-static inline struct derrno_code derrno_nats_result_(natsStatus status, int32_t js_err, const char *text) {
+static inline struct derrno_code derrno_nats_result_(natsStatus status, int32_t js_err,
+                                                     const char *text) {
     const struct derrno_code code = derrno_nats_code_(DERRNO_CAST(int32_t, status), js_err);
-    return code.domain == DERRNO_DOMAIN_JETSTREAM && text ? derrno_with_text(code, text, strlen(text)) : code;
+    return code.domain == DERRNO_DOMAIN_JETSTREAM && text
+               ? derrno_with_text(code, text, strlen(text))
+               : code;
 }
 
-// Returns the code for the result of a call. `js_err` is the pointer that you passed to that call, or NULL if the call has
-// no such parameter. Call this function on the same thread and before the next nats.c call, because nats.c stores the last
-// error message per thread.
+// Returns the code for the result of a call. `js_err` is the pointer that you passed to that call,
+// or NULL if the call has no such parameter. Call this function on the same thread and before the
+// next nats.c call, because nats.c stores the last error message per thread.
 //
-// NATS_TIMEOUT from natsSubscription_Fetch() or _NextMsg() only means that no message arrived. When publishing, NATS_TIMEOUT can
-// also mean that the server denied permission; that error is reported only to the connection's error handler.
+// NATS_TIMEOUT from natsSubscription_Fetch() or _NextMsg() only means that no message arrived. When
+// publishing, NATS_TIMEOUT can also mean that the server denied permission; that error is reported
+// only to the connection's error handler.
 //
-// kvStore_Create() and the object store send several requests and return the status of the last one, so use DERRNO_NON_ATOMIC for
-// them. A failed compare-and-set operation is in doubt, because a deposed leader can reject a write that the new leader then
-// stores. For a stream with one replica, add the context DERRNO_JETSTREAM_CONTEXT_SINGLE_REPLICA.
+// kvStore_Create() and the object store send several requests and return the status of the last
+// one, so use DERRNO_NON_ATOMIC for them. A failed compare-and-set operation is in doubt, because a
+// deposed leader can reject a write that the new leader then stores. For a stream with one replica,
+// add the context DERRNO_JETSTREAM_CONTEXT_SINGLE_REPLICA.
 static inline struct derrno_code derrno_from_nats(natsStatus status, const jsErrCode *js_err) {
     natsStatus last = NATS_OK;
     const char *text = nats_GetLastError(&last);
-    return derrno_nats_result_(status, js_err ? DERRNO_CAST(int32_t, *js_err) : 0, last == status ? text : DERRNO_NULL_);
+    return derrno_nats_result_(status, js_err ? DERRNO_CAST(int32_t, *js_err) : 0,
+                               last == status ? text : DERRNO_NULL_);
 }
 
-// Returns the code for a failed js_PublishAsync() call. Call this function from the publish error handler. The code is never a
-// success, and is unknown if `error` is NULL.
+// Returns the code for a failed js_PublishAsync() call. Call this function from the publish error
+// handler. The code is never a success, and is unknown if `error` is NULL.
 static inline struct derrno_code derrno_from_nats_async(const jsPubAckErr *error) {
     if (error == DERRNO_NULL_) return derrno_from_native(0, 0);
-    return derrno_failure_(derrno_nats_result_(error->Err, DERRNO_CAST(int32_t, error->ErrCode), error->ErrText));
+    return derrno_failure_(
+        derrno_nats_result_(error->Err, DERRNO_CAST(int32_t, error->ErrCode), error->ErrText));
 }
 
 #endif

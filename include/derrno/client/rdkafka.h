@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The adapter for librdkafka. If rdkafka.h is not installed as <librdkafka/rdkafka.h>, include it before this header.
+// The adapter for librdkafka. If rdkafka.h is not installed as <librdkafka/rdkafka.h>, include it
+// before this header.
 //
 //     struct derrno_code code = derrno_from_rdkafka(message); // in the delivery report callback
 //
-// For an rd_kafka_resp_err_t returned by a call, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err). If rd_kafka_produce() itself
-// fails, the message was never queued, so you can add the context DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT.
+// For an rd_kafka_resp_err_t returned by a call, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err).
+// If rd_kafka_produce() itself fails, the message was never queued, so you can add the context
+// DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT.
 #ifndef DERRNO_CLIENT_RDKAFKA_H
 #define DERRNO_CLIENT_RDKAFKA_H
 
@@ -15,11 +17,13 @@
 #include <librdkafka/rdkafka.h>
 #endif
 
-// Returns the code for a delivery report. This function checks the message's status as well as its `err` field, because the
-// broker may have stored the message during one of librdkafka's earlier attempts. The code is unknown if `message` is NULL.
+// Returns the code for a delivery report. This function checks the message's status as well as its
+// `err` field, because the broker may have stored the message during one of librdkafka's earlier
+// attempts. The code is unknown if `message` is NULL.
 static inline struct derrno_code derrno_from_rdkafka(const rd_kafka_message_t *message) {
     if (message == DERRNO_NULL_) return derrno_from_native(0, 0);
-    return derrno_kafka_code_(DERRNO_CAST(int32_t, message->err), DERRNO_CAST(int32_t, rd_kafka_message_status(message)));
+    return derrno_kafka_code_(DERRNO_CAST(int32_t, message->err),
+                              DERRNO_CAST(int32_t, rd_kafka_message_status(message)));
 }
 
 #endif

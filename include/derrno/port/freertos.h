@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port for FreeRTOS 10 and later. Include it before any other derrno header. On ESP-IDF, use <derrno/port/esp_idf.h>.
+// The port for FreeRTOS 10 and later. Include it before any other derrno header. On ESP-IDF, use
+// <derrno/port/esp_idf.h>.
 //
-// The clock and the lock work in tasks, in interrupts, and before the scheduler starts. The clock is exact at any tick rate and
-// tick width, and across the overflow of the tick count. With an MPU port, only privileged tasks may use the clock and the lock.
+// The clock and the lock work in tasks, in interrupts, and before the scheduler starts. The clock
+// is exact at any tick rate and tick width, and across the overflow of the tick count. With an MPU
+// port, only privileged tasks may use the clock and the lock.
 //
-// On a single-core Cortex-M, this header adds the lock and the fault handlers of <derrno/port/cortex_m.h>, so even interrupts
-// above configMAX_SYSCALL_INTERRUPT_PRIORITY may log. On other targets, or to leave those interrupts unmasked, define
-// DERRNO_IN_ISR(), for example as xPortIsInsideInterrupt(). The lock is then the kernel's critical section, so logging is
+// On a single-core Cortex-M, this header adds the lock and the fault handlers of
+// <derrno/port/cortex_m.h>, so even interrupts above configMAX_SYSCALL_INTERRUPT_PRIORITY may log.
+// On other targets, or to leave those interrupts unmasked, define DERRNO_IN_ISR(), for example as
+// xPortIsInsideInterrupt(). The lock is then the kernel's critical section, so logging is
 // restricted to interrupts that are allowed to call the kernel.
 #ifndef DERRNO_PORT_FREERTOS_H
 #define DERRNO_PORT_FREERTOS_H
@@ -16,7 +19,8 @@
 #include <derrno.h>
 #include <task.h>
 
-#if defined __ARM_ARCH_PROFILE && __ARM_ARCH_PROFILE == 'M' && (!defined configNUMBER_OF_CORES || configNUMBER_OF_CORES == 1)
+#if defined __ARM_ARCH_PROFILE && __ARM_ARCH_PROFILE == 'M' && \
+    (!defined configNUMBER_OF_CORES || configNUMBER_OF_CORES == 1)
 #define DERRNO_FREERTOS_CORTEX_M_
 #endif
 
@@ -61,8 +65,8 @@ static inline void derrno_freertos_sleep_ms_(uint32_t ms) {
 #include <derrno/port/cortex_m.h>
 #endif
 
-// The default implementation hashes the uptime. Devices that boot together and fail in the same tick get the same jitter, so
-// define DERRNO_RANDOM() if the chip has a random number generator.
+// The default implementation hashes the uptime. Devices that boot together and fail in the same
+// tick get the same jitter, so define DERRNO_RANDOM() if the chip has a random number generator.
 #ifndef DERRNO_RANDOM
 #define DERRNO_RANDOM() (DERRNO_NOW_MS() * 0x9e3779b1u >> 16)
 #endif
@@ -71,11 +75,15 @@ static inline uint32_t derrno_freertos_now_ms_(void) {
     TimeOut_t now;
     uint64_t ticks;
     const uint32_t state = DERRNO_LOCK();
-    vTaskInternalSetTimeOutState(&now); // the only function that reports overflows and may be called from an interrupt
+    vTaskInternalSetTimeOutState(
+        &now); // the only function that reports overflows and may be called from an interrupt
     DERRNO_UNLOCK(state);
-    ticks = DERRNO_CAST(uint32_t, now.xOverflowCount) * (DERRNO_CAST(uint64_t, portMAX_DELAY) + 1u) + now.xTimeOnEntering;
+    ticks =
+        DERRNO_CAST(uint32_t, now.xOverflowCount) * (DERRNO_CAST(uint64_t, portMAX_DELAY) + 1u) +
+        now.xTimeOnEntering;
     // Common tick rates need no 64-bit division.
-    if (1000u % configTICK_RATE_HZ == 0) return DERRNO_CAST(uint32_t, ticks) * DERRNO_CAST(uint32_t, 1000u / configTICK_RATE_HZ);
+    if (1000u % configTICK_RATE_HZ == 0)
+        return DERRNO_CAST(uint32_t, ticks) * DERRNO_CAST(uint32_t, 1000u / configTICK_RATE_HZ);
     return DERRNO_CAST(uint32_t, ticks * 1000u / configTICK_RATE_HZ);
 }
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// Code shared by posix.h and windows.h, which include this file after defining the derrno_os_ functions.
+// Code shared by posix.h and windows.h, which include this file after defining the derrno_os_
+// functions.
 #ifndef DERRNO_PORT_HOSTED_H
 #define DERRNO_PORT_HOSTED_H
 
-// Hashes the clock with a stack address, so that jitter differs between threads, processes and machines. It makes no system
-// call and has no state that fork() could duplicate.
+// Hashes the clock with a stack address, so that jitter differs between threads, processes and
+// machines. It makes no system call and has no state that fork() could duplicate.
 static inline uint32_t derrno_hosted_random_(void) {
     uint32_t x = derrno_os_entropy_();
 #ifdef __cplusplus
@@ -18,7 +19,8 @@ static inline uint32_t derrno_hosted_random_(void) {
     return x ^ x >> 16;
 }
 
-// Tries to acquire a lock that is only held briefly. Spins at first, and then sleeps for 1 ms up to `sleeps` times.
+// Tries to acquire a lock that is only held briefly. Spins at first, and then sleeps for 1 ms up to
+// `sleeps` times.
 static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
     for (int turn = -200; turn < sleeps; turn++) {
         if (derrno_os_load_(lock) == 0 && derrno_os_exchange_(lock, 1) == 0) {
@@ -42,7 +44,8 @@ static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
 #endif
 
 #ifndef DERRNO_LOCK
-// Each executable or shared library has one global lock, which is not async-signal-safe. Each throttle has a separate lock.
+// Each executable or shared library has one global lock, which is not async-signal-safe. Each
+// throttle has a separate lock.
 #ifdef __cplusplus
 extern "C" {
 #endif
@@ -53,8 +56,7 @@ DERRNO_OS_SINGLETON_ uint32_t derrno_hosted_lock_word_ = 0;
 #endif
 
 static inline uint32_t derrno_hosted_lock_(void) {
-    while (!derrno_hosted_try_lock_(&derrno_hosted_lock_word_, 1000)) {
-    }
+    while (!derrno_hosted_try_lock_(&derrno_hosted_lock_word_, 1000)) {}
     return 0;
 }
 

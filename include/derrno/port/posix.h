@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port for POSIX systems, which <derrno/port.h> selects by default. It requires GCC, Clang or a compatible compiler.
+// The port for POSIX systems, which <derrno/port.h> selects by default. It requires GCC, Clang or a
+// compatible compiler.
 #ifndef DERRNO_PORT_POSIX_H
 #define DERRNO_PORT_POSIX_H
 
@@ -11,12 +12,13 @@
 #if defined CLOCK_MONOTONIC
 #define DERRNO_OS_CLOCK_ CLOCK_MONOTONIC
 #elif defined __linux__
-// Strict modes such as -std=c99 hide clock_gettime(), and a header cannot change that. Declare the function here, so that files
-// compiled in different modes read the same clock.
+// Strict modes such as -std=c99 hide clock_gettime(), and a header cannot change that. Declare the
+// function here, so that files compiled in different modes read the same clock.
 #include <sched.h> // struct timespec
 #define DERRNO_OS_CLOCK_ 1
 #if (defined __USE_TIME_BITS64 && __TIMESIZE == 32) || (defined _REDIR_TIME64 && _REDIR_TIME64)
-int clock_gettime(int, struct timespec *) __asm__("__clock_gettime64"); // 32-bit glibc or musl with a 64-bit time_t
+int clock_gettime(int, struct timespec *) __asm__(
+    "__clock_gettime64"); // 32-bit glibc or musl with a 64-bit time_t
 #else
 int clock_gettime(int, struct timespec *);
 #endif
@@ -32,10 +34,13 @@ static inline struct timespec derrno_os_clock_(void) {
 
 static inline uint32_t derrno_os_now_ms_(void) {
     const struct timespec now = derrno_os_clock_();
-    return DERRNO_CAST(uint32_t, now.tv_sec) * 1000u + DERRNO_CAST(uint32_t, now.tv_nsec) / 1000000u;
+    return DERRNO_CAST(uint32_t, now.tv_sec) * 1000u +
+           DERRNO_CAST(uint32_t, now.tv_nsec) / 1000000u;
 }
 
-static inline uint32_t derrno_os_entropy_(void) { return DERRNO_CAST(uint32_t, derrno_os_clock_().tv_nsec); }
+static inline uint32_t derrno_os_entropy_(void) {
+    return DERRNO_CAST(uint32_t, derrno_os_clock_().tv_nsec);
+}
 
 // Returns early if a signal arrives.
 static inline void derrno_os_sleep_ms_(uint32_t ms) {
@@ -43,8 +48,12 @@ static inline void derrno_os_sleep_ms_(uint32_t ms) {
     poll(&none, 0, ms > INT32_MAX ? INT32_MAX : DERRNO_CAST(int, ms));
 }
 
-static inline uint32_t derrno_os_load_(const uint32_t *word) { return __atomic_load_n(word, __ATOMIC_RELAXED); }
-static inline void derrno_os_store_(uint32_t *word, uint32_t value) { __atomic_store_n(word, value, __ATOMIC_RELEASE); }
+static inline uint32_t derrno_os_load_(const uint32_t *word) {
+    return __atomic_load_n(word, __ATOMIC_RELAXED);
+}
+static inline void derrno_os_store_(uint32_t *word, uint32_t value) {
+    __atomic_store_n(word, value, __ATOMIC_RELEASE);
+}
 static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
     return __atomic_exchange_n(word, value, __ATOMIC_ACQUIRE);
 }

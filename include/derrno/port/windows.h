@@ -6,7 +6,8 @@
 
 #include <derrno.h>
 
-// Declared here because <windows.h> would add thousands of macros to the application, and must be included after <winsock2.h>.
+// Declared here because <windows.h> would add thousands of macros to the application, and must be
+// included after <winsock2.h>.
 #ifdef __cplusplus
 extern "C" {
 #endif
@@ -21,12 +22,18 @@ long _InterlockedExchange(long volatile *, long);
 #endif
 
 static inline uint32_t derrno_os_now_ms_(void) { return GetTickCount(); }
-static inline uint32_t derrno_os_entropy_(void) { return GetTickCount() ^ GetCurrentThreadId() << 16; }
+static inline uint32_t derrno_os_entropy_(void) {
+    return GetTickCount() ^ GetCurrentThreadId() << 16;
+}
 static inline void derrno_os_sleep_ms_(uint32_t ms) { Sleep(ms); }
 
 #ifdef __GNUC__
-static inline uint32_t derrno_os_load_(const uint32_t *word) { return __atomic_load_n(word, __ATOMIC_RELAXED); }
-static inline void derrno_os_store_(uint32_t *word, uint32_t value) { __atomic_store_n(word, value, __ATOMIC_RELEASE); }
+static inline uint32_t derrno_os_load_(const uint32_t *word) {
+    return __atomic_load_n(word, __ATOMIC_RELAXED);
+}
+static inline void derrno_os_store_(uint32_t *word, uint32_t value) {
+    __atomic_store_n(word, value, __ATOMIC_RELEASE);
+}
 static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
     return __atomic_exchange_n(word, value, __ATOMIC_ACQUIRE);
 }
@@ -35,7 +42,9 @@ static inline uint32_t derrno_os_load_(const volatile uint32_t *word) { return *
 static inline uint32_t derrno_os_exchange_(uint32_t *word, uint32_t value) {
     return (uint32_t)_InterlockedExchange((long volatile *)word, (long)value);
 }
-static inline void derrno_os_store_(uint32_t *word, uint32_t value) { derrno_os_exchange_(word, value); }
+static inline void derrno_os_store_(uint32_t *word, uint32_t value) {
+    derrno_os_exchange_(word, value);
+}
 #endif
 
 // Marks a variable that is defined in every source file and merged by the linker.

@@ -2,8 +2,8 @@
 //
 // The port for Zephyr 3.1 and later. Include it before any other derrno header.
 //
-// The lock is irq_lock(), which also excludes the other CPUs of an SMP system. Supervisor threads and interrupts may log; user
-// threads and zero-latency interrupts may not.
+// The lock is irq_lock(), which also excludes the other CPUs of an SMP system. Supervisor threads
+// and interrupts may log; user threads and zero-latency interrupts may not.
 #ifndef DERRNO_PORT_ZEPHYR_H
 #define DERRNO_PORT_ZEPHYR_H
 
@@ -24,8 +24,9 @@
 #define DERRNO_SLEEP_MS(ms) k_msleep(DERRNO_CAST(int32_t, MIN(ms, 3600000u)))
 #endif
 
-// The default implementation hashes the cycle counter. Devices that boot together and fail in the same cycle get the same jitter,
-// so define DERRNO_RANDOM() as sys_rand32_get() if the board has an entropy source.
+// The default implementation hashes the cycle counter. Devices that boot together and fail in the
+// same cycle get the same jitter, so define DERRNO_RANDOM() as sys_rand32_get() if the board has an
+// entropy source.
 #ifndef DERRNO_RANDOM
 #define DERRNO_RANDOM() (k_cycle_get_32() * 0x9e3779b1u >> 16)
 #endif
@@ -35,8 +36,9 @@
 #include <zephyr/drivers/hwinfo.h>
 #include <zephyr/sys/reboot.h>
 
-// Returns the reason for the last reset, for derrno_log_boot(), and clears the hardware's flags. The reason is
-// DERRNO_BOOT_RESET_UNKNOWN if CONFIG_HWINFO is not set or the driver does not report a reason.
+// Returns the reason for the last reset, for derrno_log_boot(), and clears the hardware's flags.
+// The reason is DERRNO_BOOT_RESET_UNKNOWN if CONFIG_HWINFO is not set or the driver does not report
+// a reason.
 static inline int32_t derrno_reset_reason(void) {
     uint32_t cause = 0;
 #ifdef CONFIG_HWINFO
@@ -53,11 +55,14 @@ static inline int32_t derrno_reset_reason(void) {
     return cause & RESET_PIN ? DERRNO_BOOT_RESET_PIN : DERRNO_BOOT_RESET_UNKNOWN;
 }
 
-// Defines Zephyr's fatal error handler. `name` must be k_sys_fatal_error_handler. The handler logs failed assertions, k_panic()
-// and k_oops() as panics, and everything else as a fault whose status is Zephyr's K_ERR_* reason. Addresses are recorded on
-// 32-bit Arm and RISC-V. The handler then reboots, or halts if CONFIG_REBOOT is not set.
-#define DERRNO_FAULT_HANDLER(name)                                                                       \
-    void name(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) { derrno_zephyr_fatal_(reason, esf); } \
+// Defines Zephyr's fatal error handler. `name` must be k_sys_fatal_error_handler. The handler logs
+// failed assertions, k_panic() and k_oops() as panics, and everything else as a fault whose status
+// is Zephyr's K_ERR_* reason. Addresses are recorded on 32-bit Arm and RISC-V. The handler then
+// reboots, or halts if CONFIG_REBOOT is not set.
+#define DERRNO_FAULT_HANDLER(name) \
+    void name(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) { \
+        derrno_zephyr_fatal_(reason, esf); \
+    } \
     struct derrno_semicolon_
 
 // Zephyr 3.7 renamed the type and moved this header.
@@ -79,7 +84,8 @@ static inline void derrno_zephyr_fatal_(unsigned int reason, const DERRNO_ZEPHYR
     if (reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS) {
         // These calls trap into the kernel, so pc points to the instruction after the call site.
         const uint32_t no_args[] = {0};
-        derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), no_args, pc ? pc - 2 : 0);
+        derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), no_args,
+                       pc ? pc - 2 : 0);
     } else {
         derrno_log_fault(pc, lr, reason, 0);
     }

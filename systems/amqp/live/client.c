@@ -1,5 +1,5 @@
-// Tests derrno/rabbitmq.h against RabbitMQ, and checks whether each failed publish or declaration was applied. Arguments:
-// the server's port and process ID.
+// Tests derrno/rabbitmq.h against RabbitMQ, and checks whether each failed publish or declaration
+// was applied. Arguments: the server's port and process ID.
 #include <amqp_tcp_socket.h>
 #include <derrno/client/rabbitmq.h>
 
@@ -12,19 +12,21 @@ static pid_t server;
 static amqp_bytes_t text(const char *string) { return amqp_cstring_bytes(string); }
 
 // Connects and stores the login result in `code`.
-static amqp_connection_state_t login(const char *host, const char *password, struct derrno_code *code) {
+static amqp_connection_state_t login(const char *host, const char *password,
+                                     struct derrno_code *code) {
     amqp_connection_state_t rabbit = amqp_new_connection();
     amqp_socket_t *tcp = amqp_tcp_socket_new(rabbit);
     int status = amqp_socket_open(tcp, "127.0.0.1", port);
     *code = derrno_from_native(DERRNO_DOMAIN_AMQP, status);
     if (status == AMQP_STATUS_OK) {
-        *code = derrno_from_rabbitmq(amqp_login(rabbit, host, 0, 131072, 0, AMQP_SASL_METHOD_PLAIN, "guest", password));
+        *code = derrno_from_rabbitmq(
+            amqp_login(rabbit, host, 0, 131072, 0, AMQP_SASL_METHOD_PLAIN, "guest", password));
     }
     return rabbit;
 }
 
-// Returns whether the server accepts logins. There is a short delay between when it starts listening and when it
-// accepts them.
+// Returns whether the server accepts logins. There is a short delay between when it starts
+// listening and when it accepts them.
 static int answers(void) {
     struct derrno_code code;
     amqp_destroy_connection(login("/", "guest", &code));
@@ -36,28 +38,33 @@ static amqp_connection_state_t connected(void) {
     struct derrno_code code;
     amqp_connection_state_t rabbit = login("/", "guest", &code);
     amqp_channel_open(rabbit, 1);
-    if (code.native != AMQP_STATUS_OK || amqp_get_rpc_reply(rabbit).reply_type != AMQP_RESPONSE_NORMAL) {
+    if (code.native != AMQP_STATUS_OK ||
+        amqp_get_rpc_reply(rabbit).reply_type != AMQP_RESPONSE_NORMAL) {
         show("no connection to the server", code);
         exit(1);
     }
     return rabbit;
 }
 
-static struct derrno_code reply(amqp_connection_state_t rabbit) { return derrno_from_rabbitmq(amqp_get_rpc_reply(rabbit)); }
+static struct derrno_code reply(amqp_connection_state_t rabbit) {
+    return derrno_from_rabbitmq(amqp_get_rpc_reply(rabbit));
+}
 
 static void declare(amqp_connection_state_t rabbit, const char *queue, int passive, int exclusive) {
     amqp_queue_declare(rabbit, 1, text(queue), passive, 0, exclusive, 0, amqp_empty_table);
 }
 
 // The default exchange routes a message to the queue named by its routing key.
-static void publish(amqp_connection_state_t rabbit, const char *exchange, const char *key, const char *message) {
+static void publish(amqp_connection_state_t rabbit, const char *exchange, const char *key,
+                    const char *message) {
     amqp_basic_publish(rabbit, 1, text(exchange), text(key), 0, 0, NULL, text(message));
 }
 
 // Returns the number of messages in a queue, or -1 if it does not exist. Uses a new connection.
 static int messages(const char *queue) {
     amqp_connection_state_t rabbit = connected();
-    amqp_queue_declare_ok_t *has = amqp_queue_declare(rabbit, 1, text(queue), 1, 0, 0, 0, amqp_empty_table);
+    amqp_queue_declare_ok_t *has =
+        amqp_queue_declare(rabbit, 1, text(queue), 1, 0, 0, 0, amqp_empty_table);
     int count = has == NULL ? -1 : (int)has->message_count;
     amqp_destroy_connection(rabbit);
     return count;
@@ -69,7 +76,9 @@ static void effect(struct derrno_code code, int applied) {
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     derrno_format(line, sizeof line, code);
     printf("effect | %s | %s | %s\n", line, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
+           applied ? "seen applied"
+           : maybe ? "seen not applied"
+                   : "never seen applied");
     if (applied && !maybe) {
         fprintf(stderr, "%s: applied, but derrno says it was not\n", line);
         exit(1);
@@ -125,7 +134,8 @@ static void commands(void) {
     amqp_destroy_connection(other);
 }
 
-// A failed publish or ack is reported by the next call, so the code does not indicate which earlier publishes were applied.
+// A failed publish or ack is reported by the next call, so the code does not indicate which earlier
+// publishes were applied.
 static void publishes(void) {
     amqp_connection_state_t rabbit = connected();
     declare(rabbit, "before", 0, 0);
@@ -165,7 +175,8 @@ static void publishes(void) {
     amqp_basic_get(rabbit, 1, text("before"), 0);
     amqp_frame_t frame;
     int status = amqp_simple_wait_frame(rabbit, &frame); // the content header
-    while (status == AMQP_STATUS_OK && frame.frame_type != AMQP_FRAME_METHOD) status = amqp_simple_wait_frame(rabbit, &frame);
+    while (status == AMQP_STATUS_OK && frame.frame_type != AMQP_FRAME_METHOD)
+        status = amqp_simple_wait_frame(rabbit, &frame);
     amqp_rpc_reply_t closed = {AMQP_RESPONSE_SERVER_EXCEPTION, frame.payload.method, 0};
     show("an ack that takes too long", derrno_from_rabbitmq(closed));
     amqp_destroy_connection(rabbit);
@@ -174,7 +185,8 @@ static void publishes(void) {
     rabbit = connected();
     amqp_basic_publish(rabbit, 1, text(""), text("nowhere"), 1, 0, NULL, text("5"));
     amqp_simple_wait_frame(rabbit, &frame);
-    code = derrno_from_native(DERRNO_DOMAIN_AMQP, ((amqp_basic_return_t *)frame.payload.method.decoded)->reply_code);
+    code = derrno_from_native(DERRNO_DOMAIN_AMQP,
+                              ((amqp_basic_return_t *)frame.payload.method.decoded)->reply_code);
     show("a mandatory message without a queue", code);
     effect(code, messages("nowhere") == 1);
     amqp_destroy_connection(rabbit);
@@ -183,7 +195,8 @@ static void publishes(void) {
 // Each of these errors closes the connection.
 static void mistakes(void) {
     amqp_connection_state_t rabbit = connected();
-    amqp_exchange_declare(rabbit, 1, text("late"), text("x-delayed-message"), 0, 0, 0, 0, amqp_empty_table);
+    amqp_exchange_declare(rabbit, 1, text("late"), text("x-delayed-message"), 0, 0, 0, 0,
+                          amqp_empty_table);
     show("an exchange type whose plugin is missing", reply(rabbit));
     amqp_destroy_connection(rabbit);
 

@@ -1,4 +1,5 @@
-// Provokes errors from libcoap's coap-server with raw UDP messages. Argument: the server's port on 127.0.0.2.
+// Provokes errors from libcoap's coap-server with raw UDP messages. Argument: the server's port on
+// 127.0.0.2.
 #include <derrno/coap.h>
 #include <arpa/inet.h>
 #include <sys/socket.h>
@@ -16,7 +17,8 @@ static unsigned last_option;
 
 static void begin(int method) {
     static unsigned short number = 0x1000;
-    const unsigned char head[] = {0x40, (unsigned char)method, (unsigned char)(++number >> 8), (unsigned char)number};
+    const unsigned char head[] = {0x40, (unsigned char)method, (unsigned char)(++number >> 8),
+                                  (unsigned char)number};
     memcpy(message, head, sizeof head);
     length = sizeof head;
     last_option = 0;
@@ -47,7 +49,8 @@ static void body(const char *text) {
 static struct derrno_code answer(void) {
     unsigned char response[1500] = {0};
     struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_COAP, 0);
-    if (send(link_to_server, message, length, 0) != (ssize_t)length || recv(link_to_server, response, sizeof response, 0) < 4) {
+    if (send(link_to_server, message, length, 0) != (ssize_t)length ||
+        recv(link_to_server, response, sizeof response, 0) < 4) {
         fprintf(stderr, "no response from coap-server\n");
         exit(1);
     }
@@ -74,7 +77,9 @@ static void effect(struct derrno_code code, int applied) {
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     derrno_format(text, sizeof text, code);
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
+           applied ? "seen applied"
+           : maybe ? "seen not applied"
+                   : "never seen applied");
     if (applied && !maybe) {
         fprintf(stderr, "%s: applied, but derrno says it was not\n", text);
         exit(1);
@@ -82,7 +87,8 @@ static void effect(struct derrno_code code, int applied) {
 }
 
 int main(int count, char **arguments) {
-    struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons((uint16_t)atoi(count > 1 ? arguments[1] : "0"))};
+    struct sockaddr_in to = {.sin_family = AF_INET,
+                             .sin_port = htons((uint16_t)atoi(count > 1 ? arguments[1] : "0"))};
     struct timeval timeout = {60, 0};
     to.sin_addr.s_addr = htonl(INADDR_LOOPBACK + 1);
     link_to_server = socket(AF_INET, SOCK_DGRAM, 0);

@@ -1,4 +1,5 @@
-// Tests derrno/curl.h against the two listeners that header.py starts. Arguments: the listeners' URLs.
+// Tests derrno/curl.h against the two listeners that header.py starts. Arguments: the listeners'
+// URLs.
 #include <derrno/client/curl.h>
 #include <stdlib.h>
 
@@ -9,7 +10,8 @@ static size_t ignore(char *data, size_t size, size_t count, void *closure) {
     return size * count;
 }
 
-static void get(const char *what, const char *server, const char *path, CURLoption option, long value) {
+static void get(const char *what, const char *server, const char *path, CURLoption option,
+                long value) {
     char url[200];
     CURL *curl = curl_easy_init();
     snprintf(url, sizeof url, "%s%s", server, path);

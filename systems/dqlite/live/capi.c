@@ -1,7 +1,7 @@
 // Provokes errors from libdqlite's C API. Usage: capi DIRECTORY ADDRESS
 //
-// The calls that crash dqlite 1.11.1 are omitted: stopping before starting, stopping twice, and starting without an
-// address.
+// The calls that crash dqlite 1.11.1 are omitted: stopping before starting, stopping twice, and
+// starting without an address.
 #include <assert.h>
 #include <derrno/dqlite.h>
 #include <dqlite.h>
@@ -25,9 +25,7 @@ static void put(const char *path, const void *data, size_t length) {
     fclose(file);
 }
 
-static void failed(const char *what, int result) {
-    show(what, derrno_from_dqlite_node(result));
-}
+static void failed(const char *what, int result) { show(what, derrno_from_dqlite_node(result)); }
 
 static void create(const char *what, const char *directory) {
     dqlite_node *node = NULL;
@@ -35,7 +33,8 @@ static void create(const char *what, const char *directory) {
 #if DQLITE_VERSION_NUMBER < 11800
     assert(node == NULL);
 #else
-    dqlite_node_destroy(node); // newer releases return a node even on failure, to hold the error message
+    dqlite_node_destroy(
+        node); // newer releases return a node even on failure, to hold the error message
 #endif
 }
 

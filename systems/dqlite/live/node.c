@@ -1,7 +1,8 @@
-// Runs a dqlite node until SIGTERM. Usage: node ID ADDRESS DIRECTORY [LATENCY_MS SNAPSHOT_THRESHOLD]
+// Runs a dqlite node until SIGTERM. Usage: node ID ADDRESS DIRECTORY [LATENCY_MS
+// SNAPSHOT_THRESHOLD]
 //
-// The default network latency is low enough for a leader to step down within a second, and high enough to avoid spurious
-// elections on a busy machine.
+// The default network latency is low enough for a leader to step down within a second, and high
+// enough to avoid spurious elections on a busy machine.
 #include <dqlite.h>
 #include <signal.h>
 #include <stdio.h>
@@ -19,7 +20,7 @@ int main(int argc, char **argv) {
     sigaddset(&term, SIGTERM);
     sigprocmask(SIG_BLOCK, &term, NULL); // inherited by the node's threads
     signal(SIGPIPE, SIG_IGN);            // libdqlite writes to closed connections
-    signal(SIGXFSZ, SIG_IGN);            // make writes past the size limit fail, as on a full disk
+    signal(SIGXFSZ, SIG_IGN); // make writes past the size limit fail, as on a full disk
     mkdir(argv[3], 0700);
     if (dqlite_node_create(strtoull(argv[1], NULL, 10), argv[2], argv[3], &node) != 0 ||
         dqlite_node_set_bind_address(node, argv[2]) != 0 ||

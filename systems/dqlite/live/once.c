@@ -1,5 +1,5 @@
-// Inserts each name read from standard input into the table `once (name TEXT PRIMARY KEY)`. Arguments: the ports of the
-// nodes.
+// Inserts each name read from standard input into the table `once (name TEXT PRIMARY KEY)`.
+// Arguments: the ports of the nodes.
 //
 // libdqlite has no public SQL client, so this program speaks the wire protocol.
 #include <arpa/inet.h>
@@ -30,8 +30,8 @@ static struct derrno_code disconnect(struct derrno_code code) {
     return code;
 }
 
-// Sends a request and decodes the response. A timeout closes the connection, because a late response would be mistaken
-// for the response to the next request.
+// Sends a request and decodes the response. A timeout closes the connection, because a late
+// response would be mistaken for the response to the next request.
 static struct derrno_code ask(uint8_t type, const char *text) {
     uint8_t message[1024] = {0};
     size_t body = type == LEADER ? 8 : (strlen(text) / 8 + 1) * 8 + (type == OPEN ? 16 : 8);
@@ -43,11 +43,13 @@ static struct derrno_code ask(uint8_t type, const char *text) {
     }
     for (size_t length = 0;;) {
         struct derrno_decoded out;
-        int decoded = derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, reply, length, &out, sizeof out);
+        int decoded =
+            derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, reply, length, &out, sizeof out);
         if (decoded == DERRNO_DECODED_NOT_AN_ERROR || decoded == DERRNO_DECODED_FAILED) {
             return decoded == DERRNO_DECODED_NOT_AN_ERROR ? derrno_ok() : out.code;
         }
-        ssize_t received = length + out.length > sizeof reply ? 0 : recv(link_fd, reply + length, out.length, 0);
+        ssize_t received =
+            length + out.length > sizeof reply ? 0 : recv(link_fd, reply + length, out.length, 0);
         if (received <= 0) {
             return disconnect(derrno_no_response());
         }
@@ -56,16 +58,21 @@ static struct derrno_code ask(uint8_t type, const char *text) {
 }
 
 static struct derrno_code connect_to(int port) {
-    struct sockaddr_in to = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK), .sin_port = htons((uint16_t)port)};
+    struct sockaddr_in to = {.sin_family = AF_INET,
+                             .sin_addr.s_addr = htonl(INADDR_LOOPBACK),
+                             .sin_port = htons((uint16_t)port)};
     struct timeval timeout = {1, 0};
     const uint8_t version[8] = {1};
     link_fd = socket(AF_INET, SOCK_STREAM, 0);
     setsockopt(link_fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
     bool connected = connect(link_fd, (struct sockaddr *)&to, sizeof to) == 0;
-    return connected && send(link_fd, version, 8, MSG_NOSIGNAL) == 8 ? derrno_ok() : disconnect(derrno_from_errno(errno));
+    return connected && send(link_fd, version, 8, MSG_NOSIGNAL) == 8
+               ? derrno_ok()
+               : disconnect(derrno_from_errno(errno));
 }
 
-// If there is no connection, asks the next node for the leader's address, connects to the leader and opens the database.
+// If there is no connection, asks the next node for the leader's address, connects to the leader
+// and opens the database.
 static struct derrno_code ensure_connected(char **ports) {
     static int next;
     if (link_fd >= 0) {
@@ -77,7 +84,8 @@ static struct derrno_code ensure_connected(char **ports) {
     if (failed(code)) {
         return code;
     }
-    const char *port = strchr((const char *)reply + 16, ':'); // the address follows the header and the node ID
+    const char *port =
+        strchr((const char *)reply + 16, ':'); // the address follows the header and the node ID
     if (port == NULL) {
         return derrno_from_native(DERRNO_DOMAIN_DQLITE, DERRNO_DQLITE_SQLITE_IOERR_NOT_LEADER);
     }
@@ -109,12 +117,12 @@ static void insert(char **ports, const char *name) {
     snprintf(text, sizeof text, "INSERT INTO once VALUES ('%s')", name);
     struct derrno_retry retry;
     derrno_retry_init(&retry, (struct derrno_retry_options){
-        .timeout_ms = DEADLINE_MS,
-        .flags = DERRNO_GUARDED | DERRNO_CAN_RENEW,
-        .throttle = &throttle,
-        .verify = is_stored,
-        .arg = &row,
-    });
+                                  .timeout_ms = DEADLINE_MS,
+                                  .flags = DERRNO_GUARDED | DERRNO_CAN_RENEW,
+                                  .throttle = &throttle,
+                                  .verify = is_stored,
+                                  .arg = &row,
+                              });
     while (derrno_retry_next(&retry)) {
         struct derrno_code code = ensure_connected(ports);
         if (failed(code)) {

@@ -1,4 +1,5 @@
-// Provokes system call errors and checks whether each failed write took effect. Usage: calls DIRECTORY
+// Provokes system call errors and checks whether each failed write took effect. Usage: calls
+// DIRECTORY
 #define _GNU_SOURCE
 #include <derrno/errno.h>
 #include <derrno/redis.h>
@@ -43,46 +44,53 @@ static void must(const char *what, bool good) {
 }
 
 // Checks and prints an errno value. The context identifies the kind of call.
-static void expect_error(const char *what, struct derrno_context context, int number, int expected) {
+static void expect_error(const char *what, struct derrno_context context, int number,
+                         int expected) {
     if (number != expected) {
-        fprintf(stderr, "%s: got %d, expected %d (%s)\n", what, number, expected, strerror(expected));
+        fprintf(stderr, "%s: got %d, expected %d (%s)\n", what, number, expected,
+                strerror(expected));
         exit(1);
     }
     show(what, derrno_with_context(derrno_from_errno(number), context));
 }
 
-// Like expect_error, but also checks that the code's effect is consistent with the actual outcome of the write.
-static void read_back(const char *what, struct derrno_context context, int number, int expected, bool applied) {
+// Like expect_error, but also checks that the code's effect is consistent with the actual outcome
+// of the write.
+static void read_back(const char *what, struct derrno_context context, int number, int expected,
+                      bool applied) {
     expect_error(what, context, number, expected);
     derrno_verdict v = derrno_classify(derrno_with_context(derrno_from_errno(number), context));
     bool maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     char text[100];
     derrno_format(text, sizeof text, derrno_with_context(derrno_from_errno(number), context));
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
+           applied ? "seen applied"
+           : maybe ? "seen not applied"
+                   : "never seen applied");
     if (derrno_effect(v) == (applied ? DERRNO_EFFECT_NOT_APPLIED : DERRNO_EFFECT_APPLIED)) {
-        fail(what, applied ? "was applied, but derrno says it was not" : "was not applied, but derrno says it was");
+        fail(what, applied ? "was applied, but derrno says it was not"
+                           : "was not applied, but derrno says it was");
     }
 }
 
 // Runs a call that must fail with `expected`.
-#define FAILS(what, context, expected, call)          \
-    do {                                              \
-        errno = 0;                                    \
-        if ((call) != -1) {                           \
-            fail(what, "unexpected success");         \
-        }                                             \
+#define FAILS(what, context, expected, call) \
+    do { \
+        errno = 0; \
+        if ((call) != -1) { \
+            fail(what, "unexpected success"); \
+        } \
         expect_error(what, context, errno, expected); \
     } while (0)
 
 // Like FAILS, but also checks whether the write was applied.
-#define READ_BACK(what, context, expected, call, applied)    \
-    do {                                                     \
-        errno = 0;                                           \
-        if ((call) != -1) {                                  \
-            fail(what, "unexpected success");                \
-        }                                                    \
-        int number = errno;                                  \
+#define READ_BACK(what, context, expected, call, applied) \
+    do { \
+        errno = 0; \
+        if ((call) != -1) { \
+            fail(what, "unexpected success"); \
+        } \
+        int number = errno; \
         read_back(what, context, number, expected, applied); \
     } while (0)
 
@@ -98,10 +106,12 @@ static void files(void) {
     must("a file", close(open("file", O_CREAT | O_RDWR, 0600)) == 0);
     must("a directory", mkdir("directory", 0700) == 0 && mkdir("directory/inner", 0700) == 0);
     FAILS("open a missing file", FILE_, ENOENT, open("none", O_RDONLY));
-    FAILS("open a missing file, without a context", DERRNO_CONTEXT(0), ENOENT, open("none", O_RDONLY));
+    FAILS("open a missing file, without a context", DERRNO_CONTEXT(0), ENOENT,
+          open("none", O_RDONLY));
     FAILS("create an existing directory", FILE_, EEXIST, mkdir("directory", 0700));
     FAILS("create an existing file", FILE_, EEXIST, open("file", O_CREAT | O_EXCL | O_RDWR, 0600));
-    READ_BACK("remove a directory that is not empty", FILE_, ENOTEMPTY, rmdir("directory"), size_of("directory") < 0);
+    READ_BACK("remove a directory that is not empty", FILE_, ENOTEMPTY, rmdir("directory"),
+              size_of("directory") < 0);
     FAILS("open a directory for writing", FILE_, EISDIR, open("directory", O_RDWR));
     FAILS("use a file as a directory", FILE_, ENOTDIR, open("file/inner", O_RDONLY));
     must("a link", symlink("ring", "ring") == 0);
@@ -109,32 +119,40 @@ static void files(void) {
     char name[300] = {0};
     memset(name, 'n', 299);
     FAILS("a name of 299 bytes", FILE_, ENAMETOOLONG, open(name, O_CREAT | O_RDWR, 0600));
-    READ_BACK("rename to another file system", FILE_, EXDEV, rename("/proc/version", "elsewhere"), size_of("elsewhere") >= 0);
+    READ_BACK("rename to another file system", FILE_, EXDEV, rename("/proc/version", "elsewhere"),
+              size_of("elsewhere") >= 0);
     int reader = open("file", O_RDONLY);
-    READ_BACK("write to a read-only descriptor", IO_, EBADF, write(reader, "x", 1), size_of("file") > 0);
+    READ_BACK("write to a read-only descriptor", IO_, EBADF, write(reader, "x", 1),
+              size_of("file") > 0);
     FAILS("seek with an invalid whence", FILE_, EINVAL, lseek(reader, 0, 4711));
     FAILS("a terminal ioctl on a file", FILE_, ENOTTY, ioctl(reader, TIOCGWINSZ, name));
     const void *volatile unmapped = (void *)1;
-    FAILS("write from an address that is not mapped", IO_, EFAULT, write(open("file", O_RDWR), unmapped, 1));
+    FAILS("write from an address that is not mapped", IO_, EFAULT,
+          write(open("file", O_RDWR), unmapped, 1));
     FAILS("write to a running executable", FILE_, ETXTBSY, open("/proc/self/exe", O_WRONLY));
     int directory = open("directory", O_RDONLY);
-    FAILS("map a directory", FILE_, ENODEV, mmap(NULL, 4096, PROT_READ, MAP_SHARED, directory, 0) == MAP_FAILED ? -1 : 0);
+    FAILS("map a directory", FILE_, ENODEV,
+          mmap(NULL, 4096, PROT_READ, MAP_SHARED, directory, 0) == MAP_FAILED ? -1 : 0);
     must("a fifo", mkfifo("fifo", 0600) == 0);
     FAILS("write a FIFO that nobody reads", FILE_, ENXIO, open("fifo", O_WRONLY | O_NONBLOCK));
     FAILS("execute a file without permission", FILE_, EACCES, execl("file", "file", NULL));
     must("an empty script", close(open("script", O_CREAT | O_RDWR, 0700)) == 0);
-    FAILS("execute a file with an invalid format", FILE_, ENOEXEC, syscall(SYS_execve, "script", (char *[]){"script", NULL}, NULL));
+    FAILS("execute a file with an invalid format", FILE_, ENOEXEC,
+          syscall(SYS_execve, "script", (char *[]){"script", NULL}, NULL));
     char *long_argument = calloc(1, 1 << 20);
     memset(long_argument, 'a', (1 << 20) - 1);
     FAILS("an argument of a megabyte", FILE_, E2BIG,
           syscall(SYS_execve, "/bin/true", (char *[]){"true", long_argument, NULL}, NULL));
     free(long_argument);
-    READ_BACK("write to a full device", FILE_, ENOSPC, write(open("/dev/full", O_WRONLY), "x", 1), false);
-    FAILS("read memory that is not mapped, as a file", IO_, EIO, pread(open("/proc/self/mem", O_RDONLY), name, 1, 0));
+    READ_BACK("write to a full device", FILE_, ENOSPC, write(open("/dev/full", O_WRONLY), "x", 1),
+              false);
+    FAILS("read memory that is not mapped, as a file", IO_, EIO,
+          pread(open("/proc/self/mem", O_RDONLY), name, 1, 0));
     int sealed = memfd_create("sealed", MFD_ALLOW_SEALING);
     must("a seal", write(sealed, "old", 3) == 3 && fcntl(sealed, F_ADD_SEALS, F_SEAL_WRITE) == 0);
     char content[4] = {0};
-    READ_BACK("write to a sealed file", FILE_, EPERM, pwrite(sealed, "new", 3, 0), pread(sealed, content, 3, 0) == 3 && content[0] == 'n');
+    READ_BACK("write to a sealed file", FILE_, EPERM, pwrite(sealed, "new", 3, 0),
+              pread(sealed, content, 3, 0) == 3 && content[0] == 'n');
 }
 
 // Runs in a child process, because this function lowers resource limits.
@@ -143,8 +161,10 @@ static void limits(void) {
     must("a limit", setrlimit(RLIMIT_FSIZE, &(struct rlimit){10, 10}) == 0);
     int file = open("limited", O_CREAT | O_RDWR, 0600);
     must("a short count comes first", write(file, "0123456789abcdef", 16) == 10);
-    READ_BACK("write past the limit of a file", FILE_, EFBIG, write(file, "abcdef", 6), size_of("limited") != 10);
-    must("a limit", setrlimit(RLIMIT_NOFILE, &(struct rlimit){(rlim_t)file + 1, (rlim_t)file + 1}) == 0);
+    READ_BACK("write past the limit of a file", FILE_, EFBIG, write(file, "abcdef", 6),
+              size_of("limited") != 10);
+    must("a limit",
+         setrlimit(RLIMIT_NOFILE, &(struct rlimit){(rlim_t)file + 1, (rlim_t)file + 1}) == 0);
     FAILS("one descriptor too many", FILE_, EMFILE, dup(file));
     must("a limit", setrlimit(RLIMIT_AS, &(struct rlimit){1 << 30, 1 << 30}) == 0);
     void *memory = mmap(NULL, 2UL << 30, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -152,9 +172,7 @@ static void limits(void) {
     expect_error("map more memory than allowed", DERRNO_CONTEXT(0), errno, ENOMEM);
 }
 
-static void on_signal(int number) {
-    (void)number;
-}
+static void on_signal(int number) { (void)number; }
 
 static void *interrupt(void *thread) {
     // Keep signalling until cancelled, since the first signals may arrive before the write blocks.
@@ -175,10 +193,10 @@ static void pipes(void) {
     int ends[2];
     must("a pipe", pipe2(ends, O_NONBLOCK) == 0);
     char block[4096] = {0};
-    while (write(ends[1], block, sizeof block) > 0) {
-    }
+    while (write(ends[1], block, sizeof block) > 0) {}
     long full = in_pipe(ends[0]);
-    READ_BACK("write to a full pipe", IO_, EAGAIN, write(ends[1], block, sizeof block), in_pipe(ends[0]) != full);
+    READ_BACK("write to a full pipe", IO_, EAGAIN, write(ends[1], block, sizeof block),
+              in_pipe(ends[0]) != full);
     FAILS("seek in a pipe", DERRNO_CONTEXT(0), ESPIPE, lseek(ends[0], 0, SEEK_SET));
     // A blocking write that is interrupted by a signal.
     must("waits", fcntl(ends[1], F_SETFL, 0) == 0 && fcntl(ends[0], F_SETFL, 0) == 0);
@@ -212,14 +230,18 @@ static void others(void) {
     expect_error("lock a mutex twice", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), EDEADLK);
     pthread_mutex_t held = PTHREAD_MUTEX_INITIALIZER;
     pthread_mutex_lock(&held);
-    expect_error("try to lock a held mutex", DERRNO_CONTEXT(0), pthread_mutex_trylock(&held), EBUSY);
+    expect_error("try to lock a held mutex", DERRNO_CONTEXT(0), pthread_mutex_trylock(&held),
+                 EBUSY);
     pthread_mutex_unlock(&mutex);
     expect_error("unlock an unowned mutex", DERRNO_CONTEXT(0), pthread_mutex_unlock(&mutex), EPERM);
     pthread_t other;
-    must("a thread", pthread_create(&other, NULL, hold, &mutex) == 0 && pthread_join(other, NULL) == 0);
-    expect_error("lock a mutex whose owner died", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), EOWNERDEAD);
+    must("a thread",
+         pthread_create(&other, NULL, hold, &mutex) == 0 && pthread_join(other, NULL) == 0);
+    expect_error("lock a mutex whose owner died", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex),
+                 EOWNERDEAD);
     pthread_mutex_unlock(&mutex);
-    expect_error("lock an unrecoverable mutex", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex), ENOTRECOVERABLE);
+    expect_error("lock an unrecoverable mutex", DERRNO_CONTEXT(0), pthread_mutex_lock(&mutex),
+                 ENOTRECOVERABLE);
     FAILS("wait without a child", DERRNO_CONTEXT(0), ECHILD, waitpid(-1, NULL, 0));
     pid_t child = fork();
     if (child == 0) {
@@ -228,7 +250,8 @@ static void others(void) {
     int handle = (int)syscall(SYS_pidfd_open, child, 0); // the PID itself may be reused
     must("a handle of the child", handle >= 0);
     must("a child ends", waitpid(child, NULL, 0) == child);
-    FAILS("signal a process that has ended", DERRNO_CONTEXT(0), ESRCH, syscall(SYS_pidfd_send_signal, handle, 0, NULL, 0));
+    FAILS("signal a process that has ended", DERRNO_CONTEXT(0), ESRCH,
+          syscall(SYS_pidfd_send_signal, handle, 0, NULL, 0));
     FAILS("an unknown system call", DERRNO_CONTEXT(0), ENOSYS, syscall(4711));
     errno = 0;
     must("no sum", isnan(acos(strtod("2", NULL))));
@@ -239,17 +262,22 @@ static void others(void) {
     must("a locale", setlocale(LC_ALL, "C.UTF-8") != NULL);
     mbstate_t state = {0};
     wchar_t wide;
-    FAILS("an invalid multibyte sequence", DERRNO_CONTEXT(0), EILSEQ, (long)mbrtowc(&wide, "\xff", 1, &state));
+    FAILS("an invalid multibyte sequence", DERRNO_CONTEXT(0), EILSEQ,
+          (long)mbrtowc(&wide, "\xff", 1, &state));
     int queue = msgget(IPC_PRIVATE, 0600);
     must("a queue", queue >= 0);
     char message[64];
-    FAILS("receive from an empty queue", DERRNO_CONTEXT(0), ENOMSG, msgrcv(queue, message, 8, 1, IPC_NOWAIT));
+    FAILS("receive from an empty queue", DERRNO_CONTEXT(0), ENOMSG,
+          msgrcv(queue, message, 8, 1, IPC_NOWAIT));
     must("the queue is removed", msgctl(queue, IPC_RMID, NULL) == 0);
-    FAILS("receive from a queue that is gone", DERRNO_CONTEXT(0), EINVAL, msgrcv(queue, message, 8, 1, IPC_NOWAIT));
+    FAILS("receive from a queue that is gone", DERRNO_CONTEXT(0), EINVAL,
+          msgrcv(queue, message, 8, 1, IPC_NOWAIT));
 }
 
 static struct sockaddr_in loopback(int port) {
-    return (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons((uint16_t)port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
+    return (struct sockaddr_in){.sin_family = AF_INET,
+                                .sin_port = htons((uint16_t)port),
+                                .sin_addr = {htonl(INADDR_LOOPBACK)}};
 }
 
 static int to(int s, int port) {
@@ -279,39 +307,52 @@ static void reset(bool taken) {
     }
     setsockopt(peer, SOL_SOCKET, SO_LINGER, &(struct linger){1, 0}, sizeof(struct linger));
     close(peer);
-    READ_BACK(taken ? "the server reads the request, then resets" : "the server resets before it reads the request", IO_, ECONNRESET, recv(client, request, 1, 0), taken);
+    READ_BACK(taken ? "the server reads the request, then resets"
+                    : "the server resets before it reads the request",
+              IO_, ECONNRESET, recv(client, request, 1, 0), taken);
     READ_BACK("send after that", IO_, EPIPE, send(client, "debit", 5, MSG_NOSIGNAL), false);
-    FAILS("getpeername after a reset", DERRNO_CONTEXT(0), ENOTCONN, getpeername(client, (void *)&(struct sockaddr_in){0}, &(socklen_t){sizeof(struct sockaddr_in)}));
+    FAILS("getpeername after a reset", DERRNO_CONTEXT(0), ENOTCONN,
+          getpeername(client, (void *)&(struct sockaddr_in){0},
+                      &(socklen_t){sizeof(struct sockaddr_in)}));
     close(client);
     close(server);
 }
 
 static void sockets(void) {
-    FAILS("an unsupported address family", DERRNO_CONTEXT(0), EAFNOSUPPORT, socket(4711, SOCK_STREAM, 0));
-    FAILS("an unsupported protocol", DERRNO_CONTEXT(0), EPROTONOSUPPORT, socket(AF_INET, SOCK_STREAM, 200));
-    FAILS("an unsupported socket type", DERRNO_CONTEXT(0), ESOCKTNOSUPPORT, socket(AF_INET, SOCK_SEQPACKET, 0));
-    int datagrams = socket(AF_INET, SOCK_DGRAM, 0), stream = socket(AF_INET, SOCK_STREAM, 0), file = open("file", O_RDONLY);
+    FAILS("an unsupported address family", DERRNO_CONTEXT(0), EAFNOSUPPORT,
+          socket(4711, SOCK_STREAM, 0));
+    FAILS("an unsupported protocol", DERRNO_CONTEXT(0), EPROTONOSUPPORT,
+          socket(AF_INET, SOCK_STREAM, 200));
+    FAILS("an unsupported socket type", DERRNO_CONTEXT(0), ESOCKTNOSUPPORT,
+          socket(AF_INET, SOCK_SEQPACKET, 0));
+    int datagrams = socket(AF_INET, SOCK_DGRAM, 0), stream = socket(AF_INET, SOCK_STREAM, 0),
+        file = open("file", O_RDONLY);
     FAILS("send to a file", DERRNO_CONTEXT(0), ENOTSOCK, send(file, "x", 1, 0));
     FAILS("listen for datagrams", DERRNO_CONTEXT(0), EOPNOTSUPP, listen(datagrams, 1));
     FAILS("a datagram without a destination", IO_, EDESTADDRREQ, send(datagrams, "x", 1, 0));
-    FAILS("an unknown option", DERRNO_CONTEXT(0), ENOPROTOOPT, setsockopt(stream, SOL_SOCKET, 4711, &file, sizeof file));
+    FAILS("an unknown option", DERRNO_CONTEXT(0), ENOPROTOOPT,
+          setsockopt(stream, SOL_SOCKET, 4711, &file, sizeof file));
     FAILS("receive without a connection", IO_, ENOTCONN, recv(stream, &file, 1, 0));
     struct sockaddr_un path = {.sun_family = AF_UNIX, .sun_path = "socket"};
     int local = socket(AF_UNIX, SOCK_DGRAM, 0), other = socket(AF_UNIX, SOCK_STREAM, 0);
     must("a local socket", bind(local, (void *)&path, sizeof path) == 0);
-    FAILS("connect a stream to datagrams", DERRNO_ERRNO_CONTEXT_CONNECT, EPROTOTYPE, connect(other, (void *)&path, sizeof path));
+    FAILS("connect a stream to datagrams", DERRNO_ERRNO_CONTEXT_CONNECT, EPROTOTYPE,
+          connect(other, (void *)&path, sizeof path));
 
     int port, server = listening(&port, 0);
     struct sockaddr_in taken = loopback(port), foreign = {.sin_family = AF_INET};
-    FAILS("bind to a port in use", DERRNO_CONTEXT(0), EADDRINUSE, bind(stream, (void *)&taken, sizeof taken));
+    FAILS("bind to a port in use", DERRNO_CONTEXT(0), EADDRINUSE,
+          bind(stream, (void *)&taken, sizeof taken));
     inet_pton(AF_INET, "192.0.2.1", &foreign.sin_addr);
-    FAILS("bind to a non-local address", DERRNO_CONTEXT(0), EADDRNOTAVAIL, bind(stream, (void *)&foreign, sizeof foreign));
+    FAILS("bind to a non-local address", DERRNO_CONTEXT(0), EADDRNOTAVAIL,
+          bind(stream, (void *)&foreign, sizeof foreign));
     static char large[70000];
-    // A connected UDP socket accepts datagrams only from its peer, and holding the port prevents other processes from
-    // binding it.
+    // A connected UDP socket accepts datagrams only from its peer, and holding the port prevents
+    // other processes from binding it.
     int deaf = socket(AF_INET, SOCK_DGRAM, 0);
     struct sockaddr_in of_deaf = loopback(0);
-    must("a port", bind(deaf, (void *)&of_deaf, sizeof of_deaf) == 0 && getsockname(deaf, (void *)&of_deaf, &(socklen_t){sizeof of_deaf}) == 0);
+    must("a port", bind(deaf, (void *)&of_deaf, sizeof of_deaf) == 0 &&
+                       getsockname(deaf, (void *)&of_deaf, &(socklen_t){sizeof of_deaf}) == 0);
     must("its peer is itself", connect(deaf, (void *)&of_deaf, sizeof of_deaf) == 0);
     must("a datagram's peer", connect(datagrams, (void *)&of_deaf, sizeof of_deaf) == 0);
     FAILS("a datagram of 70000 bytes", IO_, EMSGSIZE, send(datagrams, large, sizeof large, 0));
@@ -322,7 +363,8 @@ static void sockets(void) {
     FAILS("a datagram after one that was refused", IO_, ECONNREFUSED, send(datagrams, "two", 3, 0));
 
     // One pending connection fills the backlog, so later connection attempts get no response.
-    int waiting = socket(AF_INET, SOCK_STREAM, 0), late = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
+    int waiting = socket(AF_INET, SOCK_STREAM, 0),
+        late = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
     must("connect", to(waiting, port) == 0);
     struct pollfd queued = {server, POLLIN, 0};
     must("it is in the backlog", poll(&queued, 1, 60000) == 1);
@@ -330,16 +372,21 @@ static void sockets(void) {
     FAILS("connect again", DERRNO_ERRNO_CONTEXT_CONNECT, EALREADY, to(late, port));
     int slow = socket(AF_INET, SOCK_STREAM, 0), once = 1;
     must("one SYN retry", setsockopt(slow, IPPROTO_TCP, TCP_SYNCNT, &once, sizeof once) == 0);
-    FAILS("connect to an unresponsive port", DERRNO_ERRNO_CONTEXT_CONNECT, ETIMEDOUT, to(slow, port));
+    FAILS("connect to an unresponsive port", DERRNO_ERRNO_CONTEXT_CONNECT, ETIMEDOUT,
+          to(slow, port));
     must("accept", accept(server, NULL, NULL) >= 0);
     struct pollfd connected = {late, POLLOUT, 0};
     must("the connection is made", poll(&connected, 1, 60000) == 1);
     int outcome = -1;
-    must("its outcome", getsockopt(late, SOL_SOCKET, SO_ERROR, &outcome, &(socklen_t){sizeof outcome}) == 0 && outcome == 0);
+    must("its outcome",
+         getsockopt(late, SOL_SOCKET, SO_ERROR, &outcome, &(socklen_t){sizeof outcome}) == 0 &&
+             outcome == 0);
     must("connect reports success once", to(late, port) == 0);
-    READ_BACK("connect when already connected", DERRNO_ERRNO_CONTEXT_CONNECT, EISCONN, to(late, port), true);
+    READ_BACK("connect when already connected", DERRNO_ERRNO_CONTEXT_CONNECT, EISCONN,
+              to(late, port), true);
     close(server);
-    FAILS("connect to a closed port", DERRNO_ERRNO_CONTEXT_CONNECT, ECONNREFUSED, to(socket(AF_INET, SOCK_STREAM, 0), port));
+    FAILS("connect to a closed port", DERRNO_ERRNO_CONTEXT_CONNECT, ECONNREFUSED,
+          to(socket(AF_INET, SOCK_STREAM, 0), port));
     reset(true);
     reset(false);
 }
@@ -347,7 +394,8 @@ static void sockets(void) {
 static void lookup(const char *what, int number, int expected) {
     const struct derrno_code code = derrno_from_gai(number);
     if (number != expected) {
-        fprintf(stderr, "%s: got %d (%s), expected %d\n", what, number, gai_strerror(number), expected);
+        fprintf(stderr, "%s: got %d (%s), expected %d\n", what, number, gai_strerror(number),
+                expected);
         exit(1);
     }
     show(what, code);
@@ -359,17 +407,26 @@ static int ask(const char *host, const char *service, struct addrinfo hints) {
 }
 
 static void lookups(void) {
-    lookup("look up a name with AI_NUMERICHOST", ask("not a number", NULL, (struct addrinfo){.ai_flags = AI_NUMERICHOST}), EAI_NONAME);
+    lookup("look up a name with AI_NUMERICHOST",
+           ask("not a number", NULL, (struct addrinfo){.ai_flags = AI_NUMERICHOST}), EAI_NONAME);
     lookup("look up nothing", ask(NULL, NULL, (struct addrinfo){0}), EAI_NONAME);
-    lookup("an unknown service", ask("127.0.0.1", "no-such-service", (struct addrinfo){.ai_socktype = SOCK_STREAM}), EAI_SERVICE);
-    lookup("an unknown family", ask("127.0.0.1", NULL, (struct addrinfo){.ai_family = 4711}), EAI_FAMILY);
-    lookup("an unknown type", ask("127.0.0.1", "80", (struct addrinfo){.ai_socktype = 4711}), EAI_SOCKTYPE);
-    lookup("flags that do not exist", ask("127.0.0.1", NULL, (struct addrinfo){.ai_flags = 1 << 30}), EAI_BADFLAGS);
-    lookup("an address of another family", ask("127.0.0.1", NULL, (struct addrinfo){.ai_family = AF_INET6}), EAI_ADDRFAMILY);
+    lookup("an unknown service",
+           ask("127.0.0.1", "no-such-service", (struct addrinfo){.ai_socktype = SOCK_STREAM}),
+           EAI_SERVICE);
+    lookup("an unknown family", ask("127.0.0.1", NULL, (struct addrinfo){.ai_family = 4711}),
+           EAI_FAMILY);
+    lookup("an unknown type", ask("127.0.0.1", "80", (struct addrinfo){.ai_socktype = 4711}),
+           EAI_SOCKTYPE);
+    lookup("flags that do not exist",
+           ask("127.0.0.1", NULL, (struct addrinfo){.ai_flags = 1 << 30}), EAI_BADFLAGS);
+    lookup("an address of another family",
+           ask("127.0.0.1", NULL, (struct addrinfo){.ai_family = AF_INET6}), EAI_ADDRFAMILY);
     struct sockaddr_in address = loopback(80);
     char small[2];
-    lookup("a two-byte name buffer",
-           getnameinfo((void *)&address, sizeof address, small, sizeof small, NULL, 0, NI_NUMERICHOST), EAI_OVERFLOW);
+    lookup(
+        "a two-byte name buffer",
+        getnameinfo((void *)&address, sizeof address, small, sizeof small, NULL, 0, NI_NUMERICHOST),
+        EAI_OVERFLOW);
     struct gaicb request = {.ar_name = "127.0.0.1"}, *requests[] = {&request};
     must("a lookup starts", getaddrinfo_a(GAI_WAIT, requests, 1, NULL) == 0);
     lookup("cancel a lookup that is done", gai_cancel(&request), EAI_ALLDONE);

@@ -1,7 +1,8 @@
-// A librdkafka producer that reports its results through derrno's adapter. The arguments are setting names and values.
+// A librdkafka producer that reports its results through derrno's adapter. The arguments are
+// setting names and values.
 //
-// Each input line has the form `TOPIC PARTITION TIMESTAMP VALUE`. The program produces that record and prints the
-// resulting code.
+// Each input line has the form `TOPIC PARTITION TIMESTAMP VALUE`. The program produces that record
+// and prints the resulting code.
 #include <derrno/client/rdkafka.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,7 +30,8 @@ int main(int argc, char **argv) {
     rd_kafka_conf_t *conf = rd_kafka_conf_new();
     rd_kafka_conf_set_dr_msg_cb(conf, delivered);
     for (int i = 1; i + 1 < argc; i += 2) {
-        if (rd_kafka_conf_set(conf, argv[i], argv[i + 1], why, sizeof why) != RD_KAFKA_CONF_OK) return fail(why);
+        if (rd_kafka_conf_set(conf, argv[i], argv[i + 1], why, sizeof why) != RD_KAFKA_CONF_OK)
+            return fail(why);
     }
     rd_kafka_t *producer = rd_kafka_new(RD_KAFKA_PRODUCER, conf, why, sizeof why);
     if (producer == NULL) return fail(why);
@@ -40,9 +42,11 @@ int main(int argc, char **argv) {
     while (scanf("%255s %d %lld %1999999s", topic, &partition, &timestamp, value) == 4) {
         rd_kafka_resp_err_t err =
             rd_kafka_producev(producer, RD_KAFKA_V_TOPIC(topic), RD_KAFKA_V_PARTITION(partition),
-                              RD_KAFKA_V_TIMESTAMP(timestamp), RD_KAFKA_V_VALUE(value, strlen(value)), RD_KAFKA_V_END);
+                              RD_KAFKA_V_TIMESTAMP(timestamp),
+                              RD_KAFKA_V_VALUE(value, strlen(value)), RD_KAFKA_V_END);
         if (err != RD_KAFKA_RESP_ERR_NO_ERROR) { // the record was not queued
-            print_code(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_KAFKA, err), DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT));
+            print_code(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_KAFKA, err),
+                                           DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT));
         }
         rd_kafka_flush(producer, -1);
     }

@@ -34,7 +34,8 @@ static void end(MYSQL *admin, MYSQL *mysql) {
     my_ulonglong remaining = 1;
     snprintf(sql, sizeof sql, "KILL %lu", mysql_thread_id(mysql));
     run(admin, sql);
-    snprintf(sql, sizeof sql, "SELECT 1 FROM information_schema.PROCESSLIST WHERE id = %lu", mysql_thread_id(mysql));
+    snprintf(sql, sizeof sql, "SELECT 1 FROM information_schema.PROCESSLIST WHERE id = %lu",
+             mysql_thread_id(mysql));
     while (remaining != 0) {
         run(admin, sql);
         MYSQL_RES *rows = mysql_store_result(admin);
@@ -54,7 +55,8 @@ int main(int count, char **arguments) {
     fails("a syntax error", admin, "SELEC 1");
     fails("a row", admin, "INSERT INTO log VALUES (1)");
     MYSQL_STMT *stmt = mysql_stmt_init(admin);
-    advise("a syntax error in a prepared statement", derrno_from_mysql_stmt(stmt, mysql_stmt_prepare(stmt, "SELEC 1", 7)));
+    advise("a syntax error in a prepared statement",
+           derrno_from_mysql_stmt(stmt, mysql_stmt_prepare(stmt, "SELEC 1", 7)));
     mysql_stmt_close(stmt);
     MYSQL *mysql = connect_as("root", NULL, "test");
     run(mysql, "SELECT 1");

@@ -43,8 +43,10 @@ int main(int count, char **arguments) {
     char address[100];
     natsMsg *message = NULL;
     jsOptions options;
-    snprintf(address, sizeof address, "nats://store:store@127.0.0.1:%s", count > 1 ? arguments[1] : "");
-    advise("connection refused", derrno_from_nats(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1"), NULL));
+    snprintf(address, sizeof address, "nats://store:store@127.0.0.1:%s",
+             count > 1 ? arguments[1] : "");
+    advise("connection refused",
+           derrno_from_nats(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1"), NULL));
     advise("a connection", derrno_from_nats(natsConnection_ConnectTo(&nc, address), NULL));
     must(jsOptions_Init(&options));
     options.PublishAsync.ErrHandler = not_stored;
@@ -62,7 +64,8 @@ int main(int count, char **arguments) {
     publish("unexpected last sequence", "guarded", &(jsPubOptions){.ExpectLastSeq = 9});
     // This call sets no error text, so the text from the previous call is still present.
     publish("a publish to no stream", "nowhere", NULL);
-    advise("no responders", derrno_from_nats(natsConnection_RequestString(&message, nc, "nobody", "", 60000), NULL));
+    advise("no responders",
+           derrno_from_nats(natsConnection_RequestString(&message, nc, "nobody", "", 60000), NULL));
     jsCtx_Destroy(js);
     natsConnection_Destroy(nc);
     nats_Close();

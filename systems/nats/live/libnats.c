@@ -1,4 +1,5 @@
-// Provokes libnats errors with a real nats-server, and checks whether each failed publish was stored.
+// Provokes libnats errors with a real nats-server, and checks whether each failed publish was
+// stored.
 //
 // Arguments: the port, process ID and configuration file of the FULL server in mod.rs.
 #include <derrno/nats.h>
@@ -16,9 +17,10 @@ static char address[64];
 static int port;
 static pid_t server;
 static const char *config;
-static char password[20] = "store"; // the password of the user "store"; other users' passwords are their names
+static char password[20] =
+    "store"; // the password of the user "store"; other users' passwords are their names
 static natsConnection *volatile listened; // the connection whose asynchronous errors are recorded
-static volatile natsStatus heard;          // the most recent asynchronous error on that connection
+static volatile natsStatus heard; // the most recent asynchronous error on that connection
 
 static void must(natsStatus status) {
     if (status != NATS_OK) {
@@ -67,7 +69,8 @@ static natsOptions *options(const char *user) {
 
 static natsConnection *connect_with(natsOptions *opts) {
     natsConnection *nc;
-    UNTIL("the server accepts a connection", natsConnection_Connect(&nc, opts) == NATS_OK); // each attempt times out after two seconds
+    UNTIL("the server accepts a connection",
+          natsConnection_Connect(&nc, opts) == NATS_OK); // each attempt times out after two seconds
     natsOptions_Destroy(opts);
     return nc;
 }
@@ -88,9 +91,7 @@ static void drop(natsConnection *nc, jsCtx *js) {
 
 // --- Connecting ------------------------------------------------------------------------------
 
-static void ready(natsConnection *nc, void *closure) {
-    (void)nc, (void)closure;
-}
+static void ready(natsConnection *nc, void *closure) { (void)nc, (void)closure; }
 
 static void connecting(void) {
     natsConnection *nc = NULL;
@@ -102,7 +103,8 @@ static void connecting(void) {
     must(natsOptions_SetSecure(opts, true));
     must(natsOptions_SetUserInfo(opts, "store", password));
     status("TLS to a plaintext server", natsConnection_Connect(&nc, opts));
-    status("certificates that cannot be read", natsOptions_LoadCATrustedCertificates(opts, "/nonexistent"));
+    status("certificates that cannot be read",
+           natsOptions_LoadCATrustedCertificates(opts, "/nonexistent"));
     natsOptions_Destroy(opts);
     opts = options("store");
     must(natsOptions_SetURL(opts, "nats://127.0.0.1:1"));
@@ -154,7 +156,8 @@ static void calls(void) {
     status("closed subscription", natsSubscription_NextMsg(&msg, sub, TIMEOUT_MS));
     natsSubscription_Destroy(sub);
     must(natsConnection_Subscribe(&handled, nc, "quiet", ignore, NULL));
-    status("next message of a subscription with a handler", natsSubscription_NextMsg(&msg, handled, TIMEOUT_MS));
+    status("next message of a subscription with a handler",
+           natsSubscription_NextMsg(&msg, handled, TIMEOUT_MS));
     natsSubscription_Destroy(handled);
 
     listen_to(narrow);
@@ -199,11 +202,17 @@ static void api(void) {
     kvStore *kv;
     stream(js, "S", "s.*", NULL);
     jetstream("missing stream", js_GetStreamInfo(&info, js, "NONE", NULL, &code), &code);
-    jetstream("missing consumer", js_GetConsumerInfo(&consumer, js, "S", "none", NULL, &code), &code);
+    jetstream("missing consumer", js_GetConsumerInfo(&consumer, js, "S", "none", NULL, &code),
+              &code);
     jetstream("missing message", js_GetMsg(&msg, js, "S", 9, NULL, &code), &code);
-    jetstream("unexpected last sequence", js_Publish(NULL, js, "s.a", "", 0, &(jsPubOptions){.ExpectLastSeq = 9}, &code), &code);
-    jetstream("unexpected stream", js_Publish(NULL, js, "s.a", "", 0, &(jsPubOptions){.ExpectStream = "T"}, &code), &code);
-    jetstream("no JetStream for the account", js_GetAccountInfo(&account, none, NULL, &code), &code);
+    jetstream("unexpected last sequence",
+              js_Publish(NULL, js, "s.a", "", 0, &(jsPubOptions){.ExpectLastSeq = 9}, &code),
+              &code);
+    jetstream("unexpected stream",
+              js_Publish(NULL, js, "s.a", "", 0, &(jsPubOptions){.ExpectStream = "T"}, &code),
+              &code);
+    jetstream("no JetStream for the account", js_GetAccountInfo(&account, none, NULL, &code),
+              &code);
     // libnats sets 10076 whenever there are no responders, whether or not JetStream is enabled.
     jetstream("publish to no stream", js_Publish(NULL, js, "nowhere", "", 0, NULL, &code), &code);
     status("missing bucket", js_KeyValue(&kv, js, "none"));
@@ -214,9 +223,9 @@ static void api(void) {
 
 // --- Effects ---------------------------------------------------------------------------------
 
-// The kernel buffers data sent to a frozen server, and the server reads the data when it resumes. Connections that
-// expect a reply are destroyed before the server resumes, because libnats 3.4.1 can crash if the reply arrives during
-// destruction.
+// The kernel buffers data sent to a frozen server, and the server reads the data when it resumes.
+// Connections that expect a reply are destroyed before the server resumes, because libnats 3.4.1
+// can crash if the reply arrives during destruction.
 struct attempt {
     jsCtx *js;
     char subject[20];
@@ -225,7 +234,8 @@ struct attempt {
 
 static void *publish(void *closure) {
     struct attempt *attempt = closure;
-    attempt->status = js_Publish(NULL, attempt->js, attempt->subject, "", 0, &(jsPubOptions){.MaxWait = TIMEOUT_MS}, NULL);
+    attempt->status = js_Publish(NULL, attempt->js, attempt->subject, "", 0,
+                                 &(jsPubOptions){.MaxWait = TIMEOUT_MS}, NULL);
     return NULL;
 }
 
@@ -238,7 +248,8 @@ static void sever(natsConnection *nc) {
     for (int fd = 3; fd < 1024; fd++) {
         struct sockaddr_in end = {0};
         socklen_t length = sizeof end;
-        if (getsockname(fd, (struct sockaddr *)&end, &length) == 0 && ntohs(end.sin_port) == local) {
+        if (getsockname(fd, (struct sockaddr *)&end, &length) == 0 &&
+            ntohs(end.sin_port) == local) {
             shutdown(fd, SHUT_RDWR);
             return;
         }
@@ -248,7 +259,8 @@ static void sever(natsConnection *nc) {
 }
 
 // Publishes to a frozen server, and calls `meanwhile` while the publish is blocked.
-static natsStatus frozen(struct attempt *attempt, natsOptions *opts, void (*meanwhile)(natsConnection *)) {
+static natsStatus frozen(struct attempt *attempt, natsOptions *opts,
+                         void (*meanwhile)(natsConnection *)) {
     natsConnection *nc = connect_with(opts);
     pthread_t thread;
     attempt->js = jetstream_of(nc);
@@ -277,14 +289,15 @@ static natsStatus no_answer(struct attempt *attempt) {
     natsConnection *nc = connect_with(options("store"));
     jsCtx *js = jetstream_of(nc);
     freeze(server);
-    natsStatus s = js_Publish(NULL, js, attempt->subject, "", 0, &(jsPubOptions){.MaxWait = 200}, NULL);
+    natsStatus s =
+        js_Publish(NULL, js, attempt->subject, "", 0, &(jsPubOptions){.MaxWait = 200}, NULL);
     drop(nc, js);
     thaw(server);
     return s;
 }
 
-// Freezes the server so that pings go unanswered, and returns the connection's error. Returns NATS_OK if the connection
-// closed before the publish was sent.
+// Freezes the server so that pings go unanswered, and returns the connection's error. Returns
+// NATS_OK if the connection closed before the publish was sent.
 static natsStatus stale_once(struct attempt *attempt) {
     natsOptions *opts = options("store");
     const char *text;
@@ -317,7 +330,8 @@ static natsStatus buffer_full(struct attempt *attempt) {
     freeze(server);
     sever(nc);
     UNTIL("the connection is dropped", natsConnection_IsReconnecting(nc));
-    must(natsConnection_Publish(nc, "filler", body, sizeof body)); // the last message that libnats accepts
+    must(natsConnection_Publish(nc, "filler", body,
+                                sizeof body)); // the last message that libnats accepts
     natsStatus s = natsConnection_Publish(nc, attempt->subject, body, sizeof body);
     thaw(server);
     UNTIL("the client reconnects", natsConnection_FlushTimeout(nc, TIMEOUT_MS) == NATS_OK);
@@ -333,7 +347,8 @@ static natsStatus password_revoked(struct attempt *attempt) {
     must(natsConnection_PublishString(nc, attempt->subject, ""));
     must(natsConnection_FlushTimeout(nc, TIMEOUT_MS));
     snprintf(password, sizeof password, "store%s", attempt->subject + 2);
-    snprintf(command, sizeof command, "sed -i 's/password: store[0-9]*/password: %s/' '%s'", password, config);
+    snprintf(command, sizeof command, "sed -i 's/password: store[0-9]*/password: %s/' '%s'",
+             password, config);
     if (system(command) != 0 || kill(server, SIGHUP) != 0) {
         exit(1);
     }
@@ -368,8 +383,12 @@ static natsStatus provoked(jsCtx *reader, natsStatus (*provoke)(struct attempt *
     snprintf(attempt.subject, sizeof attempt.subject, "e.%d", number++);
     natsStatus s = provoke(&attempt);
     // An applied message may take a moment to appear.
-    int attempts = derrno_effect(derrno_classify(derrno_from_native(DERRNO_DOMAIN_NATS, (int)s))) == DERRNO_EFFECT_NOT_APPLIED ? 5 : 100;
-    while (attempts-- > 0 && js_GetLastMsg(&msg, reader, "E", attempt.subject, NULL, NULL) != NATS_OK) {
+    int attempts = derrno_effect(derrno_classify(derrno_from_native(DERRNO_DOMAIN_NATS, (int)s))) ==
+                           DERRNO_EFFECT_NOT_APPLIED
+                       ? 5
+                       : 100;
+    while (attempts-- > 0 &&
+           js_GetLastMsg(&msg, reader, "E", attempt.subject, NULL, NULL) != NATS_OK) {
         nats_Sleep(20);
     }
     *applied = msg != NULL;
@@ -377,16 +396,19 @@ static natsStatus provoked(jsCtx *reader, natsStatus (*provoke)(struct attempt *
     return s;
 }
 
-// Provokes an error at least TIMES times. A maybe_applied error is provoked repeatedly until the message is stored.
+// Provokes an error at least TIMES times. A maybe_applied error is provoked repeatedly until the
+// message is stored.
 static void effect(jsCtx *reader, natsStatus (*provoke)(struct attempt *)) {
     int applied = 0, times = 0, seen;
     natsStatus first = provoked(reader, provoke, &applied), s = first;
     derrno_verdict v = derrno_classify(derrno_from_native(DERRNO_DOMAIN_NATS, (int)first));
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     UNTIL("the error recurs, and is applied at least once if it is maybe_applied",
-          (s = provoked(reader, provoke, &seen), applied += seen, times++, s != first || (times + 1 >= TIMES && (applied || !maybe))));
+          (s = provoked(reader, provoke, &seen), applied += seen, times++,
+           s != first || (times + 1 >= TIMES && (applied || !maybe))));
     if (s != first) {
-        fprintf(stderr, "got %s, but earlier got %s\n", natsStatus_GetText(s), natsStatus_GetText(first));
+        fprintf(stderr, "got %s, but earlier got %s\n", natsStatus_GetText(s),
+                natsStatus_GetText(first));
         exit(1);
     }
     if (applied && !maybe) {
@@ -395,7 +417,8 @@ static void effect(jsCtx *reader, natsStatus (*provoke)(struct attempt *)) {
     }
     char text[100];
     derrno_format(text, sizeof text, derrno_from_native(DERRNO_DOMAIN_NATS, (int)first));
-    printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)), applied ? "seen applied" : "never seen applied");
+    printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
+           applied ? "seen applied" : "never seen applied");
 }
 
 static void effects(void) {

@@ -1,5 +1,6 @@
-// Tests derrno/hiredis.h against redis-server, and checks whether each failed write was applied. Arguments: the port
-// and process ID of each of three servers (a primary, a server that later becomes its replica, and a cluster node).
+// Tests derrno/hiredis.h against redis-server, and checks whether each failed write was applied.
+// Arguments: the port and process ID of each of three servers (a primary, a server that later
+// becomes its replica, and a cluster node).
 #include <derrno/client/hiredis.h>
 #include <stdarg.h>
 
@@ -11,13 +12,15 @@ static int port[3], pid[3];
 static redisContext *to(int server) {
     redisContext *redis = redisConnect("127.0.0.1", port[server]);
     if (redis == NULL || redis->err) {
-        fprintf(stderr, "no connection to redis-server: %s\n", redis == NULL ? "no memory" : redis->errstr);
+        fprintf(stderr, "no connection to redis-server: %s\n",
+                redis == NULL ? "no memory" : redis->errstr);
         exit(1);
     }
     return redis;
 }
 
-// Runs a command and returns its code. If `single` is set, adds the single-command context if the code has one.
+// Runs a command and returns its code. If `single` is set, adds the single-command context if the
+// code has one.
 static struct derrno_code ask(redisContext *redis, int single, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -26,7 +29,8 @@ static struct derrno_code ask(redisContext *redis, int single, const char *forma
     struct derrno_code code = derrno_from_hiredis(redis, reply);
     if (single && code.domain == DERRNO_DOMAIN_REDIS && code.context.number == 0) {
         const char *name = derrno_name(code);
-        const int varies = !strcmp(name, "WRONGTYPE") || !strcmp(name, "NOPERM") || !strcmp(name, "OOM") || !strcmp(name, "NOGROUP");
+        const int varies = !strcmp(name, "WRONGTYPE") || !strcmp(name, "NOPERM") ||
+                           !strcmp(name, "OOM") || !strcmp(name, "NOGROUP");
         if (varies) code.context = DERRNO_REDIS_CONTEXT_COMMAND;
     }
     if (reply != NULL) freeReplyObject(reply);
@@ -53,7 +57,8 @@ static int key_exists(int server, const char *key) {
 
 static int info_contains(redisContext *redis, const char *section, const char *line) {
     redisReply *reply = redisCommand(redis, "INFO %s", section);
-    int found = reply != NULL && reply->type == REDIS_REPLY_STRING && strstr(reply->str, line) != NULL;
+    int found =
+        reply != NULL && reply->type == REDIS_REPLY_STRING && strstr(reply->str, line) != NULL;
     if (reply != NULL) freeReplyObject(reply);
     return found;
 }
@@ -64,7 +69,9 @@ static void effect(struct derrno_code code, int applied) {
     int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
     derrno_format(text, sizeof text, code);
     printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied" : maybe ? "seen not applied" : "never seen applied");
+           applied ? "seen applied"
+           : maybe ? "seen not applied"
+                   : "never seen applied");
     if (applied && !maybe) {
         fprintf(stderr, "%s: applied, but derrno says it was not\n", text);
         exit(1);
@@ -72,7 +79,8 @@ static void effect(struct derrno_code code, int applied) {
 }
 
 // Runs a SET command that must fail, and checks whether the key was stored.
-static struct derrno_code refused(const char *what, redisContext *redis, int server, const char *key) {
+static struct derrno_code refused(const char *what, redisContext *redis, int server,
+                                  const char *key) {
     struct derrno_code code = ask(redis, 1, "SET %s 1", key);
     show(what, code);
     effect(code, key_exists(server, key));
@@ -93,7 +101,9 @@ static void commands(redisContext *redis) {
 
 // Redis does not roll back a script or transaction that fails partway through.
 static void scripts_and_transactions(redisContext *redis) {
-    struct derrno_code code = ask(redis, 0, "EVAL %s 0", "redis.call('set', 'one', 1); return redis.call('lpush', 'text', 1)");
+    struct derrno_code code =
+        ask(redis, 0, "EVAL %s 0",
+            "redis.call('set', 'one', 1); return redis.call('lpush', 'text', 1)");
     show("a script that fails after a write", code);
     effect(code, key_exists(0, "one"));
     must(redis, "MULTI");
@@ -150,7 +160,8 @@ static void a_long_script(redisContext *redis) {
     int sent = 0;
     UNTIL("the script is sent", redisBufferWrite(busy, &sent) == REDIS_OK && sent);
     struct derrno_code code = {0, {0}, 0};
-    UNTIL("the script blocks the server", (code = ask(redis, 1, "SET seven 1")).domain == DERRNO_DOMAIN_REDIS);
+    UNTIL("the script blocks the server",
+          (code = ask(redis, 1, "SET seven 1")).domain == DERRNO_DOMAIN_REDIS);
     show("a script runs for too long", code);
     must(redis, "SCRIPT KILL");
     void *reply = NULL;
@@ -195,17 +206,21 @@ static void a_link_that_ends(redisContext *redis) {
     redisFree(other);
 }
 
-// After a failover, the old primary rejects writes and the new primary has every acknowledged write.
+// After a failover, the old primary rejects writes and the new primary has every acknowledged
+// write.
 static void failover(redisContext *redis) {
     redisContext *other = to(1);
     struct derrno_code code = ask(other, 0, "REPLICAOF 127.0.0.1 %d", port[0]);
-    UNTIL("the replica has all data", code.native == 0 && info_contains(other, "replication", "master_link_status:up") &&
-                                          info_contains(redis, "replication", "state=online"));
+    UNTIL("the replica has all data",
+          code.native == 0 && info_contains(other, "replication", "master_link_status:up") &&
+              info_contains(redis, "replication", "state=online"));
     refused("a write to a replica", other, 1, "ten");
     must(redis, "SET eleven 1");
     must(redis, "FAILOVER");
-    UNTIL("the replica takes over", info_contains(other, "replication", "role:master") && info_contains(redis, "replication", "role:slave") &&
-                                       info_contains(redis, "replication", "master_link_status:up"));
+    UNTIL("the replica takes over",
+          info_contains(other, "replication", "role:master") &&
+              info_contains(redis, "replication", "role:slave") &&
+              info_contains(redis, "replication", "master_link_status:up"));
     refused("a write to the old primary", redis, 1, "twelve");
     if (!key_exists(1, "eleven")) {
         fprintf(stderr, "the new primary lacks what was written before the failover\n");

@@ -67,13 +67,15 @@ int main(int count, char **arguments) {
     // Errors for which libpq provides no SQLSTATE.
     PGconn *conn = ended("SELECT 1");
     PGresult *result = PQexec(conn, "SELECT 1");
-    printf("its SQLSTATE: %s\n", PQresultErrorField(result, PG_DIAG_SQLSTATE) == NULL ? "NULL" : "given");
+    printf("its SQLSTATE: %s\n",
+           PQresultErrorField(result, PG_DIAG_SQLSTATE) == NULL ? "NULL" : "given");
     advise("a session terminated while idle", derrno_from_libpq(conn, result));
     PQclear(result);
     fails("the next statement", conn, "SELECT 1");
     PQfinish(conn);
     conn = connect_as("derrno", "postgres", NULL);
-    fails("a session that terminates itself during a SELECT", conn, "SELECT pg_terminate_backend(pg_backend_pid())");
+    fails("a session that terminates itself during a SELECT", conn,
+          "SELECT pg_terminate_backend(pg_backend_pid())");
     PQfinish(conn);
 
     conn = ended("BEGIN; INSERT INTO log VALUES (2)");
@@ -100,17 +102,22 @@ int main(int count, char **arguments) {
     PQclear(result);
 
     for (int i = 0; i < 2; i++) {
-        static const char *const sql[] = {"BEGIN; INSERT INTO log VALUES (7)", "BEGIN; INSERT INTO log VALUES (1)"};
+        static const char *const sql[] = {"BEGIN; INSERT INTO log VALUES (7)",
+                                          "BEGIN; INSERT INTO log VALUES (1)"};
         result = PQexec(admin, sql[i]);
-        advise(i ? "a whole transaction with a duplicate key" : "a whole transaction", derrno_libpq_end(admin, result));
-        printf("the transaction has ended: %s\n", PQtransactionStatus(admin) == PQTRANS_IDLE ? "yes" : "no");
+        advise(i ? "a whole transaction with a duplicate key" : "a whole transaction",
+               derrno_libpq_end(admin, result));
+        printf("the transaction has ended: %s\n",
+               PQtransactionStatus(admin) == PQTRANS_IDLE ? "yes" : "no");
         PQclear(result);
     }
     for (int i = 0; i < 3; i++) {
-        static const char *const what[] = {"a timeout before COMMIT", "a cancel before COMMIT", "a timeout without a transaction"};
-        static const char *const sql[] = {"BEGIN; SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)",
-                                          "BEGIN; SELECT pg_cancel_backend(pg_backend_pid()), pg_sleep(60)",
-                                          "SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)"};
+        static const char *const what[] = {"a timeout before COMMIT", "a cancel before COMMIT",
+                                           "a timeout without a transaction"};
+        static const char *const sql[] = {
+            "BEGIN; SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)",
+            "BEGIN; SELECT pg_cancel_backend(pg_backend_pid()), pg_sleep(60)",
+            "SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)"};
         result = PQexec(admin, sql[i]);
         advise(what[i], derrno_libpq_end(admin, result));
         PQclear(result);
@@ -119,9 +126,11 @@ int main(int count, char **arguments) {
     fails("a terminated session", conn, "SELECT 1");
     struct derrno_retry retry;
     derrno_retry_init(&retry, (struct derrno_retry_options){.flags = DERRNO_IN_TRANSACTION});
-    printf("reconnects inside a transaction: %s\n", derrno_libpq_ready(conn, &retry) ? "yes" : "no");
+    printf("reconnects inside a transaction: %s\n",
+           derrno_libpq_ready(conn, &retry) ? "yes" : "no");
     derrno_retry_init(&retry, (struct derrno_retry_options){0});
-    printf("reconnects outside a transaction: %s\n", derrno_libpq_ready(conn, &retry) ? "yes" : "no");
+    printf("reconnects outside a transaction: %s\n",
+           derrno_libpq_ready(conn, &retry) ? "yes" : "no");
     fails("its statement", conn, "SELECT 1");
     fails("ROLLBACK TO SAVEPOINT", conn, "BEGIN; SAVEPOINT s; ROLLBACK TO s");
     fails("the start of a COPY", conn, "COPY log FROM STDIN");
@@ -135,7 +144,8 @@ int main(int count, char **arguments) {
     PQsendQueryParams(admin, "SELECT 1", 0, NULL, NULL, NULL, NULL, 0);
     PQpipelineSync(admin);
     for (int i = 0; i < 3; i++) {
-        static const char *const what[] = {"a syntax error in a pipeline", "what comes after it", "the end of the pipeline"};
+        static const char *const what[] = {"a syntax error in a pipeline", "what comes after it",
+                                           "the end of the pipeline"};
         while ((result = PQgetResult(admin)) != NULL) {
             advise(what[i], derrno_from_libpq(admin, result));
             PQclear(result);

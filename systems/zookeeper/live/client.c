@@ -1,5 +1,5 @@
-// Checks what libzookeeper_mt returns when the server freezes during a create request, and whether the request is
-// applied after the server resumes.
+// Checks what libzookeeper_mt returns when the server freezes during a create request, and whether
+// the request is applied after the server resumes.
 #include <derrno/zookeeper.h>
 #include <zookeeper/zookeeper.h>
 
@@ -31,8 +31,8 @@ static void created(int result, const char *value, const void *data) {
     completed = result;
 }
 
-// Sends a create request to a frozen server, and either waits for the result or closes the handle. The error code is
-// different if the handle had already disconnected.
+// Sends a create request to a frozen server, and either waits for the result or closes the handle.
+// The error code is different if the handle had already disconnected.
 static int freeze_under(const char *path, int closing) {
     zhandle_t *zh = handle(3000);
     int result;
@@ -41,7 +41,8 @@ static int freeze_under(const char *path, int closing) {
         long before = unread(port);
         completed = 1;
         zoo_acreate(zh, path, "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, created, NULL);
-        UNTIL("the create is sent", unread(port) > before + (long)strlen(path) || zoo_state(zh) != ZOO_CONNECTED_STATE);
+        UNTIL("the create is sent",
+              unread(port) > before + (long)strlen(path) || zoo_state(zh) != ZOO_CONNECTED_STATE);
         zookeeper_close(zh);
         result = completed;
         thaw(server);
@@ -53,8 +54,8 @@ static int freeze_under(const char *path, int closing) {
     return result;
 }
 
-// Returns whether a create request fails with `expected` but is applied anyway. A resumed server may expire the session
-// first.
+// Returns whether a create request fails with `expected` but is applied anyway. A resumed server
+// may expire the session first.
 static int applied_after(const char *name, int closing, int expected) {
     static int number;
     char path[40];
@@ -64,7 +65,8 @@ static int applied_after(const char *name, int closing, int expected) {
         return 0;
     }
     zhandle_t *zh = handle(60000);
-    for (int wait = 0; wait < 20 && !seen; wait++) { // the server may not have applied the request yet
+    for (int wait = 0; wait < 20 && !seen;
+         wait++) { // the server may not have applied the request yet
         seen = zoo_exists(zh, path, 0, NULL) == ZOK;
         usleep(seen ? 0 : 100000);
     }
@@ -76,7 +78,8 @@ static void maybe_applied(const char *what, const char *name, int closing, int e
     UNTIL(what, applied_after(name, closing, expected));
     show(what, code(expected));
     derrno_verdict v = derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, expected));
-    printf("effect | zookeeper:%d %s | %s | seen applied\n", expected, derrno_name(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, expected)),
+    printf("effect | zookeeper:%d %s | %s | seen applied\n", expected,
+           derrno_name(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, expected)),
            derrno_effect_name(derrno_effect(v)));
 }
 
@@ -90,7 +93,8 @@ int main(int count, char **arguments) {
     zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);
     zoo_set_log_stream(fopen("/dev/null", "w"));
     zhandle_t *zh = handle(60000);
-    show("a relative path, found by the client", code(zoo_create(zh, "relative", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0)));
+    show("a relative path, found by the client",
+         code(zoo_create(zh, "relative", "", 0, &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0)));
     zoo_add_auth(zh, "nope", "x", 1, NULL, NULL);
     UNTIL("the login fails", zoo_state(zh) == ZOO_AUTH_FAILED_STATE);
     show("any call after a login that failed", code(zoo_exists(zh, "/", 0, NULL)));

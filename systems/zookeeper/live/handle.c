@@ -40,7 +40,8 @@ static int mine(const char *path) {
 static int server(void) {
     struct sockaddr_in address = {0};
     socklen_t length = sizeof address;
-    UNTIL("the handle has a server", zookeeper_get_connected_host(zh, (struct sockaddr *)&address, &length) != NULL);
+    UNTIL("the handle has a server",
+          zookeeper_get_connected_host(zh, (struct sockaddr *)&address, &length) != NULL);
     return ntohs(address.sin_port);
 }
 
@@ -54,7 +55,8 @@ static int run_command(const char *word, const char *path) {
     } else if (strcmp(word, "server") == 0) {
         return server();
     } else if (strcmp(word, "connected") == 0) {
-        UNTIL("the handle connects again", zoo_state(zh) == ZOO_CONNECTED_STATE || zoo_state(zh) == ZOO_EXPIRED_SESSION_STATE);
+        UNTIL("the handle connects again",
+              zoo_state(zh) == ZOO_CONNECTED_STATE || zoo_state(zh) == ZOO_EXPIRED_SESSION_STATE);
         return zoo_state(zh) == ZOO_EXPIRED_SESSION_STATE ? ZSESSIONEXPIRED : ZOK;
     } else if (strcmp(word, "disconnected") == 0) {
         UNTIL("the handle looks for a server", zoo_state(zh) != ZOO_CONNECTED_STATE);

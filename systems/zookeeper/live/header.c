@@ -17,7 +17,9 @@ static zhandle_t *open_handle(const char *servers, const clientid_t *session) {
     return zh;
 }
 
-static struct derrno_code delete(zhandle_t *zh) { return DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, "/none", -1)); }
+static struct derrno_code delete(zhandle_t *zh) {
+    return DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, "/none", -1));
+}
 
 int main(int count, char **arguments) {
     const char *servers = count > 1 ? arguments[1] : "";
@@ -30,18 +32,23 @@ int main(int count, char **arguments) {
     advise("the end of a session", derrno_from_zookeeper(NULL, zookeeper_close(zh)));
 
     zh = open_handle(servers, &session);
-    UNTIL("the handle learns that its session has expired", derrno_zookeeper_ready(zh) == ZINVALIDSTATE);
+    UNTIL("the handle learns that its session has expired",
+          derrno_zookeeper_ready(zh) == ZINVALIDSTATE);
     advise("a closed session", delete(zh));
-    advise("the raw libzookeeper result on that handle", derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));
+    advise("the raw libzookeeper result on that handle",
+           derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));
     advise("a connection that was lost before", derrno_from_zookeeper(zh, ZCONNECTIONLOSS));
     zookeeper_close(zh);
 
     // A handle without a connection would queue the request, leaving the outcome unknown.
     zh = open_handle("127.0.0.1:1", NULL);
     advise("a handle without a connection", delete(zh));
-    advise("a request on that handle anyway", derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));
+    advise("a request on that handle anyway",
+           derrno_from_zookeeper(zh, zoo_delete(zh, "/none", -1)));
     zookeeper_close(zh);
     advise("no handle", delete(NULL));
-    advise("an empty server list", derrno_from_zookeeper(NULL, zookeeper_init("", ignore, 1000, NULL, NULL, 0) ? 0 : errno));
+    advise(
+        "an empty server list",
+        derrno_from_zookeeper(NULL, zookeeper_init("", ignore, 1000, NULL, NULL, 0) ? 0 : errno));
     return 0;
 }

@@ -1,5 +1,5 @@
-// A port with a virtual clock, which is about to wrap. With -DBOARD, the port also supplies the lock, as firmware does,
-// and checks that the lock is not held during a sleep or a callback.
+// A port with a virtual clock, which is about to wrap. With -DBOARD, the port also supplies the
+// lock, as firmware does, and checks that the lock is not held during a sleep or a callback.
 #include <stdbool.h>
 #include <stdint.h>
 

@@ -1,14 +1,16 @@
-// Makes the same calls on the Rust state machine and on ffi/vendor/retry.c, and compares every result and every byte of state.
-// The fuzz target `retry_c` builds this file with -DFUZZING.
+// Makes the same calls on the Rust state machine and on ffi/vendor/retry.c, and compares every
+// result and every byte of state. The fuzz target `retry_c` builds this file with -DFUZZING.
 #include <derrno/retry_state.h>
 #include <stdio.h>
 #include <string.h>
 
 // The functions of one implementation.
-#define FUNCTIONS(X)                                                                                                       \
-    X(derrno_request_init_) X(derrno_request_poll_) X(derrno_request_report_) X(derrno_request_verified_)                  \
-    X(derrno_request_abandon_) X(derrno_request_cancel_) X(derrno_request_outcome_) X(derrno_request_remaining_ms_)        \
-    X(derrno_request_spread_) X(derrno_retry_after_http) X(derrno_retry_after_grpc) X(derrno_retry_after_fluss)
+#define FUNCTIONS(X) \
+    X(derrno_request_init_) \
+    X(derrno_request_poll_) X(derrno_request_report_) X(derrno_request_verified_) \
+        X(derrno_request_abandon_) X(derrno_request_cancel_) X(derrno_request_outcome_) \
+            X(derrno_request_remaining_ms_) X(derrno_request_spread_) X(derrno_retry_after_http) \
+                X(derrno_retry_after_grpc) X(derrno_retry_after_fluss)
 
 // Keep pointers to the Rust functions, and compile the C functions under different names.
 #define KEEP(name) static __typeof__(name) *const rust_##name = name, c_##name;
@@ -52,21 +54,24 @@ static uint32_t word(void) {
 
 // Returns a number of any magnitude, or a number close to a threshold of the state machine.
 static uint32_t number(void) {
-    static const uint32_t limits[] = {0, 100, 200, 500, 800, 1024, 3000, 4000, 5000, 8000, 10000, 29900, 60000, 117000, 0x7fff0000};
+    static const uint32_t limits[] = {0,    100,  200,   500,   800,   1024,   3000,      4000,
+                                      5000, 8000, 10000, 29900, 60000, 117000, 0x7fff0000};
     const uint32_t choice = word();
-    return choice & 1 ? word() >> (choice >> 1 & 31) : limits[(choice >> 8) % 15] + (choice >> 24) % 3 - 1;
+    return choice & 1 ? word() >> (choice >> 1 & 31)
+                      : limits[(choice >> 8) % 15] + (choice >> 24) % 3 - 1;
 }
 
 static derrno_verdict any_verdict(void) {
     static const derrno_verdict common[] = {
-        DERRNO_VERDICT_OK,        DERRNO_VERDICT_UNAVAILABLE, DERRNO_VERDICT_CONNECTION_LOST, DERRNO_VERDICT_TIMEOUT,
-        DERRNO_VERDICT_THROTTLED, DERRNO_VERDICT_NO_LEADER,   DERRNO_VERDICT_NOT_LEADER,      DERRNO_VERDICT_BUSY,
+        DERRNO_VERDICT_OK,         DERRNO_VERDICT_UNAVAILABLE, DERRNO_VERDICT_CONNECTION_LOST,
+        DERRNO_VERDICT_TIMEOUT,    DERRNO_VERDICT_THROTTLED,   DERRNO_VERDICT_NO_LEADER,
+        DERRNO_VERDICT_NOT_LEADER, DERRNO_VERDICT_BUSY,
     };
     const uint32_t choice = word();
     derrno_verdict verdict = common[choice & 7];
     if (choice >> 3 & 1) { // any kind, including unknown ones
-        while (derrno_kind(verdict = word() & ~DERRNO_UNLISTED) > DERRNO_KIND_INTERNAL + 2 && input_left == 0) {
-        }
+        while (derrno_kind(verdict = word() & ~DERRNO_UNLISTED) > DERRNO_KIND_INTERNAL + 2 &&
+               input_left == 0) {}
     }
     switch (choice >> 4 & 7) {
     case 0: return word();
@@ -85,17 +90,21 @@ static void corrupt(void *in_rust, void *in_c, size_t size) {
     memcpy((uint8_t *)in_c + at, &value, sizeof value);
 }
 
-#define BOTH(name, ...) (rust_##name(&rust.requests[i], __VA_ARGS__), c_##name(&c.requests[i], __VA_ARGS__))
+#define BOTH(name, ...) \
+    (rust_##name(&rust.requests[i], __VA_ARGS__), c_##name(&c.requests[i], __VA_ARGS__))
 #define BOTH_THROTTLED(name, ...) \
-    (rust_##name(&rust.requests[i], &rust.throttle, __VA_ARGS__), c_##name(&c.requests[i], &c.throttle, __VA_ARGS__))
-#define SAME(name, ...) (rust_##name(&rust.requests[i], __VA_ARGS__) == c_##name(&c.requests[i], __VA_ARGS__))
+    (rust_##name(&rust.requests[i], &rust.throttle, __VA_ARGS__), \
+     c_##name(&c.requests[i], &c.throttle, __VA_ARGS__))
+#define SAME(name, ...) \
+    (rust_##name(&rust.requests[i], __VA_ARGS__) == c_##name(&c.requests[i], __VA_ARGS__))
 
 static bool parsers_agree(void) {
     char text[12];
     const size_t length = word() % (sizeof text + 1);
     for (size_t i = 0; i < length; i++) {
         const uint32_t choice = word();
-        text[i] = choice & 7 ? (char)('0' + (choice >> 8) % 10) : " \t\n\v\f\r-/:\x80"[(choice >> 8) % 11];
+        text[i] = choice & 7 ? (char)('0' + (choice >> 8) % 10)
+                             : " \t\n\v\f\r-/:\x80"[(choice >> 8) % 11];
     }
     const uint32_t bits = word();
     return rust_derrno_retry_after_http(text, length) == c_derrno_retry_after_http(text, length) &&
@@ -103,7 +112,8 @@ static bool parsers_agree(void) {
            rust_derrno_retry_after_fluss(bits) == c_derrno_retry_after_fluss(bits);
 }
 
-// Makes one call, usually the one that the request is waiting for. Returns whether the two implementations agree.
+// Makes one call, usually the one that the request is waiting for. Returns whether the two
+// implementations agree.
 static bool step(void) {
     const uint32_t choice = word(), i = choice % REQUESTS, random = word(), ms = number();
     const uint32_t leap = choice >> 24;
@@ -122,12 +132,17 @@ static bool step(void) {
     const bool flag = (choice >> 16 & 3) != 0, other_flag = (choice >> 18 & 3) != 0;
     const derrno_verdict verdict = call == REPORT ? any_verdict() : 0;
     switch (call) {
-    case INIT: BOTH(derrno_request_init_, now, ms, (uint8_t)(random & random >> 8), flag, other_flag); break;
+    case INIT:
+        BOTH(derrno_request_init_, now, ms, (uint8_t)(random & random >> 8), flag, other_flag);
+        break;
     case POLL:
         same = rust_derrno_request_poll_(&rust.requests[i], &rust.throttle, now) ==
                c_derrno_request_poll_(&c.requests[i], &c.throttle, now);
         break;
-    case REPORT: BOTH_THROTTLED(derrno_request_report_, verdict, flag, (choice >> 20 & 7) == 0 ? ms : 0, now, random); break;
+    case REPORT:
+        BOTH_THROTTLED(derrno_request_report_, verdict, flag, (choice >> 20 & 7) == 0 ? ms : 0, now,
+                       random);
+        break;
     case VERIFIED: same = SAME(derrno_request_verified_, flag, !other_flag, now, random); break;
     case ABANDON: BOTH_THROTTLED(derrno_request_abandon_, now, random); break;
     case CANCEL:
@@ -142,9 +157,13 @@ static bool step(void) {
     }
     same = same && memcmp(&rust, &c, sizeof c) == 0 && SAME(derrno_request_remaining_ms_, now) &&
            SAME(derrno_request_spread_, random, now) &&
-           rust_derrno_request_outcome_(&rust.requests[i]) == c_derrno_request_outcome_(&c.requests[i]);
+           rust_derrno_request_outcome_(&rust.requests[i]) ==
+               c_derrno_request_outcome_(&c.requests[i]);
     if (!same) {
-        fprintf(stderr, "call %d with verdict %#x differs: update ffi/vendor/retry.c to match core/src/retry\n", call, verdict);
+        fprintf(
+            stderr,
+            "call %d with verdict %#x differs: update ffi/vendor/retry.c to match core/src/retry\n",
+            call, verdict);
         for (size_t at = 0; at < sizeof c; at++) {
             const uint8_t in_rust = ((uint8_t *)&rust)[at], in_c = ((uint8_t *)&c)[at];
             if (in_rust != in_c) {

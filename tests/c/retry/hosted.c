@@ -1,5 +1,5 @@
-// Tests the POSIX port on the real clock, with threads, fork(), signals and system calls. This program is built both with
-// and without ThreadSanitizer.
+// Tests the POSIX port on the real clock, with threads, fork(), signals and system calls. This
+// program is built both with and without ThreadSanitizer.
 #define _GNU_SOURCE
 #include <derrno/errno.h>
 #include <derrno/retry.h>
@@ -20,10 +20,12 @@ enum { THREADS = 16, REQUESTS = 500 };
 
 static struct derrno_throttle throttle;
 
-// Runs a request whose first attempt is refused if `refused` is set, and returns whether the request succeeded.
+// Runs a request whose first attempt is refused if `refused` is set, and returns whether the
+// request succeeded.
 static bool succeeds(struct derrno_throttle *shared, bool refused) {
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 600000, .throttle = shared});
+    derrno_retry_init(&retry,
+                      (struct derrno_retry_options){.timeout_ms = 600000, .throttle = shared});
     while (derrno_retry_next(&retry)) {
         derrno_retry_report(&retry, refused ? derrno_from_errno(ECONNREFUSED) : derrno_ok());
         refused = false;
@@ -49,8 +51,8 @@ static void threads_share_a_throttle(void) {
     }
 }
 
-// Without mutual exclusion, some of these updates would be lost. On an overloaded machine, a few can still be lost when the
-// lock times out and another thread takes it over.
+// Without mutual exclusion, some of these updates would be lost. On an overloaded machine, a few
+// can still be lost when the lock times out and another thread takes it over.
 static void *count(void *total) {
     struct derrno_retry retry;
     derrno_retry_init(&retry, (struct derrno_retry_options){.throttle = &throttle});
@@ -71,7 +73,8 @@ static void locks_exclude_each_other(void) {
     pthread_t threads[2];
     int total = 0;
     throttle.shared_.state.sequence = 0;
-    CHECK(pthread_create(&threads[0], NULL, count, &total) == 0 && pthread_create(&threads[1], NULL, count, &total) == 0);
+    CHECK(pthread_create(&threads[0], NULL, count, &total) == 0 &&
+          pthread_create(&threads[1], NULL, count, &total) == 0);
     CHECK(pthread_join(threads[0], NULL) == 0 && pthread_join(threads[1], NULL) == 0);
     CHECK(total == 4000 && throttle.shared_.state.sequence > 3990);
 }
@@ -86,7 +89,8 @@ static bool child_succeeds(bool (*test)(void)) {
     return waitpid(child, &status, 0) == child && status == 0;
 }
 
-// Simulates the state after a fork() that happened while another thread was holding the throttle's lock.
+// Simulates the state after a fork() that happened while another thread was holding the throttle's
+// lock.
 static bool uses_a_throttle_that_nobody_will_unlock(void) {
     throttle.lock_ = 1;
     return succeeds(&throttle, true) && throttle.lock_ == 0;
@@ -102,8 +106,9 @@ static bool makes_no_system_call(void) {
     };
     struct sock_fprog filter = {sizeof rules / sizeof *rules, rules};
     struct derrno_throttle fresh = {0};
-    return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0 &&
-           succeeds(NULL, false) && succeeds(&fresh, false);
+    return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+           prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0 && succeeds(NULL, false) &&
+           succeeds(&fresh, false);
 }
 
 static volatile sig_atomic_t signals, cancel_after, stop;
@@ -113,19 +118,22 @@ static void on_signal(int number) {
     stop = ++signals >= cancel_after;
 }
 
-// Waits for `retry_after_ms` while a signal arrives every millisecond, and returns whether the request is then retried.
+// Waits for `retry_after_ms` while a signal arrives every millisecond, and returns whether the
+// request is then retried.
 static bool waits(uint32_t retry_after_ms, int signals_until_cancel) {
     const struct itimerval on = {{0, 1000}, {0, 1000}}, off = {{0, 0}, {0, 0}};
     struct derrno_retry retry;
     signals = stop = 0, cancel_after = signals_until_cancel;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT, .cancel_on = &stop});
+    derrno_retry_init(
+        &retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT, .cancel_on = &stop});
     CHECK(derrno_retry_next(&retry));
     const uint32_t start = DERRNO_NOW_MS();
     derrno_retry_report_as(&retry, derrno_from_errno(EBUSY), DERRNO_VERDICT_BUSY, retry_after_ms);
     setitimer(ITIMER_REAL, &on, NULL);
     const bool again = derrno_retry_next(&retry);
     setitimer(ITIMER_REAL, &off, NULL);
-    CHECK(again ? DERRNO_NOW_MS() - start >= retry_after_ms : derrno_retry_stop_reason(&retry) == DERRNO_STOP_CANCELLED);
+    CHECK(again ? DERRNO_NOW_MS() - start >= retry_after_ms
+                : derrno_retry_stop_reason(&retry) == DERRNO_STOP_CANCELLED);
     return again;
 }
 

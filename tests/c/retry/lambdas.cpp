@@ -10,13 +10,17 @@ static void verify_never_runs_the_request() {
     int counter = 40;
     const auto increment = [&] { return counter++, LOST; };
     const auto plain = derrno::retry(seconds(30), increment);
-    CHECK(counter == 41 && plain.outcome() == DERRNO_IN_DOUBT && plain.stop_reason() == DERRNO_STOP_NOT_IDEMPOTENT);
+    CHECK(counter == 41 && plain.outcome() == DERRNO_IN_DOUBT &&
+          plain.stop_reason() == DERRNO_STOP_NOT_IDEMPOTENT);
     CHECK(plain.code().native == LOST.native);
 
     counter = 40;
-    const auto read_back = [&] { return counter == 41 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED; };
+    const auto read_back = [&] {
+        return counter == 41 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
+    };
     const auto verified = derrno::retry(seconds(30), increment, read_back);
-    CHECK(counter == 41 && verified.outcome() == DERRNO_DONE && verified.to_string() == "done after 1 attempt");
+    CHECK(counter == 41 && verified.outcome() == DERRNO_DONE &&
+          verified.to_string() == "done after 1 attempt");
 }
 
 template <class Call> static bool throws(Call call) {
@@ -32,20 +36,26 @@ static void an_exception_frees_the_slot() {
     derrno::throttle throttle;
     const derrno::retry_options options(seconds(30), 0, throttle);
     int attempts = 0;
-    CHECK(derrno::retry(options, [&] { return attempts++ ? OK : REFUSED; }).attempts() == 2); // the window is now one attempt
+    CHECK(derrno::retry(options, [&] { return attempts++ ? OK : REFUSED; }).attempts() ==
+          2); // the window is now one attempt
 
     const uint32_t start = now;
-    CHECK(throws([&] { return derrno::retry(options, []() -> derrno_code { throw std::runtime_error("request"); }); }));
+    CHECK(throws([&] {
+        return derrno::retry(options, []() -> derrno_code { throw std::runtime_error("request"); });
+    }));
     CHECK(derrno::retry(options, [] { return OK; }).outcome() == DERRNO_DONE && now == start);
     CHECK(throws([&] {
-        return derrno::retry(options, [] { return LOST; }, []() -> derrno_verification { throw std::runtime_error("verify"); });
+        return derrno::retry(
+            options, [] { return LOST; },
+            []() -> derrno_verification { throw std::runtime_error("verify"); });
     }));
     CHECK(!locked && derrno::retry(options, [] { return OK; }).outcome() == DERRNO_DONE);
 }
 
 static void attempts_and_options() {
     int n = 0;
-    const auto unsent = derrno::retry(seconds(30), [&] { return n++ ? derrno::attempt(OK) : derrno::attempt::unsent(LOST); });
+    const auto unsent = derrno::retry(
+        seconds(30), [&] { return n++ ? derrno::attempt(OK) : derrno::attempt::unsent(LOST); });
     CHECK(unsent.outcome() == DERRNO_DONE && unsent.attempts() == 2);
     const auto never = derrno::retry({seconds(30), DERRNO_IDEMPOTENT}, [] {
         return derrno::attempt(INVALID, DERRNO_VERDICT_BUSY, DERRNO_RETRY_AFTER_NEVER);
@@ -53,7 +63,8 @@ static void attempts_and_options() {
     CHECK(never.outcome() == DERRNO_FAILED && never.stop_reason() == DERRNO_STOP_PUSHBACK);
 
     std::atomic<int> stop{0};
-    const auto cancelled = derrno::retry(derrno::retry_options(seconds(30)).cancel_on(stop), [&] { return stop = 1, REFUSED; });
+    const auto cancelled = derrno::retry(derrno::retry_options(seconds(30)).cancel_on(stop),
+                                         [&] { return stop = 1, REFUSED; });
     CHECK(cancelled.stop_reason() == DERRNO_STOP_CANCELLED && cancelled.attempts() == 1);
 
     CHECK(derrno::retry_options(std::chrono::hours::max()).get().timeout_ms == DERRNO_NO_TIMEOUT);

@@ -2,8 +2,9 @@
 #include "clock.h"
 
 #define START(...) derrno_retry_init(&retry, (struct derrno_retry_options){__VA_ARGS__})
-#define ENDED(outcome, reason, attempts)                                                                    \
-    CHECK(derrno_retry_outcome(&retry) == DERRNO_##outcome && derrno_retry_attempts(&retry) == (attempts) && \
+#define ENDED(outcome, reason, attempts) \
+    CHECK(derrno_retry_outcome(&retry) == DERRNO_##outcome && \
+          derrno_retry_attempts(&retry) == (attempts) && \
           derrno_retry_stop_reason(&retry) == DERRNO_STOP_##reason)
 
 static struct derrno_retry retry;
@@ -51,8 +52,10 @@ static void outcomes(void) {
     ENDED(DONE, NONE, 2);
 
     const uint32_t start = now;
-    START(.timeout_ms = 5000, .flags = DERRNO_IDEMPOTENT), run(LOST, REFUSED); // later refusals leave the request in doubt
-    CHECK(derrno_retry_outcome(&retry) == DERRNO_IN_DOUBT && derrno_retry_stop_reason(&retry) == DERRNO_STOP_DEADLINE);
+    START(.timeout_ms = 5000, .flags = DERRNO_IDEMPOTENT),
+        run(LOST, REFUSED); // later refusals leave the request in doubt
+    CHECK(derrno_retry_outcome(&retry) == DERRNO_IN_DOUBT &&
+          derrno_retry_stop_reason(&retry) == DERRNO_STOP_DEADLINE);
     CHECK(now - start <= 5000 && derrno_retry_remaining_ms(&retry) == 5000 - (now - start));
 }
 
@@ -62,7 +65,8 @@ static void verify(void) {
     ENDED(DONE, NONE, 1); // the body did not run a second time
     START(.timeout_ms = 30000, .flags = DERRNO_GUARDED), run(LOST, EXISTS);
     ENDED(IN_DOUBT, NOT_RETRYABLE, 2);
-    START(.timeout_ms = 30000, .flags = DERRNO_GUARDED, .verify = fixed_result, .arg = &found), run(LOST, EXISTS);
+    START(.timeout_ms = 30000, .flags = DERRNO_GUARDED, .verify = fixed_result, .arg = &found),
+        run(LOST, EXISTS);
     ENDED(DONE, NONE, 2);
 
     const uint32_t start = now;
@@ -82,10 +86,12 @@ static void verify(void) {
 
 static void several_statements(void) {
     int found = DERRNO_VERIFY_NOT_APPLIED; // the callback checks the last statement
-    START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = fixed_result, .arg = &found), run(derrno_from_errno(EBUSY), OK);
+    START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = fixed_result, .arg = &found),
+        run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     found = DERRNO_VERIFY_APPLIED; // the callback checks the first statement
-    START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = fixed_result, .arg = &found), run(derrno_from_errno(EBUSY), OK);
+    START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC, .verify = fixed_result, .arg = &found),
+        run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC), run(derrno_from_errno(EBUSY), OK);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
@@ -158,16 +164,15 @@ static void reuse_without_init(void) {
 
 static void continue_without_a_report(void) {
     START(.timeout_ms = 10000);
-    while (derrno_retry_next(&retry)) {
-    }
+    while (derrno_retry_next(&retry)) {}
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     START(.timeout_ms = 10000, .flags = DERRNO_IDEMPOTENT);
-    while (derrno_retry_next(&retry) && derrno_retry_attempts(&retry) < 100) {
-    }
+    while (derrno_retry_next(&retry) && derrno_retry_attempts(&retry) < 100) {}
     CHECK(derrno_retry_attempts(&retry) < 50 && derrno_retry_outcome(&retry) == DERRNO_IN_DOUBT);
 }
 
-// One overload response shrinks the window to a single slot. Leaving the loop with `break` never releases that slot.
+// One overload response shrinks the window to a single slot. Leaving the loop with `break` never
+// releases that slot.
 static void break_does_not_block_the_server(void) {
     static struct derrno_throttle throttle;
     START(.timeout_ms = 30000, .throttle = &throttle);
@@ -195,7 +200,8 @@ static void retry_after(void) {
     CHECK(derrno_retry_next(&retry) && now - start >= 5000 && now - start <= 5625);
     derrno_retry_report_as(&retry, INVALID, DERRNO_VERDICT_BUSY, derrno_retry_after_grpc("-1", 2));
     ENDED(FAILED, PUSHBACK, 2);
-    CHECK(derrno_retry_after_http(NULL, 3) == 0 && derrno_retry_after_grpc(NULL, 3) == DERRNO_RETRY_AFTER_NEVER);
+    CHECK(derrno_retry_after_http(NULL, 3) == 0 &&
+          derrno_retry_after_grpc(NULL, 3) == DERRNO_RETRY_AFTER_NEVER);
 }
 
 static void event_loop(void) {
@@ -204,7 +210,8 @@ static void event_loop(void) {
     CHECK(advance() == DERRNO_SEND && derrno_retry_poll(&retry).action == DERRNO_WAIT);
     verifications = 0;
     derrno_retry_report(&retry, LOST);
-    CHECK(advance() == DERRNO_WAIT && derrno_retry_poll(&retry).action == DERRNO_WAIT && verifications == 1);
+    CHECK(advance() == DERRNO_WAIT && derrno_retry_poll(&retry).action == DERRNO_WAIT &&
+          verifications == 1);
     now += 5000; // this read started too early to prove anything, no matter when it completes
     derrno_retry_report_verification(&retry, DERRNO_VERIFY_NOT_APPLIED);
     CHECK(advance() == DERRNO_WAIT && verifications == 2);
@@ -212,7 +219,8 @@ static void event_loop(void) {
     CHECK(advance() == DERRNO_FINISHED);
     ENDED(DONE, NONE, 1);
 
-    // Neither the timeout nor the cancel flag finishes a request while its attempt is still in flight.
+    // Neither the timeout nor the cancel flag finishes a request while its attempt is still in
+    // flight.
     START(.timeout_ms = 1000, .cancel_on = &stop);
     CHECK(advance() == DERRNO_SEND);
     now += 5000, stop = 1;
@@ -237,7 +245,8 @@ static void format(void) {
     CHECK_STR(whole, "done after 2 attempts");
     START(.timeout_ms = 30000), run(LOST, OK);
     const size_t length = derrno_retry_format(whole, sizeof whole, &retry);
-    CHECK(strncmp(whole, "in doubt after 1 attempt: ", 26) == 0 && strstr(whole, "NO_RESPONSE)") && length == strlen(whole));
+    CHECK(strncmp(whole, "in doubt after 1 attempt: ", 26) == 0 && strstr(whole, "NO_RESPONSE)") &&
+          length == strlen(whole));
     CHECK(derrno_retry_format(NULL, 0, &retry) == length);
     for (size_t size = 1; size <= length; size++) {
         char part[200];

@@ -1,6 +1,6 @@
-// Generates programs that abandon, nest and misuse retry loops sharing a single throttle, and checks each outcome against a
-// simulated server. The test prints a checksum of all timings and outcomes, which must not depend on the provider or the
-// platform.
+// Generates programs that abandon, nest and misuse retry loops sharing a single throttle, and
+// checks each outcome against a simulated server. The test prints a checksum of all timings and
+// outcomes, which must not depend on the provider or the platform.
 #include "clock.h"
 
 // The simulated server's record of one request.
@@ -66,7 +66,9 @@ static bool body(struct derrno_retry *retry, struct truth *truth) {
     case 1: return true;  // `continue`
     case 2: derrno_retry_cancel(retry); break;
     case 3: CHECK(derrno_retry_poll(retry).action == DERRNO_WAIT); break;
-    case 4: derrno_retry_report(retry, one_in(2) ? OK : REFUSED); break; // a spurious report before the real one
+    case 4:
+        derrno_retry_report(retry, one_in(2) ? OK : REFUSED);
+        break; // a spurious report before the real one
     default: break;
     }
     derrno_retry_report(retry, code);
@@ -85,7 +87,8 @@ static void request(int depth) {
     struct derrno_retry retry;
     const uint32_t start = now;
     derrno_retry_init(&retry, options);
-    CHECK(derrno_retry_next(&retry) && now - start <= 1000); // earlier requests must not block this one
+    CHECK(derrno_retry_next(&retry) &&
+          now - start <= 1000); // earlier requests must not block this one
     longest_hold = now - start > longest_hold ? now - start : longest_hold;
     while (body(&retry, &truth) && derrno_retry_next(&retry)) {
         CHECK(derrno_retry_attempts(&retry) <= 8 + (now - start) / 10); // the loop must not spin
@@ -107,9 +110,11 @@ int main(void) {
         }
         request(0);
     }
-    CHECK(longest_hold > 0 && counts[DERRNO_DONE] > 1000 && counts[DERRNO_FAILED] > 1000 && counts[DERRNO_IN_DOUBT] > 1000);
-    printf("%lu done, %lu failed, %lu in doubt, held for at most %lu ms, checksum %08lx\n", (unsigned long)counts[DERRNO_DONE],
-           (unsigned long)counts[DERRNO_FAILED], (unsigned long)counts[DERRNO_IN_DOUBT], (unsigned long)longest_hold,
+    CHECK(longest_hold > 0 && counts[DERRNO_DONE] > 1000 && counts[DERRNO_FAILED] > 1000 &&
+          counts[DERRNO_IN_DOUBT] > 1000);
+    printf("%lu done, %lu failed, %lu in doubt, held for at most %lu ms, checksum %08lx\n",
+           (unsigned long)counts[DERRNO_DONE], (unsigned long)counts[DERRNO_FAILED],
+           (unsigned long)counts[DERRNO_IN_DOUBT], (unsigned long)longest_hold,
            (unsigned long)checksum);
     return finish();
 }

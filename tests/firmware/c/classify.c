@@ -13,8 +13,10 @@ int main(void) {
         derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_NONODE),
         derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, -9999),
         derrno_from_native(DERRNO_DOMAIN_NATS, 26),
-        derrno_with_context(derrno_from_native(DERRNO_DOMAIN_JETSTREAM, 10071), DERRNO_CONTEXT(400)),
-        derrno_with_context(derrno_from_native(DERRNO_DOMAIN_DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE),
+        derrno_with_context(derrno_from_native(DERRNO_DOMAIN_JETSTREAM, 10071),
+                            DERRNO_CONTEXT(400)),
+        derrno_with_context(derrno_from_native(DERRNO_DOMAIN_DQLITE, 5),
+                            DERRNO_DQLITE_CONTEXT_WIRE),
         derrno_from_native(DERRNO_DOMAIN_SQLITE, 2067),
         derrno_from_native(DERRNO_DOMAIN_RAFT, 1),
         derrno_from_native(DERRNO_DOMAIN_FLUSS, 43),
@@ -24,7 +26,8 @@ int main(void) {
         char text[64];
         derrno_format(text, sizeof text, seen[i]);
         derrno_verdict v = derrno_classify(seen[i]);
-        const char *words[] = {text, derrno_kind_name(derrno_kind(v)), derrno_advice_name(derrno_advice(v)),
+        const char *words[] = {text, derrno_kind_name(derrno_kind(v)),
+                               derrno_advice_name(derrno_advice(v)),
                                derrno_effect_name(derrno_effect(v))};
         for (size_t w = 0; w < 4; w++) {
             print(w == 0 ? "" : " ");

@@ -1,5 +1,5 @@
-// Tests the Cortex-M port without an operating system. The host checks that each record's call site resolves to the
-// expected source line.
+// Tests the Cortex-M port without an operating system. The host checks that each record's call site
+// resolves to the expected source line.
 #include <derrno/port/cortex_m.h>
 
 #include <derrno/errno.h>
@@ -52,7 +52,8 @@ int main(void) {
         board_feed_watchdog(1);
         for (;;) __asm__ volatile("nop"); // WATCHDOG
     default:
-        while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
+        while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size))
+            derrno_log_confirm(&frame);
         return 0;
     }
 }

@@ -14,14 +14,16 @@ DERRNO_TICK_HANDLER(SysTick_Handler, 1000);
 static volatile int32_t native;
 static volatile uint32_t argument = 1000;
 static struct derrno_frame frame;
-static struct derrno_record_ record = {.code = {DERRNO_DOMAIN_ZOOKEEPER, {0}, -101}, .time = 100000, .count = 1, .args = {1, 1000}};
+static struct derrno_record_ record = {
+    .code = {DERRNO_DOMAIN_ZOOKEEPER, {0}, -101}, .time = 100000, .count = 1, .args = {1, 1000}};
 
 __attribute__((noipa)) void bench_start(void) {}
 __attribute__((noipa)) void bench_stop(void) {}
 
 __attribute__((noipa)) static void measure(const char *name, void (*work)(void)) {
-    const int32_t out = board_semihost(1, (const uint32_t[]){(uint32_t)":tt", 4, 3}); // SYS_OPEN of standard output
-    board_semihost(5, (const uint32_t[]){out, (uint32_t)name, strlen(name)});         // SYS_WRITE
+    const int32_t out =
+        board_semihost(1, (const uint32_t[]){(uint32_t)":tt", 4, 3}); // SYS_OPEN of standard output
+    board_semihost(5, (const uint32_t[]){out, (uint32_t)name, strlen(name)}); // SYS_WRITE
     bench_start();
     work();
     bench_stop();
@@ -29,7 +31,9 @@ __attribute__((noipa)) static void measure(const char *name, void (*work)(void))
 
 static void nothing(void) {}
 static void encode(void) { derrno_log_encode_(&frame, &record); }
-__attribute__((noipa)) static void log_event(void) { DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native), argument); }
+__attribute__((noipa)) static void log_event(void) {
+    DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native), argument);
+}
 static void peek(void) { derrno_log_peek(&frame); }
 static void confirm(void) { derrno_log_confirm(&frame); }
 static void recover(void) {

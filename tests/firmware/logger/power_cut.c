@@ -1,6 +1,6 @@
-// Runs the example's log store using the real LittleFS on simulated NOR flash. The power is cut before, halfway through
-// and after every program and erase operation. Each cut happens in a forked process, which then boots again with empty
-// RAM.
+// Runs the example's log store using the real LittleFS on simulated NOR flash. The power is cut
+// before, halfway through and after every program and erase operation. Each cut happens in a forked
+// process, which then boots again with empty RAM.
 #include <setjmp.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,7 +16,8 @@ static unsigned now;
 
 DERRNO_LOG_DEFINE(16);
 
-#define CHECK(condition) ((condition) ? (void)0 : (fprintf(stderr, "line %d: %s\n", __LINE__, #condition), exit(1)))
+#define CHECK(condition) \
+    ((condition) ? (void)0 : (fprintf(stderr, "line %d: %s\n", __LINE__, #condition), exit(1)))
 
 enum { BLOCK_SIZE = 4096, BLOCKS = 32, RECORDS = 2000 };
 static uint8_t flash[BLOCKS][BLOCK_SIZE];
@@ -45,13 +46,15 @@ static int write_flash(uint8_t *at, const uint8_t *bytes, size_t size) {
     return 0;
 }
 
-static int flash_read(const struct lfs_config *config, lfs_block_t block, lfs_off_t offset, void *bytes, lfs_size_t size) {
+static int flash_read(const struct lfs_config *config, lfs_block_t block, lfs_off_t offset,
+                      void *bytes, lfs_size_t size) {
     (void)config;
     memcpy(bytes, &flash[block][offset], size);
     return 0;
 }
 
-static int flash_program(const struct lfs_config *config, lfs_block_t block, lfs_off_t offset, const void *bytes, lfs_size_t size) {
+static int flash_program(const struct lfs_config *config, lfs_block_t block, lfs_off_t offset,
+                         const void *bytes, lfs_size_t size) {
     (void)config;
     programmed += size;
     return write_flash(&flash[block][offset], bytes, size);
@@ -69,8 +72,17 @@ static int flash_sync(const struct lfs_config *config) {
 }
 
 static const struct lfs_config config = {
-    .read = flash_read, .prog = flash_program, .erase = flash_erase, .sync = flash_sync, .read_size = 16, .prog_size = 16,
-    .block_size = BLOCK_SIZE, .block_count = BLOCKS, .block_cycles = 500, .cache_size = STORE_FILE_SIZE, .lookahead_size = 8,
+    .read = flash_read,
+    .prog = flash_program,
+    .erase = flash_erase,
+    .sync = flash_sync,
+    .read_size = 16,
+    .prog_size = 16,
+    .block_size = BLOCK_SIZE,
+    .block_count = BLOCKS,
+    .block_cycles = 500,
+    .cache_size = STORE_FILE_SIZE,
+    .lookahead_size = 8,
 };
 static lfs_t lfs;
 
@@ -81,7 +93,8 @@ static uint32_t confirmed_records;
 
 static bool receive(const void *bytes, size_t size) {
     // After a power cut, the last delivery may be repeated.
-    if (size == repeatable_size && memcmp(received + received_size - size, bytes, size) == 0) return true;
+    if (size == repeatable_size && memcmp(received + received_size - size, bytes, size) == 0)
+        return true;
     memcpy(received + received_size, bytes, size);
     received_size += repeatable_size = size;
     return true;
@@ -93,7 +106,8 @@ static bool refuse(const void *bytes, size_t size) {
 }
 
 static void boot(void) {
-    derrno_log_unlock_(derrno_log_lock_()); // so that the logger does not count another boot on first use
+    derrno_log_unlock_(
+        derrno_log_lock_()); // so that the logger does not count another boot on first use
     memset(derrno_journal, 0x5a, sizeof derrno_journal);
     derrno_journal_recover_(derrno_journal, 16);
     CHECK(lfs_mount(&lfs, &config) == 0 && store_open(&lfs) == 0);
@@ -102,12 +116,14 @@ static void boot(void) {
 static void start_with_empty_flash(void) {
     CHECK(lfs_format(&lfs, &config) == 0);
     boot();
-    erases = programmed = expected_size = confirmed_size = received_size = repeatable_size = confirmed_records = 0;
+    erases = programmed = expected_size = confirmed_size = received_size = repeatable_size =
+        confirmed_records = 0;
 }
 
 // Logs a record of typical size, with a call site.
 static void log_one(uint32_t argument) {
-    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_ERRNO, 110), (const uint32_t[]){1, argument}, 0x8001234);
+    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_ERRNO, 110), (const uint32_t[]){1, argument},
+                   0x8001234);
 }
 
 static void save_one(void) {
@@ -125,7 +141,8 @@ static void check_after_power_cut(void) {
     struct derrno_frame frame;
     boot();
     CHECK(store_upload(receive) == 0);
-    // Every confirmed record has arrived. The record that was being written has arrived either completely or not at all.
+    // Every confirmed record has arrived. The record that was being written has arrived either
+    // completely or not at all.
     CHECK(received_size == confirmed_size || received_size == expected_size);
     CHECK(memcmp(received, expected, received_size) == 0);
 
@@ -133,7 +150,8 @@ static void check_after_power_cut(void) {
     const uint32_t records = confirmed_records + (received_size != confirmed_size);
     boot();
     DERRNO_LOG_PANIC();
-    CHECK(derrno_log_peek(&frame) && frame.sequence_ == records && frame.bookmark.bytes[0] == (records == 0 ? 1 : 2));
+    CHECK(derrno_log_peek(&frame) && frame.sequence_ == records &&
+          frame.bookmark.bytes[0] == (records == 0 ? 1 : 2));
     CHECK(store_save() == 0 && store_upload(receive) == 0);
     CHECK(memcmp(received + received_size - frame.size, frame.bytes, frame.size) == 0);
 }
@@ -159,7 +177,8 @@ int main(void) {
     start_with_empty_flash();
     struct derrno_frame frame;
     uint32_t capacity = 0;
-    for (log_one(capacity); store_save() == 0 && !derrno_log_peek(&frame); log_one(capacity)) CHECK(++capacity < RECORDS);
+    for (log_one(capacity); store_save() == 0 && !derrno_log_peek(&frame); log_one(capacity))
+        CHECK(++capacity < RECORDS);
     derrno_log_confirm(&frame); // the peeked record would otherwise be sent before the fatal record
     log_one(0);
     DERRNO_LOG_PANIC();

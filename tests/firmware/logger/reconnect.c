@@ -15,7 +15,8 @@ static void task(void *unused) {
     struct derrno_frame frame;
     (void)unused;
     const bool connected = reconnect();
-    while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
+    while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size))
+        derrno_log_confirm(&frame);
     board_power_off(!connected);
 }
 

@@ -1,5 +1,5 @@
-// Uses every part of the logger, so that its code size can be measured. The test defines HEADER (a system's header) and
-// CODE (one of its codes).
+// Uses every part of the logger, so that its code size can be measured. The test defines HEADER (a
+// system's header) and CODE (one of its codes).
 #include <derrno/port/cortex_m.h>
 
 #include <derrno/log.h>
@@ -21,6 +21,7 @@ int main(void) {
     derrno_log_continue(&bookmark);
     DERRNO_LOG(CODE, input);
     if (input == 0) DERRNO_LOG_PANIC();
-    while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
+    while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size))
+        derrno_log_confirm(&frame);
     return 0;
 }

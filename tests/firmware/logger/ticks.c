@@ -1,5 +1,5 @@
-// Compares the FreeRTOS port's clock with a hardware timer. The tick count overflows shortly after startup. A failed check
-// sends a panic record with its line number.
+// Compares the FreeRTOS port's clock with a hardware timer. The tick count overflows shortly after
+// startup. A failed check sends a panic record with its line number.
 #include <derrno/port/freertos.h>
 
 #include <derrno/errno.h>
@@ -41,7 +41,8 @@ static void task(void *unused) {
     // A request with a 2 s deadline runs for about 2 s and makes several attempts.
     struct derrno_retry retry;
     const uint32_t before = real_ms();
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 2000, .flags = DERRNO_IDEMPOTENT});
+    derrno_retry_init(
+        &retry, (struct derrno_retry_options){.timeout_ms = 2000, .flags = DERRNO_IDEMPOTENT});
     while (derrno_retry_next(&retry)) derrno_retry_report(&retry, derrno_from_errno(-ETIMEDOUT));
     configASSERT(real_ms() - before >= 1500 && real_ms() - before <= 2001 + TICK_MS);
     configASSERT(derrno_retry_attempts(&retry) >= 4 && derrno_retry_attempts(&retry) <= 100);

@@ -1,6 +1,8 @@
-// Checks how each SQLite error affects an open transaction, and whether the failed write was stored. Usage: errors FILE
+// Checks how each SQLite error affects an open transaction, and whether the failed write was
+// stored. Usage: errors FILE
 //
-// Each scenario runs in a child process that either exits cleanly or simulates a crash. The parent then reads the database.
+// Each scenario runs in a child process that either exits cleanly or simulates a crash. The parent
+// then reads the database.
 #include <derrno/dqlite.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,13 +33,19 @@ struct outcome {
 // Overflows the page cache, so that a statement writes before COMMIT.
 #define SPILLED "PRAGMA cache_size=1;"
 #define LARGE "INSERT INTO t(v) SELECT iif(value = 500, 'this', zeroblob(3000)) FROM numbers"
-#define NUMBERS "CREATE TABLE numbers(value); INSERT INTO numbers WITH RECURSIVE n(value) AS (SELECT 1 UNION ALL SELECT value + 1 FROM n WHERE value < 500) SELECT value FROM n;"
+#define NUMBERS \
+    "CREATE TABLE numbers(value); INSERT INTO numbers WITH RECURSIVE n(value) AS (SELECT 1 UNION " \
+    "ALL SELECT value + 1 FROM n WHERE value < 500) SELECT value FROM n;"
 
 // Overflows the first page of the WAL index.
 #define SMALL_PAGES "PRAGMA page_size=512;"
-#define HUGE "INSERT INTO t(v) SELECT iif(a.value = 1 AND b.value = 1, 'this', zeroblob(400)) FROM numbers a, numbers b LIMIT 5000"
+#define HUGE \
+    "INSERT INTO t(v) SELECT iif(a.value = 1 AND b.value = 1, 'this', zeroblob(400)) FROM " \
+    "numbers a, numbers b LIMIT 5000"
 // One row per page, so that a statement reads many pages.
-#define WIDE NUMBERS "CREATE TABLE wide(value, filler); INSERT INTO wide SELECT value, zeroblob(3000) FROM numbers;"
+#define WIDE \
+    NUMBERS "CREATE TABLE wide(value, filler); INSERT INTO wide SELECT value, zeroblob(3000) " \
+            "FROM numbers;"
 #define READ_WIDE "INSERT INTO t(v) SELECT iif(value = 500, 'this', '') FROM wide"
 
 static const char *path;
@@ -76,7 +84,8 @@ static int stop_after_commit(void *db) {
     return was;
 }
 
-static int refuse_insert(void *db, int action, const char *a, const char *b, const char *c, const char *d) {
+static int refuse_insert(void *db, int action, const char *a, const char *b, const char *c,
+                         const char *d) {
     (void)db, (void)a, (void)b, (void)c, (void)d;
     return action == SQLITE_INSERT ? SQLITE_DENY : SQLITE_OK;
 }
@@ -126,7 +135,9 @@ static int enough(void *db, int count, char **values, char **names) {
 }
 
 static int run(sqlite3 *db, const char *sql) {
-    return sqlite3_exec(db, sql, strstr(sql, "ENOUGH") ? enough : NULL, NULL, NULL) == SQLITE_OK ? SQLITE_OK : sqlite3_errcode(db);
+    return sqlite3_exec(db, sql, strstr(sql, "ENOUGH") ? enough : NULL, NULL, NULL) == SQLITE_OK
+               ? SQLITE_OK
+               : sqlite3_errcode(db);
 }
 
 // Runs a scenario, optionally in a transaction, and then either simulates a crash or exits cleanly.
@@ -135,7 +146,9 @@ static void child(const struct scenario *scenario, int transaction, int dies, in
     struct outcome outcome = {0};
     must(db, scenario->setup);
     // The second connection's SQL runs between the first connection's read and its write.
-    must(db, !transaction ? NULL : scenario->other ? "BEGIN; SELECT count(*) FROM t" : "BEGIN; INSERT INTO t(v) VALUES('before')");
+    must(db, !transaction      ? NULL
+             : scenario->other ? "BEGIN; SELECT count(*) FROM t"
+                               : "BEGIN; INSERT INTO t(v) VALUES('before')");
     must(other, scenario->other);
     fault.operation = scenario->operation;
     fault.ending = scenario->ending;
@@ -153,12 +166,13 @@ static void child(const struct scenario *scenario, int transaction, int dies, in
     sqlite3_progress_handler(db, 0, NULL, NULL);
     int released = scenario->release == NULL ? SQLITE_OK : run(other, scenario->release);
     if (!outcome.autocommit) {
-        // Check whether the transaction can still write. It cannot write if its snapshot is stale, or if it is
-        // deadlocked with the other connection.
+        // Check whether the transaction can still write. It cannot write if its snapshot is stale,
+        // or if it is deadlocked with the other connection.
         int again = run(db, "INSERT INTO t(v) VALUES('probe')");
         outcome.can_continue = again != SQLITE_BUSY_SNAPSHOT && again != SQLITE_BUSY;
         if (outcome.can_continue != (released == SQLITE_OK) && again != SQLITE_BUSY_SNAPSHOT) {
-            fprintf(stderr, "%s: the other connection got %d, and this one got %d\n", scenario->what, released, again);
+            fprintf(stderr, "%s: the other connection got %d, and this one got %d\n",
+                    scenario->what, released, again);
             exit(1);
         }
     }
@@ -186,8 +200,10 @@ static void removed(const char *ending) {
 static int count_rows(const char *value) {
     sqlite3 *db = opened();
     sqlite3_stmt *statement;
-    int count = sqlite3_prepare_v2(db, "SELECT count(*) FROM t WHERE v = ?", -1, &statement, NULL) == SQLITE_OK &&
-                        sqlite3_bind_text(statement, 1, value, -1, NULL) == SQLITE_OK && sqlite3_step(statement) == SQLITE_ROW
+    int count = sqlite3_prepare_v2(db, "SELECT count(*) FROM t WHERE v = ?", -1, &statement,
+                                   NULL) == SQLITE_OK &&
+                        sqlite3_bind_text(statement, 1, value, -1, NULL) == SQLITE_OK &&
+                        sqlite3_step(statement) == SQLITE_ROW
                     ? sqlite3_column_int(statement, 0)
                     : -1;
     if (count < 0) {
@@ -249,7 +265,9 @@ static void run_scenario(const struct scenario *scenario) {
         }
         struct outcome outcome = run_child(scenario, transaction, dies);
         int this = count_rows("this"), before = count_rows("before");
-        if (outcome.code != scenario->code) { // some errors occur only inside a transaction, and others only outside one
+        if (outcome.code !=
+            scenario
+                ->code) { // some errors occur only inside a transaction, and others only outside one
             continue;
         }
         met = 1;
@@ -264,10 +282,11 @@ static void run_scenario(const struct scenario *scenario) {
             fprintf(stderr, "%s: an earlier write was stored without a COMMIT\n", scenario->what);
             wrong = 1;
         }
-        printf("%s | %s | %s | the transaction %s\n", scenario->what, name, outcome.at_commit ? "at its COMMIT" : "in it",
-               outcome.autocommit ? "is rolled back"
-               : outcome.can_continue  ? "stays open and can continue"
-                                  : "stays open but cannot write");
+        printf("%s | %s | %s | the transaction %s\n", scenario->what, name,
+               outcome.at_commit ? "at its COMMIT" : "in it",
+               outcome.autocommit     ? "is rolled back"
+               : outcome.can_continue ? "stays open and can continue"
+                                      : "stays open but cannot write");
     }
     if (!met) {
         fprintf(stderr, "%s: %s did not occur\n", scenario->what, name);
@@ -285,7 +304,8 @@ static void check_verdict(const struct seen *of) {
         printf("effect | %s | %s | seen applied\n", name, derrno_effect_name(derrno_effect(v)));
     }
     if (of->not_applied) {
-        printf("effect | %s | %s | %s\n", name, derrno_effect_name(derrno_effect(v)), maybe ? "seen not applied" : "never seen applied");
+        printf("effect | %s | %s | %s\n", name, derrno_effect_name(derrno_effect(v)),
+               maybe ? "seen not applied" : "never seen applied");
     }
     if (of->applied && !maybe) {
         fprintf(stderr, "%s: %s, but seen applied\n", name, derrno_effect_name(derrno_effect(v)));
@@ -299,7 +319,9 @@ static void check_verdict(const struct seen *of) {
            of->rolled_back ? "the transaction is rolled back or cannot write in some scenario"
                            : "the transaction can continue in every scenario");
     if (lost != of->rolled_back) {
-        fprintf(stderr, "%s: lost is %s, the transaction %s\n", name, derrno_lost_name(derrno_lost(v)), of->rolled_back ? "is rolled back in some scenario" : "can continue in every scenario");
+        fprintf(
+            stderr, "%s: lost is %s, the transaction %s\n", name, derrno_lost_name(derrno_lost(v)),
+            of->rolled_back ? "is rolled back in some scenario" : "can continue in every scenario");
         wrong = 1;
     }
 }

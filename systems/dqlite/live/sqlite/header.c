@@ -42,7 +42,8 @@ int main(int count, char **arguments) {
     run("its end", db, "COMMIT");
     run("no lock", other, "COMMIT");
 
-    // With a second database attached, a statement can hit a lock while it already holds a lock on the first database.
+    // With a second database attached, a statement can hit a lock while it already holds a lock on
+    // the first database.
     char attach[400];
     snprintf(attach, sizeof attach, "ATTACH '%s-2' AS two", path);
     run("a second database", db, attach);
