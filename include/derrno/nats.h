@@ -13,14 +13,14 @@
 #define DERRNO_DOMAIN_JETSTREAM 6
 #define DERRNO_DOMAIN_NATS_STATUS 7
 #define DERRNO_DOMAIN_NATS_ERR 8
-#define DERRNO_DOMAIN_NATS_PY 12
+#define DERRNO_DOMAIN_NATS_CLIENT 12
 #define DERRNO_DOMAIN_NATS_MICRO 14
 
 // Contexts in the jetstream domain, for use with derrno_with_context().
 #define DERRNO_JETSTREAM_CONTEXT_SINGLE_REPLICA DERRNO_CONTEXT(99) // from a stream with one replica
 
-// Contexts in the nats_py domain, for use with derrno_with_context().
-#define DERRNO_NATS_PY_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // raised before sending
+// Contexts in the nats_client domain, for use with derrno_with_context().
+#define DERRNO_NATS_CLIENT_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // raised before sending
 
 // Codes of nats: nats.c status.h 3.13.0.
 #define DERRNO_NATS_OK 0
@@ -415,9 +415,9 @@ static inline derrno_verdict derrno_nats_err_classify(int32_t native) {
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict for a native number in the nats_py domain, with no context, using an inline
+// Returns the verdict for a native number in the nats_client domain, with no context, using an inline
 // lookup.
-static inline derrno_verdict derrno_nats_py_classify(int32_t native) {
+static inline derrno_verdict derrno_nats_client_classify(int32_t native) {
     static const derrno_verdict dense[101] = {
         0x0001a801u, 0x0001621du, 0x0003521au, 0x0032641bu, 0x00019221u, 0x0032641bu, 0x0001621du,
         0x0051641cu, 0x0001970au, 0x0001970au, 0x0001970au, 0x0011641cu, 0x00019602u, 0x00019602u,

@@ -87,7 +87,7 @@ for package, domain, absent in [
     # other is a name from the C client.
     (kazoo, "kazoo", {"TimeoutError", "SequentialGeventHandler.timeout_exception"}),
     # These classes belong to a newer version of nats-py or to the other nats.py packages.
-    (nats, "nats_py", {row.name for row in derrno.rows("nats_py") if row.native > 80}),
+    (nats, "nats_client", {row.name for row in derrno.rows("nats_client") if row.native > 80}),
     (dqlitepy, "dqlitepy", set()),
 ]:
     met = set()
@@ -164,10 +164,10 @@ known(
 )
 known(
     nats.js.errors.ServiceUnavailableError(code=503, description="raft: not leader"),
-    "nats_py:ServiceUnavailableError",
+    "nats_client:ServiceUnavailableError",
     "maybe_applied",
 )
-known(nats.errors.ConnectionClosedError(), "nats_py:ConnectionClosedError", "maybe_applied")
+known(nats.errors.ConnectionClosedError(), "nats_client:ConnectionClosedError", "maybe_applied")
 # nats-jetstream calls the code `error_code`, and nats-core stores the status as a string.
 jetstream_error = type(
     "JetStreamError",
@@ -205,9 +205,9 @@ async def delete_object():
         return error
 
 
-known(asyncio.run(delete_object()), "nats_py:nats.js.errors.Error", "maybe_applied")
+known(asyncio.run(delete_object()), "nats_client:nats.js.errors.Error", "maybe_applied")
 known(
-    nats.errors.TimeoutError(), "nats_py:TimeoutError", "maybe_applied"
+    nats.errors.TimeoutError(), "nats_client:TimeoutError", "maybe_applied"
 )  # also a subclass of the built-in TimeoutError
 
 

@@ -212,8 +212,8 @@ fn is_a_agrees_with_the_parent_links() {
     ));
     assert!(is_a("fluss:1", "fluss_java:RetriableException"));
     assert!(is_a("fauna:limit_exceeded", "fauna_driver:ThrottlingError"));
-    assert!(is_a("jetstream:10059", "nats_py:NotFoundError"));
-    assert!(is_a("nats_py:KeyNotFoundError", "nats_py:NotFoundError"));
+    assert!(is_a("jetstream:10059", "nats_client:NotFoundError"));
+    assert!(is_a("nats_client:KeyNotFoundError", "nats_client:NotFoundError"));
     assert!(is_a("dqlitepy:NodeStartError", "dqlitepy:DqliteError"));
     assert!(!is_a("zookeeper:-4711", "kazoo:KazooException"));
 }

@@ -100,7 +100,7 @@ fn ours(clients: &BTreeSet<Client>) -> BTreeMap<Client, BTreeSet<Print>> {
                 _ if ["nats.go", "nats.java", "go-zookeeper"].contains(&client.name()) => {
                     String::new()
                 }
-                Client::NATS_PY => row.name().to_owned(),
+                Client::NATS_CLIENT => row.name().to_owned(),
                 _ => row.native().to_string(),
             };
             all.entry(*client)

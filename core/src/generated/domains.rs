@@ -29,7 +29,7 @@ macro_rules! domains {
             /// Exception classes of dqlitepy.
             11 DQLITEPY dqlitepy "dqlite" names;
             /// Exception classes of nats-py.
-            12 NATS_PY nats_py "nats" names;
+            12 NATS_CLIENT nats_client "nats" names;
             /// Exception classes of kazoo.
             13 KAZOO kazoo "zookeeper" names;
             /// NATS micro-service errors.

@@ -28,7 +28,7 @@ pub mod fauna;
 #[cfg(feature = "dqlite")]
 pub mod dqlitepy;
 #[cfg(feature = "nats")]
-pub mod nats_py;
+pub mod nats_client;
 #[cfg(feature = "zookeeper")]
 pub mod kazoo;
 #[cfg(feature = "nats")]

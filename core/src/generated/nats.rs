@@ -323,6 +323,6 @@ pub static TABLE: Table = Table::new(Data {
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
-    classes: Some(&super::nats_py::TABLE),
+    classes: Some(&super::nats_client::TABLE),
     declared: &[],
 });

@@ -307,7 +307,7 @@ def _nats(error: Any, kind: type) -> Code | None:
         for (module, _), (_, callee) in zip(calls, calls[1:])
     ):
         return Code(
-            "nats_py",
+            "nats_client",
             "nats.js.errors.Error",
             note=f"the call failed while purging, and its earlier steps may have been applied: {error}",
         )
@@ -341,8 +341,8 @@ def _nats(error: Any, kind: type) -> Code | None:
         and calls
         and calls[-1] in _NATS_BEFORE_SENDING
     ):
-        return Code("nats_py", kind.__name__, 1)  # NOT_SENT
-    return _class("nats_py", kind)
+        return Code("nats_client", kind.__name__, 1)  # NOT_SENT
+    return _class("nats_client", kind)
 
 
 def _dqlitepy(error: Any, kind: type) -> Code | None:

@@ -37,7 +37,7 @@ def raised(what, error, code=None):
     it.
     """
     path = f"{type(error).__module__}.{type(error).__qualname__}"
-    names = {name: row for row in derrno.rows("nats_py") for name in (row.name, *row.aliases)}
+    names = {name: row for row in derrno.rows("nats_client") for name in (row.name, *row.aliases)}
     known = names.get(path) or names[type(error).__name__]
     scenario.show(what, known)
     if getattr(error, "err_code", None):
@@ -45,7 +45,7 @@ def raised(what, error, code=None):
         assert derrno.from_error(error) == code, f"{what}: {derrno.from_error(error)}"
     found = derrno.from_error(error)
     # The traceback shows that nothing was written.
-    if found in (derrno.Code("nats_py", known.native, 1), derrno.Code("nats_status", 503)):
+    if found in (derrno.Code("nats_client", known.native, 1), derrno.Code("nats_status", 503)):
         return found
     assert found in (known, code), f"{what}: {found}"
     if code:

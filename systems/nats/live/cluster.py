@@ -79,7 +79,7 @@ async def link_lost():
 
     await until("the request gets no responders", nobody_listens)
     scenario.lost(
-        nats_py(error),
+        nats_client(error),
         "link",
         "the subscription survives a reconnect, but not closing and recreating the connection",
     )
@@ -92,7 +92,7 @@ async def closed():
     try:
         await nc.publish("news")
     except nats.errors.Error as error:
-        code = nats_py(error)
+        code = nats_client(error)
     for dead in nc.publish("news"), nc.subscribe("news"), nc.flush(), sub.next_msg(1):
         try:
             await dead
@@ -204,7 +204,7 @@ async def publish_fails(to, *frozen_ones):
         await nc.jetstream().publish(subject, timeout=1)
         code = None
     except nats.errors.TimeoutError as error:
-        code = nats_py(error)
+        code = nats_client(error)
     except nats.errors.Error:
         code = None
     await nc.close()

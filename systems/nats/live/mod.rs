@@ -113,7 +113,7 @@ fn nats_wire_errors_are_classified() {
 }
 
 #[test]
-fn nats_py_exceptions_are_classified() {
+fn nats_client_exceptions_are_classified() {
     let (_full, full, _) = start("client", "full", FULL);
     let (_impatient, impatient, _) = start("client", "impatient", IMPATIENT);
     assert_output(

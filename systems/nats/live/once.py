@@ -49,7 +49,7 @@ def documented_loop():
                 )
             )
         except nats.errors.Error as error:
-            return nats_py(error) or DOUBT
+            return nats_client(error) or DOUBT
 
     write.failures = 0
     return write

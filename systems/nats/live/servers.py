@@ -42,7 +42,7 @@ jetstream {{store_dir: "{home}", max_mem: 64M, max_file: 256M
     return Server([*process.nats_server(), "-c", file.name], os.path.join(home, "log"), has_leader)
 
 
-def nats_py(error):
+def nats_client(error):
     return derrno.from_error(error)
 
 

@@ -155,10 +155,10 @@ def nats_java_texts():
         server.end()
 
 
-def nats_py():
+def nats_client():
     from nats.js.errors import APIError
 
-    tree("nats_py", "nats")
+    tree("nats_client", "nats")
     for line in input_codes("jetstream"):
         number, status = line.split(" ")
         error = {"code": int(status), "err_code": int(number), "description": "d"}
@@ -167,7 +167,7 @@ def nats_py():
         )
 
 
-def nats_py_texts():
+def nats_client_texts():
     import nats.errors
     import nats.js.errors
 

@@ -51,7 +51,7 @@ fn matches_upstream() {
         "nats-py",
         "nats-py",
         Domain::JETSTREAM,
-        [Domain::JETSTREAM, Domain::NATS_PY],
+        [Domain::JETSTREAM, Domain::NATS_CLIENT],
     ));
     compared.extend(source::compare(
         "nats",
@@ -61,7 +61,7 @@ fn matches_upstream() {
         texts_of(&mut ask("nats", "nats_go_texts")),
         texts_of(&mut ask("nats", "nats_java_texts")),
         texts_in(Client::NATS_C, &library),
-        texts_of(&mut ask("nats", "nats_py_texts")),
+        texts_of(&mut ask("nats", "nats_client_texts")),
         texts_of(ask("nats", "nats_rs_texts").arg(crate_source("async-nats", "0.51.0"))),
         texts_of(&mut node("nats", "texts.js")),
     ]

@@ -92,7 +92,7 @@ pub(super) const GOBREAKER: Guarded<Consecutive> = Guarded {
     loops_when_open: false,
 };
 
-pub(super) const NATS_PY_PAGE: Guarded<Consecutive> = Guarded {
+pub(super) const NATS_CLIENT_PAGE: Guarded<Consecutive> = Guarded {
     name: "nats-py page, CircuitBreaker(3, 30)",
     basis: Basis::Page(
         "nats-py, error handling: breaker around the call, retry_with_backoff around it",

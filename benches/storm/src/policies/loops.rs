@@ -68,7 +68,7 @@ pub(super) const IMMEDIATE: Loop = Loop {
 
 /// The documented loop waits `backoff_factor ** attempt` seconds, which gives delays of 1, 2 and 4
 /// s.
-pub(super) const NATS_PY_PAGE: Loop = Loop {
+pub(super) const NATS_CLIENT_PAGE: Loop = Loop {
     name: "nats-py page, retry_with_backoff",
     basis: Basis::Page("nats-py, error handling"),
     waits: |_| Box::new([1, 2, 4].into_iter().map(Duration::from_secs)),

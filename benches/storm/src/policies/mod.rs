@@ -48,8 +48,8 @@ pub const NUMBERED: &dyn DynPolicy = &derrno::Derrno { numbered: true };
 pub const LOAD: &[&dyn DynPolicy] = &[
     NONE,
     &loops::IMMEDIATE,
-    &loops::NATS_PY_PAGE,
-    &breakers::NATS_PY_PAGE,
+    &loops::NATS_CLIENT_PAGE,
+    &breakers::NATS_CLIENT_PAGE,
     &loops::DQLITEPY_PAGE,
     &loops::KAZOO_PAGE,
     &loops::KAZOO,
@@ -73,7 +73,7 @@ pub const LOAD: &[&dyn DynPolicy] = &[
 
 /// The policies that are measured in the reconnect storm.
 pub const STORM: &[&dyn DynPolicy] = &[
-    &reconnect::NATS_PY,
+    &reconnect::NATS_CLIENT,
     &reconnect::NATS_C,
     &reconnect::NATS_TLS,
     &reconnect::ESP_MQTT,

@@ -19,7 +19,7 @@ const fn reconnect(name: &'static str, basis: Basis, waits: loops::Begin) -> Loo
 
 const SECOND: Duration = Duration::from_secs(1);
 
-pub(super) const NATS_PY: Loop = reconnect(
+pub(super) const NATS_CLIENT: Loop = reconnect(
     "nats-py",
     Basis::Documented("nats-py: reconnect_time_wait 2, max_reconnect_attempts 60"),
     |_| Box::new(repeat_n(2 * SECOND, 60)),

@@ -649,7 +649,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "an internal assertion in dqlite failed", check: "search the node's standard error for `Assertion`", fix: "restart and upgrade dqlite; if this persists, back up DIR and restore the node from a peer or a backup", source: "https://github.com/canonical/dqlite/blob/4ac95cde9876/src/lib/assert.h#L8", patterns: &["assertion"], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
 ],
-&[ // nats_py
+&[ // nats_client
     CauseGroup { codes: &[("NoServersError", 0)], if_persistent: "none of the configured servers is responding", causes: &[
         Cause { summary: "no server is reachable at this address", check: "run `nc HOST 4222`, which should print `INFO` immediately", fix: "start the server, or fix the URL or the firewall rules; in a container, use the service name, not `localhost`", source: "https://github.com/nats-io/nats.go/blob/850f889cf3d6/nats.go#L2948", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "the URL points to the cluster, leaf node or monitoring port", check: "check that the `INFO` line contains `client_id`", fix: "use the client port, which is 4222 by default", source: "https://github.com/nats-io/nats-server/blob/1787eee035cf/server/route.go#L3020", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },

@@ -844,7 +844,7 @@ pub(crate) static DETAILS: &[&[(u16, D)]] = &[
     (19, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
     (20, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
 ],
-&[ // nats_py
+&[ // nats_client
     (0, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
     (1, D { mentions: Verification, evidence: Inferred, prints: &[(C::new("nats-py"), "nats: timeout"),], ..D::NONE }),
     (2, D { mentions: Nothing, evidence: Reviewed, prints: &[(C::new("nats-py"), "nats: no responders available for request"),], review: "no-responders", ..D::NONE }),

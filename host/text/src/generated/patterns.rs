@@ -945,7 +945,7 @@ Group { domains: &[Domain::MYSQL], inside: &[], layer: Layer::System, derived: d
   Messages { code: Code::new(Domain::MYSQL, 1792), rules: Rules(&[SHARED_RULES_SURE], &[]), texts: &["Connection is read-only. Queries leading to data modification are not allowed"] },
   Messages { code: Code::new(Domain::MYSQL, 2026).in_context(2), rules: Rules(&[SHARED_RULES_SURE], &[]), texts: &["The host {host} does not support SSL connections", "Server does not support secure connection", "TLS requested but server does not support TLS"] },] },
 // nats: nats
-Group { domains: &[Domain::NATS, Domain::JETSTREAM, Domain::NATS_STATUS, Domain::NATS_ERR, Domain::NATS_PY, Domain::NATS_MICRO], inside: &[], layer: Layer::System, derived: derived::nats,
+Group { domains: &[Domain::NATS, Domain::JETSTREAM, Domain::NATS_STATUS, Domain::NATS_ERR, Domain::NATS_CLIENT, Domain::NATS_MICRO], inside: &[], layer: Layer::System, derived: derived::nats,
  words: &["nats", "@nats-io*", "natserror*", "natsjs*", "natskv*", "natsobj*", "natsno*", "natsserver*", "natsstatus*", "natsexception*", "natsjetstream*", "jetstream*", "$js.api", "_inbox", "- cid:*", "- rid:*", "- gid:*", "- lid:*", "- wid:*"], hosts: &[], prefixes: &["nats: ", "natserror: "],
  codes: &[
   CodeForm { domain: Domain::JETSTREAM, context: 0, code: readers::listed, rules: &[&[(&[Between(10000, 10999)], SURE)]], prints: &["jerr={number}"] },
@@ -967,8 +967,8 @@ Group { domains: &[Domain::NATS, Domain::JETSTREAM, Domain::NATS_STATUS, Domain:
   NameForm { domains: &[Domain::JETSTREAM], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[SHARED_RULES_NAME], &[]) },
   NameForm { domains: &[Domain::NATS], names: Names::Prefixed(&["NATS_"]), evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[SHARED_RULES_UNIQUE_NAME], &[]) },
   NameForm { domains: &[Domain::NATS], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[SHARED_RULES_NAME], &[]) },
-  NameForm { domains: &[Domain::NATS_PY], names: Names::Prefixed(&["NatsError"]), evidence: Evidence::Class, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[NATS_RULES_PYTHON_CLASS], &[]) },
-  NameForm { domains: &[Domain::NATS_PY], names: Names::Others, evidence: Evidence::Class, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[SHARED_RULES_CLASS], &[]) },
+  NameForm { domains: &[Domain::NATS_CLIENT], names: Names::Prefixed(&["NatsError"]), evidence: Evidence::Class, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[NATS_RULES_PYTHON_CLASS], &[]) },
+  NameForm { domains: &[Domain::NATS_CLIENT], names: Names::Others, evidence: Evidence::Class, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[SHARED_RULES_CLASS], &[]) },
   NameForm { domains: &[Domain::NATS_MICRO], names: Names::All, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: Rules(&[SHARED_RULES_NAME], &[]) },],
  variants: &[],
  messages: &[

@@ -218,7 +218,7 @@ pub const BUCKET_EXISTS_ERROR: i32 = 99;
 pub const HISTORY_TOO_LARGE_ERROR: i32 = 100;
 
 /// The domain of these codes.
-pub const DOMAIN: Domain = Domain::NATS_PY;
+pub const DOMAIN: Domain = Domain::NATS_CLIENT;
 
 /// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
 #[inline]
@@ -819,7 +819,7 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 /// Names, messages and attributes of these codes.
 pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
-    name: "nats_py",
+    name: "nats_client",
     source: "nats-py 2.16.0 nats/errors.py, js/errors.py, aio/errors.py, protocol/parser.py, micro/request.py",
     indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
     meta: &META,
