@@ -18,22 +18,17 @@ from process import Server
 PORTS, SERVERS = {}, {}  # route ports and servers by client port, set by `start`
 
 
-def server(directory, port, route, jetstream):
+def server(directory, port, jetstream="", settings=""):
+    """Starts a server. `jetstream` goes inside the `jetstream` block, and `settings` after it."""
     home = os.path.join(directory, str(port))
     os.makedirs(home)
-    routes = ", ".join(f'"nats://127.0.0.1:{each}"' for each in PORTS.values())
-    cluster = (
-        f'cluster {{name: three, listen: "127.0.0.1:{route}", routes: [{routes}]}}'
-        if len(PORTS) > 1
-        else ""
-    )
     with open(os.path.join(home, "server.conf"), "w") as file:
         file.write(f"""
 server_name: "{port}"
 listen: "127.0.0.1:{port}"
 jetstream {{store_dir: "{home}", max_mem: 64M, max_file: 256M
 {jetstream}}}
-{cluster}
+{settings}
 """)
 
     def has_leader():
@@ -135,13 +130,15 @@ def stored_subjects(stream):
 
 def start(directory, *ports, jetstream=""):
     """Starts the servers. `jetstream` contains extra settings for the `jetstream` configuration
-    block.
+    block, or is a list with the settings of each server.
     """
     PORTS.clear()
     PORTS.update(zip(map(int, ports[0::2]), map(int, ports[1::2])))
     SERVERS.clear()
-    SERVERS.update(
-        {port: server(directory, port, route, jetstream) for port, route in PORTS.items()}
-    )
+    routes = ", ".join(f'"nats://127.0.0.1:{each}"' for each in PORTS.values())
+    extras = jetstream if isinstance(jetstream, list) else [jetstream] * len(PORTS)
+    for (port, route), extra in zip(PORTS.items(), extras, strict=True):
+        cluster = f'cluster {{name: three, listen: "127.0.0.1:{route}", routes: [{routes}]}}'
+        SERVERS[port] = server(directory, port, extra, cluster if len(PORTS) > 1 else "")
     for each in SERVERS.values():
         each.up()
