@@ -68,7 +68,7 @@ async def nats(directory):
 
     port = free_port()
     servers.PORTS[port] = None
-    servers.server(directory, port, None, "").up()
+    servers.server(directory, port).up()
     connection = await servers.connect()
 
     tls_port, key, certificate = free_port(), f"{directory}/key.pem", f"{directory}/certificate.pem"
