@@ -15,7 +15,7 @@ import derrno
 import grpc
 import process
 import scenario
-from members import leads, post, start
+from members import code_of, leads, post, start
 
 HOME, PORTS = pathlib.Path(sys.argv[1]), [int(port) for port in sys.argv[2:]]
 LARGE = "v" * 1_400_000  # the request size limit is 1.5 MiB
@@ -25,7 +25,7 @@ numbers = itertools.count()
 def failed(what, path, **body):
     succeeded, answer = post(LEADER, path, **body)
     assert not succeeded, f"{what}: {answer}"
-    code = derrno.from_error(answer["message"])
+    code = code_of(answer)
     scenario.show(what, code)
     return code
 
@@ -98,7 +98,7 @@ def without_a_quorum():
         return had
 
     key = next(key for key in map("late{}".format, range(100)) if is_logged(key))
-    code = derrno.from_error(answers[key]["message"])
+    code = code_of(answers[key])
     scenario.show("a put while the other member is frozen", code)
     scenario.effect_seen(code, process.until("the key exists", lambda: key_exists(key)))
 
@@ -126,7 +126,7 @@ def during_a_transfer():
         )
         _, answer = post(leader, "kv/put", key=key, value="v")
     thread.join()
-    code = derrno.from_error(answer["message"])
+    code = code_of(answer)
     if code.name != "ErrProposalDropped":
         return False  # the write arrived before or after the transfer
     scenario.show("a put during a leadership transfer", code)
@@ -156,7 +156,7 @@ def over_the_quota():
     for each in puts:
         each.join()
     refused = {
-        key: derrno.from_error(answer["message"])
+        key: code_of(answer)
         for key, (succeeded, answer) in answers.items()
         if not succeeded
     }

@@ -6,22 +6,32 @@ import urllib.error
 import urllib.request
 
 import process
+from derrno._native import by_text
 
 
-def post(port, path, timeout=process.TIMEOUT, **body):
+def post(port, path, timeout=process.TIMEOUT, token=None, **body):
     """Sends a request and returns (succeeded, response)."""
     body = {
         name: base64.b64encode(each.encode()).decode() if name in ("key", "value") else each
         for name, each in body.items()
     }
     request = urllib.request.Request(
-        f"http://127.0.0.1:{port}/v3/{path}", json.dumps(body).encode()
+        f"http://127.0.0.1:{port}/v3/{path}",
+        json.dumps(body).encode(),
+        {"Authorization": token} if token else {},
     )
     try:
         with urllib.request.urlopen(request, timeout=timeout) as answer:
             return True, json.load(answer)
     except urllib.error.HTTPError as error:
         return False, json.load(error)
+
+
+def code_of(response):
+    """Returns the code for an error response."""
+    code = by_text("etcd", None, response["message"].encode())
+    assert code is not None, response
+    return code
 
 
 def leads(client):
