@@ -116,7 +116,9 @@ def reference(header):
         is_code = item and not item.startswith("//")
         if not is_code and (group or not item):
             public = {text: name for name, text in group if name and name not in functions}
-            if not is_cpp:  # C has no overloads, so a later declaration is the function's definition or a macro that wraps it
+            # C has no overloads, so a later declaration is the function's definition or a macro
+            # that wraps it.
+            if not is_cpp:
                 functions.update(name for text, name in public.items() if f"{name}(" in text)
             if public:
                 names = list(dict.fromkeys(public.values()))
@@ -213,7 +215,10 @@ class Book:
         else:
             body = html.escape(path.read_text(errors="replace"))
         name = path.relative_to(ROOT)
-        head = '<!DOCTYPE html><html lang="en"><meta charset="utf-8"><meta name="color-scheme" content="light dark">'
+        head = (
+            '<!DOCTYPE html><html lang="en"><meta charset="utf-8">'
+            '<meta name="color-scheme" content="light dark">'
+        )
         write(to, f"{head}<title>{name}</title><h1>{name}</h1><pre>{body}</pre></html>\n")
 
     def stage(self):

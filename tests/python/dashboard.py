@@ -23,7 +23,7 @@ board = json.loads(pathlib.Path(board).read_text())
 
 
 def assert_subset(part, whole, at=""):
-    """Fails if the SDK dropped or changed a field, which means that Grafana does not recognise it."""
+    """Fails if the SDK dropped or changed a field, which Grafana then would not recognise."""
     if isinstance(part, dict) and isinstance(whole, dict):
         for key, value in part.items():
             assert key in whole, f"Grafana has no field {at}.{key}"
@@ -64,7 +64,8 @@ class Exporter(http.server.BaseHTTPRequestHandler):
 exporter = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Exporter)
 threading.Thread(target=exporter.serve_forever, daemon=True).start()
 (directory / "prometheus.yml").write_text(
-    f"scrape_configs: [{{job_name: derrno, scrape_interval: 1s, static_configs: [{{targets: ['127.0.0.1:{exporter.server_port}']}}]}}]"
+    "scrape_configs: [{job_name: derrno, scrape_interval: 1s, "
+    f"static_configs: [{{targets: ['127.0.0.1:{exporter.server_port}']}}]}}]"
 )
 prometheus = subprocess.Popen(
     [

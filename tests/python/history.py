@@ -1,4 +1,4 @@
-"""Records the outcome reported for each write under faults, and compares it with what was stored."""
+"""Records each write's reported outcome under faults, and compares it with what was stored."""
 
 import contextlib
 import threading

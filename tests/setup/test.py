@@ -52,7 +52,8 @@ class Consent(Sandbox):
     def setUp(self):
         super().setUp()
         (self.home / "list").write_text(
-            "demo,test install frob libfrob-dev\ntest install ls coreutils\nverify install nix other\n"
+            "demo,test install frob libfrob-dev\n"
+            "test install ls coreutils\nverify install nix other\n"
         )
         self.environment["DERRNO_PACKAGES"] = str(self.home / "list")
         self.stub("apt-get")

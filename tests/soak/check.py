@@ -66,7 +66,8 @@ def check(cluster, writes, faults, stored, assumed):
             )
         if failed and copies:
             violations.append(
-                f"failed but stored: {code}, value {write.value}, writer '{write.writer.name}': {write.text}"
+                f"failed but stored: {code}, value {write.value}, "
+                f"writer '{write.writer.name}': {write.text}"
             )
         elif done and not copies:
             violations.append(
@@ -74,7 +75,8 @@ def check(cluster, writes, faults, stored, assumed):
             )
         elif copies > 1 and not write.writer.may_duplicate:
             violations.append(
-                f"stored {copies} times: {code or 'acknowledged'}, value {write.value}, writer '{write.writer.name}'"
+                f"stored {copies} times: {code or 'acknowledged'}, "
+                f"value {write.value}, writer '{write.writer.name}'"
             )
     written = {write.value for write in writes}
     violations += [
@@ -168,7 +170,10 @@ def table():
         for server, result in results.items()
     ]
     rows.append(["all", *(sum(row[column + 1] for row in rows) for column in range(len(COLUMNS)))])
-    text = "# Soak results\n\n`make soak` generates this file. [README.md](README.md) explains the method and the columns.\n\n"
+    text = (
+        "# Soak results\n\n`make soak` generates this file. "
+        "[README.md](README.md) explains the method and the columns.\n\n"
+    )
     text += markdown(["server", *COLUMNS.values()], rows)
     return text + "".join(
         f"\n## {server}\n\n{details(result)}" for server, result in results.items()

@@ -51,11 +51,12 @@ class Writer:
     lanes: int = 4  # the number of concurrent write sequences (lanes); each lane calls `connect`
     pace: float = 0.1  # mean interval between a lane's writes, in seconds
     pace_after_failure: float = 0.02
-    patience: int = 50  # a lane reconnects after this many consecutive failures, or when the verdict requires it
-    stays_after: tuple = ()  # error kinds after which a lane ignores `lost`, like a client without derrno
-    may_duplicate: bool = (
-        False  # the client resends without deduplication, so a duplicate is not derrno's fault
-    )
+    # A lane reconnects after this many consecutive failures, or when the verdict requires it.
+    patience: int = 50
+    # The error kinds after which a lane ignores `lost`, like a client without derrno.
+    stays_after: tuple = ()
+    # The client resends without deduplication, so a duplicate is not derrno's fault.
+    may_duplicate: bool = False
 
 
 class Driver:
@@ -100,7 +101,7 @@ class Driver:
         return False
 
     def relay(self, port):
-        """Returns a port that forwards to `port` through a relay that can delay and drop replies."""
+        """Returns the port of a relay to `port`, which can delay and drop replies."""
         self.relays.append(Relay(port))
         return self.relays[-1].port
 

@@ -26,8 +26,10 @@ PACKAGES = tomllib.loads((ROOT / "systems/packages.toml").read_text())
 
 # Skip tests and documentation, because they quote messages that the package does not print.
 IGNORED = re.compile(
-    r"(^|/)(tests?|testing|testdata|test_apps|host_test|__pycache__|docs?|\.github|changelog[^/]*|release-notes|po|locale)/"
-    r"|(_test\.go|_SUITE\.erl|\.(md|rst|adoc|html|map|pyc|png|jpg|svg|pdf|a|bin))$|\.Tests?/|(^|/)change(log|s)[^/]*$"
+    r"(^|/)(tests?|testing|testdata|test_apps|host_test|__pycache__"
+    r"|docs?|\.github|changelog[^/]*|release-notes|po|locale)/"
+    r"|(_test\.go|_SUITE\.erl|\.(md|rst|adoc|html|map|pyc|png|jpg|svg|pdf|a|bin))$"
+    r"|\.Tests?/|(^|/)change(log|s)[^/]*$"
     r"|/shaded/",
     re.IGNORECASE,
 )
@@ -78,11 +80,16 @@ def go(pins, into):
 
 def maven(pins, into):
     pins = [pin.split(":") for pin in pins]
-    item = "<artifactItem><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version></artifactItem>"
+    item = (
+        "<artifactItem><groupId>{}</groupId><artifactId>{}</artifactId>"
+        "<version>{}</version></artifactItem>"
+    )
+    items = "".join(item.format(*pin) for pin in pins)
     (into / "pom.xml").write_text(
-        "<project><modelVersion>4.0.0</modelVersion><groupId>derrno</groupId><artifactId>printers</artifactId>"
-        "<version>0</version><build><plugins><plugin><artifactId>maven-dependency-plugin</artifactId><version>3.6.1</version>"
-        f"<configuration><artifactItems>{''.join(item.format(*pin) for pin in pins)}</artifactItems></configuration>"
+        "<project><modelVersion>4.0.0</modelVersion><groupId>derrno</groupId>"
+        "<artifactId>printers</artifactId><version>0</version><build><plugins><plugin>"
+        "<artifactId>maven-dependency-plugin</artifactId><version>3.6.1</version>"
+        f"<configuration><artifactItems>{items}</artifactItems></configuration>"
         "</plugin></plugins></build></project>"
     )
     repository = f"-Dmaven.repo.local={TARGET}/jars/.repository"

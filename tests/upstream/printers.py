@@ -31,7 +31,8 @@ MIN_LENGTH = 4
 VARIABLE = re.compile(r"\{[^{}]*\}|\.\.\.|\b(?:0x[0-9a-f]+|\d+)\b|: ")
 # `name`, `name()` or `name=value`, alone or after a command that sets it.
 SETTING = re.compile(
-    r"(?:(?:CONFIG [GS]ET|SET(?: GLOBAL)?|SHOW|PRAGMA|sysctl(?: -w)?) )?(?:--?D?)?([A-Za-z][\w.-]*)(?:\(\)| ?[=:].*)?"
+    r"(?:(?:CONFIG [GS]ET|SET(?: GLOBAL)?|SHOW|PRAGMA|sysctl(?: -w)?) )?"
+    r"(?:--?D?)?([A-Za-z][\w.-]*)(?:\(\)| ?[=:].*)?"
 )
 COMPOUND = re.compile(r"\w[_.-]\w|[a-z][A-Z]")
 FILE_NAME = re.compile(r"\.(conf|cnf|cfg|ya?ml|json|xml|h|csv|ini|log|properties|pem|db|sh|py)$")
@@ -166,7 +167,10 @@ def main():
             ]
             counts["traced" if claims(entry) else "values"] += not errors
         problems += [f"{path}: {error}" for error in errors]
-    summary = "causes and notices: {traced} traced, {unchecked} not checked without --checkouts, {values} match only values"
+    summary = (
+        "causes and notices: {traced} traced, {unchecked} not checked without --checkouts, "
+        "{values} match only values"
+    )
     print(summary.format_map(counts))
     sys.exit("\n".join(problems) or None)
 

@@ -127,7 +127,7 @@ def tree(domain, package, without=("tests", "testing", "recipe", "interfaces")):
 
 
 def sources(domain, module, source):
-    """Prints the exception classes in the source of a module whose dependencies are not installed."""
+    """Prints the exception classes in a module's source, without importing its dependencies."""
 
     def visit(node, prefix):
         for child in ast.iter_child_nodes(node):
