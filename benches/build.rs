@@ -38,7 +38,7 @@ fn rows(domain: Domain) -> impl Iterator<Item = Row> {
         .table()
         .expect("its feature is enabled")
         .rows()
-        .filter(|row| row.context() == 0)
+        .filter(|row| row.context_number() == 0)
 }
 
 fn module<K>(name: &str, key_type: &str, entries: &BTreeMap<K, u32>) -> String

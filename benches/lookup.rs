@@ -27,7 +27,7 @@ const COLUMNS: [&str; 6] = [
     "binary search",
 ];
 /// The value that the alternatives return for a missing key.
-const MISSING: u32 = Verdict::from_kind(Kind::UNKNOWN).unlisted().bits();
+const MISSING: u32 = Verdict::from_kind(Kind::UNKNOWN).into_unlisted().bits();
 
 /// Looks up every key and returns the sum of the results.
 type Pass<'a> = Box<dyn Fn() -> u32 + 'a>;
@@ -139,7 +139,7 @@ fn rows(domain: Domain) -> impl Iterator<Item = Row> {
         .table()
         .expect("all features are enabled")
         .rows()
-        .filter(|row| row.context() == 0)
+        .filter(|row| row.context_number() == 0)
 }
 
 fn draw<K: Copy>(from: &[K], random: &mut Rng) -> K {
@@ -203,7 +203,7 @@ fn any_domain(name: &str) {
     let codes: Vec<Vec<_>> = Domain::ALL.iter().map(codes).collect();
     let all = Domain::ALL.iter().flat_map(|domain| rows(*domain));
     let entries = all
-        .map(|row| ((row.code().domain(), row.native()), row.verdict().bits()))
+        .map(|row| ((row.status().domain(), row.native()), row.verdict().bits()))
         .collect();
     let random = &mut Rng::with_seed(1);
     let keys: Vec<_> = (0..KEYS)
@@ -213,7 +213,7 @@ fn any_domain(name: &str) {
         name,
         &entries,
         &keys,
-        |(domain, native)| derrno::classify(domain, native).bits(),
+        |(domain, native)| derrno::internal::classify(domain, native).bits(),
         [None, None],
     );
 }
@@ -229,7 +229,7 @@ fn by_name(name: &str) {
     let random = &mut Rng::with_seed(1);
     let keys: Vec<&str> = (0..KEYS).map(|_| draw(&names, random)).collect();
     let derrno = |key: &str| {
-        derrno::jetstream::TABLE
+        derrno::codes::jetstream::TABLE
             .by_name(key)
             .map_or(MISSING, |row| row.native() as u32)
     };

@@ -167,7 +167,8 @@
 #define DERRNO_VERDICT_PROTOCOL 0x0000a824u
 #define DERRNO_VERDICT_INTERNAL 0x0000a825u
 
-// The ABI version. Within one ABI version, functions and constants may be added, but are never changed or removed.
+// The ABI version. Within one ABI version, functions and constants may be added, but are never
+// changed or removed.
 #define DERRNO_ABI_VERSION 1
 
 // In derrno_row.flags: the peer closes the connection after this error.
@@ -188,20 +189,21 @@
 // Decoder result: the input is not a valid message in this protocol.
 #define DERRNO_DECODED_MALFORMED 3
 
-// The classification of a code, packed into 32 bits. Read its fields with derrno_effect(), derrno_may_retry() and the
-// other accessors.
+// The classification of a code, packed into 32 bits. Read its fields with derrno_effect(),
+// derrno_may_retry() and the other accessors.
 typedef uint32_t derrno_verdict;
 
-// Where or how an error occurred, which can change the meaning of an error number. For example, after ETIMEDOUT from
-// connect() no request was sent, but after ETIMEDOUT from read() the request may have been applied. This type is a
-// struct so that passing an error number in its place is a compile error.
+// Where or how an error occurred, which can change the meaning of an error number. For example,
+// after ETIMEDOUT from connect() no request was sent, but after ETIMEDOUT from read() the request
+// may have been applied. This type is a struct so that passing an error number in its place is a
+// compile error.
 struct derrno_context {
     // 0 means no context.
     uint16_t number;
 };
 
-// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is classified as
-// unknown, never as a success.
+// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is
+// classified as unknown, never as a success.
 struct derrno_code {
     // The set of codes that `native` belongs to, such as DERRNO_DOMAIN_SQLITE.
     uint16_t domain;
@@ -213,7 +215,8 @@ struct derrno_code {
 
 // One row of a domain's table; see derrno_row_at().
 struct derrno_row {
-    // The row's code. Pass it to derrno_classify(), derrno_name() and derrno_message() to get the other columns.
+    // The row's code. Pass it to derrno_classify(), derrno_name() and derrno_message() to get the
+    // other columns.
     struct derrno_code code;
     // DERRNO_ROW_* flags.
     uint32_t flags;
@@ -221,15 +224,18 @@ struct derrno_row {
     uint32_t status;
     // For an exception class, the native numbers of its parent classes, or 0.
     int32_t parents[2];
-    // The system's own error message for the code, or "". `{x}` is a placeholder for a variable part.
+    // The system's own error message for the code, or "". `{x}` is a placeholder for a variable
+    // part.
     const char *text;
 };
 
-// The output of a derrno_decode_*() function. The decoders are declared in each system's header and return a
-// DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field except `length` is zero. Library only.
+// The output of a derrno_decode_*() function. The decoders are declared in each system's header
+// and return a DERRNO_DECODED_* value. Unless they return DERRNO_DECODED_FAILED, every field
+// except `length` is zero. Library only.
 struct derrno_decoded {
-    // The length of the protocol message in bytes. For DERRNO_DECODED_INCOMPLETE, this is the minimum number of
-    // missing bytes. For DERRNO_DECODED_MALFORMED, it is the offset of the first invalid byte.
+    // The length of the protocol message in bytes. For DERRNO_DECODED_INCOMPLETE, this is the
+    // minimum number of missing bytes. For DERRNO_DECODED_MALFORMED, it is the offset of the first
+    // invalid byte.
     size_t length;
     // The error code.
     struct derrno_code code;
@@ -237,8 +243,8 @@ struct derrno_decoded {
     const uint8_t *message;
     // The length of `message` in bytes.
     size_t message_len;
-    // Additional error data, such as header lines or the results of a ZooKeeper multi request. It points into the
-    // input.
+    // Additional error data, such as header lines or the results of a ZooKeeper multi request. It
+    // points into the input.
     const uint8_t *detail;
     // The length of `detail` in bytes.
     size_t detail_len;
@@ -250,40 +256,45 @@ struct derrno_decoded {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the verdict for a code in constant time. An unknown number or domain gets a conservative verdict for which
-// derrno_is_unlisted() is true. A context that does not apply to the number is ignored.
+// Returns the verdict for a code in constant time. An unknown number or domain gets a conservative
+// verdict for which derrno_is_unlisted() is true. A context that does not apply to the number is
+// ignored.
 derrno_verdict derrno_classify(struct derrno_code code);
 
-// Refines a code using its error message, given as `len` bytes at `text`. Matching is case-insensitive. Returns `code`
-// unchanged if `text` is NULL or is not recognized. In a domain without error numbers, such as Redis, the message
-// alone determines the code.
+// Refines a code using its error message, given as `len` bytes at `text`. Matching is
+// case-insensitive. Returns `code` unchanged if `text` is NULL or is not recognized. In a domain
+// without error numbers, such as Redis, the message alone determines the code.
 //
-// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass such messages if
-// your client retries internally, or if a server forwarded the message from one of its own failed calls.
+// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass
+// such messages if your client retries internally, or if a server forwarded the message from one
+// of its own failed calls.
 struct derrno_code derrno_with_text(struct derrno_code code, const char *text, size_t len);
 
 // Returns a success code, for clients that do not define one. Requires the errno system.
 struct derrno_code derrno_ok(void);
 
-// Returns the code for "the request was sent, but no response arrived": a timeout, an end of file or a broken
-// connection. It is never a success, and the write may have been applied. Requires the errno system.
+// Returns the code for "the request was sent, but no response arrived": a timeout, an end of file
+// or a broken connection. It is never a success, and the write may have been applied. Requires the
+// errno system.
 struct derrno_code derrno_no_response(void);
 
 // Returns the system's own name for a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
 const char *derrno_name(struct derrno_code code);
 
-// Returns a message that says what happened and what to do. An unlisted code gets a generic message.
+// Returns a message that says what happened and what to do. An unlisted code gets a generic
+// message.
 const char *derrno_message(struct derrno_code code);
 
-// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(), this function
-// writes at most `size` bytes including the NUL, and returns the length of the complete text. `buf` may be NULL.
+// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(),
+// this function writes at most `size` bytes including the NUL, and returns the length of the
+// complete text. `buf` may be NULL.
 size_t derrno_format(char *buf, size_t size, struct derrno_code code);
 
 // Returns the name of a domain, such as "sqlite", or "" for an unknown number.
 const char *derrno_domain_name(uint16_t domain);
 
-// Returns the name of a kind, such as "not_found". This function and the next five return "unknown" for an unknown
-// number.
+// Returns the name of a kind, such as "not_found". This function and the next five return
+// "unknown" for an unknown number.
 const char *derrno_kind_name(uint8_t kind);
 
 // Returns the name of an advice value, such as "backoff".
@@ -301,32 +312,36 @@ const char *derrno_origin_name(uint8_t origin);
 // Returns the name of a DERRNO_LOST_* value, such as "session".
 const char *derrno_lost_name(uint8_t lost);
 
-// Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of this header.
+// Returns the version of the linked library, such as "0.1.0". DERRNO_VERSION is the version of
+// this header.
 const char *derrno_version(void);
 
-// Parses the output of derrno_format(), or a short form such as "zookeeper:-101" or "zookeeper:NONODE". Returns false
-// if `text` is NULL or is not a valid code. Library only.
+// Parses the output of derrno_format(), or a short form such as "zookeeper:-101" or
+// "zookeeper:NONODE". Returns false if `text` is NULL or is not a valid code. Library only.
 bool derrno_parse(const char *text, struct derrno_code *out);
 
-// Looks up a code by its exact name or alias, in constant time. Returns false if there is none. Library only.
+// Looks up a code by its exact name or alias, in constant time. Returns false if there is none.
+// Library only.
 bool derrno_find(uint16_t domain, const char *name, struct derrno_code *out);
 
-// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library only.
+// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library
+// only.
 const char *derrno_alias(struct derrno_code code, size_t index);
 
-// Finds the exception class that the system's client raises for a code. Returns false if there is none. Library only.
+// Finds the exception class that the system's client raises for a code. Returns false if there is
+// none. Library only.
 bool derrno_raised_as(struct derrno_code code, struct derrno_code *out);
 
-// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of `ancestor`. Library
-// only.
+// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of
+// `ancestor`. Library only.
 bool derrno_is_a(struct derrno_code code, struct derrno_code ancestor);
 
-// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number and context.
-// Returns false if `index` is out of range or the domain is unknown. Library only.
+// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number
+// and context. Returns false if `index` is out of range or the domain is unknown. Library only.
 bool derrno_row_at(uint16_t domain, size_t index, struct derrno_row *out, size_t out_size);
 
-// Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown error to EIO.
-// Library only.
+// Returns the closest errno value, using Linux's numbering. A success maps to 0, and an unknown
+// error to EIO. Library only.
 int derrno_to_errno(struct derrno_code code);
 
 // Returns the closest gRPC status, from 0 to 16. Library only.
@@ -339,8 +354,8 @@ int derrno_to_http(derrno_verdict verdict);
 }  // extern "C"
 #endif  // __cplusplus
 
-// DERRNO_CONTEXT() creates a context from a number, such as an HTTP status for Fauna or JetStream. Named contexts are
-// defined in each system's header.
+// DERRNO_CONTEXT() creates a context from a number, such as an HTTP status for Fauna or JetStream.
+// Named contexts are defined in each system's header.
 #ifdef __cplusplus
 #define DERRNO_CAST(type, value) static_cast<type>(value)
 #define DERRNO_CONTEXT(number) (derrno_context{number})
@@ -352,9 +367,9 @@ extern "C" {
 #define DERRNO_NULL_ NULL
 #endif
 
-// Creates a code from a domain and a native error number. Prefer an adapter if one exists for your client library. For
-// (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because errno is often 0 after a timeout. Use derrno_from_errno()
-// for errno values.
+// Creates a code from a domain and a native error number. Prefer an adapter if one exists for your
+// client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because errno
+// is often 0 after a timeout. Use derrno_from_errno() for errno values.
 static inline struct derrno_code derrno_from_native(uint16_t domain, int32_t native) {
     const struct derrno_code code = {domain, {0}, domain == 17 && native == 0 ? 1100 : native};
     return code;
@@ -368,7 +383,8 @@ static inline struct derrno_code derrno_with_context(struct derrno_code code, st
     return code;
 }
 
-// Accessors for the fields of a verdict. Each returns one of the constants above, such as a DERRNO_KIND_* value.
+// Accessors for the fields of a verdict. Each returns one of the constants above, such as a
+// DERRNO_KIND_* value.
 static inline uint8_t derrno_kind(derrno_verdict v) { return DERRNO_CAST(uint8_t, v & 0xffu); }
 static inline uint8_t derrno_advice(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 8 & 15u); }
 static inline uint8_t derrno_effect(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 12 & 3u); }
@@ -376,25 +392,25 @@ static inline uint8_t derrno_severity(derrno_verdict v) { return DERRNO_CAST(uin
 static inline uint8_t derrno_origin(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 16 & 15u); }
 static inline uint8_t derrno_lost(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 20 & 7u); }
 
-// These macros return a copy of a verdict with one field replaced. Use them when you have more information than the code
-// provides.
+// These macros return a copy of a verdict with one field replaced. Use them when you have more
+// information than the code provides.
 #define DERRNO_WITH_ADVICE(v, advice) (((v) & ~0xf00u) | DERRNO_CAST(uint32_t, advice) << 8)
 #define DERRNO_WITH_EFFECT(v, effect) (((v) & ~0x3000u) | DERRNO_CAST(uint32_t, effect) << 12)
 #define DERRNO_WITH_SEVERITY(v, severity) (((v) & ~0xc000u) | DERRNO_CAST(uint32_t, severity) << 14)
 #define DERRNO_WITH_ORIGIN(v, origin) (((v) & ~0xf0000u) | DERRNO_CAST(uint32_t, origin) << 16)
 #define DERRNO_WITH_LOST(v, lost) (((v) & ~0x700000u) | DERRNO_CAST(uint32_t, lost) << 20)
 
-// Returns whether the code is unlisted, that is, missing from derrno's tables. The other fields then contain the domain's
-// fallback verdict.
+// Returns whether the code is unlisted, that is, missing from derrno's tables. The other fields
+// then contain the domain's fallback verdict.
 #define DERRNO_UNLISTED 0x80000000u
 static inline bool derrno_is_unlisted(derrno_verdict v) { return (v & DERRNO_UNLISTED) != 0; }
 
 // Returns whether the code is a success. An unlisted code is never a success.
 static inline bool derrno_is_ok(derrno_verdict v) { return (v & (DERRNO_UNLISTED | 0xffu)) == 0; }
 
-// Returns whether retrying a request with these flags is safe and could succeed. A retry is safe if the request was not applied,
-// or if a duplicate is harmless. Returns false for an unlisted code, and for a statement whose transaction was aborted by the
-// error.
+// Returns whether retrying a request with these flags is safe and could succeed. A retry is safe if
+// the request was not applied, or if a duplicate is harmless. Returns false for an unlisted code,
+// and for a statement whose transaction was aborted by the error.
 static inline bool derrno_may_retry(derrno_verdict v, uint32_t flags) {
     const uint8_t advice = derrno_advice(v);
     const bool continues = advice == DERRNO_ADVICE_CONTINUE; // the next call resumes the request instead of sending it again
@@ -406,9 +422,9 @@ static inline bool derrno_may_retry(derrno_verdict v, uint32_t flags) {
     return !derrno_is_unlisted(v) && safe && (continues || (helps && !ended));
 }
 
-// Returns whether retrying the whole transaction is safe and could succeed. A retry could succeed if the advice is
-// DERRNO_ADVICE_REDO, or if a retryable error aborted the transaction of a DERRNO_IN_TRANSACTION request. The other flags
-// describe the transaction as a whole.
+// Returns whether retrying the whole transaction is safe and could succeed. A retry could succeed
+// if the advice is DERRNO_ADVICE_REDO, or if a retryable error aborted the transaction of a
+// DERRNO_IN_TRANSACTION request. The other flags describe the transaction as a whole.
 static inline bool derrno_may_redo(derrno_verdict v, uint32_t flags) {
     const bool redo = derrno_advice(v) == DERRNO_ADVICE_REDO;
     const bool ended = (flags & DERRNO_IN_TRANSACTION) && derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
@@ -417,8 +433,9 @@ static inline bool derrno_may_redo(derrno_verdict v, uint32_t flags) {
            derrno_may_retry(whole, flags & ~DERRNO_IN_TRANSACTION);
 }
 
-// Internal, for adapters: returns the code for a call that is known to have failed. If `code` denotes success, its number is
-// moved to domain 0, where every number is classified as unknown and in doubt.
+// Internal, for adapters: returns the code for a call that is known to have failed. If `code`
+// denotes success, its number is moved to domain 0, where every number is classified as unknown and
+// in doubt.
 static inline struct derrno_code derrno_failure_(struct derrno_code code) {
     return derrno_kind(derrno_classify(code)) == DERRNO_KIND_OK ? derrno_from_native(0, code.native) : code;
 }

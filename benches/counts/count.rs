@@ -4,7 +4,7 @@
 use std::hint::black_box;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
-use derrno::{Code, Domain, Verdict};
+use derrno::{Domain, Status, Verdict};
 
 /// Defines the single-domain lookups.
 macro_rules! one_domain {
@@ -43,26 +43,26 @@ fn floor(native: i32) -> u32 {
 
 #[inline(never)]
 fn classify(domain: Domain, native: i32) -> Verdict {
-    derrno::classify(domain, native)
+    derrno::internal::classify(domain, native)
 }
 
 #[inline(never)]
-fn by_name(domain: Domain, name: &str) -> Option<Code> {
+fn by_name(domain: Domain, name: &str) -> Option<Status> {
     domain.by_code_name(name)
 }
 
 #[inline(never)]
-fn name(code: Code) -> Option<&'static str> {
+fn name(code: Status) -> Option<&'static str> {
     code.name()
 }
 
 #[inline(never)]
-fn message(code: Code) -> Option<&'static str> {
+fn message(code: Status) -> Option<&'static str> {
     code.message()
 }
 
 #[inline(never)]
-fn format(code: Code, buffer: &mut [u8]) -> usize {
+fn format(code: Status, buffer: &mut [u8]) -> usize {
     code.write(buffer)
 }
 
@@ -75,7 +75,7 @@ fn main() {
         let mut word = || words.next().expect("a line has three fields");
         let domain = Domain::new(word().parse().expect("a domain"));
         let native = word().parse().expect("a number");
-        let code = Code::new(domain, native);
+        let code = Status::new(domain, native);
         sum = sum.wrapping_add(floor(native));
         sum = sum.wrapping_add(classify(domain, native).bits());
         sum =

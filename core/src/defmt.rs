@@ -5,11 +5,13 @@ use defmt::{Format, Formatter, Str, export, write};
 
 use crate::code::Code;
 use crate::domain::Domain;
+use crate::doubt::{Doubt, Facts};
 use crate::generated::defmt::{
-    CONTEXT, CONTEXT_AND_ROW, CUSTOM_DOMAINS, DOMAINS, FIRST_ROWS, OTHER_DOMAIN, variants,
+    CUSTOM_DOMAINS, DOMAINS, FIRST_ROWS, OTHER_DOMAIN, WITH_CONTEXT, WITH_FACT, WITH_ROW, variants,
 };
 use crate::kind::Kind;
 use crate::log::Record;
+use crate::status::Status;
 use crate::verdict::Verdict;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 
@@ -17,7 +19,7 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 /// `warn!` for warning, and `info!` for info. The calling crate must depend on `defmt`.
 ///
 /// ```ignore
-/// let verdict = derrno::zookeeper::classify(rc);
+/// let verdict = derrno::codes::zookeeper::classify(rc);
 /// derrno::log_by_severity!(verdict, "create failed: {} ({})", rc, verdict);
 /// ```
 #[macro_export]
@@ -25,9 +27,9 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 macro_rules! log_by_severity {
     ($verdict:expr, $($format:tt)+) => {
         match $crate::Verdict::severity($verdict) {
-            $crate::Severity::FATAL | $crate::Severity::ERROR => ::defmt::error!($($format)+),
-            $crate::Severity::WARNING => ::defmt::warn!($($format)+),
-            _ => ::defmt::info!($($format)+),
+            $crate::Severity::Fatal | $crate::Severity::Error => ::defmt::error!($($format)+),
+            $crate::Severity::Warning => ::defmt::warn!($($format)+),
+            $crate::Severity::Info => ::defmt::info!($($format)+),
         }
     };
 }
@@ -46,12 +48,19 @@ interned! { Kind Advice Effect Severity Origin Lost }
 
 impl Format for Verdict {
     fn format(&self, f: Formatter<'_>) {
+        let (kind, advice, effect) = (self.kind(), self.advice(), self.effect());
         write!(
             f,
-            "{=istr}, {=istr}, {=istr}, {=istr}, {=istr}, {=istr}",
-            self.kind().interned(),
-            self.advice().interned(),
-            self.effect().interned(),
+            "{=istr} (advice: {=istr}, effect: {=istr}",
+            kind.interned(),
+            advice.interned(),
+            effect.interned(),
+        );
+        self.doubt()
+            .for_each_interned(|reason| write!(f, ", doubt: {=istr}", reason));
+        write!(
+            f,
+            ", severity: {=istr}, origin: {=istr}, lost: {=istr}",
             self.severity().interned(),
             self.origin().interned(),
             self.lost().interned(),
@@ -59,6 +68,26 @@ impl Format for Verdict {
         if self.is_unlisted() {
             write!(f, ", unlisted");
         }
+        write!(f, ")");
+    }
+}
+
+macro_rules! flags {
+    ($($type:ident)*) => {
+        $(/// Prints each flag's name after a `+`.
+        impl Format for $type {
+            fn format(&self, f: Formatter<'_>) {
+                self.for_each_interned(|name| write!(f, "+{=istr}", name));
+            }
+        })*
+    };
+}
+
+flags! { Facts Doubt }
+
+impl Format for Code {
+    fn format(&self, f: Formatter<'_>) {
+        write!(f, "{}", Status::from(*self));
     }
 }
 
@@ -71,13 +100,13 @@ impl Format for Domain {
     }
 }
 
-/// Prints a code as `Display` does: `errno:110 ETIMEDOUT`. A code with a context is followed by the
-/// code that it resolves to: `dqlite:5@1 (sqlite:5 SQLITE_BUSY)`. Unlisted codes, custom codes and
-/// codes from disabled systems are printed as numbers.
+/// Prints a status as `Display` does: `errno:110 ETIMEDOUT`. With a context or facts, the numbers
+/// come first: `errno:110@1+not_sent (errno:110 ETIMEDOUT)`. Unlisted codes, custom codes and codes
+/// from disabled systems are printed as numbers.
 // This overrides the same two hidden methods as `#[derive(Format)]`. Doing so lets a code be sent
 // as an enum discriminant computed at run time, whereas `write!` would need a match arm in flash
 // for each code.
-impl Format for Code {
+impl Format for Status {
     fn format(&self, f: Formatter<'_>) {
         write!(f, "{}", self);
     }
@@ -88,8 +117,8 @@ impl Format for Code {
     }
 
     fn _format_data(&self) {
-        if self.context() != 0 {
-            return write_with_context(*self);
+        if self.details() != 0 {
+            return write_with_details(*self);
         }
         match row_variant(*self) {
             Some(variant) => export::u16(&variant),
@@ -99,7 +128,7 @@ impl Format for Code {
 }
 
 #[inline(always)]
-fn row_variant(code: Code) -> Option<u16> {
+fn row_variant(code: Status) -> Option<u16> {
     let (domain, row) = code.locate()?;
     Some(
         FIRST_ROWS
@@ -110,7 +139,7 @@ fn row_variant(code: Code) -> Option<u16> {
 
 /// Writes the domain and the native code.
 #[inline(never)]
-fn write_numbers(code: Code) {
+fn write_numbers(code: Status) {
     let number = code.domain().number();
     let variant = match number.wrapping_sub(Domain::FIRST_CUSTOM.number()) {
         _ if number < DOMAINS => number,
@@ -125,16 +154,29 @@ fn write_numbers(code: Code) {
 }
 
 #[inline(never)]
-fn write_with_context(code: Code) {
-    let row = row_variant(code);
-    export::u16(if row.is_some() {
-        &CONTEXT_AND_ROW
-    } else {
-        &CONTEXT
-    });
-    export::istr(&variants());
-    write_numbers(code);
-    export::u16(&code.context());
+fn write_with_details(status: Status) {
+    let (row, facts) = (row_variant(status), status.facts());
+    let has_context = status.context_number() != 0;
+    // Each variant takes a nested status, so the outermost is written first.
+    let nest = |variant: u16| {
+        export::u16(&variant);
+        export::istr(&variants());
+    };
+    if row.is_some() {
+        nest(WITH_ROW);
+    }
+    for bit in (0..8).rev() {
+        if facts.bits() >> bit & 1 != 0 {
+            nest(WITH_FACT + bit);
+        }
+    }
+    if has_context {
+        nest(WITH_CONTEXT);
+    }
+    write_numbers(status);
+    if has_context {
+        export::u16(&status.context_number());
+    }
     if let Some(row) = row {
         export::istr(&variants());
         export::u16(&row);
@@ -145,7 +187,7 @@ fn write_with_context(code: Code) {
 /// 2`. Parts that are absent from the record are left out.
 impl Format for Record {
     fn format(&self, f: Formatter<'_>) {
-        write!(f, "{}", self.code);
+        write!(f, "{}", self.status);
         if !self.args.is_empty() {
             write!(f, " {=[?]}", &*self.args);
         }

@@ -24,6 +24,7 @@ macro_rules! identities {
             pub const ALL: &'static [Domain] = &[$(Domain::$ident),*];
 
             /// The built-in domain with the highest number.
+            #[doc(hidden)]
             pub const LAST: Domain = Domain::ALL[Domain::ALL.len() - 1];
 
             /// Returns the name, such as `"zookeeper"`, or `""` for an unknown or custom domain.
@@ -37,6 +38,7 @@ macro_rules! identities {
             }
 
             /// Returns the name with a NUL terminator, for C.
+            #[doc(hidden)]
             #[must_use]
             pub const fn name_with_nul(self) -> &'static str {
                 match self.0 {
@@ -66,6 +68,7 @@ macro_rules! identities {
 
             /// Returns whether the system identifies its errors by name, in which case the native
             /// numbers are assigned by derrno.
+            #[doc(hidden)]
             #[must_use]
             pub const fn has_symbolic_codes(self) -> bool {
                 match self.0 {
@@ -76,6 +79,7 @@ macro_rules! identities {
 
             /// Returns whether the domain's codes are five-character SQLSTATEs packed into a
             /// number. For example, the native number for `sqlstate:40001` is 16777220.
+            #[doc(hidden)]
             #[must_use]
             pub const fn is_sqlstate(self) -> bool {
                 match self.0 {
@@ -122,6 +126,9 @@ const _: () = {
 };
 
 impl Domain {
+    /// The domain of a number that cannot be interpreted. All its codes are unlisted.
+    pub const NONE: Domain = Domain(0);
+
     /// The first domain number that is reserved for custom codes.
     pub const FIRST_CUSTOM: Domain = Domain(0x8000);
 

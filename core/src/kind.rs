@@ -1,6 +1,7 @@
 //! Error kinds, their families, and the defaults for each kind.
 
 use crate::health::Health;
+use crate::parse_error::ParseError;
 use crate::projection::{Errno, Grpc};
 use crate::vocabulary::{Advice, Effect, Lost, Severity};
 
@@ -46,6 +47,12 @@ impl Family {
     }
 }
 
+impl core::fmt::Display for Family {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.pad(self.name())
+    }
+}
+
 /// What happened, in terms that are the same for every system.
 ///
 /// This is not an `enum`, because a verdict from a newer device may have a kind that is unknown to
@@ -53,7 +60,7 @@ impl Family {
 ///
 /// ```
 /// use derrno::Kind;
-/// let kind = derrno::zookeeper::classify(-101).kind();
+/// let kind = derrno::codes::zookeeper::classify(-101).kind();
 /// match kind {
 ///     Kind::NOT_FOUND => println!("create it first"),
 ///     other => println!("{other}"),
@@ -79,11 +86,16 @@ struct KindRow {
 }
 
 macro_rules! kinds {
-    ($($(#[$doc:meta])* $number:literal $ident:ident $name:literal $family:ident
-        $grpc:ident $http:literal $errno:ident $advice:ident $effect:ident $severity:ident $lost:ident
-        $health:ident $($own_write:ident)?;)*) => {
+    ($($(#[$doc:meta])* $number:literal $ident:ident $name:literal {
+        family: $family:ident, health: $health:ident, $(may_be_own_write: $own_write:literal,)?
+        advice: $advice:ident, effect: $effect:ident, severity: $severity:ident, lost: $lost:ident,
+        grpc: $grpc:ident, http: $http:literal, errno: $errno:ident,
+    })*) => {
         impl Kind {
             $($(#[$doc])* pub const $ident: Kind = Kind($number);)*
+
+            /// Every kind known to this build, sorted by number.
+            pub const ALL: &'static [Kind] = &[$(Kind::$ident),*];
 
             /// Returns the name as an interned defmt string, which uses no flash.
             #[cfg(feature = "defmt")]
@@ -106,119 +118,275 @@ macro_rules! kinds {
             severity: Severity::$severity,
             lost: Lost::$lost,
             health: Health::$health,
-            may_be_own_write: !stringify!($($own_write)?).is_empty(),
+            may_be_own_write: false $(|| $own_write)?,
         }),*];
         // A kind's number is its index in the list.
-        const _: () = { let mut n = 0; $(assert!($number == n, $name); n += 1;)* assert!(n == ROWS.len()); };
+        const _: () = { $(assert!(Kind::ALL[$number].0 == $number, $name);)* };
     };
 }
 
+// For each kind: its group and what it tells the retry loop; the defaults for its rows; and its
+// closest equivalents in other error schemes.
 #[rustfmt::skip]
 kinds! {
     /// The operation succeeded. This includes notices, and results such as "row", "done" and
     /// "nothing to do".
-    0 OK "ok" None OK 200 OK NONE NONE INFO NOTHING Healthy;
+    0 OK "ok" {
+        family: None, health: Healthy,
+        advice: NONE, effect: None, severity: Info, lost: NOTHING,
+        grpc: OK, http: 200, errno: OK,
+    }
     /// The code is a generic failure, or is not in the table.
     ///
     /// If a peer reports an internal bug, the kind is [`INTERNAL`](Kind::INTERNAL).
-    1 UNKNOWN "unknown" None UNKNOWN 500 EIO STOP MAYBE_APPLIED ERROR NOTHING NoSignal;
+    1 UNKNOWN "unknown" {
+        family: None, health: NoSignal,
+        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        grpc: UNKNOWN, http: 500, errno: EIO,
+    }
     /// The request or configuration is invalid, regardless of the system's state.
     ///
     /// If the same request would succeed in another state, the kind is
     /// [`FAILED_PRECONDITION`](Kind::FAILED_PRECONDITION). If the peer's response cannot be parsed,
     /// it is [`PROTOCOL`](Kind::PROTOCOL).
-    2 INVALID_ARGUMENT "invalid_argument" Request INVALID_ARGUMENT 400 EINVAL FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy;
+    2 INVALID_ARGUMENT "invalid_argument" {
+        family: Request, health: Healthy,
+        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: INVALID_ARGUMENT, http: 400, errno: EINVAL,
+    }
     /// An offset or index is outside the range that currently exists.
-    3 OUT_OF_RANGE "out_of_range" Request OUT_OF_RANGE 416 ERANGE FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy;
+    3 OUT_OF_RANGE "out_of_range" {
+        family: Request, health: Healthy,
+        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: OUT_OF_RANGE, http: 416, errno: ERANGE,
+    }
     /// A single item exceeds a size or length limit.
     ///
     /// For a limit on a count or a total, the kind is [`QUOTA_EXCEEDED`](Kind::QUOTA_EXCEEDED).
-    4 TOO_LARGE "too_large" Request INVALID_ARGUMENT 413 EMSGSIZE FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy;
+    4 TOO_LARGE "too_large" {
+        family: Request, health: Healthy,
+        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: INVALID_ARGUMENT, http: 413, errno: EMSGSIZE,
+    }
     /// The application violated the API's contract. This is a bug in the caller, not bad data.
-    5 MISUSE "misuse" Request FAILED_PRECONDITION 500 EPERM STOP NOT_APPLIED ERROR NOTHING NoSignal;
+    5 MISUSE "misuse" {
+        family: Request, health: NoSignal,
+        advice: STOP, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: FAILED_PRECONDITION, http: 500, errno: EPERM,
+    }
     /// The write violates a constraint, such as a unique key, a check or a foreign key.
-    6 CONSTRAINT "constraint" Request FAILED_PRECONDITION 422 EDOM FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
+    6 CONSTRAINT "constraint" {
+        family: Request, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: FAILED_PRECONDITION, http: 422, errno: EDOM,
+    }
     /// The feature is not implemented, is disabled, or requires a different version.
-    7 UNSUPPORTED "unsupported" Request UNIMPLEMENTED 501 ENOTSUP FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
+    7 UNSUPPORTED "unsupported" {
+        family: Request, health: Healthy,
+        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: UNIMPLEMENTED, http: 501, errno: ENOTSUP,
+    }
     /// The credentials are missing or invalid, or could not be obtained.
     ///
     /// If the caller is authenticated but not authorized, the kind is
     /// [`PERMISSION_DENIED`](Kind::PERMISSION_DENIED).
-    8 UNAUTHENTICATED "unauthenticated" Access UNAUTHENTICATED 401 EACCES FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
+    8 UNAUTHENTICATED "unauthenticated" {
+        family: Access, health: Healthy,
+        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: UNAUTHENTICATED, http: 401, errno: EACCES,
+    }
     /// The caller is authenticated, but is not allowed to perform the operation.
-    9 PERMISSION_DENIED "permission_denied" Access PERMISSION_DENIED 403 EPERM FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
+    9 PERMISSION_DENIED "permission_denied" {
+        family: Access, health: Healthy,
+        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: PERMISSION_DENIED, http: 403, errno: EPERM,
+    }
     /// A secure connection is required, is not available, or could not be established.
-    10 TLS "tls" Access UNAVAILABLE 502 ECONNABORTED FIX_CONFIG NOT_APPLIED ERROR NOTHING NoSignal;
+    10 TLS "tls" {
+        family: Access, health: NoSignal,
+        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 502, errno: ECONNABORTED,
+    }
     /// The requested object does not exist or was deleted.
-    11 NOT_FOUND "not_found" State NOT_FOUND 404 ENOENT FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
+    11 NOT_FOUND "not_found" {
+        family: State, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: NOT_FOUND, http: 404, errno: ENOENT,
+    }
     /// The object being created or registered already exists.
-    12 ALREADY_EXISTS "already_exists" State ALREADY_EXISTS 409 EEXIST FIX_REQUEST NOT_APPLIED WARNING NOTHING Healthy own_write;
+    12 ALREADY_EXISTS "already_exists" {
+        family: State, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: ALREADY_EXISTS, http: 409, errno: EEXIST,
+    }
     /// The request is valid, but the system is not in the required state. The state must be changed
     /// before the request can succeed.
     ///
     /// If the condition will clear on its own, the kind is [`BUSY`](Kind::BUSY).
-    13 FAILED_PRECONDITION "failed_precondition" State FAILED_PRECONDITION 400 ENOTEMPTY FIX_REQUEST NOT_APPLIED ERROR NOTHING Healthy own_write;
+    13 FAILED_PRECONDITION "failed_precondition" {
+        family: State, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: FAILED_PRECONDITION, http: 400, errno: ENOTEMPTY,
+    }
     /// The target of a write is read-only.
-    14 READ_ONLY "read_only" State FAILED_PRECONDITION 405 EROFS FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
+    14 READ_ONLY "read_only" {
+        family: State, health: Healthy,
+        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: FAILED_PRECONDITION, http: 405, errno: EROFS,
+    }
     /// A concurrent change caused a compare-and-set, snapshot or serialization conflict.
-    15 CONFLICT "conflict" State ABORTED 409 ESTALE REDO NOT_APPLIED WARNING NOTHING Healthy own_write;
+    15 CONFLICT "conflict" {
+        family: State, health: Healthy, may_be_own_write: true,
+        advice: REDO, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: ABORTED, http: 409, errno: ESTALE,
+    }
     /// A lock or another running operation is blocking the request. The same request can succeed
     /// later.
-    16 BUSY "busy" State UNAVAILABLE 423 EBUSY BACKOFF NOT_APPLIED WARNING NOTHING Healthy;
+    16 BUSY "busy" {
+        family: State, health: Healthy,
+        advice: BACKOFF, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 423, errno: EBUSY,
+    }
     /// The operation was rolled back or skipped, because another part of the request failed or the
     /// application aborted it.
-    17 ABORTED "aborted" State ABORTED 409 ECANCELED REDO NOT_APPLIED WARNING NOTHING Healthy own_write;
+    17 ABORTED "aborted" {
+        family: State, health: Healthy, may_be_own_write: true,
+        advice: REDO, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: ABORTED, http: 409, errno: ECANCELED,
+    }
     /// A newer epoch or owner has superseded the caller, which must stop.
-    18 FENCED "fenced" State FAILED_PRECONDITION 409 EOWNERDEAD STOP NOT_APPLIED ERROR NOTHING Healthy own_write;
+    18 FENCED "fenced" {
+        family: State, health: Healthy, may_be_own_write: true,
+        advice: STOP, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: FAILED_PRECONDITION, http: 409, errno: EOWNERDEAD,
+    }
     /// Numbered requests or messages are missing, reordered or duplicated.
-    19 OUT_OF_SEQUENCE "out_of_sequence" State ABORTED 409 EILSEQ RECONNECT NOT_APPLIED ERROR NOTHING Healthy own_write;
+    19 OUT_OF_SEQUENCE "out_of_sequence" {
+        family: State, health: Healthy, may_be_own_write: true,
+        advice: RECONNECT, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: ABORTED, http: 409, errno: EILSEQ,
+    }
     /// The server no longer recognizes the session, cursor, writer or batch.
-    20 SESSION_EXPIRED "session_expired" State FAILED_PRECONDITION 410 EIDRM RECONNECT NOT_APPLIED ERROR SESSION Healthy;
+    20 SESSION_EXPIRED "session_expired" {
+        family: State, health: Healthy,
+        advice: RECONNECT, effect: NotApplied, severity: Error, lost: SESSION,
+        grpc: FAILED_PRECONDITION, http: 410, errno: EIDRM,
+    }
     /// The caller's cached schema or routing information is out of date.
-    21 STALE_METADATA "stale_metadata" State UNAVAILABLE 421 ESTALE REFRESH NOT_APPLIED WARNING NOTHING Healthy;
+    21 STALE_METADATA "stale_metadata" {
+        family: State, health: Healthy,
+        advice: REFRESH, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 421, errno: ESTALE,
+    }
     /// The node is running, but is not the leader.
-    22 NOT_LEADER "not_leader" Cluster UNAVAILABLE 421 EAGAIN REFRESH NOT_APPLIED WARNING NOTHING Healthy;
+    22 NOT_LEADER "not_leader" {
+        family: Cluster, health: Healthy,
+        advice: REFRESH, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 421, errno: EAGAIN,
+    }
     /// The cluster currently has no leader.
-    23 NO_LEADER "no_leader" Cluster UNAVAILABLE 503 EAGAIN REFRESH NOT_APPLIED WARNING NOTHING NoLeader;
+    23 NO_LEADER "no_leader" {
+        family: Cluster, health: NoLeader,
+        advice: REFRESH, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 503, errno: EAGAIN,
+    }
     /// The leader stepped down while it was processing the request.
     ///
     /// The next leader may still apply the request. If the node rejected the request without
     /// processing it, the kind is [`NOT_LEADER`](Kind::NOT_LEADER).
-    24 LEADERSHIP_LOST "leadership_lost" Cluster UNAVAILABLE 503 EOWNERDEAD REFRESH MAYBE_APPLIED ERROR NOTHING NoLeader;
+    24 LEADERSHIP_LOST "leadership_lost" {
+        family: Cluster, health: NoLeader,
+        advice: REFRESH, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 503, errno: EOWNERDEAD,
+    }
     /// Too few replicas or peers are available or in sync.
-    25 NO_QUORUM "no_quorum" Cluster UNAVAILABLE 503 EAGAIN BACKOFF NOT_APPLIED ERROR NOTHING NoLeader;
+    25 NO_QUORUM "no_quorum" {
+        family: Cluster, health: NoLeader,
+        advice: BACKOFF, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 503, errno: EAGAIN,
+    }
     /// No server is reachable, or the server is starting, draining, offline or shutting down.
-    26 UNAVAILABLE "unavailable" Link UNAVAILABLE 503 ECONNREFUSED BACKOFF NOT_APPLIED WARNING NOTHING Unreachable;
+    26 UNAVAILABLE "unavailable" {
+        family: Link, health: Unreachable,
+        advice: BACKOFF, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: UNAVAILABLE, http: 503, errno: ECONNREFUSED,
+    }
     /// An established connection was lost.
-    27 CONNECTION_LOST "connection_lost" Link UNAVAILABLE 502 ECONNRESET RECONNECT MAYBE_APPLIED WARNING LINK Unreachable;
+    27 CONNECTION_LOST "connection_lost" {
+        family: Link, health: Unreachable,
+        advice: RECONNECT, effect: MaybeApplied, severity: Warning, lost: LINK,
+        grpc: UNAVAILABLE, http: 502, errno: ECONNRESET,
+    }
     /// The local handle is closed, closing or draining.
-    28 CLOSED "closed" Link FAILED_PRECONDITION 503 ENOTCONN RECONNECT NOT_APPLIED WARNING HANDLE NoSignal;
+    28 CLOSED "closed" {
+        family: Link, health: NoSignal,
+        advice: RECONNECT, effect: NotApplied, severity: Warning, lost: HANDLE,
+        grpc: FAILED_PRECONDITION, http: 503, errno: ENOTCONN,
+    }
     /// No response arrived in time.
-    29 TIMEOUT "timeout" Link DEADLINE_EXCEEDED 504 ETIMEDOUT BACKOFF MAYBE_APPLIED WARNING NOTHING TimedOut;
+    29 TIMEOUT "timeout" {
+        family: Link, health: TimedOut,
+        advice: BACKOFF, effect: MaybeApplied, severity: Warning, lost: NOTHING,
+        grpc: DEADLINE_EXCEEDED, http: 504, errno: ETIMEDOUT,
+    }
     /// The operation was cancelled.
-    30 CANCELLED "cancelled" Link CANCELLED 499 ECANCELED STOP MAYBE_APPLIED INFO NOTHING NoSignal;
+    30 CANCELLED "cancelled" {
+        family: Link, health: NoSignal,
+        advice: STOP, effect: MaybeApplied, severity: Info, lost: NOTHING,
+        grpc: CANCELLED, http: 499, errno: ECANCELED,
+    }
     /// The request rate or the amount of work in flight is too high. The condition is temporary.
-    31 THROTTLED "throttled" Capacity RESOURCE_EXHAUSTED 429 EAGAIN BACKOFF NOT_APPLIED WARNING NOTHING Overloaded;
+    31 THROTTLED "throttled" {
+        family: Capacity, health: Overloaded,
+        advice: BACKOFF, effect: NotApplied, severity: Warning, lost: NOTHING,
+        grpc: RESOURCE_EXHAUSTED, http: 429, errno: EAGAIN,
+    }
     /// A configured limit on a count or a size was reached. The condition persists until someone
     /// intervenes.
-    32 QUOTA_EXCEEDED "quota_exceeded" Capacity RESOURCE_EXHAUSTED 429 EDQUOT FIX_CONFIG NOT_APPLIED ERROR NOTHING Healthy;
+    32 QUOTA_EXCEEDED "quota_exceeded" {
+        family: Capacity, health: Healthy,
+        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: RESOURCE_EXHAUSTED, http: 429, errno: EDQUOT,
+    }
     /// A resource such as memory, disk space or file descriptors is exhausted.
-    33 EXHAUSTED "exhausted" Capacity RESOURCE_EXHAUSTED 507 ENOSPC BACKOFF NOT_APPLIED ERROR NOTHING Overloaded;
+    33 EXHAUSTED "exhausted" {
+        family: Capacity, health: Overloaded,
+        advice: BACKOFF, effect: NotApplied, severity: Error, lost: NOTHING,
+        grpc: RESOURCE_EXHAUSTED, http: 507, errno: ENOSPC,
+    }
     /// A storage or file operation failed.
-    34 IO "io" Fault INTERNAL 500 EIO STOP MAYBE_APPLIED ERROR NOTHING Unreachable;
+    34 IO "io" {
+        family: Fault, health: Unreachable,
+        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        grpc: INTERNAL, http: 500, errno: EIO,
+    }
     /// Stored or received data failed an integrity check.
-    35 CORRUPT "corrupt" Fault DATA_LOSS 500 EBADMSG STOP NOT_APPLIED FATAL NOTHING NoSignal;
+    35 CORRUPT "corrupt" {
+        family: Fault, health: NoSignal,
+        advice: STOP, effect: NotApplied, severity: Fatal, lost: NOTHING,
+        grpc: DATA_LOSS, http: 500, errno: EBADMSG,
+    }
     /// The peer's framing or encoding is invalid.
-    36 PROTOCOL "protocol" Fault INTERNAL 502 EPROTO STOP MAYBE_APPLIED ERROR NOTHING Unreachable;
+    36 PROTOCOL "protocol" {
+        family: Fault, health: Unreachable,
+        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        grpc: INTERNAL, http: 502, errno: EPROTO,
+    }
     /// The peer or a library encountered an internal error, comparable to HTTP status 500.
-    37 INTERNAL "internal" Fault INTERNAL 500 ENOTRECOVERABLE STOP MAYBE_APPLIED ERROR NOTHING Unreachable;
+    37 INTERNAL "internal" {
+        family: Fault, health: Unreachable,
+        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        grpc: INTERNAL, http: 500, errno: ENOTRECOVERABLE,
+    }
 }
 
 impl Kind {
     /// The number of kinds known to this build. They are numbered `0..COUNT`.
+    #[doc(hidden)]
     pub const COUNT: u8 = ROWS.len() as u8;
 
     /// Returns the kind with this number, even if it is unknown to this build.
+    #[doc(hidden)]
     #[must_use]
     pub const fn from_number(number: u8) -> Kind {
         Kind(number)
@@ -249,6 +417,7 @@ impl Kind {
     }
 
     /// Returns the name with a NUL terminator, for C.
+    #[doc(hidden)]
     #[must_use]
     pub const fn name_with_nul(self) -> &'static str {
         let number = self.0 as usize;
@@ -261,7 +430,13 @@ impl Kind {
         self.row().family
     }
 
-    /// Returns the closest gRPC status.
+    /// Returns the number of the closest gRPC status, from 0 to 16.
+    #[must_use]
+    pub const fn to_grpc(self) -> i32 {
+        self.grpc().number() as i32
+    }
+
+    #[doc(hidden)]
     #[must_use]
     pub const fn grpc(self) -> Grpc {
         self.row().grpc
@@ -270,19 +445,26 @@ impl Kind {
     /// Returns the closest HTTP status, such as 404. The result may be 499 (client closed request),
     /// which is widely used but not registered with IANA.
     #[must_use]
-    pub const fn http(self) -> u16 {
+    pub const fn to_http(self) -> u16 {
         self.row().http
     }
 
-    /// Returns the closest errno.
+    /// Returns the closest errno value, numbered as on Linux. A success maps to 0.
     ///
-    /// For a specific code, [`Code::errno`](crate::Code::errno) may be more precise.
+    /// For a specific error, [`Status::to_errno`](crate::Status::to_errno) may be more precise.
+    #[must_use]
+    pub const fn to_errno(self) -> i32 {
+        self.errno().number() as i32
+    }
+
+    #[doc(hidden)]
     #[must_use]
     pub const fn errno(self) -> Errno {
         self.row().errno
     }
 
     /// Returns the server health indicated by an error of this kind.
+    #[doc(hidden)]
     #[must_use]
     pub const fn health(self) -> Health {
         self.retry_columns().0
@@ -290,6 +472,7 @@ impl Kind {
 
     /// Returns whether an earlier attempt of the same request can cause this kind of error. For
     /// example, retrying a create request whose response was lost fails with "already exists".
+    #[doc(hidden)]
     #[must_use]
     pub const fn may_be_own_write(self) -> bool {
         self.retry_columns().1
@@ -312,7 +495,7 @@ impl Kind {
 /// The defaults are stored separately from `ROWS`, so that building a verdict at run time does not
 /// link all of `ROWS`.
 const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
-    let mut defaults = [(Advice::NONE, Effect::NONE, Severity::INFO, Lost::NOTHING); ROWS.len()];
+    let mut defaults = [(Advice::NONE, Effect::None, Severity::Info, Lost::NOTHING); ROWS.len()];
     let mut i = 0;
     while i < ROWS.len() {
         defaults[i] = (
@@ -341,6 +524,16 @@ const RETRY_COLUMNS: &[(Health, bool)] = &{
 impl core::fmt::Display for Kind {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         f.pad(self.name())
+    }
+}
+
+/// Parses the name that `Display` prints.
+impl core::str::FromStr for Kind {
+    type Err = ParseError;
+
+    fn from_str(name: &str) -> Result<Kind, ParseError> {
+        let found = Kind::ALL.iter().find(|kind| kind.name() == name);
+        found.copied().ok_or(ParseError::UnknownName)
     }
 }
 

@@ -1,71 +1,79 @@
 //! errno for distributed systems: every error code of NATS, ZooKeeper, dqlite, Kafka, PostgreSQL,
-//! gRPC, HTTP and more ([full list](Domain)), plus your own codes, in one allocation-free table.
+//! gRPC, HTTP and [more](codes), classified in constant time and without allocation.
 //!
-//! A lookup returns a 32-bit [`Verdict`]. It says what happened ([`Kind`]), what to do
-//! ([`Advice`]), whether a write may have been applied ([`Effect`]), how severe the error is
-//! ([`Severity`]), which component reported it ([`Origin`]), and what must be replaced before the
-//! next attempt ([`Lost`]).
+//! Handling an error takes three steps:
+//!
+//! 1. Pass what the client library returned to an *adapter*: a `from_*` function in the system's
+//!    module in [`codes`]. The result is a [`Status`].
+//! 2. Add any [`Facts`] that you know about the call.
+//! 3. Ask for the [`Verdict`]. It says what happened ([`Kind`]), what to do ([`Advice`]), whether a
+//!    write may have been applied ([`Effect`]) and why ([`Doubt`]), and what must be replaced before
+//!    the next attempt ([`Lost`]).
 //!
 //! ```
-//! use derrno::{Advice, Effect, Kind, Lost, Situation, zookeeper};
+//! use derrno::codes::zookeeper;
+//! use derrno::{Advice, Effect, Facts, Lost, Situation};
 //!
-//! let lost = zookeeper::classify(zookeeper::CONNECTIONLOSS); // -4
-//! assert_eq!(lost.kind(), Kind::CONNECTION_LOST);
-//! assert_eq!(lost.advice(), Advice::RECONNECT);
-//! assert_eq!(lost.effect(), Effect::MAYBE_APPLIED); // verify the write before retrying it
-//! assert_eq!(lost.lost(), Lost::LINK); // the session is still alive, so keep the handle
-//! assert!(!lost.may_retry(Situation::PLAIN));
+//! # let (rc, state) = (-4, 3);
+//! let status = zookeeper::from_client(rc, state); // the results of a call and of `zoo_state`
+//! assert_eq!(status, zookeeper::CONNECTIONLOSS);
+//!
+//! let verdict = status.verdict();
+//! assert_eq!(verdict.advice(), Advice::RECONNECT);
+//! assert_eq!(verdict.lost(), Lost::LINK); // the session is still alive, so keep the handle
+//! assert_eq!(verdict.effect(), Effect::MaybeApplied);
+//! assert!(!verdict.may_retry(Situation::PLAIN)); // a retry could apply the write twice
+//!
+//! // A read has nothing to apply twice.
+//! assert!(status.with(Facts::READ).verdict().may_retry(Situation::PLAIN));
 //! ```
+//!
+//! To handle one error specially, match [`Status::code`] against the module's constants. To have
+//! derrno retry for you, use the [retry loop](mod@retry).
 //!
 //! | if you have | use |
 //! | --- | --- |
-//! | a log line | the `derrno-text` crate |
-//! | a number from one system | [`zookeeper::classify`], [`sqlite::classify`], ... |
-//! | a code to match on | [`zookeeper::NONODE`], [`sqlite::BUSY`], ...: there is a constant for every code |
-//! | a domain and a number | [`classify`] |
-//! | a number in a context (HTTP status, acks level, inside a multi) | [`Code::in_context`], then [`Code::verdict`] |
-//! | an errno value | [`errno::code`], or [`errno::Platform::code`] if it comes from another platform |
-//! | a PostgreSQL error | [`sqlstate::failure`] |
-//! | a gRPC status for a request that was never sent | the [`grpc::NOT_SENT`] context |
-//! | an HTTP status that did not pass through a proxy | the [`http::FROM_ORIGIN`] context |
-//! | an HTTP/2 or QUIC frame | [`wire::http2`], [`wire::quic`] |
-//! | an mbedTLS number, which may combine two codes | [`mbedtls::classify`], [`mbedtls::parts`] |
-//! | a name | [`Domain::by_code_name`], or parse a [`Code`] |
-//! | an error from async-nats, sqlx, reqwest or another client | `derrno_clients::code_of` in the `derrno-clients` crate |
-//! | a code to describe | [`Code::row`]: name, message, aliases, parent class, and the exception that the client raises |
+//! | a libzookeeper result | [`codes::zookeeper::from_client`] |
+//! | a nats.c result, a JetStream error, or an `-ERR` line | [`codes::nats::from_client`], [`codes::jetstream::from_error`], [`codes::nats_err::from_line`] |
+//! | a dqlite FAILURE response | [`codes::dqlite::from_failure`] |
+//! | a Fluss or Fauna error | [`codes::fluss::from_client`], [`codes::fauna::from_error`] |
+//! | a PostgreSQL or MySQL error | [`codes::sqlstate::from_error`], [`codes::mysql::from_error`] |
+//! | an `io::Error` or an errno value | [`codes::errno::from_io`], [`codes::errno::from_errno`] |
+//! | an error from async-nats, sqlx, reqwest or another Rust client | the `derrno-clients` crate |
+//! | a number from a system that has no adapter | [`Status::new`], and [`Status::with_text`] if there is a message |
+//! | bytes received from a server | [`wire`] |
 //! | an error enum of your own | `#[derive(ToCode)]` (feature `derive`) |
 //!
 //! Every lookup accepts any input: an unknown code keeps its number and is given its domain's
-//! fallback verdict, marked as [unlisted](Verdict::is_unlisted). No lookup allocates, locks or
-//! panics.
+//! fallback verdict, marked as [unlisted](Verdict::is_unlisted). It is never a success, and never
+//! permits a retry. No lookup allocates, locks or panics.
 //!
 //! # Binary size
 //!
-//! A function in a domain's module, such as [`zookeeper::classify`], links only that domain's data.
-//! A method of [`Code`] links one table column for every enabled system: [`Code::verdict`] links no
-//! names, and [`Code::name`] and `Display` link no messages. [`Code::row`] and [`Table`] link
-//! everything.
+//! [`Status::verdict`] links the verdicts of every enabled system, but no names. [`Status::name`]
+//! and `Display` link the names, but no messages. [`Status::row`] and [`Table`] link everything.
+//!
+//! Each module also has a `classify` function, such as [`codes::zookeeper::classify`]. For a bare
+//! number, it is an inlined shortcut to the same verdict, and links only that domain's verdicts.
 //!
 //! # Cargo features
 //!
-//! Each system has its own feature, such as `zookeeper`; see [`Domain::system`]. All systems are
-//! enabled by default, so firmware should disable the default features and enable only the systems
-//! that it uses. On 64-bit targets, [`classify`] is fastest with the `all` feature.
+//! Each system has its own feature, such as `zookeeper`; see [`Domain::system`]. By default, all
+//! systems are enabled, and so is `std`, which adds the blocking and async [retry](mod@retry) loops
+//! and the conversions to and from `io::Error`. Firmware should disable the default features and
+//! enable only the systems that it uses.
 //!
-//! The remaining features are disabled by default. For [logging on a device](mod@log), `logger`
-//! provides the journal and its macros, `sequential-storage` stores records in flash, `heapless`
-//! returns frames as vectors, and `defmt` formats codes and verdicts for defmt.
-//!
-//! For [retries](mod@retry), `std` adds the blocking and async loops, and `embedded-hal-async` adds
-//! the async loop without `std`.
+//! For [logging on a device](mod@log), `logger` provides the journal and its macros,
+//! `sequential-storage` stores records in flash, `heapless` returns frames as vectors, and `defmt`
+//! formats statuses and verdicts for defmt. `embedded-hal-async` adds the async retry loop without
+//! `std`.
 //!
 //! For custom codes, `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program
-//! register a custom table, so that [`Code`] can look up its names and verdicts.
+//! register a custom table, so that [`Status`] can look up its names and verdicts.
 //!
-//! For interoperability with other crates, `std` adds conversions to `io::Error` and
-//! `io::ErrorKind`, `status-code` adds a conversion to `http::StatusCode`, and `serde` serializes
-//! codes as strings or numbers. The [`embedded`] module lists the features for embedded-hal,
-//! embedded-io, embedded-storage, embedded-nal and embassy-net.
+//! For interoperability with other crates, `status-code` adds a conversion to `http::StatusCode`,
+//! and `serde` serializes statuses and verdicts. The [`codes::embedded`] module lists the features
+//! for embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
 #![no_std]
 #![forbid(unsafe_code)]
 #![cfg_attr(docsrs, feature(doc_cfg))]
@@ -78,26 +86,25 @@ mod convert;
 #[cfg(feature = "defmt")]
 mod defmt;
 mod domain;
-#[doc(hidden)]
-pub mod packed_sqlstate;
+mod doubt;
 #[rustfmt::skip]
 mod generated;
 mod health;
+mod http_fallback;
 mod kind;
 pub mod log;
 mod lookup;
+mod packed_sqlstate;
+mod parse_error;
 mod projection;
 pub mod retry;
-pub mod status;
-pub mod table;
-mod tables;
+mod status;
+mod table;
 mod verdict;
 mod vocabulary;
 pub mod wire;
 
-#[cfg(feature = "errno")]
-pub use code::no_response;
-pub use code::{Code, ParseCodeError};
+pub use code::Code;
 #[cfg(feature = "serde")]
 pub use convert::as_numbers;
 /// Turns an error enum into a custom domain, so that the enum is the single source of truth for its
@@ -113,7 +120,7 @@ pub use convert::as_numbers;
 ///     #[derrno(kind = FAILED_PRECONDITION)]
 ///     DryRun = 1,
 ///     /// The controller did not respond; read the valve position before retrying.
-///     #[derrno(kind = TIMEOUT, severity = ERROR)]
+///     #[derrno(kind = TIMEOUT, severity = Error)]
 ///     NoResponse = 7,
 /// }
 ///
@@ -130,7 +137,7 @@ pub use convert::as_numbers;
 ///
 /// Each variant needs an explicit discriminant, which is its native code, and a `kind`, which names
 /// a [`Kind`] constant. The keys `advice`, `effect`, `severity`, `origin` and `lost` override the
-/// kind's defaults with an [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`] constant.
+/// kind's defaults with an [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`] value.
 /// The first paragraph of the doc comment becomes the message, which is limited to 200 ASCII
 /// characters. Without a doc comment, the message is the variant's name split into lower-case
 /// words. Variants may have fields, in which case Rust requires a `#[repr]` such as `#[repr(u8)]`.
@@ -138,11 +145,11 @@ pub use convert::as_numbers;
 ///
 /// # Generated items
 ///
-/// The macro implements [`ToCode`](trait@ToCode) and `From<PumpError> for Code`. It adds the
+/// The macro implements [`ToCode`](trait@ToCode) and `From<PumpError>` for [`Code`] and [`Status`]. It adds the
 /// constants `DOMAIN` and `CSV`, the methods `name` and `message`, and the function `table`. A
 /// program contains the names and messages only if it uses `CSV` or calls one of these functions.
 ///
-/// A [`Code`] contains only numbers, so [`Code::verdict`] reports a custom code as unlisted unless
+/// A [`Status`] contains only numbers, so [`Status::verdict`] reports a custom code as unlisted unless
 /// its table is registered (`Table::register`, feature `custom`). On a device, pass the enum itself
 /// to the logger and the retry loop.
 ///
@@ -182,25 +189,44 @@ pub use convert::as_numbers;
 #[cfg(feature = "derive")]
 pub use derrno_derive::ToCode;
 pub use domain::Domain;
+pub use doubt::{Doubt, Facts};
 pub use kind::{Family, Kind};
 #[cfg(feature = "custom")]
 pub use lookup::RegisterError;
-#[doc(hidden)]
-pub use lookup::patterns;
-pub use lookup::{ToCode, classify};
-pub use projection::{Errno, Grpc};
+pub use lookup::ToCode;
+pub use parse_error::ParseError;
 #[cfg(feature = "std")]
 pub use retry::retry;
+#[cfg(feature = "errno")]
+pub use status::no_response;
+pub use status::{Context, Status};
 pub use table::{Row, Table};
 pub use verdict::Verdict;
 pub use vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 
-/// Re-exports each domain's module by name, so that a name clash with another module is a compile
-/// error.
+/// Re-exports each domain's module.
 macro_rules! modules {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
-        $(#[cfg(feature = $feature)] pub use generated::$module;)*
+        $(#[cfg(feature = $feature)] pub use crate::generated::$module;)*
     };
 }
 
-domain::domains! { modules }
+/// One module for each [`Domain`], with a constant for every code and the system's adapters.
+pub mod codes {
+    crate::domain::domains! { modules }
+}
+
+/// For derrno's own crates and generated code. Nothing here is covered by semantic versioning.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::health::Health;
+    pub use crate::http_fallback::http_fallback;
+    pub use crate::lookup::classify;
+    pub use crate::projection::{Errno, Grpc};
+    pub use crate::status::context_byte;
+    pub use crate::table::{declare, parts as table};
+
+    pub mod packed_sqlstate {
+        pub use crate::packed_sqlstate::{pack, unpack};
+    }
+}

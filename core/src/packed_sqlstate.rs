@@ -9,15 +9,19 @@
 #[must_use]
 pub const fn pack(text: &[u8]) -> Option<i32> {
     let &[a, b, c, d, e] = text else { return None };
-    let (characters, mut packed, mut i) = ([a, b, c, d, e], 0, 0);
-    while i < characters.len() {
-        if !(characters[i].is_ascii_digit() || characters[i].is_ascii_uppercase()) {
-            return None;
-        }
-        packed |= ((characters[i] - b'0') as i32) << (6 * i);
-        i += 1;
+    let invalid = !(is_valid(a) & is_valid(b) & is_valid(c) & is_valid(d) & is_valid(e));
+    if invalid {
+        return None;
     }
-    Some(packed)
+    Some(bits(a) | bits(b) << 6 | bits(c) << 12 | bits(d) << 18 | bits(e) << 24)
+}
+
+const fn is_valid(character: u8) -> bool {
+    character.is_ascii_digit() | character.is_ascii_uppercase()
+}
+
+const fn bits(character: u8) -> i32 {
+    (character - b'0') as i32
 }
 
 /// Returns the SQLSTATE that a number encodes, or `None` if the number is not a valid packed

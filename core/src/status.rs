@@ -1,43 +1,256 @@
-//! The fallback verdict for an unlisted code that is accompanied by an HTTP-like status.
+//! The result of one call: a code, its context, and facts about the call.
 
-use crate::kind::Kind;
-use crate::verdict::Verdict;
-use crate::vocabulary::{Advice, Effect};
+use crate::code::Code;
+use crate::domain::Domain;
+use crate::doubt::Facts;
 
-/// Returns the verdict for an unlisted code that was accompanied by this HTTP-like status.
+/// The result of one call to a client library, which may be a success. It takes eight bytes.
 ///
-/// Statuses from 100 to 399 map to `ok`, 4xx to `invalid_argument`, 5xx to `internal`, and any
-/// other number to `unknown`. The exceptions are 401 (`unauthenticated`), 403
-/// (`permission_denied`), 404 (`not_found`), 408, 440, 499 and 504 (`timeout`), 409 (`conflict`),
-/// 412 (`failed_precondition`), 413 (`too_large`), 429 (`throttled`), 501 (`unsupported`), and 502
-/// and 503 (`unavailable`).
+/// An adapter, such as [`zookeeper::from_client`](crate::codes::zookeeper::from_client), creates a
+/// status from whatever the client returned. Add what you know about the call using
+/// [`with`](Status::with), and then ask for the [`verdict`](Status::verdict).
 ///
-/// The verdict is marked unlisted, and its effect is never "not applied".
-#[must_use]
-pub const fn fallback(status: u16) -> Verdict {
-    match status {
-        100..=399 => Verdict::OK.unlisted(),
-        401 => const { guess(Kind::UNAUTHENTICATED) },
-        403 => const { guess(Kind::PERMISSION_DENIED) },
-        404 => const { guess(Kind::NOT_FOUND) },
-        408 | 440 | 499 | 504 => const { guess(Kind::TIMEOUT) },
-        409 => const { guess(Kind::CONFLICT) },
-        412 => const { guess(Kind::FAILED_PRECONDITION) },
-        413 => const { guess(Kind::TOO_LARGE) },
-        429 => const { guess(Kind::THROTTLED) },
-        400..=499 => const { guess(Kind::INVALID_ARGUMENT) },
-        501 => const { guess(Kind::UNSUPPORTED) },
-        502 | 503 => const { guess(Kind::UNAVAILABLE) },
-        500..=599 => const { guess(Kind::INTERNAL) },
-        _ => const { guess(Kind::UNKNOWN) },
+/// Besides its [`Code`], a status holds the [`Context`] that the adapter read from the response,
+/// and [`Facts`] about the call. Comparing a status with a `Code` ignores both. Two statuses are
+/// equal only if all three parts are equal.
+///
+/// ```
+/// use derrno::codes::{dqlite, sqlite};
+/// use derrno::{Advice, Status};
+///
+/// let status = dqlite::from_failure(5, "database is locked");
+/// assert_eq!(status, sqlite::BUSY);
+/// assert_eq!(status.verdict().advice(), Advice::BACKOFF);
+///
+/// assert_eq!(Status::from(sqlite::BUSY).to_string(), "sqlite:5 SQLITE_BUSY");
+/// assert_eq!(status.to_string().parse(), Ok(status));
+/// ```
+#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+#[repr(C)]
+pub struct Status {
+    domain: Domain,
+    /// The context in the low byte and the facts in the high byte, as in a log record.
+    details: u16,
+    native: i32,
+}
+
+impl Status {
+    /// Creates a status from a native number, which need not be in the domain's table. Prefer the
+    /// domain's `from_*` adapter if it has one, because the number alone can be ambiguous.
+    #[must_use]
+    pub const fn new(domain: Domain, native: i32) -> Status {
+        Status::from_parts(domain, 0, native)
+    }
+
+    /// Returns the code, for comparing with the constants in [`codes`](crate::codes).
+    ///
+    /// dqlite reports SQLite's numbers in its FAILURE responses, so those result in
+    /// [`sqlite`](crate::codes::sqlite) codes.
+    #[must_use]
+    pub const fn code(self) -> Code {
+        #[cfg(feature = "dqlite")]
+        if let Some(code) = crate::generated::dqlite::sqlite_code(self) {
+            return code;
+        }
+        Code::new(self.domain, self.native)
+    }
+
+    /// Returns the domain whose table describes the status.
+    #[must_use]
+    pub const fn domain(self) -> Domain {
+        self.domain
+    }
+
+    /// Returns the number that the system reported.
+    #[must_use]
+    pub const fn native(self) -> i32 {
+        self.native
+    }
+
+    /// Returns the status with these facts added to those that it already has.
+    #[must_use]
+    pub const fn with(self, facts: Facts) -> Status {
+        let details = self.details | (facts.bits() as u16) << 8;
+        Status { details, ..self }
+    }
+
+    /// Returns the facts about the call.
+    #[must_use]
+    pub const fn facts(self) -> Facts {
+        Facts::from_bits((self.details >> 8) as u8)
+    }
+
+    /// Returns the status in a context that only the caller can know, such as
+    /// [`errno::FSYNC`](crate::codes::errno::FSYNC).
+    ///
+    /// If the context belongs to another domain, the number cannot be interpreted. It is then moved
+    /// to domain 0, in which every number is [unlisted](crate::Verdict::is_unlisted).
+    #[must_use]
+    pub const fn in_context(self, context: Context) -> Status {
+        if context.domain.number() == self.domain.number() {
+            self.with_context_number(context.number)
+        } else {
+            Status::new(Domain::NONE, self.native).with(self.facts())
+        }
+    }
+
+    /// Returns the context, if there is one.
+    #[must_use]
+    pub const fn context(self) -> Option<Context> {
+        match self.context_number() {
+            0 => None,
+            number => Some(Context::new(self.domain, number)),
+        }
     }
 }
 
-/// Returns a cautious verdict for a kind that was inferred from the status alone. The advice is
-/// always to stop, because recommending a retry or a fix could be wrong.
-const fn guess(kind: Kind) -> Verdict {
-    Verdict::from_kind(kind)
-        .with_effect(Effect::MAYBE_APPLIED)
-        .with_advice(Advice::STOP)
-        .unlisted()
+/// For derrno's own crates, which handle contexts as data.
+#[doc(hidden)]
+impl Status {
+    #[must_use]
+    pub const fn from_parts(domain: Domain, details: u16, native: i32) -> Status {
+        Status {
+            domain,
+            details,
+            native,
+        }
+    }
+
+    /// Returns the context's byte in the low eight bits, and the facts in the high eight bits.
+    #[must_use]
+    pub const fn details(self) -> u16 {
+        self.details
+    }
+
+    /// Replaces the context. A number that no context can have removes it.
+    #[must_use]
+    pub const fn with_context_number(self, number: u16) -> Status {
+        let details = self.details & 0xff00 | context_byte(number) as u16;
+        Status { details, ..self }
+    }
+
+    /// Sets the context to an HTTP status from 400 to 599, and removes it for any other number.
+    #[must_use]
+    pub const fn with_http_status(self, http_status: u16) -> Status {
+        let is_status = http_status > LAST_NUMBERED_CONTEXT;
+        self.with_context_number(if is_status { http_status } else { 0 })
+    }
+
+    /// Returns the number of the context, or 0 if there is none.
+    #[must_use]
+    pub const fn context_number(self) -> u16 {
+        match self.details & 0xff {
+            number @ 0..=LAST_NUMBERED_CONTEXT => number,
+            byte => byte + HTTP_STATUS_OFFSET,
+        }
+    }
+
+    #[must_use]
+    pub const fn without_facts(self) -> Status {
+        let details = self.details & 0xff;
+        Status { details, ..self }
+    }
+}
+
+// A context is stored in one byte, which has room for 55 contexts and the 200 HTTP error statuses.
+const LAST_NUMBERED_CONTEXT: u16 = 55;
+const HTTP_STATUS_OFFSET: u16 = 400 - (LAST_NUMBERED_CONTEXT + 1);
+
+/// Returns the byte that stores a context. It is 0 unless the number is from 1 to 55, or is an HTTP
+/// status from 400 to 599.
+#[must_use]
+pub const fn context_byte(number: u16) -> u8 {
+    match number {
+        0..=LAST_NUMBERED_CONTEXT => number as u8,
+        400..=599 => (number - HTTP_STATUS_OFFSET) as u8,
+        _ => 0,
+    }
+}
+
+impl From<Code> for Status {
+    #[inline]
+    fn from(code: Code) -> Status {
+        Status::new(code.domain(), code.native())
+    }
+}
+
+impl PartialEq<Code> for Status {
+    #[inline]
+    fn eq(&self, code: &Code) -> bool {
+        self.code() == *code
+    }
+}
+
+impl PartialEq<Status> for Code {
+    #[inline]
+    fn eq(&self, status: &Status) -> bool {
+        status == self
+    }
+}
+
+/// A circumstance that changes what a native number means, such as the wording of the error message
+/// or the call that failed.
+///
+/// Adapters set the context. The few that only the caller can know are constants in the domain's
+/// module; see [`Status::in_context`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Context {
+    domain: Domain,
+    number: u16,
+}
+
+impl Context {
+    pub(crate) const fn new(domain: Domain, number: u16) -> Context {
+        Context { domain, number }
+    }
+
+    /// Returns the number that follows the `@` in a printed [`Status`]. For Fauna and JetStream, a
+    /// number from 400 to 599 is the HTTP-like status of the response.
+    #[must_use]
+    pub const fn number(self) -> u16 {
+        self.number
+    }
+}
+
+/// Returns the status of a request that was sent but received no response. Use it for a timeout, an
+/// unexpected end of file or a broken connection when the client library provides no error code.
+///
+/// ```
+/// use derrno::{Effect, Situation, no_response};
+/// let verdict = no_response().verdict();
+/// assert_eq!(verdict.effect(), Effect::MaybeApplied);
+/// assert!(verdict.may_retry(Situation::IDEMPOTENT));
+/// ```
+#[cfg(feature = "errno")]
+#[must_use]
+pub const fn no_response() -> Status {
+    Status::new(Domain::ERRNO, crate::generated::errno::NO_RESPONSE.native())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const STATUS: Status = Status::new(Domain::FAUNA, 7);
+
+    #[test]
+    fn a_context_is_kept_exactly_or_not_at_all() {
+        for number in 0..=u16::MAX {
+            let status = STATUS.with(Facts::RESENT).with_context_number(number);
+            let fits = matches!(number, 1..=55 | 400..=599);
+            assert_eq!(
+                status.context().map(Context::number),
+                fits.then_some(number)
+            );
+            assert_eq!(status.facts(), Facts::RESENT);
+            assert_eq!(status, STATUS.code());
+        }
+    }
+
+    #[test]
+    fn a_context_of_another_domain_is_not_ignored() {
+        let status = STATUS.in_context(Context::new(Domain::ERRNO, 1));
+        assert!(status.verdict().is_unlisted());
+        assert_eq!(status.native(), STATUS.native());
+    }
 }

@@ -1,5 +1,6 @@
 //! The classification of a code, packed into 32 bits.
 
+use crate::doubt::{Doubt, Facts};
 use crate::kind::Kind;
 use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 
@@ -13,7 +14,8 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
 /// | 14..15 | [`Severity`] |
 /// | 16..19 | [`Origin`] |
 /// | 20..22 | [`Lost`] |
-/// | 23..30 | reserved, 0 |
+/// | 23..26 | [`Doubt`]; if the write is in doubt and no bit is set, the reason is unknown |
+/// | 27..30 | reserved, 0 |
 /// | 31 | unlisted: the code is not in the table, and the other fields hold the domain's fallback values |
 ///
 /// The layout and the numbers are part of the ABI and the wire format, and never change.
@@ -26,6 +28,8 @@ impl Verdict {
     pub const OK: Verdict = Verdict(0);
 
     const UNLISTED: u32 = 1 << 31;
+    const DOUBT_SHIFT: u32 = 23;
+    const DOUBT_MASK: u8 = 0b1111;
 
     /// Creates a verdict with the default advice, effect, severity and lost resource for `kind`,
     /// and an unknown origin.
@@ -45,10 +49,46 @@ impl Verdict {
         self.replace(8, Advice::MASK, advice.number())
     }
 
-    /// Returns the verdict with its effect replaced.
+    /// Returns the verdict with its effect replaced. If the write is then in doubt, the reason is
+    /// [unknown](Doubt::UNKNOWN).
     #[must_use]
     pub const fn with_effect(self, effect: Effect) -> Verdict {
-        self.replace(12, Effect::MASK, effect.number())
+        self.replace(12, Effect::MASK, effect.number()).replace(
+            Verdict::DOUBT_SHIFT,
+            Verdict::DOUBT_MASK,
+            0,
+        )
+    }
+
+    /// Returns the verdict of a failure that is in doubt for these reasons, or that was not applied
+    /// if there are none.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_doubt(self, doubt: Doubt) -> Verdict {
+        if doubt.bits() == Doubt::NONE.bits() {
+            return self.with_effect(Effect::NotApplied);
+        }
+        let known = if doubt.contains(Doubt::UNKNOWN) {
+            0
+        } else {
+            doubt.bits()
+        };
+        self.with_effect(Effect::MaybeApplied).replace(
+            Verdict::DOUBT_SHIFT,
+            Verdict::DOUBT_MASK,
+            known,
+        )
+    }
+
+    /// Applies all the facts about a call. Applying them one after another would let a later fact
+    /// undo a more cautious one, which is why the public API collects them in a `Status`.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn given(self, facts: Facts) -> Verdict {
+        match self.effect() {
+            Effect::None | Effect::Applied => self,
+            Effect::NotApplied | Effect::MaybeApplied => self.with_doubt(self.doubt().given(facts)),
+        }
     }
 
     /// Returns the verdict with its severity replaced.
@@ -81,10 +121,14 @@ impl Verdict {
         self.replace(20, Lost::MASK, lost.number())
     }
 
-    /// Returns the verdict marked as the fallback for a code that is not in the table.
+    /// Returns the verdict marked as the fallback for a code that is not in the table. Such a code
+    /// is never a success, so a success becomes the verdict for an unknown error.
+    #[doc(hidden)]
     #[must_use]
-    pub const fn unlisted(self) -> Verdict {
-        Verdict(self.0 | Verdict::UNLISTED)
+    pub const fn into_unlisted(self) -> Verdict {
+        const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN);
+        let is_success = self.kind().0 == Kind::OK.0;
+        Verdict(if is_success { UNKNOWN.0 } else { self.0 } | Verdict::UNLISTED)
     }
 
     const fn replace(self, shift: u32, mask: u8, value: u8) -> Verdict {
@@ -122,6 +166,18 @@ impl Verdict {
         Effect::from_number((self.0 >> 12) as u8)
     }
 
+    /// Returns why a write may have been applied, or [`Doubt::NONE`] unless the effect is
+    /// [`MaybeApplied`](Effect::MaybeApplied). [`Facts`] can rule reasons out.
+    #[must_use]
+    pub const fn doubt(self) -> Doubt {
+        let known = (self.0 >> Verdict::DOUBT_SHIFT) as u8 & Verdict::DOUBT_MASK;
+        match (self.effect(), known) {
+            (Effect::MaybeApplied, 0) => Doubt::UNKNOWN,
+            (Effect::MaybeApplied, _) => Doubt::from_bits(known),
+            _ => Doubt::NONE,
+        }
+    }
+
     /// Returns how severe the error is.
     #[must_use]
     pub const fn severity(self) -> Severity {
@@ -148,7 +204,7 @@ impl Verdict {
         self.0 & Verdict::UNLISTED != 0
     }
 
-    /// Returns whether the code is a success.
+    /// Returns whether the code is a success. An unlisted code never is.
     #[must_use]
     pub const fn is_ok(self) -> bool {
         self.0 & (Verdict::UNLISTED | 0xff) == 0
@@ -166,6 +222,8 @@ impl Verdict {
     /// - The request is not [`IN_TRANSACTION`](Situation::IN_TRANSACTION), or its transaction
     ///   survived (`lost` is less than `transaction`). Retrying one statement of a lost transaction
     ///   would commit it without the earlier ones; see [`may_redo`](Verdict::may_redo) instead.
+    /// - The session survived, or the caller [replaces it](Situation::CAN_RENEW). An expired
+    ///   session has released its locks, so a request that relied on them must not be retried.
     ///
     /// The result is also true if the advice is [`CONTINUE`](Advice::CONTINUE), unless the request
     /// is `NON_ATOMIC` and unsafe to retry.
@@ -177,19 +235,27 @@ impl Verdict {
     ///
     /// ```
     /// use derrno::Situation;
-    /// let lost = derrno::zookeeper::classify(-4); // CONNECTIONLOSS: may have been applied
+    /// let lost = derrno::codes::zookeeper::classify(-4); // CONNECTIONLOSS: may have been applied
     /// assert!(!lost.may_retry(Situation::PLAIN));
     /// assert!(lost.may_retry(Situation::IDEMPOTENT));
     /// assert!(lost.may_retry(Situation::GUARDED)); // such as a create, which cannot succeed twice
     /// ```
     #[must_use]
     pub const fn may_retry(self, situation: Situation) -> bool {
-        let continues = self.advice().number() == Advice::CONTINUE.number() && !self.is_unlisted();
-        continues
-            && (!situation.contains(Situation::NON_ATOMIC) || self.is_safe_to_resend(situation))
-            || self.is_retryable(situation)
-                && self.is_safe_to_resend(situation)
-                && !self.ends_transaction(situation)
+        if self.advice().number() == Advice::CONTINUE.number() {
+            let repeats_steps = situation.contains(Situation::NON_ATOMIC);
+            return !self.is_unlisted() && (!repeats_steps || self.is_safe_to_resend(situation));
+        }
+        // With `CAN_REDO`, a retry outside an open transaction runs the whole body again.
+        let is_redo = situation.contains(Situation::CAN_REDO)
+            && !situation.contains(Situation::IN_TRANSACTION);
+        self.is_retryable(situation)
+            && !self.ends_transaction(situation)
+            && if is_redo {
+                self.is_safe_to_redo(situation)
+            } else {
+                self.is_safe_to_resend(situation)
+            }
     }
 
     /// Returns whether running the whole transaction again can help and is safe.
@@ -200,14 +266,15 @@ impl Verdict {
     ///   [`IN_TRANSACTION`](Situation::IN_TRANSACTION), the transaction was lost (`lost` is
     ///   `transaction` or greater), and the advice is one that [`may_retry`](Verdict::may_retry)
     ///   accepts.
-    /// - The request was definitely not applied, or running the transaction twice is harmless, as
-    ///   defined for [`may_retry`](Verdict::may_retry). Otherwise, if a COMMIT may have been
-    ///   applied, verify its outcome instead of rerunning the transaction.
+    /// - The request was definitely not applied, or the transaction is
+    ///   [`IDEMPOTENT`](Situation::IDEMPOTENT). A transaction that runs again reads new versions
+    ///   and chooses new IDs, so `GUARDED` and `DEDUP` do not protect it.
     ///
     /// Returns `false` for an unlisted code.
     ///
     /// ```
-    /// use derrno::{Situation, sqlite};
+    /// use derrno::codes::sqlite;
+    /// use derrno::Situation;
     /// let stale = sqlite::classify(517); // BUSY_SNAPSHOT: the transaction reads an old snapshot
     /// assert!(stale.may_redo(Situation::IN_TRANSACTION));
     /// assert!(!stale.may_retry(Situation::IN_TRANSACTION));
@@ -216,7 +283,7 @@ impl Verdict {
     pub const fn may_redo(self, situation: Situation) -> bool {
         let redo = self.advice().number() == Advice::REDO.number() && !self.is_unlisted();
         (redo || self.is_retryable(situation) && self.ends_transaction(situation))
-            && self.is_safe_to_resend(situation)
+            && self.is_safe_to_redo(situation)
     }
 
     /// Returns whether the advice calls for a retry. Returns `false` for an unlisted code.
@@ -225,17 +292,29 @@ impl Verdict {
         let waits =
             advice == Advice::FIX_CONFIG.number() && situation.contains(Situation::CAN_WAIT);
         let again = advice >= Advice::RETRY_NOW.number() && advice <= Advice::RECONNECT.number();
-        (again || waits) && !self.is_unlisted()
+        let needs_session = advice == Advice::RECONNECT.number()
+            && self.lost().number() >= Lost::SESSION.number()
+            && !situation.contains(Situation::CAN_RENEW);
+        (again || waits) && !needs_session && !self.is_unlisted()
     }
 
     /// Returns whether the request was not applied or a duplicate is harmless.
     const fn is_safe_to_resend(self, situation: Situation) -> bool {
-        let harmless = Situation::IDEMPOTENT
-            .with(Situation::GUARDED)
-            .with(Situation::DEDUP);
-        let rejected = self.effect().number() == Effect::NOT_APPLIED.number();
-        rejected && !situation.contains(Situation::NON_ATOMIC)
-            || situation.bits() & harmless.bits() != 0
+        let is_protected =
+            situation.contains(Situation::GUARDED) || situation.contains(Situation::DEDUP);
+        self.is_safe_to_redo(situation) || is_protected && !self.is_done()
+    }
+
+    /// Returns whether the request was not applied or is idempotent.
+    const fn is_safe_to_redo(self, situation: Situation) -> bool {
+        let rejected = matches!(self.effect(), Effect::NotApplied)
+            && !situation.contains(Situation::NON_ATOMIC);
+        (rejected || situation.contains(Situation::IDEMPOTENT)) && !self.is_done()
+    }
+
+    /// Returns whether there is nothing left to retry.
+    const fn is_done(self) -> bool {
+        self.is_ok() || matches!(self.effect(), Effect::Applied)
     }
 
     /// Returns whether the request was part of a transaction that has been lost.
@@ -245,24 +324,80 @@ impl Verdict {
     }
 }
 
+/// Prints, for example, `timeout (advice: backoff, effect: maybe_applied, doubt: unknown, severity:
+/// warning, origin: server, lost: nothing)`.
 impl core::fmt::Display for Verdict {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        let unlisted = if self.is_unlisted() { ", unlisted" } else { "" };
         write!(
             f,
-            "{}, {}, {}, {}, {}, {}{unlisted}",
+            "{} (advice: {}, effect: {}",
             self.kind(),
             self.advice(),
-            self.effect(),
-            self.severity(),
-            self.origin(),
-            self.lost()
-        )
+            self.effect()
+        )?;
+        for reason in self.doubt().names() {
+            write!(f, ", doubt: {reason}")?;
+        }
+        let (severity, origin, lost) = (self.severity(), self.origin(), self.lost());
+        write!(f, ", severity: {severity}, origin: {origin}, lost: {lost}")?;
+        f.write_str(if self.is_unlisted() {
+            ", unlisted)"
+        } else {
+            ")"
+        })
     }
 }
 
 impl core::fmt::Debug for Verdict {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         write!(f, "Verdict({:#010x} {self})", self.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn verdicts() -> impl Iterator<Item = Verdict> {
+        let base = Verdict::from_kind(Kind::CONFLICT).with_lost(Lost::LINK);
+        let doubtful = (1..=16).map(move |bits| base.with_doubt(Doubt::from_bits(bits)));
+        Effect::ALL
+            .iter()
+            .map(move |effect| base.with_effect(*effect))
+            .chain(doubtful)
+    }
+
+    #[test]
+    fn facts_change_only_the_effect_and_its_reasons() {
+        for verdict in verdicts() {
+            assert_eq!(verdict.given(Facts::NONE), verdict);
+            for facts in (0..=u8::MAX).map(Facts::from_bits) {
+                let given = verdict.given(facts);
+                assert_eq!(
+                    given.with_effect(Effect::None),
+                    verdict.with_effect(Effect::None)
+                );
+                assert_eq!(
+                    given.effect() == Effect::MaybeApplied,
+                    given.doubt() != Doubt::NONE
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn an_added_reason_does_not_replace_an_unknown_one() {
+        let timeout = Verdict::from_kind(Kind::TIMEOUT);
+        assert_eq!(timeout.given(Facts::RESENT).doubt(), Doubt::UNKNOWN);
+    }
+
+    #[test]
+    fn replacing_the_effect_forgets_the_reasons() {
+        for verdict in verdicts() {
+            assert_eq!(
+                verdict.with_effect(Effect::MaybeApplied).doubt(),
+                Doubt::UNKNOWN
+            );
+        }
     }
 }

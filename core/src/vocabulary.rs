@@ -1,50 +1,29 @@
 //! The fields of a verdict other than its kind, and the flags that describe a request.
 
-macro_rules! vocabulary {
-    ($($(#[$doc:meta])* $type:ident $bits:literal { $($(#[$item:meta])* $number:literal $ident:ident $name:literal)* })*) => { $(
-        $(#[$doc])*
-        ///
-        /// This is not an `enum`, because a verdict from a newer device may have a value that is
-        /// unknown to this build. The number of such a value is preserved.
-        #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
-        #[repr(transparent)]
-        pub struct $type(u8);
+use crate::parse_error::ParseError;
 
+/// Implements everything that depends only on a field's numbers and names.
+macro_rules! names {
+    ($type:ident { $($number:literal $ident:ident $name:literal)* }) => {
         impl $type {
-            $($(#[$item])* pub const $ident: $type = $type($number);)*
-
             /// Every value known to this build, sorted by number.
             pub const ALL: &'static [$type] = &[$($type::$ident),*];
-
-            /// The bits of a verdict that hold the number.
-            pub(crate) const MASK: u8 = (1 << $bits) - 1;
-
-            #[doc = concat!("Returns the value with this number, even if it is unknown. Only the low ", $bits, " bits are used.")]
-            #[must_use]
-            pub const fn from_number(number: u8) -> $type {
-                $type(number & $type::MASK)
-            }
-
-            /// Returns the number, which is part of the wire format and never changes.
-            #[must_use]
-            pub const fn number(self) -> u8 {
-                self.0
-            }
 
             /// Returns the name in snake case, or `"unknown"` if the value is unknown to this
             /// build.
             #[must_use]
             pub const fn name(self) -> &'static str {
-                match self.0 {
+                match self.number() {
                     $($number => $name,)*
                     _ => "unknown",
                 }
             }
 
             /// Returns the name with a NUL terminator, for C.
+            #[doc(hidden)]
             #[must_use]
             pub const fn name_with_nul(self) -> &'static str {
-                match self.0 {
+                match self.number() {
                     $($number => concat!($name, "\0"),)*
                     _ => "unknown\0",
                 }
@@ -52,7 +31,7 @@ macro_rules! vocabulary {
 
             #[cfg(feature = "defmt")]
             pub(crate) fn interned(self) -> defmt::Str {
-                match self.0 {
+                match self.number() {
                     $($number => defmt::intern!($name),)*
                     _ => defmt::intern!("unknown"),
                 }
@@ -65,6 +44,52 @@ macro_rules! vocabulary {
             }
         }
 
+        /// Parses the name that `Display` prints.
+        impl core::str::FromStr for $type {
+            type Err = ParseError;
+
+            fn from_str(name: &str) -> Result<$type, ParseError> {
+                let found = $type::ALL.iter().find(|value| value.name() == name);
+                found.copied().ok_or(ParseError::UnknownName)
+            }
+        }
+    };
+}
+
+/// Defines fields whose bits have room for values that a later release may add.
+macro_rules! open_fields {
+    ($($(#[$doc:meta])* $type:ident $bits:literal {
+        $($(#[$item:meta])* $number:literal $ident:ident $name:literal)*
+    })*) => { $(
+        $(#[$doc])*
+        ///
+        /// This is not an `enum`, because a verdict from a newer device may have a value that is
+        /// unknown to this build. The number of such a value is preserved.
+        #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+        #[repr(transparent)]
+        pub struct $type(u8);
+
+        impl $type {
+            $($(#[$item])* pub const $ident: $type = $type($number);)*
+
+            /// The bits of a verdict that hold the number.
+            pub(crate) const MASK: u8 = (1 << $bits) - 1;
+
+            #[doc(hidden)]
+            #[must_use]
+            pub const fn from_number(number: u8) -> $type {
+                $type(number & $type::MASK)
+            }
+
+            /// Returns the number, which is part of the wire format and never changes.
+            #[must_use]
+            pub const fn number(self) -> u8 {
+                self.0
+            }
+        }
+
+        names! { $type { $($number $ident $name)* } }
+
         impl core::fmt::Debug for $type {
             fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
                 write!(f, "{}({} {})", stringify!($type), self.number(), self.name())
@@ -73,7 +98,74 @@ macro_rules! vocabulary {
     )* };
 }
 
-vocabulary! {
+/// Defines fields that use every value of their two bits, and therefore cannot grow.
+macro_rules! closed_fields {
+    ($($(#[$doc:meta])* $type:ident {
+        $($(#[$item:meta])* $number:literal $ident:ident $name:literal)*
+    })*) => { $(
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+        #[repr(u8)]
+        pub enum $type {
+            $($(#[$item])* $ident = $number,)*
+        }
+
+        impl $type {
+            /// The bits of a verdict that hold the number.
+            pub(crate) const MASK: u8 = 0b11;
+
+            #[doc(hidden)]
+            #[inline]
+            #[must_use]
+            pub const fn from_number(number: u8) -> $type {
+                match number & $type::MASK {
+                    $($number => $type::$ident,)*
+                    _ => $type::ALL[0], // unreachable, but must not be a panic path
+                }
+            }
+
+            #[doc(hidden)]
+            #[must_use]
+            pub const fn number(self) -> u8 {
+                self as u8
+            }
+        }
+
+        names! { $type { $($number $ident $name)* } }
+    )* };
+}
+
+closed_fields! {
+    /// Whether a write was applied.
+    ///
+    /// The effect assumes that the request was a write, and reflects the worst case across all
+    /// situations in which the code can occur. [`Facts`](crate::Facts) about the call can rule situations out.
+    Effect {
+        /// Not applicable, because nothing failed.
+        0 None "none"
+        /// The request was definitely not applied.
+        1 NotApplied "not_applied"
+        /// The request may have been applied. Unless the request is idempotent, check whether it
+        /// was applied before retrying.
+        2 MaybeApplied "maybe_applied"
+        /// The request was applied. Treat the error as a success or as a duplicate.
+        3 Applied "applied"
+    }
+
+    /// How severe an error is.
+    Severity {
+        /// Part of normal operation.
+        0 Info "info"
+        /// Expected occasionally, but worth monitoring.
+        1 Warning "warning"
+        /// Needs investigation.
+        2 Error "error"
+        /// Data or the process is at risk; stop and alert an operator.
+        3 Fatal "fatal"
+    }
+}
+
+open_fields! {
     /// What the caller should do.
     Advice 4 {
         /// No action is needed.
@@ -98,35 +190,6 @@ vocabulary! {
         /// continue it. This does not resend the request, so it is safe even if the request is not
         /// idempotent. If the caller stops instead, the request is in doubt.
         9 CONTINUE "continue"
-    }
-
-    /// Whether a write was applied.
-    ///
-    /// The effect assumes that the request was a write, and reflects the worst case across all
-    /// situations in which the code can occur. Only the caller knows whether the request was a read
-    /// or was idempotent; see [`Situation`].
-    Effect 2 {
-        /// Not applicable, because nothing failed.
-        0 NONE "none"
-        /// The request was definitely not applied.
-        1 NOT_APPLIED "not_applied"
-        /// The request may have been applied. Unless the request is idempotent, check whether it
-        /// was applied before retrying.
-        2 MAYBE_APPLIED "maybe_applied"
-        /// The request was applied. Treat the error as a success or as a duplicate.
-        3 APPLIED "applied"
-    }
-
-    /// How severe an error is.
-    Severity 2 {
-        /// Part of normal operation.
-        0 INFO "info"
-        /// Expected occasionally, but worth monitoring.
-        1 WARNING "warning"
-        /// Needs investigation.
-        2 ERROR "error"
-        /// Data or the process is at risk; stop and alert an operator.
-        3 FATAL "fatal"
     }
 
     /// The component that reported an error.
@@ -182,14 +245,13 @@ vocabulary! {
 ///
 /// [`Verdict::may_retry`](crate::Verdict::may_retry),
 /// [`Verdict::may_redo`](crate::Verdict::may_redo) and the retry engine all take these flags. A
-/// request without flags is a plain write. Unknown bits are preserved and ignored.
+/// request without flags is a plain write.
 ///
 /// ```
 /// use derrno::Situation;
 /// let read = Situation::IDEMPOTENT | Situation::IN_TRANSACTION;
 /// assert!(read.contains(Situation::IN_TRANSACTION));
 /// assert!(!read.contains(Situation::IDEMPOTENT | Situation::GUARDED));
-/// assert_eq!(Situation::from_bits(3), read);
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
 #[repr(transparent)]
@@ -236,12 +298,14 @@ situations! {
 
 impl Situation {
     /// Returns the flags as bits.
+    #[doc(hidden)]
     #[must_use]
     pub const fn bits(self) -> u8 {
         self.0
     }
 
     /// Creates flags from their bits, including unknown ones.
+    #[doc(hidden)]
     #[must_use]
     pub const fn from_bits(bits: u8) -> Situation {
         Situation(bits)
@@ -249,7 +313,7 @@ impl Situation {
 
     /// Returns the union of both sets of flags. Unlike `|`, this works in a `const` context.
     #[must_use]
-    pub const fn with(self, other: Situation) -> Situation {
+    pub const fn union(self, other: Situation) -> Situation {
         Situation(self.0 | other.0)
     }
 
@@ -264,7 +328,7 @@ impl core::ops::BitOr for Situation {
     type Output = Situation;
 
     fn bitor(self, other: Situation) -> Situation {
-        self.with(other)
+        self.union(other)
     }
 }
 

@@ -11,7 +11,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-use derrno::{Code, Effect, Kind, Situation, ToCode, embedded};
+use derrno::codes::embedded;
+use derrno::{Effect, Kind, Situation, Status, ToCode};
 use embassy_net::{dns, tcp, udp};
 use embedded_hal::i2c::NoAcknowledgeSource;
 use embedded_hal::{digital, i2c, pwm, spi};
@@ -20,10 +21,10 @@ use embedded_nal::{TcpErrorKind, nb};
 use embedded_storage::nor_flash::NorFlashErrorKind;
 
 /// Checks that the name of each error's code is `prefix` followed by the name of its variant.
-fn codes<E: ToCode + Into<Code> + Debug>(
+fn codes<E: ToCode + Into<Status> + Debug>(
     prefix: &str,
     errors: impl IntoIterator<Item = E>,
-) -> Vec<Code> {
+) -> Vec<Status> {
     let check = |error: E| {
         let name = format!("{prefix}{error:?}").replace(['(', ')'], "");
         assert_eq!(error.code().name(), Some(name.as_str()));
@@ -83,9 +84,9 @@ fn every_variant_has_its_own_code_and_every_code_has_a_variant() {
         codes("UdpRecv", [udp::RecvError::Truncated]),
         codes("Dns", variants!(dns::Error: InvalidName NameTooLong Failed)),
     ];
-    let rows: BTreeSet<Code> = embedded::TABLE
+    let rows: BTreeSet<Status> = embedded::TABLE
         .rows()
-        .map(|row| row.code().in_context(0))
+        .map(|row| row.status().with_context_number(0))
         .collect();
     assert_eq!(BTreeSet::from_iter(converted.concat()), rows);
 }
@@ -111,10 +112,10 @@ fn a_failed_bus_transfer_may_have_been_applied() {
         .rows()
         .filter(|row| row.name().starts_with("I2c") || row.name().starts_with("Spi"))
     {
-        let expected = if row.context() == embedded::SINGLE_OPERATION {
-            Effect::NOT_APPLIED
+        let expected = if row.context_number() == embedded::SINGLE_OPERATION {
+            Effect::NotApplied
         } else {
-            Effect::MAYBE_APPLIED
+            Effect::MaybeApplied
         };
         assert_eq!(row.verdict().effect(), expected, "{row:?}");
         assert!(

@@ -3,7 +3,7 @@
 
 use core::ffi::{c_char, c_int};
 
-use derrno::{Code, Domain, Row, Verdict};
+use derrno::{Domain, Row, Status, Verdict};
 
 use crate::code::{derrno_code, derrno_verdict};
 use crate::pointer::{c_str, string_bytes, text, write, write_sized};
@@ -35,7 +35,7 @@ pub struct derrno_row {
 ///
 /// # Safety
 /// `out` is NULL or points to a writable code.
-unsafe fn store(code: Option<Code>, out: *mut derrno_code) -> bool {
+unsafe fn store(code: Option<Status>, out: *mut derrno_code) -> bool {
     if let Some(code) = code {
         // SAFETY: the caller upholds the safety contract of `write`.
         unsafe { write(out, code.into()) }
@@ -74,7 +74,7 @@ pub unsafe extern "C" fn derrno_find(
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char {
     c_str(
-        Code::from(code)
+        Status::from(code)
             .row()
             .and_then(|row| row.aliases_with_nul().nth(index))
             .unwrap_or("\0"),
@@ -89,14 +89,14 @@ pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_raised_as(code: derrno_code, out: *mut derrno_code) -> bool {
     // SAFETY: the caller upholds the safety contract of `store`.
-    unsafe { store(Code::from(code).raised_as(), out) }
+    unsafe { store(Status::from(code).raised_as(), out) }
 }
 
 /// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of
 /// `ancestor`. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_is_a(code: derrno_code, ancestor: derrno_code) -> bool {
-    Code::from(code).is_a(ancestor.into())
+    Status::from(code).is_a(ancestor.into())
 }
 
 /// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number
@@ -119,9 +119,9 @@ pub unsafe extern "C" fn derrno_row_at(
     };
     let flag = |is_set, flag| if is_set { flag } else { 0 };
     let row = derrno_row {
-        code: row.code().into(),
+        code: row.status().into(),
         flags: flag(row.closes(), DERRNO_ROW_CLOSES) | flag(row.is_retired(), DERRNO_ROW_RETIRED),
-        status: row.status().into(),
+        status: row.http_status().into(),
         parents: [row.parent(), row.second_parent()]
             .map(|row: Option<Row>| row.map_or(0, |row| row.native())),
         text: c_str(row.text_with_nul()),
@@ -135,7 +135,7 @@ pub unsafe extern "C" fn derrno_row_at(
 /// error to EIO. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_errno(code: derrno_code) -> c_int {
-    Code::from(code).errno().number().into()
+    Status::from(code).errno().number().into()
 }
 
 /// Returns the closest gRPC status, from 0 to 16. Library only.
@@ -147,5 +147,5 @@ pub extern "C" fn derrno_to_grpc(verdict: derrno_verdict) -> c_int {
 /// Returns the closest HTTP status, such as 404. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_http(verdict: derrno_verdict) -> c_int {
-    Verdict::from_bits(verdict).kind().http().into()
+    Verdict::from_bits(verdict).kind().to_http().into()
 }

@@ -2,7 +2,7 @@
 
 use core::ffi::c_char;
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 use crate::pointer::bytes;
 
@@ -34,11 +34,11 @@ pub struct derrno_code {
     pub native: i32,
 }
 
-impl From<Code> for derrno_code {
+impl From<Status> for derrno_code {
     #[inline]
-    fn from(code: Code) -> derrno_code {
+    fn from(code: Status) -> derrno_code {
         let context = derrno_context {
-            number: code.context(),
+            number: code.context_number(),
         };
         derrno_code {
             domain: code.domain().number(),
@@ -48,10 +48,10 @@ impl From<Code> for derrno_code {
     }
 }
 
-impl From<derrno_code> for Code {
+impl From<derrno_code> for Status {
     #[inline]
-    fn from(code: derrno_code) -> Code {
-        Code::new(Domain::new(code.domain), code.native).in_context(code.context.number)
+    fn from(code: derrno_code) -> Status {
+        Status::new(Domain::new(code.domain), code.native).with_context_number(code.context.number)
     }
 }
 
@@ -65,7 +65,7 @@ pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
     if domain_and_context <= LAST_DOMAIN {
         // `min` does not change the value, but lets the compiler eliminate the range check inside
         // the lookup.
-        derrno::classify(
+        derrno::internal::classify(
             Domain::new(domain_and_context.min(LAST_DOMAIN) as u16),
             code.native,
         )
@@ -83,7 +83,7 @@ const LAST_DOMAIN: u32 = match Domain::ALL.last() {
 
 #[inline(never)]
 extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
-    Code::from(code).verdict().bits()
+    Status::from(code).verdict().bits()
 }
 
 /// Refines a code using its error message, given as `len` bytes at `text`. Matching is

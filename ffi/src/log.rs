@@ -9,7 +9,7 @@ use core::mem::MaybeUninit;
 use core::slice;
 
 use derrno::log::{Args, Header, MAX_ARGS, MAX_FRAME, RawJournal, Record};
-use derrno::{Code, Domain, Severity};
+use derrno::{Domain, Severity, Status};
 
 /// `struct derrno_code`, duplicated here so that the fuzz target can compile this file on its own.
 #[derive(Clone, Copy)]
@@ -21,8 +21,8 @@ struct PlainCode {
 }
 
 impl PlainCode {
-    fn code(self) -> Code {
-        Code::new(Domain::new(self.domain), self.native).in_context(self.context)
+    fn code(self) -> Status {
+        Status::new(Domain::new(self.domain), self.native).with_context_number(self.context)
     }
 }
 
@@ -112,11 +112,11 @@ unsafe extern "C" fn derrno_journal_peek_(
     let Some(record) = journal.peek(Severity::from_number(min_severity as u8)) else {
         return false;
     };
-    let code = record.code;
+    let code = record.status;
     out.write(PlainRecord {
         code: PlainCode {
             domain: code.domain().number(),
-            context: code.context(),
+            context: code.context_number(),
             native: code.native(),
         },
         time: record.time,

@@ -2,7 +2,7 @@
 
 use core::ffi::c_char;
 
-use derrno::{Advice, Code, Domain, Effect, Kind, Lost, Origin, Severity};
+use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Status};
 
 use crate::code::derrno_code;
 use crate::pointer::{buffer, c_str};
@@ -14,7 +14,7 @@ pub const DERRNO_ABI_VERSION: u32 = 1;
 /// Returns the system's own name for a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_name(code: derrno_code) -> *const c_char {
-    c_str(Code::from(code).name_with_nul().unwrap_or("\0"))
+    c_str(Status::from(code).name_with_nul().unwrap_or("\0"))
 }
 
 /// Returns a message that says what happened and what to do. An unlisted code gets a generic
@@ -23,7 +23,7 @@ pub extern "C" fn derrno_name(code: derrno_code) -> *const c_char {
 pub extern "C" fn derrno_message(code: derrno_code) -> *const c_char {
     const UNLISTED: &str =
         "derrno does not know this code; treat the outcome as unknown and look it up upstream\0";
-    c_str(Code::from(code).message_with_nul().unwrap_or(UNLISTED))
+    c_str(Status::from(code).message_with_nul().unwrap_or(UNLISTED))
 }
 
 /// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(),
@@ -37,7 +37,7 @@ pub unsafe extern "C" fn derrno_format(buf: *mut c_char, size: usize, code: derr
     // SAFETY: the caller upholds the safety contract of `buffer`.
     let buf = unsafe { buffer(buf, size) };
     let room = buf.len().saturating_sub(1);
-    let length = Code::from(code).write(buf.get_mut(..room).unwrap_or_default());
+    let length = Status::from(code).write(buf.get_mut(..room).unwrap_or_default());
     if let Some(end) = buf.get_mut(length.min(room)) {
         *end = 0;
     }

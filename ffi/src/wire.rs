@@ -3,7 +3,7 @@
 use core::ffi::c_int;
 
 use derrno::wire::Decoded;
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 use crate::code::derrno_code;
 use crate::pointer::{bytes, write_sized};
@@ -59,7 +59,7 @@ pub(crate) unsafe fn decode(
     let decoded = decoder(unsafe { bytes(data, len) });
     let no_error = |length| derrno_decoded {
         length,
-        code: Code::new(Domain::new(0), 0).into(),
+        code: Status::new(Domain::new(0), 0).into(),
         message: core::ptr::null(),
         message_len: 0,
         detail: core::ptr::null(),
@@ -73,7 +73,7 @@ pub(crate) unsafe fn decode(
         Decoded::Failed(failure) => {
             let value = derrno_decoded {
                 length: failure.length,
-                code: failure.code.into(),
+                code: failure.status.into(),
                 message: failure.message.as_ptr(),
                 message_len: failure.message.len(),
                 detail: failure.detail.as_ptr(),

@@ -11,24 +11,19 @@
 
 #define DERRNO_DOMAIN_EMBEDDED 46
 
-// Contexts in the embedded domain, for use with derrno_with_context().
-#define DERRNO_EMBEDDED_CONTEXT_SINGLE_OPERATION DERRNO_CONTEXT(1) // in a single read or write
-
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the embedded domain, with no context, using an inline
-// lookup.
+// Returns the verdict for a native number in the embedded domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_embedded_classify(int32_t native) {
     static const derrno_verdict dense[58] = {
-        0x00026222u, 0x00026210u, 0x0002621au, 0x00036210u, 0x0002621au, 0x00076222u, 0x0002a201u,
-        0x00076222u, 0x00026210u, 0x0002a724u, 0x0007a822u, 0x0002a201u, 0x0007a801u, 0x0007a801u,
-        0x0002a801u, 0x0007560bu, 0x00079709u, 0x0002521au, 0x0032641bu, 0x0032641bu, 0x0032641bu,
-        0x00075210u, 0x0007521au, 0x0032641bu, 0x0007560cu, 0x00019602u, 0x0002a824u, 0x0002621du,
-        0x0007211eu, 0x00079707u, 0x0007a221u, 0x0007a821u, 0x0032641bu, 0x0006a825u, 0x00049602u,
-        0x00049603u, 0x0004a822u, 0x0032641bu, 0x0002a801u, 0x0002291fu, 0x0032641bu, 0x00019805u,
-        0x0002521au, 0x0002521du, 0x0007521au, 0x00019805u, 0x00019602u, 0x0002511bu, 0x00019805u,
-        0x00019602u, 0x0007521au, 0x00019805u, 0x00019604u, 0x0001a604u, 0x00019602u, 0x00019604u,
+        0x00026222u, 0x00026210u, 0x0102621au, 0x00036210u, 0x0002621au, 0x00076222u, 0x0002a201u, 0x00076222u,
+        0x00026210u, 0x0002a724u, 0x0007a822u, 0x0002a201u, 0x0007a801u, 0x0007a801u, 0x0002a801u, 0x0007560bu,
+        0x0007a709u, 0x0002621au, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x00075210u, 0x0007621au, 0x0032641bu,
+        0x0007560cu, 0x0001a602u, 0x0002a824u, 0x0002621du, 0x0007211eu, 0x0007a707u, 0x0007a221u, 0x0007a821u,
+        0x0032641bu, 0x0006a825u, 0x00049602u, 0x00049603u, 0x0004a822u, 0x0032641bu, 0x0002a801u, 0x0002291fu,
+        0x0032641bu, 0x00019805u, 0x0002521au, 0x0002521du, 0x0007521au, 0x00019805u, 0x00019602u, 0x0002511bu,
+        0x00019805u, 0x00019602u, 0x0007521au, 0x00019805u, 0x00019604u, 0x0001a604u, 0x00019602u, 0x00019604u,
         0x0002521au, 0x8000a801u,
     };
     static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 57, 0, 0};

@@ -16,15 +16,11 @@
 #define DERRNO_ERRNO_CONTEXT_CONNECT DERRNO_CONTEXT(1) // from connect
 #define DERRNO_ERRNO_CONTEXT_CLOSE DERRNO_CONTEXT(2) // from close
 #define DERRNO_ERRNO_CONTEXT_FSYNC DERRNO_CONTEXT(3) // from fsync
-#define DERRNO_ERRNO_CONTEXT_LOCAL_FILE DERRNO_CONTEXT(4) // on a local file
-#define DERRNO_ERRNO_CONTEXT_READ_WRITE DERRNO_CONTEXT(5) // from read, write, send or recv
 #define DERRNO_ERRNO_CONTEXT_BIND DERRNO_CONTEXT(6) // from bind or listen
 #define DERRNO_ERRNO_CONTEXT_WATCH DERRNO_CONTEXT(7) // from a file watch
-#define DERRNO_ERRNO_CONTEXT_WRONG_PORT \
-    DERRNO_CONTEXT(8) // from a server that uses another protocol
+#define DERRNO_ERRNO_CONTEXT_WRONG_PORT DERRNO_CONTEXT(8) // from a server that uses another protocol
 
-// Codes of errno: Linux 6.1 asm-generic/errno.h and include/linux/errno.h; newlib 3.3.0, libc
-// 0.2.191, mingw-w64 10.0.0.
+// Codes of errno: Linux 6.1 asm-generic/errno.h and include/linux/errno.h; newlib 3.3.0, libc 0.2.191, mingw-w64 10.0.0.
 #define DERRNO_ERRNO_OK 0
 #define DERRNO_ERRNO_EPERM 1
 #define DERRNO_ERRNO_ENOENT 2
@@ -259,8 +255,7 @@
 #define DERRNO_ERRNO_WSA_QOS_ESHAPERATEOBJ 11030
 #define DERRNO_ERRNO_WSA_QOS_RESERVED_PETYPE 11031
 
-// Codes of gai: netdb.h of glibc 2.36 and musl 1.2.3; libc 0.2.191 for BSD; lwIP 2.1.3; ws2tcpip.h
-// of mingw-w64 10.0.0.
+// Codes of gai: netdb.h of glibc 2.36 and musl 1.2.3; libc 0.2.191 for BSD; lwIP 2.1.3; ws2tcpip.h of mingw-w64 10.0.0.
 #define DERRNO_GAI_EAI_IDN_ENCODE (-105)
 #define DERRNO_GAI_EAI_INTR (-104)
 #define DERRNO_GAI_EAI_ALLDONE (-103)
@@ -286,109 +281,93 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the errno domain, with no context, using an inline
-// lookup.
+// Returns the verdict for a native number in the errno domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
     static const derrno_verdict dense[109] = {
-        0x00000000u, 0x00079709u, 0x0007660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu,
-        0x00079604u, 0x00079602u, 0x00079805u, 0x0007560bu, 0x0007621fu, 0x0007a221u, 0x00079709u,
-        0x00079805u, 0x00079602u, 0x00075210u, 0x0007660cu, 0x00079607u, 0x0007560bu, 0x00079602u,
-        0x00079602u, 0x00079602u, 0x00079221u, 0x00079221u, 0x00079607u, 0x00075210u, 0x00079604u,
-        0x0007a721u, 0x00079607u, 0x0007970eu, 0x00079620u, 0x0032641bu, 0x00079602u, 0x00079603u,
-        0x0007550fu, 0x00079604u, 0x00079221u, 0x00079707u, 0x0007960du, 0x00079602u, 0x8000a801u,
-        0x0007160bu, 0x0007560bu, 0x00079603u, 0x00079825u, 0x00079825u, 0x00079825u, 0x00079603u,
-        0x00079707u, 0x00079707u, 0x00079825u, 0x00079825u, 0x00079602u, 0x00079821u, 0x0007560bu,
-        0x00079602u, 0x00079602u, 0x8000a801u, 0x0007d823u, 0x00079602u, 0x0007160bu, 0x0007681du,
-        0x0007a221u, 0x0002571au, 0x00079707u, 0x00079607u, 0x0032681bu, 0x00079825u, 0x00075810u,
-        0x0032681bu, 0x0002a824u, 0x00079607u, 0x00079825u, 0x0007d823u, 0x00079603u, 0x0007560cu,
-        0x00079805u, 0x0032681bu, 0x0007560bu, 0x0007d823u, 0x0007d823u, 0x00079620u, 0x00079602u,
-        0x00079602u, 0x0007211eu, 0x0007a822u, 0x00079720u, 0x00079805u, 0x00079602u, 0x00079604u,
-        0x00079602u, 0x00079607u, 0x00079707u, 0x00079707u, 0x00079707u, 0x00079707u, 0x00079707u,
-        0x00075210u, 0x0007970du, 0x0032621au, 0x0032621au, 0x0032641bu, 0x0032641bu, 0x0032641bu,
-        0x0007a221u, 0x0007560cu, 0x0032641cu, 0x8000a801u,
+        0x00000000u, 0x0007a709u, 0x0087660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu, 0x00079604u,
+        0x00079602u, 0x00079805u, 0x0007560bu, 0x0007621fu, 0x0007a221u, 0x0007a709u, 0x00079805u, 0x00079602u,
+        0x00075210u, 0x0087660cu, 0x00079607u, 0x0007660bu, 0x00079602u, 0x00079602u, 0x0007a602u, 0x00079221u,
+        0x00079221u, 0x00079607u, 0x00075210u, 0x00079604u, 0x0007a721u, 0x00079607u, 0x0007970eu, 0x00079620u,
+        0x0032641bu, 0x00079602u, 0x00079603u, 0x0007550fu, 0x00079604u, 0x00079221u, 0x00079707u, 0x0007960du,
+        0x00079602u, 0x8000a801u, 0x0007160bu, 0x0007560bu, 0x00079603u, 0x00079825u, 0x00079825u, 0x00079825u,
+        0x00079603u, 0x00079707u, 0x00079707u, 0x00079825u, 0x00079825u, 0x00079602u, 0x00079821u, 0x0007560bu,
+        0x00079602u, 0x00079602u, 0x8000a801u, 0x0007d823u, 0x00079602u, 0x0007160bu, 0x0007681du, 0x0007a221u,
+        0x0002671au, 0x00079707u, 0x00079607u, 0x0032681bu, 0x00079825u, 0x00075810u, 0x0032681bu, 0x0002a824u,
+        0x00079607u, 0x00079825u, 0x0007e823u, 0x00079603u, 0x0007560cu, 0x00079805u, 0x0032681bu, 0x0007560bu,
+        0x0007d823u, 0x0007d823u, 0x00079620u, 0x00079602u, 0x00079602u, 0x0007211eu, 0x0007a822u, 0x00079720u,
+        0x00079805u, 0x00079602u, 0x0007a604u, 0x00079602u, 0x0007a607u, 0x00079707u, 0x00079707u, 0x0007a707u,
+        0x00079707u, 0x00079707u, 0x00075210u, 0x0007a70du, 0x0032621au, 0x0032621au, 0x0032641bu, 0x0032641bu,
+        0x0032641bu, 0x0007a221u, 0x0007560cu, 0x0032641cu, 0x8000a801u,
     };
     static const uint64_t sparse[256] = {
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000f20007a822u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007da0002a824u, 0xffffffffffffffffu,
-        0x000007f60007560bu, 0xffffffffffffffffu, 0x0000560800079602u, 0xffffffffffffffffu,
-        0x0000562400079602u, 0xffffffffffffffffu, 0x000004000007181eu, 0xffffffffffffffffu,
-        0x0000041c0007a825u, 0x00004ed60007621au, 0xffffffffffffffffu, 0x000000e00032621au,
-        0x00004ef200079725u, 0x000000fc00079708u, 0xffffffffffffffffu, 0x000007c800072910u,
-        0xffffffffffffffffu, 0x000007e400079602u, 0x000055f600079725u, 0xffffffffffffffffu,
-        0x0000080000079707u, 0x0000561200079602u, 0xffffffffffffffffu, 0x0000562e00079602u,
-        0xffffffffffffffffu, 0x0000040a00071010u, 0xffffffffffffffffu, 0x000004260007960du,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000ea0007d823u, 0x00004efc0007160bu,
-        0x0000010600579825u, 0xffffffffffffffffu, 0x000007d200079708u, 0xffffffffffffffffu,
-        0x000007ee00079708u, 0xffffffffffffffffu, 0x000056000007560bu, 0x0000080a0032641bu,
-        0x0000561c00079602u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000004140007650fu, 0xffffffffffffffffu, 0x000000d80032641cu, 0xffffffffffffffffu,
-        0x00004eea0032641bu, 0x000000f40007a720u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x000007dc00079709u, 0xffffffffffffffffu, 0x000007f80007560bu,
-        0xffffffffffffffffu, 0x0000560a00079602u, 0xffffffffffffffffu, 0x0000562600079602u,
-        0xffffffffffffffffu, 0x000004020007181eu, 0xffffffffffffffffu, 0x0000041e00079707u,
-        0x00004ed800079707u, 0xffffffffffffffffu, 0x000000e20032621au, 0x00004ef400079725u,
-        0x000000fe00079708u, 0xffffffffffffffffu, 0x000007ca00072810u, 0xffffffffffffffffu,
-        0x000007e600079825u, 0x000055f80007560bu, 0xffffffffffffffffu, 0x0000080200079707u,
-        0x0000561400079602u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x0000040c00075815u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x000000ec00079602u, 0x00004efe0007181eu, 0x000001080007571au,
-        0xffffffffffffffffu, 0x000007d400079602u, 0xffffffffffffffffu, 0x000007f00007160bu,
-        0xffffffffffffffffu, 0x0000560200000000u, 0x0000080c00079707u, 0x0000561e00079602u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000041600075815u,
-        0xffffffffffffffffu, 0x000000da00079720u, 0xffffffffffffffffu, 0x00004eec0007160bu,
-        0x000000f60007570bu, 0xffffffffffffffffu, 0x000008980032641bu, 0xffffffffffffffffu,
-        0x000007de0007560cu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007fa00079709u,
-        0x0000560c00079825u, 0xffffffffffffffffu, 0x0000562800079602u, 0xffffffffffffffffu,
-        0x000004040007181eu, 0xffffffffffffffffu, 0x0000042000076810u, 0x00004eda00079805u,
-        0xffffffffffffffffu, 0x000000e400072810u, 0x00004ef60007a825u, 0x0000010000079708u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007e80007d823u,
-        0x000055fa00000000u, 0xffffffffffffffffu, 0x000008040007571au, 0x0000561600079602u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000040e00079602u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000000ee0007560bu, 0x00004f0000079709u, 0x0000010a0007d823u, 0xffffffffffffffffu,
-        0x000007d60007d823u, 0xffffffffffffffffu, 0x000007f20007160bu, 0xffffffffffffffffu,
-        0x0000560400079720u, 0x0000080e00079607u, 0x0000562000079602u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000041800079707u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x000000dc0032641du, 0x00004eee0007181eu, 0x000000f800079707u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007e00007a822u,
-        0x000055f20007560bu, 0xffffffffffffffffu, 0x000007fc0007a221u, 0x0000560e00079825u,
-        0xffffffffffffffffu, 0x0000562a00079602u, 0xffffffffffffffffu, 0x0000040600079607u,
-        0xffffffffffffffffu, 0x0000042200072810u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000000e600072810u, 0x00004ef80007560bu, 0x0000010200079708u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007ea0002970au, 0x000055fc00000000u,
-        0xffffffffffffffffu, 0x000008060007621fu, 0x0000561800079602u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000f000079602u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007d80007d823u,
-        0xffffffffffffffffu, 0x000007f40007560bu, 0xffffffffffffffffu, 0x0000560600079709u,
-        0x0000081000079707u, 0x0000562200079602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000041a00079602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000000de0002521au, 0x00004ef000079725u, 0x000000fa0007281eu, 0xffffffffffffffffu,
-        0x000007c60007281eu, 0xffffffffffffffffu, 0x000007e200079805u, 0x000055f40007521au,
-        0xffffffffffffffffu, 0x000007fe00079707u, 0x0000561000079602u, 0xffffffffffffffffu,
-        0x0000562c00079602u, 0xffffffffffffffffu, 0x000004080007181eu, 0xffffffffffffffffu,
-        0x0000042400075810u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000e800576415u,
-        0x00004efa0007560bu, 0x000001040007960du, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x000007ec00079607u, 0x000055fe0007560bu, 0xffffffffffffffffu,
-        0x0000080800079607u, 0x0000561a00079602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000041200075815u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000f20007a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000007da0002a824u, 0xffffffffffffffffu, 0x000007f60007560bu, 0xffffffffffffffffu,
+        0x0000560800079602u, 0xffffffffffffffffu, 0x0000562400079602u, 0xffffffffffffffffu, 0x000004000007281eu,
+        0xffffffffffffffffu, 0x0000041c0007a825u, 0x00004ed60007621au, 0xffffffffffffffffu, 0x000000e00032621au,
+        0x00004ef200079725u, 0x000000fc00079708u, 0xffffffffffffffffu, 0x000007c800072910u, 0xffffffffffffffffu,
+        0x000007e400079602u, 0x000055f600079725u, 0xffffffffffffffffu, 0x0000080000079707u, 0x0000561200079602u,
+        0xffffffffffffffffu, 0x0000562e00079602u, 0xffffffffffffffffu, 0x0000040a00071010u, 0xffffffffffffffffu,
+        0x000004260007960du, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000ea0007d823u, 0x00004efc0007160bu,
+        0x0000010600579825u, 0xffffffffffffffffu, 0x000007d200079708u, 0xffffffffffffffffu, 0x000007ee00079708u,
+        0xffffffffffffffffu, 0x000056000007560bu, 0x0000080a0032641bu, 0x0000561c00079602u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000004140007650fu, 0xffffffffffffffffu, 0x000000d80032641cu,
+        0xffffffffffffffffu, 0x00004eea0032641bu, 0x000000f40007a720u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000007dc00079709u, 0xffffffffffffffffu, 0x000007f80007560bu, 0xffffffffffffffffu,
+        0x0000560a00079602u, 0xffffffffffffffffu, 0x0000562600079602u, 0xffffffffffffffffu, 0x000004020007281eu,
+        0xffffffffffffffffu, 0x0000041e00079707u, 0x00004ed800079707u, 0xffffffffffffffffu, 0x000000e20032621au,
+        0x00004ef400079725u, 0x000000fe00079708u, 0xffffffffffffffffu, 0x000007ca00072810u, 0xffffffffffffffffu,
+        0x000007e600079825u, 0x000055f80007560bu, 0xffffffffffffffffu, 0x0000080200079707u, 0x0000561400079602u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000040c00075815u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000ec00079602u, 0x00004efe0007181eu,
+        0x000001080007571au, 0xffffffffffffffffu, 0x000007d400079602u, 0xffffffffffffffffu, 0x000007f00007160bu,
+        0xffffffffffffffffu, 0x0000560200000000u, 0x0000080c00079707u, 0x0000561e00079602u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000041600075815u, 0xffffffffffffffffu, 0x000000da00079720u,
+        0xffffffffffffffffu, 0x00004eec0007160bu, 0x000000f60007570bu, 0xffffffffffffffffu, 0x000008980032641bu,
+        0xffffffffffffffffu, 0x000007de0007560cu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007fa00079709u,
+        0x0000560c00079825u, 0xffffffffffffffffu, 0x0000562800079602u, 0xffffffffffffffffu, 0x000004040007281eu,
+        0xffffffffffffffffu, 0x0000042000076810u, 0x00004eda00079805u, 0xffffffffffffffffu, 0x000000e400072810u,
+        0x00004ef60007a825u, 0x0000010000079708u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000007e80007d823u, 0x000055fa00000000u, 0xffffffffffffffffu, 0x000008040007571au, 0x0000561600079602u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000040e00079602u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000ee0007560bu, 0x00004f0000079709u,
+        0x0000010a0007d823u, 0xffffffffffffffffu, 0x000007d60007d823u, 0xffffffffffffffffu, 0x000007f20007160bu,
+        0xffffffffffffffffu, 0x0000560400079720u, 0x0000080e00079607u, 0x0000562000079602u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000041800079707u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000000dc0032641du, 0x00004eee0007181eu, 0x000000f800079707u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000007e00007a822u, 0x000055f20007560bu, 0xffffffffffffffffu, 0x000007fc0007a221u,
+        0x0000560e00079825u, 0xffffffffffffffffu, 0x0000562a00079602u, 0xffffffffffffffffu, 0x0000040600079607u,
+        0xffffffffffffffffu, 0x0000042200072810u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000e600072810u,
+        0x00004ef80007560bu, 0x0000010200079708u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000007ea0002970au, 0x000055fc00000000u, 0xffffffffffffffffu, 0x000008060007621fu, 0x0000561800079602u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000f000079602u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000007d80007d823u, 0xffffffffffffffffu, 0x000007f40007560bu,
+        0xffffffffffffffffu, 0x0000560600079709u, 0x0000081000079707u, 0x0000562200079602u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000041a00079602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000000de0032621au, 0x00004ef000079725u, 0x000000fa0007281eu, 0xffffffffffffffffu, 0x000007c60007281eu,
+        0xffffffffffffffffu, 0x000007e200079805u, 0x000055f40007521au, 0xffffffffffffffffu, 0x000007fe00079707u,
+        0x0000561000079602u, 0xffffffffffffffffu, 0x0000562c00079602u, 0xffffffffffffffffu, 0x000004080007281eu,
+        0xffffffffffffffffu, 0x0000042400075810u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000e800576415u,
+        0x00004efa0007560bu, 0x000001040007960du, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000007ec00079607u, 0x000055fe0007560bu, 0xffffffffffffffffu, 0x0000080800079607u, 0x0000561a00079602u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000041200075815u, 0xffffffffffffffffu,
+        0xffffffffffffffffu,
     };
     static const struct derrno_index_ table = {dense, sparse, 0, -1, 0x37070613u, 108, 24, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the gai domain, with no context, using an inline
-// lookup.
+// Returns the verdict for a native number in the gai domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_gai_classify(int32_t native) {
     static const derrno_verdict dense[11] = {
-        0x00019604u, 0x00079801u, 0x00079221u, 0x0003560bu, 0x0001560bu, 0x00019707u,
-        0x00019707u, 0x0003560bu, 0x0003571au, 0x0003521au, 0x8000a801u,
+        0x00019604u, 0x00079801u, 0x00079221u, 0x0003560bu, 0x0001560bu, 0x00019707u, 0x00019707u, 0x0003560bu,
+        0x0003571au, 0x0003521au, 0x8000a801u,
     };
     static const uint64_t sparse[16] = {
-        0x0000000000000000u, 0xffffffffffffffffu, 0xffffff3800012910u, 0xffffffffffffffffu,
-        0xffffff3200000000u, 0xfffffffe00019602u, 0x000007d400019707u, 0xffffffffffffffffu,
-        0xffffff360001181eu, 0xffffffffffffffffu, 0xffffff300001111eu, 0xfffffffc0003560bu,
-        0x000007d200019602u, 0xffffffffffffffffu, 0xffffff3400015810u, 0xffffff2e00019602u,
+        0x0000000000000000u, 0xffffffffffffffffu, 0xffffff3800012910u, 0xffffffffffffffffu, 0xffffff3200000000u,
+        0xfffffffe00019602u, 0x000007d400019707u, 0xffffffffffffffffu, 0xffffff360001181eu, 0xffffffffffffffffu,
+        0xffffff300001111eu, 0xfffffffc0003560bu, 0x000007d200019602u, 0xffffffffffffffffu, 0xffffff3400015810u,
+        0xffffff2e00019602u,
     };
     static const struct derrno_index_ table = {dense, sparse, -12, -1, 0xa35d2623u, 10, 28, 0};
     return derrno_sparse_(&table, native);
@@ -418,8 +397,7 @@ struct derrno_code derrno_from_gai(int rc);
 // Internal: converts a positive errno value on the target platform to the Linux value, which
 // derrno's table uses.
 static inline int32_t derrno_errno_native_(int32_t error) {
-#if !defined(ENOTCONN) || \
-    (ENOTCONN == 107 && ETIMEDOUT == 110 && EAGAIN == 11 && !defined(__NuttX__))
+#if !defined(ENOTCONN) || (ENOTCONN == 107 && ETIMEDOUT == 110 && EAGAIN == 11 && !defined(__NuttX__))
 #if defined(EDEADLOCK) && EDEADLOCK == 58 // PowerPC
     if (error == EDEADLOCK) return DERRNO_ERRNO_EDEADLK;
 #endif
@@ -991,101 +969,20 @@ static inline int32_t derrno_errno_native_(int32_t error) {
         {ESHLIBVERS, 1032},
 #endif
 #ifdef _WIN32 // WSAGetLastError()
-        {6, 9},
-        {8, 12},
-        {87, 22},
-        {995, 995},
-        {996, 996},
-        {997, 997},
-        {10004, 4},
-        {10009, 9},
-        {10013, 13},
-        {10014, 14},
-        {10022, 22},
-        {10024, 24},
-        {10035, 11},
-        {10036, 115},
-        {10037, 114},
-        {10038, 88},
-        {10039, 89},
-        {10040, 90},
-        {10041, 91},
-        {10042, 92},
-        {10043, 93},
-        {10044, 94},
-        {10045, 95},
-        {10046, 96},
-        {10047, 97},
-        {10048, 98},
-        {10049, 99},
-        {10050, 100},
-        {10051, 101},
-        {10052, 102},
-        {10053, 103},
-        {10054, 104},
-        {10055, 105},
-        {10056, 106},
-        {10057, 107},
-        {10058, 108},
-        {10059, 109},
-        {10060, 110},
-        {10061, 111},
-        {10062, 40},
-        {10063, 36},
-        {10064, 112},
-        {10065, 113},
-        {10066, 39},
-        {10067, 1022},
-        {10068, 87},
-        {10069, 122},
-        {10070, 116},
-        {10071, 66},
-        {10091, 10091},
-        {10092, 10092},
-        {10093, 10093},
-        {10101, 10101},
-        {10102, 10102},
-        {10103, 10103},
-        {10104, 10104},
-        {10105, 10105},
-        {10106, 10106},
-        {10107, 10107},
-        {10108, 10108},
-        {10109, 10109},
-        {10110, 10110},
-        {10111, 10111},
-        {10112, 10112},
-        {11001, 11001},
-        {11002, 11002},
-        {11003, 11003},
-        {11004, 11004},
-        {11005, 11005},
-        {11006, 11006},
-        {11007, 11007},
-        {11008, 11008},
-        {11009, 11009},
-        {11010, 11010},
-        {11011, 11011},
-        {11012, 11012},
-        {11013, 11013},
-        {11014, 11014},
-        {11015, 11015},
-        {11016, 11016},
-        {11017, 11017},
-        {11018, 11018},
-        {11019, 11019},
-        {11020, 11020},
-        {11021, 11021},
-        {11022, 11022},
-        {11023, 11023},
-        {11024, 11024},
-        {11025, 11025},
-        {11026, 11026},
-        {11027, 11027},
-        {11028, 11028},
-        {11029, 11029},
-        {11030, 11030},
-        {11031, 11031},
+        {6, 9}, {8, 12}, {87, 22}, {995, 995}, {996, 996}, {997, 997}, {10004, 4},
+        {10009, 9}, {10013, 13}, {10014, 14}, {10022, 22}, {10024, 24}, {10035, 11}, {10036, 115},
+        {10037, 114}, {10038, 88}, {10039, 89}, {10040, 90}, {10041, 91}, {10042, 92}, {10043, 93},
+        {10044, 94}, {10045, 95}, {10046, 96}, {10047, 97}, {10048, 98}, {10049, 99}, {10050, 100},
+        {10051, 101}, {10052, 102}, {10053, 103}, {10054, 104}, {10055, 105}, {10056, 106}, {10057, 107},
+        {10058, 108}, {10059, 109}, {10060, 110}, {10061, 111}, {10062, 40}, {10063, 36}, {10064, 112},
+        {10065, 113}, {10066, 39}, {10067, 1022}, {10068, 87}, {10069, 122}, {10070, 116}, {10071, 66},
+        {10091, 10091}, {10092, 10092}, {10093, 10093}, {10101, 10101}, {10102, 10102}, {10103, 10103}, {10104, 10104},
+        {10105, 10105}, {10106, 10106}, {10107, 10107}, {10108, 10108}, {10109, 10109}, {10110, 10110}, {10111, 10111},
+        {10112, 10112}, {11001, 11001}, {11002, 11002}, {11003, 11003}, {11004, 11004}, {11005, 11005}, {11006, 11006},
+        {11007, 11007}, {11008, 11008}, {11009, 11009}, {11010, 11010}, {11011, 11011}, {11012, 11012}, {11013, 11013},
+        {11014, 11014}, {11015, 11015}, {11016, 11016}, {11017, 11017}, {11018, 11018}, {11019, 11019}, {11020, 11020},
+        {11021, 11021}, {11022, 11022}, {11023, 11023}, {11024, 11024}, {11025, 11025}, {11026, 11026}, {11027, 11027},
+        {11028, 11028}, {11029, 11029}, {11030, 11030}, {11031, 11031},
 #endif
     };
     size_t i;
@@ -1108,13 +1005,10 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 // a failure to receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
     const bool keep = error == 0 || error == -1 || error == INT32_MIN;
-    return derrno_from_native(DERRNO_DOMAIN_ERRNO,
-                              keep ? error : derrno_errno_native_(error < 0 ? -error : error));
+    return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));
 }
 
 // Returns the verdict for derrno_from_errno(error), using an inline lookup.
-static inline derrno_verdict derrno_errno_classify(int error) {
-    return derrno_errno_lookup_(derrno_from_errno(error).native);
-}
+static inline derrno_verdict derrno_errno_classify(int error) { return derrno_errno_lookup_(derrno_from_errno(error).native); }
 
 #endif

@@ -11,12 +11,7 @@
 
 #define DERRNO_DOMAIN_GRPC 19
 
-// Contexts in the grpc domain, for use with derrno_with_context().
-#define DERRNO_GRPC_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // for a call that was not sent
-#define DERRNO_GRPC_CONTEXT_FROM_ORIGIN DERRNO_CONTEXT(2) // from the handler, for a call sent once
-
-// Codes of grpc: googleapis google/rpc/code.proto 16b971c46; grpc doc/statuscodes.md 02760600f;
-// grpcio 1.85.3, tonic 0.14.9.
+// Codes of grpc: googleapis google/rpc/code.proto 16b971c46; grpc doc/statuscodes.md 02760600f; grpcio 1.85.3, tonic 0.14.9.
 #define DERRNO_GRPC_OK 0
 #define DERRNO_GRPC_CANCELLED 1
 #define DERRNO_GRPC_UNKNOWN 2
@@ -38,13 +33,12 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the grpc domain, with no context, using an inline
-// lookup.
+// Returns the verdict for a native number in the grpc domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_grpc_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
-        0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0003660bu,
-        0x0003660cu, 0x00039709u, 0x0003a221u, 0x0003a60du, 0x0023650fu, 0x0003a603u,
-        0x0003a707u, 0x0003a825u, 0x0032621au, 0x0003e823u, 0x00039708u, 0x8000a801u,
+        0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0083660bu, 0x0083660cu, 0x00039709u,
+        0x0003a221u, 0x0083a60du, 0x00a3650fu, 0x0003a603u, 0x0003a707u, 0x0003a825u, 0x0032621au, 0x0003e823u,
+        0x00039708u, 0x8000a801u,
     };
     static const struct derrno_index_ table = {dense, DERRNO_NULL_, 0, -1, 0x00000000u, 17, 0, 0};
     return derrno_dense_(&table, native);
@@ -63,11 +57,10 @@ extern "C" {
 
 // Decodes the final status of a gRPC call. The message remains percent-encoded. `part` is a
 // DERRNO_GRPC_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
-int derrno_decode_grpc(int part, const uint8_t *data, size_t len, struct derrno_decoded *out,
-                       size_t out_size);
+int derrno_decode_grpc(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus
-} // extern "C"
-#endif // __cplusplus
+}  // extern "C"
+#endif  // __cplusplus
 
 #endif

@@ -12,8 +12,7 @@
 #define DERRNO_DOMAIN_HTTP2 24
 
 // Contexts in the http2 domain, for use with derrno_with_context().
-#define DERRNO_HTTP2_CONTEXT_NOT_SENT \
-    DERRNO_CONTEXT(1) // not sent, or above the last stream of a GOAWAY
+#define DERRNO_HTTP2_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // not sent, or above the last stream of a GOAWAY
 #define DERRNO_HTTP2_CONTEXT_RESET DERRNO_CONTEXT(2) // in RST_STREAM
 #define DERRNO_HTTP2_CONTEXT_GOAWAY DERRNO_CONTEXT(3) // in GOAWAY
 
@@ -36,13 +35,11 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the http2 domain, with no context, using an inline
-// lookup.
+// Returns the verdict for a native number in the http2 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_http2_classify(int32_t native) {
     static const derrno_verdict dense[15] = {
-        0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032641du,
-        0x0032a824u, 0x0032a824u, 0x0002521au, 0x0002281eu, 0x0032a824u,
-        0x0032641bu, 0x0032621fu, 0x0032a70au, 0x0032a707u, 0x8032a825u,
+        0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032641du, 0x0032a824u, 0x0032a824u, 0x0032641au,
+        0x0002281eu, 0x0032a824u, 0x0032641bu, 0x0032621fu, 0x0032a70au, 0x0032a707u, 0x8032a825u,
     };
     static const struct derrno_index_ table = {dense, DERRNO_NULL_, 0, -1, 0x00000000u, 14, 0, 0};
     return derrno_dense_(&table, native);
@@ -54,14 +51,13 @@ extern "C" {
 #endif // __cplusplus
 
 // Decodes an HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
-// GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a graceful
-// GOAWAY that still covers the stream. If `stream` is greater than the GOAWAY's last stream ID, the
-// code has the context DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
-int derrno_decode_http2(uint32_t stream, const uint8_t *data, size_t len,
-                        struct derrno_decoded *out, size_t out_size);
+// GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a
+// graceful GOAWAY that still covers the stream. If `stream` is greater than the GOAWAY's last
+// stream ID, the code has the context DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
+int derrno_decode_http2(uint32_t stream, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus
-} // extern "C"
-#endif // __cplusplus
+}  // extern "C"
+#endif  // __cplusplus
 
 #endif

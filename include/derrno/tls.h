@@ -12,11 +12,7 @@
 #define DERRNO_DOMAIN_TLS_ALERT 21
 #define DERRNO_DOMAIN_X509 28
 
-// Contexts in the tls_alert domain, for use with derrno_with_context().
-#define DERRNO_TLS_ALERT_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // before anything was sent
-
-// Codes of tls_alert: IANA TLS Alerts; OpenSSL 3.0 ssl3.h tls1.h; rustls 0.23.46; Go
-// crypto/tls/alert.go 09678f415.
+// Codes of tls_alert: IANA TLS Alerts; OpenSSL 3.0 ssl3.h tls1.h; rustls 0.23.46; Go crypto/tls/alert.go 09678f415.
 #define DERRNO_TLS_ALERT_CLOSE_NOTIFY 0
 #define DERRNO_TLS_ALERT_UNEXPECTED_MESSAGE 10
 #define DERRNO_TLS_ALERT_BAD_RECORD_MAC 20
@@ -54,8 +50,7 @@
 #define DERRNO_TLS_ALERT_NO_APPLICATION_PROTOCOL 120
 #define DERRNO_TLS_ALERT_ECH_REQUIRED 121
 
-// Codes of x509: OpenSSL 4.1.0 x509_vfy.h; Go crypto/x509 0184fe5ec; rustls 0.23.46; GnuTLS 3.7.9;
-// mbedTLS 3.5.1.
+// Codes of x509: OpenSSL 4.1.0 x509_vfy.h; Go crypto/x509 0184fe5ec; rustls 0.23.46; GnuTLS 3.7.9; mbedTLS 3.5.1.
 #define DERRNO_X509_V_OK 0
 #define DERRNO_X509_V_ERR_UNSPECIFIED 1
 #define DERRNO_X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT 2
@@ -165,50 +160,44 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the tls_alert domain, with no context, using an inline
-// lookup.
+// Returns the verdict for a native number in the tls_alert domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
     static const derrno_verdict dense[32] = {
-        0x0032a423u, 0x0032a423u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032970au,
-        0x00329708u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032a824u,
-        0x0032970au, 0x0032a709u, 0x0032a824u, 0x8000a801u,
+        0x0032a423u, 0x0032a423u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032970au, 0x00329708u, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032a824u, 0x0032970au, 0x0032a709u, 0x0032a824u, 0x8000a801u,
     };
     static const uint64_t sparse[32] = {
-        0x000000000032241bu, 0xffffffffffffffffu, 0x000000e800329708u, 0x000000a00032a825u,
-        0xffffffffffffffffu, 0x000000e20032970au, 0x0000006800329824u, 0xffffffffffffffffu,
-        0x000000dc00329824u, 0x000000f20032970au, 0x000000780032970au, 0x0000008e0032970au,
-        0x000000140032a824u, 0xffffffffffffffffu, 0x000000e600329708u, 0x000000b40032281eu,
-        0xffffffffffffffffu, 0x000000e00032560bu, 0x000000660032a70au, 0x000000da00329824u,
-        0x000000f000329707u, 0xffffffffffffffffu, 0x0000008c00329707u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000e40032970au, 0x000000c800026707u,
-        0x000000de0032970au, 0x000000ac0032970au, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000000000032241bu, 0xffffffffffffffffu, 0x000000e800329708u, 0x000000a00032a825u, 0xffffffffffffffffu,
+        0x000000e20032970au, 0x000000680032a824u, 0xffffffffffffffffu, 0x000000dc00329824u, 0x000000f20032970au,
+        0x000000780032970au, 0x0000008e0032970au, 0x000000140032a824u, 0xffffffffffffffffu, 0x000000e600329708u,
+        0x000000b40032281eu, 0xffffffffffffffffu, 0x000000e00032560bu, 0x000000660032a70au, 0x000000da00329824u,
+        0x000000f000329707u, 0xffffffffffffffffu, 0x0000008c00329707u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000000e40032970au, 0x000000c800026707u, 0x000000de0032970au, 0x000000ac0032970au,
+        0xffffffffffffffffu, 0xffffffffffffffffu,
     };
     static const struct derrno_index_ table = {dense, sparse, 20, -1, 0xa38446e9u, 31, 27, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the x509 domain, with no context, using an inline
-// lookup.
+// Returns the verdict for a native number in the x509 domain, with no context, using an inline lookup.
 static inline derrno_verdict derrno_x509_classify(int32_t native) {
     static const derrno_verdict dense[106] = {
-        0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x00329221u, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x00329805u,
-        0x00329722u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x8000a801u,
+        0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x00329221u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x00329805u, 0x00329722u, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x8000a801u,
     };
     static const struct derrno_index_ table = {dense, DERRNO_NULL_, 0, -1, 0x00000000u, 105, 0, 0};
     return derrno_dense_(&table, native);

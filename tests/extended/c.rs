@@ -105,7 +105,7 @@ fn linked(out: &Path, body: &str) -> Vec<u8> {
 #[test]
 fn verdicts_do_not_link_names_and_names_do_not_link_messages() {
     let out = scratch("c-columns");
-    let row = derrno::Code::new(Domain::SQLITE, 2067);
+    let row = derrno::Status::new(Domain::SQLITE, 2067);
     let texts = [row.name(), row.message()].map(|text| text.expect("a listed code"));
     let empty = linked(&out, "return n;").len();
     for (call, expected) in [
@@ -168,12 +168,12 @@ fn rust_dump() -> String {
         .iter()
         .flat_map(|domain| domain.table().expect("every system is enabled").rows())
     {
-        let code = row.code();
+        let code = row.status();
         let native = |row: Option<derrno::Row>| row.map_or(0, |row| row.native());
         text += &format!(
             "{code}|{:08x}|{}|{}|{}|{}|{}|{}|{}|{}|{}|{}\n",
             row.verdict().bits(),
-            row.status(),
+            row.http_status(),
             row.errno().number(),
             u8::from(row.closes()) + 2 * u8::from(row.is_retired()),
             native(row.parent()),

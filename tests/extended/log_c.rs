@@ -60,8 +60,8 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
     let records = records(&expected);
     let summary = |record: &Record| {
         (
-            record.code.domain().number(),
-            record.code.native(),
+            record.status.domain().number(),
+            record.status.native(),
             record.args.to_vec(),
         )
     };

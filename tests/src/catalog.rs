@@ -98,7 +98,7 @@ pub fn code_count() -> usize {
     Domain::ALL
         .iter()
         .flat_map(|domain| table(*domain).rows())
-        .filter(|row| row.context() == 0)
+        .filter(|row| row.context_number() == 0)
         .count()
 }
 

@@ -10,7 +10,7 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use derrno_codes::{Definition, Space};
 
 use crate::c::{WARNINGS, write};
@@ -53,7 +53,7 @@ impl Suite {
             suite.adapters(domain);
         }
         for number in [0, 999, 0x8fff, u16::MAX] {
-            let code = Code::new(Domain::new(number), -7).in_context(number);
+            let code = Status::new(Domain::new(number), -7).with_context_number(number);
             suite.lookup(code);
             if has_text_rules {
                 let text = Some("size 1213486160".to_owned());
@@ -151,11 +151,11 @@ impl Suite {
         });
     }
 
-    fn call_with_code(&mut self, operation: char, code: Code, text: Text, expected: String) {
+    fn call_with_code(&mut self, operation: char, code: Status, text: Text, expected: String) {
         let numbers = [
             code.domain().number().into(),
             code.native().into(),
-            code.context().into(),
+            code.context_number().into(),
         ];
         self.calls.push(Call {
             operation,
@@ -165,7 +165,7 @@ impl Suite {
         });
     }
 
-    fn lookup(&mut self, code: Code) {
+    fn lookup(&mut self, code: Status) {
         let (name, message, text) = (
             code.name().unwrap_or(""),
             code.message().unwrap_or(""),
@@ -182,7 +182,7 @@ impl Suite {
     /// Adds lookups of every listed number in every context of its domain, and of unlisted numbers
     /// in a sample of contexts.
     fn lookups(&mut self, domain: &Definition) {
-        let code = |native| Code::new(Domain::new(domain.number), native);
+        let code = |native| Status::new(Domain::new(domain.number), native);
         let listed = natives(domain);
         let mut contexts: BTreeSet<u16> = domain.rows.iter().map(|row| row.context).collect();
         contexts.extend(domain.contexts.iter().map(|context| context.number).chain([
@@ -199,9 +199,9 @@ impl Suite {
         {
             contexts
                 .iter()
-                .for_each(|context| self.lookup(code(native).in_context(*context)));
+                .for_each(|context| self.lookup(code(native).with_context_number(*context)));
         }
-        (0..700).for_each(|status| self.lookup(code(i32::MAX).in_context(status)));
+        (0..700).for_each(|status| self.lookup(code(i32::MAX).with_context_number(status)));
 
         let mut random = Random(domain.number.into());
         let contexts: Vec<u16> = contexts.into_iter().collect();
@@ -215,7 +215,7 @@ impl Suite {
             .collect();
         for native in near.chain(far).chain(-300..700).collect::<BTreeSet<_>>() {
             self.lookup(code(native));
-            self.lookup(code(native).in_context(contexts[random.roll(contexts.len())]));
+            self.lookup(code(native).with_context_number(contexts[random.roll(contexts.len())]));
             // derrno_errno_classify() expects the platform's errno values, so its result is not
             // compared with Rust.
             let bits = code(native).verdict().bits();
@@ -226,7 +226,7 @@ impl Suite {
             };
             self.call_with_code('D', code(native), None, expected);
         }
-        let first = code(domain.rows[0].native).in_context(7);
+        let first = code(domain.rows[0].native).with_context_number(7);
         (0..first.to_string().len() + 3).for_each(|size| {
             self.call_with_code('F', first, Some(" ".repeat(size)), String::new())
         });
@@ -272,7 +272,7 @@ impl Suite {
 
         let number = Domain::new(domain.number);
         for (native, text) in cases {
-            let code = Code::new(number, native).in_context(9);
+            let code = Status::new(number, native).with_context_number(9);
             let bytes = text.as_deref().unwrap_or("").as_bytes();
             let found = number
                 .by_text((domain.space != Space::Names).then_some(native), bytes)
@@ -281,7 +281,7 @@ impl Suite {
                 "{}:{}@{} ",
                 found.domain().number(),
                 found.native(),
-                found.context()
+                found.context_number()
             );
             self.call_with_code('T', code, text, expected);
         }

@@ -1,7 +1,8 @@
 //! On-board checks for the Rust firmware logger.
 
+use derrno::codes::boot;
 use derrno::log::{Arrival, Record, Tracker};
-use derrno::{Code, Domain, boot};
+use derrno::{Domain, Status};
 
 use crate::board::Board;
 use crate::elf::Elf;
@@ -23,7 +24,7 @@ pub fn accounts_for_every_event(board: &Board) {
             panic!("torn: {record:?}")
         };
         assert!(
-            native.cast_signed() == record.code.native() && n == !not_n,
+            native.cast_signed() == record.status.native() && n == !not_n,
             "torn: {record:?}"
         );
         match tracker.track(&record) {
@@ -56,10 +57,10 @@ pub fn reports_every_crash(board: &Board) {
     let (elf, records) = (Elf::read(&program), records(&board.run(&program).serial));
     let actual: Vec<_> = records
         .iter()
-        .map(|record| (record.code, record.count, record.boot, record.last_boot))
+        .map(|record| (record.status, record.count, record.boot, record.last_boot))
         .collect();
-    let (error, event) = (Code::new(Domain::ZOOKEEPER, -4), |native| {
-        Code::new(Domain::BOOT, native)
+    let (error, event) = (Status::new(Domain::ZOOKEEPER, -4), |native| {
+        Status::new(Domain::BOOT, native)
     });
     let expected = [
         (error, 5, 1, 5),

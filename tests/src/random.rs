@@ -1,7 +1,7 @@
 //! Deterministic pseudorandom numbers and records.
 
 use derrno::log::{Args, Record};
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 /// An xorshift64 generator. The seed must not be 0.
 pub struct Random(pub u64);
@@ -35,8 +35,8 @@ impl Random {
     /// Returns an arbitrary record.
     pub fn record(&mut self) -> Record {
         let context = self.number() as u16 * self.below(2) as u16;
-        let code = Code::new(Domain::new(self.number() as u16), self.number() as i32);
-        let mut record = Record::new(code.in_context(context), self.number(), []);
+        let code = Status::new(Domain::new(self.number() as u16), self.number() as i32);
+        let mut record = Record::new(code.with_context_number(context), self.number(), []);
         if self.below(2) == 0 {
             record.site = self.number();
         }

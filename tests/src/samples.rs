@@ -91,11 +91,11 @@ pub fn hex(text: &str) -> Vec<u8> {
 
 /// Decodes a message from a current dqlite server.
 pub fn wire(bytes: &[u8]) -> Decoded<'_> {
-    dqlite::message(bytes, derrno::dqlite::WIRE)
+    dqlite::message(bytes, derrno::codes::dqlite::WIRE)
 }
 
 fn legacy(bytes: &[u8]) -> Decoded<'_> {
-    dqlite::message(bytes, derrno::dqlite::LEGACY)
+    dqlite::message(bytes, derrno::codes::dqlite::LEGACY)
 }
 
 /// Builds a dqlite FAILURE message. `before` is the partial result, in 64-bit words, that the
@@ -909,7 +909,7 @@ pub fn err_lines() -> Vec<String> {
         "-err ''\r\n".to_owned(),
         "-ERR 'it''s new'\r\n".to_owned(),
     ];
-    for row in derrno::nats_err::TABLE.rows() {
+    for row in derrno::codes::nats_err::TABLE.rows() {
         for filling in ["a", "it's \"x\" (sid", "", "foo.bar, too many tokens"] {
             let parts = row
                 .name()

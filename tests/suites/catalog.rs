@@ -48,7 +48,7 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
                 ("closes", yes(row.closes())),
             ] {
                 if let Some(theirs) = line.get(column).filter(|theirs| *theirs != "*") {
-                    assert_eq!(ours, theirs, "{at}: {column} of {}", row.code());
+                    assert_eq!(ours, theirs, "{at}: {column} of {}", row.status());
                 }
             }
         }
@@ -58,12 +58,12 @@ fn transcribed_lists_and_tables_agree_in_both_directions() {
             .any(|column| lines[0].contains_key(*column));
         for row in table(domain)
             .rows()
-            .filter(|row| has_variants || row.context() == 0)
+            .filter(|row| has_variants || row.context_number() == 0)
         {
             assert!(
                 seen.contains(&row.index()),
                 "upstream/{domain}.csv has no line for {}",
-                row.code()
+                row.status()
             );
         }
     }
@@ -103,7 +103,7 @@ fn each_retry_difference_from_upstream_has_a_reason() {
             );
             let row = table(*domain)
                 .rows()
-                .find(|row| (row.name(), row.context()) == key)
+                .find(|row| (row.name(), row.context_number()) == key)
                 .expect("a row");
             let ours = retry_decision(row.verdict());
             let explains = |reason: &&Line| {
@@ -158,7 +158,7 @@ fn each_kind_keeps_its_defaults_and_projections() {
             kind.name().into(),
             kind.family().name().into(),
             kind.grpc().name().into(),
-            kind.http().to_string(),
+            kind.to_http().to_string(),
             kind.errno().name().into(),
             verdict.advice().name().into(),
             verdict.effect().name().into(),

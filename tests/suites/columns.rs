@@ -1,9 +1,10 @@
-//! The methods of `Code` and `Domain` read individual columns through their own indexes. The
+//! The methods of `Status` and `Domain` read individual columns through their own indexes. The
 //! results must agree with a linear search of the rows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use derrno::{Code, Domain, Row, Table, classify, status};
+use derrno::internal::classify;
+use derrno::{Domain, Row, Status, Table, status};
 
 fn rows() -> impl Iterator<Item = Row> {
     Domain::ALL
@@ -13,7 +14,7 @@ fn rows() -> impl Iterator<Item = Row> {
 
 #[test]
 fn every_column_agrees_with_the_rows_in_every_context() {
-    let rows: BTreeMap<Code, Row> = rows().map(|row| (row.code(), row)).collect();
+    let rows: BTreeMap<Status, Row> = rows().map(|row| (row.status(), row)).collect();
     for definition in derrno_codes::definitions() {
         let domain = Domain::new(definition.number);
         let listed = definition.rows.iter().map(|row| row.native);
@@ -27,11 +28,11 @@ fn every_column_agrees_with_the_rows_in_every_context() {
             .iter()
             .flat_map(|n| contexts.iter().map(move |c| (*n, *c)))
         {
-            let code = Code::new(domain, native).in_context(context);
-            let resolved = code.resolve();
+            let code = Status::new(domain, native).with_context_number(context);
+            let resolved = code;
             let row = rows
                 .get(&resolved)
-                .or_else(|| rows.get(&resolved.in_context(0)))
+                .or_else(|| rows.get(&resolved.with_context_number(0)))
                 .copied();
             let verdict = match row {
                 Some(row) => row.verdict(),
@@ -66,7 +67,7 @@ fn every_column_agrees_with_the_rows_in_every_context() {
             );
             assert_eq!(
                 code.parent(),
-                row.and_then(|row| row.parent()).map(|row| row.code()),
+                row.and_then(|row| row.parent()).map(|row| row.status()),
                 "{code}"
             );
             assert_eq!(code.closes(), row.is_some_and(|row| row.closes()), "{code}");
@@ -77,10 +78,10 @@ fn every_column_agrees_with_the_rows_in_every_context() {
 #[test]
 fn a_domain_finds_the_same_code_by_name_and_by_text_as_its_table() {
     for row in rows() {
-        let (table, domain) = (row.table(), row.code().domain());
+        let (table, domain) = (row.table(), row.status().domain());
         assert_eq!(
             domain.by_code_name(row.name()),
-            table.by_name(row.name()).map(|row| row.code())
+            table.by_name(row.name()).map(|row| row.status())
         );
         let contexts = derrno_codes::domain(table.name())
             .expect("a built-in domain")
@@ -95,7 +96,7 @@ fn a_domain_finds_the_same_code_by_name_and_by_text_as_its_table() {
             let (native, text) = (Some(row.native()), text.as_bytes());
             assert_eq!(
                 domain.by_text(native, text),
-                table.by_text(native, text).map(|row| row.code()),
+                table.by_text(native, text).map(|row| row.status()),
                 "{row:?}"
             );
         }
@@ -110,9 +111,9 @@ fn a_table_has_its_source_and_a_row_has_its_status() {
         assert_eq!(table.source(), definition.source);
     }
     assert_eq!(
-        Code::new(Domain::JETSTREAM, 10037)
+        Status::new(Domain::JETSTREAM, 10037)
             .row()
-            .map(|row| row.status()),
+            .map(|row| row.http_status()),
         Some(404)
     );
 }

@@ -2,10 +2,11 @@
 //! its own crate.
 #![forbid(unsafe_code)]
 
-use derrno::table::declare;
+use derrno::internal::Errno;
+use derrno::internal::declare;
 use derrno::{
-    Advice, Code, Domain, Effect, Errno, Kind, Lost, Origin, RegisterError, Severity, Table,
-    ToCode, Verdict,
+    Advice, Domain, Effect, Kind, Lost, Origin, RegisterError, Severity, Status, Table, ToCode,
+    Verdict,
 };
 use derrno_codes::{csv, custom};
 
@@ -18,7 +19,7 @@ enum ValveError<E> {
     /// free it.
     ///
     /// This paragraph is not part of the message, so it may mention 80 °C.
-    #[derrno(kind = IO, advice = RECONNECT, effect = NOT_APPLIED, severity = FATAL, origin = CLIENT, lost = HANDLE)]
+    #[derrno(kind = IO, advice = RECONNECT, effect = NotApplied, severity = Fatal, origin = CLIENT, lost = HANDLE)]
     Stuck { position: u8 } = 2147483647,
     #[derrno(kind = TIMEOUT)]
     BusTimeout(E) = -2147483648,
@@ -28,10 +29,10 @@ enum ValveError<E> {
 
 type Error = ValveError<()>;
 
-fn rows(table: &'static Table) -> Vec<(Code, Verdict, &'static str, &'static str)> {
+fn rows(table: &'static Table) -> Vec<(Status, Verdict, &'static str, &'static str)> {
     table
         .rows()
-        .map(|row| (row.code(), row.verdict(), row.name(), row.message()))
+        .map(|row| (row.status(), row.verdict(), row.name(), row.message()))
         .collect()
 }
 
@@ -40,8 +41,8 @@ fn variant_has_its_declared_code_and_verdict() {
     let stuck = Error::Stuck { position: 3 };
     let verdict = Verdict::from_kind(Kind::IO)
         .with_advice(Advice::RECONNECT)
-        .with_effect(Effect::NOT_APPLIED)
-        .with_severity(Severity::FATAL)
+        .with_effect(Effect::NotApplied)
+        .with_severity(Severity::Fatal)
         .with_origin(Origin::CLIENT)
         .with_lost(Lost::HANDLE);
     assert_eq!((stuck.verdict(), stuck.name()), (verdict, "Stuck"));
@@ -49,7 +50,10 @@ fn variant_has_its_declared_code_and_verdict() {
         stuck.message(),
         r#"The "outer" valve {1} is stuck, or \ leaks; free it"#
     );
-    assert_eq!(Code::from(stuck), Code::new(Domain::new(0xffff), i32::MAX));
+    assert_eq!(
+        Status::from(stuck),
+        Status::new(Domain::new(0xffff), i32::MAX)
+    );
 
     let timeout = Error::BusTimeout(());
     assert_eq!(
@@ -156,7 +160,7 @@ fn only_the_exact_name_of_a_domain_is_built_in() {
 fn a_table_is_registered_only_with_a_free_number_and_a_valid_name() {
     let table = declared(0x8000, "timer_2");
     assert_eq!((table.register(), table.register()), (Ok(()), Ok(())));
-    assert_eq!(Code::new(table.domain(), 2).name(), Some("SECOND"));
+    assert_eq!(Status::new(table.domain(), 2).name(), Some("SECOND"));
     for (number, name, error) in [
         (0x7fff, "metronome", RegisterError::Reserved),
         (0xfd00, "2timer", RegisterError::BadName),

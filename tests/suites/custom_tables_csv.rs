@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::process::Command;
 
-use derrno::{Advice, Effect, Errno, Kind, Lost, Origin, Severity};
+use derrno::internal::Errno;
+use derrno::{Advice, Effect, Kind, Lost, Origin, Severity};
 use derrno_codes::{csv, custom};
 use derrno_tests::random::Random;
 use derrno_tests::workspace::{root, run, scratch, stdout};

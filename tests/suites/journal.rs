@@ -3,15 +3,16 @@
 
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
+use derrno::codes::boot;
 use derrno::log::{
     Arrival, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump,
 };
-use derrno::{Code, Domain, Severity, boot};
+use derrno::{Domain, Severity, Status};
 use derrno_tests::random::Random;
 use derrno_tests::workspace::read;
 
-const fn code(native: i32) -> Code {
-    Code::new(Domain::ERRNO, native)
+const fn code(native: i32) -> Status {
+    Status::new(Domain::ERRNO, native)
 }
 
 fn words<const N: usize>(memory: &Memory<N>) -> &[AtomicU32] {
@@ -52,7 +53,7 @@ fn booted<const N: usize>(memory: &Memory<N>) -> RawJournal<'_> {
 fn drain(journal: RawJournal<'_>) -> Vec<Record> {
     let next = || {
         journal
-            .peek(Severity::INFO)
+            .peek(Severity::Info)
             .inspect(|record| assert!(journal.confirm(record.sequence)))
     };
     std::iter::from_fn(next).collect()
@@ -62,7 +63,7 @@ fn drain(journal: RawJournal<'_>) -> Vec<Record> {
 fn summary(records: &[Record]) -> Vec<(i32, u32, u32)> {
     records
         .iter()
-        .map(|record| (record.code.native(), record.count, record.dropped))
+        .map(|record| (record.status.native(), record.count, record.dropped))
         .collect()
 }
 
@@ -70,13 +71,19 @@ fn summary(records: &[Record]) -> Vec<(i32, u32, u32)> {
 fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
     let memory = Memory::<8>::new();
     let journal = booted(&memory);
-    journal.log(code(1), Severity::ERROR, 0x100, 10, &[1]);
-    journal.log(code(1), Severity::ERROR, 0x200, 11, &[]);
-    journal.log(code(1).in_context(1), Severity::ERROR, 0x0, 12, &[]);
-    journal.log(code(1), Severity::ERROR, 0x1_0000, 13, &[]); // the key collides with the previous record's
-    journal.log(code(1), Severity::ERROR, 0x100, 20, &[2, 2]);
+    journal.log(code(1), Severity::Error, 0x100, 10, &[1]);
+    journal.log(code(1), Severity::Error, 0x200, 11, &[]);
+    journal.log(
+        code(1).with_context_number(1),
+        Severity::Error,
+        0x0,
+        12,
+        &[],
+    );
+    journal.log(code(1), Severity::Error, 0x1_0000, 13, &[]); // the key collides with the previous record's
+    journal.log(code(1), Severity::Error, 0x100, 20, &[2, 2]);
     journal.recover();
-    journal.log(code(1), Severity::ERROR, 0x100, 5, &[3]);
+    journal.log(code(1), Severity::Error, 0x100, 5, &[3]);
     let records = drain(journal);
     let first = Record::new(code(1), 10, [1]);
     assert_eq!(
@@ -97,9 +104,9 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
 fn a_fatal_record_survives_a_million_reconnect_errors() {
     let memory = Memory::<4>::new();
     let journal = booted(&memory);
-    journal.log(code(-1), Severity::FATAL, 0, 0, &[]);
+    journal.log(code(-1), Severity::Fatal, 0, 0, &[]);
     // Five different errors compete for the three remaining slots.
-    (0..1_000_000).for_each(|n| journal.log(code(n % 5), Severity::ERROR, 0, n as u32, &[]));
+    (0..1_000_000).for_each(|n| journal.log(code(n % 5), Severity::Error, 0, n as u32, &[]));
     assert_eq!(
         summary(&drain(journal)),
         [(-1, 1, 999_997), (2, 1, 0), (3, 1, 0), (4, 1, 0)]
@@ -110,7 +117,7 @@ fn a_fatal_record_survives_a_million_reconnect_errors() {
 fn a_full_journal_drops_the_oldest_of_the_least_severe_records() {
     let memory = Memory::<3>::new();
     let journal = booted(&memory);
-    let (info, warning, error) = (Severity::INFO, Severity::WARNING, Severity::ERROR);
+    let (info, warning, error) = (Severity::Info, Severity::Warning, Severity::Error);
     for (native, severity) in [
         (1, error),
         (2, warning),
@@ -130,18 +137,13 @@ fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
     for version in [1; 100].into_iter().chain([2]) {
         let journal = Journal::new(&memory, || 0);
         journal.log_boot(ResetReason::Software, version);
-        journal.log(code(5), Severity::WARNING, 0x100, &[]);
-        journal.log(
-            Code::new(Domain::BOOT, boot::PANIC),
-            Severity::FATAL,
-            0,
-            &[12, 3],
-        );
+        journal.log(code(5), Severity::Warning, 0x100, &[]);
+        journal.log(Status::from(boot::PANIC), Severity::Fatal, 0, &[12, 3]);
     }
     let records = drain(memory.raw());
     let boots: Vec<_> = records
         .iter()
-        .map(|record| (record.code.native(), record.boot, record.last_boot))
+        .map(|record| (record.status.native(), record.boot, record.last_boot))
         .collect();
     let reset = boot::RESET_SOFTWARE;
     assert_eq!(
@@ -160,15 +162,15 @@ fn a_record_does_not_change_until_it_is_confirmed() {
     let memory = Memory::<1>::new();
     let journal = booted(&memory);
     assert!(!journal.confirm(0), "nothing is being sent");
-    journal.log(code(1), Severity::INFO, 0, 0, &[]);
-    let sending = journal.peek(Severity::INFO).unwrap();
-    journal.log(code(1), Severity::INFO, 0, 1, &[]);
-    journal.log(code(2), Severity::FATAL, 0, 2, &[]);
+    journal.log(code(1), Severity::Info, 0, 0, &[]);
+    let sending = journal.peek(Severity::Info).unwrap();
+    journal.log(code(1), Severity::Info, 0, 1, &[]);
+    journal.log(code(2), Severity::Fatal, 0, 2, &[]);
     journal.recover();
     journal.continue_from(9, 9);
-    assert_eq!(journal.peek(Severity::FATAL), Some(sending));
+    assert_eq!(journal.peek(Severity::Fatal), Some(sending));
     assert!(journal.confirm(sending.sequence));
-    let next = journal.peek(Severity::INFO).unwrap();
+    let next = journal.peek(Severity::Info).unwrap();
     assert!(
         !journal.confirm(sending.sequence),
         "a late confirmation must not remove the next record"
@@ -235,18 +237,18 @@ fn busy() -> Memory<6> {
         let severity = Severity::from_number(native as u8 % 4);
         let args = [10, 20, 30, u32::MAX];
         journal.log(
-            code(-native).in_context(native as u16 % 2),
+            code(-native).with_context_number(native as u16 % 2),
             severity,
             0x800_0100,
             100,
             &args[..native as usize % 5],
         );
     }
-    journal.confirm(journal.peek(Severity::INFO).unwrap().sequence);
+    journal.confirm(journal.peek(Severity::Info).unwrap().sequence);
     journal.recover();
-    journal.log(code(-6), Severity::ERROR, 0x800_0100, 7, &[]);
-    journal.log(code(9), Severity::INFO, 0, 8, &[]);
-    journal.peek(Severity::INFO);
+    journal.log(code(-6), Severity::Error, 0x800_0100, 7, &[]);
+    journal.log(code(9), Severity::Info, 0, 8, &[]);
+    journal.peek(Severity::Info);
     memory
 }
 
@@ -315,10 +317,10 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
 fn dropped_events_are_reported_when_no_record_is_left() {
     let memory = Memory::<1>::new();
     let journal = booted(&memory);
-    (0..3).for_each(|_| journal.log(code(1), Severity::ERROR, 0, 0, &[]));
+    (0..3).for_each(|_| journal.log(code(1), Severity::Error, 0, 0, &[]));
     words(&memory)[45].fetch_xor(1, Relaxed);
-    assert_eq!(journal.peek(Severity::FATAL), None);
-    let report = Record::new(Code::new(Domain::BOOT, boot::DROPPED), 0, []);
+    assert_eq!(journal.peek(Severity::Fatal), None);
+    let report = Record::new(Status::from(boot::DROPPED), 0, []);
     assert_eq!(
         drain(journal),
         [Record {
@@ -335,7 +337,7 @@ fn dropped_events_are_reported_when_no_record_is_left() {
 fn a_lost_event_counter_is_rebuilt_from_the_records() {
     let memory = Memory::<2>::new();
     let journal = booted(&memory);
-    (1..=2).for_each(|native| journal.log(code(native), Severity::ERROR, 0, 0, &[]));
+    (1..=2).for_each(|native| journal.log(code(native), Severity::Error, 0, 0, &[]));
     words(&memory)[8..11]
         .iter()
         .for_each(|copy| copy.store(0, Relaxed)); // all three copies of `logged`
@@ -403,11 +405,11 @@ fn garbage_becomes_an_empty_journal_and_is_harmless_before_that() {
         let memory = load::<4>(&(0..93).map(|_| random.number()).collect::<Vec<_>>());
         memory
             .raw()
-            .log(code(1), Severity::ERROR, 0, 0, &[1, 2, 3, 4, 5]);
-        memory.raw().peek(Severity::INFO);
+            .log(code(1), Severity::Error, 0, 0, &[1, 2, 3, 4, 5]);
+        memory.raw().peek(Severity::Info);
         assert!(!memory.raw().recover());
         assert_eq!(
-            (memory.raw().peek(Severity::INFO), memory.raw().boot()),
+            (memory.raw().peek(Severity::Info), memory.raw().boot()),
             (None, 1)
         );
     }
@@ -477,7 +479,7 @@ fn the_macros_log_to_the_declared_journal() {
         LostCalibration = 1,
     }
 
-    assert_eq!(Ok::<_, Code>(1).log_err(), Ok(1));
+    assert_eq!(Ok::<_, Status>(1).log_err(), Ok(1));
     assert_eq!(
         Err::<(), _>(PumpError::LostCalibration).log_err(),
         Err(PumpError::LostCalibration)
@@ -507,8 +509,8 @@ fn the_macros_log_to_the_declared_journal() {
             .inspect(|record| JOURNAL.confirm(record))
             .expect("it was logged");
         assert_eq!(
-            (record.code, record.site, &*record.args),
-            (Code::new(Domain::BOOT, native), site, args)
+            (record.status, record.site, &*record.args),
+            (Status::new(Domain::BOOT, native), site, args)
         );
     }
 }

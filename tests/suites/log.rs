@@ -1,8 +1,9 @@
 //! Compares the encoding of records and frames with the output of the `postcard`, `cobs` and `crc`
 //! crates.
 
+use derrno::codes::boot;
 use derrno::log::{Arrival, FrameError, MAX_FRAME, Record, ResetReason, Tracker};
-use derrno::{Code, Domain, Severity, boot};
+use derrno::{Domain, Severity, Status};
 use derrno_tests::random::Random;
 
 fn records() -> impl Iterator<Item = Record> {
@@ -12,7 +13,7 @@ fn records() -> impl Iterator<Item = Record> {
 
 fn largest() -> Record {
     let (code, max) = (
-        Code::new(Domain::new(u16::MAX), i32::MIN).in_context(u16::MAX),
+        Status::new(Domain::new(u16::MAX), i32::MIN).in_context(u16::MAX),
         u32::MAX,
     );
     let record = Record::new(code, max, [max; 4]);
@@ -29,7 +30,7 @@ fn largest() -> Record {
 
 /// Encodes a record with postcard, using the types that WIRE.md specifies.
 fn specified(record: &Record) -> Vec<u8> {
-    let (code, mut shape, mut optional) = (record.code, record.args.len() as u16, Vec::new());
+    let (code, mut shape, mut optional) = (record.status, record.args.len() as u16, Vec::new());
     macro_rules! field {
         ($bit:literal, $present:expr, $value:expr) => {
             if $present {
@@ -38,7 +39,7 @@ fn specified(record: &Record) -> Vec<u8> {
             }
         };
     }
-    field!(3, code.context() != 0, code.context());
+    field!(3, code.context_number() != 0, code.context_number());
     field!(4, record.site != 0, record.site);
     field!(
         5,
@@ -159,7 +160,7 @@ fn errors_and_arguments_can_be_printed() {
     assert_eq!(
         format!(
             "{:?}",
-            Record::new(Code::new(Domain::ERRNO, 5), 0, [1, 2]).args
+            Record::new(Status::new(Domain::ERRNO, 5), 0, [1, 2]).args
         ),
         "[1, 2]"
     );
@@ -185,7 +186,7 @@ fn text_and_defmt_frames_are_foreign() {
 
 #[test]
 fn the_tracker_reports_gaps_duplicates_and_restarts() {
-    let plain = Record::new(Code::new(Domain::ERRNO, 5), 0, []);
+    let plain = Record::new(Status::new(Domain::ERRNO, 5), 0, []);
     let record = |sequence, dropped, count| Record {
         sequence,
         dropped,
@@ -228,10 +229,10 @@ fn the_logger_agrees_with_the_table_of_the_boot_domain() {
         (ResetReason::Watchdog, boot::RESET_WATCHDOG),
         (ResetReason::Lockup, boot::RESET_LOCKUP),
     ] {
-        assert_eq!(reason.code(), Code::new(Domain::BOOT, native));
+        assert_eq!(reason.code(), Status::new(Domain::BOOT, native));
         assert_eq!(reason.severity(), boot::classify(native).severity());
     }
     for native in [boot::PANIC, boot::FAULT, boot::WATCHDOG] {
-        assert_eq!(boot::classify(native).severity(), Severity::FATAL);
+        assert_eq!(boot::classify(native).severity(), Severity::Fatal);
     }
 }

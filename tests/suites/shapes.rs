@@ -4,7 +4,7 @@
 use std::fmt::Write;
 use std::process::{Command, Stdio};
 
-use derrno::table::generated::{Hash, Index, Perfect};
+use derrno::internal::table::{Hash, Index, Perfect};
 use derrno::{Kind, Verdict};
 use derrno_codegen::c;
 use derrno_codegen::tables::{self, UNKNOWN};

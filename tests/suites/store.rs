@@ -5,7 +5,7 @@ use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
 use derrno::log::{Arrival, Journal, Memory, Record, Store, StoreError, Tracker};
-use derrno::{Code, Domain, Severity};
+use derrno::{Domain, Severity, Status};
 use derrno_tests::block;
 use embedded_storage_async::nor_flash::{
     ErrorType, MultiwriteNorFlash, NorFlash, NorFlashErrorKind, ReadNorFlash,
@@ -95,7 +95,7 @@ fn open<'a, const PAGE: usize>(
 /// Logs a typical event, with a call site and one argument.
 fn log(journal: &Journal<'_>, native: i32, severity: Severity, arg: u32) {
     journal.log(
-        Code::new(Domain::ERRNO, native),
+        Status::new(Domain::ERRNO, native),
         severity,
         0x0800_4321,
         &[arg],
@@ -141,7 +141,7 @@ fn no_stored_record_is_lost_wherever_the_power_is_cut() {
             let journal = Journal::new(&memory, || 0);
             let result = open(&mut flash, &journal).and_then(|mut store| {
                 (0..EVENTS).try_for_each(|n| {
-                    log(&journal, n as i32, Severity::ERROR, n);
+                    log(&journal, n as i32, Severity::Error, n);
                     logged += 1;
                     stored += block_on(store.save())?.min(1);
                     assert_eq!(stored, logged, "the flash has room");
@@ -165,7 +165,7 @@ fn no_stored_record_is_lost_wherever_the_power_is_cut() {
 
             flash.power = usize::MAX;
             let journal = Journal::new(if ram_survives { &memory } else { &blank }, || 0);
-            log(&journal, -1, Severity::ERROR, 0);
+            log(&journal, -1, Severity::Error, 0);
             let mut store = open(&mut flash, &journal).expect(&case);
             for _ in 0..2 {
                 block_on(store.save())
@@ -177,7 +177,7 @@ fn no_stored_record_is_lost_wherever_the_power_is_cut() {
             assert!(
                 earlier
                     .iter()
-                    .map(|record| record.code.native())
+                    .map(|record| record.status.native())
                     .eq(0..earlier.len() as i32),
                 "{case}: {host:?}"
             );
@@ -200,7 +200,7 @@ fn boots_are_counted_across_power_losses_even_if_the_store_is_drained() {
     for boot in 1..=50 {
         let memory = Memory::<1>::new();
         let journal = Journal::new(&memory, || 0);
-        log(&journal, 5, Severity::INFO, 0);
+        log(&journal, 5, Severity::Info, 0);
         let mut store = open(&mut flash, &journal).unwrap();
         assert_eq!(
             (journal.boot_count(), block_on(store.save())),
@@ -225,9 +225,9 @@ fn a_store_full_of_lesser_errors_still_accepts_a_fatal_record_and_overwrites_not
         log(&journal, native, severity, 0);
         block_on(store.save()).unwrap()
     };
-    assert!((0..100).map(|_| save(104, Severity::ERROR)).sum::<usize>() < 30);
-    assert_eq!(save(5, Severity::FATAL), 1);
-    assert!((0..100).map(|_| save(6, Severity::FATAL)).sum::<usize>() < 10);
+    assert!((0..100).map(|_| save(104, Severity::Error)).sum::<usize>() < 30);
+    assert_eq!(save(5, Severity::Fatal), 1);
+    assert!((0..100).map(|_| save(6, Severity::Fatal)).sum::<usize>() < 10);
     for _ in 0..2 {
         drain(&mut store, &mut host)
             .and_then(|()| block_on(store.save()))
@@ -255,7 +255,7 @@ fn a_bad_range_or_foreign_data_is_an_error() {
     }
     flash.bytes.fill(0);
     let mut store = open(&mut flash, &journal).unwrap();
-    log(&journal, 5, Severity::ERROR, 0);
+    log(&journal, 5, Severity::Error, 0);
     assert_eq!(
         (block_on(store.save()), block_on(store.peek())),
         (Err(StoreError::Corrupt), Err(StoreError::Corrupt))
@@ -272,9 +272,9 @@ fn a_bad_range_or_foreign_data_is_an_error() {
 fn one_save_moves_every_slot_and_the_record_that_is_being_sent() {
     let (mut flash, memory) = (Flash::<128>::new(4), Memory::<1>::new());
     let journal = Journal::new(&memory, || 0);
-    log(&journal, 1, Severity::ERROR, 0);
+    log(&journal, 1, Severity::Error, 0);
     assert!(journal.peek().is_some());
-    log(&journal, 2, Severity::ERROR, 0);
+    log(&journal, 2, Severity::Error, 0);
     assert_eq!(block_on(open(&mut flash, &journal).unwrap().save()), Ok(2));
 }
 
@@ -282,7 +282,7 @@ fn one_save_moves_every_slot_and_the_record_that_is_being_sent() {
 fn a_record_that_is_larger_than_a_page_is_an_error_and_stays_in_the_journal() {
     let (mut flash, memory) = (Flash::<32>::new(4), Memory::<1>::new());
     let journal = Journal::new(&memory, || 0);
-    log(&journal, 5, Severity::FATAL, u32::MAX);
+    log(&journal, 5, Severity::Fatal, u32::MAX);
     assert_eq!(
         block_on(open(&mut flash, &journal).unwrap().save()),
         Err(StoreError::InvalidRange)
@@ -300,7 +300,7 @@ fn the_flash_wear_matches_the_documentation() {
         let journal = Journal::new(&memory, || 100_000);
         let mut store = open(&mut flash, &journal).unwrap();
         for n in 1..=RECORDS {
-            log(&journal, 110, Severity::WARNING, 1000);
+            log(&journal, 110, Severity::Warning, 1000);
             assert_eq!(block_on(store.save()), Ok(1));
             if n % batch == 0 {
                 drain(&mut store, &mut Vec::new()).unwrap();

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use derrno::{
-    Advice, Code, Domain, Effect, Kind, Lost, Origin, ParseCodeError, Row, Severity, Situation,
+    Advice, Domain, Effect, Kind, Lost, Origin, ParseError, Row, Severity, Situation, Status,
     Verdict,
 };
 
@@ -56,7 +56,7 @@ fn messages_are_unique_within_a_domain() {
             if let Some(other) = messages.insert(message, row) {
                 panic!(
                     "{} and {} have the same message: {message}",
-                    row.code(),
+                    row.status(),
                     other.code()
                 );
             }
@@ -68,17 +68,17 @@ fn messages_are_unique_within_a_domain() {
 fn write_that_may_have_been_applied_is_not_retried() {
     for row in rows() {
         let verdict = row.verdict();
-        let code = row.code();
+        let code = row.status();
         assert!(!verdict.is_unlisted(), "{code}");
         match verdict.effect() {
-            Effect::MAYBE_APPLIED | Effect::APPLIED => {
+            Effect::MaybeApplied | Effect::Applied => {
                 assert_eq!(
                     verdict.may_retry(Situation::PLAIN),
                     verdict.advice() == Advice::CONTINUE,
                     "{code}"
                 )
             }
-            Effect::NONE => assert_eq!(verdict, Verdict::OK, "{code}: only ok has no effect"),
+            Effect::None => assert_eq!(verdict, Verdict::OK, "{code}: only ok has no effect"),
             _ => {}
         }
         if verdict.kind() == Kind::OK {
@@ -191,20 +191,21 @@ fn is_a_agrees_with_the_parent_links() {
                 row.is_a(&class),
                 expected,
                 "{} is a {}",
-                row.code(),
-                class.code()
+                row.status(),
+                class.status()
             );
             assert_eq!(
-                row.code().is_a(class.code()),
+                row.status().is_a(class.status()),
                 expected,
                 "{} is a {}",
-                row.code(),
-                class.code()
+                row.status(),
+                class.status()
             );
             assert!(!class.is_a(&row), "a class is never a subclass of a code");
         }
     }
-    let is_a = |code: &str, class: &str| code.parse::<Code>().unwrap().is_a(class.parse().unwrap());
+    let is_a =
+        |code: &str, class: &str| code.parse::<Status>().unwrap().is_a(class.parse().unwrap());
     assert!(is_a("zookeeper:-112", "kazoo:SessionExpiredError"));
     assert!(is_a(
         "kazoo:ConnectionClosedError",
@@ -213,7 +214,10 @@ fn is_a_agrees_with_the_parent_links() {
     assert!(is_a("fluss:1", "fluss_java:RetriableException"));
     assert!(is_a("fauna:limit_exceeded", "fauna_driver:ThrottlingError"));
     assert!(is_a("jetstream:10059", "nats_client:NotFoundError"));
-    assert!(is_a("nats_client:KeyNotFoundError", "nats_client:NotFoundError"));
+    assert!(is_a(
+        "nats_client:KeyNotFoundError",
+        "nats_client:NotFoundError"
+    ));
     assert!(is_a("dqlitepy:NodeStartError", "dqlitepy:DqliteError"));
     assert!(!is_a("zookeeper:-4711", "kazoo:KazooException"));
 }
@@ -221,7 +225,7 @@ fn is_a_agrees_with_the_parent_links() {
 #[test]
 fn text_form_round_trips() {
     for row in rows() {
-        let code = row.code();
+        let code = row.status();
         let text = code.to_string();
         assert_eq!(text.parse(), Ok(code), "{text}");
         let mut buffer = [0; 300];
@@ -236,25 +240,28 @@ fn text_form_round_trips() {
         }
     }
     for (text, code) in [
-        ("zookeeper:-9999", Code::new(Domain::ZOOKEEPER, -9999)),
-        ("0x8001:7", Code::new(Domain::new(0x8001), 7)),
-        ("fauna:0@418", Code::new(Domain::FAUNA, 0).in_context(418)),
-        ("nats_micro:404", Code::new(Domain::NATS_MICRO, 404)),
-        ("raft:-2147483648", Code::new(Domain::RAFT, i32::MIN)),
+        ("zookeeper:-9999", Status::new(Domain::ZOOKEEPER, -9999)),
+        ("0x8001:7", Status::new(Domain::new(0x8001), 7)),
+        (
+            "fauna:0@418",
+            Status::new(Domain::FAUNA, 0).with_context_number(418),
+        ),
+        ("nats_micro:404", Status::new(Domain::NATS_MICRO, 404)),
+        ("raft:-2147483648", Status::new(Domain::RAFT, i32::MIN)),
     ] {
         assert_eq!(text.parse(), Ok(code));
         assert_eq!(code.to_string(), text);
     }
     assert_eq!(
         " zookeeper:ZNONODE ".parse(),
-        Ok(Code::new(Domain::ZOOKEEPER, -101))
+        Ok(Status::new(Domain::ZOOKEEPER, -101))
     );
-    assert_eq!("32769:7".parse(), Ok(Code::new(Domain::new(0x8001), 7)));
+    assert_eq!("32769:7".parse(), Ok(Status::new(Domain::new(0x8001), 7)));
 }
 
 #[test]
 fn invalid_text_gives_a_specific_parse_error() {
-    use ParseCodeError as E;
+    use ParseError as E;
     for (text, error) in [
         ("", E::NoColon),
         ("NONODE", E::NoColon),
@@ -271,7 +278,7 @@ fn invalid_text_gives_a_specific_parse_error() {
         ("fauna:time_out@65536", E::BadContext),
         ("zookeeper:-101 NOAUTH", E::WrongName),
     ] {
-        let found = text.parse::<Code>();
+        let found = text.parse::<Status>();
         assert_eq!(found, Err(error), "{text}");
         assert!(error.to_string().len() > 20);
     }
@@ -280,45 +287,45 @@ fn invalid_text_gives_a_specific_parse_error() {
 #[test]
 fn context_disambiguates_a_number_with_several_meanings() {
     for (code, kind, effect) in [
-        ("zookeeper:0", "ok", Effect::NONE),
-        ("zookeeper:0@1", "aborted", Effect::NOT_APPLIED),
-        ("zookeeper:-2", "out_of_sequence", Effect::MAYBE_APPLIED),
-        ("zookeeper:-2@1", "aborted", Effect::NOT_APPLIED),
-        ("zookeeper:-101@1", "not_found", Effect::NOT_APPLIED),
-        ("fluss:12", "not_leader", Effect::MAYBE_APPLIED),
-        ("fluss:12@1", "leadership_lost", Effect::MAYBE_APPLIED),
-        ("fluss:12@2", "not_leader", Effect::NOT_APPLIED),
-        ("fluss:28@1", "no_quorum", Effect::APPLIED),
-        ("fauna:time_out@440", "timeout", Effect::MAYBE_APPLIED),
+        ("zookeeper:0", "ok", Effect::None),
+        ("zookeeper:0@1", "aborted", Effect::NotApplied),
+        ("zookeeper:-2", "out_of_sequence", Effect::MaybeApplied),
+        ("zookeeper:-2@1", "aborted", Effect::NotApplied),
+        ("zookeeper:-101@1", "not_found", Effect::NotApplied),
+        ("fluss:12", "not_leader", Effect::MaybeApplied),
+        ("fluss:12@1", "leadership_lost", Effect::MaybeApplied),
+        ("fluss:12@2", "not_leader", Effect::NotApplied),
+        ("fluss:28@1", "no_quorum", Effect::Applied),
+        ("fauna:time_out@440", "timeout", Effect::MaybeApplied),
         (
             "fauna:forbidden@403",
             "permission_denied",
-            Effect::NOT_APPLIED,
+            Effect::NotApplied,
         ),
-        ("fauna:forbidden@410", "unsupported", Effect::NOT_APPLIED),
-        ("fauna:0@503", "unavailable", Effect::MAYBE_APPLIED),
-        ("fauna:0@404", "not_found", Effect::MAYBE_APPLIED),
-        ("jetstream:0@429", "throttled", Effect::MAYBE_APPLIED),
-        ("jetstream:10037@404", "not_found", Effect::NOT_APPLIED),
-        ("dqlite:1", "unknown", Effect::NOT_APPLIED),
-        ("dqlite:1@1", "invalid_argument", Effect::NOT_APPLIED),
-        ("dqlite:0@1", "unknown", Effect::MAYBE_APPLIED), // depends on the text
-        ("dqlite:0@16", "invalid_argument", Effect::NOT_APPLIED),
-        ("dqlite:12@1", "session_expired", Effect::NOT_APPLIED),
-        ("dqlite:12@3", "not_found", Effect::NOT_APPLIED),
-        ("dqlite:1@274", "io", Effect::MAYBE_APPLIED), // raft:18
-        ("dqlite:5@1", "busy", Effect::NOT_APPLIED),
-        ("dqlite:8202@2", "not_leader", Effect::NOT_APPLIED),
-        ("dqlite:8202@1", "corrupt", Effect::NOT_APPLIED),
-        ("dqlite:8458@2", "leadership_lost", Effect::MAYBE_APPLIED),
-        ("dqlite:10506@1", "leadership_lost", Effect::MAYBE_APPLIED),
-        ("dqlite:10506", "leadership_lost", Effect::MAYBE_APPLIED),
-        ("dqlite:10250@1", "not_leader", Effect::NOT_APPLIED),
-        ("dqlite:1002@1", "not_found", Effect::NOT_APPLIED),
-        ("nats_status:599", "internal", Effect::MAYBE_APPLIED),
-        ("nats_micro:404", "not_found", Effect::MAYBE_APPLIED),
+        ("fauna:forbidden@410", "unsupported", Effect::NotApplied),
+        ("fauna:0@503", "unavailable", Effect::MaybeApplied),
+        ("fauna:0@404", "not_found", Effect::MaybeApplied),
+        ("jetstream:0@429", "throttled", Effect::MaybeApplied),
+        ("jetstream:10037@404", "not_found", Effect::NotApplied),
+        ("dqlite:1", "unknown", Effect::NotApplied),
+        ("dqlite:1@1", "invalid_argument", Effect::NotApplied),
+        ("dqlite:0@1", "unknown", Effect::MaybeApplied), // depends on the text
+        ("dqlite:0@16", "invalid_argument", Effect::NotApplied),
+        ("dqlite:12@1", "session_expired", Effect::NotApplied),
+        ("dqlite:12@3", "not_found", Effect::NotApplied),
+        ("dqlite:1@274", "io", Effect::MaybeApplied), // raft:18
+        ("dqlite:5@1", "busy", Effect::NotApplied),
+        ("dqlite:8202@2", "not_leader", Effect::NotApplied),
+        ("dqlite:8202@1", "corrupt", Effect::NotApplied),
+        ("dqlite:8458@2", "leadership_lost", Effect::MaybeApplied),
+        ("dqlite:10506@1", "leadership_lost", Effect::MaybeApplied),
+        ("dqlite:10506", "leadership_lost", Effect::MaybeApplied),
+        ("dqlite:10250@1", "not_leader", Effect::NotApplied),
+        ("dqlite:1002@1", "not_found", Effect::NotApplied),
+        ("nats_status:599", "internal", Effect::MaybeApplied),
+        ("nats_micro:404", "not_found", Effect::MaybeApplied),
     ] {
-        let parsed: Code = code.parse().unwrap();
+        let parsed: Status = code.parse().unwrap();
         let verdict = parsed.verdict();
         assert_eq!(
             (verdict.kind().name(), verdict.effect()),
@@ -326,7 +333,7 @@ fn context_disambiguates_a_number_with_several_meanings() {
             "{code}"
         );
     }
-    let unlisted = |code: &str| code.parse::<Code>().unwrap().verdict();
+    let unlisted = |code: &str| code.parse::<Status>().unwrap().verdict();
     assert!(
         unlisted("sqlite:65541").is_unlisted(),
         "an unknown extended code of BUSY"
@@ -409,7 +416,7 @@ fn text_selects_the_variant() {
         Some("conflict")
     );
     let line = |text: &str| {
-        derrno::nats_err::TABLE
+        derrno::codes::nats_err::TABLE
             .by_text(None, text.as_bytes())
             .map(|row| row.native())
     };
@@ -432,7 +439,7 @@ fn text_selects_the_variant() {
 /// Every code has an `errno` column, which must be consistent with the `errno` domain.
 #[test]
 fn errno_code_maps_to_itself() {
-    use derrno::Errno;
+    use derrno::internal::Errno;
     let table = Domain::ERRNO.table().expect("every system is enabled");
     for errno in Errno::ALL {
         let row = table
@@ -458,7 +465,7 @@ fn errno_code_maps_to_itself() {
         "EOWNERDEAD",
     ];
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
-        let back = derrno::errno::classify(kind.errno().number().into()).kind();
+        let back = derrno::codes::errno::classify(kind.errno().number().into()).kind();
         let agrees = back.errno() == kind.errno();
         assert_eq!(
             agrees,
@@ -472,10 +479,10 @@ fn errno_code_maps_to_itself() {
 /// Mapping a kind to a gRPC status and back gives a kind with the same status.
 #[test]
 fn kind_round_trips_through_grpc() {
-    use derrno::Grpc;
+    use derrno::internal::Grpc;
     let table = Domain::GRPC.table().expect("every system is enabled");
     assert_eq!(
-        table.rows().filter(|row| row.context() == 0).count(),
+        table.rows().filter(|row| row.context_number() == 0).count(),
         Grpc::ALL.len()
     );
     for status in Grpc::ALL {
@@ -488,7 +495,7 @@ fn kind_round_trips_through_grpc() {
         );
     }
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
-        let back = derrno::grpc::classify(kind.grpc().number().into());
+        let back = derrno::codes::grpc::classify(kind.grpc().number().into());
         assert_eq!(
             back.kind().grpc(),
             kind.grpc(),
@@ -509,18 +516,18 @@ fn kind_round_trips_through_http() {
         ("session_expired", 410, "not_found"),   // the resource no longer exists
     ];
     for kind in (0..Kind::COUNT).map(Kind::from_number) {
-        let back = derrno::http::classify(kind.http().into());
-        assert!(!back.is_unlisted(), "{kind}: {} has no row", kind.http());
+        let back = derrno::codes::http::classify(kind.to_http().into());
+        assert!(!back.is_unlisted(), "{kind}: {} has no row", kind.to_http());
         let known = exceptions.iter().find(|(name, ..)| *name == kind.name());
         match known {
             Some((_, status, becomes)) => {
-                assert_eq!((kind.http(), back.kind().name()), (*status, *becomes))
+                assert_eq!((kind.to_http(), back.kind().name()), (*status, *becomes))
             }
             None => assert_eq!(
-                back.kind().http(),
-                kind.http(),
+                back.kind().to_http(),
+                kind.to_http(),
                 "{kind} is {}, which is {}",
-                kind.http(),
+                kind.to_http(),
                 back.kind()
             ),
         }
@@ -530,17 +537,17 @@ fn kind_round_trips_through_http() {
         .table()
         .expect("every system is enabled")
         .rows()
-        .filter(|row| row.context() == 0)
+        .filter(|row| row.context_number() == 0)
     {
         let kind = row.verdict().kind();
         let (ok, class) = (
             kind == Kind::OK,
-            derrno::status::fallback(row.native() as u16).kind(),
+            derrno::internal::http_fallback(row.native() as u16).kind(),
         );
         assert!(
             !ok || class == Kind::OK,
             "{}: its status class is a failure",
-            row.code()
+            row.status()
         );
     }
 }
@@ -549,39 +556,39 @@ fn kind_round_trips_through_http() {
 /// single attempt.
 #[test]
 fn status_that_a_proxy_may_have_caused_is_in_doubt() {
-    use derrno::http::FROM_ORIGIN;
+    use derrno::codes::http::FROM_ORIGIN;
     for native in [404, 409, 410, 412, 503] {
-        let code = Code::new(Domain::HTTP, native);
-        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+        let code = Status::new(Domain::HTTP, native);
+        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
         assert_eq!(
             code.in_context(FROM_ORIGIN).verdict().effect(),
-            Effect::NOT_APPLIED,
+            Effect::NotApplied,
             "{code}"
         );
     }
     for native in [408, 500, 502, 504] {
-        let code = Code::new(Domain::HTTP, native).in_context(FROM_ORIGIN);
-        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+        let code = Status::new(Domain::HTTP, native).in_context(FROM_ORIGIN);
+        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
     }
 }
 
 /// No request can have been applied before the handshake completes.
 #[test]
 fn handshake_alert_is_not_applied() {
-    use derrno::tls_alert::NOT_SENT;
+    use derrno::codes::tls_alert::NOT_SENT;
     for row in Domain::TLS_ALERT
         .table()
         .expect("every system is enabled")
         .rows()
         .filter(|row| !row.is_retired())
     {
-        let unsent = row.code().in_context(NOT_SENT).verdict();
+        let unsent = row.status().in_context(NOT_SENT).verdict();
         // Alert 100 is a warning on an established connection, so it does not end a handshake.
         assert_eq!(
-            unsent.effect() == Effect::NOT_APPLIED,
+            unsent.effect() == Effect::NotApplied,
             row.native() != 100,
             "{}",
-            row.code()
+            row.status()
         );
     }
 }
@@ -601,36 +608,41 @@ fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
     ];
     for (domain, ends_link) in [(Domain::HTTP2, 3), (Domain::HTTP3, 3), (Domain::QUIC, 0)] {
         for row in domain.table().expect("every system is enabled").rows() {
-            let of = |context| row.code().in_context(context).verdict();
+            let of = |context| row.status().with_context_number(context).verdict();
             let guaranteed = guarantees.contains(&(domain, row.native()));
             assert_eq!(
-                of(0).effect() == Effect::NOT_APPLIED,
+                of(0).effect() == Effect::NotApplied,
                 guaranteed,
                 "{}",
-                row.code()
+                row.status()
             );
-            assert_eq!(of(1).effect(), Effect::NOT_APPLIED, "{}", row.code());
+            assert_eq!(of(1).effect(), Effect::NotApplied, "{}", row.status());
             if domain != Domain::QUIC {
                 let link = of(ends_link);
                 assert_eq!(
                     (link.effect(), link.lost()),
-                    (Effect::MAYBE_APPLIED, Lost::LINK),
+                    (Effect::MaybeApplied, Lost::LINK),
                     "{}",
-                    row.code()
+                    row.status()
                 );
             }
         }
         for context in [0, 1, 2, 3] {
-            let unlisted = Code::new(domain, 0x7777).in_context(context).verdict();
+            let unlisted = Status::new(domain, 0x7777)
+                .with_context_number(context)
+                .verdict();
             assert_eq!(
-                unlisted.effect() == Effect::NOT_APPLIED,
+                unlisted.effect() == Effect::NotApplied,
                 context == 1,
                 "{domain}@{context}"
             );
             assert!(unlisted.is_unlisted() && !unlisted.may_retry(Situation::IDEMPOTENT));
         }
     }
-    for code in [Code::new(Domain::HTTP2, 7), Code::new(Domain::HTTP3, 0x10b)] {
+    for code in [
+        Status::new(Domain::HTTP2, 7),
+        Status::new(Domain::HTTP3, 0x10b),
+    ] {
         assert!(
             code.verdict().may_retry(Situation::PLAIN) && code.verdict().lost() == Lost::NOTHING,
             "{code}"
@@ -640,23 +652,23 @@ fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
 
 #[test]
 fn unsent_grpc_request_is_not_applied() {
-    use derrno::grpc::{FROM_ORIGIN, NOT_SENT};
+    use derrno::codes::grpc::{FROM_ORIGIN, NOT_SENT};
     let table = Domain::GRPC.table().expect("every system is enabled");
     for row in table.rows() {
-        if [NOT_SENT, FROM_ORIGIN].contains(&row.context()) {
+        if [NOT_SENT, FROM_ORIGIN].contains(&row.context_number()) {
             assert_eq!(
                 row.verdict().effect(),
-                Effect::NOT_APPLIED,
+                Effect::NotApplied,
                 "{}",
-                row.code()
+                row.status()
             );
         }
     }
     // The statuses that the library itself generates according to gRPC's doc/statuscodes.md.
     // UNKNOWN is excluded because it comes from the server.
     for native in [1, 4, 8, 13, 14, 16] {
-        let code = Code::new(Domain::GRPC, native).in_context(NOT_SENT);
-        assert_eq!(code.verdict().effect(), Effect::NOT_APPLIED, "{code}");
+        let code = Status::new(Domain::GRPC, native).in_context(NOT_SENT);
+        assert_eq!(code.verdict().effect(), Effect::NotApplied, "{code}");
     }
 }
 
@@ -664,15 +676,15 @@ fn unsent_grpc_request_is_not_applied() {
 /// could therefore close another file or falsely report success.
 #[test]
 fn close_and_fsync_are_never_retried() {
-    use derrno::errno::{CLOSE, FSYNC};
+    use derrno::codes::errno::{CLOSE, FSYNC};
     let table = Domain::ERRNO.table().expect("every system is enabled");
     for row in table.rows().filter(|row| row.native() < 600) {
         for context in [CLOSE, FSYNC] {
-            let verdict = row.code().in_context(context).verdict();
+            let verdict = row.status().with_context_number(context).verdict();
             assert!(
                 !verdict.may_retry(Situation::IDEMPOTENT),
                 "{} in context {context}",
-                row.code()
+                row.status()
             );
         }
     }
@@ -680,7 +692,7 @@ fn close_and_fsync_are_never_retried() {
 
 #[test]
 fn platform_errno_numbers_round_trip() {
-    use derrno::errno::Platform;
+    use derrno::codes::errno::Platform;
     for (number, platform) in (1..).zip(Platform::ALL) {
         assert_eq!(
             (
@@ -696,7 +708,7 @@ fn platform_errno_numbers_round_trip() {
             };
             numbers += 1;
             assert!(
-                !code.verdict().is_unlisted() && code.context() == 0,
+                !code.verdict().is_unlisted() && code.context_number() == 0,
                 "{} {native}",
                 platform.name()
             );
@@ -711,8 +723,8 @@ fn platform_errno_numbers_round_trip() {
         for native in [i32::MIN, -1, 0x1_0000 + 1, i32::MAX] {
             assert_eq!(platform.code(native), None);
         }
-        assert_eq!(platform.number(Code::new(Domain::ZOOKEEPER, 2)), None);
-        assert_eq!(platform.number(Code::new(Domain::ERRNO, 4711)), None);
+        assert_eq!(platform.number(Status::new(Domain::ZOOKEEPER, 2)), None);
+        assert_eq!(platform.number(Status::new(Domain::ERRNO, 4711)), None);
     }
     assert_eq!(Platform::NEWLIB.name(), "newlib");
     assert_eq!(Platform::from_id(0).map(|one| one.id()), None);
@@ -728,16 +740,17 @@ fn platform_errno_numbers_round_trip() {
 /// librdkafka's persistence status takes precedence over the error code.
 #[test]
 fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
-    use derrno::{Effect, kafka};
+    use derrno::Effect;
+    use derrno::codes::kafka;
     for err in (-300..300)
         .chain([i32::MIN, i32::MAX])
         .filter(|err| *err != 0)
     {
         for status in [1, 2, 3, -1, i32::MIN, i32::MAX] {
-            let code = kafka::code(err, status);
+            let code = kafka::from_delivery(err, status);
             let is_ok = kafka::classify(err).is_ok();
             assert!(
-                is_ok || code.verdict().effect() != Effect::NOT_APPLIED,
+                is_ok || code.verdict().effect() != Effect::NotApplied,
                 "{code} with status {status}"
             );
             assert!(
@@ -748,7 +761,8 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
         }
         // librdkafka can report status 0 (not persisted) even if an earlier attempt was stored, so
         // that status never changes the effect.
-        let (without_status, with_status) = (kafka::classify(err), kafka::code(err, 0).verdict());
+        let (without_status, with_status) =
+            (kafka::classify(err), kafka::from_delivery(err, 0).verdict());
         assert_eq!(without_status.effect(), with_status.effect(), "{err}");
     }
 }
@@ -757,7 +771,7 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
 /// resend an old commit. A fenced client stops.
 #[test]
 fn kafka_retry_decisions_are_safe() {
-    use derrno::kafka::classify;
+    use derrno::codes::kafka::classify;
     for err in [15, 16, 51, -185] {
         assert!(
             !classify(err).may_retry(Situation::PLAIN)
@@ -785,7 +799,7 @@ fn kafka_retry_decisions_are_safe() {
 /// Covers exact, altered and truncated `-ERR` texts.
 #[test]
 fn nats_err_number_agrees_with_the_decoder() {
-    let table = &derrno::nats_err::TABLE;
+    let table = &derrno::codes::nats_err::TABLE;
     let mut found = 0;
     for line in derrno_tests::samples::err_lines() {
         let text = derrno::wire::nats::line(line.as_bytes());
@@ -793,11 +807,11 @@ fn nats_err_number_agrees_with_the_decoder() {
             panic!("{line}: {text:?}")
         };
         assert_eq!(
-            derrno::nats_err::number(line.as_bytes()),
-            failure.code.native(),
+            derrno::codes::nats_err::number(line.as_bytes()),
+            failure.status.native(),
             "{line}"
         );
-        found += usize::from(failure.code.native() != 0);
+        found += usize::from(failure.status.native() != 0);
     }
     assert!(
         found > 2 * table.rows().len(),

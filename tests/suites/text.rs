@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use derrno::{Code, Domain, Row};
+use derrno::{Domain, Row, Status};
 use derrno_codes::{Answer, Client};
 use derrno_tests::workspace::root;
 use derrno_text::{Confidence, Finding, Meaning, Scanner, recognise};
 
-fn code(text: &str) -> Code {
+fn code(text: &str) -> Status {
     text.parse()
         .unwrap_or_else(|error| panic!("{text}: {error}"))
 }
@@ -104,7 +104,7 @@ fn every_code_is_recognised_in_derrnos_own_format() {
         .filter_map(|domain| domain.table())
         .flat_map(|table| table.rows());
     for code in rows
-        .map(|row| row.code())
+        .map(|row| row.status())
         .filter(|code| !code.verdict().is_ok())
     {
         let line = format!("x failed: {code} (y)");
@@ -181,7 +181,7 @@ fn expanded(pattern: &str) -> String {
 /// format.
 fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
     let text = expanded(text);
-    let (native, status) = (row.native(), row.status());
+    let (native, status) = (row.native(), row.http_status());
     // If the text is not an error, is a single word, or ends with a placeholder that would absorb a
     // number, test only the bare text.
     let open = client == Client::SQLITE3_ERRMSG && text.ends_with("x7");
@@ -189,7 +189,7 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
         return vec![("", text)];
     }
     let class = row.raised_as().map_or("APIError", |class| class.name());
-    match (client, row.code().domain()) {
+    match (client, row.status().domain()) {
         (Client::SERVER, Domain::JETSTREAM) => vec![
             ("the description", text.clone()),
             (
@@ -338,7 +338,7 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
         // These texts could come from any database, so each line has a PostgreSQL client name or
         // severity prefix.
         (Client::POSTGRES, _) => {
-            let shown = Code::new(Domain::SQLSTATE, native).to_string();
+            let shown = Status::new(Domain::SQLSTATE, native).to_string();
             let characters = &shown["sqlstate:".len()..][..5];
             let class = row
                 .aliases()
@@ -428,11 +428,11 @@ fn every_client_text_is_recognised_in_each_format() {
     let (mut missed, mut wrapped) = (Vec::new(), BTreeSet::new());
     for table in Domain::ALL.iter().filter_map(|domain| domain.table()) {
         for row in table.rows() {
-            let (code, domain) = (row.code(), row.code().domain());
+            let (code, domain) = (row.status(), row.status().domain());
             // JetStream's descriptions are in the `text` column.
             let description = (Client::SERVER, row.text());
             let described =
-                domain == Domain::JETSTREAM && row.context() == 0 && !row.text().is_empty();
+                domain == Domain::JETSTREAM && row.context_number() == 0 && !row.text().is_empty();
             let texts = derrno_codes::prints(&row)
                 .iter()
                 .copied()
@@ -440,9 +440,9 @@ fn every_client_text_is_recognised_in_each_format() {
             for (client, text) in texts {
                 for (form, line) in forms(&row, client, text) {
                     // A variant that has exactly this text is a more specific result.
-                    let is_right = |found: Code| {
+                    let is_right = |found: Status| {
                         found == code
-                            || found.in_context(0) == code
+                            || found.with_context_number(0) == code
                                 && found.row().is_some_and(|row| row.text() == text)
                     };
                     let hit = |line: &str| {
@@ -569,7 +569,7 @@ fn code_at_the_end_of_a_long_line_has_the_right_span() {
     line.extend_from_slice(b"KeeperErrorCode = NodeExists for /x");
     let found = recognise(&line);
     let best = found.first().expect("a finding");
-    assert_eq!(best.code(), Some(Code::new(Domain::ZOOKEEPER, -110)));
+    assert_eq!(best.code(), Some(Status::new(Domain::ZOOKEEPER, -110)));
     assert_eq!(best.span.start, start);
     assert_eq!(best.confidence, Confidence::Sure);
 }
@@ -587,7 +587,7 @@ fn causes(found: &[Finding], line: &str) -> Vec<String> {
         Meaning::Notice(notice) => {
             (i == 0 || notice.message.ends_with(&best?.fix)).then(|| notice.text.to_owned())
         }
-        Meaning::Code(code) => {
+        Meaning::Status(code) => {
             let (best, row) = (best?, code.row()?);
             match derrno_codes::causes(&row)
                 .iter()
@@ -648,7 +648,8 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
                 let matches = best.is_some_and(|best| match (best, expected) {
                     (Some(best), Some(expected)) => {
                         best == expected
-                            || expected.context() == 0 && best.in_context(0) == expected
+                            || expected.context_number() == 0
+                                && best.with_context_number(0) == expected
                     }
                     (best, expected) => best == expected,
                 });

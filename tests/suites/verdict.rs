@@ -2,7 +2,8 @@
 
 use std::io::ErrorKind;
 
-use derrno::{Code, Domain, Kind, Origin, Situation, Verdict, status, zookeeper};
+use derrno::codes::zookeeper;
+use derrno::{Domain, Kind, Origin, Situation, Status, Verdict, status};
 
 #[test]
 fn a_default_origin_applies_only_to_an_error_without_one() {
@@ -29,7 +30,7 @@ fn a_kind_from_a_newer_release_behaves_like_unknown() {
             kind.name(),
             kind.family(),
             kind.grpc(),
-            kind.http(),
+            kind.to_http(),
             kind.errno(),
         )
     };
@@ -40,14 +41,14 @@ fn a_kind_from_a_newer_release_behaves_like_unknown() {
 
 #[test]
 fn formatted_values_contain_their_names() {
-    let code = Code::new(Domain::ZOOKEEPER, zookeeper::CONNECTIONLOSS);
+    let code = Status::from(zookeeper::CONNECTIONLOSS);
     let (verdict, row) = (code.verdict(), code.row().expect("a listed code"));
     for (text, name) in [
         (
             format!("{verdict}"),
             "connection_lost, reconnect, maybe_applied",
         ),
-        (format!("{}", verdict.unlisted()), "unlisted"),
+        (format!("{}", verdict.into_unlisted()), "unlisted"),
         (format!("{verdict:?}"), "connection_lost"),
         (format!("{:?}", verdict.kind()), "connection_lost"),
         (format!("{:?}", Situation::DEDUP), "DEDUP"),

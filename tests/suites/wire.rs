@@ -2,7 +2,7 @@
 //! random input.
 
 use derrno::wire::{Decoded, fluss, json, nats, zookeeper};
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use derrno_tests::random::Random;
 use derrno_tests::samples::{Sample, by_system, failure, hex, wire};
 
@@ -29,8 +29,8 @@ fn every_sample_decodes_as_expected() {
             }
             Decoded::Failed(failure) => {
                 assert_eq!(
-                    failure.code,
-                    sample.code.parse::<Code>().expect(sample.code),
+                    failure.status,
+                    sample.code.parse::<Status>().expect(sample.code),
                     "{shown}"
                 );
                 assert_eq!(
@@ -60,7 +60,8 @@ fn every_prefix_of_a_sample_is_incomplete() {
                     );
                 }
                 // A Fauna error with an empty body is complete, because the HTTP status is enough.
-                Decoded::Failed(failure) if failure.code.domain() == Domain::FAUNA && cut == 0 => {}
+                Decoded::Failed(failure)
+                    if failure.status.domain() == Domain::FAUNA && cut == 0 => {}
                 other => panic!("{shown}: {other:?}"),
             }
         }
@@ -183,7 +184,7 @@ fn detail_identifies_the_affected_stream_or_frame() {
     use derrno::wire::{http2, quic};
     fn detail(decoded: Decoded<'_>) -> Vec<u8> {
         match decoded {
-            Decoded::Failed(derrno::wire::Failure { detail, .. }) => detail.to_vec(),
+            Decoded::Failed(derrno::wire::PeerError { detail, .. }) => detail.to_vec(),
             other => panic!("{other:?}"),
         }
     }
@@ -231,7 +232,7 @@ fn fluss_item_has_its_code_in_one_of_three_fields() {
     use fluss::CodeField::{First, Second, Third};
     fn code(decoded: Decoded<'_>) -> Option<(i32, Vec<u8>)> {
         match decoded {
-            Decoded::Failed(failure) => Some((failure.code.native(), failure.message.to_vec())),
+            Decoded::Failed(failure) => Some((failure.status.native(), failure.message.to_vec())),
             Decoded::NotAnError(_) => None,
             other => panic!("{other:?}"),
         }
@@ -396,7 +397,7 @@ fn invalid_fluss_frame_is_malformed_at_its_first_bad_byte() {
 #[test]
 fn unknown_fluss_fields_and_mqtt_properties_are_skipped() {
     let code_and_message = |decoded| match decoded {
-        Decoded::Failed(derrno::wire::Failure { code, message, .. }) => (code.native(), message),
+        Decoded::Failed(derrno::wire::PeerError { code, message, .. }) => (code.native(), message),
         other => panic!("{other:?}"),
     };
     // Fields of 64 and 32 bits, the varint 128, and then the code and the text.
@@ -474,7 +475,7 @@ fn a_multi_reports_the_first_operation_that_failed_by_itself() {
         let Decoded::Failed(failure) = zookeeper::multi(&reply) else {
             panic!("{errors:?}")
         };
-        assert_eq!(failure.code.native(), expected, "{errors:?}");
+        assert_eq!(failure.status.native(), expected, "{errors:?}");
     }
 }
 
@@ -486,7 +487,7 @@ fn a_fauna_body_that_is_not_an_object_leaves_only_the_status() {
             panic!("{body}")
         };
         assert_eq!(
-            (failure.code.context(), failure.message),
+            (failure.status.context_number(), failure.message),
             (503, message.as_bytes())
         );
     }

@@ -20,14 +20,18 @@ pub(crate) fn code_list(domain: Domain) -> String {
         // FQL v4 codes contain spaces. The drivers under test use v10.
         .filter(|row| domain != Domain::FAUNA || !row.name().contains(' '))
         .map(|row| match domain {
-            Domain::JETSTREAM => format!("{domain},{} {}\n", row.native(), row.status()),
+            Domain::JETSTREAM => format!("{domain},{} {}\n", row.native(), row.http_status()),
             // Codes from older documentation have no status, so use 400, the status of a query
             // error.
             Domain::FAUNA => {
                 format!(
                     "{domain},{} {}\n",
                     row.name(),
-                    if row.status() == 0 { 400 } else { row.status() }
+                    if row.http_status() == 0 {
+                        400
+                    } else {
+                        row.http_status()
+                    }
                 )
             }
             _ => format!("{domain},{}\n", row.native()),

@@ -36,7 +36,7 @@ pub(crate) struct RetryDifference {
 impl RetryDifference {
     /// Formats the number, the name and both decisions as columns of retry.csv.
     pub(crate) fn describe(&self) -> String {
-        let native = if self.row.code().domain().has_symbolic_codes() {
+        let native = if self.row.status().domain().has_symbolic_codes() {
             String::new()
         } else {
             self.row.native().to_string()
@@ -145,7 +145,7 @@ impl Compared {
             };
             codes.insert(found.map_or_else(
                 || code.clone(),
-                |row| format!("{} {}", row.native(), row.context()),
+                |row| format!("{} {}", row.native(), row.context_number()),
             ));
             let Some(row) = found else {
                 let name = if fact == "name" { value } else { last(code) };
@@ -169,7 +169,7 @@ impl Compared {
         }
         let mut base: Vec<_> = table(domain)
             .rows()
-            .filter(|row| row.context() == 0)
+            .filter(|row| row.context_number() == 0)
             .collect();
         base.dedup_by_key(|row| row.native());
         for row in base
@@ -210,7 +210,7 @@ impl Compared {
             "name" => (code.to_owned(), row.native().to_string()),
             "text" => return,
             "sends" => (template(value), template(row.text())),
-            "status" => (value.into(), row.status().to_string()),
+            "status" => (value.into(), row.http_status().to_string()),
             "class" => {
                 let theirs: Vec<_> = value
                     .split(';')
@@ -243,10 +243,10 @@ impl Compared {
             other => panic!("{}: unknown fact {other}", self.upstream),
         };
         if theirs != ours {
-            let name = if row.context() == 0 {
+            let name = if row.context_number() == 0 {
                 row.name().into()
             } else {
-                format!("{} {}", row.name(), row.context())
+                format!("{} {}", row.name(), row.context_number())
             };
             let or_none = |word: String| if word.is_empty() { "none".into() } else { word };
             let fact = if fact == "class" { "parent" } else { fact };
@@ -279,7 +279,9 @@ impl Compared {
             _ if allowed.contains(&[self.upstream, domain.name(), name, how].map(String::from)) => {
                 None
             }
-            ("upstream only", Some(row)) => Some(format!("renamed: {} is now {name}", row.code())),
+            ("upstream only", Some(row)) => {
+                Some(format!("renamed: {} is now {name}", row.status()))
+            }
             ("upstream only", None) => Some(match self.unknown.get(name) {
                 Some((Some(number), _)) => format!("new: {domain}:{number} {name}"),
                 _ => format!("new: {domain}:{name}"),

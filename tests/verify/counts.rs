@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use derrno_tests::block;
 use derrno_tests::workspace::{library, root, run, scratch};
 
@@ -39,20 +39,20 @@ const COLUMNS: [(&str, &str, &str); 4] = [
 ];
 
 /// Returns every listed code with its name, excluding variants.
-fn listed() -> Vec<(Code, String)> {
+fn listed() -> Vec<(Status, String)> {
     let tables = Domain::ALL
         .iter()
         .map(|domain| domain.table().expect("every system is enabled"));
     let rows = tables
         .flat_map(|table| table.rows())
-        .filter(|row| row.context() == 0);
-    rows.map(|row| (row.code(), row.name().to_owned()))
+        .filter(|row| row.context_number() == 0);
+    rows.map(|row| (row.status(), row.name().to_owned()))
         .collect()
 }
 
 /// Returns an unlisted code and name for each listed one. Some of the numbers are adjacent to a
 /// listed code, and others are far away.
-fn unlisted() -> Vec<(Code, String)> {
+fn unlisted() -> Vec<(Status, String)> {
     let mut codes = Vec::new();
     for (i, (code, name)) in listed().into_iter().enumerate() {
         let native = code.native();
@@ -63,7 +63,7 @@ fn unlisted() -> Vec<(Code, String)> {
             native ^ i32::MIN,
             native ^ (i as i32) << 16,
         ];
-        let near = near.map(|native| Code::new(code.domain(), native));
+        let near = near.map(|native| Status::new(code.domain(), native));
         let near: Vec<_> = near
             .into_iter()
             .filter(|code| code.row().is_none())
@@ -158,7 +158,7 @@ fn count(program: &Path, input: &Path) -> (String, BTreeMap<String, (u64, u64)>)
 }
 
 /// Independently computes the checksum that each program must print.
-fn sum(codes: &[(Code, String)]) -> u32 {
+fn sum(codes: &[(Status, String)]) -> u32 {
     let operations: BTreeSet<_> = ROWS.iter().map(|row| row.1).collect();
     let sum = codes.iter().map(|(code, name)| {
         let row = code
@@ -166,7 +166,7 @@ fn sum(codes: &[(Code, String)]) -> u32 {
             .table()
             .expect("every system is enabled")
             .rows()
-            .find(|row| row.code() == *code);
+            .find(|row| row.status() == *code);
         let verdict = row
             .map_or_else(|| code.verdict(), |row| row.verdict())
             .bits();

@@ -7,7 +7,7 @@
 use derrno::{Advice, Domain, Effect, Kind, Verdict};
 use derrno_codegen::tables;
 
-const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).unlisted();
+const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).into_unlisted();
 
 /// Returns the XOR of two verdicts, which is 0 if they are equal.
 #[inline(always)]
@@ -28,7 +28,7 @@ fn check_domain(
 ) {
     let rows = domain.table().expect("every system is enabled").rows();
     let mut row_total = 0;
-    for row in rows.filter(|row| row.context() == 0) {
+    for row in rows.filter(|row| row.context_number() == 0) {
         let native = row.native();
         assert_eq!(classify(native), row.verdict(), "{domain}:{native}");
         assert!(
@@ -93,7 +93,7 @@ fn sum(
 fn check_generic_lookup(domain: Domain, classify: impl Fn(i32) -> Verdict) {
     let check = |native: i32| {
         assert_eq!(
-            derrno::classify(domain, native),
+            derrno::internal::classify(domain, native),
             classify(native),
             "{domain}:{native} through the generic lookup"
         );
@@ -112,7 +112,7 @@ fn check_generic_lookup(domain: Domain, classify: impl Fn(i32) -> Verdict) {
 /// Returns the fallback verdict for an HTTP status class.
 fn status_class(native: i32) -> Verdict {
     if (100..600).contains(&native) {
-        derrno::status::fallback(native as u16)
+        derrno::internal::http_fallback(native as u16)
     } else {
         UNKNOWN
     }
@@ -124,9 +124,9 @@ fn status_class(native: i32) -> Verdict {
 /// bits.
 fn primary<const CODES: usize>(table: &'static derrno::Table) -> impl Fn(i32) -> Verdict {
     let mut verdicts = [UNKNOWN; CODES];
-    for row in table.rows().filter(|row| row.context() == 0) {
+    for row in table.rows().filter(|row| row.context_number() == 0) {
         if let Some(verdict) = verdicts.get_mut(row.native() as usize) {
-            *verdict = row.verdict().unlisted();
+            *verdict = row.verdict().into_unlisted();
         }
     }
     move |native| verdicts[native as usize % CODES]
@@ -137,11 +137,11 @@ fn primary<const CODES: usize>(table: &'static derrno::Table) -> impl Fn(i32) ->
 fn high_part(native: i32) -> Verdict {
     static HIGH: std::sync::LazyLock<[Verdict; 256]> = std::sync::LazyLock::new(|| {
         let mut high = [UNKNOWN; 256];
-        for row in derrno::mbedtls::TABLE
+        for row in derrno::codes::mbedtls::TABLE
             .rows()
-            .filter(|row| row.context() == 0 && row.native() <= -0x1000)
+            .filter(|row| row.context_number() == 0 && row.native() <= -0x1000)
         {
-            high[(row.native() / -0x80) as usize] = row.verdict().unlisted();
+            high[(row.native() / -0x80) as usize] = row.verdict().into_unlisted();
         }
         high
     });
@@ -155,10 +155,10 @@ fn high_part(native: i32) -> Verdict {
 /// Expands to a domain's fallback for numbers without a row.
 macro_rules! fallback {
     (sqlite) => {
-        primary::<256>(&derrno::sqlite::TABLE)
+        primary::<256>(&derrno::codes::sqlite::TABLE)
     };
     (sqlstate) => {
-        primary::<4096>(&derrno::sqlstate::TABLE)
+        primary::<4096>(&derrno::codes::sqlstate::TABLE)
     };
     (mbedtls) => {
         high_part
@@ -186,15 +186,15 @@ macro_rules! fallback {
             } else {
                 Kind::UNKNOWN
             };
-            Verdict::from_kind(kind).unlisted()
+            Verdict::from_kind(kind).into_unlisted()
         }
     };
     (http) => {
         |native| {
             let redirect =
-                Verdict::from_kind(Kind::STALE_METADATA).with_effect(Effect::MAYBE_APPLIED);
+                Verdict::from_kind(Kind::STALE_METADATA).with_effect(Effect::MaybeApplied);
             if native / 100 == 3 {
-                redirect.with_advice(Advice::STOP).unlisted()
+                redirect.with_advice(Advice::STOP).into_unlisted()
             } else {
                 status_class(native)
             }
@@ -203,16 +203,16 @@ macro_rules! fallback {
     (http2) => {
         |_| {
             let verdict = Verdict::from_kind(Kind::INTERNAL).with_origin(derrno::Origin::TRANSPORT);
-            verdict.with_lost(derrno::Lost::LINK).unlisted()
+            verdict.with_lost(derrno::Lost::LINK).into_unlisted()
         }
     };
     (http3) => {
         |_| {
             let verdict = Verdict::from_kind(Kind::CONNECTION_LOST).with_lost(derrno::Lost::LINK);
             verdict
-                .with_severity(derrno::Severity::INFO)
+                .with_severity(derrno::Severity::Info)
                 .with_origin(derrno::Origin::TRANSPORT)
-                .unlisted()
+                .into_unlisted()
         }
     };
     (quic) => {
@@ -226,7 +226,7 @@ macro_rules! fallback {
         |native| {
             let is_reason = (0x80..=0xa2).contains(&native);
             if is_reason {
-                derrno::mqtt::classify(native).unlisted()
+                derrno::codes::mqtt::classify(native).into_unlisted()
             } else {
                 UNKNOWN
             }
@@ -270,7 +270,7 @@ fn every_domain_number_can_be_classified() {
         let known = Domain::ALL.contains(&domain);
         assert_eq!(domain.table().is_some(), known, "{domain}");
         for native in [i32::MIN, -101, -1, 0, 1, 10_002, i32::MAX] {
-            let verdict = derrno::classify(domain, native);
+            let verdict = derrno::internal::classify(domain, native);
             assert!(known || verdict == UNKNOWN, "{domain}:{native}");
         }
     }

@@ -100,7 +100,7 @@ fn translations_match_the_catalogues() {
             .filter_map(|domain| domain.table())
         {
             for row in row.rows().filter(|row| !row.verdict().is_ok()) {
-                let catalogue = if row.code().domain() == Domain::SQLSTATE {
+                let catalogue = if row.status().domain() == Domain::SQLSTATE {
                     &postgres
                 } else {
                     &libc
@@ -116,7 +116,7 @@ fn translations_match_the_catalogues() {
                     if let Some(text) =
                         translated.filter(|text| text.contains(' ') || !text.is_ascii())
                     {
-                        let code = row.code().to_string();
+                        let code = row.status().to_string();
                         let code = code.split(' ').next().unwrap_or_default();
                         // The recogniser matches only the first line of a multi-line message.
                         table.insert(format!(
@@ -193,7 +193,7 @@ fn postgresql_texts_match_its_catalogues() {
             let Some(state) = table.get(normalize_placeholders(text).as_str()) else {
                 continue;
             };
-            let code = row.code().in_context(0).to_string();
+            let code = row.status().with_context_number(0).to_string();
             assert!(
                 code.contains(&format!(":{state} ")),
                 "{text}: {code}, and {state} in systems/sqlstate/sentences.tsv"

@@ -10,7 +10,7 @@
 //! assert!(!derrno_clients::may_retry(&error, Situation::IDEMPOTENT));
 //! let code = derrno_clients::code_of(&error);
 //! assert_eq!(code.to_string(), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
-//! assert_eq!(code.verdict().effect(), Effect::NOT_APPLIED);
+//! assert_eq!(code.verdict().effect(), Effect::NotApplied);
 //! ```
 //!
 //! With `backon`, the retry condition is one line: `publish.retry(backoff).when(|e| may_retry(e,
@@ -32,8 +32,8 @@
 use std::error::Error;
 use std::io;
 
-use derrno::errno::{self, CONNECT, Platform};
-use derrno::{Code, Domain, Kind, Situation};
+use derrno::codes::errno::{self, CONNECT, Platform};
+use derrno::{Status, Domain, Kind, Situation};
 
 /// Returns whether the request may be retried, by applying
 /// [`Verdict::may_retry`](derrno::Verdict::may_retry) to the error's [code](code_of). Returns
@@ -49,12 +49,12 @@ pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
 /// code is unlisted, is treated as possibly applied, and is never retried. For a boxed error, write
 /// `code_of(&*boxed)`.
 #[must_use]
-pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
-    let code = find(error.as_error()).unwrap_or(Code::new(Domain::new(0), 0));
+pub fn code_of<E: AsError + ?Sized>(error: &E) -> Status {
+    let code = find(error.as_error()).unwrap_or(Status::new(Domain::new(0), 0));
     // librdkafka reports events such as _PARTITION_EOF as errors, although they are not failures.
     let is_event = code.domain() == Domain::KAFKA && code.native() != 0;
     if code.verdict().kind() == Kind::OK && !is_event {
-        Code::new(Domain::new(0), code.native())
+        Status::new(Domain::new(0), code.native())
     } else {
         code
     }
@@ -76,7 +76,7 @@ pub fn code_of<E: AsError + ?Sized>(error: &E) -> Code {
 /// ```
 #[cfg(feature = "rusqlite")]
 #[must_use]
-pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Error) -> Code {
+pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Error) -> Status {
     use ::rusqlite::ffi::{
         SQLITE_CONSTRAINT, SQLITE_CONSTRAINT_COMMITHOOK, SQLITE_CONSTRAINT_FOREIGNKEY,
     };
@@ -86,7 +86,7 @@ pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite:
     let can_keep_rows = code.native() & 0xff == SQLITE_CONSTRAINT
         && ![SQLITE_CONSTRAINT_FOREIGNKEY, SQLITE_CONSTRAINT_COMMITHOOK].contains(&code.native());
     if can_keep_rows && connection.changes() != 0 {
-        Code::new(Domain::SQLITE, SQLITE_CONSTRAINT).in_context(derrno::sqlite::ROWS_KEPT)
+        Status::new(Domain::SQLITE, SQLITE_CONSTRAINT).in_context(derrno::codes::sqlite::ROWS_KEPT)
     } else {
         code
     }
@@ -117,7 +117,7 @@ macro_rules! impl_as_error {
 
 impl_as_error!(dyn Error, dyn Error + Send, dyn Error + Send + Sync);
 
-fn find(error: &(dyn Error + 'static)) -> Option<Code> {
+fn find(error: &(dyn Error + 'static)) -> Option<Status> {
     let mut next = Some(error);
     while let Some(error) = next {
         let code = recognize(error);
@@ -130,7 +130,7 @@ fn find(error: &(dyn Error + 'static)) -> Option<Code> {
 }
 
 /// Returns the code if the error comes from one of the enabled clients.
-fn recognize(error: &(dyn Error + 'static)) -> Option<Code> {
+fn recognize(error: &(dyn Error + 'static)) -> Option<Status> {
     macro_rules! try_downcast {
         ($($feature:literal $type:ty => $function:path;)*) => {
             $(#[cfg(feature = $feature)]
@@ -156,13 +156,13 @@ fn recognize(error: &(dyn Error + 'static)) -> Option<Code> {
     error.downcast_ref().and_then(io_error)
 }
 
-fn errno_code(native: i32) -> Code {
-    Code::new(Domain::ERRNO, native)
+fn errno_code(native: i32) -> Status {
+    Status::new(Domain::ERRNO, native)
 }
 
 /// Classifies an I/O error by its OS error number, falling back to the wrapped error and then to
 /// its kind.
-fn io_error(error: &io::Error) -> Option<Code> {
+fn io_error(error: &io::Error) -> Option<Status> {
     use io::ErrorKind as Kind;
     if let Some(number) = error.raw_os_error() {
         return Platform::CURRENT.code(number);
@@ -183,26 +183,26 @@ fn io_error(error: &io::Error) -> Option<Code> {
 
 /// Uses the same numbers as the client's Python and C++ bindings.
 #[cfg(feature = "fluss-rs")]
-fn fluss(error: &::fluss::error::Error) -> Option<Code> {
+fn fluss(error: &::fluss::error::Error) -> Option<Status> {
     use ::fluss::error::Error;
     Some(match error {
-        Error::FlussAPIError { api_error } => Code::new(Domain::FLUSS, api_error.code),
-        Error::RpcError { .. } => Code::new(Domain::FLUSS, derrno::fluss::NETWORK_EXCEPTION),
-        _ => derrno::fluss::code(derrno::fluss::CLIENT_ERROR, error.to_string().as_bytes()),
+        Error::FlussAPIError { api_error } => Status::new(Domain::FLUSS, api_error.code),
+        Error::RpcError { .. } => Status::from(derrno::codes::fluss::NETWORK_EXCEPTION),
+        _ => derrno::codes::fluss::from_client(derrno::codes::fluss::CLIENT_ERROR, error.to_string().as_bytes()),
     })
 }
 
 #[cfg(feature = "rdkafka")]
-fn kafka(error: &::rdkafka::error::KafkaError) -> Option<Code> {
+fn kafka(error: &::rdkafka::error::KafkaError) -> Option<Status> {
     error
         .rdkafka_error_code()
-        .map(|code| Code::new(Domain::KAFKA, code as i32))
+        .map(|code| Status::new(Domain::KAFKA, code as i32))
 }
 
 #[cfg(feature = "reqwest")]
-fn http(error: &::reqwest::Error) -> Option<Code> {
+fn http(error: &::reqwest::Error) -> Option<Status> {
     if let Some(status) = error.status() {
-        return Some(Code::new(Domain::HTTP, status.as_u16().into()));
+        return Some(Status::new(Domain::HTTP, status.as_u16().into()));
     }
     let cause = error.source().and_then(find);
     if error.is_connect() {
@@ -222,26 +222,26 @@ fn http(error: &::reqwest::Error) -> Option<Code> {
 }
 
 #[cfg(feature = "rusqlite")]
-fn sqlite(error: &::rusqlite::Error) -> Option<Code> {
+fn sqlite(error: &::rusqlite::Error) -> Option<Status> {
     error
         .sqlite_error()
-        .map(|error| Code::new(Domain::SQLITE, error.extended_code.into()))
+        .map(|error| Status::new(Domain::SQLITE, error.extended_code.into()))
 }
 
 #[cfg(any(feature = "sqlx", feature = "tokio-postgres"))]
-fn sqlstate(characters: &str) -> Option<Code> {
-    derrno::sqlstate::code(characters)
+fn sqlstate(characters: &str) -> Option<Status> {
+    derrno::codes::sqlstate::code(characters)
 }
 
 /// A SQLSTATE has five characters, whereas a SQLite code has one to four digits.
 #[cfg(feature = "sqlx")]
-fn sqlx(error: &sqlx_core::Error) -> Option<Code> {
+fn sqlx(error: &sqlx_core::Error) -> Option<Status> {
     match error {
         sqlx_core::Error::Database(reported) => {
             let code = reported.code()?;
             match code.parse() {
-                Ok(native) if code.len() < 5 => Some(Code::new(Domain::SQLITE, native)),
-                _ => Some(derrno::sqlstate::failure(&*code, "", reported.message())),
+                Ok(native) if code.len() < 5 => Some(Status::new(Domain::SQLITE, native)),
+                _ => Some(derrno::codes::sqlstate::from_error(&*code, "", reported.message())),
             }
         }
         sqlx_core::Error::PoolTimedOut => sqlstate("08001"),
@@ -252,13 +252,13 @@ fn sqlx(error: &sqlx_core::Error) -> Option<Code> {
 
 /// Client-side failures in tokio-postgres can only be distinguished by their error text.
 #[cfg(feature = "tokio-postgres")]
-fn postgres(error: &::tokio_postgres::Error) -> Option<Code> {
+fn postgres(error: &::tokio_postgres::Error) -> Option<Status> {
     if let Some(reported) = error.as_db_error() {
         let severity = reported
             .parsed_severity()
             .map(|severity| severity.to_string())
             .unwrap_or_default();
-        return Some(derrno::sqlstate::failure(
+        return Some(derrno::codes::sqlstate::from_error(
             reported.code().code(),
             severity,
             reported.message(),
@@ -278,21 +278,21 @@ fn postgres(error: &::tokio_postgres::Error) -> Option<Code> {
 }
 
 #[cfg(feature = "tonic")]
-fn grpc(error: &::tonic::Status) -> Option<Code> {
+fn grpc(error: &::tonic::Status) -> Option<Status> {
     let native = error.code() as i32;
-    let row = derrno::grpc::TABLE.by_text(Some(native), error.message().as_bytes());
+    let row = derrno::codes::grpc::TABLE.by_text(Some(native), error.message().as_bytes());
     // Ignore error text that says "not sent", because it may describe a downstream call that the
     // server made after applying the write.
-    let code = Code::new(Domain::GRPC, native);
+    let code = Status::new(Domain::GRPC, native);
     Some(
-        row.map(|row| row.code())
-            .filter(|matched| *matched != code.in_context(derrno::grpc::NOT_SENT))
+        row.map(|row| row.status())
+            .filter(|matched| *matched != code.in_context(derrno::codes::grpc::NOT_SENT))
             .unwrap_or(code),
     )
 }
 
 #[cfg(feature = "zookeeper-client")]
-fn zookeeper(error: &zookeeper_client::Error) -> Option<Code> {
+fn zookeeper(error: &zookeeper_client::Error) -> Option<Status> {
     use zookeeper_client::Error as E;
     let native = match error {
         E::UnexpectedErrorCode(native) => *native,
@@ -320,7 +320,7 @@ fn zookeeper(error: &zookeeper_client::Error) -> Option<Code> {
         E::Throttled => -127,
         _ => return None, // client-side errors differ only in their error text
     };
-    Some(Code::new(Domain::ZOOKEEPER, native))
+    Some(Status::new(Domain::ZOOKEEPER, native))
 }
 
 #[cfg(feature = "async-nats")]
@@ -334,12 +334,13 @@ mod nats {
     use async_nats::{
         ConnectError, ConnectErrorKind as Connect, RequestError, RequestErrorKind as Request,
     };
-    use derrno::{Code, Domain, nats as codes};
+    use derrno::codes::nats as codes;
+    use derrno::{Status, Domain};
 
     /// About thirty of the client's error types wrap a JetStream error, each in a different way,
     /// but all of them display it in the form `stream not found (code 404, error code 10059)`.
     /// Client-side errors are identified by their error kind.
-    pub(crate) fn recognize(error: &(dyn Error + 'static)) -> Option<Code> {
+    pub(crate) fn recognize(error: &(dyn Error + 'static)) -> Option<Status> {
         if let Some(code) = api_error(&error.to_string()) {
             return Some(code);
         }
@@ -383,10 +384,10 @@ mod nats {
         } else {
             return None;
         };
-        Some(Code::new(Domain::NATS, native))
+        Some(Status::new(Domain::NATS, native))
     }
 
-    fn publish(kind: Publish) -> Option<Code> {
+    fn publish(kind: Publish) -> Option<Status> {
         let native = match kind {
             // There was no responder: no stream listens on the subject, or JetStream is still
             // starting.
@@ -394,21 +395,21 @@ mod nats {
             Publish::TimedOut | Publish::BrokenPipe => codes::TIMEOUT, // sent, but no response arrived
             Publish::MaxPayloadExceeded => codes::MAX_PAYLOAD,
             Publish::MaxAckPending => codes::INSUFFICIENT_BUFFER,
-            Publish::WrongLastMessageId => return Some(Code::new(Domain::JETSTREAM, 10070)),
-            Publish::WrongLastSequence => return Some(Code::new(Domain::JETSTREAM, 10071)),
+            Publish::WrongLastMessageId => return Some(Status::new(Domain::JETSTREAM, 10070)),
+            Publish::WrongLastSequence => return Some(Status::new(Domain::JETSTREAM, 10071)),
             Publish::Other => return None,
         };
-        Some(Code::new(Domain::NATS, native))
+        Some(Status::new(Domain::NATS, native))
     }
 
     /// Parses the error number, and uses the description to select the variant.
-    fn api_error(reported: &str) -> Option<Code> {
+    fn api_error(reported: &str) -> Option<Status> {
         let (before, number) = reported.rsplit_once(", error code ")?;
         let native = number.strip_suffix(')')?.parse().ok()?;
         let (description, _) = before.rsplit_once(" (code ")?;
         let row = |text: &str| {
             let native = Some(native).filter(|native| *native != 0);
-            derrno::jetstream::TABLE.by_text(native, text.as_bytes())
+            derrno::codes::jetstream::TABLE.by_text(native, text.as_bytes())
         };
         // Wrapper error types add a prefix, so try each suffix of the description too. A catch-all
         // pattern is used only as a last resort.
@@ -420,8 +421,8 @@ mod nats {
             any => suffixes.find(|row| !row.text().starts_with('{')).or(any),
         };
         match known {
-            Some(row) if row.context() != 0 || native == 0 => Some(row.code()),
-            _ => Some(Code::new(Domain::JETSTREAM, native)),
+            Some(row) if row.context_number() != 0 || native == 0 => Some(row.status()),
+            _ => Some(Status::new(Domain::JETSTREAM, native)),
         }
     }
 }

@@ -122,10 +122,10 @@ fn jetstream_error_is_identified_by_number_and_description() {
     let full = r#"{"code":503,"err_code":10077,"description":"maximum bytes exceeded"}"#;
     assert_eq!(
         (code(full).verdict().kind(), code(full).verdict().effect()),
-        (Kind::QUOTA_EXCEEDED, Effect::MAYBE_APPLIED)
+        (Kind::QUOTA_EXCEEDED, Effect::MaybeApplied)
     );
     let store = code(r#"{"code":503,"err_code":10077,"description":"store is closed"}"#).verdict();
-    assert_eq!(store.effect(), Effect::MAYBE_APPLIED);
+    assert_eq!(store.effect(), Effect::MaybeApplied);
     assert_eq!(
         code(r#"{"code":404,"description":"stream not found"}"#).native(),
         10059,
@@ -387,7 +387,7 @@ fn errors_with_success_codes_and_read_timeouts_are_in_doubt() {
         code_of(&zookeeper_client::Error::UnexpectedErrorCode(0)),
         code_of(&done),
     ] {
-        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
     }
     assert_eq!(code_of(&done).native(), 101);
 }

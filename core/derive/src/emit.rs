@@ -29,7 +29,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
         name.value()
     );
     let check_name = quote_spanned! {name.span()=>
-        const _: () = ::core::assert!(!::derrno::table::declare::is_builtin(#name), #taken);
+        const _: () = ::core::assert!(!::derrno::internal::declare::is_builtin(#name), #taken);
     };
 
     quote! {
@@ -61,11 +61,11 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
                 /// Returns the table of these codes. Calling this function links all names and
                 /// messages into the program.
                 pub fn table() -> &'static ::derrno::Table {
-                    static TABLE: ::derrno::Table = ::derrno::table::declare::table(
+                    static TABLE: ::derrno::Table = ::derrno::internal::declare::table(
                         ::derrno::Domain::new(#number),
                         #name,
                         #c_source,
-                        &[#(::derrno::table::declare::row(#natives, #names, #constants, #messages)),*],
+                        &[#(::derrno::internal::declare::row(#natives, #names, #constants, #messages)),*],
                     );
                     &TABLE
                 }
@@ -90,6 +90,14 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
                 #[inline]
                 fn from(error: #ident #arguments) -> ::derrno::Code {
                     ::derrno::ToCode::code(&error)
+                }
+            }
+
+            #[automatically_derived]
+            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Status #bounds {
+                #[inline]
+                fn from(error: #ident #arguments) -> ::derrno::Status {
+                    ::derrno::ToCode::status(&error)
                 }
             }
 
@@ -121,7 +129,7 @@ fn csv(domain: &Domain) -> String {
     );
     for row in &domain.rows {
         let word = |constant: Option<&syn::Ident>| {
-            constant.map_or(String::new(), |c| c.to_string().to_lowercase())
+            constant.map_or(String::new(), |c| snake_case(&c.to_string()))
         };
         text += &format!(
             "{},{:#06x},{},{},{},{},\"{}\"\n",
@@ -138,6 +146,20 @@ fn csv(domain: &Domain) -> String {
         );
     }
     text
+}
+
+/// Converts a constant (`NOT_FOUND`) or an enum variant (`NotApplied`) to its name in a table.
+fn snake_case(ident: &str) -> String {
+    let mut name = String::new();
+    let mut follows_lower = false;
+    for c in ident.chars() {
+        if follows_lower && c.is_ascii_uppercase() {
+            name.push('_');
+        }
+        follows_lower = c.is_ascii_lowercase();
+        name.push(c.to_ascii_lowercase());
+    }
+    name
 }
 
 /// Appends the table and a NUL to the ELF section `.derrno`.

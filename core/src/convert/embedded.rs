@@ -1,20 +1,21 @@
 //! Codes for errors from the embedded Rust crates. Their verdicts are defined in
 //! `systems/embedded/codes.csv`.
 
-use crate::{Code, ToCode, Verdict, embedded};
+use crate::generated::embedded;
+use crate::{Code, Status, ToCode, Verdict};
 
 /// Implements `ToCode` and `From` with a `match` that maps each variant to a constant in the
 /// `embedded` module.
 ///
-/// A `#[non_exhaustive]` enum needs a final `_ => 0` arm, which maps unknown variants to the
+/// A `#[non_exhaustive]` enum needs a final `_` arm, which maps unknown variants to the
 /// unlisted code.
 macro_rules! codes {
     ($($type:ty { $($pattern:pat => $native:expr,)* })*) => {$(
         impl ToCode for $type {
             #[inline]
             fn code(&self) -> Code {
-                use crate::embedded::*;
-                Code::new(DOMAIN, match self { $($pattern => $native,)* })
+                use crate::generated::embedded::*;
+                match self { $($pattern => $native,)* }
             }
 
             #[inline]
@@ -23,10 +24,10 @@ macro_rules! codes {
             }
         }
 
-        impl From<$type> for Code {
+        impl From<$type> for Status {
             #[inline]
-            fn from(error: $type) -> Code {
-                error.code()
+            fn from(error: $type) -> Status {
+                error.status()
             }
         }
     )*};
@@ -40,22 +41,29 @@ macro_rules! wrapper {
         impl<E: $bound> ToCode for $type {
             fn code(&self) -> Code {
                 match self {
-                    Self::$variant => Code::new(embedded::DOMAIN, embedded::$native),
+                    Self::$variant => embedded::$native,
                     Self::Other($error) => $inner.code(),
+                }
+            }
+
+            fn status(&self) -> Status {
+                match self {
+                    Self::$variant => embedded::$native.into(),
+                    Self::Other($error) => $inner.status(),
                 }
             }
 
             fn verdict(&self) -> Verdict {
                 match self {
-                    Self::$variant => embedded::classify(embedded::$native),
+                    Self::$variant => embedded::classify(embedded::$native.native()),
                     Self::Other($error) => $inner.verdict(),
                 }
             }
         }
 
-        impl<E: $bound> From<$type> for Code {
-            fn from(error: $type) -> Code {
-                error.code()
+        impl<E: $bound> From<$type> for Status {
+            fn from(error: $type) -> Status {
+                error.status()
             }
         }
     };
@@ -71,7 +79,7 @@ codes! {
         Self::NoAcknowledge(embedded_hal::i2c::NoAcknowledgeSource::Unknown) => I2C_NO_ACKNOWLEDGE_UNKNOWN,
         Self::Overrun => I2C_OVERRUN,
         Self::Other => I2C_OTHER,
-        _ => 0,
+        _ => Code::new(DOMAIN, 0),
     }
     embedded_hal::spi::ErrorKind {
         Self::Overrun => SPI_OVERRUN,
@@ -79,15 +87,15 @@ codes! {
         Self::FrameFormat => SPI_FRAME_FORMAT,
         Self::ChipSelectFault => SPI_CHIP_SELECT_FAULT,
         Self::Other => SPI_OTHER,
-        _ => 0,
+        _ => Code::new(DOMAIN, 0),
     }
     embedded_hal::digital::ErrorKind {
         Self::Other => DIGITAL_OTHER,
-        _ => 0,
+        _ => Code::new(DOMAIN, 0),
     }
     embedded_hal::pwm::ErrorKind {
         Self::Other => PWM_OTHER,
-        _ => 0,
+        _ => Code::new(DOMAIN, 0),
     }
 }
 
@@ -112,7 +120,7 @@ codes! {
         Self::Unsupported => IO_UNSUPPORTED,
         Self::OutOfMemory => IO_OUT_OF_MEMORY,
         Self::WriteZero => IO_WRITE_ZERO,
-        _ => 0,
+        _ => Code::new(DOMAIN, 0),
     }
 }
 
@@ -138,7 +146,7 @@ codes! {
         Self::NotAligned => NOR_FLASH_NOT_ALIGNED,
         Self::OutOfBounds => NOR_FLASH_OUT_OF_BOUNDS,
         Self::Other => NOR_FLASH_OTHER,
-        _ => 0,
+        _ => Code::new(DOMAIN, 0),
     }
 }
 
@@ -147,7 +155,7 @@ codes! {
     embedded_nal::TcpErrorKind {
         Self::PipeClosed => NAL_PIPE_CLOSED,
         Self::Other => NAL_OTHER,
-        _ => 0,
+        _ => Code::new(DOMAIN, 0),
     }
 }
 

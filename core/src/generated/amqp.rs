@@ -4,9 +4,12 @@
 //!
 //! Codes 311 to 313 and 403 to 406 close only the channel, so open a new one and recreate its consumers. The others close
 //! the connection. A publish has no reply of its own. Everything sent on the channel before the failing method was
-//! applied, and everything after it is silently dropped. A code is therefore `maybe_applied` unless it is the reply to a
-//! synchronous command ([`COMMAND`]). With publisher confirms (`confirm.select`), an unconfirmed message is in doubt and
-//! should be republished with the same message id.
+//! applied, and everything after it is silently dropped. A code is therefore `maybe_applied` unless the request was a single
+//! command, such as `queue.declare` (the fact `single_step`). A code describes only the method that failed, so state
+//! `several_steps` if the request also includes publishes that were not confirmed. With publisher confirms
+//! (`confirm.select`), an unconfirmed message is in doubt and should be republished with the same message id.
+//!
+//! Transactions are not atomic. If one queue rejects a message, `tx.commit` fails with 406 and the other queues keep theirs.
 //!
 //! For example, an application publishes three messages, the second to a missing exchange, and gets
 //! `404 NOT_FOUND - no exchange 'x' in vhost '/'`. The first message is queued and the third is lost: `amqp:404` is
@@ -17,118 +20,114 @@
 //! with `mandatory`, it is first returned with 312. `basic.nack` has no code. It means that the queue is full or down, so
 //! republish later.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: the code is the reply to a synchronous command, such as `queue.declare`, which had no effect.
-pub const COMMAND: u16 = 1;
 /// Context: the connection was being opened, so nothing had been published.
-pub const LOGIN: u16 = 2;
+pub const LOGIN: Context = Context::new(DOMAIN, 2);
 /// Context: the code came from a librabbitmq call that waits for messages, such as `amqp_consume_message`.
-pub const CONSUME: u16 = 3;
+pub const CONSUME: Context = Context::new(DOMAIN, 3);
 /// `AMQP_STATUS_SSL_UNIMPLEMENTED`: the library was built without this TLS feature; rebuild the library, or avoid the feature.
-pub const STATUS_SSL_UNIMPLEMENTED: i32 = -517;
+pub const STATUS_SSL_UNIMPLEMENTED: Code = Code::new(DOMAIN, -517);
 /// `AMQP_STATUS_SSL_SET_ENGINE_FAILED`: OpenSSL rejected the engine; check that the engine is installed.
-pub const STATUS_SSL_SET_ENGINE_FAILED: i32 = -516;
+pub const STATUS_SSL_SET_ENGINE_FAILED: Code = Code::new(DOMAIN, -516);
 /// `AMQP_STATUS_SSL_CONNECTION_FAILED`: the TLS handshake failed; check the certificates, and make sure that you are connecting to the TLS port (5671).
-pub const STATUS_SSL_CONNECTION_FAILED: i32 = -515;
+pub const STATUS_SSL_CONNECTION_FAILED: Code = Code::new(DOMAIN, -515);
 /// `AMQP_STATUS_SSL_PEER_VERIFY_FAILED`: the server's certificate is not trusted; configure its CA certificate with `amqp\_ssl\_socket\_set\_cacert()`.
-pub const STATUS_SSL_PEER_VERIFY_FAILED: i32 = -514;
+pub const STATUS_SSL_PEER_VERIFY_FAILED: Code = Code::new(DOMAIN, -514);
 /// `AMQP_STATUS_SSL_HOSTNAME_VERIFY_FAILED`: the certificate does not match the host name; connect using a host name listed in the certificate.
-pub const STATUS_SSL_HOSTNAME_VERIFY_FAILED: i32 = -513;
+pub const STATUS_SSL_HOSTNAME_VERIFY_FAILED: Code = Code::new(DOMAIN, -513);
 /// `AMQP_STATUS_SSL_ERROR`: TLS failed on the connection; reconnect, and republish unconfirmed messages.
-pub const STATUS_SSL_ERROR: i32 = -512;
+pub const STATUS_SSL_ERROR: Code = Code::new(DOMAIN, -512);
 /// `AMQP_STATUS_TCP_SOCKETLIB_INIT_ERROR`: Windows Sockets could not be initialized; check the result of `WSAStartup`.
-pub const STATUS_TCP_SOCKETLIB_INIT_ERROR: i32 = -257;
+pub const STATUS_TCP_SOCKETLIB_INIT_ERROR: Code = Code::new(DOMAIN, -257);
 /// `AMQP_STATUS_TCP_ERROR`: the TCP connection failed; check errno, reconnect, and republish unconfirmed messages.
-pub const STATUS_TCP_ERROR: i32 = -256;
+pub const STATUS_TCP_ERROR: Code = Code::new(DOMAIN, -256);
 /// `AMQP_STATUS_UNSUPPORTED`: this library version does not support the value; use a different value, or upgrade the library.
-pub const STATUS_UNSUPPORTED: i32 = -20;
+pub const STATUS_UNSUPPORTED: Code = Code::new(DOMAIN, -20);
 /// `AMQP_STATUS_BROKER_UNSUPPORTED_SASL_METHOD`: the server does not offer this SASL mechanism; use PLAIN, or enable the mechanism on the server.
-pub const STATUS_BROKER_UNSUPPORTED_SASL_METHOD: i32 = -19;
+pub const STATUS_BROKER_UNSUPPORTED_SASL_METHOD: Code = Code::new(DOMAIN, -19);
 /// `AMQP_STATUS_SOCKET_INUSE`: the socket is already connected; create a new socket for each connection.
-pub const STATUS_SOCKET_INUSE: i32 = -18;
+pub const STATUS_SOCKET_INUSE: Code = Code::new(DOMAIN, -18);
 /// `AMQP_STATUS_SOCKET_CLOSED`: the connection was closed by the server or after an earlier error; reconnect, and republish unconfirmed messages.
-pub const STATUS_SOCKET_CLOSED: i32 = -17;
+pub const STATUS_SOCKET_CLOSED: Code = Code::new(DOMAIN, -17);
 /// `AMQP_STATUS_UNEXPECTED_STATE`: an unexpected frame arrived, perhaps because threads share the connection; reconnect, and use one connection per thread.
-pub const STATUS_UNEXPECTED_STATE: i32 = -16;
+pub const STATUS_UNEXPECTED_STATE: Code = Code::new(DOMAIN, -16);
 /// `AMQP_STATUS_HEARTBEAT_TIMEOUT`: the peer missed two heartbeats; reconnect, and republish unconfirmed messages.
-pub const STATUS_HEARTBEAT_TIMEOUT: i32 = -15;
+pub const STATUS_HEARTBEAT_TIMEOUT: Code = Code::new(DOMAIN, -15);
 /// `AMQP_STATUS_TIMER_FAILURE`: the system clock could not be read; reconnect.
-pub const STATUS_TIMER_FAILURE: i32 = -14;
+pub const STATUS_TIMER_FAILURE: Code = Code::new(DOMAIN, -14);
 /// `AMQP_STATUS_TIMEOUT`: the response timed out, and the library closed the connection; reconnect, and verify any write before retrying.
-pub const STATUS_TIMEOUT: i32 = -13;
+pub const STATUS_TIMEOUT: Code = Code::new(DOMAIN, -13);
 /// `AMQP_STATUS_WRONG_METHOD`: an unexpected method arrived, perhaps a channel close; read the reason with `amqp\_simple\_wait\_frame()`, and verify any write before retrying.
-pub const STATUS_WRONG_METHOD: i32 = -12;
+pub const STATUS_WRONG_METHOD: Code = Code::new(DOMAIN, -12);
 /// `AMQP_STATUS_TABLE_TOO_BIG`: the headers or arguments do not fit in a frame; reduce their size, or raise `frame\_max`.
-pub const STATUS_TABLE_TOO_BIG: i32 = -11;
+pub const STATUS_TABLE_TOO_BIG: Code = Code::new(DOMAIN, -11);
 /// `AMQP_STATUS_INVALID_PARAMETER`: an argument is invalid; check the arguments passed to the function.
-pub const STATUS_INVALID_PARAMETER: i32 = -10;
+pub const STATUS_INVALID_PARAMETER: Code = Code::new(DOMAIN, -10);
 /// `AMQP_STATUS_SOCKET_ERROR`: the socket failed; check errno, reconnect, and republish unconfirmed messages.
-pub const STATUS_SOCKET_ERROR: i32 = -9;
+pub const STATUS_SOCKET_ERROR: Code = Code::new(DOMAIN, -9);
 /// `AMQP_STATUS_BAD_URL`: the URL is malformed; use `amqp://user:password@host:5672/vhost`, and encode a slash as %2f.
-pub const STATUS_BAD_URL: i32 = -8;
+pub const STATUS_BAD_URL: Code = Code::new(DOMAIN, -8);
 /// `AMQP_STATUS_CONNECTION_CLOSED`: the server closed the connection; check its log, reconnect, and republish unconfirmed messages.
-pub const STATUS_CONNECTION_CLOSED: i32 = -7;
+pub const STATUS_CONNECTION_CLOSED: Code = Code::new(DOMAIN, -7);
 /// `AMQP_STATUS_INCOMPATIBLE_AMQP_VERSION`: the server uses a different AMQP version; check that the port serves AMQP 0-9-1.
-pub const STATUS_INCOMPATIBLE_AMQP_VERSION: i32 = -6;
+pub const STATUS_INCOMPATIBLE_AMQP_VERSION: Code = Code::new(DOMAIN, -6);
 /// `AMQP_STATUS_HOSTNAME_RESOLUTION_FAILED`: the host name could not be resolved; fix the name, or reconnect later.
-pub const STATUS_HOSTNAME_RESOLUTION_FAILED: i32 = -5;
+pub const STATUS_HOSTNAME_RESOLUTION_FAILED: Code = Code::new(DOMAIN, -5);
 /// `AMQP_STATUS_UNKNOWN_METHOD`: the server sent an unknown method; upgrade the library, and reconnect.
-pub const STATUS_UNKNOWN_METHOD: i32 = -4;
+pub const STATUS_UNKNOWN_METHOD: Code = Code::new(DOMAIN, -4);
 /// `AMQP_STATUS_UNKNOWN_CLASS`: the server sent an unknown class; upgrade the library, and reconnect.
-pub const STATUS_UNKNOWN_CLASS: i32 = -3;
+pub const STATUS_UNKNOWN_CLASS: Code = Code::new(DOMAIN, -3);
 /// `AMQP_STATUS_BAD_AMQP_DATA`: the received data is not valid AMQP; check the port, make sure that threads do not share the connection, and verify any write before retrying.
-pub const STATUS_BAD_AMQP_DATA: i32 = -2;
+pub const STATUS_BAD_AMQP_DATA: Code = Code::new(DOMAIN, -2);
 /// `AMQP_STATUS_NO_MEMORY`: the library ran out of memory; free memory, for example with `amqp\_maybe\_release\_buffers()`, then reconnect.
-pub const STATUS_NO_MEMORY: i32 = -1;
+pub const STATUS_NO_MEMORY: Code = Code::new(DOMAIN, -1);
 /// `AMQP_STATUS_OK`: the call succeeded, which for a publish means only that the message was sent; no action is needed.
-pub const STATUS_OK: i32 = 0;
+pub const STATUS_OK: Code = Code::new(DOMAIN, 0);
 /// `AMQP_REPLY_SUCCESS`: the channel or connection was closed normally; no action is needed.
-pub const REPLY_SUCCESS: i32 = 200;
+pub const REPLY_SUCCESS: Code = Code::new(DOMAIN, 200);
 /// `AMQP_CONTENT_TOO_LARGE`: the message is too large for this server; split the message, or store the data elsewhere.
-pub const CONTENT_TOO_LARGE: i32 = 311;
+pub const CONTENT_TOO_LARGE: Code = Code::new(DOMAIN, 311);
 /// `AMQP_NO_ROUTE`: the message matched no queue and was returned; bind a queue, or fix the exchange and routing key.
-pub const NO_ROUTE: i32 = 312;
+pub const NO_ROUTE: Code = Code::new(DOMAIN, 312);
 /// `AMQP_NO_CONSUMERS`: the message was returned because there are no consumers; publish later, or publish without `immediate`.
-pub const NO_CONSUMERS: i32 = 313;
+pub const NO_CONSUMERS: Code = Code::new(DOMAIN, 313);
 /// `AMQP_CONNECTION_FORCED`: the server is shutting down, or an operator closed the connection; reconnect, and republish unconfirmed messages.
-pub const CONNECTION_FORCED: i32 = 320;
+pub const CONNECTION_FORCED: Code = Code::new(DOMAIN, 320);
 /// `AMQP_INVALID_PATH`: the virtual host path is unknown; check the virtual host name.
-pub const INVALID_PATH: i32 = 402;
+pub const INVALID_PATH: Code = Code::new(DOMAIN, 402);
 /// `AMQP_ACCESS_REFUSED`: access to the exchange or queue was refused, and the channel is closed; grant access with `rabbitmqctl set\_permissions`.
-pub const ACCESS_REFUSED: i32 = 403;
+pub const ACCESS_REFUSED: Code = Code::new(DOMAIN, 403);
 /// `AMQP_NOT_FOUND`: the exchange or queue does not exist, and later publishes were dropped; declare the missing exchange or queue, then open a new channel.
-pub const NOT_FOUND: i32 = 404;
+pub const NOT_FOUND: Code = Code::new(DOMAIN, 404);
 /// `AMQP_RESOURCE_LOCKED`: the queue is exclusive to another connection, perhaps your previous one; wait until that connection closes.
-pub const RESOURCE_LOCKED: i32 = 405;
+pub const RESOURCE_LOCKED: Code = Code::new(DOMAIN, 405);
 /// `AMQP_PRECONDITION_FAILED`: a precondition failed, and the channel is closed; fix the problem described in the reply text, then open a new channel.
-pub const PRECONDITION_FAILED: i32 = 406;
+pub const PRECONDITION_FAILED: Code = Code::new(DOMAIN, 406);
 /// `AMQP_FRAME_ERROR`: the server cannot parse a frame, perhaps because it is too large or threads share the connection; reconnect.
-pub const FRAME_ERROR: i32 = 501;
+pub const FRAME_ERROR: Code = Code::new(DOMAIN, 501);
 /// `AMQP_SYNTAX_ERROR`: a frame field has an invalid value; check the last frame sent, reconnect, and verify any write before retrying.
-pub const SYNTAX_ERROR: i32 = 502;
+pub const SYNTAX_ERROR: Code = Code::new(DOMAIN, 502);
 /// `AMQP_COMMAND_INVALID`: the command is not allowed here; see the reply text for details, and fix the application.
-pub const COMMAND_INVALID: i32 = 503;
+pub const COMMAND_INVALID: Code = Code::new(DOMAIN, 503);
 /// `AMQP_CHANNEL_ERROR`: a channel was used while closed, or opened twice; reconnect with one channel per thread, and verify any write before retrying.
-pub const CHANNEL_ERROR: i32 = 504;
+pub const CHANNEL_ERROR: Code = Code::new(DOMAIN, 504);
 /// `AMQP_UNEXPECTED_FRAME`: frames of two commands were interleaved, perhaps by threads sharing a channel; reconnect with one channel per thread, and verify any write before retrying.
-pub const UNEXPECTED_FRAME: i32 = 505;
+pub const UNEXPECTED_FRAME: Code = Code::new(DOMAIN, 505);
 /// `AMQP_RESOURCE_ERROR`: the server is out of resources; check its memory, disk and file limits, reconnect later, and verify any write before retrying.
-pub const RESOURCE_ERROR: i32 = 506;
+pub const RESOURCE_ERROR: Code = Code::new(DOMAIN, 506);
 /// `AMQP_NOT_ALLOWED`: the operation is not allowed, for example because it exceeds a limit or a name is already in use; fix the problem described in the reply text, and reconnect.
-pub const NOT_ALLOWED: i32 = 530;
+pub const NOT_ALLOWED: Code = Code::new(DOMAIN, 530);
 /// `AMQP_NOT_IMPLEMENTED`: the server does not implement this feature, such as the `immediate` flag; avoid the feature.
-pub const NOT_IMPLEMENTED: i32 = 540;
+pub const NOT_IMPLEMENTED: Code = Code::new(DOMAIN, 540);
 /// `AMQP_INTERNAL_ERROR`: the server had an internal error; check its log, reconnect, and verify unconfirmed messages before republishing.
-pub const INTERNAL_ERROR: i32 = 541;
+pub const INTERNAL_ERROR: Code = Code::new(DOMAIN, 541);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::AMQP;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -137,7 +136,7 @@ static DENSE: [u32; 2] = [
 ];
 static SPARSE: [u64; 128] = [
     0x0, 0x3240043a602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffec00019805, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x32a00236210,
+    0xffffffffffffffff, 0xffffffec00019805, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x32a01236210,
     0x2800043641b, 0xffffffffffffffff, 0x3ee0043a805, 0xffffffd800019707, 0xffffffffffffffff, 0xffffffffffffffff,
     0xfffffff20042641b, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x3f40043a421, 0xffffffde0042641b, 0xffffffffffffffff, 0xffffffffffffffff, 0xfffffff80042a424,
@@ -145,16 +144,16 @@ static SPARSE: [u64; 128] = [
     0xffffffffffffffff, 0xffffffe40042a425, 0xffffffffffffffff, 0xffffffffffffffff, 0xfffffffe0041a421,
     0xffffffffffffffff, 0xfffffe000042641b, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffea00019604, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0x3280023660b, 0xffffffffffffffff, 0x3ec0043a424, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x3280123660b, 0xffffffffffffffff, 0x3ec0043a424, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0xfffffff000019602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x43a0043a425, 0x3f20043a413, 0xffffffdc00019805, 0xffffffffffffffff, 0xffffffffffffffff,
     0xfffffff60001521a, 0xffffffffffffffff, 0x2700003560b, 0xffffffffffffffff, 0xfffffbfa0001970a, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffe20042641b, 0xffffffffffffffff, 0xffffffffffffffff,
     0xfffffffc0042a424, 0xffffffffffffffff, 0xfffffdfe00019825, 0xffffffffffffffff, 0xfffffc000042641b,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffe80003a813, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff, 0x3260023a709, 0xffffffffffffffff, 0x3ea0043a424, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x3260123a709, 0xffffffffffffffff, 0x3ea0043a424, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffee0042641b, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0x32c0023a60d, 0x4380043a707, 0x3f00043a413, 0x19000000000, 0xffffffda00419708,
+    0xffffffffffffffff, 0x32c0523a60d, 0x4380143a707, 0x3f00043a413, 0x19000000000, 0xffffffda00419708,
     0xffffffffffffffff, 0xfffffff400419707, 0xffffffffffffffff, 0x4240043a709, 0x26e0023a604, 0xfffffbf80001970a,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffe00042a413, 0xffffffffffffffff,
     0xffffffffffffffff, 0xfffffffa0042a424, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
@@ -170,12 +169,12 @@ static DENSE_ROWS: [u16; 1] = [
     0,
 ];
 static SPARSE_ROWS: [u16; 128] = [
-    30, 36, 65535, 65535, 65535, 65535, 65535, 19, 65535, 65535, 65535, 45, 35, 65535, 55, 8, 65535, 65535, 23, 65535,
-    65535, 65535, 65535, 65535, 59, 11, 65535, 65535, 26, 65535, 34, 65535, 3, 65535, 65535, 65535, 14, 65535, 65535,
-    29, 65535, 7, 65535, 65535, 65535, 65535, 18, 65535, 65535, 65535, 65535, 41, 65535, 54, 65535, 65535, 65535, 22,
-    65535, 65535, 65535, 65535, 65, 58, 10, 65535, 65535, 25, 65535, 33, 65535, 2, 65535, 65535, 65535, 13, 65535,
-    65535, 28, 65535, 6, 65535, 5, 65535, 65535, 17, 65535, 65535, 65535, 65535, 37, 65535, 53, 65535, 65535, 65535,
-    20, 65535, 65535, 65535, 47, 64, 57, 31, 9, 65535, 24, 65535, 60, 32, 1, 65535, 65535, 65535, 12, 65535, 65535,
+    30, 36, 65535, 65535, 65535, 65535, 65535, 19, 65535, 65535, 65535, 43, 35, 65535, 52, 8, 65535, 65535, 23, 65535,
+    65535, 65535, 65535, 65535, 56, 11, 65535, 65535, 26, 65535, 34, 65535, 3, 65535, 65535, 65535, 14, 65535, 65535,
+    29, 65535, 7, 65535, 65535, 65535, 65535, 18, 65535, 65535, 65535, 65535, 40, 65535, 51, 65535, 65535, 65535, 22,
+    65535, 65535, 65535, 65535, 62, 55, 10, 65535, 65535, 25, 65535, 33, 65535, 2, 65535, 65535, 65535, 13, 65535,
+    65535, 28, 65535, 6, 65535, 5, 65535, 65535, 17, 65535, 65535, 65535, 65535, 37, 65535, 50, 65535, 65535, 65535,
+    20, 65535, 65535, 65535, 44, 61, 54, 31, 9, 65535, 24, 65535, 57, 32, 1, 65535, 65535, 65535, 12, 65535, 65535,
     27, 65535, 65535, 65535, 4, 65535, 65535, 65535, 15, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -185,106 +184,62 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 18] = [
-    Variant::new(-9, 2, 0x42541a), Variant::new(530, 17, 0x43521f), Variant::new(503, 16, 0x439707),
-    Variant::new(404, 17, 0x23621d), Variant::new(406, 18, 0x23641d), Variant::new(406, 1, 0x23960d),
-    Variant::new(405, 1, 0x235210), Variant::new(403, 2, 0x439708), Variant::new(-13, 3, 0x3111d),
-    Variant::new(404, 1, 0x23560b), Variant::new(530, 16, 0x43521a), Variant::new(404, 16, 0x23621a),
-    Variant::new(403, 1, 0x239709), Variant::new(403, 16, 0x235210), Variant::new(406, 19, 0x23a604),
-    Variant::new(406, 17, 0x23a405), Variant::new(530, 2, 0x439709), Variant::new(406, 16, 0x23960c),
+static VARIANT_SLOTS: [Variant; 15] = [
+    Variant::new(-9, 2, 0x42541a), Variant::new(406, 20, 0x236811), Variant::new(503, 16, 0x439707),
+    Variant::new(403, 2, 0x439708), Variant::new(406, 18, 0x23641d), Variant::new(530, 17, 0x43521f),
+    Variant::new(530, 16, 0x43521a), Variant::new(404, 16, 0x23621a), Variant::new(404, 17, 0x23621d),
+    Variant::new(403, 16, 0x235210), Variant::new(406, 19, 0x123a604), Variant::new(406, 17, 0x23a405),
+    Variant::new(-13, 3, 0x3111d), Variant::new(530, 2, 0x439709), Variant::new(406, 16, 0x23960c),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 16] = [
-    65533, 65531, 3, 65534, 9, 3, 0, 0, 0, 65535, 0, 0, 3, 15, 65529, 14,
+    2, 65527, 0, 65530, 0, 65535, 65532, 0, 0, 65535, 0, 0, 65535, 12, 65533, 11,
 ];
-static VARIANT_ROWS: [u16; 18] = [
-    21, 63, 56, 44, 51, 48, 46, 39, 16, 42, 62, 43, 38, 40, 52, 50, 61, 49,
+static VARIANT_ROWS: [u16; 15] = [
+    21, 49, 53, 38, 47, 60, 59, 41, 42, 39, 48, 46, 16, 58, 45,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static TEXTS: Strings = Strings::new("\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-ACCESS_REFUSED - {queue} in exclusive use\0\
-\0\
-\0\
-NOT_FOUND - home node {node} of durable {queue} is down or inaccessible\0\
-NOT_FOUND - failed to perform operation on {queue} due to timeout\0\
-\0\
-\0\
-\0\
-\0\
-PRECONDITION_FAILED - inequivalent arg {detail}\0\
-PRECONDITION_FAILED - unknown delivery tag {tag}\0\
-PRECONDITION_FAILED - delivery acknowledgement on channel {n} timed out{detail}\0\
-PRECONDITION_FAILED - message size {detail}\0\
-\0\
-\0\
-\0\
-COMMAND_INVALID - unknown exchange type {type}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-NOT_ALLOWED - {detail}: vhost {vhost} is down\0\
-NOT_ALLOWED - {detail}connection limit ({n}) is reached\0\
-\0\
-\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 67] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
-    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 82, 83, 84, 156, 222, 223, 224, 225, 226, 274, 323, 403, 447, 448, 449,
-    450, 497, 498, 499, 500, 501, 502, 548, 604, 605, 606,
+static EDGES: [Edge; 18] = [
+    Edge::new(406, 0, 6, 65535, 22), Edge::new(104, 2, 4, 2, 255), Edge::new(97, 13, 14, 10, 30),
+    Edge::new(99, 13, 16, 12, 255), Edge::new(100, 6, 7, 4, 255), Edge::new(113, 2, 5, 3, 255),
+    Edge::new(530, 0, 13, 65535, 14), Edge::new(117, 6, 11, 8, 255), Edge::new(39, 14, 15, 11, 255),
+    Edge::new(404, 0, 2, 65535, 12), Edge::new(105, 6, 8, 5, 255), Edge::new(403, 0, 1, 0, 255),
+    Edge::new(112, 6, 10, 7, 255), Edge::new(102, 2, 3, 1, 255), Edge::new(503, 0, 12, 9, 255),
+    Edge::new(109, 6, 9, 6, 255), Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 10] = [
-    TextRow::new(403, 16, 40), TextRow::new(404, 16, 84), TextRow::new(404, 17, 156), TextRow::new(406, 16, 226),
-    TextRow::new(406, 17, 274), TextRow::new(406, 18, 323), TextRow::new(406, 19, 403), TextRow::new(503, 16, 450),
-    TextRow::new(530, 16, 502), TextRow::new(530, 17, 548),
+static EDGE_DISPLACEMENTS: [u16; 16] = [
+    65526, 65533, 65526, 65527, 65533, 65532, 65534, 1, 12, 13, 11, 0, 0, 65529, 8, 0,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static WORDED_ROWS: [Rule; 13] = [
+    Rule::new(403, 16, 0, 3, 65535), Rule::new(404, 17, 57, 2, 65535), Rule::new(404, 16, 102, 2, 65535),
+    Rule::new(404, 16, 126, 2, 65535), Rule::new(406, 18, 146, 3, 65535), Rule::new(406, 16, 217, 2, 65535),
+    Rule::new(406, 19, 258, 2, 65535), Rule::new(406, 20, 295, 1, 65535), Rule::new(406, 17, 339, 2, 65535),
+    Rule::new(503, 16, 384, 2, 65535), Rule::new(530, 17, 426, 3, 65535), Rule::new(530, 16, 489, 4, 10),
+    Rule::new(530, 17, 563, 3, 65535),
+];
+static WORDINGS: [u8; 628] = *b"\
+\x18ACCESS_REFUSED - queue \'\x0c\' in vhost \'\x12\' in exclusive use\
+\x2bNOT_FOUND - failed to perform operation on \x00\
+\x16NOT_FOUND - home node \x00\
+\x12NOT_FOUND - queue \x00\
+\x3aPRECONDITION_FAILED - delivery acknowledgement on channel \x0a timed out\x00\
+\x27PRECONDITION_FAILED - inequivalent arg \x00\
+\x23PRECONDITION_FAILED - message size \x00\
+\x2bPRECONDITION_FAILED - partial tx completion\
+\x2bPRECONDITION_FAILED - unknown delivery tag \x00\
+\x28COMMAND_INVALID - unknown exchange type \x00\
+\x1eNOT_ALLOWED - access to vhost \x12connection limit (\x0c) is reached\
+\x1fNOT_ALLOWED - access to vhost \'\x14\' refused for user \'\x0a\': vhost \'\x09\' is down\
+\x20NOT_ALLOWED - connection refused\x12connection limit (\x0c) is reached\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 66] = [
+static META: [Meta; 63] = [
     Meta::new(-517, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(-516, 0x1970a, 0, 0, 65535, 103, 0),
     Meta::new(-515, 0x1970a, 0, 0, 65535, 103, 0),
@@ -322,22 +277,19 @@ static META: [Meta; 66] = [
     Meta::new(313, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(320, 0x43641b, 0, 0, 65535, 104, 1),
     Meta::new(402, 0x43a602, 0, 0, 65535, 22, 1),
-    Meta::new(403, 0x23a709, 0, 0, 65535, 1, 0),
-    Meta::new(403, 0x239709, 1, 0, 65535, 1, 0),
+    Meta::new(403, 0x123a709, 0, 0, 65535, 1, 0),
     Meta::new(403, 0x439708, 2, 0, 65535, 13, 1),
     Meta::new(403, 0x235210, 16, 0, 65535, 16, 0),
-    Meta::new(404, 0x23660b, 0, 0, 65535, 2, 0),
-    Meta::new(404, 0x23560b, 1, 0, 65535, 2, 0),
+    Meta::new(404, 0x123660b, 0, 0, 65535, 2, 0),
     Meta::new(404, 0x23621a, 16, 0, 65535, 111, 0),
     Meta::new(404, 0x23621d, 17, 0, 65535, 110, 0),
-    Meta::new(405, 0x236210, 0, 0, 65535, 16, 0),
-    Meta::new(405, 0x235210, 1, 0, 65535, 16, 0),
-    Meta::new(406, 0x23a60d, 0, 0, 65535, 39, 0),
-    Meta::new(406, 0x23960d, 1, 0, 65535, 39, 0),
+    Meta::new(405, 0x1236210, 0, 0, 65535, 16, 0),
+    Meta::new(406, 0x523a60d, 0, 0, 65535, 39, 0),
     Meta::new(406, 0x23960c, 16, 0, 65535, 17, 0),
     Meta::new(406, 0x23a405, 17, 0, 65535, 1, 0),
     Meta::new(406, 0x23641d, 18, 0, 65535, 110, 0),
-    Meta::new(406, 0x23a604, 19, 0, 65535, 90, 0),
+    Meta::new(406, 0x123a604, 19, 0, 65535, 90, 0),
+    Meta::new(406, 0x236811, 20, 0, 65535, 125, 0),
     Meta::new(501, 0x43a424, 0, 0, 65535, 71, 1),
     Meta::new(502, 0x43a424, 0, 0, 65535, 71, 1),
     Meta::new(503, 0x43a805, 0, 0, 65535, 1, 1),
@@ -349,10 +301,10 @@ static META: [Meta; 66] = [
     Meta::new(530, 0x439709, 2, 0, 65535, 1, 1),
     Meta::new(530, 0x43521a, 16, 0, 65535, 111, 1),
     Meta::new(530, 0x43521f, 17, 0, 65535, 11, 1),
-    Meta::new(540, 0x43a707, 0, 0, 65535, 95, 1),
+    Meta::new(540, 0x143a707, 0, 0, 65535, 95, 1),
     Meta::new(541, 0x43a425, 0, 0, 65535, 131, 1),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 66] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 63] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 AMQP_STATUS_SSL_UNIMPLEMENTED\0\
@@ -395,12 +347,9 @@ AMQP_INVALID_PATH\0\
 AMQP_ACCESS_REFUSED\0\
 AMQP_ACCESS_REFUSED\0\
 AMQP_ACCESS_REFUSED\0\
-AMQP_ACCESS_REFUSED\0\
 AMQP_NOT_FOUND\0\
 AMQP_NOT_FOUND\0\
 AMQP_NOT_FOUND\0\
-AMQP_NOT_FOUND\0\
-AMQP_RESOURCE_LOCKED\0\
 AMQP_RESOURCE_LOCKED\0\
 AMQP_PRECONDITION_FAILED\0\
 AMQP_PRECONDITION_FAILED\0\
@@ -422,11 +371,10 @@ AMQP_NOT_ALLOWED\0\
 AMQP_NOT_IMPLEMENTED\0\
 AMQP_INTERNAL_ERROR\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 67] = [
+static NAMES_AT: [u32; 64] = [
     0, 30, 64, 98, 133, 172, 194, 231, 253, 277, 320, 345, 371, 400, 430, 456, 476, 496, 521, 547, 577, 602, 627, 647,
-    677, 715, 754, 781, 807, 833, 855, 870, 889, 912, 926, 944, 967, 985, 1005, 1025, 1045, 1065, 1080, 1095, 1110,
-    1125, 1146, 1167, 1192, 1217, 1242, 1267, 1292, 1317, 1334, 1352, 1373, 1394, 1413, 1435, 1455, 1472, 1489, 1506,
-    1523, 1544, 1564,
+    677, 715, 754, 781, 807, 833, 855, 870, 889, 912, 926, 944, 967, 985, 1005, 1025, 1045, 1060, 1075, 1090, 1111,
+    1136, 1161, 1186, 1211, 1236, 1261, 1278, 1296, 1317, 1338, 1357, 1379, 1399, 1416, 1433, 1450, 1467, 1488, 1508,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 REPLY_SUCCESS\0\
@@ -451,6 +399,76 @@ INTERNAL_ERROR\0\
 ", &ALIASES_AT);
 static ALIASES_AT: [u32; 20] = [
     0, 14, 32, 41, 54, 72, 85, 100, 110, 126, 146, 158, 171, 187, 201, 218, 233, 245, 261, 276,
+];
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+ACCESS_REFUSED - {queue} in exclusive use\0\
+\0\
+NOT_FOUND - home node {node} of durable {queue} is down or inaccessible\0\
+NOT_FOUND - failed to perform operation on {queue} due to timeout\0\
+\0\
+\0\
+PRECONDITION_FAILED - inequivalent arg {detail}\0\
+PRECONDITION_FAILED - unknown delivery tag {tag}\0\
+PRECONDITION_FAILED - delivery acknowledgement on channel {n} timed out{detail}\0\
+PRECONDITION_FAILED - message size {detail}\0\
+PRECONDITION_FAILED - partial tx completion\0\
+\0\
+\0\
+\0\
+COMMAND_INVALID - unknown exchange type {type}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+NOT_ALLOWED - {detail}: vhost {vhost} is down\0\
+NOT_ALLOWED - {detail}connection limit ({n}) is reached\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 64] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
+    31, 32, 33, 34, 35, 36, 37, 38, 39, 81, 82, 154, 220, 221, 222, 270, 319, 399, 443, 487, 488, 489, 490, 537, 538,
+    539, 540, 541, 542, 588, 644, 645, 646,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the library was built without this TLS feature; rebuild the library, or avoid the feature\0\
@@ -491,21 +509,18 @@ the message was returned because there are no consumers; publish later, or publi
 the server is shutting down, or an operator closed the connection; reconnect, and republish unconfirmed messages\0\
 the virtual host path is unknown; check the virtual host name\0\
 access to the exchange or queue was refused, and the channel is closed; grant access with `rabbitmqctl set_permissions`\0\
-the user lacks permission; grant access with `rabbitmqctl set_permissions`, and open a new channel\0\
 the server rejected the credentials or a remote login by the `guest` user; check the credentials and the server log\0\
 the queue has an exclusive consumer; wait until that consumer is cancelled, or consume without `exclusive`\0\
 the exchange or queue does not exist, and later publishes were dropped; declare the missing exchange or queue, then open a new channel\0\
-the exchange or queue does not exist; declare the missing exchange or queue, then open a new channel\0\
-the queue exists, but its node is down; wait until the node is back, check the queue's state, and do not declare the queue on another node\0\
+the queue exists, but its node or process is down; wait until it is back, check the queue's state, and do not declare the queue on another node\0\
 the queue did not respond in time; open a new channel, and retry later\0\
 the queue is exclusive to another connection, perhaps your previous one; wait until that connection closes\0\
-the queue is exclusive to another connection, perhaps your previous one; open a new channel, and retry later\0\
 a precondition failed, and the channel is closed; fix the problem described in the reply text, then open a new channel\0\
-a precondition of this command failed; fix the problem described in the reply text, then open a new channel\0\
 the queue or exchange exists with different arguments; declare it with the existing arguments, or, if you can afford to lose its messages, delete it first\0\
 a message was acked twice or on the wrong channel; fix the consumer, and expect unacked messages to be redelivered\0\
 a consumer did not ack in time, and the message will be redelivered; restart the consumer, and ack sooner or raise `consumer_timeout`\0\
 the message is larger than `max_message_size`; split the message, or raise the limit\0\
+a queue rejected a message during `tx.commit`, but the rest of the transaction was applied; open a new channel, and verify each queue before republishing\0\
 the server cannot parse a frame, perhaps because it is too large or threads share the connection; reconnect\0\
 a frame field has an invalid value; check the last frame sent, reconnect, and verify any write before retrying\0\
 the command is not allowed here; see the reply text for details, and fix the application\0\
@@ -520,29 +535,29 @@ the connection limit has been reached; close some connections, raise the limit, 
 the server does not implement this feature, such as the `immediate` flag; avoid the feature\0\
 the server had an internal error; check its log, reconnect, and verify unconfirmed messages before republishing\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 67] = [
+static MESSAGES_AT: [u32; 64] = [
     0, 90, 154, 265, 371, 469, 545, 620, 706, 801, 897, 970, 1083, 1203, 1281, 1327, 1438, 1514, 1655, 1743, 1810,
-    1888, 1978, 2070, 2165, 2245, 2315, 2385, 2454, 2596, 2704, 2802, 2869, 2958, 3055, 3158, 3271, 3333, 3453, 3552,
-    3668, 3775, 3910, 4011, 4150, 4221, 4328, 4437, 4556, 4664, 4819, 4934, 5068, 5153, 5261, 5372, 5461, 5534, 5660,
-    5815, 5941, 6098, 6219, 6298, 6393, 6485, 6597,
+    1888, 1978, 2070, 2165, 2245, 2315, 2385, 2454, 2596, 2704, 2802, 2869, 2958, 3055, 3158, 3271, 3333, 3453, 3569,
+    3676, 3811, 3955, 4026, 4133, 4252, 4407, 4522, 4656, 4741, 4895, 5003, 5114, 5203, 5276, 5402, 5557, 5683, 5840,
+    5961, 6040, 6135, 6227, 6339,
 ];
 static NAME_SLOTS: [Slot; 71] = [
-    Slot::new(400, 29, 13), Slot::new(1825, 14, 65), Slot::new(345, 25, 11), Slot::new(1664, 9, 41),
-    Slot::new(1435, 19, 59), Slot::new(1649, 14, 37), Slot::new(944, 22, 35), Slot::new(912, 13, 33),
-    Slot::new(320, 24, 10), Slot::new(1564, 13, 31), Slot::new(1636, 12, 36), Slot::new(754, 26, 26),
-    Slot::new(1765, 16, 58), Slot::new(1809, 15, 64), Slot::new(677, 37, 24), Slot::new(870, 18, 31),
-    Slot::new(1578, 17, 32), Slot::new(647, 29, 23), Slot::new(1722, 12, 54), Slot::new(1413, 21, 58),
-    Slot::new(1352, 20, 55), Slot::new(521, 25, 18), Slot::new(781, 25, 27), Slot::new(1317, 16, 53),
+    Slot::new(400, 29, 13), Slot::new(1769, 14, 62), Slot::new(345, 25, 11), Slot::new(1608, 9, 40),
+    Slot::new(1379, 19, 56), Slot::new(1593, 14, 37), Slot::new(944, 22, 35), Slot::new(912, 13, 33),
+    Slot::new(320, 24, 10), Slot::new(1508, 13, 31), Slot::new(1580, 12, 36), Slot::new(754, 26, 26),
+    Slot::new(1709, 16, 55), Slot::new(1753, 15, 61), Slot::new(677, 37, 24), Slot::new(870, 18, 31),
+    Slot::new(1522, 17, 32), Slot::new(647, 29, 23), Slot::new(1666, 12, 51), Slot::new(1357, 21, 55),
+    Slot::new(1296, 20, 52), Slot::new(521, 25, 18), Slot::new(781, 25, 27), Slot::new(1261, 16, 50),
     Slot::new(627, 19, 22), Slot::new(231, 21, 7), Slot::new(98, 34, 3), Slot::new(430, 25, 14),
-    Slot::new(1065, 14, 41), Slot::new(0, 29, 0), Slot::new(371, 28, 12), Slot::new(1710, 11, 53),
-    Slot::new(1455, 16, 60), Slot::new(889, 22, 32), Slot::new(577, 24, 20), Slot::new(715, 38, 25),
-    Slot::new(1167, 24, 47), Slot::new(1596, 8, 33), Slot::new(1605, 12, 34), Slot::new(855, 14, 30),
-    Slot::new(64, 33, 2), Slot::new(547, 29, 19), Slot::new(1797, 11, 60), Slot::new(1782, 14, 59),
-    Slot::new(133, 38, 4), Slot::new(1674, 15, 45), Slot::new(967, 17, 36), Slot::new(277, 42, 9),
+    Slot::new(1045, 14, 40), Slot::new(0, 29, 0), Slot::new(371, 28, 12), Slot::new(1654, 11, 50),
+    Slot::new(1399, 16, 57), Slot::new(889, 22, 32), Slot::new(577, 24, 20), Slot::new(715, 38, 25),
+    Slot::new(1111, 24, 44), Slot::new(1540, 8, 33), Slot::new(1549, 12, 34), Slot::new(855, 14, 30),
+    Slot::new(64, 33, 2), Slot::new(547, 29, 19), Slot::new(1741, 11, 57), Slot::new(1726, 14, 56),
+    Slot::new(133, 38, 4), Slot::new(1618, 15, 43), Slot::new(967, 17, 36), Slot::new(277, 42, 9),
     Slot::new(194, 36, 6), Slot::new(456, 19, 15), Slot::new(172, 21, 5), Slot::new(807, 25, 28),
-    Slot::new(926, 17, 34), Slot::new(30, 33, 1), Slot::new(833, 21, 29), Slot::new(1544, 19, 65),
-    Slot::new(1751, 13, 57), Slot::new(1618, 17, 35), Slot::new(1125, 20, 45), Slot::new(1735, 15, 55),
-    Slot::new(1690, 19, 47), Slot::new(1523, 20, 64), Slot::new(1334, 17, 54), Slot::new(1394, 18, 57),
+    Slot::new(926, 17, 34), Slot::new(30, 33, 1), Slot::new(833, 21, 29), Slot::new(1488, 19, 62),
+    Slot::new(1695, 13, 54), Slot::new(1562, 17, 35), Slot::new(1090, 20, 43), Slot::new(1679, 15, 52),
+    Slot::new(1634, 19, 44), Slot::new(1467, 20, 61), Slot::new(1278, 17, 51), Slot::new(1338, 18, 54),
     Slot::new(253, 23, 8), Slot::new(496, 24, 17), Slot::new(985, 19, 37), Slot::new(0, 29, 0), Slot::new(0, 29, 0),
     Slot::new(0, 29, 0), Slot::new(0, 29, 0),
 ];
@@ -552,7 +567,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     29, 1, 0, 9, 0, 65529, 29, 0, 9, 65530, 36, 0, 8, 65522, 0, 30, 36,
 ];
 static ALIAS_ROWS: [u16; 19] = [
-    31, 32, 33, 34, 35, 36, 37, 41, 45, 47, 53, 54, 55, 57, 58, 59, 60, 64, 65,
+    31, 32, 33, 34, 35, 36, 37, 40, 43, 44, 50, 51, 52, 54, 55, 56, 57, 61, 62,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -560,14 +575,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "amqp",
     source: "amqp.h and amqp_framing.h of librabbitmq 0.11.0, RabbitMQ 3.10.8",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

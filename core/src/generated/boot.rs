@@ -4,40 +4,38 @@
 //! A reset record has the firmware version as its first argument. Every record from a journal carries the boot count. The handlers in
 //! `derrno::log` and `derrno/log.h` log these codes, so an application rarely names them.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `RESET_UNKNOWN`: the device started for an unknown reason; no action is needed.
-pub const RESET_UNKNOWN: i32 = 1;
+pub const RESET_UNKNOWN: Code = Code::new(DOMAIN, 1);
 /// `RESET_POWER_ON`: the device was powered on; no action is needed.
-pub const RESET_POWER_ON: i32 = 2;
+pub const RESET_POWER_ON: Code = Code::new(DOMAIN, 2);
 /// `RESET_PIN`: the device was reset through its reset pin; no action is needed.
-pub const RESET_PIN: i32 = 3;
+pub const RESET_PIN: Code = Code::new(DOMAIN, 3);
 /// `RESET_SOFTWARE`: the firmware or a debugger reset the device; look for a preceding panic or fault if this was unexpected.
-pub const RESET_SOFTWARE: i32 = 4;
+pub const RESET_SOFTWARE: Code = Code::new(DOMAIN, 4);
 /// `RESET_WAKE`: the device woke from deep sleep; no action is needed.
-pub const RESET_WAKE: i32 = 5;
+pub const RESET_WAKE: Code = Code::new(DOMAIN, 5);
 /// `RESET_BROWNOUT`: the device was reset because its supply voltage dropped; check the battery and the peak current draw.
-pub const RESET_BROWNOUT: i32 = 6;
+pub const RESET_BROWNOUT: Code = Code::new(DOMAIN, 6);
 /// `RESET_WATCHDOG`: the watchdog reset the device; find the task that stopped feeding it.
-pub const RESET_WATCHDOG: i32 = 7;
+pub const RESET_WATCHDOG: Code = Code::new(DOMAIN, 7);
 /// `RESET_LOCKUP`: the processor faulted inside a fault handler and was reset; check for a stack overflow.
-pub const RESET_LOCKUP: i32 = 8;
+pub const RESET_LOCKUP: Code = Code::new(DOMAIN, 8);
 /// `PANIC`: the firmware panicked or failed an assertion; fix the bug at the reported location.
-pub const PANIC: i32 = 16;
+pub const PANIC: Code = Code::new(DOMAIN, 16);
 /// `FAULT`: the processor faulted; inspect the instruction at the reported address.
-pub const FAULT: i32 = 17;
+pub const FAULT: Code = Code::new(DOMAIN, 17);
 /// `WATCHDOG`: the watchdog is about to reset the device; find out why the reported task stalled.
-pub const WATCHDOG: i32 = 18;
+pub const WATCHDOG: Code = Code::new(DOMAIN, 18);
 /// `DROPPED`: the journal lost events; drain it more often or give it more slots.
-pub const DROPPED: i32 = 19;
+pub const DROPPED: Code = Code::new(DOMAIN, 19);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::BOOT;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -64,14 +62,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 12] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 14), TextRow::new(3, 0, 29), TextRow::new(4, 0, 39),
-    TextRow::new(5, 0, 54), TextRow::new(6, 0, 65), TextRow::new(7, 0, 80), TextRow::new(8, 0, 95),
-    TextRow::new(16, 0, 108), TextRow::new(17, 0, 114), TextRow::new(18, 0, 120), TextRow::new(19, 0, 129),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 12] = [
     Meta::new(1, 0x0, 0, 0, 65535, 0, 0),
@@ -107,6 +98,7 @@ static NAMES_AT: [u32; 13] = [
     0, 14, 29, 39, 54, 65, 80, 95, 108, 114, 120, 129, 137,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the device started for an unknown reason; no action is needed\0\
 the device was powered on; no action is needed\0\
@@ -139,14 +131,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "boot",
     source: "derrno's firmware logger",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

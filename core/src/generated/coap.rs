@@ -4,113 +4,110 @@
 //!
 //! The library retransmits a confirmable request up to four times within about 90 seconds. A server that does not detect
 //! duplicates executes the request again and responds to the copy: 4.04 for a delete, or 4.09 or 4.12 for a change that was
-//! already applied. These codes are therefore maybe applied. Use [`ONCE`] for a request that was sent only once.
+//! already applied. These codes are therefore maybe applied. State the fact `sent_once` for a request that was not
+//! retransmitted, and `several_steps` for a block-wise request, whose earlier blocks may have been applied.
 //!
 //! For example, a sensor sends `PUT /lamp` with `If-None-Match`. The 2.01 response is lost, the library retransmits, and
 //! the server responds with 4.12 because the first attempt created the lamp: `coap:412` is maybe applied.
 //!
 //! An empty acknowledgement confirms that the request arrived, but not its outcome. If no response arrives, the library
-//! times out, which is an [`errno`](crate::errno::ETIMEDOUT).
+//! times out, which is an [`errno`](crate::codes::errno::ETIMEDOUT).
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: the request was sent only once, so no earlier response can have been lost.
-pub const ONCE: u16 = 1;
 /// `COAP_RESPONSE_CODE_CREATED`: the resource was created; no action is needed.
-pub const RESPONSE_CODE_CREATED: i32 = 201;
+pub const RESPONSE_CODE_CREATED: Code = Code::new(DOMAIN, 201);
 /// `COAP_RESPONSE_CODE_DELETED`: the resource was deleted or did not exist; no action is needed.
-pub const RESPONSE_CODE_DELETED: i32 = 202;
+pub const RESPONSE_CODE_DELETED: Code = Code::new(DOMAIN, 202);
 /// `COAP_RESPONSE_CODE_VALID`: the cached response is still valid; continue to use the cached copy.
-pub const RESPONSE_CODE_VALID: i32 = 203;
+pub const RESPONSE_CODE_VALID: Code = Code::new(DOMAIN, 203);
 /// `COAP_RESPONSE_CODE_CHANGED`: the resource was changed; no action is needed.
-pub const RESPONSE_CODE_CHANGED: i32 = 204;
+pub const RESPONSE_CODE_CHANGED: Code = Code::new(DOMAIN, 204);
 /// `COAP_RESPONSE_CODE_CONTENT`: the response contains the requested content; read it from the payload.
-pub const RESPONSE_CODE_CONTENT: i32 = 205;
+pub const RESPONSE_CODE_CONTENT: Code = Code::new(DOMAIN, 205);
 /// `COAP_RESPONSE_CODE_CONTINUE`: the block was accepted; send the next block.
-pub const RESPONSE_CODE_CONTINUE: i32 = 231;
+pub const RESPONSE_CODE_CONTINUE: Code = Code::new(DOMAIN, 231);
 /// `COAP_RESPONSE_CODE_BAD_REQUEST`: the request is invalid; check its options and format, and check whether a gateway requires a new identity.
-pub const RESPONSE_CODE_BAD_REQUEST: i32 = 400;
+pub const RESPONSE_CODE_BAD_REQUEST: Code = Code::new(DOMAIN, 400);
 /// `COAP_RESPONSE_CODE_UNAUTHORIZED`: the client is not authenticated; supply a key and identity, or a new OSCORE context.
-pub const RESPONSE_CODE_UNAUTHORIZED: i32 = 401;
+pub const RESPONSE_CODE_UNAUTHORIZED: Code = Code::new(DOMAIN, 401);
 /// `COAP_RESPONSE_CODE_BAD_OPTION`: the server does not recognize a critical option; remove that option.
-pub const RESPONSE_CODE_BAD_OPTION: i32 = 402;
+pub const RESPONSE_CODE_BAD_OPTION: Code = Code::new(DOMAIN, 402);
 /// `COAP_RESPONSE_CODE_FORBIDDEN`: the server forbids the request; check the client's permissions and the server's access rules.
-pub const RESPONSE_CODE_FORBIDDEN: i32 = 403;
-/// `COAP_RESPONSE_CODE_NOT_FOUND`: the resource does not exist, possibly because an earlier attempt deleted it; check `/.well-known/core`.
-pub const RESPONSE_CODE_NOT_FOUND: i32 = 404;
+pub const RESPONSE_CODE_FORBIDDEN: Code = Code::new(DOMAIN, 403);
+/// `COAP_RESPONSE_CODE_NOT_FOUND`: the resource does not exist; list the resources at `/.well-known/core`.
+pub const RESPONSE_CODE_NOT_FOUND: Code = Code::new(DOMAIN, 404);
 /// `COAP_RESPONSE_CODE_NOT_ALLOWED`: the resource does not allow this method; use another method.
-pub const RESPONSE_CODE_NOT_ALLOWED: i32 = 405;
+pub const RESPONSE_CODE_NOT_ALLOWED: Code = Code::new(DOMAIN, 405);
 /// `COAP_RESPONSE_CODE_NOT_ACCEPTABLE`: the content is not available in the requested format; change the Accept option.
-pub const RESPONSE_CODE_NOT_ACCEPTABLE: i32 = 406;
+pub const RESPONSE_CODE_NOT_ACCEPTABLE: Code = Code::new(DOMAIN, 406);
 /// `COAP_RESPONSE_CODE_INCOMPLETE`: blocks of the request are missing, and earlier ones may have been applied; verify the write, then restart from the first block.
-pub const RESPONSE_CODE_INCOMPLETE: i32 = 408;
-/// `COAP_RESPONSE_CODE_CONFLICT`: the request conflicts with the resource's state, possibly set by an earlier attempt; read the resource before retrying.
-pub const RESPONSE_CODE_CONFLICT: i32 = 409;
-/// `COAP_RESPONSE_CODE_PRECONDITION_FAILED`: If-Match or If-None-Match failed, possibly because an earlier attempt succeeded; read the resource before retrying.
-pub const RESPONSE_CODE_PRECONDITION_FAILED: i32 = 412;
+pub const RESPONSE_CODE_INCOMPLETE: Code = Code::new(DOMAIN, 408);
+/// `COAP_RESPONSE_CODE_CONFLICT`: the request conflicts with the resource's state; read the resource and update the request.
+pub const RESPONSE_CODE_CONFLICT: Code = Code::new(DOMAIN, 409);
+/// `COAP_RESPONSE_CODE_PRECONDITION_FAILED`: If-Match or If-None-Match failed; read the resource, then retry with its new ETag.
+pub const RESPONSE_CODE_PRECONDITION_FAILED: Code = Code::new(DOMAIN, 412);
 /// `COAP_RESPONSE_CODE_REQUEST_TOO_LARGE`: the payload is too large; send it in blocks of the size given in the response.
-pub const RESPONSE_CODE_REQUEST_TOO_LARGE: i32 = 413;
+pub const RESPONSE_CODE_REQUEST_TOO_LARGE: Code = Code::new(DOMAIN, 413);
 /// `COAP_RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT`: the server does not support this content format; use another format.
-pub const RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT: i32 = 415;
+pub const RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT: Code = Code::new(DOMAIN, 415);
 /// `COAP_RESPONSE_CODE_UNPROCESSABLE`: the payload is well-formed but cannot be processed; check its contents.
-pub const RESPONSE_CODE_UNPROCESSABLE: i32 = 422;
-/// `COAP_RESPONSE_CODE_TOO_MANY_REQUESTS`: the server is rate limiting requests, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying.
-pub const RESPONSE_CODE_TOO_MANY_REQUESTS: i32 = 429;
+pub const RESPONSE_CODE_UNPROCESSABLE: Code = Code::new(DOMAIN, 422);
+/// `COAP_RESPONSE_CODE_TOO_MANY_REQUESTS`: the server is rate limiting requests; wait for Max-Age seconds before retrying.
+pub const RESPONSE_CODE_TOO_MANY_REQUESTS: Code = Code::new(DOMAIN, 429);
 /// `COAP_RESPONSE_CODE_INTERNAL_ERROR`: the server failed, possibly after making changes; verify any write before retrying.
-pub const RESPONSE_CODE_INTERNAL_ERROR: i32 = 500;
+pub const RESPONSE_CODE_INTERNAL_ERROR: Code = Code::new(DOMAIN, 500);
 /// `COAP_RESPONSE_CODE_NOT_IMPLEMENTED`: the server does not implement this method; use another method.
-pub const RESPONSE_CODE_NOT_IMPLEMENTED: i32 = 501;
+pub const RESPONSE_CODE_NOT_IMPLEMENTED: Code = Code::new(DOMAIN, 501);
 /// `COAP_RESPONSE_CODE_BAD_GATEWAY`: the proxy received an invalid response from the device, which may have applied the request; verify any write before retrying.
-pub const RESPONSE_CODE_BAD_GATEWAY: i32 = 502;
-/// `COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE`: the server is unavailable, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying.
-pub const RESPONSE_CODE_SERVICE_UNAVAILABLE: i32 = 503;
+pub const RESPONSE_CODE_BAD_GATEWAY: Code = Code::new(DOMAIN, 502);
+/// `COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE`: the server is unavailable; wait for Max-Age seconds before retrying.
+pub const RESPONSE_CODE_SERVICE_UNAVAILABLE: Code = Code::new(DOMAIN, 503);
 /// `COAP_RESPONSE_CODE_GATEWAY_TIMEOUT`: the proxy received no response from the device, which may have applied the request; verify any write before retrying.
-pub const RESPONSE_CODE_GATEWAY_TIMEOUT: i32 = 504;
+pub const RESPONSE_CODE_GATEWAY_TIMEOUT: Code = Code::new(DOMAIN, 504);
 /// `COAP_RESPONSE_CODE_PROXYING_NOT_SUPPORTED`: the server is not a proxy and did not forward the request; contact the device directly.
-pub const RESPONSE_CODE_PROXYING_NOT_SUPPORTED: i32 = 505;
+pub const RESPONSE_CODE_PROXYING_NOT_SUPPORTED: Code = Code::new(DOMAIN, 505);
 /// `COAP_RESPONSE_CODE_HOP_LIMIT_REACHED`: the request passed through too many proxies, possibly in a loop; check the proxy addresses.
-pub const RESPONSE_CODE_HOP_LIMIT_REACHED: i32 = 508;
+pub const RESPONSE_CODE_HOP_LIMIT_REACHED: Code = Code::new(DOMAIN, 508);
 /// `COAP_SIGNALING_CODE_CSM`: the TCP peer announced its capabilities; no action is needed.
-pub const SIGNALING_CODE_CSM: i32 = 701;
+pub const SIGNALING_CODE_CSM: Code = Code::new(DOMAIN, 701);
 /// `COAP_SIGNALING_CODE_PING`: the TCP peer sent a ping; respond with a 7.03 Pong.
-pub const SIGNALING_CODE_PING: i32 = 702;
+pub const SIGNALING_CODE_PING: Code = Code::new(DOMAIN, 702);
 /// `COAP_SIGNALING_CODE_PONG`: the TCP peer responded to a ping; no action is needed.
-pub const SIGNALING_CODE_PONG: i32 = 703;
+pub const SIGNALING_CODE_PONG: Code = Code::new(DOMAIN, 703);
 /// `COAP_SIGNALING_CODE_RELEASE`: the peer will close the connection after responding; send new requests on a new connection.
-pub const SIGNALING_CODE_RELEASE: i32 = 704;
+pub const SIGNALING_CODE_RELEASE: Code = Code::new(DOMAIN, 704);
 /// `COAP_SIGNALING_CODE_ABORT`: the peer aborted the connection, leaving pending requests in doubt; reconnect, and verify any write before retrying.
-pub const SIGNALING_CODE_ABORT: i32 = 705;
+pub const SIGNALING_CODE_ABORT: Code = Code::new(DOMAIN, 705);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::COAP;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 63] = [
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802,
     0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825,
     0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a801,
 ];
 static SPARSE: [u64; 64] = [
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x19800000000, 0x3ea00039707, 0xffffffffffffffff,
     0x3300003a513, 0x5820032641b, 0xffffffffffffffff, 0x19400000000, 0x3e68000681d, 0xffffffffffffffff, 0x32c00039607,
-    0x57e00000000, 0x3f80003970d, 0x1ce00000000, 0x33e00039607, 0xffffffffffffffff, 0x4ae8000a825, 0x3280003660b,
+    0x57e00000000, 0x3f80003970d, 0x1ce00000000, 0x33e00039607, 0xffffffffffffffff, 0x4ae8000a825, 0x3280083660b,
     0x57a00000000, 0xffffffffffffffff, 0xffffffffffffffff, 0x33a00039604, 0x4aa8000a825, 0x32400039607, 0x34c00039602,
     0x3f00003621d, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x32000039602, 0x19a00000000,
-    0x3ec0003a824, 0x3708000681d, 0x3320003650f, 0xffffffffffffffff, 0x35a0003621f, 0x19600000000, 0x3e80003a825,
+    0x3ec0003a824, 0x3708000681d, 0x3320083650f, 0xffffffffffffffff, 0x35a0083621f, 0x19600000000, 0x3e80003a825,
     0xffffffffffffffff, 0xffffffffffffffff, 0x5800032241b, 0xffffffffffffffff, 0x19200000000, 0xffffffffffffffff,
     0xffffffffffffffff, 0x32a00039607, 0xffffffffffffffff, 0x57c00000000, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x4ac8000a825, 0x32600039709, 0x3f200039707, 0xffffffffffffffff, 0xffffffffffffffff,
-    0x3380003650f, 0x4a88000a825, 0x32200039708, 0xffffffffffffffff, 0x3ee0003621a, 0xffffffffffffffff,
+    0x3380083650f, 0x4a88000a825, 0x32200039708, 0xffffffffffffffff, 0x3ee0083621a, 0xffffffffffffffff,
 ];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
@@ -119,9 +116,9 @@ const INDEX: Index = Index {
 };
 static DENSE_ROWS: [u16; 0] = [];
 static SPARSE_ROWS: [u16; 64] = [
-    65535, 65535, 65535, 3, 25, 65535, 14, 36, 65535, 1, 65535, 65535, 13, 34, 31, 5, 20, 65535, 65535, 10, 32, 65535,
-    65535, 19, 65535, 8, 21, 29, 65535, 65535, 65535, 6, 4, 26, 65535, 15, 65535, 22, 2, 24, 65535, 65535, 35, 65535,
-    0, 65535, 65535, 12, 65535, 33, 65535, 65535, 65535, 65535, 9, 30, 65535, 65535, 17, 65535, 7, 65535, 27, 65535,
+    65535, 65535, 65535, 3, 21, 65535, 13, 31, 65535, 1, 65535, 65535, 12, 29, 26, 5, 17, 65535, 65535, 10, 27, 65535,
+    65535, 16, 65535, 8, 18, 24, 65535, 65535, 65535, 6, 4, 22, 65535, 14, 65535, 19, 2, 20, 65535, 65535, 30, 65535,
+    0, 65535, 65535, 11, 65535, 28, 65535, 65535, 65535, 65535, 9, 25, 65535, 65535, 15, 65535, 7, 65535, 23, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -130,37 +127,11 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 5] = [
-    Variant::new(412, 1, 0x3550f), Variant::new(503, 1, 0x3521a), Variant::new(404, 1, 0x3560b),
-    Variant::new(409, 1, 0x3550f), Variant::new(429, 1, 0x3521f),
-];
-static VARIANT_DISPLACEMENTS: [u16; 8] = [
-    0, 0, 0, 1, 3, 0, 0, 4,
-];
-static VARIANT_ROWS: [u16; 5] = [
-    18, 28, 11, 16, 23,
-];
-pub(crate) static VARIANTS: Variants = Variants {
-    slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
-};
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 37] = [
-    TextRow::new(201, 0, 0), TextRow::new(202, 0, 27), TextRow::new(203, 0, 54), TextRow::new(204, 0, 79),
-    TextRow::new(205, 0, 106), TextRow::new(231, 0, 133), TextRow::new(400, 0, 161), TextRow::new(401, 0, 192),
-    TextRow::new(402, 0, 224), TextRow::new(403, 0, 254), TextRow::new(404, 0, 283), TextRow::new(404, 1, 312),
-    TextRow::new(405, 0, 341), TextRow::new(406, 0, 372), TextRow::new(408, 0, 406), TextRow::new(409, 0, 436),
-    TextRow::new(409, 1, 464), TextRow::new(412, 0, 492), TextRow::new(412, 1, 531), TextRow::new(413, 0, 570),
-    TextRow::new(415, 0, 607), TextRow::new(422, 0, 653), TextRow::new(429, 0, 686), TextRow::new(429, 1, 723),
-    TextRow::new(500, 0, 760), TextRow::new(501, 0, 794), TextRow::new(502, 0, 829), TextRow::new(503, 0, 860),
-    TextRow::new(503, 1, 899), TextRow::new(504, 0, 938), TextRow::new(505, 0, 973), TextRow::new(508, 0, 1015),
-    TextRow::new(701, 0, 1052), TextRow::new(702, 0, 1076), TextRow::new(703, 0, 1101), TextRow::new(704, 0, 1126),
-    TextRow::new(705, 0, 1154),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 37] = [
+static META: [Meta; 32] = [
     Meta::new(201, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(202, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(203, 0x0, 0, 0, 65535, 0, 0),
@@ -171,25 +142,20 @@ static META: [Meta; 37] = [
     Meta::new(401, 0x39708, 0, 0, 65535, 13, 0),
     Meta::new(402, 0x39607, 0, 0, 65535, 95, 0),
     Meta::new(403, 0x39709, 0, 0, 65535, 1, 0),
-    Meta::new(404, 0x3660b, 0, 0, 65535, 2, 0),
-    Meta::new(404, 0x3560b, 1, 0, 65535, 2, 0),
+    Meta::new(404, 0x83660b, 0, 0, 65535, 2, 0),
     Meta::new(405, 0x39607, 0, 0, 65535, 95, 0),
     Meta::new(406, 0x39607, 0, 0, 65535, 95, 0),
     Meta::new(408, 0x3a513, 0, 0, 65535, 84, 0),
-    Meta::new(409, 0x3650f, 0, 0, 65535, 116, 0),
-    Meta::new(409, 0x3550f, 1, 0, 65535, 116, 0),
-    Meta::new(412, 0x3650f, 0, 0, 65535, 116, 0),
-    Meta::new(412, 0x3550f, 1, 0, 65535, 116, 0),
+    Meta::new(409, 0x83650f, 0, 0, 65535, 116, 0),
+    Meta::new(412, 0x83650f, 0, 0, 65535, 116, 0),
     Meta::new(413, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(415, 0x39607, 0, 0, 65535, 95, 0),
     Meta::new(422, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(429, 0x3621f, 0, 0, 65535, 11, 0),
-    Meta::new(429, 0x3521f, 1, 0, 65535, 11, 0),
+    Meta::new(429, 0x83621f, 0, 0, 65535, 11, 0),
     Meta::new(500, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(501, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(502, 0x3a824, 0, 0, 65535, 71, 0),
-    Meta::new(503, 0x3621a, 0, 0, 65535, 111, 0),
-    Meta::new(503, 0x3521a, 1, 0, 65535, 111, 0),
+    Meta::new(503, 0x83621a, 0, 0, 65535, 111, 0),
     Meta::new(504, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(505, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(508, 0x3970d, 0, 0, 65535, 39, 0),
@@ -199,7 +165,7 @@ static META: [Meta; 37] = [
     Meta::new(704, 0x32241b, 0, 0, 65535, 104, 0),
     Meta::new(705, 0x32641b, 0, 0, 65535, 104, 1),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 37] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 32] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 COAP_RESPONSE_CODE_CREATED\0\
@@ -213,23 +179,18 @@ COAP_RESPONSE_CODE_UNAUTHORIZED\0\
 COAP_RESPONSE_CODE_BAD_OPTION\0\
 COAP_RESPONSE_CODE_FORBIDDEN\0\
 COAP_RESPONSE_CODE_NOT_FOUND\0\
-COAP_RESPONSE_CODE_NOT_FOUND\0\
 COAP_RESPONSE_CODE_NOT_ALLOWED\0\
 COAP_RESPONSE_CODE_NOT_ACCEPTABLE\0\
 COAP_RESPONSE_CODE_INCOMPLETE\0\
 COAP_RESPONSE_CODE_CONFLICT\0\
-COAP_RESPONSE_CODE_CONFLICT\0\
-COAP_RESPONSE_CODE_PRECONDITION_FAILED\0\
 COAP_RESPONSE_CODE_PRECONDITION_FAILED\0\
 COAP_RESPONSE_CODE_REQUEST_TOO_LARGE\0\
 COAP_RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT\0\
 COAP_RESPONSE_CODE_UNPROCESSABLE\0\
 COAP_RESPONSE_CODE_TOO_MANY_REQUESTS\0\
-COAP_RESPONSE_CODE_TOO_MANY_REQUESTS\0\
 COAP_RESPONSE_CODE_INTERNAL_ERROR\0\
 COAP_RESPONSE_CODE_NOT_IMPLEMENTED\0\
 COAP_RESPONSE_CODE_BAD_GATEWAY\0\
-COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE\0\
 COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE\0\
 COAP_RESPONSE_CODE_GATEWAY_TIMEOUT\0\
 COAP_RESPONSE_CODE_PROXYING_NOT_SUPPORTED\0\
@@ -240,11 +201,12 @@ COAP_SIGNALING_CODE_PONG\0\
 COAP_SIGNALING_CODE_RELEASE\0\
 COAP_SIGNALING_CODE_ABORT\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 38] = [
-    0, 27, 54, 79, 106, 133, 161, 192, 224, 254, 283, 312, 341, 372, 406, 436, 464, 492, 531, 570, 607, 653, 686, 723,
-    760, 794, 829, 860, 899, 938, 973, 1015, 1052, 1076, 1101, 1126, 1154, 1180,
+static NAMES_AT: [u32; 33] = [
+    0, 27, 54, 79, 106, 133, 161, 192, 224, 254, 283, 312, 343, 377, 407, 435, 474, 511, 557, 590, 627, 661, 696, 727,
+    766, 801, 843, 880, 904, 929, 954, 982, 1008,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the resource was created; no action is needed\0\
 the resource was deleted or did not exist; no action is needed\0\
@@ -256,25 +218,20 @@ the request is invalid; check its options and format, and check whether a gatewa
 the client is not authenticated; supply a key and identity, or a new OSCORE context\0\
 the server does not recognize a critical option; remove that option\0\
 the server forbids the request; check the client's permissions and the server's access rules\0\
-the resource does not exist, possibly because an earlier attempt deleted it; check `/.well-known/core`\0\
 the resource does not exist; list the resources at `/.well-known/core`\0\
 the resource does not allow this method; use another method\0\
 the content is not available in the requested format; change the Accept option\0\
 blocks of the request are missing, and earlier ones may have been applied; verify the write, then restart from the first block\0\
-the request conflicts with the resource's state, possibly set by an earlier attempt; read the resource before retrying\0\
 the request conflicts with the resource's state; read the resource and update the request\0\
-If-Match or If-None-Match failed, possibly because an earlier attempt succeeded; read the resource before retrying\0\
 If-Match or If-None-Match failed; read the resource, then retry with its new ETag\0\
 the payload is too large; send it in blocks of the size given in the response\0\
 the server does not support this content format; use another format\0\
 the payload is well-formed but cannot be processed; check its contents\0\
-the server is rate limiting requests, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying\0\
-the server is rate limiting requests; wait for Max-Age seconds, then retry\0\
+the server is rate limiting requests; wait for Max-Age seconds before retrying\0\
 the server failed, possibly after making changes; verify any write before retrying\0\
 the server does not implement this method; use another method\0\
 the proxy received an invalid response from the device, which may have applied the request; verify any write before retrying\0\
-the server is unavailable, but may have handled an earlier transmission; wait for Max-Age seconds, and verify any write before retrying\0\
-the server is unavailable; wait for Max-Age seconds, then retry\0\
+the server is unavailable; wait for Max-Age seconds before retrying\0\
 the proxy received no response from the device, which may have applied the request; verify any write before retrying\0\
 the server is not a proxy and did not forward the request; contact the device directly\0\
 the request passed through too many proxies, possibly in a loop; check the proxy addresses\0\
@@ -284,20 +241,20 @@ the TCP peer responded to a ping; no action is needed\0\
 the peer will close the connection after responding; send new requests on a new connection\0\
 the peer aborted the connection, leaving pending requests in doubt; reconnect, and verify any write before retrying\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 38] = [
-    0, 46, 109, 177, 223, 293, 337, 443, 527, 595, 688, 791, 862, 922, 1001, 1128, 1247, 1337, 1452, 1534, 1612, 1680,
-    1751, 1898, 1973, 2056, 2118, 2243, 2379, 2443, 2560, 2647, 2738, 2799, 2850, 2904, 2995, 3111,
+static MESSAGES_AT: [u32; 33] = [
+    0, 46, 109, 177, 223, 293, 337, 443, 527, 595, 688, 759, 819, 898, 1025, 1115, 1197, 1275, 1343, 1414, 1493, 1576,
+    1638, 1763, 1831, 1948, 2035, 2126, 2187, 2238, 2292, 2383, 2499,
 ];
 static NAME_SLOTS: [Slot; 35] = [
-    Slot::new(436, 27, 15), Slot::new(1015, 36, 31), Slot::new(492, 38, 17), Slot::new(161, 30, 6),
-    Slot::new(192, 31, 7), Slot::new(106, 26, 4), Slot::new(1076, 24, 33), Slot::new(341, 30, 12),
-    Slot::new(829, 30, 26), Slot::new(570, 36, 19), Slot::new(406, 29, 14), Slot::new(653, 32, 21),
-    Slot::new(54, 24, 2), Slot::new(1126, 27, 35), Slot::new(1154, 25, 36), Slot::new(372, 33, 13),
-    Slot::new(254, 28, 9), Slot::new(686, 36, 22), Slot::new(607, 45, 20), Slot::new(224, 29, 8),
-    Slot::new(760, 33, 24), Slot::new(0, 26, 0), Slot::new(283, 28, 10), Slot::new(1052, 23, 32),
-    Slot::new(133, 27, 5), Slot::new(27, 26, 1), Slot::new(794, 34, 25), Slot::new(860, 38, 27),
-    Slot::new(1101, 24, 34), Slot::new(938, 34, 29), Slot::new(79, 26, 3), Slot::new(973, 41, 30),
-    Slot::new(0, 26, 0), Slot::new(0, 26, 0), Slot::new(0, 26, 0),
+    Slot::new(407, 27, 14), Slot::new(843, 36, 26), Slot::new(435, 38, 15), Slot::new(161, 30, 6),
+    Slot::new(192, 31, 7), Slot::new(106, 26, 4), Slot::new(904, 24, 28), Slot::new(312, 30, 11),
+    Slot::new(696, 30, 22), Slot::new(474, 36, 16), Slot::new(377, 29, 13), Slot::new(557, 32, 18),
+    Slot::new(54, 24, 2), Slot::new(954, 27, 30), Slot::new(982, 25, 31), Slot::new(343, 33, 12),
+    Slot::new(254, 28, 9), Slot::new(590, 36, 19), Slot::new(511, 45, 17), Slot::new(224, 29, 8),
+    Slot::new(627, 33, 20), Slot::new(0, 26, 0), Slot::new(283, 28, 10), Slot::new(880, 23, 27),
+    Slot::new(133, 27, 5), Slot::new(27, 26, 1), Slot::new(661, 34, 21), Slot::new(727, 38, 23),
+    Slot::new(929, 24, 29), Slot::new(766, 34, 24), Slot::new(79, 26, 3), Slot::new(801, 41, 25), Slot::new(0, 26, 0),
+    Slot::new(0, 26, 0), Slot::new(0, 26, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
     65526, 5, 5, 65531, 65531, 0, 65531, 0, 0, 0, 0, 1, 0, 0, 2, 0, 65535, 65531, 0, 0, 8, 0, 0, 65531, 24, 65520, 3,
@@ -310,14 +267,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "coap",
     source: "RFC 7252, 7959, 8132, 8323, 8768, 9177; coap3/pdu.h 4.3.1",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

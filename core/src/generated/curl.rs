@@ -2,244 +2,244 @@
 //! libcurl: the `CURLcode` that a transfer returns, which is also the exit status of `curl`.
 //!
 //! `CURLE_OK` means that a response arrived, whatever its status. A 500 is `CURLE_OK` unless `--fail` turns it into 22.
-//! `derrno_from_curl()` in `derrno/curl.h` combines the code and the status.
+//! `derrno_from_curl()` in `derrno/client/curl.h` combines the code and the status.
 //!
-//! The code alone does not show whether the request was sent. If `CURLINFO_PRETRANSFER_TIME` is 0, it was not
-//! ([`NOT_SENT`]).
+//! The code alone does not show whether the request was sent. Even a failed connection can be the second one: libcurl
+//! resends a request when a reused connection closes without a response, and it follows redirects if asked to.
+//! `derrno_from_curl()` reads the handle and adds the fact `not_sent` or `resent`. State `sent_once` only if redirects are
+//! off and `CURLOPT_FRESH_CONNECT` is set. An FTP or SFTP transfer with `--quote` or `--ftp-create-dirs` has
+//! `several_steps`.
 //!
 //! For example, a POST fails with 28 after 30 seconds. The server may have stored it, so `curl:28` is `maybe_applied`.
-//! With the message `Failed to connect to db port 80 after 30000 ms: Timeout was reached`, the code is `curl:28@1`, which
-//! is `not_applied` and safe to retry.
+//! If the connection was never established, the code is `curl:28@1+not_sent`, which is `not_applied` and safe to retry.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: before the request was sent, while `CURLINFO_PRETRANSFER_TIME` is 0.
-pub const NOT_SENT: u16 = 1;
+pub const NOT_SENT: Context = Context::new(DOMAIN, 1);
 /// `CURLE_OK`: a response arrived; check its status to see whether the request succeeded.
-pub const CURLE_OK: i32 = 0;
+pub const CURLE_OK: Code = Code::new(DOMAIN, 0);
 /// `CURLE_UNSUPPORTED_PROTOCOL`: libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and verify any write if a response arrived.
-pub const CURLE_UNSUPPORTED_PROTOCOL: i32 = 1;
+pub const CURLE_UNSUPPORTED_PROTOCOL: Code = Code::new(DOMAIN, 1);
 /// `CURLE_FAILED_INIT`: libcurl failed to initialize a component, usually for lack of memory; free memory, and verify any write before retrying.
-pub const CURLE_FAILED_INIT: i32 = 2;
+pub const CURLE_FAILED_INIT: Code = Code::new(DOMAIN, 2);
 /// `CURLE_URL_MALFORMAT`: the URL is malformed; fix the URL, and quote it when using a shell.
-pub const CURLE_URL_MALFORMAT: i32 = 3;
+pub const CURLE_URL_MALFORMAT: Code = Code::new(DOMAIN, 3);
 /// `CURLE_NOT_BUILT_IN`: this libcurl build lacks the feature; use another build, or do not use the feature.
-pub const CURLE_NOT_BUILT_IN: i32 = 4;
+pub const CURLE_NOT_BUILT_IN: Code = Code::new(DOMAIN, 4);
 /// `CURLE_COULDNT_RESOLVE_PROXY`: the proxy name could not be resolved; check `http\_proxy`, `https\_proxy` and DNS, and verify any write if a redirect was followed or a connection was reused.
-pub const CURLE_COULDNT_RESOLVE_PROXY: i32 = 5;
+pub const CURLE_COULDNT_RESOLVE_PROXY: Code = Code::new(DOMAIN, 5);
 /// `CURLE_COULDNT_RESOLVE_HOST`: the server name could not be resolved; check the name and DNS, and verify any write if a redirect was followed or a connection was reused.
-pub const CURLE_COULDNT_RESOLVE_HOST: i32 = 6;
+pub const CURLE_COULDNT_RESOLVE_HOST: Code = Code::new(DOMAIN, 6);
 /// `CURLE_COULDNT_CONNECT`: the connection to the server or proxy failed; check the service, port and firewall, and verify any write if a redirect was followed or a connection was reused.
-pub const CURLE_COULDNT_CONNECT: i32 = 7;
+pub const CURLE_COULDNT_CONNECT: Code = Code::new(DOMAIN, 7);
 /// `CURLE_WEIRD_SERVER_REPLY`: the server's response cannot be parsed; check the port, and verify any write before retrying.
-pub const CURLE_WEIRD_SERVER_REPLY: i32 = 8;
+pub const CURLE_WEIRD_SERVER_REPLY: Code = Code::new(DOMAIN, 8);
 /// `CURLE_REMOTE_ACCESS_DENIED`: the server denied access; check the path and its permissions.
-pub const CURLE_REMOTE_ACCESS_DENIED: i32 = 9;
+pub const CURLE_REMOTE_ACCESS_DENIED: Code = Code::new(DOMAIN, 9);
 /// `CURLE_FTP_ACCEPT_FAILED`: the FTP server could not connect back; use passive mode, and check the remote file after an upload.
-pub const CURLE_FTP_ACCEPT_FAILED: i32 = 10;
+pub const CURLE_FTP_ACCEPT_FAILED: Code = Code::new(DOMAIN, 10);
 /// `CURLE_FTP_WEIRD_PASS_REPLY`: the FTP server's reply to PASS is unrecognized; check that the server uses FTP.
-pub const CURLE_FTP_WEIRD_PASS_REPLY: i32 = 11;
+pub const CURLE_FTP_WEIRD_PASS_REPLY: Code = Code::new(DOMAIN, 11);
 /// `CURLE_FTP_ACCEPT_TIMEOUT`: the FTP server did not connect back in time; use passive mode, and check the remote file after an upload.
-pub const CURLE_FTP_ACCEPT_TIMEOUT: i32 = 12;
+pub const CURLE_FTP_ACCEPT_TIMEOUT: Code = Code::new(DOMAIN, 12);
 /// `CURLE_FTP_WEIRD_PASV_REPLY`: the FTP server's reply to PASV is unrecognized; try active mode.
-pub const CURLE_FTP_WEIRD_PASV_REPLY: i32 = 13;
+pub const CURLE_FTP_WEIRD_PASV_REPLY: Code = Code::new(DOMAIN, 13);
 /// `CURLE_FTP_WEIRD_227_FORMAT`: the FTP server's 227 reply cannot be parsed; try EPSV.
-pub const CURLE_FTP_WEIRD_227_FORMAT: i32 = 14;
+pub const CURLE_FTP_WEIRD_227_FORMAT: Code = Code::new(DOMAIN, 14);
 /// `CURLE_FTP_CANT_GET_HOST`: the host in the FTP server's 227 reply cannot be resolved; use `--ftp-skip-pasv-ip`.
-pub const CURLE_FTP_CANT_GET_HOST: i32 = 15;
+pub const CURLE_FTP_CANT_GET_HOST: Code = Code::new(DOMAIN, 15);
 /// `CURLE_HTTP2`: an HTTP/2 error left the request in doubt; verify any write, and try `--http1.1`.
-pub const CURLE_HTTP2: i32 = 16;
+pub const CURLE_HTTP2: Code = Code::new(DOMAIN, 16);
 /// `CURLE_FTP_COULDNT_SET_TYPE`: the FTP server rejected the transfer type; switch between ASCII and binary.
-pub const CURLE_FTP_COULDNT_SET_TYPE: i32 = 17;
+pub const CURLE_FTP_COULDNT_SET_TYPE: Code = Code::new(DOMAIN, 17);
 /// `CURLE_PARTIAL_FILE`: the request was processed, but the response is truncated; verify any write, or resume with `-C -`.
-pub const CURLE_PARTIAL_FILE: i32 = 18;
+pub const CURLE_PARTIAL_FILE: Code = Code::new(DOMAIN, 18);
 /// `CURLE_FTP_COULDNT_RETR_FILE`: the FTP server did not send the file; check the path and permissions.
-pub const CURLE_FTP_COULDNT_RETR_FILE: i32 = 19;
+pub const CURLE_FTP_COULDNT_RETR_FILE: Code = Code::new(DOMAIN, 19);
 /// `CURLE_OBSOLETE20`: libcurl has not used code 20 since 7.19; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE20: i32 = 20;
+pub const CURLE_OBSOLETE20: Code = Code::new(DOMAIN, 20);
 /// `CURLE_QUOTE_ERROR`: the server rejected a `-Q` command after running the earlier ones; use `-v` to see which commands ran.
-pub const CURLE_QUOTE_ERROR: i32 = 21;
+pub const CURLE_QUOTE_ERROR: Code = Code::new(DOMAIN, 21);
 /// `CURLE_HTTP_RETURNED_ERROR`: the server returned a status of 400 or above; check the status code to find the outcome and what to do next.
-pub const CURLE_HTTP_RETURNED_ERROR: i32 = 22;
+pub const CURLE_HTTP_RETURNED_ERROR: Code = Code::new(DOMAIN, 22);
 /// `CURLE_WRITE_ERROR`: the server processed the request, but the response could not be written; check the disk, path or pipe, and verify any write before retrying.
-pub const CURLE_WRITE_ERROR: i32 = 23;
+pub const CURLE_WRITE_ERROR: Code = Code::new(DOMAIN, 23);
 /// `CURLE_OBSOLETE24`: libcurl does not use code 24; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE24: i32 = 24;
+pub const CURLE_OBSOLETE24: Code = Code::new(DOMAIN, 24);
 /// `CURLE_UPLOAD_FAILED`: the server rejected the upload; check the remote path and permissions, and verify any write before retrying.
-pub const CURLE_UPLOAD_FAILED: i32 = 25;
+pub const CURLE_UPLOAD_FAILED: Code = Code::new(DOMAIN, 25);
 /// `CURLE_READ_ERROR`: the upload data could not be read, and part of it may have been sent; check the file, and verify any write before retrying.
-pub const CURLE_READ_ERROR: i32 = 26;
+pub const CURLE_READ_ERROR: Code = Code::new(DOMAIN, 26);
 /// `CURLE_OUT_OF_MEMORY`: libcurl ran out of memory, perhaps after sending the request; free memory, and verify any write before retrying.
-pub const CURLE_OUT_OF_MEMORY: i32 = 27;
+pub const CURLE_OUT_OF_MEMORY: Code = Code::new(DOMAIN, 27);
 /// `CURLE_OPERATION_TIMEDOUT`: the transfer timed out; raise `--max-time`, and verify any write before retrying.
-pub const CURLE_OPERATION_TIMEDOUT: i32 = 28;
+pub const CURLE_OPERATION_TIMEDOUT: Code = Code::new(DOMAIN, 28);
 /// `CURLE_OBSOLETE29`: libcurl does not use code 29; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE29: i32 = 29;
+pub const CURLE_OBSOLETE29: Code = Code::new(DOMAIN, 29);
 /// `CURLE_FTP_PORT_FAILED`: the FTP server rejected PORT; use passive mode.
-pub const CURLE_FTP_PORT_FAILED: i32 = 30;
+pub const CURLE_FTP_PORT_FAILED: Code = Code::new(DOMAIN, 30);
 /// `CURLE_FTP_COULDNT_USE_REST`: the FTP server cannot resume a transfer; download the whole file.
-pub const CURLE_FTP_COULDNT_USE_REST: i32 = 31;
+pub const CURLE_FTP_COULDNT_USE_REST: Code = Code::new(DOMAIN, 31);
 /// `CURLE_OBSOLETE32`: libcurl does not use code 32; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE32: i32 = 32;
+pub const CURLE_OBSOLETE32: Code = Code::new(DOMAIN, 32);
 /// `CURLE_RANGE_ERROR`: the server does not support range requests; download the whole file.
-pub const CURLE_RANGE_ERROR: i32 = 33;
+pub const CURLE_RANGE_ERROR: Code = Code::new(DOMAIN, 33);
 /// `CURLE_HTTP_POST_ERROR`: an old libcurl could not build the POST request; check the POST options. No current release sends it.
-pub const CURLE_HTTP_POST_ERROR: i32 = 34;
+pub const CURLE_HTTP_POST_ERROR: Code = Code::new(DOMAIN, 34);
 /// `CURLE_SSL_CONNECT_ERROR`: the TLS handshake failed; see the error message for the cause, such as a non-TLS port, an old TLS version or a proxy.
-pub const CURLE_SSL_CONNECT_ERROR: i32 = 35;
+pub const CURLE_SSL_CONNECT_ERROR: Code = Code::new(DOMAIN, 35);
 /// `CURLE_BAD_DOWNLOAD_RESUME`: the resume offset is past the end of the file; restart the download.
-pub const CURLE_BAD_DOWNLOAD_RESUME: i32 = 36;
+pub const CURLE_BAD_DOWNLOAD_RESUME: Code = Code::new(DOMAIN, 36);
 /// `CURLE_FILE_COULDNT_READ_FILE`: the file:// path cannot be opened; check the path and permissions.
-pub const CURLE_FILE_COULDNT_READ_FILE: i32 = 37;
+pub const CURLE_FILE_COULDNT_READ_FILE: Code = Code::new(DOMAIN, 37);
 /// `CURLE_LDAP_CANNOT_BIND`: the LDAP bind failed; check the user name and password.
-pub const CURLE_LDAP_CANNOT_BIND: i32 = 38;
+pub const CURLE_LDAP_CANNOT_BIND: Code = Code::new(DOMAIN, 38);
 /// `CURLE_LDAP_SEARCH_FAILED`: the LDAP search failed; check the search base and filter.
-pub const CURLE_LDAP_SEARCH_FAILED: i32 = 39;
+pub const CURLE_LDAP_SEARCH_FAILED: Code = Code::new(DOMAIN, 39);
 /// `CURLE_OBSOLETE40`: libcurl does not use code 40; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE40: i32 = 40;
+pub const CURLE_OBSOLETE40: Code = Code::new(DOMAIN, 40);
 /// `CURLE_FUNCTION_NOT_FOUND`: an old libcurl could not find a library function; install that library. No current release sends it.
-pub const CURLE_FUNCTION_NOT_FOUND: i32 = 41;
+pub const CURLE_FUNCTION_NOT_FOUND: Code = Code::new(DOMAIN, 41);
 /// `CURLE_ABORTED_BY_CALLBACK`: a callback aborted the transfer, and the request may have been processed; verify any write before retrying.
-pub const CURLE_ABORTED_BY_CALLBACK: i32 = 42;
+pub const CURLE_ABORTED_BY_CALLBACK: Code = Code::new(DOMAIN, 42);
 /// `CURLE_BAD_FUNCTION_ARGUMENT`: libcurl was called with an invalid argument; fix the bug in the application.
-pub const CURLE_BAD_FUNCTION_ARGUMENT: i32 = 43;
+pub const CURLE_BAD_FUNCTION_ARGUMENT: Code = Code::new(DOMAIN, 43);
 /// `CURLE_OBSOLETE44`: libcurl does not use code 44; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE44: i32 = 44;
+pub const CURLE_OBSOLETE44: Code = Code::new(DOMAIN, 44);
 /// `CURLE_INTERFACE_FAILED`: the outgoing interface or address is unavailable; fix `--interface`.
-pub const CURLE_INTERFACE_FAILED: i32 = 45;
+pub const CURLE_INTERFACE_FAILED: Code = Code::new(DOMAIN, 45);
 /// `CURLE_OBSOLETE46`: libcurl does not use code 46; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE46: i32 = 46;
+pub const CURLE_OBSOLETE46: Code = Code::new(DOMAIN, 46);
 /// `CURLE_TOO_MANY_REDIRECTS`: the redirect limit was reached; trace the redirects with `-v`, or raise `--max-redirs`.
-pub const CURLE_TOO_MANY_REDIRECTS: i32 = 47;
+pub const CURLE_TOO_MANY_REDIRECTS: Code = Code::new(DOMAIN, 47);
 /// `CURLE_UNKNOWN_OPTION`: this version of libcurl does not recognize an option; upgrade libcurl, or omit the option.
-pub const CURLE_UNKNOWN_OPTION: i32 = 48;
+pub const CURLE_UNKNOWN_OPTION: Code = Code::new(DOMAIN, 48);
 /// `CURLE_SETOPT_OPTION_SYNTAX`: an option value is malformed; check the option's syntax.
-pub const CURLE_SETOPT_OPTION_SYNTAX: i32 = 49;
+pub const CURLE_SETOPT_OPTION_SYNTAX: Code = Code::new(DOMAIN, 49);
 /// `CURLE_OBSOLETE50`: libcurl does not use code 50; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE50: i32 = 50;
+pub const CURLE_OBSOLETE50: Code = Code::new(DOMAIN, 50);
 /// `CURLE_OBSOLETE51`: the server's certificate does not match the host name (curl before 7.62); use a host name listed in the certificate. No current release sends it.
-pub const CURLE_OBSOLETE51: i32 = 51;
+pub const CURLE_OBSOLETE51: Code = Code::new(DOMAIN, 51);
 /// `CURLE_GOT_NOTHING`: the server closed the connection without a response; check its log, and verify any write before retrying.
-pub const CURLE_GOT_NOTHING: i32 = 52;
+pub const CURLE_GOT_NOTHING: Code = Code::new(DOMAIN, 52);
 /// `CURLE_SSL_ENGINE_NOTFOUND`: the OpenSSL engine was not found; install the engine, or fix `--engine`.
-pub const CURLE_SSL_ENGINE_NOTFOUND: i32 = 53;
+pub const CURLE_SSL_ENGINE_NOTFOUND: Code = Code::new(DOMAIN, 53);
 /// `CURLE_SSL_ENGINE_SETFAILED`: the OpenSSL engine cannot be set as the default; check its configuration.
-pub const CURLE_SSL_ENGINE_SETFAILED: i32 = 54;
+pub const CURLE_SSL_ENGINE_SETFAILED: Code = Code::new(DOMAIN, 54);
 /// `CURLE_SEND_ERROR`: the connection failed while sending the request; verify any write before retrying.
-pub const CURLE_SEND_ERROR: i32 = 55;
+pub const CURLE_SEND_ERROR: Code = Code::new(DOMAIN, 55);
 /// `CURLE_RECV_ERROR`: the connection failed while receiving the response; verify any write before retrying.
-pub const CURLE_RECV_ERROR: i32 = 56;
+pub const CURLE_RECV_ERROR: Code = Code::new(DOMAIN, 56);
 /// `CURLE_OBSOLETE57`: libcurl does not use code 57; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE57: i32 = 57;
+pub const CURLE_OBSOLETE57: Code = Code::new(DOMAIN, 57);
 /// `CURLE_SSL_CERTPROBLEM`: the client certificate or key is unusable; check that `--cert` and `--key` are valid and match.
-pub const CURLE_SSL_CERTPROBLEM: i32 = 58;
+pub const CURLE_SSL_CERTPROBLEM: Code = Code::new(DOMAIN, 58);
 /// `CURLE_SSL_CIPHER`: none of the specified ciphers is usable; fix `--ciphers`.
-pub const CURLE_SSL_CIPHER: i32 = 59;
+pub const CURLE_SSL_CIPHER: Code = Code::new(DOMAIN, 59);
 /// `CURLE_PEER_FAILED_VERIFICATION`: the server's certificate or SSH key is not trusted; see the error message to find out whether the issuer, the name or the validity period is at fault.
-pub const CURLE_PEER_FAILED_VERIFICATION: i32 = 60;
+pub const CURLE_PEER_FAILED_VERIFICATION: Code = Code::new(DOMAIN, 60);
 /// `CURLE_BAD_CONTENT_ENCODING`: libcurl cannot decode the response's content encoding; omit `--compressed`.
-pub const CURLE_BAD_CONTENT_ENCODING: i32 = 61;
+pub const CURLE_BAD_CONTENT_ENCODING: Code = Code::new(DOMAIN, 61);
 /// `CURLE_OBSOLETE62`: the LDAP URL is invalid (libcurl before 7.82); fix the URL. No current release sends it.
-pub const CURLE_OBSOLETE62: i32 = 62;
+pub const CURLE_OBSOLETE62: Code = Code::new(DOMAIN, 62);
 /// `CURLE_FILESIZE_EXCEEDED`: the response is larger than `--max-filesize`; raise the limit.
-pub const CURLE_FILESIZE_EXCEEDED: i32 = 63;
+pub const CURLE_FILESIZE_EXCEEDED: Code = Code::new(DOMAIN, 63);
 /// `CURLE_USE_SSL_FAILED`: TLS is required, but the FTP or mail server does not offer it; enable TLS on the server, or use its TLS port.
-pub const CURLE_USE_SSL_FAILED: i32 = 64;
+pub const CURLE_USE_SSL_FAILED: Code = Code::new(DOMAIN, 64);
 /// `CURLE_SEND_FAIL_REWIND`: the data had to be resent, but its source cannot be rewound; upload from a file, and verify any write before retrying.
-pub const CURLE_SEND_FAIL_REWIND: i32 = 65;
+pub const CURLE_SEND_FAIL_REWIND: Code = Code::new(DOMAIN, 65);
 /// `CURLE_SSL_ENGINE_INITFAILED`: the OpenSSL engine failed to initialize; check its configuration and device.
-pub const CURLE_SSL_ENGINE_INITFAILED: i32 = 66;
+pub const CURLE_SSL_ENGINE_INITFAILED: Code = Code::new(DOMAIN, 66);
 /// `CURLE_LOGIN_DENIED`: the server rejected the login; check the user name and password.
-pub const CURLE_LOGIN_DENIED: i32 = 67;
+pub const CURLE_LOGIN_DENIED: Code = Code::new(DOMAIN, 67);
 /// `CURLE_TFTP_NOTFOUND`: the TFTP server has no such file; check the name and the server's directory.
-pub const CURLE_TFTP_NOTFOUND: i32 = 68;
+pub const CURLE_TFTP_NOTFOUND: Code = Code::new(DOMAIN, 68);
 /// `CURLE_TFTP_PERM`: the TFTP server denied access; make the remote file world-readable or writable.
-pub const CURLE_TFTP_PERM: i32 = 69;
+pub const CURLE_TFTP_PERM: Code = Code::new(DOMAIN, 69);
 /// `CURLE_REMOTE_DISK_FULL`: the server's disk is full, and the file may have been partly written; free up space, then upload the file again.
-pub const CURLE_REMOTE_DISK_FULL: i32 = 70;
+pub const CURLE_REMOTE_DISK_FULL: Code = Code::new(DOMAIN, 70);
 /// `CURLE_TFTP_ILLEGAL`: the TFTP server does not support the operation; check its version.
-pub const CURLE_TFTP_ILLEGAL: i32 = 71;
+pub const CURLE_TFTP_ILLEGAL: Code = Code::new(DOMAIN, 71);
 /// `CURLE_TFTP_UNKNOWNID`: the TFTP server does not recognize the transfer ID; restart the transfer.
-pub const CURLE_TFTP_UNKNOWNID: i32 = 72;
+pub const CURLE_TFTP_UNKNOWNID: Code = Code::new(DOMAIN, 72);
 /// `CURLE_REMOTE_FILE_EXISTS`: the remote file already exists, perhaps from an earlier attempt; check the file, or use another name.
-pub const CURLE_REMOTE_FILE_EXISTS: i32 = 73;
+pub const CURLE_REMOTE_FILE_EXISTS: Code = Code::new(DOMAIN, 73);
 /// `CURLE_TFTP_NOSUCHUSER`: the TFTP server has no such user; check the user name.
-pub const CURLE_TFTP_NOSUCHUSER: i32 = 74;
+pub const CURLE_TFTP_NOSUCHUSER: Code = Code::new(DOMAIN, 74);
 /// `CURLE_OBSOLETE75`: libcurl does not use code 75; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE75: i32 = 75;
+pub const CURLE_OBSOLETE75: Code = Code::new(DOMAIN, 75);
 /// `CURLE_OBSOLETE76`: libcurl does not use code 76; check which program reported it. No current release sends it.
-pub const CURLE_OBSOLETE76: i32 = 76;
+pub const CURLE_OBSOLETE76: Code = Code::new(DOMAIN, 76);
 /// `CURLE_SSL_CACERT_BADFILE`: the CA certificate file cannot be read; install `ca-certificates`, or fix `--cacert`.
-pub const CURLE_SSL_CACERT_BADFILE: i32 = 77;
+pub const CURLE_SSL_CACERT_BADFILE: Code = Code::new(DOMAIN, 77);
 /// `CURLE_REMOTE_FILE_NOT_FOUND`: the server has no such file; check the path.
-pub const CURLE_REMOTE_FILE_NOT_FOUND: i32 = 78;
+pub const CURLE_REMOTE_FILE_NOT_FOUND: Code = Code::new(DOMAIN, 78);
 /// `CURLE_SSH`: SSH failed, and a file may have been partly written; see the error message for details.
-pub const CURLE_SSH: i32 = 79;
+pub const CURLE_SSH: Code = Code::new(DOMAIN, 79);
 /// `CURLE_SSL_SHUTDOWN_FAILED`: the response is complete, and only the TLS shutdown failed; no action is needed.
-pub const CURLE_SSL_SHUTDOWN_FAILED: i32 = 80;
-/// `CURLE_AGAIN`: the socket is not ready, so this call transferred nothing; wait with `poll()`, then retry the call.
-pub const CURLE_AGAIN: i32 = 81;
+pub const CURLE_SSL_SHUTDOWN_FAILED: Code = Code::new(DOMAIN, 80);
+/// `CURLE_AGAIN`: the socket is not ready, so this call transferred nothing; wait with `poll()`, then retry the call, but verify a request that was already sent before resending it.
+pub const CURLE_AGAIN: Code = Code::new(DOMAIN, 81);
 /// `CURLE_SSL_CRL_BADFILE`: the certificate revocation list cannot be read; fix `--crlfile`.
-pub const CURLE_SSL_CRL_BADFILE: i32 = 82;
+pub const CURLE_SSL_CRL_BADFILE: Code = Code::new(DOMAIN, 82);
 /// `CURLE_SSL_ISSUER_ERROR`: the server's certificate is not from the required issuer; fix `CURLOPT\_ISSUERCERT`, or check the server's identity.
-pub const CURLE_SSL_ISSUER_ERROR: i32 = 83;
+pub const CURLE_SSL_ISSUER_ERROR: Code = Code::new(DOMAIN, 83);
 /// `CURLE_FTP_PRET_FAILED`: the FTP server rejected PRET; omit `--ftp-pret`.
-pub const CURLE_FTP_PRET_FAILED: i32 = 84;
+pub const CURLE_FTP_PRET_FAILED: Code = Code::new(DOMAIN, 84);
 /// `CURLE_RTSP_CSEQ_ERROR`: RTSP responses arrived out of sequence; reconnect.
-pub const CURLE_RTSP_CSEQ_ERROR: i32 = 85;
+pub const CURLE_RTSP_CSEQ_ERROR: Code = Code::new(DOMAIN, 85);
 /// `CURLE_RTSP_SESSION_ERROR`: the RTSP session ID does not match; start a new session.
-pub const CURLE_RTSP_SESSION_ERROR: i32 = 86;
+pub const CURLE_RTSP_SESSION_ERROR: Code = Code::new(DOMAIN, 86);
 /// `CURLE_FTP_BAD_FILE_LIST`: the FTP directory listing cannot be parsed; specify the files explicitly.
-pub const CURLE_FTP_BAD_FILE_LIST: i32 = 87;
+pub const CURLE_FTP_BAD_FILE_LIST: Code = Code::new(DOMAIN, 87);
 /// `CURLE_CHUNK_FAILED`: a chunk callback failed after earlier files were transferred; check the callback and those files.
-pub const CURLE_CHUNK_FAILED: i32 = 88;
+pub const CURLE_CHUNK_FAILED: Code = Code::new(DOMAIN, 88);
 /// `CURLE_NO_CONNECTION_AVAILABLE`: the application's connection limit has been reached; wait for a free connection.
-pub const CURLE_NO_CONNECTION_AVAILABLE: i32 = 89;
+pub const CURLE_NO_CONNECTION_AVAILABLE: Code = Code::new(DOMAIN, 89);
 /// `CURLE_SSL_PINNEDPUBKEYNOTMATCH`: the server's key does not match the pinned key; pin the new key only if the change was intended.
-pub const CURLE_SSL_PINNEDPUBKEYNOTMATCH: i32 = 90;
+pub const CURLE_SSL_PINNEDPUBKEYNOTMATCH: Code = Code::new(DOMAIN, 90);
 /// `CURLE_SSL_INVALIDCERTSTATUS`: the server sent no valid OCSP status for its certificate; enable OCSP stapling on the server.
-pub const CURLE_SSL_INVALIDCERTSTATUS: i32 = 91;
+pub const CURLE_SSL_INVALIDCERTSTATUS: Code = Code::new(DOMAIN, 91);
 /// `CURLE_HTTP2_STREAM`: the server reset the HTTP/2 stream; see the code in parentheses, and verify any write before retrying.
-pub const CURLE_HTTP2_STREAM: i32 = 92;
+pub const CURLE_HTTP2_STREAM: Code = Code::new(DOMAIN, 92);
 /// `CURLE_RECURSIVE_API_CALL`: libcurl was called from its own callback; make the call after the callback returns.
-pub const CURLE_RECURSIVE_API_CALL: i32 = 93;
+pub const CURLE_RECURSIVE_API_CALL: Code = Code::new(DOMAIN, 93);
 /// `CURLE_AUTH_ERROR`: an authentication function, such as Kerberos, failed; check the Kerberos ticket.
-pub const CURLE_AUTH_ERROR: i32 = 94;
+pub const CURLE_AUTH_ERROR: Code = Code::new(DOMAIN, 94);
 /// `CURLE_HTTP3`: an HTTP/3 error occurred; verify any write, and try `--http2`.
-pub const CURLE_HTTP3: i32 = 95;
+pub const CURLE_HTTP3: Code = Code::new(DOMAIN, 95);
 /// `CURLE_QUIC_CONNECT_ERROR`: the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`, and verify any write if a redirect was followed or a connection was reused.
-pub const CURLE_QUIC_CONNECT_ERROR: i32 = 96;
+pub const CURLE_QUIC_CONNECT_ERROR: Code = Code::new(DOMAIN, 96);
 /// `CURLE_PROXY`: the SOCKS proxy could not establish the connection; check `CURLINFO\_PROXY\_ERROR`, and verify any write if a redirect was followed or a connection was reused.
-pub const CURLE_PROXY: i32 = 97;
+pub const CURLE_PROXY: Code = Code::new(DOMAIN, 97);
 /// `CURLE_SSL_CLIENTCERT`: the server requires a client certificate; pass `--cert` and `--key`.
-pub const CURLE_SSL_CLIENTCERT: i32 = 98;
+pub const CURLE_SSL_CLIENTCERT: Code = Code::new(DOMAIN, 98);
 /// `CURLE_UNRECOVERABLE_POLL`: `poll()` failed, and the request is in doubt; check errno, and verify any write before retrying.
-pub const CURLE_UNRECOVERABLE_POLL: i32 = 99;
+pub const CURLE_UNRECOVERABLE_POLL: Code = Code::new(DOMAIN, 99);
 /// `CURLE_TOO_LARGE`: a value exceeds a libcurl limit, possibly in the response; shorten the value, and verify any write before retrying.
-pub const CURLE_TOO_LARGE: i32 = 100;
+pub const CURLE_TOO_LARGE: Code = Code::new(DOMAIN, 100);
 /// `CURLE_ECH_REQUIRED`: the server did not accept Encrypted Client Hello; use the server's current ECH configuration, or disable ECH, which exposes the host name.
-pub const CURLE_ECH_REQUIRED: i32 = 101;
+pub const CURLE_ECH_REQUIRED: Code = Code::new(DOMAIN, 101);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::CURL;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 103] = [
-    0x0, 0x1a707, 0x1a221, 0x19602, 0x19707, 0x2621a, 0x2621a, 0x2621a, 0x32a824, 0x39709, 0x2621a, 0x39824, 0x2621d,
-    0x39824, 0x39824, 0x2521a, 0x32a424, 0x39707, 0x32641b, 0x3560b, 0x19801, 0x36811, 0x3a801, 0x7a822, 0x19801,
-    0x3a709, 0x7a822, 0x1a221, 0x32641d, 0x19801, 0x39707, 0x39707, 0x19801, 0x39707, 0x19801, 0x2970a, 0x19603,
-    0x1560b, 0x39708, 0x39801, 0x19801, 0x19801, 0x1281e, 0x19805, 0x19801, 0x1970d, 0x19801, 0x3a720, 0x19707,
-    0x19602, 0x19801, 0x2970a, 0x32641b, 0x1570b, 0x1970a, 0x32641b, 0x32641b, 0x19801, 0x1970a, 0x1970a, 0x2970a,
-    0x1a824, 0x19801, 0x1a604, 0x2970a, 0x1a822, 0x1970a, 0x39708, 0x3560b, 0x39709, 0x3a221, 0x39824, 0x3a414,
-    0x3560c, 0x3560b, 0x19801, 0x19801, 0x1970a, 0x3560b, 0x32a401, 0x31301b, 0x1521f, 0x1970a, 0x2970a, 0x39707,
-    0x3a413, 0x43a414, 0x39824, 0x16811, 0x1521f, 0x2970a, 0x2970a, 0x2641b, 0x19805, 0x19708, 0x32a424, 0x2621a,
-    0x2621a, 0x29708, 0x37a425, 0x1a604, 0x2970a, 0x8000a801,
+    0x0, 0x1a707, 0x1a221, 0x19602, 0x19707, 0x82621a, 0x82621a, 0x82621a, 0x32a824, 0x39709, 0x2621a, 0x39824,
+    0x2621d, 0x39824, 0x39824, 0x2521a, 0x32a424, 0x39707, 0x32641b, 0x3560b, 0x19801, 0x36811, 0x3a801, 0x7a822,
+    0x19801, 0x3a709, 0x7a822, 0x1a221, 0x32641d, 0x19801, 0x39707, 0x39707, 0x19801, 0x39707, 0x19801, 0x82a70a,
+    0x19603, 0x1560b, 0x39708, 0x39801, 0x19801, 0x19801, 0x1281e, 0x19805, 0x19801, 0x1970d, 0x19801, 0x3a720,
+    0x19707, 0x19602, 0x19801, 0x2970a, 0x32641b, 0x1570b, 0x1970a, 0x32641b, 0x32641b, 0x19801, 0x1970a, 0x1970a,
+    0x2970a, 0x1a824, 0x19801, 0x1a604, 0x2970a, 0x1a822, 0x1970a, 0x39708, 0x3560b, 0x39709, 0x3a221, 0x39824,
+    0x3a414, 0x3560c, 0x3560b, 0x19801, 0x19801, 0x1970a, 0x3560b, 0x32a401, 0x31301b, 0x1621f, 0x1970a, 0x2970a,
+    0x39707, 0x3a413, 0x43a414, 0x39824, 0x16811, 0x1521f, 0x2970a, 0x2970a, 0x2641b, 0x19805, 0x19708, 0x32a424,
+    0x82621a, 0x82621a, 0x29708, 0x37a425, 0x1a604, 0x2970a, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -248,10 +248,10 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 102] = [
-    0, 1, 2, 3, 4, 5, 7, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 34,
-    35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 63,
-    64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91,
-    92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 104, 106, 107, 108, 109,
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 31, 32,
+    33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 60, 61,
+    62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89,
+    90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -261,71 +261,30 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 8] = [
-    Variant::new(96, 1, 0x2521a), Variant::new(56, 1, 0x2521a), Variant::new(28, 1, 0x2521d),
-    Variant::new(7, 1, 0x2521a), Variant::new(16, 1, 0x19824), Variant::new(6, 1, 0x2521a),
-    Variant::new(97, 1, 0x2521a), Variant::new(5, 1, 0x2521a),
+static VARIANT_SLOTS: [Variant; 3] = [
+    Variant::new(56, 1, 0x2521a), Variant::new(16, 1, 0x19824), Variant::new(28, 1, 0x2521d),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 8] = [
-    1, 0, 0, 0, 3, 0, 65532, 0,
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    0, 1, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 8] = [
-    103, 62, 33, 10, 20, 8, 105, 6,
+static VARIANT_ROWS: [u16; 3] = [
+    59, 17, 30,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 110] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 9), TextRow::new(2, 0, 36), TextRow::new(3, 0, 54),
-    TextRow::new(4, 0, 74), TextRow::new(5, 0, 93), TextRow::new(5, 1, 121), TextRow::new(6, 0, 149),
-    TextRow::new(6, 1, 176), TextRow::new(7, 0, 203), TextRow::new(7, 1, 225), TextRow::new(8, 0, 247),
-    TextRow::new(9, 0, 272), TextRow::new(10, 0, 299), TextRow::new(11, 0, 323), TextRow::new(12, 0, 350),
-    TextRow::new(13, 0, 375), TextRow::new(14, 0, 402), TextRow::new(15, 0, 429), TextRow::new(16, 0, 453),
-    TextRow::new(16, 1, 465), TextRow::new(17, 0, 477), TextRow::new(18, 0, 504), TextRow::new(19, 0, 523),
-    TextRow::new(20, 0, 551), TextRow::new(21, 0, 568), TextRow::new(22, 0, 586), TextRow::new(23, 0, 612),
-    TextRow::new(24, 0, 630), TextRow::new(25, 0, 647), TextRow::new(26, 0, 667), TextRow::new(27, 0, 684),
-    TextRow::new(28, 0, 704), TextRow::new(28, 1, 729), TextRow::new(29, 0, 754), TextRow::new(30, 0, 771),
-    TextRow::new(31, 0, 793), TextRow::new(32, 0, 820), TextRow::new(33, 0, 837), TextRow::new(34, 0, 855),
-    TextRow::new(35, 0, 877), TextRow::new(36, 0, 901), TextRow::new(37, 0, 927), TextRow::new(38, 0, 956),
-    TextRow::new(39, 0, 979), TextRow::new(40, 0, 1004), TextRow::new(41, 0, 1021), TextRow::new(42, 0, 1046),
-    TextRow::new(43, 0, 1072), TextRow::new(44, 0, 1100), TextRow::new(45, 0, 1117), TextRow::new(46, 0, 1140),
-    TextRow::new(47, 0, 1157), TextRow::new(48, 0, 1182), TextRow::new(49, 0, 1203), TextRow::new(50, 0, 1230),
-    TextRow::new(51, 0, 1247), TextRow::new(52, 0, 1264), TextRow::new(53, 0, 1282), TextRow::new(54, 0, 1308),
-    TextRow::new(55, 0, 1335), TextRow::new(56, 0, 1352), TextRow::new(56, 1, 1369), TextRow::new(57, 0, 1386),
-    TextRow::new(58, 0, 1403), TextRow::new(59, 0, 1425), TextRow::new(60, 0, 1442), TextRow::new(61, 0, 1473),
-    TextRow::new(62, 0, 1500), TextRow::new(63, 0, 1517), TextRow::new(64, 0, 1541), TextRow::new(65, 0, 1562),
-    TextRow::new(66, 0, 1585), TextRow::new(67, 0, 1613), TextRow::new(68, 0, 1632), TextRow::new(69, 0, 1652),
-    TextRow::new(70, 0, 1668), TextRow::new(71, 0, 1691), TextRow::new(72, 0, 1710), TextRow::new(73, 0, 1731),
-    TextRow::new(74, 0, 1756), TextRow::new(75, 0, 1778), TextRow::new(76, 0, 1795), TextRow::new(77, 0, 1812),
-    TextRow::new(78, 0, 1837), TextRow::new(79, 0, 1865), TextRow::new(80, 0, 1875), TextRow::new(81, 0, 1901),
-    TextRow::new(82, 0, 1913), TextRow::new(83, 0, 1935), TextRow::new(84, 0, 1958), TextRow::new(85, 0, 1980),
-    TextRow::new(86, 0, 2002), TextRow::new(87, 0, 2027), TextRow::new(88, 0, 2051), TextRow::new(89, 0, 2070),
-    TextRow::new(90, 0, 2100), TextRow::new(91, 0, 2131), TextRow::new(92, 0, 2159), TextRow::new(93, 0, 2178),
-    TextRow::new(94, 0, 2203), TextRow::new(95, 0, 2220), TextRow::new(96, 0, 2232), TextRow::new(96, 1, 2257),
-    TextRow::new(97, 0, 2282), TextRow::new(97, 1, 2294), TextRow::new(98, 0, 2306), TextRow::new(99, 0, 2327),
-    TextRow::new(100, 0, 2352), TextRow::new(101, 0, 2368),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 7] = [
-    (1, "connection timed out after"), (1, "failed to connect to"), (1, "connection timeout after"),
-    (1, "resolving timed out"), (1, "from proxy after connect"), (1, "connect tunnel failed"),
-    (1, "ssl connection timeout"),
-];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 110] = [
+static META: [Meta; 105] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x1a707, 0, 0, 65535, 95, 0),
     Meta::new(2, 0x1a221, 0, 0, 65535, 28, 0),
     Meta::new(3, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(4, 0x19707, 0, 0, 65535, 95, 0),
-    Meta::new(5, 0x2621a, 0, 0, 65535, 111, 0),
-    Meta::new(5, 0x2521a, 1, 0, 65535, 111, 0),
-    Meta::new(6, 0x2621a, 0, 0, 65535, 111, 0),
-    Meta::new(6, 0x2521a, 1, 0, 65535, 111, 0),
-    Meta::new(7, 0x2621a, 0, 0, 65535, 111, 0),
-    Meta::new(7, 0x2521a, 1, 0, 65535, 111, 0),
+    Meta::new(5, 0x82621a, 0, 0, 65535, 111, 0),
+    Meta::new(6, 0x82621a, 0, 0, 65535, 111, 0),
+    Meta::new(7, 0x82621a, 0, 0, 65535, 111, 0),
     Meta::new(8, 0x32a824, 0, 0, 65535, 71, 0),
     Meta::new(9, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(10, 0x2621a, 0, 0, 65535, 111, 0),
@@ -355,7 +314,7 @@ static META: [Meta; 110] = [
     Meta::new(32, 0x19801, 0, 0, 65535, 5, 2),
     Meta::new(33, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(34, 0x19801, 0, 0, 65535, 5, 2),
-    Meta::new(35, 0x2970a, 0, 0, 65535, 103, 0),
+    Meta::new(35, 0x82a70a, 0, 0, 65535, 103, 0),
     Meta::new(36, 0x19603, 0, 0, 65535, 34, 0),
     Meta::new(37, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(38, 0x39708, 0, 0, 65535, 13, 0),
@@ -402,7 +361,7 @@ static META: [Meta; 110] = [
     Meta::new(78, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(79, 0x32a401, 0, 0, 65535, 5, 0),
     Meta::new(80, 0x31301b, 0, 0, 65535, 104, 0),
-    Meta::new(81, 0x1521f, 0, 0, 65535, 11, 0),
+    Meta::new(81, 0x1621f, 0, 0, 65535, 11, 0),
     Meta::new(82, 0x1970a, 0, 0, 65535, 103, 0),
     Meta::new(83, 0x2970a, 0, 0, 65535, 103, 0),
     Meta::new(84, 0x39707, 0, 0, 65535, 95, 0),
@@ -417,16 +376,14 @@ static META: [Meta; 110] = [
     Meta::new(93, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(94, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(95, 0x32a424, 0, 0, 65535, 71, 0),
-    Meta::new(96, 0x2621a, 0, 0, 65535, 111, 0),
-    Meta::new(96, 0x2521a, 1, 0, 65535, 111, 0),
-    Meta::new(97, 0x2621a, 0, 0, 65535, 111, 0),
-    Meta::new(97, 0x2521a, 1, 0, 65535, 111, 0),
+    Meta::new(96, 0x82621a, 0, 0, 65535, 111, 0),
+    Meta::new(97, 0x82621a, 0, 0, 65535, 111, 0),
     Meta::new(98, 0x29708, 0, 0, 65535, 13, 0),
     Meta::new(99, 0x37a425, 0, 0, 65535, 131, 0),
     Meta::new(100, 0x1a604, 0, 0, 65535, 90, 0),
     Meta::new(101, 0x2970a, 0, 0, 65535, 103, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 110] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 105] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 CURLE_OK\0\
@@ -435,10 +392,7 @@ CURLE_FAILED_INIT\0\
 CURLE_URL_MALFORMAT\0\
 CURLE_NOT_BUILT_IN\0\
 CURLE_COULDNT_RESOLVE_PROXY\0\
-CURLE_COULDNT_RESOLVE_PROXY\0\
 CURLE_COULDNT_RESOLVE_HOST\0\
-CURLE_COULDNT_RESOLVE_HOST\0\
-CURLE_COULDNT_CONNECT\0\
 CURLE_COULDNT_CONNECT\0\
 CURLE_WEIRD_SERVER_REPLY\0\
 CURLE_REMOTE_ACCESS_DENIED\0\
@@ -532,21 +486,19 @@ CURLE_RECURSIVE_API_CALL\0\
 CURLE_AUTH_ERROR\0\
 CURLE_HTTP3\0\
 CURLE_QUIC_CONNECT_ERROR\0\
-CURLE_QUIC_CONNECT_ERROR\0\
-CURLE_PROXY\0\
 CURLE_PROXY\0\
 CURLE_SSL_CLIENTCERT\0\
 CURLE_UNRECOVERABLE_POLL\0\
 CURLE_TOO_LARGE\0\
 CURLE_ECH_REQUIRED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 111] = [
-    0, 9, 36, 54, 74, 93, 121, 149, 176, 203, 225, 247, 272, 299, 323, 350, 375, 402, 429, 453, 465, 477, 504, 523,
-    551, 568, 586, 612, 630, 647, 667, 684, 704, 729, 754, 771, 793, 820, 837, 855, 877, 901, 927, 956, 979, 1004,
-    1021, 1046, 1072, 1100, 1117, 1140, 1157, 1182, 1203, 1230, 1247, 1264, 1282, 1308, 1335, 1352, 1369, 1386, 1403,
-    1425, 1442, 1473, 1500, 1517, 1541, 1562, 1585, 1613, 1632, 1652, 1668, 1691, 1710, 1731, 1756, 1778, 1795, 1812,
-    1837, 1865, 1875, 1901, 1913, 1935, 1958, 1980, 2002, 2027, 2051, 2070, 2100, 2131, 2159, 2178, 2203, 2220, 2232,
-    2257, 2282, 2294, 2306, 2327, 2352, 2368, 2387,
+static NAMES_AT: [u32; 106] = [
+    0, 9, 36, 54, 74, 93, 121, 148, 170, 195, 222, 246, 273, 298, 325, 352, 376, 388, 400, 427, 446, 474, 491, 509,
+    535, 553, 570, 590, 607, 627, 652, 677, 694, 716, 743, 760, 778, 800, 824, 850, 879, 902, 927, 944, 969, 995,
+    1023, 1040, 1063, 1080, 1105, 1126, 1153, 1170, 1187, 1205, 1231, 1258, 1275, 1292, 1309, 1326, 1348, 1365, 1396,
+    1423, 1440, 1464, 1485, 1508, 1536, 1555, 1575, 1591, 1614, 1633, 1654, 1679, 1701, 1718, 1735, 1760, 1788, 1798,
+    1824, 1836, 1858, 1881, 1903, 1925, 1950, 1974, 1993, 2023, 2054, 2082, 2101, 2126, 2143, 2155, 2180, 2192, 2213,
+    2238, 2254, 2273,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 CURLE_URL_MALFORMAT_USER\0\
@@ -593,6 +545,7 @@ static ALIASES_AT: [u32; 40] = [
     0, 25, 54, 78, 95, 129, 146, 173, 190, 215, 244, 267, 289, 311, 332, 353, 381, 407, 435, 462, 485, 502, 532, 556,
     573, 597, 620, 647, 675, 702, 717, 736, 753, 780, 803, 824, 844, 862, 880, 896,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a response arrived; check its status to see whether the request succeeded\0\
 libcurl does not support the URL scheme, or the HTTP version of the response; fix the URL, and verify any write if a response arrived\0\
@@ -600,11 +553,8 @@ libcurl failed to initialize a component, usually for lack of memory; free memor
 the URL is malformed; fix the URL, and quote it when using a shell\0\
 this libcurl build lacks the feature; use another build, or do not use the feature\0\
 the proxy name could not be resolved; check `http_proxy`, `https_proxy` and DNS, and verify any write if a redirect was followed or a connection was reused\0\
-the proxy name could not be resolved; check `http_proxy`, `https_proxy` and DNS\0\
 the server name could not be resolved; check the name and DNS, and verify any write if a redirect was followed or a connection was reused\0\
-the server name could not be resolved; check the name and DNS\0\
 the connection to the server or proxy failed; check the service, port and firewall, and verify any write if a redirect was followed or a connection was reused\0\
-the connection to the server or proxy failed; check the service, port and firewall\0\
 the server's response cannot be parsed; check the port, and verify any write before retrying\0\
 the server denied access; check the path and its permissions\0\
 the FTP server could not connect back; use passive mode, and check the remote file after an upload\0\
@@ -681,7 +631,7 @@ the CA certificate file cannot be read; install `ca-certificates`, or fix `--cac
 the server has no such file; check the path\0\
 SSH failed, and a file may have been partly written; see the error message for details\0\
 the response is complete, and only the TLS shutdown failed; no action is needed\0\
-the socket is not ready, so this call transferred nothing; wait with `poll()`, then retry the call\0\
+the socket is not ready, so this call transferred nothing; wait with `poll()`, then retry the call, but verify a request that was already sent before resending it\0\
 the certificate revocation list cannot be read; fix `--crlfile`\0\
 the server's certificate is not from the required issuer; fix `CURLOPT_ISSUERCERT`, or check the server's identity\0\
 the FTP server rejected PRET; omit `--ftp-pret`\0\
@@ -697,59 +647,57 @@ libcurl was called from its own callback; make the call after the callback retur
 an authentication function, such as Kerberos, failed; check the Kerberos ticket\0\
 an HTTP/3 error occurred; verify any write, and try `--http2`\0\
 the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`, and verify any write if a redirect was followed or a connection was reused\0\
-the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`\0\
 the SOCKS proxy could not establish the connection; check `CURLINFO_PROXY_ERROR`, and verify any write if a redirect was followed or a connection was reused\0\
-the SOCKS proxy could not establish the connection; check `CURLINFO_PROXY_ERROR`\0\
 the server requires a client certificate; pass `--cert` and `--key`\0\
 `poll()` failed, and the request is in doubt; check errno, and verify any write before retrying\0\
 a value exceeds a libcurl limit, possibly in the response; shorten the value, and verify any write before retrying\0\
 the server did not accept Encrypted Client Hello; use the server's current ECH configuration, or disable ECH, which exposes the host name\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 111] = [
-    0, 74, 208, 328, 395, 478, 634, 714, 852, 914, 1073, 1156, 1249, 1310, 1409, 1488, 1593, 1657, 1711, 1795, 1876,
-    1925, 2000, 2098, 2167, 2240, 2342, 2450, 2590, 2652, 2760, 2883, 2995, 3076, 3157, 3219, 3266, 3331, 3393, 3461,
-    3533, 3650, 3718, 3784, 3839, 3896, 3958, 4029, 4136, 4212, 4274, 4342, 4404, 4491, 4581, 4637, 4699, 4815, 4920,
-    4992, 5065, 5147, 5232, 5360, 5422, 5517, 5574, 5724, 5799, 5858, 5920, 6029, 6147, 6223, 6287, 6363, 6442, 6554,
-    6620, 6693, 6794, 6848, 6910, 6972, 7057, 7101, 7188, 7268, 7367, 7431, 7546, 7594, 7644, 7700, 7773, 7870, 7950,
-    8046, 8139, 8241, 8324, 8404, 8466, 8623, 8704, 8861, 8942, 9010, 9106, 9221, 9359,
+static MESSAGES_AT: [u32; 106] = [
+    0, 74, 208, 328, 395, 478, 634, 772, 931, 1024, 1085, 1184, 1263, 1368, 1432, 1486, 1570, 1651, 1700, 1775, 1873,
+    1942, 2015, 2117, 2225, 2365, 2427, 2535, 2658, 2770, 2851, 2932, 2994, 3041, 3106, 3168, 3236, 3308, 3425, 3493,
+    3559, 3614, 3671, 3733, 3804, 3911, 3987, 4049, 4117, 4179, 4266, 4356, 4412, 4474, 4590, 4695, 4767, 4840, 4922,
+    5007, 5135, 5197, 5292, 5349, 5499, 5574, 5633, 5695, 5804, 5922, 5998, 6062, 6138, 6217, 6329, 6395, 6468, 6569,
+    6623, 6685, 6747, 6832, 6876, 6963, 7043, 7206, 7270, 7385, 7433, 7483, 7539, 7612, 7709, 7789, 7885, 7978, 8080,
+    8163, 8243, 8305, 8462, 8619, 8687, 8783, 8898, 9036,
 ];
 static NAME_SLOTS: [Slot; 147] = [
-    Slot::new(3062, 26, 54), Slot::new(2368, 18, 109), Slot::new(2602, 28, 21), Slot::new(2220, 11, 101),
-    Slot::new(2560, 16, 19), Slot::new(1264, 17, 57), Slot::new(1795, 16, 82), Slot::new(2027, 23, 93),
-    Slot::new(1778, 16, 81), Slot::new(1386, 16, 63), Slot::new(149, 26, 7), Slot::new(272, 26, 12),
-    Slot::new(1282, 25, 58), Slot::new(1004, 16, 45), Slot::new(3211, 19, 76), Slot::new(1442, 30, 66),
-    Slot::new(2306, 20, 106), Slot::new(2352, 15, 108), Slot::new(2631, 22, 22), Slot::new(203, 21, 9),
-    Slot::new(979, 24, 44), Slot::new(504, 18, 22), Slot::new(1980, 21, 91), Slot::new(1958, 21, 90),
-    Slot::new(3104, 18, 63), Slot::new(754, 16, 34), Slot::new(551, 16, 24), Slot::new(247, 24, 11),
-    Slot::new(299, 23, 13), Slot::new(1425, 16, 65), Slot::new(1072, 27, 48), Slot::new(1403, 21, 64),
-    Slot::new(1562, 22, 71), Slot::new(93, 27, 5), Slot::new(793, 26, 36), Slot::new(1500, 16, 68),
-    Slot::new(3167, 22, 68), Slot::new(1865, 9, 85), Slot::new(1935, 22, 89), Slot::new(2577, 24, 19),
-    Slot::new(1691, 18, 77), Slot::new(647, 19, 29), Slot::new(1157, 24, 52), Slot::new(477, 26, 21),
-    Slot::new(523, 27, 23), Slot::new(350, 24, 15), Slot::new(2960, 23, 49), Slot::new(568, 17, 25),
-    Slot::new(3123, 16, 66), Slot::new(2159, 18, 98), Slot::new(2482, 33, 13), Slot::new(2654, 21, 24),
-    Slot::new(1117, 22, 50), Slot::new(36, 17, 2), Slot::new(956, 22, 43), Slot::new(1182, 20, 53),
-    Slot::new(877, 23, 40), Slot::new(323, 26, 14), Slot::new(1100, 16, 49), Slot::new(2768, 25, 32),
-    Slot::new(2441, 23, 12), Slot::new(2070, 29, 95), Slot::new(2822, 26, 37), Slot::new(2984, 22, 50),
-    Slot::new(2919, 23, 45), Slot::new(2178, 24, 99), Slot::new(2232, 24, 102), Slot::new(1632, 19, 74),
-    Slot::new(1046, 25, 47), Slot::new(771, 21, 35), Slot::new(1837, 27, 84), Slot::new(2387, 24, 4),
-    Slot::new(1812, 24, 83), Slot::new(2100, 30, 96), Slot::new(1473, 26, 67), Slot::new(1731, 24, 79),
-    Slot::new(1585, 27, 72), Slot::new(2794, 27, 34), Slot::new(1756, 21, 80), Slot::new(1541, 20, 70),
-    Slot::new(375, 26, 16), Slot::new(402, 26, 17), Slot::new(2131, 27, 97), Slot::new(2676, 21, 25),
-    Slot::new(1652, 15, 75), Slot::new(1230, 16, 55), Slot::new(2516, 16, 15), Slot::new(820, 16, 37),
-    Slot::new(1140, 16, 51), Slot::new(3089, 14, 55), Slot::new(1517, 23, 69), Slot::new(2849, 22, 38),
-    Slot::new(2282, 11, 104), Slot::new(3249, 17, 81), Slot::new(2740, 27, 29), Slot::new(704, 24, 32),
-    Slot::new(927, 28, 42), Slot::new(1021, 24, 46), Slot::new(2698, 20, 26), Slot::new(1203, 26, 54),
-    Slot::new(453, 11, 19), Slot::new(2889, 29, 41), Slot::new(54, 19, 3), Slot::new(2465, 16, 13),
-    Slot::new(1901, 11, 87), Slot::new(1875, 25, 86), Slot::new(2412, 28, 11), Slot::new(855, 21, 39),
-    Slot::new(1335, 16, 60), Slot::new(0, 8, 0), Slot::new(2719, 20, 28), Slot::new(667, 16, 30),
-    Slot::new(2533, 26, 15), Slot::new(429, 23, 18), Slot::new(1308, 26, 59), Slot::new(1613, 18, 73),
-    Slot::new(74, 18, 4), Slot::new(2002, 24, 92), Slot::new(3007, 26, 51), Slot::new(1247, 16, 56),
-    Slot::new(1668, 22, 76), Slot::new(586, 25, 26), Slot::new(612, 17, 27), Slot::new(2203, 16, 100),
-    Slot::new(2872, 16, 39), Slot::new(1913, 21, 88), Slot::new(3190, 20, 70), Slot::new(3267, 15, 82),
-    Slot::new(2943, 16, 46), Slot::new(837, 17, 38), Slot::new(684, 19, 31), Slot::new(9, 26, 1),
-    Slot::new(630, 16, 28), Slot::new(1710, 20, 78), Slot::new(1352, 16, 61), Slot::new(3231, 17, 79),
-    Slot::new(2327, 24, 107), Slot::new(3140, 26, 66), Slot::new(2051, 18, 94), Slot::new(3034, 27, 53),
-    Slot::new(901, 25, 41), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::new(2948, 26, 51), Slot::new(2254, 18, 104), Slot::new(2488, 28, 18), Slot::new(2143, 11, 98),
+    Slot::new(2446, 16, 16), Slot::new(1187, 17, 54), Slot::new(1718, 16, 79), Slot::new(1950, 23, 90),
+    Slot::new(1701, 16, 78), Slot::new(1309, 16, 60), Slot::new(121, 26, 6), Slot::new(195, 26, 9),
+    Slot::new(1205, 25, 55), Slot::new(927, 16, 42), Slot::new(3097, 19, 73), Slot::new(1365, 30, 63),
+    Slot::new(2192, 20, 101), Slot::new(2238, 15, 103), Slot::new(2517, 22, 19), Slot::new(148, 21, 7),
+    Slot::new(902, 24, 41), Slot::new(427, 18, 19), Slot::new(1903, 21, 88), Slot::new(1881, 21, 87),
+    Slot::new(2990, 18, 60), Slot::new(677, 16, 31), Slot::new(474, 16, 21), Slot::new(170, 24, 8),
+    Slot::new(222, 23, 10), Slot::new(1348, 16, 62), Slot::new(995, 27, 45), Slot::new(1326, 21, 61),
+    Slot::new(1485, 22, 68), Slot::new(93, 27, 5), Slot::new(716, 26, 33), Slot::new(1423, 16, 65),
+    Slot::new(3053, 22, 65), Slot::new(1788, 9, 82), Slot::new(1858, 22, 86), Slot::new(2463, 24, 16),
+    Slot::new(1614, 18, 74), Slot::new(570, 19, 26), Slot::new(1080, 24, 49), Slot::new(400, 26, 18),
+    Slot::new(446, 27, 20), Slot::new(273, 24, 12), Slot::new(2846, 23, 46), Slot::new(491, 17, 22),
+    Slot::new(3009, 16, 63), Slot::new(2082, 18, 95), Slot::new(2368, 33, 10), Slot::new(2540, 21, 21),
+    Slot::new(1040, 22, 47), Slot::new(36, 17, 2), Slot::new(879, 22, 40), Slot::new(1105, 20, 50),
+    Slot::new(800, 23, 37), Slot::new(246, 26, 11), Slot::new(1023, 16, 46), Slot::new(2654, 25, 29),
+    Slot::new(2327, 23, 9), Slot::new(1993, 29, 92), Slot::new(2708, 26, 34), Slot::new(2870, 22, 47),
+    Slot::new(2805, 23, 42), Slot::new(2101, 24, 96), Slot::new(2155, 24, 99), Slot::new(1555, 19, 71),
+    Slot::new(969, 25, 44), Slot::new(694, 21, 32), Slot::new(1760, 27, 81), Slot::new(2273, 24, 4),
+    Slot::new(1735, 24, 80), Slot::new(2023, 30, 93), Slot::new(1396, 26, 64), Slot::new(1654, 24, 76),
+    Slot::new(1508, 27, 69), Slot::new(2680, 27, 31), Slot::new(1679, 21, 77), Slot::new(1464, 20, 67),
+    Slot::new(298, 26, 13), Slot::new(325, 26, 14), Slot::new(2054, 27, 94), Slot::new(2562, 21, 22),
+    Slot::new(1575, 15, 72), Slot::new(1153, 16, 52), Slot::new(2402, 16, 12), Slot::new(743, 16, 34),
+    Slot::new(1063, 16, 48), Slot::new(2975, 14, 52), Slot::new(1440, 23, 66), Slot::new(2735, 22, 35),
+    Slot::new(2180, 11, 100), Slot::new(3135, 17, 78), Slot::new(2626, 27, 26), Slot::new(627, 24, 29),
+    Slot::new(850, 28, 39), Slot::new(944, 24, 43), Slot::new(2584, 20, 23), Slot::new(1126, 26, 51),
+    Slot::new(376, 11, 16), Slot::new(2775, 29, 38), Slot::new(54, 19, 3), Slot::new(2351, 16, 10),
+    Slot::new(1824, 11, 84), Slot::new(1798, 25, 83), Slot::new(2298, 28, 8), Slot::new(778, 21, 36),
+    Slot::new(1258, 16, 57), Slot::new(0, 8, 0), Slot::new(2605, 20, 25), Slot::new(590, 16, 27),
+    Slot::new(2419, 26, 12), Slot::new(352, 23, 15), Slot::new(1231, 26, 56), Slot::new(1536, 18, 70),
+    Slot::new(74, 18, 4), Slot::new(1925, 24, 89), Slot::new(2893, 26, 48), Slot::new(1170, 16, 53),
+    Slot::new(1591, 22, 73), Slot::new(509, 25, 23), Slot::new(535, 17, 24), Slot::new(2126, 16, 97),
+    Slot::new(2758, 16, 36), Slot::new(1836, 21, 85), Slot::new(3076, 20, 67), Slot::new(3153, 15, 79),
+    Slot::new(2829, 16, 43), Slot::new(760, 17, 35), Slot::new(607, 19, 28), Slot::new(9, 26, 1),
+    Slot::new(553, 16, 25), Slot::new(1633, 20, 75), Slot::new(1275, 16, 58), Slot::new(3117, 17, 76),
+    Slot::new(2213, 24, 102), Slot::new(3026, 26, 63), Slot::new(1974, 18, 91), Slot::new(2920, 27, 50),
+    Slot::new(824, 25, 38), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -761,8 +709,8 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     65526, 40,
 ];
 static ALIAS_ROWS: [u16; 39] = [
-    4, 11, 12, 13, 13, 15, 15, 19, 19, 21, 22, 24, 25, 26, 28, 29, 32, 34, 37, 38, 39, 41, 45, 46, 49, 50, 51, 53, 54,
-    55, 63, 66, 66, 68, 70, 76, 79, 81, 82,
+    4, 8, 9, 10, 10, 12, 12, 16, 16, 18, 19, 21, 22, 23, 25, 26, 29, 31, 34, 35, 36, 38, 42, 43, 46, 47, 48, 50, 51,
+    52, 60, 63, 63, 65, 67, 73, 76, 78, 79,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -770,14 +718,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "curl",
     source: "curl/curl.h 7.88.1, and of 8.22-rc",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

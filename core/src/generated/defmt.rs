@@ -8,11 +8,13 @@ pub(crate) const CUSTOM_DOMAINS: u16 = 256;
 /// The variant that takes a domain number and a native code.
 pub(crate) const OTHER_DOMAIN: u16 = 303;
 /// The variant that takes a code and a context.
-pub(crate) const CONTEXT: u16 = 304;
-/// The variant that takes a code, a context and the code of a row.
-pub(crate) const CONTEXT_AND_ROW: u16 = 305;
+pub(crate) const WITH_CONTEXT: u16 = 304;
+/// The variant that takes a code and the code of its row.
+pub(crate) const WITH_ROW: u16 = 305;
+/// The first of the variants that take a code and add a fact, in bit order.
+pub(crate) const WITH_FACT: u16 = 306;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [306, 306, 413, 483, 603, 628, 669, 931, 984, 1037, 1075, 1150, 1171, 1273, 1322, 1356, 1381, 1485, 1800, 1821, 1852, 1938, 1984, 2217, 2520, 2559, 2612, 2648, 2972, 3077, 3158, 3201, 3223, 3252, 3482, 3558, 3668, 3705, 3776, 3786, 3860, 3926, 6331, 6565, 6580, 6645, 6657];
+pub(crate) static FIRST_ROWS: [u16; 47] = [314, 314, 411, 481, 606, 631, 672, 927, 980, 1033, 1071, 1146, 1167, 1267, 1316, 1350, 1375, 1479, 1788, 1809, 1829, 1910, 1946, 2154, 2449, 2483, 2534, 2553, 2871, 2976, 3042, 3085, 3107, 3133, 3362, 3438, 3543, 3575, 3639, 3648, 3722, 3785, 6184, 6418, 6433, 6497, 6509];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -322,7 +324,15 @@ embedded:{=i32}|\
 0x80ff:{=i32}|\
 {=u16:#06x}:{=i32}|\
 {=?}@{=u16}|\
-{=?}@{=u16} ({=?})|\
+{=?} ({=?})|\
+{=?}+sent_once|\
+{=?}+single_step|\
+{=?}+unreplicated|\
+{=?}+before_commit|\
+{=?}+resent|\
+{=?}+several_steps|\
+{=?}+not_sent|\
+{=?}+read|\
 fluss:-2 CLIENT_ERROR|\
 fluss:-2 CLIENT_ERROR|\
 fluss:-2 CLIENT_ERROR|\
@@ -341,16 +351,14 @@ fluss:-2 CLIENT_ERROR|\
 fluss:-1 UNKNOWN_SERVER_ERROR|\
 fluss:0 NONE|\
 fluss:1 NETWORK_EXCEPTION|\
-fluss:2 UNSUPPORTED_VERSION|\
+fluss:1 NETWORK_EXCEPTION|\
 fluss:2 UNSUPPORTED_VERSION|\
 fluss:3 CORRUPT_MESSAGE|\
 fluss:4 DATABASE_NOT_EXIST|\
 fluss:5 DATABASE_NOT_EMPTY|\
 fluss:6 DATABASE_ALREADY_EXIST|\
 fluss:7 TABLE_NOT_EXIST|\
-fluss:7 TABLE_NOT_EXIST|\
 fluss:8 TABLE_ALREADY_EXIST|\
-fluss:9 SCHEMA_NOT_EXIST|\
 fluss:9 SCHEMA_NOT_EXIST|\
 fluss:10 LOG_STORAGE_EXCEPTION|\
 fluss:11 KV_STORAGE_EXCEPTION|\
@@ -358,7 +366,6 @@ fluss:12 NOT_LEADER_OR_FOLLOWER|\
 fluss:12 NOT_LEADER_OR_FOLLOWER|\
 fluss:12 NOT_LEADER_OR_FOLLOWER|\
 fluss:13 RECORD_TOO_LARGE_EXCEPTION|\
-fluss:14 CORRUPT_RECORD_EXCEPTION|\
 fluss:14 CORRUPT_RECORD_EXCEPTION|\
 fluss:15 INVALID_TABLE_EXCEPTION|\
 fluss:16 INVALID_DATABASE_EXCEPTION|\
@@ -379,7 +386,6 @@ fluss:26 STORAGE_EXCEPTION|\
 fluss:27 OPERATION_NOT_ATTEMPTED_EXCEPTION|\
 fluss:28 NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION|\
 fluss:29 NOT_ENOUGH_REPLICAS_EXCEPTION|\
-fluss:29 NOT_ENOUGH_REPLICAS_EXCEPTION|\
 fluss:30 SECURITY_TOKEN_EXCEPTION|\
 fluss:31 OUT_OF_ORDER_SEQUENCE_EXCEPTION|\
 fluss:32 DUPLICATE_SEQUENCE_EXCEPTION|\
@@ -395,12 +401,9 @@ fluss:41 KV_SNAPSHOT_NOT_EXIST|\
 fluss:42 PARTITION_ALREADY_EXISTS|\
 fluss:43 PARTITION_SPEC_INVALID_EXCEPTION|\
 fluss:44 LEADER_NOT_AVAILABLE_EXCEPTION|\
-fluss:44 LEADER_NOT_AVAILABLE_EXCEPTION|\
 fluss:45 PARTITION_MAX_NUM_EXCEPTION|\
 fluss:46 AUTHENTICATE_EXCEPTION|\
-fluss:46 AUTHENTICATE_EXCEPTION|\
 fluss:47 SECURITY_DISABLED_EXCEPTION|\
-fluss:48 AUTHORIZATION_EXCEPTION|\
 fluss:48 AUTHORIZATION_EXCEPTION|\
 fluss:49 BUCKET_MAX_NUM_EXCEPTION|\
 fluss:50 FENCED_TIERING_EPOCH_EXCEPTION|\
@@ -410,7 +413,6 @@ fluss:53 LAKE_SNAPSHOT_NOT_EXIST|\
 fluss:54 LAKE_TABLE_ALREADY_EXIST|\
 fluss:55 INELIGIBLE_REPLICA_EXCEPTION|\
 fluss:56 INVALID_ALTER_TABLE_EXCEPTION|\
-fluss:57 DELETION_DISABLED_EXCEPTION|\
 fluss:57 DELETION_DISABLED_EXCEPTION|\
 fluss:58 SERVER_NOT_EXIST_EXCEPTION|\
 fluss:59 SEVER_TAG_ALREADY_EXIST_EXCEPTION|\
@@ -425,9 +427,7 @@ fluss:67 UNKNOWN_SCANNER_ID|\
 fluss:68 INVALID_SCAN_REQUEST|\
 fluss:69 TOO_MANY_SCANNERS|\
 fluss:70 DISK_WRITE_LOCKED|\
-fluss:70 DISK_WRITE_LOCKED|\
 fluss:71 INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY|\
-fluss:72 STORAGE_BACKPRESSURE_EXCEPTION|\
 fluss:72 STORAGE_BACKPRESSURE_EXCEPTION|\
 fluss:73 HISTORICAL_PARTITION_THROTTLED|\
 dqlite:0 DQLITE_OK|\
@@ -503,6 +503,7 @@ dqlite:10506 SQLITE_IOERR_LEADERSHIP_LOST|\
 sqlite:0 SQLITE_OK|\
 sqlite:0 SQLITE_OK|\
 sqlite:1 SQLITE_ERROR|\
+sqlite:1 SQLITE_ERROR|\
 sqlite:2 SQLITE_INTERNAL|\
 sqlite:3 SQLITE_PERM|\
 sqlite:4 SQLITE_ABORT|\
@@ -521,8 +522,9 @@ sqlite:15 SQLITE_PROTOCOL|\
 sqlite:16 SQLITE_EMPTY|\
 sqlite:17 SQLITE_SCHEMA|\
 sqlite:18 SQLITE_TOOBIG|\
+sqlite:18 SQLITE_TOOBIG|\
 sqlite:19 SQLITE_CONSTRAINT|\
-sqlite:19 SQLITE_CONSTRAINT|\
+sqlite:20 SQLITE_MISMATCH|\
 sqlite:20 SQLITE_MISMATCH|\
 sqlite:21 SQLITE_MISUSE|\
 sqlite:22 SQLITE_NOLFS|\
@@ -542,6 +544,7 @@ sqlite:261 SQLITE_BUSY_RECOVERY|\
 sqlite:262 SQLITE_LOCKED_SHAREDCACHE|\
 sqlite:264 SQLITE_READONLY_RECOVERY|\
 sqlite:266 SQLITE_IOERR_READ|\
+sqlite:267 SQLITE_CORRUPT_VTAB|\
 sqlite:267 SQLITE_CORRUPT_VTAB|\
 sqlite:270 SQLITE_CANTOPEN_NOTEMPDIR|\
 sqlite:275 SQLITE_CONSTRAINT_CHECK|\
@@ -563,6 +566,7 @@ sqlite:769 SQLITE_ERROR_SNAPSHOT|\
 sqlite:773 SQLITE_BUSY_TIMEOUT|\
 sqlite:776 SQLITE_READONLY_ROLLBACK|\
 sqlite:778 SQLITE_IOERR_WRITE|\
+sqlite:779 SQLITE_CORRUPT_INDEX|\
 sqlite:779 SQLITE_CORRUPT_INDEX|\
 sqlite:782 SQLITE_CANTOPEN_FULLPATH|\
 sqlite:787 SQLITE_CONSTRAINT_FOREIGNKEY|\
@@ -593,6 +597,7 @@ sqlite:2579 SQLITE_CONSTRAINT_ROWID|\
 sqlite:2826 SQLITE_IOERR_BLOCKED|\
 sqlite:2835 SQLITE_CONSTRAINT_PINNED|\
 sqlite:3082 SQLITE_IOERR_NOMEM|\
+sqlite:3091 SQLITE_CONSTRAINT_DATATYPE|\
 sqlite:3091 SQLITE_CONSTRAINT_DATATYPE|\
 sqlite:3338 SQLITE_IOERR_ACCESS|\
 sqlite:3594 SQLITE_IOERR_CHECKRESERVEDLOCK|\
@@ -776,8 +781,6 @@ jetstream:10068 JSStreamTemplateNotFoundErr|\
 jetstream:10069 JSStreamUpdateErrF|\
 jetstream:10069 JSStreamUpdateErrF|\
 jetstream:10070 JSStreamWrongLastMsgIDErrF|\
-jetstream:10070 JSStreamWrongLastMsgIDErrF|\
-jetstream:10071 JSStreamWrongLastSequenceErrF|\
 jetstream:10071 JSStreamWrongLastSequenceErrF|\
 jetstream:10072 JSTempStorageFailedErr|\
 jetstream:10073 JSTemplateNameNotMatchSubjectErr|\
@@ -879,10 +882,8 @@ jetstream:10161 JSConsumerEmptyGroupName|\
 jetstream:10162 JSConsumerInvalidGroupNameErr|\
 jetstream:10163 JSStreamExpectedLastSeqPerSubjectNotReady|\
 jetstream:10164 JSStreamWrongLastSequenceConstantErr|\
-jetstream:10164 JSStreamWrongLastSequenceConstantErr|\
 jetstream:10165 JSMessageTTLInvalidErr|\
 jetstream:10166 JSMessageTTLDisabledErr|\
-jetstream:10167 JSStreamTooManyRequests|\
 jetstream:10167 JSStreamTooManyRequests|\
 jetstream:10168 JSMessageIncrDisabledErr|\
 jetstream:10169 JSMessageIncrMissingErr|\
@@ -892,7 +893,6 @@ jetstream:10172 JSMessageCounterBrokenErr|\
 jetstream:10173 JSMirrorWithCountersErr|\
 jetstream:10174 JSAtomicPublishDisabledErr|\
 jetstream:10175 JSAtomicPublishMissingSeqErr|\
-jetstream:10176 JSAtomicPublishIncompleteBatchErr|\
 jetstream:10176 JSAtomicPublishIncompleteBatchErr|\
 jetstream:10177 JSAtomicPublishUnsupportedHeaderBatchErr|\
 jetstream:10178 JSConsumerPushWithPriorityGroupErr|\
@@ -928,8 +928,6 @@ jetstream:10207 JSBatchPublishInvalidBatchIDErr|\
 jetstream:10208 JSBatchPublishUnknownBatchIDErr|\
 jetstream:10209 JSMirrorWithBatchPublishErr|\
 jetstream:10210 JSAtomicPublishTooManyInflight|\
-jetstream:10210 JSAtomicPublishTooManyInflight|\
-jetstream:10211 JSBatchPublishTooManyInflight|\
 jetstream:10211 JSBatchPublishTooManyInflight|\
 jetstream:10212 JSMessageSchedulesSchedulerInvalidErr|\
 jetstream:10213 JSMirrorDurableConsumerCfgInvalid|\
@@ -1196,7 +1194,6 @@ nats_client:OutboundBufferLimitError|\
 nats_client:UnexpectedEOF|\
 nats_client:FlushTimeoutError|\
 nats_client:ConnectionClosedError|\
-nats_client:ConnectionClosedError|\
 nats_client:SecureConnRequiredError|\
 nats_client:SecureConnWantedError|\
 nats_client:SecureConnFailedError|\
@@ -1210,7 +1207,6 @@ nats_client:NoServersError|\
 nats_client:JsonParseError|\
 nats_client:MaxPayloadError|\
 nats_client:DrainTimeoutError|\
-nats_client:ConnectionDrainingError|\
 nats_client:ConnectionDrainingError|\
 nats_client:ConnectionReconnectingError|\
 nats_client:InvalidUserCredentialsError|\
@@ -1505,10 +1501,7 @@ fluss_java:HistoricalPartitionThrottledException|\
 errno:0 OK|\
 errno:1 EPERM|\
 errno:2 ENOENT|\
-errno:2 ENOENT|\
 errno:3 ESRCH|\
-errno:4 EINTR|\
-errno:4 EINTR|\
 errno:4 EINTR|\
 errno:4 EINTR|\
 errno:4 EINTR|\
@@ -1536,7 +1529,6 @@ errno:16 EBUSY|\
 errno:16 EBUSY|\
 errno:16 EBUSY|\
 errno:17 EEXIST|\
-errno:17 EEXIST|\
 errno:18 EXDEV|\
 errno:19 ENODEV|\
 errno:20 ENOTDIR|\
@@ -1554,7 +1546,6 @@ errno:26 ETXTBSY|\
 errno:26 ETXTBSY|\
 errno:26 ETXTBSY|\
 errno:27 EFBIG|\
-errno:28 ENOSPC|\
 errno:28 ENOSPC|\
 errno:28 ENOSPC|\
 errno:28 ENOSPC|\
@@ -1704,7 +1695,6 @@ errno:121 EREMOTEIO|\
 errno:122 EDQUOT|\
 errno:122 EDQUOT|\
 errno:122 EDQUOT|\
-errno:122 EDQUOT|\
 errno:123 ENOMEDIUM|\
 errno:124 EMEDIUMTYPE|\
 errno:125 ECANCELED|\
@@ -1840,32 +1830,21 @@ gai:1001 EAI_BADHINTS|\
 gai:1002 EAI_PROTOCOL|\
 grpc:0 OK|\
 grpc:1 CANCELLED|\
-grpc:1 CANCELLED|\
 grpc:2 UNKNOWN|\
 grpc:3 INVALID_ARGUMENT|\
 grpc:4 DEADLINE_EXCEEDED|\
-grpc:4 DEADLINE_EXCEEDED|\
 grpc:5 NOT_FOUND|\
-grpc:5 NOT_FOUND|\
-grpc:6 ALREADY_EXISTS|\
 grpc:6 ALREADY_EXISTS|\
 grpc:7 PERMISSION_DENIED|\
 grpc:8 RESOURCE_EXHAUSTED|\
 grpc:8 RESOURCE_EXHAUSTED|\
 grpc:8 RESOURCE_EXHAUSTED|\
-grpc:8 RESOURCE_EXHAUSTED|\
-grpc:9 FAILED_PRECONDITION|\
 grpc:9 FAILED_PRECONDITION|\
 grpc:10 ABORTED|\
-grpc:10 ABORTED|\
-grpc:11 OUT_OF_RANGE|\
 grpc:11 OUT_OF_RANGE|\
 grpc:11 OUT_OF_RANGE|\
 grpc:12 UNIMPLEMENTED|\
-grpc:12 UNIMPLEMENTED|\
 grpc:13 INTERNAL|\
-grpc:13 INTERNAL|\
-grpc:14 UNAVAILABLE|\
 grpc:14 UNAVAILABLE|\
 grpc:15 DATA_LOSS|\
 grpc:16 UNAUTHENTICATED|\
@@ -1898,17 +1877,13 @@ http:401 Unauthorized|\
 http:402 Payment Required|\
 http:403 Forbidden|\
 http:404 Not Found|\
-http:404 Not Found|\
 http:405 Method Not Allowed|\
 http:406 Not Acceptable|\
 http:407 Proxy Authentication Required|\
 http:408 Request Timeout|\
 http:409 Conflict|\
-http:409 Conflict|\
-http:410 Gone|\
 http:410 Gone|\
 http:411 Length Required|\
-http:412 Precondition Failed|\
 http:412 Precondition Failed|\
 http:413 Content Too Large|\
 http:414 URI Too Long|\
@@ -1938,7 +1913,6 @@ http:500 Internal Server Error|\
 http:501 Not Implemented|\
 http:502 Bad Gateway|\
 http:503 Service Unavailable|\
-http:503 Service Unavailable|\
 http:504 Gateway Timeout|\
 http:505 HTTP Version Not Supported|\
 http:506 Variant Also Negotiates|\
@@ -1956,13 +1930,9 @@ http:526 Invalid SSL Certificate|\
 http:529 Site Is Overloaded|\
 http:530 Origin Error|\
 tls_alert:0 close_notify|\
-tls_alert:0 close_notify|\
 tls_alert:10 unexpected_message|\
-tls_alert:10 unexpected_message|\
-tls_alert:20 bad_record_mac|\
 tls_alert:20 bad_record_mac|\
 tls_alert:21 decryption_failed|\
-tls_alert:22 record_overflow|\
 tls_alert:22 record_overflow|\
 tls_alert:30 decompression_failure|\
 tls_alert:40 handshake_failure|\
@@ -1973,22 +1943,16 @@ tls_alert:44 certificate_revoked|\
 tls_alert:45 certificate_expired|\
 tls_alert:46 certificate_unknown|\
 tls_alert:47 illegal_parameter|\
-tls_alert:47 illegal_parameter|\
 tls_alert:48 unknown_ca|\
 tls_alert:49 access_denied|\
-tls_alert:49 access_denied|\
 tls_alert:50 decode_error|\
-tls_alert:50 decode_error|\
-tls_alert:51 decrypt_error|\
 tls_alert:51 decrypt_error|\
 tls_alert:52 too_many_cids_requested|\
 tls_alert:60 export_restriction|\
 tls_alert:70 protocol_version|\
 tls_alert:71 insufficient_security|\
 tls_alert:80 internal_error|\
-tls_alert:80 internal_error|\
 tls_alert:86 inappropriate_fallback|\
-tls_alert:90 user_canceled|\
 tls_alert:90 user_canceled|\
 tls_alert:100 no_renegotiation|\
 tls_alert:109 missing_extension|\
@@ -2013,19 +1977,14 @@ kafka:-192 _MSG_TIMED_OUT|\
 kafka:-192 _MSG_TIMED_OUT|\
 kafka:-191 _PARTITION_EOF|\
 kafka:-190 _UNKNOWN_PARTITION|\
-kafka:-190 _UNKNOWN_PARTITION|\
 kafka:-189 _FS|\
 kafka:-188 _UNKNOWN_TOPIC|\
-kafka:-188 _UNKNOWN_TOPIC|\
 kafka:-187 _ALL_BROKERS_DOWN|\
-kafka:-187 _ALL_BROKERS_DOWN|\
-kafka:-186 _INVALID_ARG|\
 kafka:-186 _INVALID_ARG|\
 kafka:-185 _TIMED_OUT|\
 kafka:-184 _QUEUE_FULL|\
 kafka:-183 _ISR_INSUFF|\
 kafka:-182 _NODE_UPDATE|\
-kafka:-181 _SSL|\
 kafka:-181 _SSL|\
 kafka:-180 _WAIT_COORD|\
 kafka:-179 _UNKNOWN_GROUP|\
@@ -2075,7 +2034,6 @@ kafka:-1 UNKNOWN_SERVER_ERROR|\
 kafka:0 NONE|\
 kafka:1 OFFSET_OUT_OF_RANGE|\
 kafka:2 CORRUPT_MESSAGE|\
-kafka:2 CORRUPT_MESSAGE|\
 kafka:3 UNKNOWN_TOPIC_OR_PARTITION|\
 kafka:3 UNKNOWN_TOPIC_OR_PARTITION|\
 kafka:3 UNKNOWN_TOPIC_OR_PARTITION|\
@@ -2088,38 +2046,27 @@ kafka:7 REQUEST_TIMED_OUT|\
 kafka:8 BROKER_NOT_AVAILABLE|\
 kafka:9 REPLICA_NOT_AVAILABLE|\
 kafka:10 MESSAGE_TOO_LARGE|\
-kafka:10 MESSAGE_TOO_LARGE|\
 kafka:11 STALE_CONTROLLER_EPOCH|\
 kafka:12 OFFSET_METADATA_TOO_LARGE|\
 kafka:13 NETWORK_EXCEPTION|\
 kafka:14 COORDINATOR_LOAD_IN_PROGRESS|\
-kafka:14 COORDINATOR_LOAD_IN_PROGRESS|\
 kafka:15 COORDINATOR_NOT_AVAILABLE|\
 kafka:16 NOT_COORDINATOR|\
 kafka:17 INVALID_TOPIC_EXCEPTION|\
-kafka:17 INVALID_TOPIC_EXCEPTION|\
 kafka:18 RECORD_LIST_TOO_LARGE|\
-kafka:18 RECORD_LIST_TOO_LARGE|\
-kafka:19 NOT_ENOUGH_REPLICAS|\
 kafka:19 NOT_ENOUGH_REPLICAS|\
 kafka:20 NOT_ENOUGH_REPLICAS_AFTER_APPEND|\
 kafka:21 INVALID_REQUIRED_ACKS|\
-kafka:21 INVALID_REQUIRED_ACKS|\
-kafka:22 ILLEGAL_GENERATION|\
 kafka:22 ILLEGAL_GENERATION|\
 kafka:23 INCONSISTENT_GROUP_PROTOCOL|\
 kafka:24 INVALID_GROUP_ID|\
 kafka:25 UNKNOWN_MEMBER_ID|\
-kafka:25 UNKNOWN_MEMBER_ID|\
 kafka:26 INVALID_SESSION_TIMEOUT|\
-kafka:27 REBALANCE_IN_PROGRESS|\
 kafka:27 REBALANCE_IN_PROGRESS|\
 kafka:28 INVALID_COMMIT_OFFSET_SIZE|\
 kafka:29 TOPIC_AUTHORIZATION_FAILED|\
-kafka:29 TOPIC_AUTHORIZATION_FAILED|\
 kafka:30 GROUP_AUTHORIZATION_FAILED|\
 kafka:31 CLUSTER_AUTHORIZATION_FAILED|\
-kafka:32 INVALID_TIMESTAMP|\
 kafka:32 INVALID_TIMESTAMP|\
 kafka:33 UNSUPPORTED_SASL_MECHANISM|\
 kafka:34 ILLEGAL_SASL_STATE|\
@@ -2131,10 +2078,7 @@ kafka:39 INVALID_REPLICA_ASSIGNMENT|\
 kafka:40 INVALID_CONFIG|\
 kafka:41 NOT_CONTROLLER|\
 kafka:42 INVALID_REQUEST|\
-kafka:42 INVALID_REQUEST|\
 kafka:43 UNSUPPORTED_FOR_MESSAGE_FORMAT|\
-kafka:43 UNSUPPORTED_FOR_MESSAGE_FORMAT|\
-kafka:44 POLICY_VIOLATION|\
 kafka:44 POLICY_VIOLATION|\
 kafka:45 OUT_OF_ORDER_SEQUENCE_NUMBER|\
 kafka:46 DUPLICATE_SEQUENCE_NUMBER|\
@@ -2145,7 +2089,6 @@ kafka:50 INVALID_TRANSACTION_TIMEOUT|\
 kafka:51 CONCURRENT_TRANSACTIONS|\
 kafka:52 TRANSACTION_COORDINATOR_FENCED|\
 kafka:53 TRANSACTIONAL_ID_AUTHORIZATION_FAILED|\
-kafka:54 SECURITY_DISABLED|\
 kafka:54 SECURITY_DISABLED|\
 kafka:55 OPERATION_NOT_ATTEMPTED|\
 kafka:56 KAFKA_STORAGE_ERROR|\
@@ -2170,7 +2113,6 @@ kafka:73 TOPIC_DELETION_DISABLED|\
 kafka:74 FENCED_LEADER_EPOCH|\
 kafka:75 UNKNOWN_LEADER_EPOCH|\
 kafka:76 UNSUPPORTED_COMPRESSION_TYPE|\
-kafka:76 UNSUPPORTED_COMPRESSION_TYPE|\
 kafka:77 STALE_BROKER_EPOCH|\
 kafka:78 OFFSET_NOT_AVAILABLE|\
 kafka:79 MEMBER_ID_REQUIRED|\
@@ -2181,7 +2123,6 @@ kafka:83 ELIGIBLE_LEADERS_NOT_AVAILABLE|\
 kafka:84 ELECTION_NOT_NEEDED|\
 kafka:85 NO_REASSIGNMENT_IN_PROGRESS|\
 kafka:86 GROUP_SUBSCRIBED_TO_TOPIC|\
-kafka:87 INVALID_RECORD|\
 kafka:87 INVALID_RECORD|\
 kafka:88 UNSTABLE_OFFSET_COMMIT|\
 kafka:89 THROTTLING_QUOTA_EXCEEDED|\
@@ -2209,14 +2150,12 @@ kafka:110 FENCED_MEMBER_EPOCH|\
 kafka:111 UNRELEASED_INSTANCE_ID|\
 kafka:112 UNSUPPORTED_ASSIGNOR|\
 kafka:113 STALE_MEMBER_EPOCH|\
-kafka:113 STALE_MEMBER_EPOCH|\
 kafka:114 MISMATCHED_ENDPOINT_TYPE|\
 kafka:115 UNSUPPORTED_ENDPOINT_TYPE|\
 kafka:116 UNKNOWN_CONTROLLER_ID|\
 kafka:117 UNKNOWN_SUBSCRIPTION_ID|\
 kafka:118 TELEMETRY_TOO_LARGE|\
 kafka:119 INVALID_REGISTRATION|\
-kafka:120 TRANSACTION_ABORTABLE|\
 kafka:120 TRANSACTION_ABORTABLE|\
 kafka:121 INVALID_RECORD_STATE|\
 kafka:122 SHARE_SESSION_NOT_FOUND|\
@@ -2258,7 +2197,6 @@ sqlstate:55000 object_not_in_prerequisite_state|\
 sqlstate:26000 invalid_sql_statement_name|\
 sqlstate:27000 triggered_data_change_violation|\
 sqlstate:57000 operator_intervention|\
-sqlstate:08000 connection_exception|\
 sqlstate:08000 connection_exception|\
 sqlstate:28000 invalid_authorization_specification|\
 sqlstate:38000 external_routine_exception|\
@@ -2336,7 +2274,6 @@ sqlstate:25P01 no_active_sql_transaction|\
 sqlstate:25P01 no_active_sql_transaction|\
 sqlstate:57P01 admin_shutdown|\
 sqlstate:57P01 admin_shutdown|\
-sqlstate:57P01 admin_shutdown|\
 sqlstate:08P01 protocol_violation|\
 sqlstate:08P01 protocol_violation|\
 sqlstate:28P01 invalid_password|\
@@ -2373,7 +2310,6 @@ sqlstate:25P02 in_failed_sql_transaction|\
 sqlstate:25P02 in_failed_sql_transaction|\
 sqlstate:55P02 cant_change_runtime_param|\
 sqlstate:57P02 crash_shutdown|\
-sqlstate:57P02 crash_shutdown|\
 sqlstate:58P02 duplicate_file|\
 sqlstate:39P02 srf_protocol_violated|\
 sqlstate:22012 division_by_zero|\
@@ -2400,7 +2336,6 @@ sqlstate:42P03 duplicate_cursor|\
 sqlstate:25P03 idle_in_transaction_session_timeout|\
 sqlstate:55P03 lock_not_available|\
 sqlstate:55P03 lock_not_available|\
-sqlstate:55P03 lock_not_available|\
 sqlstate:57P03 cannot_connect_now|\
 sqlstate:58P03 file_name_too_long|\
 sqlstate:39P03 event_trigger_protocol_violated|\
@@ -2425,12 +2360,9 @@ sqlstate:42804 datatype_mismatch|\
 sqlstate:22P04 bad_copy_file_format|\
 sqlstate:42P04 duplicate_database|\
 sqlstate:25P04 transaction_timeout|\
-sqlstate:25P04 transaction_timeout|\
 sqlstate:55P04 unsafe_new_enum_value_usage|\
 sqlstate:57P04 database_dropped|\
 sqlstate:22014 invalid_argument_for_ntile_function|\
-sqlstate:57014 query_canceled|\
-sqlstate:57014 query_canceled|\
 sqlstate:57014 query_canceled|\
 sqlstate:57014 query_canceled|\
 sqlstate:HV014 fdw_too_many_handles|\
@@ -2455,7 +2387,6 @@ sqlstate:22035 no_sql_json_item|\
 sqlstate:01006 privilege_not_revoked|\
 sqlstate:25006 read_only_sql_transaction|\
 sqlstate:55006 object_in_use|\
-sqlstate:08006 connection_failure|\
 sqlstate:08006 connection_failure|\
 sqlstate:08006 connection_failure|\
 sqlstate:HV006 fdw_invalid_data_type_descriptors|\
@@ -2539,7 +2470,6 @@ sqlstate:2201W invalid_row_count_in_limit_clause|\
 sqlstate:2201X invalid_row_count_in_result_offset_clause|\
 http2:0 NO_ERROR|\
 http2:0 NO_ERROR|\
-http2:0 NO_ERROR|\
 http2:1 PROTOCOL_ERROR|\
 http2:1 PROTOCOL_ERROR|\
 http2:1 PROTOCOL_ERROR|\
@@ -2549,7 +2479,6 @@ http2:2 INTERNAL_ERROR|\
 http2:3 FLOW_CONTROL_ERROR|\
 http2:3 FLOW_CONTROL_ERROR|\
 http2:3 FLOW_CONTROL_ERROR|\
-http2:4 SETTINGS_TIMEOUT|\
 http2:4 SETTINGS_TIMEOUT|\
 http2:5 STREAM_CLOSED|\
 http2:5 STREAM_CLOSED|\
@@ -2570,15 +2499,11 @@ http2:10 CONNECT_ERROR|\
 http2:10 CONNECT_ERROR|\
 http2:11 ENHANCE_YOUR_CALM|\
 http2:11 ENHANCE_YOUR_CALM|\
-http2:11 ENHANCE_YOUR_CALM|\
 http2:12 INADEQUATE_SECURITY|\
-http2:12 INADEQUATE_SECURITY|\
-http2:13 HTTP_1_1_REQUIRED|\
 http2:13 HTTP_1_1_REQUIRED|\
 http2:13 HTTP_1_1_REQUIRED|\
 http3:51 H3_DATAGRAM_ERROR|\
 http3:51 H3_DATAGRAM_ERROR|\
-http3:256 H3_NO_ERROR|\
 http3:256 H3_NO_ERROR|\
 http3:256 H3_NO_ERROR|\
 http3:257 H3_GENERAL_PROTOCOL_ERROR|\
@@ -2596,7 +2521,6 @@ http3:261 H3_FRAME_UNEXPECTED|\
 http3:261 H3_FRAME_UNEXPECTED|\
 http3:262 H3_FRAME_ERROR|\
 http3:262 H3_FRAME_ERROR|\
-http3:263 H3_EXCESSIVE_LOAD|\
 http3:263 H3_EXCESSIVE_LOAD|\
 http3:263 H3_EXCESSIVE_LOAD|\
 http3:264 H3_ID_ERROR|\
@@ -2630,40 +2554,23 @@ http3:513 QPACK_ENCODER_STREAM_ERROR|\
 http3:514 QPACK_DECODER_STREAM_ERROR|\
 http3:514 QPACK_DECODER_STREAM_ERROR|\
 quic:0 NO_ERROR|\
-quic:0 NO_ERROR|\
-quic:1 INTERNAL_ERROR|\
 quic:1 INTERNAL_ERROR|\
 quic:2 CONNECTION_REFUSED|\
 quic:3 FLOW_CONTROL_ERROR|\
-quic:3 FLOW_CONTROL_ERROR|\
-quic:4 STREAM_LIMIT_ERROR|\
 quic:4 STREAM_LIMIT_ERROR|\
 quic:5 STREAM_STATE_ERROR|\
-quic:5 STREAM_STATE_ERROR|\
-quic:6 FINAL_SIZE_ERROR|\
 quic:6 FINAL_SIZE_ERROR|\
 quic:7 FRAME_ENCODING_ERROR|\
-quic:7 FRAME_ENCODING_ERROR|\
-quic:8 TRANSPORT_PARAMETER_ERROR|\
 quic:8 TRANSPORT_PARAMETER_ERROR|\
 quic:9 CONNECTION_ID_LIMIT_ERROR|\
-quic:9 CONNECTION_ID_LIMIT_ERROR|\
-quic:10 PROTOCOL_VIOLATION|\
 quic:10 PROTOCOL_VIOLATION|\
 quic:11 INVALID_TOKEN|\
 quic:12 APPLICATION_ERROR|\
-quic:12 APPLICATION_ERROR|\
-quic:13 CRYPTO_BUFFER_EXCEEDED|\
 quic:13 CRYPTO_BUFFER_EXCEEDED|\
 quic:14 KEY_UPDATE_ERROR|\
-quic:14 KEY_UPDATE_ERROR|\
-quic:15 AEAD_LIMIT_REACHED|\
 quic:15 AEAD_LIMIT_REACHED|\
 quic:16 NO_VIABLE_PATH|\
-quic:16 NO_VIABLE_PATH|\
 quic:17 VERSION_NEGOTIATION_ERROR|\
-quic:17 VERSION_NEGOTIATION_ERROR|\
-quic:256 CRYPTO_ERROR|\
 quic:256 CRYPTO_ERROR|\
 mbedtls:-32640 MBEDTLS_ERR_SSL_HW_ACCEL_FAILED|\
 mbedtls:-32512 MBEDTLS_ERR_SSL_ALLOC_FAILED|\
@@ -2687,10 +2594,8 @@ mbedtls:-31232 MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE|\
 mbedtls:-31104 MBEDTLS_ERR_SSL_BAD_HS_SERVER_HELLO|\
 mbedtls:-30976 MBEDTLS_ERR_SSL_BAD_HS_CLIENT_HELLO|\
 mbedtls:-30848 MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY|\
-mbedtls:-30848 MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY|\
 mbedtls:-30720 MBEDTLS_ERR_SSL_UNRECOGNIZED_NAME|\
 mbedtls:-30720 MBEDTLS_ERR_SSL_PEER_VERIFY_FAILED|\
-mbedtls:-30592 MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE|\
 mbedtls:-30592 MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE|\
 mbedtls:-30464 MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE|\
 mbedtls:-30464 MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE|\
@@ -2709,7 +2614,6 @@ mbedtls:-29312 MBEDTLS_ERR_SSL_CONN_EOF|\
 mbedtls:-29312 MBEDTLS_ERR_SSL_CONN_EOF|\
 mbedtls:-29184 MBEDTLS_ERR_SSL_INVALID_RECORD|\
 mbedtls:-29184 MBEDTLS_ERR_SSL_INVALID_RECORD|\
-mbedtls:-29056 MBEDTLS_ERR_SSL_INVALID_MAC|\
 mbedtls:-29056 MBEDTLS_ERR_SSL_INVALID_MAC|\
 mbedtls:-28928 MBEDTLS_ERR_SSL_BAD_INPUT_DATA|\
 mbedtls:-28800 MBEDTLS_ERR_SSL_FEATURE_UNAVAILABLE|\
@@ -2827,7 +2731,6 @@ mbedtls:-11776 MBEDTLS_ERR_PKCS5_PASSWORD_MISMATCH|\
 mbedtls:-10624 MBEDTLS_ERR_X509_BUFFER_TOO_SMALL|\
 mbedtls:-10496 MBEDTLS_ERR_X509_FILE_IO_ERROR|\
 mbedtls:-10368 MBEDTLS_ERR_X509_ALLOC_FAILED|\
-mbedtls:-10368 MBEDTLS_ERR_X509_ALLOC_FAILED|\
 mbedtls:-10240 MBEDTLS_ERR_X509_BAD_INPUT_DATA|\
 mbedtls:-10112 MBEDTLS_ERR_X509_CERT_UNKNOWN_FORMAT|\
 mbedtls:-9984 MBEDTLS_ERR_X509_CERT_VERIFY_FAILED|\
@@ -2911,8 +2814,6 @@ mbedtls:-81 MBEDTLS_ERR_CHACHA20_BAD_INPUT_DATA|\
 mbedtls:-80 MBEDTLS_ERR_NET_CONN_RESET|\
 mbedtls:-80 MBEDTLS_ERR_NET_CONN_RESET|\
 mbedtls:-78 MBEDTLS_ERR_NET_SEND_FAILED|\
-mbedtls:-78 MBEDTLS_ERR_NET_SEND_FAILED|\
-mbedtls:-76 MBEDTLS_ERR_NET_RECV_FAILED|\
 mbedtls:-76 MBEDTLS_ERR_NET_RECV_FAILED|\
 mbedtls:-74 MBEDTLS_ERR_NET_ACCEPT_FAILED|\
 mbedtls:-73 MBEDTLS_ERR_NET_BAD_INPUT_DATA|\
@@ -3114,12 +3015,8 @@ mqtt:24 MQTT_RC_CONTINUE_AUTHENTICATION|\
 mqtt:25 MQTT_RC_REAUTHENTICATE|\
 mqtt:128 MQTT_RC_UNSPECIFIED|\
 mqtt:128 MQTT_RC_UNSPECIFIED|\
-mqtt:128 MQTT_RC_UNSPECIFIED|\
-mqtt:129 MQTT_RC_MALFORMED_PACKET|\
 mqtt:129 MQTT_RC_MALFORMED_PACKET|\
 mqtt:130 MQTT_RC_PROTOCOL_ERROR|\
-mqtt:130 MQTT_RC_PROTOCOL_ERROR|\
-mqtt:131 MQTT_RC_IMPLEMENTATION_SPECIFIC|\
 mqtt:131 MQTT_RC_IMPLEMENTATION_SPECIFIC|\
 mqtt:131 MQTT_RC_IMPLEMENTATION_SPECIFIC|\
 mqtt:132 MQTT_RC_UNSUPPORTED_PROTOCOL_VERSION|\
@@ -3130,10 +3027,8 @@ mqtt:135 MQTT_RC_NOT_AUTHORIZED|\
 mqtt:135 MQTT_RC_NOT_AUTHORIZED|\
 mqtt:136 MQTT_RC_SERVER_UNAVAILABLE|\
 mqtt:137 MQTT_RC_SERVER_BUSY|\
-mqtt:137 MQTT_RC_SERVER_BUSY|\
 mqtt:138 MQTT_RC_BANNED|\
 mqtt:139 MQTT_RC_SERVER_SHUTTING_DOWN|\
-mqtt:140 MQTT_RC_BAD_AUTHENTICATION_METHOD|\
 mqtt:140 MQTT_RC_BAD_AUTHENTICATION_METHOD|\
 mqtt:141 MQTT_RC_KEEP_ALIVE_TIMEOUT|\
 mqtt:142 MQTT_RC_SESSION_TAKEN_OVER|\
@@ -3141,32 +3036,23 @@ mqtt:143 MQTT_RC_TOPIC_FILTER_INVALID|\
 mqtt:143 MQTT_RC_TOPIC_FILTER_INVALID|\
 mqtt:144 MQTT_RC_TOPIC_NAME_INVALID|\
 mqtt:144 MQTT_RC_TOPIC_NAME_INVALID|\
-mqtt:144 MQTT_RC_TOPIC_NAME_INVALID|\
 mqtt:145 MQTT_RC_PACKET_ID_IN_USE|\
 mqtt:146 MQTT_RC_PACKET_ID_NOT_FOUND|\
 mqtt:147 MQTT_RC_RECEIVE_MAXIMUM_EXCEEDED|\
 mqtt:148 MQTT_RC_TOPIC_ALIAS_INVALID|\
 mqtt:149 MQTT_RC_PACKET_TOO_LARGE|\
-mqtt:149 MQTT_RC_PACKET_TOO_LARGE|\
 mqtt:150 MQTT_RC_MESSAGE_RATE_TOO_HIGH|\
-mqtt:151 MQTT_RC_QUOTA_EXCEEDED|\
 mqtt:151 MQTT_RC_QUOTA_EXCEEDED|\
 mqtt:151 MQTT_RC_QUOTA_EXCEEDED|\
 mqtt:152 MQTT_RC_ADMINISTRATIVE_ACTION|\
 mqtt:153 MQTT_RC_PAYLOAD_FORMAT_INVALID|\
 mqtt:153 MQTT_RC_PAYLOAD_FORMAT_INVALID|\
-mqtt:153 MQTT_RC_PAYLOAD_FORMAT_INVALID|\
-mqtt:154 MQTT_RC_RETAIN_NOT_SUPPORTED|\
 mqtt:154 MQTT_RC_RETAIN_NOT_SUPPORTED|\
 mqtt:155 MQTT_RC_QOS_NOT_SUPPORTED|\
-mqtt:155 MQTT_RC_QOS_NOT_SUPPORTED|\
 mqtt:156 MQTT_RC_USE_ANOTHER_SERVER|\
-mqtt:156 MQTT_RC_USE_ANOTHER_SERVER|\
-mqtt:157 MQTT_RC_SERVER_MOVED|\
 mqtt:157 MQTT_RC_SERVER_MOVED|\
 mqtt:158 MQTT_RC_SHARED_SUBS_NOT_SUPPORTED|\
 mqtt:158 MQTT_RC_SHARED_SUBS_NOT_SUPPORTED|\
-mqtt:159 MQTT_RC_CONNECTION_RATE_EXCEEDED|\
 mqtt:159 MQTT_RC_CONNECTION_RATE_EXCEEDED|\
 mqtt:160 MQTT_RC_MAXIMUM_CONNECT_TIME|\
 mqtt:161 MQTT_RC_SUBSCRIPTION_IDS_NOT_SUPPORTED|\
@@ -3259,14 +3145,11 @@ lwip:-9 ERR_ALREADY|\
 lwip:-9 ERR_ISCONN|\
 lwip:-8 ERR_USE|\
 lwip:-7 ERR_WOULDBLOCK|\
-lwip:-7 ERR_WOULDBLOCK|\
 lwip:-6 ERR_VAL|\
 lwip:-5 ERR_INPROGRESS|\
 lwip:-4 ERR_RTE|\
-lwip:-4 ERR_RTE|\
 lwip:-3 ERR_TIMEOUT|\
 lwip:-2 ERR_BUF|\
-lwip:-1 ERR_MEM|\
 lwip:-1 ERR_MEM|\
 lwip:0 ERR_OK|\
 esp:-1 ESP_FAIL|\
@@ -3422,7 +3305,6 @@ esp:24580 ESP_ERR_FLASH_UNSUPPORTED_HOST|\
 esp:24581 ESP_ERR_FLASH_UNSUPPORTED_CHIP|\
 esp:24582 ESP_ERR_FLASH_PROTECTED|\
 esp:28673 ESP_ERR_HTTP_MAX_REDIRECT|\
-esp:28674 ESP_ERR_HTTP_CONNECT|\
 esp:28674 ESP_ERR_HTTP_CONNECT|\
 esp:28675 ESP_ERR_HTTP_WRITE_DATA|\
 esp:28676 ESP_ERR_HTTP_FETCH_HEADER|\
@@ -3581,10 +3463,7 @@ curl:2 CURLE_FAILED_INIT|\
 curl:3 CURLE_URL_MALFORMAT|\
 curl:4 CURLE_NOT_BUILT_IN|\
 curl:5 CURLE_COULDNT_RESOLVE_PROXY|\
-curl:5 CURLE_COULDNT_RESOLVE_PROXY|\
 curl:6 CURLE_COULDNT_RESOLVE_HOST|\
-curl:6 CURLE_COULDNT_RESOLVE_HOST|\
-curl:7 CURLE_COULDNT_CONNECT|\
 curl:7 CURLE_COULDNT_CONNECT|\
 curl:8 CURLE_WEIRD_SERVER_REPLY|\
 curl:9 CURLE_REMOTE_ACCESS_DENIED|\
@@ -3678,8 +3557,6 @@ curl:93 CURLE_RECURSIVE_API_CALL|\
 curl:94 CURLE_AUTH_ERROR|\
 curl:95 CURLE_HTTP3|\
 curl:96 CURLE_QUIC_CONNECT_ERROR|\
-curl:96 CURLE_QUIC_CONNECT_ERROR|\
-curl:97 CURLE_PROXY|\
 curl:97 CURLE_PROXY|\
 curl:98 CURLE_SSL_CLIENTCERT|\
 curl:99 CURLE_UNRECOVERABLE_POLL|\
@@ -3696,23 +3573,18 @@ coap:401 COAP_RESPONSE_CODE_UNAUTHORIZED|\
 coap:402 COAP_RESPONSE_CODE_BAD_OPTION|\
 coap:403 COAP_RESPONSE_CODE_FORBIDDEN|\
 coap:404 COAP_RESPONSE_CODE_NOT_FOUND|\
-coap:404 COAP_RESPONSE_CODE_NOT_FOUND|\
 coap:405 COAP_RESPONSE_CODE_NOT_ALLOWED|\
 coap:406 COAP_RESPONSE_CODE_NOT_ACCEPTABLE|\
 coap:408 COAP_RESPONSE_CODE_INCOMPLETE|\
 coap:409 COAP_RESPONSE_CODE_CONFLICT|\
-coap:409 COAP_RESPONSE_CODE_CONFLICT|\
-coap:412 COAP_RESPONSE_CODE_PRECONDITION_FAILED|\
 coap:412 COAP_RESPONSE_CODE_PRECONDITION_FAILED|\
 coap:413 COAP_RESPONSE_CODE_REQUEST_TOO_LARGE|\
 coap:415 COAP_RESPONSE_CODE_UNSUPPORTED_CONTENT_FORMAT|\
 coap:422 COAP_RESPONSE_CODE_UNPROCESSABLE|\
 coap:429 COAP_RESPONSE_CODE_TOO_MANY_REQUESTS|\
-coap:429 COAP_RESPONSE_CODE_TOO_MANY_REQUESTS|\
 coap:500 COAP_RESPONSE_CODE_INTERNAL_ERROR|\
 coap:501 COAP_RESPONSE_CODE_NOT_IMPLEMENTED|\
 coap:502 COAP_RESPONSE_CODE_BAD_GATEWAY|\
-coap:503 COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE|\
 coap:503 COAP_RESPONSE_CODE_SERVICE_UNAVAILABLE|\
 coap:504 COAP_RESPONSE_CODE_GATEWAY_TIMEOUT|\
 coap:505 COAP_RESPONSE_CODE_PROXYING_NOT_SUPPORTED|\
@@ -3752,12 +3624,9 @@ redis:ERR|\
 redis:ERR|\
 redis:ERR|\
 redis:ERR|\
-redis:ERR|\
-redis:WRONGTYPE|\
 redis:WRONGTYPE|\
 redis:NOAUTH|\
 redis:WRONGPASS|\
-redis:NOPERM|\
 redis:NOPERM|\
 redis:NOSCRIPT|\
 redis:LOADING|\
@@ -3766,15 +3635,12 @@ redis:UNKILLABLE|\
 redis:NOTBUSY|\
 redis:MASTERDOWN|\
 redis:MISCONF|\
-redis:MISCONF|\
 redis:READONLY|\
-redis:OOM|\
 redis:OOM|\
 redis:EXECABORT|\
 redis:NOREPLICAS|\
 redis:BUSYKEY|\
 redis:BUSYGROUP|\
-redis:NOGROUP|\
 redis:NOGROUP|\
 redis:UNBLOCKED|\
 redis:NOPROTO|\
@@ -3786,7 +3652,6 @@ redis:MOVED|\
 redis:ASK|\
 redis:TRYAGAIN|\
 redis:CROSSSLOT|\
-redis:INVALIDOBJ|\
 redis:INVALIDOBJ|\
 redis:INPROG|\
 redis:NOGOODSLAVE|\
@@ -3801,7 +3666,6 @@ hiredis:2 REDIS_ERR_OTHER|\
 hiredis:3 REDIS_ERR_EOF|\
 hiredis:4 REDIS_ERR_PROTOCOL|\
 hiredis:5 REDIS_ERR_OOM|\
-hiredis:6 REDIS_ERR_TIMEOUT|\
 hiredis:6 REDIS_ERR_TIMEOUT|\
 etcd:ErrEmptyKey|\
 etcd:ErrKeyNotFound|\
@@ -3917,12 +3781,9 @@ amqp:402 AMQP_INVALID_PATH|\
 amqp:403 AMQP_ACCESS_REFUSED|\
 amqp:403 AMQP_ACCESS_REFUSED|\
 amqp:403 AMQP_ACCESS_REFUSED|\
-amqp:403 AMQP_ACCESS_REFUSED|\
 amqp:404 AMQP_NOT_FOUND|\
 amqp:404 AMQP_NOT_FOUND|\
 amqp:404 AMQP_NOT_FOUND|\
-amqp:404 AMQP_NOT_FOUND|\
-amqp:405 AMQP_RESOURCE_LOCKED|\
 amqp:405 AMQP_RESOURCE_LOCKED|\
 amqp:406 AMQP_PRECONDITION_FAILED|\
 amqp:406 AMQP_PRECONDITION_FAILED|\
@@ -3996,7 +3857,6 @@ mysql:1049 ER_BAD_DB_ERROR|\
 mysql:1050 ER_TABLE_EXISTS_ERROR|\
 mysql:1051 ER_BAD_TABLE_ERROR|\
 mysql:1052 ER_NON_UNIQ_ERROR|\
-mysql:1053 ER_SERVER_SHUTDOWN|\
 mysql:1053 ER_SERVER_SHUTDOWN|\
 mysql:1054 ER_BAD_FIELD_ERROR|\
 mysql:1055 ER_WRONG_FIELD_WITH_GROUP|\
@@ -4841,7 +4701,6 @@ mysql:1924 ER_QUERY_CACHE_IS_DISABLED|\
 mysql:1925 ER_QUERY_CACHE_IS_GLOBALY_DISABLED|\
 mysql:1926 ER_VIEW_ORDERBY_IGNORED|\
 mysql:1927 ER_CONNECTION_KILLED|\
-mysql:1927 ER_CONNECTION_KILLED|\
 mysql:1929 ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SKIP_REPLICATION|\
 mysql:1930 ER_STORED_FUNCTION_PREVENTS_SWITCH_SKIP_REPLICATION|\
 mysql:1931 ER_QUERY_RESULT_INCOMPLETE|\
@@ -4901,14 +4760,12 @@ mysql:2003 CR_CONN_HOST_ERROR|\
 mysql:2004 CR_IPSOCK_ERROR|\
 mysql:2005 CR_UNKNOWN_HOST|\
 mysql:2006 CR_SERVER_GONE_ERROR|\
-mysql:2006 CR_SERVER_GONE_ERROR|\
 mysql:2007 CR_VERSION_ERROR|\
 mysql:2008 CR_OUT_OF_MEMORY|\
 mysql:2009 CR_WRONG_HOST_INFO|\
 mysql:2010 CR_LOCALHOST_CONNECTION|\
 mysql:2011 CR_TCP_CONNECTION|\
 mysql:2012 CR_SERVER_HANDSHAKE_ERR|\
-mysql:2013 CR_SERVER_LOST|\
 mysql:2013 CR_SERVER_LOST|\
 mysql:2013 CR_SERVER_LOST|\
 mysql:2014 CR_COMMANDS_OUT_OF_SYNC|\
@@ -4925,7 +4782,6 @@ mysql:2024 CR_PROBE_SLAVE_CONNECT|\
 mysql:2025 CR_PROBE_MASTER_CONNECT|\
 mysql:2026 CR_SSL_CONNECTION_ERROR|\
 mysql:2026 CR_SSL_CONNECTION_ERROR|\
-mysql:2027 CR_MALFORMED_PACKET|\
 mysql:2027 CR_MALFORMED_PACKET|\
 mysql:2028 CR_WRONG_LICENSE|\
 mysql:2029 CR_NULL_POINTER|\
@@ -5142,7 +4998,6 @@ mysql:3165 ER_INVALID_JSON_PATH_ARRAY_CELL|\
 mysql:3166 ER_BUFPOOL_RESIZE_INPROGRESS|\
 mysql:3167 ER_FEATURE_DISABLED_SEE_DOC|\
 mysql:3168 ER_SERVER_ISNT_AVAILABLE|\
-mysql:3169 ER_SESSION_WAS_KILLED|\
 mysql:3169 ER_SESSION_WAS_KILLED|\
 mysql:3170 ER_CAPACITY_EXCEEDED|\
 mysql:3171 ER_CAPACITY_EXCEEDED_IN_RANGE_OPTIMIZER|\
@@ -6605,7 +6460,6 @@ memcached:2 MEMCACHED_HOST_LOOKUP_FAILURE|\
 memcached:2 PROTOCOL_BINARY_RESPONSE_KEY_EEXISTS|\
 memcached:3 MEMCACHED_CONNECTION_FAILURE|\
 memcached:3 PROTOCOL_BINARY_RESPONSE_E2BIG|\
-memcached:3 MEMCACHED_CONNECTION_FAILURE|\
 memcached:4 MEMCACHED_CONNECTION_BIND_FAILURE|\
 memcached:4 PROTOCOL_BINARY_RESPONSE_EINVAL|\
 memcached:5 MEMCACHED_WRITE_FAILURE|\
@@ -6676,7 +6530,6 @@ boot:18 WATCHDOG|\
 boot:19 DROPPED|\
 embedded:I2cBus|\
 embedded:I2cArbitrationLoss|\
-embedded:I2cNoAcknowledgeAddress|\
 embedded:I2cNoAcknowledgeAddress|\
 embedded:I2cNoAcknowledgeData|\
 embedded:I2cNoAcknowledgeUnknown|\

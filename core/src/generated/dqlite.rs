@@ -2,10 +2,10 @@
 //! dqlite: the return values of `dqlite_node_*` and, with a context, the codes of FAILURE responses.
 //!
 //! Without a context, a number is a return value of the C API. In the contexts below it is the code of
-//! a FAILURE response. Most of those are SQLite codes, which [`sqlite`](crate::sqlite) classifies, but
-//! dqlite gives several numbers other meanings that only the error text distinguishes. [`failure`] takes
-//! both the number and the text. Each context from 16 up is a variant for one specific text; from
-//! [`RAFT`] up, the text is one of raft's.
+//! a FAILURE response. Most of those are SQLite codes, which [`sqlite`](crate::codes::sqlite) classifies, but
+//! dqlite gives several numbers other meanings that only the error text distinguishes. The adapters take
+//! both the number and the text, and return a dqlite, SQLite or raft code. Each context from 16 up is a
+//! variant for one specific text.
 //!
 //! The connection is the session. A node that loses leadership closes each connection's database, with
 //! its open transaction and prepared statements, so 10250, 10506 and 12 end the session. Resending only
@@ -14,8 +14,10 @@
 //! credit applies it without the debit. Retry the whole transaction from BEGIN.
 //!
 //! A verdict describes one statement. If EXEC_SQL runs three statements outside a transaction and the
-//! third fails, the first two are committed regardless of the code. Declare such a request
-//! [`NON_ATOMIC`](crate::Situation::NON_ATOMIC).
+//! third fails, the first two are committed regardless of the code. State the fact `several_steps` for
+//! such a request, and for `dqlite_node_handover`, which can fail after it has transferred leadership.
+//! go-dqlite's `DB.Exec` resends a statement after a loss of leadership and reports only the last error,
+//! so state `resent` for it. A statement on a `sql.Conn` or in a `sql.Tx` is sent once.
 //!
 //! Note that 1 is DQLITE_ERROR in the C API but SQLITE_ERROR on the wire, and that 0 and 100 are errors
 //! on the wire. The FAILURE response to a request that returns rows may be framed incorrectly; see
@@ -25,53 +27,45 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the code of a FAILURE response whose text is unknown or is not one of dqlite's.
-pub const WIRE: u16 = 1;
+pub const WIRE: Context = Context::new(DOMAIN, 1);
 /// Context: the code of a FAILURE response from a server older than 1.6, where 8202 means "not leader" and
 /// 8458 "leadership lost". SQLite has since assigned both numbers to I/O errors.
-pub const LEGACY: u16 = 2;
-/// Context: the code of a FAILURE response whose text is certainly not one of dqlite's, so SQLite's verdict applies.
-/// It is used only for numbers that otherwise have a dqlite meaning, such as 12.
-pub const OTHER_TEXT: u16 = 3;
-/// Context: a FAILURE whose text is that of raft's code n has the context `RAFT + n`, and raft's verdict applies.
-/// Servers report a failed membership change this way, with code 1.
-pub const RAFT: u16 = 256;
+pub const LEGACY: Context = Context::new(DOMAIN, 2);
 /// `DQLITE_OK`: the call succeeded; no action is needed.
-pub const OK: i32 = 0;
+pub const OK: Code = Code::new(DOMAIN, 0);
 /// `DQLITE_ERROR`: a node call failed because of an address, directory, lock or Raft error; see `dqlite\_node\_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover.
-pub const ERROR: i32 = 1;
+pub const ERROR: Code = Code::new(DOMAIN, 1);
 /// `DQLITE_MISUSE`: the API was misused, for example by calling a setter on a running node or passing an out-of-range value; fix the calling code.
-pub const MISUSE: i32 = 2;
+pub const MISUSE: Code = Code::new(DOMAIN, 2);
 /// `DQLITE_NOMEM`: the library ran out of memory; free memory, then recreate the node.
-pub const NOMEM: i32 = 3;
+pub const NOMEM: Code = Code::new(DOMAIN, 3);
 /// `RAFT_MALFORMED`: the raft metadata in the data directory is malformed; back up the directory, then restore it from another node, or from a backup if this is the only node. No current release sends it.
-pub const RAFT_MALFORMED: i32 = 6;
+pub const RAFT_MALFORMED: Code = Code::new(DOMAIN, 6);
 /// `EBADF`: the node was already stopped; stop each node only once. No current release sends it.
-pub const EBADF: i32 = 9;
+pub const EBADF: Code = Code::new(DOMAIN, 9);
 /// `RAFT_NOTFOUND`: the data directory does not exist; create it before creating the node. No current release sends it.
-pub const RAFT_NOTFOUND: i32 = 19;
+pub const RAFT_NOTFOUND: Code = Code::new(DOMAIN, 19);
 /// `RAFT_INVALID`: the data directory path is a file; specify a directory. No current release sends it.
-pub const RAFT_INVALID: i32 = 20;
+pub const RAFT_INVALID: Code = Code::new(DOMAIN, 20);
 /// `DQLITE_PROTO`: a raft command or snapshot is malformed; check which version each node is running.
-pub const PROTO: i32 = 1001;
+pub const PROTO: Code = Code::new(DOMAIN, 1001);
 /// `DQLITE_NOTFOUND`: the node has never opened this database; check the name.
-pub const NOTFOUND: i32 = 1002;
+pub const NOTFOUND: Code = Code::new(DOMAIN, 1002);
 /// `DQLITE_PARSE`: the server does not recognize the request or part of it, such as a parameter type; use an older request format.
-pub const PARSE: i32 = 1005;
+pub const PARSE: Code = Code::new(DOMAIN, 1005);
 /// `SQLITE_IOERR_NOT_LEADER`: the dqlite node is not the leader; connect to the leader and retry.
-pub const SQLITE_IOERR_NOT_LEADER: i32 = 10250;
+pub const SQLITE_IOERR_NOT_LEADER: Code = Code::new(DOMAIN, 10250);
 /// `SQLITE_IOERR_LEADERSHIP_LOST`: the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying.
-pub const SQLITE_IOERR_LEADERSHIP_LOST: i32 = 10506;
+pub const SQLITE_IOERR_LEADERSHIP_LOST: Code = Code::new(DOMAIN, 10506);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::DQLITE;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -105,7 +99,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
 static VARIANT_SLOTS: [Variant; 57] = [
-    Variant::new(10250, 16, 0x416317), Variant::new(0, 1, 0x3a801), Variant::new(3, 17, 0x79221),
+    Variant::new(10250, 16, 0xc16317), Variant::new(0, 1, 0x3a801), Variant::new(3, 17, 0x79221),
     Variant::new(7, 16, 0x39221), Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607),
     Variant::new(1005, 19, 0x39607), Variant::new(100, 1, 0x23a602), Variant::new(1, 18, 0x39602),
     Variant::new(1, 25, 0x5521a), Variant::new(8458, 2, 0x45a318), Variant::new(1, 22, 0x3560c),
@@ -138,103 +132,123 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static TEXTS: Strings = Strings::new("\
-\0\
-\0\
-empty statement\0\
-\0\
-nonempty statement tail\0\
-unrecognized schema version\0\
-bind parameters\0\
-rows yielded when none expected for EXEC request\0\
-leadership transfer failed\0\
-server ID is not valid\0\
-server ID already in use\0\
-server address already in use\0\
-server role is not valid\0\
-no connection to remote server available\0\
-Resource not found\0\
-server is shutting down\0\
-unknown error\0\
-cannot start a transaction within a transaction\0\
-{x}no transaction is active{x}\0\
-no such table: {table}\0\
-{x}syntax error{x}\0\
-barrier error\0\
-no such {thing}: {name}\0\
-table {table} has no column named {column}\0\
-{thing} already exists\0\
-there is already a{thing} named {name}\0\
-no more rows available\0\
-\0\
-\0\
-failed to encode server\0\
-failed to dump main database file\0\
-failed to dump WAL file\0\
-abort\0\
-database is locked\0\
-checkpoint in progress\0\
-a database for this connection is already open\0\
-a configuration change is already in progress\0\
-\0\
-stmt registry add failed\0\
-no more rows available\0\
-\0\
-\0\
-leader exec failed\0\
-no more rows available\0\
-no database opened\0\
-no statement with the given id\0\
-bad format version\0\
-\0\
-\0\
-not authorized\0\
-bind parameters\0\
-another row available\0\
-rows yielded when none expected for EXEC request\0\
-database is locked\0\
-disk I/O error\0\
-\0\
-database does not exists\0\
-\0\
-bind parameters\0\
-unrecognized request type\0\
-unrecognized schema version\0\
-unrecognized cluster format\0\
-not leader\0\
-\0\
-not leader\0\
-\0\
-leadership lost\0\
-disk I/O error\0\
-server has lost leadership\0\
-barrier error\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 71] = [
-    0, 1, 2, 18, 19, 43, 71, 87, 136, 163, 186, 211, 241, 266, 307, 326, 350, 364, 412, 443, 466, 485, 499, 523, 566,
-    589, 628, 651, 652, 653, 677, 711, 735, 741, 760, 783, 830, 876, 877, 902, 925, 926, 927, 946, 969, 988, 1019,
-    1038, 1039, 1040, 1055, 1071, 1093, 1142, 1161, 1176, 1177, 1202, 1203, 1219, 1245, 1273, 1301, 1312, 1313, 1324,
-    1325, 1341, 1356, 1383, 1397,
+static EDGES: [Edge; 83] = [
+    Edge::new(114, 2, 23, 65535, 1), Edge::new(119, 45, 47, 31, 255), Edge::new(778, 0, 72, 50, 255),
+    Edge::new(98, 2, 3, 65535, 1), Edge::new(114, 38, 40, 65535, 13), Edge::new(99, 6, 7, 3, 255),
+    Edge::new(115, 40, 41, 27, 255), Edge::new(114, 26, 33, 21, 255), Edge::new(97, 68, 69, 47, 255),
+    Edge::new(15, 0, 65, 44, 255), Edge::new(100, 28, 29, 65535, 10), Edge::new(108, 59, 60, 40, 255),
+    Edge::new(105, 26, 28, 65535, 8), Edge::new(99, 17, 18, 10, 255), Edge::new(115, 75, 78, 54, 255),
+    Edge::new(97, 34, 35, 23, 255), Edge::new(107, 38, 39, 26, 255), Edge::new(108, 2, 13, 8, 255),
+    Edge::new(7, 0, 56, 65535, 0), Edge::new(0, 0, 1, 0, 255), Edge::new(104, 34, 36, 24, 255),
+    Edge::new(10, 0, 59, 65535, 0), Edge::new(25, 0, 67, 46, 255), Edge::new(101, 14, 15, 9, 255),
+    Edge::new(23, 0, 66, 45, 255), Edge::new(32, 16, 17, 65535, 3), Edge::new(100, 0, 68, 65535, 0),
+    Edge::new(114, 6, 8, 4, 255), Edge::new(98, 73, 74, 51, 255), Edge::new(101, 44, 48, 32, 255),
+    Edge::new(99, 75, 76, 52, 255), Edge::new(4, 0, 49, 33, 255), Edge::new(100, 62, 63, 42, 255),
+    Edge::new(116, 40, 42, 28, 255), Edge::new(101, 23, 24, 15, 255), Edge::new(99, 10, 11, 6, 255),
+    Edge::new(110, 56, 57, 38, 255), Edge::new(114, 68, 70, 48, 255), Edge::new(110, 16, 22, 14, 255),
+    Edge::new(115, 28, 32, 20, 255), Edge::new(1, 0, 2, 65535, 0), Edge::new(115, 6, 9, 5, 255),
+    Edge::new(8202, 0, 79, 55, 255), Edge::new(100, 10, 12, 7, 255), Edge::new(5, 0, 50, 65535, 0),
+    Edge::new(116, 2, 34, 65535, 1), Edge::new(97, 3, 4, 1, 255), Edge::new(117, 73, 75, 65535, 13),
+    Edge::new(3, 0, 44, 65535, 10), Edge::new(100, 51, 53, 35, 255), Edge::new(105, 2, 10, 65535, 2),
+    Edge::new(114, 34, 37, 25, 255), Edge::new(111, 14, 16, 65535, 2), Edge::new(99, 2, 6, 65535, 7),
+    Edge::new(115, 62, 64, 43, 255), Edge::new(1005, 0, 73, 65535, 0), Edge::new(115, 17, 20, 12, 8),
+    Edge::new(118, 2, 43, 29, 255), Edge::new(109, 45, 46, 30, 255), Edge::new(114, 75, 77, 53, 255),
+    Edge::new(110, 2, 14, 65535, 1), Edge::new(111, 23, 25, 16, 255), Edge::new(105, 3, 5, 2, 255),
+    Edge::new(115, 56, 58, 39, 255), Edge::new(99, 51, 52, 34, 255), Edge::new(12, 0, 62, 65535, 3),
+    Edge::new(116, 20, 21, 13, 255), Edge::new(110, 59, 61, 41, 255), Edge::new(100, 50, 55, 37, 255),
+    Edge::new(97, 26, 27, 17, 255), Edge::new(99, 50, 54, 36, 255), Edge::new(117, 2, 38, 65535, 2),
+    Edge::new(100, 44, 45, 65535, 15), Edge::new(105, 29, 31, 19, 255), Edge::new(109, 17, 19, 11, 255),
+    Edge::new(97, 50, 51, 65535, 2), Edge::new(517, 0, 71, 49, 255), Edge::new(115, 2, 26, 65535, 7),
+    Edge::new(97, 29, 30, 18, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 56] = [
-    TextRow::new(0, 16, 2), TextRow::new(1, 16, 19), TextRow::new(1, 17, 43), TextRow::new(1, 18, 71),
-    TextRow::new(1, 19, 87), TextRow::new(1, 20, 136), TextRow::new(1, 21, 163), TextRow::new(1, 22, 186),
-    TextRow::new(1, 23, 211), TextRow::new(1, 24, 241), TextRow::new(1, 25, 266), TextRow::new(1, 26, 307),
-    TextRow::new(1, 27, 326), TextRow::new(1, 28, 350), TextRow::new(1, 29, 364), TextRow::new(1, 30, 412),
-    TextRow::new(1, 31, 443), TextRow::new(1, 32, 466), TextRow::new(1, 33, 485), TextRow::new(1, 34, 499),
-    TextRow::new(1, 35, 523), TextRow::new(1, 36, 566), TextRow::new(1, 37, 589), TextRow::new(1, 38, 628),
-    TextRow::new(3, 16, 653), TextRow::new(3, 17, 677), TextRow::new(3, 18, 711), TextRow::new(4, 1, 735),
-    TextRow::new(5, 16, 741), TextRow::new(5, 17, 760), TextRow::new(5, 18, 783), TextRow::new(5, 19, 830),
-    TextRow::new(7, 16, 877), TextRow::new(7, 17, 902), TextRow::new(10, 16, 927), TextRow::new(10, 17, 946),
-    TextRow::new(12, 1, 969), TextRow::new(12, 16, 988), TextRow::new(15, 1, 1019), TextRow::new(23, 1, 1040),
-    TextRow::new(25, 1, 1055), TextRow::new(100, 1, 1071), TextRow::new(100, 16, 1093), TextRow::new(517, 1, 1142),
-    TextRow::new(778, 1, 1161), TextRow::new(1002, 0, 1177), TextRow::new(1005, 16, 1203),
-    TextRow::new(1005, 17, 1219), TextRow::new(1005, 18, 1245), TextRow::new(1005, 19, 1273),
-    TextRow::new(8202, 2, 1301), TextRow::new(10250, 0, 1313), TextRow::new(10506, 0, 1325),
-    TextRow::new(10506, 16, 1341), TextRow::new(10506, 17, 1356), TextRow::new(10506, 18, 1383),
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    19, 0, 65487, 65528, 0, 65535, 65503, 0, 65521, 0, 0, 65530, 0, 2, 0, 5, 6, 25, 9, 65534, 36, 7, 0, 65534, 0,
+    65524, 37, 48, 0, 32, 44, 20, 10, 65532, 22, 11, 0, 0, 0, 8, 47, 45, 36, 0, 0, 0, 65529, 0, 48, 65526, 0, 65520,
+    34, 0, 9, 6, 57, 66, 57, 0, 14, 41, 0, 13,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static WORDED_ROWS: [Rule; 56] = [
+    Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 33, 16, 1, 65535), Rule::new(1, 18, 30, 1, 65535),
+    Rule::new(1, 30, 46, 1, 65535), Rule::new(1, 30, 87, 1, 65535), Rule::new(1, 29, 130, 1, 65535),
+    Rule::new(1, 32, 178, 1, 65535), Rule::new(1, 36, 195, 2, 65535), Rule::new(1, 20, 218, 1, 65535),
+    Rule::new(1, 32, 245, 2, 65535), Rule::new(1, 25, 268, 1, 65535), Rule::new(1, 38, 309, 1, 65535),
+    Rule::new(1, 34, 332, 3, 65535), Rule::new(1, 31, 345, 2, 12), Rule::new(1, 16, 362, 1, 65535),
+    Rule::new(1, 26, 386, 1, 65535), Rule::new(1, 19, 405, 1, 65535), Rule::new(1, 23, 454, 1, 65535),
+    Rule::new(1, 22, 484, 1, 65535), Rule::new(1, 21, 509, 1, 65535), Rule::new(1, 27, 532, 1, 65535),
+    Rule::new(1, 24, 556, 1, 65535), Rule::new(1, 36, 581, 2, 65535), Rule::new(1, 35, 604, 3, 22),
+    Rule::new(1, 37, 634, 3, 65535), Rule::new(1, 36, 662, 2, 65535), Rule::new(1, 28, 687, 1, 65535),
+    Rule::new(1, 17, 701, 1, 65535), Rule::new(1, 32, 729, 2, 65535), Rule::new(1, 36, 751, 2, 65535),
+    Rule::new(3, 17, 773, 1, 65535), Rule::new(3, 18, 807, 1, 65535), Rule::new(3, 16, 831, 1, 65535),
+    Rule::new(4, 1, 855, 1, 65535), Rule::new(5, 19, 861, 1, 65535), Rule::new(5, 18, 907, 1, 65535),
+    Rule::new(5, 17, 954, 1, 65535), Rule::new(5, 16, 977, 1, 65535), Rule::new(7, 17, 996, 1, 65535),
+    Rule::new(7, 16, 1019, 1, 65535), Rule::new(10, 16, 1044, 1, 65535), Rule::new(10, 17, 1063, 1, 65535),
+    Rule::new(12, 1, 1086, 1, 65535), Rule::new(12, 16, 1105, 1, 65535), Rule::new(15, 1, 1136, 1, 65535),
+    Rule::new(23, 1, 1155, 1, 65535), Rule::new(25, 1, 1170, 1, 65535), Rule::new(100, 1, 1186, 1, 65535),
+    Rule::new(100, 16, 1208, 1, 65535), Rule::new(517, 1, 1257, 1, 65535), Rule::new(778, 1, 1276, 1, 65535),
+    Rule::new(1005, 16, 1291, 1, 65535), Rule::new(1005, 19, 1307, 1, 65535), Rule::new(1005, 17, 1335, 1, 65535),
+    Rule::new(1005, 18, 1361, 1, 65535), Rule::new(8202, 2, 1389, 1, 65535),
+];
+static WORDINGS: [u8; 1400] = *b"\
+\x0fempty statement\
+\x0dbarrier error\
+\x0fbind parameters\
+\x28cannot commit - no transaction is active\
+\x2acannot rollback - no transaction is active\
+\x2fcannot start a transaction within a transaction\
+\x10incomplete input\
+\x06index \x0f already exists\
+\x1aleadership transfer failed\
+\x06near \"\x0f\": syntax error\
+\x28no connection to remote server available\
+\x16no more rows available\
+\x08no such \x02: \x00\
+\x0fno such table: \x00\
+\x17nonempty statement tail\
+\x12Resource not found\
+\x30rows yielded when none expected for EXEC request\
+\x1dserver address already in use\
+\x18server ID already in use\
+\x16server ID is not valid\
+\x17server is shutting down\
+\x18server role is not valid\
+\x06table \x0f already exists\
+\x06table \x15 has no column named \x00\
+\x12there is already a\x07 named \x00\
+\x08trigger \x0f already exists\
+\x0dunknown error\
+\x1bunrecognized schema version\
+\x14unrecognized token: \x00\
+\x05view \x0f already exists\
+\x21failed to dump main database file\
+\x17failed to dump WAL file\
+\x17failed to encode server\
+\x05abort\
+\x2da configuration change is already in progress\
+\x2ea database for this connection is already open\
+\x16checkpoint in progress\
+\x12database is locked\
+\x16no more rows available\
+\x18stmt registry add failed\
+\x12leader exec failed\
+\x16no more rows available\
+\x12no database opened\
+\x1eno statement with the given id\
+\x12bad format version\
+\x0enot authorized\
+\x0fbind parameters\
+\x15another row available\
+\x30rows yielded when none expected for EXEC request\
+\x12database is locked\
+\x0edisk I/O error\
+\x0fbind parameters\
+\x1bunrecognized cluster format\
+\x19unrecognized request type\
+\x1bunrecognized schema version\
+\x0anot leader\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 70] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -302,7 +316,7 @@ static META: [Meta; 70] = [
     Meta::new(8202, 0x455316, 2, 0, 65535, 11, 2),
     Meta::new(8458, 0x45a318, 2, 0, 65535, 130, 2),
     Meta::new(10250, 0x455316, 0, 0, 65535, 11, 0),
-    Meta::new(10250, 0x416317, 16, 0, 65535, 11, 0),
+    Meta::new(10250, 0xc16317, 16, 0, 65535, 11, 0),
     Meta::new(10506, 0x45a318, 0, 0, 65535, 130, 0),
     Meta::new(10506, 0x45a318, 16, 0, 65535, 130, 2),
     Meta::new(10506, 0x45a318, 17, 0, 65535, 130, 0),
@@ -389,6 +403,84 @@ static NAMES_AT: [u32; 71] = [
     1031,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+empty statement\0\
+\0\
+nonempty statement tail\0\
+unrecognized schema version\0\
+bind parameters\0\
+rows yielded when none expected for EXEC request\0\
+leadership transfer failed\0\
+server ID is not valid\0\
+server ID already in use\0\
+server address already in use\0\
+server role is not valid\0\
+no connection to remote server available\0\
+Resource not found\0\
+server is shutting down\0\
+unknown error\0\
+cannot start a transaction within a transaction\0\
+{x}no transaction is active{x}\0\
+no such table: {table}\0\
+{x}syntax error{x}\0\
+barrier error\0\
+no such {thing}: {name}\0\
+table {table} has no column named {column}\0\
+{thing} already exists\0\
+there is already a{thing} named {name}\0\
+no more rows available\0\
+\0\
+\0\
+failed to encode server\0\
+failed to dump main database file\0\
+failed to dump WAL file\0\
+abort\0\
+database is locked\0\
+checkpoint in progress\0\
+a database for this connection is already open\0\
+a configuration change is already in progress\0\
+\0\
+stmt registry add failed\0\
+no more rows available\0\
+\0\
+\0\
+leader exec failed\0\
+no more rows available\0\
+no database opened\0\
+no statement with the given id\0\
+bad format version\0\
+\0\
+\0\
+not authorized\0\
+bind parameters\0\
+another row available\0\
+rows yielded when none expected for EXEC request\0\
+database is locked\0\
+disk I/O error\0\
+\0\
+database does not exists\0\
+\0\
+bind parameters\0\
+unrecognized request type\0\
+unrecognized schema version\0\
+unrecognized cluster format\0\
+not leader\0\
+\0\
+not leader\0\
+\0\
+leadership lost\0\
+disk I/O error\0\
+server has lost leadership\0\
+barrier error\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 71] = [
+    0, 1, 2, 18, 19, 43, 71, 87, 136, 163, 186, 211, 241, 266, 307, 326, 350, 364, 412, 443, 466, 485, 499, 523, 566,
+    589, 628, 651, 652, 653, 677, 711, 735, 741, 760, 783, 830, 876, 877, 902, 925, 926, 927, 946, 969, 988, 1019,
+    1038, 1039, 1040, 1055, 1071, 1093, 1142, 1161, 1176, 1177, 1202, 1203, 1219, 1245, 1273, 1301, 1312, 1313, 1324,
+    1325, 1341, 1356, 1383, 1397,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the server reported a failure without a code; see the error message for details, and verify any write before retrying\0\
@@ -486,14 +578,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "dqlite",
     source: "canonical/dqlite dqlite.h, gateway.c, translate.c 1.18.6 and 1.11.1; go-dqlite d839b0a",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::dqlitepy::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

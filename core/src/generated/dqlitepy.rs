@@ -4,58 +4,56 @@
 //! The package chooses a class from the words in its own context string, so both SQL errors and a loss of
 //! leadership are raised as NodeError. Its ErrorCode numbers disagree with dqlite.h and are not included here.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `DqliteError`: dqlitepy failed; check the native code and the message, and verify any write before retrying.
-pub const DQLITE_ERROR: i32 = 1;
+pub const DQLITE_ERROR: Code = Code::new(DOMAIN, 1);
 /// `DqliteLibraryNotFound`: the native shim was not found and is not included in the wheel; install it or set its path.
-pub const DQLITE_LIBRARY_NOT_FOUND: i32 = 2;
+pub const DQLITE_LIBRARY_NOT_FOUND: Code = Code::new(DOMAIN, 2);
 /// `NodeError`: a call to the node, or a statement run through the node, failed; check the native code, and verify any write before retrying.
-pub const NODE_ERROR: i32 = 3;
+pub const NODE_ERROR: Code = Code::new(DOMAIN, 3);
 /// `NodeStartError`: the node failed to start; check its port, directory, files and permissions, then create a new node.
-pub const NODE_START_ERROR: i32 = 4;
+pub const NODE_START_ERROR: Code = Code::new(DOMAIN, 4);
 /// `NodeStopError`: the node reported a failure while stopping; check that its process has exited.
-pub const NODE_STOP_ERROR: i32 = 5;
+pub const NODE_STOP_ERROR: Code = Code::new(DOMAIN, 5);
 /// `NodeAlreadyRunningError`: the node is already running; no action is needed.
-pub const NODE_ALREADY_RUNNING_ERROR: i32 = 6;
+pub const NODE_ALREADY_RUNNING_ERROR: Code = Code::new(DOMAIN, 6);
 /// `NodeNotRunningError`: the node was not started, so nothing was done; start the node first.
-pub const NODE_NOT_RUNNING_ERROR: i32 = 7;
+pub const NODE_NOT_RUNNING_ERROR: Code = Code::new(DOMAIN, 7);
 /// `NodeShutdownError`: cleanup failed during shutdown; check that the process has exited.
-pub const NODE_SHUTDOWN_ERROR: i32 = 8;
+pub const NODE_SHUTDOWN_ERROR: Code = Code::new(DOMAIN, 8);
 /// `NodeAssertionError`: an assertion failed in the native library; restart the process, and verify any write before retrying.
-pub const NODE_ASSERTION_ERROR: i32 = 9;
+pub const NODE_ASSERTION_ERROR: Code = Code::new(DOMAIN, 9);
 /// `ClientError`: a client call failed; check the native code, and check the member list after a membership change.
-pub const CLIENT_ERROR: i32 = 10;
+pub const CLIENT_ERROR: Code = Code::new(DOMAIN, 10);
 /// `ClientConnectionError`: the cluster is unreachable, so nothing was sent; check the addresses and retry.
-pub const CLIENT_CONNECTION_ERROR: i32 = 11;
+pub const CLIENT_CONNECTION_ERROR: Code = Code::new(DOMAIN, 11);
 /// `ClientClosedError`: the client was closed, so nothing was sent; open a new client.
-pub const CLIENT_CLOSED_ERROR: i32 = 12;
+pub const CLIENT_CLOSED_ERROR: Code = Code::new(DOMAIN, 12);
 /// `NoLeaderError`: no leader is available; wait 1 to 5 s, and check the member list before retrying a membership change.
-pub const NO_LEADER_ERROR: i32 = 13;
+pub const NO_LEADER_ERROR: Code = Code::new(DOMAIN, 13);
 /// `ClusterError`: a cluster operation failed; check the member list before retrying.
-pub const CLUSTER_ERROR: i32 = 14;
+pub const CLUSTER_ERROR: Code = Code::new(DOMAIN, 14);
 /// `ClusterJoinError`: the node could not join; check the member list before retrying.
-pub const CLUSTER_JOIN_ERROR: i32 = 15;
+pub const CLUSTER_JOIN_ERROR: Code = Code::new(DOMAIN, 15);
 /// `ClusterConfigurationError`: the cluster configuration is invalid; check its settings.
-pub const CLUSTER_CONFIGURATION_ERROR: i32 = 16;
+pub const CLUSTER_CONFIGURATION_ERROR: Code = Code::new(DOMAIN, 16);
 /// `ClusterQuorumLostError`: the cluster has lost quorum; bring the failed nodes back online, then verify any in-flight writes.
-pub const CLUSTER_QUORUM_LOST_ERROR: i32 = 17;
+pub const CLUSTER_QUORUM_LOST_ERROR: Code = Code::new(DOMAIN, 17);
 /// `ResourceError`: the process ran out of a resource; check the exception's subclass, and verify any write before retrying.
-pub const RESOURCE_ERROR: i32 = 18;
+pub const RESOURCE_ERROR: Code = Code::new(DOMAIN, 18);
 /// `ResourceLeakWarning`: a resource may have leaked; close all nodes and clients.
-pub const RESOURCE_LEAK_WARNING: i32 = 19;
+pub const RESOURCE_LEAK_WARNING: Code = Code::new(DOMAIN, 19);
 /// `MemoryError`: dqlitepy reported native code 1 as out of memory; see the error message for details, and verify any write before retrying.
-pub const MEMORY_ERROR: i32 = 20;
+pub const MEMORY_ERROR: Code = Code::new(DOMAIN, 20);
 /// `SegmentationFault`: the native library crashed; restart the process, and verify any write before retrying.
-pub const SEGMENTATION_FAULT: i32 = 21;
+pub const SEGMENTATION_FAULT: Code = Code::new(DOMAIN, 21);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::DQLITEPY;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -82,17 +80,60 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 21] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 12), TextRow::new(3, 0, 34), TextRow::new(4, 0, 44),
-    TextRow::new(5, 0, 59), TextRow::new(6, 0, 73), TextRow::new(7, 0, 97), TextRow::new(8, 0, 117),
-    TextRow::new(9, 0, 135), TextRow::new(10, 0, 154), TextRow::new(11, 0, 166), TextRow::new(12, 0, 188),
-    TextRow::new(13, 0, 206), TextRow::new(14, 0, 220), TextRow::new(15, 0, 233), TextRow::new(16, 0, 250),
-    TextRow::new(17, 0, 276), TextRow::new(18, 0, 299), TextRow::new(19, 0, 313), TextRow::new(20, 0, 333),
-    TextRow::new(21, 0, 345),
+static EDGES: [Edge; 36] = [
+    Edge::new(0, 0, 1, 65535, 0), Edge::new(101, 3, 7, 2, 255), Edge::new(97, 18, 19, 65535, 5),
+    Edge::new(101, 13, 14, 7, 255), Edge::new(104, 24, 25, 14, 255), Edge::new(108, 19, 20, 10, 255),
+    Edge::new(101, 8, 10, 4, 255), Edge::new(99, 3, 4, 65535, 7), Edge::new(111, 26, 28, 16, 255),
+    Edge::new(115, 18, 24, 65535, 5), Edge::new(99, 1, 2, 65535, 2), Edge::new(115, 1, 33, 20, 255),
+    Edge::new(106, 8, 11, 5, 255), Edge::new(105, 2, 3, 65535, 6), Edge::new(114, 1, 30, 65535, 8),
+    Edge::new(101, 30, 31, 18, 255), Edge::new(108, 30, 32, 19, 255), Edge::new(100, 1, 13, 65535, 6),
+    Edge::new(108, 4, 5, 0, 255), Edge::new(108, 17, 29, 17, 255), Edge::new(110, 18, 23, 13, 255),
+    Edge::new(101, 18, 22, 12, 255), Edge::new(115, 19, 21, 11, 255), Edge::new(117, 2, 8, 65535, 7),
+    Edge::new(116, 24, 26, 65535, 6), Edge::new(108, 13, 15, 8, 255), Edge::new(110, 1, 17, 65535, 2),
+    Edge::new(111, 4, 6, 1, 255), Edge::new(109, 1, 16, 9, 255), Edge::new(97, 26, 27, 15, 255),
+    Edge::new(100, 17, 18, 65535, 4), Edge::new(113, 8, 12, 6, 255), Edge::EMPTY, Edge::EMPTY,
+    Edge::new(99, 8, 9, 3, 255), Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 32] = [
+    0, 65513, 0, 65520, 65532, 65525, 0, 65526, 6, 0, 0, 65523, 0, 65535, 65534, 0, 65531, 3, 65528, 65529, 65533, 5,
+    0, 13, 7, 5, 0, 18, 65531, 29, 0, 26,
+];
+static WORDED_ROWS: [Rule; 21] = [
+    Rule::new(12, 0, 0, 1, 65535), Rule::new(11, 0, 18, 1, 65535), Rule::new(10, 0, 40, 1, 65535),
+    Rule::new(16, 0, 52, 1, 65535), Rule::new(14, 0, 78, 1, 65535), Rule::new(15, 0, 91, 1, 65535),
+    Rule::new(17, 0, 108, 1, 65535), Rule::new(1, 0, 131, 1, 65535), Rule::new(2, 0, 143, 1, 65535),
+    Rule::new(20, 0, 165, 1, 65535), Rule::new(6, 0, 177, 1, 65535), Rule::new(9, 0, 201, 1, 65535),
+    Rule::new(3, 0, 220, 1, 65535), Rule::new(7, 0, 230, 1, 65535), Rule::new(8, 0, 250, 1, 65535),
+    Rule::new(4, 0, 268, 1, 65535), Rule::new(5, 0, 283, 1, 65535), Rule::new(13, 0, 297, 1, 65535),
+    Rule::new(18, 0, 311, 1, 65535), Rule::new(19, 0, 325, 1, 65535), Rule::new(21, 0, 345, 1, 65535),
+];
+static WORDINGS: [u8; 363] = *b"\
+\x11ClientClosedError\
+\x15ClientConnectionError\
+\x0bClientError\
+\x19ClusterConfigurationError\
+\x0cClusterError\
+\x10ClusterJoinError\
+\x16ClusterQuorumLostError\
+\x0bDqliteError\
+\x15DqliteLibraryNotFound\
+\x0bMemoryError\
+\x17NodeAlreadyRunningError\
+\x12NodeAssertionError\
+\x09NodeError\
+\x13NodeNotRunningError\
+\x11NodeShutdownError\
+\x0eNodeStartError\
+\x0dNodeStopError\
+\x0dNoLeaderError\
+\x0dResourceError\
+\x13ResourceLeakWarning\
+\x11SegmentationFault\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [
     Meta::new(1, 0x3a801, 0, 0, 65535, 5, 0),
@@ -153,6 +194,7 @@ static NAMES_AT: [u32; 22] = [
     0, 12, 34, 44, 59, 73, 97, 117, 135, 154, 166, 188, 206, 220, 233, 250, 276, 299, 313, 333, 345, 363,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 dqlitepy failed; check the native code and the message, and verify any write before retrying\0\
 the native shim was not found and is not included in the wheel; install it or set its path\0\
@@ -197,14 +239,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "dqlitepy",
     source: "dqlitepy 0.1.0 exceptions.py",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

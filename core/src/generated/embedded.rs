@@ -18,141 +18,139 @@
 //!
 //! A failed bus transfer may have been applied, because the device may have acted on the bytes that it received before the error.
 //! That holds even if an I2C device did not acknowledge its address: `write_read` sends the address a second time, after the write.
-//! Mark a transfer as idempotent to have it retried, or use the context [`SINGLE_OPERATION`].
+//! Mark a transfer as idempotent to have it retried, or state the fact `single_step` for a plain `read` or `write`.
+//!
+//! The kinds of embedded-io do not say which call failed. State the fact `not_sent` if it was the one that connects.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: the I2C transfer was a single `read` or `write`, which sends the address only once, before any data.
-pub const SINGLE_OPERATION: u16 = 1;
 /// `I2cBus`: a misplaced START or STOP condition appeared on the I2C bus; retry if the transfer is idempotent, and check the wiring and pull-up resistors if the error persists.
-pub const I2C_BUS: i32 = 1;
+pub const I2C_BUS: Code = Code::new(DOMAIN, 1);
 /// `I2cArbitrationLoss`: I2C bus arbitration was lost to another controller or to noise; wait for a free bus, then retry if the transfer is idempotent.
-pub const I2C_ARBITRATION_LOSS: i32 = 2;
+pub const I2C_ARBITRATION_LOSS: Code = Code::new(DOMAIN, 2);
 /// `I2cNoAcknowledgeAddress`: no I2C device acknowledged the address; retry an idempotent transfer if the device is busy, otherwise check the address and the power.
-pub const I2C_NO_ACKNOWLEDGE_ADDRESS: i32 = 3;
+pub const I2C_NO_ACKNOWLEDGE_ADDRESS: Code = Code::new(DOMAIN, 3);
 /// `I2cNoAcknowledgeData`: the I2C device did not acknowledge a data byte; retry an idempotent transfer when the device is ready, and check the command if the error persists.
-pub const I2C_NO_ACKNOWLEDGE_DATA: i32 = 4;
+pub const I2C_NO_ACKNOWLEDGE_DATA: Code = Code::new(DOMAIN, 4);
 /// `I2cNoAcknowledgeUnknown`: the I2C device did not acknowledge its address or a data byte; retry an idempotent transfer if the device is busy, otherwise check the address and the power.
-pub const I2C_NO_ACKNOWLEDGE_UNKNOWN: i32 = 5;
+pub const I2C_NO_ACKNOWLEDGE_UNKNOWN: Code = Code::new(DOMAIN, 5);
 /// `I2cOverrun`: the I2C receive buffer overflowed and data was lost; retry if the transfer is idempotent, and lower the clock rate or use DMA if the error persists.
-pub const I2C_OVERRUN: i32 = 6;
+pub const I2C_OVERRUN: Code = Code::new(DOMAIN, 6);
 /// `I2cOther`: the I2C transfer failed, possibly with a timeout; see the HAL's error value for the cause.
-pub const I2C_OTHER: i32 = 7;
+pub const I2C_OTHER: Code = Code::new(DOMAIN, 7);
 /// `SpiOverrun`: the SPI receive buffer overflowed and data was lost; retry if the transfer is idempotent, and lower the clock rate or use DMA if the error persists.
-pub const SPI_OVERRUN: i32 = 8;
+pub const SPI_OVERRUN: Code = Code::new(DOMAIN, 8);
 /// `SpiModeFault`: another controller drove the SPI select line; check the pin configuration, and retry an idempotent transfer when the bus is free.
-pub const SPI_MODE_FAULT: i32 = 9;
+pub const SPI_MODE_FAULT: Code = Code::new(DOMAIN, 9);
 /// `SpiFrameFormat`: the received SPI data does not match the configuration; check the mode and the frame format.
-pub const SPI_FRAME_FORMAT: i32 = 10;
+pub const SPI_FRAME_FORMAT: Code = Code::new(DOMAIN, 10);
 /// `SpiChipSelectFault`: the SPI chip select pin could not be asserted or deasserted; check the pin or its port expander.
-pub const SPI_CHIP_SELECT_FAULT: i32 = 11;
+pub const SPI_CHIP_SELECT_FAULT: Code = Code::new(DOMAIN, 11);
 /// `SpiOther`: the SPI transfer failed, possibly with a timeout; see the HAL's error value for the cause.
-pub const SPI_OTHER: i32 = 12;
+pub const SPI_OTHER: Code = Code::new(DOMAIN, 12);
 /// `DigitalOther`: a digital pin could not be read or set; see the HAL's error value for the cause.
-pub const DIGITAL_OTHER: i32 = 13;
+pub const DIGITAL_OTHER: Code = Code::new(DOMAIN, 13);
 /// `PwmOther`: the PWM duty cycle could not be set; see the HAL's error value for the cause.
-pub const PWM_OTHER: i32 = 14;
+pub const PWM_OTHER: Code = Code::new(DOMAIN, 14);
 /// `IoOther`: an I/O operation failed; see the driver's error value for the cause.
-pub const IO_OTHER: i32 = 15;
+pub const IO_OTHER: Code = Code::new(DOMAIN, 15);
 /// `IoNotFound`: the file or other entity was not found; check its name or create it.
-pub const IO_NOT_FOUND: i32 = 16;
+pub const IO_NOT_FOUND: Code = Code::new(DOMAIN, 16);
 /// `IoPermissionDenied`: the operation lacks the required privileges; check the permissions.
-pub const IO_PERMISSION_DENIED: i32 = 17;
+pub const IO_PERMISSION_DENIED: Code = Code::new(DOMAIN, 17);
 /// `IoConnectionRefused`: the server refused the connection; retry later, and check the port if the error persists.
-pub const IO_CONNECTION_REFUSED: i32 = 18;
+pub const IO_CONNECTION_REFUSED: Code = Code::new(DOMAIN, 18);
 /// `IoConnectionReset`: the server reset the connection; reconnect.
-pub const IO_CONNECTION_RESET: i32 = 19;
+pub const IO_CONNECTION_RESET: Code = Code::new(DOMAIN, 19);
 /// `IoConnectionAborted`: the server aborted the connection; reconnect.
-pub const IO_CONNECTION_ABORTED: i32 = 20;
+pub const IO_CONNECTION_ABORTED: Code = Code::new(DOMAIN, 20);
 /// `IoNotConnected`: the socket is not connected; connect it first.
-pub const IO_NOT_CONNECTED: i32 = 21;
+pub const IO_NOT_CONNECTED: Code = Code::new(DOMAIN, 21);
 /// `IoAddrInUse`: the local address is already in use; retry later or use another port.
-pub const IO_ADDR_IN_USE: i32 = 22;
+pub const IO_ADDR_IN_USE: Code = Code::new(DOMAIN, 22);
 /// `IoAddrNotAvailable`: the interface does not exist or the address is not local; wait for the network or check the address.
-pub const IO_ADDR_NOT_AVAILABLE: i32 = 23;
+pub const IO_ADDR_NOT_AVAILABLE: Code = Code::new(DOMAIN, 23);
 /// `IoBrokenPipe`: the other end closed the pipe; reconnect.
-pub const IO_BROKEN_PIPE: i32 = 24;
+pub const IO_BROKEN_PIPE: Code = Code::new(DOMAIN, 24);
 /// `IoAlreadyExists`: the file or other entity already exists; use the existing entity or choose another name.
-pub const IO_ALREADY_EXISTS: i32 = 25;
+pub const IO_ALREADY_EXISTS: Code = Code::new(DOMAIN, 25);
 /// `IoInvalidInput`: an argument is invalid; check the arguments against the driver's documentation.
-pub const IO_INVALID_INPUT: i32 = 26;
+pub const IO_INVALID_INPUT: Code = Code::new(DOMAIN, 26);
 /// `IoInvalidData`: the operation encountered malformed data; check the sender and the line settings.
-pub const IO_INVALID_DATA: i32 = 27;
+pub const IO_INVALID_DATA: Code = Code::new(DOMAIN, 27);
 /// `IoTimedOut`: the I/O operation timed out and was cancelled; retry if it is idempotent, and increase the timeout if the error persists.
-pub const IO_TIMED_OUT: i32 = 28;
+pub const IO_TIMED_OUT: Code = Code::new(DOMAIN, 28);
 /// `IoInterrupted`: the I/O operation was interrupted; retry if it is idempotent.
-pub const IO_INTERRUPTED: i32 = 29;
+pub const IO_INTERRUPTED: Code = Code::new(DOMAIN, 29);
 /// `IoUnsupported`: the platform does not support this operation; use a different operation.
-pub const IO_UNSUPPORTED: i32 = 30;
+pub const IO_UNSUPPORTED: Code = Code::new(DOMAIN, 30);
 /// `IoOutOfMemory`: the operation could not allocate enough memory; free up memory, then retry if the operation is idempotent.
-pub const IO_OUT_OF_MEMORY: i32 = 31;
+pub const IO_OUT_OF_MEMORY: Code = Code::new(DOMAIN, 31);
 /// `IoWriteZero`: the destination cannot accept any more data; free up space or use a larger buffer.
-pub const IO_WRITE_ZERO: i32 = 32;
+pub const IO_WRITE_ZERO: Code = Code::new(DOMAIN, 32);
 /// `IoUnexpectedEof`: the input ended before all requested bytes were read; reconnect, or check the length of the file.
-pub const IO_UNEXPECTED_EOF: i32 = 33;
+pub const IO_UNEXPECTED_EOF: Code = Code::new(DOMAIN, 33);
 /// `IoFmtError`: a formatting trait returned an error during a write; fix the trait implementation.
-pub const IO_FMT_ERROR: i32 = 34;
+pub const IO_FMT_ERROR: Code = Code::new(DOMAIN, 34);
 /// `NorFlashNotAligned`: the offset or length is not aligned; use a multiple of the flash's read, write or erase size.
-pub const NOR_FLASH_NOT_ALIGNED: i32 = 35;
+pub const NOR_FLASH_NOT_ALIGNED: Code = Code::new(DOMAIN, 35);
 /// `NorFlashOutOfBounds`: the range is outside the flash; check the offset and the length against its capacity.
-pub const NOR_FLASH_OUT_OF_BOUNDS: i32 = 36;
+pub const NOR_FLASH_OUT_OF_BOUNDS: Code = Code::new(DOMAIN, 36);
 /// `NorFlashOther`: the flash operation failed and may have changed part of the range; see the driver's own error, and read the range back.
-pub const NOR_FLASH_OTHER: i32 = 37;
+pub const NOR_FLASH_OTHER: Code = Code::new(DOMAIN, 37);
 /// `NalPipeClosed`: the TCP socket is closed in this direction; reconnect.
-pub const NAL_PIPE_CLOSED: i32 = 38;
+pub const NAL_PIPE_CLOSED: Code = Code::new(DOMAIN, 38);
 /// `NalOther`: a TCP operation failed; see the network stack's error value for the cause.
-pub const NAL_OTHER: i32 = 39;
+pub const NAL_OTHER: Code = Code::new(DOMAIN, 39);
 /// `NalWouldBlock`: the non-blocking operation has not finished yet; call the same function again.
-pub const NAL_WOULD_BLOCK: i32 = 40;
+pub const NAL_WOULD_BLOCK: Code = Code::new(DOMAIN, 40);
 /// `TcpConnectionReset`: the TCP connection was reset or timed out; reconnect.
-pub const TCP_CONNECTION_RESET: i32 = 41;
+pub const TCP_CONNECTION_RESET: Code = Code::new(DOMAIN, 41);
 /// `TcpConnectInvalidState`: the socket is already connected or listening; abort it before connecting again.
-pub const TCP_CONNECT_INVALID_STATE: i32 = 42;
+pub const TCP_CONNECT_INVALID_STATE: Code = Code::new(DOMAIN, 42);
 /// `TcpConnectConnectionReset`: the remote host rejected the connection; retry later, and check the port if the error persists.
-pub const TCP_CONNECT_CONNECTION_RESET: i32 = 43;
+pub const TCP_CONNECT_CONNECTION_RESET: Code = Code::new(DOMAIN, 43);
 /// `TcpConnectTimedOut`: the remote host did not respond to the connection attempt; retry later, and check the address if the error persists.
-pub const TCP_CONNECT_TIMED_OUT: i32 = 44;
+pub const TCP_CONNECT_TIMED_OUT: Code = Code::new(DOMAIN, 44);
 /// `TcpConnectNoRoute`: there is no route for the connection; wait until the network is configured, and check the address and the port.
-pub const TCP_CONNECT_NO_ROUTE: i32 = 45;
+pub const TCP_CONNECT_NO_ROUTE: Code = Code::new(DOMAIN, 45);
 /// `TcpAcceptInvalidState`: the socket is already connected or listening; abort it before accepting again.
-pub const TCP_ACCEPT_INVALID_STATE: i32 = 46;
+pub const TCP_ACCEPT_INVALID_STATE: Code = Code::new(DOMAIN, 46);
 /// `TcpAcceptInvalidPort`: the port to listen on is invalid; use a port other than 0.
-pub const TCP_ACCEPT_INVALID_PORT: i32 = 47;
+pub const TCP_ACCEPT_INVALID_PORT: Code = Code::new(DOMAIN, 47);
 /// `TcpAcceptConnectionReset`: the remote host reset the incoming connection; accept the next connection.
-pub const TCP_ACCEPT_CONNECTION_RESET: i32 = 48;
+pub const TCP_ACCEPT_CONNECTION_RESET: Code = Code::new(DOMAIN, 48);
 /// `UdpBindInvalidState`: the UDP socket is already open; close it before binding it again.
-pub const UDP_BIND_INVALID_STATE: i32 = 49;
+pub const UDP_BIND_INVALID_STATE: Code = Code::new(DOMAIN, 49);
 /// `UdpBindNoRoute`: the UDP socket cannot be bound to this endpoint; check the address and the port.
-pub const UDP_BIND_NO_ROUTE: i32 = 50;
+pub const UDP_BIND_NO_ROUTE: Code = Code::new(DOMAIN, 50);
 /// `UdpSendNoRoute`: there is no route for the datagram; wait until the network is configured, and check the address and the port.
-pub const UDP_SEND_NO_ROUTE: i32 = 51;
+pub const UDP_SEND_NO_ROUTE: Code = Code::new(DOMAIN, 51);
 /// `UdpSendSocketNotBound`: the UDP socket is not bound; bind it before sending.
-pub const UDP_SEND_SOCKET_NOT_BOUND: i32 = 52;
+pub const UDP_SEND_SOCKET_NOT_BOUND: Code = Code::new(DOMAIN, 52);
 /// `UdpSendPacketTooLarge`: the datagram is larger than the transmit buffer; send a smaller datagram or enlarge the buffer.
-pub const UDP_SEND_PACKET_TOO_LARGE: i32 = 53;
+pub const UDP_SEND_PACKET_TOO_LARGE: Code = Code::new(DOMAIN, 53);
 /// `UdpRecvTruncated`: a datagram was larger than the receive buffer and was dropped; use a larger buffer.
-pub const UDP_RECV_TRUNCATED: i32 = 54;
+pub const UDP_RECV_TRUNCATED: Code = Code::new(DOMAIN, 54);
 /// `DnsInvalidName`: the host name is invalid; check it for empty or overlong labels.
-pub const DNS_INVALID_NAME: i32 = 55;
+pub const DNS_INVALID_NAME: Code = Code::new(DOMAIN, 55);
 /// `DnsNameTooLong`: the host name is too long; use a shorter name.
-pub const DNS_NAME_TOO_LONG: i32 = 56;
+pub const DNS_NAME_TOO_LONG: Code = Code::new(DOMAIN, 56);
 /// `DnsFailed`: the name lookup failed; retry later, and check the name and the DNS servers if the error persists.
-pub const DNS_FAILED: i32 = 57;
+pub const DNS_FAILED: Code = Code::new(DOMAIN, 57);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::EMBEDDED;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 58] = [
-    0x26222, 0x26210, 0x2621a, 0x36210, 0x2621a, 0x76222, 0x2a201, 0x76222, 0x26210, 0x2a724, 0x7a822, 0x2a201,
-    0x7a801, 0x7a801, 0x2a801, 0x7560b, 0x79709, 0x2521a, 0x32641b, 0x32641b, 0x32641b, 0x75210, 0x7521a, 0x32641b,
-    0x7560c, 0x19602, 0x2a824, 0x2621d, 0x7211e, 0x79707, 0x7a221, 0x7a821, 0x32641b, 0x6a825, 0x49602, 0x49603,
+    0x26222, 0x26210, 0x102621a, 0x36210, 0x2621a, 0x76222, 0x2a201, 0x76222, 0x26210, 0x2a724, 0x7a822, 0x2a201,
+    0x7a801, 0x7a801, 0x2a801, 0x7560b, 0x7a709, 0x2621a, 0x32641b, 0x32641b, 0x32641b, 0x75210, 0x7621a, 0x32641b,
+    0x7560c, 0x1a602, 0x2a824, 0x2621d, 0x7211e, 0x7a707, 0x7a221, 0x7a821, 0x32641b, 0x6a825, 0x49602, 0x49603,
     0x4a822, 0x32641b, 0x2a801, 0x2291f, 0x32641b, 0x19805, 0x2521a, 0x2521d, 0x7521a, 0x19805, 0x19602, 0x2511b,
     0x19805, 0x19602, 0x7521a, 0x19805, 0x19604, 0x1a604, 0x19602, 0x19604, 0x2521a, 0x8000a801,
 ];
@@ -163,8 +161,8 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 57] = [
-    0, 1, 2, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31,
-    32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57,
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
+    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -174,45 +172,134 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 1] = [
-    Variant::new(3, 1, 0x2521a),
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static EDGES: [Edge; 92] = [
+    Edge::new(118, 16, 18, 10, 255), Edge::new(98, 9, 11, 5, 255), Edge::new(115, 70, 72, 45, 255),
+    Edge::new(110, 19, 37, 65535, 5), Edge::new(117, 40, 42, 25, 255), Edge::new(99, 37, 38, 22, 255),
+    Edge::new(97, 9, 10, 4, 255), Edge::new(105, 73, 75, 65535, 11), Edge::new(119, 19, 48, 30, 255),
+    Edge::new(116, 73, 79, 50, 255), Edge::new(112, 70, 71, 44, 255), Edge::new(115, 85, 88, 56, 255),
+    Edge::new(105, 21, 22, 11, 255), Edge::new(99, 60, 61, 38, 255), Edge::new(112, 85, 87, 55, 255),
+    Edge::new(99, 68, 69, 43, 255), Edge::new(105, 68, 70, 65535, 16), Edge::new(115, 45, 47, 29, 255),
+    Edge::new(50, 8, 9, 65535, 3), Edge::new(0, 0, 1, 65535, 0), Edge::new(117, 12, 15, 8, 255),
+    Edge::new(116, 40, 41, 24, 255), Edge::new(111, 8, 19, 65535, 2), Edge::new(116, 1, 67, 65535, 3),
+    Edge::new(97, 19, 20, 65535, 3), Edge::new(105, 4, 6, 2, 255), Edge::new(111, 60, 64, 65535, 4),
+    Edge::new(97, 26, 27, 15, 255), Edge::new(109, 60, 63, 40, 255), Edge::new(97, 67, 68, 65535, 9),
+    Edge::new(111, 50, 51, 31, 255), Edge::new(115, 28, 30, 17, 255), Edge::new(110, 1, 49, 65535, 1),
+    Edge::new(102, 4, 5, 1, 255), Edge::new(105, 19, 32, 65535, 4), Edge::new(112, 1, 59, 37, 255),
+    Edge::new(98, 19, 25, 14, 255), Edge::new(102, 19, 31, 18, 255), Edge::new(100, 34, 35, 20, 255),
+    Edge::new(118, 64, 66, 42, 255), Edge::new(111, 54, 56, 65535, 9), Edge::new(99, 67, 73, 65535, 10),
+    Edge::new(105, 1, 8, 65535, 1), Edge::new(110, 4, 7, 3, 255), Edge::new(110, 75, 76, 47, 255),
+    Edge::new(110, 21, 23, 12, 255), Edge::new(110, 81, 83, 52, 255), Edge::new(105, 2, 3, 0, 255),
+    Edge::new(117, 1, 80, 65535, 3), Edge::new(102, 37, 39, 23, 255), Edge::new(118, 32, 34, 65535, 9),
+    Edge::new(105, 34, 36, 21, 255), Edge::new(110, 54, 55, 34, 255), Edge::new(111, 49, 54, 65535, 8),
+    Edge::new(102, 28, 29, 16, 255), Edge::new(111, 19, 40, 65535, 3), Edge::new(111, 9, 16, 65535, 4),
+    Edge::new(112, 50, 52, 32, 255), Edge::new(116, 19, 44, 27, 255), Edge::new(117, 56, 58, 36, 255),
+    Edge::new(105, 81, 82, 51, 255), Edge::new(117, 19, 45, 65535, 4), Edge::new(114, 80, 84, 53, 255),
+    Edge::new(110, 85, 86, 54, 255), Edge::new(110, 73, 78, 49, 255), Edge::new(110, 2, 4, 65535, 3),
+    Edge::new(100, 1, 2, 65535, 1), Edge::new(97, 49, 50, 65535, 3), Edge::new(98, 80, 81, 65535, 7),
+    Edge::new(114, 26, 28, 65535, 14), Edge::new(119, 50, 53, 33, 255), Edge::new(110, 9, 12, 65535, 16),
+    Edge::new(116, 64, 65, 41, 255), Edge::new(116, 56, 57, 35, 255), Edge::new(115, 1, 60, 65535, 3),
+    Edge::new(116, 32, 33, 19, 255), Edge::new(99, 19, 26, 65535, 12), Edge::new(116, 16, 17, 9, 255),
+    Edge::new(112, 19, 43, 26, 255), Edge::new(108, 20, 24, 13, 255), Edge::new(99, 73, 74, 46, 255),
+    Edge::new(100, 20, 21, 65535, 6), Edge::new(100, 12, 14, 7, 255), Edge::new(101, 45, 46, 28, 255),
+    Edge::new(115, 80, 85, 65535, 7), Edge::new(102, 60, 62, 39, 255), Edge::new(111, 75, 77, 48, 255),
+    Edge::new(97, 12, 13, 6, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static VARIANT_DISPLACEMENTS: [u16; 2] = [
-    65535, 0,
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    19, 65509, 65474, 65530, 13, 56, 0, 0, 30, 28, 2, 0, 65525, 0, 20, 18, 21, 17, 15, 56, 53, 65534, 50, 0, 9, 0, 50,
+    0, 12, 22, 23, 65518, 59, 0, 36, 0, 33, 0, 30, 0, 65, 48, 24, 0, 42, 65511, 0, 56, 39, 33, 51, 20, 0, 18, 48, 65,
+    65520, 65, 82, 0, 0, 2, 35, 65535,
 ];
-static VARIANT_ROWS: [u16; 1] = [
-    3,
+static WORDED_ROWS: [Rule; 57] = [
+    Rule::new(13, 0, 0, 1, 65535), Rule::new(57, 0, 13, 1, 65535), Rule::new(55, 0, 23, 1, 65535),
+    Rule::new(56, 0, 38, 1, 65535), Rule::new(2, 0, 53, 1, 65535), Rule::new(1, 0, 72, 1, 65535),
+    Rule::new(3, 0, 79, 1, 65535), Rule::new(4, 0, 103, 1, 65535), Rule::new(5, 0, 124, 1, 65535),
+    Rule::new(7, 0, 148, 1, 65535), Rule::new(6, 0, 157, 1, 65535), Rule::new(22, 0, 168, 1, 65535),
+    Rule::new(23, 0, 180, 1, 65535), Rule::new(25, 0, 199, 1, 65535), Rule::new(24, 0, 215, 1, 65535),
+    Rule::new(20, 0, 228, 1, 65535), Rule::new(18, 0, 248, 1, 65535), Rule::new(19, 0, 268, 1, 65535),
+    Rule::new(34, 0, 286, 1, 65535), Rule::new(29, 0, 297, 1, 65535), Rule::new(27, 0, 311, 1, 65535),
+    Rule::new(26, 0, 325, 1, 65535), Rule::new(21, 0, 340, 1, 65535), Rule::new(16, 0, 355, 1, 65535),
+    Rule::new(15, 0, 366, 1, 65535), Rule::new(31, 0, 374, 1, 65535), Rule::new(17, 0, 388, 1, 65535),
+    Rule::new(28, 0, 407, 1, 65535), Rule::new(33, 0, 418, 1, 65535), Rule::new(30, 0, 434, 1, 65535),
+    Rule::new(32, 0, 448, 1, 65535), Rule::new(39, 0, 460, 1, 65535), Rule::new(38, 0, 469, 1, 65535),
+    Rule::new(40, 0, 483, 1, 65535), Rule::new(35, 0, 497, 1, 65535), Rule::new(37, 0, 516, 1, 65535),
+    Rule::new(36, 0, 530, 1, 65535), Rule::new(14, 0, 550, 1, 65535), Rule::new(11, 0, 559, 1, 65535),
+    Rule::new(10, 0, 578, 1, 65535), Rule::new(9, 0, 593, 1, 65535), Rule::new(12, 0, 606, 1, 65535),
+    Rule::new(8, 0, 615, 1, 65535), Rule::new(48, 0, 626, 1, 65535), Rule::new(47, 0, 651, 1, 65535),
+    Rule::new(46, 0, 672, 1, 65535), Rule::new(43, 0, 694, 1, 65535), Rule::new(42, 0, 720, 1, 65535),
+    Rule::new(41, 0, 743, 1, 65535), Rule::new(45, 0, 762, 1, 65535), Rule::new(44, 0, 780, 1, 65535),
+    Rule::new(49, 0, 799, 1, 65535), Rule::new(50, 0, 819, 1, 65535), Rule::new(54, 0, 834, 1, 65535),
+    Rule::new(51, 0, 851, 1, 65535), Rule::new(53, 0, 866, 1, 65535), Rule::new(52, 0, 888, 1, 65535),
 ];
-pub(crate) static VARIANTS: Variants = Variants {
-    slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
+static WORDINGS: [u8; 910] = *b"\
+\x0cDigitalOther\
+\x09DnsFailed\
+\x0eDnsInvalidName\
+\x0eDnsNameTooLong\
+\x12I2cArbitrationLoss\
+\x06I2cBus\
+\x17I2cNoAcknowledgeAddress\
+\x14I2cNoAcknowledgeData\
+\x17I2cNoAcknowledgeUnknown\
+\x08I2cOther\
+\x0aI2cOverrun\
+\x0bIoAddrInUse\
+\x12IoAddrNotAvailable\
+\x0fIoAlreadyExists\
+\x0cIoBrokenPipe\
+\x13IoConnectionAborted\
+\x13IoConnectionRefused\
+\x11IoConnectionReset\
+\x0aIoFmtError\
+\x0dIoInterrupted\
+\x0dIoInvalidData\
+\x0eIoInvalidInput\
+\x0eIoNotConnected\
+\x0aIoNotFound\
+\x07IoOther\
+\x0dIoOutOfMemory\
+\x12IoPermissionDenied\
+\x0aIoTimedOut\
+\x0fIoUnexpectedEof\
+\x0dIoUnsupported\
+\x0bIoWriteZero\
+\x08NalOther\
+\x0dNalPipeClosed\
+\x0dNalWouldBlock\
+\x12NorFlashNotAligned\
+\x0dNorFlashOther\
+\x13NorFlashOutOfBounds\
+\x08PwmOther\
+\x12SpiChipSelectFault\
+\x0eSpiFrameFormat\
+\x0cSpiModeFault\
+\x08SpiOther\
+\x0aSpiOverrun\
+\x18TcpAcceptConnectionReset\
+\x14TcpAcceptInvalidPort\
+\x15TcpAcceptInvalidState\
+\x19TcpConnectConnectionReset\
+\x16TcpConnectInvalidState\
+\x12TcpConnectionReset\
+\x11TcpConnectNoRoute\
+\x12TcpConnectTimedOut\
+\x13UdpBindInvalidState\
+\x0eUdpBindNoRoute\
+\x10UdpRecvTruncated\
+\x0eUdpSendNoRoute\
+\x15UdpSendPacketTooLarge\
+\x15UdpSendSocketNotBound\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 58] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 7), TextRow::new(3, 0, 26), TextRow::new(3, 1, 50),
-    TextRow::new(4, 0, 74), TextRow::new(5, 0, 95), TextRow::new(6, 0, 119), TextRow::new(7, 0, 130),
-    TextRow::new(8, 0, 139), TextRow::new(9, 0, 150), TextRow::new(10, 0, 163), TextRow::new(11, 0, 178),
-    TextRow::new(12, 0, 197), TextRow::new(13, 0, 206), TextRow::new(14, 0, 219), TextRow::new(15, 0, 228),
-    TextRow::new(16, 0, 236), TextRow::new(17, 0, 247), TextRow::new(18, 0, 266), TextRow::new(19, 0, 286),
-    TextRow::new(20, 0, 304), TextRow::new(21, 0, 324), TextRow::new(22, 0, 339), TextRow::new(23, 0, 351),
-    TextRow::new(24, 0, 370), TextRow::new(25, 0, 383), TextRow::new(26, 0, 399), TextRow::new(27, 0, 414),
-    TextRow::new(28, 0, 428), TextRow::new(29, 0, 439), TextRow::new(30, 0, 453), TextRow::new(31, 0, 467),
-    TextRow::new(32, 0, 481), TextRow::new(33, 0, 493), TextRow::new(34, 0, 509), TextRow::new(35, 0, 520),
-    TextRow::new(36, 0, 539), TextRow::new(37, 0, 559), TextRow::new(38, 0, 573), TextRow::new(39, 0, 587),
-    TextRow::new(40, 0, 596), TextRow::new(41, 0, 610), TextRow::new(42, 0, 629), TextRow::new(43, 0, 652),
-    TextRow::new(44, 0, 678), TextRow::new(45, 0, 697), TextRow::new(46, 0, 715), TextRow::new(47, 0, 737),
-    TextRow::new(48, 0, 758), TextRow::new(49, 0, 783), TextRow::new(50, 0, 803), TextRow::new(51, 0, 818),
-    TextRow::new(52, 0, 833), TextRow::new(53, 0, 855), TextRow::new(54, 0, 877), TextRow::new(55, 0, 894),
-    TextRow::new(56, 0, 909), TextRow::new(57, 0, 924),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 58] = [
+static META: [Meta; 57] = [
     Meta::new(1, 0x26222, 0, 0, 65535, 5, 0),
     Meta::new(2, 0x26210, 0, 0, 65535, 11, 0),
-    Meta::new(3, 0x2621a, 0, 0, 65535, 6, 0),
-    Meta::new(3, 0x2521a, 1, 0, 65535, 6, 0),
+    Meta::new(3, 0x102621a, 0, 0, 65535, 6, 0),
     Meta::new(4, 0x36210, 0, 0, 65535, 5, 0),
     Meta::new(5, 0x2621a, 0, 0, 65535, 5, 0),
     Meta::new(6, 0x76222, 0, 0, 65535, 75, 0),
@@ -226,20 +313,20 @@ static META: [Meta; 58] = [
     Meta::new(14, 0x7a801, 0, 0, 65535, 5, 0),
     Meta::new(15, 0x2a801, 0, 0, 65535, 5, 0),
     Meta::new(16, 0x7560b, 0, 0, 65535, 2, 0),
-    Meta::new(17, 0x79709, 0, 0, 65535, 13, 0),
-    Meta::new(18, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(17, 0x7a709, 0, 0, 65535, 13, 0),
+    Meta::new(18, 0x2621a, 0, 0, 65535, 111, 0),
     Meta::new(19, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(20, 0x32641b, 0, 0, 65535, 103, 0),
     Meta::new(21, 0x32641b, 0, 0, 65535, 107, 0),
     Meta::new(22, 0x75210, 0, 0, 65535, 98, 0),
-    Meta::new(23, 0x7521a, 0, 0, 65535, 99, 0),
+    Meta::new(23, 0x7621a, 0, 0, 65535, 99, 0),
     Meta::new(24, 0x32641b, 0, 0, 65535, 32, 0),
     Meta::new(25, 0x7560c, 0, 0, 65535, 17, 0),
-    Meta::new(26, 0x19602, 0, 0, 65535, 22, 0),
+    Meta::new(26, 0x1a602, 0, 0, 65535, 22, 0),
     Meta::new(27, 0x2a824, 0, 0, 65535, 71, 0),
     Meta::new(28, 0x2621d, 0, 0, 65535, 110, 0),
     Meta::new(29, 0x7211e, 0, 0, 65535, 4, 0),
-    Meta::new(30, 0x79707, 0, 0, 65535, 95, 0),
+    Meta::new(30, 0x7a707, 0, 0, 65535, 95, 0),
     Meta::new(31, 0x7a221, 0, 0, 65535, 12, 0),
     Meta::new(32, 0x7a821, 0, 0, 65535, 28, 0),
     Meta::new(33, 0x32641b, 0, 0, 65535, 104, 0),
@@ -268,12 +355,11 @@ static META: [Meta; 58] = [
     Meta::new(56, 0x19604, 0, 0, 65535, 36, 0),
     Meta::new(57, 0x2521a, 0, 0, 65535, 111, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 58] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 57] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 I2cBus\0\
 I2cArbitrationLoss\0\
-I2cNoAcknowledgeAddress\0\
 I2cNoAcknowledgeAddress\0\
 I2cNoAcknowledgeData\0\
 I2cNoAcknowledgeUnknown\0\
@@ -330,17 +416,17 @@ DnsInvalidName\0\
 DnsNameTooLong\0\
 DnsFailed\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 59] = [
-    0, 7, 26, 50, 74, 95, 119, 130, 139, 150, 163, 178, 197, 206, 219, 228, 236, 247, 266, 286, 304, 324, 339, 351,
-    370, 383, 399, 414, 428, 439, 453, 467, 481, 493, 509, 520, 539, 559, 573, 587, 596, 610, 629, 652, 678, 697, 715,
-    737, 758, 783, 803, 818, 833, 855, 877, 894, 909, 924, 934,
+static NAMES_AT: [u32; 58] = [
+    0, 7, 26, 50, 71, 95, 106, 115, 126, 139, 154, 173, 182, 195, 204, 212, 223, 242, 262, 280, 300, 315, 327, 346,
+    359, 375, 390, 404, 415, 429, 443, 457, 469, 485, 496, 515, 535, 549, 563, 572, 586, 605, 628, 654, 673, 691, 713,
+    734, 759, 779, 794, 809, 831, 853, 870, 885, 900, 910,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a misplaced START or STOP condition appeared on the I2C bus; retry if the transfer is idempotent, and check the wiring and pull-up resistors if the error persists\0\
 I2C bus arbitration was lost to another controller or to noise; wait for a free bus, then retry if the transfer is idempotent\0\
 no I2C device acknowledged the address; retry an idempotent transfer if the device is busy, otherwise check the address and the power\0\
-no I2C device acknowledged the address, so no data was transferred; retry if the device is busy, otherwise check the address and the power\0\
 the I2C device did not acknowledge a data byte; retry an idempotent transfer when the device is ready, and check the command if the error persists\0\
 the I2C device did not acknowledge its address or a data byte; retry an idempotent transfer if the device is busy, otherwise check the address and the power\0\
 the I2C receive buffer overflowed and data was lost; retry if the transfer is idempotent, and lower the clock rate or use DMA if the error persists\0\
@@ -396,28 +482,27 @@ the host name is invalid; check it for empty or overlong labels\0\
 the host name is too long; use a shorter name\0\
 the name lookup failed; retry later, and check the name and the DNS servers if the error persists\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 59] = [
-    0, 163, 289, 423, 562, 709, 866, 1014, 1104, 1252, 1381, 1473, 1569, 1659, 1739, 1816, 1884, 1952, 2019, 2108,
-    2151, 2196, 2242, 2311, 2411, 2452, 2540, 2619, 2700, 2821, 2882, 2954, 3060, 3142, 3239, 3321, 3414, 3499, 3618,
-    3672, 3746, 3824, 3877, 3956, 4051, 4167, 4278, 4356, 4414, 4488, 4553, 4633, 4742, 4794, 4889, 4972, 5036, 5082,
-    5180,
+static MESSAGES_AT: [u32; 58] = [
+    0, 163, 289, 423, 570, 727, 875, 965, 1113, 1242, 1334, 1430, 1520, 1600, 1677, 1745, 1813, 1880, 1969, 2012,
+    2057, 2103, 2172, 2272, 2313, 2401, 2480, 2561, 2682, 2743, 2815, 2921, 3003, 3100, 3182, 3275, 3360, 3479, 3533,
+    3607, 3685, 3738, 3817, 3912, 4028, 4139, 4217, 4275, 4349, 4414, 4494, 4603, 4655, 4750, 4833, 4897, 4943, 5041,
 ];
 static NAME_SLOTS: [Slot; 60] = [
-    Slot::new(0, 6, 0), Slot::new(351, 18, 23), Slot::new(428, 10, 28), Slot::new(737, 20, 47),
-    Slot::new(758, 24, 48), Slot::new(228, 7, 15), Slot::new(855, 21, 53), Slot::new(219, 8, 14),
-    Slot::new(909, 14, 56), Slot::new(247, 18, 17), Slot::new(286, 17, 19), Slot::new(493, 15, 33),
-    Slot::new(509, 10, 34), Slot::new(629, 22, 42), Slot::new(236, 10, 16), Slot::new(697, 17, 45),
-    Slot::new(678, 18, 44), Slot::new(119, 10, 6), Slot::new(399, 14, 26), Slot::new(139, 10, 8),
-    Slot::new(587, 8, 39), Slot::new(573, 13, 38), Slot::new(74, 20, 4), Slot::new(833, 21, 52),
-    Slot::new(197, 8, 12), Slot::new(150, 12, 9), Slot::new(95, 23, 5), Slot::new(467, 13, 31),
-    Slot::new(178, 18, 11), Slot::new(818, 14, 51), Slot::new(520, 18, 35), Slot::new(206, 12, 13),
-    Slot::new(803, 14, 50), Slot::new(559, 13, 37), Slot::new(610, 18, 41), Slot::new(894, 14, 55),
-    Slot::new(304, 19, 20), Slot::new(439, 13, 29), Slot::new(924, 9, 57), Slot::new(414, 13, 27),
-    Slot::new(130, 8, 7), Slot::new(481, 11, 32), Slot::new(26, 23, 2), Slot::new(715, 21, 46),
-    Slot::new(383, 15, 25), Slot::new(7, 18, 1), Slot::new(539, 19, 36), Slot::new(453, 13, 30),
-    Slot::new(596, 13, 40), Slot::new(652, 25, 43), Slot::new(339, 11, 22), Slot::new(783, 19, 49),
-    Slot::new(370, 12, 24), Slot::new(324, 14, 21), Slot::new(163, 14, 10), Slot::new(266, 19, 18),
-    Slot::new(877, 16, 54), Slot::new(0, 6, 0), Slot::new(0, 6, 0), Slot::new(0, 6, 0),
+    Slot::new(0, 6, 0), Slot::new(327, 18, 22), Slot::new(404, 10, 27), Slot::new(713, 20, 46),
+    Slot::new(734, 24, 47), Slot::new(204, 7, 14), Slot::new(831, 21, 52), Slot::new(195, 8, 13),
+    Slot::new(885, 14, 55), Slot::new(223, 18, 16), Slot::new(262, 17, 18), Slot::new(469, 15, 32),
+    Slot::new(485, 10, 33), Slot::new(605, 22, 41), Slot::new(212, 10, 15), Slot::new(673, 17, 44),
+    Slot::new(654, 18, 43), Slot::new(95, 10, 5), Slot::new(375, 14, 25), Slot::new(115, 10, 7),
+    Slot::new(563, 8, 38), Slot::new(549, 13, 37), Slot::new(50, 20, 3), Slot::new(809, 21, 51),
+    Slot::new(173, 8, 11), Slot::new(126, 12, 8), Slot::new(71, 23, 4), Slot::new(443, 13, 30),
+    Slot::new(154, 18, 10), Slot::new(794, 14, 50), Slot::new(496, 18, 34), Slot::new(182, 12, 12),
+    Slot::new(779, 14, 49), Slot::new(535, 13, 36), Slot::new(586, 18, 40), Slot::new(870, 14, 54),
+    Slot::new(280, 19, 19), Slot::new(415, 13, 28), Slot::new(900, 9, 56), Slot::new(390, 13, 26),
+    Slot::new(106, 8, 6), Slot::new(457, 11, 31), Slot::new(26, 23, 2), Slot::new(691, 21, 45),
+    Slot::new(359, 15, 24), Slot::new(7, 18, 1), Slot::new(515, 19, 35), Slot::new(429, 13, 29),
+    Slot::new(572, 13, 39), Slot::new(628, 25, 42), Slot::new(315, 11, 21), Slot::new(759, 19, 48),
+    Slot::new(346, 12, 23), Slot::new(300, 14, 20), Slot::new(139, 14, 9), Slot::new(242, 19, 17),
+    Slot::new(853, 16, 53), Slot::new(0, 6, 0), Slot::new(0, 6, 0), Slot::new(0, 6, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 0, 0, 0, 0, 24, 16, 25, 65531, 0, 11, 65529, 12, 0, 65526, 0, 10, 0, 0, 24, 65524, 21, 3, 12, 0, 65527, 36, 4,
@@ -431,14 +516,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "embedded",
     source: "embedded-hal 1.0, embedded-io 0.7, embedded-storage 0.3, embedded-nal 0.9, embassy-net 0.9",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

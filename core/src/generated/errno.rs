@@ -6,10 +6,19 @@
 //! Linux does not define has its Winsock number, or one that derrno assigns from 1001 up. Each row is its own nearest
 //! errno, so [`Code::errno`](crate::Code::errno) agrees with this domain.
 //!
-//! A number does not identify the call that failed, so the base row is the conservative verdict for all calls. A context is
-//! more precise: [`CONNECT`], [`CLOSE`], [`FSYNC`], [`LOCAL_FILE`], [`READ_WRITE`], [`BIND`] or [`WATCH`]. For example,
-//! ETIMEDOUT from `connect` means that nothing was sent, so the request can be retried, whereas ETIMEDOUT from `read`
-//! occurs after the request was sent.
+//! A number does not identify the call that failed, so the base row is the conservative verdict for all calls. When a
+//! firewall or a route starts to reject an established connection, the `recv` that waits for the response can fail with
+//! ECONNREFUSED, EACCES, EPERM or even EINVAL. All of these are therefore in doubt.
+//!
+//! State what you know about the call:
+//!
+//! - If `connect` failed, use `from_connect`, which adds the context [`CONNECT`] and the fact `not_sent`. This does not
+//!   hold with TCP Fast Open, which sends data during the handshake, or if a client reconnected to resend a request.
+//! - If a call on a local file failed, or a `write` or `send` that was the whole request, add the fact `not_sent`. These
+//!   calls report a partial transfer as a short count.
+//! - On a network file system, the client retransmits requests, so ENOENT or EEXIST may be caused by its own first
+//!   attempt. The fact `sent_once` rules that out.
+//! - Use the contexts [`CLOSE`] and [`FSYNC`] for those calls, and never add `not_sent` to them.
 //!
 //! A write error may be reported by a later `fsync` or `close`, and only once: after `fsync` fails with EIO, the next call
 //! returns 0 although data was lost. On Linux, `close` releases the descriptor even if it fails, so a second `close` may
@@ -20,520 +29,512 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the code came from `connect`, or from SO_ERROR after it. Nothing has been sent yet.
-pub const CONNECT: u16 = 1;
+pub const CONNECT: Context = Context::new(DOMAIN, 1);
 /// Context: the code came from `close`. The descriptor is released whatever the code, so never retry the call.
-pub const CLOSE: u16 = 2;
+pub const CLOSE: Context = Context::new(DOMAIN, 2);
 /// Context: the code came from `fsync`, `fdatasync`, `msync` or `syncfs`. It refers to earlier writes that appeared to
 /// succeed, so never retry the call.
-pub const FSYNC: u16 = 3;
-/// Context: the code came from a call on a local file, other than `close` and `fsync`. On a network file system, the client
-/// retransmits requests, so EEXIST may be caused by its own first attempt.
-pub const LOCAL_FILE: u16 = 4;
-/// Context: the code came from `read`, `write`, `send`, `recv` or a similar call, which reports a partial transfer as a
-/// short count.
-pub const READ_WRITE: u16 = 5;
+pub const FSYNC: Context = Context::new(DOMAIN, 3);
 /// Context: the code came from `bind` or `listen`. No client can connect yet.
-pub const BIND: u16 = 6;
+pub const BIND: Context = Context::new(DOMAIN, 6);
 /// Context: the code came from `inotify_add_watch` or a related call.
-pub const WATCH: u16 = 7;
+pub const WATCH: Context = Context::new(DOMAIN, 7);
 /// Context: the peer responded in another protocol, for example HTTP or TLS where neither was expected, or the reverse.
-pub const WRONG_PORT: u16 = 8;
+pub const WRONG_PORT: Context = Context::new(DOMAIN, 8);
 /// `OK`: the call succeeded; no action is needed.
-pub const OK: i32 = 0;
+pub const OK: Code = Code::new(DOMAIN, 0);
 /// `EPERM`: the operation is not permitted; check privileges, ownership and the immutable flag.
-pub const EPERM: i32 = 1;
-/// `ENOENT`: the file or directory does not exist; check the path or create it, but note that a retried delete or rename (as on NFS) may already have succeeded.
-pub const ENOENT: i32 = 2;
+pub const EPERM: Code = Code::new(DOMAIN, 1);
+/// `ENOENT`: the file or directory does not exist; check the path or create it.
+pub const ENOENT: Code = Code::new(DOMAIN, 2);
 /// `ESRCH`: the process or thread does not exist, possibly because you already signalled it; treat it as terminated.
-pub const ESRCH: i32 = 3;
+pub const ESRCH: Code = Code::new(DOMAIN, 3);
 /// `EINTR`: a signal interrupted the call; retry the call unless it was `close`, and use `poll` to wait for an interrupted `connect`.
-pub const EINTR: i32 = 4;
+pub const EINTR: Code = Code::new(DOMAIN, 4);
 /// `EIO`: an I/O error occurred, possibly after a partial write; verify any write before retrying, and check the kernel log.
-pub const EIO: i32 = 5;
+pub const EIO: Code = Code::new(DOMAIN, 5);
 /// `ENXIO`: the device or address does not exist, or the FIFO has no reader; check the device, or start the process that reads the FIFO.
-pub const ENXIO: i32 = 6;
+pub const ENXIO: Code = Code::new(DOMAIN, 6);
 /// `E2BIG`: the argument list or structure is too long; shorten it.
-pub const E2BIG: i32 = 7;
+pub const E2BIG: Code = Code::new(DOMAIN, 7);
 /// `ENOEXEC`: the file is not a valid executable for this machine; check its format.
-pub const ENOEXEC: i32 = 8;
+pub const ENOEXEC: Code = Code::new(DOMAIN, 8);
 /// `EBADF`: the descriptor is closed or not open for this operation; check for a double close.
-pub const EBADF: i32 = 9;
+pub const EBADF: Code = Code::new(DOMAIN, 9);
 /// `ECHILD`: there is no child process to wait for, possibly because it was already reaped; continue without it.
-pub const ECHILD: i32 = 10;
+pub const ECHILD: Code = Code::new(DOMAIN, 10);
 /// `EAGAIN`: the call would block, timed out, or could not obtain a resource; retry the call later, but verify the outcome of any request already sent before resending it.
-pub const EAGAIN: i32 = 11;
+pub const EAGAIN: Code = Code::new(DOMAIN, 11);
 /// `ENOMEM`: memory is exhausted or a mapping limit was reached; free memory and retry the call, but verify the outcome of any request already sent before resending it.
-pub const ENOMEM: i32 = 12;
+pub const ENOMEM: Code = Code::new(DOMAIN, 12);
 /// `EACCES`: permission was denied; check which user the process runs as and who owns the file, then grant access.
-pub const EACCES: i32 = 13;
+pub const EACCES: Code = Code::new(DOMAIN, 13);
 /// `EFAULT`: a pointer argument refers to unmapped memory; fix the bug in the caller.
-pub const EFAULT: i32 = 14;
+pub const EFAULT: Code = Code::new(DOMAIN, 14);
 /// `ENOTBLK`: the file is not a block device; specify a block device.
-pub const ENOTBLK: i32 = 15;
+pub const ENOTBLK: Code = Code::new(DOMAIN, 15);
 /// `EBUSY`: the device, mount or file is in use; retry when it is free.
-pub const EBUSY: i32 = 16;
-/// `EEXIST`: the file already exists, possibly because an earlier attempt created it (as on NFS); check its contents or choose another name.
-pub const EEXIST: i32 = 17;
+pub const EBUSY: Code = Code::new(DOMAIN, 16);
+/// `EEXIST`: the file already exists; use the existing file or choose another name.
+pub const EEXIST: Code = Code::new(DOMAIN, 17);
 /// `EXDEV`: a rename or link cannot cross file systems; copy the file, then remove the original.
-pub const EXDEV: i32 = 18;
+pub const EXDEV: Code = Code::new(DOMAIN, 18);
 /// `ENODEV`: the device does not exist or does not support this operation; check that you specified the right device.
-pub const ENODEV: i32 = 19;
+pub const ENODEV: Code = Code::new(DOMAIN, 19);
 /// `ENOTDIR`: a path component is not a directory; check the path.
-pub const ENOTDIR: i32 = 20;
+pub const ENOTDIR: Code = Code::new(DOMAIN, 20);
 /// `EISDIR`: the path is a directory; specify a file.
-pub const EISDIR: i32 = 21;
+pub const EISDIR: Code = Code::new(DOMAIN, 21);
 /// `EINVAL`: an argument or a combination of arguments is invalid; check the arguments against the call's documentation.
-pub const EINVAL: i32 = 22;
+pub const EINVAL: Code = Code::new(DOMAIN, 22);
 /// `ENFILE`: the system has run out of file descriptors; wait for some to be closed, or raise the limit.
-pub const ENFILE: i32 = 23;
+pub const ENFILE: Code = Code::new(DOMAIN, 23);
 /// `EMFILE`: the process has run out of file descriptors; close some or raise the limit, then retry.
-pub const EMFILE: i32 = 24;
+pub const EMFILE: Code = Code::new(DOMAIN, 24);
 /// `ENOTTY`: the device does not support this ioctl; check the device type and the ioctl request code.
-pub const ENOTTY: i32 = 25;
+pub const ENOTTY: Code = Code::new(DOMAIN, 25);
 /// `ETXTBSY`: the executable is running or being written to; retry when it is no longer in use.
-pub const ETXTBSY: i32 = 26;
+pub const ETXTBSY: Code = Code::new(DOMAIN, 26);
 /// `EFBIG`: the file would exceed the maximum size or offset; raise the file size limit or split the file.
-pub const EFBIG: i32 = 27;
+pub const EFBIG: Code = Code::new(DOMAIN, 27);
 /// `ENOSPC`: the device is full, and an earlier write may have failed; free up space, then verify the written data.
-pub const ENOSPC: i32 = 28;
+pub const ENOSPC: Code = Code::new(DOMAIN, 28);
 /// `ESPIPE`: a pipe, socket or terminal is not seekable; access it sequentially.
-pub const ESPIPE: i32 = 29;
+pub const ESPIPE: Code = Code::new(DOMAIN, 29);
 /// `EROFS`: the file system is read-only, possibly because the kernel detected corruption; check the kernel log, or remount it read-write.
-pub const EROFS: i32 = 30;
+pub const EROFS: Code = Code::new(DOMAIN, 30);
 /// `EMLINK`: the file already has the maximum number of links; use another file or directory.
-pub const EMLINK: i32 = 31;
+pub const EMLINK: Code = Code::new(DOMAIN, 31);
 /// `EPIPE`: the peer closed its end and may not have read earlier data; reconnect, and check what the peer received before retrying.
-pub const EPIPE: i32 = 32;
+pub const EPIPE: Code = Code::new(DOMAIN, 32);
 /// `EDOM`: the argument is outside the function's domain; check its value.
-pub const EDOM: i32 = 33;
+pub const EDOM: Code = Code::new(DOMAIN, 33);
 /// `ERANGE`: the result is out of range or the buffer is too small; use a larger type or buffer.
-pub const ERANGE: i32 = 34;
+pub const ERANGE: Code = Code::new(DOMAIN, 34);
 /// `EDEADLK`: acquiring the lock would deadlock; release all held locks, then start over.
-pub const EDEADLK: i32 = 35;
+pub const EDEADLK: Code = Code::new(DOMAIN, 35);
 /// `ENAMETOOLONG`: the name or path is too long; shorten it.
-pub const ENAMETOOLONG: i32 = 36;
+pub const ENAMETOOLONG: Code = Code::new(DOMAIN, 36);
 /// `ENOLCK`: no locks are available, or the lock service is down; retry later.
-pub const ENOLCK: i32 = 37;
+pub const ENOLCK: Code = Code::new(DOMAIN, 37);
 /// `ENOSYS`: the system call is not implemented or is blocked by a filter; use a different system call, or upgrade the kernel.
-pub const ENOSYS: i32 = 38;
+pub const ENOSYS: Code = Code::new(DOMAIN, 38);
 /// `ENOTEMPTY`: the directory is not empty; remove its entries first.
-pub const ENOTEMPTY: i32 = 39;
+pub const ENOTEMPTY: Code = Code::new(DOMAIN, 39);
 /// `ELOOP`: the path contains too many symbolic links, or a link that is not allowed; check the path.
-pub const ELOOP: i32 = 40;
+pub const ELOOP: Code = Code::new(DOMAIN, 40);
 /// `ENOMSG`: the queue has no message of this type; check again later.
-pub const ENOMSG: i32 = 42;
+pub const ENOMSG: Code = Code::new(DOMAIN, 42);
 /// `EIDRM`: the queue, semaphore or shared memory was removed during the call; recreate it if needed.
-pub const EIDRM: i32 = 43;
+pub const EIDRM: Code = Code::new(DOMAIN, 43);
 /// `ECHRNG`: the channel number is out of range; use a valid channel number.
-pub const ECHRNG: i32 = 44;
+pub const ECHRNG: Code = Code::new(DOMAIN, 44);
 /// `EL2NSYNC`: stream level 2 is not synchronized; check the driver.
-pub const EL2NSYNC: i32 = 45;
+pub const EL2NSYNC: Code = Code::new(DOMAIN, 45);
 /// `EL3HLT`: stream level 3 has halted; check the driver.
-pub const EL3HLT: i32 = 46;
+pub const EL3HLT: Code = Code::new(DOMAIN, 46);
 /// `EL3RST`: stream level 3 was reset; check the driver.
-pub const EL3RST: i32 = 47;
+pub const EL3RST: Code = Code::new(DOMAIN, 47);
 /// `ELNRNG`: the link number is out of range; use a valid link number.
-pub const ELNRNG: i32 = 48;
+pub const ELNRNG: Code = Code::new(DOMAIN, 48);
 /// `EUNATCH`: the protocol driver is not attached; attach it.
-pub const EUNATCH: i32 = 49;
+pub const EUNATCH: Code = Code::new(DOMAIN, 49);
 /// `ENOCSI`: no CSI structure is available; check the driver.
-pub const ENOCSI: i32 = 50;
+pub const ENOCSI: Code = Code::new(DOMAIN, 50);
 /// `EL2HLT`: stream level 2 has halted; check the driver.
-pub const EL2HLT: i32 = 51;
+pub const EL2HLT: Code = Code::new(DOMAIN, 51);
 /// `EBADE`: the exchange is invalid; check the request sent to the driver.
-pub const EBADE: i32 = 52;
+pub const EBADE: Code = Code::new(DOMAIN, 52);
 /// `EBADR`: the request descriptor is invalid; check the descriptor passed in the request.
-pub const EBADR: i32 = 53;
+pub const EBADR: Code = Code::new(DOMAIN, 53);
 /// `EXFULL`: the exchange is full; read the pending data first.
-pub const EXFULL: i32 = 54;
+pub const EXFULL: Code = Code::new(DOMAIN, 54);
 /// `ENOANO`: there is no anode; check the file system.
-pub const ENOANO: i32 = 55;
+pub const ENOANO: Code = Code::new(DOMAIN, 55);
 /// `EBADRQC`: the request code is invalid; check which request codes are supported.
-pub const EBADRQC: i32 = 56;
+pub const EBADRQC: Code = Code::new(DOMAIN, 56);
 /// `EBADSLT`: the slot is invalid; check the slot number.
-pub const EBADSLT: i32 = 57;
+pub const EBADSLT: Code = Code::new(DOMAIN, 57);
 /// `EBFONT`: the font file is corrupt; reinstall it.
-pub const EBFONT: i32 = 59;
+pub const EBFONT: Code = Code::new(DOMAIN, 59);
 /// `ENOSTR`: the device is not a stream; use a different call.
-pub const ENOSTR: i32 = 60;
+pub const ENOSTR: Code = Code::new(DOMAIN, 60);
 /// `ENODATA`: no data is available, or the extended attribute does not exist; treat it as absent.
-pub const ENODATA: i32 = 61;
+pub const ENODATA: Code = Code::new(DOMAIN, 61);
 /// `ETIME`: a timer expired, but the request may still complete; check its outcome.
-pub const ETIME: i32 = 62;
+pub const ETIME: Code = Code::new(DOMAIN, 62);
 /// `ENOSR`: STREAMS resources are exhausted; wait, and verify any write before retrying.
-pub const ENOSR: i32 = 63;
+pub const ENOSR: Code = Code::new(DOMAIN, 63);
 /// `ENONET`: the machine is not on a network; connect it to one.
-pub const ENONET: i32 = 64;
+pub const ENONET: Code = Code::new(DOMAIN, 64);
 /// `ENOPKG`: a required package is not installed; install the missing package.
-pub const ENOPKG: i32 = 65;
+pub const ENOPKG: Code = Code::new(DOMAIN, 65);
 /// `EREMOTE`: the object is remote; access it on the host where it resides.
-pub const EREMOTE: i32 = 66;
+pub const EREMOTE: Code = Code::new(DOMAIN, 66);
 /// `ENOLINK`: the link was severed, but data already sent may have arrived; check the link, then verify any write before retrying.
-pub const ENOLINK: i32 = 67;
+pub const ENOLINK: Code = Code::new(DOMAIN, 67);
 /// `EADV`: a remote file system failed to advertise; check its configuration.
-pub const EADV: i32 = 68;
+pub const EADV: Code = Code::new(DOMAIN, 68);
 /// `ESRMNT`: a remote machine has this resource mounted; unmount it on that machine.
-pub const ESRMNT: i32 = 69;
+pub const ESRMNT: Code = Code::new(DOMAIN, 69);
 /// `ECOMM`: a send failed, but the data may have arrived; check the link, then verify any write before retrying.
-pub const ECOMM: i32 = 70;
+pub const ECOMM: Code = Code::new(DOMAIN, 70);
 /// `EPROTO`: the peer violated the protocol, but data already sent may have arrived; check the protocol versions on both sides, then verify any write before retrying.
-pub const EPROTO: i32 = 71;
+pub const EPROTO: Code = Code::new(DOMAIN, 71);
 /// `EMULTIHOP`: the path crosses more than one remote machine; access the file from the host where it resides.
-pub const EMULTIHOP: i32 = 72;
+pub const EMULTIHOP: Code = Code::new(DOMAIN, 72);
 /// `EDOTDOT`: a remote file system failed; check its configuration.
-pub const EDOTDOT: i32 = 73;
+pub const EDOTDOT: Code = Code::new(DOMAIN, 73);
 /// `EBADMSG`: a message or block failed its integrity check; check the device, and restore from a backup.
-pub const EBADMSG: i32 = 74;
+pub const EBADMSG: Code = Code::new(DOMAIN, 74);
 /// `EOVERFLOW`: a value, such as a file size, is too large for its type; use the 64-bit interface.
-pub const EOVERFLOW: i32 = 75;
+pub const EOVERFLOW: Code = Code::new(DOMAIN, 75);
 /// `ENOTUNIQ`: the name is not unique on the network; choose another.
-pub const ENOTUNIQ: i32 = 76;
+pub const ENOTUNIQ: Code = Code::new(DOMAIN, 76);
 /// `EBADFD`: the descriptor is in the wrong state for this call; fix the bug in the caller.
-pub const EBADFD: i32 = 77;
+pub const EBADFD: Code = Code::new(DOMAIN, 77);
 /// `EREMCHG`: the remote address changed, but data already sent may have arrived; reconnect manually, then verify any write before retrying.
-pub const EREMCHG: i32 = 78;
+pub const EREMCHG: Code = Code::new(DOMAIN, 78);
 /// `ELIBACC`: a shared library cannot be accessed; install it or fix the library path.
-pub const ELIBACC: i32 = 79;
+pub const ELIBACC: Code = Code::new(DOMAIN, 79);
 /// `ELIBBAD`: a shared library is corrupt; reinstall it.
-pub const ELIBBAD: i32 = 80;
+pub const ELIBBAD: Code = Code::new(DOMAIN, 80);
 /// `ELIBSCN`: a section of the executable is corrupt; rebuild or reinstall it.
-pub const ELIBSCN: i32 = 81;
+pub const ELIBSCN: Code = Code::new(DOMAIN, 81);
 /// `ELIBMAX`: the executable requires too many shared libraries; link against fewer libraries.
-pub const ELIBMAX: i32 = 82;
+pub const ELIBMAX: Code = Code::new(DOMAIN, 82);
 /// `ELIBEXEC`: a shared library cannot be executed directly; run an executable instead.
-pub const ELIBEXEC: i32 = 83;
+pub const ELIBEXEC: Code = Code::new(DOMAIN, 83);
 /// `EILSEQ`: the byte sequence is invalid in this encoding; check the text's encoding and the locale settings.
-pub const EILSEQ: i32 = 84;
+pub const EILSEQ: Code = Code::new(DOMAIN, 84);
 /// `ERESTART`: the call was interrupted and should be restarted; retry the call, but verify the outcome of any request already sent before resending it.
-pub const ERESTART: i32 = 85;
+pub const ERESTART: Code = Code::new(DOMAIN, 85);
 /// `ESTRPIPE`: the stream pipe failed, for example because a sound device was suspended; resume or reopen the device, and check what was played.
-pub const ESTRPIPE: i32 = 86;
+pub const ESTRPIPE: Code = Code::new(DOMAIN, 86);
 /// `EUSERS`: there are too many users, or a similar quota is exhausted; remove some users or raise the limit.
-pub const EUSERS: i32 = 87;
+pub const EUSERS: Code = Code::new(DOMAIN, 87);
 /// `ENOTSOCK`: the descriptor is not a socket; fix the bug in the caller.
-pub const ENOTSOCK: i32 = 88;
+pub const ENOTSOCK: Code = Code::new(DOMAIN, 88);
 /// `EDESTADDRREQ`: the datagram has no destination; connect the socket first, or specify a destination address.
-pub const EDESTADDRREQ: i32 = 89;
-/// `EMSGSIZE`: the message is too large for the transport, and nothing was sent; send a smaller message.
-pub const EMSGSIZE: i32 = 90;
+pub const EDESTADDRREQ: Code = Code::new(DOMAIN, 89);
+/// `EMSGSIZE`: the message is too large for the transport or the path; send a smaller message, or check the MTU.
+pub const EMSGSIZE: Code = Code::new(DOMAIN, 90);
 /// `EPROTOTYPE`: the protocol does not match the socket type; change either the protocol or the socket type.
-pub const EPROTOTYPE: i32 = 91;
+pub const EPROTOTYPE: Code = Code::new(DOMAIN, 91);
 /// `ENOPROTOOPT`: the protocol does not support this option; do not set the option.
-pub const ENOPROTOOPT: i32 = 92;
+pub const ENOPROTOOPT: Code = Code::new(DOMAIN, 92);
 /// `EPROTONOSUPPORT`: the protocol is not supported; load its module, or use a different protocol.
-pub const EPROTONOSUPPORT: i32 = 93;
+pub const EPROTONOSUPPORT: Code = Code::new(DOMAIN, 93);
 /// `ESOCKTNOSUPPORT`: the socket type is not supported; use another type.
-pub const ESOCKTNOSUPPORT: i32 = 94;
+pub const ESOCKTNOSUPPORT: Code = Code::new(DOMAIN, 94);
 /// `ENOTSUP`: the socket or file does not support this operation; use another call or option.
-pub const ENOTSUP: i32 = 95;
+pub const ENOTSUP: Code = Code::new(DOMAIN, 95);
 /// `EPFNOSUPPORT`: the protocol family is not supported; use another family.
-pub const EPFNOSUPPORT: i32 = 96;
+pub const EPFNOSUPPORT: Code = Code::new(DOMAIN, 96);
 /// `EAFNOSUPPORT`: the address family is not supported, for example because IPv6 is disabled; use another family.
-pub const EAFNOSUPPORT: i32 = 97;
+pub const EAFNOSUPPORT: Code = Code::new(DOMAIN, 97);
 /// `EADDRINUSE`: the address or port is in use; wait until it is free, or use another port.
-pub const EADDRINUSE: i32 = 98;
+pub const EADDRINUSE: Code = Code::new(DOMAIN, 98);
 /// `EADDRNOTAVAIL`: the address is not available on this machine; when listening, bind to 0.0.0.0; when connecting, check for port exhaustion or `localhost` resolving to ::1 without IPv6.
-pub const EADDRNOTAVAIL: i32 = 99;
+pub const EADDRNOTAVAIL: Code = Code::new(DOMAIN, 99);
 /// `ENETDOWN`: the interface is down, but data already sent may have arrived; wait for the network, then verify any write before retrying.
-pub const ENETDOWN: i32 = 100;
+pub const ENETDOWN: Code = Code::new(DOMAIN, 100);
 /// `ENETUNREACH`: the network is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying.
-pub const ENETUNREACH: i32 = 101;
+pub const ENETUNREACH: Code = Code::new(DOMAIN, 101);
 /// `ENETRESET`: the network dropped the connection, but data already sent may have arrived; reconnect, and verify any write before retrying.
-pub const ENETRESET: i32 = 102;
+pub const ENETRESET: Code = Code::new(DOMAIN, 102);
 /// `ECONNABORTED`: the connection was aborted locally, or the peer disconnected before `accept`; reconnect or accept again, and verify any write before retrying.
-pub const ECONNABORTED: i32 = 103;
+pub const ECONNABORTED: Code = Code::new(DOMAIN, 103);
 /// `ECONNRESET`: the peer reset the connection, but data already sent may have arrived; reconnect, and verify any write before retrying.
-pub const ECONNRESET: i32 = 104;
+pub const ECONNRESET: Code = Code::new(DOMAIN, 104);
 /// `ENOBUFS`: no buffer space is available; retry the call later, but verify the outcome of any request already sent before resending it.
-pub const ENOBUFS: i32 = 105;
+pub const ENOBUFS: Code = Code::new(DOMAIN, 105);
 /// `EISCONN`: the socket is already connected and nothing was sent; omit the address or use another socket.
-pub const EISCONN: i32 = 106;
+pub const EISCONN: Code = Code::new(DOMAIN, 106);
 /// `ENOTCONN`: the socket is not connected; reconnect, and verify the outcome of any request already sent before resending it.
-pub const ENOTCONN: i32 = 107;
+pub const ENOTCONN: Code = Code::new(DOMAIN, 107);
 /// `ESHUTDOWN`: the socket or device was shut down; reconnect, and verify the outcome of any request already sent before resending it.
-pub const ESHUTDOWN: i32 = 108;
+pub const ESHUTDOWN: Code = Code::new(DOMAIN, 108);
 /// `ETOOMANYREFS`: too many descriptors are in flight over sockets; receive some of them before sending more.
-pub const ETOOMANYREFS: i32 = 109;
+pub const ETOOMANYREFS: Code = Code::new(DOMAIN, 109);
 /// `ETIMEDOUT`: the operation timed out, but data already sent may have arrived; reconnect, and verify any write before retrying.
-pub const ETIMEDOUT: i32 = 110;
-/// `ECONNREFUSED`: the connection was refused, so nothing was processed; start the server, or check the address and port.
-pub const ECONNREFUSED: i32 = 111;
+pub const ETIMEDOUT: Code = Code::new(DOMAIN, 110);
+/// `ECONNREFUSED`: the connection was refused; start the server, or check the address, port and firewall, and verify any write that was already sent.
+pub const ECONNREFUSED: Code = Code::new(DOMAIN, 111);
 /// `EHOSTDOWN`: the host is down, but data sent earlier may have arrived; wait for the host, then verify any write before retrying.
-pub const EHOSTDOWN: i32 = 112;
+pub const EHOSTDOWN: Code = Code::new(DOMAIN, 112);
 /// `EHOSTUNREACH`: the host is unreachable, but data sent earlier may have arrived; wait for a route, then verify any write before retrying.
-pub const EHOSTUNREACH: i32 = 113;
+pub const EHOSTUNREACH: Code = Code::new(DOMAIN, 113);
 /// `EALREADY`: an earlier operation is still in progress; wait for its result.
-pub const EALREADY: i32 = 114;
+pub const EALREADY: Code = Code::new(DOMAIN, 114);
 /// `EINPROGRESS`: the operation is still in progress and has not failed; poll for writability, then read `SO\_ERROR`.
-pub const EINPROGRESS: i32 = 115;
+pub const EINPROGRESS: Code = Code::new(DOMAIN, 115);
 /// `ESTALE`: the file handle is stale, and an earlier write may have been stored; reopen the file, then verify any write before retrying.
-pub const ESTALE: i32 = 116;
+pub const ESTALE: Code = Code::new(DOMAIN, 116);
 /// `EUCLEAN`: the file system is corrupt; unmount and repair it.
-pub const EUCLEAN: i32 = 117;
+pub const EUCLEAN: Code = Code::new(DOMAIN, 117);
 /// `ENOTNAM`: the file is not a XENIX named type file; specify another file.
-pub const ENOTNAM: i32 = 118;
+pub const ENOTNAM: Code = Code::new(DOMAIN, 118);
 /// `ENAVAIL`: no XENIX semaphores are available; use another kind of semaphore.
-pub const ENAVAIL: i32 = 119;
+pub const ENAVAIL: Code = Code::new(DOMAIN, 119);
 /// `EISNAM`: the file is a XENIX named type file; specify another file.
-pub const EISNAM: i32 = 120;
+pub const EISNAM: Code = Code::new(DOMAIN, 120);
 /// `EREMOTEIO`: a device on a bus failed, possibly partway through the operation; read back the device's state.
-pub const EREMOTEIO: i32 = 121;
+pub const EREMOTEIO: Code = Code::new(DOMAIN, 121);
 /// `EDQUOT`: the disk quota is exceeded, and an earlier write may have failed; free up space, then verify the written data.
-pub const EDQUOT: i32 = 122;
+pub const EDQUOT: Code = Code::new(DOMAIN, 122);
 /// `ENOMEDIUM`: there is no medium in the drive; insert one.
-pub const ENOMEDIUM: i32 = 123;
+pub const ENOMEDIUM: Code = Code::new(DOMAIN, 123);
 /// `EMEDIUMTYPE`: the drive cannot use this medium; insert a different one.
-pub const EMEDIUMTYPE: i32 = 124;
+pub const EMEDIUMTYPE: Code = Code::new(DOMAIN, 124);
 /// `ECANCELED`: the operation was cancelled, but a write in progress may have completed; verify any write before retrying.
-pub const ECANCELED: i32 = 125;
+pub const ECANCELED: Code = Code::new(DOMAIN, 125);
 /// `ENOKEY`: the required key is missing; add it to the keyring.
-pub const ENOKEY: i32 = 126;
+pub const ENOKEY: Code = Code::new(DOMAIN, 126);
 /// `EKEYEXPIRED`: the key has expired; renew it.
-pub const EKEYEXPIRED: i32 = 127;
+pub const EKEYEXPIRED: Code = Code::new(DOMAIN, 127);
 /// `EKEYREVOKED`: the key was revoked; add a new key.
-pub const EKEYREVOKED: i32 = 128;
+pub const EKEYREVOKED: Code = Code::new(DOMAIN, 128);
 /// `EKEYREJECTED`: the key was rejected; check its signature and permitted usage.
-pub const EKEYREJECTED: i32 = 129;
+pub const EKEYREJECTED: Code = Code::new(DOMAIN, 129);
 /// `EOWNERDEAD`: you now hold a mutex whose previous owner died; repair the protected data, then call `pthread\_mutex\_consistent`.
-pub const EOWNERDEAD: i32 = 130;
+pub const EOWNERDEAD: Code = Code::new(DOMAIN, 130);
 /// `ENOTRECOVERABLE`: the mutex was unlocked without being made consistent; destroy the mutex, repair the data, and create a new mutex.
-pub const ENOTRECOVERABLE: i32 = 131;
+pub const ENOTRECOVERABLE: Code = Code::new(DOMAIN, 131);
 /// `ERFKILL`: the radio is disabled; enable it.
-pub const ERFKILL: i32 = 132;
+pub const ERFKILL: Code = Code::new(DOMAIN, 132);
 /// `EHWPOISON`: a memory page has a hardware error; treat its contents as lost, and replace the memory.
-pub const EHWPOISON: i32 = 133;
+pub const EHWPOISON: Code = Code::new(DOMAIN, 133);
 /// `ERESTARTSYS`: the kernel leaked its internal code for restarting an interrupted call; treat it as EINTR, and report the bug.
-pub const ERESTARTSYS: i32 = 512;
+pub const ERESTARTSYS: Code = Code::new(DOMAIN, 512);
 /// `ERESTARTNOINTR`: the kernel leaked its internal code for unconditionally restarting an interrupted call; report the bug.
-pub const ERESTARTNOINTR: i32 = 513;
+pub const ERESTARTNOINTR: Code = Code::new(DOMAIN, 513);
 /// `ERESTARTNOHAND`: the kernel leaked its internal code for restarting a call when no signal handler ran; report the bug.
-pub const ERESTARTNOHAND: i32 = 514;
+pub const ERESTARTNOHAND: Code = Code::new(DOMAIN, 514);
 /// `ENOIOCTLCMD`: the driver does not support this ioctl and should have returned ENOTTY; check the ioctl request code.
-pub const ENOIOCTLCMD: i32 = 515;
+pub const ENOIOCTLCMD: Code = Code::new(DOMAIN, 515);
 /// `ERESTART_RESTARTBLOCK`: the kernel leaked its internal code for resuming a call through `restart\_syscall`; report the bug.
-pub const ERESTART_RESTARTBLOCK: i32 = 516;
+pub const ERESTART_RESTARTBLOCK: Code = Code::new(DOMAIN, 516);
 /// `EPROBE_DEFER`: a driver is waiting for another driver, which is common during boot; no action is needed.
-pub const EPROBE_DEFER: i32 = 517;
+pub const EPROBE_DEFER: Code = Code::new(DOMAIN, 517);
 /// `EOPENSTALE`: `open` found a stale directory entry; report the leak of this kernel-internal code.
-pub const EOPENSTALE: i32 = 518;
+pub const EOPENSTALE: Code = Code::new(DOMAIN, 518);
 /// `ENOPARAM`: the mount option is not supported; remove it.
-pub const ENOPARAM: i32 = 519;
+pub const ENOPARAM: Code = Code::new(DOMAIN, 519);
 /// `EBADHANDLE`: the NFS file handle is invalid; remount the file system.
-pub const EBADHANDLE: i32 = 521;
+pub const EBADHANDLE: Code = Code::new(DOMAIN, 521);
 /// `ENOTSYNC`: the attributes of an NFS file changed after they were read; reread them before retrying the change.
-pub const ENOTSYNC: i32 = 522;
+pub const ENOTSYNC: Code = Code::new(DOMAIN, 522);
 /// `EBADCOOKIE`: the directory cookie is stale; restart the listing.
-pub const EBADCOOKIE: i32 = 523;
+pub const EBADCOOKIE: Code = Code::new(DOMAIN, 523);
 /// `ENOTSUPP`: the kernel does not support this operation and leaked an internal code; treat it as ENOTSUP.
-pub const ENOTSUPP: i32 = 524;
+pub const ENOTSUPP: Code = Code::new(DOMAIN, 524);
 /// `ETOOSMALL`: an NFS buffer or request is too small; increase its size.
-pub const ETOOSMALL: i32 = 525;
+pub const ETOOSMALL: Code = Code::new(DOMAIN, 525);
 /// `ESERVERFAULT`: the NFS server reported an unspecified error; verify any write before retrying, and check the server log.
-pub const ESERVERFAULT: i32 = 526;
+pub const ESERVERFAULT: Code = Code::new(DOMAIN, 526);
 /// `EBADTYPE`: the NFS server does not support this object type; use another type.
-pub const EBADTYPE: i32 = 527;
+pub const EBADTYPE: Code = Code::new(DOMAIN, 527);
 /// `EJUKEBOX`: the NFS server started the request but will not finish in time; wait while the kernel retries.
-pub const EJUKEBOX: i32 = 528;
+pub const EJUKEBOX: Code = Code::new(DOMAIN, 528);
 /// `EIOCBQUEUED`: the request is queued; wait for its completion event.
-pub const EIOCBQUEUED: i32 = 529;
+pub const EIOCBQUEUED: Code = Code::new(DOMAIN, 529);
 /// `ERECALLCONFLICT`: the request conflicts with state that the NFS server is recalling; report the leak of this kernel-internal code.
-pub const ERECALLCONFLICT: i32 = 530;
+pub const ERECALLCONFLICT: Code = Code::new(DOMAIN, 530);
 /// `ENOGRACE`: the NFS grace period is over, so the lock cannot be reclaimed; treat the lock as lost and acquire it again.
-pub const ENOGRACE: i32 = 531;
+pub const ENOGRACE: Code = Code::new(DOMAIN, 531);
 /// `WSA_OPERATION_ABORTED`: the overlapped operation was aborted, for example because its socket was closed, but it may have completed; verify any write before retrying.
-pub const WSA_OPERATION_ABORTED: i32 = 995;
+pub const WSA_OPERATION_ABORTED: Code = Code::new(DOMAIN, 995);
 /// `WSA_IO_INCOMPLETE`: the overlapped operation has not completed yet; call `WSAGetOverlappedResult()` again.
-pub const WSA_IO_INCOMPLETE: i32 = 996;
+pub const WSA_IO_INCOMPLETE: Code = Code::new(DOMAIN, 996);
 /// `WSA_IO_PENDING`: the overlapped operation has started and is still pending; wait for it to complete.
-pub const WSA_IO_PENDING: i32 = 997;
+pub const WSA_IO_PENDING: Code = Code::new(DOMAIN, 997);
 /// `EAUTH`: authentication failed; check the credentials.
-pub const EAUTH: i32 = 1001;
+pub const EAUTH: Code = Code::new(DOMAIN, 1001);
 /// `EBADARCH`: the executable was built for a different CPU architecture; rebuild it for this machine.
-pub const EBADARCH: i32 = 1002;
+pub const EBADARCH: Code = Code::new(DOMAIN, 1002);
 /// `EBADEXEC`: the executable or library is corrupt; reinstall it.
-pub const EBADEXEC: i32 = 1003;
+pub const EBADEXEC: Code = Code::new(DOMAIN, 1003);
 /// `EBADMACHO`: the Mach-O file is malformed; rebuild or reinstall it.
-pub const EBADMACHO: i32 = 1004;
+pub const EBADMACHO: Code = Code::new(DOMAIN, 1004);
 /// `EBADRPC`: an RPC structure is malformed, but the call may have completed; verify any write before retrying.
-pub const EBADRPC: i32 = 1005;
+pub const EBADRPC: Code = Code::new(DOMAIN, 1005);
 /// `ECAPMODE`: the operation is not permitted in capability mode; perform it before entering that mode.
-pub const ECAPMODE: i32 = 1006;
+pub const ECAPMODE: Code = Code::new(DOMAIN, 1006);
 /// `ECASECLASH`: a file name that differs only in case already exists; choose another name.
-pub const ECASECLASH: i32 = 1007;
+pub const ECASECLASH: Code = Code::new(DOMAIN, 1007);
 /// `EDEVERR`: the device failed, possibly partway through, as when a printer runs out of paper; check the device, and find out how much of the operation completed.
-pub const EDEVERR: i32 = 1008;
+pub const EDEVERR: Code = Code::new(DOMAIN, 1008);
 /// `EDOOFUS`: the kernel detected a programming error; fix the bug in the caller.
-pub const EDOOFUS: i32 = 1009;
+pub const EDOOFUS: Code = Code::new(DOMAIN, 1009);
 /// `EFTYPE`: the file has the wrong type or format; specify another file.
-pub const EFTYPE: i32 = 1010;
+pub const EFTYPE: Code = Code::new(DOMAIN, 1010);
 /// `EINIT`: the error number is reserved by IRIX; report the call that returned it.
-pub const EINIT: i32 = 1011;
+pub const EINIT: Code = Code::new(DOMAIN, 1011);
 /// `EINTEGRITY`: stored data failed an integrity check; restore it from a backup.
-pub const EINTEGRITY: i32 = 1012;
+pub const EINTEGRITY: Code = Code::new(DOMAIN, 1012);
 /// `EIPSEC`: IPsec could not process the packet; check the policy and keys.
-pub const EIPSEC: i32 = 1013;
+pub const EIPSEC: Code = Code::new(DOMAIN, 1013);
 /// `ELBIN`: the inode is remote; access the file on the host where it resides.
-pub const ELBIN: i32 = 1014;
+pub const ELBIN: Code = Code::new(DOMAIN, 1014);
 /// `ENEEDAUTH`: an authenticator is required; authenticate first.
-pub const ENEEDAUTH: i32 = 1015;
+pub const ENEEDAUTH: Code = Code::new(DOMAIN, 1015);
 /// `ENMFILE`: there are no more files; treat the listing as complete.
-pub const ENMFILE: i32 = 1016;
+pub const ENMFILE: Code = Code::new(DOMAIN, 1016);
 /// `ENOATTR`: the extended attribute does not exist; treat it as absent.
-pub const ENOATTR: i32 = 1017;
+pub const ENOATTR: Code = Code::new(DOMAIN, 1017);
 /// `ENOPOLICY`: the policy does not exist; check its name.
-pub const ENOPOLICY: i32 = 1018;
+pub const ENOPOLICY: Code = Code::new(DOMAIN, 1018);
 /// `ENOSHARE`: the host or share does not exist; check its name.
-pub const ENOSHARE: i32 = 1019;
+pub const ENOSHARE: Code = Code::new(DOMAIN, 1019);
 /// `ENOSYM`: the symbol was not found in the executable; check the executable's version.
-pub const ENOSYM: i32 = 1020;
+pub const ENOSYM: Code = Code::new(DOMAIN, 1020);
 /// `ENOTCAPABLE`: the descriptor lacks the required capabilities; open it with those capabilities.
-pub const ENOTCAPABLE: i32 = 1021;
+pub const ENOTCAPABLE: Code = Code::new(DOMAIN, 1021);
 /// `EPROCLIM`: the user's process limit was reached; wait or raise the limit, and verify any write before retrying.
-pub const EPROCLIM: i32 = 1022;
+pub const EPROCLIM: Code = Code::new(DOMAIN, 1022);
 /// `EPROCUNAVAIL`: the RPC program does not have this procedure; use a different version of the program.
-pub const EPROCUNAVAIL: i32 = 1023;
+pub const EPROCUNAVAIL: Code = Code::new(DOMAIN, 1023);
 /// `EPROGMISMATCH`: the RPC program version does not match; use the version that the server supports.
-pub const EPROGMISMATCH: i32 = 1024;
+pub const EPROGMISMATCH: Code = Code::new(DOMAIN, 1024);
 /// `EPROGUNAVAIL`: the RPC program is unavailable; start it or use another host.
-pub const EPROGUNAVAIL: i32 = 1025;
+pub const EPROGUNAVAIL: Code = Code::new(DOMAIN, 1025);
 /// `EPWROFF`: the device is powered off; turn it on.
-pub const EPWROFF: i32 = 1026;
+pub const EPWROFF: Code = Code::new(DOMAIN, 1026);
 /// `EQFULL`: the interface's output queue is full; wait, and verify any write before retrying.
-pub const EQFULL: i32 = 1027;
+pub const EQFULL: Code = Code::new(DOMAIN, 1027);
 /// `EREMDEV`: the device is remote; access it on the host that it is attached to.
-pub const EREMDEV: i32 = 1028;
+pub const EREMDEV: Code = Code::new(DOMAIN, 1028);
 /// `EREMOTERELEASE`: the peer released the connection, but data already sent may have arrived; reconnect, then check which data arrived.
-pub const EREMOTERELEASE: i32 = 1029;
+pub const EREMOTERELEASE: Code = Code::new(DOMAIN, 1029);
 /// `ERPCMISMATCH`: the RPC versions do not match; use the same version on both sides.
-pub const ERPCMISMATCH: i32 = 1030;
+pub const ERPCMISMATCH: Code = Code::new(DOMAIN, 1030);
 /// `ERREMOTE`: the object is remote (SunOS); access it on the host where it resides.
-pub const ERREMOTE: i32 = 1031;
+pub const ERREMOTE: Code = Code::new(DOMAIN, 1031);
 /// `ESHLIBVERS`: the shared library version does not match; install the required version.
-pub const ESHLIBVERS: i32 = 1032;
+pub const ESHLIBVERS: Code = Code::new(DOMAIN, 1032);
 /// `NO_RESPONSE`: the request was sent but no response arrived, so it may have been applied; reconnect, and verify any write before retrying.
-pub const NO_RESPONSE: i32 = 1100;
+pub const NO_RESPONSE: Code = Code::new(DOMAIN, 1100);
 /// `WSASYSNOTREADY`: the Windows network subsystem is not ready; wait, and verify any write before retrying.
-pub const WSASYSNOTREADY: i32 = 10091;
+pub const WSASYSNOTREADY: Code = Code::new(DOMAIN, 10091);
 /// `WSAVERNOTSUPPORTED`: this Winsock version is not supported; request version 2.2.
-pub const WSAVERNOTSUPPORTED: i32 = 10092;
+pub const WSAVERNOTSUPPORTED: Code = Code::new(DOMAIN, 10092);
 /// `WSANOTINITIALISED`: Winsock is not initialized in this process; call `WSAStartup` first.
-pub const WSANOTINITIALISED: i32 = 10093;
+pub const WSANOTINITIALISED: Code = Code::new(DOMAIN, 10093);
 /// `WSAEDISCON`: the peer is shutting down gracefully and may not have read the data that was sent; reconnect, then check which data is missing.
-pub const WSAEDISCON: i32 = 10101;
+pub const WSAEDISCON: Code = Code::new(DOMAIN, 10101);
 /// `WSAENOMORE`: the service lookup has no more results; treat the lookup as complete.
-pub const WSAENOMORE: i32 = 10102;
+pub const WSAENOMORE: Code = Code::new(DOMAIN, 10102);
 /// `WSAECANCELLED`: the service lookup was cancelled; restart it if needed.
-pub const WSAECANCELLED: i32 = 10103;
+pub const WSAECANCELLED: Code = Code::new(DOMAIN, 10103);
 /// `WSAEINVALIDPROCTABLE`: the service provider's procedure table is invalid; reinstall the provider.
-pub const WSAEINVALIDPROCTABLE: i32 = 10104;
+pub const WSAEINVALIDPROCTABLE: Code = Code::new(DOMAIN, 10104);
 /// `WSAEINVALIDPROVIDER`: the service provider has the wrong version; reinstall it.
-pub const WSAEINVALIDPROVIDER: i32 = 10105;
+pub const WSAEINVALIDPROVIDER: Code = Code::new(DOMAIN, 10105);
 /// `WSAEPROVIDERFAILEDINIT`: the service provider failed to initialize; check its installation.
-pub const WSAEPROVIDERFAILEDINIT: i32 = 10106;
+pub const WSAEPROVIDERFAILEDINIT: Code = Code::new(DOMAIN, 10106);
 /// `WSASYSCALLFAILURE`: a system call failed unexpectedly and may have partly completed; verify any write before retrying.
-pub const WSASYSCALLFAILURE: i32 = 10107;
+pub const WSASYSCALLFAILURE: Code = Code::new(DOMAIN, 10107);
 /// `WSASERVICE_NOT_FOUND`: the service does not exist in this namespace; check its name.
-pub const WSASERVICE_NOT_FOUND: i32 = 10108;
+pub const WSASERVICE_NOT_FOUND: Code = Code::new(DOMAIN, 10108);
 /// `WSATYPE_NOT_FOUND`: the service class or type does not exist; check its identifier.
-pub const WSATYPE_NOT_FOUND: i32 = 10109;
+pub const WSATYPE_NOT_FOUND: Code = Code::new(DOMAIN, 10109);
 /// `WSA_E_NO_MORE`: the lookup has no more results; treat the lookup as complete.
-pub const WSA_E_NO_MORE: i32 = 10110;
+pub const WSA_E_NO_MORE: Code = Code::new(DOMAIN, 10110);
 /// `WSA_E_CANCELLED`: the lookup was cancelled by another call; restart it if needed.
-pub const WSA_E_CANCELLED: i32 = 10111;
+pub const WSA_E_CANCELLED: Code = Code::new(DOMAIN, 10111);
 /// `WSAEREFUSED`: the database query was refused; use another server.
-pub const WSAEREFUSED: i32 = 10112;
+pub const WSAEREFUSED: Code = Code::new(DOMAIN, 10112);
 /// `WSAHOST_NOT_FOUND`: the host was not found; check the host name.
-pub const WSAHOST_NOT_FOUND: i32 = 11001;
+pub const WSAHOST_NOT_FOUND: Code = Code::new(DOMAIN, 11001);
 /// `WSATRY_AGAIN`: the name server did not respond; retry later.
-pub const WSATRY_AGAIN: i32 = 11002;
+pub const WSATRY_AGAIN: Code = Code::new(DOMAIN, 11002);
 /// `WSANO_RECOVERY`: the name server failed permanently; check the name server, or use a different one.
-pub const WSANO_RECOVERY: i32 = 11003;
+pub const WSANO_RECOVERY: Code = Code::new(DOMAIN, 11003);
 /// `WSANO_DATA`: the name has no record of the requested type; query a different record type.
-pub const WSANO_DATA: i32 = 11004;
+pub const WSANO_DATA: Code = Code::new(DOMAIN, 11004);
 /// `WSA_QOS_RECEIVERS`: at least one QoS receiver is present; no action is needed.
-pub const WSA_QOS_RECEIVERS: i32 = 11005;
+pub const WSA_QOS_RECEIVERS: Code = Code::new(DOMAIN, 11005);
 /// `WSA_QOS_SENDERS`: at least one QoS sender is present; no action is needed.
-pub const WSA_QOS_SENDERS: i32 = 11006;
+pub const WSA_QOS_SENDERS: Code = Code::new(DOMAIN, 11006);
 /// `WSA_QOS_NO_SENDERS`: there are no QoS senders; start a sender.
-pub const WSA_QOS_NO_SENDERS: i32 = 11007;
+pub const WSA_QOS_NO_SENDERS: Code = Code::new(DOMAIN, 11007);
 /// `WSA_QOS_NO_RECEIVERS`: there are no QoS receivers; start a receiver.
-pub const WSA_QOS_NO_RECEIVERS: i32 = 11008;
+pub const WSA_QOS_NO_RECEIVERS: Code = Code::new(DOMAIN, 11008);
 /// `WSA_QOS_REQUEST_CONFIRMED`: the reservation is confirmed; no action is needed.
-pub const WSA_QOS_REQUEST_CONFIRMED: i32 = 11009;
+pub const WSA_QOS_REQUEST_CONFIRMED: Code = Code::new(DOMAIN, 11009);
 /// `WSA_QOS_ADMISSION_FAILURE`: the network lacks resources for the reservation; request a smaller reservation.
-pub const WSA_QOS_ADMISSION_FAILURE: i32 = 11010;
+pub const WSA_QOS_ADMISSION_FAILURE: Code = Code::new(DOMAIN, 11010);
 /// `WSA_QOS_POLICY_FAILURE`: the policy rejected the reservation; change the policy.
-pub const WSA_QOS_POLICY_FAILURE: i32 = 11011;
+pub const WSA_QOS_POLICY_FAILURE: Code = Code::new(DOMAIN, 11011);
 /// `WSA_QOS_BAD_STYLE`: the reservation style is unknown or conflicting; use another style.
-pub const WSA_QOS_BAD_STYLE: i32 = 11012;
+pub const WSA_QOS_BAD_STYLE: Code = Code::new(DOMAIN, 11012);
 /// `WSA_QOS_BAD_OBJECT`: the filter or the provider-specific buffer is invalid; check both.
-pub const WSA_QOS_BAD_OBJECT: i32 = 11013;
+pub const WSA_QOS_BAD_OBJECT: Code = Code::new(DOMAIN, 11013);
 /// `WSA_QOS_TRAFFIC_CTRL_ERROR`: traffic control failed; check its log.
-pub const WSA_QOS_TRAFFIC_CTRL_ERROR: i32 = 11014;
+pub const WSA_QOS_TRAFFIC_CTRL_ERROR: Code = Code::new(DOMAIN, 11014);
 /// `WSA_QOS_GENERIC_ERROR`: an unspecified QoS error occurred; send the data without QoS.
-pub const WSA_QOS_GENERIC_ERROR: i32 = 11015;
+pub const WSA_QOS_GENERIC_ERROR: Code = Code::new(DOMAIN, 11015);
 /// `WSA_QOS_ESERVICETYPE`: the service type is invalid; check the flow specification.
-pub const WSA_QOS_ESERVICETYPE: i32 = 11016;
+pub const WSA_QOS_ESERVICETYPE: Code = Code::new(DOMAIN, 11016);
 /// `WSA_QOS_EFLOWSPEC`: the flow specification is invalid; check its fields.
-pub const WSA_QOS_EFLOWSPEC: i32 = 11017;
+pub const WSA_QOS_EFLOWSPEC: Code = Code::new(DOMAIN, 11017);
 /// `WSA_QOS_EPROVSPECBUF`: the provider-specific buffer is invalid; check its contents.
-pub const WSA_QOS_EPROVSPECBUF: i32 = 11018;
+pub const WSA_QOS_EPROVSPECBUF: Code = Code::new(DOMAIN, 11018);
 /// `WSA_QOS_EFILTERSTYLE`: the filter style is invalid; use a supported style.
-pub const WSA_QOS_EFILTERSTYLE: i32 = 11019;
+pub const WSA_QOS_EFILTERSTYLE: Code = Code::new(DOMAIN, 11019);
 /// `WSA_QOS_EFILTERTYPE`: the filter type is invalid; use a supported type.
-pub const WSA_QOS_EFILTERTYPE: i32 = 11020;
+pub const WSA_QOS_EFILTERTYPE: Code = Code::new(DOMAIN, 11020);
 /// `WSA_QOS_EFILTERCOUNT`: the filter count is wrong; set it to the number of filters in the list.
-pub const WSA_QOS_EFILTERCOUNT: i32 = 11021;
+pub const WSA_QOS_EFILTERCOUNT: Code = Code::new(DOMAIN, 11021);
 /// `WSA_QOS_EOBJLENGTH`: an object length is wrong; set it to the object's actual size.
-pub const WSA_QOS_EOBJLENGTH: i32 = 11022;
+pub const WSA_QOS_EOBJLENGTH: Code = Code::new(DOMAIN, 11022);
 /// `WSA_QOS_EFLOWCOUNT`: the flow count is wrong; set it to the number of flows in the list.
-pub const WSA_QOS_EFLOWCOUNT: i32 = 11023;
+pub const WSA_QOS_EFLOWCOUNT: Code = Code::new(DOMAIN, 11023);
 /// `WSA_QOS_EUNKNOWNPSOBJ`: a provider-specific object is unknown; remove it.
-pub const WSA_QOS_EUNKNOWNPSOBJ: i32 = 11024;
+pub const WSA_QOS_EUNKNOWNPSOBJ: Code = Code::new(DOMAIN, 11024);
 /// `WSA_QOS_EPOLICYOBJ`: the policy object is invalid; check its fields.
-pub const WSA_QOS_EPOLICYOBJ: i32 = 11025;
+pub const WSA_QOS_EPOLICYOBJ: Code = Code::new(DOMAIN, 11025);
 /// `WSA_QOS_EFLOWDESC`: the flow descriptor list is invalid; check its entries.
-pub const WSA_QOS_EFLOWDESC: i32 = 11026;
+pub const WSA_QOS_EFLOWDESC: Code = Code::new(DOMAIN, 11026);
 /// `WSA_QOS_EPSFLOWSPEC`: the provider-specific flow specification is invalid; check its fields.
-pub const WSA_QOS_EPSFLOWSPEC: i32 = 11027;
+pub const WSA_QOS_EPSFLOWSPEC: Code = Code::new(DOMAIN, 11027);
 /// `WSA_QOS_EPSFILTERSPEC`: the provider-specific filter is invalid; check its fields.
-pub const WSA_QOS_EPSFILTERSPEC: i32 = 11028;
+pub const WSA_QOS_EPSFILTERSPEC: Code = Code::new(DOMAIN, 11028);
 /// `WSA_QOS_ESDMODEOBJ`: the discard mode object is invalid; check its fields.
-pub const WSA_QOS_ESDMODEOBJ: i32 = 11029;
+pub const WSA_QOS_ESDMODEOBJ: Code = Code::new(DOMAIN, 11029);
 /// `WSA_QOS_ESHAPERATEOBJ`: the shaping rate object is invalid; check its fields.
-pub const WSA_QOS_ESHAPERATEOBJ: i32 = 11030;
+pub const WSA_QOS_ESHAPERATEOBJ: Code = Code::new(DOMAIN, 11030);
 /// `WSA_QOS_RESERVED_PETYPE`: the policy element has a reserved type; use another type.
-pub const WSA_QOS_RESERVED_PETYPE: i32 = 11031;
+pub const WSA_QOS_RESERVED_PETYPE: Code = Code::new(DOMAIN, 11031);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ERRNO;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 109] = [
-    0x0, 0x79709, 0x7660b, 0x7560b, 0x7211e, 0x7a822, 0x7560b, 0x79604, 0x79602, 0x79805, 0x7560b, 0x7621f, 0x7a221,
-    0x79709, 0x79805, 0x79602, 0x75210, 0x7660c, 0x79607, 0x7560b, 0x79602, 0x79602, 0x79602, 0x79221, 0x79221,
+    0x0, 0x7a709, 0x87660b, 0x7560b, 0x7211e, 0x7a822, 0x7560b, 0x79604, 0x79602, 0x79805, 0x7560b, 0x7621f, 0x7a221,
+    0x7a709, 0x79805, 0x79602, 0x75210, 0x87660c, 0x79607, 0x7660b, 0x79602, 0x79602, 0x7a602, 0x79221, 0x79221,
     0x79607, 0x75210, 0x79604, 0x7a721, 0x79607, 0x7970e, 0x79620, 0x32641b, 0x79602, 0x79603, 0x7550f, 0x79604,
     0x79221, 0x79707, 0x7960d, 0x79602, 0x8000a801, 0x7160b, 0x7560b, 0x79603, 0x79825, 0x79825, 0x79825, 0x79603,
     0x79707, 0x79707, 0x79825, 0x79825, 0x79602, 0x79821, 0x7560b, 0x79602, 0x79602, 0x8000a801, 0x7d823, 0x79602,
-    0x7160b, 0x7681d, 0x7a221, 0x2571a, 0x79707, 0x79607, 0x32681b, 0x79825, 0x75810, 0x32681b, 0x2a824, 0x79607,
-    0x79825, 0x7d823, 0x79603, 0x7560c, 0x79805, 0x32681b, 0x7560b, 0x7d823, 0x7d823, 0x79620, 0x79602, 0x79602,
-    0x7211e, 0x7a822, 0x79720, 0x79805, 0x79602, 0x79604, 0x79602, 0x79607, 0x79707, 0x79707, 0x79707, 0x79707,
-    0x79707, 0x75210, 0x7970d, 0x32621a, 0x32621a, 0x32641b, 0x32641b, 0x32641b, 0x7a221, 0x7560c, 0x32641c,
+    0x7160b, 0x7681d, 0x7a221, 0x2671a, 0x79707, 0x79607, 0x32681b, 0x79825, 0x75810, 0x32681b, 0x2a824, 0x79607,
+    0x79825, 0x7e823, 0x79603, 0x7560c, 0x79805, 0x32681b, 0x7560b, 0x7d823, 0x7d823, 0x79620, 0x79602, 0x79602,
+    0x7211e, 0x7a822, 0x79720, 0x79805, 0x79602, 0x7a604, 0x79602, 0x7a607, 0x79707, 0x79707, 0x7a707, 0x79707,
+    0x79707, 0x75210, 0x7a70d, 0x32621a, 0x32621a, 0x32641b, 0x32641b, 0x32641b, 0x7a221, 0x7560c, 0x32641c,
     0x8000a801,
 ];
 static SPARSE: [u64; 256] = [
     0xffffffffffffffff, 0xffffffffffffffff, 0xf20007a822, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
     0x7da0002a824, 0xffffffffffffffff, 0x7f60007560b, 0xffffffffffffffff, 0x560800079602, 0xffffffffffffffff,
-    0x562400079602, 0xffffffffffffffff, 0x4000007181e, 0xffffffffffffffff, 0x41c0007a825, 0x4ed60007621a,
+    0x562400079602, 0xffffffffffffffff, 0x4000007281e, 0xffffffffffffffff, 0x41c0007a825, 0x4ed60007621a,
     0xffffffffffffffff, 0xe00032621a, 0x4ef200079725, 0xfc00079708, 0xffffffffffffffff, 0x7c800072910,
     0xffffffffffffffff, 0x7e400079602, 0x55f600079725, 0xffffffffffffffff, 0x80000079707, 0x561200079602,
     0xffffffffffffffff, 0x562e00079602, 0xffffffffffffffff, 0x40a00071010, 0xffffffffffffffff, 0x4260007960d,
@@ -542,7 +543,7 @@ static SPARSE: [u64; 256] = [
     0x561c00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x4140007650f, 0xffffffffffffffff,
     0xd80032641c, 0xffffffffffffffff, 0x4eea0032641b, 0xf40007a720, 0xffffffffffffffff, 0xffffffffffffffff,
     0xffffffffffffffff, 0x7dc00079709, 0xffffffffffffffff, 0x7f80007560b, 0xffffffffffffffff, 0x560a00079602,
-    0xffffffffffffffff, 0x562600079602, 0xffffffffffffffff, 0x4020007181e, 0xffffffffffffffff, 0x41e00079707,
+    0xffffffffffffffff, 0x562600079602, 0xffffffffffffffff, 0x4020007281e, 0xffffffffffffffff, 0x41e00079707,
     0x4ed800079707, 0xffffffffffffffff, 0xe20032621a, 0x4ef400079725, 0xfe00079708, 0xffffffffffffffff, 0x7ca00072810,
     0xffffffffffffffff, 0x7e600079825, 0x55f80007560b, 0xffffffffffffffff, 0x80200079707, 0x561400079602,
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x40c00075815, 0xffffffffffffffff, 0xffffffffffffffff,
@@ -551,7 +552,7 @@ static SPARSE: [u64; 256] = [
     0x561e00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x41600075815, 0xffffffffffffffff,
     0xda00079720, 0xffffffffffffffff, 0x4eec0007160b, 0xf60007570b, 0xffffffffffffffff, 0x8980032641b,
     0xffffffffffffffff, 0x7de0007560c, 0xffffffffffffffff, 0xffffffffffffffff, 0x7fa00079709, 0x560c00079825,
-    0xffffffffffffffff, 0x562800079602, 0xffffffffffffffff, 0x4040007181e, 0xffffffffffffffff, 0x42000076810,
+    0xffffffffffffffff, 0x562800079602, 0xffffffffffffffff, 0x4040007281e, 0xffffffffffffffff, 0x42000076810,
     0x4eda00079805, 0xffffffffffffffff, 0xe400072810, 0x4ef60007a825, 0x10000079708, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0x7e80007d823, 0x55fa00000000, 0xffffffffffffffff, 0x8040007571a,
     0x561600079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x40e00079602, 0xffffffffffffffff,
@@ -567,9 +568,9 @@ static SPARSE: [u64; 256] = [
     0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xf000079602, 0xffffffffffffffff,
     0xffffffffffffffff, 0xffffffffffffffff, 0x7d80007d823, 0xffffffffffffffff, 0x7f40007560b, 0xffffffffffffffff,
     0x560600079709, 0x81000079707, 0x562200079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0x41a00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xde0002521a, 0x4ef000079725, 0xfa0007281e,
+    0x41a00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xde0032621a, 0x4ef000079725, 0xfa0007281e,
     0xffffffffffffffff, 0x7c60007281e, 0xffffffffffffffff, 0x7e200079805, 0x55f40007521a, 0xffffffffffffffff,
-    0x7fe00079707, 0x561000079602, 0xffffffffffffffff, 0x562c00079602, 0xffffffffffffffff, 0x4080007181e,
+    0x7fe00079707, 0x561000079602, 0xffffffffffffffff, 0x562c00079602, 0xffffffffffffffff, 0x4080007281e,
     0xffffffffffffffff, 0x42400075810, 0xffffffffffffffff, 0xffffffffffffffff, 0xe800576415, 0x4efa0007560b,
     0x1040007960d, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x7ec00079607, 0x55fe0007560b,
     0xffffffffffffffff, 0x80800079607, 0x561a00079602, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
@@ -581,27 +582,27 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0x37070613, 24),
 };
 static DENSE_ROWS: [u16; 108] = [
-    0, 1, 2, 4, 5, 11, 14, 15, 16, 17, 18, 19, 23, 26, 28, 29, 30, 33, 35, 36, 37, 38, 39, 40, 43, 47, 48, 51, 52, 57,
-    58, 59, 60, 63, 64, 65, 66, 67, 70, 71, 72, 65535, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88,
-    65535, 89, 90, 91, 92, 93, 96, 97, 98, 99, 100, 101, 102, 103, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114,
-    115, 116, 117, 118, 121, 122, 123, 124, 125, 126, 127, 128, 129, 130, 131, 132, 133, 138, 140, 144, 148, 152, 156,
-    160, 163, 165,
+    0, 1, 2, 3, 4, 8, 11, 12, 13, 14, 15, 16, 20, 23, 25, 26, 27, 30, 31, 32, 33, 34, 35, 36, 39, 43, 44, 47, 48, 52,
+    53, 54, 55, 58, 59, 60, 61, 62, 65, 66, 67, 65535, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83,
+    65535, 84, 85, 86, 87, 88, 91, 92, 93, 94, 95, 96, 97, 98, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110,
+    111, 112, 113, 116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 133, 135, 139, 143, 147, 151, 155,
+    158, 160,
 ];
 static SPARSE_ROWS: [u16; 256] = [
-    65535, 65535, 198, 65535, 65535, 65535, 240, 65535, 254, 65535, 295, 65535, 309, 65535, 214, 65535, 227, 269,
-    65535, 181, 276, 206, 65535, 234, 65535, 245, 286, 65535, 259, 300, 65535, 314, 65535, 219, 65535, 232, 65535,
-    65535, 194, 281, 211, 65535, 236, 65535, 250, 65535, 291, 264, 305, 65535, 65535, 65535, 223, 65535, 169, 65535,
-    272, 199, 65535, 65535, 65535, 241, 65535, 255, 65535, 296, 65535, 310, 65535, 215, 65535, 228, 270, 65535, 185,
-    277, 207, 65535, 235, 65535, 246, 287, 65535, 260, 301, 65535, 65535, 65535, 220, 65535, 65535, 65535, 65535, 195,
-    282, 212, 65535, 237, 65535, 251, 65535, 292, 265, 306, 65535, 65535, 65535, 224, 65535, 172, 65535, 273, 203,
-    65535, 268, 65535, 242, 65535, 65535, 256, 297, 65535, 311, 65535, 216, 65535, 229, 271, 65535, 189, 278, 208,
-    65535, 65535, 65535, 247, 288, 65535, 261, 302, 65535, 65535, 65535, 221, 65535, 65535, 65535, 65535, 196, 283,
-    213, 65535, 238, 65535, 252, 65535, 293, 266, 307, 65535, 65535, 65535, 225, 65535, 65535, 173, 274, 204, 65535,
-    65535, 65535, 243, 284, 65535, 257, 298, 65535, 312, 65535, 217, 65535, 230, 65535, 65535, 190, 279, 209, 65535,
-    65535, 65535, 248, 289, 65535, 262, 303, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 197, 65535,
-    65535, 65535, 239, 65535, 253, 65535, 294, 267, 308, 65535, 65535, 65535, 226, 65535, 65535, 177, 275, 205, 65535,
-    233, 65535, 244, 285, 65535, 258, 299, 65535, 313, 65535, 218, 65535, 231, 65535, 65535, 191, 280, 210, 65535,
-    65535, 65535, 249, 290, 65535, 263, 304, 65535, 65535, 65535, 222, 65535, 65535,
+    65535, 65535, 193, 65535, 65535, 65535, 234, 65535, 248, 65535, 289, 65535, 303, 65535, 208, 65535, 221, 263,
+    65535, 176, 270, 200, 65535, 228, 65535, 239, 280, 65535, 253, 294, 65535, 308, 65535, 213, 65535, 226, 65535,
+    65535, 189, 275, 205, 65535, 230, 65535, 244, 65535, 285, 258, 299, 65535, 65535, 65535, 217, 65535, 164, 65535,
+    266, 194, 65535, 65535, 65535, 235, 65535, 249, 65535, 290, 65535, 304, 65535, 209, 65535, 222, 264, 65535, 180,
+    271, 201, 65535, 229, 65535, 240, 281, 65535, 254, 295, 65535, 65535, 65535, 214, 65535, 65535, 65535, 65535, 190,
+    276, 206, 65535, 231, 65535, 245, 65535, 286, 259, 300, 65535, 65535, 65535, 218, 65535, 167, 65535, 267, 197,
+    65535, 262, 65535, 236, 65535, 65535, 250, 291, 65535, 305, 65535, 210, 65535, 223, 265, 65535, 184, 272, 202,
+    65535, 65535, 65535, 241, 282, 65535, 255, 296, 65535, 65535, 65535, 215, 65535, 65535, 65535, 65535, 191, 277,
+    207, 65535, 232, 65535, 246, 65535, 287, 260, 301, 65535, 65535, 65535, 219, 65535, 65535, 168, 268, 198, 65535,
+    65535, 65535, 237, 278, 65535, 251, 292, 65535, 306, 65535, 211, 65535, 224, 65535, 65535, 185, 273, 203, 65535,
+    65535, 65535, 242, 283, 65535, 256, 297, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 192, 65535,
+    65535, 65535, 233, 65535, 247, 65535, 288, 261, 302, 65535, 65535, 65535, 220, 65535, 65535, 172, 269, 199, 65535,
+    227, 65535, 238, 279, 65535, 252, 293, 65535, 307, 65535, 212, 65535, 225, 65535, 65535, 186, 274, 204, 65535,
+    65535, 65535, 243, 284, 65535, 257, 298, 65535, 65535, 65535, 216, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -610,168 +611,60 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 82] = [
+static VARIANT_SLOTS: [Variant; 76] = [
     Variant::new(4, 1, 0x22810), Variant::new(113, 1, 0x2521a), Variant::new(16, 3, 0x7a822),
     Variant::new(102, 2, 0x57a822), Variant::new(85, 2, 0x57a822), Variant::new(24, 7, 0x79721),
-    Variant::new(12, 3, 0x7a822), Variant::new(28, 7, 0x79721), Variant::new(122, 2, 0x57e720),
-    Variant::new(98, 2, 0x57a822), Variant::new(110, 3, 0x7a822), Variant::new(112, 3, 0x7a822),
-    Variant::new(107, 1, 0x32541c), Variant::new(13, 6, 0x79709), Variant::new(32, 3, 0x7a822),
-    Variant::new(32, 2, 0x57a822), Variant::new(63, 2, 0x57a822), Variant::new(16, 2, 0x57a822),
-    Variant::new(104, 1, 0x2521a), Variant::new(110, 2, 0x57a822), Variant::new(100, 3, 0x7a822),
-    Variant::new(104, 3, 0x7a822), Variant::new(5, 3, 0x7e822), Variant::new(122, 3, 0x7e720),
-    Variant::new(113, 3, 0x7a822), Variant::new(24, 3, 0x7a822), Variant::new(71, 8, 0x79705),
-    Variant::new(100, 1, 0x2521a), Variant::new(101, 3, 0x7a822), Variant::new(17, 4, 0x7560c),
-    Variant::new(28, 2, 0x57e721), Variant::new(104, 2, 0x57a822), Variant::new(100, 2, 0x57a822),
-    Variant::new(12, 2, 0x57a822), Variant::new(24, 2, 0x57a822), Variant::new(4, 2, 0x57a822),
-    Variant::new(99, 1, 0x29221), Variant::new(111, 5, 0x2621a), Variant::new(63, 3, 0x7a822),
-    Variant::new(113, 2, 0x57a822), Variant::new(112, 2, 0x57a822), Variant::new(11, 3, 0x7a822),
-    Variant::new(28, 3, 0x7e721), Variant::new(105, 2, 0x57a822), Variant::new(4, 5, 0x7211e),
-    Variant::new(101, 1, 0x2521a), Variant::new(11, 2, 0x57a822), Variant::new(4, 3, 0x7a822),
-    Variant::new(111, 3, 0x7a822), Variant::new(110, 1, 0x2521d), Variant::new(103, 3, 0x7a822),
-    Variant::new(37, 2, 0x57a822), Variant::new(116, 2, 0x57a822), Variant::new(106, 1, 0x7760c),
+    Variant::new(12, 3, 0x7a822), Variant::new(112, 3, 0x7a822), Variant::new(122, 2, 0x57e720),
+    Variant::new(98, 2, 0x57a822), Variant::new(110, 3, 0x7a822), Variant::new(107, 1, 0x32541c),
+    Variant::new(13, 6, 0x79709), Variant::new(32, 3, 0x7a822), Variant::new(104, 1, 0x2521a),
+    Variant::new(63, 2, 0x57a822), Variant::new(5, 3, 0x7e822), Variant::new(16, 2, 0x57a822),
+    Variant::new(110, 2, 0x57a822), Variant::new(100, 3, 0x7a822), Variant::new(104, 3, 0x7a822),
+    Variant::new(100, 1, 0x2521a), Variant::new(28, 2, 0x57e721), Variant::new(122, 3, 0x7e720),
+    Variant::new(101, 3, 0x7a822), Variant::new(24, 3, 0x7a822), Variant::new(71, 8, 0x79705),
+    Variant::new(101, 1, 0x2521a), Variant::new(28, 7, 0x79721), Variant::new(4, 3, 0x7a822),
+    Variant::new(104, 2, 0x57a822), Variant::new(4, 2, 0x57a822), Variant::new(100, 2, 0x57a822),
+    Variant::new(24, 2, 0x57a822), Variant::new(12, 2, 0x57a822), Variant::new(99, 1, 0x29221),
+    Variant::new(113, 2, 0x57a822), Variant::new(11, 2, 0x57a822), Variant::new(63, 3, 0x7a822),
+    Variant::new(111, 3, 0x7a822), Variant::new(112, 2, 0x57a822), Variant::new(11, 3, 0x7a822),
+    Variant::new(105, 2, 0x57a822), Variant::new(103, 3, 0x7a822), Variant::new(106, 1, 0x7760c),
+    Variant::new(98, 1, 0x29221), Variant::new(116, 2, 0x57a822), Variant::new(98, 6, 0x75710),
+    Variant::new(102, 3, 0x7a822), Variant::new(110, 1, 0x2521d), Variant::new(11, 1, 0x7521f),
+    Variant::new(37, 2, 0x57a822), Variant::new(111, 2, 0x57a822), Variant::new(103, 2, 0x57a822),
     Variant::new(26, 2, 0x57a822), Variant::new(98, 3, 0x7a822), Variant::new(26, 3, 0x7a822),
-    Variant::new(2, 4, 0x7560b), Variant::new(98, 1, 0x29221), Variant::new(107, 3, 0x7a822),
-    Variant::new(98, 6, 0x75710), Variant::new(102, 3, 0x7a822), Variant::new(11, 1, 0x7521f),
-    Variant::new(111, 2, 0x57a822), Variant::new(103, 2, 0x57a822), Variant::new(23, 3, 0x7a822),
-    Variant::new(112, 1, 0x2521a), Variant::new(116, 3, 0x7a822), Variant::new(108, 3, 0x7a822),
-    Variant::new(122, 4, 0x79720), Variant::new(28, 4, 0x79721), Variant::new(85, 3, 0x7a822),
-    Variant::new(23, 2, 0x57a822), Variant::new(37, 3, 0x7a822), Variant::new(103, 1, 0x2521a),
-    Variant::new(101, 2, 0x57a822), Variant::new(4, 4, 0x7111e), Variant::new(102, 1, 0x2521a),
-    Variant::new(108, 2, 0x57a822), Variant::new(107, 2, 0x57a822), Variant::new(5, 2, 0x57e822),
+    Variant::new(23, 3, 0x7a822), Variant::new(112, 1, 0x2521a), Variant::new(107, 3, 0x7a822),
+    Variant::new(32, 2, 0x57a822), Variant::new(116, 3, 0x7a822), Variant::new(108, 3, 0x7a822),
+    Variant::new(111, 1, 0x2521a), Variant::new(23, 2, 0x57a822), Variant::new(37, 3, 0x7a822),
+    Variant::new(101, 2, 0x57a822), Variant::new(102, 1, 0x2521a), Variant::new(108, 2, 0x57a822),
+    Variant::new(28, 3, 0x7e721), Variant::new(85, 3, 0x7a822), Variant::new(107, 2, 0x57a822),
+    Variant::new(113, 3, 0x7a822), Variant::new(103, 1, 0x2521a), Variant::new(5, 2, 0x57e822),
     Variant::new(105, 3, 0x7a822),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 64] = [
-    0, 10, 30, 65514, 14, 5, 65510, 7, 0, 65526, 24, 65523, 0, 65534, 46, 7, 19, 47, 65532, 20, 10, 0, 65515, 65515,
-    52, 7, 54, 0, 14, 0, 54, 15, 65526, 4, 65517, 14, 65523, 19, 42, 11, 17, 20, 54, 23, 30, 29, 0, 4, 54, 65533, 0,
-    45, 22, 65521, 0, 0, 65530, 65529, 0, 17, 0, 16, 48, 32,
+    0, 4, 22, 65535, 15, 5, 65506, 6, 0, 65525, 21, 65522, 0, 65525, 37, 0, 10, 34, 65532, 7, 9, 0, 65515, 65515, 39,
+    65531, 43, 0, 3, 0, 46, 7, 65522, 49, 65516, 13, 65523, 13, 36, 47, 16, 0, 46, 15, 21, 0, 0, 4, 44, 65527, 0, 35,
+    22, 12, 0, 0, 65530, 65511, 0, 9, 0, 64, 42, 26,
 ];
-static VARIANT_ROWS: [u16; 82] = [
-    6, 186, 32, 150, 119, 46, 25, 56, 200, 135, 176, 184, 166, 27, 62, 61, 94, 31, 157, 175, 143, 159, 13, 201, 188,
-    45, 104, 141, 147, 34, 53, 158, 142, 24, 44, 7, 139, 180, 95, 187, 183, 22, 54, 161, 10, 145, 21, 8, 179, 174,
-    155, 68, 192, 164, 49, 136, 50, 3, 134, 168, 137, 151, 20, 178, 154, 42, 182, 193, 171, 202, 55, 120, 41, 69, 153,
-    146, 9, 149, 170, 167, 12, 162,
+static VARIANT_ROWS: [u16; 76] = [
+    5, 181, 29, 145, 114, 42, 22, 179, 195, 130, 171, 161, 24, 57, 152, 89, 10, 28, 170, 138, 154, 136, 49, 196, 142,
+    41, 99, 140, 51, 7, 153, 6, 137, 40, 21, 134, 182, 18, 90, 175, 178, 19, 156, 150, 159, 129, 187, 132, 146, 169,
+    17, 63, 174, 149, 45, 131, 46, 38, 177, 163, 56, 188, 166, 173, 37, 64, 141, 144, 165, 50, 115, 162, 183, 148, 9,
+    157,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 315] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 3), TextRow::new(2, 0, 9), TextRow::new(2, 4, 16),
-    TextRow::new(3, 0, 23), TextRow::new(4, 0, 29), TextRow::new(4, 1, 35), TextRow::new(4, 2, 41),
-    TextRow::new(4, 3, 47), TextRow::new(4, 4, 53), TextRow::new(4, 5, 59), TextRow::new(5, 0, 65),
-    TextRow::new(5, 2, 69), TextRow::new(5, 3, 73), TextRow::new(6, 0, 77), TextRow::new(7, 0, 83),
-    TextRow::new(8, 0, 89), TextRow::new(9, 0, 97), TextRow::new(10, 0, 103), TextRow::new(11, 0, 110),
-    TextRow::new(11, 1, 117), TextRow::new(11, 2, 124), TextRow::new(11, 3, 131), TextRow::new(12, 0, 138),
-    TextRow::new(12, 2, 145), TextRow::new(12, 3, 152), TextRow::new(13, 0, 159), TextRow::new(13, 6, 166),
-    TextRow::new(14, 0, 173), TextRow::new(15, 0, 180), TextRow::new(16, 0, 188), TextRow::new(16, 2, 194),
-    TextRow::new(16, 3, 200), TextRow::new(17, 0, 206), TextRow::new(17, 4, 213), TextRow::new(18, 0, 220),
-    TextRow::new(19, 0, 226), TextRow::new(20, 0, 233), TextRow::new(21, 0, 241), TextRow::new(22, 0, 248),
-    TextRow::new(23, 0, 255), TextRow::new(23, 2, 262), TextRow::new(23, 3, 269), TextRow::new(24, 0, 276),
-    TextRow::new(24, 2, 283), TextRow::new(24, 3, 290), TextRow::new(24, 7, 297), TextRow::new(25, 0, 304),
-    TextRow::new(26, 0, 311), TextRow::new(26, 2, 319), TextRow::new(26, 3, 327), TextRow::new(27, 0, 335),
-    TextRow::new(28, 0, 341), TextRow::new(28, 2, 348), TextRow::new(28, 3, 355), TextRow::new(28, 4, 362),
-    TextRow::new(28, 7, 369), TextRow::new(29, 0, 376), TextRow::new(30, 0, 383), TextRow::new(31, 0, 389),
-    TextRow::new(32, 0, 396), TextRow::new(32, 2, 402), TextRow::new(32, 3, 408), TextRow::new(33, 0, 414),
-    TextRow::new(34, 0, 419), TextRow::new(35, 0, 426), TextRow::new(36, 0, 434), TextRow::new(37, 0, 447),
-    TextRow::new(37, 2, 454), TextRow::new(37, 3, 461), TextRow::new(38, 0, 468), TextRow::new(39, 0, 475),
-    TextRow::new(40, 0, 485), TextRow::new(42, 0, 491), TextRow::new(43, 0, 498), TextRow::new(44, 0, 504),
-    TextRow::new(45, 0, 511), TextRow::new(46, 0, 520), TextRow::new(47, 0, 527), TextRow::new(48, 0, 534),
-    TextRow::new(49, 0, 541), TextRow::new(50, 0, 549), TextRow::new(51, 0, 556), TextRow::new(52, 0, 563),
-    TextRow::new(53, 0, 569), TextRow::new(54, 0, 575), TextRow::new(55, 0, 582), TextRow::new(56, 0, 589),
-    TextRow::new(57, 0, 597), TextRow::new(59, 0, 605), TextRow::new(60, 0, 612), TextRow::new(61, 0, 619),
-    TextRow::new(62, 0, 627), TextRow::new(63, 0, 633), TextRow::new(63, 2, 639), TextRow::new(63, 3, 645),
-    TextRow::new(64, 0, 651), TextRow::new(65, 0, 658), TextRow::new(66, 0, 665), TextRow::new(67, 0, 673),
-    TextRow::new(68, 0, 681), TextRow::new(69, 0, 686), TextRow::new(70, 0, 693), TextRow::new(71, 0, 699),
-    TextRow::new(71, 8, 706), TextRow::new(72, 0, 713), TextRow::new(73, 0, 723), TextRow::new(74, 0, 731),
-    TextRow::new(75, 0, 739), TextRow::new(76, 0, 749), TextRow::new(77, 0, 758), TextRow::new(78, 0, 765),
-    TextRow::new(79, 0, 773), TextRow::new(80, 0, 781), TextRow::new(81, 0, 789), TextRow::new(82, 0, 797),
-    TextRow::new(83, 0, 805), TextRow::new(84, 0, 814), TextRow::new(85, 0, 821), TextRow::new(85, 2, 830),
-    TextRow::new(85, 3, 839), TextRow::new(86, 0, 848), TextRow::new(87, 0, 857), TextRow::new(88, 0, 864),
-    TextRow::new(89, 0, 873), TextRow::new(90, 0, 886), TextRow::new(91, 0, 895), TextRow::new(92, 0, 906),
-    TextRow::new(93, 0, 918), TextRow::new(94, 0, 934), TextRow::new(95, 0, 950), TextRow::new(96, 0, 958),
-    TextRow::new(97, 0, 971), TextRow::new(98, 0, 984), TextRow::new(98, 1, 995), TextRow::new(98, 2, 1006),
-    TextRow::new(98, 3, 1017), TextRow::new(98, 6, 1028), TextRow::new(99, 0, 1039), TextRow::new(99, 1, 1053),
-    TextRow::new(100, 0, 1067), TextRow::new(100, 1, 1076), TextRow::new(100, 2, 1085), TextRow::new(100, 3, 1094),
-    TextRow::new(101, 0, 1103), TextRow::new(101, 1, 1115), TextRow::new(101, 2, 1127), TextRow::new(101, 3, 1139),
-    TextRow::new(102, 0, 1151), TextRow::new(102, 1, 1161), TextRow::new(102, 2, 1171), TextRow::new(102, 3, 1181),
-    TextRow::new(103, 0, 1191), TextRow::new(103, 1, 1204), TextRow::new(103, 2, 1217), TextRow::new(103, 3, 1230),
-    TextRow::new(104, 0, 1243), TextRow::new(104, 1, 1254), TextRow::new(104, 2, 1265), TextRow::new(104, 3, 1276),
-    TextRow::new(105, 0, 1287), TextRow::new(105, 2, 1295), TextRow::new(105, 3, 1303), TextRow::new(106, 0, 1311),
-    TextRow::new(106, 1, 1319), TextRow::new(107, 0, 1327), TextRow::new(107, 1, 1336), TextRow::new(107, 2, 1345),
-    TextRow::new(107, 3, 1354), TextRow::new(108, 0, 1363), TextRow::new(108, 2, 1373), TextRow::new(108, 3, 1383),
-    TextRow::new(109, 0, 1393), TextRow::new(110, 0, 1406), TextRow::new(110, 1, 1416), TextRow::new(110, 2, 1426),
-    TextRow::new(110, 3, 1436), TextRow::new(111, 0, 1446), TextRow::new(111, 2, 1459), TextRow::new(111, 3, 1472),
-    TextRow::new(111, 5, 1485), TextRow::new(112, 0, 1498), TextRow::new(112, 1, 1508), TextRow::new(112, 2, 1518),
-    TextRow::new(112, 3, 1528), TextRow::new(113, 0, 1538), TextRow::new(113, 1, 1551), TextRow::new(113, 2, 1564),
-    TextRow::new(113, 3, 1577), TextRow::new(114, 0, 1590), TextRow::new(115, 0, 1599), TextRow::new(116, 0, 1611),
-    TextRow::new(116, 2, 1618), TextRow::new(116, 3, 1625), TextRow::new(117, 0, 1632), TextRow::new(118, 0, 1640),
-    TextRow::new(119, 0, 1648), TextRow::new(120, 0, 1656), TextRow::new(121, 0, 1663), TextRow::new(122, 0, 1673),
-    TextRow::new(122, 2, 1680), TextRow::new(122, 3, 1687), TextRow::new(122, 4, 1694), TextRow::new(123, 0, 1701),
-    TextRow::new(124, 0, 1711), TextRow::new(125, 0, 1723), TextRow::new(126, 0, 1733), TextRow::new(127, 0, 1740),
-    TextRow::new(128, 0, 1752), TextRow::new(129, 0, 1764), TextRow::new(130, 0, 1777), TextRow::new(131, 0, 1788),
-    TextRow::new(132, 0, 1804), TextRow::new(133, 0, 1812), TextRow::new(512, 0, 1822), TextRow::new(513, 0, 1834),
-    TextRow::new(514, 0, 1849), TextRow::new(515, 0, 1864), TextRow::new(516, 0, 1876), TextRow::new(517, 0, 1898),
-    TextRow::new(518, 0, 1911), TextRow::new(519, 0, 1922), TextRow::new(521, 0, 1931), TextRow::new(522, 0, 1942),
-    TextRow::new(523, 0, 1951), TextRow::new(524, 0, 1962), TextRow::new(525, 0, 1971), TextRow::new(526, 0, 1981),
-    TextRow::new(527, 0, 1994), TextRow::new(528, 0, 2003), TextRow::new(529, 0, 2012), TextRow::new(530, 0, 2024),
-    TextRow::new(531, 0, 2040), TextRow::new(995, 0, 2049), TextRow::new(996, 0, 2071), TextRow::new(997, 0, 2089),
-    TextRow::new(1001, 0, 2104), TextRow::new(1002, 0, 2110), TextRow::new(1003, 0, 2119),
-    TextRow::new(1004, 0, 2128), TextRow::new(1005, 0, 2138), TextRow::new(1006, 0, 2146),
-    TextRow::new(1007, 0, 2155), TextRow::new(1008, 0, 2166), TextRow::new(1009, 0, 2174),
-    TextRow::new(1010, 0, 2182), TextRow::new(1011, 0, 2189), TextRow::new(1012, 0, 2195),
-    TextRow::new(1013, 0, 2206), TextRow::new(1014, 0, 2213), TextRow::new(1015, 0, 2219),
-    TextRow::new(1016, 0, 2229), TextRow::new(1017, 0, 2237), TextRow::new(1018, 0, 2245),
-    TextRow::new(1019, 0, 2255), TextRow::new(1020, 0, 2264), TextRow::new(1021, 0, 2271),
-    TextRow::new(1022, 0, 2283), TextRow::new(1023, 0, 2292), TextRow::new(1024, 0, 2305),
-    TextRow::new(1025, 0, 2319), TextRow::new(1026, 0, 2332), TextRow::new(1027, 0, 2340),
-    TextRow::new(1028, 0, 2347), TextRow::new(1029, 0, 2355), TextRow::new(1030, 0, 2370),
-    TextRow::new(1031, 0, 2383), TextRow::new(1032, 0, 2392), TextRow::new(1100, 0, 2403),
-    TextRow::new(10091, 0, 2415), TextRow::new(10092, 0, 2430), TextRow::new(10093, 0, 2449),
-    TextRow::new(10101, 0, 2467), TextRow::new(10102, 0, 2478), TextRow::new(10103, 0, 2489),
-    TextRow::new(10104, 0, 2503), TextRow::new(10105, 0, 2524), TextRow::new(10106, 0, 2544),
-    TextRow::new(10107, 0, 2567), TextRow::new(10108, 0, 2585), TextRow::new(10109, 0, 2606),
-    TextRow::new(10110, 0, 2624), TextRow::new(10111, 0, 2638), TextRow::new(10112, 0, 2654),
-    TextRow::new(11001, 0, 2666), TextRow::new(11002, 0, 2684), TextRow::new(11003, 0, 2697),
-    TextRow::new(11004, 0, 2712), TextRow::new(11005, 0, 2723), TextRow::new(11006, 0, 2741),
-    TextRow::new(11007, 0, 2757), TextRow::new(11008, 0, 2776), TextRow::new(11009, 0, 2797),
-    TextRow::new(11010, 0, 2823), TextRow::new(11011, 0, 2849), TextRow::new(11012, 0, 2872),
-    TextRow::new(11013, 0, 2890), TextRow::new(11014, 0, 2909), TextRow::new(11015, 0, 2936),
-    TextRow::new(11016, 0, 2958), TextRow::new(11017, 0, 2979), TextRow::new(11018, 0, 2997),
-    TextRow::new(11019, 0, 3018), TextRow::new(11020, 0, 3039), TextRow::new(11021, 0, 3059),
-    TextRow::new(11022, 0, 3080), TextRow::new(11023, 0, 3099), TextRow::new(11024, 0, 3118),
-    TextRow::new(11025, 0, 3140), TextRow::new(11026, 0, 3159), TextRow::new(11027, 0, 3177),
-    TextRow::new(11028, 0, 3197), TextRow::new(11029, 0, 3219), TextRow::new(11030, 0, 3238),
-    TextRow::new(11031, 0, 3260),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 44] = [
-    (1, "connect: "), (1, "connect error: "), (1, "connectex: "), (1, "java.net.connectexception: "),
-    (1, "connect():"), (1, "connect to host "), (1, "connect call failed"), (1, "failed to open tcp connection"),
-    (1, "to establish new connection"), (1, "failed to establish a new connection"), (1, "noroutetohostexception"),
-    (1, "error trying to connect"), (1, "error connecting to"), (1, "sockets.socket.connectasync"),
-    (1, "connecttotcphostasync"), (1, "tcp connect error"), (1, "connect(2)"), (1, "socket.doconnect("),
-    (1, "unable to connect to ssl://"), (1, "unable to connect to tcp://"), (1, "already in use: connect"),
-    (1, "tls handshake eof"), (1, "terminated during handshake"), (1, "before secure tls connection"),
-    (1, "terminated the handshake"), (1, "connection during handshake"), (1, "ssl handshake aborted"),
-    (1, "exchange_identification"), (2, "close: "), (3, "fsync: "), (6, "bind: "), (6, "listen: "),
-    (6, "java.net.bindexception: "), (6, "bind() "), (6, "could not bind to "), (6, "failed to bind to "),
-    (6, "attempting to bind on address"), (6, "sockets.socket.bind("), (7, "inotify"), (7, "file watchers"),
-    (7, "add_watch"), (7, ", watch '"), (7, "error: watch "), (7, "fswatcher"),
-];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 315] = [
+static META: [Meta; 309] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(1, 0x79709, 0, 0, 65535, 1, 0),
-    Meta::new(2, 0x7660b, 0, 0, 65535, 2, 0),
-    Meta::new(2, 0x7560b, 4, 0, 65535, 2, 0),
+    Meta::new(1, 0x7a709, 0, 0, 65535, 1, 0),
+    Meta::new(2, 0x87660b, 0, 0, 65535, 2, 0),
     Meta::new(3, 0x7560b, 0, 0, 65535, 3, 0),
     Meta::new(4, 0x7211e, 0, 0, 65535, 4, 0),
     Meta::new(4, 0x22810, 1, 0, 65535, 4, 0),
     Meta::new(4, 0x57a822, 2, 0, 65535, 4, 0),
     Meta::new(4, 0x7a822, 3, 0, 65535, 4, 0),
-    Meta::new(4, 0x7111e, 4, 0, 65535, 4, 0),
-    Meta::new(4, 0x7211e, 5, 0, 65535, 4, 0),
     Meta::new(5, 0x7a822, 0, 0, 65535, 5, 0),
     Meta::new(5, 0x57e822, 2, 0, 65535, 5, 0),
     Meta::new(5, 0x7e822, 3, 0, 65535, 5, 0),
@@ -787,20 +680,19 @@ static META: [Meta; 315] = [
     Meta::new(12, 0x7a221, 0, 0, 65535, 12, 0),
     Meta::new(12, 0x57a822, 2, 0, 65535, 12, 0),
     Meta::new(12, 0x7a822, 3, 0, 65535, 12, 0),
-    Meta::new(13, 0x79709, 0, 0, 65535, 13, 0),
+    Meta::new(13, 0x7a709, 0, 0, 65535, 13, 0),
     Meta::new(13, 0x79709, 6, 0, 65535, 13, 0),
     Meta::new(14, 0x79805, 0, 0, 65535, 14, 0),
     Meta::new(15, 0x79602, 0, 0, 65535, 15, 0),
     Meta::new(16, 0x75210, 0, 0, 65535, 16, 0),
     Meta::new(16, 0x57a822, 2, 0, 65535, 16, 0),
     Meta::new(16, 0x7a822, 3, 0, 65535, 16, 0),
-    Meta::new(17, 0x7660c, 0, 0, 65535, 17, 0),
-    Meta::new(17, 0x7560c, 4, 0, 65535, 17, 0),
+    Meta::new(17, 0x87660c, 0, 0, 65535, 17, 0),
     Meta::new(18, 0x79607, 0, 0, 65535, 18, 0),
-    Meta::new(19, 0x7560b, 0, 0, 65535, 19, 0),
+    Meta::new(19, 0x7660b, 0, 0, 65535, 19, 0),
     Meta::new(20, 0x79602, 0, 0, 65535, 20, 0),
     Meta::new(21, 0x79602, 0, 0, 65535, 21, 0),
-    Meta::new(22, 0x79602, 0, 0, 65535, 22, 0),
+    Meta::new(22, 0x7a602, 0, 0, 65535, 22, 0),
     Meta::new(23, 0x79221, 0, 0, 65535, 23, 0),
     Meta::new(23, 0x57a822, 2, 0, 65535, 23, 0),
     Meta::new(23, 0x7a822, 3, 0, 65535, 23, 0),
@@ -816,7 +708,6 @@ static META: [Meta; 315] = [
     Meta::new(28, 0x7a721, 0, 0, 65535, 28, 0),
     Meta::new(28, 0x57e721, 2, 0, 65535, 28, 0),
     Meta::new(28, 0x7e721, 3, 0, 65535, 28, 0),
-    Meta::new(28, 0x79721, 4, 0, 65535, 28, 0),
     Meta::new(28, 0x79721, 7, 0, 65535, 28, 0),
     Meta::new(29, 0x79607, 0, 0, 65535, 29, 0),
     Meta::new(30, 0x7970e, 0, 0, 65535, 30, 0),
@@ -857,7 +748,7 @@ static META: [Meta; 315] = [
     Meta::new(63, 0x7a221, 0, 0, 65535, 63, 0),
     Meta::new(63, 0x57a822, 2, 0, 65535, 63, 0),
     Meta::new(63, 0x7a822, 3, 0, 65535, 63, 0),
-    Meta::new(64, 0x2571a, 0, 0, 65535, 64, 0),
+    Meta::new(64, 0x2671a, 0, 0, 65535, 64, 0),
     Meta::new(65, 0x79707, 0, 0, 65535, 65, 0),
     Meta::new(66, 0x79607, 0, 0, 65535, 66, 0),
     Meta::new(67, 0x32681b, 0, 0, 65535, 67, 0),
@@ -868,7 +759,7 @@ static META: [Meta; 315] = [
     Meta::new(71, 0x79705, 8, 0, 65535, 71, 0),
     Meta::new(72, 0x79607, 0, 0, 65535, 72, 0),
     Meta::new(73, 0x79825, 0, 0, 65535, 73, 0),
-    Meta::new(74, 0x7d823, 0, 0, 65535, 74, 0),
+    Meta::new(74, 0x7e823, 0, 0, 65535, 74, 0),
     Meta::new(75, 0x79603, 0, 0, 65535, 75, 0),
     Meta::new(76, 0x7560c, 0, 0, 65535, 76, 0),
     Meta::new(77, 0x79805, 0, 0, 65535, 77, 0),
@@ -886,12 +777,12 @@ static META: [Meta; 315] = [
     Meta::new(87, 0x79720, 0, 0, 65535, 87, 0),
     Meta::new(88, 0x79805, 0, 0, 65535, 88, 0),
     Meta::new(89, 0x79602, 0, 0, 65535, 89, 0),
-    Meta::new(90, 0x79604, 0, 0, 65535, 90, 0),
+    Meta::new(90, 0x7a604, 0, 0, 65535, 90, 0),
     Meta::new(91, 0x79602, 0, 0, 65535, 91, 0),
-    Meta::new(92, 0x79607, 0, 0, 65535, 92, 0),
+    Meta::new(92, 0x7a607, 0, 0, 65535, 92, 0),
     Meta::new(93, 0x79707, 0, 0, 65535, 93, 0),
     Meta::new(94, 0x79707, 0, 0, 65535, 94, 0),
-    Meta::new(95, 0x79707, 0, 0, 65535, 95, 0),
+    Meta::new(95, 0x7a707, 0, 0, 65535, 95, 0),
     Meta::new(96, 0x79707, 0, 0, 65535, 96, 0),
     Meta::new(97, 0x79707, 0, 0, 65535, 97, 0),
     Meta::new(98, 0x75210, 0, 0, 65535, 98, 0),
@@ -899,7 +790,7 @@ static META: [Meta; 315] = [
     Meta::new(98, 0x57a822, 2, 0, 65535, 98, 0),
     Meta::new(98, 0x7a822, 3, 0, 65535, 98, 0),
     Meta::new(98, 0x75710, 6, 0, 65535, 98, 0),
-    Meta::new(99, 0x7970d, 0, 0, 65535, 99, 0),
+    Meta::new(99, 0x7a70d, 0, 0, 65535, 99, 0),
     Meta::new(99, 0x29221, 1, 0, 65535, 99, 0),
     Meta::new(100, 0x32621a, 0, 0, 65535, 100, 0),
     Meta::new(100, 0x2521a, 1, 0, 65535, 100, 0),
@@ -938,10 +829,10 @@ static META: [Meta; 315] = [
     Meta::new(110, 0x2521d, 1, 0, 65535, 110, 0),
     Meta::new(110, 0x57a822, 2, 0, 65535, 110, 0),
     Meta::new(110, 0x7a822, 3, 0, 65535, 110, 0),
-    Meta::new(111, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(111, 0x32621a, 0, 0, 65535, 111, 0),
+    Meta::new(111, 0x2521a, 1, 0, 65535, 111, 0),
     Meta::new(111, 0x57a822, 2, 0, 65535, 111, 0),
     Meta::new(111, 0x7a822, 3, 0, 65535, 111, 0),
-    Meta::new(111, 0x2621a, 5, 0, 65535, 111, 0),
     Meta::new(112, 0x32621a, 0, 0, 65535, 112, 0),
     Meta::new(112, 0x2521a, 1, 0, 65535, 112, 0),
     Meta::new(112, 0x57a822, 2, 0, 65535, 112, 0),
@@ -963,7 +854,6 @@ static META: [Meta; 315] = [
     Meta::new(122, 0x7a720, 0, 0, 65535, 122, 0),
     Meta::new(122, 0x57e720, 2, 0, 65535, 122, 0),
     Meta::new(122, 0x7e720, 3, 0, 65535, 122, 0),
-    Meta::new(122, 0x79720, 4, 0, 65535, 122, 0),
     Meta::new(123, 0x7570b, 0, 0, 65535, 123, 0),
     Meta::new(124, 0x79707, 0, 0, 65535, 124, 0),
     Meta::new(125, 0x7281e, 0, 0, 65535, 125, 0),
@@ -975,11 +865,11 @@ static META: [Meta; 315] = [
     Meta::new(131, 0x579825, 0, 0, 65535, 131, 0),
     Meta::new(132, 0x7571a, 0, 0, 65535, 132, 0),
     Meta::new(133, 0x7d823, 0, 0, 65535, 133, 0),
-    Meta::new(512, 0x7181e, 0, 0, 65535, 4, 0),
-    Meta::new(513, 0x7181e, 0, 0, 65535, 4, 0),
-    Meta::new(514, 0x7181e, 0, 0, 65535, 4, 0),
+    Meta::new(512, 0x7281e, 0, 0, 65535, 4, 0),
+    Meta::new(513, 0x7281e, 0, 0, 65535, 4, 0),
+    Meta::new(514, 0x7281e, 0, 0, 65535, 4, 0),
     Meta::new(515, 0x79607, 0, 0, 65535, 95, 0),
-    Meta::new(516, 0x7181e, 0, 0, 65535, 4, 0),
+    Meta::new(516, 0x7281e, 0, 0, 65535, 4, 0),
     Meta::new(517, 0x71010, 0, 0, 65535, 11, 0),
     Meta::new(518, 0x75815, 0, 0, 65535, 116, 0),
     Meta::new(519, 0x79602, 0, 0, 65535, 22, 0),
@@ -1077,16 +967,13 @@ static META: [Meta; 315] = [
     Meta::new(11030, 0x79602, 0, 0, 65535, 22, 0),
     Meta::new(11031, 0x79602, 0, 0, 65535, 22, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 315] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 309] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 OK\0\
 EPERM\0\
 ENOENT\0\
-ENOENT\0\
 ESRCH\0\
-EINTR\0\
-EINTR\0\
 EINTR\0\
 EINTR\0\
 EINTR\0\
@@ -1114,7 +1001,6 @@ EBUSY\0\
 EBUSY\0\
 EBUSY\0\
 EEXIST\0\
-EEXIST\0\
 EXDEV\0\
 ENODEV\0\
 ENOTDIR\0\
@@ -1132,7 +1018,6 @@ ETXTBSY\0\
 ETXTBSY\0\
 ETXTBSY\0\
 EFBIG\0\
-ENOSPC\0\
 ENOSPC\0\
 ENOSPC\0\
 ENOSPC\0\
@@ -1282,7 +1167,6 @@ EREMOTEIO\0\
 EDQUOT\0\
 EDQUOT\0\
 EDQUOT\0\
-EDQUOT\0\
 ENOMEDIUM\0\
 EMEDIUMTYPE\0\
 ECANCELED\0\
@@ -1396,23 +1280,22 @@ WSA_QOS_ESDMODEOBJ\0\
 WSA_QOS_ESHAPERATEOBJ\0\
 WSA_QOS_RESERVED_PETYPE\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 316] = [
-    0, 3, 9, 16, 23, 29, 35, 41, 47, 53, 59, 65, 69, 73, 77, 83, 89, 97, 103, 110, 117, 124, 131, 138, 145, 152, 159,
-    166, 173, 180, 188, 194, 200, 206, 213, 220, 226, 233, 241, 248, 255, 262, 269, 276, 283, 290, 297, 304, 311, 319,
-    327, 335, 341, 348, 355, 362, 369, 376, 383, 389, 396, 402, 408, 414, 419, 426, 434, 447, 454, 461, 468, 475, 485,
-    491, 498, 504, 511, 520, 527, 534, 541, 549, 556, 563, 569, 575, 582, 589, 597, 605, 612, 619, 627, 633, 639, 645,
-    651, 658, 665, 673, 681, 686, 693, 699, 706, 713, 723, 731, 739, 749, 758, 765, 773, 781, 789, 797, 805, 814, 821,
-    830, 839, 848, 857, 864, 873, 886, 895, 906, 918, 934, 950, 958, 971, 984, 995, 1006, 1017, 1028, 1039, 1053,
-    1067, 1076, 1085, 1094, 1103, 1115, 1127, 1139, 1151, 1161, 1171, 1181, 1191, 1204, 1217, 1230, 1243, 1254, 1265,
-    1276, 1287, 1295, 1303, 1311, 1319, 1327, 1336, 1345, 1354, 1363, 1373, 1383, 1393, 1406, 1416, 1426, 1436, 1446,
-    1459, 1472, 1485, 1498, 1508, 1518, 1528, 1538, 1551, 1564, 1577, 1590, 1599, 1611, 1618, 1625, 1632, 1640, 1648,
-    1656, 1663, 1673, 1680, 1687, 1694, 1701, 1711, 1723, 1733, 1740, 1752, 1764, 1777, 1788, 1804, 1812, 1822, 1834,
-    1849, 1864, 1876, 1898, 1911, 1922, 1931, 1942, 1951, 1962, 1971, 1981, 1994, 2003, 2012, 2024, 2040, 2049, 2071,
-    2089, 2104, 2110, 2119, 2128, 2138, 2146, 2155, 2166, 2174, 2182, 2189, 2195, 2206, 2213, 2219, 2229, 2237, 2245,
-    2255, 2264, 2271, 2283, 2292, 2305, 2319, 2332, 2340, 2347, 2355, 2370, 2383, 2392, 2403, 2415, 2430, 2449, 2467,
-    2478, 2489, 2503, 2524, 2544, 2567, 2585, 2606, 2624, 2638, 2654, 2666, 2684, 2697, 2712, 2723, 2741, 2757, 2776,
-    2797, 2823, 2849, 2872, 2890, 2909, 2936, 2958, 2979, 2997, 3018, 3039, 3059, 3080, 3099, 3118, 3140, 3159, 3177,
-    3197, 3219, 3238, 3260, 3284,
+static NAMES_AT: [u32; 310] = [
+    0, 3, 9, 16, 22, 28, 34, 40, 46, 50, 54, 58, 64, 70, 78, 84, 91, 98, 105, 112, 119, 126, 133, 140, 147, 154, 161,
+    169, 175, 181, 187, 194, 200, 207, 215, 222, 229, 236, 243, 250, 257, 264, 271, 278, 285, 293, 301, 309, 315, 322,
+    329, 336, 343, 350, 356, 363, 369, 375, 381, 386, 393, 401, 414, 421, 428, 435, 442, 452, 458, 465, 471, 478, 487,
+    494, 501, 508, 516, 523, 530, 536, 542, 549, 556, 564, 572, 579, 586, 594, 600, 606, 612, 618, 625, 632, 640, 648,
+    653, 660, 666, 673, 680, 690, 698, 706, 716, 725, 732, 740, 748, 756, 764, 772, 781, 788, 797, 806, 815, 824, 831,
+    840, 853, 862, 873, 885, 901, 917, 925, 938, 951, 962, 973, 984, 995, 1006, 1020, 1034, 1043, 1052, 1061, 1070,
+    1082, 1094, 1106, 1118, 1128, 1138, 1148, 1158, 1171, 1184, 1197, 1210, 1221, 1232, 1243, 1254, 1262, 1270, 1278,
+    1286, 1294, 1303, 1312, 1321, 1330, 1340, 1350, 1360, 1373, 1383, 1393, 1403, 1413, 1426, 1439, 1452, 1465, 1475,
+    1485, 1495, 1505, 1518, 1531, 1544, 1557, 1566, 1578, 1585, 1592, 1599, 1607, 1615, 1623, 1630, 1640, 1647, 1654,
+    1661, 1671, 1683, 1693, 1700, 1712, 1724, 1737, 1748, 1764, 1772, 1782, 1794, 1809, 1824, 1836, 1858, 1871, 1882,
+    1891, 1902, 1911, 1922, 1931, 1941, 1954, 1963, 1972, 1984, 2000, 2009, 2031, 2049, 2064, 2070, 2079, 2088, 2098,
+    2106, 2115, 2126, 2134, 2142, 2149, 2155, 2166, 2173, 2179, 2189, 2197, 2205, 2215, 2224, 2231, 2243, 2252, 2265,
+    2279, 2292, 2300, 2307, 2315, 2330, 2343, 2352, 2363, 2375, 2390, 2409, 2427, 2438, 2449, 2463, 2484, 2504, 2527,
+    2545, 2566, 2584, 2598, 2614, 2626, 2644, 2657, 2672, 2683, 2701, 2717, 2736, 2757, 2783, 2809, 2832, 2850, 2869,
+    2896, 2918, 2939, 2957, 2978, 2999, 3019, 3040, 3059, 3078, 3100, 3119, 3137, 3157, 3179, 3198, 3220, 3244,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 ENOFILE\0\
@@ -1475,18 +1358,16 @@ static ALIASES_AT: [u32; 55] = [
     332, 343, 357, 373, 389, 403, 420, 432, 447, 460, 476, 490, 501, 512, 524, 537, 553, 566, 575, 591, 604, 620, 632,
     647, 657, 667, 678, 690, 704, 725,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the operation is not permitted; check privileges, ownership and the immutable flag\0\
-the file or directory does not exist; check the path or create it, but note that a retried delete or rename (as on NFS) may already have succeeded\0\
 the file or directory does not exist; check the path or create it\0\
 the process or thread does not exist, possibly because you already signalled it; treat it as terminated\0\
 a signal interrupted the call; retry the call unless it was `close`, and use `poll` to wait for an interrupted `connect`\0\
 a signal interrupted `connect`, which continues in the background; poll for writability, then read `SO_ERROR`\0\
 `close` failed with EINTR and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EINTR, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
-a signal interrupted the call before it had any effect; retry it\0\
-a signal interrupted the call before any data was transferred; retry the call, but verify the outcome of any request already sent before resending it\0\
 an I/O error occurred, possibly after a partial write; verify any write before retrying, and check the kernel log\0\
 `close` released the descriptor but reported that an earlier write was lost; rewrite all the data from its original source\0\
 written data was lost, although a second `fsync` would succeed; rewrite all the data from its original source, or recover it from a log\0\
@@ -1509,7 +1390,6 @@ the file is not a block device; specify a block device\0\
 the device, mount or file is in use; retry when it is free\0\
 `close` failed with EBUSY and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with EBUSY, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
-the file already exists, possibly because an earlier attempt created it (as on NFS); check its contents or choose another name\0\
 the file already exists; use the existing file or choose another name\0\
 a rename or link cannot cross file systems; copy the file, then remove the original\0\
 the device does not exist or does not support this operation; check that you specified the right device\0\
@@ -1531,7 +1411,6 @@ the file would exceed the maximum size or offset; raise the file size limit or s
 the device is full, and an earlier write may have failed; free up space, then verify the written data\0\
 `close` released the descriptor, but the device is full and an earlier write was lost; free up space, then rewrite all the data\0\
 the device is full and written data was lost, although a second `fsync` would succeed; free up space, then rewrite all the data\0\
-the device is full and this call wrote nothing; free up space, then retry\0\
 the inotify watch limit was reached (the disk is not full); raise `fs.inotify.max_user_watches`\0\
 a pipe, socket or terminal is not seekable; access it sequentially\0\
 the file system is read-only, possibly because the kernel detected corruption; check the kernel log, or remount it read-write\0\
@@ -1601,7 +1480,7 @@ the stream pipe failed, for example because a sound device was suspended; resume
 there are too many users, or a similar quota is exhausted; remove some users or raise the limit\0\
 the descriptor is not a socket; fix the bug in the caller\0\
 the datagram has no destination; connect the socket first, or specify a destination address\0\
-the message is too large for the transport, and nothing was sent; send a smaller message\0\
+the message is too large for the transport or the path; send a smaller message, or check the MTU\0\
 the protocol does not match the socket type; change either the protocol or the socket type\0\
 the protocol does not support this option; do not set the option\0\
 the protocol is not supported; load its module, or use a different protocol\0\
@@ -1653,10 +1532,10 @@ the operation timed out, but data already sent may have arrived; reconnect, and 
 the connection attempt timed out and nothing was sent; reconnect later\0\
 `close` failed with ETIMEDOUT and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ETIMEDOUT, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
+the connection was refused; start the server, or check the address, port and firewall, and verify any write that was already sent\0\
 the connection was refused, so nothing was processed; start the server, or check the address and port\0\
 `close` failed with ECONNREFUSED and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
 `fsync` failed with ECONNREFUSED, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source\0\
-a packet was refused, possibly an earlier one; check that the server is running, and verify any write before retrying\0\
 the host is down, but data sent earlier may have arrived; wait for the host, then verify any write before retrying\0\
 the host is down and nothing was sent; reconnect later\0\
 `close` failed with EHOSTDOWN and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data\0\
@@ -1678,7 +1557,6 @@ a device on a bus failed, possibly partway through the operation; read back the 
 the disk quota is exceeded, and an earlier write may have failed; free up space, then verify the written data\0\
 `close` released the descriptor, but the disk quota is exceeded and an earlier write was lost; free up space, then rewrite all the data\0\
 the disk quota is exceeded and written data was lost, although a second `fsync` would succeed; free up space, then rewrite all the data\0\
-the disk quota is exceeded and this call wrote nothing; free up space, then retry\0\
 there is no medium in the drive; insert one\0\
 the drive cannot use this medium; insert a different one\0\
 the operation was cancelled, but a write in progress may have completed; verify any write before retrying\0\
@@ -1792,100 +1670,100 @@ the discard mode object is invalid; check its fields\0\
 the shaping rate object is invalid; check its fields\0\
 the policy element has a reserved type; use another type\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 316] = [
-    0, 40, 123, 270, 336, 440, 561, 671, 816, 942, 1007, 1157, 1271, 1394, 1530, 1654, 1709, 1779, 1861, 1960, 2118,
-    2193, 2339, 2466, 2621, 2767, 2894, 2995, 3094, 3166, 3221, 3280, 3425, 3551, 3678, 3748, 3832, 3936, 3988, 4028,
-    4135, 4226, 4372, 4499, 4586, 4732, 4859, 4960, 5049, 5130, 5277, 5405, 5499, 5601, 5729, 5857, 5931, 6027, 6094,
-    6220, 6300, 6420, 6565, 6691, 6754, 6837, 6912, 6953, 7018, 7164, 7291, 7404, 7457, 7546, 7603, 7692, 7755, 7808,
-    7852, 7895, 7952, 7999, 8047, 8091, 8153, 8231, 8281, 8322, 8391, 8434, 8473, 8522, 8605, 8676, 8752, 8897, 9023,
-    9074, 9139, 9200, 9316, 9382, 9453, 9553, 9706, 9799, 9893, 9946, 10037, 10119, 10173, 10251, 10377, 10449, 10491,
-    10555, 10635, 10707, 10804, 10941, 11089, 11218, 11347, 11443, 11501, 11593, 11682, 11773, 11838, 11914, 11965,
-    12044, 12101, 12195, 12269, 12374, 12524, 12655, 12746, 12913, 13018, 13141, 13201, 13349, 13478, 13602, 13689,
-    13840, 13972, 14096, 14177, 14326, 14456, 14598, 14671, 14823, 14956, 15075, 15151, 15301, 15432, 15555, 15702,
-    15830, 15923, 16008, 16119, 16188, 16336, 16465, 16583, 16732, 16862, 16952, 17065, 17136, 17285, 17415, 17517,
-    17669, 17802, 17920, 18035, 18090, 18239, 18369, 18490, 18574, 18726, 18859, 18922, 19020, 19144, 19290, 19417,
-    19467, 19529, 19594, 19652, 19747, 19857, 19993, 20129, 20211, 20255, 20312, 20418, 20469, 20499, 20534, 20596,
-    20708, 20821, 20854, 20941, 21051, 21154, 21255, 21356, 21454, 21543, 21626, 21671, 21727, 21826, 21877, 21969,
-    22026, 22131, 22198, 22292, 22345, 22457, 22564, 22705, 22791, 22874, 22919, 23006, 23057, 23111, 23208, 23296,
-    23370, 23519, 23586, 23646, 23717, 23781, 23843, 23909, 23958, 24013, 24071, 24113, 24162, 24237, 24317, 24417,
-    24502, 24583, 24644, 24682, 24763, 24830, 24945, 25011, 25080, 25152, 25275, 25362, 25421, 25489, 25616, 25685,
-    25740, 25814, 25871, 25937, 26035, 26096, 26159, 26220, 26283, 26334, 26378, 26423, 26505, 26581, 26639, 26695,
-    26736, 26781, 26831, 26910, 26965, 27032, 27098, 27136, 27197, 27255, 27307, 27367, 27418, 27467, 27538, 27600,
-    27667, 27716, 27763, 27818, 27888, 27946, 27999, 28052, 28109,
+static MESSAGES_AT: [u32; 310] = [
+    0, 40, 123, 189, 293, 414, 524, 669, 795, 909, 1032, 1168, 1292, 1347, 1417, 1499, 1598, 1756, 1831, 1977, 2104,
+    2259, 2405, 2532, 2633, 2732, 2804, 2859, 2918, 3063, 3189, 3259, 3343, 3447, 3499, 3539, 3646, 3737, 3883, 4010,
+    4097, 4243, 4370, 4471, 4560, 4641, 4788, 4916, 5010, 5112, 5240, 5368, 5464, 5531, 5657, 5737, 5857, 6002, 6128,
+    6191, 6274, 6349, 6390, 6455, 6601, 6728, 6841, 6894, 6983, 7040, 7129, 7192, 7245, 7289, 7332, 7389, 7436, 7484,
+    7528, 7590, 7668, 7718, 7759, 7828, 7871, 7910, 7959, 8042, 8113, 8189, 8334, 8460, 8511, 8576, 8637, 8753, 8819,
+    8890, 8990, 9143, 9236, 9330, 9383, 9474, 9556, 9610, 9688, 9814, 9886, 9928, 9992, 10072, 10144, 10241, 10378,
+    10526, 10655, 10784, 10880, 10938, 11030, 11127, 11218, 11283, 11359, 11410, 11489, 11546, 11640, 11714, 11819,
+    11969, 12100, 12191, 12358, 12463, 12586, 12646, 12794, 12923, 13047, 13134, 13285, 13417, 13541, 13622, 13771,
+    13901, 14043, 14116, 14268, 14401, 14520, 14596, 14746, 14877, 15000, 15147, 15275, 15368, 15453, 15564, 15633,
+    15781, 15910, 16028, 16177, 16307, 16397, 16510, 16581, 16730, 16860, 16990, 17092, 17244, 17377, 17492, 17547,
+    17696, 17826, 17947, 18031, 18183, 18316, 18379, 18477, 18601, 18747, 18874, 18924, 18986, 19051, 19109, 19204,
+    19314, 19450, 19586, 19630, 19687, 19793, 19844, 19874, 19909, 19971, 20083, 20196, 20229, 20316, 20426, 20529,
+    20630, 20731, 20829, 20918, 21001, 21046, 21102, 21201, 21252, 21344, 21401, 21506, 21573, 21667, 21720, 21832,
+    21939, 22080, 22166, 22249, 22294, 22381, 22432, 22486, 22583, 22671, 22745, 22894, 22961, 23021, 23092, 23156,
+    23218, 23284, 23333, 23388, 23446, 23488, 23537, 23612, 23692, 23792, 23877, 23958, 24019, 24057, 24138, 24205,
+    24320, 24386, 24455, 24527, 24650, 24737, 24796, 24864, 24991, 25060, 25115, 25189, 25246, 25312, 25410, 25471,
+    25534, 25595, 25658, 25709, 25753, 25798, 25880, 25956, 26014, 26070, 26111, 26156, 26206, 26285, 26340, 26407,
+    26473, 26511, 26572, 26630, 26682, 26742, 26793, 26842, 26913, 26975, 27042, 27091, 27138, 27193, 27263, 27321,
+    27374, 27427, 27484,
 ];
 static NAME_SLOTS: [Slot; 297] = [
-    Slot::new(3509, 11, 123), Slot::new(3238, 21, 313), Slot::new(23, 5, 4), Slot::new(2271, 11, 256),
-    Slot::new(335, 5, 51), Slot::new(563, 5, 83), Slot::new(1701, 9, 203), Slot::new(1656, 6, 197),
-    Slot::new(2213, 5, 249), Slot::new(673, 7, 99), Slot::new(3197, 21, 311), Slot::new(2997, 20, 301),
-    Slot::new(3440, 9, 65), Slot::new(3450, 15, 66), Slot::new(2723, 17, 288), Slot::new(3808, 12, 169),
-    Slot::new(3774, 10, 160), Slot::new(498, 5, 74), Slot::new(304, 6, 47), Slot::new(2040, 8, 232),
-    Slot::new(1599, 11, 190), Slot::new(1590, 8, 189), Slot::new(0, 2, 0), Slot::new(1942, 8, 223),
-    Slot::new(2872, 17, 295), Slot::new(3356, 21, 23), Slot::new(1363, 9, 169), Slot::new(2776, 20, 291),
-    Slot::new(633, 5, 93), Slot::new(1723, 9, 205), Slot::new(1151, 9, 148), Slot::new(3118, 21, 307),
-    Slot::new(1663, 9, 198), Slot::new(3408, 21, 39), Slot::new(1777, 10, 210), Slot::new(3951, 10, 205),
-    Slot::new(3284, 7, 2), Slot::new(582, 6, 86), Slot::new(2383, 8, 266), Slot::new(681, 4, 100),
-    Slot::new(3159, 17, 309), Slot::new(731, 7, 107), Slot::new(2110, 8, 237), Slot::new(3704, 11, 140),
-    Slot::new(1327, 8, 165), Slot::new(3080, 18, 305), Slot::new(569, 5, 84), Slot::new(2936, 21, 298),
-    Slot::new(3657, 15, 132), Slot::new(226, 6, 36), Slot::new(3687, 16, 138), Slot::new(2355, 14, 264),
-    Slot::new(2206, 6, 248), Slot::new(934, 15, 129), Slot::new(1812, 9, 213), Slot::new(1876, 21, 218),
-    Slot::new(2146, 8, 241), Slot::new(2049, 21, 233), Slot::new(3837, 12, 173), Slot::new(3341, 14, 19),
-    Slot::new(1103, 11, 144), Slot::new(97, 5, 17), Slot::new(739, 9, 108), Slot::new(3760, 13, 156),
-    Slot::new(958, 12, 131), Slot::new(188, 5, 30), Slot::new(1039, 13, 138), Slot::new(3018, 20, 302),
-    Slot::new(1911, 10, 220), Slot::new(1864, 11, 217), Slot::new(749, 8, 109), Slot::new(434, 12, 66),
-    Slot::new(2237, 7, 252), Slot::new(2958, 20, 299), Slot::new(1711, 11, 204), Slot::new(3821, 15, 172),
-    Slot::new(3140, 18, 308), Slot::new(627, 5, 92), Slot::new(3796, 11, 165), Slot::new(3875, 12, 181),
-    Slot::new(3388, 9, 28), Slot::new(1788, 15, 211), Slot::new(3673, 13, 133), Slot::new(2089, 14, 235),
-    Slot::new(2741, 15, 289), Slot::new(534, 6, 79), Slot::new(848, 8, 121), Slot::new(1922, 8, 221),
-    Slot::new(1764, 12, 209), Slot::new(2979, 17, 300), Slot::new(3988, 20, 307), Slot::new(2128, 9, 239),
-    Slot::new(233, 7, 37), Slot::new(864, 8, 123), Slot::new(3301, 8, 17), Slot::new(3310, 18, 17),
-    Slot::new(3521, 15, 124), Slot::new(612, 6, 90), Slot::new(1962, 8, 225), Slot::new(276, 6, 43),
-    Slot::new(138, 6, 23), Slot::new(3859, 15, 177), Slot::new(504, 6, 75), Slot::new(255, 6, 40),
-    Slot::new(895, 10, 126), Slot::new(789, 7, 114), Slot::new(1446, 12, 177), Slot::new(2012, 11, 230),
-    Slot::new(1981, 12, 227), Slot::new(2245, 9, 253), Slot::new(3941, 9, 199), Slot::new(3549, 13, 126),
-    Slot::new(1640, 7, 195), Slot::new(1243, 10, 156), Slot::new(2544, 22, 277), Slot::new(3785, 10, 163),
-    Slot::new(918, 15, 128), Slot::new(821, 8, 118), Slot::new(2697, 14, 286), Slot::new(773, 7, 112),
-    Slot::new(527, 6, 78), Slot::new(3537, 11, 125), Slot::new(311, 7, 48), Slot::new(241, 6, 38),
-    Slot::new(2283, 8, 257), Slot::new(1971, 9, 226), Slot::new(2219, 9, 250), Slot::new(2449, 17, 271),
-    Slot::new(1632, 7, 194), Slot::new(3219, 18, 312), Slot::new(2524, 19, 276), Slot::new(765, 7, 111),
-    Slot::new(2415, 14, 269), Slot::new(2797, 25, 292), Slot::new(3292, 8, 5), Slot::new(520, 6, 77),
-    Slot::new(699, 6, 103), Slot::new(206, 6, 33), Slot::new(1498, 9, 181), Slot::new(3904, 11, 189),
-    Slot::new(2024, 15, 231), Slot::new(2849, 22, 294), Slot::new(1287, 7, 160), Slot::new(447, 6, 67),
-    Slot::new(2174, 7, 244), Slot::new(2319, 12, 260), Slot::new(1406, 9, 173), Slot::new(2138, 7, 240),
-    Slot::new(2071, 17, 234), Slot::new(468, 6, 70), Slot::new(2478, 10, 273), Slot::new(575, 6, 85),
-    Slot::new(3931, 9, 191), Slot::new(2567, 17, 278), Slot::new(2119, 8, 238), Slot::new(3597, 18, 129),
-    Slot::new(110, 6, 19), Slot::new(419, 6, 64), Slot::new(3488, 10, 98), Slot::new(3641, 15, 131),
-    Slot::new(3616, 10, 130), Slot::new(1673, 6, 199), Slot::new(2403, 11, 268), Slot::new(1804, 7, 212),
-    Slot::new(3974, 13, 287), Slot::new(3850, 8, 177), Slot::new(2666, 17, 284), Slot::new(1393, 12, 172),
-    Slot::new(9, 6, 2), Slot::new(713, 9, 105), Slot::new(1931, 10, 222), Slot::new(83, 5, 15),
-    Slot::new(1834, 14, 215), Slot::new(3744, 15, 152), Slot::new(3916, 14, 190), Slot::new(658, 6, 97),
-    Slot::new(1898, 12, 219), Slot::new(1994, 8, 228), Slot::new(29, 5, 5), Slot::new(3, 5, 1),
-    Slot::new(3479, 8, 72), Slot::new(1822, 11, 214), Slot::new(389, 6, 59), Slot::new(77, 5, 14),
-    Slot::new(2229, 7, 251), Slot::new(2467, 10, 272), Slot::new(2654, 11, 283), Slot::new(3177, 19, 310),
-    Slot::new(549, 6, 81), Slot::new(619, 7, 91), Slot::new(2255, 8, 254), Slot::new(3430, 9, 43),
-    Slot::new(3039, 19, 303), Slot::new(3499, 9, 122), Slot::new(3260, 23, 314), Slot::new(857, 6, 122),
-    Slot::new(665, 7, 98), Slot::new(2909, 26, 297), Slot::new(3059, 20, 304), Slot::new(2684, 12, 285),
-    Slot::new(686, 6, 101), Slot::new(2370, 12, 265), Slot::new(2305, 13, 259), Slot::new(341, 6, 52),
-    Slot::new(886, 8, 125), Slot::new(3563, 14, 127), Slot::new(3731, 12, 148), Slot::new(414, 4, 63),
-    Slot::new(475, 9, 71), Slot::new(3099, 18, 306), Slot::new(2155, 10, 242), Slot::new(159, 6, 26),
-    Slot::new(971, 12, 132), Slot::new(2890, 18, 296), Slot::new(2712, 10, 287), Slot::new(651, 6, 96),
-    Slot::new(2264, 6, 255), Slot::new(89, 7, 16), Slot::new(597, 7, 88), Slot::new(781, 7, 113),
-    Slot::new(2003, 8, 229), Slot::new(180, 7, 29), Slot::new(3466, 12, 71), Slot::new(2585, 20, 279),
-    Slot::new(589, 7, 87), Slot::new(511, 8, 76), Slot::new(906, 11, 127), Slot::new(2189, 5, 246),
-    Slot::new(693, 5, 102), Slot::new(2292, 12, 258), Slot::new(376, 6, 57), Slot::new(556, 6, 82),
-    Slot::new(2104, 5, 236), Slot::new(3716, 14, 144), Slot::new(605, 6, 89), Slot::new(805, 8, 116),
-    Slot::new(2430, 18, 270), Slot::new(2340, 6, 262), Slot::new(1311, 7, 163), Slot::new(396, 5, 60),
-    Slot::new(2195, 10, 247), Slot::new(541, 7, 80), Slot::new(2166, 7, 243), Slot::new(3378, 9, 26),
-    Slot::new(2606, 17, 280), Slot::new(3888, 15, 185), Slot::new(1191, 12, 152), Slot::new(797, 7, 115),
-    Slot::new(1752, 11, 208), Slot::new(220, 5, 35), Slot::new(2182, 6, 245), Slot::new(1733, 6, 206),
-    Slot::new(2392, 10, 267), Slot::new(3578, 18, 128), Slot::new(1611, 6, 191), Slot::new(2757, 18, 290),
-    Slot::new(1538, 12, 185), Slot::new(814, 6, 117), Slot::new(103, 6, 18), Slot::new(984, 10, 133),
-    Slot::new(2489, 13, 274), Slot::new(3962, 11, 257), Slot::new(2624, 13, 281), Slot::new(2638, 15, 282),
-    Slot::new(3329, 11, 19), Slot::new(1067, 8, 140), Slot::new(3627, 13, 130), Slot::new(383, 5, 58),
-    Slot::new(1648, 7, 196), Slot::new(2332, 7, 261), Slot::new(173, 6, 28), Slot::new(2823, 25, 293),
-    Slot::new(65, 3, 11), Slot::new(1740, 11, 207), Slot::new(3398, 9, 39), Slot::new(2347, 7, 263),
-    Slot::new(491, 6, 73), Slot::new(2503, 20, 275), Slot::new(1849, 14, 216), Slot::new(1951, 10, 224),
-    Slot::new(950, 7, 130), Slot::new(426, 7, 65), Slot::new(723, 7, 106), Slot::new(485, 5, 72),
-    Slot::new(248, 6, 39), Slot::new(758, 6, 110), Slot::new(873, 12, 124), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
+    Slot::new(3469, 11, 118), Slot::new(3198, 21, 307), Slot::new(16, 5, 3), Slot::new(2231, 11, 250),
+    Slot::new(309, 5, 47), Slot::new(530, 5, 78), Slot::new(1661, 9, 197), Slot::new(1623, 6, 192),
+    Slot::new(2173, 5, 243), Slot::new(640, 7, 94), Slot::new(3157, 21, 305), Slot::new(2957, 20, 295),
+    Slot::new(3400, 9, 60), Slot::new(3410, 15, 61), Slot::new(2683, 17, 282), Slot::new(3768, 12, 164),
+    Slot::new(3734, 10, 155), Slot::new(465, 5, 69), Slot::new(278, 6, 43), Slot::new(2000, 8, 226),
+    Slot::new(1566, 11, 185), Slot::new(1557, 8, 184), Slot::new(0, 2, 0), Slot::new(1902, 8, 217),
+    Slot::new(2832, 17, 289), Slot::new(3316, 21, 20), Slot::new(1330, 9, 164), Slot::new(2736, 20, 285),
+    Slot::new(600, 5, 88), Slot::new(1683, 9, 199), Slot::new(1118, 9, 143), Slot::new(3078, 21, 301),
+    Slot::new(1630, 9, 193), Slot::new(3368, 21, 35), Slot::new(1737, 10, 204), Slot::new(3911, 10, 199),
+    Slot::new(3244, 7, 2), Slot::new(549, 6, 81), Slot::new(2343, 8, 260), Slot::new(648, 4, 95),
+    Slot::new(3119, 17, 303), Slot::new(698, 7, 102), Slot::new(2070, 8, 231), Slot::new(3664, 11, 135),
+    Slot::new(1294, 8, 160), Slot::new(3040, 18, 299), Slot::new(536, 5, 79), Slot::new(2896, 21, 292),
+    Slot::new(3617, 15, 127), Slot::new(200, 6, 32), Slot::new(3647, 16, 133), Slot::new(2315, 14, 258),
+    Slot::new(2166, 6, 242), Slot::new(901, 15, 124), Slot::new(1772, 9, 207), Slot::new(1836, 21, 212),
+    Slot::new(2106, 8, 235), Slot::new(2009, 21, 227), Slot::new(3797, 12, 168), Slot::new(3301, 14, 16),
+    Slot::new(1070, 11, 139), Slot::new(78, 5, 14), Slot::new(706, 9, 103), Slot::new(3720, 13, 151),
+    Slot::new(925, 12, 126), Slot::new(169, 5, 27), Slot::new(1006, 13, 133), Slot::new(2978, 20, 296),
+    Slot::new(1871, 10, 214), Slot::new(1824, 11, 211), Slot::new(716, 8, 104), Slot::new(401, 12, 61),
+    Slot::new(2197, 7, 246), Slot::new(2918, 20, 293), Slot::new(1671, 11, 198), Slot::new(3781, 15, 167),
+    Slot::new(3100, 18, 302), Slot::new(594, 5, 87), Slot::new(3756, 11, 160), Slot::new(3835, 12, 176),
+    Slot::new(3348, 9, 25), Slot::new(1748, 15, 205), Slot::new(3633, 13, 128), Slot::new(2049, 14, 229),
+    Slot::new(2701, 15, 283), Slot::new(501, 6, 74), Slot::new(815, 8, 116), Slot::new(1882, 8, 215),
+    Slot::new(1724, 12, 203), Slot::new(2939, 17, 294), Slot::new(3948, 20, 301), Slot::new(2088, 9, 233),
+    Slot::new(207, 7, 33), Slot::new(831, 8, 118), Slot::new(3261, 8, 14), Slot::new(3270, 18, 14),
+    Slot::new(3481, 15, 119), Slot::new(579, 6, 85), Slot::new(1922, 8, 219), Slot::new(250, 6, 39),
+    Slot::new(119, 6, 20), Slot::new(3819, 15, 172), Slot::new(471, 6, 70), Slot::new(229, 6, 36),
+    Slot::new(862, 10, 121), Slot::new(756, 7, 109), Slot::new(1413, 12, 172), Slot::new(1972, 11, 224),
+    Slot::new(1941, 12, 221), Slot::new(2205, 9, 247), Slot::new(3901, 9, 194), Slot::new(3509, 13, 121),
+    Slot::new(1607, 7, 190), Slot::new(1210, 10, 151), Slot::new(2504, 22, 271), Slot::new(3745, 10, 158),
+    Slot::new(885, 15, 123), Slot::new(788, 8, 113), Slot::new(2657, 14, 280), Slot::new(740, 7, 107),
+    Slot::new(494, 6, 73), Slot::new(3497, 11, 120), Slot::new(285, 7, 44), Slot::new(215, 6, 34),
+    Slot::new(2243, 8, 251), Slot::new(1931, 9, 220), Slot::new(2179, 9, 244), Slot::new(2409, 17, 265),
+    Slot::new(1599, 7, 189), Slot::new(3179, 18, 306), Slot::new(2484, 19, 270), Slot::new(732, 7, 106),
+    Slot::new(2375, 14, 263), Slot::new(2757, 25, 286), Slot::new(3252, 8, 4), Slot::new(487, 6, 72),
+    Slot::new(666, 6, 98), Slot::new(187, 6, 30), Slot::new(1465, 9, 176), Slot::new(3864, 11, 184),
+    Slot::new(1984, 15, 225), Slot::new(2809, 22, 288), Slot::new(1254, 7, 155), Slot::new(414, 6, 62),
+    Slot::new(2134, 7, 238), Slot::new(2279, 12, 254), Slot::new(1373, 9, 168), Slot::new(2098, 7, 234),
+    Slot::new(2031, 17, 228), Slot::new(435, 6, 65), Slot::new(2438, 10, 267), Slot::new(542, 6, 80),
+    Slot::new(3891, 9, 186), Slot::new(2527, 17, 272), Slot::new(2079, 8, 232), Slot::new(3557, 18, 124),
+    Slot::new(91, 6, 16), Slot::new(386, 6, 59), Slot::new(3448, 10, 93), Slot::new(3601, 15, 126),
+    Slot::new(3576, 10, 125), Slot::new(1640, 6, 194), Slot::new(2363, 11, 262), Slot::new(1764, 7, 206),
+    Slot::new(3934, 13, 281), Slot::new(3810, 8, 172), Slot::new(2626, 17, 278), Slot::new(1360, 12, 167),
+    Slot::new(9, 6, 2), Slot::new(680, 9, 100), Slot::new(1891, 10, 216), Slot::new(64, 5, 12),
+    Slot::new(1794, 14, 209), Slot::new(3704, 15, 147), Slot::new(3876, 14, 185), Slot::new(625, 6, 92),
+    Slot::new(1858, 12, 213), Slot::new(1954, 8, 222), Slot::new(22, 5, 4), Slot::new(3, 5, 1),
+    Slot::new(3439, 8, 67), Slot::new(1782, 11, 208), Slot::new(356, 6, 54), Slot::new(58, 5, 11),
+    Slot::new(2189, 7, 245), Slot::new(2427, 10, 266), Slot::new(2614, 11, 277), Slot::new(3137, 19, 304),
+    Slot::new(516, 6, 76), Slot::new(586, 7, 86), Slot::new(2215, 8, 248), Slot::new(3390, 9, 39),
+    Slot::new(2999, 19, 297), Slot::new(3459, 9, 117), Slot::new(3220, 23, 308), Slot::new(824, 6, 117),
+    Slot::new(632, 7, 93), Slot::new(2869, 26, 291), Slot::new(3019, 20, 298), Slot::new(2644, 12, 279),
+    Slot::new(653, 6, 96), Slot::new(2330, 12, 259), Slot::new(2265, 13, 253), Slot::new(315, 6, 48),
+    Slot::new(853, 8, 120), Slot::new(3523, 14, 122), Slot::new(3691, 12, 143), Slot::new(381, 4, 58),
+    Slot::new(442, 9, 66), Slot::new(3059, 18, 300), Slot::new(2115, 10, 236), Slot::new(140, 6, 23),
+    Slot::new(938, 12, 127), Slot::new(2850, 18, 290), Slot::new(2672, 10, 281), Slot::new(618, 6, 91),
+    Slot::new(2224, 6, 249), Slot::new(70, 7, 13), Slot::new(564, 7, 83), Slot::new(748, 7, 108),
+    Slot::new(1963, 8, 223), Slot::new(161, 7, 26), Slot::new(3426, 12, 66), Slot::new(2545, 20, 273),
+    Slot::new(556, 7, 82), Slot::new(478, 8, 71), Slot::new(873, 11, 122), Slot::new(2149, 5, 240),
+    Slot::new(660, 5, 97), Slot::new(2252, 12, 252), Slot::new(343, 6, 52), Slot::new(523, 6, 77),
+    Slot::new(2064, 5, 230), Slot::new(3676, 14, 139), Slot::new(572, 6, 84), Slot::new(772, 8, 111),
+    Slot::new(2390, 18, 264), Slot::new(2300, 6, 256), Slot::new(1278, 7, 158), Slot::new(363, 5, 55),
+    Slot::new(2155, 10, 241), Slot::new(508, 7, 75), Slot::new(2126, 7, 237), Slot::new(3338, 9, 23),
+    Slot::new(2566, 17, 274), Slot::new(3848, 15, 180), Slot::new(1158, 12, 147), Slot::new(764, 7, 110),
+    Slot::new(1712, 11, 202), Slot::new(194, 5, 31), Slot::new(2142, 6, 239), Slot::new(1693, 6, 200),
+    Slot::new(2352, 10, 261), Slot::new(3538, 18, 123), Slot::new(1578, 6, 186), Slot::new(2717, 18, 284),
+    Slot::new(1505, 12, 180), Slot::new(781, 6, 112), Slot::new(84, 6, 15), Slot::new(951, 10, 128),
+    Slot::new(2449, 13, 268), Slot::new(3922, 11, 251), Slot::new(2584, 13, 275), Slot::new(2598, 15, 276),
+    Slot::new(3289, 11, 16), Slot::new(1034, 8, 135), Slot::new(3587, 13, 125), Slot::new(350, 5, 53),
+    Slot::new(1615, 7, 191), Slot::new(2292, 7, 255), Slot::new(154, 6, 25), Slot::new(2783, 25, 287),
+    Slot::new(46, 3, 8), Slot::new(1700, 11, 201), Slot::new(3358, 9, 35), Slot::new(2307, 7, 257),
+    Slot::new(458, 6, 68), Slot::new(2463, 20, 269), Slot::new(1809, 14, 210), Slot::new(1911, 10, 218),
+    Slot::new(917, 7, 125), Slot::new(393, 7, 60), Slot::new(690, 7, 101), Slot::new(452, 5, 67),
+    Slot::new(222, 6, 35), Slot::new(725, 6, 105), Slot::new(840, 12, 119), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
     Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
     Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
 ];
@@ -1903,9 +1781,9 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     65497, 24, 42, 22, 195, 0, 234, 0, 148,
 ];
 static ALIAS_ROWS: [u16; 54] = [
-    2, 5, 17, 17, 19, 19, 23, 26, 28, 39, 39, 43, 65, 66, 71, 72, 98, 122, 123, 124, 125, 126, 127, 128, 129, 130,
-    130, 131, 132, 133, 138, 140, 144, 148, 152, 156, 160, 163, 165, 169, 172, 173, 177, 177, 181, 185, 189, 190, 191,
-    199, 205, 257, 287, 307,
+    2, 4, 14, 14, 16, 16, 20, 23, 25, 35, 35, 39, 60, 61, 66, 67, 93, 117, 118, 119, 120, 121, 122, 123, 124, 125,
+    125, 126, 127, 128, 133, 135, 139, 143, 147, 151, 155, 158, 160, 164, 167, 168, 172, 172, 176, 180, 184, 185, 186,
+    194, 199, 251, 281, 301,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -1913,14 +1791,263 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "errno",
     source: "Linux 6.1 asm-generic/errno.h and include/linux/errno.h; newlib 3.3.0, libc 0.2.191, mingw-w64 10.0.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+impl Platform {
+    /// Linux on x86, Arm, RISC-V, s390 and LoongArch, as well as lwIP. The table uses these numbers.
+    pub const LINUX: Platform = Platform {
+        id: 1, name: "linux", unchanged_below: 600, runs: &[],
+    };
+    /// Linux on MIPS.
+    pub const MIPS: Platform = Platform {
+        id: 2, name: "mips", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 35, 37, 0, 0,
+                0, 52, 53, 54, 55, 56, 57, 35, 0, 0, 59, 60, 61, 62, 63, 64,
+                65, 66, 67, 68, 69, 70, 71, 0, 73, 72, 0, 0, 74, 36, 75, 76,
+                77, 78, 79, 80, 81, 82, 83, 84, 38, 40, 85, 86, 39, 87, 88, 89,
+                90, 91, 92, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 93, 94, 95, 96, 97, 98, 99, 100, 101,
+                102, 103, 104, 105, 106, 107, 117, 0, 118, 119, 120, 121, 1011, 1028, 108, 109,
+                110, 111, 112, 113, 114, 115, 116, 0, 0, 0, 0, 0, 0, 125, 123, 124,
+                126, 127, 128, 129, 130, 131, 132, 133,
+            ]),
+            (1133, &[
+                122,
+            ]),],
+    };
+    /// Linux on SPARC.
+    pub const SPARC: Platform = Platform {
+        id: 3, name: "sparc", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 0, 115, 114, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
+                99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 40, 36, 112,
+                113, 39, 1022, 87, 122, 116, 66, 60, 62, 63, 42, 74, 43, 35, 37, 64,
+                1031, 67, 68, 69, 70, 71, 72, 73, 78, 38, 86, 75, 77, 44, 45, 46,
+                47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 35, 59, 83, 61, 80,
+                65, 79, 76, 85, 117, 118, 119, 120, 121, 84, 82, 81, 123, 124, 125, 126,
+                127, 128, 129, 130, 131, 132, 133,
+            ]),],
+    };
+    /// Linux on Alpha.
+    pub const ALPHA: Platform = Platform {
+        id: 4, name: "alpha", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 35, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 11, 115, 114, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
+                99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 40, 36, 112,
+                113, 39, 0, 87, 122, 116, 66, 0, 0, 0, 0, 0, 37, 38, 0, 42,
+                43, 63, 62, 74, 71, 61, 60, 44, 45, 46, 47, 65, 48, 49, 50, 51,
+                52, 53, 54, 55, 56, 57, 0, 59, 64, 67, 68, 69, 70, 72, 73, 75,
+                76, 77, 78, 84, 117, 118, 119, 120, 121, 79, 80, 81, 82, 83, 85, 86,
+                123, 124, 125, 126, 127, 128, 129, 130, 131, 132, 133,
+            ]),],
+    };
+    /// Linux on PA-RISC.
+    pub const PARISC: Platform = Platform {
+        id: 5, name: "parisc", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 35, 37, 84, 0,
+                0, 64, 61, 62, 63, 60, 65, 0, 67, 68, 69, 70, 71, 0, 0, 72,
+                0, 73, 74, 87, 122, 116, 66, 75, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 52,
+                53, 54, 55, 56, 57, 59, 76, 77, 78, 79, 80, 81, 82, 83, 85, 86,
+                117, 118, 119, 120, 121, 123, 124, 126, 127, 128, 129, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 1020, 88, 89, 90, 91, 92, 93, 94, 95, 96,
+                97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 1029,
+                112, 113, 0, 114, 115, 0, 39, 36, 40, 0, 38, 0, 125, 130, 131, 132,
+                133,
+            ]),],
+    };
+    /// Linux on PowerPC, which differs only in having a separate number for `EDEADLOCK`.
+    pub const POWERPC: Platform = Platform {
+        id: 6, name: "powerpc", unchanged_below: 600, runs: &[
+            (58, &[
+                35,
+            ]),],
+    };
+    /// NuttX, which extends Linux's numbers.
+    pub const NUTTX: Platform = Platform {
+        id: 7, name: "nuttx", unchanged_below: 134, runs: &[
+            (134, &[
+                1014, 1010, 1016, 1022, 95, 1019, 1007,
+            ]),],
+    };
+    /// newlib and picolibc. This covers RTEMS, ESP-IDF, Cygwin and Zephyr with any C library.
+    pub const NEWLIB: Platform = Platform {
+        id: 8, name: "newlib", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 35, 37, 0, 0,
+                0, 52, 53, 54, 55, 56, 57, 35, 59, 0, 0, 60, 61, 62, 63, 64,
+                65, 66, 67, 68, 69, 70, 71, 0, 0, 72, 1014, 73, 74, 0, 1010, 76,
+                77, 78, 79, 80, 81, 82, 83, 38, 1016, 39, 36, 40, 0, 0, 95, 96,
+                0, 0, 0, 0, 0, 0, 0, 104, 105, 97, 91, 88, 92, 108, 111, 98,
+                103, 101, 100, 110, 112, 113, 115, 114, 89, 90, 93, 94, 99, 102, 106, 107,
+                109, 1022, 87, 122, 116, 95, 123, 1019, 1007, 84, 75, 125, 131, 130, 86,
+            ]),],
+    };
+    /// The minimal C library of older Zephyr releases. For newer releases, use [`Platform::NEWLIB`].
+    pub const ZEPHYR: Platform = Platform {
+        id: 9, name: "zephyr_minimal", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 39, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 36, 27, 28, 29, 30, 31, 32,
+                35, 37, 95, 90, 33, 34, 0, 89, 91, 92, 93, 94, 95, 96, 97, 98,
+                99, 88, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 100, 26, 40,
+                113, 15, 112, 115, 114, 0, 38, 125, 0, 63, 60, 71, 74, 61, 62, 42,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 84,
+            ]),],
+    };
+    /// macOS and iOS.
+    pub const DARWIN: Platform = Platform {
+        id: 10, name: "darwin", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 35, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 11, 115, 114, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
+                99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 40, 36, 112,
+                113, 39, 1022, 87, 122, 116, 66, 1005, 1030, 1025, 1024, 1023, 37, 38, 1010, 1001,
+                1015, 1026, 1008, 75, 1003, 1002, 1032, 1004, 125, 43, 42, 84, 1017, 74, 72, 61,
+                67, 63, 60, 71, 62, 95, 1018, 131, 130, 1027, 1021,
+            ]),],
+    };
+    /// FreeBSD.
+    pub const FREEBSD: Platform = Platform {
+        id: 11, name: "freebsd", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 35, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 11, 115, 114, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
+                99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 40, 36, 112,
+                113, 39, 1022, 87, 122, 116, 66, 1005, 1030, 1025, 1024, 1023, 37, 38, 1010, 1001,
+                1015, 43, 42, 75, 125, 84, 1017, 1009, 74, 72, 67, 71, 1021, 1006, 131, 130,
+                1012,
+            ]),],
+    };
+    /// NetBSD.
+    pub const NETBSD: Platform = Platform {
+        id: 12, name: "netbsd", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 35, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 11, 115, 114, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
+                99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 40, 36, 112,
+                113, 39, 1022, 87, 122, 116, 66, 1005, 1030, 1025, 1024, 1023, 37, 38, 1010, 1001,
+                1015, 43, 42, 75, 84, 95, 125, 74, 61, 63, 60, 62, 1017, 72, 67, 71,
+                130, 131,
+            ]),],
+    };
+    /// OpenBSD.
+    pub const OPENBSD: Platform = Platform {
+        id: 13, name: "openbsd", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 35, 12, 13, 14, 15, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32,
+                33, 34, 11, 115, 114, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98,
+                99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 40, 36, 112,
+                113, 39, 1022, 87, 122, 116, 66, 1005, 1030, 1025, 1024, 1023, 37, 38, 1010, 1001,
+                1015, 1013, 1017, 84, 123, 124, 75, 125, 43, 42, 95, 74, 131, 130, 71,
+            ]),],
+    };
+    /// WASI.
+    pub const WASI: Platform = Platform {
+        id: 14, name: "wasi", unchanged_below: 0, runs: &[
+            (1, &[
+                7, 13, 98, 99, 97, 11, 114, 9, 74, 16, 125, 10, 103, 111, 104, 35,
+                89, 33, 122, 17, 14, 27, 113, 43, 84, 115, 4, 22, 5, 106, 21, 40,
+                24, 31, 90, 72, 36, 100, 102, 101, 23, 105, 19, 2, 8, 37, 67, 12,
+                42, 92, 28, 38, 107, 20, 39, 131, 88, 95, 25, 6, 75, 130, 1, 32,
+                71, 93, 91, 34, 30, 29, 3, 116, 110, 26, 18, 1021,
+            ]),],
+    };
+    /// Windows, for the values in `<errno.h>`.
+    pub const WINDOWS: Platform = Platform {
+        id: 15, name: "windows", unchanged_below: 0, runs: &[
+            (1, &[
+                1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 0, 16,
+                17, 18, 19, 20, 21, 22, 23, 24, 25, 0, 27, 28, 29, 30, 31, 32,
+                33, 34, 0, 35, 0, 36, 37, 38, 39, 84, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 98, 99, 97, 114, 74, 125, 103, 111, 104, 89, 113, 43, 115,
+                106, 40, 90, 100, 102, 101, 105, 61, 67, 42, 92, 63, 60, 107, 131, 88,
+                95, 95, 0, 75, 130, 71, 93, 91, 62, 110, 26, 11,
+            ]),],
+    };
+    /// Windows, for the results of `WSAGetLastError()`.
+    pub const WINSOCK: Platform = Platform {
+        id: 16, name: "winsock", unchanged_below: 0, runs: &[
+            (6, &[
+                9, 0, 12, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 22,
+            ]),
+            (995, &[
+                995, 996, 997,
+            ]),
+            (10004, &[
+                4, 0, 0, 0, 0, 9, 0, 0, 0, 13, 14, 0, 0, 0, 0, 0,
+                0, 0, 22, 0, 24, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 11,
+                115, 114, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101,
+                102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 40, 36, 112, 113, 39, 1022,
+                87, 122, 116, 66, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                0, 0, 0, 0, 0, 0, 0, 10091, 10092, 10093, 0, 0, 0, 0, 0, 0,
+                0, 10101, 10102, 10103, 10104, 10105, 10106, 10107, 10108, 10109, 10110, 10111, 10112,
+            ]),
+            (11001, &[
+                11001, 11002, 11003, 11004, 11005, 11006, 11007, 11008, 11009, 11010, 11011, 11012, 11013, 11014, 11015, 11016,
+                11017, 11018, 11019, 11020, 11021, 11022, 11023, 11024, 11025, 11026, 11027, 11028, 11029, 11030, 11031,
+            ]),],
+    };
+
+    /// Every supported platform.
+    pub const ALL: &'static [Platform] = &[
+        Platform::LINUX,
+        Platform::MIPS,
+        Platform::SPARC,
+        Platform::ALPHA,
+        Platform::PARISC,
+        Platform::POWERPC,
+        Platform::NUTTX,
+        Platform::NEWLIB,
+        Platform::ZEPHYR,
+        Platform::DARWIN,
+        Platform::FREEBSD,
+        Platform::NETBSD,
+        Platform::OPENBSD,
+        Platform::WASI,
+        Platform::WINDOWS,
+        Platform::WINSOCK,
+    ];
+}

@@ -2,484 +2,481 @@
 //! The `esp_err_t` codes that ESP-IDF functions return, including those of `esp-tls` and the HTTP client.
 //!
 //! Logs show a code in hexadecimal (`0x1105`), in decimal (`4357`) or by name. Wi-Fi disconnect reasons are a separate
-//! domain, [`wifi`](crate::wifi). A number below -1 in an esp-tls log line belongs to [`mbedtls`](crate::mbedtls).
+//! domain, [`wifi`](crate::codes::wifi). A number below -1 in an esp-tls log line belongs to [`mbedtls`](crate::codes::mbedtls).
 //!
 //! For example, a device sends a measurement with `esp_http_client_perform()`, which returns 0x7004. The request was sent
 //! but no response header arrived, so the server may have stored it: `esp:28676` is maybe applied. 0x7002 means that a
-//! connection failed, but possibly only the one that followed a redirect. If redirects are disabled, the context
-//! [`SINGLE_ATTEMPT`] indicates that nothing was sent.
+//! connection failed, but possibly only the one that followed a redirect. If `disable_auto_redirect` is set, state the
+//! fact `sent_once`. The esp-tls codes describe only the last connection, so state `resent` if the HTTP client may have
+//! followed a redirect.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the next `esp_http_client_perform()` uses the same client handle, as it must with `is_async`. It then continues the
 /// request instead of sending it again.
-pub const SAME_CLIENT: u16 = 1;
-/// Context: the HTTP client followed no redirect, because `disable_auto_redirect` is set or the code came from `esp_http_client_open()`.
-pub const SINGLE_ATTEMPT: u16 = 2;
+pub const SAME_CLIENT: Context = Context::new(DOMAIN, 1);
 /// `ESP_FAIL`: an unspecified error occurred; check the preceding log lines, and verify any write before retrying.
-pub const FAIL: i32 = -1;
+pub const FAIL: Code = Code::new(DOMAIN, -1);
 /// `ESP_OK`: the call succeeded; no action is needed.
-pub const OK: i32 = 0;
+pub const OK: Code = Code::new(DOMAIN, 0);
 /// `ESP_ERR_NO_MEM`: the heap has no free block of this size; free up memory or request a smaller block.
-pub const ERR_NO_MEM: i32 = 257;
+pub const ERR_NO_MEM: Code = Code::new(DOMAIN, 257);
 /// `ESP_ERR_INVALID_ARG`: an argument is invalid; check the arguments against the API documentation.
-pub const ERR_INVALID_ARG: i32 = 258;
+pub const ERR_INVALID_ARG: Code = Code::new(DOMAIN, 258);
 /// `ESP_ERR_INVALID_STATE`: the driver or module is in the wrong state; make sure that it is started exactly once.
-pub const ERR_INVALID_STATE: i32 = 259;
+pub const ERR_INVALID_STATE: Code = Code::new(DOMAIN, 259);
 /// `ESP_ERR_INVALID_SIZE`: a size is invalid; check the size arguments.
-pub const ERR_INVALID_SIZE: i32 = 260;
+pub const ERR_INVALID_SIZE: Code = Code::new(DOMAIN, 260);
 /// `ESP_ERR_NOT_FOUND`: the requested resource was not found; check its name or number.
-pub const ERR_NOT_FOUND: i32 = 261;
+pub const ERR_NOT_FOUND: Code = Code::new(DOMAIN, 261);
 /// `ESP_ERR_NOT_SUPPORTED`: this chip or build does not support the feature; enable it in menuconfig if it is available, or do not use it.
-pub const ERR_NOT_SUPPORTED: i32 = 262;
+pub const ERR_NOT_SUPPORTED: Code = Code::new(DOMAIN, 262);
 /// `ESP_ERR_TIMEOUT`: the operation timed out; check the wiring or the peer, and verify any write before retrying.
-pub const ERR_TIMEOUT: i32 = 263;
+pub const ERR_TIMEOUT: Code = Code::new(DOMAIN, 263);
 /// `ESP_ERR_INVALID_RESPONSE`: the response was invalid; check the device model and wiring, and verify any write before retrying.
-pub const ERR_INVALID_RESPONSE: i32 = 264;
+pub const ERR_INVALID_RESPONSE: Code = Code::new(DOMAIN, 264);
 /// `ESP_ERR_INVALID_CRC`: a checksum does not match; retry the read, and check for faulty wiring or corrupt data.
-pub const ERR_INVALID_CRC: i32 = 265;
+pub const ERR_INVALID_CRC: Code = Code::new(DOMAIN, 265);
 /// `ESP_ERR_INVALID_VERSION`: the data or chip version does not match; use compatible software.
-pub const ERR_INVALID_VERSION: i32 = 266;
+pub const ERR_INVALID_VERSION: Code = Code::new(DOMAIN, 266);
 /// `ESP_ERR_INVALID_MAC`: the MAC address is invalid; set a valid MAC address.
-pub const ERR_INVALID_MAC: i32 = 267;
+pub const ERR_INVALID_MAC: Code = Code::new(DOMAIN, 267);
 /// `ESP_ERR_NOT_FINISHED`: the operation has not finished; wait for it to complete.
-pub const ERR_NOT_FINISHED: i32 = 268;
+pub const ERR_NOT_FINISHED: Code = Code::new(DOMAIN, 268);
 /// `ESP_ERR_NOT_ALLOWED`: the operation is not allowed; remove the call, or change the configuration to allow it.
-pub const ERR_NOT_ALLOWED: i32 = 269;
+pub const ERR_NOT_ALLOWED: Code = Code::new(DOMAIN, 269);
 /// `ESP_ERR_NVS_NOT_INITIALIZED`: NVS is not initialized; call `nvs\_flash\_init()` first.
-pub const ERR_NVS_NOT_INITIALIZED: i32 = 4353;
+pub const ERR_NVS_NOT_INITIALIZED: Code = Code::new(DOMAIN, 4353);
 /// `ESP_ERR_NVS_NOT_FOUND`: the key or namespace was never written; use a default value.
-pub const ERR_NVS_NOT_FOUND: i32 = 4354;
+pub const ERR_NVS_NOT_FOUND: Code = Code::new(DOMAIN, 4354);
 /// `ESP_ERR_NVS_TYPE_MISMATCH`: the value was stored as a different type; read it as that type, or erase the key.
-pub const ERR_NVS_TYPE_MISMATCH: i32 = 4355;
+pub const ERR_NVS_TYPE_MISMATCH: Code = Code::new(DOMAIN, 4355);
 /// `ESP_ERR_NVS_READ_ONLY`: the handle is read-only; open it with `NVS\_READWRITE`.
-pub const ERR_NVS_READ_ONLY: i32 = 4356;
+pub const ERR_NVS_READ_ONLY: Code = Code::new(DOMAIN, 4356);
 /// `ESP_ERR_NVS_NOT_ENOUGH_SPACE`: the NVS partition is full, and the value was not stored; erase keys, or enlarge the partition.
-pub const ERR_NVS_NOT_ENOUGH_SPACE: i32 = 4357;
+pub const ERR_NVS_NOT_ENOUGH_SPACE: Code = Code::new(DOMAIN, 4357);
 /// `ESP_ERR_NVS_INVALID_NAME`: the namespace name is invalid; use 1 to 15 characters.
-pub const ERR_NVS_INVALID_NAME: i32 = 4358;
+pub const ERR_NVS_INVALID_NAME: Code = Code::new(DOMAIN, 4358);
 /// `ESP_ERR_NVS_INVALID_HANDLE`: the NVS handle is closed; open a new handle, and make sure that each handle is closed only once.
-pub const ERR_NVS_INVALID_HANDLE: i32 = 4359;
+pub const ERR_NVS_INVALID_HANDLE: Code = Code::new(DOMAIN, 4359);
 /// `ESP_ERR_NVS_REMOVE_FAILED`: the new value was stored, but the old one was not removed; restart the device, then read the value back.
-pub const ERR_NVS_REMOVE_FAILED: i32 = 4360;
+pub const ERR_NVS_REMOVE_FAILED: Code = Code::new(DOMAIN, 4360);
 /// `ESP_ERR_NVS_KEY_TOO_LONG`: the key is longer than 15 characters; shorten it.
-pub const ERR_NVS_KEY_TOO_LONG: i32 = 4361;
+pub const ERR_NVS_KEY_TOO_LONG: Code = Code::new(DOMAIN, 4361);
 /// `ESP_ERR_NVS_PAGE_FULL`: the internal NVS error "page full" was returned to the application; report the bug.
-pub const ERR_NVS_PAGE_FULL: i32 = 4362;
+pub const ERR_NVS_PAGE_FULL: Code = Code::new(DOMAIN, 4362);
 /// `ESP_ERR_NVS_INVALID_STATE`: an earlier error left NVS unusable; call `nvs\_flash\_init()` again, reopen the handles, and verify any write before retrying.
-pub const ERR_NVS_INVALID_STATE: i32 = 4363;
+pub const ERR_NVS_INVALID_STATE: Code = Code::new(DOMAIN, 4363);
 /// `ESP_ERR_NVS_INVALID_LENGTH`: the buffer is too small for the value; query the length first.
-pub const ERR_NVS_INVALID_LENGTH: i32 = 4364;
+pub const ERR_NVS_INVALID_LENGTH: Code = Code::new(DOMAIN, 4364);
 /// `ESP_ERR_NVS_NO_FREE_PAGES`: the NVS partition has no free pages, which can happen after a resize; erasing the partition deletes all stored values, so call `nvs\_flash\_erase()` only if that is acceptable.
-pub const ERR_NVS_NO_FREE_PAGES: i32 = 4365;
+pub const ERR_NVS_NO_FREE_PAGES: Code = Code::new(DOMAIN, 4365);
 /// `ESP_ERR_NVS_VALUE_TOO_LONG`: the value is too long for NVS; store it as a blob or in a file.
-pub const ERR_NVS_VALUE_TOO_LONG: i32 = 4366;
+pub const ERR_NVS_VALUE_TOO_LONG: Code = Code::new(DOMAIN, 4366);
 /// `ESP_ERR_NVS_PART_NOT_FOUND`: the partition table has no such NVS partition; add it to `partitions.csv`.
-pub const ERR_NVS_PART_NOT_FOUND: i32 = 4367;
+pub const ERR_NVS_PART_NOT_FOUND: Code = Code::new(DOMAIN, 4367);
 /// `ESP_ERR_NVS_NEW_VERSION_FOUND`: newer firmware has written to NVS; use that firmware, or call `nvs\_flash\_erase()` if it is acceptable that all stored values are lost.
-pub const ERR_NVS_NEW_VERSION_FOUND: i32 = 4368;
+pub const ERR_NVS_NEW_VERSION_FOUND: Code = Code::new(DOMAIN, 4368);
 /// `ESP_ERR_NVS_XTS_ENCR_FAILED`: a value could not be encrypted, so it was not stored; check the encryption keys.
-pub const ERR_NVS_XTS_ENCR_FAILED: i32 = 4369;
+pub const ERR_NVS_XTS_ENCR_FAILED: Code = Code::new(DOMAIN, 4369);
 /// `ESP_ERR_NVS_XTS_DECR_FAILED`: a value could not be decrypted; use the keys that it was written with.
-pub const ERR_NVS_XTS_DECR_FAILED: i32 = 4370;
+pub const ERR_NVS_XTS_DECR_FAILED: Code = Code::new(DOMAIN, 4370);
 /// `ESP_ERR_NVS_XTS_CFG_FAILED`: the NVS encryption keys were rejected; check the key configuration.
-pub const ERR_NVS_XTS_CFG_FAILED: i32 = 4371;
+pub const ERR_NVS_XTS_CFG_FAILED: Code = Code::new(DOMAIN, 4371);
 /// `ESP_ERR_NVS_XTS_CFG_NOT_FOUND`: the NVS encryption keys are missing; pass them to `nvs\_flash\_secure\_init()`.
-pub const ERR_NVS_XTS_CFG_NOT_FOUND: i32 = 4372;
+pub const ERR_NVS_XTS_CFG_NOT_FOUND: Code = Code::new(DOMAIN, 4372);
 /// `ESP_ERR_NVS_ENCR_NOT_SUPPORTED`: this build does not support NVS encryption; set `CONFIG\_NVS\_ENCRYPTION`.
-pub const ERR_NVS_ENCR_NOT_SUPPORTED: i32 = 4373;
+pub const ERR_NVS_ENCR_NOT_SUPPORTED: Code = Code::new(DOMAIN, 4373);
 /// `ESP_ERR_NVS_KEYS_NOT_INITIALIZED`: the key partition is empty; call `nvs\_flash\_generate\_keys()`.
-pub const ERR_NVS_KEYS_NOT_INITIALIZED: i32 = 4374;
+pub const ERR_NVS_KEYS_NOT_INITIALIZED: Code = Code::new(DOMAIN, 4374);
 /// `ESP_ERR_NVS_CORRUPT_KEY_PART`: the key partition is corrupt; restore the keys, because the stored values cannot be recovered without them.
-pub const ERR_NVS_CORRUPT_KEY_PART: i32 = 4375;
+pub const ERR_NVS_CORRUPT_KEY_PART: Code = Code::new(DOMAIN, 4375);
 /// `ESP_ERR_NVS_CONTENT_DIFFERS`: an internal NVS comparison result was returned to the application; report the bug.
-pub const ERR_NVS_CONTENT_DIFFERS: i32 = 4376;
+pub const ERR_NVS_CONTENT_DIFFERS: Code = Code::new(DOMAIN, 4376);
 /// `ESP_ERR_NVS_WRONG_ENCRYPTION`: the NVS partition is marked for flash encryption; remove its `encrypted` flag in `partitions.csv`.
-pub const ERR_NVS_WRONG_ENCRYPTION: i32 = 4377;
+pub const ERR_NVS_WRONG_ENCRYPTION: Code = Code::new(DOMAIN, 4377);
 /// `ESP_ERR_ULP_SIZE_TOO_BIG`: the ULP program does not fit; raise `CONFIG\_ULP\_COPROC\_RESERVE\_MEM`.
-pub const ERR_ULP_SIZE_TOO_BIG: i32 = 4609;
+pub const ERR_ULP_SIZE_TOO_BIG: Code = Code::new(DOMAIN, 4609);
 /// `ESP_ERR_ULP_INVALID_LOAD_ADDR`: the ULP load address is outside reserved memory; use an address within it.
-pub const ERR_ULP_INVALID_LOAD_ADDR: i32 = 4610;
+pub const ERR_ULP_INVALID_LOAD_ADDR: Code = Code::new(DOMAIN, 4610);
 /// `ESP_ERR_ULP_DUPLICATE_LABEL`: two ULP labels have the same number; renumber one of the labels.
-pub const ERR_ULP_DUPLICATE_LABEL: i32 = 4611;
+pub const ERR_ULP_DUPLICATE_LABEL: Code = Code::new(DOMAIN, 4611);
 /// `ESP_ERR_ULP_UNDEFINED_LABEL`: the ULP program jumps to an undefined label; define the label.
-pub const ERR_ULP_UNDEFINED_LABEL: i32 = 4612;
+pub const ERR_ULP_UNDEFINED_LABEL: Code = Code::new(DOMAIN, 4612);
 /// `ESP_ERR_ULP_BRANCH_OUT_OF_RANGE`: a ULP branch target is out of range; use the `BX` instruction instead.
-pub const ERR_ULP_BRANCH_OUT_OF_RANGE: i32 = 4613;
+pub const ERR_ULP_BRANCH_OUT_OF_RANGE: Code = Code::new(DOMAIN, 4613);
 /// `ESP_ERR_OTA_PARTITION_CONFLICT`: the update would overwrite the running firmware; write to the partition returned by `esp\_ota\_get\_next\_update\_partition()`.
-pub const ERR_OTA_PARTITION_CONFLICT: i32 = 5377;
+pub const ERR_OTA_PARTITION_CONFLICT: Code = Code::new(DOMAIN, 5377);
 /// `ESP_ERR_OTA_SELECT_INFO_INVALID`: the otadata partition is corrupt; reflash it over the serial port.
-pub const ERR_OTA_SELECT_INFO_INVALID: i32 = 5378;
+pub const ERR_OTA_SELECT_INFO_INVALID: Code = Code::new(DOMAIN, 5378);
 /// `ESP_ERR_OTA_VALIDATE_FAILED`: the new firmware is corrupt or unsigned, so the old firmware was kept; download the image again, and check the signing key.
-pub const ERR_OTA_VALIDATE_FAILED: i32 = 5379;
+pub const ERR_OTA_VALIDATE_FAILED: Code = Code::new(DOMAIN, 5379);
 /// `ESP_ERR_OTA_SMALL_SEC_VER`: the new firmware's secure version is too low for the chip; rebuild the firmware with a higher secure version.
-pub const ERR_OTA_SMALL_SEC_VER: i32 = 5380;
+pub const ERR_OTA_SMALL_SEC_VER: Code = Code::new(DOMAIN, 5380);
 /// `ESP_ERR_OTA_ROLLBACK_FAILED`: there is no firmware to roll back to; keep the current firmware, or flash a different image.
-pub const ERR_OTA_ROLLBACK_FAILED: i32 = 5381;
+pub const ERR_OTA_ROLLBACK_FAILED: Code = Code::new(DOMAIN, 5381);
 /// `ESP_ERR_OTA_ROLLBACK_INVALID_STATE`: the running firmware has not been confirmed yet; call `esp\_ota\_mark\_app\_valid\_cancel\_rollback()` first.
-pub const ERR_OTA_ROLLBACK_INVALID_STATE: i32 = 5382;
+pub const ERR_OTA_ROLLBACK_INVALID_STATE: Code = Code::new(DOMAIN, 5382);
 /// `ESP_ERR_OTA_ALREADY_IN_PROGRESS`: another update is writing to this partition; wait for it to finish.
-pub const ERR_OTA_ALREADY_IN_PROGRESS: i32 = 5383;
+pub const ERR_OTA_ALREADY_IN_PROGRESS: Code = Code::new(DOMAIN, 5383);
 /// `ESP_ERR_OTA_SPI_MODE_MISMATCH`: the new firmware uses a different SPI flash mode; rebuild it for the current mode.
-pub const ERR_OTA_SPI_MODE_MISMATCH: i32 = 5384;
+pub const ERR_OTA_SPI_MODE_MISMATCH: Code = Code::new(DOMAIN, 5384);
 /// `ESP_OK_EFUSE_CNT`: the requested number of eFuse counter bits has been set; no action is needed.
-pub const OK_EFUSE_CNT: i32 = 5633;
+pub const OK_EFUSE_CNT: Code = Code::new(DOMAIN, 5633);
 /// `ESP_ERR_EFUSE_CNT_IS_FULL`: all bits of this eFuse field have been burned; do not write to this field again.
-pub const ERR_EFUSE_CNT_IS_FULL: i32 = 5634;
+pub const ERR_EFUSE_CNT_IS_FULL: Code = Code::new(DOMAIN, 5634);
 /// `ESP_ERR_EFUSE_REPEATED_PROG`: these eFuse bits are already burned; burn only bits that are 0.
-pub const ERR_EFUSE_REPEATED_PROG: i32 = 5635;
+pub const ERR_EFUSE_REPEATED_PROG: Code = Code::new(DOMAIN, 5635);
 /// `ESP_ERR_CODING`: the value does not fit the eFuse block's coding scheme; write the whole block at once.
-pub const ERR_CODING: i32 = 5636;
+pub const ERR_CODING: Code = Code::new(DOMAIN, 5636);
 /// `ESP_ERR_NOT_ENOUGH_UNUSED_KEY_BLOCKS`: too few eFuse blocks are free for the keys; use fewer keys.
-pub const ERR_NOT_ENOUGH_UNUSED_KEY_BLOCKS: i32 = 5637;
+pub const ERR_NOT_ENOUGH_UNUSED_KEY_BLOCKS: Code = Code::new(DOMAIN, 5637);
 /// `ESP_ERR_DAMAGED_READING`: an eFuse was burned during the read; read it again.
-pub const ERR_DAMAGED_READING: i32 = 5638;
+pub const ERR_DAMAGED_READING: Code = Code::new(DOMAIN, 5638);
 /// `ESP_ERR_BURN_WR_DIS`: the eFuse write protection was not burned, but the value may have been; read back both the value and the protection bit.
-pub const ERR_BURN_WR_DIS: i32 = 5639;
+pub const ERR_BURN_WR_DIS: Code = Code::new(DOMAIN, 5639);
 /// `ESP_ERR_IMAGE_FLASH_FAIL`: the firmware image could not be read from flash; check the flash chip and its power supply.
-pub const ERR_IMAGE_FLASH_FAIL: i32 = 8193;
+pub const ERR_IMAGE_FLASH_FAIL: Code = Code::new(DOMAIN, 8193);
 /// `ESP_ERR_IMAGE_INVALID`: the partition has no valid firmware image; reflash it.
-pub const ERR_IMAGE_INVALID: i32 = 8194;
+pub const ERR_IMAGE_INVALID: Code = Code::new(DOMAIN, 8194);
 /// `ESP_ERR_WIFI_NOT_INIT`: Wi-Fi is not initialized; call `esp\_wifi\_init()` first.
-pub const ERR_WIFI_NOT_INIT: i32 = 12289;
+pub const ERR_WIFI_NOT_INIT: Code = Code::new(DOMAIN, 12289);
 /// `ESP_ERR_WIFI_NOT_STARTED`: Wi-Fi is not started; call `esp\_wifi\_start()` first.
-pub const ERR_WIFI_NOT_STARTED: i32 = 12290;
+pub const ERR_WIFI_NOT_STARTED: Code = Code::new(DOMAIN, 12290);
 /// `ESP_ERR_WIFI_NOT_STOPPED`: Wi-Fi is still running; call `esp\_wifi\_stop()` first.
-pub const ERR_WIFI_NOT_STOPPED: i32 = 12291;
+pub const ERR_WIFI_NOT_STOPPED: Code = Code::new(DOMAIN, 12291);
 /// `ESP_ERR_WIFI_IF`: the Wi-Fi interface is unavailable in this mode; change the mode or the interface.
-pub const ERR_WIFI_IF: i32 = 12292;
+pub const ERR_WIFI_IF: Code = Code::new(DOMAIN, 12292);
 /// `ESP_ERR_WIFI_MODE`: the Wi-Fi mode does not allow this call; change it with `esp\_wifi\_set\_mode()`.
-pub const ERR_WIFI_MODE: i32 = 12293;
+pub const ERR_WIFI_MODE: Code = Code::new(DOMAIN, 12293);
 /// `ESP_ERR_WIFI_STATE`: Wi-Fi is connecting or disconnecting; wait for the connection or disconnection event, then retry.
-pub const ERR_WIFI_STATE: i32 = 12294;
+pub const ERR_WIFI_STATE: Code = Code::new(DOMAIN, 12294);
 /// `ESP_ERR_WIFI_CONN`: Wi-Fi cannot connect, usually because it is already connecting; wait for the connection event, or call `esp\_wifi\_disconnect()` first.
-pub const ERR_WIFI_CONN: i32 = 12295;
+pub const ERR_WIFI_CONN: Code = Code::new(DOMAIN, 12295);
 /// `ESP_ERR_WIFI_NVS`: Wi-Fi cannot access its settings in NVS; check that `nvs\_flash\_init()` succeeded, and verify the settings.
-pub const ERR_WIFI_NVS: i32 = 12296;
+pub const ERR_WIFI_NVS: Code = Code::new(DOMAIN, 12296);
 /// `ESP_ERR_WIFI_MAC`: the Wi-Fi MAC address is invalid; make sure that the first byte is even and that each interface has a different address.
-pub const ERR_WIFI_MAC: i32 = 12297;
+pub const ERR_WIFI_MAC: Code = Code::new(DOMAIN, 12297);
 /// `ESP_ERR_WIFI_SSID`: the SSID is invalid; use 1 to 32 bytes.
-pub const ERR_WIFI_SSID: i32 = 12298;
+pub const ERR_WIFI_SSID: Code = Code::new(DOMAIN, 12298);
 /// `ESP_ERR_WIFI_PASSWORD`: the Wi-Fi password is invalid; use 8 to 64 characters.
-pub const ERR_WIFI_PASSWORD: i32 = 12299;
+pub const ERR_WIFI_PASSWORD: Code = Code::new(DOMAIN, 12299);
 /// `ESP_ERR_WIFI_TIMEOUT`: the Wi-Fi task did not respond in time; retry if the call is idempotent.
-pub const ERR_WIFI_TIMEOUT: i32 = 12300;
+pub const ERR_WIFI_TIMEOUT: Code = Code::new(DOMAIN, 12300);
 /// `ESP_ERR_WIFI_WAKE_FAIL`: the radio failed to wake; call `esp\_wifi\_force\_wakeup\_acquire()` first.
-pub const ERR_WIFI_WAKE_FAIL: i32 = 12301;
+pub const ERR_WIFI_WAKE_FAIL: Code = Code::new(DOMAIN, 12301);
 /// `ESP_ERR_WIFI_WOULD_BLOCK`: the Wi-Fi call would block; retry shortly if a duplicate is harmless.
-pub const ERR_WIFI_WOULD_BLOCK: i32 = 12302;
+pub const ERR_WIFI_WOULD_BLOCK: Code = Code::new(DOMAIN, 12302);
 /// `ESP_ERR_WIFI_NOT_CONNECT`: the station is not connected; connect to an access point and wait for the connection event.
-pub const ERR_WIFI_NOT_CONNECT: i32 = 12303;
+pub const ERR_WIFI_NOT_CONNECT: Code = Code::new(DOMAIN, 12303);
 /// `ESP_ERR_WIFI_POST`: the Wi-Fi task's queue is full; retry shortly.
-pub const ERR_WIFI_POST: i32 = 12306;
+pub const ERR_WIFI_POST: Code = Code::new(DOMAIN, 12306);
 /// `ESP_ERR_WIFI_INIT_STATE`: Wi-Fi is initializing or deinitializing; wait for that call to finish.
-pub const ERR_WIFI_INIT_STATE: i32 = 12307;
+pub const ERR_WIFI_INIT_STATE: Code = Code::new(DOMAIN, 12307);
 /// `ESP_ERR_WIFI_STOP_STATE`: Wi-Fi is stopping; wait until it has stopped, then start it.
-pub const ERR_WIFI_STOP_STATE: i32 = 12308;
+pub const ERR_WIFI_STOP_STATE: Code = Code::new(DOMAIN, 12308);
 /// `ESP_ERR_WIFI_NOT_ASSOC`: the station is not associated with an access point; connect first.
-pub const ERR_WIFI_NOT_ASSOC: i32 = 12309;
+pub const ERR_WIFI_NOT_ASSOC: Code = Code::new(DOMAIN, 12309);
 /// `ESP_ERR_WIFI_TX_DISALLOW`: transmission is not allowed right now; retry later.
-pub const ERR_WIFI_TX_DISALLOW: i32 = 12310;
+pub const ERR_WIFI_TX_DISALLOW: Code = Code::new(DOMAIN, 12310);
 /// `ESP_ERR_WIFI_TWT_FULL`: all eight target wake time (TWT) flows are in use; tear down an existing flow.
-pub const ERR_WIFI_TWT_FULL: i32 = 12311;
+pub const ERR_WIFI_TWT_FULL: Code = Code::new(DOMAIN, 12311);
 /// `ESP_ERR_WIFI_TWT_SETUP_TIMEOUT`: the TWT setup request timed out; request the agreement again.
-pub const ERR_WIFI_TWT_SETUP_TIMEOUT: i32 = 12312;
+pub const ERR_WIFI_TWT_SETUP_TIMEOUT: Code = Code::new(DOMAIN, 12312);
 /// `ESP_ERR_WIFI_TWT_SETUP_TXFAIL`: the transmission of a TWT setup frame failed; request the agreement again.
-pub const ERR_WIFI_TWT_SETUP_TXFAIL: i32 = 12313;
+pub const ERR_WIFI_TWT_SETUP_TXFAIL: Code = Code::new(DOMAIN, 12313);
 /// `ESP_ERR_WIFI_TWT_SETUP_REJECT`: the access point rejected the TWT setup; request different wake times, or do not use TWT.
-pub const ERR_WIFI_TWT_SETUP_REJECT: i32 = 12314;
+pub const ERR_WIFI_TWT_SETUP_REJECT: Code = Code::new(DOMAIN, 12314);
 /// `ESP_ERR_WIFI_DISCARD`: the Wi-Fi driver discarded the frame; retry if a duplicate is harmless.
-pub const ERR_WIFI_DISCARD: i32 = 12315;
+pub const ERR_WIFI_DISCARD: Code = Code::new(DOMAIN, 12315);
 /// `ESP_ERR_WIFI_ROC_IN_PROGRESS`: a remain-on-channel operation is in progress; wait for its completion event.
-pub const ERR_WIFI_ROC_IN_PROGRESS: i32 = 12316;
+pub const ERR_WIFI_ROC_IN_PROGRESS: Code = Code::new(DOMAIN, 12316);
 /// `ESP_ERR_WIFI_REGISTRAR`: the WPS registrar role is not supported; enter the password manually.
-pub const ERR_WIFI_REGISTRAR: i32 = 12339;
+pub const ERR_WIFI_REGISTRAR: Code = Code::new(DOMAIN, 12339);
 /// `ESP_ERR_WIFI_WPS_TYPE`: the WPS type is invalid; use the push-button or PIN method.
-pub const ERR_WIFI_WPS_TYPE: i32 = 12340;
+pub const ERR_WIFI_WPS_TYPE: Code = Code::new(DOMAIN, 12340);
 /// `ESP_ERR_WIFI_WPS_SM`: WPS is not enabled; call `esp\_wifi\_wps\_enable()` first.
-pub const ERR_WIFI_WPS_SM: i32 = 12341;
+pub const ERR_WIFI_WPS_SM: Code = Code::new(DOMAIN, 12341);
 /// `ESP_ERR_ESPNOW_NOT_INIT`: ESP-NOW is not initialized; call `esp\_now\_init()` after starting Wi-Fi.
-pub const ERR_ESPNOW_NOT_INIT: i32 = 12389;
+pub const ERR_ESPNOW_NOT_INIT: Code = Code::new(DOMAIN, 12389);
 /// `ESP_ERR_ESPNOW_ARG`: an ESP-NOW argument is invalid; check the arguments, for example for a payload larger than 250 bytes.
-pub const ERR_ESPNOW_ARG: i32 = 12390;
+pub const ERR_ESPNOW_ARG: Code = Code::new(DOMAIN, 12390);
 /// `ESP_ERR_ESPNOW_NO_MEM`: ESP-NOW is out of buffers; wait for the send callback before sending again.
-pub const ERR_ESPNOW_NO_MEM: i32 = 12391;
+pub const ERR_ESPNOW_NO_MEM: Code = Code::new(DOMAIN, 12391);
 /// `ESP_ERR_ESPNOW_FULL`: the ESP-NOW peer list is full (20 peers); delete a peer.
-pub const ERR_ESPNOW_FULL: i32 = 12392;
+pub const ERR_ESPNOW_FULL: Code = Code::new(DOMAIN, 12392);
 /// `ESP_ERR_ESPNOW_NOT_FOUND`: the ESP-NOW peer was not found; call `esp\_now\_add\_peer()` first.
-pub const ERR_ESPNOW_NOT_FOUND: i32 = 12393;
+pub const ERR_ESPNOW_NOT_FOUND: Code = Code::new(DOMAIN, 12393);
 /// `ESP_ERR_ESPNOW_INTERNAL`: ESP-NOW encountered an internal error; check what the peer received before resending.
-pub const ERR_ESPNOW_INTERNAL: i32 = 12394;
+pub const ERR_ESPNOW_INTERNAL: Code = Code::new(DOMAIN, 12394);
 /// `ESP_ERR_ESPNOW_EXIST`: the ESP-NOW peer already exists; keep the existing entry, or update it with `esp\_now\_mod\_peer()`.
-pub const ERR_ESPNOW_EXIST: i32 = 12395;
+pub const ERR_ESPNOW_EXIST: Code = Code::new(DOMAIN, 12395);
 /// `ESP_ERR_ESPNOW_IF`: the ESP-NOW peer's Wi-Fi interface is down; set `ifidx` to the active interface.
-pub const ERR_ESPNOW_IF: i32 = 12396;
+pub const ERR_ESPNOW_IF: Code = Code::new(DOMAIN, 12396);
 /// `ESP_ERR_ESPNOW_CHAN`: the ESP-NOW peer's channel differs from the Wi-Fi channel; use the same channel for both, or set the peer's channel to 0.
-pub const ERR_ESPNOW_CHAN: i32 = 12397;
+pub const ERR_ESPNOW_CHAN: Code = Code::new(DOMAIN, 12397);
 /// `ESP_ERR_DPP_FAILURE`: Easy Connect (DPP) failed for an unspecified reason; start over with a new QR code.
-pub const ERR_DPP_FAILURE: i32 = 12439;
+pub const ERR_DPP_FAILURE: Code = Code::new(DOMAIN, 12439);
 /// `ESP_ERR_DPP_TX_FAILURE`: an Easy Connect (DPP) frame was not acknowledged; move the devices closer together and start over.
-pub const ERR_DPP_TX_FAILURE: i32 = 12440;
+pub const ERR_DPP_TX_FAILURE: Code = Code::new(DOMAIN, 12440);
 /// `ESP_ERR_DPP_INVALID_ATTR`: the phone sent an invalid Easy Connect (DPP) attribute; try another phone.
-pub const ERR_DPP_INVALID_ATTR: i32 = 12441;
+pub const ERR_DPP_INVALID_ATTR: Code = Code::new(DOMAIN, 12441);
 /// `ESP_ERR_DPP_AUTH_TIMEOUT`: Easy Connect (DPP) authentication timed out; start over.
-pub const ERR_DPP_AUTH_TIMEOUT: i32 = 12442;
+pub const ERR_DPP_AUTH_TIMEOUT: Code = Code::new(DOMAIN, 12442);
 /// `ESP_ERR_DPP_INVALID_LIST`: the Easy Connect (DPP) channel list is invalid; specify at most five channels.
-pub const ERR_DPP_INVALID_LIST: i32 = 12443;
+pub const ERR_DPP_INVALID_LIST: Code = Code::new(DOMAIN, 12443);
 /// `ESP_ERR_DPP_CONF_TIMEOUT`: Easy Connect (DPP) configuration timed out; start over.
-pub const ERR_DPP_CONF_TIMEOUT: i32 = 12444;
+pub const ERR_DPP_CONF_TIMEOUT: Code = Code::new(DOMAIN, 12444);
 /// `ESP_ERR_MESH_WIFI_NOT_START`: the mesh requires Wi-Fi; start Wi-Fi first.
-pub const ERR_MESH_WIFI_NOT_START: i32 = 16385;
+pub const ERR_MESH_WIFI_NOT_START: Code = Code::new(DOMAIN, 16385);
 /// `ESP_ERR_MESH_NOT_INIT`: the mesh is not initialized; call `esp\_mesh\_init()` first.
-pub const ERR_MESH_NOT_INIT: i32 = 16386;
+pub const ERR_MESH_NOT_INIT: Code = Code::new(DOMAIN, 16386);
 /// `ESP_ERR_MESH_NOT_CONFIG`: the mesh is not configured; call `esp\_mesh\_set\_config()` first.
-pub const ERR_MESH_NOT_CONFIG: i32 = 16387;
+pub const ERR_MESH_NOT_CONFIG: Code = Code::new(DOMAIN, 16387);
 /// `ESP_ERR_MESH_NOT_START`: the mesh is not started; call `esp\_mesh\_start()` first.
-pub const ERR_MESH_NOT_START: i32 = 16388;
+pub const ERR_MESH_NOT_START: Code = Code::new(DOMAIN, 16388);
 /// `ESP_ERR_MESH_NOT_SUPPORT`: the mesh does not support this feature yet; do not use the feature.
-pub const ERR_MESH_NOT_SUPPORT: i32 = 16389;
+pub const ERR_MESH_NOT_SUPPORT: Code = Code::new(DOMAIN, 16389);
 /// `ESP_ERR_MESH_NOT_ALLOWED`: this mesh node's role or state does not allow the call; make the call on the root node, or change the node's state.
-pub const ERR_MESH_NOT_ALLOWED: i32 = 16390;
+pub const ERR_MESH_NOT_ALLOWED: Code = Code::new(DOMAIN, 16390);
 /// `ESP_ERR_MESH_NO_MEMORY`: the mesh is out of memory; send less data, or send it more slowly.
-pub const ERR_MESH_NO_MEMORY: i32 = 16391;
+pub const ERR_MESH_NO_MEMORY: Code = Code::new(DOMAIN, 16391);
 /// `ESP_ERR_MESH_ARGUMENT`: a mesh argument is invalid; check the arguments against the ESP-WIFI-MESH documentation.
-pub const ERR_MESH_ARGUMENT: i32 = 16392;
+pub const ERR_MESH_ARGUMENT: Code = Code::new(DOMAIN, 16392);
 /// `ESP_ERR_MESH_EXCEED_MTU`: the packet exceeds `MESH\_MTU`; split it.
-pub const ERR_MESH_EXCEED_MTU: i32 = 16393;
+pub const ERR_MESH_EXCEED_MTU: Code = Code::new(DOMAIN, 16393);
 /// `ESP_ERR_MESH_TIMEOUT`: the packet was not forwarded in time; check whether the destination received it.
-pub const ERR_MESH_TIMEOUT: i32 = 16394;
+pub const ERR_MESH_TIMEOUT: Code = Code::new(DOMAIN, 16394);
 /// `ESP_ERR_MESH_DISCONNECTED`: the node lost its parent; wait for the mesh to find a new parent, and verify delivery before retrying.
-pub const ERR_MESH_DISCONNECTED: i32 = 16395;
+pub const ERR_MESH_DISCONNECTED: Code = Code::new(DOMAIN, 16395);
 /// `ESP_ERR_MESH_QUEUE_FAIL`: a mesh queue failed; restart the mesh if this persists, and verify delivery before retrying.
-pub const ERR_MESH_QUEUE_FAIL: i32 = 16396;
+pub const ERR_MESH_QUEUE_FAIL: Code = Code::new(DOMAIN, 16396);
 /// `ESP_ERR_MESH_QUEUE_FULL`: the mesh queue is full; send more slowly.
-pub const ERR_MESH_QUEUE_FULL: i32 = 16397;
+pub const ERR_MESH_QUEUE_FULL: Code = Code::new(DOMAIN, 16397);
 /// `ESP_ERR_MESH_NO_PARENT_FOUND`: no parent node or router is in range; check the mesh ID, channel and distance.
-pub const ERR_MESH_NO_PARENT_FOUND: i32 = 16398;
+pub const ERR_MESH_NO_PARENT_FOUND: Code = Code::new(DOMAIN, 16398);
 /// `ESP_ERR_MESH_NO_ROUTE_FOUND`: the mesh has no route to this node; wait until the node has joined.
-pub const ERR_MESH_NO_ROUTE_FOUND: i32 = 16399;
+pub const ERR_MESH_NO_ROUTE_FOUND: Code = Code::new(DOMAIN, 16399);
 /// `ESP_ERR_MESH_OPTION_NULL`: the mesh packet contains no option; process the packet without an option.
-pub const ERR_MESH_OPTION_NULL: i32 = 16400;
+pub const ERR_MESH_OPTION_NULL: Code = Code::new(DOMAIN, 16400);
 /// `ESP_ERR_MESH_OPTION_UNKNOWN`: the mesh packet option is unknown; remove it.
-pub const ERR_MESH_OPTION_UNKNOWN: i32 = 16401;
+pub const ERR_MESH_OPTION_UNKNOWN: Code = Code::new(DOMAIN, 16401);
 /// `ESP_ERR_MESH_XON_NO_WINDOW`: the parent's flow control window is closed; send more slowly.
-pub const ERR_MESH_XON_NO_WINDOW: i32 = 16402;
+pub const ERR_MESH_XON_NO_WINDOW: Code = Code::new(DOMAIN, 16402);
 /// `ESP_ERR_MESH_INTERFACE`: the mesh's Wi-Fi interface failed; restart the mesh if this persists, and verify delivery before retrying.
-pub const ERR_MESH_INTERFACE: i32 = 16403;
+pub const ERR_MESH_INTERFACE: Code = Code::new(DOMAIN, 16403);
 /// `ESP_ERR_MESH_DISCARD_DUPLICATE`: a duplicate mesh packet was discarded; no action is needed.
-pub const ERR_MESH_DISCARD_DUPLICATE: i32 = 16404;
+pub const ERR_MESH_DISCARD_DUPLICATE: Code = Code::new(DOMAIN, 16404);
 /// `ESP_ERR_MESH_DISCARD`: the mesh discarded the packet; retry if a duplicate is harmless.
-pub const ERR_MESH_DISCARD: i32 = 16405;
+pub const ERR_MESH_DISCARD: Code = Code::new(DOMAIN, 16405);
 /// `ESP_ERR_MESH_VOTING`: the mesh is electing a root node; wait for the election to finish before sending.
-pub const ERR_MESH_VOTING: i32 = 16406;
+pub const ERR_MESH_VOTING: Code = Code::new(DOMAIN, 16406);
 /// `ESP_ERR_MESH_XMIT`: the packet was sent, but an error occurred; check whether the destination received it.
-pub const ERR_MESH_XMIT: i32 = 16407;
+pub const ERR_MESH_XMIT: Code = Code::new(DOMAIN, 16407);
 /// `ESP_ERR_MESH_QUEUE_READ`: a mesh queue could not be read; restart the mesh if this persists.
-pub const ERR_MESH_QUEUE_READ: i32 = 16408;
+pub const ERR_MESH_QUEUE_READ: Code = Code::new(DOMAIN, 16408);
 /// `ESP_ERR_MESH_PS`: mesh power saving is not configured; enable or disable it before `esp\_mesh\_start()`.
-pub const ERR_MESH_PS: i32 = 16409;
+pub const ERR_MESH_PS: Code = Code::new(DOMAIN, 16409);
 /// `ESP_ERR_MESH_RECV_RELEASE`: the wait in `esp\_mesh\_recv\_toDS()` was released without a packet; call it again if needed.
-pub const ERR_MESH_RECV_RELEASE: i32 = 16410;
+pub const ERR_MESH_RECV_RELEASE: Code = Code::new(DOMAIN, 16410);
 /// `ESP_ERR_ESP_NETIF_INVALID_PARAMS`: an esp\_netif argument is invalid; check the arguments against the esp\_netif documentation.
-pub const ERR_ESP_NETIF_INVALID_PARAMS: i32 = 20481;
+pub const ERR_ESP_NETIF_INVALID_PARAMS: Code = Code::new(DOMAIN, 20481);
 /// `ESP_ERR_ESP_NETIF_IF_NOT_READY`: the network interface is not up; wait for the event that signals that it is up.
-pub const ERR_ESP_NETIF_IF_NOT_READY: i32 = 20482;
+pub const ERR_ESP_NETIF_IF_NOT_READY: Code = Code::new(DOMAIN, 20482);
 /// `ESP_ERR_ESP_NETIF_DHCPC_START_FAILED`: the DHCP client failed to start; restart the interface.
-pub const ERR_ESP_NETIF_DHCPC_START_FAILED: i32 = 20483;
+pub const ERR_ESP_NETIF_DHCPC_START_FAILED: Code = Code::new(DOMAIN, 20483);
 /// `ESP_ERR_ESP_NETIF_DHCP_ALREADY_STARTED`: DHCP is already running; no action is needed.
-pub const ERR_ESP_NETIF_DHCP_ALREADY_STARTED: i32 = 20484;
+pub const ERR_ESP_NETIF_DHCP_ALREADY_STARTED: Code = Code::new(DOMAIN, 20484);
 /// `ESP_ERR_ESP_NETIF_DHCP_ALREADY_STOPPED`: DHCP is already stopped; no action is needed.
-pub const ERR_ESP_NETIF_DHCP_ALREADY_STOPPED: i32 = 20485;
+pub const ERR_ESP_NETIF_DHCP_ALREADY_STOPPED: Code = Code::new(DOMAIN, 20485);
 /// `ESP_ERR_ESP_NETIF_NO_MEM`: a network interface could not be allocated; free up memory.
-pub const ERR_ESP_NETIF_NO_MEM: i32 = 20486;
+pub const ERR_ESP_NETIF_NO_MEM: Code = Code::new(DOMAIN, 20486);
 /// `ESP_ERR_ESP_NETIF_DHCP_NOT_STOPPED`: an address cannot be set while DHCP is running; call `esp\_netif\_dhcpc\_stop()` first, or `esp\_netif\_dhcps\_stop()` for a DHCP server.
-pub const ERR_ESP_NETIF_DHCP_NOT_STOPPED: i32 = 20487;
+pub const ERR_ESP_NETIF_DHCP_NOT_STOPPED: Code = Code::new(DOMAIN, 20487);
 /// `ESP_ERR_ESP_NETIF_DRIVER_ATTACH_FAILED`: the driver could not be attached to this interface; attach a matching driver.
-pub const ERR_ESP_NETIF_DRIVER_ATTACH_FAILED: i32 = 20488;
+pub const ERR_ESP_NETIF_DRIVER_ATTACH_FAILED: Code = Code::new(DOMAIN, 20488);
 /// `ESP_ERR_ESP_NETIF_INIT_FAILED`: esp\_netif failed to initialize; check the preceding log lines, and make sure that enough memory is free.
-pub const ERR_ESP_NETIF_INIT_FAILED: i32 = 20489;
+pub const ERR_ESP_NETIF_INIT_FAILED: Code = Code::new(DOMAIN, 20489);
 /// `ESP_ERR_ESP_NETIF_DNS_NOT_CONFIGURED`: no DNS server is configured; use DHCP, or call `esp\_netif\_set\_dns\_info()`.
-pub const ERR_ESP_NETIF_DNS_NOT_CONFIGURED: i32 = 20490;
+pub const ERR_ESP_NETIF_DNS_NOT_CONFIGURED: Code = Code::new(DOMAIN, 20490);
 /// `ESP_ERR_ESP_NETIF_MLD6_FAILED`: the interface could not join an IPv6 multicast group; check that IPv6 is enabled.
-pub const ERR_ESP_NETIF_MLD6_FAILED: i32 = 20491;
+pub const ERR_ESP_NETIF_MLD6_FAILED: Code = Code::new(DOMAIN, 20491);
 /// `ESP_ERR_ESP_NETIF_IP6_ADDR_FAILED`: the IPv6 address was rejected; check the address and how many addresses the interface already has.
-pub const ERR_ESP_NETIF_IP6_ADDR_FAILED: i32 = 20492;
+pub const ERR_ESP_NETIF_IP6_ADDR_FAILED: Code = Code::new(DOMAIN, 20492);
 /// `ESP_ERR_ESP_NETIF_DHCPS_START_FAILED`: the DHCP server failed to start; set the interface's address and netmask first.
-pub const ERR_ESP_NETIF_DHCPS_START_FAILED: i32 = 20493;
+pub const ERR_ESP_NETIF_DHCPS_START_FAILED: Code = Code::new(DOMAIN, 20493);
 /// `ESP_ERR_ESP_NETIF_TX_FAILED`: the driver failed to send a packet; let TCP retransmit it.
-pub const ERR_ESP_NETIF_TX_FAILED: i32 = 20494;
+pub const ERR_ESP_NETIF_TX_FAILED: Code = Code::new(DOMAIN, 20494);
 /// `ESP_ERR_FLASH_OP_FAIL`: the flash operation failed, possibly after a partial write; read the region back.
-pub const ERR_FLASH_OP_FAIL: i32 = 24577;
+pub const ERR_FLASH_OP_FAIL: Code = Code::new(DOMAIN, 24577);
 /// `ESP_ERR_FLASH_OP_TIMEOUT`: the flash operation timed out; read the region back, and check the power supply.
-pub const ERR_FLASH_OP_TIMEOUT: i32 = 24578;
+pub const ERR_FLASH_OP_TIMEOUT: Code = Code::new(DOMAIN, 24578);
 /// `ESP_ERR_FLASH_NOT_INITIALISED`: the flash chip is not initialized; call `esp\_flash\_init()` first.
-pub const ERR_FLASH_NOT_INITIALISED: i32 = 24579;
+pub const ERR_FLASH_NOT_INITIALISED: Code = Code::new(DOMAIN, 24579);
 /// `ESP_ERR_FLASH_UNSUPPORTED_HOST`: this SPI bus does not support the flash operation; use another bus.
-pub const ERR_FLASH_UNSUPPORTED_HOST: i32 = 24580;
+pub const ERR_FLASH_UNSUPPORTED_HOST: Code = Code::new(DOMAIN, 24580);
 /// `ESP_ERR_FLASH_UNSUPPORTED_CHIP`: this flash chip does not support the operation; enable its driver in menuconfig.
-pub const ERR_FLASH_UNSUPPORTED_CHIP: i32 = 24581;
+pub const ERR_FLASH_UNSUPPORTED_CHIP: Code = Code::new(DOMAIN, 24581);
 /// `ESP_ERR_FLASH_PROTECTED`: the flash chip is write-protected; unlock it with `esp\_flash\_set\_chip\_write\_protect()`.
-pub const ERR_FLASH_PROTECTED: i32 = 24582;
+pub const ERR_FLASH_PROTECTED: Code = Code::new(DOMAIN, 24582);
 /// `ESP_ERR_HTTP_MAX_REDIRECT`: there were too many redirects; use the final URL, or raise `max\_redirection\_count`.
-pub const ERR_HTTP_MAX_REDIRECT: i32 = 28673;
+pub const ERR_HTTP_MAX_REDIRECT: Code = Code::new(DOMAIN, 28673);
 /// `ESP_ERR_HTTP_CONNECT`: the client could not connect to the server or to the target of a redirect; check the esp-tls log lines for an address, port, certificate or memory problem.
-pub const ERR_HTTP_CONNECT: i32 = 28674;
+pub const ERR_HTTP_CONNECT: Code = Code::new(DOMAIN, 28674);
 /// `ESP_ERR_HTTP_WRITE_DATA`: the request was not sent completely; reconnect, and verify any write before retrying.
-pub const ERR_HTTP_WRITE_DATA: i32 = 28675;
+pub const ERR_HTTP_WRITE_DATA: Code = Code::new(DOMAIN, 28675);
 /// `ESP_ERR_HTTP_FETCH_HEADER`: the request was sent, but no response header arrived; raise `timeout\_ms`, and verify any write before retrying.
-pub const ERR_HTTP_FETCH_HEADER: i32 = 28676;
+pub const ERR_HTTP_FETCH_HEADER: Code = Code::new(DOMAIN, 28676);
 /// `ESP_ERR_HTTP_INVALID_TRANSPORT`: the URL scheme is not supported; use `http://` or `https://`, or enable TLS.
-pub const ERR_HTTP_INVALID_TRANSPORT: i32 = 28677;
+pub const ERR_HTTP_INVALID_TRANSPORT: Code = Code::new(DOMAIN, 28677);
 /// `ESP_ERR_HTTP_CONNECTING`: the HTTP client is still connecting; call `esp\_http\_client\_perform()` again on the same client.
-pub const ERR_HTTP_CONNECTING: i32 = 28678;
+pub const ERR_HTTP_CONNECTING: Code = Code::new(DOMAIN, 28678);
 /// `ESP_ERR_HTTP_EAGAIN`: the response has not arrived yet; call `esp\_http\_client\_perform()` again on the same client, or verify any write before retrying on a new one.
-pub const ERR_HTTP_EAGAIN: i32 = 28679;
+pub const ERR_HTTP_EAGAIN: Code = Code::new(DOMAIN, 28679);
 /// `ESP_ERR_HTTP_CONNECTION_CLOSED`: the server closed the connection before the response was complete; reconnect, and verify any write before retrying.
-pub const ERR_HTTP_CONNECTION_CLOSED: i32 = 28680;
+pub const ERR_HTTP_CONNECTION_CLOSED: Code = Code::new(DOMAIN, 28680);
 /// `ESP_ERR_HTTP_NOT_MODIFIED`: the resource was not modified (304); use the cached copy.
-pub const ERR_HTTP_NOT_MODIFIED: i32 = 28681;
+pub const ERR_HTTP_NOT_MODIFIED: Code = Code::new(DOMAIN, 28681);
 /// `ESP_ERR_HTTP_RANGE_NOT_SATISFIABLE`: the requested range is not satisfiable (416); restart the download from offset 0.
-pub const ERR_HTTP_RANGE_NOT_SATISFIABLE: i32 = 28682;
+pub const ERR_HTTP_RANGE_NOT_SATISFIABLE: Code = Code::new(DOMAIN, 28682);
 /// `ESP_ERR_HTTP_READ_TIMEOUT`: reading the response timed out; raise `timeout\_ms`, and verify any write before retrying.
-pub const ERR_HTTP_READ_TIMEOUT: i32 = 28683;
+pub const ERR_HTTP_READ_TIMEOUT: Code = Code::new(DOMAIN, 28683);
 /// `ESP_ERR_HTTP_INCOMPLETE_DATA`: the response was incomplete; verify any write before retrying.
-pub const ERR_HTTP_INCOMPLETE_DATA: i32 = 28684;
+pub const ERR_HTTP_INCOMPLETE_DATA: Code = Code::new(DOMAIN, 28684);
 /// `ESP_ERR_HTTP_REDIRECT_DOWNGRADE`: a redirect from HTTPS to HTTP was refused; use the correct URL.
-pub const ERR_HTTP_REDIRECT_DOWNGRADE: i32 = 28685;
+pub const ERR_HTTP_REDIRECT_DOWNGRADE: Code = Code::new(DOMAIN, 28685);
 /// `ESP_ERR_HTTP_HEADER_TOO_LONG`: a request header is too long; raise `buffer\_size\_tx`.
-pub const ERR_HTTP_HEADER_TOO_LONG: i32 = 28686;
+pub const ERR_HTTP_HEADER_TOO_LONG: Code = Code::new(DOMAIN, 28686);
 /// `ESP_ERR_ESP_TLS_CANNOT_RESOLVE_HOSTNAME`: the host name could not be resolved; check the name, the network and the DNS server.
-pub const ERR_ESP_TLS_CANNOT_RESOLVE_HOSTNAME: i32 = 32769;
+pub const ERR_ESP_TLS_CANNOT_RESOLVE_HOSTNAME: Code = Code::new(DOMAIN, 32769);
 /// `ESP_ERR_ESP_TLS_CANNOT_CREATE_SOCKET`: no socket is available; close unused sockets, or raise `CONFIG\_LWIP\_MAX\_SOCKETS`.
-pub const ERR_ESP_TLS_CANNOT_CREATE_SOCKET: i32 = 32770;
+pub const ERR_ESP_TLS_CANNOT_CREATE_SOCKET: Code = Code::new(DOMAIN, 32770);
 /// `ESP_ERR_ESP_TLS_UNSUPPORTED_PROTOCOL_FAMILY`: the address family is not supported; use IPv4 or IPv6.
-pub const ERR_ESP_TLS_UNSUPPORTED_PROTOCOL_FAMILY: i32 = 32771;
+pub const ERR_ESP_TLS_UNSUPPORTED_PROTOCOL_FAMILY: Code = Code::new(DOMAIN, 32771);
 /// `ESP_ERR_ESP_TLS_FAILED_CONNECT_TO_HOST`: the client could not connect to the server; check the address and port, then retry later.
-pub const ERR_ESP_TLS_FAILED_CONNECT_TO_HOST: i32 = 32772;
+pub const ERR_ESP_TLS_FAILED_CONNECT_TO_HOST: Code = Code::new(DOMAIN, 32772);
 /// `ESP_ERR_ESP_TLS_SOCKET_SETOPT_FAILED`: a socket option was rejected; remove the keep-alive, interface or timeout option.
-pub const ERR_ESP_TLS_SOCKET_SETOPT_FAILED: i32 = 32773;
+pub const ERR_ESP_TLS_SOCKET_SETOPT_FAILED: Code = Code::new(DOMAIN, 32773);
 /// `ESP_ERR_ESP_TLS_CONNECTION_TIMEOUT`: the esp-tls connection attempt timed out; check the address, port and firewall, then retry.
-pub const ERR_ESP_TLS_CONNECTION_TIMEOUT: i32 = 32774;
+pub const ERR_ESP_TLS_CONNECTION_TIMEOUT: Code = Code::new(DOMAIN, 32774);
 /// `ESP_ERR_ESP_TLS_SE_FAILED`: the secure element did not provide a key; check its wiring and the key slot.
-pub const ERR_ESP_TLS_SE_FAILED: i32 = 32775;
+pub const ERR_ESP_TLS_SE_FAILED: Code = Code::new(DOMAIN, 32775);
 /// `ESP_ERR_ESP_TLS_TCP_CLOSED_FIN`: the server closed the connection; check the server's log, reconnect, and verify any write before retrying.
-pub const ERR_ESP_TLS_TCP_CLOSED_FIN: i32 = 32776;
+pub const ERR_ESP_TLS_TCP_CLOSED_FIN: Code = Code::new(DOMAIN, 32776);
 /// `ESP_ERR_ESP_TLS_SERVER_HANDSHAKE_TIMEOUT`: the client did not finish the TLS handshake in time; wait for the client to reconnect.
-pub const ERR_ESP_TLS_SERVER_HANDSHAKE_TIMEOUT: i32 = 32777;
+pub const ERR_ESP_TLS_SERVER_HANDSHAKE_TIMEOUT: Code = Code::new(DOMAIN, 32777);
 /// `ESP_ERR_MBEDTLS_CERT_PARTLY_OK`: some CA certificates could not be parsed; check the PEM data and the amount of free memory.
-pub const ERR_MBEDTLS_CERT_PARTLY_OK: i32 = 32784;
+pub const ERR_MBEDTLS_CERT_PARTLY_OK: Code = Code::new(DOMAIN, 32784);
 /// `ESP_ERR_MBEDTLS_CTR_DRBG_SEED_FAILED`: mbedTLS could not seed its random generator; check the build's entropy source.
-pub const ERR_MBEDTLS_CTR_DRBG_SEED_FAILED: i32 = 32785;
+pub const ERR_MBEDTLS_CTR_DRBG_SEED_FAILED: Code = Code::new(DOMAIN, 32785);
 /// `ESP_ERR_MBEDTLS_SSL_SET_HOSTNAME_FAILED`: mbedTLS could not set the host name; shorten it, or free up memory.
-pub const ERR_MBEDTLS_SSL_SET_HOSTNAME_FAILED: i32 = 32786;
+pub const ERR_MBEDTLS_SSL_SET_HOSTNAME_FAILED: Code = Code::new(DOMAIN, 32786);
 /// `ESP_ERR_MBEDTLS_SSL_CONFIG_DEFAULTS_FAILED`: mbedTLS could not allocate its configuration; free up memory.
-pub const ERR_MBEDTLS_SSL_CONFIG_DEFAULTS_FAILED: i32 = 32787;
+pub const ERR_MBEDTLS_SSL_CONFIG_DEFAULTS_FAILED: Code = Code::new(DOMAIN, 32787);
 /// `ESP_ERR_MBEDTLS_SSL_CONF_ALPN_PROTOCOLS_FAILED`: an ALPN protocol name is empty or too long; fix the ALPN list.
-pub const ERR_MBEDTLS_SSL_CONF_ALPN_PROTOCOLS_FAILED: i32 = 32788;
+pub const ERR_MBEDTLS_SSL_CONF_ALPN_PROTOCOLS_FAILED: Code = Code::new(DOMAIN, 32788);
 /// `ESP_ERR_MBEDTLS_X509_CRT_PARSE_FAILED`: an embedded certificate could not be parsed; use DER, or PEM with the final NUL included in the length.
-pub const ERR_MBEDTLS_X509_CRT_PARSE_FAILED: i32 = 32789;
+pub const ERR_MBEDTLS_X509_CRT_PARSE_FAILED: Code = Code::new(DOMAIN, 32789);
 /// `ESP_ERR_MBEDTLS_SSL_CONF_OWN_CERT_FAILED`: the device's certificate and key were rejected; check that they match.
-pub const ERR_MBEDTLS_SSL_CONF_OWN_CERT_FAILED: i32 = 32790;
+pub const ERR_MBEDTLS_SSL_CONF_OWN_CERT_FAILED: Code = Code::new(DOMAIN, 32790);
 /// `ESP_ERR_MBEDTLS_SSL_SETUP_FAILED`: TLS setup failed because no CA certificate is set or 40 KB of heap is not available; check the previous log line, then set `crt\_bundle\_attach` or `cert\_pem`, or free up memory.
-pub const ERR_MBEDTLS_SSL_SETUP_FAILED: i32 = 32791;
+pub const ERR_MBEDTLS_SSL_SETUP_FAILED: Code = Code::new(DOMAIN, 32791);
 /// `ESP_ERR_MBEDTLS_SSL_WRITE_FAILED`: the TLS write did not complete; reconnect, and verify the write before retrying.
-pub const ERR_MBEDTLS_SSL_WRITE_FAILED: i32 = 32792;
+pub const ERR_MBEDTLS_SSL_WRITE_FAILED: Code = Code::new(DOMAIN, 32792);
 /// `ESP_ERR_MBEDTLS_PK_PARSE_KEY_FAILED`: the device's private key could not be parsed; check its format and password.
-pub const ERR_MBEDTLS_PK_PARSE_KEY_FAILED: i32 = 32793;
+pub const ERR_MBEDTLS_PK_PARSE_KEY_FAILED: Code = Code::new(DOMAIN, 32793);
 /// `ESP_ERR_MBEDTLS_SSL_HANDSHAKE_FAILED`: the TLS handshake failed; check the mbedTLS code in the previous log line for a certificate, clock or memory error.
-pub const ERR_MBEDTLS_SSL_HANDSHAKE_FAILED: i32 = 32794;
+pub const ERR_MBEDTLS_SSL_HANDSHAKE_FAILED: Code = Code::new(DOMAIN, 32794);
 /// `ESP_ERR_MBEDTLS_SSL_CONF_PSK_FAILED`: the pre-shared key was rejected; check the key, and make sure that PSK is enabled in the build.
-pub const ERR_MBEDTLS_SSL_CONF_PSK_FAILED: i32 = 32795;
+pub const ERR_MBEDTLS_SSL_CONF_PSK_FAILED: Code = Code::new(DOMAIN, 32795);
 /// `ESP_ERR_MBEDTLS_SSL_TICKET_SETUP_FAILED`: session tickets could not be set up; free up memory, or disable them.
-pub const ERR_MBEDTLS_SSL_TICKET_SETUP_FAILED: i32 = 32796;
+pub const ERR_MBEDTLS_SSL_TICKET_SETUP_FAILED: Code = Code::new(DOMAIN, 32796);
 /// `ESP_ERR_MBEDTLS_SSL_READ_FAILED`: the TLS read failed; reconnect, and verify any write before retrying.
-pub const ERR_MBEDTLS_SSL_READ_FAILED: i32 = 32797;
+pub const ERR_MBEDTLS_SSL_READ_FAILED: Code = Code::new(DOMAIN, 32797);
 /// `ESP_ERR_WOLFSSL_SSL_SET_HOSTNAME_FAILED`: wolfSSL rejected the host name; check the name. No current release sends it.
-pub const ERR_WOLFSSL_SSL_SET_HOSTNAME_FAILED: i32 = 32817;
+pub const ERR_WOLFSSL_SSL_SET_HOSTNAME_FAILED: Code = Code::new(DOMAIN, 32817);
 /// `ESP_ERR_WOLFSSL_SSL_CONF_ALPN_PROTOCOLS_FAILED`: wolfSSL rejected the ALPN list; check the protocol names. No current release sends it.
-pub const ERR_WOLFSSL_SSL_CONF_ALPN_PROTOCOLS_FAILED: i32 = 32818;
+pub const ERR_WOLFSSL_SSL_CONF_ALPN_PROTOCOLS_FAILED: Code = Code::new(DOMAIN, 32818);
 /// `ESP_ERR_WOLFSSL_CERT_VERIFY_SETUP_FAILED`: wolfSSL could not parse an embedded certificate; check its format. No current release sends it.
-pub const ERR_WOLFSSL_CERT_VERIFY_SETUP_FAILED: i32 = 32819;
+pub const ERR_WOLFSSL_CERT_VERIFY_SETUP_FAILED: Code = Code::new(DOMAIN, 32819);
 /// `ESP_ERR_WOLFSSL_KEY_VERIFY_SETUP_FAILED`: wolfSSL could not parse the device's private key; check its format. No current release sends it.
-pub const ERR_WOLFSSL_KEY_VERIFY_SETUP_FAILED: i32 = 32820;
+pub const ERR_WOLFSSL_KEY_VERIFY_SETUP_FAILED: Code = Code::new(DOMAIN, 32820);
 /// `ESP_ERR_WOLFSSL_SSL_HANDSHAKE_FAILED`: the wolfSSL handshake failed; check the certificate, host name and clock. No current release sends it.
-pub const ERR_WOLFSSL_SSL_HANDSHAKE_FAILED: i32 = 32821;
+pub const ERR_WOLFSSL_SSL_HANDSHAKE_FAILED: Code = Code::new(DOMAIN, 32821);
 /// `ESP_ERR_WOLFSSL_CTX_SETUP_FAILED`: wolfSSL could not be set up; free up memory. No current release sends it.
-pub const ERR_WOLFSSL_CTX_SETUP_FAILED: i32 = 32822;
+pub const ERR_WOLFSSL_CTX_SETUP_FAILED: Code = Code::new(DOMAIN, 32822);
 /// `ESP_ERR_WOLFSSL_SSL_SETUP_FAILED`: wolfSSL could not allocate a connection; free up memory. No current release sends it.
-pub const ERR_WOLFSSL_SSL_SETUP_FAILED: i32 = 32823;
+pub const ERR_WOLFSSL_SSL_SETUP_FAILED: Code = Code::new(DOMAIN, 32823);
 /// `ESP_ERR_WOLFSSL_SSL_WRITE_FAILED`: the wolfSSL write did not complete; reconnect, and verify the write before retrying. No current release sends it.
-pub const ERR_WOLFSSL_SSL_WRITE_FAILED: i32 = 32824;
+pub const ERR_WOLFSSL_SSL_WRITE_FAILED: Code = Code::new(DOMAIN, 32824);
 /// `ESP_ERR_HTTPS_OTA_IN_PROGRESS`: the update is still downloading; call `esp\_https\_ota\_perform()` again.
-pub const ERR_HTTPS_OTA_IN_PROGRESS: i32 = 36865;
+pub const ERR_HTTPS_OTA_IN_PROGRESS: Code = Code::new(DOMAIN, 36865);
 /// `ESP_ERR_PING_INVALID_PARAMS`: a ping parameter is invalid; check the ping configuration. No current release sends it.
-pub const ERR_PING_INVALID_PARAMS: i32 = 40961;
+pub const ERR_PING_INVALID_PARAMS: Code = Code::new(DOMAIN, 40961);
 /// `ESP_ERR_PING_NO_MEM`: the ping session ran out of memory; free up memory. No current release sends it.
-pub const ERR_PING_NO_MEM: i32 = 40962;
+pub const ERR_PING_NO_MEM: Code = Code::new(DOMAIN, 40962);
 /// `ESP_ERR_HTTPD_HANDLERS_FULL`: the web server's handler table is full; raise `max\_uri\_handlers`.
-pub const ERR_HTTPD_HANDLERS_FULL: i32 = 45057;
+pub const ERR_HTTPD_HANDLERS_FULL: Code = Code::new(DOMAIN, 45057);
 /// `ESP_ERR_HTTPD_HANDLER_EXISTS`: a handler for this method and path already exists; unregister it first.
-pub const ERR_HTTPD_HANDLER_EXISTS: i32 = 45058;
+pub const ERR_HTTPD_HANDLER_EXISTS: Code = Code::new(DOMAIN, 45058);
 /// `ESP_ERR_HTTPD_INVALID_REQ`: the request has ended or is being used outside its handler; use `httpd\_req\_async\_handler\_begin()`.
-pub const ERR_HTTPD_INVALID_REQ: i32 = 45059;
+pub const ERR_HTTPD_INVALID_REQ: Code = Code::new(DOMAIN, 45059);
 /// `ESP_ERR_HTTPD_RESULT_TRUNC`: the value was truncated to fit the buffer; query its length first.
-pub const ERR_HTTPD_RESULT_TRUNC: i32 = 45060;
+pub const ERR_HTTPD_RESULT_TRUNC: Code = Code::new(DOMAIN, 45060);
 /// `ESP_ERR_HTTPD_RESP_HDR`: the response headers are too many or too long; send fewer headers, or raise `max\_resp\_headers` or `CONFIG\_HTTPD\_MAX\_REQ\_HDR\_LEN`.
-pub const ERR_HTTPD_RESP_HDR: i32 = 45061;
+pub const ERR_HTTPD_RESP_HDR: Code = Code::new(DOMAIN, 45061);
 /// `ESP_ERR_HTTPD_RESP_SEND`: the response was not sent completely, for example because the browser disconnected; no action is needed.
-pub const ERR_HTTPD_RESP_SEND: i32 = 45062;
+pub const ERR_HTTPD_RESP_SEND: Code = Code::new(DOMAIN, 45062);
 /// `ESP_ERR_HTTPD_ALLOC_MEM`: the web server ran out of memory; free up memory, or allow fewer sockets.
-pub const ERR_HTTPD_ALLOC_MEM: i32 = 45063;
+pub const ERR_HTTPD_ALLOC_MEM: Code = Code::new(DOMAIN, 45063);
 /// `ESP_ERR_HTTPD_TASK`: the web server task failed to start; free up memory, or reduce its stack size.
-pub const ERR_HTTPD_TASK: i32 = 45064;
+pub const ERR_HTTPD_TASK: Code = Code::new(DOMAIN, 45064);
 /// `ESP_ERR_HW_CRYPTO_DS_HMAC_FAIL`: the HMAC peripheral failed, so nothing was signed; check that its key is burned.
-pub const ERR_HW_CRYPTO_DS_HMAC_FAIL: i32 = 49153;
+pub const ERR_HW_CRYPTO_DS_HMAC_FAIL: Code = Code::new(DOMAIN, 49153);
 /// `ESP_ERR_HW_CRYPTO_DS_INVALID_KEY`: the eFuse block has no HMAC key for signing; burn a key with that purpose.
-pub const ERR_HW_CRYPTO_DS_INVALID_KEY: i32 = 49154;
+pub const ERR_HW_CRYPTO_DS_INVALID_KEY: Code = Code::new(DOMAIN, 49154);
 /// `ESP_ERR_HW_CRYPTO_DS_INVALID_DIGEST`: the encrypted private key is corrupt or was generated for a different chip; regenerate it for this chip.
-pub const ERR_HW_CRYPTO_DS_INVALID_DIGEST: i32 = 49156;
+pub const ERR_HW_CRYPTO_DS_INVALID_DIGEST: Code = Code::new(DOMAIN, 49156);
 /// `ESP_ERR_HW_CRYPTO_DS_INVALID_PADDING`: a signature was produced, but the key's padding is invalid; regenerate the key data.
-pub const ERR_HW_CRYPTO_DS_INVALID_PADDING: i32 = 49157;
+pub const ERR_HW_CRYPTO_DS_INVALID_PADDING: Code = Code::new(DOMAIN, 49157);
 /// `ESP_ERR_MEMPROT_MEMORY_TYPE_INVALID`: this memory type cannot be protected; specify another type.
-pub const ERR_MEMPROT_MEMORY_TYPE_INVALID: i32 = 53249;
+pub const ERR_MEMPROT_MEMORY_TYPE_INVALID: Code = Code::new(DOMAIN, 53249);
 /// `ESP_ERR_MEMPROT_SPLIT_ADDR_INVALID`: the memory protection split address is invalid; choose another address.
-pub const ERR_MEMPROT_SPLIT_ADDR_INVALID: i32 = 53250;
+pub const ERR_MEMPROT_SPLIT_ADDR_INVALID: Code = Code::new(DOMAIN, 53250);
 /// `ESP_ERR_MEMPROT_SPLIT_ADDR_OUT_OF_RANGE`: the memory protection split address is out of range; choose an address within the memory region.
-pub const ERR_MEMPROT_SPLIT_ADDR_OUT_OF_RANGE: i32 = 53251;
+pub const ERR_MEMPROT_SPLIT_ADDR_OUT_OF_RANGE: Code = Code::new(DOMAIN, 53251);
 /// `ESP_ERR_MEMPROT_SPLIT_ADDR_UNALIGNED`: the memory protection split address is unaligned; align it.
-pub const ERR_MEMPROT_SPLIT_ADDR_UNALIGNED: i32 = 53252;
+pub const ERR_MEMPROT_SPLIT_ADDR_UNALIGNED: Code = Code::new(DOMAIN, 53252);
 /// `ESP_ERR_MEMPROT_UNIMGMT_BLOCK_INVALID`: the managed memory block is invalid; check its number.
-pub const ERR_MEMPROT_UNIMGMT_BLOCK_INVALID: i32 = 53253;
+pub const ERR_MEMPROT_UNIMGMT_BLOCK_INVALID: Code = Code::new(DOMAIN, 53253);
 /// `ESP_ERR_MEMPROT_WORLD_INVALID`: the memory protection world ID is invalid; use 0 or 1.
-pub const ERR_MEMPROT_WORLD_INVALID: i32 = 53254;
+pub const ERR_MEMPROT_WORLD_INVALID: Code = Code::new(DOMAIN, 53254);
 /// `ESP_ERR_MEMPROT_AREA_INVALID`: the memory protection area is invalid; specify a valid area.
-pub const ERR_MEMPROT_AREA_INVALID: i32 = 53255;
+pub const ERR_MEMPROT_AREA_INVALID: Code = Code::new(DOMAIN, 53255);
 /// `ESP_ERR_MEMPROT_CPUID_INVALID`: the CPU ID is invalid; specify an existing core.
-pub const ERR_MEMPROT_CPUID_INVALID: i32 = 53256;
+pub const ERR_MEMPROT_CPUID_INVALID: Code = Code::new(DOMAIN, 53256);
 /// `ESP_ERR_TCP_TRANSPORT_CONNECTION_TIMEOUT`: the server did not respond in time; verify any write before retrying.
-pub const ERR_TCP_TRANSPORT_CONNECTION_TIMEOUT: i32 = 57345;
+pub const ERR_TCP_TRANSPORT_CONNECTION_TIMEOUT: Code = Code::new(DOMAIN, 57345);
 /// `ESP_ERR_TCP_TRANSPORT_CONNECTION_CLOSED_BY_FIN`: the server closed the connection gracefully; reconnect, and verify any write before retrying.
-pub const ERR_TCP_TRANSPORT_CONNECTION_CLOSED_BY_FIN: i32 = 57346;
+pub const ERR_TCP_TRANSPORT_CONNECTION_CLOSED_BY_FIN: Code = Code::new(DOMAIN, 57346);
 /// `ESP_ERR_TCP_TRANSPORT_CONNECTION_FAILED`: the connection failed; check `errno`, reconnect, and verify any write before retrying.
-pub const ERR_TCP_TRANSPORT_CONNECTION_FAILED: i32 = 57347;
+pub const ERR_TCP_TRANSPORT_CONNECTION_FAILED: Code = Code::new(DOMAIN, 57347);
 /// `ESP_ERR_TCP_TRANSPORT_NO_MEM`: the transport ran out of memory; free up memory.
-pub const ERR_TCP_TRANSPORT_NO_MEM: i32 = 57348;
+pub const ERR_TCP_TRANSPORT_NO_MEM: Code = Code::new(DOMAIN, 57348);
 /// `ESP_ERR_NVS_SEC_HMAC_KEY_NOT_FOUND`: no eFuse block holds the HMAC key for NVS encryption; burn a key, or have one generated.
-pub const ERR_NVS_SEC_HMAC_KEY_NOT_FOUND: i32 = 61441;
+pub const ERR_NVS_SEC_HMAC_KEY_NOT_FOUND: Code = Code::new(DOMAIN, 61441);
 /// `ESP_ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED`: the eFuse block for the NVS HMAC key is already in use; specify a free block.
-pub const ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED: i32 = 61442;
+pub const ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED: Code = Code::new(DOMAIN, 61442);
 /// `ESP_ERR_NVS_SEC_HMAC_KEY_GENERATION_FAILED`: the NVS HMAC key could not be generated or burned; read the eFuse block back.
-pub const ERR_NVS_SEC_HMAC_KEY_GENERATION_FAILED: i32 = 61443;
+pub const ERR_NVS_SEC_HMAC_KEY_GENERATION_FAILED: Code = Code::new(DOMAIN, 61443);
 /// `ESP_ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED`: the NVS encryption keys could not be derived from the HMAC key; check the key's purpose.
-pub const ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED: i32 = 61444;
+pub const ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED: Code = Code::new(DOMAIN, 61444);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ESP;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -512,7 +509,7 @@ static SPARSE: [u64; 236] = [
     0x1600c0032601b, 0xe00a00019602, 0xa01a00019801, 0x240800019602, 0x602a0031541c, 0x2c0200000000, 0x100680001970a,
     0x220c00019602, 0x1a00e00019602, 0x221e0001570b, 0x2a0600019723, 0xc0020004a822, 0x100360001970a, 0x801200019604,
     0x601a0001960d, 0x60cc00019602, 0x1000c0002521d, 0x603400039709, 0x2c0c00015123, 0x22160051a40d, 0x800200019805,
-    0x600a0001960d, 0xe0040002621a, 0xc00c0001970e, 0x801c0002621a, 0x602400019221, 0x60d60001560c, 0x220600019602,
+    0x600a0001960d, 0xe0040082621a, 0xc00c0001970e, 0x801c0002621a, 0x602400019221, 0x60d60001560c, 0x220600019602,
     0x1a00800019602, 0x400200049822, 0x800c0001960d, 0x1000600019707, 0xe00e0002621d, 0x602e00019720, 0xa01c0002a222,
     0x2c060001560c, 0x21800016210, 0x2a0a0001560b, 0xc00600019805, 0x80160032641b, 0x601e0031541c, 0x60d000019720,
     0x100100032641b, 0xe0180032641b, 0x20800019602, 0x1a00200019602, 0x1800a00019602, 0x803000019825, 0x603800016210,
@@ -544,16 +541,16 @@ static DENSE_ROWS: [u16; 1] = [
     0,
 ];
 static SPARSE_ROWS: [u16; 236] = [
-    62, 39, 186, 141, 185, 31, 30, 42, 226, 190, 135, 1, 35, 225, 147, 191, 137, 209, 181, 67, 26, 45, 222, 206, 218,
-    64, 227, 139, 166, 69, 6, 122, 224, 101, 33, 196, 202, 208, 71, 163, 193, 40, 3, 195, 229, 198, 89, 142, 124, 100,
-    63, 134, 8, 133, 177, 68, 22, 182, 138, 19, 27, 12, 113, 128, 48, 90, 192, 91, 126, 125, 197, 61, 178, 162, 228,
-    2, 51, 132, 88, 189, 136, 11, 121, 127, 38, 102, 41, 9, 109, 187, 180, 32, 52, 167, 44, 204, 7, 34, 16, 21, 221,
-    115, 75, 93, 108, 174, 164, 4, 36, 212, 54, 86, 59, 203, 107, 155, 120, 78, 98, 18, 179, 112, 104, 72, 223, 171,
-    103, 161, 210, 83, 205, 56, 23, 14, 50, 105, 149, 199, 117, 200, 110, 123, 95, 176, 15, 215, 130, 183, 28, 168,
-    207, 157, 144, 43, 80, 53, 194, 20, 220, 29, 47, 146, 188, 114, 74, 92, 173, 85, 58, 25, 106, 66, 153, 151, 119,
-    77, 97, 17, 217, 60, 111, 170, 159, 82, 145, 55, 13, 49, 148, 116, 76, 94, 175, 165, 5, 214, 213, 129, 87, 156,
-    143, 79, 99, 10, 219, 46, 73, 172, 211, 84, 57, 24, 65, 152, 150, 140, 37, 118, 201, 96, 216, 131, 184, 70, 169,
-    158, 81, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    62, 39, 185, 141, 184, 31, 30, 42, 225, 189, 135, 1, 35, 224, 147, 190, 137, 208, 180, 67, 26, 45, 221, 205, 217,
+    64, 226, 139, 165, 69, 6, 122, 223, 101, 33, 195, 201, 207, 71, 162, 192, 40, 3, 194, 228, 197, 89, 142, 124, 100,
+    63, 134, 8, 133, 176, 68, 22, 181, 138, 19, 27, 12, 113, 128, 48, 90, 191, 91, 126, 125, 196, 61, 177, 161, 227,
+    2, 51, 132, 88, 188, 136, 11, 121, 127, 38, 102, 41, 9, 109, 186, 179, 32, 52, 166, 44, 203, 7, 34, 16, 21, 220,
+    115, 75, 93, 108, 173, 163, 4, 36, 211, 54, 86, 59, 202, 107, 154, 120, 78, 98, 18, 178, 112, 104, 72, 222, 170,
+    103, 160, 209, 83, 204, 56, 23, 14, 50, 105, 149, 198, 117, 199, 110, 123, 95, 175, 15, 214, 130, 182, 28, 167,
+    206, 156, 144, 43, 80, 53, 193, 20, 219, 29, 47, 146, 187, 114, 74, 92, 172, 85, 58, 25, 106, 66, 153, 151, 119,
+    77, 97, 17, 216, 60, 111, 169, 158, 82, 145, 55, 13, 49, 148, 116, 76, 94, 174, 164, 5, 213, 212, 129, 87, 155,
+    143, 79, 99, 10, 218, 46, 73, 171, 210, 84, 57, 24, 65, 152, 150, 140, 37, 118, 200, 96, 215, 131, 183, 70, 168,
+    157, 81, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -562,99 +559,22 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 2] = [
-    Variant::new(28679, 1, 0x2291f), Variant::new(28674, 2, 0x2521a),
+static VARIANT_SLOTS: [Variant; 1] = [
+    Variant::new(28679, 1, 0x2291f),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 4] = [
-    0, 0, 0, 0,
+static VARIANT_DISPLACEMENTS: [u16; 2] = [
+    0, 0,
 ];
-static VARIANT_ROWS: [u16; 2] = [
-    160, 154,
+static VARIANT_ROWS: [u16; 1] = [
+    159,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 63, homes: 1, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 230] = [
-    TextRow::new(-1, 0, 0), TextRow::new(0, 0, 9), TextRow::new(257, 0, 16), TextRow::new(258, 0, 31),
-    TextRow::new(259, 0, 51), TextRow::new(260, 0, 73), TextRow::new(261, 0, 94), TextRow::new(262, 0, 112),
-    TextRow::new(263, 0, 134), TextRow::new(264, 0, 150), TextRow::new(265, 0, 175), TextRow::new(266, 0, 195),
-    TextRow::new(267, 0, 219), TextRow::new(268, 0, 239), TextRow::new(269, 0, 260), TextRow::new(4353, 0, 280),
-    TextRow::new(4354, 0, 308), TextRow::new(4355, 0, 330), TextRow::new(4356, 0, 356), TextRow::new(4357, 0, 378),
-    TextRow::new(4358, 0, 407), TextRow::new(4359, 0, 432), TextRow::new(4360, 0, 459), TextRow::new(4361, 0, 485),
-    TextRow::new(4362, 0, 510), TextRow::new(4363, 0, 532), TextRow::new(4364, 0, 558), TextRow::new(4365, 0, 585),
-    TextRow::new(4366, 0, 611), TextRow::new(4367, 0, 638), TextRow::new(4368, 0, 665), TextRow::new(4369, 0, 695),
-    TextRow::new(4370, 0, 723), TextRow::new(4371, 0, 751), TextRow::new(4372, 0, 778), TextRow::new(4373, 0, 808),
-    TextRow::new(4374, 0, 839), TextRow::new(4375, 0, 872), TextRow::new(4376, 0, 901), TextRow::new(4377, 0, 929),
-    TextRow::new(4609, 0, 958), TextRow::new(4610, 0, 983), TextRow::new(4611, 0, 1013), TextRow::new(4612, 0, 1041),
-    TextRow::new(4613, 0, 1069), TextRow::new(5377, 0, 1101), TextRow::new(5378, 0, 1132),
-    TextRow::new(5379, 0, 1164), TextRow::new(5380, 0, 1192), TextRow::new(5381, 0, 1218),
-    TextRow::new(5382, 0, 1246), TextRow::new(5383, 0, 1281), TextRow::new(5384, 0, 1313),
-    TextRow::new(5633, 0, 1343), TextRow::new(5634, 0, 1360), TextRow::new(5635, 0, 1386),
-    TextRow::new(5636, 0, 1414), TextRow::new(5637, 0, 1429), TextRow::new(5638, 0, 1466),
-    TextRow::new(5639, 0, 1490), TextRow::new(8193, 0, 1510), TextRow::new(8194, 0, 1535),
-    TextRow::new(12289, 0, 1557), TextRow::new(12290, 0, 1579), TextRow::new(12291, 0, 1604),
-    TextRow::new(12292, 0, 1629), TextRow::new(12293, 0, 1645), TextRow::new(12294, 0, 1663),
-    TextRow::new(12295, 0, 1682), TextRow::new(12296, 0, 1700), TextRow::new(12297, 0, 1717),
-    TextRow::new(12298, 0, 1734), TextRow::new(12299, 0, 1752), TextRow::new(12300, 0, 1774),
-    TextRow::new(12301, 0, 1795), TextRow::new(12302, 0, 1818), TextRow::new(12303, 0, 1843),
-    TextRow::new(12306, 0, 1868), TextRow::new(12307, 0, 1886), TextRow::new(12308, 0, 1910),
-    TextRow::new(12309, 0, 1934), TextRow::new(12310, 0, 1957), TextRow::new(12311, 0, 1982),
-    TextRow::new(12312, 0, 2004), TextRow::new(12313, 0, 2035), TextRow::new(12314, 0, 2065),
-    TextRow::new(12315, 0, 2095), TextRow::new(12316, 0, 2116), TextRow::new(12339, 0, 2145),
-    TextRow::new(12340, 0, 2168), TextRow::new(12341, 0, 2190), TextRow::new(12389, 0, 2210),
-    TextRow::new(12390, 0, 2234), TextRow::new(12391, 0, 2253), TextRow::new(12392, 0, 2275),
-    TextRow::new(12393, 0, 2295), TextRow::new(12394, 0, 2320), TextRow::new(12395, 0, 2344),
-    TextRow::new(12396, 0, 2365), TextRow::new(12397, 0, 2383), TextRow::new(12439, 0, 2403),
-    TextRow::new(12440, 0, 2423), TextRow::new(12441, 0, 2446), TextRow::new(12442, 0, 2471),
-    TextRow::new(12443, 0, 2496), TextRow::new(12444, 0, 2521), TextRow::new(16385, 0, 2546),
-    TextRow::new(16386, 0, 2574), TextRow::new(16387, 0, 2596), TextRow::new(16388, 0, 2620),
-    TextRow::new(16389, 0, 2643), TextRow::new(16390, 0, 2668), TextRow::new(16391, 0, 2693),
-    TextRow::new(16392, 0, 2716), TextRow::new(16393, 0, 2738), TextRow::new(16394, 0, 2762),
-    TextRow::new(16395, 0, 2783), TextRow::new(16396, 0, 2809), TextRow::new(16397, 0, 2833),
-    TextRow::new(16398, 0, 2857), TextRow::new(16399, 0, 2886), TextRow::new(16400, 0, 2914),
-    TextRow::new(16401, 0, 2939), TextRow::new(16402, 0, 2967), TextRow::new(16403, 0, 2994),
-    TextRow::new(16404, 0, 3017), TextRow::new(16405, 0, 3048), TextRow::new(16406, 0, 3069),
-    TextRow::new(16407, 0, 3089), TextRow::new(16408, 0, 3107), TextRow::new(16409, 0, 3131),
-    TextRow::new(16410, 0, 3147), TextRow::new(20481, 0, 3173), TextRow::new(20482, 0, 3206),
-    TextRow::new(20483, 0, 3237), TextRow::new(20484, 0, 3274), TextRow::new(20485, 0, 3313),
-    TextRow::new(20486, 0, 3352), TextRow::new(20487, 0, 3377), TextRow::new(20488, 0, 3412),
-    TextRow::new(20489, 0, 3451), TextRow::new(20490, 0, 3481), TextRow::new(20491, 0, 3518),
-    TextRow::new(20492, 0, 3548), TextRow::new(20493, 0, 3582), TextRow::new(20494, 0, 3619),
-    TextRow::new(24577, 0, 3647), TextRow::new(24578, 0, 3669), TextRow::new(24579, 0, 3694),
-    TextRow::new(24580, 0, 3724), TextRow::new(24581, 0, 3755), TextRow::new(24582, 0, 3786),
-    TextRow::new(28673, 0, 3810), TextRow::new(28674, 0, 3836), TextRow::new(28674, 2, 3857),
-    TextRow::new(28675, 0, 3878), TextRow::new(28676, 0, 3902), TextRow::new(28677, 0, 3928),
-    TextRow::new(28678, 0, 3959), TextRow::new(28679, 0, 3983), TextRow::new(28679, 1, 4003),
-    TextRow::new(28680, 0, 4023), TextRow::new(28681, 0, 4054), TextRow::new(28682, 0, 4080),
-    TextRow::new(28683, 0, 4115), TextRow::new(28684, 0, 4141), TextRow::new(28685, 0, 4170),
-    TextRow::new(28686, 0, 4202), TextRow::new(32769, 0, 4231), TextRow::new(32770, 0, 4271),
-    TextRow::new(32771, 0, 4308), TextRow::new(32772, 0, 4352), TextRow::new(32773, 0, 4391),
-    TextRow::new(32774, 0, 4428), TextRow::new(32775, 0, 4463), TextRow::new(32776, 0, 4489),
-    TextRow::new(32777, 0, 4520), TextRow::new(32784, 0, 4561), TextRow::new(32785, 0, 4592),
-    TextRow::new(32786, 0, 4629), TextRow::new(32787, 0, 4669), TextRow::new(32788, 0, 4712),
-    TextRow::new(32789, 0, 4759), TextRow::new(32790, 0, 4797), TextRow::new(32791, 0, 4838),
-    TextRow::new(32792, 0, 4871), TextRow::new(32793, 0, 4904), TextRow::new(32794, 0, 4940),
-    TextRow::new(32795, 0, 4977), TextRow::new(32796, 0, 5013), TextRow::new(32797, 0, 5053),
-    TextRow::new(32817, 0, 5085), TextRow::new(32818, 0, 5125), TextRow::new(32819, 0, 5172),
-    TextRow::new(32820, 0, 5213), TextRow::new(32821, 0, 5253), TextRow::new(32822, 0, 5290),
-    TextRow::new(32823, 0, 5323), TextRow::new(32824, 0, 5356), TextRow::new(36865, 0, 5389),
-    TextRow::new(40961, 0, 5419), TextRow::new(40962, 0, 5447), TextRow::new(45057, 0, 5467),
-    TextRow::new(45058, 0, 5495), TextRow::new(45059, 0, 5524), TextRow::new(45060, 0, 5550),
-    TextRow::new(45061, 0, 5577), TextRow::new(45062, 0, 5600), TextRow::new(45063, 0, 5624),
-    TextRow::new(45064, 0, 5648), TextRow::new(49153, 0, 5667), TextRow::new(49154, 0, 5698),
-    TextRow::new(49156, 0, 5731), TextRow::new(49157, 0, 5767), TextRow::new(53249, 0, 5804),
-    TextRow::new(53250, 0, 5840), TextRow::new(53251, 0, 5875), TextRow::new(53252, 0, 5915),
-    TextRow::new(53253, 0, 5952), TextRow::new(53254, 0, 5990), TextRow::new(53255, 0, 6020),
-    TextRow::new(53256, 0, 6049), TextRow::new(57345, 0, 6079), TextRow::new(57346, 0, 6120),
-    TextRow::new(57347, 0, 6167), TextRow::new(57348, 0, 6207), TextRow::new(61441, 0, 6236),
-    TextRow::new(61442, 0, 6271), TextRow::new(61443, 0, 6313), TextRow::new(61444, 0, 6356),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 230] = [
+static META: [Meta; 229] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(257, 0x1a221, 0, 0, 65535, 12, 0),
@@ -808,8 +728,7 @@ static META: [Meta; 230] = [
     Meta::new(24581, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(24582, 0x1970e, 0, 0, 65535, 30, 0),
     Meta::new(28673, 0x3a720, 0, 0, 65535, 122, 0),
-    Meta::new(28674, 0x2621a, 0, 0, 65535, 111, 0),
-    Meta::new(28674, 0x2521a, 2, 0, 65535, 111, 0),
+    Meta::new(28674, 0x82621a, 0, 0, 65535, 111, 0),
     Meta::new(28675, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28676, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(28677, 0x19602, 0, 0, 65535, 22, 0),
@@ -886,7 +805,7 @@ static META: [Meta; 230] = [
     Meta::new(61443, 0x1a822, 0, 0, 65535, 5, 0),
     Meta::new(61444, 0x19825, 0, 0, 65535, 131, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 230] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 229] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ESP_FAIL\0\
@@ -1043,7 +962,6 @@ ESP_ERR_FLASH_UNSUPPORTED_CHIP\0\
 ESP_ERR_FLASH_PROTECTED\0\
 ESP_ERR_HTTP_MAX_REDIRECT\0\
 ESP_ERR_HTTP_CONNECT\0\
-ESP_ERR_HTTP_CONNECT\0\
 ESP_ERR_HTTP_WRITE_DATA\0\
 ESP_ERR_HTTP_FETCH_HEADER\0\
 ESP_ERR_HTTP_INVALID_TRANSPORT\0\
@@ -1120,7 +1038,7 @@ ESP_ERR_NVS_SEC_HMAC_KEY_BLK_ALREADY_USED\0\
 ESP_ERR_NVS_SEC_HMAC_KEY_GENERATION_FAILED\0\
 ESP_ERR_NVS_SEC_HMAC_XTS_KEYS_DERIV_FAILED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 231] = [
+static NAMES_AT: [u32; 230] = [
     0, 9, 16, 31, 51, 73, 94, 112, 134, 150, 175, 195, 219, 239, 260, 280, 308, 330, 356, 378, 407, 432, 459, 485,
     510, 532, 558, 585, 611, 638, 665, 695, 723, 751, 778, 808, 839, 872, 901, 929, 958, 983, 1013, 1041, 1069, 1101,
     1132, 1164, 1192, 1218, 1246, 1281, 1313, 1343, 1360, 1386, 1414, 1429, 1466, 1490, 1510, 1535, 1557, 1579, 1604,
@@ -1128,13 +1046,14 @@ static NAMES_AT: [u32; 231] = [
     2035, 2065, 2095, 2116, 2145, 2168, 2190, 2210, 2234, 2253, 2275, 2295, 2320, 2344, 2365, 2383, 2403, 2423, 2446,
     2471, 2496, 2521, 2546, 2574, 2596, 2620, 2643, 2668, 2693, 2716, 2738, 2762, 2783, 2809, 2833, 2857, 2886, 2914,
     2939, 2967, 2994, 3017, 3048, 3069, 3089, 3107, 3131, 3147, 3173, 3206, 3237, 3274, 3313, 3352, 3377, 3412, 3451,
-    3481, 3518, 3548, 3582, 3619, 3647, 3669, 3694, 3724, 3755, 3786, 3810, 3836, 3857, 3878, 3902, 3928, 3959, 3983,
-    4003, 4023, 4054, 4080, 4115, 4141, 4170, 4202, 4231, 4271, 4308, 4352, 4391, 4428, 4463, 4489, 4520, 4561, 4592,
-    4629, 4669, 4712, 4759, 4797, 4838, 4871, 4904, 4940, 4977, 5013, 5053, 5085, 5125, 5172, 5213, 5253, 5290, 5323,
-    5356, 5389, 5419, 5447, 5467, 5495, 5524, 5550, 5577, 5600, 5624, 5648, 5667, 5698, 5731, 5767, 5804, 5840, 5875,
-    5915, 5952, 5990, 6020, 6049, 6079, 6120, 6167, 6207, 6236, 6271, 6313, 6356, 6399,
+    3481, 3518, 3548, 3582, 3619, 3647, 3669, 3694, 3724, 3755, 3786, 3810, 3836, 3857, 3881, 3907, 3938, 3962, 3982,
+    4002, 4033, 4059, 4094, 4120, 4149, 4181, 4210, 4250, 4287, 4331, 4370, 4407, 4442, 4468, 4499, 4540, 4571, 4608,
+    4648, 4691, 4738, 4776, 4817, 4850, 4883, 4919, 4956, 4992, 5032, 5064, 5104, 5151, 5192, 5232, 5269, 5302, 5335,
+    5368, 5398, 5426, 5446, 5474, 5503, 5529, 5556, 5579, 5603, 5627, 5646, 5677, 5710, 5746, 5783, 5819, 5854, 5894,
+    5931, 5969, 5999, 6028, 6058, 6099, 6146, 6186, 6215, 6250, 6292, 6335, 6378,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 an unspecified error occurred; check the preceding log lines, and verify any write before retrying\0\
 the call succeeded; no action is needed\0\
@@ -1290,7 +1209,6 @@ this flash chip does not support the operation; enable its driver in menuconfig\
 the flash chip is write-protected; unlock it with `esp_flash_set_chip_write_protect()`\0\
 there were too many redirects; use the final URL, or raise `max_redirection_count`\0\
 the client could not connect to the server or to the target of a redirect; check the esp-tls log lines for an address, port, certificate or memory problem\0\
-the client could not connect, so nothing was sent; check the esp-tls log lines for an address, port, certificate or memory problem\0\
 the request was not sent completely; reconnect, and verify any write before retrying\0\
 the request was sent, but no response header arrived; raise `timeout_ms`, and verify any write before retrying\0\
 the URL scheme is not supported; use `http://` or `https://`, or enable TLS\0\
@@ -1367,7 +1285,7 @@ the eFuse block for the NVS HMAC key is already in use; specify a free block\0\
 the NVS HMAC key could not be generated or burned; read the eFuse block back\0\
 the NVS encryption keys could not be derived from the HMAC key; check the key's purpose\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 231] = [
+static MESSAGES_AT: [u32; 230] = [
     0, 99, 139, 222, 296, 382, 426, 489, 599, 691, 789, 876, 941, 993, 1049, 1136, 1190, 1250, 1331, 1385, 1479, 1533,
     1629, 1733, 1782, 1865, 1989, 2051, 2225, 2288, 2362, 2496, 2576, 2646, 2713, 2789, 2861, 2922, 3029, 3111, 3209,
     3277, 3351, 3415, 3477, 3547, 3669, 3735, 3858, 3967, 4059, 4162, 4229, 4311, 4388, 4468, 4531, 4617, 4676, 4727,
@@ -1376,70 +1294,70 @@ static MESSAGES_AT: [u32; 231] = [
     7638, 7718, 7839, 7922, 8020, 8094, 8150, 8228, 8283, 8326, 8384, 8447, 8502, 8569, 8684, 8750, 8838, 8878, 8958,
     9060, 9152, 9193, 9271, 9338, 9411, 9456, 9517, 9623, 9682, 9746, 9827, 9913, 9979, 10063, 10153, 10243, 10322,
     10377, 10422, 10467, 10526, 10657, 10734, 10838, 10912, 10993, 11091, 11170, 11228, 11309, 11389, 11454, 11521,
-    11601, 11688, 11771, 11926, 12057, 12142, 12253, 12329, 12424, 12566, 12658, 12773, 12830, 12911, 13000, 13062,
-    13125, 13178, 13262, 13343, 13397, 13486, 13567, 13658, 13734, 13840, 13926, 14017, 14095, 14162, 14223, 14285,
-    14388, 14458, 14634, 14714, 14790, 14905, 15000, 15069, 15138, 15185, 15242, 15308, 15375, 15448, 15492, 15548,
-    15632, 15702, 15760, 15811, 15876, 15947, 16045, 16111, 16240, 16344, 16417, 16495, 16575, 16649, 16753, 16837,
-    16896, 16967, 17063, 17122, 17176, 17230, 17290, 17338, 17407, 17500, 17586, 17634, 17722, 17799, 17876, 17964,
+    11601, 11688, 11771, 11926, 12011, 12122, 12198, 12293, 12435, 12527, 12642, 12699, 12780, 12869, 12931, 12994,
+    13047, 13131, 13212, 13266, 13355, 13436, 13527, 13603, 13709, 13795, 13886, 13964, 14031, 14092, 14154, 14257,
+    14327, 14503, 14583, 14659, 14774, 14869, 14938, 15007, 15054, 15111, 15177, 15244, 15317, 15361, 15417, 15501,
+    15571, 15629, 15680, 15745, 15816, 15914, 15980, 16109, 16213, 16286, 16364, 16444, 16518, 16622, 16706, 16765,
+    16836, 16932, 16991, 17045, 17099, 17159, 17207, 17276, 17369, 17455, 17503, 17591, 17668, 17745, 17833,
 ];
 static NAME_SLOTS: [Slot; 237] = [
     Slot::new(1360, 25, 54), Slot::new(1982, 21, 82), Slot::new(2423, 22, 101), Slot::new(1604, 24, 64),
-    Slot::new(1466, 23, 58), Slot::new(1957, 24, 81), Slot::new(4115, 25, 164), Slot::new(665, 29, 30),
-    Slot::new(2809, 23, 117), Slot::new(2914, 24, 121), Slot::new(5447, 19, 201), Slot::new(3107, 23, 129),
+    Slot::new(1466, 23, 58), Slot::new(1957, 24, 81), Slot::new(4094, 25, 163), Slot::new(665, 29, 30),
+    Slot::new(2809, 23, 117), Slot::new(2914, 24, 121), Slot::new(5426, 19, 200), Slot::new(3107, 23, 129),
     Slot::new(3582, 36, 144), Slot::new(2403, 19, 100), Slot::new(2762, 20, 115), Slot::new(2738, 23, 114),
-    Slot::new(4489, 30, 175), Slot::new(378, 28, 19), Slot::new(695, 27, 31), Slot::new(6236, 34, 226),
-    Slot::new(3518, 29, 142), Slot::new(3377, 34, 138), Slot::new(9, 6, 1), Slot::new(5577, 22, 206),
-    Slot::new(1868, 17, 77), Slot::new(0, 8, 0), Slot::new(3983, 19, 159), Slot::new(4202, 28, 167),
+    Slot::new(4468, 30, 174), Slot::new(378, 28, 19), Slot::new(695, 27, 31), Slot::new(6215, 34, 225),
+    Slot::new(3518, 29, 142), Slot::new(3377, 34, 138), Slot::new(9, 6, 1), Slot::new(5556, 22, 205),
+    Slot::new(1868, 17, 77), Slot::new(0, 8, 0), Slot::new(3962, 19, 158), Slot::new(4181, 28, 166),
     Slot::new(3069, 19, 127), Slot::new(1132, 31, 46), Slot::new(2668, 24, 111), Slot::new(2365, 17, 98),
-    Slot::new(5290, 32, 196), Slot::new(407, 24, 20), Slot::new(16, 14, 2), Slot::new(751, 26, 33),
-    Slot::new(585, 25, 27), Slot::new(5600, 23, 207), Slot::new(3619, 27, 145), Slot::new(3048, 20, 126),
-    Slot::new(4561, 30, 177), Slot::new(94, 17, 6), Slot::new(6167, 39, 224), Slot::new(2035, 29, 84),
-    Slot::new(2383, 19, 99), Slot::new(6020, 28, 220), Slot::new(1164, 27, 47), Slot::new(5013, 39, 189),
-    Slot::new(3548, 33, 143), Slot::new(3173, 32, 132), Slot::new(1579, 24, 63), Slot::new(5990, 29, 219),
+    Slot::new(5269, 32, 195), Slot::new(407, 24, 20), Slot::new(16, 14, 2), Slot::new(751, 26, 33),
+    Slot::new(585, 25, 27), Slot::new(5579, 23, 206), Slot::new(3619, 27, 145), Slot::new(3048, 20, 126),
+    Slot::new(4540, 30, 176), Slot::new(94, 17, 6), Slot::new(6146, 39, 223), Slot::new(2035, 29, 84),
+    Slot::new(2383, 19, 99), Slot::new(5999, 28, 219), Slot::new(1164, 27, 47), Slot::new(4992, 39, 188),
+    Slot::new(3548, 33, 143), Slot::new(3173, 32, 132), Slot::new(1579, 24, 63), Slot::new(5969, 29, 218),
     Slot::new(958, 24, 40), Slot::new(532, 25, 25), Slot::new(2116, 28, 87), Slot::new(51, 21, 4),
-    Slot::new(4231, 39, 168), Slot::new(1343, 16, 53), Slot::new(5667, 30, 210), Slot::new(1752, 21, 72),
-    Slot::new(1843, 24, 76), Slot::new(5356, 32, 198), Slot::new(2693, 22, 112), Slot::new(3017, 30, 125),
-    Slot::new(2994, 22, 124), Slot::new(2471, 24, 103), Slot::new(5731, 35, 212), Slot::new(2344, 20, 97),
-    Slot::new(1101, 30, 45), Slot::new(5467, 27, 202), Slot::new(4271, 36, 169), Slot::new(2620, 22, 109),
-    Slot::new(5323, 32, 197), Slot::new(356, 21, 18), Slot::new(1557, 21, 62), Slot::new(280, 27, 15),
-    Slot::new(4308, 43, 170), Slot::new(2295, 24, 95), Slot::new(6207, 28, 225), Slot::new(3352, 24, 137),
+    Slot::new(4210, 39, 167), Slot::new(1343, 16, 53), Slot::new(5646, 30, 209), Slot::new(1752, 21, 72),
+    Slot::new(1843, 24, 76), Slot::new(5335, 32, 197), Slot::new(2693, 22, 112), Slot::new(3017, 30, 125),
+    Slot::new(2994, 22, 124), Slot::new(2471, 24, 103), Slot::new(5710, 35, 211), Slot::new(2344, 20, 97),
+    Slot::new(1101, 30, 45), Slot::new(5446, 27, 201), Slot::new(4250, 36, 168), Slot::new(2620, 22, 109),
+    Slot::new(5302, 32, 196), Slot::new(356, 21, 18), Slot::new(1557, 21, 62), Slot::new(280, 27, 15),
+    Slot::new(4287, 43, 169), Slot::new(2295, 24, 95), Slot::new(6186, 28, 224), Slot::new(3352, 24, 137),
     Slot::new(1734, 17, 71), Slot::new(778, 29, 34), Slot::new(3724, 30, 149), Slot::new(2446, 24, 102),
     Slot::new(2546, 27, 106), Slot::new(3131, 15, 130), Slot::new(1490, 19, 59), Slot::new(611, 26, 28),
-    Slot::new(5213, 39, 194), Slot::new(2253, 21, 93), Slot::new(1774, 20, 73), Slot::new(558, 26, 26),
+    Slot::new(5192, 39, 193), Slot::new(2253, 21, 93), Slot::new(1774, 20, 73), Slot::new(558, 26, 26),
     Slot::new(1682, 17, 68), Slot::new(73, 20, 5), Slot::new(1645, 17, 66), Slot::new(2574, 21, 107),
-    Slot::new(3089, 17, 128), Slot::new(4428, 34, 173), Slot::new(2833, 23, 118), Slot::new(432, 26, 21),
+    Slot::new(3089, 17, 128), Slot::new(4407, 34, 172), Slot::new(2833, 23, 118), Slot::new(432, 26, 21),
     Slot::new(510, 21, 24), Slot::new(2857, 28, 119), Slot::new(1629, 15, 65), Slot::new(112, 21, 7),
-    Slot::new(5253, 36, 195), Slot::new(260, 19, 14), Slot::new(4838, 32, 184), Slot::new(3313, 38, 136),
-    Slot::new(4391, 36, 172), Slot::new(4797, 40, 183), Slot::new(5419, 27, 200), Slot::new(3836, 20, 153),
-    Slot::new(5125, 46, 192), Slot::new(6120, 46, 223), Slot::new(1281, 31, 51), Slot::new(330, 25, 17),
-    Slot::new(4871, 32, 185), Slot::new(2716, 21, 113), Slot::new(3206, 30, 133), Slot::new(1313, 29, 52),
-    Slot::new(5550, 26, 205), Slot::new(2275, 19, 94), Slot::new(195, 23, 11), Slot::new(4054, 25, 162),
-    Slot::new(1663, 18, 67), Slot::new(175, 19, 10), Slot::new(3959, 23, 158), Slot::new(2886, 27, 120),
-    Slot::new(1886, 23, 78), Slot::new(5524, 25, 204), Slot::new(4759, 37, 182), Slot::new(1069, 31, 44),
+    Slot::new(5232, 36, 194), Slot::new(260, 19, 14), Slot::new(4817, 32, 183), Slot::new(3313, 38, 136),
+    Slot::new(4370, 36, 171), Slot::new(4776, 40, 182), Slot::new(5398, 27, 199), Slot::new(3836, 20, 153),
+    Slot::new(5104, 46, 191), Slot::new(6099, 46, 222), Slot::new(1281, 31, 51), Slot::new(330, 25, 17),
+    Slot::new(4850, 32, 184), Slot::new(2716, 21, 113), Slot::new(3206, 30, 133), Slot::new(1313, 29, 52),
+    Slot::new(5529, 26, 204), Slot::new(2275, 19, 94), Slot::new(195, 23, 11), Slot::new(4033, 25, 161),
+    Slot::new(1663, 18, 67), Slot::new(175, 19, 10), Slot::new(3938, 23, 157), Slot::new(2886, 27, 120),
+    Slot::new(1886, 23, 78), Slot::new(5503, 25, 203), Slot::new(4738, 37, 181), Slot::new(1069, 31, 44),
     Slot::new(2234, 18, 92), Slot::new(3694, 29, 148), Slot::new(1535, 21, 61), Slot::new(1192, 25, 48),
-    Slot::new(5648, 18, 209), Slot::new(2004, 30, 83), Slot::new(5624, 23, 208), Slot::new(3786, 23, 151),
-    Slot::new(2095, 20, 86), Slot::new(5053, 31, 190), Slot::new(3810, 25, 152), Slot::new(1795, 22, 74),
-    Slot::new(1934, 22, 80), Slot::new(219, 19, 12), Slot::new(3902, 25, 156), Slot::new(723, 27, 32),
-    Slot::new(2596, 23, 108), Slot::new(5172, 40, 193), Slot::new(5952, 37, 218), Slot::new(1041, 27, 43),
-    Slot::new(4904, 35, 186), Slot::new(485, 24, 23), Slot::new(872, 28, 37), Slot::new(3669, 24, 147),
-    Slot::new(308, 21, 16), Slot::new(1386, 27, 55), Slot::new(4463, 25, 174), Slot::new(4669, 42, 180),
-    Slot::new(1218, 27, 49), Slot::new(4977, 35, 188), Slot::new(6313, 42, 228), Slot::new(5389, 29, 199),
+    Slot::new(5627, 18, 208), Slot::new(2004, 30, 83), Slot::new(5603, 23, 207), Slot::new(3786, 23, 151),
+    Slot::new(2095, 20, 86), Slot::new(5032, 31, 189), Slot::new(3810, 25, 152), Slot::new(1795, 22, 74),
+    Slot::new(1934, 22, 80), Slot::new(219, 19, 12), Slot::new(3881, 25, 155), Slot::new(723, 27, 32),
+    Slot::new(2596, 23, 108), Slot::new(5151, 40, 192), Slot::new(5931, 37, 217), Slot::new(1041, 27, 43),
+    Slot::new(4883, 35, 185), Slot::new(485, 24, 23), Slot::new(872, 28, 37), Slot::new(3669, 24, 147),
+    Slot::new(308, 21, 16), Slot::new(1386, 27, 55), Slot::new(4442, 25, 173), Slot::new(4648, 42, 179),
+    Slot::new(1218, 27, 49), Slot::new(4956, 35, 187), Slot::new(6292, 42, 227), Slot::new(5368, 29, 198),
     Slot::new(1013, 27, 42), Slot::new(3274, 38, 135), Slot::new(1510, 24, 60), Slot::new(1414, 14, 56),
-    Slot::new(4712, 46, 181), Slot::new(2210, 23, 91), Slot::new(638, 26, 29), Slot::new(3878, 23, 155),
-    Slot::new(6049, 29, 221), Slot::new(2783, 25, 116), Slot::new(4940, 36, 187), Slot::new(2168, 21, 89),
-    Slot::new(839, 32, 36), Slot::new(5840, 34, 215), Slot::new(4352, 38, 171), Slot::new(6079, 40, 222),
-    Slot::new(2320, 23, 96), Slot::new(4629, 39, 179), Slot::new(901, 27, 38), Slot::new(929, 28, 39),
-    Slot::new(5915, 36, 217), Slot::new(4170, 31, 166), Slot::new(3755, 30, 150), Slot::new(5767, 36, 213),
-    Slot::new(2496, 24, 104), Slot::new(3928, 30, 157), Slot::new(5495, 28, 203), Slot::new(1429, 36, 57),
-    Slot::new(150, 24, 9), Slot::new(3237, 36, 134), Slot::new(4023, 30, 161), Slot::new(2521, 24, 105),
-    Slot::new(134, 15, 8), Slot::new(5085, 39, 191), Slot::new(3451, 29, 140), Slot::new(3412, 38, 139),
+    Slot::new(4691, 46, 180), Slot::new(2210, 23, 91), Slot::new(638, 26, 29), Slot::new(3857, 23, 154),
+    Slot::new(6028, 29, 220), Slot::new(2783, 25, 116), Slot::new(4919, 36, 186), Slot::new(2168, 21, 89),
+    Slot::new(839, 32, 36), Slot::new(5819, 34, 214), Slot::new(4331, 38, 170), Slot::new(6058, 40, 221),
+    Slot::new(2320, 23, 96), Slot::new(4608, 39, 178), Slot::new(901, 27, 38), Slot::new(929, 28, 39),
+    Slot::new(5894, 36, 216), Slot::new(4149, 31, 165), Slot::new(3755, 30, 150), Slot::new(5746, 36, 212),
+    Slot::new(2496, 24, 104), Slot::new(3907, 30, 156), Slot::new(5474, 28, 202), Slot::new(1429, 36, 57),
+    Slot::new(150, 24, 9), Slot::new(3237, 36, 134), Slot::new(4002, 30, 160), Slot::new(2521, 24, 105),
+    Slot::new(134, 15, 8), Slot::new(5064, 39, 190), Slot::new(3451, 29, 140), Slot::new(3412, 38, 139),
     Slot::new(1717, 16, 70), Slot::new(2643, 24, 110), Slot::new(1910, 23, 79), Slot::new(2939, 27, 122),
     Slot::new(31, 19, 3), Slot::new(239, 20, 13), Slot::new(2065, 29, 85), Slot::new(3481, 36, 141),
-    Slot::new(6271, 41, 227), Slot::new(2190, 19, 90), Slot::new(2967, 26, 123), Slot::new(1818, 24, 75),
-    Slot::new(983, 29, 41), Slot::new(4520, 40, 176), Slot::new(459, 25, 22), Slot::new(1700, 16, 69),
-    Slot::new(4080, 34, 163), Slot::new(2145, 22, 88), Slot::new(808, 30, 35), Slot::new(5875, 39, 216),
-    Slot::new(3647, 21, 146), Slot::new(4141, 28, 165), Slot::new(6356, 42, 229), Slot::new(3147, 25, 131),
-    Slot::new(4592, 36, 178), Slot::new(5698, 32, 211), Slot::new(5804, 35, 214), Slot::new(1246, 34, 50),
+    Slot::new(6250, 41, 226), Slot::new(2190, 19, 90), Slot::new(2967, 26, 123), Slot::new(1818, 24, 75),
+    Slot::new(983, 29, 41), Slot::new(4499, 40, 175), Slot::new(459, 25, 22), Slot::new(1700, 16, 69),
+    Slot::new(4059, 34, 162), Slot::new(2145, 22, 88), Slot::new(808, 30, 35), Slot::new(5854, 39, 215),
+    Slot::new(3647, 21, 146), Slot::new(4120, 28, 164), Slot::new(6335, 42, 228), Slot::new(3147, 25, 131),
+    Slot::new(4571, 36, 177), Slot::new(5677, 32, 210), Slot::new(5783, 35, 213), Slot::new(1246, 34, 50),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
 ];
@@ -1462,14 +1380,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "esp",
     source: "headers of ESP-IDF 5.5.5 and master (6.2) of 2026-07-23",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -9,177 +9,182 @@
 //! `etcdserver: request timed out` and status 14, but the key exists once the followers return. `etcd:ErrTimeout` is therefore in
 //! doubt, and a retry based on the status alone writes twice. The Go client retries a write only if no server accepted it.
 //!
+//! `Campaign` and `Lock` have several steps, even when the server runs them: they commit a key and then wait for the earlier
+//! keys to be deleted. An error during the wait can leave the key in place until its lease ends. Never state the fact
+//! `single_step` for them, and state `several_steps` for the Go client's `concurrency` package.
+//!
+//! The Go client sends a put, delete or transaction to the cluster only once, so `sent_once` holds for those. It resends a lease
+//! grant, a lease revocation and `MoveLeader` after a timeout; state `resent` for those.
+//!
 //! A transaction whose comparison fails is not an error: `succeeded` is false.
 //!
 //! After an error ends a watch, restart it from the revision after the last one received. When a lease expires, its keys and any
 //! session based on it are lost. If its token is rejected, the client authenticates again on a new connection.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `ErrEmptyKey`: the request has no key; specify one.
-pub const ERR_EMPTY_KEY: i32 = 1;
+pub const ERR_EMPTY_KEY: Code = Code::new(DOMAIN, 1);
 /// `ErrKeyNotFound`: the key does not exist, so its value or lease cannot be kept; put the key with an explicit value and lease.
-pub const ERR_KEY_NOT_FOUND: i32 = 2;
+pub const ERR_KEY_NOT_FOUND: Code = Code::new(DOMAIN, 2);
 /// `ErrValueProvided`: the request asks to keep the old value but also provides a new one; specify only one of the two.
-pub const ERR_VALUE_PROVIDED: i32 = 3;
+pub const ERR_VALUE_PROVIDED: Code = Code::new(DOMAIN, 3);
 /// `ErrLeaseProvided`: the request asks to keep the old lease but also provides a new one; specify only one of the two.
-pub const ERR_LEASE_PROVIDED: i32 = 4;
+pub const ERR_LEASE_PROVIDED: Code = Code::new(DOMAIN, 4);
 /// `ErrTooManyOps`: the transaction has too many operations; split it, or raise `--max-txn-ops` (default 128).
-pub const ERR_TOO_MANY_OPS: i32 = 5;
+pub const ERR_TOO_MANY_OPS: Code = Code::new(DOMAIN, 5);
 /// `ErrDuplicateKey`: the transaction writes a key twice; write each key only once per transaction.
-pub const ERR_DUPLICATE_KEY: i32 = 6;
+pub const ERR_DUPLICATE_KEY: Code = Code::new(DOMAIN, 6);
 /// `ErrCompacted`: the revision has been compacted; read the current state, and watch from the revision returned.
-pub const ERR_COMPACTED: i32 = 7;
+pub const ERR_COMPACTED: Code = Code::new(DOMAIN, 7);
 /// `ErrFutureRev`: the revision does not exist yet, for example after a restore; read the current state and continue from the revision returned.
-pub const ERR_FUTURE_REV: i32 = 8;
+pub const ERR_FUTURE_REV: Code = Code::new(DOMAIN, 8);
 /// `ErrNoSpace`: the database has reached its quota, but the write may still be applied; compact and defragment the database, then run `etcdctl alarm disarm`.
-pub const ERR_NO_SPACE: i32 = 9;
+pub const ERR_NO_SPACE: Code = Code::new(DOMAIN, 9);
 /// `ErrLeaseNotFound`: the lease expired or was revoked, and its keys were deleted; grant a new lease and put the keys again.
-pub const ERR_LEASE_NOT_FOUND: i32 = 10;
+pub const ERR_LEASE_NOT_FOUND: Code = Code::new(DOMAIN, 10);
 /// `ErrLeaseExist`: the lease ID already exists, possibly from an earlier attempt; let the server choose the ID.
-pub const ERR_LEASE_EXIST: i32 = 11;
+pub const ERR_LEASE_EXIST: Code = Code::new(DOMAIN, 11);
 /// `ErrLeaseTTLTooLarge`: the lease TTL exceeds 9000000000 seconds; use a shorter TTL.
-pub const ERR_LEASE_TTL_TOO_LARGE: i32 = 12;
+pub const ERR_LEASE_TTL_TOO_LARGE: Code = Code::new(DOMAIN, 12);
 /// `ErrWatchCanceled`: the server canceled the watch; start a new watch from the revision after the last one received.
-pub const ERR_WATCH_CANCELED: i32 = 13;
+pub const ERR_WATCH_CANCELED: Code = Code::new(DOMAIN, 13);
 /// `ErrMemberExist`: the member already exists, possibly from an earlier attempt; check `etcdctl member list`.
-pub const ERR_MEMBER_EXIST: i32 = 14;
+pub const ERR_MEMBER_EXIST: Code = Code::new(DOMAIN, 14);
 /// `ErrPeerURLExist`: a member already has this peer URL, possibly from an earlier attempt; check `etcdctl member list`.
-pub const ERR_PEER_URL_EXIST: i32 = 15;
+pub const ERR_PEER_URL_EXIST: Code = Code::new(DOMAIN, 15);
 /// `ErrMemberNotEnoughStarted`: the change would leave too few running members; start the other members first, or remove a failed member.
-pub const ERR_MEMBER_NOT_ENOUGH_STARTED: i32 = 16;
+pub const ERR_MEMBER_NOT_ENOUGH_STARTED: Code = Code::new(DOMAIN, 16);
 /// `ErrMemberBadURLs`: a member URL is malformed; use the form `http://10.0.0.1:2380`.
-pub const ERR_MEMBER_BAD_UR_LS: i32 = 17;
+pub const ERR_MEMBER_BAD_UR_LS: Code = Code::new(DOMAIN, 17);
 /// `ErrMemberNotFound`: the member does not exist, or an earlier attempt removed it; check `etcdctl member list`.
-pub const ERR_MEMBER_NOT_FOUND: i32 = 18;
+pub const ERR_MEMBER_NOT_FOUND: Code = Code::new(DOMAIN, 18);
 /// `ErrMemberNotLearner`: the member is already a voter, possibly because of this request; check `etcdctl member list`.
-pub const ERR_MEMBER_NOT_LEARNER: i32 = 19;
+pub const ERR_MEMBER_NOT_LEARNER: Code = Code::new(DOMAIN, 19);
 /// `ErrMemberLearnerNotReady`: the learner has not caught up with the leader; check `etcdctl member list`, and promote it later.
-pub const ERR_MEMBER_LEARNER_NOT_READY: i32 = 20;
+pub const ERR_MEMBER_LEARNER_NOT_READY: Code = Code::new(DOMAIN, 20);
 /// `ErrTooManyLearners`: the cluster has reached its learner limit; promote or remove a learner first.
-pub const ERR_TOO_MANY_LEARNERS: i32 = 21;
+pub const ERR_TOO_MANY_LEARNERS: Code = Code::new(DOMAIN, 21);
 /// `ErrRequestTooLarge`: the request is too large; make it smaller, or raise `--max-request-bytes` (default 1.5 MiB).
-pub const ERR_REQUEST_TOO_LARGE: i32 = 22;
+pub const ERR_REQUEST_TOO_LARGE: Code = Code::new(DOMAIN, 22);
 /// `ErrTooManyRequests`: too many writes are pending, usually because of a slow disk; slow down and retry later.
-pub const ERR_TOO_MANY_REQUESTS: i32 = 23;
+pub const ERR_TOO_MANY_REQUESTS: Code = Code::new(DOMAIN, 23);
 /// `ErrRootUserNotExist`: authentication requires a `root` user; add that user first.
-pub const ERR_ROOT_USER_NOT_EXIST: i32 = 24;
+pub const ERR_ROOT_USER_NOT_EXIST: Code = Code::new(DOMAIN, 24);
 /// `ErrRootRoleNotExist`: authentication requires the `root` user to have the `root` role; grant the role first.
-pub const ERR_ROOT_ROLE_NOT_EXIST: i32 = 25;
+pub const ERR_ROOT_ROLE_NOT_EXIST: Code = Code::new(DOMAIN, 25);
 /// `ErrUserAlreadyExist`: the user already exists, possibly from an earlier attempt; use the existing user or choose another name.
-pub const ERR_USER_ALREADY_EXIST: i32 = 26;
+pub const ERR_USER_ALREADY_EXIST: Code = Code::new(DOMAIN, 26);
 /// `ErrUserEmpty`: the user name is empty; specify a name.
-pub const ERR_USER_EMPTY: i32 = 27;
+pub const ERR_USER_EMPTY: Code = Code::new(DOMAIN, 27);
 /// `ErrUserNotFound`: the user does not exist; add it or check the name.
-pub const ERR_USER_NOT_FOUND: i32 = 28;
+pub const ERR_USER_NOT_FOUND: Code = Code::new(DOMAIN, 28);
 /// `ErrRoleAlreadyExist`: the role already exists, possibly from an earlier attempt; use the existing role or choose another name.
-pub const ERR_ROLE_ALREADY_EXIST: i32 = 29;
+pub const ERR_ROLE_ALREADY_EXIST: Code = Code::new(DOMAIN, 29);
 /// `ErrRoleNotFound`: the role does not exist; add it or check the name.
-pub const ERR_ROLE_NOT_FOUND: i32 = 30;
+pub const ERR_ROLE_NOT_FOUND: Code = Code::new(DOMAIN, 30);
 /// `ErrRoleEmpty`: the role name is empty; specify a name.
-pub const ERR_ROLE_EMPTY: i32 = 31;
+pub const ERR_ROLE_EMPTY: Code = Code::new(DOMAIN, 31);
 /// `ErrAuthFailed`: the user name or password is wrong; check the credentials.
-pub const ERR_AUTH_FAILED: i32 = 32;
+pub const ERR_AUTH_FAILED: Code = Code::new(DOMAIN, 32);
 /// `ErrPermissionDenied`: the user lacks permission for this key; grant the permission to one of the user's roles.
-pub const ERR_PERMISSION_DENIED: i32 = 33;
+pub const ERR_PERMISSION_DENIED: Code = Code::new(DOMAIN, 33);
 /// `ErrRoleNotGranted`: the user does not have the role being revoked; check `etcdctl user get`.
-pub const ERR_ROLE_NOT_GRANTED: i32 = 34;
+pub const ERR_ROLE_NOT_GRANTED: Code = Code::new(DOMAIN, 34);
 /// `ErrPermissionNotGranted`: the role does not have the permission being revoked; check `etcdctl role get`.
-pub const ERR_PERMISSION_NOT_GRANTED: i32 = 35;
+pub const ERR_PERMISSION_NOT_GRANTED: Code = Code::new(DOMAIN, 35);
 /// `ErrAuthNotEnabled`: the client tried to log in, but authentication is disabled; omit the credentials, or enable authentication.
-pub const ERR_AUTH_NOT_ENABLED: i32 = 36;
+pub const ERR_AUTH_NOT_ENABLED: Code = Code::new(DOMAIN, 36);
 /// `ErrInvalidAuthToken`: the token expired, or the member that issued it restarted; authenticate again and retry.
-pub const ERR_INVALID_AUTH_TOKEN: i32 = 37;
+pub const ERR_INVALID_AUTH_TOKEN: Code = Code::new(DOMAIN, 37);
 /// `ErrInvalidAuthMgmt`: the `root` user and role are required while authentication is enabled; disable authentication first.
-pub const ERR_INVALID_AUTH_MGMT: i32 = 38;
+pub const ERR_INVALID_AUTH_MGMT: Code = Code::new(DOMAIN, 38);
 /// `ErrAuthOldRevision`: users or roles changed after the token was issued; authenticate again and retry.
-pub const ERR_AUTH_OLD_REVISION: i32 = 39;
+pub const ERR_AUTH_OLD_REVISION: Code = Code::new(DOMAIN, 39);
 /// `ErrNoLeader`: the member has no leader; wait or use another member, and verify a promotion or lease operation before retrying.
-pub const ERR_NO_LEADER: i32 = 40;
+pub const ERR_NO_LEADER: Code = Code::new(DOMAIN, 40);
 /// `ErrNotLeader`: this member is not the leader; find the leader with `etcdctl endpoint status` and retry there.
-pub const ERR_NOT_LEADER: i32 = 41;
-/// `ErrLeaderChanged`: the leader changed during a read; retry the read.
-pub const ERR_LEADER_CHANGED: i32 = 42;
+pub const ERR_NOT_LEADER: Code = Code::new(DOMAIN, 41);
+/// `ErrLeaderChanged`: the leader changed during a read, which may have been part of `Campaign` or `Lock`; retry a plain read, but verify whether `Campaign` or `Lock` stored its key.
+pub const ERR_LEADER_CHANGED: Code = Code::new(DOMAIN, 42);
 /// `ErrNotCapable`: a member is too old for this request, or the cluster has just started; wait briefly, and upgrade all members if the error persists.
-pub const ERR_NOT_CAPABLE: i32 = 43;
+pub const ERR_NOT_CAPABLE: Code = Code::new(DOMAIN, 43);
 /// `ErrStopped`: the member is stopping, but the other members may still apply the write; verify the write on another member.
-pub const ERR_STOPPED: i32 = 44;
+pub const ERR_STOPPED: Code = Code::new(DOMAIN, 44);
 /// `ErrTimeout`: too few members responded in time, but the write may still be applied; verify the write before retrying.
-pub const ERR_TIMEOUT: i32 = 45;
+pub const ERR_TIMEOUT: Code = Code::new(DOMAIN, 45);
 /// `ErrTimeoutDueToLeaderFail`: the leader changed during the write, which may have been applied; verify the write before retrying.
-pub const ERR_TIMEOUT_DUE_TO_LEADER_FAIL: i32 = 46;
+pub const ERR_TIMEOUT_DUE_TO_LEADER_FAIL: Code = Code::new(DOMAIN, 46);
 /// `ErrTimeoutDueToConnectionLost`: the member lost contact with its peers, but the write may have been applied; verify the write on another member.
-pub const ERR_TIMEOUT_DUE_TO_CONNECTION_LOST: i32 = 47;
+pub const ERR_TIMEOUT_DUE_TO_CONNECTION_LOST: Code = Code::new(DOMAIN, 47);
 /// `ErrTimeoutWaitAppliedIndex`: the member did not catch up in time for this read; retry, or use another member.
-pub const ERR_TIMEOUT_WAIT_APPLIED_INDEX: i32 = 48;
+pub const ERR_TIMEOUT_WAIT_APPLIED_INDEX: Code = Code::new(DOMAIN, 48);
 /// `ErrUnhealthy`: a member is unreachable, so the cluster rejects membership changes; restore the member, then retry.
-pub const ERR_UNHEALTHY: i32 = 49;
+pub const ERR_UNHEALTHY: Code = Code::new(DOMAIN, 49);
 /// `ErrCorrupt`: the members' data is inconsistent, so the cluster rejects requests; find the corrupt member and replace it.
-pub const ERR_CORRUPT: i32 = 50;
+pub const ERR_CORRUPT: Code = Code::new(DOMAIN, 50);
 /// `ErrNotSupportedForLearner`: a learner cannot serve this request; send it to a voting member.
-pub const ERR_NOT_SUPPORTED_FOR_LEARNER: i32 = 51;
+pub const ERR_NOT_SUPPORTED_FOR_LEARNER: Code = Code::new(DOMAIN, 51);
 /// `ErrBadLeaderTransferee`: the target of the leadership transfer is not a voter; choose a voting member.
-pub const ERR_BAD_LEADER_TRANSFEREE: i32 = 52;
+pub const ERR_BAD_LEADER_TRANSFEREE: Code = Code::new(DOMAIN, 52);
 /// `ErrCanceled`: the caller canceled the request, but a write may still be applied; verify any write before retrying.
-pub const ERR_CANCELED: i32 = 53;
+pub const ERR_CANCELED: Code = Code::new(DOMAIN, 53);
 /// `ErrDeadlineExceeded`: the caller's deadline passed, but a write may still be applied; verify any write before retrying.
-pub const ERR_DEADLINE_EXCEEDED: i32 = 54;
+pub const ERR_DEADLINE_EXCEEDED: Code = Code::new(DOMAIN, 54);
 /// `ErrClusterIDMismatch`: the request is for a different cluster, possibly an earlier one at this address; check the address and the data directory.
-pub const ERR_CLUSTER_ID_MISMATCH: i32 = 55;
+pub const ERR_CLUSTER_ID_MISMATCH: Code = Code::new(DOMAIN, 55);
 /// `ErrClusterVersionUnavailable`: the cluster has not agreed on its version yet; retry shortly.
-pub const ERR_CLUSTER_VERSION_UNAVAILABLE: i32 = 56;
+pub const ERR_CLUSTER_VERSION_UNAVAILABLE: Code = Code::new(DOMAIN, 56);
 /// `ErrWrongDowngradeVersionFormat`: the downgrade target version is malformed; use the form `3.5`.
-pub const ERR_WRONG_DOWNGRADE_VERSION_FORMAT: i32 = 57;
+pub const ERR_WRONG_DOWNGRADE_VERSION_FORMAT: Code = Code::new(DOMAIN, 57);
 /// `ErrInvalidDowngradeTargetVersion`: a downgrade can go back only one minor version; specify the previous minor version.
-pub const ERR_INVALID_DOWNGRADE_TARGET_VERSION: i32 = 58;
+pub const ERR_INVALID_DOWNGRADE_TARGET_VERSION: Code = Code::new(DOMAIN, 58);
 /// `ErrDowngradeInProcess`: a downgrade is in progress; wait for it to finish, or cancel it.
-pub const ERR_DOWNGRADE_IN_PROCESS: i32 = 59;
+pub const ERR_DOWNGRADE_IN_PROCESS: Code = Code::new(DOMAIN, 59);
 /// `ErrNoInflightDowngrade`: there is no downgrade to cancel; no action is needed.
-pub const ERR_NO_INFLIGHT_DOWNGRADE: i32 = 60;
+pub const ERR_NO_INFLIGHT_DOWNGRADE: Code = Code::new(DOMAIN, 60);
 /// `ErrInvalidClientAPIVersion`: the client sent an invalid API version; fix the call's metadata.
-pub const ERR_INVALID_CLIENT_API_VERSION: i32 = 61;
+pub const ERR_INVALID_CLIENT_API_VERSION: Code = Code::new(DOMAIN, 61);
 /// `ErrInvalidSortOption`: the sort order or target is unknown; use a supported value.
-pub const ERR_INVALID_SORT_OPTION: i32 = 62;
+pub const ERR_INVALID_SORT_OPTION: Code = Code::new(DOMAIN, 62);
 /// `ErrPermissionNotGiven`: the grant request contains no permission; specify the key and permission type.
-pub const ERR_PERMISSION_NOT_GIVEN: i32 = 63;
+pub const ERR_PERMISSION_NOT_GIVEN: Code = Code::new(DOMAIN, 63);
 /// `ErrNoAvailableEndpoints`: the client has no endpoints; configure at least one.
-pub const ERR_NO_AVAILABLE_ENDPOINTS: i32 = 64;
+pub const ERR_NO_AVAILABLE_ENDPOINTS: Code = Code::new(DOMAIN, 64);
 /// `ErrOldCluster`: the cluster is too old for this client; upgrade the cluster, or use an older client.
-pub const ERR_OLD_CLUSTER: i32 = 65;
+pub const ERR_OLD_CLUSTER: Code = Code::new(DOMAIN, 65);
 /// `ErrKeepAliveHalted`: the client stopped renewing leases, so their keys will expire; close the client, create a new one, and put the keys again.
-pub const ERR_KEEP_ALIVE_HALTED: i32 = 66;
+pub const ERR_KEEP_ALIVE_HALTED: Code = Code::new(DOMAIN, 66);
 /// `ErrNoGreaterRev`: the responding members are behind a revision read earlier, and a transaction may have run; wait, and verify any write before retrying.
-pub const ERR_NO_GREATER_REV: i32 = 67;
+pub const ERR_NO_GREATER_REV: Code = Code::new(DOMAIN, 67);
 /// `ErrLocked`: another session holds the lock; retry later, or wait for it with `Lock`.
-pub const ERR_LOCKED: i32 = 68;
+pub const ERR_LOCKED: Code = Code::new(DOMAIN, 68);
 /// `ErrSessionExpired`: the lock's lease expired, and another client may hold the lock; verify your writes, then acquire the lock again in a new session.
-pub const ERR_SESSION_EXPIRED: i32 = 69;
+pub const ERR_SESSION_EXPIRED: Code = Code::new(DOMAIN, 69);
 /// `ErrLockReleased`: the lock was already released; release each lock only once.
-pub const ERR_LOCK_RELEASED: i32 = 70;
+pub const ERR_LOCK_RELEASED: Code = Code::new(DOMAIN, 70);
 /// `ErrElectionNotLeader`: this client is not, or is no longer, the elected leader; stop leader-only work, then campaign again.
-pub const ERR_ELECTION_NOT_LEADER: i32 = 71;
+pub const ERR_ELECTION_NOT_LEADER: Code = Code::new(DOMAIN, 71);
 /// `ErrElectionNoLeader`: no leader has been elected yet; retry later, or campaign for leadership.
-pub const ERR_ELECTION_NO_LEADER: i32 = 72;
+pub const ERR_ELECTION_NO_LEADER: Code = Code::new(DOMAIN, 72);
 /// `ErrProposalDropped`: Raft dropped the write, usually during a leadership transfer or an election; wait briefly and retry.
-pub const ERR_PROPOSAL_DROPPED: i32 = 73;
+pub const ERR_PROPOSAL_DROPPED: Code = Code::new(DOMAIN, 73);
 /// `ErrMutuallyExclusiveCfg`: the client is configured with both a token and a user name or password; set only one of them.
-pub const ERR_MUTUALLY_EXCLUSIVE_CFG: i32 = 74;
+pub const ERR_MUTUALLY_EXCLUSIVE_CFG: Code = Code::new(DOMAIN, 74);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ETCD;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 75] = [
-    0x39602, 0x3560b, 0x39602, 0x39602, 0x39604, 0x39602, 0x139603, 0x39603, 0x3a720, 0x43540b, 0x3560c, 0x39602,
+    0x39602, 0x3560b, 0x39602, 0x39602, 0x39604, 0x39602, 0x113a603, 0x39603, 0x3a720, 0xc3640b, 0x3560c, 0x39602,
     0x13141e, 0x3560c, 0x3560c, 0x39719, 0x39602, 0x3560b, 0x3a60d, 0x36210, 0x39720, 0x39604, 0x3521f, 0x3970d,
-    0x3970d, 0x3560c, 0x39602, 0x3560b, 0x3560c, 0x3560b, 0x39602, 0x39708, 0x39709, 0x3560b, 0x3560b, 0x39707,
-    0x339408, 0x3960d, 0x335415, 0x36317, 0x35316, 0x39318, 0x39707, 0x3631a, 0x5621d, 0x5621d, 0x5621d, 0x5521d,
+    0x3970d, 0x3560c, 0x103a602, 0x3560b, 0x3560c, 0x3560b, 0x39602, 0x39708, 0x103a709, 0x3560b, 0x3560b, 0x39707,
+    0x1b3a408, 0x3960d, 0x1b36415, 0x3836317, 0x836316, 0x3a318, 0x39707, 0x3631a, 0x5621d, 0x5621d, 0x5621d, 0x5521d,
     0x39219, 0x3d823, 0x39307, 0x39602, 0x3281e, 0x3621d, 0x3970d, 0x3920d, 0x39602, 0x39602, 0x35210, 0x3560b,
     0x39602, 0x39602, 0x39602, 0x19702, 0x19707, 0x51541c, 0x1621a, 0x15210, 0x41a414, 0x19805, 0x19812, 0x15317,
     0x35317, 0x19702, 0x8000a801,
@@ -205,111 +210,162 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-pub(crate) static TEXTS: Strings = Strings::new("\
-etcdserver: key is not provided\0\
-etcdserver: key not found\0\
-etcdserver: value is provided\0\
-etcdserver: lease is provided\0\
-etcdserver: too many operations in txn request\0\
-etcdserver: duplicate key given in txn request\0\
-etcdserver: mvcc: required revision has been compacted\0\
-etcdserver: mvcc: required revision is a future revision\0\
-etcdserver: mvcc: database space exceeded\0\
-etcdserver: requested lease not found\0\
-etcdserver: lease already exists\0\
-etcdserver: too large lease TTL\0\
-etcdserver: watch canceled\0\
-etcdserver: member ID already exist\0\
-etcdserver: Peer URLs already exists\0\
-etcdserver: re-configuration failed due to not enough started members\0\
-etcdserver: given member URLs are invalid\0\
-etcdserver: member not found\0\
-etcdserver: can only promote a learner member\0\
-etcdserver: can only promote a learner member which is in sync with leader\0\
-etcdserver: too many learner members in cluster\0\
-etcdserver: request is too large\0\
-etcdserver: too many requests\0\
-etcdserver: root user does not exist\0\
-etcdserver: root user does not have root role\0\
-etcdserver: user name already exists\0\
-etcdserver: user name is empty\0\
-etcdserver: user name not found\0\
-etcdserver: role name already exists\0\
-etcdserver: role name not found\0\
-etcdserver: role name is empty\0\
-etcdserver: authentication failed, invalid user ID or password\0\
-etcdserver: permission denied\0\
-etcdserver: role is not granted to the user\0\
-etcdserver: permission is not granted to the role\0\
-etcdserver: authentication is not enabled\0\
-etcdserver: invalid auth token\0\
-etcdserver: invalid auth management\0\
-etcdserver: revision of auth store is old\0\
-etcdserver: no leader\0\
-etcdserver: not leader\0\
-etcdserver: leader changed\0\
-etcdserver: not capable\0\
-etcdserver: server stopped\0\
-etcdserver: request timed out\0\
-etcdserver: request timed out, possibly due to previous leader failure\0\
-etcdserver: request timed out, possibly due to connection lost\0\
-etcdserver: request timed out, waiting for the applied index took too long\0\
-etcdserver: unhealthy cluster\0\
-etcdserver: corrupt cluster\0\
-etcdserver: rpc not supported for learner\0\
-etcdserver: bad leader transferee\0\
-etcdserver: request canceled\0\
-etcdserver: context deadline exceeded\0\
-etcdserver: cluster ID mismatch\0\
-etcdserver: cluster version not found during downgrade\0\
-etcdserver: wrong downgrade target version format\0\
-etcdserver: invalid downgrade target version\0\
-etcdserver: cluster has a downgrade job in progress\0\
-etcdserver: no inflight downgrade job\0\
-etcdserver: invalid client api version\0\
-etcdserver: invalid sort option\0\
-etcdserver: permission not given\0\
-etcdclient: no available endpoints\0\
-etcdclient: old cluster version\0\
-etcdclient: leases keep alive halted{reason}\0\
-etcdclient: no cluster members have a revision higher than the previously received revision\0\
-mutex: Locked by another session\0\
-mutex: session is expired\0\
-mutex: lock has already been released\0\
-election: not leader\0\
-election: no leader\0\
-raft proposal dropped\0\
-Username/Password and Token configurations are mutually exclusive\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 75] = [
-    0, 32, 58, 88, 118, 165, 212, 267, 324, 366, 404, 437, 469, 496, 532, 569, 639, 681, 710, 756, 831, 879, 912, 942,
-    979, 1025, 1062, 1093, 1125, 1162, 1194, 1225, 1288, 1318, 1362, 1412, 1454, 1485, 1521, 1563, 1585, 1608, 1635,
-    1659, 1686, 1716, 1787, 1850, 1925, 1955, 1983, 2025, 2059, 2088, 2126, 2158, 2213, 2263, 2308, 2360, 2398, 2437,
-    2469, 2502, 2537, 2569, 2614, 2706, 2739, 2765, 2803, 2824, 2844, 2866, 2932,
+static EDGES: [Edge; 121] = [
+    Edge::new(117, 13, 100, 65535, 13), Edge::new(0, 0, 1, 65535, 0), Edge::new(97, 13, 14, 65535, 27),
+    Edge::new(105, 37, 38, 23, 255), Edge::new(101, 45, 46, 65535, 19), Edge::new(113, 68, 70, 65535, 19),
+    Edge::new(100, 30, 35, 21, 255), Edge::new(32, 54, 55, 65535, 15), Edge::new(105, 42, 44, 27, 255),
+    Edge::new(101, 89, 90, 54, 255), Edge::new(108, 13, 40, 65535, 15), Edge::new(97, 107, 108, 67, 255),
+    Edge::new(99, 58, 59, 35, 255), Edge::new(45, 68, 69, 41, 255), Edge::new(32, 19, 20, 10, 255),
+    Edge::new(110, 102, 105, 65, 255), Edge::new(99, 6, 7, 65535, 12), Edge::new(101, 61, 62, 37, 255),
+    Edge::new(119, 13, 107, 65535, 13), Edge::new(101, 67, 68, 65535, 14), Edge::new(32, 111, 112, 69, 255),
+    Edge::new(118, 45, 49, 65535, 18), Edge::new(99, 30, 34, 20, 255), Edge::new(105, 51, 53, 32, 255),
+    Edge::new(111, 18, 25, 65535, 14), Edge::new(100, 40, 41, 25, 255), Edge::new(119, 75, 79, 47, 255),
+    Edge::new(112, 67, 92, 56, 255), Edge::new(104, 89, 91, 55, 255), Edge::new(115, 6, 13, 65535, 12),
+    Edge::new(108, 2, 3, 65535, 12), Edge::new(115, 40, 42, 65535, 18), Edge::new(99, 76, 77, 45, 255),
+    Edge::new(108, 55, 57, 34, 255), Edge::new(99, 13, 18, 65535, 13), Edge::new(97, 42, 43, 26, 255),
+    Edge::new(103, 13, 29, 17, 255), Edge::new(100, 49, 50, 30, 255), Edge::new(114, 107, 109, 68, 255),
+    Edge::new(110, 7, 9, 65535, 15), Edge::new(108, 18, 21, 65535, 20), Edge::new(115, 13, 93, 57, 255),
+    Edge::new(114, 96, 99, 61, 255), Edge::new(110, 100, 101, 62, 255), Edge::new(111, 67, 82, 65535, 14),
+    Edge::new(109, 1, 110, 65535, 7), Edge::new(105, 71, 73, 43, 255), Edge::new(116, 3, 5, 1, 255),
+    Edge::new(118, 13, 106, 66, 255), Edge::new(108, 82, 83, 65535, 17), Edge::new(105, 55, 56, 33, 255),
+    Edge::new(110, 46, 48, 29, 255), Edge::new(100, 13, 28, 16, 255), Edge::new(117, 1, 116, 73, 255),
+    Edge::new(44, 74, 75, 44, 31), Edge::new(110, 83, 85, 65535, 22), Edge::new(114, 61, 63, 65535, 23),
+    Edge::new(108, 94, 95, 58, 255), Edge::new(105, 13, 30, 65535, 20), Edge::new(104, 51, 52, 31, 255),
+    Edge::new(115, 110, 114, 71, 255), Edge::new(102, 14, 15, 6, 255), Edge::new(116, 13, 94, 65535, 16),
+    Edge::new(97, 102, 103, 63, 255), Edge::new(97, 30, 31, 65535, 25), Edge::new(105, 85, 87, 52, 255),
+    Edge::new(116, 2, 6, 65535, 4), Edge::new(109, 31, 32, 18, 255), Edge::new(118, 21, 24, 13, 255),
+    Edge::new(97, 9, 10, 3, 255), Edge::new(110, 25, 26, 14, 255), Edge::new(101, 111, 113, 70, 255),
+    Edge::new(97, 85, 86, 51, 255), Edge::new(115, 100, 102, 65535, 22), Edge::new(108, 7, 8, 2, 255),
+    Edge::new(97, 18, 19, 9, 45), Edge::new(112, 75, 76, 44, 47), Edge::new(116, 31, 33, 19, 255),
+    Edge::new(112, 13, 61, 65535, 14), Edge::new(111, 96, 98, 60, 255), Edge::new(114, 1, 115, 72, 255),
+    Edge::new(32, 70, 71, 65535, 20), Edge::new(32, 3, 4, 0, 255), Edge::new(105, 63, 65, 39, 255),
+    Edge::new(116, 71, 74, 44, 29), Edge::new(110, 13, 54, 65535, 14), Edge::new(110, 85, 88, 53, 255),
+    Edge::new(111, 7, 12, 5, 255), Edge::new(105, 83, 84, 50, 255), Edge::new(115, 30, 36, 22, 255),
+    Edge::new(101, 70, 80, 48, 255), Edge::new(107, 13, 37, 65535, 16), Edge::new(105, 21, 23, 12, 255),
+    Edge::new(109, 13, 45, 65535, 13), Edge::new(108, 96, 97, 59, 255), Edge::new(110, 63, 66, 40, 255),
+    Edge::new(99, 71, 72, 42, 255), Edge::new(101, 1, 2, 65535, 1), Edge::new(114, 25, 27, 15, 255),
+    Edge::new(99, 9, 11, 4, 255), Edge::new(104, 21, 22, 11, 255), Edge::new(105, 46, 47, 28, 255),
+    Edge::new(116, 54, 58, 65535, 16), Edge::new(118, 68, 81, 49, 255), Edge::new(110, 37, 39, 24, 255),
+    Edge::new(105, 102, 104, 64, 255), Edge::new(109, 94, 96, 65535, 21), Edge::new(108, 110, 111, 65535, 11),
+    Edge::new(105, 14, 16, 7, 255), Edge::new(111, 82, 89, 65535, 31), Edge::new(114, 13, 67, 65535, 13),
+    Edge::new(114, 49, 51, 65535, 36), Edge::new(112, 76, 78, 46, 255), Edge::new(108, 58, 60, 36, 255),
+    Edge::new(98, 13, 17, 8, 255), Edge::new(100, 63, 64, 38, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 74] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 32), TextRow::new(3, 0, 58), TextRow::new(4, 0, 88),
-    TextRow::new(5, 0, 118), TextRow::new(6, 0, 165), TextRow::new(7, 0, 212), TextRow::new(8, 0, 267),
-    TextRow::new(9, 0, 324), TextRow::new(10, 0, 366), TextRow::new(11, 0, 404), TextRow::new(12, 0, 437),
-    TextRow::new(13, 0, 469), TextRow::new(14, 0, 496), TextRow::new(15, 0, 532), TextRow::new(16, 0, 569),
-    TextRow::new(17, 0, 639), TextRow::new(18, 0, 681), TextRow::new(19, 0, 710), TextRow::new(20, 0, 756),
-    TextRow::new(21, 0, 831), TextRow::new(22, 0, 879), TextRow::new(23, 0, 912), TextRow::new(24, 0, 942),
-    TextRow::new(25, 0, 979), TextRow::new(26, 0, 1025), TextRow::new(27, 0, 1062), TextRow::new(28, 0, 1093),
-    TextRow::new(29, 0, 1125), TextRow::new(30, 0, 1162), TextRow::new(31, 0, 1194), TextRow::new(32, 0, 1225),
-    TextRow::new(33, 0, 1288), TextRow::new(34, 0, 1318), TextRow::new(35, 0, 1362), TextRow::new(36, 0, 1412),
-    TextRow::new(37, 0, 1454), TextRow::new(38, 0, 1485), TextRow::new(39, 0, 1521), TextRow::new(40, 0, 1563),
-    TextRow::new(41, 0, 1585), TextRow::new(42, 0, 1608), TextRow::new(43, 0, 1635), TextRow::new(44, 0, 1659),
-    TextRow::new(45, 0, 1686), TextRow::new(46, 0, 1716), TextRow::new(47, 0, 1787), TextRow::new(48, 0, 1850),
-    TextRow::new(49, 0, 1925), TextRow::new(50, 0, 1955), TextRow::new(51, 0, 1983), TextRow::new(52, 0, 2025),
-    TextRow::new(53, 0, 2059), TextRow::new(54, 0, 2088), TextRow::new(55, 0, 2126), TextRow::new(56, 0, 2158),
-    TextRow::new(57, 0, 2213), TextRow::new(58, 0, 2263), TextRow::new(59, 0, 2308), TextRow::new(60, 0, 2360),
-    TextRow::new(61, 0, 2398), TextRow::new(62, 0, 2437), TextRow::new(63, 0, 2469), TextRow::new(64, 0, 2502),
-    TextRow::new(65, 0, 2537), TextRow::new(66, 0, 2569), TextRow::new(67, 0, 2614), TextRow::new(68, 0, 2706),
-    TextRow::new(69, 0, 2739), TextRow::new(70, 0, 2765), TextRow::new(71, 0, 2803), TextRow::new(72, 0, 2824),
-    TextRow::new(73, 0, 2844), TextRow::new(74, 0, 2866),
+static EDGE_DISPLACEMENTS: [u16; 128] = [
+    1, 0, 0, 0, 0, 11, 15, 0, 14, 65517, 65, 43, 25, 0, 31, 0, 65509, 0, 33, 47, 24, 0, 5, 0, 0, 0, 0, 65530, 0, 24,
+    1, 0, 0, 0, 0, 0, 0, 0, 0, 65535, 34, 78, 0, 70, 4, 0, 0, 0, 64, 0, 0, 0, 60, 65512, 53, 0, 25, 49, 87, 0, 73, 0,
+    73, 41, 0, 65523, 0, 21, 39, 79, 92, 0, 82, 36, 65535, 45, 0, 0, 0, 84, 0, 97, 20, 0, 0, 65526, 0, 91, 65527, 36,
+    56, 0, 0, 0, 0, 55, 0, 45, 34, 11, 25, 42, 65533, 43, 8, 62, 12, 0, 20, 72, 0, 35, 84, 0, 45, 74, 71, 74, 88, 28,
+    59, 0, 0, 0, 0, 84, 0, 0,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static WORDED_ROWS: [Rule; 74] = [
+    Rule::new(72, 0, 0, 1, 65535), Rule::new(71, 0, 20, 1, 65535), Rule::new(66, 0, 41, 2, 65535),
+    Rule::new(64, 0, 79, 1, 65535), Rule::new(67, 0, 114, 1, 65535), Rule::new(65, 0, 206, 1, 65535),
+    Rule::new(32, 0, 238, 1, 65535), Rule::new(36, 0, 301, 1, 65535), Rule::new(52, 0, 343, 1, 65535),
+    Rule::new(19, 0, 377, 1, 65535), Rule::new(20, 0, 423, 1, 9), Rule::new(59, 0, 498, 1, 65535),
+    Rule::new(55, 0, 550, 1, 65535), Rule::new(56, 0, 582, 1, 65535), Rule::new(54, 0, 637, 1, 65535),
+    Rule::new(50, 0, 675, 1, 65535), Rule::new(6, 0, 703, 1, 65535), Rule::new(17, 0, 750, 1, 65535),
+    Rule::new(38, 0, 792, 1, 65535), Rule::new(37, 0, 828, 1, 65535), Rule::new(61, 0, 859, 1, 65535),
+    Rule::new(58, 0, 898, 1, 65535), Rule::new(62, 0, 943, 1, 65535), Rule::new(1, 0, 975, 1, 65535),
+    Rule::new(2, 0, 1007, 1, 65535), Rule::new(42, 0, 1033, 1, 65535), Rule::new(11, 0, 1060, 1, 65535),
+    Rule::new(4, 0, 1093, 1, 65535), Rule::new(14, 0, 1123, 1, 65535), Rule::new(18, 0, 1159, 1, 65535),
+    Rule::new(9, 0, 1188, 1, 65535), Rule::new(7, 0, 1230, 1, 65535), Rule::new(8, 0, 1285, 1, 65535),
+    Rule::new(60, 0, 1342, 1, 65535), Rule::new(40, 0, 1380, 1, 65535), Rule::new(43, 0, 1402, 1, 65535),
+    Rule::new(41, 0, 1426, 1, 65535), Rule::new(15, 0, 1449, 1, 65535), Rule::new(33, 0, 1486, 1, 65535),
+    Rule::new(35, 0, 1516, 1, 65535), Rule::new(63, 0, 1566, 1, 65535), Rule::new(16, 0, 1599, 1, 65535),
+    Rule::new(53, 0, 1669, 1, 65535), Rule::new(22, 0, 1698, 1, 65535), Rule::new(45, 0, 1731, 1, 65535),
+    Rule::new(47, 0, 1761, 1, 44), Rule::new(46, 0, 1824, 1, 44), Rule::new(48, 0, 1895, 1, 44),
+    Rule::new(10, 0, 1970, 1, 65535), Rule::new(39, 0, 2008, 1, 65535), Rule::new(34, 0, 2050, 1, 65535),
+    Rule::new(29, 0, 2094, 1, 65535), Rule::new(31, 0, 2131, 1, 65535), Rule::new(30, 0, 2162, 1, 65535),
+    Rule::new(24, 0, 2194, 1, 65535), Rule::new(25, 0, 2231, 1, 65535), Rule::new(51, 0, 2277, 1, 65535),
+    Rule::new(44, 0, 2319, 1, 65535), Rule::new(12, 0, 2346, 1, 65535), Rule::new(21, 0, 2378, 1, 65535),
+    Rule::new(5, 0, 2426, 1, 65535), Rule::new(23, 0, 2473, 1, 65535), Rule::new(49, 0, 2503, 1, 65535),
+    Rule::new(26, 0, 2533, 1, 65535), Rule::new(27, 0, 2570, 1, 65535), Rule::new(28, 0, 2601, 1, 65535),
+    Rule::new(3, 0, 2633, 1, 65535), Rule::new(13, 0, 2663, 1, 65535), Rule::new(57, 0, 2690, 1, 65535),
+    Rule::new(70, 0, 2740, 1, 65535), Rule::new(68, 0, 2778, 1, 65535), Rule::new(69, 0, 2811, 1, 65535),
+    Rule::new(73, 0, 2837, 1, 65535), Rule::new(74, 0, 2859, 1, 65535),
+];
+static WORDINGS: [u8; 2925] = *b"\
+\x13election: no leader\
+\x14election: not leader\
+\x24etcdclient: leases keep alive halted\x00\
+\x22etcdclient: no available endpoints\
+\x5betcdclient: no cluster members have a revision higher than the previously received revision\
+\x1fetcdclient: old cluster version\
+\x3eetcdserver: authentication failed, invalid user ID or password\
+\x29etcdserver: authentication is not enabled\
+\x21etcdserver: bad leader transferee\
+\x2detcdserver: can only promote a learner member\
+\x4aetcdserver: can only promote a learner member which is in sync with leader\
+\x33etcdserver: cluster has a downgrade job in progress\
+\x1fetcdserver: cluster ID mismatch\
+\x36etcdserver: cluster version not found during downgrade\
+\x25etcdserver: context deadline exceeded\
+\x1betcdserver: corrupt cluster\
+\x2eetcdserver: duplicate key given in txn request\
+\x29etcdserver: given member URLs are invalid\
+\x23etcdserver: invalid auth management\
+\x1eetcdserver: invalid auth token\
+\x26etcdserver: invalid client api version\
+\x2cetcdserver: invalid downgrade target version\
+\x1fetcdserver: invalid sort option\
+\x1fetcdserver: key is not provided\
+\x19etcdserver: key not found\
+\x1aetcdserver: leader changed\
+\x20etcdserver: lease already exists\
+\x1detcdserver: lease is provided\
+\x23etcdserver: member ID already exist\
+\x1cetcdserver: member not found\
+\x29etcdserver: mvcc: database space exceeded\
+\x36etcdserver: mvcc: required revision has been compacted\
+\x38etcdserver: mvcc: required revision is a future revision\
+\x25etcdserver: no inflight downgrade job\
+\x15etcdserver: no leader\
+\x17etcdserver: not capable\
+\x16etcdserver: not leader\
+\x24etcdserver: Peer URLs already exists\
+\x1detcdserver: permission denied\
+\x31etcdserver: permission is not granted to the role\
+\x20etcdserver: permission not given\
+\x45etcdserver: re-configuration failed due to not enough started members\
+\x1cetcdserver: request canceled\
+\x20etcdserver: request is too large\
+\x1detcdserver: request timed out\
+\x3eetcdserver: request timed out, possibly due to connection lost\
+\x46etcdserver: request timed out, possibly due to previous leader failure\
+\x4aetcdserver: request timed out, waiting for the applied index took too long\
+\x25etcdserver: requested lease not found\
+\x29etcdserver: revision of auth store is old\
+\x2betcdserver: role is not granted to the user\
+\x24etcdserver: role name already exists\
+\x1eetcdserver: role name is empty\
+\x1fetcdserver: role name not found\
+\x24etcdserver: root user does not exist\
+\x2detcdserver: root user does not have root role\
+\x29etcdserver: rpc not supported for learner\
+\x1aetcdserver: server stopped\
+\x1fetcdserver: too large lease TTL\
+\x2fetcdserver: too many learner members in cluster\
+\x2eetcdserver: too many operations in txn request\
+\x1detcdserver: too many requests\
+\x1detcdserver: unhealthy cluster\
+\x24etcdserver: user name already exists\
+\x1eetcdserver: user name is empty\
+\x1fetcdserver: user name not found\
+\x1detcdserver: value is provided\
+\x1aetcdserver: watch canceled\
+\x31etcdserver: wrong downgrade target version format\
+\x25mutex: lock has already been released\
+\x20mutex: Locked by another session\
+\x19mutex: session is expired\
+\x15raft proposal dropped\
+\x41Username/Password and Token configurations are mutually exclusive\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 74] = [
     Meta::new(1, 0x39602, 0, 400, 65535, 22, 0),
@@ -318,10 +374,10 @@ static META: [Meta; 74] = [
     Meta::new(4, 0x39602, 0, 400, 65535, 22, 0),
     Meta::new(5, 0x39604, 0, 400, 65535, 90, 0),
     Meta::new(6, 0x39602, 0, 400, 65535, 22, 0),
-    Meta::new(7, 0x139603, 0, 400, 65535, 34, 0),
+    Meta::new(7, 0x113a603, 0, 400, 65535, 34, 0),
     Meta::new(8, 0x39603, 0, 400, 65535, 34, 0),
     Meta::new(9, 0x3a720, 0, 429, 65535, 122, 0),
-    Meta::new(10, 0x43540b, 0, 404, 65535, 2, 0),
+    Meta::new(10, 0xc3640b, 0, 404, 65535, 2, 0),
     Meta::new(11, 0x3560c, 0, 400, 65535, 17, 0),
     Meta::new(12, 0x39602, 0, 400, 65535, 22, 0),
     Meta::new(13, 0x13141e, 0, 499, 65535, 125, 0),
@@ -338,22 +394,22 @@ static META: [Meta; 74] = [
     Meta::new(24, 0x3970d, 0, 400, 65535, 39, 0),
     Meta::new(25, 0x3970d, 0, 400, 65535, 39, 0),
     Meta::new(26, 0x3560c, 0, 400, 65535, 17, 0),
-    Meta::new(27, 0x39602, 0, 400, 65535, 22, 0),
+    Meta::new(27, 0x103a602, 0, 400, 65535, 22, 0),
     Meta::new(28, 0x3560b, 0, 400, 65535, 2, 0),
     Meta::new(29, 0x3560c, 0, 400, 65535, 17, 0),
     Meta::new(30, 0x3560b, 0, 400, 65535, 2, 0),
     Meta::new(31, 0x39602, 0, 400, 65535, 22, 0),
     Meta::new(32, 0x39708, 0, 400, 65535, 13, 0),
-    Meta::new(33, 0x39709, 0, 403, 65535, 1, 0),
+    Meta::new(33, 0x103a709, 0, 403, 65535, 1, 0),
     Meta::new(34, 0x3560b, 0, 400, 65535, 2, 0),
     Meta::new(35, 0x3560b, 0, 400, 65535, 2, 0),
     Meta::new(36, 0x39707, 0, 400, 65535, 95, 0),
-    Meta::new(37, 0x339408, 0, 401, 65535, 13, 0),
+    Meta::new(37, 0x1b3a408, 0, 401, 65535, 13, 0),
     Meta::new(38, 0x3960d, 0, 400, 65535, 39, 0),
-    Meta::new(39, 0x335415, 0, 400, 65535, 116, 0),
-    Meta::new(40, 0x36317, 0, 503, 65535, 11, 0),
-    Meta::new(41, 0x35316, 0, 400, 65535, 11, 0),
-    Meta::new(42, 0x39318, 0, 503, 65535, 130, 0),
+    Meta::new(39, 0x1b36415, 0, 400, 65535, 116, 0),
+    Meta::new(40, 0x3836317, 0, 503, 65535, 11, 0),
+    Meta::new(41, 0x836316, 0, 400, 65535, 11, 0),
+    Meta::new(42, 0x3a318, 0, 503, 65535, 130, 0),
     Meta::new(43, 0x39707, 0, 400, 65535, 95, 0),
     Meta::new(44, 0x3631a, 0, 503, 65535, 111, 0),
     Meta::new(45, 0x5621d, 0, 503, 65535, 110, 0),
@@ -472,6 +528,88 @@ static NAMES_AT: [u32; 75] = [
     1248, 1258, 1276, 1292, 1313, 1333, 1352, 1376,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+pub(crate) static TEXTS: Strings = Strings::new("\
+etcdserver: key is not provided\0\
+etcdserver: key not found\0\
+etcdserver: value is provided\0\
+etcdserver: lease is provided\0\
+etcdserver: too many operations in txn request\0\
+etcdserver: duplicate key given in txn request\0\
+etcdserver: mvcc: required revision has been compacted\0\
+etcdserver: mvcc: required revision is a future revision\0\
+etcdserver: mvcc: database space exceeded\0\
+etcdserver: requested lease not found\0\
+etcdserver: lease already exists\0\
+etcdserver: too large lease TTL\0\
+etcdserver: watch canceled\0\
+etcdserver: member ID already exist\0\
+etcdserver: Peer URLs already exists\0\
+etcdserver: re-configuration failed due to not enough started members\0\
+etcdserver: given member URLs are invalid\0\
+etcdserver: member not found\0\
+etcdserver: can only promote a learner member\0\
+etcdserver: can only promote a learner member which is in sync with leader\0\
+etcdserver: too many learner members in cluster\0\
+etcdserver: request is too large\0\
+etcdserver: too many requests\0\
+etcdserver: root user does not exist\0\
+etcdserver: root user does not have root role\0\
+etcdserver: user name already exists\0\
+etcdserver: user name is empty\0\
+etcdserver: user name not found\0\
+etcdserver: role name already exists\0\
+etcdserver: role name not found\0\
+etcdserver: role name is empty\0\
+etcdserver: authentication failed, invalid user ID or password\0\
+etcdserver: permission denied\0\
+etcdserver: role is not granted to the user\0\
+etcdserver: permission is not granted to the role\0\
+etcdserver: authentication is not enabled\0\
+etcdserver: invalid auth token\0\
+etcdserver: invalid auth management\0\
+etcdserver: revision of auth store is old\0\
+etcdserver: no leader\0\
+etcdserver: not leader\0\
+etcdserver: leader changed\0\
+etcdserver: not capable\0\
+etcdserver: server stopped\0\
+etcdserver: request timed out\0\
+etcdserver: request timed out, possibly due to previous leader failure\0\
+etcdserver: request timed out, possibly due to connection lost\0\
+etcdserver: request timed out, waiting for the applied index took too long\0\
+etcdserver: unhealthy cluster\0\
+etcdserver: corrupt cluster\0\
+etcdserver: rpc not supported for learner\0\
+etcdserver: bad leader transferee\0\
+etcdserver: request canceled\0\
+etcdserver: context deadline exceeded\0\
+etcdserver: cluster ID mismatch\0\
+etcdserver: cluster version not found during downgrade\0\
+etcdserver: wrong downgrade target version format\0\
+etcdserver: invalid downgrade target version\0\
+etcdserver: cluster has a downgrade job in progress\0\
+etcdserver: no inflight downgrade job\0\
+etcdserver: invalid client api version\0\
+etcdserver: invalid sort option\0\
+etcdserver: permission not given\0\
+etcdclient: no available endpoints\0\
+etcdclient: old cluster version\0\
+etcdclient: leases keep alive halted{reason}\0\
+etcdclient: no cluster members have a revision higher than the previously received revision\0\
+mutex: Locked by another session\0\
+mutex: session is expired\0\
+mutex: lock has already been released\0\
+election: not leader\0\
+election: no leader\0\
+raft proposal dropped\0\
+Username/Password and Token configurations are mutually exclusive\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 75] = [
+    0, 32, 58, 88, 118, 165, 212, 267, 324, 366, 404, 437, 469, 496, 532, 569, 639, 681, 710, 756, 831, 879, 912, 942,
+    979, 1025, 1062, 1093, 1125, 1162, 1194, 1225, 1288, 1318, 1362, 1412, 1454, 1485, 1521, 1563, 1585, 1608, 1635,
+    1659, 1686, 1716, 1787, 1850, 1925, 1955, 1983, 2025, 2059, 2088, 2126, 2158, 2213, 2263, 2308, 2360, 2398, 2437,
+    2469, 2502, 2537, 2569, 2614, 2706, 2739, 2765, 2803, 2824, 2844, 2866, 2932,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the request has no key; specify one\0\
 the key does not exist, so its value or lease cannot be kept; put the key with an explicit value and lease\0\
@@ -514,7 +652,7 @@ the `root` user and role are required while authentication is enabled; disable a
 users or roles changed after the token was issued; authenticate again and retry\0\
 the member has no leader; wait or use another member, and verify a promotion or lease operation before retrying\0\
 this member is not the leader; find the leader with `etcdctl endpoint status` and retry there\0\
-the leader changed during a read; retry the read\0\
+the leader changed during a read, which may have been part of `Campaign` or `Lock`; retry a plain read, but verify whether `Campaign` or `Lock` stored its key\0\
 a member is too old for this request, or the cluster has just started; wait briefly, and upgrade all members if the error persists\0\
 the member is stopping, but the other members may still apply the write; verify the write on another member\0\
 too few members responded in time, but the write may still be applied; verify the write before retrying\0\
@@ -551,8 +689,8 @@ the client is configured with both a token and a user name or password; set only
 static MESSAGES_AT: [u32; 75] = [
     0, 36, 143, 239, 335, 425, 502, 596, 721, 862, 964, 1056, 1116, 1211, 1300, 1398, 1503, 1566, 1655, 1748, 1845,
     1922, 2014, 2101, 2160, 2246, 2350, 2389, 2439, 2543, 2593, 2632, 2690, 2778, 2850, 2928, 3035, 3123, 3223, 3303,
-    3415, 3509, 3558, 3689, 3797, 3901, 4000, 4112, 4192, 4291, 4398, 4462, 4539, 4639, 4736, 4858, 4919, 4981, 5064,
-    5128, 5181, 5245, 5304, 5382, 5434, 5518, 5640, 5774, 5846, 5975, 6034, 6134, 6206, 6306, 6399,
+    3415, 3509, 3668, 3799, 3907, 4011, 4110, 4222, 4302, 4401, 4508, 4572, 4649, 4749, 4846, 4968, 5029, 5091, 5174,
+    5238, 5291, 5355, 5414, 5492, 5544, 5628, 5750, 5884, 5956, 6085, 6144, 6244, 6316, 6416, 6509,
 ];
 static NAME_SLOTS: [Slot; 78] = [
     Slot::new(499, 15, 29), Slot::new(814, 26, 47), Slot::new(117, 10, 8), Slot::new(270, 17, 17),
@@ -587,14 +725,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "etcd",
     source: "etcd 3.7.4; etcd-io/etcd c34dc7ee0 (3.8-dev)",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

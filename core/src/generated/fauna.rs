@@ -12,155 +12,160 @@
 //!
 //! Each request is a complete transaction, whose outcome is the verdict's effect. At most a cursor or an
 //! event stream is lost.
+//!
+//! The verdicts assume that the query was sent once. By default, the .NET driver resends a query after a network error,
+//! so an earlier copy may have committed. State the fact `resent` for it, or set its retry count to 0.
 
-use crate::table::generated::*;
+#[path = "../systems/fauna.rs"]
+mod client;
+pub use client::*;
+
+use crate::table::parts::*;
 
 /// `abort`: the query called `abort()` and was rolled back; handle the abort value.
-pub const ABORT: i32 = 1;
+pub const ABORT: Code = Code::new(DOMAIN, 1);
 /// `bad_gateway`: the edge router could not reach the back end; wait, and verify any write before retrying.
-pub const BAD_GATEWAY: i32 = 2;
+pub const BAD_GATEWAY: Code = Code::new(DOMAIN, 2);
 /// `conflict`: the request conflicted with a concurrent change; read the current state and retry. No current release sends it.
-pub const CONFLICT: i32 = 3;
+pub const CONFLICT: Code = Code::new(DOMAIN, 3);
 /// `constraint_failure`: the write violates a check, unique or delete constraint; read `constraint\_failures` and fix the data.
-pub const CONSTRAINT_FAILURE: i32 = 4;
+pub const CONSTRAINT_FAILURE: Code = Code::new(DOMAIN, 4);
 /// `constraint_violation`: the write violates a constraint (legacy code); fix the data. No current release sends it.
-pub const CONSTRAINT_VIOLATION: i32 = 5;
+pub const CONSTRAINT_VIOLATION: Code = Code::new(DOMAIN, 5);
 /// `contended_transaction`: the transaction conflicted with others, and the server's last attempt may have committed; verify the write, and retry with backoff if it was not applied.
-pub const CONTENDED_TRANSACTION: i32 = 6;
+pub const CONTENDED_TRANSACTION: Code = Code::new(DOMAIN, 6);
 /// `disabled_feature`: the feature is disabled for this account; avoid the feature, or ask for it to be enabled.
-pub const DISABLED_FEATURE: i32 = 7;
+pub const DISABLED_FEATURE: Code = Code::new(DOMAIN, 7);
 /// `divide_by_zero`: the query divided an integer by zero; check the divisor.
-pub const DIVIDE_BY_ZERO: i32 = 8;
+pub const DIVIDE_BY_ZERO: Code = Code::new(DOMAIN, 8);
 /// `document_already_exists`: a document with this ID already exists (legacy code); use the existing document or choose another ID. No current release sends it.
-pub const DOCUMENT_ALREADY_EXISTS: i32 = 9;
+pub const DOCUMENT_ALREADY_EXISTS: Code = Code::new(DOMAIN, 9);
 /// `document_deleted`: the document was deleted; check that it exists before using it. No current release sends it.
-pub const DOCUMENT_DELETED: i32 = 10;
+pub const DOCUMENT_DELETED: Code = Code::new(DOMAIN, 10);
 /// `document_id_exists`: the ID already exists in the collection; use that document or choose another ID.
-pub const DOCUMENT_ID_EXISTS: i32 = 11;
+pub const DOCUMENT_ID_EXISTS: Code = Code::new(DOMAIN, 11);
 /// `document_not_found`: the document or its collection does not exist; create it or check the ID.
-pub const DOCUMENT_NOT_FOUND: i32 = 12;
+pub const DOCUMENT_NOT_FOUND: Code = Code::new(DOMAIN, 12);
 /// `eval_error`: a nested FQL v4 expression failed; fix the problems described in the error messages.
-pub const EVAL_ERROR: i32 = 13;
+pub const EVAL_ERROR: Code = Code::new(DOMAIN, 13);
 /// `forbidden`: the secret lacks permission, or the feature is disabled for the account; check the HTTP status, then change the role or the account settings.
-pub const FORBIDDEN: i32 = 14;
+pub const FORBIDDEN: Code = Code::new(DOMAIN, 14);
 /// `gateway_timeout`: the edge router got no response from the back end; wait, and verify any write before retrying.
-pub const GATEWAY_TIMEOUT: i32 = 15;
+pub const GATEWAY_TIMEOUT: Code = Code::new(DOMAIN, 15);
 /// `index_out_of_bounds`: an array or string index is out of bounds; check the length first.
-pub const INDEX_OUT_OF_BOUNDS: i32 = 16;
+pub const INDEX_OUT_OF_BOUNDS: Code = Code::new(DOMAIN, 16);
 /// `internal_error`: the service failed without giving a reason; verify any write before retrying.
-pub const INTERNAL_ERROR: i32 = 17;
+pub const INTERNAL_ERROR: Code = Code::new(DOMAIN, 17);
 /// `internal_failure`: the query runtime failed internally and committed nothing; report the error. No current release sends it.
-pub const INTERNAL_FAILURE: i32 = 18;
+pub const INTERNAL_FAILURE: Code = Code::new(DOMAIN, 18);
 /// `invalid_argument`: an argument has the wrong value or type, or the number of arguments is wrong; fix the call shown in the error summary.
-pub const INVALID_ARGUMENT: i32 = 19;
+pub const INVALID_ARGUMENT: Code = Code::new(DOMAIN, 19);
 /// `invalid_bounds`: an argument is out of bounds; use a value within the allowed range.
-pub const INVALID_BOUNDS: i32 = 20;
+pub const INVALID_BOUNDS: Code = Code::new(DOMAIN, 20);
 /// `invalid_computed_field_access`: a computed field was read where it is not allowed, such as in an index; use a stored field.
-pub const INVALID_COMPUTED_FIELD_ACCESS: i32 = 21;
+pub const INVALID_COMPUTED_FIELD_ACCESS: Code = Code::new(DOMAIN, 21);
 /// `invalid_cursor`: the pagination cursor is invalid or expired; restart from the first page.
-pub const INVALID_CURSOR: i32 = 22;
+pub const INVALID_CURSOR: Code = Code::new(DOMAIN, 22);
 /// `invalid_date`: the string is not a valid date; use the format YYYY-MM-DD.
-pub const INVALID_DATE: i32 = 23;
+pub const INVALID_DATE: Code = Code::new(DOMAIN, 23);
 /// `invalid_document_id`: the ID is invalid for a new document; choose another ID or let the service assign one.
-pub const INVALID_DOCUMENT_ID: i32 = 24;
+pub const INVALID_DOCUMENT_ID: Code = Code::new(DOMAIN, 24);
 /// `invalid_effect`: a read or write is not allowed in this context; move the operation to another part of the query.
-pub const INVALID_EFFECT: i32 = 25;
+pub const INVALID_EFFECT: Code = Code::new(DOMAIN, 25);
 /// `invalid_function_invocation`: the function is unknown, is not callable, or was given the wrong number of arguments; check the function's name and arguments.
-pub const INVALID_FUNCTION_INVOCATION: i32 = 26;
+pub const INVALID_FUNCTION_INVOCATION: Code = Code::new(DOMAIN, 26);
 /// `invalid_id`: the string is not a valid ID; pass the ID exactly as the service returned it.
-pub const INVALID_ID: i32 = 27;
+pub const INVALID_ID: Code = Code::new(DOMAIN, 27);
 /// `invalid_index_invocation`: the index is still being built; retry when its status is `complete`.
-pub const INVALID_INDEX_INVOCATION: i32 = 28;
+pub const INVALID_INDEX_INVOCATION: Code = Code::new(DOMAIN, 28);
 /// `invalid_null_access`: the query accessed a field of a null value; check for null or use optional chaining.
-pub const INVALID_NULL_ACCESS: i32 = 29;
+pub const INVALID_NULL_ACCESS: Code = Code::new(DOMAIN, 29);
 /// `invalid_query`: the query failed to parse or type-check and did not run; fix the problem described in the error summary.
-pub const INVALID_QUERY: i32 = 30;
+pub const INVALID_QUERY: Code = Code::new(DOMAIN, 30);
 /// `invalid_receiver`: the method cannot be called on this value (for example, a reversed set cannot be streamed); call the method on a supported value.
-pub const INVALID_RECEIVER: i32 = 31;
+pub const INVALID_RECEIVER: Code = Code::new(DOMAIN, 31);
 /// `invalid_regex`: the regular expression is invalid; check its syntax.
-pub const INVALID_REGEX: i32 = 32;
+pub const INVALID_REGEX: Code = Code::new(DOMAIN, 32);
 /// `invalid_request`: the request has an invalid body, header or timestamp, or exceeds a size limit; fix the problem described in the error message.
-pub const INVALID_REQUEST: i32 = 33;
+pub const INVALID_REQUEST: Code = Code::new(DOMAIN, 33);
 /// `invalid_schema`: the schema change fails type checking; fix the type errors in the schema.
-pub const INVALID_SCHEMA: i32 = 34;
+pub const INVALID_SCHEMA: Code = Code::new(DOMAIN, 34);
 /// `invalid_secret`: the password in a login call is wrong; ask the user to re-enter the password.
-pub const INVALID_SECRET: i32 = 35;
+pub const INVALID_SECRET: Code = Code::new(DOMAIN, 35);
 /// `invalid_stream_start_time`: the stream's start time is before the retained history; create a new event source and reread the set.
-pub const INVALID_STREAM_START_TIME: i32 = 36;
+pub const INVALID_STREAM_START_TIME: Code = Code::new(DOMAIN, 36);
 /// `invalid_time`: the time is malformed or out of range; pass a valid time.
-pub const INVALID_TIME: i32 = 37;
+pub const INVALID_TIME: Code = Code::new(DOMAIN, 37);
 /// `invalid_timestamp_field_access`: the `ts` field cannot be read here; read it after the document is stored.
-pub const INVALID_TIMESTAMP_FIELD_ACCESS: i32 = 38;
+pub const INVALID_TIMESTAMP_FIELD_ACCESS: Code = Code::new(DOMAIN, 38);
 /// `invalid_type`: a value of this type, such as a function, cannot be stored; store plain data.
-pub const INVALID_TYPE: i32 = 39;
+pub const INVALID_TYPE: Code = Code::new(DOMAIN, 39);
 /// `invalid_unit`: the time or date unit is unknown; use a unit such as days or seconds.
-pub const INVALID_UNIT: i32 = 40;
+pub const INVALID_UNIT: Code = Code::new(DOMAIN, 40);
 /// `invalid_write`: the query writes at a past snapshot, or changes a collection and its documents at the same time; split the query.
-pub const INVALID_WRITE: i32 = 41;
+pub const INVALID_WRITE: Code = Code::new(DOMAIN, 41);
 /// `limit_exceeded`: a limit on throughput, pending requests or index builds was reached; back off and retry.
-pub const LIMIT_EXCEEDED: i32 = 42;
+pub const LIMIT_EXCEEDED: Code = Code::new(DOMAIN, 42);
 /// `method_not_allowed`: the route does not accept this HTTP method; use POST.
-pub const METHOD_NOT_ALLOWED: i32 = 43;
+pub const METHOD_NOT_ALLOWED: Code = Code::new(DOMAIN, 43);
 /// `not_found`: the route does not exist; check the URL.
-pub const NOT_FOUND: i32 = 44;
+pub const NOT_FOUND: Code = Code::new(DOMAIN, 44);
 /// `null_value`: a required value is null; check for null before using the value.
-pub const NULL_VALUE: i32 = 45;
+pub const NULL_VALUE: Code = Code::new(DOMAIN, 45);
 /// `permission_denied`: the role lacks a privilege, so the query was rolled back; grant the missing privilege.
-pub const PERMISSION_DENIED: i32 = 46;
+pub const PERMISSION_DENIED: Code = Code::new(DOMAIN, 46);
 /// `permission_loss`: the secret became invalid, which ended the stream; reopen the stream with a valid secret.
-pub const PERMISSION_LOSS: i32 = 47;
+pub const PERMISSION_LOSS: Code = Code::new(DOMAIN, 47);
 /// `request_size_exceeded`: the HTTP body is too large, so the query was not run; send less data in each request.
-pub const REQUEST_SIZE_EXCEEDED: i32 = 48;
+pub const REQUEST_SIZE_EXCEEDED: Code = Code::new(DOMAIN, 48);
 /// `stack_overflow`: the query's call stack overflowed; reduce the recursion depth.
-pub const STACK_OVERFLOW: i32 = 49;
+pub const STACK_OVERFLOW: Code = Code::new(DOMAIN, 49);
 /// `stream_overflow`: the subscriber is too slow and its event queue overflowed; reopen the stream from the last cursor and read faster.
-pub const STREAM_OVERFLOW: i32 = 50;
+pub const STREAM_OVERFLOW: Code = Code::new(DOMAIN, 50);
 /// `stream_replay_volume_exceeded`: there is too much history to replay from this cursor; create a new event source and reread the set.
-pub const STREAM_REPLAY_VOLUME_EXCEEDED: i32 = 51;
+pub const STREAM_REPLAY_VOLUME_EXCEEDED: Code = Code::new(DOMAIN, 51);
 /// `time_out`: the query timed out; verify any write before retrying.
-pub const TIME_OUT: i32 = 52;
+pub const TIME_OUT: Code = Code::new(DOMAIN, 52);
 /// `tmp_write_failed`: the ID space for new documents is exhausted; assign IDs yourself.
-pub const TMP_WRITE_FAILED: i32 = 53;
+pub const TMP_WRITE_FAILED: Code = Code::new(DOMAIN, 53);
 /// `type_mismatch`: a value has the wrong type for the operation; convert the value to the expected type.
-pub const TYPE_MISMATCH: i32 = 54;
+pub const TYPE_MISMATCH: Code = Code::new(DOMAIN, 54);
 /// `unauthorized`: the secret is missing or wrong, so nothing was run; pass a valid secret.
-pub const UNAUTHORIZED: i32 = 55;
+pub const UNAUTHORIZED: Code = Code::new(DOMAIN, 55);
 /// `unbound_variable`: a name in the query is not defined; define it or pass it as an argument.
-pub const UNBOUND_VARIABLE: i32 = 56;
+pub const UNBOUND_VARIABLE: Code = Code::new(DOMAIN, 56);
 /// `value_too_large`: an array, string or range exceeds its size limit; reduce its size.
-pub const VALUE_TOO_LARGE: i32 = 57;
+pub const VALUE_TOO_LARGE: Code = Code::new(DOMAIN, 57);
 /// `missing identity`: the query needs an identity, but its secret is a key; use a login token.
-pub const MISSING_IDENTITY: i32 = 58;
+pub const MISSING_IDENTITY: Code = Code::new(DOMAIN, 58);
 /// `invalid token`: the token in the query or request is invalid; log in again to get a new token.
-pub const INVALID_TOKEN: i32 = 59;
+pub const INVALID_TOKEN: Code = Code::new(DOMAIN, 59);
 /// `invalid scope`: the JWT's scope names an unknown database; fix the scope.
-pub const INVALID_SCOPE: i32 = 60;
+pub const INVALID_SCOPE: Code = Code::new(DOMAIN, 60);
 /// `invalid object in container`: the object cannot be imported into its container; check the object's definition.
-pub const INVALID_OBJECT_IN_CONTAINER: i32 = 61;
+pub const INVALID_OBJECT_IN_CONTAINER: Code = Code::new(DOMAIN, 61);
 /// `move database error`: the database cannot be moved to that location; see the error description, and correct the source or target.
-pub const MOVE_DATABASE_ERROR: i32 = 62;
+pub const MOVE_DATABASE_ERROR: Code = Code::new(DOMAIN, 62);
 /// `validation failed`: the data is invalid for this type of document; fix the field listed in `failures`.
-pub const VALIDATION_FAILED: i32 = 63;
+pub const VALIDATION_FAILED: Code = Code::new(DOMAIN, 63);
 /// `too many requests`: an FQL v4 query hit a rate limit, possibly after it committed; back off, and verify any write before retrying.
-pub const TOO_MANY_REQUESTS: i32 = 64;
+pub const TOO_MANY_REQUESTS: Code = Code::new(DOMAIN, 64);
 /// `bad request`: an FQL v4 request is invalid, or exceeded a limit while running or rendering its response; fix the problem given in the error description.
-pub const BAD_REQUEST: i32 = 65;
+pub const BAD_REQUEST: Code = Code::new(DOMAIN, 65);
 /// `request timeout`: the request or the opening of a stream timed out; back off, and verify any write before retrying.
-pub const REQUEST_TIMEOUT: i32 = 66;
+pub const REQUEST_TIMEOUT: Code = Code::new(DOMAIN, 66);
 /// `cluster uninitialized`: the node is not part of a cluster; initialize a cluster or join one.
-pub const CLUSTER_UNINITIALIZED: i32 = 67;
+pub const CLUSTER_UNINITIALIZED: Code = Code::new(DOMAIN, 67);
 /// `hello timeout`: the node timed out while joining the cluster; check the seed address and the cluster status before retrying.
-pub const HELLO_TIMEOUT: i32 = 68;
+pub const HELLO_TIMEOUT: Code = Code::new(DOMAIN, 68);
 /// `precondition failed`: the replica topology changed during an update; check the topology before updating it again.
-pub const PRECONDITION_FAILED: i32 = 69;
+pub const PRECONDITION_FAILED: Code = Code::new(DOMAIN, 69);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FAUNA;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -189,7 +194,7 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 };
 #[inline]
 pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
-    if context == 0 { None } else { Some(status::fallback(context)) }
+    if context == 0 { None } else { Some(http_fallback(context)) }
 }
 static VARIANT_SLOTS: [Variant; 7] = [
     Variant::new(52, 440, 0x3661d), Variant::new(14, 403, 0x39709), Variant::new(17, 540, 0x5a825),
@@ -206,30 +211,149 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 75] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 6), TextRow::new(3, 0, 18), TextRow::new(4, 0, 27),
-    TextRow::new(5, 0, 46), TextRow::new(6, 0, 67), TextRow::new(7, 0, 89), TextRow::new(8, 0, 106),
-    TextRow::new(9, 0, 121), TextRow::new(10, 0, 145), TextRow::new(11, 0, 162), TextRow::new(12, 0, 181),
-    TextRow::new(13, 0, 200), TextRow::new(14, 0, 211), TextRow::new(14, 403, 221), TextRow::new(14, 410, 231),
-    TextRow::new(15, 0, 241), TextRow::new(16, 0, 257), TextRow::new(17, 0, 277), TextRow::new(17, 500, 292),
-    TextRow::new(17, 540, 307), TextRow::new(18, 0, 322), TextRow::new(19, 0, 339), TextRow::new(20, 0, 356),
-    TextRow::new(21, 0, 371), TextRow::new(22, 0, 401), TextRow::new(23, 0, 416), TextRow::new(24, 0, 429),
-    TextRow::new(25, 0, 449), TextRow::new(26, 0, 464), TextRow::new(27, 0, 492), TextRow::new(28, 0, 503),
-    TextRow::new(29, 0, 528), TextRow::new(30, 0, 548), TextRow::new(31, 0, 562), TextRow::new(32, 0, 579),
-    TextRow::new(33, 0, 593), TextRow::new(34, 0, 609), TextRow::new(35, 0, 624), TextRow::new(36, 0, 639),
-    TextRow::new(37, 0, 665), TextRow::new(38, 0, 678), TextRow::new(39, 0, 709), TextRow::new(40, 0, 722),
-    TextRow::new(41, 0, 735), TextRow::new(42, 0, 749), TextRow::new(43, 0, 764), TextRow::new(44, 0, 783),
-    TextRow::new(45, 0, 793), TextRow::new(46, 0, 804), TextRow::new(47, 0, 822), TextRow::new(48, 0, 838),
-    TextRow::new(49, 0, 860), TextRow::new(50, 0, 875), TextRow::new(51, 0, 891), TextRow::new(52, 0, 921),
-    TextRow::new(52, 440, 930), TextRow::new(52, 503, 939), TextRow::new(53, 0, 948), TextRow::new(54, 0, 965),
-    TextRow::new(55, 0, 979), TextRow::new(56, 0, 992), TextRow::new(57, 0, 1009), TextRow::new(58, 0, 1025),
-    TextRow::new(59, 0, 1042), TextRow::new(60, 0, 1056), TextRow::new(61, 0, 1070), TextRow::new(62, 0, 1098),
-    TextRow::new(63, 0, 1118), TextRow::new(64, 0, 1136), TextRow::new(65, 0, 1154), TextRow::new(66, 0, 1166),
-    TextRow::new(67, 0, 1182), TextRow::new(68, 0, 1204), TextRow::new(69, 0, 1218),
+static EDGES: [Edge; 103] = [
+    Edge::new(118, 10, 12, 6, 255), Edge::new(115, 1, 83, 65535, 2), Edge::new(100, 76, 77, 53, 255),
+    Edge::new(100, 1, 14, 65535, 1), Edge::new(118, 1, 96, 65535, 3), Edge::new(105, 14, 15, 65535, 2),
+    Edge::new(117, 37, 65, 45, 255), Edge::new(108, 6, 7, 3, 255), Edge::new(111, 85, 86, 59, 255),
+    Edge::new(117, 40, 42, 27, 255), Edge::new(32, 3, 4, 1, 255), Edge::new(32, 80, 81, 56, 255),
+    Edge::new(105, 68, 70, 49, 255), Edge::new(117, 96, 98, 68, 255), Edge::new(115, 15, 16, 8, 255),
+    Edge::new(102, 8, 9, 4, 255), Edge::new(98, 93, 95, 66, 255), Edge::new(121, 88, 92, 64, 255),
+    Edge::new(97, 1, 2, 0, 255), Edge::new(114, 75, 79, 55, 255), Edge::new(105, 1, 27, 65535, 2),
+    Edge::new(105, 88, 89, 61, 255), Edge::new(100, 27, 28, 18, 255), Edge::new(100, 37, 43, 65535, 9),
+    Edge::new(97, 18, 19, 10, 255), Edge::new(102, 29, 31, 20, 255), Edge::new(100, 18, 20, 11, 255),
+    Edge::new(103, 53, 55, 37, 255), Edge::new(116, 57, 60, 41, 255), Edge::new(116, 8, 13, 7, 255),
+    Edge::new(101, 57, 59, 40, 255), Edge::new(99, 57, 58, 39, 255), Edge::new(119, 37, 66, 46, 255),
+    Edge::new(100, 48, 49, 32, 255), Edge::new(97, 83, 84, 58, 255), Edge::new(115, 8, 10, 65535, 11),
+    Edge::new(109, 88, 90, 62, 255), Edge::new(102, 1, 24, 15, 255), Edge::new(110, 1, 72, 65535, 1),
+    Edge::new(118, 15, 17, 9, 255), Edge::new(111, 43, 45, 29, 255), Edge::new(0, 0, 1, 65535, 0),
+    Edge::new(102, 10, 11, 5, 255), Edge::new(111, 40, 41, 26, 255), Edge::new(116, 33, 36, 23, 255),
+    Edge::new(108, 1, 67, 47, 255), Edge::new(101, 29, 30, 19, 255), Edge::new(111, 88, 91, 63, 255),
+    Edge::new(99, 53, 54, 36, 255), Edge::new(111, 68, 71, 50, 255), Edge::new(117, 72, 74, 52, 255),
+    Edge::new(97, 93, 94, 65, 255), Edge::new(110, 48, 50, 33, 255), Edge::new(111, 33, 34, 21, 255),
+    Edge::new(97, 37, 38, 24, 255), Edge::new(105, 18, 21, 12, 255), Edge::new(111, 14, 18, 65535, 9),
+    Edge::new(116, 1, 88, 65535, 1), Edge::new(115, 37, 57, 65535, 9), Edge::new(99, 1, 6, 65535, 1),
+    Edge::new(110, 18, 22, 13, 255), Edge::new(99, 37, 40, 65535, 9), Edge::new(114, 83, 85, 65535, 7),
+    Edge::new(127, 3, 5, 2, 255), Edge::new(127, 80, 82, 57, 255), Edge::new(114, 1, 80, 65535, 7),
+    Edge::new(114, 37, 53, 65535, 10), Edge::new(97, 43, 44, 28, 255), Edge::new(115, 62, 63, 43, 255),
+    Edge::new(113, 53, 56, 38, 255), Edge::new(98, 1, 3, 65535, 3), Edge::new(98, 37, 39, 25, 255),
+    Edge::new(113, 37, 52, 35, 255), Edge::new(105, 37, 48, 65535, 9), Edge::new(108, 76, 78, 54, 255),
+    Edge::new(112, 1, 75, 65535, 1), Edge::new(104, 1, 26, 17, 255), Edge::new(101, 1, 23, 14, 255),
+    Edge::new(101, 75, 76, 65535, 11), Edge::new(127, 32, 37, 65535, 8), Edge::new(103, 1, 25, 16, 255),
+    Edge::new(111, 6, 8, 65535, 3), Edge::new(118, 27, 32, 65535, 7), Edge::new(121, 61, 64, 44, 255),
+    Edge::new(32, 32, 33, 65535, 8), Edge::new(105, 61, 62, 42, 12), Edge::new(110, 37, 51, 34, 255),
+    Edge::new(102, 37, 47, 31, 255), Edge::new(111, 72, 73, 51, 255), Edge::new(117, 1, 93, 65535, 2),
+    Edge::new(109, 1, 68, 65535, 1), Edge::new(101, 68, 69, 48, 255), Edge::new(115, 33, 35, 22, 255),
+    Edge::new(101, 37, 46, 30, 255), Edge::new(114, 85, 87, 60, 255), Edge::new(116, 27, 29, 65535, 9),
+    Edge::new(105, 96, 97, 67, 255), Edge::new(116, 37, 61, 65535, 9), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 128] = [
+    41, 18, 65522, 2, 65516, 0, 46, 2, 0, 0, 47, 3, 65510, 0, 27, 0, 0, 0, 13, 11, 0, 0, 16, 0, 0, 0, 0, 0, 44, 9, 6,
+    64, 20, 27, 65529, 59, 56, 0, 4, 0, 0, 6, 0, 0, 0, 0, 46, 65506, 65493, 70, 5, 65513, 9, 0, 0, 47, 6, 0, 65534, 0,
+    0, 65527, 24, 0, 48, 0, 32, 0, 14, 43, 0, 0, 0, 0, 0, 0, 65526, 0, 16, 0, 0, 23, 36, 0, 0, 68, 0, 75, 27, 0, 0, 0,
+    0, 58, 65529, 37, 0, 14, 60, 0, 0, 0, 0, 0, 0, 57, 0, 0, 56, 65505, 0, 80, 60, 33, 25, 37, 0, 50, 87, 58, 0, 0, 0,
+    0, 65531, 95, 0, 5,
+];
+static WORDED_ROWS: [Rule; 69] = [
+    Rule::new(1, 0, 0, 1, 65535), Rule::new(65, 0, 6, 1, 65535), Rule::new(2, 0, 18, 1, 65535),
+    Rule::new(67, 0, 30, 1, 65535), Rule::new(3, 0, 52, 1, 65535), Rule::new(4, 0, 61, 1, 65535),
+    Rule::new(5, 0, 80, 1, 65535), Rule::new(6, 0, 101, 1, 65535), Rule::new(7, 0, 123, 1, 65535),
+    Rule::new(8, 0, 140, 1, 65535), Rule::new(9, 0, 155, 1, 65535), Rule::new(10, 0, 179, 1, 65535),
+    Rule::new(11, 0, 196, 1, 65535), Rule::new(12, 0, 215, 1, 65535), Rule::new(13, 0, 234, 1, 65535),
+    Rule::new(14, 0, 245, 1, 65535), Rule::new(15, 0, 255, 1, 65535), Rule::new(68, 0, 271, 1, 65535),
+    Rule::new(16, 0, 285, 1, 65535), Rule::new(17, 0, 305, 1, 65535), Rule::new(18, 0, 320, 1, 65535),
+    Rule::new(61, 0, 337, 1, 65535), Rule::new(60, 0, 365, 1, 65535), Rule::new(59, 0, 379, 1, 65535),
+    Rule::new(19, 0, 393, 1, 65535), Rule::new(20, 0, 410, 1, 65535), Rule::new(21, 0, 425, 1, 65535),
+    Rule::new(22, 0, 455, 1, 65535), Rule::new(23, 0, 470, 1, 65535), Rule::new(24, 0, 483, 1, 65535),
+    Rule::new(25, 0, 503, 1, 65535), Rule::new(26, 0, 518, 1, 65535), Rule::new(27, 0, 546, 1, 65535),
+    Rule::new(28, 0, 557, 1, 65535), Rule::new(29, 0, 582, 1, 65535), Rule::new(30, 0, 602, 1, 65535),
+    Rule::new(31, 0, 616, 1, 65535), Rule::new(32, 0, 633, 1, 65535), Rule::new(33, 0, 647, 1, 65535),
+    Rule::new(34, 0, 663, 1, 65535), Rule::new(35, 0, 678, 1, 65535), Rule::new(36, 0, 693, 1, 65535),
+    Rule::new(37, 0, 719, 1, 65535), Rule::new(38, 0, 732, 1, 42), Rule::new(39, 0, 763, 1, 65535),
+    Rule::new(40, 0, 776, 1, 65535), Rule::new(41, 0, 789, 1, 65535), Rule::new(42, 0, 803, 1, 65535),
+    Rule::new(43, 0, 818, 1, 65535), Rule::new(58, 0, 837, 1, 65535), Rule::new(62, 0, 854, 1, 65535),
+    Rule::new(44, 0, 874, 1, 65535), Rule::new(45, 0, 884, 1, 65535), Rule::new(46, 0, 895, 1, 65535),
+    Rule::new(47, 0, 913, 1, 65535), Rule::new(69, 0, 929, 1, 65535), Rule::new(66, 0, 949, 1, 65535),
+    Rule::new(48, 0, 965, 1, 65535), Rule::new(49, 0, 987, 1, 65535), Rule::new(50, 0, 1002, 1, 65535),
+    Rule::new(51, 0, 1018, 1, 65535), Rule::new(52, 0, 1048, 1, 65535), Rule::new(53, 0, 1057, 1, 65535),
+    Rule::new(64, 0, 1074, 1, 65535), Rule::new(54, 0, 1092, 1, 65535), Rule::new(55, 0, 1106, 1, 65535),
+    Rule::new(56, 0, 1119, 1, 65535), Rule::new(63, 0, 1136, 1, 65535), Rule::new(57, 0, 1154, 1, 65535),
+];
+static WORDINGS: [u8; 1170] = *b"\
+\x05abort\
+\x0bbad request\
+\x0bbad_gateway\
+\x15cluster uninitialized\
+\x08conflict\
+\x12constraint_failure\
+\x14constraint_violation\
+\x15contended_transaction\
+\x10disabled_feature\
+\x0edivide_by_zero\
+\x17document_already_exists\
+\x10document_deleted\
+\x12document_id_exists\
+\x12document_not_found\
+\x0aeval_error\
+\x09forbidden\
+\x0fgateway_timeout\
+\x0dhello timeout\
+\x13index_out_of_bounds\
+\x0einternal_error\
+\x10internal_failure\
+\x1binvalid object in container\
+\x0dinvalid scope\
+\x0dinvalid token\
+\x10invalid_argument\
+\x0einvalid_bounds\
+\x1dinvalid_computed_field_access\
+\x0einvalid_cursor\
+\x0cinvalid_date\
+\x13invalid_document_id\
+\x0einvalid_effect\
+\x1binvalid_function_invocation\
+\x0ainvalid_id\
+\x18invalid_index_invocation\
+\x13invalid_null_access\
+\x0dinvalid_query\
+\x10invalid_receiver\
+\x0dinvalid_regex\
+\x0finvalid_request\
+\x0einvalid_schema\
+\x0einvalid_secret\
+\x19invalid_stream_start_time\
+\x0cinvalid_time\
+\x1einvalid_timestamp_field_access\
+\x0cinvalid_type\
+\x0cinvalid_unit\
+\x0dinvalid_write\
+\x0elimit_exceeded\
+\x12method_not_allowed\
+\x10missing identity\
+\x13move database error\
+\x09not_found\
+\x0anull_value\
+\x11permission_denied\
+\x0fpermission_loss\
+\x13precondition failed\
+\x0frequest timeout\
+\x15request_size_exceeded\
+\x0estack_overflow\
+\x0fstream_overflow\
+\x1dstream_replay_volume_exceeded\
+\x08time_out\
+\x10tmp_write_failed\
+\x11too many requests\
+\x0dtype_mismatch\
+\x0cunauthorized\
+\x10unbound_variable\
+\x11validation failed\
+\x0fvalue_too_large\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 57, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 75] = [
     Meta::new(1, 0x65811, 0, 400, 2, 125, 0),
@@ -425,6 +549,7 @@ static ALIASES_AT: [u32; 27] = [
     0, 20, 40, 65, 87, 109, 133, 152, 164, 181, 192, 214, 229, 246, 265, 287, 312, 334, 353, 372, 382, 398, 416, 434,
     449, 458, 489,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the query called `abort()` and was rolled back; handle the abort value\0\
 the edge router could not reach the back end; wait, and verify any write before retrying\0\
@@ -551,14 +676,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fauna",
     source: "fauna/faunadb ProtocolErrorCode, QueryFailure and openapi.yml 4f8f8be",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::fauna_driver::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -5,72 +5,70 @@
 //! equivalent has its own row. At most the request's connection is lost; the client remains usable unless it
 //! was closed. NetworkError also covers a lost response, although its text says that the request never arrived.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `FaunaError`: the driver or the service failed; check the exception subclass, and verify any write before retrying.
-pub const FAUNA_ERROR: i32 = 1;
+pub const FAUNA_ERROR: Code = Code::new(DOMAIN, 1);
 /// `ServiceError`: the service returned an error; check the error code and HTTP status, and verify any write before retrying.
-pub const SERVICE_ERROR: i32 = 2;
+pub const SERVICE_ERROR: Code = Code::new(DOMAIN, 2);
 /// `AbortError`: the query called `abort()` and was rolled back; handle the abort value.
-pub const ABORT_ERROR: i32 = 3;
+pub const ABORT_ERROR: Code = Code::new(DOMAIN, 3);
 /// `AuthenticationError`: the secret is missing or wrong, so nothing was run; pass a valid secret.
-pub const AUTHENTICATION_ERROR: i32 = 4;
+pub const AUTHENTICATION_ERROR: Code = Code::new(DOMAIN, 4);
 /// `AuthorizationError`: the secret lacks permission, or the feature is disabled for the account; check the HTTP status, then change the role or the account settings.
-pub const AUTHORIZATION_ERROR: i32 = 5;
+pub const AUTHORIZATION_ERROR: Code = Code::new(DOMAIN, 5);
 /// `ConstraintFailureError`: the write violates a check, unique or delete constraint; read `constraint\_failures` and fix the data.
-pub const CONSTRAINT_FAILURE_ERROR: i32 = 6;
+pub const CONSTRAINT_FAILURE_ERROR: Code = Code::new(DOMAIN, 6);
 /// `ContendedTransactionError`: the transaction conflicted with others, and the server's last attempt may have committed; verify the write, and retry with backoff if it was not applied.
-pub const CONTENDED_TRANSACTION_ERROR: i32 = 7;
+pub const CONTENDED_TRANSACTION_ERROR: Code = Code::new(DOMAIN, 7);
 /// `InvalidRequestError`: the request has an invalid body, header or timestamp, or exceeds a size limit; fix the problem described in the error message.
-pub const INVALID_REQUEST_ERROR: i32 = 8;
+pub const INVALID_REQUEST_ERROR: Code = Code::new(DOMAIN, 8);
 /// `QueryCheckError`: the query failed to parse or type-check and did not run; fix the problem described in the error summary.
-pub const QUERY_CHECK_ERROR: i32 = 9;
+pub const QUERY_CHECK_ERROR: Code = Code::new(DOMAIN, 9);
 /// `QueryRuntimeError`: the query failed with an error code that has no specific exception class; check the error code, and verify any write before retrying.
-pub const QUERY_RUNTIME_ERROR: i32 = 10;
+pub const QUERY_RUNTIME_ERROR: Code = Code::new(DOMAIN, 10);
 /// `QueryTimeoutError`: the query timed out; verify any write before retrying.
-pub const QUERY_TIMEOUT_ERROR: i32 = 11;
+pub const QUERY_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 11);
 /// `ServiceInternalError`: the service failed without giving a reason; verify any write before retrying.
-pub const SERVICE_INTERNAL_ERROR: i32 = 12;
+pub const SERVICE_INTERNAL_ERROR: Code = Code::new(DOMAIN, 12);
 /// `ThrottlingError`: a limit on throughput, pending requests or index builds was reached; back off and retry.
-pub const THROTTLING_ERROR: i32 = 13;
+pub const THROTTLING_ERROR: Code = Code::new(DOMAIN, 13);
 /// `ClientError`: the driver failed before sending the request or, in Python, could not read the response; see the error message for details.
-pub const CLIENT_ERROR: i32 = 14;
+pub const CLIENT_ERROR: Code = Code::new(DOMAIN, 14);
 /// `ClientClosedError`: the client is closed, so nothing was sent; create a new client.
-pub const CLIENT_CLOSED_ERROR: i32 = 15;
+pub const CLIENT_CLOSED_ERROR: Code = Code::new(DOMAIN, 15);
 /// `NetworkError`: the connection failed, possibly after the query ran; verify any write before retrying.
-pub const NETWORK_ERROR: i32 = 16;
+pub const NETWORK_ERROR: Code = Code::new(DOMAIN, 16);
 /// `ProtocolError`: the response is not in Fauna's format and may be from a proxy; inspect the response, and verify any write before retrying.
-pub const PROTOCOL_ERROR: i32 = 17;
+pub const PROTOCOL_ERROR: Code = Code::new(DOMAIN, 17);
 /// `ClientRequestException`: the JVM driver could not build the request; check the arguments.
-pub const CLIENT_REQUEST_EXCEPTION: i32 = 18;
+pub const CLIENT_REQUEST_EXCEPTION: Code = Code::new(DOMAIN, 18);
 /// `ClientResponseException`: the JVM driver could not parse the response; upgrade the driver, and verify any write before retrying.
-pub const CLIENT_RESPONSE_EXCEPTION: i32 = 19;
+pub const CLIENT_RESPONSE_EXCEPTION: Code = Code::new(DOMAIN, 19);
 /// `CodecException`: a value could not be converted (if the value came from a response, the query has already run); check the value's type.
-pub const CODEC_EXCEPTION: i32 = 20;
+pub const CODEC_EXCEPTION: Code = Code::new(DOMAIN, 20);
 /// `EventException`: a stream or feed ended with an error event; check the event's error code, then reopen the stream or feed.
-pub const EVENT_EXCEPTION: i32 = 21;
-/// `NullDocumentException`: the document does not exist; check for null before using the document.
-pub const NULL_DOCUMENT_EXCEPTION: i32 = 22;
+pub const EVENT_EXCEPTION: Code = Code::new(DOMAIN, 21);
+/// `NullDocumentException`: the result of the query is a document that does not exist; use a nullable type for the result.
+pub const NULL_DOCUMENT_EXCEPTION: Code = Code::new(DOMAIN, 22);
 /// `RetryableFaunaException`: the driver marks the failure as retryable; back off, and verify any write before retrying.
-pub const RETRYABLE_FAUNA_EXCEPTION: i32 = 23;
+pub const RETRYABLE_FAUNA_EXCEPTION: Code = Code::new(DOMAIN, 23);
 /// `ServiceTimeoutError`: the service returned status 503; back off, and verify any write before retrying.
-pub const SERVICE_TIMEOUT_ERROR: i32 = 24;
+pub const SERVICE_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 24);
 /// `TimeoutException`: the query timed out (.NET base class); increase the timeout, and verify any write before retrying.
-pub const TIMEOUT_EXCEPTION: i32 = 25;
+pub const TIMEOUT_EXCEPTION: Code = Code::new(DOMAIN, 25);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FAUNA_DRIVER;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 26] = [
     0x1a801, 0x3a801, 0x65811, 0x39708, 0x39709, 0x35606, 0x3650f, 0x39602, 0x39602, 0x3a802, 0x3621d, 0x3a825,
-    0x3521f, 0x1a602, 0x51541c, 0x32641b, 0x1a824, 0x19602, 0x1a824, 0x1a602, 0x139801, 0x1560b, 0x3621a, 0x3621d,
+    0x3521f, 0x1a602, 0x51541c, 0x32641b, 0x1a824, 0x19602, 0x1a824, 0x1a602, 0x139801, 0x1660b, 0x3621a, 0x3621d,
     0x3621d, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
@@ -92,18 +90,67 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 25] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 11), TextRow::new(3, 0, 24), TextRow::new(4, 0, 35),
-    TextRow::new(5, 0, 55), TextRow::new(6, 0, 74), TextRow::new(7, 0, 97), TextRow::new(8, 0, 123),
-    TextRow::new(9, 0, 143), TextRow::new(10, 0, 159), TextRow::new(11, 0, 177), TextRow::new(12, 0, 195),
-    TextRow::new(13, 0, 216), TextRow::new(14, 0, 232), TextRow::new(15, 0, 244), TextRow::new(16, 0, 262),
-    TextRow::new(17, 0, 275), TextRow::new(18, 0, 289), TextRow::new(19, 0, 312), TextRow::new(20, 0, 336),
-    TextRow::new(21, 0, 351), TextRow::new(22, 0, 366), TextRow::new(23, 0, 388), TextRow::new(24, 0, 412),
-    TextRow::new(25, 0, 432),
+static EDGES: [Edge; 40] = [
+    Edge::new(105, 31, 33, 21, 255), Edge::new(105, 1, 21, 12, 255), Edge::new(111, 4, 6, 2, 255),
+    Edge::new(0, 0, 1, 65535, 0), Edge::new(116, 31, 34, 22, 255), Edge::new(111, 7, 14, 65535, 2),
+    Edge::new(98, 2, 3, 0, 255), Edge::new(115, 16, 17, 8, 255), Edge::new(113, 11, 12, 5, 255),
+    Edge::new(115, 1, 31, 65535, 7), Edge::new(99, 26, 27, 16, 255), Edge::new(108, 7, 8, 65535, 6),
+    Edge::new(117, 22, 24, 14, 255), Edge::new(99, 1, 7, 65535, 1), Edge::new(101, 8, 10, 4, 255),
+    Edge::new(114, 8, 11, 65535, 8), Edge::new(101, 4, 5, 1, 255), Edge::new(117, 2, 4, 65535, 4),
+    Edge::new(114, 1, 30, 19, 255), Edge::new(114, 26, 28, 17, 255), Edge::new(105, 35, 37, 24, 255),
+    Edge::new(115, 11, 13, 6, 255), Edge::new(104, 35, 36, 23, 255), Edge::new(102, 1, 20, 11, 255),
+    Edge::new(99, 8, 9, 3, 255), Edge::new(116, 1, 35, 65535, 1), Edge::new(113, 1, 26, 65535, 5),
+    Edge::new(101, 22, 23, 13, 255), Edge::new(97, 1, 2, 65535, 1), Edge::new(110, 14, 16, 65535, 3),
+    Edge::new(110, 1, 22, 65535, 1), Edge::new(116, 26, 29, 18, 255), Edge::new(116, 16, 18, 9, 255),
+    Edge::new(112, 1, 25, 15, 255), Edge::new(100, 14, 15, 7, 255), Edge::new(101, 31, 32, 20, 255),
+    Edge::new(101, 1, 19, 10, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 32] = [
+    3, 0, 4, 65516, 0, 20, 23, 65527, 0, 0, 4, 65534, 65527, 13, 65534, 21, 0, 65530, 0, 16, 3, 65532, 5, 0, 7, 0, 9,
+    0, 0, 32, 3, 0,
+];
+static WORDED_ROWS: [Rule; 25] = [
+    Rule::new(3, 0, 0, 1, 65535), Rule::new(4, 0, 11, 1, 65535), Rule::new(5, 0, 31, 1, 65535),
+    Rule::new(15, 0, 50, 1, 65535), Rule::new(14, 0, 68, 1, 65535), Rule::new(18, 0, 80, 1, 65535),
+    Rule::new(19, 0, 103, 1, 65535), Rule::new(20, 0, 127, 1, 65535), Rule::new(6, 0, 142, 1, 65535),
+    Rule::new(7, 0, 165, 1, 65535), Rule::new(21, 0, 191, 1, 65535), Rule::new(1, 0, 206, 1, 65535),
+    Rule::new(8, 0, 217, 1, 65535), Rule::new(16, 0, 237, 1, 65535), Rule::new(22, 0, 250, 1, 65535),
+    Rule::new(17, 0, 272, 1, 65535), Rule::new(9, 0, 286, 1, 65535), Rule::new(10, 0, 302, 1, 65535),
+    Rule::new(11, 0, 320, 1, 65535), Rule::new(23, 0, 338, 1, 65535), Rule::new(2, 0, 362, 1, 65535),
+    Rule::new(12, 0, 375, 1, 65535), Rule::new(24, 0, 396, 1, 65535), Rule::new(13, 0, 416, 1, 65535),
+    Rule::new(25, 0, 432, 1, 65535),
+];
+static WORDINGS: [u8; 449] = *b"\
+\x0aAbortError\
+\x13AuthenticationError\
+\x12AuthorizationError\
+\x11ClientClosedError\
+\x0bClientError\
+\x16ClientRequestException\
+\x17ClientResponseException\
+\x0eCodecException\
+\x16ConstraintFailureError\
+\x19ContendedTransactionError\
+\x0eEventException\
+\x0aFaunaError\
+\x13InvalidRequestError\
+\x0cNetworkError\
+\x15NullDocumentException\
+\x0dProtocolError\
+\x0fQueryCheckError\
+\x11QueryRuntimeError\
+\x11QueryTimeoutError\
+\x17RetryableFaunaException\
+\x0cServiceError\
+\x14ServiceInternalError\
+\x13ServiceTimeoutError\
+\x0fThrottlingError\
+\x10TimeoutException\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 25] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -127,7 +174,7 @@ static META: [Meta; 25] = [
     Meta::new(19, 0x1a824, 0, 0, 65535, 71, 0),
     Meta::new(20, 0x1a602, 0, 0, 65535, 22, 0),
     Meta::new(21, 0x139801, 0, 0, 65535, 5, 0),
-    Meta::new(22, 0x1560b, 0, 0, 65535, 2, 0),
+    Meta::new(22, 0x1660b, 0, 0, 65535, 2, 0),
     Meta::new(23, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(24, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(25, 0x3621d, 0, 0, 65535, 110, 0),
@@ -212,6 +259,7 @@ static ALIASES_AT: [u32; 33] = [
     0, 15, 32, 41, 56, 65, 89, 107, 130, 147, 174, 204, 228, 252, 270, 290, 304, 326, 342, 364, 380, 399, 419, 433,
     449, 466, 477, 495, 518, 527, 546, 566, 584,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the driver or the service failed; check the exception subclass, and verify any write before retrying\0\
 the service returned an error; check the error code and HTTP status, and verify any write before retrying\0\
@@ -234,14 +282,14 @@ the JVM driver could not build the request; check the arguments\0\
 the JVM driver could not parse the response; upgrade the driver, and verify any write before retrying\0\
 a value could not be converted (if the value came from a response, the query has already run); check the value's type\0\
 a stream or feed ended with an error event; check the event's error code, then reopen the stream or feed\0\
-the document does not exist; check for null before using the document\0\
+the result of the query is a document that does not exist; use a nullable type for the result\0\
 the driver marks the failure as retryable; back off, and verify any write before retrying\0\
 the service returned status 503; back off, and verify any write before retrying\0\
 the query timed out (.NET base class); increase the timeout, and verify any write before retrying\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 26] = [
     0, 101, 207, 278, 350, 491, 592, 745, 871, 975, 1108, 1162, 1239, 1327, 1450, 1513, 1599, 1721, 1785, 1887, 2005,
-    2110, 2180, 2270, 2350, 2448,
+    2110, 2204, 2294, 2374, 2472,
 ];
 static NAME_SLOTS: [Slot; 60] = [
     Slot::new(813, 15, 10), Slot::new(490, 14, 2), Slot::new(97, 25, 6), Slot::new(753, 21, 9), Slot::new(556, 22, 4),
@@ -274,14 +322,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fauna_driver",
     source: "fauna-js 2.5.0 src/errors.ts; fauna-python 2.4.0, fauna-go 3.0.2, fauna-dotnet 1.0.1, fauna-jvm 1.0.1",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -3,10 +3,14 @@
 //! response.
 //!
 //! The writers retry internally and report the code of the *last* attempt, so most rejected writes are in doubt.
-//! If retries are disabled, the context [`SINGLE_ATTEMPT`] gives a more precise verdict. Only clients create 33 and 44.
+//! State the fact `sent_once` for an admin call, or if the writer's retries are disabled. Only clients create 33 and 44.
 //!
 //! With acks=all, the default, a leader that steps down or loses the bucket or its disk while waiting for followers
-//! returns 12, 21 or 26 *after* the append. These three are rejections only in the context [`SINGLE_ATTEMPT_ACKS_LEADER`].
+//! returns 12, 21 or 26 *after* the append. These three are rejections only in the context [`ACKS_LEADER`], with `sent_once`.
+//!
+//! State `several_steps` when you create or alter a table with a data lake, because the lake table is changed first and
+//! that step is not rolled back. If the Java writer fails to create a partition, it fails all pending records, including
+//! those already sent, with a FlussRuntimeException. Classify that exception; the code of its cause needs `several_steps`.
 //!
 //! In a verdict's `lost`, the writer ID counts as a session and a scan as a cursor. Both survive a lost connection.
 
@@ -14,185 +18,181 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: a write with acks=all failed with the code.
-pub const ACKS_ALL: u16 = 1;
-/// Context: the client made at most one attempt, and the write used acks 0 or 1.
-pub const SINGLE_ATTEMPT_ACKS_LEADER: u16 = 2;
-/// Context: the client made at most one attempt. docs/EVIDENCE.md lists the settings that ensure this.
-pub const SINGLE_ATTEMPT: u16 = 3;
+pub const ACKS_ALL: Context = Context::new(DOMAIN, 1);
+/// Context: the write used acks 0 or 1, so the leader did not wait for followers.
+pub const ACKS_LEADER: Context = Context::new(DOMAIN, 2);
 /// `CLIENT_ERROR`: the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying.
-pub const CLIENT_ERROR: i32 = -2;
+pub const CLIENT_ERROR: Code = Code::new(DOMAIN, -2);
 /// `UNKNOWN_SERVER_ERROR`: the server failed without a specific error code; see the error message for details, and verify any write before retrying.
-pub const UNKNOWN_SERVER_ERROR: i32 = -1;
+pub const UNKNOWN_SERVER_ERROR: Code = Code::new(DOMAIN, -1);
 /// `NONE`: the request succeeded; no action is needed.
-pub const NONE: i32 = 0;
+pub const NONE: Code = Code::new(DOMAIN, 0);
 /// `NETWORK_EXCEPTION`: the connection was lost before the response arrived; refresh metadata, and verify any write before retrying.
-pub const NETWORK_EXCEPTION: i32 = 1;
+pub const NETWORK_EXCEPTION: Code = Code::new(DOMAIN, 1);
 /// `UNSUPPORTED_VERSION`: the peer does not support this API or version; upgrade the client or the server, whichever is older.
-pub const UNSUPPORTED_VERSION: i32 = 2;
+pub const UNSUPPORTED_VERSION: Code = Code::new(DOMAIN, 2);
 /// `CORRUPT_MESSAGE`: a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists.
-pub const CORRUPT_MESSAGE: i32 = 3;
+pub const CORRUPT_MESSAGE: Code = Code::new(DOMAIN, 3);
 /// `DATABASE_NOT_EXIST`: the database does not exist; create it or check the name.
-pub const DATABASE_NOT_EXIST: i32 = 4;
+pub const DATABASE_NOT_EXIST: Code = Code::new(DOMAIN, 4);
 /// `DATABASE_NOT_EMPTY`: the database still contains tables; drop them first.
-pub const DATABASE_NOT_EMPTY: i32 = 5;
+pub const DATABASE_NOT_EMPTY: Code = Code::new(DOMAIN, 5);
 /// `DATABASE_ALREADY_EXIST`: the database already exists, possibly created by this request; use the existing database or choose another name.
-pub const DATABASE_ALREADY_EXIST: i32 = 6;
+pub const DATABASE_ALREADY_EXIST: Code = Code::new(DOMAIN, 6);
 /// `TABLE_NOT_EXIST`: the table does not exist; create it or check the name.
-pub const TABLE_NOT_EXIST: i32 = 7;
+pub const TABLE_NOT_EXIST: Code = Code::new(DOMAIN, 7);
 /// `TABLE_ALREADY_EXIST`: the table already exists; use the existing table or choose another name.
-pub const TABLE_ALREADY_EXIST: i32 = 8;
+pub const TABLE_ALREADY_EXIST: Code = Code::new(DOMAIN, 8);
 /// `SCHEMA_NOT_EXIST`: the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying.
-pub const SCHEMA_NOT_EXIST: i32 = 9;
+pub const SCHEMA_NOT_EXIST: Code = Code::new(DOMAIN, 9);
 /// `LOG_STORAGE_EXCEPTION`: the server's log store failed; refresh metadata, and verify any write before retrying.
-pub const LOG_STORAGE_EXCEPTION: i32 = 10;
+pub const LOG_STORAGE_EXCEPTION: Code = Code::new(DOMAIN, 10);
 /// `KV_STORAGE_EXCEPTION`: the server's key-value store failed or is overloaded; back off, and verify any write before retrying.
-pub const KV_STORAGE_EXCEPTION: i32 = 11;
+pub const KV_STORAGE_EXCEPTION: Code = Code::new(DOMAIN, 11);
 /// `NOT_LEADER_OR_FOLLOWER`: the server is not, or is no longer, the bucket's leader; refresh metadata, and verify any write sent with `acks=all`.
-pub const NOT_LEADER_OR_FOLLOWER: i32 = 12;
+pub const NOT_LEADER_OR_FOLLOWER: Code = Code::new(DOMAIN, 12);
 /// `RECORD_TOO_LARGE_EXCEPTION`: a record exceeds the size limit; split the record or reduce its size.
-pub const RECORD_TOO_LARGE_EXCEPTION: i32 = 13;
+pub const RECORD_TOO_LARGE_EXCEPTION: Code = Code::new(DOMAIN, 13);
 /// `CORRUPT_RECORD_EXCEPTION`: a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists.
-pub const CORRUPT_RECORD_EXCEPTION: i32 = 14;
+pub const CORRUPT_RECORD_EXCEPTION: Code = Code::new(DOMAIN, 14);
 /// `INVALID_TABLE_EXCEPTION`: the table's name, descriptor or type is invalid for this call; check the table name and definition.
-pub const INVALID_TABLE_EXCEPTION: i32 = 15;
+pub const INVALID_TABLE_EXCEPTION: Code = Code::new(DOMAIN, 15);
 /// `INVALID_DATABASE_EXCEPTION`: the database name is invalid; choose another name.
-pub const INVALID_DATABASE_EXCEPTION: i32 = 16;
+pub const INVALID_DATABASE_EXCEPTION: Code = Code::new(DOMAIN, 16);
 /// `INVALID_REPLICATION_FACTOR`: the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers.
-pub const INVALID_REPLICATION_FACTOR: i32 = 17;
+pub const INVALID_REPLICATION_FACTOR: Code = Code::new(DOMAIN, 17);
 /// `INVALID_REQUIRED_ACKS`: the `acks` value is invalid; set a supported value.
-pub const INVALID_REQUIRED_ACKS: i32 = 18;
+pub const INVALID_REQUIRED_ACKS: Code = Code::new(DOMAIN, 18);
 /// `LOG_OFFSET_OUT_OF_RANGE_EXCEPTION`: the offset is outside the retained log; choose a new start offset.
-pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: i32 = 19;
+pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: Code = Code::new(DOMAIN, 19);
 /// `NON_PRIMARY_KEY_TABLE_EXCEPTION`: a key-value call was made on a log table; use a table with a primary key.
-pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: i32 = 20;
+pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: Code = Code::new(DOMAIN, 20);
 /// `UNKNOWN_TABLE_OR_BUCKET_EXCEPTION`: the server does not recognize the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write sent with `acks=all`.
-pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: i32 = 21;
+pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: Code = Code::new(DOMAIN, 21);
 /// `INVALID_UPDATE_VERSION_EXCEPTION`: a change to the in-sync replica set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing the change again.
-pub const INVALID_UPDATE_VERSION_EXCEPTION: i32 = 22;
+pub const INVALID_UPDATE_VERSION_EXCEPTION: Code = Code::new(DOMAIN, 22);
 /// `INVALID_COORDINATOR_EXCEPTION`: the coordinator named in the request is no longer active; stop acting as coordinator.
-pub const INVALID_COORDINATOR_EXCEPTION: i32 = 23;
+pub const INVALID_COORDINATOR_EXCEPTION: Code = Code::new(DOMAIN, 23);
 /// `FENCED_LEADER_EPOCH_EXCEPTION`: the request has an outdated leader epoch; refresh metadata.
-pub const FENCED_LEADER_EPOCH_EXCEPTION: i32 = 24;
+pub const FENCED_LEADER_EPOCH_EXCEPTION: Code = Code::new(DOMAIN, 24);
 /// `REQUEST_TIME_OUT`: the request timed out, possibly after the leader appended the records; back off, and verify any write before retrying.
-pub const REQUEST_TIME_OUT: i32 = 25;
+pub const REQUEST_TIME_OUT: Code = Code::new(DOMAIN, 25);
 /// `STORAGE_EXCEPTION`: the replica or its disk is offline; refresh metadata, and verify any write sent with `acks=all`.
-pub const STORAGE_EXCEPTION: i32 = 26;
+pub const STORAGE_EXCEPTION: Code = Code::new(DOMAIN, 26);
 /// `OPERATION_NOT_ATTEMPTED_EXCEPTION`: this item of the batch was not attempted; fix the item that failed, then retry.
-pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: i32 = 27;
+pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: Code = Code::new(DOMAIN, 27);
 /// `NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION`: the leader appended the write, but too few replicas have it; treat the write as applied, and resend it only if idempotence is enabled.
-pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: i32 = 28;
+pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: Code = Code::new(DOMAIN, 28);
 /// `NOT_ENOUGH_REPLICAS_EXCEPTION`: too few replicas are in sync, and an earlier attempt may have been stored; wait for the replicas, then verify the write before retrying.
-pub const NOT_ENOUGH_REPLICAS_EXCEPTION: i32 = 29;
+pub const NOT_ENOUGH_REPLICAS_EXCEPTION: Code = Code::new(DOMAIN, 29);
 /// `SECURITY_TOKEN_EXCEPTION`: the server could not obtain a file-system token for the client; check the server's credentials for remote storage.
-pub const SECURITY_TOKEN_EXCEPTION: i32 = 30;
+pub const SECURITY_TOKEN_EXCEPTION: Code = Code::new(DOMAIN, 30);
 /// `OUT_OF_ORDER_SEQUENCE_EXCEPTION`: the batch is out of sequence, possibly because an earlier attempt was stored; get a new writer ID, and verify the write before retrying.
-pub const OUT_OF_ORDER_SEQUENCE_EXCEPTION: i32 = 31;
+pub const OUT_OF_ORDER_SEQUENCE_EXCEPTION: Code = Code::new(DOMAIN, 31);
 /// `DUPLICATE_SEQUENCE_EXCEPTION`: a batch with this sequence number is already stored; treat the batch as written.
-pub const DUPLICATE_SEQUENCE_EXCEPTION: i32 = 32;
+pub const DUPLICATE_SEQUENCE_EXCEPTION: Code = Code::new(DOMAIN, 32);
 /// `UNKNOWN_WRITER_ID_EXCEPTION`: the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying.
-pub const UNKNOWN_WRITER_ID_EXCEPTION: i32 = 33;
+pub const UNKNOWN_WRITER_ID_EXCEPTION: Code = Code::new(DOMAIN, 33);
 /// `INVALID_COLUMN_PROJECTION`: the projected columns are empty, unordered, duplicated or out of range; fix the projection.
-pub const INVALID_COLUMN_PROJECTION: i32 = 34;
+pub const INVALID_COLUMN_PROJECTION: Code = Code::new(DOMAIN, 34);
 /// `INVALID_TARGET_COLUMN`: a partial update omits the key or includes an auto-increment column; fix the target columns.
-pub const INVALID_TARGET_COLUMN: i32 = 35;
+pub const INVALID_TARGET_COLUMN: Code = Code::new(DOMAIN, 35);
 /// `PARTITION_NOT_EXISTS`: the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition.
-pub const PARTITION_NOT_EXISTS: i32 = 36;
+pub const PARTITION_NOT_EXISTS: Code = Code::new(DOMAIN, 36);
 /// `TABLE_NOT_PARTITIONED_EXCEPTION`: the table is not partitioned; remove the partition from the call.
-pub const TABLE_NOT_PARTITIONED_EXCEPTION: i32 = 37;
+pub const TABLE_NOT_PARTITIONED_EXCEPTION: Code = Code::new(DOMAIN, 37);
 /// `INVALID_TIMESTAMP_EXCEPTION`: the timestamp is later than the newest known one; use an earlier timestamp.
-pub const INVALID_TIMESTAMP_EXCEPTION: i32 = 38;
+pub const INVALID_TIMESTAMP_EXCEPTION: Code = Code::new(DOMAIN, 38);
 /// `INVALID_CONFIG_EXCEPTION`: a table or client option has an invalid value; check which values the option accepts.
-pub const INVALID_CONFIG_EXCEPTION: i32 = 39;
+pub const INVALID_CONFIG_EXCEPTION: Code = Code::new(DOMAIN, 39);
 /// `LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION`: the cluster has no lake storage; configure it before using lake tables.
-pub const LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION: i32 = 40;
+pub const LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION: Code = Code::new(DOMAIN, 40);
 /// `KV_SNAPSHOT_NOT_EXIST`: the key-value snapshot does not exist or cannot be read; request a current snapshot.
-pub const KV_SNAPSHOT_NOT_EXIST: i32 = 41;
+pub const KV_SNAPSHOT_NOT_EXIST: Code = Code::new(DOMAIN, 41);
 /// `PARTITION_ALREADY_EXISTS`: the partition already exists, possibly created by this request; use the existing partition.
-pub const PARTITION_ALREADY_EXISTS: i32 = 42;
+pub const PARTITION_ALREADY_EXISTS: Code = Code::new(DOMAIN, 42);
 /// `PARTITION_SPEC_INVALID_EXCEPTION`: the partition spec does not match the partition keys; compare the spec with the table's partition keys.
-pub const PARTITION_SPEC_INVALID_EXCEPTION: i32 = 43;
+pub const PARTITION_SPEC_INVALID_EXCEPTION: Code = Code::new(DOMAIN, 43);
 /// `LEADER_NOT_AVAILABLE_EXCEPTION`: the bucket has no known leader; refresh metadata, and verify any write that the client attempted earlier.
-pub const LEADER_NOT_AVAILABLE_EXCEPTION: i32 = 44;
+pub const LEADER_NOT_AVAILABLE_EXCEPTION: Code = Code::new(DOMAIN, 44);
 /// `PARTITION_MAX_NUM_EXCEPTION`: the table would exceed its partition limit; raise the limit, or drop partitions whose data is not needed.
-pub const PARTITION_MAX_NUM_EXCEPTION: i32 = 45;
+pub const PARTITION_MAX_NUM_EXCEPTION: Code = Code::new(DOMAIN, 45);
 /// `AUTHENTICATE_EXCEPTION`: authentication failed, or a request arrived before authentication completed; check the credentials and the protocol.
-pub const AUTHENTICATE_EXCEPTION: i32 = 46;
+pub const AUTHENTICATE_EXCEPTION: Code = Code::new(DOMAIN, 46);
 /// `SECURITY_DISABLED_EXCEPTION`: the cluster has no authorizer, so ACLs cannot be managed; enable an authorizer.
-pub const SECURITY_DISABLED_EXCEPTION: i32 = 47;
+pub const SECURITY_DISABLED_EXCEPTION: Code = Code::new(DOMAIN, 47);
 /// `AUTHORIZATION_EXCEPTION`: the principal lacks permission for this resource; grant the required permission.
-pub const AUTHORIZATION_EXCEPTION: i32 = 48;
+pub const AUTHORIZATION_EXCEPTION: Code = Code::new(DOMAIN, 48);
 /// `BUCKET_MAX_NUM_EXCEPTION`: the table would exceed the bucket limit; use fewer buckets or raise the limit.
-pub const BUCKET_MAX_NUM_EXCEPTION: i32 = 49;
+pub const BUCKET_MAX_NUM_EXCEPTION: Code = Code::new(DOMAIN, 49);
 /// `FENCED_TIERING_EPOCH_EXCEPTION`: the tiering epoch is outdated because a newer job is running; stop this tiering job.
-pub const FENCED_TIERING_EPOCH_EXCEPTION: i32 = 50;
+pub const FENCED_TIERING_EPOCH_EXCEPTION: Code = Code::new(DOMAIN, 50);
 /// `RETRIABLE_AUTHENTICATE_EXCEPTION`: authentication failed temporarily; retry with backoff.
-pub const RETRIABLE_AUTHENTICATE_EXCEPTION: i32 = 51;
+pub const RETRIABLE_AUTHENTICATE_EXCEPTION: Code = Code::new(DOMAIN, 51);
 /// `INVALID_SERVER_RACK_INFO_EXCEPTION`: a tablet server's rack setting is invalid; correct the setting in that server's configuration.
-pub const INVALID_SERVER_RACK_INFO_EXCEPTION: i32 = 52;
+pub const INVALID_SERVER_RACK_INFO_EXCEPTION: Code = Code::new(DOMAIN, 52);
 /// `LAKE_SNAPSHOT_NOT_EXIST`: the table has no such lake snapshot; request a current snapshot.
-pub const LAKE_SNAPSHOT_NOT_EXIST: i32 = 53;
+pub const LAKE_SNAPSHOT_NOT_EXIST: Code = Code::new(DOMAIN, 53);
 /// `LAKE_TABLE_ALREADY_EXIST`: the lake table already exists, possibly left empty by a failed attempt to create it; choose another name, or check its contents before dropping it.
-pub const LAKE_TABLE_ALREADY_EXIST: i32 = 54;
+pub const LAKE_TABLE_ALREADY_EXIST: Code = Code::new(DOMAIN, 54);
 /// `INELIGIBLE_REPLICA_EXCEPTION`: the proposed in-sync replica set contains an ineligible replica; remove that replica from the proposal.
-pub const INELIGIBLE_REPLICA_EXCEPTION: i32 = 55;
+pub const INELIGIBLE_REPLICA_EXCEPTION: Code = Code::new(DOMAIN, 55);
 /// `INVALID_ALTER_TABLE_EXCEPTION`: the table change is unsupported or contradictory; fix the ALTER request.
-pub const INVALID_ALTER_TABLE_EXCEPTION: i32 = 56;
+pub const INVALID_ALTER_TABLE_EXCEPTION: Code = Code::new(DOMAIN, 56);
 /// `DELETION_DISABLED_EXCEPTION`: deletes are disabled for the table; change `table.delete.behavior`, or avoid deleting rows.
-pub const DELETION_DISABLED_EXCEPTION: i32 = 57;
+pub const DELETION_DISABLED_EXCEPTION: Code = Code::new(DOMAIN, 57);
 /// `SERVER_NOT_EXIST_EXCEPTION`: no server with this ID is registered; check the ID.
-pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 58;
+pub const SERVER_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 58);
 /// `SEVER_TAG_ALREADY_EXIST_EXCEPTION`: the server already has a different tag; remove that tag first.
-pub const SEVER_TAG_ALREADY_EXIST_EXCEPTION: i32 = 59;
+pub const SEVER_TAG_ALREADY_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 59);
 /// `SEVER_TAG_NOT_EXIST_EXCEPTION`: the server does not have this tag; check the tag and the server.
-pub const SEVER_TAG_NOT_EXIST_EXCEPTION: i32 = 60;
+pub const SEVER_TAG_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 60);
 /// `REBALANCE_FAILURE_EXCEPTION`: a rebalance is running, or a plan failed to build or start, but may still be registered; list the rebalances, then wait or change the rebalance goals.
-pub const REBALANCE_FAILURE_EXCEPTION: i32 = 61;
+pub const REBALANCE_FAILURE_EXCEPTION: Code = Code::new(DOMAIN, 61);
 /// `NO_REBALANCE_IN_PROGRESS_EXCEPTION`: no rebalance with this ID is running; look up the current ID.
-pub const NO_REBALANCE_IN_PROGRESS_EXCEPTION: i32 = 62;
+pub const NO_REBALANCE_IN_PROGRESS_EXCEPTION: Code = Code::new(DOMAIN, 62);
 /// `INVALID_PRODUCER_ID_EXCEPTION`: the producer ID is empty or has invalid characters; choose another ID.
-pub const INVALID_PRODUCER_ID_EXCEPTION: i32 = 63;
+pub const INVALID_PRODUCER_ID_EXCEPTION: Code = Code::new(DOMAIN, 63);
 /// `CONFIG_EXCEPTION`: a cluster configuration change was rejected; fix the setting named in the error message.
-pub const CONFIG_EXCEPTION: i32 = 64;
+pub const CONFIG_EXCEPTION: Code = Code::new(DOMAIN, 64);
 /// `NOT_COORDINATOR_LEADER_EXCEPTION`: the coordinator is a standby; retry on the active coordinator.
-pub const NOT_COORDINATOR_LEADER_EXCEPTION: i32 = 65;
+pub const NOT_COORDINATOR_LEADER_EXCEPTION: Code = Code::new(DOMAIN, 65);
 /// `SCANNER_EXPIRED`: the scan session expired on the server; restart the scan from the beginning.
-pub const SCANNER_EXPIRED: i32 = 66;
+pub const SCANNER_EXPIRED: Code = Code::new(DOMAIN, 66);
 /// `UNKNOWN_SCANNER_ID`: the scan session is unknown after a restart or leader change; restart the scan from the beginning.
-pub const UNKNOWN_SCANNER_ID: i32 = 67;
+pub const UNKNOWN_SCANNER_ID: Code = Code::new(DOMAIN, 67);
 /// `INVALID_SCAN_REQUEST`: the scan request has contradictory fields; remove the conflicting fields.
-pub const INVALID_SCAN_REQUEST: i32 = 68;
+pub const INVALID_SCAN_REQUEST: Code = Code::new(DOMAIN, 68);
 /// `TOO_MANY_SCANNERS`: too many scans are open on the bucket or server; close some of them or retry later.
-pub const TOO_MANY_SCANNERS: i32 = 69;
+pub const TOO_MANY_SCANNERS: Code = Code::new(DOMAIN, 69);
 /// `DISK_WRITE_LOCKED`: the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying.
-pub const DISK_WRITE_LOCKED: i32 = 70;
+pub const DISK_WRITE_LOCKED: Code = Code::new(DOMAIN, 70);
 /// `INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY`: the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed.
-pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY: i32 = 71;
+pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY: Code = Code::new(DOMAIN, 71);
 /// `STORAGE_BACKPRESSURE_EXCEPTION`: the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
-pub const STORAGE_BACKPRESSURE_EXCEPTION: i32 = 72;
+pub const STORAGE_BACKPRESSURE_EXCEPTION: Code = Code::new(DOMAIN, 72);
 /// `HISTORICAL_PARTITION_THROTTLED`: too many lookups in historical partitions are in flight; retry after at least 100 ms.
-pub const HISTORICAL_PARTITION_THROTTLED: i32 = 73;
+pub const HISTORICAL_PARTITION_THROTTLED: Code = Code::new(DOMAIN, 73);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 77] = [
-    0x1a801, 0x3a825, 0x0, 0x32631b, 0x3a707, 0x3a223, 0x3560b, 0x3960d, 0x3660c, 0x3660b, 0x3560c, 0x3630b, 0x4a322,
-    0x4a222, 0x56316, 0x39604, 0x3a223, 0x39602, 0x39602, 0x39602, 0x39602, 0x35603, 0x39602, 0x3630b, 0x5650f,
-    0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219, 0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602,
-    0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x3660c, 0x39602, 0x56317, 0x39720, 0x3a708,
-    0x39707, 0x3a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b, 0x3560c, 0x5a60d, 0x39602, 0x3a707, 0x3560b,
-    0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316, 0x139514, 0x139514, 0x39602, 0x3521f, 0x4a221,
-    0x59721, 0x4221f, 0x3521f, 0x8000a801,
+    0x1a801, 0x3a825, 0x0, 0x32631b, 0x83a707, 0x3a223, 0x3560b, 0x3960d, 0x83660c, 0x83660b, 0x3560c, 0x83630b,
+    0x4a322, 0x4a222, 0x56316, 0x39604, 0x83a223, 0x39602, 0x39602, 0x39602, 0x39602, 0x35603, 0x39602, 0x3630b,
+    0x5650f, 0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x85a219, 0x39708, 0x43a413, 0x33013, 0x43a414,
+    0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b, 0x83660c, 0x39602, 0x856317, 0x39720,
+    0x83a708, 0x39707, 0x83a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b, 0x3560c, 0x5a60d, 0x39602, 0x83a707,
+    0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316, 0x139514, 0x139514, 0x39602, 0x3521f,
+    0x84a221, 0x59721, 0x84221f, 0x3521f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -201,9 +201,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 76] = [
-    0, 15, 16, 17, 18, 20, 21, 22, 23, 24, 26, 27, 29, 30, 31, 34, 35, 37, 38, 39, 40, 41, 42, 43, 46, 47, 48, 49, 50,
-    53, 54, 55, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 73, 74, 76, 77, 79, 80, 81, 82, 83, 84,
-    85, 86, 87, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 103, 104, 106,
+    0, 15, 16, 17, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 32, 33, 34, 35, 36, 37, 38, 39, 40, 43, 44, 45, 46, 47,
+    50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77,
+    78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -213,30 +213,281 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 31] = [
-    Variant::new(-2, 26, 0x19602), Variant::new(-2, 23, 0x15315), Variant::new(-2, 20, 0x1181e),
-    Variant::new(-2, 17, 0x19221), Variant::new(44, 3, 0x55317), Variant::new(29, 3, 0x59219),
-    Variant::new(12, 1, 0x5a318), Variant::new(-2, 29, 0x19602), Variant::new(48, 3, 0x39709),
-    Variant::new(21, 2, 0x3530b), Variant::new(57, 3, 0x39707), Variant::new(-2, 25, 0x35603),
+static VARIANT_SLOTS: [Variant; 21] = [
     Variant::new(-2, 22, 0x19707), Variant::new(-2, 19, 0x19602), Variant::new(-2, 16, 0x51541c),
-    Variant::new(2, 3, 0x39707), Variant::new(-2, 28, 0x19602), Variant::new(9, 3, 0x3530b),
-    Variant::new(72, 3, 0x4121f), Variant::new(46, 3, 0x39708), Variant::new(26, 2, 0x49322),
-    Variant::new(14, 3, 0x39223), Variant::new(-2, 24, 0x32631b), Variant::new(-2, 21, 0x19707),
-    Variant::new(-2, 18, 0x19602), Variant::new(21, 1, 0x3630b), Variant::new(26, 1, 0x4a322),
-    Variant::new(70, 3, 0x49221), Variant::new(7, 3, 0x3560b), Variant::new(-2, 27, 0x19602),
-    Variant::new(12, 2, 0x55316),
+    Variant::new(-2, 29, 0x19602), Variant::new(-2, 26, 0x19602), Variant::new(-2, 23, 0x15315),
+    Variant::new(-2, 20, 0x1181e), Variant::new(-2, 17, 0x19221), Variant::new(26, 2, 0x84a322),
+    Variant::new(-2, 27, 0x19602), Variant::new(-2, 24, 0x32631b), Variant::new(-2, 21, 0x19707),
+    Variant::new(-2, 18, 0x19602), Variant::new(-2, 28, 0x19602), Variant::new(1, 16, 0x2531a),
+    Variant::new(-2, 25, 0x35603), Variant::new(26, 1, 0x4a322), Variant::new(12, 2, 0x856316),
+    Variant::new(21, 1, 0x3630b), Variant::new(12, 1, 0x5a318), Variant::new(21, 2, 0x83630b),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    0, 13, 20, 0, 18, 2, 65532, 0, 0, 0, 0, 0, 0, 3, 0, 13, 0, 0, 15, 0, 0, 4, 65532, 65534, 4, 0, 11, 0, 0, 0, 0, 8,
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    0, 8, 65535, 0, 0, 0, 6, 6, 0, 5, 0, 0, 0, 0, 13, 19,
 ];
-static VARIANT_ROWS: [u16; 31] = [
-    11, 8, 5, 2, 72, 56, 32, 14, 78, 45, 88, 10, 7, 4, 1, 19, 13, 28, 105, 75, 52, 36, 9, 6, 3, 44, 51, 102, 25, 12,
-    33,
+static VARIANT_ROWS: [u16; 21] = [
+    7, 4, 1, 14, 11, 8, 5, 2, 49, 12, 9, 6, 3, 13, 18, 10, 48, 31, 41, 30, 42,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
+static EDGES: [Edge; 24] = [
+    Edge::new(119, 5, 16, 9, 255), Edge::new(114, 11, 13, 6, 255), Edge::new(101, 10, 11, 65535, 25),
+    Edge::new(115, 10, 14, 7, 255), Edge::new(101, 1, 2, 0, 255), Edge::new(105, 3, 4, 1, 255),
+    Edge::new(101, 11, 12, 5, 255), Edge::new(108, 3, 5, 65535, 6), Edge::new(98, 5, 6, 2, 255),
+    Edge::new(104, 5, 7, 65535, 14), Edge::new(119, 7, 15, 8, 255), Edge::new(105, 1, 17, 10, 255),
+    Edge::new(115, 19, 21, 13, 255), Edge::new(114, 7, 9, 4, 255), Edge::new(107, 19, 20, 12, 255),
+    Edge::new(117, 7, 10, 65535, 16), Edge::new(1, 0, 22, 14, 255), Edge::new(117, 1, 19, 65535, 2),
+    Edge::new(-2, 0, 1, 65535, 0), Edge::new(105, 7, 8, 3, 255), Edge::new(109, 1, 18, 11, 255), Edge::EMPTY,
+    Edge::new(102, 1, 3, 65535, 1), Edge::EMPTY,
+];
+static EDGE_DISPLACEMENTS: [u16; 16] = [
+    65533, 0, 0, 7, 16, 11, 1, 0, 9, 7, 0, 0, 5, 20, 0, 0,
+];
+static WORDED_ROWS: [Rule; 15] = [
+    Rule::new(-2, 27, 0, 3, 65535), Rule::new(-2, 28, 27, 3, 65535), Rule::new(-2, 17, 40, 2, 65535),
+    Rule::new(-2, 18, 67, 2, 65535), Rule::new(-2, 19, 107, 2, 65535), Rule::new(-2, 25, 142, 3, 65535),
+    Rule::new(-2, 24, 214, 2, 65535), Rule::new(-2, 21, 251, 2, 65535), Rule::new(-2, 20, 296, 2, 65535),
+    Rule::new(-2, 16, 326, 2, 65535), Rule::new(-2, 23, 350, 2, 65535), Rule::new(-2, 29, 374, 2, 65535),
+    Rule::new(-2, 26, 415, 3, 65535), Rule::new(-2, 22, 446, 2, 65535), Rule::new(1, 16, 474, 2, 65535),
+];
+static WORDINGS: [u8; 546] = *b"\
+\x09Expected \x0f elements, got \x00\
+\x07Field \'\x03\': \x00\
+\x18Fluss buffer exhausted: \x01.\
+\x25Fluss hitting illegal argument error \x01.\
+\x20Fluss hitting row convert error \x01.\
+\x33Fluss hitting unexpected error The fetching offset \x12 is out of range: \x00\
+\x23Fluss hitting unexpected rpc error \x00\
+\x2aFluss hitting unsupported operation error \x01.\
+\x1bFluss hitting wakeup error \x01.\
+\x15Fluss writer closed: \x01.\
+\x15Invalid server type: \x01.\
+\x26Missing value for non-nullable field \'\x01\'\
+\x0fUnknown field \'\x0d\'. Expected: \x00\
+\x19Unsupported API version: \x01.\
+\x45Fluss hitting unexpected rpc error connection error: ConnectionError(\x01)\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+};
+// Number, verdict, context, status, class, errno, flags.
+static META: [Meta; 97] = [
+    Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
+    Meta::new(-2, 0x51541c, 16, 0, 65535, 107, 0),
+    Meta::new(-2, 0x19221, 17, 0, 65535, 12, 0),
+    Meta::new(-2, 0x19602, 18, 0, 65535, 22, 0),
+    Meta::new(-2, 0x19602, 19, 0, 65535, 22, 0),
+    Meta::new(-2, 0x1181e, 20, 0, 65535, 125, 0),
+    Meta::new(-2, 0x19707, 21, 0, 65535, 95, 0),
+    Meta::new(-2, 0x19707, 22, 0, 65535, 95, 0),
+    Meta::new(-2, 0x15315, 23, 0, 65535, 116, 0),
+    Meta::new(-2, 0x32631b, 24, 0, 65535, 104, 0),
+    Meta::new(-2, 0x35603, 25, 0, 65535, 34, 0),
+    Meta::new(-2, 0x19602, 26, 0, 65535, 22, 0),
+    Meta::new(-2, 0x19602, 27, 0, 65535, 22, 0),
+    Meta::new(-2, 0x19602, 28, 0, 65535, 22, 0),
+    Meta::new(-2, 0x19602, 29, 0, 65535, 22, 0),
+    Meta::new(-1, 0x3a825, 0, 0, 30, 131, 0),
+    Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
+    Meta::new(1, 0x32631b, 0, 0, 31, 104, 0),
+    Meta::new(1, 0x2531a, 16, 0, 65535, 111, 0),
+    Meta::new(2, 0x83a707, 0, 0, 32, 95, 0),
+    Meta::new(3, 0x3a223, 0, 0, 33, 74, 0),
+    Meta::new(4, 0x3560b, 0, 0, 34, 2, 0),
+    Meta::new(5, 0x3960d, 0, 0, 35, 39, 0),
+    Meta::new(6, 0x83660c, 0, 0, 36, 17, 0),
+    Meta::new(7, 0x83660b, 0, 0, 37, 2, 0),
+    Meta::new(8, 0x3560c, 0, 0, 38, 17, 0),
+    Meta::new(9, 0x83630b, 0, 0, 39, 2, 0),
+    Meta::new(10, 0x4a322, 0, 0, 40, 5, 0),
+    Meta::new(11, 0x4a222, 0, 0, 41, 5, 0),
+    Meta::new(12, 0x56316, 0, 0, 42, 11, 0),
+    Meta::new(12, 0x5a318, 1, 0, 42, 130, 0),
+    Meta::new(12, 0x856316, 2, 0, 42, 11, 0),
+    Meta::new(13, 0x39604, 0, 0, 43, 90, 0),
+    Meta::new(14, 0x83a223, 0, 0, 44, 74, 0),
+    Meta::new(15, 0x39602, 0, 0, 45, 22, 0),
+    Meta::new(16, 0x39602, 0, 0, 46, 22, 0),
+    Meta::new(17, 0x39602, 0, 0, 47, 22, 0),
+    Meta::new(18, 0x39602, 0, 0, 48, 22, 0),
+    Meta::new(19, 0x35603, 0, 0, 49, 34, 0),
+    Meta::new(20, 0x39602, 0, 0, 50, 22, 0),
+    Meta::new(21, 0x3630b, 0, 0, 51, 2, 0),
+    Meta::new(21, 0x3630b, 1, 0, 51, 2, 0),
+    Meta::new(21, 0x83630b, 2, 0, 51, 2, 0),
+    Meta::new(22, 0x5650f, 0, 0, 52, 116, 0),
+    Meta::new(23, 0x5a812, 0, 0, 53, 130, 0),
+    Meta::new(24, 0x5a312, 0, 0, 54, 130, 0),
+    Meta::new(25, 0x3621d, 0, 0, 55, 110, 0),
+    Meta::new(26, 0x4a322, 0, 0, 56, 5, 0),
+    Meta::new(26, 0x4a322, 1, 0, 56, 5, 0),
+    Meta::new(26, 0x84a322, 2, 0, 56, 5, 0),
+    Meta::new(27, 0x55511, 0, 0, 57, 125, 0),
+    Meta::new(28, 0x5b219, 0, 0, 58, 11, 0),
+    Meta::new(29, 0x85a219, 0, 0, 59, 11, 0),
+    Meta::new(30, 0x39708, 0, 0, 60, 13, 0),
+    Meta::new(31, 0x43a413, 0, 0, 61, 84, 0),
+    Meta::new(32, 0x33013, 0, 0, 62, 84, 0),
+    Meta::new(33, 0x43a414, 0, 0, 63, 43, 0),
+    Meta::new(34, 0x39602, 0, 0, 64, 22, 0),
+    Meta::new(35, 0x39602, 0, 0, 65, 22, 0),
+    Meta::new(36, 0x3560b, 0, 0, 66, 2, 0),
+    Meta::new(37, 0x39602, 0, 0, 67, 22, 0),
+    Meta::new(38, 0x39603, 0, 0, 68, 34, 0),
+    Meta::new(39, 0x39602, 0, 0, 69, 22, 0),
+    Meta::new(40, 0x39707, 0, 0, 70, 95, 0),
+    Meta::new(41, 0x3560b, 0, 0, 71, 2, 0),
+    Meta::new(42, 0x83660c, 0, 0, 72, 17, 0),
+    Meta::new(43, 0x39602, 0, 0, 73, 22, 0),
+    Meta::new(44, 0x856317, 0, 0, 74, 11, 0),
+    Meta::new(45, 0x39720, 0, 0, 75, 122, 0),
+    Meta::new(46, 0x83a708, 0, 0, 76, 13, 0),
+    Meta::new(47, 0x39707, 0, 0, 77, 95, 0),
+    Meta::new(48, 0x83a709, 0, 0, 78, 1, 0),
+    Meta::new(49, 0x39720, 0, 0, 79, 122, 0),
+    Meta::new(50, 0x59812, 0, 0, 80, 130, 0),
+    Meta::new(51, 0x35208, 0, 0, 81, 13, 0),
+    Meta::new(52, 0x39702, 0, 0, 82, 22, 0),
+    Meta::new(53, 0x3560b, 0, 0, 83, 2, 0),
+    Meta::new(54, 0x3560c, 0, 0, 84, 17, 0),
+    Meta::new(55, 0x5a60d, 0, 0, 85, 39, 0),
+    Meta::new(56, 0x39602, 0, 0, 86, 22, 0),
+    Meta::new(57, 0x83a707, 0, 0, 87, 95, 0),
+    Meta::new(58, 0x3560b, 0, 0, 88, 2, 0),
+    Meta::new(59, 0x3560c, 0, 0, 89, 17, 0),
+    Meta::new(60, 0x3560b, 0, 0, 90, 2, 0),
+    Meta::new(61, 0x5a60d, 0, 0, 91, 39, 0),
+    Meta::new(62, 0x5960d, 0, 0, 92, 39, 0),
+    Meta::new(63, 0x39602, 0, 0, 93, 22, 0),
+    Meta::new(64, 0x39602, 0, 0, 94, 22, 0),
+    Meta::new(65, 0x55316, 0, 0, 95, 11, 0),
+    Meta::new(66, 0x139514, 0, 0, 96, 43, 0),
+    Meta::new(67, 0x139514, 0, 0, 97, 43, 0),
+    Meta::new(68, 0x39602, 0, 0, 98, 22, 0),
+    Meta::new(69, 0x3521f, 0, 0, 99, 11, 0),
+    Meta::new(70, 0x84a221, 0, 0, 100, 28, 0),
+    Meta::new(71, 0x59721, 0, 0, 101, 28, 0),
+    Meta::new(72, 0x84221f, 0, 0, 102, 11, 0),
+    Meta::new(73, 0x3521f, 0, 0, 103, 11, 0),
+];
+pub(crate) static ATTRIBUTES: [Attributes; 97] = Attributes::column(&META);
+static NODES: [Node; 0] = [];
+pub(crate) static NAMES: Strings = Strings::new("\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+CLIENT_ERROR\0\
+UNKNOWN_SERVER_ERROR\0\
+NONE\0\
+NETWORK_EXCEPTION\0\
+NETWORK_EXCEPTION\0\
+UNSUPPORTED_VERSION\0\
+CORRUPT_MESSAGE\0\
+DATABASE_NOT_EXIST\0\
+DATABASE_NOT_EMPTY\0\
+DATABASE_ALREADY_EXIST\0\
+TABLE_NOT_EXIST\0\
+TABLE_ALREADY_EXIST\0\
+SCHEMA_NOT_EXIST\0\
+LOG_STORAGE_EXCEPTION\0\
+KV_STORAGE_EXCEPTION\0\
+NOT_LEADER_OR_FOLLOWER\0\
+NOT_LEADER_OR_FOLLOWER\0\
+NOT_LEADER_OR_FOLLOWER\0\
+RECORD_TOO_LARGE_EXCEPTION\0\
+CORRUPT_RECORD_EXCEPTION\0\
+INVALID_TABLE_EXCEPTION\0\
+INVALID_DATABASE_EXCEPTION\0\
+INVALID_REPLICATION_FACTOR\0\
+INVALID_REQUIRED_ACKS\0\
+LOG_OFFSET_OUT_OF_RANGE_EXCEPTION\0\
+NON_PRIMARY_KEY_TABLE_EXCEPTION\0\
+UNKNOWN_TABLE_OR_BUCKET_EXCEPTION\0\
+UNKNOWN_TABLE_OR_BUCKET_EXCEPTION\0\
+UNKNOWN_TABLE_OR_BUCKET_EXCEPTION\0\
+INVALID_UPDATE_VERSION_EXCEPTION\0\
+INVALID_COORDINATOR_EXCEPTION\0\
+FENCED_LEADER_EPOCH_EXCEPTION\0\
+REQUEST_TIME_OUT\0\
+STORAGE_EXCEPTION\0\
+STORAGE_EXCEPTION\0\
+STORAGE_EXCEPTION\0\
+OPERATION_NOT_ATTEMPTED_EXCEPTION\0\
+NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION\0\
+NOT_ENOUGH_REPLICAS_EXCEPTION\0\
+SECURITY_TOKEN_EXCEPTION\0\
+OUT_OF_ORDER_SEQUENCE_EXCEPTION\0\
+DUPLICATE_SEQUENCE_EXCEPTION\0\
+UNKNOWN_WRITER_ID_EXCEPTION\0\
+INVALID_COLUMN_PROJECTION\0\
+INVALID_TARGET_COLUMN\0\
+PARTITION_NOT_EXISTS\0\
+TABLE_NOT_PARTITIONED_EXCEPTION\0\
+INVALID_TIMESTAMP_EXCEPTION\0\
+INVALID_CONFIG_EXCEPTION\0\
+LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION\0\
+KV_SNAPSHOT_NOT_EXIST\0\
+PARTITION_ALREADY_EXISTS\0\
+PARTITION_SPEC_INVALID_EXCEPTION\0\
+LEADER_NOT_AVAILABLE_EXCEPTION\0\
+PARTITION_MAX_NUM_EXCEPTION\0\
+AUTHENTICATE_EXCEPTION\0\
+SECURITY_DISABLED_EXCEPTION\0\
+AUTHORIZATION_EXCEPTION\0\
+BUCKET_MAX_NUM_EXCEPTION\0\
+FENCED_TIERING_EPOCH_EXCEPTION\0\
+RETRIABLE_AUTHENTICATE_EXCEPTION\0\
+INVALID_SERVER_RACK_INFO_EXCEPTION\0\
+LAKE_SNAPSHOT_NOT_EXIST\0\
+LAKE_TABLE_ALREADY_EXIST\0\
+INELIGIBLE_REPLICA_EXCEPTION\0\
+INVALID_ALTER_TABLE_EXCEPTION\0\
+DELETION_DISABLED_EXCEPTION\0\
+SERVER_NOT_EXIST_EXCEPTION\0\
+SEVER_TAG_ALREADY_EXIST_EXCEPTION\0\
+SEVER_TAG_NOT_EXIST_EXCEPTION\0\
+REBALANCE_FAILURE_EXCEPTION\0\
+NO_REBALANCE_IN_PROGRESS_EXCEPTION\0\
+INVALID_PRODUCER_ID_EXCEPTION\0\
+CONFIG_EXCEPTION\0\
+NOT_COORDINATOR_LEADER_EXCEPTION\0\
+SCANNER_EXPIRED\0\
+UNKNOWN_SCANNER_ID\0\
+INVALID_SCAN_REQUEST\0\
+TOO_MANY_SCANNERS\0\
+DISK_WRITE_LOCKED\0\
+INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY\0\
+STORAGE_BACKPRESSURE_EXCEPTION\0\
+HISTORICAL_PARTITION_THROTTLED\0\
+", &NAMES_AT);
+static NAMES_AT: [u32; 98] = [
+    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 216, 221, 239, 257, 277, 293, 312, 331,
+    354, 370, 390, 407, 429, 450, 473, 496, 519, 546, 571, 595, 622, 649, 671, 705, 737, 771, 805, 839, 872, 902, 932,
+    949, 967, 985, 1003, 1037, 1080, 1110, 1135, 1167, 1196, 1224, 1250, 1272, 1293, 1325, 1353, 1378, 1416, 1438,
+    1463, 1496, 1527, 1555, 1578, 1606, 1630, 1655, 1686, 1719, 1754, 1778, 1803, 1832, 1862, 1890, 1917, 1951, 1981,
+    2009, 2044, 2074, 2091, 2124, 2140, 2159, 2180, 2198, 2216, 2256, 2287, 2318,
+];
+pub(crate) static ALIASES: Strings = Strings::new("\
+SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
+SERVER_TAG_NOT_EXIST_EXCEPTION\0\
+", &ALIASES_AT);
+static ALIASES_AT: [u32; 3] = [
+    0, 35, 66,
+];
 pub(crate) static TEXTS: Strings = Strings::new("\
 \0\
 Fluss writer closed: {message}.\0\
@@ -335,267 +586,13 @@ Missing value for non-nullable field '{name}'\0\
 \0\
 \0\
 \0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
 ", &TEXTS_AT);
-static TEXTS_AT: [u32; 108] = [
+static TEXTS_AT: [u32; 98] = [
     0, 1, 33, 68, 116, 159, 197, 250, 286, 318, 363, 450, 492, 534, 560, 606, 607, 608, 609, 610, 611, 612, 613, 614,
     615, 616, 617, 618, 619, 620, 621, 622, 623, 624, 625, 626, 627, 628, 629, 630, 631, 632, 633, 634, 635, 636, 637,
     638, 639, 640, 641, 642, 643, 644, 645, 646, 647, 648, 649, 650, 651, 652, 653, 654, 655, 656, 657, 658, 659, 660,
     661, 662, 663, 664, 665, 666, 667, 668, 669, 670, 671, 672, 673, 674, 675, 676, 677, 678, 679, 680, 681, 682, 683,
-    684, 685, 686, 687, 688, 689, 690, 691, 692, 693, 694, 695, 696, 697, 698,
-];
-static TEXT_ROWS: [TextRow; 14] = [
-    TextRow::new(-2, 16, 1), TextRow::new(-2, 17, 33), TextRow::new(-2, 18, 68), TextRow::new(-2, 19, 116),
-    TextRow::new(-2, 20, 159), TextRow::new(-2, 21, 197), TextRow::new(-2, 22, 250), TextRow::new(-2, 23, 286),
-    TextRow::new(-2, 24, 318), TextRow::new(-2, 25, 363), TextRow::new(-2, 26, 450), TextRow::new(-2, 27, 492),
-    TextRow::new(-2, 28, 534), TextRow::new(-2, 29, 560),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
-// Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 107] = [
-    Meta::new(-2, 0x1a801, 0, 0, 65535, 5, 0),
-    Meta::new(-2, 0x51541c, 16, 0, 65535, 107, 0),
-    Meta::new(-2, 0x19221, 17, 0, 65535, 12, 0),
-    Meta::new(-2, 0x19602, 18, 0, 65535, 22, 0),
-    Meta::new(-2, 0x19602, 19, 0, 65535, 22, 0),
-    Meta::new(-2, 0x1181e, 20, 0, 65535, 125, 0),
-    Meta::new(-2, 0x19707, 21, 0, 65535, 95, 0),
-    Meta::new(-2, 0x19707, 22, 0, 65535, 95, 0),
-    Meta::new(-2, 0x15315, 23, 0, 65535, 116, 0),
-    Meta::new(-2, 0x32631b, 24, 0, 65535, 104, 0),
-    Meta::new(-2, 0x35603, 25, 0, 65535, 34, 0),
-    Meta::new(-2, 0x19602, 26, 0, 65535, 22, 0),
-    Meta::new(-2, 0x19602, 27, 0, 65535, 22, 0),
-    Meta::new(-2, 0x19602, 28, 0, 65535, 22, 0),
-    Meta::new(-2, 0x19602, 29, 0, 65535, 22, 0),
-    Meta::new(-1, 0x3a825, 0, 0, 30, 131, 0),
-    Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(1, 0x32631b, 0, 0, 31, 104, 0),
-    Meta::new(2, 0x3a707, 0, 0, 32, 95, 0),
-    Meta::new(2, 0x39707, 3, 0, 32, 95, 0),
-    Meta::new(3, 0x3a223, 0, 0, 33, 74, 0),
-    Meta::new(4, 0x3560b, 0, 0, 34, 2, 0),
-    Meta::new(5, 0x3960d, 0, 0, 35, 39, 0),
-    Meta::new(6, 0x3660c, 0, 0, 36, 17, 0),
-    Meta::new(7, 0x3660b, 0, 0, 37, 2, 0),
-    Meta::new(7, 0x3560b, 3, 0, 37, 2, 0),
-    Meta::new(8, 0x3560c, 0, 0, 38, 17, 0),
-    Meta::new(9, 0x3630b, 0, 0, 39, 2, 0),
-    Meta::new(9, 0x3530b, 3, 0, 39, 2, 0),
-    Meta::new(10, 0x4a322, 0, 0, 40, 5, 0),
-    Meta::new(11, 0x4a222, 0, 0, 41, 5, 0),
-    Meta::new(12, 0x56316, 0, 0, 42, 11, 0),
-    Meta::new(12, 0x5a318, 1, 0, 42, 130, 0),
-    Meta::new(12, 0x55316, 2, 0, 42, 11, 0),
-    Meta::new(13, 0x39604, 0, 0, 43, 90, 0),
-    Meta::new(14, 0x3a223, 0, 0, 44, 74, 0),
-    Meta::new(14, 0x39223, 3, 0, 44, 74, 0),
-    Meta::new(15, 0x39602, 0, 0, 45, 22, 0),
-    Meta::new(16, 0x39602, 0, 0, 46, 22, 0),
-    Meta::new(17, 0x39602, 0, 0, 47, 22, 0),
-    Meta::new(18, 0x39602, 0, 0, 48, 22, 0),
-    Meta::new(19, 0x35603, 0, 0, 49, 34, 0),
-    Meta::new(20, 0x39602, 0, 0, 50, 22, 0),
-    Meta::new(21, 0x3630b, 0, 0, 51, 2, 0),
-    Meta::new(21, 0x3630b, 1, 0, 51, 2, 0),
-    Meta::new(21, 0x3530b, 2, 0, 51, 2, 0),
-    Meta::new(22, 0x5650f, 0, 0, 52, 116, 0),
-    Meta::new(23, 0x5a812, 0, 0, 53, 130, 0),
-    Meta::new(24, 0x5a312, 0, 0, 54, 130, 0),
-    Meta::new(25, 0x3621d, 0, 0, 55, 110, 0),
-    Meta::new(26, 0x4a322, 0, 0, 56, 5, 0),
-    Meta::new(26, 0x4a322, 1, 0, 56, 5, 0),
-    Meta::new(26, 0x49322, 2, 0, 56, 5, 0),
-    Meta::new(27, 0x55511, 0, 0, 57, 125, 0),
-    Meta::new(28, 0x5b219, 0, 0, 58, 11, 0),
-    Meta::new(29, 0x5a219, 0, 0, 59, 11, 0),
-    Meta::new(29, 0x59219, 3, 0, 59, 11, 0),
-    Meta::new(30, 0x39708, 0, 0, 60, 13, 0),
-    Meta::new(31, 0x43a413, 0, 0, 61, 84, 0),
-    Meta::new(32, 0x33013, 0, 0, 62, 84, 0),
-    Meta::new(33, 0x43a414, 0, 0, 63, 43, 0),
-    Meta::new(34, 0x39602, 0, 0, 64, 22, 0),
-    Meta::new(35, 0x39602, 0, 0, 65, 22, 0),
-    Meta::new(36, 0x3560b, 0, 0, 66, 2, 0),
-    Meta::new(37, 0x39602, 0, 0, 67, 22, 0),
-    Meta::new(38, 0x39603, 0, 0, 68, 34, 0),
-    Meta::new(39, 0x39602, 0, 0, 69, 22, 0),
-    Meta::new(40, 0x39707, 0, 0, 70, 95, 0),
-    Meta::new(41, 0x3560b, 0, 0, 71, 2, 0),
-    Meta::new(42, 0x3660c, 0, 0, 72, 17, 0),
-    Meta::new(43, 0x39602, 0, 0, 73, 22, 0),
-    Meta::new(44, 0x56317, 0, 0, 74, 11, 0),
-    Meta::new(44, 0x55317, 3, 0, 74, 11, 0),
-    Meta::new(45, 0x39720, 0, 0, 75, 122, 0),
-    Meta::new(46, 0x3a708, 0, 0, 76, 13, 0),
-    Meta::new(46, 0x39708, 3, 0, 76, 13, 0),
-    Meta::new(47, 0x39707, 0, 0, 77, 95, 0),
-    Meta::new(48, 0x3a709, 0, 0, 78, 1, 0),
-    Meta::new(48, 0x39709, 3, 0, 78, 1, 0),
-    Meta::new(49, 0x39720, 0, 0, 79, 122, 0),
-    Meta::new(50, 0x59812, 0, 0, 80, 130, 0),
-    Meta::new(51, 0x35208, 0, 0, 81, 13, 0),
-    Meta::new(52, 0x39702, 0, 0, 82, 22, 0),
-    Meta::new(53, 0x3560b, 0, 0, 83, 2, 0),
-    Meta::new(54, 0x3560c, 0, 0, 84, 17, 0),
-    Meta::new(55, 0x5a60d, 0, 0, 85, 39, 0),
-    Meta::new(56, 0x39602, 0, 0, 86, 22, 0),
-    Meta::new(57, 0x3a707, 0, 0, 87, 95, 0),
-    Meta::new(57, 0x39707, 3, 0, 87, 95, 0),
-    Meta::new(58, 0x3560b, 0, 0, 88, 2, 0),
-    Meta::new(59, 0x3560c, 0, 0, 89, 17, 0),
-    Meta::new(60, 0x3560b, 0, 0, 90, 2, 0),
-    Meta::new(61, 0x5a60d, 0, 0, 91, 39, 0),
-    Meta::new(62, 0x5960d, 0, 0, 92, 39, 0),
-    Meta::new(63, 0x39602, 0, 0, 93, 22, 0),
-    Meta::new(64, 0x39602, 0, 0, 94, 22, 0),
-    Meta::new(65, 0x55316, 0, 0, 95, 11, 0),
-    Meta::new(66, 0x139514, 0, 0, 96, 43, 0),
-    Meta::new(67, 0x139514, 0, 0, 97, 43, 0),
-    Meta::new(68, 0x39602, 0, 0, 98, 22, 0),
-    Meta::new(69, 0x3521f, 0, 0, 99, 11, 0),
-    Meta::new(70, 0x4a221, 0, 0, 100, 28, 0),
-    Meta::new(70, 0x49221, 3, 0, 100, 28, 0),
-    Meta::new(71, 0x59721, 0, 0, 101, 28, 0),
-    Meta::new(72, 0x4221f, 0, 0, 102, 11, 0),
-    Meta::new(72, 0x4121f, 3, 0, 102, 11, 0),
-    Meta::new(73, 0x3521f, 0, 0, 103, 11, 0),
-];
-pub(crate) static ATTRIBUTES: [Attributes; 107] = Attributes::column(&META);
-static NODES: [Node; 0] = [];
-pub(crate) static NAMES: Strings = Strings::new("\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-CLIENT_ERROR\0\
-UNKNOWN_SERVER_ERROR\0\
-NONE\0\
-NETWORK_EXCEPTION\0\
-UNSUPPORTED_VERSION\0\
-UNSUPPORTED_VERSION\0\
-CORRUPT_MESSAGE\0\
-DATABASE_NOT_EXIST\0\
-DATABASE_NOT_EMPTY\0\
-DATABASE_ALREADY_EXIST\0\
-TABLE_NOT_EXIST\0\
-TABLE_NOT_EXIST\0\
-TABLE_ALREADY_EXIST\0\
-SCHEMA_NOT_EXIST\0\
-SCHEMA_NOT_EXIST\0\
-LOG_STORAGE_EXCEPTION\0\
-KV_STORAGE_EXCEPTION\0\
-NOT_LEADER_OR_FOLLOWER\0\
-NOT_LEADER_OR_FOLLOWER\0\
-NOT_LEADER_OR_FOLLOWER\0\
-RECORD_TOO_LARGE_EXCEPTION\0\
-CORRUPT_RECORD_EXCEPTION\0\
-CORRUPT_RECORD_EXCEPTION\0\
-INVALID_TABLE_EXCEPTION\0\
-INVALID_DATABASE_EXCEPTION\0\
-INVALID_REPLICATION_FACTOR\0\
-INVALID_REQUIRED_ACKS\0\
-LOG_OFFSET_OUT_OF_RANGE_EXCEPTION\0\
-NON_PRIMARY_KEY_TABLE_EXCEPTION\0\
-UNKNOWN_TABLE_OR_BUCKET_EXCEPTION\0\
-UNKNOWN_TABLE_OR_BUCKET_EXCEPTION\0\
-UNKNOWN_TABLE_OR_BUCKET_EXCEPTION\0\
-INVALID_UPDATE_VERSION_EXCEPTION\0\
-INVALID_COORDINATOR_EXCEPTION\0\
-FENCED_LEADER_EPOCH_EXCEPTION\0\
-REQUEST_TIME_OUT\0\
-STORAGE_EXCEPTION\0\
-STORAGE_EXCEPTION\0\
-STORAGE_EXCEPTION\0\
-OPERATION_NOT_ATTEMPTED_EXCEPTION\0\
-NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION\0\
-NOT_ENOUGH_REPLICAS_EXCEPTION\0\
-NOT_ENOUGH_REPLICAS_EXCEPTION\0\
-SECURITY_TOKEN_EXCEPTION\0\
-OUT_OF_ORDER_SEQUENCE_EXCEPTION\0\
-DUPLICATE_SEQUENCE_EXCEPTION\0\
-UNKNOWN_WRITER_ID_EXCEPTION\0\
-INVALID_COLUMN_PROJECTION\0\
-INVALID_TARGET_COLUMN\0\
-PARTITION_NOT_EXISTS\0\
-TABLE_NOT_PARTITIONED_EXCEPTION\0\
-INVALID_TIMESTAMP_EXCEPTION\0\
-INVALID_CONFIG_EXCEPTION\0\
-LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION\0\
-KV_SNAPSHOT_NOT_EXIST\0\
-PARTITION_ALREADY_EXISTS\0\
-PARTITION_SPEC_INVALID_EXCEPTION\0\
-LEADER_NOT_AVAILABLE_EXCEPTION\0\
-LEADER_NOT_AVAILABLE_EXCEPTION\0\
-PARTITION_MAX_NUM_EXCEPTION\0\
-AUTHENTICATE_EXCEPTION\0\
-AUTHENTICATE_EXCEPTION\0\
-SECURITY_DISABLED_EXCEPTION\0\
-AUTHORIZATION_EXCEPTION\0\
-AUTHORIZATION_EXCEPTION\0\
-BUCKET_MAX_NUM_EXCEPTION\0\
-FENCED_TIERING_EPOCH_EXCEPTION\0\
-RETRIABLE_AUTHENTICATE_EXCEPTION\0\
-INVALID_SERVER_RACK_INFO_EXCEPTION\0\
-LAKE_SNAPSHOT_NOT_EXIST\0\
-LAKE_TABLE_ALREADY_EXIST\0\
-INELIGIBLE_REPLICA_EXCEPTION\0\
-INVALID_ALTER_TABLE_EXCEPTION\0\
-DELETION_DISABLED_EXCEPTION\0\
-DELETION_DISABLED_EXCEPTION\0\
-SERVER_NOT_EXIST_EXCEPTION\0\
-SEVER_TAG_ALREADY_EXIST_EXCEPTION\0\
-SEVER_TAG_NOT_EXIST_EXCEPTION\0\
-REBALANCE_FAILURE_EXCEPTION\0\
-NO_REBALANCE_IN_PROGRESS_EXCEPTION\0\
-INVALID_PRODUCER_ID_EXCEPTION\0\
-CONFIG_EXCEPTION\0\
-NOT_COORDINATOR_LEADER_EXCEPTION\0\
-SCANNER_EXPIRED\0\
-UNKNOWN_SCANNER_ID\0\
-INVALID_SCAN_REQUEST\0\
-TOO_MANY_SCANNERS\0\
-DISK_WRITE_LOCKED\0\
-DISK_WRITE_LOCKED\0\
-INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY\0\
-STORAGE_BACKPRESSURE_EXCEPTION\0\
-STORAGE_BACKPRESSURE_EXCEPTION\0\
-HISTORICAL_PARTITION_THROTTLED\0\
-", &NAMES_AT);
-static NAMES_AT: [u32; 108] = [
-    0, 13, 26, 39, 52, 65, 78, 91, 104, 117, 130, 143, 156, 169, 182, 195, 216, 221, 239, 259, 279, 295, 314, 333,
-    356, 372, 388, 408, 425, 442, 464, 485, 508, 531, 554, 581, 606, 631, 655, 682, 709, 731, 765, 797, 831, 865, 899,
-    932, 962, 992, 1009, 1027, 1045, 1063, 1097, 1140, 1170, 1200, 1225, 1257, 1286, 1314, 1340, 1362, 1383, 1415,
-    1443, 1468, 1506, 1528, 1553, 1586, 1617, 1648, 1676, 1699, 1722, 1750, 1774, 1798, 1823, 1854, 1887, 1922, 1946,
-    1971, 2000, 2030, 2058, 2086, 2113, 2147, 2177, 2205, 2240, 2270, 2287, 2320, 2336, 2355, 2376, 2394, 2412, 2430,
-    2470, 2501, 2532, 2563,
-];
-pub(crate) static ALIASES: Strings = Strings::new("\
-SERVER_TAG_ALREADY_EXIST_EXCEPTION\0\
-SERVER_TAG_NOT_EXIST_EXCEPTION\0\
-", &ALIASES_AT);
-static ALIASES_AT: [u32; 3] = [
-    0, 35, 66,
+    684, 685, 686, 687, 688,
 ];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client failed because of an argument, a row conversion or local I/O; see the error message for details, and verify any write before retrying\0\
@@ -616,25 +613,22 @@ a row has no value for a non-nullable column; supply a value for that column\0\
 the server failed without a specific error code; see the error message for details, and verify any write before retrying\0\
 the request succeeded; no action is needed\0\
 the connection was lost before the response arrived; refresh metadata, and verify any write before retrying\0\
+the client could not connect, so the request was not sent; check that the server is running and that its address is correct\0\
 the peer does not support this API or version; upgrade the client or the server, whichever is older\0\
-the peer does not support this API or version and did not run the request; upgrade the client or the server, whichever is older\0\
 a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists\0\
 the database does not exist; create it or check the name\0\
 the database still contains tables; drop them first\0\
 the database already exists, possibly created by this request; use the existing database or choose another name\0\
 the table does not exist; create it or check the name\0\
-the table does not exist and the request was rejected; create the table or check the name\0\
 the table already exists; use the existing table or choose another name\0\
 the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying\0\
-the server does not have the schema yet, so it rejected the request; refresh metadata and retry\0\
 the server's log store failed; refresh metadata, and verify any write before retrying\0\
 the server's key-value store failed or is overloaded; back off, and verify any write before retrying\0\
 the server is not, or is no longer, the bucket's leader; refresh metadata, and verify any write sent with `acks=all`\0\
 the leader stepped down while waiting for followers; refresh metadata, and verify the write before retrying\0\
-the server is not the bucket's leader and rejected the write; refresh metadata and retry\0\
+the server is not the bucket's leader and rejected the last attempt; refresh metadata, and verify any earlier attempt before retrying\0\
 a record exceeds the size limit; split the record or reduce its size\0\
 a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists\0\
-a batch was corrupt on arrival and was not appended; retry, and check the network if the error persists\0\
 the table's name, descriptor or type is invalid for this call; check the table name and definition\0\
 the database name is invalid; choose another name\0\
 the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers\0\
@@ -643,18 +637,17 @@ the offset is outside the retained log; choose a new start offset\0\
 a key-value call was made on a log table; use a table with a primary key\0\
 the server does not recognize the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write sent with `acks=all`\0\
 the bucket was removed from this server while the write was waiting for followers; refresh metadata, stop if the table was dropped, and verify the write before retrying\0\
-the server does not recognize the table ID or bucket and rejected the write; refresh metadata and retry, unless the table was dropped\0\
+the server does not recognize the table ID or bucket and rejected the last attempt; refresh metadata, stop if the table was dropped, and verify any earlier attempt before retrying\0\
 a change to the in-sync replica set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing the change again\0\
 the coordinator named in the request is no longer active; stop acting as coordinator\0\
 the request has an outdated leader epoch; refresh metadata\0\
 the request timed out, possibly after the leader appended the records; back off, and verify any write before retrying\0\
 the replica or its disk is offline; refresh metadata, and verify any write sent with `acks=all`\0\
 the replica went offline while the write was waiting for followers; refresh metadata, and verify the write before retrying\0\
-the replica or its disk is offline, so the write was rejected; refresh metadata and retry\0\
+the replica or its disk is offline, so the last attempt was rejected; refresh metadata, and verify any earlier attempt before retrying\0\
 this item of the batch was not attempted; fix the item that failed, then retry\0\
 the leader appended the write, but too few replicas have it; treat the write as applied, and resend it only if idempotence is enabled\0\
 too few replicas are in sync, and an earlier attempt may have been stored; wait for the replicas, then verify the write before retrying\0\
-too few replicas are in sync, so the write was rejected; wait for the replicas, then retry\0\
 the server could not obtain a file-system token for the client; check the server's credentials for remote storage\0\
 the batch is out of sequence, possibly because an earlier attempt was stored; get a new writer ID, and verify the write before retrying\0\
 a batch with this sequence number is already stored; treat the batch as written\0\
@@ -670,13 +663,10 @@ the key-value snapshot does not exist or cannot be read; request a current snaps
 the partition already exists, possibly created by this request; use the existing partition\0\
 the partition spec does not match the partition keys; compare the spec with the table's partition keys\0\
 the bucket has no known leader; refresh metadata, and verify any write that the client attempted earlier\0\
-the bucket has no known leader, so the client did not send the request; refresh metadata and retry\0\
 the table would exceed its partition limit; raise the limit, or drop partitions whose data is not needed\0\
 authentication failed, or a request arrived before authentication completed; check the credentials and the protocol\0\
-authentication failed, so the request did not run; check the credentials and the protocol\0\
 the cluster has no authorizer, so ACLs cannot be managed; enable an authorizer\0\
 the principal lacks permission for this resource; grant the required permission\0\
-the principal lacks permission, so the request was rejected; grant the required permission\0\
 the table would exceed the bucket limit; use fewer buckets or raise the limit\0\
 the tiering epoch is outdated because a newer job is running; stop this tiering job\0\
 authentication failed temporarily; retry with backoff\0\
@@ -686,7 +676,6 @@ the lake table already exists, possibly left empty by a failed attempt to create
 the proposed in-sync replica set contains an ineligible replica; remove that replica from the proposal\0\
 the table change is unsupported or contradictory; fix the ALTER request\0\
 deletes are disabled for the table; change `table.delete.behavior`, or avoid deleting rows\0\
-the table refused a batch that contains a delete; change `table.delete.behavior`, or avoid deleting rows\0\
 no server with this ID is registered; check the ID\0\
 the server already has a different tag; remove that tag first\0\
 the server does not have this tag; check the tag and the server\0\
@@ -700,41 +689,39 @@ the scan session is unknown after a restart or leader change; restart the scan f
 the scan request has contradictory fields; remove the conflicting fields\0\
 too many scans are open on the bucket or server; close some of them or retry later\0\
 the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying\0\
-the tablet server's disk usage is over the limit, so the write was rejected; free up disk space, or wait and retry\0\
 the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed\0\
 the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying\0\
-the key-value store is close to a write stall, so it rejected the write; wait up to 3 s, then retry\0\
 too many lookups in historical partitions are in flight; retry after at least 100 ms\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 108] = [
-    0, 145, 217, 329, 418, 502, 582, 690, 825, 910, 1020, 1110, 1192, 1263, 1349, 1426, 1547, 1590, 1698, 1798, 1926,
-    2070, 2127, 2179, 2291, 2345, 2435, 2507, 2648, 2744, 2830, 2931, 3048, 3156, 3245, 3314, 3469, 3573, 3672, 3722,
-    3854, 3905, 3971, 4044, 4189, 4358, 4492, 4661, 4746, 4805, 4923, 5019, 5142, 5232, 5311, 5445, 5581, 5672, 5786,
-    5922, 6002, 6101, 6192, 6284, 6398, 6463, 6538, 6623, 6694, 6778, 6869, 6972, 7077, 7176, 7281, 7397, 7487, 7566,
-    7646, 7737, 7815, 7899, 7953, 8047, 8111, 8258, 8361, 8433, 8524, 8629, 8680, 8742, 8806, 8956, 9017, 9087, 9175,
-    9237, 9313, 9411, 9484, 9567, 9719, 9834, 9941, 10086, 10186, 10271,
+static MESSAGES_AT: [u32; 98] = [
+    0, 145, 217, 329, 418, 502, 582, 690, 825, 910, 1020, 1110, 1192, 1263, 1349, 1426, 1547, 1590, 1698, 1822, 1922,
+    2066, 2123, 2175, 2287, 2341, 2413, 2554, 2640, 2741, 2858, 2966, 3100, 3169, 3324, 3423, 3473, 3605, 3656, 3722,
+    3795, 3940, 4109, 4289, 4458, 4543, 4602, 4720, 4816, 4939, 5074, 5153, 5287, 5423, 5537, 5673, 5753, 5852, 5943,
+    6035, 6149, 6214, 6289, 6374, 6445, 6529, 6620, 6723, 6828, 6933, 7049, 7128, 7208, 7286, 7370, 7424, 7518, 7582,
+    7729, 7832, 7904, 7995, 8046, 8108, 8172, 8322, 8383, 8453, 8541, 8603, 8679, 8777, 8850, 8933, 9085, 9192, 9337,
+    9422,
 ];
 static NAME_SLOTS: [Slot; 82] = [
-    Slot::new(1443, 24, 66), Slot::new(239, 19, 18), Slot::new(1362, 20, 63), Slot::new(485, 22, 31),
-    Slot::new(2177, 27, 92), Slot::new(1314, 25, 61), Slot::new(388, 19, 26), Slot::new(1798, 24, 79),
-    Slot::new(279, 15, 20), Slot::new(295, 18, 21), Slot::new(1140, 29, 55), Slot::new(1676, 22, 74),
-    Slot::new(1383, 31, 64), Slot::new(2240, 29, 94), Slot::new(216, 4, 16), Slot::new(765, 31, 42),
-    Slot::new(314, 18, 22), Slot::new(1200, 24, 57), Slot::new(2287, 32, 96), Slot::new(962, 29, 48),
-    Slot::new(2336, 18, 98), Slot::new(731, 33, 41), Slot::new(333, 22, 23), Slot::new(1225, 31, 58),
-    Slot::new(1415, 27, 65), Slot::new(0, 12, 0), Slot::new(464, 20, 30), Slot::new(655, 26, 38),
-    Slot::new(1586, 30, 71), Slot::new(932, 29, 47), Slot::new(1286, 27, 60), Slot::new(2086, 26, 89),
-    Slot::new(2113, 33, 90), Slot::new(2376, 17, 100), Slot::new(992, 16, 49), Slot::new(554, 26, 34),
-    Slot::new(442, 21, 29), Slot::new(2394, 17, 101), Slot::new(1946, 24, 84), Slot::new(1750, 23, 77),
-    Slot::new(1009, 17, 50), Slot::new(1468, 37, 67), Slot::new(408, 16, 27), Slot::new(1553, 32, 70),
-    Slot::new(709, 21, 40), Slot::new(2470, 30, 104), Slot::new(1257, 28, 59), Slot::new(2598, 30, 91),
-    Slot::new(2270, 16, 95), Slot::new(1854, 32, 81), Slot::new(2320, 15, 97), Slot::new(1887, 34, 82),
-    Slot::new(1971, 28, 85), Slot::new(2532, 30, 106), Slot::new(221, 17, 17), Slot::new(2030, 27, 87),
-    Slot::new(1648, 27, 73), Slot::new(631, 23, 37), Slot::new(356, 15, 24), Slot::new(1506, 21, 68),
-    Slot::new(581, 24, 35), Slot::new(1340, 21, 62), Slot::new(2355, 20, 99), Slot::new(1063, 33, 53),
-    Slot::new(1722, 27, 76), Slot::new(2147, 29, 91), Slot::new(797, 33, 43), Slot::new(2430, 39, 103),
-    Slot::new(682, 26, 39), Slot::new(1922, 23, 83), Slot::new(899, 32, 46), Slot::new(2000, 29, 86),
-    Slot::new(195, 20, 15), Slot::new(2205, 34, 93), Slot::new(1097, 42, 54), Slot::new(1528, 24, 69),
-    Slot::new(1823, 30, 80), Slot::new(2563, 34, 90), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(1353, 24, 62), Slot::new(257, 19, 19), Slot::new(1272, 20, 59), Slot::new(450, 22, 29),
+    Slot::new(1981, 27, 84), Slot::new(1224, 25, 57), Slot::new(370, 19, 25), Slot::new(1630, 24, 72),
+    Slot::new(277, 15, 20), Slot::new(293, 18, 21), Slot::new(1080, 29, 52), Slot::new(1555, 22, 69),
+    Slot::new(1293, 31, 60), Slot::new(2044, 29, 86), Slot::new(216, 4, 16), Slot::new(705, 31, 39),
+    Slot::new(312, 18, 22), Slot::new(1110, 24, 53), Slot::new(2091, 32, 88), Slot::new(902, 29, 45),
+    Slot::new(2140, 18, 90), Slot::new(671, 33, 38), Slot::new(331, 22, 23), Slot::new(1135, 31, 54),
+    Slot::new(1325, 27, 61), Slot::new(0, 12, 0), Slot::new(429, 20, 28), Slot::new(595, 26, 35),
+    Slot::new(1496, 30, 67), Slot::new(872, 29, 44), Slot::new(1196, 27, 56), Slot::new(1890, 26, 81),
+    Slot::new(1917, 33, 82), Slot::new(2180, 17, 92), Slot::new(932, 16, 46), Slot::new(519, 26, 32),
+    Slot::new(407, 21, 27), Slot::new(2198, 17, 93), Slot::new(1778, 24, 77), Slot::new(1606, 23, 71),
+    Slot::new(949, 17, 47), Slot::new(1378, 37, 63), Slot::new(390, 16, 26), Slot::new(1463, 32, 66),
+    Slot::new(649, 21, 37), Slot::new(2256, 30, 95), Slot::new(1167, 28, 55), Slot::new(2353, 30, 83),
+    Slot::new(2074, 16, 87), Slot::new(1686, 32, 74), Slot::new(2124, 15, 89), Slot::new(1719, 34, 75),
+    Slot::new(1803, 28, 78), Slot::new(2287, 30, 96), Slot::new(221, 17, 17), Slot::new(1862, 27, 80),
+    Slot::new(1527, 27, 68), Slot::new(571, 23, 34), Slot::new(354, 15, 24), Slot::new(1416, 21, 64),
+    Slot::new(546, 24, 33), Slot::new(1250, 21, 58), Slot::new(2159, 20, 91), Slot::new(1003, 33, 50),
+    Slot::new(1578, 27, 70), Slot::new(1951, 29, 83), Slot::new(737, 33, 40), Slot::new(2216, 39, 94),
+    Slot::new(622, 26, 36), Slot::new(1754, 23, 76), Slot::new(839, 32, 43), Slot::new(1832, 29, 79),
+    Slot::new(195, 20, 15), Slot::new(2009, 34, 85), Slot::new(1037, 42, 51), Slot::new(1438, 24, 65),
+    Slot::new(1655, 30, 73), Slot::new(2318, 34, 82), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
     Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
@@ -743,7 +730,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     52, 0, 65535, 0, 0, 0, 42, 0, 32, 64, 48, 0,
 ];
 static ALIAS_ROWS: [u16; 2] = [
-    90, 91,
+    82, 83,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -751,14 +738,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fluss",
     source: "apache/fluss Errors.java 545c55390 (1.0-SNAPSHOT); pyfluss and fluss-rs 1.0.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::fluss_java::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

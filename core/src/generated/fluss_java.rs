@@ -5,237 +5,235 @@
 //! client retries exactly the subclasses of RetriableException, which says nothing about whether a write was
 //! applied. Base classes outside Fluss (RuntimeException, IOException) have no row.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `ApiException`: an API call failed; check the exception subclass or the error code, and verify any write before retrying.
-pub const API_EXCEPTION: i32 = 1;
+pub const API_EXCEPTION: Code = Code::new(DOMAIN, 1);
 /// `BufferExhaustedException`: the write buffer stayed full, so nothing was sent; reduce the write rate or increase the buffer size.
-pub const BUFFER_EXHAUSTED_EXCEPTION: i32 = 2;
+pub const BUFFER_EXHAUSTED_EXCEPTION: Code = Code::new(DOMAIN, 2);
 /// `CoordinatorEpochFencedException`: the coordinator found a newer epoch than its own; stop acting as coordinator.
-pub const COORDINATOR_EPOCH_FENCED_EXCEPTION: i32 = 3;
+pub const COORDINATOR_EPOCH_FENCED_EXCEPTION: Code = Code::new(DOMAIN, 3);
 /// `CorruptIndexException`: a log index is invalid, which is expected after an unclean shutdown; let the server rebuild the index, and check the disk if this happens at other times.
-pub const CORRUPT_INDEX_EXCEPTION: i32 = 4;
+pub const CORRUPT_INDEX_EXCEPTION: Code = Code::new(DOMAIN, 4);
 /// `CorruptSnapshotException`: a key-value snapshot is corrupt; restore from an older snapshot.
-pub const CORRUPT_SNAPSHOT_EXCEPTION: i32 = 5;
+pub const CORRUPT_SNAPSHOT_EXCEPTION: Code = Code::new(DOMAIN, 5);
 /// `DisconnectException`: the connection closed during a call; refresh metadata, and verify any write before retrying.
-pub const DISCONNECT_EXCEPTION: i32 = 6;
+pub const DISCONNECT_EXCEPTION: Code = Code::new(DOMAIN, 6);
 /// `EndpointNotAvailableException`: the server has no listener with that name; fix the listener configuration.
-pub const ENDPOINT_NOT_AVAILABLE_EXCEPTION: i32 = 7;
+pub const ENDPOINT_NOT_AVAILABLE_EXCEPTION: Code = Code::new(DOMAIN, 7);
 /// `FetchException`: a log fetch failed; check the underlying exception, and verify any write before retrying.
-pub const FETCH_EXCEPTION: i32 = 8;
+pub const FETCH_EXCEPTION: Code = Code::new(DOMAIN, 8);
 /// `FlussException`: Fluss threw a checked exception; check the exception subclass, and verify any write before retrying.
-pub const FLUSS_EXCEPTION: i32 = 9;
+pub const FLUSS_EXCEPTION: Code = Code::new(DOMAIN, 9);
 /// `FlussParseException`: the command line could not be parsed; check its syntax.
-pub const FLUSS_PARSE_EXCEPTION: i32 = 10;
+pub const FLUSS_PARSE_EXCEPTION: Code = Code::new(DOMAIN, 10);
 /// `FlussRuntimeException`: Fluss threw an unchecked exception; check the exception subclass, and verify any write before retrying.
-pub const FLUSS_RUNTIME_EXCEPTION: i32 = 11;
+pub const FLUSS_RUNTIME_EXCEPTION: Code = Code::new(DOMAIN, 11);
 /// `IllegalConfigurationException`: the local configuration is invalid; check its settings.
-pub const ILLEGAL_CONFIGURATION_EXCEPTION: i32 = 12;
+pub const ILLEGAL_CONFIGURATION_EXCEPTION: Code = Code::new(DOMAIN, 12);
 /// `IndexOffsetOverflowException`: an index offset overflowed, so the segment must be rolled; report the error if it persists.
-pub const INDEX_OFFSET_OVERFLOW_EXCEPTION: i32 = 13;
+pub const INDEX_OFFSET_OVERFLOW_EXCEPTION: Code = Code::new(DOMAIN, 13);
 /// `InvalidBucketsException`: the bucket layout is invalid; fix the bucket count or keys.
-pub const INVALID_BUCKETS_EXCEPTION: i32 = 14;
+pub const INVALID_BUCKETS_EXCEPTION: Code = Code::new(DOMAIN, 14);
 /// `InvalidMetadataException`: the cached cluster metadata is stale; refresh it, and verify any write before retrying.
-pub const INVALID_METADATA_EXCEPTION: i32 = 15;
+pub const INVALID_METADATA_EXCEPTION: Code = Code::new(DOMAIN, 15);
 /// `InvalidOffsetException`: an offset is undefined or outside the log; use an offset within the log.
-pub const INVALID_OFFSET_EXCEPTION: i32 = 16;
+pub const INVALID_OFFSET_EXCEPTION: Code = Code::new(DOMAIN, 16);
 /// `InvalidRecordException`: a record is invalid; check the record's contents.
-pub const INVALID_RECORD_EXCEPTION: i32 = 17;
+pub const INVALID_RECORD_EXCEPTION: Code = Code::new(DOMAIN, 17);
 /// `InvalidServerTypeException`: the call was sent to the wrong type of server; refresh metadata and retry.
-pub const INVALID_SERVER_TYPE_EXCEPTION: i32 = 18;
+pub const INVALID_SERVER_TYPE_EXCEPTION: Code = Code::new(DOMAIN, 18);
 /// `KvBuildingException`: the key-value store could not be opened; check the server's log and disk.
-pub const KV_BUILDING_EXCEPTION: i32 = 19;
+pub const KV_BUILDING_EXCEPTION: Code = Code::new(DOMAIN, 19);
 /// `LogRecordAppendFailedException`: the append to the local log failed; verify the write before retrying.
-pub const LOG_RECORD_APPEND_FAILED_EXCEPTION: i32 = 20;
+pub const LOG_RECORD_APPEND_FAILED_EXCEPTION: Code = Code::new(DOMAIN, 20);
 /// `LogSegmentOffsetOverflowException`: an offset does not fit in the log segment; report the error if it persists.
-pub const LOG_SEGMENT_OFFSET_OVERFLOW_EXCEPTION: i32 = 21;
+pub const LOG_SEGMENT_OFFSET_OVERFLOW_EXCEPTION: Code = Code::new(DOMAIN, 21);
 /// `RemoteResourceNotFoundException`: an object is missing from the remote tier; check the remote storage.
-pub const REMOTE_RESOURCE_NOT_FOUND_EXCEPTION: i32 = 22;
+pub const REMOTE_RESOURCE_NOT_FOUND_EXCEPTION: Code = Code::new(DOMAIN, 22);
 /// `RemoteStorageException`: the remote storage failed; check the storage service, and verify any write before retrying.
-pub const REMOTE_STORAGE_EXCEPTION: i32 = 23;
+pub const REMOTE_STORAGE_EXCEPTION: Code = Code::new(DOMAIN, 23);
 /// `RetriableException`: a possibly transient failure occurred; back off, and verify any write before retrying.
-pub const RETRIABLE_EXCEPTION: i32 = 24;
+pub const RETRIABLE_EXCEPTION: Code = Code::new(DOMAIN, 24);
 /// `SchemaChangeException`: the schema change failed; check the error message and the current schema.
-pub const SCHEMA_CHANGE_EXCEPTION: i32 = 25;
+pub const SCHEMA_CHANGE_EXCEPTION: Code = Code::new(DOMAIN, 25);
 /// `SequenceOverflowException`: an auto-increment column overflowed; use a wider column.
-pub const SEQUENCE_OVERFLOW_EXCEPTION: i32 = 26;
+pub const SEQUENCE_OVERFLOW_EXCEPTION: Code = Code::new(DOMAIN, 26);
 /// `StaleMetadataException`: the client's metadata is unusable; reconnect through the bootstrap servers.
-pub const STALE_METADATA_EXCEPTION: i32 = 27;
+pub const STALE_METADATA_EXCEPTION: Code = Code::new(DOMAIN, 27);
 /// `TabletServerNotAvailableException`: no tablet server is available; retry once a tablet server is running.
-pub const TABLET_SERVER_NOT_AVAILABLE_EXCEPTION: i32 = 28;
+pub const TABLET_SERVER_NOT_AVAILABLE_EXCEPTION: Code = Code::new(DOMAIN, 28);
 /// `TraversableOnceException`: an iterator was traversed twice; traverse it only once.
-pub const TRAVERSABLE_ONCE_EXCEPTION: i32 = 29;
+pub const TRAVERSABLE_ONCE_EXCEPTION: Code = Code::new(DOMAIN, 29);
 /// `WakeupException`: a blocking poll was deliberately interrupted by a wakeup; poll again if needed.
-pub const WAKEUP_EXCEPTION: i32 = 30;
+pub const WAKEUP_EXCEPTION: Code = Code::new(DOMAIN, 30);
 /// `UnknownServerException`: the server failed without a specific error code; see the error message for details, and verify any write before retrying.
-pub const UNKNOWN_SERVER_EXCEPTION: i32 = 31;
+pub const UNKNOWN_SERVER_EXCEPTION: Code = Code::new(DOMAIN, 31);
 /// `NetworkException`: the connection was lost before the response arrived; refresh metadata, and verify any write before retrying.
-pub const NETWORK_EXCEPTION: i32 = 32;
+pub const NETWORK_EXCEPTION: Code = Code::new(DOMAIN, 32);
 /// `UnsupportedVersionException`: the peer does not support this API or version; upgrade the client or the server, whichever is older.
-pub const UNSUPPORTED_VERSION_EXCEPTION: i32 = 33;
+pub const UNSUPPORTED_VERSION_EXCEPTION: Code = Code::new(DOMAIN, 33);
 /// `CorruptMessageException`: a batch or response is corrupt, and a write may have been stored; verify any write before retrying, and check the network if the error persists.
-pub const CORRUPT_MESSAGE_EXCEPTION: i32 = 34;
+pub const CORRUPT_MESSAGE_EXCEPTION: Code = Code::new(DOMAIN, 34);
 /// `DatabaseNotExistException`: the database does not exist; create it or check the name.
-pub const DATABASE_NOT_EXIST_EXCEPTION: i32 = 35;
+pub const DATABASE_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 35);
 /// `DatabaseNotEmptyException`: the database still contains tables; drop them first.
-pub const DATABASE_NOT_EMPTY_EXCEPTION: i32 = 36;
+pub const DATABASE_NOT_EMPTY_EXCEPTION: Code = Code::new(DOMAIN, 36);
 /// `DatabaseAlreadyExistException`: the database already exists, possibly created by this request; use the existing database or choose another name.
-pub const DATABASE_ALREADY_EXIST_EXCEPTION: i32 = 37;
+pub const DATABASE_ALREADY_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 37);
 /// `TableNotExistException`: the table does not exist; create it or check the name.
-pub const TABLE_NOT_EXIST_EXCEPTION: i32 = 38;
+pub const TABLE_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 38);
 /// `TableAlreadyExistException`: the table already exists; use the existing table or choose another name.
-pub const TABLE_ALREADY_EXIST_EXCEPTION: i32 = 39;
+pub const TABLE_ALREADY_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 39);
 /// `SchemaNotExistException`: the server does not have the schema yet, and an earlier attempt may have been stored; refresh metadata, and verify any write before retrying.
-pub const SCHEMA_NOT_EXIST_EXCEPTION: i32 = 40;
+pub const SCHEMA_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 40);
 /// `LogStorageException`: the server's log store failed; refresh metadata, and verify any write before retrying.
-pub const LOG_STORAGE_EXCEPTION: i32 = 41;
+pub const LOG_STORAGE_EXCEPTION: Code = Code::new(DOMAIN, 41);
 /// `KvStorageException`: the server's key-value store failed or is overloaded; back off, and verify any write before retrying.
-pub const KV_STORAGE_EXCEPTION: i32 = 42;
+pub const KV_STORAGE_EXCEPTION: Code = Code::new(DOMAIN, 42);
 /// `NotLeaderOrFollowerException`: the server is not, or is no longer, the bucket's leader; refresh metadata, and verify any write sent with `acks=all`.
-pub const NOT_LEADER_OR_FOLLOWER_EXCEPTION: i32 = 43;
+pub const NOT_LEADER_OR_FOLLOWER_EXCEPTION: Code = Code::new(DOMAIN, 43);
 /// `RecordTooLargeException`: a record exceeds the size limit; split the record or reduce its size.
-pub const RECORD_TOO_LARGE_EXCEPTION: i32 = 44;
+pub const RECORD_TOO_LARGE_EXCEPTION: Code = Code::new(DOMAIN, 44);
 /// `CorruptRecordException`: a batch was corrupt on arrival, and an earlier attempt may have been stored; verify the write before retrying, and check the network if the error persists.
-pub const CORRUPT_RECORD_EXCEPTION: i32 = 45;
+pub const CORRUPT_RECORD_EXCEPTION: Code = Code::new(DOMAIN, 45);
 /// `InvalidTableException`: the table's name, descriptor or type is invalid for this call; check the table name and definition.
-pub const INVALID_TABLE_EXCEPTION: i32 = 46;
+pub const INVALID_TABLE_EXCEPTION: Code = Code::new(DOMAIN, 46);
 /// `InvalidDatabaseException`: the database name is invalid; choose another name.
-pub const INVALID_DATABASE_EXCEPTION: i32 = 47;
+pub const INVALID_DATABASE_EXCEPTION: Code = Code::new(DOMAIN, 47);
 /// `InvalidReplicationFactorException`: the replication factor is zero or exceeds the number of live tablet servers; use a factor between 1 and that number, or add servers.
-pub const INVALID_REPLICATION_FACTOR_EXCEPTION: i32 = 48;
+pub const INVALID_REPLICATION_FACTOR_EXCEPTION: Code = Code::new(DOMAIN, 48);
 /// `InvalidRequiredAcksException`: the `acks` value is invalid; set a supported value.
-pub const INVALID_REQUIRED_ACKS_EXCEPTION: i32 = 49;
+pub const INVALID_REQUIRED_ACKS_EXCEPTION: Code = Code::new(DOMAIN, 49);
 /// `LogOffsetOutOfRangeException`: the offset is outside the retained log; choose a new start offset.
-pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: i32 = 50;
+pub const LOG_OFFSET_OUT_OF_RANGE_EXCEPTION: Code = Code::new(DOMAIN, 50);
 /// `NonPrimaryKeyTableException`: a key-value call was made on a log table; use a table with a primary key.
-pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: i32 = 51;
+pub const NON_PRIMARY_KEY_TABLE_EXCEPTION: Code = Code::new(DOMAIN, 51);
 /// `UnknownTableOrBucketException`: the server does not recognize the table ID or bucket; refresh metadata, stop if the table was dropped, and verify any write sent with `acks=all`.
-pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: i32 = 52;
+pub const UNKNOWN_TABLE_OR_BUCKET_EXCEPTION: Code = Code::new(DOMAIN, 52);
 /// `InvalidUpdateVersionException`: a change to the in-sync replica set has an outdated bucket epoch, perhaps because an earlier attempt succeeded; read the current state before proposing the change again.
-pub const INVALID_UPDATE_VERSION_EXCEPTION: i32 = 53;
+pub const INVALID_UPDATE_VERSION_EXCEPTION: Code = Code::new(DOMAIN, 53);
 /// `InvalidCoordinatorException`: the coordinator named in the request is no longer active; stop acting as coordinator.
-pub const INVALID_COORDINATOR_EXCEPTION: i32 = 54;
+pub const INVALID_COORDINATOR_EXCEPTION: Code = Code::new(DOMAIN, 54);
 /// `FencedLeaderEpochException`: the request has an outdated leader epoch; refresh metadata.
-pub const FENCED_LEADER_EPOCH_EXCEPTION: i32 = 55;
+pub const FENCED_LEADER_EPOCH_EXCEPTION: Code = Code::new(DOMAIN, 55);
 /// `TimeoutException`: the request timed out, possibly after the leader appended the records; back off, and verify any write before retrying.
-pub const TIMEOUT_EXCEPTION: i32 = 56;
+pub const TIMEOUT_EXCEPTION: Code = Code::new(DOMAIN, 56);
 /// `StorageException`: the replica or its disk is offline; refresh metadata, and verify any write sent with `acks=all`.
-pub const STORAGE_EXCEPTION: i32 = 57;
+pub const STORAGE_EXCEPTION: Code = Code::new(DOMAIN, 57);
 /// `OperationNotAttemptedException`: this item of the batch was not attempted; fix the item that failed, then retry.
-pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: i32 = 58;
+pub const OPERATION_NOT_ATTEMPTED_EXCEPTION: Code = Code::new(DOMAIN, 58);
 /// `NotEnoughReplicasAfterAppendException`: the leader appended the write, but too few replicas have it; treat the write as applied, and resend it only if idempotence is enabled.
-pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: i32 = 59;
+pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND_EXCEPTION: Code = Code::new(DOMAIN, 59);
 /// `NotEnoughReplicasException`: too few replicas are in sync, and an earlier attempt may have been stored; wait for the replicas, then verify the write before retrying.
-pub const NOT_ENOUGH_REPLICAS_EXCEPTION: i32 = 60;
+pub const NOT_ENOUGH_REPLICAS_EXCEPTION: Code = Code::new(DOMAIN, 60);
 /// `SecurityTokenException`: the server could not obtain a file-system token for the client; check the server's credentials for remote storage.
-pub const SECURITY_TOKEN_EXCEPTION: i32 = 61;
+pub const SECURITY_TOKEN_EXCEPTION: Code = Code::new(DOMAIN, 61);
 /// `OutOfOrderSequenceException`: the batch is out of sequence, possibly because an earlier attempt was stored; get a new writer ID, and verify the write before retrying.
-pub const OUT_OF_ORDER_SEQUENCE_EXCEPTION: i32 = 62;
+pub const OUT_OF_ORDER_SEQUENCE_EXCEPTION: Code = Code::new(DOMAIN, 62);
 /// `DuplicateSequenceException`: a batch with this sequence number is already stored; treat the batch as written.
-pub const DUPLICATE_SEQUENCE_EXCEPTION: i32 = 63;
+pub const DUPLICATE_SEQUENCE_EXCEPTION: Code = Code::new(DOMAIN, 63);
 /// `UnknownWriterIdException`: the writer ID was reset after an attempt with an unknown outcome; verify the write before retrying.
-pub const UNKNOWN_WRITER_ID_EXCEPTION: i32 = 64;
+pub const UNKNOWN_WRITER_ID_EXCEPTION: Code = Code::new(DOMAIN, 64);
 /// `InvalidColumnProjectionException`: the projected columns are empty, unordered, duplicated or out of range; fix the projection.
-pub const INVALID_COLUMN_PROJECTION_EXCEPTION: i32 = 65;
+pub const INVALID_COLUMN_PROJECTION_EXCEPTION: Code = Code::new(DOMAIN, 65);
 /// `InvalidTargetColumnException`: a partial update omits the key or includes an auto-increment column; fix the target columns.
-pub const INVALID_TARGET_COLUMN_EXCEPTION: i32 = 66;
+pub const INVALID_TARGET_COLUMN_EXCEPTION: Code = Code::new(DOMAIN, 66);
 /// `PartitionNotExistException`: the partition does not exist, or the client's metadata is stale; refresh metadata once, then create the partition.
-pub const PARTITION_NOT_EXIST_EXCEPTION: i32 = 67;
+pub const PARTITION_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 67);
 /// `TableNotPartitionedException`: the table is not partitioned; remove the partition from the call.
-pub const TABLE_NOT_PARTITIONED_EXCEPTION: i32 = 68;
+pub const TABLE_NOT_PARTITIONED_EXCEPTION: Code = Code::new(DOMAIN, 68);
 /// `InvalidTimestampException`: the timestamp is later than the newest known one; use an earlier timestamp.
-pub const INVALID_TIMESTAMP_EXCEPTION: i32 = 69;
+pub const INVALID_TIMESTAMP_EXCEPTION: Code = Code::new(DOMAIN, 69);
 /// `InvalidConfigException`: a table or client option has an invalid value; check which values the option accepts.
-pub const INVALID_CONFIG_EXCEPTION: i32 = 70;
+pub const INVALID_CONFIG_EXCEPTION: Code = Code::new(DOMAIN, 70);
 /// `LakeStorageNotConfiguredException`: the cluster has no lake storage; configure it before using lake tables.
-pub const LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION: i32 = 71;
+pub const LAKE_STORAGE_NOT_CONFIGURED_EXCEPTION: Code = Code::new(DOMAIN, 71);
 /// `KvSnapshotNotExistException`: the key-value snapshot does not exist or cannot be read; request a current snapshot.
-pub const KV_SNAPSHOT_NOT_EXIST_EXCEPTION: i32 = 72;
+pub const KV_SNAPSHOT_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 72);
 /// `PartitionAlreadyExistsException`: the partition already exists, possibly created by this request; use the existing partition.
-pub const PARTITION_ALREADY_EXISTS_EXCEPTION: i32 = 73;
+pub const PARTITION_ALREADY_EXISTS_EXCEPTION: Code = Code::new(DOMAIN, 73);
 /// `InvalidPartitionException`: the partition spec does not match the partition keys; compare the spec with the table's partition keys.
-pub const INVALID_PARTITION_EXCEPTION: i32 = 74;
+pub const INVALID_PARTITION_EXCEPTION: Code = Code::new(DOMAIN, 74);
 /// `LeaderNotAvailableException`: the bucket has no known leader; refresh metadata, and verify any write that the client attempted earlier.
-pub const LEADER_NOT_AVAILABLE_EXCEPTION: i32 = 75;
+pub const LEADER_NOT_AVAILABLE_EXCEPTION: Code = Code::new(DOMAIN, 75);
 /// `TooManyPartitionsException`: the table would exceed its partition limit; raise the limit, or drop partitions whose data is not needed.
-pub const TOO_MANY_PARTITIONS_EXCEPTION: i32 = 76;
+pub const TOO_MANY_PARTITIONS_EXCEPTION: Code = Code::new(DOMAIN, 76);
 /// `AuthenticationException`: authentication failed, or a request arrived before authentication completed; check the credentials and the protocol.
-pub const AUTHENTICATION_EXCEPTION: i32 = 77;
+pub const AUTHENTICATION_EXCEPTION: Code = Code::new(DOMAIN, 77);
 /// `SecurityDisabledException`: the cluster has no authorizer, so ACLs cannot be managed; enable an authorizer.
-pub const SECURITY_DISABLED_EXCEPTION: i32 = 78;
+pub const SECURITY_DISABLED_EXCEPTION: Code = Code::new(DOMAIN, 78);
 /// `AuthorizationException`: the principal lacks permission for this resource; grant the required permission.
-pub const AUTHORIZATION_EXCEPTION: i32 = 79;
+pub const AUTHORIZATION_EXCEPTION: Code = Code::new(DOMAIN, 79);
 /// `TooManyBucketsException`: the table would exceed the bucket limit; use fewer buckets or raise the limit.
-pub const TOO_MANY_BUCKETS_EXCEPTION: i32 = 80;
+pub const TOO_MANY_BUCKETS_EXCEPTION: Code = Code::new(DOMAIN, 80);
 /// `FencedTieringEpochException`: the tiering epoch is outdated because a newer job is running; stop this tiering job.
-pub const FENCED_TIERING_EPOCH_EXCEPTION: i32 = 81;
+pub const FENCED_TIERING_EPOCH_EXCEPTION: Code = Code::new(DOMAIN, 81);
 /// `RetriableAuthenticationException`: authentication failed temporarily; retry with backoff.
-pub const RETRIABLE_AUTHENTICATION_EXCEPTION: i32 = 82;
+pub const RETRIABLE_AUTHENTICATION_EXCEPTION: Code = Code::new(DOMAIN, 82);
 /// `InvalidServerRackInfoException`: a tablet server's rack setting is invalid; correct the setting in that server's configuration.
-pub const INVALID_SERVER_RACK_INFO_EXCEPTION: i32 = 83;
+pub const INVALID_SERVER_RACK_INFO_EXCEPTION: Code = Code::new(DOMAIN, 83);
 /// `LakeTableSnapshotNotExistException`: the table has no such lake snapshot; request a current snapshot.
-pub const LAKE_TABLE_SNAPSHOT_NOT_EXIST_EXCEPTION: i32 = 84;
+pub const LAKE_TABLE_SNAPSHOT_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 84);
 /// `LakeTableAlreadyExistException`: the lake table already exists, possibly left empty by a failed attempt to create it; choose another name, or check its contents before dropping it.
-pub const LAKE_TABLE_ALREADY_EXIST_EXCEPTION: i32 = 85;
+pub const LAKE_TABLE_ALREADY_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 85);
 /// `IneligibleReplicaException`: the proposed in-sync replica set contains an ineligible replica; remove that replica from the proposal.
-pub const INELIGIBLE_REPLICA_EXCEPTION: i32 = 86;
+pub const INELIGIBLE_REPLICA_EXCEPTION: Code = Code::new(DOMAIN, 86);
 /// `InvalidAlterTableException`: the table change is unsupported or contradictory; fix the ALTER request.
-pub const INVALID_ALTER_TABLE_EXCEPTION: i32 = 87;
+pub const INVALID_ALTER_TABLE_EXCEPTION: Code = Code::new(DOMAIN, 87);
 /// `DeletionDisabledException`: deletes are disabled for the table; change `table.delete.behavior`, or avoid deleting rows.
-pub const DELETION_DISABLED_EXCEPTION: i32 = 88;
+pub const DELETION_DISABLED_EXCEPTION: Code = Code::new(DOMAIN, 88);
 /// `ServerNotExistException`: no server with this ID is registered; check the ID.
-pub const SERVER_NOT_EXIST_EXCEPTION: i32 = 89;
+pub const SERVER_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 89);
 /// `ServerTagAlreadyExistException`: the server already has a different tag; remove that tag first.
-pub const SERVER_TAG_ALREADY_EXIST_EXCEPTION: i32 = 90;
+pub const SERVER_TAG_ALREADY_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 90);
 /// `ServerTagNotExistException`: the server does not have this tag; check the tag and the server.
-pub const SERVER_TAG_NOT_EXIST_EXCEPTION: i32 = 91;
+pub const SERVER_TAG_NOT_EXIST_EXCEPTION: Code = Code::new(DOMAIN, 91);
 /// `RebalanceFailureException`: a rebalance is running, or a plan failed to build or start, but may still be registered; list the rebalances, then wait or change the rebalance goals.
-pub const REBALANCE_FAILURE_EXCEPTION: i32 = 92;
+pub const REBALANCE_FAILURE_EXCEPTION: Code = Code::new(DOMAIN, 92);
 /// `NoRebalanceInProgressException`: no rebalance with this ID is running; look up the current ID.
-pub const NO_REBALANCE_IN_PROGRESS_EXCEPTION: i32 = 93;
+pub const NO_REBALANCE_IN_PROGRESS_EXCEPTION: Code = Code::new(DOMAIN, 93);
 /// `InvalidProducerIdException`: the producer ID is empty or has invalid characters; choose another ID.
-pub const INVALID_PRODUCER_ID_EXCEPTION: i32 = 94;
+pub const INVALID_PRODUCER_ID_EXCEPTION: Code = Code::new(DOMAIN, 94);
 /// `ConfigException`: a cluster configuration change was rejected; fix the setting named in the error message.
-pub const CONFIG_EXCEPTION: i32 = 95;
+pub const CONFIG_EXCEPTION: Code = Code::new(DOMAIN, 95);
 /// `NotCoordinatorLeaderException`: the coordinator is a standby; retry on the active coordinator.
-pub const NOT_COORDINATOR_LEADER_EXCEPTION: i32 = 96;
+pub const NOT_COORDINATOR_LEADER_EXCEPTION: Code = Code::new(DOMAIN, 96);
 /// `ScannerExpiredException`: the scan session expired on the server; restart the scan from the beginning.
-pub const SCANNER_EXPIRED_EXCEPTION: i32 = 97;
+pub const SCANNER_EXPIRED_EXCEPTION: Code = Code::new(DOMAIN, 97);
 /// `UnknownScannerIdException`: the scan session is unknown after a restart or leader change; restart the scan from the beginning.
-pub const UNKNOWN_SCANNER_ID_EXCEPTION: i32 = 98;
+pub const UNKNOWN_SCANNER_ID_EXCEPTION: Code = Code::new(DOMAIN, 98);
 /// `InvalidScanRequestException`: the scan request has contradictory fields; remove the conflicting fields.
-pub const INVALID_SCAN_REQUEST_EXCEPTION: i32 = 99;
+pub const INVALID_SCAN_REQUEST_EXCEPTION: Code = Code::new(DOMAIN, 99);
 /// `TooManyScannersException`: too many scans are open on the bucket or server; close some of them or retry later.
-pub const TOO_MANY_SCANNERS_EXCEPTION: i32 = 100;
+pub const TOO_MANY_SCANNERS_EXCEPTION: Code = Code::new(DOMAIN, 100);
 /// `DiskWriteLockedException`: the tablet server's disk usage is over the limit, and an earlier attempt may have been stored; free up disk space, and verify the write before retrying.
-pub const DISK_WRITE_LOCKED_EXCEPTION: i32 = 101;
+pub const DISK_WRITE_LOCKED_EXCEPTION: Code = Code::new(DOMAIN, 101);
 /// `InsufficientKvLeaderReplicaCapacityException`: the cluster cannot host any more key-value leaders; add tablet servers, or drop tables that are not needed.
-pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY_EXCEPTION: i32 = 102;
+pub const INSUFFICIENT_KV_LEADER_REPLICA_CAPACITY_EXCEPTION: Code = Code::new(DOMAIN, 102);
 /// `StorageBackpressureException`: the key-value store is close to a write stall, and an earlier attempt may have been stored; wait up to 3 s, and verify the write before retrying.
-pub const STORAGE_BACKPRESSURE_EXCEPTION: i32 = 103;
+pub const STORAGE_BACKPRESSURE_EXCEPTION: Code = Code::new(DOMAIN, 103);
 /// `HistoricalPartitionThrottledException`: too many lookups in historical partitions are in flight; retry after at least 100 ms.
-pub const HISTORICAL_PARTITION_THROTTLED_EXCEPTION: i32 = 104;
+pub const HISTORICAL_PARTITION_THROTTLED_EXCEPTION: Code = Code::new(DOMAIN, 104);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::FLUSS_JAVA;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 105] = [
     0x3a801, 0x19221, 0x59812, 0x45823, 0x4d823, 0x32631b, 0x3570b, 0x1a801, 0x3a801, 0x19602, 0x3a801, 0x39702,
     0x4a803, 0x39602, 0x36315, 0x3a603, 0x39602, 0x35315, 0x49822, 0x4a822, 0x49803, 0x4560b, 0x4a822, 0x3621a,
-    0x3960d, 0x39621, 0x16315, 0x5521a, 0x39805, 0x1181e, 0x3a825, 0x32631b, 0x3a707, 0x3a223, 0x3560b, 0x3960d,
-    0x3660c, 0x3660b, 0x3560c, 0x3630b, 0x4a322, 0x4a222, 0x56316, 0x39604, 0x3a223, 0x39602, 0x39602, 0x39602,
-    0x39602, 0x35603, 0x39602, 0x3630b, 0x5650f, 0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x5a219,
+    0x3960d, 0x39621, 0x16315, 0x5521a, 0x39805, 0x1181e, 0x3a825, 0x32631b, 0x83a707, 0x3a223, 0x3560b, 0x3960d,
+    0x83660c, 0x83660b, 0x3560c, 0x83630b, 0x4a322, 0x4a222, 0x56316, 0x39604, 0x83a223, 0x39602, 0x39602, 0x39602,
+    0x39602, 0x35603, 0x39602, 0x3630b, 0x5650f, 0x5a812, 0x5a312, 0x3621d, 0x4a322, 0x55511, 0x5b219, 0x85a219,
     0x39708, 0x43a413, 0x33013, 0x43a414, 0x39602, 0x39602, 0x3560b, 0x39602, 0x39603, 0x39602, 0x39707, 0x3560b,
-    0x3660c, 0x39602, 0x56317, 0x39720, 0x3a708, 0x39707, 0x3a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b,
-    0x3560c, 0x5a60d, 0x39602, 0x3a707, 0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316,
-    0x139514, 0x139514, 0x39602, 0x3521f, 0x4a221, 0x59721, 0x4221f, 0x3521f, 0x8000a801,
+    0x83660c, 0x39602, 0x856317, 0x39720, 0x83a708, 0x39707, 0x83a709, 0x39720, 0x59812, 0x35208, 0x39702, 0x3560b,
+    0x3560c, 0x5a60d, 0x39602, 0x83a707, 0x3560b, 0x3560c, 0x3560b, 0x5a60d, 0x5960d, 0x39602, 0x39602, 0x55316,
+    0x139514, 0x139514, 0x39602, 0x3521f, 0x84a221, 0x59721, 0x84221f, 0x3521f, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -259,37 +257,216 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 104] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 13), TextRow::new(3, 0, 38), TextRow::new(4, 0, 70),
-    TextRow::new(5, 0, 92), TextRow::new(6, 0, 117), TextRow::new(7, 0, 137), TextRow::new(8, 0, 167),
-    TextRow::new(9, 0, 182), TextRow::new(10, 0, 197), TextRow::new(11, 0, 217), TextRow::new(12, 0, 239),
-    TextRow::new(13, 0, 269), TextRow::new(14, 0, 298), TextRow::new(15, 0, 322), TextRow::new(16, 0, 347),
-    TextRow::new(17, 0, 370), TextRow::new(18, 0, 393), TextRow::new(19, 0, 420), TextRow::new(20, 0, 440),
-    TextRow::new(21, 0, 471), TextRow::new(22, 0, 505), TextRow::new(23, 0, 537), TextRow::new(24, 0, 560),
-    TextRow::new(25, 0, 579), TextRow::new(26, 0, 601), TextRow::new(27, 0, 627), TextRow::new(28, 0, 650),
-    TextRow::new(29, 0, 684), TextRow::new(30, 0, 709), TextRow::new(31, 0, 725), TextRow::new(32, 0, 748),
-    TextRow::new(33, 0, 765), TextRow::new(34, 0, 793), TextRow::new(35, 0, 817), TextRow::new(36, 0, 843),
-    TextRow::new(37, 0, 869), TextRow::new(38, 0, 899), TextRow::new(39, 0, 922), TextRow::new(40, 0, 949),
-    TextRow::new(41, 0, 973), TextRow::new(42, 0, 993), TextRow::new(43, 0, 1012), TextRow::new(44, 0, 1041),
-    TextRow::new(45, 0, 1065), TextRow::new(46, 0, 1088), TextRow::new(47, 0, 1110), TextRow::new(48, 0, 1135),
-    TextRow::new(49, 0, 1169), TextRow::new(50, 0, 1198), TextRow::new(51, 0, 1227), TextRow::new(52, 0, 1255),
-    TextRow::new(53, 0, 1285), TextRow::new(54, 0, 1315), TextRow::new(55, 0, 1343), TextRow::new(56, 0, 1370),
-    TextRow::new(57, 0, 1387), TextRow::new(58, 0, 1404), TextRow::new(59, 0, 1435), TextRow::new(60, 0, 1473),
-    TextRow::new(61, 0, 1500), TextRow::new(62, 0, 1523), TextRow::new(63, 0, 1551), TextRow::new(64, 0, 1578),
-    TextRow::new(65, 0, 1603), TextRow::new(66, 0, 1636), TextRow::new(67, 0, 1665), TextRow::new(68, 0, 1692),
-    TextRow::new(69, 0, 1721), TextRow::new(70, 0, 1747), TextRow::new(71, 0, 1770), TextRow::new(72, 0, 1804),
-    TextRow::new(73, 0, 1832), TextRow::new(74, 0, 1864), TextRow::new(75, 0, 1890), TextRow::new(76, 0, 1918),
-    TextRow::new(77, 0, 1945), TextRow::new(78, 0, 1969), TextRow::new(79, 0, 1995), TextRow::new(80, 0, 2018),
-    TextRow::new(81, 0, 2042), TextRow::new(82, 0, 2070), TextRow::new(83, 0, 2103), TextRow::new(84, 0, 2134),
-    TextRow::new(85, 0, 2169), TextRow::new(86, 0, 2200), TextRow::new(87, 0, 2227), TextRow::new(88, 0, 2254),
-    TextRow::new(89, 0, 2280), TextRow::new(90, 0, 2304), TextRow::new(91, 0, 2335), TextRow::new(92, 0, 2362),
-    TextRow::new(93, 0, 2388), TextRow::new(94, 0, 2419), TextRow::new(95, 0, 2446), TextRow::new(96, 0, 2462),
-    TextRow::new(97, 0, 2492), TextRow::new(98, 0, 2516), TextRow::new(99, 0, 2542), TextRow::new(100, 0, 2570),
-    TextRow::new(101, 0, 2595), TextRow::new(102, 0, 2620), TextRow::new(103, 0, 2665), TextRow::new(104, 0, 2694),
+static EDGES: [Edge; 165] = [
+    Edge::new(99, 23, 24, 14, 255), Edge::new(104, 1, 38, 24, 255), Edge::new(112, 146, 148, 95, 255),
+    Edge::new(99, 62, 63, 42, 255), Edge::new(99, 123, 124, 65535, 8), Edge::new(97, 118, 119, 77, 255),
+    Edge::new(111, 8, 10, 5, 255), Edge::new(97, 114, 115, 75, 255), Edge::new(99, 117, 118, 65535, 2),
+    Edge::new(112, 2, 3, 0, 255), Edge::new(115, 111, 113, 74, 255), Edge::new(101, 88, 89, 58, 255),
+    Edge::new(98, 135, 136, 87, 255), Edge::new(112, 102, 103, 67, 255), Edge::new(109, 108, 111, 65535, 6),
+    Edge::new(116, 93, 96, 65535, 3), Edge::new(110, 48, 50, 32, 255), Edge::new(113, 123, 127, 82, 255),
+    Edge::new(101, 16, 22, 13, 255), Edge::new(116, 30, 32, 19, 255), Edge::new(97, 1, 2, 65535, 1),
+    Edge::new(110, 120, 122, 79, 255), Edge::new(111, 1, 102, 65535, 1), Edge::new(99, 120, 121, 78, 255),
+    Edge::new(114, 123, 128, 65535, 6), Edge::new(110, 8, 9, 4, 255), Edge::new(115, 11, 15, 9, 255),
+    Edge::new(111, 91, 93, 65535, 2), Edge::new(101, 4, 5, 1, 255), Edge::new(97, 55, 56, 37, 255),
+    Edge::new(101, 91, 92, 60, 255), Edge::new(98, 1, 7, 3, 255), Edge::new(105, 16, 23, 65535, 3),
+    Edge::new(112, 34, 36, 22, 255), Edge::new(97, 133, 134, 86, 255), Edge::new(117, 45, 72, 48, 255),
+    Edge::new(114, 34, 37, 23, 255), Edge::new(115, 1, 117, 65535, 1), Edge::new(114, 55, 57, 38, 255),
+    Edge::new(105, 1, 39, 65535, 1), Edge::new(114, 45, 58, 65535, 9), Edge::new(101, 34, 35, 21, 255),
+    Edge::new(101, 98, 100, 65, 255), Edge::new(109, 11, 13, 7, 255), Edge::new(110, 39, 41, 65535, 2),
+    Edge::new(97, 78, 79, 65535, 4), Edge::new(117, 102, 104, 68, 255), Edge::new(104, 118, 120, 65535, 6),
+    Edge::new(110, 139, 141, 65535, 8), Edge::new(116, 152, 156, 100, 255), Edge::new(98, 45, 47, 30, 255),
+    Edge::new(119, 1, 159, 103, 255), Edge::new(100, 124, 125, 80, 255), Edge::new(116, 124, 126, 81, 255),
+    Edge::new(116, 75, 77, 51, 255), Edge::new(111, 78, 85, 65535, 3), Edge::new(115, 81, 83, 54, 255),
+    Edge::new(115, 146, 149, 96, 255), Edge::new(110, 93, 94, 61, 255), Edge::new(97, 67, 68, 65535, 9),
+    Edge::new(97, 81, 82, 53, 255), Edge::new(110, 75, 76, 50, 255), Edge::new(97, 16, 17, 65535, 8),
+    Edge::new(108, 30, 31, 18, 255), Edge::new(114, 111, 112, 73, 255), Edge::new(0, 0, 1, 65535, 0),
+    Edge::new(97, 17, 18, 10, 255), Edge::new(99, 45, 48, 65535, 9), Edge::new(98, 68, 69, 45, 255),
+    Edge::new(101, 153, 155, 99, 255), Edge::new(116, 1, 138, 65535, 1), Edge::new(102, 1, 28, 65535, 1),
+    Edge::new(114, 93, 95, 62, 255), Edge::new(114, 138, 150, 97, 255), Edge::new(101, 114, 116, 76, 255),
+    Edge::new(100, 1, 16, 65535, 1), Edge::new(115, 79, 80, 52, 255), Edge::new(111, 48, 51, 33, 255),
+    Edge::new(105, 67, 71, 47, 255), Edge::new(111, 85, 86, 56, 255), Edge::new(97, 105, 106, 69, 255),
+    Edge::new(98, 73, 74, 49, 255), Edge::new(101, 41, 43, 27, 255), Edge::new(117, 2, 4, 65535, 4),
+    Edge::new(107, 23, 25, 15, 255), Edge::new(101, 117, 123, 65535, 2), Edge::new(101, 141, 142, 90, 255),
+    Edge::new(97, 139, 140, 89, 255), Edge::new(111, 133, 135, 65535, 7), Edge::new(114, 85, 87, 57, 255),
+    Edge::new(109, 45, 53, 35, 255), Edge::new(101, 1, 27, 17, 255), Edge::new(101, 62, 64, 65535, 13),
+    Edge::new(101, 96, 98, 65535, 17), Edge::new(117, 16, 26, 16, 255), Edge::new(116, 139, 144, 92, 255),
+    Edge::new(101, 28, 29, 65535, 2), Edge::new(116, 88, 90, 59, 255), Edge::new(110, 29, 30, 65535, 6),
+    Edge::new(99, 108, 110, 72, 255), Edge::new(115, 85, 88, 65535, 4), Edge::new(111, 4, 6, 2, 255),
+    Edge::new(114, 8, 11, 65535, 7), Edge::new(109, 19, 20, 11, 255), Edge::new(110, 105, 107, 70, 255),
+    Edge::new(111, 138, 146, 65535, 7), Edge::new(114, 68, 70, 46, 255), Edge::new(108, 48, 49, 31, 255),
+    Edge::new(119, 152, 157, 101, 255), Edge::new(105, 138, 145, 93, 255), Edge::new(108, 1, 78, 65535, 1),
+    Edge::new(105, 11, 12, 6, 255), Edge::new(112, 58, 60, 40, 255), Edge::new(97, 45, 46, 29, 255),
+    Edge::new(108, 39, 40, 25, 255), Edge::new(110, 130, 132, 85, 255), Edge::new(108, 28, 34, 65535, 5),
+    Edge::new(99, 58, 59, 39, 255), Edge::new(97, 98, 99, 64, 255), Edge::new(112, 1, 105, 65535, 9),
+    Edge::new(115, 41, 44, 28, 255), Edge::new(115, 45, 62, 65535, 8), Edge::new(116, 79, 81, 65535, 9),
+    Edge::new(99, 153, 154, 98, 255), Edge::new(100, 41, 42, 26, 255), Edge::new(108, 96, 101, 66, 255),
+    Edge::new(99, 96, 97, 63, 255), Edge::new(97, 130, 131, 84, 255), Edge::new(100, 45, 52, 34, 255),
+    Edge::new(111, 45, 54, 36, 255), Edge::new(107, 151, 152, 65535, 7), Edge::new(114, 1, 108, 65535, 2),
+    Edge::new(113, 58, 61, 41, 255), Edge::new(116, 29, 33, 20, 255), Edge::new(99, 1, 8, 65535, 2),
+    Edge::new(116, 64, 66, 44, 255), Edge::new(98, 108, 109, 71, 255), Edge::new(120, 19, 21, 12, 255),
+    Edge::new(101, 135, 137, 88, 255), Edge::new(116, 117, 133, 65535, 2), Edge::new(97, 138, 139, 65535, 5),
+    Edge::new(116, 128, 130, 65535, 9), Edge::new(112, 45, 55, 65535, 8), Edge::new(101, 78, 84, 55, 255),
+    Edge::new(118, 41, 45, 65535, 7), Edge::new(115, 151, 158, 102, 255), Edge::new(98, 146, 147, 94, 255),
+    Edge::new(110, 1, 91, 65535, 1), Edge::new(110, 17, 19, 65535, 12), Edge::new(117, 1, 151, 65535, 2),
+    Edge::new(114, 11, 14, 8, 255), Edge::new(116, 108, 114, 65535, 9), Edge::new(107, 1, 73, 65535, 2),
+    Edge::new(110, 128, 129, 83, 255), Edge::new(116, 45, 67, 65535, 8), Edge::new(114, 64, 65, 43, 255),
+    Edge::new(115, 73, 75, 65535, 3), Edge::new(115, 152, 153, 65535, 8), Edge::new(112, 141, 143, 91, 255),
+    Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 128] = [
+    65, 11, 30, 65493, 65494, 0, 0, 43, 65532, 37, 0, 0, 65495, 65510, 91, 37, 8, 65529, 63, 65475, 92, 20, 65503, 4,
+    24, 1, 65486, 9, 59, 65521, 65490, 8, 6, 33, 65515, 0, 65469, 0, 0, 60, 73, 13, 0, 65532, 34, 0, 0, 15, 4, 0, 89,
+    37, 65470, 5, 30, 65527, 33, 0, 109, 69, 18, 0, 0, 0, 0, 0, 0, 23, 0, 129, 89, 0, 65535, 14, 65519, 2, 50, 15, 0,
+    32, 0, 0, 5, 0, 0, 65530, 0, 0, 0, 0, 65535, 31, 65525, 65522, 8, 0, 0, 100, 24, 117, 35, 130, 65518, 82, 0, 0, 0,
+    65496, 67, 0, 34, 65531, 80, 40, 130, 50, 93, 33, 50, 65, 55, 65515, 74, 44, 70, 50, 9, 148,
+];
+static WORDED_ROWS: [Rule; 104] = [
+    Rule::new(1, 0, 0, 1, 65535), Rule::new(77, 0, 13, 1, 65535), Rule::new(79, 0, 37, 1, 65535),
+    Rule::new(2, 0, 60, 1, 65535), Rule::new(95, 0, 85, 1, 65535), Rule::new(3, 0, 101, 1, 65535),
+    Rule::new(4, 0, 133, 1, 65535), Rule::new(34, 0, 155, 1, 65535), Rule::new(45, 0, 179, 1, 65535),
+    Rule::new(5, 0, 202, 1, 65535), Rule::new(37, 0, 227, 1, 65535), Rule::new(36, 0, 257, 1, 65535),
+    Rule::new(35, 0, 283, 1, 65535), Rule::new(88, 0, 309, 1, 65535), Rule::new(6, 0, 335, 1, 65535),
+    Rule::new(101, 0, 355, 1, 65535), Rule::new(63, 0, 380, 1, 65535), Rule::new(7, 0, 407, 1, 65535),
+    Rule::new(55, 0, 437, 1, 65535), Rule::new(81, 0, 464, 1, 65535), Rule::new(8, 0, 492, 1, 65535),
+    Rule::new(9, 0, 507, 1, 65535), Rule::new(10, 0, 522, 1, 65535), Rule::new(11, 0, 542, 1, 65535),
+    Rule::new(104, 0, 564, 1, 65535), Rule::new(12, 0, 602, 1, 65535), Rule::new(13, 0, 632, 1, 65535),
+    Rule::new(86, 0, 661, 1, 65535), Rule::new(102, 0, 688, 1, 65535), Rule::new(87, 0, 733, 1, 65535),
+    Rule::new(14, 0, 760, 1, 65535), Rule::new(65, 0, 784, 1, 65535), Rule::new(70, 0, 817, 1, 65535),
+    Rule::new(54, 0, 840, 1, 65535), Rule::new(47, 0, 868, 1, 65535), Rule::new(15, 0, 893, 1, 65535),
+    Rule::new(16, 0, 918, 1, 65535), Rule::new(74, 0, 941, 1, 65535), Rule::new(94, 0, 967, 1, 65535),
+    Rule::new(17, 0, 994, 1, 65535), Rule::new(48, 0, 1017, 1, 65535), Rule::new(49, 0, 1051, 1, 65535),
+    Rule::new(99, 0, 1080, 1, 65535), Rule::new(83, 0, 1108, 1, 65535), Rule::new(18, 0, 1139, 1, 65535),
+    Rule::new(46, 0, 1166, 1, 65535), Rule::new(66, 0, 1188, 1, 65535), Rule::new(69, 0, 1217, 1, 65535),
+    Rule::new(53, 0, 1243, 1, 65535), Rule::new(19, 0, 1273, 1, 65535), Rule::new(72, 0, 1293, 1, 65535),
+    Rule::new(42, 0, 1321, 1, 65535), Rule::new(71, 0, 1340, 1, 65535), Rule::new(85, 0, 1374, 1, 65535),
+    Rule::new(84, 0, 1405, 1, 65535), Rule::new(75, 0, 1440, 1, 65535), Rule::new(50, 0, 1468, 1, 65535),
+    Rule::new(20, 0, 1497, 1, 65535), Rule::new(21, 0, 1528, 1, 65535), Rule::new(41, 0, 1562, 1, 65535),
+    Rule::new(32, 0, 1582, 1, 65535), Rule::new(51, 0, 1599, 1, 65535), Rule::new(93, 0, 1627, 1, 65535),
+    Rule::new(96, 0, 1658, 1, 65535), Rule::new(59, 0, 1688, 1, 65535), Rule::new(60, 0, 1726, 1, 65535),
+    Rule::new(43, 0, 1753, 1, 65535), Rule::new(58, 0, 1782, 1, 65535), Rule::new(62, 0, 1813, 1, 65535),
+    Rule::new(73, 0, 1841, 1, 65535), Rule::new(67, 0, 1873, 1, 65535), Rule::new(92, 0, 1900, 1, 65535),
+    Rule::new(44, 0, 1926, 1, 65535), Rule::new(22, 0, 1950, 1, 65535), Rule::new(23, 0, 1982, 1, 65535),
+    Rule::new(82, 0, 2005, 1, 65535), Rule::new(24, 0, 2038, 1, 65535), Rule::new(97, 0, 2057, 1, 65535),
+    Rule::new(25, 0, 2081, 1, 65535), Rule::new(40, 0, 2103, 1, 65535), Rule::new(78, 0, 2127, 1, 65535),
+    Rule::new(61, 0, 2153, 1, 65535), Rule::new(26, 0, 2176, 1, 65535), Rule::new(89, 0, 2202, 1, 65535),
+    Rule::new(90, 0, 2226, 1, 65535), Rule::new(91, 0, 2257, 1, 65535), Rule::new(27, 0, 2284, 1, 65535),
+    Rule::new(103, 0, 2307, 1, 65535), Rule::new(57, 0, 2336, 1, 65535), Rule::new(39, 0, 2353, 1, 65535),
+    Rule::new(38, 0, 2380, 1, 65535), Rule::new(68, 0, 2403, 1, 65535), Rule::new(28, 0, 2432, 1, 65535),
+    Rule::new(56, 0, 2466, 1, 65535), Rule::new(80, 0, 2483, 1, 65535), Rule::new(76, 0, 2507, 1, 65535),
+    Rule::new(100, 0, 2534, 1, 65535), Rule::new(29, 0, 2559, 1, 65535), Rule::new(98, 0, 2584, 1, 65535),
+    Rule::new(31, 0, 2610, 1, 65535), Rule::new(52, 0, 2633, 1, 65535), Rule::new(64, 0, 2663, 1, 65535),
+    Rule::new(33, 0, 2688, 1, 65535), Rule::new(30, 0, 2716, 1, 65535),
+];
+static WORDINGS: [u8; 2732] = *b"\
+\x0cApiException\
+\x17AuthenticationException\
+\x16AuthorizationException\
+\x18BufferExhaustedException\
+\x0fConfigException\
+\x1fCoordinatorEpochFencedException\
+\x15CorruptIndexException\
+\x17CorruptMessageException\
+\x16CorruptRecordException\
+\x18CorruptSnapshotException\
+\x1dDatabaseAlreadyExistException\
+\x19DatabaseNotEmptyException\
+\x19DatabaseNotExistException\
+\x19DeletionDisabledException\
+\x13DisconnectException\
+\x18DiskWriteLockedException\
+\x1aDuplicateSequenceException\
+\x1dEndpointNotAvailableException\
+\x1aFencedLeaderEpochException\
+\x1bFencedTieringEpochException\
+\x0eFetchException\
+\x0eFlussException\
+\x13FlussParseException\
+\x15FlussRuntimeException\
+\x25HistoricalPartitionThrottledException\
+\x1dIllegalConfigurationException\
+\x1cIndexOffsetOverflowException\
+\x1aIneligibleReplicaException\
+\x2cInsufficientKvLeaderReplicaCapacityException\
+\x1aInvalidAlterTableException\
+\x17InvalidBucketsException\
+\x20InvalidColumnProjectionException\
+\x16InvalidConfigException\
+\x1bInvalidCoordinatorException\
+\x18InvalidDatabaseException\
+\x18InvalidMetadataException\
+\x16InvalidOffsetException\
+\x19InvalidPartitionException\
+\x1aInvalidProducerIdException\
+\x16InvalidRecordException\
+\x21InvalidReplicationFactorException\
+\x1cInvalidRequiredAcksException\
+\x1bInvalidScanRequestException\
+\x1eInvalidServerRackInfoException\
+\x1aInvalidServerTypeException\
+\x15InvalidTableException\
+\x1cInvalidTargetColumnException\
+\x19InvalidTimestampException\
+\x1dInvalidUpdateVersionException\
+\x13KvBuildingException\
+\x1bKvSnapshotNotExistException\
+\x12KvStorageException\
+\x21LakeStorageNotConfiguredException\
+\x1eLakeTableAlreadyExistException\
+\x22LakeTableSnapshotNotExistException\
+\x1bLeaderNotAvailableException\
+\x1cLogOffsetOutOfRangeException\
+\x1eLogRecordAppendFailedException\
+\x21LogSegmentOffsetOverflowException\
+\x13LogStorageException\
+\x10NetworkException\
+\x1bNonPrimaryKeyTableException\
+\x1eNoRebalanceInProgressException\
+\x1dNotCoordinatorLeaderException\
+\x25NotEnoughReplicasAfterAppendException\
+\x1aNotEnoughReplicasException\
+\x1cNotLeaderOrFollowerException\
+\x1eOperationNotAttemptedException\
+\x1bOutOfOrderSequenceException\
+\x1fPartitionAlreadyExistsException\
+\x1aPartitionNotExistException\
+\x19RebalanceFailureException\
+\x17RecordTooLargeException\
+\x1fRemoteResourceNotFoundException\
+\x16RemoteStorageException\
+\x20RetriableAuthenticationException\
+\x12RetriableException\
+\x17ScannerExpiredException\
+\x15SchemaChangeException\
+\x17SchemaNotExistException\
+\x19SecurityDisabledException\
+\x16SecurityTokenException\
+\x19SequenceOverflowException\
+\x17ServerNotExistException\
+\x1eServerTagAlreadyExistException\
+\x1aServerTagNotExistException\
+\x16StaleMetadataException\
+\x1cStorageBackpressureException\
+\x10StorageException\
+\x1aTableAlreadyExistException\
+\x16TableNotExistException\
+\x1cTableNotPartitionedException\
+\x21TabletServerNotAvailableException\
+\x10TimeoutException\
+\x17TooManyBucketsException\
+\x1aTooManyPartitionsException\
+\x18TooManyScannersException\
+\x18TraversableOnceException\
+\x19UnknownScannerIdException\
+\x16UnknownServerException\
+\x1dUnknownTableOrBucketException\
+\x18UnknownWriterIdException\
+\x1bUnsupportedVersionException\
+\x0fWakeupException\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x4be7956e30a337e9, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 104] = [
     Meta::new(1, 0x3a801, 0, 0, 65535, 5, 0),
@@ -324,19 +501,19 @@ static META: [Meta; 104] = [
     Meta::new(30, 0x1181e, 0, 0, 65535, 125, 0),
     Meta::new(31, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(32, 0x32631b, 0, 0, 65535, 104, 0),
-    Meta::new(33, 0x3a707, 0, 0, 65535, 95, 0),
+    Meta::new(33, 0x83a707, 0, 0, 65535, 95, 0),
     Meta::new(34, 0x3a223, 0, 0, 65535, 74, 0),
     Meta::new(35, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(36, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(37, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(38, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(37, 0x83660c, 0, 0, 65535, 17, 0),
+    Meta::new(38, 0x83660b, 0, 0, 65535, 2, 0),
     Meta::new(39, 0x3560c, 0, 0, 65535, 17, 0),
-    Meta::new(40, 0x3630b, 0, 0, 65535, 2, 0),
+    Meta::new(40, 0x83630b, 0, 0, 65535, 2, 0),
     Meta::new(41, 0x4a322, 0, 0, 65535, 5, 0),
     Meta::new(42, 0x4a222, 0, 0, 65535, 5, 0),
     Meta::new(43, 0x56316, 0, 0, 65535, 11, 0),
     Meta::new(44, 0x39604, 0, 0, 65535, 90, 0),
-    Meta::new(45, 0x3a223, 0, 0, 65535, 74, 0),
+    Meta::new(45, 0x83a223, 0, 0, 65535, 74, 0),
     Meta::new(46, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(47, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(48, 0x39602, 0, 0, 65535, 22, 0),
@@ -351,7 +528,7 @@ static META: [Meta; 104] = [
     Meta::new(57, 0x4a322, 0, 0, 65535, 5, 0),
     Meta::new(58, 0x55511, 0, 0, 65535, 125, 0),
     Meta::new(59, 0x5b219, 0, 0, 65535, 11, 0),
-    Meta::new(60, 0x5a219, 0, 0, 65535, 11, 0),
+    Meta::new(60, 0x85a219, 0, 0, 65535, 11, 0),
     Meta::new(61, 0x39708, 0, 0, 65535, 13, 0),
     Meta::new(62, 0x43a413, 0, 0, 65535, 84, 0),
     Meta::new(63, 0x33013, 0, 0, 65535, 84, 0),
@@ -364,13 +541,13 @@ static META: [Meta; 104] = [
     Meta::new(70, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(71, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(72, 0x3560b, 0, 0, 65535, 2, 0),
-    Meta::new(73, 0x3660c, 0, 0, 65535, 17, 0),
+    Meta::new(73, 0x83660c, 0, 0, 65535, 17, 0),
     Meta::new(74, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(75, 0x56317, 0, 0, 65535, 11, 0),
+    Meta::new(75, 0x856317, 0, 0, 65535, 11, 0),
     Meta::new(76, 0x39720, 0, 0, 65535, 122, 0),
-    Meta::new(77, 0x3a708, 0, 0, 65535, 13, 0),
+    Meta::new(77, 0x83a708, 0, 0, 65535, 13, 0),
     Meta::new(78, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(79, 0x3a709, 0, 0, 65535, 1, 0),
+    Meta::new(79, 0x83a709, 0, 0, 65535, 1, 0),
     Meta::new(80, 0x39720, 0, 0, 65535, 122, 0),
     Meta::new(81, 0x59812, 0, 0, 65535, 130, 0),
     Meta::new(82, 0x35208, 0, 0, 65535, 13, 0),
@@ -379,7 +556,7 @@ static META: [Meta; 104] = [
     Meta::new(85, 0x3560c, 0, 0, 65535, 17, 0),
     Meta::new(86, 0x5a60d, 0, 0, 65535, 39, 0),
     Meta::new(87, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(88, 0x3a707, 0, 0, 65535, 95, 0),
+    Meta::new(88, 0x83a707, 0, 0, 65535, 95, 0),
     Meta::new(89, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(90, 0x3560c, 0, 0, 65535, 17, 0),
     Meta::new(91, 0x3560b, 0, 0, 65535, 2, 0),
@@ -392,9 +569,9 @@ static META: [Meta; 104] = [
     Meta::new(98, 0x139514, 0, 0, 65535, 43, 0),
     Meta::new(99, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(100, 0x3521f, 0, 0, 65535, 11, 0),
-    Meta::new(101, 0x4a221, 0, 0, 65535, 28, 0),
+    Meta::new(101, 0x84a221, 0, 0, 65535, 28, 0),
     Meta::new(102, 0x59721, 0, 0, 65535, 28, 0),
-    Meta::new(103, 0x4221f, 0, 0, 65535, 11, 0),
+    Meta::new(103, 0x84221f, 0, 0, 65535, 11, 0),
     Meta::new(104, 0x3521f, 0, 0, 65535, 11, 0),
 ];
 pub(crate) static ATTRIBUTES: [Attributes; 104] = Attributes::column(&META);
@@ -550,6 +727,7 @@ static NAMES_AT: [u32; 105] = [
     2694, 2732,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 an API call failed; check the exception subclass or the error code, and verify any write before retrying\0\
 the write buffer stayed full, so nothing was sent; reduce the write rate or increase the buffer size\0\
@@ -707,14 +885,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fluss_java",
     source: "apache/fluss Errors.java and exception classes 545c55390 (1.0-SNAPSHOT)",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -11,58 +11,56 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `EAI_IDN_ENCODE`: the name cannot be encoded as an internationalized domain name; check it for invalid characters.
-pub const EAI_IDN_ENCODE: i32 = -105;
+pub const EAI_IDN_ENCODE: Code = Code::new(DOMAIN, -105);
 /// `EAI_INTR`: a signal interrupted the wait for lookups; resume waiting.
-pub const EAI_INTR: i32 = -104;
+pub const EAI_INTR: Code = Code::new(DOMAIN, -104);
 /// `EAI_ALLDONE`: all lookups have completed; no action is needed.
-pub const EAI_ALLDONE: i32 = -103;
+pub const EAI_ALLDONE: Code = Code::new(DOMAIN, -103);
 /// `EAI_NOTCANCELED`: the lookup could not be cancelled; wait for it to finish.
-pub const EAI_NOTCANCELED: i32 = -102;
+pub const EAI_NOTCANCELED: Code = Code::new(DOMAIN, -102);
 /// `EAI_CANCELED`: the lookup was cancelled; restart it if needed.
-pub const EAI_CANCELED: i32 = -101;
+pub const EAI_CANCELED: Code = Code::new(DOMAIN, -101);
 /// `EAI_INPROGRESS`: the lookup has not finished yet; call `gai\_error()` again.
-pub const EAI_INPROGRESS: i32 = -100;
+pub const EAI_INPROGRESS: Code = Code::new(DOMAIN, -100);
 /// `EAI_OVERFLOW`: the name buffer is too small; pass a larger one.
-pub const EAI_OVERFLOW: i32 = -12;
+pub const EAI_OVERFLOW: Code = Code::new(DOMAIN, -12);
 /// `EAI_SYSTEM`: a system call failed; check `errno` for the cause.
-pub const EAI_SYSTEM: i32 = -11;
+pub const EAI_SYSTEM: Code = Code::new(DOMAIN, -11);
 /// `EAI_MEMORY`: the lookup ran out of memory; free some memory, then retry.
-pub const EAI_MEMORY: i32 = -10;
+pub const EAI_MEMORY: Code = Code::new(DOMAIN, -10);
 /// `EAI_ADDRFAMILY`: the name has no address in the requested family; use `AF\_UNSPEC`.
-pub const EAI_ADDRFAMILY: i32 = -9;
+pub const EAI_ADDRFAMILY: Code = Code::new(DOMAIN, -9);
 /// `EAI_SERVICE`: the service is unknown for this socket type; specify a numeric port.
-pub const EAI_SERVICE: i32 = -8;
+pub const EAI_SERVICE: Code = Code::new(DOMAIN, -8);
 /// `EAI_SOCKTYPE`: the socket type is not supported; use another type.
-pub const EAI_SOCKTYPE: i32 = -7;
+pub const EAI_SOCKTYPE: Code = Code::new(DOMAIN, -7);
 /// `EAI_FAMILY`: the address family is not supported; use another family.
-pub const EAI_FAMILY: i32 = -6;
+pub const EAI_FAMILY: Code = Code::new(DOMAIN, -6);
 /// `EAI_NODATA`: the name has no address, or the phone is offline; check the name, its DNS records and the network.
-pub const EAI_NODATA: i32 = -5;
+pub const EAI_NODATA: Code = Code::new(DOMAIN, -5);
 /// `EAI_FAIL`: the name server refused the query or failed permanently; check the name server, or use a different one.
-pub const EAI_FAIL: i32 = -4;
+pub const EAI_FAIL: Code = Code::new(DOMAIN, -4);
 /// `EAI_AGAIN`: no name server responded, perhaps because the network is not up yet; retry later, and if the error persists, check `/etc/resolv.conf` or start the Docker container with that name.
-pub const EAI_AGAIN: i32 = -3;
+pub const EAI_AGAIN: Code = Code::new(DOMAIN, -3);
 /// `EAI_NONAME`: the host name is unknown; check the spelling and the network or VPN connection; for a container name, check that both containers are on the same network.
-pub const EAI_NONAME: i32 = -2;
+pub const EAI_NONAME: Code = Code::new(DOMAIN, -2);
 /// `EAI_BADFLAGS`: the flags are invalid; check `ai\_flags`.
-pub const EAI_BADFLAGS: i32 = -1;
+pub const EAI_BADFLAGS: Code = Code::new(DOMAIN, -1);
 /// `OK`: the lookup succeeded; no action is needed.
-pub const OK: i32 = 0;
+pub const OK: Code = Code::new(DOMAIN, 0);
 /// `EAI_BADHINTS`: the hints are invalid; check their fields.
-pub const EAI_BADHINTS: i32 = 1001;
+pub const EAI_BADHINTS: Code = Code::new(DOMAIN, 1001);
 /// `EAI_PROTOCOL`: the resolved protocol is unknown; request another protocol.
-pub const EAI_PROTOCOL: i32 = 1002;
+pub const EAI_PROTOCOL: Code = Code::new(DOMAIN, 1002);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::GAI;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -94,17 +92,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 21] = [
-    TextRow::new(-105, 0, 0), TextRow::new(-104, 0, 15), TextRow::new(-103, 0, 24), TextRow::new(-102, 0, 36),
-    TextRow::new(-101, 0, 52), TextRow::new(-100, 0, 65), TextRow::new(-12, 0, 80), TextRow::new(-11, 0, 93),
-    TextRow::new(-10, 0, 104), TextRow::new(-9, 0, 115), TextRow::new(-8, 0, 130), TextRow::new(-7, 0, 142),
-    TextRow::new(-6, 0, 155), TextRow::new(-5, 0, 166), TextRow::new(-4, 0, 177), TextRow::new(-3, 0, 186),
-    TextRow::new(-2, 0, 196), TextRow::new(-1, 0, 207), TextRow::new(0, 0, 220), TextRow::new(1001, 0, 223),
-    TextRow::new(1002, 0, 236),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 21] = [
     Meta::new(-105, 0x19602, 0, 0, 65535, 22, 0),
@@ -158,6 +146,7 @@ static NAMES_AT: [u32; 22] = [
     0, 15, 24, 36, 52, 65, 80, 93, 104, 115, 130, 142, 155, 166, 177, 186, 196, 207, 220, 223, 236, 249,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the name cannot be encoded as an internationalized domain name; check it for invalid characters\0\
 a signal interrupted the wait for lookups; resume waiting\0\
@@ -201,14 +190,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "gai",
     source: "netdb.h of glibc 2.36 and musl 1.2.3; libc 0.2.191 for BSD; lwIP 2.1.3; ws2tcpip.h of mingw-w64 10.0.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

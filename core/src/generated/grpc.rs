@@ -2,19 +2,19 @@
 //! gRPC: the status of a call, 0 to 16, whether it came from the handler, the server library, the client library or a
 //! proxy.
 //!
-//! The number does not identify the sender, so the row without a context assumes the worst case, for two reasons:
+//! The number does not identify the sender, so each row assumes the worst case, for two reasons:
 //!
 //! - A request that runs twice can fail because of its own first attempt: NOT_FOUND for a delete, ALREADY_EXISTS for a
 //!   create, FAILED_PRECONDITION or ABORTED for an expected version. Besides the caller, the library retries if its
-//!   service config has a `retryPolicy`, and so do meshes; Istio retries UNAVAILABLE by default. Use [`FROM_ORIGIN`] if
-//!   you know that neither retries.
+//!   service config has a `retryPolicy`, and so do meshes; Istio retries UNAVAILABLE by default. State the fact
+//!   `sent_once` if you know that neither retries.
 //! - The library uses the same codes before and after it sends a request. UNAVAILABLE covers both a refused connection
-//!   and a stream that broke after the handler wrote. Use [`NOT_SENT`] if you know that nothing was sent. The message
+//!   and a stream that broke after the handler wrote. State `not_sent` if you know that nothing was sent. The message
 //!   `failed to connect to all addresses` proves this only for a single attempt; with a `retryPolicy`, it describes just
 //!   the last one.
 //!
 //! For example, a create fails with UNAVAILABLE. The verdict is `maybe_applied`, so the call is retried only if it is
-//! idempotent. If the channel never left TRANSIENT_FAILURE, `grpc:14@1` is `not_applied`, and the call is retried.
+//! idempotent. If the channel never left TRANSIENT_FAILURE, `grpc:14+not_sent` is `not_applied`, and is retried.
 //!
 //! DEADLINE_EXCEEDED and CANCELLED end the client's wait, but not the handler. RESOURCE_EXHAUSTED can mean an exhausted
 //! quota, an oversized request that did not run, or an oversized response after the handler ran. The message
@@ -23,7 +23,7 @@
 //! A call without trailers gets its status from a fixed mapping. HTTP 400 becomes INTERNAL, 401 UNAUTHENTICATED, 403
 //! PERMISSION_DENIED and 404 UNIMPLEMENTED; 429, 502, 503 and 504 become UNAVAILABLE, and all others UNKNOWN. For a reset
 //! HTTP/2 stream, CANCEL becomes CANCELLED, REFUSED_STREAM becomes UNAVAILABLE, and so on. Only REFUSED_STREAM guarantees
-//! that the request did not run, and the libraries retry it automatically. If you see it yourself, use `NOT_SENT` or the
+//! that the request did not run, and the libraries retry it automatically. If you see it yourself, use `not_sent` or the
 //! code from the domain `http2`.
 //!
 //! After UNAVAILABLE the connection is lost, but the channel reconnects automatically, so keep the channel. ABORTED ends
@@ -32,63 +32,54 @@
 //! [`retry::retry_after::grpc`](crate::retry::retry_after::grpc) parses the trailer `grpc-retry-pushback-ms` for the
 //! retry engine.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: the library ended the call before sending any of the request, because there was no connection, the deadline
-/// had expired or the message exceeded the sender's limit. This also covers a refused stream (HTTP/2 REFUSED_STREAM, or
-/// above the last stream id of a GOAWAY). It does not apply if the library made an earlier attempt.
-pub const NOT_SENT: u16 = 1;
-/// Context: the handler returned the status, and the request was sent once, without a `retryPolicy`, hedging, or retries
-/// by a mesh or proxy.
-pub const FROM_ORIGIN: u16 = 2;
 /// `OK`: the call succeeded; no action is needed.
-pub const OK: i32 = 0;
+pub const OK: Code = Code::new(DOMAIN, 0);
 /// `CANCELLED`: the call was cancelled, but the handler may have completed; verify any write before retrying.
-pub const CANCELLED: i32 = 1;
+pub const CANCELLED: Code = Code::new(DOMAIN, 1);
 /// `UNKNOWN`: the handler threw an exception, the connection failed, or the status came from another system; see the status message for details, and verify any write before retrying.
-pub const UNKNOWN: i32 = 2;
+pub const UNKNOWN: Code = Code::new(DOMAIN, 2);
 /// `INVALID_ARGUMENT`: an argument is invalid regardless of the system's state; correct the argument before retrying.
-pub const INVALID_ARGUMENT: i32 = 3;
+pub const INVALID_ARGUMENT: Code = Code::new(DOMAIN, 3);
 /// `DEADLINE_EXCEEDED`: the deadline expired, but the handler may still complete; verify any write before retrying, and raise the deadline or, if every call fails, check the address.
-pub const DEADLINE_EXCEEDED: i32 = 4;
-/// `NOT_FOUND`: the resource was not found; fix the name or create the resource, but verify a delete first, since a library or service mesh may have sent the call twice.
-pub const NOT_FOUND: i32 = 5;
-/// `ALREADY_EXISTS`: the resource already exists, perhaps because a library or service mesh retried your call; check the resource's contents.
-pub const ALREADY_EXISTS: i32 = 6;
+pub const DEADLINE_EXCEEDED: Code = Code::new(DOMAIN, 4);
+/// `NOT_FOUND`: the resource was not found; create the resource, or fix the name.
+pub const NOT_FOUND: Code = Code::new(DOMAIN, 5);
+/// `ALREADY_EXISTS`: the resource already exists; use the existing resource, or choose another name.
+pub const ALREADY_EXISTS: Code = Code::new(DOMAIN, 6);
 /// `PERMISSION_DENIED`: the caller lacks permission; grant the required permission.
-pub const PERMISSION_DENIED: i32 = 7;
+pub const PERMISSION_DENIED: Code = Code::new(DOMAIN, 7);
 /// `RESOURCE_EXHAUSTED`: a quota or resource is exhausted, or the response was too large; see the status message, verify any write, then wait or request less data.
-pub const RESOURCE_EXHAUSTED: i32 = 8;
-/// `FAILED_PRECONDITION`: a precondition failed, perhaps because your call was sent twice; verify any write, then satisfy the condition described in the status message.
-pub const FAILED_PRECONDITION: i32 = 9;
-/// `ABORTED`: the call conflicted with a concurrent change, perhaps a retry of the same call by a library or service mesh; read the current state, then start over.
-pub const ABORTED: i32 = 10;
+pub const RESOURCE_EXHAUSTED: Code = Code::new(DOMAIN, 8);
+/// `FAILED_PRECONDITION`: a precondition failed; satisfy the condition described in the status message.
+pub const FAILED_PRECONDITION: Code = Code::new(DOMAIN, 9);
+/// `ABORTED`: the call conflicted with a concurrent change; read the current state, then start the transaction over.
+pub const ABORTED: Code = Code::new(DOMAIN, 10);
 /// `OUT_OF_RANGE`: a position is out of range, or a response exceeded tonic's size limit; verify any write, then fix the problem described in the status message.
-pub const OUT_OF_RANGE: i32 = 11;
+pub const OUT_OF_RANGE: Code = Code::new(DOMAIN, 11);
 /// `UNIMPLEMENTED`: the method or compression algorithm is unsupported, or the response did not contain exactly one message; check the service version, and verify any write before retrying.
-pub const UNIMPLEMENTED: i32 = 12;
+pub const UNIMPLEMENTED: Code = Code::new(DOMAIN, 12);
 /// `INTERNAL`: the handler or a library failed, perhaps after a write; check the status message or the server's log, and verify any write before retrying.
-pub const INTERNAL: i32 = 13;
+pub const INTERNAL: Code = Code::new(DOMAIN, 13);
 /// `UNAVAILABLE`: the connection is down or has failed, but the handler may have run; wait, and verify any write before retrying.
-pub const UNAVAILABLE: i32 = 14;
+pub const UNAVAILABLE: Code = Code::new(DOMAIN, 14);
 /// `DATA_LOSS`: data is permanently lost or corrupt; restore the data, and verify any write before retrying.
-pub const DATA_LOSS: i32 = 15;
+pub const DATA_LOSS: Code = Code::new(DOMAIN, 15);
 /// `UNAUTHENTICATED`: the credentials are missing, invalid or expired; supply valid credentials.
-pub const UNAUTHENTICATED: i32 = 16;
+pub const UNAUTHENTICATED: Code = Code::new(DOMAIN, 16);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::GRPC;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 18] = [
-    0x0, 0x3281e, 0x3a801, 0x39602, 0x3621d, 0x3660b, 0x3660c, 0x39709, 0x3a221, 0x3a60d, 0x23650f, 0x3a603, 0x3a707,
-    0x3a825, 0x32621a, 0x3e823, 0x39708, 0x8000a801,
+    0x0, 0x3281e, 0x3a801, 0x39602, 0x3621d, 0x83660b, 0x83660c, 0x39709, 0x3a221, 0x83a60d, 0xa3650f, 0x3a603,
+    0x3a707, 0x3a825, 0x32621a, 0x3e823, 0x39708, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -97,7 +88,7 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 17] = [
-    0, 1, 3, 4, 5, 7, 9, 11, 12, 16, 18, 20, 23, 25, 27, 29, 30,
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 11, 12, 13, 15, 16, 17, 18, 19,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -107,151 +98,106 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 14] = [
-    Variant::new(9, 2, 0x3960d), Variant::new(1, 1, 0x1181e), Variant::new(6, 2, 0x3560c),
-    Variant::new(11, 16, 0x3a604), Variant::new(14, 1, 0x32521a), Variant::new(8, 17, 0x3a604),
-    Variant::new(8, 16, 0x3a604), Variant::new(12, 2, 0x39707), Variant::new(13, 1, 0x19825),
-    Variant::new(11, 2, 0x39603), Variant::new(4, 1, 0x1521d), Variant::new(10, 2, 0x23550f),
-    Variant::new(8, 1, 0x19604), Variant::new(5, 2, 0x3560b),
+static VARIANT_SLOTS: [Variant; 4] = [
+    Variant::new(11, 16, 0x3a604), Variant::new(8, 17, 0x3a604), Variant::new(0, 0, 0), Variant::new(8, 16, 0x3a604),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 16] = [
-    4, 4, 65531, 9, 6, 65533, 0, 65525, 0, 0, 65526, 0, 65533, 0, 0, 13,
+static VARIANT_DISPLACEMENTS: [u16; 4] = [
+    0, 1, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 14] = [
-    17, 2, 10, 22, 28, 15, 14, 24, 26, 21, 6, 19, 13, 8,
+static VARIANT_ROWS: [u16; 4] = [
+    14, 10, 65535, 9,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static TEXTS: Strings = Strings::new("\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-{who} message larger than max ({size} vs. {limit}\0\
-gRPC message exceeds maximum size {limit}: {size}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Error, decoded message length too large: found {size} bytes, the limit is: {limit} bytes\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 32] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 64, 114, 115, 116, 117, 118, 119, 120, 209, 210, 211, 212, 213,
-    214, 215, 216, 217,
+static EDGES: [Edge; 22] = [
+    Edge::new(114, 14, 16, 65535, 8), Edge::new(116, 7, 12, 6, 255), Edge::new(110, 14, 15, 8, 255),
+    Edge::new(8, 0, 1, 65535, 0), Edge::new(116, 1, 19, 11, 255), Edge::new(115, 16, 18, 10, 255),
+    Edge::new(97, 9, 10, 4, 255), Edge::new(114, 1, 13, 7, 255), Edge::new(103, 1, 5, 65535, 4),
+    Edge::new(115, 2, 4, 1, 255), Edge::new(114, 16, 17, 9, 255), Edge::new(32, 5, 6, 2, 255),
+    Edge::new(58, 5, 7, 65535, 6), Edge::new(114, 2, 3, 0, 255), Edge::new(115, 1, 14, 65535, 2),
+    Edge::new(99, 1, 2, 65535, 8), Edge::new(108, 9, 11, 5, 255), Edge::new(11, 0, 20, 12, 255),
+    Edge::new(109, 7, 8, 3, 255), Edge::new(114, 7, 9, 65535, 23), Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 3] = [
-    TextRow::new(8, 16, 14), TextRow::new(8, 17, 64), TextRow::new(11, 16, 120),
+static EDGE_DISPLACEMENTS: [u16; 16] = [
+    1, 65531, 1, 2, 3, 65533, 0, 9, 0, 5, 14, 0, 9, 4, 6, 65528,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 30] = [
-    (1, "while waiting for new lb policy update"), (1, "while waiting for connections to become ready"),
-    (1, "no children to pick from"), (1, "name resolver error"), (1, "trying to send message larger than max"),
-    (1, "failed to connect to all addresses"), (1, "dns resolution failed"), (1, "sent message larger than max"),
-    (1, "unable to resolve host"), (1, "waiting_for_connection"), (1, "clientcall started after"),
-    (1, "annotatedconnectexception"), (1, "no connection established"), (1, "name resolution failed"),
-    (1, "name resolution failure"), (1, "waiting for lb pick"), (1, "waiting for name resolution"),
-    (1, "stream refused by server"), (1, "failed to connect before the deadline"),
-    (1, "error connecting to subchannel"), (1, "the ssl connection could not be established"),
-    (1, "an http/2 connection could not be established"), (1, "requesting http version 2.0 with version policy"),
-    (1, "no connection could be made"), (1, "httprequestexception: connection refused"),
-    (1, "grpc call: connection refused"), (1, "no such host is known"),
-    (1, "httprequestexception: name or service not known"), (1, "httprequestexception: a connection attempt failed"),
-    (1, "httprequestexception: resource temporarily unavailable"),
+static WORDED_ROWS: [Rule; 13] = [
+    Rule::new(8, 16, 0, 2, 65535), Rule::new(8, 16, 42, 2, 65535), Rule::new(8, 17, 80, 3, 65535),
+    Rule::new(8, 16, 119, 2, 65535), Rule::new(8, 16, 170, 2, 65535), Rule::new(8, 16, 230, 2, 65535),
+    Rule::new(8, 16, 270, 2, 65535), Rule::new(8, 16, 316, 2, 65535), Rule::new(8, 16, 350, 2, 65535),
+    Rule::new(8, 16, 380, 2, 65535), Rule::new(8, 16, 422, 2, 65535), Rule::new(8, 16, 460, 2, 65535),
+    Rule::new(11, 16, 500, 3, 65535),
 ];
+static WORDINGS: [u8; 578] = *b"\
+\x28CLIENT: received message larger than max\x00\
+\x24CLIENT: sent message larger than max\x00\
+\x22gRPC message exceeds maximum size \x02: \x00\
+\x31grpc: message after decompression larger than max\x00\
+\x3agrpc: received message after decompression larger than max\x00\
+\x26grpc: received message larger than max\x00\
+\x2cgrpc: trying to send message larger than max\x00\
+\x20received message larger than max\x00\
+\x1csent message larger than max\x00\
+\x28SERVER: received message larger than max\x00\
+\x24SERVER: sent message larger than max\x00\
+\x26trying to send message larger than max\x00\
+\x2fError, decoded message length too large: found \x16 bytes, the limit is: \x06 bytes\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 31] = [
+static META: [Meta; 20] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x3281e, 0, 0, 65535, 125, 0),
-    Meta::new(1, 0x1181e, 1, 0, 65535, 125, 0),
     Meta::new(2, 0x3a801, 0, 0, 65535, 5, 0),
     Meta::new(3, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(4, 0x3621d, 0, 0, 65535, 110, 0),
-    Meta::new(4, 0x1521d, 1, 0, 65535, 110, 0),
-    Meta::new(5, 0x3660b, 0, 0, 65535, 2, 0),
-    Meta::new(5, 0x3560b, 2, 0, 65535, 2, 0),
-    Meta::new(6, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(6, 0x3560c, 2, 0, 65535, 17, 0),
+    Meta::new(5, 0x83660b, 0, 0, 65535, 2, 0),
+    Meta::new(6, 0x83660c, 0, 0, 65535, 17, 0),
     Meta::new(7, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(8, 0x3a221, 0, 0, 65535, 28, 0),
-    Meta::new(8, 0x19604, 1, 0, 65535, 90, 0),
     Meta::new(8, 0x3a604, 16, 0, 65535, 90, 0),
     Meta::new(8, 0x3a604, 17, 0, 65535, 90, 0),
-    Meta::new(9, 0x3a60d, 0, 0, 65535, 39, 0),
-    Meta::new(9, 0x3960d, 2, 0, 65535, 39, 0),
-    Meta::new(10, 0x23650f, 0, 0, 65535, 116, 0),
-    Meta::new(10, 0x23550f, 2, 0, 65535, 116, 0),
+    Meta::new(9, 0x83a60d, 0, 0, 65535, 39, 0),
+    Meta::new(10, 0xa3650f, 0, 0, 65535, 116, 0),
     Meta::new(11, 0x3a603, 0, 0, 65535, 34, 0),
-    Meta::new(11, 0x39603, 2, 0, 65535, 34, 0),
     Meta::new(11, 0x3a604, 16, 0, 65535, 90, 0),
     Meta::new(12, 0x3a707, 0, 0, 65535, 95, 0),
-    Meta::new(12, 0x39707, 2, 0, 65535, 95, 0),
     Meta::new(13, 0x3a825, 0, 0, 65535, 131, 0),
-    Meta::new(13, 0x19825, 1, 0, 65535, 131, 0),
     Meta::new(14, 0x32621a, 0, 0, 65535, 111, 0),
-    Meta::new(14, 0x32521a, 1, 0, 65535, 111, 0),
     Meta::new(15, 0x3e823, 0, 0, 65535, 74, 0),
     Meta::new(16, 0x39708, 0, 0, 65535, 13, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 31] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 20] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 OK\0\
 CANCELLED\0\
-CANCELLED\0\
 UNKNOWN\0\
 INVALID_ARGUMENT\0\
 DEADLINE_EXCEEDED\0\
-DEADLINE_EXCEEDED\0\
 NOT_FOUND\0\
-NOT_FOUND\0\
-ALREADY_EXISTS\0\
 ALREADY_EXISTS\0\
 PERMISSION_DENIED\0\
 RESOURCE_EXHAUSTED\0\
 RESOURCE_EXHAUSTED\0\
 RESOURCE_EXHAUSTED\0\
-RESOURCE_EXHAUSTED\0\
-FAILED_PRECONDITION\0\
 FAILED_PRECONDITION\0\
 ABORTED\0\
-ABORTED\0\
-OUT_OF_RANGE\0\
 OUT_OF_RANGE\0\
 OUT_OF_RANGE\0\
 UNIMPLEMENTED\0\
-UNIMPLEMENTED\0\
 INTERNAL\0\
-INTERNAL\0\
-UNAVAILABLE\0\
 UNAVAILABLE\0\
 DATA_LOSS\0\
 UNAUTHENTICATED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 32] = [
-    0, 3, 13, 23, 31, 48, 66, 84, 94, 104, 119, 134, 152, 171, 190, 209, 228, 248, 268, 276, 284, 297, 310, 323, 337,
-    351, 360, 369, 381, 393, 403, 419,
+static NAMES_AT: [u32; 21] = [
+    0, 3, 13, 21, 38, 56, 66, 81, 99, 118, 137, 156, 176, 184, 197, 210, 224, 233, 245, 255, 271,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 GRPC_STATUS_OK\0\
@@ -294,57 +240,69 @@ static ALIASES_AT: [u32; 36] = [
     0, 15, 18, 40, 50, 59, 79, 87, 116, 132, 162, 179, 201, 210, 237, 251, 281, 298, 329, 347, 379, 398, 418, 426,
     451, 462, 488, 502, 523, 532, 556, 568, 590, 599, 627, 643,
 ];
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+{who} message larger than max ({size} vs. {limit}\0\
+gRPC message exceeds maximum size {limit}: {size}\0\
+\0\
+\0\
+\0\
+Error, decoded message length too large: found {size} bytes, the limit is: {limit} bytes\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 21] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 59, 109, 110, 111, 112, 201, 202, 203, 204, 205, 206,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the call was cancelled, but the handler may have completed; verify any write before retrying\0\
-the call was cancelled before it was sent; retry if needed\0\
 the handler threw an exception, the connection failed, or the status came from another system; see the status message for details, and verify any write before retrying\0\
 an argument is invalid regardless of the system's state; correct the argument before retrying\0\
 the deadline expired, but the handler may still complete; verify any write before retrying, and raise the deadline or, if every call fails, check the address\0\
-the deadline expired before the call was sent; raise the deadline\0\
-the resource was not found; fix the name or create the resource, but verify a delete first, since a library or service mesh may have sent the call twice\0\
 the resource was not found; create the resource, or fix the name\0\
-the resource already exists, perhaps because a library or service mesh retried your call; check the resource's contents\0\
 the resource already exists; use the existing resource, or choose another name\0\
 the caller lacks permission; grant the required permission\0\
 a quota or resource is exhausted, or the response was too large; see the status message, verify any write, then wait or request less data\0\
-the request exceeds the client's size limit and was not sent; raise the limit, or split the request\0\
 a request or response exceeds a size limit, and the handler may have run; raise the limit, or split the message\0\
 a message, perhaps the handler's response, exceeds grpc-java's size limit; raise the limit, or split the message\0\
-a precondition failed, perhaps because your call was sent twice; verify any write, then satisfy the condition described in the status message\0\
-a precondition failed; bring the system into the required state, then retry\0\
-the call conflicted with a concurrent change, perhaps a retry of the same call by a library or service mesh; read the current state, then start over\0\
-the call conflicted with a concurrent change; read the current state, then retry the whole transaction\0\
+a precondition failed; satisfy the condition described in the status message\0\
+the call conflicted with a concurrent change; read the current state, then start the transaction over\0\
 a position is out of range, or a response exceeded tonic's size limit; verify any write, then fix the problem described in the status message\0\
-a position is out of range; request a smaller range\0\
 a message, perhaps the handler's response, exceeds tonic's size limit; raise the limit, or split the message\0\
 the method or compression algorithm is unsupported, or the response did not contain exactly one message; check the service version, and verify any write before retrying\0\
-the method is not implemented or is disabled; use another method\0\
 the handler or a library failed, perhaps after a write; check the status message or the server's log, and verify any write before retrying\0\
-the library could not serialize the request; check how the application builds the request\0\
 the connection is down or has failed, but the handler may have run; wait, and verify any write before retrying\0\
-the request was not sent because no connection was available; wait, then retry\0\
 data is permanently lost or corrupt; restore the data, and verify any write before retrying\0\
 the credentials are missing, invalid or expired; supply valid credentials\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 32] = [
-    0, 40, 133, 192, 360, 454, 612, 678, 831, 896, 1016, 1095, 1154, 1292, 1392, 1504, 1617, 1759, 1835, 1984, 2087,
-    2229, 2281, 2390, 2559, 2624, 2763, 2853, 2964, 3043, 3135, 3209,
+static MESSAGES_AT: [u32; 21] = [
+    0, 40, 133, 301, 395, 553, 618, 697, 756, 894, 1006, 1119, 1196, 1298, 1440, 1549, 1718, 1857, 1968, 2060, 2134,
 ];
 static NAME_SLOTS: [Slot; 55] = [
-    Slot::new(434, 2, 0), Slot::new(845, 24, 20), Slot::new(717, 30, 12), Slot::new(403, 15, 30),
-    Slot::new(700, 16, 11), Slot::new(598, 21, 7), Slot::new(837, 7, 18), Slot::new(478, 19, 3), Slot::new(3, 9, 1),
-    Slot::new(152, 18, 12), Slot::new(581, 16, 5), Slot::new(921, 20, 25), Slot::new(1018, 27, 30),
-    Slot::new(535, 15, 4), Slot::new(268, 7, 18), Slot::new(987, 21, 29), Slot::new(798, 18, 16),
-    Slot::new(459, 9, 1), Slot::new(951, 23, 27), Slot::new(881, 25, 23), Slot::new(0, 2, 0), Slot::new(369, 11, 27),
-    Slot::new(134, 17, 11), Slot::new(656, 13, 9), Slot::new(620, 8, 7), Slot::new(48, 17, 5), Slot::new(942, 8, 25),
-    Slot::new(23, 7, 3), Slot::new(323, 13, 23), Slot::new(748, 17, 12), Slot::new(393, 9, 29),
-    Slot::new(1009, 8, 29), Slot::new(629, 26, 9), Slot::new(228, 19, 16), Slot::new(419, 14, 0),
-    Slot::new(551, 29, 5), Slot::new(766, 31, 16), Slot::new(84, 9, 7), Slot::new(284, 12, 20),
-    Slot::new(870, 10, 20), Slot::new(469, 8, 1), Slot::new(104, 14, 9), Slot::new(437, 21, 1),
-    Slot::new(1046, 15, 30), Slot::new(506, 28, 4), Slot::new(670, 29, 11), Slot::new(975, 11, 27),
-    Slot::new(817, 19, 18), Slot::new(907, 13, 23), Slot::new(351, 8, 25), Slot::new(498, 7, 3), Slot::new(31, 16, 4),
-    Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
+    Slot::new(286, 2, 0), Slot::new(697, 24, 13), Slot::new(569, 30, 8), Slot::new(255, 15, 19),
+    Slot::new(552, 16, 7), Slot::new(450, 21, 5), Slot::new(689, 7, 12), Slot::new(330, 19, 2), Slot::new(3, 9, 1),
+    Slot::new(99, 18, 8), Slot::new(433, 16, 4), Slot::new(773, 20, 16), Slot::new(870, 27, 19),
+    Slot::new(387, 15, 3), Slot::new(176, 7, 12), Slot::new(839, 21, 18), Slot::new(650, 18, 11),
+    Slot::new(311, 9, 1), Slot::new(803, 23, 17), Slot::new(733, 25, 15), Slot::new(0, 2, 0), Slot::new(233, 11, 17),
+    Slot::new(81, 17, 7), Slot::new(508, 13, 6), Slot::new(472, 8, 5), Slot::new(38, 17, 4), Slot::new(794, 8, 16),
+    Slot::new(13, 7, 2), Slot::new(210, 13, 15), Slot::new(600, 17, 8), Slot::new(245, 9, 18), Slot::new(861, 8, 18),
+    Slot::new(481, 26, 6), Slot::new(156, 19, 11), Slot::new(271, 14, 0), Slot::new(403, 29, 4),
+    Slot::new(618, 31, 11), Slot::new(56, 9, 5), Slot::new(184, 12, 13), Slot::new(722, 10, 13), Slot::new(321, 8, 1),
+    Slot::new(66, 14, 6), Slot::new(289, 21, 1), Slot::new(898, 15, 19), Slot::new(358, 28, 3), Slot::new(522, 29, 7),
+    Slot::new(827, 11, 17), Slot::new(669, 19, 12), Slot::new(759, 13, 15), Slot::new(224, 8, 16),
+    Slot::new(350, 7, 2), Slot::new(21, 16, 3), Slot::new(0, 2, 0), Slot::new(0, 2, 0), Slot::new(0, 2, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 65532, 65522, 0, 0, 65531, 0, 10, 0, 65533, 0, 23, 0, 15, 18, 65531, 0, 2, 15, 0, 65528, 17, 3, 0, 1, 0, 12, 7,
@@ -352,8 +310,8 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 34, 0, 25, 30, 41,
 ];
 static ALIAS_ROWS: [u16; 35] = [
-    0, 0, 1, 1, 1, 3, 3, 4, 4, 5, 5, 7, 7, 9, 9, 11, 11, 12, 12, 16, 16, 18, 18, 20, 20, 23, 23, 25, 25, 27, 27, 29,
-    29, 30, 30,
+    0, 0, 1, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8, 11, 11, 12, 12, 13, 13, 15, 15, 16, 16, 17, 17, 18, 18,
+    19, 19,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -361,14 +319,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "grpc",
     source: "googleapis google/rpc/code.proto 16b971c46; grpc doc/statuscodes.md 02760600f; grpcio 1.85.3, tonic 0.14.9",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

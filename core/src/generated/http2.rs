@@ -6,13 +6,13 @@
 //! cases, an unanswered request is in doubt.
 //!
 //! The number does not identify the frame, so the row without a context assumes the worst case: a GOAWAY that closes the
-//! connection after the request may have been processed. REFUSED_STREAM, CANCEL and CONNECT_ERROR are stream errors, so
-//! their rows assume RST_STREAM. If you know more, use the context [`RESET`], [`GOAWAY`] or [`NOT_SENT`].
-//! [`wire::http2`](crate::wire::http2) selects the context from the frame.
+//! connection after the request may have been processed. CANCEL and CONNECT_ERROR are stream errors, so their rows
+//! assume RST_STREAM. [`wire::http2`](crate::wire::http2) selects the context [`RESET`], [`GOAWAY`] or [`NOT_SENT`] from
+//! the frame, and adds the fact `not_sent` to the last of these.
 //!
 //! For example, three requests run on streams 1, 3 and 5, and a GOAWAY arrives with NO_ERROR and last stream id 3. The
-//! request on stream 5 was not processed (`http2:0@1`), so retry it on a new connection. Streams 1 and 3 continue, so
-//! wait for their responses as usual. They are in doubt (`http2:0`) only if the connection ends first.
+//! request on stream 5 was not processed (`http2:0@1+not_sent`), so retry it on a new connection. Streams 1 and 3
+//! continue, so wait for their responses as usual. They are in doubt (`http2:0`) only if the connection ends first.
 //!
 //! During a graceful shutdown, a server sends GOAWAY twice: first with last stream id 2147483647, which refuses nothing,
 //! and then with the real id.
@@ -26,55 +26,54 @@
 //!
 //! gRPC maps these codes to statuses, and its libraries retry unprocessed requests automatically.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: the request was not processed. It was not sent, or its stream id is above the last stream id of a GOAWAY.
-pub const NOT_SENT: u16 = 1;
+/// Context: the stream id is above the last stream id of a GOAWAY, so a new connection may succeed. Use it together with
+/// the fact `not_sent`.
+pub const NOT_SENT: Context = Context::new(DOMAIN, 1);
 /// Context: the code arrived in RST_STREAM, which ends one stream. The connection stays open.
-pub const RESET: u16 = 2;
+pub const RESET: Context = Context::new(DOMAIN, 2);
 /// Context: the code arrived in a GOAWAY whose last stream id is not below this stream's. The connection ends.
-pub const GOAWAY: u16 = 3;
+pub const GOAWAY: Context = Context::new(DOMAIN, 3);
 /// `NO_ERROR`: the connection is no longer accepting requests; wait for pending responses, and verify any write that received no response.
-pub const NO_ERROR: i32 = 0;
+pub const NO_ERROR: Code = Code::new(DOMAIN, 0);
 /// `PROTOCOL_ERROR`: the protocol was violated; check the client and server libraries and any proxies, and verify any write before retrying.
-pub const PROTOCOL_ERROR: i32 = 1;
+pub const PROTOCOL_ERROR: Code = Code::new(DOMAIN, 1);
 /// `INTERNAL_ERROR`: the peer closed the connection after an internal error; check its log, and verify any write before retrying.
-pub const INTERNAL_ERROR: i32 = 2;
+pub const INTERNAL_ERROR: Code = Code::new(DOMAIN, 2);
 /// `FLOW_CONTROL_ERROR`: a flow control window was exceeded; check the client and server libraries, and verify any write before retrying.
-pub const FLOW_CONTROL_ERROR: i32 = 3;
+pub const FLOW_CONTROL_ERROR: Code = Code::new(DOMAIN, 3);
 /// `SETTINGS_TIMEOUT`: the SETTINGS frame was not acknowledged in time; reconnect, and verify any in-flight write before retrying.
-pub const SETTINGS_TIMEOUT: i32 = 4;
+pub const SETTINGS_TIMEOUT: Code = Code::new(DOMAIN, 4);
 /// `STREAM_CLOSED`: a frame arrived on a closed stream; check the client and server libraries, and verify any write before retrying.
-pub const STREAM_CLOSED: i32 = 5;
+pub const STREAM_CLOSED: Code = Code::new(DOMAIN, 5);
 /// `FRAME_SIZE_ERROR`: a frame has an invalid size; check the header sizes, make sure that both sides use HTTP/2, and verify any write before retrying.
-pub const FRAME_SIZE_ERROR: i32 = 6;
-/// `REFUSED_STREAM`: the peer refused the stream before processing it; wait, then retry.
-pub const REFUSED_STREAM: i32 = 7;
+pub const FRAME_SIZE_ERROR: Code = Code::new(DOMAIN, 6);
+/// `REFUSED_STREAM`: the stream was refused, but if this code closed the whole connection, the request may have been processed; verify any write before retrying.
+pub const REFUSED_STREAM: Code = Code::new(DOMAIN, 7);
 /// `CANCEL`: the stream was cancelled, perhaps after it was processed; verify any write before retrying.
-pub const CANCEL: i32 = 8;
+pub const CANCEL: Code = Code::new(DOMAIN, 8);
 /// `COMPRESSION_ERROR`: headers could not be decompressed; check HPACK support in the client and server libraries, and verify any write before retrying.
-pub const COMPRESSION_ERROR: i32 = 9;
+pub const COMPRESSION_ERROR: Code = Code::new(DOMAIN, 9);
 /// `CONNECT_ERROR`: the connection behind a CONNECT tunnel failed; open a new tunnel, and verify any write sent through the old tunnel.
-pub const CONNECT_ERROR: i32 = 10;
+pub const CONNECT_ERROR: Code = Code::new(DOMAIN, 10);
 /// `ENHANCE_YOUR_CALM`: the peer detected excessive load, such as too many pings, resets or headers; send fewer of them, wait, and verify any write before retrying.
-pub const ENHANCE_YOUR_CALM: i32 = 11;
+pub const ENHANCE_YOUR_CALM: Code = Code::new(DOMAIN, 11);
 /// `INADEQUATE_SECURITY`: the TLS version or cipher is too weak for the peer; enable stronger TLS settings, and verify any write before retrying.
-pub const INADEQUATE_SECURITY: i32 = 12;
+pub const INADEQUATE_SECURITY: Code = Code::new(DOMAIN, 12);
 /// `HTTP_1_1_REQUIRED`: the server requires HTTP/1.1 and may have started processing the request; verify any write before retrying over HTTP/1.1.
-pub const HTTP_1_1_REQUIRED: i32 = 13;
+pub const HTTP_1_1_REQUIRED: Code = Code::new(DOMAIN, 13);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::HTTP2;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 15] = [
-    0x32241b, 0x32a824, 0x32a825, 0x32a824, 0x32641d, 0x32a824, 0x32a824, 0x2521a, 0x2281e, 0x32a824, 0x32641b,
+    0x32241b, 0x32a824, 0x32a825, 0x32a824, 0x32641d, 0x32a824, 0x32a824, 0x32641a, 0x2281e, 0x32a824, 0x32641b,
     0x32621f, 0x32a70a, 0x32a707, 0x8032a825,
 ];
 static SPARSE: [u64; 0] = [];
@@ -84,7 +83,7 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 14] = [
-    0, 3, 6, 9, 12, 14, 17, 20, 23, 26, 28, 31, 34, 36,
+    0, 2, 5, 8, 11, 12, 15, 18, 21, 24, 26, 29, 31, 32,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -92,49 +91,31 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 };
 #[inline]
 pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
-    match context { NOT_SENT => Some(Verdict::from_bits(0x80329825)), RESET => Some(Verdict::from_bits(0x8002a825)), _ => None }
+    match context { 2 => Some(Verdict::from_bits(0x8002a825)), _ => None }
 }
-static VARIANT_SLOTS: [Variant; 25] = [
-    Variant::new(10, 3, 0x32641b), Variant::new(8, 3, 0x32281e), Variant::new(10, 1, 0x32541b),
-    Variant::new(0, 1, 0x32141b), Variant::new(6, 1, 0x329424), Variant::new(5, 1, 0x329424),
-    Variant::new(13, 1, 0x329707), Variant::new(11, 1, 0x32521f), Variant::new(11, 2, 0x2621f),
-    Variant::new(8, 1, 0x32141e), Variant::new(3, 2, 0x2a824), Variant::new(7, 3, 0x32641a),
-    Variant::new(12, 1, 0x32970a), Variant::new(4, 1, 0x32541d), Variant::new(2, 2, 0x2a825),
-    Variant::new(3, 1, 0x329424), Variant::new(1, 2, 0x2a824), Variant::new(2, 1, 0x329425),
-    Variant::new(0, 2, 0x2281e), Variant::new(9, 1, 0x329424), Variant::new(1, 1, 0x329424),
-    Variant::new(6, 2, 0x2a824), Variant::new(7, 1, 0x32541a), Variant::new(13, 2, 0x2a707),
-    Variant::new(5, 2, 0x2a824),
+static VARIANT_SLOTS: [Variant; 20] = [
+    Variant::new(13, 2, 0x2a707), Variant::new(5, 2, 0x2a824), Variant::new(2, 2, 0x2a825),
+    Variant::new(6, 1, 0x329424), Variant::new(3, 1, 0x329424), Variant::new(9, 1, 0x329424),
+    Variant::new(1, 1, 0x329424), Variant::new(1, 2, 0x2a824), Variant::new(5, 1, 0x329424),
+    Variant::new(10, 1, 0x32541b), Variant::new(8, 3, 0x32281e), Variant::new(6, 2, 0x2a824),
+    Variant::new(3, 2, 0x2a824), Variant::new(7, 1, 0x32541a), Variant::new(8, 1, 0x32141e),
+    Variant::new(7, 2, 0x2521a), Variant::new(2, 1, 0x329425), Variant::new(11, 2, 0x2621f),
+    Variant::new(0, 2, 0x2281e), Variant::new(10, 3, 0x32641b),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    0, 65531, 0, 0, 65529, 65534, 8, 0, 2, 9, 0, 7, 0, 14, 0, 12, 65533, 3, 0, 16, 17, 9, 0, 0, 0, 65530, 0, 19, 0,
-    10, 17, 24,
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    65531, 65528, 0, 65526, 0, 3, 0, 14, 0, 4, 6, 9, 15, 6, 0, 8,
 ];
-static VARIANT_ROWS: [u16; 25] = [
-    30, 25, 29, 1, 18, 15, 37, 32, 33, 24, 11, 22, 35, 13, 8, 10, 5, 7, 2, 27, 4, 19, 21, 38, 16,
+static VARIANT_ROWS: [u16; 20] = [
+    33, 14, 7, 16, 9, 25, 3, 4, 13, 27, 23, 17, 10, 19, 22, 20, 6, 30, 1, 28,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 39] = [
-    TextRow::new(0, 0, 0), TextRow::new(0, 1, 9), TextRow::new(0, 2, 18), TextRow::new(1, 0, 27),
-    TextRow::new(1, 1, 42), TextRow::new(1, 2, 57), TextRow::new(2, 0, 72), TextRow::new(2, 1, 87),
-    TextRow::new(2, 2, 102), TextRow::new(3, 0, 117), TextRow::new(3, 1, 136), TextRow::new(3, 2, 155),
-    TextRow::new(4, 0, 174), TextRow::new(4, 1, 191), TextRow::new(5, 0, 208), TextRow::new(5, 1, 222),
-    TextRow::new(5, 2, 236), TextRow::new(6, 0, 250), TextRow::new(6, 1, 267), TextRow::new(6, 2, 284),
-    TextRow::new(7, 0, 301), TextRow::new(7, 1, 316), TextRow::new(7, 3, 331), TextRow::new(8, 0, 346),
-    TextRow::new(8, 1, 353), TextRow::new(8, 3, 360), TextRow::new(9, 0, 367), TextRow::new(9, 1, 385),
-    TextRow::new(10, 0, 403), TextRow::new(10, 1, 417), TextRow::new(10, 3, 431), TextRow::new(11, 0, 445),
-    TextRow::new(11, 1, 463), TextRow::new(11, 2, 481), TextRow::new(12, 0, 499), TextRow::new(12, 1, 519),
-    TextRow::new(13, 0, 539), TextRow::new(13, 1, 557), TextRow::new(13, 2, 575),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 39] = [
+static META: [Meta; 34] = [
     Meta::new(0, 0x32241b, 0, 0, 65535, 104, 1),
-    Meta::new(0, 0x32141b, 1, 0, 65535, 104, 1),
     Meta::new(0, 0x2281e, 2, 0, 65535, 125, 0),
     Meta::new(1, 0x32a824, 0, 0, 65535, 71, 1),
     Meta::new(1, 0x329424, 1, 0, 65535, 71, 1),
@@ -146,16 +127,15 @@ static META: [Meta; 39] = [
     Meta::new(3, 0x329424, 1, 0, 65535, 71, 1),
     Meta::new(3, 0x2a824, 2, 0, 65535, 71, 0),
     Meta::new(4, 0x32641d, 0, 0, 65535, 110, 1),
-    Meta::new(4, 0x32541d, 1, 0, 65535, 110, 1),
     Meta::new(5, 0x32a824, 0, 0, 65535, 71, 1),
     Meta::new(5, 0x329424, 1, 0, 65535, 71, 1),
     Meta::new(5, 0x2a824, 2, 0, 65535, 71, 0),
     Meta::new(6, 0x32a824, 0, 0, 65535, 71, 1),
     Meta::new(6, 0x329424, 1, 0, 65535, 71, 1),
     Meta::new(6, 0x2a824, 2, 0, 65535, 71, 0),
-    Meta::new(7, 0x2521a, 0, 0, 65535, 111, 0),
+    Meta::new(7, 0x32641a, 0, 0, 65535, 111, 1),
     Meta::new(7, 0x32541a, 1, 0, 65535, 111, 1),
-    Meta::new(7, 0x32641a, 3, 0, 65535, 111, 1),
+    Meta::new(7, 0x2521a, 2, 0, 65535, 111, 0),
     Meta::new(8, 0x2281e, 0, 0, 65535, 125, 0),
     Meta::new(8, 0x32141e, 1, 0, 65535, 125, 1),
     Meta::new(8, 0x32281e, 3, 0, 65535, 125, 1),
@@ -165,20 +145,16 @@ static META: [Meta; 39] = [
     Meta::new(10, 0x32541b, 1, 0, 65535, 104, 1),
     Meta::new(10, 0x32641b, 3, 0, 65535, 104, 1),
     Meta::new(11, 0x32621f, 0, 0, 65535, 11, 1),
-    Meta::new(11, 0x32521f, 1, 0, 65535, 11, 1),
     Meta::new(11, 0x2621f, 2, 0, 65535, 11, 0),
     Meta::new(12, 0x32a70a, 0, 0, 65535, 103, 1),
-    Meta::new(12, 0x32970a, 1, 0, 65535, 103, 1),
     Meta::new(13, 0x32a707, 0, 0, 65535, 95, 1),
-    Meta::new(13, 0x329707, 1, 0, 65535, 95, 1),
     Meta::new(13, 0x2a707, 2, 0, 65535, 95, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 39] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 34] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 NO_ERROR\0\
 NO_ERROR\0\
-NO_ERROR\0\
 PROTOCOL_ERROR\0\
 PROTOCOL_ERROR\0\
 PROTOCOL_ERROR\0\
@@ -188,7 +164,6 @@ INTERNAL_ERROR\0\
 FLOW_CONTROL_ERROR\0\
 FLOW_CONTROL_ERROR\0\
 FLOW_CONTROL_ERROR\0\
-SETTINGS_TIMEOUT\0\
 SETTINGS_TIMEOUT\0\
 STREAM_CLOSED\0\
 STREAM_CLOSED\0\
@@ -209,16 +184,13 @@ CONNECT_ERROR\0\
 CONNECT_ERROR\0\
 ENHANCE_YOUR_CALM\0\
 ENHANCE_YOUR_CALM\0\
-ENHANCE_YOUR_CALM\0\
 INADEQUATE_SECURITY\0\
-INADEQUATE_SECURITY\0\
-HTTP_1_1_REQUIRED\0\
 HTTP_1_1_REQUIRED\0\
 HTTP_1_1_REQUIRED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 40] = [
-    0, 9, 18, 27, 42, 57, 72, 87, 102, 117, 136, 155, 174, 191, 208, 222, 236, 250, 267, 284, 301, 316, 331, 346, 353,
-    360, 367, 385, 403, 417, 431, 445, 463, 481, 499, 519, 539, 557, 575, 593,
+static NAMES_AT: [u32; 35] = [
+    0, 9, 18, 33, 48, 63, 78, 93, 108, 127, 146, 165, 182, 196, 210, 224, 241, 258, 275, 290, 305, 320, 327, 334, 341,
+    359, 377, 391, 405, 419, 437, 455, 475, 493, 511,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 NGHTTP2_NO_ERROR\0\
@@ -239,9 +211,9 @@ NGHTTP2_HTTP_1_1_REQUIRED\0\
 static ALIASES_AT: [u32; 15] = [
     0, 17, 40, 63, 90, 115, 137, 162, 185, 200, 226, 248, 274, 302, 328,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the connection is no longer accepting requests; wait for pending responses, and verify any write that received no response\0\
-the connection is closing and did not accept this request; retry on a new connection\0\
 the peer does not need the rest of the request; use the response if one arrived; otherwise, verify any write before retrying\0\
 the protocol was violated; check the client and server libraries and any proxies, and verify any write before retrying\0\
 a protocol error closed the connection before this request was processed; retry on a new connection, but limit the number of attempts\0\
@@ -253,16 +225,15 @@ a flow control window was exceeded; check the client and server libraries, and v
 a flow control error closed the connection before this request was processed; retry on a new connection\0\
 a stream's flow control window was exceeded; check the client and server libraries, and verify any write before retrying\0\
 the SETTINGS frame was not acknowledged in time; reconnect, and verify any in-flight write before retrying\0\
-the SETTINGS frame was not acknowledged in time, and this request was not processed; retry on a new connection\0\
 a frame arrived on a closed stream; check the client and server libraries, and verify any write before retrying\0\
 a frame on a closed stream ended the connection before this request was processed; retry on a new connection\0\
 the peer received a frame after this stream was closed; verify any write before retrying\0\
 a frame has an invalid size; check the header sizes, make sure that both sides use HTTP/2, and verify any write before retrying\0\
 an invalid frame size closed the connection before this request was processed; retry on a new connection\0\
 a frame on this stream has an invalid size, or its headers are too large; send smaller headers, and verify any write before retrying\0\
-the peer refused the stream before processing it; wait, then retry\0\
+the stream was refused, but if this code closed the whole connection, the request may have been processed; verify any write before retrying\0\
 the connection is closing and refused the stream without processing it; retry on a new connection\0\
-the connection closed with a stream error code, but this request may have been processed; verify any write before retrying\0\
+the peer refused the stream before processing it; wait, then retry\0\
 the stream was cancelled, perhaps after it was processed; verify any write before retrying\0\
 the connection was cancelled before this request was processed; retry on a new connection if needed\0\
 the peer cancelled the connection, perhaps after processing the request; verify any write before retrying\0\
@@ -272,26 +243,23 @@ the connection behind a CONNECT tunnel failed; open a new tunnel, and verify any
 the connection closed before the tunnel was opened; retry on a new connection\0\
 the connection closed along with its tunnels; reconnect, and verify any write before retrying\0\
 the peer detected excessive load, such as too many pings, resets or headers; send fewer of them, wait, and verify any write before retrying\0\
-the peer detected excessive load and did not process this request; wait, then retry on a new connection\0\
 the peer detected excessive load on this stream; wait, and verify any write before retrying\0\
 the TLS version or cipher is too weak for the peer; enable stronger TLS settings, and verify any write before retrying\0\
-the TLS version or cipher is too weak, and nothing was processed; enable stronger TLS settings\0\
 the server requires HTTP/1.1 and may have started processing the request; verify any write before retrying over HTTP/1.1\0\
-the server requires HTTP/1.1 and did not process the request; retry over HTTP/1.1\0\
 the server requires HTTP/1.1 for this request; verify any write before retrying over HTTP/1.1\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 40] = [
-    0, 123, 208, 333, 452, 586, 685, 793, 884, 1006, 1118, 1222, 1343, 1450, 1561, 1673, 1782, 1871, 1999, 2104, 2237,
-    2304, 2402, 2525, 2616, 2716, 2822, 2950, 3046, 3161, 3239, 3333, 3473, 3577, 3669, 3788, 3883, 4004, 4086, 4180,
+static MESSAGES_AT: [u32; 35] = [
+    0, 123, 248, 367, 501, 600, 708, 799, 921, 1033, 1137, 1258, 1365, 1477, 1586, 1675, 1803, 1908, 2041, 2181, 2279,
+    2346, 2437, 2537, 2643, 2771, 2867, 2982, 3060, 3154, 3294, 3386, 3505, 3626, 3720,
 ];
 static NAME_SLOTS: [Slot; 30] = [
-    Slot::new(633, 22, 6), Slot::new(27, 14, 3), Slot::new(841, 25, 31), Slot::new(250, 16, 17),
-    Slot::new(895, 25, 36), Slot::new(539, 17, 36), Slot::new(656, 26, 9), Slot::new(208, 13, 14),
-    Slot::new(445, 17, 31), Slot::new(867, 27, 34), Slot::new(778, 14, 23), Slot::new(174, 16, 12),
-    Slot::new(793, 25, 26), Slot::new(730, 24, 17), Slot::new(0, 8, 0), Slot::new(755, 22, 20),
-    Slot::new(708, 21, 14), Slot::new(301, 14, 20), Slot::new(499, 19, 34), Slot::new(683, 24, 12),
-    Slot::new(72, 14, 6), Slot::new(610, 22, 3), Slot::new(367, 17, 26), Slot::new(819, 21, 28),
-    Slot::new(403, 13, 28), Slot::new(346, 6, 23), Slot::new(593, 16, 0), Slot::new(117, 18, 9), Slot::new(0, 8, 0),
+    Slot::new(551, 22, 5), Slot::new(18, 14, 2), Slot::new(759, 25, 29), Slot::new(224, 16, 15),
+    Slot::new(813, 25, 32), Slot::new(475, 17, 32), Slot::new(574, 26, 8), Slot::new(182, 13, 12),
+    Slot::new(419, 17, 29), Slot::new(785, 27, 31), Slot::new(696, 14, 21), Slot::new(165, 16, 11),
+    Slot::new(711, 25, 24), Slot::new(648, 24, 15), Slot::new(0, 8, 0), Slot::new(673, 22, 18),
+    Slot::new(626, 21, 12), Slot::new(275, 14, 18), Slot::new(455, 19, 31), Slot::new(601, 24, 11),
+    Slot::new(63, 14, 5), Slot::new(528, 22, 2), Slot::new(341, 17, 24), Slot::new(737, 21, 26),
+    Slot::new(377, 13, 26), Slot::new(320, 6, 21), Slot::new(511, 16, 0), Slot::new(108, 18, 8), Slot::new(0, 8, 0),
     Slot::new(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 32] = [
@@ -299,7 +267,7 @@ static NAME_DISPLACEMENTS: [u16; 32] = [
     0,
 ];
 static ALIAS_ROWS: [u16; 14] = [
-    0, 3, 6, 9, 12, 14, 17, 20, 23, 26, 28, 31, 34, 36,
+    0, 2, 5, 8, 11, 12, 15, 18, 21, 24, 26, 29, 31, 32,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -307,14 +275,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "http2",
     source: "RFC 9113, 7; nghttp2.h 1.52.0; h2 (crates.io) 0.4.20, h2 (PyPI) 4.4.1",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -6,12 +6,13 @@
 //! exception without a number is an alias of the equivalent local code.
 //!
 //! All clients retry internally and report the code of the *last* attempt, so most refusals of a write are in doubt. If
-//! retries are turned off, the context [`SINGLE_ATTEMPT`] gives a more precise verdict. librdkafka also reports a status
-//! with each message, and [`code`] takes both: "possibly persisted" puts any code in doubt.
+//! a producer's retries are turned off, state the fact `sent_once`. Do not state it for librdkafka, which resends records
+//! even with `retries=0`, or for admin requests, which brokers forward and resend. librdkafka also reports a status with
+//! each message, and the adapter takes both: "possibly persisted" adds the fact `resent`, which puts any error in doubt.
 //!
 //! With acks=all, the leader appends and then waits for its followers; 3, 6 and 56 can end that wait. librdkafka treats
 //! them as refusals, resends, and reports [`NOT_PERSISTED`], so that status proves nothing. 3 and 6 are refusals only in
-//! the context [`SINGLE_ATTEMPT_ACKS_LEADER`]. A coordinator's 15 and 16 hide the same wait.
+//! the context [`ACKS_LEADER`], with `sent_once`. A coordinator's 15 and 16 hide the same wait.
 //!
 //! While the outcome of a transaction commit is unknown (15, 16, 51, -185), retry the commit and never abort. If
 //! `rd_kafka_error_txn_requires_abort` is true for an error, whatever its code, abort the transaction and run it again.
@@ -24,437 +25,429 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the code ended a write with acks=all.
-pub const ACKS_ALL: u16 = 1;
-/// Context: the client made at most one attempt, and the write used acks 0 or 1.
-pub const SINGLE_ATTEMPT_ACKS_LEADER: u16 = 2;
+pub const ACKS_ALL: Context = Context::new(DOMAIN, 1);
+/// Context: the write used acks 0 or 1, so the leader did not wait for followers.
+pub const ACKS_LEADER: Context = Context::new(DOMAIN, 2);
 /// Context: librdkafka reported a message with this code and status 0 (not persisted).
-pub const NOT_PERSISTED: u16 = 3;
-/// Context: librdkafka reported a message with this code and status 1, so an earlier attempt may have been stored.
-pub const POSSIBLY_PERSISTED: u16 = 4;
-/// Context: the client was opening a connection and had sent no records on it.
-pub const CONNECT: u16 = 5;
-/// Context: the client made at most one attempt. docs/EVIDENCE.md lists the settings that ensure this.
-pub const SINGLE_ATTEMPT: u16 = 6;
+pub const NOT_PERSISTED: Context = Context::new(DOMAIN, 3);
 /// `_BAD_MSG`: the broker's response is malformed, and the request may have been applied; check the client and broker versions, and verify any write before retrying.
-pub const BAD_MSG: i32 = -199;
+pub const BAD_MSG: Code = Code::new(DOMAIN, -199);
 /// `_BAD_COMPRESSION`: a fetched batch cannot be decompressed; check that the client was built with the batch's codec, then inspect the batch on the broker.
-pub const BAD_COMPRESSION: i32 = -198;
+pub const BAD_COMPRESSION: Code = Code::new(DOMAIN, -198);
 /// `_DESTROY`: the client was destroyed while the request was queued or in flight; create a new client, and verify in-flight writes.
-pub const DESTROY: i32 = -197;
+pub const DESTROY: Code = Code::new(DOMAIN, -197);
 /// `_FAIL`: the client failed without a specific reason; check the client's log, and verify any write before retrying.
-pub const FAIL: i32 = -196;
+pub const FAIL: Code = Code::new(DOMAIN, -196);
 /// `_TRANSPORT`: a broker connection failed or could not be opened; let the client reconnect automatically, and verify in-flight writes.
-pub const TRANSPORT: i32 = -195;
+pub const TRANSPORT: Code = Code::new(DOMAIN, -195);
 /// `_CRIT_SYS_RESOURCE`: the client ran out of threads, memory or file descriptors; free up resources, then recreate the client.
-pub const CRIT_SYS_RESOURCE: i32 = -194;
+pub const CRIT_SYS_RESOURCE: Code = Code::new(DOMAIN, -194);
 /// `_RESOLVE`: a broker's host name cannot be resolved, but the client will keep trying; check `bootstrap.servers` and DNS.
-pub const RESOLVE: i32 = -193;
+pub const RESOLVE: Code = Code::new(DOMAIN, -193);
 /// `_MSG_TIMED_OUT`: the message was not acknowledged in time, but it may have been stored; verify any write before retrying.
-pub const MSG_TIMED_OUT: i32 = -192;
+pub const MSG_TIMED_OUT: Code = Code::new(DOMAIN, -192);
 /// `_PARTITION_EOF`: the consumer reached the current end of the partition; keep polling.
-pub const PARTITION_EOF: i32 = -191;
+pub const PARTITION_EOF: Code = Code::new(DOMAIN, -191);
 /// `_UNKNOWN_PARTITION`: the partition does not exist; fix the partition number or add the partition.
-pub const UNKNOWN_PARTITION: i32 = -190;
+pub const UNKNOWN_PARTITION: Code = Code::new(DOMAIN, -190);
 /// `_FS`: the client could not read or write a file, such as a key or offset file; check the path and disk space, and verify any write before retrying.
-pub const FS: i32 = -189;
+pub const FS: Code = Code::new(DOMAIN, -189);
 /// `_UNKNOWN_TOPIC`: the topic does not exist; create the topic or fix its name.
-pub const UNKNOWN_TOPIC: i32 = -188;
+pub const UNKNOWN_TOPIC: Code = Code::new(DOMAIN, -188);
 /// `_ALL_BROKERS_DOWN`: all brokers are unreachable, but the client will keep trying; keep the client running, and wait for the delivery reports.
-pub const ALL_BROKERS_DOWN: i32 = -187;
+pub const ALL_BROKERS_DOWN: Code = Code::new(DOMAIN, -187);
 /// `_INVALID_ARG`: an argument or setting is invalid; check the arguments and configuration.
-pub const INVALID_ARG: i32 = -186;
+pub const INVALID_ARG: Code = Code::new(DOMAIN, -186);
 /// `_TIMED_OUT`: the call timed out, but it may still be applied; retry the same call, and never abort a commit that timed out.
-pub const TIMED_OUT: i32 = -185;
+pub const TIMED_OUT: Code = Code::new(DOMAIN, -185);
 /// `_QUEUE_FULL`: the local queue is full, so the message was rejected; poll to drain the queue, then produce the message again.
-pub const QUEUE_FULL: i32 = -184;
+pub const QUEUE_FULL: Code = Code::new(DOMAIN, -184);
 /// `_ISR_INSUFF`: too few replicas are in sync for the requested `acks`; wait for the replicas, then retry. No current release sends it.
-pub const ISR_INSUFF: i32 = -183;
+pub const ISR_INSUFF: Code = Code::new(DOMAIN, -183);
 /// `_NODE_UPDATE`: a broker's ID changed; no action is needed. No current release sends it.
-pub const NODE_UPDATE: i32 = -182;
+pub const NODE_UPDATE: Code = Code::new(DOMAIN, -182);
 /// `_SSL`: TLS failed, perhaps with requests in flight; check certificates and TLS versions, and verify in-flight writes.
-pub const SSL: i32 = -181;
+pub const SSL: Code = Code::new(DOMAIN, -181);
 /// `_WAIT_COORD`: the coordinator is not known yet; wait, then retry the same commit.
-pub const WAIT_COORD: i32 = -180;
+pub const WAIT_COORD: Code = Code::new(DOMAIN, -180);
 /// `_UNKNOWN_GROUP`: the call requires a consumer group; set `group.id`.
-pub const UNKNOWN_GROUP: i32 = -179;
+pub const UNKNOWN_GROUP: Code = Code::new(DOMAIN, -179);
 /// `_IN_PROGRESS`: the same operation is already in progress, perhaps from your earlier call; wait for its result.
-pub const IN_PROGRESS: i32 = -178;
+pub const IN_PROGRESS: Code = Code::new(DOMAIN, -178);
 /// `_PREV_IN_PROGRESS`: a previous operation, such as a commit, is still in progress; retry that operation until it finishes, then retry this one.
-pub const PREV_IN_PROGRESS: i32 = -177;
+pub const PREV_IN_PROGRESS: Code = Code::new(DOMAIN, -177);
 /// `_EXISTING_SUBSCRIPTION`: the consumer has a conflicting subscription; unsubscribe first. No current release sends it.
-pub const EXISTING_SUBSCRIPTION: i32 = -176;
+pub const EXISTING_SUBSCRIPTION: Code = Code::new(DOMAIN, -176);
 /// `_ASSIGN_PARTITIONS`: partitions were assigned; call `rd\_kafka\_assign`.
-pub const ASSIGN_PARTITIONS: i32 = -175;
+pub const ASSIGN_PARTITIONS: Code = Code::new(DOMAIN, -175);
 /// `_REVOKE_PARTITIONS`: partitions are being revoked; commit, then call `rd\_kafka\_assign` with NULL.
-pub const REVOKE_PARTITIONS: i32 = -174;
+pub const REVOKE_PARTITIONS: Code = Code::new(DOMAIN, -174);
 /// `_CONFLICT`: two settings or calls conflict; change one of them.
-pub const CONFLICT: i32 = -173;
+pub const CONFLICT: Code = Code::new(DOMAIN, -173);
 /// `_STATE`: the call is invalid in the client's current state, for example outside a transaction; check the order of the calls.
-pub const STATE: i32 = -172;
+pub const STATE: Code = Code::new(DOMAIN, -172);
 /// `_UNKNOWN_PROTOCOL`: the client does not recognize the group protocol; choose another assignor, or upgrade the client.
-pub const UNKNOWN_PROTOCOL: i32 = -171;
+pub const UNKNOWN_PROTOCOL: Code = Code::new(DOMAIN, -171);
 /// `_NOT_IMPLEMENTED`: this build of the client lacks the feature; use a build that includes it.
-pub const NOT_IMPLEMENTED: i32 = -170;
+pub const NOT_IMPLEMENTED: Code = Code::new(DOMAIN, -170);
 /// `_AUTHENTICATION`: authentication with a broker failed, but the client will keep trying; fix the credentials.
-pub const AUTHENTICATION: i32 = -169;
+pub const AUTHENTICATION: Code = Code::new(DOMAIN, -169);
 /// `_NO_OFFSET`: no offset is stored, so there was nothing to commit; no action is needed.
-pub const NO_OFFSET: i32 = -168;
+pub const NO_OFFSET: Code = Code::new(DOMAIN, -168);
 /// `_OUTDATED`: the result belongs to an earlier assignment or transaction and was dropped; check the current state.
-pub const OUTDATED: i32 = -167;
+pub const OUTDATED: Code = Code::new(DOMAIN, -167);
 /// `_TIMED_OUT_QUEUE`: the request timed out in a local queue, perhaps while waiting for a retry; verify any write before retrying.
-pub const TIMED_OUT_QUEUE: i32 = -166;
+pub const TIMED_OUT_QUEUE: Code = Code::new(DOMAIN, -166);
 /// `_UNSUPPORTED_FEATURE`: the broker lacks the required API or version; upgrade the broker, or avoid the feature.
-pub const UNSUPPORTED_FEATURE: i32 = -165;
+pub const UNSUPPORTED_FEATURE: Code = Code::new(DOMAIN, -165);
 /// `_WAIT_CACHE`: the metadata has not arrived yet; wait, then retry.
-pub const WAIT_CACHE: i32 = -164;
+pub const WAIT_CACHE: Code = Code::new(DOMAIN, -164);
 /// `_INTR`: the call was interrupted by `rd\_kafka\_yield`; retry.
-pub const INTR: i32 = -163;
+pub const INTR: Code = Code::new(DOMAIN, -163);
 /// `_KEY_SERIALIZATION`: the key could not be serialized, so nothing was sent; fix the key or its serializer.
-pub const KEY_SERIALIZATION: i32 = -162;
+pub const KEY_SERIALIZATION: Code = Code::new(DOMAIN, -162);
 /// `_VALUE_SERIALIZATION`: the value could not be serialized, so nothing was sent; fix the value or its serializer.
-pub const VALUE_SERIALIZATION: i32 = -161;
+pub const VALUE_SERIALIZATION: Code = Code::new(DOMAIN, -161);
 /// `_KEY_DESERIALIZATION`: a record's key cannot be deserialized; fix the deserializer, or seek past the record.
-pub const KEY_DESERIALIZATION: i32 = -160;
+pub const KEY_DESERIALIZATION: Code = Code::new(DOMAIN, -160);
 /// `_VALUE_DESERIALIZATION`: a record's value cannot be deserialized; fix the deserializer, or seek past the record.
-pub const VALUE_DESERIALIZATION: i32 = -159;
+pub const VALUE_DESERIALIZATION: Code = Code::new(DOMAIN, -159);
 /// `_PARTIAL`: the broker's response is incomplete; verify any write before retrying.
-pub const PARTIAL: i32 = -158;
+pub const PARTIAL: Code = Code::new(DOMAIN, -158);
 /// `_READ_ONLY`: the object is read-only; modify a copy instead. No current release sends it.
-pub const READ_ONLY: i32 = -157;
+pub const READ_ONLY: Code = Code::new(DOMAIN, -157);
 /// `_NOENT`: the client has no such entry; check the name.
-pub const NOENT: i32 = -156;
+pub const NOENT: Code = Code::new(DOMAIN, -156);
 /// `_UNDERFLOW`: the broker's response is truncated; check the client and broker versions, and verify any write before retrying.
-pub const UNDERFLOW: i32 = -155;
+pub const UNDERFLOW: Code = Code::new(DOMAIN, -155);
 /// `_INVALID_TYPE`: the value has the wrong type; pass the expected type.
-pub const INVALID_TYPE: i32 = -154;
+pub const INVALID_TYPE: Code = Code::new(DOMAIN, -154);
 /// `_RETRY`: the client removed the request from its queue in order to resend it; wait for the result, or verify any write before retrying.
-pub const RETRY: i32 = -153;
+pub const RETRY: Code = Code::new(DOMAIN, -153);
 /// `_PURGE_QUEUE`: the message was purged from the queue, perhaps while waiting for a retry; check whether the message was stored before producing it again.
-pub const PURGE_QUEUE: i32 = -152;
+pub const PURGE_QUEUE: Code = Code::new(DOMAIN, -152);
 /// `_PURGE_INFLIGHT`: the application purged the message while it was in flight, so it may have been stored; verify the write before retrying.
-pub const PURGE_INFLIGHT: i32 = -151;
+pub const PURGE_INFLIGHT: Code = Code::new(DOMAIN, -151);
 /// `_FATAL`: the client hit a fatal error and is unusable; call `rd\_kafka\_fatal\_error`, and verify in-flight writes before replacing the client.
-pub const FATAL: i32 = -150;
+pub const FATAL: Code = Code::new(DOMAIN, -150);
 /// `_INCONSISTENT`: the idempotent producer and the broker disagree on what was sent; verify the writes, then create a new producer.
-pub const INCONSISTENT: i32 = -149;
+pub const INCONSISTENT: Code = Code::new(DOMAIN, -149);
 /// `_GAPLESS_GUARANTEE`: the producer stopped to avoid a gap in the message order; verify the writes, then create a new producer.
-pub const GAPLESS_GUARANTEE: i32 = -148;
+pub const GAPLESS_GUARANTEE: Code = Code::new(DOMAIN, -148);
 /// `_MAX_POLL_EXCEEDED`: the consumer exceeded `max.poll.interval.ms` and left the group; poll to rejoin, and continue from the committed offsets.
-pub const MAX_POLL_EXCEEDED: i32 = -147;
+pub const MAX_POLL_EXCEEDED: Code = Code::new(DOMAIN, -147);
 /// `_UNKNOWN_BROKER`: the broker is not in the client's metadata; refresh metadata.
-pub const UNKNOWN_BROKER: i32 = -146;
+pub const UNKNOWN_BROKER: Code = Code::new(DOMAIN, -146);
 /// `_NOT_CONFIGURED`: a required setting, such as `transactional.id`, is missing; add it to the configuration.
-pub const NOT_CONFIGURED: i32 = -145;
+pub const NOT_CONFIGURED: Code = Code::new(DOMAIN, -145);
 /// `_FENCED`: this producer was fenced by a newer producer with the same `transactional.id`, which now determines the outcome of pending writes; stop this producer, and do not recreate it.
-pub const FENCED: i32 = -144;
+pub const FENCED: Code = Code::new(DOMAIN, -144);
 /// `_APPLICATION`: the application reported a failure, for example during a token refresh; check the application's callbacks, and verify any write before retrying.
-pub const APPLICATION: i32 = -143;
+pub const APPLICATION: Code = Code::new(DOMAIN, -143);
 /// `_ASSIGNMENT_LOST`: the partitions were lost and may belong to other consumers; do not commit, and continue from the committed offsets of the next assignment.
-pub const ASSIGNMENT_LOST: i32 = -142;
+pub const ASSIGNMENT_LOST: Code = Code::new(DOMAIN, -142);
 /// `_NOOP`: the operation had nothing to do; no action is needed.
-pub const NOOP: i32 = -141;
+pub const NOOP: Code = Code::new(DOMAIN, -141);
 /// `_AUTO_OFFSET_RESET`: there is no starting offset, and `auto.offset.reset` is `error`; seek to a valid offset.
-pub const AUTO_OFFSET_RESET: i32 = -140;
+pub const AUTO_OFFSET_RESET: Code = Code::new(DOMAIN, -140);
 /// `_LOG_TRUNCATION`: an unclean leader election truncated the log, removing records that were already consumed; reconcile any data derived from those records, then seek to a valid offset.
-pub const LOG_TRUNCATION: i32 = -139;
+pub const LOG_TRUNCATION: Code = Code::new(DOMAIN, -139);
 /// `_INVALID_DIFFERENT_RECORD`: another record in the batch was refused, and an earlier attempt by the client may have been stored; verify any write before retrying.
-pub const INVALID_DIFFERENT_RECORD: i32 = -138;
+pub const INVALID_DIFFERENT_RECORD: Code = Code::new(DOMAIN, -138);
 /// `_DESTROY_BROKER`: the client removed a broker, perhaps with the request still in flight; refresh metadata, and verify any write before retrying.
-pub const DESTROY_BROKER: i32 = -137;
+pub const DESTROY_BROKER: Code = Code::new(DOMAIN, -137);
 /// `UNKNOWN_SERVER_ERROR`: the broker hit an unexpected error, or the client does not recognize the error code; check the broker's log, and verify any write before retrying.
-pub const UNKNOWN_SERVER_ERROR: i32 = -1;
+pub const UNKNOWN_SERVER_ERROR: Code = Code::new(DOMAIN, -1);
 /// `NONE`: the request succeeded; no action is needed.
-pub const NONE: i32 = 0;
+pub const NONE: Code = Code::new(DOMAIN, 0);
 /// `OFFSET_OUT_OF_RANGE`: the offset is outside the partition's current range; seek to a valid offset.
-pub const OFFSET_OUT_OF_RANGE: i32 = 1;
+pub const OFFSET_OUT_OF_RANGE: Code = Code::new(DOMAIN, 1);
 /// `CORRUPT_MESSAGE`: the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; verify any write before retrying, and check the network if the error persists.
-pub const CORRUPT_MESSAGE: i32 = 2;
+pub const CORRUPT_MESSAGE: Code = Code::new(DOMAIN, 2);
 /// `UNKNOWN_TOPIC_OR_PARTITION`: the broker does not have the partition, or is hiding it; refresh metadata, check the topic name if the error persists, and verify any write sent with `acks=all`.
-pub const UNKNOWN_TOPIC_OR_PARTITION: i32 = 3;
+pub const UNKNOWN_TOPIC_OR_PARTITION: Code = Code::new(DOMAIN, 3);
 /// `INVALID_FETCH_SIZE`: the fetch size is invalid; check the fetch size settings.
-pub const INVALID_FETCH_SIZE: i32 = 4;
+pub const INVALID_FETCH_SIZE: Code = Code::new(DOMAIN, 4);
 /// `LEADER_NOT_AVAILABLE`: the partition has no leader at the moment; wait for the leader election.
-pub const LEADER_NOT_AVAILABLE: i32 = 5;
+pub const LEADER_NOT_AVAILABLE: Code = Code::new(DOMAIN, 5);
 /// `NOT_LEADER_OR_FOLLOWER`: the broker is not, or is no longer, the partition leader; refresh metadata, and verify any write sent with `acks=all`.
-pub const NOT_LEADER_OR_FOLLOWER: i32 = 6;
+pub const NOT_LEADER_OR_FOLLOWER: Code = Code::new(DOMAIN, 6);
 /// `REQUEST_TIMED_OUT`: the request timed out, but a record that was already sent may have been stored; verify any write before retrying.
-pub const REQUEST_TIMED_OUT: i32 = 7;
+pub const REQUEST_TIMED_OUT: Code = Code::new(DOMAIN, 7);
 /// `BROKER_NOT_AVAILABLE`: the broker is not available; refresh metadata.
-pub const BROKER_NOT_AVAILABLE: i32 = 8;
+pub const BROKER_NOT_AVAILABLE: Code = Code::new(DOMAIN, 8);
 /// `REPLICA_NOT_AVAILABLE`: the broker has no replica of the partition at the moment; refresh metadata.
-pub const REPLICA_NOT_AVAILABLE: i32 = 9;
+pub const REPLICA_NOT_AVAILABLE: Code = Code::new(DOMAIN, 9);
 /// `MESSAGE_TOO_LARGE`: a record or batch exceeds a size limit; send less data, or raise `message.max.bytes` on the client or broker, or `max.message.bytes` on the topic.
-pub const MESSAGE_TOO_LARGE: i32 = 10;
+pub const MESSAGE_TOO_LARGE: Code = Code::new(DOMAIN, 10);
 /// `STALE_CONTROLLER_EPOCH`: another controller has taken over; stop acting as controller.
-pub const STALE_CONTROLLER_EPOCH: i32 = 11;
-/// `OFFSET_METADATA_TOO_LARGE`: the metadata of a committed offset is too long; shorten the metadata.
-pub const OFFSET_METADATA_TOO_LARGE: i32 = 12;
+pub const STALE_CONTROLLER_EPOCH: Code = Code::new(DOMAIN, 11);
+/// `OFFSET_METADATA_TOO_LARGE`: the metadata of a committed offset is too long, but the offsets of other partitions may have been committed; shorten the metadata.
+pub const OFFSET_METADATA_TOO_LARGE: Code = Code::new(DOMAIN, 12);
 /// `NETWORK_EXCEPTION`: the connection was lost before the response arrived; refresh metadata, and verify any write before retrying.
-pub const NETWORK_EXCEPTION: i32 = 13;
+pub const NETWORK_EXCEPTION: Code = Code::new(DOMAIN, 13);
 /// `COORDINATOR_LOAD_IN_PROGRESS`: the coordinator is still loading its log; wait, then retry the same commit.
-pub const COORDINATOR_LOAD_IN_PROGRESS: i32 = 14;
+pub const COORDINATOR_LOAD_IN_PROGRESS: Code = Code::new(DOMAIN, 14);
 /// `COORDINATOR_NOT_AVAILABLE`: no coordinator is available, but a commit may already be in the coordinator's log; find the coordinator, then retry only the same commit.
-pub const COORDINATOR_NOT_AVAILABLE: i32 = 15;
+pub const COORDINATOR_NOT_AVAILABLE: Code = Code::new(DOMAIN, 15);
 /// `NOT_COORDINATOR`: the broker is not, or is no longer, the coordinator, but a commit may already be in its log; find the coordinator, then retry the same commit.
-pub const NOT_COORDINATOR: i32 = 16;
+pub const NOT_COORDINATOR: Code = Code::new(DOMAIN, 16);
 /// `INVALID_TOPIC_EXCEPTION`: the topic name is invalid, or the topic is internal; use another name.
-pub const INVALID_TOPIC_EXCEPTION: i32 = 17;
+pub const INVALID_TOPIC_EXCEPTION: Code = Code::new(DOMAIN, 17);
 /// `RECORD_LIST_TOO_LARGE`: the batch is larger than a log segment; send smaller batches.
-pub const RECORD_LIST_TOO_LARGE: i32 = 18;
+pub const RECORD_LIST_TOO_LARGE: Code = Code::new(DOMAIN, 18);
 /// `NOT_ENOUGH_REPLICAS`: fewer replicas are in sync than `min.insync.replicas`, and an earlier attempt by the client may have been stored; wait for the replicas, then verify any write before retrying.
-pub const NOT_ENOUGH_REPLICAS: i32 = 19;
+pub const NOT_ENOUGH_REPLICAS: Code = Code::new(DOMAIN, 19);
 /// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`: the leader stored the record, but too few replicas have it, so it may still be lost; wait for the replicas, then verify the write before retrying.
-pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND: i32 = 20;
+pub const NOT_ENOUGH_REPLICAS_AFTER_APPEND: Code = Code::new(DOMAIN, 20);
 /// `INVALID_REQUIRED_ACKS`: `acks` is invalid; set `acks` to -1, 0 or 1.
-pub const INVALID_REQUIRED_ACKS: i32 = 21;
+pub const INVALID_REQUIRED_ACKS: Code = Code::new(DOMAIN, 21);
 /// `ILLEGAL_GENERATION`: the group has rebalanced without this member; rejoin, and continue from the committed offsets.
-pub const ILLEGAL_GENERATION: i32 = 22;
+pub const ILLEGAL_GENERATION: Code = Code::new(DOMAIN, 22);
 /// `INCONSISTENT_GROUP_PROTOCOL`: the member has no assignor in common with the rest of its group; configure a common assignor.
-pub const INCONSISTENT_GROUP_PROTOCOL: i32 = 23;
+pub const INCONSISTENT_GROUP_PROTOCOL: Code = Code::new(DOMAIN, 23);
 /// `INVALID_GROUP_ID`: the group ID is empty or invalid; set a valid `group.id`.
-pub const INVALID_GROUP_ID: i32 = 24;
+pub const INVALID_GROUP_ID: Code = Code::new(DOMAIN, 24);
 /// `UNKNOWN_MEMBER_ID`: the coordinator has removed this member from the group; rejoin with a new member ID, and continue from the committed offsets.
-pub const UNKNOWN_MEMBER_ID: i32 = 25;
+pub const UNKNOWN_MEMBER_ID: Code = Code::new(DOMAIN, 25);
 /// `INVALID_SESSION_TIMEOUT`: `session.timeout.ms` is outside the broker's limits; use a value in the allowed range.
-pub const INVALID_SESSION_TIMEOUT: i32 = 26;
+pub const INVALID_SESSION_TIMEOUT: Code = Code::new(DOMAIN, 26);
 /// `REBALANCE_IN_PROGRESS`: the group is rebalancing; poll to rejoin, then commit offsets for the partitions that are still assigned.
-pub const REBALANCE_IN_PROGRESS: i32 = 27;
+pub const REBALANCE_IN_PROGRESS: Code = Code::new(DOMAIN, 27);
 /// `INVALID_COMMIT_OFFSET_SIZE`: the commit is too large for the coordinator's log; include fewer partitions or less metadata in each commit.
-pub const INVALID_COMMIT_OFFSET_SIZE: i32 = 28;
+pub const INVALID_COMMIT_OFFSET_SIZE: Code = Code::new(DOMAIN, 28);
 /// `TOPIC_AUTHORIZATION_FAILED`: the principal is not authorized to access the topic; grant the required permission.
-pub const TOPIC_AUTHORIZATION_FAILED: i32 = 29;
+pub const TOPIC_AUTHORIZATION_FAILED: Code = Code::new(DOMAIN, 29);
 /// `GROUP_AUTHORIZATION_FAILED`: the principal is not authorized to access the group; grant the required permission.
-pub const GROUP_AUTHORIZATION_FAILED: i32 = 30;
+pub const GROUP_AUTHORIZATION_FAILED: Code = Code::new(DOMAIN, 30);
 /// `CLUSTER_AUTHORIZATION_FAILED`: the principal is not authorized to perform this cluster operation; grant the required permission.
-pub const CLUSTER_AUTHORIZATION_FAILED: i32 = 31;
+pub const CLUSTER_AUTHORIZATION_FAILED: Code = Code::new(DOMAIN, 31);
 /// `INVALID_TIMESTAMP`: a record's timestamp is outside the range that the topic accepts; fix the clock or the record.
-pub const INVALID_TIMESTAMP: i32 = 32;
+pub const INVALID_TIMESTAMP: Code = Code::new(DOMAIN, 32);
 /// `UNSUPPORTED_SASL_MECHANISM`: the broker does not support this SASL mechanism and will close the connection; use a supported mechanism.
-pub const UNSUPPORTED_SASL_MECHANISM: i32 = 33;
+pub const UNSUPPORTED_SASL_MECHANISM: Code = Code::new(DOMAIN, 33);
 /// `ILLEGAL_SASL_STATE`: the request is invalid in the current SASL state, so the broker will close the connection; complete the authentication that the broker expects first.
-pub const ILLEGAL_SASL_STATE: i32 = 34;
+pub const ILLEGAL_SASL_STATE: Code = Code::new(DOMAIN, 34);
 /// `UNSUPPORTED_VERSION`: the broker does not support this API or API version; upgrade the client or the broker, whichever is older.
-pub const UNSUPPORTED_VERSION: i32 = 35;
+pub const UNSUPPORTED_VERSION: Code = Code::new(DOMAIN, 35);
 /// `TOPIC_ALREADY_EXISTS`: the topic already exists, perhaps because an earlier attempt created it; use the existing topic, or choose another name.
-pub const TOPIC_ALREADY_EXISTS: i32 = 36;
+pub const TOPIC_ALREADY_EXISTS: Code = Code::new(DOMAIN, 36);
 /// `INVALID_PARTITIONS`: the number of partitions is below 1 or is not an increase, perhaps because an earlier attempt succeeded; describe the topic, and correct the partition count.
-pub const INVALID_PARTITIONS: i32 = 37;
+pub const INVALID_PARTITIONS: Code = Code::new(DOMAIN, 37);
 /// `INVALID_REPLICATION_FACTOR`: the replication factor is below 1 or above the number of brokers; change the replication factor, or add brokers.
-pub const INVALID_REPLICATION_FACTOR: i32 = 38;
+pub const INVALID_REPLICATION_FACTOR: Code = Code::new(DOMAIN, 38);
 /// `INVALID_REPLICA_ASSIGNMENT`: the replica assignment is invalid; check the list of replicas.
-pub const INVALID_REPLICA_ASSIGNMENT: i32 = 39;
+pub const INVALID_REPLICA_ASSIGNMENT: Code = Code::new(DOMAIN, 39);
 /// `INVALID_CONFIG`: a setting is invalid; check its name and value.
-pub const INVALID_CONFIG: i32 = 40;
+pub const INVALID_CONFIG: Code = Code::new(DOMAIN, 40);
 /// `NOT_CONTROLLER`: the node is not, or is no longer, the active controller, but the change may already be in its log; find the controller, and verify the change before retrying.
-pub const NOT_CONTROLLER: i32 = 41;
+pub const NOT_CONTROLLER: Code = Code::new(DOMAIN, 41);
 /// `INVALID_REQUEST`: the request is malformed or inconsistent; check its fields and the client version.
-pub const INVALID_REQUEST: i32 = 42;
+pub const INVALID_REQUEST: Code = Code::new(DOMAIN, 42);
 /// `UNSUPPORTED_FOR_MESSAGE_FORMAT`: the topic's message format is too old for this request; upgrade the message format.
-pub const UNSUPPORTED_FOR_MESSAGE_FORMAT: i32 = 43;
+pub const UNSUPPORTED_FOR_MESSAGE_FORMAT: Code = Code::new(DOMAIN, 43);
 /// `POLICY_VIOLATION`: the request violates a cluster policy; change the request or the policy.
-pub const POLICY_VIOLATION: i32 = 44;
+pub const POLICY_VIOLATION: Code = Code::new(DOMAIN, 44);
 /// `OUT_OF_ORDER_SEQUENCE_NUMBER`: the batch is out of sequence, perhaps because an earlier attempt was stored or forgotten; verify the write, then use a new producer.
-pub const OUT_OF_ORDER_SEQUENCE_NUMBER: i32 = 45;
+pub const OUT_OF_ORDER_SEQUENCE_NUMBER: Code = Code::new(DOMAIN, 45);
 /// `DUPLICATE_SEQUENCE_NUMBER`: an earlier attempt already stored the batch; treat the batch as written.
-pub const DUPLICATE_SEQUENCE_NUMBER: i32 = 46;
+pub const DUPLICATE_SEQUENCE_NUMBER: Code = Code::new(DOMAIN, 46);
 /// `INVALID_PRODUCER_EPOCH`: the producer epoch is stale, because of another instance or a transaction timeout; abort the transaction, check for another instance, and verify the writes.
-pub const INVALID_PRODUCER_EPOCH: i32 = 47;
+pub const INVALID_PRODUCER_EPOCH: Code = Code::new(DOMAIN, 47);
 /// `INVALID_TXN_STATE`: the transaction is in an unexpected state, and a commit with an unknown outcome may have succeeded; stop the producer, and read back the records with `read\_committed`.
-pub const INVALID_TXN_STATE: i32 = 48;
+pub const INVALID_TXN_STATE: Code = Code::new(DOMAIN, 48);
 /// `INVALID_PRODUCER_ID_MAPPING`: the coordinator no longer has the transactional ID or has assigned it another producer ID; read back the records with `read\_committed`, and initialize the producer again.
-pub const INVALID_PRODUCER_ID_MAPPING: i32 = 49;
+pub const INVALID_PRODUCER_ID_MAPPING: Code = Code::new(DOMAIN, 49);
 /// `INVALID_TRANSACTION_TIMEOUT`: `transaction.timeout.ms` exceeds the broker's limit; lower the timeout.
-pub const INVALID_TRANSACTION_TIMEOUT: i32 = 50;
+pub const INVALID_TRANSACTION_TIMEOUT: Code = Code::new(DOMAIN, 50);
 /// `CONCURRENT_TRANSACTIONS`: another operation on the transaction, perhaps its commit, is in progress; retry only the same call.
-pub const CONCURRENT_TRANSACTIONS: i32 = 51;
+pub const CONCURRENT_TRANSACTIONS: Code = Code::new(DOMAIN, 51);
 /// `TRANSACTION_COORDINATOR_FENCED`: another coordinator took over, and some transaction markers may have been written; leave the transaction to the new coordinator.
-pub const TRANSACTION_COORDINATOR_FENCED: i32 = 52;
+pub const TRANSACTION_COORDINATOR_FENCED: Code = Code::new(DOMAIN, 52);
 /// `TRANSACTIONAL_ID_AUTHORIZATION_FAILED`: the principal is not authorized to use the transactional ID; grant the required permission.
-pub const TRANSACTIONAL_ID_AUTHORIZATION_FAILED: i32 = 53;
+pub const TRANSACTIONAL_ID_AUTHORIZATION_FAILED: Code = Code::new(DOMAIN, 53);
 /// `SECURITY_DISABLED`: the cluster has no authorizer, so ACLs are unavailable; configure an authorizer.
-pub const SECURITY_DISABLED: i32 = 54;
+pub const SECURITY_DISABLED: Code = Code::new(DOMAIN, 54);
 /// `OPERATION_NOT_ATTEMPTED`: this part of the request was skipped because another part failed; fix the failed part first.
-pub const OPERATION_NOT_ATTEMPTED: i32 = 55;
+pub const OPERATION_NOT_ATTEMPTED: Code = Code::new(DOMAIN, 55);
 /// `KAFKA_STORAGE_ERROR`: the leader's disk failed, and with `acks=all` the record may have been stored; refresh metadata, and verify any write before retrying.
-pub const STORAGE_ERROR: i32 = 56;
+pub const STORAGE_ERROR: Code = Code::new(DOMAIN, 56);
 /// `LOG_DIR_NOT_FOUND`: the broker has no such log directory; check the path.
-pub const LOG_DIR_NOT_FOUND: i32 = 57;
+pub const LOG_DIR_NOT_FOUND: Code = Code::new(DOMAIN, 57);
 /// `SASL_AUTHENTICATION_FAILED`: SASL authentication failed, so the broker will close the connection; fix the credentials.
-pub const SASL_AUTHENTICATION_FAILED: i32 = 58;
+pub const SASL_AUTHENTICATION_FAILED: Code = Code::new(DOMAIN, 58);
 /// `UNKNOWN_PRODUCER_ID`: the broker has lost this producer's state, and an earlier attempt may have been stored; verify the write, then use a new producer.
-pub const UNKNOWN_PRODUCER_ID: i32 = 59;
+pub const UNKNOWN_PRODUCER_ID: Code = Code::new(DOMAIN, 59);
 /// `REASSIGNMENT_IN_PROGRESS`: the partition is being reassigned; wait for the reassignment to finish, or cancel it.
-pub const REASSIGNMENT_IN_PROGRESS: i32 = 60;
+pub const REASSIGNMENT_IN_PROGRESS: Code = Code::new(DOMAIN, 60);
 /// `DELEGATION_TOKEN_AUTH_DISABLED`: delegation tokens are disabled; enable them on the brokers.
-pub const DELEGATION_TOKEN_AUTH_DISABLED: i32 = 61;
+pub const DELEGATION_TOKEN_AUTH_DISABLED: Code = Code::new(DOMAIN, 61);
 /// `DELEGATION_TOKEN_NOT_FOUND`: the token was not found, perhaps because an earlier attempt expired it; get a new token.
-pub const DELEGATION_TOKEN_NOT_FOUND: i32 = 62;
+pub const DELEGATION_TOKEN_NOT_FOUND: Code = Code::new(DOMAIN, 62);
 /// `DELEGATION_TOKEN_OWNER_MISMATCH`: the principal is not the token's owner or renewer; authenticate as the owner or a renewer.
-pub const DELEGATION_TOKEN_OWNER_MISMATCH: i32 = 63;
+pub const DELEGATION_TOKEN_OWNER_MISMATCH: Code = Code::new(DOMAIN, 63);
 /// `DELEGATION_TOKEN_REQUEST_NOT_ALLOWED`: token requests require a fully authenticated connection; authenticate with SASL or a certificate.
-pub const DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: i32 = 64;
+pub const DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: Code = Code::new(DOMAIN, 64);
 /// `DELEGATION_TOKEN_AUTHORIZATION_FAILED`: the principal is not authorized to perform this token operation; grant the required permission.
-pub const DELEGATION_TOKEN_AUTHORIZATION_FAILED: i32 = 65;
+pub const DELEGATION_TOKEN_AUTHORIZATION_FAILED: Code = Code::new(DOMAIN, 65);
 /// `DELEGATION_TOKEN_EXPIRED`: the delegation token has expired; get a new token.
-pub const DELEGATION_TOKEN_EXPIRED: i32 = 66;
+pub const DELEGATION_TOKEN_EXPIRED: Code = Code::new(DOMAIN, 66);
 /// `INVALID_PRINCIPAL_TYPE`: the principal type is unsupported; use `User`.
-pub const INVALID_PRINCIPAL_TYPE: i32 = 67;
+pub const INVALID_PRINCIPAL_TYPE: Code = Code::new(DOMAIN, 67);
 /// `NON_EMPTY_GROUP`: the group still has members; stop its consumers first.
-pub const NON_EMPTY_GROUP: i32 = 68;
+pub const NON_EMPTY_GROUP: Code = Code::new(DOMAIN, 68);
 /// `GROUP_ID_NOT_FOUND`: the group does not exist, perhaps because an earlier attempt deleted it; check the group ID, or treat the group as deleted.
-pub const GROUP_ID_NOT_FOUND: i32 = 69;
+pub const GROUP_ID_NOT_FOUND: Code = Code::new(DOMAIN, 69);
 /// `FETCH_SESSION_ID_NOT_FOUND`: the broker dropped the fetch session, but no data was lost; start a new session.
-pub const FETCH_SESSION_ID_NOT_FOUND: i32 = 70;
+pub const FETCH_SESSION_ID_NOT_FOUND: Code = Code::new(DOMAIN, 70);
 /// `INVALID_FETCH_SESSION_EPOCH`: the fetch session epoch is invalid, but no data was lost; start a new session.
-pub const INVALID_FETCH_SESSION_EPOCH: i32 = 71;
+pub const INVALID_FETCH_SESSION_EPOCH: Code = Code::new(DOMAIN, 71);
 /// `LISTENER_NOT_FOUND`: the leader lacks the listener that the client used; wait, or fix the listeners on all brokers.
-pub const LISTENER_NOT_FOUND: i32 = 72;
+pub const LISTENER_NOT_FOUND: Code = Code::new(DOMAIN, 72);
 /// `TOPIC_DELETION_DISABLED`: topic deletion is disabled; set `delete.topic.enable`.
-pub const TOPIC_DELETION_DISABLED: i32 = 73;
+pub const TOPIC_DELETION_DISABLED: Code = Code::new(DOMAIN, 73);
 /// `FENCED_LEADER_EPOCH`: the client's leader epoch is older than the broker's; refresh metadata.
-pub const FENCED_LEADER_EPOCH: i32 = 74;
+pub const FENCED_LEADER_EPOCH: Code = Code::new(DOMAIN, 74);
 /// `UNKNOWN_LEADER_EPOCH`: the client's leader epoch is newer than the broker's; wait until the broker catches up.
-pub const UNKNOWN_LEADER_EPOCH: i32 = 75;
+pub const UNKNOWN_LEADER_EPOCH: Code = Code::new(DOMAIN, 75);
 /// `UNSUPPORTED_COMPRESSION_TYPE`: the client is too old for the topic's compression codec; upgrade the client, or choose another codec.
-pub const UNSUPPORTED_COMPRESSION_TYPE: i32 = 76;
+pub const UNSUPPORTED_COMPRESSION_TYPE: Code = Code::new(DOMAIN, 76);
 /// `STALE_BROKER_EPOCH`: the broker has re-registered since sending the request; stop using the old epoch.
-pub const STALE_BROKER_EPOCH: i32 = 77;
+pub const STALE_BROKER_EPOCH: Code = Code::new(DOMAIN, 77);
 /// `OFFSET_NOT_AVAILABLE`: the new leader's high watermark has not caught up yet; retry shortly.
-pub const OFFSET_NOT_AVAILABLE: i32 = 78;
+pub const OFFSET_NOT_AVAILABLE: Code = Code::new(DOMAIN, 78);
 /// `MEMBER_ID_REQUIRED`: the coordinator assigned a member ID; rejoin with that ID.
-pub const MEMBER_ID_REQUIRED: i32 = 79;
+pub const MEMBER_ID_REQUIRED: Code = Code::new(DOMAIN, 79);
 /// `PREFERRED_LEADER_NOT_AVAILABLE`: the preferred leader is offline; start that broker, then retry the election.
-pub const PREFERRED_LEADER_NOT_AVAILABLE: i32 = 80;
+pub const PREFERRED_LEADER_NOT_AVAILABLE: Code = Code::new(DOMAIN, 80);
 /// `GROUP_MAX_SIZE_REACHED`: the group has reached its maximum size; stop some members, or raise `group.max.size`.
-pub const GROUP_MAX_SIZE_REACHED: i32 = 81;
+pub const GROUP_MAX_SIZE_REACHED: Code = Code::new(DOMAIN, 81);
 /// `FENCED_INSTANCE_ID`: another consumer took over this `group.instance.id` and its partitions; stop this consumer, and give each consumer a unique instance ID.
-pub const FENCED_INSTANCE_ID: i32 = 82;
+pub const FENCED_INSTANCE_ID: Code = Code::new(DOMAIN, 82);
 /// `ELIGIBLE_LEADERS_NOT_AVAILABLE`: no eligible leader is online; start an eligible replica, then retry.
-pub const ELIGIBLE_LEADERS_NOT_AVAILABLE: i32 = 83;
+pub const ELIGIBLE_LEADERS_NOT_AVAILABLE: Code = Code::new(DOMAIN, 83);
 /// `ELECTION_NOT_NEEDED`: the requested replica is already the leader; no action is needed.
-pub const ELECTION_NOT_NEEDED: i32 = 84;
+pub const ELECTION_NOT_NEEDED: Code = Code::new(DOMAIN, 84);
 /// `NO_REASSIGNMENT_IN_PROGRESS`: no reassignment is in progress, perhaps because an earlier attempt cancelled it; treat the reassignment as no longer running.
-pub const NO_REASSIGNMENT_IN_PROGRESS: i32 = 85;
+pub const NO_REASSIGNMENT_IN_PROGRESS: Code = Code::new(DOMAIN, 85);
 /// `GROUP_SUBSCRIBED_TO_TOPIC`: the group is subscribed to the topic, so its offsets cannot be deleted; stop the group's members first.
-pub const GROUP_SUBSCRIBED_TO_TOPIC: i32 = 86;
+pub const GROUP_SUBSCRIBED_TO_TOPIC: Code = Code::new(DOMAIN, 86);
 /// `INVALID_RECORD`: a record failed validation on the broker, for example because it has no key; correct that record.
-pub const INVALID_RECORD: i32 = 87;
+pub const INVALID_RECORD: Code = Code::new(DOMAIN, 87);
 /// `UNSTABLE_OFFSET_COMMIT`: the offsets belong to a pending transaction; retry shortly.
-pub const UNSTABLE_OFFSET_COMMIT: i32 = 88;
+pub const UNSTABLE_OFFSET_COMMIT: Code = Code::new(DOMAIN, 88);
 /// `THROTTLING_QUOTA_EXCEEDED`: the mutation quota was exceeded; wait for the throttle time given in the response.
-pub const THROTTLING_QUOTA_EXCEEDED: i32 = 89;
+pub const THROTTLING_QUOTA_EXCEEDED: Code = Code::new(DOMAIN, 89);
 /// `PRODUCER_FENCED`: a newer producer with the same `transactional.id` has taken over and now determines the outcome of pending writes; stop this producer, and do not recreate it.
-pub const PRODUCER_FENCED: i32 = 90;
+pub const PRODUCER_FENCED: Code = Code::new(DOMAIN, 90);
 /// `RESOURCE_NOT_FOUND`: the resource does not exist, perhaps because an earlier attempt deleted it; create it or correct its name.
-pub const RESOURCE_NOT_FOUND: i32 = 91;
+pub const RESOURCE_NOT_FOUND: Code = Code::new(DOMAIN, 91);
 /// `DUPLICATE_RESOURCE`: the request lists a resource twice; remove the duplicate.
-pub const DUPLICATE_RESOURCE: i32 = 92;
+pub const DUPLICATE_RESOURCE: Code = Code::new(DOMAIN, 92);
 /// `UNACCEPTABLE_CREDENTIAL`: the new credential does not meet the requirements; choose another credential.
-pub const UNACCEPTABLE_CREDENTIAL: i32 = 93;
+pub const UNACCEPTABLE_CREDENTIAL: Code = Code::new(DOMAIN, 93);
 /// `INCONSISTENT_VOTER_SET`: the two nodes disagree on the set of voters; compare their voter lists.
-pub const INCONSISTENT_VOTER_SET: i32 = 94;
+pub const INCONSISTENT_VOTER_SET: Code = Code::new(DOMAIN, 94);
 /// `INVALID_UPDATE_VERSION`: the change is based on an old version of the state, perhaps because an earlier attempt succeeded; read the current state first.
-pub const INVALID_UPDATE_VERSION: i32 = 95;
+pub const INVALID_UPDATE_VERSION: Code = Code::new(DOMAIN, 95);
 /// `FEATURE_UPDATE_FAILED`: the feature update failed and may have been partly applied; check the current feature levels before retrying.
-pub const FEATURE_UPDATE_FAILED: i32 = 96;
+pub const FEATURE_UPDATE_FAILED: Code = Code::new(DOMAIN, 96);
 /// `PRINCIPAL_DESERIALIZATION_FAILURE`: the controller rejected a forwarded request because it could not deserialize the principal; use the same principal builder on all brokers.
-pub const PRINCIPAL_DESERIALIZATION_FAILURE: i32 = 97;
+pub const PRINCIPAL_DESERIALIZATION_FAILURE: Code = Code::new(DOMAIN, 97);
 /// `SNAPSHOT_NOT_FOUND`: the snapshot no longer exists; request a newer snapshot.
-pub const SNAPSHOT_NOT_FOUND: i32 = 98;
+pub const SNAPSHOT_NOT_FOUND: Code = Code::new(DOMAIN, 98);
 /// `POSITION_OUT_OF_RANGE`: the position is outside the snapshot; fetch the snapshot from the start.
-pub const POSITION_OUT_OF_RANGE: i32 = 99;
+pub const POSITION_OUT_OF_RANGE: Code = Code::new(DOMAIN, 99);
 /// `UNKNOWN_TOPIC_ID`: the broker does not recognize this topic ID; refresh metadata, and treat the topic as deleted if the error persists.
-pub const UNKNOWN_TOPIC_ID: i32 = 100;
+pub const UNKNOWN_TOPIC_ID: Code = Code::new(DOMAIN, 100);
 /// `DUPLICATE_BROKER_REGISTRATION`: another live broker has this ID; assign each broker a unique ID.
-pub const DUPLICATE_BROKER_REGISTRATION: i32 = 101;
+pub const DUPLICATE_BROKER_REGISTRATION: Code = Code::new(DOMAIN, 101);
 /// `BROKER_ID_NOT_REGISTERED`: no broker is registered with this ID; register the broker first.
-pub const BROKER_ID_NOT_REGISTERED: i32 = 102;
+pub const BROKER_ID_NOT_REGISTERED: Code = Code::new(DOMAIN, 102);
 /// `INCONSISTENT_TOPIC_ID`: the topic was recreated with a different ID; refresh metadata, and use the new ID.
-pub const INCONSISTENT_TOPIC_ID: i32 = 103;
+pub const INCONSISTENT_TOPIC_ID: Code = Code::new(DOMAIN, 103);
 /// `INCONSISTENT_CLUSTER_ID`: the cluster ID does not match; check that the addresses point to the right cluster.
-pub const INCONSISTENT_CLUSTER_ID: i32 = 104;
+pub const INCONSISTENT_CLUSTER_ID: Code = Code::new(DOMAIN, 104);
 /// `TRANSACTIONAL_ID_NOT_FOUND`: the transactional ID was not found; check that the ID is correct.
-pub const TRANSACTIONAL_ID_NOT_FOUND: i32 = 105;
+pub const TRANSACTIONAL_ID_NOT_FOUND: Code = Code::new(DOMAIN, 105);
 /// `FETCH_SESSION_TOPIC_ID_ERROR`: the fetch session mixes topic names and IDs, but no data was lost; start a new session.
-pub const FETCH_SESSION_TOPIC_ID_ERROR: i32 = 106;
+pub const FETCH_SESSION_TOPIC_ID_ERROR: Code = Code::new(DOMAIN, 106);
 /// `INELIGIBLE_REPLICA`: a replica is not eligible for the in-sync replica set; retry once the replica is eligible.
-pub const INELIGIBLE_REPLICA: i32 = 107;
+pub const INELIGIBLE_REPLICA: Code = Code::new(DOMAIN, 107);
 /// `NEW_LEADER_ELECTED`: the change was applied and caused a new leader to be elected; refresh metadata, and stop acting as leader.
-pub const NEW_LEADER_ELECTED: i32 = 108;
+pub const NEW_LEADER_ELECTED: Code = Code::new(DOMAIN, 108);
 /// `OFFSET_MOVED_TO_TIERED_STORAGE`: the offset has moved to tiered storage; fetch from remote storage.
-pub const OFFSET_MOVED_TO_TIERED_STORAGE: i32 = 109;
+pub const OFFSET_MOVED_TO_TIERED_STORAGE: Code = Code::new(DOMAIN, 109);
 /// `FENCED_MEMBER_EPOCH`: the coordinator fenced this member; abandon all partitions, rejoin, and continue from the committed offsets.
-pub const FENCED_MEMBER_EPOCH: i32 = 110;
+pub const FENCED_MEMBER_EPOCH: Code = Code::new(DOMAIN, 110);
 /// `UNRELEASED_INSTANCE_ID`: another member still holds this instance ID; wait until that member leaves, or give each member a unique ID.
-pub const UNRELEASED_INSTANCE_ID: i32 = 111;
+pub const UNRELEASED_INSTANCE_ID: Code = Code::new(DOMAIN, 111);
 /// `UNSUPPORTED_ASSIGNOR`: the group does not support this assignor; use one that the broker supports.
-pub const UNSUPPORTED_ASSIGNOR: i32 = 112;
+pub const UNSUPPORTED_ASSIGNOR: Code = Code::new(DOMAIN, 112);
 /// `STALE_MEMBER_EPOCH`: the member has not received its latest assignment; wait for the next heartbeat, then commit offsets for the partitions that are still assigned.
-pub const STALE_MEMBER_EPOCH: i32 = 113;
+pub const STALE_MEMBER_EPOCH: Code = Code::new(DOMAIN, 113);
 /// `MISMATCHED_ENDPOINT_TYPE`: the request was sent to a broker instead of a controller, or vice versa; send the request to the correct type of endpoint.
-pub const MISMATCHED_ENDPOINT_TYPE: i32 = 114;
+pub const MISMATCHED_ENDPOINT_TYPE: Code = Code::new(DOMAIN, 114);
 /// `UNSUPPORTED_ENDPOINT_TYPE`: this endpoint type is not supported yet; use another endpoint.
-pub const UNSUPPORTED_ENDPOINT_TYPE: i32 = 115;
+pub const UNSUPPORTED_ENDPOINT_TYPE: Code = Code::new(DOMAIN, 115);
 /// `UNKNOWN_CONTROLLER_ID`: the controller ID is not known; refresh metadata.
-pub const UNKNOWN_CONTROLLER_ID: i32 = 116;
+pub const UNKNOWN_CONTROLLER_ID: Code = Code::new(DOMAIN, 116);
 /// `UNKNOWN_SUBSCRIPTION_ID`: the client metrics subscription is outdated; get a new subscription, then push the metrics again.
-pub const UNKNOWN_SUBSCRIPTION_ID: i32 = 117;
+pub const UNKNOWN_SUBSCRIPTION_ID: Code = Code::new(DOMAIN, 117);
 /// `TELEMETRY_TOO_LARGE`: the client metrics exceed the broker's size limit; push fewer metrics.
-pub const TELEMETRY_TOO_LARGE: i32 = 118;
+pub const TELEMETRY_TOO_LARGE: Code = Code::new(DOMAIN, 118);
 /// `INVALID_REGISTRATION`: the controller rejected the broker's registration; check the broker's listeners and supported features.
-pub const INVALID_REGISTRATION: i32 = 119;
+pub const INVALID_REGISTRATION: Code = Code::new(DOMAIN, 119);
 /// `TRANSACTION_ABORTABLE`: the transaction can no longer be committed; abort the transaction, then retry it with the same producer.
-pub const TRANSACTION_ABORTABLE: i32 = 120;
+pub const TRANSACTION_ABORTABLE: Code = Code::new(DOMAIN, 120);
 /// `INVALID_RECORD_STATE`: the record cannot be acknowledged because its lock expired or it was already acknowledged; be prepared for the record to be redelivered.
-pub const INVALID_RECORD_STATE: i32 = 121;
+pub const INVALID_RECORD_STATE: Code = Code::new(DOMAIN, 121);
 /// `SHARE_SESSION_NOT_FOUND`: the broker dropped the share session and released its records; start a new session, and expect redeliveries.
-pub const SHARE_SESSION_NOT_FOUND: i32 = 122;
+pub const SHARE_SESSION_NOT_FOUND: Code = Code::new(DOMAIN, 122);
 /// `INVALID_SHARE_SESSION_EPOCH`: the share session epoch is invalid, perhaps because an earlier attempt was applied; start a new session, and expect redeliveries.
-pub const INVALID_SHARE_SESSION_EPOCH: i32 = 123;
+pub const INVALID_SHARE_SESSION_EPOCH: Code = Code::new(DOMAIN, 123);
 /// `FENCED_STATE_EPOCH`: the share group state has a newer epoch; stop using the old epoch.
-pub const FENCED_STATE_EPOCH: i32 = 124;
+pub const FENCED_STATE_EPOCH: Code = Code::new(DOMAIN, 124);
 /// `INVALID_VOTER_KEY`: the voter key does not match the replica; check the directory ID.
-pub const INVALID_VOTER_KEY: i32 = 125;
+pub const INVALID_VOTER_KEY: Code = Code::new(DOMAIN, 125);
 /// `DUPLICATE_VOTER`: the voter is already in the set, perhaps because an earlier attempt added it; treat the voter as added.
-pub const DUPLICATE_VOTER: i32 = 126;
+pub const DUPLICATE_VOTER: Code = Code::new(DOMAIN, 126);
 /// `VOTER_NOT_FOUND`: the voter is not in the set, perhaps because an earlier attempt removed it; treat the voter as removed, or check its key.
-pub const VOTER_NOT_FOUND: i32 = 127;
+pub const VOTER_NOT_FOUND: Code = Code::new(DOMAIN, 127);
 /// `INVALID_REGULAR_EXPRESSION`: the regular expression is invalid; use RE2 syntax.
-pub const INVALID_REGULAR_EXPRESSION: i32 = 128;
+pub const INVALID_REGULAR_EXPRESSION: Code = Code::new(DOMAIN, 128);
 /// `REBOOTSTRAP_REQUIRED`: the client's metadata is too old; reconnect through `bootstrap.servers`.
-pub const REBOOTSTRAP_REQUIRED: i32 = 129;
+pub const REBOOTSTRAP_REQUIRED: Code = Code::new(DOMAIN, 129);
 /// `STREAMS_INVALID_TOPOLOGY`: the Streams topology is invalid; check the topology definition.
-pub const STREAMS_INVALID_TOPOLOGY: i32 = 130;
+pub const STREAMS_INVALID_TOPOLOGY: Code = Code::new(DOMAIN, 130);
 /// `STREAMS_INVALID_TOPOLOGY_EPOCH`: another topology has the same epoch; increase the epoch with each new topology.
-pub const STREAMS_INVALID_TOPOLOGY_EPOCH: i32 = 131;
+pub const STREAMS_INVALID_TOPOLOGY_EPOCH: Code = Code::new(DOMAIN, 131);
 /// `STREAMS_TOPOLOGY_FENCED`: the group has a newer topology; upgrade this member.
-pub const STREAMS_TOPOLOGY_FENCED: i32 = 132;
+pub const STREAMS_TOPOLOGY_FENCED: Code = Code::new(DOMAIN, 132);
 /// `SHARE_SESSION_LIMIT_REACHED`: the broker has reached its share session limit; wait for sessions to end, or raise the limit.
-pub const SHARE_SESSION_LIMIT_REACHED: i32 = 133;
+pub const SHARE_SESSION_LIMIT_REACHED: Code = Code::new(DOMAIN, 133);
 /// `GROUP_DELETION_FAILED`: the group was not deleted; fix the problem described in the error message, then retry.
-pub const GROUP_DELETION_FAILED: i32 = 134;
+pub const GROUP_DELETION_FAILED: Code = Code::new(DOMAIN, 134);
 /// `STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED`: the broker could not store the topology description; check the error message, and describe the group before retrying.
-pub const STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: i32 = 135;
+pub const STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: Code = Code::new(DOMAIN, 135);
 /// `CONTROLLER_ID_NOT_REGISTERED`: no controller has this ID, perhaps because an earlier attempt unregistered it; treat the controller as removed, or check the ID.
-pub const CONTROLLER_ID_NOT_REGISTERED: i32 = 136;
+pub const CONTROLLER_ID_NOT_REGISTERED: Code = Code::new(DOMAIN, 136);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::KAFKA;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 337] = [
-    0x1a824, 0x19823, 0x51641c, 0x1a801, 0x32641b, 0x79221, 0x1621a, 0x1621d, 0x0, 0x1660b, 0x7a822, 0x1660b,
+    0x1a824, 0x19823, 0x51641c, 0x1a801, 0x32641b, 0x79221, 0x1621a, 0x1621d, 0x0, 0x81660b, 0x7a822, 0x81660b,
     0x32621a, 0x19602, 0x1621d, 0x1521f, 0x19219, 0x0, 0x31a70a, 0x16317, 0x19707, 0x16210, 0x15210, 0x1960d, 0x0,
-    0x0, 0x1960d, 0x1a60d, 0x19707, 0x19707, 0x31a708, 0x1100b, 0x16515, 0x1621d, 0x1a707, 0x15315, 0x1111e, 0x19602,
+    0x0, 0x1960d, 0x1a60d, 0x19707, 0x19707, 0x31a708, 0x1100b, 0x16515, 0x1621d, 0x81a707, 0x15315, 0x1111e, 0x19602,
     0x19602, 0x19824, 0x19824, 0x1a824, 0x19805, 0x1560b, 0x1a824, 0x19602, 0x16210, 0x1281e, 0x1281e, 0x51a81c,
     0x51a825, 0x51a813, 0x419514, 0x1630b, 0x19707, 0x51a812, 0x6a801, 0x41a514, 0x0, 0x19603, 0x19803, 0x16211,
     0x1631a, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -472,18 +465,18 @@ static DENSE: [u32; 337] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x3a825, 0x0, 0x35603, 0x3a223, 0x3630b, 0x39602, 0x56317, 0x56316, 0x3621d, 0x3631a, 0x3631a,
-    0x3a604, 0x59812, 0x39604, 0x32631b, 0x3621a, 0x56317, 0x56316, 0x39602, 0x3a604, 0x5a219, 0x5a219, 0x39602,
-    0x43a514, 0x39702, 0x39602, 0x43a514, 0x39702, 0x136510, 0x39604, 0x3a709, 0x3a709, 0x3a709, 0x3a602, 0x339707,
-    0x339708, 0x3a707, 0x3660c, 0x3a602, 0x39602, 0x39602, 0x39602, 0x56316, 0x39602, 0x39707, 0x39602, 0x43a413,
-    0x33013, 0x43a812, 0x23a80d, 0x43a514, 0x39702, 0x36210, 0x5a812, 0x3a709, 0x39707, 0x36511, 0x4a322, 0x3560b,
-    0x33a708, 0x43a414, 0x36210, 0x39707, 0x3660b, 0x39709, 0x3960d, 0x39709, 0x39708, 0x39602, 0x3960d, 0x3660b,
-    0x139414, 0x135413, 0x3531a, 0x39707, 0x36315, 0x36215, 0x39707, 0x59812, 0x3521a, 0x3160d, 0x5631a, 0x39720,
-    0x539812, 0x56317, 0x5100c, 0x5660b, 0x3960d, 0x3a602, 0x35210, 0x3621f, 0x53a812, 0x3660b, 0x39602, 0x39602,
-    0x5960d, 0x5650f, 0x5a825, 0x59824, 0x5560b, 0x59603, 0x3630b, 0x5560c, 0x5660b, 0x36315, 0x59702, 0x3560b,
-    0x139414, 0x5960d, 0x53818, 0x31603, 0x43a512, 0x35210, 0x39707, 0x36515, 0x59602, 0x59707, 0x5530b, 0x139414,
-    0x39604, 0x59602, 0x235511, 0x3a60d, 0x43a414, 0x43a413, 0x59812, 0x5960d, 0x5660c, 0x5660b, 0x39602, 0x35315,
-    0x39602, 0x3960d, 0x39812, 0x3521f, 0x3960d, 0x3a825, 0x5660b, 0x8000a801,
+    0x8000a801, 0x3a825, 0x0, 0x35603, 0x83a223, 0x3630b, 0x39602, 0x56317, 0x56316, 0x3621d, 0x3631a, 0x3631a,
+    0x83a604, 0x59812, 0x103a604, 0x32631b, 0x83621a, 0x56317, 0x56316, 0x39602, 0x83a604, 0x85a219, 0x5a219, 0x39602,
+    0xc3a514, 0x39702, 0x39602, 0xc3a514, 0x39702, 0x936510, 0x39604, 0x83a709, 0x83a709, 0x83a709, 0x83a602,
+    0x339707, 0x339708, 0x83a707, 0x83660c, 0x83a602, 0x39602, 0x39602, 0x39602, 0x56316, 0x39602, 0x83a707, 0x39602,
+    0x43a413, 0x33013, 0x43a812, 0x23a80d, 0x43a514, 0x39702, 0x36210, 0x5a812, 0x83a709, 0x39707, 0x36511, 0x4a322,
+    0x3560b, 0x33a708, 0x43a414, 0x36210, 0x39707, 0x83660b, 0x39709, 0x3960d, 0x39709, 0x39708, 0x39602, 0x3960d,
+    0x83660b, 0x139414, 0x135413, 0x3531a, 0x39707, 0x36315, 0x36215, 0x83a707, 0x59812, 0x3521a, 0x3160d, 0x5631a,
+    0x39720, 0xd3a812, 0x56317, 0x5100c, 0x85660b, 0x3960d, 0x83a602, 0x35210, 0x3621f, 0x53a812, 0x83660b, 0x39602,
+    0x39602, 0x5960d, 0x5650f, 0x5a825, 0x59824, 0x5560b, 0x59603, 0x3630b, 0x5560c, 0x85660b, 0x36315, 0x59702,
+    0x3560b, 0x139414, 0x5960d, 0x53818, 0x31603, 0x43a512, 0x35210, 0x39707, 0x836515, 0x59602, 0x59707, 0x5530b,
+    0x139414, 0x39604, 0x59602, 0x235511, 0x3a60d, 0x43a414, 0x43a413, 0x59812, 0x5960d, 0x85660c, 0x85660b, 0x39602,
+    0x35315, 0x39602, 0x3960d, 0x39812, 0x3521f, 0x3960d, 0x3a825, 0x85660b, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -492,9 +485,9 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 336] = [
-    0, 1, 2, 3, 4, 6, 7, 8, 10, 11, 13, 14, 16, 18, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36,
-    37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64,
-    65, 66, 67, 68, 69, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    0, 1, 2, 3, 4, 6, 7, 8, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31,
+    32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59,
+    60, 61, 62, 63, 64, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
@@ -502,13 +495,13 @@ static DENSE_ROWS: [u16; 336] = [
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 70, 71, 72, 73, 75, 78, 79, 80, 83, 84, 85,
-    86, 88, 89, 90, 91, 93, 94, 95, 97, 99, 101, 102, 104, 106, 107, 108, 110, 111, 113, 114, 116, 117, 118, 120, 121,
-    122, 123, 124, 125, 126, 127, 128, 129, 131, 133, 135, 136, 137, 138, 139, 140, 141, 142, 143, 144, 146, 147, 149,
-    150, 151, 152, 153, 154, 155, 156, 157, 158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 170, 171, 172, 173,
-    174, 175, 176, 177, 178, 179, 180, 182, 183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 193, 194, 195, 196, 197,
-    198, 199, 200, 201, 202, 203, 204, 205, 206, 207, 209, 210, 211, 212, 213, 214, 215, 217, 218, 219, 220, 221, 222,
-    223, 224, 225, 226, 227, 228, 229, 230, 231, 232,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65, 66, 67, 68, 69, 72, 73, 74, 77, 78, 79,
+    80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106,
+    107, 108, 109, 110, 111, 112, 113, 114, 115, 116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 128, 129, 130,
+    131, 132, 133, 134, 135, 136, 137, 138, 139, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153,
+    154, 155, 156, 157, 158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176,
+    177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187, 188, 189, 190, 191, 192, 193, 194, 195, 196, 197, 198, 199,
+    200, 201, 202, 203, 204, 205, 206, 207,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -518,97 +511,24 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 32] = [
-    Variant::new(6, 1, 0x5a318), Variant::new(27, 6, 0x135510), Variant::new(18, 6, 0x39604),
-    Variant::new(-187, 5, 0x2521a), Variant::new(6, 2, 0x55316), Variant::new(22, 6, 0x439514),
-    Variant::new(29, 6, 0x39709), Variant::new(56, 1, 0x4a322), Variant::new(-195, 3, 0x32641b),
-    Variant::new(32, 6, 0x39602), Variant::new(17, 4, 0x3a602), Variant::new(19, 6, 0x59219),
-    Variant::new(10, 6, 0x39604), Variant::new(25, 6, 0x439514), Variant::new(3, 2, 0x3530b),
-    Variant::new(54, 4, 0x3a707), Variant::new(3, 1, 0x3630b), Variant::new(76, 4, 0x3a707),
-    Variant::new(2, 6, 0x39223), Variant::new(113, 6, 0x35515), Variant::new(14, 6, 0x3521a),
-    Variant::new(44, 4, 0x3a602), Variant::new(43, 4, 0x3a707), Variant::new(-188, 6, 0x1560b),
-    Variant::new(21, 4, 0x3a602), Variant::new(87, 6, 0x39602), Variant::new(-192, 3, 0x1621d),
-    Variant::new(42, 4, 0x3a602), Variant::new(-186, 4, 0x1a602), Variant::new(120, 4, 0x236511),
-    Variant::new(-190, 6, 0x1560b), Variant::new(-181, 5, 0x31970a),
+static VARIANT_SLOTS: [Variant; 7] = [
+    Variant::new(3, 1, 0x3630b), Variant::new(56, 1, 0x4a322), Variant::new(6, 1, 0x5a318),
+    Variant::new(-192, 3, 0x1621d), Variant::new(-195, 3, 0x32641b), Variant::new(6, 2, 0x856316),
+    Variant::new(3, 2, 0x83630b),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    65522, 65527, 0, 0, 65535, 8, 0, 65524, 0, 0, 65524, 0, 0, 15, 0, 0, 65528, 65530, 65527, 65526, 65521, 65528, 15,
-    65530, 17, 9, 0, 2, 9, 5, 0, 5,
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    1, 65533, 65535, 4, 0, 3, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 32] = [
-    81, 112, 98, 17, 82, 105, 115, 148, 5, 119, 96, 100, 87, 109, 77, 145, 76, 169, 74, 208, 92, 134, 132, 15, 103,
-    181, 9, 130, 19, 216, 12, 25,
+static VARIANT_ROWS: [u16; 7] = [
+    70, 127, 75, 9, 5, 76, 71,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 233] = [
-    TextRow::new(-199, 0, 0), TextRow::new(-198, 0, 9), TextRow::new(-197, 0, 26), TextRow::new(-196, 0, 35),
-    TextRow::new(-195, 0, 41), TextRow::new(-195, 3, 52), TextRow::new(-194, 0, 63), TextRow::new(-193, 0, 82),
-    TextRow::new(-192, 0, 91), TextRow::new(-192, 3, 106), TextRow::new(-191, 0, 121), TextRow::new(-190, 0, 136),
-    TextRow::new(-190, 6, 155), TextRow::new(-189, 0, 174), TextRow::new(-188, 0, 178), TextRow::new(-188, 6, 193),
-    TextRow::new(-187, 0, 208), TextRow::new(-187, 5, 226), TextRow::new(-186, 0, 244), TextRow::new(-186, 4, 257),
-    TextRow::new(-185, 0, 270), TextRow::new(-184, 0, 281), TextRow::new(-183, 0, 293), TextRow::new(-182, 0, 305),
-    TextRow::new(-181, 0, 318), TextRow::new(-181, 5, 323), TextRow::new(-180, 0, 328), TextRow::new(-179, 0, 340),
-    TextRow::new(-178, 0, 355), TextRow::new(-177, 0, 368), TextRow::new(-176, 0, 386), TextRow::new(-175, 0, 409),
-    TextRow::new(-174, 0, 428), TextRow::new(-173, 0, 447), TextRow::new(-172, 0, 457), TextRow::new(-171, 0, 464),
-    TextRow::new(-170, 0, 482), TextRow::new(-169, 0, 499), TextRow::new(-168, 0, 515), TextRow::new(-167, 0, 526),
-    TextRow::new(-166, 0, 536), TextRow::new(-165, 0, 553), TextRow::new(-164, 0, 574), TextRow::new(-163, 0, 586),
-    TextRow::new(-162, 0, 592), TextRow::new(-161, 0, 611), TextRow::new(-160, 0, 632), TextRow::new(-159, 0, 653),
-    TextRow::new(-158, 0, 676), TextRow::new(-157, 0, 685), TextRow::new(-156, 0, 696), TextRow::new(-155, 0, 703),
-    TextRow::new(-154, 0, 714), TextRow::new(-153, 0, 728), TextRow::new(-152, 0, 735), TextRow::new(-151, 0, 748),
-    TextRow::new(-150, 0, 764), TextRow::new(-149, 0, 771), TextRow::new(-148, 0, 785), TextRow::new(-147, 0, 804),
-    TextRow::new(-146, 0, 823), TextRow::new(-145, 0, 839), TextRow::new(-144, 0, 855), TextRow::new(-143, 0, 863),
-    TextRow::new(-142, 0, 876), TextRow::new(-141, 0, 893), TextRow::new(-140, 0, 899), TextRow::new(-139, 0, 918),
-    TextRow::new(-138, 0, 934), TextRow::new(-137, 0, 960), TextRow::new(-1, 0, 976), TextRow::new(0, 0, 997),
-    TextRow::new(1, 0, 1002), TextRow::new(2, 0, 1022), TextRow::new(2, 6, 1038), TextRow::new(3, 0, 1054),
-    TextRow::new(3, 1, 1081), TextRow::new(3, 2, 1108), TextRow::new(4, 0, 1135), TextRow::new(5, 0, 1154),
-    TextRow::new(6, 0, 1175), TextRow::new(6, 1, 1198), TextRow::new(6, 2, 1221), TextRow::new(7, 0, 1244),
-    TextRow::new(8, 0, 1262), TextRow::new(9, 0, 1283), TextRow::new(10, 0, 1305), TextRow::new(10, 6, 1323),
-    TextRow::new(11, 0, 1341), TextRow::new(12, 0, 1364), TextRow::new(13, 0, 1390), TextRow::new(14, 0, 1408),
-    TextRow::new(14, 6, 1437), TextRow::new(15, 0, 1466), TextRow::new(16, 0, 1492), TextRow::new(17, 0, 1508),
-    TextRow::new(17, 4, 1532), TextRow::new(18, 0, 1556), TextRow::new(18, 6, 1578), TextRow::new(19, 0, 1600),
-    TextRow::new(19, 6, 1620), TextRow::new(20, 0, 1640), TextRow::new(21, 0, 1673), TextRow::new(21, 4, 1695),
-    TextRow::new(22, 0, 1717), TextRow::new(22, 6, 1736), TextRow::new(23, 0, 1755), TextRow::new(24, 0, 1783),
-    TextRow::new(25, 0, 1800), TextRow::new(25, 6, 1818), TextRow::new(26, 0, 1836), TextRow::new(27, 0, 1860),
-    TextRow::new(27, 6, 1882), TextRow::new(28, 0, 1904), TextRow::new(29, 0, 1931), TextRow::new(29, 6, 1958),
-    TextRow::new(30, 0, 1985), TextRow::new(31, 0, 2012), TextRow::new(32, 0, 2041), TextRow::new(32, 6, 2059),
-    TextRow::new(33, 0, 2077), TextRow::new(34, 0, 2104), TextRow::new(35, 0, 2123), TextRow::new(36, 0, 2143),
-    TextRow::new(37, 0, 2164), TextRow::new(38, 0, 2183), TextRow::new(39, 0, 2210), TextRow::new(40, 0, 2237),
-    TextRow::new(41, 0, 2252), TextRow::new(42, 0, 2267), TextRow::new(42, 4, 2283), TextRow::new(43, 0, 2299),
-    TextRow::new(43, 4, 2330), TextRow::new(44, 0, 2361), TextRow::new(44, 4, 2378), TextRow::new(45, 0, 2395),
-    TextRow::new(46, 0, 2424), TextRow::new(47, 0, 2450), TextRow::new(48, 0, 2473), TextRow::new(49, 0, 2491),
-    TextRow::new(50, 0, 2519), TextRow::new(51, 0, 2547), TextRow::new(52, 0, 2571), TextRow::new(53, 0, 2602),
-    TextRow::new(54, 0, 2640), TextRow::new(54, 4, 2658), TextRow::new(55, 0, 2676), TextRow::new(56, 0, 2700),
-    TextRow::new(56, 1, 2720), TextRow::new(57, 0, 2740), TextRow::new(58, 0, 2758), TextRow::new(59, 0, 2785),
-    TextRow::new(60, 0, 2805), TextRow::new(61, 0, 2830), TextRow::new(62, 0, 2861), TextRow::new(63, 0, 2888),
-    TextRow::new(64, 0, 2920), TextRow::new(65, 0, 2957), TextRow::new(66, 0, 2995), TextRow::new(67, 0, 3020),
-    TextRow::new(68, 0, 3043), TextRow::new(69, 0, 3059), TextRow::new(70, 0, 3078), TextRow::new(71, 0, 3105),
-    TextRow::new(72, 0, 3133), TextRow::new(73, 0, 3152), TextRow::new(74, 0, 3176), TextRow::new(75, 0, 3196),
-    TextRow::new(76, 0, 3217), TextRow::new(76, 4, 3246), TextRow::new(77, 0, 3275), TextRow::new(78, 0, 3294),
-    TextRow::new(79, 0, 3315), TextRow::new(80, 0, 3334), TextRow::new(81, 0, 3365), TextRow::new(82, 0, 3388),
-    TextRow::new(83, 0, 3407), TextRow::new(84, 0, 3438), TextRow::new(85, 0, 3458), TextRow::new(86, 0, 3486),
-    TextRow::new(87, 0, 3512), TextRow::new(87, 6, 3527), TextRow::new(88, 0, 3542), TextRow::new(89, 0, 3565),
-    TextRow::new(90, 0, 3591), TextRow::new(91, 0, 3607), TextRow::new(92, 0, 3626), TextRow::new(93, 0, 3645),
-    TextRow::new(94, 0, 3669), TextRow::new(95, 0, 3692), TextRow::new(96, 0, 3715), TextRow::new(97, 0, 3737),
-    TextRow::new(98, 0, 3771), TextRow::new(99, 0, 3790), TextRow::new(100, 0, 3812), TextRow::new(101, 0, 3829),
-    TextRow::new(102, 0, 3859), TextRow::new(103, 0, 3884), TextRow::new(104, 0, 3906), TextRow::new(105, 0, 3930),
-    TextRow::new(106, 0, 3957), TextRow::new(107, 0, 3986), TextRow::new(108, 0, 4005), TextRow::new(109, 0, 4024),
-    TextRow::new(110, 0, 4055), TextRow::new(111, 0, 4075), TextRow::new(112, 0, 4098), TextRow::new(113, 0, 4119),
-    TextRow::new(113, 6, 4138), TextRow::new(114, 0, 4157), TextRow::new(115, 0, 4182), TextRow::new(116, 0, 4208),
-    TextRow::new(117, 0, 4230), TextRow::new(118, 0, 4254), TextRow::new(119, 0, 4274), TextRow::new(120, 0, 4295),
-    TextRow::new(120, 4, 4317), TextRow::new(121, 0, 4339), TextRow::new(122, 0, 4360), TextRow::new(123, 0, 4384),
-    TextRow::new(124, 0, 4412), TextRow::new(125, 0, 4431), TextRow::new(126, 0, 4449), TextRow::new(127, 0, 4465),
-    TextRow::new(128, 0, 4481), TextRow::new(129, 0, 4508), TextRow::new(130, 0, 4529), TextRow::new(131, 0, 4554),
-    TextRow::new(132, 0, 4585), TextRow::new(133, 0, 4609), TextRow::new(134, 0, 4637), TextRow::new(135, 0, 4659),
-    TextRow::new(136, 0, 4702),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 233] = [
+static META: [Meta; 208] = [
     Meta::new(-199, 0x1a824, 0, 0, 65535, 71, 0),
     Meta::new(-198, 0x19823, 0, 0, 65535, 74, 0),
     Meta::new(-197, 0x51641c, 0, 0, 65535, 107, 0),
@@ -620,21 +540,16 @@ static META: [Meta; 233] = [
     Meta::new(-192, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(-192, 0x1621d, 3, 0, 65535, 110, 0),
     Meta::new(-191, 0x0, 0, 0, 65535, 0, 0),
-    Meta::new(-190, 0x1660b, 0, 0, 65535, 2, 0),
-    Meta::new(-190, 0x1560b, 6, 0, 65535, 2, 0),
+    Meta::new(-190, 0x81660b, 0, 0, 65535, 2, 0),
     Meta::new(-189, 0x7a822, 0, 0, 65535, 5, 0),
-    Meta::new(-188, 0x1660b, 0, 0, 65535, 2, 0),
-    Meta::new(-188, 0x1560b, 6, 0, 65535, 2, 0),
+    Meta::new(-188, 0x81660b, 0, 0, 65535, 2, 0),
     Meta::new(-187, 0x32621a, 0, 0, 65535, 111, 0),
-    Meta::new(-187, 0x2521a, 5, 0, 65535, 111, 0),
     Meta::new(-186, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(-186, 0x1a602, 4, 0, 65535, 22, 0),
     Meta::new(-185, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(-184, 0x1521f, 0, 0, 65535, 11, 0),
     Meta::new(-183, 0x19219, 0, 0, 65535, 11, 2),
     Meta::new(-182, 0x0, 0, 0, 65535, 0, 2),
     Meta::new(-181, 0x31a70a, 0, 0, 65535, 103, 0),
-    Meta::new(-181, 0x31970a, 5, 0, 65535, 103, 0),
     Meta::new(-180, 0x16317, 0, 0, 65535, 11, 0),
     Meta::new(-179, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(-178, 0x16210, 0, 0, 65535, 16, 0),
@@ -650,7 +565,7 @@ static META: [Meta; 233] = [
     Meta::new(-168, 0x1100b, 0, 0, 65535, 2, 0),
     Meta::new(-167, 0x16515, 0, 0, 65535, 116, 0),
     Meta::new(-166, 0x1621d, 0, 0, 65535, 110, 0),
-    Meta::new(-165, 0x1a707, 0, 0, 65535, 95, 0),
+    Meta::new(-165, 0x81a707, 0, 0, 65535, 95, 0),
     Meta::new(-164, 0x15315, 0, 0, 65535, 116, 0),
     Meta::new(-163, 0x1111e, 0, 0, 65535, 125, 0),
     Meta::new(-162, 0x19602, 0, 0, 65535, 22, 0),
@@ -682,68 +597,53 @@ static META: [Meta; 233] = [
     Meta::new(-1, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x35603, 0, 0, 65535, 34, 0),
-    Meta::new(2, 0x3a223, 0, 0, 65535, 74, 0),
-    Meta::new(2, 0x39223, 6, 0, 65535, 74, 0),
+    Meta::new(2, 0x83a223, 0, 0, 65535, 74, 0),
     Meta::new(3, 0x3630b, 0, 0, 65535, 2, 0),
     Meta::new(3, 0x3630b, 1, 0, 65535, 2, 0),
-    Meta::new(3, 0x3530b, 2, 0, 65535, 2, 0),
+    Meta::new(3, 0x83630b, 2, 0, 65535, 2, 0),
     Meta::new(4, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(5, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(6, 0x56316, 0, 0, 65535, 11, 0),
     Meta::new(6, 0x5a318, 1, 0, 65535, 130, 0),
-    Meta::new(6, 0x55316, 2, 0, 65535, 11, 0),
+    Meta::new(6, 0x856316, 2, 0, 65535, 11, 0),
     Meta::new(7, 0x3621d, 0, 0, 65535, 110, 0),
     Meta::new(8, 0x3631a, 0, 0, 65535, 111, 0),
     Meta::new(9, 0x3631a, 0, 0, 65535, 111, 0),
-    Meta::new(10, 0x3a604, 0, 0, 65535, 90, 0),
-    Meta::new(10, 0x39604, 6, 0, 65535, 90, 0),
+    Meta::new(10, 0x83a604, 0, 0, 65535, 90, 0),
     Meta::new(11, 0x59812, 0, 0, 65535, 130, 0),
-    Meta::new(12, 0x39604, 0, 0, 65535, 90, 0),
+    Meta::new(12, 0x103a604, 0, 0, 65535, 90, 0),
     Meta::new(13, 0x32631b, 0, 0, 65535, 104, 0),
-    Meta::new(14, 0x3621a, 0, 0, 65535, 111, 0),
-    Meta::new(14, 0x3521a, 6, 0, 65535, 111, 0),
+    Meta::new(14, 0x83621a, 0, 0, 65535, 111, 0),
     Meta::new(15, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(16, 0x56316, 0, 0, 65535, 11, 0),
     Meta::new(17, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(17, 0x3a602, 4, 0, 65535, 22, 0),
-    Meta::new(18, 0x3a604, 0, 0, 65535, 90, 0),
-    Meta::new(18, 0x39604, 6, 0, 65535, 90, 0),
-    Meta::new(19, 0x5a219, 0, 0, 65535, 11, 0),
-    Meta::new(19, 0x59219, 6, 0, 65535, 11, 0),
+    Meta::new(18, 0x83a604, 0, 0, 65535, 90, 0),
+    Meta::new(19, 0x85a219, 0, 0, 65535, 11, 0),
     Meta::new(20, 0x5a219, 0, 0, 65535, 11, 0),
     Meta::new(21, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(21, 0x3a602, 4, 0, 65535, 22, 0),
-    Meta::new(22, 0x43a514, 0, 0, 65535, 43, 0),
-    Meta::new(22, 0x439514, 6, 0, 65535, 43, 0),
+    Meta::new(22, 0xc3a514, 0, 0, 65535, 43, 0),
     Meta::new(23, 0x39702, 0, 0, 65535, 22, 0),
     Meta::new(24, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(25, 0x43a514, 0, 0, 65535, 43, 0),
-    Meta::new(25, 0x439514, 6, 0, 65535, 43, 0),
+    Meta::new(25, 0xc3a514, 0, 0, 65535, 43, 0),
     Meta::new(26, 0x39702, 0, 0, 65535, 22, 0),
-    Meta::new(27, 0x136510, 0, 0, 65535, 16, 0),
-    Meta::new(27, 0x135510, 6, 0, 65535, 16, 0),
+    Meta::new(27, 0x936510, 0, 0, 65535, 16, 0),
     Meta::new(28, 0x39604, 0, 0, 65535, 90, 0),
-    Meta::new(29, 0x3a709, 0, 0, 65535, 1, 0),
-    Meta::new(29, 0x39709, 6, 0, 65535, 1, 0),
-    Meta::new(30, 0x3a709, 0, 0, 65535, 1, 0),
-    Meta::new(31, 0x3a709, 0, 0, 65535, 1, 0),
-    Meta::new(32, 0x3a602, 0, 0, 65535, 22, 0),
-    Meta::new(32, 0x39602, 6, 0, 65535, 22, 0),
+    Meta::new(29, 0x83a709, 0, 0, 65535, 1, 0),
+    Meta::new(30, 0x83a709, 0, 0, 65535, 1, 0),
+    Meta::new(31, 0x83a709, 0, 0, 65535, 1, 0),
+    Meta::new(32, 0x83a602, 0, 0, 65535, 22, 0),
     Meta::new(33, 0x339707, 0, 0, 65535, 95, 1),
     Meta::new(34, 0x339708, 0, 0, 65535, 13, 1),
-    Meta::new(35, 0x3a707, 0, 0, 65535, 95, 0),
-    Meta::new(36, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(37, 0x3a602, 0, 0, 65535, 22, 0),
+    Meta::new(35, 0x83a707, 0, 0, 65535, 95, 0),
+    Meta::new(36, 0x83660c, 0, 0, 65535, 17, 0),
+    Meta::new(37, 0x83a602, 0, 0, 65535, 22, 0),
     Meta::new(38, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(39, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(40, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(41, 0x56316, 0, 0, 65535, 11, 0),
     Meta::new(42, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(42, 0x3a602, 4, 0, 65535, 22, 0),
-    Meta::new(43, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(43, 0x3a707, 4, 0, 65535, 95, 0),
+    Meta::new(43, 0x83a707, 0, 0, 65535, 95, 0),
     Meta::new(44, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(44, 0x3a602, 4, 0, 65535, 22, 0),
     Meta::new(45, 0x43a413, 0, 0, 65535, 84, 0),
     Meta::new(46, 0x33013, 0, 0, 65535, 84, 0),
     Meta::new(47, 0x43a812, 0, 0, 65535, 130, 0),
@@ -752,9 +652,8 @@ static META: [Meta; 233] = [
     Meta::new(50, 0x39702, 0, 0, 65535, 22, 0),
     Meta::new(51, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(52, 0x5a812, 0, 0, 65535, 130, 0),
-    Meta::new(53, 0x3a709, 0, 0, 65535, 1, 0),
+    Meta::new(53, 0x83a709, 0, 0, 65535, 1, 0),
     Meta::new(54, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(54, 0x3a707, 4, 0, 65535, 95, 0),
     Meta::new(55, 0x36511, 0, 0, 65535, 125, 0),
     Meta::new(56, 0x4a322, 0, 0, 65535, 5, 0),
     Meta::new(56, 0x4a322, 1, 0, 65535, 5, 0),
@@ -763,38 +662,36 @@ static META: [Meta; 233] = [
     Meta::new(59, 0x43a414, 0, 0, 65535, 43, 0),
     Meta::new(60, 0x36210, 0, 0, 65535, 16, 0),
     Meta::new(61, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(62, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(62, 0x83660b, 0, 0, 65535, 2, 0),
     Meta::new(63, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(64, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(65, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(66, 0x39708, 0, 0, 65535, 13, 0),
     Meta::new(67, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(68, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(69, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(69, 0x83660b, 0, 0, 65535, 2, 0),
     Meta::new(70, 0x139414, 0, 0, 65535, 43, 0),
     Meta::new(71, 0x135413, 0, 0, 65535, 84, 0),
     Meta::new(72, 0x3531a, 0, 0, 65535, 111, 0),
     Meta::new(73, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(74, 0x36315, 0, 0, 65535, 116, 0),
     Meta::new(75, 0x36215, 0, 0, 65535, 116, 0),
-    Meta::new(76, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(76, 0x3a707, 4, 0, 65535, 95, 0),
+    Meta::new(76, 0x83a707, 0, 0, 65535, 95, 0),
     Meta::new(77, 0x59812, 0, 0, 65535, 130, 0),
     Meta::new(78, 0x3521a, 0, 0, 65535, 111, 0),
     Meta::new(79, 0x3160d, 0, 0, 65535, 39, 0),
     Meta::new(80, 0x5631a, 0, 0, 65535, 111, 0),
     Meta::new(81, 0x39720, 0, 0, 65535, 122, 0),
-    Meta::new(82, 0x539812, 0, 0, 65535, 130, 0),
+    Meta::new(82, 0xd3a812, 0, 0, 65535, 130, 0),
     Meta::new(83, 0x56317, 0, 0, 65535, 11, 0),
     Meta::new(84, 0x5100c, 0, 0, 65535, 17, 0),
-    Meta::new(85, 0x5660b, 0, 0, 65535, 2, 0),
+    Meta::new(85, 0x85660b, 0, 0, 65535, 2, 0),
     Meta::new(86, 0x3960d, 0, 0, 65535, 39, 0),
-    Meta::new(87, 0x3a602, 0, 0, 65535, 22, 0),
-    Meta::new(87, 0x39602, 6, 0, 65535, 22, 0),
+    Meta::new(87, 0x83a602, 0, 0, 65535, 22, 0),
     Meta::new(88, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(89, 0x3621f, 0, 0, 65535, 11, 0),
     Meta::new(90, 0x53a812, 0, 0, 65535, 130, 0),
-    Meta::new(91, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(91, 0x83660b, 0, 0, 65535, 2, 0),
     Meta::new(92, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(93, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(94, 0x5960d, 0, 0, 65535, 39, 0),
@@ -805,7 +702,7 @@ static META: [Meta; 233] = [
     Meta::new(99, 0x59603, 0, 0, 65535, 34, 0),
     Meta::new(100, 0x3630b, 0, 0, 65535, 2, 0),
     Meta::new(101, 0x5560c, 0, 0, 65535, 17, 0),
-    Meta::new(102, 0x5660b, 0, 0, 65535, 2, 0),
+    Meta::new(102, 0x85660b, 0, 0, 65535, 2, 0),
     Meta::new(103, 0x36315, 0, 0, 65535, 116, 0),
     Meta::new(104, 0x59702, 0, 0, 65535, 22, 0),
     Meta::new(105, 0x3560b, 0, 0, 65535, 2, 0),
@@ -816,8 +713,7 @@ static META: [Meta; 233] = [
     Meta::new(110, 0x43a512, 0, 0, 65535, 130, 0),
     Meta::new(111, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(112, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(113, 0x36515, 0, 0, 65535, 116, 0),
-    Meta::new(113, 0x35515, 6, 0, 65535, 116, 0),
+    Meta::new(113, 0x836515, 0, 0, 65535, 116, 0),
     Meta::new(114, 0x59602, 0, 0, 65535, 22, 0),
     Meta::new(115, 0x59707, 0, 0, 65535, 95, 0),
     Meta::new(116, 0x5530b, 0, 0, 65535, 2, 0),
@@ -825,14 +721,13 @@ static META: [Meta; 233] = [
     Meta::new(118, 0x39604, 0, 0, 65535, 90, 0),
     Meta::new(119, 0x59602, 0, 0, 65535, 22, 0),
     Meta::new(120, 0x235511, 0, 0, 65535, 125, 0),
-    Meta::new(120, 0x236511, 4, 0, 65535, 125, 0),
     Meta::new(121, 0x3a60d, 0, 0, 65535, 39, 0),
     Meta::new(122, 0x43a414, 0, 0, 65535, 43, 0),
     Meta::new(123, 0x43a413, 0, 0, 65535, 84, 0),
     Meta::new(124, 0x59812, 0, 0, 65535, 130, 0),
     Meta::new(125, 0x5960d, 0, 0, 65535, 39, 0),
-    Meta::new(126, 0x5660c, 0, 0, 65535, 17, 0),
-    Meta::new(127, 0x5660b, 0, 0, 65535, 2, 0),
+    Meta::new(126, 0x85660c, 0, 0, 65535, 17, 0),
+    Meta::new(127, 0x85660b, 0, 0, 65535, 2, 0),
     Meta::new(128, 0x39602, 0, 0, 65535, 22, 0),
     Meta::new(129, 0x35315, 0, 0, 65535, 116, 0),
     Meta::new(130, 0x39602, 0, 0, 65535, 22, 0),
@@ -841,9 +736,9 @@ static META: [Meta; 233] = [
     Meta::new(133, 0x3521f, 0, 0, 65535, 11, 0),
     Meta::new(134, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(135, 0x3a825, 0, 0, 65535, 131, 0),
-    Meta::new(136, 0x5660b, 0, 0, 65535, 2, 0),
+    Meta::new(136, 0x85660b, 0, 0, 65535, 2, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 233] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 208] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 _BAD_MSG\0\
@@ -858,19 +753,14 @@ _MSG_TIMED_OUT\0\
 _MSG_TIMED_OUT\0\
 _PARTITION_EOF\0\
 _UNKNOWN_PARTITION\0\
-_UNKNOWN_PARTITION\0\
 _FS\0\
 _UNKNOWN_TOPIC\0\
-_UNKNOWN_TOPIC\0\
 _ALL_BROKERS_DOWN\0\
-_ALL_BROKERS_DOWN\0\
-_INVALID_ARG\0\
 _INVALID_ARG\0\
 _TIMED_OUT\0\
 _QUEUE_FULL\0\
 _ISR_INSUFF\0\
 _NODE_UPDATE\0\
-_SSL\0\
 _SSL\0\
 _WAIT_COORD\0\
 _UNKNOWN_GROUP\0\
@@ -920,7 +810,6 @@ UNKNOWN_SERVER_ERROR\0\
 NONE\0\
 OFFSET_OUT_OF_RANGE\0\
 CORRUPT_MESSAGE\0\
-CORRUPT_MESSAGE\0\
 UNKNOWN_TOPIC_OR_PARTITION\0\
 UNKNOWN_TOPIC_OR_PARTITION\0\
 UNKNOWN_TOPIC_OR_PARTITION\0\
@@ -933,38 +822,27 @@ REQUEST_TIMED_OUT\0\
 BROKER_NOT_AVAILABLE\0\
 REPLICA_NOT_AVAILABLE\0\
 MESSAGE_TOO_LARGE\0\
-MESSAGE_TOO_LARGE\0\
 STALE_CONTROLLER_EPOCH\0\
 OFFSET_METADATA_TOO_LARGE\0\
 NETWORK_EXCEPTION\0\
 COORDINATOR_LOAD_IN_PROGRESS\0\
-COORDINATOR_LOAD_IN_PROGRESS\0\
 COORDINATOR_NOT_AVAILABLE\0\
 NOT_COORDINATOR\0\
 INVALID_TOPIC_EXCEPTION\0\
-INVALID_TOPIC_EXCEPTION\0\
 RECORD_LIST_TOO_LARGE\0\
-RECORD_LIST_TOO_LARGE\0\
-NOT_ENOUGH_REPLICAS\0\
 NOT_ENOUGH_REPLICAS\0\
 NOT_ENOUGH_REPLICAS_AFTER_APPEND\0\
 INVALID_REQUIRED_ACKS\0\
-INVALID_REQUIRED_ACKS\0\
-ILLEGAL_GENERATION\0\
 ILLEGAL_GENERATION\0\
 INCONSISTENT_GROUP_PROTOCOL\0\
 INVALID_GROUP_ID\0\
 UNKNOWN_MEMBER_ID\0\
-UNKNOWN_MEMBER_ID\0\
 INVALID_SESSION_TIMEOUT\0\
-REBALANCE_IN_PROGRESS\0\
 REBALANCE_IN_PROGRESS\0\
 INVALID_COMMIT_OFFSET_SIZE\0\
 TOPIC_AUTHORIZATION_FAILED\0\
-TOPIC_AUTHORIZATION_FAILED\0\
 GROUP_AUTHORIZATION_FAILED\0\
 CLUSTER_AUTHORIZATION_FAILED\0\
-INVALID_TIMESTAMP\0\
 INVALID_TIMESTAMP\0\
 UNSUPPORTED_SASL_MECHANISM\0\
 ILLEGAL_SASL_STATE\0\
@@ -976,10 +854,7 @@ INVALID_REPLICA_ASSIGNMENT\0\
 INVALID_CONFIG\0\
 NOT_CONTROLLER\0\
 INVALID_REQUEST\0\
-INVALID_REQUEST\0\
 UNSUPPORTED_FOR_MESSAGE_FORMAT\0\
-UNSUPPORTED_FOR_MESSAGE_FORMAT\0\
-POLICY_VIOLATION\0\
 POLICY_VIOLATION\0\
 OUT_OF_ORDER_SEQUENCE_NUMBER\0\
 DUPLICATE_SEQUENCE_NUMBER\0\
@@ -990,7 +865,6 @@ INVALID_TRANSACTION_TIMEOUT\0\
 CONCURRENT_TRANSACTIONS\0\
 TRANSACTION_COORDINATOR_FENCED\0\
 TRANSACTIONAL_ID_AUTHORIZATION_FAILED\0\
-SECURITY_DISABLED\0\
 SECURITY_DISABLED\0\
 OPERATION_NOT_ATTEMPTED\0\
 KAFKA_STORAGE_ERROR\0\
@@ -1015,7 +889,6 @@ TOPIC_DELETION_DISABLED\0\
 FENCED_LEADER_EPOCH\0\
 UNKNOWN_LEADER_EPOCH\0\
 UNSUPPORTED_COMPRESSION_TYPE\0\
-UNSUPPORTED_COMPRESSION_TYPE\0\
 STALE_BROKER_EPOCH\0\
 OFFSET_NOT_AVAILABLE\0\
 MEMBER_ID_REQUIRED\0\
@@ -1026,7 +899,6 @@ ELIGIBLE_LEADERS_NOT_AVAILABLE\0\
 ELECTION_NOT_NEEDED\0\
 NO_REASSIGNMENT_IN_PROGRESS\0\
 GROUP_SUBSCRIBED_TO_TOPIC\0\
-INVALID_RECORD\0\
 INVALID_RECORD\0\
 UNSTABLE_OFFSET_COMMIT\0\
 THROTTLING_QUOTA_EXCEEDED\0\
@@ -1054,14 +926,12 @@ FENCED_MEMBER_EPOCH\0\
 UNRELEASED_INSTANCE_ID\0\
 UNSUPPORTED_ASSIGNOR\0\
 STALE_MEMBER_EPOCH\0\
-STALE_MEMBER_EPOCH\0\
 MISMATCHED_ENDPOINT_TYPE\0\
 UNSUPPORTED_ENDPOINT_TYPE\0\
 UNKNOWN_CONTROLLER_ID\0\
 UNKNOWN_SUBSCRIPTION_ID\0\
 TELEMETRY_TOO_LARGE\0\
 INVALID_REGISTRATION\0\
-TRANSACTION_ABORTABLE\0\
 TRANSACTION_ABORTABLE\0\
 INVALID_RECORD_STATE\0\
 SHARE_SESSION_NOT_FOUND\0\
@@ -1080,19 +950,18 @@ GROUP_DELETION_FAILED\0\
 STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED\0\
 CONTROLLER_ID_NOT_REGISTERED\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 234] = [
-    0, 9, 26, 35, 41, 52, 63, 82, 91, 106, 121, 136, 155, 174, 178, 193, 208, 226, 244, 257, 270, 281, 293, 305, 318,
-    323, 328, 340, 355, 368, 386, 409, 428, 447, 457, 464, 482, 499, 515, 526, 536, 553, 574, 586, 592, 611, 632, 653,
-    676, 685, 696, 703, 714, 728, 735, 748, 764, 771, 785, 804, 823, 839, 855, 863, 876, 893, 899, 918, 934, 960, 976,
-    997, 1002, 1022, 1038, 1054, 1081, 1108, 1135, 1154, 1175, 1198, 1221, 1244, 1262, 1283, 1305, 1323, 1341, 1364,
-    1390, 1408, 1437, 1466, 1492, 1508, 1532, 1556, 1578, 1600, 1620, 1640, 1673, 1695, 1717, 1736, 1755, 1783, 1800,
-    1818, 1836, 1860, 1882, 1904, 1931, 1958, 1985, 2012, 2041, 2059, 2077, 2104, 2123, 2143, 2164, 2183, 2210, 2237,
-    2252, 2267, 2283, 2299, 2330, 2361, 2378, 2395, 2424, 2450, 2473, 2491, 2519, 2547, 2571, 2602, 2640, 2658, 2676,
-    2700, 2720, 2740, 2758, 2785, 2805, 2830, 2861, 2888, 2920, 2957, 2995, 3020, 3043, 3059, 3078, 3105, 3133, 3152,
-    3176, 3196, 3217, 3246, 3275, 3294, 3315, 3334, 3365, 3388, 3407, 3438, 3458, 3486, 3512, 3527, 3542, 3565, 3591,
-    3607, 3626, 3645, 3669, 3692, 3715, 3737, 3771, 3790, 3812, 3829, 3859, 3884, 3906, 3930, 3957, 3986, 4005, 4024,
-    4055, 4075, 4098, 4119, 4138, 4157, 4182, 4208, 4230, 4254, 4274, 4295, 4317, 4339, 4360, 4384, 4412, 4431, 4449,
-    4465, 4481, 4508, 4529, 4554, 4585, 4609, 4637, 4659, 4702, 4731,
+static NAMES_AT: [u32; 209] = [
+    0, 9, 26, 35, 41, 52, 63, 82, 91, 106, 121, 136, 155, 159, 174, 192, 205, 216, 228, 240, 253, 258, 270, 285, 298,
+    316, 339, 358, 377, 387, 394, 412, 429, 445, 456, 466, 483, 504, 516, 522, 541, 562, 583, 606, 615, 626, 633, 644,
+    658, 665, 678, 694, 701, 715, 734, 753, 769, 785, 793, 806, 823, 829, 848, 864, 890, 906, 927, 932, 952, 968, 995,
+    1022, 1049, 1068, 1089, 1112, 1135, 1158, 1176, 1197, 1219, 1237, 1260, 1286, 1304, 1333, 1359, 1375, 1399, 1421,
+    1441, 1474, 1496, 1515, 1543, 1560, 1578, 1602, 1624, 1651, 1678, 1705, 1734, 1752, 1779, 1798, 1818, 1839, 1858,
+    1885, 1912, 1927, 1942, 1958, 1989, 2006, 2035, 2061, 2084, 2102, 2130, 2158, 2182, 2213, 2251, 2269, 2293, 2313,
+    2333, 2351, 2378, 2398, 2423, 2454, 2481, 2513, 2550, 2588, 2613, 2636, 2652, 2671, 2698, 2726, 2745, 2769, 2789,
+    2810, 2839, 2858, 2879, 2898, 2929, 2952, 2971, 3002, 3022, 3050, 3076, 3091, 3114, 3140, 3156, 3175, 3194, 3218,
+    3241, 3264, 3286, 3320, 3339, 3361, 3378, 3408, 3433, 3455, 3479, 3506, 3535, 3554, 3573, 3604, 3624, 3647, 3668,
+    3687, 3712, 3738, 3760, 3784, 3804, 3825, 3847, 3868, 3892, 3920, 3939, 3957, 3973, 3989, 4016, 4037, 4062, 4093,
+    4117, 4145, 4167, 4210, 4239,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 KafkaProtocolError\0\
@@ -1132,6 +1001,7 @@ static ALIASES_AT: [u32; 33] = [
     0, 19, 38, 58, 80, 101, 125, 146, 170, 188, 212, 230, 248, 274, 288, 312, 333, 351, 377, 396, 404, 413, 425, 447,
     464, 489, 508, 525, 548, 580, 606, 622, 642,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the broker's response is malformed, and the request may have been applied; check the client and broker versions, and verify any write before retrying\0\
 a fetched batch cannot be decompressed; check that the client was built with the batch's codec, then inspect the batch on the broker\0\
@@ -1145,20 +1015,15 @@ the message was not acknowledged in time, but it may have been stored; verify an
 the message timed out, and an earlier attempt may have been stored although librdkafka reports it as not persisted; verify any write before retrying\0\
 the consumer reached the current end of the partition; keep polling\0\
 the partition does not exist; fix the partition number or add the partition\0\
-the partition does not exist, so the message was not sent; fix the partition number or add the partition\0\
 the client could not read or write a file, such as a key or offset file; check the path and disk space, and verify any write before retrying\0\
 the topic does not exist; create the topic or fix its name\0\
-the topic does not exist, so the message was not sent; create the topic or fix its name\0\
 all brokers are unreachable, but the client will keep trying; keep the client running, and wait for the delivery reports\0\
-no broker responded at client startup, so nothing was sent; check the broker addresses, then restart the client\0\
 an argument or setting is invalid; check the arguments and configuration\0\
-the last attempt failed with _INVALID_ARG, but an earlier one may have been stored; verify any write before retrying\0\
 the call timed out, but it may still be applied; retry the same call, and never abort a commit that timed out\0\
 the local queue is full, so the message was rejected; poll to drain the queue, then produce the message again\0\
 too few replicas are in sync for the requested `acks`; wait for the replicas, then retry\0\
 a broker's ID changed; no action is needed\0\
 TLS failed, perhaps with requests in flight; check certificates and TLS versions, and verify in-flight writes\0\
-the TLS handshake failed, so nothing was sent on this connection; check certificates and TLS versions\0\
 the coordinator is not known yet; wait, then retry the same commit\0\
 the call requires a consumer group; set `group.id`\0\
 the same operation is already in progress, perhaps from your earlier call; wait for its result\0\
@@ -1207,52 +1072,40 @@ the broker hit an unexpected error, or the client does not recognize the error c
 the request succeeded; no action is needed\0\
 the offset is outside the partition's current range; seek to a valid offset\0\
 the batch failed a checksum or format check, and an earlier attempt by the client may have been stored; verify any write before retrying, and check the network if the error persists\0\
-the batch failed a checksum or format check and was not stored; retry, and check the network if the error persists\0\
 the broker does not have the partition, or is hiding it; refresh metadata, check the topic name if the error persists, and verify any write sent with `acks=all`\0\
 the partition was removed from this broker while the write was waiting for followers; refresh metadata, stop if the topic was deleted, and verify the write before retrying\0\
-the broker does not have the partition, so it rejected the write; refresh metadata and retry, and check the topic name if the error persists\0\
+the broker does not have the partition and rejected the last attempt; refresh metadata, check the topic name if the error persists, and verify any earlier attempt before retrying\0\
 the fetch size is invalid; check the fetch size settings\0\
 the partition has no leader at the moment; wait for the leader election\0\
 the broker is not, or is no longer, the partition leader; refresh metadata, and verify any write sent with `acks=all`\0\
 the leader stepped down while waiting for followers, but the record may have been kept; refresh metadata, and verify the write before retrying\0\
-the broker is not the partition leader and refused the write; refresh metadata, and retry on the leader\0\
+the broker is not the partition leader and rejected the last attempt; refresh metadata, and verify any earlier attempt before retrying\0\
 the request timed out, but a record that was already sent may have been stored; verify any write before retrying\0\
 the broker is not available; refresh metadata\0\
 the broker has no replica of the partition at the moment; refresh metadata\0\
 a record or batch exceeds a size limit; send less data, or raise `message.max.bytes` on the client or broker, or `max.message.bytes` on the topic\0\
-a record or batch exceeds the size limit and was not stored; send less data, or raise `max.message.bytes`\0\
 another controller has taken over; stop acting as controller\0\
-the metadata of a committed offset is too long; shorten the metadata\0\
+the metadata of a committed offset is too long, but the offsets of other partitions may have been committed; shorten the metadata\0\
 the connection was lost before the response arrived; refresh metadata, and verify any write before retrying\0\
 the coordinator is still loading its log; wait, then retry the same commit\0\
-the coordinator is still loading its log and refused the request; wait, then retry\0\
 no coordinator is available, but a commit may already be in the coordinator's log; find the coordinator, then retry only the same commit\0\
 the broker is not, or is no longer, the coordinator, but a commit may already be in its log; find the coordinator, then retry the same commit\0\
 the topic name is invalid, or the topic is internal; use another name\0\
-the last attempt failed with INVALID_TOPIC_EXCEPTION, but an earlier one may have been stored; verify any write before retrying\0\
 the batch is larger than a log segment; send smaller batches\0\
-the batch is larger than a log segment and was not stored; send smaller batches\0\
 fewer replicas are in sync than `min.insync.replicas`, and an earlier attempt by the client may have been stored; wait for the replicas, then verify any write before retrying\0\
-fewer replicas are in sync than `min.insync.replicas`, so the write was rejected; wait for the replicas, then retry\0\
 the leader stored the record, but too few replicas have it, so it may still be lost; wait for the replicas, then verify the write before retrying\0\
 `acks` is invalid; set `acks` to -1, 0 or 1\0\
-the last attempt failed with INVALID_REQUIRED_ACKS, but an earlier one may have been stored; verify any write before retrying\0\
 the group has rebalanced without this member; rejoin, and continue from the committed offsets\0\
-the group has rebalanced without this member and refused the commit; rejoin, and continue from the committed offsets\0\
 the member has no assignor in common with the rest of its group; configure a common assignor\0\
 the group ID is empty or invalid; set a valid `group.id`\0\
 the coordinator has removed this member from the group; rejoin with a new member ID, and continue from the committed offsets\0\
-the coordinator removed this member from the group and rejected the commit; rejoin with a new member ID, and continue from the committed offsets\0\
 `session.timeout.ms` is outside the broker's limits; use a value in the allowed range\0\
 the group is rebalancing; poll to rejoin, then commit offsets for the partitions that are still assigned\0\
-the group is rebalancing, so the commit was rejected; poll to rejoin, then commit offsets for the partitions that are still assigned\0\
 the commit is too large for the coordinator's log; include fewer partitions or less metadata in each commit\0\
 the principal is not authorized to access the topic; grant the required permission\0\
-the principal is not authorized to access the topic, so the request was rejected; grant the required permission\0\
 the principal is not authorized to access the group; grant the required permission\0\
 the principal is not authorized to perform this cluster operation; grant the required permission\0\
 a record's timestamp is outside the range that the topic accepts; fix the clock or the record\0\
-a record's timestamp is outside the range that the topic accepts, so its batch was not stored; correct the clock or the record\0\
 the broker does not support this SASL mechanism and will close the connection; use a supported mechanism\0\
 the request is invalid in the current SASL state, so the broker will close the connection; complete the authentication that the broker expects first\0\
 the broker does not support this API or API version; upgrade the client or the broker, whichever is older\0\
@@ -1263,11 +1116,8 @@ the replica assignment is invalid; check the list of replicas\0\
 a setting is invalid; check its name and value\0\
 the node is not, or is no longer, the active controller, but the change may already be in its log; find the controller, and verify the change before retrying\0\
 the request is malformed or inconsistent; check its fields and the client version\0\
-the last attempt failed with INVALID_REQUEST, but an earlier one may have been stored; verify any write before retrying\0\
 the topic's message format is too old for this request; upgrade the message format\0\
-the last attempt failed with UNSUPPORTED_FOR_MESSAGE_FORMAT, but an earlier one may have been stored; verify any write before retrying\0\
 the request violates a cluster policy; change the request or the policy\0\
-the last attempt failed with POLICY_VIOLATION, but an earlier one may have been stored; verify any write before retrying\0\
 the batch is out of sequence, perhaps because an earlier attempt was stored or forgotten; verify the write, then use a new producer\0\
 an earlier attempt already stored the batch; treat the batch as written\0\
 the producer epoch is stale, because of another instance or a transaction timeout; abort the transaction, check for another instance, and verify the writes\0\
@@ -1278,7 +1128,6 @@ another operation on the transaction, perhaps its commit, is in progress; retry 
 another coordinator took over, and some transaction markers may have been written; leave the transaction to the new coordinator\0\
 the principal is not authorized to use the transactional ID; grant the required permission\0\
 the cluster has no authorizer, so ACLs are unavailable; configure an authorizer\0\
-the last attempt failed with SECURITY_DISABLED, but an earlier one may have been stored; verify any write before retrying\0\
 this part of the request was skipped because another part failed; fix the failed part first\0\
 the leader's disk failed, and with `acks=all` the record may have been stored; refresh metadata, and verify any write before retrying\0\
 the leader's disk failed during the append or while waiting for followers; refresh metadata, and verify the write before retrying\0\
@@ -1302,7 +1151,6 @@ topic deletion is disabled; set `delete.topic.enable`\0\
 the client's leader epoch is older than the broker's; refresh metadata\0\
 the client's leader epoch is newer than the broker's; wait until the broker catches up\0\
 the client is too old for the topic's compression codec; upgrade the client, or choose another codec\0\
-the last attempt failed with UNSUPPORTED_COMPRESSION_TYPE, but an earlier one may have been stored; verify any write before retrying\0\
 the broker has re-registered since sending the request; stop using the old epoch\0\
 the new leader's high watermark has not caught up yet; retry shortly\0\
 the coordinator assigned a member ID; rejoin with that ID\0\
@@ -1314,7 +1162,6 @@ the requested replica is already the leader; no action is needed\0\
 no reassignment is in progress, perhaps because an earlier attempt cancelled it; treat the reassignment as no longer running\0\
 the group is subscribed to the topic, so its offsets cannot be deleted; stop the group's members first\0\
 a record failed validation on the broker, for example because it has no key; correct that record\0\
-a record failed validation on the broker, so its batch was not stored; correct that record\0\
 the offsets belong to a pending transaction; retry shortly\0\
 the mutation quota was exceeded; wait for the throttle time given in the response\0\
 a newer producer with the same `transactional.id` has taken over and now determines the outcome of pending writes; stop this producer, and do not recreate it\0\
@@ -1341,7 +1188,6 @@ the coordinator fenced this member; abandon all partitions, rejoin, and continue
 another member still holds this instance ID; wait until that member leaves, or give each member a unique ID\0\
 the group does not support this assignor; use one that the broker supports\0\
 the member has not received its latest assignment; wait for the next heartbeat, then commit offsets for the partitions that are still assigned\0\
-the member has not received its latest assignment, so the commit was rejected; wait for the next heartbeat, then commit offsets for the partitions that are still assigned\0\
 the request was sent to a broker instead of a controller, or vice versa; send the request to the correct type of endpoint\0\
 this endpoint type is not supported yet; use another endpoint\0\
 the controller ID is not known; refresh metadata\0\
@@ -1349,7 +1195,6 @@ the client metrics subscription is outdated; get a new subscription, then push t
 the client metrics exceed the broker's size limit; push fewer metrics\0\
 the controller rejected the broker's registration; check the broker's listeners and supported features\0\
 the transaction can no longer be committed; abort the transaction, then retry it with the same producer\0\
-the last attempt failed with TRANSACTION_ABORTABLE, but an earlier one may have been stored; verify any write before retrying\0\
 the record cannot be acknowledged because its lock expired or it was already acknowledged; be prepared for the record to be redelivered\0\
 the broker dropped the share session and released its records; start a new session, and expect redeliveries\0\
 the share session epoch is invalid, perhaps because an earlier attempt was applied; start a new session, and expect redeliveries\0\
@@ -1367,82 +1212,80 @@ the group was not deleted; fix the problem described in the error message, then 
 the broker could not store the topology description; check the error message, and describe the group before retrying\0\
 no controller has this ID, perhaps because an earlier attempt unregistered it; treat the controller as removed, or check the ID\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 234] = [
-    0, 150, 283, 400, 506, 625, 774, 877, 985, 1089, 1238, 1306, 1382, 1487, 1628, 1687, 1775, 1896, 2008, 2081, 2198,
-    2308, 2418, 2507, 2550, 2660, 2762, 2829, 2880, 2975, 3097, 3160, 3209, 3285, 3336, 3451, 3548, 3621, 3711, 3784,
-    3884, 3992, 4079, 4130, 4182, 4266, 4354, 4439, 4526, 4596, 4643, 4688, 4799, 4852, 4978, 5115, 5235, 5366, 5478,
-    5582, 5703, 5764, 5852, 6026, 6170, 6308, 6361, 6449, 6615, 6748, 6874, 7020, 7063, 7139, 7321, 7436, 7597, 7769,
-    7910, 7967, 8039, 8157, 8300, 8404, 8517, 8563, 8638, 8784, 8890, 8951, 9020, 9128, 9203, 9286, 9423, 9565, 9635,
-    9763, 9824, 9904, 10079, 10195, 10341, 10385, 10511, 10605, 10722, 10815, 10872, 10997, 11142, 11228, 11333,
-    11466, 11574, 11657, 11769, 11852, 11949, 12043, 12170, 12275, 12424, 12530, 12650, 12807, 12919, 12981, 13028,
-    13186, 13268, 13388, 13471, 13606, 13678, 13799, 13931, 14003, 14159, 14326, 14496, 14567, 14666, 14794, 14885,
-    14965, 15087, 15179, 15313, 15443, 15496, 15585, 15715, 15800, 15859, 15947, 16037, 16134, 16229, 16279, 16325,
-    16379, 16502, 16582, 16660, 16754, 16808, 16879, 16966, 17067, 17200, 17281, 17350, 17408, 17484, 17569, 17705,
-    17773, 17838, 17963, 18066, 18163, 18254, 18313, 18395, 18553, 18659, 18716, 18793, 18864, 18991, 19100, 19238,
-    19294, 19366, 19482, 19546, 19610, 19692, 19775, 19840, 19927, 20017, 20123, 20189, 20297, 20405, 20480, 20623,
-    20794, 20916, 20978, 21027, 21124, 21194, 21297, 21401, 21527, 21663, 21771, 21900, 21966, 22031, 22134, 22255,
-    22305, 22377, 22440, 22519, 22571, 22664, 22750, 22867, 22995,
+static MESSAGES_AT: [u32; 209] = [
+    0, 150, 283, 400, 506, 625, 774, 877, 985, 1089, 1238, 1306, 1382, 1523, 1582, 1703, 1776, 1886, 1996, 2085, 2128,
+    2238, 2305, 2356, 2451, 2573, 2636, 2685, 2761, 2812, 2927, 3024, 3097, 3187, 3260, 3360, 3468, 3555, 3606, 3658,
+    3742, 3830, 3915, 4002, 4072, 4119, 4164, 4275, 4328, 4454, 4591, 4711, 4842, 4954, 5058, 5179, 5240, 5328, 5502,
+    5646, 5784, 5837, 5925, 6091, 6224, 6350, 6496, 6539, 6615, 6797, 6958, 7130, 7309, 7366, 7438, 7556, 7699, 7834,
+    7947, 7993, 8068, 8214, 8275, 8405, 8513, 8588, 8725, 8867, 8937, 8998, 9173, 9319, 9363, 9457, 9550, 9607, 9732,
+    9818, 9923, 10031, 10114, 10197, 10294, 10388, 10493, 10642, 10748, 10868, 11025, 11137, 11199, 11246, 11404,
+    11486, 11569, 11641, 11773, 11845, 12001, 12168, 12338, 12409, 12508, 12636, 12727, 12807, 12899, 13033, 13163,
+    13216, 13305, 13435, 13520, 13579, 13667, 13757, 13854, 13949, 13999, 14045, 14099, 14222, 14302, 14380, 14474,
+    14528, 14599, 14686, 14787, 14868, 14937, 14995, 15071, 15156, 15292, 15360, 15425, 15550, 15653, 15750, 15809,
+    15891, 16049, 16155, 16212, 16289, 16360, 16487, 16596, 16734, 16790, 16862, 16978, 17042, 17106, 17188, 17271,
+    17336, 17423, 17513, 17619, 17685, 17793, 17901, 17976, 18119, 18241, 18303, 18352, 18449, 18519, 18622, 18726,
+    18862, 18970, 19099, 19165, 19230, 19333, 19454, 19504, 19576, 19639, 19718, 19770, 19863, 19949, 20066, 20194,
 ];
 static NAME_SLOTS: [Slot; 242] = [
-    Slot::new(2519, 27, 140), Slot::new(4254, 19, 213), Slot::new(1717, 18, 104), Slot::new(3059, 18, 161),
-    Slot::new(2740, 17, 149), Slot::new(3715, 21, 190), Slot::new(3986, 18, 201), Slot::new(9, 16, 1),
-    Slot::new(3152, 23, 165), Slot::new(3645, 23, 187), Slot::new(35, 5, 3), Slot::new(3829, 29, 195),
-    Slot::new(2700, 19, 147), Slot::new(4961, 17, 34), Slot::new(1800, 17, 108), Slot::new(2785, 19, 151),
-    Slot::new(653, 22, 47), Slot::new(4877, 23, 18), Slot::new(3790, 21, 193), Slot::new(2602, 37, 143),
-    Slot::new(876, 16, 64), Slot::new(855, 7, 62), Slot::new(1904, 26, 113), Slot::new(1364, 25, 89),
-    Slot::new(2077, 26, 120), Slot::new(1175, 22, 80), Slot::new(3294, 20, 171), Slot::new(3043, 15, 160),
-    Slot::new(4449, 15, 222), Slot::new(1860, 21, 111), Slot::new(4659, 42, 231), Slot::new(2571, 30, 142),
-    Slot::new(2183, 26, 125), Slot::new(3591, 15, 184), Slot::new(5064, 17, 64), Slot::new(934, 25, 68),
-    Slot::new(4943, 17, 26), Slot::new(5144, 11, 73), Slot::new(536, 16, 40), Slot::new(26, 8, 2),
-    Slot::new(4157, 24, 209), Slot::new(1154, 20, 79), Slot::new(499, 15, 37), Slot::new(2299, 30, 131),
-    Slot::new(3565, 25, 183), Slot::new(82, 8, 7), Slot::new(2995, 24, 158), Slot::new(3626, 18, 186),
-    Slot::new(676, 8, 48), Slot::new(5082, 25, 66), Slot::new(515, 10, 38), Slot::new(4182, 25, 210),
-    Slot::new(4274, 20, 214), Slot::new(340, 14, 27), Slot::new(1283, 21, 85), Slot::new(244, 12, 18),
-    Slot::new(5239, 16, 88), Slot::new(3315, 18, 172), Slot::new(4832, 23, 16), Slot::new(2861, 26, 154),
-    Slot::new(785, 18, 58), Slot::new(1022, 15, 73), Slot::new(4360, 23, 218), Slot::new(3196, 20, 167),
-    Slot::new(1466, 25, 93), Slot::new(5127, 7, 70), Slot::new(728, 6, 53), Slot::new(1262, 20, 84),
-    Slot::new(2164, 18, 124), Slot::new(863, 12, 63), Slot::new(4339, 20, 217), Slot::new(5353, 19, 183),
-    Slot::new(5178, 16, 78), Slot::new(1341, 22, 88), Slot::new(136, 18, 11), Slot::new(3365, 22, 174),
-    Slot::new(281, 11, 21), Slot::new(2267, 15, 129), Slot::new(3692, 22, 189), Slot::new(4769, 19, 0),
-    Slot::new(632, 20, 46), Slot::new(2143, 20, 123), Slot::new(4230, 23, 212), Slot::new(2104, 18, 121),
-    Slot::new(3930, 26, 199), Slot::new(771, 13, 57), Slot::new(4637, 21, 230), Slot::new(4412, 18, 220),
-    Slot::new(1054, 26, 75), Slot::new(1600, 19, 99), Slot::new(4098, 20, 206), Slot::new(5311, 25, 94),
-    Slot::new(5005, 13, 42), Slot::new(2395, 28, 135), Slot::new(174, 3, 13), Slot::new(4856, 20, 18),
-    Slot::new(611, 20, 45), Slot::new(409, 18, 31), Slot::new(2491, 27, 139), Slot::new(2210, 26, 126),
-    Slot::new(5279, 31, 93), Slot::new(3407, 30, 176), Slot::new(997, 4, 71), Slot::new(960, 15, 69),
-    Slot::new(804, 18, 59), Slot::new(553, 20, 41), Slot::new(696, 6, 50), Slot::new(3512, 14, 180),
-    Slot::new(714, 13, 52), Slot::new(893, 5, 65), Slot::new(5220, 18, 86), Slot::new(4055, 19, 204),
-    Slot::new(63, 18, 6), Slot::new(5043, 20, 60), Slot::new(4295, 21, 215), Slot::new(2012, 28, 117),
-    Slot::new(4811, 20, 4), Slot::new(2888, 31, 155), Slot::new(482, 16, 36), Slot::new(3217, 28, 168),
-    Slot::new(3884, 21, 197), Slot::new(2640, 17, 144), Slot::new(3078, 26, 162), Slot::new(5195, 24, 80),
-    Slot::new(41, 10, 4), Slot::new(4119, 18, 207), Slot::new(5337, 15, 95), Slot::new(2805, 24, 152),
-    Slot::new(1408, 28, 91), Slot::new(3737, 33, 191), Slot::new(3458, 27, 178), Slot::new(1135, 18, 78),
-    Slot::new(270, 10, 20), Slot::new(355, 12, 28), Slot::new(839, 15, 61), Slot::new(457, 6, 34),
-    Slot::new(4901, 17, 20), Slot::new(1836, 23, 110), Slot::new(3607, 18, 185), Slot::new(305, 12, 23),
-    Slot::new(1556, 21, 97), Slot::new(1931, 26, 114), Slot::new(4979, 25, 41), Slot::new(4384, 27, 219),
-    Slot::new(526, 9, 39), Slot::new(3906, 23, 198), Slot::new(3105, 27, 163), Slot::new(735, 12, 54),
-    Slot::new(4731, 18, 0), Slot::new(208, 17, 16), Slot::new(4750, 18, 0), Slot::new(1673, 21, 102),
-    Slot::new(1755, 27, 106), Slot::new(5156, 21, 75), Slot::new(1492, 15, 94), Slot::new(2237, 14, 127),
-    Slot::new(2424, 25, 136), Slot::new(1508, 23, 95), Slot::new(976, 20, 70), Slot::new(2547, 23, 141),
-    Slot::new(3275, 18, 170), Slot::new(4609, 27, 229), Slot::new(2676, 23, 146), Slot::new(3771, 18, 192),
-    Slot::new(368, 17, 29), Slot::new(1640, 32, 101), Slot::new(5019, 23, 54), Slot::new(3542, 22, 182),
-    Slot::new(2041, 17, 118), Slot::new(1244, 17, 83), Slot::new(685, 10, 49), Slot::new(592, 18, 44),
-    Slot::new(4024, 30, 203), Slot::new(2123, 19, 122), Slot::new(4208, 21, 211), Slot::new(4465, 15, 223),
-    Slot::new(2830, 30, 153), Slot::new(4431, 17, 221), Slot::new(764, 6, 56), Slot::new(823, 15, 60),
-    Slot::new(5256, 22, 91), Slot::new(0, 8, 0), Slot::new(586, 5, 43), Slot::new(428, 18, 32),
-    Slot::new(3859, 24, 196), Slot::new(3388, 18, 175), Slot::new(2361, 16, 133), Slot::new(4789, 21, 1),
-    Slot::new(2252, 14, 128), Slot::new(2920, 36, 156), Slot::new(5108, 18, 67), Slot::new(4075, 22, 205),
-    Slot::new(2450, 22, 137), Slot::new(5135, 8, 71), Slot::new(3334, 30, 173), Slot::new(4702, 28, 232),
-    Slot::new(3176, 19, 166), Slot::new(1985, 26, 116), Slot::new(4529, 24, 226), Slot::new(4481, 26, 224),
-    Slot::new(386, 22, 30), Slot::new(121, 14, 10), Slot::new(3020, 22, 159), Slot::new(3438, 19, 177),
-    Slot::new(574, 11, 42), Slot::new(3812, 16, 194), Slot::new(899, 18, 66), Slot::new(1783, 16, 107),
-    Slot::new(1002, 19, 72), Slot::new(178, 14, 14), Slot::new(4508, 20, 225), Slot::new(318, 4, 24),
-    Slot::new(4554, 30, 227), Slot::new(1390, 17, 90), Slot::new(3486, 25, 179), Slot::new(918, 15, 67),
-    Slot::new(2758, 26, 150), Slot::new(4919, 23, 21), Slot::new(748, 15, 55), Slot::new(447, 9, 33),
-    Slot::new(464, 17, 35), Slot::new(703, 10, 51), Slot::new(3669, 22, 188), Slot::new(2473, 17, 138),
-    Slot::new(3133, 18, 164), Slot::new(328, 11, 26), Slot::new(4005, 18, 202), Slot::new(91, 14, 8),
-    Slot::new(293, 11, 22), Slot::new(4585, 23, 228), Slot::new(1305, 17, 86), Slot::new(2957, 37, 157),
-    Slot::new(3957, 28, 200), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
+    Slot::new(2130, 27, 120), Slot::new(3784, 19, 189), Slot::new(1496, 18, 92), Slot::new(2652, 18, 140),
+    Slot::new(2333, 17, 128), Slot::new(3264, 21, 167), Slot::new(3535, 18, 178), Slot::new(9, 16, 1),
+    Slot::new(2745, 23, 144), Slot::new(3194, 23, 164), Slot::new(35, 5, 3), Slot::new(3378, 29, 172),
+    Slot::new(2293, 19, 126), Slot::new(4469, 17, 29), Slot::new(1560, 17, 95), Slot::new(2378, 19, 130),
+    Slot::new(583, 22, 42), Slot::new(4385, 23, 15), Slot::new(3339, 21, 170), Slot::new(2213, 37, 123),
+    Slot::new(806, 16, 59), Slot::new(785, 7, 57), Slot::new(1624, 26, 98), Slot::new(1260, 25, 82),
+    Slot::new(1752, 26, 103), Slot::new(1089, 22, 74), Slot::new(2858, 20, 149), Slot::new(2636, 15, 139),
+    Slot::new(3957, 15, 197), Slot::new(1602, 21, 97), Slot::new(4167, 42, 206), Slot::new(2182, 30, 122),
+    Slot::new(1858, 26, 108), Slot::new(3140, 15, 161), Slot::new(4572, 17, 59), Slot::new(864, 25, 63),
+    Slot::new(4451, 17, 21), Slot::new(4652, 11, 68), Slot::new(466, 16, 35), Slot::new(26, 8, 2),
+    Slot::new(3687, 24, 185), Slot::new(1068, 20, 73), Slot::new(429, 15, 32), Slot::new(1958, 30, 113),
+    Slot::new(3114, 25, 160), Slot::new(82, 8, 7), Slot::new(2588, 24, 137), Slot::new(3175, 18, 163),
+    Slot::new(606, 8, 43), Slot::new(4590, 25, 61), Slot::new(445, 10, 33), Slot::new(3712, 25, 186),
+    Slot::new(3804, 20, 190), Slot::new(270, 14, 22), Slot::new(1197, 21, 79), Slot::new(192, 12, 15),
+    Slot::new(4747, 16, 81), Slot::new(2879, 18, 150), Slot::new(4340, 23, 14), Slot::new(2454, 26, 133),
+    Slot::new(715, 18, 53), Slot::new(952, 15, 68), Slot::new(3868, 23, 193), Slot::new(2789, 20, 146),
+    Slot::new(1333, 25, 85), Slot::new(4635, 7, 65), Slot::new(658, 6, 48), Slot::new(1176, 20, 78),
+    Slot::new(1839, 18, 107), Slot::new(793, 12, 58), Slot::new(3847, 20, 192), Slot::new(4861, 19, 160),
+    Slot::new(4686, 16, 72), Slot::new(1237, 22, 81), Slot::new(136, 18, 11), Slot::new(2929, 22, 152),
+    Slot::new(216, 11, 17), Slot::new(1942, 15, 112), Slot::new(3241, 22, 166), Slot::new(4277, 19, 0),
+    Slot::new(562, 20, 41), Slot::new(1818, 20, 106), Slot::new(3760, 23, 188), Slot::new(1779, 18, 104),
+    Slot::new(3479, 26, 176), Slot::new(701, 13, 52), Slot::new(4145, 21, 205), Slot::new(3920, 18, 195),
+    Slot::new(968, 26, 69), Slot::new(1421, 19, 89), Slot::new(3647, 20, 183), Slot::new(4819, 25, 86),
+    Slot::new(4513, 13, 37), Slot::new(2006, 28, 115), Slot::new(155, 3, 12), Slot::new(4364, 20, 15),
+    Slot::new(541, 20, 40), Slot::new(339, 18, 26), Slot::new(2102, 27, 119), Slot::new(1885, 26, 109),
+    Slot::new(4787, 31, 85), Slot::new(2971, 30, 154), Slot::new(927, 4, 66), Slot::new(890, 15, 64),
+    Slot::new(734, 18, 54), Slot::new(483, 20, 36), Slot::new(626, 6, 45), Slot::new(3076, 14, 158),
+    Slot::new(644, 13, 47), Slot::new(823, 5, 60), Slot::new(4728, 18, 80), Slot::new(3604, 19, 181),
+    Slot::new(63, 18, 6), Slot::new(4551, 20, 55), Slot::new(3825, 21, 191), Slot::new(1705, 28, 101),
+    Slot::new(4319, 20, 4), Slot::new(2481, 31, 134), Slot::new(412, 16, 31), Slot::new(2810, 28, 147),
+    Slot::new(3433, 21, 174), Slot::new(2251, 17, 124), Slot::new(2671, 26, 141), Slot::new(4703, 24, 74),
+    Slot::new(41, 10, 4), Slot::new(3668, 18, 184), Slot::new(4845, 15, 87), Slot::new(2398, 24, 131),
+    Slot::new(1304, 28, 84), Slot::new(3286, 33, 168), Slot::new(3022, 27, 156), Slot::new(1049, 18, 72),
+    Slot::new(205, 10, 16), Slot::new(285, 12, 23), Slot::new(769, 15, 56), Slot::new(387, 6, 29),
+    Slot::new(4409, 17, 16), Slot::new(1578, 23, 96), Slot::new(3156, 18, 162), Slot::new(240, 12, 19),
+    Slot::new(1399, 21, 88), Slot::new(1651, 26, 99), Slot::new(4487, 25, 36), Slot::new(3892, 27, 194),
+    Slot::new(456, 9, 34), Slot::new(3455, 23, 175), Slot::new(2698, 27, 142), Slot::new(665, 12, 49),
+    Slot::new(4239, 18, 0), Slot::new(174, 17, 14), Slot::new(4258, 18, 0), Slot::new(1474, 21, 91),
+    Slot::new(1515, 27, 93), Slot::new(4664, 21, 69), Slot::new(1359, 15, 86), Slot::new(1912, 14, 110),
+    Slot::new(2035, 25, 116), Slot::new(1375, 23, 87), Slot::new(906, 20, 65), Slot::new(2158, 23, 121),
+    Slot::new(2839, 18, 148), Slot::new(4117, 27, 204), Slot::new(2269, 23, 125), Slot::new(3320, 18, 169),
+    Slot::new(298, 17, 24), Slot::new(1441, 32, 90), Slot::new(4527, 23, 49), Slot::new(3091, 22, 159),
+    Slot::new(1734, 17, 102), Slot::new(1158, 17, 77), Slot::new(615, 10, 44), Slot::new(522, 18, 39),
+    Slot::new(3573, 30, 180), Slot::new(1798, 19, 105), Slot::new(3738, 21, 187), Slot::new(3973, 15, 198),
+    Slot::new(2423, 30, 132), Slot::new(3939, 17, 196), Slot::new(694, 6, 51), Slot::new(753, 15, 55),
+    Slot::new(4764, 22, 84), Slot::new(0, 8, 0), Slot::new(516, 5, 38), Slot::new(358, 18, 27),
+    Slot::new(3408, 24, 173), Slot::new(2952, 18, 153), Slot::new(1989, 16, 114), Slot::new(4297, 21, 1),
+    Slot::new(1927, 14, 111), Slot::new(2513, 36, 135), Slot::new(4616, 18, 62), Slot::new(3624, 22, 182),
+    Slot::new(2061, 22, 117), Slot::new(4643, 8, 66), Slot::new(2898, 30, 151), Slot::new(4210, 28, 207),
+    Slot::new(2769, 19, 145), Slot::new(1678, 26, 100), Slot::new(4037, 24, 201), Slot::new(3989, 26, 199),
+    Slot::new(316, 22, 25), Slot::new(121, 14, 10), Slot::new(2613, 22, 138), Slot::new(3002, 19, 155),
+    Slot::new(504, 11, 37), Slot::new(3361, 16, 171), Slot::new(829, 18, 61), Slot::new(1543, 16, 94),
+    Slot::new(932, 19, 67), Slot::new(159, 14, 13), Slot::new(4016, 20, 200), Slot::new(253, 4, 20),
+    Slot::new(4062, 30, 202), Slot::new(1286, 17, 83), Slot::new(3050, 25, 157), Slot::new(848, 15, 62),
+    Slot::new(2351, 26, 129), Slot::new(4427, 23, 17), Slot::new(678, 15, 50), Slot::new(377, 9, 28),
+    Slot::new(394, 17, 30), Slot::new(633, 10, 46), Slot::new(3218, 22, 165), Slot::new(2084, 17, 118),
+    Slot::new(2726, 18, 143), Slot::new(258, 11, 21), Slot::new(3554, 18, 179), Slot::new(91, 14, 8),
+    Slot::new(228, 11, 18), Slot::new(4093, 23, 203), Slot::new(1219, 17, 80), Slot::new(2550, 37, 136),
+    Slot::new(3506, 28, 177), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
     Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0), Slot::new(0, 8, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 256] = [
@@ -1458,8 +1301,8 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     65534, 65518, 0, 119, 190, 0, 0, 70, 205,
 ];
 static ALIAS_ROWS: [u16; 32] = [
-    0, 0, 0, 1, 4, 16, 18, 18, 20, 21, 26, 34, 41, 42, 54, 60, 64, 66, 67, 70, 71, 73, 75, 78, 80, 86, 88, 91, 93, 94,
-    95, 183,
+    0, 0, 0, 1, 4, 14, 15, 15, 16, 17, 21, 29, 36, 37, 49, 55, 59, 61, 62, 65, 66, 68, 69, 72, 74, 80, 81, 84, 85, 86,
+    87, 160,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -1467,14 +1310,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "kafka",
     source: "kafka-clients 4.4.0, librdkafka 2.0.2 to 2.16.0, kafka-python 3.0.12",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

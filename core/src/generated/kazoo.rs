@@ -4,114 +4,112 @@
 //! The `*Exception` names kept for compatibility refer to the same classes, so they are aliases. The three
 //! handler timeouts and ForceRetryError are not subclasses of KazooException.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `KazooException`: a kazoo operation failed; check the exception's subclass, and verify any write before retrying.
-pub const KAZOO_EXCEPTION: i32 = 1;
+pub const KAZOO_EXCEPTION: Code = Code::new(DOMAIN, 1);
 /// `ZookeeperError`: a ZooKeeper call failed; check the exception's subclass or error code, and verify any write before retrying.
-pub const ZOOKEEPER_ERROR: i32 = 2;
+pub const ZOOKEEPER_ERROR: Code = Code::new(DOMAIN, 2);
 /// `CancelledError`: the wait was cancelled and the lock or semaphore is not held, but its contender node may remain; try to acquire it again using the same object, or delete the node.
-pub const CANCELLED_ERROR: i32 = 3;
+pub const CANCELLED_ERROR: Code = Code::new(DOMAIN, 3);
 /// `ConfigurationError`: a client option is invalid, or the chroot was changed while the client was running; check the client's options.
-pub const CONFIGURATION_ERROR: i32 = 4;
+pub const CONFIGURATION_ERROR: Code = Code::new(DOMAIN, 4);
 /// `ZookeeperStoppedError`: the client is stopped (unused in current releases); start it again. No current release sends it.
-pub const ZOOKEEPER_STOPPED_ERROR: i32 = 5;
+pub const ZOOKEEPER_STOPPED_ERROR: Code = Code::new(DOMAIN, 5);
 /// `ConnectionDropped`: the socket loop lost its connection, and callers see ConnectionLoss; verify any pending writes.
-pub const CONNECTION_DROPPED: i32 = 6;
+pub const CONNECTION_DROPPED: Code = Code::new(DOMAIN, 6);
 /// `LockTimeout`: the lock was not acquired in time, but its contender node may remain queued; retry with the same object, which reuses the node.
-pub const LOCK_TIMEOUT: i32 = 7;
+pub const LOCK_TIMEOUT: Code = Code::new(DOMAIN, 7);
 /// `WriterNotClosedException`: the connection thread did not stop in time and may still send queued requests; wait before reusing the client, and verify any write before retrying.
-pub const WRITER_NOT_CLOSED_EXCEPTION: i32 = 8;
+pub const WRITER_NOT_CLOSED_EXCEPTION: Code = Code::new(DOMAIN, 8);
 /// `SASLException`: SASL failed on the client because of a missing library or a mechanism error; check the SASL configuration.
-pub const SASL_EXCEPTION: i32 = 9;
+pub const SASL_EXCEPTION: Code = Code::new(DOMAIN, 9);
 /// `ConnectionClosedError`: the client was stopped or closed, possibly just after sending the request; restart or recreate the client, then verify any write before retrying.
-pub const CONNECTION_CLOSED_ERROR: i32 = 10;
+pub const CONNECTION_CLOSED_ERROR: Code = Code::new(DOMAIN, 10);
 /// `ForceRetryError`: a recipe requested another attempt; run it inside `KazooRetry`.
-pub const FORCE_RETRY_ERROR: i32 = 11;
+pub const FORCE_RETRY_ERROR: Code = Code::new(DOMAIN, 11);
 /// `RetryFailedError`: KazooRetry gave up, and an attempt may have been applied; check the chained cause, treat the session and its locks as lost, and verify any write before retrying.
-pub const RETRY_FAILED_ERROR: i32 = 12;
+pub const RETRY_FAILED_ERROR: Code = Code::new(DOMAIN, 12);
 /// `InterruptedError`: the interrupt callback ended the retries, and an attempt may have been applied; treat the session and its locks as lost, and verify any write before retrying.
-pub const INTERRUPTED_ERROR: i32 = 13;
+pub const INTERRUPTED_ERROR: Code = Code::new(DOMAIN, 13);
 /// `KazooTimeoutError`: the client timed out waiting for a connection or result, and the request is still in flight; verify any write before retrying.
-pub const KAZOO_TIMEOUT_ERROR: i32 = 14;
+pub const KAZOO_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 14);
 /// `TimeoutError`: the eventlet handler timed out, and the request may still be applied; verify any write before retrying.
-pub const TIMEOUT_ERROR: i32 = 15;
+pub const TIMEOUT_ERROR: Code = Code::new(DOMAIN, 15);
 /// `SequentialGeventHandler.timeout_exception`: the gevent handler raised a timeout, which `except Exception` does not catch; catch the exception by name, and verify any write before retrying.
-pub const SEQUENTIAL_GEVENT_HANDLER_TIMEOUT_EXCEPTION: i32 = 16;
+pub const SEQUENTIAL_GEVENT_HANDLER_TIMEOUT_EXCEPTION: Code = Code::new(DOMAIN, 16);
 /// `RWServerAvailable`: the client found a read-write server and is switching to it; no action is needed.
-pub const RW_SERVER_AVAILABLE: i32 = 17;
+pub const RW_SERVER_AVAILABLE: Code = Code::new(DOMAIN, 17);
 /// `RolledBackError`: this operation was rolled back because a later one in the multi failed; fix the failed operation, then retry the multi.
-pub const ROLLED_BACK_ERROR: i32 = 18;
+pub const ROLLED_BACK_ERROR: Code = Code::new(DOMAIN, 18);
 /// `SystemZookeeperError`: the client ran out of memory or a system call failed; check errno and the host, and verify any pending writes.
-pub const SYSTEM_ZOOKEEPER_ERROR: i32 = 19;
+pub const SYSTEM_ZOOKEEPER_ERROR: Code = Code::new(DOMAIN, 19);
 /// `RuntimeInconsistency`: replies arrived out of order and the connection was closed; keep using the handle, which reconnects automatically, and verify any write before retrying.
-pub const RUNTIME_INCONSISTENCY: i32 = 20;
+pub const RUNTIME_INCONSISTENCY: Code = Code::new(DOMAIN, 20);
 /// `DataInconsistency`: the server's data is inconsistent; stop writing and check the server's snapshots and logs. No current release sends it.
-pub const DATA_INCONSISTENCY: i32 = 21;
+pub const DATA_INCONSISTENCY: Code = Code::new(DOMAIN, 21);
 /// `ConnectionLoss`: the connection was lost or no server responded; keep using the same handle, and verify any write before retrying.
-pub const CONNECTION_LOSS: i32 = 22;
+pub const CONNECTION_LOSS: Code = Code::new(DOMAIN, 22);
 /// `MarshallingError`: the request or reply could not be encoded or decoded; check that the client and server versions match, and verify any write before retrying.
-pub const MARSHALLING_ERROR: i32 = 23;
+pub const MARSHALLING_ERROR: Code = Code::new(DOMAIN, 23);
 /// `UnimplementedError`: the operation is unsupported or disabled on the server; upgrade the server or enable the operation.
-pub const UNIMPLEMENTED_ERROR: i32 = 24;
+pub const UNIMPLEMENTED_ERROR: Code = Code::new(DOMAIN, 24);
 /// `OperationTimeoutError`: the server did not respond within the read timeout; keep using the handle, which reconnects automatically, and verify any write before retrying.
-pub const OPERATION_TIMEOUT_ERROR: i32 = 25;
+pub const OPERATION_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 25);
 /// `BadArgumentsError`: a path, flag, TTL or configuration string is invalid; check the arguments.
-pub const BAD_ARGUMENTS_ERROR: i32 = 26;
+pub const BAD_ARGUMENTS_ERROR: Code = Code::new(DOMAIN, 26);
 /// `UnknownSessionError`: the server does not recognize the session ID; open a new session.
-pub const UNKNOWN_SESSION_ERROR: i32 = 27;
+pub const UNKNOWN_SESSION_ERROR: Code = Code::new(DOMAIN, 27);
 /// `NewConfigNoQuorumError`: too few servers in the new ensemble are connected and in sync; start the remaining servers, then retry.
-pub const NEW_CONFIG_NO_QUORUM_ERROR: i32 = 28;
+pub const NEW_CONFIG_NO_QUORUM_ERROR: Code = Code::new(DOMAIN, 28);
 /// `ReconfigInProcessError`: another reconfiguration is in progress; retry when it finishes.
-pub const RECONFIG_IN_PROCESS_ERROR: i32 = 29;
+pub const RECONFIG_IN_PROCESS_ERROR: Code = Code::new(DOMAIN, 29);
 /// `APIError`: this code is a range marker that no server sends; treat the outcome as unknown.
-pub const API_ERROR: i32 = 30;
+pub const API_ERROR: Code = Code::new(DOMAIN, 30);
 /// `NoNodeError`: the node or its parent does not exist, or an earlier attempt deleted it; if you were deleting the node, treat this as success; otherwise, create the node or check the path.
-pub const NO_NODE_ERROR: i32 = 31;
+pub const NO_NODE_ERROR: Code = Code::new(DOMAIN, 31);
 /// `NoAuthError`: the node's ACL denies the operation; add credentials or change the ACL.
-pub const NO_AUTH_ERROR: i32 = 32;
+pub const NO_AUTH_ERROR: Code = Code::new(DOMAIN, 32);
 /// `BadVersionError`: the version does not match because another write came first, possibly an earlier attempt; read the node again before retrying.
-pub const BAD_VERSION_ERROR: i32 = 33;
+pub const BAD_VERSION_ERROR: Code = Code::new(DOMAIN, 33);
 /// `NoChildrenForEphemeralsError`: an ephemeral node cannot have children; create the child under another parent.
-pub const NO_CHILDREN_FOR_EPHEMERALS_ERROR: i32 = 34;
+pub const NO_CHILDREN_FOR_EPHEMERALS_ERROR: Code = Code::new(DOMAIN, 34);
 /// `NodeExistsError`: the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check the node's data and owner, or wait for the old session to expire.
-pub const NODE_EXISTS_ERROR: i32 = 35;
+pub const NODE_EXISTS_ERROR: Code = Code::new(DOMAIN, 35);
 /// `NotEmptyError`: the node still has children; delete them first.
-pub const NOT_EMPTY_ERROR: i32 = 36;
+pub const NOT_EMPTY_ERROR: Code = Code::new(DOMAIN, 36);
 /// `SessionExpiredError`: the session expired, so its ephemeral nodes and watches are gone; open a new session, and verify any in-flight writes.
-pub const SESSION_EXPIRED_ERROR: i32 = 37;
+pub const SESSION_EXPIRED_ERROR: Code = Code::new(DOMAIN, 37);
 /// `InvalidCallbackError`: a callback is invalid (unused in current releases); check the callback passed to the call. No current release sends it.
-pub const INVALID_CALLBACK_ERROR: i32 = 38;
+pub const INVALID_CALLBACK_ERROR: Code = Code::new(DOMAIN, 38);
 /// `InvalidACLError`: the ACL is empty, has an unknown scheme, or uses `auth` without authentication; check the scheme of each ACL entry.
-pub const INVALID_ACL_ERROR: i32 = 39;
+pub const INVALID_ACL_ERROR: Code = Code::new(DOMAIN, 39);
 /// `AuthFailedError`: authentication failed and the connection was closed; open a new handle with valid credentials, and verify any pending writes.
-pub const AUTH_FAILED_ERROR: i32 = 40;
+pub const AUTH_FAILED_ERROR: Code = Code::new(DOMAIN, 40);
 /// `SessionMovedError`: the session moved to another server and the request was ignored; retry on the new connection.
-pub const SESSION_MOVED_ERROR: i32 = 41;
+pub const SESSION_MOVED_ERROR: Code = Code::new(DOMAIN, 41);
 /// `NotReadOnlyCallError`: the server is in read-only mode; retry on a read-write server.
-pub const NOT_READ_ONLY_CALL_ERROR: i32 = 42;
+pub const NOT_READ_ONLY_CALL_ERROR: Code = Code::new(DOMAIN, 42);
 /// `EphemeralOnLocalSessionError`: a local session cannot own an ephemeral node; use a global session or enable session upgrading.
-pub const EPHEMERAL_ON_LOCAL_SESSION_ERROR: i32 = 43;
+pub const EPHEMERAL_ON_LOCAL_SESSION_ERROR: Code = Code::new(DOMAIN, 43);
 /// `NoWatcherError`: the watch being removed is not registered; check the path and watch type.
-pub const NO_WATCHER_ERROR: i32 = 44;
+pub const NO_WATCHER_ERROR: Code = Code::new(DOMAIN, 44);
 /// `RequestTimeoutError`: the client's request timeout expired; keep using the handle, which reconnects automatically, and verify any write before retrying.
-pub const REQUEST_TIMEOUT_ERROR: i32 = 45;
+pub const REQUEST_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 45);
 /// `ReconfigDisabledError`: dynamic reconfiguration is disabled; set `reconfigEnabled` on the servers.
-pub const RECONFIG_DISABLED_ERROR: i32 = 46;
+pub const RECONFIG_DISABLED_ERROR: Code = Code::new(DOMAIN, 46);
 /// `SessionClosedRequireSaslError`: the server requires authentication and closed the session; authenticate using one of the schemes that the server requires.
-pub const SESSION_CLOSED_REQUIRE_SASL_ERROR: i32 = 47;
+pub const SESSION_CLOSED_REQUIRE_SASL_ERROR: Code = Code::new(DOMAIN, 47);
 /// `QuotaExceededError`: a hard quota on bytes or node count has been reached; raise the quota or delete unneeded nodes.
-pub const QUOTA_EXCEEDED_ERROR: i32 = 48;
+pub const QUOTA_EXCEEDED_ERROR: Code = Code::new(DOMAIN, 48);
 /// `ThrottledOpError`: the server is overloaded and dropped the operation without running it; slow down and retry.
-pub const THROTTLED_OP_ERROR: i32 = 49;
+pub const THROTTLED_OP_ERROR: Code = Code::new(DOMAIN, 49);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::KAZOO;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -142,24 +140,111 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 49] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 15), TextRow::new(3, 0, 30), TextRow::new(4, 0, 45),
-    TextRow::new(5, 0, 64), TextRow::new(6, 0, 86), TextRow::new(7, 0, 104), TextRow::new(8, 0, 116),
-    TextRow::new(9, 0, 141), TextRow::new(10, 0, 155), TextRow::new(11, 0, 177), TextRow::new(12, 0, 193),
-    TextRow::new(13, 0, 210), TextRow::new(14, 0, 227), TextRow::new(15, 0, 245), TextRow::new(16, 0, 258),
-    TextRow::new(17, 0, 300), TextRow::new(18, 0, 318), TextRow::new(19, 0, 334), TextRow::new(20, 0, 355),
-    TextRow::new(21, 0, 376), TextRow::new(22, 0, 394), TextRow::new(23, 0, 409), TextRow::new(24, 0, 426),
-    TextRow::new(25, 0, 445), TextRow::new(26, 0, 467), TextRow::new(27, 0, 485), TextRow::new(28, 0, 505),
-    TextRow::new(29, 0, 528), TextRow::new(30, 0, 551), TextRow::new(31, 0, 560), TextRow::new(32, 0, 572),
-    TextRow::new(33, 0, 584), TextRow::new(34, 0, 600), TextRow::new(35, 0, 629), TextRow::new(36, 0, 645),
-    TextRow::new(37, 0, 659), TextRow::new(38, 0, 679), TextRow::new(39, 0, 700), TextRow::new(40, 0, 716),
-    TextRow::new(41, 0, 732), TextRow::new(42, 0, 750), TextRow::new(43, 0, 771), TextRow::new(44, 0, 800),
-    TextRow::new(45, 0, 815), TextRow::new(46, 0, 835), TextRow::new(47, 0, 857), TextRow::new(48, 0, 887),
-    TextRow::new(49, 0, 906),
+static EDGES: [Edge; 74] = [
+    Edge::new(117, 42, 50, 34, 255), Edge::new(99, 43, 44, 65535, 8), Edge::new(100, 12, 14, 7, 255),
+    Edge::new(0, 0, 1, 65535, 0), Edge::new(105, 64, 65, 44, 255), Edge::new(114, 36, 38, 25, 255),
+    Edge::new(100, 1, 16, 9, 255), Edge::new(105, 44, 46, 30, 255), Edge::new(101, 52, 54, 65535, 2),
+    Edge::new(121, 52, 60, 41, 255), Edge::new(107, 64, 66, 45, 255), Edge::new(115, 1, 52, 65535, 1),
+    Edge::new(109, 56, 59, 40, 255), Edge::new(113, 43, 47, 31, 255), Edge::new(122, 1, 68, 65535, 9),
+    Edge::new(111, 29, 31, 65535, 2), Edge::new(118, 19, 21, 65535, 7), Edge::new(111, 8, 10, 65535, 3),
+    Edge::new(119, 42, 51, 35, 255), Edge::new(99, 56, 57, 38, 255), Edge::new(99, 21, 23, 14, 255),
+    Edge::new(101, 24, 25, 15, 255), Edge::new(101, 29, 30, 19, 255), Edge::new(117, 2, 4, 1, 255),
+    Edge::new(97, 5, 6, 2, 255), Edge::new(117, 1, 64, 65535, 2), Edge::new(109, 1, 28, 18, 255),
+    Edge::new(102, 10, 11, 5, 255), Edge::new(100, 31, 34, 22, 255), Edge::new(101, 68, 69, 47, 255),
+    Edge::new(97, 8, 9, 4, 255), Edge::new(119, 31, 39, 26, 255), Edge::new(113, 54, 55, 37, 255),
+    Edge::new(108, 1, 27, 17, 255), Edge::new(102, 1, 18, 11, 255), Edge::new(115, 68, 70, 48, 255),
+    Edge::new(99, 12, 13, 6, 255), Edge::new(107, 1, 24, 65535, 5), Edge::new(98, 1, 5, 65535, 3),
+    Edge::new(110, 10, 12, 65535, 10), Edge::new(112, 2, 3, 0, 255), Edge::new(99, 31, 33, 21, 255),
+    Edge::new(116, 31, 36, 65535, 3), Edge::new(108, 12, 15, 8, 255), Edge::new(99, 1, 8, 65535, 1),
+    Edge::new(113, 1, 41, 28, 255), Edge::new(111, 42, 49, 33, 255), Edge::new(101, 36, 37, 24, 255),
+    Edge::new(104, 61, 62, 42, 255), Edge::new(105, 1, 19, 65535, 2), Edge::new(101, 56, 58, 39, 255),
+    Edge::new(97, 1, 2, 65535, 1), Edge::new(116, 19, 20, 12, 255), Edge::new(97, 52, 53, 36, 255),
+    Edge::new(116, 24, 26, 16, 255), Edge::new(97, 21, 22, 13, 255), Edge::new(97, 31, 32, 20, 255),
+    Edge::new(119, 1, 67, 46, 255), Edge::new(111, 1, 40, 27, 255), Edge::new(100, 44, 45, 29, 255),
+    Edge::new(105, 61, 63, 43, 255), Edge::new(110, 1, 29, 65535, 1), Edge::new(115, 54, 56, 65535, 7),
+    Edge::new(116, 43, 48, 32, 255), Edge::new(101, 1, 17, 10, 255), Edge::new(110, 31, 35, 23, 255),
+    Edge::new(114, 1, 42, 65535, 1), Edge::new(101, 42, 43, 65535, 2), Edge::new(118, 5, 7, 3, 255),
+    Edge::new(116, 1, 61, 65535, 1), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    3, 65525, 65510, 0, 65533, 29, 65520, 32, 0, 65534, 0, 3, 65501, 65535, 10, 0, 65522, 27, 65532, 0, 13, 0, 23, 0,
+    65522, 10, 0, 2, 0, 65510, 52, 49, 25, 26, 0, 0, 33, 19, 0, 42, 11, 65533, 23, 0, 0, 0, 33, 16, 11, 0, 0, 22, 39,
+    0, 65528, 16, 65534, 12, 38, 46, 28, 0, 7, 65529,
+];
+static WORDED_ROWS: [Rule; 49] = [
+    Rule::new(30, 0, 0, 1, 65535), Rule::new(40, 0, 9, 1, 65535), Rule::new(26, 0, 25, 1, 65535),
+    Rule::new(33, 0, 43, 1, 65535), Rule::new(3, 0, 59, 1, 65535), Rule::new(4, 0, 74, 1, 65535),
+    Rule::new(10, 0, 93, 1, 65535), Rule::new(6, 0, 115, 1, 65535), Rule::new(22, 0, 133, 1, 65535),
+    Rule::new(21, 0, 148, 1, 65535), Rule::new(43, 0, 166, 1, 65535), Rule::new(11, 0, 195, 1, 65535),
+    Rule::new(13, 0, 211, 1, 65535), Rule::new(39, 0, 228, 1, 65535), Rule::new(38, 0, 244, 1, 65535),
+    Rule::new(1, 0, 265, 1, 65535), Rule::new(14, 0, 280, 1, 65535), Rule::new(7, 0, 298, 1, 65535),
+    Rule::new(23, 0, 310, 1, 65535), Rule::new(28, 0, 327, 1, 65535), Rule::new(32, 0, 350, 1, 65535),
+    Rule::new(34, 0, 362, 1, 65535), Rule::new(35, 0, 391, 1, 65535), Rule::new(31, 0, 407, 1, 65535),
+    Rule::new(36, 0, 419, 1, 65535), Rule::new(42, 0, 433, 1, 65535), Rule::new(44, 0, 454, 1, 65535),
+    Rule::new(25, 0, 469, 1, 65535), Rule::new(48, 0, 491, 1, 65535), Rule::new(46, 0, 510, 1, 65535),
+    Rule::new(29, 0, 532, 1, 65535), Rule::new(45, 0, 555, 1, 65535), Rule::new(12, 0, 575, 1, 65535),
+    Rule::new(18, 0, 592, 1, 65535), Rule::new(20, 0, 608, 1, 65535), Rule::new(17, 0, 629, 1, 65535),
+    Rule::new(9, 0, 647, 1, 65535), Rule::new(16, 0, 661, 1, 65535), Rule::new(47, 0, 703, 1, 65535),
+    Rule::new(37, 0, 733, 1, 65535), Rule::new(41, 0, 753, 1, 65535), Rule::new(19, 0, 771, 1, 65535),
+    Rule::new(49, 0, 792, 1, 65535), Rule::new(15, 0, 809, 1, 65535), Rule::new(24, 0, 822, 1, 65535),
+    Rule::new(27, 0, 841, 1, 65535), Rule::new(8, 0, 861, 1, 65535), Rule::new(2, 0, 886, 1, 65535),
+    Rule::new(5, 0, 901, 1, 65535),
+];
+static WORDINGS: [u8; 923] = *b"\
+\x08APIError\
+\x0fAuthFailedError\
+\x11BadArgumentsError\
+\x0fBadVersionError\
+\x0eCancelledError\
+\x12ConfigurationError\
+\x15ConnectionClosedError\
+\x11ConnectionDropped\
+\x0eConnectionLoss\
+\x11DataInconsistency\
+\x1cEphemeralOnLocalSessionError\
+\x0fForceRetryError\
+\x10InterruptedError\
+\x0fInvalidACLError\
+\x14InvalidCallbackError\
+\x0eKazooException\
+\x11KazooTimeoutError\
+\x0bLockTimeout\
+\x10MarshallingError\
+\x16NewConfigNoQuorumError\
+\x0bNoAuthError\
+\x1cNoChildrenForEphemeralsError\
+\x0fNodeExistsError\
+\x0bNoNodeError\
+\x0dNotEmptyError\
+\x14NotReadOnlyCallError\
+\x0eNoWatcherError\
+\x15OperationTimeoutError\
+\x12QuotaExceededError\
+\x15ReconfigDisabledError\
+\x16ReconfigInProcessError\
+\x13RequestTimeoutError\
+\x10RetryFailedError\
+\x0fRolledBackError\
+\x14RuntimeInconsistency\
+\x11RWServerAvailable\
+\x0dSASLException\
+\x29SequentialGeventHandler.timeout_exception\
+\x1dSessionClosedRequireSaslError\
+\x13SessionExpiredError\
+\x11SessionMovedError\
+\x14SystemZookeeperError\
+\x10ThrottledOpError\
+\x0cTimeoutError\
+\x12UnimplementedError\
+\x13UnknownSessionError\
+\x18WriterNotClosedException\
+\x0eZookeeperError\
+\x15ZookeeperStoppedError\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 49] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -311,6 +396,7 @@ AuthFailedException\0\
 static ALIASES_AT: [u32; 20] = [
     0, 21, 51, 78, 102, 128, 151, 177, 199, 217, 233, 249, 269, 302, 322, 340, 364, 389, 409, 429,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a kazoo operation failed; check the exception's subclass, and verify any write before retrying\0\
 a ZooKeeper call failed; check the exception's subclass or error code, and verify any write before retrying\0\
@@ -401,14 +487,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "kazoo",
     source: "kazoo/exceptions.py, handlers and retry.py 2.11.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -13,46 +13,44 @@
 //!
 //! Only directories have checksums, so reading a corrupt file block returns no error.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `LFS_ERR_CORRUPT`: a directory is corrupt, or the flash is not formatted; formatting erases all data, so save an image first and format only if the data is expendable.
-pub const LFS_ERR_CORRUPT: i32 = -84;
+pub const LFS_ERR_CORRUPT: Code = Code::new(DOMAIN, -84);
 /// `LFS_ERR_NOATTR`: the attribute does not exist; treat it as absent.
-pub const LFS_ERR_NOATTR: i32 = -61;
+pub const LFS_ERR_NOATTR: Code = Code::new(DOMAIN, -61);
 /// `LFS_ERR_NOTEMPTY`: the directory is not empty; remove its entries first.
-pub const LFS_ERR_NOTEMPTY: i32 = -39;
+pub const LFS_ERR_NOTEMPTY: Code = Code::new(DOMAIN, -39);
 /// `LFS_ERR_NAMETOOLONG`: a name is longer than `name\_max`; shorten it.
-pub const LFS_ERR_NAMETOOLONG: i32 = -36;
+pub const LFS_ERR_NAMETOOLONG: Code = Code::new(DOMAIN, -36);
 /// `LFS_ERR_NOSPC`: the flash is full, so the open file keeps its old contents; close the file, delete other files, then rewrite it from the start.
-pub const LFS_ERR_NOSPC: i32 = -28;
+pub const LFS_ERR_NOSPC: Code = Code::new(DOMAIN, -28);
 /// `LFS_ERR_FBIG`: the file would exceed `file\_max`, so nothing was written; start a new file.
-pub const LFS_ERR_FBIG: i32 = -27;
+pub const LFS_ERR_FBIG: Code = Code::new(DOMAIN, -27);
 /// `LFS_ERR_INVAL`: an argument is invalid, or the flash was formatted with a different geometry; check `block\_size` and `block\_count`.
-pub const LFS_ERR_INVAL: i32 = -22;
+pub const LFS_ERR_INVAL: Code = Code::new(DOMAIN, -22);
 /// `LFS_ERR_ISDIR`: the path is a directory; specify a file.
-pub const LFS_ERR_ISDIR: i32 = -21;
+pub const LFS_ERR_ISDIR: Code = Code::new(DOMAIN, -21);
 /// `LFS_ERR_NOTDIR`: a path component is not a directory; check the path.
-pub const LFS_ERR_NOTDIR: i32 = -20;
+pub const LFS_ERR_NOTDIR: Code = Code::new(DOMAIN, -20);
 /// `LFS_ERR_EXIST`: the file or directory already exists; open the existing entry or choose another name.
-pub const LFS_ERR_EXIST: i32 = -17;
+pub const LFS_ERR_EXIST: Code = Code::new(DOMAIN, -17);
 /// `LFS_ERR_NOMEM`: a buffer could not be allocated; close files, or configure static buffers.
-pub const LFS_ERR_NOMEM: i32 = -12;
+pub const LFS_ERR_NOMEM: Code = Code::new(DOMAIN, -12);
 /// `LFS_ERR_BADF`: the file is not open in the required mode; check the open flags.
-pub const LFS_ERR_BADF: i32 = -9;
+pub const LFS_ERR_BADF: Code = Code::new(DOMAIN, -9);
 /// `LFS_ERR_IO`: the flash driver failed, and the file has either its old or its new contents; close the file, remount, and read it back.
-pub const LFS_ERR_IO: i32 = -5;
+pub const LFS_ERR_IO: Code = Code::new(DOMAIN, -5);
 /// `LFS_ERR_NOENT`: the file or directory does not exist; create it or check the path.
-pub const LFS_ERR_NOENT: i32 = -2;
+pub const LFS_ERR_NOENT: Code = Code::new(DOMAIN, -2);
 /// `LFS_ERR_OK`: the call succeeded; close or sync a file to make its changes durable.
-pub const LFS_ERR_OK: i32 = 0;
+pub const LFS_ERR_OK: Code = Code::new(DOMAIN, 0);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::LITTLEFS;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -84,15 +82,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 15] = [
-    TextRow::new(-84, 0, 0), TextRow::new(-61, 0, 16), TextRow::new(-39, 0, 31), TextRow::new(-36, 0, 48),
-    TextRow::new(-28, 0, 68), TextRow::new(-27, 0, 82), TextRow::new(-22, 0, 95), TextRow::new(-21, 0, 109),
-    TextRow::new(-20, 0, 123), TextRow::new(-17, 0, 138), TextRow::new(-12, 0, 152), TextRow::new(-9, 0, 166),
-    TextRow::new(-5, 0, 179), TextRow::new(-2, 0, 190), TextRow::new(0, 0, 204),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 15] = [
     Meta::new(-84, 0x4e823, 0, 0, 65535, 74, 0),
@@ -134,6 +124,7 @@ static NAMES_AT: [u32; 16] = [
     0, 16, 31, 48, 68, 82, 95, 109, 123, 138, 152, 166, 179, 190, 204, 215,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 a directory is corrupt, or the flash is not formatted; formatting erases all data, so save an image first and format only if the data is expendable\0\
 the attribute does not exist; treat it as absent\0\
@@ -170,14 +161,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "littlefs",
     source: "lfs.h 2.9",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

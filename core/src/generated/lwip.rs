@@ -5,64 +5,60 @@
 //! example, -11 is a reset in version 1 and "not connected" in version 2.
 //!
 //! Suppose that a board calls `tcp_write()` in a loop and the fourth call returns -1. The send buffer is full, so that call
-//! queued nothing, while the first three are queued: this is `lwip:-1@3`, with the context [`WRITE`]. The board resumes in
+//! queued nothing, while the first three are queued: this is `lwip:-1+not_sent`. (Do not state that fact for
+//! `altcp_write()` over TLS, which can fail after it has accepted part of the data.) The board resumes in
 //! the `sent` callback. If the error callback then receives -14, the peer has reset the connection, and any data that no
 //! `sent` callback has acknowledged is in doubt. The `pcb` is already freed, and using it corrupts the heap.
 //!
 //! The socket functions return -1 and set `errno`, using newlib numbering: `errno` 118 on an ESP32 is
-//! [`EHOSTUNREACH`](crate::errno::EHOSTUNREACH). See [`Platform::NEWLIB`](crate::errno::Platform::NEWLIB).
+//! [`EHOSTUNREACH`](crate::codes::errno::EHOSTUNREACH). See [`Platform::NEWLIB`](crate::codes::errno::Platform::NEWLIB).
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the code came from lwIP 1, where the numbers from -9 down have different meanings.
-pub const LWIP_1: u16 = 1;
-/// Context: the connection was never established, so nothing was sent.
-pub const CONNECT: u16 = 2;
-/// Context: `tcp_write()` or `netconn_write_partly()` returned the code, and the caller retries only that call. It does not apply
-/// to `altcp_write()` over TLS, which can fail after it has accepted part of the data.
-pub const WRITE: u16 = 3;
+pub const LWIP_1: Context = Context::new(DOMAIN, 1);
+/// Context: the connection was never established. Use it together with the fact `not_sent`.
+pub const CONNECT: Context = Context::new(DOMAIN, 2);
 /// `ERR_ARG`: an argument is invalid for this call or state; check the arguments and the state of the connection.
-pub const ERR_ARG: i32 = -16;
+pub const ERR_ARG: Code = Code::new(DOMAIN, -16);
 /// `ERR_CLSD`: the peer closed the connection; close your side, reconnect, and verify any write before retrying.
-pub const ERR_CLSD: i32 = -15;
+pub const ERR_CLSD: Code = Code::new(DOMAIN, -15);
 /// `ERR_RST`: the peer reset or refused the connection, and the PCB was freed; reconnect with a new PCB, and verify any write before retrying.
-pub const ERR_RST: i32 = -14;
+pub const ERR_RST: Code = Code::new(DOMAIN, -14);
 /// `ERR_ABRT`: the connection was aborted because of a timeout, a lack of memory or the loss of the interface address; reconnect with a new PCB, and verify any write before retrying.
-pub const ERR_ABRT: i32 = -13;
+pub const ERR_ABRT: Code = Code::new(DOMAIN, -13);
 /// `ERR_IF`: the network interface driver failed; check that the link is up, and verify any write before retrying.
-pub const ERR_IF: i32 = -12;
+pub const ERR_IF: Code = Code::new(DOMAIN, -12);
 /// `ERR_CONN`: the connection is not open; connect, and verify any write before retrying.
-pub const ERR_CONN: i32 = -11;
+pub const ERR_CONN: Code = Code::new(DOMAIN, -11);
 /// `ERR_ISCONN`: the PCB is already connected; use the existing connection or create a new PCB.
-pub const ERR_ISCONN: i32 = -10;
+pub const ERR_ISCONN: Code = Code::new(DOMAIN, -10);
 /// `ERR_ALREADY`: a connection attempt is already in progress; wait for its result.
-pub const ERR_ALREADY: i32 = -9;
+pub const ERR_ALREADY: Code = Code::new(DOMAIN, -9);
 /// `ERR_USE`: the port is in use, possibly by a recently closed PCB; wait or use another port.
-pub const ERR_USE: i32 = -8;
+pub const ERR_USE: Code = Code::new(DOMAIN, -8);
 /// `ERR_WOULDBLOCK`: the call would block; retry the call when the connection is ready, but verify a request that was already sent before resending it.
-pub const ERR_WOULDBLOCK: i32 = -7;
+pub const ERR_WOULDBLOCK: Code = Code::new(DOMAIN, -7);
 /// `ERR_VAL`: a value is invalid, or a host name has no address; check the arguments.
-pub const ERR_VAL: i32 = -6;
+pub const ERR_VAL: Code = Code::new(DOMAIN, -6);
 /// `ERR_INPROGRESS`: a connection attempt or DNS query has started, which is not a failure; wait for its callback.
-pub const ERR_INPROGRESS: i32 = -5;
+pub const ERR_INPROGRESS: Code = Code::new(DOMAIN, -5);
 /// `ERR_RTE`: there is no route to this address, but queued data may be sent later; wait for the link, and verify any write before retrying.
-pub const ERR_RTE: i32 = -4;
+pub const ERR_RTE: Code = Code::new(DOMAIN, -4);
 /// `ERR_TIMEOUT`: the call timed out, but the connection is still open; read again, and verify any write before retrying.
-pub const ERR_TIMEOUT: i32 = -3;
+pub const ERR_TIMEOUT: Code = Code::new(DOMAIN, -3);
 /// `ERR_BUF`: no buffer or local port is free; release unused buffers or ports, or raise `PBUF\_POOL\_SIZE`, and verify any write before retrying.
-pub const ERR_BUF: i32 = -2;
+pub const ERR_BUF: Code = Code::new(DOMAIN, -2);
 /// `ERR_MEM`: memory is exhausted or the send buffer is full; retry a failed `tcp\_write()` from the sent callback, but verify a whole request before resending it.
-pub const ERR_MEM: i32 = -1;
+pub const ERR_MEM: Code = Code::new(DOMAIN, -1);
 /// `ERR_OK`: the call was accepted; after `tcp\_write()`, the sent callback reports what the peer acknowledged.
-pub const ERR_OK: i32 = 0;
+pub const ERR_OK: Code = Code::new(DOMAIN, 0);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::LWIP;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -77,7 +73,7 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 17] = [
-    0, 1, 3, 6, 9, 11, 13, 15, 17, 18, 20, 21, 22, 24, 25, 26, 28,
+    0, 1, 3, 6, 9, 11, 13, 15, 17, 18, 19, 20, 21, 22, 23, 24, 25,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -87,39 +83,24 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 12] = [
-    Variant::new(-1, 3, 0x1521f), Variant::new(-14, 2, 0x2521a), Variant::new(-10, 1, 0x32641b),
-    Variant::new(-14, 1, 0x19805), Variant::new(-4, 2, 0x2521a), Variant::new(-11, 1, 0x32641b),
-    Variant::new(-9, 1, 0x1560c), Variant::new(-13, 2, 0x2521d), Variant::new(-12, 1, 0x32641b),
-    Variant::new(-7, 3, 0x1521f), Variant::new(-15, 1, 0x7a222), Variant::new(-13, 1, 0x31641c),
+static VARIANT_SLOTS: [Variant; 9] = [
+    Variant::new(-13, 2, 0x2521d), Variant::new(-9, 1, 0x1560c), Variant::new(-14, 2, 0x2521a),
+    Variant::new(-10, 1, 0x32641b), Variant::new(-11, 1, 0x32641b), Variant::new(-14, 1, 0x19805),
+    Variant::new(-12, 1, 0x32641b), Variant::new(-15, 1, 0x7a222), Variant::new(-13, 1, 0x31641c),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 16] = [
-    3, 0, 0, 4, 0, 65534, 2, 4, 0, 8, 8, 7, 0, 65535, 0, 5,
+static VARIANT_DISPLACEMENTS: [u16; 8] = [
+    0, 3, 0, 65533, 6, 4, 0, 2,
 ];
-static VARIANT_ROWS: [u16; 12] = [
-    27, 5, 14, 4, 23, 12, 16, 8, 10, 19, 2, 7,
+static VARIANT_ROWS: [u16; 9] = [
+    8, 16, 5, 14, 12, 4, 10, 2, 7,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 29] = [
-    TextRow::new(-16, 0, 0), TextRow::new(-15, 0, 8), TextRow::new(-15, 1, 17), TextRow::new(-14, 0, 24),
-    TextRow::new(-14, 1, 32), TextRow::new(-14, 2, 40), TextRow::new(-13, 0, 48), TextRow::new(-13, 1, 57),
-    TextRow::new(-13, 2, 66), TextRow::new(-12, 0, 75), TextRow::new(-12, 1, 82), TextRow::new(-11, 0, 91),
-    TextRow::new(-11, 1, 100), TextRow::new(-10, 0, 108), TextRow::new(-10, 1, 119), TextRow::new(-9, 0, 128),
-    TextRow::new(-9, 1, 140), TextRow::new(-8, 0, 151), TextRow::new(-7, 0, 159), TextRow::new(-7, 3, 174),
-    TextRow::new(-6, 0, 189), TextRow::new(-5, 0, 197), TextRow::new(-4, 0, 212), TextRow::new(-4, 2, 220),
-    TextRow::new(-3, 0, 228), TextRow::new(-2, 0, 240), TextRow::new(-1, 0, 248), TextRow::new(-1, 3, 256),
-    TextRow::new(0, 0, 264),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 4] = [
-    (2, "tcp_connect"), (2, "netconn_connect"), (2, "lwip_connect"), (2, "failed to connect"),
-];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 29] = [
+static META: [Meta; 26] = [
     Meta::new(-16, 0x19805, 0, 0, 65535, 22, 0),
     Meta::new(-15, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(-15, 0x7a222, 1, 0, 65535, 5, 0),
@@ -139,18 +120,15 @@ static META: [Meta; 29] = [
     Meta::new(-9, 0x1560c, 1, 0, 65535, 106, 0),
     Meta::new(-8, 0x15210, 0, 0, 65535, 98, 0),
     Meta::new(-7, 0x1621f, 0, 0, 65535, 11, 0),
-    Meta::new(-7, 0x1521f, 3, 0, 65535, 11, 0),
     Meta::new(-6, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(-5, 0x12810, 0, 0, 65535, 115, 0),
     Meta::new(-4, 0x2621a, 0, 0, 65535, 113, 0),
-    Meta::new(-4, 0x2521a, 2, 0, 65535, 113, 0),
     Meta::new(-3, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(-2, 0x1a221, 0, 0, 65535, 105, 0),
     Meta::new(-1, 0x1621f, 0, 0, 65535, 12, 0),
-    Meta::new(-1, 0x1521f, 3, 0, 65535, 12, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 29] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 26] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ERR_ARG\0\
@@ -172,22 +150,20 @@ ERR_ALREADY\0\
 ERR_ISCONN\0\
 ERR_USE\0\
 ERR_WOULDBLOCK\0\
-ERR_WOULDBLOCK\0\
 ERR_VAL\0\
 ERR_INPROGRESS\0\
-ERR_RTE\0\
 ERR_RTE\0\
 ERR_TIMEOUT\0\
 ERR_BUF\0\
 ERR_MEM\0\
-ERR_MEM\0\
 ERR_OK\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 30] = [
-    0, 8, 17, 24, 32, 40, 48, 57, 66, 75, 82, 91, 100, 108, 119, 128, 140, 151, 159, 174, 189, 197, 212, 220, 228,
-    240, 248, 256, 264, 271,
+static NAMES_AT: [u32; 27] = [
+    0, 8, 17, 24, 32, 40, 48, 57, 66, 75, 82, 91, 100, 108, 119, 128, 140, 151, 159, 174, 182, 197, 205, 217, 225,
+    233, 240,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 an argument is invalid for this call or state; check the arguments and the state of the connection\0\
 the peer closed the connection; close your side, reconnect, and verify any write before retrying\0\
@@ -208,26 +184,23 @@ a connection attempt is already in progress; wait for its result\0\
 the PCB is already connected (lwIP 1); use the existing connection or create a new PCB\0\
 the port is in use, possibly by a recently closed PCB; wait or use another port\0\
 the call would block; retry the call when the connection is ready, but verify a request that was already sent before resending it\0\
-the send buffer is full, so this call queued no data; retry the call when the connection is writable\0\
 a value is invalid, or a host name has no address; check the arguments\0\
 a connection attempt or DNS query has started, which is not a failure; wait for its callback\0\
 there is no route to this address, but queued data may be sent later; wait for the link, and verify any write before retrying\0\
-there is no route to this address, so nothing was sent; wait until the link is up and has an address\0\
 the call timed out, but the connection is still open; read again, and verify any write before retrying\0\
 no buffer or local port is free; release unused buffers or ports, or raise `PBUF_POOL_SIZE`, and verify any write before retrying\0\
 memory is exhausted or the send buffer is full; retry a failed `tcp_write()` from the sent callback, but verify a whole request before resending it\0\
-memory is exhausted or the send buffer is full, so this call queued no data; retry the call from the sent callback\0\
 the call was accepted; after `tcp_write()`, the sent callback reports what the peer acknowledged\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 30] = [
-    0, 99, 196, 306, 434, 518, 604, 771, 854, 959, 1060, 1166, 1240, 1343, 1421, 1521, 1586, 1673, 1753, 1883, 1984,
-    2055, 2148, 2274, 2375, 2478, 2608, 2756, 2871, 2968,
+static MESSAGES_AT: [u32; 27] = [
+    0, 99, 196, 306, 434, 518, 604, 771, 854, 959, 1060, 1166, 1240, 1343, 1421, 1521, 1586, 1673, 1753, 1883, 1954,
+    2047, 2173, 2276, 2406, 2554, 2651,
 ];
 static NAME_SLOTS: [Slot; 19] = [
-    Slot::new(159, 14, 18), Slot::new(8, 8, 1), Slot::new(264, 6, 28), Slot::new(228, 11, 24), Slot::new(75, 6, 9),
-    Slot::new(48, 8, 6), Slot::new(240, 7, 25), Slot::new(248, 7, 26), Slot::new(212, 7, 22), Slot::new(108, 10, 13),
-    Slot::new(197, 14, 21), Slot::new(24, 7, 3), Slot::new(91, 8, 11), Slot::new(0, 7, 0), Slot::new(128, 11, 15),
-    Slot::new(151, 7, 17), Slot::new(189, 7, 20), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
+    Slot::new(159, 14, 18), Slot::new(8, 8, 1), Slot::new(233, 6, 25), Slot::new(205, 11, 22), Slot::new(75, 6, 9),
+    Slot::new(48, 8, 6), Slot::new(217, 7, 23), Slot::new(225, 7, 24), Slot::new(197, 7, 21), Slot::new(108, 10, 13),
+    Slot::new(182, 14, 20), Slot::new(24, 7, 3), Slot::new(91, 8, 11), Slot::new(0, 7, 0), Slot::new(128, 11, 15),
+    Slot::new(151, 7, 17), Slot::new(174, 7, 19), Slot::new(0, 7, 0), Slot::new(0, 7, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
     65534, 0, 0, 7, 0, 0, 2, 4, 0, 0, 6, 7, 65534, 65533, 0, 65535,
@@ -239,14 +212,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "lwip",
     source: "lwip/err.h 2.1.3, 2.2.1, 1.4.1",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -9,7 +9,8 @@
 //! ship; use [`VERSION_2`] for those.
 //!
 //! A TLS error on an established connection leaves any pending request in doubt. The same number from
-//! `mbedtls_ssl_handshake` means that nothing was sent; use [`NOT_SENT`]. According to ssl.h, the connection must be closed
+//! `mbedtls_ssl_handshake` means that nothing was sent, unless it was a renegotiation or followed early data; state the
+//! fact `not_sent`. The context [`NOT_SENT`] adds advice that is specific to a handshake. According to ssl.h, the connection must be closed
 //! and the context reset after any error that does not ask for another call. `mbedtls_ssl_read` can also return a
 //! cryptographic error while it decrypts a response, so a write may have been applied after a memory or accelerator
 //! failure.
@@ -18,616 +19,614 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: no application data has been sent yet, as when `mbedtls_ssl_handshake` fails.
-pub const NOT_SENT: u16 = 1;
+/// Context: the first `mbedtls_ssl_handshake` failed. Use it together with the fact `not_sent`.
+pub const NOT_SENT: Context = Context::new(DOMAIN, 1);
 /// Context: the code came from mbedTLS 2.28 or earlier, where the number had a different meaning.
-pub const VERSION_2: u16 = 2;
+pub const VERSION_2: Context = Context::new(DOMAIN, 2);
 /// `MBEDTLS_ERR_SSL_HW_ACCEL_FAILED`: the TLS hardware accelerator failed, possibly in the middle of a record; reconnect, and verify any write before retrying.
-pub const ERR_SSL_HW_ACCEL_FAILED: i32 = -32640;
+pub const ERR_SSL_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -32640);
 /// `MBEDTLS_ERR_SSL_ALLOC_FAILED`: TLS ran out of memory, possibly while reading a response; free up memory, reconnect, and verify any write before retrying.
-pub const ERR_SSL_ALLOC_FAILED: i32 = -32512;
+pub const ERR_SSL_ALLOC_FAILED: Code = Code::new(DOMAIN, -32512);
 /// `MBEDTLS_ERR_SSL_CACHE_ENTRY_NOT_FOUND`: the session is not in the cache; continue with a full handshake.
-pub const ERR_SSL_CACHE_ENTRY_NOT_FOUND: i32 = -32384;
+pub const ERR_SSL_CACHE_ENTRY_NOT_FOUND: Code = Code::new(DOMAIN, -32384);
 /// `MBEDTLS_ERR_SSL_BAD_HS_CHANGE_CIPHER_SPEC`: the ChangeCipherSpec message was malformed; check the peer's TLS library. No current release sends it.
-pub const ERR_SSL_BAD_HS_CHANGE_CIPHER_SPEC: i32 = -32256;
+pub const ERR_SSL_BAD_HS_CHANGE_CIPHER_SPEC: Code = Code::new(DOMAIN, -32256);
 /// `MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE_VERIFY`: the client did not prove possession of its private key; check that the key matches the certificate. No current release sends it.
-pub const ERR_SSL_BAD_HS_CERTIFICATE_VERIFY: i32 = -32128;
+pub const ERR_SSL_BAD_HS_CERTIFICATE_VERIFY: Code = Code::new(DOMAIN, -32128);
 /// `MBEDTLS_ERR_SSL_BAD_HS_CLIENT_KEY_EXCHANGE_CS`: no shared secret could be derived from the client's key; check the peer's key exchange. No current release sends it.
-pub const ERR_SSL_BAD_HS_CLIENT_KEY_EXCHANGE_CS: i32 = -32000;
+pub const ERR_SSL_BAD_HS_CLIENT_KEY_EXCHANGE_CS: Code = Code::new(DOMAIN, -32000);
 /// `MBEDTLS_ERR_SSL_CANNOT_WRITE_EARLY_DATA`: early data cannot be sent now; finish the handshake, then send the data normally.
-pub const ERR_SSL_CANNOT_WRITE_EARLY_DATA: i32 = -31872;
+pub const ERR_SSL_CANNOT_WRITE_EARLY_DATA: Code = Code::new(DOMAIN, -31872);
 /// `MBEDTLS_ERR_SSL_RECEIVED_EARLY_DATA`: early data has arrived during the handshake; read it with `mbedtls\_ssl\_read\_early\_data`, then call the same function again.
-pub const ERR_SSL_RECEIVED_EARLY_DATA: i32 = -31744;
+pub const ERR_SSL_RECEIVED_EARLY_DATA: Code = Code::new(DOMAIN, -31744);
 /// `MBEDTLS_ERR_SSL_CANNOT_READ_EARLY_DATA`: there is no early data to read; continue the handshake.
-pub const ERR_SSL_CANNOT_READ_EARLY_DATA: i32 = -31616;
+pub const ERR_SSL_CANNOT_READ_EARLY_DATA: Code = Code::new(DOMAIN, -31616);
 /// `MBEDTLS_ERR_SSL_RECEIVED_NEW_SESSION_TICKET`: a session ticket has arrived, which is not a failure; call the same function again, and keep the connection.
-pub const ERR_SSL_RECEIVED_NEW_SESSION_TICKET: i32 = -31488;
+pub const ERR_SSL_RECEIVED_NEW_SESSION_TICKET: Code = Code::new(DOMAIN, -31488);
 /// `MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE_REQUEST`: the CertificateRequest message was malformed; check the server's TLS library. No current release sends it.
-pub const ERR_SSL_BAD_HS_CERTIFICATE_REQUEST: i32 = -31360;
+pub const ERR_SSL_BAD_HS_CERTIFICATE_REQUEST: Code = Code::new(DOMAIN, -31360);
 /// `MBEDTLS_ERR_SSL_BAD_CERTIFICATE`: the peer's certificate could not be parsed; inspect it with `openssl s\_client`, and reissue it in a standard format.
-pub const ERR_SSL_BAD_CERTIFICATE: i32 = -31232;
+pub const ERR_SSL_BAD_CERTIFICATE: Code = Code::new(DOMAIN, -31232);
 /// `MBEDTLS_ERR_SSL_BAD_HS_SERVER_HELLO`: the ServerHello was malformed or selected an option that was not offered; check that the port serves TLS and which TLS version it uses. No current release sends it.
-pub const ERR_SSL_BAD_HS_SERVER_HELLO: i32 = -31104;
+pub const ERR_SSL_BAD_HS_SERVER_HELLO: Code = Code::new(DOMAIN, -31104);
 /// `MBEDTLS_ERR_SSL_BAD_HS_CLIENT_HELLO`: the ClientHello was malformed; check that the client is using TLS, and check its TLS library. No current release sends it.
-pub const ERR_SSL_BAD_HS_CLIENT_HELLO: i32 = -30976;
+pub const ERR_SSL_BAD_HS_CLIENT_HELLO: Code = Code::new(DOMAIN, -30976);
 /// `MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY`: the peer closed the connection gracefully; reconnect, and check the outcome of any pending request.
-pub const ERR_SSL_PEER_CLOSE_NOTIFY: i32 = -30848;
+pub const ERR_SSL_PEER_CLOSE_NOTIFY: Code = Code::new(DOMAIN, -30848);
 /// `MBEDTLS_ERR_SSL_UNRECOGNIZED_NAME`: the server does not recognize the host name; set the correct name with `mbedtls\_ssl\_set\_hostname`.
-pub const ERR_SSL_UNRECOGNIZED_NAME: i32 = -30720;
+pub const ERR_SSL_UNRECOGNIZED_NAME: Code = Code::new(DOMAIN, -30720);
 /// `MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE`: the peer sent a fatal alert; find the alert number in the debug log and look it up in `tls\_alert`, and verify any write before retrying.
-pub const ERR_SSL_FATAL_ALERT_MESSAGE: i32 = -30592;
+pub const ERR_SSL_FATAL_ALERT_MESSAGE: Code = Code::new(DOMAIN, -30592);
 /// `MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE`: an unexpected message arrived; reconnect, check the TLS library on both sides if this persists, and verify any write before retrying.
-pub const ERR_SSL_UNEXPECTED_MESSAGE: i32 = -30464;
+pub const ERR_SSL_UNEXPECTED_MESSAGE: Code = Code::new(DOMAIN, -30464);
 /// `MBEDTLS_ERR_SSL_CA_CHAIN_REQUIRED`: no trusted CA certificates are configured; call `mbedtls\_ssl\_conf\_ca\_chain`.
-pub const ERR_SSL_CA_CHAIN_REQUIRED: i32 = -30336;
+pub const ERR_SSL_CA_CHAIN_REQUIRED: Code = Code::new(DOMAIN, -30336);
 /// `MBEDTLS_ERR_SSL_PRIVATE_KEY_REQUIRED`: the private key or pre-shared key is not set; configure the key along with the certificate.
-pub const ERR_SSL_PRIVATE_KEY_REQUIRED: i32 = -30208;
+pub const ERR_SSL_PRIVATE_KEY_REQUIRED: Code = Code::new(DOMAIN, -30208);
 /// `MBEDTLS_ERR_SSL_NO_APPLICATION_PROTOCOL`: there is no common ALPN protocol; offer a protocol that the peer supports.
-pub const ERR_SSL_NO_APPLICATION_PROTOCOL: i32 = -30080;
+pub const ERR_SSL_NO_APPLICATION_PROTOCOL: Code = Code::new(DOMAIN, -30080);
 /// `MBEDTLS_ERR_SSL_UNSUPPORTED_EXTENSION`: the peer sent an unsolicited extension; check the peer's TLS library.
-pub const ERR_SSL_UNSUPPORTED_EXTENSION: i32 = -29952;
+pub const ERR_SSL_UNSUPPORTED_EXTENSION: Code = Code::new(DOMAIN, -29952);
 /// `MBEDTLS_ERR_SSL_NO_CLIENT_CERTIFICATE`: the client sent no certificate, but the server requires one; configure a client certificate and key.
-pub const ERR_SSL_NO_CLIENT_CERTIFICATE: i32 = -29824;
+pub const ERR_SSL_NO_CLIENT_CERTIFICATE: Code = Code::new(DOMAIN, -29824);
 /// `MBEDTLS_ERR_SSL_NO_RNG`: no random generator is set; call `mbedtls\_ssl\_conf\_rng` before the handshake.
-pub const ERR_SSL_NO_RNG: i32 = -29696;
+pub const ERR_SSL_NO_RNG: Code = Code::new(DOMAIN, -29696);
 /// `MBEDTLS_ERR_SSL_NO_CIPHER_CHOSEN`: there is no common cipher suite; compare the client's and the server's cipher suites, and check the server's key type. No current release sends it.
-pub const ERR_SSL_NO_CIPHER_CHOSEN: i32 = -29568;
+pub const ERR_SSL_NO_CIPHER_CHOSEN: Code = Code::new(DOMAIN, -29568);
 /// `MBEDTLS_ERR_SSL_DECODE_ERROR`: a handshake message could not be parsed; check that the port serves TLS, and check the peer's TLS library.
-pub const ERR_SSL_DECODE_ERROR: i32 = -29440;
+pub const ERR_SSL_DECODE_ERROR: Code = Code::new(DOMAIN, -29440);
 /// `MBEDTLS_ERR_SSL_CONN_EOF`: the connection ended without a close notification; reconnect, and verify any pending write before retrying.
-pub const ERR_SSL_CONN_EOF: i32 = -29312;
+pub const ERR_SSL_CONN_EOF: Code = Code::new(DOMAIN, -29312);
 /// `MBEDTLS_ERR_SSL_INVALID_RECORD`: an invalid TLS record arrived; reconnect, use a 16 KB input buffer if this persists, and verify any write before retrying.
-pub const ERR_SSL_INVALID_RECORD: i32 = -29184;
+pub const ERR_SSL_INVALID_RECORD: Code = Code::new(DOMAIN, -29184);
 /// `MBEDTLS_ERR_SSL_INVALID_MAC`: a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying.
-pub const ERR_SSL_INVALID_MAC: i32 = -29056;
-/// `MBEDTLS_ERR_SSL_BAD_INPUT_DATA`: a TLS function received an invalid argument or was called too early; check the arguments and call order.
-pub const ERR_SSL_BAD_INPUT_DATA: i32 = -28928;
+pub const ERR_SSL_INVALID_MAC: Code = Code::new(DOMAIN, -29056);
+/// `MBEDTLS_ERR_SSL_BAD_INPUT_DATA`: an argument is invalid, the call came too early, or a record is larger than the input buffer; check the arguments, the call order and the buffer size.
+pub const ERR_SSL_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -28928);
 /// `MBEDTLS_ERR_SSL_FEATURE_UNAVAILABLE`: the library was built without this TLS feature; enable it in `mbedtls\_config.h`.
-pub const ERR_SSL_FEATURE_UNAVAILABLE: i32 = -28800;
+pub const ERR_SSL_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -28800);
 /// `MBEDTLS_ERR_SSL_CRYPTO_IN_PROGRESS`: a restartable cryptographic operation is still running; call the same function again.
-pub const ERR_SSL_CRYPTO_IN_PROGRESS: i32 = -28672;
+pub const ERR_SSL_CRYPTO_IN_PROGRESS: Code = Code::new(DOMAIN, -28672);
 /// `MBEDTLS_ERR_SSL_HW_ACCEL_FALLTHROUGH`: the accelerator fell back to software for this record; no action is needed.
-pub const ERR_SSL_HW_ACCEL_FALLTHROUGH: i32 = -28544;
+pub const ERR_SSL_HW_ACCEL_FALLTHROUGH: Code = Code::new(DOMAIN, -28544);
 /// `MBEDTLS_ERR_SSL_COMPRESSION_FAILED`: a record could not be compressed or decompressed; disable compression, and verify any write before retrying. No current release sends it.
-pub const ERR_SSL_COMPRESSION_FAILED: i32 = -28416;
+pub const ERR_SSL_COMPRESSION_FAILED: Code = Code::new(DOMAIN, -28416);
 /// `MBEDTLS_ERR_SSL_BAD_PROTOCOL_VERSION`: there is no common TLS version; enable a version that both sides support.
-pub const ERR_SSL_BAD_PROTOCOL_VERSION: i32 = -28288;
+pub const ERR_SSL_BAD_PROTOCOL_VERSION: Code = Code::new(DOMAIN, -28288);
 /// `MBEDTLS_ERR_SSL_HANDSHAKE_FAILURE`: there is no common cipher suite, curve or signature algorithm; compare the algorithms enabled in the client and server builds.
-pub const ERR_SSL_HANDSHAKE_FAILURE: i32 = -28160;
+pub const ERR_SSL_HANDSHAKE_FAILURE: Code = Code::new(DOMAIN, -28160);
 /// `MBEDTLS_ERR_SSL_SESSION_TICKET_EXPIRED`: the session ticket has expired; continue with a full handshake.
-pub const ERR_SSL_SESSION_TICKET_EXPIRED: i32 = -28032;
+pub const ERR_SSL_SESSION_TICKET_EXPIRED: Code = Code::new(DOMAIN, -28032);
 /// `MBEDTLS_ERR_SSL_PK_TYPE_MISMATCH`: the key type does not match the cipher suite; enable cipher suites that support this key type, or use another key.
-pub const ERR_SSL_PK_TYPE_MISMATCH: i32 = -27904;
+pub const ERR_SSL_PK_TYPE_MISMATCH: Code = Code::new(DOMAIN, -27904);
 /// `MBEDTLS_ERR_SSL_UNKNOWN_IDENTITY`: the PSK identity is unknown; fix the identity on the client.
-pub const ERR_SSL_UNKNOWN_IDENTITY: i32 = -27776;
+pub const ERR_SSL_UNKNOWN_IDENTITY: Code = Code::new(DOMAIN, -27776);
 /// `MBEDTLS_ERR_SSL_INTERNAL_ERROR`: an internal TLS error occurred, often caused by a lack of memory or a missing module; check the debug log, and verify any write before retrying.
-pub const ERR_SSL_INTERNAL_ERROR: i32 = -27648;
+pub const ERR_SSL_INTERNAL_ERROR: Code = Code::new(DOMAIN, -27648);
 /// `MBEDTLS_ERR_SSL_COUNTER_WRAPPING`: the connection reached its record limit; reconnect, and verify any write before retrying.
-pub const ERR_SSL_COUNTER_WRAPPING: i32 = -27520;
+pub const ERR_SSL_COUNTER_WRAPPING: Code = Code::new(DOMAIN, -27520);
 /// `MBEDTLS_ERR_SSL_WAITING_SERVER_HELLO_RENEGO`: an internal code for a record received during renegotiation was returned to the application; report the bug.
-pub const ERR_SSL_WAITING_SERVER_HELLO_RENEGO: i32 = -27392;
+pub const ERR_SSL_WAITING_SERVER_HELLO_RENEGO: Code = Code::new(DOMAIN, -27392);
 /// `MBEDTLS_ERR_SSL_HELLO_VERIFY_REQUIRED`: DTLS requires the client to verify its address; reset the context and wait for the next ClientHello.
-pub const ERR_SSL_HELLO_VERIFY_REQUIRED: i32 = -27264;
+pub const ERR_SSL_HELLO_VERIFY_REQUIRED: Code = Code::new(DOMAIN, -27264);
 /// `MBEDTLS_ERR_SSL_BUFFER_TOO_SMALL`: a message does not fit in the TLS buffer; increase the maximum content length settings, or send fewer certificates.
-pub const ERR_SSL_BUFFER_TOO_SMALL: i32 = -27136;
+pub const ERR_SSL_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -27136);
 /// `MBEDTLS_ERR_SSL_NO_USABLE_CIPHERSUITE`: no common cipher suite is usable, possibly for lack of a suitable certificate; check the debug log. No current release sends it.
-pub const ERR_SSL_NO_USABLE_CIPHERSUITE: i32 = -27008;
+pub const ERR_SSL_NO_USABLE_CIPHERSUITE: Code = Code::new(DOMAIN, -27008);
 /// `MBEDTLS_ERR_SSL_WANT_READ`: no data has arrived yet, which is not a failure; call the same function again when the socket is readable.
-pub const ERR_SSL_WANT_READ: i32 = -26880;
+pub const ERR_SSL_WANT_READ: Code = Code::new(DOMAIN, -26880);
 /// `MBEDTLS_ERR_SSL_WANT_WRITE`: the socket cannot accept more data right now, which is not a failure; call the function again with the same arguments when the socket is writable.
-pub const ERR_SSL_WANT_WRITE: i32 = -26752;
+pub const ERR_SSL_WANT_WRITE: Code = Code::new(DOMAIN, -26752);
 /// `MBEDTLS_ERR_SSL_TIMEOUT`: the read timed out; if a response was expected, reconnect and verify any write, and otherwise read again.
-pub const ERR_SSL_TIMEOUT: i32 = -26624;
+pub const ERR_SSL_TIMEOUT: Code = Code::new(DOMAIN, -26624);
 /// `MBEDTLS_ERR_SSL_CLIENT_RECONNECT`: the DTLS client reconnected from the same port; treat it as a new connection, reauthenticate it, and verify any write before retrying.
-pub const ERR_SSL_CLIENT_RECONNECT: i32 = -26496;
+pub const ERR_SSL_CLIENT_RECONNECT: Code = Code::new(DOMAIN, -26496);
 /// `MBEDTLS_ERR_SSL_UNEXPECTED_RECORD`: an internal code for a discarded, unexpected record was returned to the application; report the bug.
-pub const ERR_SSL_UNEXPECTED_RECORD: i32 = -26368;
+pub const ERR_SSL_UNEXPECTED_RECORD: Code = Code::new(DOMAIN, -26368);
 /// `MBEDTLS_ERR_SSL_NON_FATAL`: a non-fatal alert arrived; no action is needed.
-pub const ERR_SSL_NON_FATAL: i32 = -26240;
+pub const ERR_SSL_NON_FATAL: Code = Code::new(DOMAIN, -26240);
 /// `MBEDTLS_ERR_SSL_ILLEGAL_PARAMETER`: a handshake field is inconsistent with the others; check the peer's TLS library.
-pub const ERR_SSL_ILLEGAL_PARAMETER: i32 = -26112;
+pub const ERR_SSL_ILLEGAL_PARAMETER: Code = Code::new(DOMAIN, -26112);
 /// `MBEDTLS_ERR_SSL_CONTINUE_PROCESSING`: the library has more messages to process; call the same function again.
-pub const ERR_SSL_CONTINUE_PROCESSING: i32 = -25984;
+pub const ERR_SSL_CONTINUE_PROCESSING: Code = Code::new(DOMAIN, -25984);
 /// `MBEDTLS_ERR_SSL_ASYNC_IN_PROGRESS`: an asynchronous private key operation is still running; call the same function again when the operation has finished.
-pub const ERR_SSL_ASYNC_IN_PROGRESS: i32 = -25856;
+pub const ERR_SSL_ASYNC_IN_PROGRESS: Code = Code::new(DOMAIN, -25856);
 /// `MBEDTLS_ERR_SSL_EARLY_MESSAGE`: an internal code for a DTLS message that arrived early and was buffered was returned to the application; report the bug.
-pub const ERR_SSL_EARLY_MESSAGE: i32 = -25728;
+pub const ERR_SSL_EARLY_MESSAGE: Code = Code::new(DOMAIN, -25728);
 /// `MBEDTLS_ERR_CIPHER_HW_ACCEL_FAILED`: the cipher accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_CIPHER_HW_ACCEL_FAILED: i32 = -25600;
+pub const ERR_CIPHER_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -25600);
 /// `MBEDTLS_ERR_CIPHER_INVALID_CONTEXT`: the cipher context is uninitialized or was freed; set it up first.
-pub const ERR_CIPHER_INVALID_CONTEXT: i32 = -25472;
+pub const ERR_CIPHER_INVALID_CONTEXT: Code = Code::new(DOMAIN, -25472);
 /// `MBEDTLS_ERR_CIPHER_AUTH_FAILED`: the authentication tag does not match; check the key, nonce and data.
-pub const ERR_CIPHER_AUTH_FAILED: i32 = -25344;
+pub const ERR_CIPHER_AUTH_FAILED: Code = Code::new(DOMAIN, -25344);
 /// `MBEDTLS_ERR_CIPHER_FULL_BLOCK_EXPECTED`: the ciphertext is not a whole number of blocks; pass the complete ciphertext.
-pub const ERR_CIPHER_FULL_BLOCK_EXPECTED: i32 = -25216;
+pub const ERR_CIPHER_FULL_BLOCK_EXPECTED: Code = Code::new(DOMAIN, -25216);
 /// `MBEDTLS_ERR_CIPHER_INVALID_PADDING`: the decrypted data has invalid padding; check the key and the data.
-pub const ERR_CIPHER_INVALID_PADDING: i32 = -25088;
+pub const ERR_CIPHER_INVALID_PADDING: Code = Code::new(DOMAIN, -25088);
 /// `MBEDTLS_ERR_CIPHER_ALLOC_FAILED`: a cipher ran out of memory; free up memory.
-pub const ERR_CIPHER_ALLOC_FAILED: i32 = -24960;
+pub const ERR_CIPHER_ALLOC_FAILED: Code = Code::new(DOMAIN, -24960);
 /// `MBEDTLS_ERR_CIPHER_BAD_INPUT_DATA`: an invalid argument was passed to a cipher; check the arguments against the API documentation.
-pub const ERR_CIPHER_BAD_INPUT_DATA: i32 = -24832;
+pub const ERR_CIPHER_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -24832);
 /// `MBEDTLS_ERR_CIPHER_FEATURE_UNAVAILABLE`: this cipher is not included in this build; enable it in the library configuration.
-pub const ERR_CIPHER_FEATURE_UNAVAILABLE: i32 = -24704;
+pub const ERR_CIPHER_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -24704);
 /// `MBEDTLS_ERR_SSL_UNEXPECTED_CID`: a DTLS record has an unexpected connection ID; compare the IDs on both sides.
-pub const ERR_SSL_UNEXPECTED_CID: i32 = -24576;
+pub const ERR_SSL_UNEXPECTED_CID: Code = Code::new(DOMAIN, -24576);
 /// `MBEDTLS_ERR_HKDF_BAD_INPUT_DATA`: an invalid argument was passed to HKDF; check the length arguments.
-pub const ERR_HKDF_BAD_INPUT_DATA: i32 = -24448;
+pub const ERR_HKDF_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -24448);
 /// `MBEDTLS_ERR_SSL_VERSION_MISMATCH`: the saved session is from another library version or build; discard it and perform a full handshake.
-pub const ERR_SSL_VERSION_MISMATCH: i32 = -24320;
+pub const ERR_SSL_VERSION_MISMATCH: Code = Code::new(DOMAIN, -24320);
 /// `MBEDTLS_ERR_SSL_BAD_CONFIG`: the TLS configuration is inconsistent; review the settings, starting with the version range.
-pub const ERR_SSL_BAD_CONFIG: i32 = -24192;
+pub const ERR_SSL_BAD_CONFIG: Code = Code::new(DOMAIN, -24192);
 /// `MBEDTLS_ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME`: no host name was set for certificate verification; call `mbedtls\_ssl\_set\_hostname` before the handshake.
-pub const ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME: i32 = -23936;
+pub const ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME: Code = Code::new(DOMAIN, -23936);
 /// `MBEDTLS_ERR_PKCS7_CERT_DATE_INVALID`: the PKCS #7 certificate dates are invalid; check the signer's certificate and the clock.
-pub const ERR_PKCS7_CERT_DATE_INVALID: i32 = -22656;
+pub const ERR_PKCS7_CERT_DATE_INVALID: Code = Code::new(DOMAIN, -22656);
 /// `MBEDTLS_ERR_PKCS7_VERIFY_FAIL`: the PKCS #7 signature does not match; check the signer's certificate and the data.
-pub const ERR_PKCS7_VERIFY_FAIL: i32 = -22528;
+pub const ERR_PKCS7_VERIFY_FAIL: Code = Code::new(DOMAIN, -22528);
 /// `MBEDTLS_ERR_PKCS7_ALLOC_FAILED`: PKCS #7 parsing ran out of memory; free up memory, then retry.
-pub const ERR_PKCS7_ALLOC_FAILED: i32 = -22400;
+pub const ERR_PKCS7_ALLOC_FAILED: Code = Code::new(DOMAIN, -22400);
 /// `MBEDTLS_ERR_PKCS7_BAD_INPUT_DATA`: an invalid argument was passed to a PKCS #7 function; check the arguments against the API documentation.
-pub const ERR_PKCS7_BAD_INPUT_DATA: i32 = -22272;
+pub const ERR_PKCS7_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -22272);
 /// `MBEDTLS_ERR_PKCS7_INVALID_SIGNER_INFO`: the PKCS #7 signer info is invalid; sign the message again in a standard format.
-pub const ERR_PKCS7_INVALID_SIGNER_INFO: i32 = -22144;
+pub const ERR_PKCS7_INVALID_SIGNER_INFO: Code = Code::new(DOMAIN, -22144);
 /// `MBEDTLS_ERR_PKCS7_INVALID_SIGNATURE`: the PKCS #7 signature could not be parsed; sign the message again.
-pub const ERR_PKCS7_INVALID_SIGNATURE: i32 = -22016;
+pub const ERR_PKCS7_INVALID_SIGNATURE: Code = Code::new(DOMAIN, -22016);
 /// `MBEDTLS_ERR_PKCS7_INVALID_CERT`: the PKCS #7 certificate could not be parsed; sign with another certificate.
-pub const ERR_PKCS7_INVALID_CERT: i32 = -21888;
+pub const ERR_PKCS7_INVALID_CERT: Code = Code::new(DOMAIN, -21888);
 /// `MBEDTLS_ERR_PKCS7_INVALID_ALG`: the PKCS #7 algorithm could not be parsed; sign with a common algorithm.
-pub const ERR_PKCS7_INVALID_ALG: i32 = -21760;
+pub const ERR_PKCS7_INVALID_ALG: Code = Code::new(DOMAIN, -21760);
 /// `MBEDTLS_ERR_PKCS7_INVALID_CONTENT_INFO`: the PKCS #7 content info is invalid; pass PKCS #7 signed data.
-pub const ERR_PKCS7_INVALID_CONTENT_INFO: i32 = -21632;
+pub const ERR_PKCS7_INVALID_CONTENT_INFO: Code = Code::new(DOMAIN, -21632);
 /// `MBEDTLS_ERR_PKCS7_INVALID_VERSION`: the PKCS #7 version is invalid; recreate the message as version 1.
-pub const ERR_PKCS7_INVALID_VERSION: i32 = -21504;
+pub const ERR_PKCS7_INVALID_VERSION: Code = Code::new(DOMAIN, -21504);
 /// `MBEDTLS_ERR_PKCS7_FEATURE_UNAVAILABLE`: only unencrypted PKCS #7 signed data is supported; sign the message without encryption.
-pub const ERR_PKCS7_FEATURE_UNAVAILABLE: i32 = -21376;
+pub const ERR_PKCS7_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -21376);
 /// `MBEDTLS_ERR_PKCS7_INVALID_FORMAT`: the message is not valid PKCS #7; convert it to DER.
-pub const ERR_PKCS7_INVALID_FORMAT: i32 = -21248;
+pub const ERR_PKCS7_INVALID_FORMAT: Code = Code::new(DOMAIN, -21248);
 /// `MBEDTLS_ERR_MD_HW_ACCEL_FAILED`: the hash accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_MD_HW_ACCEL_FAILED: i32 = -21120;
+pub const ERR_MD_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -21120);
 /// `MBEDTLS_ERR_MD_FILE_IO_ERROR`: the file to hash could not be read; check its path and permissions.
-pub const ERR_MD_FILE_IO_ERROR: i32 = -20992;
+pub const ERR_MD_FILE_IO_ERROR: Code = Code::new(DOMAIN, -20992);
 /// `MBEDTLS_ERR_MD_ALLOC_FAILED`: a hash operation ran out of memory; free up memory.
-pub const ERR_MD_ALLOC_FAILED: i32 = -20864;
+pub const ERR_MD_ALLOC_FAILED: Code = Code::new(DOMAIN, -20864);
 /// `MBEDTLS_ERR_MD_BAD_INPUT_DATA`: an invalid argument was passed to a hash function; check the arguments against the API documentation.
-pub const ERR_MD_BAD_INPUT_DATA: i32 = -20736;
+pub const ERR_MD_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -20736);
 /// `MBEDTLS_ERR_MD_FEATURE_UNAVAILABLE`: this hash algorithm is not included in this build; enable it in the library configuration.
-pub const ERR_MD_FEATURE_UNAVAILABLE: i32 = -20608;
+pub const ERR_MD_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -20608);
 /// `MBEDTLS_ERR_ECP_BAD_INPUT_DATA`: an invalid argument was passed to an elliptic curve function; check the arguments against the API documentation.
-pub const ERR_ECP_BAD_INPUT_DATA: i32 = -20352;
+pub const ERR_ECP_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -20352);
 /// `MBEDTLS_ERR_ECP_BUFFER_TOO_SMALL`: the buffer for a curve point is too small; use a larger buffer.
-pub const ERR_ECP_BUFFER_TOO_SMALL: i32 = -20224;
+pub const ERR_ECP_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -20224);
 /// `MBEDTLS_ERR_ECP_FEATURE_UNAVAILABLE`: this curve is not included in this build; enable it, or use a key on another curve.
-pub const ERR_ECP_FEATURE_UNAVAILABLE: i32 = -20096;
+pub const ERR_ECP_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -20096);
 /// `MBEDTLS_ERR_ECP_VERIFY_FAILED`: the elliptic curve signature does not match; check the key and the data.
-pub const ERR_ECP_VERIFY_FAILED: i32 = -19968;
+pub const ERR_ECP_VERIFY_FAILED: Code = Code::new(DOMAIN, -19968);
 /// `MBEDTLS_ERR_ECP_ALLOC_FAILED`: an elliptic curve operation ran out of memory; free up memory.
-pub const ERR_ECP_ALLOC_FAILED: i32 = -19840;
+pub const ERR_ECP_ALLOC_FAILED: Code = Code::new(DOMAIN, -19840);
 /// `MBEDTLS_ERR_ECP_RANDOM_FAILED`: a random key could not be generated; check the random generator and its seed.
-pub const ERR_ECP_RANDOM_FAILED: i32 = -19712;
+pub const ERR_ECP_RANDOM_FAILED: Code = Code::new(DOMAIN, -19712);
 /// `MBEDTLS_ERR_ECP_INVALID_KEY`: the key is invalid for this curve; check which curve it uses.
-pub const ERR_ECP_INVALID_KEY: i32 = -19584;
+pub const ERR_ECP_INVALID_KEY: Code = Code::new(DOMAIN, -19584);
 /// `MBEDTLS_ERR_ECP_SIG_LEN_MISMATCH`: a valid elliptic curve signature has trailing bytes; pass its exact length.
-pub const ERR_ECP_SIG_LEN_MISMATCH: i32 = -19456;
+pub const ERR_ECP_SIG_LEN_MISMATCH: Code = Code::new(DOMAIN, -19456);
 /// `MBEDTLS_ERR_ECP_HW_ACCEL_FAILED`: the elliptic curve accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_ECP_HW_ACCEL_FAILED: i32 = -19328;
+pub const ERR_ECP_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -19328);
 /// `MBEDTLS_ERR_ECP_IN_PROGRESS`: a restartable elliptic curve operation is still running; call the function again with the same arguments.
-pub const ERR_ECP_IN_PROGRESS: i32 = -19200;
+pub const ERR_ECP_IN_PROGRESS: Code = Code::new(DOMAIN, -19200);
 /// `MBEDTLS_ERR_RSA_HW_ACCEL_FAILED`: the RSA accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_RSA_HW_ACCEL_FAILED: i32 = -17792;
+pub const ERR_RSA_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -17792);
 /// `MBEDTLS_ERR_RSA_UNSUPPORTED_OPERATION`: this RSA implementation does not support the operation; use another operation or key. No current release sends it.
-pub const ERR_RSA_UNSUPPORTED_OPERATION: i32 = -17664;
+pub const ERR_RSA_UNSUPPORTED_OPERATION: Code = Code::new(DOMAIN, -17664);
 /// `MBEDTLS_ERR_RSA_RNG_FAILED`: RSA could not get random bytes; check the random generator and its seed.
-pub const ERR_RSA_RNG_FAILED: i32 = -17536;
+pub const ERR_RSA_RNG_FAILED: Code = Code::new(DOMAIN, -17536);
 /// `MBEDTLS_ERR_RSA_OUTPUT_TOO_LARGE`: the RSA output buffer is too small; use a buffer at least as large as the key.
-pub const ERR_RSA_OUTPUT_TOO_LARGE: i32 = -17408;
+pub const ERR_RSA_OUTPUT_TOO_LARGE: Code = Code::new(DOMAIN, -17408);
 /// `MBEDTLS_ERR_RSA_VERIFY_FAILED`: the RSA signature does not match; check the key and the data.
-pub const ERR_RSA_VERIFY_FAILED: i32 = -17280;
+pub const ERR_RSA_VERIFY_FAILED: Code = Code::new(DOMAIN, -17280);
 /// `MBEDTLS_ERR_RSA_PRIVATE_FAILED`: an RSA private key operation failed, usually for lack of memory; free up memory, and verify any write before retrying.
-pub const ERR_RSA_PRIVATE_FAILED: i32 = -17152;
+pub const ERR_RSA_PRIVATE_FAILED: Code = Code::new(DOMAIN, -17152);
 /// `MBEDTLS_ERR_RSA_PUBLIC_FAILED`: an RSA public key operation failed, usually for lack of memory; free up memory, and verify any write before retrying.
-pub const ERR_RSA_PUBLIC_FAILED: i32 = -17024;
+pub const ERR_RSA_PUBLIC_FAILED: Code = Code::new(DOMAIN, -17024);
 /// `MBEDTLS_ERR_RSA_KEY_CHECK_FAILED`: the RSA key is inconsistent, or the key pair does not match; use a valid key.
-pub const ERR_RSA_KEY_CHECK_FAILED: i32 = -16896;
+pub const ERR_RSA_KEY_CHECK_FAILED: Code = Code::new(DOMAIN, -16896);
 /// `MBEDTLS_ERR_RSA_KEY_GEN_FAILED`: RSA key generation failed; check the available memory and the random generator.
-pub const ERR_RSA_KEY_GEN_FAILED: i32 = -16768;
+pub const ERR_RSA_KEY_GEN_FAILED: Code = Code::new(DOMAIN, -16768);
 /// `MBEDTLS_ERR_RSA_INVALID_PADDING`: the RSA padding is invalid; check the key, and use the same padding on both sides.
-pub const ERR_RSA_INVALID_PADDING: i32 = -16640;
+pub const ERR_RSA_INVALID_PADDING: Code = Code::new(DOMAIN, -16640);
 /// `MBEDTLS_ERR_RSA_BAD_INPUT_DATA`: an invalid argument was passed to an RSA function; check the arguments and the data size.
-pub const ERR_RSA_BAD_INPUT_DATA: i32 = -16512;
+pub const ERR_RSA_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -16512);
 /// `MBEDTLS_ERR_PK_ALLOC_FAILED`: a key could not be allocated; free up memory.
-pub const ERR_PK_ALLOC_FAILED: i32 = -16256;
+pub const ERR_PK_ALLOC_FAILED: Code = Code::new(DOMAIN, -16256);
 /// `MBEDTLS_ERR_PK_TYPE_MISMATCH`: the key type does not match the operation; use a suitable key.
-pub const ERR_PK_TYPE_MISMATCH: i32 = -16128;
+pub const ERR_PK_TYPE_MISMATCH: Code = Code::new(DOMAIN, -16128);
 /// `MBEDTLS_ERR_PK_BAD_INPUT_DATA`: an invalid argument was passed to a key function; check the arguments against the API documentation.
-pub const ERR_PK_BAD_INPUT_DATA: i32 = -16000;
+pub const ERR_PK_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -16000);
 /// `MBEDTLS_ERR_PK_FILE_IO_ERROR`: the key file could not be read; check its path and permissions.
-pub const ERR_PK_FILE_IO_ERROR: i32 = -15872;
+pub const ERR_PK_FILE_IO_ERROR: Code = Code::new(DOMAIN, -15872);
 /// `MBEDTLS_ERR_PK_KEY_INVALID_VERSION`: the key format version is not supported; convert the key with `openssl pkey`.
-pub const ERR_PK_KEY_INVALID_VERSION: i32 = -15744;
+pub const ERR_PK_KEY_INVALID_VERSION: Code = Code::new(DOMAIN, -15744);
 /// `MBEDTLS_ERR_PK_KEY_INVALID_FORMAT`: the private key could not be parsed; pass the complete key and, for PEM, include the final NUL in the length.
-pub const ERR_PK_KEY_INVALID_FORMAT: i32 = -15616;
+pub const ERR_PK_KEY_INVALID_FORMAT: Code = Code::new(DOMAIN, -15616);
 /// `MBEDTLS_ERR_PK_UNKNOWN_PK_ALG`: the key algorithm is unknown or not included in this build; use an RSA or EC key, or enable the algorithm.
-pub const ERR_PK_UNKNOWN_PK_ALG: i32 = -15488;
+pub const ERR_PK_UNKNOWN_PK_ALG: Code = Code::new(DOMAIN, -15488);
 /// `MBEDTLS_ERR_PK_PASSWORD_REQUIRED`: the private key is encrypted; supply its password.
-pub const ERR_PK_PASSWORD_REQUIRED: i32 = -15360;
+pub const ERR_PK_PASSWORD_REQUIRED: Code = Code::new(DOMAIN, -15360);
 /// `MBEDTLS_ERR_PK_PASSWORD_MISMATCH`: the private key could not be decrypted; check the password.
-pub const ERR_PK_PASSWORD_MISMATCH: i32 = -15232;
+pub const ERR_PK_PASSWORD_MISMATCH: Code = Code::new(DOMAIN, -15232);
 /// `MBEDTLS_ERR_PK_INVALID_PUBKEY`: the public key could not be parsed; pass an RSA or EC key.
-pub const ERR_PK_INVALID_PUBKEY: i32 = -15104;
+pub const ERR_PK_INVALID_PUBKEY: Code = Code::new(DOMAIN, -15104);
 /// `MBEDTLS_ERR_PK_INVALID_ALG`: the key's algorithm field is invalid; regenerate the key.
-pub const ERR_PK_INVALID_ALG: i32 = -14976;
+pub const ERR_PK_INVALID_ALG: Code = Code::new(DOMAIN, -14976);
 /// `MBEDTLS_ERR_PK_UNKNOWN_NAMED_CURVE`: the key's curve is unknown or not included in this build; use a P-256 key, or enable the curve.
-pub const ERR_PK_UNKNOWN_NAMED_CURVE: i32 = -14848;
+pub const ERR_PK_UNKNOWN_NAMED_CURVE: Code = Code::new(DOMAIN, -14848);
 /// `MBEDTLS_ERR_PK_FEATURE_UNAVAILABLE`: this key type is not included in this build; enable it in the library configuration.
-pub const ERR_PK_FEATURE_UNAVAILABLE: i32 = -14720;
+pub const ERR_PK_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -14720);
 /// `MBEDTLS_ERR_PK_SIG_LEN_MISMATCH`: a valid signature has trailing bytes; pass its exact length.
-pub const ERR_PK_SIG_LEN_MISMATCH: i32 = -14592;
+pub const ERR_PK_SIG_LEN_MISMATCH: Code = Code::new(DOMAIN, -14592);
 /// `MBEDTLS_ERR_PK_BUFFER_TOO_SMALL`: the buffer for a signature or key is too small; use a larger buffer.
-pub const ERR_PK_BUFFER_TOO_SMALL: i32 = -14464;
+pub const ERR_PK_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -14464);
 /// `MBEDTLS_ERR_DHM_SET_GROUP_FAILED`: the Diffie-Hellman group could not be set; free up memory, then reconnect.
-pub const ERR_DHM_SET_GROUP_FAILED: i32 = -13696;
+pub const ERR_DHM_SET_GROUP_FAILED: Code = Code::new(DOMAIN, -13696);
 /// `MBEDTLS_ERR_DHM_HW_ACCEL_FAILED`: the Diffie-Hellman accelerator failed; reset the accelerator, then reconnect. No current release sends it.
-pub const ERR_DHM_HW_ACCEL_FAILED: i32 = -13568;
+pub const ERR_DHM_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -13568);
 /// `MBEDTLS_ERR_DHM_FILE_IO_ERROR`: the Diffie-Hellman parameter file could not be read; check its path and permissions.
-pub const ERR_DHM_FILE_IO_ERROR: i32 = -13440;
+pub const ERR_DHM_FILE_IO_ERROR: Code = Code::new(DOMAIN, -13440);
 /// `MBEDTLS_ERR_DHM_ALLOC_FAILED`: Diffie-Hellman ran out of memory; free up memory, then reconnect.
-pub const ERR_DHM_ALLOC_FAILED: i32 = -13312;
+pub const ERR_DHM_ALLOC_FAILED: Code = Code::new(DOMAIN, -13312);
 /// `MBEDTLS_ERR_DHM_INVALID_FORMAT`: the Diffie-Hellman parameters could not be parsed; regenerate them.
-pub const ERR_DHM_INVALID_FORMAT: i32 = -13184;
+pub const ERR_DHM_INVALID_FORMAT: Code = Code::new(DOMAIN, -13184);
 /// `MBEDTLS_ERR_DHM_CALC_SECRET_FAILED`: the Diffie-Hellman secret could not be calculated; check the available memory, then reconnect.
-pub const ERR_DHM_CALC_SECRET_FAILED: i32 = -13056;
+pub const ERR_DHM_CALC_SECRET_FAILED: Code = Code::new(DOMAIN, -13056);
 /// `MBEDTLS_ERR_DHM_MAKE_PUBLIC_FAILED`: the Diffie-Hellman public value could not be generated; check the available memory and the random generator.
-pub const ERR_DHM_MAKE_PUBLIC_FAILED: i32 = -12928;
+pub const ERR_DHM_MAKE_PUBLIC_FAILED: Code = Code::new(DOMAIN, -12928);
 /// `MBEDTLS_ERR_DHM_READ_PUBLIC_FAILED`: the peer's Diffie-Hellman value could not be parsed; check the peer's TLS library.
-pub const ERR_DHM_READ_PUBLIC_FAILED: i32 = -12800;
+pub const ERR_DHM_READ_PUBLIC_FAILED: Code = Code::new(DOMAIN, -12800);
 /// `MBEDTLS_ERR_DHM_MAKE_PARAMS_FAILED`: the Diffie-Hellman parameters could not be generated; check the available memory and the random generator.
-pub const ERR_DHM_MAKE_PARAMS_FAILED: i32 = -12672;
+pub const ERR_DHM_MAKE_PARAMS_FAILED: Code = Code::new(DOMAIN, -12672);
 /// `MBEDTLS_ERR_DHM_READ_PARAMS_FAILED`: the server's Diffie-Hellman parameters could not be parsed; check the server's TLS library, or use elliptic curve key exchange.
-pub const ERR_DHM_READ_PARAMS_FAILED: i32 = -12544;
+pub const ERR_DHM_READ_PARAMS_FAILED: Code = Code::new(DOMAIN, -12544);
 /// `MBEDTLS_ERR_DHM_BAD_INPUT_DATA`: an invalid argument was passed to Diffie-Hellman; check the arguments against the API documentation.
-pub const ERR_DHM_BAD_INPUT_DATA: i32 = -12416;
+pub const ERR_DHM_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -12416);
 /// `MBEDTLS_ERR_X509_FATAL_ERROR`: certificate verification was aborted, for example because the chain is too long; shorten the chain, or check the verify callback.
-pub const ERR_X509_FATAL_ERROR: i32 = -12288;
+pub const ERR_X509_FATAL_ERROR: Code = Code::new(DOMAIN, -12288);
 /// `MBEDTLS_ERR_PKCS5_BAD_INPUT_DATA`: an invalid argument was passed to a PKCS #5 function; check the arguments against the API documentation.
-pub const ERR_PKCS5_BAD_INPUT_DATA: i32 = -12160;
+pub const ERR_PKCS5_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -12160);
 /// `MBEDTLS_ERR_PKCS5_INVALID_FORMAT`: the key's PKCS #5 encryption data is invalid; re-encrypt the key with `openssl pkcs8`.
-pub const ERR_PKCS5_INVALID_FORMAT: i32 = -12032;
+pub const ERR_PKCS5_INVALID_FORMAT: Code = Code::new(DOMAIN, -12032);
 /// `MBEDTLS_ERR_PKCS5_FEATURE_UNAVAILABLE`: the key's encryption cipher or hash is not included in this build; enable it, or re-encrypt the key.
-pub const ERR_PKCS5_FEATURE_UNAVAILABLE: i32 = -11904;
+pub const ERR_PKCS5_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -11904);
 /// `MBEDTLS_ERR_PKCS5_PASSWORD_MISMATCH`: PKCS #5 decryption failed; check the password.
-pub const ERR_PKCS5_PASSWORD_MISMATCH: i32 = -11776;
+pub const ERR_PKCS5_PASSWORD_MISMATCH: Code = Code::new(DOMAIN, -11776);
 /// `MBEDTLS_ERR_X509_BUFFER_TOO_SMALL`: the buffer for a name or certificate is too small; use a larger buffer.
-pub const ERR_X509_BUFFER_TOO_SMALL: i32 = -10624;
+pub const ERR_X509_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -10624);
 /// `MBEDTLS_ERR_X509_FILE_IO_ERROR`: the certificate file could not be read; check its path and permissions.
-pub const ERR_X509_FILE_IO_ERROR: i32 = -10496;
+pub const ERR_X509_FILE_IO_ERROR: Code = Code::new(DOMAIN, -10496);
 /// `MBEDTLS_ERR_X509_ALLOC_FAILED`: a certificate could not be allocated; free up memory, or trust fewer certificates.
-pub const ERR_X509_ALLOC_FAILED: i32 = -10368;
+pub const ERR_X509_ALLOC_FAILED: Code = Code::new(DOMAIN, -10368);
 /// `MBEDTLS_ERR_X509_BAD_INPUT_DATA`: an invalid argument was passed to an X.509 function; check the arguments against the API documentation.
-pub const ERR_X509_BAD_INPUT_DATA: i32 = -10240;
+pub const ERR_X509_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -10240);
 /// `MBEDTLS_ERR_X509_CERT_UNKNOWN_FORMAT`: the certificate is neither PEM nor DER; check that the file is correct and complete.
-pub const ERR_X509_CERT_UNKNOWN_FORMAT: i32 = -10112;
+pub const ERR_X509_CERT_UNKNOWN_FORMAT: Code = Code::new(DOMAIN, -10112);
 /// `MBEDTLS_ERR_X509_CERT_VERIFY_FAILED`: the peer's certificate failed verification; set the device clock, install the server's root CA, and connect using a host name listed in the certificate.
-pub const ERR_X509_CERT_VERIFY_FAILED: i32 = -9984;
+pub const ERR_X509_CERT_VERIFY_FAILED: Code = Code::new(DOMAIN, -9984);
 /// `MBEDTLS_ERR_X509_SIG_MISMATCH`: the certificate's signature algorithms do not match; reissue the certificate.
-pub const ERR_X509_SIG_MISMATCH: i32 = -9856;
+pub const ERR_X509_SIG_MISMATCH: Code = Code::new(DOMAIN, -9856);
 /// `MBEDTLS_ERR_X509_UNKNOWN_SIG_ALG`: the certificate's signature algorithm is not included in this build; enable it, or have the certificate signed with SHA-256.
-pub const ERR_X509_UNKNOWN_SIG_ALG: i32 = -9728;
+pub const ERR_X509_UNKNOWN_SIG_ALG: Code = Code::new(DOMAIN, -9728);
 /// `MBEDTLS_ERR_X509_UNKNOWN_VERSION`: the certificate version is unknown; reissue the certificate as version 3.
-pub const ERR_X509_UNKNOWN_VERSION: i32 = -9600;
+pub const ERR_X509_UNKNOWN_VERSION: Code = Code::new(DOMAIN, -9600);
 /// `MBEDTLS_ERR_X509_INVALID_EXTENSIONS`: a certificate extension is invalid; see the low-level code for details, and reissue the certificate.
-pub const ERR_X509_INVALID_EXTENSIONS: i32 = -9472;
+pub const ERR_X509_INVALID_EXTENSIONS: Code = Code::new(DOMAIN, -9472);
 /// `MBEDTLS_ERR_X509_INVALID_SIGNATURE`: the certificate's signature field is invalid; reissue the certificate.
-pub const ERR_X509_INVALID_SIGNATURE: i32 = -9344;
+pub const ERR_X509_INVALID_SIGNATURE: Code = Code::new(DOMAIN, -9344);
 /// `MBEDTLS_ERR_X509_INVALID_DATE`: a date in the certificate is invalid; reissue the certificate with RFC 5280 dates.
-pub const ERR_X509_INVALID_DATE: i32 = -9216;
+pub const ERR_X509_INVALID_DATE: Code = Code::new(DOMAIN, -9216);
 /// `MBEDTLS_ERR_X509_INVALID_NAME`: a name in the certificate is invalid; reissue the certificate with a simpler name.
-pub const ERR_X509_INVALID_NAME: i32 = -9088;
+pub const ERR_X509_INVALID_NAME: Code = Code::new(DOMAIN, -9088);
 /// `MBEDTLS_ERR_X509_INVALID_ALG`: the certificate's algorithm field is invalid; reissue the certificate with a common algorithm.
-pub const ERR_X509_INVALID_ALG: i32 = -8960;
+pub const ERR_X509_INVALID_ALG: Code = Code::new(DOMAIN, -8960);
 /// `MBEDTLS_ERR_X509_INVALID_SERIAL`: the certificate's serial number is invalid; reissue the certificate with a positive serial number.
-pub const ERR_X509_INVALID_SERIAL: i32 = -8832;
+pub const ERR_X509_INVALID_SERIAL: Code = Code::new(DOMAIN, -8832);
 /// `MBEDTLS_ERR_X509_INVALID_VERSION`: the certificate's version field is invalid; reissue the certificate.
-pub const ERR_X509_INVALID_VERSION: i32 = -8704;
+pub const ERR_X509_INVALID_VERSION: Code = Code::new(DOMAIN, -8704);
 /// `MBEDTLS_ERR_X509_INVALID_FORMAT`: the certificate is malformed or truncated; pass the complete certificate and, for PEM, include the final NUL in the length.
-pub const ERR_X509_INVALID_FORMAT: i32 = -8576;
+pub const ERR_X509_INVALID_FORMAT: Code = Code::new(DOMAIN, -8576);
 /// `MBEDTLS_ERR_X509_UNKNOWN_OID`: the certificate has an unknown OID; reissue it without that field.
-pub const ERR_X509_UNKNOWN_OID: i32 = -8448;
+pub const ERR_X509_UNKNOWN_OID: Code = Code::new(DOMAIN, -8448);
 /// `MBEDTLS_ERR_X509_FEATURE_UNAVAILABLE`: the certificate needs a hash or cipher that is not included in this build; enable that algorithm.
-pub const ERR_X509_FEATURE_UNAVAILABLE: i32 = -8320;
+pub const ERR_X509_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -8320);
 /// `MBEDTLS_ERR_PKCS12_BAD_INPUT_DATA`: an invalid argument was passed to a PKCS #12 function; check the arguments against the API documentation.
-pub const ERR_PKCS12_BAD_INPUT_DATA: i32 = -8064;
+pub const ERR_PKCS12_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -8064);
 /// `MBEDTLS_ERR_PKCS12_FEATURE_UNAVAILABLE`: the key's PKCS #12 encryption scheme is not included in this build; convert the key with `openssl pkcs8`.
-pub const ERR_PKCS12_FEATURE_UNAVAILABLE: i32 = -7936;
+pub const ERR_PKCS12_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -7936);
 /// `MBEDTLS_ERR_PKCS12_PBE_INVALID_FORMAT`: the key's PKCS #12 encryption data is invalid; re-encrypt the key.
-pub const ERR_PKCS12_PBE_INVALID_FORMAT: i32 = -7808;
+pub const ERR_PKCS12_PBE_INVALID_FORMAT: Code = Code::new(DOMAIN, -7808);
 /// `MBEDTLS_ERR_PKCS12_PASSWORD_MISMATCH`: PKCS #12 decryption failed; check the password.
-pub const ERR_PKCS12_PASSWORD_MISMATCH: i32 = -7680;
+pub const ERR_PKCS12_PASSWORD_MISMATCH: Code = Code::new(DOMAIN, -7680);
 /// `MBEDTLS_ERR_PEM_BAD_INPUT_DATA`: an invalid argument was passed to a PEM function; check the arguments against the API documentation.
-pub const ERR_PEM_BAD_INPUT_DATA: i32 = -5248;
+pub const ERR_PEM_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -5248);
 /// `MBEDTLS_ERR_PEM_FEATURE_UNAVAILABLE`: the PEM encryption scheme is not included in this build; enable it, or decrypt the data first.
-pub const ERR_PEM_FEATURE_UNAVAILABLE: i32 = -5120;
+pub const ERR_PEM_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -5120);
 /// `MBEDTLS_ERR_PEM_PASSWORD_MISMATCH`: the PEM data could not be decrypted; check the password.
-pub const ERR_PEM_PASSWORD_MISMATCH: i32 = -4992;
+pub const ERR_PEM_PASSWORD_MISMATCH: Code = Code::new(DOMAIN, -4992);
 /// `MBEDTLS_ERR_PEM_PASSWORD_REQUIRED`: the PEM data is encrypted; supply its password.
-pub const ERR_PEM_PASSWORD_REQUIRED: i32 = -4864;
+pub const ERR_PEM_PASSWORD_REQUIRED: Code = Code::new(DOMAIN, -4864);
 /// `MBEDTLS_ERR_PEM_UNKNOWN_ENC_ALG`: the PEM encryption cipher is unknown; convert the key with `openssl pkey`.
-pub const ERR_PEM_UNKNOWN_ENC_ALG: i32 = -4736;
+pub const ERR_PEM_UNKNOWN_ENC_ALG: Code = Code::new(DOMAIN, -4736);
 /// `MBEDTLS_ERR_PEM_INVALID_ENC_IV`: the IV in the PEM header is not hexadecimal; export the key again.
-pub const ERR_PEM_INVALID_ENC_IV: i32 = -4608;
+pub const ERR_PEM_INVALID_ENC_IV: Code = Code::new(DOMAIN, -4608);
 /// `MBEDTLS_ERR_PEM_ALLOC_FAILED`: PEM parsing ran out of memory; free up memory, or use the smaller DER format.
-pub const ERR_PEM_ALLOC_FAILED: i32 = -4480;
+pub const ERR_PEM_ALLOC_FAILED: Code = Code::new(DOMAIN, -4480);
 /// `MBEDTLS_ERR_PEM_INVALID_DATA`: the PEM body is not valid Base64; copy the PEM text again, including the line breaks.
-pub const ERR_PEM_INVALID_DATA: i32 = -4352;
+pub const ERR_PEM_INVALID_DATA: Code = Code::new(DOMAIN, -4352);
 /// `MBEDTLS_ERR_PEM_NO_HEADER_FOOTER_PRESENT`: the PEM BEGIN or END line is missing; pass all the data, including line breaks and the final NUL.
-pub const ERR_PEM_NO_HEADER_FOOTER_PRESENT: i32 = -4224;
+pub const ERR_PEM_NO_HEADER_FOOTER_PRESENT: Code = Code::new(DOMAIN, -4224);
 /// `PSA_OPERATION_INCOMPLETE`: an interruptible PSA operation has not finished yet; call the same function again.
-pub const PSA_OPERATION_INCOMPLETE: i32 = -248;
+pub const PSA_OPERATION_INCOMPLETE: Code = Code::new(DOMAIN, -248);
 /// `PSA_ERROR_DATA_INVALID`: stored data is invalid; restore it, or recreate the key.
-pub const PSA_ERROR_DATA_INVALID: i32 = -153;
+pub const PSA_ERROR_DATA_INVALID: Code = Code::new(DOMAIN, -153);
 /// `PSA_ERROR_DATA_CORRUPT`: stored data is corrupt; restore it, or recreate the key.
-pub const PSA_ERROR_DATA_CORRUPT: i32 = -152;
+pub const PSA_ERROR_DATA_CORRUPT: Code = Code::new(DOMAIN, -152);
 /// `PSA_ERROR_CORRUPTION_DETECTED`: tampering or a library bug was detected; reset the device, investigate the cause, and verify any write before retrying.
-pub const PSA_ERROR_CORRUPTION_DETECTED: i32 = -151;
+pub const PSA_ERROR_CORRUPTION_DETECTED: Code = Code::new(DOMAIN, -151);
 /// `PSA_ERROR_INVALID_PADDING`: PSA decryption found invalid padding; check the key and the data.
-pub const PSA_ERROR_INVALID_PADDING: i32 = -150;
+pub const PSA_ERROR_INVALID_PADDING: Code = Code::new(DOMAIN, -150);
 /// `PSA_ERROR_INVALID_SIGNATURE`: a signature, MAC or tag does not match; do not trust the data, and check the key.
-pub const PSA_ERROR_INVALID_SIGNATURE: i32 = -149;
+pub const PSA_ERROR_INVALID_SIGNATURE: Code = Code::new(DOMAIN, -149);
 /// `PSA_ERROR_INSUFFICIENT_ENTROPY`: there is not enough entropy; wait for the entropy source, or provide a seed.
-pub const PSA_ERROR_INSUFFICIENT_ENTROPY: i32 = -148;
+pub const PSA_ERROR_INSUFFICIENT_ENTROPY: Code = Code::new(DOMAIN, -148);
 /// `PSA_ERROR_HARDWARE_FAILURE`: the cryptographic hardware failed; reset it, and verify any write before retrying.
-pub const PSA_ERROR_HARDWARE_FAILURE: i32 = -147;
+pub const PSA_ERROR_HARDWARE_FAILURE: Code = Code::new(DOMAIN, -147);
 /// `PSA_ERROR_STORAGE_FAILURE`: the key store failed, possibly after a partial write; verify which keys are stored.
-pub const PSA_ERROR_STORAGE_FAILURE: i32 = -146;
+pub const PSA_ERROR_STORAGE_FAILURE: Code = Code::new(DOMAIN, -146);
 /// `PSA_ERROR_COMMUNICATION_FAILURE`: communication with the secure element failed, but the operation may have completed; verify the outcome before retrying.
-pub const PSA_ERROR_COMMUNICATION_FAILURE: i32 = -145;
+pub const PSA_ERROR_COMMUNICATION_FAILURE: Code = Code::new(DOMAIN, -145);
 /// `PSA_ERROR_SERVICE_FAILURE`: the secure service failed; check its log, and verify any write before retrying.
-pub const PSA_ERROR_SERVICE_FAILURE: i32 = -144;
+pub const PSA_ERROR_SERVICE_FAILURE: Code = Code::new(DOMAIN, -144);
 /// `PSA_ERROR_INSUFFICIENT_DATA`: less data is available than requested; request a smaller amount.
-pub const PSA_ERROR_INSUFFICIENT_DATA: i32 = -143;
+pub const PSA_ERROR_INSUFFICIENT_DATA: Code = Code::new(DOMAIN, -143);
 /// `PSA_ERROR_INSUFFICIENT_STORAGE`: the key store is full; destroy keys that are no longer needed.
-pub const PSA_ERROR_INSUFFICIENT_STORAGE: i32 = -142;
+pub const PSA_ERROR_INSUFFICIENT_STORAGE: Code = Code::new(DOMAIN, -142);
 /// `PSA_ERROR_INSUFFICIENT_MEMORY`: a cryptographic or TLS operation ran out of memory; free up memory.
-pub const PSA_ERROR_INSUFFICIENT_MEMORY: i32 = -141;
+pub const PSA_ERROR_INSUFFICIENT_MEMORY: Code = Code::new(DOMAIN, -141);
 /// `PSA_ERROR_DOES_NOT_EXIST`: the key or item does not exist; create it, or check its ID.
-pub const PSA_ERROR_DOES_NOT_EXIST: i32 = -140;
+pub const PSA_ERROR_DOES_NOT_EXIST: Code = Code::new(DOMAIN, -140);
 /// `PSA_ERROR_ALREADY_EXISTS`: a key or item with this ID already exists, possibly from an earlier attempt; inspect the existing entry, or use another ID.
-pub const PSA_ERROR_ALREADY_EXISTS: i32 = -139;
+pub const PSA_ERROR_ALREADY_EXISTS: Code = Code::new(DOMAIN, -139);
 /// `PSA_ERROR_BUFFER_TOO_SMALL`: the output buffer is too small; use a larger buffer.
-pub const PSA_ERROR_BUFFER_TOO_SMALL: i32 = -138;
+pub const PSA_ERROR_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -138);
 /// `PSA_ERROR_BAD_STATE`: the call is out of sequence, or PSA is not initialized; check the call order, starting with `psa\_crypto\_init`.
-pub const PSA_ERROR_BAD_STATE: i32 = -137;
+pub const PSA_ERROR_BAD_STATE: Code = Code::new(DOMAIN, -137);
 /// `PSA_ERROR_INVALID_HANDLE`: the key handle or ID is invalid; pass the handle or ID of an open key.
-pub const PSA_ERROR_INVALID_HANDLE: i32 = -136;
+pub const PSA_ERROR_INVALID_HANDLE: Code = Code::new(DOMAIN, -136);
 /// `PSA_ERROR_INVALID_ARGUMENT`: an invalid argument was passed to PSA or, in version 4, to a TLS function; check the arguments against the API documentation.
-pub const PSA_ERROR_INVALID_ARGUMENT: i32 = -135;
+pub const PSA_ERROR_INVALID_ARGUMENT: Code = Code::new(DOMAIN, -135);
 /// `PSA_ERROR_NOT_SUPPORTED`: the operation or key is unsupported or is not included in this build; enable it, or use a different operation or key.
-pub const PSA_ERROR_NOT_SUPPORTED: i32 = -134;
+pub const PSA_ERROR_NOT_SUPPORTED: Code = Code::new(DOMAIN, -134);
 /// `PSA_ERROR_NOT_PERMITTED`: the key's policy forbids this usage; import the key with that usage allowed.
-pub const PSA_ERROR_NOT_PERMITTED: i32 = -133;
+pub const PSA_ERROR_NOT_PERMITTED: Code = Code::new(DOMAIN, -133);
 /// `PSA_ERROR_GENERIC_ERROR`: an unspecified PSA error occurred; check the driver log, and verify any write before retrying.
-pub const PSA_ERROR_GENERIC_ERROR: i32 = -132;
+pub const PSA_ERROR_GENERIC_ERROR: Code = Code::new(DOMAIN, -132);
 /// `MBEDTLS_ERR_CMAC_HW_ACCEL_FAILED`: the CMAC accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_CMAC_HW_ACCEL_FAILED: i32 = -122;
+pub const ERR_CMAC_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -122);
 /// `MBEDTLS_ERR_SHA3_BAD_INPUT_DATA`: an invalid argument was passed to SHA-3; check the arguments against the API documentation.
-pub const ERR_SHA3_BAD_INPUT_DATA: i32 = -118;
+pub const ERR_SHA3_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -118);
 /// `MBEDTLS_ERR_SHA512_BAD_INPUT_DATA`: an invalid argument was passed to SHA-512; check the arguments against the API documentation.
-pub const ERR_SHA512_BAD_INPUT_DATA: i32 = -117;
+pub const ERR_SHA512_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -117);
 /// `MBEDTLS_ERR_SHA256_BAD_INPUT_DATA`: an invalid argument was passed to SHA-256; check the arguments against the API documentation.
-pub const ERR_SHA256_BAD_INPUT_DATA: i32 = -116;
+pub const ERR_SHA256_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -116);
 /// `MBEDTLS_ERR_SHA1_BAD_INPUT_DATA`: an invalid argument was passed to SHA-1; check the arguments against the API documentation.
-pub const ERR_SHA1_BAD_INPUT_DATA: i32 = -115;
+pub const ERR_SHA1_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -115);
 /// `MBEDTLS_ERR_PLATFORM_FEATURE_UNSUPPORTED`: the platform does not support this feature; enable it in the build, or do not use it.
-pub const ERR_PLATFORM_FEATURE_UNSUPPORTED: i32 = -114;
+pub const ERR_PLATFORM_FEATURE_UNSUPPORTED: Code = Code::new(DOMAIN, -114);
 /// `MBEDTLS_ERR_PLATFORM_HW_ACCEL_FAILED`: a platform accelerator failed; reset the accelerator, and verify any write before retrying.
-pub const ERR_PLATFORM_HW_ACCEL_FAILED: i32 = -112;
+pub const ERR_PLATFORM_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -112);
 /// `MBEDTLS_ERR_ERROR_CORRUPTION_DETECTED`: the library detected an inconsistent state; report the bug, and verify any write before retrying.
-pub const ERR_ERROR_CORRUPTION_DETECTED: i32 = -110;
+pub const ERR_ERROR_CORRUPTION_DETECTED: Code = Code::new(DOMAIN, -110);
 /// `MBEDTLS_ERR_ASN1_BUF_TOO_SMALL`: the ASN.1 output buffer is too small; use a larger buffer.
-pub const ERR_ASN1_BUF_TOO_SMALL: i32 = -108;
+pub const ERR_ASN1_BUF_TOO_SMALL: Code = Code::new(DOMAIN, -108);
 /// `MBEDTLS_ERR_ASN1_ALLOC_FAILED`: ASN.1 parsing ran out of memory; free up memory.
-pub const ERR_ASN1_ALLOC_FAILED: i32 = -106;
+pub const ERR_ASN1_ALLOC_FAILED: Code = Code::new(DOMAIN, -106);
 /// `MBEDTLS_ERR_ASN1_INVALID_DATA`: an ASN.1 value is invalid; regenerate the certificate or key.
-pub const ERR_ASN1_INVALID_DATA: i32 = -104;
+pub const ERR_ASN1_INVALID_DATA: Code = Code::new(DOMAIN, -104);
 /// `MBEDTLS_ERR_ASN1_LENGTH_MISMATCH`: an ASN.1 length does not match its content; copy the certificate or key again.
-pub const ERR_ASN1_LENGTH_MISMATCH: i32 = -102;
+pub const ERR_ASN1_LENGTH_MISMATCH: Code = Code::new(DOMAIN, -102);
 /// `MBEDTLS_ERR_ASN1_INVALID_LENGTH`: an ASN.1 length is invalid; copy the file again.
-pub const ERR_ASN1_INVALID_LENGTH: i32 = -100;
+pub const ERR_ASN1_INVALID_LENGTH: Code = Code::new(DOMAIN, -100);
 /// `MBEDTLS_ERR_ASN1_UNEXPECTED_TAG`: an unexpected ASN.1 tag was found; check that the certificate and the key were not swapped.
-pub const ERR_ASN1_UNEXPECTED_TAG: i32 = -98;
+pub const ERR_ASN1_UNEXPECTED_TAG: Code = Code::new(DOMAIN, -98);
 /// `MBEDTLS_ERR_ASN1_OUT_OF_DATA`: the ASN.1 data is truncated; pass the whole certificate or key.
-pub const ERR_ASN1_OUT_OF_DATA: i32 = -96;
+pub const ERR_ASN1_OUT_OF_DATA: Code = Code::new(DOMAIN, -96);
 /// `MBEDTLS_ERR_ARIA_INVALID_INPUT_LENGTH`: the ARIA input length is invalid; pass a multiple of the block size.
-pub const ERR_ARIA_INVALID_INPUT_LENGTH: i32 = -94;
+pub const ERR_ARIA_INVALID_INPUT_LENGTH: Code = Code::new(DOMAIN, -94);
 /// `MBEDTLS_ERR_ARIA_BAD_INPUT_DATA`: an invalid argument was passed to ARIA; check the arguments against the API documentation.
-pub const ERR_ARIA_BAD_INPUT_DATA: i32 = -92;
+pub const ERR_ARIA_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -92);
 /// `MBEDTLS_ERR_POLY1305_HW_ACCEL_FAILED`: the Poly1305 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_POLY1305_HW_ACCEL_FAILED: i32 = -91;
+pub const ERR_POLY1305_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -91);
 /// `MBEDTLS_ERR_ARIA_FEATURE_UNAVAILABLE`: ARIA does not support this feature, such as the key size; use a supported key size. No current release sends it.
-pub const ERR_ARIA_FEATURE_UNAVAILABLE: i32 = -90;
+pub const ERR_ARIA_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -90);
 /// `MBEDTLS_ERR_POLY1305_FEATURE_UNAVAILABLE`: this Poly1305 feature is unavailable; enable it in the build, or do not use it. No current release sends it.
-pub const ERR_POLY1305_FEATURE_UNAVAILABLE: i32 = -89;
+pub const ERR_POLY1305_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -89);
 /// `MBEDTLS_ERR_ARIA_HW_ACCEL_FAILED`: the ARIA accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_ARIA_HW_ACCEL_FAILED: i32 = -88;
+pub const ERR_ARIA_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -88);
 /// `MBEDTLS_ERR_POLY1305_BAD_INPUT_DATA`: an invalid argument was passed to Poly1305; check the arguments against the API documentation.
-pub const ERR_POLY1305_BAD_INPUT_DATA: i32 = -87;
+pub const ERR_POLY1305_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -87);
 /// `MBEDTLS_ERR_CHACHAPOLY_AUTH_FAILED`: the ChaCha20-Poly1305 tag does not match; check the key, nonce and data.
-pub const ERR_CHACHAPOLY_AUTH_FAILED: i32 = -86;
+pub const ERR_CHACHAPOLY_AUTH_FAILED: Code = Code::new(DOMAIN, -86);
 /// `MBEDTLS_ERR_CHACHA20_HW_ACCEL_FAILED`: the ChaCha20 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_CHACHA20_HW_ACCEL_FAILED: i32 = -85;
+pub const ERR_CHACHA20_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -85);
 /// `MBEDTLS_ERR_CHACHAPOLY_BAD_STATE`: the ChaCha20-Poly1305 functions were called out of order; start the operation first.
-pub const ERR_CHACHAPOLY_BAD_STATE: i32 = -84;
+pub const ERR_CHACHAPOLY_BAD_STATE: Code = Code::new(DOMAIN, -84);
 /// `MBEDTLS_ERR_CHACHA20_FEATURE_UNAVAILABLE`: this ChaCha20 feature is unavailable; enable it in the build, or do not use it. No current release sends it.
-pub const ERR_CHACHA20_FEATURE_UNAVAILABLE: i32 = -83;
+pub const ERR_CHACHA20_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -83);
 /// `MBEDTLS_ERR_NET_UNKNOWN_HOST`: the host name could not be resolved; check the name and DNS.
-pub const ERR_NET_UNKNOWN_HOST: i32 = -82;
+pub const ERR_NET_UNKNOWN_HOST: Code = Code::new(DOMAIN, -82);
 /// `MBEDTLS_ERR_CHACHA20_BAD_INPUT_DATA`: an invalid argument was passed to ChaCha20; check the arguments against the API documentation.
-pub const ERR_CHACHA20_BAD_INPUT_DATA: i32 = -81;
+pub const ERR_CHACHA20_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -81);
 /// `MBEDTLS_ERR_NET_CONN_RESET`: the peer reset the connection; reconnect, and verify any pending write before retrying.
-pub const ERR_NET_CONN_RESET: i32 = -80;
+pub const ERR_NET_CONN_RESET: Code = Code::new(DOMAIN, -80);
 /// `MBEDTLS_ERR_NET_SEND_FAILED`: the socket send failed, but some data may have arrived; reconnect, and verify the write before retrying.
-pub const ERR_NET_SEND_FAILED: i32 = -78;
+pub const ERR_NET_SEND_FAILED: Code = Code::new(DOMAIN, -78);
 /// `MBEDTLS_ERR_NET_RECV_FAILED`: the socket receive failed; reconnect, and verify any write before retrying.
-pub const ERR_NET_RECV_FAILED: i32 = -76;
+pub const ERR_NET_RECV_FAILED: Code = Code::new(DOMAIN, -76);
 /// `MBEDTLS_ERR_NET_ACCEPT_FAILED`: a connection could not be accepted, possibly for lack of sockets; close unused sockets, then try to accept again.
-pub const ERR_NET_ACCEPT_FAILED: i32 = -74;
+pub const ERR_NET_ACCEPT_FAILED: Code = Code::new(DOMAIN, -74);
 /// `MBEDTLS_ERR_NET_BAD_INPUT_DATA`: an invalid argument was passed to a socket function; check the arguments against the API documentation.
-pub const ERR_NET_BAD_INPUT_DATA: i32 = -73;
+pub const ERR_NET_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -73);
 /// `MBEDTLS_ERR_NET_LISTEN_FAILED`: the socket could not listen; check whether the port is in use.
-pub const ERR_NET_LISTEN_FAILED: i32 = -72;
+pub const ERR_NET_LISTEN_FAILED: Code = Code::new(DOMAIN, -72);
 /// `MBEDTLS_ERR_NET_POLL_FAILED`: polling the socket failed; check `errno`, and verify any write before retrying.
-pub const ERR_NET_POLL_FAILED: i32 = -71;
+pub const ERR_NET_POLL_FAILED: Code = Code::new(DOMAIN, -71);
 /// `MBEDTLS_ERR_NET_BIND_FAILED`: the socket could not be bound, usually because the port is in use; use another port, or stop the other process.
-pub const ERR_NET_BIND_FAILED: i32 = -70;
+pub const ERR_NET_BIND_FAILED: Code = Code::new(DOMAIN, -70);
 /// `MBEDTLS_ERR_NET_INVALID_CONTEXT`: the socket is not open; connect, and verify any write before retrying.
-pub const ERR_NET_INVALID_CONTEXT: i32 = -69;
+pub const ERR_NET_INVALID_CONTEXT: Code = Code::new(DOMAIN, -69);
 /// `MBEDTLS_ERR_NET_CONNECT_FAILED`: the connection attempt failed; check the address, port and network, then retry later.
-pub const ERR_NET_CONNECT_FAILED: i32 = -68;
+pub const ERR_NET_CONNECT_FAILED: Code = Code::new(DOMAIN, -68);
 /// `MBEDTLS_ERR_NET_BUFFER_TOO_SMALL`: the buffer for an address is too small; use a larger buffer.
-pub const ERR_NET_BUFFER_TOO_SMALL: i32 = -67;
+pub const ERR_NET_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -67);
 /// `MBEDTLS_ERR_NET_SOCKET_FAILED`: a socket could not be opened; close unused sockets, or raise the socket limit.
-pub const ERR_NET_SOCKET_FAILED: i32 = -66;
+pub const ERR_NET_SOCKET_FAILED: Code = Code::new(DOMAIN, -66);
 /// `MBEDTLS_ERR_ENTROPY_NO_SOURCES_DEFINED`: no entropy source is configured; add one before seeding.
-pub const ERR_ENTROPY_NO_SOURCES_DEFINED: i32 = -64;
+pub const ERR_ENTROPY_NO_SOURCES_DEFINED: Code = Code::new(DOMAIN, -64);
 /// `MBEDTLS_ERR_ENTROPY_FILE_IO_ERROR`: the seed file could not be read or written; check its path and permissions.
-pub const ERR_ENTROPY_FILE_IO_ERROR: i32 = -63;
+pub const ERR_ENTROPY_FILE_IO_ERROR: Code = Code::new(DOMAIN, -63);
 /// `MBEDTLS_ERR_ENTROPY_MAX_SOURCES`: the entropy source limit was reached; raise `MBEDTLS\_ENTROPY\_MAX\_SOURCES`.
-pub const ERR_ENTROPY_MAX_SOURCES: i32 = -62;
+pub const ERR_ENTROPY_MAX_SOURCES: Code = Code::new(DOMAIN, -62);
 /// `MBEDTLS_ERR_ENTROPY_NO_STRONG_SOURCE`: no strong entropy source is configured; add the hardware random number generator.
-pub const ERR_ENTROPY_NO_STRONG_SOURCE: i32 = -61;
+pub const ERR_ENTROPY_NO_STRONG_SOURCE: Code = Code::new(DOMAIN, -61);
 /// `MBEDTLS_ERR_ENTROPY_SOURCE_FAILED`: an entropy source failed; check the hardware random number generator and its clock.
-pub const ERR_ENTROPY_SOURCE_FAILED: i32 = -60;
+pub const ERR_ENTROPY_SOURCE_FAILED: Code = Code::new(DOMAIN, -60);
 /// `MBEDTLS_ERR_CTR_DRBG_FILE_IO_ERROR`: the CTR\_DRBG seed file could not be read or written; check its path and permissions.
-pub const ERR_CTR_DRBG_FILE_IO_ERROR: i32 = -58;
+pub const ERR_CTR_DRBG_FILE_IO_ERROR: Code = Code::new(DOMAIN, -58);
 /// `MBEDTLS_ERR_SHA512_HW_ACCEL_FAILED`: the SHA-512 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_SHA512_HW_ACCEL_FAILED: i32 = -57;
+pub const ERR_SHA512_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -57);
 /// `MBEDTLS_ERR_CTR_DRBG_INPUT_TOO_BIG`: the CTR\_DRBG input is too long; pass less data.
-pub const ERR_CTR_DRBG_INPUT_TOO_BIG: i32 = -56;
+pub const ERR_CTR_DRBG_INPUT_TOO_BIG: Code = Code::new(DOMAIN, -56);
 /// `MBEDTLS_ERR_SHA256_HW_ACCEL_FAILED`: the SHA-256 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_SHA256_HW_ACCEL_FAILED: i32 = -55;
+pub const ERR_SHA256_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -55);
 /// `MBEDTLS_ERR_CTR_DRBG_REQUEST_TOO_BIG`: the CTR\_DRBG request is too large; request fewer bytes per call.
-pub const ERR_CTR_DRBG_REQUEST_TOO_BIG: i32 = -54;
+pub const ERR_CTR_DRBG_REQUEST_TOO_BIG: Code = Code::new(DOMAIN, -54);
 /// `MBEDTLS_ERR_SHA1_HW_ACCEL_FAILED`: the SHA-1 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_SHA1_HW_ACCEL_FAILED: i32 = -53;
+pub const ERR_SHA1_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -53);
 /// `MBEDTLS_ERR_CTR_DRBG_ENTROPY_SOURCE_FAILED`: CTR\_DRBG could not be seeded; check the entropy source.
-pub const ERR_CTR_DRBG_ENTROPY_SOURCE_FAILED: i32 = -52;
+pub const ERR_CTR_DRBG_ENTROPY_SOURCE_FAILED: Code = Code::new(DOMAIN, -52);
 /// `MBEDTLS_ERR_DES_HW_ACCEL_FAILED`: the DES accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_DES_HW_ACCEL_FAILED: i32 = -51;
+pub const ERR_DES_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -51);
 /// `MBEDTLS_ERR_DES_INVALID_INPUT_LENGTH`: the DES input length is invalid; pass a multiple of the block size.
-pub const ERR_DES_INVALID_INPUT_LENGTH: i32 = -50;
+pub const ERR_DES_INVALID_INPUT_LENGTH: Code = Code::new(DOMAIN, -50);
 /// `MBEDTLS_ERR_RIPEMD160_HW_ACCEL_FAILED`: the RIPEMD-160 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_RIPEMD160_HW_ACCEL_FAILED: i32 = -49;
+pub const ERR_RIPEMD160_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -49);
 /// `MBEDTLS_ERR_PADLOCK_DATA_MISALIGNED`: the VIA PadLock data is misaligned; align it to 16 bytes. No current release sends it.
-pub const ERR_PADLOCK_DATA_MISALIGNED: i32 = -48;
+pub const ERR_PADLOCK_DATA_MISALIGNED: Code = Code::new(DOMAIN, -48);
 /// `MBEDTLS_ERR_MD5_HW_ACCEL_FAILED`: the MD5 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_MD5_HW_ACCEL_FAILED: i32 = -47;
+pub const ERR_MD5_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -47);
 /// `MBEDTLS_ERR_OID_NOT_FOUND`: an object identifier is unknown; use a common algorithm or field.
-pub const ERR_OID_NOT_FOUND: i32 = -46;
+pub const ERR_OID_NOT_FOUND: Code = Code::new(DOMAIN, -46);
 /// `MBEDTLS_ERR_MD4_HW_ACCEL_FAILED`: the MD4 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_MD4_HW_ACCEL_FAILED: i32 = -45;
+pub const ERR_MD4_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -45);
 /// `MBEDTLS_ERR_BASE64_INVALID_CHARACTER`: the Base64 data has an invalid character; copy the text again.
-pub const ERR_BASE64_INVALID_CHARACTER: i32 = -44;
+pub const ERR_BASE64_INVALID_CHARACTER: Code = Code::new(DOMAIN, -44);
 /// `MBEDTLS_ERR_MD2_HW_ACCEL_FAILED`: the MD2 accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_MD2_HW_ACCEL_FAILED: i32 = -43;
+pub const ERR_MD2_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -43);
 /// `MBEDTLS_ERR_BASE64_BUFFER_TOO_SMALL`: the Base64 buffer is too small; use a larger buffer.
-pub const ERR_BASE64_BUFFER_TOO_SMALL: i32 = -42;
+pub const ERR_BASE64_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -42);
 /// `MBEDTLS_ERR_XTEA_HW_ACCEL_FAILED`: the XTEA accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_XTEA_HW_ACCEL_FAILED: i32 = -41;
+pub const ERR_XTEA_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -41);
 /// `MBEDTLS_ERR_XTEA_INVALID_INPUT_LENGTH`: the XTEA input length is invalid; pass a multiple of the block size. No current release sends it.
-pub const ERR_XTEA_INVALID_INPUT_LENGTH: i32 = -40;
+pub const ERR_XTEA_INVALID_INPUT_LENGTH: Code = Code::new(DOMAIN, -40);
 /// `MBEDTLS_ERR_CAMELLIA_HW_ACCEL_FAILED`: the Camellia accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_CAMELLIA_HW_ACCEL_FAILED: i32 = -39;
+pub const ERR_CAMELLIA_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -39);
 /// `MBEDTLS_ERR_CAMELLIA_INVALID_INPUT_LENGTH`: the Camellia input length is invalid; pass a multiple of the block size.
-pub const ERR_CAMELLIA_INVALID_INPUT_LENGTH: i32 = -38;
+pub const ERR_CAMELLIA_INVALID_INPUT_LENGTH: Code = Code::new(DOMAIN, -38);
 /// `MBEDTLS_ERR_AES_HW_ACCEL_FAILED`: the AES accelerator failed; reset the accelerator, and verify any write before retrying. No current release sends it.
-pub const ERR_AES_HW_ACCEL_FAILED: i32 = -37;
+pub const ERR_AES_HW_ACCEL_FAILED: Code = Code::new(DOMAIN, -37);
 /// `MBEDTLS_ERR_CAMELLIA_BAD_INPUT_DATA`: an invalid argument was passed to Camellia; check the arguments against the API documentation.
-pub const ERR_CAMELLIA_BAD_INPUT_DATA: i32 = -36;
+pub const ERR_CAMELLIA_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -36);
 /// `MBEDTLS_ERR_AES_FEATURE_UNAVAILABLE`: AES does not support this feature, such as the key size; use a supported key size. No current release sends it.
-pub const ERR_AES_FEATURE_UNAVAILABLE: i32 = -35;
+pub const ERR_AES_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -35);
 /// `MBEDTLS_ERR_AES_INVALID_INPUT_LENGTH`: the AES input length is invalid; pass a multiple of the block size.
-pub const ERR_AES_INVALID_INPUT_LENGTH: i32 = -34;
+pub const ERR_AES_INVALID_INPUT_LENGTH: Code = Code::new(DOMAIN, -34);
 /// `MBEDTLS_ERR_AES_BAD_INPUT_DATA`: an invalid argument was passed to AES; check the arguments against the API documentation.
-pub const ERR_AES_BAD_INPUT_DATA: i32 = -33;
+pub const ERR_AES_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -33);
 /// `MBEDTLS_ERR_AES_INVALID_KEY_LENGTH`: the AES key length is invalid; use 128, 192 or 256 bits.
-pub const ERR_AES_INVALID_KEY_LENGTH: i32 = -32;
+pub const ERR_AES_INVALID_KEY_LENGTH: Code = Code::new(DOMAIN, -32);
 /// `MBEDTLS_ERR_THREADING_MUTEX_ERROR`: a mutex operation failed; check the threading setup, and verify any write before retrying.
-pub const ERR_THREADING_MUTEX_ERROR: i32 = -30;
+pub const ERR_THREADING_MUTEX_ERROR: Code = Code::new(DOMAIN, -30);
 /// `MBEDTLS_ERR_THREADING_BAD_INPUT_DATA`: a mutex is not initialized; call `mbedtls\_threading\_set\_alt` first.
-pub const ERR_THREADING_BAD_INPUT_DATA: i32 = -28;
+pub const ERR_THREADING_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -28);
 /// `MBEDTLS_ERR_THREADING_FEATURE_UNAVAILABLE`: the library was built without threading; enable it in the build. No current release sends it.
-pub const ERR_THREADING_FEATURE_UNAVAILABLE: i32 = -26;
+pub const ERR_THREADING_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -26);
 /// `MBEDTLS_ERR_LMS_BUFFER_TOO_SMALL`: the LMS buffer is too small; use a larger buffer.
-pub const ERR_LMS_BUFFER_TOO_SMALL: i32 = -25;
+pub const ERR_LMS_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -25);
 /// `MBEDTLS_ERR_BLOWFISH_INVALID_INPUT_LENGTH`: the Blowfish input length is invalid; pass a multiple of the block size. No current release sends it.
-pub const ERR_BLOWFISH_INVALID_INPUT_LENGTH: i32 = -24;
+pub const ERR_BLOWFISH_INVALID_INPUT_LENGTH: Code = Code::new(DOMAIN, -24);
 /// `MBEDTLS_ERR_LMS_ALLOC_FAILED`: LMS ran out of memory, and signing may have used up a one-time key; free up memory before calling again.
-pub const ERR_LMS_ALLOC_FAILED: i32 = -23;
+pub const ERR_LMS_ALLOC_FAILED: Code = Code::new(DOMAIN, -23);
 /// `MBEDTLS_ERR_GCM_BUFFER_TOO_SMALL`: the GCM buffer is too small; use a larger buffer.
-pub const ERR_GCM_BUFFER_TOO_SMALL: i32 = -22;
+pub const ERR_GCM_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -22);
 /// `MBEDTLS_ERR_LMS_VERIFY_FAILED`: the LMS signature does not match; check the key and the data.
-pub const ERR_LMS_VERIFY_FAILED: i32 = -21;
+pub const ERR_LMS_VERIFY_FAILED: Code = Code::new(DOMAIN, -21);
 /// `MBEDTLS_ERR_GCM_BAD_INPUT`: an invalid argument was passed to GCM; check the arguments against the API documentation.
-pub const ERR_GCM_BAD_INPUT: i32 = -20;
+pub const ERR_GCM_BAD_INPUT: Code = Code::new(DOMAIN, -20);
 /// `MBEDTLS_ERR_LMS_OUT_OF_PRIVATE_KEYS`: the LMS private key is exhausted; generate a new key.
-pub const ERR_LMS_OUT_OF_PRIVATE_KEYS: i32 = -19;
+pub const ERR_LMS_OUT_OF_PRIVATE_KEYS: Code = Code::new(DOMAIN, -19);
 /// `MBEDTLS_ERR_GCM_AUTH_FAILED`: the GCM tag does not match; check the key, nonce and data.
-pub const ERR_GCM_AUTH_FAILED: i32 = -18;
+pub const ERR_GCM_AUTH_FAILED: Code = Code::new(DOMAIN, -18);
 /// `MBEDTLS_ERR_LMS_BAD_INPUT_DATA`: an invalid argument was passed to LMS; check the arguments against the API documentation.
-pub const ERR_LMS_BAD_INPUT_DATA: i32 = -17;
+pub const ERR_LMS_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -17);
 /// `MBEDTLS_ERR_MPI_ALLOC_FAILED`: a bignum could not be allocated; free up memory.
-pub const ERR_MPI_ALLOC_FAILED: i32 = -16;
+pub const ERR_MPI_ALLOC_FAILED: Code = Code::new(DOMAIN, -16);
 /// `MBEDTLS_ERR_CCM_AUTH_FAILED`: the CCM tag does not match; check the key, nonce and data.
-pub const ERR_CCM_AUTH_FAILED: i32 = -15;
+pub const ERR_CCM_AUTH_FAILED: Code = Code::new(DOMAIN, -15);
 /// `MBEDTLS_ERR_MPI_NOT_ACCEPTABLE`: a bignum has an unacceptable value, such as a composite number where a prime is required; regenerate the key.
-pub const ERR_MPI_NOT_ACCEPTABLE: i32 = -14;
+pub const ERR_MPI_NOT_ACCEPTABLE: Code = Code::new(DOMAIN, -14);
 /// `MBEDTLS_ERR_CCM_BAD_INPUT`: an invalid argument was passed to CCM; check the arguments against the API documentation.
-pub const ERR_CCM_BAD_INPUT: i32 = -13;
+pub const ERR_CCM_BAD_INPUT: Code = Code::new(DOMAIN, -13);
 /// `MBEDTLS_ERR_MPI_DIVISION_BY_ZERO`: a bignum was divided by zero; check the arguments and the key.
-pub const ERR_MPI_DIVISION_BY_ZERO: i32 = -12;
+pub const ERR_MPI_DIVISION_BY_ZERO: Code = Code::new(DOMAIN, -12);
 /// `MBEDTLS_ERR_OID_BUF_TOO_SMALL`: the buffer for an object identifier is too small; use a larger buffer.
-pub const ERR_OID_BUF_TOO_SMALL: i32 = -11;
+pub const ERR_OID_BUF_TOO_SMALL: Code = Code::new(DOMAIN, -11);
 /// `MBEDTLS_ERR_MPI_NEGATIVE_VALUE`: a bignum is unexpectedly negative; check the arguments.
-pub const ERR_MPI_NEGATIVE_VALUE: i32 = -10;
+pub const ERR_MPI_NEGATIVE_VALUE: Code = Code::new(DOMAIN, -10);
 /// `MBEDTLS_ERR_HMAC_DRBG_ENTROPY_SOURCE_FAILED`: HMAC\_DRBG could not be seeded; check the entropy source.
-pub const ERR_HMAC_DRBG_ENTROPY_SOURCE_FAILED: i32 = -9;
+pub const ERR_HMAC_DRBG_ENTROPY_SOURCE_FAILED: Code = Code::new(DOMAIN, -9);
 /// `MBEDTLS_ERR_MPI_BUFFER_TOO_SMALL`: the bignum buffer is too small; use a larger buffer.
-pub const ERR_MPI_BUFFER_TOO_SMALL: i32 = -8;
+pub const ERR_MPI_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -8);
 /// `MBEDTLS_ERR_HMAC_DRBG_FILE_IO_ERROR`: the HMAC\_DRBG seed file could not be read or written; check its path and permissions.
-pub const ERR_HMAC_DRBG_FILE_IO_ERROR: i32 = -7;
+pub const ERR_HMAC_DRBG_FILE_IO_ERROR: Code = Code::new(DOMAIN, -7);
 /// `MBEDTLS_ERR_MPI_INVALID_CHARACTER`: the bignum string has an invalid digit; check the string.
-pub const ERR_MPI_INVALID_CHARACTER: i32 = -6;
+pub const ERR_MPI_INVALID_CHARACTER: Code = Code::new(DOMAIN, -6);
 /// `MBEDTLS_ERR_HMAC_DRBG_INPUT_TOO_BIG`: the HMAC\_DRBG input is too long; pass less data.
-pub const ERR_HMAC_DRBG_INPUT_TOO_BIG: i32 = -5;
+pub const ERR_HMAC_DRBG_INPUT_TOO_BIG: Code = Code::new(DOMAIN, -5);
 /// `MBEDTLS_ERR_MPI_BAD_INPUT_DATA`: an invalid argument was passed to a bignum function; check the arguments against the API documentation.
-pub const ERR_MPI_BAD_INPUT_DATA: i32 = -4;
+pub const ERR_MPI_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -4);
 /// `MBEDTLS_ERR_HMAC_DRBG_REQUEST_TOO_BIG`: the HMAC\_DRBG request is too large; request fewer bytes per call.
-pub const ERR_HMAC_DRBG_REQUEST_TOO_BIG: i32 = -3;
+pub const ERR_HMAC_DRBG_REQUEST_TOO_BIG: Code = Code::new(DOMAIN, -3);
 /// `MBEDTLS_ERR_MPI_FILE_IO_ERROR`: a bignum file could not be read or written; check its path and permissions.
-pub const ERR_MPI_FILE_IO_ERROR: i32 = -2;
+pub const ERR_MPI_FILE_IO_ERROR: Code = Code::new(DOMAIN, -2);
 /// `MBEDTLS_ERR_ERROR_GENERIC_ERROR`: an unspecified error occurred, or a callback returned -1; check `errno` and the debug log, and verify any write before retrying.
-pub const ERR_ERROR_GENERIC_ERROR: i32 = -1;
+pub const ERR_ERROR_GENERIC_ERROR: Code = Code::new(DOMAIN, -1);
 /// `PSA_SUCCESS`: the call succeeded; no action is needed.
-pub const PSA_SUCCESS: i32 = 0;
+pub const PSA_SUCCESS: Code = Code::new(DOMAIN, 0);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MBEDTLS;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 224] = [
     0x32a825, 0x32a421, 0x1100b, 0x329824, 0x32970a, 0x329824, 0x1960d, 0x2291f, 0x1960d, 0x2291f, 0x329824, 0x329724,
     0x329824, 0x329824, 0x32241b, 0x32560b, 0x32a70a, 0x32a424, 0x1960a, 0x19708, 0x329707, 0x329824, 0x329708,
-    0x19805, 0x32970a, 0x329824, 0x32641b, 0x32a424, 0x32a423, 0x19805, 0x19707, 0x2291f, 0x0, 0x32a824, 0x329707,
-    0x32970a, 0x21014, 0x32970a, 0x329708, 0x32a825, 0x32641b, 0x22810, 0x321410, 0x329704, 0x32970a, 0x2291f,
-    0x2291f, 0x32641d, 0x32641b, 0x22824, 0x0, 0x329824, 0x2291f, 0x2291f, 0x22813, 0x1a825, 0x19805, 0x19823,
-    0x19602, 0x19823, 0x1a221, 0x19805, 0x19707, 0x32a824, 0x19805, 0x1960d, 0x19805, 0x8000a801, 0x329805,
+    0x19805, 0x32970a, 0x32a824, 0x32641b, 0x32a424, 0x32a423, 0x1a805, 0x1a707, 0x2291f, 0x8000a801, 0x32a824,
+    0x329707, 0x32970a, 0x21014, 0x32970a, 0x329708, 0x32a825, 0x32641b, 0x22810, 0x321410, 0x329704, 0x32970a,
+    0x2291f, 0x2291f, 0x32641d, 0x32641b, 0x22824, 0x8000a801, 0x329824, 0x2291f, 0x2291f, 0x22813, 0x1a825, 0x19805,
+    0x19823, 0x19602, 0x19823, 0x1a221, 0x19805, 0x19707, 0x32a824, 0x19805, 0x1960d, 0x19805, 0x8000a801, 0x329805,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x19602, 0x19823, 0x19221, 0x19805, 0x19602, 0x19602, 0x19602, 0x19602, 0x19602, 0x19602, 0x19707, 0x19602,
     0x1a825, 0x19622, 0x1a221, 0x19805, 0x19707, 0x8000a801, 0x19805, 0x19805, 0x19707, 0x19823, 0x1a221, 0x19825,
@@ -644,66 +643,66 @@ static DENSE: [u32; 224] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x19805, 0x19707, 0x19708, 0x19708, 0x19707, 0x19602, 0x19221, 0x19702,
     0x19702, 0x8000a801,
 ];
-static SPARSE: [u64; 129] = [
-    0xfffffeea0001560c, 0x0, 0xfffffed80001a221, 0xffffffd20001a221, 0xffffffa800019602, 0xffffffb800019805,
-    0xffffffbe00019805, 0xfffffee80001560b, 0xffffffce00019805, 0xffffffee00019825, 0xfffffffe0001a801,
-    0xffffffb400019805, 0xfffffff400019602, 0xffffffaa0001a825, 0xfffffffa00019604, 0xfffffe100001291f,
-    0xffffffb000019805, 0xffffffc000019805, 0xfffffef80001a801, 0xfffffece0001d823, 0xfffffede0001681b,
-    0xfffffee400019221, 0xfffffef400019707, 0xffffffd000019805, 0xffffff1400019805, 0xffffff240001e825,
-    0xfffffeda0001a825, 0xffffff1a00019805, 0xfffffed00001d823, 0xffffff200001a825, 0xfffffff000019805,
-    0xfffffed600019823, 0xfffffee60001a221, 0xffffffb60001a825, 0xffffffe600019805, 0xfffffff600019604,
-    0xffffffe200019823, 0xfffffed20001e825, 0xfffffef600019609, 0xffffffcc00019707, 0xfffffff200019722,
-    0xffffff1800019805, 0xffffff2800019805, 0xffffff3800019702, 0xffffff4800019805, 0xffffff1600019805,
-    0xffffff5800019805, 0xffffff680032641b, 0xfffffedc0001a822, 0xffffff0c0001a825, 0xffffff1c00019707,
-    0xffffffbc00019805, 0xffffff780032521a, 0xffffff8800019825, 0xfffffef200019805, 0xffffff9800019825,
-    0xffffffc800019805, 0xfffffeee00019805, 0xffffffd800019805, 0xffffffe800019805, 0xfffffff800019805,
-    0xffffff4e00019707, 0xffffff5e00019805, 0xffffff6e00019805, 0xffffff8e0001a825, 0xffffff9e0001a825,
-    0xffffffae0001a825, 0xfffffed400019823, 0xffffffde00019805, 0xffffff3400019702, 0xffffff4400019805,
-    0xffffff5400019823, 0xffffff640032641b, 0xffffff7400015710, 0xffffff8400019720, 0xffffff9400019604,
-    0xffffffa400019707, 0xffffffd400019805, 0xffffffe400019602, 0xffffff4a0001a825, 0xffffff5a00019707,
-    0xffffff7a00019805, 0xffffff9a0001a825, 0xffffffba00019707, 0xfffffee00001a825, 0xfffffef000019805,
-    0xffffffda00019721, 0xffffffea00019805, 0xffffff3000019702, 0xffffff4000019702, 0xffffff500001a825,
-    0xffffff600032641b, 0xffffff7000019721, 0xffffff8000019805, 0xffffff9000019604, 0xffffffa000019805,
-    0xffffffe00001a221, 0xffffffa20001a825, 0xffffff560001a825, 0xffffff760051641c, 0xffffff860001970d,
-    0xffffff960001a825, 0xffffffa60001a825, 0xfffffeec00019805, 0xffffffd600019823, 0xffffff2c0001a221,
-    0xffffff3c00019702, 0xffffff4c00019707, 0xffffff5c0002520b, 0xffffff6c00029221, 0xffffff7c00019221,
-    0xffffff8c00019722, 0xffffff9c00019805, 0xffffffc40001a825, 0xffffffac00019805, 0xffffffb20001a825,
-    0xfffffee200019603, 0xffffffdc00019823, 0xffffffec00019805, 0xfffffffc00019622, 0xffffff5200019805,
-    0xffffff720001a801, 0xffffff8200019722, 0xffffff920001a825, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+static SPARSE: [u64; 131] = [
+    0xfffffff800019805, 0xffffffce00019805, 0xffffff3000019702, 0xffffffa400019707, 0xffffff1c00019707,
+    0xfffffef200019805, 0xffffff9400019604, 0xfffffff200019722, 0xfffffee200019603, 0xffffff8400019720,
+    0xffffff4000019702, 0xfffffed20001e825, 0xfffffffc00019622, 0xffff330000000000, 0xffffffa800019602,
+    0xfffffed600019823, 0xfffffef600019609, 0xffffffcc00019707, 0xffffff920001a825, 0xffffff1a00019805,
+    0xffffff8200019722, 0xfffffee00001a825, 0xfffffeda0001a825, 0xfffffed00001d823, 0xffffffa60001a825,
+    0xffffff960001a825, 0xfffffede0001681b, 0xfffffef400019707, 0xfffffee400019221, 0xffffffaa0001a825,
+    0xffffffee00019825, 0x0, 0xfffffef80001a801, 0xffffff3c00019702, 0xffffff8000019805, 0xffffffde00019805,
+    0xfffffece0001d823, 0xffffffb400019805, 0xffffff2c0001a221, 0xffffff600032641b, 0xfffffed80001a221,
+    0xffffffe800019805, 0xfffffe100001291f, 0xffffff7a00019805, 0xffffff0c0001a825, 0xffffffbe00019805,
+    0xffffff500001a825, 0xffffffd800019805, 0xffffffae0001a825, 0xffffff1600019805, 0xffffffc800019805,
+    0xffffff5a00019707, 0xfffffedc0001a822, 0xfffffeec00019805, 0xffffff9e0001a825, 0xffffffe200019823,
+    0xffffff7400015710, 0xffffffb800019805, 0xffffff4a0001a825, 0xffffff8e0001a825, 0xffffff200001a825,
+    0xffffff640032641b, 0xffffffec00019805, 0xffff210000000000, 0xffffff5400019823, 0xfffffee60001a221,
+    0xffffff9800019825, 0xffffffdc00019823, 0xffffff6e00019805, 0xffffffb20001a825, 0xffffff4400019805,
+    0xffffff8800019825, 0xffffff5e00019805, 0xfffffef000019805, 0xffffffa20001a825, 0xffffff3400019702,
+    0xffffffe600019805, 0xffffff780032521a, 0xffffffbc00019805, 0xffffff4e00019707, 0xffffff240001e825,
+    0xffffffd600019823, 0xffffff680032641b, 0xffffffac00019805, 0xfffffff000019805, 0xffffff1400019805,
+    0xffffff5800019805, 0xfffffeea0001560c, 0xffffff9c00019805, 0xffffffe00001a221, 0xffffffd20001a221,
+    0xffffff720001a801, 0xffffffb60001a825, 0xffffff4800019805, 0xffffff8c00019722, 0xffffffd000019805,
+    0xffffff3800019702, 0xffffffea00019805, 0xffffff7c00019221, 0xffffffc000019805, 0xffffff5200019805,
+    0xffffff2800019805, 0xffffffda00019721, 0xfffffff600019604, 0xffffff6c00029221, 0xffffffb000019805,
+    0xfffffff400019602, 0xfffffed400019823, 0xffffff860001970d, 0xffffff1800019805, 0xfffffffa00019604,
+    0xffffff5c0002520b, 0xfffffeee00019805, 0xffffffa000019805, 0xfffffffe0001a801, 0xffffffe400019602,
+    0xffffff760051641c, 0xffffffba00019707, 0xffffff4c00019707, 0xffffff9000019604, 0xffffffd400019805,
+    0xffffffc40001a825, 0xffffff560001a825, 0xfffffee80001560b, 0xffffff9a0001a825, 0xffffff7000019721,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
 ];
 static DISPLACEMENTS: [u16; 128] = [
-    1, 65526, 65502, 65483, 65487, 65461, 39, 11, 65518, 65490, 65463, 26, 0, 2, 65509, 65482, 65529, 65501, 65523,
-    65509, 65495, 59, 30, 0, 0, 0, 56, 28, 65535, 0, 65477, 41, 12, 65534, 65459, 65431, 54, 65502, 65473, 0, 65488,
-    51, 23, 65530, 65502, 66, 0, 37, 9, 65450, 65523, 49, 21, 0, 65462, 0, 0, 17, 65525, 0, 0, 59, 0, 1, 65439, 71,
-    57, 29, 15, 65523, 13, 42, 14, 0, 65521, 85, 56, 28, 0, 65507, 0, 65527, 65498, 65475, 65518, 15, 0, 0, 0, 0, 78,
-    0, 20, 0, 65528, 91, 63, 65501, 65526, 65513, 0, 5, 65513, 2, 102, 74, 0, 45, 17, 65524, 88, 59, 32, 65476, 65526,
-    26, 75, 46, 18, 0, 0, 0, 44, 0, 114, 85, 57, 0,
+    31, 25, 0, 65489, 0, 65418, 10, 0, 65475, 0, 65478, 35, 65534, 2, 65501, 65426, 0, 24, 0, 0, 65489, 5, 65505,
+    65508, 65511, 65475, 31, 35, 65481, 1, 65500, 65466, 22, 65514, 65524, 65487, 65520, 45, 65499, 0, 65512, 0, 27,
+    0, 65532, 65496, 65499, 57, 21, 0, 65523, 65486, 65522, 44, 65491, 65509, 64, 68, 31, 35, 65534, 65500, 0, 56,
+    65496, 65520, 65524, 79, 0, 45, 11, 65446, 65, 0, 31, 65531, 65534, 65500, 57, 0, 23, 65522, 6, 80, 0, 46, 0,
+    65439, 65, 69, 32, 0, 65534, 90, 65516, 18, 22, 65522, 0, 80, 46, 7, 11, 102, 69, 33, 36, 0, 3, 95, 61, 24, 23,
+    118, 0, 84, 0, 65457, 0, 15, 65517, 0, 33, 65533, 88, 92, 65504, 20,
 ];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: -32767, block: 7, mask: -128, primary: -128, sparse: &SPARSE,
-    hash: Hash::Perfect(Perfect { factor: 0x604a5ce3addef82d, shift: 57, homes: 127, displacements: &DISPLACEMENTS }),
+    hash: Hash::Perfect(Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 127, displacements: &DISPLACEMENTS }),
 };
 static DENSE_ROWS: [u16; 223] = [
-    0, 1, 3, 5, 6, 7, 8, 10, 12, 14, 16, 17, 19, 20, 21, 23, 25, 27, 29, 30, 31, 33, 35, 36, 37, 38, 40, 42, 44, 46,
-    47, 48, 49, 50, 51, 53, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 68, 69, 70, 71, 73, 74, 75, 76, 77, 78,
-    79, 80, 81, 82, 83, 84, 85, 86, 87, 65535, 88, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 89,
-    90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 65535, 106, 107, 108, 109, 110, 111, 112,
-    113, 114, 115, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 116, 117, 118, 119, 120, 121,
-    122, 123, 124, 125, 126, 65535, 127, 128, 129, 130, 131, 132, 133, 134, 135, 136, 137, 138, 139, 140, 141, 65535,
-    65535, 65535, 65535, 65535, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 155, 156, 157, 158, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 159, 160, 161, 163, 164, 165, 166, 167, 168, 169, 170, 171, 172,
-    173, 174, 175, 176, 177, 178, 65535, 179, 180, 181, 182, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 183, 184, 185, 186, 187, 188, 189, 190, 191,
+    0, 1, 3, 5, 6, 7, 8, 10, 12, 14, 16, 17, 19, 20, 21, 22, 24, 25, 27, 28, 29, 31, 33, 34, 35, 36, 38, 40, 42, 43,
+    44, 45, 46, 47, 48, 50, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 65, 66, 67, 68, 70, 71, 72, 73, 74, 75,
+    76, 77, 78, 79, 80, 81, 82, 83, 84, 65535, 85, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 86,
+    87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 65535, 103, 104, 105, 106, 107, 108, 109, 110,
+    111, 112, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 113, 114, 115, 116, 117, 118, 119,
+    120, 121, 122, 123, 65535, 124, 125, 126, 127, 128, 129, 130, 131, 132, 133, 134, 135, 136, 137, 138, 65535,
+    65535, 65535, 65535, 65535, 140, 141, 142, 143, 144, 145, 146, 147, 148, 149, 150, 151, 152, 153, 154, 155, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 156, 157, 158, 159, 160, 161, 162, 163, 164, 165, 166, 167, 168,
+    169, 170, 171, 172, 173, 174, 65535, 175, 176, 177, 178, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 179, 180, 181, 182, 183, 184, 185, 186, 187,
 ];
-static SPARSE_ROWS: [u16; 129] = [
-    207, 323, 198, 296, 277, 285, 288, 206, 293, 314, 322, 283, 317, 278, 320, 192, 281, 289, 214, 193, 201, 204, 212,
-    295, 216, 222, 199, 219, 194, 221, 315, 197, 205, 284, 310, 318, 308, 195, 213, 292, 316, 218, 223, 227, 231, 217,
-    239, 247, 200, 215, 220, 287, 255, 262, 211, 269, 291, 209, 301, 311, 319, 234, 242, 250, 264, 272, 280, 196, 305,
-    226, 230, 237, 245, 253, 260, 267, 275, 298, 309, 232, 240, 256, 270, 286, 202, 210, 302, 312, 225, 229, 235, 243,
-    251, 258, 265, 273, 307, 274, 238, 254, 261, 268, 276, 208, 300, 224, 228, 233, 241, 249, 257, 263, 271, 290, 279,
-    282, 203, 304, 313, 321, 236, 252, 259, 266, 65535, 65535, 65535, 65535, 65535,
+static SPARSE_ROWS: [u16; 131] = [
+    313, 287, 221, 269, 216, 207, 261, 310, 199, 254, 225, 191, 315, 67, 271, 193, 209, 286, 260, 215, 253, 198, 195,
+    190, 270, 262, 197, 208, 200, 272, 308, 317, 210, 224, 252, 299, 189, 277, 220, 239, 194, 305, 188, 250, 211, 282,
+    231, 295, 274, 213, 285, 236, 196, 204, 266, 302, 247, 279, 228, 258, 217, 241, 307, 46, 233, 201, 263, 298, 244,
+    276, 226, 256, 238, 206, 268, 222, 304, 249, 281, 230, 218, 294, 242, 273, 309, 212, 235, 203, 265, 301, 290, 246,
+    278, 227, 257, 289, 223, 306, 251, 283, 232, 219, 296, 312, 243, 275, 311, 192, 255, 214, 314, 237, 205, 267, 316,
+    303, 248, 280, 229, 259, 292, 284, 234, 202, 264, 245, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -712,141 +711,30 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 31] = [
-    Variant::new(-30080, 2, 0x329708), Variant::new(-25, 2, 0x1a825), Variant::new(-10368, 1, 0x19221),
-    Variant::new(-26112, 2, 0x329707), Variant::new(-32512, 1, 0x329221), Variant::new(-28288, 2, 0x329707),
-    Variant::new(-76, 1, 0x32541b), Variant::new(-31616, 2, 0x329824), Variant::new(-22, 2, 0x19805),
-    Variant::new(-32384, 2, 0x329824), Variant::new(-80, 1, 0x32541b), Variant::new(-19, 2, 0x1a825),
-    Variant::new(-30592, 1, 0x32970a), Variant::new(-29952, 2, 0x329604), Variant::new(-29312, 1, 0x32541b),
-    Variant::new(-14464, 2, 0x1a825), Variant::new(-23, 2, 0x1a825), Variant::new(-29184, 1, 0x329824),
-    Variant::new(-26624, 1, 0x32521d), Variant::new(-31872, 2, 0x329824), Variant::new(-30720, 2, 0x32970a),
-    Variant::new(-31232, 2, 0x329824), Variant::new(-29056, 1, 0x329423), Variant::new(-29440, 2, 0x329824),
-    Variant::new(-31744, 2, 0x329824), Variant::new(-30848, 1, 0x32541b), Variant::new(-30464, 1, 0x329824),
-    Variant::new(-28160, 2, 0x329824), Variant::new(-78, 1, 0x32541b), Variant::new(-31488, 2, 0x329824),
-    Variant::new(-17, 2, 0x1a825),
+static VARIANT_SLOTS: [Variant; 25] = [
+    Variant::new(-29952, 2, 0x329604), Variant::new(-26624, 1, 0x32521d), Variant::new(-29184, 1, 0x329824),
+    Variant::new(-32384, 2, 0x329824), Variant::new(-22, 2, 0x19805), Variant::new(-25, 2, 0x1a825),
+    Variant::new(-29440, 2, 0x329824), Variant::new(-26112, 2, 0x329707), Variant::new(-31616, 2, 0x329824),
+    Variant::new(-31232, 2, 0x329824), Variant::new(-28160, 2, 0x329824), Variant::new(-30464, 1, 0x329824),
+    Variant::new(-14464, 2, 0x1a825), Variant::new(-19, 2, 0x1a825), Variant::new(-23, 2, 0x1a825),
+    Variant::new(-29312, 1, 0x32541b), Variant::new(-31744, 2, 0x329824), Variant::new(-30720, 2, 0x32970a),
+    Variant::new(-32512, 1, 0x329221), Variant::new(-28288, 2, 0x329707), Variant::new(-17, 2, 0x1a825),
+    Variant::new(-30080, 2, 0x329708), Variant::new(-31488, 2, 0x329824), Variant::new(-31872, 2, 0x329824),
+    Variant::new(-80, 1, 0x32541b),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    65518, 0, 65521, 65518, 65532, 65523, 65532, 8, 65532, 65527, 0, 0, 65532, 0, 65535, 0, 65532, 65528, 7, 2, 15, 0,
-    0, 65521, 0, 23, 7, 0, 65530, 0, 0, 17,
+    1, 0, 0, 3, 0, 0, 0, 65527, 65533, 0, 0, 4, 1, 0, 8, 19, 0, 0, 9, 1, 9, 8, 0, 0, 15, 6, 23, 8, 0, 65533, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 31] = [
-    32, 294, 162, 72, 2, 52, 248, 13, 299, 4, 244, 303, 26, 34, 41, 142, 297, 43, 67, 9, 24, 18, 45, 39, 11, 22, 28,
-    54, 246, 15, 306,
+static VARIANT_ROWS: [u16; 25] = [
+    32, 64, 41, 4, 293, 288, 37, 69, 13, 18, 51, 26, 139, 297, 291, 39, 11, 23, 2, 49, 300, 30, 15, 9, 240,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 324] = [
-    TextRow::new(-32640, 0, 0), TextRow::new(-32512, 0, 32), TextRow::new(-32512, 1, 61), TextRow::new(-32384, 0, 90),
-    TextRow::new(-32384, 2, 128), TextRow::new(-32256, 0, 160), TextRow::new(-32128, 0, 202),
-    TextRow::new(-32000, 0, 244), TextRow::new(-31872, 0, 290), TextRow::new(-31872, 2, 330),
-    TextRow::new(-31744, 0, 376), TextRow::new(-31744, 2, 412), TextRow::new(-31616, 0, 455),
-    TextRow::new(-31616, 2, 494), TextRow::new(-31488, 0, 535), TextRow::new(-31488, 2, 579),
-    TextRow::new(-31360, 0, 622), TextRow::new(-31232, 0, 665), TextRow::new(-31232, 2, 697),
-    TextRow::new(-31104, 0, 732), TextRow::new(-30976, 0, 768), TextRow::new(-30848, 0, 804),
-    TextRow::new(-30848, 1, 838), TextRow::new(-30720, 0, 872), TextRow::new(-30720, 2, 906),
-    TextRow::new(-30592, 0, 941), TextRow::new(-30592, 1, 977), TextRow::new(-30464, 0, 1013),
-    TextRow::new(-30464, 1, 1048), TextRow::new(-30336, 0, 1083), TextRow::new(-30208, 0, 1117),
-    TextRow::new(-30080, 0, 1154), TextRow::new(-30080, 2, 1194), TextRow::new(-29952, 0, 1231),
-    TextRow::new(-29952, 2, 1269), TextRow::new(-29824, 0, 1307), TextRow::new(-29696, 0, 1345),
-    TextRow::new(-29568, 0, 1368), TextRow::new(-29440, 0, 1401), TextRow::new(-29440, 2, 1430),
-    TextRow::new(-29312, 0, 1461), TextRow::new(-29312, 1, 1486), TextRow::new(-29184, 0, 1511),
-    TextRow::new(-29184, 1, 1542), TextRow::new(-29056, 0, 1573), TextRow::new(-29056, 1, 1601),
-    TextRow::new(-28928, 0, 1629), TextRow::new(-28800, 0, 1660), TextRow::new(-28672, 0, 1696),
-    TextRow::new(-28544, 0, 1731), TextRow::new(-28416, 0, 1768), TextRow::new(-28288, 0, 1803),
-    TextRow::new(-28288, 2, 1840), TextRow::new(-28160, 0, 1880), TextRow::new(-28160, 2, 1914),
-    TextRow::new(-28032, 0, 1956), TextRow::new(-27904, 0, 1995), TextRow::new(-27776, 0, 2028),
-    TextRow::new(-27648, 0, 2061), TextRow::new(-27520, 0, 2092), TextRow::new(-27392, 0, 2125),
-    TextRow::new(-27264, 0, 2169), TextRow::new(-27136, 0, 2207), TextRow::new(-27008, 0, 2240),
-    TextRow::new(-26880, 0, 2278), TextRow::new(-26752, 0, 2304), TextRow::new(-26624, 0, 2331),
-    TextRow::new(-26624, 1, 2355), TextRow::new(-26496, 0, 2379), TextRow::new(-26368, 0, 2412),
-    TextRow::new(-26240, 0, 2446), TextRow::new(-26112, 0, 2472), TextRow::new(-26112, 2, 2506),
-    TextRow::new(-25984, 0, 2542), TextRow::new(-25856, 0, 2578), TextRow::new(-25728, 0, 2612),
-    TextRow::new(-25600, 0, 2642), TextRow::new(-25472, 0, 2677), TextRow::new(-25344, 0, 2712),
-    TextRow::new(-25216, 0, 2743), TextRow::new(-25088, 0, 2782), TextRow::new(-24960, 0, 2817),
-    TextRow::new(-24832, 0, 2849), TextRow::new(-24704, 0, 2883), TextRow::new(-24576, 0, 2922),
-    TextRow::new(-24448, 0, 2953), TextRow::new(-24320, 0, 2985), TextRow::new(-24192, 0, 3018),
-    TextRow::new(-23936, 0, 3045), TextRow::new(-22656, 0, 3103), TextRow::new(-22528, 0, 3139),
-    TextRow::new(-22400, 0, 3169), TextRow::new(-22272, 0, 3200), TextRow::new(-22144, 0, 3233),
-    TextRow::new(-22016, 0, 3271), TextRow::new(-21888, 0, 3307), TextRow::new(-21760, 0, 3338),
-    TextRow::new(-21632, 0, 3368), TextRow::new(-21504, 0, 3407), TextRow::new(-21376, 0, 3441),
-    TextRow::new(-21248, 0, 3479), TextRow::new(-21120, 0, 3512), TextRow::new(-20992, 0, 3543),
-    TextRow::new(-20864, 0, 3572), TextRow::new(-20736, 0, 3600), TextRow::new(-20608, 0, 3630),
-    TextRow::new(-20352, 0, 3665), TextRow::new(-20224, 0, 3696), TextRow::new(-20096, 0, 3729),
-    TextRow::new(-19968, 0, 3765), TextRow::new(-19840, 0, 3795), TextRow::new(-19712, 0, 3824),
-    TextRow::new(-19584, 0, 3854), TextRow::new(-19456, 0, 3882), TextRow::new(-19328, 0, 3915),
-    TextRow::new(-19200, 0, 3947), TextRow::new(-17792, 0, 3975), TextRow::new(-17664, 0, 4007),
-    TextRow::new(-17536, 0, 4045), TextRow::new(-17408, 0, 4072), TextRow::new(-17280, 0, 4105),
-    TextRow::new(-17152, 0, 4135), TextRow::new(-17024, 0, 4166), TextRow::new(-16896, 0, 4196),
-    TextRow::new(-16768, 0, 4229), TextRow::new(-16640, 0, 4260), TextRow::new(-16512, 0, 4292),
-    TextRow::new(-16256, 0, 4323), TextRow::new(-16128, 0, 4351), TextRow::new(-16000, 0, 4380),
-    TextRow::new(-15872, 0, 4410), TextRow::new(-15744, 0, 4439), TextRow::new(-15616, 0, 4474),
-    TextRow::new(-15488, 0, 4508), TextRow::new(-15360, 0, 4538), TextRow::new(-15232, 0, 4571),
-    TextRow::new(-15104, 0, 4604), TextRow::new(-14976, 0, 4634), TextRow::new(-14848, 0, 4661),
-    TextRow::new(-14720, 0, 4696), TextRow::new(-14592, 0, 4731), TextRow::new(-14464, 0, 4763),
-    TextRow::new(-14464, 2, 4795), TextRow::new(-13696, 0, 4826), TextRow::new(-13568, 0, 4859),
-    TextRow::new(-13440, 0, 4891), TextRow::new(-13312, 0, 4921), TextRow::new(-13184, 0, 4950),
-    TextRow::new(-13056, 0, 4981), TextRow::new(-12928, 0, 5016), TextRow::new(-12800, 0, 5051),
-    TextRow::new(-12672, 0, 5086), TextRow::new(-12544, 0, 5121), TextRow::new(-12416, 0, 5156),
-    TextRow::new(-12288, 0, 5187), TextRow::new(-12160, 0, 5216), TextRow::new(-12032, 0, 5249),
-    TextRow::new(-11904, 0, 5282), TextRow::new(-11776, 0, 5320), TextRow::new(-10624, 0, 5356),
-    TextRow::new(-10496, 0, 5390), TextRow::new(-10368, 0, 5421), TextRow::new(-10368, 1, 5451),
-    TextRow::new(-10240, 0, 5481), TextRow::new(-10112, 0, 5513), TextRow::new(-9984, 0, 5550),
-    TextRow::new(-9856, 0, 5586), TextRow::new(-9728, 0, 5616), TextRow::new(-9600, 0, 5649),
-    TextRow::new(-9472, 0, 5682), TextRow::new(-9344, 0, 5718), TextRow::new(-9216, 0, 5753),
-    TextRow::new(-9088, 0, 5783), TextRow::new(-8960, 0, 5813), TextRow::new(-8832, 0, 5842),
-    TextRow::new(-8704, 0, 5874), TextRow::new(-8576, 0, 5907), TextRow::new(-8448, 0, 5939),
-    TextRow::new(-8320, 0, 5968), TextRow::new(-8064, 0, 6005), TextRow::new(-7936, 0, 6039),
-    TextRow::new(-7808, 0, 6078), TextRow::new(-7680, 0, 6116), TextRow::new(-5248, 0, 6153),
-    TextRow::new(-5120, 0, 6184), TextRow::new(-4992, 0, 6220), TextRow::new(-4864, 0, 6254),
-    TextRow::new(-4736, 0, 6288), TextRow::new(-4608, 0, 6320), TextRow::new(-4480, 0, 6351),
-    TextRow::new(-4352, 0, 6380), TextRow::new(-4224, 0, 6409), TextRow::new(-248, 0, 6450),
-    TextRow::new(-153, 0, 6475), TextRow::new(-152, 0, 6498), TextRow::new(-151, 0, 6521),
-    TextRow::new(-150, 0, 6551), TextRow::new(-149, 0, 6577), TextRow::new(-148, 0, 6605),
-    TextRow::new(-147, 0, 6636), TextRow::new(-146, 0, 6663), TextRow::new(-145, 0, 6689),
-    TextRow::new(-144, 0, 6721), TextRow::new(-143, 0, 6747), TextRow::new(-142, 0, 6775),
-    TextRow::new(-141, 0, 6806), TextRow::new(-140, 0, 6836), TextRow::new(-139, 0, 6861),
-    TextRow::new(-138, 0, 6886), TextRow::new(-137, 0, 6913), TextRow::new(-136, 0, 6933),
-    TextRow::new(-135, 0, 6958), TextRow::new(-134, 0, 6985), TextRow::new(-133, 0, 7009),
-    TextRow::new(-132, 0, 7033), TextRow::new(-122, 0, 7057), TextRow::new(-118, 0, 7090),
-    TextRow::new(-117, 0, 7122), TextRow::new(-116, 0, 7156), TextRow::new(-115, 0, 7190),
-    TextRow::new(-114, 0, 7222), TextRow::new(-112, 0, 7263), TextRow::new(-110, 0, 7300),
-    TextRow::new(-108, 0, 7338), TextRow::new(-106, 0, 7369), TextRow::new(-104, 0, 7399),
-    TextRow::new(-102, 0, 7429), TextRow::new(-100, 0, 7462), TextRow::new(-98, 0, 7494), TextRow::new(-96, 0, 7526),
-    TextRow::new(-94, 0, 7555), TextRow::new(-92, 0, 7593), TextRow::new(-91, 0, 7625), TextRow::new(-90, 0, 7662),
-    TextRow::new(-89, 0, 7699), TextRow::new(-88, 0, 7740), TextRow::new(-87, 0, 7773), TextRow::new(-86, 0, 7809),
-    TextRow::new(-85, 0, 7844), TextRow::new(-84, 0, 7881), TextRow::new(-83, 0, 7914), TextRow::new(-82, 0, 7955),
-    TextRow::new(-81, 0, 7984), TextRow::new(-80, 0, 8020), TextRow::new(-80, 1, 8047), TextRow::new(-78, 0, 8074),
-    TextRow::new(-78, 1, 8102), TextRow::new(-76, 0, 8130), TextRow::new(-76, 1, 8158), TextRow::new(-74, 0, 8186),
-    TextRow::new(-73, 0, 8216), TextRow::new(-72, 0, 8247), TextRow::new(-71, 0, 8277), TextRow::new(-70, 0, 8305),
-    TextRow::new(-69, 0, 8333), TextRow::new(-68, 0, 8365), TextRow::new(-67, 0, 8396), TextRow::new(-66, 0, 8429),
-    TextRow::new(-64, 0, 8459), TextRow::new(-63, 0, 8498), TextRow::new(-62, 0, 8532), TextRow::new(-61, 0, 8564),
-    TextRow::new(-60, 0, 8601), TextRow::new(-58, 0, 8635), TextRow::new(-57, 0, 8670), TextRow::new(-56, 0, 8705),
-    TextRow::new(-55, 0, 8740), TextRow::new(-54, 0, 8775), TextRow::new(-53, 0, 8812), TextRow::new(-52, 0, 8845),
-    TextRow::new(-51, 0, 8888), TextRow::new(-50, 0, 8920), TextRow::new(-49, 0, 8957), TextRow::new(-48, 0, 8995),
-    TextRow::new(-47, 0, 9031), TextRow::new(-46, 0, 9063), TextRow::new(-45, 0, 9089), TextRow::new(-44, 0, 9121),
-    TextRow::new(-43, 0, 9158), TextRow::new(-42, 0, 9190), TextRow::new(-41, 0, 9226), TextRow::new(-40, 0, 9259),
-    TextRow::new(-39, 0, 9297), TextRow::new(-38, 0, 9334), TextRow::new(-37, 0, 9376), TextRow::new(-36, 0, 9408),
-    TextRow::new(-35, 0, 9444), TextRow::new(-34, 0, 9480), TextRow::new(-33, 0, 9517), TextRow::new(-32, 0, 9548),
-    TextRow::new(-30, 0, 9583), TextRow::new(-28, 0, 9617), TextRow::new(-26, 0, 9654), TextRow::new(-25, 0, 9696),
-    TextRow::new(-25, 2, 9729), TextRow::new(-24, 0, 9762), TextRow::new(-23, 0, 9804), TextRow::new(-23, 2, 9833),
-    TextRow::new(-22, 0, 9870), TextRow::new(-22, 2, 9903), TextRow::new(-21, 0, 9939), TextRow::new(-20, 0, 9969),
-    TextRow::new(-19, 0, 9995), TextRow::new(-19, 2, 10031), TextRow::new(-18, 0, 10063), TextRow::new(-17, 0, 10091),
-    TextRow::new(-17, 2, 10122), TextRow::new(-16, 0, 10154), TextRow::new(-15, 0, 10183),
-    TextRow::new(-14, 0, 10211), TextRow::new(-13, 0, 10242), TextRow::new(-12, 0, 10268),
-    TextRow::new(-11, 0, 10301), TextRow::new(-10, 0, 10331), TextRow::new(-9, 0, 10362), TextRow::new(-8, 0, 10406),
-    TextRow::new(-7, 0, 10439), TextRow::new(-6, 0, 10475), TextRow::new(-5, 0, 10509), TextRow::new(-4, 0, 10545),
-    TextRow::new(-3, 0, 10576), TextRow::new(-2, 0, 10614), TextRow::new(-1, 0, 10644), TextRow::new(0, 0, 10676),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 5] = [
-    (1, "handshake"), (1, "start_ssl_client"), (1, "failed to open new connection"), (1, "mbedtls_ssl_setup"),
-    (1, "pk verify failed"),
-];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 324] = [
+static META: [Meta; 318] = [
     Meta::new(-32640, 0x32a825, 0, 0, 65535, 131, 0),
     Meta::new(-32512, 0x32a421, 0, 0, 65535, 12, 0),
     Meta::new(-32512, 0x329221, 1, 0, 65535, 12, 0),
@@ -869,11 +757,9 @@ static META: [Meta; 324] = [
     Meta::new(-31104, 0x329824, 0, 0, 65535, 71, 2),
     Meta::new(-30976, 0x329824, 0, 0, 65535, 71, 2),
     Meta::new(-30848, 0x32241b, 0, 0, 65535, 104, 0),
-    Meta::new(-30848, 0x32541b, 1, 0, 65535, 104, 0),
     Meta::new(-30720, 0x32560b, 0, 0, 65535, 2, 0),
     Meta::new(-30720, 0x32970a, 2, 0, 65535, 103, 0),
     Meta::new(-30592, 0x32a70a, 0, 0, 65535, 103, 0),
-    Meta::new(-30592, 0x32970a, 1, 0, 65535, 103, 0),
     Meta::new(-30464, 0x32a424, 0, 0, 65535, 71, 0),
     Meta::new(-30464, 0x329824, 1, 0, 65535, 71, 0),
     Meta::new(-30336, 0x1960a, 0, 0, 65535, 103, 0),
@@ -885,16 +771,15 @@ static META: [Meta; 324] = [
     Meta::new(-29824, 0x329708, 0, 0, 65535, 13, 0),
     Meta::new(-29696, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-29568, 0x32970a, 0, 0, 65535, 103, 2),
-    Meta::new(-29440, 0x329824, 0, 0, 65535, 71, 0),
+    Meta::new(-29440, 0x32a824, 0, 0, 65535, 71, 0),
     Meta::new(-29440, 0x329824, 2, 0, 65535, 71, 0),
     Meta::new(-29312, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(-29312, 0x32541b, 1, 0, 65535, 104, 0),
     Meta::new(-29184, 0x32a424, 0, 0, 65535, 71, 0),
     Meta::new(-29184, 0x329824, 1, 0, 65535, 71, 0),
     Meta::new(-29056, 0x32a423, 0, 0, 65535, 74, 0),
-    Meta::new(-29056, 0x329423, 1, 0, 65535, 74, 0),
-    Meta::new(-28928, 0x19805, 0, 0, 65535, 1, 0),
-    Meta::new(-28800, 0x19707, 0, 0, 65535, 95, 0),
+    Meta::new(-28928, 0x1a805, 0, 0, 65535, 1, 0),
+    Meta::new(-28800, 0x1a707, 0, 0, 65535, 95, 0),
     Meta::new(-28672, 0x2291f, 0, 0, 65535, 11, 0),
     Meta::new(-28544, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(-28416, 0x32a824, 0, 0, 65535, 71, 2),
@@ -1009,7 +894,6 @@ static META: [Meta; 324] = [
     Meta::new(-10624, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-10496, 0x19722, 0, 0, 65535, 5, 0),
     Meta::new(-10368, 0x1a221, 0, 0, 65535, 12, 0),
-    Meta::new(-10368, 0x19221, 1, 0, 65535, 12, 0),
     Meta::new(-10240, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-10112, 0x19702, 0, 0, 65535, 22, 0),
     Meta::new(-9984, 0x32970a, 0, 0, 65535, 103, 0),
@@ -1093,9 +977,7 @@ static META: [Meta; 324] = [
     Meta::new(-80, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(-80, 0x32541b, 1, 0, 65535, 104, 0),
     Meta::new(-78, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(-78, 0x32541b, 1, 0, 65535, 104, 0),
     Meta::new(-76, 0x32641b, 0, 0, 65535, 104, 0),
-    Meta::new(-76, 0x32541b, 1, 0, 65535, 104, 0),
     Meta::new(-74, 0x29221, 0, 0, 65535, 28, 0),
     Meta::new(-73, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(-72, 0x19721, 0, 0, 65535, 28, 0),
@@ -1172,7 +1054,7 @@ static META: [Meta; 324] = [
     Meta::new(-1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 324] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 318] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 MBEDTLS_ERR_SSL_HW_ACCEL_FAILED\0\
@@ -1197,10 +1079,8 @@ MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE\0\
 MBEDTLS_ERR_SSL_BAD_HS_SERVER_HELLO\0\
 MBEDTLS_ERR_SSL_BAD_HS_CLIENT_HELLO\0\
 MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY\0\
-MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY\0\
 MBEDTLS_ERR_SSL_UNRECOGNIZED_NAME\0\
 MBEDTLS_ERR_SSL_PEER_VERIFY_FAILED\0\
-MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE\0\
 MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE\0\
 MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE\0\
 MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE\0\
@@ -1219,7 +1099,6 @@ MBEDTLS_ERR_SSL_CONN_EOF\0\
 MBEDTLS_ERR_SSL_CONN_EOF\0\
 MBEDTLS_ERR_SSL_INVALID_RECORD\0\
 MBEDTLS_ERR_SSL_INVALID_RECORD\0\
-MBEDTLS_ERR_SSL_INVALID_MAC\0\
 MBEDTLS_ERR_SSL_INVALID_MAC\0\
 MBEDTLS_ERR_SSL_BAD_INPUT_DATA\0\
 MBEDTLS_ERR_SSL_FEATURE_UNAVAILABLE\0\
@@ -1337,7 +1216,6 @@ MBEDTLS_ERR_PKCS5_PASSWORD_MISMATCH\0\
 MBEDTLS_ERR_X509_BUFFER_TOO_SMALL\0\
 MBEDTLS_ERR_X509_FILE_IO_ERROR\0\
 MBEDTLS_ERR_X509_ALLOC_FAILED\0\
-MBEDTLS_ERR_X509_ALLOC_FAILED\0\
 MBEDTLS_ERR_X509_BAD_INPUT_DATA\0\
 MBEDTLS_ERR_X509_CERT_UNKNOWN_FORMAT\0\
 MBEDTLS_ERR_X509_CERT_VERIFY_FAILED\0\
@@ -1421,8 +1299,6 @@ MBEDTLS_ERR_CHACHA20_BAD_INPUT_DATA\0\
 MBEDTLS_ERR_NET_CONN_RESET\0\
 MBEDTLS_ERR_NET_CONN_RESET\0\
 MBEDTLS_ERR_NET_SEND_FAILED\0\
-MBEDTLS_ERR_NET_SEND_FAILED\0\
-MBEDTLS_ERR_NET_RECV_FAILED\0\
 MBEDTLS_ERR_NET_RECV_FAILED\0\
 MBEDTLS_ERR_NET_ACCEPT_FAILED\0\
 MBEDTLS_ERR_NET_BAD_INPUT_DATA\0\
@@ -1500,25 +1376,24 @@ MBEDTLS_ERR_MPI_FILE_IO_ERROR\0\
 MBEDTLS_ERR_ERROR_GENERIC_ERROR\0\
 PSA_SUCCESS\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 325] = [
+static NAMES_AT: [u32; 319] = [
     0, 32, 61, 90, 128, 160, 202, 244, 290, 330, 376, 412, 455, 494, 535, 579, 622, 665, 697, 732, 768, 804, 838, 872,
-    906, 941, 977, 1013, 1048, 1083, 1117, 1154, 1194, 1231, 1269, 1307, 1345, 1368, 1401, 1430, 1461, 1486, 1511,
-    1542, 1573, 1601, 1629, 1660, 1696, 1731, 1768, 1803, 1840, 1880, 1914, 1956, 1995, 2028, 2061, 2092, 2125, 2169,
-    2207, 2240, 2278, 2304, 2331, 2355, 2379, 2412, 2446, 2472, 2506, 2542, 2578, 2612, 2642, 2677, 2712, 2743, 2782,
-    2817, 2849, 2883, 2922, 2953, 2985, 3018, 3045, 3103, 3139, 3169, 3200, 3233, 3271, 3307, 3338, 3368, 3407, 3441,
-    3479, 3512, 3543, 3572, 3600, 3630, 3665, 3696, 3729, 3765, 3795, 3824, 3854, 3882, 3915, 3947, 3975, 4007, 4045,
-    4072, 4105, 4135, 4166, 4196, 4229, 4260, 4292, 4323, 4351, 4380, 4410, 4439, 4474, 4508, 4538, 4571, 4604, 4634,
-    4661, 4696, 4731, 4763, 4795, 4826, 4859, 4891, 4921, 4950, 4981, 5016, 5051, 5086, 5121, 5156, 5187, 5216, 5249,
-    5282, 5320, 5356, 5390, 5421, 5451, 5481, 5513, 5550, 5586, 5616, 5649, 5682, 5718, 5753, 5783, 5813, 5842, 5874,
-    5907, 5939, 5968, 6005, 6039, 6078, 6116, 6153, 6184, 6220, 6254, 6288, 6320, 6351, 6380, 6409, 6450, 6475, 6498,
-    6521, 6551, 6577, 6605, 6636, 6663, 6689, 6721, 6747, 6775, 6806, 6836, 6861, 6886, 6913, 6933, 6958, 6985, 7009,
-    7033, 7057, 7090, 7122, 7156, 7190, 7222, 7263, 7300, 7338, 7369, 7399, 7429, 7462, 7494, 7526, 7555, 7593, 7625,
-    7662, 7699, 7740, 7773, 7809, 7844, 7881, 7914, 7955, 7984, 8020, 8047, 8074, 8102, 8130, 8158, 8186, 8216, 8247,
-    8277, 8305, 8333, 8365, 8396, 8429, 8459, 8498, 8532, 8564, 8601, 8635, 8670, 8705, 8740, 8775, 8812, 8845, 8888,
-    8920, 8957, 8995, 9031, 9063, 9089, 9121, 9158, 9190, 9226, 9259, 9297, 9334, 9376, 9408, 9444, 9480, 9517, 9548,
-    9583, 9617, 9654, 9696, 9729, 9762, 9804, 9833, 9870, 9903, 9939, 9969, 9995, 10031, 10063, 10091, 10122, 10154,
-    10183, 10211, 10242, 10268, 10301, 10331, 10362, 10406, 10439, 10475, 10509, 10545, 10576, 10614, 10644, 10676,
-    10688,
+    907, 943, 978, 1013, 1047, 1084, 1124, 1161, 1199, 1237, 1275, 1298, 1331, 1360, 1391, 1416, 1441, 1472, 1503,
+    1531, 1562, 1598, 1633, 1670, 1705, 1742, 1782, 1816, 1858, 1897, 1930, 1963, 1994, 2027, 2071, 2109, 2142, 2180,
+    2206, 2233, 2257, 2281, 2314, 2348, 2374, 2408, 2444, 2480, 2514, 2544, 2579, 2614, 2645, 2684, 2719, 2751, 2785,
+    2824, 2855, 2887, 2920, 2947, 3005, 3041, 3071, 3102, 3135, 3173, 3209, 3240, 3270, 3309, 3343, 3381, 3414, 3445,
+    3474, 3502, 3532, 3567, 3598, 3631, 3667, 3697, 3726, 3756, 3784, 3817, 3849, 3877, 3909, 3947, 3974, 4007, 4037,
+    4068, 4098, 4131, 4162, 4194, 4225, 4253, 4282, 4312, 4341, 4376, 4410, 4440, 4473, 4506, 4536, 4563, 4598, 4633,
+    4665, 4697, 4728, 4761, 4793, 4823, 4852, 4883, 4918, 4953, 4988, 5023, 5058, 5089, 5118, 5151, 5184, 5222, 5258,
+    5292, 5323, 5353, 5385, 5422, 5458, 5488, 5521, 5554, 5590, 5625, 5655, 5685, 5714, 5746, 5779, 5811, 5840, 5877,
+    5911, 5950, 5988, 6025, 6056, 6092, 6126, 6160, 6192, 6223, 6252, 6281, 6322, 6347, 6370, 6393, 6423, 6449, 6477,
+    6508, 6535, 6561, 6593, 6619, 6647, 6678, 6708, 6733, 6758, 6785, 6805, 6830, 6857, 6881, 6905, 6929, 6962, 6994,
+    7028, 7062, 7094, 7135, 7172, 7210, 7241, 7271, 7301, 7334, 7366, 7398, 7427, 7465, 7497, 7534, 7571, 7612, 7645,
+    7681, 7716, 7753, 7786, 7827, 7856, 7892, 7919, 7946, 7974, 8002, 8032, 8063, 8093, 8121, 8149, 8181, 8212, 8245,
+    8275, 8314, 8348, 8380, 8417, 8451, 8486, 8521, 8556, 8591, 8628, 8661, 8704, 8736, 8773, 8811, 8847, 8879, 8905,
+    8937, 8974, 9006, 9042, 9075, 9113, 9150, 9192, 9224, 9260, 9296, 9333, 9364, 9399, 9433, 9470, 9512, 9545, 9578,
+    9620, 9649, 9686, 9719, 9755, 9785, 9811, 9847, 9879, 9907, 9938, 9970, 9999, 10027, 10058, 10084, 10117, 10147,
+    10178, 10222, 10255, 10291, 10325, 10361, 10392, 10430, 10460, 10492, 10504,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 MBEDTLS_ERR_SSL_BAD_HS_FINISHED\0\
@@ -1553,6 +1428,7 @@ static ALIASES_AT: [u32; 28] = [
     0, 32, 78, 121, 162, 205, 240, 275, 312, 350, 381, 421, 463, 499, 530, 559, 591, 612, 636, 660, 696, 736, 769,
     806, 842, 882, 914, 946,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the TLS hardware accelerator failed, possibly in the middle of a record; reconnect, and verify any write before retrying\0\
 TLS ran out of memory, possibly while reading a response; free up memory, reconnect, and verify any write before retrying\0\
@@ -1576,11 +1452,9 @@ the Certificate message was malformed; inspect it with `openssl s_client`\0\
 the ServerHello was malformed or selected an option that was not offered; check that the port serves TLS and which TLS version it uses\0\
 the ClientHello was malformed; check that the client is using TLS, and check its TLS library\0\
 the peer closed the connection gracefully; reconnect, and check the outcome of any pending request\0\
-the peer closed the connection during the handshake; check the peer's log, then reconnect\0\
 the server does not recognize the host name; set the correct name with `mbedtls_ssl_set_hostname`\0\
 peer verification failed; call `mbedtls_ssl_get_verify_result` for the reason\0\
 the peer sent a fatal alert; find the alert number in the debug log and look it up in `tls_alert`, and verify any write before retrying\0\
-the peer rejected the handshake with an alert; find the alert number in the debug log and look it up in `tls_alert`\0\
 an unexpected message arrived; reconnect, check the TLS library on both sides if this persists, and verify any write before retrying\0\
 an unexpected handshake message arrived; check the TLS versions and cipher suites on both sides\0\
 no trusted CA certificates are configured; call `mbedtls_ssl_conf_ca_chain`\0\
@@ -1599,8 +1473,7 @@ the peer closed the connection during the handshake; check that the port serves 
 an invalid TLS record arrived; reconnect, use a 16 KB input buffer if this persists, and verify any write before retrying\0\
 the first TLS record was invalid or too long; check that the port serves TLS, or enlarge the input buffer\0\
 a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying\0\
-a handshake record failed its MAC check; compare the pre-shared keys, if any, then reconnect\0\
-a TLS function received an invalid argument or was called too early; check the arguments and call order\0\
+an argument is invalid, the call came too early, or a record is larger than the input buffer; check the arguments, the call order and the buffer size\0\
 the library was built without this TLS feature; enable it in `mbedtls_config.h`\0\
 a restartable cryptographic operation is still running; call the same function again\0\
 the accelerator fell back to software for this record; no action is needed\0\
@@ -1716,7 +1589,6 @@ PKCS #5 decryption failed; check the password\0\
 the buffer for a name or certificate is too small; use a larger buffer\0\
 the certificate file could not be read; check its path and permissions\0\
 a certificate could not be allocated; free up memory, or trust fewer certificates\0\
-a certificate could not be allocated, so no data was sent; free up memory, or trust fewer certificates\0\
 an invalid argument was passed to an X.509 function; check the arguments against the API documentation\0\
 the certificate is neither PEM nor DER; check that the file is correct and complete\0\
 the peer's certificate failed verification; set the device clock, install the server's root CA, and connect using a host name listed in the certificate\0\
@@ -1800,9 +1672,7 @@ an invalid argument was passed to ChaCha20; check the arguments against the API 
 the peer reset the connection; reconnect, and verify any pending write before retrying\0\
 the peer reset the connection during the handshake; check the port and the peer's log, then reconnect\0\
 the socket send failed, but some data may have arrived; reconnect, and verify the write before retrying\0\
-the socket send failed during the handshake; reconnect\0\
 the socket receive failed; reconnect, and verify any write before retrying\0\
-the socket receive failed during the handshake; reconnect, and if this persists, check the signal strength and make sure that the port serves TLS\0\
 a connection could not be accepted, possibly for lack of sockets; close unused sockets, then try to accept again\0\
 an invalid argument was passed to a socket function; check the arguments against the API documentation\0\
 the socket could not listen; check whether the port is in use\0\
@@ -1879,109 +1749,108 @@ a bignum file could not be read or written; check its path and permissions\0\
 an unspecified error occurred, or a callback returned -1; check `errno` and the debug log, and verify any write before retrying\0\
 the call succeeded; no action is needed\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 325] = [
+static MESSAGES_AT: [u32; 319] = [
     0, 121, 243, 341, 405, 523, 596, 695, 782, 863, 939, 1062, 1136, 1191, 1265, 1373, 1476, 1553, 1669, 1743, 1878,
-    1971, 2070, 2160, 2258, 2336, 2472, 2588, 2721, 2817, 2893, 2984, 3058, 3144, 3213, 3318, 3418, 3495, 3613, 3719,
-    3807, 3914, 4014, 4136, 4242, 4343, 4436, 4540, 4620, 4705, 4780, 4888, 4961, 5087, 5213, 5281, 5344, 5458, 5518,
-    5662, 5751, 5859, 5959, 6074, 6173, 6279, 6425, 6530, 6604, 6738, 6838, 6885, 6965, 7058, 7129, 7246, 7366, 7457,
-    7523, 7592, 7669, 7736, 7779, 7873, 7955, 8032, 8099, 8199, 8291, 8395, 8483, 8565, 8627, 8731, 8811, 8877, 8952,
-    9024, 9086, 9152, 9239, 9291, 9380, 9447, 9498, 9599, 9689, 9801, 9864, 9947, 10019, 10081, 10158, 10219, 10294,
-    10393, 10498, 10586, 10671, 10743, 10821, 10882, 11000, 11117, 11194, 11273, 11355, 11444, 11489, 11551, 11651,
-    11714, 11791, 11900, 12006, 12056, 12115, 12173, 12230, 12325, 12409, 12469, 12537, 12632, 12706, 12783, 12867,
-    12932, 12999, 13093, 13201, 13283, 13389, 13516, 13616, 13745, 13849, 13935, 14035, 14081, 14152, 14223, 14305,
-    14408, 14511, 14595, 14747, 14824, 14948, 15021, 15121, 15191, 15273, 15355, 15449, 15547, 15615, 15738, 15804,
-    15901, 16006, 16111, 16177, 16224, 16324, 16418, 16474, 16521, 16595, 16661, 16738, 16823, 16920, 17002, 17058,
-    17114, 17233, 17298, 17379, 17455, 17537, 17620, 17739, 17818, 17882, 17944, 18011, 18070, 18193, 18245, 18355,
-    18425, 18550, 18667, 18743, 18837, 18926, 19017, 19110, 19203, 19294, 19379, 19470, 19567, 19625, 19673, 19734,
-    19812, 19860, 19951, 20014, 20082, 20172, 20265, 20348, 20427, 20516, 20610, 20682, 20775, 20859, 20938, 20998,
-    21092, 21179, 21281, 21385, 21440, 21515, 21661, 21774, 21877, 21939, 22018, 22129, 22199, 22284, 22344, 22422,
-    22478, 22553, 22627, 22708, 22791, 22875, 22967, 23014, 23106, 23170, 23260, 23315, 23403, 23470, 23565, 23622,
-    23710, 23775, 23863, 23925, 24013, 24065, 24154, 24222, 24315, 24387, 24475, 24569, 24651, 24718, 24807, 24863,
-    24953, 25020, 25084, 25133, 25222, 25294, 25398, 25491, 25540, 25634, 25695, 25784, 25837, 25925, 25983, 26072,
-    26160, 26208, 26266, 26375, 26464, 26526, 26596, 26651, 26707, 26759, 26844, 26901, 26949, 27052, 27117, 27192,
-    27320, 27360,
+    1971, 2070, 2168, 2246, 2382, 2515, 2611, 2687, 2778, 2852, 2938, 3007, 3112, 3212, 3289, 3407, 3513, 3601, 3708,
+    3808, 3930, 4036, 4137, 4287, 4367, 4452, 4527, 4635, 4708, 4834, 4960, 5028, 5091, 5205, 5265, 5409, 5498, 5606,
+    5706, 5821, 5920, 6026, 6172, 6277, 6351, 6485, 6585, 6632, 6712, 6805, 6876, 6993, 7113, 7204, 7270, 7339, 7416,
+    7483, 7526, 7620, 7702, 7779, 7846, 7946, 8038, 8142, 8230, 8312, 8374, 8478, 8558, 8624, 8699, 8771, 8833, 8899,
+    8986, 9038, 9127, 9194, 9245, 9346, 9436, 9548, 9611, 9694, 9766, 9828, 9905, 9966, 10041, 10140, 10245, 10333,
+    10418, 10490, 10568, 10629, 10747, 10864, 10941, 11020, 11102, 11191, 11236, 11298, 11398, 11461, 11538, 11647,
+    11753, 11803, 11862, 11920, 11977, 12072, 12156, 12216, 12284, 12379, 12453, 12530, 12614, 12679, 12746, 12840,
+    12948, 13030, 13136, 13263, 13363, 13492, 13596, 13682, 13782, 13828, 13899, 13970, 14052, 14155, 14239, 14391,
+    14468, 14592, 14665, 14765, 14835, 14917, 14999, 15093, 15191, 15259, 15382, 15448, 15545, 15650, 15755, 15821,
+    15868, 15968, 16062, 16118, 16165, 16239, 16305, 16382, 16467, 16564, 16646, 16702, 16758, 16877, 16942, 17023,
+    17099, 17181, 17264, 17383, 17462, 17526, 17588, 17655, 17714, 17837, 17889, 17999, 18069, 18194, 18311, 18387,
+    18481, 18570, 18661, 18754, 18847, 18938, 19023, 19114, 19211, 19269, 19317, 19378, 19456, 19504, 19595, 19658,
+    19726, 19816, 19909, 19992, 20071, 20160, 20254, 20326, 20419, 20503, 20582, 20642, 20736, 20823, 20925, 21029,
+    21104, 21217, 21320, 21382, 21461, 21572, 21642, 21727, 21787, 21865, 21921, 21996, 22070, 22151, 22234, 22318,
+    22410, 22457, 22549, 22613, 22703, 22758, 22846, 22913, 23008, 23065, 23153, 23218, 23306, 23368, 23456, 23508,
+    23597, 23665, 23758, 23830, 23918, 24012, 24094, 24161, 24250, 24306, 24396, 24463, 24527, 24576, 24665, 24737,
+    24841, 24934, 24983, 25077, 25138, 25227, 25280, 25368, 25426, 25515, 25603, 25651, 25709, 25818, 25907, 25969,
+    26039, 26094, 26150, 26202, 26287, 26344, 26392, 26495, 26560, 26635, 26763, 26803,
 ];
 static NAME_SLOTS: [Slot; 332] = [
-    Slot::new(10644, 31, 322), Slot::new(6689, 31, 201), Slot::new(8186, 29, 249), Slot::new(8216, 30, 250),
-    Slot::new(5320, 35, 158), Slot::new(0, 31, 0), Slot::new(5390, 30, 160), Slot::new(6351, 28, 189),
-    Slot::new(10475, 33, 317), Slot::new(6605, 30, 198), Slot::new(11384, 39, 285), Slot::new(6806, 29, 205),
-    Slot::new(8564, 36, 261), Slot::new(3696, 32, 107), Slot::new(7740, 32, 235), Slot::new(4571, 32, 135),
-    Slot::new(5016, 34, 149), Slot::new(4538, 32, 134), Slot::new(10688, 31, 4), Slot::new(8740, 34, 266),
-    Slot::new(7555, 37, 230), Slot::new(10809, 40, 13), Slot::new(1154, 39, 31), Slot::new(11494, 35, 299),
-    Slot::new(6747, 27, 203), Slot::new(10063, 27, 304), Slot::new(9480, 36, 287), Slot::new(1307, 37, 35),
-    Slot::new(1629, 30, 46), Slot::new(2953, 31, 85), Slot::new(535, 43, 14), Slot::new(4891, 29, 145),
-    Slot::new(6775, 30, 204), Slot::new(8705, 34, 265), Slot::new(3572, 27, 103), Slot::new(1768, 34, 50),
-    Slot::new(7156, 33, 218), Slot::new(6288, 31, 187), Slot::new(9548, 34, 289), Slot::new(2446, 25, 70),
-    Slot::new(8995, 35, 273), Slot::new(10720, 45, 9), Slot::new(8429, 29, 257), Slot::new(4661, 34, 138),
-    Slot::new(1803, 36, 51), Slot::new(5421, 29, 161), Slot::new(2578, 33, 74), Slot::new(2883, 38, 83),
-    Slot::new(9376, 31, 284), Slot::new(4260, 31, 125), Slot::new(4950, 30, 147), Slot::new(6184, 35, 184),
-    Slot::new(10331, 30, 313), Slot::new(7429, 32, 226), Slot::new(6450, 24, 192), Slot::new(7773, 35, 236),
-    Slot::new(3600, 29, 104), Slot::new(4166, 29, 122), Slot::new(3824, 29, 111), Slot::new(244, 45, 7),
-    Slot::new(6933, 24, 210), Slot::new(5121, 34, 152), Slot::new(7033, 23, 214), Slot::new(3795, 28, 110),
-    Slot::new(10928, 34, 24), Slot::new(11279, 20, 206), Slot::new(3018, 26, 87), Slot::new(9121, 36, 277),
-    Slot::new(6475, 22, 193), Slot::new(5682, 35, 169), Slot::new(5783, 29, 172), Slot::new(11038, 30, 39),
-    Slot::new(6153, 30, 183), Slot::new(9696, 32, 293), Slot::new(4508, 29, 133), Slot::new(10766, 42, 11),
-    Slot::new(10439, 35, 316), Slot::new(6320, 30, 188), Slot::new(9297, 36, 282), Slot::new(5187, 28, 154),
-    Slot::new(3975, 31, 116), Slot::new(11109, 41, 54), Slot::new(9804, 28, 296), Slot::new(4380, 29, 129),
-    Slot::new(2028, 32, 57), Slot::new(7190, 31, 219), Slot::new(6836, 24, 206), Slot::new(6985, 23, 212),
-    Slot::new(1117, 36, 30), Slot::new(8888, 31, 270), Slot::new(10893, 34, 18), Slot::new(9583, 33, 290),
-    Slot::new(8305, 27, 253), Slot::new(9063, 25, 275), Slot::new(6721, 25, 202), Slot::new(6861, 24, 207),
-    Slot::new(7844, 36, 238), Slot::new(4696, 34, 139), Slot::new(8845, 42, 269), Slot::new(3103, 35, 89),
-    Slot::new(732, 35, 19), Slot::new(3368, 38, 97), Slot::new(4859, 31, 144), Slot::new(11247, 31, 203),
-    Slot::new(4323, 27, 127), Slot::new(11570, 31, 303), Slot::new(11424, 32, 294), Slot::new(2542, 35, 73),
-    Slot::new(4410, 28, 130), Slot::new(6039, 38, 180), Slot::new(3200, 32, 92), Slot::new(4634, 26, 137),
-    Slot::new(11069, 39, 52), Slot::new(5550, 35, 165), Slot::new(11218, 28, 195), Slot::new(8532, 31, 260),
-    Slot::new(2743, 38, 79), Slot::new(10301, 29, 312), Slot::new(9654, 41, 292), Slot::new(7526, 28, 229),
-    Slot::new(5156, 30, 153), Slot::new(5086, 34, 151), Slot::new(2922, 30, 84), Slot::new(3729, 35, 108),
-    Slot::new(7222, 40, 220), Slot::new(2061, 30, 58), Slot::new(10509, 35, 318), Slot::new(2207, 32, 62),
-    Slot::new(7300, 37, 222), Slot::new(202, 41, 6), Slot::new(9762, 41, 295), Slot::new(5907, 31, 176),
-    Slot::new(2712, 30, 78), Slot::new(3139, 29, 90), Slot::new(6521, 29, 195), Slot::new(2642, 34, 76),
-    Slot::new(11324, 23, 214), Slot::new(290, 39, 8), Slot::new(7881, 32, 239), Slot::new(5874, 32, 175),
-    Slot::new(7809, 34, 237), Slot::new(5842, 31, 174), Slot::new(4292, 30, 126), Slot::new(1231, 37, 33),
-    Slot::new(3665, 30, 106), Slot::new(941, 35, 25), Slot::new(2240, 37, 63), Slot::new(9334, 41, 283),
-    Slot::new(5481, 31, 163), Slot::new(3512, 30, 101), Slot::new(376, 35, 10), Slot::new(7009, 23, 213),
-    Slot::new(10963, 36, 32), Slot::new(8459, 38, 258), Slot::new(4604, 29, 136), Slot::new(7699, 40, 234),
-    Slot::new(8957, 37, 272), Slot::new(7494, 31, 228), Slot::new(2849, 33, 82), Slot::new(7399, 29, 225),
-    Slot::new(665, 31, 17), Slot::new(3765, 29, 109), Slot::new(11300, 23, 207), Slot::new(10406, 32, 315),
-    Slot::new(8074, 27, 245), Slot::new(11000, 37, 34), Slot::new(6886, 26, 208), Slot::new(4135, 30, 121),
-    Slot::new(2817, 31, 81), Slot::new(2304, 26, 65), Slot::new(8365, 30, 255), Slot::new(7984, 35, 242),
-    Slot::new(6958, 26, 211), Slot::new(7662, 36, 233), Slot::new(10154, 28, 307), Slot::new(8775, 36, 267),
-    Slot::new(6220, 33, 185), Slot::new(6498, 22, 194), Slot::new(1696, 34, 48), Slot::new(8920, 36, 271),
-    Slot::new(10614, 29, 321), Slot::new(160, 41, 5), Slot::new(11602, 31, 306), Slot::new(1401, 28, 38),
-    Slot::new(3630, 34, 105), Slot::new(11457, 36, 297), Slot::new(5616, 32, 167), Slot::new(3947, 27, 115),
-    Slot::new(1461, 24, 40), Slot::new(2472, 33, 71), Slot::new(4474, 33, 132), Slot::new(622, 42, 16),
-    Slot::new(11187, 30, 142), Slot::new(1083, 33, 29), Slot::new(872, 33, 23), Slot::new(8333, 31, 254),
-    Slot::new(9995, 35, 302), Slot::new(5216, 32, 155), Slot::new(9190, 35, 279), Slot::new(10362, 43, 314),
-    Slot::new(7593, 31, 231), Slot::new(1573, 27, 44), Slot::new(8247, 29, 251), Slot::new(6636, 26, 199),
-    Slot::new(2379, 32, 68), Slot::new(7462, 31, 227), Slot::new(8670, 34, 264), Slot::new(2169, 37, 61),
-    Slot::new(10183, 27, 308), Slot::new(9158, 31, 278), Slot::new(9408, 35, 285), Slot::new(4981, 34, 148),
-    Slot::new(2412, 33, 69), Slot::new(2331, 23, 66), Slot::new(6577, 27, 197), Slot::new(5356, 33, 159),
-    Slot::new(3233, 37, 93), Slot::new(6078, 37, 181), Slot::new(3045, 57, 88), Slot::new(3307, 30, 95),
-    Slot::new(1368, 32, 37), Slot::new(10576, 37, 320), Slot::new(11151, 35, 72), Slot::new(1995, 32, 56),
-    Slot::new(90, 37, 3), Slot::new(7338, 30, 223), Slot::new(4351, 28, 128), Slot::new(8020, 26, 243),
-    Slot::new(5282, 37, 157), Slot::new(8277, 27, 252), Slot::new(10545, 30, 319), Slot::new(8635, 34, 263),
-    Slot::new(5649, 32, 168), Slot::new(2612, 29, 75), Slot::new(10211, 30, 309), Slot::new(10268, 32, 311),
-    Slot::new(11348, 35, 231), Slot::new(1345, 22, 36), Slot::new(8498, 33, 259), Slot::new(8812, 32, 268),
-    Slot::new(5813, 28, 173), Slot::new(2092, 32, 59), Slot::new(32, 28, 1), Slot::new(2782, 34, 80),
-    Slot::new(7625, 36, 232), Slot::new(1660, 35, 47), Slot::new(804, 33, 21), Slot::new(2125, 43, 60),
-    Slot::new(7122, 33, 217), Slot::new(5968, 36, 178), Slot::new(6663, 25, 200), Slot::new(4826, 32, 143),
-    Slot::new(9969, 25, 301), Slot::new(9870, 32, 298), Slot::new(5051, 34, 150), Slot::new(5753, 29, 171),
-    Slot::new(6913, 19, 209), Slot::new(10091, 30, 305), Slot::new(8601, 33, 262), Slot::new(4007, 37, 117),
-    Slot::new(9617, 36, 291), Slot::new(5249, 32, 156), Slot::new(3169, 30, 91), Slot::new(5513, 36, 164),
-    Slot::new(6005, 33, 179), Slot::new(7263, 36, 221), Slot::new(9226, 32, 280), Slot::new(3441, 37, 99),
-    Slot::new(8396, 32, 256), Slot::new(4072, 32, 119), Slot::new(1880, 33, 53), Slot::new(3882, 32, 113),
-    Slot::new(3479, 32, 100), Slot::new(6254, 33, 186), Slot::new(4439, 34, 131), Slot::new(10242, 25, 310),
-    Slot::new(4196, 32, 123), Slot::new(4045, 26, 118), Slot::new(9517, 30, 288), Slot::new(6116, 36, 182),
-    Slot::new(10676, 11, 323), Slot::new(3338, 29, 96), Slot::new(1956, 38, 55), Slot::new(6409, 40, 191),
-    Slot::new(7090, 31, 216), Slot::new(7057, 32, 215), Slot::new(6380, 28, 190), Slot::new(3271, 35, 94),
-    Slot::new(7914, 40, 240), Slot::new(10850, 42, 15), Slot::new(1511, 30, 42), Slot::new(5718, 34, 170),
-    Slot::new(8130, 27, 247), Slot::new(3407, 33, 98), Slot::new(9031, 31, 274), Slot::new(455, 38, 12),
-    Slot::new(6551, 25, 196), Slot::new(4731, 31, 140), Slot::new(1013, 34, 27), Slot::new(5586, 29, 166),
-    Slot::new(768, 35, 20), Slot::new(3915, 31, 114), Slot::new(4763, 31, 141), Slot::new(11530, 39, 299),
-    Slot::new(9939, 29, 300), Slot::new(3543, 28, 102), Slot::new(4229, 30, 124), Slot::new(1731, 36, 49),
-    Slot::new(4105, 29, 120), Slot::new(2985, 32, 86), Slot::new(7955, 28, 241), Slot::new(5939, 28, 177),
-    Slot::new(3854, 27, 112), Slot::new(4921, 28, 146), Slot::new(7369, 29, 224), Slot::new(9444, 35, 286),
-    Slot::new(2278, 25, 64), Slot::new(9089, 31, 276), Slot::new(9259, 37, 281), Slot::new(2677, 34, 77),
+    Slot::new(10460, 31, 316), Slot::new(6561, 31, 197), Slot::new(8002, 29, 243), Slot::new(8032, 30, 244),
+    Slot::new(5222, 35, 155), Slot::new(0, 31, 0), Slot::new(5292, 30, 157), Slot::new(6223, 28, 185),
+    Slot::new(10291, 33, 311), Slot::new(6477, 30, 194), Slot::new(11200, 39, 279), Slot::new(6678, 29, 201),
+    Slot::new(8380, 36, 255), Slot::new(3598, 32, 104), Slot::new(7612, 32, 231), Slot::new(4473, 32, 132),
+    Slot::new(4918, 34, 146), Slot::new(4440, 32, 131), Slot::new(10504, 31, 4), Slot::new(8556, 34, 260),
+    Slot::new(7427, 37, 226), Slot::new(10625, 40, 13), Slot::new(1084, 39, 29), Slot::new(11310, 35, 293),
+    Slot::new(6619, 27, 199), Slot::new(9879, 27, 298), Slot::new(9296, 36, 281), Slot::new(1237, 37, 33),
+    Slot::new(1531, 30, 43), Slot::new(2855, 31, 82), Slot::new(535, 43, 14), Slot::new(4793, 29, 142),
+    Slot::new(6647, 30, 200), Slot::new(8521, 34, 259), Slot::new(3474, 27, 100), Slot::new(1670, 34, 47),
+    Slot::new(7028, 33, 214), Slot::new(6160, 31, 183), Slot::new(9364, 34, 283), Slot::new(2348, 25, 67),
+    Slot::new(8811, 35, 267), Slot::new(10536, 45, 9), Slot::new(8245, 29, 251), Slot::new(4563, 34, 135),
+    Slot::new(1705, 36, 48), Slot::new(5323, 29, 158), Slot::new(2480, 33, 71), Slot::new(2785, 38, 80),
+    Slot::new(9192, 31, 278), Slot::new(4162, 31, 122), Slot::new(4852, 30, 144), Slot::new(6056, 35, 180),
+    Slot::new(10147, 30, 307), Slot::new(7301, 32, 222), Slot::new(6322, 24, 188), Slot::new(7645, 35, 232),
+    Slot::new(3502, 29, 101), Slot::new(4068, 29, 119), Slot::new(3726, 29, 108), Slot::new(244, 45, 7),
+    Slot::new(6805, 24, 206), Slot::new(5023, 34, 149), Slot::new(6905, 23, 210), Slot::new(3697, 28, 107),
+    Slot::new(10744, 34, 23), Slot::new(11095, 20, 202), Slot::new(2920, 26, 84), Slot::new(8937, 36, 271),
+    Slot::new(6347, 22, 189), Slot::new(5554, 35, 165), Slot::new(5655, 29, 168), Slot::new(10854, 30, 37),
+    Slot::new(6025, 30, 179), Slot::new(9512, 32, 287), Slot::new(4410, 29, 130), Slot::new(10582, 42, 11),
+    Slot::new(10255, 35, 310), Slot::new(6192, 30, 184), Slot::new(9113, 36, 276), Slot::new(5089, 28, 151),
+    Slot::new(3877, 31, 113), Slot::new(10925, 41, 51), Slot::new(9620, 28, 290), Slot::new(4282, 29, 126),
+    Slot::new(1930, 32, 54), Slot::new(7062, 31, 215), Slot::new(6708, 24, 202), Slot::new(6857, 23, 208),
+    Slot::new(1047, 36, 28), Slot::new(8704, 31, 264), Slot::new(10709, 34, 18), Slot::new(9399, 33, 284),
+    Slot::new(8121, 27, 247), Slot::new(8879, 25, 269), Slot::new(6593, 25, 198), Slot::new(6733, 24, 203),
+    Slot::new(7716, 36, 234), Slot::new(4598, 34, 136), Slot::new(8661, 42, 263), Slot::new(3005, 35, 86),
+    Slot::new(732, 35, 19), Slot::new(3270, 38, 94), Slot::new(4761, 31, 141), Slot::new(11063, 31, 199),
+    Slot::new(4225, 27, 124), Slot::new(11386, 31, 297), Slot::new(11240, 32, 288), Slot::new(2444, 35, 70),
+    Slot::new(4312, 28, 127), Slot::new(5911, 38, 176), Slot::new(3102, 32, 89), Slot::new(4536, 26, 134),
+    Slot::new(10885, 39, 49), Slot::new(5422, 35, 161), Slot::new(11034, 28, 191), Slot::new(8348, 31, 254),
+    Slot::new(2645, 38, 76), Slot::new(10117, 29, 306), Slot::new(9470, 41, 286), Slot::new(7398, 28, 225),
+    Slot::new(5058, 30, 150), Slot::new(4988, 34, 148), Slot::new(2824, 30, 81), Slot::new(3631, 35, 105),
+    Slot::new(7094, 40, 216), Slot::new(1963, 30, 55), Slot::new(10325, 35, 312), Slot::new(2109, 32, 59),
+    Slot::new(7172, 37, 218), Slot::new(202, 41, 6), Slot::new(9578, 41, 289), Slot::new(5779, 31, 172),
+    Slot::new(2614, 30, 75), Slot::new(3041, 29, 87), Slot::new(6393, 29, 191), Slot::new(2544, 34, 73),
+    Slot::new(11140, 23, 210), Slot::new(290, 39, 8), Slot::new(7753, 32, 235), Slot::new(5746, 32, 171),
+    Slot::new(7681, 34, 233), Slot::new(5714, 31, 170), Slot::new(4194, 30, 123), Slot::new(1161, 37, 31),
+    Slot::new(3567, 30, 103), Slot::new(907, 35, 24), Slot::new(2142, 37, 60), Slot::new(9150, 41, 277),
+    Slot::new(5353, 31, 159), Slot::new(3414, 30, 98), Slot::new(376, 35, 10), Slot::new(6881, 23, 209),
+    Slot::new(10779, 36, 30), Slot::new(8275, 38, 252), Slot::new(4506, 29, 133), Slot::new(7571, 40, 230),
+    Slot::new(8773, 37, 266), Slot::new(7366, 31, 224), Slot::new(2751, 33, 79), Slot::new(7271, 29, 221),
+    Slot::new(665, 31, 17), Slot::new(3667, 29, 106), Slot::new(11116, 23, 203), Slot::new(10222, 32, 309),
+    Slot::new(7946, 27, 241), Slot::new(10816, 37, 32), Slot::new(6758, 26, 204), Slot::new(4037, 30, 118),
+    Slot::new(2719, 31, 78), Slot::new(2206, 26, 62), Slot::new(8181, 30, 249), Slot::new(7856, 35, 238),
+    Slot::new(6830, 26, 207), Slot::new(7534, 36, 229), Slot::new(9970, 28, 301), Slot::new(8591, 36, 261),
+    Slot::new(6092, 33, 181), Slot::new(6370, 22, 190), Slot::new(1598, 34, 45), Slot::new(8736, 36, 265),
+    Slot::new(10430, 29, 315), Slot::new(160, 41, 5), Slot::new(11418, 31, 300), Slot::new(1331, 28, 36),
+    Slot::new(3532, 34, 102), Slot::new(11273, 36, 291), Slot::new(5488, 32, 163), Slot::new(3849, 27, 112),
+    Slot::new(1391, 24, 38), Slot::new(2374, 33, 68), Slot::new(4376, 33, 129), Slot::new(622, 42, 16),
+    Slot::new(11003, 30, 139), Slot::new(1013, 33, 27), Slot::new(838, 33, 22), Slot::new(8149, 31, 248),
+    Slot::new(9811, 35, 296), Slot::new(5118, 32, 152), Slot::new(9006, 35, 273), Slot::new(10178, 43, 308),
+    Slot::new(7465, 31, 227), Slot::new(1503, 27, 42), Slot::new(8063, 29, 245), Slot::new(6508, 26, 195),
+    Slot::new(2281, 32, 65), Slot::new(7334, 31, 223), Slot::new(8486, 34, 258), Slot::new(2071, 37, 58),
+    Slot::new(9999, 27, 302), Slot::new(8974, 31, 272), Slot::new(9224, 35, 279), Slot::new(4883, 34, 145),
+    Slot::new(2314, 33, 66), Slot::new(2233, 23, 63), Slot::new(6449, 27, 193), Slot::new(5258, 33, 156),
+    Slot::new(3135, 37, 90), Slot::new(5950, 37, 177), Slot::new(2947, 57, 85), Slot::new(3209, 30, 92),
+    Slot::new(1298, 32, 35), Slot::new(10392, 37, 314), Slot::new(10967, 35, 69), Slot::new(1897, 32, 53),
+    Slot::new(90, 37, 3), Slot::new(7210, 30, 219), Slot::new(4253, 28, 125), Slot::new(7892, 26, 239),
+    Slot::new(5184, 37, 154), Slot::new(8093, 27, 246), Slot::new(10361, 30, 313), Slot::new(8451, 34, 257),
+    Slot::new(5521, 32, 164), Slot::new(2514, 29, 72), Slot::new(10027, 30, 303), Slot::new(10084, 32, 305),
+    Slot::new(11164, 35, 227), Slot::new(1275, 22, 34), Slot::new(8314, 33, 253), Slot::new(8628, 32, 262),
+    Slot::new(5685, 28, 169), Slot::new(1994, 32, 56), Slot::new(32, 28, 1), Slot::new(2684, 34, 77),
+    Slot::new(7497, 36, 228), Slot::new(1562, 35, 44), Slot::new(804, 33, 21), Slot::new(2027, 43, 57),
+    Slot::new(6994, 33, 213), Slot::new(5840, 36, 174), Slot::new(6535, 25, 196), Slot::new(4728, 32, 140),
+    Slot::new(9785, 25, 295), Slot::new(9686, 32, 292), Slot::new(4953, 34, 147), Slot::new(5625, 29, 167),
+    Slot::new(6785, 19, 205), Slot::new(9907, 30, 299), Slot::new(8417, 33, 256), Slot::new(3909, 37, 114),
+    Slot::new(9433, 36, 285), Slot::new(5151, 32, 153), Slot::new(3071, 30, 88), Slot::new(5385, 36, 160),
+    Slot::new(5877, 33, 175), Slot::new(7135, 36, 217), Slot::new(9042, 32, 274), Slot::new(3343, 37, 96),
+    Slot::new(8212, 32, 250), Slot::new(3974, 32, 116), Slot::new(1782, 33, 50), Slot::new(3784, 32, 110),
+    Slot::new(3381, 32, 97), Slot::new(6126, 33, 182), Slot::new(4341, 34, 128), Slot::new(10058, 25, 304),
+    Slot::new(4098, 32, 120), Slot::new(3947, 26, 115), Slot::new(9333, 30, 282), Slot::new(5988, 36, 178),
+    Slot::new(10492, 11, 317), Slot::new(3240, 29, 93), Slot::new(1858, 38, 52), Slot::new(6281, 40, 187),
+    Slot::new(6962, 31, 212), Slot::new(6929, 32, 211), Slot::new(6252, 28, 186), Slot::new(3173, 35, 91),
+    Slot::new(7786, 40, 236), Slot::new(10666, 42, 15), Slot::new(1441, 30, 40), Slot::new(5590, 34, 166),
+    Slot::new(7974, 27, 242), Slot::new(3309, 33, 95), Slot::new(8847, 31, 268), Slot::new(455, 38, 12),
+    Slot::new(6423, 25, 192), Slot::new(4633, 31, 137), Slot::new(943, 34, 25), Slot::new(5458, 29, 162),
+    Slot::new(768, 35, 20), Slot::new(3817, 31, 111), Slot::new(4665, 31, 138), Slot::new(11346, 39, 293),
+    Slot::new(9755, 29, 294), Slot::new(3445, 28, 99), Slot::new(4131, 30, 121), Slot::new(1633, 36, 46),
+    Slot::new(4007, 29, 117), Slot::new(2887, 32, 83), Slot::new(7827, 28, 237), Slot::new(5811, 28, 173),
+    Slot::new(3756, 27, 109), Slot::new(4823, 28, 143), Slot::new(7241, 29, 220), Slot::new(9260, 35, 280),
+    Slot::new(2180, 25, 61), Slot::new(8905, 31, 270), Slot::new(9075, 37, 275), Slot::new(2579, 34, 74),
     Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0),
     Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0), Slot::new(0, 31, 0),
     Slot::new(0, 31, 0), Slot::new(0, 31, 0),
@@ -2000,8 +1869,8 @@ static NAME_DISPLACEMENTS: [u16; 256] = [
     0, 0, 302, 65476, 127, 190, 140, 158,
 ];
 static ALIAS_ROWS: [u16; 27] = [
-    4, 9, 11, 13, 15, 18, 24, 32, 34, 39, 52, 54, 72, 142, 195, 203, 206, 207, 214, 231, 285, 294, 297, 299, 299, 303,
-    306,
+    4, 9, 11, 13, 15, 18, 23, 30, 32, 37, 49, 51, 69, 139, 191, 199, 202, 203, 210, 227, 279, 288, 291, 293, 293, 297,
+    300,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -2009,14 +1878,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mbedtls",
     source: "mbedTLS 3.6.6, 4.1.0 and 2.28.9: include/mbedtls/*.h, psa/crypto_values.h",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -6,124 +6,123 @@
 //! as `incr` and `append` are not idempotent. For example, `incr hits 1` times out (31) while the server is paused. The
 //! server applies it when it resumes, so a retry counts twice; `gets` and `cas` would detect this.
 //!
+//! A code describes one server. State the fact `several_steps` for a call to all servers, such as `memcached_flush()`, and
+//! for a delete with `MEMCACHED_BEHAVIOR_NUMBER_OF_REPLICAS`: the other servers may have applied it.
+//!
 //! A `set` that is rejected for its size or for lack of memory deletes the existing value.
 //!
 //! A `set` that is rejected for its key or length leaves its value on the connection, and the server reads that as the
 //! next command. From then on, each response belongs to the previous request: `get b` returns the value of `a`. Close the
 //! connection.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: a status of the binary protocol.
-pub const BINARY: u16 = 1;
-/// Context: no connection was made, and nothing was sent.
-pub const CONNECT: u16 = 2;
+pub const BINARY: Context = Context::new(DOMAIN, 1);
 /// `MEMCACHED_SUCCESS`: the call succeeded; no action is needed.
-pub const SUCCESS: i32 = 0;
+pub const SUCCESS: Code = Code::new(DOMAIN, 0);
 /// `MEMCACHED_FAILURE`: the call failed; check `memcached\_last\_error\_message()`, and verify any write before retrying.
-pub const FAILURE: i32 = 1;
+pub const FAILURE: Code = Code::new(DOMAIN, 1);
 /// `MEMCACHED_HOST_LOOKUP_FAILURE`: the server name could not be resolved; check the name and DNS, then retry.
-pub const HOST_LOOKUP_FAILURE: i32 = 2;
+pub const HOST_LOOKUP_FAILURE: Code = Code::new(DOMAIN, 2);
 /// `MEMCACHED_CONNECTION_FAILURE`: the server closed the connection or is down; check for a server restart, and verify any non-idempotent write (such as `incr` or `append`) before retrying.
-pub const CONNECTION_FAILURE: i32 = 3;
+pub const CONNECTION_FAILURE: Code = Code::new(DOMAIN, 3);
 /// `MEMCACHED_CONNECTION_BIND_FAILURE`: the local address could not be bound; check that the address belongs to this machine. No current release sends it.
-pub const CONNECTION_BIND_FAILURE: i32 = 4;
+pub const CONNECTION_BIND_FAILURE: Code = Code::new(DOMAIN, 4);
 /// `MEMCACHED_WRITE_FAILURE`: the request was not sent completely; verify any non-idempotent write (such as `incr` or `append`) before retrying.
-pub const WRITE_FAILURE: i32 = 5;
+pub const WRITE_FAILURE: Code = Code::new(DOMAIN, 5);
 /// `MEMCACHED_READ_FAILURE`: the response could not be read; verify any non-idempotent write (such as `incr` or `append`) before retrying.
-pub const READ_FAILURE: i32 = 6;
+pub const READ_FAILURE: Code = Code::new(DOMAIN, 6);
 /// `MEMCACHED_UNKNOWN_READ_FAILURE`: the response is unrecognized; check the key and value, make sure that the port belongs to memcached, and verify any write before retrying.
-pub const UNKNOWN_READ_FAILURE: i32 = 7;
+pub const UNKNOWN_READ_FAILURE: Code = Code::new(DOMAIN, 7);
 /// `MEMCACHED_PROTOCOL_ERROR`: the response violates the protocol; check that both sides use the same protocol (text or binary), and verify any write before retrying.
-pub const PROTOCOL_ERROR: i32 = 8;
+pub const PROTOCOL_ERROR: Code = Code::new(DOMAIN, 8);
 /// `MEMCACHED_CLIENT_ERROR`: the server rejected the command and will read the value that follows as a command; close the connection with `memcached\_quit()`, then use a key of at most 250 bytes with no spaces.
-pub const CLIENT_ERROR: i32 = 9;
+pub const CLIENT_ERROR: Code = Code::new(DOMAIN, 9);
 /// `MEMCACHED_SERVER_ERROR`: the server failed; see the error message for details, and verify any write before retrying.
-pub const SERVER_ERROR: i32 = 10;
+pub const SERVER_ERROR: Code = Code::new(DOMAIN, 10);
 /// `MEMCACHED_ERROR`: the command is unknown, or an earlier value was read as a command; close the connection, and check the server version.
-pub const ERROR: i32 = 11;
+pub const ERROR: Code = Code::new(DOMAIN, 11);
 /// `MEMCACHED_DATA_EXISTS`: another client changed the value since it was read; get the value and its CAS token again, then retry.
-pub const DATA_EXISTS: i32 = 12;
+pub const DATA_EXISTS: Code = Code::new(DOMAIN, 12);
 /// `MEMCACHED_DATA_DOES_NOT_EXIST`: the value does not exist; store the value first.
-pub const DATA_DOES_NOT_EXIST: i32 = 13;
+pub const DATA_DOES_NOT_EXIST: Code = Code::new(DOMAIN, 13);
 /// `MEMCACHED_NOTSTORED`: `add` found a value, or `replace`, `append` or `prepend` found none; treat this as a normal result, which for a lock based on `add` means that the lock was not acquired.
-pub const NOTSTORED: i32 = 14;
+pub const NOTSTORED: Code = Code::new(DOMAIN, 14);
 /// `MEMCACHED_STORED`: the value was stored; no action is needed.
-pub const STORED: i32 = 15;
+pub const STORED: Code = Code::new(DOMAIN, 15);
 /// `MEMCACHED_NOTFOUND`: the key is not in the cache; compute the value and store it.
-pub const NOTFOUND: i32 = 16;
+pub const NOTFOUND: Code = Code::new(DOMAIN, 16);
 /// `MEMCACHED_MEMORY_ALLOCATION_FAILURE`: the client ran out of memory, or the server did if the binary protocol is in use; free up memory, and retry later if a duplicate is harmless.
-pub const MEMORY_ALLOCATION_FAILURE: i32 = 17;
+pub const MEMORY_ALLOCATION_FAILURE: Code = Code::new(DOMAIN, 17);
 /// `MEMCACHED_PARTIAL_READ`: the response is truncated; retry the read.
-pub const PARTIAL_READ: i32 = 18;
+pub const PARTIAL_READ: Code = Code::new(DOMAIN, 18);
 /// `MEMCACHED_SOME_ERRORS`: some keys or servers failed; treat missing keys as cache misses, and verify any write before retrying.
-pub const SOME_ERRORS: i32 = 19;
+pub const SOME_ERRORS: Code = Code::new(DOMAIN, 19);
 /// `MEMCACHED_NO_SERVERS`: the client has no servers; add a server before the first request.
-pub const NO_SERVERS: i32 = 20;
+pub const NO_SERVERS: Code = Code::new(DOMAIN, 20);
 /// `MEMCACHED_END`: there are no more values; no action is needed.
-pub const END: i32 = 21;
+pub const END: Code = Code::new(DOMAIN, 21);
 /// `MEMCACHED_DELETED`: the value was deleted; no action is needed.
-pub const DELETED: i32 = 22;
+pub const DELETED: Code = Code::new(DOMAIN, 22);
 /// `MEMCACHED_VALUE`: a value follows; read the value.
-pub const VALUE: i32 = 23;
+pub const VALUE: Code = Code::new(DOMAIN, 23);
 /// `MEMCACHED_STAT`: a server statistic follows; read the statistic.
-pub const STAT: i32 = 24;
+pub const STAT: Code = Code::new(DOMAIN, 24);
 /// `MEMCACHED_ITEM`: an item follows; read the item.
-pub const ITEM: i32 = 25;
+pub const ITEM: Code = Code::new(DOMAIN, 25);
 /// `MEMCACHED_ERRNO`: a system call failed, usually because the server restarted; check errno, and verify any non-idempotent write (such as `incr` or `append`) before retrying.
-pub const ERRNO: i32 = 26;
+pub const ERRNO: Code = Code::new(DOMAIN, 26);
 /// `MEMCACHED_FAIL_UNIX_SOCKET`: the socket path is too long; use a shorter path.
-pub const FAIL_UNIX_SOCKET: i32 = 27;
+pub const FAIL_UNIX_SOCKET: Code = Code::new(DOMAIN, 27);
 /// `MEMCACHED_NOT_SUPPORTED`: the client's settings, such as UDP or encryption, do not support this call; change the settings.
-pub const NOT_SUPPORTED: i32 = 28;
+pub const NOT_SUPPORTED: Code = Code::new(DOMAIN, 28);
 /// `MEMCACHED_NO_KEY_PROVIDED`: the key is empty; specify a key. No current release sends it.
-pub const NO_KEY_PROVIDED: i32 = 29;
+pub const NO_KEY_PROVIDED: Code = Code::new(DOMAIN, 29);
 /// `MEMCACHED_FETCH_NOTFINISHED`: an earlier request has unfetched values; fetch all remaining values first.
-pub const FETCH_NOTFINISHED: i32 = 30;
+pub const FETCH_NOTFINISHED: Code = Code::new(DOMAIN, 30);
 /// `MEMCACHED_TIMEOUT`: the request timed out and may still be applied; verify any non-idempotent write (such as `incr` or `append`) before retrying.
-pub const TIMEOUT: i32 = 31;
+pub const TIMEOUT: Code = Code::new(DOMAIN, 31);
 /// `MEMCACHED_BUFFERED`: the request is buffered in the client and may still fail; call `memcached\_flush\_buffers()` to send it.
-pub const BUFFERED: i32 = 32;
+pub const BUFFERED: Code = Code::new(DOMAIN, 32);
 /// `MEMCACHED_BAD_KEY_PROVIDED`: the key is empty, is longer than 250 bytes, or contains a space or control character; hash the key.
-pub const BAD_KEY_PROVIDED: i32 = 33;
+pub const BAD_KEY_PROVIDED: Code = Code::new(DOMAIN, 33);
 /// `MEMCACHED_INVALID_HOST_PROTOCOL`: the client mixes UDP and TCP servers; use one client per protocol.
-pub const INVALID_HOST_PROTOCOL: i32 = 34;
+pub const INVALID_HOST_PROTOCOL: Code = Code::new(DOMAIN, 34);
 /// `MEMCACHED_SERVER_MARKED_DEAD`: the client temporarily excluded the server after repeated failures; find the cause of the first failure.
-pub const SERVER_MARKED_DEAD: i32 = 35;
+pub const SERVER_MARKED_DEAD: Code = Code::new(DOMAIN, 35);
 /// `MEMCACHED_UNKNOWN_STAT_KEY`: the statistic is unknown; check its name.
-pub const UNKNOWN_STAT_KEY: i32 = 36;
+pub const UNKNOWN_STAT_KEY: Code = Code::new(DOMAIN, 36);
 /// `MEMCACHED_E2BIG`: the value exceeds the size limit (1 MB by default), and the old value was deleted; store a smaller value, or raise the server's limit with `-I`.
-pub const E2BIG: i32 = 37;
+pub const E2BIG: Code = Code::new(DOMAIN, 37);
 /// `MEMCACHED_INVALID_ARGUMENTS`: an argument is invalid; check the arguments passed to the function.
-pub const INVALID_ARGUMENTS: i32 = 38;
+pub const INVALID_ARGUMENTS: Code = Code::new(DOMAIN, 38);
 /// `MEMCACHED_KEY_TOO_BIG`: the server sent a key that is too long; check that the port belongs to memcached, and verify any write before retrying.
-pub const KEY_TOO_BIG: i32 = 39;
+pub const KEY_TOO_BIG: Code = Code::new(DOMAIN, 39);
 /// `MEMCACHED_AUTH_PROBLEM`: authentication could not start, usually because no mechanism is available; install the libsasl2 modules, and use the binary protocol.
-pub const AUTH_PROBLEM: i32 = 40;
+pub const AUTH_PROBLEM: Code = Code::new(DOMAIN, 40);
 /// `MEMCACHED_AUTH_FAILURE`: the user name or password is wrong; check the credentials.
-pub const AUTH_FAILURE: i32 = 41;
+pub const AUTH_FAILURE: Code = Code::new(DOMAIN, 41);
 /// `MEMCACHED_AUTH_CONTINUE`: authentication requires another step, which the library performs; no action is needed.
-pub const AUTH_CONTINUE: i32 = 42;
+pub const AUTH_CONTINUE: Code = Code::new(DOMAIN, 42);
 /// `MEMCACHED_PARSE_ERROR`: the configuration string cannot be parsed; use the form `--SERVER=host:port`.
-pub const PARSE_ERROR: i32 = 43;
+pub const PARSE_ERROR: Code = Code::new(DOMAIN, 43);
 /// `MEMCACHED_PARSE_USER_ERROR`: the configuration string contains ERROR, which stops parsing; remove the keyword.
-pub const PARSE_USER_ERROR: i32 = 44;
+pub const PARSE_USER_ERROR: Code = Code::new(DOMAIN, 44);
 /// `MEMCACHED_DEPRECATED`: the library no longer supports this function; use the replacement named in its manual.
-pub const DEPRECATED: i32 = 45;
+pub const DEPRECATED: Code = Code::new(DOMAIN, 45);
 /// `MEMCACHED_IN_PROGRESS`: only part of the value was received; retry the read.
-pub const IN_PROGRESS: i32 = 46;
+pub const IN_PROGRESS: Code = Code::new(DOMAIN, 46);
 /// `MEMCACHED_SERVER_TEMPORARILY_DISABLED`: the server failed recently and is skipped for `retry\_timeout` (2 s); continue without the cache, and find the cause of the first failure.
-pub const SERVER_TEMPORARILY_DISABLED: i32 = 47;
+pub const SERVER_TEMPORARILY_DISABLED: Code = Code::new(DOMAIN, 47);
 /// `MEMCACHED_SERVER_MEMORY_ALLOCATION_FAILURE`: the server is out of memory, and the old value was deleted; retry later, or raise the server's memory limit (`-m`).
-pub const SERVER_MEMORY_ALLOCATION_FAILURE: i32 = 48;
+pub const SERVER_MEMORY_ALLOCATION_FAILURE: Code = Code::new(DOMAIN, 48);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MEMCACHED;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -142,8 +141,8 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0xa35d2623, 31),
 };
 static DENSE_ROWS: [u16; 49] = [
-    0, 2, 4, 6, 9, 11, 13, 15, 16, 17, 21, 22, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41,
-    42, 43, 44, 46, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62,
+    0, 2, 4, 6, 8, 10, 12, 14, 15, 16, 20, 21, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40,
+    41, 42, 43, 45, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61,
 ];
 static SPARSE_ROWS: [u16; 2] = [
     65535, 65535,
@@ -155,109 +154,61 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 16] = [
+static VARIANT_SLOTS: [Variant; 15] = [
     Variant::new(6, 1, 0x39602), Variant::new(129, 1, 0x39707), Variant::new(9, 16, 0x39602),
-    Variant::new(3, 2, 0x2521a), Variant::new(130, 1, 0x3a221), Variant::new(9, 17, 0x39708),
-    Variant::new(1, 1, 0x3560b), Variant::new(32, 1, 0x39708), Variant::new(3, 1, 0x3a604), Variant::new(0, 1, 0x0),
-    Variant::new(5, 1, 0x3960d), Variant::new(2, 1, 0x3550f), Variant::new(9, 18, 0x39708),
-    Variant::new(11, 16, 0x33521f), Variant::new(33, 1, 0x0), Variant::new(4, 1, 0x339602),
+    Variant::new(9, 17, 0x39708), Variant::new(1, 1, 0x3560b), Variant::new(32, 1, 0x39708),
+    Variant::new(3, 1, 0x3a604), Variant::new(0, 1, 0x0), Variant::new(5, 1, 0x3960d), Variant::new(2, 1, 0x3550f),
+    Variant::new(11, 16, 0x33521f), Variant::new(130, 1, 0x3a221), Variant::new(9, 18, 0x39708),
+    Variant::new(33, 1, 0x0), Variant::new(4, 1, 0x339602),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 16] = [
-    65531, 65528, 0, 65523, 3, 7, 0, 4, 65533, 6, 0, 4, 5, 65533, 0, 5,
+    65529, 65526, 0, 65523, 1, 5, 0, 2, 65533, 4, 0, 2, 2, 4, 65535, 4,
 ];
-static VARIANT_ROWS: [u16; 16] = [
-    14, 63, 18, 8, 64, 19, 3, 45, 7, 1, 12, 5, 20, 23, 47, 10,
+static VARIANT_ROWS: [u16; 15] = [
+    13, 62, 17, 18, 3, 44, 7, 1, 11, 5, 22, 63, 19, 46, 9,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static TEXTS: Strings = Strings::new("\
-\0\
-\0\
-\0\
-Not found\0\
-\0\
-Data exists for key.\0\
-\0\
-Too large.\0\
-\0\
-\0\
-Invalid arguments\0\
-\0\
-Not stored.\0\
-\0\
-Non-numeric server-side value for incr or decr\0\
-\0\
-\0\
-CLIENT_ERROR {reason}\0\
-CLIENT_ERROR cannot increment or decrement non-numeric value\0\
-CLIENT_ERROR unauthenticated\0\
-CLIENT_ERROR authentication failure\0\
-SERVER_ERROR {reason}\0\
-ERROR\0\
-ERROR Too many open connections\0\
-EXISTS\0\
-\0\
-NOT_STORED\0\
-STORED\0\
-NOT_FOUND\0\
-\0\
-\0\
-\0\
-\0\
-END\0\
-DELETED\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-Auth failure.\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-SERVER_ERROR object too large for cache\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-SERVER_ERROR out of memory {doing}\0\
-Unknown command\0\
-Out of memory\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 66] = [
-    0, 1, 2, 3, 13, 14, 35, 36, 47, 48, 49, 67, 68, 80, 81, 128, 129, 130, 152, 213, 242, 278, 300, 306, 338, 345,
-    346, 357, 364, 374, 375, 376, 377, 378, 382, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399, 400, 414, 415, 416,
-    417, 418, 419, 459, 460, 461, 462, 463, 464, 465, 466, 467, 468, 469, 504, 520, 534,
+static EDGES: [Edge; 16] = [
+    Edge::new(11, 0, 11, 9, 255), Edge::new(5, 0, 5, 4, 255), Edge::new(117, 7, 10, 8, 255),
+    Edge::new(6, 0, 6, 5, 255), Edge::new(129, 0, 13, 11, 255), Edge::new(2, 0, 2, 1, 255),
+    Edge::new(130, 0, 14, 12, 255), Edge::new(32, 0, 12, 10, 255), Edge::new(97, 7, 8, 6, 255),
+    Edge::new(4, 0, 4, 3, 255), Edge::new(9, 0, 7, 65535, 13), Edge::new(1, 0, 1, 0, 255),
+    Edge::new(99, 7, 9, 7, 255), Edge::new(3, 0, 3, 2, 255), Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 24] = [
-    TextRow::new(1, 1, 3), TextRow::new(2, 1, 14), TextRow::new(3, 1, 36), TextRow::new(4, 1, 49),
-    TextRow::new(5, 1, 68), TextRow::new(6, 1, 81), TextRow::new(9, 0, 130), TextRow::new(9, 16, 152),
-    TextRow::new(9, 17, 213), TextRow::new(9, 18, 242), TextRow::new(10, 0, 278), TextRow::new(11, 0, 300),
-    TextRow::new(11, 16, 306), TextRow::new(12, 0, 338), TextRow::new(14, 0, 346), TextRow::new(15, 0, 357),
-    TextRow::new(16, 0, 364), TextRow::new(21, 0, 378), TextRow::new(22, 0, 382), TextRow::new(32, 1, 400),
-    TextRow::new(37, 0, 419), TextRow::new(48, 0, 469), TextRow::new(129, 1, 504), TextRow::new(130, 1, 520),
+static EDGE_DISPLACEMENTS: [u16; 16] = [
+    0, 65522, 0, 3, 0, 4, 65532, 4, 5, 2, 65533, 65531, 65528, 1, 0, 0,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 2] = [
-    (2, "connection refused"), (2, "econnrefused"),
+static WORDED_ROWS: [Rule; 13] = [
+    Rule::new(1, 1, 0, 1, 65535), Rule::new(2, 1, 10, 1, 65535), Rule::new(3, 1, 31, 1, 65535),
+    Rule::new(4, 1, 42, 1, 65535), Rule::new(5, 1, 60, 1, 65535), Rule::new(6, 1, 72, 1, 65535),
+    Rule::new(9, 18, 119, 1, 65535), Rule::new(9, 16, 155, 1, 65535), Rule::new(9, 17, 216, 1, 65535),
+    Rule::new(11, 16, 245, 1, 65535), Rule::new(32, 1, 277, 1, 65535), Rule::new(129, 1, 291, 1, 65535),
+    Rule::new(130, 1, 307, 1, 65535),
 ];
+static WORDINGS: [u8; 321] = *b"\
+\x09Not found\
+\x14Data exists for key.\
+\x0aToo large.\
+\x11Invalid arguments\
+\x0bNot stored.\
+\x2eNon-numeric server-side value for incr or decr\
+\x23CLIENT_ERROR authentication failure\
+\x3cCLIENT_ERROR cannot increment or decrement non-numeric value\
+\x1cCLIENT_ERROR unauthenticated\
+\x1fERROR Too many open connections\
+\x0dAuth failure.\
+\x0fUnknown command\
+\x0dOut of memory\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 65] = [
+static META: [Meta; 64] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(0, 0x0, 1, 0, 65535, 0, 0),
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
@@ -266,7 +217,6 @@ static META: [Meta; 65] = [
     Meta::new(2, 0x3550f, 1, 0, 65535, 116, 0),
     Meta::new(3, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(3, 0x3a604, 1, 0, 65535, 90, 0),
-    Meta::new(3, 0x2521a, 2, 0, 65535, 111, 0),
     Meta::new(4, 0x1521a, 0, 0, 65535, 111, 2),
     Meta::new(4, 0x339602, 1, 0, 65535, 22, 0),
     Meta::new(5, 0x32641b, 0, 0, 65535, 104, 0),
@@ -324,7 +274,7 @@ static META: [Meta; 65] = [
     Meta::new(129, 0x39707, 1, 0, 65535, 95, 0),
     Meta::new(130, 0x3a221, 1, 0, 65535, 12, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 65] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 64] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 MEMCACHED_SUCCESS\0\
@@ -335,7 +285,6 @@ MEMCACHED_HOST_LOOKUP_FAILURE\0\
 PROTOCOL_BINARY_RESPONSE_KEY_EEXISTS\0\
 MEMCACHED_CONNECTION_FAILURE\0\
 PROTOCOL_BINARY_RESPONSE_E2BIG\0\
-MEMCACHED_CONNECTION_FAILURE\0\
 MEMCACHED_CONNECTION_BIND_FAILURE\0\
 PROTOCOL_BINARY_RESPONSE_EINVAL\0\
 MEMCACHED_WRITE_FAILURE\0\
@@ -393,11 +342,10 @@ MEMCACHED_SERVER_MEMORY_ALLOCATION_FAILURE\0\
 PROTOCOL_BINARY_RESPONSE_UNKNOWN_COMMAND\0\
 PROTOCOL_BINARY_RESPONSE_ENOMEM\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 66] = [
-    0, 18, 51, 69, 105, 135, 172, 201, 232, 261, 295, 327, 351, 387, 410, 448, 479, 504, 527, 550, 573, 596, 619, 635,
-    651, 673, 703, 723, 740, 759, 795, 818, 840, 861, 875, 893, 909, 924, 939, 955, 982, 1006, 1032, 1060, 1078, 1097,
-    1133, 1160, 1199, 1231, 1260, 1287, 1303, 1331, 1353, 1376, 1399, 1423, 1445, 1472, 1493, 1515, 1553, 1596, 1637,
-    1669,
+static NAMES_AT: [u32; 65] = [
+    0, 18, 51, 69, 105, 135, 172, 201, 232, 266, 298, 322, 358, 381, 419, 450, 475, 498, 521, 544, 567, 590, 606, 622,
+    644, 674, 694, 711, 730, 766, 789, 811, 832, 846, 864, 880, 895, 910, 926, 953, 977, 1003, 1031, 1049, 1068, 1104,
+    1131, 1170, 1202, 1231, 1258, 1274, 1302, 1324, 1347, 1370, 1394, 1416, 1443, 1464, 1486, 1524, 1567, 1608, 1640,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 PROTOCOL_BINARY_RESPONSE_SUCCESS\0\
@@ -414,6 +362,77 @@ PROTOCOL_BINARY_RESPONSE_AUTH_CONTINUE\0\
 static ALIASES_AT: [u32; 11] = [
     0, 33, 69, 106, 137, 169, 205, 243, 286, 322, 361,
 ];
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+Not found\0\
+\0\
+Data exists for key.\0\
+\0\
+Too large.\0\
+\0\
+Invalid arguments\0\
+\0\
+Not stored.\0\
+\0\
+Non-numeric server-side value for incr or decr\0\
+\0\
+\0\
+CLIENT_ERROR {reason}\0\
+CLIENT_ERROR cannot increment or decrement non-numeric value\0\
+CLIENT_ERROR unauthenticated\0\
+CLIENT_ERROR authentication failure\0\
+SERVER_ERROR {reason}\0\
+ERROR\0\
+ERROR Too many open connections\0\
+EXISTS\0\
+\0\
+NOT_STORED\0\
+STORED\0\
+NOT_FOUND\0\
+\0\
+\0\
+\0\
+\0\
+END\0\
+DELETED\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+Auth failure.\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+SERVER_ERROR object too large for cache\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+SERVER_ERROR out of memory {doing}\0\
+Unknown command\0\
+Out of memory\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 65] = [
+    0, 1, 2, 3, 13, 14, 35, 36, 47, 48, 66, 67, 79, 80, 127, 128, 129, 151, 212, 241, 277, 299, 305, 337, 344, 345,
+    356, 363, 373, 374, 375, 376, 377, 381, 389, 390, 391, 392, 393, 394, 395, 396, 397, 398, 399, 413, 414, 415, 416,
+    417, 418, 458, 459, 460, 461, 462, 463, 464, 465, 466, 467, 468, 503, 519, 533,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the request succeeded; no action is needed\0\
@@ -423,7 +442,6 @@ the server name could not be resolved; check the name and DNS, then retry\0\
 the key exists, or has changed since it was read; read the key again before retrying\0\
 the server closed the connection or is down; check for a server restart, and verify any non-idempotent write (such as `incr` or `append`) before retrying\0\
 the value is too large, and the old value was deleted; store a smaller value, or raise the server's item size limit (`-I`)\0\
-the server is not listening; start the server, or fix its address\0\
 the local address could not be bound; check that the address belongs to this machine\0\
 the request is malformed, and the server may close the connection; fix the key, lengths and extras\0\
 the request was not sent completely; verify any non-idempotent write (such as `incr` or `append`) before retrying\0\
@@ -481,29 +499,29 @@ the server is out of memory, and the old value was deleted; retry later, or rais
 the server does not recognize the command or lacks SASL support; check the server's version and whether it was started with `-S`\0\
 the server could not allocate memory for the item, and the old value was deleted; retry later, or raise the server's memory limit (`-m`)\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 66] = [
-    0, 40, 83, 177, 223, 297, 382, 536, 659, 725, 810, 909, 1023, 1088, 1197, 1271, 1409, 1544, 1724, 1818, 1932,
-    2024, 2115, 2233, 2330, 2432, 2480, 2649, 2691, 2751, 2892, 2934, 3036, 3101, 3147, 3190, 3222, 3269, 3300, 3454,
-    3502, 3598, 3630, 3704, 3829, 3931, 3998, 4097, 4157, 4223, 4327, 4368, 4512, 4579, 4698, 4831, 4889, 4975, 5052,
-    5133, 5219, 5271, 5408, 5523, 5652, 5789,
+static MESSAGES_AT: [u32; 65] = [
+    0, 40, 83, 177, 223, 297, 382, 536, 659, 744, 843, 957, 1022, 1131, 1205, 1343, 1478, 1658, 1752, 1866, 1958,
+    2049, 2167, 2264, 2366, 2414, 2583, 2625, 2685, 2826, 2868, 2970, 3035, 3081, 3124, 3156, 3203, 3234, 3388, 3436,
+    3532, 3564, 3638, 3763, 3865, 3932, 4031, 4091, 4157, 4261, 4302, 4446, 4513, 4632, 4765, 4823, 4909, 4986, 5067,
+    5153, 5205, 5342, 5457, 5586, 5723,
 ];
 static NAME_SLOTS: [Slot; 64] = [
-    Slot::new(0, 17, 0), Slot::new(1596, 40, 63), Slot::new(955, 26, 39), Slot::new(1078, 18, 44),
-    Slot::new(1515, 37, 61), Slot::new(1133, 26, 46), Slot::new(1060, 17, 43), Slot::new(105, 29, 4),
-    Slot::new(1376, 22, 55), Slot::new(1353, 22, 54), Slot::new(1199, 31, 48), Slot::new(504, 22, 17),
-    Slot::new(1423, 21, 57), Slot::new(1303, 27, 52), Slot::new(1331, 21, 53), Slot::new(875, 17, 34),
-    Slot::new(1955, 35, 45), Slot::new(1669, 32, 1), Slot::new(172, 28, 6), Slot::new(651, 21, 24),
-    Slot::new(673, 29, 25), Slot::new(818, 21, 31), Slot::new(759, 35, 29), Slot::new(982, 23, 40),
-    Slot::new(619, 15, 22), Slot::new(1472, 20, 59), Slot::new(1006, 25, 41), Slot::new(795, 22, 30),
-    Slot::new(1702, 35, 3), Slot::new(261, 33, 9), Slot::new(893, 15, 35), Slot::new(1991, 38, 47),
-    Slot::new(1806, 31, 10), Slot::new(1738, 36, 5), Slot::new(1553, 42, 62), Slot::new(1775, 30, 7),
-    Slot::new(387, 22, 13), Slot::new(840, 20, 32), Slot::new(1231, 28, 49), Slot::new(1493, 21, 60),
-    Slot::new(1445, 26, 58), Slot::new(1874, 37, 14), Slot::new(596, 22, 21), Slot::new(1637, 31, 64),
-    Slot::new(740, 18, 28), Slot::new(723, 16, 27), Slot::new(939, 15, 38), Slot::new(924, 14, 37),
-    Slot::new(1912, 42, 22), Slot::new(51, 17, 2), Slot::new(1032, 27, 42), Slot::new(703, 19, 26),
-    Slot::new(1260, 26, 50), Slot::new(1287, 15, 51), Slot::new(861, 13, 33), Slot::new(909, 14, 36),
-    Slot::new(448, 30, 15), Slot::new(479, 24, 16), Slot::new(327, 23, 11), Slot::new(1838, 35, 12),
-    Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(1399, 23, 56),
+    Slot::new(0, 17, 0), Slot::new(1567, 40, 62), Slot::new(926, 26, 38), Slot::new(1049, 18, 43),
+    Slot::new(1486, 37, 60), Slot::new(1104, 26, 45), Slot::new(1031, 17, 42), Slot::new(105, 29, 4),
+    Slot::new(1347, 22, 54), Slot::new(1324, 22, 53), Slot::new(1170, 31, 47), Slot::new(475, 22, 16),
+    Slot::new(1394, 21, 56), Slot::new(1274, 27, 51), Slot::new(1302, 21, 52), Slot::new(846, 17, 33),
+    Slot::new(1926, 35, 44), Slot::new(1640, 32, 1), Slot::new(172, 28, 6), Slot::new(622, 21, 23),
+    Slot::new(644, 29, 24), Slot::new(789, 21, 30), Slot::new(730, 35, 28), Slot::new(953, 23, 39),
+    Slot::new(590, 15, 21), Slot::new(1443, 20, 58), Slot::new(977, 25, 40), Slot::new(766, 22, 29),
+    Slot::new(1673, 35, 3), Slot::new(232, 33, 8), Slot::new(864, 15, 34), Slot::new(1962, 38, 46),
+    Slot::new(1777, 31, 9), Slot::new(1709, 36, 5), Slot::new(1524, 42, 61), Slot::new(1746, 30, 7),
+    Slot::new(358, 22, 12), Slot::new(811, 20, 31), Slot::new(1202, 28, 48), Slot::new(1464, 21, 59),
+    Slot::new(1416, 26, 57), Slot::new(1845, 37, 13), Slot::new(567, 22, 20), Slot::new(1608, 31, 63),
+    Slot::new(711, 18, 27), Slot::new(694, 16, 26), Slot::new(910, 15, 37), Slot::new(895, 14, 36),
+    Slot::new(1883, 42, 21), Slot::new(51, 17, 2), Slot::new(1003, 27, 41), Slot::new(674, 19, 25),
+    Slot::new(1231, 26, 49), Slot::new(1258, 15, 50), Slot::new(832, 13, 32), Slot::new(880, 14, 35),
+    Slot::new(419, 30, 14), Slot::new(450, 24, 15), Slot::new(298, 23, 10), Slot::new(1809, 35, 11),
+    Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(0, 17, 0), Slot::new(1370, 23, 55),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
     9, 1, 65504, 65520, 0, 0, 0, 20, 22, 0, 0, 65520, 0, 65529, 65522, 65509, 12, 65528, 0, 8, 2, 6, 1, 40, 65514,
@@ -511,7 +529,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     0, 0, 49, 0, 0, 65532, 44, 15, 49, 0, 0, 0, 0, 21,
 ];
 static ALIAS_ROWS: [u16; 10] = [
-    1, 3, 5, 7, 10, 12, 14, 22, 45, 47,
+    1, 3, 5, 7, 9, 11, 13, 21, 44, 46,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -519,14 +537,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "memcached",
     source: "libmemcached-1.0/types/return.h 1.1.4; memcached/protocol_binary.h, proto_text.c 1.6.18",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -16,390 +16,388 @@
 //!
 //! A SIM locks after three wrong PINs, and locks permanently after ten wrong PUKs. Never retry code 16 automatically.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the code followed `+CMS ERROR:`, in response to an SMS command.
-pub const SMS: u16 = 1;
+pub const SMS: Context = Context::new(DOMAIN, 1);
 /// `CME_PHONE_FAILURE`: the modem reported an unspecified failure; retry if a duplicate is harmless, then restart the modem with `AT+CFUN=1,1`.
-pub const CME_PHONE_FAILURE: i32 = 0;
+pub const CME_PHONE_FAILURE: Code = Code::new(DOMAIN, 0);
 /// `CME_NO_CONNECTION`: the adapter has no connection to the phone; check the link between them.
-pub const CME_NO_CONNECTION: i32 = 1;
+pub const CME_NO_CONNECTION: Code = Code::new(DOMAIN, 1);
 /// `CME_LINK_RESERVED`: another application is using the link to the phone; wait until it is free.
-pub const CME_LINK_RESERVED: i32 = 2;
+pub const CME_LINK_RESERVED: Code = Code::new(DOMAIN, 2);
 /// `CME_NOT_ALLOWED`: the modem does not allow the command in its current state, for example during startup; wait for the SIM and the network to become ready.
-pub const CME_NOT_ALLOWED: i32 = 3;
+pub const CME_NOT_ALLOWED: Code = Code::new(DOMAIN, 3);
 /// `CME_NOT_SUPPORTED`: the modem does not support this command or value; check its manual and firmware version.
-pub const CME_NOT_SUPPORTED: i32 = 4;
+pub const CME_NOT_SUPPORTED: Code = Code::new(DOMAIN, 4);
 /// `CME_PH_SIM_PIN`: the modem is locked to its original SIM; insert that SIM, or enter the unlock code.
-pub const CME_PH_SIM_PIN: i32 = 5;
+pub const CME_PH_SIM_PIN: Code = Code::new(DOMAIN, 5);
 /// `CME_PH_FSIM_PIN`: the modem is locked to the first SIM ever inserted; insert that SIM, or enter the unlock code.
-pub const CME_PH_FSIM_PIN: i32 = 6;
+pub const CME_PH_FSIM_PIN: Code = Code::new(DOMAIN, 6);
 /// `CME_PH_FSIM_PUK`: the first-SIM lock is blocked; ask the modem vendor for the unblocking code.
-pub const CME_PH_FSIM_PUK: i32 = 7;
+pub const CME_PH_FSIM_PUK: Code = Code::new(DOMAIN, 7);
 /// `CME_SIM_NOT_INSERTED`: no SIM was detected; insert a SIM correctly, then restart the modem.
-pub const CME_SIM_NOT_INSERTED: i32 = 10;
+pub const CME_SIM_NOT_INSERTED: Code = Code::new(DOMAIN, 10);
 /// `CME_SIM_PIN`: the SIM requires its PIN; enter it with `AT+CPIN`, or disable the PIN.
-pub const CME_SIM_PIN: i32 = 11;
+pub const CME_SIM_PIN: Code = Code::new(DOMAIN, 11);
 /// `CME_SIM_PUK`: the SIM is blocked after three wrong PINs; enter the PUK (never guess it) and a new PIN.
-pub const CME_SIM_PUK: i32 = 12;
+pub const CME_SIM_PUK: Code = Code::new(DOMAIN, 12);
 /// `CME_SIM_FAILURE`: the SIM is not responding correctly; restart the modem, then check the contacts or try another SIM.
-pub const CME_SIM_FAILURE: i32 = 13;
+pub const CME_SIM_FAILURE: Code = Code::new(DOMAIN, 13);
 /// `CME_SIM_BUSY`: the SIM is busy, for example just after power-up; retry in a second.
-pub const CME_SIM_BUSY: i32 = 14;
+pub const CME_SIM_BUSY: Code = Code::new(DOMAIN, 14);
 /// `CME_SIM_WRONG`: the modem or its lock does not accept this SIM; insert another SIM.
-pub const CME_SIM_WRONG: i32 = 15;
+pub const CME_SIM_WRONG: Code = Code::new(DOMAIN, 15);
 /// `CME_INCORRECT_PASSWORD`: the PIN or password is wrong; do not retry, because a third wrong PIN blocks the SIM.
-pub const CME_INCORRECT_PASSWORD: i32 = 16;
+pub const CME_INCORRECT_PASSWORD: Code = Code::new(DOMAIN, 16);
 /// `CME_SIM_PIN2`: the command requires PIN2; enter it with `AT+CPIN2` or the vendor's command.
-pub const CME_SIM_PIN2: i32 = 17;
+pub const CME_SIM_PIN2: Code = Code::new(DOMAIN, 17);
 /// `CME_SIM_PUK2`: PIN2 is blocked; enter PUK2 (never guess it) and a new PIN2.
-pub const CME_SIM_PUK2: i32 = 18;
+pub const CME_SIM_PUK2: Code = Code::new(DOMAIN, 18);
 /// `CME_MEMORY_FULL`: the modem or SIM memory is full; delete entries, then retry.
-pub const CME_MEMORY_FULL: i32 = 20;
+pub const CME_MEMORY_FULL: Code = Code::new(DOMAIN, 20);
 /// `CME_INVALID_INDEX`: the memory index is invalid; query the memory size.
-pub const CME_INVALID_INDEX: i32 = 21;
+pub const CME_INVALID_INDEX: Code = Code::new(DOMAIN, 21);
 /// `CME_NOT_FOUND`: the entry was not found; list the stored entries.
-pub const CME_NOT_FOUND: i32 = 22;
+pub const CME_NOT_FOUND: Code = Code::new(DOMAIN, 22);
 /// `CME_MEMORY_FAILURE`: the modem or SIM memory failed; restart the modem, and verify any write before retrying.
-pub const CME_MEMORY_FAILURE: i32 = 23;
+pub const CME_MEMORY_FAILURE: Code = Code::new(DOMAIN, 23);
 /// `CME_TEXT_TOO_LONG`: a text string is too long for the modem; shorten it.
-pub const CME_TEXT_TOO_LONG: i32 = 24;
+pub const CME_TEXT_TOO_LONG: Code = Code::new(DOMAIN, 24);
 /// `CME_INVALID_CHARS`: a text string has characters outside the current character set; replace them, or change the set with `AT+CSCS`.
-pub const CME_INVALID_CHARS: i32 = 25;
+pub const CME_INVALID_CHARS: Code = Code::new(DOMAIN, 25);
 /// `CME_DIAL_STRING_TOO_LONG`: the dial string is too long; check the number.
-pub const CME_DIAL_STRING_TOO_LONG: i32 = 26;
+pub const CME_DIAL_STRING_TOO_LONG: Code = Code::new(DOMAIN, 26);
 /// `CME_DIAL_STRING_INVALID`: the dial string has invalid characters; check the number.
-pub const CME_DIAL_STRING_INVALID: i32 = 27;
+pub const CME_DIAL_STRING_INVALID: Code = Code::new(DOMAIN, 27);
 /// `CME_NO_NETWORK`: the modem has no network service; wait until `AT+CEREG?` reports 1 or 5, and check the antenna.
-pub const CME_NO_NETWORK: i32 = 30;
+pub const CME_NO_NETWORK: Code = Code::new(DOMAIN, 30);
 /// `CME_NETWORK_TIMEOUT`: the network timed out; check the modem's state before retrying.
-pub const CME_NETWORK_TIMEOUT: i32 = 31;
+pub const CME_NETWORK_TIMEOUT: Code = Code::new(DOMAIN, 31);
 /// `CME_NETWORK_NOT_ALLOWED`: the network allows only emergency calls from this SIM; check that the SIM is active and allowed to roam.
-pub const CME_NETWORK_NOT_ALLOWED: i32 = 32;
+pub const CME_NETWORK_NOT_ALLOWED: Code = Code::new(DOMAIN, 32);
 /// `CME_NETWORK_PIN`: the modem is locked to one network; use a SIM from that network, or enter the unlock code.
-pub const CME_NETWORK_PIN: i32 = 40;
+pub const CME_NETWORK_PIN: Code = Code::new(DOMAIN, 40);
 /// `CME_NETWORK_PUK`: the network lock is blocked; ask the operator that sold the modem for the unblocking code.
-pub const CME_NETWORK_PUK: i32 = 41;
+pub const CME_NETWORK_PUK: Code = Code::new(DOMAIN, 41);
 /// `CME_NETWORK_SUBSET_PIN`: the modem is locked to a subset of a network's SIMs; use one of those SIMs, or enter the unlock code.
-pub const CME_NETWORK_SUBSET_PIN: i32 = 42;
+pub const CME_NETWORK_SUBSET_PIN: Code = Code::new(DOMAIN, 42);
 /// `CME_NETWORK_SUBSET_PUK`: the network subset lock is blocked; contact the modem vendor.
-pub const CME_NETWORK_SUBSET_PUK: i32 = 43;
+pub const CME_NETWORK_SUBSET_PUK: Code = Code::new(DOMAIN, 43);
 /// `CME_SERVICE_PIN`: the modem is locked to a service provider; use that provider's SIM, or enter the unlock code.
-pub const CME_SERVICE_PIN: i32 = 44;
+pub const CME_SERVICE_PIN: Code = Code::new(DOMAIN, 44);
 /// `CME_SERVICE_PUK`: the service provider lock is blocked; ask the provider for the unblocking code.
-pub const CME_SERVICE_PUK: i32 = 45;
+pub const CME_SERVICE_PUK: Code = Code::new(DOMAIN, 45);
 /// `CME_CORP_PIN`: the modem is locked to a company's SIMs; use one of those SIMs, or enter the unlock code.
-pub const CME_CORP_PIN: i32 = 46;
+pub const CME_CORP_PIN: Code = Code::new(DOMAIN, 46);
 /// `CME_CORP_PUK`: the corporate lock is blocked; ask the company for the unblocking code.
-pub const CME_CORP_PUK: i32 = 47;
+pub const CME_CORP_PUK: Code = Code::new(DOMAIN, 47);
 /// `CME_HIDDEN_KEY_REQUIRED`: hidden phone book entries require a key; enter the key, or skip those entries.
-pub const CME_HIDDEN_KEY_REQUIRED: i32 = 48;
+pub const CME_HIDDEN_KEY_REQUIRED: Code = Code::new(DOMAIN, 48);
 /// `CME_EAP_METHOD_NOT_SUPPORTED`: the modem or SIM does not support this EAP method; use another method.
-pub const CME_EAP_METHOD_NOT_SUPPORTED: i32 = 49;
+pub const CME_EAP_METHOD_NOT_SUPPORTED: Code = Code::new(DOMAIN, 49);
 /// `CME_INCORRECT_PARAMETERS`: a command parameter is invalid; list the allowed values with `AT+...=?`.
-pub const CME_INCORRECT_PARAMETERS: i32 = 50;
+pub const CME_INCORRECT_PARAMETERS: Code = Code::new(DOMAIN, 50);
 /// `CME_COMMAND_DISABLED`: the command is implemented but disabled; check the firmware settings.
-pub const CME_COMMAND_DISABLED: i32 = 51;
+pub const CME_COMMAND_DISABLED: Code = Code::new(DOMAIN, 51);
 /// `CME_COMMAND_ABORTED`: the command was aborted, for example by input that was sent too early; wait for OK before sending the next command.
-pub const CME_COMMAND_ABORTED: i32 = 52;
+pub const CME_COMMAND_ABORTED: Code = Code::new(DOMAIN, 52);
 /// `CME_NOT_ATTACHED_RESTRICTED`: the modem is detached because its radio is restricted; enable it with `AT+CFUN=1`.
-pub const CME_NOT_ATTACHED_RESTRICTED: i32 = 53;
+pub const CME_NOT_ATTACHED_RESTRICTED: Code = Code::new(DOMAIN, 53);
 /// `CME_NOT_ALLOWED_EMERGENCY_ONLY`: only emergency calls are allowed; check the SIM, PIN and subscription.
-pub const CME_NOT_ALLOWED_EMERGENCY_ONLY: i32 = 54;
+pub const CME_NOT_ALLOWED_EMERGENCY_ONLY: Code = Code::new(DOMAIN, 54);
 /// `CME_NOT_ALLOWED_RESTRICTED`: the modem's functionality is restricted; set `AT+CFUN=1`, then retry.
-pub const CME_NOT_ALLOWED_RESTRICTED: i32 = 55;
+pub const CME_NOT_ALLOWED_RESTRICTED: Code = Code::new(DOMAIN, 55);
 /// `CME_FIXED_DIAL_NUMBER_ONLY`: the SIM allows only fixed dialling numbers; add this number, or disable the list with PIN2.
-pub const CME_FIXED_DIAL_NUMBER_ONLY: i32 = 56;
+pub const CME_FIXED_DIAL_NUMBER_ONLY: Code = Code::new(DOMAIN, 56);
 /// `CME_TEMPORARILY_OUT_OF_SERVICE`: the modem is busy with a conflicting operation; retry when that operation has finished.
-pub const CME_TEMPORARILY_OUT_OF_SERVICE: i32 = 57;
+pub const CME_TEMPORARILY_OUT_OF_SERVICE: Code = Code::new(DOMAIN, 57);
 /// `CME_LANGUAGE_OR_ALPHABET_NOT_SUPPORTED`: the modem does not support this language or alphabet; use a different language or alphabet.
-pub const CME_LANGUAGE_OR_ALPHABET_NOT_SUPPORTED: i32 = 58;
+pub const CME_LANGUAGE_OR_ALPHABET_NOT_SUPPORTED: Code = Code::new(DOMAIN, 58);
 /// `CME_UNEXPECTED_DATA_VALUE`: the command has an unexpected value; check its parameters.
-pub const CME_UNEXPECTED_DATA_VALUE: i32 = 59;
+pub const CME_UNEXPECTED_DATA_VALUE: Code = Code::new(DOMAIN, 59);
 /// `CME_SYSTEM_FAILURE`: the modem reported a system failure; restart the modem, update its firmware if this persists, and verify any write before retrying.
-pub const CME_SYSTEM_FAILURE: i32 = 60;
+pub const CME_SYSTEM_FAILURE: Code = Code::new(DOMAIN, 60);
 /// `CME_DATA_MISSING`: the command is missing a value; add the missing parameter.
-pub const CME_DATA_MISSING: i32 = 61;
+pub const CME_DATA_MISSING: Code = Code::new(DOMAIN, 61);
 /// `CME_CALL_BARRED`: calls of this type are barred; check `AT+CLCK`, and contact the operator.
-pub const CME_CALL_BARRED: i32 = 62;
+pub const CME_CALL_BARRED: Code = Code::new(DOMAIN, 62);
 /// `CME_MESSAGE_WAITING_INDICATION_SUBSCRIPTION_FAILURE`: the subscription to message waiting indications failed; subscribe again later, or poll for messages.
-pub const CME_MESSAGE_WAITING_INDICATION_SUBSCRIPTION_FAILURE: i32 = 63;
+pub const CME_MESSAGE_WAITING_INDICATION_SUBSCRIPTION_FAILURE: Code = Code::new(DOMAIN, 63);
 /// `CME_UNKNOWN`: the modem reported an unknown error; query `AT+CEER`, and verify any write before retrying.
-pub const CME_UNKNOWN: i32 = 100;
+pub const CME_UNKNOWN: Code = Code::new(DOMAIN, 100);
 /// `CME_IMSI_UNKNOWN_IN_HSS`: the home network does not recognize this SIM; have it activated, then restart the modem.
-pub const CME_IMSI_UNKNOWN_IN_HSS: i32 = 102;
+pub const CME_IMSI_UNKNOWN_IN_HSS: Code = Code::new(DOMAIN, 102);
 /// `CME_ILLEGAL_UE`: the network rejected this SIM's identity; check that it is active, then restart the modem.
-pub const CME_ILLEGAL_UE: i32 = 103;
+pub const CME_ILLEGAL_UE: Code = Code::new(DOMAIN, 103);
 /// `CME_IMSI_UNKNOWN_IN_VLR`: the visited network has no record of this SIM; register again.
-pub const CME_IMSI_UNKNOWN_IN_VLR: i32 = 104;
+pub const CME_IMSI_UNKNOWN_IN_VLR: Code = Code::new(DOMAIN, 104);
 /// `CME_IMEI_NOT_ACCEPTED`: the network rejected the IMEI; ask the operator whether it is barred or must be registered.
-pub const CME_IMEI_NOT_ACCEPTED: i32 = 105;
+pub const CME_IMEI_NOT_ACCEPTED: Code = Code::new(DOMAIN, 105);
 /// `CME_ILLEGAL_ME`: the network rejected this modem; contact the operator, and check that the model is certified.
-pub const CME_ILLEGAL_ME: i32 = 106;
+pub const CME_ILLEGAL_ME: Code = Code::new(DOMAIN, 106);
 /// `CME_PS_SERVICES_NOT_ALLOWED`: this SIM is not allowed to use data; change the subscription, then restart the modem.
-pub const CME_PS_SERVICES_NOT_ALLOWED: i32 = 107;
+pub const CME_PS_SERVICES_NOT_ALLOWED: Code = Code::new(DOMAIN, 107);
 /// `CME_PS_AND_NON_PS_SERVICES_NOT_ALLOWED`: this SIM is not allowed to use data or calls; contact the operator, then restart the modem.
-pub const CME_PS_AND_NON_PS_SERVICES_NOT_ALLOWED: i32 = 108;
+pub const CME_PS_AND_NON_PS_SERVICES_NOT_ALLOWED: Code = Code::new(DOMAIN, 108);
 /// `CME_UE_IDENTITY_NOT_DERIVED_FROM_NETWORK`: the network cannot identify the device; reattach to the network.
-pub const CME_UE_IDENTITY_NOT_DERIVED_FROM_NETWORK: i32 = 109;
+pub const CME_UE_IDENTITY_NOT_DERIVED_FROM_NETWORK: Code = Code::new(DOMAIN, 109);
 /// `CME_IMPLICITLY_DETACHED`: the network detached the modem after inactivity; reattach to the network.
-pub const CME_IMPLICITLY_DETACHED: i32 = 110;
+pub const CME_IMPLICITLY_DETACHED: Code = Code::new(DOMAIN, 110);
 /// `CME_PLMN_NOT_ALLOWED`: this SIM is not allowed on this network; select another network with `AT+COPS=0`, or enable roaming.
-pub const CME_PLMN_NOT_ALLOWED: i32 = 111;
+pub const CME_PLMN_NOT_ALLOWED: Code = Code::new(DOMAIN, 111);
 /// `CME_AREA_NOT_ALLOWED`: this SIM is not allowed in this area; wait for another cell, or contact the operator.
-pub const CME_AREA_NOT_ALLOWED: i32 = 112;
+pub const CME_AREA_NOT_ALLOWED: Code = Code::new(DOMAIN, 112);
 /// `CME_ROAMING_NOT_ALLOWED_IN_AREA`: this SIM is not allowed to roam in this area; enable roaming, or select another network.
-pub const CME_ROAMING_NOT_ALLOWED_IN_AREA: i32 = 113;
+pub const CME_ROAMING_NOT_ALLOWED_IN_AREA: Code = Code::new(DOMAIN, 113);
 /// `CME_PS_SERVICES_NOT_ALLOWED_IN_PLMN`: this SIM is not allowed to use data on this network; select another network with `AT+COPS`, or enable roaming.
-pub const CME_PS_SERVICES_NOT_ALLOWED_IN_PLMN: i32 = 114;
+pub const CME_PS_SERVICES_NOT_ALLOWED_IN_PLMN: Code = Code::new(DOMAIN, 114);
 /// `CME_NO_CELLS_IN_AREA`: there is no suitable cell in this area; wait while the modem searches.
-pub const CME_NO_CELLS_IN_AREA: i32 = 115;
+pub const CME_NO_CELLS_IN_AREA: Code = Code::new(DOMAIN, 115);
 /// `CME_MSC_TEMPORARILY_NOT_REACHABLE`: the mobile switching centre is unreachable; register again later.
-pub const CME_MSC_TEMPORARILY_NOT_REACHABLE: i32 = 116;
+pub const CME_MSC_TEMPORARILY_NOT_REACHABLE: Code = Code::new(DOMAIN, 116);
 /// `CME_NETWORK_FAILURE_ATTACH`: the network failed during the attach; reattach later.
-pub const CME_NETWORK_FAILURE_ATTACH: i32 = 117;
+pub const CME_NETWORK_FAILURE_ATTACH: Code = Code::new(DOMAIN, 117);
 /// `CME_CS_DOMAIN_UNAVAILABLE`: this network has no circuit-switched service; use VoLTE or data only.
-pub const CME_CS_DOMAIN_UNAVAILABLE: i32 = 118;
+pub const CME_CS_DOMAIN_UNAVAILABLE: Code = Code::new(DOMAIN, 118);
 /// `CME_ESM_FAILURE`: the attach failed because its data connection was rejected; check the APN and PDP type with `AT+CGDCONT`, and check the user name.
-pub const CME_ESM_FAILURE: i32 = 119;
+pub const CME_ESM_FAILURE: Code = Code::new(DOMAIN, 119);
 /// `CME_CONGESTION`: the network is congested; wait a few minutes before retrying, and add random jitter on each device.
-pub const CME_CONGESTION: i32 = 122;
+pub const CME_CONGESTION: Code = Code::new(DOMAIN, 122);
 /// `CME_MBMS_BEARER_CAPABILITIES_INSUFFICIENT_FOR_SERVICE`: the bearer is insufficient for this broadcast service; request a more capable bearer.
-pub const CME_MBMS_BEARER_CAPABILITIES_INSUFFICIENT_FOR_SERVICE: i32 = 124;
+pub const CME_MBMS_BEARER_CAPABILITIES_INSUFFICIENT_FOR_SERVICE: Code = Code::new(DOMAIN, 124);
 /// `CME_NOT_AUTHORIZED_FOR_CSG`: the cell is for a closed subscriber group; select another cell, or join the group.
-pub const CME_NOT_AUTHORIZED_FOR_CSG: i32 = 125;
+pub const CME_NOT_AUTHORIZED_FOR_CSG: Code = Code::new(DOMAIN, 125);
 /// `CME_INSUFFICIENT_RESOURCES`: the network lacks resources for this connection; retry the activation later.
-pub const CME_INSUFFICIENT_RESOURCES: i32 = 126;
+pub const CME_INSUFFICIENT_RESOURCES: Code = Code::new(DOMAIN, 126);
 /// `CME_MISSING_OR_UNKNOWN_APN`: the APN is missing or unknown; set the APN for your subscription with `AT+CGDCONT`.
-pub const CME_MISSING_OR_UNKNOWN_APN: i32 = 127;
+pub const CME_MISSING_OR_UNKNOWN_APN: Code = Code::new(DOMAIN, 127);
 /// `CME_UNKNOWN_PDP_ADDRESS_OR_TYPE`: the PDP address or type is unknown; set the type to IP or IPV4V6 with `AT+CGDCONT`.
-pub const CME_UNKNOWN_PDP_ADDRESS_OR_TYPE: i32 = 128;
+pub const CME_UNKNOWN_PDP_ADDRESS_OR_TYPE: Code = Code::new(DOMAIN, 128);
 /// `CME_USER_AUTHENTICATION_FAILED`: APN authentication failed; check the user name and password.
-pub const CME_USER_AUTHENTICATION_FAILED: i32 = 129;
+pub const CME_USER_AUTHENTICATION_FAILED: Code = Code::new(DOMAIN, 129);
 /// `CME_ACTIVATION_REJECTED_BY_GGSN_OR_GW`: the gateway rejected the activation without giving a reason; retry later, and check the APN and credentials.
-pub const CME_ACTIVATION_REJECTED_BY_GGSN_OR_GW: i32 = 130;
+pub const CME_ACTIVATION_REJECTED_BY_GGSN_OR_GW: Code = Code::new(DOMAIN, 130);
 /// `CME_ACTIVATION_REJECTED_UNSPECIFIED`: the network rejected the activation without giving a reason; retry later, and check the APN.
-pub const CME_ACTIVATION_REJECTED_UNSPECIFIED: i32 = 131;
+pub const CME_ACTIVATION_REJECTED_UNSPECIFIED: Code = Code::new(DOMAIN, 131);
 /// `CME_SERVICE_OPTION_NOT_SUPPORTED`: the network does not support this service; do not request the service, or select another network.
-pub const CME_SERVICE_OPTION_NOT_SUPPORTED: i32 = 132;
+pub const CME_SERVICE_OPTION_NOT_SUPPORTED: Code = Code::new(DOMAIN, 132);
 /// `CME_SERVICE_OPTION_NOT_SUBSCRIBED`: the subscription does not include this service or APN; change the subscription or the APN.
-pub const CME_SERVICE_OPTION_NOT_SUBSCRIBED: i32 = 133;
+pub const CME_SERVICE_OPTION_NOT_SUBSCRIBED: Code = Code::new(DOMAIN, 133);
 /// `CME_SERVICE_OPTION_OUT_OF_ORDER`: the service is temporarily out of order; request it again later.
-pub const CME_SERVICE_OPTION_OUT_OF_ORDER: i32 = 134;
+pub const CME_SERVICE_OPTION_OUT_OF_ORDER: Code = Code::new(DOMAIN, 134);
 /// `CME_NSAPI_OR_PTI_ALREADY_IN_USE`: an older connection still uses this identifier; deactivate the old connection, wait, then retry the activation.
-pub const CME_NSAPI_OR_PTI_ALREADY_IN_USE: i32 = 135;
+pub const CME_NSAPI_OR_PTI_ALREADY_IN_USE: Code = Code::new(DOMAIN, 135);
 /// `CME_REGULAR_DEACTIVATION`: the data connection was deactivated normally; reactivate it if needed.
-pub const CME_REGULAR_DEACTIVATION: i32 = 136;
+pub const CME_REGULAR_DEACTIVATION: Code = Code::new(DOMAIN, 136);
 /// `CME_QOS_NOT_ACCEPTED`: the network rejected the requested QoS; lower or omit it.
-pub const CME_QOS_NOT_ACCEPTED: i32 = 137;
+pub const CME_QOS_NOT_ACCEPTED: Code = Code::new(DOMAIN, 137);
 /// `CME_CALL_CANNOT_BE_IDENTIFIED`: the network cannot identify the call; use `AT+CLCC` to check whether the call has ended.
-pub const CME_CALL_CANNOT_BE_IDENTIFIED: i32 = 138;
+pub const CME_CALL_CANNOT_BE_IDENTIFIED: Code = Code::new(DOMAIN, 138);
 /// `CME_CS_SERVICE_TEMPORARILY_UNAVAILABLE`: calls and SMS are temporarily unavailable, although data may work; wait a few minutes.
-pub const CME_CS_SERVICE_TEMPORARILY_UNAVAILABLE: i32 = 139;
+pub const CME_CS_SERVICE_TEMPORARILY_UNAVAILABLE: Code = Code::new(DOMAIN, 139);
 /// `CME_FEATURE_NOT_SUPPORTED`: the network does not support this feature; do not use the feature on this network.
-pub const CME_FEATURE_NOT_SUPPORTED: i32 = 140;
+pub const CME_FEATURE_NOT_SUPPORTED: Code = Code::new(DOMAIN, 140);
 /// `CME_SEMANTIC_ERROR_IN_TFT_OPERATION`: the traffic flow template operation has a semantic error; check `AT+CGTFT`.
-pub const CME_SEMANTIC_ERROR_IN_TFT_OPERATION: i32 = 141;
+pub const CME_SEMANTIC_ERROR_IN_TFT_OPERATION: Code = Code::new(DOMAIN, 141);
 /// `CME_SYNTACTICAL_ERROR_IN_TFT_OPERATION`: the traffic flow template operation has a syntax error; check `AT+CGTFT`.
-pub const CME_SYNTACTICAL_ERROR_IN_TFT_OPERATION: i32 = 142;
+pub const CME_SYNTACTICAL_ERROR_IN_TFT_OPERATION: Code = Code::new(DOMAIN, 142);
 /// `CME_UNKNOWN_PDP_CONTEXT`: the network no longer has this data connection; reactivate it.
-pub const CME_UNKNOWN_PDP_CONTEXT: i32 = 143;
+pub const CME_UNKNOWN_PDP_CONTEXT: Code = Code::new(DOMAIN, 143);
 /// `CME_SEMANTIC_ERRORS_IN_PACKET_FILTER`: a packet filter has a semantic error; check `AT+CGTFT`.
-pub const CME_SEMANTIC_ERRORS_IN_PACKET_FILTER: i32 = 144;
+pub const CME_SEMANTIC_ERRORS_IN_PACKET_FILTER: Code = Code::new(DOMAIN, 144);
 /// `CME_SYNTACTICAL_ERROR_IN_PACKET_FILTER`: a packet filter has a syntax error; check `AT+CGTFT`.
-pub const CME_SYNTACTICAL_ERROR_IN_PACKET_FILTER: i32 = 145;
+pub const CME_SYNTACTICAL_ERROR_IN_PACKET_FILTER: Code = Code::new(DOMAIN, 145);
 /// `CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED`: only one connection without a traffic filter may be active; use the existing connection, or set a filter.
-pub const CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED: i32 = 146;
+pub const CME_PDP_CONTEXT_WITHOUT_TFT_ALREADY_ACTIVATED: Code = Code::new(DOMAIN, 146);
 /// `CME_MULTICAST_GROUP_MEMBERSHIP_TIMEOUT`: the multicast group membership timed out; rejoin the group.
-pub const CME_MULTICAST_GROUP_MEMBERSHIP_TIMEOUT: i32 = 147;
+pub const CME_MULTICAST_GROUP_MEMBERSHIP_TIMEOUT: Code = Code::new(DOMAIN, 147);
 /// `CME_GPRS_UNKNOWN`: an unspecified data connection error occurred; verify the state with `AT+CGACT?`, then reactivate the connection.
-pub const CME_GPRS_UNKNOWN: i32 = 148;
+pub const CME_GPRS_UNKNOWN: Code = Code::new(DOMAIN, 148);
 /// `CME_PDP_AUTH_FAILURE`: PDP authentication failed; check the user name, password and method (PAP or CHAP).
-pub const CME_PDP_AUTH_FAILURE: i32 = 149;
+pub const CME_PDP_AUTH_FAILURE: Code = Code::new(DOMAIN, 149);
 /// `CME_INVALID_MOBILE_CLASS`: the mobile class is invalid; list the classes with `AT+CGCLASS=?`.
-pub const CME_INVALID_MOBILE_CLASS: i32 = 150;
+pub const CME_INVALID_MOBILE_CLASS: Code = Code::new(DOMAIN, 150);
 /// `CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED_LEGACY`: the last LTE data connection cannot be disconnected (legacy code); detach with `AT+CGATT=0`.
-pub const CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED_LEGACY: i32 = 151;
+pub const CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED_LEGACY: Code = Code::new(DOMAIN, 151);
 /// `CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED`: the last LTE data connection cannot be disconnected; detach with `AT+CGATT=0`.
-pub const CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED: i32 = 171;
+pub const CME_LAST_PDN_DISCONNECTION_NOT_ALLOWED: Code = Code::new(DOMAIN, 171);
 /// `CME_SEMANTICALLY_INCORRECT_MESSAGE`: the modem sent a semantically incorrect message; retry if the command is idempotent, and update the firmware if the error persists.
-pub const CME_SEMANTICALLY_INCORRECT_MESSAGE: i32 = 172;
+pub const CME_SEMANTICALLY_INCORRECT_MESSAGE: Code = Code::new(DOMAIN, 172);
 /// `CME_INVALID_MANDATORY_INFORMATION`: mandatory information is missing or invalid; retry if the command is idempotent, and check the APN and type if the error persists.
-pub const CME_INVALID_MANDATORY_INFORMATION: i32 = 173;
+pub const CME_INVALID_MANDATORY_INFORMATION: Code = Code::new(DOMAIN, 173);
 /// `CME_MESSAGE_TYPE_NOT_IMPLEMENTED`: the network does not implement this message type; retry if the command is idempotent, and update the firmware if the error persists.
-pub const CME_MESSAGE_TYPE_NOT_IMPLEMENTED: i32 = 174;
+pub const CME_MESSAGE_TYPE_NOT_IMPLEMENTED: Code = Code::new(DOMAIN, 174);
 /// `CME_CONDITIONAL_IE_ERROR`: an information element is missing or unexpected; retry if the command is idempotent, and update the firmware if the error persists.
-pub const CME_CONDITIONAL_IE_ERROR: i32 = 175;
+pub const CME_CONDITIONAL_IE_ERROR: Code = Code::new(DOMAIN, 175);
 /// `CME_UNSPECIFIED_PROTOCOL_ERROR`: an unspecified protocol error occurred; retry if the command is idempotent, and restart the modem if the error persists.
-pub const CME_UNSPECIFIED_PROTOCOL_ERROR: i32 = 176;
+pub const CME_UNSPECIFIED_PROTOCOL_ERROR: Code = Code::new(DOMAIN, 176);
 /// `CME_OPERATOR_DETERMINED_BARRING`: the operator has barred data for this SIM; check that the account is paid up, and contact the operator.
-pub const CME_OPERATOR_DETERMINED_BARRING: i32 = 177;
+pub const CME_OPERATOR_DETERMINED_BARRING: Code = Code::new(DOMAIN, 177);
 /// `CME_MAXIMUM_NUMBER_OF_BEARERS_REACHED`: the modem has reached its data connection limit; deactivate an existing connection.
-pub const CME_MAXIMUM_NUMBER_OF_BEARERS_REACHED: i32 = 178;
+pub const CME_MAXIMUM_NUMBER_OF_BEARERS_REACHED: Code = Code::new(DOMAIN, 178);
 /// `CME_REQUESTED_APN_NOT_SUPPORTED`: this network and radio technology do not support the APN; change the APN or the technology.
-pub const CME_REQUESTED_APN_NOT_SUPPORTED: i32 = 179;
+pub const CME_REQUESTED_APN_NOT_SUPPORTED: Code = Code::new(DOMAIN, 179);
 /// `CME_REQUEST_REJECTED_BCM_VIOLATION`: only the network may add bearers; use the existing connection.
-pub const CME_REQUEST_REJECTED_BCM_VIOLATION: i32 = 180;
+pub const CME_REQUEST_REJECTED_BCM_VIOLATION: Code = Code::new(DOMAIN, 180);
 /// `CME_UNSUPPORTED_QCI_OR_5QI_VALUE`: the network does not support this QoS class; omit it.
-pub const CME_UNSUPPORTED_QCI_OR_5QI_VALUE: i32 = 181;
+pub const CME_UNSUPPORTED_QCI_OR_5QI_VALUE: Code = Code::new(DOMAIN, 181);
 /// `CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED`: the control plane is congested with user data; retry later if a duplicate is harmless.
-pub const CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED: i32 = 182;
+pub const CME_USER_DATA_VIA_CONTROL_PLANE_CONGESTED: Code = Code::new(DOMAIN, 182);
 /// `CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA`: SMS is provided over the packet network in this routing area; select packet-domain SMS with `AT+CGSMS`.
-pub const CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA: i32 = 183;
+pub const CME_SMS_PROVIDED_VIA_GPRS_IN_ROUTING_AREA: Code = Code::new(DOMAIN, 183);
 /// `CME_INVALID_PTI_VALUE`: the procedure transaction identity is invalid; retry if the command is idempotent.
-pub const CME_INVALID_PTI_VALUE: i32 = 184;
+pub const CME_INVALID_PTI_VALUE: Code = Code::new(DOMAIN, 184);
 /// `CME_NO_BEARER_ACTIVATED`: the modem has no active data connection; activate one.
-pub const CME_NO_BEARER_ACTIVATED: i32 = 185;
+pub const CME_NO_BEARER_ACTIVATED: Code = Code::new(DOMAIN, 185);
 /// `CME_MESSAGE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE`: the message is incompatible with the protocol state; wait, then retry if the command is idempotent.
-pub const CME_MESSAGE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE: i32 = 186;
+pub const CME_MESSAGE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE: Code = Code::new(DOMAIN, 186);
 /// `CME_RECOVERY_ON_TIMER_EXPIRY`: a protocol timer expired; retry if the command is idempotent.
-pub const CME_RECOVERY_ON_TIMER_EXPIRY: i32 = 187;
+pub const CME_RECOVERY_ON_TIMER_EXPIRY: Code = Code::new(DOMAIN, 187);
 /// `CME_INVALID_TRANSACTION_ID_VALUE`: the transaction identifier is invalid; retry if the command is idempotent, and restart the modem if the error persists.
-pub const CME_INVALID_TRANSACTION_ID_VALUE: i32 = 188;
+pub const CME_INVALID_TRANSACTION_ID_VALUE: Code = Code::new(DOMAIN, 188);
 /// `CME_SERVICE_OPTION_NOT_AUTHORIZED_IN_PLMN`: this SIM is not authorized for this service on this network; change the network or the subscription.
-pub const CME_SERVICE_OPTION_NOT_AUTHORIZED_IN_PLMN: i32 = 189;
+pub const CME_SERVICE_OPTION_NOT_AUTHORIZED_IN_PLMN: Code = Code::new(DOMAIN, 189);
 /// `CME_NETWORK_FAILURE_ACTIVATION`: the network failed during activation; retry the activation later.
-pub const CME_NETWORK_FAILURE_ACTIVATION: i32 = 190;
+pub const CME_NETWORK_FAILURE_ACTIVATION: Code = Code::new(DOMAIN, 190);
 /// `CME_REACTIVATION_REQUESTED`: the network requested reactivation of the data connection; reactivate it now.
-pub const CME_REACTIVATION_REQUESTED: i32 = 191;
+pub const CME_REACTIVATION_REQUESTED: Code = Code::new(DOMAIN, 191);
 /// `CME_IPV4_ONLY_ALLOWED`: this APN allows only IPv4; set the type to IP with `AT+CGDCONT`.
-pub const CME_IPV4_ONLY_ALLOWED: i32 = 192;
+pub const CME_IPV4_ONLY_ALLOWED: Code = Code::new(DOMAIN, 192);
 /// `CME_IPV6_ONLY_ALLOWED`: this APN allows only IPv6; set the type to IPV6 with `AT+CGDCONT`.
-pub const CME_IPV6_ONLY_ALLOWED: i32 = 193;
+pub const CME_IPV6_ONLY_ALLOWED: Code = Code::new(DOMAIN, 193);
 /// `CME_SINGLE_ADDRESS_BEARERS_ONLY_ALLOWED`: this APN allows only one IP version per connection; use separate connections for IPv4 and IPv6.
-pub const CME_SINGLE_ADDRESS_BEARERS_ONLY_ALLOWED: i32 = 194;
+pub const CME_SINGLE_ADDRESS_BEARERS_ONLY_ALLOWED: Code = Code::new(DOMAIN, 194);
 /// `CME_COLLISION_WITH_NETWORK_INITIATED_REQUEST`: the request collided with a request from the network; check the connection's state before retrying.
-pub const CME_COLLISION_WITH_NETWORK_INITIATED_REQUEST: i32 = 195;
+pub const CME_COLLISION_WITH_NETWORK_INITIATED_REQUEST: Code = Code::new(DOMAIN, 195);
 /// `CME_IPV4V6_ONLY_ALLOWED`: this APN allows only dual-stack connections; set the type to IPV4V6 with `AT+CGDCONT`.
-pub const CME_IPV4V6_ONLY_ALLOWED: i32 = 196;
+pub const CME_IPV4V6_ONLY_ALLOWED: Code = Code::new(DOMAIN, 196);
 /// `CME_NON_IP_ONLY_ALLOWED`: this APN allows only non-IP data; set the type to Non-IP with `AT+CGDCONT`, or use another APN.
-pub const CME_NON_IP_ONLY_ALLOWED: i32 = 197;
+pub const CME_NON_IP_ONLY_ALLOWED: Code = Code::new(DOMAIN, 197);
 /// `CME_BEARER_HANDLING_UNSUPPORTED`: the network does not support this bearer operation; create a new connection.
-pub const CME_BEARER_HANDLING_UNSUPPORTED: i32 = 198;
+pub const CME_BEARER_HANDLING_UNSUPPORTED: Code = Code::new(DOMAIN, 198);
 /// `CME_APN_RESTRICTION_INCOMPATIBLE`: this APN cannot be used together with an APN that is already active; deactivate the other APN first.
-pub const CME_APN_RESTRICTION_INCOMPATIBLE: i32 = 199;
+pub const CME_APN_RESTRICTION_INCOMPATIBLE: Code = Code::new(DOMAIN, 199);
 /// `CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED`: the data connection may be open over only one access network; close the connection on the other network first.
-pub const CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED: i32 = 200;
+pub const CME_MULTIPLE_ACCESS_TO_PDN_CONNECTION_NOT_ALLOWED: Code = Code::new(DOMAIN, 200);
 /// `CME_ESM_INFORMATION_NOT_RECEIVED`: the modem did not send the APN and credentials in time; reattach.
-pub const CME_ESM_INFORMATION_NOT_RECEIVED: i32 = 201;
+pub const CME_ESM_INFORMATION_NOT_RECEIVED: Code = Code::new(DOMAIN, 201);
 /// `CME_PDN_CONNECTION_NONEXISTENT`: the data connection no longer exists; reactivate it.
-pub const CME_PDN_CONNECTION_NONEXISTENT: i32 = 202;
+pub const CME_PDN_CONNECTION_NONEXISTENT: Code = Code::new(DOMAIN, 202);
 /// `CME_MULTIPLE_PDN_CONNECTION_SAME_APN_NOT_ALLOWED`: only one connection to this APN is allowed; use the existing connection.
-pub const CME_MULTIPLE_PDN_CONNECTION_SAME_APN_NOT_ALLOWED: i32 = 203;
+pub const CME_MULTIPLE_PDN_CONNECTION_SAME_APN_NOT_ALLOWED: Code = Code::new(DOMAIN, 203);
 /// `CME_SEVERE_NETWORK_FAILURE`: the network reported a severe failure; select another network, or wait for an extended period before retrying.
-pub const CME_SEVERE_NETWORK_FAILURE: i32 = 204;
+pub const CME_SEVERE_NETWORK_FAILURE: Code = Code::new(DOMAIN, 204);
 /// `CME_INSUFFICIENT_RESOURCES_FOR_SLICE_AND_DNN`: the slice lacks resources for this data network; request the session again later.
-pub const CME_INSUFFICIENT_RESOURCES_FOR_SLICE_AND_DNN: i32 = 205;
+pub const CME_INSUFFICIENT_RESOURCES_FOR_SLICE_AND_DNN: Code = Code::new(DOMAIN, 205);
 /// `CME_UNSUPPORTED_SSC_MODE`: the network does not support this session continuity (SSC) mode; request another mode.
-pub const CME_UNSUPPORTED_SSC_MODE: i32 = 206;
+pub const CME_UNSUPPORTED_SSC_MODE: Code = Code::new(DOMAIN, 206);
 /// `CME_INSUFFICIENT_RESOURCES_FOR_SLICE`: the slice lacks resources; request the session later, or use another slice.
-pub const CME_INSUFFICIENT_RESOURCES_FOR_SLICE: i32 = 207;
+pub const CME_INSUFFICIENT_RESOURCES_FOR_SLICE: Code = Code::new(DOMAIN, 207);
 /// `CME_MESSAGE_TYPE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE`: the message type is incompatible with the protocol state; wait, then retry if the command is idempotent.
-pub const CME_MESSAGE_TYPE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE: i32 = 208;
+pub const CME_MESSAGE_TYPE_NOT_COMPATIBLE_WITH_PROTOCOL_STATE: Code = Code::new(DOMAIN, 208);
 /// `CME_IE_NOT_IMPLEMENTED`: the network does not implement an information element; retry if the command is idempotent, and update the firmware if the error persists.
-pub const CME_IE_NOT_IMPLEMENTED: i32 = 209;
+pub const CME_IE_NOT_IMPLEMENTED: Code = Code::new(DOMAIN, 209);
 /// `CME_N1_MODE_NOT_ALLOWED`: this SIM is not allowed on this 5G core network; use LTE.
-pub const CME_N1_MODE_NOT_ALLOWED: i32 = 210;
+pub const CME_N1_MODE_NOT_ALLOWED: Code = Code::new(DOMAIN, 210);
 /// `CME_RESTRICTED_SERVICE_AREA`: service is restricted in this area for this SIM; move to another area, or contact the operator.
-pub const CME_RESTRICTED_SERVICE_AREA: i32 = 211;
+pub const CME_RESTRICTED_SERVICE_AREA: Code = Code::new(DOMAIN, 211);
 /// `CME_LADN_UNAVAILABLE`: the local area data network is unavailable here; reconnect within its service area.
-pub const CME_LADN_UNAVAILABLE: i32 = 212;
+pub const CME_LADN_UNAVAILABLE: Code = Code::new(DOMAIN, 212);
 /// `CME_MISSING_OR_UNKNOWN_DNN_IN_SLICE`: the data network name is missing or unknown in this slice; check the APN.
-pub const CME_MISSING_OR_UNKNOWN_DNN_IN_SLICE: i32 = 213;
+pub const CME_MISSING_OR_UNKNOWN_DNN_IN_SLICE: Code = Code::new(DOMAIN, 213);
 /// `CME_NGKSI_ALREADY_IN_USE`: the security key set identifier is already in use; retry if the command is idempotent.
-pub const CME_NGKSI_ALREADY_IN_USE: i32 = 214;
+pub const CME_NGKSI_ALREADY_IN_USE: Code = Code::new(DOMAIN, 214);
 /// `CME_PAYLOAD_NOT_FORWARDED`: the network did not forward the payload; retry later if a duplicate is harmless.
-pub const CME_PAYLOAD_NOT_FORWARDED: i32 = 215;
+pub const CME_PAYLOAD_NOT_FORWARDED: Code = Code::new(DOMAIN, 215);
 /// `CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED`: this SIM is not allowed to use non-3GPP access, such as Wi-Fi; use the cellular radio.
-pub const CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED: i32 = 216;
+pub const CME_NON_3GPP_ACCESS_TO_5GCN_NOT_ALLOWED: Code = Code::new(DOMAIN, 216);
 /// `CME_SERVING_NETWORK_NOT_AUTHORIZED`: the serving network is not authorized for this SIM; select another network.
-pub const CME_SERVING_NETWORK_NOT_AUTHORIZED: i32 = 217;
+pub const CME_SERVING_NETWORK_NOT_AUTHORIZED: Code = Code::new(DOMAIN, 217);
 /// `CME_DNN_NOT_SUPPORTED_IN_SLICE`: the slice or subscription does not include this data network; change the slice or the subscription.
-pub const CME_DNN_NOT_SUPPORTED_IN_SLICE: i32 = 218;
+pub const CME_DNN_NOT_SUPPORTED_IN_SLICE: Code = Code::new(DOMAIN, 218);
 /// `CME_INSUFFICIENT_USER_PLANE_RESOURCES_FOR_PDU_SESSION`: the user plane lacks resources for this session; request the session again later.
-pub const CME_INSUFFICIENT_USER_PLANE_RESOURCES_FOR_PDU_SESSION: i32 = 219;
+pub const CME_INSUFFICIENT_USER_PLANE_RESOURCES_FOR_PDU_SESSION: Code = Code::new(DOMAIN, 219);
 /// `CME_OUT_OF_LADN_SERVICE_AREA`: the modem left the service area of the local data network; reconnect when the modem is back in that area.
-pub const CME_OUT_OF_LADN_SERVICE_AREA: i32 = 220;
+pub const CME_OUT_OF_LADN_SERVICE_AREA: Code = Code::new(DOMAIN, 220);
 /// `CME_PTI_MISMATCH`: the response does not match the modem's request; retry if the command is idempotent.
-pub const CME_PTI_MISMATCH: i32 = 221;
+pub const CME_PTI_MISMATCH: Code = Code::new(DOMAIN, 221);
 /// `CME_MAX_DATA_RATE_FOR_USER_PLANE_INTEGRITY_TOO_LOW`: the modem's integrity protection data rate is too low; use another slice or modem.
-pub const CME_MAX_DATA_RATE_FOR_USER_PLANE_INTEGRITY_TOO_LOW: i32 = 222;
+pub const CME_MAX_DATA_RATE_FOR_USER_PLANE_INTEGRITY_TOO_LOW: Code = Code::new(DOMAIN, 222);
 /// `CME_SEMANTIC_ERROR_IN_QOS_OPERATION`: the QoS operation has a semantic error; check the QoS rules.
-pub const CME_SEMANTIC_ERROR_IN_QOS_OPERATION: i32 = 223;
+pub const CME_SEMANTIC_ERROR_IN_QOS_OPERATION: Code = Code::new(DOMAIN, 223);
 /// `CME_SYNTACTICAL_ERROR_IN_QOS_OPERATION`: the QoS operation has a syntax error; check the QoS rules.
-pub const CME_SYNTACTICAL_ERROR_IN_QOS_OPERATION: i32 = 224;
+pub const CME_SYNTACTICAL_ERROR_IN_QOS_OPERATION: Code = Code::new(DOMAIN, 224);
 /// `CME_INVALID_MAPPED_EPS_BEARER_IDENTITY`: the session's mapped LTE bearer identity is invalid; recreate the session.
-pub const CME_INVALID_MAPPED_EPS_BEARER_IDENTITY: i32 = 225;
+pub const CME_INVALID_MAPPED_EPS_BEARER_IDENTITY: Code = Code::new(DOMAIN, 225);
 /// `CME_REDIRECTION_TO_5GCN_REQUIRED`: the network is redirecting the modem to its 5G core; wait for the modem to register.
-pub const CME_REDIRECTION_TO_5GCN_REQUIRED: i32 = 226;
+pub const CME_REDIRECTION_TO_5GCN_REQUIRED: Code = Code::new(DOMAIN, 226);
 /// `CME_REDIRECTION_TO_EPC_REQUIRED`: the network is redirecting the modem to LTE; wait for the modem to register.
-pub const CME_REDIRECTION_TO_EPC_REQUIRED: i32 = 227;
+pub const CME_REDIRECTION_TO_EPC_REQUIRED: Code = Code::new(DOMAIN, 227);
 /// `CME_TEMPORARILY_UNAUTHORIZED_FOR_SNPN`: the modem is temporarily not authorized for this private network; register again later.
-pub const CME_TEMPORARILY_UNAUTHORIZED_FOR_SNPN: i32 = 228;
+pub const CME_TEMPORARILY_UNAUTHORIZED_FOR_SNPN: Code = Code::new(DOMAIN, 228);
 /// `CME_PERMANENTLY_UNAUTHORIZED_FOR_SNPN`: the modem is not authorized for this private network; contact its operator.
-pub const CME_PERMANENTLY_UNAUTHORIZED_FOR_SNPN: i32 = 229;
+pub const CME_PERMANENTLY_UNAUTHORIZED_FOR_SNPN: Code = Code::new(DOMAIN, 229);
 /// `CME_ETHERNET_ONLY_ALLOWED`: this APN allows only Ethernet; set the type to Ethernet with `AT+CGDCONT`.
-pub const CME_ETHERNET_ONLY_ALLOWED: i32 = 230;
+pub const CME_ETHERNET_ONLY_ALLOWED: Code = Code::new(DOMAIN, 230);
 /// `CME_UNAUTHORIZED_FOR_CAG`: the cell is for a 5G closed access group; select another cell, or join the group.
-pub const CME_UNAUTHORIZED_FOR_CAG: i32 = 231;
+pub const CME_UNAUTHORIZED_FOR_CAG: Code = Code::new(DOMAIN, 231);
 /// `CME_NO_NETWORK_SLICES_AVAILABLE`: no network slice is available for this SIM; contact the operator.
-pub const CME_NO_NETWORK_SLICES_AVAILABLE: i32 = 232;
+pub const CME_NO_NETWORK_SLICES_AVAILABLE: Code = Code::new(DOMAIN, 232);
 /// `CME_WIRELINE_ACCESS_AREA_NOT_ALLOWED`: wireline access is not allowed in this area; contact the operator.
-pub const CME_WIRELINE_ACCESS_AREA_NOT_ALLOWED: i32 = 233;
+pub const CME_WIRELINE_ACCESS_AREA_NOT_ALLOWED: Code = Code::new(DOMAIN, 233);
 /// `CMS_ME_FAILURE`: the modem failed while handling a message; verify the stored messages, then restart the modem.
-pub const CMS_ME_FAILURE: i32 = 300;
+pub const CMS_ME_FAILURE: Code = Code::new(DOMAIN, 300);
 /// `CMS_SMS_SERVICE_RESERVED`: another application is using the modem's SMS service; wait until it is free.
-pub const CMS_SMS_SERVICE_RESERVED: i32 = 301;
+pub const CMS_SMS_SERVICE_RESERVED: Code = Code::new(DOMAIN, 301);
 /// `CMS_NOT_ALLOWED`: the modem does not allow the SMS command in its current state, for example during startup; wait for the SIM and the network to become ready.
-pub const CMS_NOT_ALLOWED: i32 = 302;
+pub const CMS_NOT_ALLOWED: Code = Code::new(DOMAIN, 302);
 /// `CMS_NOT_SUPPORTED`: the modem does not support this SMS operation; check its manual.
-pub const CMS_NOT_SUPPORTED: i32 = 303;
+pub const CMS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 303);
 /// `CMS_INVALID_PDU_PARAMETER`: the PDU does not match the specified length; exclude the service centre address from the length.
-pub const CMS_INVALID_PDU_PARAMETER: i32 = 304;
+pub const CMS_INVALID_PDU_PARAMETER: Code = Code::new(DOMAIN, 304);
 /// `CMS_INVALID_TEXT_PARAMETER`: a text mode parameter is invalid, or the text is too long; check `AT+CMGF`, `AT+CSMP` and `AT+CSCS`.
-pub const CMS_INVALID_TEXT_PARAMETER: i32 = 305;
+pub const CMS_INVALID_TEXT_PARAMETER: Code = Code::new(DOMAIN, 305);
 /// `CMS_SIM_NOT_INSERTED`: SMS is unavailable because no SIM is inserted; insert a SIM, then restart the modem.
-pub const CMS_SIM_NOT_INSERTED: i32 = 310;
+pub const CMS_SIM_NOT_INSERTED: Code = Code::new(DOMAIN, 310);
 /// `CMS_SIM_PIN`: SMS requires the SIM PIN; enter it with `AT+CPIN`.
-pub const CMS_SIM_PIN: i32 = 311;
+pub const CMS_SIM_PIN: Code = Code::new(DOMAIN, 311);
 /// `CMS_PH_SIM_PIN`: SMS is locked to the modem's original SIM; insert that SIM, or enter the unlock code.
-pub const CMS_PH_SIM_PIN: i32 = 312;
+pub const CMS_PH_SIM_PIN: Code = Code::new(DOMAIN, 312);
 /// `CMS_SIM_FAILURE`: the SIM failed while handling a message; restart the modem, and verify any write before retrying.
-pub const CMS_SIM_FAILURE: i32 = 313;
+pub const CMS_SIM_FAILURE: Code = Code::new(DOMAIN, 313);
 /// `CMS_SIM_BUSY`: the SIM is not ready for SMS, for example just after power-up; retry in a few seconds.
-pub const CMS_SIM_BUSY: i32 = 314;
+pub const CMS_SIM_BUSY: Code = Code::new(DOMAIN, 314);
 /// `CMS_SIM_WRONG`: the modem does not accept this SIM for SMS; insert another SIM.
-pub const CMS_SIM_WRONG: i32 = 315;
+pub const CMS_SIM_WRONG: Code = Code::new(DOMAIN, 315);
 /// `CMS_SIM_PUK`: SMS is unavailable while the SIM is blocked; enter the PUK (never guess it) and a new PIN.
-pub const CMS_SIM_PUK: i32 = 316;
+pub const CMS_SIM_PUK: Code = Code::new(DOMAIN, 316);
 /// `CMS_SIM_PIN2`: this SMS operation requires PIN2; enter PIN2 first.
-pub const CMS_SIM_PIN2: i32 = 317;
+pub const CMS_SIM_PIN2: Code = Code::new(DOMAIN, 317);
 /// `CMS_SIM_PUK2`: this SMS operation requires PUK2 because PIN2 is blocked; enter PUK2, but never guess it.
-pub const CMS_SIM_PUK2: i32 = 318;
+pub const CMS_SIM_PUK2: Code = Code::new(DOMAIN, 318);
 /// `CMS_MEMORY_FAILURE`: the message storage failed; restart the modem, and verify any write before retrying.
-pub const CMS_MEMORY_FAILURE: i32 = 320;
+pub const CMS_MEMORY_FAILURE: Code = Code::new(DOMAIN, 320);
 /// `CMS_INVALID_INDEX`: no message has this index; list the messages with `AT+CMGL`.
-pub const CMS_INVALID_INDEX: i32 = 321;
+pub const CMS_INVALID_INDEX: Code = Code::new(DOMAIN, 321);
 /// `CMS_MEMORY_FULL`: the message storage is full, so new messages cannot arrive; delete some messages with `AT+CMGD`.
-pub const CMS_MEMORY_FULL: i32 = 322;
+pub const CMS_MEMORY_FULL: Code = Code::new(DOMAIN, 322);
 /// `CMS_SMSC_ADDRESS_UNKNOWN`: the service centre address is unknown; set the operator's address with `AT+CSCA`.
-pub const CMS_SMSC_ADDRESS_UNKNOWN: i32 = 330;
+pub const CMS_SMSC_ADDRESS_UNKNOWN: Code = Code::new(DOMAIN, 330);
 /// `CMS_NO_NETWORK`: the modem has no network service for SMS; wait until `AT+CREG?` reports 1 or 5.
-pub const CMS_NO_NETWORK: i32 = 331;
+pub const CMS_NO_NETWORK: Code = Code::new(DOMAIN, 331);
 /// `CMS_NETWORK_TIMEOUT`: the network timed out, but the message may have been sent; retry later if a duplicate is harmless.
-pub const CMS_NETWORK_TIMEOUT: i32 = 332;
+pub const CMS_NETWORK_TIMEOUT: Code = Code::new(DOMAIN, 332);
 /// `CMS_NO_CNMA_ACK_EXPECTED`: no acknowledgement is expected; skip `AT+CNMA`.
-pub const CMS_NO_CNMA_ACK_EXPECTED: i32 = 340;
+pub const CMS_NO_CNMA_ACK_EXPECTED: Code = Code::new(DOMAIN, 340);
 /// `CMS_UNKNOWN`: an unknown error occurred, but the message may have been sent; check the SIM's credit, the network and `AT+CSCA`, and verify delivery before retrying.
-pub const CMS_UNKNOWN: i32 = 500;
+pub const CMS_UNKNOWN: Code = Code::new(DOMAIN, 500);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MODEM;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -505,70 +503,7 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 234] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 18), TextRow::new(1, 1, 36), TextRow::new(2, 0, 58),
-    TextRow::new(3, 0, 76), TextRow::new(4, 0, 92), TextRow::new(5, 0, 110), TextRow::new(6, 0, 125),
-    TextRow::new(7, 0, 141), TextRow::new(8, 1, 157), TextRow::new(10, 0, 189), TextRow::new(10, 1, 210),
-    TextRow::new(11, 0, 226), TextRow::new(12, 0, 238), TextRow::new(13, 0, 250), TextRow::new(14, 0, 266),
-    TextRow::new(15, 0, 279), TextRow::new(16, 0, 293), TextRow::new(17, 0, 316), TextRow::new(18, 0, 329),
-    TextRow::new(20, 0, 342), TextRow::new(21, 0, 358), TextRow::new(21, 1, 376), TextRow::new(22, 0, 412),
-    TextRow::new(23, 0, 426), TextRow::new(24, 0, 445), TextRow::new(25, 0, 463), TextRow::new(26, 0, 481),
-    TextRow::new(27, 0, 506), TextRow::new(27, 1, 530), TextRow::new(28, 1, 561), TextRow::new(29, 1, 589),
-    TextRow::new(30, 0, 611), TextRow::new(30, 1, 626), TextRow::new(31, 0, 649), TextRow::new(32, 0, 669),
-    TextRow::new(38, 1, 693), TextRow::new(40, 0, 718), TextRow::new(41, 0, 734), TextRow::new(41, 1, 750),
-    TextRow::new(42, 0, 772), TextRow::new(42, 1, 795), TextRow::new(43, 0, 810), TextRow::new(44, 0, 833),
-    TextRow::new(45, 0, 849), TextRow::new(46, 0, 865), TextRow::new(47, 0, 878), TextRow::new(47, 1, 891),
-    TextRow::new(48, 0, 917), TextRow::new(49, 0, 941), TextRow::new(50, 0, 970), TextRow::new(50, 1, 995),
-    TextRow::new(51, 0, 1023), TextRow::new(52, 0, 1044), TextRow::new(53, 0, 1064), TextRow::new(54, 0, 1092),
-    TextRow::new(55, 0, 1123), TextRow::new(56, 0, 1150), TextRow::new(57, 0, 1177), TextRow::new(58, 0, 1208),
-    TextRow::new(59, 0, 1247), TextRow::new(60, 0, 1273), TextRow::new(61, 0, 1292), TextRow::new(62, 0, 1309),
-    TextRow::new(63, 0, 1325), TextRow::new(69, 1, 1377), TextRow::new(81, 1, 1406), TextRow::new(95, 1, 1437),
-    TextRow::new(96, 1, 1457), TextRow::new(97, 1, 1491), TextRow::new(98, 1, 1524), TextRow::new(99, 1, 1562),
-    TextRow::new(100, 0, 1602), TextRow::new(102, 0, 1614), TextRow::new(103, 0, 1638), TextRow::new(104, 0, 1653),
-    TextRow::new(105, 0, 1677), TextRow::new(106, 0, 1699), TextRow::new(107, 0, 1714), TextRow::new(108, 0, 1742),
-    TextRow::new(109, 0, 1781), TextRow::new(110, 0, 1822), TextRow::new(111, 0, 1846), TextRow::new(111, 1, 1867),
-    TextRow::new(112, 0, 1886), TextRow::new(113, 0, 1907), TextRow::new(114, 0, 1939), TextRow::new(115, 0, 1975),
-    TextRow::new(116, 0, 1996), TextRow::new(117, 0, 2030), TextRow::new(118, 0, 2057), TextRow::new(119, 0, 2083),
-    TextRow::new(122, 0, 2099), TextRow::new(124, 0, 2114), TextRow::new(125, 0, 2168), TextRow::new(126, 0, 2195),
-    TextRow::new(127, 0, 2222), TextRow::new(127, 1, 2249), TextRow::new(128, 0, 2266), TextRow::new(128, 1, 2298),
-    TextRow::new(129, 0, 2339), TextRow::new(129, 1, 2370), TextRow::new(130, 0, 2395), TextRow::new(130, 1, 2433),
-    TextRow::new(131, 0, 2452), TextRow::new(132, 0, 2488), TextRow::new(133, 0, 2521), TextRow::new(134, 0, 2555),
-    TextRow::new(135, 0, 2587), TextRow::new(136, 0, 2619), TextRow::new(137, 0, 2644), TextRow::new(138, 0, 2665),
-    TextRow::new(139, 0, 2695), TextRow::new(140, 0, 2734), TextRow::new(141, 0, 2760), TextRow::new(142, 0, 2796),
-    TextRow::new(143, 0, 2835), TextRow::new(143, 1, 2859), TextRow::new(144, 0, 2873), TextRow::new(144, 1, 2910),
-    TextRow::new(145, 0, 2947), TextRow::new(145, 1, 2986), TextRow::new(146, 0, 3018), TextRow::new(147, 0, 3064),
-    TextRow::new(148, 0, 3103), TextRow::new(149, 0, 3120), TextRow::new(150, 0, 3141), TextRow::new(151, 0, 3166),
-    TextRow::new(159, 1, 3212), TextRow::new(160, 1, 3226), TextRow::new(161, 1, 3257), TextRow::new(171, 0, 3281),
-    TextRow::new(172, 0, 3320), TextRow::new(173, 0, 3355), TextRow::new(174, 0, 3389), TextRow::new(175, 0, 3422),
-    TextRow::new(175, 1, 3447), TextRow::new(176, 0, 3465), TextRow::new(176, 1, 3496), TextRow::new(177, 0, 3519),
-    TextRow::new(178, 0, 3551), TextRow::new(179, 0, 3589), TextRow::new(180, 0, 3621), TextRow::new(181, 0, 3656),
-    TextRow::new(182, 0, 3689), TextRow::new(183, 0, 3731), TextRow::new(184, 0, 3773), TextRow::new(185, 0, 3795),
-    TextRow::new(186, 0, 3819), TextRow::new(187, 0, 3866), TextRow::new(188, 0, 3895), TextRow::new(189, 0, 3928),
-    TextRow::new(190, 0, 3970), TextRow::new(191, 0, 4001), TextRow::new(192, 0, 4028), TextRow::new(192, 1, 4050),
-    TextRow::new(193, 0, 4062), TextRow::new(193, 1, 4084), TextRow::new(194, 0, 4107), TextRow::new(194, 1, 4147),
-    TextRow::new(195, 0, 4169), TextRow::new(195, 1, 4214), TextRow::new(196, 0, 4238), TextRow::new(196, 1, 4262),
-    TextRow::new(197, 0, 4289), TextRow::new(197, 1, 4313), TextRow::new(198, 0, 4327), TextRow::new(198, 1, 4359),
-    TextRow::new(199, 0, 4381), TextRow::new(199, 1, 4414), TextRow::new(200, 0, 4435), TextRow::new(201, 0, 4485),
-    TextRow::new(202, 0, 4518), TextRow::new(203, 0, 4549), TextRow::new(204, 0, 4598), TextRow::new(205, 0, 4625),
-    TextRow::new(206, 0, 4670), TextRow::new(207, 0, 4695), TextRow::new(208, 0, 4732), TextRow::new(208, 1, 4784),
-    TextRow::new(209, 0, 4805), TextRow::new(209, 1, 4828), TextRow::new(210, 0, 4850), TextRow::new(210, 1, 4874),
-    TextRow::new(211, 0, 4890), TextRow::new(211, 1, 4918), TextRow::new(212, 0, 4947), TextRow::new(212, 1, 4968),
-    TextRow::new(213, 0, 4989), TextRow::new(213, 1, 5025), TextRow::new(214, 0, 5053), TextRow::new(215, 0, 5078),
-    TextRow::new(216, 0, 5104), TextRow::new(217, 0, 5144), TextRow::new(218, 0, 5179), TextRow::new(219, 0, 5210),
-    TextRow::new(220, 0, 5264), TextRow::new(221, 0, 5293), TextRow::new(222, 0, 5310), TextRow::new(223, 0, 5361),
-    TextRow::new(224, 0, 5397), TextRow::new(225, 0, 5436), TextRow::new(226, 0, 5475), TextRow::new(227, 0, 5508),
-    TextRow::new(228, 0, 5540), TextRow::new(229, 0, 5578), TextRow::new(230, 0, 5616), TextRow::new(231, 0, 5642),
-    TextRow::new(232, 0, 5667), TextRow::new(233, 0, 5699), TextRow::new(255, 1, 5736), TextRow::new(300, 0, 5752),
-    TextRow::new(301, 0, 5767), TextRow::new(302, 0, 5792), TextRow::new(303, 0, 5808), TextRow::new(304, 0, 5826),
-    TextRow::new(305, 0, 5852), TextRow::new(310, 0, 5879), TextRow::new(311, 0, 5900), TextRow::new(312, 0, 5912),
-    TextRow::new(313, 0, 5927), TextRow::new(314, 0, 5943), TextRow::new(315, 0, 5956), TextRow::new(316, 0, 5970),
-    TextRow::new(317, 0, 5982), TextRow::new(318, 0, 5995), TextRow::new(320, 0, 6008), TextRow::new(321, 0, 6027),
-    TextRow::new(322, 0, 6045), TextRow::new(330, 0, 6061), TextRow::new(331, 0, 6086), TextRow::new(332, 0, 6101),
-    TextRow::new(340, 0, 6121), TextRow::new(500, 0, 6146),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 234] = [
     Meta::new(0, 0x7a201, 0, 0, 65535, 5, 0),
@@ -1059,6 +994,7 @@ static NAMES_AT: [u32; 235] = [
     5912, 5927, 5943, 5956, 5970, 5982, 5995, 6008, 6027, 6045, 6061, 6086, 6101, 6121, 6146, 6158,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the modem reported an unspecified failure; retry if a duplicate is harmless, then restart the modem with `AT+CFUN=1,1`\0\
 the adapter has no connection to the phone; check the link between them\0\
@@ -1383,14 +1319,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "modem",
     source: "3GPP TS 27.007 9.2, 27.005 3.2.5, 24.011 E.2, 23.040 9.2.3.22, by ModemManager 1.20.4 and Gammu 1.42.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -3,100 +3,99 @@
 //!
 //! When `mosquitto_publish` reports that it is not connected (4), it still queues a QoS 1 or 2 message and sends it after
 //! the next connect, so publishing again creates a duplicate. Version 2.1 also returns MQTT 5 reason codes, from 128 up.
-//! Those belong to [`mqtt`](crate::mqtt), as does the code that the connect callback receives.
+//! Those belong to [`mqtt`](crate::codes::mqtt), as does the code that the connect callback receives. A failure to connect says
+//! nothing about messages that the client has already queued.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the code came from the Paho Python client, where some numbers have different meanings.
-pub const PYTHON: u16 = 1;
+pub const PYTHON: Context = Context::new(DOMAIN, 1);
 /// `MOSQ_ERR_QUOTA_EXCEEDED`: the plugin interface reported that a broker quota was exceeded; raise the quota.
-pub const MOSQ_ERR_QUOTA_EXCEEDED: i32 = -6;
+pub const MOSQ_ERR_QUOTA_EXCEEDED: Code = Code::new(DOMAIN, -6);
 /// `MOSQ_ERR_AUTH_DELAYED`: the plugin delayed authentication, which is not a failure; wait for its decision.
-pub const MOSQ_ERR_AUTH_DELAYED: i32 = -5;
+pub const MOSQ_ERR_AUTH_DELAYED: Code = Code::new(DOMAIN, -5);
 /// `MOSQ_ERR_AUTH_CONTINUE`: authentication requires another step; continue the exchange.
-pub const MOSQ_ERR_AUTH_CONTINUE: i32 = -4;
+pub const MOSQ_ERR_AUTH_CONTINUE: Code = Code::new(DOMAIN, -4);
 /// `MOSQ_ERR_NO_SUBSCRIBERS`: the message has no subscribers; no action is needed.
-pub const MOSQ_ERR_NO_SUBSCRIBERS: i32 = -3;
+pub const MOSQ_ERR_NO_SUBSCRIBERS: Code = Code::new(DOMAIN, -3);
 /// `MOSQ_ERR_SUB_EXISTS`: the subscription already exists; no action is needed.
-pub const MOSQ_ERR_SUB_EXISTS: i32 = -2;
+pub const MOSQ_ERR_SUB_EXISTS: Code = Code::new(DOMAIN, -2);
 /// `MOSQ_ERR_CONN_PENDING`: the connection is still being established; call the loop function again.
-pub const MOSQ_ERR_CONN_PENDING: i32 = -1;
+pub const MOSQ_ERR_CONN_PENDING: Code = Code::new(DOMAIN, -1);
 /// `MOSQ_ERR_SUCCESS`: the call was accepted; for QoS 1 or 2, wait for the callback to report the outcome.
-pub const MOSQ_ERR_SUCCESS: i32 = 0;
+pub const MOSQ_ERR_SUCCESS: Code = Code::new(DOMAIN, 0);
 /// `MOSQ_ERR_NOMEM`: the client ran out of memory, and may have queued or sent the message; free up memory, and verify delivery before retrying.
-pub const MOSQ_ERR_NOMEM: i32 = 1;
+pub const MOSQ_ERR_NOMEM: Code = Code::new(DOMAIN, 1);
 /// `MOSQ_ERR_PROTOCOL`: the broker violated the protocol, or the call is invalid here; check the port and MQTT version, and verify delivery before retrying.
-pub const MOSQ_ERR_PROTOCOL: i32 = 2;
+pub const MOSQ_ERR_PROTOCOL: Code = Code::new(DOMAIN, 2);
 /// `MOSQ_ERR_INVAL`: an argument is invalid; check the arguments, for example for a wildcard in a publish topic.
-pub const MOSQ_ERR_INVAL: i32 = 3;
+pub const MOSQ_ERR_INVAL: Code = Code::new(DOMAIN, 3);
 /// `MOSQ_ERR_NO_CONN`: the client is not connected, but queues QoS 1 and 2 messages; connect to the broker, but do not republish those messages.
-pub const MOSQ_ERR_NO_CONN: i32 = 4;
+pub const MOSQ_ERR_NO_CONN: Code = Code::new(DOMAIN, 4);
 /// `MOSQ_ERR_CONN_REFUSED`: the broker refused the connection; check the reason in the connect callback and the broker log.
-pub const MOSQ_ERR_CONN_REFUSED: i32 = 5;
+pub const MOSQ_ERR_CONN_REFUSED: Code = Code::new(DOMAIN, 5);
 /// `MOSQ_ERR_NOT_FOUND`: the client has no such message or entry, and nothing was lost; no action is needed.
-pub const MOSQ_ERR_NOT_FOUND: i32 = 6;
+pub const MOSQ_ERR_NOT_FOUND: Code = Code::new(DOMAIN, 6);
 /// `MOSQ_ERR_CONN_LOST`: the connection was lost; reconnect with the same client, which resends in-flight QoS 1 and 2 messages (a clean session may lose them).
-pub const MOSQ_ERR_CONN_LOST: i32 = 7;
+pub const MOSQ_ERR_CONN_LOST: Code = Code::new(DOMAIN, 7);
 /// `MOSQ_ERR_TLS`: TLS failed during or after the handshake; check the log callback for the cause, often the CA file, and verify delivery before retrying.
-pub const MOSQ_ERR_TLS: i32 = 8;
+pub const MOSQ_ERR_TLS: Code = Code::new(DOMAIN, 8);
 /// `MOSQ_ERR_PAYLOAD_SIZE`: the payload exceeds the MQTT limit of 256 MB; send a smaller message.
-pub const MOSQ_ERR_PAYLOAD_SIZE: i32 = 9;
+pub const MOSQ_ERR_PAYLOAD_SIZE: Code = Code::new(DOMAIN, 9);
 /// `MOSQ_ERR_NOT_SUPPORTED`: the library build or the protocol version lacks this feature; rebuild the library with the feature enabled, or change the protocol version.
-pub const MOSQ_ERR_NOT_SUPPORTED: i32 = 10;
+pub const MOSQ_ERR_NOT_SUPPORTED: Code = Code::new(DOMAIN, 10);
 /// `MOSQ_ERR_AUTH`: authentication failed; check the user name and password.
-pub const MOSQ_ERR_AUTH: i32 = 11;
+pub const MOSQ_ERR_AUTH: Code = Code::new(DOMAIN, 11);
 /// `MOSQ_ERR_ACL_DENIED`: the broker's ACL denied access; change `acl\_file` or the client's role.
-pub const MOSQ_ERR_ACL_DENIED: i32 = 12;
+pub const MOSQ_ERR_ACL_DENIED: Code = Code::new(DOMAIN, 12);
 /// `MOSQ_ERR_UNKNOWN`: an unknown error occurred; check the log callback, and verify delivery before retrying.
-pub const MOSQ_ERR_UNKNOWN: i32 = 13;
+pub const MOSQ_ERR_UNKNOWN: Code = Code::new(DOMAIN, 13);
 /// `MOSQ_ERR_ERRNO`: a system call failed; check `errno` for the cause, and verify delivery before retrying.
-pub const MOSQ_ERR_ERRNO: i32 = 14;
+pub const MOSQ_ERR_ERRNO: Code = Code::new(DOMAIN, 14);
 /// `MOSQ_ERR_EAI`: the broker's host name could not be resolved; check the name and DNS.
-pub const MOSQ_ERR_EAI: i32 = 15;
+pub const MOSQ_ERR_EAI: Code = Code::new(DOMAIN, 15);
 /// `MOSQ_ERR_PROXY`: the SOCKS proxy connection failed; check the proxy address and credentials.
-pub const MOSQ_ERR_PROXY: i32 = 16;
+pub const MOSQ_ERR_PROXY: Code = Code::new(DOMAIN, 16);
 /// `MOSQ_ERR_PLUGIN_DEFER`: the plugin deferred the decision to other plugins; no action is needed.
-pub const MOSQ_ERR_PLUGIN_DEFER: i32 = 17;
+pub const MOSQ_ERR_PLUGIN_DEFER: Code = Code::new(DOMAIN, 17);
 /// `MOSQ_ERR_MALFORMED_UTF8`: a string is not valid UTF-8; check the topic, user name and properties.
-pub const MOSQ_ERR_MALFORMED_UTF8: i32 = 18;
+pub const MOSQ_ERR_MALFORMED_UTF8: Code = Code::new(DOMAIN, 18);
 /// `MOSQ_ERR_KEEPALIVE`: the broker did not respond within the keep-alive interval; reconnect, and run the network loop more often.
-pub const MOSQ_ERR_KEEPALIVE: i32 = 19;
+pub const MOSQ_ERR_KEEPALIVE: Code = Code::new(DOMAIN, 19);
 /// `MOSQ_ERR_LOOKUP`: the DNS SRV lookup for the broker failed; check the record, or specify the address.
-pub const MOSQ_ERR_LOOKUP: i32 = 20;
+pub const MOSQ_ERR_LOOKUP: Code = Code::new(DOMAIN, 20);
 /// `MOSQ_ERR_MALFORMED_PACKET`: a packet is malformed; check that the port serves MQTT, and verify delivery before retrying.
-pub const MOSQ_ERR_MALFORMED_PACKET: i32 = 21;
+pub const MOSQ_ERR_MALFORMED_PACKET: Code = Code::new(DOMAIN, 21);
 /// `MOSQ_ERR_DUPLICATE_PROPERTY`: an MQTT 5 property appears twice; remove the duplicate.
-pub const MOSQ_ERR_DUPLICATE_PROPERTY: i32 = 22;
+pub const MOSQ_ERR_DUPLICATE_PROPERTY: Code = Code::new(DOMAIN, 22);
 /// `MOSQ_ERR_TLS_HANDSHAKE`: the TLS handshake failed; check the CA file, the broker's host name and the clock.
-pub const MOSQ_ERR_TLS_HANDSHAKE: i32 = 23;
+pub const MOSQ_ERR_TLS_HANDSHAKE: Code = Code::new(DOMAIN, 23);
 /// `MOSQ_ERR_QOS_NOT_SUPPORTED`: the broker does not support this QoS, so nothing was sent; publish with a lower QoS.
-pub const MOSQ_ERR_QOS_NOT_SUPPORTED: i32 = 24;
+pub const MOSQ_ERR_QOS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 24);
 /// `MOSQ_ERR_OVERSIZE_PACKET`: the message exceeds the broker's size limit and was not sent; send a smaller message, or raise the broker's `max\_packet\_size`.
-pub const MOSQ_ERR_OVERSIZE_PACKET: i32 = 25;
+pub const MOSQ_ERR_OVERSIZE_PACKET: Code = Code::new(DOMAIN, 25);
 /// `MOSQ_ERR_OCSP`: the OCSP check of the broker's certificate failed; enable stapling on the broker, or disable the check.
-pub const MOSQ_ERR_OCSP: i32 = 26;
+pub const MOSQ_ERR_OCSP: Code = Code::new(DOMAIN, 26);
 /// `MOSQ_ERR_TIMEOUT`: the operation timed out; reconnect, and verify recent publishes.
-pub const MOSQ_ERR_TIMEOUT: i32 = 27;
+pub const MOSQ_ERR_TIMEOUT: Code = Code::new(DOMAIN, 27);
 /// `MOSQ_ERR_RETAIN_NOT_SUPPORTED`: the broker does not support retained messages, so nothing was sent; publish without the retain flag. No current release sends it.
-pub const MOSQ_ERR_RETAIN_NOT_SUPPORTED: i32 = 28;
+pub const MOSQ_ERR_RETAIN_NOT_SUPPORTED: Code = Code::new(DOMAIN, 28);
 /// `MOSQ_ERR_TOPIC_ALIAS_INVALID`: the topic alias exceeds the broker's maximum, so nothing was sent; send the full topic name. No current release sends it.
-pub const MOSQ_ERR_TOPIC_ALIAS_INVALID: i32 = 29;
+pub const MOSQ_ERR_TOPIC_ALIAS_INVALID: Code = Code::new(DOMAIN, 29);
 /// `MOSQ_ERR_ADMINISTRATIVE_ACTION`: an administrator closed the connection; contact the administrator before reconnecting. No current release sends it.
-pub const MOSQ_ERR_ADMINISTRATIVE_ACTION: i32 = 30;
+pub const MOSQ_ERR_ADMINISTRATIVE_ACTION: Code = Code::new(DOMAIN, 30);
 /// `MOSQ_ERR_ALREADY_EXISTS`: the plugin interface reported that the item already exists; use the existing item.
-pub const MOSQ_ERR_ALREADY_EXISTS: i32 = 31;
+pub const MOSQ_ERR_ALREADY_EXISTS: Code = Code::new(DOMAIN, 31);
 /// `MOSQ_ERR_PLUGIN_IGNORE`: the plugin ignored the event; no action is needed.
-pub const MOSQ_ERR_PLUGIN_IGNORE: i32 = 32;
+pub const MOSQ_ERR_PLUGIN_IGNORE: Code = Code::new(DOMAIN, 32);
 /// `MOSQ_ERR_HTTP_BAD_ORIGIN`: the WebSocket origin is not allowed; allow it in the listener configuration.
-pub const MOSQ_ERR_HTTP_BAD_ORIGIN: i32 = 33;
+pub const MOSQ_ERR_HTTP_BAD_ORIGIN: Code = Code::new(DOMAIN, 33);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MOSQUITTO;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -152,22 +151,7 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 43] = [
-    TextRow::new(-6, 0, 0), TextRow::new(-5, 0, 24), TextRow::new(-4, 0, 46), TextRow::new(-3, 0, 69),
-    TextRow::new(-2, 0, 93), TextRow::new(-1, 0, 113), TextRow::new(-1, 1, 135), TextRow::new(0, 0, 150),
-    TextRow::new(1, 0, 167), TextRow::new(2, 0, 182), TextRow::new(3, 0, 200), TextRow::new(4, 0, 215),
-    TextRow::new(5, 0, 232), TextRow::new(6, 0, 254), TextRow::new(7, 0, 273), TextRow::new(8, 0, 292),
-    TextRow::new(9, 0, 305), TextRow::new(10, 0, 327), TextRow::new(11, 0, 350), TextRow::new(12, 0, 364),
-    TextRow::new(13, 0, 384), TextRow::new(14, 0, 401), TextRow::new(15, 0, 416), TextRow::new(15, 1, 429),
-    TextRow::new(16, 0, 449), TextRow::new(16, 1, 464), TextRow::new(17, 0, 483), TextRow::new(18, 0, 505),
-    TextRow::new(19, 0, 529), TextRow::new(20, 0, 548), TextRow::new(21, 0, 564), TextRow::new(22, 0, 590),
-    TextRow::new(23, 0, 618), TextRow::new(24, 0, 641), TextRow::new(25, 0, 668), TextRow::new(26, 0, 693),
-    TextRow::new(27, 0, 707), TextRow::new(28, 0, 724), TextRow::new(29, 0, 754), TextRow::new(30, 0, 783),
-    TextRow::new(31, 0, 814), TextRow::new(32, 0, 838), TextRow::new(33, 0, 861),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 43] = [
     Meta::new(-6, 0x19720, 0, 0, 65535, 122, 0),
@@ -288,6 +272,7 @@ MQTT_ERR_KEEPALIVE\0\
 static ALIASES_AT: [u32; 19] = [
     0, 15, 32, 47, 65, 80, 97, 119, 138, 157, 170, 192, 215, 229, 249, 266, 281, 301, 320,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the plugin interface reported that a broker quota was exceeded; raise the quota\0\
 the plugin delayed authentication, which is not a failure; wait for its decision\0\
@@ -369,14 +354,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mosquitto",
     source: "mosquitto.h 2.0.11, 2.1.2; paho-mqtt (PyPI) 2.1.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -8,135 +8,136 @@
 //!
 //! A code of 0x80 or above in a DISCONNECT ends the connection, and leaves unacknowledged QoS 1 and 2 messages in doubt.
 //! The client library resends them when it reconnects with the same session. In a response to CONNECT, nothing has been
-//! published yet ([`CONNACK`]). In a PUBACK, SUBACK or similar packet, the code concerns only that message or subscription,
+//! published yet ([`CONNACK`] and the fact `not_sent`). In a PUBACK, SUBACK or similar packet, the code concerns only that message or subscription,
 //! and the connection stays open ([`ACK`]).
 //!
 //! For example, a sensor publishes with QoS 1 to a topic that its ACL denies. MQTT 5 responds with a PUBACK with code 135
 //! and drops the message: `mqtt:135@2`. MQTT 3.1.1 cannot report this, so its PUBACK indicates success although the message
 //! is dropped.
 //!
+//! A refused or failed connection describes only that attempt to connect. Messages that were published earlier may have
+//! been delivered, and the client may still hold some to resend; do not publish those again.
+//!
 //! QoS 0 messages get no response. An unlisted number is unknown: in MQTT 5, a code below 0x80 means success, but a device
 //! that prints `rc=6` has failed to connect.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: the code came in a CONNACK, the response to CONNECT. Nothing has been published yet.
-pub const CONNACK: u16 = 1;
+/// Context: the code came in a CONNACK, the response to CONNECT. Use it together with the fact `not_sent`.
+pub const CONNACK: Context = Context::new(DOMAIN, 1);
 /// Context: the code came in a PUBACK, PUBREC, PUBREL, PUBCOMP, SUBACK or UNSUBACK, and concerns only that message or
 /// subscription.
-pub const ACK: u16 = 2;
+pub const ACK: Context = Context::new(DOMAIN, 2);
 /// Context: the code came in a client's DISCONNECT.
-pub const LEFT: u16 = 3;
+pub const LEFT: Context = Context::new(DOMAIN, 3);
 /// `MQTT_CONNECTION_TIMEOUT`: the broker did not respond in time; reconnect, and assume that recent messages may be lost.
-pub const CONNECTION_TIMEOUT: i32 = -4;
+pub const CONNECTION_TIMEOUT: Code = Code::new(DOMAIN, -4);
 /// `MQTT_CONNECTION_LOST`: the connection to the broker was lost; reconnect, and assume that recent messages may be lost.
-pub const CONNECTION_LOST: i32 = -3;
+pub const CONNECTION_LOST: Code = Code::new(DOMAIN, -3);
 /// `MQTT_CONNECT_FAILED`: the client could not connect to the broker; check the address, port and network, then reconnect.
-pub const CONNECT_FAILED: i32 = -2;
+pub const CONNECT_FAILED: Code = Code::new(DOMAIN, -2);
 /// `MQTT_DISCONNECTED`: the client is not connected; connect first.
-pub const DISCONNECTED: i32 = -1;
+pub const DISCONNECTED: Code = Code::new(DOMAIN, -1);
 /// `MQTT_RC_SUCCESS`: the operation succeeded; no action is needed.
-pub const RC_SUCCESS: i32 = 0;
+pub const RC_SUCCESS: Code = Code::new(DOMAIN, 0);
 /// `CONNACK_REFUSED_PROTOCOL_VERSION`: the broker does not support this MQTT version; connect with another version.
-pub const CONNACK_REFUSED_PROTOCOL_VERSION: i32 = 1;
+pub const CONNACK_REFUSED_PROTOCOL_VERSION: Code = Code::new(DOMAIN, 1);
 /// `CONNACK_REFUSED_IDENTIFIER_REJECTED`: the broker rejected the client ID; use a short, unique, alphanumeric ID.
-pub const CONNACK_REFUSED_IDENTIFIER_REJECTED: i32 = 2;
+pub const CONNACK_REFUSED_IDENTIFIER_REJECTED: Code = Code::new(DOMAIN, 2);
 /// `CONNACK_REFUSED_SERVER_UNAVAILABLE`: the broker is reachable but its MQTT service is unavailable; reconnect later.
-pub const CONNACK_REFUSED_SERVER_UNAVAILABLE: i32 = 3;
+pub const CONNACK_REFUSED_SERVER_UNAVAILABLE: Code = Code::new(DOMAIN, 3);
 /// `CONNACK_REFUSED_BAD_USERNAME_PASSWORD`: the user name or password is wrong; check the credentials.
-pub const CONNACK_REFUSED_BAD_USERNAME_PASSWORD: i32 = 4;
+pub const CONNACK_REFUSED_BAD_USERNAME_PASSWORD: Code = Code::new(DOMAIN, 4);
 /// `CONNACK_REFUSED_NOT_AUTHORIZED`: the client is not authorized or sent no password; supply credentials, or authorize the client.
-pub const CONNACK_REFUSED_NOT_AUTHORIZED: i32 = 5;
+pub const CONNACK_REFUSED_NOT_AUTHORIZED: Code = Code::new(DOMAIN, 5);
 /// `MQTT_RC_NO_MATCHING_SUBSCRIBERS`: the broker accepted the message, but the topic has no subscribers; no action is needed.
-pub const RC_NO_MATCHING_SUBSCRIBERS: i32 = 16;
+pub const RC_NO_MATCHING_SUBSCRIBERS: Code = Code::new(DOMAIN, 16);
 /// `MQTT_RC_NO_SUBSCRIPTION_EXISTED`: the subscription to remove did not exist; no action is needed.
-pub const RC_NO_SUBSCRIPTION_EXISTED: i32 = 17;
+pub const RC_NO_SUBSCRIPTION_EXISTED: Code = Code::new(DOMAIN, 17);
 /// `MQTT_RC_CONTINUE_AUTHENTICATION`: authentication requires another step; send the next AUTH packet.
-pub const RC_CONTINUE_AUTHENTICATION: i32 = 24;
+pub const RC_CONTINUE_AUTHENTICATION: Code = Code::new(DOMAIN, 24);
 /// `MQTT_RC_REAUTHENTICATE`: the client is reauthenticating; respond with an AUTH packet.
-pub const RC_REAUTHENTICATE: i32 = 25;
+pub const RC_REAUTHENTICATE: Code = Code::new(DOMAIN, 25);
 /// `MQTT_RC_UNSPECIFIED`: the broker reported an unspecified error; check its log, and verify unacknowledged messages.
-pub const RC_UNSPECIFIED: i32 = 128;
+pub const RC_UNSPECIFIED: Code = Code::new(DOMAIN, 128);
 /// `MQTT_RC_MALFORMED_PACKET`: the broker reported a malformed packet; check the MQTT implementation on both sides, and verify recent publishes.
-pub const RC_MALFORMED_PACKET: i32 = 129;
+pub const RC_MALFORMED_PACKET: Code = Code::new(DOMAIN, 129);
 /// `MQTT_RC_PROTOCOL_ERROR`: the broker reported a protocol error; check the MQTT implementation on both sides, and verify recent publishes.
-pub const RC_PROTOCOL_ERROR: i32 = 130;
+pub const RC_PROTOCOL_ERROR: Code = Code::new(DOMAIN, 130);
 /// `MQTT_RC_IMPLEMENTATION_SPECIFIC`: the broker rejected a valid packet; check its log for the reason, and verify unacknowledged messages.
-pub const RC_IMPLEMENTATION_SPECIFIC: i32 = 131;
+pub const RC_IMPLEMENTATION_SPECIFIC: Code = Code::new(DOMAIN, 131);
 /// `MQTT_RC_UNSUPPORTED_PROTOCOL_VERSION`: the broker does not support MQTT 5; connect with version 3.1.1.
-pub const RC_UNSUPPORTED_PROTOCOL_VERSION: i32 = 132;
+pub const RC_UNSUPPORTED_PROTOCOL_VERSION: Code = Code::new(DOMAIN, 132);
 /// `MQTT_RC_CLIENTID_NOT_VALID`: the client ID is not allowed; choose an ID that meets the broker's rules.
-pub const RC_CLIENTID_NOT_VALID: i32 = 133;
+pub const RC_CLIENTID_NOT_VALID: Code = Code::new(DOMAIN, 133);
 /// `MQTT_RC_BAD_USERNAME_OR_PASSWORD`: the broker rejected the user name or password; check the credentials, or add the user to the broker.
-pub const RC_BAD_USERNAME_OR_PASSWORD: i32 = 134;
+pub const RC_BAD_USERNAME_OR_PASSWORD: Code = Code::new(DOMAIN, 134);
 /// `MQTT_RC_NOT_AUTHORIZED`: the broker denied access and closed the connection, leaving unacknowledged messages in doubt; update the broker's ACL.
-pub const RC_NOT_AUTHORIZED: i32 = 135;
+pub const RC_NOT_AUTHORIZED: Code = Code::new(DOMAIN, 135);
 /// `MQTT_RC_SERVER_UNAVAILABLE`: the broker is unavailable; reconnect later, or use another broker.
-pub const RC_SERVER_UNAVAILABLE: i32 = 136;
+pub const RC_SERVER_UNAVAILABLE: Code = Code::new(DOMAIN, 136);
 /// `MQTT_RC_SERVER_BUSY`: the broker is busy and closed the connection, leaving unacknowledged messages in doubt; reconnect later.
-pub const RC_SERVER_BUSY: i32 = 137;
+pub const RC_SERVER_BUSY: Code = Code::new(DOMAIN, 137);
 /// `MQTT_RC_BANNED`: this client is banned; contact the broker's administrator.
-pub const RC_BANNED: i32 = 138;
+pub const RC_BANNED: Code = Code::new(DOMAIN, 138);
 /// `MQTT_RC_SERVER_SHUTTING_DOWN`: the broker is shutting down, leaving unacknowledged messages in doubt; reconnect later with the same session.
-pub const RC_SERVER_SHUTTING_DOWN: i32 = 139;
+pub const RC_SERVER_SHUTTING_DOWN: Code = Code::new(DOMAIN, 139);
 /// `MQTT_RC_BAD_AUTHENTICATION_METHOD`: the broker rejected a change of authentication method, leaving messages in doubt; use the original method.
-pub const RC_BAD_AUTHENTICATION_METHOD: i32 = 140;
+pub const RC_BAD_AUTHENTICATION_METHOD: Code = Code::new(DOMAIN, 140);
 /// `MQTT_RC_KEEP_ALIVE_TIMEOUT`: the broker received nothing for 1.5 keep-alive intervals; run the client loop more often, and reconnect.
-pub const RC_KEEP_ALIVE_TIMEOUT: i32 = 141;
+pub const RC_KEEP_ALIVE_TIMEOUT: Code = Code::new(DOMAIN, 141);
 /// `MQTT_RC_SESSION_TAKEN_OVER`: another client connected with the same client ID; use unique IDs, or the clients will keep disconnecting each other.
-pub const RC_SESSION_TAKEN_OVER: i32 = 142;
+pub const RC_SESSION_TAKEN_OVER: Code = Code::new(DOMAIN, 142);
 /// `MQTT_RC_TOPIC_FILTER_INVALID`: the broker rejected a topic filter and closed the connection; fix the filter, then reconnect.
-pub const RC_TOPIC_FILTER_INVALID: i32 = 143;
+pub const RC_TOPIC_FILTER_INVALID: Code = Code::new(DOMAIN, 143);
 /// `MQTT_RC_TOPIC_NAME_INVALID`: the broker rejected a topic name and closed the connection, leaving other messages in doubt; fix the topic name.
-pub const RC_TOPIC_NAME_INVALID: i32 = 144;
+pub const RC_TOPIC_NAME_INVALID: Code = Code::new(DOMAIN, 144);
 /// `MQTT_RC_PACKET_ID_IN_USE`: the packet ID is still in use, so the session states differ; reconnect with a clean start, and verify delivery before retrying.
-pub const RC_PACKET_ID_IN_USE: i32 = 145;
+pub const RC_PACKET_ID_IN_USE: Code = Code::new(DOMAIN, 145);
 /// `MQTT_RC_PACKET_ID_NOT_FOUND`: the peer has no record of this QoS 2 message, which may have been delivered once, twice or not at all; verify delivery before retrying.
-pub const RC_PACKET_ID_NOT_FOUND: i32 = 146;
+pub const RC_PACKET_ID_NOT_FOUND: Code = Code::new(DOMAIN, 146);
 /// `MQTT_RC_RECEIVE_MAXIMUM_EXCEEDED`: too many messages were in flight; stay within the broker's Receive Maximum.
-pub const RC_RECEIVE_MAXIMUM_EXCEEDED: i32 = 147;
+pub const RC_RECEIVE_MAXIMUM_EXCEEDED: Code = Code::new(DOMAIN, 147);
 /// `MQTT_RC_TOPIC_ALIAS_INVALID`: a topic alias is 0 or above the broker's maximum; send full topic names or use lower aliases.
-pub const RC_TOPIC_ALIAS_INVALID: i32 = 148;
+pub const RC_TOPIC_ALIAS_INVALID: Code = Code::new(DOMAIN, 148);
 /// `MQTT_RC_PACKET_TOO_LARGE`: a packet exceeded the broker's size limit, leaving other messages in doubt; send smaller packets or raise the limit.
-pub const RC_PACKET_TOO_LARGE: i32 = 149;
+pub const RC_PACKET_TOO_LARGE: Code = Code::new(DOMAIN, 149);
 /// `MQTT_RC_MESSAGE_RATE_TOO_HIGH`: the message rate is too high, leaving unacknowledged messages in doubt; reconnect and publish more slowly.
-pub const RC_MESSAGE_RATE_TOO_HIGH: i32 = 150;
+pub const RC_MESSAGE_RATE_TOO_HIGH: Code = Code::new(DOMAIN, 150);
 /// `MQTT_RC_QUOTA_EXCEEDED`: the broker closed the connection because a quota was exceeded, leaving other messages in doubt; raise the quota.
-pub const RC_QUOTA_EXCEEDED: i32 = 151;
+pub const RC_QUOTA_EXCEEDED: Code = Code::new(DOMAIN, 151);
 /// `MQTT_RC_ADMINISTRATIVE_ACTION`: an administrator closed the connection, leaving unacknowledged messages in doubt; contact the administrator before reconnecting.
-pub const RC_ADMINISTRATIVE_ACTION: i32 = 152;
+pub const RC_ADMINISTRATIVE_ACTION: Code = Code::new(DOMAIN, 152);
 /// `MQTT_RC_PAYLOAD_FORMAT_INVALID`: a payload marked as UTF-8 is invalid, leaving other messages in doubt; fix the payload format indicator.
-pub const RC_PAYLOAD_FORMAT_INVALID: i32 = 153;
+pub const RC_PAYLOAD_FORMAT_INVALID: Code = Code::new(DOMAIN, 153);
 /// `MQTT_RC_RETAIN_NOT_SUPPORTED`: the broker closed the connection because it does not support retained messages, leaving other messages in doubt; publish without the retain flag.
-pub const RC_RETAIN_NOT_SUPPORTED: i32 = 154;
+pub const RC_RETAIN_NOT_SUPPORTED: Code = Code::new(DOMAIN, 154);
 /// `MQTT_RC_QOS_NOT_SUPPORTED`: the broker closed the connection because it does not support this QoS, leaving other messages in doubt; publish with a lower QoS.
-pub const RC_QOS_NOT_SUPPORTED: i32 = 155;
+pub const RC_QOS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 155);
 /// `MQTT_RC_USE_ANOTHER_SERVER`: the broker is temporarily redirecting clients; connect to the server specified by the broker.
-pub const RC_USE_ANOTHER_SERVER: i32 = 156;
+pub const RC_USE_ANOTHER_SERVER: Code = Code::new(DOMAIN, 156);
 /// `MQTT_RC_SERVER_MOVED`: the broker has moved permanently; configure the new address specified by the broker.
-pub const RC_SERVER_MOVED: i32 = 157;
+pub const RC_SERVER_MOVED: Code = Code::new(DOMAIN, 157);
 /// `MQTT_RC_SHARED_SUBS_NOT_SUPPORTED`: the broker does not support shared subscriptions and closed the connection; subscribe without `$share`.
-pub const RC_SHARED_SUBS_NOT_SUPPORTED: i32 = 158;
+pub const RC_SHARED_SUBS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 158);
 /// `MQTT_RC_CONNECTION_RATE_EXCEEDED`: the broker closed the connection because the connection rate is too high, leaving messages in doubt; reconnect later.
-pub const RC_CONNECTION_RATE_EXCEEDED: i32 = 159;
+pub const RC_CONNECTION_RATE_EXCEEDED: Code = Code::new(DOMAIN, 159);
 /// `MQTT_RC_MAXIMUM_CONNECT_TIME`: the maximum connection time was reached; reconnect.
-pub const RC_MAXIMUM_CONNECT_TIME: i32 = 160;
+pub const RC_MAXIMUM_CONNECT_TIME: Code = Code::new(DOMAIN, 160);
 /// `MQTT_RC_SUBSCRIPTION_IDS_NOT_SUPPORTED`: the broker does not support subscription identifiers and closed the connection; subscribe without an identifier.
-pub const RC_SUBSCRIPTION_IDS_NOT_SUPPORTED: i32 = 161;
+pub const RC_SUBSCRIPTION_IDS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 161);
 /// `MQTT_RC_WILDCARD_SUBS_NOT_SUPPORTED`: the broker does not support wildcards and closed the connection; subscribe to each topic individually.
-pub const RC_WILDCARD_SUBS_NOT_SUPPORTED: i32 = 162;
+pub const RC_WILDCARD_SUBS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 162);
 /// `MQTT_CONNECT_DISCONNECTED`: the lwIP client lost its connection or could not connect; reconnect, and republish unacknowledged messages if duplicates are harmless.
-pub const CONNECT_DISCONNECTED: i32 = 256;
+pub const CONNECT_DISCONNECTED: Code = Code::new(DOMAIN, 256);
 /// `MQTT_CONNECT_TIMEOUT`: the lwIP client timed out waiting for the broker; reconnect, and republish unacknowledged messages if duplicates are harmless.
-pub const CONNECT_TIMEOUT: i32 = 257;
+pub const CONNECT_TIMEOUT: Code = Code::new(DOMAIN, 257);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::MQTT;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -159,12 +160,12 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0xc8479e1f, 27),
 };
 static DENSE_ROWS: [u16; 30] = [
-    18, 21, 23, 25, 28, 29, 30, 31, 34, 35, 37, 38, 39, 41, 42, 43, 45, 48, 49, 50, 51, 52, 54, 55, 58, 59, 62, 64,
-    66, 68,
+    18, 20, 21, 22, 24, 25, 26, 27, 30, 31, 32, 33, 34, 35, 36, 37, 39, 41, 42, 43, 44, 45, 46, 47, 49, 50, 52, 53,
+    54, 55,
 ];
 static SPARSE_ROWS: [u16; 32] = [
-    4, 80, 65535, 65535, 10, 74, 3, 65535, 79, 15, 65535, 9, 72, 2, 65535, 65535, 13, 17, 7, 70, 1, 65535, 65535, 77,
-    16, 5, 65535, 0, 65535, 12, 75, 65535,
+    4, 65, 65535, 65535, 10, 59, 3, 65535, 64, 15, 65535, 9, 58, 2, 65535, 65535, 13, 17, 7, 56, 1, 65535, 65535, 62,
+    16, 5, 65535, 0, 65535, 12, 60, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -173,60 +174,26 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 31] = [
-    Variant::new(128, 2, 0x3a801), Variant::new(129, 1, 0x339824), Variant::new(144, 1, 0x339602),
-    Variant::new(162, 2, 0x39707), Variant::new(1, 2, 0x0), Variant::new(130, 1, 0x339824), Variant::new(4, 3, 0x0),
-    Variant::new(135, 1, 0x339709), Variant::new(140, 1, 0x339708), Variant::new(161, 2, 0x39707),
-    Variant::new(153, 1, 0x339602), Variant::new(137, 1, 0x33521f), Variant::new(155, 1, 0x339707),
-    Variant::new(151, 2, 0x3a720), Variant::new(143, 2, 0x39602), Variant::new(2, 2, 0x0),
-    Variant::new(16, 1, 0x339707), Variant::new(135, 2, 0x39709), Variant::new(131, 1, 0x339801),
-    Variant::new(157, 1, 0x33571a), Variant::new(153, 2, 0x39602), Variant::new(128, 1, 0x339801),
-    Variant::new(149, 1, 0x339604), Variant::new(158, 2, 0x39707), Variant::new(131, 2, 0x3a801),
-    Variant::new(154, 1, 0x339707), Variant::new(159, 1, 0x33521f), Variant::new(144, 2, 0x39602),
-    Variant::new(0, 0, 0), Variant::new(151, 1, 0x339720), Variant::new(156, 1, 0x33531a),
+static VARIANT_SLOTS: [Variant; 15] = [
+    Variant::new(143, 2, 0x39602), Variant::new(161, 2, 0x39707), Variant::new(144, 2, 0x39602),
+    Variant::new(151, 2, 0x83a720), Variant::new(2, 2, 0x0), Variant::new(128, 2, 0x83a801), Variant::new(4, 3, 0x0),
+    Variant::new(158, 2, 0x39707), Variant::new(162, 2, 0x39707), Variant::new(135, 2, 0x83a709),
+    Variant::new(1, 2, 0x0), Variant::new(153, 2, 0x39602), Variant::new(135, 1, 0x339709),
+    Variant::new(16, 1, 0x339707), Variant::new(131, 2, 0x83a801),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    2, 65528, 0, 65527, 0, 65521, 0, 65523, 0, 7, 65529, 6, 4, 65525, 17, 65526, 65531, 13, 10, 1, 17, 14, 0, 0, 15,
-    0, 65534, 0, 0, 0, 2, 26,
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    65532, 0, 0, 65532, 65530, 65533, 65530, 6, 9, 0, 0, 0, 8, 13, 0, 0,
 ];
-static VARIANT_ROWS: [u16; 31] = [
-    20, 22, 46, 78, 6, 24, 11, 32, 40, 76, 60, 36, 65, 57, 44, 8, 14, 33, 26, 69, 61, 19, 53, 71, 27, 63, 73, 47,
-    65535, 56, 67,
+static VARIANT_ROWS: [u16; 15] = [
+    38, 61, 40, 48, 8, 19, 11, 57, 63, 29, 6, 51, 28, 14, 23,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 81] = [
-    TextRow::new(-4, 0, 0), TextRow::new(-3, 0, 24), TextRow::new(-2, 0, 45), TextRow::new(-1, 0, 65),
-    TextRow::new(0, 0, 83), TextRow::new(1, 0, 99), TextRow::new(1, 2, 132), TextRow::new(2, 0, 153),
-    TextRow::new(2, 2, 189), TextRow::new(3, 0, 210), TextRow::new(4, 0, 245), TextRow::new(4, 3, 283),
-    TextRow::new(5, 0, 316), TextRow::new(16, 0, 347), TextRow::new(16, 1, 379), TextRow::new(17, 0, 396),
-    TextRow::new(24, 0, 428), TextRow::new(25, 0, 460), TextRow::new(128, 0, 483), TextRow::new(128, 1, 503),
-    TextRow::new(128, 2, 523), TextRow::new(129, 0, 543), TextRow::new(129, 1, 568), TextRow::new(130, 0, 593),
-    TextRow::new(130, 1, 616), TextRow::new(131, 0, 639), TextRow::new(131, 1, 671), TextRow::new(131, 2, 703),
-    TextRow::new(132, 0, 735), TextRow::new(133, 0, 772), TextRow::new(134, 0, 799), TextRow::new(135, 0, 832),
-    TextRow::new(135, 1, 855), TextRow::new(135, 2, 878), TextRow::new(136, 0, 901), TextRow::new(137, 0, 928),
-    TextRow::new(137, 1, 948), TextRow::new(138, 0, 968), TextRow::new(139, 0, 983), TextRow::new(140, 0, 1012),
-    TextRow::new(140, 1, 1046), TextRow::new(141, 0, 1080), TextRow::new(142, 0, 1107), TextRow::new(143, 0, 1134),
-    TextRow::new(143, 2, 1163), TextRow::new(144, 0, 1192), TextRow::new(144, 1, 1219), TextRow::new(144, 2, 1246),
-    TextRow::new(145, 0, 1273), TextRow::new(146, 0, 1298), TextRow::new(147, 0, 1326), TextRow::new(148, 0, 1359),
-    TextRow::new(149, 0, 1387), TextRow::new(149, 1, 1412), TextRow::new(150, 0, 1437), TextRow::new(151, 0, 1467),
-    TextRow::new(151, 1, 1490), TextRow::new(151, 2, 1513), TextRow::new(152, 0, 1536), TextRow::new(153, 0, 1566),
-    TextRow::new(153, 1, 1597), TextRow::new(153, 2, 1628), TextRow::new(154, 0, 1659), TextRow::new(154, 1, 1688),
-    TextRow::new(155, 0, 1717), TextRow::new(155, 1, 1743), TextRow::new(156, 0, 1769), TextRow::new(156, 1, 1796),
-    TextRow::new(157, 0, 1823), TextRow::new(157, 1, 1844), TextRow::new(158, 0, 1865), TextRow::new(158, 2, 1899),
-    TextRow::new(159, 0, 1933), TextRow::new(159, 1, 1966), TextRow::new(160, 0, 1999), TextRow::new(161, 0, 2028),
-    TextRow::new(161, 2, 2067), TextRow::new(162, 0, 2106), TextRow::new(162, 2, 2142), TextRow::new(256, 0, 2178),
-    TextRow::new(257, 0, 2204),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 3] = [
-    (1, "connack"), (1, "failed to connect"), (1, "connection failed"),
-];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 81] = [
+static META: [Meta; 66] = [
     Meta::new(-4, 0x33641d, 0, 0, 65535, 110, 0),
     Meta::new(-3, 0x33641b, 0, 0, 65535, 104, 0),
     Meta::new(-2, 0x33521a, 0, 0, 65535, 111, 0),
@@ -246,61 +213,46 @@ static META: [Meta; 81] = [
     Meta::new(24, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(25, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(128, 0x33a801, 0, 0, 65535, 5, 1),
-    Meta::new(128, 0x339801, 1, 0, 65535, 5, 1),
-    Meta::new(128, 0x3a801, 2, 0, 65535, 5, 0),
+    Meta::new(128, 0x83a801, 2, 0, 65535, 5, 0),
     Meta::new(129, 0x33a824, 0, 0, 65535, 71, 1),
-    Meta::new(129, 0x339824, 1, 0, 65535, 71, 1),
     Meta::new(130, 0x33a824, 0, 0, 65535, 71, 1),
-    Meta::new(130, 0x339824, 1, 0, 65535, 71, 1),
     Meta::new(131, 0x33a801, 0, 0, 65535, 5, 1),
-    Meta::new(131, 0x339801, 1, 0, 65535, 5, 1),
-    Meta::new(131, 0x3a801, 2, 0, 65535, 5, 0),
+    Meta::new(131, 0x83a801, 2, 0, 65535, 5, 0),
     Meta::new(132, 0x339707, 0, 0, 65535, 95, 1),
     Meta::new(133, 0x339602, 0, 0, 65535, 22, 1),
     Meta::new(134, 0x339708, 0, 0, 65535, 13, 1),
     Meta::new(135, 0x33a709, 0, 0, 65535, 1, 1),
     Meta::new(135, 0x339709, 1, 0, 65535, 1, 1),
-    Meta::new(135, 0x39709, 2, 0, 65535, 1, 0),
+    Meta::new(135, 0x83a709, 2, 0, 65535, 1, 0),
     Meta::new(136, 0x33521a, 0, 0, 65535, 111, 1),
     Meta::new(137, 0x33621f, 0, 0, 65535, 11, 1),
-    Meta::new(137, 0x33521f, 1, 0, 65535, 11, 1),
     Meta::new(138, 0x339709, 0, 0, 65535, 1, 1),
     Meta::new(139, 0x33621a, 0, 0, 65535, 111, 1),
     Meta::new(140, 0x33a708, 0, 0, 65535, 13, 1),
-    Meta::new(140, 0x339708, 1, 0, 65535, 13, 1),
     Meta::new(141, 0x33641b, 0, 0, 65535, 104, 1),
     Meta::new(142, 0x43a812, 0, 0, 65535, 130, 1),
     Meta::new(143, 0x33a602, 0, 0, 65535, 22, 1),
     Meta::new(143, 0x39602, 2, 0, 65535, 22, 0),
     Meta::new(144, 0x33a602, 0, 0, 65535, 22, 1),
-    Meta::new(144, 0x339602, 1, 0, 65535, 22, 1),
     Meta::new(144, 0x39602, 2, 0, 65535, 22, 0),
     Meta::new(145, 0x3a413, 0, 0, 65535, 84, 0),
     Meta::new(146, 0x3a813, 0, 0, 65535, 84, 0),
     Meta::new(147, 0x33621f, 0, 0, 65535, 11, 1),
     Meta::new(148, 0x33a602, 0, 0, 65535, 22, 1),
     Meta::new(149, 0x33a604, 0, 0, 65535, 90, 1),
-    Meta::new(149, 0x339604, 1, 0, 65535, 90, 1),
     Meta::new(150, 0x33621f, 0, 0, 65535, 11, 1),
     Meta::new(151, 0x33a720, 0, 0, 65535, 122, 1),
-    Meta::new(151, 0x339720, 1, 0, 65535, 122, 1),
-    Meta::new(151, 0x3a720, 2, 0, 65535, 122, 0),
+    Meta::new(151, 0x83a720, 2, 0, 65535, 122, 0),
     Meta::new(152, 0x33681b, 0, 0, 65535, 104, 1),
     Meta::new(153, 0x33a602, 0, 0, 65535, 22, 1),
-    Meta::new(153, 0x339602, 1, 0, 65535, 22, 1),
     Meta::new(153, 0x39602, 2, 0, 65535, 22, 0),
     Meta::new(154, 0x33a707, 0, 0, 65535, 95, 1),
-    Meta::new(154, 0x339707, 1, 0, 65535, 95, 1),
     Meta::new(155, 0x33a707, 0, 0, 65535, 95, 1),
-    Meta::new(155, 0x339707, 1, 0, 65535, 95, 1),
     Meta::new(156, 0x33631a, 0, 0, 65535, 111, 1),
-    Meta::new(156, 0x33531a, 1, 0, 65535, 111, 1),
     Meta::new(157, 0x33671a, 0, 0, 65535, 111, 1),
-    Meta::new(157, 0x33571a, 1, 0, 65535, 111, 1),
     Meta::new(158, 0x33a707, 0, 0, 65535, 95, 1),
     Meta::new(158, 0x39707, 2, 0, 65535, 95, 0),
     Meta::new(159, 0x33621f, 0, 0, 65535, 11, 1),
-    Meta::new(159, 0x33521f, 1, 0, 65535, 11, 1),
     Meta::new(160, 0x33641b, 0, 0, 65535, 104, 1),
     Meta::new(161, 0x33a707, 0, 0, 65535, 95, 1),
     Meta::new(161, 0x39707, 2, 0, 65535, 95, 0),
@@ -309,7 +261,7 @@ static META: [Meta; 81] = [
     Meta::new(256, 0x33641b, 0, 0, 65535, 104, 0),
     Meta::new(257, 0x33641d, 0, 0, 65535, 110, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 81] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 66] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 MQTT_CONNECTION_TIMEOUT\0\
@@ -332,12 +284,8 @@ MQTT_RC_CONTINUE_AUTHENTICATION\0\
 MQTT_RC_REAUTHENTICATE\0\
 MQTT_RC_UNSPECIFIED\0\
 MQTT_RC_UNSPECIFIED\0\
-MQTT_RC_UNSPECIFIED\0\
-MQTT_RC_MALFORMED_PACKET\0\
 MQTT_RC_MALFORMED_PACKET\0\
 MQTT_RC_PROTOCOL_ERROR\0\
-MQTT_RC_PROTOCOL_ERROR\0\
-MQTT_RC_IMPLEMENTATION_SPECIFIC\0\
 MQTT_RC_IMPLEMENTATION_SPECIFIC\0\
 MQTT_RC_IMPLEMENTATION_SPECIFIC\0\
 MQTT_RC_UNSUPPORTED_PROTOCOL_VERSION\0\
@@ -348,10 +296,8 @@ MQTT_RC_NOT_AUTHORIZED\0\
 MQTT_RC_NOT_AUTHORIZED\0\
 MQTT_RC_SERVER_UNAVAILABLE\0\
 MQTT_RC_SERVER_BUSY\0\
-MQTT_RC_SERVER_BUSY\0\
 MQTT_RC_BANNED\0\
 MQTT_RC_SERVER_SHUTTING_DOWN\0\
-MQTT_RC_BAD_AUTHENTICATION_METHOD\0\
 MQTT_RC_BAD_AUTHENTICATION_METHOD\0\
 MQTT_RC_KEEP_ALIVE_TIMEOUT\0\
 MQTT_RC_SESSION_TAKEN_OVER\0\
@@ -359,32 +305,23 @@ MQTT_RC_TOPIC_FILTER_INVALID\0\
 MQTT_RC_TOPIC_FILTER_INVALID\0\
 MQTT_RC_TOPIC_NAME_INVALID\0\
 MQTT_RC_TOPIC_NAME_INVALID\0\
-MQTT_RC_TOPIC_NAME_INVALID\0\
 MQTT_RC_PACKET_ID_IN_USE\0\
 MQTT_RC_PACKET_ID_NOT_FOUND\0\
 MQTT_RC_RECEIVE_MAXIMUM_EXCEEDED\0\
 MQTT_RC_TOPIC_ALIAS_INVALID\0\
 MQTT_RC_PACKET_TOO_LARGE\0\
-MQTT_RC_PACKET_TOO_LARGE\0\
 MQTT_RC_MESSAGE_RATE_TOO_HIGH\0\
-MQTT_RC_QUOTA_EXCEEDED\0\
 MQTT_RC_QUOTA_EXCEEDED\0\
 MQTT_RC_QUOTA_EXCEEDED\0\
 MQTT_RC_ADMINISTRATIVE_ACTION\0\
 MQTT_RC_PAYLOAD_FORMAT_INVALID\0\
 MQTT_RC_PAYLOAD_FORMAT_INVALID\0\
-MQTT_RC_PAYLOAD_FORMAT_INVALID\0\
-MQTT_RC_RETAIN_NOT_SUPPORTED\0\
 MQTT_RC_RETAIN_NOT_SUPPORTED\0\
 MQTT_RC_QOS_NOT_SUPPORTED\0\
-MQTT_RC_QOS_NOT_SUPPORTED\0\
 MQTT_RC_USE_ANOTHER_SERVER\0\
-MQTT_RC_USE_ANOTHER_SERVER\0\
-MQTT_RC_SERVER_MOVED\0\
 MQTT_RC_SERVER_MOVED\0\
 MQTT_RC_SHARED_SUBS_NOT_SUPPORTED\0\
 MQTT_RC_SHARED_SUBS_NOT_SUPPORTED\0\
-MQTT_RC_CONNECTION_RATE_EXCEEDED\0\
 MQTT_RC_CONNECTION_RATE_EXCEEDED\0\
 MQTT_RC_MAXIMUM_CONNECT_TIME\0\
 MQTT_RC_SUBSCRIPTION_IDS_NOT_SUPPORTED\0\
@@ -394,11 +331,11 @@ MQTT_RC_WILDCARD_SUBS_NOT_SUPPORTED\0\
 MQTT_CONNECT_DISCONNECTED\0\
 MQTT_CONNECT_TIMEOUT\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 82] = [
-    0, 24, 45, 65, 83, 99, 132, 153, 189, 210, 245, 283, 316, 347, 379, 396, 428, 460, 483, 503, 523, 543, 568, 593,
-    616, 639, 671, 703, 735, 772, 799, 832, 855, 878, 901, 928, 948, 968, 983, 1012, 1046, 1080, 1107, 1134, 1163,
-    1192, 1219, 1246, 1273, 1298, 1326, 1359, 1387, 1412, 1437, 1467, 1490, 1513, 1536, 1566, 1597, 1628, 1659, 1688,
-    1717, 1743, 1769, 1796, 1823, 1844, 1865, 1899, 1933, 1966, 1999, 2028, 2067, 2106, 2142, 2178, 2204, 2225,
+static NAMES_AT: [u32; 67] = [
+    0, 24, 45, 65, 83, 99, 132, 153, 189, 210, 245, 283, 316, 347, 379, 396, 428, 460, 483, 503, 523, 548, 571, 603,
+    635, 672, 699, 732, 755, 778, 801, 828, 848, 863, 892, 926, 953, 980, 1009, 1038, 1065, 1092, 1117, 1145, 1178,
+    1206, 1231, 1261, 1284, 1307, 1337, 1368, 1399, 1428, 1454, 1481, 1502, 1536, 1570, 1603, 1632, 1671, 1710, 1746,
+    1782, 1808, 1829,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 MQTT_RC_NORMAL_DISCONNECTION\0\
@@ -469,6 +406,7 @@ static ALIASES_AT: [u32; 63] = [
     696, 733, 772, 803, 836, 868, 898, 943, 987, 1030, 1071, 1101, 1135, 1162, 1184, 1220, 1261, 1295, 1329, 1365,
     1399, 1439, 1482, 1522, 1557, 1589, 1626, 1656, 1693, 1731, 1767, 1800, 1834, 1862, 1912, 1952, 1988, 2042, 2094,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the broker did not respond in time; reconnect, and assume that recent messages may be lost\0\
 the connection to the broker was lost; reconnect, and assume that recent messages may be lost\0\
@@ -489,61 +427,46 @@ the subscription to remove did not exist; no action is needed\0\
 authentication requires another step; send the next AUTH packet\0\
 the client is reauthenticating; respond with an AUTH packet\0\
 the broker reported an unspecified error; check its log, and verify unacknowledged messages\0\
-the broker refused the connection without giving a reason; check its log\0\
 the broker rejected the message or subscription without giving a reason; check its log and ACL, and verify delivery if the client resent it after reconnecting\0\
 the broker reported a malformed packet; check the MQTT implementation on both sides, and verify recent publishes\0\
-the broker could not parse the CONNECT packet; check the client library\0\
 the broker reported a protocol error; check the MQTT implementation on both sides, and verify recent publishes\0\
-the CONNECT packet violates the protocol; check the client options\0\
 the broker rejected a valid packet; check its log for the reason, and verify unacknowledged messages\0\
-the broker rejected a valid CONNECT packet; check its log for the reason\0\
 the broker rejected a valid message or subscription; check its log, and verify delivery if the client resent it after reconnecting\0\
 the broker does not support MQTT 5; connect with version 3.1.1\0\
 the client ID is not allowed; choose an ID that meets the broker's rules\0\
 the broker rejected the user name or password; check the credentials, or add the user to the broker\0\
 the broker denied access and closed the connection, leaving unacknowledged messages in doubt; update the broker's ACL\0\
 the client is not authorized to connect; supply credentials, or authorize the client\0\
-the broker's ACL denies access to this topic, so the message was dropped; change the ACL or the topic\0\
+the broker's ACL denies access to this topic; change the ACL or the topic\0\
 the broker is unavailable; reconnect later, or use another broker\0\
 the broker is busy and closed the connection, leaving unacknowledged messages in doubt; reconnect later\0\
-the broker is too busy to accept connections; reconnect later\0\
 this client is banned; contact the broker's administrator\0\
 the broker is shutting down, leaving unacknowledged messages in doubt; reconnect later with the same session\0\
 the broker rejected a change of authentication method, leaving messages in doubt; use the original method\0\
-the broker does not support this authentication method; use another method\0\
 the broker received nothing for 1.5 keep-alive intervals; run the client loop more often, and reconnect\0\
 another client connected with the same client ID; use unique IDs, or the clients will keep disconnecting each other\0\
 the broker rejected a topic filter and closed the connection; fix the filter, then reconnect\0\
 the broker rejected the topic filter; use a filter that it allows\0\
 the broker rejected a topic name and closed the connection, leaving other messages in doubt; fix the topic name\0\
-the broker rejected the will topic; use a topic that it allows\0\
 the broker rejected the topic name, so the message was dropped; fix the topic name\0\
 the packet ID is still in use, so the session states differ; reconnect with a clean start, and verify delivery before retrying\0\
 the peer has no record of this QoS 2 message, which may have been delivered once, twice or not at all; verify delivery before retrying\0\
 too many messages were in flight; stay within the broker's Receive Maximum\0\
 a topic alias is 0 or above the broker's maximum; send full topic names or use lower aliases\0\
 a packet exceeded the broker's size limit, leaving other messages in doubt; send smaller packets or raise the limit\0\
-the CONNECT packet exceeds the broker's size limit; shorten the will message\0\
 the message rate is too high, leaving unacknowledged messages in doubt; reconnect and publish more slowly\0\
 the broker closed the connection because a quota was exceeded, leaving other messages in doubt; raise the quota\0\
-the broker has reached its client limit; raise the limit or close some connections\0\
 the message or subscription exceeds a broker quota; raise the quota or free up space, and verify delivery if the client resent it after reconnecting\0\
 an administrator closed the connection, leaving unacknowledged messages in doubt; contact the administrator before reconnecting\0\
 a payload marked as UTF-8 is invalid, leaving other messages in doubt; fix the payload format indicator\0\
-the will payload is marked as UTF-8 but is invalid; fix the payload format indicator\0\
 the payload is marked as UTF-8 but is invalid, so it was dropped; fix the payload format indicator\0\
 the broker closed the connection because it does not support retained messages, leaving other messages in doubt; publish without the retain flag\0\
-the broker does not support retained will messages; clear the will's retain flag\0\
 the broker closed the connection because it does not support this QoS, leaving other messages in doubt; publish with a lower QoS\0\
-the broker does not support the will's QoS; use a lower QoS\0\
 the broker is temporarily redirecting clients; connect to the server specified by the broker\0\
-the broker is temporarily redirecting new connections; connect to the server specified by the broker\0\
 the broker has moved permanently; configure the new address specified by the broker\0\
-the broker has moved permanently and refused the connection; configure its new address\0\
 the broker does not support shared subscriptions and closed the connection; subscribe without `$share`\0\
 the broker does not support shared subscriptions; subscribe without `$share`\0\
 the broker closed the connection because the connection rate is too high, leaving messages in doubt; reconnect later\0\
-the connection rate is too high; reconnect later\0\
 the maximum connection time was reached; reconnect\0\
 the broker does not support subscription identifiers and closed the connection; subscribe without an identifier\0\
 the broker does not support subscription identifiers; subscribe without an identifier\0\
@@ -552,43 +475,42 @@ the broker does not support wildcards; subscribe to each topic individually\0\
 the lwIP client lost its connection or could not connect; reconnect, and republish unacknowledged messages if duplicates are harmless\0\
 the lwIP client timed out waiting for the broker; reconnect, and republish unacknowledged messages if duplicates are harmless\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 82] = [
-    0, 91, 185, 281, 324, 369, 445, 506, 578, 639, 716, 774, 874, 968, 1055, 1125, 1187, 1251, 1311, 1403, 1476, 1635,
-    1748, 1820, 1931, 1998, 2099, 2172, 2303, 2366, 2439, 2539, 2657, 2742, 2844, 2910, 3014, 3076, 3134, 3243, 3349,
-    3424, 3528, 3644, 3737, 3803, 3915, 3978, 4061, 4188, 4323, 4398, 4491, 4607, 4684, 4790, 4902, 4985, 5134, 5262,
-    5366, 5451, 5550, 5695, 5776, 5905, 5965, 6058, 6159, 6243, 6330, 6433, 6510, 6627, 6676, 6727, 6839, 6925, 7027,
-    7103, 7237, 7363,
+static MESSAGES_AT: [u32; 67] = [
+    0, 91, 185, 281, 324, 369, 445, 506, 578, 639, 716, 774, 874, 968, 1055, 1125, 1187, 1251, 1311, 1403, 1562, 1675,
+    1786, 1887, 2018, 2081, 2154, 2254, 2372, 2457, 2531, 2597, 2701, 2759, 2868, 2974, 3078, 3194, 3287, 3353, 3465,
+    3548, 3675, 3810, 3885, 3978, 4094, 4200, 4312, 4461, 4589, 4693, 4792, 4937, 5066, 5159, 5243, 5346, 5423, 5540,
+    5591, 5703, 5789, 5891, 5967, 6101, 6227,
 ];
 static NAME_SLOTS: [Slot; 118] = [
-    Slot::new(65, 17, 3), Slot::new(1437, 29, 54), Slot::new(2487, 28, 6), Slot::new(3486, 33, 41),
-    Slot::new(1933, 32, 72), Slot::new(316, 30, 12), Slot::new(2466, 20, 6), Slot::new(2275, 16, 4),
-    Slot::new(2028, 38, 75), Slot::new(983, 28, 38), Slot::new(1865, 33, 70), Slot::new(2543, 31, 7),
-    Slot::new(3747, 34, 51), Slot::new(2707, 34, 10), Slot::new(2596, 28, 8), Slot::new(3520, 33, 42),
-    Slot::new(2882, 38, 13), Slot::new(0, 23, 0), Slot::new(1769, 26, 66), Slot::new(2292, 22, 4),
-    Slot::new(2106, 35, 77), Slot::new(735, 36, 28), Slot::new(1134, 28, 43), Slot::new(2575, 20, 8),
-    Slot::new(2254, 20, 4), Slot::new(3409, 35, 38), Slot::new(543, 24, 21), Slot::new(1467, 22, 55),
-    Slot::new(396, 31, 15), Slot::new(3881, 36, 58), Slot::new(4213, 53, 75), Slot::new(2625, 24, 9),
-    Slot::new(3212, 42, 29), Slot::new(832, 22, 31), Slot::new(460, 22, 17), Slot::new(3326, 33, 34),
-    Slot::new(2402, 25, 5), Slot::new(593, 22, 23), Slot::new(3918, 37, 59), Slot::new(4267, 51, 77),
-    Slot::new(347, 31, 13), Slot::new(928, 19, 35), Slot::new(1107, 26, 42), Slot::new(1536, 29, 58),
-    Slot::new(3093, 29, 23), Slot::new(3992, 32, 64), Slot::new(799, 32, 30), Slot::new(3624, 39, 48),
-    Slot::new(1387, 24, 52), Slot::new(3387, 21, 37), Slot::new(2315, 35, 4), Slot::new(1359, 27, 51),
-    Slot::new(1012, 33, 39), Slot::new(4059, 27, 68), Slot::new(2380, 21, 4), Slot::new(153, 35, 7),
-    Slot::new(2204, 20, 80), Slot::new(2997, 30, 17), Slot::new(3123, 44, 25), Slot::new(4025, 33, 66),
-    Slot::new(3590, 33, 45), Slot::new(3851, 29, 55), Slot::new(99, 32, 5), Slot::new(1326, 32, 50),
-    Slot::new(245, 37, 10), Slot::new(3782, 31, 52), Slot::new(2775, 43, 11), Slot::new(3554, 35, 43),
-    Slot::new(2742, 32, 11), Slot::new(4177, 35, 74), Slot::new(1999, 28, 74), Slot::new(3814, 36, 54),
-    Slot::new(2351, 28, 4), Slot::new(3664, 42, 49), Slot::new(45, 19, 2), Slot::new(1080, 26, 41),
-    Slot::new(968, 14, 37), Slot::new(2845, 36, 12), Slot::new(3360, 26, 35), Slot::new(4087, 49, 70),
-    Slot::new(1192, 26, 45), Slot::new(3061, 31, 21), Slot::new(772, 26, 29), Slot::new(2178, 25, 79),
-    Slot::new(428, 31, 16), Slot::new(2958, 38, 16), Slot::new(2678, 28, 10), Slot::new(1823, 20, 68),
-    Slot::new(3956, 35, 62), Slot::new(1717, 25, 64), Slot::new(2428, 37, 5), Slot::new(3296, 29, 31),
-    Slot::new(24, 20, 1), Slot::new(2225, 28, 4), Slot::new(483, 19, 18), Slot::new(2819, 25, 12),
-    Slot::new(639, 31, 25), Slot::new(83, 15, 4), Slot::new(1273, 24, 48), Slot::new(3168, 43, 28),
-    Slot::new(1298, 27, 49), Slot::new(3255, 40, 30), Slot::new(2921, 36, 15), Slot::new(3707, 39, 50),
-    Slot::new(210, 34, 9), Slot::new(2516, 26, 7), Slot::new(1566, 30, 59), Slot::new(1659, 28, 62),
-    Slot::new(4137, 39, 72), Slot::new(3028, 32, 18), Slot::new(901, 26, 34), Slot::new(2650, 27, 9),
-    Slot::new(3445, 40, 39), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0),
+    Slot::new(65, 17, 3), Slot::new(1231, 29, 46), Slot::new(2091, 28, 6), Slot::new(3090, 33, 35),
+    Slot::new(1570, 32, 58), Slot::new(316, 30, 12), Slot::new(2070, 20, 6), Slot::new(1879, 16, 4),
+    Slot::new(1632, 38, 60), Slot::new(863, 28, 33), Slot::new(1502, 33, 56), Slot::new(2147, 31, 7),
+    Slot::new(3351, 34, 44), Slot::new(2311, 34, 10), Slot::new(2200, 28, 8), Slot::new(3124, 33, 36),
+    Slot::new(2486, 38, 13), Slot::new(0, 23, 0), Slot::new(1454, 26, 54), Slot::new(1896, 22, 4),
+    Slot::new(1710, 35, 62), Slot::new(635, 36, 24), Slot::new(980, 28, 37), Slot::new(2179, 20, 8),
+    Slot::new(1858, 20, 4), Slot::new(3013, 35, 33), Slot::new(523, 24, 20), Slot::new(1261, 22, 47),
+    Slot::new(396, 31, 15), Slot::new(3485, 36, 49), Slot::new(3817, 53, 60), Slot::new(2229, 24, 9),
+    Slot::new(2816, 42, 25), Slot::new(732, 22, 27), Slot::new(460, 22, 17), Slot::new(2930, 33, 30),
+    Slot::new(2006, 25, 5), Slot::new(548, 22, 21), Slot::new(3522, 37, 50), Slot::new(3871, 51, 62),
+    Slot::new(347, 31, 13), Slot::new(828, 19, 31), Slot::new(953, 26, 36), Slot::new(1307, 29, 49),
+    Slot::new(2697, 29, 21), Slot::new(3596, 32, 53), Slot::new(699, 32, 26), Slot::new(3228, 39, 41),
+    Slot::new(1206, 24, 45), Slot::new(2991, 21, 32), Slot::new(1919, 35, 4), Slot::new(1178, 27, 44),
+    Slot::new(892, 33, 34), Slot::new(3663, 27, 55), Slot::new(1984, 21, 4), Slot::new(153, 35, 7),
+    Slot::new(1808, 20, 65), Slot::new(2601, 30, 17), Slot::new(2727, 44, 22), Slot::new(3629, 33, 54),
+    Slot::new(3194, 33, 39), Slot::new(3455, 29, 47), Slot::new(99, 32, 5), Slot::new(1145, 32, 43),
+    Slot::new(245, 37, 10), Slot::new(3386, 31, 45), Slot::new(2379, 43, 11), Slot::new(3158, 35, 37),
+    Slot::new(2346, 32, 11), Slot::new(3781, 35, 59), Slot::new(1603, 28, 59), Slot::new(3418, 36, 46),
+    Slot::new(1955, 28, 4), Slot::new(3268, 42, 42), Slot::new(45, 19, 2), Slot::new(926, 26, 35),
+    Slot::new(848, 14, 32), Slot::new(2449, 36, 12), Slot::new(2964, 26, 31), Slot::new(3691, 49, 56),
+    Slot::new(1038, 26, 39), Slot::new(2665, 31, 20), Slot::new(672, 26, 25), Slot::new(1782, 25, 64),
+    Slot::new(428, 31, 16), Slot::new(2562, 38, 16), Slot::new(2282, 28, 10), Slot::new(1481, 20, 55),
+    Slot::new(3560, 35, 52), Slot::new(1428, 25, 53), Slot::new(2032, 37, 5), Slot::new(2900, 29, 27),
+    Slot::new(24, 20, 1), Slot::new(1829, 28, 4), Slot::new(483, 19, 18), Slot::new(2423, 25, 12),
+    Slot::new(571, 31, 22), Slot::new(83, 15, 4), Slot::new(1092, 24, 41), Slot::new(2772, 43, 24),
+    Slot::new(1117, 27, 42), Slot::new(2859, 40, 26), Slot::new(2525, 36, 15), Slot::new(3311, 39, 43),
+    Slot::new(210, 34, 9), Slot::new(2120, 26, 7), Slot::new(1337, 30, 50), Slot::new(1399, 28, 52),
+    Slot::new(3741, 39, 58), Slot::new(2632, 32, 18), Slot::new(801, 26, 30), Slot::new(2254, 27, 9),
+    Slot::new(3049, 40, 34), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0), Slot::new(0, 23, 0),
     Slot::new(0, 23, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -599,9 +521,9 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 54, 1, 38, 0, 0, 110, 0,
 ];
 static ALIAS_ROWS: [u16; 62] = [
-    4, 4, 4, 4, 4, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 11, 12, 12, 13, 15, 16, 17, 18, 21, 23, 25, 28, 29,
-    30, 31, 34, 35, 37, 38, 39, 41, 42, 43, 45, 48, 49, 50, 51, 52, 54, 55, 58, 59, 62, 64, 66, 68, 70, 72, 74, 75,
-    77,
+    4, 4, 4, 4, 4, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 11, 12, 12, 13, 15, 16, 17, 18, 20, 21, 22, 24, 25,
+    26, 27, 30, 31, 32, 33, 34, 35, 36, 37, 39, 41, 42, 43, 44, 45, 46, 47, 49, 50, 52, 53, 54, 55, 56, 58, 59, 60,
+    62,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -609,14 +531,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mqtt",
     source: "MQTT 5.0, 2.4; MQTT 3.1.1, 3.2.2.3; mosquitto 2.0.11, Paho C 1.3.12, PubSubClient 2.8, lwIP 2.1.3",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

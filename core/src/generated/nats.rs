@@ -5,6 +5,9 @@
 //! is in the separate `jsErrCode`; [`code`] selects which of the two to classify. Every 409 response to a
 //! pull becomes NATS_LIMIT_REACHED, and a request without permission fails with NATS_TIMEOUT.
 //!
+//! kvStore_Create and the object store send several requests and return the status of the last one. State the
+//! fact `several_steps` for them.
+//!
 //! The library reconnects and restores its subscriptions automatically. They are lost only when the
 //! connection is closed.
 
@@ -12,106 +15,104 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `NATS_OK`: the call succeeded; no action is needed.
-pub const OK: i32 = 0;
+pub const OK: Code = Code::new(DOMAIN, 0);
 /// `NATS_ERR`: the call failed; for JetStream calls, check the `jsErrCode`, and verify any write before retrying.
-pub const ERR: i32 = 1;
+pub const ERR: Code = Code::new(DOMAIN, 1);
 /// `NATS_PROTOCOL_ERROR`: a header or other data from the server could not be parsed; reconnect, and verify the outcome of any in-flight requests.
-pub const PROTOCOL_ERROR: i32 = 2;
+pub const PROTOCOL_ERROR: Code = Code::new(DOMAIN, 2);
 /// `NATS_IO_ERROR`: the socket failed, but requests may have been handled; reconnect, and verify their outcome before retrying.
-pub const IO_ERROR: i32 = 3;
+pub const IO_ERROR: Code = Code::new(DOMAIN, 3);
 /// `NATS_LINE_TOO_LONG`: the connection failed because a line from the server does not fit in the read buffer; enlarge the buffer.
-pub const LINE_TOO_LONG: i32 = 4;
+pub const LINE_TOO_LONG: Code = Code::new(DOMAIN, 4);
 /// `NATS_CONNECTION_CLOSED`: the connection is permanently closed, possibly with a request pending; open a new connection, and verify any write before retrying.
-pub const CONNECTION_CLOSED: i32 = 5;
+pub const CONNECTION_CLOSED: Code = Code::new(DOMAIN, 5);
 /// `NATS_NO_SERVER`: no server could be reached and the library gave up; check the addresses and network, then open a new connection.
-pub const NO_SERVER: i32 = 6;
+pub const NO_SERVER: Code = Code::new(DOMAIN, 6);
 /// `NATS_STALE_CONNECTION`: pings went unanswered and the library is reconnecting; verify the outcome of any in-flight requests.
-pub const STALE_CONNECTION: i32 = 7;
+pub const STALE_CONNECTION: Code = Code::new(DOMAIN, 7);
 /// `NATS_SECURE_CONNECTION_WANTED`: the client requires TLS but the server does not offer it; enable TLS on the server, or disable it in the client.
-pub const SECURE_CONNECTION_WANTED: i32 = 8;
+pub const SECURE_CONNECTION_WANTED: Code = Code::new(DOMAIN, 8);
 /// `NATS_SECURE_CONNECTION_REQUIRED`: the server requires TLS; enable it in the client.
-pub const SECURE_CONNECTION_REQUIRED: i32 = 9;
+pub const SECURE_CONNECTION_REQUIRED: Code = Code::new(DOMAIN, 9);
 /// `NATS_CONNECTION_DISCONNECTED`: the connection was lost while waiting for a reply; wait for the client to reconnect, and verify any write before retrying.
-pub const CONNECTION_DISCONNECTED: i32 = 10;
+pub const CONNECTION_DISCONNECTED: Code = Code::new(DOMAIN, 10);
 /// `NATS_CONNECTION_AUTH_FAILED`: the server rejected or revoked the credentials; renew or correct the credentials, and verify the outcome of any in-flight requests.
-pub const CONNECTION_AUTH_FAILED: i32 = 11;
+pub const CONNECTION_AUTH_FAILED: Code = Code::new(DOMAIN, 11);
 /// `NATS_NOT_PERMITTED`: a publish was dropped or a subscription was denied; grant the user the required permission.
-pub const NOT_PERMITTED: i32 = 12;
+pub const NOT_PERMITTED: Code = Code::new(DOMAIN, 12);
 /// `NATS_NOT_FOUND`: the stream, consumer, message, key or header does not exist; check the `jsErrCode` to find out which one.
-pub const NOT_FOUND: i32 = 13;
+pub const NOT_FOUND: Code = Code::new(DOMAIN, 13);
 /// `NATS_ADDRESS_MISSING`: the URL has no host; add a host name to the URL.
-pub const ADDRESS_MISSING: i32 = 14;
+pub const ADDRESS_MISSING: Code = Code::new(DOMAIN, 14);
 /// `NATS_INVALID_SUBJECT`: the subject is empty or malformed, so nothing was sent; use a valid subject.
-pub const INVALID_SUBJECT: i32 = 15;
+pub const INVALID_SUBJECT: Code = Code::new(DOMAIN, 15);
 /// `NATS_INVALID_ARG`: an argument is invalid, or a pull request returned status 400; check the arguments.
-pub const INVALID_ARG: i32 = 16;
+pub const INVALID_ARG: Code = Code::new(DOMAIN, 16);
 /// `NATS_INVALID_SUBSCRIPTION`: the subscription is closed or of the wrong type; subscribe again.
-pub const INVALID_SUBSCRIPTION: i32 = 17;
+pub const INVALID_SUBSCRIPTION: Code = Code::new(DOMAIN, 17);
 /// `NATS_INVALID_TIMEOUT`: the timeout is not positive; pass a positive value.
-pub const INVALID_TIMEOUT: i32 = 18;
+pub const INVALID_TIMEOUT: Code = Code::new(DOMAIN, 18);
 /// `NATS_ILLEGAL_STATE`: the call is not allowed in this mode or state; fix the calling code.
-pub const ILLEGAL_STATE: i32 = 19;
+pub const ILLEGAL_STATE: Code = Code::new(DOMAIN, 19);
 /// `NATS_SLOW_CONSUMER`: the local queue is full and messages were dropped; process them faster or raise the pending limits.
-pub const SLOW_CONSUMER: i32 = 20;
+pub const SLOW_CONSUMER: Code = Code::new(DOMAIN, 20);
 /// `NATS_MAX_PAYLOAD`: the payload exceeds the server's limit, so it was not sent; split the payload into smaller messages.
-pub const MAX_PAYLOAD: i32 = 21;
+pub const MAX_PAYLOAD: Code = Code::new(DOMAIN, 21);
 /// `NATS_MAX_DELIVERED_MSGS`: the subscription delivered the requested number of messages; stop reading, or subscribe again.
-pub const MAX_DELIVERED_MSGS: i32 = 22;
+pub const MAX_DELIVERED_MSGS: Code = Code::new(DOMAIN, 22);
 /// `NATS_INSUFFICIENT_BUFFER`: the reconnect buffer is full or a destination buffer is too small, so nothing was sent; wait, or enlarge the buffer.
-pub const INSUFFICIENT_BUFFER: i32 = 23;
+pub const INSUFFICIENT_BUFFER: Code = Code::new(DOMAIN, 23);
 /// `NATS_NO_MEMORY`: memory ran out, possibly after the request was sent; free memory, and verify any write before retrying.
-pub const NO_MEMORY: i32 = 24;
+pub const NO_MEMORY: Code = Code::new(DOMAIN, 24);
 /// `NATS_SYS_ERROR`: a system call such as a name lookup failed, so nothing was sent; check the last error message.
-pub const SYS_ERROR: i32 = 25;
+pub const SYS_ERROR: Code = Code::new(DOMAIN, 25);
 /// `NATS_TIMEOUT`: no response arrived in time, but the request may have been handled; verify any write before retrying.
-pub const TIMEOUT: i32 = 26;
+pub const TIMEOUT: Code = Code::new(DOMAIN, 26);
 /// `NATS_FAILED_TO_INITIALIZE`: the library failed to initialize, so nothing was sent; check the process's memory and thread limits.
-pub const FAILED_TO_INITIALIZE: i32 = 27;
+pub const FAILED_TO_INITIALIZE: Code = Code::new(DOMAIN, 27);
 /// `NATS_NOT_INITIALIZED`: the library is not initialized; call `nats\_Open` first.
-pub const NOT_INITIALIZED: i32 = 28;
+pub const NOT_INITIALIZED: Code = Code::new(DOMAIN, 28);
 /// `NATS_SSL_ERROR`: TLS setup or certificate verification failed; check the certificates.
-pub const SSL_ERROR: i32 = 29;
+pub const SSL_ERROR: Code = Code::new(DOMAIN, 29);
 /// `NATS_NO_SERVER_SUPPORT`: the server lacks a feature, such as headers, so nothing was sent; upgrade the server.
-pub const NO_SERVER_SUPPORT: i32 = 30;
+pub const NO_SERVER_SUPPORT: Code = Code::new(DOMAIN, 30);
 /// `NATS_NOT_YET_CONNECTED`: the initial connection is still being established; wait for the connection callback.
-pub const NOT_YET_CONNECTED: i32 = 31;
+pub const NOT_YET_CONNECTED: Code = Code::new(DOMAIN, 31);
 /// `NATS_DRAINING`: the connection or subscription is draining and rejected the call; use a different connection or subscription.
-pub const DRAINING: i32 = 32;
+pub const DRAINING: Code = Code::new(DOMAIN, 32);
 /// `NATS_INVALID_QUEUE_NAME`: the queue name is empty or malformed; use a valid name.
-pub const INVALID_QUEUE_NAME: i32 = 33;
+pub const INVALID_QUEUE_NAME: Code = Code::new(DOMAIN, 33);
 /// `NATS_NO_RESPONDERS`: the subject has no subscribers, so the request was not handled; wait for the service or check the subject.
-pub const NO_RESPONDERS: i32 = 34;
+pub const NO_RESPONDERS: Code = Code::new(DOMAIN, 34);
 /// `NATS_MISMATCH`: the consumer's sequence has a gap; recreate the consumer from the last good sequence.
-pub const MISMATCH: i32 = 35;
+pub const MISMATCH: Code = Code::new(DOMAIN, 35);
 /// `NATS_MISSED_HEARTBEAT`: the expected heartbeats did not arrive; check the consumer, then pull again.
-pub const MISSED_HEARTBEAT: i32 = 36;
+pub const MISSED_HEARTBEAT: Code = Code::new(DOMAIN, 36);
 /// `NATS_LIMIT_REACHED`: a pull request returned status 409; see the error message to find out whether a limit was reached or the consumer was deleted.
-pub const LIMIT_REACHED: i32 = 37;
+pub const LIMIT_REACHED: Code = Code::new(DOMAIN, 37);
 /// `NATS_PIN_ID_MISMATCH`: another client is pinned to the priority group; pull again without the pin ID.
-pub const PIN_ID_MISMATCH: i32 = 38;
+pub const PIN_ID_MISMATCH: Code = Code::new(DOMAIN, 38);
 /// `NATS_INVALID_CONFIG`: the configuration is invalid for this call; check its settings.
-pub const INVALID_CONFIG: i32 = 39;
+pub const INVALID_CONFIG: Code = Code::new(DOMAIN, 39);
 /// `NATS_MAX_STATUS_VALUE`: this value marks the end of the enum and changes between releases; never compare against it.
-pub const MAX_STATUS_VALUE: i32 = 40;
+pub const MAX_STATUS_VALUE: Code = Code::new(DOMAIN, 40);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 42] = [
     0x0, 0x1a801, 0x31a424, 0x32641b, 0x19704, 0x51641c, 0x52521a, 0x32641b, 0x1970a, 0x1970a, 0x32641b, 0x33a708,
-    0x39709, 0x1660b, 0x19602, 0x19602, 0x19602, 0x11641c, 0x19602, 0x19805, 0x1a721, 0x19604, 0x0, 0x19221, 0x7a221,
-    0x79822, 0x1621d, 0x19825, 0x19805, 0x1970a, 0x19707, 0x32521a, 0x51541c, 0x19602, 0x3521a, 0x119413, 0x1521d,
-    0x3960d, 0x39612, 0x19602, 0x1a801, 0x8000a801,
+    0x39709, 0x201660b, 0x19602, 0x19602, 0x19602, 0x11641c, 0x19602, 0x19805, 0x1a721, 0x19604, 0x0, 0x19221,
+    0x7a221, 0x79822, 0x1621d, 0x19825, 0x19805, 0x1970a, 0x19707, 0x32521a, 0x51541c, 0x19602, 0x3521a, 0x119413,
+    0x1521d, 0x3960d, 0x39612, 0x19602, 0x1a801, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -133,46 +134,31 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 41] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 8), TextRow::new(2, 0, 17), TextRow::new(3, 0, 37),
-    TextRow::new(4, 0, 51), TextRow::new(5, 0, 70), TextRow::new(6, 0, 93), TextRow::new(7, 0, 108),
-    TextRow::new(8, 0, 130), TextRow::new(9, 0, 160), TextRow::new(10, 0, 192), TextRow::new(11, 0, 221),
-    TextRow::new(12, 0, 249), TextRow::new(13, 0, 268), TextRow::new(14, 0, 283), TextRow::new(15, 0, 304),
-    TextRow::new(16, 0, 325), TextRow::new(17, 0, 342), TextRow::new(18, 0, 368), TextRow::new(19, 0, 389),
-    TextRow::new(20, 0, 408), TextRow::new(21, 0, 427), TextRow::new(22, 0, 444), TextRow::new(23, 0, 468),
-    TextRow::new(24, 0, 493), TextRow::new(25, 0, 508), TextRow::new(26, 0, 523), TextRow::new(27, 0, 536),
-    TextRow::new(28, 0, 562), TextRow::new(29, 0, 583), TextRow::new(30, 0, 598), TextRow::new(31, 0, 621),
-    TextRow::new(32, 0, 644), TextRow::new(33, 0, 658), TextRow::new(34, 0, 682), TextRow::new(35, 0, 701),
-    TextRow::new(36, 0, 715), TextRow::new(37, 0, 737), TextRow::new(38, 0, 756), TextRow::new(39, 0, 777),
-    TextRow::new(40, 0, 797),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 41] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(1, 0x1a801, 0, 0, 0, 5, 0),
-    Meta::new(2, 0x31a424, 0, 0, 27, 71, 0),
+    Meta::new(2, 0x31a424, 0, 0, 25, 71, 0),
     Meta::new(3, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(4, 0x19704, 0, 0, 65535, 90, 0),
     Meta::new(5, 0x51641c, 0, 0, 7, 107, 0),
-    Meta::new(6, 0x52521a, 0, 0, 18, 111, 0),
+    Meta::new(6, 0x52521a, 0, 0, 17, 111, 0),
     Meta::new(7, 0x32641b, 0, 0, 3, 104, 0),
-    Meta::new(8, 0x1970a, 0, 0, 10, 103, 0),
-    Meta::new(9, 0x1970a, 0, 0, 9, 103, 0),
+    Meta::new(8, 0x1970a, 0, 0, 9, 103, 0),
+    Meta::new(9, 0x1970a, 0, 0, 8, 103, 0),
     Meta::new(10, 0x32641b, 0, 0, 5, 104, 0),
-    Meta::new(11, 0x33a708, 0, 0, 17, 13, 0),
+    Meta::new(11, 0x33a708, 0, 0, 16, 13, 0),
     Meta::new(12, 0x39709, 0, 0, 0, 1, 0),
-    Meta::new(13, 0x1660b, 0, 0, 35, 2, 0),
+    Meta::new(13, 0x201660b, 0, 0, 33, 2, 0),
     Meta::new(14, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(15, 0x19602, 0, 0, 13, 22, 0),
+    Meta::new(15, 0x19602, 0, 0, 12, 22, 0),
     Meta::new(16, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(17, 0x11641c, 0, 0, 12, 107, 0),
-    Meta::new(18, 0x19602, 0, 0, 16, 22, 0),
+    Meta::new(17, 0x11641c, 0, 0, 11, 107, 0),
+    Meta::new(18, 0x19602, 0, 0, 15, 22, 0),
     Meta::new(19, 0x19805, 0, 0, 65535, 1, 0),
-    Meta::new(20, 0x1a721, 0, 0, 15, 28, 0),
-    Meta::new(21, 0x19604, 0, 0, 20, 90, 0),
+    Meta::new(20, 0x1a721, 0, 0, 14, 28, 0),
+    Meta::new(21, 0x19604, 0, 0, 19, 90, 0),
     Meta::new(22, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(23, 0x19221, 0, 0, 4, 105, 0),
     Meta::new(24, 0x7a221, 0, 0, 65535, 12, 0),
@@ -180,13 +166,13 @@ static META: [Meta; 41] = [
     Meta::new(26, 0x1621d, 0, 0, 1, 110, 0),
     Meta::new(27, 0x19825, 0, 0, 65535, 131, 0),
     Meta::new(28, 0x19805, 0, 0, 65535, 1, 0),
-    Meta::new(29, 0x1970a, 0, 0, 11, 103, 0),
+    Meta::new(29, 0x1970a, 0, 0, 10, 103, 0),
     Meta::new(30, 0x19707, 0, 0, 65535, 95, 0),
     Meta::new(31, 0x32521a, 0, 0, 65535, 111, 0),
-    Meta::new(32, 0x51541c, 0, 0, 22, 107, 0),
+    Meta::new(32, 0x51541c, 0, 0, 21, 107, 0),
     Meta::new(33, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(34, 0x3521a, 0, 0, 2, 111, 0),
-    Meta::new(35, 0x119413, 0, 0, 41, 84, 0),
+    Meta::new(35, 0x119413, 0, 0, 39, 84, 0),
     Meta::new(36, 0x1521d, 0, 0, 65535, 110, 0),
     Meta::new(37, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(38, 0x39612, 0, 0, 65535, 130, 0),
@@ -243,6 +229,7 @@ static NAMES_AT: [u32; 42] = [
     493, 508, 523, 536, 562, 583, 598, 621, 644, 658, 682, 701, 715, 737, 756, 777, 797, 819,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 the call failed; for JetStream calls, check the `jsErrCode`, and verify any write before retrying\0\
@@ -315,14 +302,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats",
     source: "nats.c status.h 3.13.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_client::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

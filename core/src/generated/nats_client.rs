@@ -11,232 +11,227 @@
 //! permanently after any `-ERR` other than a stale connection or a permissions violation, after a drain, and
 //! when no server is left.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: `publish` or `request` raised the exception before it buffered the message. The Python adapter sets it from
-/// the traceback.
-pub const NOT_SENT: u16 = 1;
 /// `Error`: the client or the server reported an error; see the error message for details, and verify any write before retrying.
-pub const ERROR: i32 = 1;
+pub const ERROR: Code = Code::new(DOMAIN, 1);
 /// `TimeoutError`: no response arrived in time, but the request may have been handled; verify any write before retrying.
-pub const TIMEOUT_ERROR: i32 = 2;
+pub const TIMEOUT_ERROR: Code = Code::new(DOMAIN, 2);
 /// `NoRespondersError`: the subject has no subscribers, so the request was not handled; wait for the service or check the subject.
-pub const NO_RESPONDERS_ERROR: i32 = 3;
+pub const NO_RESPONDERS_ERROR: Code = Code::new(DOMAIN, 3);
 /// `StaleConnectionError`: pings went unanswered and the client is reconnecting; verify that recently published messages arrived.
-pub const STALE_CONNECTION_ERROR: i32 = 4;
+pub const STALE_CONNECTION_ERROR: Code = Code::new(DOMAIN, 4);
 /// `OutboundBufferLimitError`: the reconnect buffer is full, so the message was not sent; wait for the client to reconnect.
-pub const OUTBOUND_BUFFER_LIMIT_ERROR: i32 = 5;
+pub const OUTBOUND_BUFFER_LIMIT_ERROR: Code = Code::new(DOMAIN, 5);
 /// `UnexpectedEOF`: the server closed the socket, but in-flight requests may have been handled; verify their outcome before retrying.
-pub const UNEXPECTED_EOF: i32 = 6;
+pub const UNEXPECTED_EOF: Code = Code::new(DOMAIN, 6);
 /// `FlushTimeoutError`: the flush timed out, but earlier publishes may have arrived; verify them before retrying.
-pub const FLUSH_TIMEOUT_ERROR: i32 = 7;
+pub const FLUSH_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 7);
 /// `ConnectionClosedError`: the client is closed; open a new connection, and check whether earlier requests were handled.
-pub const CONNECTION_CLOSED_ERROR: i32 = 8;
+pub const CONNECTION_CLOSED_ERROR: Code = Code::new(DOMAIN, 8);
 /// `SecureConnRequiredError`: the server requires TLS; pass a TLS context.
-pub const SECURE_CONN_REQUIRED_ERROR: i32 = 9;
+pub const SECURE_CONN_REQUIRED_ERROR: Code = Code::new(DOMAIN, 9);
 /// `SecureConnWantedError`: the client requires TLS but the server does not offer it; enable TLS on the server, or disable it in the client.
-pub const SECURE_CONN_WANTED_ERROR: i32 = 10;
+pub const SECURE_CONN_WANTED_ERROR: Code = Code::new(DOMAIN, 10);
 /// `SecureConnFailedError`: TLS setup failed; check the certificates.
-pub const SECURE_CONN_FAILED_ERROR: i32 = 11;
+pub const SECURE_CONN_FAILED_ERROR: Code = Code::new(DOMAIN, 11);
 /// `BadSubscriptionError`: the subscription is closed or invalid; subscribe again.
-pub const BAD_SUBSCRIPTION_ERROR: i32 = 12;
+pub const BAD_SUBSCRIPTION_ERROR: Code = Code::new(DOMAIN, 12);
 /// `BadSubjectError`: the subject is empty or malformed, so nothing was sent; use a valid subject.
-pub const BAD_SUBJECT_ERROR: i32 = 13;
+pub const BAD_SUBJECT_ERROR: Code = Code::new(DOMAIN, 13);
 /// `BadHeaderError`: a header name or value is malformed, so nothing was sent; fix the header.
-pub const BAD_HEADER_ERROR: i32 = 14;
+pub const BAD_HEADER_ERROR: Code = Code::new(DOMAIN, 14);
 /// `SlowConsumerError`: a subscription's queue is full and messages were dropped; process messages faster or raise the subscription's pending limits.
-pub const SLOW_CONSUMER_ERROR: i32 = 15;
+pub const SLOW_CONSUMER_ERROR: Code = Code::new(DOMAIN, 15);
 /// `BadTimeoutError`: the timeout is not positive; pass a positive value.
-pub const BAD_TIMEOUT_ERROR: i32 = 16;
+pub const BAD_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 16);
 /// `AuthorizationError`: the server rejected or revoked the credentials; correct the credentials, and verify the outcome of any in-flight requests.
-pub const AUTHORIZATION_ERROR: i32 = 17;
+pub const AUTHORIZATION_ERROR: Code = Code::new(DOMAIN, 17);
 /// `NoServersError`: every server in the pool was unreachable or rejected the credentials; check the addresses, network and credentials.
-pub const NO_SERVERS_ERROR: i32 = 18;
+pub const NO_SERVERS_ERROR: Code = Code::new(DOMAIN, 18);
 /// `JsonParseError`: the server's greeting is not JSON; check that the port belongs to a NATS server.
-pub const JSON_PARSE_ERROR: i32 = 19;
+pub const JSON_PARSE_ERROR: Code = Code::new(DOMAIN, 19);
 /// `MaxPayloadError`: the payload exceeds the server's limit, so it was not sent; split the payload or reduce its size.
-pub const MAX_PAYLOAD_ERROR: i32 = 20;
+pub const MAX_PAYLOAD_ERROR: Code = Code::new(DOMAIN, 20);
 /// `DrainTimeoutError`: the drain timed out and pending messages may be lost; check which messages were handled.
-pub const DRAIN_TIMEOUT_ERROR: i32 = 21;
+pub const DRAIN_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 21);
 /// `ConnectionDrainingError`: the connection is draining; use a different connection, and check whether earlier requests were handled.
-pub const CONNECTION_DRAINING_ERROR: i32 = 22;
+pub const CONNECTION_DRAINING_ERROR: Code = Code::new(DOMAIN, 22);
 /// `ConnectionReconnectingError`: the client cannot drain while reconnecting; wait until it has reconnected.
-pub const CONNECTION_RECONNECTING_ERROR: i32 = 23;
+pub const CONNECTION_RECONNECTING_ERROR: Code = Code::new(DOMAIN, 23);
 /// `InvalidUserCredentialsError`: the credentials file cannot be read; check its path and contents.
-pub const INVALID_USER_CREDENTIALS_ERROR: i32 = 24;
+pub const INVALID_USER_CREDENTIALS_ERROR: Code = Code::new(DOMAIN, 24);
 /// `InvalidCallbackTypeError`: the callback is not a coroutine function; declare it with `async def`.
-pub const INVALID_CALLBACK_TYPE_ERROR: i32 = 25;
+pub const INVALID_CALLBACK_TYPE_ERROR: Code = Code::new(DOMAIN, 25);
 /// `ProtocolError`: data from the server could not be parsed and the client is reconnecting; verify the outcome of any in-flight requests.
-pub const PROTOCOL_ERROR: i32 = 26;
+pub const PROTOCOL_ERROR: Code = Code::new(DOMAIN, 26);
 /// `ServerNotInPoolError`: the reconnect handler chose a server outside the pool, so the default was used; make the handler return a server from the pool.
-pub const SERVER_NOT_IN_POOL_ERROR: i32 = 27;
+pub const SERVER_NOT_IN_POOL_ERROR: Code = Code::new(DOMAIN, 27);
 /// `NotJSMessageError`: the message is not from JetStream; use acks and metadata only on JetStream messages.
-pub const NOT_JS_MESSAGE_ERROR: i32 = 28;
+pub const NOT_JS_MESSAGE_ERROR: Code = Code::new(DOMAIN, 28);
 /// `MsgAlreadyAckdError`: the message was already acknowledged; acknowledge each message only once.
-pub const MSG_ALREADY_ACKD_ERROR: i32 = 29;
+pub const MSG_ALREADY_ACKD_ERROR: Code = Code::new(DOMAIN, 29);
 /// `nats.js.errors.Error`: JetStream or its client failed; check the exception's subclass, and verify any write before retrying.
-pub const NATS_JS_ERRORS_ERROR: i32 = 30;
+pub const NATS_JS_ERRORS_ERROR: Code = Code::new(DOMAIN, 30);
 /// `APIError`: the JetStream API returned an error; check its `err\_code`.
-pub const API_ERROR: i32 = 31;
+pub const API_ERROR: Code = Code::new(DOMAIN, 31);
 /// `ServiceUnavailableError`: JetStream is unavailable or could not store the message; use the `err\_code`, or check whether the write was applied.
-pub const SERVICE_UNAVAILABLE_ERROR: i32 = 32;
+pub const SERVICE_UNAVAILABLE_ERROR: Code = Code::new(DOMAIN, 32);
 /// `ServerError`: JetStream returned status 500, which includes configuration errors; check the `err\_code`, and verify any write before retrying.
-pub const SERVER_ERROR: i32 = 33;
+pub const SERVER_ERROR: Code = Code::new(DOMAIN, 33);
 /// `NotFoundError`: the stream, consumer or message does not exist; check the `err\_code` to find out which one, then create it or check the name.
-pub const NOT_FOUND_ERROR: i32 = 34;
+pub const NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 34);
 /// `BadRequestError`: JetStream rejected the request, for example because a compare-and-set failed; check the `err\_code`.
-pub const BAD_REQUEST_ERROR: i32 = 35;
+pub const BAD_REQUEST_ERROR: Code = Code::new(DOMAIN, 35);
 /// `ConsumerInvalidResetError`: the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position.
-pub const CONSUMER_INVALID_RESET_ERROR: i32 = 36;
+pub const CONSUMER_INVALID_RESET_ERROR: Code = Code::new(DOMAIN, 36);
 /// `NoStreamResponseError`: no stream accepted the publish, so it was not stored; check the stream, or wait for it to elect a leader.
-pub const NO_STREAM_RESPONSE_ERROR: i32 = 37;
+pub const NO_STREAM_RESPONSE_ERROR: Code = Code::new(DOMAIN, 37);
 /// `TooManyStalledMsgsError`: too many async publishes are awaiting acks, so this one was not sent; wait for some of the acks first.
-pub const TOO_MANY_STALLED_MSGS_ERROR: i32 = 38;
+pub const TOO_MANY_STALLED_MSGS_ERROR: Code = Code::new(DOMAIN, 38);
 /// `FetchTimeoutError`: the fetch received heartbeats but timed out without receiving a message; fetch again.
-pub const FETCH_TIMEOUT_ERROR: i32 = 39;
+pub const FETCH_TIMEOUT_ERROR: Code = Code::new(DOMAIN, 39);
 /// `ConsumerSequenceMismatchError`: a heartbeat shows that messages were missed; recreate the consumer from the reported sequence.
-pub const CONSUMER_SEQUENCE_MISMATCH_ERROR: i32 = 40;
+pub const CONSUMER_SEQUENCE_MISMATCH_ERROR: Code = Code::new(DOMAIN, 40);
 /// `BucketNotFoundError`: the bucket does not exist; create it or check the name.
-pub const BUCKET_NOT_FOUND_ERROR: i32 = 41;
+pub const BUCKET_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 41);
 /// `BadBucketError`: the stream exists but is not a bucket; use another name.
-pub const BAD_BUCKET_ERROR: i32 = 42;
+pub const BAD_BUCKET_ERROR: Code = Code::new(DOMAIN, 42);
 /// `KeyValueError`: a key-value operation failed; check the exception's subclass, and verify any write before retrying.
-pub const KEY_VALUE_ERROR: i32 = 43;
+pub const KEY_VALUE_ERROR: Code = Code::new(DOMAIN, 43);
 /// `KeyDeletedError`: the key's latest entry is a delete marker; treat the key as absent.
-pub const KEY_DELETED_ERROR: i32 = 44;
+pub const KEY_DELETED_ERROR: Code = Code::new(DOMAIN, 44);
 /// `KeyNotFoundError`: the key does not exist or was deleted; create it or use a default.
-pub const KEY_NOT_FOUND_ERROR: i32 = 45;
-/// `KeyWrongLastSequenceError`: the key is not at the expected revision; check whether your value was stored, then reread the key and retry.
-pub const KEY_WRONG_LAST_SEQUENCE_ERROR: i32 = 46;
+pub const KEY_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 45);
+/// `KeyWrongLastSequenceError`: the key is not at the expected revision; reread the key, and retry unless your value is already there.
+pub const KEY_WRONG_LAST_SEQUENCE_ERROR: Code = Code::new(DOMAIN, 46);
 /// `NoKeysError`: the bucket has no matching keys; treat the result as empty.
-pub const NO_KEYS_ERROR: i32 = 47;
+pub const NO_KEYS_ERROR: Code = Code::new(DOMAIN, 47);
 /// `KeyHistoryTooLargeError`: the bucket's `history` is greater than 64; set it to 64 or less.
-pub const KEY_HISTORY_TOO_LARGE_ERROR: i32 = 48;
+pub const KEY_HISTORY_TOO_LARGE_ERROR: Code = Code::new(DOMAIN, 48);
 /// `InvalidKeyError`: the key has invalid characters, so nothing was sent; use a valid key.
-pub const INVALID_KEY_ERROR: i32 = 49;
+pub const INVALID_KEY_ERROR: Code = Code::new(DOMAIN, 49);
 /// `InvalidBucketNameError`: the bucket name has invalid characters, so nothing was sent; use a valid name.
-pub const INVALID_BUCKET_NAME_ERROR: i32 = 50;
+pub const INVALID_BUCKET_NAME_ERROR: Code = Code::new(DOMAIN, 50);
 /// `InvalidObjectNameError`: the object name is invalid; use a valid name.
-pub const INVALID_OBJECT_NAME_ERROR: i32 = 51;
+pub const INVALID_OBJECT_NAME_ERROR: Code = Code::new(DOMAIN, 51);
 /// `BadObjectMetaError`: the metadata of the object or its link is invalid; upload the object again.
-pub const BAD_OBJECT_META_ERROR: i32 = 52;
+pub const BAD_OBJECT_META_ERROR: Code = Code::new(DOMAIN, 52);
 /// `LinkIsABucketError`: the name links to a whole bucket; open that bucket.
-pub const LINK_IS_A_BUCKET_ERROR: i32 = 53;
+pub const LINK_IS_A_BUCKET_ERROR: Code = Code::new(DOMAIN, 53);
 /// `DigestMismatchError`: the data does not match its digest; discard the data and read the object again.
-pub const DIGEST_MISMATCH_ERROR: i32 = 54;
+pub const DIGEST_MISMATCH_ERROR: Code = Code::new(DOMAIN, 54);
 /// `ObjectNotFoundError`: the object does not exist or was deleted; check the name.
-pub const OBJECT_NOT_FOUND_ERROR: i32 = 55;
+pub const OBJECT_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 55);
 /// `ObjectDeletedError`: the object being updated was deleted; upload it again.
-pub const OBJECT_DELETED_ERROR: i32 = 56;
+pub const OBJECT_DELETED_ERROR: Code = Code::new(DOMAIN, 56);
 /// `ObjectAlreadyExists`: an object with the new name already exists; choose another name.
-pub const OBJECT_ALREADY_EXISTS: i32 = 57;
+pub const OBJECT_ALREADY_EXISTS: Code = Code::new(DOMAIN, 57);
 /// `KeyValueLimitMarkerTTLNotSupportedError`: servers before 2.11 do not support marker TTLs; upgrade the server or remove the setting.
-pub const KEY_VALUE_LIMIT_MARKER_TTL_NOT_SUPPORTED_ERROR: i32 = 58;
+pub const KEY_VALUE_LIMIT_MARKER_TTL_NOT_SUPPORTED_ERROR: Code = Code::new(DOMAIN, 58);
 /// `ServiceError`: a service handler returned an error and may have had side effects; check the error code.
-pub const SERVICE_ERROR: i32 = 59;
+pub const SERVICE_ERROR: Code = Code::new(DOMAIN, 59);
 /// `NatsError`: this is the deprecated base class; catch `Error` instead. No current release sends it.
-pub const NATS_ERROR: i32 = 60;
+pub const NATS_ERROR: Code = Code::new(DOMAIN, 60);
 /// `ErrConnectionClosed`: the client is permanently closed; catch ConnectionClosedError and open a new connection. No current release sends it.
-pub const ERR_CONNECTION_CLOSED: i32 = 61;
+pub const ERR_CONNECTION_CLOSED: Code = Code::new(DOMAIN, 61);
 /// `ErrDrainTimeout`: the drain timed out; catch DrainTimeoutError and check which messages were handled. No current release sends it.
-pub const ERR_DRAIN_TIMEOUT: i32 = 62;
+pub const ERR_DRAIN_TIMEOUT: Code = Code::new(DOMAIN, 62);
 /// `ErrInvalidUserCredentials`: the credentials file cannot be read; check its path, and catch this class, which nats-py still raises.
-pub const ERR_INVALID_USER_CREDENTIALS: i32 = 63;
+pub const ERR_INVALID_USER_CREDENTIALS: Code = Code::new(DOMAIN, 63);
 /// `ErrInvalidCallbackType`: the callback is not a coroutine function; catch InvalidCallbackTypeError and use `async def`. No current release sends it.
-pub const ERR_INVALID_CALLBACK_TYPE: i32 = 64;
+pub const ERR_INVALID_CALLBACK_TYPE: Code = Code::new(DOMAIN, 64);
 /// `ErrConnectionReconnecting`: the client cannot drain while reconnecting; catch ConnectionReconnectingError and wait. No current release sends it.
-pub const ERR_CONNECTION_RECONNECTING: i32 = 65;
+pub const ERR_CONNECTION_RECONNECTING: Code = Code::new(DOMAIN, 65);
 /// `ErrConnectionDraining`: the connection is draining; catch ConnectionDrainingError and use another connection. No current release sends it.
-pub const ERR_CONNECTION_DRAINING: i32 = 66;
+pub const ERR_CONNECTION_DRAINING: Code = Code::new(DOMAIN, 66);
 /// `ErrMaxPayload`: the payload exceeds the limit; catch MaxPayloadError and split the payload. No current release sends it.
-pub const ERR_MAX_PAYLOAD: i32 = 67;
+pub const ERR_MAX_PAYLOAD: Code = Code::new(DOMAIN, 67);
 /// `ErrStaleConnection`: pings went unanswered; catch StaleConnectionError and verify that recently published messages arrived.
-pub const ERR_STALE_CONNECTION: i32 = 68;
+pub const ERR_STALE_CONNECTION: Code = Code::new(DOMAIN, 68);
 /// `ErrJsonParse`: the greeting is not JSON; catch JsonParseError and check the port. No current release sends it.
-pub const ERR_JSON_PARSE: i32 = 69;
+pub const ERR_JSON_PARSE: Code = Code::new(DOMAIN, 69);
 /// `ErrSecureConnRequired`: the server requires TLS; catch SecureConnRequiredError and pass a TLS context. No current release sends it.
-pub const ERR_SECURE_CONN_REQUIRED: i32 = 70;
+pub const ERR_SECURE_CONN_REQUIRED: Code = Code::new(DOMAIN, 70);
 /// `ErrSecureConnWanted`: the server does not offer TLS; catch SecureConnWantedError and use matching TLS settings on the client and the server. No current release sends it.
-pub const ERR_SECURE_CONN_WANTED: i32 = 71;
+pub const ERR_SECURE_CONN_WANTED: Code = Code::new(DOMAIN, 71);
 /// `ErrSecureConnFailed`: TLS setup failed; catch SecureConnFailedError and check the certificates. No current release sends it.
-pub const ERR_SECURE_CONN_FAILED: i32 = 72;
+pub const ERR_SECURE_CONN_FAILED: Code = Code::new(DOMAIN, 72);
 /// `ErrBadSubscription`: the subscription is closed; catch BadSubscriptionError and subscribe again. No current release sends it.
-pub const ERR_BAD_SUBSCRIPTION: i32 = 73;
+pub const ERR_BAD_SUBSCRIPTION: Code = Code::new(DOMAIN, 73);
 /// `ErrBadSubject`: the subject is malformed; catch BadSubjectError and use a valid subject. No current release sends it.
-pub const ERR_BAD_SUBJECT: i32 = 74;
+pub const ERR_BAD_SUBJECT: Code = Code::new(DOMAIN, 74);
 /// `ErrSlowConsumer`: a subscription dropped messages; catch SlowConsumerError and process messages faster. No current release sends it.
-pub const ERR_SLOW_CONSUMER: i32 = 75;
+pub const ERR_SLOW_CONSUMER: Code = Code::new(DOMAIN, 75);
 /// `ErrTimeout`: no response arrived in time; catch TimeoutError and verify any write before retrying. No current release sends it.
-pub const ERR_TIMEOUT: i32 = 76;
+pub const ERR_TIMEOUT: Code = Code::new(DOMAIN, 76);
 /// `ErrBadTimeout`: the timeout is not positive; catch BadTimeoutError and pass a positive value. No current release sends it.
-pub const ERR_BAD_TIMEOUT: i32 = 77;
+pub const ERR_BAD_TIMEOUT: Code = Code::new(DOMAIN, 77);
 /// `ErrAuthorization`: the credentials were rejected; catch AuthorizationError and correct the credentials. No current release sends it.
-pub const ERR_AUTHORIZATION: i32 = 78;
+pub const ERR_AUTHORIZATION: Code = Code::new(DOMAIN, 78);
 /// `ErrNoServers`: no server could be reached; catch NoServersError and check the addresses. No current release sends it.
-pub const ERR_NO_SERVERS: i32 = 79;
+pub const ERR_NO_SERVERS: Code = Code::new(DOMAIN, 79);
 /// `ErrProtocol`: data from the server could not be parsed; catch ProtocolError and verify the outcome of any in-flight requests. No current release sends it.
-pub const ERR_PROTOCOL: i32 = 80;
+pub const ERR_PROTOCOL: Code = Code::new(DOMAIN, 80);
 /// `AuthenticationExpiredError`: the credentials expired and the client is reconnecting; renew the credentials, and verify the outcome of any in-flight requests.
-pub const AUTHENTICATION_EXPIRED_ERROR: i32 = 81;
+pub const AUTHENTICATION_EXPIRED_ERROR: Code = Code::new(DOMAIN, 81);
 /// `FetchDisconnectedError`: the connection was lost during a fetch; fetch again after the client reconnects.
-pub const FETCH_DISCONNECTED_ERROR: i32 = 82;
+pub const FETCH_DISCONNECTED_ERROR: Code = Code::new(DOMAIN, 82);
 /// `PinIdMismatchError`: another client is pinned to the priority group; fetch again without the pin ID.
-pub const PIN_ID_MISMATCH_ERROR: i32 = 83;
+pub const PIN_ID_MISMATCH_ERROR: Code = Code::new(DOMAIN, 83);
 /// `SecureConnectionRequiredError`: the client requires TLS but the server does not offer it; enable TLS on the server.
-pub const SECURE_CONNECTION_REQUIRED_ERROR: i32 = 84;
+pub const SECURE_CONNECTION_REQUIRED_ERROR: Code = Code::new(DOMAIN, 84);
 /// `nats.client.errors.StatusError`: the response has an error status; check its `status` and `description`.
-pub const NATS_CLIENT_ERRORS_STATUS_ERROR: i32 = 85;
+pub const NATS_CLIENT_ERRORS_STATUS_ERROR: Code = Code::new(DOMAIN, 85);
 /// `nats.client.protocol.message.ParseError`: data from the server could not be parsed; reconnect, and verify the outcome of any in-flight requests.
-pub const NATS_CLIENT_PROTOCOL_MESSAGE_PARSE_ERROR: i32 = 86;
+pub const NATS_CLIENT_PROTOCOL_MESSAGE_PARSE_ERROR: Code = Code::new(DOMAIN, 86);
 /// `JetStreamError`: a JetStream operation failed; check the exception's `error\_code`.
-pub const JET_STREAM_ERROR: i32 = 87;
+pub const JET_STREAM_ERROR: Code = Code::new(DOMAIN, 87);
 /// `StreamNotFoundError`: there is no such stream on the server that responded; create the stream, or check the name, account and domain.
-pub const STREAM_NOT_FOUND_ERROR: i32 = 88;
+pub const STREAM_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 88);
 /// `StreamNameAlreadyInUseError`: a stream with this name has a different configuration; update that stream or choose another name.
-pub const STREAM_NAME_ALREADY_IN_USE_ERROR: i32 = 89;
+pub const STREAM_NAME_ALREADY_IN_USE_ERROR: Code = Code::new(DOMAIN, 89);
 /// `ConsumerNotFoundError`: the stream has no such consumer; create it or check the name.
-pub const CONSUMER_NOT_FOUND_ERROR: i32 = 90;
+pub const CONSUMER_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 90);
 /// `JetStreamNotEnabledError`: no server responded to a JetStream request; start the server with `-js`.
-pub const JET_STREAM_NOT_ENABLED_ERROR: i32 = 91;
+pub const JET_STREAM_NOT_ENABLED_ERROR: Code = Code::new(DOMAIN, 91);
 /// `JetStreamNotEnabledForAccountError`: JetStream is not enabled for the account; have an operator enable it.
-pub const JET_STREAM_NOT_ENABLED_FOR_ACCOUNT_ERROR: i32 = 92;
+pub const JET_STREAM_NOT_ENABLED_FOR_ACCOUNT_ERROR: Code = Code::new(DOMAIN, 92);
 /// `ConsumerDeletedError`: the consumer was deleted; recreate it.
-pub const CONSUMER_DELETED_ERROR: i32 = 93;
+pub const CONSUMER_DELETED_ERROR: Code = Code::new(DOMAIN, 93);
 /// `MaximumConsumersLimitError`: the consumer limit has been reached; delete some consumers or raise the limit.
-pub const MAXIMUM_CONSUMERS_LIMIT_ERROR: i32 = 94;
+pub const MAXIMUM_CONSUMERS_LIMIT_ERROR: Code = Code::new(DOMAIN, 94);
 /// `MessageNotFoundError`: there is no message for that sequence or subject; treat the message as missing.
-pub const MESSAGE_NOT_FOUND_ERROR: i32 = 95;
+pub const MESSAGE_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 95);
 /// `OrderedConsumerClosedError`: the ordered consumer is closed or not active; create a new one.
-pub const ORDERED_CONSUMER_CLOSED_ERROR: i32 = 96;
+pub const ORDERED_CONSUMER_CLOSED_ERROR: Code = Code::new(DOMAIN, 96);
 /// `OrderedConsumerResetError`: the ordered consumer could not be recreated within `max\_reset\_attempts`; check the stream, then create a new consumer.
-pub const ORDERED_CONSUMER_RESET_ERROR: i32 = 97;
-/// `KeyExistsError`: the key exists or is not at the expected revision; check whether your value was stored, then reread the key and retry.
-pub const KEY_EXISTS_ERROR: i32 = 98;
+pub const ORDERED_CONSUMER_RESET_ERROR: Code = Code::new(DOMAIN, 97);
+/// `KeyExistsError`: the key exists or is not at the expected revision; reread the key, and retry unless your value is already there.
+pub const KEY_EXISTS_ERROR: Code = Code::new(DOMAIN, 98);
 /// `BucketExistsError`: a bucket with this name has a different configuration; open or update that bucket, or choose another name.
-pub const BUCKET_EXISTS_ERROR: i32 = 99;
+pub const BUCKET_EXISTS_ERROR: Code = Code::new(DOMAIN, 99);
 /// `HistoryTooLargeError`: `history` is greater than 64; set it to 64 or less.
-pub const HISTORY_TOO_LARGE_ERROR: i32 = 100;
+pub const HISTORY_TOO_LARGE_ERROR: Code = Code::new(DOMAIN, 100);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_CLIENT;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 101] = [
     0x1a801, 0x1621d, 0x3521a, 0x32641b, 0x19221, 0x32641b, 0x1621d, 0x51641c, 0x1970a, 0x1970a, 0x1970a, 0x11641c,
     0x19602, 0x19602, 0x1a721, 0x19602, 0x53a708, 0x52521a, 0x19824, 0x19604, 0x51621d, 0x51641c, 0x31521a, 0x19708,
-    0x19805, 0x31a424, 0x19602, 0x19805, 0x1b805, 0x1a801, 0x3a801, 0x3621a, 0x3a825, 0x3660b, 0x3a602, 0x3a602,
-    0x3521a, 0x1521f, 0x1521d, 0x119413, 0x3560b, 0x1960d, 0x1a801, 0x1560b, 0x1560b, 0x3650f, 0x1560b, 0x19602,
+    0x19805, 0x31a424, 0x19602, 0x19805, 0x1b805, 0x1a801, 0x3a801, 0x3621a, 0x3a825, 0x203660b, 0x3a602, 0x3a602,
+    0x3521a, 0x1521f, 0x1521d, 0x119413, 0x3560b, 0x1960d, 0x1a801, 0x1560b, 0x1560b, 0x203650f, 0x1560b, 0x19602,
     0x19602, 0x19602, 0x19602, 0x1d823, 0x19602, 0x1d123, 0x1560b, 0x1560b, 0x1560c, 0x19707, 0x6a801, 0x1a801,
     0x51641c, 0x51621d, 0x19708, 0x19805, 0x31521a, 0x51641c, 0x19604, 0x31641b, 0x19824, 0x1970a, 0x1970a, 0x1970a,
     0x11641c, 0x19602, 0x1a721, 0x1621d, 0x19602, 0x51a708, 0x51521a, 0x31a424, 0x33a408, 0x32641b, 0x39612, 0x1970a,
-    0x3a801, 0x1a824, 0x1a801, 0x3660b, 0x3560c, 0x3660b, 0x39707, 0x39707, 0x13560b, 0x39720, 0x3560b, 0x19805,
-    0x1a801, 0x3650f, 0x3560c, 0x19602, 0x8000a801,
+    0x3a801, 0x1a824, 0x1a801, 0x203660b, 0x203660c, 0x203660b, 0x39707, 0x203a707, 0x13560b, 0x203a720, 0x3560b,
+    0x19805, 0x1a801, 0x203650f, 0x203660c, 0x19602, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -245,10 +240,10 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 100] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 31, 32,
-    33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60,
-    61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88,
-    89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101,
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
+    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
+    59, 60, 61, 62, 63, 64, 65, 66, 67, 68, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86,
+    87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -258,52 +253,211 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 2] = [
-    Variant::new(22, 1, 0x51541c), Variant::new(8, 1, 0x51541c),
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+static EDGES: [Edge; 154] = [
+    Edge::new(100, 62, 63, 42, 255), Edge::new(105, 122, 123, 83, 255), Edge::new(100, 33, 44, 28, 255),
+    Edge::new(111, 1, 113, 65535, 1), Edge::new(101, 85, 86, 59, 255), Edge::new(97, 96, 97, 65535, 4),
+    Edge::new(111, 33, 51, 34, 255), Edge::new(111, 142, 144, 96, 255), Edge::new(100, 1, 30, 65535, 1),
+    Edge::new(119, 54, 57, 38, 255), Edge::new(110, 17, 19, 11, 255), Edge::new(105, 1, 67, 65535, 7),
+    Edge::new(115, 33, 53, 65535, 4), Edge::new(101, 53, 54, 65535, 13), Edge::new(106, 33, 48, 31, 255),
+    Edge::new(98, 33, 35, 65535, 6), Edge::new(101, 136, 137, 91, 255), Edge::new(104, 80, 83, 57, 255),
+    Edge::new(107, 1, 80, 65535, 3), Edge::new(114, 140, 142, 65535, 7), Edge::new(98, 1, 7, 65535, 1),
+    Edge::new(100, 21, 23, 13, 255), Edge::new(105, 25, 27, 16, 255), Edge::new(114, 30, 32, 20, 255),
+    Edge::new(116, 1, 145, 65535, 1), Edge::new(101, 74, 75, 51, 255), Edge::new(108, 53, 58, 39, 255),
+    Edge::new(101, 4, 5, 1, 255), Edge::new(112, 99, 101, 68, 255), Edge::new(108, 85, 87, 60, 255),
+    Edge::new(115, 1, 125, 65535, 1), Edge::new(116, 53, 59, 40, 255), Edge::new(115, 36, 38, 23, 255),
+    Edge::new(117, 113, 121, 82, 255), Edge::new(115, 8, 13, 65535, 6), Edge::new(115, 13, 15, 8, 255),
+    Edge::new(119, 127, 131, 88, 255), Edge::new(101, 125, 126, 65535, 2), Edge::new(97, 90, 91, 65535, 3),
+    Edge::new(100, 80, 81, 55, 255), Edge::new(101, 99, 100, 67, 255), Edge::new(112, 2, 3, 0, 255),
+    Edge::new(101, 61, 62, 65535, 5), Edge::new(110, 114, 117, 79, 255), Edge::new(105, 30, 31, 19, 255),
+    Edge::new(99, 1, 20, 65535, 3), Edge::new(107, 104, 105, 71, 255), Edge::new(97, 140, 141, 94, 255),
+    Edge::new(99, 126, 127, 65535, 10), Edge::new(114, 21, 24, 14, 255), Edge::new(116, 107, 109, 74, 255),
+    Edge::new(114, 8, 12, 6, 255), Edge::new(97, 1, 2, 65535, 1), Edge::new(109, 33, 49, 32, 255),
+    Edge::new(115, 35, 36, 65535, 9), Edge::new(106, 13, 14, 7, 255), Edge::new(111, 8, 11, 5, 255),
+    Edge::new(114, 113, 118, 65535, 15), Edge::new(0, 0, 1, 65535, 0), Edge::new(102, 1, 61, 65535, 1),
+    Edge::new(100, 40, 42, 26, 255), Edge::new(108, 1, 89, 62, 255), Edge::new(119, 80, 88, 61, 255),
+    Edge::new(115, 20, 25, 65535, 8), Edge::new(101, 132, 133, 65535, 6), Edge::new(98, 113, 114, 65535, 6),
+    Edge::new(116, 33, 60, 41, 255), Edge::new(99, 40, 41, 25, 255), Edge::new(108, 61, 65, 44, 255),
+    Edge::new(114, 126, 132, 65535, 4), Edge::new(106, 1, 73, 65535, 1), Edge::new(106, 110, 112, 76, 255),
+    Edge::new(105, 33, 45, 65535, 10), Edge::new(102, 127, 129, 86, 255), Edge::new(110, 33, 50, 33, 255),
+    Edge::new(110, 74, 76, 65535, 19), Edge::new(110, 1, 96, 65535, 1), Edge::new(97, 7, 8, 65535, 3),
+    Edge::new(111, 145, 147, 98, 255), Edge::new(101, 1, 33, 65535, 3), Edge::new(99, 67, 69, 47, 255),
+    Edge::new(112, 33, 52, 35, 255), Edge::new(116, 8, 16, 9, 255), Edge::new(110, 133, 135, 90, 255),
+    Edge::new(117, 45, 47, 30, 255), Edge::new(114, 122, 124, 84, 255), Edge::new(114, 118, 120, 81, 255),
+    Edge::new(99, 45, 46, 29, 255), Edge::new(115, 73, 79, 54, 255), Edge::new(97, 142, 143, 95, 255),
+    Edge::new(106, 36, 37, 22, 255), Edge::new(105, 91, 92, 63, 255), Edge::new(114, 104, 106, 72, 255),
+    Edge::new(101, 90, 94, 65, 255), Edge::new(101, 76, 77, 52, 255), Edge::new(101, 80, 82, 56, 255),
+    Edge::new(100, 25, 26, 15, 255), Edge::new(106, 98, 102, 69, 255), Edge::new(104, 8, 10, 4, 255),
+    Edge::new(114, 54, 56, 37, 255), Edge::new(111, 96, 104, 65535, 2), Edge::new(114, 40, 43, 27, 255),
+    Edge::new(97, 33, 34, 21, 255), Edge::new(116, 104, 110, 65535, 3), Edge::new(110, 25, 28, 17, 255),
+    Edge::new(107, 67, 70, 48, 255), Edge::new(99, 21, 22, 12, 255), Edge::new(101, 107, 108, 73, 255),
+    Edge::new(116, 35, 39, 24, 255), Edge::new(112, 91, 93, 64, 255), Edge::new(100, 114, 116, 78, 255),
+    Edge::new(117, 2, 4, 65535, 4), Edge::new(115, 25, 29, 18, 255), Edge::new(116, 62, 64, 43, 255),
+    Edge::new(105, 132, 136, 65535, 7), Edge::new(98, 8, 9, 3, 255), Edge::new(101, 133, 134, 89, 255),
+    Edge::new(101, 127, 128, 85, 255), Edge::new(111, 4, 6, 2, 255), Edge::new(99, 33, 40, 65535, 13),
+    Edge::new(111, 67, 71, 49, 255), Edge::new(114, 127, 130, 87, 255), Edge::new(117, 67, 72, 50, 255),
+    Edge::new(97, 114, 115, 77, 255), Edge::new(101, 97, 103, 70, 255), Edge::new(117, 1, 148, 99, 255),
+    Edge::new(46, 97, 98, 65535, 5), Edge::new(118, 80, 85, 65535, 8), Edge::new(112, 1, 122, 65535, 1),
+    Edge::new(101, 73, 74, 65535, 9), Edge::new(102, 110, 111, 75, 255), Edge::new(110, 80, 84, 58, 255),
+    Edge::new(104, 1, 66, 45, 255), Edge::new(115, 104, 107, 65535, 3), Edge::new(117, 7, 17, 65535, 6),
+    Edge::new(115, 90, 95, 66, 255), Edge::new(102, 76, 78, 53, 255), Edge::new(116, 125, 140, 65535, 2),
+    Edge::new(99, 118, 119, 80, 255), Edge::new(109, 1, 90, 65535, 1), Edge::new(101, 17, 18, 10, 255),
+    Edge::new(98, 67, 68, 46, 255), Edge::new(102, 54, 55, 36, 255), Edge::new(108, 125, 139, 93, 255),
+    Edge::new(99, 98, 99, 65535, 12), Edge::new(110, 20, 21, 65535, 10), Edge::new(117, 136, 138, 92, 255),
+    Edge::new(105, 145, 146, 97, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static VARIANT_DISPLACEMENTS: [u16; 4] = [
-    65535, 1, 0, 0,
+static EDGE_DISPLACEMENTS: [u16; 128] = [
+    58, 65507, 65479, 0, 0, 65465, 65446, 61, 65533, 63, 2, 0, 0, 65493, 54, 57, 14, 0, 79, 0, 0, 58, 76, 0, 65526,
+    32, 65523, 65496, 0, 94, 9, 65511, 95, 0, 0, 0, 0, 0, 65534, 91, 0, 65524, 22, 0, 3, 65512, 0, 7, 0, 0, 65505, 82,
+    24, 39, 0, 65521, 98, 65494, 0, 79, 0, 3, 31, 21, 15, 0, 78, 9, 65470, 73, 92, 65514, 91, 65461, 34, 52, 6, 116,
+    0, 52, 65525, 88, 65498, 88, 53, 29, 0, 65500, 65535, 65531, 111, 68, 85, 0, 20, 0, 65530, 63, 20, 5, 41, 44, 0,
+    33, 0, 81, 100, 30, 59, 32, 123, 120, 140, 56, 65502, 141, 74, 11, 57, 35, 0, 0, 0, 0, 65496, 0, 25, 0,
 ];
-static VARIANT_ROWS: [u16; 2] = [
-    23, 8,
+static WORDED_ROWS: [Rule; 100] = [
+    Rule::new(31, 0, 0, 1, 65535), Rule::new(81, 0, 9, 1, 65535), Rule::new(17, 0, 36, 1, 65535),
+    Rule::new(42, 0, 55, 1, 65535), Rule::new(14, 0, 70, 1, 65535), Rule::new(52, 0, 85, 1, 65535),
+    Rule::new(35, 0, 104, 1, 65535), Rule::new(13, 0, 120, 1, 65535), Rule::new(12, 0, 136, 1, 65535),
+    Rule::new(16, 0, 157, 1, 65535), Rule::new(99, 0, 173, 1, 65535), Rule::new(41, 0, 191, 1, 65535),
+    Rule::new(8, 0, 211, 1, 65535), Rule::new(22, 0, 233, 1, 65535), Rule::new(23, 0, 257, 1, 65535),
+    Rule::new(93, 0, 285, 1, 65535), Rule::new(36, 0, 306, 1, 65535), Rule::new(90, 0, 332, 1, 65535),
+    Rule::new(40, 0, 354, 1, 65535), Rule::new(54, 0, 384, 1, 65535), Rule::new(21, 0, 404, 1, 65535),
+    Rule::new(78, 0, 422, 1, 65535), Rule::new(74, 0, 439, 1, 65535), Rule::new(73, 0, 453, 1, 65535),
+    Rule::new(77, 0, 472, 1, 65535), Rule::new(61, 0, 486, 1, 65535), Rule::new(66, 0, 506, 1, 65535),
+    Rule::new(65, 0, 528, 1, 65535), Rule::new(62, 0, 554, 1, 65535), Rule::new(64, 0, 570, 1, 65535),
+    Rule::new(63, 0, 593, 1, 65535), Rule::new(69, 0, 619, 1, 65535), Rule::new(67, 0, 632, 1, 65535),
+    Rule::new(79, 0, 646, 1, 65535), Rule::new(1, 0, 659, 1, 65535), Rule::new(80, 0, 665, 1, 65535),
+    Rule::new(72, 0, 677, 1, 65535), Rule::new(70, 0, 697, 1, 65535), Rule::new(71, 0, 719, 1, 65535),
+    Rule::new(75, 0, 739, 1, 65535), Rule::new(68, 0, 755, 1, 65535), Rule::new(76, 0, 774, 1, 65535),
+    Rule::new(82, 0, 785, 1, 65535), Rule::new(39, 0, 808, 1, 65535), Rule::new(7, 0, 826, 1, 65535),
+    Rule::new(100, 0, 844, 1, 65535), Rule::new(50, 0, 865, 1, 65535), Rule::new(25, 0, 888, 1, 65535),
+    Rule::new(49, 0, 913, 1, 65535), Rule::new(51, 0, 929, 1, 65535), Rule::new(24, 0, 952, 1, 65535),
+    Rule::new(87, 0, 980, 1, 65535), Rule::new(91, 0, 995, 1, 65535), Rule::new(92, 0, 1020, 1, 65535),
+    Rule::new(19, 0, 1055, 1, 65535), Rule::new(44, 0, 1070, 1, 65535), Rule::new(98, 0, 1086, 1, 65535),
+    Rule::new(48, 0, 1101, 1, 65535), Rule::new(45, 0, 1125, 1, 65535), Rule::new(43, 0, 1142, 1, 65535),
+    Rule::new(58, 0, 1156, 1, 65535), Rule::new(46, 0, 1196, 1, 65535), Rule::new(53, 0, 1222, 1, 65535),
+    Rule::new(94, 0, 1241, 1, 65535), Rule::new(20, 0, 1268, 1, 65535), Rule::new(95, 0, 1284, 1, 65535),
+    Rule::new(29, 0, 1305, 1, 65535), Rule::new(85, 0, 1325, 1, 65535), Rule::new(86, 0, 1356, 1, 65535),
+    Rule::new(30, 0, 1396, 1, 65535), Rule::new(60, 0, 1417, 1, 65535), Rule::new(47, 0, 1427, 1, 65535),
+    Rule::new(3, 0, 1439, 1, 65535), Rule::new(18, 0, 1457, 1, 65535), Rule::new(37, 0, 1472, 1, 65535),
+    Rule::new(34, 0, 1494, 1, 65535), Rule::new(28, 0, 1508, 1, 65535), Rule::new(57, 0, 1526, 1, 65535),
+    Rule::new(56, 0, 1546, 1, 65535), Rule::new(55, 0, 1565, 1, 65535), Rule::new(96, 0, 1585, 1, 65535),
+    Rule::new(97, 0, 1612, 1, 65535), Rule::new(5, 0, 1638, 1, 65535), Rule::new(83, 0, 1663, 1, 65535),
+    Rule::new(26, 0, 1682, 1, 65535), Rule::new(84, 0, 1696, 1, 65535), Rule::new(11, 0, 1726, 1, 65535),
+    Rule::new(9, 0, 1748, 1, 65535), Rule::new(10, 0, 1772, 1, 65535), Rule::new(33, 0, 1794, 1, 65535),
+    Rule::new(27, 0, 1806, 1, 65535), Rule::new(59, 0, 1827, 1, 65535), Rule::new(32, 0, 1840, 1, 65535),
+    Rule::new(15, 0, 1864, 1, 65535), Rule::new(4, 0, 1882, 1, 65535), Rule::new(89, 0, 1903, 1, 65535),
+    Rule::new(88, 0, 1931, 1, 65535), Rule::new(2, 0, 1951, 1, 65535), Rule::new(38, 0, 1964, 1, 65535),
+    Rule::new(6, 0, 1988, 1, 65535),
 ];
-pub(crate) static VARIANTS: Variants = Variants {
-    slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+static WORDINGS: [u8; 2002] = *b"\
+\x08APIError\
+\x1aAuthenticationExpiredError\
+\x12AuthorizationError\
+\x0eBadBucketError\
+\x0eBadHeaderError\
+\x12BadObjectMetaError\
+\x0fBadRequestError\
+\x0fBadSubjectError\
+\x14BadSubscriptionError\
+\x0fBadTimeoutError\
+\x11BucketExistsError\
+\x13BucketNotFoundError\
+\x15ConnectionClosedError\
+\x17ConnectionDrainingError\
+\x1bConnectionReconnectingError\
+\x14ConsumerDeletedError\
+\x19ConsumerInvalidResetError\
+\x15ConsumerNotFoundError\
+\x1dConsumerSequenceMismatchError\
+\x13DigestMismatchError\
+\x11DrainTimeoutError\
+\x10ErrAuthorization\
+\x0dErrBadSubject\
+\x12ErrBadSubscription\
+\x0dErrBadTimeout\
+\x13ErrConnectionClosed\
+\x15ErrConnectionDraining\
+\x19ErrConnectionReconnecting\
+\x0fErrDrainTimeout\
+\x16ErrInvalidCallbackType\
+\x19ErrInvalidUserCredentials\
+\x0cErrJsonParse\
+\x0dErrMaxPayload\
+\x0cErrNoServers\
+\x05Error\
+\x0bErrProtocol\
+\x13ErrSecureConnFailed\
+\x15ErrSecureConnRequired\
+\x13ErrSecureConnWanted\
+\x0fErrSlowConsumer\
+\x12ErrStaleConnection\
+\x0aErrTimeout\
+\x16FetchDisconnectedError\
+\x11FetchTimeoutError\
+\x11FlushTimeoutError\
+\x14HistoryTooLargeError\
+\x16InvalidBucketNameError\
+\x18InvalidCallbackTypeError\
+\x0fInvalidKeyError\
+\x16InvalidObjectNameError\
+\x1bInvalidUserCredentialsError\
+\x0eJetStreamError\
+\x18JetStreamNotEnabledError\
+\x22JetStreamNotEnabledForAccountError\
+\x0eJsonParseError\
+\x0fKeyDeletedError\
+\x0eKeyExistsError\
+\x17KeyHistoryTooLargeError\
+\x10KeyNotFoundError\
+\x0dKeyValueError\
+\x27KeyValueLimitMarkerTTLNotSupportedError\
+\x19KeyWrongLastSequenceError\
+\x12LinkIsABucketError\
+\x1aMaximumConsumersLimitError\
+\x0fMaxPayloadError\
+\x14MessageNotFoundError\
+\x13MsgAlreadyAckdError\
+\x1enats.client.errors.StatusError\
+\x27nats.client.protocol.message.ParseError\
+\x14nats.js.errors.Error\
+\x09NatsError\
+\x0bNoKeysError\
+\x11NoRespondersError\
+\x0eNoServersError\
+\x15NoStreamResponseError\
+\x0dNotFoundError\
+\x11NotJSMessageError\
+\x13ObjectAlreadyExists\
+\x12ObjectDeletedError\
+\x13ObjectNotFoundError\
+\x1aOrderedConsumerClosedError\
+\x19OrderedConsumerResetError\
+\x18OutboundBufferLimitError\
+\x12PinIdMismatchError\
+\x0dProtocolError\
+\x1dSecureConnectionRequiredError\
+\x15SecureConnFailedError\
+\x17SecureConnRequiredError\
+\x15SecureConnWantedError\
+\x0bServerError\
+\x14ServerNotInPoolError\
+\x0cServiceError\
+\x17ServiceUnavailableError\
+\x11SlowConsumerError\
+\x14StaleConnectionError\
+\x1bStreamNameAlreadyInUseError\
+\x13StreamNotFoundError\
+\x0cTimeoutError\
+\x17TooManyStalledMsgsError\
+\x0dUnexpectedEOF\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 57, homes: 127, displacements: &EDGE_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 102] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 6), TextRow::new(3, 0, 19), TextRow::new(4, 0, 37),
-    TextRow::new(5, 0, 58), TextRow::new(6, 0, 83), TextRow::new(7, 0, 97), TextRow::new(8, 0, 115),
-    TextRow::new(8, 1, 137), TextRow::new(9, 0, 159), TextRow::new(10, 0, 183), TextRow::new(11, 0, 205),
-    TextRow::new(12, 0, 227), TextRow::new(13, 0, 248), TextRow::new(14, 0, 264), TextRow::new(15, 0, 279),
-    TextRow::new(16, 0, 297), TextRow::new(17, 0, 313), TextRow::new(18, 0, 332), TextRow::new(19, 0, 347),
-    TextRow::new(20, 0, 362), TextRow::new(21, 0, 378), TextRow::new(22, 0, 396), TextRow::new(22, 1, 420),
-    TextRow::new(23, 0, 444), TextRow::new(24, 0, 472), TextRow::new(25, 0, 500), TextRow::new(26, 0, 525),
-    TextRow::new(27, 0, 539), TextRow::new(28, 0, 560), TextRow::new(29, 0, 578), TextRow::new(30, 0, 598),
-    TextRow::new(31, 0, 619), TextRow::new(32, 0, 628), TextRow::new(33, 0, 652), TextRow::new(34, 0, 664),
-    TextRow::new(35, 0, 678), TextRow::new(36, 0, 694), TextRow::new(37, 0, 720), TextRow::new(38, 0, 742),
-    TextRow::new(39, 0, 766), TextRow::new(40, 0, 784), TextRow::new(41, 0, 814), TextRow::new(42, 0, 834),
-    TextRow::new(43, 0, 849), TextRow::new(44, 0, 863), TextRow::new(45, 0, 879), TextRow::new(46, 0, 896),
-    TextRow::new(47, 0, 922), TextRow::new(48, 0, 934), TextRow::new(49, 0, 958), TextRow::new(50, 0, 974),
-    TextRow::new(51, 0, 997), TextRow::new(52, 0, 1020), TextRow::new(53, 0, 1039), TextRow::new(54, 0, 1058),
-    TextRow::new(55, 0, 1078), TextRow::new(56, 0, 1098), TextRow::new(57, 0, 1117), TextRow::new(58, 0, 1137),
-    TextRow::new(59, 0, 1177), TextRow::new(60, 0, 1190), TextRow::new(61, 0, 1200), TextRow::new(62, 0, 1220),
-    TextRow::new(63, 0, 1236), TextRow::new(64, 0, 1262), TextRow::new(65, 0, 1285), TextRow::new(66, 0, 1311),
-    TextRow::new(67, 0, 1333), TextRow::new(68, 0, 1347), TextRow::new(69, 0, 1366), TextRow::new(70, 0, 1379),
-    TextRow::new(71, 0, 1401), TextRow::new(72, 0, 1421), TextRow::new(73, 0, 1441), TextRow::new(74, 0, 1460),
-    TextRow::new(75, 0, 1474), TextRow::new(76, 0, 1490), TextRow::new(77, 0, 1501), TextRow::new(78, 0, 1515),
-    TextRow::new(79, 0, 1532), TextRow::new(80, 0, 1545), TextRow::new(81, 0, 1557), TextRow::new(82, 0, 1584),
-    TextRow::new(83, 0, 1607), TextRow::new(84, 0, 1626), TextRow::new(85, 0, 1656), TextRow::new(86, 0, 1687),
-    TextRow::new(87, 0, 1727), TextRow::new(88, 0, 1742), TextRow::new(89, 0, 1762), TextRow::new(90, 0, 1790),
-    TextRow::new(91, 0, 1812), TextRow::new(92, 0, 1837), TextRow::new(93, 0, 1872), TextRow::new(94, 0, 1893),
-    TextRow::new(95, 0, 1920), TextRow::new(96, 0, 1941), TextRow::new(97, 0, 1968), TextRow::new(98, 0, 1994),
-    TextRow::new(99, 0, 2009), TextRow::new(100, 0, 2027),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 102] = [
+static META: [Meta; 100] = [
     Meta::new(1, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(2, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(3, 0x3521a, 0, 0, 65535, 111, 0),
@@ -312,7 +466,6 @@ static META: [Meta; 102] = [
     Meta::new(6, 0x32641b, 0, 0, 65535, 104, 0),
     Meta::new(7, 0x1621d, 0, 0, 65535, 110, 0),
     Meta::new(8, 0x51641c, 0, 0, 65535, 107, 0),
-    Meta::new(8, 0x51541c, 1, 0, 65535, 107, 0),
     Meta::new(9, 0x1970a, 0, 0, 65535, 103, 0),
     Meta::new(10, 0x1970a, 0, 0, 65535, 103, 0),
     Meta::new(11, 0x1970a, 0, 0, 65535, 103, 0),
@@ -327,7 +480,6 @@ static META: [Meta; 102] = [
     Meta::new(20, 0x19604, 0, 0, 65535, 90, 0),
     Meta::new(21, 0x51621d, 0, 0, 65535, 110, 0),
     Meta::new(22, 0x51641c, 0, 0, 65535, 107, 0),
-    Meta::new(22, 0x51541c, 1, 0, 65535, 107, 0),
     Meta::new(23, 0x31521a, 0, 0, 65535, 111, 0),
     Meta::new(24, 0x19708, 0, 0, 65535, 13, 0),
     Meta::new(25, 0x19805, 0, 0, 65535, 1, 0),
@@ -339,7 +491,7 @@ static META: [Meta; 102] = [
     Meta::new(31, 0x3a801, 0, 0, 65535, 5, 0),
     Meta::new(32, 0x3621a, 0, 0, 65535, 111, 0),
     Meta::new(33, 0x3a825, 0, 0, 65535, 131, 0),
-    Meta::new(34, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(34, 0x203660b, 0, 0, 65535, 2, 0),
     Meta::new(35, 0x3a602, 0, 0, 65535, 22, 0),
     Meta::new(36, 0x3a602, 0, 0, 65535, 22, 0),
     Meta::new(37, 0x3521a, 0, 0, 65535, 111, 0),
@@ -351,7 +503,7 @@ static META: [Meta; 102] = [
     Meta::new(43, 0x1a801, 0, 0, 65535, 5, 0),
     Meta::new(44, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(45, 0x1560b, 0, 0, 65535, 2, 0),
-    Meta::new(46, 0x3650f, 0, 0, 65535, 116, 0),
+    Meta::new(46, 0x203650f, 0, 0, 65535, 116, 0),
     Meta::new(47, 0x1560b, 0, 0, 65535, 2, 0),
     Meta::new(48, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(49, 0x19602, 0, 0, 65535, 22, 0),
@@ -393,55 +545,54 @@ static META: [Meta; 102] = [
     Meta::new(85, 0x3a801, 0, 0, 65535, 5, 0),
     Meta::new(86, 0x1a824, 0, 0, 65535, 71, 0),
     Meta::new(87, 0x1a801, 0, 0, 65535, 5, 0),
-    Meta::new(88, 0x3660b, 0, 0, 65535, 2, 0),
-    Meta::new(89, 0x3560c, 0, 0, 65535, 17, 0),
-    Meta::new(90, 0x3660b, 0, 0, 65535, 2, 0),
+    Meta::new(88, 0x203660b, 0, 0, 65535, 2, 0),
+    Meta::new(89, 0x203660c, 0, 0, 65535, 17, 0),
+    Meta::new(90, 0x203660b, 0, 0, 65535, 2, 0),
     Meta::new(91, 0x39707, 0, 0, 65535, 95, 0),
-    Meta::new(92, 0x39707, 0, 0, 65535, 95, 0),
+    Meta::new(92, 0x203a707, 0, 0, 65535, 95, 0),
     Meta::new(93, 0x13560b, 0, 0, 65535, 2, 0),
-    Meta::new(94, 0x39720, 0, 0, 65535, 122, 0),
+    Meta::new(94, 0x203a720, 0, 0, 65535, 122, 0),
     Meta::new(95, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(96, 0x19805, 0, 0, 65535, 1, 0),
     Meta::new(97, 0x1a801, 0, 0, 65535, 5, 0),
-    Meta::new(98, 0x3650f, 0, 0, 65535, 116, 0),
-    Meta::new(99, 0x3560c, 0, 0, 65535, 17, 0),
+    Meta::new(98, 0x203650f, 0, 0, 65535, 116, 0),
+    Meta::new(99, 0x203660c, 0, 0, 65535, 17, 0),
     Meta::new(100, 0x19602, 0, 0, 65535, 22, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 102] = Attributes::column(&META);
-static NODES: [Node; 102] = [
-    Node::new(65535, 65535, 0, 83), Node::new(0, 65535, 1, 7), Node::new(0, 65535, 8, 8), Node::new(0, 65535, 9, 11),
+pub(crate) static ATTRIBUTES: [Attributes; 100] = Attributes::column(&META);
+static NODES: [Node; 100] = [
+    Node::new(65535, 65535, 0, 81), Node::new(0, 65535, 1, 7), Node::new(0, 65535, 8, 8), Node::new(0, 65535, 9, 11),
     Node::new(0, 65535, 12, 12), Node::new(3, 65535, 10, 10), Node::new(1, 65535, 2, 2), Node::new(0, 65535, 13, 14),
-    Node::new(0, 65535, 15, 15), Node::new(0, 65535, 16, 17), Node::new(0, 65535, 18, 19),
-    Node::new(0, 65535, 20, 21), Node::new(0, 65535, 22, 23), Node::new(0, 65535, 24, 25),
-    Node::new(0, 65535, 26, 26), Node::new(0, 65535, 27, 28), Node::new(0, 65535, 29, 30),
-    Node::new(0, 65535, 31, 32), Node::new(0, 65535, 33, 34), Node::new(0, 65535, 35, 36),
-    Node::new(0, 65535, 37, 38), Node::new(1, 65535, 3, 4), Node::new(0, 65535, 39, 40), Node::new(0, 65535, 41, 41),
-    Node::new(0, 65535, 42, 43), Node::new(0, 65535, 44, 45), Node::new(0, 65535, 46, 47),
-    Node::new(0, 65535, 48, 49), Node::new(0, 65535, 50, 50), Node::new(0, 65535, 51, 51),
-    Node::new(0, 65535, 52, 52), Node::new(0, 65535, 53, 81), Node::new(31, 65535, 54, 70),
-    Node::new(32, 65535, 55, 55), Node::new(32, 65535, 56, 56), Node::new(32, 65535, 57, 60),
-    Node::new(32, 65535, 61, 62), Node::new(36, 65535, 62, 62), Node::new(31, 65535, 71, 71),
-    Node::new(31, 65535, 72, 72), Node::new(1, 65535, 5, 5), Node::new(31, 65535, 73, 73),
-    Node::new(35, 65535, 58, 58), Node::new(32, 65535, 63, 63), Node::new(32, 65535, 64, 69),
-    Node::new(44, 35, 65, 65), Node::new(44, 35, 66, 66), Node::new(44, 36, 67, 67), Node::new(44, 65535, 68, 68),
-    Node::new(44, 65535, 69, 69), Node::new(31, 65535, 74, 74), Node::new(31, 65535, 75, 75),
-    Node::new(31, 65535, 76, 76), Node::new(31, 65535, 77, 77), Node::new(31, 65535, 78, 78),
-    Node::new(31, 65535, 79, 79), Node::new(35, 65535, 59, 59), Node::new(35, 65535, 60, 60),
-    Node::new(31, 65535, 80, 80), Node::new(31, 65535, 81, 81), Node::new(65535, 65535, 84, 84),
-    Node::new(0, 65535, 82, 82), Node::new(7, 65535, 14, 14), Node::new(21, 65535, 4, 4),
-    Node::new(25, 65535, 45, 45), Node::new(26, 65535, 47, 47), Node::new(24, 65535, 43, 43),
-    Node::new(22, 65535, 40, 40), Node::new(20, 65535, 38, 38), Node::new(3, 65535, 11, 11),
-    Node::new(19, 65535, 36, 36), Node::new(9, 65535, 17, 17), Node::new(10, 65535, 19, 19),
-    Node::new(11, 65535, 21, 21), Node::new(12, 65535, 23, 23), Node::new(13, 65535, 25, 25),
-    Node::new(15, 65535, 28, 28), Node::new(1, 65535, 6, 6), Node::new(16, 65535, 30, 30),
-    Node::new(17, 65535, 32, 32), Node::new(18, 65535, 34, 34), Node::new(27, 65535, 49, 49),
-    Node::new(0, 65535, 83, 83), Node::new(1, 65535, 7, 7), Node::new(32, 65535, 70, 70),
-    Node::new(65535, 65535, 85, 85), Node::new(65535, 65535, 86, 86), Node::new(65535, 65535, 87, 87),
-    Node::new(65535, 65535, 88, 98), Node::new(88, 65535, 89, 89), Node::new(88, 65535, 90, 90),
-    Node::new(88, 65535, 91, 91), Node::new(88, 65535, 92, 92), Node::new(88, 65535, 93, 93),
-    Node::new(88, 65535, 94, 94), Node::new(88, 65535, 95, 95), Node::new(88, 65535, 96, 96),
-    Node::new(88, 65535, 97, 97), Node::new(88, 65535, 98, 98), Node::new(65535, 65535, 99, 99),
-    Node::new(65535, 65535, 100, 100), Node::new(65535, 65535, 101, 101),
+    Node::new(0, 65535, 15, 16), Node::new(0, 65535, 17, 18), Node::new(0, 65535, 19, 20),
+    Node::new(0, 65535, 21, 22), Node::new(0, 65535, 23, 24), Node::new(0, 65535, 25, 25),
+    Node::new(0, 65535, 26, 27), Node::new(0, 65535, 28, 29), Node::new(0, 65535, 30, 31),
+    Node::new(0, 65535, 32, 33), Node::new(0, 65535, 34, 35), Node::new(0, 65535, 36, 37), Node::new(1, 65535, 3, 4),
+    Node::new(0, 65535, 38, 39), Node::new(0, 65535, 40, 41), Node::new(0, 65535, 42, 43),
+    Node::new(0, 65535, 44, 45), Node::new(0, 65535, 46, 47), Node::new(0, 65535, 48, 48),
+    Node::new(0, 65535, 49, 49), Node::new(0, 65535, 50, 50), Node::new(0, 65535, 51, 79),
+    Node::new(29, 65535, 52, 68), Node::new(30, 65535, 53, 53), Node::new(30, 65535, 54, 54),
+    Node::new(30, 65535, 55, 58), Node::new(30, 65535, 59, 60), Node::new(34, 65535, 60, 60),
+    Node::new(29, 65535, 69, 69), Node::new(29, 65535, 70, 70), Node::new(1, 65535, 5, 5),
+    Node::new(29, 65535, 71, 71), Node::new(33, 65535, 56, 56), Node::new(30, 65535, 61, 61),
+    Node::new(30, 65535, 62, 67), Node::new(42, 33, 63, 63), Node::new(42, 33, 64, 64), Node::new(42, 34, 65, 65),
+    Node::new(42, 65535, 66, 66), Node::new(42, 65535, 67, 67), Node::new(29, 65535, 72, 72),
+    Node::new(29, 65535, 73, 73), Node::new(29, 65535, 74, 74), Node::new(29, 65535, 75, 75),
+    Node::new(29, 65535, 76, 76), Node::new(29, 65535, 77, 77), Node::new(33, 65535, 57, 57),
+    Node::new(33, 65535, 58, 58), Node::new(29, 65535, 78, 78), Node::new(29, 65535, 79, 79),
+    Node::new(65535, 65535, 82, 82), Node::new(0, 65535, 80, 80), Node::new(7, 65535, 14, 14),
+    Node::new(20, 65535, 4, 4), Node::new(23, 65535, 43, 43), Node::new(24, 65535, 45, 45),
+    Node::new(22, 65535, 41, 41), Node::new(21, 65535, 39, 39), Node::new(19, 65535, 37, 37),
+    Node::new(3, 65535, 11, 11), Node::new(18, 65535, 35, 35), Node::new(8, 65535, 16, 16),
+    Node::new(9, 65535, 18, 18), Node::new(10, 65535, 20, 20), Node::new(11, 65535, 22, 22),
+    Node::new(12, 65535, 24, 24), Node::new(14, 65535, 27, 27), Node::new(1, 65535, 6, 6),
+    Node::new(15, 65535, 29, 29), Node::new(16, 65535, 31, 31), Node::new(17, 65535, 33, 33),
+    Node::new(25, 65535, 47, 47), Node::new(0, 65535, 81, 81), Node::new(1, 65535, 7, 7),
+    Node::new(30, 65535, 68, 68), Node::new(65535, 65535, 83, 83), Node::new(65535, 65535, 84, 84),
+    Node::new(65535, 65535, 85, 85), Node::new(65535, 65535, 86, 96), Node::new(86, 65535, 87, 87),
+    Node::new(86, 65535, 88, 88), Node::new(86, 65535, 89, 89), Node::new(86, 65535, 90, 90),
+    Node::new(86, 65535, 91, 91), Node::new(86, 65535, 92, 92), Node::new(86, 65535, 93, 93),
+    Node::new(86, 65535, 94, 94), Node::new(86, 65535, 95, 95), Node::new(86, 65535, 96, 96),
+    Node::new(65535, 65535, 97, 97), Node::new(65535, 65535, 98, 98), Node::new(65535, 65535, 99, 99),
 ];
 pub(crate) static NAMES: Strings = Strings::new("\
 Error\0\
@@ -451,7 +602,6 @@ StaleConnectionError\0\
 OutboundBufferLimitError\0\
 UnexpectedEOF\0\
 FlushTimeoutError\0\
-ConnectionClosedError\0\
 ConnectionClosedError\0\
 SecureConnRequiredError\0\
 SecureConnWantedError\0\
@@ -466,7 +616,6 @@ NoServersError\0\
 JsonParseError\0\
 MaxPayloadError\0\
 DrainTimeoutError\0\
-ConnectionDrainingError\0\
 ConnectionDrainingError\0\
 ConnectionReconnectingError\0\
 InvalidUserCredentialsError\0\
@@ -547,12 +696,12 @@ KeyExistsError\0\
 BucketExistsError\0\
 HistoryTooLargeError\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 103] = [
-    0, 6, 19, 37, 58, 83, 97, 115, 137, 159, 183, 205, 227, 248, 264, 279, 297, 313, 332, 347, 362, 378, 396, 420,
-    444, 472, 500, 525, 539, 560, 578, 598, 619, 628, 652, 664, 678, 694, 720, 742, 766, 784, 814, 834, 849, 863, 879,
-    896, 922, 934, 958, 974, 997, 1020, 1039, 1058, 1078, 1098, 1117, 1137, 1177, 1190, 1200, 1220, 1236, 1262, 1285,
-    1311, 1333, 1347, 1366, 1379, 1401, 1421, 1441, 1460, 1474, 1490, 1501, 1515, 1532, 1545, 1557, 1584, 1607, 1626,
-    1656, 1687, 1727, 1742, 1762, 1790, 1812, 1837, 1872, 1893, 1920, 1941, 1968, 1994, 2009, 2027, 2048,
+static NAMES_AT: [u32; 101] = [
+    0, 6, 19, 37, 58, 83, 97, 115, 137, 161, 183, 205, 226, 242, 257, 275, 291, 310, 325, 340, 356, 374, 398, 426,
+    454, 479, 493, 514, 532, 552, 573, 582, 606, 618, 632, 648, 674, 696, 720, 738, 768, 788, 803, 817, 833, 850, 876,
+    888, 912, 928, 951, 974, 993, 1012, 1032, 1052, 1071, 1091, 1131, 1144, 1154, 1174, 1190, 1216, 1239, 1265, 1287,
+    1301, 1320, 1333, 1355, 1375, 1395, 1414, 1428, 1444, 1455, 1469, 1486, 1499, 1511, 1538, 1561, 1580, 1610, 1641,
+    1681, 1696, 1716, 1744, 1766, 1791, 1826, 1847, 1874, 1895, 1922, 1948, 1963, 1981, 2002,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 nats.errors.Error\0\
@@ -639,6 +788,7 @@ static ALIASES_AT: [u32; 78] = [
     1378, 1410, 1451, 1478, 1517, 1548, 1586, 1624, 1658, 1692, 1727, 1762, 1796, 1831, 1886, 1918, 1957, 1995, 2029,
     2078, 2115, 2157, 2207, 2251, 2298, 2355, 2398, 2447, 2490, 2539, 2587, 2624, 2664, 2707,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the client or the server reported an error; see the error message for details, and verify any write before retrying\0\
 no response arrived in time, but the request may have been handled; verify any write before retrying\0\
@@ -648,7 +798,6 @@ the reconnect buffer is full, so the message was not sent; wait for the client t
 the server closed the socket, but in-flight requests may have been handled; verify their outcome before retrying\0\
 the flush timed out, but earlier publishes may have arrived; verify them before retrying\0\
 the client is closed; open a new connection, and check whether earlier requests were handled\0\
-the client is closed, so nothing was sent; open a new connection\0\
 the server requires TLS; pass a TLS context\0\
 the client requires TLS but the server does not offer it; enable TLS on the server, or disable it in the client\0\
 TLS setup failed; check the certificates\0\
@@ -663,7 +812,6 @@ the server's greeting is not JSON; check that the port belongs to a NATS server\
 the payload exceeds the server's limit, so it was not sent; split the payload or reduce its size\0\
 the drain timed out and pending messages may be lost; check which messages were handled\0\
 the connection is draining; use a different connection, and check whether earlier requests were handled\0\
-the connection is draining, so nothing was sent; use another connection\0\
 the client cannot drain while reconnecting; wait until it has reconnected\0\
 the credentials file cannot be read; check its path and contents\0\
 the callback is not a coroutine function; declare it with `async def`\0\
@@ -687,7 +835,7 @@ the stream exists but is not a bucket; use another name\0\
 a key-value operation failed; check the exception's subclass, and verify any write before retrying\0\
 the key's latest entry is a delete marker; treat the key as absent\0\
 the key does not exist or was deleted; create it or use a default\0\
-the key is not at the expected revision; check whether your value was stored, then reread the key and retry\0\
+the key is not at the expected revision; reread the key, and retry unless your value is already there\0\
 the bucket has no matching keys; treat the result as empty\0\
 the bucket's `history` is greater than 64; set it to 64 or less\0\
 the key has invalid characters, so nothing was sent; use a valid key\0\
@@ -739,64 +887,64 @@ the consumer limit has been reached; delete some consumers or raise the limit\0\
 there is no message for that sequence or subject; treat the message as missing\0\
 the ordered consumer is closed or not active; create a new one\0\
 the ordered consumer could not be recreated within `max_reset_attempts`; check the stream, then create a new consumer\0\
-the key exists or is not at the expected revision; check whether your value was stored, then reread the key and retry\0\
+the key exists or is not at the expected revision; reread the key, and retry unless your value is already there\0\
 a bucket with this name has a different configuration; open or update that bucket, or choose another name\0\
 `history` is greater than 64; set it to 64 or less\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 103] = [
-    0, 116, 217, 323, 425, 517, 630, 719, 812, 877, 921, 1033, 1074, 1129, 1205, 1278, 1403, 1454, 1576, 1691, 1771,
-    1868, 1956, 2060, 2132, 2206, 2271, 2341, 2459, 2586, 2670, 2743, 2844, 2902, 3018, 3145, 3270, 3369, 3486, 3591,
-    3693, 3778, 3872, 3927, 3983, 4082, 4149, 4215, 4323, 4382, 4446, 4515, 4593, 4638, 4713, 4764, 4843, 4900, 4954,
-    5018, 5107, 5195, 5252, 5340, 5423, 5525, 5618, 5705, 5790, 5865, 5967, 6033, 6111, 6229, 6302, 6377, 6449, 6534,
-    6619, 6696, 6780, 6853, 6964, 7092, 7172, 7251, 7334, 7405, 7507, 7572, 7683, 7780, 7841, 7913, 7982, 8020, 8098,
-    8177, 8240, 8358, 8476, 8582, 8633,
+static MESSAGES_AT: [u32; 101] = [
+    0, 116, 217, 323, 425, 517, 630, 719, 812, 856, 968, 1009, 1064, 1140, 1213, 1338, 1389, 1511, 1626, 1706, 1803,
+    1891, 1995, 2069, 2134, 2204, 2322, 2449, 2533, 2606, 2707, 2765, 2881, 3008, 3133, 3232, 3349, 3454, 3556, 3641,
+    3735, 3790, 3846, 3945, 4012, 4078, 4180, 4239, 4303, 4372, 4450, 4495, 4570, 4621, 4700, 4757, 4811, 4875, 4964,
+    5052, 5109, 5197, 5280, 5382, 5475, 5562, 5647, 5722, 5824, 5890, 5968, 6086, 6159, 6234, 6306, 6391, 6476, 6553,
+    6637, 6710, 6821, 6949, 7029, 7108, 7191, 7262, 7364, 7429, 7540, 7637, 7698, 7770, 7839, 7877, 7955, 8034, 8097,
+    8215, 8327, 8433, 8484,
 ];
 static NAME_SLOTS: [Slot; 184] = [
-    Slot::new(694, 25, 37), Slot::new(3740, 34, 55), Slot::new(1474, 15, 76), Slot::new(2886, 29, 29),
-    Slot::new(2473, 29, 15), Slot::new(3966, 38, 82), Slot::new(1460, 13, 75), Slot::new(1607, 18, 84),
-    Slot::new(849, 13, 44), Slot::new(1039, 18, 54), Slot::new(1994, 14, 99), Slot::new(3844, 34, 58),
-    Slot::new(3810, 33, 57), Slot::new(2027, 20, 101), Slot::new(1742, 19, 89), Slot::new(347, 14, 19),
-    Slot::new(2827, 25, 27), Slot::new(3336, 29, 43), Slot::new(1401, 19, 72), Slot::new(4043, 33, 84),
-    Slot::new(2191, 25, 5), Slot::new(279, 17, 15), Slot::new(2154, 36, 4), Slot::new(1545, 11, 81),
-    Slot::new(1490, 10, 77), Slot::new(248, 15, 13), Slot::new(3634, 37, 52), Slot::new(183, 21, 10),
-    Slot::new(2418, 27, 13), Slot::new(4205, 49, 90), Slot::new(2710, 39, 24), Slot::new(784, 29, 41),
-    Slot::new(2048, 17, 0), Slot::new(444, 27, 24), Slot::new(997, 22, 52), Slot::new(313, 18, 17),
-    Slot::new(678, 15, 36), Slot::new(4005, 37, 83), Slot::new(539, 20, 28), Slot::new(1872, 20, 94),
-    Slot::new(1262, 22, 65), Slot::new(1190, 9, 61), Slot::new(2503, 27, 16), Slot::new(2956, 23, 32),
-    Slot::new(2066, 24, 1), Slot::new(598, 20, 31), Slot::new(742, 23, 39), Slot::new(6, 12, 1),
-    Slot::new(3019, 26, 34), Slot::new(3458, 40, 47), Slot::new(2790, 36, 26), Slot::new(3184, 38, 39),
-    Slot::new(2217, 29, 6), Slot::new(2674, 35, 22), Slot::new(3706, 33, 54), Slot::new(1515, 16, 79),
-    Slot::new(4346, 56, 93), Slot::new(4403, 42, 94), Slot::new(3395, 30, 45), Slot::new(83, 13, 5),
-    Slot::new(814, 19, 42), Slot::new(578, 19, 30), Slot::new(1200, 19, 62), Slot::new(115, 21, 7),
-    Slot::new(2531, 30, 17), Slot::new(879, 16, 46), Slot::new(4255, 43, 91), Slot::new(3106, 40, 37),
-    Slot::new(1098, 18, 57), Slot::new(1333, 13, 68), Slot::new(1177, 12, 60), Slot::new(896, 25, 47),
-    Slot::new(2351, 33, 11), Slot::new(2980, 38, 33), Slot::new(3046, 28, 35), Slot::new(2385, 32, 12),
-    Slot::new(2589, 26, 19), Slot::new(628, 23, 33), Slot::new(1727, 14, 88), Slot::new(4538, 48, 97),
-    Slot::new(2616, 27, 20), Slot::new(1920, 20, 96), Slot::new(227, 20, 12), Slot::new(1347, 18, 69),
-    Slot::new(2281, 35, 9), Slot::new(362, 15, 20), Slot::new(2750, 39, 25), Slot::new(472, 27, 25),
-    Slot::new(2948, 7, 31), Slot::new(1137, 39, 59), Slot::new(4587, 47, 98), Slot::new(1285, 25, 66),
-    Slot::new(2091, 29, 2), Slot::new(1532, 12, 80), Slot::new(3879, 54, 59), Slot::new(720, 21, 38),
-    Slot::new(958, 15, 50), Slot::new(766, 17, 40), Slot::new(4712, 42, 101), Slot::new(58, 24, 4),
-    Slot::new(1117, 19, 58), Slot::new(525, 13, 27), Slot::new(4635, 36, 99), Slot::new(1557, 26, 82),
-    Slot::new(1584, 22, 83), Slot::new(2247, 33, 7), Slot::new(1656, 30, 86), Slot::new(3366, 28, 44),
-    Slot::new(1379, 21, 71), Slot::new(1020, 18, 53), Slot::new(1366, 12, 70), Slot::new(2916, 31, 30),
-    Slot::new(1968, 25, 98), Slot::new(1687, 39, 87), Slot::new(2317, 33, 10), Slot::new(1236, 25, 64),
-    Slot::new(1626, 29, 85), Slot::new(500, 24, 26), Slot::new(19, 17, 2), Slot::new(1837, 34, 93),
-    Slot::new(1078, 19, 56), Slot::new(1311, 21, 67), Slot::new(2446, 26, 14), Slot::new(1941, 26, 97),
-    Slot::new(3075, 30, 36), Slot::new(1441, 18, 74), Slot::new(4077, 48, 85), Slot::new(974, 22, 51),
-    Slot::new(4299, 46, 92), Slot::new(205, 21, 11), Slot::new(560, 17, 29), Slot::new(652, 11, 34),
-    Slot::new(3565, 30, 50), Slot::new(2562, 26, 18), Slot::new(1220, 15, 63), Slot::new(3775, 34, 56),
-    Slot::new(1421, 19, 73), Slot::new(664, 13, 35), Slot::new(834, 14, 43), Slot::new(4126, 36, 88),
-    Slot::new(2644, 29, 21), Slot::new(934, 23, 49), Slot::new(4672, 39, 100), Slot::new(619, 8, 32),
-    Slot::new(37, 20, 3), Slot::new(2853, 32, 28), Slot::new(97, 17, 6), Slot::new(1058, 19, 55),
-    Slot::new(922, 11, 48), Slot::new(3499, 26, 48), Slot::new(2121, 32, 3), Slot::new(378, 17, 21),
-    Slot::new(3934, 31, 60), Slot::new(3596, 37, 51), Slot::new(1893, 26, 95), Slot::new(3301, 34, 42),
-    Slot::new(3256, 44, 41), Slot::new(4163, 41, 89), Slot::new(159, 23, 9), Slot::new(3526, 38, 49),
-    Slot::new(2009, 17, 100), Slot::new(396, 23, 22), Slot::new(4446, 48, 95), Slot::new(332, 14, 18),
-    Slot::new(1501, 13, 78), Slot::new(1762, 27, 90), Slot::new(3672, 33, 53), Slot::new(264, 14, 14),
-    Slot::new(863, 15, 45), Slot::new(3147, 36, 38), Slot::new(0, 5, 0), Slot::new(1790, 21, 91),
-    Slot::new(3223, 32, 40), Slot::new(297, 15, 16), Slot::new(1812, 24, 92), Slot::new(3426, 31, 46),
-    Slot::new(4495, 42, 96), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
+    Slot::new(648, 25, 35), Slot::new(3694, 34, 53), Slot::new(1428, 15, 74), Slot::new(2840, 29, 27),
+    Slot::new(2427, 29, 14), Slot::new(3920, 38, 80), Slot::new(1414, 13, 73), Slot::new(1561, 18, 82),
+    Slot::new(803, 13, 42), Slot::new(993, 18, 52), Slot::new(1948, 14, 97), Slot::new(3798, 34, 56),
+    Slot::new(3764, 33, 55), Slot::new(1981, 20, 99), Slot::new(1696, 19, 87), Slot::new(325, 14, 18),
+    Slot::new(2781, 25, 25), Slot::new(3290, 29, 41), Slot::new(1355, 19, 70), Slot::new(3997, 33, 82),
+    Slot::new(2145, 25, 5), Slot::new(257, 17, 14), Slot::new(2108, 36, 4), Slot::new(1499, 11, 79),
+    Slot::new(1444, 10, 75), Slot::new(226, 15, 12), Slot::new(3588, 37, 50), Slot::new(161, 21, 9),
+    Slot::new(2372, 27, 12), Slot::new(4159, 49, 88), Slot::new(2664, 39, 22), Slot::new(738, 29, 39),
+    Slot::new(2002, 17, 0), Slot::new(398, 27, 22), Slot::new(951, 22, 50), Slot::new(291, 18, 16),
+    Slot::new(632, 15, 34), Slot::new(3959, 37, 81), Slot::new(493, 20, 26), Slot::new(1826, 20, 92),
+    Slot::new(1216, 22, 63), Slot::new(1144, 9, 59), Slot::new(2457, 27, 15), Slot::new(2910, 23, 30),
+    Slot::new(2020, 24, 1), Slot::new(552, 20, 29), Slot::new(696, 23, 37), Slot::new(6, 12, 1),
+    Slot::new(2973, 26, 32), Slot::new(3412, 40, 45), Slot::new(2744, 36, 24), Slot::new(3138, 38, 37),
+    Slot::new(2171, 29, 6), Slot::new(2628, 35, 21), Slot::new(3660, 33, 52), Slot::new(1469, 16, 77),
+    Slot::new(4300, 56, 91), Slot::new(4357, 42, 92), Slot::new(3349, 30, 43), Slot::new(83, 13, 5),
+    Slot::new(768, 19, 40), Slot::new(532, 19, 28), Slot::new(1154, 19, 60), Slot::new(115, 21, 7),
+    Slot::new(2485, 30, 16), Slot::new(833, 16, 44), Slot::new(4209, 43, 89), Slot::new(3060, 40, 35),
+    Slot::new(1052, 18, 55), Slot::new(1287, 13, 66), Slot::new(1131, 12, 58), Slot::new(850, 25, 45),
+    Slot::new(2305, 33, 10), Slot::new(2934, 38, 31), Slot::new(3000, 28, 33), Slot::new(2339, 32, 11),
+    Slot::new(2543, 26, 18), Slot::new(582, 23, 31), Slot::new(1681, 14, 86), Slot::new(4492, 48, 95),
+    Slot::new(2570, 27, 19), Slot::new(1874, 20, 94), Slot::new(205, 20, 11), Slot::new(1301, 18, 67),
+    Slot::new(2235, 35, 8), Slot::new(340, 15, 19), Slot::new(2704, 39, 23), Slot::new(426, 27, 23),
+    Slot::new(2902, 7, 29), Slot::new(1091, 39, 57), Slot::new(4541, 47, 96), Slot::new(1239, 25, 64),
+    Slot::new(2045, 29, 2), Slot::new(1486, 12, 78), Slot::new(3833, 54, 57), Slot::new(674, 21, 36),
+    Slot::new(912, 15, 48), Slot::new(720, 17, 38), Slot::new(4666, 42, 99), Slot::new(58, 24, 4),
+    Slot::new(1071, 19, 56), Slot::new(479, 13, 25), Slot::new(4589, 36, 97), Slot::new(1511, 26, 80),
+    Slot::new(1538, 22, 81), Slot::new(2201, 33, 7), Slot::new(1610, 30, 84), Slot::new(3320, 28, 42),
+    Slot::new(1333, 21, 69), Slot::new(974, 18, 51), Slot::new(1320, 12, 68), Slot::new(2870, 31, 28),
+    Slot::new(1922, 25, 96), Slot::new(1641, 39, 85), Slot::new(2271, 33, 9), Slot::new(1190, 25, 62),
+    Slot::new(1580, 29, 83), Slot::new(454, 24, 24), Slot::new(19, 17, 2), Slot::new(1791, 34, 91),
+    Slot::new(1032, 19, 54), Slot::new(1265, 21, 65), Slot::new(2400, 26, 13), Slot::new(1895, 26, 95),
+    Slot::new(3029, 30, 34), Slot::new(1395, 18, 72), Slot::new(4031, 48, 83), Slot::new(928, 22, 49),
+    Slot::new(4253, 46, 90), Slot::new(183, 21, 10), Slot::new(514, 17, 27), Slot::new(606, 11, 32),
+    Slot::new(3519, 30, 48), Slot::new(2516, 26, 17), Slot::new(1174, 15, 61), Slot::new(3729, 34, 54),
+    Slot::new(1375, 19, 71), Slot::new(618, 13, 33), Slot::new(788, 14, 41), Slot::new(4080, 36, 86),
+    Slot::new(2598, 29, 20), Slot::new(888, 23, 47), Slot::new(4626, 39, 98), Slot::new(573, 8, 30),
+    Slot::new(37, 20, 3), Slot::new(2807, 32, 26), Slot::new(97, 17, 6), Slot::new(1012, 19, 53),
+    Slot::new(876, 11, 46), Slot::new(3453, 26, 46), Slot::new(2075, 32, 3), Slot::new(356, 17, 20),
+    Slot::new(3888, 31, 58), Slot::new(3550, 37, 49), Slot::new(1847, 26, 93), Slot::new(3255, 34, 40),
+    Slot::new(3210, 44, 39), Slot::new(4117, 41, 87), Slot::new(137, 23, 8), Slot::new(3480, 38, 47),
+    Slot::new(1963, 17, 98), Slot::new(374, 23, 21), Slot::new(4400, 48, 93), Slot::new(310, 14, 17),
+    Slot::new(1455, 13, 76), Slot::new(1716, 27, 88), Slot::new(3626, 33, 51), Slot::new(242, 14, 13),
+    Slot::new(817, 15, 43), Slot::new(3101, 36, 36), Slot::new(0, 5, 0), Slot::new(1744, 21, 89),
+    Slot::new(3177, 32, 38), Slot::new(275, 15, 15), Slot::new(1766, 24, 90), Slot::new(3380, 31, 44),
+    Slot::new(4449, 42, 94), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
     Slot::new(0, 5, 0), Slot::new(0, 5, 0), Slot::new(0, 5, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -807,9 +955,9 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     112, 0, 0, 110, 0, 16, 116, 14, 115, 148, 0, 15, 0, 141, 114, 57, 163, 0, 2, 75, 0, 91, 0, 140,
 ];
 static ALIAS_ROWS: [u16; 77] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 24, 25, 26, 27, 28, 29, 30, 31, 32,
-    33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58, 59, 60,
-    82, 83, 84, 85, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99, 100, 101,
+    0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
+    31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,
+    80, 81, 82, 83, 86, 87, 88, 89, 90, 91, 92, 93, 94, 95, 96, 97, 98, 99,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 1, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -817,14 +965,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_client",
     source: "nats-py 2.16.0 nats/errors.py, js/errors.py, aio/errors.py, protocol/parser.py, micro/request.py",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

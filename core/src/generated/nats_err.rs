@@ -6,6 +6,9 @@
 //! or decode the whole line with [`wire::nats::line`](crate::wire::nats::line). After most of these errors
 //! the server closes the connection without saying so; [`Row::closes`](crate::Row::closes) identifies them.
 //!
+//! An error describes only the operation that the server rejected. If the connection closes, other requests in
+//! flight are in doubt, so state the fact `several_steps` unless you know which operation it was.
+//!
 //! If the connection closes, clients restore their subscriptions when they reconnect. An error about a
 //! subscription ends only that subscription.
 
@@ -13,122 +16,120 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `Authorization Violation`: the server rejected or revoked the credentials; correct the credentials, and verify the outcome of any in-flight requests.
-pub const AUTHORIZATION_VIOLATION: i32 = 1;
+pub const AUTHORIZATION_VIOLATION: Code = Code::new(DOMAIN, 1);
 /// `Authentication Timeout`: the client did not authenticate in time; reconnect and authenticate immediately.
-pub const AUTHENTICATION_TIMEOUT: i32 = 2;
+pub const AUTHENTICATION_TIMEOUT: Code = Code::new(DOMAIN, 2);
 /// `User Authentication Expired`: the user's credentials expired; reconnect once with new credentials, stop if they expire again, and verify the outcome of any in-flight requests.
-pub const USER_AUTHENTICATION_EXPIRED: i32 = 3;
+pub const USER_AUTHENTICATION_EXPIRED: Code = Code::new(DOMAIN, 3);
 /// `Account Authentication Expired`: the account's credentials expired; have an operator renew them, and verify the outcome of any in-flight requests.
-pub const ACCOUNT_AUTHENTICATION_EXPIRED: i32 = 4;
+pub const ACCOUNT_AUTHENTICATION_EXPIRED: Code = Code::new(DOMAIN, 4);
 /// `User Authentication Revoked`: the user's credentials were revoked; obtain new credentials, and verify the outcome of any in-flight requests.
-pub const USER_AUTHENTICATION_REVOKED: i32 = 5;
+pub const USER_AUTHENTICATION_REVOKED: Code = Code::new(DOMAIN, 5);
 /// `maximum connections exceeded`: the server has reached `max\_connections`; retry later or connect to another server, and verify the outcome of any in-flight requests.
-pub const MAXIMUM_CONNECTIONS_EXCEEDED: i32 = 6;
+pub const MAXIMUM_CONNECTIONS_EXCEEDED: Code = Code::new(DOMAIN, 6);
 /// `maximum account active connections exceeded`: the account has reached its connection limit; retry later or raise the limit, and verify the outcome of any in-flight requests.
-pub const MAXIMUM_ACCOUNT_ACTIVE_CONNECTIONS_EXCEEDED: i32 = 7;
+pub const MAXIMUM_ACCOUNT_ACTIVE_CONNECTIONS_EXCEEDED: Code = Code::new(DOMAIN, 7);
 /// `Connection throttling is active. Please try again later.`: new TLS connections exceed the server's `connection\_rate\_limit`; try connecting again later.
-pub const CONNECTION_THROTTLING_IS_ACTIVE_PLEASE_TRY_AGAIN_LATER: i32 = 8;
+pub const CONNECTION_THROTTLING_IS_ACTIVE_PLEASE_TRY_AGAIN_LATER: Code = Code::new(DOMAIN, 8);
 /// `Failed Account Registration`: the server could not bind the client to its account; have an operator check the account.
-pub const FAILED_ACCOUNT_REGISTRATION: i32 = 9;
+pub const FAILED_ACCOUNT_REGISTRATION: Code = Code::new(DOMAIN, 9);
 /// `Secure Connection - TLS Required`: the server requires TLS and closes the connection, often before the client receives this error; enable TLS.
-pub const SECURE_CONNECTION_TLS_REQUIRED: i32 = 10;
+pub const SECURE_CONNECTION_TLS_REQUIRED: Code = Code::new(DOMAIN, 10);
 /// `Stale Connection`: the client left too many pings unanswered; reconnect, and verify the outcome of any in-flight requests.
-pub const STALE_CONNECTION: i32 = 11;
+pub const STALE_CONNECTION: Code = Code::new(DOMAIN, 11);
 /// `maximum subscriptions exceeded`: the connection has reached its subscription limit; unsubscribe from other subjects or raise the limit.
-pub const MAXIMUM_SUBSCRIPTIONS_EXCEEDED: i32 = 12;
+pub const MAXIMUM_SUBSCRIPTIONS_EXCEEDED: Code = Code::new(DOMAIN, 12);
 /// `Maximum Payload Violation`: the message exceeds `max\_payload` and was not delivered; split the message or reduce its size.
-pub const MAXIMUM_PAYLOAD_VIOLATION: i32 = 13;
+pub const MAXIMUM_PAYLOAD_VIOLATION: Code = Code::new(DOMAIN, 13);
 /// `maximum control line exceeded`: the protocol line is too long and was rejected; use shorter subjects.
-pub const MAXIMUM_CONTROL_LINE_EXCEEDED: i32 = 14;
+pub const MAXIMUM_CONTROL_LINE_EXCEEDED: Code = Code::new(DOMAIN, 14);
 /// `Unknown Protocol Operation`: the server could not parse the line and rejected it; check the client's protocol implementation.
-pub const UNKNOWN_PROTOCOL_OPERATION: i32 = 15;
+pub const UNKNOWN_PROTOCOL_OPERATION: Code = Code::new(DOMAIN, 15);
 /// `invalid client protocol`: the server does not support the protocol version in CONNECT; fix the client or upgrade the server.
-pub const INVALID_CLIENT_PROTOCOL: i32 = 16;
+pub const INVALID_CLIENT_PROTOCOL: Code = Code::new(DOMAIN, 16);
 /// `no responders requires headers support`: CONNECT sets `no\_responders` without `headers`; enable headers.
-pub const NO_RESPONDERS_REQUIRES_HEADERS_SUPPORT: i32 = 17;
+pub const NO_RESPONDERS_REQUIRES_HEADERS_SUPPORT: Code = Code::new(DOMAIN, 17);
 /// `Invalid Subject`: the subscription's subject is malformed; use a valid subject.
-pub const INVALID_SUBJECT: i32 = 18;
+pub const INVALID_SUBJECT: Code = Code::new(DOMAIN, 18);
 /// `Invalid Publish Subject`: the publish subject is malformed, but the message was still processed; use a valid subject.
-pub const INVALID_PUBLISH_SUBJECT: i32 = 19;
+pub const INVALID_PUBLISH_SUBJECT: Code = Code::new(DOMAIN, 19);
 /// `Permissions Violation for Publish to "{subject}"`: the publish was denied and dropped, so a request will simply time out; grant publish permission.
-pub const PERMISSIONS_VIOLATION_FOR_PUBLISH_TO_SUBJECT: i32 = 20;
+pub const PERMISSIONS_VIOLATION_FOR_PUBLISH_TO_SUBJECT: Code = Code::new(DOMAIN, 20);
 /// `Permissions Violation for Publish with Reply of "{reply}"`: the reply subject is not allowed, so the message was dropped; grant permission or use another inbox.
-pub const PERMISSIONS_VIOLATION_FOR_PUBLISH_WITH_REPLY_OF_REPLY: i32 = 21;
+pub const PERMISSIONS_VIOLATION_FOR_PUBLISH_WITH_REPLY_OF_REPLY: Code = Code::new(DOMAIN, 21);
 /// `Permissions Violation for Subscription to "{subject}"`: the subscription was denied; grant permission, then subscribe again.
-pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT: i32 = 22;
+pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT: Code = Code::new(DOMAIN, 22);
 /// `Permissions Violation for Subscription to "{subject}" using queue "{queue}"`: the queue subscription was denied; grant permission for the subject and queue.
-pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_USING_QUEUE_QUEUE: i32 = 23;
+pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_USING_QUEUE_QUEUE: Code = Code::new(DOMAIN, 23);
 /// `Permissions Violation for Subscription to "{subject}", too many tokens`: the subscription was rejected because its subject has too many tokens; shorten the subject.
-pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_TOO_MANY_TOKENS: i32 = 24;
+pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_TOO_MANY_TOKENS: Code = Code::new(DOMAIN, 24);
 /// `Permissions Violation for Subscription to "{subject}" (sid "{sid}")`: an active subscription lost its permission and was removed; restore the permission, then subscribe again.
-pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_SID_SID: i32 = 25;
+pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_SID_SID: Code = Code::new(DOMAIN, 25);
 /// `Permissions Violation for Subscription to "{subject}" using queue "{queue}" (sid "{sid}")`: an active queue subscription lost its permission and was removed; restore the permission, then subscribe again.
-pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_USING_QUEUE_QUEUE_SID_SID: i32 = 26;
+pub const PERMISSIONS_VIOLATION_FOR_SUBSCRIPTION_TO_SUBJECT_USING_QUEUE_QUEUE_SID_SID: Code = Code::new(DOMAIN, 26);
 /// `attempted to connect to route port`: the client connected to the cluster port; use the client port.
-pub const ATTEMPTED_TO_CONNECT_TO_ROUTE_PORT: i32 = 27;
+pub const ATTEMPTED_TO_CONNECT_TO_ROUTE_PORT: Code = Code::new(DOMAIN, 27);
 /// `attempted to connect to leaf node port`: the client connected to the leaf node port; use the client port.
-pub const ATTEMPTED_TO_CONNECT_TO_LEAF_NODE_PORT: i32 = 28;
+pub const ATTEMPTED_TO_CONNECT_TO_LEAF_NODE_PORT: Code = Code::new(DOMAIN, 28);
 /// `attempted to connect to gateway port`: a client or route connected to the gateway port; use the client or cluster port.
-pub const ATTEMPTED_TO_CONNECT_TO_GATEWAY_PORT: i32 = 29;
+pub const ATTEMPTED_TO_CONNECT_TO_GATEWAY_PORT: Code = Code::new(DOMAIN, 29);
 /// `Invalid Subscription`: a route or leaf node subscription could not be added; check the servers at both ends.
-pub const INVALID_SUBSCRIPTION: i32 = 30;
+pub const INVALID_SUBSCRIPTION: Code = Code::new(DOMAIN, 30);
 /// `cluster name cannot contain spaces`: a leaf node's cluster name contains a space; rename the cluster.
-pub const CLUSTER_NAME_CANNOT_CONTAIN_SPACES: i32 = 31;
+pub const CLUSTER_NAME_CANNOT_CONTAIN_SPACES: Code = Code::new(DOMAIN, 31);
 /// `remote leafnode has same cluster name`: both sides of a leaf node connection have the same cluster name; rename one of the clusters.
-pub const REMOTE_LEAFNODE_HAS_SAME_CLUSTER_NAME: i32 = 32;
+pub const REMOTE_LEAFNODE_HAS_SAME_CLUSTER_NAME: Code = Code::new(DOMAIN, 32);
 /// `Duplicate Remote LeafNode Connection`: another leaf node connection with the same server name replaced this one; use a unique `server\_name`, or remove the duplicate remote.
-pub const DUPLICATE_REMOTE_LEAF_NODE_CONNECTION: i32 = 33;
+pub const DUPLICATE_REMOTE_LEAF_NODE_CONNECTION: Code = Code::new(DOMAIN, 33);
 /// `connection rejected since minimum version required is "{version}"`: the leaf node server is older than the minimum required version; upgrade that server.
-pub const CONNECTION_REJECTED_SINCE_MINIMUM_VERSION_REQUIRED_IS_VERSION: i32 = 34;
+pub const CONNECTION_REJECTED_SINCE_MINIMUM_VERSION_REQUIRED_IS_VERSION: Code = Code::new(DOMAIN, 34);
 /// `Loop detected for leafnode account="{account}". Delaying attempt to reconnect for {duration}`: the leaf node connections form a loop, so reconnecting is delayed; break the loop.
-pub const LOOP_DETECTED_FOR_LEAFNODE_ACCOUNT_ACCOUNT_DELAYING_ATTEMPT_TO_RECONNECT_FOR_DURATION: i32 = 35;
+pub const LOOP_DETECTED_FOR_LEAFNODE_ACCOUNT_ACCOUNT_DELAYING_ATTEMPT_TO_RECONNECT_FOR_DURATION: Code = Code::new(DOMAIN, 35);
 /// `Rejecting connection from gateway "{name}" on the leafnode port`: a gateway connected to the leaf node port; use the gateway port.
-pub const REJECTING_CONNECTION_FROM_GATEWAY_NAME_ON_THE_LEAFNODE_PORT: i32 = 36;
+pub const REJECTING_CONNECTION_FROM_GATEWAY_NAME_ON_THE_LEAFNODE_PORT: Code = Code::new(DOMAIN, 36);
 /// `Rejecting connection from gateway "{name}" on the Route port`: a gateway connected to the route port; use the gateway port.
-pub const REJECTING_CONNECTION_FROM_GATEWAY_NAME_ON_THE_ROUTE_PORT: i32 = 37;
+pub const REJECTING_CONNECTION_FROM_GATEWAY_NAME_ON_THE_ROUTE_PORT: Code = Code::new(DOMAIN, 37);
 /// `Rejecting connection, cluster name "{name}" does not match "{name}"`: two servers have different cluster names; configure the same name.
-pub const REJECTING_CONNECTION_CLUSTER_NAME_NAME_DOES_NOT_MATCH_NAME: i32 = 38;
+pub const REJECTING_CONNECTION_CLUSTER_NAME_NAME_DOES_NOT_MATCH_NAME: Code = Code::new(DOMAIN, 38);
 /// `Unable to lookup account "{account}": {err}`: the server cannot look up an account named by a route; check the account and its resolver.
-pub const UNABLE_TO_LOOKUP_ACCOUNT_ACCOUNT_ERR: i32 = 39;
+pub const UNABLE_TO_LOOKUP_ACCOUNT_ACCOUNT_ERR: Code = Code::new(DOMAIN, 39);
 /// `No route for account "{account}"`: this server has no route for the account; configure a route for it.
-pub const NO_ROUTE_FOR_ACCOUNT_ACCOUNT: i32 = 40;
+pub const NO_ROUTE_FOR_ACCOUNT_ACCOUNT: Code = Code::new(DOMAIN, 40);
 /// `Route pool index should not be set but is set to {index}`: the peer set an unexpected route pool index; use matching versions and pool settings.
-pub const ROUTE_POOL_INDEX_SHOULD_NOT_BE_SET_BUT_IS_SET_TO_INDEX: i32 = 41;
+pub const ROUTE_POOL_INDEX_SHOULD_NOT_BE_SET_BUT_IS_SET_TO_INDEX: Code = Code::new(DOMAIN, 41);
 /// `Invalid route pool index: {index} - pool size is {size}`: the peer's route pool index is out of range; set the same pool size on both servers.
-pub const INVALID_ROUTE_POOL_INDEX_INDEX_POOL_SIZE_IS_SIZE: i32 = 42;
+pub const INVALID_ROUTE_POOL_INDEX_INDEX_POOL_SIZE_IS_SIZE: Code = Code::new(DOMAIN, 42);
 /// `unsupported route compression mode "{mode}"`: the peer requested an unknown compression mode; run the same version on both servers.
-pub const UNSUPPORTED_ROUTE_COMPRESSION_MODE_MODE: i32 = 43;
+pub const UNSUPPORTED_ROUTE_COMPRESSION_MODE_MODE: Code = Code::new(DOMAIN, 43);
 /// `Connection to gateway "{name}" rejected`: the gateway is not in the configured list; add it to the configuration.
-pub const CONNECTION_TO_GATEWAY_NAME_REJECTED: i32 = 44;
+pub const CONNECTION_TO_GATEWAY_NAME_REJECTED: Code = Code::new(DOMAIN, 44);
 /// `Attempt to connect to gateway "{name}" using wrong port`: an outbound gateway connected to the wrong port; use the gateway port.
-pub const ATTEMPT_TO_CONNECT_TO_GATEWAY_NAME_USING_WRONG_PORT: i32 = 45;
+pub const ATTEMPT_TO_CONNECT_TO_GATEWAY_NAME_USING_WRONG_PORT: Code = Code::new(DOMAIN, 45);
 /// `Connection from "{name}" rejected, wanted to connect to "{name}", this is "{name}"`: a gateway connected to the wrong cluster; fix its address.
-pub const CONNECTION_FROM_NAME_REJECTED_WANTED_TO_CONNECT_TO_NAME_THIS_IS_NAME: i32 = 46;
+pub const CONNECTION_FROM_NAME_REJECTED_WANTED_TO_CONNECT_TO_NAME_THIS_IS_NAME: Code = Code::new(DOMAIN, 46);
 /// `Account absent from receive-all-subscriptions-{cmd} command`: a gateway command has no account; run the same version on both servers.
-pub const ACCOUNT_ABSENT_FROM_RECEIVE_ALL_SUBSCRIPTIONS_CMD_COMMAND: i32 = 47;
+pub const ACCOUNT_ABSENT_FROM_RECEIVE_ALL_SUBSCRIPTIONS_CMD_COMMAND: Code = Code::new(DOMAIN, 47);
 /// `Stale Leaf Node Connection - Closing`: a leaf node's handshake stalled; wait for the remote server to reconnect.
-pub const STALE_LEAF_NODE_CONNECTION_CLOSING: i32 = 48;
+pub const STALE_LEAF_NODE_CONNECTION_CLOSING: Code = Code::new(DOMAIN, 48);
 /// `Parser Error`: an older server could not parse the line and rejected it; check the client's protocol implementation. No current release sends it.
-pub const PARSER_ERROR: i32 = 49;
+pub const PARSER_ERROR: Code = Code::new(DOMAIN, 49);
 /// `Authorization Timeout`: the client did not authenticate in time (reported by older servers); reconnect and authenticate immediately. No current release sends it.
-pub const AUTHORIZATION_TIMEOUT: i32 = 50;
+pub const AUTHORIZATION_TIMEOUT: Code = Code::new(DOMAIN, 50);
 /// `Slow Consumer`: the client read too slowly and lost messages (current servers just disconnect); process messages faster, and verify the outcome of any in-flight requests. No current release sends it.
-pub const SLOW_CONSUMER: i32 = 51;
+pub const SLOW_CONSUMER: Code = Code::new(DOMAIN, 51);
 /// `cluster name is reserved`: a leaf node's cluster name is reserved for internal use; rename the cluster.
-pub const CLUSTER_NAME_IS_RESERVED: i32 = 52;
+pub const CLUSTER_NAME_IS_RESERVED: Code = Code::new(DOMAIN, 52);
 /// `Rejecting connection, cluster name "{name}" is reserved`: the other server's cluster name is reserved for internal use; rename its cluster.
-pub const REJECTING_CONNECTION_CLUSTER_NAME_NAME_IS_RESERVED: i32 = 53;
+pub const REJECTING_CONNECTION_CLUSTER_NAME_NAME_IS_RESERVED: Code = Code::new(DOMAIN, 53);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_ERR;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -159,28 +160,121 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 53] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 24), TextRow::new(3, 0, 47), TextRow::new(4, 0, 75),
-    TextRow::new(5, 0, 106), TextRow::new(6, 0, 134), TextRow::new(7, 0, 163), TextRow::new(8, 0, 207),
-    TextRow::new(9, 0, 264), TextRow::new(10, 0, 292), TextRow::new(11, 0, 325), TextRow::new(12, 0, 342),
-    TextRow::new(13, 0, 373), TextRow::new(14, 0, 399), TextRow::new(15, 0, 429), TextRow::new(16, 0, 456),
-    TextRow::new(17, 0, 480), TextRow::new(18, 0, 519), TextRow::new(19, 0, 535), TextRow::new(20, 0, 559),
-    TextRow::new(21, 0, 608), TextRow::new(22, 0, 666), TextRow::new(23, 0, 720), TextRow::new(24, 0, 796),
-    TextRow::new(25, 0, 867), TextRow::new(26, 0, 935), TextRow::new(27, 0, 1025), TextRow::new(28, 0, 1060),
-    TextRow::new(29, 0, 1099), TextRow::new(30, 0, 1136), TextRow::new(31, 0, 1157), TextRow::new(32, 0, 1192),
-    TextRow::new(33, 0, 1230), TextRow::new(34, 0, 1267), TextRow::new(35, 0, 1333), TextRow::new(36, 0, 1426),
-    TextRow::new(37, 0, 1490), TextRow::new(38, 0, 1551), TextRow::new(39, 0, 1619), TextRow::new(40, 0, 1663),
-    TextRow::new(41, 0, 1696), TextRow::new(42, 0, 1753), TextRow::new(43, 0, 1809), TextRow::new(44, 0, 1853),
-    TextRow::new(45, 0, 1893), TextRow::new(46, 0, 1949), TextRow::new(47, 0, 2032), TextRow::new(48, 0, 2092),
-    TextRow::new(49, 0, 2129), TextRow::new(50, 0, 2142), TextRow::new(51, 0, 2164), TextRow::new(52, 0, 2178),
-    TextRow::new(53, 0, 2203),
+static EDGES: [Edge; 78] = [
+    Edge::new(110, 1, 44, 65535, 4), Edge::new(111, 12, 14, 65535, 14), Edge::new(117, 3, 5, 1, 255),
+    Edge::new(101, 54, 55, 65535, 2), Edge::new(97, 47, 48, 30, 255), Edge::new(108, 61, 63, 45, 255),
+    Edge::new(115, 33, 35, 21, 255), Edge::new(32, 56, 57, 39, 255), Edge::new(116, 21, 24, 65535, 12),
+    Edge::new(101, 61, 62, 44, 255), Edge::new(32, 6, 7, 2, 255), Edge::new(116, 14, 15, 7, 255),
+    Edge::new(116, 39, 41, 25, 255), Edge::new(106, 33, 34, 20, 255), Edge::new(108, 17, 18, 65535, 13),
+    Edge::new(111, 17, 21, 65535, 11), Edge::new(103, 8, 9, 3, 255), Edge::new(102, 1, 28, 16, 255),
+    Edge::new(99, 37, 39, 65535, 11), Edge::new(107, 68, 70, 49, 255), Edge::new(108, 1, 36, 22, 255),
+    Edge::new(118, 14, 16, 8, 255), Edge::new(105, 18, 20, 10, 255), Edge::new(100, 1, 27, 15, 255),
+    Edge::new(102, 21, 22, 11, 255), Edge::new(116, 50, 51, 31, 255), Edge::new(101, 12, 13, 6, 255),
+    Edge::new(101, 6, 8, 65535, 24), Edge::new(98, 3, 4, 0, 255), Edge::new(105, 1, 29, 65535, 8),
+    Edge::new(44, 56, 58, 41, 255), Edge::new(109, 1, 37, 65535, 8), Edge::new(101, 44, 45, 28, 255),
+    Edge::new(101, 47, 49, 65535, 26), Edge::new(116, 61, 64, 65535, 6), Edge::new(99, 29, 30, 17, 255),
+    Edge::new(111, 44, 46, 29, 255), Edge::new(0, 0, 1, 65535, 0), Edge::new(108, 64, 66, 47, 255),
+    Edge::new(114, 21, 23, 12, 255), Edge::new(101, 72, 73, 51, 255), Edge::new(119, 50, 52, 32, 255),
+    Edge::new(97, 68, 69, 48, 255), Edge::new(106, 55, 56, 65535, 20), Edge::new(111, 54, 60, 43, 255),
+    Edge::new(117, 2, 12, 65535, 4), Edge::new(112, 37, 42, 26, 255), Edge::new(111, 24, 26, 14, 255),
+    Edge::new(114, 8, 11, 5, 255), Edge::new(109, 55, 59, 42, 255), Edge::new(115, 1, 61, 65535, 1),
+    Edge::new(104, 24, 25, 13, 255), Edge::new(108, 8, 10, 4, 255), Edge::new(97, 1, 2, 65535, 1),
+    Edge::new(112, 49, 50, 65535, 34), Edge::new(115, 37, 43, 27, 255), Edge::new(115, 68, 71, 50, 255),
+    Edge::new(99, 18, 19, 9, 255), Edge::new(115, 49, 53, 37, 255), Edge::new(114, 1, 54, 65535, 1),
+    Edge::new(117, 1, 67, 65535, 1), Edge::new(114, 29, 32, 19, 255), Edge::new(99, 2, 3, 65535, 9),
+    Edge::new(97, 37, 38, 23, 255), Edge::new(110, 39, 40, 24, 255), Edge::new(99, 64, 65, 46, 255),
+    Edge::new(115, 67, 72, 65535, 20), Edge::new(114, 72, 74, 52, 255), Edge::new(99, 1, 17, 65535, 1),
+    Edge::new(112, 1, 47, 65535, 1), Edge::new(112, 29, 31, 18, 255), Edge::new(110, 67, 68, 65535, 2),
+    Edge::new(115, 29, 33, 65535, 11), Edge::new(116, 2, 6, 65535, 7), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
+    Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    37, 0, 65517, 65535, 65530, 25, 0, 7, 65515, 19, 4, 14, 0, 0, 65531, 0, 17, 0, 65531, 65498, 37, 0, 21, 5, 47, 0,
+    65533, 65526, 65533, 3, 0, 0, 0, 0, 22, 43, 1, 65509, 24, 58, 65520, 0, 65522, 1, 0, 53, 10, 0, 52, 56, 0, 60, 17,
+    0, 0, 17, 44, 65517, 11, 65534, 40, 0, 0, 69,
+];
+static WORDED_ROWS: [Rule; 53] = [
+    Rule::new(47, 0, 0, 2, 65535), Rule::new(4, 0, 56, 1, 65535), Rule::new(45, 0, 87, 2, 65535),
+    Rule::new(29, 0, 138, 1, 65535), Rule::new(28, 0, 175, 1, 65535), Rule::new(27, 0, 214, 1, 65535),
+    Rule::new(2, 0, 249, 1, 65535), Rule::new(50, 0, 272, 1, 65535), Rule::new(1, 0, 294, 1, 65535),
+    Rule::new(31, 0, 318, 1, 65535), Rule::new(52, 0, 353, 1, 65535), Rule::new(46, 0, 378, 4, 65535),
+    Rule::new(34, 0, 446, 2, 65535), Rule::new(8, 0, 504, 1, 65535), Rule::new(44, 0, 561, 2, 65535),
+    Rule::new(33, 0, 596, 1, 65535), Rule::new(9, 0, 633, 1, 65535), Rule::new(16, 0, 661, 1, 65535),
+    Rule::new(19, 0, 685, 1, 65535), Rule::new(42, 0, 709, 3, 65535), Rule::new(18, 0, 754, 1, 65535),
+    Rule::new(30, 0, 770, 1, 65535), Rule::new(35, 0, 791, 3, 65535), Rule::new(7, 0, 867, 1, 65535),
+    Rule::new(6, 0, 911, 1, 65535), Rule::new(14, 0, 940, 1, 65535), Rule::new(13, 0, 970, 1, 65535),
+    Rule::new(12, 0, 996, 1, 65535), Rule::new(17, 0, 1027, 1, 65535), Rule::new(40, 0, 1066, 2, 65535),
+    Rule::new(49, 0, 1091, 1, 65535), Rule::new(20, 0, 1104, 2, 65535), Rule::new(21, 0, 1145, 2, 65535),
+    Rule::new(22, 0, 1197, 2, 65535), Rule::new(25, 0, 1243, 3, 33), Rule::new(23, 0, 1299, 3, 34),
+    Rule::new(24, 0, 1361, 2, 35), Rule::new(26, 0, 1424, 4, 36), Rule::new(37, 0, 1496, 2, 65535),
+    Rule::new(36, 0, 1552, 2, 38), Rule::new(53, 0, 1611, 2, 65535), Rule::new(38, 0, 1662, 3, 40),
+    Rule::new(32, 0, 1720, 1, 65535), Rule::new(41, 0, 1758, 2, 65535), Rule::new(10, 0, 1809, 1, 65535),
+    Rule::new(51, 0, 1842, 1, 65535), Rule::new(11, 0, 1856, 1, 65535), Rule::new(48, 0, 1873, 1, 65535),
+    Rule::new(39, 0, 1910, 3, 65535), Rule::new(15, 0, 1942, 1, 65535), Rule::new(43, 0, 1969, 2, 65535),
+    Rule::new(3, 0, 2008, 1, 65535), Rule::new(5, 0, 2036, 1, 65535),
+];
+static WORDINGS: [u8; 2064] = *b"\
+\x2eAccount absent from receive-all-subscriptions-\x08 command\
+\x1eAccount Authentication Expired\
+\x1fAttempt to connect to gateway \"\x12\" using wrong port\
+\x24attempted to connect to gateway port\
+\x26attempted to connect to leaf node port\
+\x22attempted to connect to route port\
+\x16Authentication Timeout\
+\x15Authorization Timeout\
+\x17Authorization Violation\
+\x22cluster name cannot contain spaces\
+\x18cluster name is reserved\
+\x11Connection from \"\x22\" rejected, wanted to connect to \"\x0c\", this is \"\x01\"\
+\x37connection rejected since minimum version required is \"\x01\"\
+\x38Connection throttling is active. Please try again later.\
+\x17Connection to gateway \"\x0a\" rejected\
+\x24Duplicate Remote LeafNode Connection\
+\x1bFailed Account Registration\
+\x17invalid client protocol\
+\x17Invalid Publish Subject\
+\x1aInvalid route pool index: \x10 - pool size is \x00\
+\x0fInvalid Subject\
+\x14Invalid Subscription\
+\x24Loop detected for leafnode account=\"\x25\". Delaying attempt to reconnect for \x00\
+\x2bmaximum account active connections exceeded\
+\x1cmaximum connections exceeded\
+\x1dmaximum control line exceeded\
+\x19Maximum Payload Violation\
+\x1emaximum subscriptions exceeded\
+\x26no responders requires headers support\
+\x16No route for account \"\x01\"\
+\x0cParser Error\
+\x26Permissions Violation for Publish to \"\x01\"\
+\x31Permissions Violation for Publish with Reply of \"\x01\"\
+\x2bPermissions Violation for Subscription to \"\x01\"\
+\x2bPermissions Violation for Subscription to \"\x08\" (sid \"\x02\")\
+\x2bPermissions Violation for Subscription to \"\x0f\" using queue \"\x01\"\
+\x2bPermissions Violation for Subscription to \"\x12\", too many tokens\
+\x2bPermissions Violation for Subscription to \"\x0f\" using queue \"\x08\" (sid \"\x02\")\
+\x23Rejecting connection from gateway \"\x13\" on the Route port\
+\x23Rejecting connection from gateway \"\x16\" on the leafnode port\
+\x24Rejecting connection, cluster name \"\x0d\" is reserved\
+\x24Rejecting connection, cluster name \"\x12\" does not match \"\x01\"\
+\x25remote leafnode has same cluster name\
+\x31Route pool index should not be set but is set to \x00\
+\x20Secure Connection - TLS Required\
+\x0dSlow Consumer\
+\x10Stale Connection\
+\x24Stale Leaf Node Connection - Closing\
+\x1aUnable to lookup account \"\x03\": \x00\
+\x1aUnknown Protocol Operation\
+\x24unsupported route compression mode \"\x01\"\
+\x1bUser Authentication Expired\
+\x1bUser Authentication Revoked\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 53] = [
-    Meta::new(1, 0x33a708, 0, 0, 17, 13, 1),
+    Meta::new(1, 0x33a708, 0, 0, 16, 13, 1),
     Meta::new(2, 0x339408, 0, 0, 0, 13, 1),
     Meta::new(3, 0x33a408, 0, 0, 0, 13, 1),
     Meta::new(4, 0x33a708, 0, 0, 0, 13, 1),
@@ -323,6 +417,7 @@ ErrClusterNameReserved\0\
 static ALIASES_AT: [u32; 23] = [
     0, 18, 33, 60, 95, 122, 144, 173, 190, 205, 223, 253, 274, 305, 326, 356, 389, 428, 452, 482, 516, 546, 569,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the server rejected or revoked the credentials; correct the credentials, and verify the outcome of any in-flight requests\0\
 the client did not authenticate in time; reconnect and authenticate immediately\0\
@@ -419,14 +514,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_err",
     source: "nats-io/nats-server 1787eee03 (2.15.0-dev) server/errors.go, client.go, leafnode.go, route.go, gateway.go",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_client::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -10,84 +10,82 @@
 //! Whatever the code, a handler ran, so the request may have been applied. The connection stays open, and the
 //! caller loses nothing.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `VALIDATION_ERROR`: the service rejected the input; see the error message for details.
-pub const VALIDATION_ERROR: i32 = 1;
+pub const VALIDATION_ERROR: Code = Code::new(DOMAIN, 1);
 /// `UNAUTHORIZED`: the service requires authentication; pass credentials.
-pub const UNAUTHORIZED: i32 = 2;
+pub const UNAUTHORIZED: Code = Code::new(DOMAIN, 2);
 /// `RATE_LIMITED`: the service is rate limiting requests; slow down, and verify any write before retrying.
-pub const RATE_LIMITED: i32 = 3;
+pub const RATE_LIMITED: Code = Code::new(DOMAIN, 3);
 /// `INTERNAL_ERROR`: the handler failed and may have had side effects; verify any write before retrying.
-pub const INTERNAL_ERROR: i32 = 4;
+pub const INTERNAL_ERROR: Code = Code::new(DOMAIN, 4);
 /// `BUSINESS_LOGIC_ERROR`: the handler rejected the request because of a business rule; see the error message for details, and verify any write before retrying.
-pub const BUSINESS_LOGIC_ERROR: i32 = 5;
+pub const BUSINESS_LOGIC_ERROR: Code = Code::new(DOMAIN, 5);
 /// `ErrRespond`: the service could not send its reply, though the work may have completed; expect the caller to time out.
-pub const ERR_RESPOND: i32 = 6;
+pub const ERR_RESPOND: Code = Code::new(DOMAIN, 6);
 /// `ErrMarshalResponse`: the service could not encode its reply, so the caller will time out; make the handler return a value that can be encoded.
-pub const ERR_MARSHAL_RESPONSE: i32 = 7;
+pub const ERR_MARSHAL_RESPONSE: Code = Code::new(DOMAIN, 7);
 /// `ErrArgRequired`: the error reply has no code or description, so it was not sent; set both in the handler.
-pub const ERR_ARG_REQUIRED: i32 = 8;
+pub const ERR_ARG_REQUIRED: Code = Code::new(DOMAIN, 8);
 /// `ErrConfigValidation`: the service did not start because its name, version, subject or queue is invalid; fix its configuration.
-pub const ERR_CONFIG_VALIDATION: i32 = 9;
+pub const ERR_CONFIG_VALIDATION: Code = Code::new(DOMAIN, 9);
 /// `ErrVerbNotSupported`: the control verb is unknown; use PING, INFO or STATS.
-pub const ERR_VERB_NOT_SUPPORTED: i32 = 10;
+pub const ERR_VERB_NOT_SUPPORTED: Code = Code::new(DOMAIN, 10);
 /// `ErrServiceNameRequired`: a service ID was specified without a name; add the name.
-pub const ERR_SERVICE_NAME_REQUIRED: i32 = 11;
+pub const ERR_SERVICE_NAME_REQUIRED: Code = Code::new(DOMAIN, 11);
 /// `micro_ErrorOutOfMemory`: the service library ran out of memory; free memory, and check what the handler did.
-pub const MICRO_ERROR_OUT_OF_MEMORY: i32 = 12;
+pub const MICRO_ERROR_OUT_OF_MEMORY: Code = Code::new(DOMAIN, 12);
 /// `micro_ErrorInvalidArg`: an argument to the service library is invalid; check the arguments.
-pub const MICRO_ERROR_INVALID_ARG: i32 = 13;
+pub const MICRO_ERROR_INVALID_ARG: Code = Code::new(DOMAIN, 13);
 /// `400`: the service returned its own code 400 (Bad Request in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_400: i32 = 400;
+pub const CODE_400: Code = Code::new(DOMAIN, 400);
 /// `401`: the service returned its own code 401 (Unauthorized in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_401: i32 = 401;
+pub const CODE_401: Code = Code::new(DOMAIN, 401);
 /// `403`: the service returned its own code 403 (Forbidden in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_403: i32 = 403;
+pub const CODE_403: Code = Code::new(DOMAIN, 403);
 /// `404`: the service returned its own code 404 (Not Found in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_404: i32 = 404;
+pub const CODE_404: Code = Code::new(DOMAIN, 404);
 /// `405`: the service returned its own code 405 (Method Not Allowed in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_405: i32 = 405;
+pub const CODE_405: Code = Code::new(DOMAIN, 405);
 /// `406`: the service returned its own code 406 (Not Acceptable in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_406: i32 = 406;
+pub const CODE_406: Code = Code::new(DOMAIN, 406);
 /// `408`: the service returned its own code 408 (Request Timeout in HTTP); see the error message for details, and verify any write before retrying.
-pub const CODE_408: i32 = 408;
+pub const CODE_408: Code = Code::new(DOMAIN, 408);
 /// `409`: the service returned its own code 409 (Conflict in HTTP); see the error message for details, and check the current state.
-pub const CODE_409: i32 = 409;
+pub const CODE_409: Code = Code::new(DOMAIN, 409);
 /// `410`: the service returned its own code 410 (Gone in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_410: i32 = 410;
+pub const CODE_410: Code = Code::new(DOMAIN, 410);
 /// `412`: the service returned its own code 412 (Precondition Failed in HTTP); see the error message for details, and check the current state.
-pub const CODE_412: i32 = 412;
+pub const CODE_412: Code = Code::new(DOMAIN, 412);
 /// `413`: the service returned its own code 413 (Content Too Large in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_413: i32 = 413;
+pub const CODE_413: Code = Code::new(DOMAIN, 413);
 /// `415`: the service returned its own code 415 (Unsupported Media Type in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_415: i32 = 415;
+pub const CODE_415: Code = Code::new(DOMAIN, 415);
 /// `422`: the service returned its own code 422 (Unprocessable Content in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_422: i32 = 422;
+pub const CODE_422: Code = Code::new(DOMAIN, 422);
 /// `423`: the service returned its own code 423 (Locked in HTTP); see the error message for details, and verify any write before retrying.
-pub const CODE_423: i32 = 423;
+pub const CODE_423: Code = Code::new(DOMAIN, 423);
 /// `429`: the service returned its own code 429 (Too Many Requests in HTTP); slow down, and verify any write before retrying.
-pub const CODE_429: i32 = 429;
+pub const CODE_429: Code = Code::new(DOMAIN, 429);
 /// `500`: the handler threw an exception and may have had side effects; verify any write before retrying.
-pub const CODE_500: i32 = 500;
+pub const CODE_500: Code = Code::new(DOMAIN, 500);
 /// `501`: the service returned its own code 501 (Not Implemented in HTTP); see the service's documentation, and verify any write before retrying.
-pub const CODE_501: i32 = 501;
+pub const CODE_501: Code = Code::new(DOMAIN, 501);
 /// `502`: the service returned its own code 502 (Bad Gateway in HTTP); wait, and verify any write before retrying.
-pub const CODE_502: i32 = 502;
+pub const CODE_502: Code = Code::new(DOMAIN, 502);
 /// `503`: the service returned its own code 503 (Service Unavailable in HTTP); wait, and verify any write before retrying.
-pub const CODE_503: i32 = 503;
+pub const CODE_503: Code = Code::new(DOMAIN, 503);
 /// `504`: the service returned its own code 504 (Gateway Timeout in HTTP); wait, and verify any write before retrying.
-pub const CODE_504: i32 = 504;
+pub const CODE_504: Code = Code::new(DOMAIN, 504);
 /// `507`: the service returned its own code 507 (Insufficient Storage in HTTP); see the error message for details, and verify any write before retrying.
-pub const CODE_507: i32 = 507;
+pub const CODE_507: Code = Code::new(DOMAIN, 507);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_MICRO;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -135,27 +133,88 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 34] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 17), TextRow::new(3, 0, 30), TextRow::new(4, 0, 43),
-    TextRow::new(5, 0, 58), TextRow::new(6, 0, 79), TextRow::new(7, 0, 90), TextRow::new(8, 0, 109),
-    TextRow::new(9, 0, 124), TextRow::new(10, 0, 144), TextRow::new(11, 0, 164), TextRow::new(12, 0, 187),
-    TextRow::new(13, 0, 210), TextRow::new(400, 0, 232), TextRow::new(401, 0, 236), TextRow::new(403, 0, 240),
-    TextRow::new(404, 0, 244), TextRow::new(405, 0, 248), TextRow::new(406, 0, 252), TextRow::new(408, 0, 256),
-    TextRow::new(409, 0, 260), TextRow::new(410, 0, 264), TextRow::new(412, 0, 268), TextRow::new(413, 0, 272),
-    TextRow::new(415, 0, 276), TextRow::new(422, 0, 280), TextRow::new(423, 0, 284), TextRow::new(429, 0, 288),
-    TextRow::new(500, 0, 292), TextRow::new(501, 0, 296), TextRow::new(502, 0, 300), TextRow::new(503, 0, 304),
-    TextRow::new(504, 0, 308), TextRow::new(507, 0, 312),
+static EDGES: [Edge; 45] = [
+    Edge::new(118, 29, 35, 27, 255), Edge::new(105, 37, 38, 29, 255), Edge::new(53, 12, 16, 11, 255),
+    Edge::new(57, 3, 11, 7, 255), Edge::new(109, 29, 32, 24, 255), Edge::new(0, 0, 1, 65535, 0),
+    Edge::new(57, 17, 20, 14, 255), Edge::new(52, 1, 2, 65535, 1), Edge::new(56, 3, 10, 6, 255),
+    Edge::new(55, 21, 27, 20, 255), Edge::new(54, 3, 9, 5, 255), Edge::new(98, 1, 28, 21, 255),
+    Edge::new(50, 2, 17, 65535, 2), Edge::new(49, 3, 5, 1, 255), Edge::new(49, 21, 23, 16, 255),
+    Edge::new(48, 21, 22, 15, 255), Edge::new(114, 29, 33, 25, 255), Edge::new(48, 3, 4, 0, 255),
+    Edge::new(53, 1, 21, 65535, 2), Edge::new(118, 1, 42, 33, 255), Edge::new(51, 12, 15, 10, 255),
+    Edge::new(51, 17, 19, 13, 255), Edge::new(101, 1, 29, 65535, 3), Edge::new(53, 3, 8, 4, 255),
+    Edge::new(50, 12, 14, 9, 255), Edge::new(99, 29, 31, 23, 255), Edge::new(51, 21, 25, 18, 255),
+    Edge::new(117, 1, 41, 32, 255), Edge::new(51, 3, 6, 2, 255), Edge::new(105, 1, 36, 28, 255),
+    Edge::new(52, 21, 26, 19, 255), Edge::new(114, 1, 40, 31, 255), Edge::new(50, 17, 18, 12, 255),
+    Edge::new(50, 21, 24, 17, 255), Edge::new(49, 2, 12, 65535, 2), Edge::new(48, 2, 3, 65535, 2),
+    Edge::new(109, 1, 37, 65535, 11), Edge::new(48, 12, 13, 8, 255), Edge::new(111, 37, 39, 30, 255),
+    Edge::new(115, 29, 34, 26, 255), Edge::new(52, 3, 7, 3, 255), Edge::new(97, 29, 30, 22, 255), Edge::EMPTY,
+    Edge::EMPTY, Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 32] = [
+    5, 0, 0, 0, 65529, 65533, 65518, 7, 0, 11, 0, 7, 65534, 65534, 0, 11, 8, 19, 0, 18, 65528, 16, 15, 0, 12, 65532,
+    0, 26, 2, 0, 36, 0,
+];
+static WORDED_ROWS: [Rule; 34] = [
+    Rule::new(400, 0, 0, 1, 65535), Rule::new(401, 0, 4, 1, 65535), Rule::new(403, 0, 8, 1, 65535),
+    Rule::new(404, 0, 12, 1, 65535), Rule::new(405, 0, 16, 1, 65535), Rule::new(406, 0, 20, 1, 65535),
+    Rule::new(408, 0, 24, 1, 65535), Rule::new(409, 0, 28, 1, 65535), Rule::new(410, 0, 32, 1, 65535),
+    Rule::new(412, 0, 36, 1, 65535), Rule::new(413, 0, 40, 1, 65535), Rule::new(415, 0, 44, 1, 65535),
+    Rule::new(422, 0, 48, 1, 65535), Rule::new(423, 0, 52, 1, 65535), Rule::new(429, 0, 56, 1, 65535),
+    Rule::new(500, 0, 60, 1, 65535), Rule::new(501, 0, 64, 1, 65535), Rule::new(502, 0, 68, 1, 65535),
+    Rule::new(503, 0, 72, 1, 65535), Rule::new(504, 0, 76, 1, 65535), Rule::new(507, 0, 80, 1, 65535),
+    Rule::new(5, 0, 84, 1, 65535), Rule::new(8, 0, 105, 1, 65535), Rule::new(9, 0, 120, 1, 65535),
+    Rule::new(7, 0, 140, 1, 65535), Rule::new(6, 0, 159, 1, 65535), Rule::new(11, 0, 170, 1, 65535),
+    Rule::new(10, 0, 193, 1, 65535), Rule::new(4, 0, 213, 1, 65535), Rule::new(13, 0, 228, 1, 65535),
+    Rule::new(12, 0, 250, 1, 65535), Rule::new(3, 0, 273, 1, 65535), Rule::new(2, 0, 286, 1, 65535),
+    Rule::new(1, 0, 299, 1, 65535),
+];
+static WORDINGS: [u8; 316] = *b"\
+\x03400\
+\x03401\
+\x03403\
+\x03404\
+\x03405\
+\x03406\
+\x03408\
+\x03409\
+\x03410\
+\x03412\
+\x03413\
+\x03415\
+\x03422\
+\x03423\
+\x03429\
+\x03500\
+\x03501\
+\x03502\
+\x03503\
+\x03504\
+\x03507\
+\x14BUSINESS_LOGIC_ERROR\
+\x0eErrArgRequired\
+\x13ErrConfigValidation\
+\x12ErrMarshalResponse\
+\x0aErrRespond\
+\x16ErrServiceNameRequired\
+\x13ErrVerbNotSupported\
+\x0eINTERNAL_ERROR\
+\x15micro_ErrorInvalidArg\
+\x16micro_ErrorOutOfMemory\
+\x0cRATE_LIMITED\
+\x0cUNAUTHORIZED\
+\x10VALIDATION_ERROR\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 34] = [
-    Meta::new(1, 0x6a602, 0, 0, 60, 22, 0),
-    Meta::new(2, 0x6a708, 0, 0, 60, 13, 0),
-    Meta::new(3, 0x6621f, 0, 0, 60, 11, 0),
-    Meta::new(4, 0x6a825, 0, 0, 60, 131, 0),
-    Meta::new(5, 0x6a60d, 0, 0, 60, 39, 0),
+    Meta::new(1, 0x6a602, 0, 0, 58, 22, 0),
+    Meta::new(2, 0x6a708, 0, 0, 58, 13, 0),
+    Meta::new(3, 0x6621f, 0, 0, 58, 11, 0),
+    Meta::new(4, 0x6a825, 0, 0, 58, 131, 0),
+    Meta::new(5, 0x6a60d, 0, 0, 58, 39, 0),
     Meta::new(6, 0x36641b, 0, 0, 65535, 104, 0),
     Meta::new(7, 0x6a602, 0, 0, 65535, 22, 0),
     Meta::new(8, 0x6a602, 0, 0, 65535, 22, 0),
@@ -164,27 +223,27 @@ static META: [Meta; 34] = [
     Meta::new(11, 0x19602, 0, 0, 65535, 22, 0),
     Meta::new(12, 0x7a221, 0, 0, 65535, 12, 0),
     Meta::new(13, 0x19602, 0, 0, 65535, 22, 0),
-    Meta::new(400, 0x6a802, 0, 0, 60, 22, 0),
-    Meta::new(401, 0x6a808, 0, 0, 60, 13, 0),
-    Meta::new(403, 0x6a809, 0, 0, 60, 1, 0),
-    Meta::new(404, 0x6680b, 0, 0, 60, 2, 0),
-    Meta::new(405, 0x6a807, 0, 0, 60, 95, 0),
-    Meta::new(406, 0x6a802, 0, 0, 60, 22, 0),
-    Meta::new(408, 0x6681d, 0, 0, 60, 110, 0),
-    Meta::new(409, 0x6680f, 0, 0, 60, 116, 0),
-    Meta::new(410, 0x6680b, 0, 0, 60, 2, 0),
-    Meta::new(412, 0x6a80d, 0, 0, 60, 39, 0),
-    Meta::new(413, 0x6a804, 0, 0, 60, 90, 0),
-    Meta::new(415, 0x6a802, 0, 0, 60, 22, 0),
-    Meta::new(422, 0x6a802, 0, 0, 60, 22, 0),
-    Meta::new(423, 0x66810, 0, 0, 60, 16, 0),
-    Meta::new(429, 0x6681f, 0, 0, 60, 11, 0),
-    Meta::new(500, 0x6a825, 0, 0, 60, 131, 0),
-    Meta::new(501, 0x6a807, 0, 0, 60, 95, 0),
-    Meta::new(502, 0x6681a, 0, 0, 60, 111, 0),
-    Meta::new(503, 0x6681a, 0, 0, 60, 111, 0),
-    Meta::new(504, 0x6681d, 0, 0, 60, 110, 0),
-    Meta::new(507, 0x6a821, 0, 0, 60, 28, 0),
+    Meta::new(400, 0x6a802, 0, 0, 58, 22, 0),
+    Meta::new(401, 0x6a808, 0, 0, 58, 13, 0),
+    Meta::new(403, 0x6a809, 0, 0, 58, 1, 0),
+    Meta::new(404, 0x6680b, 0, 0, 58, 2, 0),
+    Meta::new(405, 0x6a807, 0, 0, 58, 95, 0),
+    Meta::new(406, 0x6a802, 0, 0, 58, 22, 0),
+    Meta::new(408, 0x6681d, 0, 0, 58, 110, 0),
+    Meta::new(409, 0x6680f, 0, 0, 58, 116, 0),
+    Meta::new(410, 0x6680b, 0, 0, 58, 2, 0),
+    Meta::new(412, 0x6a80d, 0, 0, 58, 39, 0),
+    Meta::new(413, 0x6a804, 0, 0, 58, 90, 0),
+    Meta::new(415, 0x6a802, 0, 0, 58, 22, 0),
+    Meta::new(422, 0x6a802, 0, 0, 58, 22, 0),
+    Meta::new(423, 0x66810, 0, 0, 58, 16, 0),
+    Meta::new(429, 0x6681f, 0, 0, 58, 11, 0),
+    Meta::new(500, 0x6a825, 0, 0, 58, 131, 0),
+    Meta::new(501, 0x6a807, 0, 0, 58, 95, 0),
+    Meta::new(502, 0x6681a, 0, 0, 58, 111, 0),
+    Meta::new(503, 0x6681a, 0, 0, 58, 111, 0),
+    Meta::new(504, 0x6681d, 0, 0, 58, 110, 0),
+    Meta::new(507, 0x6a821, 0, 0, 58, 28, 0),
 ];
 pub(crate) static ATTRIBUTES: [Attributes; 34] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
@@ -229,6 +288,7 @@ static NAMES_AT: [u32; 35] = [
     276, 280, 284, 288, 292, 296, 300, 304, 308, 312, 316,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the service rejected the input; see the error message for details\0\
 the service requires authentication; pass credentials\0\
@@ -290,14 +350,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_micro",
     source: "ADR-32; nats-py 2.16.0 micro, nats.go 1.53.1 micro, nats.c 3.13.0 microservice.h",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_client::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

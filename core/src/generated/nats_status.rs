@@ -10,49 +10,47 @@
 //! that 409 covers permanent, transient and normal ends of a pull, and that 408 from a direct get means a
 //! bad request, not a timeout.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `Control Message`: this is a control message from a live consumer, not an error; respond if it is a flow control request.
-pub const CONTROL_MESSAGE: i32 = 100;
+pub const CONTROL_MESSAGE: Code = Code::new(DOMAIN, 100);
 /// `No Content`: the snapshot is complete; no action is needed.
-pub const NO_CONTENT: i32 = 204;
+pub const NO_CONTENT: Code = Code::new(DOMAIN, 204);
 /// `Bad Request`: the pull request is invalid; check its fields.
-pub const BAD_REQUEST: i32 = 400;
+pub const BAD_REQUEST: Code = Code::new(DOMAIN, 400);
 /// `Not Found`: there is no message to deliver; treat the message as missing.
-pub const NOT_FOUND: i32 = 404;
+pub const NOT_FOUND: Code = Code::new(DOMAIN, 404);
 /// `Request Timeout`: the pull request expired, or a direct get request is malformed; see the status description for details.
-pub const REQUEST_TIMEOUT: i32 = 408;
+pub const REQUEST_TIMEOUT: Code = Code::new(DOMAIN, 408);
 /// `Conflict`: the pull request ended; check the status description to see whether the cause is permanent.
-pub const CONFLICT: i32 = 409;
+pub const CONFLICT: Code = Code::new(DOMAIN, 409);
 /// `Precondition Failed`: the request requires a feature that the server does not support; upgrade the server or remove the requirement.
-pub const PRECONDITION_FAILED: i32 = 412;
+pub const PRECONDITION_FAILED: Code = Code::new(DOMAIN, 412);
 /// `Content Too Large`: the request matches too many results; narrow the request.
-pub const CONTENT_TOO_LARGE: i32 = 413;
+pub const CONTENT_TOO_LARGE: Code = Code::new(DOMAIN, 413);
 /// `Locked`: another client is pinned to the priority group; pull again without the pin ID.
-pub const LOCKED: i32 = 423;
+pub const LOCKED: Code = Code::new(DOMAIN, 423);
 /// `Too Many Requests`: the server is overloaded; slow down, and retry with the same `Nats-Msg-Id`.
-pub const TOO_MANY_REQUESTS: i32 = 429;
+pub const TOO_MANY_REQUESTS: Code = Code::new(DOMAIN, 429);
 /// `Internal Server Error`: the server failed while serving a read; check the status description, then retry or use another server.
-pub const INTERNAL_SERVER_ERROR: i32 = 500;
+pub const INTERNAL_SERVER_ERROR: Code = Code::new(DOMAIN, 500);
 /// `No Responders`: the subject has no subscribers, so the request was not handled; wait for the service or stream, or check the subject.
-pub const NO_RESPONDERS: i32 = 503;
+pub const NO_RESPONDERS: Code = Code::new(DOMAIN, 503);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::NATS_STATUS;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 64] = [
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000, 0x80000000,
-    0x80000000, 0x80000000, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802,
     0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a802, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825,
     0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a825, 0x8000a801,
     0x8000a801,
@@ -60,7 +58,7 @@ static DENSE: [u32; 64] = [
 static SPARSE: [u64; 32] = [
     0xffffffffffffffff, 0x19800000000, 0x3300003581d, 0x4ae8000a825, 0x3ec8000681a, 0x4a88000a825, 0x3e68000681d,
     0x3248000a802, 0xffffffffffffffff, 0xffffffffffffffff, 0x33800039707, 0xffffffffffffffff, 0x3320003960d,
-    0xffffffffffffffff, 0x3ee0003521a, 0x4aa8000a825, 0x3e80003a825, 0x3268000a809, 0x35a0003621f, 0x32000039602,
+    0xffffffffffffffff, 0x3ee0003521a, 0x4aa8000a825, 0x3e80003a825, 0x3268000a809, 0x35a0203621f, 0x32000039602,
     0x33a00039604, 0xffffffffffffffff, 0xffffffffffffffff, 0x34e00039612, 0x3f08000681d, 0x4ac8000a825, 0x3ea8000a807,
     0x3280003560b, 0xc800000000, 0x3228000a808, 0xffffffffffffffff, 0x3708000681d,
 ];
@@ -92,7 +90,7 @@ static VARIANT_SLOTS: [Variant; 41] = [
     Variant::new(500, 1, 0x39825), Variant::new(408, 3, 0x3111e), Variant::new(503, 1, 0x3521f),
     Variant::new(408, 4, 0x39602), Variant::new(409, 8, 0x0), Variant::new(400, 3, 0x39602),
     Variant::new(409, 4, 0x35604), Variant::new(400, 4, 0x39602), Variant::new(400, 2, 0x39602),
-    Variant::new(429, 1, 0x3621f), Variant::new(408, 8, 0x13551d), Variant::new(423, 2, 0x31612),
+    Variant::new(429, 1, 0x203621f), Variant::new(408, 8, 0x13551d), Variant::new(423, 2, 0x31612),
     Variant::new(423, 1, 0x39612), Variant::new(100, 1, 0x0), Variant::new(408, 5, 0x39602),
     Variant::new(409, 6, 0x3521f), Variant::new(408, 7, 0x13151e), Variant::new(409, 7, 0x31604),
     Variant::new(408, 9, 0x3111e), Variant::new(400, 1, 0x39602),
@@ -109,81 +107,94 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x6d4b2611beb6861, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static TEXTS: Strings = Strings::new("\
-\0\
-Idle Heartbeat\0\
-FlowControl Request\0\
-\0\
-EOB\0\
-\0\
-Bad Request - {err}\0\
-Bad Request - Invalid Priority Group\0\
-Bad Request - Not a Overflow Priority consumer\0\
-Bad Request - Not a Pinned Client Priority consumer\0\
-Bad Request - Priority Group missing\0\
-Bad Request - Priority must be between 0 and 9\0\
-\0\
-No Messages\0\
-Message Not Found\0\
-No Results\0\
-\0\
-Request Timeout\0\
-Requests Pending\0\
-Interest Expired\0\
-Bad Request\0\
-Empty Request\0\
-Malformed Request\0\
-No Interest\0\
-No Flow Response\0\
-Request Canceled\0\
-Message Size Exceeds MaxBytes\0\
-\0\
-Consumer is push based\0\
-Consumer Deleted\0\
-Exceeded MaxRequestBatch of {n}\0\
-Exceeded MaxRequestExpires of {duration}\0\
-Exceeded MaxRequestMaxBytes of {n}\0\
-Exceeded MaxWaiting\0\
-Message Size Exceeds MaxBytes\0\
-Batch Completed\0\
-Leadership Change\0\
-Server Shutdown\0\
-Consumer Migration\0\
-Exceeded MaxAckPending\0\
-\0\
-Required Api Level\0\
-\0\
-Too Many Results\0\
-\0\
-Nats-Pin-Id mismatch\0\
-Nats-Wrong-Pin-Id\0\
-\0\
-Too Many Requests\0\
-\0\
-{err}\0\
-\0\
-JetStream API limit exceeded\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 54] = [
-    0, 1, 16, 36, 37, 41, 42, 62, 99, 146, 198, 235, 282, 283, 295, 313, 324, 325, 341, 358, 375, 387, 401, 419, 431,
-    448, 465, 495, 496, 519, 536, 568, 609, 644, 664, 694, 710, 728, 744, 763, 786, 787, 806, 807, 824, 825, 846, 864,
-    865, 883, 884, 890, 891, 920,
+static EDGES: [Edge; 58] = [
+    Edge::new(115, 33, 48, 33, 255), Edge::new(109, 33, 47, 32, 255), Edge::new(111, 7, 8, 5, 255),
+    Edge::new(408, 0, 18, 65535, 0), Edge::new(109, 10, 12, 8, 255), Edge::new(100, 35, 36, 23, 255),
+    Edge::new(101, 33, 39, 65535, 12), Edge::new(400, 0, 5, 3, 14), Edge::new(105, 25, 27, 18, 255),
+    Edge::new(101, 18, 20, 13, 255), Edge::new(99, 33, 35, 65535, 9), Edge::new(109, 35, 38, 25, 255),
+    Edge::new(102, 25, 26, 17, 255), Edge::new(409, 0, 33, 65535, 0), Edge::new(109, 13, 14, 9, 255),
+    Edge::new(105, 1, 3, 1, 255), Edge::new(412, 0, 49, 34, 255), Edge::new(105, 18, 21, 14, 255),
+    Edge::new(204, 0, 4, 2, 255), Edge::new(97, 39, 40, 26, 255), Edge::new(110, 5, 7, 3, 20),
+    Edge::new(116, 29, 31, 20, 255), Edge::new(99, 29, 30, 19, 255), Edge::new(108, 33, 46, 31, 255),
+    Edge::new(101, 41, 43, 28, 255), Edge::new(114, 18, 28, 65535, 7), Edge::new(429, 0, 54, 38, 255),
+    Edge::new(109, 18, 22, 65535, 1), Edge::new(103, 10, 11, 7, 255), Edge::new(101, 22, 24, 16, 255),
+    Edge::new(112, 7, 9, 6, 255), Edge::new(32, 28, 29, 65535, 8), Edge::new(413, 0, 50, 35, 255),
+    Edge::new(100, 0, 1, 65535, 0), Edge::new(105, 35, 37, 24, 255), Edge::new(105, 5, 6, 4, 255),
+    Edge::new(423, 0, 51, 65535, 5), Edge::new(110, 13, 15, 65535, 3), Edge::new(98, 18, 19, 12, 255),
+    Edge::new(102, 1, 2, 0, 255), Edge::new(112, 51, 52, 36, 255), Edge::new(404, 0, 13, 65535, 0),
+    Edge::new(112, 5, 10, 3, 23), Edge::new(109, 41, 44, 29, 255), Edge::new(109, 15, 16, 10, 255),
+    Edge::new(114, 39, 41, 65535, 19), Edge::new(503, 0, 55, 39, 255), Edge::new(97, 22, 23, 15, 255),
+    Edge::new(119, 51, 53, 37, 255), Edge::new(114, 15, 17, 11, 255), Edge::new(110, 18, 25, 65535, 3),
+    Edge::new(119, 39, 45, 30, 255), Edge::new(98, 41, 42, 27, 255), Edge::new(98, 33, 34, 22, 255),
+    Edge::new(115, 28, 32, 21, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 41] = [
-    TextRow::new(100, 1, 1), TextRow::new(100, 2, 16), TextRow::new(204, 1, 37), TextRow::new(400, 1, 42),
-    TextRow::new(400, 2, 62), TextRow::new(400, 3, 99), TextRow::new(400, 4, 146), TextRow::new(400, 5, 198),
-    TextRow::new(400, 6, 235), TextRow::new(404, 1, 283), TextRow::new(404, 2, 295), TextRow::new(404, 3, 313),
-    TextRow::new(408, 1, 325), TextRow::new(408, 2, 341), TextRow::new(408, 3, 358), TextRow::new(408, 4, 375),
-    TextRow::new(408, 5, 387), TextRow::new(408, 6, 401), TextRow::new(408, 7, 419), TextRow::new(408, 8, 431),
-    TextRow::new(408, 9, 448), TextRow::new(408, 10, 465), TextRow::new(409, 1, 496), TextRow::new(409, 2, 519),
-    TextRow::new(409, 3, 536), TextRow::new(409, 4, 568), TextRow::new(409, 5, 609), TextRow::new(409, 6, 644),
-    TextRow::new(409, 7, 664), TextRow::new(409, 8, 694), TextRow::new(409, 9, 710), TextRow::new(409, 10, 728),
-    TextRow::new(409, 11, 744), TextRow::new(409, 12, 763), TextRow::new(412, 1, 787), TextRow::new(413, 1, 807),
-    TextRow::new(423, 1, 825), TextRow::new(423, 2, 846), TextRow::new(429, 1, 865), TextRow::new(500, 1, 884),
-    TextRow::new(503, 1, 891),
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    0, 0, 0, 0, 0, 1, 0, 7, 0, 0, 1, 0, 0, 65521, 0, 30, 0, 0, 14, 0, 6, 65527, 0, 0, 5, 5, 0, 35, 32, 0, 65527, 0, 0,
+    10, 10, 0, 0, 18, 65529, 0, 8, 0, 0, 13, 4, 26, 0, 0, 19, 65521, 0, 12, 22, 2, 32, 21, 24, 39, 28, 36, 38, 21, 30,
+    54,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static WORDED_ROWS: [Rule; 40] = [
+    Rule::new(100, 2, 0, 1, 65535), Rule::new(100, 1, 20, 1, 65535), Rule::new(204, 1, 35, 1, 65535),
+    Rule::new(400, 1, 39, 2, 65535), Rule::new(400, 2, 55, 1, 3), Rule::new(400, 3, 92, 1, 3),
+    Rule::new(400, 4, 139, 1, 3), Rule::new(400, 5, 191, 1, 3), Rule::new(400, 6, 228, 1, 3),
+    Rule::new(404, 2, 275, 1, 65535), Rule::new(404, 1, 293, 1, 65535), Rule::new(404, 3, 305, 1, 65535),
+    Rule::new(408, 4, 316, 1, 65535), Rule::new(408, 5, 328, 1, 65535), Rule::new(408, 3, 342, 1, 65535),
+    Rule::new(408, 6, 359, 1, 65535), Rule::new(408, 10, 377, 1, 65535), Rule::new(408, 8, 407, 1, 65535),
+    Rule::new(408, 7, 424, 1, 65535), Rule::new(408, 9, 436, 1, 65535), Rule::new(408, 1, 453, 1, 65535),
+    Rule::new(408, 2, 469, 1, 65535), Rule::new(409, 8, 486, 1, 65535), Rule::new(409, 2, 502, 1, 65535),
+    Rule::new(409, 1, 519, 1, 65535), Rule::new(409, 11, 542, 1, 65535), Rule::new(409, 12, 561, 1, 65535),
+    Rule::new(409, 3, 584, 2, 65535), Rule::new(409, 4, 614, 2, 65535), Rule::new(409, 5, 646, 2, 65535),
+    Rule::new(409, 6, 679, 1, 65535), Rule::new(409, 9, 699, 1, 65535), Rule::new(409, 7, 717, 1, 65535),
+    Rule::new(409, 10, 747, 1, 65535), Rule::new(412, 1, 763, 1, 65535), Rule::new(413, 1, 782, 1, 65535),
+    Rule::new(423, 1, 799, 1, 65535), Rule::new(423, 2, 820, 1, 65535), Rule::new(429, 1, 838, 1, 65535),
+    Rule::new(503, 1, 856, 1, 65535),
+];
+static WORDINGS: [u8; 885] = *b"\
+\x13FlowControl Request\
+\x0eIdle Heartbeat\
+\x03EOB\
+\x0eBad Request - \x00\
+\x24Bad Request - Invalid Priority Group\
+\x2eBad Request - Not a Overflow Priority consumer\
+\x33Bad Request - Not a Pinned Client Priority consumer\
+\x24Bad Request - Priority Group missing\
+\x2eBad Request - Priority must be between 0 and 9\
+\x11Message Not Found\
+\x0bNo Messages\
+\x0aNo Results\
+\x0bBad Request\
+\x0dEmpty Request\
+\x10Interest Expired\
+\x11Malformed Request\
+\x1dMessage Size Exceeds MaxBytes\
+\x10No Flow Response\
+\x0bNo Interest\
+\x10Request Canceled\
+\x0fRequest Timeout\
+\x10Requests Pending\
+\x0fBatch Completed\
+\x10Consumer Deleted\
+\x16Consumer is push based\
+\x12Consumer Migration\
+\x16Exceeded MaxAckPending\
+\x1cExceeded MaxRequestBatch of \x00\
+\x1eExceeded MaxRequestExpires of \x00\
+\x1fExceeded MaxRequestMaxBytes of \x00\
+\x13Exceeded MaxWaiting\
+\x11Leadership Change\
+\x1dMessage Size Exceeds MaxBytes\
+\x0fServer Shutdown\
+\x12Required Api Level\
+\x10Too Many Results\
+\x14Nats-Pin-Id mismatch\
+\x11Nats-Wrong-Pin-Id\
+\x11Too Many Requests\
+\x1cJetStream API limit exceeded\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 58, homes: 31, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 53] = [
     Meta::new(100, 0x0, 0, 0, 65535, 0, 0),
@@ -191,24 +202,24 @@ static META: [Meta; 53] = [
     Meta::new(100, 0x0, 2, 0, 65535, 0, 0),
     Meta::new(204, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(204, 0x0, 1, 0, 65535, 0, 0),
-    Meta::new(400, 0x39602, 0, 0, 32, 22, 0),
-    Meta::new(400, 0x39602, 1, 0, 32, 22, 0),
-    Meta::new(400, 0x39602, 2, 0, 32, 22, 0),
-    Meta::new(400, 0x39602, 3, 0, 32, 22, 0),
-    Meta::new(400, 0x39602, 4, 0, 32, 22, 0),
-    Meta::new(400, 0x39602, 5, 0, 32, 22, 0),
-    Meta::new(400, 0x39602, 6, 0, 32, 22, 0),
+    Meta::new(400, 0x39602, 0, 0, 30, 22, 0),
+    Meta::new(400, 0x39602, 1, 0, 30, 22, 0),
+    Meta::new(400, 0x39602, 2, 0, 30, 22, 0),
+    Meta::new(400, 0x39602, 3, 0, 30, 22, 0),
+    Meta::new(400, 0x39602, 4, 0, 30, 22, 0),
+    Meta::new(400, 0x39602, 5, 0, 30, 22, 0),
+    Meta::new(400, 0x39602, 6, 0, 30, 22, 0),
     Meta::new(404, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(404, 0x3120b, 1, 0, 1, 2, 0),
-    Meta::new(404, 0x3560b, 2, 0, 35, 2, 0),
+    Meta::new(404, 0x3560b, 2, 0, 33, 2, 0),
     Meta::new(404, 0x3560b, 3, 0, 65535, 2, 0),
     Meta::new(408, 0x3581d, 0, 0, 1, 110, 0),
     Meta::new(408, 0x3111d, 1, 0, 1, 110, 0),
     Meta::new(408, 0x35210, 2, 0, 1, 16, 0),
     Meta::new(408, 0x3111e, 3, 0, 1, 125, 0),
-    Meta::new(408, 0x39602, 4, 0, 32, 22, 0),
-    Meta::new(408, 0x39602, 5, 0, 32, 22, 0),
-    Meta::new(408, 0x39602, 6, 0, 32, 22, 0),
+    Meta::new(408, 0x39602, 4, 0, 30, 22, 0),
+    Meta::new(408, 0x39602, 5, 0, 30, 22, 0),
+    Meta::new(408, 0x39602, 6, 0, 30, 22, 0),
     Meta::new(408, 0x13151e, 7, 0, 65535, 125, 0),
     Meta::new(408, 0x13551d, 8, 0, 65535, 110, 0),
     Meta::new(408, 0x3111e, 9, 0, 1, 125, 2),
@@ -226,19 +237,19 @@ static META: [Meta; 53] = [
     Meta::new(409, 0x3521a, 10, 0, 1, 111, 0),
     Meta::new(409, 0x56215, 11, 0, 1, 116, 2),
     Meta::new(409, 0x3521f, 12, 0, 1, 11, 2),
-    Meta::new(412, 0x39707, 0, 0, 32, 95, 0),
-    Meta::new(412, 0x39707, 1, 0, 32, 95, 0),
-    Meta::new(413, 0x39604, 0, 0, 32, 90, 0),
-    Meta::new(413, 0x39604, 1, 0, 32, 90, 0),
-    Meta::new(423, 0x39612, 0, 0, 32, 130, 0),
-    Meta::new(423, 0x39612, 1, 0, 32, 130, 0),
-    Meta::new(423, 0x31612, 2, 0, 32, 130, 0),
-    Meta::new(429, 0x3621f, 0, 0, 32, 11, 0),
-    Meta::new(429, 0x3621f, 1, 0, 32, 11, 0),
-    Meta::new(500, 0x3a825, 0, 0, 32, 131, 0),
-    Meta::new(500, 0x39825, 1, 0, 32, 131, 0),
+    Meta::new(412, 0x39707, 0, 0, 30, 95, 0),
+    Meta::new(412, 0x39707, 1, 0, 30, 95, 0),
+    Meta::new(413, 0x39604, 0, 0, 30, 90, 0),
+    Meta::new(413, 0x39604, 1, 0, 30, 90, 0),
+    Meta::new(423, 0x39612, 0, 0, 30, 130, 0),
+    Meta::new(423, 0x39612, 1, 0, 30, 130, 0),
+    Meta::new(423, 0x31612, 2, 0, 30, 130, 0),
+    Meta::new(429, 0x203621f, 0, 0, 30, 11, 0),
+    Meta::new(429, 0x203621f, 1, 0, 30, 11, 0),
+    Meta::new(500, 0x3a825, 0, 0, 30, 131, 0),
+    Meta::new(500, 0x39825, 1, 0, 30, 131, 0),
     Meta::new(503, 0x3521a, 0, 0, 2, 111, 0),
-    Meta::new(503, 0x3521f, 1, 0, 32, 11, 2),
+    Meta::new(503, 0x3521f, 1, 0, 30, 11, 2),
 ];
 pub(crate) static ATTRIBUTES: [Attributes; 53] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
@@ -303,6 +314,66 @@ static NAMES_AT: [u32; 54] = [
     584, 602, 620, 642, 664, 678, 692,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+Idle Heartbeat\0\
+FlowControl Request\0\
+\0\
+EOB\0\
+\0\
+Bad Request - {err}\0\
+Bad Request - Invalid Priority Group\0\
+Bad Request - Not a Overflow Priority consumer\0\
+Bad Request - Not a Pinned Client Priority consumer\0\
+Bad Request - Priority Group missing\0\
+Bad Request - Priority must be between 0 and 9\0\
+\0\
+No Messages\0\
+Message Not Found\0\
+No Results\0\
+\0\
+Request Timeout\0\
+Requests Pending\0\
+Interest Expired\0\
+Bad Request\0\
+Empty Request\0\
+Malformed Request\0\
+No Interest\0\
+No Flow Response\0\
+Request Canceled\0\
+Message Size Exceeds MaxBytes\0\
+\0\
+Consumer is push based\0\
+Consumer Deleted\0\
+Exceeded MaxRequestBatch of {n}\0\
+Exceeded MaxRequestExpires of {duration}\0\
+Exceeded MaxRequestMaxBytes of {n}\0\
+Exceeded MaxWaiting\0\
+Message Size Exceeds MaxBytes\0\
+Batch Completed\0\
+Leadership Change\0\
+Server Shutdown\0\
+Consumer Migration\0\
+Exceeded MaxAckPending\0\
+\0\
+Required Api Level\0\
+\0\
+Too Many Results\0\
+\0\
+Nats-Pin-Id mismatch\0\
+Nats-Wrong-Pin-Id\0\
+\0\
+Too Many Requests\0\
+\0\
+{err}\0\
+\0\
+JetStream API limit exceeded\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 54] = [
+    0, 1, 16, 36, 37, 41, 42, 62, 99, 146, 198, 235, 282, 283, 295, 313, 324, 325, 341, 358, 375, 387, 401, 419, 431,
+    448, 465, 495, 496, 519, 536, 568, 609, 644, 664, 694, 710, 728, 744, 763, 786, 787, 806, 807, 824, 825, 846, 864,
+    865, 883, 884, 890, 891, 920,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 this is a control message from a live consumer, not an error; respond if it is a flow control request\0\
 the server sent an idle heartbeat; check the sequence headers for gaps\0\
@@ -378,14 +449,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_status",
     source: "nats-io/nats-server 1787eee03 (2.15.0-dev), 2.9.10; nats.go 1.53.1; ADR-37",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::nats_client::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

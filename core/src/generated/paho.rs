@@ -2,60 +2,58 @@
 //! The negative return codes of the Paho C clients MQTTClient and MQTTAsync. Two numbers differ between them; see
 //! [`ASYNC`].
 //!
-//! A positive number from a connect call comes from the broker, and belongs to [`mqtt`](crate::mqtt).
+//! A positive number from a connect call comes from the broker, and belongs to [`mqtt`](crate::codes::mqtt).
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the code came from MQTTAsync, where two numbers differ from MQTTClient.
-pub const ASYNC: u16 = 1;
+pub const ASYNC: Context = Context::new(DOMAIN, 1);
 /// `MQTTASYNC_MAX_BUFFERED`: the maximum number of buffered messages is negative; fix the client options.
-pub const MQTTASYNC_MAX_BUFFERED: i32 = -19;
+pub const MQTTASYNC_MAX_BUFFERED: Code = Code::new(DOMAIN, -19);
 /// `MQTTASYNC_COMMAND_IGNORED`: a connect or disconnect is already in progress; wait for its callback.
-pub const MQTTASYNC_COMMAND_IGNORED: i32 = -18;
+pub const MQTTASYNC_COMMAND_IGNORED: Code = Code::new(DOMAIN, -18);
 /// `MQTTCLIENT_0_LEN_WILL_TOPIC`: the will message has no topic; set a will topic.
-pub const MQTTCLIENT_0_LEN_WILL_TOPIC: i32 = -17;
+pub const MQTTCLIENT_0_LEN_WILL_TOPIC: Code = Code::new(DOMAIN, -17);
 /// `MQTTCLIENT_WRONG_MQTT_VERSION`: the call does not match the client's MQTT version; create the client with the matching version.
-pub const MQTTCLIENT_WRONG_MQTT_VERSION: i32 = -16;
+pub const MQTTCLIENT_WRONG_MQTT_VERSION: Code = Code::new(DOMAIN, -16);
 /// `MQTTCLIENT_BAD_MQTT_OPTION`: an option is invalid for this MQTT version; remove it.
-pub const MQTTCLIENT_BAD_MQTT_OPTION: i32 = -15;
+pub const MQTTCLIENT_BAD_MQTT_OPTION: Code = Code::new(DOMAIN, -15);
 /// `MQTTCLIENT_BAD_PROTOCOL`: the URI scheme is not supported; use `tcp://`, `ssl://` or `ws://`.
-pub const MQTTCLIENT_BAD_PROTOCOL: i32 = -14;
+pub const MQTTCLIENT_BAD_PROTOCOL: Code = Code::new(DOMAIN, -14);
 /// `MQTTASYNC_SSL_NOT_SUPPORTED`: this build of MQTTAsync has no TLS support; link against `paho-mqtt3as`.
-pub const MQTTASYNC_SSL_NOT_SUPPORTED: i32 = -13;
+pub const MQTTASYNC_SSL_NOT_SUPPORTED: Code = Code::new(DOMAIN, -13);
 /// `MQTTASYNC_MAX_BUFFERED_MESSAGES`: the send buffer is full and the message was rejected; wait, or enlarge the buffer.
-pub const MQTTASYNC_MAX_BUFFERED_MESSAGES: i32 = -12;
+pub const MQTTASYNC_MAX_BUFFERED_MESSAGES: Code = Code::new(DOMAIN, -12);
 /// `MQTTCLIENT_BAD_MQTT_VERSION`: the MQTT version in the options is invalid; set it to 3, 4 or 5.
-pub const MQTTCLIENT_BAD_MQTT_VERSION: i32 = -11;
+pub const MQTTCLIENT_BAD_MQTT_VERSION: Code = Code::new(DOMAIN, -11);
 /// `MQTTCLIENT_SSL_NOT_SUPPORTED`: this build of MQTTClient has no TLS support; link against `paho-mqtt3cs`.
-pub const MQTTCLIENT_SSL_NOT_SUPPORTED: i32 = -10;
+pub const MQTTCLIENT_SSL_NOT_SUPPORTED: Code = Code::new(DOMAIN, -10);
 /// `MQTTCLIENT_BAD_QOS`: the QoS is invalid; use 0, 1 or 2.
-pub const MQTTCLIENT_BAD_QOS: i32 = -9;
+pub const MQTTCLIENT_BAD_QOS: Code = Code::new(DOMAIN, -9);
 /// `MQTTCLIENT_BAD_STRUCTURE`: a structure has an invalid ID or version; use its initializer macro.
-pub const MQTTCLIENT_BAD_STRUCTURE: i32 = -8;
+pub const MQTTCLIENT_BAD_STRUCTURE: Code = Code::new(DOMAIN, -8);
 /// `MQTTCLIENT_TOPICNAME_TRUNCATED`: the received topic contains a NUL byte; use the topic length to read it.
-pub const MQTTCLIENT_TOPICNAME_TRUNCATED: i32 = -7;
+pub const MQTTCLIENT_TOPICNAME_TRUNCATED: Code = Code::new(DOMAIN, -7);
 /// `MQTTCLIENT_NULL_PARAMETER`: a required argument is NULL; pass a valid pointer.
-pub const MQTTCLIENT_NULL_PARAMETER: i32 = -6;
+pub const MQTTCLIENT_NULL_PARAMETER: Code = Code::new(DOMAIN, -6);
 /// `MQTTCLIENT_BAD_UTF8_STRING`: a string is not valid UTF-8; check the topic, client ID and user name.
-pub const MQTTCLIENT_BAD_UTF8_STRING: i32 = -5;
+pub const MQTTCLIENT_BAD_UTF8_STRING: Code = Code::new(DOMAIN, -5);
 /// `MQTTCLIENT_MAX_MESSAGES_INFLIGHT`: the in-flight limit was reached and the message was rejected; wait for an acknowledgement.
-pub const MQTTCLIENT_MAX_MESSAGES_INFLIGHT: i32 = -4;
+pub const MQTTCLIENT_MAX_MESSAGES_INFLIGHT: Code = Code::new(DOMAIN, -4);
 /// `MQTTCLIENT_DISCONNECTED`: the client is disconnected, but will send accepted messages after reconnecting; connect to the broker, but do not republish those messages.
-pub const MQTTCLIENT_DISCONNECTED: i32 = -3;
+pub const MQTTCLIENT_DISCONNECTED: Code = Code::new(DOMAIN, -3);
 /// `MQTTASYNC_PERSISTENCE_ERROR`: the persistence store failed; check its directory, and verify delivery before retrying.
-pub const MQTTASYNC_PERSISTENCE_ERROR: i32 = -2;
+pub const MQTTASYNC_PERSISTENCE_ERROR: Code = Code::new(DOMAIN, -2);
 /// `MQTTCLIENT_FAILURE`: an unspecified error occurred, often caused by an unreachable broker or a TLS failure; set `MQTT\_C\_CLIENT\_TRACE=ON`, and verify delivery before retrying.
-pub const MQTTCLIENT_FAILURE: i32 = -1;
+pub const MQTTCLIENT_FAILURE: Code = Code::new(DOMAIN, -1);
 /// `MQTTCLIENT_SUCCESS`: the call was accepted; for a message, use its delivery token to get the outcome.
-pub const MQTTCLIENT_SUCCESS: i32 = 0;
+pub const MQTTCLIENT_SUCCESS: Code = Code::new(DOMAIN, 0);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::PAHO;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -93,17 +91,7 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 22] = [
-    TextRow::new(-19, 0, 0), TextRow::new(-18, 0, 23), TextRow::new(-17, 0, 49), TextRow::new(-16, 0, 77),
-    TextRow::new(-15, 0, 107), TextRow::new(-14, 0, 134), TextRow::new(-13, 0, 158), TextRow::new(-12, 0, 186),
-    TextRow::new(-11, 0, 218), TextRow::new(-11, 1, 246), TextRow::new(-10, 0, 277), TextRow::new(-10, 1, 306),
-    TextRow::new(-9, 0, 331), TextRow::new(-8, 0, 350), TextRow::new(-7, 0, 375), TextRow::new(-6, 0, 406),
-    TextRow::new(-5, 0, 432), TextRow::new(-4, 0, 459), TextRow::new(-3, 0, 492), TextRow::new(-2, 0, 516),
-    TextRow::new(-1, 0, 544), TextRow::new(0, 0, 563),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 22] = [
     Meta::new(-19, 0x19805, 0, 0, 65535, 1, 0),
@@ -179,6 +167,7 @@ MQTTASYNC_SUCCESS\0\
 static ALIASES_AT: [u32; 17] = [
     0, 27, 56, 82, 105, 136, 161, 179, 203, 233, 258, 284, 316, 339, 368, 386, 404,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the maximum number of buffered messages is negative; fix the client options\0\
 a connect or disconnect is already in progress; wait for its callback\0\
@@ -232,14 +221,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "paho",
     source: "MQTTClient.h and MQTTAsync.h 1.3.12",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -6,104 +6,107 @@
 //! messages have separate rows.
 //!
 //! Redis rolls nothing back. Writes that a script or `EXEC` made before an error remain, so errors that can occur there
-//! are `maybe_applied`. For a single command, use the context [`COMMAND`], in which nothing was applied.
+//! are `maybe_applied`. For a single command other than `EVAL`, `FCALL`, `EXEC` and `MIGRATE`, state the fact
+//! `single_step`. A plain `ERR` also needs `sent_once`, because a proxy may use it to report a lost connection.
 //!
 //! For example, `EVAL "redis.call('set','a',1); redis.call('lpush','a',2)" 0` returns `-WRONGTYPE ...` and leaves `a` set
-//! to 1: `redis:2` is `maybe_applied`. `LPUSH a 2` alone returns the same error and changes nothing: `redis:2@1` is
-//! `not_applied`.
+//! to 1: `redis:WRONGTYPE` is `maybe_applied`. `LPUSH a 2` alone returns the same error and changes nothing:
+//! `redis:WRONGTYPE+single_step` is `not_applied`.
+//!
+//! The other codes describe only the command that failed. State `several_steps` for a pipeline, for writes followed by
+//! `WAIT`, and for a script that builds errors itself or returns the result of `redis.pcall()`: it can write and then
+//! return any text. An error that a script raises is recognized by the location that the server appends, and is in doubt.
+//! The exceptions are the server's own `READONLY` and `NOREPLICAS` messages, which precede the script's first write.
 //!
 //! Even `+OK` is no guarantee. Replication is asynchronous, so a failover can lose an acknowledged write. `WAIT` returns
 //! the number of replicas that have it.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: the error came from a single command, not from a script, `EXEC` or `MIGRATE`.
-pub const COMMAND: u16 = 1;
 /// `ERR`: the server rejected the command, but any earlier writes by a script remain; see the text after ERR for details.
-pub const ERR: i32 = 1;
+pub const ERR: Code = Code::new(DOMAIN, 1);
 /// `WRONGTYPE`: the key holds a different type, but any earlier writes by a script remain; use a different key, or use a command that supports that type.
-pub const WRONGTYPE: i32 = 2;
+pub const WRONGTYPE: Code = Code::new(DOMAIN, 2);
 /// `NOAUTH`: the server requires authentication; set the password in the client.
-pub const NOAUTH: i32 = 3;
+pub const NOAUTH: Code = Code::new(DOMAIN, 3);
 /// `WRONGPASS`: the user name or password is wrong, or the user is disabled; check the credentials.
-pub const WRONGPASS: i32 = 4;
+pub const WRONGPASS: Code = Code::new(DOMAIN, 4);
 /// `NOPERM`: the user has no permission for this command or key, but any earlier writes by a script remain; grant access with `ACL SETUSER`.
-pub const NOPERM: i32 = 5;
+pub const NOPERM: Code = Code::new(DOMAIN, 5);
 /// `NOSCRIPT`: the script is not cached, for example after a restart, so nothing ran; send the script with EVAL.
-pub const NOSCRIPT: i32 = 6;
+pub const NOSCRIPT: Code = Code::new(DOMAIN, 6);
 /// `LOADING`: the server is loading its dataset; wait, then retry.
-pub const LOADING: i32 = 7;
+pub const LOADING: Code = Code::new(DOMAIN, 7);
 /// `BUSY`: a long-running script is blocking the server; wait, or stop the script with `SCRIPT KILL`.
-pub const BUSY: i32 = 8;
+pub const BUSY: Code = Code::new(DOMAIN, 8);
 /// `UNKILLABLE`: the script has already written data and cannot be killed; wait for it to finish, or, if you can afford to lose unsaved data, run `SHUTDOWN NOSAVE`.
-pub const UNKILLABLE: i32 = 9;
+pub const UNKILLABLE: Code = Code::new(DOMAIN, 9);
 /// `NOTBUSY`: no script is running; no action is needed.
-pub const NOTBUSY: i32 = 10;
+pub const NOTBUSY: Code = Code::new(DOMAIN, 10);
 /// `MASTERDOWN`: the replica lost its connection to the primary and refused the command to avoid serving stale data; query the primary, or wait.
-pub const MASTERDOWN: i32 = 11;
+pub const MASTERDOWN: Code = Code::new(DOMAIN, 11);
 /// `MISCONF`: the server cannot save to disk and is rejecting writes; check its log, disk space and directory permissions, and verify any write before retrying.
-pub const MISCONF: i32 = 12;
+pub const MISCONF: Code = Code::new(DOMAIN, 12);
 /// `READONLY`: the server is a replica, for example after a failover, and refused the write; find the primary, and verify earlier writes.
-pub const READONLY: i32 = 13;
+pub const READONLY: Code = Code::new(DOMAIN, 13);
 /// `OOM`: the server reached `maxmemory` and cannot evict keys; delete keys, raise `maxmemory`, or set `maxmemory-policy`.
-pub const OOM: i32 = 14;
+pub const OOM: Code = Code::new(DOMAIN, 14);
 /// `EXECABORT`: a command was rejected while being queued, so no command in the transaction ran; fix that command, then retry the transaction.
-pub const EXECABORT: i32 = 15;
+pub const EXECABORT: Code = Code::new(DOMAIN, 15);
 /// `NOREPLICAS`: fewer replicas are available than `min-replicas-to-write` requires, so the write was refused; wait, or restore the replicas.
-pub const NOREPLICAS: i32 = 16;
+pub const NOREPLICAS: Code = Code::new(DOMAIN, 16);
 /// `BUSYKEY`: the target key already exists, perhaps from an earlier attempt; compare its value, or use REPLACE.
-pub const BUSYKEY: i32 = 17;
+pub const BUSYKEY: Code = Code::new(DOMAIN, 17);
 /// `BUSYGROUP`: the consumer group already exists; use the existing group.
-pub const BUSYGROUP: i32 = 18;
+pub const BUSYGROUP: Code = Code::new(DOMAIN, 18);
 /// `NOGROUP`: the stream or consumer group does not exist, but any earlier writes by a script remain; run `XGROUP CREATE key group $ MKSTREAM`.
-pub const NOGROUP: i32 = 19;
+pub const NOGROUP: Code = Code::new(DOMAIN, 19);
 /// `UNBLOCKED`: CLIENT UNBLOCK or demotion to replica ended a blocking command, which consumed nothing; retry the command.
-pub const UNBLOCKED: i32 = 20;
+pub const UNBLOCKED: Code = Code::new(DOMAIN, 20);
 /// `NOPROTO`: the server does not support this protocol version; connect with RESP2.
-pub const NOPROTO: i32 = 21;
+pub const NOPROTO: Code = Code::new(DOMAIN, 21);
 /// `DENIED`: protected mode allows only local connections; set a password or `bind`, and then set `protected-mode no`.
-pub const DENIED: i32 = 22;
+pub const DENIED: Code = Code::new(DOMAIN, 22);
 /// `IOERR`: the connection to the target failed during MIGRATE, and the key may be on both servers; check both servers before retrying.
-pub const IOERR: i32 = 23;
+pub const IOERR: Code = Code::new(DOMAIN, 23);
 /// `NOMASTERLINK`: the replica is not connected to a primary and cannot synchronize other replicas; wait until the replica reconnects.
-pub const NOMASTERLINK: i32 = 24;
+pub const NOMASTERLINK: Code = Code::new(DOMAIN, 24);
 /// `CLUSTERDOWN`: the cluster cannot serve this key because too many nodes are down; wait, then check `CLUSTER INFO`.
-pub const CLUSTERDOWN: i32 = 25;
+pub const CLUSTERDOWN: Code = Code::new(DOMAIN, 25);
 /// `MOVED`: the key is on the node named in the reply; refresh the slot map, and retry on that node.
-pub const MOVED: i32 = 26;
+pub const MOVED: Code = Code::new(DOMAIN, 26);
 /// `ASK`: the key is being migrated; send ASKING and only this command to the node named in the reply.
-pub const ASK: i32 = 27;
+pub const ASK: Code = Code::new(DOMAIN, 27);
 /// `TRYAGAIN`: the command's keys are split between two nodes during a migration; retry shortly.
-pub const TRYAGAIN: i32 = 28;
+pub const TRYAGAIN: Code = Code::new(DOMAIN, 28);
 /// `CROSSSLOT`: the command's keys are in different slots; use a common hash tag in braces, or send one key at a time.
-pub const CROSSSLOT: i32 = 29;
+pub const CROSSSLOT: Code = Code::new(DOMAIN, 29);
 /// `INVALIDOBJ`: the HyperLogLog is corrupt, but any earlier writes by a script remain; delete the key and add the elements again.
-pub const INVALIDOBJ: i32 = 30;
+pub const INVALIDOBJ: Code = Code::new(DOMAIN, 30);
 /// `INPROG`: a Sentinel failover is already in progress; wait for the failover to finish.
-pub const INPROG: i32 = 31;
+pub const INPROG: Code = Code::new(DOMAIN, 31);
 /// `NOGOODSLAVE`: Sentinel found no replica to promote; restore a replica.
-pub const NOGOODSLAVE: i32 = 32;
+pub const NOGOODSLAVE: Code = Code::new(DOMAIN, 32);
 /// `NOQUORUM`: too few Sentinels are available to authorize a failover; restore the Sentinels.
-pub const NOQUORUM: i32 = 33;
+pub const NOQUORUM: Code = Code::new(DOMAIN, 33);
 /// `REDIRECT`: Valkey redirected the command to the primary; retry on the primary.
-pub const REDIRECT: i32 = 34;
+pub const REDIRECT: Code = Code::new(DOMAIN, 34);
 /// `NOSUB`: this Valkey command requires a subscription; subscribe first.
-pub const NOSUB: i32 = 35;
+pub const NOSUB: Code = Code::new(DOMAIN, 35);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::REDIS;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 36] = [
-    0x3a602, 0x3a602, 0x39708, 0x39708, 0x3a709, 0x3560b, 0x3521a, 0x35210, 0x3920d, 0x3100b, 0x3531a, 0x4a70e,
-    0x35316, 0x3a721, 0x235611, 0x39219, 0x3660c, 0x3660c, 0x3660b, 0x3121e, 0x39707, 0x339709, 0x2681d, 0x3521a,
-    0x39219, 0x35315, 0x35115, 0x35210, 0x39602, 0x3e823, 0x55210, 0x5521a, 0x59219, 0x35316, 0x3960d, 0x8000a801,
+    0x183a602, 0x103a602, 0x39708, 0x39708, 0x103a709, 0x3560b, 0x3521a, 0x35210, 0x3920d, 0x3100b, 0x3531a,
+    0x104a70e, 0x35316, 0x103a721, 0x235611, 0x39219, 0x183660c, 0x183660c, 0x103660b, 0x3121e, 0x39707, 0x339709,
+    0x2681d, 0x3521a, 0x39219, 0x35315, 0x35115, 0x35210, 0x39602, 0x103e823, 0x55210, 0x5521a, 0x59219, 0x35316,
+    0x3960d, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -112,8 +115,8 @@ const INDEX: Index = Index {
     hash: Hash::None,
 };
 static DENSE_ROWS: [u16; 35] = [
-    0, 31, 33, 34, 35, 37, 38, 39, 40, 41, 42, 43, 45, 46, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63,
-    64, 66, 67, 68, 69, 70,
+    0, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57,
+    58, 59, 60, 61, 62, 63,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -123,135 +126,200 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 36] = [
-    Variant::new(1, 23, 0x39602), Variant::new(1, 32, 0x3100d), Variant::new(14, 1, 0x39721),
-    Variant::new(1, 18, 0x39707), Variant::new(1, 34, 0x35210), Variant::new(5, 1, 0x39709),
-    Variant::new(30, 1, 0x3d823), Variant::new(1, 30, 0x39805), Variant::new(1, 35, 0x35210),
-    Variant::new(1, 40, 0x36611), Variant::new(12, 1, 0x4970e), Variant::new(1, 24, 0x39603),
-    Variant::new(1, 29, 0x39602), Variant::new(19, 1, 0x3560b), Variant::new(1, 39, 0x35210),
-    Variant::new(1, 20, 0x39602), Variant::new(1, 44, 0x39707), Variant::new(1, 28, 0x39604),
-    Variant::new(1, 33, 0x39805), Variant::new(1, 38, 0x39823), Variant::new(1, 43, 0x39708),
-    Variant::new(1, 25, 0x3560b), Variant::new(2, 1, 0x39602), Variant::new(1, 17, 0x33a824),
-    Variant::new(1, 22, 0x39602), Variant::new(1, 27, 0x39603), Variant::new(1, 1, 0x39602),
-    Variant::new(1, 19, 0x39707), Variant::new(1, 42, 0x3970d), Variant::new(1, 16, 0x33521f),
-    Variant::new(1, 37, 0x3181e), Variant::new(1, 21, 0x39602), Variant::new(1, 26, 0x39603),
-    Variant::new(1, 31, 0x23a50d), Variant::new(1, 36, 0x36611), Variant::new(1, 41, 0x3970d),
+static VARIANT_SLOTS: [Variant; 30] = [
+    Variant::new(1, 27, 0x39603), Variant::new(1, 40, 0x36611), Variant::new(1, 21, 0x39602),
+    Variant::new(1, 34, 0x35210), Variant::new(1, 31, 0x23a50d), Variant::new(1, 44, 0x39707),
+    Variant::new(1, 25, 0x3560b), Variant::new(1, 38, 0x39823), Variant::new(1, 43, 0x39708),
+    Variant::new(1, 32, 0x3100d), Variant::new(1, 29, 0x39602), Variant::new(1, 42, 0x3970d),
+    Variant::new(1, 23, 0x39602), Variant::new(1, 36, 0x36611), Variant::new(1, 37, 0x103281e),
+    Variant::new(1, 24, 0x39603), Variant::new(1, 19, 0x39707), Variant::new(1, 18, 0x39707),
+    Variant::new(1, 41, 0x3970d), Variant::new(1, 28, 0x39604), Variant::new(1, 35, 0x35210),
+    Variant::new(1, 22, 0x39602), Variant::new(1, 17, 0x33a824), Variant::new(1, 16, 0x33521f),
+    Variant::new(1, 39, 0x35210), Variant::new(1, 26, 0x39603), Variant::new(1, 33, 0x39805),
+    Variant::new(1, 20, 0x39602), Variant::new(0, 0, 0), Variant::new(1, 30, 0x39805),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    2, 65527, 65531, 65535, 0, 65534, 65521, 65525, 65520, 65533, 2, 0, 65535, 65523, 65527, 65531, 65535, 65528, 12,
-    16, 20, 65535, 0, 0, 11, 16, 20, 24, 28, 32, 0, 65529,
+    12, 0, 8, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 14, 14, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 8,
 ];
-static VARIANT_ROWS: [u16; 36] = [
-    9, 18, 47, 4, 20, 36, 65, 16, 21, 26, 44, 10, 15, 53, 25, 6, 30, 14, 19, 24, 29, 11, 32, 3, 8, 13, 1, 5, 28, 2,
-    23, 7, 12, 17, 22, 27,
+static VARIANT_ROWS: [u16; 30] = [
+    12, 25, 6, 19, 16, 29, 10, 23, 28, 17, 14, 27, 8, 21, 22, 9, 4, 3, 26, 13, 20, 7, 2, 1, 24, 11, 18, 5, 65535, 15,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static TEXTS: Strings = Strings::new("\
-ERR {detail}\0\
-\0\
-ERR max number of clients reached\0\
-ERR Protocol error: {detail}\0\
-ERR unknown command {name}, with args beginning with: {args}\0\
-ERR unknown subcommand {name}\0\
-ERR wrong number of arguments for {name} command\0\
-ERR syntax error\0\
-ERR value is not an integer or out of range\0\
-ERR value is not a valid float\0\
-ERR increment or decrement would overflow\0\
-ERR no such key\0\
-ERR index out of range\0\
-ERR DB index is out of range\0\
-ERR string exceeds maximum allowed size (proto-max-bulk-len)\0\
-ERR invalid expire time in {name} command\0\
-ERR MULTI calls can not be nested\0\
-ERR EXEC without MULTI\0\
-ERR DISCARD without MULTI\0\
-ERR WATCH inside MULTI is not allowed\0\
-ERR Background save already in progress\0\
-ERR Background append only file rewriting already in progress\0\
-ERR Error running script{detail}\0\
-ERR Script killed by user with SCRIPT KILL{detail}\0\
-ERR DUMP payload version or checksum are wrong\0\
-ERR FAILOVER already in progress.\0\
-ERR Target instance replied with error: {detail}\0\
-ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?\0\
-ERR Client sent AUTH, but no password is set\0\
-ERR invalid password\0\
-ERR This instance has cluster support disabled\0\
-WRONGTYPE {detail}\0\
-\0\
-NOAUTH {detail}\0\
-WRONGPASS {detail}\0\
-NOPERM {detail}\0\
-\0\
-NOSCRIPT {detail}\0\
-LOADING {detail}\0\
-BUSY {detail}\0\
-UNKILLABLE {detail}\0\
-NOTBUSY {detail}\0\
-MASTERDOWN {detail}\0\
-MISCONF {detail}\0\
-\0\
-READONLY {detail}\0\
-OOM {detail}\0\
-\0\
-EXECABORT {detail}\0\
-NOREPLICAS {detail}\0\
-BUSYKEY {detail}\0\
-BUSYGROUP {detail}\0\
-NOGROUP {detail}\0\
-\0\
-UNBLOCKED {detail}\0\
-NOPROTO {detail}\0\
-DENIED {detail}\0\
-IOERR {detail}\0\
-NOMASTERLINK {detail}\0\
-CLUSTERDOWN {detail}\0\
-MOVED {slot} {address}\0\
-ASK {slot} {address}\0\
-TRYAGAIN {detail}\0\
-CROSSSLOT {detail}\0\
-INVALIDOBJ {detail}\0\
-\0\
-INPROG {detail}\0\
-NOGOODSLAVE {detail}\0\
-NOQUORUM {detail}\0\
-REDIRECT {address}\0\
-NOSUB {detail}\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 72] = [
-    0, 13, 14, 48, 77, 138, 168, 217, 234, 278, 309, 351, 367, 390, 419, 480, 522, 556, 579, 605, 643, 683, 745, 778,
-    829, 876, 910, 959, 1084, 1129, 1150, 1197, 1216, 1217, 1233, 1252, 1268, 1269, 1287, 1304, 1318, 1338, 1355,
-    1375, 1392, 1393, 1411, 1424, 1425, 1444, 1464, 1481, 1500, 1517, 1518, 1537, 1554, 1570, 1585, 1607, 1628, 1651,
-    1672, 1690, 1709, 1729, 1730, 1746, 1767, 1785, 1804, 1819,
+static EDGES: [Edge; 95] = [
+    Edge::new(118, 55, 57, 47, 255), Edge::new(118, 26, 29, 12, 12), Edge::new(98, 18, 19, 17, 255),
+    Edge::new(102, 12, 25, 22, 255), Edge::new(99, 26, 27, 23, 255), Edge::new(98, 1, 3, 65535, 4),
+    Edge::new(32, 47, 48, 39, 255), Edge::new(115, 64, 76, 65535, 3), Edge::new(110, 54, 55, 65535, 2),
+    Edge::new(117, 76, 78, 74, 255), Edge::new(116, 1, 85, 84, 255), Edge::new(110, 1, 64, 65535, 2),
+    Edge::new(116, 89, 91, 91, 255), Edge::new(114, 22, 23, 20, 255), Edge::new(98, 12, 14, 12, 15),
+    Edge::new(105, 12, 26, 12, 6), Edge::new(118, 12, 47, 12, 18), Edge::new(101, 12, 22, 12, 5),
+    Edge::new(110, 74, 75, 70, 255), Edge::new(104, 41, 43, 35, 255), Edge::new(99, 37, 38, 31, 255),
+    Edge::new(100, 1, 10, 11, 255), Edge::new(114, 64, 74, 69, 11), Edge::new(103, 64, 66, 65535, 3),
+    Edge::new(112, 89, 90, 90, 255), Edge::new(110, 47, 49, 40, 255), Edge::new(99, 12, 17, 16, 255),
+    Edge::new(115, 12, 37, 12, 5), Edge::new(117, 18, 21, 19, 255), Edge::new(116, 64, 79, 76, 255),
+    Edge::new(112, 64, 70, 65535, 3), Edge::new(115, 14, 16, 15, 255), Edge::new(99, 44, 45, 37, 255),
+    Edge::new(111, 1, 80, 77, 255), Edge::new(110, 12, 35, 29, 255), Edge::new(100, 81, 84, 82, 255),
+    Edge::new(113, 64, 73, 67, 255), Edge::new(114, 50, 52, 42, 255), Edge::new(97, 50, 51, 41, 255),
+    Edge::new(112, 29, 31, 26, 255), Edge::new(111, 60, 63, 55, 255), Edge::new(105, 60, 62, 53, 255),
+    Edge::new(114, 66, 68, 60, 255), Edge::new(108, 1, 59, 50, 255), Edge::new(99, 1, 7, 65535, 1),
+    Edge::new(114, 7, 9, 9, 255), Edge::new(105, 1, 54, 65535, 1), Edge::new(97, 64, 65, 57, 255),
+    Edge::new(97, 81, 82, 79, 9), Edge::new(100, 26, 28, 24, 255), Edge::new(116, 37, 39, 32, 255),
+    Edge::new(121, 37, 40, 33, 255), Edge::new(121, 82, 83, 80, 255), Edge::new(107, 3, 6, 5, 255),
+    Edge::new(101, 1, 11, 65535, 1), Edge::new(105, 18, 20, 18, 255), Edge::new(115, 44, 46, 38, 255),
+    Edge::new(0, 0, 1, 65535, 0), Edge::new(114, 1, 81, 65535, 2), Edge::new(32, 3, 4, 3, 255),
+    Edge::new(101, 29, 30, 25, 255), Edge::new(108, 7, 8, 7, 255), Edge::new(117, 12, 44, 12, 12),
+    Edge::new(98, 86, 87, 86, 255), Edge::new(97, 12, 13, 13, 255), Edge::new(116, 12, 41, 12, 5),
+    Edge::new(120, 22, 24, 21, 255), Edge::new(119, 1, 89, 65535, 5), Edge::new(114, 11, 12, 12, 4),
+    Edge::new(109, 64, 69, 62, 255), Edge::new(117, 32, 34, 28, 255), Edge::new(103, 3, 5, 4, 255),
+    Edge::new(100, 12, 18, 12, 5), Edge::new(109, 12, 32, 12, 5), Edge::new(120, 11, 53, 44, 255),
+    Edge::new(101, 70, 71, 63, 255), Edge::new(114, 70, 72, 65, 255), Edge::new(117, 1, 86, 65535, 2),
+    Edge::new(97, 1, 2, 1, 255), Edge::new(97, 41, 42, 34, 255), Edge::new(111, 66, 67, 59, 255),
+    Edge::new(99, 76, 77, 72, 255), Edge::new(111, 54, 58, 48, 255), Edge::new(109, 1, 60, 65535, 1),
+    Edge::new(107, 86, 88, 88, 255), Edge::new(97, 14, 15, 14, 255), Edge::new(97, 32, 33, 27, 255),
+    Edge::new(97, 60, 61, 52, 255), Edge::new(119, 12, 50, 12, 5), Edge::new(112, 12, 36, 30, 255),
+    Edge::new(112, 55, 56, 46, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 64] = [
-    TextRow::new(1, 0, 0), TextRow::new(1, 16, 14), TextRow::new(1, 17, 48), TextRow::new(1, 18, 77),
-    TextRow::new(1, 19, 138), TextRow::new(1, 20, 168), TextRow::new(1, 21, 217), TextRow::new(1, 22, 234),
-    TextRow::new(1, 23, 278), TextRow::new(1, 24, 309), TextRow::new(1, 25, 351), TextRow::new(1, 26, 367),
-    TextRow::new(1, 27, 390), TextRow::new(1, 28, 419), TextRow::new(1, 29, 480), TextRow::new(1, 30, 522),
-    TextRow::new(1, 31, 556), TextRow::new(1, 32, 579), TextRow::new(1, 33, 605), TextRow::new(1, 34, 643),
-    TextRow::new(1, 35, 683), TextRow::new(1, 36, 745), TextRow::new(1, 37, 778), TextRow::new(1, 38, 829),
-    TextRow::new(1, 39, 876), TextRow::new(1, 40, 910), TextRow::new(1, 41, 959), TextRow::new(1, 42, 1084),
-    TextRow::new(1, 43, 1129), TextRow::new(1, 44, 1150), TextRow::new(2, 0, 1197), TextRow::new(3, 0, 1217),
-    TextRow::new(4, 0, 1233), TextRow::new(5, 0, 1252), TextRow::new(6, 0, 1269), TextRow::new(7, 0, 1287),
-    TextRow::new(8, 0, 1304), TextRow::new(9, 0, 1318), TextRow::new(10, 0, 1338), TextRow::new(11, 0, 1355),
-    TextRow::new(12, 0, 1375), TextRow::new(13, 0, 1393), TextRow::new(14, 0, 1411), TextRow::new(15, 0, 1425),
-    TextRow::new(16, 0, 1444), TextRow::new(17, 0, 1464), TextRow::new(18, 0, 1481), TextRow::new(19, 0, 1500),
-    TextRow::new(20, 0, 1518), TextRow::new(21, 0, 1537), TextRow::new(22, 0, 1554), TextRow::new(23, 0, 1570),
-    TextRow::new(24, 0, 1585), TextRow::new(25, 0, 1607), TextRow::new(26, 0, 1628), TextRow::new(27, 0, 1651),
-    TextRow::new(28, 0, 1672), TextRow::new(29, 0, 1690), TextRow::new(30, 0, 1709), TextRow::new(31, 0, 1730),
-    TextRow::new(32, 0, 1746), TextRow::new(33, 0, 1767), TextRow::new(34, 0, 1785), TextRow::new(35, 0, 1804),
+static EDGE_DISPLACEMENTS: [u16; 64] = [
+    57, 5, 65529, 65526, 44, 65515, 0, 0, 30, 0, 24, 35, 20, 32, 50, 25, 0, 65515, 18, 0, 8, 12, 39, 32, 22, 47, 14,
+    40, 65535, 0, 65518, 65533, 65526, 8, 0, 25, 0, 73, 0, 74, 65529, 66, 0, 65519, 27, 0, 70, 20, 27, 4, 44, 49, 20,
+    51, 0, 40, 76, 64, 66, 65530, 51, 41, 7, 47,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static WORDED_ROWS: [Rule; 92] = [
+    Rule::new(27, 0, 0, 3, 65535), Rule::new(1, 36, 8, 3, 0), Rule::new(8, 0, 23, 2, 65535),
+    Rule::new(1, 36, 30, 3, 2), Rule::new(18, 0, 46, 2, 65535), Rule::new(17, 0, 58, 2, 65535),
+    Rule::new(25, 0, 68, 2, 65535), Rule::new(1, 36, 82, 3, 6), Rule::new(29, 0, 105, 2, 65535),
+    Rule::new(1, 36, 117, 3, 8), Rule::new(22, 0, 138, 2, 65535), Rule::new(1, 36, 147, 3, 10),
+    Rule::new(1, 0, 165, 2, 65535), Rule::new(1, 41, 171, 1, 12), Rule::new(1, 35, 296, 1, 12),
+    Rule::new(1, 34, 358, 1, 12), Rule::new(1, 42, 398, 1, 12), Rule::new(1, 27, 443, 1, 12),
+    Rule::new(1, 32, 472, 1, 12), Rule::new(1, 38, 498, 1, 12), Rule::new(1, 36, 545, 2, 12),
+    Rule::new(1, 31, 571, 1, 12), Rule::new(1, 39, 594, 1, 12), Rule::new(1, 24, 628, 1, 12),
+    Rule::new(1, 26, 670, 1, 12), Rule::new(1, 29, 693, 2, 12), Rule::new(1, 43, 730, 1, 12),
+    Rule::new(1, 16, 751, 1, 12), Rule::new(1, 30, 785, 1, 12), Rule::new(1, 25, 819, 1, 12),
+    Rule::new(1, 17, 835, 2, 12), Rule::new(1, 37, 857, 2, 12), Rule::new(1, 28, 901, 1, 12),
+    Rule::new(1, 21, 962, 1, 12), Rule::new(1, 40, 979, 2, 12), Rule::new(1, 44, 1021, 1, 12),
+    Rule::new(1, 18, 1068, 3, 12), Rule::new(1, 36, 1119, 4, 36), Rule::new(1, 19, 1179, 3, 12),
+    Rule::new(1, 23, 1217, 1, 12), Rule::new(1, 22, 1248, 1, 12), Rule::new(1, 33, 1292, 1, 12),
+    Rule::new(1, 20, 1330, 2, 12), Rule::new(15, 0, 1374, 2, 65535), Rule::new(1, 36, 1386, 3, 43),
+    Rule::new(31, 0, 1407, 2, 65535), Rule::new(1, 36, 1416, 3, 45), Rule::new(30, 0, 1434, 2, 65535),
+    Rule::new(23, 0, 1447, 2, 65535), Rule::new(7, 0, 1455, 2, 65535), Rule::new(1, 36, 1465, 3, 49),
+    Rule::new(11, 0, 1484, 2, 65535), Rule::new(1, 36, 1497, 3, 51), Rule::new(12, 0, 1519, 2, 65535),
+    Rule::new(26, 0, 1529, 3, 65535), Rule::new(1, 36, 1539, 3, 54), Rule::new(3, 0, 1556, 2, 65535),
+    Rule::new(1, 36, 1565, 3, 56), Rule::new(32, 0, 1583, 2, 65535), Rule::new(1, 36, 1597, 3, 58),
+    Rule::new(19, 0, 1620, 2, 65535), Rule::new(24, 0, 1630, 2, 65535), Rule::new(1, 36, 1645, 3, 61),
+    Rule::new(5, 0, 1669, 2, 65535), Rule::new(21, 0, 1678, 2, 65535), Rule::new(1, 36, 1688, 3, 64),
+    Rule::new(33, 0, 1707, 2, 65535), Rule::new(1, 36, 1718, 3, 66), Rule::new(16, 0, 1738, 2, 65535),
+    Rule::new(1, 36, 1751, 3, 68), Rule::new(16, 0, 1773, 2, 69), Rule::new(6, 0, 1829, 2, 65535),
+    Rule::new(1, 36, 1840, 3, 71), Rule::new(35, 0, 1860, 2, 65535), Rule::new(1, 36, 1868, 3, 73),
+    Rule::new(10, 0, 1885, 2, 65535), Rule::new(1, 36, 1895, 3, 75), Rule::new(14, 0, 1914, 2, 65535),
+    Rule::new(13, 0, 1920, 2, 65535), Rule::new(1, 36, 1931, 3, 78), Rule::new(13, 0, 1951, 2, 79),
+    Rule::new(34, 0, 2015, 2, 65535), Rule::new(1, 36, 2026, 3, 81), Rule::new(28, 0, 2046, 2, 65535),
+    Rule::new(1, 36, 2057, 3, 83), Rule::new(20, 0, 2077, 2, 65535), Rule::new(1, 36, 2089, 3, 85),
+    Rule::new(9, 0, 2110, 2, 65535), Rule::new(1, 36, 2123, 3, 87), Rule::new(4, 0, 2145, 2, 65535),
+    Rule::new(1, 36, 2157, 3, 89), Rule::new(2, 0, 2178, 2, 65535),
+];
+static WORDINGS: [u8; 2190] = *b"\
+\x04ASK \x01 \x00\
+\x04ASK \x08script: \x00\
+\x05BUSY \x00\
+\x05BUSY \x08script: \x00\
+\x0aBUSYGROUP \x00\
+\x08BUSYKEY \x00\
+\x0cCLUSTERDOWN \x00\
+\x0cCLUSTERDOWN \x08script: \x00\
+\x0aCROSSSLOT \x00\
+\x0aCROSSSLOT \x08script: \x00\
+\x07DENIED \x00\
+\x07DENIED \x08script: \x00\
+\x04ERR \x00\
+\x7cERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?\
+\x3dERR Background append only file rewriting already in progress\
+\x27ERR Background save already in progress\
+\x2cERR Client sent AUTH, but no password is set\
+\x1cERR DB index is out of range\
+\x19ERR DISCARD without MULTI\
+\x2eERR DUMP payload version or checksum are wrong\
+\x18ERR Error running script\x00\
+\x16ERR EXEC without MULTI\
+\x21ERR FAILOVER already in progress.\
+\x29ERR increment or decrement would overflow\
+\x16ERR index out of range\
+\x1bERR invalid expire time in \x08 command\
+\x14ERR invalid password\
+\x21ERR max number of clients reached\
+\x21ERR MULTI calls can not be nested\
+\x0fERR no such key\
+\x14ERR Protocol error: \x00\
+\x2aERR Script killed by user with SCRIPT KILL\x00\
+\x3cERR string exceeds maximum allowed size (proto-max-bulk-len)\
+\x10ERR syntax error\
+\x28ERR Target instance replied with error: \x00\
+\x2eERR This instance has cluster support disabled\
+\x14ERR unknown command \x1c, with args beginning with: \x00\
+\x14ERR unknown command \x1c, with args beginning with: \x08script: \x00\
+\x17ERR unknown subcommand \x06. Try \x06 HELP.\
+\x1eERR value is not a valid float\
+\x2bERR value is not an integer or out of range\
+\x25ERR WATCH inside MULTI is not allowed\
+\x22ERR wrong number of arguments for \x08 command\
+\x0aEXECABORT \x00\
+\x0aEXECABORT \x08script: \x00\
+\x07INPROG \x00\
+\x07INPROG \x08script: \x00\
+\x0bINVALIDOBJ \x00\
+\x06IOERR \x00\
+\x08LOADING \x00\
+\x08LOADING \x08script: \x00\
+\x0bMASTERDOWN \x00\
+\x0bMASTERDOWN \x08script: \x00\
+\x08MISCONF \x00\
+\x06MOVED \x01 \x00\
+\x06MOVED \x08script: \x00\
+\x07NOAUTH \x00\
+\x07NOAUTH \x08script: \x00\
+\x0cNOGOODSLAVE \x00\
+\x0cNOGOODSLAVE \x08script: \x00\
+\x08NOGROUP \x00\
+\x0dNOMASTERLINK \x00\
+\x0dNOMASTERLINK \x08script: \x00\
+\x07NOPERM \x00\
+\x08NOPROTO \x00\
+\x08NOPROTO \x08script: \x00\
+\x09NOQUORUM \x00\
+\x09NOQUORUM \x08script: \x00\
+\x0bNOREPLICAS \x00\
+\x0bNOREPLICAS \x08script: \x00\
+\x36NOREPLICAS Not enough good replicas to write. script: \x00\
+\x09NOSCRIPT \x00\
+\x09NOSCRIPT \x08script: \x00\
+\x06NOSUB \x00\
+\x06NOSUB \x08script: \x00\
+\x08NOTBUSY \x00\
+\x08NOTBUSY \x08script: \x00\
+\x04OOM \x00\
+\x09READONLY \x00\
+\x09READONLY \x08script: \x00\
+\x3eREADONLY You can\'t write against a read only replica. script: \x00\
+\x09REDIRECT \x00\
+\x09REDIRECT \x08script: \x00\
+\x09TRYAGAIN \x00\
+\x09TRYAGAIN \x08script: \x00\
+\x0aUNBLOCKED \x00\
+\x0aUNBLOCKED \x08script: \x00\
+\x0bUNKILLABLE \x00\
+\x0bUNKILLABLE \x08script: \x00\
+\x0aWRONGPASS \x00\
+\x0aWRONGPASS \x08script: \x00\
+\x0aWRONGTYPE \x00\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 58, homes: 63, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 71] = [
-    Meta::new(1, 0x3a602, 0, 0, 65535, 22, 0),
-    Meta::new(1, 0x39602, 1, 0, 65535, 22, 0),
+static META: [Meta; 64] = [
+    Meta::new(1, 0x183a602, 0, 0, 65535, 22, 0),
     Meta::new(1, 0x33521f, 16, 0, 65535, 11, 1),
     Meta::new(1, 0x33a824, 17, 0, 65535, 71, 1),
     Meta::new(1, 0x39707, 18, 0, 65535, 95, 0),
@@ -273,7 +341,7 @@ static META: [Meta; 71] = [
     Meta::new(1, 0x35210, 34, 0, 65535, 16, 0),
     Meta::new(1, 0x35210, 35, 0, 65535, 16, 0),
     Meta::new(1, 0x36611, 36, 0, 65535, 125, 0),
-    Meta::new(1, 0x3181e, 37, 0, 65535, 125, 0),
+    Meta::new(1, 0x103281e, 37, 0, 65535, 125, 0),
     Meta::new(1, 0x39823, 38, 0, 65535, 74, 0),
     Meta::new(1, 0x35210, 39, 0, 65535, 16, 0),
     Meta::new(1, 0x36611, 40, 0, 65535, 125, 0),
@@ -281,29 +349,24 @@ static META: [Meta; 71] = [
     Meta::new(1, 0x3970d, 42, 0, 65535, 39, 0),
     Meta::new(1, 0x39708, 43, 0, 65535, 13, 0),
     Meta::new(1, 0x39707, 44, 0, 65535, 95, 0),
-    Meta::new(2, 0x3a602, 0, 0, 65535, 22, 0),
-    Meta::new(2, 0x39602, 1, 0, 65535, 22, 0),
+    Meta::new(2, 0x103a602, 0, 0, 65535, 22, 0),
     Meta::new(3, 0x39708, 0, 0, 65535, 13, 0),
     Meta::new(4, 0x39708, 0, 0, 65535, 13, 0),
-    Meta::new(5, 0x3a709, 0, 0, 65535, 1, 0),
-    Meta::new(5, 0x39709, 1, 0, 65535, 1, 0),
+    Meta::new(5, 0x103a709, 0, 0, 65535, 1, 0),
     Meta::new(6, 0x3560b, 0, 0, 65535, 2, 0),
     Meta::new(7, 0x3521a, 0, 0, 65535, 111, 0),
     Meta::new(8, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(9, 0x3920d, 0, 0, 65535, 39, 0),
     Meta::new(10, 0x3100b, 0, 0, 65535, 2, 0),
     Meta::new(11, 0x3531a, 0, 0, 65535, 111, 0),
-    Meta::new(12, 0x4a70e, 0, 0, 65535, 30, 0),
-    Meta::new(12, 0x4970e, 1, 0, 65535, 30, 0),
+    Meta::new(12, 0x104a70e, 0, 0, 65535, 30, 0),
     Meta::new(13, 0x35316, 0, 0, 65535, 11, 0),
-    Meta::new(14, 0x3a721, 0, 0, 65535, 12, 0),
-    Meta::new(14, 0x39721, 1, 0, 65535, 12, 0),
+    Meta::new(14, 0x103a721, 0, 0, 65535, 12, 0),
     Meta::new(15, 0x235611, 0, 0, 65535, 125, 0),
     Meta::new(16, 0x39219, 0, 0, 65535, 11, 0),
-    Meta::new(17, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(18, 0x3660c, 0, 0, 65535, 17, 0),
-    Meta::new(19, 0x3660b, 0, 0, 65535, 2, 0),
-    Meta::new(19, 0x3560b, 1, 0, 65535, 2, 0),
+    Meta::new(17, 0x183660c, 0, 0, 65535, 17, 0),
+    Meta::new(18, 0x183660c, 0, 0, 65535, 17, 0),
+    Meta::new(19, 0x103660b, 0, 0, 65535, 2, 0),
     Meta::new(20, 0x3121e, 0, 0, 65535, 125, 0),
     Meta::new(21, 0x39707, 0, 0, 65535, 95, 0),
     Meta::new(22, 0x339709, 0, 0, 65535, 1, 1),
@@ -314,15 +377,14 @@ static META: [Meta; 71] = [
     Meta::new(27, 0x35115, 0, 0, 65535, 116, 0),
     Meta::new(28, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(29, 0x39602, 0, 0, 65535, 22, 0),
-    Meta::new(30, 0x3e823, 0, 0, 65535, 74, 0),
-    Meta::new(30, 0x3d823, 1, 0, 65535, 74, 0),
+    Meta::new(30, 0x103e823, 0, 0, 65535, 74, 0),
     Meta::new(31, 0x55210, 0, 0, 65535, 16, 0),
     Meta::new(32, 0x5521a, 0, 0, 65535, 111, 0),
     Meta::new(33, 0x59219, 0, 0, 65535, 11, 0),
     Meta::new(34, 0x35316, 0, 0, 65535, 11, 0),
     Meta::new(35, 0x3960d, 0, 0, 65535, 39, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 71] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 64] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 ERR\0\
@@ -355,12 +417,9 @@ ERR\0\
 ERR\0\
 ERR\0\
 ERR\0\
-ERR\0\
-WRONGTYPE\0\
 WRONGTYPE\0\
 NOAUTH\0\
 WRONGPASS\0\
-NOPERM\0\
 NOPERM\0\
 NOSCRIPT\0\
 LOADING\0\
@@ -369,15 +428,12 @@ UNKILLABLE\0\
 NOTBUSY\0\
 MASTERDOWN\0\
 MISCONF\0\
-MISCONF\0\
 READONLY\0\
-OOM\0\
 OOM\0\
 EXECABORT\0\
 NOREPLICAS\0\
 BUSYKEY\0\
 BUSYGROUP\0\
-NOGROUP\0\
 NOGROUP\0\
 UNBLOCKED\0\
 NOPROTO\0\
@@ -390,17 +446,16 @@ ASK\0\
 TRYAGAIN\0\
 CROSSSLOT\0\
 INVALIDOBJ\0\
-INVALIDOBJ\0\
 INPROG\0\
 NOGOODSLAVE\0\
 NOQUORUM\0\
 REDIRECT\0\
 NOSUB\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 72] = [
+static NAMES_AT: [u32; 65] = [
     0, 4, 8, 12, 16, 20, 24, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64, 68, 72, 76, 80, 84, 88, 92, 96, 100, 104, 108,
-    112, 116, 120, 124, 134, 144, 151, 161, 168, 175, 184, 192, 197, 208, 216, 227, 235, 243, 252, 256, 260, 270, 281,
-    289, 299, 307, 315, 325, 333, 340, 346, 359, 371, 377, 381, 390, 400, 411, 422, 429, 441, 450, 459, 465,
+    112, 116, 120, 130, 137, 147, 154, 163, 171, 176, 187, 195, 206, 214, 223, 227, 237, 248, 256, 266, 274, 284, 292,
+    299, 305, 318, 330, 336, 340, 349, 359, 370, 377, 389, 398, 407, 413,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 AuthenticationError\0\
@@ -420,9 +475,80 @@ ClusterCrossSlotError\0\
 static ALIASES_AT: [u32; 14] = [
     0, 20, 38, 52, 69, 85, 99, 116, 131, 148, 159, 168, 182, 204,
 ];
+pub(crate) static TEXTS: Strings = Strings::new("\
+ERR {detail}\0\
+ERR max number of clients reached\0\
+ERR Protocol error: {detail}\0\
+ERR unknown command {name}, with args beginning with: {args}\0\
+ERR unknown subcommand {name}\0\
+ERR wrong number of arguments for {name} command\0\
+ERR syntax error\0\
+ERR value is not an integer or out of range\0\
+ERR value is not a valid float\0\
+ERR increment or decrement would overflow\0\
+ERR no such key\0\
+ERR index out of range\0\
+ERR DB index is out of range\0\
+ERR string exceeds maximum allowed size (proto-max-bulk-len)\0\
+ERR invalid expire time in {name} command\0\
+ERR MULTI calls can not be nested\0\
+ERR EXEC without MULTI\0\
+ERR DISCARD without MULTI\0\
+ERR WATCH inside MULTI is not allowed\0\
+ERR Background save already in progress\0\
+ERR Background append only file rewriting already in progress\0\
+ERR Error running script{detail}\0\
+ERR Script killed by user with SCRIPT KILL{detail}\0\
+ERR DUMP payload version or checksum are wrong\0\
+ERR FAILOVER already in progress.\0\
+ERR Target instance replied with error: {detail}\0\
+ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?\0\
+ERR Client sent AUTH, but no password is set\0\
+ERR invalid password\0\
+ERR This instance has cluster support disabled\0\
+WRONGTYPE {detail}\0\
+NOAUTH {detail}\0\
+WRONGPASS {detail}\0\
+NOPERM {detail}\0\
+NOSCRIPT {detail}\0\
+LOADING {detail}\0\
+BUSY {detail}\0\
+UNKILLABLE {detail}\0\
+NOTBUSY {detail}\0\
+MASTERDOWN {detail}\0\
+MISCONF {detail}\0\
+READONLY {detail}\0\
+OOM {detail}\0\
+EXECABORT {detail}\0\
+NOREPLICAS {detail}\0\
+BUSYKEY {detail}\0\
+BUSYGROUP {detail}\0\
+NOGROUP {detail}\0\
+UNBLOCKED {detail}\0\
+NOPROTO {detail}\0\
+DENIED {detail}\0\
+IOERR {detail}\0\
+NOMASTERLINK {detail}\0\
+CLUSTERDOWN {detail}\0\
+MOVED {slot} {address}\0\
+ASK {slot} {address}\0\
+TRYAGAIN {detail}\0\
+CROSSSLOT {detail}\0\
+INVALIDOBJ {detail}\0\
+INPROG {detail}\0\
+NOGOODSLAVE {detail}\0\
+NOQUORUM {detail}\0\
+REDIRECT {address}\0\
+NOSUB {detail}\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 65] = [
+    0, 13, 47, 76, 137, 167, 216, 233, 277, 308, 350, 366, 389, 418, 479, 521, 555, 578, 604, 642, 682, 744, 777, 828,
+    875, 909, 958, 1083, 1128, 1149, 1196, 1215, 1231, 1250, 1266, 1284, 1301, 1315, 1335, 1352, 1372, 1389, 1407,
+    1420, 1439, 1459, 1476, 1495, 1512, 1531, 1548, 1564, 1579, 1601, 1622, 1645, 1666, 1684, 1703, 1723, 1739, 1760,
+    1778, 1797, 1812,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the server rejected the command, but any earlier writes by a script remain; see the text after ERR for details\0\
-the server rejected the command; fix the problem described after ERR\0\
 the server has reached its client limit; connect later, close unused connections, or raise `maxclients`\0\
 the server could not parse the request and closed the connection; check the client and port, and verify any write before retrying\0\
 the command is unknown or was renamed; check the spelling and the server version\0\
@@ -444,7 +570,7 @@ WATCH is not allowed inside MULTI; send WATCH before MULTI\0\
 a background save is in progress; wait for the save to finish\0\
 the append-only file is being rewritten; wait for the rewrite to finish\0\
 the script failed, but its earlier writes remain; fix the script, and verify any write before retrying\0\
-the script was killed before its first write; find out why the script was slow\0\
+the script was killed, which the server allows only before its first write; find out why the script was slow\0\
 the RESTORE payload is corrupt or from a newer server; dump the key again\0\
 a failover is in progress; wait for the failover to finish\0\
 the target refused a key, but other keys may have moved; read back the keys on both servers, and see the error message for the reason\0\
@@ -453,11 +579,9 @@ a password was sent, but this older server has no password configured; omit the 
 the password is wrong (servers before Redis 6); check the password\0\
 cluster support is disabled; use a non-cluster client, or set `cluster-enabled`\0\
 the key holds a different type, but any earlier writes by a script remain; use a different key, or use a command that supports that type\0\
-the key holds a different type and was not changed; use a different key, or use a command that supports that type\0\
 the server requires authentication; set the password in the client\0\
 the user name or password is wrong, or the user is disabled; check the credentials\0\
 the user has no permission for this command or key, but any earlier writes by a script remain; grant access with `ACL SETUSER`\0\
-the user has no permission for this command or key, so the command did not run; grant access with `ACL SETUSER`\0\
 the script is not cached, for example after a restart, so nothing ran; send the script with EVAL\0\
 the server is loading its dataset; wait, then retry\0\
 a long-running script is blocking the server; wait, or stop the script with `SCRIPT KILL`\0\
@@ -465,16 +589,13 @@ the script has already written data and cannot be killed; wait for it to finish,
 no script is running; no action is needed\0\
 the replica lost its connection to the primary and refused the command to avoid serving stale data; query the primary, or wait\0\
 the server cannot save to disk and is rejecting writes; check its log, disk space and directory permissions, and verify any write before retrying\0\
-the server cannot save to disk and refused the write; free up disk space or fix the directory permissions\0\
 the server is a replica, for example after a failover, and refused the write; find the primary, and verify earlier writes\0\
 the server reached `maxmemory` and cannot evict keys; delete keys, raise `maxmemory`, or set `maxmemory-policy`\0\
-the server reached `maxmemory` and refused the write; delete keys, raise `maxmemory`, or set `maxmemory-policy`\0\
 a command was rejected while being queued, so no command in the transaction ran; fix that command, then retry the transaction\0\
 fewer replicas are available than `min-replicas-to-write` requires, so the write was refused; wait, or restore the replicas\0\
 the target key already exists, perhaps from an earlier attempt; compare its value, or use REPLACE\0\
 the consumer group already exists; use the existing group\0\
 the stream or consumer group does not exist, but any earlier writes by a script remain; run `XGROUP CREATE key group $ MKSTREAM`\0\
-the stream or consumer group does not exist; run `XGROUP CREATE key group $ MKSTREAM`\0\
 CLIENT UNBLOCK or demotion to replica ended a blocking command, which consumed nothing; retry the command\0\
 the server does not support this protocol version; connect with RESP2\0\
 protected mode allows only local connections; set a password or `bind`, and then set `protected-mode no`\0\
@@ -486,32 +607,31 @@ the key is being migrated; send ASKING and only this command to the node named i
 the command's keys are split between two nodes during a migration; retry shortly\0\
 the command's keys are in different slots; use a common hash tag in braces, or send one key at a time\0\
 the HyperLogLog is corrupt, but any earlier writes by a script remain; delete the key and add the elements again\0\
-the HyperLogLog is corrupt; delete the key and add the elements again\0\
 a Sentinel failover is already in progress; wait for the failover to finish\0\
 Sentinel found no replica to promote; restore a replica\0\
 too few Sentinels are available to authorize a failover; restore the Sentinels\0\
 Valkey redirected the command to the primary; retry on the primary\0\
 this Valkey command requires a subscription; subscribe first\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 72] = [
-    0, 111, 180, 284, 414, 495, 577, 641, 710, 808, 904, 975, 1053, 1109, 1185, 1262, 1354, 1401, 1542, 1598, 1657,
-    1719, 1791, 1894, 1973, 2047, 2106, 2240, 2344, 2455, 2522, 2602, 2739, 2853, 2920, 3003, 3130, 3242, 3339, 3391,
-    3481, 3628, 3670, 3797, 3943, 4049, 4171, 4283, 4395, 4521, 4645, 4743, 4801, 4930, 5016, 5122, 5192, 5297, 5420,
-    5535, 5634, 5722, 5814, 5895, 5997, 6110, 6180, 6256, 6312, 6391, 6458, 6519,
+static MESSAGES_AT: [u32; 65] = [
+    0, 111, 215, 345, 426, 508, 572, 641, 739, 835, 906, 984, 1040, 1116, 1193, 1285, 1332, 1473, 1529, 1588, 1650,
+    1722, 1825, 1934, 2008, 2067, 2201, 2305, 2416, 2483, 2563, 2700, 2767, 2850, 2977, 3074, 3126, 3216, 3363, 3405,
+    3532, 3678, 3800, 3912, 4038, 4162, 4260, 4318, 4447, 4553, 4623, 4728, 4851, 4966, 5065, 5153, 5245, 5326, 5428,
+    5541, 5617, 5673, 5752, 5819, 5880,
 ];
 static NAME_SLOTS: [Slot; 51] = [
-    Slot::new(333, 6, 56), Slot::new(175, 8, 37), Slot::new(459, 5, 70), Slot::new(390, 9, 63),
-    Slot::new(270, 10, 49), Slot::new(243, 8, 45), Slot::new(485, 17, 35), Slot::new(633, 13, 62),
-    Slot::new(340, 5, 57), Slot::new(192, 4, 39), Slot::new(208, 7, 41), Slot::new(400, 10, 64),
-    Slot::new(381, 8, 62), Slot::new(647, 21, 63), Slot::new(624, 8, 61), Slot::new(503, 13, 37),
-    Slot::new(371, 5, 60), Slot::new(197, 10, 40), Slot::new(441, 8, 68), Slot::new(289, 9, 51),
-    Slot::new(184, 7, 38), Slot::new(325, 7, 55), Slot::new(450, 8, 69), Slot::new(550, 13, 45),
-    Slot::new(216, 10, 42), Slot::new(613, 10, 60), Slot::new(144, 6, 33), Slot::new(422, 6, 66),
-    Slot::new(377, 3, 61), Slot::new(346, 12, 58), Slot::new(0, 3, 0), Slot::new(596, 16, 59), Slot::new(281, 7, 50),
-    Slot::new(299, 7, 52), Slot::new(534, 15, 42), Slot::new(151, 9, 34), Slot::new(517, 16, 38),
-    Slot::new(252, 3, 46), Slot::new(429, 11, 67), Slot::new(581, 14, 48), Slot::new(359, 11, 59),
-    Slot::new(315, 9, 54), Slot::new(227, 7, 43), Slot::new(124, 9, 31), Slot::new(564, 16, 46),
-    Slot::new(465, 19, 34), Slot::new(260, 9, 48), Slot::new(161, 6, 35), Slot::new(0, 3, 0), Slot::new(0, 3, 0),
+    Slot::new(292, 6, 50), Slot::new(154, 8, 34), Slot::new(407, 5, 63), Slot::new(349, 9, 57),
+    Slot::new(237, 10, 44), Slot::new(214, 8, 41), Slot::new(433, 17, 33), Slot::new(581, 13, 56),
+    Slot::new(299, 5, 51), Slot::new(171, 4, 36), Slot::new(187, 7, 38), Slot::new(359, 10, 58),
+    Slot::new(340, 8, 56), Slot::new(595, 21, 57), Slot::new(572, 8, 55), Slot::new(451, 13, 34),
+    Slot::new(330, 5, 54), Slot::new(176, 10, 37), Slot::new(389, 8, 61), Slot::new(256, 9, 46),
+    Slot::new(163, 7, 35), Slot::new(284, 7, 49), Slot::new(398, 8, 62), Slot::new(498, 13, 41),
+    Slot::new(195, 10, 39), Slot::new(561, 10, 54), Slot::new(130, 6, 31), Slot::new(370, 6, 59),
+    Slot::new(336, 3, 55), Slot::new(305, 12, 52), Slot::new(0, 3, 0), Slot::new(544, 16, 53), Slot::new(248, 7, 45),
+    Slot::new(266, 7, 47), Slot::new(482, 15, 39), Slot::new(137, 9, 32), Slot::new(465, 16, 35),
+    Slot::new(223, 3, 42), Slot::new(377, 11, 60), Slot::new(529, 14, 43), Slot::new(318, 11, 53),
+    Slot::new(274, 9, 48), Slot::new(206, 7, 40), Slot::new(120, 9, 30), Slot::new(512, 16, 42),
+    Slot::new(413, 19, 32), Slot::new(227, 9, 43), Slot::new(147, 6, 33), Slot::new(0, 3, 0), Slot::new(0, 3, 0),
     Slot::new(0, 3, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 64] = [
@@ -520,7 +640,7 @@ static NAME_DISPLACEMENTS: [u16; 64] = [
     11, 15, 65535, 0, 33, 0, 33,
 ];
 static ALIAS_ROWS: [u16; 13] = [
-    34, 35, 37, 38, 42, 45, 46, 48, 59, 60, 61, 62, 63,
+    32, 33, 34, 35, 39, 41, 42, 43, 53, 54, 55, 56, 57,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -528,14 +648,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "redis",
     source: "redis-server 7.0.15; redis/redis 4f8cdc2a1 (8.0), valkey-io/valkey 55bbbe09a (8.0)",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -2,15 +2,20 @@
 //! SQLite's primary and extended result codes, and the two that dqlite adds.
 //!
 //! The low byte of an extended code is its primary code, and an unlisted extended code gets the verdict
-//! of that code. dqlite's 1001, 1002 and 1005 are in [`dqlite`](crate::dqlite) and must not be masked.
+//! of that code. dqlite's 1001, 1002 and 1005 are in [`dqlite`](crate::codes::dqlite) and must not be masked.
 //! dqlite servers older than 1.6 use 8202 for "not leader" and 8458 for "leadership lost"; see
-//! [`dqlite::LEGACY`](crate::dqlite::LEGACY).
+//! [`dqlite::LEGACY`](crate::codes::dqlite::LEGACY).
 //!
 //! A verdict describes one statement. If `sqlite3_exec` runs three statements and the third fails, the
 //! first two have been applied. With `OR FAIL` or `RAISE(FAIL)`, rows changed before the error remain
 //! changed; with `OR ROLLBACK` or `RAISE(ROLLBACK)`, the whole transaction is rolled back. The code does
 //! not reveal any of this. In WAL mode, a transaction that writes to several attached databases commits
-//! them one by one. Declare all such requests [`NON_ATOMIC`](crate::Situation::NON_ATOMIC).
+//! them one by one. State the fact `several_steps` for all such requests.
+//!
+//! Inside a transaction, SQLite can undo a failed statement only if it opened a statement journal, and
+//! releases up to at least 3.50.2 open one only for the errors that they anticipate. After ERROR, TOOBIG,
+//! MISMATCH, CONSTRAINT_DATATYPE, CORRUPT_INDEX or CORRUPT_VTAB, the statement's earlier changes can
+//! remain, and COMMIT stores them. These codes are in doubt, except in the context [`UNDONE`].
 //!
 //! The values of `lost` come from SQLite's `sqlite3VdbeHalt` and were checked with
 //! `sqlite3_get_autocommit`. IOERR always rolls back the open transaction. NOMEM and FULL do so if the
@@ -18,259 +23,258 @@
 //! transaction is still open, but two transactions can deadlock, so roll back and retry. A COMMIT is the
 //! exception; see [`AT_COMMIT`].
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: COMMIT returned the code. `derrno/client/sqlite.h` detects this from the state of the connection.
-pub const AT_COMMIT: u16 = 1;
-/// Context: the change count is not 0 after a constraint error. The adapters report it with the primary code, 19.
-pub const ROWS_KEPT: u16 = 2;
+pub const AT_COMMIT: Context = Context::new(DOMAIN, 1);
 /// Context: the call succeeded, but its automatic commit waits for an unfinished statement, such as `INSERT ... RETURNING`.
-pub const UNCOMMITTED: u16 = 3;
+pub const UNCOMMITTED: Context = Context::new(DOMAIN, 3);
+/// Context: the connection has no uncommitted changes after the error, or the error message shows that the statement
+/// could not be compiled.
+pub const UNDONE: Context = Context::new(DOMAIN, 4);
 /// `SQLITE_OK`: the call succeeded; no action is needed.
-pub const OK: i32 = 0;
-/// `SQLITE_ERROR`: the SQL has a syntax error, an unknown name, or a misplaced BEGIN or COMMIT; see the error message for details.
-pub const ERROR: i32 = 1;
+pub const OK: Code = Code::new(DOMAIN, 0);
+/// `SQLITE_ERROR`: the statement is invalid or failed while running; see the error message, and roll back any open transaction, which may contain some of the statement's changes.
+pub const ERROR: Code = Code::new(DOMAIN, 1);
 /// `SQLITE_INTERNAL`: a bug in SQLite or a VFS ended the statement, possibly during its commit; report the bug, and verify any write before retrying.
-pub const INTERNAL: i32 = 2;
+pub const INTERNAL: Code = Code::new(DOMAIN, 2);
 /// `SQLITE_PERM`: the requested access mode for a new database file was denied; check the directory's permissions.
-pub const PERM: i32 = 3;
+pub const PERM: Code = Code::new(DOMAIN, 3);
 /// `SQLITE_ABORT`: a callback aborted the call, possibly after its write, or the transaction was rolled back; verify any write before retrying.
-pub const ABORT: i32 = 4;
+pub const ABORT: Code = Code::new(DOMAIN, 4);
 /// `SQLITE_BUSY`: another connection holds the lock; wait and retry, but if a transaction is open, roll it back and rerun it.
-pub const BUSY: i32 = 5;
+pub const BUSY: Code = Code::new(DOMAIN, 5);
 /// `SQLITE_LOCKED`: a statement on the same connection or shared cache has locked the table; finish that statement and retry, or roll back and retry the transaction.
-pub const LOCKED: i32 = 6;
+pub const LOCKED: Code = Code::new(DOMAIN, 6);
 /// `SQLITE_NOMEM`: memory ran out and the transaction may be rolled back, but crash recovery can restore its commit; free memory, then verify any write before retrying.
-pub const NOMEM: i32 = 7;
+pub const NOMEM: Code = Code::new(DOMAIN, 7);
 /// `SQLITE_READONLY`: the file or its directory is not writable, or the database was opened read-only; check the permissions, the mount and the open flags.
-pub const READONLY: i32 = 8;
+pub const READONLY: Code = Code::new(DOMAIN, 8);
 /// `SQLITE_INTERRUPT`: the statement was interrupted and its transaction rolled back, unless a progress handler stopped the statement just after the commit; verify any write before retrying.
-pub const INTERRUPT: i32 = 9;
+pub const INTERRUPT: Code = Code::new(DOMAIN, 9);
 /// `SQLITE_IOERR`: the file could not be read or written; verify any write before retrying.
-pub const IOERR: i32 = 10;
+pub const IOERR: Code = Code::new(DOMAIN, 10);
 /// `SQLITE_CORRUPT`: the database is corrupt; stop writing, restore or recover it, and verify the last write.
-pub const CORRUPT: i32 = 11;
+pub const CORRUPT: Code = Code::new(DOMAIN, 11);
 /// `SQLITE_NOTFOUND`: the file control or table function is unknown; check its name.
-pub const NOTFOUND: i32 = 12;
+pub const NOTFOUND: Code = Code::new(DOMAIN, 12);
 /// `SQLITE_FULL`: the disk or the database is full; free space and retry the transaction, but verify the write first if the process has crashed since the error.
-pub const FULL: i32 = 13;
+pub const FULL: Code = Code::new(DOMAIN, 13);
 /// `SQLITE_CANTOPEN`: a file could not be opened, so nothing ran; check its path and permissions.
-pub const CANTOPEN: i32 = 14;
+pub const CANTOPEN: Code = Code::new(DOMAIN, 14);
 /// `SQLITE_PROTOCOL`: the WAL lock could not be acquired after many attempts; retry later, and check the log if this persists.
-pub const PROTOCOL: i32 = 15;
+pub const PROTOCOL: Code = Code::new(DOMAIN, 15);
 /// `SQLITE_EMPTY`: SQLite does not use this code; treat the outcome as unknown. No current release sends it.
-pub const EMPTY: i32 = 16;
+pub const EMPTY: Code = Code::new(DOMAIN, 16);
 /// `SQLITE_SCHEMA`: the schema changed repeatedly after the statement was prepared; prepare the statement again.
-pub const SCHEMA: i32 = 17;
-/// `SQLITE_TOOBIG`: a value or statement exceeds a length limit; shorten the value or statement.
-pub const TOOBIG: i32 = 18;
+pub const SCHEMA: Code = Code::new(DOMAIN, 17);
+/// `SQLITE_TOOBIG`: a value or statement exceeds a length limit, and in a transaction, the statement's earlier changes may remain; roll back, then shorten the value or statement.
+pub const TOOBIG: Code = Code::new(DOMAIN, 18);
 /// `SQLITE_CONSTRAINT`: a constraint was violated; change the data before retrying.
-pub const CONSTRAINT: i32 = 19;
-/// `SQLITE_MISMATCH`: the value has the wrong type, usually a non-integer rowid; convert the value to the column's type.
-pub const MISMATCH: i32 = 20;
+pub const CONSTRAINT: Code = Code::new(DOMAIN, 19);
+/// `SQLITE_MISMATCH`: a value has the wrong type, usually a non-integer rowid, and in a transaction, the statement's earlier changes may remain; roll back, then convert the value to the column's type.
+pub const MISMATCH: Code = Code::new(DOMAIN, 20);
 /// `SQLITE_MISUSE`: the API was used incorrectly; fix the calling code.
-pub const MISUSE: i32 = 21;
+pub const MISUSE: Code = Code::new(DOMAIN, 21);
 /// `SQLITE_NOLFS`: the file is too large for the host; use a host with large file support.
-pub const NOLFS: i32 = 22;
+pub const NOLFS: Code = Code::new(DOMAIN, 22);
 /// `SQLITE_AUTH`: the authorizer denied the statement, or the system denied access to the file; remove the statement or grant permission.
-pub const AUTH: i32 = 23;
+pub const AUTH: Code = Code::new(DOMAIN, 23);
 /// `SQLITE_FORMAT`: current SQLite releases do not use this code; treat the outcome as unknown. No current release sends it.
-pub const FORMAT: i32 = 24;
+pub const FORMAT: Code = Code::new(DOMAIN, 24);
 /// `SQLITE_RANGE`: the parameter or column index is out of range; use a valid index.
-pub const RANGE: i32 = 25;
+pub const RANGE: Code = Code::new(DOMAIN, 25);
 /// `SQLITE_NOTADB`: the file is not a SQLite database; check the path, or restore the file.
-pub const NOTADB: i32 = 26;
+pub const NOTADB: Code = Code::new(DOMAIN, 26);
 /// `SQLITE_NOTICE`: SQLite logged a notice; no action is needed.
-pub const NOTICE: i32 = 27;
+pub const NOTICE: Code = Code::new(DOMAIN, 27);
 /// `SQLITE_WARNING`: SQLite logged a warning; review the warning when tuning the database.
-pub const WARNING: i32 = 28;
+pub const WARNING: Code = Code::new(DOMAIN, 28);
 /// `SQLITE_ROW`: a row is ready; read its column values.
-pub const ROW: i32 = 100;
+pub const ROW: Code = Code::new(DOMAIN, 100);
 /// `SQLITE_DONE`: the statement has finished; reset or finalize it.
-pub const DONE: i32 = 101;
+pub const DONE: Code = Code::new(DOMAIN, 101);
 /// `SQLITE_OK_LOAD_PERMANENTLY`: the extension was loaded permanently; no action is needed.
-pub const OK_LOAD_PERMANENTLY: i32 = 256;
+pub const OK_LOAD_PERMANENTLY: Code = Code::new(DOMAIN, 256);
 /// `SQLITE_ERROR_MISSING_COLLSEQ`: the collation is not registered; register it or use another one.
-pub const ERROR_MISSING_COLLSEQ: i32 = 257;
+pub const ERROR_MISSING_COLLSEQ: Code = Code::new(DOMAIN, 257);
 /// `SQLITE_BUSY_RECOVERY`: another process is recovering the WAL; wait and retry.
-pub const BUSY_RECOVERY: i32 = 261;
+pub const BUSY_RECOVERY: Code = Code::new(DOMAIN, 261);
 /// `SQLITE_LOCKED_SHAREDCACHE`: another connection to the shared cache has locked the table; wait and retry, but if a transaction is open, roll it back and rerun it.
-pub const LOCKED_SHAREDCACHE: i32 = 262;
+pub const LOCKED_SHAREDCACHE: Code = Code::new(DOMAIN, 262);
 /// `SQLITE_READONLY_RECOVERY`: the WAL needs recovery but the database is read-only; open the database once with write access.
-pub const READONLY_RECOVERY: i32 = 264;
+pub const READONLY_RECOVERY: Code = Code::new(DOMAIN, 264);
 /// `SQLITE_IOERR_READ`: a disk read failed and the statement was rolled back; check the disk.
-pub const IOERR_READ: i32 = 266;
-/// `SQLITE_CORRUPT_VTAB`: a virtual table is corrupt; rebuild it.
-pub const CORRUPT_VTAB: i32 = 267;
+pub const IOERR_READ: Code = Code::new(DOMAIN, 266);
+/// `SQLITE_CORRUPT_VTAB`: a virtual table is corrupt, and in a transaction, the statement's earlier changes may remain; roll back, then rebuild the table.
+pub const CORRUPT_VTAB: Code = Code::new(DOMAIN, 267);
 /// `SQLITE_CANTOPEN_NOTEMPDIR`: no temporary directory was found; configure a temporary directory. No current release sends it.
-pub const CANTOPEN_NOTEMPDIR: i32 = 270;
+pub const CANTOPEN_NOTEMPDIR: Code = Code::new(DOMAIN, 270);
 /// `SQLITE_CONSTRAINT_CHECK`: the row violates a CHECK constraint; fix the data.
-pub const CONSTRAINT_CHECK: i32 = 275;
+pub const CONSTRAINT_CHECK: Code = Code::new(DOMAIN, 275);
 /// `SQLITE_AUTH_USER`: the user does not have the required permission; grant the permission or log in as a different user.
-pub const AUTH_USER: i32 = 279;
+pub const AUTH_USER: Code = Code::new(DOMAIN, 279);
 /// `SQLITE_NOTICE_RECOVER_WAL`: a WAL was recovered after a crash; no action is needed.
-pub const NOTICE_RECOVER_WAL: i32 = 283;
+pub const NOTICE_RECOVER_WAL: Code = Code::new(DOMAIN, 283);
 /// `SQLITE_WARNING_AUTOINDEX`: an automatic index was built for a query; consider creating a permanent index.
-pub const WARNING_AUTOINDEX: i32 = 284;
+pub const WARNING_AUTOINDEX: Code = Code::new(DOMAIN, 284);
 /// `SQLITE_OK_SYMLINK`: the path is a symbolic link (internal code); no action is needed.
-pub const OK_SYMLINK: i32 = 512;
+pub const OK_SYMLINK: Code = Code::new(DOMAIN, 512);
 /// `SQLITE_ERROR_RETRY`: a transient error occurred while preparing the statement; prepare the statement again.
-pub const ERROR_RETRY: i32 = 513;
+pub const ERROR_RETRY: Code = Code::new(DOMAIN, 513);
 /// `SQLITE_ABORT_ROLLBACK`: the transaction was rolled back while a statement was running; retry the transaction.
-pub const ABORT_ROLLBACK: i32 = 516;
+pub const ABORT_ROLLBACK: Code = Code::new(DOMAIN, 516);
 /// `SQLITE_BUSY_SNAPSHOT`: a read transaction tried to write after another connection committed; roll back and retry the whole transaction.
-pub const BUSY_SNAPSHOT: i32 = 517;
+pub const BUSY_SNAPSHOT: Code = Code::new(DOMAIN, 517);
 /// `SQLITE_LOCKED_VTAB`: a virtual table is locked; retry when the lock is released.
-pub const LOCKED_VTAB: i32 = 518;
+pub const LOCKED_VTAB: Code = Code::new(DOMAIN, 518);
 /// `SQLITE_READONLY_CANTLOCK`: a read-only WAL database cannot be locked; make its directory writable.
-pub const READONLY_CANTLOCK: i32 = 520;
+pub const READONLY_CANTLOCK: Code = Code::new(DOMAIN, 520);
 /// `SQLITE_IOERR_SHORT_READ`: a read returned too few bytes; check whether the file is truncated.
-pub const IOERR_SHORT_READ: i32 = 522;
+pub const IOERR_SHORT_READ: Code = Code::new(DOMAIN, 522);
 /// `SQLITE_CORRUPT_SEQUENCE`: the `sqlite\_sequence` table is corrupt; restore or rebuild it.
-pub const CORRUPT_SEQUENCE: i32 = 523;
+pub const CORRUPT_SEQUENCE: Code = Code::new(DOMAIN, 523);
 /// `SQLITE_CANTOPEN_ISDIR`: the path is a directory; specify a file.
-pub const CANTOPEN_ISDIR: i32 = 526;
+pub const CANTOPEN_ISDIR: Code = Code::new(DOMAIN, 526);
 /// `SQLITE_CONSTRAINT_COMMITHOOK`: a commit hook rejected the commit and the transaction was rolled back; check the hook's conditions.
-pub const CONSTRAINT_COMMITHOOK: i32 = 531;
+pub const CONSTRAINT_COMMITHOOK: Code = Code::new(DOMAIN, 531);
 /// `SQLITE_NOTICE_RECOVER_ROLLBACK`: a hot journal was rolled back after a crash; no action is needed.
-pub const NOTICE_RECOVER_ROLLBACK: i32 = 539;
+pub const NOTICE_RECOVER_ROLLBACK: Code = Code::new(DOMAIN, 539);
 /// `SQLITE_ERROR_SNAPSHOT`: the historical snapshot no longer exists; open a newer snapshot.
-pub const ERROR_SNAPSHOT: i32 = 769;
+pub const ERROR_SNAPSHOT: Code = Code::new(DOMAIN, 769);
 /// `SQLITE_BUSY_TIMEOUT`: the statement timed out waiting for a lock; retry later, but if a transaction is open, roll it back and rerun it.
-pub const BUSY_TIMEOUT: i32 = 773;
+pub const BUSY_TIMEOUT: Code = Code::new(DOMAIN, 773);
 /// `SQLITE_READONLY_ROLLBACK`: a hot journal must be rolled back but the database is read-only; copy the database and its journal, then open the copy for writing.
-pub const READONLY_ROLLBACK: i32 = 776;
+pub const READONLY_ROLLBACK: Code = Code::new(DOMAIN, 776);
 /// `SQLITE_IOERR_WRITE`: a disk write failed, which in dqlite can happen after the entry has been logged; free space and verify the write before retrying.
-pub const IOERR_WRITE: i32 = 778;
-/// `SQLITE_CORRUPT_INDEX`: an index does not match its table; rebuild the index with `REINDEX`.
-pub const CORRUPT_INDEX: i32 = 779;
+pub const IOERR_WRITE: Code = Code::new(DOMAIN, 778);
+/// `SQLITE_CORRUPT_INDEX`: an index does not match its table, and in a transaction, the statement's earlier changes may remain; roll back, then rebuild the index with `REINDEX`.
+pub const CORRUPT_INDEX: Code = Code::new(DOMAIN, 779);
 /// `SQLITE_CANTOPEN_FULLPATH`: the file's full path could not be determined; use an absolute path.
-pub const CANTOPEN_FULLPATH: i32 = 782;
+pub const CANTOPEN_FULLPATH: Code = Code::new(DOMAIN, 782);
 /// `SQLITE_CONSTRAINT_FOREIGNKEY`: a foreign key refers to a missing parent row, or a parent row still has child rows; fix the data or change the order of the writes.
-pub const CONSTRAINT_FOREIGNKEY: i32 = 787;
+pub const CONSTRAINT_FOREIGNKEY: Code = Code::new(DOMAIN, 787);
 /// `SQLITE_NOTICE_RBU`: the RBU extension logged a notice; no action is needed.
-pub const NOTICE_RBU: i32 = 795;
+pub const NOTICE_RBU: Code = Code::new(DOMAIN, 795);
 /// `SQLITE_ERROR_RESERVESIZE`: SQLite reported an error related to the number of reserved bytes per page; see the error message for details.
-pub const ERROR_RESERVESIZE: i32 = 1025;
+pub const ERROR_RESERVESIZE: Code = Code::new(DOMAIN, 1025);
 /// `SQLITE_READONLY_DBMOVED`: the database file was moved or deleted while open; close it and open the correct file.
-pub const READONLY_DBMOVED: i32 = 1032;
+pub const READONLY_DBMOVED: Code = Code::new(DOMAIN, 1032);
 /// `SQLITE_IOERR_FSYNC`: a file could not be synced, so the last commit may not be durable; check the disk and verify the write.
-pub const IOERR_FSYNC: i32 = 1034;
+pub const IOERR_FSYNC: Code = Code::new(DOMAIN, 1034);
 /// `SQLITE_CANTOPEN_CONVPATH`: the path could not be converted for Cygwin; use another path.
-pub const CANTOPEN_CONVPATH: i32 = 1038;
+pub const CANTOPEN_CONVPATH: Code = Code::new(DOMAIN, 1038);
 /// `SQLITE_CONSTRAINT_FUNCTION`: an extension function rejected the row; check the function's requirements.
-pub const CONSTRAINT_FUNCTION: i32 = 1043;
+pub const CONSTRAINT_FUNCTION: Code = Code::new(DOMAIN, 1043);
 /// `SQLITE_ERROR_KEY`: SQLite reported a key-related error; see the error message for details.
-pub const ERROR_KEY: i32 = 1281;
+pub const ERROR_KEY: Code = Code::new(DOMAIN, 1281);
 /// `SQLITE_READONLY_CANTINIT`: shared memory could not be initialized without write permission; make the directory writable by this user.
-pub const READONLY_CANTINIT: i32 = 1288;
+pub const READONLY_CANTINIT: Code = Code::new(DOMAIN, 1288);
 /// `SQLITE_IOERR_DIR_FSYNC`: a directory could not be synced, so a crash may lose a new file; check the disk and verify the write.
-pub const IOERR_DIR_FSYNC: i32 = 1290;
+pub const IOERR_DIR_FSYNC: Code = Code::new(DOMAIN, 1290);
 /// `SQLITE_CANTOPEN_DIRTYWAL`: a WAL that needs recovery cannot be opened; open the database once with write access. No current release sends it.
-pub const CANTOPEN_DIRTYWAL: i32 = 1294;
+pub const CANTOPEN_DIRTYWAL: Code = Code::new(DOMAIN, 1294);
 /// `SQLITE_CONSTRAINT_NOTNULL`: a NOT NULL column was set to NULL; provide a value.
-pub const CONSTRAINT_NOTNULL: i32 = 1299;
+pub const CONSTRAINT_NOTNULL: Code = Code::new(DOMAIN, 1299);
 /// `SQLITE_ERROR_UNABLE`: SQLite was unable to perform the operation; see the error message for details.
-pub const ERROR_UNABLE: i32 = 1537;
+pub const ERROR_UNABLE: Code = Code::new(DOMAIN, 1537);
 /// `SQLITE_READONLY_DIRECTORY`: the journal cannot be created in a read-only directory; make the directory writable.
-pub const READONLY_DIRECTORY: i32 = 1544;
+pub const READONLY_DIRECTORY: Code = Code::new(DOMAIN, 1544);
 /// `SQLITE_IOERR_TRUNCATE`: a file could not be truncated, possibly the journal during a commit; check the disk, and verify any write before retrying.
-pub const IOERR_TRUNCATE: i32 = 1546;
+pub const IOERR_TRUNCATE: Code = Code::new(DOMAIN, 1546);
 /// `SQLITE_CANTOPEN_SYMLINK`: the path is a symbolic link, which is not allowed; use the real path.
-pub const CANTOPEN_SYMLINK: i32 = 1550;
+pub const CANTOPEN_SYMLINK: Code = Code::new(DOMAIN, 1550);
 /// `SQLITE_CONSTRAINT_PRIMARYKEY`: the primary key already exists, possibly from an earlier attempt; check the existing row, then update it or use a different key.
-pub const CONSTRAINT_PRIMARYKEY: i32 = 1555;
+pub const CONSTRAINT_PRIMARYKEY: Code = Code::new(DOMAIN, 1555);
 /// `SQLITE_IOERR_FSTAT`: a file's metadata could not be read; check the disk, and verify any write before retrying.
-pub const IOERR_FSTAT: i32 = 1802;
+pub const IOERR_FSTAT: Code = Code::new(DOMAIN, 1802);
 /// `SQLITE_CONSTRAINT_TRIGGER`: a trigger raised an error; see the trigger's error message, and fix the data.
-pub const CONSTRAINT_TRIGGER: i32 = 1811;
+pub const CONSTRAINT_TRIGGER: Code = Code::new(DOMAIN, 1811);
 /// `SQLITE_IOERR_UNLOCK`: a lock could not be released, possibly after the commit; check the file system, and verify any write before retrying.
-pub const IOERR_UNLOCK: i32 = 2058;
+pub const IOERR_UNLOCK: Code = Code::new(DOMAIN, 2058);
 /// `SQLITE_CONSTRAINT_UNIQUE`: the value already exists in a unique column, possibly from an earlier attempt; check the existing row, then update it or use a different value.
-pub const CONSTRAINT_UNIQUE: i32 = 2067;
+pub const CONSTRAINT_UNIQUE: Code = Code::new(DOMAIN, 2067);
 /// `SQLITE_IOERR_RDLOCK`: a read lock could not be acquired, or downgrading a lock failed after the commit; check the file system, and verify any write before retrying.
-pub const IOERR_RDLOCK: i32 = 2314;
+pub const IOERR_RDLOCK: Code = Code::new(DOMAIN, 2314);
 /// `SQLITE_CONSTRAINT_VTAB`: a virtual table rejected the row; check the requirements of the virtual table module.
-pub const CONSTRAINT_VTAB: i32 = 2323;
+pub const CONSTRAINT_VTAB: Code = Code::new(DOMAIN, 2323);
 /// `SQLITE_IOERR_DELETE`: a file could not be deleted, possibly the journal during a commit; check the directory, and verify any write before retrying.
-pub const IOERR_DELETE: i32 = 2570;
+pub const IOERR_DELETE: Code = Code::new(DOMAIN, 2570);
 /// `SQLITE_CONSTRAINT_ROWID`: the rowid already exists, possibly from an earlier attempt; check the existing row, then update it or let SQLite assign the rowid.
-pub const CONSTRAINT_ROWID: i32 = 2579;
+pub const CONSTRAINT_ROWID: Code = Code::new(DOMAIN, 2579);
 /// `SQLITE_IOERR_BLOCKED`: SQLite does not use this I/O error code; treat the outcome as unknown. No current release sends it.
-pub const IOERR_BLOCKED: i32 = 2826;
+pub const IOERR_BLOCKED: Code = Code::new(DOMAIN, 2826);
 /// `SQLITE_CONSTRAINT_PINNED`: an UPDATE trigger tried to delete the row being updated; change the trigger.
-pub const CONSTRAINT_PINNED: i32 = 2835;
+pub const CONSTRAINT_PINNED: Code = Code::new(DOMAIN, 2835);
 /// `SQLITE_IOERR_NOMEM`: memory ran out during I/O and the transaction was rolled back, but crash recovery can restore its commit; free memory, then verify any write before retrying.
-pub const IOERR_NOMEM: i32 = 3082;
-/// `SQLITE_CONSTRAINT_DATATYPE`: a value has the wrong type for a STRICT table; convert the value to the column's type.
-pub const CONSTRAINT_DATATYPE: i32 = 3091;
+pub const IOERR_NOMEM: Code = Code::new(DOMAIN, 3082);
+/// `SQLITE_CONSTRAINT_DATATYPE`: a value has the wrong type for a STRICT table, and in a transaction, the statement's earlier changes may remain; roll back, then convert the value to the column's type.
+pub const CONSTRAINT_DATATYPE: Code = Code::new(DOMAIN, 3091);
 /// `SQLITE_IOERR_ACCESS`: a file's existence or permissions could not be checked; check the directory, and verify any write before retrying.
-pub const IOERR_ACCESS: i32 = 3338;
+pub const IOERR_ACCESS: Code = Code::new(DOMAIN, 3338);
 /// `SQLITE_IOERR_CHECKRESERVEDLOCK`: the check for a reserved lock failed, so nothing ran; check that the file system supports locking.
-pub const IOERR_CHECKRESERVEDLOCK: i32 = 3594;
+pub const IOERR_CHECKRESERVEDLOCK: Code = Code::new(DOMAIN, 3594);
 /// `SQLITE_IOERR_LOCK`: a locking call failed, so nothing ran; check that the file system supports locking.
-pub const IOERR_LOCK: i32 = 3850;
+pub const IOERR_LOCK: Code = Code::new(DOMAIN, 3850);
 /// `SQLITE_IOERR_CLOSE`: a file could not be closed, which can indicate a delayed write error; check the disk, and verify any write before retrying.
-pub const IOERR_CLOSE: i32 = 4106;
+pub const IOERR_CLOSE: Code = Code::new(DOMAIN, 4106);
 /// `SQLITE_IOERR_DIR_CLOSE`: a directory could not be closed (unused code); treat the outcome as unknown. No current release sends it.
-pub const IOERR_DIR_CLOSE: i32 = 4362;
+pub const IOERR_DIR_CLOSE: Code = Code::new(DOMAIN, 4362);
 /// `SQLITE_IOERR_SHMOPEN`: the shared-memory index could not be opened, so nothing ran; check the `-shm` file and its directory.
-pub const IOERR_SHMOPEN: i32 = 4618;
+pub const IOERR_SHMOPEN: Code = Code::new(DOMAIN, 4618);
 /// `SQLITE_IOERR_SHMSIZE`: the shared-memory index could not grow, possibly because the disk is full; free space, and verify any write before retrying.
-pub const IOERR_SHMSIZE: i32 = 4874;
+pub const IOERR_SHMSIZE: Code = Code::new(DOMAIN, 4874);
 /// `SQLITE_IOERR_SHMLOCK`: a shared-memory lock failed (unused code); treat the outcome as unknown. No current release sends it.
-pub const IOERR_SHMLOCK: i32 = 5130;
+pub const IOERR_SHMLOCK: Code = Code::new(DOMAIN, 5130);
 /// `SQLITE_IOERR_SHMMAP`: the shared-memory index could not be mapped; check memory limits, and verify any write before retrying.
-pub const IOERR_SHMMAP: i32 = 5386;
+pub const IOERR_SHMMAP: Code = Code::new(DOMAIN, 5386);
 /// `SQLITE_IOERR_SEEK`: a file seek failed; check the disk, and verify any write before retrying.
-pub const IOERR_SEEK: i32 = 5642;
+pub const IOERR_SEEK: Code = Code::new(DOMAIN, 5642);
 /// `SQLITE_IOERR_DELETE_NOENT`: the file to be deleted no longer exists; check whether another process deleted it, and verify any write before retrying.
-pub const IOERR_DELETE_NOENT: i32 = 5898;
+pub const IOERR_DELETE_NOENT: Code = Code::new(DOMAIN, 5898);
 /// `SQLITE_IOERR_MMAP`: memory-mapped I/O failed; check the disk, and verify any write before retrying.
-pub const IOERR_MMAP: i32 = 6154;
+pub const IOERR_MMAP: Code = Code::new(DOMAIN, 6154);
 /// `SQLITE_IOERR_GETTEMPPATH`: no usable temporary directory was found; set one, for example with `SQLITE\_TMPDIR`.
-pub const IOERR_GETTEMPPATH: i32 = 6410;
+pub const IOERR_GETTEMPPATH: Code = Code::new(DOMAIN, 6410);
 /// `SQLITE_IOERR_CONVPATH`: a path could not be converted for Cygwin; use another path, and verify any write before retrying.
-pub const IOERR_CONVPATH: i32 = 6666;
+pub const IOERR_CONVPATH: Code = Code::new(DOMAIN, 6666);
 /// `SQLITE_IOERR_VNODE`: an extension reported a vnode error; see the extension's documentation, and verify any write before retrying.
-pub const IOERR_VNODE: i32 = 6922;
+pub const IOERR_VNODE: Code = Code::new(DOMAIN, 6922);
 /// `SQLITE_IOERR_AUTH`: an extension reported a file authorization error; see the extension's documentation, and verify any write before retrying.
-pub const IOERR_AUTH: i32 = 7178;
+pub const IOERR_AUTH: Code = Code::new(DOMAIN, 7178);
 /// `SQLITE_IOERR_BEGIN_ATOMIC`: a batch-atomic write could not start, so SQLite falls back to the journal; check the file system if this persists.
-pub const IOERR_BEGIN_ATOMIC: i32 = 7434;
+pub const IOERR_BEGIN_ATOMIC: Code = Code::new(DOMAIN, 7434);
 /// `SQLITE_IOERR_COMMIT_ATOMIC`: a batch-atomic write could not be committed; verify the write before retrying.
-pub const IOERR_COMMIT_ATOMIC: i32 = 7690;
+pub const IOERR_COMMIT_ATOMIC: Code = Code::new(DOMAIN, 7690);
 /// `SQLITE_IOERR_ROLLBACK_ATOMIC`: a batch-atomic write could not be rolled back; verify the write before retrying.
-pub const IOERR_ROLLBACK_ATOMIC: i32 = 7946;
+pub const IOERR_ROLLBACK_ATOMIC: Code = Code::new(DOMAIN, 7946);
 /// `SQLITE_IOERR_DATA`: a page checksum is wrong; restore the database, and do not trust the disk.
-pub const IOERR_DATA: i32 = 8202;
+pub const IOERR_DATA: Code = Code::new(DOMAIN, 8202);
 /// `SQLITE_IOERR_CORRUPTFS`: the file system is corrupt; stop, repair it, and verify any write before retrying.
-pub const IOERR_CORRUPTFS: i32 = 8458;
+pub const IOERR_CORRUPTFS: Code = Code::new(DOMAIN, 8458);
 /// `SQLITE_IOERR_IN_PAGE`: a memory-mapped page could not be accessed; check the disk or network drive, and verify any write before retrying.
-pub const IOERR_IN_PAGE: i32 = 8714;
+pub const IOERR_IN_PAGE: Code = Code::new(DOMAIN, 8714);
 /// `SQLITE_IOERR_BADKEY`: SQLite reported an I/O error related to a bad key; see the error message for details, and verify any write before retrying.
-pub const IOERR_BADKEY: i32 = 8970;
+pub const IOERR_BADKEY: Code = Code::new(DOMAIN, 8970);
 /// `SQLITE_IOERR_CODEC`: SQLite reported an I/O error related to a codec; see the error message for details, and verify any write before retrying.
-pub const IOERR_CODEC: i32 = 9226;
+pub const IOERR_CODEC: Code = Code::new(DOMAIN, 9226);
 /// `SQLITE_IOERR_NOT_LEADER`: the dqlite node is not the leader; connect to the leader and retry.
-pub const IOERR_NOT_LEADER: i32 = 10250;
+pub const IOERR_NOT_LEADER: Code = Code::new(DOMAIN, 10250);
 /// `SQLITE_IOERR_LEADERSHIP_LOST`: the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying.
-pub const IOERR_LEADERSHIP_LOST: i32 = 10506;
+pub const IOERR_LEADERSHIP_LOST: Code = Code::new(DOMAIN, 10506);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::SQLITE;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 103] = [
-    0x0, 0x39602, 0x3a825, 0x39709, 0x236511, 0x235210, 0x235210, 0x27a221, 0x3970e, 0x23281e, 0x24a822, 0x4e823,
-    0x3560b, 0x24a221, 0x49722, 0x35210, 0x3a801, 0x135315, 0x39604, 0x35606, 0x39602, 0x39805, 0x79604, 0x39709,
-    0x3a801, 0x39603, 0x4d823, 0x0, 0x0, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
+    0x8000a801, 0x3a602, 0x3a825, 0x39709, 0x236511, 0x235210, 0x235210, 0x27a221, 0x3970e, 0x23281e, 0x24a822,
+    0x4e823, 0x3560b, 0x424a221, 0x49722, 0x35210, 0x3a801, 0x135315, 0x3a604, 0x35606, 0x3a602, 0x39805, 0x79604,
+    0x39709, 0x3a801, 0x39603, 0x4d823, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
@@ -278,51 +282,82 @@ static DENSE: [u32; 103] = [
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
     0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x0, 0x0, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
 ];
-static SPARSE: [u64; 128] = [
-    0x82600065606, 0x162600065606, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xe140024a822, 0xffffffffffffffff, 0x1c1400249822, 0x2a140024a822, 0x6020003560b, 0x38140024a822, 0x60a0023521d,
-    0x46140024a822, 0x6160004d823, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x62600035606,
-    0x142600035606, 0xffffffffffffffff, 0x63600000000, 0xffffffffffffffff, 0xc100003970e, 0xc140024a822,
-    0xc1c00049722, 0x1a140024a822, 0x28140024a822, 0x40200039102, 0x36140024a822, 0x40a0023550f, 0x44140024a822,
-    0x4160004d823, 0x52140045a318, 0xffffffffffffffff, 0xffffffffffffffff, 0x42600265606, 0x122600065606,
-    0xffffffffffffffff, 0x43600000000, 0xffffffffffffffff, 0xa100003970e, 0xa140024a822, 0xa1c00049722,
-    0x18140027a221, 0x26140024a822, 0x2020003560b, 0x34140024a822, 0x20a00035210, 0x42140024e823, 0x2160004d823,
-    0x501400455316, 0xffffffffffffffff, 0xffffffffffffffff, 0x22600035606, 0x22e00039709, 0x102600035606,
-    0x23600000000, 0xffffffffffffffff, 0x8100053970e, 0x8140024a822, 0x81c00049722, 0x16140024a822, 0x241400249822,
-    0xffffffffffffffff, 0x321400249722, 0xffffffffffffffff, 0x40140024d823, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xe2600065606, 0xffffffffffffffff,
-    0xffffffffffffffff, 0x6100003970e, 0x6140024a822, 0x61c00049722, 0x14140024a822, 0x22140024a822,
-    0xffffffffffffffff, 0x30140024a822, 0xc0200039602, 0x3e140024a822, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x40000000000, 0xc2600035606, 0x40800235511,
-    0x40c00035210, 0x4100003970e, 0x41400249822, 0x41c00049722, 0x12140024a822, 0x20140024a822, 0xffffffffffffffff,
-    0x2e140024680b, 0xa0200039602, 0x3c140024a822, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff, 0x20000000000, 0xa2600035606, 0x182600035606, 0x20c00235210,
-    0x2100003970e, 0x21400249822, 0x21c00049722, 0x10140024a822, 0xffffffffffffffff, 0x1e1400249822, 0x2c140024a822,
-    0x80200039602, 0x3a1400249822, 0x23800000000, 0x48140024a822, 0xffffffffffffffff, 0xffffffffffffffff,
-    0xffffffffffffffff, 0xffffffffffffffff,
+static SPARSE: [u64; 256] = [
+    0x0, 0xffffffffffffffff, 0x46140024a822, 0x1a140024a822, 0xffffffffffffffff, 0x2160004e823, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x44140024a822, 0xffffffffffffffff, 0x18140027a221, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xc800000000, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x42140024e823, 0x16140024a822, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x40140024d823, 0x14140024a822, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x60a0023521d, 0xffffffffffffffff, 0xffffffffffffffff, 0xc1c00049722, 0xffffffffffffffff,
+    0xc0200039602, 0x3e140024a822, 0xffffffffffffffff, 0x12140024a822, 0xffffffffffffffff, 0x182600036606,
+    0xffffffffffffffff, 0x40a0023550f, 0xffffffffffffffff, 0xa1c00049722, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xa0200039602, 0x3c140024a822, 0x10140024a822, 0xffffffffffffffff, 0xffffffffffffffff, 0x162600065606,
+    0xffffffffffffffff, 0x20a00035210, 0xffffffffffffffff, 0x81c00049722, 0xffffffffffffffff, 0xffffffffffffffff,
+    0x80200039602, 0x3a1400249822, 0xe140024a822, 0xffffffffffffffff, 0xffffffffffffffff, 0x142600035606,
+    0x63600000000, 0xffffffffffffffff, 0xffffffffffffffff, 0x61c00049722, 0xffffffffffffffff, 0x6020003560b,
+    0x38140024a822, 0xffffffffffffffff, 0xc140024a822, 0xffffffffffffffff, 0x122600065606, 0xffffffffffffffff,
+    0x43600000000, 0xffffffffffffffff, 0x41c00049722, 0xffffffffffffffff, 0xffffffffffffffff, 0x40200039102,
+    0x36140024a822, 0xffffffffffffffff, 0xa140024a822, 0xffffffffffffffff, 0x102600035606, 0xffffffffffffffff,
+    0x23600000000, 0xffffffffffffffff, 0x21c00049722, 0xffffffffffffffff, 0xc100003970e, 0x2020003560b,
+    0x34140024a822, 0x8140024a822, 0xffffffffffffffff, 0xffffffffffffffff, 0xe2600065606, 0x3600000000,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xa100003970e, 0xffffffffffffffff,
+    0x321400249722, 0x6140024a822, 0xffffffffffffffff, 0xc2600035606, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x8100053970e, 0xffffffffffffffff, 0x30140024a822,
+    0xffffffffffffffff, 0x41400249822, 0xffffffffffffffff, 0xa2600035606, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xca00000000, 0xffffffffffffffff, 0xffffffffffffffff, 0x6100003970e, 0x22e00039709, 0x2e140024680b, 0x21400249822,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x82600065606, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x4100003970e, 0xffffffffffffffff, 0x2c140024a822, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x62600035606, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x2100003970e, 0xffffffffffffffff, 0x2a140024a822, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x42600265606, 0xffffffffffffffff, 0xffffffffffffffff, 0x40c00035210, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x28140024a822, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x22600035606, 0xffffffffffffffff, 0xffffffffffffffff, 0x20c00235210,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x52140045a318, 0xffffffffffffffff, 0x26140024a822, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x40800235511, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0x501400455316, 0x241400249822, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x22140024a822,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x23800000000, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0x20140024a822, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x3800000000, 0xffffffffffffffff, 0x40000000000, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0x1e1400249822, 0xffffffffffffffff, 0x6160004e823, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0x20000000000, 0xffffffffffffffff, 0x48140024a822,
+    0x1c1400249822, 0xffffffffffffffff, 0xffffffffffffffff, 0x4160004d823, 0xffffffffffffffff, 0xffffffffffffffff,
+    0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff,
 ];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
 const INDEX: Index = Index {
     dense: &DENSE, low: 0, block: 0, mask: 255, primary: 255, sparse: &SPARSE,
-    hash: Hash::Multiply(0x80dbf60b, 25),
+    hash: Hash::Multiply(0x75f44cb9, 24),
 };
 static DENSE_ROWS: [u16; 102] = [
-    0, 2, 3, 4, 5, 6, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 23, 24, 25, 26, 27, 28, 29, 30, 31, 65535,
+    0, 2, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 23, 24, 26, 27, 28, 29, 30, 31, 32, 33,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
     65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 65535, 65535, 65535, 65535, 32, 34,
+    65535, 65535, 65535, 65535, 65535, 65535, 65535, 34, 36,
 ];
-static SPARSE_ROWS: [u16; 128] = [
-    71, 91, 65535, 65535, 65535, 65535, 82, 65535, 95, 102, 59, 109, 60, 116, 63, 65535, 65535, 65535, 65, 89, 65535,
-    66, 65535, 78, 79, 80, 94, 101, 49, 108, 51, 115, 55, 119, 65535, 65535, 57, 87, 65535, 58, 65535, 73, 74, 75, 92,
-    100, 37, 107, 38, 114, 42, 118, 65535, 65535, 44, 45, 85, 46, 65535, 68, 69, 70, 90, 99, 65535, 106, 65535, 113,
-    65535, 65535, 65535, 65535, 65535, 65535, 83, 65535, 65535, 61, 62, 64, 88, 98, 65535, 105, 77, 112, 65535, 65535,
-    65535, 65535, 65535, 48, 81, 50, 52, 53, 54, 56, 86, 97, 65535, 104, 72, 111, 65535, 65535, 65535, 65535, 65535,
-    36, 76, 93, 39, 40, 41, 43, 84, 65535, 96, 103, 67, 110, 47, 117, 65535, 65535, 65535, 65535,
+static SPARSE_ROWS: [u16; 256] = [
+    0, 65535, 121, 99, 65535, 44, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 120, 65535, 96, 65535, 65535,
+    65535, 34, 65535, 65535, 65535, 65535, 65535, 119, 94, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 118, 92, 65535, 65535, 65535, 63, 65535, 65535, 84, 65535, 81, 117, 65535, 90, 65535, 97, 65535, 54,
+    65535, 79, 65535, 65535, 76, 116, 88, 65535, 65535, 95, 65535, 40, 65535, 74, 65535, 65535, 71, 115, 86, 65535,
+    65535, 93, 70, 65535, 65535, 68, 65535, 62, 114, 65535, 83, 65535, 91, 65535, 61, 65535, 59, 65535, 65535, 52,
+    113, 65535, 78, 65535, 89, 65535, 49, 65535, 46, 65535, 82, 39, 112, 73, 65535, 65535, 87, 32, 65535, 65535,
+    65535, 65535, 77, 65535, 111, 65, 65535, 85, 65535, 65535, 65535, 65535, 65535, 72, 65535, 110, 65535, 57, 65535,
+    80, 65535, 65535, 36, 65535, 65535, 64, 48, 109, 43, 65535, 65535, 75, 65535, 65535, 65535, 65535, 65535, 56,
+    65535, 108, 65535, 65535, 65535, 69, 65535, 65535, 65535, 65535, 42, 65535, 107, 65535, 65535, 65535, 60, 65535,
+    65535, 55, 65535, 65535, 65535, 65535, 106, 65535, 65535, 65535, 47, 65535, 65535, 41, 65535, 65535, 124, 65535,
+    105, 65535, 65535, 53, 65535, 65535, 65535, 65535, 65535, 65535, 123, 104, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 65535, 65535, 65535, 65535, 103, 65535, 65535, 65535, 65535, 65535, 65535, 50, 65535, 65535, 65535,
+    65535, 102, 65535, 65535, 65535, 65535, 65535, 33, 65535, 51, 65535, 65535, 65535, 101, 65535, 66, 65535, 65535,
+    65535, 65535, 65535, 38, 65535, 122, 100, 65535, 65535, 58, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -331,65 +366,60 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 5] = [
-    Variant::new(100, 3, 0x3a80d), Variant::new(0, 3, 0x3a80d), Variant::new(5, 1, 0x35210),
-    Variant::new(19, 2, 0x36606), Variant::new(101, 3, 0x3a80d),
+static VARIANT_SLOTS: [Variant; 10] = [
+    Variant::new(20, 4, 0x39602), Variant::new(267, 4, 0x4d823), Variant::new(779, 4, 0x4d823),
+    Variant::new(100, 3, 0x3a80d), Variant::new(18, 4, 0x39604), Variant::new(101, 3, 0x3a80d),
+    Variant::new(3091, 4, 0x35606), Variant::new(0, 3, 0x3a80d), Variant::new(5, 1, 0x35210),
+    Variant::new(1, 4, 0x39602),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 8] = [
-    0, 0, 0, 65534, 2, 1, 0, 2,
+    65534, 0, 65535, 0, 4, 0, 0, 65535,
 ];
-static VARIANT_ROWS: [u16; 5] = [
-    33, 1, 7, 22, 35,
+static VARIANT_ROWS: [u16; 10] = [
+    25, 45, 67, 35, 22, 37, 98, 1, 8, 3,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 120] = [
-    TextRow::new(0, 0, 0), TextRow::new(0, 3, 10), TextRow::new(1, 0, 20), TextRow::new(2, 0, 33),
-    TextRow::new(3, 0, 49), TextRow::new(4, 0, 61), TextRow::new(5, 0, 74), TextRow::new(5, 1, 86),
-    TextRow::new(6, 0, 98), TextRow::new(7, 0, 112), TextRow::new(8, 0, 125), TextRow::new(9, 0, 141),
-    TextRow::new(10, 0, 158), TextRow::new(11, 0, 171), TextRow::new(12, 0, 186), TextRow::new(13, 0, 202),
-    TextRow::new(14, 0, 214), TextRow::new(15, 0, 230), TextRow::new(16, 0, 246), TextRow::new(17, 0, 259),
-    TextRow::new(18, 0, 273), TextRow::new(19, 0, 287), TextRow::new(19, 2, 305), TextRow::new(20, 0, 323),
-    TextRow::new(21, 0, 339), TextRow::new(22, 0, 353), TextRow::new(23, 0, 366), TextRow::new(24, 0, 378),
-    TextRow::new(25, 0, 392), TextRow::new(26, 0, 405), TextRow::new(27, 0, 419), TextRow::new(28, 0, 433),
-    TextRow::new(100, 0, 448), TextRow::new(100, 3, 459), TextRow::new(101, 0, 470), TextRow::new(101, 3, 482),
-    TextRow::new(256, 0, 494), TextRow::new(257, 0, 521), TextRow::new(261, 0, 550), TextRow::new(262, 0, 571),
-    TextRow::new(264, 0, 597), TextRow::new(266, 0, 622), TextRow::new(267, 0, 640), TextRow::new(270, 0, 660),
-    TextRow::new(275, 0, 686), TextRow::new(279, 0, 710), TextRow::new(283, 0, 727), TextRow::new(284, 0, 753),
-    TextRow::new(512, 0, 778), TextRow::new(513, 0, 796), TextRow::new(516, 0, 815), TextRow::new(517, 0, 837),
-    TextRow::new(518, 0, 858), TextRow::new(520, 0, 877), TextRow::new(522, 0, 902), TextRow::new(523, 0, 926),
-    TextRow::new(526, 0, 950), TextRow::new(531, 0, 972), TextRow::new(539, 0, 1001), TextRow::new(769, 0, 1032),
-    TextRow::new(773, 0, 1054), TextRow::new(776, 0, 1074), TextRow::new(778, 0, 1099), TextRow::new(779, 0, 1118),
-    TextRow::new(782, 0, 1139), TextRow::new(787, 0, 1164), TextRow::new(795, 0, 1193), TextRow::new(1025, 0, 1211),
-    TextRow::new(1032, 0, 1236), TextRow::new(1034, 0, 1260), TextRow::new(1038, 0, 1279),
-    TextRow::new(1043, 0, 1304), TextRow::new(1281, 0, 1331), TextRow::new(1288, 0, 1348),
-    TextRow::new(1290, 0, 1373), TextRow::new(1294, 0, 1396), TextRow::new(1299, 0, 1421),
-    TextRow::new(1537, 0, 1447), TextRow::new(1544, 0, 1467), TextRow::new(1546, 0, 1493),
-    TextRow::new(1550, 0, 1515), TextRow::new(1555, 0, 1539), TextRow::new(1802, 0, 1568),
-    TextRow::new(1811, 0, 1587), TextRow::new(2058, 0, 1613), TextRow::new(2067, 0, 1633),
-    TextRow::new(2314, 0, 1658), TextRow::new(2323, 0, 1678), TextRow::new(2570, 0, 1701),
-    TextRow::new(2579, 0, 1721), TextRow::new(2826, 0, 1745), TextRow::new(2835, 0, 1766),
-    TextRow::new(3082, 0, 1791), TextRow::new(3091, 0, 1810), TextRow::new(3338, 0, 1837),
-    TextRow::new(3594, 0, 1857), TextRow::new(3850, 0, 1888), TextRow::new(4106, 0, 1906),
-    TextRow::new(4362, 0, 1925), TextRow::new(4618, 0, 1948), TextRow::new(4874, 0, 1969),
-    TextRow::new(5130, 0, 1990), TextRow::new(5386, 0, 2011), TextRow::new(5642, 0, 2031),
-    TextRow::new(5898, 0, 2049), TextRow::new(6154, 0, 2075), TextRow::new(6410, 0, 2093),
-    TextRow::new(6666, 0, 2118), TextRow::new(6922, 0, 2140), TextRow::new(7178, 0, 2159),
-    TextRow::new(7434, 0, 2177), TextRow::new(7690, 0, 2203), TextRow::new(7946, 0, 2230),
-    TextRow::new(8202, 0, 2259), TextRow::new(8458, 0, 2277), TextRow::new(8714, 0, 2300),
-    TextRow::new(8970, 0, 2321), TextRow::new(9226, 0, 2341), TextRow::new(10250, 0, 2360),
-    TextRow::new(10506, 0, 2384),
+static EDGES: [Edge; 15] = [
+    Edge::new(111, 7, 9, 65535, 8), Edge::new(110, 1, 7, 65535, 1), Edge::new(116, 9, 11, 6, 255),
+    Edge::new(116, 1, 12, 8, 255), Edge::new(114, 2, 4, 1, 255), Edge::new(115, 2, 5, 2, 255),
+    Edge::new(99, 2, 3, 0, 255), Edge::new(105, 1, 6, 3, 255), Edge::new(102, 9, 10, 5, 255),
+    Edge::new(1, 0, 1, 65535, 0), Edge::new(99, 1, 2, 65535, 7), Edge::new(117, 1, 13, 9, 255),
+    Edge::new(101, 7, 8, 4, 255), Edge::EMPTY, Edge::EMPTY,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static EDGE_DISPLACEMENTS: [u16; 16] = [
+    0, 65535, 0, 1, 0, 0, 5, 0, 3, 8, 9, 0, 7, 0, 10, 0,
+];
+static WORDED_ROWS: [Rule; 10] = [
+    Rule::new(1, 4, 0, 1, 65535), Rule::new(1, 4, 41, 1, 65535), Rule::new(1, 4, 84, 1, 65535),
+    Rule::new(1, 4, 132, 1, 65535), Rule::new(1, 4, 149, 2, 65535), Rule::new(1, 4, 172, 2, 65535),
+    Rule::new(1, 4, 192, 2, 65535), Rule::new(1, 4, 209, 3, 65535), Rule::new(1, 4, 223, 2, 7),
+    Rule::new(1, 4, 246, 2, 65535),
+];
+static WORDINGS: [u8; 268] = *b"\
+\x28cannot commit - no transaction is active\
+\x2acannot rollback - no transaction is active\
+\x2fcannot start a transaction within a transaction\
+\x10incomplete input\
+\x06near \"\x0f\": syntax error\
+\x12no such function: \x00\
+\x0fno such table: \x00\
+\x06table \x05 has \x00\
+\x06table \x0f already exists\
+\x14unrecognized token: \x00\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &EDGE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 120] = [
+static META: [Meta; 125] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(0, 0x3a80d, 3, 0, 65535, 39, 0),
-    Meta::new(1, 0x39602, 0, 0, 65535, 22, 0),
+    Meta::new(1, 0x3a602, 0, 0, 65535, 22, 0),
+    Meta::new(1, 0x39602, 4, 0, 65535, 22, 0),
     Meta::new(2, 0x3a825, 0, 0, 65535, 131, 0),
     Meta::new(3, 0x39709, 0, 0, 65535, 1, 0),
     Meta::new(4, 0x236511, 0, 0, 65535, 125, 0),
@@ -402,15 +432,16 @@ static META: [Meta; 120] = [
     Meta::new(10, 0x24a822, 0, 0, 65535, 5, 0),
     Meta::new(11, 0x4e823, 0, 0, 65535, 74, 0),
     Meta::new(12, 0x3560b, 0, 0, 65535, 2, 0),
-    Meta::new(13, 0x24a221, 0, 0, 65535, 28, 0),
+    Meta::new(13, 0x424a221, 0, 0, 65535, 28, 0),
     Meta::new(14, 0x49722, 0, 0, 65535, 5, 0),
     Meta::new(15, 0x35210, 0, 0, 65535, 16, 0),
     Meta::new(16, 0x3a801, 0, 0, 65535, 5, 2),
     Meta::new(17, 0x135315, 0, 0, 65535, 116, 0),
-    Meta::new(18, 0x39604, 0, 0, 65535, 90, 0),
+    Meta::new(18, 0x3a604, 0, 0, 65535, 90, 0),
+    Meta::new(18, 0x39604, 4, 0, 65535, 90, 0),
     Meta::new(19, 0x35606, 0, 0, 65535, 33, 0),
-    Meta::new(19, 0x36606, 2, 0, 65535, 33, 0),
-    Meta::new(20, 0x39602, 0, 0, 65535, 22, 0),
+    Meta::new(20, 0x3a602, 0, 0, 65535, 22, 0),
+    Meta::new(20, 0x39602, 4, 0, 65535, 22, 0),
     Meta::new(21, 0x39805, 0, 0, 65535, 1, 0),
     Meta::new(22, 0x79604, 0, 0, 65535, 27, 0),
     Meta::new(23, 0x39709, 0, 0, 65535, 1, 0),
@@ -429,7 +460,8 @@ static META: [Meta; 120] = [
     Meta::new(262, 0x235210, 0, 0, 65535, 16, 0),
     Meta::new(264, 0x3970e, 0, 0, 65535, 30, 0),
     Meta::new(266, 0x249822, 0, 0, 65535, 5, 0),
-    Meta::new(267, 0x4d823, 0, 0, 65535, 74, 0),
+    Meta::new(267, 0x4e823, 0, 0, 65535, 74, 0),
+    Meta::new(267, 0x4d823, 4, 0, 65535, 74, 0),
     Meta::new(270, 0x49722, 0, 0, 65535, 5, 2),
     Meta::new(275, 0x35606, 0, 0, 65535, 33, 0),
     Meta::new(279, 0x39709, 0, 0, 65535, 1, 0),
@@ -450,7 +482,8 @@ static META: [Meta; 120] = [
     Meta::new(773, 0x23521d, 0, 0, 65535, 110, 0),
     Meta::new(776, 0x3970e, 0, 0, 65535, 30, 0),
     Meta::new(778, 0x24a822, 0, 0, 65535, 5, 0),
-    Meta::new(779, 0x4d823, 0, 0, 65535, 74, 0),
+    Meta::new(779, 0x4e823, 0, 0, 65535, 74, 0),
+    Meta::new(779, 0x4d823, 4, 0, 65535, 74, 0),
     Meta::new(782, 0x49722, 0, 0, 65535, 5, 0),
     Meta::new(787, 0x35606, 0, 0, 65535, 33, 0),
     Meta::new(795, 0x0, 0, 0, 65535, 0, 0),
@@ -480,7 +513,8 @@ static META: [Meta; 120] = [
     Meta::new(2826, 0x24a822, 0, 0, 65535, 5, 2),
     Meta::new(2835, 0x65606, 0, 0, 65535, 33, 0),
     Meta::new(3082, 0x27a221, 0, 0, 65535, 12, 0),
-    Meta::new(3091, 0x35606, 0, 0, 65535, 33, 0),
+    Meta::new(3091, 0x36606, 0, 0, 65535, 33, 0),
+    Meta::new(3091, 0x35606, 4, 0, 65535, 33, 0),
     Meta::new(3338, 0x24a822, 0, 0, 65535, 5, 0),
     Meta::new(3594, 0x249822, 0, 0, 65535, 5, 0),
     Meta::new(3850, 0x249822, 0, 0, 65535, 5, 0),
@@ -508,11 +542,12 @@ static META: [Meta; 120] = [
     Meta::new(10250, 0x455316, 0, 0, 65535, 11, 0),
     Meta::new(10506, 0x45a318, 0, 0, 65535, 130, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 120] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 125] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 SQLITE_OK\0\
 SQLITE_OK\0\
+SQLITE_ERROR\0\
 SQLITE_ERROR\0\
 SQLITE_INTERNAL\0\
 SQLITE_PERM\0\
@@ -532,8 +567,9 @@ SQLITE_PROTOCOL\0\
 SQLITE_EMPTY\0\
 SQLITE_SCHEMA\0\
 SQLITE_TOOBIG\0\
+SQLITE_TOOBIG\0\
 SQLITE_CONSTRAINT\0\
-SQLITE_CONSTRAINT\0\
+SQLITE_MISMATCH\0\
 SQLITE_MISMATCH\0\
 SQLITE_MISUSE\0\
 SQLITE_NOLFS\0\
@@ -553,6 +589,7 @@ SQLITE_BUSY_RECOVERY\0\
 SQLITE_LOCKED_SHAREDCACHE\0\
 SQLITE_READONLY_RECOVERY\0\
 SQLITE_IOERR_READ\0\
+SQLITE_CORRUPT_VTAB\0\
 SQLITE_CORRUPT_VTAB\0\
 SQLITE_CANTOPEN_NOTEMPDIR\0\
 SQLITE_CONSTRAINT_CHECK\0\
@@ -574,6 +611,7 @@ SQLITE_ERROR_SNAPSHOT\0\
 SQLITE_BUSY_TIMEOUT\0\
 SQLITE_READONLY_ROLLBACK\0\
 SQLITE_IOERR_WRITE\0\
+SQLITE_CORRUPT_INDEX\0\
 SQLITE_CORRUPT_INDEX\0\
 SQLITE_CANTOPEN_FULLPATH\0\
 SQLITE_CONSTRAINT_FOREIGNKEY\0\
@@ -605,6 +643,7 @@ SQLITE_IOERR_BLOCKED\0\
 SQLITE_CONSTRAINT_PINNED\0\
 SQLITE_IOERR_NOMEM\0\
 SQLITE_CONSTRAINT_DATATYPE\0\
+SQLITE_CONSTRAINT_DATATYPE\0\
 SQLITE_IOERR_ACCESS\0\
 SQLITE_IOERR_CHECKRESERVEDLOCK\0\
 SQLITE_IOERR_LOCK\0\
@@ -632,18 +671,20 @@ SQLITE_IOERR_CODEC\0\
 SQLITE_IOERR_NOT_LEADER\0\
 SQLITE_IOERR_LEADERSHIP_LOST\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 121] = [
-    0, 10, 20, 33, 49, 61, 74, 86, 98, 112, 125, 141, 158, 171, 186, 202, 214, 230, 246, 259, 273, 287, 305, 323, 339,
-    353, 366, 378, 392, 405, 419, 433, 448, 459, 470, 482, 494, 521, 550, 571, 597, 622, 640, 660, 686, 710, 727, 753,
-    778, 796, 815, 837, 858, 877, 902, 926, 950, 972, 1001, 1032, 1054, 1074, 1099, 1118, 1139, 1164, 1193, 1211,
-    1236, 1260, 1279, 1304, 1331, 1348, 1373, 1396, 1421, 1447, 1467, 1493, 1515, 1539, 1568, 1587, 1613, 1633, 1658,
-    1678, 1701, 1721, 1745, 1766, 1791, 1810, 1837, 1857, 1888, 1906, 1925, 1948, 1969, 1990, 2011, 2031, 2049, 2075,
-    2093, 2118, 2140, 2159, 2177, 2203, 2230, 2259, 2277, 2300, 2321, 2341, 2360, 2384, 2413,
+static NAMES_AT: [u32; 126] = [
+    0, 10, 20, 33, 46, 62, 74, 87, 99, 111, 125, 138, 154, 171, 184, 199, 215, 227, 243, 259, 272, 286, 300, 314, 332,
+    348, 364, 378, 391, 403, 417, 430, 444, 458, 473, 484, 495, 507, 519, 546, 575, 596, 622, 647, 665, 685, 705, 731,
+    755, 772, 798, 823, 841, 860, 882, 903, 922, 947, 971, 995, 1017, 1046, 1077, 1099, 1119, 1144, 1163, 1184, 1205,
+    1230, 1259, 1277, 1302, 1326, 1345, 1370, 1397, 1414, 1439, 1462, 1487, 1513, 1533, 1559, 1581, 1605, 1634, 1653,
+    1679, 1699, 1724, 1744, 1767, 1787, 1811, 1832, 1857, 1876, 1903, 1930, 1950, 1981, 1999, 2018, 2041, 2062, 2083,
+    2104, 2124, 2142, 2168, 2186, 2211, 2233, 2252, 2270, 2296, 2323, 2352, 2370, 2393, 2414, 2434, 2453, 2477, 2506,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the call succeeded; no action is needed\0\
 nothing is committed until an unfinished write statement on this connection ends; step that statement to completion and check its result\0\
+the statement is invalid or failed while running; see the error message, and roll back any open transaction, which may contain some of the statement's changes\0\
 the SQL has a syntax error, an unknown name, or a misplaced BEGIN or COMMIT; see the error message for details\0\
 a bug in SQLite or a VFS ended the statement, possibly during its commit; report the bug, and verify any write before retrying\0\
 the requested access mode for a new database file was denied; check the directory's permissions\0\
@@ -662,9 +703,10 @@ a file could not be opened, so nothing ran; check its path and permissions\0\
 the WAL lock could not be acquired after many attempts; retry later, and check the log if this persists\0\
 SQLite does not use this code; treat the outcome as unknown\0\
 the schema changed repeatedly after the statement was prepared; prepare the statement again\0\
+a value or statement exceeds a length limit, and in a transaction, the statement's earlier changes may remain; roll back, then shorten the value or statement\0\
 a value or statement exceeds a length limit; shorten the value or statement\0\
 a constraint was violated; change the data before retrying\0\
-a constraint was violated, and the statement's earlier changes may remain; check the affected rows or roll back before retrying\0\
+a value has the wrong type, usually a non-integer rowid, and in a transaction, the statement's earlier changes may remain; roll back, then convert the value to the column's type\0\
 the value has the wrong type, usually a non-integer rowid; convert the value to the column's type\0\
 the API was used incorrectly; fix the calling code\0\
 the file is too large for the host; use a host with large file support\0\
@@ -684,6 +726,7 @@ another process is recovering the WAL; wait and retry\0\
 another connection to the shared cache has locked the table; wait and retry, but if a transaction is open, roll it back and rerun it\0\
 the WAL needs recovery but the database is read-only; open the database once with write access\0\
 a disk read failed and the statement was rolled back; check the disk\0\
+a virtual table is corrupt, and in a transaction, the statement's earlier changes may remain; roll back, then rebuild the table\0\
 a virtual table is corrupt; rebuild it\0\
 no temporary directory was found; configure a temporary directory\0\
 the row violates a CHECK constraint; fix the data\0\
@@ -705,6 +748,7 @@ the historical snapshot no longer exists; open a newer snapshot\0\
 the statement timed out waiting for a lock; retry later, but if a transaction is open, roll it back and rerun it\0\
 a hot journal must be rolled back but the database is read-only; copy the database and its journal, then open the copy for writing\0\
 a disk write failed, which in dqlite can happen after the entry has been logged; free space and verify the write before retrying\0\
+an index does not match its table, and in a transaction, the statement's earlier changes may remain; roll back, then rebuild the index with `REINDEX`\0\
 an index does not match its table; rebuild the index with `REINDEX`\0\
 the file's full path could not be determined; use an absolute path\0\
 a foreign key refers to a missing parent row, or a parent row still has child rows; fix the data or change the order of the writes\0\
@@ -735,6 +779,7 @@ the rowid already exists, possibly from an earlier attempt; check the existing r
 SQLite does not use this I/O error code; treat the outcome as unknown\0\
 an UPDATE trigger tried to delete the row being updated; change the trigger\0\
 memory ran out during I/O and the transaction was rolled back, but crash recovery can restore its commit; free memory, then verify any write before retrying\0\
+a value has the wrong type for a STRICT table, and in a transaction, the statement's earlier changes may remain; roll back, then convert the value to the column's type\0\
 a value has the wrong type for a STRICT table; convert the value to the column's type\0\
 a file's existence or permissions could not be checked; check the directory, and verify any write before retrying\0\
 the check for a reserved lock failed, so nothing ran; check that the file system supports locking\0\
@@ -763,45 +808,45 @@ SQLite reported an I/O error related to a codec; see the error message for detai
 the dqlite node is not the leader; connect to the leader and retry\0\
 the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 121] = [
-    0, 40, 177, 288, 415, 511, 635, 742, 846, 991, 1140, 1273, 1440, 1512, 1600, 1662, 1804, 1879, 1983, 2043, 2135,
-    2211, 2270, 2398, 2496, 2547, 2618, 2737, 2812, 2877, 2948, 2992, 3061, 3100, 3261, 3310, 3481, 3539, 3603, 3657,
-    3790, 3885, 3954, 3993, 4059, 4109, 4208, 4263, 4341, 4406, 4492, 4577, 4689, 4748, 4819, 4886, 4948, 4988, 5087,
-    5152, 5216, 5329, 5460, 5589, 5657, 5724, 5855, 5910, 6019, 6105, 6208, 6269, 6343, 6414, 6520, 6621, 6706, 6757,
-    6835, 6919, 7041, 7110, 7238, 7328, 7405, 7522, 7665, 7807, 7892, 8017, 8147, 8217, 8293, 8450, 8536, 8650, 8748,
-    8831, 8954, 9030, 9131, 9255, 9327, 9430, 9503, 9623, 9702, 9785, 9882, 9991, 10113, 10227, 10305, 10385, 10459,
-    10541, 10655, 10778, 10899, 10966, 11096,
+static MESSAGES_AT: [u32; 126] = [
+    0, 40, 177, 336, 447, 574, 670, 794, 901, 1005, 1150, 1299, 1432, 1599, 1671, 1759, 1821, 1963, 2038, 2142, 2202,
+    2294, 2452, 2528, 2587, 2765, 2863, 2914, 2985, 3104, 3179, 3244, 3315, 3359, 3428, 3467, 3628, 3677, 3848, 3906,
+    3970, 4024, 4157, 4252, 4321, 4449, 4488, 4554, 4604, 4703, 4758, 4836, 4901, 4987, 5072, 5184, 5243, 5314, 5381,
+    5443, 5483, 5582, 5647, 5711, 5824, 5955, 6084, 6234, 6302, 6369, 6500, 6555, 6664, 6750, 6853, 6914, 6988, 7059,
+    7165, 7266, 7351, 7402, 7480, 7564, 7686, 7755, 7883, 7973, 8050, 8167, 8310, 8452, 8537, 8662, 8792, 8862, 8938,
+    9095, 9263, 9349, 9463, 9561, 9644, 9767, 9843, 9944, 10068, 10140, 10243, 10316, 10436, 10515, 10598, 10695,
+    10804, 10926, 11040, 11118, 11198, 11272, 11354, 11468, 11591, 11712, 11779, 11909,
 ];
 static NAME_SLOTS: [Slot; 120] = [
-    Slot::new(158, 12, 12), Slot::new(1745, 20, 90), Slot::new(1613, 19, 84), Slot::new(405, 13, 29),
-    Slot::new(1587, 25, 83), Slot::new(214, 15, 16), Slot::new(1236, 23, 68), Slot::new(622, 17, 41),
-    Slot::new(1164, 28, 65), Slot::new(778, 17, 48), Slot::new(858, 18, 52), Slot::new(1304, 26, 71),
-    Slot::new(1447, 19, 77), Slot::new(448, 10, 32), Slot::new(1515, 23, 80), Slot::new(33, 15, 3),
-    Slot::new(2203, 26, 111), Slot::new(2031, 17, 103), Slot::new(353, 12, 25), Slot::new(1193, 17, 66),
-    Slot::new(1539, 28, 81), Slot::new(1279, 24, 70), Slot::new(926, 23, 55), Slot::new(1633, 24, 85),
-    Slot::new(1074, 24, 61), Slot::new(2118, 21, 107), Slot::new(141, 16, 11), Slot::new(2093, 24, 106),
-    Slot::new(1766, 24, 91), Slot::new(1701, 19, 88), Slot::new(796, 18, 49), Slot::new(378, 13, 27),
-    Slot::new(171, 14, 13), Slot::new(202, 11, 15), Slot::new(1260, 18, 69), Slot::new(49, 11, 4),
-    Slot::new(1678, 22, 87), Slot::new(323, 15, 23), Slot::new(1054, 19, 60), Slot::new(550, 20, 38),
-    Slot::new(1421, 25, 76), Slot::new(972, 28, 57), Slot::new(1396, 24, 75), Slot::new(1837, 19, 94),
-    Slot::new(125, 15, 10), Slot::new(950, 21, 56), Slot::new(2140, 18, 108), Slot::new(2049, 25, 104),
-    Slot::new(61, 12, 5), Slot::new(230, 15, 17), Slot::new(2360, 23, 118), Slot::new(1969, 20, 100),
-    Slot::new(186, 15, 14), Slot::new(2300, 20, 115), Slot::new(1948, 20, 99), Slot::new(1331, 16, 72),
-    Slot::new(1001, 30, 58), Slot::new(2277, 22, 114), Slot::new(1791, 18, 92), Slot::new(2075, 17, 105),
-    Slot::new(753, 24, 47), Slot::new(521, 28, 37), Slot::new(1032, 21, 59), Slot::new(419, 13, 30),
-    Slot::new(366, 11, 26), Slot::new(339, 13, 24), Slot::new(74, 11, 6), Slot::new(1857, 30, 95),
-    Slot::new(1568, 18, 82), Slot::new(112, 12, 9), Slot::new(287, 17, 21), Slot::new(98, 13, 8),
-    Slot::new(2259, 17, 113), Slot::new(660, 25, 43), Slot::new(433, 14, 31), Slot::new(1118, 20, 63),
-    Slot::new(1906, 18, 97), Slot::new(727, 25, 46), Slot::new(0, 9, 0), Slot::new(470, 11, 34),
-    Slot::new(571, 25, 39), Slot::new(877, 24, 53), Slot::new(640, 19, 42), Slot::new(710, 16, 45),
-    Slot::new(1721, 23, 89), Slot::new(1467, 25, 78), Slot::new(902, 23, 54), Slot::new(1990, 20, 101),
-    Slot::new(2384, 28, 119), Slot::new(2177, 25, 110), Slot::new(2341, 18, 117), Slot::new(837, 20, 51),
-    Slot::new(1099, 18, 62), Slot::new(1888, 17, 96), Slot::new(246, 12, 18), Slot::new(1810, 26, 93),
-    Slot::new(273, 13, 20), Slot::new(259, 13, 19), Slot::new(2011, 19, 102), Slot::new(1211, 24, 67),
-    Slot::new(2321, 19, 116), Slot::new(686, 23, 44), Slot::new(1139, 24, 64), Slot::new(392, 12, 28),
-    Slot::new(20, 12, 2), Slot::new(597, 24, 40), Slot::new(1658, 19, 86), Slot::new(815, 21, 50),
-    Slot::new(1493, 21, 79), Slot::new(1925, 22, 98), Slot::new(494, 26, 36), Slot::new(2230, 28, 112),
-    Slot::new(2159, 17, 109), Slot::new(1373, 22, 74), Slot::new(1348, 24, 73), Slot::new(0, 9, 0),
+    Slot::new(171, 12, 13), Slot::new(1811, 20, 94), Slot::new(1679, 19, 88), Slot::new(430, 13, 31),
+    Slot::new(1653, 25, 87), Slot::new(227, 15, 17), Slot::new(1302, 23, 72), Slot::new(647, 17, 43),
+    Slot::new(1230, 28, 69), Slot::new(823, 17, 51), Slot::new(903, 18, 55), Slot::new(1370, 26, 75),
+    Slot::new(1513, 19, 81), Slot::new(473, 10, 34), Slot::new(1581, 23, 84), Slot::new(46, 15, 4),
+    Slot::new(2296, 26, 116), Slot::new(2124, 17, 108), Slot::new(378, 12, 27), Slot::new(1259, 17, 70),
+    Slot::new(1605, 28, 85), Slot::new(1345, 24, 74), Slot::new(971, 23, 58), Slot::new(1699, 24, 89),
+    Slot::new(1119, 24, 64), Slot::new(2211, 21, 112), Slot::new(154, 16, 12), Slot::new(2186, 24, 111),
+    Slot::new(1832, 24, 95), Slot::new(1767, 19, 92), Slot::new(841, 18, 52), Slot::new(403, 13, 29),
+    Slot::new(184, 14, 14), Slot::new(215, 11, 16), Slot::new(1326, 18, 73), Slot::new(62, 11, 5),
+    Slot::new(1744, 22, 91), Slot::new(332, 15, 24), Slot::new(1099, 19, 63), Slot::new(575, 20, 40),
+    Slot::new(1487, 25, 80), Slot::new(1017, 28, 60), Slot::new(1462, 24, 79), Slot::new(1930, 19, 99),
+    Slot::new(138, 15, 11), Slot::new(995, 21, 59), Slot::new(2233, 18, 113), Slot::new(2142, 25, 109),
+    Slot::new(74, 12, 6), Slot::new(243, 15, 18), Slot::new(2453, 23, 123), Slot::new(2062, 20, 105),
+    Slot::new(199, 15, 15), Slot::new(2393, 20, 120), Slot::new(2041, 20, 104), Slot::new(1397, 16, 76),
+    Slot::new(1046, 30, 61), Slot::new(2370, 22, 119), Slot::new(1857, 18, 96), Slot::new(2168, 17, 110),
+    Slot::new(798, 24, 50), Slot::new(546, 28, 39), Slot::new(1077, 21, 62), Slot::new(444, 13, 32),
+    Slot::new(391, 11, 28), Slot::new(364, 13, 26), Slot::new(87, 11, 7), Slot::new(1950, 30, 100),
+    Slot::new(1634, 18, 86), Slot::new(125, 12, 10), Slot::new(314, 17, 23), Slot::new(111, 13, 9),
+    Slot::new(2352, 17, 118), Slot::new(705, 25, 46), Slot::new(458, 14, 33), Slot::new(1163, 20, 66),
+    Slot::new(1999, 18, 102), Slot::new(772, 25, 49), Slot::new(0, 9, 0), Slot::new(495, 11, 36),
+    Slot::new(596, 25, 41), Slot::new(922, 24, 56), Slot::new(665, 19, 44), Slot::new(755, 16, 48),
+    Slot::new(1787, 23, 93), Slot::new(1533, 25, 82), Slot::new(947, 23, 57), Slot::new(2083, 20, 106),
+    Slot::new(2477, 28, 124), Slot::new(2270, 25, 115), Slot::new(2434, 18, 122), Slot::new(882, 20, 54),
+    Slot::new(1144, 18, 65), Slot::new(1981, 17, 101), Slot::new(259, 12, 19), Slot::new(1876, 26, 97),
+    Slot::new(286, 13, 21), Slot::new(272, 13, 20), Slot::new(2104, 19, 107), Slot::new(1277, 24, 71),
+    Slot::new(2414, 19, 121), Slot::new(731, 23, 47), Slot::new(1205, 24, 68), Slot::new(417, 12, 30),
+    Slot::new(20, 12, 2), Slot::new(622, 24, 42), Slot::new(1724, 19, 90), Slot::new(860, 21, 53),
+    Slot::new(1559, 21, 83), Slot::new(2018, 22, 103), Slot::new(519, 26, 38), Slot::new(2323, 28, 117),
+    Slot::new(2252, 17, 114), Slot::new(1439, 22, 78), Slot::new(1414, 24, 77), Slot::new(0, 9, 0),
     Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0), Slot::new(0, 9, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -818,14 +863,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "sqlite",
     source: "sqlite3.h 3.40.1, apsw 3.54.1.0 for later codes; dqlite.h 1.18.6",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -11,23 +11,23 @@
 //! An error aborts the enclosing transaction, so nearly every row reports a lost transaction; with ROLLBACK TO SAVEPOINT,
 //! only the work since the savepoint is lost. An error rolls back its statement, which is therefore *not applied*.
 //! Non-transactional effects remain: sequences, session locks, writes to a foreign server, and the INVALID index left by
-//! CREATE INDEX CONCURRENTLY. A multi-statement simple query that contains a COMMIT keeps what precedes it.
-//! Cancellations, timeouts and memory shortages can be reported after the commit, so they are *maybe applied*.
+//! CREATE INDEX CONCURRENTLY. CALL, DO and a multi-statement simple query keep what they have already committed, and
+//! postgres_fdw commits on the foreign server before the local serialization check. State the fact `several_steps` for
+//! such requests.
 //!
-//! The row without a context assumes that the code may be the response to COMMIT or to an autocommit statement. A context
-//! narrows this down:
+//! Cancellations, timeouts, memory shortages and lost connections can be reported after the commit, so they are *maybe
+//! applied*. The fact `before_commit` removes this doubt for a statement that is sent after BEGIN and before COMMIT or
+//! PREPARE TRANSACTION. A context adds what the response itself says:
 //!
 //! | context | meaning |
 //! | --- | --- |
 //! | [`AS_WARNING`] | sent in a NoticeResponse, with severity WARNING or lower |
 //! | [`AS_ERROR`] | sent with severity ERROR: the statement is rolled back and the session continues |
 //! | [`AS_FATAL`] | sent with severity FATAL or PANIC: the session has ended |
-//! | [`IN_BLOCK`] | ended a statement after BEGIN, before COMMIT or PREPARE TRANSACTION was sent |
 //! | [`AT_COMMIT`] | derived from a COMMIT that returned the tag ROLLBACK |
 //! | [`COCKROACH`] | sent by CockroachDB |
 //! | [`STANDBY`] | the message says that the commit succeeded locally and the wait for a standby was cancelled |
 //! | [`TIMED_OUT`] | the message says that statement_timeout expired |
-//! | [`TIMED_OUT_IN_BLOCK`] | both `TIMED_OUT` and `IN_BLOCK` |
 //!
 //! [`wire::sqlstate`](crate::wire::sqlstate) reads the severity and the message. Messages follow lc_messages, so
 //! `STANDBY` and `TIMED_OUT` are detected only if the server's messages are in English.
@@ -40,584 +40,578 @@
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the server sent the code as a WARNING or lower, so the statement continued.
-pub const AS_WARNING: u16 = 1;
+pub const AS_WARNING: Context = Context::new(DOMAIN, 1);
 /// Context: the server sent the code as an ERROR. The statement is rolled back, and the session continues.
-pub const AS_ERROR: u16 = 2;
+pub const AS_ERROR: Context = Context::new(DOMAIN, 2);
 /// Context: the server sent the code as FATAL or PANIC. The session has ended.
-pub const AS_FATAL: u16 = 3;
-/// Context: it ended a statement inside a transaction block, before COMMIT or PREPARE TRANSACTION was sent.
-pub const IN_BLOCK: u16 = 4;
+pub const AS_FATAL: Context = Context::new(DOMAIN, 3);
 /// Context: the code describes the response to COMMIT.
-pub const AT_COMMIT: u16 = 5;
+pub const AT_COMMIT: Context = Context::new(DOMAIN, 5);
 /// Context: CockroachDB sent it.
-pub const COCKROACH: u16 = 6;
+pub const COCKROACH: Context = Context::new(DOMAIN, 6);
 /// Context: the message says that the commit succeeded and the wait for a standby was cancelled.
-pub const STANDBY: u16 = 7;
+pub const STANDBY: Context = Context::new(DOMAIN, 7);
 /// Context: the message says that statement_timeout ended the statement.
-pub const TIMED_OUT: u16 = 8;
-/// Context: statement_timeout ended a statement inside a transaction block, before COMMIT or PREPARE TRANSACTION was sent.
-pub const TIMED_OUT_IN_BLOCK: u16 = 9;
+pub const TIMED_OUT: Context = Context::new(DOMAIN, 8);
 /// `successful_completion`: the statement succeeded, but a COMMIT that returns the tag ROLLBACK has stored nothing; check the command tag.
-pub const SUCCESSFUL_COMPLETION: i32 = 0;
+pub const SUCCESSFUL_COMPLETION: Code = Code::new(DOMAIN, 0);
 /// `case_not_found`: no CASE branch in a function matched; add an ELSE branch.
-pub const CASE_NOT_FOUND: i32 = 2;
+pub const CASE_NOT_FOUND: Code = Code::new(DOMAIN, 2);
 /// `transaction_rollback`: the server rolled back the transaction; retry the transaction from BEGIN.
-pub const TRANSACTION_ROLLBACK: i32 = 4;
+pub const TRANSACTION_ROLLBACK: Code = Code::new(DOMAIN, 4);
 /// `config_file_error`: a server configuration file is invalid; correct the invalid entry in the file.
-pub const CONFIG_FILE_ERROR: i32 = 22;
+pub const CONFIG_FILE_ERROR: Code = Code::new(DOMAIN, 22);
 /// `plpgsql_error`: a PL/pgSQL function failed; see the error message for details.
-pub const PLPGSQL_ERROR: i32 = 32;
+pub const PLPGSQL_ERROR: Code = Code::new(DOMAIN, 32);
 /// `warning`: the statement succeeded with a warning; see the warning message for details.
-pub const WARNING: i32 = 64;
+pub const WARNING: Code = Code::new(DOMAIN, 64);
 /// `cardinality_violation`: several rows were found where one was expected, or ON CONFLICT hit a row twice; narrow the query.
-pub const CARDINALITY_VIOLATION: i32 = 66;
+pub const CARDINALITY_VIOLATION: Code = Code::new(DOMAIN, 66);
 /// `no_data`: no row was found or affected, or no rows remain; handle the empty result.
-pub const NO_DATA: i32 = 128;
+pub const NO_DATA: Code = Code::new(DOMAIN, 128);
 /// `data_exception`: a value is invalid for the operation; check the input values.
-pub const DATA_EXCEPTION: i32 = 130;
+pub const DATA_EXCEPTION: Code = Code::new(DOMAIN, 130);
 /// `syntax_error_or_access_rule_violation`: the statement violates a syntax or access rule; check the statement's syntax and the role's privileges.
-pub const SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION: i32 = 132;
+pub const SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION: Code = Code::new(DOMAIN, 132);
 /// `snapshot_too_old`: the snapshot is too old; retry the transaction with a new snapshot. No current release sends it.
-pub const SNAPSHOT_TOO_OLD: i32 = 135;
+pub const SNAPSHOT_TOO_OLD: Code = Code::new(DOMAIN, 135);
 /// `sql_statement_not_yet_complete`: an earlier statement has not finished; read its result first.
-pub const SQL_STATEMENT_NOT_YET_COMPLETE: i32 = 192;
+pub const SQL_STATEMENT_NOT_YET_COMPLETE: Code = Code::new(DOMAIN, 192);
 /// `integrity_constraint_violation`: a constraint was violated; check the named constraint and fix the data.
-pub const INTEGRITY_CONSTRAINT_VIOLATION: i32 = 194;
+pub const INTEGRITY_CONSTRAINT_VIOLATION: Code = Code::new(DOMAIN, 194);
 /// `insufficient_resources`: the server is running low on a resource, such as file descriptors; wait, and verify any write before retrying.
-pub const INSUFFICIENT_RESOURCES: i32 = 197;
+pub const INSUFFICIENT_RESOURCES: Code = Code::new(DOMAIN, 197);
 /// `invalid_cursor_state`: the cursor state is invalid for this operation; open the cursor or fetch first.
-pub const INVALID_CURSOR_STATE: i32 = 258;
+pub const INVALID_CURSOR_STATE: Code = Code::new(DOMAIN, 258);
 /// `invalid_cursor_name`: the cursor does not exist, perhaps because its transaction ended; reopen the cursor.
-pub const INVALID_CURSOR_NAME: i32 = 259;
+pub const INVALID_CURSOR_NAME: Code = Code::new(DOMAIN, 259);
 /// `with_check_option_violation`: the row would not be visible in the view; write only rows that satisfy the view's condition.
-pub const WITH_CHECK_OPTION_VIOLATION: i32 = 260;
+pub const WITH_CHECK_OPTION_VIOLATION: Code = Code::new(DOMAIN, 260);
 /// `program_limit_exceeded`: a built-in limit, such as the index row size, was exceeded; reduce the size of the value or statement.
-pub const PROGRAM_LIMIT_EXCEEDED: i32 = 261;
+pub const PROGRAM_LIMIT_EXCEEDED: Code = Code::new(DOMAIN, 261);
 /// `invalid_transaction_state`: the operation is not allowed in the current transaction state; end the transaction, then start a new one.
-pub const INVALID_TRANSACTION_STATE: i32 = 322;
+pub const INVALID_TRANSACTION_STATE: Code = Code::new(DOMAIN, 322);
 /// `object_not_in_prerequisite_state`: the object is not in the required state; bring the object into that state first.
-pub const OBJECT_NOT_IN_PREREQUISITE_STATE: i32 = 325;
+pub const OBJECT_NOT_IN_PREREQUISITE_STATE: Code = Code::new(DOMAIN, 325);
 /// `invalid_sql_statement_name`: the prepared statement does not exist, perhaps because a pooler switched sessions; prepare the statement again.
-pub const INVALID_SQL_STATEMENT_NAME: i32 = 386;
+pub const INVALID_SQL_STATEMENT_NAME: Code = Code::new(DOMAIN, 386);
 /// `triggered_data_change_violation`: a trigger fired by the same statement modified the row; use an AFTER trigger.
-pub const TRIGGERED_DATA_CHANGE_VIOLATION: i32 = 450;
+pub const TRIGGERED_DATA_CHANGE_VIOLATION: Code = Code::new(DOMAIN, 450);
 /// `operator_intervention`: an operator intervened; see the error message for details, and verify any write before retrying.
-pub const OPERATOR_INTERVENTION: i32 = 453;
+pub const OPERATOR_INTERVENTION: Code = Code::new(DOMAIN, 453);
 /// `connection_exception`: the connection failed, but a commit in progress may have succeeded; reconnect, and verify any write before retrying.
-pub const CONNECTION_EXCEPTION: i32 = 512;
+pub const CONNECTION_EXCEPTION: Code = Code::new(DOMAIN, 512);
 /// `invalid_authorization_specification`: connections are not allowed for this user, database and address; fix `pg\_hba.conf` or the user name.
-pub const INVALID_AUTHORIZATION_SPECIFICATION: i32 = 514;
+pub const INVALID_AUTHORIZATION_SPECIFICATION: Code = Code::new(DOMAIN, 514);
 /// `external_routine_exception`: an external routine failed, and its external effects remain; see the error message for details, and verify those effects.
-pub const EXTERNAL_ROUTINE_EXCEPTION: i32 = 515;
+pub const EXTERNAL_ROUTINE_EXCEPTION: Code = Code::new(DOMAIN, 515);
 /// `system_error`: a system error occurred outside the server; check the server log, and verify any write before retrying.
-pub const SYSTEM_ERROR: i32 = 517;
+pub const SYSTEM_ERROR: Code = Code::new(DOMAIN, 517);
 /// `triggered_action_exception`: a trigger failed; see the error message for details, and fix the request.
-pub const TRIGGERED_ACTION_EXCEPTION: i32 = 576;
+pub const TRIGGERED_ACTION_EXCEPTION: Code = Code::new(DOMAIN, 576);
 /// `external_routine_invocation_exception`: an external routine was called incorrectly; check how the routine is declared and called.
-pub const EXTERNAL_ROUTINE_INVOCATION_EXCEPTION: i32 = 579;
+pub const EXTERNAL_ROUTINE_INVOCATION_EXCEPTION: Code = Code::new(DOMAIN, 579);
 /// `feature_not_supported`: the feature is unsupported, or a cached plan no longer matches its table; prepare the statement again, or avoid the feature.
-pub const FEATURE_NOT_SUPPORTED: i32 = 1088;
+pub const FEATURE_NOT_SUPPORTED: Code = Code::new(DOMAIN, 1088);
 /// `invalid_transaction_initiation`: a transaction cannot start here, for example during recovery or inside another transaction; let the recovery or transaction finish first.
-pub const INVALID_TRANSACTION_INITIATION: i32 = 1152;
+pub const INVALID_TRANSACTION_INITIATION: Code = Code::new(DOMAIN, 1152);
 /// `dependent_privilege_descriptors_still_exist`: dependent privileges exist; revoke those privileges first, or use CASCADE.
-pub const DEPENDENT_PRIVILEGE_DESCRIPTORS_STILL_EXIST: i32 = 1154;
+pub const DEPENDENT_PRIVILEGE_DESCRIPTORS_STILL_EXIST: Code = Code::new(DOMAIN, 1154);
 /// `savepoint_exception`: a savepoint cannot be used here; roll back the transaction.
-pub const SAVEPOINT_EXCEPTION: i32 = 1155;
+pub const SAVEPOINT_EXCEPTION: Code = Code::new(DOMAIN, 1155);
 /// `invalid_transaction_termination`: COMMIT or ROLLBACK is not allowed here, such as in a function; move the command to the caller.
-pub const INVALID_TRANSACTION_TERMINATION: i32 = 1282;
+pub const INVALID_TRANSACTION_TERMINATION: Code = Code::new(DOMAIN, 1282);
 /// `invalid_catalog_name`: the database does not exist; create the database or fix the name.
-pub const INVALID_CATALOG_NAME: i32 = 1283;
+pub const INVALID_CATALOG_NAME: Code = Code::new(DOMAIN, 1283);
 /// `locator_exception`: a large object locator is invalid; obtain a new locator.
-pub const LOCATOR_EXCEPTION: i32 = 1408;
+pub const LOCATOR_EXCEPTION: Code = Code::new(DOMAIN, 1408);
 /// `sql_routine_exception`: a routine failed; see the error message for details.
-pub const SQL_ROUTINE_EXCEPTION: i32 = 1410;
+pub const SQL_ROUTINE_EXCEPTION: Code = Code::new(DOMAIN, 1410);
 /// `invalid_schema_name`: the schema does not exist; create the schema or fix `search\_path`.
-pub const INVALID_SCHEMA_NAME: i32 = 1411;
+pub const INVALID_SCHEMA_NAME: Code = Code::new(DOMAIN, 1411);
 /// `invalid_grantor`: the grantor cannot grant this privilege; run GRANT as a different role.
-pub const INVALID_GRANTOR: i32 = 1792;
+pub const INVALID_GRANTOR: Code = Code::new(DOMAIN, 1792);
 /// `invalid_role_specification`: the role is not valid here; check the role name.
-pub const INVALID_ROLE_SPECIFICATION: i32 = 2048;
+pub const INVALID_ROLE_SPECIFICATION: Code = Code::new(DOMAIN, 2048);
 /// `fdw_error`: a foreign server or its wrapper failed, perhaps after partial work; see the error message for details, and verify any write on the foreign server.
-pub const FDW_ERROR: i32 = 2456;
+pub const FDW_ERROR: Code = Code::new(DOMAIN, 2456);
 /// `internal_error`: an internal error occurred, perhaps after a partial write; check the server log, and verify any write before retrying.
-pub const INTERNAL_ERROR: i32 = 2600;
+pub const INTERNAL_ERROR: Code = Code::new(DOMAIN, 2600);
 /// `diagnostics_exception`: GET DIAGNOSTICS failed; check how the function uses it.
-pub const DIAGNOSTICS_EXCEPTION: i32 = 2688;
+pub const DIAGNOSTICS_EXCEPTION: Code = Code::new(DOMAIN, 2688);
 /// `disk_full`: the disk is full, and a failed WAL write restarts the server with a commit in doubt; free up disk space, then verify any write before retrying.
-pub const DISK_FULL: i32 = 4293;
+pub const DISK_FULL: Code = Code::new(DOMAIN, 4293);
 /// `out_of_memory`: the server is out of memory or the lock table is full; wait or use less memory and fewer locks, and verify any write before retrying.
-pub const OUT_OF_MEMORY: i32 = 8389;
+pub const OUT_OF_MEMORY: Code = Code::new(DOMAIN, 8389);
 /// `too_many_connections`: the server has too many connections, so nothing was sent; reconnect after a delay, and use a connection pool.
-pub const TOO_MANY_CONNECTIONS: i32 = 12485;
+pub const TOO_MANY_CONNECTIONS: Code = Code::new(DOMAIN, 12485);
 /// `configuration_limit_exceeded`: a configured limit, such as `temp\_file\_limit`, was exceeded; raise the limit or reduce the query's resource usage.
-pub const CONFIGURATION_LIMIT_EXCEEDED: i32 = 16581;
+pub const CONFIGURATION_LIMIT_EXCEEDED: Code = Code::new(DOMAIN, 16581);
 /// `TransactionCommittedWithSchemaChangeFailure`: the rows were committed, but a schema change failed; repair the schema, and do not retry.
-pub const TRANSACTION_COMMITTED_WITH_SCHEMA_CHANGE_FAILURE: i32 = 72232;
+pub const TRANSACTION_COMMITTED_WITH_SCHEMA_CHANGE_FAILURE: Code = Code::new(DOMAIN, 72232);
 /// `RangeUnavailable`: a CockroachDB range has lost its replicas; wait for the nodes to return, then verify any write before retrying.
-pub const RANGE_UNAVAILABLE: i32 = 78341;
+pub const RANGE_UNAVAILABLE: Code = Code::new(DOMAIN, 78341);
 /// `invalid_indicator_parameter_value`: an indicator value is invalid; follow the ECPG rules for indicators.
-pub const INVALID_INDICATOR_PARAMETER_VALUE: i32 = 262274;
+pub const INVALID_INDICATOR_PARAMETER_VALUE: Code = Code::new(DOMAIN, 262274);
 /// `fdw_function_sequence_error`: foreign data wrapper functions were called out of order; report the bug to the wrapper's authors.
-pub const FDW_FUNCTION_SEQUENCE_ERROR: i32 = 264600;
+pub const FDW_FUNCTION_SEQUENCE_ERROR: Code = Code::new(DOMAIN, 264600);
 /// `duplicate_object`: the object already exists, perhaps from an earlier attempt; check its definition.
-pub const DUPLICATE_OBJECT: i32 = 290948;
+pub const DUPLICATE_OBJECT: Code = Code::new(DOMAIN, 290948);
 /// `invalid_column_reference`: a column reference is invalid, or ON CONFLICT matches no unique index; fix the column list.
-pub const INVALID_COLUMN_REFERENCE: i32 = 393348;
+pub const INVALID_COLUMN_REFERENCE: Code = Code::new(DOMAIN, 393348);
 /// `windowing_error`: a window function is not allowed here; move the call into a subquery.
-pub const WINDOWING_ERROR: i32 = 655492;
+pub const WINDOWING_ERROR: Code = Code::new(DOMAIN, 655492);
 /// `duplicate_json_object_key_value`: a JSON object has a duplicate key; make the keys unique.
-pub const DUPLICATE_JSON_OBJECT_KEY_VALUE: i32 = 786562;
+pub const DUPLICATE_JSON_OBJECT_KEY_VALUE: Code = Code::new(DOMAIN, 786562);
 /// `io_error`: server I/O failed, and a WAL failure leaves a commit in doubt; check the disk, and verify any write before retrying.
-pub const IO_ERROR: i32 = 786949;
+pub const IO_ERROR: Code = Code::new(DOMAIN, 786949);
 /// `invalid_foreign_key`: the referenced table has no unique key that matches the foreign key; add a UNIQUE constraint on exactly those columns.
-pub const INVALID_FOREIGN_KEY: i32 = 819332;
+pub const INVALID_FOREIGN_KEY: Code = Code::new(DOMAIN, 819332);
 /// `fdw_invalid_string_length_or_buffer_length`: the foreign data wrapper received an invalid string or buffer length; check the length that was passed.
-pub const FDW_INVALID_STRING_LENGTH_OR_BUFFER_LENGTH: i32 = 2361752;
+pub const FDW_INVALID_STRING_LENGTH_OR_BUFFER_LENGTH: Code = Code::new(DOMAIN, 2361752);
 /// `serialization_failure`: the transaction conflicted with another transaction and was rolled back; retry from BEGIN, including the reads.
-pub const SERIALIZATION_FAILURE: i32 = 16777220;
+pub const SERIALIZATION_FAILURE: Code = Code::new(DOMAIN, 16777220);
 /// `lock_file_exists`: another server holds the data directory's lock file; find that server, and never remove the file while it runs.
-pub const LOCK_FILE_EXISTS: i32 = 16777238;
+pub const LOCK_FILE_EXISTS: Code = Code::new(DOMAIN, 16777238);
 /// `raise_exception`: a function raised an application exception; see the error message for details.
-pub const RAISE_EXCEPTION: i32 = 16777248;
+pub const RAISE_EXCEPTION: Code = Code::new(DOMAIN, 16777248);
 /// `no_additional_dynamic_result_sets_returned`: there are no more result sets; stop reading.
-pub const NO_ADDITIONAL_DYNAMIC_RESULT_SETS_RETURNED: i32 = 16777344;
+pub const NO_ADDITIONAL_DYNAMIC_RESULT_SETS_RETURNED: Code = Code::new(DOMAIN, 16777344);
 /// `string_data_right_truncation`: a string is too long for its column; shorten the string.
-pub const STRING_DATA_RIGHT_TRUNCATION: i32 = 16777346;
+pub const STRING_DATA_RIGHT_TRUNCATION: Code = Code::new(DOMAIN, 16777346);
 /// `restrict_violation`: other rows still reference this row; delete the referencing rows first.
-pub const RESTRICT_VIOLATION: i32 = 16777410;
+pub const RESTRICT_VIOLATION: Code = Code::new(DOMAIN, 16777410);
 /// `statement_too_complex`: the statement is nested too deeply; simplify the statement or raise `max\_stack\_depth`.
-pub const STATEMENT_TOO_COMPLEX: i32 = 16777477;
+pub const STATEMENT_TOO_COMPLEX: Code = Code::new(DOMAIN, 16777477);
 /// `active_sql_transaction`: the statement cannot run inside a transaction; run it outside a transaction block.
-pub const ACTIVE_SQL_TRANSACTION: i32 = 16777538;
+pub const ACTIVE_SQL_TRANSACTION: Code = Code::new(DOMAIN, 16777538);
 /// `sqlclient_unable_to_establish_sqlconnection`: no connection was available, so nothing was sent; retry after a delay, and check the server and pool if the error persists.
-pub const SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION: i32 = 16777728;
+pub const SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION: Code = Code::new(DOMAIN, 16777728);
 /// `containing_sql_not_permitted`: an external routine is not allowed to use SQL; change the routine or its declaration.
-pub const CONTAINING_SQL_NOT_PERMITTED: i32 = 16777731;
+pub const CONTAINING_SQL_NOT_PERMITTED: Code = Code::new(DOMAIN, 16777731);
 /// `invalid_sqlstate_returned`: a routine raised an invalid SQLSTATE; use a five-character code made of digits and uppercase letters.
-pub const INVALID_SQLSTATE_RETURNED: i32 = 16777795;
+pub const INVALID_SQLSTATE_RETURNED: Code = Code::new(DOMAIN, 16777795);
 /// `invalid_savepoint_specification`: the savepoint does not exist; roll back the transaction, or fix the name.
-pub const INVALID_SAVEPOINT_SPECIFICATION: i32 = 16778371;
+pub const INVALID_SAVEPOINT_SPECIFICATION: Code = Code::new(DOMAIN, 16778371);
 /// `invalid_locator_specification`: a locator is invalid; obtain a valid locator.
-pub const INVALID_LOCATOR_SPECIFICATION: i32 = 16778624;
+pub const INVALID_LOCATOR_SPECIFICATION: Code = Code::new(DOMAIN, 16778624);
 /// `fdw_out_of_memory`: the foreign data wrapper ran out of memory; wait, or request less data at a time.
-pub const FDW_OUT_OF_MEMORY: i32 = 16779672;
+pub const FDW_OUT_OF_MEMORY: Code = Code::new(DOMAIN, 16779672);
 /// `data_corrupted`: stored data is corrupt; stop writing, copy the data files, and restore from a backup.
-pub const DATA_CORRUPTED: i32 = 16779816;
+pub const DATA_CORRUPTED: Code = Code::new(DOMAIN, 16779816);
 /// `insufficient_privilege`: the role lacks a privilege on the object; grant the privilege, or use a different role.
-pub const INSUFFICIENT_PRIVILEGE: i32 = 16797828;
+pub const INSUFFICIENT_PRIVILEGE: Code = Code::new(DOMAIN, 16797828);
 /// `syntax_error`: the statement has a syntax error; fix the SQL at the reported position.
-pub const SYNTAX_ERROR: i32 = 16801924;
+pub const SYNTAX_ERROR: Code = Code::new(DOMAIN, 16801924);
 /// `duplicate_column`: the column already exists or is listed twice; remove the duplicate.
-pub const DUPLICATE_COLUMN: i32 = 16806020;
+pub const DUPLICATE_COLUMN: Code = Code::new(DOMAIN, 16806020);
 /// `ScalarOperationCannotRunWithoutFullSessionContext`: a CockroachDB function requires a full session context; compute the function's value beforehand.
-pub const SCALAR_OPERATION_CANNOT_RUN_WITHOUT_FULL_SESSION_CONTEXT: i32 = 16855170;
+pub const SCALAR_OPERATION_CANNOT_RUN_WITHOUT_FULL_SESSION_CONTEXT: Code = Code::new(DOMAIN, 16855170);
 /// `SchemaChangeOccurred`: a table's schema changed during a CockroachDB changefeed; restart the changefeed.
-pub const SCHEMA_CHANGE_OCCURRED: i32 = 16855365;
+pub const SCHEMA_CHANGE_OCCURRED: Code = Code::new(DOMAIN, 16855365);
 /// `InternalConnectionFailure`: a connection between CockroachDB nodes failed, and the outcome may be unknown; verify any write before retrying.
-pub const INTERNAL_CONNECTION_FAILURE: i32 = 16855557;
+pub const INTERNAL_CONNECTION_FAILURE: Code = Code::new(DOMAIN, 16855557);
 /// `CCLRequired`: the feature requires the licensed CockroachDB build; install that build or avoid the feature.
-pub const CCL_REQUIRED: i32 = 16857640;
+pub const CCL_REQUIRED: Code = Code::new(DOMAIN, 16857640);
 /// `deadlock_detected`: the transaction was aborted to resolve a deadlock; retry the whole transaction, and acquire locks in a consistent order.
-pub const DEADLOCK_DETECTED: i32 = 16908292;
+pub const DEADLOCK_DETECTED: Code = Code::new(DOMAIN, 16908292);
 /// `deprecated_feature`: the statement uses a deprecated feature; replace the feature before the next major release.
-pub const DEPRECATED_FEATURE: i32 = 16908352;
+pub const DEPRECATED_FEATURE: Code = Code::new(DOMAIN, 16908352);
 /// `floating_point_exception`: a floating-point operation failed; check the operands.
-pub const FLOATING_POINT_EXCEPTION: i32 = 16908418;
+pub const FLOATING_POINT_EXCEPTION: Code = Code::new(DOMAIN, 16908418);
 /// `undefined_table`: the table does not exist or is not in `search\_path`; create the table or fix the name.
-pub const UNDEFINED_TABLE: i32 = 16908420;
+pub const UNDEFINED_TABLE: Code = Code::new(DOMAIN, 16908420);
 /// `exclusion_violation`: an exclusion constraint was violated, perhaps by a row that an earlier attempt inserted; check the conflicting row.
-pub const EXCLUSION_VIOLATION: i32 = 16908482;
+pub const EXCLUSION_VIOLATION: Code = Code::new(DOMAIN, 16908482);
 /// `no_active_sql_transaction`: the statement requires an open transaction; send BEGIN first.
-pub const NO_ACTIVE_SQL_TRANSACTION: i32 = 16908610;
+pub const NO_ACTIVE_SQL_TRANSACTION: Code = Code::new(DOMAIN, 16908610);
 /// `admin_shutdown`: a shutdown or an administrator ended the session, but a commit in progress may have succeeded; reconnect, and verify any write before retrying.
-pub const ADMIN_SHUTDOWN: i32 = 16908741;
+pub const ADMIN_SHUTDOWN: Code = Code::new(DOMAIN, 16908741);
 /// `protocol_violation`: a message violated the protocol, but earlier messages may have been applied; fix the client, and verify any write before retrying.
-pub const PROTOCOL_VIOLATION: i32 = 16908800;
+pub const PROTOCOL_VIOLATION: Code = Code::new(DOMAIN, 16908800);
 /// `invalid_password`: password authentication failed; check the password.
-pub const INVALID_PASSWORD: i32 = 16908802;
+pub const INVALID_PASSWORD: Code = Code::new(DOMAIN, 16908802);
 /// `undefined_file`: a file that the server needs is missing; check the server log.
-pub const UNDEFINED_FILE: i32 = 16908805;
+pub const UNDEFINED_FILE: Code = Code::new(DOMAIN, 16908805);
 /// `trigger_protocol_violated`: a trigger function violated the trigger protocol; check how it is called and what it returns.
-pub const TRIGGER_PROTOCOL_VIOLATED: i32 = 16908867;
+pub const TRIGGER_PROTOCOL_VIOLATED: Code = Code::new(DOMAIN, 16908867);
 /// `dependent_objects_still_exist`: other objects depend on this one; review the list in DETAIL first, because CASCADE also drops those objects.
-pub const DEPENDENT_OBJECTS_STILL_EXIST: i32 = 16909442;
+pub const DEPENDENT_OBJECTS_STILL_EXIST: Code = Code::new(DOMAIN, 16909442);
 /// `invalid_grant_operation`: the GRANT is invalid, for example because it gives PUBLIC a grant option or grants a role to itself; fix the statement.
-pub const INVALID_GRANT_OPERATION: i32 = 16910080;
+pub const INVALID_GRANT_OPERATION: Code = Code::new(DOMAIN, 16910080);
 /// `substring_error`: the substring length is negative; pass a length of zero or more.
-pub const SUBSTRING_ERROR: i32 = 17039490;
+pub const SUBSTRING_ERROR: Code = Code::new(DOMAIN, 17039490);
 /// `too_many_columns`: a table or row has too many columns; use fewer columns.
-pub const TOO_MANY_COLUMNS: i32 = 17039621;
+pub const TOO_MANY_COLUMNS: Code = Code::new(DOMAIN, 17039621);
 /// `invalid_column_definition`: a column definition is invalid; check the column's type and options.
-pub const INVALID_COLUMN_DEFINITION: i32 = 17064068;
+pub const INVALID_COLUMN_DEFINITION: Code = Code::new(DOMAIN, 17064068);
 /// `invalid_cursor_definition`: the cursor definition is invalid; remove the conflicting options.
-pub const INVALID_CURSOR_DEFINITION: i32 = 17170564;
+pub const INVALID_CURSOR_DEFINITION: Code = Code::new(DOMAIN, 17170564);
 /// `character_not_in_repertoire`: the bytes are invalid in this encoding or contain a NUL; check `client\_encoding`.
-pub const CHARACTER_NOT_IN_REPERTOIRE: i32 = 17301634;
+pub const CHARACTER_NOT_IN_REPERTOIRE: Code = Code::new(DOMAIN, 17301634);
 /// `fdw_inconsistent_descriptor_information`: the foreign data wrapper has inconsistent descriptors; check the foreign table's definition.
-pub const FDW_INCONSISTENT_DESCRIPTOR_INFORMATION: i32 = 17303960;
+pub const FDW_INCONSISTENT_DESCRIPTOR_INFORMATION: Code = Code::new(DOMAIN, 17303960);
 /// `collation_mismatch`: two collations conflict; add a COLLATE clause.
-pub const COLLATION_MISMATCH: i32 = 17432708;
+pub const COLLATION_MISMATCH: Code = Code::new(DOMAIN, 17432708);
 /// `invalid_argument_for_sql_json_datetime_function`: a JSON datetime value is malformed; fix its format or template.
-pub const INVALID_ARGUMENT_FOR_SQL_JSON_DATETIME_FUNCTION: i32 = 17563778;
+pub const INVALID_ARGUMENT_FOR_SQL_JSON_DATETIME_FUNCTION: Code = Code::new(DOMAIN, 17563778);
 /// `fdw_invalid_descriptor_field_identifier`: the foreign data wrapper has no such descriptor field; use a field that the wrapper supports.
-pub const FDW_INVALID_DESCRIPTOR_FIELD_IDENTIFIER: i32 = 19138968;
+pub const FDW_INVALID_DESCRIPTOR_FIELD_IDENTIFIER: Code = Code::new(DOMAIN, 19138968);
 /// `transaction_integrity_constraint_violation`: a deferred constraint failed at COMMIT, and the transaction was rolled back; correct the rows that violate the constraint.
-pub const TRANSACTION_INTEGRITY_CONSTRAINT_VIOLATION: i32 = 33554436;
+pub const TRANSACTION_INTEGRITY_CONSTRAINT_VIOLATION: Code = Code::new(DOMAIN, 33554436);
 /// `no_data_found`: a query that must return a row returned none; insert the row or omit STRICT.
-pub const NO_DATA_FOUND: i32 = 33554464;
+pub const NO_DATA_FOUND: Code = Code::new(DOMAIN, 33554464);
 /// `null_value_no_indicator_parameter`: a null value has no indicator; add an indicator variable.
-pub const NULL_VALUE_NO_INDICATOR_PARAMETER: i32 = 33554562;
+pub const NULL_VALUE_NO_INDICATOR_PARAMETER: Code = Code::new(DOMAIN, 33554562);
 /// `branch_transaction_already_active`: a branch transaction is already active; use the active branch.
-pub const BRANCH_TRANSACTION_ALREADY_ACTIVE: i32 = 33554754;
+pub const BRANCH_TRANSACTION_ALREADY_ACTIVE: Code = Code::new(DOMAIN, 33554754);
 /// `e_r_e_modifying_sql_data_not_permitted`: an external routine tried to modify data without permission; declare that the routine modifies data.
-pub const E_R_E_MODIFYING_SQL_DATA_NOT_PERMITTED: i32 = 33554947;
+pub const E_R_E_MODIFYING_SQL_DATA_NOT_PERMITTED: Code = Code::new(DOMAIN, 33554947);
 /// `modifying_sql_data_not_permitted`: a routine tried to modify data without permission; change the routine's declaration.
-pub const MODIFYING_SQL_DATA_NOT_PERMITTED: i32 = 33555842;
+pub const MODIFYING_SQL_DATA_NOT_PERMITTED: Code = Code::new(DOMAIN, 33555842);
 /// `fdw_dynamic_parameter_value_needed`: the foreign data wrapper requires a dynamic parameter; supply a value for the parameter.
-pub const FDW_DYNAMIC_PARAMETER_VALUE_NEEDED: i32 = 33556888;
+pub const FDW_DYNAMIC_PARAMETER_VALUE_NEEDED: Code = Code::new(DOMAIN, 33556888);
 /// `index_corrupted`: an index is corrupt and may hide rows; stop, run REINDEX, and check the results of queries that used the index.
-pub const INDEX_CORRUPTED: i32 = 33557032;
+pub const INDEX_CORRUPTED: Code = Code::new(DOMAIN, 33557032);
 /// `stacked_diagnostics_accessed_without_active_handler`: GET STACKED DIAGNOSTICS was used outside an exception handler; move it into a handler.
-pub const STACKED_DIAGNOSTICS_ACCESSED_WITHOUT_ACTIVE_HANDLER: i32 = 33557120;
+pub const STACKED_DIAGNOSTICS_ACCESSED_WITHOUT_ACTIVE_HANDLER: Code = Code::new(DOMAIN, 33557120);
 /// `not_null_violation`: a NOT NULL column received a null value; supply a value.
-pub const NOT_NULL_VIOLATION: i32 = 33575106;
+pub const NOT_NULL_VIOLATION: Code = Code::new(DOMAIN, 33575106);
 /// `invalid_name`: a name is invalid; quote the name or choose a different one.
-pub const INVALID_NAME: i32 = 33579140;
+pub const INVALID_NAME: Code = Code::new(DOMAIN, 33579140);
 /// `ambiguous_column`: a column name is ambiguous; qualify the column with its table name.
-pub const AMBIGUOUS_COLUMN: i32 = 33583236;
+pub const AMBIGUOUS_COLUMN: Code = Code::new(DOMAIN, 33583236);
 /// `NoPrimaryKey`: the CockroachDB table has no primary key; add a primary key.
-pub const NO_PRIMARY_KEY: i32 = 33632581;
+pub const NO_PRIMARY_KEY: Code = Code::new(DOMAIN, 33632581);
 /// `CCLValidLicenseRequired`: the feature requires a valid CockroachDB license; install a license.
-pub const CCL_VALID_LICENSE_REQUIRED: i32 = 33634856;
+pub const CCL_VALID_LICENSE_REQUIRED: Code = Code::new(DOMAIN, 33634856);
 /// `invalid_text_representation`: the input is invalid for its type, such as a malformed UUID, number or enum label; fix the input.
-pub const INVALID_TEXT_REPRESENTATION: i32 = 33685634;
+pub const INVALID_TEXT_REPRESENTATION: Code = Code::new(DOMAIN, 33685634);
 /// `undefined_parameter`: there is no such parameter; number the parameters from $1.
-pub const UNDEFINED_PARAMETER: i32 = 33685636;
+pub const UNDEFINED_PARAMETER: Code = Code::new(DOMAIN, 33685636);
 /// `in_failed_sql_transaction`: an earlier statement failed, so all commands are rejected until ROLLBACK; roll back, and handle the first error.
-pub const IN_FAILED_SQL_TRANSACTION: i32 = 33685826;
+pub const IN_FAILED_SQL_TRANSACTION: Code = Code::new(DOMAIN, 33685826);
 /// `cant_change_runtime_param`: the setting cannot be changed at run time; edit the configuration file and restart the server.
-pub const CANT_CHANGE_RUNTIME_PARAM: i32 = 33685829;
+pub const CANT_CHANGE_RUNTIME_PARAM: Code = Code::new(DOMAIN, 33685829);
 /// `crash_shutdown`: the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write before retrying.
-pub const CRASH_SHUTDOWN: i32 = 33685957;
+pub const CRASH_SHUTDOWN: Code = Code::new(DOMAIN, 33685957);
 /// `duplicate_file`: a file that the server needs to create already exists; check the server log, and do not remove the file until you know what it contains.
-pub const DUPLICATE_FILE: i32 = 33686021;
+pub const DUPLICATE_FILE: Code = Code::new(DOMAIN, 33686021);
 /// `srf_protocol_violated`: a set-returning function violated its protocol; check how the function returns its rows.
-pub const SRF_PROTOCOL_VIOLATED: i32 = 33686083;
+pub const SRF_PROTOCOL_VIOLATED: Code = Code::new(DOMAIN, 33686083);
 /// `division_by_zero`: a division by zero was attempted; check the divisor.
-pub const DIVISION_BY_ZERO: i32 = 33816706;
+pub const DIVISION_BY_ZERO: Code = Code::new(DOMAIN, 33816706);
 /// `duplicate_alias`: an alias is used twice; use distinct aliases.
-pub const DUPLICATE_ALIAS: i32 = 33845380;
+pub const DUPLICATE_ALIAS: Code = Code::new(DOMAIN, 33845380);
 /// `invalid_database_definition`: the database definition is invalid; fix the template, encoding or locale.
-pub const INVALID_DATABASE_DEFINITION: i32 = 33947780;
+pub const INVALID_DATABASE_DEFINITION: Code = Code::new(DOMAIN, 33947780);
 /// `indicator_overflow`: a length does not fit in its indicator variable; use a wider type for the indicator.
-pub const INDICATOR_OVERFLOW: i32 = 34078850;
+pub const INDICATOR_OVERFLOW: Code = Code::new(DOMAIN, 34078850);
 /// `name_too_long`: a name is longer than 63 bytes; use a shorter name.
-pub const NAME_TOO_LONG: i32 = 34103428;
+pub const NAME_TOO_LONG: Code = Code::new(DOMAIN, 34103428);
 /// `indeterminate_collation`: the collation cannot be determined; add a COLLATE clause.
-pub const INDETERMINATE_COLLATION: i32 = 34209924;
+pub const INDETERMINATE_COLLATION: Code = Code::new(DOMAIN, 34209924);
 /// `invalid_json_text`: the input is not valid JSON; fix the JSON syntax.
-pub const INVALID_JSON_TEXT: i32 = 34340994;
+pub const INVALID_JSON_TEXT: Code = Code::new(DOMAIN, 34340994);
 /// `statement_completion_unknown`: the outcome of the statement or commit is unknown; verify any write before retrying.
-pub const STATEMENT_COMPLETION_UNKNOWN: i32 = 50331652;
+pub const STATEMENT_COMPLETION_UNKNOWN: Code = Code::new(DOMAIN, 50331652);
 /// `too_many_rows`: a query that must return one row returned several; narrow the query.
-pub const TOO_MANY_ROWS: i32 = 50331680;
+pub const TOO_MANY_ROWS: Code = Code::new(DOMAIN, 50331680);
 /// `null_value_eliminated_in_set_function`: an aggregate ignored null values; no action is needed if that was intended.
-pub const NULL_VALUE_ELIMINATED_IN_SET_FUNCTION: i32 = 50331712;
+pub const NULL_VALUE_ELIMINATED_IN_SET_FUNCTION: Code = Code::new(DOMAIN, 50331712);
 /// `numeric_value_out_of_range`: a number is out of range for its type; use a smaller value or a wider type.
-pub const NUMERIC_VALUE_OUT_OF_RANGE: i32 = 50331778;
+pub const NUMERIC_VALUE_OUT_OF_RANGE: Code = Code::new(DOMAIN, 50331778);
 /// `inappropriate_access_mode_for_branch_transaction`: the access mode is invalid for a branch transaction; set the access mode on the root transaction.
-pub const INAPPROPRIATE_ACCESS_MODE_FOR_BRANCH_TRANSACTION: i32 = 50331970;
+pub const INAPPROPRIATE_ACCESS_MODE_FOR_BRANCH_TRANSACTION: Code = Code::new(DOMAIN, 50331970);
 /// `connection_does_not_exist`: the connection is not open, so nothing was sent; reconnect.
-pub const CONNECTION_DOES_NOT_EXIST: i32 = 50332160;
+pub const CONNECTION_DOES_NOT_EXIST: Code = Code::new(DOMAIN, 50332160);
 /// `e_r_e_prohibited_sql_statement_attempted`: an external routine used a prohibited statement; remove the statement.
-pub const E_R_E_PROHIBITED_SQL_STATEMENT_ATTEMPTED: i32 = 50332163;
+pub const E_R_E_PROHIBITED_SQL_STATEMENT_ATTEMPTED: Code = Code::new(DOMAIN, 50332163);
 /// `prohibited_sql_statement_attempted`: a routine used a prohibited statement; remove the statement.
-pub const PROHIBITED_SQL_STATEMENT_ATTEMPTED: i32 = 50333058;
+pub const PROHIBITED_SQL_STATEMENT_ATTEMPTED: Code = Code::new(DOMAIN, 50333058);
 /// `foreign_key_violation`: the referenced row is missing, or other rows still reference this row; change the order of the writes.
-pub const FOREIGN_KEY_VIOLATION: i32 = 50352322;
+pub const FOREIGN_KEY_VIOLATION: Code = Code::new(DOMAIN, 50352322);
 /// `undefined_column`: the column does not exist, perhaps because the schema is outdated; fix the name or migrate the schema.
-pub const UNDEFINED_COLUMN: i32 = 50360452;
+pub const UNDEFINED_COLUMN: Code = Code::new(DOMAIN, 50360452);
 /// `grouping_error`: a column is neither listed in GROUP BY nor used in an aggregate; add the column to GROUP BY.
-pub const GROUPING_ERROR: i32 = 50364548;
+pub const GROUPING_ERROR: Code = Code::new(DOMAIN, 50364548);
 /// `invalid_binary_representation`: a binary parameter does not match its type; check the type that the client declares.
-pub const INVALID_BINARY_REPRESENTATION: i32 = 50462850;
+pub const INVALID_BINARY_REPRESENTATION: Code = Code::new(DOMAIN, 50462850);
 /// `duplicate_cursor`: a cursor with this name is already open; close that cursor or use a different name.
-pub const DUPLICATE_CURSOR: i32 = 50462852;
+pub const DUPLICATE_CURSOR: Code = Code::new(DOMAIN, 50462852);
 /// `idle_in_transaction_session_timeout`: the session timed out while idle in a transaction, which was rolled back; reconnect and retry the transaction.
-pub const IDLE_IN_TRANSACTION_SESSION_TIMEOUT: i32 = 50463042;
+pub const IDLE_IN_TRANSACTION_SESSION_TIMEOUT: Code = Code::new(DOMAIN, 50463042);
 /// `lock_not_available`: a lock was not available in time, and `lock\_timeout` can be reported after the commit; roll back, and verify any write before retrying.
-pub const LOCK_NOT_AVAILABLE: i32 = 50463045;
+pub const LOCK_NOT_AVAILABLE: Code = Code::new(DOMAIN, 50463045);
 /// `cannot_connect_now`: the server is starting, stopping or recovering, so nothing was sent; wait, then reconnect.
-pub const CANNOT_CONNECT_NOW: i32 = 50463173;
+pub const CANNOT_CONNECT_NOW: Code = Code::new(DOMAIN, 50463173);
 /// `file_name_too_long`: a file name is too long; use a shorter file name.
-pub const FILE_NAME_TOO_LONG: i32 = 50463237;
+pub const FILE_NAME_TOO_LONG: Code = Code::new(DOMAIN, 50463237);
 /// `event_trigger_protocol_violated`: an event trigger function was called outside an event trigger; attach the function to an event trigger.
-pub const EVENT_TRIGGER_PROTOCOL_VIOLATED: i32 = 50463299;
+pub const EVENT_TRIGGER_PROTOCOL_VIOLATED: Code = Code::new(DOMAIN, 50463299);
 /// `invalid_preceding_or_following_size`: a window frame offset is null or negative; specify an offset of zero or more.
-pub const INVALID_PRECEDING_OR_FOLLOWING_SIZE: i32 = 50593922;
+pub const INVALID_PRECEDING_OR_FOLLOWING_SIZE: Code = Code::new(DOMAIN, 50593922);
 /// `invalid_function_definition`: the function definition is invalid; check the function's declaration.
-pub const INVALID_FUNCTION_DEFINITION: i32 = 50724996;
+pub const INVALID_FUNCTION_DEFINITION: Code = Code::new(DOMAIN, 50724996);
 /// `invalid_parameter_value`: a parameter or setting has an invalid value; check the allowed values.
-pub const INVALID_PARAMETER_VALUE: i32 = 50856066;
+pub const INVALID_PARAMETER_VALUE: Code = Code::new(DOMAIN, 50856066);
 /// `too_many_arguments`: a function has too many arguments; pass the values in an array.
-pub const TOO_MANY_ARGUMENTS: i32 = 50856197;
+pub const TOO_MANY_ARGUMENTS: Code = Code::new(DOMAIN, 50856197);
 /// `duplicate_function`: a function with these argument types already exists; use CREATE OR REPLACE.
-pub const DUPLICATE_FUNCTION: i32 = 50884740;
+pub const DUPLICATE_FUNCTION: Code = Code::new(DOMAIN, 50884740);
 /// `invalid_sql_json_subscript`: a JSON path subscript is out of bounds; fix the subscript or use lax mode.
-pub const INVALID_SQL_JSON_SUBSCRIPT: i32 = 51118210;
+pub const INVALID_SQL_JSON_SUBSCRIPT: Code = Code::new(DOMAIN, 51118210);
 /// `undefined_function`: no function or operator matches these argument types; cast the arguments or create the function.
-pub const UNDEFINED_FUNCTION: i32 = 52461700;
+pub const UNDEFINED_FUNCTION: Code = Code::new(DOMAIN, 52461700);
 /// `assert_failure`: an ASSERT failed in a function; report the bug to the function's authors.
-pub const ASSERT_FAILURE: i32 = 67108896;
+pub const ASSERT_FAILURE: Code = Code::new(DOMAIN, 67108896);
 /// `warning_string_data_right_truncation`: a string was truncated, usually while being read; use a larger buffer or a shorter string if that was unintended.
-pub const WARNING_STRING_DATA_RIGHT_TRUNCATION: i32 = 67108928;
+pub const WARNING_STRING_DATA_RIGHT_TRUNCATION: Code = Code::new(DOMAIN, 67108928);
 /// `null_value_not_allowed`: a null value is not allowed here; supply a value.
-pub const NULL_VALUE_NOT_ALLOWED: i32 = 67108994;
+pub const NULL_VALUE_NOT_ALLOWED: Code = Code::new(DOMAIN, 67108994);
 /// `inappropriate_isolation_level_for_branch_transaction`: the isolation level is invalid for a branch transaction; use the root transaction's isolation level.
-pub const INAPPROPRIATE_ISOLATION_LEVEL_FOR_BRANCH_TRANSACTION: i32 = 67109186;
+pub const INAPPROPRIATE_ISOLATION_LEVEL_FOR_BRANCH_TRANSACTION: Code = Code::new(DOMAIN, 67109186);
 /// `sqlserver_rejected_establishment_of_sqlconnection`: the server rejected the connection; check the user name, database name and connection limits, or wait and reconnect.
-pub const SQLSERVER_REJECTED_ESTABLISHMENT_OF_SQLCONNECTION: i32 = 67109376;
+pub const SQLSERVER_REJECTED_ESTABLISHMENT_OF_SQLCONNECTION: Code = Code::new(DOMAIN, 67109376);
 /// `e_r_e_reading_sql_data_not_permitted`: an external routine tried to read data without permission; declare that the routine reads data.
-pub const E_R_E_READING_SQL_DATA_NOT_PERMITTED: i32 = 67109379;
+pub const E_R_E_READING_SQL_DATA_NOT_PERMITTED: Code = Code::new(DOMAIN, 67109379);
 /// `e_r_i_e_null_value_not_allowed`: a routine does not accept null arguments; declare the routine STRICT or supply a value.
-pub const E_R_I_E_NULL_VALUE_NOT_ALLOWED: i32 = 67109443;
+pub const E_R_I_E_NULL_VALUE_NOT_ALLOWED: Code = Code::new(DOMAIN, 67109443);
 /// `reading_sql_data_not_permitted`: a routine tried to read data without permission; change the routine's declaration.
-pub const READING_SQL_DATA_NOT_PERMITTED: i32 = 67110274;
+pub const READING_SQL_DATA_NOT_PERMITTED: Code = Code::new(DOMAIN, 67110274);
 /// `fdw_invalid_data_type`: the foreign data wrapper does not support the data type; map the column to a supported type.
-pub const FDW_INVALID_DATA_TYPE: i32 = 67111320;
+pub const FDW_INVALID_DATA_TYPE: Code = Code::new(DOMAIN, 67111320);
 /// `undefined_object`: the object, such as a type, role or setting, does not exist; create the object or fix the name.
-pub const UNDEFINED_OBJECT: i32 = 67137668;
+pub const UNDEFINED_OBJECT: Code = Code::new(DOMAIN, 67137668);
 /// `datatype_mismatch`: the data types do not match; add a cast.
-pub const DATATYPE_MISMATCH: i32 = 67141764;
+pub const DATATYPE_MISMATCH: Code = Code::new(DOMAIN, 67141764);
 /// `bad_copy_file_format`: the COPY data is malformed, and the whole COPY was rolled back; fix the reported line.
-pub const BAD_COPY_FILE_FORMAT: i32 = 67240066;
+pub const BAD_COPY_FILE_FORMAT: Code = Code::new(DOMAIN, 67240066);
 /// `duplicate_database`: the database already exists; use the existing database or choose a different name.
-pub const DUPLICATE_DATABASE: i32 = 67240068;
+pub const DUPLICATE_DATABASE: Code = Code::new(DOMAIN, 67240068);
 /// `transaction_timeout`: the transaction exceeded `transaction\_timeout`, possibly while committing; reconnect, and verify any write before retrying.
-pub const TRANSACTION_TIMEOUT: i32 = 67240258;
+pub const TRANSACTION_TIMEOUT: Code = Code::new(DOMAIN, 67240258);
 /// `unsafe_new_enum_value_usage`: the enum label was added in this transaction; commit the transaction before using the label.
-pub const UNSAFE_NEW_ENUM_VALUE_USAGE: i32 = 67240261;
+pub const UNSAFE_NEW_ENUM_VALUE_USAGE: Code = Code::new(DOMAIN, 67240261);
 /// `database_dropped`: the session's database was dropped; find out why it was dropped, and verify any write before retrying.
-pub const DATABASE_DROPPED: i32 = 67240389;
+pub const DATABASE_DROPPED: Code = Code::new(DOMAIN, 67240389);
 /// `invalid_argument_for_ntile_function`: the argument of `ntile` is not positive; pass a value of at least 1.
-pub const INVALID_ARGUMENT_FOR_NTILE_FUNCTION: i32 = 67371138;
+pub const INVALID_ARGUMENT_FOR_NTILE_FUNCTION: Code = Code::new(DOMAIN, 67371138);
 /// `query_canceled`: the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and verify any write before retrying.
-pub const QUERY_CANCELED: i32 = 67371461;
+pub const QUERY_CANCELED: Code = Code::new(DOMAIN, 67371461);
 /// `fdw_too_many_handles`: the foreign data wrapper has too many open handles; close unused handles, and read back the data from the foreign server.
-pub const FDW_TOO_MANY_HANDLES: i32 = 67373464;
+pub const FDW_TOO_MANY_HANDLES: Code = Code::new(DOMAIN, 67373464);
 /// `check_violation`: a check constraint was violated; supply a value that satisfies the constraint.
-pub const CHECK_VIOLATION: i32 = 67391682;
+pub const CHECK_VIOLATION: Code = Code::new(DOMAIN, 67391682);
 /// `invalid_prepared_statement_definition`: the prepared statement is invalid; send one command at a time.
-pub const INVALID_PREPARED_STATEMENT_DEFINITION: i32 = 67502212;
+pub const INVALID_PREPARED_STATEMENT_DEFINITION: Code = Code::new(DOMAIN, 67502212);
 /// `unterminated_c_string`: a C string is not terminated; add the terminating NUL.
-pub const UNTERMINATED_C_STRING: i32 = 67633282;
+pub const UNTERMINATED_C_STRING: Code = Code::new(DOMAIN, 67633282);
 /// `fdw_invalid_attribute_value`: the foreign data wrapper received an invalid attribute value; check the attribute's allowed values.
-pub const FDW_INVALID_ATTRIBUTE_VALUE: i32 = 67635608;
+pub const FDW_INVALID_ATTRIBUTE_VALUE: Code = Code::new(DOMAIN, 67635608);
 /// `more_than_one_sql_json_item`: a JSON path returned several items instead of one; make the path more specific.
-pub const MORE_THAN_ONE_SQL_JSON_ITEM: i32 = 67895426;
+pub const MORE_THAN_ONE_SQL_JSON_ITEM: Code = Code::new(DOMAIN, 67895426);
 /// `error_in_assignment`: a value cannot be assigned to its target; cast the value or change the target's type.
-pub const ERROR_IN_ASSIGNMENT: i32 = 83886210;
+pub const ERROR_IN_ASSIGNMENT: Code = Code::new(DOMAIN, 83886210);
 /// `no_active_sql_transaction_for_branch_transaction`: the branch has no active transaction; begin a transaction.
-pub const NO_ACTIVE_SQL_TRANSACTION_FOR_BRANCH_TRANSACTION: i32 = 83886402;
+pub const NO_ACTIVE_SQL_TRANSACTION_FOR_BRANCH_TRANSACTION: Code = Code::new(DOMAIN, 83886402);
 /// `function_executed_no_return_statement`: a function ended without RETURN; add a RETURN statement.
-pub const FUNCTION_EXECUTED_NO_RETURN_STATEMENT: i32 = 83887490;
+pub const FUNCTION_EXECUTED_NO_RETURN_STATEMENT: Code = Code::new(DOMAIN, 83887490);
 /// `fdw_column_name_not_found`: the foreign table has no such column; fix the `column\_name` option.
-pub const FDW_COLUMN_NAME_NOT_FOUND: i32 = 83888536;
+pub const FDW_COLUMN_NAME_NOT_FOUND: Code = Code::new(DOMAIN, 83888536);
 /// `unique_violation`: the key already exists, perhaps from your own earlier attempt; read the existing row before choosing a different key.
-pub const UNIQUE_VIOLATION: i32 = 83906754;
+pub const UNIQUE_VIOLATION: Code = Code::new(DOMAIN, 83906754);
 /// `untranslatable_character`: a character has no equivalent in the target encoding; use UTF8 on both sides.
-pub const UNTRANSLATABLE_CHARACTER: i32 = 84017282;
+pub const UNTRANSLATABLE_CHARACTER: Code = Code::new(DOMAIN, 84017282);
 /// `duplicate_prepared_statement`: the prepared statement already exists, perhaps because another client of the pooler created it; use a different name.
-pub const DUPLICATE_PREPARED_STATEMENT: i32 = 84017284;
+pub const DUPLICATE_PREPARED_STATEMENT: Code = Code::new(DOMAIN, 84017284);
 /// `idle_session_timeout`: the session timed out while idle outside a transaction; reconnect.
-pub const IDLE_SESSION_TIMEOUT: i32 = 84017605;
+pub const IDLE_SESSION_TIMEOUT: Code = Code::new(DOMAIN, 84017605);
 /// `interval_field_overflow`: an interval field is out of range; use a smaller interval.
-pub const INTERVAL_FIELD_OVERFLOW: i32 = 84148354;
+pub const INTERVAL_FIELD_OVERFLOW: Code = Code::new(DOMAIN, 84148354);
 /// `invalid_schema_definition`: the schema definition is invalid; check the names in the definition.
-pub const INVALID_SCHEMA_DEFINITION: i32 = 84279428;
+pub const INVALID_SCHEMA_DEFINITION: Code = Code::new(DOMAIN, 84279428);
 /// `invalid_escape_sequence`: a pattern ends with an incomplete escape sequence; complete the sequence.
-pub const INVALID_ESCAPE_SEQUENCE: i32 = 84410498;
+pub const INVALID_ESCAPE_SEQUENCE: Code = Code::new(DOMAIN, 84410498);
 /// `ambiguous_function`: the function call is ambiguous; cast the arguments.
-pub const AMBIGUOUS_FUNCTION: i32 = 84439172;
+pub const AMBIGUOUS_FUNCTION: Code = Code::new(DOMAIN, 84439172);
 /// `no_sql_json_item`: a JSON path returned no item; test for the item with EXISTS, or specify a default.
-pub const NO_SQL_JSON_ITEM: i32 = 84672642;
+pub const NO_SQL_JSON_ITEM: Code = Code::new(DOMAIN, 84672642);
 /// `privilege_not_revoked`: REVOKE removed no privileges; check who granted the privilege.
-pub const PRIVILEGE_NOT_REVOKED: i32 = 100663360;
+pub const PRIVILEGE_NOT_REVOKED: Code = Code::new(DOMAIN, 100663360);
 /// `read_only_sql_transaction`: a write reached a standby or a read-only transaction; retry on the primary, or allow writes.
-pub const READ_ONLY_SQL_TRANSACTION: i32 = 100663618;
+pub const READ_ONLY_SQL_TRANSACTION: Code = Code::new(DOMAIN, 100663618);
 /// `object_in_use`: other sessions are using the object; wait until they finish, then check the object's state and retry.
-pub const OBJECT_IN_USE: i32 = 100663621;
+pub const OBJECT_IN_USE: Code = Code::new(DOMAIN, 100663621);
 /// `connection_failure`: the connection failed, but a commit in progress may have succeeded; reconnect, then check `txid\_status` or read back the data.
-pub const CONNECTION_FAILURE: i32 = 100663808;
+pub const CONNECTION_FAILURE: Code = Code::new(DOMAIN, 100663808);
 /// `fdw_invalid_data_type_descriptors`: the foreign data wrapper received invalid type descriptors; fix the column types.
-pub const FDW_INVALID_DATA_TYPE_DESCRIPTORS: i32 = 100665752;
+pub const FDW_INVALID_DATA_TYPE_DESCRIPTORS: Code = Code::new(DOMAIN, 100665752);
 /// `nonstandard_use_of_escape_character`: an ordinary string literal contains a backslash escape; use the `E'...'` syntax.
-pub const NONSTANDARD_USE_OF_ESCAPE_CHARACTER: i32 = 100794498;
+pub const NONSTANDARD_USE_OF_ESCAPE_CHARACTER: Code = Code::new(DOMAIN, 100794498);
 /// `duplicate_schema`: the schema already exists; use the existing schema or add IF NOT EXISTS.
-pub const DUPLICATE_SCHEMA: i32 = 100794500;
+pub const DUPLICATE_SCHEMA: Code = Code::new(DOMAIN, 100794500);
 /// `invalid_argument_for_nth_value_function`: the argument of `nth\_value` is not positive; pass a value of at least 1.
-pub const INVALID_ARGUMENT_FOR_NTH_VALUE_FUNCTION: i32 = 100925570;
+pub const INVALID_ARGUMENT_FOR_NTH_VALUE_FUNCTION: Code = Code::new(DOMAIN, 100925570);
 /// `invalid_table_definition`: the table definition is invalid; fix its columns and keys.
-pub const INVALID_TABLE_DEFINITION: i32 = 101056644;
+pub const INVALID_TABLE_DEFINITION: Code = Code::new(DOMAIN, 101056644);
 /// `string_data_length_mismatch`: a string or bit string has the wrong length for its type; use the declared length.
-pub const STRING_DATA_LENGTH_MISMATCH: i32 = 101187714;
+pub const STRING_DATA_LENGTH_MISMATCH: Code = Code::new(DOMAIN, 101187714);
 /// `non_numeric_sql_json_item`: a JSON path performs arithmetic on a non-numeric item; make the path select a number.
-pub const NON_NUMERIC_SQL_JSON_ITEM: i32 = 101449858;
+pub const NON_NUMERIC_SQL_JSON_ITEM: Code = Code::new(DOMAIN, 101449858);
 /// `cannot_coerce`: there is no cast between these types; use a conversion function.
-pub const CANNOT_COERCE: i32 = 101744772;
+pub const CANNOT_COERCE: Code = Code::new(DOMAIN, 101744772);
 /// `privilege_not_granted`: GRANT did not grant all requested privileges; check who may grant them.
-pub const PRIVILEGE_NOT_GRANTED: i32 = 117440576;
+pub const PRIVILEGE_NOT_GRANTED: Code = Code::new(DOMAIN, 117440576);
 /// `invalid_datetime_format`: a date or time is malformed; check the format of the value.
-pub const INVALID_DATETIME_FORMAT: i32 = 117440642;
+pub const INVALID_DATETIME_FORMAT: Code = Code::new(DOMAIN, 117440642);
 /// `schema_and_data_statement_mixing_not_supported`: schema and data statements cannot be mixed here; run them separately.
-pub const SCHEMA_AND_DATA_STATEMENT_MIXING_NOT_SUPPORTED: i32 = 117440834;
+pub const SCHEMA_AND_DATA_STATEMENT_MIXING_NOT_SUPPORTED: Code = Code::new(DOMAIN, 117440834);
 /// `transaction_resolution_unknown`: COMMIT was sent and its outcome is unknown; check `txid\_status` or read back the data before retrying.
-pub const TRANSACTION_RESOLUTION_UNKNOWN: i32 = 117441024;
+pub const TRANSACTION_RESOLUTION_UNKNOWN: Code = Code::new(DOMAIN, 117441024);
 /// `fdw_invalid_column_name`: the column name is invalid for the foreign data wrapper; rename the column.
-pub const FDW_INVALID_COLUMN_NAME: i32 = 117442968;
+pub const FDW_INVALID_COLUMN_NAME: Code = Code::new(DOMAIN, 117442968);
 /// `datum_version_mismatch`: a stored value uses the format of a different version; rebuild the object that contains the value.
-pub const DATUM_VERSION_MISMATCH: i32 = 117571714;
+pub const DATUM_VERSION_MISMATCH: Code = Code::new(DOMAIN, 117571714);
 /// `duplicate_table`: the table, index or view already exists, perhaps from an earlier attempt; check its definition.
-pub const DUPLICATE_TABLE: i32 = 117571716;
+pub const DUPLICATE_TABLE: Code = Code::new(DOMAIN, 117571716);
 /// `invalid_object_definition`: the object definition is invalid; check the expression in the definition.
-pub const INVALID_OBJECT_DEFINITION: i32 = 117833860;
+pub const INVALID_OBJECT_DEFINITION: Code = Code::new(DOMAIN, 117833860);
 /// `trim_error`: the trim character is not a single character; specify exactly one character.
-pub const TRIM_ERROR: i32 = 117964930;
+pub const TRIM_ERROR: Code = Code::new(DOMAIN, 117964930);
 /// `non_unique_keys_in_a_json_object`: a JSON object has duplicate keys; remove the duplicates.
-pub const NON_UNIQUE_KEYS_IN_A_JSON_OBJECT: i32 = 118227074;
+pub const NON_UNIQUE_KEYS_IN_A_JSON_OBJECT: Code = Code::new(DOMAIN, 118227074);
 /// `implicit_zero_bit_padding`: a bit string was padded with zeros; supply a bit string of the full length.
-pub const IMPLICIT_ZERO_BIT_PADDING: i32 = 134217792;
+pub const IMPLICIT_ZERO_BIT_PADDING: Code = Code::new(DOMAIN, 134217792);
 /// `datetime_field_overflow`: a date or time is out of range; check each field of the value.
-pub const DATETIME_FIELD_OVERFLOW: i32 = 134217858;
+pub const DATETIME_FIELD_OVERFLOW: Code = Code::new(DOMAIN, 134217858);
 /// `held_cursor_requires_same_isolation_level`: a held cursor requires its original isolation level; restore that level.
-pub const HELD_CURSOR_REQUIRES_SAME_ISOLATION_LEVEL: i32 = 134218050;
+pub const HELD_CURSOR_REQUIRES_SAME_ISOLATION_LEVEL: Code = Code::new(DOMAIN, 134218050);
 /// `fdw_invalid_column_number`: the column number is invalid for the foreign data wrapper; check the number of columns.
-pub const FDW_INVALID_COLUMN_NUMBER: i32 = 134220184;
+pub const FDW_INVALID_COLUMN_NUMBER: Code = Code::new(DOMAIN, 134220184);
 /// `invalid_argument_for_xquery`: an XQuery argument is invalid; check the value passed to the query.
-pub const INVALID_ARGUMENT_FOR_XQUERY: i32 = 134242305;
+pub const INVALID_ARGUMENT_FOR_XQUERY: Code = Code::new(DOMAIN, 134242305);
 /// `ambiguous_parameter`: a parameter's type is ambiguous; add a cast.
-pub const AMBIGUOUS_PARAMETER: i32 = 134348932;
+pub const AMBIGUOUS_PARAMETER: Code = Code::new(DOMAIN, 134348932);
 /// `invalid_character_value_for_cast`: a character value is invalid for the cast; supply a value that is valid for the target type.
-pub const INVALID_CHARACTER_VALUE_FOR_CAST: i32 = 134480002;
+pub const INVALID_CHARACTER_VALUE_FOR_CAST: Code = Code::new(DOMAIN, 134480002);
 /// `indeterminate_datatype`: a parameter's type cannot be determined; add a cast.
-pub const INDETERMINATE_DATATYPE: i32 = 134611076;
+pub const INDETERMINATE_DATATYPE: Code = Code::new(DOMAIN, 134611076);
 /// `singleton_sql_json_item_required`: a JSON path requires a single item here; narrow the preceding expression.
-pub const SINGLETON_SQL_JSON_ITEM_REQUIRED: i32 = 135004290;
+pub const SINGLETON_SQL_JSON_ITEM_REQUIRED: Code = Code::new(DOMAIN, 135004290);
 /// `invalid_time_zone_displacement_value`: the time zone offset is out of range; specify a valid offset.
-pub const INVALID_TIME_ZONE_DISPLACEMENT_VALUE: i32 = 150995074;
+pub const INVALID_TIME_ZONE_DISPLACEMENT_VALUE: Code = Code::new(DOMAIN, 150995074);
 /// `fdw_invalid_use_of_null_pointer`: the foreign data wrapper received a null pointer; report the bug to the wrapper's authors.
-pub const FDW_INVALID_USE_OF_NULL_POINTER: i32 = 150997400;
+pub const FDW_INVALID_USE_OF_NULL_POINTER: Code = Code::new(DOMAIN, 150997400);
 /// `wrong_object_type`: the object is of the wrong type; use the statement that applies to this type of object.
-pub const WRONG_OBJECT_TYPE: i32 = 151027844;
+pub const WRONG_OBJECT_TYPE: Code = Code::new(DOMAIN, 151027844);
 /// `ambiguous_alias`: an alias is ambiguous; qualify the reference.
-pub const AMBIGUOUS_ALIAS: i32 = 151126148;
+pub const AMBIGUOUS_ALIAS: Code = Code::new(DOMAIN, 151126148);
 /// `invalid_escape_character`: the escape character is invalid; specify a single character.
-pub const INVALID_ESCAPE_CHARACTER: i32 = 151257218;
+pub const INVALID_ESCAPE_CHARACTER: Code = Code::new(DOMAIN, 151257218);
 /// `invalid_recursion`: a recursive query has an invalid self-reference; fix its recursive term.
-pub const INVALID_RECURSION: i32 = 151388292;
+pub const INVALID_RECURSION: Code = Code::new(DOMAIN, 151388292);
 /// `sql_json_array_not_found`: a JSON path requires an array here; use lax mode or supply an array.
-pub const SQL_JSON_ARRAY_NOT_FOUND: i32 = 151781506;
+pub const SQL_JSON_ARRAY_NOT_FOUND: Code = Code::new(DOMAIN, 151781506);
 /// `reserved_name`: the name is reserved; use a name without the `pg\_` prefix.
-pub const RESERVED_NAME: i32 = 151818372;
+pub const RESERVED_NAME: Code = Code::new(DOMAIN, 151818372);
 /// `generated_always`: the column is always generated; omit the column or use DEFAULT.
-pub const GENERATED_ALWAYS: i32 = 156008580;
+pub const GENERATED_ALWAYS: Code = Code::new(DOMAIN, 156008580);
 /// `fdw_invalid_string_format`: the foreign data wrapper received a malformed string; check the string's format.
-pub const FDW_INVALID_STRING_FORMAT: i32 = 285215128;
+pub const FDW_INVALID_STRING_FORMAT: Code = Code::new(DOMAIN, 285215128);
 /// `sql_json_member_not_found`: the JSON object has no such member; use lax mode or specify a default.
-pub const SQL_JSON_MEMBER_NOT_FOUND: i32 = 285999234;
+pub const SQL_JSON_MEMBER_NOT_FOUND: Code = Code::new(DOMAIN, 285999234);
 /// `escape_character_conflict`: the escape character has a conflicting meaning; choose a different escape character.
-pub const ESCAPE_CHARACTER_CONFLICT: i32 = 301990018;
+pub const ESCAPE_CHARACTER_CONFLICT: Code = Code::new(DOMAIN, 301990018);
 /// `fdw_invalid_handle`: the foreign data wrapper received an invalid handle; report the bug to the wrapper's authors.
-pub const FDW_INVALID_HANDLE: i32 = 301992344;
+pub const FDW_INVALID_HANDLE: Code = Code::new(DOMAIN, 301992344);
 /// `invalid_regular_expression`: the regular expression is invalid; fix its syntax.
-pub const INVALID_REGULAR_EXPRESSION: i32 = 302252162;
+pub const INVALID_REGULAR_EXPRESSION: Code = Code::new(DOMAIN, 302252162);
 /// `sql_json_number_not_found`: a JSON path requires a number here; supply a numeric value.
-pub const SQL_JSON_NUMBER_NOT_FOUND: i32 = 302776450;
+pub const SQL_JSON_NUMBER_NOT_FOUND: Code = Code::new(DOMAIN, 302776450);
 /// `dynamic_result_sets_returned`: the procedure returned result sets; fetch the returned results.
-pub const DYNAMIC_RESULT_SETS_RETURNED: i32 = 318767168;
+pub const DYNAMIC_RESULT_SETS_RETURNED: Code = Code::new(DOMAIN, 318767168);
 /// `invalid_use_of_escape_character`: an escape character precedes a character that needs no escaping; fix the pattern.
-pub const INVALID_USE_OF_ESCAPE_CHARACTER: i32 = 318767234;
+pub const INVALID_USE_OF_ESCAPE_CHARACTER: Code = Code::new(DOMAIN, 318767234);
 /// `fdw_invalid_option_index`: the option index is invalid for the foreign data wrapper; check the number of options.
-pub const FDW_INVALID_OPTION_INDEX: i32 = 318769560;
+pub const FDW_INVALID_OPTION_INDEX: Code = Code::new(DOMAIN, 318769560);
 /// `sql_json_object_not_found`: a JSON path requires an object here; use lax mode or supply an object.
-pub const SQL_JSON_OBJECT_NOT_FOUND: i32 = 319553666;
+pub const SQL_JSON_OBJECT_NOT_FOUND: Code = Code::new(DOMAIN, 319553666);
 /// `invalid_escape_octet`: an escape octet is invalid; check the escapes in the byte string.
-pub const INVALID_ESCAPE_OCTET: i32 = 335544450;
+pub const INVALID_ESCAPE_OCTET: Code = Code::new(DOMAIN, 335544450);
 /// `fdw_invalid_option_name`: the foreign data wrapper has no such option; check the spelling of the option name.
-pub const FDW_INVALID_OPTION_NAME: i32 = 335546776;
+pub const FDW_INVALID_OPTION_NAME: Code = Code::new(DOMAIN, 335546776);
 /// `too_many_json_array_elements`: a JSON array has too many elements; split the array.
-pub const TOO_MANY_JSON_ARRAY_ELEMENTS: i32 = 336330882;
+pub const TOO_MANY_JSON_ARRAY_ELEMENTS: Code = Code::new(DOMAIN, 336330882);
 /// `invalid_argument_for_logarithm`: the argument of a logarithm is zero or negative; pass a positive value.
-pub const INVALID_ARGUMENT_FOR_LOGARITHM: i32 = 352583810;
+pub const INVALID_ARGUMENT_FOR_LOGARITHM: Code = Code::new(DOMAIN, 352583810);
 /// `array_subscript_error`: an array subscript or dimension is invalid; check the array bounds.
-pub const ARRAY_SUBSCRIPT_ERROR: i32 = 352845954;
+pub const ARRAY_SUBSCRIPT_ERROR: Code = Code::new(DOMAIN, 352845954);
 /// `too_many_json_object_members`: a JSON object has too many members; split the object.
-pub const TOO_MANY_JSON_OBJECT_MEMBERS: i32 = 353108098;
+pub const TOO_MANY_JSON_OBJECT_MEMBERS: Code = Code::new(DOMAIN, 353108098);
 /// `zero_length_character_string`: an empty string is not allowed here; supply a non-empty string.
-pub const ZERO_LENGTH_CHARACTER_STRING: i32 = 369098882;
+pub const ZERO_LENGTH_CHARACTER_STRING: Code = Code::new(DOMAIN, 369098882);
 /// `invalid_argument_for_power_function`: exponentiation is undefined for these arguments; check the base and exponent.
-pub const INVALID_ARGUMENT_FOR_POWER_FUNCTION: i32 = 369361026;
+pub const INVALID_ARGUMENT_FOR_POWER_FUNCTION: Code = Code::new(DOMAIN, 369361026);
 /// `sql_json_scalar_required`: a JSON path requires a scalar here; extract the value from its array or object.
-pub const SQL_JSON_SCALAR_REQUIRED: i32 = 369885314;
+pub const SQL_JSON_SCALAR_REQUIRED: Code = Code::new(DOMAIN, 369885314);
 /// `ExperimentalFeature`: the experimental CockroachDB feature is disabled; enable the feature or avoid using it.
-pub const EXPERIMENTAL_FEATURE: i32 = 379671784;
+pub const EXPERIMENTAL_FEATURE: Code = Code::new(DOMAIN, 379671784);
 /// `most_specific_type_mismatch`: a value does not have the most specific type; add a cast.
-pub const MOST_SPECIFIC_TYPE_MISMATCH: i32 = 385876098;
+pub const MOST_SPECIFIC_TYPE_MISMATCH: Code = Code::new(DOMAIN, 385876098);
 /// `invalid_argument_for_width_bucket_function`: the arguments of `width\_bucket` are invalid; check the bucket count and the bounds.
-pub const INVALID_ARGUMENT_FOR_WIDTH_BUCKET_FUNCTION: i32 = 386138242;
+pub const INVALID_ARGUMENT_FOR_WIDTH_BUCKET_FUNCTION: Code = Code::new(DOMAIN, 386138242);
 /// `invalid_tablesample_repeat`: the TABLESAMPLE REPEATABLE seed is null; specify a number.
-pub const INVALID_TABLESAMPLE_REPEAT: i32 = 386400386;
+pub const INVALID_TABLESAMPLE_REPEAT: Code = Code::new(DOMAIN, 386400386);
 /// `sql_json_item_cannot_be_cast_to_target_type`: a JSON item cannot be cast to the target type; change the type or the value.
-pub const SQL_JSON_ITEM_CANNOT_BE_CAST_TO_TARGET_TYPE: i32 = 386662530;
+pub const SQL_JSON_ITEM_CANNOT_BE_CAST_TO_TARGET_TYPE: Code = Code::new(DOMAIN, 386662530);
 /// `sequence_generator_limit_exceeded`: a sequence has reached its limit; raise its MAXVALUE, or change the sequence and its column to bigint.
-pub const SEQUENCE_GENERATOR_LIMIT_EXCEEDED: i32 = 402653314;
+pub const SEQUENCE_GENERATOR_LIMIT_EXCEEDED: Code = Code::new(DOMAIN, 402653314);
 /// `invalid_tablesample_argument`: the sample size is invalid; use a percentage from 0 to 100.
-pub const INVALID_TABLESAMPLE_ARGUMENT: i32 = 403177602;
+pub const INVALID_TABLESAMPLE_ARGUMENT: Code = Code::new(DOMAIN, 403177602);
 /// `fdw_option_name_not_found`: a required foreign data wrapper option is missing; set the option.
-pub const FDW_OPTION_NAME_NOT_FOUND: i32 = 436210072;
+pub const FDW_OPTION_NAME_NOT_FOUND: Code = Code::new(DOMAIN, 436210072);
 /// `fdw_reply_handle`: the foreign data wrapper has an invalid reply handle; report the bug to the wrapper's authors.
-pub const FDW_REPLY_HANDLE: i32 = 452987288;
+pub const FDW_REPLY_HANDLE: Code = Code::new(DOMAIN, 452987288);
 /// `not_an_xml_document`: the input is not a complete XML document; add a root element.
-pub const NOT_AN_XML_DOCUMENT: i32 = 469762178;
+pub const NOT_AN_XML_DOCUMENT: Code = Code::new(DOMAIN, 469762178);
 /// `fdw_unable_to_create_execution`: the foreign data wrapper could not start an execution; see the error message for details.
-pub const FDW_UNABLE_TO_CREATE_EXECUTION: i32 = 469764504;
+pub const FDW_UNABLE_TO_CREATE_EXECUTION: Code = Code::new(DOMAIN, 469764504);
 /// `invalid_xml_document`: the XML document is not well-formed; check the XML syntax.
-pub const INVALID_XML_DOCUMENT: i32 = 486539394;
+pub const INVALID_XML_DOCUMENT: Code = Code::new(DOMAIN, 486539394);
 /// `fdw_unable_to_create_reply`: the foreign data wrapper could not create a reply, but the foreign server may have applied its changes; verify any write on the foreign server.
-pub const FDW_UNABLE_TO_CREATE_REPLY: i32 = 486541720;
+pub const FDW_UNABLE_TO_CREATE_REPLY: Code = Code::new(DOMAIN, 486541720);
 /// `invalid_xml_content`: the XML content is not well-formed; check the syntax of the XML fragment.
-pub const INVALID_XML_CONTENT: i32 = 503316610;
+pub const INVALID_XML_CONTENT: Code = Code::new(DOMAIN, 503316610);
 /// `fdw_unable_to_establish_connection`: the foreign server cannot be reached; wait, and read back the data from that server before retrying a write.
-pub const FDW_UNABLE_TO_ESTABLISH_CONNECTION: i32 = 503318936;
+pub const FDW_UNABLE_TO_ESTABLISH_CONNECTION: Code = Code::new(DOMAIN, 503318936);
 /// `fdw_no_schemas`: the foreign server has no schemas; use a server that has schemas.
-pub const FDW_NO_SCHEMAS: i32 = 536873368;
+pub const FDW_NO_SCHEMAS: Code = Code::new(DOMAIN, 536873368);
 /// `fdw_schema_not_found`: the foreign server has no such schema; fix the schema name.
-pub const FDW_SCHEMA_NOT_FOUND: i32 = 553650584;
+pub const FDW_SCHEMA_NOT_FOUND: Code = Code::new(DOMAIN, 553650584);
 /// `fdw_table_not_found`: the foreign server has no such table; fix the `table\_name` option.
-pub const FDW_TABLE_NOT_FOUND: i32 = 570427800;
+pub const FDW_TABLE_NOT_FOUND: Code = Code::new(DOMAIN, 570427800);
 /// `invalid_xml_comment`: an XML comment contains `--` or ends with `-`; remove the hyphens.
-pub const INVALID_XML_COMMENT: i32 = 587202690;
+pub const INVALID_XML_COMMENT: Code = Code::new(DOMAIN, 587202690);
 /// `UnsatisfiableBoundedStaleness`: no replica can serve a read at such a recent timestamp; allow more staleness, or read from the leaseholder.
-pub const UNSATISFIABLE_BOUNDED_STALENESS: i32 = 592073960;
+pub const UNSATISFIABLE_BOUNDED_STALENESS: Code = Code::new(DOMAIN, 592073960);
 /// `invalid_xml_processing_instruction`: an XML processing instruction is invalid; fix its target or content.
-pub const INVALID_XML_PROCESSING_INSTRUCTION: i32 = 603979906;
+pub const INVALID_XML_PROCESSING_INSTRUCTION: Code = Code::new(DOMAIN, 603979906);
 /// `Uncategorized`: CockroachDB reported an uncategorized error; see the error message for details, and verify any write before retrying.
-pub const UNCATEGORIZED: i32 = 630610472;
+pub const UNCATEGORIZED: Code = Code::new(DOMAIN, 630610472);
 /// `invalid_row_count_in_limit_clause`: LIMIT is negative; specify a value of zero or more.
-pub const INVALID_ROW_COUNT_IN_LIMIT_CLAUSE: i32 = 654573698;
+pub const INVALID_ROW_COUNT_IN_LIMIT_CLAUSE: Code = Code::new(DOMAIN, 654573698);
 /// `invalid_row_count_in_result_offset_clause`: OFFSET is negative; specify a value of zero or more.
-pub const INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE: i32 = 671350914;
+pub const INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE: Code = Code::new(DOMAIN, 671350914);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::SQLSTATE;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -626,26 +620,26 @@ static DENSE: [u32; 2] = [
 ];
 static SPARSE: [u64; 284] = [
     0x8400235606, 0x202745000239707, 0x2600008000000000, 0x200a10800239709, 0xe10010400239602, 0xc10010400239602,
-    0x204000800235511, 0x804038a0043680b, 0xc18010400239602, 0x100c010800239602, 0x20c010800239602, 0xc010800239602,
+    0x204000800235511, 0x804038a0443680b, 0xc18010400239602, 0x100c010800239602, 0x20c010800239602, 0xc010800239602,
     0x400010400239602, 0xe0c010800239602, 0x14010800239602, 0x400133000239602, 0x10400239602, 0xc0c010800239602,
-    0x20000080023550f, 0x808038a0023681e, 0x200020a00239604, 0xa00a18400235606, 0x10e0023550f, 0x402745000239707,
-    0xc04010400239602, 0x80402840043621d, 0x60004060023960d, 0x818a00239720, 0x208020a00239604, 0x2600010400239602,
+    0x20000080023550f, 0x808038a0423681e, 0x200020a00239604, 0xa00a18400235606, 0x10e0023550f, 0x402745000239707,
+    0xc04010400239602, 0x80402840443621d, 0x60004060023960d, 0x818a00239720, 0x208020a00239604, 0x2600010400239602,
     0x204008000000000, 0x10800239602, 0x204010400239602, 0x100000239602, 0xa0013300023560b, 0x60000080023a501,
-    0x4e08010400239602, 0x404048600239805, 0x2a10010400239603, 0x604048600239805, 0x10000000000, 0x18a0023a221,
-    0x1000008000000000, 0x610e1080023560c, 0xa0002840023960d, 0x80004060023960d, 0xe00008000000000, 0x204038a0043641a,
+    0x4e08010400239602, 0x404048600239805, 0x2a10010400239603, 0x604048600239805, 0x10000000000, 0x18a0423a221,
+    0x1000008000000000, 0x610e1080023560c, 0xa0002840023960d, 0x80004060023960d, 0xe00008000000000, 0x204038a0443641a,
     0xc00008000000000, 0x9060023960d, 0x1200133000239805, 0xa04038a0043541c, 0x150000239805, 0x2840023960d,
     0x810010400239602, 0x600008000000000, 0x2040023960d, 0x800133000239602, 0x4694a9d00023621a, 0x204018400235606,
     0x8000000000, 0x800048600239602, 0x60004000041541c, 0x210010400239602, 0x1201010800239602, 0x2e08010400239602,
     0xa10e10800239602, 0x4060023a801, 0x8000b040023960d, 0x4000b040023960d, 0x88000239707, 0x20800235606,
-    0x18400235606, 0x9000023960d, 0x601010800239602, 0x38a00236811, 0xc0002840023930e, 0x20409040023960d,
-    0x1004010800239602, 0xc00028a00236210, 0x20002840023960d, 0x40a0023a822, 0x1208010400239602, 0x20401080023560b,
-    0x8e1080023560c, 0x800235511, 0x2060023560b, 0x604028a00236210, 0x60401080023560c, 0x408010400239602,
+    0x18400235606, 0x9000023960d, 0x601010800239602, 0x38a04236811, 0xc0002840023930e, 0x20409040023960d,
+    0x1004010800239602, 0xc00028a04236210, 0x20002840023960d, 0x40a0423a822, 0x1208010400239602, 0x20401080023560b,
+    0x8e1080023560c, 0x800235511, 0x2060023560b, 0x604028a04236210, 0x60401080023560c, 0x408010400239602,
     0x402628a0023960d, 0xe0002840023960d, 0x2d42a9d000239707, 0x200018400235606, 0x2200133000239602,
     0x1200010400239603, 0x1018010400239602, 0x1218010400239602, 0xe0000239709, 0x4600010400239602, 0x3840023560f,
     0xe00010400239602, 0x18000239805, 0x418010400239602, 0xe18010400239602, 0x202628a00136315, 0x9040023960d,
     0x2a08010400239602, 0xb060023560b, 0x800010400239602, 0x214010800239602, 0x1000c00200239602, 0x804010400239602,
     0x3010010400239602, 0x200010400239604, 0x202610400239707, 0x30400239414, 0xa060023560b, 0x40c010800239602,
-    0x200e1080023560c, 0x218010400239602, 0xc0004000043641b, 0x18040a0043a822, 0x1204010800239602, 0xa08010400239603,
+    0x200e1080023560c, 0x218010400239602, 0xc0004000443641b, 0x18040a0443a822, 0x1204010800239602, 0xa08010400239603,
     0x64101080023560b, 0x2c00010400239602, 0x2e00010400239602, 0xe04010400239707, 0x2c08010400239602,
     0x610010400239602, 0x80002840023960d, 0x18010400239602, 0x2600133000239602, 0x2800010400239602,
     0x100002840023960d, 0x20402840003960d, 0xa0c010800239602, 0x808010400239602, 0x400c10800239602, 0xa00010400239602,
@@ -658,13 +652,13 @@ static SPARSE: [u64; 284] = [
     0x604038a0043521a, 0x808a18400235606, 0x3c00010400239602, 0x1000010400239603, 0x40400439708, 0x400150000239805,
     0x40002840023960d, 0x800008000000000, 0x600010400239603, 0x3000010400239720, 0x2800133000239602,
     0x1299010800239602, 0x4b2cb4500043a801, 0x404028400235611, 0x20404000043a824, 0x5008010400239602,
-    0x60c010800239602, 0x400000800235606, 0x200048600239602, 0x4860023960d, 0x410c10800239604, 0x218a0043a221,
+    0x60c010800239602, 0x400000800235606, 0x200048600239602, 0x4860023960d, 0x410c10800239604, 0x218a0443a221,
     0x248133000239602, 0x4800010400239602, 0x410010400239603, 0x818010400239602, 0xe0004000043641b, 0x48133000239602,
-    0x810133000239602, 0x2640a0023a219, 0x20004060023960d, 0x800e1080023560b, 0x418a0023a221, 0x60402840043541c,
+    0x810133000239602, 0x2640a0023a219, 0x20004060023960d, 0x800e1080023560b, 0x418a0423a221, 0x60402840043541c,
     0x2000b0000239602, 0x600e1080023560b, 0x80004000043521a, 0x20000400026960d, 0xb040023960d, 0x4800023960d,
-    0x210133000239602, 0x1219210800239602, 0x404038a0043641a, 0x200002c00239812, 0x20a00239604, 0x604040a00239604,
-    0x20004000042521a, 0x404040a0023580c, 0x4000043641b, 0x204040a0023580b, 0x804028a0023960d, 0x40014500023d823,
-    0x14500043a825, 0x6000b040023960d, 0x2040e0000239602, 0x200010000000000, 0x40004060023960d, 0x2408010400239602,
+    0x210133000239602, 0x1219210800239602, 0x404038a0443641a, 0x200002c00239812, 0x20a00239604, 0x604040a00239604,
+    0x20004000042521a, 0x404040a0023580c, 0x4000443641b, 0x204040a0023580b, 0x804028a0023960d, 0x40014500023d823,
+    0x14500443a825, 0x6000b040023960d, 0x2040e0000239602, 0x200010000000000, 0x40004060023960d, 0x2408010400239602,
     0x600a18400235606, 0x801010800239602, 0x2c0023970d, 0x400a18400235606, 0x40023960d, 0x2c18010400239602,
     0xe0401080023560c, 0x2a18010400239604, 0xa0401080023560c, 0xc0401080023560c, 0x2818010400239604, 0xb0000239602,
     0xa10010400239602, 0x2618010400239602, 0x80401080023560c, 0x408e10800239602, 0x2418010400239602,
@@ -698,18 +692,18 @@ static DENSE_ROWS: [u16; 1] = [
     0,
 ];
 static SPARSE_ROWS: [u16; 284] = [
-    7, 92, 266, 85, 240, 229, 93, 193, 230, 249, 113, 59, 121, 239, 60, 125, 9, 228, 66, 195, 74, 209, 11, 132, 225,
-    190, 156, 53, 111, 267, 94, 10, 95, 43, 208, 149, 301, 141, 274, 169, 8, 14, 242, 174, 206, 182, 232, 100, 218,
-    35, 252, 212, 47, 19, 202, 152, 15, 185, 298, 97, 5, 183, 155, 114, 253, 281, 216, 27, 184, 124, 31, 17, 13, 33,
-    160, 23, 219, 108, 247, 220, 75, 28, 255, 96, 58, 2, 16, 164, 162, 142, 131, 234, 279, 73, 260, 251, 250, 257, 42,
-    297, 22, 233, 12, 148, 241, 90, 34, 273, 41, 179, 116, 246, 188, 285, 72, 89, 21, 37, 144, 88, 117, 221, 62, 254,
-    213, 176, 276, 280, 237, 277, 172, 180, 61, 268, 270, 244, 98, 214, 194, 129, 205, 36, 87, 161, 207, 294, 133,
-    177, 262, 286, 137, 263, 81, 256, 151, 282, 261, 154, 84, 283, 201, 120, 245, 83, 107, 44, 236, 57, 52, 4, 224,
-    173, 231, 54, 167, 200, 292, 243, 26, 127, 122, 178, 153, 284, 271, 259, 300, 135, 103, 302, 171, 119, 80, 30,
-    146, 48, 118, 299, 145, 204, 235, 65, 203, 55, 79, 186, 50, 163, 82, 159, 181, 70, 40, 29, 115, 258, 138, 69, 18,
-    168, 77, 140, 24, 106, 192, 126, 45, 157, 109, 71, 123, 264, 158, 187, 3, 128, 1, 278, 238, 275, 211, 226, 272,
-    39, 215, 269, 189, 143, 265, 248, 134, 91, 210, 227, 20, 112, 170, 199, 110, 296, 56, 295, 147, 290, 288, 293,
-    217, 291, 289, 175, 287, 105, 64, 65535, 65535, 130, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    7, 91, 258, 84, 232, 221, 92, 188, 222, 241, 111, 58, 119, 231, 59, 123, 9, 220, 65, 190, 73, 202, 11, 130, 217,
+    186, 153, 52, 109, 259, 93, 10, 94, 42, 201, 146, 293, 138, 266, 165, 8, 14, 234, 170, 199, 178, 224, 99, 211, 34,
+    244, 205, 46, 19, 195, 149, 15, 181, 290, 96, 5, 179, 152, 112, 245, 273, 209, 26, 180, 122, 30, 17, 13, 32, 157,
+    23, 212, 106, 239, 213, 74, 27, 247, 95, 57, 2, 16, 161, 159, 139, 129, 226, 271, 72, 252, 243, 242, 249, 41, 289,
+    22, 225, 12, 145, 233, 89, 33, 265, 40, 175, 114, 238, 184, 277, 71, 88, 21, 36, 141, 87, 115, 214, 61, 246, 206,
+    172, 268, 272, 229, 269, 168, 176, 60, 260, 262, 236, 97, 207, 189, 127, 198, 35, 86, 158, 200, 286, 131, 173,
+    254, 278, 135, 255, 80, 248, 148, 274, 253, 151, 83, 275, 194, 118, 237, 82, 105, 43, 228, 56, 51, 4, 216, 169,
+    223, 53, 163, 193, 284, 235, 25, 125, 120, 174, 150, 276, 263, 251, 292, 133, 101, 294, 167, 117, 79, 29, 143, 47,
+    116, 291, 142, 197, 227, 64, 196, 54, 78, 182, 49, 160, 81, 156, 177, 69, 39, 28, 113, 250, 136, 68, 18, 164, 76,
+    137, 24, 104, 187, 124, 44, 154, 107, 70, 121, 256, 155, 183, 3, 126, 1, 270, 230, 267, 204, 218, 264, 38, 208,
+    261, 185, 140, 257, 240, 132, 90, 203, 219, 20, 110, 166, 192, 108, 288, 55, 287, 144, 282, 280, 285, 210, 283,
+    281, 171, 279, 103, 63, 65535, 65535, 128, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -718,358 +712,64 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 28] = [
-    Variant::new(512, 4, 0x43541b), Variant::new(16908610, 1, 0x37805), Variant::new(67371461, 9, 0x23521d),
-    Variant::new(64, 7, 0x3b819), Variant::new(50463045, 16, 0x235210), Variant::new(16777220, 3, 0x43550f),
-    Variant::new(8389, 3, 0x43a221), Variant::new(67371461, 8, 0x23621d), Variant::new(50331652, 6, 0x23a501),
-    Variant::new(67240258, 4, 0x43521d), Variant::new(16777538, 1, 0x35805), Variant::new(16777220, 6, 0x23550f),
-    Variant::new(100663808, 4, 0x43541b), Variant::new(2600, 2, 0x239825), Variant::new(100663808, 2, 0x23651b),
-    Variant::new(16908741, 7, 0x43b819), Variant::new(16777728, 2, 0x23521a), Variant::new(1088, 3, 0x439707),
-    Variant::new(1283, 3, 0x43560b), Variant::new(50463045, 4, 0x235210), Variant::new(33685826, 5, 0x235611),
-    Variant::new(67371461, 4, 0x23581e), Variant::new(786949, 2, 0x239822), Variant::new(16908800, 2, 0x239824),
-    Variant::new(4293, 2, 0x239221), Variant::new(16908741, 4, 0x43541a), Variant::new(33685957, 4, 0x43541a),
-    Variant::new(16797828, 3, 0x439709),
+static VARIANT_SLOTS: [Variant; 20] = [
+    Variant::new(64, 7, 0x3b819), Variant::new(16908610, 1, 0x37805), Variant::new(1088, 3, 0x439707),
+    Variant::new(16777728, 2, 0x23521a), Variant::new(50463045, 16, 0x235210), Variant::new(16908800, 2, 0xa3a824),
+    Variant::new(33685826, 5, 0x235611), Variant::new(8389, 3, 0x443a221), Variant::new(16777220, 6, 0x23550f),
+    Variant::new(50331652, 6, 0x23a501), Variant::new(67371461, 8, 0x423621d), Variant::new(100663808, 2, 0x23651b),
+    Variant::new(4293, 2, 0x239221), Variant::new(16777538, 1, 0x35805), Variant::new(16777220, 3, 0x43550f),
+    Variant::new(2600, 2, 0x239825), Variant::new(16797828, 3, 0x439709), Variant::new(16908741, 7, 0x43b819),
+    Variant::new(1283, 3, 0x43560b), Variant::new(786949, 2, 0x239822),
 ];
-static VARIANT_DISPLACEMENTS: [u16; 32] = [
-    0, 65526, 0, 65527, 0, 12, 15, 0, 8, 10, 0, 8, 0, 18, 1, 12, 0, 18, 2, 22, 15, 9, 0, 65530, 0, 20, 0, 0, 0, 11, 6,
-    14,
+static VARIANT_DISPLACEMENTS: [u16; 16] = [
+    65535, 65527, 14, 17, 65531, 8, 0, 65534, 0, 19, 65533, 65531, 3, 0, 0, 3,
 ];
-static VARIANT_ROWS: [u16; 28] = [
-    25, 99, 198, 6, 166, 67, 51, 197, 150, 191, 76, 68, 223, 46, 222, 102, 78, 32, 38, 165, 136, 196, 63, 104, 49,
-    101, 139, 86,
+static VARIANT_ROWS: [u16; 20] = [
+    6, 98, 31, 77, 162, 102, 134, 50, 67, 147, 191, 215, 48, 75, 66, 45, 85, 100, 37, 62,
 ];
 pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 59, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
+    perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-pub(crate) static TEXTS: Strings = Strings::new("\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-canceling wait for synchronous replication due to user request\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-restart transaction: {why}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-canceling the wait for synchronous replication and terminating connection due to administrator command\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-result is ambiguous: {why}\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-could not obtain lock on row in relation \"{name}\"\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-canceling statement due to statement timeout\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-\0\
-", &TEXTS_AT);
-static TEXTS_AT: [u32; 304] = [
-    0, 1, 2, 3, 4, 5, 6, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91,
-    92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115,
-    116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 129, 130, 157, 158, 159, 160, 161, 162, 163, 164,
-    165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176, 177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187,
-    188, 189, 190, 293, 294, 295, 296, 297, 298, 299, 300, 301, 302, 303, 304, 305, 306, 307, 308, 309, 310, 311, 312,
-    313, 314, 315, 316, 317, 318, 319, 320, 321, 322, 323, 324, 325, 326, 327, 328, 329, 330, 331, 332, 333, 334, 335,
-    336, 337, 338, 339, 340, 367, 368, 369, 370, 371, 372, 373, 374, 375, 376, 377, 378, 379, 380, 381, 382, 432, 433,
-    434, 435, 436, 437, 438, 439, 440, 441, 442, 443, 444, 445, 446, 447, 448, 449, 450, 451, 452, 453, 454, 455, 456,
-    457, 458, 459, 460, 461, 462, 507, 508, 509, 510, 511, 512, 513, 514, 515, 516, 517, 518, 519, 520, 521, 522, 523,
-    524, 525, 526, 527, 528, 529, 530, 531, 532, 533, 534, 535, 536, 537, 538, 539, 540, 541, 542, 543, 544, 545, 546,
-    547, 548, 549, 550, 551, 552, 553, 554, 555, 556, 557, 558, 559, 560, 561, 562, 563, 564, 565, 566, 567, 568, 569,
-    570, 571, 572, 573, 574, 575, 576, 577, 578, 579, 580, 581, 582, 583, 584, 585, 586, 587, 588, 589, 590, 591, 592,
-    593, 594, 595, 596, 597, 598, 599, 600, 601, 602, 603, 604, 605, 606, 607, 608, 609, 610, 611, 612,
+static EDGES: [Edge; 8] = [
+    Edge::new(50331652, 0, 4, 3, 255), Edge::new(16777220, 0, 2, 1, 255), Edge::new(64, 0, 1, 0, 255),
+    Edge::new(67371461, 0, 6, 5, 255), Edge::new(50463045, 0, 5, 4, 255), Edge::new(16908741, 0, 3, 2, 255),
+    Edge::EMPTY, Edge::EMPTY,
 ];
-static TEXT_ROWS: [TextRow; 6] = [
-    TextRow::new(64, 7, 6), TextRow::new(16777220, 6, 130), TextRow::new(16908741, 7, 190),
-    TextRow::new(50331652, 6, 340), TextRow::new(50463045, 16, 382), TextRow::new(67371461, 8, 462),
+static EDGE_DISPLACEMENTS: [u16; 8] = [
+    0, 65535, 0, 0, 65531, 65534, 3, 65533,
 ];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: TEXTS.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+static WORDED_ROWS: [Rule; 6] = [
+    Rule::new(64, 7, 0, 1, 65535), Rule::new(16777220, 6, 63, 2, 65535), Rule::new(16908741, 7, 86, 1, 65535),
+    Rule::new(50331652, 6, 189, 2, 65535), Rule::new(50463045, 16, 212, 2, 65535),
+    Rule::new(67371461, 8, 257, 1, 65535),
+];
+static WORDINGS: [u8; 302] = *b"\
+\x3ecanceling wait for synchronous replication due to user request\
+\x15restart transaction: \x00\
+\x66canceling the wait for synchronous replication and terminating connection due to administrator command\
+\x15result is ambiguous: \x00\
+\x2acould not obtain lock on row in relation \"\x01\"\
+\x2ccanceling statement due to statement timeout\
+";
+pub(crate) static RULES: Rules = Rules {
+    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &EDGE_DISPLACEMENTS },
+};
+static REFINABLE_SLOTS: [i32; 31] = [
+    67108928, 318767168, 0, 16908352, 134217792, 16777538, 33685826, 16908610, 50331712, 100663360, 1088, 4293,
+    117440576, 100663808, 16797828, 16777220, 50331652, 16908741, 16777344, 16908800, 64, 16777728, 786949, 50463045,
+    2600, 128, 1283, 67371461, 0, 8389, 0,
+];
+static REFINABLE_DISPLACEMENTS: [u16; 32] = [
+    2, 65530, 3, 0, 0, 0, 2, 6, 65533, 16, 16, 8, 7, 0, 8, 0, 7, 22, 24, 17, 16, 0, 0, 0, 0, 0, 0, 20, 0, 0, 20, 0,
+];
+static REFINABLE: Numbers = Numbers {
+    slots: &REFINABLE_SLOTS,
+    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 59, homes: 15, displacements: &REFINABLE_DISPLACEMENTS },
+};
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 303] = [
+static META: [Meta; 295] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(2, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(4, 0x235511, 0, 0, 65535, 125, 0),
@@ -1084,7 +784,7 @@ static META: [Meta; 303] = [
     Meta::new(135, 0x23550f, 0, 0, 65535, 116, 2),
     Meta::new(192, 0x239805, 0, 0, 65535, 1, 0),
     Meta::new(194, 0x235606, 0, 0, 65535, 33, 0),
-    Meta::new(197, 0x23a221, 0, 0, 65535, 28, 0),
+    Meta::new(197, 0x423a221, 0, 0, 65535, 28, 0),
     Meta::new(258, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(259, 0x23560b, 0, 0, 65535, 2, 0),
     Meta::new(260, 0x235606, 0, 0, 65535, 33, 0),
@@ -1093,12 +793,11 @@ static META: [Meta; 303] = [
     Meta::new(325, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(386, 0x239414, 0, 0, 65535, 43, 0),
     Meta::new(450, 0x23560f, 0, 0, 65535, 116, 0),
-    Meta::new(453, 0x236811, 0, 0, 65535, 125, 0),
-    Meta::new(512, 0x43641b, 0, 0, 65535, 104, 0),
-    Meta::new(512, 0x43541b, 4, 0, 65535, 104, 0),
+    Meta::new(453, 0x4236811, 0, 0, 65535, 125, 0),
+    Meta::new(512, 0x443641b, 0, 0, 65535, 104, 0),
     Meta::new(514, 0x439708, 0, 0, 65535, 13, 1),
     Meta::new(515, 0x23a801, 0, 0, 65535, 5, 0),
-    Meta::new(517, 0x23a822, 0, 0, 65535, 5, 0),
+    Meta::new(517, 0x423a822, 0, 0, 65535, 5, 0),
     Meta::new(576, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(579, 0x23960d, 0, 0, 65535, 39, 0),
     Meta::new(1088, 0x239707, 0, 0, 65535, 95, 0),
@@ -1115,13 +814,13 @@ static META: [Meta; 303] = [
     Meta::new(1792, 0x239709, 0, 0, 65535, 1, 0),
     Meta::new(2048, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(2456, 0x23a801, 0, 0, 65535, 5, 0),
-    Meta::new(2600, 0x43a825, 0, 0, 65535, 131, 0),
+    Meta::new(2600, 0x443a825, 0, 0, 65535, 131, 0),
     Meta::new(2600, 0x239825, 2, 0, 65535, 131, 0),
     Meta::new(2688, 0x239805, 0, 0, 65535, 1, 0),
-    Meta::new(4293, 0x43a221, 0, 0, 65535, 28, 0),
+    Meta::new(4293, 0x443a221, 0, 0, 65535, 28, 0),
     Meta::new(4293, 0x239221, 2, 0, 65535, 28, 0),
-    Meta::new(8389, 0x23a221, 0, 0, 65535, 28, 0),
-    Meta::new(8389, 0x43a221, 3, 0, 65535, 28, 1),
+    Meta::new(8389, 0x423a221, 0, 0, 65535, 28, 0),
+    Meta::new(8389, 0x443a221, 3, 0, 65535, 28, 1),
     Meta::new(12485, 0x43521f, 0, 0, 65535, 11, 1),
     Meta::new(16581, 0x239720, 0, 0, 65535, 122, 0),
     Meta::new(72232, 0x37811, 0, 0, 65535, 125, 0),
@@ -1132,7 +831,7 @@ static META: [Meta; 303] = [
     Meta::new(393348, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(655492, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(786562, 0x239602, 0, 0, 65535, 22, 0),
-    Meta::new(786949, 0x43a822, 0, 0, 65535, 5, 0),
+    Meta::new(786949, 0x443a822, 0, 0, 65535, 5, 0),
     Meta::new(786949, 0x239822, 2, 0, 65535, 5, 0),
     Meta::new(819332, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(2361752, 0x239602, 0, 0, 65535, 22, 0),
@@ -1170,11 +869,10 @@ static META: [Meta; 303] = [
     Meta::new(16908482, 0x235606, 0, 0, 65535, 33, 0),
     Meta::new(16908610, 0x3960d, 0, 0, 65535, 39, 0),
     Meta::new(16908610, 0x37805, 1, 0, 65535, 1, 0),
-    Meta::new(16908741, 0x43641a, 0, 0, 65535, 111, 1),
-    Meta::new(16908741, 0x43541a, 4, 0, 65535, 111, 1),
+    Meta::new(16908741, 0x443641a, 0, 0, 65535, 111, 1),
     Meta::new(16908741, 0x43b819, 7, 0, 65535, 11, 1),
     Meta::new(16908800, 0x43a824, 0, 0, 65535, 71, 0),
-    Meta::new(16908800, 0x239824, 2, 0, 65535, 71, 0),
+    Meta::new(16908800, 0xa3a824, 2, 0, 65535, 71, 0),
     Meta::new(16908802, 0x439708, 0, 0, 65535, 13, 1),
     Meta::new(16908805, 0x23580b, 0, 0, 65535, 2, 0),
     Meta::new(16908867, 0x239805, 0, 0, 65535, 1, 0),
@@ -1208,8 +906,7 @@ static META: [Meta; 303] = [
     Meta::new(33685826, 0x235611, 0, 0, 65535, 125, 0),
     Meta::new(33685826, 0x235611, 5, 0, 65535, 125, 0),
     Meta::new(33685829, 0x23970d, 0, 0, 65535, 39, 0),
-    Meta::new(33685957, 0x43641a, 0, 0, 65535, 111, 1),
-    Meta::new(33685957, 0x43541a, 4, 0, 65535, 111, 1),
+    Meta::new(33685957, 0x443641a, 0, 0, 65535, 111, 1),
     Meta::new(33686021, 0x23580c, 0, 0, 65535, 17, 0),
     Meta::new(33686083, 0x239805, 0, 0, 65535, 1, 0),
     Meta::new(33816706, 0x239602, 0, 0, 65535, 22, 0),
@@ -1234,8 +931,7 @@ static META: [Meta; 303] = [
     Meta::new(50462850, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(50462852, 0x23560c, 0, 0, 65535, 17, 0),
     Meta::new(50463042, 0x43541c, 0, 0, 65535, 107, 1),
-    Meta::new(50463045, 0x236210, 0, 0, 65535, 16, 0),
-    Meta::new(50463045, 0x235210, 4, 0, 65535, 16, 0),
+    Meta::new(50463045, 0x4236210, 0, 0, 65535, 16, 0),
     Meta::new(50463045, 0x235210, 16, 0, 65535, 16, 0),
     Meta::new(50463173, 0x43521a, 0, 0, 65535, 111, 1),
     Meta::new(50463237, 0x239604, 0, 0, 65535, 90, 0),
@@ -1260,15 +956,12 @@ static META: [Meta; 303] = [
     Meta::new(67141764, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(67240066, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(67240068, 0x23560c, 0, 0, 65535, 17, 0),
-    Meta::new(67240258, 0x43621d, 0, 0, 65535, 110, 1),
-    Meta::new(67240258, 0x43521d, 4, 0, 65535, 110, 1),
+    Meta::new(67240258, 0x443621d, 0, 0, 65535, 110, 1),
     Meta::new(67240261, 0x23960d, 0, 0, 65535, 39, 0),
-    Meta::new(67240389, 0x43680b, 0, 0, 65535, 2, 1),
+    Meta::new(67240389, 0x443680b, 0, 0, 65535, 2, 1),
     Meta::new(67371138, 0x239602, 0, 0, 65535, 22, 0),
-    Meta::new(67371461, 0x23681e, 0, 0, 65535, 125, 0),
-    Meta::new(67371461, 0x23581e, 4, 0, 65535, 125, 0),
-    Meta::new(67371461, 0x23621d, 8, 0, 65535, 110, 0),
-    Meta::new(67371461, 0x23521d, 9, 0, 65535, 110, 0),
+    Meta::new(67371461, 0x423681e, 0, 0, 65535, 125, 0),
+    Meta::new(67371461, 0x423621d, 8, 0, 65535, 110, 0),
     Meta::new(67373464, 0x23a221, 0, 0, 65535, 28, 0),
     Meta::new(67391682, 0x235606, 0, 0, 65535, 33, 0),
     Meta::new(67502212, 0x239602, 0, 0, 65535, 22, 0),
@@ -1290,10 +983,9 @@ static META: [Meta; 303] = [
     Meta::new(84672642, 0x23560b, 0, 0, 65535, 2, 0),
     Meta::new(100663360, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(100663618, 0x23930e, 0, 0, 65535, 30, 0),
-    Meta::new(100663621, 0x236210, 0, 0, 65535, 16, 0),
-    Meta::new(100663808, 0x43641b, 0, 0, 65535, 104, 0),
+    Meta::new(100663621, 0x4236210, 0, 0, 65535, 16, 0),
+    Meta::new(100663808, 0x443641b, 0, 0, 65535, 104, 0),
     Meta::new(100663808, 0x23651b, 2, 0, 65535, 104, 0),
-    Meta::new(100663808, 0x43541b, 4, 0, 65535, 104, 0),
     Meta::new(100665752, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(100794498, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(100794500, 0x23560c, 0, 0, 65535, 17, 0),
@@ -1374,7 +1066,7 @@ static META: [Meta; 303] = [
     Meta::new(654573698, 0x239602, 0, 0, 65535, 22, 0),
     Meta::new(671350914, 0x239602, 0, 0, 65535, 22, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 303] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 295] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 successful_completion\0\
@@ -1401,7 +1093,6 @@ object_not_in_prerequisite_state\0\
 invalid_sql_statement_name\0\
 triggered_data_change_violation\0\
 operator_intervention\0\
-connection_exception\0\
 connection_exception\0\
 invalid_authorization_specification\0\
 external_routine_exception\0\
@@ -1479,7 +1170,6 @@ no_active_sql_transaction\0\
 no_active_sql_transaction\0\
 admin_shutdown\0\
 admin_shutdown\0\
-admin_shutdown\0\
 protocol_violation\0\
 protocol_violation\0\
 invalid_password\0\
@@ -1516,7 +1206,6 @@ in_failed_sql_transaction\0\
 in_failed_sql_transaction\0\
 cant_change_runtime_param\0\
 crash_shutdown\0\
-crash_shutdown\0\
 duplicate_file\0\
 srf_protocol_violated\0\
 division_by_zero\0\
@@ -1543,7 +1232,6 @@ duplicate_cursor\0\
 idle_in_transaction_session_timeout\0\
 lock_not_available\0\
 lock_not_available\0\
-lock_not_available\0\
 cannot_connect_now\0\
 file_name_too_long\0\
 event_trigger_protocol_violated\0\
@@ -1568,12 +1256,9 @@ datatype_mismatch\0\
 bad_copy_file_format\0\
 duplicate_database\0\
 transaction_timeout\0\
-transaction_timeout\0\
 unsafe_new_enum_value_usage\0\
 database_dropped\0\
 invalid_argument_for_ntile_function\0\
-query_canceled\0\
-query_canceled\0\
 query_canceled\0\
 query_canceled\0\
 fdw_too_many_handles\0\
@@ -1598,7 +1283,6 @@ no_sql_json_item\0\
 privilege_not_revoked\0\
 read_only_sql_transaction\0\
 object_in_use\0\
-connection_failure\0\
 connection_failure\0\
 connection_failure\0\
 fdw_invalid_data_type_descriptors\0\
@@ -1681,23 +1365,23 @@ Uncategorized\0\
 invalid_row_count_in_limit_clause\0\
 invalid_row_count_in_result_offset_clause\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 304] = [
+static NAMES_AT: [u32; 296] = [
     0, 22, 37, 58, 76, 90, 98, 106, 128, 136, 151, 189, 206, 237, 268, 291, 312, 332, 360, 383, 409, 442, 469, 501,
-    523, 544, 565, 601, 628, 641, 668, 706, 728, 750, 781, 825, 845, 877, 898, 919, 937, 959, 979, 995, 1022, 1032,
-    1047, 1062, 1084, 1094, 1104, 1118, 1132, 1153, 1182, 1226, 1243, 1277, 1305, 1322, 1347, 1363, 1395, 1404, 1413,
-    1433, 1476, 1498, 1520, 1542, 1559, 1575, 1618, 1647, 1666, 1688, 1711, 1734, 1778, 1822, 1851, 1877, 1909, 1939,
-    1957, 1972, 1995, 2018, 2031, 2048, 2098, 2119, 2145, 2157, 2175, 2194, 2219, 2235, 2255, 2281, 2307, 2322, 2337,
-    2352, 2371, 2390, 2407, 2422, 2448, 2478, 2502, 2518, 2535, 2561, 2587, 2615, 2655, 2674, 2722, 2762, 2805, 2819,
-    2853, 2887, 2926, 2959, 2994, 3010, 3062, 3081, 3094, 3111, 3124, 3148, 3176, 3196, 3222, 3248, 3274, 3289, 3304,
-    3319, 3341, 3358, 3374, 3402, 3421, 3435, 3459, 3477, 3506, 3535, 3549, 3587, 3614, 3663, 3689, 3730, 3765, 3787,
-    3804, 3819, 3849, 3866, 3902, 3921, 3940, 3959, 3978, 3997, 4029, 4065, 4093, 4117, 4136, 4155, 4182, 4201, 4216,
-    4253, 4276, 4329, 4379, 4416, 4447, 4478, 4500, 4517, 4535, 4556, 4575, 4595, 4615, 4643, 4660, 4696, 4711, 4726,
-    4741, 4756, 4777, 4793, 4831, 4853, 4881, 4909, 4929, 4978, 5016, 5042, 5059, 5084, 5113, 5134, 5158, 5184, 5208,
-    5227, 5244, 5266, 5292, 5306, 5325, 5344, 5363, 5397, 5433, 5450, 5490, 5515, 5543, 5569, 5583, 5605, 5629, 5676,
-    5707, 5731, 5754, 5770, 5796, 5807, 5840, 5866, 5890, 5932, 5958, 5986, 6006, 6039, 6062, 6095, 6132, 6164, 6182,
-    6198, 6223, 6241, 6266, 6280, 6297, 6323, 6349, 6375, 6394, 6421, 6447, 6476, 6508, 6533, 6559, 6580, 6604, 6633,
-    6664, 6686, 6715, 6744, 6780, 6805, 6825, 6853, 6896, 6923, 6967, 7001, 7030, 7056, 7073, 7093, 7124, 7145, 7172,
-    7192, 7227, 7242, 7263, 7283, 7303, 7333, 7368, 7382, 7416, 7458,
+    523, 544, 580, 607, 620, 647, 685, 707, 729, 760, 804, 824, 856, 877, 898, 916, 938, 958, 974, 1001, 1011, 1026,
+    1041, 1063, 1073, 1083, 1097, 1111, 1132, 1161, 1205, 1222, 1256, 1284, 1301, 1326, 1342, 1374, 1383, 1392, 1412,
+    1455, 1477, 1499, 1521, 1538, 1554, 1597, 1626, 1645, 1667, 1690, 1713, 1757, 1801, 1830, 1856, 1888, 1918, 1936,
+    1951, 1974, 1997, 2010, 2027, 2077, 2098, 2124, 2136, 2154, 2173, 2198, 2214, 2234, 2260, 2286, 2301, 2316, 2335,
+    2354, 2371, 2386, 2412, 2442, 2466, 2482, 2499, 2525, 2551, 2579, 2619, 2638, 2686, 2726, 2769, 2783, 2817, 2851,
+    2890, 2923, 2958, 2974, 3026, 3045, 3058, 3075, 3088, 3112, 3140, 3160, 3186, 3212, 3238, 3253, 3268, 3290, 3307,
+    3323, 3351, 3370, 3384, 3408, 3426, 3455, 3484, 3498, 3536, 3563, 3612, 3638, 3679, 3714, 3736, 3753, 3768, 3798,
+    3815, 3851, 3870, 3889, 3908, 3927, 3959, 3995, 4023, 4047, 4066, 4085, 4112, 4131, 4146, 4183, 4206, 4259, 4309,
+    4346, 4377, 4408, 4430, 4447, 4465, 4486, 4505, 4525, 4553, 4570, 4606, 4621, 4636, 4657, 4673, 4711, 4733, 4761,
+    4789, 4809, 4858, 4896, 4922, 4939, 4964, 4993, 5014, 5038, 5064, 5088, 5107, 5124, 5146, 5172, 5186, 5205, 5224,
+    5258, 5294, 5311, 5351, 5376, 5404, 5430, 5444, 5466, 5490, 5537, 5568, 5592, 5615, 5631, 5657, 5668, 5701, 5727,
+    5751, 5793, 5819, 5847, 5867, 5900, 5923, 5956, 5993, 6025, 6043, 6059, 6084, 6102, 6127, 6141, 6158, 6184, 6210,
+    6236, 6255, 6282, 6308, 6337, 6369, 6394, 6420, 6441, 6465, 6494, 6525, 6547, 6576, 6605, 6641, 6666, 6686, 6714,
+    6757, 6784, 6828, 6862, 6891, 6917, 6934, 6954, 6985, 7006, 7033, 7053, 7088, 7103, 7124, 7144, 7164, 7194, 7229,
+    7243, 7277, 7319,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 00000\0\
@@ -2547,6 +2231,318 @@ static ALIASES_AT: [u32; 800] = [
     15904, 15947, 15953, 15966, 15989, 15995, 16013, 16042, 16048, 16065, 16093, 16099, 16117, 16145, 16151, 16157,
     16189, 16232, 16238, 16244, 16273, 16315, 16321, 16357, 16407,
 ];
+pub(crate) static TEXTS: Strings = Strings::new("\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+canceling wait for synchronous replication due to user request\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+restart transaction: {why}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+canceling the wait for synchronous replication and terminating connection due to administrator command\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+result is ambiguous: {why}\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+could not obtain lock on row in relation \"{name}\"\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+canceling statement due to statement timeout\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+\0\
+", &TEXTS_AT);
+static TEXTS_AT: [u32; 296] = [
+    0, 1, 2, 3, 4, 5, 6, 69, 70, 71, 72, 73, 74, 75, 76, 77, 78, 79, 80, 81, 82, 83, 84, 85, 86, 87, 88, 89, 90, 91,
+    92, 93, 94, 95, 96, 97, 98, 99, 100, 101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112, 113, 114, 115,
+    116, 117, 118, 119, 120, 121, 122, 123, 124, 125, 126, 127, 128, 129, 156, 157, 158, 159, 160, 161, 162, 163, 164,
+    165, 166, 167, 168, 169, 170, 171, 172, 173, 174, 175, 176, 177, 178, 179, 180, 181, 182, 183, 184, 185, 186, 187,
+    188, 291, 292, 293, 294, 295, 296, 297, 298, 299, 300, 301, 302, 303, 304, 305, 306, 307, 308, 309, 310, 311, 312,
+    313, 314, 315, 316, 317, 318, 319, 320, 321, 322, 323, 324, 325, 326, 327, 328, 329, 330, 331, 332, 333, 334, 335,
+    336, 337, 364, 365, 366, 367, 368, 369, 370, 371, 372, 373, 374, 375, 376, 377, 378, 428, 429, 430, 431, 432, 433,
+    434, 435, 436, 437, 438, 439, 440, 441, 442, 443, 444, 445, 446, 447, 448, 449, 450, 451, 452, 453, 454, 455, 456,
+    501, 502, 503, 504, 505, 506, 507, 508, 509, 510, 511, 512, 513, 514, 515, 516, 517, 518, 519, 520, 521, 522, 523,
+    524, 525, 526, 527, 528, 529, 530, 531, 532, 533, 534, 535, 536, 537, 538, 539, 540, 541, 542, 543, 544, 545, 546,
+    547, 548, 549, 550, 551, 552, 553, 554, 555, 556, 557, 558, 559, 560, 561, 562, 563, 564, 565, 566, 567, 568, 569,
+    570, 571, 572, 573, 574, 575, 576, 577, 578, 579, 580, 581, 582, 583, 584, 585, 586, 587, 588, 589, 590, 591, 592,
+    593, 594, 595, 596, 597, 598, 599, 600, 601, 602, 603, 604,
+];
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the statement succeeded, but a COMMIT that returns the tag ROLLBACK has stored nothing; check the command tag\0\
 no CASE branch in a function matched; add an ELSE branch\0\
@@ -2573,7 +2569,6 @@ the prepared statement does not exist, perhaps because a pooler switched session
 a trigger fired by the same statement modified the row; use an AFTER trigger\0\
 an operator intervened; see the error message for details, and verify any write before retrying\0\
 the connection failed, but a commit in progress may have succeeded; reconnect, and verify any write before retrying\0\
-the connection failed before COMMIT was sent; reconnect and retry the whole transaction\0\
 connections are not allowed for this user, database and address; fix `pg_hba.conf` or the user name\0\
 an external routine failed, and its external effects remain; see the error message for details, and verify those effects\0\
 a system error occurred outside the server; check the server log, and verify any write before retrying\0\
@@ -2649,10 +2644,9 @@ an exclusion constraint was violated, perhaps by a row that an earlier attempt i
 the statement requires an open transaction; send BEGIN first\0\
 COMMIT or ROLLBACK ran outside a transaction, so earlier statements were committed individually; do not retry them blindly\0\
 a shutdown or an administrator ended the session, but a commit in progress may have succeeded; reconnect, and verify any write before retrying\0\
-a shutdown or an administrator ended the session before COMMIT was sent; reconnect and retry the transaction\0\
 the session ended after the commit was stored locally, but a standby may not have received it; reconnect, and do not retry\0\
 a message violated the protocol, but earlier messages may have been applied; fix the client, and verify any write before retrying\0\
-a message violated the protocol and was rejected; fix the client\0\
+a message violated the protocol, or a connection pooler gave up on the server; see the error message, and verify any write before retrying\0\
 password authentication failed; check the password\0\
 a file that the server needs is missing; check the server log\0\
 a trigger function violated the trigger protocol; check how it is called and what it returns\0\
@@ -2687,7 +2681,6 @@ an earlier statement failed, so all commands are rejected until ROLLBACK; roll b
 COMMIT of a failed transaction returned ROLLBACK, so nothing was stored; handle the first error\0\
 the setting cannot be changed at run time; edit the configuration file and restart the server\0\
 the server is restarting after a backend crash, and a commit may have succeeded despite the error text; verify any write before retrying\0\
-another backend crashed before COMMIT was sent; wait, reconnect and retry the transaction\0\
 a file that the server needs to create already exists; check the server log, and do not remove the file until you know what it contains\0\
 a set-returning function violated its protocol; check how the function returns its rows\0\
 a division by zero was attempted; check the divisor\0\
@@ -2713,7 +2706,6 @@ a binary parameter does not match its type; check the type that the client decla
 a cursor with this name is already open; close that cursor or use a different name\0\
 the session timed out while idle in a transaction, which was rolled back; reconnect and retry the transaction\0\
 a lock was not available in time, and `lock_timeout` can be reported after the commit; roll back, and verify any write before retrying\0\
-a lock was not available before COMMIT was sent; roll back, wait, and run the transaction again\0\
 the row is locked and NOWAIT was specified; roll back, wait, and run the transaction again\0\
 the server is starting, stopping or recovering, so nothing was sent; wait, then reconnect\0\
 a file name is too long; use a shorter file name\0\
@@ -2739,14 +2731,11 @@ the data types do not match; add a cast\0\
 the COPY data is malformed, and the whole COPY was rolled back; fix the reported line\0\
 the database already exists; use the existing database or choose a different name\0\
 the transaction exceeded `transaction_timeout`, possibly while committing; reconnect, and verify any write before retrying\0\
-the transaction exceeded `transaction_timeout` before COMMIT was sent; reconnect, and run a shorter transaction\0\
 the enum label was added in this transaction; commit the transaction before using the label\0\
 the session's database was dropped; find out why it was dropped, and verify any write before retrying\0\
 the argument of `ntile` is not positive; pass a value of at least 1\0\
 the statement was cancelled by a user or a timeout, possibly after it committed; find out who cancelled it, and verify any write before retrying\0\
-the statement was cancelled before COMMIT was sent; roll back, and find out who cancelled it\0\
 the statement exceeded `statement_timeout`, possibly after it committed; verify any write before retrying\0\
-the statement exceeded `statement_timeout` before COMMIT was sent; roll back, wait, and retry the transaction\0\
 the foreign data wrapper has too many open handles; close unused handles, and read back the data from the foreign server\0\
 a check constraint was violated; supply a value that satisfies the constraint\0\
 the prepared statement is invalid; send one command at a time\0\
@@ -2771,7 +2760,6 @@ a write reached a standby or a read-only transaction; retry on the primary, or a
 other sessions are using the object; wait until they finish, then check the object's state and retry\0\
 the connection failed, but a commit in progress may have succeeded; reconnect, then check `txid_status` or read back the data\0\
 the connection to a foreign server failed, but that server may have applied its changes; verify any write on the foreign server before retrying\0\
-the connection failed before COMMIT was sent; reconnect and retry the transaction\0\
 the foreign data wrapper received invalid type descriptors; fix the column types\0\
 an ordinary string literal contains a backslash escape; use the `E'...'` syntax\0\
 the schema already exists; use the existing schema or add IF NOT EXISTS\0\
@@ -2852,296 +2840,296 @@ CockroachDB reported an uncategorized error; see the error message for details, 
 LIMIT is negative; specify a value of zero or more\0\
 OFFSET is negative; specify a value of zero or more\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 304] = [
+static MESSAGES_AT: [u32; 296] = [
     0, 110, 167, 240, 318, 380, 456, 566, 663, 736, 797, 900, 967, 1028, 1099, 1209, 1288, 1372, 1464, 1566, 1671,
-    1751, 1862, 1939, 2035, 2151, 2239, 2339, 2460, 2563, 2636, 2725, 2849, 2948, 3085, 3159, 3218, 3312, 3377, 3458,
-    3514, 3566, 3632, 3703, 3751, 3897, 4015, 4121, 4176, 4319, 4418, 4551, 4657, 4766, 4880, 4969, 5080, 5148, 5245,
-    5326, 5417, 5486, 5542, 5658, 5726, 5844, 5947, 6058, 6150, 6266, 6377, 6455, 6499, 6555, 6626, 6712, 6794, 6929,
-    7052, 7153, 7238, 7339, 7412, 7457, 7538, 7623, 7710, 7824, 7895, 7962, 8058, 8139, 8251, 8344, 8464, 8555, 8609,
-    8695, 8810, 8871, 8994, 9137, 9246, 9369, 9499, 9564, 9615, 9677, 9770, 9878, 9997, 10061, 10116, 10184, 10249,
-    10330, 10422, 10468, 10531, 10624, 10746, 10822, 10879, 10941, 11041, 11125, 11213, 11324, 11410, 11466, 11526,
-    11593, 11653, 11721, 11818, 11876, 11988, 12084, 12178, 12315, 12405, 12541, 12629, 12681, 12726, 12799, 12883,
-    12934, 12991, 13040, 13124, 13235, 13303, 13378, 13453, 13550, 13609, 13679, 13739, 13841, 13943, 14035, 14119,
-    14202, 14312, 14447, 14543, 14634, 14724, 14773, 14876, 14953, 15022, 15092, 15155, 15230, 15304, 15400, 15473,
-    15586, 15635, 15735, 15851, 15946, 16033, 16115, 16207, 16302, 16342, 16428, 16510, 16633, 16745, 16837, 16939,
-    17007, 17152, 17245, 17351, 17461, 17582, 17660, 17722, 17776, 17875, 17954, 18039, 18097, 18153, 18220, 18337,
-    18414, 18531, 18597, 18655, 18723, 18796, 18847, 18929, 18991, 19083, 19184, 19310, 19454, 19536, 19617, 19697,
-    19769, 19841, 19899, 19981, 20066, 20130, 20201, 20260, 20329, 20431, 20506, 20604, 20699, 20772, 20848, 20904,
-    20979, 21041, 21113, 21200, 21267, 21311, 21403, 21455, 21528, 21589, 21679, 21766, 21811, 21871, 21943, 22011,
-    22069, 22132, 22212, 22282, 22366, 22459, 22509, 22568, 22631, 22712, 22798, 22868, 22933, 23016, 23068, 23139,
-    23206, 23259, 23322, 23399, 23478, 23565, 23622, 23705, 23763, 23839, 23941, 24000, 24066, 24160, 24221, 24310,
-    24368, 24511, 24584, 24692, 24757, 24816, 24882, 24948, 25055, 25123, 25240, 25291, 25343,
+    1751, 1862, 1939, 2035, 2151, 2251, 2372, 2475, 2548, 2637, 2761, 2860, 2997, 3071, 3130, 3224, 3289, 3370, 3426,
+    3478, 3544, 3615, 3663, 3809, 3927, 4033, 4088, 4231, 4330, 4463, 4569, 4678, 4792, 4881, 4992, 5060, 5157, 5238,
+    5329, 5398, 5454, 5570, 5638, 5756, 5859, 5970, 6062, 6178, 6289, 6367, 6411, 6467, 6538, 6624, 6706, 6841, 6964,
+    7065, 7150, 7251, 7324, 7369, 7450, 7535, 7622, 7736, 7807, 7874, 7970, 8051, 8163, 8256, 8376, 8467, 8521, 8607,
+    8722, 8783, 8906, 9049, 9172, 9302, 9441, 9492, 9554, 9647, 9755, 9874, 9938, 9993, 10061, 10126, 10207, 10299,
+    10345, 10408, 10501, 10623, 10699, 10756, 10818, 10918, 11002, 11090, 11201, 11287, 11343, 11403, 11470, 11530,
+    11598, 11695, 11753, 11865, 11961, 12055, 12192, 12328, 12416, 12468, 12513, 12586, 12670, 12721, 12778, 12827,
+    12911, 13022, 13090, 13165, 13240, 13337, 13396, 13466, 13526, 13628, 13730, 13822, 13906, 13989, 14099, 14234,
+    14325, 14415, 14464, 14567, 14644, 14713, 14783, 14846, 14921, 14995, 15091, 15164, 15277, 15326, 15426, 15542,
+    15637, 15724, 15806, 15898, 15993, 16033, 16119, 16201, 16324, 16416, 16518, 16586, 16731, 16837, 16958, 17036,
+    17098, 17152, 17251, 17330, 17415, 17473, 17529, 17596, 17713, 17790, 17907, 17973, 18031, 18099, 18172, 18223,
+    18305, 18367, 18459, 18560, 18686, 18830, 18911, 18991, 19063, 19135, 19193, 19275, 19360, 19424, 19495, 19554,
+    19623, 19725, 19800, 19898, 19993, 20066, 20142, 20198, 20273, 20335, 20407, 20494, 20561, 20605, 20697, 20749,
+    20822, 20883, 20973, 21060, 21105, 21165, 21237, 21305, 21363, 21426, 21506, 21576, 21660, 21753, 21803, 21862,
+    21925, 22006, 22092, 22162, 22227, 22310, 22362, 22433, 22500, 22553, 22616, 22693, 22772, 22859, 22916, 22999,
+    23057, 23133, 23235, 23294, 23360, 23454, 23515, 23604, 23662, 23805, 23878, 23986, 24051, 24110, 24176, 24242,
+    24349, 24417, 24534, 24585, 24637,
 ];
 static NAME_SLOTS: [Slot; 1109] = [
-    Slot::new(10918, 5, 70), Slot::new(8423, 5, 19), Slot::new(18460, 28, 212), Slot::new(16197, 31, 172),
-    Slot::new(23471, 28, 295), Slot::new(21220, 5, 260), Slot::new(5770, 25, 239), Slot::new(11863, 5, 88),
-    Slot::new(19283, 32, 228), Slot::new(6198, 24, 255), Slot::new(128, 7, 8), Slot::new(6039, 22, 249),
-    Slot::new(11234, 5, 75), Slot::new(8795, 19, 24), Slot::new(2307, 14, 100), Slot::new(5707, 23, 236),
-    Slot::new(12793, 5, 113), Slot::new(6375, 18, 263), Slot::new(8453, 33, 19), Slot::new(825, 19, 35),
-    Slot::new(10536, 23, 60), Slot::new(8304, 24, 17), Slot::new(5676, 30, 235), Slot::new(4517, 17, 187),
-    Slot::new(22646, 34, 282), Slot::new(12398, 13, 106), Slot::new(12141, 18, 97), Slot::new(2805, 13, 120),
-    Slot::new(8365, 5, 18), Slot::new(13666, 46, 124), Slot::new(16903, 5, 183), Slot::new(10594, 39, 61),
-    Slot::new(14040, 5, 130), Slot::new(17789, 29, 202), Slot::new(16452, 13, 177), Slot::new(14432, 5, 141),
-    Slot::new(9917, 5, 44), Slot::new(14192, 27, 134), Slot::new(13838, 5, 127), Slot::new(2422, 25, 107),
-    Slot::new(11987, 5, 94), Slot::new(9420, 18, 35), Slot::new(5866, 23, 243), Slot::new(1277, 27, 57),
-    Slot::new(7283, 19, 297), Slot::new(13066, 5, 117), Slot::new(15466, 29, 158), Slot::new(13631, 5, 124),
-    Slot::new(6323, 25, 261), Slot::new(11728, 13, 84), Slot::new(18109, 5, 207), Slot::new(22, 14, 1),
-    Slot::new(37, 20, 2), Slot::new(22022, 27, 273), Slot::new(9994, 5, 47), Slot::new(1542, 16, 69),
-    Slot::new(5397, 35, 225), Slot::new(12412, 22, 106), Slot::new(12217, 33, 98), Slot::new(16025, 31, 170),
-    Slot::new(10515, 5, 60), Slot::new(18673, 5, 216), Slot::new(15353, 5, 157), Slot::new(17476, 31, 194),
-    Slot::new(19215, 38, 227), Slot::new(136, 14, 9), Slot::new(20224, 5, 244), Slot::new(21375, 33, 262),
-    Slot::new(19445, 5, 231), Slot::new(6686, 28, 275), Slot::new(16133, 35, 171), Slot::new(9186, 5, 31),
-    Slot::new(12578, 5, 109), Slot::new(14724, 21, 146), Slot::new(15620, 37, 161), Slot::new(2175, 18, 94),
-    Slot::new(21979, 36, 272), Slot::new(7242, 20, 295), Slot::new(9064, 34, 29), Slot::new(17253, 5, 189),
-    Slot::new(7227, 14, 294), Slot::new(23089, 26, 289), Slot::new(7686, 15, 5), Slot::new(7303, 29, 298),
-    Slot::new(20188, 35, 243), Slot::new(7708, 20, 7), Slot::new(15711, 31, 163), Slot::new(12683, 5, 111),
-    Slot::new(22392, 21, 278), Slot::new(16712, 5, 181), Slot::new(2655, 18, 116), Slot::new(16932, 38, 183),
-    Slot::new(15793, 16, 164), Slot::new(7542, 19, 2), Slot::new(628, 12, 28), Slot::new(9827, 23, 42),
-    Slot::new(14099, 5, 133), Slot::new(14289, 22, 137), Slot::new(20156, 31, 243), Slot::new(20323, 22, 245),
-    Slot::new(18263, 5, 209), Slot::new(10339, 5, 57), Slot::new(12294, 5, 103), Slot::new(9105, 34, 30),
-    Slot::new(8069, 38, 13), Slot::new(15549, 13, 160), Slot::new(13212, 47, 118), Slot::new(3804, 14, 160),
-    Slot::new(21954, 24, 272), Slot::new(19692, 5, 235), Slot::new(13473, 30, 122), Slot::new(15496, 5, 159),
-    Slot::new(20711, 5, 251), Slot::new(16909, 22, 183), Slot::new(14969, 5, 152), Slot::new(6182, 15, 254),
-    Slot::new(21099, 32, 257), Slot::new(14105, 25, 133), Slot::new(7794, 13, 9), Slot::new(10689, 27, 64),
-    Slot::new(21841, 18, 270), Slot::new(15936, 5, 169), Slot::new(14619, 35, 144), Slot::new(10939, 23, 70),
-    Slot::new(17174, 25, 187), Slot::new(2157, 17, 93), Slot::new(10345, 24, 57), Slot::new(22167, 5, 275),
-    Slot::new(19590, 5, 234), Slot::new(16446, 5, 177), Slot::new(9140, 45, 30), Slot::new(10178, 5, 53),
-    Slot::new(1618, 28, 72), Slot::new(10717, 5, 65), Slot::new(13395, 29, 121), Slot::new(20582, 21, 249),
-    Slot::new(58, 17, 3), Slot::new(12924, 5, 115), Slot::new(8221, 5, 16), Slot::new(17055, 18, 185),
-    Slot::new(11993, 34, 94), Slot::new(5515, 27, 229), Slot::new(7808, 22, 9), Slot::new(15887, 5, 168),
-    Slot::new(1413, 19, 64), Slot::new(23238, 34, 291), Slot::new(4660, 35, 194), Slot::new(7995, 38, 12),
-    Slot::new(16252, 26, 173), Slot::new(21948, 5, 272), Slot::new(21289, 21, 261), Slot::new(11641, 33, 82),
-    Slot::new(19913, 23, 239), Slot::new(21773, 5, 269), Slot::new(4201, 14, 177), Slot::new(523, 20, 24),
-    Slot::new(20380, 5, 246), Slot::new(1433, 42, 65), Slot::new(12659, 23, 110), Slot::new(13021, 17, 116),
-    Slot::new(10817, 20, 66), Slot::new(937, 21, 40), Slot::new(6604, 28, 272), Slot::new(22050, 32, 273),
-    Slot::new(23273, 5, 292), Slot::new(7030, 25, 286), Slot::new(11064, 25, 72), Slot::new(8108, 5, 14),
-    Slot::new(8429, 23, 19), Slot::new(11922, 5, 91), Slot::new(22526, 37, 281), Slot::new(16597, 5, 180),
-    Slot::new(23405, 5, 294), Slot::new(8663, 28, 22), Slot::new(19907, 5, 239), Slot::new(9439, 27, 35),
-    Slot::new(21525, 5, 265), Slot::new(2722, 39, 118), Slot::new(12704, 24, 111), Slot::new(11537, 5, 81),
-    Slot::new(3358, 15, 143), Slot::new(6349, 25, 262), Slot::new(6967, 33, 284), Slot::new(15909, 26, 168),
-    Slot::new(16419, 26, 176), Slot::new(9630, 16, 39), Slot::new(19133, 15, 226), Slot::new(15093, 5, 154),
-    Slot::new(17763, 5, 202), Slot::new(8884, 43, 26), Slot::new(11934, 5, 93), Slot::new(3663, 25, 155),
-    Slot::new(19254, 5, 228), Slot::new(21283, 5, 261), Slot::new(7639, 5, 4), Slot::new(14220, 5, 135),
-    Slot::new(15543, 5, 160), Slot::new(18744, 24, 217), Slot::new(5840, 25, 242), Slot::new(9242, 5, 33),
-    Slot::new(11696, 25, 83), Slot::new(20801, 26, 252), Slot::new(1476, 21, 66), Slot::new(18579, 33, 214),
-    Slot::new(20916, 5, 254), Slot::new(16169, 5, 172), Slot::new(12606, 31, 109), Slot::new(22887, 36, 285),
-    Slot::new(750, 30, 33), Slot::new(8329, 35, 17), Slot::new(18549, 5, 214), Slot::new(2587, 27, 114),
-    Slot::new(7937, 24, 11), Slot::new(10459, 22, 59), Slot::new(13015, 5, 116), Slot::new(6780, 24, 278),
-    Slot::new(17277, 26, 189), Slot::new(9735, 17, 41), Slot::new(10648, 16, 62), Slot::new(7772, 15, 8),
-    Slot::new(12188, 5, 98), Slot::new(3421, 13, 146), Slot::new(18441, 18, 212), Slot::new(23116, 38, 289),
-    Slot::new(6633, 30, 273), Slot::new(2502, 15, 110), Slot::new(22687, 35, 283), Slot::new(10102, 21, 50),
-    Slot::new(5059, 24, 210), Slot::new(23209, 5, 291), Slot::new(14593, 25, 144), Slot::new(5084, 28, 211),
-    Slot::new(20447, 5, 247), Slot::new(7458, 5, 0), Slot::new(17725, 37, 201), Slot::new(20506, 28, 248),
-    Slot::new(17819, 5, 203), Slot::new(3010, 51, 127), Slot::new(90, 7, 5), Slot::new(18555, 23, 214),
-    Slot::new(13114, 55, 117), Slot::new(4136, 18, 174), Slot::new(4379, 36, 182), Slot::new(11928, 5, 92),
-    Slot::new(23362, 42, 293), Slot::new(10021, 29, 47), Slot::new(22304, 5, 277), Slot::new(16285, 17, 174),
-    Slot::new(20128, 5, 243), Slot::new(12930, 36, 115), Slot::new(17470, 5, 194), Slot::new(16822, 5, 182),
-    Slot::new(12028, 5, 95), Slot::new(12863, 24, 114), Slot::new(20317, 5, 245), Slot::new(12967, 47, 115),
-    Slot::new(19322, 24, 229), Slot::new(19127, 5, 226), Slot::new(11957, 29, 93), Slot::new(8732, 5, 23),
-    Slot::new(9923, 8, 44), Slot::new(14861, 26, 149), Slot::new(10000, 20, 47), Slot::new(18207, 21, 208),
-    Slot::new(8298, 5, 17), Slot::new(22447, 5, 279), Slot::new(16279, 5, 174), Slot::new(9597, 26, 37),
-    Slot::new(3176, 19, 134), Slot::new(17423, 5, 193), Slot::new(9673, 5, 40), Slot::new(8657, 5, 22),
-    Slot::new(13425, 41, 121), Slot::new(9192, 19, 31), Slot::new(15263, 5, 156), Slot::new(8136, 30, 14),
-    Slot::new(21835, 5, 270), Slot::new(17563, 22, 195), Slot::new(20134, 21, 243), Slot::new(11771, 21, 85),
-    Slot::new(14712, 11, 146), Slot::new(14366, 22, 138), Slot::new(22723, 51, 283), Slot::new(1957, 14, 84),
-    Slot::new(11869, 15, 88), Slot::new(17915, 35, 204), Slot::new(18517, 31, 213), Slot::new(21195, 24, 259),
-    Slot::new(5292, 13, 220), Slot::new(15971, 47, 169), Slot::new(5807, 32, 241), Slot::new(13546, 5, 123),
-    Slot::new(23161, 18, 290), Slot::new(18373, 5, 211), Slot::new(10066, 17, 48), Slot::new(10090, 11, 50),
-    Slot::new(11885, 24, 88), Slot::new(7093, 30, 289), Slot::new(14087, 5, 131), Slot::new(15942, 28, 169),
-    Slot::new(5306, 18, 221), Slot::new(23506, 16, 296), Slot::new(22459, 24, 280), Slot::new(18310, 5, 210),
-    Slot::new(17592, 17, 199), Slot::new(12689, 14, 111), Slot::new(17951, 5, 205), Slot::new(8173, 18, 15),
-    Slot::new(12584, 21, 109), Slot::new(22235, 5, 276), Slot::new(4575, 19, 190), Slot::new(15837, 5, 167),
-    Slot::new(6805, 19, 279), Slot::new(11007, 50, 71), Slot::new(14409, 22, 140), Slot::new(15658, 5, 162),
-    Slot::new(8815, 28, 24), Slot::new(21459, 5, 264), Slot::new(17200, 5, 188), Slot::new(18489, 5, 213),
-    Slot::new(9212, 29, 31), Slot::new(17769, 19, 202), Slot::new(20500, 5, 248), Slot::new(15359, 31, 157),
-    Slot::new(7416, 41, 302), Slot::new(15743, 43, 163), Slot::new(22267, 36, 276), Slot::new(20080, 5, 242),
-    Slot::new(14249, 33, 135), Slot::new(10412, 15, 58), Slot::new(3787, 16, 159), Slot::new(8040, 28, 13),
-    Slot::new(3402, 18, 145), Slot::new(23696, 5, 301), Slot::new(19174, 5, 227), Slot::new(4853, 27, 203),
-    Slot::new(10266, 30, 56), Slot::new(312, 19, 16), Slot::new(23603, 5, 298), Slot::new(601, 26, 27),
-    Slot::new(22854, 5, 285), Slot::new(16330, 5, 175), Slot::new(14167, 5, 134), Slot::new(13957, 16, 128),
-    Slot::new(23773, 5, 302), Slot::new(22089, 19, 274), Slot::new(11793, 30, 85), Slot::new(4929, 48, 206),
-    Slot::new(20937, 23, 254), Slot::new(1347, 15, 60), Slot::new(106, 21, 7), Slot::new(9316, 5, 34),
-    Slot::new(332, 27, 17), Slot::new(20535, 40, 248), Slot::new(16603, 47, 180), Slot::new(22775, 5, 284),
-    Slot::new(12513, 26, 108), Slot::new(5244, 21, 218), Slot::new(19868, 14, 238), Slot::new(22930, 21, 286),
-    Slot::new(21046, 25, 256), Slot::new(1647, 18, 73), Slot::new(3549, 37, 152), Slot::new(14935, 11, 151),
-    Slot::new(11910, 5, 89), Slot::new(16540, 5, 179), Slot::new(17886, 5, 204), Slot::new(23551, 5, 297),
-    Slot::new(9543, 5, 37), Slot::new(20086, 41, 242), Slot::new(17690, 34, 201), Slot::new(19971, 5, 240),
-    Slot::new(14679, 26, 145), Slot::new(7658, 21, 4), Slot::new(21029, 16, 256), Slot::new(9362, 51, 34),
-    Slot::new(5605, 23, 233), Slot::new(15200, 5, 155), Slot::new(10260, 5, 56), Slot::new(20635, 5, 250),
-    Slot::new(12090, 5, 96), Slot::new(18285, 24, 209), Slot::new(14046, 15, 130), Slot::new(9039, 24, 29),
-    Slot::new(23609, 5, 299), Slot::new(15269, 34, 156), Slot::new(3477, 28, 149), Slot::new(14542, 5, 143),
-    Slot::new(21644, 27, 267), Slot::new(12799, 23, 113), Slot::new(21638, 5, 267), Slot::new(12194, 22, 98),
-    Slot::new(19316, 5, 229), Slot::new(9624, 5, 39), Slot::new(3866, 35, 163), Slot::new(13844, 46, 127),
-    Slot::new(14548, 14, 143), Slot::new(9549, 18, 37), Slot::new(3341, 16, 142), Slot::new(21311, 33, 261),
-    Slot::new(18619, 21, 215), Slot::new(10760, 50, 65), Slot::new(17049, 5, 185), Slot::new(3459, 17, 148),
-    Slot::new(11058, 5, 72), Slot::new(11184, 19, 74), Slot::new(10248, 5, 54), Slot::new(17074, 29, 185),
-    Slot::new(13799, 14, 126), Slot::new(18495, 21, 213), Slot::new(7536, 5, 2), Slot::new(16764, 57, 181),
-    Slot::new(1851, 25, 80), Slot::new(21889, 5, 271), Slot::new(17104, 5, 186), Slot::new(16336, 23, 175),
-    Slot::new(17508, 34, 194), Slot::new(12271, 22, 100), Slot::new(14019, 20, 129), Slot::new(17110, 15, 186),
-    Slot::new(17445, 24, 193), Slot::new(4216, 36, 178), Slot::new(11292, 5, 77), Slot::new(17957, 17, 205),
-    Slot::new(5986, 19, 247), Slot::new(12318, 26, 103), Slot::new(18940, 26, 221), Slot::new(11178, 5, 74),
-    Slot::new(16489, 5, 178), Slot::new(21860, 28, 270), Slot::new(14438, 19, 141), Slot::new(6394, 26, 264),
-    Slot::new(7368, 13, 300), Slot::new(19987, 18, 240), Slot::new(10428, 24, 58), Slot::new(5932, 25, 245),
-    Slot::new(20006, 5, 241), Slot::new(206, 30, 12), Slot::new(17259, 17, 189), Slot::new(7765, 6, 8),
-    Slot::new(5796, 10, 240), Slot::new(11916, 5, 90), Slot::new(9000, 11, 28), Slot::new(4276, 52, 180),
-    Slot::new(23007, 24, 287), Slot::new(18724, 5, 217), Slot::new(7870, 45, 10), Slot::new(6744, 35, 277),
-    Slot::new(12057, 32, 95), Slot::new(13713, 5, 125), Slot::new(9956, 14, 45), Slot::new(21712, 5, 268),
-    Slot::new(10665, 5, 64), Slot::new(11204, 29, 74), Slot::new(6132, 31, 252), Slot::new(18316, 23, 210),
-    Slot::new(10969, 37, 71), Slot::new(1084, 9, 48), Slot::new(11133, 17, 73), Slot::new(22386, 5, 278),
-    Slot::new(4416, 30, 183), Slot::new(877, 20, 37), Slot::new(17975, 27, 205), Slot::new(22520, 5, 281),
-    Slot::new(13504, 41, 122), Slot::new(18435, 5, 212), Slot::new(3614, 48, 154), Slot::new(2255, 25, 98),
-    Slot::new(20795, 5, 252), Slot::new(15502, 15, 159), Slot::new(17850, 35, 203), Slot::new(15143, 56, 154),
-    Slot::new(22109, 29, 274), Slot::new(16401, 17, 176), Slot::new(19389, 21, 230), Slot::new(3902, 18, 164),
-    Slot::new(8789, 5, 24), Slot::new(16566, 30, 179), Slot::new(13367, 21, 120), Slot::new(6280, 16, 259),
-    Slot::new(12034, 22, 95), Slot::new(17004, 44, 184), Slot::new(4329, 49, 181), Slot::new(1734, 43, 77),
-    Slot::new(13951, 5, 128), Slot::new(19003, 41, 224), Slot::new(3148, 27, 133), Slot::new(13170, 5, 118),
-    Slot::new(7837, 32, 10), Slot::new(21249, 33, 260), Slot::new(19766, 5, 236), Slot::new(21490, 34, 264),
-    Slot::new(2819, 33, 121), Slot::new(8522, 40, 20), Slot::new(3111, 12, 131), Slot::new(5227, 16, 217),
-    Slot::new(12111, 23, 96), Slot::new(8994, 5, 28), Slot::new(6476, 31, 267), Slot::new(3081, 12, 129),
-    Slot::new(15680, 24, 162), Slot::new(501, 21, 23), Slot::new(12257, 13, 100), Slot::new(3319, 21, 141),
-    Slot::new(7759, 5, 8), Slot::new(3062, 18, 128), Slot::new(1182, 43, 54), Slot::new(22992, 14, 287),
-    Slot::new(12160, 27, 97), Slot::new(3304, 14, 140), Slot::new(5134, 23, 213), Slot::new(18149, 51, 207),
-    Slot::new(20868, 5, 253), Slot::new(1226, 16, 55), Slot::new(13750, 42, 125), Slot::new(8192, 28, 15),
-    Slot::new(23411, 12, 294), Slot::new(18967, 5, 224), Slot::new(19558, 31, 233), Slot::new(12735, 23, 112),
-    Slot::new(11722, 5, 84), Slot::new(23690, 5, 300), Slot::new(15860, 26, 167), Slot::new(11675, 5, 83),
-    Slot::new(7613, 25, 3), Slot::new(21409, 5, 263), Slot::new(15592, 27, 161), Slot::new(17543, 5, 195),
-    Slot::new(14807, 5, 148), Slot::new(14855, 5, 149), Slot::new(23557, 17, 297), Slot::new(14007, 11, 129),
-    Slot::new(23779, 35, 302), Slot::new(16977, 26, 184), Slot::new(18730, 13, 217), Slot::new(20717, 32, 251),
-    Slot::new(15893, 15, 168), Slot::new(15563, 22, 160), Slot::new(11842, 20, 87), Slot::new(10184, 26, 53),
-    Slot::new(4065, 27, 171), Slot::new(21179, 15, 259), Slot::new(16019, 5, 170), Slot::new(1104, 13, 50),
-    Slot::new(21593, 44, 266), Slot::new(12392, 5, 106), Slot::new(1688, 22, 75), Slot::new(383, 25, 19),
-    Slot::new(3124, 23, 132), Slot::new(16395, 5, 176), Slot::new(6715, 28, 276), Slot::new(11607, 5, 82),
-    Slot::new(16466, 22, 177), Slot::new(9679, 19, 40), Slot::new(11573, 33, 81), Slot::new(18201, 5, 208),
-    Slot::new(11151, 26, 73), Slot::new(15787, 5, 164), Slot::new(21587, 5, 266), Slot::new(21351, 23, 262),
-    Slot::new(16235, 16, 173), Slot::new(21072, 5, 257), Slot::new(565, 35, 26), Slot::new(13176, 35, 118),
-    Slot::new(22564, 50, 281), Slot::new(919, 17, 39), Slot::new(21465, 24, 264), Slot::new(23424, 22, 294),
-    Slot::new(17357, 5, 192), Slot::new(21415, 16, 263), Slot::new(4881, 27, 204), Slot::new(23215, 22, 291),
-    Slot::new(4182, 18, 176), Slot::new(6241, 24, 257), Slot::new(12638, 5, 110), Slot::new(16360, 34, 175),
-    Slot::new(7597, 15, 3), Slot::new(13039, 26, 116), Slot::new(18813, 5, 219), Slot::new(4155, 26, 175),
-    Slot::new(13793, 5, 126), Slot::new(23500, 5, 296), Slot::new(3535, 13, 151), Slot::new(5363, 33, 224),
-    Slot::new(21023, 5, 256), Slot::new(21718, 21, 268), Slot::new(10211, 36, 53), Slot::new(13260, 5, 119),
-    Slot::new(14929, 5, 151), Slot::new(23702, 28, 301), Slot::new(10084, 5, 50), Slot::new(15446, 19, 158),
-    Slot::new(21895, 20, 271), Slot::new(22173, 24, 275), Slot::new(2219, 15, 96), Slot::new(7702, 5, 7),
-    Slot::new(9812, 14, 42), Slot::new(3196, 25, 135), Slot::new(14706, 5, 146), Slot::new(5158, 25, 214),
-    Slot::new(19180, 34, 227), Slot::new(3689, 40, 156), Slot::new(10838, 33, 66), Slot::new(21916, 31, 271),
-    Slot::new(360, 22, 18), Slot::new(12435, 5, 107), Slot::new(18679, 17, 216), Slot::new(2561, 25, 113),
-    Slot::new(22310, 31, 277), Slot::new(12507, 5, 108), Slot::new(1062, 21, 47), Slot::new(18003, 5, 206),
-    Slot::new(13974, 26, 128), Slot::new(6062, 32, 250), Slot::new(22615, 5, 282), Slot::new(12441, 23, 107),
-    Slot::new(11261, 30, 75), Slot::new(23447, 5, 295), Slot::new(21132, 5, 258), Slot::new(9277, 38, 33),
-    Slot::new(4117, 18, 173), Slot::new(18406, 28, 211), Slot::new(2674, 47, 117), Slot::new(1032, 14, 45),
-    Slot::new(13552, 31, 123), Slot::new(20576, 5, 249), Slot::new(20874, 15, 253), Slot::new(20990, 32, 255),
-    Slot::new(9033, 5, 29), Slot::new(7263, 19, 296), Slot::new(13584, 46, 123), Slot::new(11765, 5, 85),
-    Slot::new(10811, 5, 66), Slot::new(23523, 27, 296), Slot::new(13349, 5, 120), Slot::new(11465, 5, 80),
-    Slot::new(11830, 11, 87), Slot::new(20472, 27, 247), Slot::new(17304, 5, 190), Slot::new(14389, 5, 140),
-    Slot::new(17206, 17, 188), Slot::new(5490, 24, 228), Slot::new(11495, 41, 80), Slot::new(7680, 5, 5),
-    Slot::new(14655, 5, 145), Slot::new(19977, 9, 240), Slot::new(10878, 14, 69), Slot::new(7145, 26, 291),
-    Slot::new(20961, 5, 255), Slot::new(2762, 42, 119), Slot::new(20828, 39, 252), Slot::new(18379, 26, 211),
-    Slot::new(5266, 25, 219), Slot::new(2145, 11, 92), Slot::new(16651, 60, 180), Slot::new(5016, 25, 208),
-    Slot::new(18613, 5, 215), Slot::new(11240, 20, 75), Slot::new(18641, 31, 215), Slot::new(14131, 35, 133),
-    Slot::new(22812, 41, 284), Slot::new(11090, 36, 72), Slot::new(979, 15, 42), Slot::new(15035, 22, 153),
-    Slot::new(11396, 25, 79), Slot::new(995, 26, 43), Slot::new(9699, 29, 40), Slot::new(4447, 30, 184),
-    Slot::new(5569, 13, 231), Slot::new(10254, 5, 55), Slot::new(9099, 5, 30), Slot::new(21553, 33, 265),
-    Slot::new(8759, 29, 23), Slot::new(4909, 19, 205), Slot::new(22414, 32, 278), Slot::new(15705, 5, 163),
-    Slot::new(10149, 28, 52), Slot::new(20012, 26, 241), Slot::new(8392, 30, 18), Slot::new(16495, 44, 178),
-    Slot::new(14829, 25, 148), Slot::new(23155, 5, 290), Slot::new(17126, 24, 186), Slot::new(21801, 33, 269),
-    Slot::new(18340, 32, 210), Slot::new(17645, 14, 200), Slot::new(18922, 17, 221), Slot::new(1153, 28, 53),
-    Slot::new(5042, 16, 209), Slot::new(1363, 31, 61), Slot::new(23453, 17, 295), Slot::new(14813, 15, 148),
-    Slot::new(7172, 19, 292), Slot::new(3274, 14, 138), Slot::new(16546, 19, 179), Slot::new(11681, 14, 83),
-    Slot::new(1877, 31, 81), Slot::new(237, 30, 13), Slot::new(5583, 21, 232), Slot::new(22083, 5, 274),
-    Slot::new(15843, 16, 167), Slot::new(9781, 24, 41), Slot::new(8563, 5, 21), Slot::new(0, 21, 0),
-    Slot::new(8844, 5, 26), Slot::new(9414, 5, 35), Slot::new(6853, 42, 281), Slot::new(3094, 16, 130),
-    Slot::new(9950, 5, 45), Slot::new(22198, 36, 275), Slot::new(3765, 21, 158), Slot::new(14346, 5, 138),
-    Slot::new(14563, 23, 143), Slot::new(7500, 12, 1), Slot::new(12540, 37, 108), Slot::new(2994, 15, 126),
-    Slot::new(6297, 25, 260), Slot::new(5113, 20, 212), Slot::new(4793, 37, 201), Slot::new(10560, 5, 61),
-    Slot::new(4777, 15, 200), Slot::new(7916, 5, 11), Slot::new(1822, 28, 79), Slot::new(12465, 41, 107),
-    Slot::new(7968, 26, 12), Slot::new(15810, 26, 164), Slot::new(14746, 5, 147), Slot::new(14062, 24, 130),
-    Slot::new(7494, 5, 1), Slot::new(10130, 18, 52), Slot::new(14947, 21, 151), Slot::new(23279, 17, 292),
-    Slot::new(19149, 24, 226), Slot::new(1022, 9, 44), Slot::new(13355, 11, 120), Slot::new(2119, 25, 91),
-    Slot::new(9503, 39, 36), Slot::new(6421, 25, 265), Slot::new(2407, 14, 106), Slot::new(7562, 28, 2),
-    Slot::new(20890, 25, 253), Slot::new(9932, 17, 44), Slot::new(1666, 21, 74), Slot::new(23032, 5, 288),
-    Slot::new(14517, 24, 142), Slot::new(16971, 5, 184), Slot::new(11613, 27, 82), Slot::new(6923, 43, 283),
-    Slot::new(19383, 5, 230), Slot::new(13467, 5, 122), Slot::new(23325, 5, 293), Slot::new(11390, 5, 79),
-    Slot::new(13637, 28, 124), Slot::new(781, 43, 34), Slot::new(8628, 28, 21), Slot::new(2535, 25, 112),
-    Slot::new(2098, 20, 90), Slot::new(11422, 42, 79), Slot::new(6095, 36, 251), Slot::new(14352, 13, 138),
-    Slot::new(23647, 42, 299), Slot::new(9971, 22, 45), Slot::new(2518, 16, 111), Slot::new(5731, 22, 237),
-    Slot::new(6664, 21, 274), Slot::new(6223, 17, 256), Slot::new(18229, 33, 208), Slot::new(14775, 31, 147),
-    Slot::new(2235, 19, 97), Slot::new(19793, 31, 236), Slot::new(7922, 14, 11), Slot::new(21078, 20, 257),
-    Slot::new(4643, 16, 193), Slot::new(16229, 5, 173), Slot::new(15664, 15, 162), Slot::new(3978, 18, 168),
-    Slot::new(4500, 16, 186), Slot::new(21138, 12, 258), Slot::new(17151, 5, 187), Slot::new(12759, 33, 112),
-    Slot::new(11471, 23, 80), Slot::new(8273, 24, 16), Slot::new(17684, 5, 201), Slot::new(14661, 17, 145),
-    Slot::new(8928, 5, 27), Slot::new(19464, 21, 231), Slot::new(14395, 13, 140), Slot::new(16858, 44, 182),
-    Slot::new(6580, 23, 271), Slot::new(14752, 22, 147), Slot::new(1395, 8, 62), Slot::new(17157, 16, 187),
-    Slot::new(2031, 16, 88), Slot::new(7001, 28, 285), Slot::new(12729, 5, 112), Slot::new(10521, 14, 60),
-    Slot::new(18775, 37, 218), Slot::new(11338, 51, 77), Slot::new(19536, 21, 233), Slot::new(19637, 54, 234),
-    Slot::new(10057, 8, 48), Slot::new(18697, 26, 216), Slot::new(20604, 30, 249), Slot::new(22241, 25, 276),
-    Slot::new(22952, 33, 286), Slot::new(7382, 33, 301), Slot::new(4978, 37, 207), Slot::new(2018, 12, 87),
-    Slot::new(9647, 25, 39), Slot::new(23815, 49, 302), Slot::new(7729, 29, 7), Slot::new(12857, 5, 114),
-    Slot::new(5543, 25, 230), Slot::new(409, 32, 20), Slot::new(7124, 20, 290), Slot::new(12251, 5, 100),
-    Slot::new(19862, 5, 238), Slot::new(19051, 31, 225), Slot::new(10893, 24, 69), Slot::new(23083, 5, 289),
-    Slot::new(14226, 22, 135), Slot::new(3849, 16, 162), Slot::new(4756, 20, 199), Slot::new(21432, 26, 263),
-    Slot::new(16101, 5, 171), Slot::new(469, 31, 22), Slot::new(20670, 40, 250), Slot::new(9248, 28, 33),
-    Slot::new(16718, 45, 181), Slot::new(10723, 36, 65), Slot::new(4696, 14, 195), Slot::new(10051, 5, 48),
-    Slot::new(18269, 15, 209), Slot::new(16303, 26, 174), Slot::new(15099, 43, 154), Slot::new(12888, 35, 114),
-    Slot::new(15229, 33, 155), Slot::new(13891, 59, 127), Slot::new(23038, 16, 288), Slot::new(21672, 39, 267),
-    Slot::new(641, 26, 29), Slot::new(15518, 24, 159), Slot::new(12351, 15, 105), Slot::new(3374, 27, 144),
-    Slot::new(4478, 21, 185), Slot::new(5184, 23, 215), Slot::new(18876, 5, 220), Slot::new(18052, 56, 206),
-    Slot::new(7645, 12, 4), Slot::new(9322, 39, 34), Slot::new(10640, 7, 62), Slot::new(14888, 40, 149),
-    Slot::new(22016, 5, 273), Slot::new(2048, 49, 89), Slot::new(9012, 20, 28), Slot::new(23331, 30, 293),
-    Slot::new(23615, 31, 299), Slot::new(6447, 28, 266), Slot::new(8569, 23, 21), Slot::new(14502, 14, 142),
-    Slot::new(21173, 5, 259), Slot::new(22986, 5, 287), Slot::new(4831, 21, 202), Slot::new(19825, 5, 237),
-    Slot::new(14587, 5, 144), Slot::new(10566, 27, 61), Slot::new(1322, 24, 59), Slot::new(17387, 35, 192),
-    Slot::new(7464, 29, 0), Slot::new(8692, 39, 22), Slot::new(6006, 32, 248), Slot::new(20346, 33, 245),
-    Slot::new(10482, 32, 59), Slot::new(6266, 13, 258), Slot::new(2926, 32, 124), Slot::new(10671, 17, 64),
-    Slot::new(19530, 5, 233), Slot::new(1559, 15, 70), Slot::new(8114, 21, 14), Slot::new(17363, 23, 192),
-    Slot::new(5754, 15, 238), Slot::new(14093, 5, 132), Slot::new(13719, 30, 125), Slot::new(18894, 21, 220),
-    Slot::new(19831, 30, 237), Slot::new(10872, 5, 69), Slot::new(6825, 27, 280), Slot::new(20386, 24, 246),
-    Slot::new(12823, 33, 113), Slot::new(11940, 16, 93), Slot::new(22924, 5, 286), Slot::new(7073, 19, 288),
-    Slot::new(11742, 22, 84), Slot::new(1909, 29, 82), Slot::new(19045, 5, 225), Slot::new(16107, 25, 171),
-    Slot::new(14001, 5, 129), Slot::new(10924, 14, 70), Slot::new(20922, 14, 254), Slot::new(2448, 29, 108),
-    Slot::new(7513, 22, 1), Slot::new(2615, 39, 115), Slot::new(959, 19, 41), Slot::new(10124, 5, 52),
-    Slot::new(4556, 18, 189), Slot::new(8934, 24, 27), Slot::new(2352, 18, 103), Slot::new(2887, 38, 123),
-    Slot::new(1305, 16, 58), Slot::new(9806, 5, 42), Slot::new(2959, 34, 125), Slot::new(18973, 29, 224),
-    Slot::new(22453, 5, 280), Slot::new(21779, 21, 269), Slot::new(17310, 18, 190), Slot::new(12367, 24, 105),
-    Slot::new(15304, 48, 156), Slot::new(14496, 5, 142), Slot::new(8167, 5, 15), Slot::new(20750, 44, 251),
-    Slot::new(20230, 36, 244), Slot::new(7591, 5, 3), Slot::new(5450, 39, 227), Slot::new(1243, 33, 56),
-    Slot::new(3730, 34, 157), Slot::new(6164, 17, 253), Slot::new(10453, 5, 59), Slot::new(17586, 5, 199),
-    Slot::new(11824, 5, 87), Slot::new(1575, 42, 71), Slot::new(6559, 20, 270), Slot::new(12300, 17, 103),
-    Slot::new(7333, 34, 299), Slot::new(442, 26, 21), Slot::new(8850, 33, 26), Slot::new(18916, 5, 221),
-    Slot::new(14458, 37, 141), Slot::new(23180, 28, 290), Slot::new(10634, 5, 62), Slot::new(5890, 41, 244),
-    Slot::new(21226, 22, 260), Slot::new(17639, 5, 200), Slot::new(16057, 43, 170), Slot::new(20411, 35, 246),
-    Slot::new(22621, 24, 282), Slot::new(15391, 48, 157), Slot::new(22781, 30, 284), Slot::new(14173, 18, 134),
-    Slot::new(23731, 41, 301), Slot::new(23575, 27, 297), Slot::new(2194, 24, 95), Slot::new(268, 22, 14),
-    Slot::new(20039, 40, 241), Slot::new(20453, 18, 247), Slot::new(13072, 41, 117), Slot::new(4093, 23, 172),
-    Slot::new(14283, 5, 137), Slot::new(3248, 25, 137), Slot::new(9473, 29, 36), Slot::new(4253, 22, 179),
-    Slot::new(23055, 27, 288), Slot::new(16828, 29, 182), Slot::new(668, 37, 30), Slot::new(3435, 23, 147),
-    Slot::new(21531, 21, 265), Slot::new(4029, 35, 170), Slot::new(20641, 28, 250), Slot::new(8593, 34, 21),
-    Slot::new(17610, 28, 199), Slot::new(19451, 12, 231), Slot::new(76, 13, 4), Slot::new(8245, 27, 16),
-    Slot::new(13306, 42, 119), Slot::new(17224, 28, 188), Slot::new(17549, 13, 195), Slot::new(15586, 5, 161),
-    Slot::new(1939, 17, 83), Slot::new(22342, 43, 277), Slot::new(189, 16, 11), Slot::new(10370, 35, 57),
-    Slot::new(18882, 11, 220), Slot::new(17429, 15, 193), Slot::new(151, 37, 10), Slot::new(19698, 28, 235),
-    Slot::new(15029, 5, 153), Slot::new(9857, 24, 43), Slot::new(19486, 5, 232), Slot::new(8034, 5, 13),
-    Slot::new(12135, 5, 97), Slot::new(17825, 24, 203), Slot::new(11127, 5, 73), Slot::new(16175, 21, 172),
-    Slot::new(13266, 39, 119), Slot::new(19937, 33, 239), Slot::new(18819, 22, 219), Slot::new(3959, 18, 167),
-    Slot::new(22484, 35, 280), Slot::new(11543, 29, 81), Slot::new(12644, 14, 110), Slot::new(2853, 33, 122),
-    Slot::new(8738, 20, 23), Slot::new(5208, 18, 216), Slot::new(7192, 34, 293), Slot::new(4535, 20, 188),
-    Slot::new(6896, 26, 282), Slot::new(3587, 26, 153), Slot::new(19772, 20, 236), Slot::new(23297, 27, 292),
-    Slot::new(13389, 5, 121), Slot::new(21151, 21, 258), Slot::new(18769, 5, 218), Slot::new(14975, 53, 152),
-    Slot::new(8487, 5, 20), Slot::new(706, 21, 31), Slot::new(5629, 46, 234), Slot::new(12345, 5, 105),
-    Slot::new(19596, 40, 234), Slot::new(7962, 5, 12), Slot::new(9753, 27, 41), Slot::new(22139, 27, 274),
-    Slot::new(14312, 33, 137), Slot::new(291, 20, 15), Slot::new(15058, 34, 153), Slot::new(9882, 34, 43),
-    Slot::new(1132, 20, 52), Slot::new(17892, 22, 204), Slot::new(3819, 29, 161), Slot::new(18842, 33, 219),
-    Slot::new(19083, 43, 225), Slot::new(13814, 23, 126), Slot::new(19411, 33, 230), Slot::new(7056, 16, 287),
-    Slot::new(19492, 37, 232), Slot::new(18115, 33, 207), Slot::new(8371, 20, 18), Slot::new(19260, 22, 228),
-    Slot::new(19727, 38, 235), Slot::new(7831, 5, 10), Slot::new(12096, 14, 96), Slot::new(19883, 23, 238),
-    Slot::new(9467, 5, 36), Slot::new(5958, 27, 246), Slot::new(21345, 5, 262), Slot::new(8959, 34, 27),
-    Slot::new(20967, 22, 255), Slot::new(6508, 24, 268), Slot::new(21740, 32, 268), Slot::new(8493, 28, 20),
-    Slot::new(9851, 5, 43), Slot::new(845, 31, 36), Slot::new(3997, 31, 169), Slot::new(4615, 27, 192),
-    Slot::new(20267, 49, 244), Slot::new(22860, 26, 285), Slot::new(2478, 23, 109), Slot::new(22681, 5, 283),
-    Slot::new(15206, 22, 155), Slot::new(9568, 28, 37), Slot::new(17329, 27, 190), Slot::new(10406, 5, 58),
-    Slot::new(5433, 16, 226), Slot::new(2390, 16, 105), Slot::new(10297, 41, 56), Slot::new(6533, 25, 269),
-    Slot::new(15440, 5, 158), Slot::new(17660, 23, 200), Slot::new(7788, 5, 9), Slot::new(8227, 17, 16),
-    Slot::new(1972, 22, 85), Slot::new(11298, 39, 77), Slot::new(9729, 5, 41), Slot::new(19347, 35, 229),
-    Slot::new(18009, 42, 206), Slot::new(10963, 5, 71), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
+    Slot::new(10779, 5, 69), Slot::new(8284, 5, 19), Slot::new(18321, 28, 205), Slot::new(16058, 31, 168),
+    Slot::new(23332, 28, 287), Slot::new(21081, 5, 252), Slot::new(5631, 25, 231), Slot::new(11724, 5, 87),
+    Slot::new(19144, 32, 220), Slot::new(6059, 24, 247), Slot::new(128, 7, 8), Slot::new(5900, 22, 241),
+    Slot::new(11095, 5, 74), Slot::new(8656, 19, 24), Slot::new(2286, 14, 99), Slot::new(5568, 23, 228),
+    Slot::new(12654, 5, 111), Slot::new(6236, 18, 255), Slot::new(8314, 33, 19), Slot::new(804, 19, 34),
+    Slot::new(10397, 23, 59), Slot::new(8165, 24, 17), Slot::new(5537, 30, 227), Slot::new(4447, 17, 183),
+    Slot::new(22507, 34, 274), Slot::new(12259, 13, 104), Slot::new(12002, 18, 96), Slot::new(2769, 13, 118),
+    Slot::new(8226, 5, 18), Slot::new(13527, 46, 122), Slot::new(16764, 5, 179), Slot::new(10455, 39, 60),
+    Slot::new(13901, 5, 128), Slot::new(17650, 29, 195), Slot::new(16313, 13, 173), Slot::new(14293, 5, 138),
+    Slot::new(9778, 5, 43), Slot::new(14053, 27, 132), Slot::new(13699, 5, 125), Slot::new(2386, 25, 105),
+    Slot::new(11848, 5, 93), Slot::new(9281, 18, 34), Slot::new(5727, 23, 235), Slot::new(1256, 27, 56),
+    Slot::new(7144, 19, 289), Slot::new(12927, 5, 115), Slot::new(15327, 29, 155), Slot::new(13492, 5, 122),
+    Slot::new(6184, 25, 253), Slot::new(11589, 13, 83), Slot::new(17970, 5, 200), Slot::new(22, 14, 1),
+    Slot::new(37, 20, 2), Slot::new(21883, 27, 265), Slot::new(9855, 5, 46), Slot::new(1521, 16, 68),
+    Slot::new(5258, 35, 217), Slot::new(12273, 22, 104), Slot::new(12078, 33, 97), Slot::new(15886, 31, 166),
+    Slot::new(10376, 5, 59), Slot::new(18534, 5, 209), Slot::new(15214, 5, 154), Slot::new(17337, 31, 189),
+    Slot::new(19076, 38, 219), Slot::new(136, 14, 9), Slot::new(20085, 5, 236), Slot::new(21236, 33, 254),
+    Slot::new(19306, 5, 223), Slot::new(6547, 28, 267), Slot::new(15994, 35, 167), Slot::new(9047, 5, 30),
+    Slot::new(12439, 5, 107), Slot::new(14585, 21, 143), Slot::new(15481, 37, 158), Slot::new(2154, 18, 93),
+    Slot::new(21840, 36, 264), Slot::new(7103, 20, 287), Slot::new(8925, 34, 28), Slot::new(17114, 5, 185),
+    Slot::new(7088, 14, 286), Slot::new(22950, 26, 281), Slot::new(7547, 15, 5), Slot::new(7164, 29, 290),
+    Slot::new(20049, 35, 235), Slot::new(7569, 20, 7), Slot::new(15572, 31, 160), Slot::new(12544, 5, 109),
+    Slot::new(22253, 21, 270), Slot::new(16573, 5, 177), Slot::new(2619, 18, 114), Slot::new(16793, 38, 179),
+    Slot::new(15654, 16, 161), Slot::new(7403, 19, 2), Slot::new(607, 12, 27), Slot::new(9688, 23, 41),
+    Slot::new(13960, 5, 131), Slot::new(14150, 22, 135), Slot::new(20017, 31, 235), Slot::new(20184, 22, 237),
+    Slot::new(18124, 5, 202), Slot::new(10200, 5, 56), Slot::new(12155, 5, 101), Slot::new(8966, 34, 29),
+    Slot::new(7930, 38, 13), Slot::new(15410, 13, 157), Slot::new(13073, 47, 116), Slot::new(3753, 14, 157),
+    Slot::new(21815, 24, 264), Slot::new(19553, 5, 227), Slot::new(13334, 30, 120), Slot::new(15357, 5, 156),
+    Slot::new(20572, 5, 243), Slot::new(16770, 22, 179), Slot::new(14830, 5, 149), Slot::new(6043, 15, 246),
+    Slot::new(20960, 32, 249), Slot::new(13966, 25, 131), Slot::new(7655, 13, 9), Slot::new(10550, 27, 63),
+    Slot::new(21702, 18, 262), Slot::new(15797, 5, 165), Slot::new(14480, 35, 141), Slot::new(10800, 23, 69),
+    Slot::new(17035, 25, 183), Slot::new(2136, 17, 92), Slot::new(10206, 24, 56), Slot::new(22028, 5, 267),
+    Slot::new(19451, 5, 226), Slot::new(16307, 5, 173), Slot::new(9001, 45, 29), Slot::new(10039, 5, 52),
+    Slot::new(1597, 28, 71), Slot::new(10578, 5, 64), Slot::new(13256, 29, 119), Slot::new(20443, 21, 241),
+    Slot::new(58, 17, 3), Slot::new(12785, 5, 113), Slot::new(8082, 5, 16), Slot::new(16916, 18, 181),
+    Slot::new(11854, 34, 93), Slot::new(5376, 27, 221), Slot::new(7669, 22, 9), Slot::new(15748, 5, 164),
+    Slot::new(1392, 19, 63), Slot::new(23099, 34, 283), Slot::new(4570, 35, 189), Slot::new(7856, 38, 12),
+    Slot::new(16113, 26, 169), Slot::new(21809, 5, 264), Slot::new(21150, 21, 253), Slot::new(11502, 33, 81),
+    Slot::new(19774, 23, 231), Slot::new(21634, 5, 261), Slot::new(4131, 14, 173), Slot::new(523, 20, 24),
+    Slot::new(20241, 5, 238), Slot::new(1412, 42, 64), Slot::new(12520, 23, 108), Slot::new(12882, 17, 114),
+    Slot::new(10678, 20, 65), Slot::new(916, 21, 39), Slot::new(6465, 28, 264), Slot::new(21911, 32, 265),
+    Slot::new(23134, 5, 284), Slot::new(6891, 25, 278), Slot::new(10925, 25, 71), Slot::new(7969, 5, 14),
+    Slot::new(8290, 23, 19), Slot::new(11783, 5, 90), Slot::new(22387, 37, 273), Slot::new(16458, 5, 176),
+    Slot::new(23266, 5, 286), Slot::new(8524, 28, 22), Slot::new(19768, 5, 231), Slot::new(9300, 27, 34),
+    Slot::new(21386, 5, 257), Slot::new(2686, 39, 116), Slot::new(12565, 24, 109), Slot::new(11398, 5, 80),
+    Slot::new(3307, 15, 140), Slot::new(6210, 25, 254), Slot::new(6828, 33, 276), Slot::new(15770, 26, 164),
+    Slot::new(16280, 26, 172), Slot::new(9491, 16, 38), Slot::new(18994, 15, 218), Slot::new(14954, 5, 151),
+    Slot::new(17624, 5, 195), Slot::new(8745, 43, 25), Slot::new(11795, 5, 92), Slot::new(3612, 25, 152),
+    Slot::new(19115, 5, 220), Slot::new(21144, 5, 253), Slot::new(7500, 5, 4), Slot::new(14081, 5, 133),
+    Slot::new(15404, 5, 157), Slot::new(18605, 24, 210), Slot::new(5701, 25, 234), Slot::new(9103, 5, 32),
+    Slot::new(11557, 25, 82), Slot::new(20662, 26, 244), Slot::new(1455, 21, 65), Slot::new(18440, 33, 207),
+    Slot::new(20777, 5, 246), Slot::new(16030, 5, 168), Slot::new(12467, 31, 107), Slot::new(22748, 36, 277),
+    Slot::new(729, 30, 32), Slot::new(8190, 35, 17), Slot::new(18410, 5, 207), Slot::new(2551, 27, 112),
+    Slot::new(7798, 24, 11), Slot::new(10320, 22, 58), Slot::new(12876, 5, 114), Slot::new(6641, 24, 270),
+    Slot::new(17138, 26, 185), Slot::new(9596, 17, 40), Slot::new(10509, 16, 61), Slot::new(7633, 15, 8),
+    Slot::new(12049, 5, 97), Slot::new(3370, 13, 143), Slot::new(18302, 18, 205), Slot::new(22977, 38, 281),
+    Slot::new(6494, 30, 265), Slot::new(2466, 15, 108), Slot::new(22548, 35, 275), Slot::new(9963, 21, 49),
+    Slot::new(4939, 24, 203), Slot::new(23070, 5, 283), Slot::new(14454, 25, 141), Slot::new(4964, 28, 204),
+    Slot::new(20308, 5, 239), Slot::new(7319, 5, 0), Slot::new(17586, 37, 194), Slot::new(20367, 28, 240),
+    Slot::new(17680, 5, 196), Slot::new(2974, 51, 125), Slot::new(90, 7, 5), Slot::new(18416, 23, 207),
+    Slot::new(12975, 55, 115), Slot::new(4066, 18, 170), Slot::new(4309, 36, 178), Slot::new(11789, 5, 91),
+    Slot::new(23223, 42, 285), Slot::new(9882, 29, 46), Slot::new(22165, 5, 269), Slot::new(16146, 17, 170),
+    Slot::new(19989, 5, 235), Slot::new(12791, 36, 113), Slot::new(17331, 5, 189), Slot::new(16683, 5, 178),
+    Slot::new(11889, 5, 94), Slot::new(12724, 24, 112), Slot::new(20178, 5, 237), Slot::new(12828, 47, 113),
+    Slot::new(19183, 24, 221), Slot::new(18988, 5, 218), Slot::new(11818, 29, 92), Slot::new(8593, 5, 23),
+    Slot::new(9784, 8, 43), Slot::new(14722, 26, 146), Slot::new(9861, 20, 46), Slot::new(18068, 21, 201),
+    Slot::new(8159, 5, 17), Slot::new(22308, 5, 271), Slot::new(16140, 5, 170), Slot::new(9458, 26, 36),
+    Slot::new(3140, 19, 132), Slot::new(17284, 5, 188), Slot::new(9534, 5, 39), Slot::new(8518, 5, 22),
+    Slot::new(13286, 41, 119), Slot::new(9053, 19, 30), Slot::new(15124, 5, 153), Slot::new(7997, 30, 14),
+    Slot::new(21696, 5, 262), Slot::new(17424, 22, 190), Slot::new(19995, 21, 235), Slot::new(11632, 21, 84),
+    Slot::new(14573, 11, 143), Slot::new(14227, 22, 136), Slot::new(22584, 51, 275), Slot::new(1936, 14, 83),
+    Slot::new(11730, 15, 87), Slot::new(17776, 35, 197), Slot::new(18378, 31, 206), Slot::new(21056, 24, 251),
+    Slot::new(5172, 13, 213), Slot::new(15832, 47, 165), Slot::new(5668, 32, 233), Slot::new(13407, 5, 121),
+    Slot::new(23022, 18, 282), Slot::new(18234, 5, 204), Slot::new(9927, 17, 47), Slot::new(9951, 11, 49),
+    Slot::new(11746, 24, 87), Slot::new(6954, 30, 281), Slot::new(13948, 5, 129), Slot::new(15803, 28, 165),
+    Slot::new(5186, 18, 214), Slot::new(23367, 16, 288), Slot::new(22320, 24, 272), Slot::new(18171, 5, 203),
+    Slot::new(17453, 17, 192), Slot::new(12550, 14, 109), Slot::new(17812, 5, 198), Slot::new(8034, 18, 15),
+    Slot::new(12445, 21, 107), Slot::new(22096, 5, 268), Slot::new(4505, 19, 186), Slot::new(15698, 5, 163),
+    Slot::new(6666, 19, 271), Slot::new(10868, 50, 70), Slot::new(14270, 22, 137), Slot::new(15519, 5, 159),
+    Slot::new(8676, 28, 24), Slot::new(21320, 5, 256), Slot::new(17061, 5, 184), Slot::new(18350, 5, 206),
+    Slot::new(9073, 29, 30), Slot::new(17630, 19, 195), Slot::new(20361, 5, 240), Slot::new(15220, 31, 154),
+    Slot::new(7277, 41, 294), Slot::new(15604, 43, 160), Slot::new(22128, 36, 268), Slot::new(19941, 5, 234),
+    Slot::new(14110, 33, 133), Slot::new(10273, 15, 57), Slot::new(3736, 16, 156), Slot::new(7901, 28, 13),
+    Slot::new(3351, 18, 142), Slot::new(23557, 5, 293), Slot::new(19035, 5, 219), Slot::new(4733, 27, 196),
+    Slot::new(10127, 30, 55), Slot::new(312, 19, 16), Slot::new(23464, 5, 290), Slot::new(580, 26, 26),
+    Slot::new(22715, 5, 277), Slot::new(16191, 5, 171), Slot::new(14028, 5, 132), Slot::new(13818, 16, 126),
+    Slot::new(23634, 5, 294), Slot::new(21950, 19, 266), Slot::new(11654, 30, 84), Slot::new(4809, 48, 199),
+    Slot::new(20798, 23, 246), Slot::new(1326, 15, 59), Slot::new(106, 21, 7), Slot::new(9177, 5, 33),
+    Slot::new(332, 27, 17), Slot::new(20396, 40, 240), Slot::new(16464, 47, 176), Slot::new(22636, 5, 276),
+    Slot::new(12374, 26, 106), Slot::new(5124, 21, 211), Slot::new(19729, 14, 230), Slot::new(22791, 21, 278),
+    Slot::new(20907, 25, 248), Slot::new(1626, 18, 72), Slot::new(3498, 37, 149), Slot::new(14796, 11, 148),
+    Slot::new(11771, 5, 88), Slot::new(16401, 5, 175), Slot::new(17747, 5, 197), Slot::new(23412, 5, 289),
+    Slot::new(9404, 5, 36), Slot::new(19947, 41, 234), Slot::new(17551, 34, 194), Slot::new(19832, 5, 232),
+    Slot::new(14540, 26, 142), Slot::new(7519, 21, 4), Slot::new(20890, 16, 248), Slot::new(9223, 51, 33),
+    Slot::new(5466, 23, 225), Slot::new(15061, 5, 152), Slot::new(10121, 5, 55), Slot::new(20496, 5, 242),
+    Slot::new(11951, 5, 95), Slot::new(18146, 24, 202), Slot::new(13907, 15, 128), Slot::new(8900, 24, 28),
+    Slot::new(23470, 5, 291), Slot::new(15130, 34, 153), Slot::new(3426, 28, 146), Slot::new(14403, 5, 140),
+    Slot::new(21505, 27, 259), Slot::new(12660, 23, 111), Slot::new(21499, 5, 259), Slot::new(12055, 22, 97),
+    Slot::new(19177, 5, 221), Slot::new(9485, 5, 38), Slot::new(3815, 35, 160), Slot::new(13705, 46, 125),
+    Slot::new(14409, 14, 140), Slot::new(9410, 18, 36), Slot::new(3290, 16, 139), Slot::new(21172, 33, 253),
+    Slot::new(18480, 21, 208), Slot::new(10621, 50, 64), Slot::new(16910, 5, 181), Slot::new(3408, 17, 145),
+    Slot::new(10919, 5, 71), Slot::new(11045, 19, 73), Slot::new(10109, 5, 53), Slot::new(16935, 29, 181),
+    Slot::new(13660, 14, 124), Slot::new(18356, 21, 206), Slot::new(7397, 5, 2), Slot::new(16625, 57, 177),
+    Slot::new(1830, 25, 79), Slot::new(21750, 5, 263), Slot::new(16965, 5, 182), Slot::new(16197, 23, 171),
+    Slot::new(17369, 34, 189), Slot::new(12132, 22, 99), Slot::new(13880, 20, 127), Slot::new(16971, 15, 182),
+    Slot::new(17306, 24, 188), Slot::new(4146, 36, 174), Slot::new(11153, 5, 76), Slot::new(17818, 17, 198),
+    Slot::new(5847, 19, 239), Slot::new(12179, 26, 101), Slot::new(18801, 26, 214), Slot::new(11039, 5, 73),
+    Slot::new(16350, 5, 174), Slot::new(21721, 28, 262), Slot::new(14299, 19, 138), Slot::new(6255, 26, 256),
+    Slot::new(7229, 13, 292), Slot::new(19848, 18, 232), Slot::new(10289, 24, 57), Slot::new(5793, 25, 237),
+    Slot::new(19867, 5, 233), Slot::new(206, 30, 12), Slot::new(17120, 17, 185), Slot::new(7626, 6, 8),
+    Slot::new(5657, 10, 232), Slot::new(11777, 5, 89), Slot::new(8861, 11, 27), Slot::new(4206, 52, 176),
+    Slot::new(22868, 24, 279), Slot::new(18585, 5, 210), Slot::new(7731, 45, 10), Slot::new(6605, 35, 269),
+    Slot::new(11918, 32, 94), Slot::new(13574, 5, 123), Slot::new(9817, 14, 44), Slot::new(21573, 5, 260),
+    Slot::new(10526, 5, 63), Slot::new(11065, 29, 73), Slot::new(5993, 31, 244), Slot::new(18177, 23, 203),
+    Slot::new(10830, 37, 70), Slot::new(1063, 9, 47), Slot::new(10994, 17, 72), Slot::new(22247, 5, 270),
+    Slot::new(4346, 30, 179), Slot::new(856, 20, 36), Slot::new(17836, 27, 198), Slot::new(22381, 5, 273),
+    Slot::new(13365, 41, 120), Slot::new(18296, 5, 205), Slot::new(3563, 48, 151), Slot::new(2234, 25, 97),
+    Slot::new(20656, 5, 244), Slot::new(15363, 15, 156), Slot::new(17711, 35, 196), Slot::new(15004, 56, 151),
+    Slot::new(21970, 29, 266), Slot::new(16262, 17, 172), Slot::new(19250, 21, 222), Slot::new(3851, 18, 161),
+    Slot::new(8650, 5, 24), Slot::new(16427, 30, 175), Slot::new(13228, 21, 118), Slot::new(6141, 16, 251),
+    Slot::new(11895, 22, 94), Slot::new(16865, 44, 180), Slot::new(4259, 49, 177), Slot::new(1713, 43, 76),
+    Slot::new(13812, 5, 126), Slot::new(18864, 41, 216), Slot::new(3112, 27, 131), Slot::new(13031, 5, 116),
+    Slot::new(7698, 32, 10), Slot::new(21110, 33, 252), Slot::new(19627, 5, 228), Slot::new(21351, 34, 256),
+    Slot::new(2783, 33, 119), Slot::new(8383, 40, 20), Slot::new(3075, 12, 129), Slot::new(5107, 16, 210),
+    Slot::new(11972, 23, 95), Slot::new(8855, 5, 27), Slot::new(6337, 31, 259), Slot::new(3045, 12, 127),
+    Slot::new(15541, 24, 159), Slot::new(501, 21, 23), Slot::new(12118, 13, 99), Slot::new(3268, 21, 138),
+    Slot::new(7620, 5, 8), Slot::new(3026, 18, 126), Slot::new(1161, 43, 53), Slot::new(22853, 14, 279),
+    Slot::new(12021, 27, 96), Slot::new(3253, 14, 137), Slot::new(5014, 23, 206), Slot::new(18010, 51, 200),
+    Slot::new(20729, 5, 245), Slot::new(1205, 16, 54), Slot::new(13611, 42, 123), Slot::new(8053, 28, 15),
+    Slot::new(23272, 12, 286), Slot::new(18828, 5, 216), Slot::new(19419, 31, 225), Slot::new(12596, 23, 110),
+    Slot::new(11583, 5, 83), Slot::new(23551, 5, 292), Slot::new(15721, 26, 163), Slot::new(11536, 5, 82),
+    Slot::new(7474, 25, 3), Slot::new(21270, 5, 255), Slot::new(15453, 27, 158), Slot::new(17404, 5, 190),
+    Slot::new(14668, 5, 145), Slot::new(14716, 5, 146), Slot::new(23418, 17, 289), Slot::new(13868, 11, 127),
+    Slot::new(23640, 35, 294), Slot::new(16838, 26, 180), Slot::new(18591, 13, 210), Slot::new(20578, 32, 243),
+    Slot::new(15754, 15, 164), Slot::new(15424, 22, 157), Slot::new(11703, 20, 86), Slot::new(10045, 26, 52),
+    Slot::new(3995, 27, 167), Slot::new(21040, 15, 251), Slot::new(15880, 5, 166), Slot::new(1083, 13, 49),
+    Slot::new(21454, 44, 258), Slot::new(12253, 5, 104), Slot::new(1667, 22, 74), Slot::new(383, 25, 19),
+    Slot::new(3088, 23, 130), Slot::new(16256, 5, 172), Slot::new(6576, 28, 268), Slot::new(11468, 5, 81),
+    Slot::new(16327, 22, 173), Slot::new(9540, 19, 39), Slot::new(11434, 33, 80), Slot::new(18062, 5, 201),
+    Slot::new(11012, 26, 72), Slot::new(15648, 5, 161), Slot::new(21448, 5, 258), Slot::new(21212, 23, 254),
+    Slot::new(16096, 16, 169), Slot::new(20933, 5, 249), Slot::new(544, 35, 25), Slot::new(13037, 35, 116),
+    Slot::new(22425, 50, 273), Slot::new(898, 17, 38), Slot::new(21326, 24, 256), Slot::new(23285, 22, 286),
+    Slot::new(17218, 5, 187), Slot::new(21276, 16, 255), Slot::new(4761, 27, 197), Slot::new(23076, 22, 283),
+    Slot::new(4112, 18, 172), Slot::new(6102, 24, 249), Slot::new(12499, 5, 108), Slot::new(16221, 34, 171),
+    Slot::new(7458, 15, 3), Slot::new(12900, 26, 114), Slot::new(18674, 5, 212), Slot::new(4085, 26, 171),
+    Slot::new(13654, 5, 124), Slot::new(23361, 5, 288), Slot::new(3484, 13, 148), Slot::new(5224, 33, 216),
+    Slot::new(20884, 5, 248), Slot::new(21579, 21, 260), Slot::new(10072, 36, 52), Slot::new(13121, 5, 117),
+    Slot::new(14790, 5, 148), Slot::new(23563, 28, 293), Slot::new(9945, 5, 49), Slot::new(15307, 19, 155),
+    Slot::new(21756, 20, 263), Slot::new(22034, 24, 267), Slot::new(2198, 15, 95), Slot::new(7563, 5, 7),
+    Slot::new(9673, 14, 41), Slot::new(3160, 25, 133), Slot::new(14567, 5, 143), Slot::new(5038, 25, 207),
+    Slot::new(19041, 34, 219), Slot::new(3638, 40, 153), Slot::new(10699, 33, 65), Slot::new(21777, 31, 263),
+    Slot::new(360, 22, 18), Slot::new(12296, 5, 105), Slot::new(18540, 17, 209), Slot::new(2525, 25, 111),
+    Slot::new(22171, 31, 269), Slot::new(12368, 5, 106), Slot::new(1041, 21, 46), Slot::new(17864, 5, 199),
+    Slot::new(13835, 26, 126), Slot::new(5923, 32, 242), Slot::new(22476, 5, 274), Slot::new(12302, 23, 105),
+    Slot::new(11122, 30, 74), Slot::new(23308, 5, 287), Slot::new(20993, 5, 250), Slot::new(9138, 38, 32),
+    Slot::new(4047, 18, 169), Slot::new(18267, 28, 204), Slot::new(2638, 47, 115), Slot::new(1011, 14, 44),
+    Slot::new(13413, 31, 121), Slot::new(20437, 5, 241), Slot::new(20735, 15, 245), Slot::new(20851, 32, 247),
+    Slot::new(8894, 5, 28), Slot::new(7124, 19, 288), Slot::new(13445, 46, 121), Slot::new(11626, 5, 84),
+    Slot::new(10672, 5, 65), Slot::new(23384, 27, 288), Slot::new(13210, 5, 118), Slot::new(11326, 5, 79),
+    Slot::new(11691, 11, 86), Slot::new(20333, 27, 239), Slot::new(17165, 5, 186), Slot::new(14250, 5, 137),
+    Slot::new(17067, 17, 184), Slot::new(5351, 24, 220), Slot::new(11356, 41, 79), Slot::new(7541, 5, 5),
+    Slot::new(14516, 5, 142), Slot::new(19838, 9, 232), Slot::new(10739, 14, 68), Slot::new(7006, 26, 283),
+    Slot::new(20822, 5, 247), Slot::new(2726, 42, 117), Slot::new(20689, 39, 244), Slot::new(18240, 26, 204),
+    Slot::new(5146, 25, 212), Slot::new(2124, 11, 91), Slot::new(16512, 60, 176), Slot::new(4896, 25, 201),
+    Slot::new(18474, 5, 208), Slot::new(11101, 20, 74), Slot::new(18502, 31, 208), Slot::new(13992, 35, 131),
+    Slot::new(22673, 41, 276), Slot::new(10951, 36, 71), Slot::new(958, 15, 41), Slot::new(14896, 22, 150),
+    Slot::new(11257, 25, 78), Slot::new(974, 26, 42), Slot::new(9560, 29, 39), Slot::new(4377, 30, 180),
+    Slot::new(5430, 13, 223), Slot::new(10115, 5, 54), Slot::new(8960, 5, 29), Slot::new(21414, 33, 257),
+    Slot::new(8620, 29, 23), Slot::new(4789, 19, 198), Slot::new(22275, 32, 270), Slot::new(15566, 5, 160),
+    Slot::new(10010, 28, 51), Slot::new(19873, 26, 233), Slot::new(8253, 30, 18), Slot::new(16356, 44, 174),
+    Slot::new(14690, 25, 145), Slot::new(23016, 5, 282), Slot::new(16987, 24, 182), Slot::new(21662, 33, 261),
+    Slot::new(18201, 32, 203), Slot::new(17506, 14, 193), Slot::new(18783, 17, 214), Slot::new(1132, 28, 52),
+    Slot::new(4922, 16, 202), Slot::new(1342, 31, 60), Slot::new(23314, 17, 287), Slot::new(14674, 15, 145),
+    Slot::new(7033, 19, 284), Slot::new(3238, 14, 136), Slot::new(16407, 19, 175), Slot::new(11542, 14, 82),
+    Slot::new(1856, 31, 80), Slot::new(237, 30, 13), Slot::new(5444, 21, 224), Slot::new(21944, 5, 266),
+    Slot::new(15704, 16, 163), Slot::new(9642, 24, 40), Slot::new(8424, 5, 21), Slot::new(0, 21, 0),
+    Slot::new(8705, 5, 25), Slot::new(9275, 5, 34), Slot::new(6714, 42, 273), Slot::new(3058, 16, 128),
+    Slot::new(9811, 5, 44), Slot::new(22059, 36, 267), Slot::new(3714, 21, 155), Slot::new(14207, 5, 136),
+    Slot::new(14424, 23, 140), Slot::new(7361, 12, 1), Slot::new(12401, 37, 106), Slot::new(2958, 15, 124),
+    Slot::new(6158, 25, 252), Slot::new(4993, 20, 205), Slot::new(4673, 37, 194), Slot::new(10421, 5, 60),
+    Slot::new(4657, 15, 193), Slot::new(7777, 5, 11), Slot::new(1801, 28, 78), Slot::new(12326, 41, 105),
+    Slot::new(7829, 26, 12), Slot::new(15671, 26, 161), Slot::new(14607, 5, 144), Slot::new(13923, 24, 128),
+    Slot::new(7355, 5, 1), Slot::new(9991, 18, 51), Slot::new(14808, 21, 148), Slot::new(23140, 17, 284),
+    Slot::new(19010, 24, 218), Slot::new(1001, 9, 43), Slot::new(13216, 11, 118), Slot::new(2098, 25, 90),
+    Slot::new(9364, 39, 35), Slot::new(6282, 25, 257), Slot::new(2371, 14, 104), Slot::new(7423, 28, 2),
+    Slot::new(20751, 25, 245), Slot::new(9793, 17, 43), Slot::new(1645, 21, 73), Slot::new(22893, 5, 280),
+    Slot::new(14378, 24, 139), Slot::new(16832, 5, 180), Slot::new(11474, 27, 81), Slot::new(6784, 43, 275),
+    Slot::new(19244, 5, 222), Slot::new(13328, 5, 120), Slot::new(23186, 5, 285), Slot::new(11251, 5, 78),
+    Slot::new(13498, 28, 122), Slot::new(760, 43, 33), Slot::new(8489, 28, 21), Slot::new(2499, 25, 110),
+    Slot::new(2077, 20, 89), Slot::new(11283, 42, 78), Slot::new(5956, 36, 243), Slot::new(14213, 13, 136),
+    Slot::new(23508, 42, 291), Slot::new(9832, 22, 44), Slot::new(2482, 16, 109), Slot::new(5592, 22, 229),
+    Slot::new(6525, 21, 266), Slot::new(6084, 17, 248), Slot::new(18090, 33, 201), Slot::new(14636, 31, 144),
+    Slot::new(2214, 19, 96), Slot::new(19654, 31, 228), Slot::new(7783, 14, 11), Slot::new(20939, 20, 249),
+    Slot::new(4553, 16, 188), Slot::new(16090, 5, 169), Slot::new(15525, 15, 159), Slot::new(3908, 18, 164),
+    Slot::new(4430, 16, 182), Slot::new(20999, 12, 250), Slot::new(17012, 5, 183), Slot::new(12620, 33, 110),
+    Slot::new(11332, 23, 79), Slot::new(8134, 24, 16), Slot::new(17545, 5, 194), Slot::new(14522, 17, 142),
+    Slot::new(8789, 5, 26), Slot::new(19325, 21, 223), Slot::new(14256, 13, 137), Slot::new(16719, 44, 178),
+    Slot::new(6441, 23, 263), Slot::new(14613, 22, 144), Slot::new(1374, 8, 61), Slot::new(17018, 16, 183),
+    Slot::new(2010, 16, 87), Slot::new(6862, 28, 277), Slot::new(12590, 5, 110), Slot::new(10382, 14, 59),
+    Slot::new(18636, 37, 211), Slot::new(11199, 51, 76), Slot::new(19397, 21, 225), Slot::new(19498, 54, 226),
+    Slot::new(9918, 8, 47), Slot::new(18558, 26, 209), Slot::new(20465, 30, 241), Slot::new(22102, 25, 268),
+    Slot::new(22813, 33, 278), Slot::new(7243, 33, 293), Slot::new(4858, 37, 200), Slot::new(1997, 12, 86),
+    Slot::new(9508, 25, 38), Slot::new(23676, 49, 294), Slot::new(7590, 29, 7), Slot::new(12718, 5, 112),
+    Slot::new(5404, 25, 222), Slot::new(409, 32, 20), Slot::new(6985, 20, 282), Slot::new(12112, 5, 99),
+    Slot::new(19723, 5, 230), Slot::new(18912, 31, 217), Slot::new(10754, 24, 68), Slot::new(22944, 5, 281),
+    Slot::new(14087, 22, 133), Slot::new(3798, 16, 159), Slot::new(4636, 20, 192), Slot::new(21293, 26, 255),
+    Slot::new(15962, 5, 167), Slot::new(469, 31, 22), Slot::new(20531, 40, 242), Slot::new(9109, 28, 32),
+    Slot::new(16579, 45, 177), Slot::new(10584, 36, 64), Slot::new(4606, 14, 190), Slot::new(9912, 5, 47),
+    Slot::new(18130, 15, 202), Slot::new(16164, 26, 170), Slot::new(14960, 43, 151), Slot::new(12749, 35, 112),
+    Slot::new(15090, 33, 152), Slot::new(13752, 59, 125), Slot::new(22899, 16, 280), Slot::new(21533, 39, 259),
+    Slot::new(620, 26, 28), Slot::new(15379, 24, 156), Slot::new(12212, 15, 103), Slot::new(3323, 27, 141),
+    Slot::new(4408, 21, 181), Slot::new(5064, 23, 208), Slot::new(18737, 5, 213), Slot::new(17913, 56, 199),
+    Slot::new(7506, 12, 4), Slot::new(9183, 39, 33), Slot::new(10501, 7, 61), Slot::new(14749, 40, 146),
+    Slot::new(21877, 5, 265), Slot::new(2027, 49, 88), Slot::new(8873, 20, 27), Slot::new(23192, 30, 285),
+    Slot::new(23476, 31, 291), Slot::new(6308, 28, 258), Slot::new(8430, 23, 21), Slot::new(14363, 14, 139),
+    Slot::new(21034, 5, 251), Slot::new(22847, 5, 279), Slot::new(4711, 21, 195), Slot::new(19686, 5, 229),
+    Slot::new(14448, 5, 141), Slot::new(10427, 27, 60), Slot::new(1301, 24, 58), Slot::new(17248, 35, 187),
+    Slot::new(7325, 29, 0), Slot::new(8553, 39, 22), Slot::new(5867, 32, 240), Slot::new(20207, 33, 237),
+    Slot::new(10343, 32, 58), Slot::new(6127, 13, 250), Slot::new(2890, 32, 122), Slot::new(10532, 17, 63),
+    Slot::new(19391, 5, 225), Slot::new(1538, 15, 69), Slot::new(7975, 21, 14), Slot::new(17224, 23, 187),
+    Slot::new(5615, 15, 230), Slot::new(13954, 5, 130), Slot::new(13580, 30, 123), Slot::new(18755, 21, 213),
+    Slot::new(19692, 30, 229), Slot::new(10733, 5, 68), Slot::new(6686, 27, 272), Slot::new(20247, 24, 238),
+    Slot::new(12684, 33, 111), Slot::new(11801, 16, 92), Slot::new(22785, 5, 278), Slot::new(6934, 19, 280),
+    Slot::new(11603, 22, 83), Slot::new(1888, 29, 81), Slot::new(18906, 5, 217), Slot::new(15968, 25, 167),
+    Slot::new(13862, 5, 127), Slot::new(10785, 14, 69), Slot::new(20783, 14, 246), Slot::new(2412, 29, 106),
+    Slot::new(7374, 22, 1), Slot::new(2579, 39, 113), Slot::new(938, 19, 40), Slot::new(9985, 5, 51),
+    Slot::new(4486, 18, 185), Slot::new(8795, 24, 26), Slot::new(2316, 18, 101), Slot::new(2851, 38, 121),
+    Slot::new(1284, 16, 57), Slot::new(9667, 5, 41), Slot::new(2923, 34, 123), Slot::new(18834, 29, 216),
+    Slot::new(22314, 5, 272), Slot::new(21640, 21, 261), Slot::new(17171, 18, 186), Slot::new(12228, 24, 103),
+    Slot::new(15165, 48, 153), Slot::new(14357, 5, 139), Slot::new(8028, 5, 15), Slot::new(20611, 44, 243),
+    Slot::new(20091, 36, 236), Slot::new(7452, 5, 3), Slot::new(5311, 39, 219), Slot::new(1222, 33, 55),
+    Slot::new(3679, 34, 154), Slot::new(6025, 17, 245), Slot::new(10314, 5, 58), Slot::new(17447, 5, 192),
+    Slot::new(11685, 5, 86), Slot::new(1554, 42, 70), Slot::new(6420, 20, 262), Slot::new(12161, 17, 101),
+    Slot::new(7194, 34, 291), Slot::new(442, 26, 21), Slot::new(8711, 33, 25), Slot::new(18777, 5, 214),
+    Slot::new(14319, 37, 138), Slot::new(23041, 28, 282), Slot::new(10495, 5, 61), Slot::new(5751, 41, 236),
+    Slot::new(21087, 22, 252), Slot::new(17500, 5, 193), Slot::new(15918, 43, 166), Slot::new(20272, 35, 238),
+    Slot::new(22482, 24, 274), Slot::new(15252, 48, 154), Slot::new(22642, 30, 276), Slot::new(14034, 18, 132),
+    Slot::new(23592, 41, 293), Slot::new(23436, 27, 289), Slot::new(2173, 24, 94), Slot::new(268, 22, 14),
+    Slot::new(19900, 40, 233), Slot::new(20314, 18, 239), Slot::new(12933, 41, 115), Slot::new(4023, 23, 168),
+    Slot::new(14144, 5, 135), Slot::new(3212, 25, 135), Slot::new(9334, 29, 35), Slot::new(4183, 22, 175),
+    Slot::new(22916, 27, 280), Slot::new(16689, 29, 178), Slot::new(647, 37, 29), Slot::new(3384, 23, 144),
+    Slot::new(21392, 21, 257), Slot::new(3959, 35, 166), Slot::new(20502, 28, 242), Slot::new(8454, 34, 21),
+    Slot::new(17471, 28, 192), Slot::new(19312, 12, 223), Slot::new(76, 13, 4), Slot::new(8106, 27, 16),
+    Slot::new(13167, 42, 117), Slot::new(17085, 28, 184), Slot::new(17410, 13, 190), Slot::new(15447, 5, 158),
+    Slot::new(1918, 17, 82), Slot::new(22203, 43, 269), Slot::new(189, 16, 11), Slot::new(10231, 35, 56),
+    Slot::new(18743, 11, 213), Slot::new(17290, 15, 188), Slot::new(151, 37, 10), Slot::new(19559, 28, 227),
+    Slot::new(14890, 5, 150), Slot::new(9718, 24, 42), Slot::new(19347, 5, 224), Slot::new(7895, 5, 13),
+    Slot::new(11996, 5, 96), Slot::new(17686, 24, 196), Slot::new(10988, 5, 72), Slot::new(16036, 21, 168),
+    Slot::new(13127, 39, 117), Slot::new(19798, 33, 231), Slot::new(18680, 22, 212), Slot::new(3889, 18, 163),
+    Slot::new(22345, 35, 272), Slot::new(11404, 29, 80), Slot::new(12505, 14, 108), Slot::new(2817, 33, 120),
+    Slot::new(8599, 20, 23), Slot::new(5088, 18, 209), Slot::new(7053, 34, 285), Slot::new(4465, 20, 184),
+    Slot::new(6757, 26, 274), Slot::new(3536, 26, 150), Slot::new(19633, 20, 228), Slot::new(23158, 27, 284),
+    Slot::new(13250, 5, 119), Slot::new(21012, 21, 250), Slot::new(18630, 5, 211), Slot::new(14836, 53, 149),
+    Slot::new(8348, 5, 20), Slot::new(685, 21, 30), Slot::new(5490, 46, 226), Slot::new(12206, 5, 103),
+    Slot::new(19457, 40, 226), Slot::new(7823, 5, 12), Slot::new(9614, 27, 40), Slot::new(22000, 27, 266),
+    Slot::new(14173, 33, 135), Slot::new(291, 20, 15), Slot::new(14919, 34, 150), Slot::new(9743, 34, 42),
+    Slot::new(1111, 20, 51), Slot::new(17753, 22, 197), Slot::new(3768, 29, 158), Slot::new(18703, 33, 212),
+    Slot::new(18944, 43, 217), Slot::new(13675, 23, 124), Slot::new(19272, 33, 222), Slot::new(6917, 16, 279),
+    Slot::new(19353, 37, 224), Slot::new(17976, 33, 200), Slot::new(8232, 20, 18), Slot::new(19121, 22, 220),
+    Slot::new(19588, 38, 227), Slot::new(7692, 5, 10), Slot::new(11957, 14, 95), Slot::new(19744, 23, 230),
+    Slot::new(9328, 5, 35), Slot::new(5819, 27, 238), Slot::new(21206, 5, 254), Slot::new(8820, 34, 26),
+    Slot::new(20828, 22, 247), Slot::new(6369, 24, 260), Slot::new(21601, 32, 260), Slot::new(8354, 28, 20),
+    Slot::new(9712, 5, 42), Slot::new(824, 31, 35), Slot::new(3927, 31, 165), Slot::new(4525, 27, 187),
+    Slot::new(20128, 49, 236), Slot::new(22721, 26, 277), Slot::new(2442, 23, 107), Slot::new(22542, 5, 275),
+    Slot::new(15067, 22, 152), Slot::new(9429, 28, 36), Slot::new(17190, 27, 186), Slot::new(10267, 5, 57),
+    Slot::new(5294, 16, 218), Slot::new(2354, 16, 103), Slot::new(10158, 41, 55), Slot::new(6394, 25, 261),
+    Slot::new(15301, 5, 155), Slot::new(17521, 23, 193), Slot::new(7649, 5, 9), Slot::new(8088, 17, 16),
+    Slot::new(1951, 22, 84), Slot::new(11159, 39, 76), Slot::new(9590, 5, 40), Slot::new(19208, 35, 221),
+    Slot::new(17870, 42, 199), Slot::new(10824, 5, 70), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
     Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
     Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
     Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0), Slot::new(0, 21, 0),
@@ -3198,37 +3186,37 @@ static NAME_DISPLACEMENTS: [u16; 1024] = [
 static ALIAS_ROWS: [u16; 799] = [
     0, 0, 1, 1, 1, 2, 2, 2, 3, 3, 3, 4, 4, 4, 5, 5, 7, 7, 7, 8, 8, 8, 9, 9, 9, 10, 10, 10, 11, 11, 11, 12, 12, 12, 13,
     13, 13, 14, 14, 14, 15, 15, 15, 16, 16, 16, 16, 17, 17, 17, 18, 18, 18, 19, 19, 19, 20, 20, 20, 21, 21, 21, 21,
-    22, 22, 22, 23, 23, 23, 24, 24, 24, 26, 26, 26, 27, 27, 27, 28, 28, 28, 29, 29, 29, 30, 30, 30, 31, 31, 31, 33,
-    33, 33, 34, 34, 34, 35, 35, 35, 36, 36, 36, 37, 37, 37, 37, 39, 39, 39, 40, 40, 40, 41, 41, 41, 41, 42, 42, 42,
-    43, 43, 43, 44, 44, 44, 45, 45, 45, 47, 47, 47, 48, 48, 48, 50, 50, 50, 52, 52, 52, 53, 53, 53, 54, 55, 56, 56,
-    56, 57, 57, 57, 58, 58, 58, 59, 59, 59, 60, 60, 60, 61, 61, 61, 62, 62, 62, 64, 64, 64, 65, 65, 65, 66, 66, 66,
-    69, 69, 69, 70, 70, 70, 71, 71, 71, 72, 72, 72, 73, 73, 73, 74, 74, 74, 75, 75, 75, 77, 77, 77, 79, 79, 79, 80,
-    80, 80, 81, 81, 81, 82, 82, 82, 83, 83, 83, 84, 84, 84, 85, 85, 85, 87, 87, 87, 88, 88, 88, 89, 90, 91, 92, 93,
-    93, 93, 94, 94, 95, 95, 95, 96, 96, 96, 97, 97, 97, 98, 98, 98, 100, 100, 100, 103, 103, 103, 105, 105, 105, 106,
-    106, 106, 107, 107, 107, 108, 108, 108, 109, 109, 109, 110, 110, 110, 111, 111, 111, 112, 112, 112, 113, 113, 113,
-    114, 114, 114, 115, 115, 115, 116, 116, 116, 117, 117, 117, 118, 118, 118, 119, 119, 119, 120, 120, 120, 121, 121,
-    121, 122, 122, 122, 123, 123, 123, 124, 124, 124, 125, 125, 125, 126, 126, 126, 127, 127, 127, 128, 128, 128, 129,
-    129, 129, 130, 130, 130, 131, 132, 133, 133, 133, 134, 134, 134, 135, 135, 135, 137, 137, 137, 138, 138, 138, 140,
-    140, 140, 141, 141, 141, 142, 142, 142, 143, 143, 143, 144, 144, 144, 145, 145, 145, 146, 146, 146, 147, 147, 147,
-    148, 148, 148, 149, 149, 149, 151, 151, 151, 152, 152, 153, 153, 153, 154, 154, 154, 155, 155, 155, 156, 156, 156,
-    157, 157, 157, 158, 158, 158, 159, 159, 159, 160, 160, 160, 161, 161, 161, 162, 162, 162, 163, 163, 163, 164, 164,
-    164, 167, 167, 167, 168, 168, 168, 169, 169, 169, 170, 170, 170, 171, 171, 171, 172, 172, 172, 173, 173, 173, 174,
-    174, 174, 175, 175, 175, 176, 176, 176, 177, 177, 177, 178, 178, 179, 179, 179, 180, 180, 180, 181, 181, 181, 182,
-    182, 182, 183, 183, 183, 184, 184, 184, 185, 185, 185, 186, 186, 186, 187, 187, 187, 188, 188, 188, 189, 189, 189,
-    190, 190, 190, 192, 192, 192, 193, 193, 193, 194, 194, 194, 195, 195, 195, 199, 199, 199, 200, 200, 200, 201, 201,
-    201, 202, 202, 202, 203, 203, 203, 204, 204, 204, 205, 205, 205, 206, 206, 206, 207, 207, 207, 208, 208, 208, 209,
-    209, 209, 210, 210, 210, 211, 211, 211, 212, 212, 212, 213, 213, 213, 214, 214, 214, 215, 215, 215, 216, 216, 216,
-    217, 217, 217, 218, 218, 219, 219, 219, 220, 220, 220, 221, 221, 221, 224, 224, 224, 225, 225, 225, 226, 226, 226,
-    227, 227, 227, 228, 228, 228, 229, 229, 229, 230, 230, 230, 231, 231, 231, 232, 232, 233, 233, 233, 234, 234, 234,
-    235, 235, 235, 236, 236, 236, 237, 237, 238, 238, 238, 239, 239, 239, 240, 240, 240, 241, 241, 241, 242, 242, 243,
-    243, 243, 243, 244, 244, 244, 245, 245, 245, 246, 246, 246, 247, 247, 247, 248, 248, 248, 249, 249, 249, 250, 250,
-    250, 251, 251, 251, 252, 252, 252, 253, 253, 253, 254, 254, 254, 255, 255, 255, 256, 256, 256, 257, 257, 257, 258,
+    22, 22, 22, 23, 23, 23, 24, 24, 24, 25, 25, 25, 26, 26, 26, 27, 27, 27, 28, 28, 28, 29, 29, 29, 30, 30, 30, 32,
+    32, 32, 33, 33, 33, 34, 34, 34, 35, 35, 35, 36, 36, 36, 36, 38, 38, 38, 39, 39, 39, 40, 40, 40, 40, 41, 41, 41,
+    42, 42, 42, 43, 43, 43, 44, 44, 44, 46, 46, 46, 47, 47, 47, 49, 49, 49, 51, 51, 51, 52, 52, 52, 53, 54, 55, 55,
+    55, 56, 56, 56, 57, 57, 57, 58, 58, 58, 59, 59, 59, 60, 60, 60, 61, 61, 61, 63, 63, 63, 64, 64, 64, 65, 65, 65,
+    68, 68, 68, 69, 69, 69, 70, 70, 70, 71, 71, 71, 72, 72, 72, 73, 73, 73, 74, 74, 74, 76, 76, 76, 78, 78, 78, 79,
+    79, 79, 80, 80, 80, 81, 81, 81, 82, 82, 82, 83, 83, 83, 84, 84, 84, 86, 86, 86, 87, 87, 87, 88, 89, 90, 91, 92,
+    92, 92, 93, 93, 94, 94, 94, 95, 95, 95, 96, 96, 96, 97, 97, 97, 99, 99, 99, 101, 101, 101, 103, 103, 103, 104,
+    104, 104, 105, 105, 105, 106, 106, 106, 107, 107, 107, 108, 108, 108, 109, 109, 109, 110, 110, 110, 111, 111, 111,
+    112, 112, 112, 113, 113, 113, 114, 114, 114, 115, 115, 115, 116, 116, 116, 117, 117, 117, 118, 118, 118, 119, 119,
+    119, 120, 120, 120, 121, 121, 121, 122, 122, 122, 123, 123, 123, 124, 124, 124, 125, 125, 125, 126, 126, 126, 127,
+    127, 127, 128, 128, 128, 129, 130, 131, 131, 131, 132, 132, 132, 133, 133, 133, 135, 135, 135, 136, 136, 136, 137,
+    137, 137, 138, 138, 138, 139, 139, 139, 140, 140, 140, 141, 141, 141, 142, 142, 142, 143, 143, 143, 144, 144, 144,
+    145, 145, 145, 146, 146, 146, 148, 148, 148, 149, 149, 150, 150, 150, 151, 151, 151, 152, 152, 152, 153, 153, 153,
+    154, 154, 154, 155, 155, 155, 156, 156, 156, 157, 157, 157, 158, 158, 158, 159, 159, 159, 160, 160, 160, 161, 161,
+    161, 163, 163, 163, 164, 164, 164, 165, 165, 165, 166, 166, 166, 167, 167, 167, 168, 168, 168, 169, 169, 169, 170,
+    170, 170, 171, 171, 171, 172, 172, 172, 173, 173, 173, 174, 174, 175, 175, 175, 176, 176, 176, 177, 177, 177, 178,
+    178, 178, 179, 179, 179, 180, 180, 180, 181, 181, 181, 182, 182, 182, 183, 183, 183, 184, 184, 184, 185, 185, 185,
+    186, 186, 186, 187, 187, 187, 188, 188, 188, 189, 189, 189, 190, 190, 190, 192, 192, 192, 193, 193, 193, 194, 194,
+    194, 195, 195, 195, 196, 196, 196, 197, 197, 197, 198, 198, 198, 199, 199, 199, 200, 200, 200, 201, 201, 201, 202,
+    202, 202, 203, 203, 203, 204, 204, 204, 205, 205, 205, 206, 206, 206, 207, 207, 207, 208, 208, 208, 209, 209, 209,
+    210, 210, 210, 211, 211, 212, 212, 212, 213, 213, 213, 214, 214, 214, 216, 216, 216, 217, 217, 217, 218, 218, 218,
+    219, 219, 219, 220, 220, 220, 221, 221, 221, 222, 222, 222, 223, 223, 223, 224, 224, 225, 225, 225, 226, 226, 226,
+    227, 227, 227, 228, 228, 228, 229, 229, 230, 230, 230, 231, 231, 231, 232, 232, 232, 233, 233, 233, 234, 234, 235,
+    235, 235, 235, 236, 236, 236, 237, 237, 237, 238, 238, 238, 239, 239, 239, 240, 240, 240, 241, 241, 241, 242, 242,
+    242, 243, 243, 243, 244, 244, 244, 245, 245, 245, 246, 246, 246, 247, 247, 247, 248, 248, 248, 249, 249, 249, 250,
+    250, 250, 251, 251, 251, 252, 252, 252, 253, 253, 253, 254, 254, 254, 255, 255, 255, 256, 256, 256, 257, 257, 257,
     258, 258, 259, 259, 259, 260, 260, 260, 261, 261, 261, 262, 262, 262, 263, 263, 263, 264, 264, 264, 265, 265, 265,
-    266, 266, 267, 267, 267, 268, 268, 268, 269, 269, 269, 270, 270, 270, 271, 271, 271, 272, 272, 272, 273, 273, 273,
-    274, 274, 274, 274, 275, 275, 275, 276, 276, 276, 277, 277, 277, 278, 278, 278, 279, 280, 280, 280, 281, 281, 281,
-    282, 282, 282, 283, 283, 283, 284, 284, 284, 285, 285, 285, 286, 286, 286, 287, 287, 287, 288, 288, 288, 289, 289,
-    289, 290, 290, 290, 291, 291, 291, 292, 292, 292, 293, 293, 293, 294, 294, 294, 295, 295, 295, 296, 296, 296, 297,
-    297, 297, 298, 299, 299, 299, 300, 301, 301, 301, 302, 302, 302,
+    266, 266, 266, 266, 267, 267, 267, 268, 268, 268, 269, 269, 269, 270, 270, 270, 271, 272, 272, 272, 273, 273, 273,
+    274, 274, 274, 275, 275, 275, 276, 276, 276, 277, 277, 277, 278, 278, 278, 279, 279, 279, 280, 280, 280, 281, 281,
+    281, 282, 282, 282, 283, 283, 283, 284, 284, 284, 285, 285, 285, 286, 286, 286, 287, 287, 287, 288, 288, 288, 289,
+    289, 289, 290, 291, 291, 291, 292, 293, 293, 293, 294, 294, 294,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 4, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -3236,14 +3224,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "sqlstate",
     source: "errcodes.txt of PostgreSQL 15.20 and 18.4; CockroachDB pgwire/pgcode/codes.go 089528b2; psycopg 3.2.13",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -7,10 +7,10 @@
 //! An alert describes the connection rather than a request, so the outcome of a request depends on when the alert
 //! arrived:
 //!
-//! - Before any application data was sent, nothing was applied. Use the context [`NOT_SENT`].
+//! - Before any application data was sent, nothing was applied. State the fact `not_sent`.
 //! - With TLS 1.3, a client has already sent its first request when the server rejects its certificate (116, 42 to 46,
 //!   48). The server has not completed the handshake and processes nothing, so these alerts are `not_applied` without a
-//!   context. An application that sends early data (0-RTT) must not rely on this.
+//!   fact. An application that sends early data (0-RTT) must not rely on this.
 //! - On an established connection, an alert says nothing about earlier requests, so they are `maybe_applied`.
 //!
 //! For example, a client sends a payment and its read fails with `bad record mac`, because a faulty switch flipped a bit
@@ -25,90 +25,86 @@
 //! An alert gives the *peer's* reason, so `certificate_expired` refers to your certificate or your clock. Go's
 //! `local error` and your own library's errors about the server's certificate are not alerts.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
-/// Context: no application data was sent, not even early data, as when the handshake fails.
-pub const NOT_SENT: u16 = 1;
 /// `close_notify`: the peer is closing the connection; reconnect, and check the outcome of unanswered requests.
-pub const CLOSE_NOTIFY: i32 = 0;
-/// `unexpected_message`: an unexpected message arrived; check the client and server libraries, and verify any write before retrying.
-pub const UNEXPECTED_MESSAGE: i32 = 10;
+pub const CLOSE_NOTIFY: Code = Code::new(DOMAIN, 0);
+/// `unexpected_message`: an unexpected message arrived; check that the port uses TLS, then check the client and server libraries, and verify any write before retrying.
+pub const UNEXPECTED_MESSAGE: Code = Code::new(DOMAIN, 10);
 /// `bad_record_mac`: a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying.
-pub const BAD_RECORD_MAC: i32 = 20;
+pub const BAD_RECORD_MAC: Code = Code::new(DOMAIN, 20);
 /// `decryption_failed`: an old library could not decrypt a record; reconnect, and verify any write before retrying. No current release sends it.
-pub const DECRYPTION_FAILED: i32 = 21;
+pub const DECRYPTION_FAILED: Code = Code::new(DOMAIN, 21);
 /// `record_overflow`: a record is too long; check that the port uses TLS, then check the client and server libraries, and verify any write before retrying.
-pub const RECORD_OVERFLOW: i32 = 22;
+pub const RECORD_OVERFLOW: Code = Code::new(DOMAIN, 22);
 /// `decompression_failure`: an old library could not decompress a record; disable compression, and verify any write before retrying. No current release sends it.
-pub const DECOMPRESSION_FAILURE: i32 = 30;
+pub const DECOMPRESSION_FAILURE: Code = Code::new(DOMAIN, 30);
 /// `handshake_failure`: the peers have no cipher or key exchange method in common, or a certificate is missing; compare the TLS settings on both sides.
-pub const HANDSHAKE_FAILURE: i32 = 40;
+pub const HANDSHAKE_FAILURE: Code = Code::new(DOMAIN, 40);
 /// `no_certificate`: the SSL 3 client has no certificate; use TLS instead of SSL 3. No current release sends it.
-pub const NO_CERTIFICATE: i32 = 41;
+pub const NO_CERTIFICATE: Code = Code::new(DOMAIN, 41);
 /// `bad_certificate`: the certificate is untrusted, malformed, or issued for a different name; fix the host name, or trust the issuer.
-pub const BAD_CERTIFICATE: i32 = 42;
+pub const BAD_CERTIFICATE: Code = Code::new(DOMAIN, 42);
 /// `unsupported_certificate`: your certificate's type or purpose is unsupported; use another certificate.
-pub const UNSUPPORTED_CERTIFICATE: i32 = 43;
+pub const UNSUPPORTED_CERTIFICATE: Code = Code::new(DOMAIN, 43);
 /// `certificate_revoked`: your certificate was revoked; get a new certificate.
-pub const CERTIFICATE_REVOKED: i32 = 44;
+pub const CERTIFICATE_REVOKED: Code = Code::new(DOMAIN, 44);
 /// `certificate_expired`: your certificate has expired or is not yet valid, or a clock is wrong; renew the certificate, or correct the clock.
-pub const CERTIFICATE_EXPIRED: i32 = 45;
+pub const CERTIFICATE_EXPIRED: Code = Code::new(DOMAIN, 45);
 /// `certificate_unknown`: your certificate was rejected for an unspecified reason; contact the peer's operator.
-pub const CERTIFICATE_UNKNOWN: i32 = 46;
+pub const CERTIFICATE_UNKNOWN: Code = Code::new(DOMAIN, 46);
 /// `illegal_parameter`: a message field is out of range; check the client and server libraries, and verify any write before retrying.
-pub const ILLEGAL_PARAMETER: i32 = 47;
+pub const ILLEGAL_PARAMETER: Code = Code::new(DOMAIN, 47);
 /// `unknown_ca`: your certificate's issuer is untrusted, or its chain is incomplete; send the full chain, or trust the issuer.
-pub const UNKNOWN_CA: i32 = 48;
+pub const UNKNOWN_CA: Code = Code::new(DOMAIN, 48);
 /// `access_denied`: your certificate is valid but access was denied, perhaps after a request was sent; grant this identity access on the peer.
-pub const ACCESS_DENIED: i32 = 49;
+pub const ACCESS_DENIED: Code = Code::new(DOMAIN, 49);
 /// `decode_error`: a message cannot be decoded; check the client and server libraries, and verify any write before retrying.
-pub const DECODE_ERROR: i32 = 50;
+pub const DECODE_ERROR: Code = Code::new(DOMAIN, 50);
 /// `decrypt_error`: a handshake signature or check failed, perhaps after early data; check that the key matches the certificate.
-pub const DECRYPT_ERROR: i32 = 51;
+pub const DECRYPT_ERROR: Code = Code::new(DOMAIN, 51);
 /// `too_many_cids_requested`: too many DTLS connection IDs were requested; request fewer IDs.
-pub const TOO_MANY_CIDS_REQUESTED: i32 = 52;
+pub const TOO_MANY_CIDS_REQUESTED: Code = Code::new(DOMAIN, 52);
 /// `export_restriction`: the key is too long for an obsolete export restriction; upgrade the TLS library. No current release sends it.
-pub const EXPORT_RESTRICTION: i32 = 60;
+pub const EXPORT_RESTRICTION: Code = Code::new(DOMAIN, 60);
 /// `protocol_version`: the peers have no TLS version in common; enable a newer version.
-pub const PROTOCOL_VERSION: i32 = 70;
+pub const PROTOCOL_VERSION: Code = Code::new(DOMAIN, 70);
 /// `insufficient_security`: the offered ciphers are too weak for the peer; enable stronger ciphers.
-pub const INSUFFICIENT_SECURITY: i32 = 71;
-/// `internal_error`: the peer had an internal error; check its log, and verify any write before retrying.
-pub const INTERNAL_ERROR: i32 = 80;
+pub const INSUFFICIENT_SECURITY: Code = Code::new(DOMAIN, 71);
+/// `internal_error`: the peer had an internal error, or has no certificate for the handshake; check its log, and verify any write before retrying.
+pub const INTERNAL_ERROR: Code = Code::new(DOMAIN, 80);
 /// `inappropriate_fallback`: the client fell back to an older version than the peer supports; disable the fallback.
-pub const INAPPROPRIATE_FALLBACK: i32 = 86;
+pub const INAPPROPRIATE_FALLBACK: Code = Code::new(DOMAIN, 86);
 /// `user_canceled`: the peer cancelled the operation, or a Java peer is closing the connection; check the outcome of unanswered requests.
-pub const USER_CANCELED: i32 = 90;
+pub const USER_CANCELED: Code = Code::new(DOMAIN, 90);
 /// `no_renegotiation`: the peer refused to renegotiate, but the connection remains open; avoid renegotiation, and verify any write before retrying.
-pub const NO_RENEGOTIATION: i32 = 100;
+pub const NO_RENEGOTIATION: Code = Code::new(DOMAIN, 100);
 /// `missing_extension`: a required handshake extension is missing; check the client and server libraries.
-pub const MISSING_EXTENSION: i32 = 109;
+pub const MISSING_EXTENSION: Code = Code::new(DOMAIN, 109);
 /// `unsupported_extension`: an extension was received that had not been requested; check the client and server libraries.
-pub const UNSUPPORTED_EXTENSION: i32 = 110;
+pub const UNSUPPORTED_EXTENSION: Code = Code::new(DOMAIN, 110);
 /// `certificate_unobtainable`: the peer could not fetch your certificate from its URL; send the certificate itself. No current release sends it.
-pub const CERTIFICATE_UNOBTAINABLE: i32 = 111;
+pub const CERTIFICATE_UNOBTAINABLE: Code = Code::new(DOMAIN, 111);
 /// `unrecognized_name`: no server at this address has the requested name; correct the server name (SNI).
-pub const UNRECOGNIZED_NAME: i32 = 112;
+pub const UNRECOGNIZED_NAME: Code = Code::new(DOMAIN, 112);
 /// `bad_certificate_status_response`: the stapled OCSP response is invalid; refresh the response on the server.
-pub const BAD_CERTIFICATE_STATUS_RESPONSE: i32 = 113;
+pub const BAD_CERTIFICATE_STATUS_RESPONSE: Code = Code::new(DOMAIN, 113);
 /// `bad_certificate_hash_value`: a certificate does not match its hash; send the matching certificate. No current release sends it.
-pub const BAD_CERTIFICATE_HASH_VALUE: i32 = 114;
+pub const BAD_CERTIFICATE_HASH_VALUE: Code = Code::new(DOMAIN, 114);
 /// `unknown_psk_identity`: the pre-shared key identity is unknown; check the identity configured on both sides.
-pub const UNKNOWN_PSK_IDENTITY: i32 = 115;
+pub const UNKNOWN_PSK_IDENTITY: Code = Code::new(DOMAIN, 115);
 /// `certificate_required`: the server requires a client certificate; configure one in the client.
-pub const CERTIFICATE_REQUIRED: i32 = 116;
+pub const CERTIFICATE_REQUIRED: Code = Code::new(DOMAIN, 116);
 /// `no_application_protocol`: the peers have no ALPN protocol in common; offer another protocol.
-pub const NO_APPLICATION_PROTOCOL: i32 = 120;
+pub const NO_APPLICATION_PROTOCOL: Code = Code::new(DOMAIN, 120);
 /// `ech_required`: the Encrypted Client Hello was not accepted; use the server's current ECH key, then reconnect.
-pub const ECH_REQUIRED: i32 = 121;
+pub const ECH_REQUIRED: Code = Code::new(DOMAIN, 121);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::TLS_ALERT;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -119,7 +115,7 @@ static DENSE: [u32; 32] = [
     0x32a824, 0x8000a801,
 ];
 static SPARSE: [u64; 32] = [
-    0x32241b, 0xffffffffffffffff, 0xe800329708, 0xa00032a825, 0xffffffffffffffff, 0xe20032970a, 0x6800329824,
+    0x32241b, 0xffffffffffffffff, 0xe800329708, 0xa00032a825, 0xffffffffffffffff, 0xe20032970a, 0x680032a824,
     0xffffffffffffffff, 0xdc00329824, 0xf20032970a, 0x780032970a, 0x8e0032970a, 0x140032a824, 0xffffffffffffffff,
     0xe600329708, 0xb40032281e, 0xffffffffffffffff, 0xe00032560b, 0x660032a70a, 0xda00329824, 0xf000329707,
     0xffffffffffffffff, 0x8c00329707, 0xffffffffffffffff, 0xffffffffffffffff, 0xffffffffffffffff, 0xe40032970a,
@@ -131,12 +127,12 @@ const INDEX: Index = Index {
     hash: Hash::Multiply(0xa38446e9, 27),
 };
 static DENSE_ROWS: [u16; 31] = [
-    4, 6, 7, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 9, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
-    65535, 65535, 10, 11, 12, 13, 14, 15, 16, 17, 19, 20, 22,
+    2, 3, 4, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 5, 65535, 65535, 65535, 65535, 65535, 65535, 65535,
+    65535, 65535, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16,
 ];
 static SPARSE_ROWS: [u16; 32] = [
-    0, 65535, 43, 30, 65535, 40, 26, 65535, 37, 45, 27, 29, 2, 65535, 42, 33, 65535, 39, 24, 36, 44, 65535, 28, 65535,
-    65535, 65535, 41, 35, 38, 32, 65535, 65535,
+    0, 65535, 33, 22, 65535, 30, 18, 65535, 27, 35, 19, 21, 1, 65535, 32, 24, 65535, 29, 17, 26, 34, 65535, 20, 65535,
+    65535, 65535, 31, 25, 28, 23, 65535, 65535,
 ];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
     index: &INDEX, dense: &DENSE_ROWS, sparse: &SPARSE_ROWS, variants: &VARIANTS, variant_rows: &VARIANT_ROWS,
@@ -145,50 +141,16 @@ pub(crate) static ROW_INDEX: RowIndex = RowIndex {
 pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
-static VARIANT_SLOTS: [Variant; 10] = [
-    Variant::new(51, 1, 0x32970a), Variant::new(0, 1, 0x32141b), Variant::new(90, 1, 0x32181e),
-    Variant::new(50, 1, 0x329824), Variant::new(22, 1, 0x329824), Variant::new(20, 1, 0x329423),
-    Variant::new(47, 1, 0x329824), Variant::new(10, 1, 0x329824), Variant::new(80, 1, 0x329825),
-    Variant::new(49, 1, 0x329709),
-];
-static VARIANT_DISPLACEMENTS: [u16; 8] = [
-    65535, 0, 0, 65532, 3, 4, 3, 4,
-];
-static VARIANT_ROWS: [u16; 10] = [
-    25, 1, 34, 23, 8, 5, 18, 3, 31, 21,
-];
-pub(crate) static VARIANTS: Variants = Variants {
-    slots: &VARIANT_SLOTS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
-};
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 46] = [
-    TextRow::new(0, 0, 0), TextRow::new(0, 1, 13), TextRow::new(10, 0, 26), TextRow::new(10, 1, 45),
-    TextRow::new(20, 0, 64), TextRow::new(20, 1, 79), TextRow::new(21, 0, 94), TextRow::new(22, 0, 112),
-    TextRow::new(22, 1, 128), TextRow::new(30, 0, 144), TextRow::new(40, 0, 166), TextRow::new(41, 0, 184),
-    TextRow::new(42, 0, 199), TextRow::new(43, 0, 215), TextRow::new(44, 0, 239), TextRow::new(45, 0, 259),
-    TextRow::new(46, 0, 279), TextRow::new(47, 0, 299), TextRow::new(47, 1, 317), TextRow::new(48, 0, 335),
-    TextRow::new(49, 0, 346), TextRow::new(49, 1, 360), TextRow::new(50, 0, 374), TextRow::new(50, 1, 387),
-    TextRow::new(51, 0, 400), TextRow::new(51, 1, 414), TextRow::new(52, 0, 428), TextRow::new(60, 0, 452),
-    TextRow::new(70, 0, 471), TextRow::new(71, 0, 488), TextRow::new(80, 0, 510), TextRow::new(80, 1, 525),
-    TextRow::new(86, 0, 540), TextRow::new(90, 0, 563), TextRow::new(90, 1, 577), TextRow::new(100, 0, 591),
-    TextRow::new(109, 0, 608), TextRow::new(110, 0, 626), TextRow::new(111, 0, 648), TextRow::new(112, 0, 673),
-    TextRow::new(113, 0, 691), TextRow::new(114, 0, 723), TextRow::new(115, 0, 750), TextRow::new(116, 0, 771),
-    TextRow::new(120, 0, 792), TextRow::new(121, 0, 816),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) const VARIANTS: Variants = Variants::EMPTY;
+static VARIANT_ROWS: [u16; 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 46] = [
+static META: [Meta; 36] = [
     Meta::new(0, 0x32241b, 0, 0, 65535, 104, 1),
-    Meta::new(0, 0x32141b, 1, 0, 65535, 104, 1),
     Meta::new(10, 0x32a824, 0, 0, 65535, 71, 1),
-    Meta::new(10, 0x329824, 1, 0, 65535, 71, 1),
     Meta::new(20, 0x32a423, 0, 0, 65535, 74, 1),
-    Meta::new(20, 0x329423, 1, 0, 65535, 74, 1),
     Meta::new(21, 0x32a423, 0, 0, 65535, 74, 3),
     Meta::new(22, 0x32a824, 0, 0, 65535, 71, 1),
-    Meta::new(22, 0x329824, 1, 0, 65535, 71, 1),
     Meta::new(30, 0x32a824, 0, 0, 65535, 71, 3),
     Meta::new(40, 0x32970a, 0, 0, 65535, 103, 1),
     Meta::new(41, 0x329708, 0, 0, 65535, 13, 3),
@@ -198,23 +160,17 @@ static META: [Meta; 46] = [
     Meta::new(45, 0x32970a, 0, 0, 65535, 103, 1),
     Meta::new(46, 0x32970a, 0, 0, 65535, 103, 1),
     Meta::new(47, 0x32a824, 0, 0, 65535, 71, 1),
-    Meta::new(47, 0x329824, 1, 0, 65535, 71, 1),
     Meta::new(48, 0x32970a, 0, 0, 65535, 103, 1),
     Meta::new(49, 0x32a709, 0, 0, 65535, 1, 1),
-    Meta::new(49, 0x329709, 1, 0, 65535, 1, 1),
     Meta::new(50, 0x32a824, 0, 0, 65535, 71, 1),
-    Meta::new(50, 0x329824, 1, 0, 65535, 71, 1),
     Meta::new(51, 0x32a70a, 0, 0, 65535, 103, 1),
-    Meta::new(51, 0x32970a, 1, 0, 65535, 103, 1),
-    Meta::new(52, 0x329824, 0, 0, 65535, 71, 1),
+    Meta::new(52, 0x32a824, 0, 0, 65535, 71, 1),
     Meta::new(60, 0x32970a, 0, 0, 65535, 103, 3),
     Meta::new(70, 0x329707, 0, 0, 65535, 95, 1),
     Meta::new(71, 0x32970a, 0, 0, 65535, 103, 1),
     Meta::new(80, 0x32a825, 0, 0, 65535, 131, 1),
-    Meta::new(80, 0x329825, 1, 0, 65535, 131, 1),
     Meta::new(86, 0x32970a, 0, 0, 65535, 103, 1),
     Meta::new(90, 0x32281e, 0, 0, 65535, 125, 1),
-    Meta::new(90, 0x32181e, 1, 0, 65535, 125, 1),
     Meta::new(100, 0x26707, 0, 0, 65535, 95, 0),
     Meta::new(109, 0x329824, 0, 0, 65535, 71, 1),
     Meta::new(110, 0x329824, 0, 0, 65535, 71, 1),
@@ -227,17 +183,13 @@ static META: [Meta; 46] = [
     Meta::new(120, 0x329707, 0, 0, 65535, 95, 1),
     Meta::new(121, 0x32970a, 0, 0, 65535, 103, 1),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 46] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 36] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 close_notify\0\
-close_notify\0\
 unexpected_message\0\
-unexpected_message\0\
-bad_record_mac\0\
 bad_record_mac\0\
 decryption_failed\0\
-record_overflow\0\
 record_overflow\0\
 decompression_failure\0\
 handshake_failure\0\
@@ -248,22 +200,16 @@ certificate_revoked\0\
 certificate_expired\0\
 certificate_unknown\0\
 illegal_parameter\0\
-illegal_parameter\0\
 unknown_ca\0\
 access_denied\0\
-access_denied\0\
 decode_error\0\
-decode_error\0\
-decrypt_error\0\
 decrypt_error\0\
 too_many_cids_requested\0\
 export_restriction\0\
 protocol_version\0\
 insufficient_security\0\
 internal_error\0\
-internal_error\0\
 inappropriate_fallback\0\
-user_canceled\0\
 user_canceled\0\
 no_renegotiation\0\
 missing_extension\0\
@@ -277,9 +223,9 @@ certificate_required\0\
 no_application_protocol\0\
 ech_required\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 47] = [
-    0, 13, 26, 45, 64, 79, 94, 112, 128, 144, 166, 184, 199, 215, 239, 259, 279, 299, 317, 335, 346, 360, 374, 387,
-    400, 414, 428, 452, 471, 488, 510, 525, 540, 563, 577, 591, 608, 626, 648, 673, 691, 723, 750, 771, 792, 816, 829,
+static NAMES_AT: [u32; 37] = [
+    0, 13, 32, 47, 65, 81, 103, 121, 136, 152, 176, 196, 216, 236, 254, 265, 279, 292, 306, 330, 349, 366, 388, 403,
+    426, 440, 457, 475, 497, 522, 540, 572, 599, 620, 641, 665, 678,
 ];
 pub(crate) static ALIASES: Strings = Strings::new("\
 SSL3_AD_CLOSE_NOTIFY\0\
@@ -358,16 +304,13 @@ static ALIASES_AT: [u32; 70] = [
     987, 1000, 1025, 1041, 1068, 1085, 1115, 1136, 1169, 1193, 1219, 1236, 1276, 1305, 1340, 1364, 1393, 1412, 1442,
     1462, 1494, 1516, 1545,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the peer is closing the connection; reconnect, and check the outcome of unanswered requests\0\
-the peer closed the connection before any request was sent; reconnect\0\
-an unexpected message arrived; check the client and server libraries, and verify any write before retrying\0\
-an unexpected handshake message arrived; check that the port uses TLS, then check the client and server libraries\0\
+an unexpected message arrived; check that the port uses TLS, then check the client and server libraries, and verify any write before retrying\0\
 a record was altered in transit, or the keys differ; reconnect, and verify any write before retrying\0\
-a handshake record was altered in transit, or the keys differ; reconnect\0\
 an old library could not decrypt a record; reconnect, and verify any write before retrying\0\
 a record is too long; check that the port uses TLS, then check the client and server libraries, and verify any write before retrying\0\
-a handshake record is too long; check that both sides use TLS\0\
 an old library could not decompress a record; disable compression, and verify any write before retrying\0\
 the peers have no cipher or key exchange method in common, or a certificate is missing; compare the TLS settings on both sides\0\
 the SSL 3 client has no certificate; use TLS instead of SSL 3\0\
@@ -377,23 +320,17 @@ your certificate was revoked; get a new certificate\0\
 your certificate has expired or is not yet valid, or a clock is wrong; renew the certificate, or correct the clock\0\
 your certificate was rejected for an unspecified reason; contact the peer's operator\0\
 a message field is out of range; check the client and server libraries, and verify any write before retrying\0\
-a handshake field is out of range; check the client and server libraries\0\
 your certificate's issuer is untrusted, or its chain is incomplete; send the full chain, or trust the issuer\0\
 your certificate is valid but access was denied, perhaps after a request was sent; grant this identity access on the peer\0\
-access was denied before any request was sent; grant this identity access on the peer\0\
 a message cannot be decoded; check the client and server libraries, and verify any write before retrying\0\
-a handshake message cannot be decoded; check the client and server libraries and any middlebox\0\
 a handshake signature or check failed, perhaps after early data; check that the key matches the certificate\0\
-a handshake signature is invalid; check that the key matches the certificate\0\
 too many DTLS connection IDs were requested; request fewer IDs\0\
 the key is too long for an obsolete export restriction; upgrade the TLS library\0\
 the peers have no TLS version in common; enable a newer version\0\
 the offered ciphers are too weak for the peer; enable stronger ciphers\0\
-the peer had an internal error; check its log, and verify any write before retrying\0\
-the peer had an internal error during the handshake, perhaps because of a missing certificate; check its log\0\
+the peer had an internal error, or has no certificate for the handshake; check its log, and verify any write before retrying\0\
 the client fell back to an older version than the peer supports; disable the fallback\0\
 the peer cancelled the operation, or a Java peer is closing the connection; check the outcome of unanswered requests\0\
-the peer cancelled the handshake; reconnect if needed\0\
 the peer refused to renegotiate, but the connection remains open; avoid renegotiation, and verify any write before retrying\0\
 a required handshake extension is missing; check the client and server libraries\0\
 an extension was received that had not been requested; check the client and server libraries\0\
@@ -406,39 +343,38 @@ the server requires a client certificate; configure one in the client\0\
 the peers have no ALPN protocol in common; offer another protocol\0\
 the Encrypted Client Hello was not accepted; use the server's current ECH key, then reconnect\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 47] = [
-    0, 92, 162, 269, 383, 484, 557, 648, 781, 843, 947, 1074, 1136, 1248, 1323, 1375, 1490, 1575, 1684, 1757, 1866,
-    1988, 2074, 2179, 2274, 2382, 2459, 2522, 2602, 2666, 2737, 2821, 2930, 3016, 3133, 3187, 3311, 3392, 3485, 3569,
-    3649, 3722, 3791, 3875, 3945, 4011, 4105,
+static MESSAGES_AT: [u32; 37] = [
+    0, 92, 234, 335, 426, 559, 663, 790, 852, 964, 1039, 1091, 1206, 1291, 1400, 1509, 1631, 1736, 1844, 1907, 1987,
+    2051, 2122, 2247, 2333, 2450, 2574, 2655, 2748, 2832, 2912, 2985, 3054, 3138, 3208, 3274, 3368,
 ];
 static NAME_SLOTS: [Slot; 110] = [
-    Slot::new(510, 14, 30), Slot::new(1142, 13, 11), Slot::new(26, 18, 2), Slot::new(239, 19, 14),
-    Slot::new(1055, 20, 9), Slot::new(166, 17, 10), Slot::new(648, 24, 38), Slot::new(1102, 16, 10),
-    Slot::new(986, 23, 7), Slot::new(1870, 26, 36), Slot::new(1297, 27, 15), Slot::new(1344, 27, 16),
-    Slot::new(1726, 13, 30), Slot::new(850, 11, 0), Slot::new(1682, 20, 29), Slot::new(199, 15, 12),
-    Slot::new(1417, 16, 17), Slot::new(1944, 20, 37), Slot::new(1793, 22, 33), Slot::new(471, 16, 28),
-    Slot::new(1965, 32, 38), Slot::new(930, 12, 4), Slot::new(862, 26, 2), Slot::new(2291, 31, 44),
-    Slot::new(673, 17, 39), Slot::new(1434, 18, 19), Slot::new(2193, 28, 42), Slot::new(2222, 18, 42),
-    Slot::new(1391, 25, 17), Slot::new(1854, 15, 35), Slot::new(2065, 39, 40), Slot::new(889, 17, 2),
-    Slot::new(184, 14, 11), Slot::new(1325, 18, 15), Slot::new(1593, 17, 27), Slot::new(1010, 14, 7),
-    Slot::new(94, 17, 6), Slot::new(2134, 34, 41), Slot::new(1652, 29, 29), Slot::new(1278, 18, 14),
-    Slot::new(1453, 9, 19), Slot::new(1463, 21, 20), Slot::new(64, 14, 4), Slot::new(626, 21, 37),
-    Slot::new(2048, 16, 39), Slot::new(335, 10, 19), Slot::new(1498, 20, 22), Slot::new(1914, 29, 37),
-    Slot::new(1553, 12, 24), Slot::new(279, 19, 16), Slot::new(723, 26, 41), Slot::new(1703, 22, 30),
-    Slot::new(1897, 16, 36), Slot::new(259, 19, 15), Slot::new(1076, 25, 10), Slot::new(0, 12, 0),
-    Slot::new(2105, 28, 40), Slot::new(1771, 21, 32), Slot::new(112, 15, 7), Slot::new(2271, 19, 43),
-    Slot::new(488, 21, 29), Slot::new(2323, 21, 44), Slot::new(771, 20, 43), Slot::new(299, 17, 17),
-    Slot::new(691, 31, 40), Slot::new(1372, 18, 16), Slot::new(1740, 30, 32), Slot::new(540, 22, 32),
-    Slot::new(563, 13, 33), Slot::new(346, 13, 20), Slot::new(215, 23, 13), Slot::new(374, 12, 22),
-    Slot::new(1195, 31, 13), Slot::new(1816, 12, 33), Slot::new(1566, 26, 27), Slot::new(608, 17, 36),
-    Slot::new(1119, 22, 11), Slot::new(816, 12, 45), Slot::new(452, 18, 27), Slot::new(1531, 21, 24),
-    Slot::new(943, 25, 6), Slot::new(750, 20, 42), Slot::new(2241, 29, 43), Slot::new(829, 20, 0),
-    Slot::new(907, 22, 4), Slot::new(1611, 24, 28), Slot::new(1250, 27, 14), Slot::new(969, 16, 6),
-    Slot::new(1025, 29, 9), Slot::new(1156, 23, 12), Slot::new(1998, 23, 38), Slot::new(1485, 12, 20),
-    Slot::new(591, 16, 35), Slot::new(1180, 14, 12), Slot::new(792, 23, 44), Slot::new(1227, 22, 13),
-    Slot::new(1636, 15, 28), Slot::new(1829, 24, 35), Slot::new(2022, 25, 39), Slot::new(2169, 23, 41),
-    Slot::new(144, 21, 9), Slot::new(400, 13, 24), Slot::new(2345, 28, 45), Slot::new(1519, 11, 22),
-    Slot::new(428, 23, 26), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
+    Slot::new(388, 14, 22), Slot::new(991, 13, 7), Slot::new(13, 18, 1), Slot::new(176, 19, 10),
+    Slot::new(904, 20, 5), Slot::new(103, 17, 6), Slot::new(497, 24, 28), Slot::new(951, 16, 6),
+    Slot::new(835, 23, 4), Slot::new(1719, 26, 26), Slot::new(1146, 27, 11), Slot::new(1193, 27, 12),
+    Slot::new(1575, 13, 22), Slot::new(699, 11, 0), Slot::new(1531, 20, 21), Slot::new(136, 15, 8),
+    Slot::new(1266, 16, 13), Slot::new(1793, 20, 27), Slot::new(1642, 22, 24), Slot::new(349, 16, 20),
+    Slot::new(1814, 32, 28), Slot::new(779, 12, 2), Slot::new(711, 26, 1), Slot::new(2140, 31, 34),
+    Slot::new(522, 17, 29), Slot::new(1283, 18, 14), Slot::new(2042, 28, 32), Slot::new(2071, 18, 32),
+    Slot::new(1240, 25, 13), Slot::new(1703, 15, 25), Slot::new(1914, 39, 30), Slot::new(738, 17, 1),
+    Slot::new(121, 14, 7), Slot::new(1174, 18, 11), Slot::new(1442, 17, 19), Slot::new(859, 14, 4),
+    Slot::new(47, 17, 3), Slot::new(1983, 34, 31), Slot::new(1501, 29, 21), Slot::new(1127, 18, 10),
+    Slot::new(1302, 9, 14), Slot::new(1312, 21, 15), Slot::new(32, 14, 2), Slot::new(475, 21, 27),
+    Slot::new(1897, 16, 29), Slot::new(254, 10, 14), Slot::new(1347, 20, 16), Slot::new(1763, 29, 27),
+    Slot::new(1402, 12, 17), Slot::new(216, 19, 12), Slot::new(572, 26, 31), Slot::new(1552, 22, 22),
+    Slot::new(1746, 16, 26), Slot::new(196, 19, 11), Slot::new(925, 25, 6), Slot::new(0, 12, 0),
+    Slot::new(1954, 28, 30), Slot::new(1620, 21, 23), Slot::new(65, 15, 4), Slot::new(2120, 19, 33),
+    Slot::new(366, 21, 21), Slot::new(2172, 21, 34), Slot::new(620, 20, 33), Slot::new(236, 17, 13),
+    Slot::new(540, 31, 30), Slot::new(1221, 18, 12), Slot::new(1589, 30, 23), Slot::new(403, 22, 23),
+    Slot::new(426, 13, 24), Slot::new(265, 13, 15), Slot::new(152, 23, 9), Slot::new(279, 12, 16),
+    Slot::new(1044, 31, 9), Slot::new(1665, 12, 24), Slot::new(1415, 26, 19), Slot::new(457, 17, 26),
+    Slot::new(968, 22, 7), Slot::new(665, 12, 35), Slot::new(330, 18, 19), Slot::new(1380, 21, 17),
+    Slot::new(792, 25, 3), Slot::new(599, 20, 32), Slot::new(2090, 29, 33), Slot::new(678, 20, 0),
+    Slot::new(756, 22, 2), Slot::new(1460, 24, 20), Slot::new(1099, 27, 10), Slot::new(818, 16, 3),
+    Slot::new(874, 29, 5), Slot::new(1005, 23, 8), Slot::new(1847, 23, 28), Slot::new(1334, 12, 15),
+    Slot::new(440, 16, 25), Slot::new(1029, 14, 8), Slot::new(641, 23, 34), Slot::new(1076, 22, 9),
+    Slot::new(1485, 15, 20), Slot::new(1678, 24, 25), Slot::new(1871, 25, 29), Slot::new(2018, 23, 31),
+    Slot::new(81, 21, 5), Slot::new(292, 13, 17), Slot::new(2194, 28, 35), Slot::new(1368, 11, 16),
+    Slot::new(306, 23, 18), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0), Slot::new(0, 12, 0),
     Slot::new(0, 12, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 128] = [
@@ -449,9 +385,9 @@ static NAME_DISPLACEMENTS: [u16; 128] = [
     0, 0, 0, 57, 49, 71, 0, 9, 40, 32, 0, 101, 88, 28, 3,
 ];
 static ALIAS_ROWS: [u16; 69] = [
-    0, 0, 2, 2, 4, 4, 6, 6, 7, 7, 9, 9, 10, 10, 11, 11, 12, 12, 13, 13, 14, 14, 15, 15, 16, 16, 17, 17, 19, 19, 20,
-    20, 22, 22, 24, 24, 27, 27, 28, 28, 29, 29, 30, 30, 32, 32, 33, 33, 35, 35, 36, 36, 37, 37, 38, 38, 39, 39, 40,
-    40, 41, 41, 42, 42, 43, 43, 44, 44, 45,
+    0, 0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 11, 12, 12, 13, 13, 14, 14, 15, 15, 16,
+    16, 17, 17, 19, 19, 20, 20, 21, 21, 22, 22, 23, 23, 24, 24, 25, 25, 26, 26, 27, 27, 28, 28, 29, 29, 30, 30, 31,
+    31, 32, 32, 33, 33, 34, 34, 35,
 ];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
@@ -459,14 +395,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "tls_alert",
     source: "IANA TLS Alerts; OpenSSL 3.0 ssl3.h tls1.h; rustls 0.23.46; Go crypto/tls/alert.go 09678f415",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

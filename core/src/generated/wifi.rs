@@ -13,174 +13,172 @@
 //! is wrong. A weak signal can also cause it, so the sensor retries with increasing delays: `wifi:15` is a timeout with the
 //! advice to back off.
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `WIFI_REASON_UNSPECIFIED`: the access point gave no reason for the disconnection; reconnect, check the access point's log if this persists, and verify any write before retrying.
-pub const REASON_UNSPECIFIED: i32 = 1;
+pub const REASON_UNSPECIFIED: Code = Code::new(DOMAIN, 1);
 /// `WIFI_REASON_AUTH_EXPIRE`: authentication expired, or the access point did not respond; reconnect.
-pub const REASON_AUTH_EXPIRE: i32 = 2;
+pub const REASON_AUTH_EXPIRE: Code = Code::new(DOMAIN, 2);
 /// `WIFI_REASON_AUTH_LEAVE`: one side left the network, for example because the access point restarted or the application disconnected; reconnect.
-pub const REASON_AUTH_LEAVE: i32 = 3;
+pub const REASON_AUTH_LEAVE: Code = Code::new(DOMAIN, 3);
 /// `WIFI_REASON_DISASSOC_DUE_TO_INACTIVITY`: the access point dropped the station for inactivity; reconnect, and send traffic periodically.
-pub const REASON_DISASSOC_DUE_TO_INACTIVITY: i32 = 4;
+pub const REASON_DISASSOC_DUE_TO_INACTIVITY: Code = Code::new(DOMAIN, 4);
 /// `WIFI_REASON_ASSOC_TOOMANY`: the access point has reached its station limit; raise the limit or add an access point.
-pub const REASON_ASSOC_TOOMANY: i32 = 5;
+pub const REASON_ASSOC_TOOMANY: Code = Code::new(DOMAIN, 5);
 /// `WIFI_REASON_CLASS2_FRAME_FROM_NONAUTH_STA`: the access point considers the station unauthenticated, for example after a restart; reconnect.
-pub const REASON_CLASS2_FRAME_FROM_NONAUTH_STA: i32 = 6;
+pub const REASON_CLASS2_FRAME_FROM_NONAUTH_STA: Code = Code::new(DOMAIN, 6);
 /// `WIFI_REASON_CLASS3_FRAME_FROM_NONASSOC_STA`: the access point considers the station unassociated; reconnect.
-pub const REASON_CLASS3_FRAME_FROM_NONASSOC_STA: i32 = 7;
+pub const REASON_CLASS3_FRAME_FROM_NONASSOC_STA: Code = Code::new(DOMAIN, 7);
 /// `WIFI_REASON_ASSOC_LEAVE`: the application disconnected, or the access point disassociated the station; reconnect if needed.
-pub const REASON_ASSOC_LEAVE: i32 = 8;
+pub const REASON_ASSOC_LEAVE: Code = Code::new(DOMAIN, 8);
 /// `WIFI_REASON_ASSOC_NOT_AUTHED`: the station tried to associate before authenticating; restart the connection.
-pub const REASON_ASSOC_NOT_AUTHED: i32 = 9;
+pub const REASON_ASSOC_NOT_AUTHED: Code = Code::new(DOMAIN, 9);
 /// `WIFI_REASON_DISASSOC_PWRCAP_BAD`: the access point rejected the station's transmit power; set the correct country code on both devices.
-pub const REASON_DISASSOC_PWRCAP_BAD: i32 = 10;
+pub const REASON_DISASSOC_PWRCAP_BAD: Code = Code::new(DOMAIN, 10);
 /// `WIFI_REASON_DISASSOC_SUPCHAN_BAD`: the station does not support the network's channels; set the correct country code, or change the channel.
-pub const REASON_DISASSOC_SUPCHAN_BAD: i32 = 11;
+pub const REASON_DISASSOC_SUPCHAN_BAD: Code = Code::new(DOMAIN, 11);
 /// `WIFI_REASON_BSS_TRANSITION_DISASSOC`: the access point is steering the station to a better access point; reconnect to any access point on this network.
-pub const REASON_BSS_TRANSITION_DISASSOC: i32 = 12;
+pub const REASON_BSS_TRANSITION_DISASSOC: Code = Code::new(DOMAIN, 12);
 /// `WIFI_REASON_IE_INVALID`: a frame had an invalid information element; update the access point and the device.
-pub const REASON_IE_INVALID: i32 = 13;
+pub const REASON_IE_INVALID: Code = Code::new(DOMAIN, 13);
 /// `WIFI_REASON_MIC_FAILURE`: frames failed the integrity check, possibly because of an attack on TKIP; switch the network to WPA2 with AES.
-pub const REASON_MIC_FAILURE: i32 = 14;
+pub const REASON_MIC_FAILURE: Code = Code::new(DOMAIN, 14);
 /// `WIFI_REASON_4WAY_HANDSHAKE_TIMEOUT`: the 4-way handshake timed out, usually because of a wrong password; check the password, then the signal.
-pub const REASON_4WAY_HANDSHAKE_TIMEOUT: i32 = 15;
+pub const REASON_4WAY_HANDSHAKE_TIMEOUT: Code = Code::new(DOMAIN, 15);
 /// `WIFI_REASON_GROUP_KEY_UPDATE_TIMEOUT`: the group key update timed out, for example because the station was asleep; reconnect, and reduce power saving.
-pub const REASON_GROUP_KEY_UPDATE_TIMEOUT: i32 = 16;
+pub const REASON_GROUP_KEY_UPDATE_TIMEOUT: Code = Code::new(DOMAIN, 16);
 /// `WIFI_REASON_IE_IN_4WAY_DIFFERS`: the access point's security settings differ from those it advertised; restart or update the access point, and check that it is genuine.
-pub const REASON_IE_IN_4WAY_DIFFERS: i32 = 17;
+pub const REASON_IE_IN_4WAY_DIFFERS: Code = Code::new(DOMAIN, 17);
 /// `WIFI_REASON_GROUP_CIPHER_INVALID`: the group cipher was rejected; set the network to WPA2 with AES.
-pub const REASON_GROUP_CIPHER_INVALID: i32 = 18;
+pub const REASON_GROUP_CIPHER_INVALID: Code = Code::new(DOMAIN, 18);
 /// `WIFI_REASON_PAIRWISE_CIPHER_INVALID`: the pairwise cipher was rejected; enable AES on both sides.
-pub const REASON_PAIRWISE_CIPHER_INVALID: i32 = 19;
+pub const REASON_PAIRWISE_CIPHER_INVALID: Code = Code::new(DOMAIN, 19);
 /// `WIFI_REASON_AKMP_INVALID`: the authentication method was rejected; set both sides to WPA2 or both to WPA3.
-pub const REASON_AKMP_INVALID: i32 = 20;
+pub const REASON_AKMP_INVALID: Code = Code::new(DOMAIN, 20);
 /// `WIFI_REASON_UNSUPP_RSN_IE_VERSION`: the peer does not support this RSN (WPA2) version; update the peer.
-pub const REASON_UNSUPP_RSN_IE_VERSION: i32 = 21;
+pub const REASON_UNSUPP_RSN_IE_VERSION: Code = Code::new(DOMAIN, 21);
 /// `WIFI_REASON_INVALID_RSN_IE_CAP`: the WPA2 capabilities, such as protected management frames, do not match; make those capabilities optional.
-pub const REASON_INVALID_RSN_IE_CAP: i32 = 22;
+pub const REASON_INVALID_RSN_IE_CAP: Code = Code::new(DOMAIN, 22);
 /// `WIFI_REASON_802_1X_AUTH_FAILED`: 802.1X authentication failed; check the user name, password, certificate and RADIUS log.
-pub const REASON_802_1X_AUTH_FAILED: i32 = 23;
+pub const REASON_802_1X_AUTH_FAILED: Code = Code::new(DOMAIN, 23);
 /// `WIFI_REASON_CIPHER_SUITE_REJECTED`: the network's security policy rejects the cipher; allow the cipher in the policy, or use another cipher.
-pub const REASON_CIPHER_SUITE_REJECTED: i32 = 24;
+pub const REASON_CIPHER_SUITE_REJECTED: Code = Code::new(DOMAIN, 24);
 /// `WIFI_REASON_TDLS_PEER_UNREACHABLE`: the direct (TDLS) link was lost; send traffic through the access point.
-pub const REASON_TDLS_PEER_UNREACHABLE: i32 = 25;
+pub const REASON_TDLS_PEER_UNREACHABLE: Code = Code::new(DOMAIN, 25);
 /// `WIFI_REASON_TDLS_UNSPECIFIED`: the direct (TDLS) link was closed for an unspecified reason; send traffic through the access point.
-pub const REASON_TDLS_UNSPECIFIED: i32 = 26;
+pub const REASON_TDLS_UNSPECIFIED: Code = Code::new(DOMAIN, 26);
 /// `WIFI_REASON_SSP_REQUESTED_DISASSOC`: the service provider ended the session; contact the provider.
-pub const REASON_SSP_REQUESTED_DISASSOC: i32 = 27;
+pub const REASON_SSP_REQUESTED_DISASSOC: Code = Code::new(DOMAIN, 27);
 /// `WIFI_REASON_NO_SSP_ROAMING_AGREEMENT`: your provider has no roaming agreement with this network; use another network.
-pub const REASON_NO_SSP_ROAMING_AGREEMENT: i32 = 28;
+pub const REASON_NO_SSP_ROAMING_AGREEMENT: Code = Code::new(DOMAIN, 28);
 /// `WIFI_REASON_BAD_CIPHER_OR_AKM`: the provider does not allow this cipher or authentication method; change the security settings.
-pub const REASON_BAD_CIPHER_OR_AKM: i32 = 29;
+pub const REASON_BAD_CIPHER_OR_AKM: Code = Code::new(DOMAIN, 29);
 /// `WIFI_REASON_NOT_AUTHORIZED_THIS_LOCATION`: the station is not authorized at this location; contact the provider.
-pub const REASON_NOT_AUTHORIZED_THIS_LOCATION: i32 = 30;
+pub const REASON_NOT_AUTHORIZED_THIS_LOCATION: Code = Code::new(DOMAIN, 30);
 /// `WIFI_REASON_SERVICE_CHANGE_PERCLUDES_TS`: a service change ended a reserved traffic stream; reserve the stream again.
-pub const REASON_SERVICE_CHANGE_PERCLUDES_TS: i32 = 31;
+pub const REASON_SERVICE_CHANGE_PERCLUDES_TS: Code = Code::new(DOMAIN, 31);
 /// `WIFI_REASON_UNSPECIFIED_QOS`: the station was disassociated for a QoS reason; reconnect.
-pub const REASON_UNSPECIFIED_QOS: i32 = 32;
+pub const REASON_UNSPECIFIED_QOS: Code = Code::new(DOMAIN, 32);
 /// `WIFI_REASON_NOT_ENOUGH_BANDWIDTH`: the access point lacks bandwidth for this station; reconnect later, or use another access point.
-pub const REASON_NOT_ENOUGH_BANDWIDTH: i32 = 33;
+pub const REASON_NOT_ENOUGH_BANDWIDTH: Code = Code::new(DOMAIN, 33);
 /// `WIFI_REASON_MISSING_ACKS`: too many frames were not acknowledged; move closer to the access point, or change the channel.
-pub const REASON_MISSING_ACKS: i32 = 34;
+pub const REASON_MISSING_ACKS: Code = Code::new(DOMAIN, 34);
 /// `WIFI_REASON_EXCEEDED_TXOP`: the station transmitted for longer than allowed; update its driver, and reconnect.
-pub const REASON_EXCEEDED_TXOP: i32 = 35;
+pub const REASON_EXCEEDED_TXOP: Code = Code::new(DOMAIN, 35);
 /// `WIFI_REASON_STA_LEAVING`: the peer station is leaving; reconnect when it returns.
-pub const REASON_STA_LEAVING: i32 = 36;
+pub const REASON_STA_LEAVING: Code = Code::new(DOMAIN, 36);
 /// `WIFI_REASON_END_BA`: the peer ended a stream or block acknowledgement; no action is needed.
-pub const REASON_END_BA: i32 = 37;
+pub const REASON_END_BA: Code = Code::new(DOMAIN, 37);
 /// `WIFI_REASON_UNKNOWN_BA`: frames arrived for a stream that was not set up; let the driver set the stream up again.
-pub const REASON_UNKNOWN_BA: i32 = 38;
+pub const REASON_UNKNOWN_BA: Code = Code::new(DOMAIN, 38);
 /// `WIFI_REASON_TIMEOUT`: the peer station did not respond in time; reconnect if needed.
-pub const REASON_TIMEOUT: i32 = 39;
+pub const REASON_TIMEOUT: Code = Code::new(DOMAIN, 39);
 /// `WLAN_REASON_QSTA_CIPHER_NOT_SUPP`: the peer station does not support the cipher; use AES.
-pub const WLAN_REASON_QSTA_CIPHER_NOT_SUPP: i32 = 45;
+pub const WLAN_REASON_QSTA_CIPHER_NOT_SUPP: Code = Code::new(DOMAIN, 45);
 /// `WIFI_REASON_PEER_INITIATED`: the access point ended the session, for example because a time or station limit was reached; reconnect later.
-pub const REASON_PEER_INITIATED: i32 = 46;
+pub const REASON_PEER_INITIATED: Code = Code::new(DOMAIN, 46);
 /// `WIFI_REASON_AP_INITIATED`: an external service required the station to disconnect; reconnect later.
-pub const REASON_AP_INITIATED: i32 = 47;
+pub const REASON_AP_INITIATED: Code = Code::new(DOMAIN, 47);
 /// `WIFI_REASON_INVALID_FT_ACTION_FRAME_COUNT`: fast roaming failed on an unexpected frame; reconnect, or disable 802.11r.
-pub const REASON_INVALID_FT_ACTION_FRAME_COUNT: i32 = 48;
+pub const REASON_INVALID_FT_ACTION_FRAME_COUNT: Code = Code::new(DOMAIN, 48);
 /// `WIFI_REASON_INVALID_PMKID`: the access point does not recognize the cached key; reconnect with the password.
-pub const REASON_INVALID_PMKID: i32 = 49;
+pub const REASON_INVALID_PMKID: Code = Code::new(DOMAIN, 49);
 /// `WIFI_REASON_INVALID_MDE`: the access points are in different mobility domains; configure the same domain, or disable 802.11r.
-pub const REASON_INVALID_MDE: i32 = 50;
+pub const REASON_INVALID_MDE: Code = Code::new(DOMAIN, 50);
 /// `WIFI_REASON_INVALID_FTE`: the fast roaming keys do not match; reconnect, or disable 802.11r.
-pub const REASON_INVALID_FTE: i32 = 51;
+pub const REASON_INVALID_FTE: Code = Code::new(DOMAIN, 51);
 /// `WLAN_REASON_MESH_PEER_CANCELED`: a mesh node cancelled the peering; let other nodes take over.
-pub const WLAN_REASON_MESH_PEER_CANCELED: i32 = 52;
+pub const WLAN_REASON_MESH_PEER_CANCELED: Code = Code::new(DOMAIN, 52);
 /// `WLAN_REASON_MESH_MAX_PEERS`: the mesh node has reached its peer limit; join through another node.
-pub const WLAN_REASON_MESH_MAX_PEERS: i32 = 53;
+pub const WLAN_REASON_MESH_MAX_PEERS: Code = Code::new(DOMAIN, 53);
 /// `WLAN_REASON_MESH_CONFIG`: the mesh nodes have different settings; configure them identically.
-pub const WLAN_REASON_MESH_CONFIG: i32 = 54;
+pub const WLAN_REASON_MESH_CONFIG: Code = Code::new(DOMAIN, 54);
 /// `WLAN_REASON_MESH_CLOSE`: the peer closed the mesh link; wait for a new link.
-pub const WLAN_REASON_MESH_CLOSE: i32 = 55;
+pub const WLAN_REASON_MESH_CLOSE: Code = Code::new(DOMAIN, 55);
 /// `WLAN_REASON_MESH_MAX_RETRIES`: the peer did not respond to the mesh peering request; move the nodes closer.
-pub const WLAN_REASON_MESH_MAX_RETRIES: i32 = 56;
+pub const WLAN_REASON_MESH_MAX_RETRIES: Code = Code::new(DOMAIN, 56);
 /// `WLAN_REASON_MESH_CONFIRM_TIMEOUT`: the mesh link was not confirmed in time; wait for the automatic retry.
-pub const WLAN_REASON_MESH_CONFIRM_TIMEOUT: i32 = 57;
+pub const WLAN_REASON_MESH_CONFIRM_TIMEOUT: Code = Code::new(DOMAIN, 57);
 /// `WLAN_REASON_MESH_INVALID_GTK`: the mesh group key is invalid; check the password on all nodes.
-pub const WLAN_REASON_MESH_INVALID_GTK: i32 = 58;
+pub const WLAN_REASON_MESH_INVALID_GTK: Code = Code::new(DOMAIN, 58);
 /// `WLAN_REASON_MESH_INCONSISTENT_PARAM`: the mesh parameters are inconsistent; compare the nodes' settings.
-pub const WLAN_REASON_MESH_INCONSISTENT_PARAM: i32 = 59;
+pub const WLAN_REASON_MESH_INCONSISTENT_PARAM: Code = Code::new(DOMAIN, 59);
 /// `WLAN_REASON_MESH_INVALID_SECURITY`: the node lacks the security capabilities required by the mesh; enable them on the node.
-pub const WLAN_REASON_MESH_INVALID_SECURITY: i32 = 60;
+pub const WLAN_REASON_MESH_INVALID_SECURITY: Code = Code::new(DOMAIN, 60);
 /// `WLAN_REASON_MESH_PATH_ERROR`: the mesh has no proxy for this address; wait until a proxy is known.
-pub const WLAN_REASON_MESH_PATH_ERROR: i32 = 61;
+pub const WLAN_REASON_MESH_PATH_ERROR: Code = Code::new(DOMAIN, 61);
 /// `WLAN_REASON_MESH_PATH_NOFORWARD`: the node has no route for forwarding the frame; wait for the mesh to find a route, and verify delivery before retrying.
-pub const WLAN_REASON_MESH_PATH_NOFORWARD: i32 = 62;
+pub const WLAN_REASON_MESH_PATH_NOFORWARD: Code = Code::new(DOMAIN, 62);
 /// `WLAN_REASON_MESH_PATH_DEST_UNREACHABLE`: the next hop is unreachable; wait for the mesh to find another route, and verify delivery before retrying.
-pub const WLAN_REASON_MESH_PATH_DEST_UNREACHABLE: i32 = 63;
+pub const WLAN_REASON_MESH_PATH_DEST_UNREACHABLE: Code = Code::new(DOMAIN, 63);
 /// `WLAN_REASON_MAC_EXISTS_IN_MBSS`: another mesh node has this MAC address; change one of the addresses.
-pub const WLAN_REASON_MAC_EXISTS_IN_MBSS: i32 = 64;
+pub const WLAN_REASON_MAC_EXISTS_IN_MBSS: Code = Code::new(DOMAIN, 64);
 /// `WLAN_REASON_MESH_CHAN_REGULATORY`: the mesh is changing channel for regulatory reasons; wait for it to reconnect.
-pub const WLAN_REASON_MESH_CHAN_REGULATORY: i32 = 65;
+pub const WLAN_REASON_MESH_CHAN_REGULATORY: Code = Code::new(DOMAIN, 65);
 /// `WLAN_REASON_MESH_CHAN`: the mesh is changing channel for an unspecified reason; wait for it to reconnect.
-pub const WLAN_REASON_MESH_CHAN: i32 = 66;
+pub const WLAN_REASON_MESH_CHAN: Code = Code::new(DOMAIN, 66);
 /// `WIFI_REASON_TRANSMISSION_LINK_ESTABLISH_FAILED`: the link could not be established on the alternative channel; reconnect.
-pub const REASON_TRANSMISSION_LINK_ESTABLISH_FAILED: i32 = 67;
+pub const REASON_TRANSMISSION_LINK_ESTABLISH_FAILED: Code = Code::new(DOMAIN, 67);
 /// `WIFI_REASON_ALTERATIVE_CHANNEL_OCCUPIED`: the alternative channel is occupied; reconnect later.
-pub const REASON_ALTERATIVE_CHANNEL_OCCUPIED: i32 = 68;
+pub const REASON_ALTERATIVE_CHANNEL_OCCUPIED: Code = Code::new(DOMAIN, 68);
 /// `WIFI_REASON_BEACON_TIMEOUT`: beacons stopped because the access point is off, out of range or subject to interference; reconnect.
-pub const REASON_BEACON_TIMEOUT: i32 = 200;
+pub const REASON_BEACON_TIMEOUT: Code = Code::new(DOMAIN, 200);
 /// `WIFI_REASON_NO_AP_FOUND`: no network with this SSID was found on a supported band; check the SSID, and make sure that the network is in range and offers 2.4 GHz.
-pub const REASON_NO_AP_FOUND: i32 = 201;
+pub const REASON_NO_AP_FOUND: Code = Code::new(DOMAIN, 201);
 /// `WIFI_REASON_AUTH_FAIL`: the access point rejected authentication; check the password and whether WPA3 is required, then reconnect.
-pub const REASON_AUTH_FAIL: i32 = 202;
+pub const REASON_AUTH_FAIL: Code = Code::new(DOMAIN, 202);
 /// `WIFI_REASON_ASSOC_FAIL`: association failed after successful authentication; reconnect, and restart the access point if this persists.
-pub const REASON_ASSOC_FAIL: i32 = 203;
+pub const REASON_ASSOC_FAIL: Code = Code::new(DOMAIN, 203);
 /// `WIFI_REASON_HANDSHAKE_TIMEOUT`: the key handshake timed out; check the password, then the distance to the access point.
-pub const REASON_HANDSHAKE_TIMEOUT: i32 = 204;
+pub const REASON_HANDSHAKE_TIMEOUT: Code = Code::new(DOMAIN, 204);
 /// `WIFI_REASON_CONNECTION_FAIL`: the connection failed for an unspecified reason; reconnect.
-pub const REASON_CONNECTION_FAIL: i32 = 205;
+pub const REASON_CONNECTION_FAIL: Code = Code::new(DOMAIN, 205);
 /// `WIFI_REASON_AP_TSF_RESET`: the access point restarted; reconnect.
-pub const REASON_AP_TSF_RESET: i32 = 206;
+pub const REASON_AP_TSF_RESET: Code = Code::new(DOMAIN, 206);
 /// `WIFI_REASON_ROAMING`: the station is roaming to a better access point; wait for it to reconnect automatically.
-pub const REASON_ROAMING: i32 = 207;
+pub const REASON_ROAMING: Code = Code::new(DOMAIN, 207);
 /// `WIFI_REASON_ASSOC_COMEBACK_TIME_TOO_LONG`: the access point requested a long delay before association; reconnect after that delay.
-pub const REASON_ASSOC_COMEBACK_TIME_TOO_LONG: i32 = 208;
+pub const REASON_ASSOC_COMEBACK_TIME_TOO_LONG: Code = Code::new(DOMAIN, 208);
 /// `WIFI_REASON_SA_QUERY_TIMEOUT`: the access point did not respond to a security association query; reconnect.
-pub const REASON_SA_QUERY_TIMEOUT: i32 = 209;
+pub const REASON_SA_QUERY_TIMEOUT: Code = Code::new(DOMAIN, 209);
 /// `WIFI_REASON_NO_AP_FOUND_W_COMPATIBLE_SECURITY`: the network was found, but its security mode is incompatible; set the network to WPA2, or configure a password.
-pub const REASON_NO_AP_FOUND_W_COMPATIBLE_SECURITY: i32 = 210;
+pub const REASON_NO_AP_FOUND_W_COMPATIBLE_SECURITY: Code = Code::new(DOMAIN, 210);
 /// `WIFI_REASON_NO_AP_FOUND_IN_AUTHMODE_THRESHOLD`: the network is less secure than the device requires; upgrade its security, or lower `threshold.authmode`.
-pub const REASON_NO_AP_FOUND_IN_AUTHMODE_THRESHOLD: i32 = 211;
+pub const REASON_NO_AP_FOUND_IN_AUTHMODE_THRESHOLD: Code = Code::new(DOMAIN, 211);
 /// `WIFI_REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD`: the signal is below the threshold; move closer to the access point, or lower `threshold.rssi`.
-pub const REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD: i32 = 212;
+pub const REASON_NO_AP_FOUND_IN_RSSI_THRESHOLD: Code = Code::new(DOMAIN, 212);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::WIFI;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
 static DENSE: [u32; 61] = [
     0x32641b, 0x32641b, 0x32641b, 0x32641b, 0x2a220, 0x32641b, 0x32641b, 0x32641b, 0x2a413, 0x29707, 0x29707,
-    0x32241b, 0x29824, 0x32a41b, 0x2621d, 0x32641b, 0x29824, 0x29707, 0x29707, 0x29707, 0x29707, 0x29707, 0x29708,
+    0x32241b, 0x29824, 0x32a41b, 0x2621d, 0x32641b, 0x29824, 0x29707, 0x29707, 0x29707, 0x29707, 0x29707, 0x2a708,
     0x29707, 0x32611b, 0x32611b, 0x32641b, 0x29709, 0x29707, 0x29709, 0x26511, 0x32641b, 0x32641b, 0x32641b, 0x32641b,
     0x32641b, 0x22011, 0x2a10d, 0x2621d, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x29707,
     0x32641b, 0x32641b, 0x29824, 0x2a414, 0x29824, 0x29824, 0x2281e, 0x29720, 0x2960d, 0x32621b, 0x2621d, 0x2621d,
@@ -216,30 +214,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 76] = [
-    TextRow::new(1, 0, 0), TextRow::new(2, 0, 24), TextRow::new(3, 0, 48), TextRow::new(4, 0, 71),
-    TextRow::new(5, 0, 110), TextRow::new(6, 0, 136), TextRow::new(7, 0, 178), TextRow::new(8, 0, 221),
-    TextRow::new(9, 0, 245), TextRow::new(10, 0, 274), TextRow::new(11, 0, 306), TextRow::new(12, 0, 339),
-    TextRow::new(13, 0, 375), TextRow::new(14, 0, 398), TextRow::new(15, 0, 422), TextRow::new(16, 0, 457),
-    TextRow::new(17, 0, 494), TextRow::new(18, 0, 525), TextRow::new(19, 0, 558), TextRow::new(20, 0, 594),
-    TextRow::new(21, 0, 619), TextRow::new(22, 0, 653), TextRow::new(23, 0, 684), TextRow::new(24, 0, 715),
-    TextRow::new(25, 0, 749), TextRow::new(26, 0, 783), TextRow::new(27, 0, 812), TextRow::new(28, 0, 847),
-    TextRow::new(29, 0, 884), TextRow::new(30, 0, 914), TextRow::new(31, 0, 955), TextRow::new(32, 0, 995),
-    TextRow::new(33, 0, 1023), TextRow::new(34, 0, 1056), TextRow::new(35, 0, 1081), TextRow::new(36, 0, 1107),
-    TextRow::new(37, 0, 1131), TextRow::new(38, 0, 1150), TextRow::new(39, 0, 1173), TextRow::new(45, 0, 1193),
-    TextRow::new(46, 0, 1226), TextRow::new(47, 0, 1253), TextRow::new(48, 0, 1278), TextRow::new(49, 0, 1320),
-    TextRow::new(50, 0, 1346), TextRow::new(51, 0, 1370), TextRow::new(52, 0, 1394), TextRow::new(53, 0, 1425),
-    TextRow::new(54, 0, 1452), TextRow::new(55, 0, 1476), TextRow::new(56, 0, 1499), TextRow::new(57, 0, 1528),
-    TextRow::new(58, 0, 1561), TextRow::new(59, 0, 1590), TextRow::new(60, 0, 1626), TextRow::new(61, 0, 1660),
-    TextRow::new(62, 0, 1688), TextRow::new(63, 0, 1720), TextRow::new(64, 0, 1759), TextRow::new(65, 0, 1790),
-    TextRow::new(66, 0, 1823), TextRow::new(67, 0, 1845), TextRow::new(68, 0, 1892), TextRow::new(200, 0, 1932),
-    TextRow::new(201, 0, 1959), TextRow::new(202, 0, 1983), TextRow::new(203, 0, 2005), TextRow::new(204, 0, 2028),
-    TextRow::new(205, 0, 2058), TextRow::new(206, 0, 2086), TextRow::new(207, 0, 2111), TextRow::new(208, 0, 2131),
-    TextRow::new(209, 0, 2172), TextRow::new(210, 0, 2201), TextRow::new(211, 0, 2247), TextRow::new(212, 0, 2293),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 76] = [
     Meta::new(1, 0x32641b, 0, 0, 65535, 104, 0),
@@ -264,7 +239,7 @@ static META: [Meta; 76] = [
     Meta::new(20, 0x29707, 0, 0, 65535, 95, 0),
     Meta::new(21, 0x29707, 0, 0, 65535, 95, 0),
     Meta::new(22, 0x29707, 0, 0, 65535, 95, 0),
-    Meta::new(23, 0x29708, 0, 0, 65535, 13, 0),
+    Meta::new(23, 0x2a708, 0, 0, 65535, 13, 0),
     Meta::new(24, 0x29707, 0, 0, 65535, 95, 0),
     Meta::new(25, 0x32611b, 0, 0, 65535, 104, 0),
     Meta::new(26, 0x32611b, 0, 0, 65535, 104, 0),
@@ -447,6 +422,7 @@ static ALIASES_AT: [u32; 37] = [
     0, 24, 56, 83, 108, 147, 176, 199, 241, 265, 308, 342, 381, 412, 447, 470, 494, 529, 569, 594, 627, 663, 688, 719,
     750, 779, 813, 851, 889, 926, 964, 993, 1030, 1058, 1083, 1114, 1139,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the access point gave no reason for the disconnection; reconnect, check the access point's log if this persists, and verify any write before retrying\0\
 authentication expired, or the access point did not respond; reconnect\0\
@@ -579,14 +555,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "wifi",
     source: "IEEE 802.11-2020 table 9-49; include/linux/ieee80211.h 6.1; esp_wifi_types_generic.h of ESP-IDF master (6.2)",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

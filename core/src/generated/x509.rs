@@ -2,7 +2,7 @@
 //! X.509: OpenSSL's certificate verification errors, and the corresponding messages of other libraries.
 //!
 //! The side that rejects a certificate logs one of these codes. The peer receives only a less specific
-//! [`tls_alert`](crate::tls_alert). Go, rustls, GnuTLS and mbedTLS have fewer errors, each of which maps to the closest
+//! [`tls_alert`](crate::codes::tls_alert). Go, rustls, GnuTLS and mbedTLS have fewer errors, each of which maps to the closest
 //! OpenSSL code. Go uses one message for expired and not-yet-valid certificates, which maps to 10.
 //!
 //! Verification precedes any request, so nothing was sent. With TLS 1.3, a client may send its request before the server
@@ -11,226 +11,224 @@
 //! If the clock was never set, as on a device that has just booted, the date is 1970 and every certificate is not yet
 //! valid (9).
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// `X509_V_OK`: verification succeeded; no action is needed.
-pub const V_OK: i32 = 0;
+pub const V_OK: Code = Code::new(DOMAIN, 0);
 /// `X509_V_ERR_UNSPECIFIED`: the certificate was rejected for an unspecified reason; check it with `openssl verify`.
-pub const V_ERR_UNSPECIFIED: i32 = 1;
+pub const V_ERR_UNSPECIFIED: Code = Code::new(DOMAIN, 1);
 /// `X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT`: an issuer higher up in the chain is missing; add it to the trust store, or send the full chain.
-pub const V_ERR_UNABLE_TO_GET_ISSUER_CERT: i32 = 2;
+pub const V_ERR_UNABLE_TO_GET_ISSUER_CERT: Code = Code::new(DOMAIN, 2);
 /// `X509_V_ERR_UNABLE_TO_GET_CRL`: the issuer's revocation list is missing; load the current list, or disable the check.
-pub const V_ERR_UNABLE_TO_GET_CRL: i32 = 3;
+pub const V_ERR_UNABLE_TO_GET_CRL: Code = Code::new(DOMAIN, 3);
 /// `X509_V_ERR_UNABLE_TO_DECRYPT_CERT_SIGNATURE`: the certificate's signature cannot be decrypted; reissue the certificate.
-pub const V_ERR_UNABLE_TO_DECRYPT_CERT_SIGNATURE: i32 = 4;
+pub const V_ERR_UNABLE_TO_DECRYPT_CERT_SIGNATURE: Code = Code::new(DOMAIN, 4);
 /// `X509_V_ERR_UNABLE_TO_DECRYPT_CRL_SIGNATURE`: the revocation list's signature cannot be decrypted; download the list again.
-pub const V_ERR_UNABLE_TO_DECRYPT_CRL_SIGNATURE: i32 = 5;
+pub const V_ERR_UNABLE_TO_DECRYPT_CRL_SIGNATURE: Code = Code::new(DOMAIN, 5);
 /// `X509_V_ERR_UNABLE_TO_DECODE_ISSUER_PUBLIC_KEY`: the issuer's public key cannot be decoded; reinstall the issuer's certificate.
-pub const V_ERR_UNABLE_TO_DECODE_ISSUER_PUBLIC_KEY: i32 = 6;
+pub const V_ERR_UNABLE_TO_DECODE_ISSUER_PUBLIC_KEY: Code = Code::new(DOMAIN, 6);
 /// `X509_V_ERR_CERT_SIGNATURE_FAILURE`: the certificate's signature does not match its issuer; check the peer's identity and which issuer certificate is trusted.
-pub const V_ERR_CERT_SIGNATURE_FAILURE: i32 = 7;
+pub const V_ERR_CERT_SIGNATURE_FAILURE: Code = Code::new(DOMAIN, 7);
 /// `X509_V_ERR_CRL_SIGNATURE_FAILURE`: the revocation list's signature is invalid; download the list again from its issuer.
-pub const V_ERR_CRL_SIGNATURE_FAILURE: i32 = 8;
+pub const V_ERR_CRL_SIGNATURE_FAILURE: Code = Code::new(DOMAIN, 8);
 /// `X509_V_ERR_CERT_NOT_YET_VALID`: the certificate is not yet valid, or the local clock is behind; correct the clock before using TLS.
-pub const V_ERR_CERT_NOT_YET_VALID: i32 = 9;
+pub const V_ERR_CERT_NOT_YET_VALID: Code = Code::new(DOMAIN, 9);
 /// `X509_V_ERR_CERT_HAS_EXPIRED`: the certificate has expired, or the local clock is ahead; renew the certificate and reload the server, or correct the clock.
-pub const V_ERR_CERT_HAS_EXPIRED: i32 = 10;
+pub const V_ERR_CERT_HAS_EXPIRED: Code = Code::new(DOMAIN, 10);
 /// `X509_V_ERR_CRL_NOT_YET_VALID`: the revocation list is not yet valid; correct the system clock.
-pub const V_ERR_CRL_NOT_YET_VALID: i32 = 11;
+pub const V_ERR_CRL_NOT_YET_VALID: Code = Code::new(DOMAIN, 11);
 /// `X509_V_ERR_CRL_HAS_EXPIRED`: the revocation list has expired; load a current list.
-pub const V_ERR_CRL_HAS_EXPIRED: i32 = 12;
+pub const V_ERR_CRL_HAS_EXPIRED: Code = Code::new(DOMAIN, 12);
 /// `X509_V_ERR_ERROR_IN_CERT_NOT_BEFORE_FIELD`: the certificate's notBefore field is malformed; reissue the certificate.
-pub const V_ERR_ERROR_IN_CERT_NOT_BEFORE_FIELD: i32 = 13;
+pub const V_ERR_ERROR_IN_CERT_NOT_BEFORE_FIELD: Code = Code::new(DOMAIN, 13);
 /// `X509_V_ERR_ERROR_IN_CERT_NOT_AFTER_FIELD`: the certificate's notAfter field is malformed; reissue the certificate.
-pub const V_ERR_ERROR_IN_CERT_NOT_AFTER_FIELD: i32 = 14;
+pub const V_ERR_ERROR_IN_CERT_NOT_AFTER_FIELD: Code = Code::new(DOMAIN, 14);
 /// `X509_V_ERR_ERROR_IN_CRL_LAST_UPDATE_FIELD`: the revocation list's lastUpdate field is malformed; download the list again.
-pub const V_ERR_ERROR_IN_CRL_LAST_UPDATE_FIELD: i32 = 15;
+pub const V_ERR_ERROR_IN_CRL_LAST_UPDATE_FIELD: Code = Code::new(DOMAIN, 15);
 /// `X509_V_ERR_ERROR_IN_CRL_NEXT_UPDATE_FIELD`: the revocation list's nextUpdate field is malformed; download the list again.
-pub const V_ERR_ERROR_IN_CRL_NEXT_UPDATE_FIELD: i32 = 16;
+pub const V_ERR_ERROR_IN_CRL_NEXT_UPDATE_FIELD: Code = Code::new(DOMAIN, 16);
 /// `X509_V_ERR_OUT_OF_MEM`: memory ran out during certificate verification; free memory, then reconnect.
-pub const V_ERR_OUT_OF_MEM: i32 = 17;
+pub const V_ERR_OUT_OF_MEM: Code = Code::new(DOMAIN, 17);
 /// `X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT`: the certificate is self-signed; add it to the trust store, or get a certificate from a trusted CA.
-pub const V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT: i32 = 18;
+pub const V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT: Code = Code::new(DOMAIN, 18);
 /// `X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN`: the chain ends in an untrusted root, such as a corporate or proxy CA; add that root to the trust store.
-pub const V_ERR_SELF_SIGNED_CERT_IN_CHAIN: i32 = 19;
+pub const V_ERR_SELF_SIGNED_CERT_IN_CHAIN: Code = Code::new(DOMAIN, 19);
 /// `X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY`: the certificate's issuer is unknown; add its CA to the trust store, or make the server send the full chain.
-pub const V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY: i32 = 20;
+pub const V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY: Code = Code::new(DOMAIN, 20);
 /// `X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE`: the chain has only one certificate, which cannot be verified; make the server send the full chain.
-pub const V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE: i32 = 21;
+pub const V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE: Code = Code::new(DOMAIN, 21);
 /// `X509_V_ERR_CERT_CHAIN_TOO_LONG`: the chain is too long; shorten the chain, or raise the verification depth.
-pub const V_ERR_CERT_CHAIN_TOO_LONG: i32 = 22;
+pub const V_ERR_CERT_CHAIN_TOO_LONG: Code = Code::new(DOMAIN, 22);
 /// `X509_V_ERR_CERT_REVOKED`: the certificate was revoked; stop using it, and get a new certificate.
-pub const V_ERR_CERT_REVOKED: i32 = 23;
+pub const V_ERR_CERT_REVOKED: Code = Code::new(DOMAIN, 23);
 /// `X509_V_ERR_NO_ISSUER_PUBLIC_KEY`: the issuer's certificate has no public key; reissue that certificate.
-pub const V_ERR_NO_ISSUER_PUBLIC_KEY: i32 = 24;
+pub const V_ERR_NO_ISSUER_PUBLIC_KEY: Code = Code::new(DOMAIN, 24);
 /// `X509_V_ERR_PATH_LENGTH_EXCEEDED`: a CA's path length constraint is exceeded; get the certificate from a CA closer to the root.
-pub const V_ERR_PATH_LENGTH_EXCEEDED: i32 = 25;
+pub const V_ERR_PATH_LENGTH_EXCEEDED: Code = Code::new(DOMAIN, 25);
 /// `X509_V_ERR_INVALID_PURPOSE`: the certificate is not valid for this purpose, such as client authentication; reissue it with the right extended key usage.
-pub const V_ERR_INVALID_PURPOSE: i32 = 26;
+pub const V_ERR_INVALID_PURPOSE: Code = Code::new(DOMAIN, 26);
 /// `X509_V_ERR_CERT_UNTRUSTED`: the root is not trusted for this purpose; change the root's trust settings.
-pub const V_ERR_CERT_UNTRUSTED: i32 = 27;
+pub const V_ERR_CERT_UNTRUSTED: Code = Code::new(DOMAIN, 27);
 /// `X509_V_ERR_CERT_REJECTED`: the root is marked as rejected for this purpose; use a certificate from another CA.
-pub const V_ERR_CERT_REJECTED: i32 = 28;
+pub const V_ERR_CERT_REJECTED: Code = Code::new(DOMAIN, 28);
 /// `X509_V_ERR_SUBJECT_ISSUER_MISMATCH`: the issuer certificate's subject does not match the issuer name; add the correct issuer certificate.
-pub const V_ERR_SUBJECT_ISSUER_MISMATCH: i32 = 29;
+pub const V_ERR_SUBJECT_ISSUER_MISMATCH: Code = Code::new(DOMAIN, 29);
 /// `X509_V_ERR_AKID_SKID_MISMATCH`: the issuer's key identifier does not match the certificate; add the issuer's current certificate.
-pub const V_ERR_AKID_SKID_MISMATCH: i32 = 30;
+pub const V_ERR_AKID_SKID_MISMATCH: Code = Code::new(DOMAIN, 30);
 /// `X509_V_ERR_AKID_ISSUER_SERIAL_MISMATCH`: the issuer's serial number does not match the certificate; add the matching issuer certificate.
-pub const V_ERR_AKID_ISSUER_SERIAL_MISMATCH: i32 = 31;
+pub const V_ERR_AKID_ISSUER_SERIAL_MISMATCH: Code = Code::new(DOMAIN, 31);
 /// `X509_V_ERR_KEYUSAGE_NO_CERTSIGN`: the issuer is not allowed to sign certificates; reissue its certificate with keyCertSign.
-pub const V_ERR_KEYUSAGE_NO_CERTSIGN: i32 = 32;
+pub const V_ERR_KEYUSAGE_NO_CERTSIGN: Code = Code::new(DOMAIN, 32);
 /// `X509_V_ERR_UNABLE_TO_GET_CRL_ISSUER`: the revocation list's issuer is missing; add the issuer's certificate.
-pub const V_ERR_UNABLE_TO_GET_CRL_ISSUER: i32 = 33;
+pub const V_ERR_UNABLE_TO_GET_CRL_ISSUER: Code = Code::new(DOMAIN, 33);
 /// `X509_V_ERR_UNHANDLED_CRITICAL_EXTENSION`: the certificate has an unknown critical extension; upgrade the library, or reissue the certificate without the extension.
-pub const V_ERR_UNHANDLED_CRITICAL_EXTENSION: i32 = 34;
+pub const V_ERR_UNHANDLED_CRITICAL_EXTENSION: Code = Code::new(DOMAIN, 34);
 /// `X509_V_ERR_KEYUSAGE_NO_CRL_SIGN`: the issuer is not allowed to sign revocation lists; reissue its certificate with cRLSign.
-pub const V_ERR_KEYUSAGE_NO_CRL_SIGN: i32 = 35;
+pub const V_ERR_KEYUSAGE_NO_CRL_SIGN: Code = Code::new(DOMAIN, 35);
 /// `X509_V_ERR_UNHANDLED_CRITICAL_CRL_EXTENSION`: the revocation list has an unknown critical extension; upgrade the library.
-pub const V_ERR_UNHANDLED_CRITICAL_CRL_EXTENSION: i32 = 36;
+pub const V_ERR_UNHANDLED_CRITICAL_CRL_EXTENSION: Code = Code::new(DOMAIN, 36);
 /// `X509_V_ERR_INVALID_NON_CA`: a non-CA certificate has attributes that mark it as a CA; reissue the certificate.
-pub const V_ERR_INVALID_NON_CA: i32 = 37;
+pub const V_ERR_INVALID_NON_CA: Code = Code::new(DOMAIN, 37);
 /// `X509_V_ERR_PROXY_PATH_LENGTH_EXCEEDED`: the proxy path length constraint is exceeded; issue the proxy certificate closer to the user's certificate.
-pub const V_ERR_PROXY_PATH_LENGTH_EXCEEDED: i32 = 38;
+pub const V_ERR_PROXY_PATH_LENGTH_EXCEEDED: Code = Code::new(DOMAIN, 38);
 /// `X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE`: the key usage lacks digitalSignature, which proxy certificates require; reissue the certificate with that usage.
-pub const V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE: i32 = 39;
+pub const V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE: Code = Code::new(DOMAIN, 39);
 /// `X509_V_ERR_PROXY_CERTIFICATES_NOT_ALLOWED`: proxy certificates are not allowed; enable proxy certificates, or use an ordinary certificate.
-pub const V_ERR_PROXY_CERTIFICATES_NOT_ALLOWED: i32 = 40;
+pub const V_ERR_PROXY_CERTIFICATES_NOT_ALLOWED: Code = Code::new(DOMAIN, 40);
 /// `X509_V_ERR_INVALID_EXTENSION`: a certificate extension is invalid or inconsistent; reissue the certificate.
-pub const V_ERR_INVALID_EXTENSION: i32 = 41;
+pub const V_ERR_INVALID_EXTENSION: Code = Code::new(DOMAIN, 41);
 /// `X509_V_ERR_INVALID_POLICY_EXTENSION`: the policy extension is invalid; reissue the certificate with a valid policy.
-pub const V_ERR_INVALID_POLICY_EXTENSION: i32 = 42;
+pub const V_ERR_INVALID_POLICY_EXTENSION: Code = Code::new(DOMAIN, 42);
 /// `X509_V_ERR_NO_EXPLICIT_POLICY`: the chain does not satisfy any of the required policies; drop the requirement, or use a certificate that has a required policy.
-pub const V_ERR_NO_EXPLICIT_POLICY: i32 = 43;
+pub const V_ERR_NO_EXPLICIT_POLICY: Code = Code::new(DOMAIN, 43);
 /// `X509_V_ERR_DIFFERENT_CRL_SCOPE`: the revocation list has a different scope; load the list that covers this certificate.
-pub const V_ERR_DIFFERENT_CRL_SCOPE: i32 = 44;
+pub const V_ERR_DIFFERENT_CRL_SCOPE: Code = Code::new(DOMAIN, 44);
 /// `X509_V_ERR_UNSUPPORTED_EXTENSION_FEATURE`: an extension uses an unsupported feature; upgrade the library, or reissue the certificate without the feature.
-pub const V_ERR_UNSUPPORTED_EXTENSION_FEATURE: i32 = 45;
+pub const V_ERR_UNSUPPORTED_EXTENSION_FEATURE: Code = Code::new(DOMAIN, 45);
 /// `X509_V_ERR_UNNESTED_RESOURCE`: the certificate's address ranges are not within its issuer's; reissue the certificate with narrower ranges.
-pub const V_ERR_UNNESTED_RESOURCE: i32 = 46;
+pub const V_ERR_UNNESTED_RESOURCE: Code = Code::new(DOMAIN, 46);
 /// `X509_V_ERR_PERMITTED_VIOLATION`: the name is outside the CA's permitted names; use a CA that is allowed to issue certificates for this name.
-pub const V_ERR_PERMITTED_VIOLATION: i32 = 47;
+pub const V_ERR_PERMITTED_VIOLATION: Code = Code::new(DOMAIN, 47);
 /// `X509_V_ERR_EXCLUDED_VIOLATION`: the name is among the CA's excluded names; use another CA.
-pub const V_ERR_EXCLUDED_VIOLATION: i32 = 48;
+pub const V_ERR_EXCLUDED_VIOLATION: Code = Code::new(DOMAIN, 48);
 /// `X509_V_ERR_SUBTREE_MINMAX`: the CA's name constraints use an unsupported minimum or maximum; reissue the CA certificate without those fields.
-pub const V_ERR_SUBTREE_MINMAX: i32 = 49;
+pub const V_ERR_SUBTREE_MINMAX: Code = Code::new(DOMAIN, 49);
 /// `X509_V_ERR_APPLICATION_VERIFICATION`: the application's own check rejected the certificate; review the requirements of that check.
-pub const V_ERR_APPLICATION_VERIFICATION: i32 = 50;
+pub const V_ERR_APPLICATION_VERIFICATION: Code = Code::new(DOMAIN, 50);
 /// `X509_V_ERR_UNSUPPORTED_CONSTRAINT_TYPE`: the CA uses an unsupported name constraint type; upgrade the library, or use another CA.
-pub const V_ERR_UNSUPPORTED_CONSTRAINT_TYPE: i32 = 51;
+pub const V_ERR_UNSUPPORTED_CONSTRAINT_TYPE: Code = Code::new(DOMAIN, 51);
 /// `X509_V_ERR_UNSUPPORTED_CONSTRAINT_SYNTAX`: the CA's name constraints are malformed; reissue the CA certificate.
-pub const V_ERR_UNSUPPORTED_CONSTRAINT_SYNTAX: i32 = 52;
+pub const V_ERR_UNSUPPORTED_CONSTRAINT_SYNTAX: Code = Code::new(DOMAIN, 52);
 /// `X509_V_ERR_UNSUPPORTED_NAME_SYNTAX`: a name in the certificate has unsupported syntax; reissue the certificate with valid names.
-pub const V_ERR_UNSUPPORTED_NAME_SYNTAX: i32 = 53;
+pub const V_ERR_UNSUPPORTED_NAME_SYNTAX: Code = Code::new(DOMAIN, 53);
 /// `X509_V_ERR_CRL_PATH_VALIDATION_ERROR`: the revocation list's chain is invalid; add the missing certificates.
-pub const V_ERR_CRL_PATH_VALIDATION_ERROR: i32 = 54;
+pub const V_ERR_CRL_PATH_VALIDATION_ERROR: Code = Code::new(DOMAIN, 54);
 /// `X509_V_ERR_PATH_LOOP`: the certificate chain contains a loop; remove one of its certificates from the trust store.
-pub const V_ERR_PATH_LOOP: i32 = 55;
+pub const V_ERR_PATH_LOOP: Code = Code::new(DOMAIN, 55);
 /// `X509_V_ERR_SUITE_B_INVALID_VERSION`: Suite B requires a version 3 certificate; reissue the certificate as version 3.
-pub const V_ERR_SUITE_B_INVALID_VERSION: i32 = 56;
+pub const V_ERR_SUITE_B_INVALID_VERSION: Code = Code::new(DOMAIN, 56);
 /// `X509_V_ERR_SUITE_B_INVALID_ALGORITHM`: Suite B does not allow this key type; use an elliptic curve key.
-pub const V_ERR_SUITE_B_INVALID_ALGORITHM: i32 = 57;
+pub const V_ERR_SUITE_B_INVALID_ALGORITHM: Code = Code::new(DOMAIN, 57);
 /// `X509_V_ERR_SUITE_B_INVALID_CURVE`: Suite B does not allow this curve; use P-256 or P-384.
-pub const V_ERR_SUITE_B_INVALID_CURVE: i32 = 58;
+pub const V_ERR_SUITE_B_INVALID_CURVE: Code = Code::new(DOMAIN, 58);
 /// `X509_V_ERR_SUITE_B_INVALID_SIGNATURE_ALGORITHM`: Suite B does not allow this signature algorithm; sign with ECDSA and SHA-2.
-pub const V_ERR_SUITE_B_INVALID_SIGNATURE_ALGORITHM: i32 = 59;
+pub const V_ERR_SUITE_B_INVALID_SIGNATURE_ALGORITHM: Code = Code::new(DOMAIN, 59);
 /// `X509_V_ERR_SUITE_B_LOS_NOT_ALLOWED`: Suite B does not allow this curve at the requested security level; use P-384, or lower the level.
-pub const V_ERR_SUITE_B_LOS_NOT_ALLOWED: i32 = 60;
+pub const V_ERR_SUITE_B_LOS_NOT_ALLOWED: Code = Code::new(DOMAIN, 60);
 /// `X509_V_ERR_SUITE_B_CANNOT_SIGN_P_384_WITH_P_256`: Suite B does not allow a P-256 key to sign a P-384 key; sign with a P-384 key.
-pub const V_ERR_SUITE_B_CANNOT_SIGN_P_384_WITH_P_256: i32 = 61;
+pub const V_ERR_SUITE_B_CANNOT_SIGN_P_384_WITH_P_256: Code = Code::new(DOMAIN, 61);
 /// `X509_V_ERR_HOSTNAME_MISMATCH`: the certificate does not match the host name; connect using a host name listed in the certificate, or reissue the certificate for this name.
-pub const V_ERR_HOSTNAME_MISMATCH: i32 = 62;
+pub const V_ERR_HOSTNAME_MISMATCH: Code = Code::new(DOMAIN, 62);
 /// `X509_V_ERR_EMAIL_MISMATCH`: the certificate does not match the email address; reissue it for this address.
-pub const V_ERR_EMAIL_MISMATCH: i32 = 63;
+pub const V_ERR_EMAIL_MISMATCH: Code = Code::new(DOMAIN, 63);
 /// `X509_V_ERR_IP_ADDRESS_MISMATCH`: the certificate does not match the IP address; connect by host name, or reissue the certificate with the address as an IP SAN.
-pub const V_ERR_IP_ADDRESS_MISMATCH: i32 = 64;
+pub const V_ERR_IP_ADDRESS_MISMATCH: Code = Code::new(DOMAIN, 64);
 /// `X509_V_ERR_DANE_NO_MATCH`: no DNS TLSA record matches the certificate; update the TLSA record whenever the certificate changes.
-pub const V_ERR_DANE_NO_MATCH: i32 = 65;
+pub const V_ERR_DANE_NO_MATCH: Code = Code::new(DOMAIN, 65);
 /// `X509_V_ERR_EE_KEY_TOO_SMALL`: the certificate's key is too small for the security level; use a 2048-bit RSA key or an elliptic curve key.
-pub const V_ERR_EE_KEY_TOO_SMALL: i32 = 66;
+pub const V_ERR_EE_KEY_TOO_SMALL: Code = Code::new(DOMAIN, 66);
 /// `X509_V_ERR_CA_KEY_TOO_SMALL`: a CA key in the chain is too small for the security level; use a certificate from another CA.
-pub const V_ERR_CA_KEY_TOO_SMALL: i32 = 67;
+pub const V_ERR_CA_KEY_TOO_SMALL: Code = Code::new(DOMAIN, 67);
 /// `X509_V_ERR_CA_MD_TOO_WEAK`: the chain is signed with a weak hash, such as SHA-1; reissue the certificates with SHA-256.
-pub const V_ERR_CA_MD_TOO_WEAK: i32 = 68;
+pub const V_ERR_CA_MD_TOO_WEAK: Code = Code::new(DOMAIN, 68);
 /// `X509_V_ERR_INVALID_CALL`: verification was called without a certificate; fix the bug in the application.
-pub const V_ERR_INVALID_CALL: i32 = 69;
+pub const V_ERR_INVALID_CALL: Code = Code::new(DOMAIN, 69);
 /// `X509_V_ERR_STORE_LOOKUP`: the trust store lookup failed; check the trust store's files and their permissions.
-pub const V_ERR_STORE_LOOKUP: i32 = 70;
+pub const V_ERR_STORE_LOOKUP: Code = Code::new(DOMAIN, 70);
 /// `X509_V_ERR_NO_VALID_SCTS`: the required Certificate Transparency timestamps are missing; use a CA that logs its certificates.
-pub const V_ERR_NO_VALID_SCTS: i32 = 71;
+pub const V_ERR_NO_VALID_SCTS: Code = Code::new(DOMAIN, 71);
 /// `X509_V_ERR_PROXY_SUBJECT_NAME_VIOLATION`: a proxy certificate's subject does not match its user; recreate the proxy certificate.
-pub const V_ERR_PROXY_SUBJECT_NAME_VIOLATION: i32 = 72;
+pub const V_ERR_PROXY_SUBJECT_NAME_VIOLATION: Code = Code::new(DOMAIN, 72);
 /// `X509_V_ERR_OCSP_VERIFY_NEEDED`: an OCSP revocation check is required; make the application query the responder.
-pub const V_ERR_OCSP_VERIFY_NEEDED: i32 = 73;
+pub const V_ERR_OCSP_VERIFY_NEEDED: Code = Code::new(DOMAIN, 73);
 /// `X509_V_ERR_OCSP_VERIFY_FAILED`: the OCSP revocation check failed; check that the responder is reachable.
-pub const V_ERR_OCSP_VERIFY_FAILED: i32 = 74;
+pub const V_ERR_OCSP_VERIFY_FAILED: Code = Code::new(DOMAIN, 74);
 /// `X509_V_ERR_OCSP_CERT_UNKNOWN`: the OCSP responder does not recognize the certificate; contact the CA.
-pub const V_ERR_OCSP_CERT_UNKNOWN: i32 = 75;
+pub const V_ERR_OCSP_CERT_UNKNOWN: Code = Code::new(DOMAIN, 75);
 /// `X509_V_ERR_UNSUPPORTED_SIGNATURE_ALGORITHM`: the signature algorithm is unsupported; upgrade the library, or reissue the certificate with a different algorithm.
-pub const V_ERR_UNSUPPORTED_SIGNATURE_ALGORITHM: i32 = 76;
+pub const V_ERR_UNSUPPORTED_SIGNATURE_ALGORITHM: Code = Code::new(DOMAIN, 76);
 /// `X509_V_ERR_SIGNATURE_ALGORITHM_MISMATCH`: the issuer's key type does not match the signature algorithm; add the correct issuer certificate.
-pub const V_ERR_SIGNATURE_ALGORITHM_MISMATCH: i32 = 77;
+pub const V_ERR_SIGNATURE_ALGORITHM_MISMATCH: Code = Code::new(DOMAIN, 77);
 /// `X509_V_ERR_SIGNATURE_ALGORITHM_INCONSISTENCY`: the certificate lists two different signature algorithms; reissue the certificate.
-pub const V_ERR_SIGNATURE_ALGORITHM_INCONSISTENCY: i32 = 78;
+pub const V_ERR_SIGNATURE_ALGORITHM_INCONSISTENCY: Code = Code::new(DOMAIN, 78);
 /// `X509_V_ERR_INVALID_CA`: a non-CA certificate in the chain signed another certificate; reissue the chain from a CA with CA:TRUE.
-pub const V_ERR_INVALID_CA: i32 = 79;
+pub const V_ERR_INVALID_CA: Code = Code::new(DOMAIN, 79);
 /// `X509_V_ERR_PATHLEN_INVALID_FOR_NON_CA`: a non-CA certificate has a path length constraint; reissue the certificate without the constraint.
-pub const V_ERR_PATHLEN_INVALID_FOR_NON_CA: i32 = 80;
+pub const V_ERR_PATHLEN_INVALID_FOR_NON_CA: Code = Code::new(DOMAIN, 80);
 /// `X509_V_ERR_PATHLEN_WITHOUT_KU_KEY_CERT_SIGN`: a CA with a path length constraint lacks keyCertSign; reissue the CA certificate with that key usage.
-pub const V_ERR_PATHLEN_WITHOUT_KU_KEY_CERT_SIGN: i32 = 81;
+pub const V_ERR_PATHLEN_WITHOUT_KU_KEY_CERT_SIGN: Code = Code::new(DOMAIN, 81);
 /// `X509_V_ERR_KU_KEY_CERT_SIGN_INVALID_FOR_NON_CA`: a non-CA certificate has keyCertSign; reissue the certificate without that key usage.
-pub const V_ERR_KU_KEY_CERT_SIGN_INVALID_FOR_NON_CA: i32 = 82;
+pub const V_ERR_KU_KEY_CERT_SIGN_INVALID_FOR_NON_CA: Code = Code::new(DOMAIN, 82);
 /// `X509_V_ERR_ISSUER_NAME_EMPTY`: the issuer name is empty; reissue the certificate with an issuer name.
-pub const V_ERR_ISSUER_NAME_EMPTY: i32 = 83;
+pub const V_ERR_ISSUER_NAME_EMPTY: Code = Code::new(DOMAIN, 83);
 /// `X509_V_ERR_SUBJECT_NAME_EMPTY`: a certificate in the chain has an empty subject name; reissue that certificate with a subject name.
-pub const V_ERR_SUBJECT_NAME_EMPTY: i32 = 84;
+pub const V_ERR_SUBJECT_NAME_EMPTY: Code = Code::new(DOMAIN, 84);
 /// `X509_V_ERR_MISSING_AUTHORITY_KEY_IDENTIFIER`: the authority key identifier is missing; reissue the certificate with that extension.
-pub const V_ERR_MISSING_AUTHORITY_KEY_IDENTIFIER: i32 = 85;
+pub const V_ERR_MISSING_AUTHORITY_KEY_IDENTIFIER: Code = Code::new(DOMAIN, 85);
 /// `X509_V_ERR_MISSING_SUBJECT_KEY_IDENTIFIER`: the CA has no subject key identifier; reissue its certificate with that extension.
-pub const V_ERR_MISSING_SUBJECT_KEY_IDENTIFIER: i32 = 86;
+pub const V_ERR_MISSING_SUBJECT_KEY_IDENTIFIER: Code = Code::new(DOMAIN, 86);
 /// `X509_V_ERR_EMPTY_SUBJECT_ALT_NAME`: the subject alternative name extension is empty; reissue the certificate with at least one alternative name.
-pub const V_ERR_EMPTY_SUBJECT_ALT_NAME: i32 = 87;
+pub const V_ERR_EMPTY_SUBJECT_ALT_NAME: Code = Code::new(DOMAIN, 87);
 /// `X509_V_ERR_EMPTY_SUBJECT_SAN_NOT_CRITICAL`: the subject is empty and the SAN extension is not marked as critical; mark the extension as critical.
-pub const V_ERR_EMPTY_SUBJECT_SAN_NOT_CRITICAL: i32 = 88;
+pub const V_ERR_EMPTY_SUBJECT_SAN_NOT_CRITICAL: Code = Code::new(DOMAIN, 88);
 /// `X509_V_ERR_CA_BCONS_NOT_CRITICAL`: the CA's basic constraints are not marked as critical; reissue its certificate with critical basic constraints.
-pub const V_ERR_CA_BCONS_NOT_CRITICAL: i32 = 89;
+pub const V_ERR_CA_BCONS_NOT_CRITICAL: Code = Code::new(DOMAIN, 89);
 /// `X509_V_ERR_AUTHORITY_KEY_IDENTIFIER_CRITICAL`: the authority key identifier must not be critical; reissue the certificate without the critical flag.
-pub const V_ERR_AUTHORITY_KEY_IDENTIFIER_CRITICAL: i32 = 90;
+pub const V_ERR_AUTHORITY_KEY_IDENTIFIER_CRITICAL: Code = Code::new(DOMAIN, 90);
 /// `X509_V_ERR_SUBJECT_KEY_IDENTIFIER_CRITICAL`: the subject key identifier must not be critical; reissue the certificate without the critical flag.
-pub const V_ERR_SUBJECT_KEY_IDENTIFIER_CRITICAL: i32 = 91;
+pub const V_ERR_SUBJECT_KEY_IDENTIFIER_CRITICAL: Code = Code::new(DOMAIN, 91);
 /// `X509_V_ERR_CA_CERT_MISSING_KEY_USAGE`: the CA certificate lacks the key usage extension, which strict verification (as in Python 3.13) requires; reissue it with keyCertSign and cRLSign.
-pub const V_ERR_CA_CERT_MISSING_KEY_USAGE: i32 = 92;
+pub const V_ERR_CA_CERT_MISSING_KEY_USAGE: Code = Code::new(DOMAIN, 92);
 /// `X509_V_ERR_EXTENSIONS_REQUIRE_VERSION_3`: a certificate with extensions is not version 3; reissue the certificate as version 3.
-pub const V_ERR_EXTENSIONS_REQUIRE_VERSION_3: i32 = 93;
+pub const V_ERR_EXTENSIONS_REQUIRE_VERSION_3: Code = Code::new(DOMAIN, 93);
 /// `X509_V_ERR_EC_KEY_EXPLICIT_PARAMS`: the key uses explicit curve parameters; generate a key with a named curve.
-pub const V_ERR_EC_KEY_EXPLICIT_PARAMS: i32 = 94;
+pub const V_ERR_EC_KEY_EXPLICIT_PARAMS: Code = Code::new(DOMAIN, 94);
 /// `X509_V_ERR_RPK_UNTRUSTED`: the peer's raw public key is not trusted; add that key to the trusted keys, or use certificates.
-pub const V_ERR_RPK_UNTRUSTED: i32 = 95;
+pub const V_ERR_RPK_UNTRUSTED: Code = Code::new(DOMAIN, 95);
 /// `X509_V_ERR_OCSP_RESP_INVALID`: an OCSP response is invalid; get a new response from the responder.
-pub const V_ERR_OCSP_RESP_INVALID: i32 = 96;
+pub const V_ERR_OCSP_RESP_INVALID: Code = Code::new(DOMAIN, 96);
 /// `X509_V_ERR_OCSP_SIGNATURE_FAILURE`: an OCSP response has an invalid signature; check the CA's responder.
-pub const V_ERR_OCSP_SIGNATURE_FAILURE: i32 = 97;
+pub const V_ERR_OCSP_SIGNATURE_FAILURE: Code = Code::new(DOMAIN, 97);
 /// `X509_V_ERR_OCSP_NOT_YET_VALID`: an OCSP response is not yet valid; correct the system clock.
-pub const V_ERR_OCSP_NOT_YET_VALID: i32 = 98;
+pub const V_ERR_OCSP_NOT_YET_VALID: Code = Code::new(DOMAIN, 98);
 /// `X509_V_ERR_OCSP_HAS_EXPIRED`: an OCSP response has expired; make the server fetch a new response.
-pub const V_ERR_OCSP_HAS_EXPIRED: i32 = 99;
+pub const V_ERR_OCSP_HAS_EXPIRED: Code = Code::new(DOMAIN, 99);
 /// `X509_V_ERR_OCSP_NO_RESPONSE`: there is no OCSP response for the certificate; enable OCSP stapling on the server.
-pub const V_ERR_OCSP_NO_RESPONSE: i32 = 100;
+pub const V_ERR_OCSP_NO_RESPONSE: Code = Code::new(DOMAIN, 100);
 /// `X509_V_ERR_CRL_VERIFY_FAILED`: the revocation list failed verification; get a current list from the CA.
-pub const V_ERR_CRL_VERIFY_FAILED: i32 = 101;
+pub const V_ERR_CRL_VERIFY_FAILED: Code = Code::new(DOMAIN, 101);
 /// `X509_V_ERR_EMPTY_AUTHORITY_KEY_IDENTIFIER`: the authority key identifier is empty; reissue the certificate with a key identifier.
-pub const V_ERR_EMPTY_AUTHORITY_KEY_IDENTIFIER: i32 = 102;
+pub const V_ERR_EMPTY_AUTHORITY_KEY_IDENTIFIER: Code = Code::new(DOMAIN, 102);
 /// `X509_V_ERR_AKID_ISSUER_SERIAL_NOT_PAIRED`: the authority key identifier contains an issuer or a serial number, but not both; reissue the certificate with both.
-pub const V_ERR_AKID_ISSUER_SERIAL_NOT_PAIRED: i32 = 103;
+pub const V_ERR_AKID_ISSUER_SERIAL_NOT_PAIRED: Code = Code::new(DOMAIN, 103);
 /// `X509_V_ERR_DUPLICATE_EXTENSION`: the certificate has a duplicate extension; reissue the certificate without the duplicate.
-pub const V_ERR_DUPLICATE_EXTENSION: i32 = 104;
+pub const V_ERR_DUPLICATE_EXTENSION: Code = Code::new(DOMAIN, 104);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::X509;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -268,38 +266,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
 }
 pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 105] = [
-    TextRow::new(0, 0, 0), TextRow::new(1, 0, 10), TextRow::new(2, 0, 33), TextRow::new(3, 0, 70),
-    TextRow::new(4, 0, 99), TextRow::new(5, 0, 143), TextRow::new(6, 0, 186), TextRow::new(7, 0, 232),
-    TextRow::new(8, 0, 266), TextRow::new(9, 0, 299), TextRow::new(10, 0, 329), TextRow::new(11, 0, 357),
-    TextRow::new(12, 0, 386), TextRow::new(13, 0, 413), TextRow::new(14, 0, 455), TextRow::new(15, 0, 496),
-    TextRow::new(16, 0, 538), TextRow::new(17, 0, 580), TextRow::new(18, 0, 602), TextRow::new(19, 0, 641),
-    TextRow::new(20, 0, 678), TextRow::new(21, 0, 723), TextRow::new(22, 0, 766), TextRow::new(23, 0, 797),
-    TextRow::new(24, 0, 821), TextRow::new(25, 0, 853), TextRow::new(26, 0, 885), TextRow::new(27, 0, 912),
-    TextRow::new(28, 0, 938), TextRow::new(29, 0, 963), TextRow::new(30, 0, 998), TextRow::new(31, 0, 1028),
-    TextRow::new(32, 0, 1067), TextRow::new(33, 0, 1099), TextRow::new(34, 0, 1135), TextRow::new(35, 0, 1175),
-    TextRow::new(36, 0, 1207), TextRow::new(37, 0, 1251), TextRow::new(38, 0, 1277), TextRow::new(39, 0, 1315),
-    TextRow::new(40, 0, 1356), TextRow::new(41, 0, 1398), TextRow::new(42, 0, 1427), TextRow::new(43, 0, 1463),
-    TextRow::new(44, 0, 1493), TextRow::new(45, 0, 1524), TextRow::new(46, 0, 1565), TextRow::new(47, 0, 1594),
-    TextRow::new(48, 0, 1625), TextRow::new(49, 0, 1655), TextRow::new(50, 0, 1681), TextRow::new(51, 0, 1717),
-    TextRow::new(52, 0, 1756), TextRow::new(53, 0, 1797), TextRow::new(54, 0, 1832), TextRow::new(55, 0, 1869),
-    TextRow::new(56, 0, 1890), TextRow::new(57, 0, 1925), TextRow::new(58, 0, 1962), TextRow::new(59, 0, 1995),
-    TextRow::new(60, 0, 2042), TextRow::new(61, 0, 2077), TextRow::new(62, 0, 2125), TextRow::new(63, 0, 2154),
-    TextRow::new(64, 0, 2180), TextRow::new(65, 0, 2211), TextRow::new(66, 0, 2236), TextRow::new(67, 0, 2264),
-    TextRow::new(68, 0, 2292), TextRow::new(69, 0, 2318), TextRow::new(70, 0, 2342), TextRow::new(71, 0, 2366),
-    TextRow::new(72, 0, 2391), TextRow::new(73, 0, 2431), TextRow::new(74, 0, 2461), TextRow::new(75, 0, 2491),
-    TextRow::new(76, 0, 2520), TextRow::new(77, 0, 2563), TextRow::new(78, 0, 2603), TextRow::new(79, 0, 2648),
-    TextRow::new(80, 0, 2670), TextRow::new(81, 0, 2708), TextRow::new(82, 0, 2752), TextRow::new(83, 0, 2799),
-    TextRow::new(84, 0, 2828), TextRow::new(85, 0, 2858), TextRow::new(86, 0, 2902), TextRow::new(87, 0, 2944),
-    TextRow::new(88, 0, 2978), TextRow::new(89, 0, 3020), TextRow::new(90, 0, 3053), TextRow::new(91, 0, 3098),
-    TextRow::new(92, 0, 3141), TextRow::new(93, 0, 3178), TextRow::new(94, 0, 3218), TextRow::new(95, 0, 3252),
-    TextRow::new(96, 0, 3277), TextRow::new(97, 0, 3306), TextRow::new(98, 0, 3340), TextRow::new(99, 0, 3370),
-    TextRow::new(100, 0, 3398), TextRow::new(101, 0, 3426), TextRow::new(102, 0, 3455), TextRow::new(103, 0, 3497),
-    TextRow::new(104, 0, 3538),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 105] = [
     Meta::new(0, 0x0, 0, 0, 65535, 0, 0),
@@ -559,6 +526,7 @@ static ALIASES_AT: [u32; 29] = [
     0, 26, 44, 77, 109, 144, 167, 189, 208, 225, 243, 259, 290, 320, 351, 382, 393, 421, 447, 481, 513, 533, 546, 567,
     583, 598, 612, 630, 641,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 verification succeeded; no action is needed\0\
 the certificate was rejected for an unspecified reason; check it with `openssl verify`\0\
@@ -728,14 +696,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "x509",
     source: "OpenSSL 4.1.0 x509_vfy.h; Go crypto/x509 0184fe5ec; rustls 0.23.46; GnuTLS 3.7.9; mbedTLS 3.5.1",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: None,
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

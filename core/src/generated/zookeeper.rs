@@ -9,96 +9,99 @@
 //! codes, keep the handle: it reconnects automatically and keeps its ephemeral nodes, locks and watches. Only
 //! -112 ends the session, and only -9, -115 and -116 end the handle. Closing a handle too early releases its
 //! locks.
+//!
+//! The verdicts assume that the request was sent once, as the Java and C clients and kazoo's plain calls do. Curator and
+//! `KazooRetry` resend a write after a connection loss, and can then report NODEEXISTS for a node that they created
+//! themselves. State the fact `resent` for them, and `several_steps` for a call that creates parents or deletes children.
 
 #[path = "../systems/zookeeper.rs"]
 mod client;
 pub use client::*;
 
-use crate::table::generated::*;
+use crate::table::parts::*;
 
 /// Context: the number is the result of one operation inside a *failed* multi, where 0 means "rolled
-/// back" and -2 means "not run".
-pub const IN_MULTI: u16 = 1;
+/// back" and -2 means "not run". Use it only if the server responded to the multi. If the call itself failed
+/// with a code that is in doubt, the C client copies that code into every result, and the context does not apply.
+pub const IN_MULTI: Context = Context::new(DOMAIN, 1);
 /// `THROTTLEDOP`: the server is overloaded and dropped the operation without running it; slow down and retry.
-pub const THROTTLEDOP: i32 = -127;
+pub const THROTTLEDOP: Code = Code::new(DOMAIN, -127);
 /// `QUOTAEXCEEDED`: a hard quota on bytes or node count has been reached; raise the quota or delete unneeded nodes.
-pub const QUOTAEXCEEDED: i32 = -125;
+pub const QUOTAEXCEEDED: Code = Code::new(DOMAIN, -125);
 /// `SESSIONCLOSEDREQUIRESASLAUTH`: the server requires authentication and closed the session; authenticate using one of the schemes that the server requires.
-pub const SESSIONCLOSEDREQUIRESASLAUTH: i32 = -124;
+pub const SESSIONCLOSEDREQUIRESASLAUTH: Code = Code::new(DOMAIN, -124);
 /// `RECONFIGDISABLED`: dynamic reconfiguration is disabled; set `reconfigEnabled` on the servers.
-pub const RECONFIGDISABLED: i32 = -123;
+pub const RECONFIGDISABLED: Code = Code::new(DOMAIN, -123);
 /// `REQUESTTIMEOUT`: the client's request timeout expired; keep using the handle, which reconnects automatically, and verify any write before retrying.
-pub const REQUESTTIMEOUT: i32 = -122;
+pub const REQUESTTIMEOUT: Code = Code::new(DOMAIN, -122);
 /// `NOWATCHER`: the watch being removed is not registered; check the path and watch type.
-pub const NOWATCHER: i32 = -121;
+pub const NOWATCHER: Code = Code::new(DOMAIN, -121);
 /// `EPHEMERALONLOCALSESSION`: a local session cannot own an ephemeral node; use a global session or enable session upgrading.
-pub const EPHEMERALONLOCALSESSION: i32 = -120;
+pub const EPHEMERALONLOCALSESSION: Code = Code::new(DOMAIN, -120);
 /// `NOTREADONLY`: the server is in read-only mode; retry on a read-write server.
-pub const NOTREADONLY: i32 = -119;
+pub const NOTREADONLY: Code = Code::new(DOMAIN, -119);
 /// `SESSIONMOVED`: the session moved to another server and the request was ignored; retry on the new connection.
-pub const SESSIONMOVED: i32 = -118;
+pub const SESSIONMOVED: Code = Code::new(DOMAIN, -118);
 /// `NOTHING`: there was no reply to process; poll again.
-pub const NOTHING: i32 = -117;
+pub const NOTHING: Code = Code::new(DOMAIN, -117);
 /// `CLOSING`: the handle was closed while the call was pending; open a new handle, and verify any write before retrying.
-pub const CLOSING: i32 = -116;
+pub const CLOSING: Code = Code::new(DOMAIN, -116);
 /// `AUTHFAILED`: authentication failed and the connection was closed; open a new handle with valid credentials, and verify any pending writes.
-pub const AUTHFAILED: i32 = -115;
+pub const AUTHFAILED: Code = Code::new(DOMAIN, -115);
 /// `INVALIDACL`: the ACL is empty, has an unknown scheme, or uses `auth` without authentication; check the scheme of each ACL entry.
-pub const INVALIDACL: i32 = -114;
+pub const INVALIDACL: Code = Code::new(DOMAIN, -114);
 /// `INVALIDCALLBACK`: a callback is invalid (unused in current releases); check the callback passed to the call. No current release sends it.
-pub const INVALIDCALLBACK: i32 = -113;
+pub const INVALIDCALLBACK: Code = Code::new(DOMAIN, -113);
 /// `SESSIONEXPIRED`: the session expired, so its ephemeral nodes and watches are gone; open a new session, and verify any in-flight writes.
-pub const SESSIONEXPIRED: i32 = -112;
+pub const SESSIONEXPIRED: Code = Code::new(DOMAIN, -112);
 /// `NOTEMPTY`: the node still has children; delete them first.
-pub const NOTEMPTY: i32 = -111;
+pub const NOTEMPTY: Code = Code::new(DOMAIN, -111);
 /// `NODEEXISTS`: the node already exists, possibly from an earlier attempt or as an ephemeral node of your old session; check the node's data and owner, or wait for the old session to expire.
-pub const NODEEXISTS: i32 = -110;
+pub const NODEEXISTS: Code = Code::new(DOMAIN, -110);
 /// `NOCHILDRENFOREPHEMERALS`: an ephemeral node cannot have children; create the child under another parent.
-pub const NOCHILDRENFOREPHEMERALS: i32 = -108;
+pub const NOCHILDRENFOREPHEMERALS: Code = Code::new(DOMAIN, -108);
 /// `BADVERSION`: the version does not match because another write came first, possibly an earlier attempt; read the node again before retrying.
-pub const BADVERSION: i32 = -103;
+pub const BADVERSION: Code = Code::new(DOMAIN, -103);
 /// `NOAUTH`: the node's ACL denies the operation; add credentials or change the ACL.
-pub const NOAUTH: i32 = -102;
+pub const NOAUTH: Code = Code::new(DOMAIN, -102);
 /// `NONODE`: the node or its parent does not exist, or an earlier attempt deleted it; if you were deleting the node, treat this as success; otherwise, create the node or check the path.
-pub const NONODE: i32 = -101;
+pub const NONODE: Code = Code::new(DOMAIN, -101);
 /// `APIERROR`: this code is a range marker that no server sends; treat the outcome as unknown.
-pub const APIERROR: i32 = -100;
+pub const APIERROR: Code = Code::new(DOMAIN, -100);
 /// `SSLCONNECTIONERROR`: the TLS handshake failed, causing earlier requests to fail too; check the certificates and the secure port, and verify any pending writes.
-pub const SSLCONNECTIONERROR: i32 = -15;
+pub const SSLCONNECTIONERROR: Code = Code::new(DOMAIN, -15);
 /// `RECONFIGINPROGRESS`: another reconfiguration is in progress; retry when it finishes.
-pub const RECONFIGINPROGRESS: i32 = -14;
+pub const RECONFIGINPROGRESS: Code = Code::new(DOMAIN, -14);
 /// `NEWCONFIGNOQUORUM`: too few servers in the new ensemble are connected and in sync; start the remaining servers, then retry.
-pub const NEWCONFIGNOQUORUM: i32 = -13;
+pub const NEWCONFIGNOQUORUM: Code = Code::new(DOMAIN, -13);
 /// `UNKNOWNSESSION`: the server does not recognize the session ID; open a new session.
-pub const UNKNOWNSESSION: i32 = -12;
+pub const UNKNOWNSESSION: Code = Code::new(DOMAIN, -12);
 /// `INVALIDSTATE`: the handle has expired, has failed authentication or is closing, so nothing was sent; open a new handle.
-pub const INVALIDSTATE: i32 = -9;
+pub const INVALIDSTATE: Code = Code::new(DOMAIN, -9);
 /// `BADARGUMENTS`: a path, flag, TTL or configuration string is invalid; check the arguments.
-pub const BADARGUMENTS: i32 = -8;
+pub const BADARGUMENTS: Code = Code::new(DOMAIN, -8);
 /// `OPERATIONTIMEOUT`: the server did not respond within the read timeout; keep using the handle, which reconnects automatically, and verify any write before retrying.
-pub const OPERATIONTIMEOUT: i32 = -7;
+pub const OPERATIONTIMEOUT: Code = Code::new(DOMAIN, -7);
 /// `UNIMPLEMENTED`: the operation is unsupported or disabled on the server; upgrade the server or enable the operation.
-pub const UNIMPLEMENTED: i32 = -6;
+pub const UNIMPLEMENTED: Code = Code::new(DOMAIN, -6);
 /// `MARSHALLINGERROR`: the request or reply could not be encoded or decoded; check that the client and server versions match, and verify any write before retrying.
-pub const MARSHALLINGERROR: i32 = -5;
+pub const MARSHALLINGERROR: Code = Code::new(DOMAIN, -5);
 /// `CONNECTIONLOSS`: the connection was lost or no server responded; keep using the same handle, and verify any write before retrying.
-pub const CONNECTIONLOSS: i32 = -4;
+pub const CONNECTIONLOSS: Code = Code::new(DOMAIN, -4);
 /// `DATAINCONSISTENCY`: the server's data is inconsistent; stop writing and check the server's snapshots and logs. No current release sends it.
-pub const DATAINCONSISTENCY: i32 = -3;
+pub const DATAINCONSISTENCY: Code = Code::new(DOMAIN, -3);
 /// `RUNTIMEINCONSISTENCY`: replies arrived out of order and the connection was closed; keep using the handle, which reconnects automatically, and verify any write before retrying.
-pub const RUNTIMEINCONSISTENCY: i32 = -2;
+pub const RUNTIMEINCONSISTENCY: Code = Code::new(DOMAIN, -2);
 /// `SYSTEMERROR`: the client ran out of memory or a system call failed; check errno and the host, and verify any pending writes.
-pub const SYSTEMERROR: i32 = -1;
+pub const SYSTEMERROR: Code = Code::new(DOMAIN, -1);
 /// `OK`: the operation succeeded; for a multi, also check each result.
-pub const OK: i32 = 0;
+pub const OK: Code = Code::new(DOMAIN, 0);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::ZOOKEEPER;
 
-/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.
-#[inline]
-#[must_use]
-pub const fn classify(native: i32) -> Verdict {
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
@@ -154,21 +157,7 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-static TEXTS: Strings = Strings::new("", &[]);
-static TEXT_ROWS: [TextRow; 38] = [
-    TextRow::new(-127, 0, 0), TextRow::new(-125, 0, 12), TextRow::new(-124, 0, 26), TextRow::new(-123, 0, 55),
-    TextRow::new(-122, 0, 72), TextRow::new(-121, 0, 87), TextRow::new(-120, 0, 97), TextRow::new(-119, 0, 121),
-    TextRow::new(-118, 0, 133), TextRow::new(-117, 0, 146), TextRow::new(-116, 0, 154), TextRow::new(-115, 0, 162),
-    TextRow::new(-114, 0, 173), TextRow::new(-113, 0, 184), TextRow::new(-112, 0, 200), TextRow::new(-111, 0, 215),
-    TextRow::new(-110, 0, 224), TextRow::new(-108, 0, 235), TextRow::new(-103, 0, 259), TextRow::new(-102, 0, 270),
-    TextRow::new(-101, 0, 277), TextRow::new(-100, 0, 284), TextRow::new(-15, 0, 293), TextRow::new(-14, 0, 312),
-    TextRow::new(-13, 0, 331), TextRow::new(-12, 0, 349), TextRow::new(-9, 0, 364), TextRow::new(-8, 0, 377),
-    TextRow::new(-7, 0, 390), TextRow::new(-6, 0, 407), TextRow::new(-5, 0, 421), TextRow::new(-4, 0, 438),
-    TextRow::new(-3, 0, 453), TextRow::new(-2, 0, 471), TextRow::new(-2, 1, 492), TextRow::new(-1, 0, 513),
-    TextRow::new(0, 0, 525), TextRow::new(0, 1, 528),
-];
-pub(crate) static TEXT_RULES: Texts = Texts { rows: &TEXT_ROWS, bytes: NAMES.bytes() };
-pub(crate) static CONTEXT_PATTERNS: [(u16, &str); 0] = [];
+pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 38] = [
     Meta::new(-127, 0x3521f, 0, 0, 48, 11, 0),
@@ -296,6 +285,7 @@ static ALIASES_AT: [u32; 35] = [
     0, 13, 43, 77, 95, 106, 131, 144, 158, 167, 176, 188, 200, 217, 233, 243, 255, 280, 292, 300, 308, 318, 338, 358,
     377, 391, 405, 423, 438, 456, 472, 491, 513, 526, 530,
 ];
+static TEXTS: Strings = Strings::new("", &[]);
 pub(crate) static MESSAGES: Strings = Strings::new("\
 the server is overloaded and dropped the operation without running it; slow down and retry\0\
 a hard quota on bytes or node count has been reached; raise the quota or delete unneeded nodes\0\
@@ -375,14 +365,22 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub static TABLE: Table = Table::new(Data {
+pub(crate) static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "zookeeper",
     source: "apache/zookeeper zookeeper.h and KeeperException.java 3.9.5; kazoo 2.11.0",
-    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }),
+    indexes: Some(Indexes { rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }),
     meta: &META,
     nodes: &NODES,
     strings: [NAMES, MESSAGES, TEXTS],
     classes: Some(&super::kazoo::TABLE),
     declared: &[],
 });
+
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}

@@ -1,17 +1,17 @@
 //! The codes of the `boot` domain. Their severities are hard-coded in the logger, so that the
 //! logger does not need to link the domain's table.
 
-use crate::code::Code;
 use crate::domain::Domain;
+use crate::status::Status;
 use crate::vocabulary::Severity;
 
 #[cfg(feature = "logger")]
-pub(super) const PANIC: Code = Code::new(Domain::BOOT, 16);
+pub(super) const PANIC: Status = Status::new(Domain::BOOT, 16);
 #[cfg(feature = "logger")]
-pub(super) const FAULT: Code = Code::new(Domain::BOOT, 17);
+pub(super) const FAULT: Status = Status::new(Domain::BOOT, 17);
 #[cfg(feature = "logger")]
-pub(super) const WATCHDOG: Code = Code::new(Domain::BOOT, 18);
-pub(super) const DROPPED: Code = Code::new(Domain::BOOT, 19);
+pub(super) const WATCHDOG: Status = Status::new(Domain::BOOT, 18);
+pub(super) const DROPPED: Status = Status::new(Domain::BOOT, 19);
 
 /// The reason for the last reset. Read it from your microcontroller's reset status register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -38,16 +38,16 @@ pub enum ResetReason {
 impl ResetReason {
     /// Returns the code in the `boot` domain.
     #[must_use]
-    pub const fn code(self) -> Code {
-        Code::new(Domain::BOOT, self as i32)
+    pub const fn status(self) -> Status {
+        Status::new(Domain::BOOT, self as i32)
     }
 
     /// Returns the severity of the reset reason.
     #[must_use]
     pub const fn severity(self) -> Severity {
         match self {
-            ResetReason::Brownout | ResetReason::Watchdog | ResetReason::Lockup => Severity::ERROR,
-            _ => Severity::INFO,
+            ResetReason::Brownout | ResetReason::Watchdog | ResetReason::Lockup => Severity::Error,
+            _ => Severity::Info,
         }
     }
 }

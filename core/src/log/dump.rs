@@ -87,7 +87,7 @@ fn read(bytes: &[u8], offset: usize, count: usize) -> Dump {
     let corrupt = journal.repair();
     let drain = || {
         journal
-            .peek(Severity::INFO)
+            .peek(Severity::Info)
             .filter(|record| journal.confirm(record.sequence))
     };
     // A valid journal yields at most one record per slot, plus the outbox and a final report of

@@ -74,8 +74,8 @@ impl Record {
     /// Encodes the record as a frame at the start of `buffer`, and returns the frame.
     ///
     /// ```
-    /// use derrno::{Code, Domain, log::{MAX_FRAME, Record}};
-    /// let record = Record::new(Code::new(Domain::ZOOKEEPER, -101), 1234, []);
+    /// use derrno::{Status, Domain, log::{MAX_FRAME, Record}};
+    /// let record = Record::new(Status::new(Domain::ZOOKEEPER, -101), 1234, []);
     /// let mut buffer = [0; MAX_FRAME];
     /// assert_eq!(Record::from_frame(record.encode_frame(&mut buffer)), Ok(record));
     /// ```

@@ -9,7 +9,7 @@ use memory::{LEVEL_BITS, LEVEL_MASK, MAGIC, ORDER_SHIFT, key_of, place_of};
 
 use super::record::{MAX_ARGS, Record};
 use super::{boot, keep_branch};
-use crate::code::Code;
+use crate::status::Status;
 use crate::vocabulary::Severity;
 
 /// A journal without a lock or a clock, for bindings to other languages. Rust firmware uses
@@ -110,7 +110,7 @@ impl<'a> RawJournal<'a> {
     /// takes a free slot, or replaces the oldest of the least severe records. The event is dropped
     /// if every stored record is more severe.
     #[inline]
-    pub fn log(&self, code: Code, severity: Severity, site: u32, time: u32, args: &[u32]) {
+    pub fn log(&self, code: Status, severity: Severity, site: u32, time: u32, args: &[u32]) {
         let header = self.header;
         let logged = header.logged.get().wrapping_add(1);
         header.logged.set(logged);
@@ -193,10 +193,10 @@ impl<'a> RawJournal<'a> {
         let dropped = logged.wrapping_sub(sent).saturating_sub(kept);
         match oldest {
             Some(slot) => outbox.copy_from(slot),
-            None if minimum == Severity::INFO && dropped != 0 => {
+            None if minimum == Severity::Info && dropped != 0 => {
                 let place = place_of(boot::DROPPED);
                 outbox.fill(&mut zero);
-                outbox.meta.set(level(Severity::WARNING));
+                outbox.meta.set(level(Severity::Warning));
                 outbox
                     .key
                     .set(key_of(place, boot::DROPPED.native() as u32, 0));
@@ -205,7 +205,7 @@ impl<'a> RawJournal<'a> {
                 outbox
                     .tail
                     .check()
-                    .set(outbox.computed_check(level(Severity::WARNING)));
+                    .set(outbox.computed_check(level(Severity::Warning)));
             }
             None => return None,
         }

@@ -9,7 +9,7 @@ use super::journal::memory::place_of;
 use super::journal::{Memory, RawJournal};
 use super::record::Record;
 use crate::ToCode;
-use crate::code::Code;
+use crate::status::Status;
 use crate::vocabulary::Severity;
 
 /// Set by the first panic or fault.
@@ -65,7 +65,7 @@ impl<'a> Journal<'a> {
     pub fn log_boot(&self, reason: ResetReason, version: u32) {
         let hash = |hash: u32, word: &u32| (hash.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1);
         let image = derrno_rt::text().iter().fold(0, hash);
-        self.log(reason.code(), reason.severity(), 0, &[version, image]);
+        self.log(reason.status(), reason.severity(), 0, &[version, image]);
         self.lock(|raw| raw.set_image(image));
     }
 
@@ -74,7 +74,7 @@ impl<'a> Journal<'a> {
     ///
     /// [`log!`](crate::log!) supplies the severity and the site for you.
     #[inline(never)]
-    pub fn log(&self, code: Code, severity: Severity, site: u32, args: &[u32]) {
+    pub fn log(&self, code: Status, severity: Severity, site: u32, args: &[u32]) {
         let time = if SKIP_CLOCK.load(Relaxed) {
             0
         } else {
@@ -90,7 +90,7 @@ impl<'a> Journal<'a> {
     /// record.
     #[must_use]
     pub fn peek(&self) -> Option<Record> {
-        self.lock(|raw| raw.peek(Severity::INFO))
+        self.lock(|raw| raw.peek(Severity::Info))
     }
 
     /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if
@@ -132,7 +132,7 @@ pub trait LogErr: Sized {
     /// ```
     /// use derrno::log::LogErr;
     /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
-    /// # fn read_sensor() -> Result<u16, derrno::Code> { Err(derrno::errno::code(5)) }
+    /// # fn read_sensor() -> Result<u16, derrno::Status> { Err(derrno::codes::errno::from_errno(5)) }
     /// let level = read_sensor().log_err().unwrap_or(0);
     /// assert!(JOURNAL.peek().is_some());
     /// ```
@@ -184,7 +184,7 @@ pub fn log_watchdog(task: u32) {
         place_of(boot::WATCHDOG),
         boot::WATCHDOG.native(),
         0,
-        Severity::FATAL.number(),
+        Severity::Fatal.number(),
         &[task],
     );
 }
@@ -193,14 +193,14 @@ pub fn log_watchdog(task: u32) {
 // programs that call them. Otherwise a library that merely enables the `logger` feature would fail
 // to link.
 #[inline]
-fn log_crash(code: Code, site: u32, args: &[u32]) {
+fn log_crash(code: Status, site: u32, args: &[u32]) {
     SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);
     CRASHED.store(true, Relaxed);
     derrno_rt::log(
         place_of(code),
         code.native(),
         site,
-        Severity::FATAL.number(),
+        Severity::Fatal.number(),
         args,
     );
 }
@@ -222,7 +222,7 @@ pub mod private {
                 "`log!` takes at most 4 arguments after the error"
             )
         };
-        let code = error.code();
+        let code = error.status();
         rt::log(
             place_of(code),
             code.native(),

@@ -60,14 +60,14 @@ macro_rules! journal {
 ///
 /// ```
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
-/// let (error, address, length) = (derrno::errno::code(5), 0x48u8, 2usize);
+/// let (error, address, length) = (derrno::codes::errno::from_errno(5), 0x48u8, 2usize);
 /// derrno::log!(error, address, length);
 /// assert_eq!(*JOURNAL.peek().unwrap().args, [0x48, 2]);
 /// ```
 ///
 /// ```compile_fail
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
-/// derrno::log!(derrno::errno::code(5), 1, 2, 3, 4, 5);
+/// derrno::log!(derrno::codes::errno::from_errno(5), 1, 2, 3, 4, 5);
 /// ```
 #[macro_export]
 macro_rules! log {

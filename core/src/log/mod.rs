@@ -10,7 +10,7 @@
 //! derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 //!
 //! JOURNAL.log_boot(ResetReason::PowerOn, 0x0102);
-//! derrno::log!(derrno::errno::code(5), 0x48); // in any task or interrupt handler
+//! derrno::log!(derrno::codes::errno::from_errno(5), 0x48); // in any task or interrupt handler
 //!
 //! while let Some(record) = JOURNAL.peek() {
 //!     if send(&record.to_frame()).is_err() {
@@ -52,7 +52,9 @@ pub use boot::ResetReason;
 #[cfg(feature = "heapless")]
 pub use frame::Frame;
 pub use frame::{FrameError, MAX_FRAME};
-pub use journal::{Header, MAX_SLOTS, Memory, RawJournal, Slot};
+#[doc(hidden)]
+pub use journal::{Header, RawJournal, Slot};
+pub use journal::{MAX_SLOTS, Memory};
 #[cfg(feature = "logger")]
 #[doc(hidden)]
 pub use logger::private as __private;

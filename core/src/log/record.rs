@@ -4,8 +4,8 @@ use core::fmt;
 use core::ops::Deref;
 
 use super::keep_branch;
-use crate::code::Code;
 use crate::domain::Domain;
+use crate::status::Status;
 
 /// The maximum number of arguments in a record.
 pub const MAX_ARGS: usize = 4;
@@ -13,7 +13,7 @@ pub const MAX_ARGS: usize = 4;
 // The bits of the shape field. The shape is encoded first, and indicates which optional fields are
 // present.
 const ARGS: u32 = 7;
-const CONTEXT: u32 = 1 << 3;
+const DETAILS: u32 = 1 << 3;
 const SITE: u32 = 1 << 4;
 const NUMBERED: u32 = 1 << 5;
 const REPEATED: u32 = 1 << 6;
@@ -27,7 +27,7 @@ pub(super) const MAX_SHAPE: u32 = 0xff;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
     /// The error.
-    pub code: Code,
+    pub status: Status,
     /// The arguments of the first event.
     pub args: Args,
     /// The address of an instruction at the call site, or 0 if it is not known.
@@ -55,16 +55,16 @@ impl Record {
     /// Creates a record of one event, without a call site or a sequence number.
     ///
     /// ```
-    /// use derrno::{Code, Domain, log::Record};
-    /// let record = Record::new(Code::new(Domain::ZOOKEEPER, -4), 1234, [3]);
+    /// use derrno::{Status, Domain, log::Record};
+    /// let record = Record::new(Status::new(Domain::ZOOKEEPER, -4), 1234, [3]);
     /// assert_eq!((record.time, record.count, &*record.args), (1234, 1, &[3][..]));
     /// ```
     #[must_use]
     #[inline]
-    pub const fn new<const N: usize>(code: Code, time: u32, args: [u32; N]) -> Record {
+    pub const fn new<const N: usize>(status: Status, time: u32, args: [u32; N]) -> Record {
         let args = Args::new(args);
         Record {
-            code,
+            status,
             args,
             site: 0,
             time,
@@ -101,7 +101,7 @@ impl Record {
                 shape |= bit;
             }
         };
-        set(self.code.context() != 0, CONTEXT);
+        set(self.status.details() != 0, DETAILS);
         set(self.site != 0, SITE);
         set(self.is_numbered(), NUMBERED);
         set(self.count != 1, REPEATED);
@@ -112,13 +112,13 @@ impl Record {
     /// Passes each field to `put`, in encoding order.
     #[inline(always)]
     pub(super) fn for_each_field(&self, mut put: impl FnMut(u32)) {
-        let (shape, native) = (self.shape(), self.code.native());
+        let (shape, native) = (self.shape(), self.status.native());
         put(shape);
-        put(self.code.domain().number().into());
+        put(self.status.domain().number().into());
         put((native << 1 ^ native >> 31) as u32);
         put(self.time);
-        if shape & CONTEXT != 0 {
-            put(self.code.context().into());
+        if shape & DETAILS != 0 {
+            put(self.status.details().into());
         }
         if shape & SITE != 0 {
             put(self.site);
@@ -146,9 +146,9 @@ impl Record {
         let narrow = |field: u32| u16::try_from(field).ok();
         let (domain, zigzag) = (Domain::new(narrow(next()?)?), next()?);
         let native = (zigzag >> 1 ^ (zigzag & 1).wrapping_neg()) as i32;
-        let mut record = Record::new(Code::new(domain, native), next()?, []);
-        if shape & CONTEXT != 0 {
-            record.code = record.code.in_context(narrow(next()?)?);
+        let mut record = Record::new(Status::new(domain, native), next()?, []);
+        if shape & DETAILS != 0 {
+            record.status = Status::from_parts(domain, narrow(next()?)?, native);
         }
         if shape & SITE != 0 {
             record.site = next()?;

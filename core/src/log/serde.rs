@@ -13,8 +13,8 @@ const MAX_FIELDS: usize = 12 + MAX_ARGS;
 /// Serializes the fields of a frame as a tuple of numbers.
 ///
 /// ```
-/// use derrno::{Code, Domain, log::Record};
-/// let record = Record::new(Code::new(Domain::ZOOKEEPER, -4), 1234, []);
+/// use derrno::{Status, Domain, log::Record};
+/// let record = Record::new(Status::new(Domain::ZOOKEEPER, -4), 1234, []);
 /// assert_eq!(serde_json::to_string(&record).unwrap(), "[0,9,7,1234]");
 /// ```
 impl Serialize for Record {

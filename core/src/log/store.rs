@@ -173,9 +173,9 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
         let limit = self.journal.lock(|raw| raw.capacity()) + 1;
         for saved in 0..limit {
             let minimum = if self.queue.space_left().await? > reserve {
-                Severity::INFO
+                Severity::Info
             } else {
-                Severity::FATAL
+                Severity::Fatal
             };
             let Some(record) = self.journal.lock(|raw| raw.peek(minimum)) else {
                 return Ok(saved);

@@ -5,8 +5,8 @@ use super::record::Record;
 /// Tracks the sequence numbers of the records from one device.
 ///
 /// ```
-/// use derrno::{Code, Domain, log::{Arrival, Record, Tracker}};
-/// let record = |sequence| Record { sequence, boot: 1, ..Record::new(Code::new(Domain::ERRNO, 5), 0, []) };
+/// use derrno::{Status, Domain, log::{Arrival, Record, Tracker}};
+/// let record = |sequence| Record { sequence, boot: 1, ..Record::new(Status::new(Domain::ERRNO, 5), 0, []) };
 /// let mut tracker = Tracker::new();
 /// assert_eq!(tracker.track(&record(7)), Arrival::InOrder);
 /// assert_eq!(tracker.track(&record(7)), Arrival::Duplicate);

@@ -33,13 +33,6 @@ use crate::verdict::Verdict;
 /// An unlisted number gets its domain's fallback verdict. For an unknown, custom or disabled
 /// domain, the kind is [`Kind::UNKNOWN`](crate::Kind::UNKNOWN). Both results are marked
 /// [unlisted](Verdict::is_unlisted).
-///
-/// ```
-/// use derrno::{Domain, Kind, classify};
-/// assert_eq!(classify(Domain::ZOOKEEPER, -101).kind(), Kind::NOT_FOUND);
-/// assert!(classify(Domain::ZOOKEEPER, 4711).is_unlisted());
-/// assert!(classify(Domain::new(999), 1).is_unlisted());
-/// ```
 #[inline]
 #[must_use]
 pub const fn classify(domain: Domain, native: i32) -> Verdict {
@@ -58,7 +51,7 @@ macro_rules! lookups {
         #[cfg(any(test, not(all(target_pointer_width = "64", feature = "all"))))]
         const fn by_domain(domain: Domain, native: i32) -> Verdict {
             match domain.number() {
-                $(#[cfg(feature = $feature)] $number => crate::generated::$module::classify(native),)*
+                $(#[cfg(feature = $feature)] $number => crate::generated::$module::lookup(native),)*
                 _ => {
                     let _ = native;
                     crate::table::UNKNOWN
@@ -74,7 +67,7 @@ domains! { lookups }
 mod hashed {
     use super::{Domain, Verdict};
     use crate::generated::all::{CODES, DOMAINS, ROWS, classify_in_domain};
-    use crate::table::generated::{DELEGATE, NONE, Region};
+    use crate::table::parts::{DELEGATE, NONE, Region};
 
     /// The codes, padded to a power of two because a mask is cheaper than a bounds check.
     static SLOTS: [(i32, u32); CODES.len().next_power_of_two()] = {
@@ -129,15 +122,18 @@ mod tests {
     fn combined_table_matches_domain_lookups() {
         for number in 0..=u16::MAX {
             let domain = Domain::new(number);
-            let rows = domain
-                .table()
+            let rows = crate::Table::for_domain(domain)
                 .into_iter()
                 .flat_map(|table| table.rows())
                 .map(|row| row.native());
             let near =
                 rows.flat_map(|native| (-300..300).map(move |by: i32| native.wrapping_add(by)));
             let far = (0..4096).map(|i: i32| i.wrapping_mul(0x3e37_79b1));
-            let numbers = near.chain(far.take(if domain.table().is_some() { 4096 } else { 16 }));
+            let numbers = near.chain(far.take(if crate::Table::for_domain(domain).is_some() {
+                4096
+            } else {
+                16
+            }));
             for native in numbers.chain([i32::MIN, -1, 0, 1, i32::MAX]) {
                 assert_eq!(
                     classify(domain, native),
@@ -147,8 +143,7 @@ mod tests {
                 #[cfg(all(target_pointer_width = "64", feature = "all"))]
                 assert_eq!(
                     row(domain, native),
-                    domain
-                        .table()
+                    crate::Table::for_domain(domain)
                         .and_then(|table| table.row(native))
                         .map(|row| row.index()),
                     "{domain}:{native}"

@@ -9,7 +9,7 @@
 //! feature.
 
 use crate::domain::{Domain, domains};
-use crate::table::generated::{Attributes, NameIndex, RowIndex, Strings, Texts, Variants};
+use crate::table::parts::{Attributes, NameIndex, RowIndex, Rules, Strings, Table, Variants};
 use crate::verdict::Verdict;
 
 macro_rules! columns {
@@ -21,8 +21,8 @@ macro_rules! columns {
             messages MESSAGES Strings,
             attributes ATTRIBUTES [Attributes],
             name_index NAME_INDEX NameIndex,
-            texts TEXT_RULES Texts,
-            context_patterns CONTEXT_PATTERNS [(u16, &'static str)],
+            rules RULES Rules,
+            table TABLE Table,
         );
 
         /// Returns the fallback verdict for a domain's unlisted numbers in this context, if the

@@ -53,9 +53,8 @@ impl core::error::Error for RegisterError {}
 impl Table {
     /// Registers a custom table for the lifetime of the program.
     ///
-    /// [`Code`](crate::Code) can then look up, print and parse the table's codes.
-    /// [`Domain::by_name`] and [`Table::for_domain`] also find the table.
-    /// [`classify`](crate::classify) is a `const fn` and uses only the built-in tables.
+    /// [`Status`](crate::Status) can then look up, print and parse the table's codes.
+    /// [`Table::for_domain`] also finds the table.
     ///
     /// # Errors
     ///
@@ -64,7 +63,7 @@ impl Table {
     ///
     /// ```
     /// # #[cfg(feature = "derive")] {
-    /// use derrno::{Code, Kind};
+    /// use derrno::{Status, Kind};
     ///
     /// #[derive(derrno::ToCode)]
     /// #[derrno(domain = 0x8001, name = "pump")]
@@ -74,7 +73,7 @@ impl Table {
     /// }
     ///
     /// PumpError::table().register().unwrap();
-    /// let code: Code = "pump:NoResponse".parse().unwrap();
+    /// let code: Status = "pump:NoResponse".parse().unwrap();
     /// assert_eq!(code.to_string(), "pump:7 NoResponse");
     /// assert_eq!(code.verdict().kind(), Kind::TIMEOUT);
     /// # }
@@ -103,6 +102,7 @@ impl Table {
     }
 
     /// Returns the registered tables in registration order.
+    #[doc(hidden)]
     pub fn registered() -> impl Iterator<Item = &'static Table> {
         ALL.iter().map_while(OnceLock::get).copied()
     }

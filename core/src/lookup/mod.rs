@@ -1,11 +1,11 @@
-//! The methods of [`Code`] and [`Domain`] that read the tables.
+//! The methods of [`Status`], [`Code`] and [`Domain`] that read the tables. They choose the domain at
+//! run time, and leave the search within it to the structures in `table`.
 
 mod any;
 mod columns;
 #[cfg(feature = "custom")]
 mod custom;
-pub mod patterns;
-mod text;
+mod format;
 
 pub use any::classify;
 #[cfg(feature = "custom")]
@@ -13,8 +13,10 @@ pub use custom::RegisterError;
 
 use crate::code::Code;
 use crate::domain::Domain;
+use crate::doubt::Facts;
 use crate::projection::Errno;
-use crate::table::generated::{Attributes, Strings};
+use crate::status::Status;
+use crate::table::parts::{Attributes, Strings};
 use crate::table::{Row, Table};
 use crate::verdict::Verdict;
 
@@ -25,12 +27,17 @@ pub trait ToCode {
     /// Returns the code of the error.
     fn code(&self) -> Code;
 
+    /// Returns the code together with its context and facts. Override this if the error has any.
+    fn status(&self) -> Status {
+        self.code().into()
+    }
+
     /// Returns the verdict for the error.
     ///
-    /// Prefer this to `code().verdict()`. An implementation can override it to link only its own
-    /// domain, and to classify custom codes without registering their table.
+    /// An implementation can override this to link only its own domain, and to classify custom
+    /// codes without registering their table.
     fn verdict(&self) -> Verdict {
-        Code::verdict(self.code())
+        Status::verdict(self.status())
     }
 }
 
@@ -40,9 +47,23 @@ impl ToCode for Code {
     }
 }
 
+impl ToCode for Status {
+    fn code(&self) -> Code {
+        Status::code(*self)
+    }
+
+    fn status(&self) -> Status {
+        *self
+    }
+}
+
 impl<T: ToCode + ?Sized> ToCode for &T {
     fn code(&self) -> Code {
         T::code(self)
+    }
+
+    fn status(&self) -> Status {
+        T::status(self)
     }
 
     fn verdict(&self) -> Verdict {
@@ -64,6 +85,7 @@ fn registered(domain: Domain) -> Option<&'static Table> {
 
 impl Domain {
     /// Returns the built-in or registered domain with this name.
+    #[doc(hidden)]
     #[must_use]
     pub fn by_name(name: &str) -> Option<Domain> {
         #[cfg(feature = "custom")]
@@ -91,12 +113,27 @@ impl Domain {
     #[inline]
     #[must_use]
     pub fn by_code_name(self, name: impl AsRef<[u8]>) -> Option<Code> {
+        self.status_by_name(name).map(Status::code)
+    }
+
+    /// Like `by_code_name`, but keeps the context of a name that only a variant has.
+    #[doc(hidden)]
+    #[inline]
+    #[must_use]
+    pub fn status_by_name(self, name: impl AsRef<[u8]>) -> Option<Status> {
         let name = name.as_ref();
         let Some(index) = columns::name_index(self) else {
-            return Some(registered(self)?.by_name(name)?.code());
+            return Some(registered(self)?.by_name(name)?.status());
         };
         let (_, row) = index.find(name)?;
-        Some(Code::new(self, row.native).in_context(row.context))
+        Some(Status::new(self, row.native).with_context_number(row.context))
+    }
+
+    /// Returns the table of a built-in domain, even if a custom table is registered.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn table(self) -> Option<&'static Table> {
+        columns::table(self)
     }
 }
 
@@ -109,40 +146,36 @@ impl Table {
     }
 }
 
-/// Each method links only the columns that it reads: [`verdict`](Code::verdict) links no names, and
-/// [`name`](Code::name) links no messages. [`row`](Code::row) and the methods for exception classes
-/// link everything.
 impl Code {
-    /// Returns the code whose row describes this code. The result is the code itself, except for a
-    /// dqlite failure that carries a SQLite or raft code.
-    #[inline]
+    /// Returns the code's name in the upstream system, or `None` if the code is unlisted.
     #[must_use]
-    pub fn resolve(self) -> Code {
-        #[cfg(feature = "dqlite")]
-        if self.domain() == Domain::DQLITE {
-            return crate::generated::dqlite::resolve(self.native(), self.context());
-        }
-        self
+    pub fn name(self) -> Option<&'static str> {
+        Status::from(self).name()
     }
+}
 
+/// Each method links only the columns that it reads: [`verdict`](Status::verdict) links no names, and
+/// [`name`](Status::name) links no messages. [`row`](Status::row) and the methods for exception classes
+/// link everything.
+impl Status {
     /// Returns the domain and the index of the code's row in the built-in tables.
     #[inline(always)]
     pub(crate) fn locate(self) -> Option<(Domain, u16)> {
         #[cfg(all(target_pointer_width = "64", feature = "all"))]
-        if self.context() == 0 {
+        if self.context_number() == 0 {
             return Some((self.domain(), any::row(self.domain(), self.native())?));
         }
-        let code = self.resolve();
+        let rows = columns::rows(self.domain())?;
         Some((
-            code.domain(),
-            columns::rows(code.domain())?.find(code.native(), code.context())?,
+            self.domain(),
+            rows.find(self.native(), self.context_number())?,
         ))
     }
 
     /// Returns the code's row in a registered custom table.
     #[inline(always)]
     fn custom_row(self) -> Option<Row> {
-        registered(self.domain())?.row_in(self.native(), self.context())
+        registered(self.domain())?.row_in(self.native(), self.context_number())
     }
 
     /// Returns the code's string from one column of the built-in tables, with its NUL terminator.
@@ -174,24 +207,34 @@ impl Code {
         }
     }
 
-    /// Returns the verdict for the code in its context, in constant time. An unlisted code gets the
-    /// fallback verdict for its domain and context.
+    /// Returns the verdict for the code, its context and the facts, in constant time. An unlisted
+    /// code gets its domain's fallback verdict.
     #[inline]
     #[must_use]
     pub fn verdict(self) -> Verdict {
-        match (registered(self.domain()), self.context()) {
-            (Some(table), context) => table.verdict_in(self.native(), context),
-            (None, 0) => classify(self.domain(), self.native()),
-            (None, _) => self.verdict_in_context(),
+        if self.details() == 0 && registered(self.domain()).is_none() {
+            classify(self.domain(), self.native())
+        } else {
+            self.verdict_with_details()
         }
     }
 
-    fn verdict_in_context(self) -> Verdict {
-        let code = self.resolve();
-        let (domain, native, context) = (code.domain(), code.native(), code.context());
-        if let Some((_, verdict)) =
-            columns::variants(domain).and_then(|all| all.find(native, context))
-        {
+    fn verdict_with_details(self) -> Verdict {
+        let verdict = match registered(self.domain()) {
+            Some(table) => table.verdict_in(self.native(), self.context_number()),
+            None => self.builtin_verdict(),
+        };
+        match self.facts() {
+            Facts::NONE => verdict,
+            facts => verdict.given(facts),
+        }
+    }
+
+    #[inline(always)]
+    fn builtin_verdict(self) -> Verdict {
+        let (domain, native, context) = (self.domain(), self.native(), self.context_number());
+        let variant = columns::variants(domain).and_then(|all| all.find(native, context));
+        if let Some((_, verdict)) = variant {
             return verdict;
         }
         let base = classify(domain, native);
@@ -200,6 +243,33 @@ impl Code {
         } else {
             base
         }
+    }
+
+    /// Returns whether the call succeeded. An unlisted code is never a success.
+    #[inline]
+    #[must_use]
+    pub fn is_ok(self) -> bool {
+        self.verdict().is_ok()
+    }
+
+    /// Refines the status using the server's error message, for a domain that has no adapter which
+    /// takes the message. In a domain without error numbers, such as Redis, the message alone
+    /// determines the code. The facts are kept.
+    ///
+    /// Only a message that begins with the server's own fixed wording for this code has any effect,
+    /// so user data that the server quotes cannot. Case is ignored. The time does not depend on the
+    /// number of wordings. Custom domains have no wordings.
+    ///
+    /// ```
+    /// use derrno::{Status, codes::redis};
+    /// let error = Status::new(redis::DOMAIN, 0);
+    /// assert_eq!(error.with_text("MOVED 3999 127.0.0.1:6381"), redis::MOVED);
+    /// assert_eq!(error.with_text("the user wrote: MOVED 3999 127.0.0.1:6381"), error);
+    /// ```
+    #[inline(always)]
+    #[must_use]
+    pub fn with_text(self, message: impl AsRef<[u8]>) -> Status {
+        columns::rules(self.domain()).map_or(self, |rules| rules.refine(self, &message))
     }
 
     /// Returns the code's name in the upstream system, or `None` if the code is unlisted.
@@ -239,8 +309,14 @@ impl Code {
         self.c_string(columns::messages)
     }
 
-    /// Returns the closest errno. For an unlisted code, the errno is derived from the kind of its
-    /// verdict.
+    /// Returns the closest errno value, numbered as on Linux. For an unlisted code, it is derived
+    /// from the kind of the verdict.
+    #[must_use]
+    pub fn to_errno(self) -> i32 {
+        self.errno().number().into()
+    }
+
+    #[doc(hidden)]
     #[inline]
     #[must_use]
     pub fn errno(self) -> Errno {
@@ -262,27 +338,28 @@ impl Code {
     /// Returns the parent of an exception class.
     #[must_use]
     pub fn parent(self) -> Option<Code> {
-        Some(self.row()?.parent()?.code())
+        Some(self.row()?.parent()?.status().code())
     }
 
     /// Returns the exception class that the system's client raises for this code.
     #[must_use]
     pub fn raised_as(self) -> Option<Code> {
-        Some(self.row()?.raised_as()?.code())
+        Some(self.row()?.raised_as()?.status().code())
     }
 
     /// Returns whether this code is the class `ancestor` or a subclass of it, or is raised as such
     /// a class. Returns `false` if either code is unlisted.
     ///
     /// ```
-    /// use derrno::{Code, Domain};
-    /// let expired = Domain::KAZOO.by_code_name("SessionExpiredError").unwrap();
-    /// assert!(Code::new(Domain::ZOOKEEPER, -112).is_a(expired));
-    /// assert!(Domain::KAZOO.by_code_name("ConnectionClosedError").unwrap().is_a(expired));
+    /// use derrno::Status;
+    /// use derrno::codes::{kazoo, zookeeper};
+    /// let expired = kazoo::SESSION_EXPIRED_ERROR;
+    /// assert!(Status::from(zookeeper::SESSIONEXPIRED).is_a(expired));
+    /// assert!(Status::from(kazoo::CONNECTION_CLOSED_ERROR).is_a(expired));
     /// ```
     #[must_use]
     pub fn is_a(self, ancestor: Code) -> bool {
-        match (self.row(), ancestor.row()) {
+        match (self.row(), Status::from(ancestor).row()) {
             (Some(row), Some(ancestor)) => row.is_a(&ancestor),
             _ => false,
         }

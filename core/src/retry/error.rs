@@ -3,7 +3,7 @@
 use core::fmt;
 
 use super::{Outcome, StopReason};
-use crate::{Code, ToCode, Verdict};
+use crate::{Doubt, Status, ToCode, Verdict};
 
 /// A description of a failed attempt, used as input to the retry loop.
 ///
@@ -12,21 +12,23 @@ use crate::{Code, ToCode, Verdict};
 ///
 /// ```
 /// use derrno::retry::Failure;
-/// use derrno::{Advice, Code, nats};
+/// use derrno::codes::nats;
+/// use derrno::{Advice, Status};
 ///
-/// fn classify(code: &Code) -> Failure {
-///     let mut failure = Failure::new(code);
-///     if code.native() == nats::INSUFFICIENT_BUFFER {
-///         failure.verdict = failure.verdict.with_advice(Advice::BACKOFF); // this buffer drains by itself
+/// fn classify(status: &Status) -> Failure {
+///     let mut failure = Failure::new(status);
+///     if *status == nats::INSUFFICIENT_BUFFER {
+///         // This buffer drains by itself.
+///         failure.verdict = failure.verdict.with_advice(Advice::BACKOFF);
 ///     }
 ///     failure
 /// }
-/// # classify(&Code::new(nats::DOMAIN, 1));
+/// # classify(&Status::new(nats::DOMAIN, 1));
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The code to report.
-    pub code: Code,
+    /// The status to report.
+    pub status: Status,
     /// The verdict to act on.
     pub verdict: Verdict,
     /// How long the server asked the client to wait, or 0 if it did not; see
@@ -42,7 +44,7 @@ impl Failure {
     #[must_use]
     pub fn new(error: &impl ToCode) -> Failure {
         Failure {
-            code: error.code(),
+            status: error.status(),
             verdict: error.verdict(),
             retry_after_ms: 0,
             unsent: false,
@@ -68,46 +70,21 @@ impl Failure {
     }
 }
 
-/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type and for
-/// `std::io::Error`.
-pub trait Classify {
+/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type, which includes `std::io::Error`.
+pub trait ToFailure {
     /// Describes the failed attempt.
-    fn classify(&self) -> Failure;
+    fn to_failure(&self) -> Failure;
 }
 
-impl<T: ToCode> Classify for T {
-    fn classify(&self) -> Failure {
+impl<T: ToCode> ToFailure for T {
+    fn to_failure(&self) -> Failure {
         Failure::new(self)
     }
 }
 
-impl Classify for Failure {
-    fn classify(&self) -> Failure {
+impl ToFailure for Failure {
+    fn to_failure(&self) -> Failure {
         *self
-    }
-}
-
-/// Uses the wrapped [`Code`] or the OS error number. An error with neither is
-/// [unlisted](Verdict::is_unlisted).
-#[cfg(all(feature = "std", feature = "errno"))]
-impl Classify for std::io::Error {
-    fn classify(&self) -> Failure {
-        let wrapped = self
-            .get_ref()
-            .and_then(|inner| inner.downcast_ref::<Code>())
-            .copied();
-        // `last_os_error` returns 0 after a failure that did not set errno. That value must not be
-        // classified as a success.
-        let from_os = || {
-            self.raw_os_error()
-                .filter(|number| *number != 0)
-                .map(crate::errno::code)
-        };
-        Failure::new(
-            &wrapped
-                .or_else(from_os)
-                .unwrap_or(Code::new(crate::errno::DOMAIN, -1)),
-        )
     }
 }
 
@@ -121,10 +98,13 @@ pub struct RetryError<E> {
     pub outcome: Outcome,
     /// Why the loop stopped; `None` if the outcome is [`Outcome::Done`].
     pub reason: Option<StopReason>,
+    /// Why the request may have been applied, taking all attempts into account. It is
+    /// [`Doubt::NONE`] unless the outcome is [`Outcome::InDoubt`].
+    pub doubt: Doubt,
     /// The number of attempts.
     pub attempts: u32,
-    /// The code of the last error; `None` if no attempt was made.
-    pub code: Option<Code>,
+    /// The status of the last error; `None` if no attempt was made.
+    pub status: Option<Status>,
     /// The last error; `None` if no attempt was made.
     pub error: Option<E>,
 }
@@ -149,7 +129,14 @@ impl<E> fmt::Display for RetryError<E> {
         if let Some(reason) = self.reason {
             write!(f, " ({reason})")?;
         }
-        self.code.map_or(Ok(()), |code| write!(f, ": {code}"))
+        if let Some(status) = self.status {
+            write!(f, ": {status}")?;
+        }
+        // For an unknown reason, the sentence would only repeat "in doubt".
+        if self.doubt != Doubt::NONE && !self.doubt.contains(Doubt::UNKNOWN) {
+            write!(f, ". {}", self.doubt)?;
+        }
+        Ok(())
     }
 }
 

@@ -2,8 +2,8 @@
 //!
 //! ```
 //! # #[cfg(feature = "std")] {
-//! # use derrno::Code;
-//! # fn delete(_: &str) -> Result<(), Code> { Ok(()) }
+//! # use derrno::Status;
+//! # fn delete(_: &str) -> Result<(), Status> { Ok(()) }
 //! use std::time::Duration;
 //!
 //! use derrno::{Situation, retry};
@@ -39,7 +39,8 @@
 //! # fn create() -> i32 { 0 }
 //! # fn read_back() -> Verification { Verification::Applied(()) }
 //! use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
-//! use derrno::{Situation, zookeeper};
+//! use derrno::codes::zookeeper;
+//! use derrno::Situation;
 //!
 //! fn create_once(throttle: &mut ThrottleState) -> Outcome {
 //!     let mut request = Request::new(now(), 30_000, Situation::GUARDED).with_verify();
@@ -99,12 +100,10 @@ pub use throttle::ThrottleState;
 #[cfg(any(feature = "std", feature = "embedded-hal-async"))]
 pub use {
     clock::Clock,
-    error::{Classify, Failure, RetryError},
+    error::{Failure, RetryError, ToFailure},
     run::{Attempt, Retry},
     shared::Throttle,
 };
-
-pub use crate::health::Health;
 
 /// The timeout value for a [`Request`] that has no deadline.
 pub const NO_TIMEOUT: u32 = u32::MAX;

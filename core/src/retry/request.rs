@@ -266,7 +266,7 @@ impl Request {
         // An error in one step does not show whether the earlier steps were applied.
         let partial = self.situation.contains(Situation::NON_ATOMIC) && verdict.kind() != Kind::OK;
         let verdict = if partial {
-            verdict.with_effect(Effect::MAYBE_APPLIED)
+            verdict.with_effect(Effect::MaybeApplied)
         } else {
             verdict
         };
@@ -292,7 +292,7 @@ impl Request {
         };
         self.record(
             throttle,
-            verdict.with_effect(Effect::NOT_APPLIED),
+            verdict.with_effect(Effect::NotApplied),
             retry_after_ms,
             now,
             random,
@@ -452,12 +452,12 @@ impl Request {
 
         let health = self.update_throttle(throttle, verdict, now, random);
         if verdict.kind() == Kind::OK
-            || verdict.effect() == Effect::APPLIED && !self.duplicate_is_suspect()
+            || verdict.effect() == Effect::Applied && !self.duplicate_is_suspect()
         {
             return self.succeed();
         }
         let may_be_own_write = self.has(IN_DOUBT) && verdict.kind().may_be_own_write();
-        if verdict.effect() != Effect::NOT_APPLIED {
+        if verdict.effect() != Effect::NotApplied {
             self.flags |= IN_DOUBT;
             self.last_doubt_at = now;
         }
@@ -493,7 +493,7 @@ impl Request {
         // Rerunning a multi-step request would also repeat the steps that precede the unfinished
         // one.
         let repeats_steps = self.situation.contains(Situation::NON_ATOMIC)
-            && verdict.effect() != Effect::NOT_APPLIED;
+            && verdict.effect() != Effect::NotApplied;
         let harmless = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
         if repeats_steps && self.situation.bits() & harmless.bits() == 0 {
             return self.stop(StopReason::NotIdempotent);
@@ -573,7 +573,7 @@ impl Request {
         let needs_verifying =
             may_be_own_write && self.has(CAN_VERIFY) && !(can_resend && is(Situation::IDEMPOTENT));
 
-        let phase = if needs_verifying || verdict.effect() == Effect::APPLIED {
+        let phase = if needs_verifying || verdict.effect() == Effect::Applied {
             VERIFY
         } else if can_resend && transaction_is_open {
             SEND

@@ -6,10 +6,10 @@ use core::sync::atomic::{AtomicBool, Ordering};
 use core::time::Duration;
 
 use super::{
-    Classify, Clock, Failure, NO_TIMEOUT, Request, RetryError, Step, Throttle, ThrottleState,
-    Verification,
+    Clock, Failure, NO_TIMEOUT, Outcome, Request, RetryError, Step, Throttle, ThrottleState,
+    ToFailure, Verification,
 };
-use crate::{Advice, Code, Lost, Situation, Verdict};
+use crate::{Advice, Doubt, Facts, Lost, Situation, Status, Verdict};
 
 /// How often a sleeping loop checks the flag passed to [`Retry::cancel_on`].
 const CANCEL_CHECK_MS: u32 = 100;
@@ -18,11 +18,12 @@ const CANCEL_CHECK_MS: u32 = 100;
 ///
 /// ```
 /// use std::time::Duration;
-/// use derrno::{Code, Situation, retry, zookeeper};
+/// use derrno::codes::zookeeper;
+/// use derrno::{Status, Situation, retry};
 ///
 /// let mut responses = [Err(zookeeper::CONNECTIONLOSS), Ok("data")].into_iter();
 /// let data = retry(Duration::from_secs(30), Situation::IDEMPOTENT, || {
-///     responses.next().unwrap().map_err(|number| Code::new(zookeeper::DOMAIN, number))
+///     responses.next().unwrap().map_err(|number| Status::new(zookeeper::DOMAIN, number))
 /// });
 /// assert_eq!(data.unwrap(), "data");
 /// ```
@@ -32,7 +33,7 @@ const CANCEL_CHECK_MS: u32 = 100;
 /// # Errors
 /// Returns a [`RetryError`], which indicates whether the request may have been applied.
 #[cfg(feature = "std")]
-pub fn retry<T, E: Classify>(
+pub fn retry<T, E: ToFailure>(
     timeout: Duration,
     situation: Situation,
     send: impl FnMut() -> Result<T, E>,
@@ -46,13 +47,14 @@ pub fn retry<T, E: Classify>(
 /// # #[cfg(feature = "std")] {
 /// use std::time::Duration;
 /// use derrno::retry::{Attempt, Retry, Throttle};
-/// use derrno::{Code, Situation, zookeeper};
+/// use derrno::codes::zookeeper;
+/// use derrno::{Status, Situation};
 ///
 /// static THROTTLE: Throttle = Throttle::new(); // for all requests to this server
 ///
-/// let log = |attempt: &Attempt| println!("{}; retrying in {:?}", attempt.code, attempt.delay);
+/// let log = |attempt: &Attempt| println!("{}; retrying in {:?}", attempt.status, attempt.delay);
 /// let retry = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT)
-///     .classify_with(|number: &i32| Code::new(zookeeper::DOMAIN, *number))
+///     .classify_with(|number: &i32| Status::new(zookeeper::DOMAIN, *number))
 ///     .throttle(&THROTTLE)
 ///     .on_retry(&log);
 /// assert_eq!(retry.run(|| Ok(7)).unwrap(), 7);
@@ -77,8 +79,8 @@ pub struct Retry<'a, C = DefaultClassifier> {
 pub struct Attempt {
     /// The number of the attempt, starting at 1.
     pub number: u32,
-    /// The error code of the attempt.
-    pub code: Code,
+    /// The status of the attempt.
+    pub status: Status,
     /// The resource that the error invalidated, which the caller must replace.
     pub lost: Lost,
     /// The next step: [`Step::Send`], [`Step::Redo`] or [`Step::Verify`].
@@ -87,24 +89,25 @@ pub struct Attempt {
     pub delay: Duration,
 }
 
-/// Uses the error's own [`Classify`] implementation.
+/// Uses the error's own [`ToFailure`] implementation.
 #[derive(Clone, Copy, Debug)]
 pub struct DefaultClassifier;
 
 /// Either [`DefaultClassifier`] or the function passed to [`Retry::classify_with`].
+#[doc(hidden)]
 pub trait Classifier<E> {
     fn failure(&self, error: &E) -> Failure;
 }
 
-impl<E: Classify> Classifier<E> for DefaultClassifier {
+impl<E: ToFailure> Classifier<E> for DefaultClassifier {
     fn failure(&self, error: &E) -> Failure {
-        error.classify()
+        error.to_failure()
     }
 }
 
-impl<E, R: Classify, F: Fn(&E) -> R> Classifier<E> for F {
+impl<E, R: ToFailure, F: Fn(&E) -> R> Classifier<E> for F {
     fn failure(&self, error: &E) -> Failure {
-        self(error).classify()
+        self(error).to_failure()
     }
 }
 
@@ -136,10 +139,10 @@ impl Retry<'_> {
 }
 
 impl<'a, C> Retry<'a, C> {
-    /// Sets a function that maps an error to a [`Code`], a [`Failure`] or any other [`Classify`]
+    /// Sets a function that maps an error to a [`Status`], a [`Failure`] or any other [`ToFailure`]
     /// type.
     #[must_use]
-    pub fn classify_with<E, R: Classify, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F> {
+    pub fn classify_with<E, R: ToFailure, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F> {
         let Retry {
             timeout_ms,
             situation,
@@ -228,9 +231,9 @@ impl<'a, C> Retry<'a, C> {
     /// ```
     /// # #[cfg(feature = "std")] {
     /// # use std::time::Duration;
-    /// # use derrno::{Code, Situation, retry::Retry};
+    /// # use derrno::{Status, Situation, retry::Retry};
     /// # async fn sleep(_: Duration) {}
-    /// # async fn get() -> Result<u32, Code> { Ok(7) }
+    /// # async fn get() -> Result<u32, Status> { Ok(7) }
     /// # let read = async {
     /// let retry = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT);
     /// let value = retry.run_async(sleep, || get()).await;
@@ -333,7 +336,8 @@ impl<'a, C> Retry<'a, C> {
             },
             self.throttle,
         );
-        let (mut last_error, mut last_code) = (None, None);
+        let (mut last_error, mut last_status) = (None, None);
+        let mut doubt = Doubt::NONE;
         loop {
             if self
                 .cancel_on
@@ -364,7 +368,10 @@ impl<'a, C> Retry<'a, C> {
                         state = returned;
                         let failure = self.classifier.failure(&error);
                         self.report(&mut running, failure, clock.now_ms(), clock.random());
-                        (last_error, last_code) = (Some(error), Some(failure.code));
+                        if !failure.unsent {
+                            doubt |= failure.verdict.given(self.facts()).doubt();
+                        }
+                        (last_error, last_status) = (Some(error), Some(failure.status));
                     }
                 },
                 Step::Verify => {
@@ -386,11 +393,29 @@ impl<'a, C> Retry<'a, C> {
                         outcome,
                         reason,
                         attempts,
-                        code: last_code,
+                        doubt: match outcome {
+                            Outcome::InDoubt
+                                if doubt == Doubt::NONE || doubt.contains(Doubt::UNKNOWN) =>
+                            {
+                                Doubt::UNKNOWN
+                            }
+                            Outcome::InDoubt => doubt,
+                            _ => Doubt::NONE,
+                        },
+                        status: last_status,
                         error: last_error,
                     });
                 }
             }
+        }
+    }
+
+    /// Returns the facts that the request's flags imply.
+    fn facts(&self) -> Facts {
+        if self.situation.contains(Situation::NON_ATOMIC) {
+            Facts::SEVERAL_STEPS
+        } else {
+            Facts::NONE
         }
     }
 
@@ -419,7 +444,7 @@ impl<'a, C> Retry<'a, C> {
             let delay = Duration::from_millis(delay_ms.into());
             on_retry(&Attempt {
                 number: request.attempts(),
-                code: failure.code,
+                status: failure.status,
                 lost: request.lost(),
                 next,
                 delay,

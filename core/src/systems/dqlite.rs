@@ -1,111 +1,80 @@
-//! Converts dqlite results to codes.
+//! Converts dqlite results to statuses.
 
 use super::*;
+use crate::generated::{raft, sqlite};
 
-/// Returns the code whose row describes `native` in `context`.
-///
-/// The code is unchanged if it has no context, or if dqlite has a row for exactly that context.
-/// Otherwise, a context derived from raft's error text resolves to that raft code, and a number
-/// above 1000 resolves to dqlite's base row if there is one. Any other number is a SQLite code, so
-/// FAILURE 5 resolves to `sqlite:5`. A number that means success in SQLite remains an unlisted
-/// dqlite code.
-///
-/// ```
-/// use derrno::dqlite::{OTHER_TEXT, RAFT, WIRE, resolve};
-/// assert_eq!(resolve(5, WIRE).to_string(), "sqlite:5 SQLITE_BUSY");
-/// assert_eq!(resolve(1, 0).to_string(), "dqlite:1 DQLITE_ERROR");
-/// assert_eq!(resolve(1002, WIRE).to_string(), "dqlite:1002 DQLITE_NOTFOUND");
-/// assert_eq!(resolve(12, WIRE).to_string(), "dqlite:12@1 SQLITE_NOTFOUND");
-/// assert_eq!(resolve(12, OTHER_TEXT).to_string(), "sqlite:12 SQLITE_NOTFOUND");
-/// assert_eq!(resolve(1, RAFT + 18).to_string(), "raft:18 RAFT_IOERR");
-/// ```
-#[must_use]
-pub fn resolve(native: i32, context: u16) -> Code {
-    let code = Code::new(DOMAIN, native).in_context(context);
-    let has = |context| VARIANTS.find(native, context).is_some();
-    if context == 0 || has(context) {
-        code
-    } else if context > RAFT {
-        Code::new(Domain::RAFT, (context - RAFT).into())
-    } else if has(WIRE) && (context != OTHER_TEXT || crate::sqlite::classify(native).is_ok()) {
-        code.in_context(WIRE)
-    } else if native > 1000 && !classify(native).is_unlisted() {
-        code.in_context(0)
-    } else if crate::sqlite::classify(native).is_ok() {
-        code // a FAILURE is never a success, regardless of its number
-    } else {
-        Code::new(Domain::SQLITE, native)
-    }
-}
+/// dqlite numbers its own FAILURE codes from here.
+const FIRST_OWN_NUMBER: i32 = 1001;
 
-/// Returns the code for the result of a `dqlite_node_*` call. For a FAILURE response, use
-/// [`failure`].
+/// The value that dqlite's C client returns after it has received a FAILURE response.
+#[cfg(feature = "errno")]
+const RECEIVED_FAILURE: i32 = 1;
+
+/// Returns the status for the result of a `dqlite_node_*` call.
 ///
 /// The numbers 1, 2 and 3 are dqlite's own codes. Up to dqlite 1.11.1, `dqlite_node_create` and
-/// `dqlite_node_start` could also return raft codes, so a number from 4 to 24 is treated as a raft
-/// code unless dqlite has a row for it.
+/// `dqlite_node_start` could also return raft codes, so any other number that raft defines is
+/// treated as a raft code unless dqlite has a row for it.
 ///
 /// ```
-/// use derrno::dqlite::code;
-/// assert_eq!(code(1).to_string(), "dqlite:1 DQLITE_ERROR");
-/// assert_eq!(code(19).to_string(), "dqlite:19 RAFT_NOTFOUND");
-/// assert_eq!(code(12).to_string(), "raft:12 RAFT_CORRUPT");
-/// assert!(code(4711).verdict().is_unlisted());
+/// use derrno::codes::{dqlite, raft};
+/// assert_eq!(dqlite::from_node(1), dqlite::ERROR);
+/// assert_eq!(dqlite::from_node(12), raft::CORRUPT);
+/// assert!(dqlite::from_node(4711).verdict().is_unlisted());
 /// ```
 #[must_use]
-pub fn code(rc: i32) -> Code {
-    let code = Code::new(DOMAIN, rc);
-    if classify(rc).is_unlisted() && (4..=24).contains(&rc) {
-        Code::new(Domain::RAFT, rc)
+pub const fn from_node(rc: i32) -> Status {
+    let is_raft = classify(rc).is_unlisted() && !raft::classify(rc).is_unlisted();
+    Status::new(if is_raft { Domain::RAFT } else { DOMAIN }, rc)
+}
+
+/// Returns the status for the number and the message of a FAILURE response. The message may be
+/// empty. The result is never a success.
+///
+/// Most numbers are SQLite's, and compare equal to the constants in [`sqlite`]. Where dqlite gives
+/// such a number its own meaning, the message selects the verdict.
+///
+/// ```
+/// use derrno::codes::{dqlite, raft, sqlite};
+/// assert_eq!(dqlite::from_failure(5, "database is locked"), sqlite::BUSY);
+/// assert_eq!(dqlite::from_failure(1, "no such table: jobs"), sqlite::ERROR);
+/// assert_eq!(dqlite::from_failure(1, "I/O error"), raft::IOERR); // from a membership change
+/// assert_eq!(dqlite::from_failure(10250, "not leader"), dqlite::SQLITE_IOERR_NOT_LEADER);
+/// ```
+#[inline]
+#[must_use]
+pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
+    let own = Status::new(DOMAIN, number);
+    if number >= FIRST_OWN_NUMBER && !classify(number).is_unlisted() {
+        return RULES.refine(own, &message);
+    }
+    if let Some(rule) = RULES.find(number, &message) {
+        return rule.status(DOMAIN);
+    }
+    if number == sqlite::ERROR.native() {
+        // A failed membership change is reported as a generic error with raft's message.
+        if let Some(rule) = raft::RULES.find(number, &message) {
+            return rule.status(Domain::RAFT);
+        }
+        return sqlite::RULES.refine(sqlite::ERROR.into(), &message);
+    }
+    // If dqlite also uses the number, only a message that is not dqlite's shows that SQLite sent it.
+    let is_shared = VARIANTS.find(number, WIRE.number()).is_some();
+    let is_sqlite_error = !sqlite::classify(number).is_ok();
+    if is_shared && (!is_sqlite_error || message.as_ref().is_empty() || !RULES.has(number)) {
+        own.in_context(WIRE)
+    } else if is_sqlite_error {
+        Status::new(Domain::SQLITE, number)
     } else {
-        code
+        own // unlisted, because a FAILURE is not a success whatever its number
     }
 }
 
-/// Returns the code for the error number and error text of a FAILURE response.
+/// Returns the status for a result from dqlite's C client (`src/client/protocol.h`).
 ///
-/// Error text that dqlite itself generates selects the matching variant. The number 1 with the text
-/// of raft error `n` gets the context `RAFT + n`. Any other text is assumed to come from SQLite.
-/// `context` is used if the text does not determine a context: pass [`WIRE`], or [`LEGACY`] for a
-/// server older than 1.6.
-///
-/// ```
-/// use derrno::{Effect, dqlite};
-/// let code = |native, text: &str| dqlite::failure(native, text.as_bytes(), dqlite::WIRE).resolve().to_string();
-/// assert_eq!(code(12, "no database opened"), "dqlite:12@1 SQLITE_NOTFOUND");
-/// assert_eq!(code(15, "locking protocol"), "sqlite:15 SQLITE_PROTOCOL");
-/// assert_eq!(code(1, "I/O error"), "raft:18 RAFT_IOERR");
-/// assert_eq!(code(5, ""), "sqlite:5 SQLITE_BUSY");
-/// assert_eq!(dqlite::failure(1, b"I/O error", dqlite::WIRE).verdict().effect(), Effect::MAYBE_APPLIED);
-/// ```
-#[must_use]
-pub fn failure(native: i32, text: &[u8], context: u16) -> Code {
-    let code = Code::new(DOMAIN, native);
-    if let Some(row) = TEXT_RULES.find(Some(native), text) {
-        return code.in_context(row.context);
-    }
-    let raft = if native == 1 {
-        crate::raft::TEXT_RULES.find(None, text)
-    } else {
-        None
-    };
-    if let Some(row) = raft {
-        return code.in_context(RAFT.saturating_add(row.native as u16));
-    }
-    // The `WIRE` variant of this number applies only to one specific error message, which this text
-    // did not match.
-    let is_other = !text.is_empty()
-        && TEXT_ROWS
-            .iter()
-            .any(|row| (row.native, row.context) == (native, WIRE));
-    code.in_context(if is_other { OTHER_TEXT } else { context })
-}
-
-/// Returns the code for a result from dqlite's C client (`src/client/protocol.h`).
-///
-/// `rv` is 0 on success, and 1 if the server sent a FAILURE with `failure_code` and `message`. For
-/// any other `rv`, this returns [`no_response`](crate::no_response) and ignores the other two
-/// arguments, which may be left over from an earlier FAILURE.
+/// `rv` is 0 on success, and 1 if the server sent a FAILURE with `failure_code` and `message`; see
+/// [`from_failure`]. For any other `rv`, this returns [`no_response`](crate::no_response) and
+/// ignores the other two arguments, which may be left over from an earlier FAILURE.
 ///
 /// The client also returns 1 when the connection breaks in the middle of a response. An `rv` of 1
 /// with no message or with a failure code of 0 is therefore also treated as no response, except for
@@ -113,26 +82,68 @@ pub fn failure(native: i32, text: &[u8], context: u16) -> Code {
 /// otherwise the previous FAILURE will be mistaken for the response.
 ///
 /// ```
-/// use derrno::{dqlite::from_client, no_response};
-/// assert!(from_client(0, 5, Some(b"database is locked")).verdict().is_ok());
-/// assert_eq!(from_client(1, 5, Some(b"database is locked")).name(), Some("SQLITE_BUSY"));
-/// assert_eq!(from_client(2, 5, Some(b"database is locked")), no_response());
-/// assert_eq!(from_client(1, 0, None), no_response());
+/// use derrno::codes::{dqlite, errno, sqlite};
+/// let locked = Some("database is locked");
+/// assert!(dqlite::from_client(0, 5, locked).is_ok());
+/// assert_eq!(dqlite::from_client(1, 5, locked), sqlite::BUSY);
+/// assert_eq!(dqlite::from_client(2, 5, locked), errno::NO_RESPONSE);
 /// ```
 #[cfg(feature = "errno")]
+#[inline]
 #[must_use]
-pub fn from_client(rv: i32, failure_code: u64, message: Option<&[u8]>) -> Code {
+pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>) -> Status {
     match (rv, i32::try_from(failure_code), message) {
-        (0, ..) => Code::new(DOMAIN, 0),
-        (1, Ok(native), Some(text)) => {
-            let code = failure(native, text, WIRE);
-            let is_cleared = native == 0 && matches!(code.context(), WIRE | OTHER_TEXT);
-            if is_cleared {
-                crate::no_response()
-            } else {
-                code
+        (0, ..) => OK.into(),
+        (RECEIVED_FAILURE, Ok(0), Some(message)) => match RULES.find(0, &message) {
+            Some(rule) => rule.status(DOMAIN),
+            None => crate::no_response(),
+        },
+        (RECEIVED_FAILURE, Ok(number), Some(message)) => from_failure(number, message),
+        _ => crate::no_response(),
+    }
+}
+
+/// Returns the code for a FAILURE response that has one of SQLite's numbers. Only FAILURE responses
+/// have a context in this domain.
+pub(crate) const fn sqlite_code(status: Status) -> Option<Code> {
+    let (is_dqlite, number) = (status.domain().number() == DOMAIN.number(), status.native());
+    if !is_dqlite || status.context_number() == 0 || number >= FIRST_OWN_NUMBER {
+        None
+    } else if sqlite::classify(number).is_ok() {
+        // A FAILURE with the number 0 must not compare equal to `OK`.
+        Some(Code::new(Domain::NONE, number))
+    } else {
+        Some(Code::new(Domain::SQLITE, number))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failure_keeps_its_number_and_is_never_a_success() {
+        for number in -10..11_000 {
+            for message in ["", "empty statement", "some other message"] {
+                let status = from_failure(number, message);
+                assert_eq!(status.native(), number);
+                assert!(!status.is_ok(), "{number} {message}");
             }
         }
-        _ => crate::no_response(),
+    }
+
+    #[test]
+    fn a_failure_is_not_mistaken_for_a_result_of_the_node_api() {
+        for code in [OK, ERROR, MISUSE, NOMEM, EBADF, RAFT_NOTFOUND] {
+            for message in ["", "no such table: t", "failed to encode server"] {
+                assert_ne!(from_failure(code.native(), message), code);
+            }
+        }
+    }
+
+    #[test]
+    fn an_unknown_message_shows_that_sqlite_sent_a_shared_number() {
+        assert_eq!(from_failure(15, "locking protocol"), Status::from(sqlite::PROTOCOL));
+        assert_eq!(from_failure(15, "").context(), Some(WIRE));
     }
 }

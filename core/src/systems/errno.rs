@@ -1,301 +1,148 @@
 //! Translates errno values from a platform's numbering to the Linux numbering that the table uses.
 
-use crate::{Code, Domain};
+use super::*;
 
-/// Returns the code for a call that failed on the current platform with errno `number`. The number
-/// may also be negated.
+/// Returns the status for a call that failed on the current platform with errno `number`. The
+/// number may also be negated.
 ///
-/// The number is translated with [`Platform::CURRENT`], so a host decodes the code correctly even
-/// if the device's C library numbers errors differently. `Code::new(Domain::ERRNO, number)` would
-/// skip that translation.
+/// The number is translated with [`Platform::CURRENT`] in constant time, so a host decodes the
+/// status correctly even if the device's C library numbers errors differently.
 ///
 /// The result is never a success. A number that the platform does not define is preserved as a
 /// negative, unlisted code. The same applies to -1, which is usually the call's return value rather
-/// than `-EPERM`. If `number` is 0, the result is [`no_response`](crate::no_response).
+/// than `-EPERM`. If `number` is 0, the result is [`NO_RESPONSE`].
 ///
 /// ```
-/// use derrno::errno;
-/// assert_eq!(errno::code(-5), errno::code(5));
-/// assert_eq!(errno::code(4711).to_string(), "errno:-4711");
+/// use derrno::codes::errno;
+/// assert_eq!(errno::from_errno(5), errno::EIO);
+/// assert_eq!(errno::from_errno(-5), errno::EIO);
+/// assert_eq!(errno::from_errno(4711).to_string(), "errno:-4711");
 /// ```
 #[must_use]
 #[inline(always)]
-pub fn code(number: i32) -> Code {
-    // Using a constant domain here lets the caller's `verdict()` link only this domain's table.
-    Code::new(Domain::ERRNO, Platform::CURRENT.failure(number).native())
+pub const fn from_errno(number: i32) -> Status {
+    // A constant domain lets the caller's `verdict()` link only this domain's table.
+    Status::new(DOMAIN, Platform::CURRENT.failure(number))
+}
+
+/// Like [`from_errno`], but for a failed `connect`, after which nothing was sent.
+///
+/// An established connection can report the same errors after it has delivered a request, so they
+/// are in doubt unless they come from this function.
+///
+/// ```
+/// use derrno::{Situation, codes::errno};
+/// let refused = errno::Platform::CURRENT.number(errno::ECONNREFUSED).unwrap();
+/// assert!(errno::from_connect(refused).verdict().may_retry(Situation::PLAIN));
+/// assert!(!errno::from_errno(refused).verdict().may_retry(Situation::PLAIN));
+/// ```
+#[must_use]
+#[inline]
+pub const fn from_connect(number: i32) -> Status {
+    from_errno(number).in_context(CONNECT).with(Facts::NOT_SENT)
+}
+
+/// Returns the status for an I/O error: the [`Status`] that it wraps, its OS error number, or the
+/// errno that corresponds to its kind. Any other error is unlisted. The result is never a success.
+///
+/// An `io::Error` does not say which call failed, so state that a failed connect sent nothing:
+///
+/// ```
+/// use derrno::{Facts, Status, codes::errno};
+/// use std::net::TcpStream;
+///
+/// fn connect(address: &str) -> Result<TcpStream, Status> {
+///     TcpStream::connect(address).map_err(|error| errno::from_io(&error).with(Facts::NOT_SENT))
+/// }
+///
+/// assert_eq!(errno::from_io(&std::io::ErrorKind::TimedOut.into()), errno::ETIMEDOUT);
+/// ```
+#[cfg(feature = "std")]
+#[must_use]
+pub fn from_io(error: &std::io::Error) -> Status {
+    use std::io::ErrorKind;
+    if let Some(number) = error.raw_os_error() {
+        // Windows reports its own error numbers, of which only Winsock's are errno values.
+        if !cfg!(windows) {
+            return from_errno(number);
+        }
+        if let Some(code) = Platform::WINSOCK.code(number).filter(|code| *code != OK) {
+            return code.into();
+        }
+    }
+    let inner = error.get_ref();
+    let wrapped = inner.and_then(|inner| inner.downcast_ref::<Status>());
+    if let Some(status) = wrapped.filter(|status| !status.is_ok()) {
+        return *status;
+    }
+    if let Some(inner) = inner.and_then(|inner| inner.downcast_ref()) {
+        return from_io(inner);
+    }
+    let code = match error.kind() {
+        ErrorKind::UnexpectedEof => NO_RESPONSE,
+        ErrorKind::TimedOut => ETIMEDOUT,
+        ErrorKind::ConnectionRefused => ECONNREFUSED,
+        ErrorKind::ConnectionReset => ECONNRESET,
+        ErrorKind::ConnectionAborted => ECONNABORTED,
+        ErrorKind::NotConnected => ENOTCONN,
+        ErrorKind::BrokenPipe => EPIPE,
+        ErrorKind::HostUnreachable => EHOSTUNREACH,
+        ErrorKind::NetworkUnreachable => ENETUNREACH,
+        ErrorKind::NetworkDown => ENETDOWN,
+        ErrorKind::WouldBlock => EAGAIN,
+        ErrorKind::Interrupted => EINTR,
+        ErrorKind::InvalidData => EPROTO,
+        // Libraries choose the remaining kinds freely, even after a write, so these name the error
+        // without proving that nothing was written.
+        kind => {
+            let code = match kind {
+                ErrorKind::NotFound => ENOENT,
+                ErrorKind::AlreadyExists => EEXIST,
+                ErrorKind::PermissionDenied => EACCES,
+                ErrorKind::InvalidInput => EINVAL,
+                ErrorKind::Unsupported => ENOTSUP,
+                ErrorKind::OutOfMemory => ENOMEM,
+                ErrorKind::StorageFull => ENOSPC,
+                ErrorKind::ResourceBusy => EBUSY,
+                ErrorKind::AddrInUse => EADDRINUSE,
+                ErrorKind::AddrNotAvailable => EADDRNOTAVAIL,
+                _ => return Status::new(Domain::NONE, error.raw_os_error().unwrap_or(0)),
+            };
+            return Status::from(code).with(Facts::SEVERAL_STEPS);
+        }
+    };
+    code.into()
+}
+
+/// Returns the verdict for [`from_errno`], and links only this domain's verdicts.
+#[inline]
+#[must_use]
+pub const fn classify(number: i32) -> Verdict {
+    lookup(from_errno(number).native())
 }
 
 /// A platform's errno numbering.
 ///
 /// ```
-/// use derrno::errno::Platform;
-/// let from_device = Platform::NEWLIB.code(116).unwrap();
-/// assert_eq!(from_device.to_string(), "errno:110 ETIMEDOUT"); // on Linux, 116 is ESTALE
-/// assert_eq!(Platform::DARWIN.number(from_device), Some(60));
+/// use derrno::codes::errno::{self, Platform};
+/// assert_eq!(Platform::NEWLIB.code(116), Some(errno::ETIMEDOUT)); // on Linux, 116 is ESTALE
+/// assert_eq!(Platform::DARWIN.number(errno::ETIMEDOUT), Some(60));
 /// assert_eq!(Platform::WASI.code(4711), None); // not defined on WASI
 /// ```
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Platform {
-    number: u8,
-    name: &'static str,
-    /// Numbers below this limit that are not in `numbers` need no translation.
-    unchanged_below: i32,
-    /// Pairs of (platform number, table number), sorted by platform number.
-    numbers: &'static [(u16, u16)],
-}
-
-macro_rules! platforms {
-    ($($(#[$doc:meta])* $number:literal $ident:ident $name:literal $unchanged_below:literal [$($native:literal $symbol:ident)*];)*) => {
-        impl Platform {
-            $($(#[$doc])* pub const $ident: Platform = Platform {
-                number: $number, name: $name, unchanged_below: $unchanged_below,
-                numbers: &[$(($native, super::$symbol as u16)),*],
-            };)*
-
-            /// Every supported platform, sorted by ID. IDs start at 1.
-            pub const ALL: &'static [Platform] = &[$(Platform::$ident),*];
-        }
-    };
-}
-
-#[rustfmt::skip]
-platforms! {
-    /// Linux on x86, Arm, RISC-V, s390 and LoongArch, as well as lwIP. The table uses these
-    /// numbers.
-    1 LINUX "linux" 600 [];
-    /// Linux on MIPS.
-    2 MIPS "mips" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 ENOMSG 36 EIDRM 37 ECHRNG 38 EL2NSYNC 39 EL3HLT 40 EL3RST 41 ELNRNG 42 EUNATCH 43 ENOCSI
-        44 EL2HLT 45 EDEADLK 46 ENOLCK 50 EBADE 51 EBADR 52 EXFULL 53 ENOANO 54 EBADRQC 55 EBADSLT 56 EDEADLK
-        59 EBFONT 60 ENOSTR 61 ENODATA 62 ETIME 63 ENOSR 64 ENONET 65 ENOPKG 66 EREMOTE 67 ENOLINK 68 EADV
-        69 ESRMNT 70 ECOMM 71 EPROTO 73 EDOTDOT 74 EMULTIHOP 77 EBADMSG 78 ENAMETOOLONG 79 EOVERFLOW 80 ENOTUNIQ
-        81 EBADFD 82 EREMCHG 83 ELIBACC 84 ELIBBAD 85 ELIBSCN 86 ELIBMAX 87 ELIBEXEC 88 EILSEQ 89 ENOSYS 90 ELOOP
-        91 ERESTART 92 ESTRPIPE 93 ENOTEMPTY 94 EUSERS 95 ENOTSOCK 96 EDESTADDRREQ 97 EMSGSIZE 98 EPROTOTYPE
-        99 ENOPROTOOPT 120 EPROTONOSUPPORT 121 ESOCKTNOSUPPORT 122 ENOTSUP 123 EPFNOSUPPORT 124 EAFNOSUPPORT
-        125 EADDRINUSE 126 EADDRNOTAVAIL 127 ENETDOWN 128 ENETUNREACH 129 ENETRESET 130 ECONNABORTED
-        131 ECONNRESET 132 ENOBUFS 133 EISCONN 134 ENOTCONN 135 EUCLEAN 137 ENOTNAM 138 ENAVAIL 139 EISNAM
-        140 EREMOTEIO 141 EINIT 142 EREMDEV 143 ESHUTDOWN 144 ETOOMANYREFS 145 ETIMEDOUT 146 ECONNREFUSED
-        147 EHOSTDOWN 148 EHOSTUNREACH 149 EALREADY 150 EINPROGRESS 151 ESTALE 158 ECANCELED 159 ENOMEDIUM
-        160 EMEDIUMTYPE 161 ENOKEY 162 EKEYEXPIRED 163 EKEYREVOKED 164 EKEYREJECTED 165 EOWNERDEAD
-        166 ENOTRECOVERABLE 167 ERFKILL 168 EHWPOISON 1133 EDQUOT
-    ];
-    /// Linux on SPARC.
-    3 SPARC "sparc" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 36 EINPROGRESS 37 EALREADY 38 ENOTSOCK 39 EDESTADDRREQ 40 EMSGSIZE 41 EPROTOTYPE 42 ENOPROTOOPT
-        43 EPROTONOSUPPORT 44 ESOCKTNOSUPPORT 45 ENOTSUP 46 EPFNOSUPPORT 47 EAFNOSUPPORT 48 EADDRINUSE
-        49 EADDRNOTAVAIL 50 ENETDOWN 51 ENETUNREACH 52 ENETRESET 53 ECONNABORTED 54 ECONNRESET 55 ENOBUFS
-        56 EISCONN 57 ENOTCONN 58 ESHUTDOWN 59 ETOOMANYREFS 60 ETIMEDOUT 61 ECONNREFUSED 62 ELOOP 63 ENAMETOOLONG
-        64 EHOSTDOWN 65 EHOSTUNREACH 66 ENOTEMPTY 67 EPROCLIM 68 EUSERS 69 EDQUOT 70 ESTALE 71 EREMOTE 72 ENOSTR
-        73 ETIME 74 ENOSR 75 ENOMSG 76 EBADMSG 77 EIDRM 78 EDEADLK 79 ENOLCK 80 ENONET 81 ERREMOTE 82 ENOLINK
-        83 EADV 84 ESRMNT 85 ECOMM 86 EPROTO 87 EMULTIHOP 88 EDOTDOT 89 EREMCHG 90 ENOSYS 91 ESTRPIPE 92 EOVERFLOW
-        93 EBADFD 94 ECHRNG 95 EL2NSYNC 96 EL3HLT 97 EL3RST 98 ELNRNG 99 EUNATCH 100 ENOCSI 101 EL2HLT 102 EBADE
-        103 EBADR 104 EXFULL 105 ENOANO 106 EBADRQC 107 EBADSLT 108 EDEADLK 109 EBFONT 110 ELIBEXEC 111 ENODATA
-        112 ELIBBAD 113 ENOPKG 114 ELIBACC 115 ENOTUNIQ 116 ERESTART 117 EUCLEAN 118 ENOTNAM 119 ENAVAIL
-        120 EISNAM 121 EREMOTEIO 122 EILSEQ 123 ELIBMAX 124 ELIBSCN 125 ENOMEDIUM 126 EMEDIUMTYPE 127 ECANCELED
-        128 ENOKEY 129 EKEYEXPIRED 130 EKEYREVOKED 131 EKEYREJECTED 132 EOWNERDEAD 133 ENOTRECOVERABLE 134 ERFKILL
-        135 EHWPOISON
-    ];
-    /// Linux on Alpha.
-    4 ALPHA "alpha" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EDEADLK 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 EAGAIN 36 EINPROGRESS 37 EALREADY 38 ENOTSOCK 39 EDESTADDRREQ 40 EMSGSIZE 41 EPROTOTYPE
-        42 ENOPROTOOPT 43 EPROTONOSUPPORT 44 ESOCKTNOSUPPORT 45 ENOTSUP 46 EPFNOSUPPORT 47 EAFNOSUPPORT
-        48 EADDRINUSE 49 EADDRNOTAVAIL 50 ENETDOWN 51 ENETUNREACH 52 ENETRESET 53 ECONNABORTED 54 ECONNRESET
-        55 ENOBUFS 56 EISCONN 57 ENOTCONN 58 ESHUTDOWN 59 ETOOMANYREFS 60 ETIMEDOUT 61 ECONNREFUSED 62 ELOOP
-        63 ENAMETOOLONG 64 EHOSTDOWN 65 EHOSTUNREACH 66 ENOTEMPTY 68 EUSERS 69 EDQUOT 70 ESTALE 71 EREMOTE
-        77 ENOLCK 78 ENOSYS 80 ENOMSG 81 EIDRM 82 ENOSR 83 ETIME 84 EBADMSG 85 EPROTO 86 ENODATA 87 ENOSTR
-        88 ECHRNG 89 EL2NSYNC 90 EL3HLT 91 EL3RST 92 ENOPKG 93 ELNRNG 94 EUNATCH 95 ENOCSI 96 EL2HLT 97 EBADE
-        98 EBADR 99 EXFULL 100 ENOANO 101 EBADRQC 102 EBADSLT 104 EBFONT 105 ENONET 106 ENOLINK 107 EADV
-        108 ESRMNT 109 ECOMM 110 EMULTIHOP 111 EDOTDOT 112 EOVERFLOW 113 ENOTUNIQ 114 EBADFD 115 EREMCHG
-        116 EILSEQ 117 EUCLEAN 118 ENOTNAM 119 ENAVAIL 120 EISNAM 121 EREMOTEIO 122 ELIBACC 123 ELIBBAD
-        124 ELIBSCN 125 ELIBMAX 126 ELIBEXEC 127 ERESTART 128 ESTRPIPE 129 ENOMEDIUM 130 EMEDIUMTYPE 131 ECANCELED
-        132 ENOKEY 133 EKEYEXPIRED 134 EKEYREVOKED 135 EKEYREJECTED 136 EOWNERDEAD 137 ENOTRECOVERABLE 138 ERFKILL
-        139 EHWPOISON
-    ];
-    /// Linux on PA-RISC.
-    5 PARISC "parisc" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 ENOMSG 36 EIDRM 37 ECHRNG 38 EL2NSYNC 39 EL3HLT 40 EL3RST 41 ELNRNG 42 EUNATCH 43 ENOCSI
-        44 EL2HLT 45 EDEADLK 46 ENOLCK 47 EILSEQ 50 ENONET 51 ENODATA 52 ETIME 53 ENOSR 54 ENOSTR 55 ENOPKG
-        57 ENOLINK 58 EADV 59 ESRMNT 60 ECOMM 61 EPROTO 64 EMULTIHOP 66 EDOTDOT 67 EBADMSG 68 EUSERS 69 EDQUOT
-        70 ESTALE 71 EREMOTE 72 EOVERFLOW 160 EBADE 161 EBADR 162 EXFULL 163 ENOANO 164 EBADRQC 165 EBADSLT
-        166 EBFONT 167 ENOTUNIQ 168 EBADFD 169 EREMCHG 170 ELIBACC 171 ELIBBAD 172 ELIBSCN 173 ELIBMAX
-        174 ELIBEXEC 175 ERESTART 176 ESTRPIPE 177 EUCLEAN 178 ENOTNAM 179 ENAVAIL 180 EISNAM 181 EREMOTEIO
-        182 ENOMEDIUM 183 EMEDIUMTYPE 184 ENOKEY 185 EKEYEXPIRED 186 EKEYREVOKED 187 EKEYREJECTED 215 ENOSYM
-        216 ENOTSOCK 217 EDESTADDRREQ 218 EMSGSIZE 219 EPROTOTYPE 220 ENOPROTOOPT 221 EPROTONOSUPPORT
-        222 ESOCKTNOSUPPORT 223 ENOTSUP 224 EPFNOSUPPORT 225 EAFNOSUPPORT 226 EADDRINUSE 227 EADDRNOTAVAIL
-        228 ENETDOWN 229 ENETUNREACH 230 ENETRESET 231 ECONNABORTED 232 ECONNRESET 233 ENOBUFS 234 EISCONN
-        235 ENOTCONN 236 ESHUTDOWN 237 ETOOMANYREFS 238 ETIMEDOUT 239 ECONNREFUSED 240 EREMOTERELEASE
-        241 EHOSTDOWN 242 EHOSTUNREACH 244 EALREADY 245 EINPROGRESS 247 ENOTEMPTY 248 ENAMETOOLONG 249 ELOOP
-        251 ENOSYS 253 ECANCELED 254 EOWNERDEAD 255 ENOTRECOVERABLE 256 ERFKILL 257 EHWPOISON
-    ];
-    /// Linux on PowerPC, which differs only in having a separate number for `EDEADLOCK`.
-    6 POWERPC "powerpc" 600 [
-        58 EDEADLK
-    ];
-    /// NuttX, which extends Linux's numbers.
-    7 NUTTX "nuttx" 134 [
-        134 ELBIN 135 EFTYPE 136 ENMFILE 137 EPROCLIM 138 ENOTSUP 139 ENOSHARE 140 ECASECLASH
-    ];
-    /// newlib and picolibc. This covers RTEMS, ESP-IDF, Cygwin and Zephyr with any C library.
-    8 NEWLIB "newlib" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 ENOMSG 36 EIDRM 37 ECHRNG 38 EL2NSYNC 39 EL3HLT 40 EL3RST 41 ELNRNG 42 EUNATCH 43 ENOCSI
-        44 EL2HLT 45 EDEADLK 46 ENOLCK 50 EBADE 51 EBADR 52 EXFULL 53 ENOANO 54 EBADRQC 55 EBADSLT 56 EDEADLK
-        57 EBFONT 60 ENOSTR 61 ENODATA 62 ETIME 63 ENOSR 64 ENONET 65 ENOPKG 66 EREMOTE 67 ENOLINK 68 EADV
-        69 ESRMNT 70 ECOMM 71 EPROTO 74 EMULTIHOP 75 ELBIN 76 EDOTDOT 77 EBADMSG 79 EFTYPE 80 ENOTUNIQ 81 EBADFD
-        82 EREMCHG 83 ELIBACC 84 ELIBBAD 85 ELIBSCN 86 ELIBMAX 87 ELIBEXEC 88 ENOSYS 89 ENMFILE 90 ENOTEMPTY
-        91 ENAMETOOLONG 92 ELOOP 95 ENOTSUP 96 EPFNOSUPPORT 104 ECONNRESET 105 ENOBUFS 106 EAFNOSUPPORT
-        107 EPROTOTYPE 108 ENOTSOCK 109 ENOPROTOOPT 110 ESHUTDOWN 111 ECONNREFUSED 112 EADDRINUSE 113 ECONNABORTED
-        114 ENETUNREACH 115 ENETDOWN 116 ETIMEDOUT 117 EHOSTDOWN 118 EHOSTUNREACH 119 EINPROGRESS 120 EALREADY
-        121 EDESTADDRREQ 122 EMSGSIZE 123 EPROTONOSUPPORT 124 ESOCKTNOSUPPORT 125 EADDRNOTAVAIL 126 ENETRESET
-        127 EISCONN 128 ENOTCONN 129 ETOOMANYREFS 130 EPROCLIM 131 EUSERS 132 EDQUOT 133 ESTALE 134 ENOTSUP
-        135 ENOMEDIUM 136 ENOSHARE 137 ECASECLASH 138 EILSEQ 139 EOVERFLOW 140 ECANCELED 141 ENOTRECOVERABLE
-        142 EOWNERDEAD 143 ESTRPIPE
-    ];
-    /// The minimal C library of older Zephyr releases. For newer releases, use
-    /// [`Platform::NEWLIB`].
-    9 ZEPHYR "zephyr_minimal" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTEMPTY 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ENAMETOOLONG 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE
-        33 EDEADLK 34 ENOLCK 35 ENOTSUP 36 EMSGSIZE 37 EDOM 38 ERANGE 40 EDESTADDRREQ 41 EPROTOTYPE 42 ENOPROTOOPT
-        43 EPROTONOSUPPORT 44 ESOCKTNOSUPPORT 45 ENOTSUP 46 EPFNOSUPPORT 47 EAFNOSUPPORT 48 EADDRINUSE
-        49 EADDRNOTAVAIL 50 ENOTSOCK 51 ENETUNREACH 52 ENETRESET 53 ECONNABORTED 54 ECONNRESET 55 ENOBUFS
-        56 EISCONN 57 ENOTCONN 58 ESHUTDOWN 59 ETOOMANYREFS 60 ETIMEDOUT 61 ECONNREFUSED 62 ENETDOWN 63 ETXTBSY
-        64 ELOOP 65 EHOSTUNREACH 66 ENOTBLK 67 EHOSTDOWN 68 EINPROGRESS 69 EALREADY 71 ENOSYS 72 ECANCELED
-        74 ENOSR 75 ENOSTR 76 EPROTO 77 EBADMSG 78 ENODATA 79 ETIME 80 ENOMSG 138 EILSEQ
-    ];
-    /// macOS and iOS.
-    10 DARWIN "darwin" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EDEADLK 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 EAGAIN 36 EINPROGRESS 37 EALREADY 38 ENOTSOCK 39 EDESTADDRREQ 40 EMSGSIZE 41 EPROTOTYPE
-        42 ENOPROTOOPT 43 EPROTONOSUPPORT 44 ESOCKTNOSUPPORT 45 ENOTSUP 46 EPFNOSUPPORT 47 EAFNOSUPPORT
-        48 EADDRINUSE 49 EADDRNOTAVAIL 50 ENETDOWN 51 ENETUNREACH 52 ENETRESET 53 ECONNABORTED 54 ECONNRESET
-        55 ENOBUFS 56 EISCONN 57 ENOTCONN 58 ESHUTDOWN 59 ETOOMANYREFS 60 ETIMEDOUT 61 ECONNREFUSED 62 ELOOP
-        63 ENAMETOOLONG 64 EHOSTDOWN 65 EHOSTUNREACH 66 ENOTEMPTY 67 EPROCLIM 68 EUSERS 69 EDQUOT 70 ESTALE
-        71 EREMOTE 72 EBADRPC 73 ERPCMISMATCH 74 EPROGUNAVAIL 75 EPROGMISMATCH 76 EPROCUNAVAIL 77 ENOLCK 78 ENOSYS
-        79 EFTYPE 80 EAUTH 81 ENEEDAUTH 82 EPWROFF 83 EDEVERR 84 EOVERFLOW 85 EBADEXEC 86 EBADARCH 87 ESHLIBVERS
-        88 EBADMACHO 89 ECANCELED 90 EIDRM 91 ENOMSG 92 EILSEQ 93 ENOATTR 94 EBADMSG 95 EMULTIHOP 96 ENODATA
-        97 ENOLINK 98 ENOSR 99 ENOSTR 100 EPROTO 101 ETIME 102 ENOTSUP 103 ENOPOLICY 104 ENOTRECOVERABLE
-        105 EOWNERDEAD 106 EQFULL 107 ENOTCAPABLE
-    ];
-    /// FreeBSD.
-    11 FREEBSD "freebsd" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EDEADLK 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 EAGAIN 36 EINPROGRESS 37 EALREADY 38 ENOTSOCK 39 EDESTADDRREQ 40 EMSGSIZE 41 EPROTOTYPE
-        42 ENOPROTOOPT 43 EPROTONOSUPPORT 44 ESOCKTNOSUPPORT 45 ENOTSUP 46 EPFNOSUPPORT 47 EAFNOSUPPORT
-        48 EADDRINUSE 49 EADDRNOTAVAIL 50 ENETDOWN 51 ENETUNREACH 52 ENETRESET 53 ECONNABORTED 54 ECONNRESET
-        55 ENOBUFS 56 EISCONN 57 ENOTCONN 58 ESHUTDOWN 59 ETOOMANYREFS 60 ETIMEDOUT 61 ECONNREFUSED 62 ELOOP
-        63 ENAMETOOLONG 64 EHOSTDOWN 65 EHOSTUNREACH 66 ENOTEMPTY 67 EPROCLIM 68 EUSERS 69 EDQUOT 70 ESTALE
-        71 EREMOTE 72 EBADRPC 73 ERPCMISMATCH 74 EPROGUNAVAIL 75 EPROGMISMATCH 76 EPROCUNAVAIL 77 ENOLCK 78 ENOSYS
-        79 EFTYPE 80 EAUTH 81 ENEEDAUTH 82 EIDRM 83 ENOMSG 84 EOVERFLOW 85 ECANCELED 86 EILSEQ 87 ENOATTR
-        88 EDOOFUS 89 EBADMSG 90 EMULTIHOP 91 ENOLINK 92 EPROTO 93 ENOTCAPABLE 94 ECAPMODE 95 ENOTRECOVERABLE
-        96 EOWNERDEAD 97 EINTEGRITY
-    ];
-    /// NetBSD.
-    12 NETBSD "netbsd" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EDEADLK 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 EAGAIN 36 EINPROGRESS 37 EALREADY 38 ENOTSOCK 39 EDESTADDRREQ 40 EMSGSIZE 41 EPROTOTYPE
-        42 ENOPROTOOPT 43 EPROTONOSUPPORT 44 ESOCKTNOSUPPORT 45 ENOTSUP 46 EPFNOSUPPORT 47 EAFNOSUPPORT
-        48 EADDRINUSE 49 EADDRNOTAVAIL 50 ENETDOWN 51 ENETUNREACH 52 ENETRESET 53 ECONNABORTED 54 ECONNRESET
-        55 ENOBUFS 56 EISCONN 57 ENOTCONN 58 ESHUTDOWN 59 ETOOMANYREFS 60 ETIMEDOUT 61 ECONNREFUSED 62 ELOOP
-        63 ENAMETOOLONG 64 EHOSTDOWN 65 EHOSTUNREACH 66 ENOTEMPTY 67 EPROCLIM 68 EUSERS 69 EDQUOT 70 ESTALE
-        71 EREMOTE 72 EBADRPC 73 ERPCMISMATCH 74 EPROGUNAVAIL 75 EPROGMISMATCH 76 EPROCUNAVAIL 77 ENOLCK 78 ENOSYS
-        79 EFTYPE 80 EAUTH 81 ENEEDAUTH 82 EIDRM 83 ENOMSG 84 EOVERFLOW 85 EILSEQ 86 ENOTSUP 87 ECANCELED
-        88 EBADMSG 89 ENODATA 90 ENOSR 91 ENOSTR 92 ETIME 93 ENOATTR 94 EMULTIHOP 95 ENOLINK 96 EPROTO
-        97 EOWNERDEAD 98 ENOTRECOVERABLE
-    ];
-    /// OpenBSD.
-    13 OPENBSD "openbsd" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EDEADLK 12 ENOMEM
-        13 EACCES 14 EFAULT 15 ENOTBLK 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL
-        23 ENFILE 24 EMFILE 25 ENOTTY 26 ETXTBSY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM
-        34 ERANGE 35 EAGAIN 36 EINPROGRESS 37 EALREADY 38 ENOTSOCK 39 EDESTADDRREQ 40 EMSGSIZE 41 EPROTOTYPE
-        42 ENOPROTOOPT 43 EPROTONOSUPPORT 44 ESOCKTNOSUPPORT 45 ENOTSUP 46 EPFNOSUPPORT 47 EAFNOSUPPORT
-        48 EADDRINUSE 49 EADDRNOTAVAIL 50 ENETDOWN 51 ENETUNREACH 52 ENETRESET 53 ECONNABORTED 54 ECONNRESET
-        55 ENOBUFS 56 EISCONN 57 ENOTCONN 58 ESHUTDOWN 59 ETOOMANYREFS 60 ETIMEDOUT 61 ECONNREFUSED 62 ELOOP
-        63 ENAMETOOLONG 64 EHOSTDOWN 65 EHOSTUNREACH 66 ENOTEMPTY 67 EPROCLIM 68 EUSERS 69 EDQUOT 70 ESTALE
-        71 EREMOTE 72 EBADRPC 73 ERPCMISMATCH 74 EPROGUNAVAIL 75 EPROGMISMATCH 76 EPROCUNAVAIL 77 ENOLCK 78 ENOSYS
-        79 EFTYPE 80 EAUTH 81 ENEEDAUTH 82 EIPSEC 83 ENOATTR 84 EILSEQ 85 ENOMEDIUM 86 EMEDIUMTYPE 87 EOVERFLOW
-        88 ECANCELED 89 EIDRM 90 ENOMSG 91 ENOTSUP 92 EBADMSG 93 ENOTRECOVERABLE 94 EOWNERDEAD 95 EPROTO
-    ];
-    /// WASI.
-    14 WASI "wasi" 0 [
-        1 E2BIG 2 EACCES 3 EADDRINUSE 4 EADDRNOTAVAIL 5 EAFNOSUPPORT 6 EAGAIN 7 EALREADY 8 EBADF 9 EBADMSG
-        10 EBUSY 11 ECANCELED 12 ECHILD 13 ECONNABORTED 14 ECONNREFUSED 15 ECONNRESET 16 EDEADLK 17 EDESTADDRREQ
-        18 EDOM 19 EDQUOT 20 EEXIST 21 EFAULT 22 EFBIG 23 EHOSTUNREACH 24 EIDRM 25 EILSEQ 26 EINPROGRESS 27 EINTR
-        28 EINVAL 29 EIO 30 EISCONN 31 EISDIR 32 ELOOP 33 EMFILE 34 EMLINK 35 EMSGSIZE 36 EMULTIHOP
-        37 ENAMETOOLONG 38 ENETDOWN 39 ENETRESET 40 ENETUNREACH 41 ENFILE 42 ENOBUFS 43 ENODEV 44 ENOENT
-        45 ENOEXEC 46 ENOLCK 47 ENOLINK 48 ENOMEM 49 ENOMSG 50 ENOPROTOOPT 51 ENOSPC 52 ENOSYS 53 ENOTCONN
-        54 ENOTDIR 55 ENOTEMPTY 56 ENOTRECOVERABLE 57 ENOTSOCK 58 ENOTSUP 59 ENOTTY 60 ENXIO 61 EOVERFLOW
-        62 EOWNERDEAD 63 EPERM 64 EPIPE 65 EPROTO 66 EPROTONOSUPPORT 67 EPROTOTYPE 68 ERANGE 69 EROFS 70 ESPIPE
-        71 ESRCH 72 ESTALE 73 ETIMEDOUT 74 ETXTBSY 75 EXDEV 76 ENOTCAPABLE
-    ];
-    /// Windows, for the values in `<errno.h>`.
-    15 WINDOWS "windows" 0 [
-        1 EPERM 2 ENOENT 3 ESRCH 4 EINTR 5 EIO 6 ENXIO 7 E2BIG 8 ENOEXEC 9 EBADF 10 ECHILD 11 EAGAIN 12 ENOMEM
-        13 EACCES 14 EFAULT 16 EBUSY 17 EEXIST 18 EXDEV 19 ENODEV 20 ENOTDIR 21 EISDIR 22 EINVAL 23 ENFILE
-        24 EMFILE 25 ENOTTY 27 EFBIG 28 ENOSPC 29 ESPIPE 30 EROFS 31 EMLINK 32 EPIPE 33 EDOM 34 ERANGE 36 EDEADLK
-        38 ENAMETOOLONG 39 ENOLCK 40 ENOSYS 41 ENOTEMPTY 42 EILSEQ 100 EADDRINUSE 101 EADDRNOTAVAIL
-        102 EAFNOSUPPORT 103 EALREADY 104 EBADMSG 105 ECANCELED 106 ECONNABORTED 107 ECONNREFUSED 108 ECONNRESET
-        109 EDESTADDRREQ 110 EHOSTUNREACH 111 EIDRM 112 EINPROGRESS 113 EISCONN 114 ELOOP 115 EMSGSIZE
-        116 ENETDOWN 117 ENETRESET 118 ENETUNREACH 119 ENOBUFS 120 ENODATA 121 ENOLINK 122 ENOMSG 123 ENOPROTOOPT
-        124 ENOSR 125 ENOSTR 126 ENOTCONN 127 ENOTRECOVERABLE 128 ENOTSOCK 129 ENOTSUP 130 ENOTSUP 132 EOVERFLOW
-        133 EOWNERDEAD 134 EPROTO 135 EPROTONOSUPPORT 136 EPROTOTYPE 137 ETIME 138 ETIMEDOUT 139 ETXTBSY
-        140 EAGAIN
-    ];
-    /// Windows, for the results of `WSAGetLastError()`.
-    16 WINSOCK "winsock" 0 [
-        6 EBADF 8 ENOMEM 87 EINVAL 995 WSA_OPERATION_ABORTED 996 WSA_IO_INCOMPLETE 997 WSA_IO_PENDING 10004 EINTR
-        10009 EBADF 10013 EACCES 10014 EFAULT 10022 EINVAL 10024 EMFILE 10035 EAGAIN 10036 EINPROGRESS
-        10037 EALREADY 10038 ENOTSOCK 10039 EDESTADDRREQ 10040 EMSGSIZE 10041 EPROTOTYPE 10042 ENOPROTOOPT
-        10043 EPROTONOSUPPORT 10044 ESOCKTNOSUPPORT 10045 ENOTSUP 10046 EPFNOSUPPORT 10047 EAFNOSUPPORT
-        10048 EADDRINUSE 10049 EADDRNOTAVAIL 10050 ENETDOWN 10051 ENETUNREACH 10052 ENETRESET 10053 ECONNABORTED
-        10054 ECONNRESET 10055 ENOBUFS 10056 EISCONN 10057 ENOTCONN 10058 ESHUTDOWN 10059 ETOOMANYREFS
-        10060 ETIMEDOUT 10061 ECONNREFUSED 10062 ELOOP 10063 ENAMETOOLONG 10064 EHOSTDOWN 10065 EHOSTUNREACH
-        10066 ENOTEMPTY 10067 EPROCLIM 10068 EUSERS 10069 EDQUOT 10070 ESTALE 10071 EREMOTE 10091 WSASYSNOTREADY
-        10092 WSAVERNOTSUPPORTED 10093 WSANOTINITIALISED 10101 WSAEDISCON 10102 WSAENOMORE 10103 WSAECANCELLED
-        10104 WSAEINVALIDPROCTABLE 10105 WSAEINVALIDPROVIDER 10106 WSAEPROVIDERFAILEDINIT 10107 WSASYSCALLFAILURE
-        10108 WSASERVICE_NOT_FOUND 10109 WSATYPE_NOT_FOUND 10110 WSA_E_NO_MORE 10111 WSA_E_CANCELLED
-        10112 WSAEREFUSED 11001 WSAHOST_NOT_FOUND 11002 WSATRY_AGAIN 11003 WSANO_RECOVERY 11004 WSANO_DATA
-        11005 WSA_QOS_RECEIVERS 11006 WSA_QOS_SENDERS 11007 WSA_QOS_NO_SENDERS 11008 WSA_QOS_NO_RECEIVERS
-        11009 WSA_QOS_REQUEST_CONFIRMED 11010 WSA_QOS_ADMISSION_FAILURE 11011 WSA_QOS_POLICY_FAILURE
-        11012 WSA_QOS_BAD_STYLE 11013 WSA_QOS_BAD_OBJECT 11014 WSA_QOS_TRAFFIC_CTRL_ERROR
-        11015 WSA_QOS_GENERIC_ERROR 11016 WSA_QOS_ESERVICETYPE 11017 WSA_QOS_EFLOWSPEC 11018 WSA_QOS_EPROVSPECBUF
-        11019 WSA_QOS_EFILTERSTYLE 11020 WSA_QOS_EFILTERTYPE 11021 WSA_QOS_EFILTERCOUNT 11022 WSA_QOS_EOBJLENGTH
-        11023 WSA_QOS_EFLOWCOUNT 11024 WSA_QOS_EUNKNOWNPSOBJ 11025 WSA_QOS_EPOLICYOBJ 11026 WSA_QOS_EFLOWDESC
-        11027 WSA_QOS_EPSFLOWSPEC 11028 WSA_QOS_EPSFILTERSPEC 11029 WSA_QOS_ESDMODEOBJ 11030 WSA_QOS_ESHAPERATEOBJ
-        11031 WSA_QOS_RESERVED_PETYPE
-    ];
+    pub(super) id: u8,
+    pub(super) name: &'static str,
+    /// Numbers below this limit that are not in `runs` need no translation.
+    pub(super) unchanged_below: i32,
+    /// At most four ranges of the platform's numbers. Each has its first number, and the table's
+    /// number for that and the following ones, or 0 for a gap.
+    pub(super) runs: &'static [(i32, &'static [u16])],
 }
 
 impl Platform {
     /// A platform whose error numbers are unknown to derrno.
-    const UNKNOWN: Platform = Platform {
-        number: 0,
-        name: "",
-        unchanged_below: 0,
-        numbers: &[],
-    };
+    const UNKNOWN: Platform = Platform { id: 0, name: "", unchanged_below: 0, runs: &[] };
 
     /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib
     /// and picolibc. On an unsupported operating system, every error number is unlisted.
@@ -343,22 +190,6 @@ impl Platform {
         Platform::UNKNOWN
     };
 
-    /// Returns the platform with this [ID](Platform::id), or `None` if there is none.
-    #[must_use]
-    pub fn from_id(id: u8) -> Option<Platform> {
-        Platform::ALL
-            .iter()
-            .copied()
-            .find(|platform| platform.number == id)
-    }
-
-    /// Returns the platform's ID, which starts at 1 and never changes, or 0 for an unknown
-    /// platform.
-    #[must_use]
-    pub const fn id(&self) -> u8 {
-        self.number
-    }
-
     /// Returns the name, such as `"newlib"`, or `""` for an unknown platform.
     #[must_use]
     pub const fn name(&self) -> &'static str {
@@ -367,34 +198,36 @@ impl Platform {
 
     /// Returns the code that has this number on the platform, or `None` if the platform does not
     /// define the number.
+    #[inline(always)]
     #[must_use]
-    pub fn code(&self, number: i32) -> Option<Code> {
-        let to_code = |native| Some(Code::new(Domain::ERRNO, native));
-        if number == 0 {
-            return to_code(0);
-        }
-        let listed = u16::try_from(number).ok();
-        let listed =
-            listed.and_then(|number| self.numbers.iter().find(|(theirs, _)| *theirs == number));
-        match listed {
-            Some((_, ours)) => to_code(i32::from(*ours)),
-            None if number < self.unchanged_below && !super::classify(number).is_unlisted() => {
-                to_code(number)
+    pub const fn code(&self, number: i32) -> Option<Code> {
+        let mut runs = self.runs;
+        while let [(first, natives), rest @ ..] = runs {
+            let index = number.wrapping_sub(*first) as u32 as usize;
+            if index < natives.len() && natives[index] != 0 {
+                return Some(Code::new(DOMAIN, natives[index] as i32));
             }
-            None => None,
+            runs = rest;
+        }
+        let is_unchanged = number > 0 && number < self.unchanged_below;
+        if number == 0 || is_unchanged && !lookup(number).is_unlisted() {
+            Some(Code::new(DOMAIN, number))
+        } else {
+            None
         }
     }
 
-    /// Implements [`code`] for this platform. Inlining lets the linker keep only this platform's
-    /// numbers.
-    #[inline]
-    fn failure(&self, number: i32) -> Code {
+    /// Returns the native number for [`from_errno`]. Inlining lets the linker keep only this
+    /// platform's numbers.
+    #[inline(always)]
+    const fn failure(&self, number: i32) -> i32 {
         match number {
-            0 => crate::no_response(),
-            -1 | i32::MIN => Code::new(Domain::ERRNO, number),
-            _ => self
-                .code(number.abs())
-                .unwrap_or(Code::new(Domain::ERRNO, -number.abs())),
+            0 => NO_RESPONSE.native(),
+            -1 => number,
+            _ => match self.code(number.wrapping_abs()) {
+                Some(code) => code.native(),
+                None => number.wrapping_abs().wrapping_neg(),
+            },
         }
     }
 
@@ -402,20 +235,31 @@ impl Platform {
     /// `None` if the platform has no such error or the code is from another domain.
     #[must_use]
     pub fn number(&self, code: Code) -> Option<i32> {
-        if code.domain() != Domain::ERRNO || super::classify(code.native()).is_unlisted() {
+        let native = code.native();
+        if code.domain() != DOMAIN || lookup(native).is_unlisted() {
             return None;
         }
-        if code.native() == 0 {
-            return Some(0);
+        if native == 0 || native < self.unchanged_below {
+            return Some(native);
         }
-        if code.native() < self.unchanged_below {
-            return Some(code.native());
-        }
-        let listed = self
-            .numbers
-            .iter()
-            .find(|(_, ours)| i32::from(*ours) == code.native());
-        listed.map(|(theirs, _)| i32::from(*theirs))
+        self.runs.iter().find_map(|(first, natives)| {
+            let index = natives.iter().position(|ours| i32::from(*ours) == native)?;
+            Some(first + index as i32)
+        })
+    }
+}
+
+impl PartialEq for Platform {
+    fn eq(&self, other: &Platform) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for Platform {}
+
+impl core::fmt::Debug for Platform {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        write!(f, "Platform({})", self.name)
     }
 }
 
@@ -425,9 +269,9 @@ mod tests {
 
     #[test]
     fn a_device_errno_has_the_same_meaning_on_the_host() {
-        for (number, name) in [(116, "ETIMEDOUT"), (128, "ENOTCONN"), (5, "EIO")] {
-            assert_eq!(Platform::NEWLIB.failure(number).name(), Some(name));
-            assert_eq!(Platform::NEWLIB.failure(-number).name(), Some(name));
+        for (number, code) in [(116, ETIMEDOUT), (128, ENOTCONN), (5, EIO)] {
+            assert_eq!(Platform::NEWLIB.failure(number), code.native());
+            assert_eq!(Platform::NEWLIB.failure(-number), code.native());
         }
     }
 
@@ -435,18 +279,40 @@ mod tests {
     fn a_failure_is_never_a_success_and_never_loses_its_number() {
         for platform in Platform::ALL.iter().chain([&Platform::UNKNOWN]) {
             for number in (-1200..1200).chain([i32::MIN, i32::MAX]) {
-                let code = platform.failure(number);
-                assert!(!code.verdict().is_ok(), "{} {number}", platform.name());
-                if number != 0
-                    && number
-                        .checked_abs()
-                        .and_then(|number| platform.code(number))
-                        .is_none()
-                {
-                    assert!(code.verdict().is_unlisted(), "{} {number}", platform.name());
-                    assert_eq!(code.native().unsigned_abs(), number.unsigned_abs());
+                let native = platform.failure(number);
+                assert!(!lookup(native).is_ok(), "{platform:?} {number}");
+                if platform.code(number.wrapping_abs()).is_none() {
+                    assert!(lookup(native).is_unlisted(), "{platform:?} {number}");
+                    assert_eq!(native.unsigned_abs(), number.unsigned_abs());
                 }
             }
         }
+    }
+
+    #[test]
+    fn the_fast_path_gives_the_verdict_of_the_adapter() {
+        for number in -1200..1200 {
+            assert_eq!(classify(number), from_errno(number).verdict());
+        }
+    }
+
+    #[cfg(feature = "std")]
+    #[test]
+    fn an_io_error_without_a_number_is_retried_only_if_that_is_safe() {
+        use crate::Situation;
+        use std::io::{Error, ErrorKind::*};
+        for kind in [UnexpectedEof, TimedOut, ConnectionRefused, ConnectionReset, BrokenPipe] {
+            let verdict = from_io(&kind.into()).verdict();
+            assert!(verdict.may_retry(Situation::IDEMPOTENT), "{kind}");
+            assert!(!verdict.may_retry(Situation::PLAIN), "{kind}");
+        }
+        for kind in [NotFound, InvalidInput, InvalidData, ResourceBusy, Other] {
+            let effect = from_io(&kind.into()).verdict().effect();
+            assert_eq!(effect, crate::Effect::MaybeApplied, "{kind}");
+        }
+        assert!(!from_io(&Error::from_raw_os_error(0)).is_ok());
+        assert!(!from_io(&Status::from(OK).into()).is_ok());
+        let unsent = Status::from(ECONNREFUSED).with(Facts::NOT_SENT);
+        assert_eq!(from_io(&Error::other(Error::from(unsent))), unsent);
     }
 }

@@ -1,22 +1,21 @@
-//! Converts Fluss client results to codes.
+//! Converts Fluss client results to statuses.
 
 use super::*;
 
-/// Returns the code for an error number and error text from pyfluss (`FlussError`) or libfluss
+/// Returns the status for an error number and message from pyfluss (`FlussError`) or libfluss
 /// (`Result`).
 ///
-/// A server error number is preserved, and 0 means success. All client-side failures have the
-/// number -2, so the error text selects the variant. Unrecognized text results in `fluss:-2`.
+/// A server error number is preserved, and 0 means success. All client-side failures have the code
+/// [`CLIENT_ERROR`], so the message selects their verdict. It may be empty.
 ///
 /// ```
-/// use derrno::{Kind, fluss};
-/// assert_eq!(fluss::code(46, b"").to_string(), "fluss:46 AUTHENTICATE_EXCEPTION");
-/// let closed = fluss::code(-2, b"Fluss writer closed: the writer is closed.");
+/// use derrno::{Kind, codes::fluss};
+/// assert_eq!(fluss::from_client(46, ""), fluss::AUTHENTICATE_EXCEPTION);
+/// let closed = fluss::from_client(-2, "Fluss writer closed: the writer is closed.");
 /// assert_eq!(closed.verdict().kind(), Kind::CLOSED);
 /// ```
+#[inline]
 #[must_use]
-pub fn code(error_code: i32, text: &[u8]) -> Code {
-    DOMAIN
-        .by_pattern(Some(error_code), text)
-        .unwrap_or(Code::new(DOMAIN, error_code))
+pub fn from_client(error_code: i32, message: impl AsRef<[u8]>) -> Status {
+    RULES.refine(Status::new(DOMAIN, error_code), &message)
 }

@@ -1,37 +1,34 @@
-//! Converts librdkafka results to codes.
+//! Converts librdkafka results to statuses.
 
 use super::*;
-use crate::Effect;
 
-/// Returns the code for a message's `err` and its `rd_kafka_message_status`.
+/// `RD_KAFKA_MSG_STATUS_NOT_PERSISTED`.
+const STATUS_NOT_PERSISTED: i32 = 0;
+
+/// Returns the status for a delivery report, given the message's `err` and its
+/// `rd_kafka_message_status`.
 ///
-/// Status 1 (possibly persisted) puts every error in doubt, because an earlier attempt may have
-/// been stored. Status 2 combined with an error is treated as status 1. Status 0 (not persisted) is
-/// not taken as proof that the write failed, because librdkafka also reports it after the leader
-/// has appended the message. If an error is in doubt but the table has no variant for that case,
-/// the result is the same number in domain 0, which is classified as unknown and possibly applied.
+/// Any message status other than "not persisted" means that an earlier attempt may have been
+/// stored, and adds [`Facts::RESENT`] to an error. "Not persisted" is not taken as proof that the
+/// write failed, because librdkafka also reports it after the leader has appended the message.
 ///
 /// ```
-/// use derrno::Effect;
-/// use derrno::kafka::code;
-/// assert_eq!(code(-192, 0).to_string(), "kafka:-192@3 _MSG_TIMED_OUT");
-/// assert_eq!(code(-192, 0).verdict().effect(), Effect::MAYBE_APPLIED);
-/// assert_eq!(code(21, 0).verdict().effect(), Effect::NOT_APPLIED);
-/// assert_eq!(code(21, 1).verdict().effect(), Effect::MAYBE_APPLIED); // an earlier attempt may have been stored
-/// assert_eq!(code(6, 0).verdict().effect(), Effect::MAYBE_APPLIED); // librdkafka issue 4953
-/// assert_eq!(code(0, 2).to_string(), "kafka:0 NONE");
+/// use derrno::{Effect, codes::kafka};
+/// let effect = |err, status| kafka::from_delivery(err, status).verdict().effect();
+/// assert_eq!(effect(21, 0), Effect::NotApplied);
+/// assert_eq!(effect(21, 1), Effect::MaybeApplied); // possibly persisted
+/// assert_eq!(effect(6, 0), Effect::MaybeApplied); // librdkafka issue 4953
+/// assert!(kafka::from_delivery(0, 2).is_ok());
 /// ```
+#[inline]
 #[must_use]
-pub fn code(err: i32, status: i32) -> Code {
-    let code = Code::new(DOMAIN, err);
-    let effect = classify(err).effect();
-    let (context, needed) = match status {
-        0 => (NOT_PERSISTED, false),
-        _ => (POSSIBLY_PERSISTED, effect == Effect::NOT_APPLIED),
-    };
-    match VARIANTS.find(err, context) {
-        Some(_) => code.in_context(context),
-        _ if needed => Code::new(Domain::new(0), err),
-        _ => code,
+pub fn from_delivery(err: i32, message_status: i32) -> Status {
+    let status = Status::new(DOMAIN, err);
+    if classify(err).is_ok() {
+        status
+    } else if message_status != STATUS_NOT_PERSISTED {
+        status.with(Facts::RESENT)
+    } else {
+        VARIANTS.select(status, NOT_PERSISTED)
     }
 }

@@ -4,7 +4,7 @@
 /// is negated first, because logs often omit the sign.
 ///
 /// ```
-/// use derrno::mbedtls::{ERR_ASN1_UNEXPECTED_TAG, ERR_X509_INVALID_EXTENSIONS, parts};
+/// use derrno::codes::mbedtls::{ERR_ASN1_UNEXPECTED_TAG, ERR_X509_INVALID_EXTENSIONS, parts};
 /// assert_eq!(parts(-0x2562), [ERR_X509_INVALID_EXTENSIONS, ERR_ASN1_UNEXPECTED_TAG]);
 /// assert_eq!(parts(0x2700), [-0x2700, 0]);
 /// assert_eq!(parts(-0x50), [0, -0x50]);

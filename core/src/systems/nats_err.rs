@@ -1,21 +1,20 @@
-//! Converts an `-ERR` line to a code.
+//! Converts an `-ERR` line to a status.
 
 use super::*;
 
-/// Returns the native number for a server's `-ERR` line, or for just the error text from that line.
-/// Returns 0 if the text is not recognized.
+/// Returns the status for a server's `-ERR` line, or for just the error text from that line. An
+/// unrecognized text results in the unlisted number 0.
 ///
 /// ```
-/// use derrno::{Advice, nats_err};
-/// let number = nats_err::number(b"-ERR 'Stale Connection'\r\n");
-/// assert_eq!(nats_err::classify(number).advice(), Advice::RECONNECT);
-/// assert_eq!(nats_err::number(b"stale connection"), number);
-/// assert_eq!(nats_err::number(b"no such text"), 0);
+/// use derrno::codes::nats_err;
+/// assert_eq!(nats_err::from_line("-ERR 'Stale Connection'\r\n"), nats_err::STALE_CONNECTION);
+/// assert_eq!(nats_err::from_line("stale connection"), nats_err::STALE_CONNECTION);
+/// assert!(nats_err::from_line("no such text").verdict().is_unlisted());
 /// ```
 #[must_use]
-pub fn number(line: &[u8]) -> i32 {
-    let text = text(line).unwrap_or(line.trim_ascii());
-    DOMAIN.by_pattern(None, text).map_or(0, Code::native)
+pub fn from_line(line: impl AsRef<[u8]>) -> Status {
+    let line = line.as_ref();
+    RULES.refine(Status::new(DOMAIN, 0), &text(line).unwrap_or(line.trim_ascii()))
 }
 
 /// Returns the text of an `-ERR` line without its quotes, or `None` for any other line. The text

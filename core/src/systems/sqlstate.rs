@@ -1,56 +1,51 @@
-//! Converts PostgreSQL client results to codes.
+//! Converts PostgreSQL client results to statuses.
 
 use super::*;
 use crate::packed_sqlstate;
 
-/// Returns the code for a SQLSTATE, even an unlisted one. Returns `None` unless the string consists
-/// of five digits or upper-case letters.
-///
-/// ```
-/// use derrno::{Advice, sqlstate};
-/// assert_eq!(sqlstate::code("40001").map(|code| code.verdict().advice()), Some(Advice::REDO));
-/// assert_eq!(sqlstate::code("40001").map(|code| code.native()), Some(sqlstate::SERIALIZATION_FAILURE));
-/// assert_eq!(sqlstate::code("23999").unwrap().to_string(), "sqlstate:23999"); // falls back to class 23
-/// assert_eq!(sqlstate::code("40p01"), None);
-/// ```
-#[must_use]
-pub fn code(characters: impl AsRef<[u8]>) -> Option<Code> {
-    packed_sqlstate::pack(characters.as_ref()).map(|native| Code::new(Domain::SQLSTATE, native))
-}
+/// The unlisted number that stands for a string that is not a SQLSTATE.
+const INVALID: i32 = -1;
 
-/// Returns the code for a server error, given its SQLSTATE, its English severity (field `V`, or
-/// empty), and its text. The severity and the text select a variant if there is one.
+/// Returns the status for a server error, given its SQLSTATE, its English severity (field `V`) and
+/// its message. The severity and the message refine the verdict, and may be empty.
 ///
-/// An invalid SQLSTATE maps to `sqlstate:-1`. If a function raised an error with a success SQLSTATE
-/// such as `02000`, the result is P0001, the meaning of which is application-defined.
+/// An unlisted SQLSTATE is classified by its class, and an invalid one maps to `sqlstate:-1`. If a
+/// function raised an error with a success SQLSTATE such as `02000`, the result is
+/// [`RAISE_EXCEPTION`], the meaning of which is application-defined.
 ///
 /// ```
-/// use derrno::sqlstate::failure;
-/// let timeout = "canceling statement due to statement timeout";
-/// assert_eq!(failure("57014", "ERROR", timeout).to_string(), "sqlstate:57014@8 query_canceled");
-/// assert_eq!(failure("53100", "ERROR", "").to_string(), "sqlstate:53100@2 disk_full");
-/// assert_eq!(failure("23505", "ERROR", "").to_string(), "sqlstate:23505 unique_violation");
+/// use derrno::{Advice, codes::sqlstate};
+/// let conflict = sqlstate::from_error("40001", "ERROR", "");
+/// assert_eq!(conflict, sqlstate::SERIALIZATION_FAILURE);
+/// assert_eq!(conflict.verdict().advice(), Advice::REDO);
+/// assert_eq!(sqlstate::from_error("23999", "", "").to_string(), "sqlstate:23999");
 /// ```
+#[inline]
 #[must_use]
-pub fn failure(
-    characters: impl AsRef<[u8]>,
+pub fn from_error(
+    sqlstate: impl AsRef<[u8]>,
     severity: impl AsRef<[u8]>,
-    text: impl AsRef<[u8]>,
-) -> Code {
-    let code = code(characters).unwrap_or(Code::new(Domain::SQLSTATE, -1));
-    if let Some(code) = DOMAIN.by_pattern(Some(code.native()), text.as_ref()) {
-        return code;
+    message: impl AsRef<[u8]>,
+) -> Status {
+    let native = packed_sqlstate::pack(sqlstate.as_ref()).unwrap_or(INVALID);
+    let status = Status::new(DOMAIN, native);
+    // Most errors, such as constraint violations, mean the same whatever else the response says.
+    if !REFINABLE.contains(native) {
+        return status;
     }
     let context = match severity.as_ref() {
-        b"ERROR" => AS_ERROR,
-        b"FATAL" | b"PANIC" => AS_FATAL,
-        b"WARNING" | b"NOTICE" | b"INFO" | b"LOG" | b"DEBUG" => AS_WARNING,
-        _ => 0,
+        b"ERROR" => Some(AS_ERROR),
+        b"FATAL" | b"PANIC" => Some(AS_FATAL),
+        b"WARNING" | b"NOTICE" | b"INFO" | b"LOG" | b"DEBUG" => Some(AS_WARNING),
+        _ => None,
     };
-    if matches!(context, AS_ERROR | AS_FATAL) && classify(code.native()).is_ok() {
-        return Code::new(Domain::SQLSTATE, RAISE_EXCEPTION);
+    // This comes before the text rules, because a function can raise an error with any message.
+    if matches!(context, Some(AS_ERROR | AS_FATAL)) && classify(native).is_ok() {
+        return RAISE_EXCEPTION.into();
     }
-    VARIANTS
-        .find(code.native(), context)
-        .map_or(code, |_| code.in_context(context))
+    match (RULES.find(native, &message), context) {
+        (Some(rule), _) => rule.status(DOMAIN),
+        (None, Some(context)) => VARIANTS.select(status, context),
+        (None, None) => status,
+    }
 }

@@ -1,7 +1,8 @@
 //! Builds the table for a custom domain. `#[derive(ToCode)]` and the CSV reader use this module
 //! after validating their input.
 
-use super::data::{CLOSES, Data, Meta, RETIRED, RowDecl, Table};
+use super::data::{Data, RowDecl, Table};
+use super::meta::{CLOSES, Meta, RETIRED};
 use super::strings::{Column, Strings};
 use crate::domain::Domain;
 use crate::projection::Errno;
@@ -45,7 +46,7 @@ setters! {
     errno(errno: Errno) |row| row.meta.errno = errno;
     /// Makes the row a variant that applies in this context only.
     context(context: u16) |row| row.meta.context = context;
-    /// Sets the pattern for the code's error text; see [`Table::by_pattern`].
+    /// Sets the code's error text.
     text(text: &'static str) |row| row.texts[Column::Text as usize] = text;
     /// Sets the HTTP-like status that accompanies the code.
     status(status: u16) |row| row.meta.status = status;

@@ -35,7 +35,7 @@ use crate::verdict::Verdict;
 pub const NONE: u16 = u16::MAX;
 
 /// The default verdict for an unlisted number.
-pub(crate) const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).unlisted();
+pub(crate) const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).into_unlisted();
 
 /// The lookup structure that maps a domain's native numbers to verdicts.
 #[derive(Clone, Copy)]
@@ -80,7 +80,7 @@ impl Index {
     pub const fn classify(&self, native: i32) -> Verdict {
         let verdict = Verdict::from_bits(self.lookup_once(native));
         if self.has_second_lookup() && verdict.is_unlisted() {
-            return Verdict::from_bits(self.lookup_once(native & self.primary)).unlisted();
+            return Verdict::from_bits(self.lookup_once(native & self.primary)).into_unlisted();
         }
         verdict
     }

@@ -1,19 +1,16 @@
-//! The tables of codes and their rows.
-//!
-//! The built-in tables are constant arrays, generated from the repository's `systems` directory. A
-//! custom table comes from `#[derive(ToCode)]` or from a CSV file.
+//! The data structures of one domain's table. They know nothing about which domains exist:
+//! `generated` fills them in for each built-in domain, and `lookup` chooses the domain at run time.
 
 mod data;
-#[doc(hidden)]
 pub mod declare;
 mod hash;
 mod index;
+mod meta;
 mod names;
-pub(crate) mod pattern;
 mod region;
 mod row;
+mod rules;
 mod strings;
-mod texts;
 mod tree;
 mod variants;
 
@@ -25,18 +22,21 @@ use data::RowDecl;
 pub(crate) use index::UNKNOWN;
 
 /// The items that generated code refers to.
-#[doc(hidden)]
-pub mod generated {
-    pub use super::data::{Attributes, CLOSES, Data, Indexes, Meta, RETIRED, Table};
+pub mod parts {
+    pub use super::data::{Data, Indexes, Table};
     pub use super::hash::{Perfect, home};
     pub use super::index::{Hash, Index, NONE, RowIndex};
+    pub use super::meta::{Attributes, CLOSES, Meta, RETIRED};
     pub use super::names::{NameIndex, Slot, sum};
     pub use super::region::{DELEGATE, Region};
+    pub use super::rules::{CASE_BIT, Edge, LEAF, Rule, Rules};
     pub use super::strings::Strings;
-    pub use super::texts::{TextRow, Texts};
     pub use super::tree::Node;
+    #[cfg(feature = "sqlstate")]
+    pub use super::variants::Numbers;
     pub use super::variants::{Variant, Variants};
-    pub use crate::{Code, Domain, Verdict, status};
+    pub use crate::http_fallback::http_fallback;
+    pub use crate::{Code, Context, Domain, Facts, Status, Verdict};
 }
 
 impl core::fmt::Debug for Table {
@@ -65,12 +65,14 @@ impl Table {
     }
 
     /// Returns the table of exception classes raised by this domain's client, if there is one.
+    #[doc(hidden)]
     #[must_use]
     pub const fn classes(&self) -> Option<&'static Table> {
         self.0.classes
     }
 
     /// Returns the base row of a native number, or `None` if it is unlisted.
+    #[doc(hidden)]
     #[inline]
     #[must_use]
     pub fn row(&'static self, native: i32) -> Option<Row> {
@@ -79,6 +81,7 @@ impl Table {
 
     /// Returns the variant of a native number for a context if there is one, and otherwise its base
     /// row.
+    #[doc(hidden)]
     #[must_use]
     pub fn row_in(&'static self, native: i32, context: u16) -> Option<Row> {
         let id = match &self.0.indexes {
@@ -97,6 +100,7 @@ impl Table {
 
     /// Returns the verdict for a native number in a context. An unlisted number gets the domain's
     /// fallback verdict.
+    #[doc(hidden)]
     #[must_use]
     pub fn verdict_in(&'static self, native: i32, context: u16) -> Verdict {
         match (self.row_in(native, context), &self.0.indexes) {
@@ -109,6 +113,7 @@ impl Table {
     }
 
     /// Returns the base row with exactly this name or alias. The name need not be UTF-8.
+    #[doc(hidden)]
     #[inline]
     #[must_use]
     pub fn by_name(&'static self, name: impl AsRef<[u8]>) -> Option<Row> {

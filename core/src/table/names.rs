@@ -1,7 +1,7 @@
 //! Finds a row by its name or alias.
 
-use super::data::Meta;
 use super::hash::Perfect;
+use super::meta::Meta;
 use super::strings::Strings;
 
 /// A perfect hash table of a domain's names and aliases.

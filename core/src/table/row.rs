@@ -1,11 +1,12 @@
 //! Row accessors.
 
-use super::data::{CLOSES, Meta, RETIRED, Row, Table};
+use super::data::{Row, Table};
 use super::index::NONE;
+use super::meta::{CLOSES, Meta, RETIRED};
 use super::strings::Column;
 use super::tree;
-use crate::code::Code;
 use crate::projection::Errno;
+use crate::status::Status;
 use crate::verdict::Verdict;
 
 impl Row {
@@ -30,24 +31,27 @@ impl Row {
     }
 
     /// Returns the table that contains the row.
+    #[doc(hidden)]
     #[must_use]
     pub const fn table(&self) -> &'static Table {
         self.table
     }
 
     /// Returns the index of the row in its table. The index may change between versions.
+    #[doc(hidden)]
     #[must_use]
     pub const fn index(&self) -> u16 {
         self.id
     }
 
-    /// Returns the code that the row describes.
+    /// Returns the status that the row describes.
     #[must_use]
-    pub fn code(&self) -> Code {
-        Code::new(self.table.0.domain, self.native()).in_context(self.context())
+    pub fn status(&self) -> Status {
+        Status::new(self.table.0.domain, self.native()).with_context_number(self.context_number())
     }
 
     /// Returns the native number.
+    #[doc(hidden)]
     #[inline]
     #[must_use]
     pub fn native(&self) -> i32 {
@@ -55,8 +59,9 @@ impl Row {
     }
 
     /// Returns the context that selects this row, or 0 for a base row.
+    #[doc(hidden)]
     #[must_use]
-    pub fn context(&self) -> u16 {
+    pub fn context_number(&self) -> u16 {
         self.meta().context
     }
 
@@ -124,17 +129,19 @@ impl Row {
     /// Returns the HTTP-like status that the upstream system sends with the code, or 0 if there is
     /// none.
     #[must_use]
-    pub fn status(&self) -> u16 {
+    pub fn http_status(&self) -> u16 {
         self.meta().status
     }
 
     /// Returns the closest errno.
+    #[doc(hidden)]
     #[must_use]
     pub fn errno(&self) -> Errno {
         self.meta().errno
     }
 
     /// Returns whether the peer closes the connection after this error.
+    #[doc(hidden)]
     #[must_use]
     pub fn closes(&self) -> bool {
         self.meta().flags & CLOSES != 0
@@ -147,6 +154,7 @@ impl Row {
     }
 
     /// Returns the parent of an exception class. The parent is in the same domain.
+    #[doc(hidden)]
     #[must_use]
     pub fn parent(&self) -> Option<Row> {
         self.sibling(self.table.0.nodes.get(self.id as usize)?.parent)
@@ -154,6 +162,7 @@ impl Row {
 
     /// Returns the second base class of an exception class with multiple inheritance. If this class
     /// has none, the nearest ancestor's second base class is returned.
+    #[doc(hidden)]
     #[must_use]
     pub fn second_parent(&self) -> Option<Row> {
         self.sibling(self.table.0.nodes.get(self.id as usize)?.second_parent)
@@ -167,6 +176,7 @@ impl Row {
     }
 
     /// Returns the exception class that the system's client raises for this code.
+    #[doc(hidden)]
     #[must_use]
     pub fn raised_as(&self) -> Option<Row> {
         let id = self.meta().raised_as;
@@ -176,6 +186,7 @@ impl Row {
 
     /// Returns whether this class is `ancestor` or a subclass of it. If the row is an error code
     /// rather than a class, this tests the exception class that the client raises for it.
+    #[doc(hidden)]
     #[must_use]
     pub fn is_a(&self, ancestor: &Row) -> bool {
         if core::ptr::eq(self.table, ancestor.table) {
@@ -198,6 +209,6 @@ impl Eq for Row {}
 
 impl core::fmt::Debug for Row {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(f, "Row({})", self.code())
+        write!(f, "Row({})", self.status())
     }
 }

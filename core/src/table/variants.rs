@@ -47,10 +47,37 @@ impl Variants {
     };
 
     /// Returns the slot and the verdict of the variant with exactly this number and context.
+    #[inline]
     pub(crate) fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {
         let slot = self.perfect.slot(Variant::key(native, context));
         let variant = *self.slots.get(slot)?;
         (context != 0 && variant.context == context && variant.native == native)
             .then_some((slot, Verdict::from_bits(variant.verdict)))
+    }
+
+    /// Returns the status in a context if its number has a variant for it, and otherwise unchanged.
+    #[cfg(any(feature = "kafka", feature = "sqlstate"))]
+    pub(crate) fn select(&self, status: crate::Status, context: crate::Context) -> crate::Status {
+        match self.find(status.native(), context.number()) {
+            Some(_) => status.in_context(context),
+            None => status,
+        }
+    }
+}
+
+/// A set of native numbers, stored as a perfect hash table.
+#[cfg(feature = "sqlstate")]
+pub struct Numbers {
+    /// Maps a number to its slot.
+    pub perfect: Perfect,
+    /// The number in each slot. An unused slot contains a copy of another slot.
+    pub slots: &'static [i32],
+}
+
+#[cfg(feature = "sqlstate")]
+impl Numbers {
+    #[inline(always)]
+    pub(crate) fn contains(&self, native: i32) -> bool {
+        self.slots.get(self.perfect.slot(native as u32 as u64)) == Some(&native)
     }
 }

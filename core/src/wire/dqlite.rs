@@ -12,13 +12,13 @@
 //! the last word of the text contains a NUL, and the top byte of the code is 0.
 
 use super::bytes::Bytes;
-use super::{Decoded, Failure};
+use super::{Decoded, PeerError};
 use crate::generated::dqlite;
 
 /// Decodes one response from a server.
 ///
-/// `context` is [`dqlite::WIRE`], or [`dqlite::LEGACY`] for a server older than 1.6. The code of a
-/// failure is derived from its number and text by [`dqlite::failure`]. `detail` is the partial
+/// The status of a
+/// failure is derived from its number and text by [`dqlite::from_failure`]. `detail` is the partial
 /// result that precedes the code, and is empty in a correctly framed message.
 ///
 /// A code that does not fit in 31 bits is reported as malformed, because no server sends such a
@@ -27,18 +27,18 @@ use crate::generated::dqlite;
 /// ```
 /// use derrno::wire::{Decoded, dqlite::message};
 /// let mut bytes = *b"\x05\0\0\0\0\0\0\0\x01\0\0\0\0\0\0\0near \"SELEC\": syntax error\0\0\0\0\0\0";
-/// let Decoded::Failed(failure) = message(&bytes, derrno::dqlite::WIRE) else { panic!() };
-/// assert_eq!(failure.code.native(), 1);
+/// let Decoded::Failed(failure) = message(&bytes) else { panic!() };
+/// assert_eq!(failure.status.native(), 1);
 /// assert_eq!(failure.message, b"near \"SELEC\": syntax error");
 /// bytes[4] = 1; // a message of another type
-/// assert_eq!(message(&bytes, derrno::dqlite::WIRE), Decoded::NotAnError(48));
+/// assert_eq!(message(&bytes), Decoded::NotAnError(48));
 /// ```
 #[must_use]
-pub fn message(bytes: &[u8], context: u16) -> Decoded<'_> {
-    decode(bytes, context).unwrap_or_else(|stopped| stopped)
+pub fn message(bytes: &[u8]) -> Decoded<'_> {
+    decode(bytes).unwrap_or_else(|stopped| stopped)
 }
 
-fn decode(bytes: &[u8], context: u16) -> Result<Decoded<'_>, Decoded<'_>> {
+fn decode(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     let mut input = Bytes::new(bytes);
     let words = u32::from_le_bytes(input.array()?);
     let [kind, schema, _, _] = input.array()?;
@@ -72,8 +72,8 @@ fn decode(bytes: &[u8], context: u16) -> Result<Decoded<'_>, Decoded<'_>> {
         return Err(Decoded::Malformed(input.at));
     };
     let text = text.get(..end).unwrap_or(&[]);
-    let code = dqlite::failure(native, text, context);
-    let mut failure = Failure::new(code, text, input.at);
+    let code = dqlite::from_failure(native, text);
+    let mut failure = PeerError::new(code, text, input.at);
     failure.detail = body.get(..8 * code_at).unwrap_or(&[]);
     Ok(Decoded::Failed(failure))
 }

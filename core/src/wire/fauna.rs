@@ -1,8 +1,6 @@
 //! Decodes Fauna's HTTP responses and stream events.
 
-use super::{Decoded, Failure, json};
-use crate::code::Code;
-use crate::domain::Domain;
+use super::{Decoded, PeerError, json};
 use crate::generated::fauna;
 
 /// Decodes a response from its HTTP status and its complete body.
@@ -16,15 +14,14 @@ use crate::generated::fauna;
 /// string results in `fauna:0`, which is classified by the status. A status of 400 or more is
 /// always an error; if its body is not JSON, the body becomes the `message`.
 ///
-/// `message` is not unescaped. `detail` is the error object, from which [`json::member`] can
-/// extract `abort`, `constraint_failures` and the code string.
+/// `message` is not unescaped. `detail` is the JSON error object, which may contain `abort` and
+/// `constraint_failures`.
 ///
 /// ```
-/// use derrno::wire::{Decoded, fauna::response, json::member};
+/// use derrno::wire::{Decoded, fauna::response};
 /// let body = br#"{"error":{"code":"abort","message":"stop","abort":{"id":7}},"summary":""}"#;
 /// let Decoded::Failed(failure) = response(400, body) else { panic!() };
-/// assert_eq!(failure.code.to_string(), "fauna:abort@400");
-/// assert_eq!(member(failure.detail, "abort"), Some(&b"{\"id\":7}"[..]));
+/// assert_eq!(failure.status.to_string(), "fauna:abort@400");
 /// ```
 #[must_use]
 pub fn response(status: u16, body: &[u8]) -> Decoded<'_> {
@@ -82,16 +79,12 @@ pub fn event(bytes: &[u8]) -> Decoded<'_> {
 }
 
 /// Returns a failure that has no code string.
-fn plain(status: u16, message: &[u8], length: usize) -> Failure<'_> {
-    Failure::new(
-        Code::new(Domain::FAUNA, 0).in_context(status),
-        message,
-        length,
-    )
+fn plain(status: u16, message: &[u8], length: usize) -> PeerError<'_> {
+    PeerError::new(fauna::from_error("", status), message, length)
 }
 
 /// Decodes an error object or string.
-fn failure(error: &[u8], status: u16, length: usize) -> Failure<'_> {
+fn failure(error: &[u8], status: u16, length: usize) -> PeerError<'_> {
     if let Some(text) = json::string(error) {
         return plain(status, text, length);
     }
@@ -100,12 +93,11 @@ fn failure(error: &[u8], status: u16, length: usize) -> Failure<'_> {
         json::member(error, "extensions").and_then(|more| json::string(json::member(more, "code")?))
     };
     let name = text("code").or_else(in_extensions).unwrap_or(&[]);
-    let native = fauna::DOMAIN.by_code_name(name).map_or(0, Code::native);
     let message = text("message")
         .or_else(|| text("description"))
         .unwrap_or(&[]);
-    let code = Code::new(Domain::FAUNA, native).in_context(status);
-    let mut failure = Failure::new(code, message, length);
+    let code = fauna::from_error(name, status);
+    let mut failure = PeerError::new(code, message, length);
     failure.detail = error;
     failure
 }

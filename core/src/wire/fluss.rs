@@ -9,9 +9,9 @@
 //! those errors with [`item`].
 
 use super::bytes::{Bytes, inside};
-use super::{Decoded, Failure};
-use crate::code::Code;
+use super::{Decoded, PeerError};
 use crate::domain::Domain;
+use crate::status::Status;
 
 /// The protobuf field that holds the error code in an item's message. The error text is in the next
 /// field.
@@ -38,9 +38,9 @@ pub enum CodeField {
 /// ```
 /// use derrno::wire::{Decoded, fluss::frame};
 /// let Decoded::Failed(failure) = frame(&[0, 0, 0, 7, 1, 0, 0, 0, 5, 8, 46]) else { panic!() };
-/// assert_eq!((failure.code.native(), failure.closes), (46, false));
+/// assert_eq!((failure.status.native(), failure.closes), (46, false));
 /// let Decoded::Failed(failure) = frame(&[0, 0, 0, 3, 2, 8, 46]) else { panic!() };
-/// assert_eq!((failure.code.native(), failure.closes), (46, true)); // type 2 has no request ID
+/// assert_eq!((failure.status.native(), failure.closes), (46, true)); // type 2 has no request ID
 /// ```
 #[must_use]
 pub fn frame(bytes: &[u8]) -> Decoded<'_> {
@@ -68,7 +68,7 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
         // An error frame must have a nonzero code.
         (None | Some(0), _) => Err(Decoded::Malformed(start)),
         (Some(code), message) => {
-            let mut failure = Failure::new(Code::new(Domain::FLUSS, code), message, input.at);
+            let mut failure = PeerError::new(Status::new(Domain::FLUSS, code), message, input.at);
             failure.closes |= kind == 2;
             Ok(Decoded::Failed(failure))
         }
@@ -83,8 +83,8 @@ fn decode_frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
 pub fn item(message: &[u8], code_field: CodeField) -> Decoded<'_> {
     match inside(code_and_text(message, code_field as u64), 0, message.len()) {
         Ok((None | Some(0), _)) => Decoded::NotAnError(message.len()),
-        Ok((Some(code), text)) => Decoded::Failed(Failure::new(
-            Code::new(Domain::FLUSS, code),
+        Ok((Some(code), text)) => Decoded::Failed(PeerError::new(
+            Status::new(Domain::FLUSS, code),
             text,
             message.len(),
         )),

@@ -1,10 +1,10 @@
 //! Decodes the trailers of a gRPC call, from header lines or from a gRPC-Web frame.
 
 use super::bytes::Bytes;
-use super::{Decoded, Failure, header};
-use crate::code::Code;
+use super::{Decoded, PeerError, header};
 use crate::domain::Domain;
 use crate::generated::grpc;
+use crate::status::Status;
 
 /// Decodes the trailers of a call, or the headers of a trailers-only response, given as
 /// `name: value` lines.
@@ -16,14 +16,14 @@ use crate::generated::grpc;
 ///
 /// As in gRPC, a status that is not a number becomes 2 (UNKNOWN). Input without a status is
 /// reported as malformed. In that case, classify the HTTP status or the stream reset instead; see
-/// [`derrno::grpc`](crate::grpc).
+/// [`derrno::codes::grpc`](crate::codes::grpc).
 ///
 /// ```
 /// use derrno::retry::retry_after;
 /// use derrno::wire::{Decoded, grpc, header};
 /// let lines = b"grpc-status: 14\r\ngrpc-message: no 100%25\r\ngrpc-retry-pushback-ms: 250\r\n";
 /// let Decoded::Failed(failure) = grpc::trailers(lines) else { panic!() };
-/// assert_eq!(failure.code.native(), derrno::grpc::UNAVAILABLE);
+/// assert_eq!(failure.status.native(), derrno::codes::grpc::UNAVAILABLE);
 /// assert_eq!(grpc::percent_decode(failure.message).collect::<Vec<u8>>(), b"no 100%");
 /// let wait = header(failure.detail, b"grpc-retry-pushback-ms").map_or(0, retry_after::grpc);
 /// assert_eq!(wait, 250);
@@ -37,18 +37,13 @@ pub fn trailers(lines: &[u8]) -> Decoded<'_> {
     let number = core::str::from_utf8(status)
         .ok()
         .and_then(|status| status.parse().ok());
-    let native = number.unwrap_or(grpc::UNKNOWN);
-    if native == grpc::OK {
+    let native = number.unwrap_or(grpc::UNKNOWN.native());
+    if native == grpc::OK.native() {
         return Decoded::NotAnError(length);
     }
     let message = header(lines, b"grpc-message").unwrap_or(&[]);
-    let known = if message.is_empty() {
-        None
-    } else {
-        grpc::DOMAIN.by_pattern(Some(native), message)
-    };
-    let code = known.unwrap_or(Code::new(Domain::GRPC, native));
-    let mut failure = Failure::new(code, message, length);
+    let code = grpc::RULES.refine(Status::new(Domain::GRPC, native), &message);
+    let mut failure = PeerError::new(code, message, length);
     failure.detail = lines;
     Decoded::Failed(failure)
 }
@@ -60,7 +55,7 @@ pub fn trailers(lines: &[u8]) -> Decoded<'_> {
 /// ```
 /// use derrno::wire::{Decoded, grpc};
 /// let Decoded::Failed(failure) = grpc::web(b"\x80\0\0\0\x10grpc-status: 5\r\n") else { panic!() };
-/// assert_eq!((failure.code.native(), failure.length), (derrno::grpc::NOT_FOUND, 21));
+/// assert_eq!((failure.status.native(), failure.length), (derrno::codes::grpc::NOT_FOUND, 21));
 /// assert_eq!(grpc::web(b"\0\0\0\0\x02{}"), Decoded::NotAnError(7));
 /// ```
 #[must_use]
@@ -82,7 +77,7 @@ fn frame(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
         return Ok(Decoded::NotAnError(length));
     }
     Ok(match trailers(body) {
-        Decoded::Failed(failure) => Decoded::Failed(Failure { length, ..failure }),
+        Decoded::Failed(failure) => Decoded::Failed(PeerError { length, ..failure }),
         Decoded::NotAnError(_) => Decoded::NotAnError(length),
         _ => Decoded::Malformed(start + size),
     })

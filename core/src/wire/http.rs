@@ -1,15 +1,15 @@
 //! Decodes the head of an HTTP/1 response.
 
-use super::{Decoded, Failure, header};
-use crate::code::Code;
+use super::{Decoded, PeerError, header};
 use crate::domain::Domain;
+use crate::status::Status;
 
 /// Decodes the head of a response: the status line, the headers and the empty line. The caller must
 /// read or skip the body.
 ///
 /// A successful or informational (1xx) status yields [`Decoded::NotAnError`]. `message` is the
 /// reason phrase. `detail` contains the header lines; use [`header`] to find `Retry-After`, and
-/// [`retry_after::http`](crate::retry::retry_after::http) to parse it. [`closes`](Failure::closes)
+/// [`retry_after::http`](crate::retry::retry_after::http) to parse it. [`closes`](PeerError::closes)
 /// is determined by the `Connection` header, and defaults to `true` for HTTP/1.0.
 ///
 /// A line may end with a bare LF, as RFC 9112 allows. A status line such as `HTTP/2 503`, which
@@ -20,7 +20,7 @@ use crate::domain::Domain;
 /// use derrno::wire::{Decoded, header, http};
 /// let head = b"HTTP/1.1 503 Service Unavailable\r\nRetry-After: 3\r\nConnection: close\r\n\r\n";
 /// let Decoded::Failed(failure) = http::response(head) else { panic!() };
-/// assert_eq!((failure.code.native(), failure.message), (503, &b"Service Unavailable"[..]));
+/// assert_eq!((failure.status.native(), failure.message), (503, &b"Service Unavailable"[..]));
 /// assert!(failure.closes);
 /// assert_eq!(header(failure.detail, b"retry-after").map_or(0, retry_after::http), 3_000);
 /// assert_eq!(http::response(b"HTTP/1.1 200 OK\r\n\r\n"), Decoded::NotAnError(19));
@@ -59,11 +59,11 @@ pub fn response(bytes: &[u8]) -> Decoded<'_> {
     let number = [a, b, c]
         .iter()
         .fold(0, |number, digit| 10 * number + i32::from(digit - b'0'));
-    let code = Code::new(Domain::HTTP, number);
-    if code.verdict().kind() == crate::Kind::OK {
+    let code = Status::new(Domain::HTTP, number);
+    if code.is_ok() {
         return Decoded::NotAnError(length);
     }
-    let mut failure = Failure::new(code, digits.get(3..).unwrap_or(&[]).trim_ascii(), length);
+    let mut failure = PeerError::new(code, digits.get(3..).unwrap_or(&[]).trim_ascii(), length);
     failure.detail = lines;
     let connection = header(lines, b"connection").unwrap_or(&[]);
     let has_option = |word: &[u8]| {

@@ -1,10 +1,10 @@
 //! Decodes the HTTP/2 frames that end a stream or a connection.
 
 use super::bytes::Bytes;
-use super::{Decoded, Failure};
-use crate::code::Code;
+use super::{Decoded, PeerError};
 use crate::domain::Domain;
 use crate::generated::http2::{GOAWAY, NOT_SENT, RESET};
+use crate::status::Status;
 
 /// Decodes one frame for the request on `stream`. RST_STREAM on that stream and GOAWAY are errors;
 /// other frames are not.
@@ -16,7 +16,7 @@ use crate::generated::http2::{GOAWAY, NOT_SENT, RESET};
 ///
 /// `message` is the debug data of a GOAWAY. `detail` is the four-byte ID of the stream that was
 /// reset, or of the last stream that may be processed, from which you can determine the outcome of
-/// other streams. [`closes`](Failure::closes) is true for GOAWAY, after which you must not open any
+/// other streams. [`closes`](PeerError::closes) is true for GOAWAY, after which you must not open any
 /// more streams. An error number above 2147483647 becomes a negative, unlisted code.
 ///
 /// An HTTP/1 response (`HTTP/`) from a server that does not support HTTP/2 is reported as
@@ -26,7 +26,7 @@ use crate::generated::http2::{GOAWAY, NOT_SENT, RESET};
 /// use derrno::wire::{Decoded, http2::frame};
 /// let goaway = b"\0\0\x08\x07\0\0\0\0\0\0\0\0\x03\0\0\0\0"; // the last stream is 3, NO_ERROR
 /// let Decoded::Failed(failure) = frame(goaway, 5) else { panic!() };
-/// assert_eq!(failure.code.to_string(), "http2:0@1 NO_ERROR"); // not processed, so a retry is safe
+/// assert_eq!(failure.status.to_string(), "http2:0@1 NO_ERROR"); // not processed, so a retry is safe
 /// assert!(failure.closes);
 /// assert_eq!(frame(goaway, 1), Decoded::NotAnError(17)); // wait for the response
 /// ```
@@ -71,8 +71,13 @@ fn read(bytes: &[u8], stream: u32) -> Result<Decoded<'_>, Decoded<'_>> {
     if (native, context) == (0, GOAWAY) && stream != 0 {
         return Ok(Decoded::NotAnError(length));
     }
-    let code = Code::new(Domain::HTTP2, native).in_context(context);
-    let mut failure = Failure::new(code, body.rest(), length);
+    let code = Status::new(Domain::HTTP2, native).in_context(context);
+    let code = code.with(if context == NOT_SENT {
+        crate::Facts::NOT_SENT
+    } else {
+        crate::Facts::NONE
+    });
+    let mut failure = PeerError::new(code, body.rest(), length);
     failure.closes |= kind == GO_AWAY;
     failure.detail = detail.unwrap_or(&[]);
     Ok(Decoded::Failed(failure))

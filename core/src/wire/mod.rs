@@ -29,6 +29,7 @@ pub mod http;
 #[cfg(feature = "http2")]
 pub mod http2;
 #[cfg(any(feature = "fauna", feature = "nats"))]
+#[doc(hidden)]
 pub mod json;
 #[cfg(feature = "mqtt")]
 pub mod mqtt;
@@ -43,7 +44,7 @@ pub mod tls;
 #[cfg(feature = "zookeeper")]
 pub mod zookeeper;
 
-use crate::code::Code;
+use crate::status::Status;
 
 /// The result of decoding a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +52,7 @@ pub enum Decoded<'a> {
     /// A complete message that is not an error. The value is its length in bytes.
     NotAnError(usize),
     /// A complete message that is an error.
-    Failed(Failure<'a>),
+    Failed(PeerError<'a>),
     /// The message is incomplete. The value is the minimum number of missing bytes, which is
     /// never 0.
     Incomplete(usize),
@@ -63,9 +64,9 @@ pub enum Decoded<'a> {
 /// An error that a peer sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Failure<'a> {
-    /// The code, including its context. An unknown number or name results in an unlisted code.
-    pub code: Code,
+pub struct PeerError<'a> {
+    /// The status. An unknown number or name results in an unlisted code.
+    pub status: Status,
     /// The peer's error text without framing or quotes. It is empty if there is none.
     pub message: &'a [u8],
     /// Additional data such as rows or headers, as documented by each decoder. It is empty if there
@@ -77,16 +78,17 @@ pub struct Failure<'a> {
     pub length: usize,
 }
 
-impl<'a> Failure<'a> {
+#[allow(dead_code)] // unused if no enabled system has a decoder
+impl<'a> PeerError<'a> {
     /// Creates a failure. `closes` is taken from the code's table row.
     #[inline]
     #[must_use]
-    pub fn new(code: Code, message: &'a [u8], length: usize) -> Failure<'a> {
-        Failure {
-            code,
+    pub(crate) fn new(status: Status, message: &'a [u8], length: usize) -> PeerError<'a> {
+        PeerError {
+            status,
             message,
             detail: &[],
-            closes: code.closes(),
+            closes: status.closes(),
             length,
         }
     }

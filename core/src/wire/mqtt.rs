@@ -1,10 +1,10 @@
 //! Decodes the packets in which an MQTT broker reports an error.
 
 use super::bytes::{Bytes, inside};
-use super::{Decoded, Failure};
-use crate::code::Code;
+use super::{Decoded, PeerError};
 use crate::domain::Domain;
 use crate::generated::mqtt::{ACK, CONNACK};
+use crate::status::Status;
 
 /// Decodes one packet from a broker. `version` is 5 for MQTT 5, or 4 for MQTT 3.1.1.
 ///
@@ -20,10 +20,10 @@ use crate::generated::mqtt::{ACK, CONNACK};
 /// ```
 /// use derrno::wire::{Decoded, mqtt::packet};
 /// let Decoded::Failed(failure) = packet(b"\x20\x02\0\x05", 4) else { panic!() };
-/// assert_eq!(failure.code.to_string(), "mqtt:5@1 CONNACK_REFUSED_NOT_AUTHORIZED");
+/// assert_eq!(failure.status.to_string(), "mqtt:5@1 CONNACK_REFUSED_NOT_AUTHORIZED");
 /// assert!(failure.closes);
 /// let Decoded::Failed(failure) = packet(b"\x40\x03\0\x01\x87", 5) else { panic!() };
-/// assert_eq!(failure.code.to_string(), "mqtt:135@2 MQTT_RC_NOT_AUTHORIZED");
+/// assert_eq!(failure.status.to_string(), "mqtt:135@2 MQTT_RC_NOT_AUTHORIZED");
 /// assert_eq!(packet(b"\x40\x02\0\x01", 4), Decoded::NotAnError(4));
 /// ```
 #[must_use]
@@ -57,17 +57,17 @@ fn read(bytes: &[u8], version: u8) -> Result<Decoded<'_>, Decoded<'_>> {
     let Some(found) = inside(reason(kind, body, version), start, body.len())? else {
         return Ok(Decoded::NotAnError(length));
     };
-    let context = match kind {
-        2 => CONNACK,
-        14 => 0,
-        _ => ACK,
+    let code = Status::new(Domain::MQTT, i32::from(found.code));
+    let code = match kind {
+        2 => code.in_context(CONNACK).with(crate::Facts::NOT_SENT),
+        14 => code,
+        _ => code.in_context(ACK),
     };
-    let code = Code::new(Domain::MQTT, i32::from(found.code)).in_context(context);
     // A packet that reports a failure cannot have a success code.
-    if code.verdict().is_ok() {
+    if code.is_ok() {
         return Err(Decoded::Malformed(start));
     }
-    let mut failure = Failure::new(code, found.message, length);
+    let mut failure = PeerError::new(code, found.message, length);
     failure.closes = matches!(kind, 2 | 14);
     failure.detail = found.detail;
     Ok(Decoded::Failed(failure))

@@ -1,15 +1,15 @@
 //! Decodes NATS `-ERR` lines, status and service error headers, and JetStream replies.
 
-use super::{Decoded, Failure, header, json};
-use crate::code::Code;
+use super::{Decoded, PeerError, header, json};
 use crate::domain::Domain;
 use crate::generated::{jetstream, nats_err, nats_micro, nats_status};
+use crate::status::Status;
 
 /// Decodes one control line from the server, including its CR LF. Only `-ERR 'text'` is an error.
 ///
 /// The text ends at the last quote, because it may include a subject that contains a quote. `-ERR`
 /// without any text is accepted, and case is ignored. Unrecognized text results in `nats_err:0`
-/// with [`closes`](Failure::closes) set, because most errors close the connection and the line does
+/// with [`closes`](PeerError::closes) set, because most errors close the connection and the line does
 /// not say whether this error does.
 ///
 /// [`Decoded::NotAnError`] holds the length of the control line. The caller must skip any payload
@@ -18,7 +18,7 @@ use crate::generated::{jetstream, nats_err, nats_micro, nats_status};
 /// ```
 /// use derrno::wire::{Decoded, nats::line};
 /// let Decoded::Failed(failure) = line(b"-ERR 'Authorization Violation'\r\n") else { panic!() };
-/// assert_eq!(failure.code.to_string(), "nats_err:Authorization Violation");
+/// assert_eq!(failure.status.to_string(), "nats_err:Authorization Violation");
 /// assert!(failure.closes);
 /// assert_eq!(line(b"PING\r\n"), Decoded::NotAnError(6));
 /// assert_eq!(line(b"-ERR 'Auth"), Decoded::Incomplete(1));
@@ -32,17 +32,9 @@ pub fn line(bytes: &[u8]) -> Decoded<'_> {
     let Some(text) = nats_err::text(bytes.get(..end).unwrap_or(&[])) else {
         return Decoded::NotAnError(length);
     };
-    let known = if text.is_empty() {
-        None
-    } else {
-        Domain::NATS_ERR.by_pattern(None, text)
-    };
-    let mut failure = Failure::new(
-        known.unwrap_or(Code::new(Domain::NATS_ERR, 0)),
-        text,
-        length,
-    );
-    failure.closes |= known.is_none();
+    let status = nats_err::RULES.refine(Status::new(Domain::NATS_ERR, 0), &text);
+    let mut failure = PeerError::new(status, text, length);
+    failure.closes |= status.native() == 0;
     Decoded::Failed(failure)
 }
 
@@ -59,7 +51,7 @@ pub fn line(bytes: &[u8]) -> Decoded<'_> {
 /// ```
 /// use derrno::wire::{Decoded, nats::headers};
 /// let Decoded::Failed(failure) = headers(b"NATS/1.0 503\r\nNats-Subject: nobody.home\r\n\r\n") else { panic!() };
-/// assert_eq!((failure.code.native(), failure.message), (503, &b""[..]));
+/// assert_eq!((failure.status.native(), failure.message), (503, &b""[..]));
 /// ```
 #[must_use]
 pub fn headers(bytes: &[u8]) -> Decoded<'_> {
@@ -93,12 +85,11 @@ pub fn headers(bytes: &[u8]) -> Decoded<'_> {
         .iter()
         .fold(0, |n, digit| 10 * n + i32::from(digit - b'0'));
     let description = first.get(3..).unwrap_or(&[]).trim_ascii();
-    let known = nats_status::DOMAIN.by_pattern(Some(number), description);
-    let code = known.unwrap_or(Code::new(Domain::NATS_STATUS, number));
-    if code.verdict().kind() == crate::Kind::OK {
+    let code = nats_status::RULES.refine(Status::new(Domain::NATS_STATUS, number), &description);
+    if code.is_ok() {
         return service(lines, length);
     }
-    let mut failure = Failure::new(code, description, length);
+    let mut failure = PeerError::new(code, description, length);
     failure.detail = lines;
     Decoded::Failed(failure)
 }
@@ -113,36 +104,32 @@ fn service(lines: &[u8], length: usize) -> Decoded<'_> {
     let name = code_text
         .and_then(|code| core::str::from_utf8(code).ok())
         .unwrap_or("");
-    let code = match (nats_micro::DOMAIN.by_code_name(name), name.parse()) {
+    let code = match (nats_micro::DOMAIN.status_by_name(name), name.parse()) {
         (Some(code), _) => code,
-        (None, Ok(number @ 400..=599)) => Code::new(Domain::NATS_MICRO, number),
-        _ => Code::new(Domain::NATS_MICRO, 0),
+        (None, Ok(number @ 400..=599)) => Status::new(Domain::NATS_MICRO, number),
+        _ => Status::new(Domain::NATS_MICRO, 0),
     };
-    let mut failure = Failure::new(code, text.unwrap_or(&[]), length);
+    let mut failure = PeerError::new(code, text.unwrap_or(&[]), length);
     failure.detail = code_text.unwrap_or(&[]);
     Decoded::Failed(failure)
 }
 
 /// Decodes the JSON body of a JetStream API reply or publish ack, or a bare error object.
 ///
-/// The code is taken from `err_code`. Its context is the HTTP-like status in `code`, unless the
-/// description selects a variant. Servers older than 2.3 send no `err_code`, so the description
-/// selects the code; an unrecognized description results in `jetstream:0`, which is classified by
-/// `code`. If `error` is a string, it is treated as the description.
+/// The status is that of [`jetstream::from_error`]. Servers older than 2.3 send no `err_code`, so
+/// their errors result in the unlisted number 0. If `error` is a string, it is treated as the
+/// description.
 ///
-/// `message` is the description, which is not unescaped. `detail` is the whole error object, for
-/// use with [`json::member`]. Unknown members are ignored. A body without `error` is an error only
+/// `message` is the description, which is not unescaped. `detail` is the whole error object.
+/// Unknown members are ignored. A body without `error` is an error only
 /// if it has an `err_code`, or a description and a `code` of 400 or more.
 ///
 /// ```
 /// use derrno::wire::{Decoded, nats::jetstream};
 /// let body = br#"{"type":"x","error":{"code":404,"err_code":10059,"description":"stream not found"}}"#;
 /// let Decoded::Failed(failure) = jetstream(body) else { panic!() };
-/// assert_eq!((failure.code.native(), failure.code.context()), (10059, 404));
+/// assert_eq!(failure.status.native(), 10059);
 /// assert_eq!(failure.message, b"stream not found");
-/// let old = br#"{"error":{"code":404,"description":"stream not found"}}"#;
-/// let Decoded::Failed(failure) = jetstream(old) else { panic!() };
-/// assert_eq!(failure.code.native(), 10059);
 /// ```
 #[must_use]
 pub fn jetstream(body: &[u8]) -> Decoded<'_> {
@@ -166,17 +153,8 @@ pub fn jetstream(body: &[u8]) -> Decoded<'_> {
         .unwrap_or(0);
     let described = json::member(error, "description").and_then(json::string);
     let text = described.or_else(|| json::string(error)).unwrap_or(&[]);
-    let known = if text.is_empty() {
-        None
-    } else {
-        jetstream::DOMAIN.by_pattern(Some(native).filter(|n| *n != 0), text)
-    };
-    let code = match known {
-        Some(variant) if variant.context() != 0 => variant,
-        Some(code) => code.in_context(http),
-        None => Code::new(Domain::JETSTREAM, native).in_context(http),
-    };
-    let mut failure = Failure::new(code, text, body.len());
+    let code = jetstream::from_error(native, http, text);
+    let mut failure = PeerError::new(code, text, body.len());
     failure.detail = error;
     Decoded::Failed(failure)
 }

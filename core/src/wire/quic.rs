@@ -1,10 +1,10 @@
 //! Decodes the QUIC frames that end a stream or a connection, including those with HTTP/3 codes.
 
 use super::bytes::Bytes;
-use super::{Decoded, Failure};
-use crate::code::Code;
+use super::{Decoded, PeerError};
 use crate::domain::Domain;
 use crate::generated::{http3, quic};
+use crate::status::Status;
 
 /// Decodes one decrypted QUIC frame.
 ///
@@ -14,16 +14,16 @@ use crate::generated::{http3, quic};
 /// frame is reported as malformed, because finding its length would require a full QUIC parser.
 ///
 /// `message` is the reason phrase of a CONNECTION_CLOSE. `detail` is the encoded stream ID, or the
-/// type of the frame that caused the error. [`closes`](Failure::closes) is true for
+/// type of the frame that caused the error. [`closes`](PeerError::closes) is true for
 /// CONNECTION_CLOSE. Peers deliberately send error codes above 2147483647; such codes are clamped
 /// to that value, which is unlisted.
 ///
 /// ```
 /// use derrno::wire::{Decoded, quic::frame};
 /// let Decoded::Failed(failure) = frame(b"\x1c\x41\x78\x06\0") else { panic!() }; // 0x178, in a CRYPTO frame
-/// assert_eq!(failure.code.to_string(), "tls_alert:120 no_application_protocol");
+/// assert_eq!(failure.status.to_string(), "tls_alert:120 no_application_protocol");
 /// let Decoded::Failed(failure) = frame(b"\x04\x08\x41\x0b\0") else { panic!() }; // stream 8, 0x10b
-/// assert_eq!(failure.code.to_string(), "http3:267@2 H3_REQUEST_REJECTED");
+/// assert_eq!(failure.status.to_string(), "http3:267@2 H3_REQUEST_REJECTED");
 /// assert!(!failure.closes);
 /// ```
 #[must_use]
@@ -40,7 +40,7 @@ fn read(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
             let start = input.at;
             varint(&mut input)?;
             let stream = bytes.get(start..input.at);
-            let code = Code::new(Domain::HTTP3, native(&mut input)?).in_context(http3::RESET);
+            let code = Status::new(Domain::HTTP3, native(&mut input)?).in_context(http3::RESET);
             if kind == 4 {
                 varint(&mut input)?; // the final size
             }
@@ -56,15 +56,15 @@ fn read(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
             let size = varint(&mut input)?;
             let message = input.take(usize::try_from(size).unwrap_or(usize::MAX))?;
             let code = match quic::alert(native) {
-                _ if kind == 0x1d => Code::new(Domain::HTTP3, native).in_context(http3::CLOSE),
-                Some(alert) => alert,
-                None => Code::new(Domain::QUIC, native),
+                _ if kind == 0x1d => Status::new(Domain::HTTP3, native).in_context(http3::CLOSE),
+                Some(alert) => alert.into(),
+                None => Status::new(Domain::QUIC, native),
             };
             (code, at_fault, message)
         }
         _ => return Err(Decoded::Malformed(0)),
     };
-    let mut failure = Failure::new(code, message, input.at);
+    let mut failure = PeerError::new(code, message, input.at);
     failure.closes |= kind >= 0x1c;
     failure.detail = detail.unwrap_or(&[]);
     Ok(Decoded::Failed(failure))

@@ -7,10 +7,9 @@
 //! message.
 
 use super::bytes::{Bytes, inside};
-use super::{Decoded, Failure};
-use crate::code::Code;
-use crate::domain::Domain;
-use crate::generated::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, failure};
+use super::{Decoded, PeerError};
+use crate::generated::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, from_error};
+use crate::status::Status;
 
 /// Decodes one message from the server.
 ///
@@ -30,7 +29,7 @@ use crate::generated::sqlstate::{AT_COMMIT, IN_FAILED_SQL_TRANSACTION, failure};
 /// use derrno::wire::{Decoded, sqlstate::{field, message}};
 /// let bytes = b"E\0\0\0\x26VERROR\0C40P01\0Mdeadlock detected\0\0";
 /// let Decoded::Failed(failure) = message(bytes) else { panic!() };
-/// assert_eq!(failure.code.to_string(), "sqlstate:40P01 deadlock_detected");
+/// assert_eq!(failure.status.to_string(), "sqlstate:40P01 deadlock_detected");
 /// assert_eq!((failure.message, failure.closes), (&b"deadlock detected"[..], false));
 /// assert_eq!(field(failure.detail, b'V'), Some(&b"ERROR"[..]));
 /// assert_eq!(message(b"Z\0\0\0\x05T"), Decoded::NotAnError(6)); // ReadyForQuery, in a transaction
@@ -55,15 +54,15 @@ pub fn message(bytes: &[u8]) -> Decoded<'_> {
 /// ```
 /// use derrno::{Effect, wire::{Decoded, sqlstate::commit}};
 /// let Decoded::Failed(failure) = commit(b"C\0\0\0\x0dROLLBACK\0") else { panic!() };
-/// assert_eq!(failure.code.verdict().effect(), Effect::NOT_APPLIED);
+/// assert_eq!(failure.status.verdict().effect(), Effect::NotApplied);
 /// assert_eq!(commit(b"C\0\0\0\x0bCOMMIT\0"), Decoded::NotAnError(12));
 /// ```
 #[must_use]
 pub fn commit(bytes: &[u8]) -> Decoded<'_> {
     match whole(bytes) {
         Ok((b'C', body @ b"ROLLBACK\0")) => {
-            let code = Code::new(Domain::SQLSTATE, IN_FAILED_SQL_TRANSACTION).in_context(AT_COMMIT);
-            Decoded::Failed(Failure::new(
+            let code = Status::from(IN_FAILED_SQL_TRANSACTION).in_context(AT_COMMIT);
+            Decoded::Failed(PeerError::new(
                 code,
                 body.strip_suffix(b"\0").unwrap_or(body),
                 HEAD + body.len(),
@@ -131,12 +130,12 @@ fn response(notice: bool, body: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
         fatal @ (b"FATAL" | b"PANIC") => fatal,
         _ => b"ERROR",
     };
-    let code = failure(text(b'C'), severity, text(b'M'));
-    let mut failure = Failure::new(code, text(b'M'), length);
+    let code = from_error(text(b'C'), severity, text(b'M'));
+    let mut failure = PeerError::new(code, text(b'M'), length);
     failure.detail = body;
     failure.closes |= matches!(severity, b"FATAL" | b"PANIC");
     // A notice is only a failure if its text selects a variant or the connection closes.
-    if notice && code.context() == 0 && !failure.closes {
+    if notice && code.context_number() == 0 && !failure.closes {
         return Ok(Decoded::NotAnError(length));
     }
     Ok(Decoded::Failed(failure))

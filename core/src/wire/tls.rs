@@ -1,21 +1,21 @@
 //! Decodes TLS alerts.
 
 use super::bytes::Bytes;
-use super::{Decoded, Failure};
-use crate::code::Code;
+use super::{Decoded, PeerError};
 use crate::domain::Domain;
+use crate::status::Status;
 
 /// Decodes one TLS record. Only an unencrypted alert, which is a seven-byte record, is an error.
 ///
 /// After the handshake, alerts are encrypted and only the TLS library can read them. In TLS 1.3
 /// they look like application data, which is not an error. In earlier versions, they have a
-/// different length, and are reported as malformed. [`closes`](Failure::closes) is false for a
+/// different length, and are reported as malformed. [`closes`](PeerError::closes) is false for a
 /// warning that leaves the connection open.
 ///
 /// ```
 /// use derrno::wire::{Decoded, tls::record};
 /// let Decoded::Failed(failure) = record(b"\x15\x03\x03\0\x02\x02\x28") else { panic!() };
-/// assert_eq!(failure.code.to_string(), "tls_alert:40 handshake_failure");
+/// assert_eq!(failure.status.to_string(), "tls_alert:40 handshake_failure");
 /// assert!(failure.closes);
 /// assert_eq!(record(b"\x17\x03\x03\0\x01x"), Decoded::NotAnError(6));
 /// assert_eq!(record(b"\x15\x03\x03"), Decoded::Incomplete(2));
@@ -50,8 +50,8 @@ fn read(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     if !(1..=2).contains(&level) {
         return Err(Decoded::Malformed(5));
     }
-    let code = Code::new(Domain::TLS_ALERT, i32::from(description));
-    let mut failure = Failure::new(code, &[], input.at);
+    let code = Status::new(Domain::TLS_ALERT, i32::from(description));
+    let mut failure = PeerError::new(code, &[], input.at);
     failure.closes |= level == 2;
     Ok(Decoded::Failed(failure))
 }

@@ -7,10 +7,10 @@
 //! ```
 
 use super::bytes::{Bytes, inside};
-use super::{Decoded, Failure};
-use crate::code::Code;
+use super::{Decoded, PeerError};
 use crate::domain::Domain;
 use crate::generated::zookeeper::IN_MULTI;
+use crate::status::Status;
 
 const AUTH_XID: i32 = -4;
 const NO_ZXID: i64 = -1;
@@ -31,8 +31,8 @@ fn frame(bytes: &[u8], shortest: i32) -> Result<(&[u8], usize), Decoded<'_>> {
 }
 
 /// Returns the code for the `err` field of a reply header.
-fn code(err: i32) -> Code {
-    Code::new(Domain::ZOOKEEPER, err)
+fn code(err: i32) -> Status {
+    Status::new(Domain::ZOOKEEPER, err)
 }
 
 /// Decodes the reply to any request other than connect or multi. Watch events and pings are not
@@ -49,7 +49,7 @@ fn code(err: i32) -> Code {
 /// use derrno::wire::{Decoded, zookeeper::reply};
 /// let frame = [0, 0, 0, 16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0x20, 0xff, 0xff, 0xff, 0x9b];
 /// let Decoded::Failed(failure) = reply(&frame) else { panic!() };
-/// assert_eq!(failure.code.to_string(), "zookeeper:-101 NONODE");
+/// assert_eq!(failure.status.to_string(), "zookeeper:-101 NONODE");
 /// assert_eq!(reply(&frame[..10]), Decoded::Incomplete(10));
 /// ```
 #[must_use]
@@ -66,10 +66,10 @@ pub fn reply(bytes: &[u8]) -> Decoded<'_> {
             if err == OK {
                 return Decoded::NotAnError(length);
             }
-            if code(err).verdict().is_ok() {
+            if code(err).is_ok() {
                 return Decoded::Malformed(16); // -117 is a success code that only exists in the C client
             }
-            let mut failure = Failure::new(code(err), &[], length);
+            let mut failure = PeerError::new(code(err), &[], length);
             failure.detail = body;
             failure.closes |= xid == AUTH_XID || (zxid == NO_ZXID && err == UNIMPLEMENTED);
             Decoded::Failed(failure)
@@ -133,7 +133,7 @@ fn decode_connect(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
     if timeout > 0 {
         return Ok(Decoded::NotAnError(length));
     }
-    let mut failure = Failure::new(code(SESSION_EXPIRED), &[], length);
+    let mut failure = PeerError::new(code(SESSION_EXPIRED), &[], length);
     failure.closes = true;
     Ok(Decoded::Failed(failure))
 }
@@ -167,11 +167,12 @@ fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<
     let mut found = None;
     let mut iter = results(body, transaction);
     for result in iter.by_ref() {
-        let side_effect = transaction && matches!(result.code.native(), OK | RUNTIME_INCONSISTENCY);
+        let side_effect =
+            transaction && matches!(result.status.native(), OK | RUNTIME_INCONSISTENCY);
         if result.failed
             && (found.is_none_or(|(_, was_side_effect)| was_side_effect && !side_effect))
         {
-            found = Some((result.code, side_effect));
+            found = Some((result.status, side_effect));
         }
     }
     if !iter.ended {
@@ -180,7 +181,7 @@ fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<
     Ok(match found {
         None => Decoded::NotAnError(length),
         Some((code, _)) => {
-            let mut failure = Failure::new(code, &[], length);
+            let mut failure = PeerError::new(code, &[], length);
             failure.detail = body;
             Decoded::Failed(failure)
         }
@@ -192,7 +193,7 @@ fn decode_multi(bytes: &[u8], transaction: bool) -> Result<Decoded<'_>, Decoded<
 #[non_exhaustive]
 pub struct OpResult {
     /// The code, in the context [`IN_MULTI`] when the transaction failed.
-    pub code: Code,
+    pub status: Status,
     /// Whether the operation failed, was rolled back, or was not run.
     pub failed: bool,
 }
@@ -247,10 +248,14 @@ impl<'a> Results<'a> {
             } else {
                 return None;
             };
-            let code = code(err).in_context(if self.transaction { IN_MULTI } else { 0 });
+            let code = code(err).with_context_number(if self.transaction {
+                IN_MULTI.number()
+            } else {
+                0
+            });
             return Some(OpResult {
-                code,
-                failed: !code.verdict().is_ok(),
+                status: code,
+                failed: !code.is_ok(),
             });
         }
         const STAT: usize = 68;
@@ -274,7 +279,7 @@ impl<'a> Results<'a> {
             _ => return None,
         }
         Some(OpResult {
-            code: code(OK),
+            status: code(OK),
             failed: false,
         })
     }

@@ -2,7 +2,8 @@
 
 use core::ffi::{c_char, c_int};
 
-use derrno::{dqlite, wire};
+use derrno::codes::dqlite;
+use derrno::wire;
 
 use crate::code::{derrno_code, derrno_context};
 use crate::pointer::string;
@@ -44,7 +45,7 @@ pub unsafe extern "C" fn derrno_from_dqlite_client(
 /// because its numbers have different meanings.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_code {
-    dqlite::code(rc).into()
+    dqlite::from_node(rc).into()
 }
 
 /// Decodes a response from a dqlite server. `context` is DERRNO_DQLITE_CONTEXT_WIRE, or

@@ -3,8 +3,9 @@
 
 use core::ffi::c_int;
 
-use derrno::errno::Platform;
-use derrno::{Code, Domain, gai};
+use derrno::codes::errno::Platform;
+use derrno::codes::gai;
+use derrno::{Domain, Status};
 
 use crate::code::derrno_code;
 
@@ -12,7 +13,7 @@ use crate::code::derrno_code;
 /// unchanged, in domain 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
-    gai::code(Platform::CURRENT, rc)
-        .unwrap_or(Code::new(Domain::new(0), rc))
+    gai::from_gai(Platform::CURRENT, rc)
+        .unwrap_or(Status::new(Domain::new(0), rc))
         .into()
 }

@@ -21,7 +21,7 @@ pub unsafe extern "C" fn derrno_from_fluss(
     len: usize,
 ) -> derrno_code {
     // SAFETY: the caller upholds the safety contract of `bytes`.
-    derrno::fluss::code(error_code, unsafe { bytes(text.cast(), len) }).into()
+    derrno::codes::fluss::from_client(error_code, unsafe { bytes(text.cast(), len) }).into()
 }
 
 /// For derrno_decode_fluss(): a complete frame, including its length prefix.

@@ -17,5 +17,5 @@ pub unsafe extern "C" fn derrno_mysql_code_(
 ) -> derrno_code {
     // SAFETY: the caller upholds the safety contract of `string_bytes`.
     let (state, text) = unsafe { (string_bytes(state), string_bytes(text)) };
-    derrno::mysql::failure(number, state, text).into()
+    derrno::codes::mysql::from_error(number, state, text).into()
 }

@@ -2,9 +2,10 @@
 
 use core::ffi::{c_char, c_int};
 
+use derrno::Status;
+use derrno::codes::nats_err;
 use derrno::wire::Decoded;
 use derrno::wire::nats::{headers, jetstream, line};
-use derrno::{Code, nats_err};
 
 use crate::code::derrno_code;
 use crate::pointer::bytes;
@@ -18,7 +19,7 @@ use crate::wire::{decode, derrno_decoded};
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_nats_err(line: *const c_char, len: usize) -> derrno_code {
     // SAFETY: the caller upholds the safety contract of `bytes`.
-    Code::new(
+    Status::new(
         nats_err::DOMAIN,
         nats_err::number(unsafe { bytes(line.cast(), len) }),
     )
@@ -28,7 +29,7 @@ pub unsafe extern "C" fn derrno_from_nats_err(line: *const c_char, len: usize) -
 /// Internal: use derrno_from_nats().
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_nats_code_(status: i32, js_err_code: i32) -> derrno_code {
-    derrno::nats::code(status, js_err_code).into()
+    derrno::codes::nats::from_client(status, js_err_code).into()
 }
 
 /// For derrno_decode_nats(): a control line, such as "-ERR ...".

@@ -29,7 +29,7 @@ pub unsafe extern "C" fn derrno_from_sqlstate(
             string_bytes(text),
         )
     };
-    derrno::sqlstate::failure(state, severity, text).into()
+    derrno::codes::sqlstate::from_error(state, severity, text).into()
 }
 
 /// For derrno_decode_sqlstate(): any message.

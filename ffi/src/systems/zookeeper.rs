@@ -13,13 +13,13 @@ use crate::wire::{decode, derrno_decoded};
 /// Returns an unlisted code for an unknown state.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_zookeeper_state(state: i32) -> derrno_code {
-    derrno::zookeeper::state(state).into()
+    derrno::codes::zookeeper::from_state(state).into()
 }
 
 /// Internal: use derrno_from_zookeeper().
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_zookeeper_code_(rc: i32, state: i32) -> derrno_code {
-    derrno::zookeeper::code(rc, state).into()
+    derrno::codes::zookeeper::from_client(rc, state).into()
 }
 
 /// For derrno_decode_zookeeper(): the reply to an ordinary request.

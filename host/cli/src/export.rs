@@ -5,7 +5,7 @@ mod parquet;
 
 use std::io::{self, Write};
 
-use derrno::{Code, Row, Situation};
+use derrno::{Row, Situation, Status};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::Value;
 
@@ -36,7 +36,7 @@ const COLUMNS: &[Column] = &[
     ("domain", |row| row.table().name().into()),
     ("domain_number", |row| row.table().domain().number().into()),
     ("native", |row| row.native().into()),
-    ("context", |row| row.context().into()),
+    ("context", |row| row.context_number().into()),
     ("name", |row| row.name().into()),
     ("kind", |row| row.verdict().kind().name().into()),
     ("family", |row| row.verdict().kind().family().name().into()),
@@ -55,10 +55,10 @@ const COLUMNS: &[Column] = &[
     ("message", |row| row.message().into()),
     ("text", |row| none_if_empty(row.text())),
     ("status", |row| {
-        if row.status() == 0 {
+        if row.http_status() == 0 {
             Value::Null
         } else {
-            row.status().into()
+            row.http_status().into()
         }
     }),
     ("aliases", |row| row.aliases().collect()),
@@ -66,13 +66,13 @@ const COLUMNS: &[Column] = &[
     ("second_parent", |row| name(row.second_parent())),
     ("raised_as", |row| name(row.raised_as())),
     ("grpc", |row| row.verdict().kind().grpc().name().into()),
-    ("http", |row| row.verdict().kind().http().into()),
+    ("http", |row| row.verdict().kind().to_http().into()),
     ("errno", |row| row.errno().name().into()),
     ("closes", |row| row.closes().into()),
     ("retired", |row| row.is_retired().into()),
     ("source", |row| row.table().source().into()),
     ("note", |row| none_if_empty(derrno_codes::note(row))),
-    ("code", |row| row.code().to_string().into()),
+    ("code", |row| row.status().to_string().into()),
     ("evidence", |row| derrno_codes::evidence(row).name().into()),
     ("caveat", |row| none_if_empty(derrno_codes::caveat(row))),
 ];
@@ -90,7 +90,7 @@ fn name(class: Option<Row>) -> Value {
 }
 
 /// Returns all columns of a code. An unlisted code gets its domain's fallback values.
-pub(crate) fn object(code: Code) -> Value {
+pub(crate) fn object(code: Status) -> Value {
     let mut map = serde_json::Map::new();
     map.insert("code".into(), code.to_string().into());
     let verdict = code.verdict();
@@ -105,7 +105,7 @@ pub(crate) fn object(code: Code) -> Value {
                 ("domain", code.domain().to_string().into()),
                 ("domain_number", code.domain().number().into()),
                 ("native", code.native().into()),
-                ("context", code.context().into()),
+                ("context", code.context_number().into()),
                 ("name", Value::Null),
                 ("kind", verdict.kind().name().into()),
                 ("advice", verdict.advice().name().into()),

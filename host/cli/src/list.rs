@@ -49,7 +49,7 @@ pub(crate) fn list(selection: &Selection, out: &mut impl Write) -> Outcome {
 fn codes(selection: &Selection, out: &mut impl Write) -> Outcome {
     let rows: Vec<_> = selection
         .rows()?
-        .map(|row| (row.code().to_string(), row))
+        .map(|row| (row.status().to_string(), row))
         .collect();
     // A few names are 60 bytes or longer and would push the other columns off the screen.
     let code = rows

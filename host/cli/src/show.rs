@@ -4,7 +4,7 @@ use std::fmt;
 use std::io::Write;
 
 use anstyle::{AnsiColor, Style};
-use derrno::{Code, Domain, Lost, Severity, Situation, Table, Verdict};
+use derrno::{Domain, Lost, Severity, Situation, Status, Table, Verdict};
 
 /// The reason why a subcommand failed.
 pub(crate) enum Failure {
@@ -65,9 +65,9 @@ pub(crate) type Outcome = Result<u8, Failure>;
 /// Returns the colour of a severity.
 pub(crate) const fn severity_style(severity: Severity) -> Style {
     match severity {
-        Severity::INFO => Style::new(),
-        Severity::WARNING => AnsiColor::Yellow.on_default(),
-        Severity::ERROR => AnsiColor::Red.on_default(),
+        Severity::Info => Style::new(),
+        Severity::Warning => AnsiColor::Yellow.on_default(),
+        Severity::Error => AnsiColor::Red.on_default(),
         _ => AnsiColor::Red.on_default().bold(),
     }
 }
@@ -131,7 +131,7 @@ pub(crate) fn site() -> String {
 }
 
 /// Returns the URL of a code's page, if it has one.
-pub(crate) fn page(code: Code) -> Option<String> {
+pub(crate) fn page(code: Status) -> Option<String> {
     let page = derrno_codes::words::page(&code.row()?)?;
     Some(site())
         .filter(|site| !site.is_empty())

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use derrno::{Advice, Code, Effect, Kind, Lost, Verdict};
+use derrno::{Advice, Effect, Kind, Lost, Status, Verdict};
 
 use crate::builtin::{causes, details, domain};
 use crate::cause::Cause;
@@ -14,12 +14,12 @@ use crate::model::{Details, Mentions};
 /// site.
 ///
 /// ```
-/// use derrno::{Code, Domain};
+/// use derrno::{Status, Domain};
 /// use derrno_codes::{Answer, Author, Operation};
 ///
-/// let lost = Answer::for_code(Code::new(Domain::ZOOKEEPER, -4));
+/// let lost = Answer::for_code(Status::new(Domain::ZOOKEEPER, -4));
 /// assert!(lost.write_in_doubt);
-/// assert!(!lost.in_context(Author::Client, Operation::Read).write_in_doubt);
+/// assert!(!lost.with_context_number(Author::Client, Operation::Read).write_in_doubt);
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
@@ -99,13 +99,13 @@ impl Answer {
     /// Explains any code, whether or not it is listed. The failed operation is assumed to be a
     /// write, unless the code only occurs between servers.
     #[must_use]
-    pub fn for_code(code: Code) -> Answer {
+    pub fn for_code(code: Status) -> Answer {
         Answer::on_platform(code, None)
     }
 
     /// Like [`Answer::for_code`], but omits the causes that cannot occur on `platform`.
     #[must_use]
-    pub fn on_platform(code: Code, platform: Option<Platform>) -> Answer {
+    pub fn on_platform(code: Status, platform: Option<Platform>) -> Answer {
         let row = code.row();
         let details = row.map_or(&Details::NONE, |row| details(&row));
         let mut answer = match row {
@@ -138,7 +138,7 @@ impl Answer {
         answer
     }
 
-    fn unlisted(code: Code) -> Answer {
+    fn unlisted(code: Status) -> Answer {
         let verdict = code.verdict();
         let ranges = domain(code.domain().name()).map_or(&[][..], |domain| domain.ranges);
         if let Some(range) = ranges
@@ -163,7 +163,7 @@ impl Answer {
             summary: what.trim_end_matches('.').to_owned(),
             what,
             write: "",
-            write_in_doubt: verdict.effect() == Effect::MAYBE_APPLIED,
+            write_in_doubt: verdict.effect() == Effect::MaybeApplied,
             then: sentence(then),
             caveat: String::new(),
             note: String::new(),
@@ -190,8 +190,8 @@ impl Answer {
         let is_for_client = !matches!(
             verdict.advice(),
             Advice::FIX_REQUEST | Advice::FIX_CONFIG | Advice::STOP
-        ) && verdict.effect() != Effect::NONE;
-        if verdict.effect() == Effect::MAYBE_APPLIED {
+        ) && verdict.effect() != Effect::None;
+        if verdict.effect() == Effect::MaybeApplied {
             self.what = format!("{}.", before_doubt(before_earlier_attempt(&self.summary)));
             let advice = before_earlier_attempt(&self.then);
             if advice.len() < self.then.len() {
@@ -252,14 +252,14 @@ impl Answer {
     fn describe_write(&self) -> &'static str {
         let verdict = self.verdict;
         match (verdict.effect(), self.mentions) {
-            (Effect::NOT_APPLIED, _) if self.is_inferred => INFERRED,
+            (Effect::NotApplied, _) if self.is_inferred => INFERRED,
             _ if verdict.advice() == Advice::CONTINUE => {
                 "If you stop now, your write may have been applied."
             }
-            (Effect::NONE, _) | (Effect::MAYBE_APPLIED, Mentions::Effect) => "",
-            (Effect::APPLIED, _) => "Your write was applied.",
-            (Effect::MAYBE_APPLIED, Mentions::Verification) => "Your write may have been applied.",
-            (Effect::MAYBE_APPLIED, _) => {
+            (Effect::None, _) | (Effect::MaybeApplied, Mentions::Effect) => "",
+            (Effect::Applied, _) => "Your write was applied.",
+            (Effect::MaybeApplied, Mentions::Verification) => "Your write may have been applied.",
+            (Effect::MaybeApplied, _) => {
                 "Your write may have been applied: verify it before retrying."
             }
             _ if verdict.advice() == Advice::REDO && verdict.lost() == Lost::TRANSACTION => {
@@ -474,15 +474,18 @@ mod tests {
     /// Omitting the warning could lead to a lost or duplicate write.
     #[test]
     fn no_cause_hides_that_a_write_is_in_doubt() {
-        for row in rows(Effect::MAYBE_APPLIED).filter(|row| !is_between_servers(row.code())) {
-            let bare = Answer::for_code(row.code());
-            let answer = with_cause(bare.clone().in_context(Author::Client, Operation::Write));
-            assert!(answer.write_in_doubt, "{}", row.code());
+        for row in rows(Effect::MaybeApplied).filter(|row| !is_between_servers(row.status())) {
+            let bare = Answer::for_code(row.status());
+            let answer = with_cause(
+                bare.clone()
+                    .with_context_number(Author::Client, Operation::Write),
+            );
+            assert!(answer.write_in_doubt, "{}", row.status());
             assert_eq!(
                 answer.write.is_empty(),
                 bare.write.is_empty(),
                 "{}: {answer}",
-                row.code()
+                row.status()
             );
         }
     }
@@ -491,8 +494,9 @@ mod tests {
     #[test]
     fn no_row_warns_about_a_write_after_a_read() {
         let mut wrong = Vec::new();
-        for row in rows(Effect::MAYBE_APPLIED) {
-            let answer = Answer::for_code(row.code()).in_context(Author::Client, Operation::Read);
+        for row in rows(Effect::MaybeApplied) {
+            let answer =
+                Answer::for_code(row.status()).with_context_number(Author::Client, Operation::Read);
             let text = answer.to_string().to_lowercase();
             let warns = [
                 "any write",
@@ -503,7 +507,7 @@ mod tests {
                 "a retried",
             ];
             if answer.write_in_doubt || warns.iter().any(|words| text.contains(words)) {
-                wrong.push(format!("{}: {answer}", row.code()));
+                wrong.push(format!("{}: {answer}", row.status()));
             }
         }
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -511,17 +515,17 @@ mod tests {
 
     #[test]
     fn only_a_reviewed_row_says_that_nothing_was_written() {
-        for row in rows(Effect::NOT_APPLIED) {
+        for row in rows(Effect::NotApplied) {
             let is_inferred = details(&row).evidence == Evidence::Inferred;
             for answer in [
-                Answer::for_code(row.code()),
-                with_cause(Answer::for_code(row.code())),
+                Answer::for_code(row.status()),
+                with_cause(Answer::for_code(row.status())),
             ] {
                 assert_eq!(
                     answer.write == INFERRED,
                     is_inferred,
                     "{}: {answer}",
-                    row.code()
+                    row.status()
                 );
             }
         }

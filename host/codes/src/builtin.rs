@@ -97,12 +97,12 @@ fn decl(row: Row) -> RowDecl {
     let name = |class: Option<Row>| class.map_or("", |class| class.name());
     RowDecl {
         native: row.native(),
-        context: row.context(),
+        context: row.context_number(),
         name: row.name(),
         verdict: row.verdict(),
         message: row.message(),
         text: row.text(),
-        status: row.status(),
+        status: row.http_status(),
         errno: row.errno(),
         parent: name(row.parent()),
         second_parent: name(row.second_parent()),
@@ -128,7 +128,7 @@ pub fn causes(row: &Row) -> &'static [Cause] {
 /// Returns the cause that a log line indicates for the given row.
 ///
 /// ```
-/// let lost: derrno::Code = "zookeeper:-4".parse().unwrap();
+/// let lost: derrno::Status = "zookeeper:-4".parse().unwrap();
 /// let line = "java.io.IOException: Packet len10350856 is out of range!";
 /// assert!(derrno_codes::cause_in(&lost.row().unwrap(), line).unwrap().fix.contains("jute.maxbuffer"));
 /// ```
@@ -150,7 +150,7 @@ fn group(row: &Row) -> Option<&'static CauseGroup> {
             .iter()
             .find(|group| group.codes.contains(&(name, context)))
     };
-    let own = find(row.name(), row.context()).or_else(|| find("", row.context()));
+    let own = find(row.name(), row.context_number()).or_else(|| find("", row.context_number()));
     let base = || find(row.name(), 0).filter(|_| row.text().is_empty());
     own.or_else(base).or_else(|| {
         let raisers = ALL
@@ -163,7 +163,7 @@ fn group(row: &Row) -> Option<&'static CauseGroup> {
         // An exception class that is raised for only one code shares that code's causes, regardless
         // of how many contexts the code has.
         codes
-            .all(|other| other.code().in_context(0) == code.code().in_context(0))
+            .all(|other| other.code().with_context_number(0) == code.code().with_context_number(0))
             .then(|| group(&code))?
     })
 }

@@ -1,12 +1,12 @@
 //! The circumstances of an error: the program that logged it, the failed operation and the
 //! platform.
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 /// Returns `true` if a code only occurs in requests between servers, and never in response to a
 /// client's write.
 #[must_use]
-pub fn is_between_servers(code: Code) -> bool {
+pub fn is_between_servers(code: Status) -> bool {
     // Fluss's responses to AdjustIsr and to the coordinator's requests.
     const FLUSS: &[&str] = &[
         "INVALID_UPDATE_VERSION_EXCEPTION",

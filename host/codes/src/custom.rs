@@ -4,7 +4,7 @@
 use std::path::Path;
 use std::sync::{PoisonError, RwLock};
 
-use derrno::table::declare;
+use derrno::internal::declare;
 use derrno::{RegisterError, Row, Table};
 use object::{Object, ObjectSection};
 
@@ -173,7 +173,7 @@ fn is_same(a: &'static Table, b: &'static Table) -> bool {
     let rows = |table: &'static Table| {
         table.rows().map(|row| {
             (
-                row.code(),
+                row.status(),
                 row.verdict(),
                 row.name(),
                 row.message(),

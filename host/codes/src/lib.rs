@@ -42,5 +42,7 @@ pub use cause::{Cause, CauseGroup};
 pub use client::Client;
 pub use context::{Author, Operation, Platform, is_between_servers};
 pub use evidence::{Evidence, Review};
-pub use model::{Context, Definition, Details, Domain, Mentions, Range, RowDecl, Space, Unlisted};
+pub use model::{
+    Context, Definition, Details, Domain, Hint, Mentions, Range, RowDecl, Space, Unlisted,
+};
 pub use unescape::Unescaped;

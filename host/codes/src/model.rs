@@ -2,7 +2,8 @@
 
 use std::ops::{Deref, RangeInclusive};
 
-use derrno::{Errno, Kind, Verdict};
+use derrno::internal::Errno;
+use derrno::{Facts, Kind, Verdict};
 
 use crate::client::Client;
 use crate::evidence::Evidence;
@@ -27,6 +28,10 @@ pub struct Domain {
     pub classes: &'static str,
     /// The named contexts.
     pub contexts: &'static [Context],
+    /// The phrases from which the log analyzer infers facts about a call.
+    pub hints: &'static [Hint],
+    /// Whether the error message alone identifies a code, so that text rules ignore the number.
+    pub text_identifies_code: bool,
     /// Whether a code's context is the HTTP-like status that accompanies the code.
     pub status_is_context: bool,
     /// The verdicts for numbers that have no row. The first rule that applies wins; the default is
@@ -56,6 +61,8 @@ impl Domain {
             source: "",
             classes: "",
             contexts: &[],
+            hints: &[],
+            text_identifies_code: false,
             status_is_context: false,
             unlisted: &[],
             span: RangeInclusive::new(1, 0),
@@ -74,7 +81,7 @@ impl Domain {
             .iter()
             .find(applies)
             .map_or(Verdict::from_kind(Kind::UNKNOWN), |rule| rule.verdict)
-            .unlisted()
+            .into_unlisted()
     }
 }
 
@@ -100,9 +107,17 @@ pub struct Context {
     pub label: &'static str,
     /// The documentation for the constant.
     pub description: &'static str,
-    /// Lower-case patterns that identify the context in an error message. A pattern that ends in
+    /// Lower-case patterns by which the log analyzer identifies the context. A pattern that ends in
     /// `: ` is the name of a call, as printed by `perror` and Go, and matches only directly before
     /// the code's message.
+    pub patterns: &'static [&'static str],
+}
+
+/// Phrases in a log line that suggest facts about the call. No library or binding uses them.
+pub struct Hint {
+    /// The facts.
+    pub facts: Facts,
+    /// Lower-case patterns, like those of a [`Context`].
     pub patterns: &'static [&'static str],
 }
 
@@ -137,6 +152,28 @@ pub struct Definition {
     pub rows: Vec<RowDecl>,
 }
 
+impl Definition {
+    /// Returns each wording that selects a row at run time, with that row.
+    ///
+    /// The wordings are the row's `match` column, or else its `text`. A domain that has no numbers
+    /// and no texts uses its names. If the number identifies the code, only variants have wordings.
+    #[must_use]
+    pub fn wordings(&self) -> Vec<(&'static str, &RowDecl)> {
+        let uses_names =
+            self.space == Space::Names && self.rows.iter().all(|row| row.text.is_empty());
+        let wordings = |row: &RowDecl| match row.matches {
+            "none" => Vec::new(),
+            _ if row.context == 0 && !self.text_identifies_code => Vec::new(),
+            "" if uses_names && row.context == 0 => vec![row.name],
+            "" if row.text.is_empty() => Vec::new(),
+            "" => vec![row.text],
+            list => list.split(" | ").collect(),
+        };
+        let each = |row| wordings(row).into_iter().map(move |wording| (wording, row));
+        self.rows.iter().flat_map(each).collect()
+    }
+}
+
 impl Deref for Definition {
     type Target = Domain;
 
@@ -161,6 +198,8 @@ pub struct RowDecl {
     /// The text that upstream sends with the code, with `{x}` as a placeholder for a variable part,
     /// or `""`.
     pub text: &'static str,
+    /// The `match` column; see [`Definition::wordings`].
+    pub matches: &'static str,
     /// The HTTP-like status that upstream sends with the code, or 0.
     pub status: u16,
     /// The closest equivalent errno value.
@@ -199,6 +238,7 @@ impl RowDecl {
             verdict: Verdict::from_kind(kind),
             message,
             text: "",
+            matches: "",
             status: 0,
             errno: kind.errno(),
             parent: "",

@@ -1,7 +1,7 @@
 //! Descriptions of the fields of a code, as printed by `derrno explain --full` and the site.
 
 use derrno::retry::{Request, Step, StopReason, ThrottleState};
-use derrno::{Code, Effect, Lost, Row, Situation, Verdict};
+use derrno::{Effect, Lost, Row, Situation, Status, Verdict};
 
 use crate::builtin::domain;
 
@@ -10,12 +10,12 @@ use crate::builtin::domain;
 #[must_use]
 pub fn effect(verdict: Verdict) -> &'static str {
     match verdict.effect() {
-        Effect::NONE => "the code is not a failure",
-        Effect::NOT_APPLIED if verdict.kind().may_be_own_write() => {
+        Effect::None => "the code is not a failure",
+        Effect::NotApplied if verdict.kind().may_be_own_write() => {
             "this attempt was not applied, but an earlier one in doubt may have been"
         }
-        Effect::NOT_APPLIED => "this attempt was not applied",
-        Effect::MAYBE_APPLIED => "the write may have been applied",
+        Effect::NotApplied => "this attempt was not applied",
+        Effect::MaybeApplied => "the write may have been applied",
         _ => "the write was applied",
     }
 }
@@ -86,12 +86,12 @@ fn first_step(verdict: Verdict, situation: Situation) -> String {
 
 /// Describes when the context of a code applies. Returns `None` if the code has no context.
 #[must_use]
-pub fn context(code: Code, row: Option<Row>) -> Option<String> {
-    let context = code.context();
+pub fn context(code: Status, row: Option<Row>) -> Option<String> {
+    let context = code.context_number();
     if context == 0 {
         return None;
     }
-    if let Some(row) = row.filter(|row| row.context() == context && !row.text().is_empty()) {
+    if let Some(row) = row.filter(|row| row.context_number() == context && !row.text().is_empty()) {
         return Some(format!("with the text `{}`", row.text()));
     }
     let decl = domain(code.domain().name());
@@ -138,7 +138,7 @@ pub fn page(row: &Row) -> Option<String> {
         }
     };
     let name: String = row.name().chars().map(plain).collect();
-    Some(match row.context() {
+    Some(match row.context_number() {
         0 => format!("{}/{name}", domain.name),
         context => format!("{}/{name}#@{context}", domain.name),
     })

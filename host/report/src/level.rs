@@ -28,7 +28,7 @@ const MESSAGE_KEYS: &[&str] = &["\"msg\"", "\"message\"", "\"MESSAGE\""];
 /// The level of a line, and the position of its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Level {
-    /// Levels below INFO are also reported as [`Severity::INFO`].
+    /// Levels below INFO are also reported as [`Severity::Info`].
     pub(crate) severity: Severity,
     pub(crate) message: Range<usize>,
 }
@@ -46,7 +46,7 @@ pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Leve
                 .find(&block[line.end..])
                 .map(|hint| line_at(block, line.end + hint.end() - 1));
             if let Some(mut level) = level(&block[line.clone()])
-                && level.severity != Severity::INFO
+                && level.severity != Severity::Info
             {
                 level.message = line.start + level.message.start..line.start + level.message.end;
                 return Some((line, level));
@@ -82,15 +82,15 @@ fn parse_json(line: &[u8]) -> Option<Level> {
         .map(|value| &line[value])
     {
         // pino and Bunyan
-        Some(b"40") => Severity::WARNING,
-        Some(b"50") => Severity::ERROR,
-        Some(b"60") => Severity::FATAL,
+        Some(b"40") => Severity::Warning,
+        Some(b"50") => Severity::Error,
+        Some(b"60") => Severity::Fatal,
         Some(name) => severity_from_name(name)?,
         // journald
         None => match json_value(line, "\"PRIORITY\"").map(|value| &line[value]) {
-            Some(b"0" | b"1" | b"2") => Severity::FATAL,
-            Some(b"3") => Severity::ERROR,
-            Some(b"4") => Severity::WARNING,
+            Some(b"0" | b"1" | b"2") => Severity::Fatal,
+            Some(b"3") => Severity::Error,
+            Some(b"4") => Severity::Warning,
             // Docker and journald wrap a line that may have its own level.
             _ => {
                 let inner =
@@ -140,10 +140,10 @@ fn parse_text(line: &[u8]) -> Option<Level> {
 /// (`E (12345) `). Returns the severity and the length of the header.
 fn parse_letter_level(line: &[u8]) -> Option<(Severity, usize)> {
     let (severity, rest) = match line.split_first()? {
-        (b'I' | b'D' | b'V', rest) => (Severity::INFO, rest),
-        (b'W', rest) => (Severity::WARNING, rest),
-        (b'E', rest) => (Severity::ERROR, rest),
-        (b'F', rest) => (Severity::FATAL, rest),
+        (b'I' | b'D' | b'V', rest) => (Severity::Info, rest),
+        (b'W', rest) => (Severity::Warning, rest),
+        (b'E', rest) => (Severity::Error, rest),
+        (b'F', rest) => (Severity::Fatal, rest),
         _ => return None,
     };
     let close = match rest {
@@ -218,11 +218,11 @@ fn severity_from_name(word: &[u8]) -> Option<Severity> {
     lower.make_ascii_lowercase();
     match &*lower {
         b"trace" | b"debug" | b"dbg" | b"info" | b"inf" | b"notice" | b"note" | b"log"
-        | b"statement" | b"detail" => Some(Severity::INFO),
-        b"warn" | b"warning" | b"wrn" => Some(Severity::WARNING),
-        b"error" | b"err" | b"severe" => Some(Severity::ERROR),
+        | b"statement" | b"detail" => Some(Severity::Info),
+        b"warn" | b"warning" | b"wrn" => Some(Severity::Warning),
+        b"error" | b"err" | b"severe" => Some(Severity::Error),
         b"fatal" | b"ftl" | b"crit" | b"critical" | b"alert" | b"emerg" | b"panic" => {
-            Some(Severity::FATAL)
+            Some(Severity::Fatal)
         }
         _ => None,
     }

@@ -1,7 +1,7 @@
 //! Summarizes logs: which errors occurred, how often and when, and which ones were not recognised.
 //!
 //! ```
-//! use derrno::{Code, Domain};
+//! use derrno::{Status, Domain};
 //! use derrno_report::{Log, Options};
 //! use derrno_text::{Meaning, Scanner};
 //!
@@ -11,7 +11,7 @@
 //! log.push(b"2026-11-26 00:05:35 ERROR KeeperErrorCode = ConnectionLoss for /x\n");
 //! log.end();
 //! let (meaning, seen) = log.summary().worst_first()[0];
-//! assert_eq!(meaning, Meaning::Code(Code::new(Domain::ZOOKEEPER, -4)));
+//! assert_eq!(meaning, Meaning::Status(Status::new(Domain::ZOOKEEPER, -4)));
 //! assert_eq!(seen.tally.count, 1);
 //! assert!(log.html().starts_with("<!doctype html>"));
 //! ```

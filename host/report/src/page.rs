@@ -174,7 +174,7 @@ impl Axis {
 /// Describes a code or a notice.
 fn code(meaning: Meaning, seen: &Seen) -> Value {
     let row = match meaning {
-        Meaning::Code(code) => code.row(),
+        Meaning::Status(code) => code.row(),
         Meaning::Notice(_) => None,
     };
     json!({

@@ -1,6 +1,6 @@
 //! Aggregates the occurrences of a single code in a log.
 
-use derrno::{Code, Severity};
+use derrno::{Severity, Status};
 use derrno_codes::{Answer, Diagnosis, causes};
 use derrno_text::{Confidence, Finding, Meaning};
 
@@ -22,7 +22,7 @@ pub struct Seen {
     /// above.
     pub level: Severity,
     /// Other codes that match the representative event equally well.
-    pub others: Vec<Code>,
+    pub others: Vec<Status>,
     /// The explanation of a representative event. An event with an in-doubt write is preferred.
     /// Next, an event without a confirmed cause is preferred, because its advice applies to the
     /// code in general.
@@ -49,7 +49,7 @@ impl Seen {
             tally: Tally::default(),
             sure: 0,
             writes_in_doubt: 0,
-            level: Severity::INFO,
+            level: Severity::Info,
             others: rest
                 .iter()
                 .filter(is_tied)
@@ -77,8 +77,9 @@ impl Seen {
             (2..=32).contains(&self.tally.count) || self.tally.count.is_multiple_of(251);
         // An event can have a cause only if the code has known causes or the event has other
         // findings.
-        let may_have_cause =
-            |code: Code| !rest.is_empty() || code.row().is_some_and(|row| !causes(&row).is_empty());
+        let may_have_cause = |code: Status| {
+            !rest.is_empty() || code.row().is_some_and(|row| !causes(&row).is_empty())
+        };
         let may_differ = || !self.priority.1 || best.code().is_some_and(may_have_cause);
         if (is_sampled && may_differ()) || (is_in_doubt && !self.priority.0) {
             self.merge_explanation(Seen::new(best, rest, event, is_in_doubt));
@@ -123,7 +124,7 @@ pub(crate) fn higher(a: Severity, b: Severity) -> Severity {
 #[must_use]
 pub fn title(meaning: Meaning) -> String {
     match meaning {
-        Meaning::Code(code) => code.to_string(),
+        Meaning::Status(code) => code.to_string(),
         Meaning::Notice(notice) => notice.to_string(),
     }
 }
@@ -132,7 +133,7 @@ pub fn title(meaning: Meaning) -> String {
 #[must_use]
 pub fn if_persistent(meaning: Meaning) -> &'static str {
     match meaning {
-        Meaning::Code(code) => code
+        Meaning::Status(code) => code
             .row()
             .map_or("", |row| derrno_codes::if_persistent(&row)),
         Meaning::Notice(_) => "",

@@ -275,7 +275,7 @@ impl Story<'_> {
             .rows
             .iter()
             .rev()
-            .filter(|row| row.severity != Severity::INFO);
+            .filter(|row| row.severity != Severity::Info);
         let row = rows.max_by_key(|row| {
             let severity = higher(row.severity, row.level).number();
             (
@@ -294,7 +294,7 @@ impl Story<'_> {
             format!("{} times", row.tally.count)
         };
         let level = match row.level {
-            Severity::INFO => String::new(),
+            Severity::Info => String::new(),
             level => format!(", at level {}", level.name().to_uppercase()),
         };
         let (headline, detail) = match row.what {
@@ -340,7 +340,7 @@ impl Story<'_> {
         let harmful = || {
             self.rows
                 .iter()
-                .filter(|row| row.severity != Severity::INFO)
+                .filter(|row| row.severity != Severity::Info)
         };
         let mut total = BTreeMap::new();
         for (at, count) in harmful()

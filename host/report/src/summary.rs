@@ -103,7 +103,7 @@ impl Summary {
             while let Some((line, level)) = warnings.next_if(|(line, _)| line.start < event.start) {
                 counter.unrecognised(line.start, &level);
             }
-            let mut severity = Severity::INFO;
+            let mut severity = Severity::Info;
             while let Some((_, level)) = warnings.next_if(|(line, _)| line.start < event.end) {
                 severity = higher(severity, level.severity);
             }
@@ -272,8 +272,8 @@ impl<'a> Counter<'a> {
         let (options, start) = (self.options, event.start);
         let event = &self.block.buffer[self.block.range.start..][event];
         let write_in_doubt = best.write_in_doubt(event);
-        self.summary.recognised += u64::from(level != Severity::INFO);
-        self.summary.below_warning += u64::from(level == Severity::INFO);
+        self.summary.recognised += u64::from(level != Severity::Info);
+        self.summary.below_warning += u64::from(level == Severity::Info);
         if options
             .only
             .as_deref()
@@ -418,12 +418,12 @@ fn lines_upwards(buffer: &[u8], at: usize) -> impl Iterator<Item = &[u8]> {
 
 /// Whether an event has the given effect, advice, severity or kind.
 fn is_selected(word: &str, meaning: Meaning, write_in_doubt: bool) -> bool {
-    if word == Effect::MAYBE_APPLIED.name() {
+    if word == Effect::MaybeApplied.name() {
         return write_in_doubt;
     }
     let verdict = meaning.verdict();
     // A notice has no advice or kind of its own.
     [verdict.severity().name(), verdict.effect().name()].contains(&word)
-        || matches!(meaning, Meaning::Code(_))
+        || matches!(meaning, Meaning::Status(_))
             && [verdict.advice().name(), verdict.kind().name()].contains(&word)
 }

@@ -262,7 +262,7 @@ mod tests {
             "cannot reach 10.0.0.27:8080, user bob gave up",
             "cannot parse the file that was given",
         ] {
-            add(&mut templates, Severity::WARNING, message);
+            add(&mut templates, Severity::Warning, message);
         }
         let found: Vec<_> = templates
             .top(9)
@@ -285,10 +285,10 @@ mod tests {
                 .bytes()
                 .map(|digit| char::from(digit - b'0' + b'a'))
                 .collect();
-            add(&mut templates, Severity::WARNING, &unique);
+            add(&mut templates, Severity::Warning, &unique);
             // A common template that first appears after the table has filled up.
             if n >= 4000 {
-                add(&mut templates, Severity::WARNING, "the disk is slow");
+                add(&mut templates, Severity::Warning, "the disk is slow");
             }
         }
         assert!(templates.all().len() <= MAX_TEMPLATES && templates.cache.len() <= MAX_CACHED);

@@ -12,7 +12,7 @@ use crate::frame::link;
 #[must_use]
 pub fn explain(text: &str) -> String {
     if let Ok(code) = text.parse() {
-        return full(Meaning::Code(code), &Answer::for_code(code)).into_string();
+        return full(Meaning::Status(code), &Answer::for_code(code)).into_string();
     }
     let mut found = recognise(text.as_bytes());
     if found.is_empty() {
@@ -35,7 +35,7 @@ pub fn explain(text: &str) -> String {
 fn title(meaning: Meaning) -> Markup {
     html! {
         @match meaning {
-            Meaning::Code(code) => {
+            Meaning::Status(code) => {
                 @if let Some(page) = code.row().and_then(|row| words::page(&row)) {
                     a href=(link("", &page)) { (code.name().unwrap_or_default()) } " "
                 }
@@ -48,7 +48,7 @@ fn title(meaning: Meaning) -> Markup {
 
 fn full(meaning: Meaning, answer: &Answer) -> Markup {
     let code = match meaning {
-        Meaning::Code(code) => Some(code),
+        Meaning::Status(code) => Some(code),
         Meaning::Notice(_) => None,
     };
     html! {

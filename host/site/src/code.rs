@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno::{Code, Row, Situation};
+use derrno::{Row, Situation, Status};
 use derrno_codegen::tables;
 use derrno_codes::{Answer, Client, advice, words};
 use maud::{Markup, html};
@@ -12,7 +12,7 @@ use crate::frame::{Page, link};
 
 /// Renders the page of a code and its variants.
 pub(crate) fn page(row: Row, variants: &[Row]) -> String {
-    let (domain, answer) = (row.table().name(), Answer::for_code(row.code()));
+    let (domain, answer) = (row.table().name(), Answer::for_code(row.status()));
     let title = format!(
         "{domain} {}: {}",
         row.name(),
@@ -25,27 +25,27 @@ pub(crate) fn page(row: Row, variants: &[Row]) -> String {
                 a href=(link(up, domain)) { (domain) }
                 a href=(link(up, &format!("kind/{}", row.verdict().kind()))) { (row.verdict().kind().name().replace('_', " ")) }
             }
-            h1 id=[anchor(&row)] { (row.name()) " " span.number { (number(row.code())) } }
-            @if let Some(when) = words::context(row.code(), Some(row)) { p.about { (prose(&when)) } }
+            h1 id=[anchor(&row)] { (row.name()) " " span.number { (number(row.status())) } }
+            @if let Some(when) = words::context(row.status(), Some(row)) { p.about { (prose(&when)) } }
             @if row.is_retired() { p.retired { "No current release returns this code." } }
             (sentences(&answer))
             (steps(row.verdict()))
             (causes(&row, &answer))
             (others(variants))
             (printed(&row))
-            @if row.context() == 0 { (programs(&row)) }
+            @if row.context_number() == 0 { (programs(&row)) }
             (fields(&row))
         }
     })
 }
 
 fn anchor(row: &Row) -> Option<String> {
-    (row.context() != 0).then(|| format!("@{}", row.context()))
+    (row.context_number() != 0).then(|| format!("@{}", row.context_number()))
 }
 
 /// Formats the code's number in upstream's notation. Returns an empty string if the domain has only
 /// names.
-pub(crate) fn number(code: Code) -> String {
+pub(crate) fn number(code: Status) -> String {
     match code.domain() {
         domain if domain.has_symbolic_codes() => String::new(),
         // Extract the number from the formatted code, such as `57P01` from
@@ -67,8 +67,8 @@ fn others(variants: &[Row]) -> Markup {
                 h2 { "It may also mean" }
                 @for row in variants {
                     section.variant id=[anchor(row)] data-effect=(row.verdict().effect()) {
-                        h3 { (prose(&words::context(row.code(), Some(*row)).unwrap_or_default())) }
-                        (sentences(&Answer::for_code(row.code())))
+                        h3 { (prose(&words::context(row.status(), Some(*row)).unwrap_or_default())) }
+                        (sentences(&Answer::for_code(row.status())))
                         (steps(row.verdict()))
                     }
                 }
@@ -80,7 +80,7 @@ fn others(variants: &[Row]) -> Markup {
 /// Renders the messages that servers and clients print for the code.
 fn printed(row: &Row) -> Markup {
     let mut prints: BTreeMap<Client, Vec<&str>> = BTreeMap::new();
-    if row.context() == 0 && !row.text().is_empty() {
+    if row.context_number() == 0 && !row.text().is_empty() {
         prints.insert(Client::SERVER, vec![row.text()]);
     }
     for (client, text) in derrno_codes::prints(row) {
@@ -171,11 +171,11 @@ fn fields(row: &Row) -> Markup {
                 (field("Lost", &format!("{}: {}", verdict.lost(), words::lost(verdict.lost()))))
                 (field("Severity", verdict.severity().name()))
                 (field("Reported by", verdict.origin().name()))
-                (field("Maps to", &format!("gRPC {}, HTTP {}, errno {}", kind.grpc().name(), kind.http(), row.errno().name())))
+                (field("Maps to", &format!("gRPC {}, HTTP {}, errno {}", kind.grpc().name(), kind.to_http(), row.errno().name())))
                 (field("Aliases", &row.aliases().collect::<Vec<_>>().join(", ")))
                 (field("Raised as", &row.raised_as().map_or(String::new(), words::chain)))
                 (field("Subclass of", &row.parent().map_or(String::new(), words::chain)))
-                (field("Status", &if row.status() == 0 { String::new() } else { row.status().to_string() }))
+                (field("Status", &if row.http_status() == 0 { String::new() } else { row.http_status().to_string() }))
                 (field("Connection", if row.closes() { "the peer closes it" } else { "" }))
                 (field("Note", derrno_codes::note(row)))
                 (field("Source", row.table().source()))
@@ -210,7 +210,7 @@ mod tests {
                 .lines()
                 .filter_map(|line| line.strip_prefix("pub const ")?.split(": i32").next())
                 .collect();
-            for (row, _) in crate::codes(table).filter(|(row, _)| row.context() == 0) {
+            for (row, _) in crate::codes(table).filter(|(row, _)| row.context_number() == 0) {
                 let [(_, rust), (_, c), _] = lines(&row);
                 let name = rust
                     .split(')')
@@ -219,13 +219,13 @@ mod tests {
                 assert!(
                     name.is_some_and(|name| constants.contains(name)),
                     "{}: {rust}",
-                    row.code()
+                    row.status()
                 );
                 let names = c
                     .split(['(', ' ', ',', ')'])
                     .filter(|word| word.starts_with("DERRNO_"));
                 for name in names {
-                    assert!(macros.contains(name), "{}: {c}", row.code());
+                    assert!(macros.contains(name), "{}: {c}", row.status());
                 }
             }
         }

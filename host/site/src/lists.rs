@@ -66,7 +66,7 @@ pub(crate) fn kind(kind: Kind) -> String {
     };
     Page { title: &format!("{title}, in every system"), about: &about, up: "../../" }.with(html! {
         h1 { (title) }
-        p.about { "This kind maps to gRPC " (kind.grpc().name()) ", HTTP " (kind.http()) ", errno " (kind.errno().name()) "." }
+        p.about { "This kind maps to gRPC " (kind.grpc().name()) ", HTTP " (kind.to_http()) ", errno " (kind.errno().name()) "." }
         (list("../../", rows(), true))
     })
 }
@@ -79,9 +79,9 @@ fn list(up: &str, rows: impl Iterator<Item = Row>, with_domain: bool) -> Markup 
                 li {
                     div {
                         a href=(link(up, &words::page(&row).unwrap_or_default())) { (row.name()) } " "
-                        span.number { @if with_domain { (row.table().name()) " " } (number(row.code())) }
+                        span.number { @if with_domain { (row.table().name()) " " } (number(row.status())) }
                     }
-                    span.what { (prose(&Answer::for_code(row.code()).what)) @if row.is_retired() { " No current release returns this code." } }
+                    span.what { (prose(&Answer::for_code(row.status()).what)) @if row.is_retired() { " No current release returns this code." } }
                 }
             }
         }

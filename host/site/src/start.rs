@@ -68,7 +68,7 @@ pub(crate) fn names() -> String {
     for (row, _) in tables().flat_map(codes) {
         let names: Vec<_> = [row.name()].into_iter().chain(row.aliases()).collect();
         let page = derrno_codes::words::page(&row).unwrap_or_default();
-        text += &format!("{page}\t{}\t{}\n", number(row.code()), names.join("\t"));
+        text += &format!("{page}\t{}\t{}\n", number(row.status()), names.join("\t"));
     }
     format!(
         "const codes = {};\n",

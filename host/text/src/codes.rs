@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 pub(crate) use derrno::Row;
-use derrno::{Code, Domain, Table};
+use derrno::{Domain, Status, Table};
 pub(crate) use derrno_codes::Client;
 
 use crate::generated::translations::TRANSLATIONS;
@@ -27,7 +27,7 @@ pub(crate) fn names(row: &Row) -> impl Iterator<Item = &'static str> + use<'_> {
 }
 
 /// Returns the codes that clients raise as the given exception class.
-pub(crate) fn raised_as(class: Code) -> Vec<Code> {
+pub(crate) fn raised_as(class: Status) -> Vec<Status> {
     let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
     tables
         .filter(|table| {
@@ -36,19 +36,21 @@ pub(crate) fn raised_as(class: Code) -> Vec<Code> {
                 .is_some_and(|classes| classes.domain() == class.domain())
         })
         .flat_map(|table| table.rows())
-        .filter(|row| row.context() == 0 && row.raised_as().is_some_and(|row| row.code() == class))
-        .map(|row| row.code())
+        .filter(|row| {
+            row.context_number() == 0 && row.raised_as().is_some_and(|row| row.status() == class)
+        })
+        .map(|row| row.status())
         .collect()
 }
 
 /// Returns the translations of a row's error message.
 pub(crate) fn translations(row: &Row) -> impl Iterator<Item = &'static str> + use<> {
-    static SORTED: LazyLock<Vec<&(Code, &[&str])>> = LazyLock::new(|| {
+    static SORTED: LazyLock<Vec<&(Status, &[&str])>> = LazyLock::new(|| {
         let mut sorted: Vec<_> = TRANSLATIONS.iter().collect();
         sorted.sort_by_key(|entry| entry.0);
         sorted
     });
-    let code = row.code();
+    let code = row.status();
     let rest = &SORTED[SORTED.partition_point(|entry| entry.0 < code)..];
     rest.iter()
         .take_while(move |entry| entry.0 == code)

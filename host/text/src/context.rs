@@ -1,7 +1,7 @@
 //! Detects the context of a log event: the program that logged it, the operation that failed, and
 //! the platform.
 
-use derrno::{Code, Domain, Effect, Kind};
+use derrno::{Domain, Effect, Kind, Status};
 use derrno_codes::{Author, Client, Operation, Platform, is_between_servers};
 use memchr::memmem;
 
@@ -42,7 +42,7 @@ impl LineContext {
     /// not from a server's log.
     #[must_use]
     pub fn write_in_doubt(self, meaning: Meaning) -> bool {
-        meaning.verdict().effect() == Effect::MAYBE_APPLIED
+        meaning.verdict().effect() == Effect::MaybeApplied
             && self.operation == Operation::Write
             && self.author != Author::Server
     }
@@ -53,7 +53,7 @@ impl Finding {
     /// lazily.
     #[must_use]
     pub fn write_in_doubt(&self, event: &[u8]) -> bool {
-        self.meaning.verdict().effect() == Effect::MAYBE_APPLIED
+        self.meaning.verdict().effect() == Effect::MaybeApplied
             && author(event, self) != Author::Server
             && operation(event, self) == Operation::Write
     }
@@ -230,10 +230,10 @@ pub(crate) fn platform(event: &[u8]) -> Option<Platform> {
 
 /// Returns platform-specific advice for an errno code, to replace the default advice, which assumes
 /// Linux.
-pub(crate) fn platform_advice(platform: Platform, code: Code) -> Option<&'static str> {
+pub(crate) fn platform_advice(platform: Platform, code: Status) -> Option<&'static str> {
     let is_out_of_memory = code.domain() == Domain::ERRNO
         && code.verdict().kind() == Kind::EXHAUSTED
-        && [derrno::errno::ENOMEM, derrno::errno::ENOBUFS].contains(&code.native());
+        && [derrno::codes::errno::ENOMEM, derrno::codes::errno::ENOBUFS].contains(&code.native());
     match platform {
         Platform::Zephyr if is_out_of_memory => Some(
             "Enlarge the heap or buffer pool of the module that logged this: its own Kconfig size option, or \

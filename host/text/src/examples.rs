@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use toml::{Table, Value};
 
 use crate::finding::{Finding, Meaning, Origin};
@@ -124,15 +124,15 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                             .rows()
                             .find(|row| row.name() == name)
                     };
-                    code.parse::<Code>()
+                    code.parse::<Status>()
                         .ok()
                         .or_else(|| Some(named()?.code()))
                         .unwrap()
-                        .in_context(0)
+                        .with_context_number(0)
                 });
                 for pattern in array(entry, "patterns") {
                     check("patterns.toml", pattern, false, &|first| {
-                        let found = first.code().map(|code| code.in_context(0));
+                        let found = first.code().map(|code| code.with_context_number(0));
                         comes_from(first, pattern, [&file, &shared])
                             && (code.is_none() || code == found)
                     });

@@ -1,7 +1,7 @@
 //! Explains a log event. The explanation includes only statements and causes for which the event
 //! contains evidence.
 
-use derrno::{Advice, Code, Domain, Effect, Kind};
+use derrno::{Advice, Domain, Effect, Kind, Status};
 use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Platform, Unescaped};
 
 use crate::context::{LineContext, platform, platform_advice};
@@ -18,7 +18,7 @@ impl Meaning {
     #[must_use]
     pub fn answer(self) -> Answer {
         match self {
-            Meaning::Code(code) => Answer::for_code(code),
+            Meaning::Status(code) => Answer::for_code(code),
             Meaning::Notice(notice) => Answer::new(notice.message, notice.verdict, notice.mentions),
         }
     }
@@ -42,12 +42,12 @@ impl Finding {
             || self.meaning.answer(),
             |code| Answer::on_platform(code, platform),
         );
-        let mut answer = answer.in_context(context.author, context.operation);
+        let mut answer = answer.with_context_number(context.author, context.operation);
         let Some(code) = self.code() else {
             return answer;
         };
         // If the code is only a guess, do not claim that the write was not applied.
-        if self.confidence == Confidence::Possible && code.verdict().effect() == Effect::NOT_APPLIED
+        if self.confidence == Confidence::Possible && code.verdict().effect() == Effect::NotApplied
         {
             answer.write = "";
         }
@@ -74,7 +74,13 @@ impl Finding {
     /// 2. a notice that explains the code;
     /// 3. a known cause of the code that matches the event inconclusively;
     /// 4. an underlying error.
-    fn diagnose(&self, mut answer: Answer, code: Code, others: &[&Finding], event: &str) -> Answer {
+    fn diagnose(
+        &self,
+        mut answer: Answer,
+        code: Status,
+        others: &[&Finding],
+        event: &str,
+    ) -> Answer {
         let platform = answer.platform;
         let mut matches = matching_causes(code, platform, event);
         // A cause that matches within the error message itself is not specific enough, so prefer a
@@ -141,7 +147,7 @@ impl Finding {
 
     /// If this finding is a notice that explains a code, returns it as a cause of `code`. The flag
     /// is `true` if the cause's fix replaces the code's advice.
-    fn as_cause_of(&self, code: Code) -> Option<(Diagnosis, bool)> {
+    fn as_cause_of(&self, code: Status) -> Option<(Diagnosis, bool)> {
         let Meaning::Notice(notice) = self.meaning else {
             return None;
         };
@@ -153,7 +159,7 @@ impl Finding {
         // outcome.
         let may_be_written = matches!(
             code.verdict().effect(),
-            Effect::MAYBE_APPLIED | Effect::APPLIED
+            Effect::MaybeApplied | Effect::Applied
         );
         let summary = if notice.denies_write && may_be_written {
             notice.to_string()
@@ -171,7 +177,7 @@ impl Finding {
     }
 
     /// Returns this finding's code if it is a lower-level error that may have caused `upper`.
-    fn as_underlying_error(&self, upper: &Finding) -> Option<Code> {
+    fn as_underlying_error(&self, upper: &Finding) -> Option<Status> {
         let is_underlying = self.is_beside(upper) && self.tie.layer != upper.tie.layer;
         self.code()
             .filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.domain()))
@@ -179,7 +185,7 @@ impl Finding {
 
     /// Returns a note if the reported code is merely equivalent to the logged error, because that
     /// error comes from another library or uses another platform's numbering.
-    fn note(&self, code: Code, platform: Option<Platform>, event: &str) -> String {
+    fn note(&self, code: Status, platform: Option<Platform>, event: &str) -> String {
         let Some(name) = code.name().filter(|name| !event.contains(name)) else {
             return String::new();
         };
@@ -221,7 +227,7 @@ impl Finding {
 
 /// Returns the name of the client library that defines a code, and the name of the [`Client`] that
 /// represents that library.
-fn library(code: Code) -> Option<(&'static str, &'static str)> {
+fn library(code: Status) -> Option<(&'static str, &'static str)> {
     Some(match code.domain() {
         Domain::NATS => ("nats.c", "natsStatus_GetText"),
         Domain::KAFKA if code.native() < -1 => ("librdkafka", "librdkafka"),
@@ -233,7 +239,7 @@ fn library(code: Code) -> Option<(&'static str, &'static str)> {
     })
 }
 
-fn matching_causes(code: Code, platform: Option<Platform>, event: &str) -> Vec<&'static Cause> {
+fn matching_causes(code: Status, platform: Option<Platform>, event: &str) -> Vec<&'static Cause> {
     let mut matches = code.row().map_or(Vec::new(), |row| {
         Cause::matches(derrno_codes::causes(&row), event)
     });
@@ -243,7 +249,7 @@ fn matching_causes(code: Code, platform: Option<Platform>, event: &str) -> Vec<&
 
 /// Returns the highest-ranked cause in `matches` if the matched text is conclusive evidence of it.
 fn confirmed_cause(
-    code: Code,
+    code: Status,
     platform: Option<Platform>,
     matches: &[&'static Cause],
 ) -> Option<&'static Cause> {
@@ -262,14 +268,14 @@ fn confirmed_cause(
 
 /// Converts an underlying error into a cause. Returns `None` for a transient error, such as a
 /// connection reset.
-fn underlying_cause(code: Code) -> Option<Diagnosis> {
+fn underlying_cause(code: Status) -> Option<Diagnosis> {
     let verdict = code.verdict();
     let is_persistent = matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::FIX_CONFIG)
         || verdict.kind() == Kind::UNAVAILABLE;
     // Omit "nothing was sent" from the summary. It is true for this connection, but not necessarily
     // for the request.
     let Answer { summary, then, .. } =
-        Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
+        Answer::for_code(code).with_context_number(Author::Unknown, Operation::Connect);
     let fix = then.trim_end_matches('.').to_owned();
     (is_persistent && !fix.is_empty()).then_some(Diagnosis {
         summary,

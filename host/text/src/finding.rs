@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use derrno::{Code, Verdict};
+use derrno::{Status, Verdict};
 
 use crate::codes::Client;
 use crate::notice::Notice;
@@ -11,7 +11,7 @@ use crate::notice::Notice;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Evidence {
-    /// An extended error number in a system-specific format, as in `Code:5, ExtendedCode:517`.
+    /// An extended error number in a system-specific format, as in `Status:5, ExtendedCode:517`.
     ExtendedNumber,
     /// An error number in a system-specific format, or next to the corresponding error message.
     Number,
@@ -70,7 +70,7 @@ impl Confidence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Meaning {
     /// An error code.
-    Code(Code),
+    Status(Status),
     /// A known message that has no code.
     Notice(&'static Notice),
 }
@@ -80,7 +80,7 @@ impl Meaning {
     #[must_use]
     pub fn verdict(self) -> Verdict {
         match self {
-            Meaning::Code(code) => code.verdict(),
+            Meaning::Status(code) => code.verdict(),
             Meaning::Notice(text) => text.verdict,
         }
     }
@@ -172,9 +172,9 @@ pub(crate) struct TieBreak {
 impl Finding {
     /// Returns the code, or `None` for a notice.
     #[must_use]
-    pub fn code(&self) -> Option<Code> {
+    pub fn code(&self) -> Option<Status> {
         match self.meaning {
-            Meaning::Code(code) => Some(code),
+            Meaning::Status(code) => Some(code),
             Meaning::Notice(_) => None,
         }
     }
@@ -240,7 +240,7 @@ impl Finding {
     pub(crate) fn sort_key(&self) -> impl Ord + use<> {
         let code = self.code();
         let is_class = code.is_some_and(|code| code.domain().has_symbolic_codes());
-        let is_variant = code.is_some_and(|code| code.context() != 0);
+        let is_variant = code.is_some_and(|code| code.context_number() != 0);
         (
             self.rank(),
             self.evidence,

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning};
 
 /// The best finding so far for each code and notice.
 #[derive(Default)]
 pub(crate) struct Findings {
-    codes: BTreeMap<Code, Finding>,
+    codes: BTreeMap<Status, Finding>,
     notices: Vec<Finding>,
 }
 
@@ -50,14 +50,14 @@ impl Findings {
 /// message larger than max`.
 fn prefer_variants(found: &mut Vec<Finding>) {
     let codes = found.iter().filter_map(Finding::code);
-    let variants: Vec<Code> = codes.filter(|code| code.context() != 0).collect();
+    let variants: Vec<Status> = codes.filter(|code| code.context_number() != 0).collect();
     for variant in variants {
-        let is_base = |finding: &Finding| finding.code() == Some(variant.in_context(0));
+        let is_base = |finding: &Finding| finding.code() == Some(variant.with_context_number(0));
         if let Some(base) = found.iter().position(is_base) {
             let duplicate = found
                 .iter()
                 .position(|finding| finding.code() == Some(variant));
-            found[base].meaning = Meaning::Code(variant);
+            found[base].meaning = Meaning::Status(variant);
             found.remove(duplicate.map_or(base, |duplicate| duplicate.max(base)));
         }
     }
@@ -84,7 +84,7 @@ fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
 /// Drops findings made redundant by an error number with `Sure` confidence, such as other codes
 /// with the same message, or an unrelated exception class from the same system.
 fn drop_redundant(found: &mut Vec<Finding>) {
-    let exact: Vec<(Code, Range<usize>, Evidence)> = found
+    let exact: Vec<(Status, Range<usize>, Evidence)> = found
         .iter()
         .filter(|finding| {
             finding.evidence <= Evidence::Number && finding.confidence == Confidence::Sure
@@ -125,7 +125,7 @@ fn drop_redundant(found: &mut Vec<Finding>) {
 
 /// Returns `true` if `other` is an extended code whose low byte is `code`, such as 517 and 5 in
 /// SQLite.
-fn is_extended_code_of(other: Code, evidence: Evidence, code: Code) -> bool {
+fn is_extended_code_of(other: Status, evidence: Evidence, code: Status) -> bool {
     evidence == Evidence::ExtendedNumber && other.native() & 0xff == code.native()
 }
 

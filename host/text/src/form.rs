@@ -1,7 +1,7 @@
 //! The types used by the generated pattern tables. `systems/README.md` describes their source
 //! files.
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 use crate::codes::Client;
 use crate::codes::Row;
@@ -43,7 +43,7 @@ pub(crate) struct Group {
 
 /// Log messages that imply a code without naming it. `{x}` is a placeholder for a variable part.
 pub(crate) struct Messages {
-    pub(crate) code: Code,
+    pub(crate) code: Status,
     pub(crate) texts: &'static [&'static str],
     pub(crate) rules: Rules,
 }
@@ -84,7 +84,7 @@ pub(crate) struct CodeForm {
 }
 
 /// Maps a number in a domain to its code and the kind of evidence.
-pub(crate) type NumberReader = fn(Domain, i32) -> Option<(Code, Evidence)>;
+pub(crate) type NumberReader = fn(Domain, i32) -> Option<(Status, Evidence)>;
 
 /// Describes how the rows' error messages appear in log lines.
 pub(crate) struct TextForm {
@@ -133,7 +133,7 @@ pub(crate) struct NameForm {
 
 /// Combines the code of a matched message or name with an adjacent number. Returns the resulting
 /// code and the kind of evidence, or `None` if the number is inconsistent with the code.
-pub(crate) type NumberMatcher = fn(Code, i32) -> Option<(Code, Evidence)>;
+pub(crate) type NumberMatcher = fn(Status, i32) -> Option<(Status, Evidence)>;
 
 /// The patterns for a notice.
 pub(crate) struct NoticeForm(

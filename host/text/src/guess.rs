@@ -18,7 +18,8 @@
 use std::collections::HashSet;
 use std::ops::Range;
 
-use derrno::{Code, Domain, Kind, Row, Severity, errno};
+use derrno::codes::errno;
+use derrno::{Domain, Kind, Row, Severity, Status};
 use derrno_codes::Unescaped;
 
 use crate::codes;
@@ -54,7 +55,7 @@ pub fn guess(line: &[u8]) -> Option<Finding> {
             .iter()
             .find_map(|rule| Some((rule.0, words.match_groups(rule.1, max_distance)?)))
     };
-    let code = |(code, span)| (Meaning::Code(code), span);
+    let code = |(code, span)| (Meaning::Status(code), span);
     let notice = |(text, groups): &'static (_, &[&[&str]])| {
         Some((
             Meaning::Notice(text),
@@ -83,7 +84,7 @@ pub fn guess(line: &[u8]) -> Option<Finding> {
         })
         .or_else(|| NOTICE_RULES.iter().find_map(notice))
         .or(short)?;
-    let base = if let Meaning::Code(code) = meaning {
+    let base = if let Meaning::Status(code) = meaning {
         code
     } else {
         errno(0)
@@ -221,7 +222,7 @@ const UNITS: &[&str] = &[
 ];
 
 /// Finds a 4xx or 5xx number that the preceding words label as a status.
-fn find_http_status(words: &Words) -> Option<(Code, Range<usize>)> {
+fn find_http_status(words: &Words) -> Option<(Status, Range<usize>)> {
     let is_labelled = |at: usize| {
         let mut before = words
             .0
@@ -248,7 +249,7 @@ fn find_http_status(words: &Words) -> Option<(Code, Range<usize>)> {
 
 /// Finds a PostgreSQL server message in which the two spaces after `ERROR:` have been collapsed
 /// into one, as happens on web pages.
-fn find_postgres_message(line: &[u8]) -> Option<(Code, Range<usize>)> {
+fn find_postgres_message(line: &[u8]) -> Option<(Status, Range<usize>)> {
     let mut prefixes = ["ERROR: ", "FATAL: "]
         .into_iter()
         .flat_map(|word| memchr::memmem::find_iter(line, word));
@@ -271,17 +272,17 @@ fn error_rows(named: Domains) -> impl Iterator<Item = Row> {
         .filter_map(|domain| domain.table())
         .flat_map(|table| table.rows());
     rows.filter(|row| {
-        row.context() == 0 && row.verdict().severity().number() > Severity::INFO.number()
+        row.context_number() == 0 && row.verdict().severity().number() > Severity::Info.number()
     })
 }
 
 /// Finds the longest code name that belongs to a mentioned system, ignoring case and word
 /// separators. For example, clients print `MQTT_RC_NOT_AUTHORIZED` as `NotAuthorized`,
 /// `not_authorized` or `Not authorized`.
-fn find_code_name(line: &Words, named: Domains) -> Option<(Code, Range<usize>)> {
+fn find_code_name(line: &Words, named: Domains) -> Option<(Status, Range<usize>)> {
     let mut found = Vec::new();
     for row in error_rows(named) {
-        let domain = row.code().domain();
+        let domain = row.status().domain();
         let is_affix = |word: &&str| {
             [
                 "rc",
@@ -305,7 +306,7 @@ fn find_code_name(line: &Words, named: Domains) -> Option<(Code, Range<usize>)> 
             if words.len() > 1 && letters.len() > 9 {
                 found.extend(
                     line.find_concatenated(&letters)
-                        .map(|span| (letters.len(), row.code(), span)),
+                        .map(|span| (letters.len(), row.status(), span)),
                 );
             }
         }
@@ -320,20 +321,20 @@ fn find_code_name(line: &Words, named: Domains) -> Option<(Code, Range<usize>)> 
 /// Replaces a generic authentication or permission error with a code of the same kind from a
 /// mentioned system, if such a code exists. If there are several, the code with the most known
 /// causes is chosen.
-fn system_specific_code(generic: Code, named: Domains) -> Code {
+fn system_specific_code(generic: Status, named: Domains) -> Status {
     let kind = generic.verdict().kind();
     let same = error_rows(named).filter(|row| {
         [Kind::UNAUTHENTICATED, Kind::PERMISSION_DENIED].contains(&kind)
             && row.verdict().kind() == kind
     });
     same.min_by_key(|row| usize::MAX - derrno_codes::causes(row).len())
-        .map_or(generic, |row| row.code())
+        .map_or(generic, |row| row.status())
 }
 
 /// Maps an `x509` code, which is specific to OpenSSL, to its equivalent in the TLS library that the
 /// line mentions. Returns `None` if derrno has no table for that library.
-fn tls_library_code(code: Code, line: &[u8]) -> Option<Code> {
-    const MBEDTLS_VERIFY_FAILED: Code = Code::new(Domain::MBEDTLS, -0x2700);
+fn tls_library_code(code: Status, line: &[u8]) -> Option<Status> {
+    const MBEDTLS_VERIFY_FAILED: Status = Status::new(Domain::MBEDTLS, -0x2700);
     let line = String::from_utf8_lossy(line).to_ascii_lowercase();
     let names = |libraries: &[&str]| libraries.iter().any(|library| line.contains(library));
     if code.domain() != Domain::X509 || names(&["openssl"]) {
@@ -350,7 +351,7 @@ fn tls_library_code(code: Code, line: &[u8]) -> Option<Code> {
 /// or a missing client prefix.
 fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<usize>)> {
     let is_failure = |phrase: &&Phrase| {
-        !phrase.is_name && phrase.meaning.verdict().severity().number() > Severity::INFO.number()
+        !phrase.is_name && phrase.meaning.verdict().severity().number() > Severity::Info.number()
     };
     // "Unable to connect" is treated as a CoAP error only in a line that mentions CoAP.
     let needs_context = |phrase: &&Phrase| {
@@ -397,7 +398,8 @@ fn fuzzy_match(line: &Words, filter: &Filter) -> Option<(usize, Meaning, Range<u
             .max_by_key(|(words, _)| *words);
         best.map(|(words, span)| (words, phrase.meaning, span))
     });
-    let is_base = |meaning: &Meaning| matches!(meaning, Meaning::Code(code) if code.context() == 0);
+    let is_base =
+        |meaning: &Meaning| matches!(meaning, Meaning::Status(code) if code.context_number() == 0);
     // In a tie, the first candidate is chosen.
     found
         .rev()
@@ -442,14 +444,14 @@ fn match_words(
 
 /// Finds a `strerror` or `gai_strerror` message anywhere in the line, in any known language. If
 /// there are several, returns the last one, which is the root cause.
-fn find_strerror(line: &[u8], filter: &Filter) -> Option<(Code, Range<usize>)> {
+fn find_strerror(line: &[u8], filter: &Filter) -> Option<(Status, Range<usize>)> {
     let (lower, is_ascii) = (line.to_ascii_lowercase(), line.is_ascii());
     let tables = [Domain::ERRNO, Domain::GAI]
         .into_iter()
         .filter_map(|domain| domain.table());
-    let mut found: Vec<(Code, Range<usize>)> = Vec::new();
+    let mut found: Vec<(Status, Range<usize>)> = Vec::new();
     for row in tables.flat_map(|table| table.rows()).filter(|row| {
-        row.context() == 0 && !row.verdict().is_ok() && row.code() != errno(errno::EFAULT)
+        row.context_number() == 0 && !row.verdict().is_ok() && row.status() != errno(errno::EFAULT)
     }) {
         let prints = codes::prints(&row)
             .iter()
@@ -472,7 +474,7 @@ fn find_strerror(line: &[u8], filter: &Filter) -> Option<(Code, Range<usize>)> {
                     |at: Option<usize>| at.and_then(|at| lower.get(at)).copied().unwrap_or(b' ');
                 !is_word(byte(at.start.checked_sub(1))) && !is_word(byte(Some(at.end)))
             };
-            found.extend(at.filter(is_whole).map(|at| (row.code(), at)));
+            found.extend(at.filter(is_whole).map(|at| (row.status(), at)));
         }
     }
     // If two messages end at the same position, the longer message is chosen.
@@ -485,7 +487,7 @@ mod tests {
 
     fn guessed(line: &str) -> String {
         match guess(line.as_bytes()).map(|finding| finding.meaning) {
-            Some(Meaning::Code(code)) => code
+            Some(Meaning::Status(code)) => code
                 .to_string()
                 .split(' ')
                 .next()

@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use derrno::{Code, Domain, patterns};
+use derrno::{Domain, Status, patterns};
 
 use crate::codes;
 use crate::domains::Domains;
@@ -33,7 +33,7 @@ pub(crate) struct NamedSystems {
 pub(crate) enum Matched<'a> {
     Phrase(&'a Phrase),
     /// A code that was parsed from the line, and the domain of its form.
-    Code(&'a ParsedCode, Domains),
+    Status(&'a ParsedCode, Domains),
 }
 
 /// A match of a form in a line.
@@ -49,7 +49,7 @@ pub(crate) struct Hit<'a> {
 
 #[derive(Clone)]
 struct Numbered {
-    code: Code,
+    code: Status,
     evidence: Evidence,
     at: Range<usize>,
 }
@@ -109,16 +109,16 @@ impl<'a> Hit<'a> {
                 code, evidence, at, ..
             }) => {
                 let span = self.span.start.min(at.start)..self.span.end.max(at.end);
-                (Meaning::Code(*code), *evidence, span)
+                (Meaning::Status(*code), *evidence, span)
             }
             None => (
-                from_status().map_or(phrase.meaning, Meaning::Code),
+                from_status().map_or(phrase.meaning, Meaning::Status),
                 phrase.evidence,
                 self.span.clone(),
             ),
         };
         let meaning = match meaning {
-            Meaning::Code(code) => Meaning::Code(self.variant(code)),
+            Meaning::Status(code) => Meaning::Status(self.variant(code)),
             text => text,
         };
         let tie = TieBreak {
@@ -144,8 +144,8 @@ impl<'a> Hit<'a> {
 
     /// Returns the variant of a code indicated by the line, or the code itself if no such variant
     /// has a row.
-    pub(crate) fn variant(&self, code: Code) -> Code {
-        if code.context() != 0 {
+    pub(crate) fn variant(&self, code: Status) -> Status {
+        if code.context_number() != 0 {
             return code;
         }
         let applies = |variant: &&Variant| {
@@ -169,9 +169,9 @@ impl<'a> Hit<'a> {
             false => self.line.mentions(std::slice::from_ref(pattern)),
         };
         let has_row = |context: u16| {
-            code.in_context(context)
+            code.with_context_number(context)
                 .row()
-                .is_some_and(|row| row.context() == context)
+                .is_some_and(|row| row.context_number() == context)
         };
         let contexts =
             derrno_codes::domain(code.domain().name()).map_or(&[][..], |domain| domain.contexts);
@@ -183,7 +183,7 @@ impl<'a> Hit<'a> {
             .chain(by_pattern.map(|context| context.number));
         candidates
             .find(|context| has_row(*context))
-            .map_or(code, |context| code.in_context(context))
+            .map_or(code, |context| code.with_context_number(context))
     }
 
     fn numbered(&self, phrase: &Phrase) -> Option<&Numbered> {
@@ -201,7 +201,7 @@ impl<'a> Hit<'a> {
     }
 
     /// Returns the variant of `code` that corresponds to an HTTP status anywhere in the line.
-    fn with_status(&self, phrase: &Phrase, code: Code) -> Option<Code> {
+    fn with_status(&self, phrase: &Phrase, code: Status) -> Option<Status> {
         self.line
             .bytes
             .split(|b| !is_word(*b))
@@ -214,7 +214,7 @@ impl<'a> Hit<'a> {
     fn domain(&self) -> Domains {
         match self.matched {
             Matched::Phrase(phrase) => phrase.domain,
-            Matched::Code(_, domain) => domain,
+            Matched::Status(_, domain) => domain,
         }
     }
 
@@ -223,7 +223,7 @@ impl<'a> Hit<'a> {
     fn variable_ends(&self) -> (bool, bool) {
         match self.matched {
             Matched::Phrase(phrase) => phrase.variable_ends,
-            Matched::Code(..) => (false, false),
+            Matched::Status(..) => (false, false),
         }
     }
 
@@ -251,7 +251,7 @@ impl<'a> Hit<'a> {
         let (line, named, span) = (self.line, self.named, &self.span);
         let phrase = match self.matched {
             Matched::Phrase(phrase) => Some(phrase),
-            Matched::Code(..) => None,
+            Matched::Status(..) => None,
         };
         let holds_for_phrase =
             || phrase.and_then(|phrase| phrase.evaluate_static(condition)) == Some(true);
@@ -343,20 +343,20 @@ impl<'a> Hit<'a> {
                 .and_then(|phrase| self.numbered(phrase))
                 .is_some_and(|numbered| numbered.evidence == Evidence::ExtendedNumber),
             Condition::Between(min, max) => match self.matched {
-                Matched::Code(parsed, _) => parsed
+                Matched::Status(parsed, _) => parsed
                     .number
                     .is_some_and(|number| (min..=max).contains(&number)),
                 Matched::Phrase(_) => holds_for_phrase(),
             },
             Condition::Quoted => match self.matched {
-                Matched::Code(parsed, _) => {
+                Matched::Status(parsed, _) => {
                     let quote = |b: u8| matches!(b, b'"' | b'\'');
                     quote(line.before(parsed.value.start)) && quote(line.byte(parsed.value.end))
                 }
                 Matched::Phrase(_) => false,
             },
             Condition::KnownText => {
-                matches!(self.matched, Matched::Code(parsed, _) if parsed.has_known_text)
+                matches!(self.matched, Matched::Status(parsed, _) if parsed.has_known_text)
             }
             // These conditions depend only on the phrase, and are always false for a parsed code.
             Condition::Distinctive
@@ -437,7 +437,7 @@ impl<'a> Hit<'a> {
     /// Returns `true` if the code's error message is next to its name, as in
     /// `ENOENT: no such file or directory`, `= -1 ENOENT (No such file or directory)` or
     /// `broken pipe (EPIPE)`.
-    fn has_adjacent_message(&self, code: Code) -> bool {
+    fn has_adjacent_message(&self, code: Status) -> bool {
         let row = code.row();
         let mut prints = row
             .iter()

@@ -1,6 +1,7 @@
 //! The keyword rules that [`guess`](crate::guess()) applies.
 
-use derrno::{Code, Domain, errno, gai, http, tls_alert, x509};
+use derrno::codes::{errno, gai, http, tls_alert, x509};
+use derrno::{Domain, Status};
 use derrno_codes::Mentions;
 
 use crate::notice::{Notice, NoticeKind};
@@ -8,24 +9,24 @@ use crate::notice::{Notice, NoticeKind};
 /// A code and its keyword groups. The line must contain one keyword from each group. A keyword is a
 /// word or a sequence of words, and a trailing `*` matches any suffix.
 pub(crate) struct Rule(
-    pub(crate) Code,
+    pub(crate) Status,
     pub(crate) &'static [&'static [&'static str]],
 );
 
-pub(crate) const fn errno(native: i32) -> Code {
-    Code::new(Domain::ERRNO, native)
+pub(crate) const fn errno(native: i32) -> Status {
+    Status::new(Domain::ERRNO, native)
 }
-pub(crate) const fn http(native: i32) -> Code {
-    Code::new(Domain::HTTP, native)
+pub(crate) const fn http(native: i32) -> Status {
+    Status::new(Domain::HTTP, native)
 }
-const fn x509(native: i32) -> Code {
-    Code::new(Domain::X509, native)
+const fn x509(native: i32) -> Status {
+    Status::new(Domain::X509, native)
 }
-const fn gai(native: i32) -> Code {
-    Code::new(Domain::GAI, native)
+const fn gai(native: i32) -> Status {
+    Status::new(Domain::GAI, native)
 }
-const fn alert(native: i32) -> Code {
-    Code::new(Domain::TLS_ALERT, native)
+const fn alert(native: i32) -> Status {
+    Status::new(Domain::TLS_ALERT, native)
 }
 
 const CERTIFICATE: &[&str] = &["certificate*", "cert", "certs", "x509"];

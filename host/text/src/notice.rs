@@ -45,11 +45,11 @@ impl Notice {
         let unknown = Verdict::from_kind(Kind::UNKNOWN);
         let verdict = match kind {
             NoticeKind::Harmless => unknown
-                .with_effect(Effect::NONE)
-                .with_severity(Severity::INFO),
+                .with_effect(Effect::None)
+                .with_severity(Severity::Info),
             NoticeKind::Warning => unknown
-                .with_effect(Effect::NONE)
-                .with_severity(Severity::WARNING),
+                .with_effect(Effect::None)
+                .with_severity(Severity::Warning),
             NoticeKind::InDoubt => unknown,
         };
         Notice {

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use derrno::{Code, Domain, Table};
+use derrno::{Domain, Status, Table};
 
 use crate::filter::Filter;
 use crate::finding::Evidence;
@@ -48,7 +48,7 @@ pub(crate) struct NumberFormat {
 
 /// A code that was parsed from a line.
 pub(crate) struct ParsedCode {
-    pub(crate) code: Code,
+    pub(crate) code: Status,
     pub(crate) evidence: Evidence,
     pub(crate) number: Option<i32>,
     /// Whether the number is in the table. An unlisted number is accepted only if the form is
@@ -140,7 +140,7 @@ impl NumberFormat {
         let mut start = prefix.start;
         let mut at = prefix.end - self.digits;
         let mut value = at..at;
-        let mut found: Option<(Code, Evidence)> = None;
+        let mut found: Option<(Status, Evidence)> = None;
         let (mut parsed_number, mut is_listed, mut has_known_text) = (None, true, false);
         if self.after_state {
             start = prefix
@@ -189,7 +189,7 @@ impl NumberFormat {
                         ),
                         // Accept an unlisted number, because it may be from a newer release and the
                         // message after it may still identify the code.
-                        None if self.has_text() => (Code::new(domain, number), Evidence::Status),
+                        None if self.has_text() => (Status::new(domain, number), Evidence::Status),
                         None if !self
                             .form
                             .rules
@@ -253,8 +253,8 @@ impl NumberFormat {
                         Some(_) if has_known_text => Evidence::Number,
                         Some(_) => Evidence::Status,
                     };
-                    let code = row.map_or(Code::new(domain, parsed_number.unwrap_or(0)), |row| {
-                        row.code()
+                    let code = row.map_or(Status::new(domain, parsed_number.unwrap_or(0)), |row| {
+                        row.status()
                     });
                     (found, value) = (Some((code, evidence)), at..at + len);
                     // If there is a number, the span ends after the number.
@@ -280,7 +280,7 @@ impl NumberFormat {
         let code = if self.form.context == 0 {
             code
         } else {
-            code.in_context(self.form.context)
+            code.with_context_number(self.form.context)
         };
         Some(ParsedCode {
             code,
@@ -316,8 +316,8 @@ fn is_separator(byte: u8) -> bool {
 
 /// Returns the code for a number that is not in the table, such as a vendor-specific code after
 /// `+CMS ERROR:`. Returns `None` for zero, which means success.
-fn unlisted(table: &'static Table, number: i32) -> Option<Code> {
-    (number != 0 && table.row(number).is_none()).then(|| Code::new(table.domain(), number))
+fn unlisted(table: &'static Table, number: i32) -> Option<Status> {
+    (number != 0 && table.row(number).is_none()).then(|| Status::new(table.domain(), number))
 }
 
 /// Splits a pattern at its next placeholder or `=`.
@@ -366,7 +366,7 @@ fn filler_len(rest: &[u8]) -> usize {
 
 /// Parses a code name in any client's spelling, or a number. Returns the code and the length of the
 /// word.
-fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
+fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Status, usize)> {
     let len = rest.iter().take(40).take_while(|b| is_word(**b)).count();
     let word = std::str::from_utf8(rest.get(..len)?).ok()?;
     let row = table
@@ -374,7 +374,7 @@ fn parse_name(table: &'static Table, rest: &[u8]) -> Option<(Code, usize)> {
         .or_else(|| table.by_name(word.to_ascii_uppercase()));
     let row = row.or_else(|| table.by_name(word.to_ascii_lowercase()));
     let row = row.or_else(|| table.row(word.parse().ok()?))?;
-    (!row.verdict().is_ok()).then(|| (row.code(), len))
+    (!row.verdict().is_ok()).then(|| (row.status(), len))
 }
 
 /// Returns the length of an error message. A quoted message extends to the last quote, and an

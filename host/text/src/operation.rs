@@ -4,7 +4,7 @@
 //! method name in the stack trace. Socket `read` and `write` calls are ignored, because every
 //! request involves both.
 
-use derrno::{Code, Effect, Kind};
+use derrno::{Effect, Kind, Status};
 use derrno_codes::Operation;
 
 use crate::finding::Finding;
@@ -33,7 +33,7 @@ const WRITE_ERRORS: &[&str] = &[
 ];
 
 /// Returns `true` if a code comes from a database, a queue, an RPC framework or a custom table.
-pub(crate) fn is_request_system(code: Code) -> bool {
+pub(crate) fn is_request_system(code: Status) -> bool {
     let system = code.domain().system();
     system.is_empty() || REQUEST_SYSTEMS.contains(&system)
 }
@@ -87,9 +87,9 @@ pub(crate) fn operation(event: &[u8], finding: &Finding) -> Operation {
         lines.find_map(|line| hint_in_line(&line[..line.len().min(MAX_LINE_LEN)], verbs))
     };
     let implies_write = || {
-        verdict.effect() == Effect::APPLIED
+        verdict.effect() == Effect::Applied
             || code
-                .and_then(Code::name)
+                .and_then(Status::name)
                 .is_some_and(|name| WRITE_ERRORS.contains(&name))
     };
     match hint_in_line(error_line, verbs).or_else(in_other_lines) {
@@ -98,7 +98,7 @@ pub(crate) fn operation(event: &[u8], finding: &Finding) -> Operation {
         // A "not found" error is in doubt only for a delete, because an earlier attempt may have
         // removed the object.
         Some(Hint::Write)
-            if verdict.kind() == Kind::NOT_FOUND && verdict.effect() == Effect::MAYBE_APPLIED =>
+            if verdict.kind() == Kind::NOT_FOUND && verdict.effect() == Effect::MaybeApplied =>
         {
             Operation::Unknown
         }

@@ -1,7 +1,7 @@
 //! Builds the phrases to search for: each row's error messages and names as clients print them, and
 //! the patterns of log messages and notices.
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use derrno_codes::Unescaped;
 
 use crate::codes::{self, Client, Row};
@@ -48,7 +48,7 @@ fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phra
         for row in table.rows() {
             add_texts(&row, system, accepts, &mut phrases);
             if let Some(filter) =
-                name_filter.filter(|_| row.context() == 0 && !row.verdict().is_ok())
+                name_filter.filter(|_| row.context_number() == 0 && !row.verdict().is_ok())
             {
                 let names = codes::names(&row)
                     .filter(|name| every_name || filter.may_contain(name.as_bytes()));
@@ -62,7 +62,7 @@ fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phra
                 let start = phrases.len();
                 add_pattern(
                     text,
-                    Meaning::Code(message.code),
+                    Meaning::Status(message.code),
                     system,
                     message.rules,
                     accepts,
@@ -155,7 +155,7 @@ fn strip_trailing_placeholder(text: &str) -> Option<&str> {
 }
 
 fn applies_to(domains: &[Domain], row: &Row) -> bool {
-    domains.is_empty() || domains.contains(&row.code().domain())
+    domains.is_empty() || domains.contains(&row.status().domain())
 }
 
 fn add_texts(
@@ -203,7 +203,7 @@ fn add_texts(
         for text in [Some(text), short].into_iter().flatten() {
             let phrase = Phrase::from_pattern(
                 text,
-                Meaning::Code(row.code()),
+                Meaning::Status(row.status()),
                 Some(row),
                 system,
                 form.rules,
@@ -270,7 +270,7 @@ fn name_phrase(
         .replace("{hex}", &format!("{:02x}", row.native()))
         .replace("{name}", name);
     let raised = match form.evidence {
-        Evidence::Class => codes::raised_as(row.code()),
+        Evidence::Class => codes::raised_as(row.status()),
         _ => Vec::new(),
     };
     let parts = vec![printed.to_ascii_lowercase().into_bytes()];
@@ -290,7 +290,7 @@ fn name_phrase(
         parts,
         variable_ends: (false, false),
         anchor: 0,
-        ..Phrase::empty(Meaning::Code(row.code()), Some(row), system, form.rules)
+        ..Phrase::empty(Meaning::Status(row.status()), Some(row), system, form.rules)
     })
 }
 
@@ -324,13 +324,13 @@ pub(crate) struct Phrase {
     pub(crate) contains_name_word: bool,
     /// The codes that clients raise as this exception class. Empty if there are more than three
     /// such codes.
-    pub(crate) raised: Vec<Code>,
+    pub(crate) raised: Vec<Status>,
 }
 
 impl Phrase {
-    pub(crate) fn code(&self) -> Option<Code> {
+    pub(crate) fn code(&self) -> Option<Status> {
         match self.meaning {
-            Meaning::Code(code) => Some(code),
+            Meaning::Status(code) => Some(code),
             Meaning::Notice(_) => None,
         }
     }
@@ -360,7 +360,7 @@ impl Phrase {
                 let has_prefix = |prefix: &&str| self.parts[0].starts_with(prefix.as_bytes());
                 !self.variable_ends.0 && self.system.prefixes.iter().any(has_prefix)
             }
-            Condition::OfVariant => self.code().is_some_and(|code| code.context() != 0),
+            Condition::OfVariant => self.code().is_some_and(|code| code.context_number() != 0),
             Condition::Success => self.is_success,
             Condition::TwoWordConstant => is_constant() && self.pattern.contains('_'),
             Condition::LongConstant => is_constant() && self.pattern.len() > 5,
@@ -380,7 +380,7 @@ impl Phrase {
         Phrase {
             meaning,
             domain: match meaning {
-                Meaning::Code(code) => Domains::from_slice(&[code.domain()]),
+                Meaning::Status(code) => Domains::from_slice(&[code.domain()]),
                 Meaning::Notice(_) => Domains::default(),
             },
             system,

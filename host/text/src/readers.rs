@@ -1,52 +1,52 @@
 //! Functions that map a number in a log line to a code. The `read` and `number` keys in
 //! `patterns.toml` refer to these functions.
 
-use derrno::errno::Platform;
-use derrno::{
-    Code, Domain, errno, gai, mbedtls, memcached, modem, mosquitto, mqtt, mysql, paho, quic,
-    sqlstate,
+use derrno::codes::errno::Platform;
+use derrno::codes::{
+    errno, gai, mbedtls, memcached, modem, mosquitto, mqtt, mysql, paho, quic, sqlstate,
 };
+use derrno::{Domain, Status};
 
 use crate::finding::Evidence;
 
 /// Accepts a number that the domain's table lists as an error.
-pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     let row = domain.table()?.row(number)?;
-    (!row.verdict().is_ok()).then(|| (row.code(), Evidence::Number))
+    (!row.verdict().is_ok()).then(|| (row.status(), Evidence::Number))
 }
 
 /// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client
 /// prints numbers for such codes.
-pub(crate) fn same(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn same(code: Status, number: i32) -> Option<(Status, Evidence)> {
     (number == code.native() && !code.domain().has_symbolic_codes())
         .then_some((code, Evidence::Number))
 }
 
-pub(crate) fn coap_class_4(domain: Domain, detail: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn coap_class_4(domain: Domain, detail: i32) -> Option<(Status, Evidence)> {
     listed(domain, 400 + detail)
 }
 
-pub(crate) fn coap_class_5(domain: Domain, detail: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn coap_class_5(domain: Domain, detail: i32) -> Option<(Status, Evidence)> {
     listed(domain, 500 + detail)
 }
 
 /// Decodes a CoAP code byte, whose top three bits hold the class.
-pub(crate) fn coap_octet(domain: Domain, octet: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn coap_octet(domain: Domain, octet: i32) -> Option<(Status, Evidence)> {
     listed(domain, (octet >> 5) * 100 + (octet & 31))
 }
 
-pub(crate) fn positive(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn positive(code: Status, number: i32) -> Option<(Status, Evidence)> {
     (number > 0 && number == code.native()).then_some((code, Evidence::Number))
 }
 
-pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     let code = Platform::NEWLIB
         .code(number.checked_abs()?)
         .filter(|code| !code.verdict().is_ok())?;
     Some((code, Evidence::Number))
 }
 
-pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     let code = Platform::DARWIN
         .code(number)
         .filter(|code| !code.verdict().is_ok())?;
@@ -54,7 +54,7 @@ pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Code, Evidence)> {
 }
 
 /// Maps a `GetLastError` value to the closest equivalent code.
-pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     let native = match number {
         2 | 3 | 126 => errno::ENOENT,
         5 => errno::EACCES,
@@ -73,17 +73,19 @@ pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Code, Evidence)> 
         267 => errno::ENOTDIR,
         740 | 1314 => errno::EPERM,
         1225 => errno::ECONNREFUSED,
-        11_001..=11_004 => return Some((gai::code(Platform::WINSOCK, number)?, Evidence::Number)),
+        11_001..=11_004 => {
+            return Some((gai::from_gai(Platform::WINSOCK, number)?, Evidence::Number));
+        }
         _ => Platform::WINSOCK.code(number)?.native(),
     };
-    Some((Code::new(Domain::ERRNO, native), Evidence::Number))
+    Some((Status::new(Domain::ERRNO, native), Evidence::Number))
 }
 
 /// Accepts the code's number on any platform. For a `getaddrinfo` code, only the Linux number is
 /// accepted.
-pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn errno_on_any_platform(code: Status, number: i32) -> Option<(Status, Evidence)> {
     let agrees = match code.domain() {
-        Domain::GAI => derrno::gai::code(Platform::LINUX, number) == Some(code),
+        Domain::GAI => derrno::codes::gai::from_gai(Platform::LINUX, number) == Some(code),
         _ => {
             let number = number.checked_abs().unwrap_or(number);
             Platform::ALL
@@ -95,7 +97,7 @@ pub(crate) fn errno_on_any_platform(code: Code, number: i32) -> Option<(Code, Ev
 }
 
 /// Looks up the number using newlib's numbering, and falls back to Linux's numbering.
-pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     // Drivers return -1 for any failure.
     if number == -1 {
         return None;
@@ -109,12 +111,12 @@ pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Code, Ev
 
 /// Extracts the disconnect reason from the high byte. A reason of 0 means that the application
 /// disconnected.
-pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     listed(domain, number >> 8 & 0xff)
 }
 
 /// Selects the variant of a code with the given HTTP status.
-pub(crate) fn fauna_status(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn fauna_status(code: Status, number: i32) -> Option<(Status, Evidence)> {
     let status = u16::try_from(number).ok()?;
     let rows = || {
         code.domain()
@@ -124,55 +126,55 @@ pub(crate) fn fauna_status(code: Code, number: i32) -> Option<(Code, Evidence)> 
     };
     let rows = || rows().filter(|row| row.native() == code.native());
     let row = rows()
-        .find(|row| row.context() == status)
-        .or_else(|| rows().find(|row| row.status() == status));
-    row.map(|row| (row.code(), Evidence::Number))
+        .find(|row| row.context_number() == status)
+        .or_else(|| rows().find(|row| row.http_status() == status));
+    row.map(|row| (row.status(), Evidence::Number))
 }
 
 /// Accepts a number with or without its sign. A combined error maps to its high-level part.
-pub(crate) fn mbedtls_either_sign(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn mbedtls_either_sign(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     let native = if number > 0 { -number } else { number };
     listed(domain, native).or_else(|| listed(domain, mbedtls::parts(native)[0]))
 }
 
 /// Reinterprets two decimal digits as hexadecimal.
-pub(crate) fn mbedtls_hex_digits(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn mbedtls_hex_digits(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     listed(domain, number / 10 * 16 + number % 10)
 }
 
 /// Maps the last four hexadecimal digits of a negative number to its code.
-pub(crate) fn mbedtls_low_half(domain: Domain, digits: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn mbedtls_low_half(domain: Domain, digits: i32) -> Option<(Status, Evidence)> {
     mbedtls_either_sign(domain, (digits | !0xffff).wrapping_neg())
 }
 
 /// Accepts a combined error that includes the code as one of its parts.
-pub(crate) fn mbedtls_part(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn mbedtls_part(code: Status, number: i32) -> Option<(Status, Evidence)> {
     mbedtls::parts(number)
         .contains(&code.native())
         .then_some((code, Evidence::Number))
 }
 
 /// Accepts a status code from the memcached binary protocol.
-pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
-    let code = Code::new(domain, number).in_context(memcached::BINARY);
+pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
+    let code = Status::new(domain, number).in_context(memcached::BINARY);
     code.row()
-        .filter(|row| row.context() == memcached::BINARY)
+        .filter(|row| row.context_number() == memcached::BINARY)
         .map(|_| (code, Evidence::Number))
 }
 
 /// Looks up an SMS error number. Numbers below 256 have different meanings after `+CMS ERROR:` and
 /// `+CME ERROR:`.
-pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     let row = domain.table()?.row_in(number, modem::SMS)?;
-    Some((row.code(), Evidence::Number))
+    Some((row.status(), Evidence::Number))
 }
 
 /// Maps the argument of a disconnect callback to a code. Paho's Python client passes 1 for a lost
 /// connection (not for an out-of-memory error), and 16 if the broker stopped responding.
-pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     if number == mosquitto::MOSQ_ERR_PROXY {
         return Some((
-            Code::new(domain, number).in_context(mosquitto::PYTHON),
+            Status::new(domain, number).in_context(mosquitto::PYTHON),
             Evidence::Number,
         ));
     }
@@ -187,7 +189,7 @@ pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Code, Evid
 }
 
 /// Maps the reason codes of Paho's Java client.
-pub(crate) fn paho_java(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn paho_java(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     match number {
         32000 => listed(domain, mqtt::CONNECTION_TIMEOUT),
         32002 => listed(Domain::MOSQUITTO, mosquitto::MOSQ_ERR_KEEPALIVE),
@@ -199,12 +201,12 @@ pub(crate) fn paho_java(domain: Domain, number: i32) -> Option<(Code, Evidence)>
 
 /// Accepts a MySQL error number that is printed with its SQLSTATE. The number is more specific, so
 /// it ranks higher.
-pub(crate) fn mysql_with_sqlstate(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn mysql_with_sqlstate(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     listed(domain, number).map(|(code, _)| (code, Evidence::ExtendedNumber))
 }
 
 /// Connector/J reports 0 for a lost connection.
-pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     mysql_with_sqlstate(
         domain,
         if number == 0 {
@@ -216,17 +218,18 @@ pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Code, Ev
 }
 
 /// The number takes precedence over the message, because newer servers may reword the message.
-pub(crate) fn jetstream_number(_: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn jetstream_number(_: Status, number: i32) -> Option<(Status, Evidence)> {
     listed(Domain::JETSTREAM, number).filter(|_| (10_000..11_000).contains(&number))
 }
 
-pub(crate) fn quic_tls_alert(_: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn quic_tls_alert(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     quic::alert(number).map(|code| (code, Evidence::Number))
 }
 
-pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     quic::alert(number)?;
-    listed(domain, number).map(|(code, evidence)| (code.in_context(derrno::http3::CLOSE), evidence))
+    listed(domain, number)
+        .map(|(code, evidence)| (code.in_context(derrno::codes::http3::CLOSE), evidence))
 }
 
 /// Numbers above 255 are extended codes, which contain the primary code in their low byte.
@@ -238,13 +241,13 @@ fn sqlite_evidence(number: i32) -> Evidence {
     }
 }
 
-pub(crate) fn sqlite_number(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn sqlite_number(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     listed(domain, number).map(|(code, _)| (code, sqlite_evidence(number)))
 }
 
 /// Accepts the code's own number or one of its extended codes. dqlite defines additional extended
 /// codes above 1000.
-pub(crate) fn sqlite_extended(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn sqlite_extended(code: Status, number: i32) -> Option<(Status, Evidence)> {
     if number > 0xff && number & 0xff == code.native() & 0xff {
         let dqlite_code = listed(Domain::DQLITE, number).filter(|_| number > 1000);
         return dqlite_code
@@ -255,12 +258,12 @@ pub(crate) fn sqlite_extended(code: Code, number: i32) -> Option<(Code, Evidence
 }
 
 /// Accepts a number after a name. The name determines the domain.
-pub(crate) fn sqlite_after_name(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn sqlite_after_name(code: Status, number: i32) -> Option<(Status, Evidence)> {
     same(code, number).or_else(|| sqlite_extended(code, number))
 }
 
 /// Also accepts the primary number, which may be printed next to the message of an extended code.
-pub(crate) fn sqlite_primary(code: Code, number: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn sqlite_primary(code: Status, number: i32) -> Option<(Status, Evidence)> {
     let is_primary = number > 0 && number == code.native() & 0xff;
     if is_primary {
         Some((code, Evidence::ExtendedNumber))
@@ -271,17 +274,17 @@ pub(crate) fn sqlite_primary(code: Code, number: i32) -> Option<(Code, Evidence)
 
 /// Accepts an SQLSTATE if the code or its class is listed in the table. This excludes classes that
 /// PostgreSQL does not use.
-pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Code, Evidence)> {
-    let code = Code::new(domain, number);
+pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
+    let code = Status::new(domain, number);
     let verdict = code.verdict();
-    let is_known = !verdict.is_unlisted() || verdict != derrno::sqlstate::classify(-1);
+    let is_known = !verdict.is_unlisted() || verdict != derrno::codes::sqlstate::classify(-1);
     (is_known && !verdict.is_ok()).then_some((code, Evidence::Number))
 }
 
 /// Maps any number to a connection failure.
-pub(crate) fn sqlstate_not_connected(domain: Domain, _: i32) -> Option<(Code, Evidence)> {
+pub(crate) fn sqlstate_not_connected(domain: Domain, _: i32) -> Option<(Status, Evidence)> {
     Some((
-        Code::new(
+        Status::new(
             domain,
             sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
         ),

@@ -15,7 +15,7 @@ use std::ops::Range;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use derrno_codes::Unescaped;
 
 use crate::codes::Client;
@@ -329,7 +329,7 @@ impl Recogniser {
         let hit = Hit::new(
             line,
             named,
-            Matched::Code(&parsed, domain),
+            Matched::Status(&parsed, domain),
             parsed.span.clone(),
         );
         let rule = hit.rule(format.form.rules)?;
@@ -360,7 +360,7 @@ impl Recogniser {
 fn add_finding(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Finding>) {
     let Some(finding) = finding else { return };
     found.extend(phrase.raised.iter().map(|code| Finding {
-        meaning: Meaning::Code(*code),
+        meaning: Meaning::Status(*code),
         confidence: finding.confidence.max(Confidence::Likely),
         ..finding.clone()
     }));
@@ -369,7 +369,7 @@ fn add_finding(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Findin
 
 /// Returns the finding for a code that was parsed from the line rather than matched by a phrase.
 pub(crate) fn code_finding(
-    code: Code,
+    code: Status,
     span: Range<usize>,
     evidence: Evidence,
     confidence: Confidence,
@@ -385,7 +385,7 @@ pub(crate) fn code_finding(
         contains_name_word: false,
     };
     Finding {
-        meaning: Meaning::Code(code),
+        meaning: Meaning::Status(code),
         span,
         evidence,
         confidence,
@@ -457,7 +457,7 @@ fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     let ends =
         ends.filter(|end| rest.is_char_boundary(*end) && !is_word(line.byte(prefix.start + end)));
     let (code, end) = ends
-        .filter_map(|end| Some((rest.get(..end)?.parse::<Code>().ok()?, end)))
+        .filter_map(|end| Some((rest.get(..end)?.parse::<Status>().ok()?, end)))
         .next()?;
     let is_known = code.row().is_some();
     if code.verdict().is_ok() || !is_known && code.domain() < Domain::FIRST_CUSTOM {

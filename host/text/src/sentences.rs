@@ -6,7 +6,7 @@
 
 use std::sync::LazyLock;
 
-use derrno::Code;
+use derrno::Status;
 
 use crate::filter::Filter;
 use crate::generated::sentences::SENTENCES;
@@ -16,8 +16,8 @@ const MAX_PLACEHOLDER_LEN: usize = 200;
 const PLACEHOLDER: &str = "{x}";
 
 /// Returns the code of the message at the start of `rest`, and the length of the match in bytes.
-pub(crate) fn find(rest: &[u8]) -> Option<(Code, usize)> {
-    static BY_FIRST_BYTE: LazyLock<Vec<Vec<(&str, Code)>>> = LazyLock::new(|| {
+pub(crate) fn find(rest: &[u8]) -> Option<(Status, usize)> {
+    static BY_FIRST_BYTE: LazyLock<Vec<Vec<(&str, Status)>>> = LazyLock::new(|| {
         let mut table = vec![Vec::new(); 256];
         for (code, texts) in SENTENCES {
             for text in *texts {

@@ -1,10 +1,10 @@
 //! Tests that an explanation only makes claims that are supported by the log line.
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use derrno_codes::{Answer, Platform};
 use derrno_text::{Author, LineContext, Operation, Recogniser};
 
-fn answer(line: &str) -> (Option<Code>, LineContext, Answer) {
+fn answer(line: &str) -> (Option<Status>, LineContext, Answer) {
     let found = Recogniser::shared().recognise(line.as_bytes());
     let best = found
         .first()
@@ -26,7 +26,7 @@ fn answer(line: &str) -> (Option<Code>, LineContext, Answer) {
     (best.code(), context, answer)
 }
 
-fn code(text: &str) -> Option<Code> {
+fn code(text: &str) -> Option<Status> {
     Some(
         text.parse()
             .unwrap_or_else(|error| panic!("{text}: {error}")),
@@ -134,8 +134,8 @@ fn server_logs_get_no_client_advice() {
         let (code, context, answer) = answer(line);
         assert_eq!(context.author, Author::Server, "{line}");
         assert!(!answer.write_in_doubt && answer.write.is_empty(), "{line}");
-        let for_client =
-            Answer::for_code(code.expect("a code")).in_context(Author::Client, context.operation);
+        let for_client = Answer::for_code(code.expect("a code"))
+            .with_context_number(Author::Client, context.operation);
         assert_ne!(answer.then, for_client.then, "{line}");
     }
     let quoted = "java.lang.RuntimeException: insert: org.apache.fluss.exception.TimeoutException: org.apache.fluss.server.A";
@@ -181,8 +181,10 @@ fn a_conclusive_match_outranks_a_longer_pattern() {
     let broad = "http2: server sent GOAWAY and closed the connection; LastStreamID=1, ErrCode=ENHANCE_YOUR_CALM";
     let line = format!(r#"{broad}, debug="too_many_pings""#);
     let (code, _, answer) = answer(&line);
-    let expected =
-        derrno_codes::cause_in(&code.and_then(Code::row).expect("a row"), "too_many_pings");
+    let expected = derrno_codes::cause_in(
+        &code.and_then(Status::row).expect("a row"),
+        "too_many_pings",
+    );
     let best = answer
         .cause
         .as_ref()
@@ -213,7 +215,7 @@ fn the_platform_determines_numbering_and_advice() {
 #[test]
 fn an_equivalent_code_from_another_library_gets_a_note() {
     let (code, _, dotnet) = answer("NATS.Client.Core.NatsNoRespondersException: No responders");
-    assert_eq!(code.map(Code::domain), Some(Domain::NATS));
+    assert_eq!(code.map(Status::domain), Some(Domain::NATS));
     assert!(!dotnet.note.is_empty());
     assert!(answer("nats request: NATS_NO_RESPONDERS").2.note.is_empty());
 }
@@ -360,12 +362,12 @@ fn platform_specific_causes_require_evidence_of_the_platform() {
         .filter_map(|domain| domain.table())
         .flat_map(|table| table.rows())
     {
-        for cause in Answer::for_code(row.code()).candidates {
+        for cause in Answer::for_code(row.status()).candidates {
             let platforms = ["Windows:", "ESP-IDF:", "MicroPython:", "Zephyr:"];
             assert!(
                 !platforms.iter().any(|name| cause.summary.starts_with(name)),
                 "{}: {cause:?}",
-                row.code()
+                row.status()
             );
         }
     }
@@ -459,7 +461,7 @@ fn a_guess_uses_the_codes_of_the_mentioned_tls_library() {
         let line = format!("{library} could not validate the certificate");
         derrno_text::guess(line.as_bytes())
             .and_then(|finding| finding.code())
-            .map(Code::domain)
+            .map(Status::domain)
     };
     assert_eq!(guess("OpenSSL"), Some(Domain::X509));
     assert_eq!(guess("mbedTLS"), Some(Domain::MBEDTLS));

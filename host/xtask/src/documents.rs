@@ -107,7 +107,7 @@ fn notes(all: &[Definition]) -> String {
     text
 }
 
-/// Formats a code in the same way as `derrno::Code`, whose `Display` implementation cannot be used
+/// Formats a code in the same way as `derrno::Status`, whose `Display` implementation cannot be used
 /// here because it needs the compiled tables.
 fn code(domain: &Definition, row: &RowDecl) -> String {
     let context = if row.context == 0 {
@@ -115,8 +115,8 @@ fn code(domain: &Definition, row: &RowDecl) -> String {
     } else {
         format!("@{}", row.context)
     };
-    let characters =
-        derrno::packed_sqlstate::unpack(row.native).filter(|_| domain.space == Space::Characters);
+    let characters = derrno::internal::packed_sqlstate::unpack(row.native)
+        .filter(|_| domain.space == Space::Characters);
     let native = characters.map_or(row.native.to_string(), |text| {
         String::from_utf8_lossy(&text).into_owned()
     });
@@ -137,7 +137,7 @@ fn kinds() -> String {
             kind.number(),
             kind.family().name(),
             kind.grpc().name(),
-            kind.http(),
+            kind.to_http(),
             kind.errno().name(),
             verdict.advice(),
             verdict.effect(),
@@ -267,7 +267,7 @@ fn evidence(all: &[Definition]) -> String {
         for row in domain
             .rows
             .iter()
-            .filter(|row| row.verdict.effect() == Effect::NOT_APPLIED)
+            .filter(|row| row.verdict.effect() == Effect::NotApplied)
         {
             systems.entry(domain.system).or_default()[row.details.evidence as usize] += 1;
         }

@@ -47,7 +47,7 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
     if !problems.is_empty() {
         return Err(problems);
     }
-    files.extend(header::files(&data.domains));
+    files.extend(header::files(&data));
     files.insert(cpp::PATH.to_owned(), cpp::generate());
     files.extend(
         documents::files(&data.domains)

@@ -1,4 +1,5 @@
-//! `cargo xtask generate [--check]`: updates the generated files, or reports those that are stale.
+//! `cargo xtask generate` updates the generated files. With `--check`, it only reports those that are
+//! stale. With `--no-snapshots`, it skips the files that need the compiled tables, which is faster.
 
 use std::process::{Command, ExitCode};
 
@@ -7,10 +8,11 @@ use xtask::source::root;
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let result = match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["generate"] => generate(),
+        ["generate"] => write().and_then(|()| write_snapshots()),
+        ["generate", "--no-snapshots"] => write(),
         ["generate", "--check"] => check(),
         _ => {
-            eprintln!("usage: cargo xtask generate [--check]");
+            eprintln!("usage: cargo xtask generate [--check | --no-snapshots]");
             return ExitCode::from(2);
         }
     };
@@ -23,10 +25,13 @@ fn main() -> ExitCode {
     }
 }
 
-fn generate() -> Result<(), String> {
+fn write() -> Result<(), String> {
     let files =
         xtask::generate(&root("")).map_err(|problems| format!("{problems}No file was changed."))?;
-    files.write(&root("")).map_err(|error| error.to_string())?;
+    files.write(&root("")).map_err(|error| error.to_string())
+}
+
+fn write_snapshots() -> Result<(), String> {
     // Snapshots and the program output in the guides must come from the compiled tables, so they
     // are written by the tests that normally check them.
     let status = Command::new(env!("CARGO"))

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 
-use derrno::errno::Platform;
-use derrno::{Code, Domain};
+use derrno::codes::errno::Platform;
+use derrno::{Domain, Status};
 use derrno_codes::Client;
 use derrno_tests::catalog::table;
 use derrno_tests::workspace::{root, run, scratch};
@@ -44,7 +44,7 @@ fn compared(
     upstream: &'static str,
     version: &str,
     theirs: &BTreeMap<String, i64>,
-    code: impl Fn(i32) -> Option<Code>,
+    code: impl Fn(i32) -> Option<Status>,
     ours: impl IntoIterator<Item = i32>,
 ) -> Compared {
     let mut differences = BTreeSet::new();
@@ -55,7 +55,7 @@ fn compared(
         };
         let number = i32::try_from(*number).expect("an error's number");
         let actual = code(number);
-        if actual != Some(row.code()) {
+        if actual != Some(row.status()) {
             let actual = actual.map_or("nothing".to_owned(), |code| code.to_string());
             differences.insert([symbol.clone(), format!("{number} not {actual}")]);
         }
@@ -64,7 +64,7 @@ fn compared(
         .into_iter()
         .filter(|number| !theirs.values().any(|one| *one == i64::from(*number)))
     {
-        let actual = code(number).and_then(Code::name).unwrap_or("nothing");
+        let actual = code(number).and_then(Status::name).unwrap_or("nothing");
         differences.insert([actual.to_owned(), "derrno only".to_owned()]);
     }
     assert!(
@@ -235,8 +235,8 @@ fn compare() -> Vec<Compared> {
         });
         let rows = table(Domain::ERRNO)
             .rows()
-            .filter(|row| row.context() == 0 && row.native() != 0);
-        let ours = rows.filter_map(|row| platform.number(row.code()));
+            .filter(|row| row.context_number() == 0 && row.native() != 0);
+        let ours = rows.filter_map(|row| platform.number(row.status()));
         // Kernel-internal codes are in include/linux/errno.h, which no package provides.
         let ours: BTreeSet<i32> = ours.filter(|number| !(512..600).contains(number)).collect();
         comparisons.push(compared(
@@ -282,7 +282,7 @@ fn compare() -> Vec<Compared> {
     for (upstream, platform, (text, version)) in gai {
         let mut theirs = symbols(&text, &["EAI_"]);
         theirs.retain(|_, number| *number != 0);
-        let code = |number| derrno::gai::code(platform, number);
+        let code = |number| derrno::codes::gai::from_gai(platform, number);
         // The rows are based on glibc. Other platforms define only some of these codes.
         let rows = table(Domain::GAI).rows().map(|row| row.native());
         let ours = rows.filter(|native| platform.id() == Platform::LINUX.id() && *native < 0);

@@ -276,7 +276,7 @@ fn every_text_is_in_a_server_or_client() {
                 .iter()
                 .take_while(|known| known.starts_with(begins));
             if !near.any(|known| fits(&bare, known)) {
-                unknown.push(format!("{}: {text}", row.code()));
+                unknown.push(format!("{}: {text}", row.status()));
             }
         }
     }

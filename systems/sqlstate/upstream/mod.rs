@@ -119,8 +119,9 @@ fn every_text_is_in_the_server_or_libpq() {
     let library = strings(Path::new(&library));
     let mut checked = BTreeMap::<&str, usize>::new();
     for row in table(Domain::SQLSTATE).rows() {
-        let text = Some((Client::POSTGRES, row.text()))
-            .filter(|(_, text)| !text.is_empty() && row.context() != derrno::sqlstate::COCKROACH);
+        let text = Some((Client::POSTGRES, row.text())).filter(|(_, text)| {
+            !text.is_empty() && row.context_number() != derrno::codes::sqlstate::COCKROACH
+        });
         for (client, text) in derrno_codes::prints(&row).iter().copied().chain(text) {
             *checked.entry(client.name()).or_default() += 1;
             let found = match client {
@@ -130,7 +131,7 @@ fn every_text_is_in_the_server_or_libpq() {
                     .iter()
                     .any(|string| string.split('\n').next() == Some(text)),
             };
-            assert!(found, "{}: {client:?} has no text `{text}`", row.code());
+            assert!(found, "{}: {client:?} has no text `{text}`", row.status());
         }
     }
     println!("{checked:?}");

@@ -5,7 +5,7 @@ use derrno::wire::{
     Decoded, dqlite, fauna, fluss, grpc, http, http2, json, mqtt, nats, quic, sqlstate, tls,
     zookeeper,
 };
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 /// Checks that all offsets and slices are within the input, and that a failure never has a success
 /// verdict.
@@ -16,7 +16,7 @@ pub fn check_invariants(bytes: &[u8], decoded: Decoded<'_>) {
         Decoded::Malformed(at) => assert!(at <= bytes.len(), "{bytes:?}: {at}"),
         Decoded::Failed(failure) => {
             assert!(
-                failure.length <= bytes.len() && !failure.code.verdict().is_ok(),
+                failure.length <= bytes.len() && !failure.status.verdict().is_ok(),
                 "{bytes:?}"
             );
             for slice in [failure.message, failure.detail] {
@@ -49,8 +49,8 @@ pub fn fluss(bytes: &[u8]) {
 
 /// Runs the dqlite decoder for current and legacy servers.
 pub fn dqlite(bytes: &[u8]) {
-    check_invariants(bytes, dqlite::message(bytes, derrno::dqlite::WIRE));
-    check_invariants(bytes, dqlite::message(bytes, derrno::dqlite::LEGACY));
+    check_invariants(bytes, dqlite::message(bytes, derrno::codes::dqlite::WIRE));
+    check_invariants(bytes, dqlite::message(bytes, derrno::codes::dqlite::LEGACY));
 }
 
 /// Runs the ZooKeeper decoders.
@@ -121,7 +121,7 @@ pub fn text(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;
     };
-    let Ok(code) = text.parse::<Code>() else {
+    let Ok(code) = text.parse::<Status>() else {
         return;
     };
     let printed = code.to_string();

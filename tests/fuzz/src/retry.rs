@@ -51,7 +51,7 @@ fn verdict(next: &mut impl FnMut() -> u32) -> Verdict {
     let kind = Kind::from_number((word >> 8) as u8 % (Kind::COUNT + 1));
     match word & 7 {
         0 => Verdict::from_bits(next()),
-        1 => Verdict::from_kind(kind).unlisted(),
+        1 => Verdict::from_kind(kind).into_unlisted(),
         2 => Verdict::from_kind(kind).with_effect(Effect::from_number((word >> 16) as u8)),
         3 => Verdict::from_kind(kind).with_lost(Lost::from_number((word >> 16) as u8)),
         4 => Verdict::from_kind(kind).with_advice(Advice::from_number((word >> 16) as u8)),
@@ -257,7 +257,7 @@ impl Caller {
         }
         let is = |flag| self.situation.contains(flag);
         if next == Step::Finished(Outcome::Done) {
-            let says_applied = verdict.effect() == Effect::APPLIED && !is(Situation::NON_ATOMIC);
+            let says_applied = verdict.effect() == Effect::Applied && !is(Situation::NON_ATOMIC);
             assert!(
                 !unsent && (verdict.kind() == Kind::OK || says_applied),
                 "{verdict:?} {self:?}"
@@ -285,7 +285,7 @@ impl Caller {
             "{self:?}"
         );
         assert!(wait != retry_after::NEVER || self.is_finished(), "{self:?}");
-        if !unsent && (verdict.effect() != Effect::NOT_APPLIED || is(Situation::NON_ATOMIC)) {
+        if !unsent && (verdict.effect() != Effect::NotApplied || is(Situation::NON_ATOMIC)) {
             (self.in_doubt, self.last_doubt_at) = (true, now);
         }
     }

@@ -174,7 +174,7 @@ impl Link {
             match decode(&self.bytes) {
                 Decoded::NotAnError(length) => return self.take(length),
                 Decoded::Failed(failure) => {
-                    let (verdict, length) = (failure.code.verdict(), failure.length);
+                    let (verdict, length) = (failure.status.verdict(), failure.length);
                     self.take(length)?;
                     return Err(verdict);
                 }
@@ -187,7 +187,7 @@ impl Link {
 
 /// Marks a failure as not applied, because it occurred before the request was sent.
 fn unsent(verdict: Verdict) -> Verdict {
-    verdict.with_effect(Effect::NOT_APPLIED)
+    verdict.with_effect(Effect::NotApplied)
 }
 
 /// A client for the JetStream stream "once". An input line consists of a subject, a payload and an
@@ -246,7 +246,7 @@ impl Nats {
                     };
                     return match decode(&message) {
                         Decoded::NotAnError(_) => Ok(()),
-                        Decoded::Failed(failure) => Err(failure.code.verdict()),
+                        Decoded::Failed(failure) => Err(failure.status.verdict()),
                         _ => Err(Verdict::from_kind(Kind::PROTOCOL)),
                     };
                 }
@@ -449,7 +449,7 @@ impl Dqlite {
         self.link.send(&[&head, body].concat())?;
         Ok(self
             .link
-            .read(|bytes| wire::dqlite::message(bytes, derrno::dqlite::WIRE))?
+            .read(|bytes| wire::dqlite::message(bytes, derrno::codes::dqlite::WIRE))?
             .split_off(8))
     }
 

@@ -21,8 +21,13 @@ fn main() -> std::io::Result<()> {
     // With a seed for every row, a short run would end before the fuzzer has mutated anything.
     let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
     for row in tables.flat_map(|table| table.rows().step_by(32)) {
-        let code = row.code();
-        let name = format!("{}-{}-{}", code.domain(), code.native(), code.context());
+        let code = row.status();
+        let name = format!(
+            "{}-{}-{}",
+            code.domain(),
+            code.native(),
+            code.context_number()
+        );
         write("text", &name, code.to_string().as_bytes())?;
         // The first three bytes configure the fuzz target.
         write(

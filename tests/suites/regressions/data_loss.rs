@@ -1,21 +1,25 @@
 //! Regression tests for verdicts that led to duplicate writes or hid data loss. The reasons are
 //! documented with the affected rows and notices.
 
-use derrno::{Code, Effect, Severity, Situation};
+use derrno::{Effect, Severity, Situation, Status};
 
 #[test]
 fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
     let decoded = [
-        derrno::sqlstate::failure(
+        derrno::codes::sqlstate::from_error(
             "57014",
             "ERROR",
             "canceling statement due to statement timeout",
         ),
-        derrno::sqlstate::failure("57014", "ERROR", "canceling statement due to user request"),
-        derrno::kafka::code(19, 0),
-        derrno::kafka::code(-192, 0),
-        derrno::kafka::code(-195, 0),
-        derrno::kafka::code(-152, 0),
+        derrno::codes::sqlstate::from_error(
+            "57014",
+            "ERROR",
+            "canceling statement due to user request",
+        ),
+        derrno::codes::kafka::from_delivery(19, 0),
+        derrno::codes::kafka::from_delivery(-192, 0),
+        derrno::codes::kafka::from_delivery(-195, 0),
+        derrno::codes::kafka::from_delivery(-152, 0),
     ];
     let named = [
         "fluss:29",
@@ -26,9 +30,9 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
         "fauna:contended_transaction@409",
         "fauna_driver:ContendedTransactionError",
     ];
-    let is_unsafe = |code: &Code| {
+    let is_unsafe = |code: &Status| {
         let verdict = code.verdict();
-        verdict.effect() != Effect::MAYBE_APPLIED
+        verdict.effect() != Effect::MaybeApplied
             || verdict.may_retry(Situation::PLAIN)
             || verdict.may_redo(Situation::PLAIN)
     };
@@ -41,14 +45,15 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
 
 #[test]
 fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_attempt() {
-    use derrno::{fluss, kafka};
+    use derrno::codes::{fluss, kafka};
     let fluss = [9, 14, 29, 44, 70, 72]
-        .map(|native| (Code::new(fluss::DOMAIN, native), fluss::SINGLE_ATTEMPT));
-    let kafka = [2, 14, 19].map(|native| (Code::new(kafka::DOMAIN, native), kafka::SINGLE_ATTEMPT));
+        .map(|native| (Status::new(fluss::DOMAIN, native), fluss::SINGLE_ATTEMPT));
+    let kafka =
+        [2, 14, 19].map(|native| (Status::new(kafka::DOMAIN, native), kafka::SINGLE_ATTEMPT));
     for (code, single_attempt) in fluss.into_iter().chain(kafka) {
-        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
         assert!(
-            code.in_context(single_attempt)
+            code.with_context_number(single_attempt)
                 .verdict()
                 .may_retry(Situation::PLAIN),
             "{code}"
@@ -57,11 +62,11 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
     // The server can return these codes after appending the record, even if the client made only
     // one attempt.
     let after_append = [
-        Code::new(fluss::DOMAIN, 12).in_context(fluss::SINGLE_ATTEMPT),
-        Code::new(kafka::DOMAIN, 6).in_context(kafka::SINGLE_ATTEMPT),
+        Status::new(fluss::DOMAIN, 12).in_context(fluss::SINGLE_ATTEMPT),
+        Status::new(kafka::DOMAIN, 6).in_context(kafka::SINGLE_ATTEMPT),
     ];
     for code in after_append {
-        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
+        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
     }
 }
 
@@ -112,11 +117,11 @@ fn a_zxid_gap_is_not_harmless() {
     assert!(
         found
             .iter()
-            .all(|finding| finding.meaning.verdict().severity() != Severity::INFO)
+            .all(|finding| finding.meaning.verdict().severity() != Severity::Info)
     );
 }
 
 fn is_harmless(line: &str) -> bool {
     let found = derrno_text::recognise(line.as_bytes());
-    found.first().expect(line).meaning.verdict().severity() == Severity::INFO
+    found.first().expect(line).meaning.verdict().severity() == Severity::Info
 }

@@ -1,12 +1,13 @@
 //! Regression tests for dqlite, SQLite and raft.
 
+use derrno::codes::dqlite;
 use derrno::wire::{Decoded, dqlite::message};
-use derrno::{Code, Effect, Kind, Situation, dqlite};
+use derrno::{Effect, Kind, Situation, Status};
 
 use super::in_doubt;
 
 /// Decodes a FAILURE message with this number and text.
-fn failure(native: u8, text: &str) -> Code {
+fn failure(native: u8, text: &str) -> Status {
     let mut body = u64::from(native).to_le_bytes().to_vec();
     body.extend(text.as_bytes());
     body.resize(body.len() + 8 - body.len() % 8, 0);
@@ -14,7 +15,7 @@ fn failure(native: u8, text: &str) -> Code {
     bytes.extend([0; 4]);
     bytes.extend(&body);
     match message(&bytes, dqlite::WIRE) {
-        Decoded::Failed(failure) => failure.code,
+        Decoded::Failed(failure) => failure.status,
         other => panic!("{native} {text}: {other:?}"),
     }
 }
@@ -22,7 +23,7 @@ fn failure(native: u8, text: &str) -> Code {
 /// Returns the formatted code for a FAILURE message, after resolving it to the domain that defines
 /// it.
 fn resolved(native: u8, text: &str) -> String {
-    failure(native, text).resolve().to_string()
+    failure(native, text).to_string()
 }
 
 #[test]
@@ -58,7 +59,7 @@ fn failure_with_code_0_is_neither_a_success_nor_an_empty_statement() {
     in_doubt("dqlite:0@3".parse().unwrap(), Kind::UNKNOWN);
     assert_eq!(
         failure(0, "empty statement").verdict().effect(),
-        Effect::NOT_APPLIED
+        Effect::NotApplied
     );
 }
 
@@ -77,7 +78,7 @@ fn raft_text_with_code_1_is_a_raft_error_not_an_sql_error() {
         assert_eq!(resolved(1, text), expected);
         assert_eq!(
             failure(1, text).verdict().effect(),
-            Effect::MAYBE_APPLIED,
+            Effect::MaybeApplied,
             "{text}"
         );
         assert!(
@@ -111,10 +112,10 @@ fn raft_write_failure_with_a_stale_sqlite_text_is_in_doubt() {
 
 #[test]
 fn libdqlite_return_values_differ_from_wire_codes() {
-    assert_eq!(dqlite::code(1).to_string(), "dqlite:1 DQLITE_ERROR");
-    assert_eq!(dqlite::code(18).to_string(), "raft:18 RAFT_IOERR");
+    assert_eq!(dqlite::from_node(1).to_string(), "dqlite:1 DQLITE_ERROR");
+    assert_eq!(dqlite::from_node(18).to_string(), "raft:18 RAFT_IOERR");
     assert_eq!(
-        dqlite::failure(1, b"no such table: t", dqlite::WIRE)
+        dqlite::from_failure(1, b"no such table: t", dqlite::WIRE)
             .verdict()
             .kind(),
         Kind::NOT_FOUND
@@ -135,7 +136,7 @@ fn an_interrupt_on_the_wire_means_that_the_leader_stepped_down() {
 fn request_with_several_statements_is_not_retried() {
     for code in [
         failure(5, "database is locked"),
-        dqlite::failure(10250, b"not leader", dqlite::WIRE),
+        dqlite::from_failure(10250, b"not leader", dqlite::WIRE),
     ] {
         assert!(code.verdict().may_retry(Situation::PLAIN), "{code}");
         assert!(!code.verdict().may_retry(Situation::NON_ATOMIC), "{code}");

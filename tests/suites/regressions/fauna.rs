@@ -1,13 +1,13 @@
 //! Regression tests for Fauna.
 
 use derrno::wire::{Decoded, fauna};
-use derrno::{Advice, Code, Kind, Situation};
+use derrno::{Advice, Kind, Situation, Status};
 
 use super::in_doubt;
 
-fn response(status: u16, body: &str) -> Code {
+fn response(status: u16, body: &str) -> Status {
     match fauna::response(status, body.as_bytes()) {
-        Decoded::Failed(failure) => failure.code,
+        Decoded::Failed(failure) => failure.status,
         other => panic!("{status} {body}: {other:?}"),
     }
 }

@@ -1,41 +1,45 @@
 //! Regression tests for Fluss.
 
-use derrno::{Advice, Code, Domain, Kind, fluss};
+use derrno::codes::fluss;
+use derrno::{Advice, Domain, Kind, Status};
 
 use super::{in_doubt, refused};
 
 #[test]
 fn client_error_is_identified_by_its_text() {
     refused(
-        fluss::code(-2, b"Fluss writer closed: Memory limiter is closed."),
+        fluss::from_client(-2, b"Fluss writer closed: Memory limiter is closed."),
         Kind::CLOSED,
         Advice::RECONNECT,
     );
     refused(
-        fluss::code(-2, b"Fluss buffer exhausted: 64 of 64 bytes in use."),
+        fluss::from_client(-2, b"Fluss buffer exhausted: 64 of 64 bytes in use."),
         Kind::EXHAUSTED,
         Advice::BACKOFF,
     );
-    let bad = fluss::code(-2, b"Fluss hitting row convert error no such column.");
+    let bad = fluss::from_client(-2, b"Fluss hitting row convert error no such column.");
     refused(bad, Kind::INVALID_ARGUMENT, Advice::FIX_REQUEST);
     in_doubt(
-        fluss::code(-2, b"Fluss hitting unexpected rpc error oops: Io"),
+        fluss::from_client(-2, b"Fluss hitting unexpected rpc error oops: Io"),
         Kind::CONNECTION_LOST,
     );
-    let offset = fluss::code(
+    let offset = fluss::from_client(
         -2,
         b"Fluss hitting unexpected error The fetching offset 7 is out of range: m: None",
     );
     assert_eq!(offset.verdict(), fluss::classify(19));
     in_doubt(
-        fluss::code(-2, b"Fluss hitting unexpected error what: None"),
+        fluss::from_client(-2, b"Fluss hitting unexpected error what: None"),
         Kind::UNKNOWN,
     );
     // The text does not affect a server error code.
     assert_eq!(
-        fluss::code(44, b"Fluss writer closed: x."),
-        Code::new(Domain::FLUSS, 44)
+        fluss::from_client(44, b"Fluss writer closed: x."),
+        Status::new(Domain::FLUSS, 44)
     );
-    assert!(fluss::code(0, b"").verdict().is_ok());
-    assert_eq!(fluss::code(9999, b"new"), Code::new(Domain::FLUSS, 9999));
+    assert!(fluss::from_client(0, b"").verdict().is_ok());
+    assert_eq!(
+        fluss::from_client(9999, b"new"),
+        Status::new(Domain::FLUSS, 9999)
+    );
 }

@@ -10,15 +10,15 @@ mod nats;
 mod network;
 mod zookeeper;
 
-use derrno::{Advice, Code, Effect, Kind, Situation};
+use derrno::{Advice, Effect, Kind, Situation, Status};
 
 /// Asserts that a code has this kind, may have been applied, and does not permit retrying a plain
 /// request.
-fn in_doubt(code: Code, kind: Kind) {
+fn in_doubt(code: Status, kind: Kind) {
     let verdict = code.verdict();
     assert_eq!(
         (verdict.kind(), verdict.effect()),
-        (kind, Effect::MAYBE_APPLIED),
+        (kind, Effect::MaybeApplied),
         "{code}"
     );
     assert!(
@@ -28,8 +28,8 @@ fn in_doubt(code: Code, kind: Kind) {
 }
 
 /// Asserts that a code has this kind and advice, and that the request was not applied.
-fn refused(code: Code, kind: Kind, advice: Advice) {
+fn refused(code: Status, kind: Kind, advice: Advice) {
     let verdict = code.verdict();
     let ours = (verdict.kind(), verdict.advice(), verdict.effect());
-    assert_eq!(ours, (kind, advice, Effect::NOT_APPLIED), "{code}");
+    assert_eq!(ours, (kind, advice, Effect::NotApplied), "{code}");
 }

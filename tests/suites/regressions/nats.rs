@@ -1,20 +1,20 @@
 //! Regression tests for NATS and JetStream.
 
 use derrno::wire::{Decoded, nats};
-use derrno::{Advice, Code, Domain, Kind, Situation};
+use derrno::{Advice, Domain, Kind, Situation, Status};
 
 use super::{in_doubt, refused};
 
 /// Decodes the body of a JetStream error response.
-fn body(text: &str) -> Code {
+fn body(text: &str) -> Status {
     match nats::jetstream(text.as_bytes()) {
-        Decoded::Failed(failure) => failure.code,
+        Decoded::Failed(failure) => failure.status,
         other => panic!("{text}: {other:?}"),
     }
 }
 
 /// Decodes a response with this status, `err_code` and description.
-fn response(http: u16, err_code: i32, description: &str) -> Code {
+fn response(http: u16, err_code: i32, description: &str) -> Status {
     body(&format!(
         r#"{{"error":{{"code":{http},"err_code":{err_code},"description":"{description}"}}}}"#
     ))
@@ -239,8 +239,8 @@ fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
             response(400, err_code, "wrong last sequence: 7"),
             Kind::CONFLICT,
         );
-        let single_replica =
-            Code::new(Domain::JETSTREAM, err_code).in_context(derrno::jetstream::SINGLE_REPLICA);
+        let single_replica = Status::new(Domain::JETSTREAM, err_code)
+            .in_context(derrno::codes::jetstream::SINGLE_REPLICA);
         refused(single_replica, Kind::CONFLICT, Advice::REDO);
     }
     in_doubt(response(429, 10167, "too many requests"), Kind::THROTTLED);
@@ -273,10 +273,10 @@ fn a_connection_limit_also_closes_established_connections() {
         "maximum connections exceeded",
         "maximum account active connections exceeded",
     ] {
-        let row = derrno::nats_err::TABLE
+        let row = derrno::codes::nats_err::TABLE
             .by_text(None, text.as_bytes())
             .expect("a row");
-        in_doubt(row.code(), Kind::THROTTLED);
+        in_doubt(row.status(), Kind::THROTTLED);
     }
 }
 
@@ -284,7 +284,7 @@ fn a_connection_limit_also_closes_established_connections() {
 fn jetstream_error_code_applies_only_to_some_statuses() {
     // "No responders" used to be classified as `backoff` or `fix_config`, depending on whether the
     // status or the JetStream code was used.
-    let no_responders = derrno::nats::code(34, 10076);
+    let no_responders = derrno::codes::nats::from_client(34, 10076);
     assert_eq!(no_responders.to_string(), "nats:34 NATS_NO_RESPONDERS");
     assert_eq!(no_responders.verdict().advice(), Advice::BACKOFF);
     for (status, jerr, code) in [
@@ -301,7 +301,7 @@ fn jetstream_error_code_applies_only_to_some_statuses() {
         (i32::MIN, i32::MAX, "nats:-2147483648"),
     ] {
         assert_eq!(
-            derrno::nats::code(status, jerr),
+            derrno::codes::nats::from_client(status, jerr),
             code.parse().unwrap(),
             "{status}, {jerr}"
         );
@@ -315,14 +315,14 @@ fn service_error_code_has_a_message() {
     let Decoded::Failed(failure) = nats::headers(block) else {
         panic!("an error")
     };
-    assert!(failure.code.message().is_some());
-    in_doubt(failure.code, Kind::NOT_FOUND);
+    assert!(failure.status.message().is_some());
+    in_doubt(failure.status, Kind::NOT_FOUND);
     assert!(
-        !failure.code.verdict().may_retry(Situation::IDEMPOTENT),
+        !failure.status.verdict().may_retry(Situation::IDEMPOTENT),
         "a service's own code guarantees nothing"
     );
     assert_eq!(
-        Code::new(Domain::NATS_MICRO, 499).message(),
+        Status::new(Domain::NATS_MICRO, 499).message(),
         None,
         "499 is not a standard HTTP status"
     );

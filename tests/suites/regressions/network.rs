@@ -1,10 +1,10 @@
 //! Regression tests for sockets and general-purpose protocols.
 
-use derrno::{Advice, Code, Kind};
+use derrno::{Advice, Kind, Status};
 
 use super::{in_doubt, refused};
 
-fn code(text: &str) -> Code {
+fn code(text: &str) -> Status {
     text.parse()
         .unwrap_or_else(|error| panic!("{text}: {error}"))
 }
@@ -28,7 +28,7 @@ fn a_refusal_that_can_follow_a_hidden_resend_needs_a_context() {
         ("coap:503", Kind::UNAVAILABLE),
     ] {
         in_doubt(code(text), kind);
-        refused(code(text).in_context(1), kind, Advice::BACKOFF);
+        refused(code(text).with_context_number(1), kind, Advice::BACKOFF);
     }
 }
 

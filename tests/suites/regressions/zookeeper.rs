@@ -1,6 +1,6 @@
 //! Regression tests for ZooKeeper and kazoo.
 
-use derrno::zookeeper::{code, state};
+use derrno::codes::zookeeper::{code, state};
 
 #[test]
 fn states_map_to_codes_and_an_errno_is_not_a_success() {

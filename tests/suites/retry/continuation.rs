@@ -1,7 +1,7 @@
 //! Tests how the retry engine handles codes that mean "call again to continue".
 
 use derrno::retry::{Step, StopReason};
-use derrno::{Advice, Code, Domain, Effect, Kind, Row, Severity, Situation, Verdict};
+use derrno::{Advice, Domain, Effect, Kind, Row, Severity, Situation, Status, Verdict};
 use derrno_codes::{Answer, Mentions};
 
 use super::{Caller, DONE, FAILED, IN_DOUBT};
@@ -50,7 +50,7 @@ const WAIT_ELSEWHERE: [&str; 11] = [
     "lwip:ERR_WOULDBLOCK", // also returned by a read
 ];
 
-fn codes<const N: usize>(texts: [&str; N]) -> [Code; N] {
+fn codes<const N: usize>(texts: [&str; N]) -> [Status; N] {
     texts.map(|text| {
         text.parse()
             .unwrap_or_else(|error| panic!("{text}: {error}"))
@@ -67,23 +67,23 @@ fn rows() -> impl Iterator<Item = Row> {
 fn the_list_is_complete() {
     let mut listed = codes(CONTINUE);
     listed.sort();
-    let mut found: Vec<Code> = rows()
+    let mut found: Vec<Status> = rows()
         .filter(|row| row.verdict().advice() == Advice::CONTINUE)
-        .map(|row| row.code())
+        .map(|row| row.status())
         .collect();
     found.sort();
     assert_eq!(found, listed);
 
     let known = [&listed[..], &codes(NOT_STARTED), &codes(WAIT_ELSEWHERE)].concat();
-    for row in rows().filter(|row| row.context() == 0) {
+    for row in rows().filter(|row| row.context_number() == 0) {
         let name = row.name().to_ascii_uppercase().replace('_', "");
         let is_suspect = ["WANTREAD", "WANTWRITE", "WOULDBLOCK"]
             .iter()
             .any(|word| name.contains(word));
         assert!(
-            !is_suspect || known.contains(&row.code()),
+            !is_suspect || known.contains(&row.status()),
             "decide whether {} continues",
-            row.code()
+            row.status()
         );
     }
 }
@@ -94,7 +94,7 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
         let verdict = code.verdict();
         assert_eq!(
             (verdict.effect(), verdict.severity()),
-            (Effect::MAYBE_APPLIED, Severity::INFO),
+            (Effect::MaybeApplied, Severity::Info),
             "{code}"
         );
         let read_back = Answer::new("", Verdict::from_kind(Kind::TIMEOUT), Mentions::Nothing).write;
@@ -112,7 +112,9 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
             (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));
             assert_eq!(caller.request.attempts(), 1, "{code}");
             assert_eq!(caller.clone().attempt(Verdict::OK), DONE, "{code}");
-            let rejected = derrno::mbedtls::classify(derrno::mbedtls::ERR_X509_CERT_VERIFY_FAILED);
+            let rejected = derrno::codes::mbedtls::classify(
+                derrno::codes::mbedtls::ERR_X509_CERT_VERIFY_FAILED,
+            );
             assert_eq!(caller.attempt(rejected), FAILED, "{code}");
         }
     }

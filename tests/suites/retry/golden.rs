@@ -84,7 +84,7 @@ fn lines() -> Vec<String> {
             *before,
             decisions,
             "{}: the decision differs from that for another code with the same kind, advice, effect and lost",
-            row.code()
+            row.status()
         );
     }
     lines

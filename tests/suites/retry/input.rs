@@ -13,7 +13,10 @@ fn any_bit_pattern_is_accepted_as_a_verdict() {
         (caller.attempt(verdict), caller.request.stop_reason())
     };
     let busy = Verdict::from_kind(Kind::BUSY);
-    assert_eq!(after(busy.unlisted()), (FAILED, Some(StopReason::Unlisted)));
+    assert_eq!(
+        after(busy.into_unlisted()),
+        (FAILED, Some(StopReason::Unlisted))
+    );
     for advice in (Advice::ALL.len() as u8..=15).map(Advice::from_number) {
         assert_eq!(
             after(busy.with_advice(advice)),
@@ -37,7 +40,7 @@ fn any_bit_pattern_is_accepted_as_a_verdict() {
         );
     }
     assert_eq!(
-        Caller::new(Situation::PLAIN).attempt(busy.with_effect(Effect::NONE)),
+        Caller::new(Situation::PLAIN).attempt(busy.with_effect(Effect::None)),
         IN_DOUBT
     );
 }

@@ -139,7 +139,7 @@ fn an_id_is_trusted_for_two_minutes_from_its_first_attempt() {
 // murmur#141, nats-server#2921
 #[test]
 fn a_duplicate_after_nothing_but_rejections_is_verified() {
-    let duplicate = Verdict::from_kind(Kind::OUT_OF_SEQUENCE).with_effect(Effect::APPLIED);
+    let duplicate = Verdict::from_kind(Kind::OUT_OF_SEQUENCE).with_effect(Effect::Applied);
     let mut caller = Caller::verifying(Situation::DEDUP);
     caller.fail(Kind::THROTTLED); // the server remembers the ID of a message that it rejected
     assert_eq!(caller.attempt(duplicate), Step::Verify);
@@ -155,7 +155,7 @@ fn a_duplicate_after_nothing_but_rejections_is_verified() {
 fn any_failure_of_a_non_atomic_request_is_in_doubt() {
     let steps = Situation::NON_ATOMIC;
     for kind in (1..Kind::COUNT).map(Kind::from_number) {
-        for effect in [Effect::NOT_APPLIED, Effect::APPLIED] {
+        for effect in [Effect::NotApplied, Effect::Applied] {
             let verdict = Verdict::from_kind(kind).with_effect(effect);
             for situation in [
                 steps,
@@ -199,7 +199,7 @@ fn an_unsent_attempt_is_neither_done_nor_in_doubt() {
     for verdict in [
         Verdict::OK,
         Verdict::from_kind(Kind::TIMEOUT),
-        Verdict::from_kind(Kind::BUSY).with_effect(Effect::APPLIED),
+        Verdict::from_kind(Kind::BUSY).with_effect(Effect::Applied),
     ] {
         let mut caller = Caller::new(Situation::NON_ATOMIC);
         caller.poll();
@@ -298,7 +298,7 @@ fn a_commit_in_doubt_is_verified_before_it_is_redone() {
 
 #[test]
 fn a_lost_session_stops_the_request_unless_the_caller_renews_it() {
-    let expired = derrno::zookeeper::classify(derrno::zookeeper::SESSIONEXPIRED);
+    let expired = derrno::codes::zookeeper::classify(derrno::codes::zookeeper::SESSIONEXPIRED);
     let mut caller = Caller::new(Situation::IDEMPOTENT);
     caller.attempt(expired);
     assert_eq!(
@@ -342,7 +342,7 @@ fn an_attempt_that_is_never_reported_may_have_been_applied() {
 fn a_call_that_asks_to_be_continued_is_one_attempt() {
     let again = Verdict::from_kind(Kind::BUSY)
         .with_advice(Advice::CONTINUE)
-        .with_effect(Effect::MAYBE_APPLIED);
+        .with_effect(Effect::MaybeApplied);
     let mut caller = Caller::with_timeout(60_000, Situation::PLAIN);
     let start = caller.now;
     (0..100).for_each(|_| assert_eq!(caller.attempt(again), Step::Send));

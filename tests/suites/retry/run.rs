@@ -11,13 +11,14 @@ use std::sync::{Arc, Mutex};
 use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
+use derrno::codes::zookeeper;
 use derrno::retry::{
-    Attempt, Classify, Clock, DelayClock, Failure, Outcome, Retry, StopReason, Throttle,
+    Attempt, Clock, DelayClock, Failure, Outcome, Retry, StopReason, Throttle, ToFailure,
     Verification,
 };
-use derrno::{Code, Kind, Situation, Verdict, retry, zookeeper};
+use derrno::{Kind, Situation, Status, Verdict, retry};
 
-const LOST: Code = Code::new(zookeeper::DOMAIN, zookeeper::CONNECTIONLOSS);
+const LOST: Status = Status::from(zookeeper::CONNECTIONLOSS);
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// A clock that advances only when the loop sleeps.
@@ -143,7 +144,7 @@ fn hold_after(scenario: impl FnOnce(&Retry<'_>, &Virtual)) -> u32 {
     scenario(&retry, &clock);
     let start = clock.now.get();
     assert_eq!(
-        poll_once(retry.run_async(&clock, async || Ok::<_, Code>(()))),
+        poll_once(retry.run_async(&clock, async || Ok::<_, Status>(()))),
         Some(Ok(()))
     );
     clock.now.get() - start
@@ -151,13 +152,13 @@ fn hold_after(scenario: impl FnOnce(&Retry<'_>, &Virtual)) -> u32 {
 
 #[test]
 fn a_dropped_future_and_a_panic_free_their_slots() {
-    let hang = std::future::pending::<Result<(), Code>>;
+    let hang = std::future::pending::<Result<(), Status>>;
     assert_eq!(
         hold_after(|retry, clock| assert!(poll_once(retry.run_async(clock, hang)).is_none())),
         0
     );
     let hold = hold_after(|retry, clock| {
-        let send = async || -> Result<(), Code> { std::panic::resume_unwind(Box::new(())) };
+        let send = async || -> Result<(), Status> { std::panic::resume_unwind(Box::new(())) };
         assert!(
             catch_unwind(AssertUnwindSafe(|| poll_once(retry.run_async(clock, send)))).is_err()
         );
@@ -181,13 +182,13 @@ fn callbacks_can_run_requests_through_the_same_throttle() {
     let nested = || {
         Retry::new(Duration::ZERO, Situation::PLAIN)
             .throttle(&THROTTLE)
-            .run(|| Ok::<_, Code>(7))
+            .run(|| Ok::<_, Status>(7))
     };
     let on_retry = |_: &Attempt| assert_eq!(nested(), Ok(7));
     let retry = Retry::new(MINUTE, Situation::PLAIN)
         .throttle(&THROTTLE)
         .on_retry(&on_retry);
-    let retry = retry.classify_with(|code: &Code| nested().map(|_| *code).expect("it succeeds"));
+    let retry = retry.classify_with(|code: &Status| nested().map(|_| *code).expect("it succeeds"));
     let send = || nested().map_or(Ok(0), |_| Err(LOST));
     let verify = || nested().map_or(Verification::Unknown, Verification::Applied);
     assert_eq!(retry.run_with_verify(send, verify), Ok(7));
@@ -199,7 +200,7 @@ fn a_successful_first_attempt_neither_sleeps_nor_draws_a_random_number() {
     let retry = Retry::new(MINUTE, Situation::PLAIN);
     for retry in [retry, retry.throttle(&throttle)] {
         assert_eq!(
-            poll_once(retry.run_async(&clock, async || Ok::<_, Code>(7))),
+            poll_once(retry.run_async(&clock, async || Ok::<_, Status>(7))),
             Some(Ok(7))
         );
     }
@@ -214,7 +215,7 @@ fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
     let read = async || {
         reads += 1;
         time.now.set(time.now.get() + 25);
-        Err::<(), _>(Code::new(derrno::errno::DOMAIN, derrno::errno::ETIMEDOUT))
+        Err::<(), _>(Status::from(derrno::codes::errno::ETIMEDOUT))
     };
     let result = poll_once(
         Retry::new(Duration::from_secs(2), Situation::IDEMPOTENT).run_async_mut(clock, read),
@@ -236,7 +237,7 @@ fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
 #[test]
 fn the_async_loop_can_be_spawned_on_tokio() {
     static THROTTLE: Throttle = Throttle::new();
-    async fn send(attempts: &AtomicU32, key: &str) -> Result<usize, Code> {
+    async fn send(attempts: &AtomicU32, key: &str) -> Result<usize, Status> {
         tokio::task::yield_now().await;
         if attempts.fetch_add(1, Ordering::Relaxed) < 2 {
             Err(LOST)
@@ -335,7 +336,7 @@ fn a_flag_cancels_the_loop() {
 
 #[test]
 fn a_classifier_can_override_the_verdict_and_the_wait() {
-    let busy = |code: &Code| {
+    let busy = |code: &Status| {
         Failure {
             verdict: Verdict::from_kind(Kind::BUSY),
             ..Failure::new(code)

@@ -69,9 +69,9 @@ fn line(row: &Row, constants: &HashMap<(String, i32), String>) -> String {
         verdict.lost().name(),
         flags,
     ];
-    let constant = constants.get(&(row.code().domain().to_string(), row.native()));
+    let constant = constants.get(&(row.status().domain().to_string(), row.native()));
     let mut names: Vec<String> = constant
-        .filter(|_| row.context() == 0)
+        .filter(|_| row.context_number() == 0)
         .cloned()
         .into_iter()
         .collect();
@@ -81,7 +81,7 @@ fn line(row: &Row, constants: &HashMap<(String, i32), String>) -> String {
     } else {
         format!(" | {}", names.join(", "))
     };
-    format!("{} | {}{names}", row.code(), fields.join(" | "))
+    format!("{} | {}{names}", row.status(), fields.join(" | "))
 }
 
 fn current() -> String {

@@ -29,7 +29,7 @@ fn stable_numbers() -> Vec<String> {
         ),
         ("origin", ok.with_origin(Origin::from_number(15)).bits()),
         ("lost", ok.with_lost(Lost::from_number(7)).bits()),
-        ("unlisted", ok.unlisted().bits()),
+        ("unlisted", ok.into_unlisted().bits()),
     ] {
         lines.push(format!("layout {field} {word:#010x}"));
     }

@@ -5,18 +5,19 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
+use derrno::codes::boot;
 use derrno::log::{Arrival, Record, Tracker};
-use derrno::{Code, Domain, boot};
+use derrno::{Domain, Status};
 use derrno_tests::block;
 use derrno_tests::board::{C_BOARD, c_compiler, decode, records, target};
 use derrno_tests::c::{vendor, vendored, write};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
 
-const TIMED_OUT: Code = Code::new(Domain::ERRNO, 110);
+const TIMED_OUT: Status = Status::new(Domain::ERRNO, 110);
 
-fn in_boot(native: i32) -> Code {
-    Code::new(Domain::BOOT, native)
+fn in_boot(native: i32) -> Status {
+    Status::new(Domain::BOOT, native)
 }
 
 fn make(goal: &str) -> String {
@@ -143,7 +144,7 @@ fn under_stress_every_event_is_received_or_reported_as_dropped() {
         let (mut received, mut dropped) = ([0; 4], 0);
         for record in &records {
             dropped += record.dropped;
-            if record.code != in_boot(boot::DROPPED) {
+            if record.status != in_boot(boot::DROPPED) {
                 let [source, n, inverse, native] = record.args[..] else {
                     panic!("{record:?}")
                 };
@@ -152,7 +153,10 @@ fn under_stress_every_event_is_received_or_reported_as_dropped() {
                     (!n, 1 + 8 * source + n / 3 % 8),
                     "{record:?}"
                 );
-                assert_eq!(record.code, Code::new(Domain::ERRNO, native.cast_signed()));
+                assert_eq!(
+                    record.status,
+                    Status::new(Domain::ERRNO, native.cast_signed())
+                );
                 received[source as usize] += record.count;
             }
         }
@@ -211,8 +215,8 @@ fn the_cortex_m_port_records_errno_call_sites_faults_and_hangs() {
         assert_complete(&records);
         // newlib numbers these errors 116 and 128. Without translation, they would be misread as
         // ESTALE and EKEYREVOKED.
-        let not_connected = Code::new(Domain::ERRNO, 107);
-        let codes: Vec<_> = records.iter().map(|record| record.code).collect();
+        let not_connected = Status::new(Domain::ERRNO, 107);
+        let codes: Vec<_> = records.iter().map(|record| record.status).collect();
         assert_eq!(
             codes,
             [
@@ -246,10 +250,10 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
     assert_complete(&records);
     let boots = records
         .iter()
-        .filter(|record| record.code.domain() == Domain::BOOT);
+        .filter(|record| record.status.domain() == Domain::BOOT);
     assert_eq!(
         boots
-            .map(|record| (record.boot, record.code.native()))
+            .map(|record| (record.boot, record.status.native()))
             .collect::<Vec<_>>(),
         [
             (1, boot::RESET_POWER_ON),
@@ -264,7 +268,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
     );
     let fault = records
         .iter()
-        .find(|record| record.code == in_boot(boot::FAULT))
+        .find(|record| record.status == in_boot(boot::FAULT))
         .expect("a fault");
     assert_eq!(fault.args[2], 0xf000_0000, "the address that was accessed");
 
@@ -384,7 +388,7 @@ fn reconnect_loop_of_the_guide_survives_an_authorization_failure() {
     );
     let logged: Vec<_> = records(&serial(&elf))
         .iter()
-        .map(|record| (record.code.native(), record.count))
+        .map(|record| (record.status.native(), record.count))
         .collect();
     assert_eq!(logged, [(3, 2), (5, 1)]);
     let flash = Elf::read(&elf).flash_bytes();

@@ -1,7 +1,7 @@
 //! Tests logging codes with defmt, and sharing one serial port between defmt and derrno. The real
 //! `defmt-print` decodes the output.
 
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use derrno_tests::board::{self, BOARDS, assert_no_panic_heap_or_state};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::read;
@@ -18,12 +18,12 @@ const LAST_LINES: [&str; 8] = [
     "INFO  errno:110 ETIMEDOUT [3, 4] at 1.234 in boot 1, 5 times until 9.000 in boot 2, from 0x00004321, after 6 dropped events",
 ];
 
-fn listed_codes() -> Vec<Code> {
+fn listed_codes() -> Vec<Status> {
     let natives = (-300..=2100)
         .chain(10_000..10_200)
         .chain(0x100_0000..0x100_0100);
     let sample = |domain: &'static Domain| {
-        let codes = natives.clone().map(|native| Code::new(*domain, native));
+        let codes = natives.clone().map(|native| Status::new(*domain, native));
         codes
             .filter(|code| !code.verdict().is_unlisted())
             .step_by(9)

@@ -58,7 +58,7 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
     let temp = TempDir::new("front");
     let (mut kinds, rust) = (
         Vec::new(),
-        "use derrno::zookeeper;\nfn main() {\n    let v = zookeeper::classify(-4);\n    \
+        "use derrno::codes::zookeeper;\nfn main() {\n    let v = zookeeper::classify(-4);\n    \
          println!(\"{}, {}\", v.kind(), v.effect());\n}\n",
     );
     let manifest = "[package]\nname = \"user\"\nversion = \"0.0.0\"\nedition = \"2024\"\n";

@@ -22,38 +22,30 @@ pub(super) struct Unthrottled;
 
 /// Returns the verdict of a code such as `zookeeper:NONODE`.
 pub(crate) fn verdict(code: &str) -> Verdict {
-    let code: derrno::Code = code.parse().unwrap_or_else(|_| panic!("no code {code}"));
+    let code: derrno::Status = code.parse().unwrap_or_else(|_| panic!("no code {code}"));
     code.verdict()
 }
 
 /// The codes that represent each failure and "not found", with their expected kinds and effects.
 const CODES: [(&str, Kind, Effect); 6] = [
-    (
-        "nats:NATS_NO_SERVER",
-        Kind::UNAVAILABLE,
-        Effect::NOT_APPLIED,
-    ),
-    (
-        "zookeeper:THROTTLEDOP",
-        Kind::THROTTLED,
-        Effect::NOT_APPLIED,
-    ),
+    ("nats:NATS_NO_SERVER", Kind::UNAVAILABLE, Effect::NotApplied),
+    ("zookeeper:THROTTLEDOP", Kind::THROTTLED, Effect::NotApplied),
     (
         "etcd:ErrProposalDropped",
         Kind::NO_LEADER,
-        Effect::NOT_APPLIED,
+        Effect::NotApplied,
     ),
     (
         "zookeeper:OPERATIONTIMEOUT",
         Kind::TIMEOUT,
-        Effect::MAYBE_APPLIED,
+        Effect::MaybeApplied,
     ),
     (
         "zookeeper:CONNECTIONLOSS",
         Kind::CONNECTION_LOST,
-        Effect::MAYBE_APPLIED,
+        Effect::MaybeApplied,
     ),
-    ("zookeeper:NONODE", Kind::NOT_FOUND, Effect::NOT_APPLIED),
+    ("zookeeper:NONODE", Kind::NOT_FOUND, Effect::NotApplied),
 ];
 
 static VERDICTS: LazyLock<[Verdict; 6]> = LazyLock::new(|| {

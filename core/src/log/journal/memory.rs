@@ -2,9 +2,9 @@
 
 use core::sync::atomic::{AtomicU32, Ordering, compiler_fence};
 
-use crate::code::Code;
 use crate::domain::Domain;
 use crate::log::record::{Args, MAX_ARGS, Record};
+use crate::status::Status;
 
 /// The maximum number of slots in a journal.
 pub const MAX_SLOTS: usize = 255;
@@ -268,7 +268,7 @@ impl Slot {
         let (place, site, boots) = (self.place.get(), self.site.get(), self.tail.boots().get());
         let [a, b, c, d] = &self.args;
         Record {
-            code: code_of(place, key_of(place, self.key.get(), site)),
+            status: code_of(place, key_of(place, self.key.get(), site)),
             args: Args::from_padded(
                 [a.get(), b.get(), c.get(), d.get()],
                 self.meta.get() >> LEVEL_BITS & 7,
@@ -335,11 +335,15 @@ pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
 
 /// Packs the domain and the context of a code into one word.
 #[inline(always)]
-pub(in crate::log) const fn place_of(code: Code) -> u32 {
-    code.domain().number() as u32 | (code.context() as u32) << 16
+pub(in crate::log) const fn place_of(code: Status) -> u32 {
+    code.domain().number() as u32 | (code.details() as u32) << 16
 }
 
 #[inline(always)]
-pub(in crate::log) const fn code_of(place: u32, native: u32) -> Code {
-    Code::new(Domain::new(place as u16), native as i32).in_context((place >> 16) as u16)
+pub(in crate::log) const fn code_of(place: u32, native: u32) -> Status {
+    Status::from_parts(
+        Domain::new(place as u16),
+        (place >> 16) as u16,
+        native as i32,
+    )
 }

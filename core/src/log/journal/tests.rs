@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::vec::Vec;
 
 use super::{Memory, RawJournal};
-use crate::{Code, Domain, Severity};
+use crate::{Domain, Severity, Status};
 
 std::thread_local! {
     static STORES_LEFT: Cell<u32> = const { Cell::new(u32::MAX) };
@@ -40,22 +40,22 @@ use Step::{Confirm, Log, Peek, Recover};
 /// dropped events.
 const SCRIPT: [Step; 19] = [
     Recover,
-    Log(1, Severity::FATAL),
-    Log(1, Severity::FATAL),
-    Log(2, Severity::WARNING),
-    Log(3, Severity::WARNING),
-    Log(1, Severity::FATAL),
-    Log(4, Severity::ERROR),
-    Log(5, Severity::INFO),
-    Log(3, Severity::WARNING),
+    Log(1, Severity::Fatal),
+    Log(1, Severity::Fatal),
+    Log(2, Severity::Warning),
+    Log(3, Severity::Warning),
+    Log(1, Severity::Fatal),
+    Log(4, Severity::Error),
+    Log(5, Severity::Info),
+    Log(3, Severity::Warning),
     Peek,
-    Log(1, Severity::FATAL),
+    Log(1, Severity::Fatal),
     Recover,
     Confirm,
     Peek,
     Confirm,
-    Log(4, Severity::ERROR),
-    Log(6, Severity::INFO),
+    Log(4, Severity::Error),
+    Log(6, Severity::Info),
     Peek,
     Confirm,
 ];
@@ -64,13 +64,13 @@ fn run(journal: RawJournal<'_>, index: usize) {
     match SCRIPT[index] {
         Recover => _ = journal.recover(),
         Log(native, severity) => journal.log(
-            Code::new(Domain::ERRNO, native),
+            Status::new(Domain::ERRNO, native),
             severity,
             0x100,
             index as u32,
             &[7],
         ),
-        Peek => _ = journal.peek(Severity::INFO),
+        Peek => _ = journal.peek(Severity::Info),
         Confirm => assert!(journal.confirm(journal.sequence())),
     }
 }
@@ -93,11 +93,11 @@ fn after(steps: usize) -> Memory<3> {
 fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
     let (journal, mut records) = (memory.raw(), Vec::new());
     journal.recover();
-    while let Some(record) = journal.peek(Severity::INFO) {
+    while let Some(record) = journal.peek(Severity::Info) {
         assert!(journal.confirm(record.sequence));
         if record.count != 0 {
             records.push((
-                record.code.native(),
+                record.status.native(),
                 record.count,
                 record.time,
                 record.last_time,
@@ -156,7 +156,7 @@ fn a_crash_during_any_write_is_logged() {
             reset_after(stores, || run(memory.raw(), index));
             memory
                 .raw()
-                .log(Code::new(Domain::ERRNO, 99), Severity::FATAL, 0, 0, &[]);
+                .log(Status::new(Domain::ERRNO, 99), Severity::Fatal, 0, 0, &[]);
             let (records, _) = contents(&memory);
             assert!(
                 records.contains(&(99, 1, 0, 0)),

@@ -109,7 +109,7 @@ impl Firmware {
 
     /// Records the image ID if `record` reports a reset.
     pub(super) fn observe(&mut self, record: &Record) {
-        if let (true, [_, image, ..]) = (is_reset(record.code), &record.args[..]) {
+        if let (true, [_, image, ..]) = (is_reset(record.status), &record.args[..]) {
             // A merged record can skip boots, which may have run different firmware.
             let later = record.last_boot.wrapping_sub(record.boot);
             let between = if u32::from(later) + 1 == record.count {

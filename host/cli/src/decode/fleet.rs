@@ -6,7 +6,7 @@ use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::time::{Instant, UNIX_EPOCH};
 
-use derrno::Code;
+use derrno::Status;
 use walkdir::WalkDir;
 
 use super::history::{Count, History, Totals};
@@ -45,7 +45,7 @@ struct Rows {
     table: Table,
     device: Cell,
     received: Cell,
-    verdicts: HashMap<Code, [Cell; 6]>,
+    verdicts: HashMap<Status, [Cell; 6]>,
     totals: Totals,
 }
 
@@ -62,7 +62,7 @@ impl Rows {
         if self.verdicts.len() > MAX_CACHED {
             self.verdicts.clear();
         }
-        let code = record.code;
+        let code = record.status;
         let verdict = self.verdicts.entry(code).or_insert_with(|| {
             let verdict = code.verdict();
             let (kind, advice, effect) = (

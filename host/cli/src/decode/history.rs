@@ -3,8 +3,9 @@
 use std::collections::VecDeque;
 use std::fmt::{self, Display};
 
+use derrno::codes::boot;
 use derrno::log::{Args, Arrival, Record, Tracker};
-use derrno::{Code, Domain, boot};
+use derrno::{Domain, Status};
 
 use super::stream::Counts;
 
@@ -51,7 +52,7 @@ impl History {
                 totals.duplicates += 1;
                 // If a device loses power after logging only its reset, its next reset record is
                 // identical.
-                totals.may_have_lost_journal |= record.sequence == 0 && is_reset(record.code);
+                totals.may_have_lost_journal |= record.sequence == 0 && is_reset(record.status);
                 return None;
             }
             Arrival::InOrder => (0, false),
@@ -98,10 +99,10 @@ impl History {
             .cast_unsigned();
         totals.reboots += u64::from(later);
         let lost_power =
-            [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.code.native());
+            [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.status.native());
         totals.lost_power |=
-            is_restart || previous.is_some() && is_reset(record.code) && lost_power;
-        if is_reset(record.code) {
+            is_restart || previous.is_some() && is_reset(record.status) && lost_power;
+        if is_reset(record.status) {
             // Deep sleep can power down the RAM, and a firmware update can move the journal. A
             // flash store keeps the sequence numbers continuous in both cases, so no gap would
             // reveal the loss.
@@ -110,7 +111,7 @@ impl History {
                 .replace(record.args)
                 .is_some_and(|before| before != record.args);
             let is_unclear =
-                [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.code.native());
+                [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.status.native());
             totals.may_have_lost_journal |= previous.is_some() && (is_update || is_unclear);
         }
         entry.is_new_boot = previous != Some(record.boot);
@@ -121,7 +122,7 @@ impl History {
 
 /// Whether a code reports a reset. The arguments of a reset record are the firmware version and the
 /// image ID.
-pub(super) fn is_reset(code: Code) -> bool {
+pub(super) fn is_reset(code: Status) -> bool {
     code.domain() == Domain::BOOT
         && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
 }

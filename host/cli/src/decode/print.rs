@@ -4,8 +4,9 @@ use std::collections::HashMap;
 use std::fmt::{self, Display};
 use std::io::{self, Write};
 
+use derrno::codes::boot;
 use derrno::log::Record;
-use derrno::{Code, Domain, Lost, Table, boot};
+use derrno::{Domain, Lost, Status, Table};
 use derrno_report::{mask_credentials, printable};
 use serde_json::json;
 
@@ -32,7 +33,7 @@ pub(super) struct Printer<W> {
     pub(super) masked: u64,
     style: Style,
     /// The cached prefix and suffix of each code's output line.
-    descriptions: HashMap<Code, (String, String)>,
+    descriptions: HashMap<Status, (String, String)>,
 }
 
 impl<W: Write> Printer<W> {
@@ -85,8 +86,8 @@ impl<W: Write> Printer<W> {
             ..
         } = self;
         let (head, tail) = descriptions
-            .entry(record.code)
-            .or_insert_with(|| describe(record.code, *style));
+            .entry(record.status)
+            .or_insert_with(|| describe(record.status, *style));
         let location =
             firmware
                 .as_mut()
@@ -122,7 +123,7 @@ impl<W: Write> Printer<W> {
 }
 
 fn boot_code(record: &Record) -> Option<i32> {
-    (record.code.domain() == Domain::BOOT).then_some(record.code.native())
+    (record.status.domain() == Domain::BOOT).then_some(record.status.native())
 }
 
 /// Writes the restarts, losses and reboots that occurred between the previous record and this one.
@@ -163,7 +164,7 @@ fn write_details(
     let has_site = record.site != 0 || location.is_some();
     let site = Address(record.site, location);
     match (boot_code(record), &record.args[..]) {
-        (_, [version, _]) if is_reset(record.code) => write!(out, " version {version}")?,
+        (_, [version, _]) if is_reset(record.status) => write!(out, " version {version}")?,
         (Some(boot::PANIC), [line, ..]) if site.1.is_none() => write!(out, " on line {line}")?,
         (Some(boot::PANIC), _) | (_, []) => {}
         (Some(boot::FAULT), &[link, status, address]) => {
@@ -220,7 +221,7 @@ fn write_json(
     )
 }
 
-fn describe(code: Code, style: Style) -> (String, String) {
+fn describe(code: Status, style: Style) -> (String, String) {
     let verdict = code.verdict();
     let (text, message) = (printable(&code.to_string()), code.message().map(printable));
     if style == Style::Json {
@@ -228,7 +229,7 @@ fn describe(code: Code, style: Style) -> (String, String) {
             ("code", json!(text)),
             ("domain", json!(printable(&code.domain().to_string()))),
             ("native", json!(code.native())),
-            ("context", json!(code.context())),
+            ("context", json!(code.context_number())),
             ("name", json!(code.name().map(printable))),
             ("kind", json!(verdict.kind().name())),
             ("advice", json!(verdict.advice().name())),

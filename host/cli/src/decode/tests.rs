@@ -1,14 +1,15 @@
 //! Tests decoding without starting a process. The command line is tested in tests/cli/decode.rs.
 
+use derrno::codes::boot;
 use derrno::log::{MAX_FRAME, Memory, Record};
-use derrno::{Code, Domain, Severity, boot};
+use derrno::{Domain, Severity, Status};
 use proptest::prelude::*;
 
 use super::print::{Printer, Style};
 use super::stream::{Counts, Splitter};
 use super::{Decoder, Firmware};
 
-const TIMEOUT: Code = Code::new(Domain::ERRNO, 110);
+const TIMEOUT: Status = Status::new(Domain::ERRNO, 110);
 
 /// A defmt-encoded frame containing the index 3 and the `u32` value 1000.
 const DEFMT: &[u8] = b"\x03\xe8\x03\x72\0";
@@ -172,7 +173,7 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
             .any(|line| line == COMPLETE)
     };
     let power_on = Record {
-        code: Code::new(Domain::BOOT, boot::RESET_POWER_ON),
+        code: Status::from(boot::RESET_POWER_ON),
         ..event(2, 2)
     };
     assert!(is_complete(&[event(1, 0), event(1, 1), event(2, 2)]));
@@ -189,7 +190,7 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
         "unsaved events leave no gap"
     );
     let reset = |reason, version, boot, sequence| Record {
-        code: Code::new(Domain::BOOT, reason),
+        code: Status::new(Domain::BOOT, reason),
         args: Record::new(TIMEOUT, 0, [version]).args,
         ..event(boot, sequence)
     };
@@ -227,13 +228,13 @@ fn logged_events_equal_those_received_dropped_and_missing() {
     let mut bytes = Vec::new();
     for n in 0..1000 {
         journal.log(
-            Code::new(Domain::ERRNO, n % 7 + n / 100),
-            Severity::ERROR,
+            Status::new(Domain::ERRNO, n % 7 + n / 100),
+            Severity::Error,
             0,
             0,
             &[],
         );
-        while let Some(record) = journal.peek(Severity::INFO).filter(|_| n % 10 == 9) {
+        while let Some(record) = journal.peek(Severity::Info).filter(|_| n % 10 == 9) {
             if n % 70 != 29 {
                 bytes.extend(frame(&record));
             }
@@ -369,7 +370,7 @@ pub(super) fn records() -> impl Strategy<Value = Record> {
             dropped,
         ] = words;
         let (code, args) = (
-            Code::new(Domain::new(domain), native),
+            Status::new(Domain::new(domain), native),
             derrno::log::Args::from_slice(&args).unwrap(),
         );
         let (boot, last_boot) = (boot as u16, last_boot as u16);

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use derrno::Code;
+use derrno::Status;
 use derrno_codes::{Answer, Diagnosis};
 
 use crate::show::{LABEL, Styled};
@@ -13,7 +13,7 @@ const INDENT: usize = 12;
 /// Writes the confirmed cause or the candidate causes. If `full` is set, also writes the code's
 /// remaining causes.
 pub(super) fn write(
-    code: Code,
+    code: Status,
     answer: &Answer,
     full: bool,
     width: usize,
@@ -126,12 +126,12 @@ pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use derrno::Code;
+    use derrno::Status;
     use derrno_codes::Answer;
 
     #[test]
     fn causes_fit_the_terminal() {
-        let code: Code = "zookeeper:-4".parse().unwrap();
+        let code: Status = "zookeeper:-4".parse().unwrap();
         for width in [60, 80] {
             let mut out = Vec::new();
             super::write(code, &Answer::for_code(code), false, width, &mut out).unwrap();

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use derrno::{Code, Kind, Row, Table};
+use derrno::{Kind, Row, Status, Table};
 use derrno_codes::{advice, words};
 
 use super::query::Query;
@@ -11,7 +11,7 @@ use crate::show::{LABEL, Outcome, Styled, retry, tables};
 pub(super) const NOT_FOUND: &str = "no known error code or message was found in this line";
 
 /// Writes the verdict of a code and the other columns of its row.
-pub(super) fn write(code: Code, printed_by: &str, out: &mut impl Write) -> Outcome {
+pub(super) fn write(code: Status, printed_by: &str, out: &mut impl Write) -> Outcome {
     let (entry, verdict) = (code.row(), code.verdict());
     let (kind, origin) = (verdict.kind(), verdict.origin());
     let mut line = |label: &str, text: &str| match text {
@@ -65,7 +65,7 @@ pub(super) fn write(code: Code, printed_by: &str, out: &mut impl Write) -> Outco
         &format!(
             "gRPC {}, HTTP {}, errno {}",
             kind.grpc().name(),
-            kind.http(),
+            kind.to_http(),
             code.errno().name()
         ),
     )?;
@@ -78,15 +78,15 @@ pub(super) fn write(code: Code, printed_by: &str, out: &mut impl Write) -> Outco
             .map_or(String::new(), |class| format!("as {}", words::chain(class))),
     )?;
     line("is a", &row.parent().map_or(String::new(), words::chain))?;
-    if row.context() == 0 {
+    if row.context_number() == 0 {
         line("text", row.text())?;
     }
     line(
         "status",
-        &if row.status() == 0 {
+        &if row.http_status() == 0 {
             String::new()
         } else {
-            row.status().to_string()
+            row.http_status().to_string()
         },
     )?;
     line(

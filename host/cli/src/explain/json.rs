@@ -10,13 +10,13 @@ use crate::export;
 /// Describes a candidate. `all` contains all candidates for the same input.
 pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -> Value {
     let mut object = match candidate.meaning {
-        Meaning::Code(code) => export::object(code),
+        Meaning::Status(code) => export::object(code),
         Meaning::Notice(notice) => json!({
             "code": null, "kind": notice.verdict.kind().name(), "effect": notice.verdict.effect().name(),
             "text": notice.text, "message": notice.message,
         }),
     };
-    if let Meaning::Code(code) = candidate.meaning
+    if let Meaning::Status(code) = candidate.meaning
         && let Some(row) = code.row()
     {
         object["if_persistent"] = derrno_codes::if_persistent(&row).into();

@@ -10,7 +10,7 @@ mod tests;
 use std::io::{IsTerminal, Read, Write};
 
 use anstyle::Style;
-use derrno::{Code, Domain, Kind};
+use derrno::{Domain, Kind, Status};
 use derrno_codes::{Answer, Author, Client, Operation};
 use derrno_text::{Confidence, Finding, Meaning, guess, recognise};
 use serde_json::json;
@@ -210,7 +210,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     };
     let mut codes = query.meanings();
     if !query.name.is_empty() {
-        let has_name = |code: &Code| {
+        let has_name = |code: &Status| {
             code.row().is_some_and(|row| {
                 row.aliases()
                     .chain([row.name()])
@@ -235,10 +235,10 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
         codes.retain(|code| {
             printed
                 .iter()
-                .all(|one| one.meaning != Meaning::Code(*code))
+                .all(|one| one.meaning != Meaning::Status(*code))
         });
         let asked = |code| Candidate {
-            meaning: Meaning::Code(code),
+            meaning: Meaning::Status(code),
             finding: None,
         };
         return Ok(printed
@@ -295,7 +295,7 @@ fn found(domain: Option<Domain>, text: &str) -> Vec<Candidate> {
         _ => text.to_owned(),
     };
     let of_domain =
-        |code: Option<Code>| domain.is_none() || code.map(|code| code.domain()) == domain;
+        |code: Option<Status>| domain.is_none() || code.map(|code| code.domain()) == domain;
     let candidate = |finding: Finding| Candidate {
         meaning: finding.meaning,
         finding: Some(finding),
@@ -334,7 +334,7 @@ fn write(
     {
         writeln!(out, "{line}")?;
     }
-    let Meaning::Code(code) = candidate.meaning else {
+    let Meaning::Status(code) = candidate.meaning else {
         return Ok(0);
     };
     if full {
@@ -350,7 +350,7 @@ fn write(
 
 fn title(candidate: &Candidate) -> (String, Style) {
     match candidate.meaning {
-        Meaning::Code(code) => (code.to_string(), severity_style(code.verdict().severity())),
+        Meaning::Status(code) => (code.to_string(), severity_style(code.verdict().severity())),
         Meaning::Notice(notice) => (notice.to_string(), Style::new()),
     }
 }
@@ -366,7 +366,7 @@ fn write_briefly(candidate: &Candidate, width: usize, out: &mut impl Write) -> O
     let what = candidate
         .meaning
         .answer()
-        .in_context(Author::Unknown, Operation::Unknown)
+        .with_context_number(Author::Unknown, Operation::Unknown)
         .what;
     let text = format!("{}{what}", if is_guess { "(a guess) " } else { "" });
     let lines = wrapped(&text, width.saturating_sub(title.len() + 4).max(MIN_WIDTH));

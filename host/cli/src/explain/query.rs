@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use derrno::{Code, Domain, Row};
+use derrno::{Domain, Row, Status};
 
 use crate::show::{holds_classes, tables};
 
@@ -93,7 +93,7 @@ impl<'a> Query<'a> {
     }
 
     /// Returns all matching codes, in the order described in `derrno help explain`.
-    pub(super) fn meanings(&self) -> Vec<Code> {
+    pub(super) fn meanings(&self) -> Vec<Status> {
         let mut found = BTreeMap::new();
         for table in tables(self.domain) {
             let number = self.number(table.domain());
@@ -101,7 +101,7 @@ impl<'a> Query<'a> {
                 if let Some(fit) = self.fit(number, &row) {
                     for code in self.contexts(row) {
                         let retired = code.row().is_some_and(|row| row.is_retired());
-                        let variant = code.row().is_some_and(|row| row.context() != 0);
+                        let variant = code.row().is_some_and(|row| row.context_number() != 0);
                         let key = (holds_classes(table), retired, variant, code);
                         found
                             .entry(key)
@@ -116,7 +116,8 @@ impl<'a> Query<'a> {
         let mut codes: Vec<_> = found.into_iter().map(|(_, (_, _, _, code))| code).collect();
         // If the query specifies a context but no domain, keep only the domains that define that
         // context, if there are any.
-        let has_context = |code: &Code| code.row().map(|row| row.context()) == self.context;
+        let has_context =
+            |code: &Status| code.row().map(|row| row.context_number()) == self.context;
         if self.domain.is_none() && codes.iter().any(has_context) {
             codes.retain(|code| self.context.is_none() || has_context(code));
         }
@@ -124,12 +125,12 @@ impl<'a> Query<'a> {
             .domain
             .and_then(|one| Some((one, one.parse_native(&self.code)?)))
         {
-            let code = Code::new(domain, native).in_context(self.context.unwrap_or(0));
+            let code = Status::new(domain, native).with_context_number(self.context.unwrap_or(0));
             if codes.is_empty() {
                 codes.push(code);
             }
             // A failure response in dqlite's wire protocol usually carries an SQLite code.
-            let wire = code.in_context(derrno::dqlite::WIRE);
+            let wire = code.in_context(derrno::codes::dqlite::WIRE);
             if domain == Domain::DQLITE
                 && self.context.is_none()
                 && wire.row().is_some()
@@ -143,9 +144,9 @@ impl<'a> Query<'a> {
 
     /// Returns the code of a row in the requested context, or in every context to which the row's
     /// alias may apply.
-    fn contexts(&self, row: Row) -> Vec<Code> {
+    fn contexts(&self, row: Row) -> Vec<Status> {
         match self.context {
-            Some(context) => vec![row.code().in_context(context)],
+            Some(context) => vec![row.status().with_context_number(context)],
             None => row
                 .table()
                 .rows()

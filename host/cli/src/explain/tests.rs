@@ -56,11 +56,11 @@ fn rows() -> impl Iterator<Item = Row> {
 #[test]
 fn every_row_is_explained_by_its_code() {
     for row in rows() {
-        let code = row.code().to_string();
+        let code = row.status().to_string();
         // Query a variant by number, because its name may be a prefix of another name.
         assert_eq!(
             titles(&code)[0],
-            row.code().to_string(),
+            row.status().to_string(),
             "derrno explain '{code}'"
         );
         let text = full(&code);
@@ -92,7 +92,7 @@ fn every_row_is_explained_by_its_code() {
 
 #[test]
 fn every_row_is_found_by_its_names() {
-    for row in rows().filter(|row| row.context() == 0) {
+    for row in rows().filter(|row| row.context_number() == 0) {
         for name in row
             .aliases()
             .chain([row.name()])
@@ -100,9 +100,9 @@ fn every_row_is_found_by_its_names() {
         {
             let found = titles(&format!("{}:{name}", row.table().name()));
             assert!(
-                found.contains(&row.code().to_string()),
+                found.contains(&row.status().to_string()),
                 "derrno explain '{name}' lacks {}: {found:?}",
-                row.code()
+                row.status()
             );
         }
     }
@@ -115,7 +115,7 @@ fn notes_are_printed_with_full_and_json() {
         .collect();
     assert!(noted.len() > 30, "{} notes", noted.len());
     for row in noted {
-        let code = row.code().to_string();
+        let code = row.status().to_string();
         assert!(
             full(&code).contains(&format!("\n  note      {}\n", derrno_codes::note(&row))),
             "{code}"

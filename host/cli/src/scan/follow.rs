@@ -210,7 +210,7 @@ impl Printer<'_> {
                 continue;
             }
             let title = match event.meaning {
-                Meaning::Code(code) => format!("{code}  {}", code.verdict().kind()),
+                Meaning::Status(code) => format!("{code}  {}", code.verdict().kind()),
                 Meaning::Notice(notice) => notice.to_string(),
             };
             let doubt = if event.write_in_doubt {

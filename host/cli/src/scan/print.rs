@@ -67,7 +67,7 @@ impl<W: Write> Text<W> {
         let (harmless, problems): (Vec<_>, Vec<_>) = summary
             .worst_first()
             .into_iter()
-            .partition(|(meaning, _)| meaning.verdict().severity() == Severity::INFO);
+            .partition(|(meaning, _)| meaning.verdict().severity() == Severity::Info);
         for (meaning, seen) in problems {
             writeln!(self.out)?;
             self.code(meaning, seen)?;
@@ -95,7 +95,7 @@ impl<W: Write> Text<W> {
             writeln!(self.out, "\n{}", Styled(LABEL.bold(), "Usually harmless"))?;
         }
         for (meaning, seen) in harmless {
-            self.heading(&seen.tally, &title(meaning), Severity::INFO)?;
+            self.heading(&seen.tally, &title(meaning), Severity::Info)?;
             self.paragraph(INDENT, &seen.answer.to_string())?;
         }
         Ok(())
@@ -291,7 +291,7 @@ pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
             event
                 .meaning
                 .answer()
-                .in_context(author, operation)
+                .with_context_number(author, operation)
                 .to_string()
         });
     let details = json!({
@@ -303,7 +303,7 @@ pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
 
 fn identity(meaning: Meaning) -> Value {
     match meaning {
-        Meaning::Code(code) => export::object(code),
+        Meaning::Status(code) => export::object(code),
         Meaning::Notice(notice) => json!({
             "code": null, "kind": notice.verdict.kind().name(), "effect": notice.verdict.effect().name(),
             "severity": notice.verdict.severity().name(), "text": notice.text, "message": notice.message,
@@ -350,7 +350,7 @@ fn metrics(log: &Log<'_>, out: &mut impl Write) -> io::Result<()> {
         let verdict = meaning.verdict();
         let (effect, severity) = (verdict.effect().name(), verdict.severity().name());
         let mut labels = labels(*meaning);
-        if let Meaning::Code(_) = meaning {
+        if let Meaning::Status(_) = meaning {
             labels += &format!(
                 ",kind=\"{}\",advice=\"{}\"",
                 verdict.kind().name(),
@@ -418,11 +418,11 @@ fn labels(meaning: Meaning) -> String {
             .replace('\n', "\\n")
     };
     match meaning {
-        Meaning::Code(code) => format!(
+        Meaning::Status(code) => format!(
             "domain=\"{}\",native=\"{}\",context=\"{}\",name=\"{}\"",
             code.domain(),
             code.native(),
-            code.context(),
+            code.context_number(),
             escape(code.name().unwrap_or(""))
         ),
         Meaning::Notice(notice) => format!("domain=\"\",name=\"{}\"", escape(notice.text)),

@@ -4,8 +4,9 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::path::PathBuf;
 use std::process::{Child, Output, Stdio};
 
+use derrno::codes::boot;
 use derrno::log::{MAX_FRAME, Record};
-use derrno::{Code, Domain, boot};
+use derrno::{Domain, Status};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, tcgetattr};
 
@@ -46,13 +47,13 @@ fn lines(args: &[&str], records: &[Record]) -> (Vec<String>, i32) {
     )
 }
 
-fn code(text: &str) -> Code {
+fn code(text: &str) -> Status {
     text.parse().expect("a code")
 }
 
 #[test]
 fn each_record_is_one_line() {
-    let system = |native| Code::new(Domain::BOOT, native);
+    let system = |native| Status::new(Domain::BOOT, native);
     let records = [
         Record {
             count: 3,
@@ -72,7 +73,7 @@ fn each_record_is_one_line() {
     ];
     let (mut lines, status) = lines(&[], &records);
     for (line, record) in lines.iter_mut().zip(&records) {
-        *line = line.replace(record.code.message().unwrap_or("\n"), "{message}");
+        *line = line.replace(record.status.message().unwrap_or("\n"), "{message}");
     }
     let expected = [
         "     1.234 warning zookeeper:-101 NONODE x3 until 5.000 [7, 9] at 0x00004321: not_found, do fix_request, write not_applied: {message}",
@@ -134,7 +135,7 @@ fn every_code_is_decoded() {
     let rows = Domain::ALL
         .iter()
         .flat_map(|domain| domain.table().expect("all features are on").rows());
-    let records: Vec<_> = rows.map(|row| Record::new(row.code(), 0, [])).collect();
+    let records: Vec<_> = rows.map(|row| Record::new(row.status(), 0, [])).collect();
     let (lines, status) = lines(&[], &records);
     assert_eq!((lines.len(), status), (records.len(), 0));
     for (line, Record { code, .. }) in lines.iter().zip(&records) {
@@ -210,7 +211,7 @@ fn a_growing_file_is_followed() {
     for time in 0..3 {
         let mut bytes = Vec::new();
         push(
-            &Record::new(Code::new(Domain::RAFT, 1), time, []),
+            &Record::new(Status::new(Domain::RAFT, 1), time, []),
             &mut bytes,
         );
         let (first, second) = bytes.split_at(3);
@@ -252,7 +253,7 @@ fn a_serial_device_delivers_every_byte() {
     // Arguments that a terminal would interpret as newline, end of file, interrupt and stop.
     let mut bytes = Vec::new();
     push(
-        &Record::new(Code::new(Domain::RAFT, 1), 13, [10, 4, 3, 19]),
+        &Record::new(Status::new(Domain::RAFT, 1), 13, [10, 4, 3, 19]),
         &mut bytes,
     );
     device.write_all(&bytes).expect("writes");

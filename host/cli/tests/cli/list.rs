@@ -25,8 +25,8 @@ fn list_has_one_line_per_row_in_columns() {
     for (line, row) in text.lines().zip(rows()) {
         let verdict = row.verdict();
         let rest = line
-            .strip_prefix(&row.code().to_string())
-            .unwrap_or_else(|| panic!("{}: {line}", row.code()));
+            .strip_prefix(&row.status().to_string())
+            .unwrap_or_else(|| panic!("{}: {line}", row.status()));
         let words: Vec<_> = rest.split_whitespace().take(4).collect();
         let expected = [
             verdict.kind().name(),
@@ -155,14 +155,14 @@ fn export_formats_are_complete_and_consistent() {
                     .join(", "),
                 other => other.to_string(),
             };
-            assert_eq!(cell[name.as_str()], text, "{}, {name}", row.code());
+            assert_eq!(cell[name.as_str()], text, "{}, {name}", row.status());
         }
         let escaped: Vec<_> = cells.iter().map(|cell| cell.replace('|', "\\|")).collect();
         assert_eq!(
             line,
             format!("| {} |", escaped.join(" | ")),
             "{}",
-            row.code()
+            row.status()
         );
         let verdict = row.verdict();
         assert_eq!(cell["native"], row.native().to_string());
@@ -178,7 +178,7 @@ fn export_formats_are_complete_and_consistent() {
                 cell["raised_as"]
             ],
             [
-                row.code().to_string().as_str(),
+                row.status().to_string().as_str(),
                 row.table().name(),
                 row.name(),
                 verdict.kind().name(),

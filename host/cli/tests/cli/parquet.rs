@@ -4,7 +4,7 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 
 use derrno::log::Record;
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 use parquet::file::reader::{FileReader, SerializedFileReader};
 use parquet::record::Field;
 
@@ -76,12 +76,12 @@ fn a_fleet_becomes_one_table() {
     push(
         &Record {
             count: 3,
-            ..Record::new(Code::new(Domain::ZOOKEEPER, -112), 1234, [7, 9])
+            ..Record::new(Status::new(Domain::ZOOKEEPER, -112), 1234, [7, 9])
         },
         &mut capture,
     );
     push(
-        &Record::new(Code::new(Domain::ZOOKEEPER, -9999), 0, []),
+        &Record::new(Status::new(Domain::ZOOKEEPER, -9999), 0, []),
         &mut capture,
     );
     for name in ["pump-1.log", "7/10.0.0.7", "7/empty"] {
@@ -157,7 +157,7 @@ fn interleaved_devices_are_tracked_separately() {
             &Record {
                 boot: 1,
                 sequence,
-                ..Record::new(Code::new(Domain::RAFT, 1), 0, [])
+                ..Record::new(Status::new(Domain::RAFT, 1), 0, [])
             },
             &mut frame,
         );
@@ -188,7 +188,10 @@ fn interleaved_devices_are_tracked_separately() {
 fn neither_invalid_utf8_nor_ctrl_c_loses_records() {
     let table = directory("parquet-interrupt").join("devices.parquet");
     let mut frame = Vec::new();
-    push(&Record::new(Code::new(Domain::RAFT, 1), 0, []), &mut frame);
+    push(
+        &Record::new(Status::new(Domain::RAFT, 1), 0, []),
+        &mut frame,
+    );
     let hex: String = frame.iter().map(|byte| format!("{byte:02x}")).collect();
     let mut decoder = Running::start(derrno(&["decode", "--lines", "--parquet"]).arg(&table));
     decoder.write(b"1 \xff 00\n");

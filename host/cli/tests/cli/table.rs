@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Stdio;
 
 use derrno::log::{MAX_FRAME, Record};
-use derrno::{Code, Domain};
+use derrno::{Domain, Status};
 
 use crate::tool::{derrno, fails, prints};
 
@@ -43,14 +43,14 @@ fn piped(args: &[&str], input: &[u8]) -> String {
 #[test]
 fn custom_codes_are_decoded_by_name() {
     let table = file("decode.csv", PUMP);
-    let own = Code::new(Domain::new(0x8001), 7);
+    let own = Status::new(Domain::new(0x8001), 7);
     let mut log = Vec::new();
     for code in [
         own,
-        own.in_context(3),
-        own.in_context(4),
-        Code::new(Domain::new(0x8001), 9),
-        Code::new(Domain::new(0x8002), 7),
+        own.with_context_number(3),
+        own.with_context_number(4),
+        Status::new(Domain::new(0x8001), 9),
+        Status::new(Domain::new(0x8002), 7),
     ] {
         let mut bytes = [0; MAX_FRAME];
         let len = Record::new(code, 5, []).encode_frame(&mut bytes).len();

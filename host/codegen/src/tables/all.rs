@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use derrno::table::generated::{DELEGATE, NONE, Region};
+use derrno::internal::table::{DELEGATE, NONE, Region};
 
 use super::index::Entry;
 

@@ -4,7 +4,8 @@
 //! variant, and the host prints that variant. Using one string for all domains keeps a code as
 //! small on the wire as an `i32`.
 
-use derrno::packed_sqlstate;
+use derrno::Facts;
+use derrno::internal::packed_sqlstate;
 use derrno_codes::{Definition, RowDecl, Space};
 
 /// The number of custom domains, counted from 0x8000, that each have their own variant.
@@ -36,7 +37,8 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
         })
         .collect();
     let other = variants.len();
-    variants.extend(["{=u16:#06x}:{=i32}", "{=?}@{=u16}", "{=?}@{=u16} ({=?})"].map(str::to_owned));
+    variants.extend(["{=u16:#06x}:{=i32}", "{=?}@{=u16}", "{=?} ({=?})"].map(str::to_owned));
+    variants.extend(Facts::ALL.iter().map(|(_, name)| format!("{{=?}}+{name}")));
     let mut first_rows = Vec::new();
     for domain in (0..count).map(by_number) {
         first_rows.push(variants.len());
@@ -62,14 +64,17 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
          /// The variant that takes a domain number and a native code.\n\
          pub(crate) const OTHER_DOMAIN: u16 = {other};\n\
          /// The variant that takes a code and a context.\n\
-         pub(crate) const CONTEXT: u16 = {};\n\
-         /// The variant that takes a code, a context and the code of a row.\n\
-         pub(crate) const CONTEXT_AND_ROW: u16 = {};\n\
+         pub(crate) const WITH_CONTEXT: u16 = {};\n\
+         /// The variant that takes a code and the code of its row.\n\
+         pub(crate) const WITH_ROW: u16 = {};\n\
+         /// The first of the variants that take a code and add a fact, in bit order.\n\
+         pub(crate) const WITH_FACT: u16 = {};\n\
          /// The variant of each domain's first row.\n\
          pub(crate) static FIRST_ROWS: [u16; {count}] = {first_rows:?};\n\n\
          #[inline]\npub(crate) fn variants() -> defmt::Str {{\n    defmt::intern!(\"\\\n{}\")\n}}\n",
         other + 1,
         other + 2,
+        other + 3,
         lines.join("|\\\n"),
     )
 }

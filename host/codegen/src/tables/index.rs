@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use derrno::table::generated::NONE;
+use derrno::Verdict;
+use derrno::internal::table::NONE;
 
 use super::perfect::{Perfect, tight};
 
@@ -17,7 +18,7 @@ pub struct Entry {
 }
 
 /// The lookup structure for a domain's numbers. The fields mirror
-/// `derrno::table::generated::Index`.
+/// `derrno::internal::table::Index`.
 pub struct Index {
     /// The verdicts of the dense range, followed by the verdict for all numbers outside that range.
     pub dense: Vec<u32>,
@@ -168,6 +169,14 @@ fn in_range(
     let mut dense: Vec<u32> = (0..len / size)
         .map(|i| most((0..size).map(|j| verdict(i * size + j)).collect()))
         .collect();
+    if mask != -1 {
+        // Unlisted numbers inherit these verdicts, and must not inherit a success. The successes
+        // themselves become sparse entries.
+        let successes = dense
+            .iter_mut()
+            .filter(|bits| Verdict::from_bits(**bits).is_ok());
+        successes.for_each(|bits| *bits = super::UNKNOWN);
+    }
     dense.push(outside);
     let row = |place: usize| {
         entries
@@ -185,9 +194,11 @@ fn in_range(
         .map(|(native, entry)| (*native, *entry))
         .filter(
             |(native, entry)| match usize::try_from(i64::from(*native) - i64::from(low)) {
-                Ok(place) if place < len && upper => *native & mask != *native,
+                Ok(place) if place < len && upper => {
+                    *native & mask != *native || dense[place >> block] != entry.verdict
+                }
                 Ok(place) if place < len => {
-                    block > 0 && (entry.row.is_some() || dense[place >> block] != entry.verdict)
+                    block > 0 && entry.row.is_some() || dense[place >> block] != entry.verdict
                 }
                 _ => entry.row.is_some() || entry.verdict != outside,
             },

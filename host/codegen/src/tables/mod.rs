@@ -5,6 +5,7 @@ mod defmt;
 mod index;
 mod names;
 mod perfect;
+pub mod rules;
 mod source;
 
 use std::collections::BTreeMap;
@@ -16,11 +17,11 @@ pub use defmt::defmt_variants;
 pub use index::{Entry, Hash, Index};
 pub use perfect::Perfect;
 pub(crate) use perfect::perfect;
-pub use source::{combined_source, constant, list, module, rust_constant};
+pub use source::{CLASSIFY, combined_source, constant, list, module, rust_constant};
 
 /// The default verdict for an unlisted number.
 pub const UNKNOWN: u32 = derrno::Verdict::from_kind(derrno::Kind::UNKNOWN)
-    .unlisted()
+    .into_unlisted()
     .bits();
 
 /// Returns an entry for each number that has a row or lies within the domain's span, together with

@@ -3,7 +3,7 @@
 
 use std::collections::HashMap;
 
-use derrno::table::generated::sum;
+use derrno::internal::table::sum;
 
 use super::perfect::{Perfect, tight};
 

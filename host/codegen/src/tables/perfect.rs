@@ -1,6 +1,6 @@
 //! Finds perfect hash functions, as described in `core/src/table/hash.rs`.
 
-use derrno::table::generated::home;
+use derrno::internal::table::home;
 
 /// The first multiplier to try. Subsequent candidates are powers of this value.
 const FACTOR: u64 = 0x9e37_79b9_7f4a_7c15;

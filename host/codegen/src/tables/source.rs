@@ -4,7 +4,8 @@
 use std::collections::HashMap;
 use std::fmt::{Display, Write};
 
-use derrno::table::generated::{CLOSES, NONE, RETIRED, Region, Variant};
+use derrno::internal::context_byte;
+use derrno::internal::table::{CLOSES, Edge, NONE, RETIRED, Region, Variant};
 use derrno_codes::{Definition, Domain, RowDecl, Space};
 
 use super::index::{Hash, index};
@@ -15,38 +16,56 @@ use super::{All, all, entries};
 /// Returns the source of a domain's module: constants for its contexts and codes, its table and its
 /// lookup.
 ///
-/// `classes` is the domain that contains the corresponding exception classes. `taken` lists the
-/// constants defined in the hand-written part of the module.
+/// `classes` is the domain that contains the corresponding exception classes.
 ///
 /// # Errors
 /// Fails if two codes would have the same constant.
-pub fn module(
-    domain: &Definition,
-    classes: Option<&Definition>,
-    taken: &[&str],
-) -> Result<String, String> {
+pub fn module(domain: &Definition, classes: Option<&Definition>) -> Result<String, String> {
     let name = domain.name;
-    let mut text = "use crate::table::generated::*;\n\n".to_owned();
+    let mut text = "use crate::table::parts::*;\n\n".to_owned();
     for context in domain.contexts {
         for line in context.description.lines() {
             text += format!("/// {line}").trim_end();
             text.push('\n');
         }
-        text += &format!("pub const {}: u16 = {};\n", context.name, context.number);
+        text += &format!(
+            "pub const {}: Context = Context::new(DOMAIN, {});
+",
+            context.name, context.number
+        );
     }
-    text += &constants(domain, taken)?;
+    text += &constants(domain)?;
 
     let number = format!("Domain::{}", name.to_ascii_uppercase());
     text += &format!("\n/// The domain of these codes.\npub const DOMAIN: Domain = {number};\n");
-    text += "\n/// Returns the verdict for a native number in constant time. An unlisted number gets the domain's fallback verdict.\n#[inline]\n\
-             #[must_use]\npub const fn classify(native: i32) -> Verdict {\n    INDEX.classify(native)\n}\n\n";
+    text += "
+#[inline(always)]
+pub(crate) const fn lookup(native: i32) -> Verdict {
+    INDEX.classify(native)
+}
+
+";
     numbers(domain, &mut text);
     text += &unlisted_in(domain);
     text += &variants(domain);
-    text += &texts(domain);
+    text += &rules(domain)?;
+    if domain.space == Space::Characters {
+        text += &refinable(domain);
+    }
     text += &table(domain, classes);
     Ok(text)
 }
+
+/// The source of a module's public lookup function.
+pub const CLASSIFY: &str = "
+/// Returns the verdict of `Status::new(DOMAIN, native)`, inlined and without linking other domains.
+/// An unlisted number gets the domain's fallback verdict.
+#[inline]
+#[must_use]
+pub const fn classify(native: i32) -> Verdict {
+    lookup(native)
+}
+";
 
 /// Writes `INDEX` and the parallel arrays of rows.
 fn numbers(domain: &Definition, text: &mut String) {
@@ -130,44 +149,81 @@ fn variants(domain: &Definition) -> String {
         )
 }
 
-/// Returns the source of the message-matching rules: each row's upstream message, and the patterns
-/// that identify a context.
-fn texts(domain: &Definition) -> String {
-    let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());
-    let (mut rows, mut start) = (Vec::new(), 0);
-    for row in &domain.rows {
-        let text = if has_texts { row.text } else { row.name };
-        if !text.is_empty() {
-            assert!(
-                u16::try_from(start).is_ok(),
-                "{}: the texts exceed 64 KiB; widen `TextRow::start`",
-                domain.name
-            );
-            rows.push(format!(
-                "TextRow::new({}, {}, {start})",
-                row.native, row.context
-            ));
-        }
-        start += text.len() + 1;
+/// Returns the source of `RULES`, the text rules.
+fn rules(domain: &Definition) -> Result<String, String> {
+    let tree = super::rules::tree(domain)?;
+    if tree.rules.is_empty() {
+        return Ok("pub(crate) static RULES: Rules = Rules::EMPTY;\n".to_owned());
     }
-    let patterns = domain.contexts.iter().flat_map(|context| {
-        context
-            .patterns
-            .iter()
-            .map(|pattern| format!("({}, {pattern:?})", context.number))
-    });
-    strings(
-        "TEXTS",
-        domain.rows.iter().filter(|_| has_texts).map(|row| row.text),
-    ) + &array("static TEXT_ROWS", "TextRow", rows)
+    let keys: Vec<u64> = tree
+        .edges
+        .iter()
+        .map(|edge| Edge::hash_key(edge.parent, edge.key))
+        .collect();
+    let hash = tight(&keys, |_| true).expect("distinct keys have a perfect hash");
+    let edges = hash
+        .slots
+        .iter()
+        .map(|slot| match slot.map(|i| (i + 1, &tree.edges[i])) {
+            Some((id, edge)) => {
+                format!(
+                    "Edge::new({}, {}, {id}, {}, {})",
+                    edge.key, edge.parent, edge.rule, edge.position
+                )
+            }
+            None => "Edge::EMPTY".to_owned(),
+        });
+    let (mut rules, mut wordings, mut start) = (Vec::new(), String::new(), 0);
+    for rule in &tree.rules {
+        let (context, parts) = (context_byte(rule.context), rule.parts.len());
+        rules.push(format!(
+            "Rule::new({}, {context}, {start}, {parts}, {})",
+            rule.native, rule.next
+        ));
+        for part in &rule.parts {
+            let _ = write!(
+                wordings,
+                "\\x{:02x}{}",
+                part.len(),
+                part.as_bytes().escape_ascii()
+            );
+            start += 1 + part.len();
+        }
+        wordings += "\\\n";
+    }
+    Ok(array("static EDGES", "Edge", edges)
+        + &array("static EDGE_DISPLACEMENTS", "u16", &hash.displacements)
+        + &array("static WORDED_ROWS", "Rule", rules)
         + &format!(
-            "pub(crate) static TEXT_RULES: Texts = Texts {{ rows: &TEXT_ROWS, bytes: {}.bytes() }};\n",
-            if has_texts { "TEXTS" } else { "NAMES" }
-        )
-        + &array(
-            "pub(crate) static CONTEXT_PATTERNS",
-            "(u16, &str)",
-            patterns,
+            "static WORDINGS: [u8; {start}] = *b\"\\\n{wordings}\";\n\
+             pub(crate) static RULES: Rules = Rules {{\n    \
+             ignores_number: {}, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,\n    \
+             perfect: {},\n}};\n",
+            domain.text_identifies_code,
+            perfect(&hash, "EDGE_DISPLACEMENTS")
+        ))
+}
+
+/// Returns the source of `REFINABLE`: the SQLSTATEs whose verdict can depend on the severity or the
+/// message.
+fn refinable(domain: &Definition) -> String {
+    let rows = domain
+        .rows
+        .iter()
+        .filter(|row| row.context != 0 || row.verdict.is_ok());
+    let mut natives: Vec<i32> = rows.map(|row| row.native).collect();
+    natives.dedup();
+    let keys: Vec<u64> = natives
+        .iter()
+        .map(|native| native.cast_unsigned().into())
+        .collect();
+    let hash = tight(&keys, |_| true).expect("distinct keys have a perfect hash");
+    let slots = hash.slots.iter().map(|slot| natives[slot.unwrap_or(0)]);
+    array("static REFINABLE_SLOTS", "i32", slots)
+        + &array("static REFINABLE_DISPLACEMENTS", "u16", &hash.displacements)
+        + &format!(
+            "static REFINABLE: Numbers = Numbers {{\n    slots: &REFINABLE_SLOTS,\n    perfect: {},\n}};\n",
+            perfect(&hash, "REFINABLE_DISPLACEMENTS")
         )
 }
 
@@ -244,6 +300,11 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         .collect();
     text += &strings("NAMES", rows.iter().map(|row| row.name));
     text += &strings("ALIASES", aliases.iter().map(|(alias, _)| *alias));
+    let has_texts = rows.iter().any(|row| !row.text.is_empty());
+    text += &strings(
+        "TEXTS",
+        rows.iter().filter(|_| has_texts).map(|row| row.text),
+    );
     text += &strings("MESSAGES", rows.iter().map(|row| row.message));
 
     let starts: Vec<usize> = all
@@ -278,9 +339,9 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         "pub(crate) static NAME_INDEX: NameIndex = NameIndex {{\n    \
              halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,\n    \
              perfect: {},\n}};\n\
-         \n/// Names, messages and attributes of these codes.\npub static TABLE: Table = Table::new(Data {{\n    \
+         \n/// Names, messages and attributes of these codes.\npub(crate) static TABLE: Table = Table::new(Data {{\n    \
              domain: DOMAIN,\n    name: {:?},\n    source: {:?},\n    \
-             indexes: Some(Indexes {{ rows: &ROW_INDEX, names: &NAME_INDEX, texts: &TEXT_RULES, classify, unlisted_in }}),\n    \
+             indexes: Some(Indexes {{ rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }}),\n    \
              meta: &META,\n    nodes: &NODES,\n    strings: [NAMES, MESSAGES, TEXTS],\n    \
              classes: {classes},\n    declared: &[],\n}});\n",
         hash.halvings,
@@ -301,7 +362,7 @@ fn unlisted_in(domain: &Definition) -> String {
     if domain.status_is_context {
         return function(
             "context",
-            "if context == 0 { None } else { Some(status::fallback(context)) }",
+            "if context == 0 { None } else { Some(http_fallback(context)) }",
         );
     }
     let bits = |native, context| domain.fallback(native, context).bits();
@@ -322,7 +383,7 @@ fn unlisted_in(domain: &Definition) -> String {
             );
             format!(
                 "{} => Some(Verdict::from_bits({verdict:#x})), ",
-                context.name
+                context.number
             )
         })
         .collect();
@@ -332,32 +393,16 @@ fn unlisted_in(domain: &Definition) -> String {
     }
 }
 
-/// The upper-case items defined in every module.
-const ITEMS: &str = "ALIASES ALIASES_AT ALIAS_ROWS
-    ATTRIBUTES CONTEXT_PATTERNS DENSE DENSE_ROWS DISPLACEMENTS DOMAIN INDEX MESSAGES MESSAGES_AT
-    META NAMES NAMES_AT NAME_DISPLACEMENTS NAME_INDEX NAME_SLOTS NODES ROW_INDEX SPARSE SPARSE_ROWS TABLE TEXTS TEXTS_AT
-    TEXT_ROWS TEXT_RULES VARIANTS VARIANT_DISPLACEMENTS VARIANT_ROWS VARIANT_SLOTS";
-
 /// Generates a constant for each code, with the code's message as its doc comment.
-fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
+fn constants(domain: &Definition) -> Result<String, String> {
     let contexts = domain.contexts.iter().map(|context| context.name);
-    let mut names: HashMap<String, &str> = taken
-        .iter()
-        .copied()
-        .chain(contexts)
-        .map(|name| (name.to_owned(), "another item"))
-        .collect();
-    names.extend(
-        ITEMS
-            .split_whitespace()
-            .map(|name| (name.to_owned(), "a generated item")),
-    );
+    let mut names: HashMap<String, &str> = contexts.map(|name| (name.to_owned(), name)).collect();
     let mut text = String::new();
     for row in domain.rows.iter().filter(|row| row.context == 0) {
         let name = rust_constant(domain, row.name);
         if let Some(other) = names.insert(name.clone(), row.name) {
             return Err(format!(
-                "{}: `{}` and `{other}` would both be the constant {name}",
+                "{}: `{}` and `{other}` would both be the constant {name}; rename one",
                 domain.name, row.name
             ));
         }
@@ -368,7 +413,7 @@ fn constants(domain: &Definition, taken: &[&str]) -> Result<String, String> {
         };
         let message = escaped(row.message);
         text += &format!(
-            "/// `{}`: {message}.{retired}\npub const {name}: i32 = {};\n",
+            "/// `{}`: {message}.{retired}\npub const {name}: Code = Code::new(DOMAIN, {});\n",
             row.name, row.native
         );
     }
@@ -489,7 +534,7 @@ pub fn combined_source(domains: &[Definition]) -> String {
         )
     };
     let code = |(native, word): &(i32, u32)| format!("({native}, {word:#x})");
-    "use crate::table::generated::Region;\n\n".to_owned()
+    "use crate::table::parts::Region;\n\n".to_owned()
         + &array(
             "pub(crate) static CODES",
             "(i32, u32)",
@@ -511,7 +556,7 @@ fn delegated(domains: &[Definition], all: &All) -> String {
     let arms: String = delegated
         .map(|domain| {
             format!(
-                "        {} => super::{}::classify(native),\n",
+                "        {} => super::{}::lookup(native),\n",
                 domain.number, domain.name
             )
         })

@@ -1,8 +1,7 @@
 //! Parses one CSV record into a row.
 
-use derrno::{
-    Advice, Effect, Errno, Kind, Lost, Origin, Severity, Situation, Verdict, packed_sqlstate,
-};
+use derrno::internal::{Errno, context_byte, packed_sqlstate};
+use derrno::{Advice, Doubt, Effect, Kind, Lost, Origin, Severity, Situation, Verdict};
 
 use crate::evidence::Evidence;
 use crate::model::{Details, Mentions, RowDecl};
@@ -16,10 +15,10 @@ const REQUIRED: [&str; 6] = [
     "message",
 ];
 #[rustfmt::skip]
-const OPTIONAL: [&str; 26] = [
+const OPTIONAL: [&str; 28] = [
     "context", "advice", "effect", "severity", "origin", "lost", "text", "status", "aliases", "errno", "closes", "retired",
     "source", "note", "mentions", "summary", "addendum", "parent", "second_parent", "raised_as", "upstream_retry",
-    "evidence", "review", "caveat", "reference", "rationale",
+    "doubt", "match", "evidence", "review", "caveat", "reference", "rationale",
 ];
 
 type Derive = fn(&str, &RowDecl) -> String;
@@ -38,7 +37,7 @@ const DERIVED: [(&str, Derive); 7] = [
         row.verdict.may_retry(Situation::IDEMPOTENT).to_string()
     }),
     ("grpc", |_, row| row.verdict.kind().grpc().name().to_owned()),
-    ("http", |_, row| row.verdict.kind().http().to_string()),
+    ("http", |_, row| row.verdict.kind().to_http().to_string()),
     ("code", |domain, row| match row.context {
         0 => format!("{domain}:{} {}", row.native, row.name),
         context => format!("{domain}:{}@{context} {}", row.native, row.name),
@@ -106,9 +105,8 @@ fn check_texts(name: &str, message: &str, builtin: bool) -> Option<String> {
 /// Returns a message for each field that has an unknown value.
 pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdict, Vec<String>> {
     let mut errors = Vec::new();
-    let kinds: Vec<Kind> = (0..Kind::COUNT).map(Kind::from_number).collect();
-    let mut verdict =
-        word("kind", get("kind"), &kinds, Kind::name, &mut errors).map_or(base, Verdict::from_kind);
+    let mut verdict = word("kind", get("kind"), Kind::ALL, Kind::name, &mut errors)
+        .map_or(base, Verdict::from_kind);
     macro_rules! apply {
         ($($column:literal $type:ident $with:ident;)*) => {$(
             if let Some(value) = word($column, get($column), $type::ALL, $type::name, &mut errors) {
@@ -122,6 +120,18 @@ pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdi
         "severity" Severity with_severity;
         "origin" Origin with_origin;
         "lost" Lost with_lost;
+    }
+    let mut doubt = Doubt::NONE;
+    for name in get("doubt").split_whitespace() {
+        let reason = word("doubt", name, Doubt::ALL, |(_, name)| name, &mut errors);
+        doubt |= reason.map_or(Doubt::NONE, |(reason, _)| reason);
+    }
+    if doubt != Doubt::NONE {
+        if verdict.effect() != Effect::MaybeApplied {
+            errors
+                .push("`doubt` needs the effect `maybe_applied`; set it or remove `doubt`".into());
+        }
+        verdict = verdict.with_doubt(doubt);
     }
     if errors.is_empty() {
         Ok(verdict)
@@ -199,6 +209,17 @@ impl<'a> Cells<'a> {
         packed.or_else(|| self.number("native", "-2147483648 to 2147483647"))
     }
 
+    fn context(&mut self) -> u16 {
+        const RANGE: &str = "0 to 55, or an HTTP status from 400 to 599";
+        let context = self.number("context", RANGE).unwrap_or(0);
+        if context != 0 && context_byte(context) == 0 {
+            self.errors.push(format!(
+                "invalid context `{context}`; use a number from {RANGE}"
+            ));
+        }
+        context
+    }
+
     fn flag(&mut self, column: &str) -> bool {
         let name = |value| if value { "true" } else { "false" };
         word(
@@ -268,11 +289,12 @@ impl<'a> Cells<'a> {
             .filter(|alias| !alias.is_empty());
         self.flag("upstream_retry"); // validated here, and compared with the verdict by a test
         let row = RowDecl {
-            context: self.number("context", "0 to 65535").unwrap_or(0),
+            context: self.context(),
             name: name.to_owned().leak(),
             verdict,
             message: message.to_owned().leak(),
             text: self.text("text"),
+            matches: self.text("match"),
             status: self.number("status", "0 to 65535").unwrap_or(0),
             errno: errno.unwrap_or(verdict.kind().errno()),
             parent: self.text("parent"),

@@ -1073,9 +1073,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "the deadline expired before a connection was ready", check: "run `nc -vz HOST PORT`", fix: "check the address, DNS and TLS settings", source: "https://github.com/grpc/grpc-node/blob/2670b37a25dc/packages/grpc-js/src/load-balancing-call.ts#L104", patterns: &["waiting for new LB policy update", "not connected", "Waiting for LB pick", "waiting for name resolution", "connect before the deadline"], conclusive: false, requires_match: true, harmless: false, platform: None },
         Cause { summary: "the server is too slow or unreachable", check: "check whether the call appears in the server's log", fix: "if every call fails, check the address and TLS settings; otherwise raise the deadline or speed up the handler", source: "https://github.com/grpc/grpc-java/blob/5fda0c7c35a9/core/src/main/java/io/grpc/internal/ClientCallImpl.java#L404", patterns: &["deadline exceeded after"], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "the deadline was inherited from an upstream caller", check: "log the time remaining when the handler starts", fix: "raise the deadline in the original caller", source: "https://github.com/grpc/grpc-java/blob/5fda0c7c35a9/core/src/main/java/io/grpc/internal/ClientCallImpl.java#L246", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
-    ] },
-    CauseGroup { codes: &[("DEADLINE_EXCEEDED", 1)], if_persistent: "the server is unreachable", causes: &[
-        Cause { summary: "the deadline expired before a connection was ready", check: "run `nc -vz HOST PORT`", fix: "check the address, DNS and TLS settings", source: "https://github.com/grpc/grpc-node/blob/2670b37a25dc/packages/grpc-js/src/load-balancing-call.ts#L104", patterns: &["waiting for new LB policy update", "not connected", "Waiting for LB pick", "waiting for name resolution", "connect before the deadline"], conclusive: false, requires_match: true, harmless: false, platform: None },
         Cause { summary: "the deadline had expired before the call started", check: "check whether the deadline is set once on a reused stub", fix: "call `withDeadlineAfter` for each call, not once on a shared stub", source: "https://github.com/grpc/grpc-java/blob/5fda0c7c35a9/core/src/main/java/io/grpc/internal/ClientCallImpl.java#L258", patterns: &["ClientCall started after"], conclusive: false, requires_match: true, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("RESOURCE_EXHAUSTED", 0)], if_persistent: "a limit must be raised; waiting helps only with a rate limit or quota", causes: &[
@@ -1089,11 +1086,9 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     CauseGroup { codes: &[("RESOURCE_EXHAUSTED", 17)], if_persistent: "the same message fails on every attempt", causes: &[
         Cause { summary: "the message exceeds the receiver's size limit", check: "", fix: "split the message, or raise `maxInboundMessageSize` on the receiver", source: "https://github.com/grpc/grpc-java/blob/5fda0c7c35a9/core/src/main/java/io/grpc/internal/MessageDeframer.java#L396", patterns: &["exceeds maximum size"], conclusive: true, requires_match: true, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("RESOURCE_EXHAUSTED", 1)], if_persistent: "the same message fails on every attempt", causes: &[
-        Cause { summary: "the message exceeds the sender's size limit", check: "", fix: "split the message, or raise `grpc.max_send_message_length` (`MaxCallSendMsgSize` in Go)", source: "https://github.com/grpc/grpc-go/blob/4793ad047466/stream.go#L1081", patterns: &["larger than max"], conclusive: true, requires_match: true, harmless: false, platform: None },
-    ] },
     CauseGroup { codes: &[("RESOURCE_EXHAUSTED", 16), ("OUT_OF_RANGE", 16)], if_persistent: "the same message fails on every attempt", causes: &[
         Cause { summary: "the message exceeds the receiver's size limit", check: "", fix: "split the message, or raise `grpc.max_receive_message_length` (`MaxCallRecvMsgSize` or `MaxRecvMsgSize` in Go)", source: "https://github.com/grpc/grpc-go/blob/4793ad047466/rpc_util.go#L798", patterns: &["larger than max"], conclusive: true, requires_match: true, harmless: false, platform: None },
+        Cause { summary: "the message exceeds the sender's size limit", check: "", fix: "split the message, or raise `grpc.max_send_message_length` (`MaxCallSendMsgSize` in Go)", source: "https://github.com/grpc/grpc-go/blob/4793ad047466/stream.go#L1081", patterns: &["trying to send message larger than max"], conclusive: true, requires_match: true, harmless: false, platform: None },
         Cause { summary: "the message exceeds tonic's size limit", check: "", fix: "split the message, or raise `max_decoding_message_size` or `max_encoding_message_size`", source: "https://github.com/hyperium/tonic/blob/a55efae785d6/tonic/src/codec/decode.rs#L195", patterns: &["length too large"], conclusive: true, requires_match: true, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("INTERNAL", 0)], if_persistent: "", causes: &[
@@ -1160,9 +1155,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     ] },
     CauseGroup { codes: &[("ABORTED", 0)], if_persistent: "", causes: &[
         Cause { summary: "the call conflicted with a concurrent operation", check: "look for concurrent calls that change the same entity", fix: "retry the whole transaction with backoff", source: "https://github.com/grpc/grpc-go/blob/4793ad047466/codes/codes.go#L129", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
-    ] },
-    CauseGroup { codes: &[("INTERNAL", 1)], if_persistent: "", causes: &[
-        Cause { summary: "the peer does not speak HTTP/2", check: "run `curl -v --http2-prior-knowledge http://HOST:PORT`", fix: "check the port and TLS settings, and enable HTTP/2 in any proxy", source: "https://github.com/grpc/grpc-dotnet/blob/91c8faf22c65/src/Grpc.Net.Client/Internal/GrpcCall.NonGeneric.cs#L163", patterns: &["frame too large", "http1.x server", "downgraded to HTTP/1", "HTTP_1_1_REQUIRED"], conclusive: false, requires_match: true, harmless: false, platform: None },
     ] },
 ],
 &[ // http
@@ -1378,8 +1370,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     CauseGroup { codes: &[("no_renegotiation", 0)], if_persistent: "", causes: &[
         Cause { summary: "the Go client refused the server's renegotiation request", check: "check whether the server asks for a certificate mid-session", fix: "use TLS 1.3, or set `Renegotiation` to `tls.RenegotiateOnceAsClient`", source: "https://github.com/golang/go/blob/go1.26.8/src/crypto/tls/common.go#L550", patterns: &["local error"], conclusive: false, requires_match: true, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("close_notify", 1), ("bad_record_mac", 1)], if_persistent: "", causes: &[
-    ] },
 ],
 &[ // kafka
     CauseGroup { codes: &[("_TRANSPORT", 0), ("NETWORK_EXCEPTION", 0)], if_persistent: "", causes: &[
@@ -1401,11 +1391,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "the broker advertises an unreachable address", check: "list the advertised addresses with `kcat -L -b HOST:9092`", fix: "set the broker's `advertised.listeners` to an address that the client can reach", source: "https://github.com/apache/kafka/blob/1eb7644349cb/server/src/main/java/org/apache/kafka/network/SocketServerConfigs.java#L82", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "the client's `security.protocol` does not match the listener's protocol", check: "run `openssl s_client -connect HOST:PORT`", fix: "set `security.protocol` to the listener's protocol, such as `SSL` or `SASL_SSL`", source: "https://github.com/confluentinc/librdkafka/blob/4c3b017c3de8/src/rdkafka_broker.c#L521", patterns: &["security.protocol", "apiversion_query"], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "Sarama received no response from any broker", check: "run `nc -vz HOST 9092`", fix: "check the address and the `Net.TLS` and `Net.SASL` settings, and make sure that `Version` is not newer than the broker", source: "https://github.com/IBM/sarama/blob/bd98b3aec677/errors.go#L9", patterns: &["has run out of"], conclusive: false, requires_match: true, harmless: false, platform: None },
-    ] },
-    CauseGroup { codes: &[("_ALL_BROKERS_DOWN", 5)], if_persistent: "no broker can be reached", causes: &[
-        Cause { summary: "no broker is listening at the address", check: "run `nc -vz HOST 9092`", fix: "start the broker, or correct `bootstrap.servers`", source: "https://github.com/apache/kafka/blob/1eb7644349cb/clients/src/main/java/org/apache/kafka/clients/NetworkClient.java#L849", patterns: &["connection refused", "nobrokersavailable", "waiting for a node assignment", "brokers are down", "broker connections are down", "usable brokers", "seed brokers", "rebootstrapping"], conclusive: false, requires_match: false, harmless: false, platform: None },
-        Cause { summary: "the broker advertises an unreachable address", check: "list the advertised addresses with `kcat -L -b HOST:9092`", fix: "set the broker's `advertised.listeners` to an address that the client can reach", source: "https://github.com/apache/kafka/blob/1eb7644349cb/server/src/main/java/org/apache/kafka/network/SocketServerConfigs.java#L82", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
-        Cause { summary: "the client's `security.protocol` does not match the listener's protocol", check: "run `openssl s_client -connect HOST:PORT`", fix: "set `security.protocol` to the listener's protocol, such as `SSL` or `SASL_SSL`", source: "https://github.com/confluentinc/librdkafka/blob/4c3b017c3de8/src/rdkafka_broker.c#L521", patterns: &["security.protocol", "apiversion_query"], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("_RESOLVE", 0)], if_persistent: "the broker's host name cannot be resolved", causes: &[
         Cause { summary: "the client cannot resolve the broker's advertised name", check: "run `getent ahosts NAME`", fix: "set the broker's `advertised.listeners` to a name that the client can resolve", source: "https://github.com/apache/kafka/blob/1eb7644349cb/clients/src/main/java/org/apache/kafka/clients/NetworkClient.java#L1084", patterns: &["advertised.listeners", "connecting to node"], conclusive: false, requires_match: false, harmless: false, platform: None },
@@ -2044,7 +2029,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "a message has a header that HTTP/2 forbids", check: "look for a `Connection`, `Upgrade` or `Keep-Alive` header", fix: "remove the header in the service or proxy", source: "https://www.rfc-editor.org/rfc/rfc9113.html#section-8.2.2", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "an endpoint or proxy violates the HTTP/2 protocol", check: "compare the result with `curl --http1.1 URL`", fix: "upgrade the faulty component, and use HTTP/1.1 until then", source: "https://www.rfc-editor.org/rfc/rfc9113.html#section-7", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("REFUSED_STREAM", 0)], if_persistent: "more requests are running concurrently than the server allows", causes: &[
+    CauseGroup { codes: &[("REFUSED_STREAM", 0), ("REFUSED_STREAM", 2)], if_persistent: "more requests are running concurrently than the server allows", causes: &[
         Cause { summary: "the client opened too many concurrent streams", check: "check the server's `SETTINGS_MAX_CONCURRENT_STREAMS`", fix: "send fewer concurrent requests, or increase the server's limit", source: "https://www.rfc-editor.org/rfc/rfc9113.html#section-5.1.2", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("INTERNAL_ERROR", 0)], if_persistent: "", causes: &[
@@ -2062,7 +2047,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     CauseGroup { codes: &[("FLOW_CONTROL_ERROR", 0), ("COMPRESSION_ERROR", 0), ("SETTINGS_TIMEOUT", 0)], if_persistent: "", causes: &[
         Cause { summary: "an endpoint or proxy has a faulty HTTP/2 implementation", check: "compare the result with `curl --http1.1 URL`", fix: "upgrade both sides, and use HTTP/1.1 until then", source: "https://www.rfc-editor.org/rfc/rfc9113.html#section-7", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("NO_ERROR", 2), ("FRAME_SIZE_ERROR", 2), ("ENHANCE_YOUR_CALM", 2), ("REFUSED_STREAM", 3)], if_persistent: "", causes: &[
+    CauseGroup { codes: &[("NO_ERROR", 2), ("FRAME_SIZE_ERROR", 2), ("ENHANCE_YOUR_CALM", 2)], if_persistent: "", causes: &[
     ] },
 ],
 &[ // http3
@@ -2076,8 +2061,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     ] },
     CauseGroup { codes: &[("APPLICATION_ERROR", 0)], if_persistent: "", causes: &[
         Cause { summary: "the peer's application closed the connection", check: "read the peer's log", fix: "if this was unexpected, fix the error that the peer logged", source: "https://github.com/quic-go/quic-go/blob/2cfe6ee0b5ac/packet_packer.go#L220", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
-    ] },
-    CauseGroup { codes: &[("APPLICATION_ERROR", 1)], if_persistent: "", causes: &[
     ] },
 ],
 &[ // mbedtls
@@ -2098,7 +2081,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "the port does not serve TLS", check: "run `openssl s_client -connect HOST:PORT`", fix: "connect to the TLS port, such as 443 or 8883", source: "https://github.com/Mbed-TLS/mbedtls/blob/03334868372d/library/ssl_msg.c#L3661", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "a record is larger than the input buffer", check: "check whether `MBEDTLS_SSL_IN_CONTENT_LEN` is below 16384", fix: "set `MBEDTLS_SSL_IN_CONTENT_LEN` to 16384, or make the server send smaller records", source: "https://github.com/Mbed-TLS/mbedtls/blob/03334868372d/library/ssl_msg.c#L4012", patterns: &["bad message length"], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE", 0), ("MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE", 1)], if_persistent: "check the peer's log to find out why it rejects the connection", causes: &[
+    CauseGroup { codes: &[("MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE", 0)], if_persistent: "check the peer's log to find out why it rejects the connection", causes: &[
         Cause { summary: "the two sides have no cipher suite or curve in common, or SNI is missing", check: "run `openssl s_client -connect HOST:443 -tls1_2`", fix: "call `mbedtls_ssl_set_hostname()`, and enable a cipher suite and curve that the server supports", source: "https://github.com/tlswg/tls13-spec/blob/c728b4efb4c1/rfc9846.md?plain=1#L4220", patterns: &["is a fatal alert message (msg 40)"], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "the server requires a valid client certificate", check: "check the server's log", fix: "configure a matching certificate and key with `mbedtls_ssl_conf_own_cert()`", source: "https://github.com/tlswg/tls13-spec/blob/c728b4efb4c1/rfc9846.md?plain=1#L3240", patterns: &["data_to_read() ... -30592", "read error ... -0x7780"], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "a client rejected this device's certificate", check: "check the error reported by the client", fix: "install the signing CA's certificate on the client", source: "https://github.com/tlswg/tls13-spec/blob/c728b4efb4c1/rfc9846.md?plain=1#L4247", patterns: &["esp_https_server", "esp_tls_create_server_session failed"], conclusive: false, requires_match: true, harmless: false, platform: None },
@@ -2113,7 +2096,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "the peer closed the connection during the handshake", check: "run `openssl s_client -connect HOST:PORT -tls1_2`", fix: "check that the port serves TLS, and enable a TLS version that the server supports", source: "https://github.com/Mbed-TLS/mbedtls/blob/03334868372d/library/ssl_msg.c#L1962", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "the peer dropped the connection without a TLS shutdown", check: "check whether the error occurs after a fixed idle time", fix: "treat incomplete data as truncated, reconnect, and set the keep-alive interval below the idle timeout", source: "https://github.com/Mbed-TLS/mbedtls/blob/03334868372d/include/mbedtls/ssl.h#L4942", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("MBEDTLS_ERR_NET_RECV_FAILED", 0), ("MBEDTLS_ERR_NET_SEND_FAILED", 0), ("MBEDTLS_ERR_NET_RECV_FAILED", 1), ("MBEDTLS_ERR_NET_SEND_FAILED", 1)], if_persistent: "the underlying connection keeps failing", causes: &[
+    CauseGroup { codes: &[("MBEDTLS_ERR_NET_RECV_FAILED", 0), ("MBEDTLS_ERR_NET_SEND_FAILED", 0)], if_persistent: "the underlying connection keeps failing", causes: &[
         Cause { summary: "the socket failed because the peer or the network went away", check: "read `errno` after the failure, and check the link", fix: "reconnect; if the error persists, improve the link or use a shorter keep-alive interval", source: "https://github.com/Mbed-TLS/mbedtls/blob/03334868372d/library/net_sockets.c#L560", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "the local network stack ran out of memory", check: "check whether `errno` is ENOMEM or ENOBUFS", fix: "send data more slowly, or enlarge the network stack's buffer pools", source: "https://github.com/espressif/esp-idf/blob/102122904ade/components/mbedtls/port/net_sockets.c#L439", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
@@ -2135,8 +2118,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     ] },
     CauseGroup { codes: &[("MBEDTLS_ERR_SSL_WANT_READ", 0), ("MBEDTLS_ERR_SSL_WANT_WRITE", 0)], if_persistent: "", causes: &[
         Cause { summary: "the non-blocking socket is not ready", check: "check whether the socket is in non-blocking mode", fix: "wait until the socket is ready, then repeat the call with the same arguments", source: "https://github.com/Mbed-TLS/mbedtls/blob/03334868372d/include/mbedtls/ssl.h#L4788", patterns: &[], conclusive: false, requires_match: false, harmless: true, platform: None },
-    ] },
-    CauseGroup { codes: &[("MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY", 1)], if_persistent: "", causes: &[
     ] },
 ],
 &[ // x509
@@ -2496,7 +2477,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
 &[ // coap
 ],
 &[ // redis
-    CauseGroup { codes: &[("MISCONF", 0), ("MISCONF", 1)], if_persistent: "the disk is full or not writable", causes: &[
+    CauseGroup { codes: &[("MISCONF", 0)], if_persistent: "the disk is full or not writable", causes: &[
         Cause { summary: "the disk is full or not writable", check: "run `df -h` on the directory reported by `CONFIG GET dir`", fix: "free up disk space or fix the permissions; writes resume after the next successful save", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/redis.conf#L460", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "Redis cannot fork to save its data, usually because there is not enough memory", check: "search the server's log for `Can't save in background: fork`", fix: "run `sysctl vm.overcommit_memory=1`, or add memory", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/src/rdb.c#L1660", patterns: &["Can't save in background: fork"], conclusive: true, requires_match: false, harmless: false, platform: None },
     ] },
@@ -2508,7 +2489,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     CauseGroup { codes: &[("UNBLOCKED", 0)], if_persistent: "", causes: &[
         Cause { summary: "the server became a replica while the client was blocked", check: "check `master_host` in `INFO replication`", fix: "connect to the new primary; if the failover was unexpected, find out who ran `REPLICAOF`", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/src/blocked.c#L279", patterns: &["master -> replica"], conclusive: true, requires_match: false, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("OOM", 0), ("OOM", 1)], if_persistent: "", causes: &[
+    CauseGroup { codes: &[("OOM", 0)], if_persistent: "", causes: &[
         Cause { summary: "Redis reached `maxmemory` and cannot evict keys", check: "run `CONFIG GET maxmemory-policy`", fix: "raise `maxmemory`; eviction deletes keys, so set `maxmemory-policy allkeys-lru` only if Redis is used as a cache", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/redis.conf#L1145", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("NOAUTH", 0)], if_persistent: "", causes: &[
@@ -2562,7 +2543,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     CauseGroup { codes: &[("MASTERDOWN", 0)], if_persistent: "the replica cannot reach its primary", causes: &[
         Cause { summary: "the primary is down or `masterauth` is wrong", check: "check `master_link_status` in `INFO replication`", fix: "start the primary, or correct `masterauth`", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/redis.conf#L567", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("WRONGTYPE", 0), ("WRONGTYPE", 1)], if_persistent: "", causes: &[
+    CauseGroup { codes: &[("WRONGTYPE", 0)], if_persistent: "", causes: &[
         Cause { summary: "other code stores a value of a different type under the same key", check: "run `TYPE KEY`", fix: "use a different key or prefix", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/src/server.c#L1883", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("NOSCRIPT", 0)], if_persistent: "", causes: &[
@@ -2616,8 +2597,6 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "the server uses TLS, but the client does not", check: "run `redis-cli --tls -h HOST -p PORT PING`", fix: "use `rediss://` or `redis-cli --tls`", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/deps/hiredis/read.c#L106", patterns: &["x15", "x15...reply type"], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "several processes or threads share one connection", check: "check whether the error disappears with a single worker", fix: "open a separate connection in each process or thread, after any fork", source: "https://github.com/redis/redis/blob/4f8cdc2a1ea5/deps/hiredis/README.md?plain=1#L141", patterns: &["type byte", "unknown reply", "invalidresponse"], conclusive: false, requires_match: false, harmless: false, platform: None },
         Cause { summary: "Lettuce received a response of an unexpected type", check: "", fix: "correct the script's output type; otherwise reconnect, because responses may be out of order", source: "https://github.com/redis/lettuce/blob/b0bcdd81430b/src/main/java/io/lettuce/core/output/CommandOutput.java#L81", patterns: &["does not support set("], conclusive: true, requires_match: true, harmless: false, platform: None },
-    ] },
-    CauseGroup { codes: &[("REDIS_ERR_TIMEOUT", 1)], if_persistent: "", causes: &[
     ] },
 ],
 &[ // etcd
@@ -2768,7 +2747,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     CauseGroup { codes: &[("AMQP_COMMAND_INVALID", 16)], if_persistent: "", causes: &[
         Cause { summary: "the delayed message exchange plugin is not enabled", check: "run `rabbitmq-plugins list`", fix: "install and enable `rabbitmq_delayed_message_exchange` on every node, if your release supports it", source: "https://github.com/rabbitmq/rabbitmq-server/blob/5b09e556da53/deps/rabbit/src/rabbit_exchange.erl#L193", patterns: &["x-delayed-message"], conclusive: true, requires_match: true, harmless: false, platform: None },
     ] },
-    CauseGroup { codes: &[("AMQP_STATUS_SOCKET_ERROR", 2)], if_persistent: "", causes: &[
+    CauseGroup { codes: &[("AMQP_STATUS_SOCKET_ERROR", 2), ("AMQP_PRECONDITION_FAILED", 20)], if_persistent: "", causes: &[
     ] },
 ],
 &[ // mysql
@@ -3147,11 +3126,9 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
     ] },
 ],
 &[ // memcached
-    CauseGroup { codes: &[("MEMCACHED_CONNECTION_FAILURE", 0)], if_persistent: "", causes: &[
+    CauseGroup { codes: &[("MEMCACHED_CONNECTION_FAILURE", 0)], if_persistent: "the server is not running, or the application has the wrong address", causes: &[
         Cause { summary: "the server closed the connection", check: "check `uptime` in the output of `stats`", fix: "retry any reads, because the client reconnects on the next request; a server restart empties the cache", source: "https://github.com/awesomized/libmemcached/blob/374774dffe5f/src/libmemcached/io.cc#L434", patterns: &["server has disconnected"], conclusive: true, requires_match: true, harmless: false, platform: None },
         Cause { summary: "the server has reached its connection limit", check: "run `stats` and check `rejected_connections`", fix: "use fewer connections, or raise the server's connection limit (`-c`)", source: "https://github.com/memcached/memcached/blob/2d51e364799b/memcached.c#L3036", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
-    ] },
-    CauseGroup { codes: &[("MEMCACHED_CONNECTION_FAILURE", 2)], if_persistent: "the server is not running, or the application has the wrong address", causes: &[
         Cause { summary: "the client uses localhost, but no server is listening there", check: "run `nc -vz HOST 11211`", fix: "start the server or correct the address; in a container, `localhost` is the container itself", source: "https://github.com/memcached/memcached/blob/2d51e364799b/memcached.c#L4019", patterns: &["127.0.0.1:11211", "localhost:11211"], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("MEMCACHED_SERVER_TEMPORARILY_DISABLED", 0), ("MEMCACHED_SERVER_MARKED_DEAD", 0)], if_persistent: "the server is not running, or its name cannot be resolved", causes: &[

@@ -2,6 +2,7 @@
 //! describes the files.
 
 mod causes;
+mod platforms;
 mod reviews;
 mod rows;
 mod system;
@@ -10,6 +11,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use derrno_codes::{CauseGroup, Definition, Review};
+
+pub(crate) use platforms::Platform;
 
 use crate::source::{Problems, Source, systems};
 
@@ -24,6 +27,8 @@ pub(crate) struct Data {
     pub(crate) causes: BTreeMap<&'static str, Vec<CauseGroup>>,
     /// The reviews of all systems.
     pub(crate) reviews: Vec<Review>,
+    /// The errno numbering of each platform.
+    pub(crate) platforms: Vec<Platform>,
 }
 
 /// Loads all valid data, and records a problem for each invalid entry.
@@ -60,6 +65,13 @@ pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
             causes::read(&causes, &domains, &mut data.causes, problems);
         }
         data.domains.extend(domains);
+    }
+    let errno = data.domains.iter().find(|domain| domain.name == "errno");
+    if let (Some(errno), Some(source)) = (
+        errno,
+        Source::read(root, "systems/errno/platforms.toml", problems),
+    ) {
+        data.platforms = platforms::read(&source, errno, problems);
     }
     check_identities(&data.domains, problems);
     data.domains.sort_by_key(|domain| domain.number);

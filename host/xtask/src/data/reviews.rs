@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use derrno::{Effect, Situation};
+use derrno::{Effect, Facts, Situation};
 use derrno_codes::{Definition, Evidence, Review, RowDecl};
 use serde::Deserialize;
 use toml::Spanned;
@@ -89,7 +89,7 @@ pub(super) fn check(
                 || raisers(row, domains).any(|code| tested.contains(&code.line))
         };
         let message = if evidence == Evidence::Inferred && permits_retry(row) {
-            "allows retrying a non-idempotent write; review it, or set its effect to `maybe_applied`"
+            "allows retrying a non-idempotent write; review it, or make it `maybe_applied` without a `doubt`"
         } else if evidence == Evidence::Inferred && !review.is_empty() {
             "has a review; set its evidence to `reviewed`"
         } else if evidence != Evidence::Inferred && reviews.iter().all(|known| known.id != review) {
@@ -103,10 +103,13 @@ pub(super) fn check(
     }
 }
 
+/// Returns whether a plain write may be retried, once facts have cleared the row's known reasons.
 fn permits_retry(row: &RowDecl) -> bool {
-    let verdict = row.verdict;
-    verdict.effect() == Effect::NOT_APPLIED
-        && (verdict.may_retry(Situation::PLAIN) || verdict.may_redo(Situation::PLAIN))
+    let every_reason =
+        Facts::SENT_ONCE | Facts::SINGLE_STEP | Facts::UNREPLICATED | Facts::BEFORE_COMMIT;
+    let (verdict, situation) = (row.verdict.given(every_reason), Situation::CAN_RENEW);
+    verdict.effect() == Effect::NotApplied
+        && (verdict.may_retry(situation) || verdict.may_redo(situation))
 }
 
 fn raisers<'a>(class: &'a RowDecl, domains: &'a [Definition]) -> impl Iterator<Item = &'a RowDecl> {
@@ -125,6 +128,14 @@ fn line_of(code: &str, domains: &[Definition]) -> Option<usize> {
         Some((native, name)) if home.space != derrno_codes::Space::Names => (native, Some(name)),
         _ => (rest, None),
     };
+    // Facts do not select a row.
+    let mut native = native;
+    while let Some((rest, _)) = native
+        .rsplit_once('+')
+        .filter(|(_, fact)| Facts::from_name(fact).is_some())
+    {
+        native = rest;
+    }
     let (native, context) = super::rows::split_code(native);
     let name = name.unwrap_or(native);
     let find = |domain: &Definition, context| {

@@ -51,6 +51,15 @@ pub(super) fn complete(source: &Source, domains: &mut [Definition], problems: &m
     }
     for domain in &*domains {
         let classes = domains.iter().find(|other| other.name == domain.classes);
+        for (wording, row) in domain.wordings() {
+            if wording.starts_with('{') {
+                let message = format!(
+                    "`{wording}` does not begin with the server's own words, so user data could \
+                     select it; list the full wordings in `match`, or set it to `none`"
+                );
+                problems.add(&source.path, row.line, message);
+            }
+        }
         for row in &domain.rows {
             for message in check(row, domain, classes) {
                 problems.add(&source.path, row.line, message);

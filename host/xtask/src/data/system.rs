@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use derrno::{Kind, Origin, Verdict, status};
-use derrno_codes::{Context, Definition, Domain, Mentions, Range, Space, Unlisted, csv};
+use derrno::internal::{context_byte, http_fallback};
+use derrno::{Facts, Kind, Origin, Verdict};
+use derrno_codes::{Context, Definition, Domain, Hint, Mentions, Range, Space, Unlisted, csv};
 use serde::Deserialize;
 use toml::Spanned;
 
@@ -31,10 +32,14 @@ struct Settings {
     classes: Option<String>,
     #[serde(default)]
     status_is_context: bool,
+    #[serde(default)]
+    text_identifies_code: bool,
     primary_mask: Option<i32>,
     span: Option<[i32; 2]>,
     #[serde(default)]
     context: Vec<Spanned<ContextEntry>>,
+    #[serde(default)]
+    hint: Vec<Spanned<HintEntry>>,
     #[serde(default)]
     unlisted: Vec<Spanned<Rule>>,
     #[serde(default)]
@@ -50,6 +55,14 @@ struct ContextEntry {
     label: String,
     description: String,
     #[serde(default, rename = "match")]
+    patterns: Vec<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct HintEntry {
+    facts: String,
+    #[serde(rename = "match")]
     patterns: Vec<String>,
 }
 
@@ -167,14 +180,14 @@ fn configure(
     let mut contexts: Vec<Context> = Vec::new();
     for entry in settings.context {
         let (offset, entry) = (entry.span().start, entry.into_inner());
-        if entry.number == 0
+        if context_byte(entry.number) == 0
             || contexts
                 .iter()
                 .any(|other| other.number == entry.number || other.name == entry.name)
         {
             report(
                 offset,
-                "a context must have a unique name and a unique, nonzero number".to_owned(),
+                "a context must have a unique name and a unique number from 1 to 55".to_owned(),
             );
         }
         contexts.push(Context {
@@ -182,13 +195,22 @@ fn configure(
             number: entry.number,
             label: entry.label.leak(),
             description: entry.description.leak(),
-            patterns: entry
-                .patterns
-                .into_iter()
-                .map(|text| &*text.leak())
-                .collect::<Vec<_>>()
-                .leak(),
+            patterns: leak(entry.patterns),
         });
+    }
+    let mut hints = Vec::new();
+    for entry in settings.hint {
+        let (offset, entry) = (entry.span().start, entry.into_inner());
+        match Facts::from_name(&entry.facts) {
+            Some(facts) => hints.push(Hint {
+                facts,
+                patterns: leak(entry.patterns),
+            }),
+            None => report(
+                offset,
+                format!("unknown fact `{}`; use one such as not_sent", entry.facts),
+            ),
+        }
     }
     let ranges = settings.range.into_iter().map(|entry| {
         let (
@@ -230,6 +252,8 @@ fn configure(
         source: settings.source.leak(),
         classes: settings.classes.unwrap_or_default().leak(),
         contexts: contexts.leak(),
+        hints: hints.leak(),
+        text_identifies_code: settings.text_identifies_code || space == Space::Names,
         status_is_context: settings.status_is_context,
         span: settings
             .span
@@ -238,6 +262,14 @@ fn configure(
         ranges: ranges.collect::<Vec<_>>().leak(),
         ..*old
     };
+}
+
+fn leak(texts: Vec<String>) -> &'static [&'static str] {
+    texts
+        .into_iter()
+        .map(|text| &*text.leak())
+        .collect::<Vec<_>>()
+        .leak()
 }
 
 /// Expands a rule into number ranges, each with a single verdict.
@@ -251,12 +283,13 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
     let context = context.transpose()?;
     let verdict = |base| {
         let field = |name: &str| match name {
-            "kind" => &rule.kind,
+            "kind" => rule.kind.as_str(),
             "advice" => &rule.advice,
             "effect" => &rule.effect,
             "severity" => &rule.severity,
             "origin" => &rule.origin,
-            _ => &rule.lost,
+            "lost" => &rule.lost,
+            _ => "",
         };
         csv::verdict(base, |name| field(name)).map_err(|errors| errors.join(". "))
     };
@@ -284,7 +317,7 @@ fn expand(rule: &Rule, domain: &Domain, domains: &[Definition]) -> Result<Vec<Un
     for native in low..=high {
         let base = match rule.like.as_deref() {
             None => unknown,
-            Some("http_status") => status::fallback(u16::try_from(native).unwrap_or(0)),
+            Some("http_status") => http_fallback(u16::try_from(native).unwrap_or(0)),
             Some(name) => {
                 let other = domains.iter().find(|other| other.name == name);
                 let other = other.ok_or(format!(

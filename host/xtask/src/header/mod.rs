@@ -9,14 +9,16 @@ use std::fmt::Write;
 use derrno_codegen::c;
 use derrno_codes::Definition;
 
-use crate::source::{read, root};
+use crate::data::{Data, Platform};
+use crate::source::root;
 
 /// The files in `ffi/src` from which `derrno.h` is generated, in the order in which they appear in
 /// the header.
 const SOURCES: [&str; 5] = ["code.rs", "generic.rs", "names.rs", "catalog.rs", "wire.rs"];
 
 /// Returns the path and the contents of each header.
-pub(crate) fn files(domains: &[Definition]) -> Vec<(String, String)> {
+pub(crate) fn files(data: &Data) -> Vec<(String, String)> {
+    let domains = &data.domains;
     let errno = domains
         .iter()
         .find(|domain| domain.name == "errno")
@@ -32,7 +34,7 @@ pub(crate) fn files(domains: &[Definition]) -> Vec<(String, String)> {
         let mut declarations = declarations(system);
         match system {
             "dqlite" => declarations += include_str!("dqlite.h"),
-            "errno" => declarations += &errno_functions(errno),
+            "errno" => declarations += &errno_functions(errno, &data.platforms),
             _ => {}
         }
         let header = c::system_header(system, &domains, &declarations, &lookups);
@@ -87,7 +89,7 @@ fn declarations(system: &str) -> String {
 }
 
 /// Returns `derrno_from_errno()` with its table of the symbols that a C library may define.
-fn errno_functions(errno: &Definition) -> String {
+fn errno_functions(errno: &Definition, platforms: &[Platform]) -> String {
     let (mut symbols, mut winsock) = (String::new(), Vec::new());
     let rows = || errno.rows.iter().filter(|row| row.context == 0);
     for row in rows() {
@@ -103,22 +105,10 @@ fn errno_functions(errno: &Definition) -> String {
             );
         }
     }
-    // `errno::Platform` needs the generated table, so Winsock's number-to-symbol mapping is parsed
-    // from its source file instead.
-    let source = read("core/src/systems/errno.rs");
-    let list = source
-        .split_once(" WINSOCK \"")
-        .and_then(|(_, rest)| rest.split(['[', ']']).nth(1));
-    for pair in list
-        .expect("errno.rs lists Winsock")
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .chunks(2)
-    {
-        let row = rows()
-            .find(|row| row.name == pair[1])
-            .expect("each symbol has a row");
-        winsock.push(format!("{{{}, {}}},", pair[0], row.native));
+    let platform = platforms.iter().find(|platform| platform.name == "winsock");
+    for (first, natives) in &platform.expect("platforms.toml lists Winsock").runs {
+        let pairs = (*first..).zip(natives).filter(|(_, native)| **native != 0);
+        winsock.extend(pairs.map(|(number, native)| format!("{{{number}, {native}}},")));
     }
     let winsock: String = winsock
         .chunks(7)

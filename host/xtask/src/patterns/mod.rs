@@ -72,11 +72,11 @@ pub(crate) fn generate(
     let groups: String = groups.into_iter().map(|(_, group)| group).collect();
     let texts = |name: &str, rows: &str| {
         format!(
-            "use derrno::{{Code, Domain}};\n\npub(crate) static {name}: &[(Code, &[&str])] = &[\n{rows}];\n"
+            "use derrno::{{Status, Domain}};\n\npub(crate) static {name}: &[(Status, &[&str])] = &[\n{rows}];\n"
         )
     };
     let patterns = format!(
-        "use derrno::{{Code, Domain}};\nuse derrno_codes::Client;\n\n\
+        "use derrno::{{Status, Domain}};\nuse derrno_codes::Client;\n\n\
          use crate::finding::{{Evidence, Layer}};\nuse crate::form::{{Condition::*, *}};\n\
          use crate::notice::{{Notice, NoticeKind}};\nuse crate::{{derived, readers}};\n\n\
          {items}\npub(crate) static GROUPS: &[Group] = &[\n{groups}];\n\n\

@@ -302,7 +302,7 @@ impl<'a> Scope<'a> {
                     .find(|known| known.name == row)
                     .map(|known| known.native);
                 let number = || match domain.space {
-                    Space::Characters => derrno::packed_sqlstate::pack(row.as_bytes()),
+                    Space::Characters => derrno::internal::packed_sqlstate::pack(row.as_bytes()),
                     _ => row.parse().ok(),
                 };
                 named.or_else(number)
@@ -317,7 +317,7 @@ impl<'a> Scope<'a> {
         let base = format!("Code::new(Domain::{}, {native})", name.to_uppercase());
         match self.context(name, context, code) {
             0 => base,
-            context => format!("{base}.in_context({context})"),
+            context => format!("{base}.with_context_number({context})"),
         }
     }
 }

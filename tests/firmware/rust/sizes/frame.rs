@@ -2,8 +2,8 @@
 #![no_std]
 #![no_main]
 use core::hint::black_box;
-use derrno::{Code, Domain, log::Record};
+use derrno::{Status, Domain, log::Record};
 derrno_firmware::measured!(|native| {
-    let record = black_box(Record::new(Code::new(Domain::ZOOKEEPER, native), 0, []));
+    let record = black_box(Record::new(Status::new(Domain::ZOOKEEPER, native), 0, []));
     black_box(record.to_frame()).len() as u32
 });

@@ -24,7 +24,7 @@ fn main() -> ! {
     loop {
         assert!(black_box(true));
         derrno::log!(
-            derrno::Code::new(derrno::Domain::LWIP, black_box(0)),
+            derrno::Status::new(derrno::Domain::LWIP, black_box(0)),
             black_box(1)
         );
         while let Some(record) = JOURNAL.peek() {

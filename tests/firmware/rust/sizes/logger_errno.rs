@@ -23,7 +23,7 @@ fn main() -> ! {
     JOURNAL.log_boot(black_box(ResetReason::PowerOn), 1);
     loop {
         assert!(black_box(true));
-        derrno::log!(derrno::errno::code(black_box(0)), black_box(1));
+        derrno::log!(derrno::codes::errno::from_errno(black_box(0)), black_box(1));
         while let Some(record) = JOURNAL.peek() {
             black_box(&record.to_frame());
             JOURNAL.confirm(&record);

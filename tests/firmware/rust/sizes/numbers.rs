@@ -2,7 +2,8 @@
 //! are linked.
 #![no_std]
 #![no_main]
-use derrno::{Domain, dqlite, fluss, jetstream, nats, nats_status, raft, sqlite, zookeeper};
+use derrno::codes::{dqlite, fluss, jetstream, nats, nats_status, raft, sqlite, zookeeper};
+use derrno::Domain;
 derrno_firmware::measured!(|native| {
     let verdict = match Domain::new((native >> 16) as u16) {
         Domain::FLUSS => fluss::classify(native),

@@ -1,4 +1,4 @@
 //! Classifies the codes of one system.
 #![no_std]
 #![no_main]
-derrno_firmware::measured!(|native| derrno::zookeeper::classify(native).bits());
+derrno_firmware::measured!(|native| derrno::codes::zookeeper::classify(native).bits());

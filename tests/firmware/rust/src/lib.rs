@@ -37,8 +37,8 @@ fn panic(_: &core::panic::PanicInfo) -> ! {
 }
 
 /// Returns a code whose domain, number and context are opaque to the optimizer.
-pub fn any_code(bits: i32) -> derrno::Code {
-    core::hint::black_box(derrno::Code::new(derrno::Domain::new(0), bits))
+pub fn any_code(bits: i32) -> derrno::Status {
+    core::hint::black_box(derrno::Status::new(derrno::Domain::new(0), bits))
 }
 
 /// Defines a program that does nothing but call `$work` in a loop, with an argument that is opaque

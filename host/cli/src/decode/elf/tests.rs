@@ -4,8 +4,9 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 use std::sync::LazyLock;
 
+use derrno::codes::boot;
 use derrno::log::Record;
-use derrno::{Code, Domain, boot};
+use derrno::{Domain, Status};
 use object::{Object, ObjectSection, ObjectSymbol};
 use proptest::prelude::*;
 
@@ -67,7 +68,7 @@ fn reset(boot: u16, image: u32) -> Record {
     Record {
         boot,
         last_boot: boot,
-        ..Record::new(Code::new(Domain::BOOT, boot::RESET_PIN), 0, [1, image])
+        ..Record::new(Status::from(boot::RESET_PIN), 0, [1, image])
     }
 }
 
@@ -76,7 +77,7 @@ fn error(boot: u16, site: u32) -> Record {
         boot,
         last_boot: boot,
         site,
-        ..Record::new(Code::new(Domain::ERRNO, 5), 0, [])
+        ..Record::new(Status::new(Domain::ERRNO, 5), 0, [])
     }
 }
 

@@ -3,7 +3,7 @@
 #![no_std]
 #![no_main]
 
-use derrno::{Code, Domain};
+use derrno::{Status, Domain};
 use derrno_firmware::{board::send, done, entry};
 
 const SEEN: [(Domain, i32, u16); 3] = [
@@ -15,7 +15,7 @@ const SEEN: [(Domain, i32, u16); 3] = [
 #[entry]
 fn main() -> ! {
     for (domain, native, context) in SEEN {
-        let code = Code::new(domain, native).in_context(context);
+        let code = Status::new(domain, native).with_context_number(context);
         let mut text = [0; 64];
         let len = code.write(&mut text);
         send(text.get(..len).unwrap_or(&text));

@@ -21,7 +21,7 @@ use core::hint::black_box;
 use core::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
 use derrno::retry::{Request, ThrottleState};
-use derrno::{Code, Domain, Kind, Situation, Verdict};
+use derrno::{Status, Domain, Kind, Situation, Verdict};
 use derrno_firmware::board::{start_clock, ticks};
 use derrno_firmware::{done, entry, host};
 
@@ -47,7 +47,7 @@ fn time(work: impl FnOnce()) -> u32 {
 }
 
 /// Returns [`CALLS`] codes from a domain, alternating between listed and unlisted ones.
-fn codes(domain: Domain) -> impl Iterator<Item = Code> {
+fn codes(domain: Domain) -> impl Iterator<Item = Status> {
     let natives = domain
         .table()
         .into_iter()
@@ -56,12 +56,12 @@ fn codes(domain: Domain) -> impl Iterator<Item = Code> {
     let both = natives.flat_map(|native| [native, native ^ 1 << 20]);
     both.cycle()
         .take(CALLS as usize)
-        .map(move |native| Code::new(domain, native))
+        .map(move |native| Status::new(domain, native))
 }
 
 /// Returns the total number of ticks taken to look up each code once.
-fn lookups(codes: impl Iterator<Item = Code>, classify: fn(Domain, i32) -> Verdict) -> u32 {
-    let mut all = [Code::new(Domain::SQLITE, 0); CALLS as usize];
+fn lookups(codes: impl Iterator<Item = Status>, classify: fn(Domain, i32) -> Verdict) -> u32 {
+    let mut all = [Status::new(Domain::SQLITE, 0); CALLS as usize];
     all.iter_mut()
         .zip(codes)
         .for_each(|(slot, code)| *slot = code);
@@ -101,7 +101,7 @@ fn floor(_: Domain, native: i32) -> Verdict {
 
 #[inline(never)]
 fn any(domain: Domain, native: i32) -> Verdict {
-    derrno::classify(domain, native)
+    derrno::internal::classify(domain, native)
 }
 
 /// Returns the stack usage of a function, in bytes.

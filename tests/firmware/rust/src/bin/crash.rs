@@ -33,7 +33,7 @@ mod application {
     use core::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
     use derrno::log::{LogErr, ResetReason};
-    use derrno::{Code, Domain};
+    use derrno::{Status, Domain};
 
     use crate::board::{reset, send};
 
@@ -47,7 +47,7 @@ mod application {
         42
     }
 
-    const ERROR: Code = Code::new(Domain::ZOOKEEPER, -4);
+    const ERROR: Status = Status::new(Domain::ZOOKEEPER, -4);
 
     pub(super) fn run() -> ! {
         // Logging before `log_boot` works too.
@@ -89,6 +89,6 @@ mod application {
             .map_err(|()| ERROR)
             .log_err()
             .ok();
-        Ok::<(), Code>(()).log_err().ok();
+        Ok::<(), Status>(()).log_err().ok();
     }
 }

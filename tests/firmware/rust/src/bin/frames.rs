@@ -5,28 +5,28 @@
 #![no_main]
 
 use derrno::log::{MAX_FRAME, Record};
-use derrno::{Code, Domain};
+use derrno::{Status, Domain};
 use derrno_firmware::{board::send, done, entry};
 
 const SEEN: [Record; 8] = [
-    Record::new(Code::new(Domain::ZOOKEEPER, -101), 10, []),
-    Record::new(Code::new(Domain::NATS, 26), 20, [3]),
+    Record::new(Status::new(Domain::ZOOKEEPER, -101), 10, []),
+    Record::new(Status::new(Domain::NATS, 26), 20, [3]),
     Record {
         count: 300,
-        ..Record::new(Code::new(Domain::DQLITE, 5).in_context(16), 0x1_0000, [])
+        ..Record::new(Status::new(Domain::DQLITE, 5).with_context_number(16), 0x1_0000, [])
     },
-    Record::new(Code::new(Domain::SQLITE, 2067), 0, []),
+    Record::new(Status::new(Domain::SQLITE, 2067), 0, []),
     Record::new(
-        Code::new(Domain::JETSTREAM, 10071),
+        Status::new(Domain::JETSTREAM, 10071),
         u32::MAX,
         [1, 0, u32::MAX, 70_000],
     ),
     Record {
         count: u32::MAX,
-        ..Record::new(Code::new(Domain::FLUSS, 43), 70_001, [])
+        ..Record::new(Status::new(Domain::FLUSS, 43), 70_001, [])
     },
-    Record::new(Code::new(Domain::ZOOKEEPER, -9999), 70_002, []),
-    Record::new(Code::new(Domain::new(0x8001), 1), 70_003, []),
+    Record::new(Status::new(Domain::ZOOKEEPER, -9999), 70_002, []),
+    Record::new(Status::new(Domain::new(0x8001), 1), 70_003, []),
 ];
 
 #[entry]

@@ -14,7 +14,7 @@ use derrno_firmware::{done, entry};
 derrno::journal!(JOURNAL, slots = 4, clock = || 1500);
 
 fn report(rc: i32) {
-    let code = derrno::errno::code(rc); // this board's errno, with either sign
+    let code = derrno::codes::errno::from_errno(rc); // this board's errno, with either sign
     defmt::warn!("read failed: {}", code); // WARN  read failed: errno:5 EIO
 }
 
@@ -47,10 +47,10 @@ fn status_message(
 #[entry]
 fn main() -> ! {
     report(-5);
-    derrno::log!(derrno::errno::code(5), 1);
+    derrno::log!(derrno::codes::errno::from_errno(5), 1);
     drain_through_defmt();
 
-    derrno::log!(derrno::errno::code(16), 2);
+    derrno::log!(derrno::codes::errno::from_errno(16), 2);
     drain(|_| false);
     let (record, mut buffer) = (JOURNAL.peek(), [0; 80]);
     let message =

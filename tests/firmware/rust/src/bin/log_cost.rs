@@ -8,7 +8,7 @@
 use core::hint::black_box;
 
 use derrno::log::{Journal, MAX_FRAME, Memory, Record};
-use derrno::{Code, Domain, Severity};
+use derrno::{Status, Domain, Severity};
 use derrno_firmware::{done, entry, print};
 
 /// The event that every measurement logs: a code, a time and one argument.
@@ -94,7 +94,7 @@ fn measure(name: &str, work: &mut dyn FnMut()) {
 
 #[inline(never)]
 fn log(native: i32) {
-    derrno::log!(Code::new(Domain::ZOOKEEPER, native), black_box(ARGUMENT));
+    derrno::log!(Status::new(Domain::ZOOKEEPER, native), black_box(ARGUMENT));
 }
 
 fn encoders() {
@@ -109,10 +109,10 @@ fn encoders() {
     // The mbedTLS table uses a perfect hash, whose 64-bit multiplication is a function call on a
     // Cortex-M0.
     for (name, code) in [
-        ("code through defmt", Code::new(Domain::ZOOKEEPER, NATIVE)),
+        ("code through defmt", Status::new(Domain::ZOOKEEPER, NATIVE)),
         (
             "hashed code through defmt",
-            Code::new(Domain::MBEDTLS, -0x7780),
+            Status::new(Domain::MBEDTLS, -0x7780),
         ),
     ] {
         measure(name, &mut || {
@@ -124,7 +124,7 @@ fn encoders() {
     measure("postcard", &mut || {
         _ = black_box(postcard::to_slice_cobs(black_box(&fields), &mut buffer).is_ok())
     });
-    let plain = Record::new(Code::new(Domain::ZOOKEEPER, NATIVE), TIME, [ARGUMENT]);
+    let plain = Record::new(Status::new(Domain::ZOOKEEPER, NATIVE), TIME, [ARGUMENT]);
     measure("frame", &mut || {
         _ = black_box(&black_box(&plain).to_frame())
     });
@@ -162,7 +162,7 @@ fn journal() {
     let recover = &mut || _ = black_box(Journal::new(&MEMORY, clock).boot_count());
     measure("recover", recover);
     let journal = Journal::new(&MEMORY, clock);
-    (0..16).for_each(|n| journal.log(Code::new(Domain::ZOOKEEPER, n), Severity::ERROR, 0, &[]));
+    (0..16).for_each(|n| journal.log(Status::new(Domain::ZOOKEEPER, n), Severity::Error, 0, &[]));
     measure("recover", recover);
 }
 

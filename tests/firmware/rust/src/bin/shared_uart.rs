@@ -10,7 +10,7 @@ mod defmt_uart;
 use core::hint::black_box;
 
 use derrno::log::{MAX_FRAME, Record};
-use derrno::{Code, Domain};
+use derrno::{Status, Domain};
 use derrno_firmware::board::send;
 use derrno_firmware::{done, entry};
 
@@ -23,7 +23,7 @@ fn listed_codes() -> u32 {
         let natives = (-300..=2100)
             .chain(10_000..10_200)
             .chain(0x100_0000..0x100_0100);
-        let codes = natives.map(|native| Code::new(*domain, native));
+        let codes = natives.map(|native| Status::new(*domain, native));
         for code in codes
             .filter(|code| !code.verdict().is_unlisted())
             .step_by(9)
@@ -46,17 +46,17 @@ fn listed_codes() -> u32 {
 fn main() -> ! {
     let sequence = listed_codes();
     for code in [
-        Code::new(Domain::ZOOKEEPER, -101),
-        Code::new(Domain::DQLITE, 11).in_context(1),
-        Code::new(Domain::ZOOKEEPER, -9999),
-        Code::new(Domain::SQLSTATE, 12345),
-        Code::new(Domain::new(0x8001), 7).in_context(2),
-        Code::new(Domain::new(0x9000), -1),
+        Status::new(Domain::ZOOKEEPER, -101),
+        Status::new(Domain::DQLITE, 11).with_context_number(1),
+        Status::new(Domain::ZOOKEEPER, -9999),
+        Status::new(Domain::SQLSTATE, 12345),
+        Status::new(Domain::new(0x8001), 7).with_context_number(2),
+        Status::new(Domain::new(0x9000), -1),
     ] {
         let verdict = black_box(code).verdict();
         derrno::log_by_severity!(verdict, "{}: {}", code, verdict);
     }
-    let plain = Record::new(Code::new(Domain::ERRNO, 110), 1234, []);
+    let plain = Record::new(Status::new(Domain::ERRNO, 110), 1234, []);
     let full = Record::new(plain.code, 1234, [3, 4]);
     let full = Record {
         sequence,

@@ -1,0 +1,42 @@
+//! The error type of every `FromStr` implementation in this crate.
+
+/// An error returned when parsing a [`Status`](crate::Status), a [`Code`](crate::Code) or the name
+/// of a verdict field fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ParseError {
+    /// There is no `:` between the domain and the code.
+    NoColon,
+    /// The text is not a known domain.
+    UnknownDomain,
+    /// The text is not a known name or, for a code, a number.
+    UnknownName,
+    /// The number does not fit in 32 bits.
+    NumberTooLarge,
+    /// The text after the `@` is not a number from 0 to 55 or from 400 to 599.
+    BadContext,
+    /// The name that follows the number does not match the number.
+    WrongName,
+    /// A `Code` cannot hold the context or the facts in the text.
+    NotJustCode,
+}
+
+impl core::fmt::Display for ParseError {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str(match self {
+            ParseError::NoColon => "no `:` found; write domain:code, such as zookeeper:-101",
+            ParseError::UnknownDomain => {
+                "unknown domain; write one such as zookeeper, or its number"
+            }
+            ParseError::UnknownName => "neither a number nor a known name",
+            ParseError::NumberTooLarge => "the number does not fit in 32 bits",
+            ParseError::BadContext => {
+                "the context after `@` is not a number from 0 to 55 or from 400 to 599"
+            }
+            ParseError::WrongName => "the name after the number belongs to another number",
+            ParseError::NotJustCode => "the text has a context or facts; parse it as a `Status`",
+        })
+    }
+}
+
+impl core::error::Error for ParseError {}
