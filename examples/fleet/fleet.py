@@ -1,12 +1,13 @@
 """Generates a fleet's logs, queries them with several engines, and measures each engine's
 throughput.
 
-    fleet.py make 1000000         # write the logs and the tables of events, devices and codes to ./data
-    fleet.py ask                  # run every query on every engine, with one and with two cores
+    fleet.py make 1000000    # write the tables of events, devices and codes to ./data
+    fleet.py ask             # run every query on every engine, with one and with two cores
 """
 
 import argparse
 import concurrent.futures
+import json
 import multiprocessing
 import os
 import pathlib
@@ -33,16 +34,16 @@ LINES = {
     "INFO request {} served in {} ms": (9500, 9500, 9500),
     "DEBUG cache miss for basket {}": (470, 470, 470),
     "WARN db: database is locked (code 517), statement {}": (10, 10, 10),
-    "ERROR could not serialize access due to concurrent update (SQLSTATE 40001), order {}": (
-        9,
-        9,
-        9,
-    ),
+    "ERROR could not serialize access (SQLSTATE 40001), order {}": (9, 9, 9),
     "WARN kafka: Broker: Not leader for partition [orders/{}]": (6, 6, 6),
     "WARN zk: create failed: KeeperErrorCode = ConnectionLoss for /locks/{}": (1, 500, 400),
     "ERROR zk: KeeperErrorCode = Session expired for /locks/{}": (0, 0, 300),
     "ERROR rpc error: code = Unavailable desc = connection refused, order {}": (2, 2, 200),
 }
+EVENT = pa.schema(
+    dict.fromkeys(["code", "kind", "effect", "lost", "severity"], pa.string())
+    | {"write_in_doubt": pa.bool_()}
+)
 SERVICES = ["basket", "orders", "payments", "search", "stock"]
 
 
@@ -123,32 +124,36 @@ def devices(count: int, directory: pathlib.Path, seed: int = 1) -> None:
         (home / f"pump-{device}.log").write_bytes(b"".join(rng.choices(frames, k=5)))
 
 
+def events(tool: str, table: pa.Table) -> pa.Table:
+    """Returns the rows of `table` whose line has a code, with the columns of `EVENT` added."""
+    text = "".join(f"{line}\n" for line in table["line"].to_pylist())
+    command = [tool, "scan", "--follow", "--json"]  # prints one object per event
+    scan = subprocess.run(command, input=text, stdout=subprocess.PIPE, text=True, check=True)
+    objects = map(json.loads, scan.stdout.splitlines())
+    found = [each for each in objects if each["type"] == "event" and each["code"]]
+    indices = pa.array([each["line"] - 1 for each in found], pa.int64())
+    rows = table.drop_columns("line").take(indices)
+    for field, column in zip(EVENT, pa.Table.from_pylist(found, EVENT).columns):
+        rows = rows.append_column(field, column)
+    return rows
+
+
 def make(records: int, pumps: int, data: pathlib.Path) -> None:
     tool = shutil.which(os.environ.get("DERRNO", "derrno"))
     if tool is None:
         sys.exit(
-            "derrno is not on the PATH; `cargo install --path host/cli --features parquet` installs it in ~/.cargo/bin"
+            "derrno is not on the PATH; `cargo install --path host/cli --features parquet` "
+            "installs it in ~/.cargo/bin"
         )
     if data.exists():
         sys.exit(f"{data} already exists; remove it first")
-    for name in "logs", "events":
-        (data / name).mkdir(parents=True)
-    seconds = found = 0
+    (data / "events").mkdir(parents=True)
+    count = 0
     for number, table in enumerate(logs(records)):
-        pq.write_table(table, data / f"logs/{number:04}.parquet", compression="zstd")
-        start = time.perf_counter()
-        events = table.drop_columns("line")
-        for name, column in zip((codes := derrno.scan(table["line"])).column_names, codes.columns):
-            events = events.append_column(
-                name, column if name == "write_in_doubt" else column.cast(pa.string())
-            )
-        events = events.filter(events["code"].is_valid())
-        seconds += time.perf_counter() - start
-        found += len(events)
-        pq.write_table(events, data / f"events/{number:04}.parquet", compression="zstd")
-    print(
-        f"{records} lines, {found} with a code: {records / seconds / 1e6:.2f} million lines per second"
-    )
+        found = events(tool, table)
+        count += len(found)
+        pq.write_table(found, data / f"events/{number:04}.parquet", compression="zstd")
+    print(f"{records} lines, {count} with a code")
     devices(pumps, data / "devices")
     run = lambda *args, **to: subprocess.run([tool, *args], check=True, **to)
     run("decode", "--parquet", data / "devices.parquet", data / "devices")
@@ -156,32 +161,12 @@ def make(records: int, pumps: int, data: pathlib.Path) -> None:
         run("export", "--format", "parquet", stdout=codes)
 
 
-def code(lines):
-    return derrno.scan(lines)["code"].cast("string").combine_chunks()
-
-
-def with_code(batches):
-    for batch in batches:
-        yield batch.append_column("code", code(batch["line"]))
-
-
-code.__module__ = with_code.__module__ = "__main__"  # makes Spark serialize the functions by value
-FOUND = "CREATE VIEW found AS SELECT *, code(line) AS code FROM logs"
-QUERIES["find"] = (
-    "SELECT code, count(*) AS events FROM found WHERE code IS NOT NULL GROUP BY code ORDER BY code"
-)
-
-
 def duckdb(tables):
     import duckdb
 
     duckdb.sql("SET TimeZone = 'UTC'")
-    duckdb.create_function(
-        "code", code, ["VARCHAR"], "VARCHAR", type="arrow", null_handling="special"
-    )
     for name, files in tables.items():
         duckdb.sql(f"CREATE VIEW {name} AS FROM '{files}'")
-    duckdb.sql(FOUND)
     return lambda sql: duckdb.sql(sql).to_arrow_table()
 
 
@@ -189,30 +174,22 @@ def polars(tables):
     import polars
 
     frames = {name: polars.scan_parquet(files) for name, files in tables.items()}
-    found = frames["logs"].with_columns(
-        code=polars.col("line").map_batches(lambda lines: polars.Series(code(lines)), polars.String)
-    )
-    context = polars.SQLContext(frames | {"found": found})
+    context = polars.SQLContext(frames)
     return lambda sql: context.execute(sql, eager=True).to_arrow()
 
 
 def clickhouse(tables):
     import chdb.session
 
-    chdb.create_function("code", code, ["String"], "String", type="arrow")
     session = chdb.session.Session()
     for name, files in tables.items():
         session.query(f"CREATE VIEW {name} AS SELECT * FROM file('{files}')")
-    session.query(FOUND)
     return lambda sql: session.query(sql, "ArrowTable")
 
 
 def spark(tables):
     from pyspark.sql import SparkSession
 
-    os.environ["PYSPARK_PYTHON"] = (
-        sys.executable
-    )  # otherwise Spark's workers use whichever python3 they find
     options = {
         "spark.sql.session.timeZone": "UTC",
         "spark.ui.enabled": "false",
@@ -221,9 +198,6 @@ def spark(tables):
     session = SparkSession.builder.config(map=options).getOrCreate()
     for name, files in tables.items():
         session.read.parquet(files).createOrReplaceTempView(name)
-    logs = session.table("logs")
-    columns = "time timestamp, service string, host string, line string, code string"
-    logs.mapInArrow(with_code, columns).createOrReplaceTempView("found")
     return lambda sql: session.sql(sql).toArrow()
 
 
@@ -231,14 +205,9 @@ ENGINES = {"DuckDB": duckdb, "Polars": polars, "ClickHouse": clickhouse, "Spark"
 
 
 def ask(engine: str, cores: int, data: pathlib.Path) -> dict:
-    """Runs every query on one engine. Returns each query's duration in seconds and its result rows."""
+    """Runs every query on one engine. Returns each query's duration in seconds and its rows."""
     os.sched_setaffinity(0, sorted(os.sched_getaffinity(0))[:cores])
-    files = {
-        "logs": "logs/*.parquet",
-        "events": "events/*.parquet",
-        "devices": "devices.parquet",
-        "codes": "codes.parquet",
-    }
+    files = {"events": "events/*.parquet", "devices": "devices.parquet", "codes": "codes.parquet"}
     answer = ENGINES[engine]({name: str(data / path) for name, path in files.items()})
     results = {}
     for name, sql in QUERIES.items():
@@ -251,11 +220,8 @@ def ask(engine: str, cores: int, data: pathlib.Path) -> dict:
 def ask_all(engines: list[str], cores: list[int], data: pathlib.Path) -> None:
     """Prints the results and each engine's throughput. Exits if two engines disagree."""
     count = lambda path: sum(pq.read_metadata(file).num_rows for file in data.glob(path))
-    events = count("events/*.parquet")
-    rows = dict.fromkeys(QUERIES, events) | {
-        "find": count("logs/*.parquet"),
-        "lost_sessions": count("devices.parquet"),
-    }
+    rows = dict.fromkeys(QUERIES, count("events/*.parquet"))
+    rows["lost_sessions"] = count("devices.parquet")
     first, figures = None, []
     for engine in engines:
         for core_count in cores:
@@ -268,7 +234,8 @@ def ask_all(engines: list[str], cores: list[int], data: pathlib.Path) -> None:
             for name, (_, answer) in results.items():
                 if answer != first[name][1]:
                     raise SystemExit(
-                        f"{name}: {engine} returned {answer[:3]}, but {engines[0]} returned {first[name][1][:3]}"
+                        f"{name}: {engine} returned {answer[:3]}, "
+                        f"but {engines[0]} returned {first[name][1][:3]}"
                     )
             speeds = (f"{rows[name] / seconds / 1e6:.3g}" for name, (seconds, _) in results.items())
             figures.append(f"| {engine} | {core_count} | {' | '.join(speeds)} |")

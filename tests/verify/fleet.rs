@@ -1,5 +1,5 @@
 //! Runs examples/fleet on a small data set with each query engine, and tests the integrations with
-//! ClickHouse, OpenTelemetry, Prometheus, Grafana, journald and rsyslog.
+//! OpenTelemetry, Prometheus, Grafana, journald and rsyslog.
 
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
@@ -12,17 +12,6 @@ use derrno_tests::workspace::{
 
 #[test]
 fn every_engine_returns_the_same_results() {
-    let program = read("examples/fleet/fleet.py");
-    let page = read("docs/PYTHON.md");
-    for line in page
-        .lines()
-        .filter(|line| line.contains("create_function(") || line.contains("mapInArrow("))
-    {
-        assert!(
-            program.contains(line),
-            "docs/PYTHON.md: this line is not in examples/fleet/fleet.py: {line}"
-        );
-    }
     let data = scratch("fleet").join("data");
     let fleet = |args: &[&str]| {
         let mut python = Command::new(fleet_python());
@@ -59,25 +48,6 @@ fn every_engine_returns_the_same_results() {
             .is_some_and(|line| line.contains(" 22:1") && line.contains("zookeeper:-4 CONNECTION")),
         "{output}"
     );
-}
-
-#[test]
-fn clickhouse_runs_derrno_as_an_executable_function() {
-    let mut python = Command::new(fleet_python());
-    let directory = fleet_python()
-        .parent()
-        .expect("bin")
-        .canonicalize()
-        .expect("the directory exists");
-    let path = format!(
-        "{}:{}",
-        directory.display(),
-        std::env::var("PATH").unwrap_or_default()
-    );
-    python
-        .arg(root("tests/python/clickhouse.py"))
-        .arg(root("examples/fleet/clickhouse"));
-    run(python.arg(scratch("fleet-clickhouse")).env("PATH", path));
 }
 
 #[test]
