@@ -6,7 +6,8 @@ import derrno
 from kazoo.retry import InterruptedError, KazooRetry, RetryFailedError
 
 # Reads are idempotent, as are recipes that check for their own earlier writes.
-IDEMPOTENT = "get get_children exists sync ensure_path _connect_loop _inner_acquire _inner_release _inner_join _inner_leave _inner_enter"
+IDEMPOTENT = """get get_children exists sync ensure_path _connect_loop
+    _inner_acquire _inner_release _inner_join _inner_leave _inner_enter""".split()
 
 
 def call(self, function, *args, **kwargs):
@@ -14,10 +15,8 @@ def call(self, function, *args, **kwargs):
         self._attempts += 1
         if derrno.from_error(error).kind == "closed":  # the application has stopped the client
             raise error
-        delay, self._cur_delay = (
-            self._cur_delay,
-            min(self._cur_delay * self.backoff, self.max_delay),
-        )
+        delay = self._cur_delay
+        self._cur_delay = min(delay * self.backoff, self.max_delay)
         return delay
 
     def check_attempts(attempt=None):
@@ -32,14 +31,13 @@ def call(self, function, *args, **kwargs):
                 raise InterruptedError
 
     self.reset()
-    idempotent = getattr(function, "__name__", "") in IDEMPOTENT.split()
-    reconnect = (
-        (lambda lost: None) if self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions else None
-    )  # kazoo reconnects by itself
+    idempotent = getattr(function, "__name__", "") in IDEMPOTENT
+    # kazoo opens a new session by itself, so the callback only has to permit it.
+    may_renew = self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions
     retry = derrno.retry(
         self.deadline,
         idempotent=idempotent,
-        reconnect=reconnect,
+        reconnect=(lambda lost: None) if may_renew else None,
         retry_after=retry_after,
         on_retry=check_attempts,
         sleep=sleep,

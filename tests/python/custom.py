@@ -1,4 +1,4 @@
-"""Tests lookup of custom codes by number, name and text, and the rejection of invalid tables."""
+"""Tests lookup of custom codes by number and name, and the rejection of invalid tables."""
 
 import pathlib
 import sys
@@ -6,7 +6,7 @@ import sys
 import derrno
 
 path = pathlib.Path(sys.argv[1])
-assert derrno.from_error("pump", 2).unlisted
+assert derrno.from_error(0x8001, 2).unlisted and "pump" not in derrno.domains()
 assert derrno.load_table(path) == ["pump"] == derrno.load_table(str(path))
 assert "pump" in derrno.domains()
 code = derrno.from_error("pump", 2)
@@ -17,7 +17,6 @@ assert (code.name, code.kind, code.effect, code.unlisted) == (
     False,
 )
 assert derrno.from_error("pump", "NO_ANSWER") == code == derrno.from_error("pump:NO_ANSWER")
-assert derrno.from_error("12:00:01 pump 3 said NO_ANSWER") == code
 assert derrno.Code(0x8001, 2) == code and derrno.Code.parse(str(code)) == code
 assert [row.native for row in derrno.rows("pump")] == [1, 2]
 assert derrno.from_error("pump", 8).unlisted and not derrno.from_error("pump", 8).may_retry(

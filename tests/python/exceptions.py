@@ -1,4 +1,4 @@
-"""Tests `derrno.from_error` with exceptions, text and invalid input. Prints the number of client
+"""Tests `derrno.from_error` with exceptions and invalid input. Prints the number of client
 exception classes that are recognised.
 
 The live scenarios cover exceptions caused by real servers.
@@ -15,6 +15,7 @@ import socket
 import sqlite3
 import ssl
 import subprocess
+import sys
 import tempfile
 import threading
 
@@ -36,7 +37,7 @@ import redis.exceptions
 import requests
 import sqlalchemy.exc
 import tenacity
-from derrno import from_error
+from derrno import Fact, from_error
 from redis._parsers.base import BaseParser
 
 SYSTEMS = pathlib.Path(__file__).parents[2] / "systems"
@@ -205,7 +206,11 @@ async def delete_object():
         return error
 
 
-known(asyncio.run(delete_object()), "nats_client:nats.js.errors.Error", "maybe_applied")
+known(
+    asyncio.run(delete_object()),
+    "nats_client:OutboundBufferLimitError+several_steps",
+    "maybe_applied",
+)
 known(
     nats.errors.TimeoutError(), "nats_client:TimeoutError", "maybe_applied"
 )  # also a subclass of the built-in TimeoutError
@@ -230,11 +235,6 @@ known(
     Call(grpc.StatusCode.RESOURCE_EXHAUSTED, "CLIENT: Received message larger than max (5 vs. 4)"),
     "grpc:8@16 RESOURCE_EXHAUSTED",
     "maybe_applied",
-)
-known(
-    Call(grpc.StatusCode.RESOURCE_EXHAUSTED, "Received message larger than max (1213486160 vs. 4)"),
-    "errno:71@8 EPROTO",
-    "not_applied",
 )
 known(
     Call(grpc.StatusCode.UNAVAILABLE, "failed to connect to all addresses"),
@@ -272,11 +272,19 @@ for address in "host=nobody.invalid", "host=/nowhere", nowhere:
     try:
         psycopg.connect(address)
     except psycopg.OperationalError as error:
-        known(error, "sqlstate:08001 sqlclient_unable_to_establish_sqlconnection", "not_applied")
+        known(
+            error,
+            "sqlstate:08001+not_sent sqlclient_unable_to_establish_sqlconnection",
+            "not_applied",
+        )
     else:
         raise AssertionError(address)
 for late in "the connection is closed", "connection already closed":
-    known(psycopg.OperationalError(late), "sqlstate:08003 connection_does_not_exist", "not_applied")
+    known(
+        psycopg.OperationalError(late),
+        "sqlstate:08003+not_sent connection_does_not_exist",
+        "not_applied",
+    )
 unknown(psycopg.InterfaceError("m"), "psycopg.InterfaceError is not a known exception")
 assert (
     derrno.Code("sqlstate", "23999").kind == "constraint"
@@ -288,9 +296,9 @@ with open(SYSTEMS / "redis/upstream/redis.csv", newline="", encoding="utf-8") as
     lines = [row["text"] for row in csv.DictReader(text) if row["text"]]
 for line in lines:
     error, code = BaseParser.parse_error(line), derrno._native.by_text("redis", None, line.encode())
-    assert from_error(error) == code, (line, error, from_error(error))
+    assert str(from_error(error)) == str(code), (line, error, from_error(error))
     error.status_code = None
-    assert from_error(error) == code, (line, error, from_error(error))
+    assert str(from_error(error)) == str(code), (line, error, from_error(error))
 assert len(lines) > 50
 # Other commands in a pipeline may have been applied.
 known(
@@ -299,7 +307,7 @@ known(
     "not_applied",
 )
 piped = "Command # 2 (INCRBY s 1) of pipeline caused error: value is not an integer or out of range"
-known(redis.exceptions.ResponseError(piped), "redis:ERR", "maybe_applied")
+known(redis.exceptions.ResponseError(piped), "redis:ERR@22+several_steps", "maybe_applied")
 
 
 def effect_of(call, *arguments):
@@ -325,7 +333,7 @@ assert (
     effect_of(Refusing().pipeline(transaction=False).raise_first_error, commands, replies)
     == "maybe_applied"
 )
-# The log recogniser and the adapters agree that an error from inside a script is in doubt.
+# An error from inside a script is in doubt.
 for line in [
     "NOGROUP No such key 's' or consumer group 'g'",
     "INVALIDOBJ Corrupted HLL object detected",
@@ -336,12 +344,14 @@ for line in [
     "ERR increment or decrement would overflow",
 ]:
     line += " script: 1a, on @user_script:1."
-    for code in from_error(f"(error) {line}"), derrno._native.by_text("redis", None, line.encode()):
-        assert (code.domain, code.effect) == ("redis", "maybe_applied"), (line, code)
+    code = from_error(BaseParser.parse_error(line))
+    assert (code.domain, code.effect) == ("redis", "maybe_applied"), (line, code)
 known(
-    redis.exceptions.MaxConnectionsError("Too many connections"), "errno:11@1 EAGAIN", "not_applied"
+    redis.exceptions.MaxConnectionsError("Too many connections"),
+    "errno:11@1+not_sent EAGAIN",
+    "not_applied",
 )
-known(redis.exceptions.DataError("Invalid input"), "errno:22 EINVAL", "not_applied")
+known(redis.exceptions.DataError("Invalid input"), "errno:22+not_sent EINVAL", "not_applied")
 known(redis.exceptions.InvalidResponse("Protocol Error"), "errno:71 EPROTO", "maybe_applied")
 
 # dqlitepy: its numbers differ from those in dqlite.h, so only the exception class is used.
@@ -430,42 +440,23 @@ known(
 )
 unknown(sqlite3.ProgrammingError("Cannot operate on a closed database."), "no code")
 
-# OSError: the symbolic errno name selects the code. The errno and gai domains may be absent.
-refused = socket.socket()
-refused.bind(("127.0.0.1", 0))
-try:
-    socket.create_connection(refused.getsockname())
-except ConnectionRefusedError as error:
-    if "errno" in derrno.domains():
-        assert from_error(error) == from_error("errno", "ECONNREFUSED") and from_error(
-            ConnectionRefusedError()
-        ) == from_error(error), from_error(error)
-        assert from_error(TimeoutError()) == from_error("errno", "ETIMEDOUT")
-        assert not from_error(OSError("no number")).domain
-    else:
-        unknown(error, "no domain errno", error.errno)
-gai = socket.gaierror(socket.EAI_NONAME, "Name or service not known")
-if "gai" in derrno.domains():
-    assert from_error(gai) == from_error("gai", "EAI_NONAME"), from_error(gai)
-else:
-    unknown(gai, "no domain gai", socket.EAI_NONAME)
+# OSError: the symbolic errno name selects the code.
+known(ConnectionRefusedError(), "errno:111 ECONNREFUSED", "maybe_applied")
+known(TimeoutError(), "errno:110 ETIMEDOUT", "maybe_applied")
+known(PermissionError(13, "from recv"), "errno:13 EACCES", "maybe_applied")
+known(PermissionError(13, "from open", "/a"), "errno:13+not_sent EACCES", "not_applied")
+assert not from_error(OSError("no number")).domain
+assert from_error(socket.gaierror(socket.EAI_NONAME, "m")) == from_error("gai", "EAI_NONAME")
 unknown(ssl.SSLError(1, "its number is not an errno"), "ssl.SSLError is not a known exception")
 
-# Error messages.
-known("exec: database is locked (code 517)", "sqlite:517 SQLITE_BUSY_SNAPSHOT", "not_applied")
+# Only the text form of a code is accepted, not an error message.
 known(b"zookeeper:-4", "zookeeper:-4 CONNECTIONLOSS", "maybe_applied")
-unknown("database is locked", "the text may mean sqlite:5 SQLITE_BUSY or sqlite:517")
-unknown("timeout", "other programs print the same")
-unknown("hello", "no known code")
-unknown("5:7", "no known code")
-unknown("driver: bad connection", "without reporting the cause")
+for text in "exec: database is locked (code 517)", "connect: connection refused", "5:7", "\udc80":
+    unknown(text, "derrno explain")
 
-# Invalid input yields an unknown code with an explanation.
-unknown(("zookeper", -4), "unknown domain", -4)
+# An error that is not recognized yields an unknown code with an explanation.
 unknown(("zookeeper", "NOPE"), 'zookeeper has no code named "NOPE"')
 unknown(("zookeeper", 2**40), "does not fit in 32 bits")
-unknown(("zookeeper", -4.0), "a name or an integer")
-unknown((None, 5), "a name or an integer", 5)
 unknown(5, "without a domain")
 unknown(None, "NoneType is neither")
 try:
@@ -494,18 +485,17 @@ except tenacity.RetryError as error:
 unique = sqlalchemy.exc.IntegrityError("INSERT", {}, psycopg.errors.UniqueViolation("m"))
 unknown(unique, "what it wraps")
 assert from_error(unique, wrapped=True).name == "unique_violation"
-if hasattr(
-    __builtins__, "ExceptionGroup"
-):  # Python 3.11 and later; the most restrictive member wins
-    several = ExceptionGroup(
-        "two", [kazoo.exceptions.ConnectionLoss(), kazoo.exceptions.NoNodeError()]
-    )  # noqa: F821
+try:
+    tenacity.Retrying(stop=tenacity.stop_after_attempt(2))(raises, kazoo.exceptions.NoNodeError())
+except tenacity.RetryError as error:
+    assert from_error(error, wrapped=True).facts == Fact.RESENT
+if sys.version_info >= (3, 11):  # a member that is in doubt wins
+    members = [kazoo.exceptions.NoNodeError(), kazoo.exceptions.ConnectionLoss()]
+    several = ExceptionGroup("two", members)
     unknown(several, "what it wraps")
-    assert (
-        from_error(several, wrapped=True).name == "NoNodeError"
-        and from_error(ExceptionGroup("one", [several]), wrapped=True).name == "NoNodeError"
-    )  # noqa: F821
-unknown(KeyError("m"), "its text")
+    for group in several, ExceptionGroup("one", [several]):
+        assert from_error(group, wrapped=True) == lost
+unknown(KeyError("m"), "not a known exception")
 assert from_error(KeyError("m"), wrapped=True).unlisted
 
 
@@ -516,7 +506,7 @@ def documented(ours, stub):
             ast.get_docstring(each) if isinstance(each, (ast.ClassDef, ast.FunctionDef)) else None
         )
         if reported and not each.name.startswith("__"):
-            assert getattr(ours, each.name).__doc__ == reported, each.name
+            assert getattr(ours, each.name).__doc__.split() == reported.split(), each.name
         if isinstance(each, ast.ClassDef):
             documented(getattr(ours, each.name), each)
 

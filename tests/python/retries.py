@@ -1,6 +1,7 @@
 """Tests derrno.retry on a virtual clock, so that no test has to sleep."""
 
 import asyncio
+import itertools
 import math
 import pickle
 import random
@@ -10,7 +11,7 @@ import unittest
 from unittest import mock
 
 import derrno
-from derrno import NOT_APPLIED, Applied, RetryError, _retry, retry
+from derrno import NOT_APPLIED, Applied, Fact, RetryError, _retry, retry
 
 
 class Failed(Exception):
@@ -210,6 +211,68 @@ class Decisions(Clock):
             self.retry_error(Failed(BUSY), timeout=5.0, sleep=waits.append).reason, "deadline"
         )
         self.assertTrue(2 < round(sum(waits), 3) <= 5 and len(waits) < 50, waits)
+
+
+class Facts(Clock):
+    REJECTED = derrno.Code("jetstream", 10071)  # in doubt only because of other replicas
+
+    def test_facts_of_the_object_the_call_and_the_error_combine(self):
+        known = derrno.Code("zookeeper", LOST).with_facts(Fact.SINGLE_STEP)
+        seen = []
+        server = retry(facts=Fact.SENT_ONCE, classify_with=lambda _: known, on_retry=seen.append)
+        self.assertEqual(server.with_facts(Fact.READ)(self.function(OSError(), "done"))(), "done")
+        self.assertEqual(seen[0].code.facts, Fact.SINGLE_STEP | Fact.SENT_ONCE | Fact.READ)
+        with self.assertRaises(RetryError):  # `with_facts` did not change the original
+            server(self.function(OSError()))()
+
+    def test_a_fact_turns_doubt_into_a_redo(self):
+        options = {"classify_with": lambda _: self.REJECTED, "can_redo": True}
+        self.assertTrue(self.retry_error(OSError(), "done", **options).in_doubt)
+        self.assertEqual(self.call(OSError(), "done", facts=Fact.UNREPLICATED, **options), "done")
+
+    def test_the_error_states_a_known_reason(self):
+        error = self.retry_error(OSError(), classify_with=lambda _: self.REJECTED)
+        self.assertTrue(str(error).endswith(f". {self.REJECTED.reason}"), error)
+
+    def test_the_error_states_no_reason_if_there_is_other_doubt(self):
+        def rejected(error):
+            return classify(error) if isinstance(error, Failed) else self.REJECTED
+
+        for error in (
+            self.retry_error(Failed(LOST), OSError(), classify_with=rejected, guarded=True),
+            self.retry_error(OSError(), classify_with=rejected, non_atomic=True),
+        ):
+            self.assertEqual((error.in_doubt, error.code), (True, self.REJECTED))
+            self.assertNotIn("Nothing was written", str(error))
+
+    def test_invalid_arguments_are_rejected(self):
+        self.assertRaises(TypeError, retry, facts="READ")
+        self.assertRaises(TypeError, retry().with_facts, 128)
+        self.assertRaises(ValueError, retry, non_atomic=True, verify=lambda: NOT_APPLIED)
+
+
+class Predicates(Clock):
+    def test_the_predicates_refuse_whatever_the_loop_refuses(self):
+        names = "idempotent", "guarded", "dedup", "in_transaction", "non_atomic", "can_renew"
+        codes = {row.verdict: row for domain in derrno.domains() for row in derrno.rows(domain)}
+        for code, bits in itertools.product(codes.values(), range(2 ** len(names))):
+            flags = {name: bool(bits >> at & 1) for at, name in enumerate(names)}
+            for can_redo, predicate in (False, code.may_retry), (True, code.may_redo):
+                if predicate(**flags):
+                    options = flags | {"can_redo": can_redo, "classify_with": lambda _: code}
+                    options["reconnect"] = (lambda lost: None) if options.pop("can_renew") else None
+                    self.assertEqual(self.call(OSError(), "done", **options), "done", (code, flags))
+
+    def test_a_reraised_error_keeps_the_doubt_of_an_earlier_attempt(self):
+        rejected = type("NodeExistsError", (Exception,), {"__module__": "kazoo.exceptions"})
+        with self.assertRaises(rejected) as caught:
+            self.call(Failed(LOST), rejected(), guarded=True, reraise=True)
+        self.assertEqual(derrno.from_error(caught.exception).effect, "maybe_applied")
+
+    def test_a_lost_session_needs_can_renew(self):
+        expired = derrno.Code("kazoo", "SessionExpiredError")
+        self.assertFalse(expired.may_retry(idempotent=True))
+        self.assertTrue(expired.may_retry(idempotent=True, can_renew=True))
 
 
 class Verification(Clock):

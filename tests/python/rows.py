@@ -11,7 +11,19 @@ import derrno
 
 
 class Code(c.Structure):
-    _fields_ = [("domain", c.c_uint16), ("context", c.c_uint16), ("native", c.c_int32)]
+    _fields_ = [
+        ("domain", c.c_uint16),
+        ("context", c.c_uint8),
+        ("facts", c.c_uint8),
+        ("native", c.c_int32),
+    ]
+
+
+FIRST_STATUS, STATUS_OFFSET = 400, 344  # the context byte stores an HTTP status minus the offset
+
+
+def byte(context):
+    return context - STATUS_OFFSET if context >= FIRST_STATUS else context
 
 
 lib = c.CDLL(sys.argv[1])
@@ -26,11 +38,12 @@ for name in (
     "lost_name",
     "domain_name",
     "alias",
+    "doubt_message",
 ):
     getattr(lib, f"derrno_{name}").restype = c.c_char_p
 for name in "may_retry", "may_redo", "is_unlisted", "raised_as", "row_at":
     getattr(lib, f"derrno_{name}").restype = c.c_bool
-for name in "kind", "advice", "effect", "severity", "origin", "lost":
+for name in "kind", "advice", "effect", "severity", "origin", "lost", "doubt":
     getattr(lib, f"derrno_{name}").restype = c.c_uint8
 lib.derrno_classify.restype = c.c_uint32
 UNLISTED = [-(2**31), -9999, -2, -1, 0, 1, 7, 99, 404, 599, 9999, 2**31 - 1]
@@ -49,13 +62,16 @@ def raised(code):
         return (out.domain, out.native, out.context)
 
 
-def same(domain, number, native, context):
-    ours, theirs = derrno.Code(domain, native, context), Code(number, context, native)
+def same(domain, number, native, context, facts):
+    ours = derrno.Code(domain, native, context).with_facts(derrno.Fact(facts))
+    theirs = Code(number, byte(context), facts, native)
     word = lib.derrno_classify(theirs)
     pairs = [
         (ours.verdict, word),
         (str(ours), text(theirs)),
         (ours.unlisted, lib.derrno_is_unlisted(word)),
+        (ours.doubt.value, lib.derrno_doubt(word)),
+        (ours.reason, lib.derrno_doubt_message(word).decode()),
     ]
     for words in "kind", "advice", "effect", "severity", "origin", "lost":
         pairs.append(
@@ -69,13 +85,17 @@ def same(domain, number, native, context):
     for words in "name", "message":
         pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}")(theirs).decode()))
     pairs.append(
-        (ours.grpc, lib.derrno_name(Code(NUMBERS["grpc"], 0, lib.derrno_to_grpc(word))).decode())
+        (ours.grpc, lib.derrno_name(Code(NUMBERS["grpc"], 0, 0, lib.derrno_to_grpc(word))).decode())
     )
     pairs.append(((ours.aliases + [""])[0], lib.derrno_alias(theirs, c.c_size_t(0)).decode()))
     pairs.append(
         (
             ours.raised_as
-            and (NUMBERS[ours.raised_as.domain], ours.raised_as.native, ours.raised_as.context),
+            and (
+                NUMBERS[ours.raised_as.domain],
+                ours.raised_as.native,
+                byte(ours.raised_as.context),
+            ),
             raised(theirs),
         )
     )
@@ -99,16 +119,15 @@ for domain, number in NUMBERS.items():
     assert [
         lib.derrno_row_at(number, c.c_size_t(len(rows) + i), None, c.c_size_t(0)) for i in (-1, 0)
     ] == [True, False], domain
-    contexts = {row.context for row in rows} | {0, 503, 65535}
+    contexts = {row.context for row in rows} | {0, 55, 503}
     for native in {row.native for row in rows} | set(UNLISTED):
         for context in contexts:
-            same(domain, number, native, context)
+            same(domain, number, native, context, 0)
+            same(domain, number, native, context, asked % 256)  # cycles through the sets of facts
             asked += 1
 cause = derrno.Code("errno", "EADDRNOTAVAIL", 1).causes[0]
 assert "ip_local_port_range" in cause.fix and cause.summary and cause.check and cause.source, cause
 line = "zookeeper.ClientCnxn: Packet len10350856 is out of range!"
-assert (
-    "jute.maxbuffer" in derrno.from_error(line).cause_in(line).fix
-    and derrno.from_error(line).cause_in("zk: lost") is None
-)
+lost = derrno.Code("zookeeper", "CONNECTIONLOSS")
+assert "jute.maxbuffer" in lost.cause_in(line).fix and lost.cause_in("zk: lost") is None
 print(asked, "codes, the same from Python and from C")

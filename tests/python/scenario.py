@@ -1,6 +1,15 @@
 """Prints the lines that are compared with a live scenario's expected output."""
 
-from derrno import wire
+import functools
+import json
+import os
+import pathlib
+import subprocess
+
+from derrno import Code, Fact, wire
+
+_TARGET = pathlib.Path(__file__).parents[2] / os.environ.get("CARGO_TARGET_DIR", "target")
+_TOOL = os.environ.get("DERRNO_TOOL", _TARGET / "debug/derrno")
 
 
 class Answer:
@@ -13,9 +22,25 @@ class Answer:
         return getattr(self.decoded, name)
 
 
-def decode(system, part, data):
-    """Decodes `data` with a system's wire decoder. For Fauna, `part` is the HTTP status."""
-    return Answer(getattr(wire, system)(part, data), data)
+def decode(system, *arguments):
+    """Calls a system's wire decoder. The last argument is the data."""
+    return Answer(getattr(wire, system)(*arguments), arguments[-1])
+
+
+@functools.cache
+def recognize(text):
+    """Returns the code that `derrno explain` finds in a log line or a client's message, or an
+    unknown code if it can only guess.
+    """
+    data = text.encode() if isinstance(text, str) else text
+    tool = subprocess.run([_TOOL, "explain", "--json", "-"], input=data, capture_output=True)
+    best = json.loads(tool.stdout)["found"][0] if tool.stdout else {"code": None}
+    if best["code"] is None or best.get("confidence") == "possible":
+        return Code(0, 0, note=f"derrno explain does not recognize {text!r}")
+    code = Code.parse(best["code"])
+    for name in (best["facts"] or "").split():
+        code = code.with_facts(Fact[name.upper()])
+    return code
 
 
 def show(what, code):

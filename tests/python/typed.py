@@ -10,7 +10,9 @@ if code.kind == "not_found" and code.advice == "backoff" or code.lost == "sessio
     number: int = code.native
 if code.kind == "not_fuond":  # wrong
     pass
-derrno.from_error("zookeeper", -4, context=1).may_retry(idempotent=True, in_transaction=False)
+derrno.from_error("zookeeper", -4, context="IN_MULTI").may_retry(idempotent=True, can_renew=False)
+sentence: str = code.with_facts(code.facts | derrno.Fact.READ).reason
+derrno.from_error(code, facts=code.doubt)  # wrong
 code.may_retry(True)  # wrong
 code.native = 5  # wrong
 
@@ -33,7 +35,7 @@ def make(path: str) -> int:
     return len(path)
 
 
-@retry(idempotent=True)
+@retry(facts=derrno.Fact.SENT_ONCE).with_facts(derrno.Fact.READ)
 async def read(path: str) -> bytes:
     return path.encode()
 

@@ -20,12 +20,8 @@ import driver
 SPAWN = multiprocessing.get_context("spawn")  # client libraries with threads do not survive a fork
 WINDOW = 0.05  # a fault must be injected within this many seconds after `aim` returns
 VALUES_PER_LANE = 1_000_000
-NEW_CONNECTION = (
-    "link",
-    "session",
-    "handle",
-    "node",
-)  # the values of `lost` that require a new connection
+# The values of `lost` that require a new connection.
+NEW_CONNECTION = ("link", "session", "handle", "node")
 
 
 @dataclasses.dataclass
@@ -34,10 +30,13 @@ class Write:
     writer: driver.Writer
     began: float
     ended: float = float("inf")
-    code: derrno.Code | None = dataclasses.field(
-        default_factory=derrno.no_response
-    )  # None if acknowledged
+    # None if the write was acknowledged.
+    code: derrno.Code | None = dataclasses.field(default_factory=derrno.no_response)
     text: str = "the call did not return"
+
+
+def restored(domain, native, context, facts):
+    return derrno.Code(domain, native, context).with_facts(derrno.Fact(facts))
 
 
 class Shared:
@@ -45,13 +44,11 @@ class Shared:
 
     def __init__(self, lanes):
         self.stop = SPAWN.RawValue("b")
-        self.burst = SPAWN.RawArray(
-            "d", 2
-        )  # the start and end of the period in which lanes write without pausing
+        # The start and end of the period in which lanes write without pausing.
+        self.burst = SPAWN.RawArray("d", 2)
         self.busy = SPAWN.RawArray("b", lanes)
-        self.succeeded = SPAWN.RawArray(
-            "d", lanes
-        )  # when each lane began its last successful write
+        # When each lane began its last successful write.
+        self.succeeded = SPAWN.RawArray("d", lanes)
 
 
 class Lane:
@@ -94,7 +91,7 @@ class Lane:
             self.record(
                 value,
                 time.monotonic(),
-                [code.domain or 0, code.native, code.context],
+                [code.domain or 0, code.native, code.context, code.facts.value],
                 f"{error!r:.300} {code.note}",
             )
             self.failures += 1
@@ -220,5 +217,5 @@ class Writers:
                     writes[value] = Write(value, writer, when)
                 elif value:
                     write, (code, text) = writes[value], outcome
-                    write.ended, write.code, write.text = when, code and derrno.Code(*code), text
+                    write.ended, write.code, write.text = when, code and restored(*code), text
         return list(writes.values())

@@ -1,5 +1,4 @@
-//! Tests the Python package together with other packages: clients, retry libraries and query
-//! engines.
+//! Tests the Python package together with other packages: clients and retry libraries.
 
 use std::process::Command;
 
@@ -9,6 +8,11 @@ use derrno_tests::workspace::{python, read, root, run, scratch, stdout};
 fn exceptions_of_each_client_are_classified() {
     let output = stdout(Command::new(python()).arg(root("tests/python/exceptions.py")));
     assert!(output.ends_with(" classes are known\n"), "{output}");
+}
+
+#[test]
+fn facts_come_from_tracebacks_and_never_from_quoted_text() {
+    run(Command::new(python()).arg(root("tests/python/facts.py")));
 }
 
 #[test]
@@ -50,29 +54,4 @@ fn other_retry_libraries_can_use_derrno_as_a_predicate() {
     )
     .expect("the file can be written");
     run(Command::new(python()).arg(&file));
-}
-
-/// Runs the DuckDB and Polars example from docs/PYTHON.md.
-#[test]
-fn query_engines_can_scan_a_column() {
-    let page = read("docs/PYTHON.md");
-    let example = page
-        .split("```py\n")
-        .filter_map(|rest| rest.split("```").next())
-        .find(|py| py.contains("duckdb"));
-    let out = scratch("python-column");
-    let assertions = "assert found['code'].to_list() == ['zookeeper:-4 CONNECTIONLOSS', None, 'sqlite:517 SQLITE_BUSY_SNAPSHOT']\n\
-                assert found['write_in_doubt'][0] and found['severity'][2] == 'warning' and in_doubt.height == 1\n\
-                assert sorted(map(str, counts.fetchall())) == [\"('sqlite:517 SQLITE_BUSY_SNAPSHOT', 1)\", \"('zookeeper:-4 CONNECTIONLOSS', 1)\"]\n\
-                import pyarrow\n\
-                column = pyarrow.chunked_array([[None, 'x'], ['', 'database is locked (code 517)', None]]).slice(1)\n\
-                assert derrno.scan(column)['kind'].to_pylist() == [None, None, 'conflict', None] and not derrno.scan([]).num_rows\n";
-    let log = "create failed: KeeperErrorCode = ConnectionLoss for /app\nall is well\nexec: database is locked (code 517)\n";
-    std::fs::write(out.join("app.log"), log).expect("the file can be written");
-    std::fs::write(
-        out.join("example.py"),
-        format!("{}\n{assertions}", example.expect("the example")),
-    )
-    .expect("the file can be written");
-    run(Command::new(python()).arg("example.py").current_dir(&out));
 }

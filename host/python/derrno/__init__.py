@@ -1,5 +1,5 @@
-"""errno for distributed systems: classifies exceptions, error messages and numbers, and retries
-requests safely.
+"""errno for distributed systems: classifies exceptions and error numbers, and retries requests
+safely.
 
 `from_error` returns the `Code` for an error, which says what happened and what to do. `retry`
 retries a request as long as retrying is safe and could succeed. The `wire` module decodes errors
@@ -8,9 +8,9 @@ from received bytes.
 
 from . import wire
 from ._native import Code, Throttle, __version__, domains, load_table, rows
+from ._facts import Doubt, Fact
 from ._from_error import from_error, no_response
 from ._retry import NOT_APPLIED, Applied, Attempt, NotApplied, RetryError, retry
-from ._scan import scan
 from ._words import Advice, Effect, Family, Kind, Lost, Origin, Outcome, Severity, StopReason
 
 __all__ = [
@@ -19,7 +19,9 @@ __all__ = [
     "Applied",
     "Attempt",
     "Code",
+    "Doubt",
     "Effect",
+    "Fact",
     "Family",
     "Kind",
     "Lost",
@@ -37,6 +39,5 @@ __all__ = [
     "no_response",
     "retry",
     "rows",
-    "scan",
     "wire",
 ]

@@ -1,4 +1,8 @@
-"""`from_error`, which converts an exception, an error message or a number to a code."""
+"""`from_error`, which converts an exception or a number to a code.
+
+Error messages quote user data, so no function here searches one. A message can select a code only
+if it begins with the fixed words of the client or server.
+"""
 
 from __future__ import annotations
 
@@ -8,26 +12,46 @@ import socket
 import sqlite3
 import ssl
 import sys
-import traceback
 from collections.abc import Callable
-from types import FrameType
 from typing import Any
 
-from ._native import Code, by_text, domains, from_fluss, from_mysql, recognise, from_sqlstate
-from ._steps import had_several_steps
+from ._facts import NO_FACTS, Doubt, Fact, checked
+from ._native import (
+    Code,
+    by_text,
+    context_names,
+    from_fluss,
+    from_mysql,
+    from_sqlstate,
+    status_domains,
+)
+from ._traceback import calls_of, is_connecting, visible_facts
 
-_CONFIDENT = {"sure", "likely"}
+_ERROR_STATUSES = range(400, 600)
 
 
 def from_error(
-    x: object, code: int | str | None = None, /, *, context: int = 0, wrapped: bool = False
+    error: object,
+    code: int | str | None = None,
+    /,
+    *,
+    facts: Fact = NO_FACTS,
+    context: str | int | None = None,
+    wrapped: bool = False,
 ) -> Code:
-    """Returns the code for an exception, an error message, or a domain plus an error number or
-    name.
+    """Returns the code for an exception, for a domain name plus an error number or name, or for the
+    text form of a code. Error messages are not classified; use `derrno explain` for those.
 
-    This function never raises an exception, so it cannot mask the original error. For unrecognized
-    input, it returns a code without a domain: the code is `unlisted`, its `may_retry()` method
-    returns False, and its `note` explains what was missing.
+    An error that is not recognized never raises an exception, so the original error is not masked.
+    The result is then a code without a domain: it is `unlisted`, its `may_retry()` method returns
+    False, and its `note` explains what was missing. An invalid argument is a programming error, and
+    raises TypeError or ValueError.
+
+    `facts` states what you know about the call. They are added to the facts that the exception
+    reveals, such as a failed connect or a retry by the client.
+
+    `context` is the name of one of the domain's contexts, such as "FSYNC", or the HTTP status (400
+    to 599) that accompanied a Fauna or JetStream code. It replaces any context that the code has.
 
     With `wrapped=True`, an unrecognized exception is unwrapped through `__cause__`, SQLAlchemy's
     `orig`, tenacity's last attempt, or the members of an exception group. For a group, the result
@@ -35,44 +59,38 @@ def from_error(
 
     >>> from_error("zookeeper", -4).effect
     'maybe_applied'
+    >>> from_error("zookeeper", -4, facts=Fact.READ).effect
+    'not_applied'
     >>> from_error("zookeeper", "NONODE").kind, from_error("fauna", "time_out", context=503).effect
     ('not_found', 'maybe_applied')
-    >>> from_error("exec: database is locked (code 517)")
+    >>> from_error("sqlite:517")
     <derrno.Code sqlite:517 SQLITE_BUSY_SNAPSHOT>
-    >>> import sqlite3
-    >>> try:
-    ...     sqlite3.connect(":memory:").execute("SELECT * FROM none")
-    ... except sqlite3.Error as error:
-    ...     from_error(error).kind
-    'invalid_argument'
     >>> from_error(KeyError("x")).note
-    'builtins.KeyError is not a known exception; to classify its text, use from_error(str(error))'
+    'builtins.KeyError is not a known exception'
     >>> try:
     ...     raise RuntimeError("the order was not stored") from TimeoutError()
     ... except RuntimeError as error:
     ...     from_error(error).domain, from_error(error, wrapped=True).domain
     ('', 'errno')
     """
-    try:
-        if isinstance(x, Code):
-            return x
-        # confluent-kafka's KafkaError can be raised, but isinstance() does not consider it an
-        # exception.
-        if isinstance(x, BaseException) or type(x).__module__ == "confluent_kafka.cimpl":
-            return _from_exception(x, wrapped)
-        if code is not None:
-            return _from_number(x, code, context)
-        if isinstance(x, (str, bytes, bytearray)):
-            return _from_text(x)
-        if isinstance(x, int):
-            return _unknown(
-                f"{x!r} is ambiguous without a domain; specify one, as in from_error('zookeeper', {x!r})"
-            )
-        return _unknown(
-            f"{type(x).__qualname__} is neither an exception nor a string; pass one of those, or a domain and a code"
-        )
-    except Exception as error:  # for example, a property or __str__ that raises
-        return _unknown(f"{type(x).__qualname__} could not be read: {type(error).__qualname__}")
+    checked(facts)
+    if context is not None:
+        _check_context(context)
+    if code is not None:
+        if wrapped:
+            raise TypeError("wrapped=True applies to an exception, not to a domain and a code")
+        found = _from_number(error, code)
+    else:
+        try:
+            found = _from_object(error, facts, wrapped)
+        except Exception as failure:  # for example, a property or __str__ that raises
+            names = type(error).__qualname__, type(failure).__qualname__
+            found = _unknown("{} could not be read: {}".format(*names))
+    if context is not None and found.domain:
+        if isinstance(context, int) and found.domain not in status_domains():
+            raise ValueError(f"the codes of {found.domain} do not have an HTTP status")
+        found = found.with_context(context)
+    return found.with_facts(facts)
 
 
 def no_response() -> Code:
@@ -88,103 +106,98 @@ def _unknown(note: str, native: int = 0) -> Code:
     return Code(0, native, note=note)
 
 
-def _from_number(domain: object, code: int | str, context: int) -> Code:
+def _check_context(context: object) -> None:
+    """Rejects a context that is wrong for every error, so that it cannot go unnoticed."""
+    if isinstance(context, bool) or not isinstance(context, (str, int)):
+        raise TypeError(f"context must be a context's name or an HTTP status, not {context!r}")
+    if context not in (context_names() if isinstance(context, str) else _ERROR_STATUSES):
+        raise ValueError(
+            f"{context!r} is neither a context's name nor an HTTP status from 400 to 599; "
+            "to describe the call, use facts="
+        )
+
+
+def _from_number(domain: object, code: object) -> Code:
+    """The domain comes from the programmer, but the code may come from a server."""
+    if not isinstance(domain, (str, int)) or not isinstance(code, (str, int)):
+        raise TypeError("the domain and the code must each be a name or an integer")
+    if not isinstance(domain, str) and domain not in range(2**16):
+        raise ValueError(f"the domain number {domain} does not fit in 16 bits")
+    unnamed = Code(domain, 0)  # raises ValueError for an unknown domain
+    if isinstance(code, int) and not -(2**31) <= code < 2**31:
+        return _unknown(f"{code} does not fit in 32 bits")
+    if unnamed.domain == "errno" and code == 0:  # errno is often 0 after a timeout
+        return no_response()
     try:
-        if isinstance(domain, (str, int)) and isinstance(code, (int, str)):
-            found = Code(domain, code, context)
-            # errno is often 0 after a timeout.
-            return no_response() if found.domain == "errno" and code == 0 else found
-        note = "the domain and the code must each be a name or an integer"
-    except (OverflowError, TypeError):
-        note = f"{code} does not fit in 32 bits, or the context does not fit in 16 bits"
+        return Code(domain, code)
     except ValueError as error:
-        note = str(error)
-    fits = isinstance(code, int) and -(2**31) <= code < 2**31
-    return _unknown(note, int(code) if fits else 0)
+        # Fauna classifies an unknown name by its HTTP status.
+        return unnamed if unnamed.domain == "fauna" else _unknown(str(error))
 
 
-def _from_text(text: str | bytes | bytearray) -> Code:
-    line = text.encode("utf-8", "replace") if isinstance(text, str) else bytes(text)
-    if not line[:1].isdigit() or line.startswith(b"0x"):  # not "5:7", which may be a time
+def _from_object(error: object, facts: Fact, wrapped: bool) -> Code:
+    if isinstance(error, Code):
+        return error
+    # confluent-kafka's KafkaError can be raised, but isinstance() does not consider it an
+    # exception.
+    if isinstance(error, BaseException) or type(error).__module__ == "confluent_kafka.cimpl":
+        return _from_exception(error, facts, wrapped)
+    if isinstance(error, (bytes, bytearray)):
+        error = error.decode(errors="replace")
+    if isinstance(error, str):
+        return _from_text(error)
+    if isinstance(error, int):
+        return _unknown(f"{error} is ambiguous without a domain, as in from_error('errno', 5)")
+    return _unknown(f"{type(error).__qualname__} is neither an exception nor a code")
+
+
+def _from_text(text: str) -> Code:
+    if not text[:1].isdigit() or text.startswith("0x"):  # not "5:7", which may be a time
         try:
-            return Code.parse(line.decode("utf-8", "replace"))
+            return Code.parse(text)
         except ValueError:
             pass
-    found = recognise(line)
-    if not found:
-        return _unknown("the text contains no known code")
-    best, note, evidence, confidence = found[0]
-    if best is None:
-        return _unknown(note)
-    if confidence not in _CONFIDENT:
-        return _unknown(
-            f"the text may mean {best}, but other programs print the same text; specify the domain"
-        )
-    for other, *rank in found[1:]:
-        if (
-            other is not None
-            and rank[1:] == [evidence, confidence]
-            and other.verdict != best.verdict
-        ):
-            return _unknown(f"the text may mean {best} or {other}; specify the domain")
-    return Code(
-        _domain(best),
-        best.native,
-        best.context,
-        note=f"recognized in a text (evidence: {evidence}, confidence: {confidence})",
+    return _unknown(
+        "the text is not a code such as 'zookeeper:-4'; pass the exception itself, "
+        "or use `derrno explain` for a log line"
     )
 
 
-def _domain(code: Code) -> str | int:
-    return code.domain or 0
-
-
-# Each client has one reader function, which returns None for an exception that it does not
-# recognize.
-
-
-def _from_exception(error: Any, wrapped: bool) -> Code:
+def _from_exception(error: Any, facts: Fact, wrapped: bool) -> Code:
     for kind in type(error).__mro__:
         for reader in _READERS.get(kind.__module__.partition(".")[0], ()):
             code = reader(error, kind)
-            if code is not None:
-                # The traceback can reveal earlier attempts and steps. confluent-kafka's KafkaError
-                # has no traceback.
-                is_refusal = code.effect == "not_applied" and hasattr(error, "__traceback__")
-                if is_refusal and (_client_retried(error) or _follows_http_request(error)):
-                    note = f"the last attempt failed with {code}, but the client made an earlier attempt that may have been applied"
-                    return Code("errno", "ECONNRESET", note=note)
-                if is_refusal and had_several_steps(error, code):
-                    return _unknown(
-                        f"one step of the request failed with {code}, but others may have been applied",
-                        code.native,
-                    )
-                # Some exceptions are events rather than failures: Kafka's _PARTITION_EOF, kazoo's
-                # RWServerAvailable.
-                is_event = code.name == kind.__name__ or (
-                    code.domain == "kafka" and code.native != 0
+            if code is None:
+                continue
+            # Some exceptions are events rather than failures: Kafka's _PARTITION_EOF, kazoo's
+            # RWServerAvailable.
+            is_event = code.name == kind.__name__ or (code.domain == "kafka" and code.native != 0)
+            if code.ok and not is_event:
+                return _unknown(
+                    f"{type(error).__qualname__} is a failure, but carries the success code {code}",
+                    code.native,
                 )
-                if code.kind == "ok" and not is_event:
-                    return _unknown(
-                        f"{type(error).__qualname__} is a failure, but carries the success code {code}",
-                        code.native,
-                    )
-                return code
+            return code.with_facts(visible_facts(error, code)) if code.domain else code
     inner = _unwrap(error)
     if wrapped and inner:
-        codes = [_from_exception(each, wrapped) for each in inner]
-        return min(
-            codes,
-            key=lambda code: (code.may_retry(), code.may_retry(idempotent=True), code.may_redo()),
-        )
+        if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity
+            facts |= Fact.RESENT
+        # The facts are applied first, because they can change which member is the least safe.
+        codes = [_from_exception(each, facts, wrapped).with_facts(facts) for each in inner]
+        return min(codes, key=_safety)
+    hint = "; to classify what it wraps, use from_error(error, wrapped=True)" if inner else ""
     kind = type(error)
-    hint = (
-        "what it wraps, use from_error(error, wrapped=True)"
-        if inner
-        else "its text, use from_error(str(error))"
-    )
-    return _unknown(
-        f"{kind.__module__}.{kind.__qualname__} is not a known exception; to classify {hint}"
+    return _unknown(f"{kind.__module__}.{kind.__qualname__} is not a known exception{hint}")
+
+
+def _safety(code: Code) -> tuple[bool, ...]:
+    return (
+        code.effect != "maybe_applied",
+        Doubt.UNKNOWN not in code.doubt,
+        code.effect != "applied",
+        code.may_retry(),
+        code.may_retry(idempotent=True),
+        code.may_redo(),
     )
 
 
@@ -201,58 +214,17 @@ def _unwrap(error: Any) -> list[BaseException]:
     return found if isinstance(members, tuple) else found[:1]
 
 
-def _client_retried(error: Any) -> bool:
-    """Returns whether the traceback shows that the client's own retry loop had already sent the
-    request.
-    """
-    is_connection_error = any(
-        kind.__name__ in ("ConnectionError", "TimeoutError") for kind in type(error).__mro__
-    )
-    for each in (
-        error,
-        *getattr(error, "args", ())[:1],
-    ):  # requests wraps urllib3; a KafkaError has no args
-        opened = 0
-        for frame, _ in traceback.walk_tb(getattr(each, "__traceback__", None)):
-            module, function, local = (
-                frame.f_globals.get("__name__"),
-                frame.f_code.co_name,
-                frame.f_locals,
-            )
-            if module in ("redis.cluster", "redis.asyncio.cluster") and is_connection_error:
-                return True  # this client retries on other nodes without reporting the number of attempts
-            if (
-                module in ("redis.connection", "redis.asyncio.connection")
-                and function == "get_connection"
-            ):
-                return False  # not connected yet, so nothing was sent
-            if module in ("redis.retry", "redis.asyncio.retry") and "failures" in local:
-                return bool(
-                    local["failures"] > is_connection_error
-                )  # the count already includes a connection error
-            if module == "kazoo.retry" and getattr(local.get("self"), "_attempts", 0):
-                return True
-            if module == "botocore.endpoint" and local.get("attempts", 1) > 1:
-                return True
-            opened += (
-                module == "urllib3.connectionpool" and function == "urlopen"
-            )  # urlopen retries by recursion
-        if opened > 1:
-            return True
-    return False
+def _failed_connect(name: str) -> Code:
+    return Code("errno", name, "CONNECT").with_facts(Fact.NOT_SENT)
 
 
-def _follows_http_request(error: Any) -> bool:
-    """Returns whether an HTTP client followed a redirect or retried before it got this error."""
-    response = getattr(error, "response", None)
-    if isinstance(response, dict):  # botocore
-        return bool(response.get("ResponseMetadata", {}).get("RetryAttempts"))
-    if getattr(response, "history", None) or getattr(error, "history", None):
-        return True
-    return any(
-        frame.f_code.co_name == "resolve_redirects"
-        for frame, _ in traceback.walk_tb(error.__traceback__)
-    )  # requests
+def _status(status: object) -> int:
+    """Returns an HTTP status as a context, or 0 if it is not an error status."""
+    return status if isinstance(status, int) and status in _ERROR_STATUSES else 0
+
+
+# Each client has one reader function, which returns None for an exception that it does not
+# recognize.
 
 
 def _class(domain: str, kind: type) -> Code | None:
@@ -275,78 +247,49 @@ def _kazoo(error: Any, kind: type) -> Code | None:
     """Classifies by exception class, because ConnectionClosedError has the same number as an
     expired session.
     """
-    code = _class("kazoo", kind)
-    is_recursive = any(
-        frame.f_code.co_name == "_delete_recursive"
-        for frame, _ in traceback.walk_tb(error.__traceback__)
-    )
-    if code is not None and code.effect == "not_applied" and is_recursive:
-        return Code(
-            "kazoo",
-            "KazooException",
-            note=f"a recursive delete failed with {code}, and may have deleted some nodes",
-        )
-    return code
+    return _class("kazoo", kind)
 
 
-_NATS_BEFORE_SENDING = {
-    ("nats.aio.client", function) for function in ("publish", "subscribe", "_request_new_style")
-}
+_NATS_BEFORE_SENDING = {"nats.aio.client": {"publish", "subscribe", "_request_new_style"}}
+_NO_RESPONDERS = 503
 
 
 def _nats(error: Any, kind: type) -> Code | None:
     """Classifies by the JetStream error code and description, falling back to the status and then
     to the exception class.
     """
-    calls = [
-        (frame.f_globals.get("__name__"), frame.f_code.co_name)
-        for frame, _ in traceback.walk_tb(error.__traceback__)
-    ]
-    if any(
-        module in ("nats.js.object_store", "nats.js.kv") and callee == "purge_stream"
-        for (module, _), (_, callee) in zip(calls, calls[1:])
-    ):
-        return Code(
-            "nats_client",
-            "nats.js.errors.Error",
-            note=f"the call failed while purging, and its earlier steps may have been applied: {error}",
-        )
-    number = getattr(error, "err_code", None) or getattr(
-        error, "error_code", None
-    )  # nats-py, nats-jetstream
-    status = (
-        int(error.status) if kind.__name__ == "StatusError" else getattr(error, "code", None)
-    )  # nats-core
-    text = str(getattr(error, "description", None) or "").encode()
+    calls = calls_of(error)
+    # nats-jetstream calls the number `error_code`, and nats-core stores the status as a string.
+    number = getattr(error, "err_code", None) or getattr(error, "error_code", None)
+    status = int(error.status) if kind.__name__ == "StatusError" else getattr(error, "code", None)
+    text = _bytes(getattr(error, "description", None) or "")
     if isinstance(number, int) and number:
         variant = by_text("jetstream", number, text)
-        if variant is not None and variant.context:
-            return variant
-        return Code(
-            "jetstream", number, status if isinstance(status, int) and 0 <= status < 65536 else 0
+        return (
+            variant if variant and variant.context else Code("jetstream", number, _status(status))
         )
     if isinstance(status, int) and status:
         known = by_text("nats_status", status, text) or Code("nats_status", status)
         # "No responders" has no description. A 503 with a description is a JetStream error, such as
         # "raft: not leader".
-        if known.context or status != 503 or not text:
+        if known.context or status != _NO_RESPONDERS or not text:
             return known
-    elif (
-        calls[-1:] == [("nats.js.manager", "_api_request")]
-        and kind.__name__ == "ServiceUnavailableError"
-    ):
-        return Code("nats_status", 503)
-    if (
-        kind.__name__ in ("ConnectionClosedError", "ConnectionDrainingError")
-        and calls
-        and calls[-1] in _NATS_BEFORE_SENDING
-    ):
-        return Code("nats_client", kind.__name__, 1)  # NOT_SENT
-    return _class("nats_client", kind)
+    elif kind.__name__ == "ServiceUnavailableError":
+        if calls and calls[-1].is_in({"nats.js.manager": {"_api_request"}}):
+            return Code("nats_status", _NO_RESPONDERS)
+    code = _class("nats_client", kind)
+    is_closed = kind.__name__ in ("ConnectionClosedError", "ConnectionDrainingError")
+    if code and is_closed and calls and calls[-1].is_in(_NATS_BEFORE_SENDING):
+        return code.with_facts(Fact.NOT_SENT)
+    return code
+
+
+def _bytes(text: object) -> bytes:
+    return str(text).encode(errors="replace")
 
 
 def _dqlitepy(error: Any, kind: type) -> Code | None:
-    """Classifies by exception class only, because dqlitepy's numbers differ from those in dqlite.h."""
+    """Classifies by exception class, because dqlitepy's numbers differ from those in dqlite.h."""
     return _class("dqlitepy", kind)
 
 
@@ -357,7 +300,7 @@ def _fluss(error: Any, kind: type) -> Code | None:
     number = getattr(error, "error_code", None)
     is_client_error = kind is getattr(sys.modules.get("fluss"), "FlussError", None)
     return (
-        from_fluss(number, str(error.message).encode())
+        from_fluss(number, _bytes(error.message))
         if is_client_error and isinstance(number, int)
         else None
     )
@@ -369,21 +312,25 @@ def _fauna(error: Any, kind: type) -> Code | None:
     """
     name, status = getattr(error, "code", None), getattr(error, "status_code", None)
     if isinstance(status, int) and isinstance(name, str):
-        try:
-            return Code("fauna", name, status)
-        except ValueError:
-            return Code("fauna", 0, status)  # classified by the status
-    return _class("fauna_driver", kind)
+        return _from_number("fauna", name).with_context(_status(status))
+    code = _class("fauna_driver", kind)
+    # The driver wraps the exceptions of httpx.
+    cause = error.__cause__
+    if code and type(cause).__module__ == "httpx" and type(cause).__name__ in _UNSENT:
+        return code.with_facts(Fact.NOT_SENT | visible_facts(cause, code))
+    return code
 
 
 def _kafka(error: Any, kind: type) -> Code | None:
     """Classifies by kafka-python's error number, or by exception class if there is none."""
     number = getattr(error, "errno", None)
-    return Code("kafka", number) if isinstance(number, int) else _class("kafka", kind)
+    code = Code("kafka", number) if isinstance(number, int) else _class("kafka", kind)
+    is_unsent = kind.__name__ == "NoBrokersAvailable"
+    return code.with_facts(Fact.NOT_SENT) if code and is_unsent else code
 
 
 def _confluent_kafka(error: Any, kind: type) -> Code | None:
-    """Classifies a KafkaError, which is not a Python exception, or a KafkaException that wraps one."""
+    """Classifies a KafkaError, which is not an exception, or a KafkaException that wraps one."""
     held = error.args[0] if isinstance(error, BaseException) and error.args else error
     is_client_error = (
         type(held).__module__ == "confluent_kafka.cimpl" and type(held).__name__ == "KafkaError"
@@ -394,42 +341,55 @@ def _confluent_kafka(error: Any, kind: type) -> Code | None:
 def _sqlite3(error: Any, kind: type) -> Code | None:
     number = getattr(error, "sqlite_errorcode", None)
     if isinstance(number, int):
-        return Code("sqlite", number)
+        return by_text("sqlite", number, _bytes(error)) or Code("sqlite", number)
     if issubclass(kind, sqlite3.Error):
         return _unknown(
-            "this sqlite3 exception has no code; only database errors have one, and only in Python 3.11 or later"
+            "this sqlite3 exception has no code; only database errors have one, "
+            "and only in Python 3.11 or later"
         )
     return None
 
 
 def _psycopg(error: Any, kind: type) -> Code | None:
-    """Classifies by SQLSTATE. libpq's client-side errors have no SQLSTATE, so they are identified
-    by their message.
-    """
-    state, diag = (
-        getattr(error, "sqlstate", None) or getattr(error, "pgcode", None),
-        getattr(error, "diag", None),
-    )
+    """Classifies by SQLSTATE. libpq's own errors, which include a failed login, have none."""
+    state = getattr(error, "sqlstate", None) or getattr(error, "pgcode", None)
+    diag, text = getattr(error, "diag", None), str(error)
     if isinstance(state, str):
         severity = getattr(diag, "severity_nonlocalized", None) or ""
         return from_sqlstate(state, severity, getattr(diag, "message_primary", None) or "")
-    if _CLOSED.search(str(error)):
-        return Code("sqlstate", "08003")
-    line = f"psycopg.{kind.__qualname__}: {error}"  # as it appears in a traceback
-    reported = (
-        code
-        for code, *_ in recognise(line.encode())
-        if code is not None and code.domain == "sqlstate"
-    )
-    refused = Code("sqlstate", "08001") if _CONNECTING.search(str(error)) else None
-    found = next(reported, None)
-    # If the connection broke while it was being established, nothing was sent.
-    return refused if refused and (found is None or found.effect != "not_applied") else found
+    if kind.__name__ == "OperationalError" and is_connecting(error):
+        # The traceback proves that nothing was sent. The server's reason can only stop a retry.
+        reason = text.partition("FATAL:  ")[2]
+        states = (state for state, words in _LOGIN_ERRORS.items() if re.match(words, reason))
+        return from_sqlstate(next(states, "08001"), "FATAL", "")
+    if _CLOSED.fullmatch(text):
+        return Code("sqlstate", "08003").with_facts(Fact.NOT_SENT)
+    return Code("sqlstate", "08006") if _LIBPQ_BROKEN.match(text) else None
 
 
-_CLOSED = re.compile("connection (is|already) closed|no connection to the server")
-_CONNECTING = re.compile(
-    "connection to server .* failed: |could not translate host name|failed to resolve host|connection timeout expired"
+def _psycopg_pool(error: Any, kind: type) -> Code | None:
+    is_waiting = kind.__name__ in ("PoolTimeout", "TooManyRequests")
+    return Code("sqlstate", "08001").with_facts(Fact.NOT_SENT) if is_waiting else None
+
+
+_LOGIN_ERRORS = {
+    "28P01": "password authentication failed for user ",
+    "28000": r'no pg_hba\.conf entry |pg_hba\.conf rejects |role "|\w+ authentication failed for ',
+    "3D000": 'database ".*" does not exist',
+    "42501": "permission denied for database ",
+    "53300": "sorry, too many clients|remaining connection slots |too many connections for ",
+    "57P03": "the database system is ",
+}
+_CLOSED = re.compile(
+    r"(the |cannot perform operation: )?connection (is|already) closed"
+    r"|(sending [a-z ]+ failed: )?no connection to the server\n?"
+    r"|cannot call \w+\.\w+\(\): the underlying connection is closed"
+)
+_LIBPQ_BROKEN = re.compile(
+    "(consuming input failed: |sending [a-z ]+ failed: |flushing failed: )?"
+    "(server closed the connection unexpectedly|could not (receive data from|send data to) server"
+    "|SSL (SYSCALL )?error: |SSL connection has been closed unexpectedly"
+    "|terminating connection |the connection is lost|connection socket closed)"
 )
 
 
@@ -439,45 +399,36 @@ def _asyncpg(error: Any, kind: type) -> Code | None:
     """
     state, text = getattr(error, "sqlstate", None), str(error)
     if isinstance(state, str):
-        broken = state == "08003" and "in the middle of operation" in text
+        broken = state == "08003" and text.startswith("connection was closed in the middle of")
         return from_sqlstate(
             "08006" if broken else state, getattr(error, "severity_en", None) or "", text
         )
-    return Code("sqlstate", "08003") if _CLOSED.search(text) else None
+    return Code("sqlstate", "08003").with_facts(Fact.NOT_SENT) if _CLOSED.fullmatch(text) else None
+
+
+_MYSQL_FIRST_ERROR = 1000
+_MYSQL_SERVER_GONE, _MYSQL_SERVER_LOST = 2006, 2013
+_MYSQL_LOGIN_VARIANTS = (2013, 2026, 2055)
+_MYSQL_CLOSED = re.compile(r"(MySQL Connection|Connection to MySQL is) not available\.?")
 
 
 def _mysql(error: Any, kind: type) -> Code | None:
-    """Classifies by number, SQLSTATE and message. A connection error during login gets the login
-    context.
-    """
+    """Classifies by number, SQLSTATE and message."""
     number, text = getattr(error, "errno", None), str(getattr(error, "msg", None) or error)
     if not isinstance(number, int):  # PyMySQL and mysqlclient
         number, text = error.args if len(error.args) == 2 else (-1, text)
-    if not isinstance(number, int) or number < 1000:
-        closed = (
-            number == 0 or "not available" in text
-        )  # already closed: nothing was sent, and the session is lost
-        return Code("mysql", 2006, 1) if closed else None
+    if not isinstance(number, int) or number < _MYSQL_FIRST_ERROR:
+        is_closed = number == 0 or _MYSQL_CLOSED.fullmatch(str(text))
+        return Code("mysql", _MYSQL_SERVER_GONE).with_facts(Fact.NOT_SENT) if is_closed else None
     if kind.__name__ in ("ReadTimeoutError", "WriteTimeoutError"):
-        number = 2013  # Connector/Python uses 3024, which is the server's code for a SELECT timeout
-    code = from_mysql(number, getattr(error, "sqlstate", None) or "", str(text))
-    frames = (frame for frame, _ in traceback.walk_tb(error.__traceback__))
-    connecting = any(
-        frame.f_code.co_name in ("connect", "_open_connection") and _driver(frame)
-        for frame in frames
-    )
-    return (
-        Code("mysql", code.native, 2) if connecting and code.native in _CONNECTION_ERRORS else code
-    )
+        # Connector/Python uses 3024, which is the server's code for a SELECT timeout.
+        number = _MYSQL_SERVER_LOST
+    if number in _MYSQL_LOGIN_VARIANTS and is_connecting(error):
+        return Code("mysql", number, "CONNECTING")
+    return from_mysql(number, getattr(error, "sqlstate", None) or "", str(text))
 
 
-def _driver(frame: FrameType) -> bool:
-    return str(frame.f_globals.get("__name__")).startswith(
-        ("pymysql.connections", "aiomysql.connection", "asyncmy.connection", "mysql.connector")
-    )
-
-
-_CONNECTION_ERRORS = (2013, 2026, 2027, 2055)  # connection errors that have a login variant
+_TOO_MANY_REQUESTS = 429
 
 
 def _http(error: Any, kind: type) -> Code | None:
@@ -486,46 +437,51 @@ def _http(error: Any, kind: type) -> Code | None:
     """
     response = getattr(error, "response", None)
     if isinstance(response, dict):  # botocore, whose services may report throttling as 400
-        throttled = _THROTTLED.search(str(response.get("Error", {}).get("Code")))
-        status = 429 if throttled else response.get("ResponseMetadata", {}).get("HTTPStatusCode")
+        if response.get("Error", {}).get("Code") in _THROTTLED:
+            return Code("http", _TOO_MANY_REQUESTS)
+        status = response.get("ResponseMetadata", {}).get("HTTPStatusCode")
     else:
         status = getattr(response, "status_code", None) or getattr(error, "status", None)
     if isinstance(status, int) and status:
         return Code("http", status)
-    if "CERTIFICATE_VERIFY_FAILED" in str(error):
-        return next(
-            code
-            for code, *_ in recognise(str(error).encode())
-            if code is not None and code.domain == "x509"
-        )
-    if any(type(each).__name__ == "SSLError" for each in (error, getattr(error, "reason", None))):
-        return Code("errno", "ECONNRESET", _CONNECT if _in_handshake(error) else 0)
-    for inner in error.args[:1]:  # requests wraps urllib3
-        inner = getattr(inner, "reason", inner)
-        if isinstance(inner, BaseException) and type(inner).__name__ in _UNSENT:
-            return Code("errno", _UNSENT[type(inner).__name__], _CONNECT)
-    name = kind.__name__
-    if name in _UNSENT:
-        return Code("errno", _UNSENT[name], _CONNECT)
-    return Code("errno", _BROKEN[name]) if name in _BROKEN else None
+    # requests wraps urllib3, whose MaxRetryError wraps the last error.
+    wrapped = (getattr(each, "reason", each) for each in (error, *error.args[:1]))
+    names = [kind.__name__, *(type(each).__name__ for each in wrapped)]
+    unsent = next((_UNSENT[name] for name in names if name in _UNSENT), None)
+    if unsent or "SSLError" in names or kind.__name__ == "ClientConnectorCertificateError":
+        cause = _socket_error(error)
+        if isinstance(cause, ssl.SSLCertVerificationError):
+            return Code("x509", cause.verify_code).with_facts(Fact.NOT_SENT)
+        # The same TLS error can also be raised while reading a response.
+        if unsent or any(call.function == "do_handshake" for call in calls_of(cause)):
+            return _failed_connect(unsent or "ECONNRESET")
+        return Code("errno", "ECONNRESET")
+    return Code("errno", _BROKEN[kind.__name__]) if kind.__name__ in _BROKEN else None
 
 
-def _in_handshake(error: BaseException | None) -> bool:
-    """Returns whether a TLS error occurred before anything was sent. The same exception can also be
-    raised while reading a response.
+def _socket_error(error: BaseException | None) -> BaseException | None:
+    """Returns the standard library's exception that an HTTP client wrapped. Any exceptions before
+    it in the chain may belong to another request.
     """
     while error is not None:
-        if isinstance(error, ssl.SSLError):
-            return any(
-                frame.f_code.co_name == "do_handshake"
-                for frame, _ in traceback.walk_tb(error.__traceback__)
-            )
-        error = error.__context__
-    return False
+        if isinstance(error, OSError) and type(error).__module__ in ("builtins", "socket", "ssl"):
+            return error
+        error = error.__cause__ or error.__context__
+    return None
 
 
-_CONNECT = 1  # the errno context for "nothing was sent"
-_THROTTLED = re.compile("Throttl|TooManyRequests|SlowDown|ThroughputExceeded|RequestLimitExceeded")
+_THROTTLED = {
+    "EC2ThrottledException",
+    "ProvisionedThroughputExceededException",
+    "RequestLimitExceeded",
+    "RequestThrottled",
+    "RequestThrottledException",
+    "SlowDown",
+    "ThrottledException",
+    "Throttling",
+    "ThrottlingException",
+    "TooManyRequestsException",
+}
 _UNSENT = {
     "ClientConnectorError": "ECONNREFUSED",
     "ConnectError": "ECONNREFUSED",
@@ -560,43 +516,52 @@ def _redis(error: Any, kind: type) -> Code | None:
     """Classifies by the server's error prefix or its exception class. A failure without a response
     maps to an errno.
     """
-    name, text = kind.__name__, _PIPELINED.sub("", str(error))
+    name, text = kind.__name__, str(error)
+    is_pipelined = text.startswith("Command # ")
+    if is_pipelined:
+        # The message quotes the command's arguments, which can contain the separator too.
+        parts = text.split(") of pipeline caused error: ")
+        text = parts[1] if len(parts) == 2 else ""
     reported = _redis_reply(error, kind, text)
-    if (
-        reported is not None
-    ):  # in a pipeline, other commands may have been applied, so use the base row
-        return reported if text == str(error) else Code("redis", reported.native)
+    if reported is not None:
+        # A transaction raises an error from this function only if no command ran.
+        is_aborted = [call.function for call in calls_of(error)[-1:]] == ["_execute_transaction"]
+        is_partial = is_pipelined and not is_aborted
+        return reported.with_facts(Fact.SEVERAL_STEPS) if is_partial else reported
     if text in _POOL_EXHAUSTED:
-        return Code("errno", "EAGAIN", _CONNECT)
-    unsent = " connecting to " in text
-    names = {
-        "ConnectionError": "ECONNREFUSED" if unsent else "ECONNRESET",
-        "DataError": "EINVAL",  # a value that the client cannot encode
-        "InvalidResponse": "EPROTO",
-        "TimeoutError": "ETIMEDOUT",
-    }
-    return Code("errno", names[name], _CONNECT if unsent else 0) if name in names else None
+        return _failed_connect("EAGAIN")
+    if name == "DataError":  # a value that the client cannot encode
+        return Code("errno", "EINVAL").with_facts(Fact.NOT_SENT)
+    if name in _REDIS_UNSENT and is_connecting(error):
+        return _failed_connect(_REDIS_UNSENT[name])
+    return Code("errno", _REDIS_ERRNOS[name]) if name in _REDIS_ERRNOS else None
 
 
 def _redis_reply(error: Any, kind: type, text: str) -> Code | None:
     """redis-py strips the prefix from some errors. Version 8 keeps it in `status_code`; for older
     versions, the prefix is inferred from the exception class and the message.
     """
-    word = "NOAUTH" if text.startswith(_NOAUTH) else getattr(error, "status_code", None)
+    is_noauth = kind.__name__ == "AuthenticationError" and text.startswith(_NOAUTH)
+    word = "NOAUTH" if is_noauth else getattr(error, "status_code", None)
     if word:
-        return by_text("redis", None, f"{word} {text}".encode()) or Code("redis", 0)
+        return by_text("redis", None, _bytes(f"{word} {text}")) or Code("redis", 0)
     if kind.__name__ in ("AuthenticationError", "ConnectionError", "ResponseError"):
-        reported = by_text("redis", 1, f"ERR {text}".encode())
+        reported = by_text("redis", None, _bytes(f"ERR {text}"))
         if reported is not None and reported.context:
             return reported
     if kind.__name__ == "ResponseError":
-        return by_text("redis", None, text.encode()) or Code("redis", "ERR")
+        return by_text("redis", None, _bytes(text)) or Code("redis", "ERR")
     return _class("redis", kind)
 
 
-_PIPELINED = re.compile(r"^Command # \d+ \(.*?\) of pipeline caused error: ", re.DOTALL)
 _NOAUTH = ("Authentication required", "HELLO must be called with the client already authenticated")
 _POOL_EXHAUSTED = ("No connection available.", "Too many connections")
+_REDIS_UNSENT = {"ConnectionError": "ECONNREFUSED", "TimeoutError": "ETIMEDOUT"}
+_REDIS_ERRNOS = {
+    "ConnectionError": "ECONNRESET",
+    "InvalidResponse": "EPROTO",
+    "TimeoutError": "ETIMEDOUT",
+}
 
 
 def _os(error: Any, kind: type) -> Code | None:
@@ -607,39 +572,37 @@ def _os(error: Any, kind: type) -> Code | None:
         return Code("x509", error.verify_code)
     if not isinstance(error, OSError) or isinstance(error, (ssl.SSLError, socket.herror)):
         return None
-    if isinstance(error, socket.gaierror):
-        known = {getattr(socket, name): name for name in dir(socket) if name.startswith("EAI_")}
-        domain, name = "gai", known.get(error.errno or 0, "")
-    else:
-        domain, name = "errno", errno.errorcode.get(error.errno or 0, "") or _NAMES.get(kind, "")
-    if domain not in domains():
-        return _unknown(f"this release of derrno has no domain {domain}", error.errno or 0)
     try:
-        return Code(domain, name)
+        if isinstance(error, socket.gaierror):
+            known = {getattr(socket, name): name for name in dir(socket) if name.startswith("EAI_")}
+            return Code("gai", known.get(error.errno, ""))
+        name = errno.errorcode.get(error.errno or 0, "") or _NAMES.get(kind, "")
+        if is_connecting(error):
+            # asyncio reports no number if several addresses failed.
+            return _failed_connect(name or "ENOTCONN")
+        is_refused_locally = error.filename is not None and name in _FILE_REFUSALS
+        return Code("errno", name).with_facts(Fact.NOT_SENT if is_refused_locally else NO_FACTS)
     except ValueError:
         return None
 
 
-_NOT_SENT = 1  # a gRPC context
+# These numbers are in doubt only because `recv` can return them, and `recv` has no file name.
+_FILE_REFUSALS = ("EACCES", "EINVAL", "ENODEV", "ENOTSUP", "EOPNOTSUPP", "EPERM")
 
 
 def _grpc(error: Any, kind: type) -> Code | None:
     """Classifies by grpcio's status, refined by its message. For etcd, the message alone identifies
     the code.
+
+    A failed connect stays in doubt. Only the message shows it, a server can forward that message,
+    and grpcio does not report whether a retryPolicy made earlier attempts.
     """
     status = getattr(error, "code", None)
     number = status().value[0] if callable(status) and status() is not None else None
     if not isinstance(number, int):
         return None
-    text = str(error.details() or "").encode()
-    variant = by_text("etcd", None, text) or by_text("grpc", number, text)
-    # "Not sent" only describes the last attempt, and grpcio does not report whether a retryPolicy
-    # made earlier attempts.
-    return (
-        Code("grpc", number)
-        if variant is None or variant == Code("grpc", number, _NOT_SENT)
-        else variant
-    )
+    text = _bytes(error.details() or "")
+    return by_text("etcd", None, text) or by_text("grpc", number, text) or Code("grpc", number)
 
 
 _NAMES: dict[type, str] = {  # asyncio and others raise these without a number
@@ -671,6 +634,7 @@ _READERS: dict[str, tuple[Callable[[Any, type], Code | None], ...]] = {
     "nats": (_nats,),
     "psycopg": (_psycopg,),
     "psycopg2": (_psycopg,),
+    "psycopg_pool": (_psycopg_pool,),
     "pymysql": (_mysql,),
     "redis": (_redis,),
     "requests": (_http,),

@@ -3,6 +3,7 @@
 import os
 from typing import Final, final
 
+from ._facts import Doubt, Fact
 from ._words import Advice, Effect, Family, Kind, Lost, Origin, Outcome, Severity, StopReason
 
 __version__: Final[str]
@@ -31,32 +32,49 @@ class Cause:
 
 @final
 class Code:
-    """An error code and its classification. A code consists of a domain, a native number and a
-    context.
+    """An error code and its classification. A code consists of a domain, a native number, a
+    context, and facts about the call.
 
-    Two codes are equal if all three parts are equal. `str(code)` returns, for example,
-    "zookeeper:-101 NONODE".
+    Two codes are equal if they have the same domain and native number, so the result of
+    `from_error()` can be compared with a plain code. Equal codes can still differ in their context
+    and facts, and therefore in their verdicts. `str(code)` shows every part, as in
+    "errno:111@1+not_sent ECONNREFUSED".
     """
 
     def __new__(
-        cls, domain: str | int, native: int | str, context: int = 0, *, note: str = ""
+        cls, domain: str | int, native: int | str, context: int | str = 0, *, note: str = ""
     ) -> Code:
-        """Creates a code. The domain and the native code may each be a name or a number.
+        """Creates a code without facts. Each argument may be a name or a number.
 
-        A number that is not in the table produces an unlisted code. Raises ValueError for an
-        unknown domain or name, and TypeError or OverflowError if the number exceeds 32 bits or the
-        context exceeds 16 bits. `from_error()` also accepts a domain and a code, but never raises
-        an exception.
+        A native number that is not in the table produces an unlisted code. Raises ValueError for an
+        unknown domain, name or context, and TypeError if the native number exceeds 32 bits.
         """
 
     @classmethod
     def parse(cls, text: str) -> Code:
-        """Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or
+        """Parses a code such as "zookeeper:-101", "zookeeper:NONODE+read", "fauna:time_out@503" or
         "zookeeper:-101 NONODE".
 
         Raises ValueError for any other text.
         """
 
+    def with_facts(self, facts: Fact) -> Code:
+        """Returns a copy of the code with these facts added to the ones that it has."""
+    def with_context(self, context: str | int) -> Code:
+        """Returns a copy of the code in another context, with the same facts.
+
+        `context` is the name of one of the domain's contexts, an HTTP status, or the `context` of
+        another code. Raises ValueError for any other value.
+        """
+    @property
+    def facts(self) -> Fact:
+        """What is known about the call."""
+    @property
+    def doubt(self) -> Doubt:
+        """Why the write may have been applied. It is empty unless `effect` is "maybe_applied"."""
+    @property
+    def reason(self) -> str:
+        """One sentence that states the `doubt`, or "" if there is none."""
     @property
     def domain(self) -> str:
         """The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the
@@ -72,15 +90,13 @@ class Code:
         """The context that refines the code, such as Fauna's HTTP status, or 0 if there is none."""
     @property
     def note(self) -> str:
-        """Explains how `from_error()` inferred this code or why it could not identify the error.
-        May be "".
-        """
+        """Explains why `from_error()` could not identify the error, or is ""."""
     @property
     def name(self) -> str:
         """The system's own name for the code, or "" for an unlisted code."""
     @property
     def message(self) -> str:
-        """A message that says what happened and what to do. An unlisted code has a generic message."""
+        """What happened and what to do. An unlisted code has a generic message."""
     @property
     def evidence(self) -> str:
         """The evidence level for `effect`: "inferred", "reviewed" or "tested" ("inferred" if
@@ -172,9 +188,12 @@ class Code:
         dedup: bool = False,
         in_transaction: bool = False,
         non_atomic: bool = False,
+        can_renew: bool = False,
     ) -> bool:
-        """Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for
-        the flags.
+        """Whether `retry` would send the request again after this error on the first attempt.
+
+        See `retry` for the flags. Pass `can_renew=True` only if you replace a lost session or
+        handle, and the request does not depend on the old one, as it would on a lock.
         """
     def may_redo(
         self,
@@ -184,9 +203,10 @@ class Code:
         dedup: bool = False,
         in_transaction: bool = False,
         non_atomic: bool = False,
+        can_renew: bool = False,
     ) -> bool:
-        """Whether the whole transaction may be retried from the beginning. False for an unlisted
-        code.
+        """Whether `retry` would run the whole transaction again after this error on the first
+        attempt. The flags are those of `may_retry`.
         """
     def __lt__(self, other: Code, /) -> bool: ...
     def __le__(self, other: Code, /) -> bool: ...
@@ -203,8 +223,7 @@ def load_table(path: str | os.PathLike[str]) -> list[str]:
     domains.
 
     The codes then work like built-in ones: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`.
-    To have them recognized in log lines, load the table before the first line is scanned. A table
-    cannot be unloaded, but loading the same file again is harmless.
+    A table cannot be unloaded, but loading the same file again is harmless.
 
     Raises ValueError, with the file name and line number, if the file is invalid.
     """
@@ -220,8 +239,9 @@ def by_text(domain: str | int, native: int | None, text: bytes) -> Code | None: 
 def from_fluss(error_code: int, text: bytes) -> Code: ...
 def from_mysql(number: int, state: str, text: str) -> Code: ...
 def from_sqlstate(characters: str, severity: str, text: str) -> Code: ...
-def recognise(text: bytes) -> list[tuple[Code | None, str, str, str]]: ...
-def scan_column(ends: bytes, column: bytes) -> tuple[list[tuple[Code, bool]], bytes]: ...
+def context_names() -> list[str]: ...
+def status_domains() -> list[str]: ...
+def doubt_message(doubt: int) -> str: ...
 def vocabulary() -> list[tuple[str, list[str]]]: ...
 def now() -> int: ...
 
@@ -280,8 +300,8 @@ class Decoded:
 
     @property
     def status(self) -> str:
-        """ "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed,
-        or "malformed" if the input is invalid.
+        """Either "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are
+        needed, or "malformed" if the input is invalid.
         """
     @property
     def length(self) -> int:
@@ -310,11 +330,8 @@ def fluss(part: str, data: bytes) -> Decoded:
     message of an item whose code is in that field. Any other value raises ValueError.
     """
 
-def dqlite(part: str, data: bytes) -> Decoded:
-    """Decodes a dqlite response.
-
-    `part` is "wire", or "legacy" for a server older than 1.6. Any other value raises ValueError.
-    """
+def dqlite(data: bytes) -> Decoded:
+    """Decodes a dqlite response."""
 
 def zookeeper(part: str, data: bytes) -> Decoded:
     """Decodes a ZooKeeper reply.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import copy
 import functools
 import inspect
 import logging
@@ -14,8 +15,9 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Itera
 from types import TracebackType
 from typing import Any, Final, Generic, NoReturn, ParamSpec, TypeAlias, TypeVar, cast
 
+from ._facts import NO_FACTS, Doubt, Fact, checked
 from ._from_error import from_error
-from ._native import Code, Request, Throttle
+from ._native import Code, Request, Throttle, doubt_message
 from ._native import now as _now
 from ._words import Lost, Outcome, StopReason
 
@@ -58,7 +60,8 @@ class RetryError(Exception):
     one, is the `__cause__`.
 
     `outcome` is "failed" or "in_doubt", `reason` says why the loop stopped, `attempts` is the
-    number of attempts made, and `code` is the code of the last error.
+    number of attempts made, and `code` is the code of the last error. If the request is in doubt
+    only for known reasons, the message ends with a sentence that states them.
     """
 
     def __init__(
@@ -148,8 +151,8 @@ class retry:
       key.
     - `dedup`: the request has an ID that the server uses to discard duplicates for at least two
       minutes.
-    - `non_atomic`: the request has several separate steps, so any failure is in doubt. `verify` is
-      not called.
+    - `non_atomic`: the request has several separate steps, so any failure is in doubt. It cannot
+      be combined with `verify`, because checking one step says nothing about the others.
     - `in_transaction`: the request is one statement of an open transaction.
     - `can_redo`: each attempt runs a whole transaction, or rereads the data that the request
       depends on.
@@ -158,6 +161,8 @@ class retry:
 
     The other options are:
 
+    - `facts`: what you know about every call, such as `Fact.UNREPLICATED`. They are added to the
+      code of each failed attempt. Use `with_facts` to add more for one call.
     - `verify`: checks whether an in-doubt request was applied. It returns `Applied(result)` or
       `NOT_APPLIED`; None or an exception means unknown. It receives the arguments of the decorated
       call, or no arguments when `retry` is used as a loop.
@@ -199,6 +204,7 @@ class retry:
         in_transaction: bool = False,
         can_redo: bool = False,
         can_wait: bool = False,
+        facts: Fact = NO_FACTS,
         verify: Callable[..., Verification | Awaitable[Verification]] | None = None,
         reconnect: Callable[[Lost], Any] | None = None,
         throttle: Throttle | None = None,
@@ -209,14 +215,13 @@ class retry:
         classify_with: Callable[[Exception], Code] = from_error,
         sleep: Callable[[float], Any] | None = None,
     ) -> None:
+        if non_atomic and verify is not None:
+            raise ValueError("a non_atomic request cannot be verified; retry each step on its own")
+        self._facts = checked(facts)
         self._timeout, self._reraise, self._sleep = timeout, reraise, sleep
         self._throttle = Throttle() if throttle is None else throttle
-        self._verify, self._reconnect, self._on_retry, self._cancel_on = (
-            verify,
-            reconnect,
-            on_retry,
-            cancel_on,
-        )
+        self._verify, self._reconnect = verify, reconnect
+        self._on_retry, self._cancel_on = on_retry, cancel_on
         self._retry_after, self._classify = retry_after, classify_with
         self._flags = {
             "idempotent": idempotent,
@@ -229,6 +234,12 @@ class retry:
             "can_renew": reconnect is not None,
             "can_verify": verify is not None,
         }
+
+    def with_facts(self, facts: Fact) -> retry:
+        """Returns a copy that also states `facts`. It shares this object's throttle."""
+        other = copy.copy(self)
+        other._facts = self._facts | checked(facts)
+        return other
 
     def __call__(self, function: Callable[P, R]) -> Callable[P, R]:
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
@@ -255,7 +266,7 @@ class retry:
                         if inspect.iscoroutine(run.result):
                             run.result.close()
                         raise TypeError(
-                            "the function returned an awaitable; decorate a coroutine function instead"
+                            "the function returned an awaitable; decorate a coroutine function"
                         )
             return cast(R, run.result)
 
@@ -292,6 +303,7 @@ class _Run:
         self.error: Exception | None = None
         self.code: Code | None = None
         self.earlier_doubt = False  # whether the request was in doubt before the latest attempt
+        self.doubt = Doubt(0)  # the reasons of all attempts that are still in doubt
         self.note = ""
         self.result: Any = None
 
@@ -301,11 +313,17 @@ class _Run:
     def report_failure(self, error: Exception, attempt: Attempt, unsent: bool = False) -> None:
         options, request = self.options, self.request
         self.error = error
-        self.code = attempt.code = code = options._classify(error)
+        # The facts describe the request, not the `reconnect` callback.
+        facts = NO_FACTS if unsent else options._facts
+        self.code = attempt.code = code = options._classify(error).with_facts(facts)
         retry_after = options._retry_after(error) if options._retry_after else 0.0
-        in_doubt = (
-            getattr(error, "in_doubt", None) is True
-        )  # from a nested loop, whose last error may look harmless
+        # A nested loop sets this attribute, because its last error may look harmless.
+        in_doubt = getattr(error, "in_doubt", None) is True
+        if not self.earlier_doubt:
+            self.doubt = Doubt(0)
+        if not unsent:
+            is_explained = not (in_doubt or options._flags["non_atomic"])
+            self.doubt |= code.doubt if is_explained else Doubt.UNKNOWN
         request.report_failure(
             code, retry_after, self.now(), _random(), unsent=unsent, in_doubt=in_doubt
         )
@@ -400,11 +418,14 @@ class _Run:
             with contextlib.suppress(AttributeError):  # the exception has slots, or is a RetryError
                 self.error.in_doubt = outcome == "in_doubt"  # type: ignore[attr-defined]
             raise self.error
-        message = f"{outcome.replace('_', ' ')} after {attempts} attempt{'s' * (attempts != 1)} ({description})"
+        count = f"{attempts} attempt{'s' * (attempts != 1)}"
+        message = f"{outcome.replace('_', ' ')} after {count} ({description})"
         if self.code is not None:
             message += f": {self.code}: {self.code.message}"
         if self.note:
             message += f"; {self.note}"
+        if outcome == "in_doubt" and self.doubt and Doubt.UNKNOWN not in self.doubt:
+            message += f". {doubt_message(self.doubt.value)}"
         raise RetryError(message, outcome, reason, attempts, self.code) from self.error
 
     def attempts(self) -> Iterator[Attempt]:

@@ -2,42 +2,58 @@
 
 use std::hash::{Hash, Hasher};
 
-use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Situation, Table};
-use derrno_text::Meaning;
+use derrno::{
+    Advice, Domain, Doubt, Effect, Facts, Kind, Lost, Origin, Severity, Situation, Status, Table,
+};
+use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
+use pyo3::sync::PyOnceLock;
 use pyo3::types::PyType;
 
 use crate::{situation, value_error, words};
 
-/// An error code and its classification. A code consists of a domain, a native number and a
-/// context.
+/// An error code and its classification. A code consists of a domain, a native number, a
+/// context, and facts about the call.
 ///
-/// Two codes are equal if all three parts are equal. `str(code)` returns, for example,
-/// "zookeeper:-101 NONODE".
+/// Two codes are equal if they have the same domain and native number, so the result of
+/// `from_error()` can be compared with a plain code. Equal codes can still differ in their context
+/// and facts, and therefore in their verdicts. `str(code)` shows every part, as in
+/// "errno:111@1+not_sent ECONNREFUSED".
 #[pyclass(frozen, eq, ord, hash, module = "derrno")]
 #[derive(Clone)]
 pub(crate) struct Code {
-    pub(crate) code: derrno::Code,
+    pub(crate) status: Status,
     note: String,
 }
 
 impl Code {
     fn verdict(&self) -> derrno::Verdict {
-        self.code.verdict()
+        self.status.verdict()
     }
 
     fn row(&self) -> Option<derrno::Row> {
-        self.code.row()
+        self.status.row()
     }
 }
 
-impl From<derrno::Code> for Code {
-    fn from(code: derrno::Code) -> Code {
+impl From<Status> for Code {
+    fn from(status: Status) -> Code {
         Code {
-            code,
+            status,
             note: String::new(),
         }
     }
+}
+
+/// Returns the class `derrno.Fact`, which is defined in Python because it is an `enum.Flag`.
+fn fact_class(py: Python<'_>) -> PyResult<&Bound<'_, PyType>> {
+    static CLASS: PyOnceLock<Py<PyType>> = PyOnceLock::new();
+    CLASS.import(py, "derrno._facts", "Fact")
+}
+
+fn doubt_class(py: Python<'_>) -> PyResult<&Bound<'_, PyType>> {
+    static CLASS: PyOnceLock<Py<PyType>> = PyOnceLock::new();
+    CLASS.import(py, "derrno._facts", "Doubt")
 }
 
 impl From<&derrno_codes::Cause> for Cause {
@@ -62,19 +78,19 @@ impl From<&derrno_codes::Cause> for Cause {
 
 impl PartialEq for Code {
     fn eq(&self, other: &Code) -> bool {
-        self.code == other.code
+        self.status.code() == other.status.code()
     }
 }
 
 impl PartialOrd for Code {
     fn partial_cmp(&self, other: &Code) -> Option<std::cmp::Ordering> {
-        self.code.partial_cmp(&other.code)
+        self.status.code().partial_cmp(&other.status.code())
     }
 }
 
 impl Hash for Code {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.code.hash(state);
+        self.status.code().hash(state);
     }
 }
 
@@ -97,7 +113,8 @@ impl DomainArg {
     }
 }
 
-/// The arguments that pickle uses to restore a code.
+/// The arguments that pickle uses to restore a code: the domain, the native number, the
+/// context and facts, and the note.
 type Parts = (u16, i32, u16, String);
 
 /// A native number, or a name.
@@ -107,69 +124,151 @@ pub(crate) enum Native {
     Name(String),
 }
 
+/// A context, given by name or by number.
+#[derive(FromPyObject)]
+pub(crate) enum ContextArg {
+    Number(u16),
+    Name(String),
+}
+
+impl ContextArg {
+    /// Replaces the context of `status`.
+    fn apply(self, status: Status) -> PyResult<Status> {
+        let domain = status.domain();
+        let number = match self {
+            ContextArg::Number(number) => number,
+            ContextArg::Name(name) => {
+                match contexts(domain).iter().find(|each| each.name == name) {
+                    Some(context) => context.number,
+                    None => return value_error(format!("{domain} has no context named {name:?}")),
+                }
+            }
+        };
+        let changed = status.with_context_number(number);
+        if changed.context_number() == number {
+            Ok(changed)
+        } else {
+            value_error(format!(
+                "{number} is neither a context nor an HTTP status from 400 to 599"
+            ))
+        }
+    }
+}
+
+fn contexts(domain: Domain) -> &'static [derrno_codes::Context] {
+    derrno_codes::domain(domain.name()).map_or(&[], |domain| domain.contexts)
+}
+
 #[pymethods]
 impl Code {
     #[new]
-    #[pyo3(signature = (domain, native, context = 0, *, note = ""))]
-    fn new(domain: DomainArg, native: Native, context: u16, note: &str) -> PyResult<Code> {
+    #[pyo3(
+        signature = (domain, native, context = ContextArg::Number(0), *, note = ""),
+        text_signature = "(domain, native, context=0, *, note='')"
+    )]
+    fn new(domain: DomainArg, native: Native, context: ContextArg, note: &str) -> PyResult<Code> {
         let domain = domain.domain()?;
-        let code = match native {
-            Native::Number(native) => derrno::Code::new(domain, native),
-            Native::Name(name) => match (domain.by_code_name(&name), domain.parse_native(&name)) {
-                (Some(code), _) => code,
-                // A valid SQLSTATE is accepted even if it is unlisted.
-                (None, Some(native)) if domain.is_sqlstate() => derrno::Code::new(domain, native),
-                _ => return value_error(format!("{domain} has no code named {name:?}")),
-            },
+        let status = match native {
+            Native::Number(native) => Status::new(domain, native),
+            Native::Name(name) => {
+                match (domain.status_by_name(&name), domain.parse_native(&name)) {
+                    (Some(status), _) => status,
+                    // A valid SQLSTATE is accepted even if it is unlisted.
+                    (None, Some(native)) if domain.is_sqlstate() => Status::new(domain, native),
+                    _ => return value_error(format!("{domain} has no code named {name:?}")),
+                }
+            }
         };
-        // A name may denote a variant, which already has a context.
-        let code = if context == 0 {
-            code
-        } else {
-            code.in_context(context)
+        let status = match context {
+            // A name may denote a variant, which already has a context.
+            ContextArg::Number(0) => status,
+            context => context.apply(status)?,
         };
         Ok(Code {
-            code,
+            status,
             note: note.to_owned(),
         })
     }
 
-    /// Parses a code such as "zookeeper:-101", "zookeeper:NONODE", "fauna:time_out@503" or
+    /// Parses a code such as "zookeeper:-101", "zookeeper:NONODE+read", "fauna:time_out@503" or
     /// "zookeeper:-101 NONODE".
     ///
     /// Raises ValueError for any other text.
     #[classmethod]
     fn parse(_class: &Bound<'_, PyType>, text: &str) -> PyResult<Code> {
-        match text.parse::<derrno::Code>() {
+        match text.parse::<Status>() {
             Ok(code) => Ok(code.into()),
             Err(error) => value_error(format!("{text:?} is not a valid code: {error}")),
         }
     }
 
+    /// Returns a copy of the code with these facts added to the ones that it has.
+    fn with_facts(&self, facts: &Bound<'_, PyAny>) -> PyResult<Code> {
+        if !facts.is_instance(fact_class(facts.py())?)? {
+            return Err(PyTypeError::new_err(format!(
+                "facts must be a derrno.Fact, such as Fact.READ, not {facts:?}"
+            )));
+        }
+        let facts = Facts::from_bits(facts.getattr("value")?.extract()?);
+        Ok(Code {
+            status: self.status.with(facts),
+            note: self.note.clone(),
+        })
+    }
+
+    /// Returns a copy of the code in another context, with the same facts.
+    ///
+    /// `context` is the name of one of the domain's contexts, an HTTP status, or the `context` of
+    /// another code. Raises ValueError for any other value.
+    fn with_context(&self, context: ContextArg) -> PyResult<Code> {
+        Ok(Code {
+            status: context.apply(self.status)?,
+            note: self.note.clone(),
+        })
+    }
+
+    /// What is known about the call.
+    #[getter]
+    fn facts<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        fact_class(py)?.call1((self.status.facts().bits(),))
+    }
+
+    /// Why the write may have been applied. It is empty unless `effect` is "maybe_applied".
+    #[getter]
+    fn doubt<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        doubt_class(py)?.call1((self.verdict().doubt().bits(),))
+    }
+
+    /// One sentence that states the `doubt`, or "" if there is none.
+    #[getter]
+    fn reason(&self) -> String {
+        self.verdict().doubt().to_string()
+    }
+
     fn __reduce__<'py>(slf: &Bound<'py, Code>) -> PyResult<(Bound<'py, PyAny>, Parts)> {
         let this = slf.get();
         let parts = (
-            this.code.domain().number(),
-            this.code.native(),
-            this.code.context(),
+            this.status.domain().number(),
+            this.status.native(),
+            this.status.details(),
             this.note.clone(),
         );
         Ok((slf.get_type().getattr("_restore")?, parts))
     }
 
     #[staticmethod]
-    fn _restore(domain: u16, native: i32, context: u16, note: String) -> Code {
+    fn _restore(domain: u16, native: i32, details: u16, note: String) -> Code {
         Code {
-            code: derrno::Code::new(Domain::new(domain), native).in_context(context),
+            status: Status::from_parts(Domain::new(domain), details, native),
             note,
         }
     }
 
     fn __str__(&self) -> String {
-        if self.code.domain().number() == 0 {
+        if self.status.domain().number() == 0 {
             "unknown".into()
         } else {
-            self.code.to_string()
+            self.status.to_string()
         }
     }
 
@@ -181,27 +280,26 @@ impl Code {
     /// domain is unknown.
     #[getter]
     fn domain(&self) -> String {
-        if self.code.domain().number() == 0 {
+        if self.status.domain().number() == 0 {
             String::new()
         } else {
-            self.code.domain().to_string()
+            self.status.domain().to_string()
         }
     }
 
     /// The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown name.
     #[getter]
     fn native(&self) -> i32 {
-        self.code.native()
+        self.status.native()
     }
 
     /// The context that refines the code, such as Fauna's HTTP status, or 0 if there is none.
     #[getter]
     fn context(&self) -> u16 {
-        self.code.context()
+        self.status.context_number()
     }
 
-    /// Explains how `from_error()` inferred this code or why it could not identify the error. May
-    /// be "".
+    /// Explains why `from_error()` could not identify the error, or is "".
     #[getter]
     fn note(&self) -> &str {
         &self.note
@@ -210,13 +308,13 @@ impl Code {
     /// The system's own name for the code, or "" for an unlisted code.
     #[getter]
     fn name(&self) -> &'static str {
-        self.code.name().unwrap_or("")
+        self.status.name().unwrap_or("")
     }
 
-    /// A message that says what happened and what to do. An unlisted code has a generic message.
+    /// What happened and what to do. An unlisted code has a generic message.
     #[getter]
     fn message(&self) -> &'static str {
-        self.code.message().unwrap_or(
+        self.status.message().unwrap_or(
             "derrno does not know this code; treat the outcome as unknown and look it up upstream",
         )
     }
@@ -342,13 +440,13 @@ impl Code {
     /// The HTTP-like status that accompanies the code, or 0 if there is none.
     #[getter]
     fn status(&self) -> u16 {
-        self.row().map_or(0, |row| row.status())
+        self.row().map_or(0, |row| row.http_status())
     }
 
     /// The name of the closest errno, or "OK" for a success.
     #[getter]
     fn errno(&self) -> &'static str {
-        self.code.errno().name()
+        self.status.errno().name()
     }
 
     /// The name of the closest gRPC status.
@@ -360,7 +458,7 @@ impl Code {
     /// The closest HTTP status.
     #[getter]
     fn http(&self) -> u16 {
-        self.verdict().kind().http()
+        self.verdict().kind().to_http()
     }
 
     /// The direct base classes of an exception class. There are at most two.
@@ -371,24 +469,31 @@ impl Code {
             .map(|row| [row.parent(), row.second_parent()])
             .into_iter()
             .flatten();
-        parents.flatten().map(|row| row.code().into()).collect()
+        parents.flatten().map(|row| row.status().into()).collect()
     }
 
     /// The exception class that the system's client raises for this code, or None.
     #[getter]
     fn raised_as(&self) -> Option<Code> {
-        self.code.raised_as().map(Code::from)
+        self.status
+            .raised_as()
+            .map(|class| Status::from(class).into())
     }
 
     /// Whether this code, or the exception class raised for it, is `ancestor` or a subclass of
     /// `ancestor`. Always False for an unlisted code.
     fn is_a(&self, ancestor: &Code) -> bool {
-        self.code.is_a(ancestor.code)
+        self.status.is_a(ancestor.status.code())
     }
 
-    /// Whether a retry is safe and could succeed. False for an unlisted code. See `retry` for the
-    /// flags.
-    #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
+    /// Whether `retry` would send the request again after this error on the first attempt.
+    ///
+    /// See `retry` for the flags. Pass `can_renew=True` only if you replace a lost session or
+    /// handle, and the request does not depend on the old one, as it would on a lock.
+    #[pyo3(signature = (
+        *, idempotent = false, guarded = false, dedup = false, in_transaction = false,
+        non_atomic = false, can_renew = false
+    ))]
     fn may_retry(
         &self,
         idempotent: bool,
@@ -396,18 +501,25 @@ impl Code {
         dedup: bool,
         in_transaction: bool,
         non_atomic: bool,
+        can_renew: bool,
     ) -> bool {
-        self.verdict().may_retry(of_code(
+        let flags = [
             idempotent,
             guarded,
             dedup,
             in_transaction,
             non_atomic,
-        ))
+            can_renew,
+        ];
+        self.verdict().may_retry(predicate_situation(flags))
     }
 
-    /// Whether the whole transaction may be retried from the beginning. False for an unlisted code.
-    #[pyo3(signature = (*, idempotent = false, guarded = false, dedup = false, in_transaction = false, non_atomic = false))]
+    /// Whether `retry` would run the whole transaction again after this error on the first
+    /// attempt. The flags are those of `may_retry`.
+    #[pyo3(signature = (
+        *, idempotent = false, guarded = false, dedup = false, in_transaction = false,
+        non_atomic = false, can_renew = false
+    ))]
     fn may_redo(
         &self,
         idempotent: bool,
@@ -415,14 +527,17 @@ impl Code {
         dedup: bool,
         in_transaction: bool,
         non_atomic: bool,
+        can_renew: bool,
     ) -> bool {
-        self.verdict().may_redo(of_code(
+        let flags = [
             idempotent,
             guarded,
             dedup,
             in_transaction,
             non_atomic,
-        ))
+            can_renew,
+        ];
+        self.verdict().may_redo(predicate_situation(flags))
     }
 }
 
@@ -448,19 +563,22 @@ impl Cause {
     }
 }
 
-fn of_code(
-    idempotent: bool,
-    guarded: bool,
-    dedup: bool,
-    in_transaction: bool,
-    non_atomic: bool,
-) -> Situation {
+fn predicate_situation(flags: [bool; 6]) -> Situation {
+    let [
+        idempotent,
+        guarded,
+        dedup,
+        in_transaction,
+        non_atomic,
+        can_renew,
+    ] = flags;
     situation(&[
         (idempotent, Situation::IDEMPOTENT),
         (guarded, Situation::GUARDED),
         (dedup, Situation::DEDUP),
         (in_transaction, Situation::IN_TRANSACTION),
         (non_atomic, Situation::NON_ATOMIC),
+        (can_renew, Situation::CAN_RENEW),
     ])
 }
 
@@ -478,8 +596,7 @@ pub(crate) fn domains() -> Vec<&'static str> {
 /// domains.
 ///
 /// The codes then work like built-in ones: `from_error("pump", 7)`, `from_error("pump:NO_ANSWER")`.
-/// To have them recognized in log lines, load the table before the first line is scanned. A table
-/// cannot be unloaded, but loading the same file again is harmless.
+/// A table cannot be unloaded, but loading the same file again is harmless.
 ///
 /// Raises ValueError, with the file name and line number, if the file is invalid.
 #[pyfunction]
@@ -498,49 +615,58 @@ pub(crate) fn load_table(path: std::path::PathBuf) -> PyResult<Vec<&'static str>
 pub(crate) fn rows(domain: DomainArg) -> PyResult<Vec<Code>> {
     let table = Table::for_domain(domain.domain()?);
     Ok(table.map_or(Vec::new(), |table| {
-        table.rows().map(|row| row.code().into()).collect()
+        table.rows().map(|row| row.status().into()).collect()
     }))
 }
 
+/// Returns the code that a server's own wording selects, or `None` if the text selects no row.
 #[pyfunction]
 pub(crate) fn by_text(
     domain: DomainArg,
     native: Option<i32>,
     text: &[u8],
 ) -> PyResult<Option<Code>> {
-    let row = Table::for_domain(domain.domain()?).and_then(|table| table.by_text(native, text));
-    Ok(row.map(|row| row.code().into()))
+    let plain = Status::new(domain.domain()?, native.unwrap_or(0));
+    let refined = plain.with_text(text);
+    Ok((refined != plain).then(|| refined.into()))
 }
 
 #[pyfunction]
 pub(crate) fn from_sqlstate(characters: &str, severity: &str, text: &str) -> Code {
-    derrno::sqlstate::failure(characters, severity, text).into()
+    derrno::codes::sqlstate::from_error(characters, severity, text).into()
 }
 
 #[pyfunction]
 pub(crate) fn from_mysql(number: i32, state: &str, text: &str) -> Code {
-    derrno::mysql::failure(number, state, text).into()
+    derrno::codes::mysql::from_error(number, state, text).into()
 }
 
 #[pyfunction]
 pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> Code {
-    derrno::fluss::code(error_code, text).into()
+    derrno::codes::fluss::from_client(error_code, text).into()
 }
 
-/// Returns a `(code, message, evidence, confidence)` tuple for each finding. For a notice, `code`
-/// is `None` and `message` explains the notice.
+/// Returns the names of the contexts of all domains.
 #[pyfunction]
-pub(crate) fn recognise(
-    text: &[u8],
-) -> Vec<(Option<Code>, &'static str, &'static str, &'static str)> {
-    let found = derrno_text::recognise(text).into_iter().map(|found| {
-        let (code, note) = match found.meaning {
-            Meaning::Code(code) => (Some(code.into()), ""),
-            Meaning::Notice(text) => (None, text.message),
-        };
-        (code, note, found.evidence.name(), found.confidence.name())
-    });
-    found.collect()
+pub(crate) fn context_names() -> Vec<&'static str> {
+    let all = Domain::ALL.iter().flat_map(|domain| contexts(*domain));
+    all.map(|context| context.name).collect()
+}
+
+/// Returns the names of the domains whose context can be an HTTP status.
+#[pyfunction]
+pub(crate) fn status_domains() -> Vec<&'static str> {
+    let all = Domain::ALL
+        .iter()
+        .filter_map(|domain| derrno_codes::domain(domain.name()));
+    all.filter(|domain| domain.status_is_context)
+        .map(|domain| domain.name)
+        .collect()
+}
+
+#[pyfunction]
+pub(crate) fn doubt_message(doubt: u8) -> String {
+    Doubt::from_bits(doubt).to_string()
 }
 
 #[pyfunction]

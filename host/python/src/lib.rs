@@ -5,7 +5,6 @@
 #![forbid(unsafe_code)]
 
 mod code;
-mod column;
 mod retry;
 mod wire;
 
@@ -15,11 +14,9 @@ use pyo3::prelude::*;
 mod _native {
     #[pymodule_export]
     use crate::code::{
-        Cause, Code, by_text, domains, from_fluss, from_mysql, from_sqlstate, load_table,
-        recognise, rows, vocabulary,
+        Cause, Code, by_text, context_names, domains, doubt_message, from_fluss, from_mysql,
+        from_sqlstate, load_table, rows, status_domains, vocabulary,
     };
-    #[pymodule_export]
-    use crate::column::scan_column;
     #[pymodule_export]
     use crate::retry::{Request, Throttle, now};
     #[pymodule_export]

@@ -80,9 +80,11 @@ impl Request {
     #[new]
     #[pyo3(signature = (
         now, timeout, throttle, *,
-        idempotent, in_transaction, guarded, dedup, non_atomic, can_redo, can_renew, can_wait, can_verify
+        idempotent, in_transaction, guarded, dedup, non_atomic,
+        can_redo, can_renew, can_wait, can_verify
     ))]
-    #[allow(clippy::too_many_arguments, clippy::fn_params_excessive_bools)] // each flag is a keyword argument
+    // Each flag is a keyword argument.
+    #[allow(clippy::too_many_arguments, clippy::fn_params_excessive_bools)]
     fn new(
         now: u32,
         timeout: Option<f64>,
@@ -187,9 +189,9 @@ impl Request {
         unsent: bool,
         in_doubt: bool,
     ) {
-        let verdict = code.code.verdict();
+        let verdict = code.status.verdict();
         let verdict = if in_doubt {
-            verdict.with_effect(Effect::MAYBE_APPLIED)
+            verdict.with_effect(Effect::MaybeApplied)
         } else {
             verdict
         };

@@ -11,8 +11,8 @@ use crate::value_error;
 /// The result of a decoder.
 #[pyclass(frozen, get_all, module = "derrno.wire")]
 pub(crate) struct Decoded {
-    /// "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are needed, or
-    /// "malformed" if the input is invalid.
+    /// Either "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are
+    /// needed, or "malformed" if the input is invalid.
     status: &'static str,
     /// The length of a complete message, the minimum number of missing bytes if "incomplete", or
     /// the offset of the first invalid byte if "malformed".
@@ -43,7 +43,7 @@ impl Decoded {
         Decoded {
             status,
             length,
-            code: failure.map(|failure| failure.code.into()),
+            code: failure.map(|failure| failure.status.into()),
             closes: failure.is_some_and(|failure| failure.closes),
             message: PyBytes::new(py, message).unbind(),
             detail: PyBytes::new(py, detail).unbind(),
@@ -72,16 +72,9 @@ pub(crate) fn fluss(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded
 }
 
 /// Decodes a dqlite response.
-///
-/// `part` is "wire", or "legacy" for a server older than 1.6. Any other value raises ValueError.
 #[pyfunction]
-pub(crate) fn dqlite(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
-    let context = match part {
-        "wire" => derrno::dqlite::WIRE,
-        "legacy" => derrno::dqlite::LEGACY,
-        _ => return unknown_part(part, "wire, legacy"),
-    };
-    Ok(Decoded::of(py, wire::dqlite::message(data, context)))
+pub(crate) fn dqlite(py: Python<'_>, data: &[u8]) -> Decoded {
+    Decoded::of(py, wire::dqlite::message(data))
 }
 
 /// Decodes a ZooKeeper reply.
@@ -110,7 +103,7 @@ pub(crate) fn zookeeper_results(part: &str, detail: &[u8]) -> PyResult<Vec<Code>
         _ => return unknown_part(part, "multi, multi_read"),
     };
     Ok(wire::zookeeper::results(detail, transaction)
-        .map(|result| result.code.into())
+        .map(|result| result.status.into())
         .collect())
 }
 

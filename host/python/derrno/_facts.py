@@ -1,0 +1,60 @@
+"""Facts about a call, and the reasons for doubt that they clear."""
+
+import enum
+
+
+class Fact(enum.Flag):
+    """Something that is known about a call. Facts combine with `|`.
+
+    A fact changes only a code's `effect`, `doubt` and `reason`. If two facts contradict each other,
+    the more cautious one wins, except that `READ` always clears all doubt.
+
+    - `SENT_ONCE`: no client library, retransmission, proxy or redirect sent the request more than
+      once, and no proxy responded in the server's place.
+    - `SINGLE_STEP`: the request is one command or statement, not a script, batch, pipeline,
+      procedure or multi-statement query.
+    - `UNREPLICATED`: the data has one copy, on a server that is not clustered.
+    - `BEFORE_COMMIT`: the request is a statement inside an open transaction, and does not commit
+      it, explicitly or implicitly.
+    - `RESENT`: the client may have sent the request before the attempt that failed.
+    - `SEVERAL_STEPS`: the request has several steps, and an earlier one may have been applied.
+    - `NOT_SENT`: the attempt that failed sent nothing.
+    - `READ`: the request writes nothing.
+    """
+
+    SENT_ONCE = 1
+    SINGLE_STEP = 2
+    UNREPLICATED = 4
+    BEFORE_COMMIT = 8
+    RESENT = 16
+    SEVERAL_STEPS = 32
+    NOT_SENT = 64
+    READ = 128
+
+
+class Doubt(enum.Flag):
+    """The reasons why a failed write may have been applied. It is empty if there is no doubt.
+
+    - `EARLIER_COPY`: a client or proxy may have sent the request twice. See `Fact.SENT_ONCE`.
+    - `EARLIER_STEP`: an earlier step of the request may have been applied. See `Fact.SINGLE_STEP`.
+    - `OTHER_REPLICA`: another replica may have applied the request. See `Fact.UNREPLICATED`.
+    - `COMMIT`: the request may have included a commit. See `Fact.BEFORE_COMMIT`.
+    - `UNKNOWN`: any other reason, such as a missing response. Only `Fact.NOT_SENT` and `Fact.READ`
+      clear it, and it is never combined with another reason.
+    """
+
+    EARLIER_COPY = 1
+    EARLIER_STEP = 2
+    OTHER_REPLICA = 4
+    COMMIT = 8
+    UNKNOWN = 16
+
+
+NO_FACTS = Fact(0)
+
+
+def checked(facts: object) -> Fact:
+    """Returns an argument named `facts`, or raises TypeError if it has the wrong type."""
+    if not isinstance(facts, Fact):
+        raise TypeError(f"facts must be a derrno.Fact, such as Fact.READ, not {facts!r}")
+    return facts
