@@ -12,13 +12,36 @@
 #include <curl/curl.h>
 #endif
 
+// Returns true if the code proves that the last connection of a transfer applied nothing.
+static inline bool derrno_curl_is_rejection_(struct derrno_code code) {
+    return derrno_doubt(derrno_classify(code)) != DERRNO_DOUBT_UNKNOWN;
+}
+
+// Returns true if a transfer that failed with `code` did not send its request.
+static inline bool derrno_curl_not_sent_(struct derrno_code code, long request_bytes,
+                                         bool started) {
+    switch (code.native) {
+    case CURLE_COULDNT_CONNECT:
+    case CURLE_COULDNT_RESOLVE_HOST:
+    case CURLE_COULDNT_RESOLVE_PROXY: return request_bytes == 0;
+    // For the other codes, the byte count may include a CONNECT request to a proxy.
+    case CURLE_OPERATION_TIMEDOUT:
+    case CURLE_RECV_ERROR:
+    case CURLE_HTTP2: return !started;
+    // A transfer counts as started only after libcurl has begun to send the request, so this proves
+    // nothing about an error such as CURLE_SEND_ERROR.
+    default: return !started && derrno_curl_is_rejection_(code);
+    }
+}
+
 // Returns the code for a transfer: the HTTP status if a complete response arrived, and otherwise
-// libcurl's code. Call this function before you reset or reuse the handle. If the handle is NULL,
-// the code never indicates that the request was not sent.
+// libcurl's code. Call this function before you reset or reuse the handle.
 //
-// After a redirect, an earlier request may have been applied, so every failure is in doubt. libcurl
-// also resends a request if a reused connection closes without a response. The HTTP status does not
-// reveal such a resend; set CURLOPT_FRESH_CONNECT to prevent it.
+// The code has the fact `not_sent` if the first connection could not be established, and `resent`
+// if an earlier request may have been applied, as after a redirect. If the handle is NULL, it has
+// neither. libcurl also resends a request if a reused connection closes without a response. An HTTP
+// status does not reveal such a resend; set CURLOPT_FRESH_CONNECT to prevent it, or add
+// DERRNO_FACT_RESENT.
 static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
     const struct derrno_code code =
         derrno_from_native(DERRNO_DOMAIN_CURL, DERRNO_CAST(int32_t, rc));
@@ -35,20 +58,18 @@ static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
         rc == CURLE_OK ? status >= 100 : rc == CURLE_HTTP_RETURNED_ERROR && status >= 400;
     const struct derrno_code last =
         responded ? derrno_from_native(DERRNO_DOMAIN_HTTP, DERRNO_CAST(int32_t, status)) : code;
-    if (known && rc != CURLE_OK && !responded && redirects == 0) {
-        // For these codes, the byte count shows whether the request was sent. For other codes, it
-        // may include a CONNECT request to a proxy.
-        const bool unreachable = rc == CURLE_COULDNT_CONNECT || rc == CURLE_COULDNT_RESOLVE_HOST ||
-                                 rc == CURLE_COULDNT_RESOLVE_PROXY;
-        if (unreachable ? request_bytes == 0 : !(started > 0))
-            return derrno_with_context(code, DERRNO_CURL_CONTEXT_NOT_SENT);
+    if (redirects > 0) return derrno_with_facts(last, DERRNO_FACT_RESENT);
+    if (!known || responded || rc == CURLE_OK) return last;
+    // An FTP server's greeting sets the status, and commands may have run since then.
+    if (status == 0 && derrno_curl_not_sent_(code, request_bytes, started > 0)) {
+        return derrno_with_facts(derrno_with_context(code, DERRNO_CURL_CONTEXT_NOT_SENT),
+                                 DERRNO_FACT_NOT_SENT);
     }
-    // "Not applied" holds only for the last request or connection, not for earlier ones.
-    const bool sent_earlier = redirects > 0 || (request_bytes > 0 && !responded);
-    if (sent_earlier && derrno_effect(derrno_classify(last)) == DERRNO_EFFECT_NOT_APPLIED) {
-        return derrno_from_native(0, last.native);
+    // A rejection describes only the last connection, and a request was sent before it.
+    if (request_bytes > 0 && derrno_curl_is_rejection_(code)) {
+        return derrno_with_facts(code, DERRNO_FACT_RESENT);
     }
-    return last;
+    return code;
 }
 
 #endif

@@ -1,5 +1,5 @@
-// Tests derrno/curl.h against the two listeners that header.py starts. Arguments: the listeners'
-// URLs.
+// Tests derrno/client/curl.h against the three listeners that header.py starts. Arguments: the
+// listeners' URLs.
 #include <derrno/client/curl.h>
 #include <stdlib.h>
 
@@ -22,8 +22,21 @@ static void get(const char *what, const char *server, const char *path, CURLopti
     curl_easy_cleanup(curl);
 }
 
+// libcurl resends the POST on a new connection, which is refused.
+static void crash_after_a_write(const char *url) {
+    CURL *curl = curl_easy_init();
+    curl_easy_setopt(curl, CURLOPT_URL, url);
+    advise("a first request", derrno_from_curl(curl, curl_easy_perform(curl)));
+    curl_easy_setopt(curl, CURLOPT_POSTFIELDS, "debit");
+    const struct derrno_code code = derrno_from_curl(curl, curl_easy_perform(curl));
+    advise("the server reads the next request and crashes", code);
+    advise("the same if the caller is wrong", derrno_with_facts(code, DERRNO_FACT_SENT_ONCE));
+    curl_easy_cleanup(curl);
+}
+
 int main(int count, char **arguments) {
-    const char *server = count > 2 ? arguments[1] : "", *full = count > 2 ? arguments[2] : "";
+    if (count != 4) return 2;
+    const char *server = arguments[1], *full = arguments[2];
     curl_global_init(CURL_GLOBAL_DEFAULT);
     get("a successful response", server, "/200", CURLOPT_NOSIGNAL, 1);
     get("not found", server, "/404", CURLOPT_NOSIGNAL, 1);
@@ -37,6 +50,9 @@ int main(int count, char **arguments) {
     get("an unresolvable host name", "http://nobody.invalid", "/", CURLOPT_NOSIGNAL, 1);
     get("TLS to a plaintext server", "https", server + 4, CURLOPT_NOSIGNAL, 1);
     get("a malformed URL", "ht!tp:/", "/", CURLOPT_NOSIGNAL, 1);
+    get("throttled", server, "/429", CURLOPT_NOSIGNAL, 1);
+    get("throttled after a redirect", server, "/moved", CURLOPT_FOLLOWLOCATION, 1);
+    crash_after_a_write(arguments[3]);
     curl_global_cleanup();
     return 0;
 }
