@@ -22,7 +22,6 @@ from derrno import wire
 
 HOME, PORT = pathlib.Path(sys.argv[1]), int(sys.argv[2])
 TIMEOUT = 60
-FROM_ORIGIN = 2  # a context number
 
 CONFIG = """
 daemon off;
@@ -46,14 +45,20 @@ http {
         large_client_header_buffers 2 1k;
         location /once/ { proxy_pass http://once/; proxy_next_upstream off; }
         location /impatient/ { proxy_pass http://once/; proxy_read_timeout 1s; }
-        location /mapped/ { proxy_pass http://once/; proxy_next_upstream off; error_page 502 504 =503 @busy; }
+        location /mapped/ {
+            proxy_pass http://once/; proxy_next_upstream off; error_page 502 504 =503 @busy;
+        }
         location @busy { internal; return 503; }
         location /both/ { proxy_pass http://both/; }
         location /nobody/ { proxy_pass http://nobody/; }
         location /limited/ { limit_req zone=slow; proxy_pass http://once/; }
-        location /limited429/ { limit_req zone=slow; limit_req_status 429; proxy_pass http://once/; }
+        location /limited429/ {
+            limit_req zone=slow; limit_req_status 429; proxy_pass http://once/;
+        }
         location /static/ { alias %(home)s/static/; }
-        location /private/ { auth_basic x; auth_basic_user_file %(home)s/users; proxy_pass http://once/; }
+        location /private/ {
+            auth_basic x; auth_basic_user_file %(home)s/users; proxy_pass http://once/;
+        }
         location /denied/ { deny all; proxy_pass http://once/; }
         location /silent/ { return 444; }
         location /moved/301/ { return 301 /once/; }
@@ -215,12 +220,14 @@ def receive(link):
             return answer
 
 
-def expect_status(what, answer, status, context=0, closes=None):
+def expect_status(what, answer, status, facts=None, closes=None):
     assert answer.status == "failed" and answer.code.native == status, (
         f"{what}: {answer.status} {answer.code}"
     )
     assert closes is None or answer.closes == closes, f"{what}: closes {answer.closes}"
-    code = derrno.Code("http", status, context)
+    code = derrno.Code("http", status)
+    if facts:
+        code = code.with_facts(facts)
     scenario.show(what, code)
     return code
 
@@ -231,9 +238,9 @@ def read_back(code, applied):
 
 def ask(what, status, method, path, key, **options):
     """Sends one write that must fail with `status`, and checks whether it changed `key`."""
-    context, closes = options.pop("context", 0), options.pop("closes", None)
+    facts, closes = options.pop("facts", None), options.pop("closes", None)
     before = versions.get(key)
-    code = expect_status(what, receive(send(method, path, **options)), status, context, closes)
+    code = expect_status(what, receive(send(method, path, **options)), status, facts, closes)
     read_back(code, versions.get(key) != before)
 
 
@@ -321,12 +328,13 @@ def retried():
 
 def direct():
     """Provokes the same status codes directly from the origin, without retries."""
-    of = {"port": FIRST, "context": FROM_ORIGIN}
+    of = {"port": FIRST, "facts": derrno.Fact.SENT_ONCE}
     ask("DELETE of a missing key", 404, "DELETE", "/do/u", "u", **of)
     versions["v"] = 2
     ask("PUT with an old version", 412, "PUT", "/do/v", "v", headers='If-Match: "1"\r\n', **of)
     ask("PUT of an existing key", 409, "PUT", "/do-new/v", "v", **of)
     ask("unavailable server", 503, "POST", "/refuse-503/w", "w", **of)
+    ask("handler that outlasts its server's timeout", 503, "POST", "/do-503/w2", "w2", **of)
     answer = receive(send("POST", "/refuse-503/w", port=FIRST))
     assert b"Retry-After: 7" in answer.detail, answer.detail
     ask("server that fails after the write", 500, "POST", "/do-500/x", "x", port=FIRST)

@@ -103,7 +103,7 @@ def failed(what, link):
 
 
 def delivered(message):
-    """Publishes a marker, and returns whether the subscriber received `message` before the marker."""
+    """Publishes a marker, and returns whether the subscriber received `message` before it."""
     last = b"last of " + message
     other = Link(4).open()
     other.publish("free/x", last)

@@ -20,7 +20,6 @@ from aioquic.quic.connection import QuicConnection
 from derrno import wire
 
 HOME = pathlib.Path(sys.argv[1])
-NOT_SENT, RESET, CLOSE = 1, 2, 3  # context numbers
 HEADERS = [(b":method", b"POST"), (b":scheme", b"https"), (b":authority", b"test")]
 
 
@@ -146,13 +145,9 @@ class Pair:
         return stream
 
 
-def expect_error(what, frame, expected, context=None):
+def expect_error(what, frame, expected, facts=None):
     answer = wire.quic(frame)
-    code = (
-        answer.code
-        if context is None
-        else derrno.Code(answer.code.domain, answer.code.native, context)
-    )
+    code = answer.code.with_facts(facts) if facts else answer.code
     assert answer.status == "failed" and str(code).split(" ")[0] == expected, (
         f"{what}: {code}, not {expected}"
     )
@@ -163,7 +158,12 @@ def expect_error(what, frame, expected, context=None):
 def handshake():
     pair = Pair(protocols=["other"], with_http3=False)
     assert pair.served is None, "no handshake"
-    expect_error("no common ALPN protocol", pair.client.ends[-1], "tls_alert:120@1", NOT_SENT)
+    expect_error(
+        "no common ALPN protocol",
+        pair.client.ends[-1],
+        "tls_alert:120+not_sent",
+        derrno.Fact.NOT_SENT,
+    )
 
 
 def connection_faults():
@@ -262,7 +262,7 @@ def settings():
 
 
 def decided():
-    """The server application resets streams and closes connections with error codes of its choice."""
+    """The server application resets streams and closes connections with its own error codes."""
     pair = Pair()
     stream = pair.ask("leave", "rejected")
     pair.server.reset_stream(stream, 0x10B)

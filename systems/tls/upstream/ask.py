@@ -8,7 +8,7 @@ from upstream import main, writer
 
 
 def openssl_texts():
-    """Prints OpenSSL's reason string for each alert. The reason code is 1000 plus the alert number."""
+    """Prints OpenSSL's reason string for each alert. Its code is 1000 plus the alert number."""
     ssl, crypto = ctypes.CDLL("libssl.so.3"), ctypes.CDLL("libcrypto.so.3")
     reason = crypto.ERR_reason_error_string
     reason.restype, reason.argtypes = ctypes.c_char_p, [ctypes.c_ulong]
