@@ -88,11 +88,10 @@ class Client:
         code = derrno.Code("memcached", number)
         message = LIB.memcached_last_error_message(self.handle)
         if b"Connection refused" in message:
-            code = derrno.Code("memcached", number, 2)
-        found = derrno._native.recognise(b"libmemcached: " + message)
-        assert number in (0, 9) or b"SUCCESS" in message or any(code == one[0] for one in found), (
-            f"{code}: {message} {found}"
-        )
+            code = code.with_facts(derrno.Fact.NOT_SENT)
+        if number not in (0, 9) and b"SUCCESS" not in message:
+            found = scenario.recognize(b"libmemcached: " + message)
+            assert str(found) == str(code), f"{code}: {message} {found}"
         return code
 
     def store(self, verb, key, value, cas=()):
