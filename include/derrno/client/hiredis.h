@@ -20,10 +20,10 @@
 // transaction was aborted.
 //
 // A script or transaction does not roll back the writes that it made before an error, so some
-// errors are classified as "maybe applied". If you sent a single command, use
-// derrno_with_context(code, DERRNO_REDIS_CONTEXT_COMMAND). Use DERRNO_NON_ATOMIC for a pipeline,
-// and for a script that returns errors itself, such as the result of redis.pcall(): such errors are
-// indistinguishable from the errors of a single command.
+// errors are classified as "maybe applied". If you sent a single command other than a script or
+// MIGRATE, add DERRNO_FACT_SINGLE_STEP with derrno_with_facts(). Add DERRNO_FACT_SEVERAL_STEPS for
+// a pipeline, and for a script that builds errors itself or returns the result of redis.pcall():
+// such errors are indistinguishable from the errors of a single command.
 static inline struct derrno_code derrno_from_hiredis(const redisContext *redis,
                                                      const redisReply *reply) {
     struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_HIREDIS, 0);
@@ -31,25 +31,19 @@ static inline struct derrno_code derrno_from_hiredis(const redisContext *redis,
     if (reply == DERRNO_NULL_) {
         if (redis == DERRNO_NULL_ || redis->err == 0) return derrno_no_response();
         code.native = redis->err;
-        return redis->flags & REDIS_CONNECTED
-                   ? code
-                   : derrno_with_context(code, DERRNO_HIREDIS_CONTEXT_CONNECT);
+        if (redis->flags & REDIS_CONNECTED) return code;
+        if (redis->err == REDIS_ERR_IO) code.context = DERRNO_HIREDIS_CONTEXT_CONNECT;
+        return derrno_with_facts(code, DERRNO_FACT_NOT_SENT);
     }
     if (reply->type == REDIS_REPLY_ERROR) {
         code.domain = DERRNO_DOMAIN_REDIS; // in this domain, 0 is an unknown error
         return derrno_failure_(derrno_with_text(code, reply->str, DERRNO_CAST(size_t, reply->len)));
     }
     for (i = 0; reply->type == REDIS_REPLY_ARRAY && i < reply->elements; i++) {
-        const struct derrno_code error =
-            derrno_with_context(derrno_from_hiredis(redis, reply->element[i]), DERRNO_CONTEXT(0));
-        const derrno_verdict verdict = derrno_classify(error);
-        if (derrno_is_ok(verdict)) continue;
-        // Redis has no rollback, so the other commands have run even if this command was not
-        // applied.
-        if (reply->elements > 1 && derrno_effect(verdict) == DERRNO_EFFECT_NOT_APPLIED) {
-            return derrno_from_native(DERRNO_DOMAIN_REDIS, 0);
-        }
-        return error;
+        const struct derrno_code element = derrno_from_hiredis(redis, reply->element[i]);
+        // Redis has no rollback, so the rest of the transaction or script has run.
+        if (!derrno_succeeded(element))
+            return derrno_with_facts(element, DERRNO_FACT_SEVERAL_STEPS);
     }
     return code;
 }

@@ -19,20 +19,15 @@ static redisContext *to(int server) {
     return redis;
 }
 
-// Runs a command and returns its code. If `single` is set, adds the single-command context if the
-// code has one.
+// Runs a command and returns its code. If `single` is set, states that it is a single step.
 static struct derrno_code ask(redisContext *redis, int single, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
     redisReply *reply = redisvCommand(redis, format, arguments);
     va_end(arguments);
     struct derrno_code code = derrno_from_hiredis(redis, reply);
-    if (single && code.domain == DERRNO_DOMAIN_REDIS && code.context.number == 0) {
-        const char *name = derrno_name(code);
-        const int varies = !strcmp(name, "WRONGTYPE") || !strcmp(name, "NOPERM") ||
-                           !strcmp(name, "OOM") || !strcmp(name, "NOGROUP");
-        if (varies) code.context = DERRNO_REDIS_CONTEXT_COMMAND;
-    }
+    if (single && derrno_doubt(derrno_classify(code)) & DERRNO_DOUBT_EARLIER_STEP)
+        code = derrno_with_facts(code, DERRNO_FACT_SINGLE_STEP);
     if (reply != NULL) freeReplyObject(reply);
     return code;
 }
@@ -126,6 +121,46 @@ static void scripts_and_transactions(redisContext *redis) {
     effect(code, key_exists(0, "three"));
 }
 
+// Runs a script that writes a key and then fails, and checks that the code admits the write.
+static void write_then_fail(const char *what, redisContext *redis, const char *failure,
+                            const char *argument) {
+    char script[200];
+    snprintf(script, sizeof script, "redis.call('set', 'written', 1); %s", failure);
+    must(redis, "DEL written");
+    const struct derrno_code code = ask(redis, 0, "EVAL %s 0 %s", script, argument);
+    show(what, code);
+    effect(code, key_exists(0, "written"));
+}
+
+// Text that a script quotes must not make its write look rejected.
+static void quoted_arguments(redisContext *redis) {
+    // The four bytes of this number are "HTTP", which suggests a wrong port in a log line.
+    write_then_fail("a script that quotes a size", redis, "assert(false, 'bad size ' .. ARGV[1])",
+                    "1213486160");
+    write_then_fail("a script that calls a subcommand wrongly", redis,
+                    "redis.call('pubsub', 'channels', ARGV[1], ARGV[1])", "a");
+    static const char *const messages[] = {
+        "syntax error",
+        "unknown subcommand 'a'. Try OBJECT HELP.",
+        "unknown command 'a', with args beginning with: 'b'",
+        "Script killed by user with SCRIPT KILL...",
+    };
+    for (size_t i = 0; i < sizeof messages / sizeof *messages; i++)
+        write_then_fail(messages[i], redis, "error(ARGV[1], 0)", messages[i]);
+
+    int prefixes = 0;
+    for (int32_t native = 1;; native++, prefixes++) {
+        const struct derrno_code row = derrno_from_native(DERRNO_DOMAIN_REDIS, native);
+        if (derrno_is_unlisted(derrno_classify(row))) break;
+        const struct derrno_code code =
+            ask(redis, 0, "EVAL %s 0 %s",
+                "redis.call('incr', 'raised'); error({err = ARGV[1] .. ' 1 host:6379'})",
+                derrno_name(row));
+        if (derrno_effect(derrno_classify(code)) != DERRNO_EFFECT_MAYBE_APPLIED) effect(code, 1);
+    }
+    printf("a script raises each of %d prefixes | all in doubt\n", prefixes);
+}
+
 static void limits(redisContext *redis) {
     must(redis, "CONFIG SET maxmemory 1");
     struct derrno_code code = ask(redis, 1, "SET four 1");
@@ -134,6 +169,9 @@ static void limits(redisContext *redis) {
     effect(code, key_exists(0, "four"));
     must(redis, "CONFIG SET min-replicas-to-write 1");
     refused("too few replicas", redis, 0, "five");
+    code = ask(redis, 0, "EVAL %s 0", "redis.call('set', 'five', 1)");
+    show("too few replicas for a script", code);
+    effect(code, key_exists(0, "five"));
     must(redis, "CONFIG SET min-replicas-to-write 0");
     must(redis, "ACL SETUSER narrow on >narrow ~a +get");
     redisContext *narrow = to(0);
@@ -159,7 +197,7 @@ static void a_long_script(redisContext *redis) {
     redisAppendCommand(busy, "EVAL %s 0", "while true do end");
     int sent = 0;
     UNTIL("the script is sent", redisBufferWrite(busy, &sent) == REDIS_OK && sent);
-    struct derrno_code code = {0, {0}, 0};
+    struct derrno_code code = {0};
     UNTIL("the script blocks the server",
           (code = ask(redis, 1, "SET seven 1")).domain == DERRNO_DOMAIN_REDIS);
     show("a script runs for too long", code);
@@ -215,6 +253,9 @@ static void failover(redisContext *redis) {
           code.native == 0 && info_contains(other, "replication", "master_link_status:up") &&
               info_contains(redis, "replication", "state=online"));
     refused("a write to a replica", other, 1, "ten");
+    code = ask(other, 0, "EVAL %s 0", "redis.call('set', 'ten', 1)");
+    show("a script on a replica", code);
+    effect(code, key_exists(1, "ten"));
     must(redis, "SET eleven 1");
     must(redis, "FAILOVER");
     UNTIL("the replica takes over",
@@ -258,6 +299,7 @@ int main(int count, char **arguments) {
     redisContext *redis = to(0);
     commands(redis);
     scripts_and_transactions(redis);
+    quoted_arguments(redis);
     limits(redis);
     a_long_script(redis);
     nobody_listens();
