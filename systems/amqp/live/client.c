@@ -17,9 +17,9 @@ static amqp_connection_state_t login(const char *host, const char *password,
     amqp_connection_state_t rabbit = amqp_new_connection();
     amqp_socket_t *tcp = amqp_tcp_socket_new(rabbit);
     int status = amqp_socket_open(tcp, "127.0.0.1", port);
-    *code = derrno_from_native(DERRNO_DOMAIN_AMQP, status);
+    *code = derrno_from_rabbitmq_open(status);
     if (status == AMQP_STATUS_OK) {
-        *code = derrno_from_rabbitmq(
+        *code = derrno_from_rabbitmq_login(
             amqp_login(rabbit, host, 0, 131072, 0, AMQP_SASL_METHOD_PLAIN, "guest", password));
     }
     return rabbit;
@@ -91,7 +91,6 @@ static void connections(void) {
     port = 1;
     amqp_destroy_connection(login("/", "guest", &code));
     port = open;
-    code.context = DERRNO_AMQP_CONTEXT_LOGIN; // the error came from amqp_socket_open()
     show("connection refused", code);
     amqp_destroy_connection(login("/", "wrong", &code));
     show("a wrong password", code);
@@ -128,8 +127,7 @@ static void commands(void) {
 
     amqp_envelope_t envelope;
     struct timeval soon = {0, 1000};
-    code = derrno_from_rabbitmq(amqp_consume_message(other, &envelope, &soon, 0));
-    code.context = DERRNO_AMQP_CONTEXT_CONSUME;
+    code = derrno_from_rabbitmq_consume(amqp_consume_message(other, &envelope, &soon, 0));
     show("no message yet", code);
     amqp_destroy_connection(other);
 }
@@ -189,6 +187,37 @@ static void publishes(void) {
                               ((amqp_basic_return_t *)frame.payload.method.decoded)->reply_code);
     show("a mandatory message without a queue", code);
     effect(code, messages("nowhere") == 1);
+    amqp_destroy_connection(rabbit);
+}
+
+// A transaction publishes to two queues, one of which rejects every message.
+static void a_partial_commit(void) {
+    amqp_connection_state_t rabbit = connected();
+    amqp_table_entry_t limits[] = {
+        {text("x-max-length"), {.kind = AMQP_FIELD_KIND_I32, .value.i32 = 0}},
+        {text("x-overflow"), {.kind = AMQP_FIELD_KIND_UTF8, .value.bytes = text("reject-publish")}},
+    };
+    amqp_queue_declare(rabbit, 1, text("full"), 0, 0, 0, 0, (amqp_table_t){2, limits});
+    declare(rabbit, "roomy", 0, 0);
+    amqp_tx_select(rabbit, 1);
+    publish(rabbit, "", "roomy", "1");
+    publish(rabbit, "", "full", "2");
+    amqp_tx_commit(rabbit, 1);
+    struct derrno_code code = reply(rabbit);
+    show("a commit that one queue rejects", code);
+    UNTIL("the other message is stored", messages("roomy") == 1);
+    // Neither the adapter's facts nor the text are needed to keep the commit in doubt.
+    code.facts = 0;
+    effect(code, 1);
+    code = derrno_from_native(DERRNO_DOMAIN_AMQP, code.native);
+    effect(derrno_with_facts(code, DERRNO_FACT_SINGLE_STEP), 1);
+    amqp_destroy_connection(rabbit);
+
+    rabbit = connected();
+    amqp_queue_delete(rabbit, 1, text("roomy"), 0, 1);
+    code = reply(rabbit);
+    show("deleting a queue that must be empty", code);
+    effect(code, messages("roomy") < 0);
     amqp_destroy_connection(rabbit);
 }
 
@@ -259,6 +288,7 @@ int main(int count, char **arguments) {
     connections();
     commands();
     publishes();
+    a_partial_commit();
     mistakes();
     a_frozen_server();
     a_server_that_stops();
