@@ -9,11 +9,10 @@ import struct
 import sys
 
 import scenario
-from derrno import Code
+from derrno import Code, Fact
 from servers import SLEEPS, Background, Link, MariaDB, failure, insert, numbers
 from process import until
 
-IN_BLOCK, CONNECTING, STATEMENT, STATEMENT_ONLY = 1, 2, 3, 4
 server = MariaDB(int(sys.argv[1]))
 root = Link(server.port)
 root.do(
@@ -52,7 +51,7 @@ code = link.fails(
     "SET innodb_lock_wait_timeout = 1",
     f"INSERT INTO log SELECT {n + 1000} FROM account WHERE id = 1 FOR UPDATE",
 )
-statement_only = Code("mysql", code.native, STATEMENT_ONLY)
+statement_only = code.with_context("STATEMENT_ONLY")
 server.check_stored("a lock wait timeout", n + 1000, code, False)
 scenario.effect_seen(statement_only, False)
 other.do("ROLLBACK")
@@ -118,6 +117,61 @@ link, n = server.begin_write()
 link.do("BEGIN", "ROLLBACK")
 assert server.is_stored(n), "BEGIN commits"
 
+# --- Warnings that follow a change
+
+
+def warning(link, sql):
+    """Runs a statement that succeeds, and returns the code of its first warning."""
+    (_, number, _), *_ = link.do(sql, "SHOW WARNINGS")
+    return Code("mysql", number)
+
+
+def check_applied(what, code, applied):
+    scenario.show(what, code)
+    assert applied, what
+    scenario.effect_seen(code, True)
+
+
+root.do(
+    "CREATE USER author",
+    "GRANT CREATE ROUTINE ON test.* TO author",
+    "RENAME TABLE mysql.procs_priv TO mysql.hidden",
+)
+code = warning(Link(server.port, "author"), "CREATE PROCEDURE routine() BEGIN END")
+root.do("RENAME TABLE mysql.hidden TO mysql.procs_priv")
+check_applied(
+    "a routine whose privileges cannot be granted",
+    code,
+    root.value("SELECT 1 FROM mysql.proc WHERE name = 'routine'"),
+)
+code = warning(root, "INSERT INTO later SELECT seq FROM seq_1_to_100 LIMIT ROWS EXAMINED 10")
+check_applied("an insert that reaches its row limit", code, root.value("SELECT 1 FROM later"))
+
+# --- A statement that lists several users or objects keeps its changes to the others
+
+root.do("CREATE USER first, second", "CREATE ROLE team")
+GRANTS, TABLES = "SHOW GRANTS FOR first", "SHOW TABLES"
+for setup, statement, state in [
+    ("DO 0", "GRANT SELECT ON test.* TO first, nobody", GRANTS),
+    ("DO 0", "REVOKE SELECT ON test.* FROM first, second", GRANTS),
+    ("GRANT SELECT ON log TO first", "REVOKE SELECT ON log FROM first, second", GRANTS),
+    (
+        "GRANT EXECUTE ON PROCEDURE routine TO first",
+        "REVOKE EXECUTE ON PROCEDURE routine FROM first, second",
+        GRANTS,
+    ),
+    ("GRANT SELECT ON log TO first", "REVOKE ALL, GRANT OPTION FROM first, nobody", GRANTS),
+    ("DO 0", "GRANT team TO first, team", GRANTS),
+    ("DO 0", "REVOKE team FROM first, second", GRANTS),
+    ("DO 0", "GRANT SELECT ON test.* TO first, second IDENTIFIED BY PASSWORD 'short'", GRANTS),
+    ("CREATE VIEW one AS SELECT 1", "DROP VIEW one, nothing", TABLES),
+    ("CREATE SEQUENCE one", "DROP SEQUENCE one, nothing", TABLES),
+    ("CREATE SEQUENCE one", "DROP SEQUENCE one, log", TABLES),
+    ("CREATE VIEW one AS SELECT 1", "DROP TABLE later, one", TABLES),
+]:
+    before = root.do(setup, state)
+    check_applied(statement, root.fails(statement), root.do(state) != before)
+
 # --- Interrupted statements
 
 SLOW = "INSERT INTO log SELECT {} + SLEEP(60)"
@@ -150,7 +204,7 @@ root.do(f"KILL {link.id}")
 server.gone(link.id)
 code = link.fails("SELECT 1")
 server.check_stored("a terminated session", n, code, False)
-code = Code("mysql", code.native, IN_BLOCK)
+code = code.with_facts(Fact.BEFORE_COMMIT)
 scenario.effect_seen(code, False)
 Link(server.port).do("BEGIN", insert(n), "COMMIT")
 assert server.is_stored(n)

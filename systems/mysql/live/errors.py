@@ -12,7 +12,8 @@ from servers import Link, MariaDB
 server = MariaDB(int(sys.argv[1]), local_infile="OFF")
 link = Link(server.port)
 link.do(
-    "CREATE TABLE t (id INT PRIMARY KEY, small TINYINT NOT NULL, name VARCHAR(3), day DATE, kind ENUM('a', 'b'), CHECK (small < 100))",
+    "CREATE TABLE t (id INT PRIMARY KEY, small TINYINT NOT NULL, name VARCHAR(3), day DATE, "
+    "kind ENUM('a', 'b'), CHECK (small < 100))",
     "CREATE TABLE parent (id INT PRIMARY KEY)",
     "CREATE TABLE child (id INT, FOREIGN KEY (id) REFERENCES parent (id))",
     "CREATE TABLE parts (id INT) PARTITION BY RANGE (id) (PARTITION p VALUES LESS THAN (10))",
@@ -135,7 +136,8 @@ OUTSIDE_TRANSACTION = [
     ("a default that does not fit", "CREATE TABLE x (id INT DEFAULT 'x')"),
     (
         "a missing engine",
-        "SET STATEMENT sql_mode = 'NO_ENGINE_SUBSTITUTION' FOR CREATE TABLE x (id INT) ENGINE=nothing",
+        "SET STATEMENT sql_mode = 'NO_ENGINE_SUBSTITUTION' "
+        "FOR CREATE TABLE x (id INT) ENGINE=nothing",
     ),
     ("a table that a key points to", "TRUNCATE TABLE parent"),
     ("a parent that is dropped", "DROP TABLE parent"),
@@ -181,7 +183,8 @@ for what, sql in OUTSIDE_TRANSACTION:
 # These statements keep the changes they made before the duplicate key error.
 link.do(
     "CREATE TABLE steps (id INT PRIMARY KEY)",
-    "CREATE PROCEDURE twice() BEGIN INSERT INTO steps VALUES (1); INSERT INTO steps VALUES (1); END",
+    "CREATE PROCEDURE twice() "
+    "BEGIN INSERT INTO steps VALUES (1); INSERT INTO steps VALUES (1); END",
 )
 code = link.fails("/* a comment */ CALL twice()")
 assert (code.effect, code.native, link.value("SELECT COUNT(*) FROM steps")) == (

@@ -11,7 +11,10 @@ from servers import Link, MariaDB
 from process import SERVERS, Server, server, until
 
 PORT, ONE, TWO = (int(port) for port in sys.argv[1:])
-TIMES = "evs.keepalive_period=PT0.1S;evs.inactive_check_period=PT0.1S;evs.suspect_timeout=PT1S;evs.inactive_timeout=PT2S"
+TIMES = (
+    "evs.keepalive_period=PT0.1S;evs.inactive_check_period=PT0.1S;"
+    "evs.suspect_timeout=PT1S;evs.inactive_timeout=PT2S"
+)
 node = MariaDB(
     PORT,
     binlog_format="ROW",

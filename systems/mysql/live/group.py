@@ -44,7 +44,8 @@ def member(number):
 
 def state(server):
     return Link(server.port).value(
-        "SELECT member_state FROM performance_schema.replication_group_members WHERE member_id = @@server_uuid"
+        "SELECT member_state FROM performance_schema.replication_group_members "
+        "WHERE member_id = @@server_uuid"
     )
 
 

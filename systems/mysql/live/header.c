@@ -6,6 +6,11 @@
 
 static unsigned port;
 
+// Prints the retry decision for a client that reconnects after it loses its session.
+static void report(const char *what, struct derrno_code code) {
+    advise_in(what, code, DERRNO_CAN_RENEW);
+}
+
 static MYSQL *connect_as(const char *user, const char *password, const char *database) {
     MYSQL *mysql = mysql_init(NULL);
     mysql_real_connect(mysql, "127.0.0.1", user, password, database, port, NULL, 0);
@@ -13,7 +18,7 @@ static MYSQL *connect_as(const char *user, const char *password, const char *dat
 }
 
 static void refused(const char *what, MYSQL *mysql) {
-    advise(what, derrno_from_mysql(mysql, 1));
+    report(what, derrno_from_mysql(mysql, 1));
     mysql_close(mysql);
 }
 
@@ -25,7 +30,7 @@ static void run(MYSQL *mysql, const char *sql) {
 }
 
 static void fails(const char *what, MYSQL *mysql, const char *sql) {
-    advise(what, derrno_from_mysql(mysql, mysql_query(mysql, sql)));
+    report(what, derrno_from_mysql(mysql, mysql_query(mysql, sql)));
 }
 
 // Kills a session and waits until the server has closed it.
@@ -47,7 +52,7 @@ static void end(MYSQL *admin, MYSQL *mysql) {
 int main(int count, char **arguments) {
     port = count > 1 ? (unsigned)atoi(arguments[1]) : 0;
     MYSQL *admin = connect_as("root", NULL, "test");
-    advise("a connection", derrno_from_mysql(admin, 0));
+    report("a connection", derrno_from_mysql(admin, 0));
     refused("a wrong password", connect_as("root", "wrong", NULL));
     refused("a missing database", connect_as("root", NULL, "nothing"));
 
@@ -55,7 +60,7 @@ int main(int count, char **arguments) {
     fails("a syntax error", admin, "SELEC 1");
     fails("a row", admin, "INSERT INTO log VALUES (1)");
     MYSQL_STMT *stmt = mysql_stmt_init(admin);
-    advise("a syntax error in a prepared statement",
+    report("a syntax error in a prepared statement",
            derrno_from_mysql_stmt(stmt, mysql_stmt_prepare(stmt, "SELEC 1", 7)));
     mysql_stmt_close(stmt);
     MYSQL *mysql = connect_as("root", NULL, "test");
@@ -67,11 +72,19 @@ int main(int count, char **arguments) {
     run(mysql, "BEGIN");
     run(mysql, "INSERT INTO log VALUES (2)");
     const int rc = mysql_query(mysql, "INSERT INTO log VALUES (0)");
-    advise("a duplicate key, before COMMIT", derrno_from_mysql_before_commit(mysql, rc));
+    report("a duplicate key, before COMMIT", derrno_from_mysql_before_commit(mysql, rc));
     end(admin, mysql);
     fails("a terminated session", mysql, "INSERT INTO log VALUES (3)");
-    advise("the same, known to be before COMMIT", derrno_from_mysql_before_commit(mysql, 1));
+    report("the same, known to be before COMMIT", derrno_from_mysql_before_commit(mysql, 1));
     mysql_close(mysql);
+
+    // The same number can end a running statement, but the adapter sees that the login failed.
+    const my_bool yes = 1;
+    mysql = mysql_init(NULL);
+    mysql_options(mysql, MYSQL_OPT_SSL_ENFORCE, &yes);
+    mysql_options(mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &yes);
+    mysql_real_connect(mysql, "127.0.0.1", "root", NULL, NULL, port, NULL, 0);
+    refused("a server without TLS", mysql);
 
     port = 1;
     refused("connection refused", connect_as("root", NULL, NULL));

@@ -13,11 +13,12 @@ import MySQLdb
 import scenario
 from servers import Background, Link, MySQL, insert, numbers
 
-IN_BLOCK, STATEMENT_ONLY = 1, 4
+STATEMENT_ONLY = 4
 server = MySQL(sys.argv[1], int(sys.argv[2]))
 root = Link(server.port)
 root.do(
-    "CREATE TABLE account (id INT PRIMARY KEY, amount INT CHECK (amount < 100), twice INT AS (2 * amount), more JSON)",
+    "CREATE TABLE account (id INT PRIMARY KEY, amount INT CHECK (amount < 100), "
+    "twice INT AS (2 * amount), more JSON)",
     "INSERT INTO account (id, amount) VALUES (1, 10), (2, 10)",
     "CREATE TABLE owned (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES account (id))",
     "CREATE USER app",
@@ -148,7 +149,7 @@ code = later.ended()
 server.start()
 server.up()
 server.check_stored("a shutdown while it waits", n, code, False)
-code = derrno.Code("mysql", code.native, IN_BLOCK)
+code = code.with_facts(derrno.Fact.BEFORE_COMMIT)
 scenario.effect_seen(code, False)
 Link(server.port).do("BEGIN", insert(n), "COMMIT")
 assert server.is_stored(n)

@@ -185,7 +185,7 @@ class MariaDB(Server):
 
 
 class MySQL(MariaDB):
-    """A MySQL server. `make setup-verify` installs it together with an initialised data directory."""
+    """A MySQL server. `make setup-verify` installs it with an initialised data directory."""
 
     def __init__(self, directory, port, **settings):
         self.directory = directory

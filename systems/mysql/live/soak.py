@@ -64,7 +64,8 @@ class Cluster(Driver):
         self.settings = {
             "innodb_flush_log_at_trx_commit": 1,
             "sync_binlog": 1,
-            "binlog_error_action": "ABORT_SERVER",  # with IGNORE_ERROR, a crash while the disk is full loses acknowledged writes
+            # With IGNORE_ERROR, a crash while the disk is full loses acknowledged writes.
+            "binlog_error_action": "ABORT_SERVER",
             "binlog_group_commit_sync_delay": random.choice([0, 2000, 20000]),
             "max_binlog_size": random.choice(["64K", "4K"]),
             "slow_query_log": random.choice(["ON", "OFF"]),
