@@ -8,12 +8,16 @@
 //
 // A whole transaction can be treated as one request, optionally with the DERRNO_CAN_REDO flag:
 //
-//     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "BEGIN; UPDATE ...; UPDATE ...") : NULL;
+//     const char *sql = "BEGIN; UPDATE ...; UPDATE ...";
+//     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, sql) : NULL;
 //     struct derrno_code code = derrno_libpq_end(conn, result);
 //     PQclear(result);
 //
 // If you send COMMIT yourself, use derrno_from_libpq_commit() for the COMMIT and
 // derrno_from_libpq_before_commit() for the preceding statements.
+//
+// CALL, DO, statements with CONCURRENTLY and queries that contain a COMMIT keep what they have
+// already committed. For those, add DERRNO_FACT_SEVERAL_STEPS with derrno_with_facts().
 #ifndef DERRNO_CLIENT_LIBPQ_H
 #define DERRNO_CLIENT_LIBPQ_H
 
@@ -30,6 +34,8 @@ static inline struct derrno_code derrno_libpq_code_(int32_t native) {
 
 // Returns the code for a failed connection attempt. libpq provides no SQLSTATE in this case, so
 // this function matches the server's English error message. An unrecognized message maps to 08001.
+// The message quotes the user and database names, so it must only choose among codes that have the
+// same effect.
 static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
     const char *text = PQerrorMessage(conn);
     if (strstr(text, "authentication failed") || PQconnectionNeedsPassword(conn)) {
@@ -54,10 +60,13 @@ static inline struct derrno_code derrno_libpq_connection_(const PGconn *conn) {
     }
     // The server reports its version when it accepts a connection.
     if (PQparameterStatus(conn, "server_version") == DERRNO_NULL_)
-        return derrno_libpq_refused_(conn);
-    return derrno_libpq_code_(strstr(PQerrorMessage(conn), "no connection to the server")
-                                  ? DERRNO_SQLSTATE_CONNECTION_DOES_NOT_EXIST
-                                  : DERRNO_SQLSTATE_CONNECTION_FAILURE);
+        return derrno_with_facts(derrno_libpq_refused_(conn), DERRNO_FACT_NOT_SENT);
+    // Compare the whole message, because it can also contain a server error that quotes user data.
+    if (strcmp(PQerrorMessage(conn), "no connection to the server\n") == 0) {
+        return derrno_with_facts(derrno_libpq_code_(DERRNO_SQLSTATE_CONNECTION_DOES_NOT_EXIST),
+                                 DERRNO_FACT_NOT_SENT);
+    }
+    return derrno_libpq_code_(DERRNO_SQLSTATE_CONNECTION_FAILURE);
 }
 
 static inline bool derrno_libpq_rolled_back_(PGresult *result) {
@@ -122,18 +131,13 @@ static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PG
 static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn,
                                                                  PGresult *result) {
     const struct derrno_code code = derrno_from_libpq(conn, result);
-    const struct derrno_code in_block = derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_IN_BLOCK);
-    const bool resolved = derrno_effect(derrno_classify(code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
-                          derrno_effect(derrno_classify(in_block)) == DERRNO_EFFECT_NOT_APPLIED;
-    if (result == DERRNO_NULL_ && PQstatus(conn) == CONNECTION_OK) return derrno_failure_(code);
-    if (resolved && PQtransactionStatus(conn) == PQTRANS_INERROR &&
-        (code.native == DERRNO_SQLSTATE_QUERY_CANCELED ||
-         code.native == DERRNO_SQLSTATE_LOCK_NOT_AVAILABLE)) {
-        const bool timed_out = code.context.number == DERRNO_SQLSTATE_CONTEXT_TIMED_OUT.number;
-        return timed_out ? derrno_with_context(code, DERRNO_SQLSTATE_CONTEXT_TIMED_OUT_IN_BLOCK)
-                         : in_block;
-    }
-    return PQstatus(conn) == CONNECTION_BAD && resolved ? in_block : code;
+    const bool is_open = PQstatus(conn) == CONNECTION_OK;
+    if (result == DERRNO_NULL_ && is_open) return derrno_failure_(code);
+    // An error leaves a transaction block aborted. If the session is idle instead, the statement
+    // ran outside a block and may have committed.
+    return !is_open || PQtransactionStatus(conn) == PQTRANS_INERROR
+               ? derrno_with_facts(code, DERRNO_FACT_BEFORE_COMMIT)
+               : code;
 }
 
 static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
@@ -156,7 +160,7 @@ static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
 // transaction was not applied.
 static inline struct derrno_code derrno_libpq_end(PGconn *conn, PGresult *result) {
     struct derrno_code code = derrno_from_libpq_before_commit(conn, result);
-    const bool commits = derrno_is_ok(derrno_classify(code));
+    const bool commits = derrno_succeeded(code);
     PGresult *end = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, commits ? "COMMIT" : "ROLLBACK")
                                                     : DERRNO_NULL_;
     if (commits) code = derrno_from_libpq_commit(conn, end);

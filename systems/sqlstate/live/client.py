@@ -61,7 +61,8 @@ with connect() as link:
 with connect(autocommit=True) as link:
     link.execute("CREATE TABLE steps (n int UNIQUE)")
     link.execute(
-        "CREATE PROCEDURE twice() LANGUAGE plpgsql AS 'BEGIN INSERT INTO steps VALUES (1); COMMIT; INSERT INTO steps VALUES (1); END'"
+        "CREATE PROCEDURE twice() LANGUAGE plpgsql AS "
+        "'BEGIN INSERT INTO steps VALUES (1); COMMIT; INSERT INTO steps VALUES (1); END'"
     )
     try:
         link.execute("CALL twice()")

@@ -10,11 +10,10 @@ import signal
 import sys
 
 import scenario
-from derrno import Code
+from derrno import Code, Fact
 from postgres import Link, Postgres
 from process import freeze, until
 
-IN_BLOCK = 4
 numbers = itertools.count(1)
 server = Postgres(int(sys.argv[1]), deadlock_timeout="50ms")
 server.link().do(
@@ -29,7 +28,7 @@ def insert(n):
 
 
 def begin_write():
-    """Starts a transaction that inserts a log entry. Returns the connection and the entry's number."""
+    """Starts a transaction that inserts a log entry. Returns the connection and the entry."""
     link, n = server.link(), next(numbers)
     link.do("BEGIN", insert(n))
     return link, n
@@ -54,8 +53,8 @@ def ended(response):
 
 
 def within(code):
-    """Returns the same code in the context "before COMMIT was sent"."""
-    return Code(code.domain, code.native, IN_BLOCK)
+    """Returns the same code with the fact that COMMIT was not sent."""
+    return code.with_facts(Fact.BEFORE_COMMIT)
 
 
 def check_stored(what, n, code, stored):

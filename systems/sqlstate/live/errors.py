@@ -19,7 +19,8 @@ numbers = itertools.count(1)
 link.do(
     "CREATE TABLE log (n bigint)",
     "CREATE ROLE weak LOGIN",
-    "CREATE TABLE t (id int PRIMARY KEY, short varchar(3), part int CHECK (part > 0), must int NOT NULL DEFAULT 1, gen int GENERATED ALWAYS AS IDENTITY)",
+    "CREATE TABLE t (id int PRIMARY KEY, short varchar(3), part int CHECK (part > 0), "
+    "must int NOT NULL DEFAULT 1, gen int GENERATED ALWAYS AS IDENTITY)",
     "INSERT INTO t (id) VALUES (1)",
     "CREATE TABLE child (id int REFERENCES t ON DELETE RESTRICT, other int REFERENCES t)",
     "INSERT INTO child VALUES (1, 1)",
@@ -36,8 +37,10 @@ link.do(
     "CREATE FUNCTION two(a int) RETURNS int LANGUAGE sql AS 'SELECT 1'",
     "CREATE FUNCTION two(a bigint) RETURNS int LANGUAGE sql AS 'SELECT 1'",
     "CREATE FUNCTION commits() RETURNS void LANGUAGE plpgsql AS 'BEGIN COMMIT; END'",
-    "CREATE FUNCTION reads() RETURNS void LANGUAGE plpgsql STABLE AS 'BEGIN INSERT INTO log VALUES (0); END'",
-    "CREATE FUNCTION forever(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN forever(n + 1); END'",
+    "CREATE FUNCTION reads() RETURNS void LANGUAGE plpgsql STABLE AS "
+    "'BEGIN INSERT INTO log VALUES (0); END'",
+    "CREATE FUNCTION forever(n int) RETURNS int LANGUAGE plpgsql AS "
+    "'BEGIN RETURN forever(n + 1); END'",
     "CREATE EXTENSION postgres_fdw",
     "CREATE SERVER far FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '127.0.0.1', port '1')",
     "CREATE USER MAPPING FOR CURRENT_USER SERVER far",
@@ -137,7 +140,8 @@ for what, sql in [
     ("two collations", "SELECT 'a' COLLATE \"C\" < 'b' COLLATE \"POSIX\""),
     (
         "an indeterminate collation",
-        "SELECT 1 FROM (SELECT 'a' COLLATE \"C\" AS a, 'b' COLLATE \"POSIX\" AS b) AS s WHERE a < b",
+        "SELECT 1 FROM (SELECT 'a' COLLATE \"C\" AS a, 'b' COLLATE \"POSIX\" AS b) AS s "
+        "WHERE a < b",
     ),
     (
         "an unknown foreign data wrapper option",
@@ -158,7 +162,8 @@ for what, sql in [
     ("an uncommitted enum label", "ALTER TYPE mood ADD VALUE 'new'; SELECT 'new'::mood"),
     (
         "temp_file_limit exceeded",
-        "SELECT count(*) FROM (SELECT n FROM generate_series(1, 100000) AS n ORDER BY n DESC OFFSET 1) AS s",
+        "SELECT count(*) FROM (SELECT n FROM generate_series(1, 100000) AS n "
+        "ORDER BY n DESC OFFSET 1) AS s",
     ),
     ("a statement that takes too long", "SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)"),
     ("an exception of a function", block("RAISE EXCEPTION 'no';")),

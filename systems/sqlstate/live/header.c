@@ -2,11 +2,17 @@
 #include <derrno/client/libpq.h>
 #include <derrno/retry.h>
 #include <stdlib.h>
+#include <sys/socket.h>
 
 #include "show.h"
 
 static char port[20];
 static PGconn *admin;
+
+// Prints the retry decision for a client that reconnects after it loses its session.
+static void report(const char *what, struct derrno_code code) {
+    advise_in(what, code, DERRNO_CAN_RENEW);
+}
 
 static PGconn *connect_as(const char *user, const char *database, const char *password) {
     const char *names[] = {"host", "port", "user", "dbname", "password", NULL};
@@ -15,13 +21,13 @@ static PGconn *connect_as(const char *user, const char *database, const char *pa
 }
 
 static void refused(const char *what, PGconn *conn) {
-    advise(what, derrno_from_libpq(conn, NULL));
+    report(what, derrno_from_libpq(conn, NULL));
     PQfinish(conn);
 }
 
 static PGresult *run(PGconn *conn, const char *sql) {
     PGresult *result = PQexec(conn, sql);
-    if (!derrno_is_ok(derrno_classify(derrno_from_libpq(conn, result)))) {
+    if (!derrno_succeeded(derrno_from_libpq(conn, result))) {
         fprintf(stderr, "%s: %s", sql, PQerrorMessage(conn));
         exit(1);
     }
@@ -30,7 +36,7 @@ static PGresult *run(PGconn *conn, const char *sql) {
 
 static void fails(const char *what, PGconn *conn, const char *sql) {
     PGresult *result = PQexec(conn, sql);
-    advise(what, derrno_from_libpq(conn, result));
+    report(what, derrno_from_libpq(conn, result));
     PQclear(result);
 }
 
@@ -52,8 +58,8 @@ static PGconn *ended(const char *first) {
 int main(int count, char **arguments) {
     snprintf(port, sizeof port, "%s", count > 1 ? arguments[1] : "");
     admin = connect_as("derrno", "postgres", NULL);
-    advise("a connection", derrno_from_libpq(admin, NULL));
-    advise("no connection at all", derrno_from_libpq(NULL, NULL));
+    report("a connection", derrno_from_libpq(admin, NULL));
+    report("no connection at all", derrno_from_libpq(NULL, NULL));
     refused("connection refused", PQconnectdb("host=127.0.0.1 port=1"));
     refused("a wrong password", connect_as("secret", "postgres", "wrong"));
     refused("no password", connect_as("secret", "postgres", NULL));
@@ -69,7 +75,7 @@ int main(int count, char **arguments) {
     PGresult *result = PQexec(conn, "SELECT 1");
     printf("its SQLSTATE: %s\n",
            PQresultErrorField(result, PG_DIAG_SQLSTATE) == NULL ? "NULL" : "given");
-    advise("a session terminated while idle", derrno_from_libpq(conn, result));
+    report("a session terminated while idle", derrno_from_libpq(conn, result));
     PQclear(result);
     fails("the next statement", conn, "SELECT 1");
     PQfinish(conn);
@@ -78,34 +84,43 @@ int main(int count, char **arguments) {
           "SELECT pg_terminate_backend(pg_backend_pid())");
     PQfinish(conn);
 
+    // The row is committed, and the connection's message then quotes libpq's own words.
+    conn = connect_as("derrno", "postgres", NULL);
+    PQsendQuery(conn, "BEGIN; INSERT INTO log VALUES (8); COMMIT;"
+                      "SELECT 'no connection to the server'::int");
+    while ((result = PQgetResult(conn)) != NULL) PQclear(result);
+    shutdown(PQsocket(conn), SHUT_RDWR);
+    PQconsumeInput(conn);
+    refused("a lost connection after an error that quotes user data", conn);
+
     conn = ended("BEGIN; INSERT INTO log VALUES (2)");
     result = PQexec(conn, "INSERT INTO log VALUES (3)");
-    advise("a session terminated in a transaction", derrno_from_libpq(conn, result));
-    advise("the same, known to be before COMMIT", derrno_from_libpq_before_commit(conn, result));
+    report("a session terminated in a transaction", derrno_from_libpq(conn, result));
+    report("the same, known to be before COMMIT", derrno_from_libpq_before_commit(conn, result));
     PQclear(result);
     result = PQexec(conn, "INSERT INTO log VALUES (3)");
-    advise("the next statement, before COMMIT", derrno_from_libpq_before_commit(conn, result));
+    report("the next statement, before COMMIT", derrno_from_libpq_before_commit(conn, result));
     PQclear(result);
     PQfinish(conn);
 
     PQclear(run(admin, "BEGIN"));
     result = PQexec(admin, "INSERT INTO log VALUES (1)");
-    advise("a duplicate key, before COMMIT", derrno_from_libpq_before_commit(admin, result));
+    report("a duplicate key, before COMMIT", derrno_from_libpq_before_commit(admin, result));
     PQclear(result);
     result = PQexec(admin, "COMMIT");
-    advise("COMMIT of a failed transaction, as a statement", derrno_from_libpq(admin, result));
-    advise("COMMIT of a failed transaction", derrno_from_libpq_commit(admin, result));
+    report("COMMIT of a failed transaction, as a statement", derrno_from_libpq(admin, result));
+    report("COMMIT of a failed transaction", derrno_from_libpq_commit(admin, result));
     PQclear(result);
     PQclear(run(admin, "BEGIN"));
     result = PQexec(admin, "COMMIT");
-    advise("COMMIT", derrno_from_libpq_commit(admin, result));
+    report("COMMIT", derrno_from_libpq_commit(admin, result));
     PQclear(result);
 
     for (int i = 0; i < 2; i++) {
         static const char *const sql[] = {"BEGIN; INSERT INTO log VALUES (7)",
                                           "BEGIN; INSERT INTO log VALUES (1)"};
         result = PQexec(admin, sql[i]);
-        advise(i ? "a whole transaction with a duplicate key" : "a whole transaction",
+        report(i ? "a whole transaction with a duplicate key" : "a whole transaction",
                derrno_libpq_end(admin, result));
         printf("the transaction has ended: %s\n",
                PQtransactionStatus(admin) == PQTRANS_IDLE ? "yes" : "no");
@@ -119,7 +134,7 @@ int main(int count, char **arguments) {
             "BEGIN; SELECT pg_cancel_backend(pg_backend_pid()), pg_sleep(60)",
             "SET LOCAL statement_timeout = 20; SELECT pg_sleep(60)"};
         result = PQexec(admin, sql[i]);
-        advise(what[i], derrno_libpq_end(admin, result));
+        report(what[i], derrno_libpq_end(admin, result));
         PQclear(result);
     }
     conn = ended("SELECT 1");
@@ -147,7 +162,7 @@ int main(int count, char **arguments) {
         static const char *const what[] = {"a syntax error in a pipeline", "what comes after it",
                                            "the end of the pipeline"};
         while ((result = PQgetResult(admin)) != NULL) {
-            advise(what[i], derrno_from_libpq(admin, result));
+            report(what[i], derrno_from_libpq(admin, result));
             PQclear(result);
             if (i == 2) {
                 break;

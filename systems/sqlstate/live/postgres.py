@@ -151,7 +151,8 @@ class Postgres(Server):
         subprocess.run(initdb, check=True, stdout=subprocess.DEVNULL, cwd="/")
         with open(os.path.join(data, "pg_hba.conf"), "w", encoding="utf-8") as rules:
             rules.write(
-                "host all stranger 127.0.0.1/32 reject\nhost all secret 127.0.0.1/32 password\nhost all all 127.0.0.1/32 trust\n"
+                "host all stranger 127.0.0.1/32 reject\nhost all secret 127.0.0.1/32 password\n"
+                "host all all 127.0.0.1/32 trust\n"
             )
         command = [*postgres, "-D", data, "-p", str(port)]
         settings = {
