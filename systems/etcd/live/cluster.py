@@ -9,13 +9,12 @@ import itertools
 import pathlib
 import sys
 import threading
-import urllib.request
 
 import derrno
 import grpc
 import process
 import scenario
-from members import code_of, leads, post, start
+from members import code_of, leads, metric, post, start
 
 HOME, PORTS = pathlib.Path(sys.argv[1]), [int(port) for port in sys.argv[2:]]
 LARGE = "v" * 1_400_000  # the request size limit is 1.5 MiB
@@ -60,11 +59,6 @@ def refused():
             channel.unary_unary("/etcdserverpb.KV/Put")(b"", timeout=process.TIMEOUT)
         except grpc.RpcError as error:
             scenario.show("a put without a key, by grpcio", derrno.from_error(error))
-
-
-def metric(leader, name):
-    with urllib.request.urlopen(f"http://127.0.0.1:{leader}/metrics") as metrics:
-        return sum(int(line.rpartition(b" ")[2]) for line in metrics if line.startswith(name))
 
 
 def without_a_quorum():
@@ -156,9 +150,7 @@ def over_the_quota():
     for each in puts:
         each.join()
     refused = {
-        key: code_of(answer)
-        for key, (succeeded, answer) in answers.items()
-        if not succeeded
+        key: code_of(answer) for key, (succeeded, answer) in answers.items() if not succeeded
     }
     codes = {code for key, code in refused.items() if code.name == "ErrNoSpace" and key_exists(key)}
     if not codes:

@@ -34,6 +34,11 @@ def code_of(response):
     return code
 
 
+def metric(client, name):
+    with urllib.request.urlopen(f"http://127.0.0.1:{client}/metrics") as metrics:
+        return sum(int(line.rpartition(b" ")[2]) for line in metrics if line.startswith(name))
+
+
 def leads(client):
     status = post(client, "maintenance/status")[1]
     return "header" in status and status.get("leader") == status["header"]["member_id"]
@@ -57,7 +62,7 @@ def member(home, client, peer, settings):
 
 
 def start(home, ports, settings):
-    """Starts a member for each pair of client and peer ports. Returns the members by client port."""
+    """Starts a member for each pair of client and peer ports, and returns them by client port."""
     settings = settings | {
         "initial-cluster": ",".join(f"m{peer}=http://127.0.0.1:{peer}" for peer in ports[1::2])
     }

@@ -14,3 +14,12 @@ fn etcd_errors_and_effects_match_the_table() {
         .args([(); 4].map(|()| free_port().to_string()));
     assert_output(&mut cluster, "etcd/cluster.txt");
 }
+
+#[test]
+fn a_campaign_that_fails_after_its_commit_is_in_doubt() {
+    let mut services = script("etcd/services.py");
+    services
+        .arg(scratch("live-etcd-services"))
+        .args([(); 4].map(|()| free_port().to_string()));
+    assert_output(&mut services, "etcd/services.txt");
+}

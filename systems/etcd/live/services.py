@@ -13,12 +13,15 @@ import sys
 import process
 import scenario
 from derrno import Fact
-from members import code_of, leads, post, start
+from members import code_of, leads, metric, post, start
 
 MEMBERS = start(pathlib.Path(sys.argv[1]), [int(port) for port in sys.argv[2:]], {})
 PORT = next(iter(MEMBERS))
-LEASE = 5
+# A user must have access to every key of a lease, so the restricted users get their own leases.
+SHARED_LEASE = 5
+LEASES = {"token": 6, "denied": 7}
 CANDIDATES = 8
+WATCHERS = b"etcd_debugging_mvcc_watcher_total "
 pool = concurrent.futures.ThreadPoolExecutor(CANDIDATES)
 numbers = itertools.count()
 
@@ -38,11 +41,12 @@ def encoded(text):
 
 
 def campaign(election, port=PORT, **options):
-    return post(port, "election/campaign", name=encoded(election), lease=LEASE, **options)[1]
+    lease = LEASES.get(election, SHARED_LEASE)
+    return post(port, "election/campaign", name=encoded(election), lease=lease, **options)[1]
 
 
 def candidate_key(election):
-    return f"{election}/{LEASE:x}"
+    return f"{election}/{LEASES.get(election, SHARED_LEASE):x}"
 
 
 def key_exists(key, token=None):
@@ -104,8 +108,9 @@ def add_user(user, **permission):
 def waiting_campaign(election, token=None):
     """Starts a campaign that waits for an earlier candidate, whose key is `<election>/first`."""
     must("kv/put", key=f"{election}/first", token=token)
+    process.until("earlier watches have ended", lambda: metric(PORT, WATCHERS) == 0)
     result = pool.submit(campaign, election, token=token)
-    process.until("the key is committed", lambda: key_exists(candidate_key(election), token))
+    process.until("the campaign watches that key", lambda: metric(PORT, WATCHERS) == 1)
     return result
 
 
@@ -134,6 +139,7 @@ def with_authentication():
     scenario.effect_seen(code, key_exists("other", root))
 
 
-must("lease/grant", ID=LEASE, TTL=3600)
+for lease in SHARED_LEASE, *LEASES.values():
+    must("lease/grant", ID=lease, TTL=3600)
 during_transfers()
 with_authentication()
