@@ -9,19 +9,23 @@
 #[must_use]
 pub const fn pack(text: &[u8]) -> Option<i32> {
     let &[a, b, c, d, e] = text else { return None };
-    let invalid = !(is_valid(a) & is_valid(b) & is_valid(c) & is_valid(d) & is_valid(e));
-    if invalid {
-        return None;
-    }
-    Some(bits(a) | bits(b) << 6 | bits(c) << 12 | bits(d) << 18 | bits(e) << 24)
+    let packed = bits(a) | bits(b) << 6 | bits(c) << 12 | bits(d) << 18 | bits(e) << 24;
+    if packed < 0 { None } else { Some(packed) }
 }
 
-const fn is_valid(character: u8) -> bool {
-    character.is_ascii_digit() | character.is_ascii_uppercase()
-}
-
+/// Returns the six bits of a character, or -1 if it is invalid, which makes the number negative.
 const fn bits(character: u8) -> i32 {
-    (character - b'0') as i32
+    const BITS: &[i8; 256] = &{
+        let (mut bits, mut character) = ([-1; 256], b'0');
+        while character <= b'Z' {
+            if character.is_ascii_alphanumeric() {
+                bits[character as usize] = (character - b'0') as i8;
+            }
+            character += 1;
+        }
+        bits
+    };
+    BITS[character as usize] as i32
 }
 
 /// Returns the SQLSTATE that a number encodes, or `None` if the number is not a valid packed

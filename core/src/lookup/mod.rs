@@ -1,5 +1,5 @@
-//! The methods of [`Status`], [`Code`] and [`Domain`] that read the tables. They choose the domain at
-//! run time, and leave the search within it to the structures in `table`.
+//! The methods of [`Status`], [`Code`] and [`Domain`] that read the tables. They choose the domain
+//! at run time, and leave the search within it to the structures in `table`.
 
 mod any;
 mod columns;
@@ -154,9 +154,9 @@ impl Code {
     }
 }
 
-/// Each method links only the columns that it reads: [`verdict`](Status::verdict) links no names, and
-/// [`name`](Status::name) links no messages. [`row`](Status::row) and the methods for exception classes
-/// link everything.
+/// Each method links only the columns that it reads: [`verdict`](Status::verdict) links no names,
+/// and [`name`](Status::name) links no messages. [`row`](Status::row) and the methods for exception
+/// classes link everything.
 impl Status {
     /// Returns the domain and the index of the code's row in the built-in tables.
     #[inline(always)]
@@ -219,7 +219,10 @@ impl Status {
         }
     }
 
-    fn verdict_with_details(self) -> Verdict {
+    /// The general case of [`verdict`](Status::verdict), for a caller with its own fast path.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn verdict_with_details(self) -> Verdict {
         let verdict = match registered(self.domain()) {
             Some(table) => table.verdict_in(self.native(), self.context_number()),
             None => self.builtin_verdict(),

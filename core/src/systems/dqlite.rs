@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::generated::{raft, sqlite};
+use crate::table::parts::Edge;
 
 /// dqlite numbers its own FAILURE codes from here.
 const FIRST_OWN_NUMBER: i32 = 1001;
@@ -44,31 +45,78 @@ pub const fn from_node(rc: i32) -> Status {
 #[inline]
 #[must_use]
 pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
-    let own = Status::new(DOMAIN, number);
-    if number >= FIRST_OWN_NUMBER && !classify(number).is_unlisted() {
-        return RULES.refine(own, &message);
-    }
-    if let Some(rule) = RULES.find(number, &message) {
-        return rule.status(DOMAIN);
-    }
-    if number == sqlite::ERROR.native() {
-        // A failed membership change is reported as a generic error with raft's message.
-        if let Some(rule) = raft::RULES.find(number, &message) {
-            return rule.status(Domain::RAFT);
-        }
-        return sqlite::RULES.refine(sqlite::ERROR.into(), &message);
-    }
-    // If dqlite also uses the number, only a message that is not dqlite's shows that SQLite sent it.
-    let is_shared = VARIANTS.find(number, WIRE.number()).is_some();
-    let is_sqlite_error = !sqlite::classify(number).is_ok();
-    if is_shared && (!is_sqlite_error || message.as_ref().is_empty() || !RULES.has(number)) {
-        own.in_context(WIRE)
-    } else if is_sqlite_error {
-        Status::new(Domain::SQLITE, number)
-    } else {
-        own // unlisted, because a FAILURE is not a success whatever its number
+    match RULES.root(number) {
+        Some(root) => from_message(number, root, message),
+        None => from_number(number, false),
     }
 }
+
+#[inline(never)]
+fn from_message(number: i32, root: &Edge, message: impl AsRef<[u8]>) -> Status {
+    let message = message.as_ref();
+    if let Some(rule) = RULES.find_below(root, message) {
+        return rule.status(DOMAIN);
+    }
+    if number != sqlite::ERROR.native() {
+        return from_number(number, !message.is_empty());
+    }
+    // A failed membership change is reported as a generic error with raft's message.
+    match raft::RULES.find(number, &message) {
+        Some(rule) => rule.status(Domain::RAFT),
+        None => sqlite::ERROR.into(),
+    }
+}
+
+/// Returns the status for a FAILURE whose message selects no row. `has_other_message` is whether
+/// the message differs from all those that dqlite is known to send with this number.
+#[inline(always)]
+fn from_number(number: i32, has_other_message: bool) -> Status {
+    let (own, sqlite) = (
+        Status::new(DOMAIN, number),
+        Status::new(Domain::SQLITE, number),
+    );
+    if number >= FIRST_OWN_NUMBER {
+        // SQLite's extended codes in this range are all errors.
+        return if classify(number).is_unlisted() {
+            sqlite
+        } else {
+            own
+        };
+    }
+    match (SHARED.contains(number), SQLITE_SUCCESSES.contains(number)) {
+        (true, false) if has_other_message => sqlite,
+        (true, _) => own.in_context(WIRE),
+        (false, true) => own, // unlisted, because a FAILURE is not a success whatever its number
+        (false, false) => sqlite,
+    }
+}
+
+/// A set of numbers below [`FIRST_OWN_NUMBER`], which is faster to test than the tables from which
+/// the compiler builds it.
+struct LowNumbers([u32; (FIRST_OWN_NUMBER as usize).div_ceil(32)]);
+
+impl LowNumbers {
+    #[inline(always)]
+    fn contains(&self, number: i32) -> bool {
+        let word = self.0.get(number.cast_unsigned() as usize / 32);
+        word.is_some_and(|word| word >> (number & 31) & 1 != 0)
+    }
+}
+
+macro_rules! low_numbers {
+    (|$number:ident| $is_member:expr) => {{
+        let (mut set, mut $number) = (LowNumbers([0; _]), 0);
+        while $number < FIRST_OWN_NUMBER {
+            set.0[$number as usize / 32] |= ($is_member as u32) << ($number % 32);
+            $number += 1;
+        }
+        set
+    }};
+}
+
+/// SQLite's numbers that dqlite also sends with a meaning of its own.
+static SHARED: LowNumbers = low_numbers!(|number| VARIANTS.find(number, WIRE.number()).is_some());
+static SQLITE_SUCCESSES: LowNumbers = low_numbers!(|number| sqlite::classify(number).is_ok());
 
 /// Returns the status for a result from dqlite's C client (`src/client/protocol.h`).
 ///
@@ -94,12 +142,19 @@ pub fn from_failure(number: i32, message: impl AsRef<[u8]>) -> Status {
 pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>) -> Status {
     match (rv, i32::try_from(failure_code), message) {
         (0, ..) => OK.into(),
-        (RECEIVED_FAILURE, Ok(0), Some(message)) => match RULES.find(0, &message) {
-            Some(rule) => rule.status(DOMAIN),
-            None => crate::no_response(),
-        },
+        (RECEIVED_FAILURE, Ok(0), Some(message)) => from_cleared_number(message),
         (RECEIVED_FAILURE, Ok(number), Some(message)) => from_failure(number, message),
         _ => crate::no_response(),
+    }
+}
+
+/// The caller clears the number before each request, so 0 is a response only with a known message.
+#[cfg(feature = "errno")]
+#[inline(never)]
+fn from_cleared_number(message: impl AsRef<[u8]>) -> Status {
+    match RULES.find(0, &message) {
+        Some(rule) => rule.status(DOMAIN),
+        None => crate::no_response(),
     }
 }
 
@@ -143,7 +198,10 @@ mod tests {
 
     #[test]
     fn an_unknown_message_shows_that_sqlite_sent_a_shared_number() {
-        assert_eq!(from_failure(15, "locking protocol"), Status::from(sqlite::PROTOCOL));
+        assert_eq!(
+            from_failure(15, "locking protocol"),
+            Status::from(sqlite::PROTOCOL)
+        );
         assert_eq!(from_failure(15, "").context(), Some(WIRE));
     }
 }

@@ -1,6 +1,7 @@
 //! Converts JetStream's error responses to statuses.
 
 use super::*;
+use crate::table::parts::Edge;
 
 /// Returns the status for the `err_code`, `code` and `description` of a JetStream error. For the
 /// result of a nats.c call, use [`nats::from_client`](crate::codes::nats::from_client).
@@ -19,5 +20,14 @@ use super::*;
 #[must_use]
 pub fn from_error(err_code: i32, http_status: u16, description: impl AsRef<[u8]>) -> Status {
     let status = Status::new(DOMAIN, err_code).with_http_status(http_status);
-    RULES.refine(status, &description)
+    match RULES.root(err_code) {
+        Some(root) => refine(status, root, description),
+        None => status,
+    }
+}
+
+#[inline(never)]
+fn refine(status: Status, root: &Edge, description: impl AsRef<[u8]>) -> Status {
+    let rule = RULES.find_below(root, description.as_ref());
+    rule.map_or(status, |rule| rule.status(DOMAIN))
 }

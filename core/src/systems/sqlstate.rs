@@ -30,9 +30,17 @@ pub fn from_error(
     let native = packed_sqlstate::pack(sqlstate.as_ref()).unwrap_or(INVALID);
     let status = Status::new(DOMAIN, native);
     // Most errors, such as constraint violations, mean the same whatever else the response says.
-    if !REFINABLE.contains(native) {
-        return status;
+    if REFINABLE.contains(native) {
+        refine(status, severity, message)
+    } else {
+        status
     }
+}
+
+/// This is a separate function so that the other errors do not pay for its registers.
+#[inline(never)]
+fn refine(status: Status, severity: impl AsRef<[u8]>, message: impl AsRef<[u8]>) -> Status {
+    let native = status.native();
     let context = match severity.as_ref() {
         b"ERROR" => Some(AS_ERROR),
         b"FATAL" | b"PANIC" => Some(AS_FATAL),

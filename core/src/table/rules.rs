@@ -132,8 +132,7 @@ impl Rules {
     /// not call `as_ref`, so the C API does not even measure the string.
     #[inline(always)]
     pub(crate) fn find(&self, native: i32, text: &impl AsRef<[u8]>) -> Option<Rule> {
-        let root = self.edge(0, if self.ignores_number { 0 } else { native })?;
-        self.find_below(root, text.as_ref()).copied()
+        self.find_below(self.root(native)?, text.as_ref()).copied()
     }
 
     /// Returns the status that a message selects, with the facts of `status`, or else `status`.
@@ -145,11 +144,11 @@ impl Rules {
         }
     }
 
-    /// Returns whether a number has any rules.
-    #[cfg(feature = "dqlite")]
+    /// Returns the root of a number's tree, if it has any rules. An adapter that calls this itself
+    /// can match the text in a separate function, so that other numbers need not save registers.
     #[inline(always)]
-    pub(crate) fn has(&self, native: i32) -> bool {
-        self.edge(0, native).is_some()
+    pub(crate) fn root(&self, native: i32) -> Option<&'static Edge> {
+        self.edge(0, if self.ignores_number { 0 } else { native })
     }
 
     #[inline(always)]
@@ -160,8 +159,10 @@ impl Rules {
         (edge.parent == parent && edge.key == key).then_some(edge)
     }
 
-    #[inline(never)]
-    fn find_below(&self, mut node: &Edge, text: &[u8]) -> Option<&'static Rule> {
+    /// Returns the rule that a message selects in a tree. Inlining turns the parameters of the hash
+    /// into constants.
+    #[inline(always)]
+    pub(crate) fn find_below(&self, mut node: &Edge, text: &[u8]) -> Option<&'static Rule> {
         while node.position != LEAF {
             let byte = text.get(usize::from(node.position));
             match byte.and_then(|byte| self.edge(node.id, i32::from(byte | CASE_BIT))) {
@@ -169,91 +170,135 @@ impl Rules {
                 None => break,
             }
         }
-        let mut candidate = node.rule;
+        self.first_match(self.rules.get(usize::from(node.rule))?, text)
+    }
+
+    /// Returns the first rule in a list of candidates that matches the text.
+    #[inline(never)]
+    fn first_match(&self, mut rule: &'static Rule, text: &[u8]) -> Option<&'static Rule> {
         loop {
-            let rule = self.rules.get(usize::from(candidate))?;
             let wording = self.wordings.get(usize::from(rule.start)..)?;
             if matches(wording, rule.parts, text) == Some(true) {
                 return Some(rule);
             }
-            candidate = rule.next;
+            rule = self.rules.get(usize::from(rule.next))?;
         }
     }
 }
 
 /// Returns whether the whole of `text` has a wording. `None` also means that it does not.
 #[inline(always)]
-fn matches(mut wording: &[u8], parts: u8, text: &[u8]) -> Option<bool> {
-    let mut next_part = || {
-        let (len, rest) = wording.split_first()?;
-        let (part, rest) = rest.split_at_checked(usize::from(*len))?;
-        wording = rest;
-        Some(part)
-    };
-    let mut rest = strip_prefix(text, next_part()?)?;
+fn matches(wording: &[u8], parts: u8, text: &[u8]) -> Option<bool> {
+    let (first, mut middle) = split_part(wording)?;
     if parts == 1 {
-        return Some(rest.is_empty());
+        return Some(first.len() == text.len() && same(text, first));
+    }
+    // Wordings that begin alike usually differ at the end, which is found without a search.
+    let (mut last, mut more) = split_part(middle)?;
+    for _ in 2..parts {
+        (last, more) = split_part(more)?;
+    }
+    let (text, end) = text.split_at_checked(text.len().checked_sub(last.len())?)?;
+    let (start, mut rest) = text.split_at_checked(first.len())?;
+    if !(last.is_empty() || same(end, last)) || !same(start, first) {
+        return None;
     }
     for _ in 2..parts {
-        rest = after(rest, next_part()?)?;
+        let part;
+        (part, middle) = split_part(middle)?;
+        rest = after(rest, part)?;
     }
-    let last = next_part()?;
-    let end = rest.get(rest.len().checked_sub(last.len())?..)?;
-    Some(last.is_empty() || strip_prefix(end, last).is_some())
+    Some(true)
+}
+
+/// Returns the first part of a wording, and the parts after it.
+#[inline(always)]
+fn split_part(wording: &[u8]) -> Option<(&[u8], &[u8])> {
+    let (len, rest) = wording.split_first()?;
+    rest.split_at_checked(usize::from(*len))
 }
 
 type Word = usize;
 const WORD: usize = size_of::<Word>();
+const HALF: usize = WORD / 2;
 const ONES: Word = Word::from_ne_bytes([1; WORD]);
 const CASE_BITS: Word = ONES * CASE_BIT as Word;
+const HIGH_BITS: Word = ONES << 7;
 
-/// Returns the text after `prefix`, ignoring case. It compares a word at a time.
-fn strip_prefix<'a>(text: &'a [u8], prefix: &[u8]) -> Option<&'a [u8]> {
-    let (start, rest) = text.split_at_checked(prefix.len())?;
-    let same_word = |a: &[u8], b: &[u8]| match (a.last_chunk(), b.last_chunk()) {
-        (Some(a), Some(b)) => (Word::from_ne_bytes(*a) ^ Word::from_ne_bytes(*b)) & !CASE_BITS == 0,
-        _ => false,
-    };
-    let same = if prefix.len() < WORD {
-        start
-            .iter()
-            .zip(prefix)
-            .all(|(a, b)| (a ^ b) & !CASE_BIT == 0)
+/// Returns whether two texts of equal length differ only in case. It compares a word at a time.
+#[inline(always)]
+fn same(a: &[u8], b: &[u8]) -> bool {
+    // The last word overlaps the one before it, which covers any remaining bytes.
+    if a.len() >= WORD {
+        let mut words = a.as_chunks::<WORD>().0.iter().zip(b.as_chunks().0);
+        same_word::<WORD>(a.last_chunk(), b.last_chunk())
+            && words.all(|(a, b)| same_word(Some(a), Some(b)))
+    } else if a.len() >= HALF {
+        same_word::<HALF>(a.last_chunk(), b.last_chunk())
+            && same_word::<HALF>(a.first_chunk(), b.first_chunk())
     } else {
-        // The last word overlaps the one before it, which covers any remaining bytes.
-        let mut words = start.chunks_exact(WORD).zip(prefix.chunks_exact(WORD));
-        words.all(|(a, b)| same_word(a, b)) && same_word(start, prefix)
+        a.iter().zip(b).all(|(a, b)| (a ^ b) & !CASE_BIT == 0)
+    }
+}
+
+/// Returns whether both arrays exist and differ only in case. `N` is at most a word.
+#[inline(always)]
+fn same_word<const N: usize>(a: Option<&[u8; N]>, b: Option<&[u8; N]>) -> bool {
+    let word = |bytes: &[u8; N]| {
+        let mut word = [0; WORD];
+        word[..N].copy_from_slice(bytes);
+        Word::from_le_bytes(word)
     };
-    same.then_some(rest)
+    a.zip(b)
+        .is_some_and(|(a, b)| (word(a) ^ word(b)) & !CASE_BITS == 0)
 }
 
 /// Returns the text after the first occurrence of `part`, ignoring case.
+#[inline(always)]
 fn after<'a>(mut text: &'a [u8], part: &[u8]) -> Option<&'a [u8]> {
-    let (first, last) = (part.first()? | CASE_BIT, part.last()? | CASE_BIT);
     loop {
-        // Skip a word of positions at a time while none has both the first and the last byte.
-        while let (Some(firsts), Some(lasts)) = (
-            text.first_chunk(),
-            text.get(part.len() - 1..)?.first_chunk(),
-        ) {
-            let differences = |word: &[u8; WORD], byte: u8| {
-                (Word::from_le_bytes(*word) | CASE_BITS) ^ (ONES * Word::from(byte))
-            };
-            let either = differences(firsts, first) | differences(lasts, last);
-            // The lowest bit that is set marks the first zero byte of `either`.
-            let zeros = either.wrapping_sub(ONES) & !either & (ONES << 7);
-            text = text.get(zeros.trailing_zeros() as usize / 8..)?;
-            if zeros != 0 {
-                break;
-            }
-        }
-        if text.first()? | CASE_BIT == first {
-            if let Some(rest) = strip_prefix(text, part) {
-                return Some(rest);
-            }
+        text = text.get(skippable(text, part)?..)?;
+        let (start, rest) = text.split_at_checked(part.len())?;
+        if same(start, part) {
+            return Some(rest);
         }
         text = text.get(1..)?;
     }
+}
+
+/// Returns a number of leading positions at which `part` does not occur, or `None` if it cannot
+/// occur at all. It tests two bytes of `part` against a word of positions at a time.
+#[inline(never)]
+fn skippable(text: &[u8], part: &[u8]) -> Option<usize> {
+    // The outermost bytes of a part are usually spaces, which would exclude few positions.
+    let (left, right) = (part.len() / 4, part.len() * 3 / 4);
+    let (left_byte, right_byte) = (*part.get(left)?, *part.get(right)?);
+    let rights = text.get(right..)?;
+    let lefts = text.get(left..)?.get(..rights.len())?;
+    let (Some(last_left), Some(last_right)) = (lefts.last_chunk(), rights.last_chunk()) else {
+        return lefts
+            .iter()
+            .position(|byte| (byte ^ left_byte) & !CASE_BIT == 0);
+    };
+    let wanted = (ONES * Word::from(left_byte), ONES * Word::from(right_byte));
+    let words = lefts.as_chunks().0.iter().zip(rights.as_chunks().0);
+    for (index, words) in words.enumerate() {
+        if let Some(position) = position_in_word(words, wanted) {
+            return Some(index * WORD + position);
+        }
+    }
+    // The last word overlaps the one before it, which covers any remaining positions.
+    Some(rights.len() - WORD + position_in_word((last_left, last_right), wanted)?)
+}
+
+/// Returns the first position at which both words may have the wanted byte.
+#[inline(always)]
+fn position_in_word(words: (&[u8; WORD], &[u8; WORD]), wanted: (Word, Word)) -> Option<usize> {
+    let (left, right) = (Word::from_le_bytes(*words.0), Word::from_le_bytes(*words.1));
+    // With the high bits clear, the lowest borrow marks the first byte that is zero.
+    let differences = (left ^ wanted.0 | right ^ wanted.1) & !(CASE_BITS | HIGH_BITS);
+    let zeros = differences.wrapping_sub(ONES) & HIGH_BITS;
+    (zeros != 0).then_some(zeros.trailing_zeros() as usize / 8)
 }
 
 #[cfg(test)]
@@ -269,6 +314,7 @@ mod tests {
         assert!(!is_match("the table t has no column c."));
         assert!(!is_match("table t has no column c. "));
         assert!(!is_match("table t has no row c."));
+        assert_ne!(matches(b"\x02ab\x02bc", 2, b"abc"), Some(true)); // parts cannot overlap
         assert_ne!(matches(b"\x04busy", 1, b"busy!"), Some(true));
     }
 
@@ -278,6 +324,8 @@ mod tests {
         for bits in 0..1_u32 << 14 {
             let text: [u8; 14] = core::array::from_fn(|i| b"aB"[(bits >> i & 1) as usize]);
             for part in [&b"b"[..], b"ab", b"bab", b"abbab", b"aaabaabab"] {
+                let start = &text[..part.len()];
+                assert_eq!(same(start, part), start.eq_ignore_ascii_case(part));
                 let at = text
                     .windows(part.len())
                     .position(|w| w.eq_ignore_ascii_case(part));

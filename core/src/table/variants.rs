@@ -48,11 +48,17 @@ impl Variants {
 
     /// Returns the slot and the verdict of the variant with exactly this number and context.
     #[inline]
-    pub(crate) fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {
+    pub(crate) const fn find(&self, native: i32, context: u16) -> Option<(usize, Verdict)> {
         let slot = self.perfect.slot(Variant::key(native, context));
-        let variant = *self.slots.get(slot)?;
-        (context != 0 && variant.context == context && variant.native == native)
-            .then_some((slot, Verdict::from_bits(variant.verdict)))
+        if slot >= self.slots.len() {
+            return None;
+        }
+        let variant = self.slots[slot];
+        if context != 0 && variant.context == context && variant.native == native {
+            Some((slot, Verdict::from_bits(variant.verdict)))
+        } else {
+            None
+        }
     }
 
     /// Returns the status in a context if its number has a variant for it, and otherwise unchanged.
