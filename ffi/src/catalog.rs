@@ -31,6 +31,9 @@ pub struct derrno_row {
     pub text: *const c_char,
 }
 
+// Padding would reach the caller uninitialized; see `write_sized`.
+const _: () = assert!(size_of::<derrno_row>() == 24 + size_of::<usize>());
+
 /// Writes `code` to `out` and returns `true`, or returns `false` if `code` is `None`.
 ///
 /// # Safety
@@ -46,7 +49,6 @@ unsafe fn store(code: Option<Status>, out: *mut derrno_code) -> bool {
 /// Parses the output of derrno_format(), or a short form such as "zookeeper:-101" or
 /// "zookeeper:NONODE". Returns false if `text` is NULL or is not a valid code. Library only.
 ///
-/// # Safety
 /// `text` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_parse(text: *const c_char, out: *mut derrno_code) -> bool {
@@ -57,7 +59,6 @@ pub unsafe extern "C" fn derrno_parse(text: *const c_char, out: *mut derrno_code
 /// Looks up a code by its exact name or alias, in constant time. Returns false if there is none.
 /// Library only.
 ///
-/// # Safety
 /// `name` is NULL or a NUL-terminated string; `out` is NULL or points to a writable code.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_find(
@@ -66,7 +67,7 @@ pub unsafe extern "C" fn derrno_find(
     out: *mut derrno_code,
 ) -> bool {
     // SAFETY: the caller upholds the safety contracts of `string_bytes` and `store`.
-    unsafe { store(Domain::new(domain).by_code_name(string_bytes(name)), out) }
+    unsafe { store(Domain::new(domain).status_by_name(string_bytes(name)), out) }
 }
 
 /// Returns the code's alias at the zero-based `index`, or "" if `index` is out of range. Library
@@ -84,25 +85,23 @@ pub extern "C" fn derrno_alias(code: derrno_code, index: usize) -> *const c_char
 /// Finds the exception class that the system's client raises for a code. Returns false if there is
 /// none. Library only.
 ///
-/// # Safety
 /// `out` is NULL or points to a writable code.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_raised_as(code: derrno_code, out: *mut derrno_code) -> bool {
     // SAFETY: the caller upholds the safety contract of `store`.
-    unsafe { store(Status::from(code).raised_as(), out) }
+    unsafe { store(Status::from(code).raised_as().map(Status::from), out) }
 }
 
 /// Returns whether a code, or the exception class raised for it, is `ancestor` or a subclass of
 /// `ancestor`. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_is_a(code: derrno_code, ancestor: derrno_code) -> bool {
-    Status::from(code).is_a(ancestor.into())
+    Status::from(code).is_a(Status::from(ancestor).code())
 }
 
 /// Copies the row at the zero-based `index` of a domain's table to `out`. Rows are sorted by number
 /// and context. Returns false if `index` is out of range or the domain is unknown. Library only.
 ///
-/// # Safety
 /// `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_row_at(
@@ -135,7 +134,7 @@ pub unsafe extern "C" fn derrno_row_at(
 /// error to EIO. Library only.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_to_errno(code: derrno_code) -> c_int {
-    Status::from(code).errno().number().into()
+    Status::from(code).to_errno()
 }
 
 /// Returns the closest gRPC status, from 0 to 16. Library only.

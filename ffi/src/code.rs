@@ -10,15 +10,14 @@ use crate::pointer::bytes;
 /// derrno_may_retry() and the other accessors.
 pub type derrno_verdict = u32;
 
-/// Where or how an error occurred, which can change the meaning of an error number. For example,
-/// after ETIMEDOUT from connect() no request was sent, but after ETIMEDOUT from read() the request
-/// may have been applied. This type is a struct so that passing an error number in its place is a
-/// compile error.
+/// A circumstance that changes what an error number means, such as the wording of the message or
+/// the call that failed. Adapters set the context. This type is a struct so that passing an error
+/// number in its place is a compile error.
 #[repr(C)]
 #[derive(Clone, Copy)]
 pub struct derrno_context {
-    /// 0 means no context.
-    pub number: u16,
+    /// 0 means no context. An HTTP status is stored as the status minus DERRNO_HTTP_STATUS_OFFSET.
+    pub number: u8,
 }
 
 /// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is
@@ -30,20 +29,21 @@ pub struct derrno_code {
     pub domain: u16,
     /// Set by the adapters, or by derrno_with_context().
     pub context: derrno_context,
+    /// Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
+    pub facts: u8,
     /// The error number as defined by the system.
     pub native: i32,
 }
 
 impl From<Status> for derrno_code {
     #[inline]
-    fn from(code: Status) -> derrno_code {
-        let context = derrno_context {
-            number: code.context_number(),
-        };
+    fn from(status: Status) -> derrno_code {
+        let [number, facts] = status.details().to_le_bytes();
         derrno_code {
-            domain: code.domain().number(),
-            context,
-            native: code.native(),
+            domain: status.domain().number(),
+            context: derrno_context { number },
+            facts,
+            native: status.native(),
         }
     }
 }
@@ -51,7 +51,8 @@ impl From<Status> for derrno_code {
 impl From<derrno_code> for Status {
     #[inline]
     fn from(code: derrno_code) -> Status {
-        Status::new(Domain::new(code.domain), code.native).with_context_number(code.context.number)
+        let details = u16::from_le_bytes([code.context.number, code.facts]);
+        Status::from_parts(Domain::new(code.domain), details, code.native)
     }
 }
 
@@ -60,16 +61,13 @@ impl From<derrno_code> for Status {
 /// ignored.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
-    // One comparison checks both that there is no context and that the domain is built in.
-    let domain_and_context = u32::from(code.domain) | u32::from(code.context.number) << 16;
-    if domain_and_context <= LAST_DOMAIN {
+    // One comparison checks that there is no context or fact, and that the domain is built in.
+    let domain_and_details = u32::from(code.domain) | u32::from(Status::from(code).details()) << 16;
+    if domain_and_details <= LAST_DOMAIN {
         // `min` does not change the value, but lets the compiler eliminate the range check inside
         // the lookup.
-        derrno::internal::classify(
-            Domain::new(domain_and_context.min(LAST_DOMAIN) as u16),
-            code.native,
-        )
-        .bits()
+        let domain = Domain::new(domain_and_details.min(LAST_DOMAIN) as u16);
+        derrno::internal::classify(domain, code.native).bits()
     } else {
         classify_slowly(code)
     }
@@ -83,18 +81,16 @@ const LAST_DOMAIN: u32 = match Domain::ALL.last() {
 
 #[inline(never)]
 extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
-    Status::from(code).verdict().bits()
+    Status::from(code).verdict_with_details().bits()
 }
 
-/// Refines a code using its error message, given as `len` bytes at `text`. Matching is
-/// case-insensitive. Returns `code` unchanged if `text` is NULL or is not recognized. In a domain
-/// without error numbers, such as Redis, the message alone determines the code.
+/// Refines a code using the server's error message, given as `len` bytes at `text`, and keeps its
+/// facts. In a domain without error numbers, such as Redis, the message alone determines the code.
 ///
-/// Messages such as "failed to connect to all addresses" mark the request as not sent. Do not pass
-/// such messages if your client retries internally, or if a server forwarded the message from one
-/// of its own failed calls.
+/// Only a message that begins with the server's own fixed wording for this code has any effect, so
+/// user data that the server quotes cannot. Case is ignored. For any other message, the result is
+/// `code`.
 ///
-/// # Safety
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_with_text(
@@ -102,9 +98,7 @@ pub unsafe extern "C" fn derrno_with_text(
     text: *const c_char,
     len: usize,
 ) -> derrno_code {
-    let domain = Domain::new(code.domain);
-    let native = (!domain.has_symbolic_codes()).then_some(code.native);
     // SAFETY: the caller upholds the safety contract of `bytes`.
     let text = unsafe { bytes(text.cast(), len) };
-    domain.by_text(native, text).map_or(code, derrno_code::from)
+    Status::from(code).with_text(text).into()
 }

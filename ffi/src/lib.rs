@@ -2,10 +2,12 @@
 //!
 //! cbindgen generates `include/derrno.h` from the top-level modules, and the declarations in
 //! `include/derrno/<system>.h` from [`systems`]. The doc comments become the headers' comments, so
-//! they are written for C programmers.
+//! they are written for C programmers. The last paragraph for an `unsafe` function is its safety
+//! contract.
 
 #![no_std]
 #![allow(non_camel_case_types)] // the types use their C names
+#![allow(clippy::missing_safety_doc)] // a Markdown heading would be copied into the C headers
 
 pub mod catalog;
 pub mod code;

@@ -16,13 +16,15 @@ use derrno::{Domain, Severity, Status};
 #[repr(C)]
 struct PlainCode {
     domain: u16,
-    context: u16,
+    context: u8,
+    facts: u8,
     native: i32,
 }
 
 impl PlainCode {
-    fn code(self) -> Status {
-        Status::new(Domain::new(self.domain), self.native).with_context_number(self.context)
+    fn status(self) -> Status {
+        let details = u16::from_le_bytes([self.context, self.facts]);
+        Status::from_parts(Domain::new(self.domain), details, self.native)
     }
 }
 
@@ -92,7 +94,7 @@ unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &
         )
     };
     journal.log(
-        event.code.code(),
+        event.code.status(),
         Severity::from_number(event.severity as u8),
         event.site,
         event.time,
@@ -112,12 +114,13 @@ unsafe extern "C" fn derrno_journal_peek_(
     let Some(record) = journal.peek(Severity::from_number(min_severity as u8)) else {
         return false;
     };
-    let code = record.status;
+    let [context, facts] = record.status.details().to_le_bytes();
     out.write(PlainRecord {
         code: PlainCode {
-            domain: code.domain().number(),
-            context: code.context_number(),
-            native: code.native(),
+            domain: record.status.domain().number(),
+            context,
+            facts,
+            native: record.status.native(),
         },
         time: record.time,
         site: record.site,
@@ -157,7 +160,7 @@ extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainReco
         .get(..plain.args_len as usize)
         .unwrap_or(&plain.args);
     let record = Record {
-        code: plain.code.code(),
+        status: plain.code.status(),
         args: Args::from_slice(args).unwrap_or_default(),
         site: plain.site,
         time: plain.time,

@@ -2,9 +2,9 @@
 
 use core::ffi::c_char;
 
-use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Status};
+use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Status, Verdict};
 
-use crate::code::derrno_code;
+use crate::code::{derrno_code, derrno_verdict};
 use crate::pointer::{buffer, c_str};
 
 /// The ABI version. Within one ABI version, functions and constants may be added, but are never
@@ -26,11 +26,17 @@ pub extern "C" fn derrno_message(code: derrno_code) -> *const c_char {
     c_str(Status::from(code).message_with_nul().unwrap_or(UNLISTED))
 }
 
-/// Formats a code, for example as "zookeeper:-101 NONODE" or "fauna:time_out@503". Like snprintf(),
-/// this function writes at most `size` bytes including the NUL, and returns the length of the
-/// complete text. `buf` may be NULL.
+/// Returns one sentence that says why a write is in doubt, or "" if it is not. For example:
+/// "Nothing was written, unless a client or proxy sent the request twice."
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_doubt_message(verdict: derrno_verdict) -> *const c_char {
+    c_str(Verdict::from_bits(verdict).doubt().sentence_with_nul())
+}
+
+/// Formats a code, for example as "zookeeper:-101 NONODE" or "errno:111@1+not_sent ECONNREFUSED".
+/// Like snprintf(), this function writes at most `size` bytes including the NUL, and returns the
+/// length of the complete text.
 ///
-/// # Safety
 /// `buf` is NULL or points to `size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_format(buf: *mut c_char, size: usize, code: derrno_code) -> usize {

@@ -35,12 +35,52 @@ pub(crate) unsafe fn string_bytes<'a>(text: *const c_char) -> &'a [u8] {
     unsafe { string(text) }.map_or(&[], CStr::to_bytes)
 }
 
+/// Returns the bytes of a C string if there are exactly `N`. For a short string, this is faster
+/// than measuring it.
+///
+/// # Safety
+/// See [`string`].
+pub(crate) unsafe fn exact_string<'a, const N: usize>(text: *const c_char) -> Option<&'a [u8; N]> {
+    // SAFETY: the pointer is checked for NULL first. Each byte is read only if no earlier one was
+    // the terminator, so it is part of the string.
+    let is_end = |index: usize| unsafe { text.add(index).read() } == 0;
+    if text.is_null() || (0..N).any(is_end) || !is_end(N) {
+        return None;
+    }
+    // SAFETY: the string has `N` bytes, and `u8` has no alignment requirement.
+    Some(unsafe { &*text.cast() })
+}
+
+/// A C string that is measured only if an adapter reads it. NULL is an empty string.
+#[derive(Clone, Copy)]
+pub(crate) struct LazyString(*const c_char);
+
+impl LazyString {
+    /// # Safety
+    /// See [`string`]. The result must not outlive the call from C.
+    pub(crate) unsafe fn new(text: *const c_char) -> LazyString {
+        LazyString(text)
+    }
+}
+
+impl AsRef<[u8]> for LazyString {
+    #[inline]
+    fn as_ref(&self) -> &[u8] {
+        // SAFETY: the caller of `new` upholds the safety contract of `string_bytes`.
+        unsafe { string_bytes(self.0) }
+    }
+}
+
+/// No object is larger than `PTRDIFF_MAX`. A greater length is usually a negative number that was
+/// converted to `size_t`, and is treated like a NULL pointer.
+const MAX_LEN: usize = isize::MAX as usize;
+
 /// Returns a shared slice of `len` bytes, or an empty slice for NULL.
 ///
 /// # Safety
 /// `bytes` is NULL or points to `len` bytes that are not modified during the call.
 pub(crate) unsafe fn bytes<'a>(bytes: *const u8, len: usize) -> &'a [u8] {
-    if bytes.is_null() || len > isize::MAX as usize {
+    if bytes.is_null() || len > MAX_LEN {
         return &[];
     }
     // SAFETY: `from_raw_parts` requires a non-NULL, aligned pointer to `len` initialised bytes that
@@ -55,7 +95,7 @@ pub(crate) unsafe fn bytes<'a>(bytes: *const u8, len: usize) -> &'a [u8] {
 /// # Safety
 /// `buffer` is NULL or points to `len` writable bytes that nothing else accesses during the call.
 pub(crate) unsafe fn buffer<'a>(buffer: *mut c_char, len: usize) -> &'a mut [u8] {
-    if buffer.is_null() || len > isize::MAX as usize {
+    if buffer.is_null() || len > MAX_LEN {
         return &mut [];
     }
     // SAFETY: `from_raw_parts_mut` has the same requirements as `from_raw_parts`, plus exclusive
@@ -83,12 +123,13 @@ pub(crate) unsafe fn write<T: Copy>(out: *mut T, value: T) {
 ///
 /// Use this for every caller-allocated struct that may grow. A caller compiled against an older,
 /// shorter struct receives only the fields that it declares. A caller compiled against a newer,
-/// longer struct receives zeros in the extra fields.
+/// longer struct receives zeros in the extra fields. `T` must have no padding, because a newer
+/// field could take its place, and would receive uninitialized bytes.
 ///
 /// # Safety
 /// `out` is NULL or points to `size` writable bytes.
 pub(crate) unsafe fn write_sized<T: Copy>(out: *mut T, value: T, size: usize) {
-    if out.is_null() {
+    if out.is_null() || size > MAX_LEN {
         return;
     }
     let known = size_of::<T>().min(size);

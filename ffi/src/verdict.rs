@@ -3,9 +3,9 @@
 //! derrno.h defines each of them as a `static inline` function of the same name
 //! (host/xtask/src/header/inline.h).
 
-use derrno::{Situation, Verdict};
+use derrno::{Situation, Status, Verdict};
 
-use crate::code::derrno_verdict;
+use crate::code::{derrno_code, derrno_verdict};
 
 macro_rules! accessors {
     ($word:ident as $of:ident: $($(#[$doc:meta])* $name:ident -> $type:ty { $read:expr })*) => { $(
@@ -25,6 +25,8 @@ accessors! { derrno_verdict as Verdict:
     derrno_advice -> u8 { |verdict| verdict.advice().number() }
     /// Whether a mutating request was applied.
     derrno_effect -> u8 { |verdict| verdict.effect().number() }
+    /// Why a write is in doubt.
+    derrno_doubt -> u8 { |verdict| verdict.doubt().bits() }
     /// How severe the error is.
     derrno_severity -> u8 { |verdict| verdict.severity().number() }
     /// Which component reported the error.
@@ -37,19 +39,26 @@ accessors! { derrno_verdict as Verdict:
     derrno_is_ok -> bool { Verdict::is_ok }
 }
 
-/// Converts C request flags to a `Situation`, ignoring unknown bits.
-fn situation(flags: u32) -> Situation {
-    Situation::from_bits(flags as u8)
+/// Whether the call succeeded.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_succeeded(code: derrno_code) -> bool {
+    Status::from(code).is_ok()
+}
+
+/// Converts C request flags to a `Situation`. Returns `None` if any other bit, such as a fact, is
+/// set.
+fn situation(flags: u32) -> Option<Situation> {
+    u8::try_from(flags).ok().map(Situation::from_bits)
 }
 
 /// Whether the same request may be retried.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, flags: u32) -> bool {
-    Verdict::from_bits(verdict).may_retry(situation(flags))
+    situation(flags).is_some_and(|situation| Verdict::from_bits(verdict).may_retry(situation))
 }
 
 /// Whether the whole transaction may be retried from the beginning.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_may_redo(verdict: derrno_verdict, flags: u32) -> bool {
-    Verdict::from_bits(verdict).may_redo(situation(flags))
+    situation(flags).is_some_and(|situation| Verdict::from_bits(verdict).may_redo(situation))
 }

@@ -40,7 +40,12 @@ pub struct derrno_decoded {
     pub detail_len: usize,
     /// Whether the peer closes the connection after this error.
     pub closes: bool,
+    /// Always zero. A later version may define fields here.
+    pub reserved: [u8; 7],
 }
+
+// Padding would reach the caller uninitialized; see `write_sized`.
+const _: () = assert!(size_of::<derrno_decoded>() == 16 + 5 * size_of::<usize>());
 
 /// Runs a decoder on a C buffer, writes the result to `out`, and returns a `DERRNO_DECODED_*`
 /// value.
@@ -65,6 +70,7 @@ pub(crate) unsafe fn decode(
         detail: core::ptr::null(),
         detail_len: 0,
         closes: false,
+        reserved: [0; 7],
     };
     let (result, value) = match decoded {
         Decoded::NotAnError(length) => (DERRNO_DECODED_NOT_AN_ERROR, no_error(length)),
@@ -79,6 +85,7 @@ pub(crate) unsafe fn decode(
                 detail: failure.detail.as_ptr(),
                 detail_len: failure.detail.len(),
                 closes: failure.closes,
+                reserved: [0; 7],
             };
             (DERRNO_DECODED_FAILED, value)
         }

@@ -5,8 +5,8 @@ use core::ffi::{c_char, c_int};
 use derrno::codes::dqlite;
 use derrno::wire;
 
-use crate::code::{derrno_code, derrno_context};
-use crate::pointer::string;
+use crate::code::derrno_code;
+use crate::pointer::LazyString;
 use crate::wire::{decode, derrno_decoded};
 
 /// Returns the code for the result of dqlite's C client (src/client/protocol.h):
@@ -25,7 +25,6 @@ use crate::wire::{decode, derrno_decoded};
 /// breaks in the middle of a response, in which case the previous FAILURE's code and message are
 /// left in place.
 ///
-/// # Safety
 /// If `rv` is 1, `message` is NULL or a NUL-terminated string.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_dqlite_client(
@@ -33,10 +32,9 @@ pub unsafe extern "C" fn derrno_from_dqlite_client(
     failure_code: u64,
     message: *const c_char,
 ) -> derrno_code {
-    // After any other result the message may be uninitialized or freed, so it must not be read.
-    let message = if rv == 1 { message } else { core::ptr::null() };
-    // SAFETY: the caller upholds the safety contract of `string`.
-    let message = unsafe { string(message) }.map(|message| message.to_bytes());
+    // SAFETY: the caller upholds the safety contract of `new` if `rv` is 1. After any other result
+    // the message may be uninitialized or freed, but `from_client` then does not read it.
+    let message = (!message.is_null()).then(|| unsafe { LazyString::new(message) });
     dqlite::from_client(rv, failure_code, message).into()
 }
 
@@ -48,23 +46,16 @@ pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_code {
     dqlite::from_node(rc).into()
 }
 
-/// Decodes a response from a dqlite server. `context` is DERRNO_DQLITE_CONTEXT_WIRE, or
-/// DERRNO_DQLITE_CONTEXT_LEGACY for a server older than 1.6. Library only.
+/// Decodes a response from a dqlite server. Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_dqlite(
-    context: derrno_context,
     data: *const u8,
     len: usize,
     out: *mut derrno_decoded,
     out_size: usize,
 ) -> c_int {
     // SAFETY: the caller upholds the safety contract of `decode`.
-    unsafe {
-        decode(data, len, out, out_size, |data| {
-            wire::dqlite::message(data, context.number)
-        })
-    }
+    unsafe { decode(data, len, out, out_size, wire::dqlite::message) }
 }

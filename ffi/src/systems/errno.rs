@@ -5,7 +5,6 @@ use core::ffi::c_int;
 
 use derrno::codes::errno::Platform;
 use derrno::codes::gai;
-use derrno::{Domain, Status};
 
 use crate::code::derrno_code;
 
@@ -13,7 +12,5 @@ use crate::code::derrno_code;
 /// unchanged, in domain 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
-    gai::from_gai(Platform::CURRENT, rc)
-        .unwrap_or(Status::new(Domain::new(0), rc))
-        .into()
+    gai::from_gai(Platform::CURRENT, rc).into()
 }

@@ -12,7 +12,6 @@ use crate::wire::{decode, derrno_decoded};
 /// Returns the code for a libfluss `Result`. All client-side errors have the number -2, so the
 /// error message in `text` is used to distinguish them. `text` may be NULL.
 ///
-/// # Safety
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_fluss(
@@ -37,7 +36,6 @@ pub const DERRNO_FLUSS_PART_ITEM_3: c_int = 3;
 /// `part` is a DERRNO_FLUSS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
 /// Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_fluss(

@@ -15,7 +15,6 @@ pub const DERRNO_GRPC_PART_WEB: c_int = 1;
 /// Decodes the final status of a gRPC call. The message remains percent-encoded. `part` is a
 /// DERRNO_GRPC_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_grpc(

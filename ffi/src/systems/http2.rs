@@ -7,9 +7,8 @@ use crate::wire::{decode, derrno_decoded};
 /// Decodes an HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
 /// GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a
 /// graceful GOAWAY that still covers the stream. If `stream` is greater than the GOAWAY's last
-/// stream ID, the code has the context DERRNO_HTTP2_CONTEXT_NOT_SENT. Library only.
+/// stream ID, the code has the fact DERRNO_FACT_NOT_SENT. Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_http2(

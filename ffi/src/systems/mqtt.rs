@@ -8,7 +8,6 @@ use crate::wire::{decode, derrno_decoded};
 /// acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
 /// Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_mqtt(

@@ -3,11 +3,10 @@
 use core::ffi::c_char;
 
 use crate::code::derrno_code;
-use crate::pointer::string_bytes;
+use crate::pointer::LazyString;
 
 /// Internal: use derrno_from_mysql().
 ///
-/// # Safety
 /// `state` and `text` are NULL or NUL-terminated strings.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_mysql_code_(
@@ -15,7 +14,7 @@ pub unsafe extern "C" fn derrno_mysql_code_(
     state: *const c_char,
     text: *const c_char,
 ) -> derrno_code {
-    // SAFETY: the caller upholds the safety contract of `string_bytes`.
-    let (state, text) = unsafe { (string_bytes(state), string_bytes(text)) };
+    // SAFETY: the caller upholds the safety contract of `new`.
+    let (state, text) = unsafe { (LazyString::new(state), LazyString::new(text)) };
     derrno::codes::mysql::from_error(number, state, text).into()
 }

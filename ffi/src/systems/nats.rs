@@ -2,34 +2,51 @@
 
 use core::ffi::{c_char, c_int};
 
-use derrno::Status;
-use derrno::codes::nats_err;
+use derrno::codes::{self, nats_err};
 use derrno::wire::Decoded;
 use derrno::wire::nats::{headers, jetstream, line};
 
 use crate::code::derrno_code;
-use crate::pointer::bytes;
+use crate::pointer::{LazyString, bytes};
 use crate::wire::{decode, derrno_decoded};
 
 /// Returns the code for a server's "-ERR" line, or for just the message in that line. Returns an
 /// unlisted code if `line` is NULL or is not recognized.
 ///
-/// # Safety
 /// `line` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_nats_err(line: *const c_char, len: usize) -> derrno_code {
     // SAFETY: the caller upholds the safety contract of `bytes`.
-    Status::new(
-        nats_err::DOMAIN,
-        nats_err::number(unsafe { bytes(line.cast(), len) }),
-    )
-    .into()
+    nats_err::from_line(unsafe { bytes(line.cast(), len) }).into()
+}
+
+/// Returns the code for the `err_code`, `code` and `description` fields of a JetStream error. The
+/// kind of an unlisted number is derived from `http_status`. Pass 0 if that is unknown; only a
+/// status from 400 to 599 is kept. With nats.c, use derrno_from_nats().
+///
+/// `description` is NULL or a NUL-terminated string.
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn derrno_from_jetstream(
+    err_code: i32,
+    http_status: c_int,
+    description: *const c_char,
+) -> derrno_code {
+    // SAFETY: the caller upholds the safety contract of `new`.
+    let description = unsafe { LazyString::new(description) };
+    codes::jetstream::from_error(err_code, http_status.try_into().unwrap_or(0), description).into()
 }
 
 /// Internal: use derrno_from_nats().
+///
+/// `text` is NULL or a NUL-terminated string.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_nats_code_(status: i32, js_err_code: i32) -> derrno_code {
-    derrno::codes::nats::from_client(status, js_err_code).into()
+pub unsafe extern "C" fn derrno_nats_code_(
+    status: i32,
+    js_err_code: i32,
+    text: *const c_char,
+) -> derrno_code {
+    // SAFETY: the caller upholds the safety contract of `new`.
+    codes::nats::from_client(status, js_err_code, unsafe { LazyString::new(text) }).into()
 }
 
 /// For derrno_decode_nats(): a control line, such as "-ERR ...".
@@ -43,7 +60,6 @@ pub const DERRNO_NATS_PART_JETSTREAM: c_int = 2;
 /// `part` is a DERRNO_NATS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
 /// Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_nats(

@@ -7,7 +7,6 @@ use crate::wire::{decode, derrno_decoded};
 /// Decodes a decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING frames are
 /// treated as errors. Their codes belong to the QUIC, TLS alert or HTTP/3 domain. Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_quic(

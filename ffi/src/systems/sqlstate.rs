@@ -6,14 +6,13 @@ use derrno::wire::Decoded;
 use derrno::wire::sqlstate::{commit, message};
 
 use crate::code::derrno_code;
-use crate::pointer::string_bytes;
+use crate::pointer::{LazyString, exact_string};
 use crate::wire::{decode, derrno_decoded};
 
 /// Returns the code for a five-character SQLSTATE. `severity` (in English, such as "ERROR") and the
 /// error message in `text` refine the code; both may be NULL. Returns the unlisted code -1 if
 /// `state` is NULL or invalid. With libpq, use derrno_from_libpq().
 ///
-/// # Safety
 /// Each argument is NULL or a NUL-terminated string.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_from_sqlstate(
@@ -21,12 +20,12 @@ pub unsafe extern "C" fn derrno_from_sqlstate(
     severity: *const c_char,
     text: *const c_char,
 ) -> derrno_code {
-    // SAFETY: the caller upholds the safety contract of `string_bytes`.
+    // SAFETY: the caller upholds the safety contracts of `exact_string` and `new`.
     let (state, severity, text) = unsafe {
         (
-            string_bytes(state),
-            string_bytes(severity),
-            string_bytes(text),
+            exact_string::<5>(state).map_or(&[][..], |state| state),
+            LazyString::new(severity),
+            LazyString::new(text),
         )
     };
     derrno::codes::sqlstate::from_error(state, severity, text).into()
@@ -42,7 +41,6 @@ pub const DERRNO_SQLSTATE_PART_COMMIT: c_int = 1;
 /// `part` is a DERRNO_SQLSTATE_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
 /// Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_sqlstate(

@@ -6,7 +6,6 @@ use crate::wire::{decode, derrno_decoded};
 
 /// Decodes a TLS record. Only unencrypted alerts are treated as errors. Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_tls(

@@ -35,7 +35,6 @@ pub const DERRNO_ZOOKEEPER_PART_MULTI_READ: c_int = 3;
 /// `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
 /// Library only.
 ///
-/// # Safety
 /// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_decode_zookeeper(
@@ -62,7 +61,6 @@ pub unsafe extern "C" fn derrno_decode_zookeeper(
 /// 0 before the first call. Returns false after the last result, if the input is malformed, or if a
 /// pointer is NULL. Library only.
 ///
-/// # Safety
 /// `detail` is NULL or points to `len` bytes; `at` and `out` are NULL or point to a writable value.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_zookeeper_result(
@@ -94,7 +92,7 @@ pub unsafe extern "C" fn derrno_zookeeper_result(
     // SAFETY: the caller upholds the safety contract of `write`.
     unsafe {
         write(at, detail.len() - walk.rest().len());
-        write(out, result.code.into());
+        write(out, result.status.into());
     }
     true
 }

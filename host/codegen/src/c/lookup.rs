@@ -42,7 +42,8 @@ pub fn lookup(domain: &Definition) -> String {
             );
             let _ = writeln!(
                 body,
-                "    static const struct derrno_hash_ hash = {{displacements, {}, {}, {}, {}}};",
+                "    static const struct derrno_hash_ hash = {{\n        \
+                 displacements, {}, {}, {}, {}}};",
                 hex(&hash.factor),
                 index.sparse.len(),
                 hash.homes(),
@@ -53,7 +54,8 @@ pub fn lookup(domain: &Definition) -> String {
     };
     let _ = writeln!(
         body,
-        "    static const struct derrno_index_ table = {{dense, {sparse}, {}, {}, {}, {}, {shift}, {}}};",
+        "    static const struct derrno_index_ table = {{\n        \
+         dense, {sparse}, {}, {}, {}, {}, {shift}, {}}};",
         index.low,
         index.mask,
         hex(&factor),
@@ -65,12 +67,13 @@ pub fn lookup(domain: &Definition) -> String {
     } else {
         format!(
             "const derrno_verdict verdict = {call}, native);\n    \
-             return derrno_is_unlisted(verdict) ? {call}, native & {}) | DERRNO_UNLISTED : verdict;",
+             if (!derrno_is_unlisted(verdict)) return verdict;\n    \
+             return derrno_into_unlisted_({call}, native & {}));",
             index.primary
         )
     };
     format!(
-        "\n// Returns the verdict for a native number in the {} domain, with no context, using an inline lookup.\n\
+        "\n// Returns the verdict for a number in the {} domain, using an inline lookup.\n\
          static inline derrno_verdict {}(int32_t native) {{\n{body}    {result}\n}}\n",
         domain.name,
         lookup_name(domain)
@@ -85,7 +88,7 @@ fn array<T>(declaration: &str, items: &[T], show: impl Fn(&T) -> String) -> Stri
         let item = format!(" {},", show(item));
         if room < item.len() {
             text += "\n       ";
-            room = 110;
+            room = 93;
         }
         room = room.saturating_sub(item.len());
         text += &item;

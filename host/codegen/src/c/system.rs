@@ -41,7 +41,8 @@ pub fn system_header(
 ) -> Result<String, String> {
     let guard = format!("DERRNO_SYSTEM_{}_H", system.to_ascii_uppercase());
     let mut text = format!(
-        "// SPDX-License-Identifier: {}\n//\n// Error codes for {system}. Generated from its table; do not edit.\n\
+        "// SPDX-License-Identifier: {}\n//\n\
+         // Error codes for {system}. Generated from its table; do not edit.\n\
          #ifndef {guard}\n#define {guard}\n\n#include <derrno.h>\n",
         env!("CARGO_PKG_LICENSE")
     );
@@ -55,7 +56,8 @@ pub fn system_header(
     };
     let _ = writeln!(
         text,
-        "#if {condition}!defined({vendored})\n#error \"{system} is not vendored; add it to `derrno vendor`\"\n#endif"
+        "#if {condition}!defined({vendored})\n\
+         #error \"{system} is not vendored; add it to `derrno vendor`\"\n#endif"
     );
     for other in required_systems(system) {
         let _ = writeln!(text, "#include <derrno/{other}.h>");
@@ -104,16 +106,14 @@ fn contexts(domain: &Definition) -> String {
     );
     for context in domain.contexts {
         let (upper, name) = (domain.name.to_ascii_uppercase(), context.name);
-        let _ = write!(
+        if !context.label.is_empty() {
+            let _ = writeln!(text, "{}", comment(context.label));
+        }
+        let byte = derrno::internal::context_byte(context.number);
+        let _ = writeln!(
             text,
-            "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT({})",
-            context.number
+            "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT_BYTE_({byte})"
         );
-        let _ = if context.label.is_empty() {
-            writeln!(text)
-        } else {
-            writeln!(text, " // {}", context.label)
-        };
     }
     text
 }

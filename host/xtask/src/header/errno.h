@@ -1,24 +1,35 @@
 
+#ifdef __has_include // a freestanding build may have no <errno.h>
+#if __has_include(<errno.h>)
+#include <errno.h>
+#endif
+#else
+#include <errno.h>
+#endif
+
 // Internal: converts a positive errno value on the target platform to the Linux value, which
-// derrno's table uses.
+// derrno's table uses. Returns 0 if there is none.
 static inline int32_t derrno_errno_native_(int32_t error) {
-#if !defined(ENOTCONN) || (ENOTCONN == 107 && ETIMEDOUT == 110 && EAGAIN == 11 && !defined(__NuttX__))
-#if defined(EDEADLOCK) && EDEADLOCK == 58 // PowerPC
+#if !defined(ENOTCONN) || \
+    (ENOTCONN == DERRNO_ERRNO_ENOTCONN && ETIMEDOUT == DERRNO_ERRNO_ETIMEDOUT && \
+     EAGAIN == DERRNO_ERRNO_EAGAIN && !defined(__NuttX__))
+    const int32_t linux_limit = @LINUX_LIMIT@; // the table's higher numbers are not Linux's
+#if defined(EDEADLOCK) && EDEADLOCK != DERRNO_ERRNO_EDEADLK // PowerPC
     if (error == EDEADLOCK) return DERRNO_ERRNO_EDEADLK;
 #endif
-    return error < 600 ? error : -error;
+    return error < linux_limit ? error : 0;
 #else
-    static const uint16_t numbers[][2] = {
-@SYMBOLS@
-#ifdef _WIN32 // WSAGetLastError()
+    // Compilers turn each of these dense switch statements into a table.
+#ifdef _WIN32
+    switch (error) { // WSAGetLastError()
 @WINSOCK@
-#endif
-    };
-    size_t i;
-    for (i = 0; i < sizeof numbers / sizeof *numbers; i++) {
-        if (numbers[i][0] == error) return numbers[i][1];
+    default: break;
     }
-    return -error;
+#endif
+    switch (error) {
+@SYMBOLS@
+    default: return 0;
+    }
 #endif
 }
 
@@ -33,9 +44,24 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 // describes only the call that failed, not the whole request. Once a request has been sent, report
 // a failure to receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
-    const bool keep = error == 0 || error == -1 || error == INT32_MIN;
-    return derrno_from_native(DERRNO_DOMAIN_ERRNO, keep ? error : derrno_errno_native_(error < 0 ? -error : error));
+    int32_t native = error;
+    if (error != 0 && error != -1 && native != INT32_MIN) {
+        const int32_t positive = error < 0 ? -error : error, known = derrno_errno_native_(positive);
+        native = known != 0 ? known : -positive;
+    }
+    return derrno_from_native(DERRNO_DOMAIN_ERRNO, native);
+}
+
+// Like derrno_from_errno(), but for a failed connect(), after which nothing was sent. An
+// established connection can report the same errors after it has delivered a request, so they are
+// in doubt unless they come from this function.
+static inline struct derrno_code derrno_from_connect(int error) {
+    const struct derrno_code code = derrno_from_errno(error);
+    return derrno_with_facts(derrno_with_context(code, DERRNO_ERRNO_CONTEXT_CONNECT),
+                             DERRNO_FACT_NOT_SENT);
 }
 
 // Returns the verdict for derrno_from_errno(error), using an inline lookup.
-static inline derrno_verdict derrno_errno_classify(int error) { return derrno_errno_lookup_(derrno_from_errno(error).native); }
+static inline derrno_verdict derrno_errno_classify(int error) {
+    return derrno_errno_lookup_(derrno_from_errno(error).native);
+}

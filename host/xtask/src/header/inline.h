@@ -1,13 +1,11 @@
-// DERRNO_CONTEXT() creates a context from a number, such as an HTTP status for Fauna or JetStream.
-// Named contexts are defined in each system's header.
 #ifdef __cplusplus
 #define DERRNO_CAST(type, value) static_cast<type>(value)
-#define DERRNO_CONTEXT(number) (derrno_context{number})
+#define DERRNO_CONTEXT_BYTE_(byte) (derrno_context{byte})
 #define DERRNO_NULL_ nullptr
 extern "C" {
 #else
 #define DERRNO_CAST(type, value) ((type)(value))
-#define DERRNO_CONTEXT(number) ((struct derrno_context){number})
+#define DERRNO_CONTEXT_BYTE_(byte) ((struct derrno_context){byte})
 #define DERRNO_NULL_ NULL
 #endif
 
@@ -15,73 +13,179 @@ extern "C" {
 // client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because errno
 // is often 0 after a timeout. Use derrno_from_errno() for errno values.
 static inline struct derrno_code derrno_from_native(uint16_t domain, int32_t native) {
-    const struct derrno_code code = {domain, {0}, domain == @ERRNO@ && native == 0 ? @NO_RESPONSE@ : native};
+    const bool no_response = domain == DERRNO_DOMAIN_ERRNO_ && native == 0;
+    const struct derrno_code code = {domain, {0}, 0, no_response ? DERRNO_NO_RESPONSE_ : native};
     return code;
 }
 
-// Returns a copy of `code` with the given context. For example:
+// Returns a copy of `code` with these DERRNO_FACT_* values added to its facts. Facts change only
+// whether a failed write is in doubt. A false fact can make a retry duplicate a write.
 //
-//     derrno_with_context(derrno_from_errno(errno), DERRNO_ERRNO_CONTEXT_CONNECT)
-static inline struct derrno_code derrno_with_context(struct derrno_code code, struct derrno_context context) {
+//     derrno_with_facts(code, DERRNO_FACT_SENT_ONCE | DERRNO_FACT_UNREPLICATED)
+//
+// If any other bit is set, such as the request flag DERRNO_IDEMPOTENT, the result is an unlisted
+// code in domain 0, even for a success. It is in doubt and is never retried.
+static inline struct derrno_code derrno_with_facts(struct derrno_code code, uint32_t facts) {
+    if (facts & ~DERRNO_ALL_FACTS_) return derrno_from_native(0, code.native);
+    code.facts = DERRNO_CAST(uint8_t, code.facts | facts >> DERRNO_FACT_SHIFT_);
+    return code;
+}
+
+// Returns whether a code has all of these DERRNO_FACT_* values.
+static inline bool derrno_has_facts(struct derrno_code code, uint32_t facts) {
+    return (DERRNO_CAST(uint32_t, code.facts) << DERRNO_FACT_SHIFT_ & facts) == facts;
+}
+
+// Returns a copy of `code`, with the same facts, in a context that only the caller can know:
+//
+//     derrno_with_context(derrno_from_errno(errno), DERRNO_ERRNO_CONTEXT_FSYNC)
+static inline struct derrno_code derrno_with_context(struct derrno_code code,
+                                                     struct derrno_context context) {
     code.context = context;
     return code;
 }
 
+// Returns the context whose number follows the `@` in a formatted code, which may be an HTTP status
+// from 400 to 599. A number that no context can have results in no context. Programs rarely need
+// this: adapters set the context, and each system's header names its contexts.
+#define DERRNO_CONTEXT(number) derrno_context_(number)
+static inline struct derrno_context derrno_context_(int32_t number) {
+    struct derrno_context context = {0};
+    if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + UINT8_MAX) {
+        context.number = DERRNO_CAST(uint8_t, number - DERRNO_HTTP_STATUS_OFFSET);
+    } else if (number > 0 && number < DERRNO_FIRST_HTTP_STATUS_ - DERRNO_HTTP_STATUS_OFFSET) {
+        context.number = DERRNO_CAST(uint8_t, number);
+    }
+    return context;
+}
+
+// Internal: the bits of each field of a verdict. Dividing by the lowest bit of a mask is a shift.
+#define DERRNO_KIND_BITS_ 0x000000ffu
+#define DERRNO_ADVICE_BITS_ 0x00000f00u
+#define DERRNO_EFFECT_BITS_ 0x00003000u
+#define DERRNO_SEVERITY_BITS_ 0x0000c000u
+#define DERRNO_ORIGIN_BITS_ 0x000f0000u
+#define DERRNO_LOST_BITS_ 0x00700000u
+#define DERRNO_DOUBT_BITS_ 0x07800000u
+#define DERRNO_LOWEST_(bits) ((bits) & (~(bits) + 1u))
+#define DERRNO_GET_(v, bits) DERRNO_CAST(uint8_t, ((v) & (bits)) / DERRNO_LOWEST_(bits))
+#define DERRNO_SET_(v, bits, value) \
+    (((v) & ~DERRNO_CAST(uint32_t, bits)) | DERRNO_CAST(uint32_t, value) * DERRNO_LOWEST_(bits))
+
 // Accessors for the fields of a verdict. Each returns one of the constants above, such as a
 // DERRNO_KIND_* value.
-static inline uint8_t derrno_kind(derrno_verdict v) { return DERRNO_CAST(uint8_t, v & 0xffu); }
-static inline uint8_t derrno_advice(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 8 & 15u); }
-static inline uint8_t derrno_effect(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 12 & 3u); }
-static inline uint8_t derrno_severity(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 14 & 3u); }
-static inline uint8_t derrno_origin(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 16 & 15u); }
-static inline uint8_t derrno_lost(derrno_verdict v) { return DERRNO_CAST(uint8_t, v >> 20 & 7u); }
+static inline uint8_t derrno_kind(derrno_verdict v) { return DERRNO_GET_(v, DERRNO_KIND_BITS_); }
+static inline uint8_t derrno_advice(derrno_verdict v) {
+    return DERRNO_GET_(v, DERRNO_ADVICE_BITS_);
+}
+static inline uint8_t derrno_effect(derrno_verdict v) {
+    return DERRNO_GET_(v, DERRNO_EFFECT_BITS_);
+}
+static inline uint8_t derrno_severity(derrno_verdict v) {
+    return DERRNO_GET_(v, DERRNO_SEVERITY_BITS_);
+}
+static inline uint8_t derrno_origin(derrno_verdict v) {
+    return DERRNO_GET_(v, DERRNO_ORIGIN_BITS_);
+}
+static inline uint8_t derrno_lost(derrno_verdict v) { return DERRNO_GET_(v, DERRNO_LOST_BITS_); }
+
+// Returns the DERRNO_DOUBT_* bits that say why a write may have been applied, or 0 unless the
+// effect is DERRNO_EFFECT_MAYBE_APPLIED. derrno_doubt_message() states them in a sentence.
+static inline uint8_t derrno_doubt(derrno_verdict v) {
+    if (derrno_effect(v) != DERRNO_EFFECT_MAYBE_APPLIED) return 0;
+    if (!(v & DERRNO_DOUBT_BITS_)) return DERRNO_DOUBT_UNKNOWN;
+    return DERRNO_GET_(v, DERRNO_DOUBT_BITS_);
+}
 
 // These macros return a copy of a verdict with one field replaced. Use them when you have more
-// information than the code provides.
-#define DERRNO_WITH_ADVICE(v, advice) (((v) & ~0xf00u) | DERRNO_CAST(uint32_t, advice) << 8)
-#define DERRNO_WITH_EFFECT(v, effect) (((v) & ~0x3000u) | DERRNO_CAST(uint32_t, effect) << 12)
-#define DERRNO_WITH_SEVERITY(v, severity) (((v) & ~0xc000u) | DERRNO_CAST(uint32_t, severity) << 14)
-#define DERRNO_WITH_ORIGIN(v, origin) (((v) & ~0xf0000u) | DERRNO_CAST(uint32_t, origin) << 16)
-#define DERRNO_WITH_LOST(v, lost) (((v) & ~0x700000u) | DERRNO_CAST(uint32_t, lost) << 20)
+// information than the code provides. DERRNO_WITH_EFFECT() also forgets the reasons for doubt.
+#define DERRNO_WITH_ADVICE(v, advice) DERRNO_SET_(v, DERRNO_ADVICE_BITS_, advice)
+#define DERRNO_WITH_EFFECT(v, effect) \
+    DERRNO_SET_(v, DERRNO_EFFECT_BITS_ | DERRNO_DOUBT_BITS_, effect)
+#define DERRNO_WITH_SEVERITY(v, severity) DERRNO_SET_(v, DERRNO_SEVERITY_BITS_, severity)
+#define DERRNO_WITH_ORIGIN(v, origin) DERRNO_SET_(v, DERRNO_ORIGIN_BITS_, origin)
+#define DERRNO_WITH_LOST(v, lost) DERRNO_SET_(v, DERRNO_LOST_BITS_, lost)
 
 // Returns whether the code is unlisted, that is, missing from derrno's tables. The other fields
-// then contain the domain's fallback verdict.
+// then contain the domain's fallback verdict, whose kind is never DERRNO_KIND_OK.
 #define DERRNO_UNLISTED 0x80000000u
 static inline bool derrno_is_unlisted(derrno_verdict v) { return (v & DERRNO_UNLISTED) != 0; }
 
 // Returns whether the code is a success. An unlisted code is never a success.
-static inline bool derrno_is_ok(derrno_verdict v) { return (v & (DERRNO_UNLISTED | 0xffu)) == 0; }
+static inline bool derrno_is_ok(derrno_verdict v) {
+    return (v & (DERRNO_UNLISTED | DERRNO_KIND_BITS_)) == 0;
+}
+
+// Returns whether the call succeeded.
+static inline bool derrno_succeeded(struct derrno_code code) {
+    return derrno_is_ok(derrno_classify(code));
+}
+
+// Internal: returns whether the advice calls for a retry.
+static inline bool derrno_is_retryable_(derrno_verdict v, uint32_t flags) {
+    const uint8_t advice = derrno_advice(v);
+    if (advice == DERRNO_ADVICE_RECONNECT && derrno_lost(v) >= DERRNO_LOST_SESSION) {
+        return (flags & DERRNO_CAN_RENEW) != 0;
+    }
+    if (advice == DERRNO_ADVICE_FIX_CONFIG) return (flags & DERRNO_CAN_WAIT) != 0;
+    return advice >= DERRNO_ADVICE_RETRY_NOW && advice <= DERRNO_ADVICE_RECONNECT;
+}
+
+// Internal: returns whether a failed request was not applied, or has one of the `harmless` flags.
+static inline bool derrno_is_safe_(derrno_verdict v, uint32_t flags, uint32_t harmless) {
+    const uint8_t effect = derrno_effect(v);
+    const bool rejected = effect == DERRNO_EFFECT_NOT_APPLIED && !(flags & DERRNO_NON_ATOMIC);
+    return (rejected || (flags & harmless)) && effect != DERRNO_EFFECT_APPLIED && !derrno_is_ok(v);
+}
+
+// Internal: returns whether the request was part of a transaction that has been lost.
+static inline bool derrno_ends_transaction_(derrno_verdict v, uint32_t flags) {
+    return (flags & DERRNO_IN_TRANSACTION) && derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
+}
 
 // Returns whether retrying a request with these flags is safe and could succeed. A retry is safe if
-// the request was not applied, or if a duplicate is harmless. Returns false for an unlisted code,
-// and for a statement whose transaction was aborted by the error.
+// the request was not applied, or if a duplicate is harmless. Returns false:
+//
+// - for an unlisted code;
+// - for a statement whose transaction was aborted by the error;
+// - if the session or handle was lost, unless DERRNO_CAN_RENEW is set;
+// - if `flags` has any other bit, such as a fact. Add facts with derrno_with_facts().
 static inline bool derrno_may_retry(derrno_verdict v, uint32_t flags) {
-    const uint8_t advice = derrno_advice(v);
-    const bool continues = advice == DERRNO_ADVICE_CONTINUE; // the next call resumes the request instead of sending it again
-    const bool helps = (advice >= DERRNO_ADVICE_RETRY_NOW && advice <= DERRNO_ADVICE_RECONNECT) ||
-                       (advice == DERRNO_ADVICE_FIX_CONFIG && (flags & DERRNO_CAN_WAIT));
-    const bool safe = (flags & (DERRNO_IDEMPOTENT | DERRNO_GUARDED | DERRNO_DEDUP)) ||
-                      (!(flags & DERRNO_NON_ATOMIC) && (continues || derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED));
-    const bool ended = (flags & DERRNO_IN_TRANSACTION) && derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
-    return !derrno_is_unlisted(v) && safe && (continues || (helps && !ended));
+    const uint32_t harmless = DERRNO_IDEMPOTENT | DERRNO_GUARDED | DERRNO_DEDUP;
+    // With DERRNO_CAN_REDO, a retry outside an open transaction runs the whole body again.
+    const bool is_redo = (flags & (DERRNO_CAN_REDO | DERRNO_IN_TRANSACTION)) == DERRNO_CAN_REDO;
+    if (derrno_is_unlisted(v) || (flags & ~DERRNO_ALL_FLAGS_)) return false;
+    if (derrno_advice(v) == DERRNO_ADVICE_CONTINUE) {
+        // The next call resumes the request instead of sending it again.
+        return !(flags & DERRNO_NON_ATOMIC) || derrno_is_safe_(v, flags, harmless);
+    }
+    return derrno_is_retryable_(v, flags) && !derrno_ends_transaction_(v, flags) &&
+           derrno_is_safe_(v, flags, is_redo ? DERRNO_IDEMPOTENT : harmless);
 }
 
 // Returns whether retrying the whole transaction is safe and could succeed. A retry could succeed
 // if the advice is DERRNO_ADVICE_REDO, or if a retryable error aborted the transaction of a
-// DERRNO_IN_TRANSACTION request. The other flags describe the transaction as a whole.
+// DERRNO_IN_TRANSACTION request. The other flags describe the transaction as a whole. It will read
+// new versions and choose new IDs, so DERRNO_GUARDED and DERRNO_DEDUP do not make a retry safe.
+// Returns false for an unlisted code, and if `flags` has any other bit, such as a fact.
 static inline bool derrno_may_redo(derrno_verdict v, uint32_t flags) {
-    const bool redo = derrno_advice(v) == DERRNO_ADVICE_REDO;
-    const bool ended = (flags & DERRNO_IN_TRANSACTION) && derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
-    const derrno_verdict whole = redo ? DERRNO_WITH_ADVICE(v, DERRNO_ADVICE_BACKOFF) : v;
-    return (redo || ended) && derrno_advice(v) != DERRNO_ADVICE_CONTINUE &&
-           derrno_may_retry(whole, flags & ~DERRNO_IN_TRANSACTION);
+    const bool helps = derrno_advice(v) == DERRNO_ADVICE_REDO ||
+                       (derrno_is_retryable_(v, flags) && derrno_ends_transaction_(v, flags));
+    if (derrno_is_unlisted(v) || (flags & ~DERRNO_ALL_FLAGS_)) return false;
+    return helps && derrno_is_safe_(v, flags, DERRNO_IDEMPOTENT);
+}
+
+// Internal, for lookups: marks a verdict as the fallback for an unlisted code, which is never a
+// success.
+static inline derrno_verdict derrno_into_unlisted_(derrno_verdict v) {
+    return (derrno_kind(v) == DERRNO_KIND_OK ? DERRNO_VERDICT_UNKNOWN : v) | DERRNO_UNLISTED;
 }
 
 // Internal, for adapters: returns the code for a call that is known to have failed. If `code`
 // denotes success, its number is moved to domain 0, where every number is classified as unknown and
 // in doubt.
 static inline struct derrno_code derrno_failure_(struct derrno_code code) {
-    return derrno_kind(derrno_classify(code)) == DERRNO_KIND_OK ? derrno_from_native(0, code.native) : code;
+    return derrno_succeeded(code) ? derrno_from_native(0, code.native) : code;
 }
 
 #ifdef __cplusplus

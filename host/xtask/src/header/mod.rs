@@ -7,6 +7,7 @@
 use std::fmt::Write;
 
 use derrno_codegen::c;
+use derrno_codegen::tables::constant;
 use derrno_codes::Definition;
 
 use crate::data::{Data, Platform};
@@ -52,15 +53,27 @@ fn main_header(errno: &Definition) -> String {
         .iter()
         .find(|row| row.name == "NO_RESPONSE")
         .expect("errno has this row");
-    let inline = include_str!("inline.h")
-        .replace("@ERRNO@", &errno.number.to_string())
-        .replace("@NO_RESPONSE@", &no_response.native.to_string());
+    let (first_status, no_response) = (400, no_response.native);
     let constants = format!(
-        "\n#define DERRNO_VERSION \"{}\"\n\n// Domain numbers from this value up are for custom tables.\n\
-         #define DERRNO_DOMAIN_FIRST_CUSTOM {:#06x}\n{}",
-        env!("CARGO_PKG_VERSION"),
-        derrno::Domain::FIRST_CUSTOM.number(),
-        c::vocabulary().trim_end()
+        "
+#define DERRNO_VERSION \"{version}\"
+
+// Domain numbers from this value up are for custom tables.
+#define DERRNO_DOMAIN_FIRST_CUSTOM {first_custom:#06x}
+
+// Internal: DERRNO_DOMAIN_ERRNO and DERRNO_ERRNO_NO_RESPONSE, for use without <derrno/errno.h>.
+#define DERRNO_DOMAIN_ERRNO_ {domain}
+#define DERRNO_NO_RESPONSE_ {no_response}
+
+// A context is one byte, so an HTTP error status is stored with an offset.
+#define DERRNO_HTTP_STATUS_OFFSET {offset}
+#define DERRNO_FIRST_HTTP_STATUS_ {first_status}
+{vocabulary}",
+        version = env!("CARGO_PKG_VERSION"),
+        first_custom = derrno::Domain::FIRST_CUSTOM.number(),
+        domain = errno.number,
+        offset = first_status - u16::from(derrno::internal::context_byte(first_status)),
+        vocabulary = c::vocabulary().trim_end()
     );
     let mut config = config();
     config.header = Some(include_str!("front.h").trim().into());
@@ -68,8 +81,7 @@ fn main_header(errno: &Definition) -> String {
         .map(String::from)
         .into();
     config.after_includes = Some(constants);
-    config.trailer = Some(inline.trim().into());
-    config.export.include = vec!["derrno_decoded".into()];
+    config.trailer = Some(include_str!("inline.h").trim().into());
     bindings(config, &SOURCES)
 }
 
@@ -82,62 +94,69 @@ fn declarations(system: &str) -> String {
     let mut config = config();
     // The structs are defined in another file, so cbindgen does not know that they need a tag.
     let tagged = |name: &str| (name.to_owned(), format!("struct {name}"));
-    config.export.rename = ["derrno_code", "derrno_context", "derrno_decoded"]
-        .map(tagged)
-        .into();
+    config.export.rename = ["derrno_code", "derrno_decoded"].map(tagged).into();
     format!("\n{}\n", bindings(config, &[&file]).trim())
 }
 
-/// Returns `derrno_from_errno()` with its table of the symbols that a C library may define.
+/// Pairs of symbols that have separate rows, but the same value in some C libraries. The first of
+/// each pair then gives way, as an alias does, because a `switch` cannot repeat a value.
+const SHARED_VALUES: [(&str, &str); 2] = [
+    ("ENOATTR", "ENODATA"),  // libattr
+    ("ENOTEMPTY", "EEXIST"), // AIX
+];
+
+/// Returns `derrno_from_errno()`, with a `case` for each symbol that a C library may define.
 fn errno_functions(errno: &Definition, platforms: &[Platform]) -> String {
-    let (mut symbols, mut winsock) = (String::new(), Vec::new());
+    let platform = |name: &str| {
+        let platform = platforms.iter().find(|platform| platform.name == name);
+        platform.expect("platforms.toml lists Linux and Winsock")
+    };
     let rows = || errno.rows.iter().filter(|row| row.context == 0);
+    let constant = |name| format!("DERRNO_ERRNO_{}", constant(errno.name, name));
+
+    let mut symbols = String::new();
     for row in rows() {
-        for name in [row.name]
-            .iter()
-            .chain(row.aliases)
+        let names = [&[row.name], row.aliases].concat();
+        let names: Vec<&str> = names
+            .into_iter()
             .filter(|name| name.starts_with('E'))
-        {
+            .collect();
+        for (i, name) in names.iter().enumerate() {
+            let shared = SHARED_VALUES.iter().filter(|pair| pair.0 == *name);
+            let _ = write!(symbols, "#if defined({name})");
+            for other in names[..i].iter().chain(shared.map(|pair| &pair.1)) {
+                let _ = write!(symbols, " && (!defined({other}) || {name} != {other})");
+            }
             let _ = writeln!(
                 symbols,
-                "#ifdef {name}\n        {{{name}, {}}},\n#endif",
-                row.native
+                "\n    case {name}: return {};\n#endif",
+                constant(row.name)
             );
         }
     }
-    let platform = platforms.iter().find(|platform| platform.name == "winsock");
-    for (first, natives) in &platform.expect("platforms.toml lists Winsock").runs {
-        let pairs = (*first..).zip(natives).filter(|(_, native)| **native != 0);
-        winsock.extend(pairs.map(|(number, native)| format!("{{{number}, {native}}},")));
+
+    let mut winsock = String::new();
+    for (first, natives) in &platform("winsock").runs {
+        for (number, native) in (*first..).zip(natives).filter(|(_, native)| **native != 0) {
+            let row = rows().find(|row| row.native == *native);
+            let name = row.expect("platforms.toml refers to rows by name").name;
+            let _ = writeln!(winsock, "    case {number}: return {};", constant(name));
+        }
     }
-    let winsock: String = winsock
-        .chunks(7)
-        .map(|line| format!("        {}\n", line.join(" ")))
-        .collect();
-    let include = "\n#ifdef __has_include // a freestanding build may have no <errno.h>\n#if __has_include(<errno.h>)\n\
-                   #include <errno.h>\n#endif\n#else\n#include <errno.h>\n#endif\n";
-    include.to_owned()
-        + &include_str!("errno.h")
-            .replace("@SYMBOLS@\n", &symbols)
-            .replace("@WINSOCK@\n", &winsock)
+    include_str!("errno.h")
+        .replace(
+            "@LINUX_LIMIT@",
+            &platform("linux").unchanged_below.to_string(),
+        )
+        .replace("@SYMBOLS@\n", &symbols)
+        .replace("@WINSOCK@\n", &winsock)
 }
 
 fn config() -> cbindgen::Config {
-    cbindgen::Config {
-        language: cbindgen::Language::C,
-        cpp_compat: true,
-        style: cbindgen::Style::Tag,
-        documentation_style: cbindgen::DocumentationStyle::C99,
-        no_includes: true,
-        usize_is_size_t: true,
-        line_length: 130,
-        tab_width: 4,
-        ..cbindgen::Config::default()
-    }
+    cbindgen::Config::from_file(root("ffi/cbindgen.toml")).expect("cbindgen.toml is valid")
 }
 
-/// Runs cbindgen on files in `ffi/src`, and removes the `# Safety` sections, which are for readers
-/// of the Rust source.
+/// Runs cbindgen on files in `ffi/src`.
 fn bindings(config: cbindgen::Config, files: &[&str]) -> String {
     let mut builder = cbindgen::Builder::new().with_config(config);
     for file in files {
@@ -148,18 +167,5 @@ fn bindings(config: cbindgen::Config, files: &[&str]) -> String {
         .generate()
         .expect("cbindgen can read the crate ffi")
         .write(&mut text);
-    let (mut header, mut in_safety) = (String::new(), false);
-    for line in String::from_utf8(text)
-        .expect("cbindgen writes UTF-8")
-        .lines()
-    {
-        if line == "// # Safety" {
-            in_safety = true;
-            header.truncate(header.trim_end_matches("//\n").len());
-        } else if !in_safety || !line.starts_with("//") {
-            in_safety = false;
-            let _ = writeln!(header, "{}", line.trim_end());
-        }
-    }
-    header
+    String::from_utf8(text).expect("cbindgen writes UTF-8")
 }
