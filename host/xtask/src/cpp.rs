@@ -3,7 +3,7 @@
 
 use std::fmt::Write;
 
-use derrno::{Advice, Effect, Kind, Lost, Origin, Severity};
+use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Origin, Severity};
 
 /// The path of the header, relative to the workspace root.
 pub(crate) const PATH: &str = "include/derrno.hpp";
@@ -32,15 +32,22 @@ pub(crate) fn generate() -> String {
     list!("@SEVERITIES@", Severity::ALL.iter());
     list!("@ORIGINS@", Origin::ALL.iter());
     list!("@LOSSES@", Lost::ALL.iter());
-    text
+    let flag = |prefix: &str, name: &str| {
+        format!("{name} = DERRNO_{prefix}_{}", name.to_ascii_uppercase())
+    };
+    let facts = Facts::ALL.iter().map(|(_, name)| flag("FACT", name));
+    let reasons = Doubt::ALL.iter().map(|(_, name)| flag("DOUBT", name));
+    let reasons = ["none = 0".to_owned()].into_iter().chain(reasons);
+    let text = text.replace("@FACTS@", &lines(facts));
+    text.replace("@REASONS@", &lines(reasons))
 }
 
-/// Formats the items of a braced list in lines of at most 120 columns.
+/// Formats the items of a braced list in lines of at most 100 columns.
 fn lines(items: impl Iterator<Item = String>) -> String {
     let mut text = String::new();
     let mut line = String::new();
     for item in items {
-        if line.len() + item.len() > 112 {
+        if line.len() + item.len() > 95 {
             write!(text, "\n   {line}").expect("writing to a String cannot fail");
             line.clear();
         }
