@@ -3,13 +3,13 @@
 // An error log for firmware. Events are recorded in a RAM journal that survives a reset, and are
 // read out as binary frames for `derrno decode`.
 //
-//     #include <derrno/port/freertos.h>                          // the lock and the clock; see <derrno/port.h>
+//     #include <derrno/port/freertos.h>           // the lock and the clock; see <derrno/port.h>
 //     #include <derrno/log.h>
-//     DERRNO_LOG_DEFINE(16);                                     // once in the program
+//     DERRNO_LOG_DEFINE(16);                      // once in the program
 //
-//     DERRNO_LOG(derrno_from_errno(rc), address);                // in any task or interrupt
+//     DERRNO_LOG(derrno_from_errno(rc), address); // in any task or interrupt
 //
-//     struct derrno_frame frame;                                 // in the task that sends or stores the log
+//     struct derrno_frame frame;                  // in the task that sends or stores the log
 //     while (derrno_log_peek(&frame) && send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
 //
 // Each function acquires the port's lock internally. The functions never block, allocate memory or
@@ -42,8 +42,8 @@ struct derrno_bookmark {
 struct derrno_frame {
     size_t size;
     uint32_t sequence_;
-    struct derrno_bookmark
-        bookmark; // the position after this frame; only persistent storage needs it
+    // The position after this frame. Only persistent storage needs it.
+    struct derrno_bookmark bookmark;
     uint8_t bytes[DERRNO_MAX_FRAME];
 };
 
@@ -130,7 +130,7 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
         DERRNO_UNLOCK(state); \
     } \
     void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site) { \
-        const uint32_t severity = derrno_severity(derrno_classify(code)); \
+        const uint32_t severity = derrno_severity(DERRNO_LOG_CLASSIFY_(code)); \
         const struct derrno_event_ event = {code, severity, site, DERRNO_NOW_MS(), args}; \
         const uint32_t state = derrno_log_lock_(); \
         derrno_journal_log_(derrno_journal, (slots), &event); \
@@ -145,9 +145,13 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 // The rest of this file is internal. core/src/log/WIRE.md specifies the journal and the frame.
 
 // Without a port, DERRNO_LOG_DEFINE calls these constants instead of the macros, and fails to
-// compile. This header cannot use
-// #error, because FreeRTOSConfig.h may include it before the port.
+// compile. This header cannot use #error, because FreeRTOSConfig.h may include it before the port.
 enum { DERRNO_LOCK, DERRNO_UNLOCK, DERRNO_NOW_MS }; // include a header from <derrno/port/...>
+
+// Facts do not change the severity, so a vendored copy uses a lookup that ignores them.
+#ifndef DERRNO_LOG_CLASSIFY_
+#define DERRNO_LOG_CLASSIFY_ derrno_classify
+#endif
 
 #define DERRNO_JOURNAL_WORDS_(slots) (41 + 13 * (slots))
 #define DERRNO_JOURNAL_IMAGE_ 40

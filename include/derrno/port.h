@@ -6,12 +6,15 @@
 // POSIX and Windows programs need no configuration. Firmware must either include a header from
 // <derrno/port/...> before any other derrno header, or define these macros itself:
 //
-//     DERRNO_NOW_MS()        A monotonic clock in milliseconds (not ticks), as a uint32_t that wraps at 2^32.
-//     DERRNO_SLEEP_MS(ms)    Sleeps for `ms` milliseconds (always at least 1). Round up to a whole tick. Waking early is
-//                            harmless, because the caller checks the clock.
-//     DERRNO_RANDOM()        A random number for jitter; 15 bits are enough. It should be cheap and differ between devices.
-//     DERRNO_LOCK()          Enters a critical section, and returns a uint32_t for DERRNO_UNLOCK().
-//     DERRNO_UNLOCK(state)   Leaves the critical section. derrno never sleeps or runs a callback while it holds the lock.
+//     DERRNO_NOW_MS()       A monotonic clock in milliseconds (not ticks), as a uint32_t that wraps
+//                           at 2^32.
+//     DERRNO_SLEEP_MS(ms)   Sleeps for `ms` milliseconds (always at least 1). Round up to a whole
+//                           tick. Waking early is harmless, because the caller checks the clock.
+//     DERRNO_RANDOM()       A random number for jitter; 15 bits are enough. It should be cheap and
+//                           differ between devices.
+//     DERRNO_LOCK()         Enters a critical section, and returns a uint32_t for DERRNO_UNLOCK().
+//     DERRNO_UNLOCK(state)  Leaves the critical section. derrno never sleeps or runs a callback
+//                           while it holds the lock.
 //
 // If your devices have consecutive serial numbers, you can define DERRNO_SERIAL() to return the
 // serial number instead of defining DERRNO_RANDOM(). Their reconnection attempts are then spread

@@ -27,8 +27,7 @@
 #if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || \
     !(defined DERRNO_RANDOM || defined DERRNO_SERIAL) || !defined DERRNO_LOCK || \
     !defined DERRNO_UNLOCK
-#error \
-    "derrno has no port for this platform: include one from <derrno/port/...> first, or see <derrno/port.h>"
+#error "derrno has no port for this platform: include one first; see <derrno/port.h>"
 #endif
 
 #ifdef DERRNO_HOSTED_LOCK_
@@ -56,7 +55,8 @@ enum derrno_verification {
     DERRNO_VERIFY_UNKNOWN = 0,      // The check failed. It is retried until the timeout expires.
     DERRNO_VERIFY_APPLIED = 0x7001, // The whole request was applied.
     DERRNO_VERIFY_NOT_APPLIED,      // The request was not applied.
-    DERRNO_VERIFY_PENDING // For derrno_retry_poll(): derrno_retry_report_verification() will deliver the result.
+    // For derrno_retry_poll(): derrno_retry_report_verification() will deliver the result.
+    DERRNO_VERIFY_PENDING
 };
 
 // Tracks the health of one server. Requests that share a throttle back off and recover together.
@@ -78,8 +78,9 @@ struct derrno_retry_options {
     // The timeout does not interrupt an attempt, so set a timeout in your client too.
     uint32_t timeout_ms;
     // Properties of the request: DERRNO_IDEMPOTENT and the other request flags in <derrno.h>.
-    // Without flags, a request is retried only if it is known not to have been applied. If an
-    // undefined bit is set, the request fails with DERRNO_STOP_MISUSE before anything is sent.
+    // Without flags, a request is retried only if it is known not to have been applied. If any
+    // other bit is set, such as a fact, the request fails with DERRNO_STOP_MISUSE before anything
+    // is sent. Add facts to each code with derrno_with_facts().
     uint32_t flags;
     // The throttle shared by all requests to the same server.
     struct derrno_throttle *throttle;
@@ -100,9 +101,10 @@ struct derrno_retry_options {
 struct derrno_retry {
     struct derrno_retry_options options_;
     struct derrno_request_ request_;
-    struct derrno_throttle_state_
-        throttle_; // the request's private throttle, or its working copy of the shared one
+    // The request's private throttle, or its working copy of the shared one.
+    struct derrno_throttle_state_ throttle_;
     struct derrno_code code_;
+    uint8_t doubt_; // the DERRNO_DOUBT_* bits of all attempts
     bool awaiting_report_;
     bool loop_ended_; // derrno_retry_next() has returned false
 };
@@ -119,8 +121,7 @@ struct derrno_retry_step {
     uint32_t wait_ms; // at least 1 for DERRNO_WAIT, and otherwise 0
 };
 
-// --- Private helpers
-// ---------------------------------------------------------------------------------------------------
+// --- Private helpers -----------------------------------------------------------------------------
 
 #define DERRNO_CANCEL_CHECK_MS_ 100u
 
@@ -213,8 +214,11 @@ static inline void derrno_retry_record_(struct derrno_retry *retry, struct derrn
     const uint32_t jitter = sent && derrno_is_ok(verdict) ? 0 : derrno_retry_random_(retry, now);
     uint32_t lock_state;
     struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
+    // A caller may have built a verdict that is both unlisted and of kind OK.
+    if (derrno_is_unlisted(verdict)) verdict = derrno_into_unlisted_(verdict);
     derrno_request_report_(&retry->request_, throttle, verdict, sent, retry_after_ms, now, jitter);
     derrno_retry_unlock_(retry, lock_state);
+    if (sent) retry->doubt_ |= derrno_doubt(verdict);
     retry->code_ = code;
     retry->awaiting_report_ = false;
 }
@@ -245,8 +249,20 @@ static inline void derrno_retry_abandon_(struct derrno_retry *retry) {
         struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
         derrno_request_abandon_(&retry->request_, throttle, now, jitter);
         derrno_retry_unlock_(retry, lock_state);
+        retry->doubt_ |= DERRNO_DOUBT_UNKNOWN;
         retry->awaiting_report_ = false;
     }
+}
+
+// Returns the sentence that says why a request is in doubt, or "" if the reason is unknown.
+static inline const char *derrno_retry_doubt_message_(const struct derrno_retry *retry) {
+    const bool has_steps = (retry->options_.flags & DERRNO_NON_ATOMIC) != 0;
+    const uint32_t doubt = retry->doubt_ | (has_steps ? DERRNO_DOUBT_EARLIER_STEP : 0u);
+    if (doubt == 0 || (doubt & DERRNO_DOUBT_UNKNOWN) || retry->awaiting_report_ ||
+        retry->request_.stop_reason == DERRNO_STOP_MISUSE) {
+        return "";
+    }
+    return derrno_doubt_message(DERRNO_SET_(DERRNO_VERDICT_UNKNOWN, DERRNO_DOUBT_BITS_, doubt));
 }
 
 // Appends as much of `text` as fits, and returns the length that the string would have without
@@ -262,8 +278,7 @@ static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t leng
     return length;
 }
 
-// --- Starting a request and reporting results
-// --------------------------------------------------------------------------
+// --- Starting a request and reporting results ----------------------------------------------------
 
 // Starts a request and its timeout. `retry` need not be initialized, and may be reused.
 static inline void derrno_retry_init(struct derrno_retry *retry,
@@ -274,7 +289,7 @@ static inline void derrno_retry_init(struct derrno_retry *retry,
     *retry = (struct derrno_retry){.awaiting_report_ = false};
 #endif
     retry->options_ = options;
-    if (options.flags > UINT8_MAX) { // probably a timeout assigned to the wrong member
+    if (options.flags & ~DERRNO_ALL_FLAGS_) { // a fact, or a timeout assigned to the wrong member
         retry->request_.stop_reason = DERRNO_STOP_MISUSE;
         return;
     }
@@ -323,11 +338,11 @@ static inline void derrno_retry_cancel(struct derrno_retry *retry) {
     struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
     derrno_request_cancel_(&retry->request_, throttle);
     derrno_retry_unlock_(retry, lock_state);
+    if (retry->awaiting_report_) retry->doubt_ |= DERRNO_DOUBT_UNKNOWN;
     retry->awaiting_report_ = false;
 }
 
-// --- Running the loop
-// --------------------------------------------------------------------------------------------------
+// --- Running the loop ----------------------------------------------------------------------------
 
 // Returns the next step for an event loop, and calls `verify` if a verification is due. This
 // function does not sleep between attempts.
@@ -377,8 +392,8 @@ static inline bool derrno_retry_next(struct derrno_retry *retry) {
             retry->loop_ended_ = step.action == DERRNO_FINISHED;
             return !retry->loop_ended_;
         }
-        if (retry
-                ->awaiting_report_) { // `verify` returned DERRNO_VERIFY_PENDING, but a blocking loop cannot wait for the result
+        if (retry->awaiting_report_) {
+            // `verify` returned DERRNO_VERIFY_PENDING, but a blocking loop cannot wait for it.
             derrno_retry_abandon_(retry);
         } else {
             derrno_port_sleep_(step.wait_ms);
@@ -386,8 +401,7 @@ static inline bool derrno_retry_next(struct derrno_retry *retry) {
     }
 }
 
-// --- Reading the result
-// ------------------------------------------------------------------------------------------------
+// --- Reading the result --------------------------------------------------------------------------
 
 // Returns whether the request was applied. The result is valid at any time, including after
 // `break`: an unreported attempt counts as in doubt, and a request that was never sent counts as
@@ -426,10 +440,11 @@ static inline uint32_t derrno_retry_remaining_ms(const struct derrno_retry *retr
 }
 
 // Formats the outcome for use in a log message, for example "done after 2 attempts" or "in doubt
-// after 1 attempt: a retry could apply the request twice (zookeeper:-4 CONNECTIONLOSS)".
+// after 1 attempt: a retry could apply the request twice (zookeeper:-4 CONNECTIONLOSS)". If the
+// reasons for doubt are known, the sentence of derrno_doubt_message() follows.
 //
 // Like snprintf(), this function truncates its output to `size` bytes including the NUL and returns
-// the full length. `buffer` may be NULL if `size` is 0. Using this function links in the names of
+// the full length. `buffer` may be NULL. Using this function links in the names of
 // all codes, so a vendored copy must be generated with --names.
 static inline size_t derrno_retry_format(char *buffer, size_t size,
                                          const struct derrno_retry *retry) {
@@ -448,6 +463,7 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
     const char *word = outcome == DERRNO_DONE     ? "done"
                        : outcome == DERRNO_FAILED ? "failed"
                                                   : "in doubt";
+    const char *sentence = derrno_retry_doubt_message_(retry);
     const size_t reason = retry->request_.stop_reason;
     char digits[11] = {0}, *first = &digits[10];
     size_t length, written;
@@ -456,6 +472,9 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
         *--first = DERRNO_CAST(char, '0' + rest % 10);
     } while ((rest /= 10) != 0);
 
+    if (!buffer || size > DERRNO_CAST(size_t, PTRDIFF_MAX)) {
+        size = 0;
+    }
     if (size > 0) {
         buffer[0] = '\0';
     }
@@ -471,6 +490,10 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
         written = length < size ? length : size;
         length += derrno_format(size > 0 ? buffer + written : buffer, size - written, retry->code_);
         length = derrno_retry_append_(buffer, size, length, ")");
+    }
+    if (outcome == DERRNO_IN_DOUBT && *sentence != '\0') {
+        length = derrno_retry_append_(buffer, size, length, ". ");
+        length = derrno_retry_append_(buffer, size, length, sentence);
     }
     return length;
 }

@@ -2,7 +2,9 @@
 //
 // The retry loop of <derrno/retry.h> for C++11 and later.
 //
-//     auto result = derrno::retry({30s, DERRNO_IDEMPOTENT}, [&] { return derrno_from_sqlite(db, run_query(db)); });
+//     auto result = derrno::retry({30s, DERRNO_IDEMPOTENT}, [&] {
+//         return derrno_from_sqlite(db, run_query(db));
+//     });
 //     if (result.outcome() != DERRNO_DONE) std::cerr << result.to_string() << '\n';
 #ifndef DERRNO_RETRY_HPP
 #define DERRNO_RETRY_HPP

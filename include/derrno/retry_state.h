@@ -20,18 +20,18 @@ enum derrno_stop_reason {
     DERRNO_STOP_NONE,           // The request succeeded, or the loop has not finished.
     DERRNO_STOP_NOT_RETRYABLE,  // Retrying would not help.
     DERRNO_STOP_UNLISTED,       // The code is not in derrno's tables.
-    DERRNO_STOP_NOT_IDEMPOTENT, // The request may have been applied, and a retry could apply it twice.
-    DERRNO_STOP_DEADLINE, // The timeout has expired, or would expire before the next attempt.
-    DERRNO_STOP_PUSHBACK, // The server asked the client not to retry.
-    DERRNO_STOP_SESSION_LOST, // A session or handle must be replaced, and DERRNO_CAN_RENEW is not set.
-    DERRNO_STOP_CANCELLED, // The application cancelled the request.
-    DERRNO_STOP_MISUSE // The caller reported with no attempt in flight, skipped init, or set an undefined flag.
+    DERRNO_STOP_NOT_IDEMPOTENT, // The request may have been applied, so a retry is not safe.
+    DERRNO_STOP_DEADLINE,       // The timeout has expired, or would before the next attempt.
+    DERRNO_STOP_PUSHBACK,       // The server asked the client not to retry.
+    DERRNO_STOP_SESSION_LOST,   // The session or handle was lost, and DERRNO_CAN_RENEW is not set.
+    DERRNO_STOP_CANCELLED,      // The application cancelled the request.
+    // The caller reported with no attempt in flight, skipped init, or set an undefined flag.
+    DERRNO_STOP_MISUSE
 };
 
-// --- Retry delays requested by the server
-// ------------------------------------------------------------------------------ Each function
-// returns the `retry_after_ms` argument for derrno_retry_report_as(). NULL is treated as an empty
-// string.
+// --- Retry delays requested by the server --------------------------------------------------------
+// Each function returns the `retry_after_ms` argument for derrno_retry_report_as(). NULL, or a
+// length above PTRDIFF_MAX, is treated as an empty string.
 
 // The server asked the client not to retry.
 #define DERRNO_RETRY_AFTER_NEVER UINT32_MAX
@@ -52,8 +52,7 @@ uint32_t derrno_retry_after_fluss(uint32_t pressure);
 // otherwise 0. Library only.
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
-// --- Private
-// -----------------------------------------------------------------------------------------------------------
+// --- Private -------------------------------------------------------------------------------------
 // These mirror derrno::retry::Request and derrno::retry::ThrottleState in the Rust crate. Every bit
 // pattern is valid.
 
@@ -80,10 +79,10 @@ struct derrno_throttle_state_ {
     uint32_t updated_at; // when `in_flight` was last brought up to date
     uint32_t last_success_at;
     uint32_t last_failure_at;
-    uint32_t
-        last_progress_at; // when a result last arrived, or a delayed request last bypassed the full window
-    uint16_t
-        in_flight[3]; // attempts that started in each of the last three periods, as of `updated_at`
+    // When a result last arrived, or a delayed request last bypassed the full window.
+    uint32_t last_progress_at;
+    // The attempts that started in each of the last three periods, as of `updated_at`.
+    uint16_t in_flight[3];
     uint16_t window; // the limit on attempts in flight, in units of 1/32; 0 means no limit
     uint16_t interval_ms; // the moving average of the time between successes
     uint16_t sequence; // the jitter seed for requests that the throttle delays
