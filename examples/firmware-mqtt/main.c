@@ -34,6 +34,11 @@ static void set_cause(struct derrno_code code) {
     if (cause.domain == 0) cause = code;
 }
 
+// Nothing is published until the connection is established.
+static struct derrno_code while_connecting(struct derrno_code code, struct derrno_context context) {
+    return derrno_with_facts(derrno_with_context(code, context), DERRNO_FACT_NOT_SENT);
+}
+
 // lwIP discards mbedTLS's error, so the linker inserts this wrapper to capture it:
 // -Wl,--wrap=mbedtls_ssl_handshake.
 int __real_mbedtls_ssl_handshake(mbedtls_ssl_context *tls);
@@ -49,8 +54,8 @@ int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
         set_cause(derrno_from_native(DERRNO_DOMAIN_X509, reason));
     } else if (error != 0 && error != MBEDTLS_ERR_SSL_WANT_READ &&
                error != MBEDTLS_ERR_SSL_WANT_WRITE) {
-        set_cause(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_MBEDTLS, error),
-                                      DERRNO_MBEDTLS_CONTEXT_NOT_SENT));
+        set_cause(while_connecting(derrno_from_native(DERRNO_DOMAIN_MBEDTLS, error),
+                                   DERRNO_MBEDTLS_CONTEXT_NOT_SENT));
     }
     return error;
 }
@@ -60,7 +65,7 @@ int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
 static altcp_err_fn mqtt_on_tcp_error;
 static void on_tcp_error(void *arg, err_t error) {
     const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_LWIP, error);
-    set_cause(state == CONNECTING ? derrno_with_context(code, DERRNO_LWIP_CONTEXT_CONNECT) : code);
+    set_cause(state == CONNECTING ? while_connecting(code, DERRNO_LWIP_CONTEXT_CONNECT) : code);
     mqtt_on_tcp_error(arg, error);
 }
 
@@ -87,7 +92,8 @@ static struct derrno_code connect_to_broker(uint16_t port,
         mbedtls_ssl_set_hostname(altcp_tls_context(client.conn), "broker");
         while (state == CONNECTING) board_run(1);
     } else {
-        set_cause(derrno_from_native(DERRNO_DOMAIN_LWIP, error));
+        set_cause(while_connecting(derrno_from_native(DERRNO_DOMAIN_LWIP, error),
+                                   DERRNO_LWIP_CONTEXT_CONNECT));
     }
     if (state == CONNECTED) return derrno_from_native(DERRNO_DOMAIN_MQTT, MQTT_CONNECT_ACCEPTED);
     log_cause();
@@ -116,8 +122,8 @@ int main(int argc, char **argv) {
     struct altcp_tls_config *tls =
         altcp_tls_create_config_client(ca, fread(ca, 1, sizeof ca - 1, file) + 1);
     if (tls == NULL) return 1;
-    mbedtls_ssl_conf_authmode((mbedtls_ssl_config *)tls,
-                              MBEDTLS_SSL_VERIFY_REQUIRED); // lwIP 2.1 accepts any certificate
+    // By default, lwIP 2.1 accepts any certificate.
+    mbedtls_ssl_conf_authmode((mbedtls_ssl_config *)tls, MBEDTLS_SSL_VERIFY_REQUIRED);
     const struct mqtt_connect_client_info_t info = {
         .client_id = "pump", .keep_alive = 60, .tls_config = tls};
 
@@ -138,8 +144,7 @@ int main(int argc, char **argv) {
         puts("connected");
         while (state == CONNECTED) board_run(1);
         log_cause();
-        board_run(
-            rand() %
-            1000); // add jitter, because all devices disconnect together when the broker stops
+        // Add jitter, because all devices disconnect together when the broker stops.
+        board_run(rand() % 1000);
     }
 }
