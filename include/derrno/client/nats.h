@@ -4,25 +4,16 @@
 // header.
 //
 //     jsErrCode js_err = 0;
-//     struct derrno_code code = derrno_from_nats(js_Publish(&ack, js, subject, data, length, NULL, &js_err), &js_err);
+//     natsStatus status = js_Publish(&ack, js, subject, data, length, NULL, &js_err);
+//     struct derrno_code code = derrno_from_nats(status, &js_err);
 #ifndef DERRNO_CLIENT_NATS_H
 #define DERRNO_CLIENT_NATS_H
 
 #include <derrno/nats.h>
-#include <string.h>
 
 #ifndef NATS_H_
 #include <nats/nats.h>
 #endif
-
-// One JetStream error number can have several causes, which the error message distinguishes.
-static inline struct derrno_code derrno_nats_result_(natsStatus status, int32_t js_err,
-                                                     const char *text) {
-    const struct derrno_code code = derrno_nats_code_(DERRNO_CAST(int32_t, status), js_err);
-    return code.domain == DERRNO_DOMAIN_JETSTREAM && text
-               ? derrno_with_text(code, text, strlen(text))
-               : code;
-}
 
 // Returns the code for the result of a call. `js_err` is the pointer that you passed to that call,
 // or NULL if the call has no such parameter. Call this function on the same thread and before the
@@ -32,23 +23,31 @@ static inline struct derrno_code derrno_nats_result_(natsStatus status, int32_t 
 // publishing, NATS_TIMEOUT can also mean that the server denied permission; that error is reported
 // only to the connection's error handler.
 //
-// kvStore_Create() and the object store send several requests and return the status of the last
-// one, so use DERRNO_NON_ATOMIC for them. A failed compare-and-set operation is in doubt, because a
-// deposed leader can reject a write that the new leader then stores. For a stream with one replica,
-// add the context DERRNO_JETSTREAM_CONTEXT_SINGLE_REPLICA.
+// Most JetStream rejections are in doubt, including a failed compare-and-set, because one server
+// can reject a request that another one applies. If there is a single server, add
+// DERRNO_FACT_UNREPLICATED with derrno_with_facts(). kvStore_Create() and the object store send
+// several requests and return the status of the last one, so they need DERRNO_FACT_SEVERAL_STEPS.
 static inline struct derrno_code derrno_from_nats(natsStatus status, const jsErrCode *js_err) {
     natsStatus last = NATS_OK;
     const char *text = nats_GetLastError(&last);
-    return derrno_nats_result_(status, js_err ? DERRNO_CAST(int32_t, *js_err) : 0,
-                               last == status ? text : DERRNO_NULL_);
+    return derrno_nats_code_(DERRNO_CAST(int32_t, status),
+                             js_err ? DERRNO_CAST(int32_t, *js_err) : 0,
+                             last == status ? text : DERRNO_NULL_);
+}
+
+// Returns the code for the result of natsConnection_Connect() or natsConnection_ConnectTo(). No
+// request was sent, so even a timeout or a broken socket leaves nothing in doubt.
+static inline struct derrno_code derrno_from_nats_connect(natsStatus status) {
+    const struct derrno_code code = derrno_from_nats(status, DERRNO_NULL_);
+    return status == NATS_OK ? code : derrno_with_facts(code, DERRNO_FACT_NOT_SENT);
 }
 
 // Returns the code for a failed js_PublishAsync() call. Call this function from the publish error
 // handler. The code is never a success, and is unknown if `error` is NULL.
 static inline struct derrno_code derrno_from_nats_async(const jsPubAckErr *error) {
     if (error == DERRNO_NULL_) return derrno_from_native(0, 0);
-    return derrno_failure_(
-        derrno_nats_result_(error->Err, DERRNO_CAST(int32_t, error->ErrCode), error->ErrText));
+    return derrno_failure_(derrno_nats_code_(DERRNO_CAST(int32_t, error->Err),
+                                             DERRNO_CAST(int32_t, error->ErrCode), error->ErrText));
 }
 
 #endif

@@ -44,15 +44,14 @@ def raised(what, error, code=None):
         code = derrno.Code("jetstream", error.err_code, error.code)
         assert derrno.from_error(error) == code, f"{what}: {derrno.from_error(error)}"
     found = derrno.from_error(error)
-    # The traceback shows that nothing was written.
-    if found in (derrno.Code("nats_client", known.native, 1), derrno.Code("nats_status", 503)):
+    if found == derrno.Code("nats_status", 503):  # the traceback shows that nobody responded
         return found
     assert found in (known, code), f"{what}: {found}"
     if code:
         assert code.raised_as == known and code.is_a(known), (
             f"{what}: {code} was raised as {error!r}"
         )
-    return known
+    return known.with_facts(found.facts)
 
 
 async def fails(what, awaitable, code=None):
@@ -86,7 +85,7 @@ async def writes(what, awaitable, code=None):
 
 
 async def expect_error(what, kind):
-    """Waits for the error callback to report an error of class `kind`, ignoring any other errors."""
+    """Waits for the error callback to report an error of class `kind`, ignoring all others."""
     while True:
         error = await asyncio.wait_for(heard.get(), TIMEOUT)
         if type(error) is kind:

@@ -275,7 +275,7 @@ def no_meta_leader(port):
 
 
 def out_of_space():
-    """The leader reports that it has no space for a committed message, but the followers store it."""
+    """The leader has no space for a committed message and says so, but the followers store it."""
     port = min(PORTS)
     set_storage_limit(port, "3M")
     try:

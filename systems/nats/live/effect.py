@@ -169,7 +169,7 @@ async def link_cut(subject, way):
 
 
 async def silent(subject, port, ways, before, options):
-    """Drops traffic before or after a publish until the client or the server closes the connection."""
+    """Drops traffic before or after a publish until either side closes the connection."""
     async with Proxy(port) as proxy:
         nc = await connect(
             port=proxy.port, allow_reconnect=False, max_outstanding_pings=10**6, **options

@@ -16,9 +16,12 @@ static void must(natsStatus status) {
     }
 }
 
-static void publish(const char *what, const char *subject, jsPubOptions *options) {
+static struct derrno_code publish(const char *what, const char *subject, jsPubOptions *options) {
     jsErrCode why = 0;
-    advise(what, derrno_from_nats(js_Publish(NULL, js, subject, "", 0, options, &why), &why));
+    const natsStatus status = js_Publish(NULL, js, subject, "", 0, options, &why);
+    const struct derrno_code code = derrno_from_nats(status, &why);
+    advise(what, code);
+    return code;
 }
 
 static void not_stored(jsCtx *context, jsPubAckErr *error, void *closure) {
@@ -46,8 +49,9 @@ int main(int count, char **arguments) {
     snprintf(address, sizeof address, "nats://store:store@127.0.0.1:%s",
              count > 1 ? arguments[1] : "");
     advise("connection refused",
-           derrno_from_nats(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1"), NULL));
-    advise("a connection", derrno_from_nats(natsConnection_ConnectTo(&nc, address), NULL));
+           derrno_from_nats_connect(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1")));
+    advise("a timeout while connecting", derrno_from_nats_connect(NATS_TIMEOUT));
+    advise("a connection", derrno_from_nats_connect(natsConnection_ConnectTo(&nc, address)));
     must(jsOptions_Init(&options));
     options.PublishAsync.ErrHandler = not_stored;
     must(natsConnection_JetStream(&js, nc, &options));
@@ -61,7 +65,9 @@ int main(int count, char **arguments) {
     UNTIL("the error handler is called", stored_late);
 
     publish("a first message", "guarded", &(jsPubOptions){.ExpectStream = "GUARDED"});
-    publish("unexpected last sequence", "guarded", &(jsPubOptions){.ExpectLastSeq = 9});
+    const struct derrno_code conflict =
+        publish("unexpected last sequence", "guarded", &(jsPubOptions){.ExpectLastSeq = 9});
+    advise("the same on a single server", derrno_with_facts(conflict, DERRNO_FACT_UNREPLICATED));
     // This call sets no error text, so the text from the previous call is still present.
     publish("a publish to no stream", "nowhere", NULL);
     advise("no responders",

@@ -120,7 +120,7 @@ class Link:
         return f"{self.inbox}.{self.sid}"
 
     def ask(self, subject, body=b"", headers=None):
-        """Sends a request and returns the first reply, as a decoded header block or JetStream body."""
+        """Sends a request and returns the first reply as a decoded header block or body."""
         inbox = self.listen()
         block = (
             b"NATS/1.0\r\n"
