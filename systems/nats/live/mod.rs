@@ -123,6 +123,27 @@ fn nats_client_exceptions_are_classified() {
 }
 
 #[test]
+fn everyday_errors_on_a_single_server_leave_no_doubt() {
+    let (_full, full, _) = start("everyday", "full", FULL);
+    let (_plain, plain, _) = start("everyday", "plain", "");
+    assert_output(
+        script("nats/everyday.py").args([full, plain].map(|port| port.to_string())),
+        "nats/everyday.txt",
+    );
+}
+
+#[test]
+fn one_server_can_apply_a_request_that_another_rejects() {
+    let ports = [(); 8].map(|()| free_port().to_string());
+    assert_output(
+        script("nats/responders.py")
+            .arg(scratch("nats-responders"))
+            .args(ports),
+        "nats/responders.txt",
+    );
+}
+
+#[test]
 fn libnats_errors_are_classified() {
     let (server, port, config) = start("libnats", "full", FULL);
     let mut client = Command::new(program("nats/libnats.c", &["-lnats", "-lpthread"]));
@@ -230,6 +251,7 @@ impl Publisher {
         let mut command = Command::new(example);
         command
             .arg(format!("nats://{login}@127.0.0.1:{port}"))
+            .arg("--single-server")
             .stdin(Stdio::piped())
             .stdout(Stdio::piped());
         let mut process = command.spawn().expect("the example runs");
@@ -287,7 +309,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
     let many = FULL.replace("max_streams: 8", "max_streams: 1000");
     let (_server, port, _) = start("example", "many", &many);
     let output = Publisher::new(&example, "store:wrong", port).line();
-    let rejected = derrno::Code::new(derrno::Domain::NATS, derrno::nats::CONNECTION_AUTH_FAILED);
+    let rejected = derrno::Status::from(derrno::codes::nats::CONNECTION_AUTH_FAILED);
     assert!(
         output.contains(rejected.message().expect("a listed code")),
         "{output}"

@@ -135,6 +135,15 @@ fn kazoo_exceptions_match_their_codes() {
     );
 }
 
+#[test]
+fn few_everyday_errors_leave_a_write_in_doubt() {
+    let (_server, port) = server("everyday", "");
+    assert_output(
+        script("zookeeper/everyday.py").arg(&port),
+        "zookeeper/everyday.txt",
+    );
+}
+
 /// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output
 /// shown in the guide.
 #[test]
