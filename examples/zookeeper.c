@@ -40,8 +40,8 @@ static enum derrno_verification has_our_value(void *arg) {
     if (derrno_zookeeper_ready(zh) != ZOK) {
         return DERRNO_VERIFY_UNKNOWN;
     }
-    zoo_async(zh, node->path, ignore,
-              NULL); // sync first, so that the read sees every committed write
+    // Sync first, so that the read sees every committed write.
+    zoo_async(zh, node->path, ignore, NULL);
     const int result = zoo_get(zh, node->path, 0, found, &length, NULL);
     if (result != ZOK && result != ZNONODE) {
         return DERRNO_VERIFY_UNKNOWN;
@@ -66,7 +66,7 @@ static void create(struct node *node) {
             zh, zoo_create(zh, node->path, node->value, (int)strlen(node->value),
                            &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0));
         derrno_retry_report(&retry, code);
-        if (!derrno_is_ok(derrno_classify(code))) {
+        if (!derrno_succeeded(code)) {
             printf("attempt failed: %s\n", derrno_name(code));
         }
     }

@@ -20,17 +20,16 @@
 static inline int derrno_zookeeper_ready(zhandle_t *zh) {
     const int state = zh == DERRNO_NULL_ ? ZOO_EXPIRED_SESSION_STATE : zoo_state(zh);
     if (state == ZOO_EXPIRED_SESSION_STATE || state == ZOO_AUTH_FAILED_STATE) return ZINVALIDSTATE;
-    return derrno_is_ok(derrno_classify(derrno_from_zookeeper_state(state))) ? ZOK : ENOTCONN;
+    return derrno_succeeded(derrno_from_zookeeper_state(state)) ? ZOK : ENOTCONN;
 }
 
 // Returns the code for the result of a call or a completion callback: ZOK, a ZooKeeper error, or a
 // positive errno value. If the session has expired in the meantime, the code reports the expiry.
-// `zh` may be NULL.
+// `zh` may be NULL. An errno value without a handle means that zookeeper_init() failed, so nothing
+// was sent.
 static inline struct derrno_code derrno_from_zookeeper(zhandle_t *zh, int rc) {
     if (rc == ENOTCONN && derrno_zookeeper_ready(zh) == ZINVALIDSTATE) rc = ZINVALIDSTATE;
-    if (rc == ENOTCONN)
-        return derrno_with_context(derrno_from_errno(rc),
-                                   DERRNO_ERRNO_CONTEXT_CONNECT); // nothing was sent
+    if (rc == ENOTCONN || (rc > 0 && zh == DERRNO_NULL_)) return derrno_from_connect(rc);
     return rc > 0 ? derrno_from_errno(rc)
                   : derrno_zookeeper_code_(rc, zh == DERRNO_NULL_ ? 0 : zoo_state(zh));
 }

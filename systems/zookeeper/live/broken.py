@@ -108,7 +108,8 @@ def full_disk():
     config = os.path.join(home, "zoo.cfg")
     with open(config, "w") as file:
         file.write(
-            f"dataDir={home}\nclientPort={OTHER}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
+            f"dataDir={home}\nclientPort={OTHER}\nclientPortAddress=127.0.0.1\n"
+            "admin.enableServer=false\n"
             "tickTime=500\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
         )
     java = [ZOOKEEPER, config, "-Dzookeeper.preAllocSize=64"]
@@ -136,7 +137,8 @@ def full_disk():
     assert {f"full-{number}" for number in range(made)} <= existing, "an acknowledged node is gone"
     connection_lost(f"full-{made}" in existing)
     print(
-        "history | the transaction log is full | the server exits, and acknowledged nodes are stored"
+        "history | the transaction log is full | "
+        "the server exits, and acknowledged nodes are stored"
     )
     client.stop()
     server.end()

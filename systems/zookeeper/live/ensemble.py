@@ -53,8 +53,9 @@ class Ensemble:
         config = os.path.join(home, "zoo.cfg")
         with open(config, "w") as file:
             file.write(
-                f"dataDir={home}\nclientPort={port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
-                "tickTime=500\ninitLimit=60\nsyncLimit=6\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
+                f"dataDir={home}\nclientPort={port}\nclientPortAddress=127.0.0.1\n"
+                "admin.enableServer=false\ntickTime=500\ninitLimit=60\nsyncLimit=6\n"
+                "maxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
                 + self.configuration
                 + peers
             )

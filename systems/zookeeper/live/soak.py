@@ -119,7 +119,10 @@ class Cluster(Driver):
             "zookeeper.snapCount": random.choice([1000, 100_000]),
         }
         properties = [f"-D{name}={value}" for name, value in self.settings.items()]
-        configuration = "tickTime=250\ninitLimit=40\nlocalSessionsEnabled=true\nlocalSessionsUpgradingEnabled=true\n"  # for read-only mode
+        configuration = (
+            "tickTime=250\ninitLimit=40\n"
+            "localSessionsEnabled=true\nlocalSessionsUpgradingEnabled=true\n"  # for read-only mode
+        )
         self.ensemble = Ensemble(
             directory, [free_port() for _ in range(9)], configuration, properties
         )
