@@ -33,7 +33,7 @@ fn main() {
             match run(&clients, request[1], &request[2..]).await {
                 Ok(()) => println!("{id}\t\t"),
                 Err(error) => {
-                    let code = derrno_clients::code_of(&error);
+                    let code = derrno_clients::from_error(&error);
                     println!("{id}\t{code}\t{}", error.to_string().replace('\n', "\x0c"));
                 }
             }

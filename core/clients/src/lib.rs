@@ -1,4 +1,4 @@
-//! Maps client library errors to codes, and decides whether to retry.
+//! Maps client library errors to statuses, and decides whether to retry.
 //!
 //! Each client has a feature named after its crate. No features are enabled by default.
 //!
@@ -8,13 +8,13 @@
 //! db.execute_batch("CREATE TABLE t(v UNIQUE); INSERT INTO t VALUES(1)").unwrap();
 //! let error = db.execute("INSERT INTO t VALUES(1)", []).unwrap_err();
 //! assert!(!derrno_clients::may_retry(&error, Situation::IDEMPOTENT));
-//! let code = derrno_clients::code_of(&error);
+//! let code = derrno_clients::from_error(&error);
 //! assert_eq!(code.to_string(), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
 //! assert_eq!(code.verdict().effect(), Effect::NotApplied);
 //! ```
 //!
-//! With `backon`, the retry condition is one line: `publish.retry(backoff).when(|e| may_retry(e,
-//! Situation::DEDUP))`.
+//! With `backon`, the retry condition is one line:
+//! `publish.retry(backoff).when(|e| may_retry(e, Situation::DEDUP))`.
 //!
 //! | feature | the code is taken from |
 //! | --- | --- |
@@ -22,46 +22,47 @@
 //! | `fluss-rs` | the server's error code; 1 if the RPC failed, and otherwise -2 with a variant selected by the error text |
 //! | `rdkafka` | librdkafka's error code |
 //! | `reqwest` | the status reported by `error_for_status`, or else the type of failure and whether the request was sent |
-//! | `rusqlite` | the extended code; `code_of_rusqlite` also detects partial writes left by `OR FAIL` |
+//! | `rusqlite` | the extended code; `from_rusqlite` also detects partial writes left by `OR FAIL` |
 //! | `sqlx` | SQLSTATE, or SQLite's extended code |
 //! | `tokio-postgres` | SQLSTATE, severity and text; 08006 if the connection broke, 08001 if connecting failed |
-//! | `tonic` | the status, refined by the error text where possible |
+//! | `tonic` | the status, refined by its message, and whether connecting failed |
 //! | `zookeeper-client` | the error's variant |
 //! | always | `std::io::Error`: the OS error number, or else the error's kind |
 
 use std::error::Error;
 use std::io;
 
-use derrno::codes::errno::{self, CONNECT, Platform};
-use derrno::{Status, Domain, Kind, Situation};
+use derrno::codes::errno;
+#[allow(unused_imports)] // which are used depends on the enabled clients
+use derrno::{Code, Domain, Facts, Situation, Status};
 
 /// Returns whether the request may be retried, by applying
-/// [`Verdict::may_retry`](derrno::Verdict::may_retry) to the error's [code](code_of). Returns
+/// [`Verdict::may_retry`](derrno::Verdict::may_retry) to the error's [status](from_error). Returns
 /// `false` for an unknown error.
 pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
-    code_of(error).verdict().may_retry(situation)
+    from_error(error).verdict().may_retry(situation)
 }
 
-/// Returns the code of the first recognized error in the [`source`](Error::source) chain, starting
+/// Returns the status of the first recognized error in the [`source`](Error::source) chain, starting
 /// with `error` itself.
 ///
 /// An unknown error, or an error that carries a success code, maps to a code in domain 0. Such a
 /// code is unlisted, is treated as possibly applied, and is never retried. For a boxed error, write
-/// `code_of(&*boxed)`.
+/// `from_error(&*boxed)`.
 #[must_use]
-pub fn code_of<E: AsError + ?Sized>(error: &E) -> Status {
-    let code = find(error.as_error()).unwrap_or(Status::new(Domain::new(0), 0));
+pub fn from_error<E: AsError + ?Sized>(error: &E) -> Status {
+    let code = find(error.as_error()).unwrap_or(Status::new(Domain::NONE, 0));
     // librdkafka reports events such as _PARTITION_EOF as errors, although they are not failures.
     let is_event = code.domain() == Domain::KAFKA && code.native() != 0;
-    if code.verdict().kind() == Kind::OK && !is_event {
-        Status::new(Domain::new(0), code.native())
+    if code.is_ok() && !is_event {
+        Status::new(Domain::NONE, code.native())
     } else {
         code
     }
 }
 
-/// Like [`code_of`], but also detects a constraint error that left changes to earlier rows in
-/// place, as `OR FAIL`, `ON CONFLICT FAIL` and `RAISE(FAIL)` do. Call it before the next statement
+/// Like [`from_error`], but also detects a constraint error that left changes to earlier rows in
+/// place, as `OR FAIL`, `ON CONFLICT FAIL` and `RAISE(FAIL)` do. It also detects that a failed statement was rolled back. Call it before the next statement
 /// on `connection`.
 ///
 /// SQLite's change count excludes rows written by triggers, so use [`Situation::NON_ATOMIC`] if a
@@ -70,29 +71,33 @@ pub fn code_of<E: AsError + ?Sized>(error: &E) -> Status {
 /// ```
 /// let db = rusqlite::Connection::open_in_memory().unwrap();
 /// db.execute_batch("CREATE TABLE t(v UNIQUE); INSERT INTO t VALUES(1)").unwrap();
-/// let code = |sql| derrno_clients::code_of_rusqlite(&db, &db.execute(sql, []).unwrap_err()).to_string();
-/// assert_eq!(code("INSERT OR FAIL INTO t VALUES(2), (1)"), "sqlite:19@2 SQLITE_CONSTRAINT");
-/// assert_eq!(code("INSERT INTO t VALUES(3), (1)"), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
+/// let status = |sql| derrno_clients::from_rusqlite(&db, &db.execute(sql, []).unwrap_err());
+/// let effect = |sql| status(sql).verdict().effect();
+/// # use derrno::Effect;
+/// assert_eq!(effect("INSERT OR FAIL INTO t VALUES(2), (1)"), Effect::MaybeApplied);
+/// assert_eq!(effect("INSERT INTO t VALUES(3), (1)"), Effect::NotApplied);
 /// ```
 #[cfg(feature = "rusqlite")]
 #[must_use]
-pub fn code_of_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Error) -> Status {
+pub fn from_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Error) -> Status {
     use ::rusqlite::ffi::{
         SQLITE_CONSTRAINT, SQLITE_CONSTRAINT_COMMITHOOK, SQLITE_CONSTRAINT_FOREIGNKEY,
     };
-    let code = code_of(error);
+    let code = from_error(error);
     // Foreign key and commit hook failures never leave partial writes. They can occur at COMMIT,
     // when the change count still refers to an earlier statement.
     let can_keep_rows = code.native() & 0xff == SQLITE_CONSTRAINT
         && ![SQLITE_CONSTRAINT_FOREIGNKEY, SQLITE_CONSTRAINT_COMMITHOOK].contains(&code.native());
     if can_keep_rows && connection.changes() != 0 {
-        Status::new(Domain::SQLITE, SQLITE_CONSTRAINT).in_context(derrno::codes::sqlite::ROWS_KEPT)
-    } else {
-        code
+        return code.with(Facts::SEVERAL_STEPS);
     }
+    // Outside a transaction, the statement's own transaction was rolled back with it.
+    let undone = code.in_context(derrno::codes::sqlite::UNDONE);
+    let is_undone = connection.is_autocommit() && !connection.is_busy() && undone.row() != code.row();
+    if is_undone && code.domain() == Domain::SQLITE { undone } else { code }
 }
 
-/// The argument type of [`code_of`]. This trait is implemented for every error type and for the
+/// The argument type of [`from_error`]. This trait is implemented for every error type and for the
 /// `dyn Error` trait objects.
 pub trait AsError {
     /// Returns the error as a trait object.
@@ -147,6 +152,7 @@ fn recognize(error: &(dyn Error + 'static)) -> Option<Status> {
         "sqlx" sqlx_core::Error => sqlx;
         "tokio-postgres" ::tokio_postgres::Error => postgres;
         "tonic" ::tonic::Status => grpc;
+        "tonic" ::tonic::ConnectError => grpc_connect;
         "zookeeper-client" zookeeper_client::Error => zookeeper;
     }
     #[cfg(feature = "async-nats")]
@@ -156,39 +162,28 @@ fn recognize(error: &(dyn Error + 'static)) -> Option<Status> {
     error.downcast_ref().and_then(io_error)
 }
 
-fn errno_code(native: i32) -> Status {
-    Status::new(Domain::ERRNO, native)
+/// Classifies an I/O error by the client's error that it wraps, or else as [`errno::from_io`] does.
+fn io_error(error: &io::Error) -> Option<Status> {
+    let inner = error.get_ref().and_then(|inner| find(inner));
+    inner.or(Some(errno::from_io(error)).filter(|status| status.domain() != Domain::NONE))
 }
 
-/// Classifies an I/O error by its OS error number, falling back to the wrapped error and then to
-/// its kind.
-fn io_error(error: &io::Error) -> Option<Status> {
-    use io::ErrorKind as Kind;
-    if let Some(number) = error.raw_os_error() {
-        return Platform::CURRENT.code(number);
-    }
-    let inner = error.get_ref().and_then(|inner| find(inner));
-    inner.or_else(|| {
-        Some(errno_code(match error.kind() {
-            Kind::ConnectionReset | Kind::UnexpectedEof => errno::ECONNRESET,
-            Kind::ConnectionAborted => errno::ECONNABORTED,
-            Kind::ConnectionRefused => errno::ECONNREFUSED,
-            Kind::BrokenPipe => errno::EPIPE,
-            Kind::NotConnected => errno::ENOTCONN,
-            Kind::TimedOut => errno::ETIMEDOUT,
-            _ => return None,
-        }))
-    })
+/// Returns the status of a failed connect, given the error that caused it.
+#[cfg(any(feature = "reqwest", feature = "tonic"))]
+fn failed_connect(cause: Option<Status>, default: Code) -> Status {
+    let cause = cause.filter(|cause| cause.domain() == Domain::ERRNO);
+    cause.unwrap_or(default.into()).in_context(errno::CONNECT).with(Facts::NOT_SENT)
 }
 
 /// Uses the same numbers as the client's Python and C++ bindings.
 #[cfg(feature = "fluss-rs")]
 fn fluss(error: &::fluss::error::Error) -> Option<Status> {
     use ::fluss::error::Error;
+    use derrno::codes::fluss::{CLIENT_ERROR, NETWORK_EXCEPTION, from_client};
     Some(match error {
         Error::FlussAPIError { api_error } => Status::new(Domain::FLUSS, api_error.code),
-        Error::RpcError { .. } => Status::from(derrno::codes::fluss::NETWORK_EXCEPTION),
-        _ => derrno::codes::fluss::from_client(derrno::codes::fluss::CLIENT_ERROR, error.to_string().as_bytes()),
+        Error::RpcError { .. } => from_client(NETWORK_EXCEPTION.native(), error.to_string()),
+        _ => from_client(CLIENT_ERROR.native(), error.to_string()),
     })
 }
 
@@ -206,16 +201,16 @@ fn http(error: &::reqwest::Error) -> Option<Status> {
     }
     let cause = error.source().and_then(find);
     if error.is_connect() {
-        let native = if error.is_timeout() {
+        let code = if error.is_timeout() {
             errno::ETIMEDOUT
         } else {
             errno::ECONNREFUSED
         };
-        Some(cause.unwrap_or(errno_code(native)).in_context(CONNECT))
+        Some(failed_connect(cause, code))
     } else if error.is_timeout() {
-        Some(errno_code(errno::ETIMEDOUT))
+        Some(errno::ETIMEDOUT.into())
     } else if error.is_request() || error.is_body() {
-        Some(cause.unwrap_or(errno_code(errno::ECONNRESET)))
+        Some(cause.unwrap_or(errno::ECONNRESET.into()))
     } else {
         cause
     }
@@ -223,14 +218,16 @@ fn http(error: &::reqwest::Error) -> Option<Status> {
 
 #[cfg(feature = "rusqlite")]
 fn sqlite(error: &::rusqlite::Error) -> Option<Status> {
-    error
-        .sqlite_error()
-        .map(|error| Status::new(Domain::SQLITE, error.extended_code.into()))
+    let (code, message) = match error {
+        ::rusqlite::Error::SqliteFailure(code, message) => (code, message.as_deref().unwrap_or("")),
+        _ => return None,
+    };
+    Some(Status::new(Domain::SQLITE, code.extended_code).with_text(message))
 }
 
 #[cfg(any(feature = "sqlx", feature = "tokio-postgres"))]
 fn sqlstate(characters: &str) -> Option<Status> {
-    derrno::codes::sqlstate::code(characters)
+    Some(derrno::codes::sqlstate::from_error(characters, "", ""))
 }
 
 /// A SQLSTATE has five characters, whereas a SQLite code has one to four digits.
@@ -240,7 +237,7 @@ fn sqlx(error: &sqlx_core::Error) -> Option<Status> {
         sqlx_core::Error::Database(reported) => {
             let code = reported.code()?;
             match code.parse() {
-                Ok(native) if code.len() < 5 => Some(Status::new(Domain::SQLITE, native)),
+                Ok(native) if code.len() < 5 => Some(Status::new(Domain::SQLITE, native).with_text(reported.message())),
                 _ => Some(derrno::codes::sqlstate::from_error(&*code, "", reported.message())),
             }
         }
@@ -279,16 +276,17 @@ fn postgres(error: &::tokio_postgres::Error) -> Option<Status> {
 
 #[cfg(feature = "tonic")]
 fn grpc(error: &::tonic::Status) -> Option<Status> {
-    let native = error.code() as i32;
-    let row = derrno::codes::grpc::TABLE.by_text(Some(native), error.message().as_bytes());
-    // Ignore error text that says "not sent", because it may describe a downstream call that the
-    // server made after applying the write.
-    let code = Status::new(Domain::GRPC, native);
-    Some(
-        row.map(|row| row.status())
-            .filter(|matched| *matched != code.in_context(derrno::codes::grpc::NOT_SENT))
-            .unwrap_or(code),
-    )
+    let status = Status::new(Domain::GRPC, error.code() as i32).with_text(error.message());
+    // Only the type of the cause proves a failed connect. The message may describe a downstream
+    // call that the server made after applying the write.
+    let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
+    let unsent = causes.any(|cause| cause.is::<::tonic::ConnectError>());
+    Some(if unsent { status.with(Facts::NOT_SENT) } else { status })
+}
+
+#[cfg(feature = "tonic")]
+fn grpc_connect(error: &::tonic::ConnectError) -> Option<Status> {
+    Some(failed_connect(find(&*error.0), errno::ECONNREFUSED))
 }
 
 #[cfg(feature = "zookeeper-client")]
@@ -334,20 +332,46 @@ mod nats {
     use async_nats::{
         ConnectError, ConnectErrorKind as Connect, RequestError, RequestErrorKind as Request,
     };
-    use derrno::codes::nats as codes;
-    use derrno::{Status, Domain};
+    use async_nats::jetstream::{context, kv, stream};
+    use derrno::Status;
+    use derrno::codes::{jetstream, nats as codes};
 
-    /// About thirty of the client's error types wrap a JetStream error, each in a different way,
-    /// but all of them display it in the form `stream not found (code 404, error code 10059)`.
-    /// Client-side errors are identified by their error kind.
+    /// Classifies a JetStream error, which many of the client's error types carry in their kind.
+    /// Client-side errors are identified by their kind alone.
     pub(crate) fn recognize(error: &(dyn Error + 'static)) -> Option<Status> {
-        if let Some(code) = api_error(&error.to_string()) {
-            return Some(code);
+        macro_rules! carriers {
+            ($($kind:ident)::+ $(, $($more:ident)::+)*) => {
+                if let Some(error) = error.downcast_ref::<async_nats::error::Error<$($kind)::+>>() {
+                    if let $($kind)::+::JetStream(inner) = error.kind() {
+                        return api_error(&inner);
+                    }
+                }
+                carriers!($($($more)::+),*);
+            };
+            () => {};
+        }
+        carriers!(
+            context::AccountErrorKind,
+            context::ConsumerInfoErrorKind,
+            context::CreateStreamErrorKind,
+            context::GetStreamByNameErrorKind,
+            context::GetStreamErrorKind,
+            kv::StatusErrorKind,
+            stream::ConsumerCreateStrictErrorKind,
+            stream::ConsumerErrorKind,
+            stream::ConsumerResetErrorKind,
+            stream::ConsumerUpdateErrorKind,
+            stream::DeleteMessageErrorKind,
+            stream::LastRawMessageErrorKind,
+            stream::PurgeErrorKind
+        );
+        if let Some(error) = error.downcast_ref() {
+            return api_error(error);
         }
         if let Some(error) = error.downcast_ref::<PublishError>() {
             return publish(error.kind());
         }
-        let native = if let Some(error) = error.downcast_ref::<RequestError>() {
+        let code = if let Some(error) = error.downcast_ref::<RequestError>() {
             match error.kind() {
                 Request::TimedOut => codes::TIMEOUT,
                 Request::NoResponders => codes::NO_RESPONDERS,
@@ -384,45 +408,29 @@ mod nats {
         } else {
             return None;
         };
-        Some(Status::new(Domain::NATS, native))
+        Some(code.into())
     }
 
     fn publish(kind: Publish) -> Option<Status> {
-        let native = match kind {
+        let code = match kind {
             // There was no responder: no stream listens on the subject, or JetStream is still
             // starting.
             Publish::StreamNotFound => codes::NO_RESPONDERS,
             Publish::TimedOut | Publish::BrokenPipe => codes::TIMEOUT, // sent, but no response arrived
             Publish::MaxPayloadExceeded => codes::MAX_PAYLOAD,
             Publish::MaxAckPending => codes::INSUFFICIENT_BUFFER,
-            Publish::WrongLastMessageId => return Some(Status::new(Domain::JETSTREAM, 10070)),
-            Publish::WrongLastSequence => return Some(Status::new(Domain::JETSTREAM, 10071)),
+            Publish::WrongLastMessageId => jetstream::STREAM_WRONG_LAST_MSG_ID_ERR_F,
+            Publish::WrongLastSequence => jetstream::STREAM_WRONG_LAST_SEQUENCE_ERR_F,
             Publish::Other => return None,
         };
-        Some(Status::new(Domain::NATS, native))
+        Some(code.into())
     }
 
-    /// Parses the error number, and uses the description to select the variant.
-    fn api_error(reported: &str) -> Option<Status> {
-        let (before, number) = reported.rsplit_once(", error code ")?;
-        let native = number.strip_suffix(')')?.parse().ok()?;
-        let (description, _) = before.rsplit_once(" (code ")?;
-        let row = |text: &str| {
-            let native = Some(native).filter(|native| *native != 0);
-            derrno::codes::jetstream::TABLE.by_text(native, text.as_bytes())
-        };
-        // Wrapper error types add a prefix, so try each suffix of the description too. A catch-all
-        // pattern is used only as a last resort.
-        let mut suffixes = description
-            .match_indices(": ")
-            .filter_map(|(at, _)| row(&description[at + 2..]));
-        let known = match row(description) {
-            Some(row) if !row.text().starts_with('{') => Some(row),
-            any => suffixes.find(|row| !row.text().starts_with('{')).or(any),
-        };
-        match known {
-            Some(row) if row.context_number() != 0 || native == 0 => Some(row.status()),
-            _ => Some(Status::new(Domain::JETSTREAM, native)),
-        }
+    fn api_error(error: &async_nats::jetstream::Error) -> Option<Status> {
+        // The description has no accessor. It is displayed as `description (code 404, ...)`.
+        let text = error.to_string();
+        let description = text.rsplit_once(" (code ").map_or("", |(description, _)| description);
+        let (native, status) = (error.error_code().0.try_into().ok()?, error.code().try_into());
+        Some(jetstream::from_error(native, status.unwrap_or(0), description))
     }
 }

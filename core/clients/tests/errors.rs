@@ -6,10 +6,10 @@ use std::net::TcpListener;
 use std::time::Duration;
 
 use derrno::{Advice, Effect, Kind, Lost, Situation};
-use derrno_clients::{AsError, code_of, may_retry};
+use derrno_clients::{AsError, from_error, may_retry};
 
 fn displayed<E: AsError + ?Sized>(error: &E) -> String {
-    code_of(error).to_string()
+    from_error(error).to_string()
 }
 
 fn run<T>(what: impl Future<Output = T>) -> T {
@@ -46,7 +46,7 @@ fn io_error_keeps_its_os_number() {
     let error = std::fs::File::open("/nowhere/at all").unwrap_err();
     assert_eq!(displayed(&error), "errno:2 ENOENT");
     let closed = std::io::Error::from(std::io::ErrorKind::UnexpectedEof);
-    assert_eq!(displayed(&closed), "errno:104 ECONNRESET");
+    assert_eq!(displayed(&closed), "errno:1100 NO_RESPONSE");
     assert!(may_retry(&closed, Situation::IDEMPOTENT) && !may_retry(&closed, Situation::PLAIN));
     let wraps = std::io::Error::other(std::io::Error::from_raw_os_error(111));
     assert_eq!(
@@ -55,10 +55,10 @@ fn io_error_keeps_its_os_number() {
         "the code comes from the wrapped error"
     );
     let boxed: Box<dyn std::error::Error + Send + Sync> = Box::new(closed);
-    assert_eq!(displayed(&*boxed), "errno:104 ECONNRESET");
+    assert_eq!(displayed(&*boxed), "errno:1100 NO_RESPONSE");
     let unknown = std::io::Error::other("not an OS error");
     assert!(
-        code_of(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Situation::IDEMPOTENT)
+        from_error(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Situation::IDEMPOTENT)
     );
 }
 
@@ -81,7 +81,7 @@ fn rusqlite_error_keeps_its_extended_code() {
     );
     assert_eq!(
         fails(&one, "INSERT INTO nowhere VALUES(1)"),
-        "sqlite:1 SQLITE_ERROR"
+        "sqlite:1@4 SQLITE_ERROR"
     );
     one.execute_batch("BEGIN; SELECT * FROM t").unwrap();
     two.execute_batch("BEGIN IMMEDIATE; INSERT INTO t VALUES(2)")
@@ -101,7 +101,7 @@ fn rusqlite_error_keeps_its_extended_code() {
         })
         .unwrap_err();
     assert!(
-        code_of(&unknown).verdict().is_unlisted(),
+        from_error(&unknown).verdict().is_unlisted(),
         "an empty result is not a SQLite error"
     );
     std::fs::remove_dir_all(&directory).unwrap();
@@ -113,11 +113,11 @@ fn api_error(json: &str) -> async_nats::jetstream::Error {
 
 #[test]
 fn jetstream_error_is_identified_by_number_and_description() {
-    let code = |json: &str| code_of(&api_error(json));
+    let code = |json: &str| from_error(&api_error(json));
     let missing = r#"{"code":404,"err_code":10059,"description":"stream not found"}"#;
     assert_eq!(
         code(missing).to_string(),
-        "jetstream:10059 JSStreamNotFoundErr"
+        "jetstream:10059@404 JSStreamNotFoundErr"
     );
     let full = r#"{"code":503,"err_code":10077,"description":"maximum bytes exceeded"}"#;
     assert_eq!(
@@ -126,11 +126,8 @@ fn jetstream_error_is_identified_by_number_and_description() {
     );
     let store = code(r#"{"code":503,"err_code":10077,"description":"store is closed"}"#).verdict();
     assert_eq!(store.effect(), Effect::MaybeApplied);
-    assert_eq!(
-        code(r#"{"code":404,"description":"stream not found"}"#).native(),
-        10059,
-        "before 2.3"
-    );
+    let forged = std::io::Error::other("bad key: x (code 400, error code 10058)");
+    assert!(from_error(&forged).verdict().is_unlisted(), "only the type identifies an error");
     assert!(
         code(r#"{"code":500,"err_code":19999,"description":"new"}"#)
             .verdict()
@@ -143,11 +140,11 @@ fn jetstream_error_is_identified_by_number_and_description() {
     };
     use async_nats::jetstream::context::{GetStreamError, GetStreamErrorKind};
     let get = GetStreamError::new(GetStreamErrorKind::JetStream(api_error(missing)));
-    assert_eq!(code_of(&get), code(missing));
+    assert_eq!(from_error(&get), code(missing));
     let create = CreateStreamError::new(CreateStreamErrorKind::JetStream(api_error(full)));
-    assert_eq!(code_of(&create), code(full));
+    assert_eq!(from_error(&create), code(full));
     assert_eq!(
-        code_of(&PublishError::with_source(
+        from_error(&PublishError::with_source(
             PublishErrorKind::Other,
             api_error(full)
         )),
@@ -177,7 +174,7 @@ fn async_nats_error_is_identified_by_its_kind() {
     assert_eq!(displayed(&timed_out), "nats:26 NATS_TIMEOUT");
     assert!(!may_retry(&timed_out, Situation::PLAIN) && may_retry(&timed_out, Situation::DEDUP));
     assert!(
-        code_of(&PublishError::new(PublishErrorKind::Other))
+        from_error(&PublishError::new(PublishErrorKind::Other))
             .verdict()
             .is_unlisted()
     );
@@ -200,7 +197,7 @@ fn refused_connection_maps_to_a_connect_error() {
         let by_http = reqwest::get(&url).await.unwrap_err();
         assert_eq!(
             displayed(&by_http),
-            "errno:111@1 ECONNREFUSED",
+            "errno:111@1+not_sent ECONNREFUSED",
             "{by_http:?}"
         );
         let by_grpc = tonic::transport::Endpoint::from_shared(url)
@@ -208,7 +205,7 @@ fn refused_connection_maps_to_a_connect_error() {
             .connect()
             .await
             .unwrap_err();
-        assert_eq!(displayed(&by_grpc), "errno:111 ECONNREFUSED", "{by_grpc:?}");
+        assert_eq!(displayed(&by_grpc), "errno:111@1+not_sent ECONNREFUSED", "{by_grpc:?}");
         let (host, port) = address.split_once(':').unwrap();
         let config = format!("host={host} port={port} user=nobody");
         let by_postgres = tokio_postgres::connect(&config, tokio_postgres::NoTls)
@@ -285,7 +282,7 @@ fn postgres_error_keeps_its_sqlstate() {
     );
     assert!(may_retry(&sqlx_core::Error::PoolTimedOut, Situation::PLAIN));
     assert!(
-        code_of(&sqlx_core::Error::RowNotFound)
+        from_error(&sqlx_core::Error::RowNotFound)
             .verdict()
             .is_unlisted()
     );
@@ -295,16 +292,16 @@ fn postgres_error_keeps_its_sqlstate() {
 fn session_abandoned_by_zookeeper_client_is_lost() {
     use zookeeper_client::Error as E;
     for error in [E::Timeout, E::SessionMoved, E::SessionExpired] {
-        assert_eq!(code_of(&error).verdict().lost(), Lost::SESSION, "{error}");
+        assert_eq!(from_error(&error).verdict().lost(), Lost::SESSION, "{error}");
     }
-    let exists = code_of(&E::NodeExists).verdict();
+    let exists = from_error(&E::NodeExists).verdict();
     assert_eq!(
         (exists.kind(), exists.advice()),
         (Kind::ALREADY_EXISTS, Advice::FIX_REQUEST)
     );
-    assert_eq!(code_of(&E::UnexpectedErrorCode(-122)).native(), -122);
+    assert_eq!(from_error(&E::UnexpectedErrorCode(-122)).native(), -122);
     assert!(
-        code_of(&E::UnexpectedError("x".into()))
+        from_error(&E::UnexpectedError("x".into()))
             .verdict()
             .is_unlisted()
     );
@@ -325,7 +322,7 @@ fn tonic_and_rdkafka_errors_keep_their_codes() {
     use rdkafka::error::{KafkaError, RDKafkaErrorCode};
     let timed_out = KafkaError::MessageProduction(RDKafkaErrorCode::MessageTimedOut);
     assert_eq!(displayed(&timed_out), "kafka:-192 _MSG_TIMED_OUT");
-    assert!(code_of(&KafkaError::Canceled).verdict().is_unlisted());
+    assert!(from_error(&KafkaError::Canceled).verdict().is_unlisted());
 }
 
 #[test]
@@ -369,7 +366,7 @@ fn fluss_rs_error_is_classified_by_its_code_or_variant() {
     let closed = Error::WriterClosed {
         message: "the writer is closed".into(),
     };
-    assert_eq!(code_of(&closed).verdict().kind(), Kind::CLOSED);
+    assert_eq!(from_error(&closed).verdict().kind(), Kind::CLOSED);
 }
 
 #[test]
@@ -381,13 +378,13 @@ fn errors_with_success_codes_and_read_timeouts_are_in_doubt() {
     let done =
         rusqlite::Error::SqliteFailure(rusqlite::ffi::Error::new(rusqlite::ffi::SQLITE_DONE), None);
     for code in [
-        code_of(&socket.recv(&mut [0]).unwrap_err()),
-        code_of(&std::io::Error::from_raw_os_error(0)),
-        code_of(&tonic::Status::ok("")),
-        code_of(&zookeeper_client::Error::UnexpectedErrorCode(0)),
-        code_of(&done),
+        from_error(&socket.recv(&mut [0]).unwrap_err()),
+        from_error(&std::io::Error::from_raw_os_error(0)),
+        from_error(&tonic::Status::ok("")),
+        from_error(&zookeeper_client::Error::UnexpectedErrorCode(0)),
+        from_error(&done),
     ] {
         assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
     }
-    assert_eq!(code_of(&done).native(), 101);
+    assert_eq!(from_error(&done).native(), 101);
 }
