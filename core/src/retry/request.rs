@@ -264,7 +264,7 @@ impl Request {
         random: u32,
     ) {
         // An error in one step does not show whether the earlier steps were applied.
-        let partial = self.situation.contains(Situation::NON_ATOMIC) && verdict.kind() != Kind::OK;
+        let partial = self.situation.contains(Situation::NON_ATOMIC) && !verdict.is_ok();
         let verdict = if partial {
             verdict.with_effect(Effect::MaybeApplied)
         } else {
@@ -285,7 +285,7 @@ impl Request {
         now: u32,
         random: u32,
     ) {
-        let verdict = if verdict.kind() == Kind::OK {
+        let verdict = if verdict.is_ok() {
             Verdict::from_kind(Kind::UNAVAILABLE)
         } else {
             verdict
@@ -451,9 +451,7 @@ impl Request {
         self.phase = SEND; // the attempt is over, even if it was being continued
 
         let health = self.update_throttle(throttle, verdict, now, random);
-        if verdict.kind() == Kind::OK
-            || verdict.effect() == Effect::Applied && !self.duplicate_is_suspect()
-        {
+        if verdict.is_ok() || verdict.effect() == Effect::Applied && !self.duplicate_is_suspect() {
             return self.succeed();
         }
         let may_be_own_write = self.has(IN_DOUBT) && verdict.kind().may_be_own_write();
@@ -521,7 +519,7 @@ impl Request {
             Health::NoSignal => {}
             Health::Healthy => {
                 throttle.on_healthy(now);
-                if verdict.kind() == Kind::OK {
+                if verdict.is_ok() {
                     throttle.on_success(now);
                 }
             }
