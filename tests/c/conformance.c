@@ -34,9 +34,71 @@ static struct string read_string(void) {
     return string;
 }
 
-static inline void print_code(struct derrno_code code) {
-    printf("%u:%" PRId32 "@%u %08" PRIx32, code.domain, code.native, code.context.number,
-           derrno_classify(code));
+// Reading from this address crashes the program.
+static const char *const unreadable = (const char *)16;
+static const size_t impossible_lengths[] = {SIZE_MAX, (size_t)PTRDIFF_MAX + 1};
+
+static void print_code(struct derrno_code code) {
+    printf("%u:%" PRId32 " %02x%02x %08" PRIx32 " ", code.domain, code.native, code.facts,
+           code.context.number, derrno_classify(code));
+}
+
+static void expect_same(struct derrno_code a, struct derrno_code b) {
+    if (memcmp(&a, &b, sizeof a) != 0) abort();
+}
+
+// An impossible length means no text, even if the text would select a rule.
+static void print_with_impossible_lengths(struct derrno_code code, const char *text) {
+    for (size_t i = 0; i < 2; i++) {
+        const size_t len = impossible_lengths[i];
+        expect_same(derrno_with_text(code, text, len), code);
+#ifdef DERRNO_DOMAIN_FLUSS
+        expect_same(derrno_from_fluss(code.native, text, len),
+                    derrno_from_fluss(code.native, NULL, 0));
+#endif
+#ifdef DERRNO_DOMAIN_NATS
+        expect_same(derrno_from_nats_err(text, len), derrno_from_nats_err(NULL, 0));
+#endif
+    }
+    print_code(code);
+}
+
+// An impossible size means no buffer.
+static void print_with_impossible_sizes(struct derrno_code code) {
+    for (size_t i = 0; i < 2; i++) {
+        char text[400] = "#";
+        const size_t len = derrno_format(text, impossible_lengths[i], code);
+        printf("%zu %s ", len, text);
+    }
+}
+
+// A number without text rules does not read the message.
+static void print_without_reading(struct derrno_code code) {
+    print_code(derrno_with_text(code, unreadable, 80));
+#ifdef DERRNO_DOMAIN_DQLITE
+    if (code.domain == DERRNO_DOMAIN_DQLITE) {
+        print_code(derrno_from_dqlite_client(1, DERRNO_SQLITE_CONSTRAINT_UNIQUE, unreadable));
+        print_code(derrno_from_dqlite_client(2, DERRNO_SQLITE_ERROR, unreadable));
+    }
+#endif
+#ifdef DERRNO_DOMAIN_FLUSS
+    if (code.domain == DERRNO_DOMAIN_FLUSS)
+        print_code(derrno_from_fluss(code.native, unreadable, 80));
+#endif
+#ifdef DERRNO_DOMAIN_MYSQL
+    if (code.domain == DERRNO_DOMAIN_MYSQL)
+        print_code(derrno_mysql_code_(code.native, "HY000", unreadable));
+#endif
+#ifdef DERRNO_DOMAIN_NATS
+    if (code.domain == DERRNO_DOMAIN_JETSTREAM) {
+        print_code(derrno_from_jetstream(code.native, 400, unreadable));
+        print_code(derrno_nats_code_(DERRNO_NATS_ERR, code.native, unreadable));
+    }
+#endif
+#ifdef DERRNO_DOMAIN_SQLSTATE
+    if (code.domain == DERRNO_DOMAIN_SQLSTATE)
+        print_code(derrno_from_sqlstate("23505", "ERROR", unreadable));
+#endif
 }
 
 static void print_lookup(struct derrno_code code) {
@@ -63,7 +125,8 @@ static derrno_verdict classify_in_domain(uint16_t domain, int32_t native) {
 
 static void call(const int64_t number[4], const struct string string[3]) {
     const int32_t a = (int32_t)number[1], b = (int32_t)number[2];
-    const struct derrno_code code = {(uint16_t)number[1], {(uint16_t)number[3]}, b};
+    const struct derrno_code code = {
+        (uint16_t)number[1], {(uint8_t)number[3]}, (uint8_t)(number[3] >> 8), b};
     const uint8_t word = (uint8_t)a;
     switch (number[0]) {
     case 'L': print_lookup(code); break;
@@ -74,8 +137,13 @@ static void call(const int64_t number[4], const struct string string[3]) {
                derrno_effect_name(word), derrno_severity_name(word), derrno_origin_name(word),
                derrno_lost_name(word), derrno_domain_name(code.domain), derrno_version());
         break;
-#ifdef DERRNO_DOMAIN_ERRNO
+    case 'M': printf("%s|", derrno_doubt_message((derrno_verdict)number[1])); break;
+    case 'B': print_with_impossible_sizes(code); break;
     case 'T': print_code(derrno_with_text(code, string[0].bytes, string[0].len)); break;
+    case 'I': print_with_impossible_lengths(code, string[0].bytes); break;
+    case 'U': print_without_reading(code); break;
+#ifdef DERRNO_DOMAIN_ERRNO
+    case 'C': print_code(derrno_from_connect(a)); break;
     case 'o': print_code(a ? derrno_ok() : derrno_no_response()); break;
     case 'e': print_code(derrno_from_errno(a)); break;
     case 'g': print_code(derrno_from_gai(a)); break;
@@ -85,6 +153,9 @@ static void call(const int64_t number[4], const struct string string[3]) {
         print_code(derrno_from_dqlite_client(a, (uint64_t)number[2], string[0].terminated));
         break;
     case 'n': print_code(derrno_from_dqlite_node(a)); break;
+#endif
+#ifdef DERRNO_DOMAIN_FAUNA
+    case 'a': print_code(derrno_from_fauna(string[0].terminated, b)); break;
 #endif
 #ifdef DERRNO_DOMAIN_FLUSS
     case 'f': print_code(derrno_from_fluss(a, string[0].bytes, string[0].len)); break;
@@ -96,7 +167,8 @@ static void call(const int64_t number[4], const struct string string[3]) {
     case 'm': print_code(derrno_mysql_code_(a, string[1].terminated, string[0].terminated)); break;
 #endif
 #ifdef DERRNO_DOMAIN_NATS
-    case 'j': print_code(derrno_nats_code_(a, b)); break;
+    case 'j': print_code(derrno_nats_code_(a, b, string[0].terminated)); break;
+    case 'J': print_code(derrno_from_jetstream(a, b, string[0].terminated)); break;
     case 'r': print_code(derrno_from_nats_err(string[0].bytes, string[0].len)); break;
 #endif
 #ifdef DERRNO_DOMAIN_SQLSTATE

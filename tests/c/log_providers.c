@@ -68,7 +68,9 @@ static void log_event(void) {
                              next_number()};
     struct derrno_event_ event = {.args = args};
     event.code.domain = (uint16_t)(DERRNO_DOMAIN_BOOT + next_number());
-    event.code.context.number = (uint16_t)next_number();
+    const uint32_t details = next_number();
+    event.code.context.number = (uint8_t)details;
+    event.code.facts = (uint8_t)(details >> 8);
     event.code.native = (int32_t)next_number();
     event.severity = next_byte() % 4;
     event.site = next_number();

@@ -1,17 +1,18 @@
 //! The conformance suite for the C API: a list of calls for which both providers (the library and
 //! the vendored source) must return the same results.
 //!
-//! `tests/c/conformance.c` makes the calls. Lookups and text rules are compared with the Rust API.
-//! libderrno's adapters are themselves the Rust implementation, so adapters are checked by
-//! comparing the providers with each other.
+//! `tests/c/conformance.c` makes the calls. Lookups, facts and text rules are compared with the
+//! Rust API. libderrno's adapters are themselves the Rust implementation, so adapters are checked
+//! by comparing the providers with each other.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno::{Domain, Status};
-use derrno_codes::{Definition, Space};
+use derrno::internal::context_byte;
+use derrno::{Domain, Doubt, Effect, Facts, Status, Verdict};
+use derrno_codes::Definition;
 
 use crate::c::{WARNINGS, write};
 use crate::random::Random;
@@ -44,23 +45,26 @@ impl Suite {
             directory: directory.to_owned(),
             calls: Vec::new(),
         };
-        let has_text_rules = domains.iter().any(|domain| domain.name == "errno");
         for domain in domains {
             suite.lookups(domain);
-            if has_text_rules {
-                suite.text_rules(domain);
-            }
+            suite.facts(domain);
+            suite.text_rules(domain);
             suite.adapters(domain);
         }
         for number in [0, 999, 0x8fff, u16::MAX] {
-            let code = Status::new(Domain::new(number), -7).with_context_number(number);
+            let code = Status::from_parts(Domain::new(number), number, -7);
             suite.lookup(code);
-            if has_text_rules {
-                let text = Some("size 1213486160".to_owned());
-                suite.call_with_code('T', code, text, format!("{number}:-7@{number} "));
-            }
+            suite.with_text(code, Some("no such table: t".to_owned()));
         }
-        (0..=255).for_each(|word| suite.call('W', [word, 0], []));
+        for reasons in (0..=Doubt::UNKNOWN.bits()).map(Doubt::from_bits) {
+            let verdict = Verdict::OK.with_doubt(reasons);
+            suite.call('M', [verdict.bits().into(), 0], []).expected = format!("{reasons}|");
+        }
+        let applied = Verdict::OK.with_effect(Effect::Applied);
+        suite.call('M', [applied.bits().into(), 0], []).expected = "|".to_owned();
+        for word in 0..=255 {
+            suite.call('W', [word, 0], []);
+        }
 
         let mut input = Vec::new();
         for call in &suite.calls {
@@ -141,7 +145,12 @@ impl Suite {
         println!("{} calls", self.calls.len());
     }
 
-    fn call<const N: usize>(&mut self, operation: char, [a, b]: [i64; 2], strings: [&Text; N]) {
+    fn call<const N: usize>(
+        &mut self,
+        operation: char,
+        [a, b]: [i64; 2],
+        strings: [&Text; N],
+    ) -> &mut Call {
         let strings = std::array::from_fn(|i| strings.get(i).and_then(|text| (*text).clone()));
         self.calls.push(Call {
             operation,
@@ -149,13 +158,14 @@ impl Suite {
             strings,
             expected: String::new(),
         });
+        self.calls.last_mut().expect("a call was just added")
     }
 
     fn call_with_code(&mut self, operation: char, code: Status, text: Text, expected: String) {
         let numbers = [
             code.domain().number().into(),
             code.native().into(),
-            code.context_number().into(),
+            code.details().into(),
         ];
         self.calls.push(Call {
             operation,
@@ -179,19 +189,19 @@ impl Suite {
         self.call_with_code('L', code, None, expected);
     }
 
+    fn with_text(&mut self, code: Status, text: Text) {
+        let found = code.with_text(text.as_deref().unwrap_or(""));
+        self.call_with_code('T', code, text, printed(found));
+    }
+
     /// Adds lookups of every listed number in every context of its domain, and of unlisted numbers
     /// in a sample of contexts.
     fn lookups(&mut self, domain: &Definition) {
         let code = |native| Status::new(Domain::new(domain.number), native);
         let listed = natives(domain);
         let mut contexts: BTreeSet<u16> = domain.rows.iter().map(|row| row.context).collect();
-        contexts.extend(domain.contexts.iter().map(|context| context.number).chain([
-            0,
-            274,
-            404,
-            999,
-            u16::MAX,
-        ]));
+        contexts.extend(domain.contexts.iter().map(|context| context.number));
+        contexts.extend([0, 55, 404, 599]);
         for native in listed
             .iter()
             .copied()
@@ -201,7 +211,9 @@ impl Suite {
                 .iter()
                 .for_each(|context| self.lookup(code(native).with_context_number(*context)));
         }
-        (0..700).for_each(|status| self.lookup(code(i32::MAX).with_context_number(status)));
+        for context in (0..600).filter(|context| context_byte(*context) != 0) {
+            self.lookup(code(i32::MAX).with_context_number(context));
+        }
 
         let mut random = Random(domain.number.into());
         let contexts: Vec<u16> = contexts.into_iter().collect();
@@ -226,64 +238,61 @@ impl Suite {
             };
             self.call_with_code('D', code(native), None, expected);
         }
-        let first = code(domain.rows[0].native).with_context_number(7);
+        let first = code(domain.rows[0].native)
+            .with_context_number(7)
+            .with(Facts::READ);
         (0..first.to_string().len() + 3).for_each(|size| {
             self.call_with_code('F', first, Some(" ".repeat(size)), String::new())
         });
+        self.call_with_code(
+            'B',
+            first,
+            None,
+            format!("{0} # {0} # ", first.to_string().len()),
+        );
     }
 
-    /// Adds lookups by error message: each row's text, near misses of that text, and the messages
-    /// that identify a context or a wrong port.
-    fn text_rules(&mut self, domain: &Definition) {
-        let mut cases: Vec<(i32, Text)> = texts(domain);
-        let hints = domain.contexts.iter().flat_map(|context| context.patterns);
-        let with_variants: BTreeSet<i32> = domain
+    /// Adds lookups with every set of facts: for one row with each effect and set of reasons, and
+    /// for an unlisted number. Every other row gets each single fact.
+    fn facts(&mut self, domain: &Definition) {
+        let code = |native| Status::new(Domain::new(domain.number), native);
+        let rows = domain
             .rows
             .iter()
-            .filter(|row| row.context != 0)
-            .map(|row| row.native)
-            .chain([0, 12_345])
-            .collect();
-        for hint in hints {
-            let forms = [
-                format!("{hint}x"),
-                format!("dial: {} x", hint.to_uppercase()),
-                format!("dis{hint}x"),
-                format!("{hint}a: b"),
-            ];
-            cases.extend(
-                with_variants
-                    .iter()
-                    .flat_map(|native| forms.clone().map(|text| (*native, Some(text)))),
-            );
+            .map(|row| code(row.native).with_context_number(row.context));
+        let mut seen = HashSet::new();
+        for code in rows.chain([code(i32::MAX)]) {
+            let verdict = code.verdict();
+            let is_new = seen.insert((verdict.effect(), verdict.doubt(), verdict.is_unlisted()));
+            for bits in (1..=u8::MAX).filter(|bits| is_new || bits.is_power_of_two()) {
+                self.lookup(code.with(Facts::from_bits(bits)));
+            }
         }
-        for text in [
-            "max (1213486160 vs. 4)",
-            "LEN369295616",
-            "at 1213486160",
-            "size 01213486160",
-            "size 121348616",
-        ] {
-            cases.push((8, Some(text.to_owned())));
-        }
-        cases.extend(
-            [36, 37].map(|gap| (8, Some(format!("the size{}1195725856", " ".repeat(gap))))),
-        );
+    }
 
-        let number = Domain::new(domain.number);
-        for (native, text) in cases {
-            let code = Status::new(number, native).with_context_number(9);
-            let bytes = text.as_deref().unwrap_or("").as_bytes();
-            let found = number
-                .by_text((domain.space != Space::Names).then_some(native), bytes)
-                .unwrap_or(code);
-            let expected = format!(
-                "{}:{}@{} ",
-                found.domain().number(),
-                found.native(),
-                found.context_number()
-            );
-            self.call_with_code('T', code, text, expected);
+    /// Adds lookups by error message, and calls in which the message must not be read.
+    fn text_rules(&mut self, domain: &Definition) {
+        let code = |native| {
+            let code = Status::new(Domain::new(domain.number), native);
+            code.with_context_number(9).with(Facts::SENT_ONCE)
+        };
+        for (native, text) in texts(domain) {
+            self.with_text(code(native), text);
+        }
+        for (wording, row) in domain.wordings() {
+            let (code, text) = (code(row.native), fill(wording, "x"));
+            self.call_with_code('I', code, Some(text), printed(code));
+        }
+        let is_worded = |native| {
+            domain
+                .wordings()
+                .iter()
+                .any(|(_, row)| row.native == native)
+        };
+        if !domain.text_identifies_code
+            && let Some(native) = (1..).find(|native| !is_worded(*native))
+        {
+            self.call_with_code('U', code(native), None, printed(code(native)));
         }
     }
 
@@ -298,14 +307,14 @@ impl Suite {
             .map(i64::from)
             .collect();
         let mut with_numbers = |operation, seconds: &[i64]| {
-            numbers.iter().for_each(|a| {
-                seconds
-                    .iter()
-                    .for_each(|b| self.call(operation, [*a, *b], []))
-            });
+            for a in &numbers {
+                for b in seconds {
+                    self.call(operation, [*a, *b], []);
+                }
+            }
         };
         match domain.name {
-            "errno" => "oe"
+            "errno" => "oeC"
                 .chars()
                 .for_each(|operation| with_numbers(operation, &[0])),
             "gai" => with_numbers('g', &[0]),
@@ -318,113 +327,149 @@ impl Suite {
             _ => {}
         }
         for (native, message) in texts(domain) {
-            let number = i64::from(native);
-            match domain.name {
-                "dqlite" | "sqlite" | "raft" => {
-                    let results = [
-                        [1, number],
-                        [1, 1],
-                        [1, 0],
-                        [1, number + (1 << 32)],
-                        [0, number],
-                        [2, number],
-                        [3, 1],
-                        [-1, 5],
-                    ];
-                    results
-                        .into_iter()
-                        .for_each(|result| self.call('c', result, [&message]));
-                }
-                "fluss" => self.call('f', [number, 0], [&message]),
-                "nats_err" => {
-                    let reason = message.as_deref().unwrap_or("");
-                    self.call('r', [0, 0], [&message]);
-                    for line in [
-                        format!("-ERR '{reason}'\r\n"),
-                        format!(" -err\t{reason}"),
-                        format!("-ERR '{reason}"),
-                    ] {
-                        self.call('r', [0, 0], [&Some(line)]);
-                    }
-                }
-                "mysql" => self.call('m', [number, 0], [&message, &text("42000")]),
-                "sqlstate" => {
-                    let state: String = (0..5)
-                        .map(|i| char::from(b'0' + (native >> (6 * i) & 63) as u8))
-                        .collect();
-                    for severity in [
-                        "ERROR", "FATAL", "PANIC", "WARNING", "NOTICE", "INFO", "LOG", "DEBUG",
-                        "error", "",
-                    ] {
-                        self.call('s', [0, 0], [&message, &text(&state), &text(severity)]);
-                    }
-                }
-                _ => {}
-            }
+            self.adapter_with_text(domain, native, &message);
         }
         let classes = (b'0'..=b'5').flat_map(|a| {
             b"0123456789AB".map(|b| format!("{}{}000", char::from(a), char::from(b)))
         });
-        for state in classes
-            .map(Some)
-            .chain(["", "0", "08", "40p01", "4000", "400011"].map(text))
-            .chain([None])
-        {
-            match domain.name {
-                "mysql" => [0, 1290, 9999]
-                    .into_iter()
-                    .for_each(|number| self.call('m', [number, 0], [&None, &state])),
-                "sqlstate" => [None, text("ERROR")]
-                    .iter()
-                    .for_each(|severity| self.call('s', [0, 0], [&None, &state, severity])),
-                _ => {}
+        let malformed = ["", "0", "08", "40p01", "4000", "400011"].map(text);
+        for state in classes.map(Some).chain(malformed).chain([None]) {
+            if domain.name == "mysql" {
+                for number in [0, 1290, 9999] {
+                    self.call('m', [number, 0], [&None, &state]);
+                }
+            } else if domain.name == "sqlstate" {
+                for severity in [None, text("ERROR")] {
+                    self.call('s', [0, 0], [&None, &state, &severity]);
+                }
+            }
+        }
+        if domain.name == "fauna" {
+            let names = domain
+                .rows
+                .iter()
+                .flat_map(|row| [&row.name].into_iter().chain(row.aliases));
+            for name in names {
+                self.call('a', [0, 400], [&text(name)]);
             }
         }
     }
+
+    /// Adds calls to the adapter that takes a domain's error messages, if there is one.
+    fn adapter_with_text(&mut self, domain: &Definition, native: i32, message: &Text) {
+        const STATUSES: [i64; 8] = [-1, 0, 55, 399, 400, 599, 600, 0x1_0000 + 503];
+        let text = |text: &str| Some(text.to_owned());
+        let (number, plain) = (i64::from(native), message.as_deref().unwrap_or(""));
+        match domain.name {
+            "dqlite" | "sqlite" | "raft" => {
+                let failures = [number, 1, 0, number + (1 << 32)].map(|code| [1, code]);
+                for result in
+                    failures
+                        .into_iter()
+                        .chain([[0, number], [2, number], [3, 1], [-1, 5]])
+                {
+                    self.call('c', result, [message]);
+                }
+            }
+            "fauna" => {
+                for status in STATUSES {
+                    self.call('a', [0, status], [message]);
+                }
+            }
+            "fluss" => _ = self.call('f', [number, 0], [message]),
+            "jetstream" => {
+                for status in STATUSES {
+                    self.call('J', [number, status], [message]);
+                }
+                self.call('J', [0, 503], [message]);
+                self.call('j', [1, number], [message]);
+                for location in ["(js.c:535): ", "(): ", "(js.c:535) ", "(a) (b): ", "("] {
+                    self.call('j', [1, number], [&text(&format!("{location}{plain}"))]);
+                }
+            }
+            "mysql" => _ = self.call('m', [number, 0], [message, &text("42000")]),
+            "nats_err" => {
+                self.call('r', [0, 0], [message]);
+                for line in [
+                    format!("-ERR '{plain}'\r\n"),
+                    format!(" -err\t{plain}"),
+                    format!("\rERR {plain}"),
+                    format!("-ERR '{plain}"),
+                ] {
+                    self.call('r', [0, 0], [&Some(line)]);
+                }
+            }
+            "sqlstate" => {
+                let state: String = (0..5)
+                    .map(|i| char::from(b'0' + (native >> (6 * i) & 63) as u8))
+                    .collect();
+                for severity in [
+                    "ERROR", "FATAL", "PANIC", "WARNING", "NOTICE", "INFO", "LOG", "DEBUG",
+                    "error", "",
+                ] {
+                    self.call('s', [0, 0], [message, &text(&state), &text(severity)]);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the start of what `print_code()` in the C program prints.
+fn printed(code: Status) -> String {
+    let (domain, native) = (code.domain().number(), code.native());
+    format!("{domain}:{native} {:04x} ", code.details())
 }
 
 fn natives(domain: &Definition) -> BTreeSet<i32> {
     domain.rows.iter().map(|row| row.native).collect()
 }
 
-/// Returns test cases as (number, text) pairs. For each row, the texts are NULL, the row's text or
-/// name with its placeholders filled in, and near misses of that text.
-fn texts(domain: &Definition) -> Vec<(i32, Text)> {
-    let mut cases = vec![
-        (12_345, Some("unknown".to_owned())),
-        (0, Some(String::new())),
-        (0, None),
-    ];
-    let has_texts = domain.rows.iter().any(|row| !row.text.is_empty());
-    for row in &domain.rows {
-        let pattern = if has_texts { row.text } else { row.name };
-        let fill = |value: &str| {
-            let part = |part: &str| {
-                part.split_once('}')
-                    .map_or(part.to_owned(), |(_, rest)| format!("{value}{rest}"))
-            };
-            pattern.split('{').map(part).collect::<String>()
-        };
-        let text = fill("x 1");
-        let mut forms = vec![None, Some(format!("{text}!"))];
-        if !pattern.is_empty() {
-            let cut = text[..text.len() - 1].to_owned();
-            let located =
-                ["(js.c:535): ", "(js.h:535): "].map(|location| format!("{location}{text}"));
-            forms.extend(
-                [
-                    fill(""),
-                    fill(pattern),
-                    text.to_uppercase(),
-                    cut,
-                    format!("!{text}"),
-                ]
-                .map(Some),
-            );
-            forms.extend(located.map(Some));
-            cases.push((row.native.wrapping_add(1), Some(text)));
-        }
-        cases.extend(forms.into_iter().map(|text| (row.native, text)));
+/// Replaces each placeholder of a wording with `value`.
+fn fill(wording: &str, value: &str) -> String {
+    let part = |part: &str| match part.split_once('}') {
+        Some((_, rest)) => format!("{value}{rest}"),
+        None => part.to_owned(),
+    };
+    wording.split('{').map(part).collect()
+}
+
+/// Returns test cases as (number, text) pairs. Each number has NULL, an empty text and its row's
+/// text. Each wording appears with its placeholders filled in, and with near misses.
+fn texts(domain: &Definition) -> BTreeSet<(i32, Text)> {
+    let mut cases = BTreeSet::new();
+    let rows = domain.rows.iter().map(|row| (row.native, row.text));
+    for (native, text) in rows.chain([(0, "unknown"), (768, "unknown"), (12_345, "unknown")]) {
+        cases.extend(
+            [None, Some(String::new()), Some(fill(text, "x 1"))].map(|text| (native, text)),
+        );
+    }
+    for (wording, row) in domain.wordings() {
+        let text = fill(wording, "x 1");
+        let forms = [
+            fill(wording, ""),
+            fill(wording, wording),
+            fill(wording, &text[..text.floor_char_boundary(text.len() - 1)]),
+            fill(wording, &"é".repeat(150)),
+            text.to_uppercase(),
+            text.replace(' ', "\0"),
+            format!("{text}!"),
+            format!("!{text}"),
+        ];
+        // The tree reads only some bytes, so each byte must also be wrong or missing once.
+        let damaged = text.char_indices().flat_map(|(at, c)| {
+            let (before, after) = (&text[..at], &text[at + c.len_utf8()..]);
+            [before.to_owned(), format!("{before}~{after}")]
+        });
+        cases.extend(
+            forms
+                .into_iter()
+                .chain(damaged)
+                .map(|text| (row.native, Some(text))),
+        );
+        cases.extend(
+            [row.native, row.native.wrapping_add(1)].map(|native| (native, Some(text.clone()))),
+        );
     }
     cases
 }

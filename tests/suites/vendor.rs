@@ -57,7 +57,7 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
         );
         let _ = writeln!(
             table,
-            ",,{native},65535,\"A{i} {cell}\",io,it broke; fix it,\"{cell}\","
+            ",,{native},599,\"A{i} {cell}\",io,it broke; fix it,\"{cell}\","
         );
     }
     // Add a table with a single row, a table that exactly fills an 8-bit index, and a table with
@@ -148,7 +148,7 @@ fn build(
         .map(|header| format!("#include <derrno/{header}.h>\n"))
         .collect();
     let main = format!(
-        "{includes}int main(void) {{\n    struct derrno_code c = {{0, {{0}}, 0}};\n    return (void)c, !({expression});\n}}\n"
+        "{includes}int main(void) {{\n    struct derrno_code c = {{0, {{0}}, 0, 0}};\n    return (void)c, !({expression});\n}}\n"
     );
     write(out, &[("main.c", &main)]);
     let mut cc = Command::new("cc");
@@ -202,10 +202,10 @@ fn using_an_omitted_feature_fails_to_build() {
         ("lwip", "derrno_message(c)", "derrno_message", &copy),
         (
             "lwip",
-            "derrno_with_text(c, NULL, 0).native",
-            "derrno_with_text",
+            "derrno_doubt_message(0)",
+            "derrno_doubt_message",
             &copy,
-        ), // may return an errno
+        ),
         (
             "lwip",
             "derrno_no_response().native",

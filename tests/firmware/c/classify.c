@@ -13,17 +13,16 @@ int main(void) {
         derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_NONODE),
         derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, -9999),
         derrno_from_native(DERRNO_DOMAIN_NATS, 26),
-        derrno_with_context(derrno_from_native(DERRNO_DOMAIN_JETSTREAM, 10071),
-                            DERRNO_CONTEXT(400)),
-        derrno_with_context(derrno_from_native(DERRNO_DOMAIN_DQLITE, 5),
-                            DERRNO_DQLITE_CONTEXT_WIRE),
+        derrno_from_jetstream(10071, 400, NULL),
+        derrno_with_facts(derrno_from_jetstream(10071, 400, NULL), DERRNO_FACT_UNREPLICATED),
+        derrno_from_dqlite_client(1, 5, "database is locked"),
         derrno_from_native(DERRNO_DOMAIN_SQLITE, 2067),
         derrno_from_native(DERRNO_DOMAIN_RAFT, 1),
         derrno_from_native(DERRNO_DOMAIN_FLUSS, 43),
         derrno_from_native(0x8001, 7),
     };
     for (size_t i = 0; i < sizeof seen / sizeof seen[0]; i++) {
-        char text[64];
+        char text[80];
         derrno_format(text, sizeof text, seen[i]);
         derrno_verdict v = derrno_classify(seen[i]);
         const char *words[] = {text, derrno_kind_name(derrno_kind(v)),

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use derrno::codes::boot;
+use derrno::codes::{boot, errno};
 use derrno::log::{Arrival, Record, Tracker};
 use derrno::{Domain, Status};
 use derrno_tests::block;
@@ -13,12 +13,6 @@ use derrno_tests::board::{C_BOARD, c_compiler, decode, records, target};
 use derrno_tests::c::{vendor, vendored, write};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
-
-const TIMED_OUT: Status = Status::new(Domain::ERRNO, 110);
-
-fn in_boot(native: i32) -> Status {
-    Status::new(Domain::BOOT, native)
-}
 
 fn make(goal: &str) -> String {
     let mut make = Command::new("make");
@@ -144,7 +138,7 @@ fn under_stress_every_event_is_received_or_reported_as_dropped() {
         let (mut received, mut dropped) = ([0; 4], 0);
         for record in &records {
             dropped += record.dropped;
-            if record.status != in_boot(boot::DROPPED) {
+            if record.status != boot::DROPPED {
                 let [source, n, inverse, native] = record.args[..] else {
                     panic!("{record:?}")
                 };
@@ -215,16 +209,15 @@ fn the_cortex_m_port_records_errno_call_sites_faults_and_hangs() {
         assert_complete(&records);
         // newlib numbers these errors 116 and 128. Without translation, they would be misread as
         // ESTALE and EKEYREVOKED.
-        let not_connected = Status::new(Domain::ERRNO, 107);
         let codes: Vec<_> = records.iter().map(|record| record.status).collect();
         assert_eq!(
             codes,
             [
-                TIMED_OUT,
-                TIMED_OUT,
-                not_connected,
-                in_boot(boot::FAULT),
-                in_boot(boot::WATCHDOG)
+                errno::ETIMEDOUT,
+                errno::ETIMEDOUT,
+                errno::ENOTCONN,
+                boot::FAULT,
+                boot::WATCHDOG
             ],
             "{cpu}: {records:?}"
         );
@@ -253,7 +246,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
         .filter(|record| record.status.domain() == Domain::BOOT);
     assert_eq!(
         boots
-            .map(|record| (record.boot, record.status.native()))
+            .map(|record| (record.boot, record.status.code()))
             .collect::<Vec<_>>(),
         [
             (1, boot::RESET_POWER_ON),
@@ -268,7 +261,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
     );
     let fault = records
         .iter()
-        .find(|record| record.status == in_boot(boot::FAULT))
+        .find(|record| record.status == boot::FAULT)
         .expect("a fault");
     assert_eq!(fault.args[2], 0xf000_0000, "the address that was accessed");
 
@@ -366,10 +359,10 @@ fn the_first_program_of_the_guide_runs() {
     let [start, error] = records(&frames)[..] else {
         panic!("{}", decode(&frames))
     };
-    assert_eq!(start.code, in_boot(boot::RESET_POWER_ON));
+    assert_eq!(start.status, boot::RESET_POWER_ON);
     assert_eq!(
-        (error.code, error.count, &error.args[..]),
-        (TIMED_OUT, 3, &[0x48][..])
+        (error.status.code(), error.count, &error.args[..]),
+        (errno::ETIMEDOUT, 3, &[0x48][..])
     );
     assert_eq!(error.last_time - error.time, 200);
 }
@@ -460,9 +453,9 @@ fn the_mqtt_example_publishes_why_it_was_disconnected() {
     for code in [
         "boot:1 ",
         "lwip:-13 ",
-        "lwip:-4 ",
+        "lwip:-4@2+not_sent ",
         "mqtt:256 ",
-        "lwip:-14@2 ",
+        "lwip:-14@2+not_sent ",
         "x509:10 ",
         "x509:20 ",
     ] {
