@@ -9,15 +9,15 @@
 
 // Internal: converts a positive errno value on the target platform to the Linux value, which
 // derrno's table uses. Returns 0 if there is none.
-static inline int32_t derrno_errno_native_(int32_t error) {
+static inline int32_t derrno_errno_translate_(uint32_t error) {
 #if !defined(ENOTCONN) || \
     (ENOTCONN == DERRNO_ERRNO_ENOTCONN && ETIMEDOUT == DERRNO_ERRNO_ETIMEDOUT && \
      EAGAIN == DERRNO_ERRNO_EAGAIN && !defined(__NuttX__))
-    const int32_t linux_limit = @LINUX_LIMIT@; // the table's higher numbers are not Linux's
+    const uint32_t linux_limit = @LINUX_LIMIT@; // the table's higher numbers are not Linux's
 #if defined(EDEADLOCK) && EDEADLOCK != DERRNO_ERRNO_EDEADLK // PowerPC
     if (error == EDEADLOCK) return DERRNO_ERRNO_EDEADLK;
 #endif
-    return error < linux_limit ? error : 0;
+    return error < linux_limit ? DERRNO_CAST(int32_t, error) : 0;
 #else
     // Compilers turn each of these dense switch statements into a table.
 #ifdef _WIN32
@@ -33,6 +33,15 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 #endif
 }
 
+// Internal: returns the native number for derrno_from_errno().
+static inline int32_t derrno_errno_native_(int32_t error) {
+    const uint32_t bits = DERRNO_CAST(uint32_t, error);
+    const int32_t known = derrno_errno_translate_(error < 0 ? 0u - bits : bits);
+    if (known != 0 && error != -1) return known;
+    if (error == 0) return DERRNO_ERRNO_NO_RESPONSE;
+    return error < 0 ? error : -error;
+}
+
 // Returns the code for a call that failed with this errno value, which may be negated. On Windows,
 // the result of WSAGetLastError() is also accepted. A value that <errno.h> does not define becomes
 // an unlisted code with a negative number.
@@ -44,12 +53,8 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 // describes only the call that failed, not the whole request. Once a request has been sent, report
 // a failure to receive its response as derrno_no_response().
 static inline struct derrno_code derrno_from_errno(int error) {
-    int32_t native = error;
-    if (error != 0 && error != -1 && native != INT32_MIN) {
-        const int32_t positive = error < 0 ? -error : error, known = derrno_errno_native_(positive);
-        native = known != 0 ? known : -positive;
-    }
-    return derrno_from_native(DERRNO_DOMAIN_ERRNO, native);
+    const struct derrno_code code = {DERRNO_DOMAIN_ERRNO, {0}, 0, derrno_errno_native_(error)};
+    return code;
 }
 
 // Like derrno_from_errno(), but for a failed connect(), after which nothing was sent. An
@@ -63,5 +68,5 @@ static inline struct derrno_code derrno_from_connect(int error) {
 
 // Returns the verdict for derrno_from_errno(error), using an inline lookup.
 static inline derrno_verdict derrno_errno_classify(int error) {
-    return derrno_errno_lookup_(derrno_from_errno(error).native);
+    return derrno_errno_lookup_(derrno_errno_native_(error));
 }
