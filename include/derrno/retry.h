@@ -214,8 +214,6 @@ static inline void derrno_retry_record_(struct derrno_retry *retry, struct derrn
     const uint32_t jitter = sent && derrno_is_ok(verdict) ? 0 : derrno_retry_random_(retry, now);
     uint32_t lock_state;
     struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
-    // A caller may have built a verdict that is both unlisted and of kind OK.
-    if (derrno_is_unlisted(verdict)) verdict = derrno_into_unlisted_(verdict);
     derrno_request_report_(&retry->request_, throttle, verdict, sent, retry_after_ms, now, jitter);
     derrno_retry_unlock_(retry, lock_state);
     if (sent) retry->doubt_ |= derrno_doubt(verdict);
