@@ -10,17 +10,15 @@
 
 #include "check.h"
 
-static bool ok(struct derrno_code code) { return derrno_is_ok(derrno_classify(code)); }
 static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
 
 static void any_client(void) {
     const struct derrno_code zeroed = {0};
     CHECK_IN_DOUBT(zeroed);
-    CHECK(ok(derrno_ok()) &&
+    CHECK(derrno_succeeded(derrno_ok()) &&
           derrno_may_retry(derrno_classify(derrno_no_response()), DERRNO_IDEMPOTENT));
-    for (unsigned context = 0; context <= 0xffff; context++) {
-        CHECK_IN_DOUBT(
-            derrno_with_context(derrno_no_response(), DERRNO_CONTEXT((uint16_t)context)));
+    for (int context = 0; context < 600; context++) {
+        CHECK_IN_DOUBT(derrno_with_context(derrno_no_response(), DERRNO_CONTEXT(context)));
     }
 }
 
@@ -34,7 +32,8 @@ static void errno_values(void) {
     CHECK_IN_DOUBT(
         derrno_from_errno(1030)); // a byte count, which happens to equal one of derrno's own codes
     CHECK_CODE(derrno_from_errno(-ECONNRESET), "errno:104 ECONNRESET");
-    for (int error = -70000; error <= 70000; error++) CHECK(!ok(derrno_from_errno(error)));
+    for (int error = -70000; error <= 70000; error++)
+        CHECK(!derrno_succeeded(derrno_from_errno(error)));
 }
 
 static struct {
@@ -50,8 +49,9 @@ static int receive(uint64_t code, const char *message) {
 }
 
 static void dqlite_client(void) {
-    CHECK(ok(derrno_from_dqlite_client(0, 10250,
-                                       "not leader"))); // an earlier FAILURE is still in the struct
+    CHECK(derrno_succeeded(
+        derrno_from_dqlite_client(0, 10250,
+                                  "not leader"))); // an earlier FAILURE is still in the struct
     CHECK(effect(derrno_from_dqlite_client(1, 10250, "not leader")) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(derrno_from_dqlite_client(1, 10506, "leadership lost"));
     const int broken[] = {2, 3, 4, -1, INT_MIN};
@@ -68,7 +68,7 @@ static void dqlite_client(void) {
     CHECK_CODE(derrno_from_dqlite_client(1, 0, "empty statement"), "dqlite:0@16 SQLITE_OK");
     CHECK_IN_DOUBT(derrno_from_dqlite_client(1, UINT64_C(1) << 32 | 5, "database is locked"));
     for (uint64_t code = 0; code < 70000; code++)
-        CHECK(!ok(derrno_from_dqlite_client(1, code, "")));
+        CHECK(!derrno_succeeded(derrno_from_dqlite_client(1, code, "")));
 
     // GCC evaluates function arguments from right to left.
     receive(10250, "not leader");
@@ -86,8 +86,9 @@ static void sqlite(void) {
     CHECK_CODE(derrno_from_sqlite(db, rc), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
     CHECK_CODE(derrno_from_sqlite(NULL, rc), "sqlite:19 SQLITE_CONSTRAINT");
     CHECK_IN_DOUBT(derrno_from_sqlite(db, SQLITE_IOERR)); // the handle still holds an earlier error
-    CHECK(ok(derrno_from_sqlite(db, SQLITE_OK)) && !ok(derrno_from_sqlite(db, -1)) &&
-          !ok(derrno_from_sqlite(db, -256)));
+    CHECK(derrno_succeeded(derrno_from_sqlite(db, SQLITE_OK)) &&
+          !derrno_succeeded(derrno_from_sqlite(db, -1)) &&
+          !derrno_succeeded(derrno_from_sqlite(db, -256)));
     sqlite3_close(db);
 }
 
@@ -99,7 +100,7 @@ static void sqlite_unfinished_and_partial_writes(void) {
     sqlite3 *db;
     sqlite3_stmt *insert, *read;
     CHECK(sqlite3_open(":memory:", &db) == SQLITE_OK);
-    CHECK(ok(exec(
+    CHECK(derrno_succeeded(exec(
         db,
         "PRAGMA foreign_keys = ON; CREATE TABLE t (v UNIQUE); CREATE TABLE f (v UNIQUE ON CONFLICT "
         "FAIL);"
@@ -114,19 +115,20 @@ static void sqlite_unfinished_and_partial_writes(void) {
     CHECK_IN_DOUBT(exec(
         db,
         "INSERT INTO t VALUES (2)")); // this is committed together with the unfinished statement
-    CHECK(ok(derrno_from_sqlite(db, sqlite3_step(insert))));
-    CHECK(ok(derrno_from_sqlite(db, sqlite3_step(read))) &&
-          ok(exec(db, "INSERT INTO t VALUES (3)")));
+    CHECK(derrno_succeeded(derrno_from_sqlite(db, sqlite3_step(insert))));
+    CHECK(derrno_succeeded(derrno_from_sqlite(db, sqlite3_step(read))) &&
+          derrno_succeeded(exec(db, "INSERT INTO t VALUES (3)")));
     sqlite3_finalize(insert);
     sqlite3_finalize(read);
 
     CHECK_IN_DOUBT(exec(db, "INSERT OR FAIL INTO t VALUES (4), (1)"));
     CHECK_IN_DOUBT(exec(db, "INSERT INTO f VALUES (1), (1)"));
     CHECK_IN_DOUBT(exec(db, "INSERT INTO t VALUES (9)"));
-    CHECK_CODE(exec(db, "INSERT OR FAIL INTO t VALUES (8), (1)"), "sqlite:19@2 SQLITE_CONSTRAINT");
+    CHECK_CODE(exec(db, "INSERT OR FAIL INTO t VALUES (8), (1)"),
+               "sqlite:2067+several_steps SQLITE_CONSTRAINT_UNIQUE");
     CHECK(effect(exec(db, "INSERT INTO t VALUES (5), (1)")) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK(effect(exec(db, "INSERT OR FAIL INTO t VALUES (1), (5)")) == DERRNO_EFFECT_NOT_APPLIED);
-    CHECK(ok(exec(db, "BEGIN; INSERT INTO t VALUES (6)")));
+    CHECK(derrno_succeeded(exec(db, "BEGIN; INSERT INTO t VALUES (6)")));
     CHECK(effect(exec(db, "INSERT INTO t VALUES (1)")) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK(effect(exec(db, "INSERT INTO child VALUES (7); COMMIT")) == DERRNO_EFFECT_NOT_APPLIED);
     sqlite3_close(db);
@@ -136,7 +138,7 @@ static void nats(void) {
     const jsErrCode stale = JSStreamWrongLastSequenceErr;
     CHECK_IN_DOUBT(derrno_from_nats(NATS_TIMEOUT, &stale));
     CHECK_IN_DOUBT(derrno_from_nats(NATS_ERR, NULL));
-    CHECK(ok(derrno_from_nats(NATS_OK, &stale)));
+    CHECK(derrno_succeeded(derrno_from_nats(NATS_OK, &stale)));
     const jsPubAckErr empty = {0};
     CHECK_IN_DOUBT(derrno_from_nats_async(&empty));
     CHECK_IN_DOUBT(derrno_from_nats_async(NULL));
@@ -144,7 +146,8 @@ static void nats(void) {
 
 static void zookeeper(void) {
     CHECK_IN_DOUBT(derrno_from_zookeeper(NULL, ZCONNECTIONLOSS));
-    CHECK(derrno_zookeeper_ready(NULL) == ZINVALIDSTATE && !ok(DERRNO_ZOOKEEPER_CALL(NULL, ZOK)));
+    CHECK(derrno_zookeeper_ready(NULL) == ZINVALIDSTATE &&
+          !derrno_succeeded(DERRNO_ZOOKEEPER_CALL(NULL, ZOK)));
     // The state of the handle must neither turn a failure into a success nor resolve a request that
     // is in doubt.
     const int states[] = {0, 1, 2, 3, 5, 999, -112, -113};
@@ -152,7 +155,7 @@ static void zookeeper(void) {
         for (int rc = -200; rc < 0; rc++) {
             const struct derrno_code alone = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, rc);
             const struct derrno_code code = derrno_zookeeper_code_(rc, states[i]);
-            CHECK(ok(alone) || !ok(code));
+            CHECK(derrno_succeeded(alone) || !derrno_succeeded(code));
             if (effect(alone) == DERRNO_EFFECT_MAYBE_APPLIED) CHECK_IN_DOUBT(code);
         }
     }

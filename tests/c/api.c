@@ -12,6 +12,7 @@
 #include <derrno/mqtt.h>
 #include <derrno/nats.h>
 #include <derrno/quic.h>
+#include <derrno/redis.h>
 #include <derrno/retry_state.h>
 #include <derrno/sqlstate.h>
 #include <derrno/tls.h>
@@ -63,11 +64,11 @@ static void context_changes_the_verdict(void) {
     CHECK(derrno_effect(derrno_classify(derrno_with_context(
               CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER), DERRNO_FLUSS_CONTEXT_ACKS_ALL))) ==
           DERRNO_EFFECT_MAYBE_APPLIED);
-    CHECK(derrno_effect(derrno_classify(derrno_with_context(
-              CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER),
-              DERRNO_FLUSS_CONTEXT_SINGLE_ATTEMPT_ACKS_LEADER))) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK(derrno_doubt(derrno_classify(
+              derrno_with_context(CODE(FLUSS, DERRNO_FLUSS_NOT_LEADER_OR_FOLLOWER),
+                                  DERRNO_FLUSS_CONTEXT_ACKS_LEADER))) == DERRNO_DOUBT_EARLIER_COPY);
     CHECK(derrno_kind(derrno_classify(derrno_with_context(
-              CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE))) == DERRNO_KIND_BUSY);
+              CODE(DQLITE, 517), DERRNO_DQLITE_CONTEXT_WIRE))) == DERRNO_KIND_CONFLICT);
     CHECK(derrno_kind(derrno_classify(derrno_with_context(
               CODE(DQLITE, 8202), DERRNO_DQLITE_CONTEXT_LEGACY))) == DERRNO_KIND_NOT_LEADER);
     CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(FAUNA, 0), DERRNO_CONTEXT(404)))) ==
@@ -82,8 +83,8 @@ static void context_changes_the_verdict(void) {
 
 static void strings_are_never_null(void) {
     CHECK_STR(derrno_name(CODE(ZOOKEEPER, -101)), "NONODE");
-    CHECK_STR(derrno_name(derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE)),
-              "SQLITE_BUSY");
+    CHECK_STR(derrno_name(derrno_with_context(CODE(DQLITE, 517), DERRNO_DQLITE_CONTEXT_WIRE)),
+              "SQLITE_BUSY_SNAPSHOT");
     CHECK_STR(derrno_name(CODE(ZOOKEEPER, 4711)), "");
     CHECK_STR(derrno_name(derrno_from_native(999, 0)), "");
     const char *unlisted = derrno_message(CODE(ZOOKEEPER, 4711));
@@ -120,14 +121,14 @@ static void format_truncates_and_terminates(void) {
     derrno_format(buf, sizeof buf, CODE(ZOOKEEPER, INT_MIN));
     CHECK_STR(buf, "zookeeper:-2147483648");
     derrno_format(buf, sizeof buf,
-                  derrno_with_context(derrno_from_native(0x8001, 7), DERRNO_CONTEXT(65535)));
-    CHECK_STR(buf, "0x8001:7@65535");
+                  derrno_with_context(derrno_from_native(0x8001, 7), DERRNO_CONTEXT(599)));
+    CHECK_STR(buf, "0x8001:7@599");
     derrno_format(buf, sizeof buf, derrno_with_context(CODE(FAUNA, 52), DERRNO_CONTEXT(503)));
     CHECK_STR(buf, "fauna:time_out@503");
 }
 
 static void codes_are_found(void) {
-    struct derrno_code code = {1, {2}, 3};
+    struct derrno_code code = {1, {2}, 0, 3};
     CHECK(derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "ZNONODE", &code) && code.native == -101 &&
           code.context.number == 0);
     CHECK(derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "NONODE", NULL));
@@ -139,7 +140,7 @@ static void codes_are_found(void) {
     CHECK(!derrno_find(999, "NONODE", &code) && code.native == 42);
 
     CHECK(derrno_parse("fauna:time_out@503", &code) && code.domain == DERRNO_DOMAIN_FAUNA &&
-          code.context.number == 503);
+          IN(code, DERRNO_CONTEXT(503)));
     CHECK(derrno_parse("zookeeper:-101 NONODE", &code) && code.native == -101);
     CHECK(!derrno_parse("zookeeper", &code) && !derrno_parse(NULL, &code) &&
           !derrno_parse("", NULL));
@@ -158,17 +159,9 @@ static void text_refines_a_code(void) {
     CHECK(IN(derrno_with_text(busy, "database is locked", (size_t)-1), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK_CODE(refined(derrno_from_native(999, 5), "database is locked"), "0x03e7:5");
     CHECK(refined(CODE(JETSTREAM, 10077), "maximum messages exceeded").context.number == 1);
-    CHECK(refined(CODE(JETSTREAM, 10077), "(js.c:535): maximum messages exceeded").context.number ==
-          1); // nats_GetLastError()
-    const char *unsent =
-        "received context error while waiting for new LB policy update: context deadline exceeded";
-    CHECK(IN(refined(CODE(GRPC, 4), unsent), DERRNO_GRPC_CONTEXT_NOT_SENT));
-    CHECK(refined(CODE(GRPC, 5), unsent).context.number == 0); // this status has no such variant
-    const char *port =
-        "Invalid response size 1213486160 (0..100000000): increase receive.message.max.bytes";
-    CHECK_CODE(refined(CODE(KAFKA, -195), port), "errno:71@8 EPROTO");
-    CHECK(refined(CODE(KAFKA, -195), port + 22).domain ==
-          DERRNO_DOMAIN_KAFKA); // a number, but not a length
+    // Text that a server quotes has no effect.
+    CHECK(refined(CODE(JETSTREAM, 10077), "x: maximum messages exceeded").context.number == 0);
+    CHECK(refined(CODE(REDIS, 0), "ERR bad size 1213486160").domain == DERRNO_DOMAIN_REDIS);
 }
 
 static void adapters_return_codes(void) {
@@ -195,10 +188,98 @@ static void adapters_return_codes(void) {
     CHECK(derrno_advice(derrno_classify(derrno_from_nats_err(stale, strlen(stale)))) ==
           DERRNO_ADVICE_RECONNECT);
     CHECK(derrno_is_unlisted(derrno_classify(derrno_from_nats_err(NULL, 3))));
+    CHECK_CODE(derrno_from_connect(ECONNREFUSED), "errno:111@1+not_sent ECONNREFUSED");
+    CHECK(derrno_may_retry(derrno_classify(derrno_from_connect(ECONNREFUSED)), 0));
+    CHECK(!derrno_may_retry(derrno_classify(derrno_from_errno(ECONNREFUSED)), 0));
+    CHECK_CODE(derrno_from_fauna("time_out", 503), "fauna:time_out@503");
+    CHECK_CODE(derrno_from_fauna("time_out", 503 + 0x10000), "fauna:time_out");
+    CHECK(derrno_kind(derrno_classify(derrno_from_fauna(NULL, 404))) == DERRNO_KIND_NOT_FOUND);
+    CHECK(derrno_from_jetstream(10077, 503, "maximum messages exceeded").context.number == 1);
+    CHECK(IN(derrno_from_jetstream(10077, 503, NULL), DERRNO_CONTEXT(503)));
+    CHECK(derrno_from_jetstream(10077, 1, NULL).context.number == 0); // 1 is not an HTTP status
+    CHECK(derrno_nats_code_(1, 10077, "(js.c:535): maximum messages exceeded").context.number == 1);
+}
+
+// Reading any of these messages would crash.
+static void a_code_without_text_rules_does_not_read_its_message(void) {
+    const char *const invalid = (const char *)1;
+    CHECK(derrno_from_dqlite_client(1, 10506, invalid).native == 10506);
+    CHECK(derrno_from_dqlite_client(1, 2067, invalid).native == 2067);
+    CHECK(derrno_from_jetstream(10071, 400, invalid).native == 10071);
+    CHECK(derrno_nats_code_(1, 10071, invalid).native == 10071);
+    CHECK_CODE(derrno_from_sqlstate("23505", invalid, invalid), "sqlstate:23505 unique_violation");
+}
+
+static void facts_settle_doubt(void) {
+    const struct derrno_code cas = derrno_from_jetstream(10071, 400, "wrong last sequence: 3");
+    derrno_verdict v = derrno_classify(cas);
+    CHECK(derrno_doubt(v) == DERRNO_DOUBT_OTHER_REPLICA);
+    CHECK_STR(derrno_doubt_message(v),
+              "Nothing was written, unless another replica applied the request.");
+    CHECK(derrno_doubt(DERRNO_WITH_EFFECT(v, DERRNO_EFFECT_MAYBE_APPLIED)) == DERRNO_DOUBT_UNKNOWN);
+
+    const struct derrno_code alone = derrno_with_facts(cas, DERRNO_FACT_UNREPLICATED);
+    CHECK(derrno_classify(alone) == DERRNO_WITH_EFFECT(v, DERRNO_EFFECT_NOT_APPLIED));
+    CHECK(derrno_doubt(derrno_classify(alone)) == 0);
+    CHECK_STR(derrno_doubt_message(derrno_classify(alone)), "");
+
+    const struct derrno_code resent = derrno_with_facts(alone, DERRNO_FACT_RESENT);
+    CHECK(derrno_has_facts(resent, DERRNO_FACT_UNREPLICATED | DERRNO_FACT_RESENT));
+    CHECK(!derrno_has_facts(alone, DERRNO_FACT_UNREPLICATED | DERRNO_FACT_RESENT));
+    CHECK(derrno_doubt(derrno_classify(resent)) == DERRNO_DOUBT_EARLIER_COPY);
+    CHECK(derrno_with_context(resent, DERRNO_CONTEXT(0)).facts == resent.facts);
+    const struct derrno_code full = refined(
+        derrno_with_facts(CODE(JETSTREAM, 10077), DERRNO_FACT_READ), "maximum messages exceeded");
+    CHECK(full.context.number == 1 && derrno_has_facts(full, DERRNO_FACT_READ));
+
+    v = derrno_classify(derrno_no_response());
+    CHECK(derrno_doubt(v) == DERRNO_DOUBT_UNKNOWN);
+    CHECK_STR(derrno_doubt_message(v), "The write may have been applied.");
+    CHECK(derrno_succeeded(derrno_with_facts(derrno_ok(), DERRNO_FACT_RESENT)));
+    CHECK(!derrno_succeeded(alone) && !derrno_succeeded(derrno_from_native(0, 0)));
+}
+
+static void facts_and_flags_are_not_interchangeable(void) {
+    const derrno_verdict busy = DERRNO_VERDICT_BUSY, conflict = DERRNO_VERDICT_CONFLICT;
+    CHECK(derrno_may_retry(busy, 0) && derrno_may_redo(conflict, 0));
+    for (uint32_t bit = 1; bit != 0; bit <<= 1) {
+        const bool is_flag = bit <= DERRNO_CAN_WAIT;
+        const bool is_fact = bit >= DERRNO_FACT_SENT_ONCE && bit <= DERRNO_FACT_READ;
+        CHECK(derrno_may_retry(busy, DERRNO_IDEMPOTENT | bit) == is_flag);
+        CHECK(derrno_may_redo(conflict, DERRNO_IDEMPOTENT | bit) == is_flag);
+        const struct derrno_code code = derrno_with_facts(derrno_ok(), DERRNO_FACT_READ | bit);
+        CHECK(derrno_succeeded(code) == is_fact);
+        if (!is_fact) CHECK_IN_DOUBT(code);
+    }
+}
+
+static void a_context_is_kept_exactly_or_not_at_all(void) {
+    for (int number = -1; number < 1000; number++) {
+        char expected[32];
+        const bool fits = (number >= 1 && number <= 55) || (number >= 400 && number <= 599);
+        snprintf(expected, sizeof expected, "0x8001:7@%d", number);
+        CHECK_CODE(derrno_with_context(derrno_from_native(0x8001, 7), DERRNO_CONTEXT(number)),
+                   fits ? expected : "0x8001:7");
+    }
+}
+
+static void an_impossible_length_is_like_a_null_pointer(void) {
+    const size_t lengths[] = {(size_t)PTRDIFF_MAX + 1, SIZE_MAX};
+    const uint8_t fluss[] = {0, 0, 0, 3, 2, 8, 46};
+    for (size_t i = 0; i < sizeof lengths / sizeof *lengths; i++) {
+        struct derrno_decoded d;
+        d.length = 77;
+        CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &d, lengths[i]) ==
+              DERRNO_DECODED_FAILED);
+        CHECK(d.length == 77);
+        CHECK(derrno_from_fluss(-2, "Fluss writer closed: x", lengths[i]).context.number == 0);
+        CHECK(derrno_from_nats_err("Stale Connection", lengths[i]).native == 0);
+        CHECK(derrno_retry_after_http("5", lengths[i]) == 0);
+    }
 }
 
 static void classes_have_parents(void) {
-    struct derrno_code raised = {0, {0}, 0}, base = raised;
+    struct derrno_code raised = {0, {0}, 0, 0}, base = raised;
     CHECK(derrno_raised_as(CODE(ZOOKEEPER, -101), &raised) &&
           derrno_parse("kazoo:ZookeeperError", &base));
     CHECK_STR(derrno_name(raised), "NoNodeError");
@@ -338,14 +419,12 @@ static void received_bytes_are_decoded(void) {
 
     uint8_t dqlite[40] = {4, 0, 0, 0, 0, 0, 0, 0, 12};
     memcpy(dqlite + 16, "no database opened", 18);
-    CHECK(derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, dqlite, sizeof dqlite, &d, sizeof d) ==
-          DERRNO_DECODED_FAILED);
+    CHECK(derrno_decode_dqlite(dqlite, sizeof dqlite, &d, sizeof d) == DERRNO_DECODED_FAILED);
     CHECK(d.code.native == 12 && d.message_len == 18 &&
           memcmp(d.message, "no database opened", 18) == 0);
     CHECK(d.message > dqlite && d.detail_len == 0 &&
           derrno_advice(derrno_classify(d.code)) == DERRNO_ADVICE_RECONNECT);
-    CHECK(derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, NULL, 0, NULL, 0) ==
-          DERRNO_DECODED_INCOMPLETE);
+    CHECK(derrno_decode_dqlite(NULL, 0, NULL, 0) == DERRNO_DECODED_INCOMPLETE);
 
     CHECK(decode_nats(DERRNO_NATS_PART_LINE, "-ERR 'Stale Connection'\r\n", &d) ==
               DERRNO_DECODED_FAILED &&
@@ -355,8 +434,8 @@ static void received_bytes_are_decoded(void) {
           d.code.native == 503);
     CHECK(decode_nats(DERRNO_NATS_PART_JETSTREAM, "{\"error\":{\"code\":404,\"err_code\":10059}}",
                       &d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND_ERR && d.code.context.number == 404 &&
-          d.detail_len == 29);
+    CHECK(d.code.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND_ERR &&
+          IN(d.code, DERRNO_CONTEXT(404)) && d.detail_len == 29);
     const char fatal[] =
         "E\0\0\0\x19VFATAL\0C40001\0Mlate\0"; // the literal's NUL terminates the field list
     CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)fatal, sizeof fatal,
@@ -397,7 +476,7 @@ static void received_bytes_are_decoded(void) {
     const uint8_t goaway[] = {0, 0, 9, 7, 0, 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 'x'};
     CHECK(derrno_decode_http2(5, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED &&
           d.closes == 1);
-    CHECK(IN(d.code, DERRNO_HTTP2_CONTEXT_NOT_SENT) &&
+    CHECK(derrno_has_facts(d.code, DERRNO_FACT_NOT_SENT) &&
           derrno_may_retry(derrno_classify(d.code), 0) && d.message_len == 1 && d.detail_len == 4);
     CHECK(derrno_decode_http2(3, goaway, sizeof goaway, &d, sizeof d) ==
               DERRNO_DECODED_NOT_AN_ERROR &&
@@ -425,7 +504,7 @@ static void received_bytes_are_decoded(void) {
     const char late[] = "{\"error\":{\"code\":\"time_out\",\"message\":\"late\"}}";
     CHECK(derrno_decode_fauna(503, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
               DERRNO_DECODED_FAILED &&
-          d.code.context.number == 503);
+          IN(d.code, DERRNO_CONTEXT(503)));
     CHECK(derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
           d.message_len == 4);
     CHECK(derrno_decode_fauna(0, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
@@ -442,7 +521,7 @@ static void multi_results_can_be_iterated(void) {
                              0xff, 0xff, 0xff, 1,    0xff, 0xff, 0xff, 0xff};
     const int32_t natives[] = {DERRNO_ZOOKEEPER_OK, DERRNO_ZOOKEEPER_BADVERSION,
                                DERRNO_ZOOKEEPER_RUNTIMEINCONSISTENCY};
-    struct derrno_code code = {0, {0}, 77};
+    struct derrno_code code = {0, {0}, 0, 77};
     size_t at = 0;
     for (int i = 0; i < 3; i++) {
         CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at,
@@ -492,6 +571,11 @@ int main(void) {
     classes_have_parents();
     text_refines_a_code();
     adapters_return_codes();
+    a_code_without_text_rules_does_not_read_its_message();
+    facts_settle_doubt();
+    facts_and_flags_are_not_interchangeable();
+    a_context_is_kept_exactly_or_not_at_all();
+    an_impossible_length_is_like_a_null_pointer();
     rows_are_copied();
     numbers_have_names();
     verdict_fields_can_be_replaced();

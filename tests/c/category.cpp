@@ -1,6 +1,7 @@
 // Tests derrno.hpp: error categories, conditions, verdicts and exceptions.
 #include <derrno.hpp>
 #include <derrno/dqlite.h>
+#include <derrno/nats.h>
 #include <derrno/zookeeper.h>
 
 #include <cstdio>
@@ -75,22 +76,58 @@ void conditions() {
               .message() == "unknown");
 }
 
+void facts_and_doubt() {
+    const derrno_code cas = derrno_from_jetstream(10071, 400, nullptr);
+    const derrno::verdict verdict = derrno::classify(derrno::make_error_code(cas));
+    CHECK(verdict.doubt() == derrno::doubt::other_replica);
+    CHECK(derrno::contains(verdict.doubt() | derrno::doubt::commit, derrno::doubt::commit));
+    CHECK(!derrno::contains(verdict.doubt(), derrno::doubt::commit));
+    const std::string what = derrno::error(cas).what(), sentence = verdict.doubt_message();
+    CHECK(!sentence.empty() && what.substr(what.size() - sentence.size()) == sentence);
+
+    const std::error_code ec = derrno::make_error_code(
+        derrno::with_facts(cas, derrno::fact::sent_once | derrno::fact::unreplicated));
+    CHECK(derrno_has_facts(derrno::to_code(ec), DERRNO_FACT_SENT_ONCE | DERRNO_FACT_UNREPLICATED));
+    CHECK(derrno::classify(ec).effect() == derrno::effect::not_applied);
+    CHECK(derrno::classify(ec).doubt() == derrno::doubt::none);
+}
+
+void standard_errors() {
+    CHECK(derrno_succeeded(derrno::to_code(std::error_code())));
+    CHECK(derrno_succeeded(derrno::to_code(std::make_error_code(std::errc()))));
+    CHECK(!derrno_succeeded(derrno::to_code({0, std::iostream_category()})));
+#ifdef _WIN32
+    const int refused = 10061; // WSAECONNREFUSED
+    CHECK(derrno::classify(std::error_code(5, std::system_category())).is_unlisted()); // not EIO
+#else
+    const int refused = ECONNREFUSED;
+#endif
+    for (const std::error_code &ec : {std::make_error_code(std::errc::connection_refused),
+                                      std::error_code(refused, std::system_category())}) {
+        const derrno_code code = derrno::to_code(ec);
+        CHECK(code.domain == DERRNO_DOMAIN_ERRNO && code.native == DERRNO_ERRNO_ECONNREFUSED);
+        CHECK(derrno::classify(ec).may_retry(DERRNO_IDEMPOTENT));
+        CHECK(!derrno::classify(ec).may_retry());
+        CHECK(derrno::classify(derrno::with_facts(code, derrno::fact::not_sent)).may_retry());
+    }
+}
+
 #ifndef _WIN32
 // Categories are compared by address, so threads that create the same category concurrently must
 // get the same object.
 void threads() {
-    static const std::error_category *seen[2][500];
+    static const std::error_category *seen[2][250];
     std::atomic<int> arrived{0};
     const auto create = [&](int thread) {
-        for (std::uint16_t i = 0; i < 500; i++) {
+        for (std::uint8_t i = 0; i < 250; i++) {
             for (arrived++; arrived < 2 * (i + 1);) std::this_thread::yield();
-            seen[thread][i] = &derrno::make_error_code({0x8001, {i}, 1}).category();
+            seen[thread][i] = &derrno::make_error_code({0x8001, {i}, 0, 1}).category();
         }
     };
     std::thread other(create, 1);
     create(0);
     other.join();
-    for (int i = 0; i < 500; i++) CHECK(seen[0][i] == seen[1][i]);
+    for (int i = 0; i < 250; i++) CHECK(seen[0][i] == seen[1][i]);
 }
 #endif
 
@@ -113,6 +150,9 @@ void with_boost() {
           ec == derrno::classify(code).kind());
     CHECK(ec != derrno::kind::ok && ec.message() == derrno_message(code));
     CHECK(derrno::boost::classify(boost::system::error_code()).is_ok());
+    CHECK(derrno_succeeded(derrno::boost::to_code(boost::system::error_code())));
+    CHECK(derrno::boost::classify(make_error_code(boost::system::errc::timed_out)).kind() ==
+          derrno::kind::timeout);
 }
 #endif
 
@@ -121,6 +161,8 @@ void with_boost() {
 int main() {
     rows();
     conditions();
+    facts_and_doubt();
+    standard_errors();
     exceptions();
 #ifndef _WIN32
     threads();

@@ -19,7 +19,7 @@ static void test(uint16_t domain, derrno_verdict lookup(int32_t)) {
 }
 #else
 static derrno_verdict expected(uint16_t domain, int32_t native) {
-    const struct derrno_code code = {domain, {0}, native};
+    const struct derrno_code code = {domain, {0}, 0, native};
     return derrno_classify(code);
 }
 
@@ -72,6 +72,11 @@ static void test(uint16_t domain, derrno_verdict lookup(int32_t)) {
     for (size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++) {
         for (int32_t near = row.code.native - 1; near <= row.code.native + 1; near++)
             CHECK(lookup(near) == expected(domain, near));
+    }
+    for (int32_t native = -5000; native <= 5000; native++) {
+        const derrno_verdict verdict = lookup(native);
+        CHECK(verdict == expected(domain, native));
+        CHECK(derrno_is_ok(verdict) == (derrno_kind(verdict) == DERRNO_KIND_OK));
     }
     CHECK(lookup(INT32_MIN) == expected(domain, INT32_MIN) &&
           lookup(INT32_MAX) == expected(domain, INT32_MAX));

@@ -29,6 +29,7 @@ static void check_against_header(derrno_verdict v, const uint32_t *situations, s
     BYTES(kind);
     BYTES(advice);
     BYTES(effect);
+    BYTES(doubt);
     BYTES(severity);
     BYTES(origin);
     BYTES(lost);
@@ -41,6 +42,7 @@ static void check_against_header(derrno_verdict v, const uint32_t *situations, s
           effect(v) == derrno_effect(v));
     CHECK(severity(v) == derrno_severity(v) && origin(v) == derrno_origin(v) &&
           lost(v) == derrno_lost(v));
+    CHECK(doubt(v) == derrno_doubt(v));
     CHECK(is_unlisted(v) == derrno_is_unlisted(v) && is_ok(v) == derrno_is_ok(v));
     for (size_t i = 0; i < count; i++) {
         CHECK(may_retry(v, situations[i]) == derrno_may_retry(v, situations[i]));
@@ -54,24 +56,33 @@ int main(int argc, char **argv) {
         fprintf(stderr, "%s\n", argc == 2 ? dlerror() : "usage: loaded LIBRARY");
         return 1;
     }
-    // Every combination of the eight flags, plus some unknown flags.
+    // Every combination of the eight flags, plus some other bits.
     uint32_t situations[258];
     for (uint32_t i = 0; i < 256; i++) situations[i] = i;
     situations[256] = 0xffffffffu;
-    situations[257] = 0xffffff00u;
+    situations[257] = DERRNO_FACT_READ | DERRNO_IDEMPOTENT;
     bool (*row_at)(uint16_t, size_t, struct derrno_row *, size_t);
     derrno_verdict (*classify)(struct derrno_code);
     find("derrno_row_at", &row_at);
     find("derrno_classify", &classify);
+    bool (*succeeded)(struct derrno_code);
+    find("derrno_succeeded", &succeeded);
     size_t words = 0;
     struct derrno_row row;
     for (uint16_t domain = 1; domain < 256 && !failures; domain++) {
         for (size_t i = 0; row_at(domain, i, &row, sizeof row); i++, words++) {
+            CHECK(succeeded(row.code) == derrno_is_ok(classify(row.code)));
             check_against_header(classify(row.code), situations, 258);
             check_against_header(classify(row.code) | DERRNO_UNLISTED, situations, 258);
         }
     }
     CHECK(words > 1000);
+    // Every combination of the fields that decide a retry, for a success and for an error.
+    for (uint32_t i = 0; i < 2 * 16 * 4 * 8 && !failures; i++) {
+        const derrno_verdict v = DERRNO_WITH_ADVICE(i % 2, i / 2 % 16);
+        check_against_header(DERRNO_WITH_LOST(DERRNO_WITH_EFFECT(v, i / 32 % 4), i / 128),
+                             situations, 258);
+    }
     // Try arbitrary bit patterns, including the reserved bits.
     for (uint32_t i = 0; i < 100000 && !failures; i++) {
         check_against_header(i * 2654435761u, situations + i % 225, 34);

@@ -29,7 +29,7 @@ int main(void) {
     derrno_log_continue(&bookmark);
     derrno_log_boot(DERRNO_BOOT_PANIC, 7, NULL);
     DERRNO_LOG(derrno_from_errno(EIO + calls++), -1, 'a', sizeof build_id, true);
-    DERRNO_LOG(derrno_from_errno(-ENOENT), calls++);
+    DERRNO_LOG(derrno_from_connect(-ENOENT), calls++);
     derrno_log_watchdog(0x100, 3);
     drain();
 

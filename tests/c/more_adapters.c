@@ -12,7 +12,6 @@
 
 #include "check.h"
 
-static bool ok(struct derrno_code code) { return derrno_is_ok(derrno_classify(code)); }
 static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
 
 // A scripted HTTP server that accepts one connection and reads one request for each response. An
@@ -68,7 +67,7 @@ static void curl(void) {
     CHECK_IN_DOUBT(derrno_from_curl(NULL, CURLE_OPERATION_TIMEDOUT));
     CHECK_IN_DOUBT(derrno_from_curl(NULL, CURLE_OK));
     const char *done = "HTTP/1.1 204 No Content\r\n\r\n";
-    CHECK(ok(post((struct server){.responses = {done}})));
+    CHECK(derrno_succeeded(post((struct server){.responses = {done}})));
     // The server dies after reading a request on a reused connection. libcurl silently retries, but
     // cannot reconnect.
     CHECK_IN_DOUBT(post((struct server){.responses = {done, ""}}));
@@ -100,7 +99,7 @@ static void hiredis(void) {
     CHECK_IN_DOUBT(derrno_from_hiredis(NULL, NULL));
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-\r\n")));
     CHECK_IN_DOUBT(derrno_from_hiredis(&healthy, parse("-OK\r\n")));
-    CHECK(ok(derrno_from_hiredis(NULL, parse("*2\r\n:1\r\n+OK\r\n"))));
+    CHECK(derrno_succeeded(derrno_from_hiredis(NULL, parse("*2\r\n:1\r\n+OK\r\n"))));
     CHECK(effect(derrno_from_hiredis(&healthy, parse("-LOADING Redis is loading\r\n"))) ==
           DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(
@@ -129,16 +128,17 @@ static void libpq(void) {
     CHECK(effect(derrno_from_libpq(refused, NULL)) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(derrno_from_libpq(refused, broken));
     CHECK_IN_DOUBT(derrno_from_libpq(NULL, broken));
-    CHECK(ok(derrno_from_libpq(refused, done)) && ok(derrno_from_libpq(NULL, done)));
-    CHECK(!ok(derrno_libpq_end(refused, done)));
+    CHECK(derrno_succeeded(derrno_from_libpq(refused, done)) &&
+          derrno_succeeded(derrno_from_libpq(NULL, done)));
+    CHECK(!derrno_succeeded(derrno_libpq_end(refused, done)));
 }
 
 static void mysql(void) {
     MYSQL *mysql = mysql_init(NULL);
-    CHECK(ok(derrno_from_mysql(mysql, 0)));
-    CHECK_IN_DOUBT(derrno_from_mysql(
-        mysql, 1)); // the error is on a statement handle, or a later call has cleared it
-    CHECK_IN_DOUBT(derrno_from_mysql_before_commit(mysql, 1));
+    CHECK(derrno_succeeded(derrno_from_mysql(mysql, 0)));
+    // The error is on a statement handle, or a later call has cleared it.
+    CHECK(derrno_is_unlisted(derrno_classify(derrno_from_mysql(mysql, 1))));
+    CHECK(derrno_is_unlisted(derrno_classify(derrno_from_mysql_before_commit(mysql, 1))));
     CHECK(mysql_real_connect(mysql, "127.0.0.1", "root", NULL, NULL, 1, NULL, 0) == NULL);
     CHECK(effect(derrno_from_mysql(mysql, 1)) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK_IN_DOUBT(derrno_from_mysql(mysql, 0)); // the error is from another call
@@ -160,16 +160,17 @@ static void rabbitmq(void) {
     };
     for (size_t i = 0; i < sizeof replies / sizeof *replies; i++)
         CHECK_IN_DOUBT(derrno_from_rabbitmq(replies[i]));
-    CHECK(ok(derrno_from_rabbitmq((amqp_rpc_reply_t){.reply_type = AMQP_RESPONSE_NORMAL})));
+    CHECK(derrno_succeeded(
+        derrno_from_rabbitmq((amqp_rpc_reply_t){.reply_type = AMQP_RESPONSE_NORMAL})));
 }
 
 static void rdkafka(void) {
     CHECK_IN_DOUBT(derrno_from_rdkafka(NULL));
     for (int32_t err = -200; err < 200; err++) {
-        if (!ok(derrno_from_native(DERRNO_DOMAIN_KAFKA, err))) {
+        if (!derrno_succeeded(derrno_from_native(DERRNO_DOMAIN_KAFKA, err))) {
             CHECK(effect(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_POSSIBLY_PERSISTED)) >=
                   DERRNO_EFFECT_MAYBE_APPLIED);
-            CHECK(!ok(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
+            CHECK(!derrno_succeeded(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
         }
     }
 }

@@ -211,20 +211,24 @@ fn every_row_is_the_same_from_c_and_from_rust() {
     );
 }
 
-#[test]
-fn valgrind_reports_no_errors() {
-    let out = scratch("c-valgrind");
-    let program = compile(
-        &out,
-        &root("tests/c/api.c"),
-        "a",
-        "gcc",
-        &["-std=c11", "-g"],
-        &archive(),
-    );
+/// Runs a program in tests/c under valgrind, which also detects the use of uninitialized bytes.
+fn run_under_valgrind(name: &str) {
+    let out = scratch(&format!("c-valgrind-{name}"));
+    let source = root(&format!("tests/c/{name}.c"));
+    let program = compile(&out, &source, "a", "gcc", &["-std=c11", "-g"], &archive());
     run(Command::new("valgrind")
         .args(["-q", "--error-exitcode=1", "--leak-check=full"])
         .arg(program));
+}
+
+#[test]
+fn valgrind_reports_no_errors() {
+    run_under_valgrind("api");
+}
+
+#[test]
+fn an_older_library_zeroes_the_fields_of_a_newer_header() {
+    run_under_valgrind("newer_header");
 }
 
 #[test]
@@ -263,7 +267,8 @@ fn declared() -> BTreeSet<String> {
         .filter(|(_, is_inline)| !is_inline)
         .map(|(name, _)| name);
     let linked = linked.filter(|name| !by_log_define.contains(&name.as_str()));
-    let accessors = "kind advice effect severity origin lost is_ok is_unlisted may_retry may_redo";
+    let accessors = "kind advice effect doubt severity origin lost is_ok is_unlisted succeeded \
+                     may_retry may_redo";
     linked
         .chain(accessors.split(' ').map(|name| format!("derrno_{name}")))
         .collect()

@@ -3,6 +3,7 @@
 
 use std::process::Command;
 
+use derrno::codes::errno;
 use derrno::log::Record;
 use derrno_tests::board::records;
 use derrno_tests::c::{STANDARDS, WARNINGS, archive, linked, vendor, vendored, write};
@@ -76,6 +77,7 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
             (45, 17, vec![0x300, 4, 5]),
         ]
     );
+    assert_eq!(records[3].status, errno::from_connect(2));
     assert_eq!(
         (records[0].boot, records[0].sequence),
         (10, 100),

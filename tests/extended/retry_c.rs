@@ -196,6 +196,16 @@ fn mistakes_do_not_compile() {
         );
     }
 
+    for (body, valid) in [
+        ("derrno::with_facts(derrno_ok(), derrno::fact::read);", true),
+        ("derrno::with_facts(derrno_ok(), DERRNO_IDEMPOTENT);", false),
+        ("derrno::verdict(0).may_retry(DERRNO_IDEMPOTENT);", true),
+        ("derrno::verdict(0).may_retry(derrno::fact::read);", false),
+    ] {
+        let flags = ["-include", "derrno.hpp"];
+        assert_eq!(compiles("g++", "retry.hpp", &flags, body), valid, "{body}");
+    }
+
     // In a freestanding build, retry.h requires a port and may include only the compiler's own
     // headers.
     let builtin = stdout(Command::new("gcc").arg("-print-file-name=include"));

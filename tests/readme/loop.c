@@ -15,7 +15,8 @@ static struct derrno_code delete_node(const char *path) {
 int main(void) {
     const char *path = "/old";
     char text[200];
-    LOOP derrno_retry_format(text, sizeof text, &retry);
+LOOP
+    derrno_retry_format(text, sizeof text, &retry);
     puts(text);
     return 0;
 }

@@ -16,5 +16,6 @@ static struct derrno_code delete_node(const char *path) {
 
 int main() {
     const char *path = "/old";
-    LOOP std::cout << result.to_string() << '\n';
+LOOP
+    std::cout << result.to_string() << '\n';
 }

@@ -72,7 +72,6 @@ fn a_context_cannot_be_mistaken_for_a_code() {
         ("*c = derrno_with_context(*c, @)", context, code),
         ("c->context = @", context, code),
         ("(void)(c->native == @)", code, context),
-        ("derrno_decode_dqlite(@, NULL, 0, NULL, 0)", context, code),
     ] {
         assert!(compiles(&[], &statement.replace('@', right)), "{statement}");
         assert!(
@@ -85,7 +84,7 @@ fn a_context_cannot_be_mistaken_for_a_code() {
     let positional = "struct derrno_code code = {DERRNO_DOMAIN_DQLITE, @}; *c = code";
     assert!(compiles(
         &["-Wall", "-Werror"],
-        &positional.replace('@', "{0}, 5")
+        &positional.replace('@', "{0}, 0, 5")
     ));
     assert!(!compiles(
         &["-Wall", "-Werror"],

@@ -4,7 +4,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_tests::c::{inline_lookups, write};
+use derrno::codes::errno::{self, Platform};
+use derrno_tests::c::{compile, inline_lookups, write};
 use derrno_tests::headers::includes;
 use derrno_tests::workspace::{read, root, run, scratch, stdout};
 
@@ -60,6 +61,47 @@ fn inline_lookups_agree_across_platforms() {
     );
     run(clang.arg("-I").arg(root("include")).arg(out.join("all.c")));
     println!("clang, x86_64-pc-windows-msvc: compiled");
+}
+
+/// Compiles `derrno_from_errno` with an `<errno.h>` that has the numbers of each known platform.
+#[test]
+fn errno_is_translated_as_in_rust_on_every_platform() {
+    let out = scratch("errno-platforms");
+    let table = errno::DOMAIN.table().expect("every system is enabled");
+    for platform in Platform::ALL {
+        let (mut header, mut checks) = (String::new(), String::new());
+        for row in table.rows().filter(|row| row.context_number() == 0) {
+            let (name, native) = (row.name(), row.native());
+            let number = platform.number(row.status().code());
+            if let Some(number) = number.filter(|_| name.starts_with('E')) {
+                // Many C libraries give an alias the same value, which a `switch` must not repeat.
+                for symbol in row
+                    .aliases()
+                    .chain([name])
+                    .filter(|name| name.starts_with('E'))
+                {
+                    header += &format!("#define {symbol} {number}\n");
+                }
+                checks += &format!("if (derrno_from_errno({name}).native != {native}) return 1;\n");
+            }
+        }
+        if *platform == Platform::NUTTX {
+            header += "#define __NuttX__\n";
+        }
+        assert!(checks.lines().count() > 30, "{platform:?}");
+        let main = format!("#include <derrno/errno.h>\nint main(void) {{\n{checks}return 0; }}\n");
+        write(&out, &[("errno.h", &header), ("main.c", &main)]);
+        let flags = ["-std=c99", &format!("-I{}", out.display())];
+        let program = compile(
+            &out,
+            &out.join("main.c"),
+            platform.name(),
+            "gcc",
+            &flags,
+            &[],
+        );
+        run(&mut Command::new(program));
+    }
 }
 
 /// A Wine prefix. It uses half a gigabyte of disk space, so the test deletes it afterwards.

@@ -47,9 +47,9 @@ static void unlock(uint32_t state) {
 
 #define OK derrno_ok()
 #define LOST derrno_no_response()
-#define REFUSED derrno_from_errno(ECONNREFUSED)
-#define INVALID derrno_from_errno(EINVAL)
-#define EXISTS derrno_from_errno(EEXIST)
+#define REFUSED derrno_from_connect(ECONNREFUSED)
+#define INVALID derrno_from_errno(EISDIR)
+#define EXISTS derrno_with_facts(derrno_from_errno(EEXIST), DERRNO_FACT_SENT_ONCE)
 
 static int finish(void) {
 #ifdef BOARD

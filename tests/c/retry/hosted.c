@@ -27,7 +27,7 @@ static bool succeeds(struct derrno_throttle *shared, bool refused) {
     derrno_retry_init(&retry,
                       (struct derrno_retry_options){.timeout_ms = 600000, .throttle = shared});
     while (derrno_retry_next(&retry)) {
-        derrno_retry_report(&retry, refused ? derrno_from_errno(ECONNREFUSED) : derrno_ok());
+        derrno_retry_report(&retry, refused ? derrno_from_connect(ECONNREFUSED) : derrno_ok());
         refused = false;
     }
     return derrno_retry_outcome(&retry) == DERRNO_DONE;

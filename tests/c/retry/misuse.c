@@ -120,6 +120,14 @@ static void forgotten_and_swapped_arguments(void) {
     ENDED(FAILED, DEADLINE, 1);
     START(.timeout_ms = DERRNO_IDEMPOTENT, .flags = 30001), run(LOST, OK);
     ENDED(FAILED, MISUSE, 0);
+    START(.timeout_ms = 30000, .flags = DERRNO_FACT_READ), run(LOST, OK);
+    ENDED(FAILED, MISUSE, 0);
+    START(.timeout_ms = 30000), run(derrno_with_facts(LOST, DERRNO_IDEMPOTENT), OK);
+    ENDED(IN_DOUBT, UNLISTED, 1);
+    START(.timeout_ms = 30000);
+    CHECK(derrno_retry_next(&retry));
+    derrno_retry_report_as(&retry, LOST, DERRNO_VERDICT_OK | DERRNO_UNLISTED, 0);
+    ENDED(IN_DOUBT, UNLISTED, 1);
 
     START(.timeout_ms = 30000), run((struct derrno_code){0}, OK);
     ENDED(IN_DOUBT, UNLISTED, 1);
@@ -248,12 +256,50 @@ static void format(void) {
     CHECK(strncmp(whole, "in doubt after 1 attempt: ", 26) == 0 && strstr(whole, "NO_RESPONSE)") &&
           length == strlen(whole));
     CHECK(derrno_retry_format(NULL, 0, &retry) == length);
+    CHECK(derrno_retry_format(NULL, 10, &retry) == length);
+    char untouched[] = "x";
+    CHECK(derrno_retry_format(untouched, SIZE_MAX, &retry) == length && untouched[0] == 'x');
     for (size_t size = 1; size <= length; size++) {
         char part[200];
         memset(part, '#', sizeof part);
         CHECK(derrno_retry_format(part, size, &retry) == length);
         CHECK(memcmp(part, whole, size - 1) == 0 && part[size - 1] == '\0' && part[size] == '#');
     }
+}
+
+// Returns the text after the code in the formatted outcome.
+static const char *sentence(void) {
+    static char text[300];
+    derrno_retry_format(text, sizeof text, &retry);
+    return strchr(text, ')') + 1;
+}
+
+static void reasons_for_doubt(void) {
+    const struct derrno_code resent = derrno_with_facts(REFUSED, DERRNO_FACT_RESENT);
+    START(.timeout_ms = 30000), run(derrno_with_facts(LOST, DERRNO_FACT_READ), OK);
+    ENDED(DONE, NONE, 2);
+    START(.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT), run(resent, INVALID);
+    CHECK_STR(sentence(),
+              ". Nothing was written, unless a client or proxy sent the request twice.");
+    START(.timeout_ms = 30000, .flags = DERRNO_NON_ATOMIC), run(INVALID, OK);
+    CHECK_STR(sentence(),
+              ". Nothing was written, unless an earlier step of the request was applied.");
+
+    // An attempt that is in doubt for an unknown reason makes every sentence false.
+    const struct derrno_code last = derrno_with_facts(INVALID, DERRNO_FACT_RESENT);
+    START(.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT), run(LOST, last);
+    CHECK_STR(sentence(), "");
+    START(.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT);
+    CHECK(derrno_retry_next(&retry));
+    run(last, last);
+    CHECK_STR(sentence(), "");
+    START(.timeout_ms = 30000, .flags = DERRNO_IDEMPOTENT);
+    CHECK(derrno_retry_next(&retry));
+    derrno_retry_report(&retry, resent);
+    CHECK(derrno_retry_next(&retry));
+    CHECK_STR(sentence(), "");
+    derrno_retry_cancel(&retry);
+    CHECK_STR(sentence(), "");
 }
 
 int main(void) {
@@ -268,5 +314,6 @@ int main(void) {
     retry_after();
     event_loop();
     format();
+    reasons_for_doubt();
     return finish();
 }

@@ -16,10 +16,11 @@ const FILE: &str = "tests/snapshots/abi.txt";
 /// Returns the headers that declare linked functions, without the inline lookups and multi-line
 /// macros.
 fn headers() -> String {
-    let mut text = read("include/derrno.h") + &read("include/derrno/retry_state.h");
+    let mut text = read("include/derrno.h").replace("\\\n", "");
+    text += &read("include/derrno/retry_state.h");
     // Most of log.h is inline code. Only its structs, its sizes and the journal's functions are
     // shared with the library.
-    let mut in_struct = false;
+    let (mut in_struct, mut in_prototype) = (false, false);
     for line in read("include/derrno/log.h").lines() {
         in_struct |= line.starts_with("struct ") && line.ends_with('{');
         let is_linked = [
@@ -28,9 +29,11 @@ fn headers() -> String {
             "void derrno_log_encode_",
             "#define DERRNO_JOURNAL_",
         ];
-        if in_struct || is_linked.iter().any(|start| line.starts_with(start)) {
+        in_prototype |= is_linked.iter().any(|start| line.starts_with(start));
+        if in_struct || in_prototype {
             text += &format!("{line}\n");
         }
+        in_prototype &= line.ends_with(',');
         in_struct &= line != "};";
     }
     for system in derrno_codegen::c::systems(derrno_codes::definitions()) {
@@ -97,14 +100,19 @@ fn header(text: &str) -> Header {
                     .iter()
                     .any(|not| define.starts_with(not))
             {
-                header.defines.push(code["#define ".len()..].to_owned());
+                let words: Vec<&str> = code.split_whitespace().skip(1).collect();
+                header.defines.push(words.join(" "));
             }
         } else if let Some(inline) = code.strip_prefix("static inline ") {
+            let mut inline = inline.to_owned();
+            while !inline.contains('{') {
+                inline = format!("{inline} {}", lines.next().expect("a body").trim());
+            }
             let prototype = inline.split(" {").next().expect("a body");
             header
                 .inlines
                 .insert(function_name(prototype).into(), prototype.into());
-            if !code.ends_with('}') {
+            if !inline.ends_with('}') {
                 lines.by_ref().find(|line| *line == "}");
             }
         } else if line.starts_with("//") {
@@ -270,6 +278,11 @@ fn growing(line: &str) -> Option<&str> {
     rest.starts_with("grows ").then_some(name)
 }
 
+/// Returns whether the line describes an array of reserved bytes.
+fn is_reserved(line: &str) -> bool {
+    line.starts_with("field ") && line.contains(" reserved[")
+}
+
 /// Returns the number after `word`, as in `size 8` or `at 16`.
 fn number(line: &str, word: &str) -> usize {
     let number = line
@@ -281,8 +294,8 @@ fn number(line: &str, word: &str) -> usize {
 
 /// Returns the changes that would break an existing binary, unless the ABI version has increased.
 ///
-/// An extensible struct may get larger and may gain fields after its previous end. A new field must
-/// not occupy former padding, because an older program does not initialize that memory.
+/// An extensible struct may get larger and may gain fields after its previous end, or in place of
+/// its final `reserved` bytes.
 fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
     let current: Vec<&str> = current.iter().map(String::as_str).collect();
     let known = |lines: &[&str], line: &str| lines.contains(&line);
@@ -303,7 +316,7 @@ fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
     };
     let gone = snapshot
         .iter()
-        .filter(|line| !known(&current, line) && !grown(line));
+        .filter(|line| !known(&current, line) && !grown(line) && !is_reserved(line));
     let gone = gone.map(|line| format!("no longer true: {line}"));
     let inside = |line: &str| {
         let name = line
@@ -316,8 +329,12 @@ fn breaking_changes(snapshot: &[&str], current: &[String]) -> Vec<String> {
                     .and_then(|rest| rest.split(' ').next())
                     == name
         });
+        let reserved = snapshot
+            .iter()
+            .find(|line| is_reserved(line) && line.split(' ').nth(1) == name);
         before.is_some_and(|before| {
-            growing(before).is_none() || number(line, "at") < number(before, "size")
+            let free = reserved.map_or(number(before, "size"), |line| number(line, "at"));
+            growing(before).is_none() || number(line, "at") < free
         })
     };
     let new = current
@@ -382,6 +399,40 @@ fn generated_abi_snapshot_only_grows() {
         header.structs.len() >= 4 && header.functions.len() > 40,
         "too few declarations were found"
     );
+}
+
+/// The library copies such a struct as bytes, so a field that later took the place of padding would
+/// receive uninitialized memory from an older library.
+#[test]
+fn a_struct_that_may_grow_has_no_padding() {
+    let snapshot = read(FILE);
+    let structs: Vec<_> = snapshot
+        .lines()
+        .filter_map(|line| Some((growing(line)?, line)))
+        .collect();
+    assert!(structs.len() >= 2, "{structs:?}");
+    for (name, line) in structs {
+        let fields = snapshot
+            .lines()
+            .filter(|line| line.starts_with(&format!("field {name} ")));
+        let bytes: usize = fields.map(|line| number(line, "size")).sum();
+        assert_eq!(bytes, number(line, "size"), "{name}");
+    }
+}
+
+#[test]
+fn a_new_field_may_take_the_place_of_reserved_bytes() {
+    let start = ["abi 1", "struct derrno_row grows size 8 align 4"];
+    let old = [
+        start[0],
+        start[1],
+        "field derrno_row at 4 size 4: uint8_t reserved[4]",
+    ];
+    for (at, changes) in [(4, 0), (0, 1)] {
+        let added = format!("field derrno_row at {at} size 4: int32_t added");
+        let new = [start[0].to_owned(), start[1].to_owned(), added];
+        assert_eq!(breaking_changes(&old, &new).len(), changes);
+    }
 }
 
 const SMALL: &str = "\
