@@ -5,12 +5,11 @@ import shutil
 import tempfile
 
 import coordinators
-import derrno
 import raw
 import records
 from clients import java
 from cluster import Kafka
-from scenario import show
+from scenario import recognize, show
 
 # Substrings of the lines that the Java client logs during the scenarios.
 LOGGED = [
@@ -38,7 +37,7 @@ def java_log(path):
     """Classifies the Java client's log lines."""
     lines = path.read_text().splitlines()
     for part in LOGGED:
-        codes = {derrno.from_error(line) for line in lines if part in line}
+        codes = {recognize(line) for line in lines if part in line}
         assert len(codes) == 1, f"the lines with '{part}' in {path} are classified as {codes}"
         show(f"the Java client logs '{part}'", *codes)
 

@@ -14,25 +14,19 @@ import threading
 import confluent_kafka
 import derrno
 import jvm
+import scenario
 from cluster import LOGGING, PLAIN_LOGIN
 from process import TIMEOUT, child
 
-SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 6  # context numbers
 NO_RETRIES = {"retries": 0, "enable.idempotence": False}
 
 Failure = collections.namedtuple("Failure", "code text")
 
-_from_text = functools.cache(derrno.from_error)
 _load, _loading = functools.cache(lambda: jvm.load("kafka", LOGGING)), threading.Lock()
 
 
-def in_context(code, context):
-    """Adds a context to a Kafka code that does not already have one."""
-    return (
-        derrno.Code("kafka", code.native, context)
-        if code.domain == "kafka" and not code.context
-        else code
-    )
+def sent_once(code):
+    return code.with_facts(derrno.Fact.SENT_ONCE)
 
 
 def as_texts(settings):
@@ -64,7 +58,7 @@ def properties(settings):
     return java("java.util.HashMap")(settings)
 
 
-def java_failure(call, context=0):
+def java_failure(call, once=False):
     """Runs a Java call and classifies its exception, using the messages of the whole cause chain.
 
     Returns None on success.
@@ -77,7 +71,8 @@ def java_failure(call, context=0):
             lines.append(error.toString())
             error = error.getCause()
         text = "\nCaused by: ".join(lines)
-        return Failure(in_context(_from_text(text), context), text)
+        code = scenario.recognize(text)
+        return Failure(sent_once(code) if once else code, text)
     return None
 
 
@@ -171,8 +166,8 @@ class Java:
     """The Java client's producer."""
 
     def __init__(self, settings):
-        self.context = SINGLE_ATTEMPT if settings.get("retries") == 0 else 0
-        self.name = "Java, single attempt" if self.context else "Java"
+        self.once = settings.get("retries") == 0
+        self.name = "Java, single attempt" if self.once else "Java"
         serializer = java(".common.serialization.StringSerializer")
         self.producer = java(".clients.producer.KafkaProducer")(
             properties({"linger.ms": 0, **settings}), serializer(), serializer()
@@ -184,8 +179,8 @@ class Java:
             topic, java("java.lang.Integer")(partition), timestamp, None, value
         )
         futures = []
-        failure = java_failure(lambda: futures.append(self.producer.send(record)), self.context)
-        return lambda: failure or java_failure(futures[0].get, self.context)
+        failure = java_failure(lambda: futures.append(self.producer.send(record)), self.once)
+        return lambda: failure or java_failure(futures[0].get, self.once)
 
     def close(self):
         self.producer.close(java("java.time.Duration").ZERO)
@@ -213,7 +208,7 @@ class Confluent:
             return error and Failure(derrno.from_error(error), str(error))
 
         return (
-            (lambda: failure._replace(code=in_context(failure.code, SINGLE_ATTEMPT)))
+            (lambda: failure._replace(code=failure.code.with_facts(derrno.Fact.NOT_SENT)))
             if failure
             else wait
         )

@@ -22,7 +22,9 @@ PLAIN_LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
 SETTINGS = {
     "controller.listener.names": "CONTROLLER",
     "inter.broker.listener.name": "DIRECT",
-    "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,DIRECT:PLAINTEXT,RELAYED:PLAINTEXT,SASL:SASL_PLAINTEXT",
+    "listener.security.protocol.map": (
+        "CONTROLLER:PLAINTEXT,DIRECT:PLAINTEXT,RELAYED:PLAINTEXT,SASL:SASL_PLAINTEXT"
+    ),
     "sasl.enabled.mechanisms": "PLAIN",
     "listener.name.sasl.plain.sasl.jaas.config": f'{PLAIN_LOGIN} user_guest="guest";',
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -93,7 +95,7 @@ class Node(Server):
         return True
 
     def has_appended(self, topic, value):
-        """Returns whether a value is in this broker's log file, even if it has not been committed."""
+        """Returns whether a value is in this broker's log file, even if it is not committed."""
         return any(
             value.encode() in segment.read_bytes() for segment in self.data.glob(f"{topic}-0/*.log")
         )

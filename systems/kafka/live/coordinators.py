@@ -10,6 +10,8 @@ from process import TIMEOUT, until
 from records import ANY_REPLICA, guest, read_back, results, send
 from scenario import effect_seen, show
 
+LONG_METADATA = "x" * 5000  # the default limit is 4096 bytes
+
 
 def check(what, failure):
     """Runs a call that must fail, then prints and returns its error code."""
@@ -148,7 +150,14 @@ def offsets(kafka):
     with consumers(kafka, group, guest(kafka)) as (first, _):
         commit("a commit without permission", first)
     with consumers(kafka, group) as (first, second), consumers(kafka, group) as (_, member):
-        commit("a commit with long metadata", first, second, "x" * 5000)
+        commit("a commit with long metadata", first, second, LONG_METADATA)
+        other, offset = kafka.create(), java(".clients.consumer.OffsetAndMetadata")
+        offsets = java("java.util.Map").of(
+            partition, offset(1, LONG_METADATA), java(".common.TopicPartition")(other, 0), offset(1)
+        )
+        failure = java_failure(lambda: first.commitSync(offsets))
+        code = check("long metadata for one of two partitions (Java)", failure)
+        effect_seen(code, committed(kafka, group, other))
         check(
             "a commit of nothing (confluent-kafka)",
             confluent_failure(lambda: second.commit(asynchronous=False)),
@@ -205,9 +214,8 @@ def topics(kafka):
             name
         ]
         assert confluent_failure(future.result).code == codes[-1], what
-    existing = (
-        kafka.create()
-    )  # once the brokers see this topic, they have also seen all earlier changes
+    # Once the brokers see this topic, they have also seen all earlier changes.
+    existing = kafka.create()
     applied = any(name in kafka.metadata().topics for name, *_ in requests.values())
     for code in codes:
         effect_seen(code, applied)

@@ -50,7 +50,8 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     struct derrno_code read = derrno_from_rdkafka(message),
                        reported = derrno_kafka_code_(report->err, report->status);
     must("the header", read.domain == reported.domain && read.native == reported.native &&
-                           read.context.number == reported.context.number);
+                           read.context.number == reported.context.number &&
+                           read.facts == reported.facts);
 #ifndef DERRNO_VENDORED // the vendored source does not include derrno_find()
     // If this librdkafka version has a name for the code, derrno must resolve that name to the same
     // code.

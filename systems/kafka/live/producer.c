@@ -45,8 +45,8 @@ int main(int argc, char **argv) {
                               RD_KAFKA_V_TIMESTAMP(timestamp),
                               RD_KAFKA_V_VALUE(value, strlen(value)), RD_KAFKA_V_END);
         if (err != RD_KAFKA_RESP_ERR_NO_ERROR) { // the record was not queued
-            print_code(derrno_with_context(derrno_from_native(DERRNO_DOMAIN_KAFKA, err),
-                                           DERRNO_KAFKA_CONTEXT_SINGLE_ATTEMPT));
+            print_code(derrno_with_facts(derrno_from_native(DERRNO_DOMAIN_KAFKA, err),
+                                         DERRNO_FACT_NOT_SENT));
         }
         rd_kafka_flush(producer, -1);
     }

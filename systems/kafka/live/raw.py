@@ -3,15 +3,7 @@ normally avoid or retry.
 """
 
 import derrno
-from clients import (
-    SINGLE_ATTEMPT,
-    SINGLE_ATTEMPT_ACKS_LEADER,
-    Confluent,
-    call,
-    error_of,
-    java,
-    message,
-)
+from clients import Confluent, call, error_of, java, message, sent_once
 from coordinators import Transactional, committed
 from process import until
 from records import ANY_REPLICA, read_back
@@ -60,24 +52,18 @@ def produce_requests(kafka):
     )
     corrupt = batch("corrupt")
     corrupt.buffer().putInt(17, 0)  # overwrite the checksum
-    assert (
-        produce(batch("first", 1_000_000, 1, 0)) == 0
-    )  # the producer's ID, epoch and sequence number
+    # The numbers are the producer's ID, its epoch and the sequence number.
+    assert produce(batch("first", 1_000_000, 1, 0)) == 0
     until("the follower replicates", lambda: follower.has_appended(topic, "first"))
     failed = []
     for what, value, native, context in [
-        ("a wrong checksum", "corrupt", produce(corrupt), SINGLE_ATTEMPT),
-        (
-            "a write to a follower",
-            "follower",
-            produce(batch("follower"), follower),
-            SINGLE_ATTEMPT_ACKS_LEADER,
-        ),
+        ("a wrong checksum", "corrupt", produce(corrupt), 0),
+        ("a write to a follower", "follower", produce(batch("follower"), follower), "ACKS_LEADER"),
         (
             "a write to a missing partition",
             "missing",
             produce(batch("missing"), partition=9),
-            SINGLE_ATTEMPT_ACKS_LEADER,
+            "ACKS_LEADER",
         ),
         ("a gap in the sequence numbers", "gap", produce(batch("gap", 1_000_000, 1, 5)), 0),
         (
@@ -88,7 +74,7 @@ def produce_requests(kafka):
         ),
         ("an old producer epoch", "old", produce(batch("old", 1_000_000, 0, 1)), 0),
     ]:
-        failed.append((value, derrno.Code("kafka", native, context)))
+        failed.append((value, sent_once(derrno.Code("kafka", native, context))))
         show(what, failed[-1][1])
     read_back(kafka, topic, absent=failed)
 
@@ -110,7 +96,7 @@ def commit_requests(kafka):
             generation_id_or_member_epoch=generation,
             topics=[data],
         )
-        code = derrno.Code("kafka", error_of(call(coordinator, 9, data)), SINGLE_ATTEMPT)
+        code = sent_once(derrno.Code("kafka", error_of(call(coordinator, 9, data))))
         show(what, code)
         effect_seen(code, committed(kafka, group, topic))
 

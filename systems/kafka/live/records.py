@@ -5,7 +5,6 @@ import contextlib
 import functools
 import sys
 
-import derrno
 from clients import NO_RETRIES, C, Confluent, Java, elect_preferred_leaders, prefer
 from process import frozen, refusing, until
 from scenario import effect_seen, show
@@ -240,7 +239,7 @@ def timed_out_after_a_stored_attempt(kafka):
     """The leader steps down after an append and responds with error 6. The clients cannot reach the
     new leader to retry.
 
-    librdkafka reports the status "not persisted", which maps to context 3.
+    librdkafka reports the status "not persisted", which maps to the context NOT_PERSISTED.
     """
     topic, [_, successor, straggler] = kafka.create({"min.insync.replicas": 3}), kafka.brokers
     prefer(kafka, topic, [2, 1, 3])
@@ -251,5 +250,5 @@ def timed_out_after_a_stored_attempt(kafka):
             await_appended(successor, topic, sent := send(kafka, clients, topic))
             elect_preferred_leaders(kafka)
             stored = results("the leader steps down during a write", sent)
-    assert derrno.Code.parse("kafka:-192@3") in (code for _, code in stored)
+    assert "kafka:-192@3 _MSG_TIMED_OUT" in (str(code) for _, code in stored)
     read_back(kafka, topic, stored=stored)

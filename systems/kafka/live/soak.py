@@ -13,14 +13,13 @@ import time
 import derrno
 from clients import (
     NO_RETRIES,
-    SINGLE_ATTEMPT,
     Confluent,
     Failure,
     Java,
     elect_preferred_leaders,
-    in_context,
     java,
     prefer,
+    sent_once,
 )
 from cluster import START_TIMEOUT, Kafka
 from driver import Driver, Failed, Writer, send
@@ -44,7 +43,7 @@ class KafkaPython:
             try:
                 self.producer.send(topic, value.encode()).get(TIMEOUT)
             except KafkaError as error:
-                return Failure(in_context(derrno.from_error(error), SINGLE_ATTEMPT), repr(error))
+                return Failure(sent_once(derrno.from_error(error)), repr(error))
             return None
 
         return wait
