@@ -189,8 +189,7 @@ static int request(struct connection *conn, uint8_t type, uint8_t statement, con
     }
     conn->length = 0;
     for (;;) { // the decoder reports how many more bytes it needs
-        int result = derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, conn->reply, conn->length,
-                                          out, sizeof *out);
+        int result = derrno_decode_dqlite(conn->reply, conn->length, out, sizeof *out);
         if (result == DERRNO_DECODED_NOT_AN_ERROR || result == DERRNO_DECODED_FAILED) {
             return result;
         }

@@ -57,9 +57,8 @@ async def main(bootstrap):
             raise
 
     while line := await asyncio.to_thread(sys.stdin.readline):
-        await store(
-            int(line)
-        )  # raises derrno.RetryError if the failure is permanent or the deadline passes
+        # This raises derrno.RetryError if the failure is permanent or the deadline passes.
+        await store(int(line))
         print(f"order {int(line)}: stored", flush=True)
 
 

@@ -82,8 +82,8 @@ int client_connect(struct client *client) {
         return CLIENT_OK;
     }
     for (int asked = 0; asked < NODES; asked++) {
-        client->node =
-            client->node % NODES + 1; // start with the node after the one that just failed
+        // Start with the node after the one that just failed.
+        client->node = client->node % NODES + 1;
         if (connect_if_leader(client, client->node) == CLIENT_OK) {
             set_timeout(client, REQUEST_TIMEOUT_MS);
             return request(client, OPEN, 0, client->database, 0, words_of(client->database) + 2);
@@ -98,8 +98,8 @@ int client_exec(struct client *client, const char *sql) {
 
 int client_query(struct client *client, const char *sql, int64_t *result) {
     const int rv = request(client, QUERY_SQL, 0, sql, 1, 1 + words_of(sql));
-    if (rv ==
-        CLIENT_OK) { // the number of columns, the name of the column, its type, and then the value
+    if (rv == CLIENT_OK) {
+        // The value follows the number of columns, the name of the column, and its type.
         const size_t words = 1 + words_of((const char *)client->response + 8) + 1;
         if (8 * words + 8 > sizeof client->response) {
             return fail(client, CLIENT_ERROR);
@@ -112,8 +112,8 @@ int client_query(struct client *client, const char *sql, int64_t *result) {
 int client_add_voter(struct client *client, int node) {
     char address[32];
     snprintf(address, sizeof address, "127.0.1.%d:%d", node, client->port);
-    request(client, ADD, (uint64_t)node, address, 1,
-            1 + words_of(address)); // fails if an earlier call already added the node
+    // This fails if an earlier call already added the node.
+    request(client, ADD, (uint64_t)node, address, 1, 1 + words_of(address));
     const int rv = client_connect(client);
     return rv != CLIENT_OK ? rv
                            : request(client, ASSIGN, (uint64_t)node, "", 0, 2); // role 0 is voter
