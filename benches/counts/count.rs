@@ -11,11 +11,11 @@ macro_rules! one_domain {
     ($($domain:ident),*) => {
         $(#[inline(never)]
         fn $domain(native: i32) -> Verdict {
-            derrno::$domain::classify(native)
+            derrno::codes::$domain::classify(native)
         })*
 
         fn classifier_for(domain: Domain) -> Option<fn(i32) -> Verdict> {
-            [$((derrno::$domain::DOMAIN, $domain as fn(i32) -> Verdict)),*]
+            [$((derrno::codes::$domain::DOMAIN, $domain as fn(i32) -> Verdict)),*]
                 .into_iter()
                 .find_map(|(known, classify)| (known == domain).then_some(black_box(classify)))
         }
@@ -48,7 +48,7 @@ fn classify(domain: Domain, native: i32) -> Verdict {
 
 #[inline(never)]
 fn by_name(domain: Domain, name: &str) -> Option<Status> {
-    domain.by_code_name(name)
+    domain.status_by_name(name)
 }
 
 #[inline(never)]

@@ -10,7 +10,8 @@ use std::process::{Command, Stdio};
 
 use derrno::{Domain, Status};
 use derrno_tests::block;
-use derrno_tests::workspace::{library, root, run, scratch};
+use derrno_tests::c::{WARNINGS, archive, compile, vendor, vendored};
+use derrno_tests::workspace::{library, root, run, scratch, stdout};
 
 /// The label of each operation, and its function name in the programs.
 const ROWS: [(&str, &str); 14] = [
@@ -216,11 +217,211 @@ fn instruction_counts_match_the_documentation() {
         }
     }
     table += "\n";
-    println!("{table}");
-    block::check(
-        "benches/counts/README.md",
-        "host",
-        &table,
-        block::with_tolerance(|shown, now| shown.abs_diff(now) <= 2 + shown / 20),
+    check_table("host", &table);
+}
+
+/// The limit for an adapter and the verdict, if the code needs no message.
+const WITHOUT_TEXT: u64 = 100;
+/// The limit if such a code has a context, as JetStream's HTTP status is, or is one of the few that
+/// have no slot in the combined table.
+const WITH_SECOND_LOOKUP: u64 = 130;
+/// The limit if the code needs its message, which has up to [`MESSAGE_LEN`] bytes.
+const WITH_TEXT: u64 = 600;
+const MESSAGE_LEN: usize = 80;
+/// The limit for an errno value and its verdict on a Cortex-M3.
+const ERRNO_ON_A_BOARD: u64 = 60;
+
+/// Returns the instruction count and the resulting status for each input line of adapters.c.
+fn adapter_costs(program: &Path, lines: &[String]) -> Vec<(u64, String)> {
+    let (input, log) = (program.with_extension("in"), program.with_extension("log"));
+    std::fs::write(&input, lines.join("\n") + "\n").expect("the input can be written");
+    let mut valgrind = Command::new("valgrind");
+    valgrind.args(["-q", "--tool=callgrind", "--toggle-collect=measured_*"]);
+    valgrind.args(["--dump-after=report", "--combine-dumps=yes"]);
+    valgrind.arg(format!("--callgrind-out-file={}", log.display()));
+    valgrind.stdin(std::fs::File::open(input).expect("just written"));
+    let statuses = stdout(valgrind.arg(program));
+    let log = std::fs::read_to_string(&log).expect("callgrind wrote its log");
+    let costs = log
+        .lines()
+        .filter_map(|line| line.strip_prefix("totals: ")?.parse().ok());
+    let results: Vec<_> = costs.zip(statuses.lines().map(str::to_owned)).collect();
+    assert_eq!(results.len(), lines.len());
+    assert!(results.iter().all(|(cost, _)| *cost > 0), "{results:?}");
+    results
+}
+
+fn definition(domain: &str) -> &'static derrno_codes::Definition {
+    let mut all = derrno_codes::definitions().iter();
+    all.find(|one| one.name == domain).expect("a domain")
+}
+
+/// Returns an input line for adapters.c.
+fn call(adapter: &str, native: i32, message: &str) -> String {
+    match derrno::internal::packed_sqlstate::unpack(native) {
+        Some(state) if adapter == "sqlstate" => {
+            format!("{adapter} {} {message}", String::from_utf8_lossy(&state))
+        }
+        _ => format!("{adapter} {native} {message}"),
+    }
+}
+
+/// Returns a call for each base row of a domain whose verdict cannot depend on the message.
+fn calls_without_text(adapter: &str, domain: &str) -> Vec<String> {
+    let own = definition(adapter);
+    let wordings = own.wordings();
+    let has_text = |native| wordings.iter().any(|(_, row)| row.native == native);
+    // The severity of a SQLSTATE is also text.
+    let has_severity = |native| {
+        let mut rows = own.rows.iter().filter(|row| row.native == native);
+        adapter == "sqlstate" && rows.any(|row| row.context != 0 || row.verdict.is_ok())
+    };
+    let rows = definition(domain).rows.iter();
+    rows.filter(|row| row.context == 0 && !row.verdict.is_ok())
+        .filter(|row| !has_text(row.native) && !has_severity(row.native))
+        .map(|row| call(adapter, row.native, "a message"))
+        .collect()
+}
+
+/// Returns two lists of calls for the wordings that an adapter recognizes. In the first, the
+/// placeholders share the bytes that remain of [`MESSAGE_LEN`]. The second has near misses: the
+/// same messages with another last byte, and messages that have only the first fixed part.
+fn calls_with_text(adapter: &str) -> [Vec<String>; 2] {
+    let filler = "orders.customer_id, ".repeat(MESSAGE_LEN);
+    let own = definition(adapter).wordings().into_iter();
+    let mut wordings: Vec<_> = own.map(|(wording, row)| (wording, row.native)).collect();
+    if adapter == "dqlite" {
+        let number = derrno::codes::sqlite::ERROR.native();
+        let raft = definition("raft").wordings().into_iter();
+        wordings.extend(raft.map(|(wording, _)| (wording, number)));
+    }
+    let (mut hits, mut misses) = (Vec::new(), Vec::new());
+    for (wording, native) in wordings {
+        let parts: Vec<&str> = wording.split(['{', '}']).step_by(2).collect();
+        if let Some(room) = MESSAGE_LEN.checked_sub(parts.concat().len()) {
+            let message = parts.join(&filler[..room / (parts.len() - 1).max(1)]);
+            let changed = format!("{}#", &message[..message.len() - 1]);
+            let beginning = &(parts[0].to_owned() + &filler)[..MESSAGE_LEN];
+            hits.push(call(adapter, native, &message));
+            misses.extend([&changed, beginning].map(|text| call(adapter, native, text)));
+        }
+    }
+    [hits, misses]
+}
+
+#[test]
+fn adapters_stay_within_their_limits() {
+    let (out, source) = (
+        scratch("counts-adapters"),
+        root("benches/counts/adapters.c"),
     );
+    let flags = ["-std=c11", "-O2", "-Wl,-z,now"];
+    let program = compile(&out, &source, "a", "gcc", &flags, &archive());
+
+    let unique = "UNIQUE constraint failed: orders.customer_id, orders.external_reference";
+    let mut groups: Vec<(String, Vec<String>, u64)> = [
+        ("dqlite 10506 leadership lost", WITHOUT_TEXT),
+        (&format!("dqlite 2067 {unique}"), WITHOUT_TEXT),
+        ("sqlstate 23505 duplicate key value", WITHOUT_TEXT),
+        ("errno 111", WITHOUT_TEXT),
+        ("connect 111", WITHOUT_TEXT),
+        ("dqlite 1 no such table: orders", WITH_TEXT),
+        (
+            "fluss -2 Fluss writer closed: the writer is closed.",
+            WITH_TEXT,
+        ),
+        ("jetstream 10077 maximum messages exceeded", WITH_TEXT),
+    ]
+    .map(|(line, limit)| (format!("`{line}`"), vec![line.to_owned()], limit))
+    .into();
+    for (adapter, domain, limit) in [
+        ("dqlite", "sqlite", WITH_SECOND_LOOKUP),
+        ("fluss", "fluss", WITHOUT_TEXT),
+        ("sqlstate", "sqlstate", WITH_SECOND_LOOKUP),
+        ("jetstream", "jetstream", WITH_SECOND_LOOKUP),
+    ] {
+        let [hits, misses] = calls_with_text(adapter);
+        let plain = calls_without_text(adapter, domain);
+        // dqlite searches raft's wordings after its own.
+        let miss_limit = if adapter == "dqlite" { 700 } else { WITH_TEXT };
+        groups.extend([
+            (format!("{adapter}, every code without text"), plain, limit),
+            (format!("{adapter}, every wording"), hits, WITH_TEXT),
+            (format!("{adapter}, near misses"), misses, miss_limit),
+        ]);
+    }
+
+    let mut table =
+        String::from("| adapter and verdict | worst case | limit |\n| --- | --- | --- |\n");
+    let mut too_slow = Vec::new();
+    for (label, lines, limit) in groups {
+        let results = adapter_costs(&program, &lines).into_iter().zip(&lines);
+        let worst = results.max().expect("a group has calls");
+        let cost = worst.0.0;
+        table += &format!("| {label} | {cost} | {limit} |\n");
+        too_slow.extend((cost > limit).then(|| format!("{worst:?}")));
+    }
+    assert!(too_slow.is_empty(), "{too_slow:#?}\n{table}");
+    check_table("adapters", &table);
+}
+
+#[test]
+fn errno_stays_within_its_limit_on_a_cortex_m3() {
+    let out = scratch("counts-errno");
+    let (program, trace) = (out.join("errno"), out.join("trace"));
+    let mut gcc = Command::new("arm-none-eabi-gcc");
+    gcc.args(WARNINGS)
+        .args(["-mcpu=cortex-m3", "-mthumb", "-Os", "-nostartfiles"]);
+    gcc.args([
+        "-ffunction-sections",
+        "-fdata-sections",
+        "-Wl,--gc-sections",
+    ]);
+    gcc.arg(root("benches/counts/errno.c"))
+        .args(vendored(&vendor(&out, "errno")));
+    run(gcc.arg("-o").arg(&program));
+    let mut qemu = Command::new("qemu-arm");
+    // QEMU 8.1 renamed the variable.
+    qemu.envs([("QEMU_SINGLESTEP", "1"), ("QEMU_ONE_INSN_PER_TB", "1")]);
+    run(qemu
+        .args(["-d", "exec,nochain", "-D"])
+        .arg(&trace)
+        .arg(&program));
+
+    // Each line is one instruction, and ends with the name of its function.
+    let trace = std::fs::read_to_string(trace).expect("QEMU wrote the trace");
+    let functions: Vec<&str> = trace
+        .lines()
+        .filter_map(|line| line.rsplit(' ').next())
+        .collect();
+    let mut table =
+        String::from("| errno and verdict | worst case | limit |\n| --- | --- | --- |\n");
+    for (label, function, limit) in [
+        (
+            "derrno_errno_classify(error)",
+            "measured_inline",
+            ERRNO_ON_A_BOARD,
+        ),
+        // This also selects the domain, and checks for a context and for facts.
+        (
+            "derrno_classify(derrno_from_errno(error))",
+            "measured_call",
+            90,
+        ),
+    ] {
+        let calls = functions.split(|name| *name == "_start");
+        let calls = calls.filter(|call| call.first() == Some(&function));
+        let worst = calls.map(<[_]>::len).max().expect("it was called") as u64;
+        assert!(worst <= limit, "{label}: {worst}");
+        table += &format!("| `{label}` | {worst} | {limit} |\n");
+    }
+    check_table("errno", &table);
+}
+
+/// Compares a table with its block in the README, allowing for other compiler versions.
+fn check_table(name: &str, table: &str) {
+    println!("{table}");
+    let is_close = |shown: u64, now| shown.abs_diff(now) <= 2 + shown / 20;
+    let matches = block::with_tolerance(is_close);
+    block::check("benches/counts/README.md", name, table, matches);
 }
