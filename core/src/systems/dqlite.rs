@@ -93,19 +93,21 @@ fn from_number(number: i32, has_other_message: bool) -> Status {
 
 /// A set of numbers below [`FIRST_OWN_NUMBER`], which is faster to test than the tables from which
 /// the compiler builds it.
-struct LowNumbers([u32; (FIRST_OWN_NUMBER as usize).div_ceil(32)]);
+struct LowNumbers([u32; LOW_WORDS]);
+
+const LOW_WORDS: usize = (FIRST_OWN_NUMBER as usize).div_ceil(32);
 
 impl LowNumbers {
     #[inline(always)]
     fn contains(&self, number: i32) -> bool {
-        let word = self.0.get(number.cast_unsigned() as usize / 32);
+        let word = self.0.get(number as u32 as usize / 32);
         word.is_some_and(|word| word >> (number & 31) & 1 != 0)
     }
 }
 
 macro_rules! low_numbers {
     (|$number:ident| $is_member:expr) => {{
-        let (mut set, mut $number) = (LowNumbers([0; _]), 0);
+        let (mut set, mut $number) = (LowNumbers([0; LOW_WORDS]), 0);
         while $number < FIRST_OWN_NUMBER {
             set.0[$number as usize / 32] |= ($is_member as u32) << ($number % 32);
             $number += 1;

@@ -28,7 +28,7 @@ use crate::status::Status;
 /// than testing for letters.
 pub const CASE_BIT: u8 = 0x20;
 
-/// The value of [`Edge::position`] for a node without children.
+/// The value of `Edge::position` for a node without children.
 pub const LEAF: u8 = u8::MAX;
 
 /// An edge of the tree, together with the node that it leads to.
@@ -230,15 +230,27 @@ const HIGH_BITS: Word = ONES << 7;
 fn same(a: &[u8], b: &[u8]) -> bool {
     // The last word overlaps the one before it, which covers any remaining bytes.
     if a.len() >= WORD {
-        let mut words = a.as_chunks::<WORD>().0.iter().zip(b.as_chunks().0);
         same_word::<WORD>(a.last_chunk(), b.last_chunk())
-            && words.all(|(a, b)| same_word(Some(a), Some(b)))
+            && word_pairs(a, b).all(|(a, b)| (a ^ b) & !CASE_BITS == 0)
     } else if a.len() >= HALF {
         same_word::<HALF>(a.last_chunk(), b.last_chunk())
             && same_word::<HALF>(a.first_chunk(), b.first_chunk())
     } else {
         a.iter().zip(b).all(|(a, b)| (a ^ b) & !CASE_BIT == 0)
     }
+}
+
+/// Returns the whole words of two texts, in pairs.
+#[inline(always)]
+fn word_pairs<'a>(mut a: &'a [u8], mut b: &'a [u8]) -> impl Iterator<Item = (Word, Word)> {
+    core::iter::from_fn(
+        #[inline(always)]
+        move || {
+            let (left, right);
+            ((left, a), (right, b)) = (a.split_first_chunk()?, b.split_first_chunk()?);
+            Some((Word::from_le_bytes(*left), Word::from_le_bytes(*right)))
+        },
+    )
 }
 
 /// Returns whether both arrays exist and differ only in case. `N` is at most a word.
@@ -281,20 +293,22 @@ fn skippable(text: &[u8], part: &[u8]) -> Option<usize> {
             .position(|byte| (byte ^ left_byte) & !CASE_BIT == 0);
     };
     let wanted = (ONES * Word::from(left_byte), ONES * Word::from(right_byte));
-    let words = lefts.as_chunks().0.iter().zip(rights.as_chunks().0);
-    for (index, words) in words.enumerate() {
+    for (index, words) in word_pairs(lefts, rights).enumerate() {
         if let Some(position) = position_in_word(words, wanted) {
             return Some(index * WORD + position);
         }
     }
     // The last word overlaps the one before it, which covers any remaining positions.
-    Some(rights.len() - WORD + position_in_word((last_left, last_right), wanted)?)
+    let words = (
+        Word::from_le_bytes(*last_left),
+        Word::from_le_bytes(*last_right),
+    );
+    Some(rights.len() - WORD + position_in_word(words, wanted)?)
 }
 
 /// Returns the first position at which both words may have the wanted byte.
 #[inline(always)]
-fn position_in_word(words: (&[u8; WORD], &[u8; WORD]), wanted: (Word, Word)) -> Option<usize> {
-    let (left, right) = (Word::from_le_bytes(*words.0), Word::from_le_bytes(*words.1));
+fn position_in_word((left, right): (Word, Word), wanted: (Word, Word)) -> Option<usize> {
     // With the high bits clear, the lowest borrow marks the first byte that is zero.
     let differences = (left ^ wanted.0 | right ^ wanted.1) & !(CASE_BITS | HIGH_BITS);
     let zeros = differences.wrapping_sub(ONES) & HIGH_BITS;
