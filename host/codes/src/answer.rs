@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use derrno::{Advice, Effect, Kind, Lost, Status, Verdict};
+use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Situation, Status, Verdict};
 
 use crate::builtin::{causes, details, domain};
 use crate::cause::Cause;
@@ -19,7 +19,7 @@ use crate::model::{Details, Mentions};
 ///
 /// let lost = Answer::for_code(Status::new(Domain::ZOOKEEPER, -4));
 /// assert!(lost.write_in_doubt);
-/// assert!(!lost.with_context_number(Author::Client, Operation::Read).write_in_doubt);
+/// assert!(!lost.in_context(Author::Client, Operation::Read).write_in_doubt);
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
@@ -29,8 +29,8 @@ pub struct Answer {
     /// the cause of another failure.
     pub summary: String,
     /// The outcome of the write. Empty if there is no write, or if `what` already states the
-    /// outcome.
-    pub write: &'static str,
+    /// outcome. If the write is in doubt for a known reason, this states the reason.
+    pub write: String,
     /// Whether the failed operation is a write that may have been applied.
     pub write_in_doubt: bool,
     /// What to do, or `""`.
@@ -122,9 +122,12 @@ impl Answer {
         // The effects in a custom table are trusted.
         answer.is_inferred =
             details.evidence == Evidence::Inferred && code.domain() < derrno::Domain::FIRST_CUSTOM;
+        answer.apply_facts(code);
         answer.write = answer.describe_write();
         if is_between_servers(code) {
-            (answer.write, answer.write_in_doubt) = ("", false);
+            (answer.write, answer.write_in_doubt) = (String::new(), false);
+        } else if answer.is_inferred && answer.has_reasons() && answer.caveat.is_empty() {
+            INFERRED_REASONS.clone_into(&mut answer.caveat);
         }
         answer.platform = platform;
         let common = row
@@ -136,6 +139,52 @@ impl Answer {
             .map(|cause| Diagnosis::new(cause, false))
             .collect();
         answer
+    }
+
+    /// Corrects the row's wording, which describes the code without facts, for the facts of a call.
+    fn apply_facts(&mut self, code: Status) {
+        let (before, after) = (code.without_facts().verdict(), code.verdict());
+        let wrote_nothing = [Facts::NOT_SENT, Facts::READ]
+            .iter()
+            .any(|fact| code.facts().contains(*fact));
+        if wrote_nothing && after.effect() == Effect::NotApplied {
+            // This does not depend on the evidence for the row, or on its exceptions.
+            self.is_inferred = false;
+            self.caveat.clear();
+        }
+        match (before.effect(), after.effect()) {
+            (Effect::MaybeApplied, Effect::NotApplied) => {
+                self.remove_doubt();
+                self.remove_verification();
+            }
+            (Effect::NotApplied, Effect::MaybeApplied) => self.what = format!("{}.", self.summary),
+            _ => return,
+        }
+        self.mentions = Mentions::Nothing;
+    }
+
+    /// Removes the clauses of the message that suggest that a write was applied.
+    fn remove_doubt(&mut self) {
+        self.what = format!("{}.", before_doubt(before_earlier_attempt(&self.summary)));
+        let advice = before_earlier_attempt(&self.then);
+        if advice.len() < self.then.len() {
+            self.then = format!("{advice}.");
+        }
+    }
+
+    /// Removes the advice to verify the write.
+    fn remove_verification(&mut self) {
+        if self.mentions == Mentions::Verification {
+            self.then = match before_verification(&self.then) {
+                "" => general_advice(self.verdict).to_owned(),
+                rest => format!("{rest}."),
+            };
+        }
+    }
+
+    /// Returns whether the write is in doubt only for known reasons.
+    fn has_reasons(&self) -> bool {
+        ![Doubt::NONE, Doubt::UNKNOWN].contains(&self.verdict.doubt())
     }
 
     fn unlisted(code: Status) -> Answer {
@@ -162,7 +211,7 @@ impl Answer {
         let mut answer = Answer {
             summary: what.trim_end_matches('.').to_owned(),
             what,
-            write: "",
+            write: String::new(),
             write_in_doubt: verdict.effect() == Effect::MaybeApplied,
             then: sentence(then),
             caveat: String::new(),
@@ -192,19 +241,12 @@ impl Answer {
             Advice::FIX_REQUEST | Advice::FIX_CONFIG | Advice::STOP
         ) && verdict.effect() != Effect::None;
         if verdict.effect() == Effect::MaybeApplied {
-            self.what = format!("{}.", before_doubt(before_earlier_attempt(&self.summary)));
-            let advice = before_earlier_attempt(&self.then);
-            if advice.len() < self.then.len() {
-                self.then = format!("{advice}.");
-            }
+            self.remove_doubt();
         }
         if author == Author::Server && is_for_client {
             operator_advice(verdict.kind()).clone_into(&mut self.then);
-        } else if self.mentions == Mentions::Verification {
-            self.then = match before_verification(&self.then) {
-                "" => general_advice(verdict).to_owned(),
-                rest => format!("{rest}."),
-            };
+        } else {
+            self.remove_verification();
         }
         // The answer will not mention an in-doubt write, so it must warn against a retry that could
         // duplicate a write.
@@ -216,7 +258,22 @@ impl Answer {
         } else {
             String::new()
         };
-        (self.write, self.write_in_doubt) = ("", false);
+        (self.write, self.write_in_doubt) = (String::new(), false);
+        self
+    }
+
+    /// Removes any claim that nothing was written, for a code that is only a guess.
+    #[must_use]
+    pub fn for_guess(mut self) -> Answer {
+        if self.verdict.effect() == Effect::NotApplied {
+            self.write.clear();
+        } else if self.has_reasons() && !self.write.is_empty() {
+            self.verdict = self.verdict.with_doubt(Doubt::UNKNOWN);
+            self.write = self.describe_write();
+            if self.caveat == INFERRED_REASONS {
+                self.caveat.clear();
+            }
+        }
         self
     }
 
@@ -243,17 +300,34 @@ impl Answer {
 
     /// Returns the non-empty sentences in display order, without the causes.
     pub fn sentences(&self) -> impl Iterator<Item = &str> {
-        [&self.what, self.write, &self.then, &self.caveat, &self.note]
-            .into_iter()
-            .filter(|text| !text.is_empty())
+        [
+            &self.what,
+            &self.write,
+            &self.then,
+            &self.caveat,
+            &self.note,
+        ]
+        .into_iter()
+        .map(String::as_str)
+        .filter(|text| !text.is_empty())
     }
 
     /// Returns a sentence about the outcome of the write, without repeating the message.
-    fn describe_write(&self) -> &'static str {
+    fn describe_write(&self) -> String {
         let verdict = self.verdict;
-        match (verdict.effect(), self.mentions) {
+        if self.has_reasons() && verdict.advice() != Advice::CONTINUE {
+            let needs_warning =
+                self.mentions != Mentions::Verification && verdict.may_retry(Situation::IDEMPOTENT);
+            let warning = if needs_warning {
+                VERIFY_IF_POSSIBLE
+            } else {
+                ""
+            };
+            return format!("{}{warning}", verdict.doubt());
+        }
+        let sentence = match (verdict.effect(), self.mentions) {
             (Effect::NotApplied, _) if self.is_inferred => INFERRED,
-            _ if verdict.advice() == Advice::CONTINUE => {
+            (Effect::MaybeApplied, _) if verdict.advice() == Advice::CONTINUE => {
                 "If you stop now, your write may have been applied."
             }
             (Effect::None, _) | (Effect::MaybeApplied, Mentions::Effect) => "",
@@ -267,11 +341,14 @@ impl Answer {
             }
             (_, Mentions::Effect) => "",
             _ => "Nothing was written.",
-        }
+        };
+        sentence.to_owned()
     }
 }
 
 const INFERRED: &str = "The write was probably not applied (inferred, not verified).";
+const INFERRED_REASONS: &str = "The effect on the write is inferred, not verified.";
+const VERIFY_IF_POSSIBLE: &str = " If that is possible, verify the write before retrying.";
 const IDEMPOTENT_ONLY: &str = "Retry the operation only if it is idempotent.";
 const UNLISTED: &str = "this code is not in the table of its domain";
 const UNLISTED_ADVICE: &str = "look it up in the documentation of your release or vendor, and verify any write before retrying";
@@ -476,10 +553,7 @@ mod tests {
     fn no_cause_hides_that_a_write_is_in_doubt() {
         for row in rows(Effect::MaybeApplied).filter(|row| !is_between_servers(row.status())) {
             let bare = Answer::for_code(row.status());
-            let answer = with_cause(
-                bare.clone()
-                    .with_context_number(Author::Client, Operation::Write),
-            );
+            let answer = with_cause(bare.clone().in_context(Author::Client, Operation::Write));
             assert!(answer.write_in_doubt, "{}", row.status());
             assert_eq!(
                 answer.write.is_empty(),
@@ -495,8 +569,7 @@ mod tests {
     fn no_row_warns_about_a_write_after_a_read() {
         let mut wrong = Vec::new();
         for row in rows(Effect::MaybeApplied) {
-            let answer =
-                Answer::for_code(row.status()).with_context_number(Author::Client, Operation::Read);
+            let answer = Answer::for_code(row.status()).in_context(Author::Client, Operation::Read);
             let text = answer.to_string().to_lowercase();
             let warns = [
                 "any write",
@@ -528,6 +601,47 @@ mod tests {
                     row.status()
                 );
             }
+        }
+    }
+
+    #[test]
+    fn a_known_reason_is_always_stated() {
+        for row in rows(Effect::MaybeApplied).filter(|row| !is_between_servers(row.status())) {
+            let (answer, doubt) = (Answer::for_code(row.status()), row.verdict().doubt());
+            if doubt != Doubt::UNKNOWN && row.verdict().advice() != Advice::CONTINUE {
+                assert!(
+                    answer.write.starts_with(&doubt.to_string()),
+                    "{row:?}: {answer}"
+                );
+                let guess = answer.for_guess().to_string();
+                assert!(!guess.contains("Nothing was written"), "{row:?}: {guess}");
+            }
+        }
+    }
+
+    #[test]
+    fn the_answer_agrees_with_the_facts() {
+        for row in rows(Effect::MaybeApplied).filter(|row| !is_between_servers(row.status())) {
+            let answer = Answer::for_code(row.status().with(Facts::NOT_SENT));
+            let text = answer.to_string();
+            let warns = [
+                "verify any write",
+                "may have been applied",
+                "may have been stored",
+            ];
+            assert!(!answer.write_in_doubt, "{row:?}");
+            assert!(
+                !warns.iter().any(|words| text.contains(words)),
+                "{row:?}: {text}"
+            );
+            assert_eq!(answer.candidates, Answer::for_code(row.status()).candidates);
+        }
+        for row in rows(Effect::NotApplied).filter(|row| !is_between_servers(row.status())) {
+            let answer = Answer::for_code(row.status().with(Facts::RESENT));
+            assert!(
+                answer.write_in_doubt && !answer.write.is_empty(),
+                "{row:?}: {answer}"
+            );
         }
     }
 

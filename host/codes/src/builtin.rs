@@ -163,7 +163,9 @@ fn group(row: &Row) -> Option<&'static CauseGroup> {
         // An exception class that is raised for only one code shares that code's causes, regardless
         // of how many contexts the code has.
         codes
-            .all(|other| other.code().with_context_number(0) == code.code().with_context_number(0))
+            .all(|other| {
+                other.status().with_context_number(0) == code.status().with_context_number(0)
+            })
             .then(|| group(&code))?
     })
 }

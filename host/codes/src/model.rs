@@ -107,6 +107,8 @@ pub struct Context {
     pub label: &'static str,
     /// The documentation for the constant.
     pub description: &'static str,
+    /// The facts that the log analyzer adds when a line shows this context.
+    pub facts: Facts,
     /// Lower-case patterns by which the log analyzer identifies the context. A pattern that ends in
     /// `: ` is the name of a call, as printed by `perror` and Go, and matches only directly before
     /// the code's message.
@@ -117,6 +119,11 @@ pub struct Context {
 pub struct Hint {
     /// The facts.
     pub facts: Facts,
+    /// The numbers that the hint applies to. Empty for all numbers.
+    pub natives: &'static [i32],
+    /// The lower-case words that begin each error of the domain, or `""`. If a line has them twice,
+    /// one error quotes another, and the hint may describe either call, so it is not applied.
+    pub unless_repeated: &'static str,
     /// Lower-case patterns, like those of a [`Context`].
     pub patterns: &'static [&'static str],
 }
@@ -161,7 +168,7 @@ impl Definition {
     pub fn wordings(&self) -> Vec<(&'static str, &RowDecl)> {
         let uses_names =
             self.space == Space::Names && self.rows.iter().all(|row| row.text.is_empty());
-        let wordings = |row: &RowDecl| match row.matches {
+        let wordings = |row: &RowDecl| match row.details.matches {
             "none" => Vec::new(),
             _ if row.context == 0 && !self.text_identifies_code => Vec::new(),
             "" if uses_names && row.context == 0 => vec![row.name],
@@ -198,8 +205,6 @@ pub struct RowDecl {
     /// The text that upstream sends with the code, with `{x}` as a placeholder for a variable part,
     /// or `""`.
     pub text: &'static str,
-    /// The `match` column; see [`Definition::wordings`].
-    pub matches: &'static str,
     /// The HTTP-like status that upstream sends with the code, or 0.
     pub status: u16,
     /// The closest equivalent errno value.
@@ -238,7 +243,6 @@ impl RowDecl {
             verdict: Verdict::from_kind(kind),
             message,
             text: "",
-            matches: "",
             status: 0,
             errno: kind.errno(),
             parent: "",
@@ -259,6 +263,8 @@ pub struct Details {
     /// The messages that clients print for the code, with `{x}` as a placeholder for a variable
     /// part.
     pub prints: &'static [(Client, &'static str)],
+    /// The `match` column; see [`Definition::wordings`].
+    pub matches: &'static str,
     /// Another meaning of the number, for example in an older release, or `""`.
     pub note: &'static str,
     /// What the row's message already says about the write.
@@ -280,6 +286,7 @@ impl Details {
     /// An empty set of details.
     pub const NONE: Details = Details {
         prints: &[],
+        matches: "",
         note: "",
         mentions: Mentions::Nothing,
         summary: "",

@@ -1,7 +1,7 @@
 //! Descriptions of the fields of a code, as printed by `derrno explain --full` and the site.
 
 use derrno::retry::{Request, Step, StopReason, ThrottleState};
-use derrno::{Effect, Lost, Row, Situation, Status, Verdict};
+use derrno::{Doubt, Effect, Facts, Lost, Row, Situation, Status, Verdict};
 
 use crate::builtin::domain;
 
@@ -18,6 +18,37 @@ pub fn effect(verdict: Verdict) -> &'static str {
         Effect::MaybeApplied => "the write may have been applied",
         _ => "the write was applied",
     }
+}
+
+/// Each known reason for doubt, the fact that rules it out, and what that fact states.
+#[rustfmt::skip]
+const SETTLED_BY: [(Doubt, Facts, &str); 4] = [
+    (Doubt::EARLIER_COPY, Facts::SENT_ONCE, "no client or proxy sent the request twice"),
+    (Doubt::EARLIER_STEP, Facts::SINGLE_STEP, "the request is one command or statement"),
+    (Doubt::OTHER_REPLICA, Facts::UNREPLICATED, "a single server holds the only copy"),
+    (Doubt::COMMIT, Facts::BEFORE_COMMIT, "the request does not commit its transaction"),
+];
+
+/// Describes each reason why a write is in doubt, with the fact that settles it.
+#[must_use]
+pub fn doubt(code: Status) -> Vec<String> {
+    let doubt = code.verdict().doubt();
+    if doubt == Doubt::UNKNOWN {
+        return vec!["unknown: settled only by the facts not_sent and read".to_owned()];
+    }
+    let describe = |(reason, fact, meaning): &(Doubt, Facts, &str)| {
+        let name: String = reason.names().collect();
+        if code.with(*fact).verdict().doubt().contains(*reason) {
+            format!("{name}: follows from the facts of this call")
+        } else {
+            let fact: String = fact.names().collect();
+            format!("{name}: settled by the fact {fact} ({meaning})")
+        }
+    };
+    let reasons = SETTLED_BY
+        .iter()
+        .filter(|(reason, ..)| doubt.contains(*reason));
+    reasons.map(describe).collect()
 }
 
 /// Describes the evidence for the effect of a row, including the review if there is one.

@@ -236,14 +236,22 @@ fn host_domains(domains: &[Definition]) -> String {
         } = &definition.domain;
         let contexts = list(definition.contexts, |context| {
             format!(
-                "\n        Context {{ name: {:?}, number: {}, label: {:?}, description: {:?}, patterns: &{:?} }},",
-                context.name, context.number, context.label, context.description, context.patterns
+                "\n        Context {{ name: {:?}, number: {}, label: {:?}, description: {:?}, \
+                 facts: derrno::Facts::from_bits({}), patterns: &{:?} }},",
+                context.name,
+                context.number,
+                context.label,
+                context.description,
+                context.facts.bits(),
+                context.patterns
             )
         });
         let hints = list(definition.hints, |hint| {
             let (facts, patterns) = (hint.facts.bits(), hint.patterns);
+            let (natives, unless_repeated) = (hint.natives, hint.unless_repeated);
             format!(
-                "\n        Hint {{ facts: derrno::Facts::from_bits({facts}), patterns: &{patterns:?} }},"
+                "\n        Hint {{ facts: derrno::Facts::from_bits({facts}), natives: &{natives:?}, \
+                 unless_repeated: {unless_repeated:?}, patterns: &{patterns:?} }},"
             )
         });
         let unlisted = list(definition.unlisted, |rule| {
@@ -279,6 +287,7 @@ fn host_details(domains: &[Definition]) -> String {
     let row = |(place, row): (usize, &RowDecl)| {
         let Details {
             prints,
+            matches,
             note,
             mentions,
             summary,
@@ -291,6 +300,7 @@ fn host_details(domains: &[Definition]) -> String {
             format!("(C::new({:?}), {text:?}),", client.name())
         });
         let texts = [
+            ("matches", matches),
             ("note", note),
             ("summary", summary),
             ("addendum", addendum),

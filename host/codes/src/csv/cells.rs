@@ -294,7 +294,6 @@ impl<'a> Cells<'a> {
             verdict,
             message: message.to_owned().leak(),
             text: self.text("text"),
-            matches: self.text("match"),
             status: self.number("status", "0 to 65535").unwrap_or(0),
             errno: errno.unwrap_or(verdict.kind().errno()),
             parent: self.text("parent"),
@@ -305,6 +304,7 @@ impl<'a> Cells<'a> {
             retired: self.flag("retired"),
             details: Details {
                 prints: &[],
+                matches: self.text("match"),
                 note: self.text("note"),
                 mentions: mentions.unwrap_or(Mentions::Nothing),
                 summary: self.text("summary"),

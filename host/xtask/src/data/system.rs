@@ -54,6 +54,7 @@ struct ContextEntry {
     #[serde(default)]
     label: String,
     description: String,
+    facts: Option<String>,
     #[serde(default, rename = "match")]
     patterns: Vec<String>,
 }
@@ -62,6 +63,10 @@ struct ContextEntry {
 #[serde(deny_unknown_fields)]
 struct HintEntry {
     facts: String,
+    #[serde(default)]
+    natives: Vec<i32>,
+    #[serde(default)]
+    unless_repeated: String,
     #[serde(rename = "match")]
     patterns: Vec<String>,
 }
@@ -86,6 +91,10 @@ struct RangeEntry {
     native: [i32; 2],
     message: String,
     mentions: Option<String>,
+}
+
+fn fact(name: &str) -> Result<Facts, String> {
+    Facts::from_name(name).ok_or_else(|| format!("unknown fact `{name}`; use one such as not_sent"))
 }
 
 /// Applies a system's settings to the domains defined in its `codes.csv`.
@@ -190,26 +199,28 @@ fn configure(
                 "a context must have a unique name and a unique number from 1 to 55".to_owned(),
             );
         }
+        let facts = entry.facts.as_deref().map_or(Ok(Facts::NONE), fact);
+        let facts = facts.map_err(|message| report(offset, message));
         contexts.push(Context {
             name: entry.name.leak(),
             number: entry.number,
             label: entry.label.leak(),
             description: entry.description.leak(),
+            facts: facts.unwrap_or_default(),
             patterns: leak(entry.patterns),
         });
     }
     let mut hints = Vec::new();
     for entry in settings.hint {
         let (offset, entry) = (entry.span().start, entry.into_inner());
-        match Facts::from_name(&entry.facts) {
-            Some(facts) => hints.push(Hint {
+        match fact(&entry.facts) {
+            Ok(facts) => hints.push(Hint {
                 facts,
+                natives: entry.natives.leak(),
+                unless_repeated: entry.unless_repeated.leak(),
                 patterns: leak(entry.patterns),
             }),
-            None => report(
-                offset,
-                format!("unknown fact `{}`; use one such as not_sent", entry.facts),
-            ),
+            Err(message) => report(offset, message),
         }
     }
     let ranges = settings.range.into_iter().map(|entry| {
