@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use derrno::codes::sqlite;
 use derrno::{Domain, Row, Status};
 use derrno_codes::{Answer, Client};
 use derrno_tests::workspace::root;
@@ -441,9 +442,11 @@ fn every_client_text_is_recognised_in_each_format() {
                 for (form, line) in forms(&row, client, text) {
                     // A variant that has exactly this text is a more specific result.
                     let is_right = |found: Status| {
-                        found == code
-                            || found.with_context_number(0) == code
-                                && found.row().is_some_and(|row| row.text() == text)
+                        let found = found.without_facts();
+                        // SQLite's UNDONE has no text of its own.
+                        let is_specific = found.context() == Some(sqlite::UNDONE)
+                            || found.row().is_some_and(|row| row.text() == text);
+                        found == code || found.with_context_number(0) == code && is_specific
                     };
                     let hit = |line: &str| {
                         recognise(line.as_bytes())
@@ -595,7 +598,7 @@ fn causes(found: &[Finding], line: &str) -> Vec<String> {
             {
                 Some(cause) => cause.patterns.first().map(|pattern| (*pattern).to_owned()),
                 None => (i > 0 && best.summary == Answer::for_code(code).summary)
-                    .then(|| code.to_string()),
+                    .then(|| code.without_facts().to_string()),
             }
         }
     };
@@ -647,9 +650,8 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
                 let best = found.first().map(Finding::code);
                 let matches = best.is_some_and(|best| match (best, expected) {
                     (Some(best), Some(expected)) => {
-                        best == expected
-                            || expected.context_number() == 0
-                                && best.with_context_number(0) == expected
+                        // An expected code without a context or facts accepts any.
+                        best == expected || expected == Status::new(best.domain(), best.native())
                     }
                     (best, expected) => best == expected,
                 });

@@ -1,7 +1,7 @@
 //! Detects the context of a log event: the program that logged it, the operation that failed, and
 //! the platform.
 
-use derrno::{Domain, Effect, Kind, Status};
+use derrno::{Effect, Kind, Status};
 use derrno_codes::{Author, Client, Operation, Platform, is_between_servers};
 use memchr::memmem;
 
@@ -231,9 +231,8 @@ pub(crate) fn platform(event: &[u8]) -> Option<Platform> {
 /// Returns platform-specific advice for an errno code, to replace the default advice, which assumes
 /// Linux.
 pub(crate) fn platform_advice(platform: Platform, code: Status) -> Option<&'static str> {
-    let is_out_of_memory = code.domain() == Domain::ERRNO
-        && code.verdict().kind() == Kind::EXHAUSTED
-        && [derrno::codes::errno::ENOMEM, derrno::codes::errno::ENOBUFS].contains(&code.native());
+    let is_out_of_memory = code.verdict().kind() == Kind::EXHAUSTED
+        && [derrno::codes::errno::ENOMEM, derrno::codes::errno::ENOBUFS].contains(&code.code());
     match platform {
         Platform::Zephyr if is_out_of_memory => Some(
             "Enlarge the heap or buffer pool of the module that logged this: its own Kconfig size option, or \

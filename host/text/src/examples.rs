@@ -117,7 +117,12 @@ fn each_example_is_matched_by_its_own_pattern_first() {
             for entry in array(group, "form").iter().chain(array(group, "message")) {
                 let code = string(entry, "code").map(|code| {
                     // Some names belong to rows that exist only in a specific context.
-                    let (domain, name) = code.split('@').next().unwrap().split_once(':').unwrap();
+                    let (domain, name) = code
+                        .split(['@', '+'])
+                        .next()
+                        .unwrap()
+                        .split_once(':')
+                        .unwrap();
                     let named = || {
                         Domain::by_name(domain)?
                             .table()?
@@ -126,13 +131,16 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                     };
                     code.parse::<Status>()
                         .ok()
-                        .or_else(|| Some(named()?.code()))
+                        .or_else(|| Some(named()?.status()))
                         .unwrap()
                         .with_context_number(0)
+                        .without_facts()
                 });
                 for pattern in array(entry, "patterns") {
                     check("patterns.toml", pattern, false, &|first| {
-                        let found = first.code().map(|code| code.with_context_number(0));
+                        let found = first
+                            .code()
+                            .map(|code| code.with_context_number(0).without_facts());
                         comes_from(first, pattern, [&file, &shared])
                             && (code.is_none() || code == found)
                     });

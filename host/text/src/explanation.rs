@@ -42,14 +42,13 @@ impl Finding {
             || self.meaning.answer(),
             |code| Answer::on_platform(code, platform),
         );
-        let mut answer = answer.with_context_number(context.author, context.operation);
+        let mut answer = answer.in_context(context.author, context.operation);
         let Some(code) = self.code() else {
             return answer;
         };
         // If the code is only a guess, do not claim that the write was not applied.
-        if self.confidence == Confidence::Possible && code.verdict().effect() == Effect::NotApplied
-        {
-            answer.write = "";
+        if self.confidence == Confidence::Possible {
+            answer = answer.for_guess();
         }
         if let Some(advice) = platform.and_then(|platform| platform_advice(platform, code)) {
             advice.clone_into(&mut answer.then);
@@ -197,7 +196,8 @@ impl Finding {
                     .filter(|platform| *platform != Platform::Linux)
                     .map_or("This platform", Platform::name);
                 return format!(
-                    "{platform} numbers errors differently; {code} is the Linux equivalent."
+                    "{platform} numbers errors differently; {} is the Linux equivalent.",
+                    code.without_facts()
                 );
             }
         }
@@ -275,7 +275,7 @@ fn underlying_cause(code: Status) -> Option<Diagnosis> {
     // Omit "nothing was sent" from the summary. It is true for this connection, but not necessarily
     // for the request.
     let Answer { summary, then, .. } =
-        Answer::for_code(code).with_context_number(Author::Unknown, Operation::Connect);
+        Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
     let fix = then.trim_end_matches('.').to_owned();
     (is_persistent && !fix.is_empty()).then_some(Diagnosis {
         summary,

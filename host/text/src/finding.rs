@@ -11,7 +11,7 @@ use crate::notice::Notice;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Evidence {
-    /// An extended error number in a system-specific format, as in `Status:5, ExtendedCode:517`.
+    /// An extended error number in a system-specific format, as in `Code:5, ExtendedCode:517`.
     ExtendedNumber,
     /// An error number in a system-specific format, or next to the corresponding error message.
     Number,
@@ -69,7 +69,7 @@ impl Confidence {
 /// The code or notice that a finding represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Meaning {
-    /// An error code.
+    /// An error code, with the context and the facts that the line indicates.
     Status(Status),
     /// A known message that has no code.
     Notice(&'static Notice),
@@ -82,6 +82,15 @@ impl Meaning {
         match self {
             Meaning::Status(code) => code.verdict(),
             Meaning::Notice(text) => text.verdict,
+        }
+    }
+
+    /// Returns the meaning without the facts about one particular call, for grouping events.
+    #[must_use]
+    pub fn without_facts(self) -> Meaning {
+        match self {
+            Meaning::Status(code) => Meaning::Status(code.without_facts()),
+            Meaning::Notice(_) => self,
         }
     }
 }
@@ -238,7 +247,7 @@ impl Finding {
 
     /// Returns a key that sorts by rank and then by the tie-breakers. Smaller keys rank first.
     pub(crate) fn sort_key(&self) -> impl Ord + use<> {
-        let code = self.code();
+        let code = self.code().map(Status::without_facts);
         let is_class = code.is_some_and(|code| code.domain().has_symbolic_codes());
         let is_variant = code.is_some_and(|code| code.context_number() != 0);
         (

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use derrno::{Domain, Status};
+use derrno::{Domain, Facts, Status};
 
-use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning};
+use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning, Origin};
 
-/// The best finding so far for each code and notice.
+/// The best finding so far for each code and notice. The codes are keyed without their facts.
 #[derive(Default)]
 pub(crate) struct Findings {
     codes: BTreeMap<Status, Finding>,
@@ -17,11 +17,10 @@ pub(crate) struct Findings {
 impl Findings {
     pub(crate) fn add(&mut self, finding: Finding) {
         match finding.code() {
-            Some(code) => match self.codes.get_mut(&code) {
-                Some(old) if old.sort_key() <= finding.sort_key() => {}
-                Some(old) => *old = finding,
+            Some(code) => match self.codes.get_mut(&code.without_facts()) {
+                Some(old) => merge(old, finding),
                 None => {
-                    self.codes.insert(code, finding);
+                    self.codes.insert(code.without_facts(), finding);
                 }
             },
             None if self
@@ -45,6 +44,18 @@ impl Findings {
     }
 }
 
+/// Keeps the better of two findings for one code, with the facts of both. Two statuses that a
+/// program printed itself describe different calls, so their facts are not combined.
+fn merge(best: &mut Finding, mut other: Finding) {
+    if other.sort_key() < best.sort_key() {
+        std::mem::swap(best, &mut other);
+    }
+    let is_one_call = best.origin != Origin::BuiltIn || other.origin != Origin::BuiltIn;
+    if let Some((code, other)) = best.code().zip(other.code()).filter(|_| is_one_call) {
+        best.meaning = Meaning::Status(code.with(other.facts()));
+    }
+}
+
 /// Replaces a base code with its more specific variant if both were found. A variant is identified
 /// by a function name, or by the message next to a status: `code = ResourceExhausted desc = ...
 /// message larger than max`.
@@ -52,12 +63,16 @@ fn prefer_variants(found: &mut Vec<Finding>) {
     let codes = found.iter().filter_map(Finding::code);
     let variants: Vec<Status> = codes.filter(|code| code.context_number() != 0).collect();
     for variant in variants {
-        let is_base = |finding: &Finding| finding.code() == Some(variant.with_context_number(0));
+        let is_base = |finding: &Finding| {
+            finding.code().map(Status::without_facts)
+                == Some(Status::new(variant.domain(), variant.native()))
+        };
         if let Some(base) = found.iter().position(is_base) {
             let duplicate = found
                 .iter()
                 .position(|finding| finding.code() == Some(variant));
-            found[base].meaning = Meaning::Status(variant);
+            let facts = found[base].code().map_or(Facts::NONE, Status::facts);
+            found[base].meaning = Meaning::Status(variant.with(facts));
             found.remove(duplicate.map_or(base, |duplicate| duplicate.max(base)));
         }
     }
@@ -116,7 +131,7 @@ fn drop_redundant(found: &mut Vec<Finding>) {
                         || extends_past(at, finding) && *other != code)
             }),
             Evidence::Class => same_system.all(|(other, ..)| {
-                other.raised_as() == Some(code) || other.domain() == code.domain()
+                other.raised_as() == Some(code.code()) || other.domain() == code.domain()
             }),
             _ => same_system.all(|(other, ..)| *other == code),
         }

@@ -27,7 +27,7 @@ use crate::domains::Domains;
 use crate::filter::Filter;
 use crate::finding::{Confidence, Evidence, Finding, Meaning};
 use crate::form::Condition;
-use crate::keywords::{NOTICE_RULES, RULES, Rule, TLS_RULES, errno, http};
+use crate::keywords::{NOTICE_RULES, RULES, Rule, TLS_RULES};
 use crate::line::is_word;
 use crate::phrases::Phrase;
 use crate::recognise::{Recogniser, code_finding};
@@ -87,7 +87,7 @@ pub fn guess(line: &[u8]) -> Option<Finding> {
     let base = if let Meaning::Status(code) = meaning {
         code
     } else {
-        errno(0)
+        Status::new(Domain::ERRNO, 0)
     };
     let span = text.place(span);
     let is_trusted = !crate::untrusted::Untrusted::new(raw).taints(&span);
@@ -241,7 +241,7 @@ fn find_http_status(words: &Words) -> Option<(Status, Range<usize>)> {
             .parse()
             .ok()
             .filter(|number| word.len() == 3 && (400..600).contains(number))?;
-        let code = http(number);
+        let code = Status::new(Domain::HTTP, number);
         (is_labelled(at) && !UNITS.contains(&words.get(at + 1)) && code.row().is_some())
             .then(|| (code, span.clone()))
     })
@@ -451,7 +451,7 @@ fn find_strerror(line: &[u8], filter: &Filter) -> Option<(Status, Range<usize>)>
         .filter_map(|domain| domain.table());
     let mut found: Vec<(Status, Range<usize>)> = Vec::new();
     for row in tables.flat_map(|table| table.rows()).filter(|row| {
-        row.context_number() == 0 && !row.verdict().is_ok() && row.status() != errno(errno::EFAULT)
+        row.context_number() == 0 && !row.verdict().is_ok() && row.status() != errno::EFAULT
     }) {
         let prints = codes::prints(&row)
             .iter()

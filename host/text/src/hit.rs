@@ -3,12 +3,13 @@
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use derrno::{Domain, Status, patterns};
+use derrno::{Domain, Effect, Facts, Status};
+use derrno_codes::Hint;
 
 use crate::codes;
 use crate::domains::Domains;
 use crate::finding::{Confidence, Evidence, Finding, Meaning, TieBreak};
-use crate::form::{Condition, Rule, RuleList, Variant};
+use crate::form::{Condition, Rule, RuleList};
 use crate::groups;
 use crate::line::{Boundary, Line, adjacent_numbers, has_any, is_word};
 use crate::number_formats::ParsedCode;
@@ -118,7 +119,7 @@ impl<'a> Hit<'a> {
             ),
         };
         let meaning = match meaning {
-            Meaning::Status(code) => Meaning::Status(self.variant(code)),
+            Meaning::Status(code) => Meaning::Status(self.refine(code)),
             text => text,
         };
         let tie = TieBreak {
@@ -142,48 +143,80 @@ impl<'a> Hit<'a> {
         })
     }
 
-    /// Returns the variant of a code indicated by the line, or the code itself if no such variant
-    /// has a row.
-    pub(crate) fn variant(&self, code: Status) -> Status {
-        if code.context_number() != 0 {
-            return code;
-        }
-        let applies = |variant: &&Variant| {
-            variant.domain == code.domain()
-                && variant
-                    .conditions
-                    .iter()
-                    .any(|condition| self.holds(*condition))
-        };
-        let by_condition = groups::for_domain(code.domain())
-            .variants
-            .iter()
-            .filter(applies);
-        let matches_line = |pattern: &'static &'static str| match pattern.ends_with(": ") {
-            true => patterns::ends_with_call(self.line.slice(0..self.span.start), pattern),
-            // A stack trace can contain several system calls, such as a failed read followed by a
-            // refused connect, so search only this line and its stack frames.
-            false if code.domain() == Domain::ERRNO => {
-                has_any(self.line.with_frames(self.span.start), &[pattern])
-            }
-            false => self.line.mentions(std::slice::from_ref(pattern)),
+    /// Returns a code with the context and the facts that the line indicates. A context is added
+    /// only if it selects a row, and facts only if they change the verdict.
+    pub(crate) fn refine(&self, code: Status) -> Status {
+        let domain = derrno_codes::domain(code.domain().name());
+        let contexts = domain.map_or(&[][..], |domain| domain.contexts);
+        let hints = domain.map_or(&[][..], |domain| domain.hints);
+        let variants = groups::for_domain(code.domain()).variants.iter();
+        let variants = variants.filter(|variant| variant.domain == code.domain());
+        // Returns the first context that is of interest and that the line indicates.
+        let indicated = |is_wanted: &dyn Fn(u16) -> bool| {
+            let by_condition = variants.clone().filter(|variant| {
+                is_wanted(variant.context)
+                    && variant
+                        .conditions
+                        .iter()
+                        .any(|condition| self.holds(*condition))
+            });
+            let by_pattern = contexts.iter().filter(|context| {
+                is_wanted(context.number) && self.has_pattern(code.domain(), context.patterns)
+            });
+            by_condition
+                .map(|variant| variant.context)
+                .chain(by_pattern.map(|context| context.number))
+                .next()
         };
         let has_row = |context: u16| {
             code.with_context_number(context)
                 .row()
                 .is_some_and(|row| row.context_number() == context)
         };
-        let contexts =
-            derrno_codes::domain(code.domain().name()).map_or(&[][..], |domain| domain.contexts);
-        let by_pattern = contexts
+        let code = match code.context_number() {
+            0 => code.with_context_number(indicated(&has_row).unwrap_or(0)),
+            _ => code,
+        };
+        if code.verdict().effect() != Effect::MaybeApplied {
+            return code;
+        }
+        let facts_of = |number: u16| {
+            let context = contexts.iter().find(|context| context.number == number);
+            context.map_or(Facts::NONE, |context| context.facts)
+        };
+        let context = match code.context_number() {
+            0 => indicated(&|context| facts_of(context) != Facts::NONE).unwrap_or(0),
+            context => context,
+        };
+        let hinted = hints.iter().filter(|hint| self.has_hint(code, hint));
+        hinted.fold(code.with(facts_of(context)), |code, hint| {
+            code.with(hint.facts)
+        })
+    }
+
+    fn has_hint(&self, code: Status, hint: &Hint) -> bool {
+        let is_nested = || {
+            let mut errors = memchr::memmem::find_iter(&self.line.lower, hint.unless_repeated);
+            !hint.unless_repeated.is_empty() && errors.nth(1).is_some()
+        };
+        (hint.natives.is_empty() || hint.natives.contains(&code.native()))
+            && self.has_pattern(code.domain(), hint.patterns)
+            && !is_nested()
+    }
+
+    /// Returns whether the line matches one of the patterns of a context or a hint.
+    fn has_pattern(&self, domain: Domain, patterns: &'static [&'static str]) -> bool {
+        patterns
             .iter()
-            .filter(|context| has_row(context.number) && context.patterns.iter().any(matches_line));
-        let mut candidates = by_condition
-            .map(|variant| variant.context)
-            .chain(by_pattern.map(|context| context.number));
-        candidates
-            .find(|context| has_row(*context))
-            .map_or(code, |context| code.with_context_number(context))
+            .any(|pattern| match pattern.ends_with(": ") {
+                true => ends_with_call(self.line.slice(0..self.span.start), pattern),
+                // A stack trace can contain several system calls, such as a failed read followed by a
+                // refused connect, so search only this line and its stack frames.
+                false if domain == Domain::ERRNO => {
+                    has_any(self.line.with_frames(self.span.start), &[pattern])
+                }
+                false => self.line.mentions(std::slice::from_ref(pattern)),
+            })
     }
 
     fn numbered(&self, phrase: &Phrase) -> Option<&Numbered> {
@@ -500,6 +533,17 @@ fn is_specific_enough(phrase: &Phrase) -> bool {
     let is_long =
         !phrase.variable_ends.0 && (phrase.stats.words > 2 || phrase.parts[0].len() >= 12);
     phrase.stats.is_distinctive() || is_fixed || is_long
+}
+
+/// Returns whether `text` ends with the name of a call, ignoring case. The name must start at a
+/// word boundary, so `connect: ` does not match `disconnect: `.
+fn ends_with_call(text: &[u8], call: &str) -> bool {
+    let start = text.len().checked_sub(call.len());
+    start.is_some_and(|start| {
+        let (before, end) = text.split_at(start);
+        end.eq_ignore_ascii_case(call.as_bytes())
+            && !before.last().is_some_and(u8::is_ascii_alphabetic)
+    })
 }
 
 fn is_after_call_name(before: &[u8]) -> bool {

@@ -1,7 +1,7 @@
 //! The keyword rules that [`guess`](crate::guess()) applies.
 
 use derrno::codes::{errno, gai, http, tls_alert, x509};
-use derrno::{Domain, Status};
+use derrno::{Code, Status};
 use derrno_codes::Mentions;
 
 use crate::notice::{Notice, NoticeKind};
@@ -13,20 +13,8 @@ pub(crate) struct Rule(
     pub(crate) &'static [&'static [&'static str]],
 );
 
-pub(crate) const fn errno(native: i32) -> Status {
-    Status::new(Domain::ERRNO, native)
-}
-pub(crate) const fn http(native: i32) -> Status {
-    Status::new(Domain::HTTP, native)
-}
-const fn x509(native: i32) -> Status {
-    Status::new(Domain::X509, native)
-}
-const fn gai(native: i32) -> Status {
-    Status::new(Domain::GAI, native)
-}
-const fn alert(native: i32) -> Status {
-    Status::new(Domain::TLS_ALERT, native)
+pub(crate) const fn status(code: Code) -> Status {
+    Status::new(code.domain(), code.native())
 }
 
 const CERTIFICATE: &[&str] = &["certificate*", "cert", "certs", "x509"];
@@ -49,18 +37,18 @@ const CONNECT_FAILED: &[&str] = &[
 /// `The handshake operation timed out`.
 #[rustfmt::skip]
 pub(crate) const TLS_RULES: &[Rule] = &[
-    Rule(x509(x509::V_ERR_CERT_HAS_EXPIRED), &[CERTIFICATE, &["expired", "out of date", "no longer valid"]]),
-    Rule(x509(x509::V_ERR_CERT_NOT_YET_VALID), &[CERTIFICATE, &["not yet valid"]]),
-    Rule(x509(x509::V_ERR_CERT_REVOKED), &[CERTIFICATE, &["revoked"]]),
-    Rule(x509(x509::V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT), &[CERTIFICATE, &["self signed", "selfsigned"]]),
-    Rule(x509(x509::V_ERR_HOSTNAME_MISMATCH), &[CERTIFICATE, &["host*", "name*", "domain*", "subject*"],
+    Rule(status(x509::V_ERR_CERT_HAS_EXPIRED), &[CERTIFICATE, &["expired", "out of date", "no longer valid"]]),
+    Rule(status(x509::V_ERR_CERT_NOT_YET_VALID), &[CERTIFICATE, &["not yet valid"]]),
+    Rule(status(x509::V_ERR_CERT_REVOKED), &[CERTIFICATE, &["revoked"]]),
+    Rule(status(x509::V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT), &[CERTIFICATE, &["self signed", "selfsigned"]]),
+    Rule(status(x509::V_ERR_HOSTNAME_MISMATCH), &[CERTIFICATE, &["host*", "name*", "domain*", "subject*"],
         &["mismatch*", "not match*", "t match*", "no match*", "not valid for"]]),
-    Rule(x509(x509::V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY), &[CERTIFICATE, &["unknown authority", "unknown ca",
+    Rule(status(x509::V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY), &[CERTIFICATE, &["unknown authority", "unknown ca",
         "unknown issuer", "issuer unknown", "not trusted", "t trusted", "untrusted", "no trusted"]]),
-    Rule(x509(x509::V_ERR_UNSPECIFIED), &[CERTIFICATE, &["verif*", "validat*", "valid", "invalid", "accept*"],
+    Rule(status(x509::V_ERR_UNSPECIFIED), &[CERTIFICATE, &["verif*", "validat*", "valid", "invalid", "accept*"],
         &["not", "t", "cannot", "unable", "fail*", "error", "invalid", "unverified"]]),
-    Rule(errno(errno::ETIMEDOUT).in_context(errno::CONNECT), &[&["handshake*"], TIMED_OUT]),
-    Rule(alert(tls_alert::PROTOCOL_VERSION), &[TLS, &["version*", "protocol*"],
+    Rule(status(errno::ETIMEDOUT).in_context(errno::CONNECT), &[&["handshake*"], TIMED_OUT]),
+    Rule(status(tls_alert::PROTOCOL_VERSION), &[TLS, &["version*", "protocol*"],
         &["unsupported", "not supported", "t supported", "mismatch", "too old", "too low"]]),
 ];
 
@@ -68,52 +56,52 @@ pub(crate) const TLS_RULES: &[Rule] = &[
 #[rustfmt::skip]
 pub(crate) const RULES: &[Rule] = &[
     // Name resolution
-    Rule(gai(gai::EAI_AGAIN), &[&["dns", "nameserver*", "name server*", "resolver", "resolve", "lookup"], TIMED_OUT]),
-    Rule(gai(gai::EAI_NONAME), &[&["no such host*", "unknown host*", "host not found", "host unknown", "nxdomain",
+    Rule(status(gai::EAI_AGAIN), &[&["dns", "nameserver*", "name server*", "resolver", "resolve", "lookup"], TIMED_OUT]),
+    Rule(status(gai::EAI_NONAME), &[&["no such host*", "unknown host*", "host not found", "host unknown", "nxdomain",
         "name not resolved", "bad address", "invalid hostname", "hostname not found", "domain not found", "unresolved address*"]]),
-    Rule(gai(gai::EAI_NONAME), &[&["resolve", "resolving", "resolved", "resolution", "lookup", "look up"],
+    Rule(status(gai::EAI_NONAME), &[&["resolve", "resolving", "resolved", "resolution", "lookup", "look up"],
         &["host*", "name*", "dns", "domain*", "address*"], NEGATIONS]),
     // Exhausted resources
-    Rule(errno(errno::EMFILE), &[&["too many", "out of", "limit*", "exhaust*"],
+    Rule(status(errno::EMFILE), &[&["too many", "out of", "limit*", "exhaust*"],
         &["open files", "files open", "file descriptor*", "descriptors", "file handles", "open handles", "fds"]]),
-    Rule(errno(errno::ENOMEM), &[&["out of memory", "not enough memory", "insufficient memory", "memory exhausted",
+    Rule(status(errno::ENOMEM), &[&["out of memory", "not enough memory", "insufficient memory", "memory exhausted",
         "ran out of memory", "memory allocation fail*", "oom killed", "oom killer", "out of heap", "heap exhausted"]]),
-    Rule(errno(errno::ENOSPC), &[&["no space", "no more space", "no free space", "disk full", "disk is full", "volume is full",
+    Rule(status(errno::ENOSPC), &[&["no space", "no more space", "no free space", "disk full", "disk is full", "volume is full",
         "device is full", "drive is full", "out of disk", "out of space", "out of storage", "not enough space",
         "not enough disk", "not enough free", "not enough storage", "insufficient disk", "insufficient space", "insufficient storage"]]),
-    Rule(errno(errno::EROFS), &[&["read only"], &["file system*", "filesystem*", "volume*", "disk", "mount*"]]),
-    Rule(errno(errno::EADDRINUSE).in_context(errno::BIND), &[&["port*", "address*", "socket"],
+    Rule(status(errno::EROFS), &[&["read only"], &["file system*", "filesystem*", "volume*", "disk", "mount*"]]),
+    Rule(status(errno::EADDRINUSE).in_context(errno::BIND), &[&["port*", "address*", "socket"],
         &["already in use", "is in use", "already used", "already taken", "already allocated", "already bound"]]),
     // HTTP responses
-    Rule(http(http::REQUEST_HEADER_FIELDS_TOO_LARGE), &[&["request header*", "headers", "cookie", "cookies"],
+    Rule(status(http::REQUEST_HEADER_FIELDS_TOO_LARGE), &[&["request header*", "headers", "cookie", "cookies"],
         &["too large", "too big", "too long"]]),
-    Rule(http(http::CONTENT_TOO_LARGE), &[&["request body", "payload", "entity", "upload*", "attachment*"],
+    Rule(status(http::CONTENT_TOO_LARGE), &[&["request body", "payload", "entity", "upload*", "attachment*"],
         &["too large", "too big"]]),
-    Rule(http(http::TOO_MANY_REQUESTS), &[&["too many requests", "toomanyrequests", "rate limit*", "ratelimit*", "throttl*",
+    Rule(status(http::TOO_MANY_REQUESTS), &[&["too many requests", "toomanyrequests", "rate limit*", "ratelimit*", "throttl*",
         "rate exceeded", "quota exceeded"]]),
-    Rule(http(http::GATEWAY_TIMEOUT), &[&["gateway timeout", "gateway time out", "gateway timed out"]]),
-    Rule(http(http::BAD_GATEWAY), &[&["bad gateway"]]),
-    Rule(http(http::SERVICE_UNAVAILABLE), &[&["service unavailable", "service temporarily unavailable",
+    Rule(status(http::GATEWAY_TIMEOUT), &[&["gateway timeout", "gateway time out", "gateway timed out"]]),
+    Rule(status(http::BAD_GATEWAY), &[&["bad gateway"]]),
+    Rule(status(http::SERVICE_UNAVAILABLE), &[&["service unavailable", "service temporarily unavailable",
         "server is overloaded", "under maintenance"]]),
-    Rule(http(http::INTERNAL_SERVER_ERROR), &[&["internal server error"]]),
-    Rule(http(http::PROXY_AUTHENTICATION_REQUIRED), &[&["proxy"], &["authenticat*", "authoriz*"], &["required", "fail*", "needed"]]),
-    Rule(http(http::UNAUTHORIZED), &[&["unauthorized", "unauthorised", "unauthenticated", "not authenticated",
+    Rule(status(http::INTERNAL_SERVER_ERROR), &[&["internal server error"]]),
+    Rule(status(http::PROXY_AUTHENTICATION_REQUIRED), &[&["proxy"], &["authenticat*", "authoriz*"], &["required", "fail*", "needed"]]),
+    Rule(status(http::UNAUTHORIZED), &[&["unauthorized", "unauthorised", "unauthenticated", "not authenticated",
         "authentication required", "authentication fail*", "authentication error", "login fail*", "login required", "not logged in"]]),
-    Rule(http(http::UNAUTHORIZED), &[&["credential*", "password", "token", "api key", "username", "login", "secret"],
+    Rule(status(http::UNAUTHORIZED), &[&["credential*", "password", "token", "api key", "username", "login", "secret"],
         &["invalid", "incorrect", "wrong", "expired", "rejected"]]),
-    Rule(http(http::FORBIDDEN), &[&["forbidden", "not authorized", "not authorised", "t authorized"]]),
+    Rule(status(http::FORBIDDEN), &[&["forbidden", "not authorized", "not authorised", "t authorized"]]),
     // Files
-    Rule(errno(errno::EPERM), &[&["must be root", "requires root", "need root", "be run as root"]]),
-    Rule(errno(errno::ENOENT), &[&["file", "directory", "executable"],
+    Rule(status(errno::EPERM), &[&["must be root", "requires root", "need root", "be run as root"]]),
+    Rule(status(errno::ENOENT), &[&["file", "directory", "executable"],
         &["not found", "no such", "cannot find", "not exist", "t exist"]]),
-    Rule(errno(errno::EEXIST), &[&["file", "directory", "folder"], &["already exist*"]]),
-    Rule(errno(errno::EIO), &[&["i o error*", "input output error"], &["disk*", "device", "sector", "drive", "block"]]),
+    Rule(status(errno::EEXIST), &[&["file", "directory", "folder"], &["already exist*"]]),
+    Rule(status(errno::EIO), &[&["i o error*", "input output error"], &["disk*", "device", "sector", "drive", "block"]]),
     // Connections
-    Rule(errno(errno::ECONNREFUSED), &[&["refused", "refuses", "refusing"], &["connect*"]]),
-    Rule(errno(errno::ENETUNREACH), &[&["network", "internet"], &["unreachable", "not reachable"]]),
-    Rule(errno(errno::EHOSTUNREACH), &[&["host", "server", "node"], &["unreachable", "no route", "not reachable"]]),
-    Rule(errno(errno::ETIMEDOUT).in_context(errno::CONNECT), &[&["connect timed out", "connect timeout", "connecting timed out"]]),
-    Rule(errno(errno::ETIMEDOUT).in_context(errno::CONNECT), &[CONNECT_FAILED, TIMED_OUT]),
+    Rule(status(errno::ECONNREFUSED), &[&["refused", "refuses", "refusing"], &["connect*"]]),
+    Rule(status(errno::ENETUNREACH), &[&["network", "internet"], &["unreachable", "not reachable"]]),
+    Rule(status(errno::EHOSTUNREACH), &[&["host", "server", "node"], &["unreachable", "no route", "not reachable"]]),
+    Rule(status(errno::ETIMEDOUT).in_context(errno::CONNECT), &[&["connect timed out", "connect timeout", "connecting timed out"]]),
+    Rule(status(errno::ETIMEDOUT).in_context(errno::CONNECT), &[CONNECT_FAILED, TIMED_OUT]),
 ];
 
 const fn notice(text: &'static str, message: &'static str) -> Notice {

@@ -47,6 +47,7 @@ mod operation;
 mod phrases;
 mod readers;
 mod recognise;
+mod row_texts;
 mod scan;
 mod sentences;
 mod stopwords;

@@ -9,7 +9,7 @@ use crate::filter::Filter;
 use crate::finding::Evidence;
 use crate::form::{CodeForm, is_self_identifying};
 use crate::line::{Line, is_word, number};
-use crate::sentences;
+use crate::{row_texts, sentences};
 
 /// The maximum number of bytes that `{*}` matches. This must be enough to skip the debug data
 /// before the code in a GOAWAY message.
@@ -246,7 +246,7 @@ impl NumberFormat {
                 Step::Text => {
                     let len = message_len(rest, line.before(at));
                     let text = rest.get(..len)?.trim_ascii();
-                    let row = table.by_text(parsed_number, text);
+                    let row = row_texts::find(table, parsed_number, text);
                     has_known_text = row.is_some();
                     let evidence = match parsed_number {
                         None => Evidence::Text,

@@ -5,9 +5,13 @@ use derrno::codes::errno::Platform;
 use derrno::codes::{
     errno, gai, mbedtls, memcached, modem, mosquitto, mqtt, mysql, paho, quic, sqlstate,
 };
-use derrno::{Domain, Status};
+use derrno::{Code, Domain, Status};
 
 use crate::finding::Evidence;
+
+fn found(code: Code) -> Option<(Status, Evidence)> {
+    Some((code.into(), Evidence::Number))
+}
 
 /// Accepts a number that the domain's table lists as an error.
 pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
@@ -42,6 +46,7 @@ pub(crate) fn positive(code: Status, number: i32) -> Option<(Status, Evidence)> 
 pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     let code = Platform::NEWLIB
         .code(number.checked_abs()?)
+        .map(Status::from)
         .filter(|code| !code.verdict().is_ok())?;
     Some((code, Evidence::Number))
 }
@@ -49,13 +54,14 @@ pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Status, Evidence)>
 pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     let code = Platform::DARWIN
         .code(number)
+        .map(Status::from)
         .filter(|code| !code.verdict().is_ok())?;
     Some((code, Evidence::Number))
 }
 
 /// Maps a `GetLastError` value to the closest equivalent code.
 pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Status, Evidence)> {
-    let native = match number {
+    let code = match number {
         2 | 3 | 126 => errno::ENOENT,
         5 => errno::EACCES,
         8 | 14 | 1455 => errno::ENOMEM,
@@ -74,23 +80,23 @@ pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Status, Evidence)
         740 | 1314 => errno::EPERM,
         1225 => errno::ECONNREFUSED,
         11_001..=11_004 => {
-            return Some((gai::from_gai(Platform::WINSOCK, number)?, Evidence::Number));
+            return Some((gai::from_gai(Platform::WINSOCK, number), Evidence::Number));
         }
-        _ => Platform::WINSOCK.code(number)?.native(),
+        _ => Platform::WINSOCK.code(number)?,
     };
-    Some((Status::new(Domain::ERRNO, native), Evidence::Number))
+    Some((code.into(), Evidence::Number))
 }
 
 /// Accepts the code's number on any platform. For a `getaddrinfo` code, only the Linux number is
 /// accepted.
 pub(crate) fn errno_on_any_platform(code: Status, number: i32) -> Option<(Status, Evidence)> {
     let agrees = match code.domain() {
-        Domain::GAI => derrno::codes::gai::from_gai(Platform::LINUX, number) == Some(code),
+        Domain::GAI => gai::from_gai(Platform::LINUX, number) == code.code(),
         _ => {
             let number = number.checked_abs().unwrap_or(number);
             Platform::ALL
                 .iter()
-                .any(|platform| platform.code(number) == Some(code))
+                .any(|platform| platform.code(number) == Some(code.code()))
         }
     };
     agrees.then_some((code, Evidence::Number))
@@ -104,7 +110,7 @@ pub(crate) fn micropython_errno(domain: Domain, number: i32) -> Option<(Status, 
     }
     // These are lwIP error numbers, which `getaddrinfo` passes through.
     if matches!(number, -2 | -6) {
-        return listed(Domain::GAI, gai::EAI_NONAME);
+        return found(gai::EAI_NONAME);
     }
     newlib_errno(domain, number).or_else(|| listed(domain, number.checked_abs()?))
 }
@@ -158,21 +164,21 @@ pub(crate) fn mbedtls_part(code: Status, number: i32) -> Option<(Status, Evidenc
 pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     let code = Status::new(domain, number).in_context(memcached::BINARY);
     code.row()
-        .filter(|row| row.context_number() == memcached::BINARY)
+        .filter(|row| row.context_number() == memcached::BINARY.number())
         .map(|_| (code, Evidence::Number))
 }
 
 /// Looks up an SMS error number. Numbers below 256 have different meanings after `+CMS ERROR:` and
 /// `+CME ERROR:`.
 pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    let row = domain.table()?.row_in(number, modem::SMS)?;
+    let row = domain.table()?.row_in(number, modem::SMS.number())?;
     Some((row.status(), Evidence::Number))
 }
 
 /// Maps the argument of a disconnect callback to a code. Paho's Python client passes 1 for a lost
 /// connection (not for an out-of-memory error), and 16 if the broker stopped responding.
 pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    if number == mosquitto::MOSQ_ERR_PROXY {
+    if number == mosquitto::MOSQ_ERR_PROXY.native() {
         return Some((
             Status::new(domain, number).in_context(mosquitto::PYTHON),
             Evidence::Number,
@@ -180,8 +186,8 @@ pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Status, Ev
     }
     listed(
         domain,
-        if number == mosquitto::MOSQ_ERR_NOMEM {
-            mosquitto::MOSQ_ERR_CONN_LOST
+        if number == mosquitto::MOSQ_ERR_NOMEM.native() {
+            mosquitto::MOSQ_ERR_CONN_LOST.native()
         } else {
             number
         },
@@ -189,12 +195,12 @@ pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Status, Ev
 }
 
 /// Maps the reason codes of Paho's Java client.
-pub(crate) fn paho_java(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
+pub(crate) fn paho_java(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     match number {
-        32000 => listed(domain, mqtt::CONNECTION_TIMEOUT),
-        32002 => listed(Domain::MOSQUITTO, mosquitto::MOSQ_ERR_KEEPALIVE),
-        32104 => listed(domain, mqtt::DISCONNECTED),
-        32202 => listed(Domain::PAHO, paho::MQTTCLIENT_MAX_MESSAGES_INFLIGHT),
+        32000 => found(mqtt::CONNECTION_TIMEOUT),
+        32002 => found(mosquitto::MOSQ_ERR_KEEPALIVE),
+        32104 => found(mqtt::DISCONNECTED),
+        32202 => found(paho::MQTTCLIENT_MAX_MESSAGES_INFLIGHT),
         _ => None,
     }
 }
@@ -210,7 +216,7 @@ pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Status, 
     mysql_with_sqlstate(
         domain,
         if number == 0 {
-            mysql::CR_SERVER_LOST
+            mysql::CR_SERVER_LOST.native()
         } else {
             number
         },
@@ -223,7 +229,7 @@ pub(crate) fn jetstream_number(_: Status, number: i32) -> Option<(Status, Eviden
 }
 
 pub(crate) fn quic_tls_alert(_: Domain, number: i32) -> Option<(Status, Evidence)> {
-    quic::alert(number).map(|code| (code, Evidence::Number))
+    found(quic::alert(number)?)
 }
 
 pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
@@ -282,12 +288,9 @@ pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Statu
 }
 
 /// Maps any number to a connection failure.
-pub(crate) fn sqlstate_not_connected(domain: Domain, _: i32) -> Option<(Status, Evidence)> {
+pub(crate) fn sqlstate_not_connected(_: Domain, _: i32) -> Option<(Status, Evidence)> {
     Some((
-        Status::new(
-            domain,
-            sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
-        ),
+        sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION.into(),
         Evidence::Status,
     ))
 }

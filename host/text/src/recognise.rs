@@ -341,7 +341,7 @@ impl Recogniser {
                 .domains
                 .intersects(Domains::from_slice(&[parsed.code.domain()]));
             let found = code_finding(
-                hit.variant(parsed.code),
+                hit.refine(parsed.code),
                 parsed.span.clone(),
                 parsed.evidence,
                 confidence,

@@ -1,6 +1,6 @@
 //! Tests that an explanation only makes claims that are supported by the log line.
 
-use derrno::{Domain, Status};
+use derrno::{Domain, Facts, Status};
 use derrno_codes::{Answer, Platform};
 use derrno_text::{Author, LineContext, Operation, Recogniser};
 
@@ -134,8 +134,8 @@ fn server_logs_get_no_client_advice() {
         let (code, context, answer) = answer(line);
         assert_eq!(context.author, Author::Server, "{line}");
         assert!(!answer.write_in_doubt && answer.write.is_empty(), "{line}");
-        let for_client = Answer::for_code(code.expect("a code"))
-            .with_context_number(Author::Client, context.operation);
+        let for_client =
+            Answer::for_code(code.expect("a code")).in_context(Author::Client, context.operation);
         assert_ne!(answer.then, for_client.then, "{line}");
     }
     let quoted = "java.lang.RuntimeException: insert: org.apache.fluss.exception.TimeoutException: org.apache.fluss.server.A";
@@ -528,22 +528,29 @@ fn a_json_envelope_does_not_affect_author_or_operation() {
 }
 
 #[test]
-fn a_missing_file_gets_no_note_about_a_retried_delete() {
-    let open_advice = Answer::for_code(code("errno:2@4").expect("a code")).then;
-    assert_ne!(
-        Answer::for_code(code("errno:2").expect("a code")).then,
-        open_advice
+fn a_hint_applies_only_to_the_call_that_failed() {
+    let unreachable = "rpc error: code = Unavailable desc = failed to connect to all addresses";
+    let facts = |line: &str| {
+        let found = derrno_text::recognise(line.as_bytes());
+        let codes = found.iter().filter_map(|finding| finding.code());
+        codes.fold(Facts::NONE, |facts, code| facts | code.facts())
+    };
+    assert_eq!(facts(unreachable), Facts::NOT_SENT);
+    // A handler that ran reports its own outgoing call.
+    assert_eq!(
+        facts(&format!(
+            "rpc error: code = Unavailable desc = {unreachable}"
+        )),
+        Facts::NONE
     );
-    for call in [
-        "chdir(/a) failed",
-        "stat /a",
-        "access /a",
-        "failed to read a list: open /a",
-    ] {
-        assert_eq!(
-            answer(&format!("{call}: No such file or directory")).2.then,
-            open_advice,
-            "{call}"
-        );
-    }
+    assert_eq!(
+        facts(&unreachable.replace("Unavailable", "Unknown")),
+        Facts::NONE
+    );
+
+    assert_eq!(facts("mkdir /a: permission denied"), Facts::NOT_SENT);
+    assert_eq!(
+        facts("read tcp 10.0.0.1:80: read: permission denied"),
+        Facts::NONE
+    );
 }

@@ -284,12 +284,14 @@ impl<'a> Scope<'a> {
     }
 
     /// Translates a code written as `domain:NAME` or `domain:number`, optionally followed by
-    /// `@context`.
+    /// `@context` and `+fact`.
     pub(super) fn code(&mut self, code: &Name) -> String {
-        let (base, context) = code
-            .get_ref()
-            .rsplit_once('@')
-            .unwrap_or((code.get_ref(), "0"));
+        let text = code.get_ref().as_str();
+        let (text, fact) = text
+            .rsplit_once('+')
+            .and_then(|(rest, fact)| Some((rest, Some(derrno::Facts::from_name(fact)?))))
+            .unwrap_or((text, None));
+        let (base, context) = text.rsplit_once('@').unwrap_or((text, "0"));
         let (name, row) = base.split_once(':').unwrap_or_default();
         let native = self
             .domains
@@ -314,7 +316,10 @@ impl<'a> Scope<'a> {
             );
             return String::new();
         };
-        let base = format!("Code::new(Domain::{}, {native})", name.to_uppercase());
+        let mut base = format!("Status::new(Domain::{}, {native})", name.to_uppercase());
+        if let Some(fact) = fact {
+            base += &format!(".with(derrno::Facts::from_bits({}))", fact.bits());
+        }
         match self.context(name, context, code) {
             0 => base,
             context => format!("{base}.with_context_number({context})"),
