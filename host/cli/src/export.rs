@@ -5,7 +5,7 @@ mod parquet;
 
 use std::io::{self, Write};
 
-use derrno::{Row, Situation, Status};
+use derrno::{Row, Situation, Status, Verdict};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::Value;
 
@@ -75,9 +75,20 @@ const COLUMNS: &[Column] = &[
     ("code", |row| row.status().to_string().into()),
     ("evidence", |row| derrno_codes::evidence(row).name().into()),
     ("caveat", |row| none_if_empty(derrno_codes::caveat(row))),
+    ("doubt", |row| doubt(row.verdict())),
 ];
 
-fn none_if_empty(text: &'static str) -> Value {
+/// Returns the reasons for a doubt, separated by spaces as in a table's CSV file, or null.
+pub(crate) fn doubt(verdict: Verdict) -> Value {
+    none_if_empty(&verdict.doubt().names().collect::<Vec<_>>().join(" "))
+}
+
+/// Returns the names of the facts, separated by spaces, or null.
+pub(crate) fn facts(code: Status) -> Value {
+    none_if_empty(&code.facts().names().collect::<Vec<_>>().join(" "))
+}
+
+fn none_if_empty(text: &str) -> Value {
     if text.is_empty() {
         Value::Null
     } else {
@@ -89,10 +100,11 @@ fn name(class: Option<Row>) -> Value {
     class.map_or(Value::Null, |class| class.name().into())
 }
 
-/// Returns all columns of a code. An unlisted code gets its domain's fallback values.
+/// Returns all columns of a code. An unlisted code gets its domain's fallback values. The verdict
+/// reflects the facts, but `code` omits them so that it still identifies a row.
 pub(crate) fn object(code: Status) -> Value {
     let mut map = serde_json::Map::new();
-    map.insert("code".into(), code.to_string().into());
+    map.insert("code".into(), code.without_facts().to_string().into());
     let verdict = code.verdict();
     match code.row() {
         Some(row) => map.extend(
@@ -119,6 +131,16 @@ pub(crate) fn object(code: Status) -> Value {
             .map(|(name, value): (&str, Value)| (name.to_owned(), value)),
         ),
     }
+    let may_retry = |situation| Value::from(verdict.may_retry(situation));
+    let given_facts = [
+        ("effect", verdict.effect().name().into()),
+        ("verdict", verdict.bits().into()),
+        ("may_retry", may_retry(Situation::PLAIN)),
+        ("may_retry_idempotent", may_retry(Situation::IDEMPOTENT)),
+        ("doubt", doubt(verdict)),
+        ("facts", facts(code)),
+    ];
+    map.extend(given_facts.map(|(name, value)| (name.to_owned(), value)));
     Value::Object(map)
 }
 

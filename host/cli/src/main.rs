@@ -52,7 +52,8 @@ enum Command {
     /// Explain a number, a name, an error message or a log line
     ///
     /// CODE is a number (-101, 4294967195, 0xffffff9b) or a case-insensitive name (NONODE),
-    /// optionally with a domain and a context (zookeeper:-101, fauna:time_out@503). It can also be
+    /// optionally with a domain, a context and facts about the call (zookeeper:-101,
+    /// fauna:time_out@503, errno:ENOENT+sent_once). It can also be
     /// an exception, a log line or a response (KeeperErrorCode = NoNode for /x); multiple arguments
     /// are joined with spaces. For this kind of input, a write is reported as in doubt only if the
     /// text shows that the operation was a write.

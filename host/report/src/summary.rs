@@ -286,7 +286,7 @@ impl<'a> Counter<'a> {
         let summary = &mut *self.summary;
         let seen = summary
             .seen
-            .entry(best.meaning)
+            .entry(best.meaning.without_facts())
             .or_insert_with(|| Seen::new(best, rest, event, write_in_doubt));
         seen.tally.add(self.file, location.time);
         seen.tally

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno::{Row, Situation, Status};
+use derrno::{Doubt, Row, Situation, Status};
 use derrno_codegen::tables;
 use derrno_codes::{Answer, Client, advice, words};
 use maud::{Markup, html};
@@ -69,6 +69,7 @@ fn others(variants: &[Row]) -> Markup {
                     section.variant id=[anchor(row)] data-effect=(row.verdict().effect()) {
                         h3 { (prose(&words::context(row.status(), Some(*row)).unwrap_or_default())) }
                         (sentences(&Answer::for_code(row.status())))
+                        @for reason in words::doubt(row.status()).iter().filter(|_| row.verdict().doubt() != Doubt::UNKNOWN) { p.about { (reason) } }
                         (steps(row.verdict()))
                     }
                 }
@@ -138,7 +139,7 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
         (
             "Rust",
             format!(
-                "let failed = derrno::{module}::classify(derrno::{module}::{constant});\n\
+                "let failed = derrno::Status::from(derrno::codes::{module}::{constant}).verdict();\n\
                  let retry = failed.may_retry(derrno::Situation::IDEMPOTENT); // {retry}"
             ),
         ),
@@ -167,6 +168,7 @@ fn fields(row: &Row) -> Markup {
             dl {
                 (field("Advice", &format!("{}: {}", verdict.advice(), advice(verdict.advice()))))
                 (field("Effect", &format!("{}: {}", verdict.effect(), words::effect(verdict))))
+                (field("Doubt", &words::doubt(row.status()).join("; ")))
                 (field("Evidence", &words::evidence(row)))
                 (field("Lost", &format!("{}: {}", verdict.lost(), words::lost(verdict.lost()))))
                 (field("Severity", verdict.severity().name()))
@@ -208,7 +210,7 @@ mod tests {
             let module = read(&format!("core/src/generated/{}.rs", table.name()));
             let constants: HashSet<_> = module
                 .lines()
-                .filter_map(|line| line.strip_prefix("pub const ")?.split(": i32").next())
+                .filter_map(|line| line.strip_prefix("pub const ")?.split(": Code").next())
                 .collect();
             for (row, _) in crate::codes(table).filter(|(row, _)| row.context_number() == 0) {
                 let [(_, rust), (_, c), _] = lines(&row);

@@ -14,12 +14,12 @@ use super::interrupt::Interrupt;
 use super::print::MAX_CACHED;
 use super::stream::{Item, Splitter};
 use super::{Decode, report};
-use crate::output;
 use crate::parquet::{Cell, Table};
 use crate::show::{Outcome, warn};
+use crate::{export, output};
 
 /// The columns. Their names and order are stable, and new ones are appended.
-const COLUMNS: [&str; 18] = [
+const COLUMNS: [&str; 20] = [
     "binary device (UTF8)",
     "int64 received (TIMESTAMP(MILLIS,true))",
     "int64 time",
@@ -38,6 +38,8 @@ const COLUMNS: [&str; 18] = [
     "int64 dropped",
     "int64 missing",
     "int64 site",
+    "binary doubt (UTF8)",
+    "binary facts (UTF8)",
 ];
 
 /// The output table, and the cell values shared by the rows that are written next.
@@ -45,7 +47,7 @@ struct Rows {
     table: Table,
     device: Cell,
     received: Cell,
-    verdicts: HashMap<Status, [Cell; 6]>,
+    verdicts: HashMap<Status, ([Cell; 6], [Cell; 2])>,
     totals: Totals,
 }
 
@@ -63,22 +65,27 @@ impl Rows {
             self.verdicts.clear();
         }
         let code = record.status;
-        let verdict = self.verdicts.entry(code).or_insert_with(|| {
+        let (verdict, doubt_and_facts) = self.verdicts.entry(code).or_insert_with(|| {
             let verdict = code.verdict();
             let (kind, advice, effect) = (
                 verdict.kind().name(),
                 verdict.advice().name(),
                 verdict.effect().name(),
             );
-            [
-                &code.to_string(),
+            let optional = |names: serde_json::Value| names.as_str().map_or(Cell::Null, text);
+            let cells = [
+                // Without the facts, the code can be joined with the output of `derrno export`.
+                &code.without_facts().to_string(),
                 kind,
                 advice,
                 effect,
                 verdict.severity().name(),
                 verdict.lost().name(),
-            ]
-            .map(text)
+            ];
+            (
+                cells.map(text),
+                [export::doubt(verdict), export::facts(code)].map(optional),
+            )
         });
         let args: Vec<_> = record.args.iter().map(u32::to_string).collect();
         let event = [
@@ -105,7 +112,8 @@ impl Rows {
             event
                 .into_iter()
                 .chain(verdict.iter().cloned())
-                .chain(numbering.map(number)),
+                .chain(numbering.map(number))
+                .chain(doubt_and_facts.iter().cloned()),
         )
     }
 }

@@ -3,9 +3,9 @@
 use std::collections::VecDeque;
 use std::fmt::{self, Display};
 
+use derrno::Status;
 use derrno::codes::boot;
 use derrno::log::{Args, Arrival, Record, Tracker};
-use derrno::{Domain, Status};
 
 use super::stream::Counts;
 
@@ -99,7 +99,7 @@ impl History {
             .cast_unsigned();
         totals.reboots += u64::from(later);
         let lost_power =
-            [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.status.native());
+            [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.status.code());
         totals.lost_power |=
             is_restart || previous.is_some() && is_reset(record.status) && lost_power;
         if is_reset(record.status) {
@@ -111,7 +111,7 @@ impl History {
                 .replace(record.args)
                 .is_some_and(|before| before != record.args);
             let is_unclear =
-                [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.status.native());
+                [boot::RESET_UNKNOWN, boot::RESET_WAKE].contains(&record.status.code());
             totals.may_have_lost_journal |= previous.is_some() && (is_update || is_unclear);
         }
         entry.is_new_boot = previous != Some(record.boot);
@@ -123,8 +123,7 @@ impl History {
 /// Whether a code reports a reset. The arguments of a reset record are the firmware version and the
 /// image ID.
 pub(super) fn is_reset(code: Status) -> bool {
-    code.domain() == Domain::BOOT
-        && (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.native())
+    (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.code())
 }
 
 /// The totals for all inputs.

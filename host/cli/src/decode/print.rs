@@ -6,12 +6,13 @@ use std::io::{self, Write};
 
 use derrno::codes::boot;
 use derrno::log::Record;
-use derrno::{Domain, Lost, Status, Table};
+use derrno::{Domain, Doubt, Lost, Status, Table};
 use derrno_report::{mask_credentials, printable};
 use serde_json::json;
 
 use super::elf::{Firmware, Location};
 use super::history::{Count, Entry, is_reset};
+use crate::export;
 use crate::show::{Styled, severity_style};
 
 /// The maximum number of cached descriptions. A corrupt or hostile device can send any number of
@@ -91,8 +92,8 @@ impl<W: Write> Printer<W> {
         let location =
             firmware
                 .as_mut()
-                .and_then(|firmware| match (boot_code(record), &record.args[..]) {
-                    (Some(boot::PANIC), &[line, _, name, len]) => {
+                .and_then(|firmware| match (record.status.code(), &record.args[..]) {
+                    (boot::PANIC, &[line, _, name, len]) => {
                         firmware.locate_panic(record.boot, line, name, len)
                     }
                     _ if record.site != 0 => firmware.locate(record.boot, record.site),
@@ -102,7 +103,7 @@ impl<W: Write> Printer<W> {
             return write_json(out, entry, location, tail);
         }
         write_notices(out, entry)?;
-        if record.count == 0 && boot_code(record) == Some(boot::DROPPED) {
+        if record.count == 0 && record.status == boot::DROPPED {
             return Ok(());
         }
         write!(out, "{:>10} {head}", Seconds(record.time))?;
@@ -120,10 +121,6 @@ impl<W: Write> Printer<W> {
         write_details(out, record, location, firmware.as_mut())?;
         writeln!(out, "{tail}")
     }
-}
-
-fn boot_code(record: &Record) -> Option<i32> {
-    (record.status.domain() == Domain::BOOT).then_some(record.status.native())
 }
 
 /// Writes the restarts, losses and reboots that occurred between the previous record and this one.
@@ -163,11 +160,11 @@ fn write_details(
 ) -> io::Result<()> {
     let has_site = record.site != 0 || location.is_some();
     let site = Address(record.site, location);
-    match (boot_code(record), &record.args[..]) {
+    match (record.status.code(), &record.args[..]) {
         (_, [version, _]) if is_reset(record.status) => write!(out, " version {version}")?,
-        (Some(boot::PANIC), [line, ..]) if site.1.is_none() => write!(out, " on line {line}")?,
-        (Some(boot::PANIC), _) | (_, []) => {}
-        (Some(boot::FAULT), &[link, status, address]) => {
+        (boot::PANIC, [line, ..]) if site.1.is_none() => write!(out, " on line {line}")?,
+        (boot::PANIC, _) | (_, []) => {}
+        (boot::FAULT, &[link, status, address]) => {
             // The link register points past the call, and its lowest bit selects Thumb mode.
             let call = firmware
                 .and_then(|firmware| firmware.locate(record.boot, (link & !1).checked_sub(1)?));
@@ -226,7 +223,7 @@ fn describe(code: Status, style: Style) -> (String, String) {
     let (text, message) = (printable(&code.to_string()), code.message().map(printable));
     if style == Style::Json {
         let fields = [
-            ("code", json!(text)),
+            ("code", json!(printable(&code.without_facts().to_string()))),
             ("domain", json!(printable(&code.domain().to_string()))),
             ("native", json!(code.native())),
             ("context", json!(code.context_number())),
@@ -239,6 +236,8 @@ fn describe(code: Status, style: Style) -> (String, String) {
             ("lost", json!(verdict.lost().name())),
             ("message", json!(message)),
             ("listed", json!(!verdict.is_unlisted())),
+            ("doubt", export::doubt(verdict)),
+            ("facts", export::facts(code)),
         ];
         return (
             String::new(),
@@ -262,6 +261,10 @@ fn describe(code: Status, style: Style) -> (String, String) {
             verdict.advice(),
             verdict.effect()
         );
+        if ![Doubt::NONE, Doubt::UNKNOWN].contains(&verdict.doubt()) {
+            let reasons: Vec<_> = verdict.doubt().names().collect();
+            tail += &format!(" ({})", reasons.join(", "));
+        }
         if verdict.lost() != Lost::NOTHING {
             tail += &format!(", lost {}", verdict.lost());
         }

@@ -173,7 +173,7 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
             .any(|line| line == COMPLETE)
     };
     let power_on = Record {
-        code: Status::from(boot::RESET_POWER_ON),
+        status: Status::from(boot::RESET_POWER_ON),
         ..event(2, 2)
     };
     assert!(is_complete(&[event(1, 0), event(1, 1), event(2, 2)]));
@@ -189,8 +189,8 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
         !is_complete(&[event(1, 0), event(1, 1), power_on]),
         "unsaved events leave no gap"
     );
-    let reset = |reason, version, boot, sequence| Record {
-        code: Status::new(Domain::BOOT, reason),
+    let reset = |reason: derrno::Code, version, boot, sequence| Record {
+        status: Status::from(reason),
         args: Record::new(TIMEOUT, 0, [version]).args,
         ..event(boot, sequence)
     };
@@ -375,7 +375,7 @@ pub(super) fn records() -> impl Strategy<Value = Record> {
         );
         let (boot, last_boot) = (boot as u16, last_boot as u16);
         Record {
-            code,
+            status: code,
             args,
             site,
             time,

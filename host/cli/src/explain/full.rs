@@ -49,6 +49,13 @@ pub(super) fn write(code: Status, printed_by: &str, out: &mut impl Write) -> Out
         "effect",
         &format!("{}: {}", verdict.effect(), words::effect(verdict)),
     )?;
+    for (i, reason) in words::doubt(code).iter().enumerate() {
+        line(if i == 0 { "doubt" } else { "" }, reason)?;
+    }
+    line(
+        "facts",
+        &code.facts().names().collect::<Vec<_>>().join(", "),
+    )?;
     line(
         "lost",
         &format!("{}: {}", verdict.lost(), words::lost(verdict.lost())),

@@ -10,7 +10,7 @@ mod tests;
 use std::io::{IsTerminal, Read, Write};
 
 use anstyle::Style;
-use derrno::{Domain, Kind, Status};
+use derrno::{Domain, Facts, Kind, Status};
 use derrno_codes::{Answer, Author, Client, Operation};
 use derrno_text::{Confidence, Finding, Meaning, guess, recognise};
 use serde_json::json;
@@ -24,8 +24,8 @@ use crate::show::{Failure, LABEL, Outcome, Styled, page, severity_style};
 /// The arguments of `derrno explain`.
 #[derive(clap::Args)]
 pub(crate) struct Explain {
-    /// A number, name, error message or log line, or [DOMAIN:]CODE[@CONTEXT]; `-` reads from
-    /// standard input
+    /// A number, name, error message or log line, or [DOMAIN:]CODE[@CONTEXT][+FACT]; `-`
+    /// reads from standard input
     #[arg(allow_hyphen_values = true, value_name = "CODE", value_parser = parse_argument)]
     code: Vec<String>,
     /// Explain every possible meaning, not just the most likely one
@@ -221,7 +221,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     }
     if !codes.is_empty() {
         // A multi-word name may also be the error message of another program.
-        let mut printed = if query.code.contains(' ') {
+        let mut printed = if query.code.contains(' ') && query.facts == Facts::NONE {
             found(query.domain, &query.code)
         } else {
             Vec::new()
@@ -366,7 +366,7 @@ fn write_briefly(candidate: &Candidate, width: usize, out: &mut impl Write) -> O
     let what = candidate
         .meaning
         .answer()
-        .with_context_number(Author::Unknown, Operation::Unknown)
+        .in_context(Author::Unknown, Operation::Unknown)
         .what;
     let text = format!("{}{what}", if is_guess { "(a guess) " } else { "" });
     let lines = wrapped(&text, width.saturating_sub(title.len() + 4).max(MIN_WIDTH));

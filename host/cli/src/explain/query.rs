@@ -1,9 +1,10 @@
-//! A lookup by number or name: `[domain:]code[@context][ NAME]`.
+//! A lookup by number or name: `[domain:]code[@context][+fact...][ NAME]`.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use derrno::{Domain, Row, Status};
+use derrno::internal::context_byte;
+use derrno::{Domain, Facts, Row, Status};
 
 use crate::show::{holds_classes, tables};
 
@@ -20,20 +21,21 @@ pub(super) enum Fit {
     AliasWithoutCase,
 }
 
-/// A parsed `[domain:]code[@context][ NAME]`.
+/// A parsed `[domain:]code[@context][+fact...][ NAME]`.
 pub(super) struct Query<'a> {
     pub(super) domain: Option<Domain>,
     pub(super) code: Cow<'a, str>,
     context: Option<u16>,
+    pub(super) facts: Facts,
     /// The name that follows the number, as in `-101 NONODE`, or `""`.
     pub(super) name: &'a str,
 }
 
 impl<'a> Query<'a> {
     pub(super) fn new(domain: Option<Domain>, text: &'a str) -> Query<'a> {
-        let (code, name) = match text.split_once(' ') {
+        let (mut code, name) = match text.split_once(' ') {
             Some((number, name))
-                if number.split('@').next().is_some_and(|head| {
+                if number.split(['@', '+']).next().is_some_and(|head| {
                     self::number(head).is_some()
                         || domain.is_some_and(|one| one.parse_native(head).is_some())
                 }) =>
@@ -42,22 +44,23 @@ impl<'a> Query<'a> {
             }
             _ => (text, ""),
         };
-        match code
-            .rsplit_once('@')
-            .and_then(|(code, context)| Some((code, context.parse().ok()?)))
+        let mut facts = Facts::NONE;
+        while let Some((before, fact)) = code.rsplit_once('+')
+            && let Some(fact) = Facts::from_name(fact)
         {
-            Some((code, context)) => Query {
-                domain,
-                code: signed(code),
-                context: Some(context),
-                name,
-            },
-            None => Query {
-                domain,
-                code: signed(code),
-                context: None,
-                name,
-            },
+            (code, facts) = (before, facts | fact);
+        }
+        let (code, context) = code
+            .rsplit_once('@')
+            .and_then(|(code, context)| Some((code, Some(context.parse().ok()?))))
+            .filter(|(_, context)| context.is_some_and(|one| one == 0 || context_byte(one) != 0))
+            .unwrap_or((code, None));
+        Query {
+            domain,
+            code: signed(code),
+            context,
+            facts,
+            name,
         }
     }
 
@@ -130,7 +133,7 @@ impl<'a> Query<'a> {
                 codes.push(code);
             }
             // A failure response in dqlite's wire protocol usually carries an SQLite code.
-            let wire = code.in_context(derrno::codes::dqlite::WIRE);
+            let wire = derrno::codes::dqlite::from_failure(native, "");
             if domain == Domain::DQLITE
                 && self.context.is_none()
                 && wire.row().is_some()
@@ -140,6 +143,9 @@ impl<'a> Query<'a> {
             }
         }
         codes
+            .into_iter()
+            .map(|code| code.with(self.facts))
+            .collect()
     }
 
     /// Returns the code of a row in the requested context, or in every context to which the row's
@@ -151,7 +157,7 @@ impl<'a> Query<'a> {
                 .table()
                 .rows()
                 .filter(|other| other.native() == row.native() && other.name() == row.name())
-                .map(|other| other.code())
+                .map(|other| other.status())
                 .collect(),
         }
     }

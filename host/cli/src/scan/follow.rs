@@ -200,7 +200,10 @@ impl Printer<'_> {
             .repeats
             .unwrap_or(if self.args.json { u64::MAX } else { 10 });
         for event in log.take_events() {
-            let printed = self.printed.entry(event.meaning).or_default();
+            let printed = self
+                .printed
+                .entry(event.meaning.without_facts())
+                .or_default();
             *printed += 1;
             if self.args.metrics || *printed > repeats {
                 continue;

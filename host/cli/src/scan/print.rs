@@ -291,7 +291,7 @@ pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
             event
                 .meaning
                 .answer()
-                .with_context_number(author, operation)
+                .in_context(author, operation)
                 .to_string()
         });
     let details = json!({

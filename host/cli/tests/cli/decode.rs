@@ -53,7 +53,6 @@ fn code(text: &str) -> Status {
 
 #[test]
 fn each_record_is_one_line() {
-    let system = |native| Status::new(Domain::BOOT, native);
     let records = [
         Record {
             count: 3,
@@ -64,11 +63,11 @@ fn each_record_is_one_line() {
         Record::new(code("zookeeper:-4@7"), 0, []),
         Record::new(code("0x8001:-7"), u32::MAX, []),
         Record::new(code("zookeeper:-9999"), 1, []),
-        Record::new(system(boot::RESET_PIN), 2, [7, 0xabcd]),
-        Record::new(system(boot::PANIC), 3, [42, 9, 0x1000, 11]),
+        Record::new(boot::RESET_PIN.into(), 2, [7, 0xabcd]),
+        Record::new(boot::PANIC.into(), 3, [42, 9, 0x1000, 11]),
         Record {
             site: 0x200,
-            ..Record::new(system(boot::FAULT), 4, [0x301, 0x8200, 0x5000_0000])
+            ..Record::new(boot::FAULT.into(), 4, [0x301, 0x8200, 0x5000_0000])
         },
     ];
     let (mut lines, status) = lines(&[], &records);
@@ -117,7 +116,8 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
             "missing": 5, "restart": false, "args": [7, 9], "site": 99, "location": null,
             "code": "zookeeper:-101 NONODE", "domain": "zookeeper", "native": -101, "context": 0, "name": "NONODE",
             "kind": "not_found", "advice": "fix_request", "effect": "not_applied", "severity": "warning",
-            "origin": "server", "lost": "nothing", "message": second.code.message(), "listed": true
+            "origin": "server", "lost": "nothing", "message": second.status.message(), "listed": true,
+            "doubt": null, "facts": null
         })
     );
     assert_eq!(
@@ -131,6 +131,22 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
 }
 
 #[test]
+fn facts_change_the_verdict_but_not_the_code_column() {
+    let records = ["errno:2", "errno:2+sent_once"].map(|text| Record::new(code(text), 0, []));
+    let (text, _) = lines(&[], &records);
+    assert!(
+        text[0].contains("write maybe_applied (earlier_copy)"),
+        "{text:?}"
+    );
+    assert!(text[1].contains("errno:2+sent_once ENOENT"), "{text:?}");
+    assert!(text[1].contains("write not_applied"), "{text:?}");
+    let (json, _) = lines(&["--json"], &records);
+    let object: serde_json::Value = serde_json::from_str(&json[1]).expect("JSON");
+    assert_eq!(object["code"], "errno:2 ENOENT");
+    assert_eq!(object["facts"], "sent_once");
+}
+
+#[test]
 fn every_code_is_decoded() {
     let rows = Domain::ALL
         .iter()
@@ -138,7 +154,7 @@ fn every_code_is_decoded() {
     let records: Vec<_> = rows.map(|row| Record::new(row.status(), 0, [])).collect();
     let (lines, status) = lines(&[], &records);
     assert_eq!((lines.len(), status), (records.len(), 0));
-    for (line, Record { code, .. }) in lines.iter().zip(&records) {
+    for (line, Record { status: code, .. }) in lines.iter().zip(&records) {
         assert!(
             line.contains(&format!(" {code}: ")) && line.ends_with(code.message().expect("listed")),
             "{line}"

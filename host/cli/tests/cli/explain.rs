@@ -169,7 +169,7 @@ fn a_context_selects_one_meaning_and_all_are_listed_without_it() {
     // dqlite's wire protocol carries SQLite codes.
     assert_eq!(
         titles("dqlite:2067"),
-        ["dqlite:2067", "dqlite:2067@1 SQLITE_CONSTRAINT_UNIQUE"]
+        ["dqlite:2067", "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE"]
     );
 }
 
@@ -346,7 +346,7 @@ fn other_errors_in_the_line_are_listed_apart_from_alternatives() {
     .map(|title| text.find(title).unwrap_or_else(|| panic!("{text}")))
     .into();
     assert!(
-        text[also..instead].contains("\n  errno:13 EACCES  "),
+        text[also..instead].contains("\n  errno:13+not_sent EACCES  "),
         "{text}"
     );
     assert!(
@@ -548,13 +548,30 @@ fn at_most_three_candidate_causes_are_printed_with_their_sources() {
 }
 
 #[test]
+fn the_reason_for_a_doubt_is_stated_and_a_fact_settles_it() {
+    let plain = prints(&["explain", "--full", "ENOENT"]);
+    let reason = "\nNothing was written, unless a client or proxy sent the request twice.\n";
+    assert!(plain.contains(reason), "{plain}");
+    assert!(
+        plain.contains("earlier_copy: settled by the fact sent_once"),
+        "{plain}"
+    );
+    assert_eq!(best("ENOENT")["doubt"], "earlier_copy");
+
+    for text in ["ENOENT+sent_once", "errno:2+sent_once ENOENT"] {
+        assert_eq!(titles(text), ["errno:2+sent_once ENOENT"]);
+        let settled = best(text);
+        assert_eq!(settled["code"], "errno:2 ENOENT");
+        assert_eq!(settled["facts"], "sent_once");
+        assert_eq!(settled["effect"], "not_applied");
+        assert_eq!(settled["causes"], best("ENOENT")["causes"]);
+    }
+    assert_eq!(best("errno:EISDIR+resent")["doubt"], "earlier_copy");
+}
+
+#[test]
 fn a_variant_does_not_inherit_causes_that_contradict_it() {
-    for (code, variant) in [
-        ("errno:28", 7),
-        ("errno:98", 1),
-        ("grpc:4", 1),
-        ("curl:28", 1),
-    ] {
+    for (code, variant) in [("errno:28", 7), ("errno:98", 1), ("curl:28", 1)] {
         assert_ne!(
             best(code)["causes"],
             best(&format!("{code}@{variant}"))["causes"],

@@ -280,3 +280,14 @@ fn a_shortened_example_keeps_the_error() {
         .expect("a string");
     assert!(text.contains(LOSS) && text.chars().count() <= 300, "{text}");
 }
+
+#[test]
+fn facts_do_not_split_the_events_of_a_code() {
+    let log = ["", "+sent_once", "+resent"]
+        .map(|facts| line(0, &format!("ERROR failed: errno:2{facts} ENOENT")));
+    let metrics = output(&["--metrics"], &[file("facts", &log.concat())]);
+    let counts = metrics.lines();
+    let counts = counts.filter(|line| line.starts_with("derrno_errors_total"));
+    let counts: Vec<_> = counts.filter_map(|line| line.rsplit(' ').next()).collect();
+    assert_eq!(counts, ["3"], "{metrics}");
+}
