@@ -20,22 +20,31 @@ import derrno
 import fluss
 import jvm
 import pyarrow
+import scenario
 from cluster import HERE, JAVA_OPTIONS
 from process import TIMEOUT, NotYet, child, until
 
 Result = collections.namedtuple("Result", "code text")  # the code is None on success
 STALL_TIMEOUT = 15  # seconds
 UNLIMITED = 2**31 - 1  # the default number of retries
-SINGLE_ATTEMPT_ACKS_LEADER, SINGLE_ATTEMPT = 2, 3  # context numbers
 
 
-def in_context(code, context):
-    """Adds a context to a code if the context changes the code's effect."""
-    specific = (
-        derrno.Code("fluss", code.native, code.context or context)
-        if code.domain == "fluss"
-        else code
-    )
+def sent_once(code):
+    """States that the request was sent once, if that changes the code's effect."""
+    return if_effective(code, code.with_facts(derrno.Fact.SENT_ONCE))
+
+
+def sent_once_to_leader(code):
+    """Like `sent_once`, for a write with acks=1."""
+    specific = code if code.context or code.domain != "fluss" else code.with_context("ACKS_LEADER")
+    return if_effective(code, specific.with_facts(derrno.Fact.SENT_ONCE))
+
+
+def as_reported(code):
+    return code
+
+
+def if_effective(code, specific):
     return specific if specific.effect != code.effect else code
 
 
@@ -102,7 +111,7 @@ class Program(Client):
             text = text.replace("\f", "\n")
             self.pending.pop(number).set_result(
                 Result(
-                    derrno.from_error(text)
+                    scenario.recognize(text)
                     if code == "?"
                     else derrno.Code.parse(code)
                     if code

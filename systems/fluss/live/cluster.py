@@ -27,7 +27,9 @@ SETTINGS = {
     "internal.listener.name": "INTERNAL",
     "security.protocol.map": "SECURE:SASL",
     "security.sasl.enabled.mechanisms": "PLAIN",
-    "security.sasl.plain.jaas.config": 'org.apache.fluss.security.auth.sasl.plain.PlainLoginModule required user_guest="secret";',
+    "security.sasl.plain.jaas.config": (
+        'org.apache.fluss.security.auth.sasl.plain.PlainLoginModule required user_guest="secret";'
+    ),
     "super.users": "User:ANONYMOUS",
 }
 
@@ -57,7 +59,10 @@ class Node(Server):
     def __init__(self, cluster, name, main, registration, settings, advertise):
         self.cluster, self.registration = cluster, registration
         internal, self.port, self.secure_port = free_port(), free_port(), free_port()
-        listeners = f"INTERNAL://127.0.0.1:{internal},SECURE://127.0.0.1:{self.secure_port},CLIENT://127.0.0.1:"
+        listeners = (
+            f"INTERNAL://127.0.0.1:{internal},SECURE://127.0.0.1:{self.secure_port},"
+            "CLIENT://127.0.0.1:"
+        )
         settings = settings | {
             "bind.listeners": f"{listeners}{self.port}",
             "advertised.listeners": f"{listeners}{advertise(self.port)}",
@@ -215,7 +220,8 @@ class Fluss:
         replicas in election order.
         """
 
-        def in_sync():  # a race in Replica.maybeShrinkIsr can drop a new leader from the in-sync set
+        # A race in Replica.maybeShrinkIsr can drop a new leader from the in-sync set.
+        def in_sync():
             return (
                 (bucket := self.bucket(table))
                 and len({bucket["leader"], *bucket["isr"]} - {-1}) == 3

@@ -7,6 +7,7 @@ import re
 import sys
 
 import derrno
+import everyday
 import failures
 import raw
 import refusals
@@ -23,6 +24,7 @@ SCENARIOS = [
     refusals.writes,
     refusals.permissions,
     refusals.recreated_table,
+    everyday.errors,
     raw.log_table,
     raw.primary_key_table,
     raw.in_sync_set,
@@ -53,7 +55,10 @@ def error_texts(stage):
     The kind may be unknown, because some texts contain several codes.
     """
     for what, client, code, text in stage.errors:
-        found = derrno.from_error(text)
+        # A log line does not show which call failed, so it has no facts, and a failed connection
+        # may belong to a writer's later attempt.
+        context = 0 if code.name == "NETWORK_EXCEPTION" else code.context
+        code, found = derrno.Code(code.domain, code.native, context), scenario.recognize(text)
         assert found.effect == code.effect and found.kind in (code.kind, "unknown"), (
             f"{what}: {client.name} reports {code}, but its text is {found}:\n{text}"
         )
@@ -70,7 +75,7 @@ def java_log(stage):
     for fragment in LOG_FRAGMENTS:
         matching = [line for line in lines if re.search(fragment, line)]
         assert matching, f"the Java client did not print {fragment!r}"
-        scenario.show(f"the Java client prints `{fragment}`", derrno.from_error(matching[0]))
+        scenario.show(f"the Java client prints `{fragment}`", scenario.recognize(matching[0]))
 
 
 if __name__ == "__main__":

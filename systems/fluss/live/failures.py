@@ -6,7 +6,7 @@ from subprocess import PIPE
 
 import raw
 import scenario
-from clients import SINGLE_ATTEMPT, SINGLE_ATTEMPT_ACKS_LEADER
+from clients import as_reported, sent_once, sent_once_to_leader
 from process import ROOT, TIMEOUT, child, frozen, until
 
 ONCE = {"retries": 0, "idempotent": False}
@@ -78,11 +78,9 @@ def frozen_followers(stage):
             f"both followers freeze during a write, {name}",
             table,
             writes,
-            SINGLE_ATTEMPT if name == "once" else 0,
+            sent_once if name == "once" else as_reported,
         )
-    stage.written(
-        "write while both followers are out of sync, once", table, refused, SINGLE_ATTEMPT
-    )
+    stage.written("write while both followers are out of sync, once", table, refused, sent_once)
 
 
 def demoted_leader(stage):
@@ -103,12 +101,12 @@ def demoted_leader(stage):
         )
         stage.fluss.zookeeper.create(leader.registration, registration)
         writes = wait()
-    stage.written("the leader steps down during a write, once", table, writes, SINGLE_ATTEMPT)
+    stage.written("the leader steps down during a write, once", table, writes, sent_once)
     stage.written(
         "write to the former leader with acks=1, once",
         table,
         stage.append("acks=1", table)(),
-        SINGLE_ATTEMPT_ACKS_LEADER,
+        sent_once_to_leader,
     )
 
 
@@ -122,7 +120,7 @@ def killed_leader(stage):
     with frozen(straggler.pid):
         wait = append_until_replicated(stage, "once", table, leader, successor)
         leader.crash()
-    stage.written("the leader dies during a write, once", table, wait(), SINGLE_ATTEMPT)
+    stage.written("the leader dies during a write, once", table, wait(), sent_once)
     leader.restart()
 
 

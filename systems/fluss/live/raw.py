@@ -6,30 +6,30 @@ import struct
 
 import protocol
 import scenario
-from clients import SINGLE_ATTEMPT, in_context
+from clients import as_reported, sent_once
 from protocol import body, checksummed, fields, message, request
 
 ALL = -1  # the acks setting
 
 
-def failure(what, part, data, context=0):
+def failure(what, part, data, refine=as_reported):
     """Decodes a frame or an item that is expected to contain an error."""
     decoded = scenario.decode("fluss", part, data)
     assert decoded.status == "failed" and decoded.length == len(data) and not decoded.closes, (
         what,
         data,
     )
-    code = in_context(decoded.code, context)
+    code = refine(decoded.code)
     scenario.show(what, code)
     return code
 
 
-def first_item(what, frame, context=SINGLE_ATTEMPT):
-    """Decodes a write's error, which is reported either for the whole frame or for its only bucket."""
+def first_item(what, frame, refine=sent_once):
+    """Decodes a write's error, which is reported for the whole frame or for its only bucket."""
     return (
-        failure(what, "item_3", body(frame)[1], context)
+        failure(what, "item_3", body(frame)[1], refine)
         if frame[4] == protocol.OK
-        else failure(what, "frame", frame, context)
+        else failure(what, "frame", frame, refine)
     )
 
 
@@ -97,9 +97,8 @@ def log_table(stage):
 
 
 def delete_key_1(stage, table, schema=1, columns=None):
-    record = (
-        struct.pack("<i", 2) + b"\x01\x01"
-    )  # the key length and the key; omitting the row means a delete
+    # The key length and the key. Omitting the row means a delete.
+    record = struct.pack("<i", 2) + b"\x01\x01"
     batch = b"\0" + checksummed(struct.pack("<hbqii", schema, 0, -1, -1, 1) + record)
     bucket = message(None, 0, struct.pack("<i", len(batch)) + batch)
     leader, *_ = stage.fluss.replicas(table)

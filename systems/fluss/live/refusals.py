@@ -4,7 +4,7 @@ import os
 import time
 
 import scenario
-from clients import SINGLE_ATTEMPT, SINGLE_ATTEMPT_ACKS_LEADER
+from clients import sent_once, sent_once_to_leader
 from process import refusing, until
 
 REPLICATED = "table.replication.factor", "3"
@@ -155,7 +155,7 @@ def writes(stage):
         1,
         by=by,
         connection="once",
-        context=SINGLE_ATTEMPT,
+        refine=sent_once,
     ):
         scenario.effect_seen(code, stage.python.do("main", "lookup", "shop.keys", 1) is None)
 
@@ -182,7 +182,7 @@ def permissions(stage):
         client.do("guest", "open", "shop.log")
     stage.refused("drop a table without permission", "drop_table", "shop.log", connection="guest")
     stage.written(
-        "write without permission", "shop.log", stage.append("guest", "shop.log")(), SINGLE_ATTEMPT
+        "write without permission", "shop.log", stage.append("guest", "shop.log")(), sent_once
     )
 
 
@@ -201,7 +201,7 @@ def recreated_table(stage):
         "write to a table that was recreated",
         "shop.replaced",
         stage.append("replaced", "shop.replaced")(),
-        SINGLE_ATTEMPT_ACKS_LEADER,
+        sent_once_to_leader,
     )
 
 

@@ -26,9 +26,8 @@ def connected(bootstrap, retries, idempotent, classes=None, timeout=None):
         ("connect", bootstrap, retries, str(idempotent).lower(), "all", ""),
         ("open", TABLE),
     ):
-        while (
-            client.start("shared", *request).result().code is not None
-        ):  # the soak runner enforces a timeout
+        # The soak runner enforces a timeout.
+        while client.start("shared", *request).result().code is not None:
             time.sleep(1)
     return client
 
@@ -48,13 +47,10 @@ def connect(**settings):
             raise Failed(derrno.no_response(), "the write did not end") from None
         if code is None:
             return
-        if (
-            code.name == "TABLE_NOT_EXIST"
-        ):  # pyfluss discards its table metadata when no tablet server is reachable
+        # pyfluss discards its table metadata when no tablet server is reachable.
+        if code.name == "TABLE_NOT_EXIST":
             client.call("shared", "open", TABLE)
-        raise Failed(
-            clients.in_context(code, 0 if settings["retries"] else clients.SINGLE_ATTEMPT), text
-        )
+        raise Failed(code if settings["retries"] else clients.sent_once(code), text)
 
     yield write
 

@@ -7,7 +7,7 @@ import clients
 import cluster
 import jvm
 import scenario
-from clients import SINGLE_ATTEMPT, in_context
+from clients import as_reported, sent_once
 
 SETTINGS = {
     "zookeeper.client.session-timeout": "300s",  # keeps a frozen server registered
@@ -54,39 +54,40 @@ class Stage:
         directory = self.fluss.directory / f"data-{self.fluss.tablets.index(node)}"
         return list(directory.glob("{}/{}-*/log-0/*.log".format(*table.split("."))))
 
-    def show(self, what, results, context=0):
-        """Prints each client's error, with one line per distinct code. Returns the codes by client."""
-        codes, names = {}, collections.defaultdict(list)
+    def show(self, what, results, refine=as_reported):
+        """Prints each client's error, one line per distinct code. Returns the codes by client."""
+        codes, groups = {}, collections.defaultdict(list)
         for client, (code, text) in results.items():
             assert code is not None, f"{what}: {client.name} reports no error"
             self.errors.append((what, client, code, text))
-            codes[client] = in_context(code, context)
-            names[codes[client]].append(client.name)
-        for code, each in names.items():
-            scenario.show(f"{what} ({', '.join(each)})", code)
+            codes[client] = refine(code)
+            groups[str(codes[client])].append(client)
+        for each in groups.values():
+            scenario.show(f"{what} ({', '.join(client.name for client in each)})", codes[each[0]])
         return codes
 
-    def fails(self, what, *request, by=None, connection="main", context=0):
+    def fails(self, what, *request, by=None, connection="main", refine=as_reported):
         """Runs a request with each client in `by`, expecting it to fail. Returns the distinct error
         codes.
         """
         results = {client: client.call(connection, *request) for client in by or self.clients}
-        return list(dict.fromkeys(self.show(what, results, context).values()))
+        codes = self.show(what, results, refine).values()
+        return list({str(code): code for code in codes}.values())
 
     def refused(self, what, *request, **options):
         """Like `fails`, but for an administrative request. Also checks whether the data in
         ZooKeeper has changed.
         """
         before = self.fluss.state()
-        for code in self.fails(what, *request, context=SINGLE_ATTEMPT, **options):
+        for code in self.fails(what, *request, refine=sent_once, **options):
             scenario.effect_seen(code, self.fluss.state() != before)
 
-    def written(self, what, table, writes, context=0):
+    def written(self, what, table, writes, refine=as_reported):
         """Checks whether failed writes are stored in the table. `writes` maps each client to
         `(value, result)`.
         """
         codes, stored = (
-            self.show(what, {client: result for client, (_, result) in writes.items()}, context),
+            self.show(what, {client: result for client, (_, result) in writes.items()}, refine),
             self.read(table),
         )
         for client, (value, _) in writes.items():
