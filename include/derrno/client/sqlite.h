@@ -7,28 +7,38 @@
 #define DERRNO_CLIENT_SQLITE_H
 
 #include <derrno/dqlite.h>
+#include <string.h>
 
 #ifndef SQLITE3_H
 #include <sqlite3.h>
 #endif
 
+// Returns whether `native` has a row in the context UNDONE.
+static inline bool derrno_sqlite_can_keep_rows_(int32_t native) {
+    return native == DERRNO_SQLITE_ERROR || native == DERRNO_SQLITE_TOOBIG ||
+           native == DERRNO_SQLITE_MISMATCH || native == DERRNO_SQLITE_CONSTRAINT_DATATYPE ||
+           native == DERRNO_SQLITE_CORRUPT_INDEX || native == DERRNO_SQLITE_CORRUPT_VTAB;
+}
+
 // Returns the extended code for the result of a call. SQLITE_ROW and SQLITE_DONE count as
 // successes. Call this function before the next call on `db`. If `db` is NULL, or its last error is
 // not `rc`, only `rc` is used.
 //
-// Two kinds of result are in doubt, each with its own context:
+// Three kinds of result are in doubt:
 //
-// - DERRNO_SQLITE_CONTEXT_UNCOMMITTED (SQLite 3.34 or later): a success whose automatic commit has
-//   not happened yet, such as SQLITE_ROW from INSERT ... RETURNING. Step until the result is not
-//   SQLITE_ROW, and pass that result.
-// - DERRNO_SQLITE_CONTEXT_ROWS_KEPT, with the primary code: a constraint error after which
-//   sqlite3_changes() is not 0. OR FAIL, ON CONFLICT FAIL and RAISE(FAIL) keep the earlier rows.
-//   The change count excludes rows written by triggers, so use DERRNO_NON_ATOMIC if a trigger
-//   writes before such a failure. CREATE UNIQUE INDEX does not reset the count, so its failure can
-//   be in doubt too.
+// - A success whose automatic commit has not happened yet, such as SQLITE_ROW from INSERT ...
+//   RETURNING, gets DERRNO_SQLITE_CONTEXT_UNCOMMITTED (SQLite 3.34 or later). Step until the result
+//   is not SQLITE_ROW, and pass that result.
+// - A constraint error after which sqlite3_changes() is not 0 gets DERRNO_FACT_SEVERAL_STEPS,
+//   because OR FAIL, ON CONFLICT FAIL and RAISE(FAIL) keep the earlier rows. The change count
+//   excludes rows written by triggers, so add that fact yourself if a trigger writes before such a
+//   failure. CREATE UNIQUE INDEX does not reset the count, so its failure can be in doubt too.
+// - Inside a transaction, a few errors, such as SQLITE_MISMATCH, can keep the statement's earlier
+//   rows. They get DERRNO_SQLITE_CONTEXT_UNDONE, and are not in doubt, if the connection has no
+//   uncommitted changes (SQLite 3.34 or later) or the statement could not be compiled.
 //
 // The code describes one statement. If sqlite3_exec() runs several statements, the earlier ones
-// remain applied; use DERRNO_NON_ATOMIC.
+// remain applied; add DERRNO_FACT_SEVERAL_STEPS.
 //
 // With SQLite 3.39 or later and no attached database, SQLITE_BUSY from COMMIT gets the context
 // DERRNO_SQLITE_CONTEXT_AT_COMMIT: the transaction is still open, and only the COMMIT needs to be
@@ -42,8 +52,11 @@ static inline struct derrno_code derrno_from_sqlite(sqlite3 *db, int rc) {
     if (db != DERRNO_NULL_ && (rc & 0xff) == SQLITE_CONSTRAINT &&
         code.native != SQLITE_CONSTRAINT_FOREIGNKEY &&
         code.native != SQLITE_CONSTRAINT_COMMITHOOK && sqlite3_changes(db) != 0) {
-        return derrno_with_context(derrno_from_native(DERRNO_DOMAIN_SQLITE, SQLITE_CONSTRAINT),
-                                   DERRNO_SQLITE_CONTEXT_ROWS_KEPT);
+        return derrno_with_facts(code, DERRNO_FACT_SEVERAL_STEPS);
+    }
+    // A COMMIT that fails with SQLITE_FULL ends the transaction.
+    if (code.native == SQLITE_FULL && db != DERRNO_NULL_ && !sqlite3_get_autocommit(db)) {
+        return derrno_with_facts(code, DERRNO_FACT_BEFORE_COMMIT);
     }
 #if SQLITE_VERSION_NUMBER >= 3034000
     // Outside a transaction, the write lock is held only while a write statement is still running.
@@ -52,7 +65,15 @@ static inline struct derrno_code derrno_from_sqlite(sqlite3 *db, int rc) {
         return derrno_with_context(derrno_from_native(DERRNO_DOMAIN_SQLITE, rc),
                                    DERRNO_SQLITE_CONTEXT_UNCOMMITTED);
     }
+    if (derrno_sqlite_can_keep_rows_(code.native) && db != DERRNO_NULL_ &&
+        sqlite3_txn_state(db, DERRNO_NULL_) != SQLITE_TXN_WRITE) {
+        return derrno_with_context(code, DERRNO_SQLITE_CONTEXT_UNDONE);
+    }
 #endif
+    if (code.native == SQLITE_ERROR && db != DERRNO_NULL_ && last == SQLITE_ERROR) {
+        const char *message = sqlite3_errmsg(db);
+        return derrno_with_text(code, message, strlen(message));
+    }
 #if SQLITE_VERSION_NUMBER >= 3039000
     // A connection that holds the write lock can only be blocked by readers, and only during
     // COMMIT.

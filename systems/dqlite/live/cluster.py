@@ -17,7 +17,7 @@ NOT_LEADER, LEADERSHIP_LOST, NOT_FOUND = 10250, 10506, 12
 DISK_FULL = 778 if OLD else 10  # SQLITE_IOERR_WRITE or SQLITE_IOERR
 numbers = itertools.count(9)  # unique IDs for rows and members
 shown = {}  # label -> failure
-effects = set()  # (code, context, applied)
+effects = set()  # (number, code as text, applied)
 
 
 def note(what, failure, native, applied):
@@ -30,7 +30,7 @@ def note(what, failure, native, applied):
     assert not (applied and code.effect == "not_applied"), f"{what}: {code}, but applied"
     if code.native != native or not applied and code.effect == "maybe_applied":
         return False
-    effects.add((native, code.context, applied))
+    effects.add((native, str(code), applied))
     if shown.setdefault(what, failure) is failure:
         show(what, failure)
     return True
@@ -135,11 +135,12 @@ def interrupted():
         QUERY_SQL,
         word(0),
         text(
-            "WITH RECURSIVE endless(i) AS (VALUES (1) UNION ALL SELECT i FROM endless) SELECT zeroblob(4000) FROM endless"
+            "WITH RECURSIVE endless(i) AS (VALUES (1) UNION ALL SELECT i FROM endless) "
+            "SELECT zeroblob(4000) FROM endless"
         ),
     )
     transfer(Link(port), followers(port)[0])
-    while (failure := scenario.decode("dqlite", "wire", link.receive())).status != "failed":
+    while (failure := scenario.decode("dqlite", link.receive())).status != "failed":
         pass
     show("the leader steps down during a query", failure)
     return True
@@ -159,7 +160,7 @@ def full_disk():
             reply = link.ask(
                 EXEC_SQL, word(0), text(f"INSERT INTO log VALUES ({n}), (zeroblob(1000000))")
             )
-            failure = scenario.decode("dqlite", "wire", reply)
+            failure = scenario.decode("dqlite", reply)
             if failure.status == "failed":
                 break
         NODES[port].end()
@@ -180,5 +181,5 @@ for _ in range(3):
 until("leadership is lost under ADD", add)
 if not OLD:  # 1.18.3 and later interrupt the statement
     until("a statement is interrupted", interrupted)
-for native, context, applied in sorted(effects):
-    scenario.effect_seen(derrno.Code("dqlite", native, context), applied)
+for _, code, applied in sorted(effects):
+    scenario.effect_seen(derrno.Code.parse(code.split()[0]), applied)

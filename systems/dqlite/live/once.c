@@ -19,7 +19,7 @@ static struct derrno_throttle throttle;
 static int link_fd = -1;
 static uint8_t reply[4096];
 
-static bool failed(struct derrno_code code) { return !derrno_is_ok(derrno_classify(code)); }
+static bool failed(struct derrno_code code) { return !derrno_succeeded(code); }
 
 // Closes the connection and returns `code`.
 static struct derrno_code disconnect(struct derrno_code code) {
@@ -43,8 +43,7 @@ static struct derrno_code ask(uint8_t type, const char *text) {
     }
     for (size_t length = 0;;) {
         struct derrno_decoded out;
-        int decoded =
-            derrno_decode_dqlite(DERRNO_DQLITE_CONTEXT_WIRE, reply, length, &out, sizeof out);
+        int decoded = derrno_decode_dqlite(reply, length, &out, sizeof out);
         if (decoded == DERRNO_DECODED_NOT_AN_ERROR || decoded == DERRNO_DECODED_FAILED) {
             return decoded == DERRNO_DECODED_NOT_AN_ERROR ? derrno_ok() : out.code;
         }
@@ -65,10 +64,11 @@ static struct derrno_code connect_to(int port) {
     const uint8_t version[8] = {1};
     link_fd = socket(AF_INET, SOCK_STREAM, 0);
     setsockopt(link_fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
-    bool connected = connect(link_fd, (struct sockaddr *)&to, sizeof to) == 0;
-    return connected && send(link_fd, version, 8, MSG_NOSIGNAL) == 8
-               ? derrno_ok()
-               : disconnect(derrno_from_errno(errno));
+    if (connect(link_fd, (struct sockaddr *)&to, sizeof to) != 0) {
+        return disconnect(derrno_from_connect(errno));
+    }
+    return send(link_fd, version, 8, MSG_NOSIGNAL) == 8 ? derrno_ok()
+                                                        : disconnect(derrno_from_errno(errno));
 }
 
 // If there is no connection, asks the next node for the leader's address, connects to the leader

@@ -35,9 +35,7 @@ def documented_loop():
                     raise NoLeader(derrno.Code("dqlite", NOT_LEADER))
                 link = Link(port, 1, database="db")
             answer = scenario.decode(
-                "dqlite",
-                "wire",
-                link.ask(EXEC_SQL, word(0), text(f"INSERT INTO once VALUES ('{name}')")),
+                "dqlite", link.ask(EXEC_SQL, word(0), text(f"INSERT INTO once VALUES ('{name}')"))
             )
         except (OSError, EOFError, NotYet):
             link = None

@@ -90,6 +90,21 @@ if OLD:  # 1.18.6 ignores the extra parameter
 refuse("empty", one, QUERY_SQL, word(0), text("-- INSERT"))
 refuse("statement id", one, EXEC, word(77 << 32))
 
+
+def keep_rows(what, statement):
+    """Commits a transaction whose only statement fails after it has inserted a row."""
+    before = state()
+    one.sql("BEGIN")
+    failure = one.fail(EXEC_SQL, word(0), text(statement))
+    show(f"{what}, in a transaction", failure)
+    one.sql("COMMIT")
+    scenario.effect_seen(failure.code, state() != before)
+
+
+keep_rows("STRICT", "INSERT INTO exact VALUES (1), ('text')")
+keep_rows("type of a rowid", "INSERT OR IGNORE INTO place VALUES (7, 'seven'), ('text', 'eight')")
+keep_rows("JSON", "INSERT INTO plain SELECT value FROM (VALUES ('[1]'), ('{')), json_each(column1)")
+
 # The failure is sent after a partial result set, so a naive reader sees the column count and the
 # first column name.
 failure = refuse(
@@ -100,9 +115,8 @@ failure = refuse(
     text("SELECT json(value) AS jj, 2 AS kk FROM json_each('[1, 2, \"{\"]')"),
 )
 detail = failure.detail
-print(
-    f"mis-framed | {int.from_bytes(detail[:8], 'little')} columns, then {detail[8:10].decode()}, and rows: {len(detail) > 24}"
-)
+columns, name = int.from_bytes(detail[:8], "little"), detail[8:10].decode()
+print(f"mis-framed | {columns} columns, then {name}, and rows: {len(detail) > 24}")
 failure = refuse(
     "mis-framed RETURNING",
     one,

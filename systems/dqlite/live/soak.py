@@ -29,7 +29,7 @@ def connect(routes, style):
 
     def request(kind, *body):
         try:
-            reply = scenario.decode("dqlite", "wire", link.ask(kind, *body))
+            reply = scenario.decode("dqlite", link.ask(kind, *body))
         except EOFError:
             raise ConnectionResetError from None
         if reply.status == "failed":
@@ -40,9 +40,8 @@ def connect(routes, style):
 
     def write(value):
         if style == "prepared":
-            request(
-                EXEC, statement, bytes([1, 1, 0, 0, 0, 0, 0, 0]), word(value)
-            )  # one integer parameter
+            one_integer = bytes([1, 1, 0, 0, 0, 0, 0, 0])
+            request(EXEC, statement, one_integer, word(value))
         elif style == "transaction":
             try:
                 for sql in "BEGIN", f"INSERT INTO log VALUES ({value})", "COMMIT":

@@ -20,7 +20,7 @@ def entry(what, n):
 
 def send(link, statement):
     """Sends a statement and returns its failure, or None on success."""
-    answer = scenario.decode("dqlite", "wire", link.ask(EXEC_SQL, word(0), text(statement)))
+    answer = scenario.decode("dqlite", link.ask(EXEC_SQL, word(0), text(statement)))
     return answer if answer.status == "failed" else None
 
 

@@ -16,9 +16,8 @@ def pkg_config(*options):
 
 
 (VERSION,) = pkg_config("--modversion")
-OLD = VERSION.startswith(
-    "1.11."
-)  # the release in Debian; all others are expected to behave like 1.18.6
+# Debian's release. All others are expected to behave like 1.18.6.
+OLD = VERSION.startswith("1.11.")
 
 
 def word(value):
@@ -52,7 +51,7 @@ class Link:
 
     def receive(self):
         reply = b""
-        while (answer := scenario.decode("dqlite", "wire", reply)).status == "incomplete":
+        while (answer := scenario.decode("dqlite", reply)).status == "incomplete":
             more = self.socket.recv(answer.length)
             if not more:
                 raise EOFError
@@ -61,7 +60,7 @@ class Link:
 
     def fail(self, kind, *body):
         """Sends a request that must fail, and returns the decoded failure."""
-        answer = scenario.decode("dqlite", "wire", self.ask(kind, *body))
+        answer = scenario.decode("dqlite", self.ask(kind, *body))
         if answer.status != "failed":
             raise NotYet(kind, body, answer.status)
         return answer
@@ -69,7 +68,7 @@ class Link:
     def must(self, kind, *body):
         """Sends a request that must succeed, and returns the reply body."""
         reply = self.ask(kind, *body)
-        answer = scenario.decode("dqlite", "wire", reply)
+        answer = scenario.decode("dqlite", reply)
         if answer.status != "not_an_error":
             raise NotYet(kind, body, answer.code.native, answer.message)
         return reply[8:]

@@ -28,7 +28,7 @@ def dqlitepy():
 
 
 def rusqlite_texts(directory, bindings):
-    """Prints libsqlite3-sys's message for each SQLite constant, and rusqlite's own error messages."""
+    """Prints libsqlite3-sys's message for each SQLite constant, and rusqlite's own messages."""
     source = pathlib.Path(bindings, "src/error.rs").read_text()
     for name, text in re.findall(
         r'^\s+(?:super::)?(SQLITE_\w+)\s*=>\s*(?:{\s*)?"([^"]+)"', source, re.M

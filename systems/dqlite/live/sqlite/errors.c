@@ -22,7 +22,7 @@ struct scenario {
 };
 
 struct outcome {
-    int code, autocommit, can_continue, at_commit;
+    int code, autocommit, can_continue, at_commit, committed;
 };
 
 #define TABLE "CREATE TABLE t(v);"
@@ -30,6 +30,7 @@ struct outcome {
 #define TRUNCATE_MODE "PRAGMA journal_mode=TRUNCATE; PRAGMA synchronous=FULL;" TABLE
 #define WAL_MODE "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL;" TABLE
 #define INSERT "INSERT INTO t(v) VALUES('this')"
+#define SOURCE "CREATE TABLE source(a); INSERT INTO source VALUES"
 // Overflows the page cache, so that a statement writes before COMMIT.
 #define SPILLED "PRAGMA cache_size=1;"
 #define LARGE "INSERT INTO t(v) SELECT iif(value = 500, 'this', zeroblob(3000)) FROM numbers"
@@ -97,6 +98,8 @@ static void act(sqlite3_context *context, int count, sqlite3_value **values) {
         sqlite3_interrupt(db);
     } else if (strcmp(what, "no memory") == 0) {
         sqlite3_hard_heap_limit64(sqlite3_memory_used());
+    } else if (strcmp(what, "small values") == 0) {
+        sqlite3_limit(db, SQLITE_LIMIT_LENGTH, 1000);
     } else if (strcmp(what, "refuse commit") == 0) {
         sqlite3_commit_hook(db, refuse_commit, NULL);
     } else if (strcmp(what, "primary codes") == 0) {
@@ -176,6 +179,8 @@ static void child(const struct scenario *scenario, int transaction, int dies, in
             exit(1);
         }
     }
+    // Commit as an application that ignores the error would, to reveal any rows that were kept.
+    outcome.committed = !dies && outcome.can_continue && !outcome.at_commit;
     if (write(pipe, &outcome, sizeof outcome) != sizeof outcome) {
         exit(1);
     }
@@ -183,7 +188,7 @@ static void child(const struct scenario *scenario, int transaction, int dies, in
         _exit(0);
     }
     if (!outcome.autocommit) {
-        must(db, "ROLLBACK");
+        must(db, outcome.committed ? "COMMIT" : "ROLLBACK");
     }
     sqlite3_close(db);
     sqlite3_close(other);
@@ -265,12 +270,20 @@ static void run_scenario(const struct scenario *scenario) {
         }
         struct outcome outcome = run_child(scenario, transaction, dies);
         int this = count_rows("this"), before = count_rows("before");
-        if (outcome.code !=
-            scenario
-                ->code) { // some errors occur only inside a transaction, and others only outside one
+        // Some errors occur only inside a transaction, and others only outside one.
+        if (outcome.code != scenario->code) {
             continue;
         }
         met = 1;
+        const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_SQLITE, outcome.code);
+        const struct derrno_code refined =
+            !transaction        ? derrno_with_context(code, DERRNO_SQLITE_CONTEXT_UNDONE)
+            : outcome.at_commit ? code
+                                : derrno_with_facts(code, DERRNO_FACT_BEFORE_COMMIT);
+        if (this > 0 && derrno_effect(derrno_classify(refined)) == DERRNO_EFFECT_NOT_APPLIED) {
+            fprintf(stderr, "%s: not_applied, but seen applied\n", scenario->what);
+            wrong = 1;
+        }
         struct seen *of = of_code(outcome.code);
         *(this > 0 ? &of->applied : &of->not_applied) = 1;
         if (!transaction || dies) {
@@ -278,7 +291,7 @@ static void run_scenario(const struct scenario *scenario) {
         }
         of->in_transaction = 1;
         of->rolled_back |= outcome.autocommit || !outcome.can_continue;
-        if (before > 0 && !(outcome.at_commit && this > 0)) {
+        if (before > 0 && !outcome.committed && !(outcome.at_commit && this > 0)) {
             fprintf(stderr, "%s: an earlier write was stored without a COMMIT\n", scenario->what);
             wrong = 1;
         }

@@ -1,4 +1,4 @@
-// Tests derrno/sqlite.h against libsqlite3. Argument: the path of a database.
+// Tests derrno/client/sqlite.h against libsqlite3. Argument: the path of a database.
 #include <derrno/client/sqlite.h>
 #include <stdlib.h>
 
@@ -25,6 +25,21 @@ int main(int count, char **arguments) {
     run("a table", db, "CREATE TABLE t (a UNIQUE); INSERT INTO t VALUES (1)");
     run("a duplicate key, with extended codes disabled", db, "INSERT INTO t VALUES (1)");
     run("a syntax error", db, "SELEC 1");
+    run("a duplicate key, with OR FAIL", db, "INSERT OR FAIL INTO t VALUES (9), (1)");
+    run("that statement's first row", db, "INSERT INTO t VALUES (9)");
+    run("its removal", db, "DELETE FROM t WHERE a = 9");
+
+    const char *wrong_type = "INSERT INTO exact VALUES (1), ('x')";
+    run("a STRICT table", db, "CREATE TABLE exact (n INTEGER) STRICT");
+    run("a wrong type", db, wrong_type);
+    run("a transaction", db, "BEGIN");
+    run("a wrong type in it", db, wrong_type);
+    run("a syntax error in it", db, "SELEC 1");
+    run("a missing table in it", db, "INSERT INTO missing VALUES (1)");
+    run("malformed JSON in it", db, "INSERT INTO exact SELECT value FROM json_each('{')");
+    run("a page limit", db, "PRAGMA max_page_count = 1");
+    run("a full database in it", db, "INSERT INTO t VALUES (8), (zeroblob(100000))");
+    run("its end", db, "ROLLBACK; PRAGMA max_page_count = 1000");
 
     sqlite3_prepare_v2(other, "SELECT a FROM t", -1, &reader, NULL);
     advise("a row", derrno_from_sqlite(other, sqlite3_step(reader)));
