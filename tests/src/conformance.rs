@@ -323,7 +323,7 @@ impl Suite {
             "nats" => with_numbers('j', &[0, 1, 10_003, 10_077, -1]),
             "zookeeper" => "zh"
                 .chars()
-                .for_each(|operation| with_numbers(operation, &[-113, -112, 0, 3, 999])),
+                .for_each(|operation| with_numbers(operation, &[-113, -112, -4, 0, 3, 999])),
             _ => {}
         }
         for (native, message) in texts(domain) {
