@@ -115,7 +115,7 @@ fn header(text: &str) -> Header {
             if !inline.ends_with('}') {
                 lines.by_ref().find(|line| *line == "}");
             }
-        } else if line.starts_with("//") {
+        } else if line.starts_with("//") || line.starts_with("__attribute__") {
             continue;
         } else if code.starts_with(['#', '}']) && open.is_empty() || code.starts_with("extern") {
             // Not a declaration.

@@ -33,7 +33,11 @@ static inline int32_t derrno_errno_translate_(uint32_t error) {
 #endif
 }
 
-// Internal: returns the native number for derrno_from_errno().
+// Internal: returns the native number for derrno_from_errno(). Without the attribute, -Os adds a
+// call to each of its two users.
+#ifdef __GNUC__
+__attribute__((always_inline))
+#endif
 static inline int32_t derrno_errno_native_(int32_t error) {
     const uint32_t bits = DERRNO_CAST(uint32_t, error);
     const int32_t known = derrno_errno_translate_(error < 0 ? 0u - bits : bits);
