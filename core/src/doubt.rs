@@ -72,6 +72,9 @@ macro_rules! flags {
         impl core::fmt::Debug for $type {
             fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
                 let mut tuple = f.debug_tuple(stringify!($type));
+                if *self == $type::NONE {
+                    tuple.field(&format_args!("none"));
+                }
                 for name in self.names() {
                     tuple.field(&format_args!("{name}"));
                 }
@@ -85,9 +88,9 @@ macro_rules! flags {
 /// status using [`Status::with`](crate::Status::with).
 ///
 /// Many errors are plain rejections that leave a write in doubt only because of one known path,
-/// which [`Verdict::doubt`](crate::Verdict::doubt) names. A fact rules such a path out. Adapters add
-/// the facts that the client reveals, and you state the others, usually once for each server. Facts
-/// change only the effect and its reasons. A false fact can make a retry duplicate a write.
+/// which [`Verdict::doubt`](crate::Verdict::doubt) names. A fact rules such a path out. Adapters
+/// add the facts that the client reveals, and you state the others, usually once for each server.
+/// Facts change only the effect and its reasons. A false fact can make a retry duplicate a write.
 ///
 /// ```
 /// use derrno::codes::jetstream;

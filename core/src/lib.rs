@@ -7,8 +7,8 @@
 //!    module in [`codes`]. The result is a [`Status`].
 //! 2. Add any [`Facts`] that you know about the call.
 //! 3. Ask for the [`Verdict`]. It says what happened ([`Kind`]), what to do ([`Advice`]), whether a
-//!    write may have been applied ([`Effect`]) and why ([`Doubt`]), and what must be replaced before
-//!    the next attempt ([`Lost`]).
+//!    write may have been applied ([`Effect`]) and why ([`Doubt`]), and what must be replaced
+//!    before the next attempt ([`Lost`]).
 //!
 //! ```
 //! use derrno::codes::zookeeper;
@@ -28,8 +28,9 @@
 //! assert!(status.with(Facts::READ).verdict().may_retry(Situation::PLAIN));
 //! ```
 //!
-//! To handle one error specially, match [`Status::code`] against the module's constants. To have
-//! derrno retry for you, use the [retry loop](mod@retry).
+//! To handle one error specially, match [`Status::code`] against the module's constants. To handle
+//! a category, such as any constraint violation, test the verdict's [`Kind`]. To have derrno retry
+//! for you, return [`Status::into_result`] to the [retry loop](mod@retry).
 //!
 //! | if you have | use |
 //! | --- | --- |
@@ -145,13 +146,14 @@ pub use convert::as_numbers;
 ///
 /// # Generated items
 ///
-/// The macro implements [`ToCode`](trait@ToCode) and `From<PumpError>` for [`Code`] and [`Status`]. It adds the
-/// constants `DOMAIN` and `CSV`, the methods `name` and `message`, and the function `table`. A
-/// program contains the names and messages only if it uses `CSV` or calls one of these functions.
+/// The macro implements [`ToCode`](trait@ToCode) and `From<PumpError>` for [`Code`] and [`Status`].
+/// It adds the constants `DOMAIN` and `CSV`, the methods `name` and `message`, and the function
+/// `table`. A program contains the names and messages only if it uses `CSV` or calls one of these
+/// functions.
 ///
-/// A [`Status`] contains only numbers, so [`Status::verdict`] reports a custom code as unlisted unless
-/// its table is registered (`Table::register`, feature `custom`). On a device, pass the enum itself
-/// to the logger and the retry loop.
+/// A [`Status`] contains only numbers, so [`Status::verdict`] reports a custom code as unlisted
+/// unless its table is registered (`Table::register`, feature `custom`). On a device, pass the enum
+/// itself to the logger and the retry loop.
 ///
 /// # Decoding custom codes on the host
 ///

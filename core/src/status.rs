@@ -45,7 +45,10 @@ impl Status {
     /// Returns the code, for comparing with the constants in [`codes`](crate::codes).
     ///
     /// dqlite reports SQLite's numbers in its FAILURE responses, so those result in
-    /// [`sqlite`](crate::codes::sqlite) codes.
+    /// [`sqlite`](crate::codes::sqlite) codes. The code is always the most specific one: a unique
+    /// violation equals `sqlite::CONSTRAINT_UNIQUE` but not `sqlite::CONSTRAINT`, and a missing
+    /// stream equals a `jetstream` code but not `nats::NOT_FOUND`. For such categories, use
+    /// [`Verdict::kind`](crate::Verdict::kind).
     #[must_use]
     pub const fn code(self) -> Code {
         #[cfg(feature = "dqlite")]

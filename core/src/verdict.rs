@@ -222,8 +222,9 @@ impl Verdict {
     /// - The request is not [`IN_TRANSACTION`](Situation::IN_TRANSACTION), or its transaction
     ///   survived (`lost` is less than `transaction`). Retrying one statement of a lost transaction
     ///   would commit it without the earlier ones; see [`may_redo`](Verdict::may_redo) instead.
-    /// - The session survived, or the caller [replaces it](Situation::CAN_RENEW). An expired
-    ///   session has released its locks, so a request that relied on them must not be retried.
+    /// - If the advice is to reconnect and the session was [lost](Verdict::lost), the caller
+    ///   [replaces it](Situation::CAN_RENEW). An expired session has released its locks, so a
+    ///   request that relied on them must not be retried.
     ///
     /// The result is also true if the advice is [`CONTINUE`](Advice::CONTINUE), unless the request
     /// is `NON_ATOMIC` and unsafe to retry.

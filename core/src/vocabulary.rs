@@ -139,7 +139,8 @@ closed_fields! {
     /// Whether a write was applied.
     ///
     /// The effect assumes that the request was a write, and reflects the worst case across all
-    /// situations in which the code can occur. [`Facts`](crate::Facts) about the call can rule situations out.
+    /// situations in which the code can occur. [`Facts`](crate::Facts) about the call can rule
+    /// situations out.
     Effect {
         /// Not applicable, because nothing failed.
         0 None "none"
@@ -272,8 +273,8 @@ macro_rules! situations {
 }
 
 situations! {
-    /// Applying the request several times has the same effect as applying it once. Reads are
-    /// idempotent.
+    /// Applying the request several times has the same effect as applying it once. For a read,
+    /// state [`Facts::READ`](crate::Facts::READ) instead, so that it never ends in doubt.
     1 IDEMPOTENT
     /// The request is one statement of an open transaction.
     2 IN_TRANSACTION

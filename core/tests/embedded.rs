@@ -112,12 +112,7 @@ fn a_failed_bus_transfer_may_have_been_applied() {
         .rows()
         .filter(|row| row.name().starts_with("I2c") || row.name().starts_with("Spi"))
     {
-        let expected = if row.context_number() == embedded::SINGLE_OPERATION {
-            Effect::NotApplied
-        } else {
-            Effect::MaybeApplied
-        };
-        assert_eq!(row.verdict().effect(), expected, "{row:?}");
+        assert_eq!(row.verdict().effect(), Effect::MaybeApplied, "{row:?}");
         assert!(
             row.name().starts_with("Spi") || row.verdict().may_retry(Situation::IDEMPOTENT),
             "{row:?}"

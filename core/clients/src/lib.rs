@@ -43,8 +43,8 @@ pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
     from_error(error).verdict().may_retry(situation)
 }
 
-/// Returns the status of the first recognized error in the [`source`](Error::source) chain, starting
-/// with `error` itself.
+/// Returns the status of the first recognized error in the [`source`](Error::source) chain,
+/// starting with `error` itself.
 ///
 /// An unknown error, or an error that carries a success code, maps to a code in domain 0. Such a
 /// code is unlisted, is treated as possibly applied, and is never retried. For a boxed error, write
@@ -62,8 +62,8 @@ pub fn from_error<E: AsError + ?Sized>(error: &E) -> Status {
 }
 
 /// Like [`from_error`], but also detects a constraint error that left changes to earlier rows in
-/// place, as `OR FAIL`, `ON CONFLICT FAIL` and `RAISE(FAIL)` do. It also detects that a failed statement was rolled back. Call it before the next statement
-/// on `connection`.
+/// place, as `OR FAIL`, `ON CONFLICT FAIL` and `RAISE(FAIL)` do. It also detects that a failed
+/// statement was rolled back. Call it before the next statement on `connection`.
 ///
 /// SQLite's change count excludes rows written by triggers, so use [`Situation::NON_ATOMIC`] if a
 /// trigger writes before such a failure.
@@ -93,8 +93,13 @@ pub fn from_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Er
     }
     // Outside a transaction, the statement's own transaction was rolled back with it.
     let undone = code.in_context(derrno::codes::sqlite::UNDONE);
-    let is_undone = connection.is_autocommit() && !connection.is_busy() && undone.row() != code.row();
-    if is_undone && code.domain() == Domain::SQLITE { undone } else { code }
+    let is_undone =
+        connection.is_autocommit() && !connection.is_busy() && undone.row() != code.row();
+    if is_undone && code.domain() == Domain::SQLITE {
+        undone
+    } else {
+        code
+    }
 }
 
 /// The argument type of [`from_error`]. This trait is implemented for every error type and for the
@@ -172,7 +177,10 @@ fn io_error(error: &io::Error) -> Option<Status> {
 #[cfg(any(feature = "reqwest", feature = "tonic"))]
 fn failed_connect(cause: Option<Status>, default: Code) -> Status {
     let cause = cause.filter(|cause| cause.domain() == Domain::ERRNO);
-    cause.unwrap_or(default.into()).in_context(errno::CONNECT).with(Facts::NOT_SENT)
+    cause
+        .unwrap_or(default.into())
+        .in_context(errno::CONNECT)
+        .with(Facts::NOT_SENT)
 }
 
 /// Uses the same numbers as the client's Python and C++ bindings.
@@ -237,8 +245,14 @@ fn sqlx(error: &sqlx_core::Error) -> Option<Status> {
         sqlx_core::Error::Database(reported) => {
             let code = reported.code()?;
             match code.parse() {
-                Ok(native) if code.len() < 5 => Some(Status::new(Domain::SQLITE, native).with_text(reported.message())),
-                _ => Some(derrno::codes::sqlstate::from_error(&*code, "", reported.message())),
+                Ok(native) if code.len() < 5 => {
+                    Some(Status::new(Domain::SQLITE, native).with_text(reported.message()))
+                }
+                _ => Some(derrno::codes::sqlstate::from_error(
+                    &*code,
+                    "",
+                    reported.message(),
+                )),
             }
         }
         sqlx_core::Error::PoolTimedOut => sqlstate("08001"),
@@ -281,7 +295,11 @@ fn grpc(error: &::tonic::Status) -> Option<Status> {
     // call that the server made after applying the write.
     let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
     let unsent = causes.any(|cause| cause.is::<::tonic::ConnectError>());
-    Some(if unsent { status.with(Facts::NOT_SENT) } else { status })
+    Some(if unsent {
+        status.with(Facts::NOT_SENT)
+    } else {
+        status
+    })
 }
 
 #[cfg(feature = "tonic")]
@@ -329,10 +347,10 @@ mod nats {
         CreateStreamError, CreateStreamErrorKind as Create, PublishError,
         PublishErrorKind as Publish, RequestError as ApiError, RequestErrorKind as Api,
     };
+    use async_nats::jetstream::{context, kv, stream};
     use async_nats::{
         ConnectError, ConnectErrorKind as Connect, RequestError, RequestErrorKind as Request,
     };
-    use async_nats::jetstream::{context, kv, stream};
     use derrno::Status;
     use derrno::codes::{jetstream, nats as codes};
 
@@ -429,8 +447,17 @@ mod nats {
     fn api_error(error: &async_nats::jetstream::Error) -> Option<Status> {
         // The description has no accessor. It is displayed as `description (code 404, ...)`.
         let text = error.to_string();
-        let description = text.rsplit_once(" (code ").map_or("", |(description, _)| description);
-        let (native, status) = (error.error_code().0.try_into().ok()?, error.code().try_into());
-        Some(jetstream::from_error(native, status.unwrap_or(0), description))
+        let description = text
+            .rsplit_once(" (code ")
+            .map_or("", |(description, _)| description);
+        let (native, status) = (
+            error.error_code().0.try_into().ok()?,
+            error.code().try_into(),
+        );
+        Some(jetstream::from_error(
+            native,
+            status.unwrap_or(0),
+            description,
+        ))
     }
 }

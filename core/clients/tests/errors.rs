@@ -127,7 +127,10 @@ fn jetstream_error_is_identified_by_number_and_description() {
     let store = code(r#"{"code":503,"err_code":10077,"description":"store is closed"}"#).verdict();
     assert_eq!(store.effect(), Effect::MaybeApplied);
     let forged = std::io::Error::other("bad key: x (code 400, error code 10058)");
-    assert!(from_error(&forged).verdict().is_unlisted(), "only the type identifies an error");
+    assert!(
+        from_error(&forged).verdict().is_unlisted(),
+        "only the type identifies an error"
+    );
     assert!(
         code(r#"{"code":500,"err_code":19999,"description":"new"}"#)
             .verdict()
@@ -205,7 +208,11 @@ fn refused_connection_maps_to_a_connect_error() {
             .connect()
             .await
             .unwrap_err();
-        assert_eq!(displayed(&by_grpc), "errno:111@1+not_sent ECONNREFUSED", "{by_grpc:?}");
+        assert_eq!(
+            displayed(&by_grpc),
+            "errno:111@1+not_sent ECONNREFUSED",
+            "{by_grpc:?}"
+        );
         let (host, port) = address.split_once(':').unwrap();
         let config = format!("host={host} port={port} user=nobody");
         let by_postgres = tokio_postgres::connect(&config, tokio_postgres::NoTls)
@@ -292,7 +299,11 @@ fn postgres_error_keeps_its_sqlstate() {
 fn session_abandoned_by_zookeeper_client_is_lost() {
     use zookeeper_client::Error as E;
     for error in [E::Timeout, E::SessionMoved, E::SessionExpired] {
-        assert_eq!(from_error(&error).verdict().lost(), Lost::SESSION, "{error}");
+        assert_eq!(
+            from_error(&error).verdict().lost(),
+            Lost::SESSION,
+            "{error}"
+        );
     }
     let exists = from_error(&E::NodeExists).verdict();
     assert_eq!(

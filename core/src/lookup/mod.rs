@@ -152,6 +152,13 @@ impl Code {
     pub fn name(self) -> Option<&'static str> {
         Status::from(self).name()
     }
+
+    /// Returns a one-sentence message that describes the code, or `None` if the code is unlisted.
+    /// [`Status::message`] can be more specific.
+    #[must_use]
+    pub fn message(self) -> Option<&'static str> {
+        Status::from(self).message()
+    }
 }
 
 /// Each method links only the columns that it reads: [`verdict`](Status::verdict) links no names,
@@ -253,6 +260,23 @@ impl Status {
     #[must_use]
     pub fn is_ok(self) -> bool {
         self.verdict().is_ok()
+    }
+
+    /// Returns `Ok(())` if the call succeeded, and otherwise the status as an error, for use with
+    /// `?` and the [retry loop](mod@crate::retry).
+    ///
+    /// # Errors
+    ///
+    /// Fails unless the status [is a success](Status::is_ok).
+    ///
+    /// ```
+    /// use derrno::codes::zookeeper;
+    /// assert!(zookeeper::from_client(0, 0).into_result().is_ok());
+    /// assert_eq!(zookeeper::from_client(-101, 0).into_result().unwrap_err(), zookeeper::NONODE);
+    /// ```
+    #[inline]
+    pub fn into_result(self) -> Result<(), Status> {
+        if self.is_ok() { Ok(()) } else { Err(self) }
     }
 
     /// Refines the status using the server's error message, for a domain that has no adapter which

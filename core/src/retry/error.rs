@@ -3,7 +3,7 @@
 use core::fmt;
 
 use super::{Outcome, StopReason};
-use crate::{Doubt, Status, ToCode, Verdict};
+use crate::{Doubt, Facts, Status, ToCode, Verdict};
 
 /// A description of a failed attempt, used as input to the retry loop.
 ///
@@ -60,6 +60,20 @@ impl Failure {
         }
     }
 
+    /// Adds facts, without discarding changes that the caller made to the verdict.
+    pub(super) fn with(self, facts: Facts) -> Failure {
+        if facts == Facts::NONE {
+            return self;
+        }
+        // Passing the earlier facts again keeps the reasons that they added.
+        let status = self.status.with(facts);
+        Failure {
+            status,
+            verdict: self.verdict.given(status.facts()),
+            ..self
+        }
+    }
+
     /// Sets how many milliseconds the server asked the client to wait.
     #[must_use]
     pub const fn retry_after(self, ms: u32) -> Failure {
@@ -70,7 +84,8 @@ impl Failure {
     }
 }
 
-/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type, which includes `std::io::Error`.
+/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type, which
+/// includes `std::io::Error`.
 pub trait ToFailure {
     /// Describes the failed attempt.
     fn to_failure(&self) -> Failure;

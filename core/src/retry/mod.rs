@@ -72,7 +72,8 @@
 //! 6. Advice that rules out a retry also stops the request, unless an earlier attempt may have
 //!    caused the error and the caller can verify whether it did. A lost transaction is only ever
 //!    retried from the beginning.
-//! 7. A lost session stops the request, unless the caller can renew the session.
+//! 7. If the advice is to reconnect and the session was lost, the request stops unless the caller
+//!    can renew the session.
 //! 8. If the request is in doubt and a retry could apply it twice, the request is verified first.
 //!    If verification is not possible, the request stops.
 //! 9. If the next step would start at or after the deadline, the request stops immediately.

@@ -19,11 +19,11 @@ const CANCEL_CHECK_MS: u32 = 100;
 /// ```
 /// use std::time::Duration;
 /// use derrno::codes::zookeeper;
-/// use derrno::{Status, Situation, retry};
+/// use derrno::{Situation, retry};
 ///
 /// let mut responses = [Err(zookeeper::CONNECTIONLOSS), Ok("data")].into_iter();
 /// let data = retry(Duration::from_secs(30), Situation::IDEMPOTENT, || {
-///     responses.next().unwrap().map_err(|number| Status::new(zookeeper::DOMAIN, number))
+///     responses.next().unwrap()
 /// });
 /// assert_eq!(data.unwrap(), "data");
 /// ```
@@ -48,18 +48,21 @@ pub fn retry<T, E: ToFailure>(
 /// use std::time::Duration;
 /// use derrno::retry::{Attempt, Retry, Throttle};
 /// use derrno::codes::zookeeper;
-/// use derrno::{Status, Situation};
+/// use derrno::Situation;
 ///
 /// static THROTTLE: Throttle = Throttle::new(); // for all requests to this server
 ///
 /// let log = |attempt: &Attempt| println!("{}; retrying in {:?}", attempt.status, attempt.delay);
 /// let retry = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT)
-///     .classify_with(|number: &i32| Status::new(zookeeper::DOMAIN, *number))
+///     .classify_with(|number: &i32| zookeeper::from_client(*number, 0))
 ///     .throttle(&THROTTLE)
 ///     .on_retry(&log);
 /// assert_eq!(retry.run(|| Ok(7)).unwrap(), 7);
 /// # }
 /// ```
+///
+/// An `io::Error` does not say whether it came from connecting, so a refused connection is in doubt
+/// unless you [add `NOT_SENT`](crate::codes::errno::from_io).
 ///
 /// The loop does not reconnect. Unless the client library reconnects automatically, `send` and
 /// `verify` must open a new connection when the previous connection has been lost.
@@ -67,6 +70,7 @@ pub fn retry<T, E: ToFailure>(
 pub struct Retry<'a, C = DefaultClassifier> {
     timeout_ms: u32,
     situation: Situation,
+    facts: Facts,
     classifier: C,
     throttle: Option<&'a Throttle>,
     on_retry: Option<&'a (dyn Fn(&Attempt) + Sync)>,
@@ -130,6 +134,7 @@ impl Retry<'_> {
         Retry {
             timeout_ms,
             situation,
+            facts: Facts::NONE,
             classifier: DefaultClassifier,
             throttle: None,
             on_retry: None,
@@ -139,6 +144,14 @@ impl Retry<'_> {
 }
 
 impl<'a, C> Retry<'a, C> {
+    /// States facts that hold for every attempt, such as [`Facts::UNREPLICATED`] or
+    /// [`Facts::READ`]. They are added to the facts of each error.
+    #[must_use]
+    pub fn facts(mut self, facts: Facts) -> Self {
+        self.facts |= facts;
+        self
+    }
+
     /// Sets a function that maps an error to a [`Status`], a [`Failure`] or any other [`ToFailure`]
     /// type.
     #[must_use]
@@ -146,6 +159,7 @@ impl<'a, C> Retry<'a, C> {
         let Retry {
             timeout_ms,
             situation,
+            facts,
             throttle,
             on_retry,
             cancel_on,
@@ -154,6 +168,7 @@ impl<'a, C> Retry<'a, C> {
         Retry {
             timeout_ms,
             situation,
+            facts,
             classifier,
             throttle,
             on_retry,
@@ -366,10 +381,10 @@ impl<'a, C> Retry<'a, C> {
                     }
                     (Err(error), returned) => {
                         state = returned;
-                        let failure = self.classifier.failure(&error);
+                        let failure = self.classifier.failure(&error).with(self.facts);
                         self.report(&mut running, failure, clock.now_ms(), clock.random());
                         if !failure.unsent {
-                            doubt |= failure.verdict.given(self.facts()).doubt();
+                            doubt |= failure.verdict.given(self.implied_facts()).doubt();
                         }
                         (last_error, last_status) = (Some(error), Some(failure.status));
                     }
@@ -411,7 +426,7 @@ impl<'a, C> Retry<'a, C> {
     }
 
     /// Returns the facts that the request's flags imply.
-    fn facts(&self) -> Facts {
+    fn implied_facts(&self) -> Facts {
         if self.situation.contains(Situation::NON_ATOMIC) {
             Facts::SEVERAL_STEPS
         } else {

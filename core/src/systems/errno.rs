@@ -92,24 +92,17 @@ pub fn from_io(error: &std::io::Error) -> Status {
         ErrorKind::WouldBlock => EAGAIN,
         ErrorKind::Interrupted => EINTR,
         ErrorKind::InvalidData => EPROTO,
-        // Libraries choose the remaining kinds freely, even after a write, so these name the error
-        // without proving that nothing was written.
-        kind => {
-            let code = match kind {
-                ErrorKind::NotFound => ENOENT,
-                ErrorKind::AlreadyExists => EEXIST,
-                ErrorKind::PermissionDenied => EACCES,
-                ErrorKind::InvalidInput => EINVAL,
-                ErrorKind::Unsupported => ENOTSUP,
-                ErrorKind::OutOfMemory => ENOMEM,
-                ErrorKind::StorageFull => ENOSPC,
-                ErrorKind::ResourceBusy => EBUSY,
-                ErrorKind::AddrInUse => EADDRINUSE,
-                ErrorKind::AddrNotAvailable => EADDRNOTAVAIL,
-                _ => return Status::new(Domain::NONE, error.raw_os_error().unwrap_or(0)),
-            };
-            return Status::from(code).with(Facts::SEVERAL_STEPS);
-        }
+        ErrorKind::NotFound => ENOENT,
+        ErrorKind::AlreadyExists => EEXIST,
+        ErrorKind::PermissionDenied => EACCES,
+        ErrorKind::InvalidInput => EINVAL,
+        ErrorKind::Unsupported => ENOTSUP,
+        ErrorKind::OutOfMemory => ENOMEM,
+        ErrorKind::StorageFull => ENOSPC,
+        ErrorKind::ResourceBusy => EBUSY,
+        ErrorKind::AddrInUse => EADDRINUSE,
+        ErrorKind::AddrNotAvailable => EADDRNOTAVAIL,
+        _ => return Status::new(Domain::NONE, error.raw_os_error().unwrap_or(0)),
     };
     code.into()
 }
@@ -142,7 +135,12 @@ pub struct Platform {
 
 impl Platform {
     /// A platform whose error numbers are unknown to derrno.
-    const UNKNOWN: Platform = Platform { id: 0, name: "", unchanged_below: 0, runs: &[] };
+    const UNKNOWN: Platform = Platform {
+        id: 0,
+        name: "",
+        unchanged_below: 0,
+        runs: &[],
+    };
 
     /// The platform that this crate is compiled for. Bare-metal targets use the numbers of newlib
     /// and picolibc. On an unsupported operating system, every error number is unlisted.
@@ -301,15 +299,19 @@ mod tests {
     fn an_io_error_without_a_number_is_retried_only_if_that_is_safe() {
         use crate::Situation;
         use std::io::{Error, ErrorKind::*};
-        for kind in [UnexpectedEof, TimedOut, ConnectionRefused, ConnectionReset, BrokenPipe] {
+        for kind in [
+            UnexpectedEof,
+            TimedOut,
+            ConnectionRefused,
+            ConnectionReset,
+            BrokenPipe,
+        ] {
             let verdict = from_io(&kind.into()).verdict();
             assert!(verdict.may_retry(Situation::IDEMPOTENT), "{kind}");
             assert!(!verdict.may_retry(Situation::PLAIN), "{kind}");
         }
-        for kind in [NotFound, InvalidInput, InvalidData, ResourceBusy, Other] {
-            let effect = from_io(&kind.into()).verdict().effect();
-            assert_eq!(effect, crate::Effect::MaybeApplied, "{kind}");
-        }
+        assert_eq!(from_io(&NotFound.into()), ENOENT);
+        assert!(from_io(&Other.into()).verdict().is_unlisted());
         assert!(!from_io(&Error::from_raw_os_error(0)).is_ok());
         assert!(!from_io(&Status::from(OK).into()).is_ok());
         let unsent = Status::from(ECONNREFUSED).with(Facts::NOT_SENT);

@@ -17,6 +17,8 @@ use super::*;
 #[inline]
 #[must_use]
 pub fn from_error(code: impl AsRef<[u8]>, http_status: u16) -> Status {
-    let native = NAME_INDEX.find(code.as_ref()).map_or(0, |(_, row)| row.native);
+    let native = NAME_INDEX
+        .find(code.as_ref())
+        .map_or(0, |(_, row)| row.native);
     Status::new(DOMAIN, native).with_http_status(http_status)
 }

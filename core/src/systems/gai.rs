@@ -3,8 +3,8 @@
 use super::*;
 use crate::codes::errno::Platform;
 
-/// Translates the error numbers on BSD, macOS, Android and RTEMS, followed by those on lwIP and ESP-IDF. The
-/// two sets do not overlap.
+/// Translates the error numbers on BSD, macOS, Android and RTEMS, followed by those on lwIP and
+/// ESP-IDF. The two sets do not overlap.
 fn from_bsd_or_lwip(number: i32) -> Option<Code> {
     Some(match number {
         -14 => EAI_OVERFLOW, // OpenBSD

@@ -20,7 +20,13 @@ use crate::table::parts::Edge;
 #[must_use]
 pub fn from_error(err_code: i32, http_status: u16, description: impl AsRef<[u8]>) -> Status {
     let status = Status::new(DOMAIN, err_code).with_http_status(http_status);
-    match RULES.root(err_code) {
+    // A publish acknowledgement reports an error from Raft without its number.
+    let number = if err_code == 0 {
+        RAFT_GENERAL_ERR_F.native()
+    } else {
+        err_code
+    };
+    match RULES.root(number) {
         Some(root) => refine(status, root, description),
         None => status,
     }

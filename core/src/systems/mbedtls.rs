@@ -5,7 +5,8 @@
 ///
 /// ```
 /// use derrno::codes::mbedtls::{ERR_ASN1_UNEXPECTED_TAG, ERR_X509_INVALID_EXTENSIONS, parts};
-/// assert_eq!(parts(-0x2562), [ERR_X509_INVALID_EXTENSIONS, ERR_ASN1_UNEXPECTED_TAG]);
+/// let both = [ERR_X509_INVALID_EXTENSIONS, ERR_ASN1_UNEXPECTED_TAG];
+/// assert_eq!(parts(-0x2562), both.map(|code| code.native()));
 /// assert_eq!(parts(0x2700), [-0x2700, 0]);
 /// assert_eq!(parts(-0x50), [0, -0x50]);
 /// ```

@@ -2,8 +2,8 @@
 
 use super::*;
 
-/// Returns the status for an error number, its SQLSTATE and its error text. The SQLSTATE and the text
-/// may be empty.
+/// Returns the status for an error number, its SQLSTATE and its error text. The SQLSTATE and the
+/// text may be empty.
 ///
 /// If the number has several meanings, the error text selects the variant. If the number is
 /// unlisted, it is classified by its SQLSTATE.

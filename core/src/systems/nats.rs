@@ -48,7 +48,10 @@ mod tests {
     #[test]
     fn the_source_location_is_ignored() {
         let status = from_client(1, 10077, "(js.c:535): maximum bytes exceeded");
-        assert_eq!(status, jetstream::from_error(10077, 0, "maximum bytes exceeded"));
+        assert_eq!(
+            status,
+            jetstream::from_error(10077, 0, "maximum bytes exceeded")
+        );
         assert!(status.context().is_some());
     }
 }

@@ -14,7 +14,10 @@ use super::*;
 #[must_use]
 pub fn from_line(line: impl AsRef<[u8]>) -> Status {
     let line = line.as_ref();
-    RULES.refine(Status::new(DOMAIN, 0), &text(line).unwrap_or(line.trim_ascii()))
+    RULES.refine(
+        Status::new(DOMAIN, 0),
+        &text(line).unwrap_or(line.trim_ascii()),
+    )
 }
 
 /// Returns the text of an `-ERR` line without its quotes, or `None` for any other line. The text

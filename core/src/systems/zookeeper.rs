@@ -29,6 +29,7 @@ mod state {
 /// assert_eq!(zookeeper::from_client(-4, connected), zookeeper::CONNECTIONLOSS);
 /// assert_eq!(zookeeper::from_client(-4, expired), zookeeper::SESSIONEXPIRED);
 /// assert_eq!(zookeeper::from_client(2, 0), errno::ENOENT);
+/// assert!(zookeeper::from_client(connected, -4).verdict().is_unlisted()); // swapped
 /// ```
 #[inline]
 #[must_use]
@@ -44,10 +45,16 @@ pub const fn from_client(rc: i32, state: i32) -> Status {
             | SESSIONMOVED
             | REQUESTTIMEOUT
     );
-    if is_vague && matches!(state, state::EXPIRED_SESSION | state::AUTH_FAILED) {
+    let is_dead = matches!(state, state::EXPIRED_SESSION | state::AUTH_FAILED);
+    if is_vague && is_dead {
         from_state(state)
+    } else if rc <= 0 {
+        Status::new(DOMAIN, rc)
+    } else if state < 0 && !is_dead {
+        // There is no such state, so the arguments were swapped and `rc` is not an errno.
+        Status::new(Domain::NONE, rc)
     } else {
-        Status::new(if rc > 0 { Domain::ERRNO } else { DOMAIN }, rc)
+        Status::new(Domain::ERRNO, rc)
     }
 }
 

@@ -50,8 +50,8 @@ impl Meta {
     }
 }
 
-/// The columns that [`Status::to_errno`](crate::Status::to_errno) and [`Status::closes`](crate::Status::closes)
-/// read.
+/// The columns that [`Status::to_errno`](crate::Status::to_errno) and
+/// [`Status::closes`](crate::Status::closes) read.
 #[derive(Clone, Copy)]
 pub struct Attributes {
     pub(crate) errno: Errno,

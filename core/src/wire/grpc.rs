@@ -23,7 +23,7 @@ use crate::status::Status;
 /// use derrno::wire::{Decoded, grpc, header};
 /// let lines = b"grpc-status: 14\r\ngrpc-message: no 100%25\r\ngrpc-retry-pushback-ms: 250\r\n";
 /// let Decoded::Failed(failure) = grpc::trailers(lines) else { panic!() };
-/// assert_eq!(failure.status.native(), derrno::codes::grpc::UNAVAILABLE);
+/// assert_eq!(failure.status, derrno::codes::grpc::UNAVAILABLE);
 /// assert_eq!(grpc::percent_decode(failure.message).collect::<Vec<u8>>(), b"no 100%");
 /// let wait = header(failure.detail, b"grpc-retry-pushback-ms").map_or(0, retry_after::grpc);
 /// assert_eq!(wait, 250);
@@ -55,7 +55,7 @@ pub fn trailers(lines: &[u8]) -> Decoded<'_> {
 /// ```
 /// use derrno::wire::{Decoded, grpc};
 /// let Decoded::Failed(failure) = grpc::web(b"\x80\0\0\0\x10grpc-status: 5\r\n") else { panic!() };
-/// assert_eq!((failure.status.native(), failure.length), (derrno::codes::grpc::NOT_FOUND, 21));
+/// assert_eq!((failure.status.code(), failure.length), (derrno::codes::grpc::NOT_FOUND, 21));
 /// assert_eq!(grpc::web(b"\0\0\0\0\x02{}"), Decoded::NotAnError(7));
 /// ```
 #[must_use]

@@ -9,8 +9,9 @@ use crate::status::Status;
 ///
 /// A successful or informational (1xx) status yields [`Decoded::NotAnError`]. `message` is the
 /// reason phrase. `detail` contains the header lines; use [`header`] to find `Retry-After`, and
-/// [`retry_after::http`](crate::retry::retry_after::http) to parse it. [`closes`](PeerError::closes)
-/// is determined by the `Connection` header, and defaults to `true` for HTTP/1.0.
+/// [`retry_after::http`](crate::retry::retry_after::http) to parse it.
+/// [`closes`](PeerError::closes) is determined by the `Connection` header, and defaults to `true`
+/// for HTTP/1.0.
 ///
 /// A line may end with a bare LF, as RFC 9112 allows. A status line such as `HTTP/2 503`, which
 /// curl prints, is accepted too.

@@ -16,8 +16,8 @@ use crate::status::Status;
 ///
 /// `message` is the debug data of a GOAWAY. `detail` is the four-byte ID of the stream that was
 /// reset, or of the last stream that may be processed, from which you can determine the outcome of
-/// other streams. [`closes`](PeerError::closes) is true for GOAWAY, after which you must not open any
-/// more streams. An error number above 2147483647 becomes a negative, unlisted code.
+/// other streams. [`closes`](PeerError::closes) is true for GOAWAY, after which you must not open
+/// any more streams. An error number above 2147483647 becomes a negative, unlisted code.
 ///
 /// An HTTP/1 response (`HTTP/`) from a server that does not support HTTP/2 is reported as
 /// malformed.
@@ -26,7 +26,7 @@ use crate::status::Status;
 /// use derrno::wire::{Decoded, http2::frame};
 /// let goaway = b"\0\0\x08\x07\0\0\0\0\0\0\0\0\x03\0\0\0\0"; // the last stream is 3, NO_ERROR
 /// let Decoded::Failed(failure) = frame(goaway, 5) else { panic!() };
-/// assert_eq!(failure.status.to_string(), "http2:0@1 NO_ERROR"); // not processed, so a retry is safe
+/// assert_eq!(failure.status.to_string(), "http2:0@1+not_sent NO_ERROR"); // not processed, so a retry is safe
 /// assert!(failure.closes);
 /// assert_eq!(frame(goaway, 1), Decoded::NotAnError(17)); // wait for the response
 /// ```

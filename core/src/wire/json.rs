@@ -190,9 +190,10 @@ pub(crate) fn whole(text: &[u8]) -> Result<&[u8], Decoded<'_>> {
 
 /// Returns the raw value of a member of a JSON object, or `None` if there is no such member.
 ///
-/// `object` must be one valid JSON object, such as the [`PeerError::detail`](super::PeerError::detail)
-/// returned by a JSON decoder. A string value includes its quotes and escapes. Names are compared
-/// without unescaping, and if several members have the same name, the last one is used.
+/// `object` must be one valid JSON object, such as the
+/// [`PeerError::detail`](super::PeerError::detail) returned by a JSON decoder. A string value
+/// includes its quotes and escapes. Names are compared without unescaping, and if several members
+/// have the same name, the last one is used.
 ///
 /// ```
 /// use derrno::wire::json::member;

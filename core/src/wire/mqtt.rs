@@ -20,7 +20,7 @@ use crate::status::Status;
 /// ```
 /// use derrno::wire::{Decoded, mqtt::packet};
 /// let Decoded::Failed(failure) = packet(b"\x20\x02\0\x05", 4) else { panic!() };
-/// assert_eq!(failure.status.to_string(), "mqtt:5@1 CONNACK_REFUSED_NOT_AUTHORIZED");
+/// assert_eq!(failure.status.to_string(), "mqtt:5@1+not_sent CONNACK_REFUSED_NOT_AUTHORIZED");
 /// assert!(failure.closes);
 /// let Decoded::Failed(failure) = packet(b"\x40\x03\0\x01\x87", 5) else { panic!() };
 /// assert_eq!(failure.status.to_string(), "mqtt:135@2 MQTT_RC_NOT_AUTHORIZED");

@@ -9,8 +9,8 @@ use crate::status::Status;
 ///
 /// The text ends at the last quote, because it may include a subject that contains a quote. `-ERR`
 /// without any text is accepted, and case is ignored. Unrecognized text results in `nats_err:0`
-/// with [`closes`](PeerError::closes) set, because most errors close the connection and the line does
-/// not say whether this error does.
+/// with [`closes`](PeerError::closes) set, because most errors close the connection and the line
+/// does not say whether this error does.
 ///
 /// [`Decoded::NotAnError`] holds the length of the control line. The caller must skip any payload
 /// that follows.

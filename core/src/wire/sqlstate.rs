@@ -17,10 +17,10 @@ use crate::status::Status;
 /// confirmed by any standby, the session is ending (57P01 or 57P02), or COMMIT was issued outside a
 /// transaction. Other notices and messages are not errors.
 ///
-/// The code comes from [`failure`]. The decoder cannot tell whether COMMIT had been sent or whether
-/// the server is CockroachDB, so the caller must add those contexts. The severity can also cause
-/// `closes` to be set. `message` is field `M`, and `detail` contains all the fields; use [`field`]
-/// to extract them.
+/// The status comes from [`from_error`]. The decoder cannot tell whether COMMIT had been sent, so
+/// the caller must add [`Facts::BEFORE_COMMIT`](crate::Facts::BEFORE_COMMIT). The severity can also
+/// cause `closes` to be set. `message` is field `M`, and `detail` contains all the fields; use
+/// [`field`] to extract them.
 ///
 /// The response to an SSLRequest is a single byte, not a message, so do not pass it to this
 /// function.

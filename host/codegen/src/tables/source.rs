@@ -339,7 +339,7 @@ fn table(domain: &Definition, classes: Option<&Definition>) -> String {
         "pub(crate) static NAME_INDEX: NameIndex = NameIndex {{\n    \
              halvings: {}, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,\n    \
              perfect: {},\n}};\n\
-         \n/// Names, messages and attributes of these codes.\npub(crate) static TABLE: Table = Table::new(Data {{\n    \
+         \n/// Names, messages and attributes of these codes.\n#[doc(hidden)]\npub static TABLE: Table = Table::new(Data {{\n    \
              domain: DOMAIN,\n    name: {:?},\n    source: {:?},\n    \
              indexes: Some(Indexes {{ rows: &ROW_INDEX, names: &NAME_INDEX, classify: lookup, unlisted_in }}),\n    \
              meta: &META,\n    nodes: &NODES,\n    strings: [NAMES, MESSAGES, TEXTS],\n    \
@@ -440,9 +440,10 @@ pub fn rust_constant(domain: &Domain, name: &str) -> String {
 
 /// Escapes the characters that rustdoc would read as links or markup.
 fn escaped(sentence: &str) -> String {
-    let mut text = String::new();
+    let (mut text, mut in_code) = (String::new(), false);
     for c in sentence.chars() {
-        if matches!(c, '[' | ']' | '<' | '>' | '*' | '_') {
+        in_code ^= c == '`';
+        if !in_code && matches!(c, '[' | ']' | '<' | '>' | '*' | '_') {
             text.push('\\');
         }
         text.push(c);
