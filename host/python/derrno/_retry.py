@@ -315,7 +315,13 @@ class _Run:
         self.error = error
         # The facts describe the request, not the `reconnect` callback.
         facts = NO_FACTS if unsent else options._facts
-        self.code = attempt.code = code = options._classify(error).with_facts(facts)
+        code = options._classify(error)
+        if options._classify is from_error and Fact.READ in code.facts:
+            # The traceback shows only that the last call was a read. The body may have written
+            # before it, so only the caller can state that the whole request writes nothing.
+            plain = Code(code.domain or 0, code.native, code.context, note=code.note)
+            code = plain.with_facts(code.facts & ~Fact.READ)
+        self.code = attempt.code = code = code.with_facts(facts)
         retry_after = options._retry_after(error) if options._retry_after else 0.0
         # A nested loop sets this attribute, because its last error may look harmless.
         in_doubt = getattr(error, "in_doubt", None) is True
