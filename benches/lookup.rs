@@ -259,8 +259,8 @@ fn main() {
     };
     macro_rules! domains {
         ($($module:ident)*) => {$(
-            let (domain, phf) = (derrno::$module::DOMAIN, &rivals::$module::PHF);
-            one_domain(&wanted, domain, derrno::$module::classify, rivals::$module::by_match, phf);
+            let (domain, phf) = (derrno::codes::$module::DOMAIN, &rivals::$module::PHF);
+            one_domain(&wanted, domain, derrno::codes::$module::classify, rivals::$module::by_match, phf);
         )*};
     }
     domains!(dqlite fluss jetstream nats zookeeper);

@@ -135,6 +135,7 @@ pub(crate) fn script(path: &str) -> Command {
     let mut command = Command::new(python());
     command.arg(root(&locate(path)));
     command.env("PYTHONPATH", root("tests/python"));
+    command.env("DERRNO_TOOL", derrno_tests::workspace::tool());
     command
 }
 

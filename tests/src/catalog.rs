@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use derrno::{Domain, Row, Situation, Table, Verdict};
+use derrno::{Domain, Row, Situation, Status, Table, Verdict};
 
 use crate::workspace::{read, root};
 
@@ -123,15 +123,43 @@ pub fn parents(row: &Row) -> String {
         .join(";")
 }
 
-/// Returns whether a verdict permits a retry: `yes`, `if idempotent` or `no`.
+/// Returns whether a verdict permits a retry by a client that replaces lost sessions, as upstream's
+/// clients do: `yes`, `if idempotent` or `no`.
 #[must_use]
 pub fn retry_decision(verdict: Verdict) -> &'static str {
     match (
-        verdict.may_retry(Situation::PLAIN),
-        verdict.may_retry(Situation::IDEMPOTENT),
+        verdict.may_retry(Situation::CAN_RENEW),
+        verdict.may_retry(Situation::CAN_RENEW | Situation::IDEMPOTENT),
     ) {
         (true, _) => "yes",
         (false, true) => "if idempotent",
         (false, false) => "no",
     }
+}
+
+/// Returns the row whose `text` is this template, whatever its placeholders are called, or else the
+/// row that this message selects.
+#[must_use]
+pub fn row_with_text(domain: Domain, native: Option<i32>, text: &str) -> Option<Row> {
+    let shape = |text: &str| -> Vec<String> {
+        let after_placeholder = |part: &str| {
+            part.split_once('}')
+                .map_or(part, |(_, rest)| rest)
+                .to_lowercase()
+        };
+        text.split('{').map(after_placeholder).collect()
+    };
+    let mut rows = table(domain)
+        .rows()
+        .filter(|row| native.is_none_or(|native| native == row.native()));
+    let is_same = |row: &Row| !row.text().is_empty() && shape(row.text()) == shape(text);
+    rows.find(is_same).or_else(|| {
+        // If the message alone identifies the code, the number must not be assumed.
+        let given = native.filter(|_| !domain.has_symbolic_codes());
+        let bare = Status::new(domain, given.unwrap_or(0));
+        let found = Some(bare.with_text(text)).filter(|found| *found != bare)?;
+        found
+            .row()
+            .filter(|row| native.is_none_or(|native| native == row.native()))
+    })
 }

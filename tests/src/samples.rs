@@ -89,13 +89,9 @@ pub fn hex(text: &str) -> Vec<u8> {
         .collect()
 }
 
-/// Decodes a message from a current dqlite server.
+/// Decodes a message from a dqlite server.
 pub fn wire(bytes: &[u8]) -> Decoded<'_> {
-    dqlite::message(bytes, derrno::codes::dqlite::WIRE)
-}
-
-fn legacy(bytes: &[u8]) -> Decoded<'_> {
-    dqlite::message(bytes, derrno::codes::dqlite::LEGACY)
+    dqlite::message(bytes)
 }
 
 /// Builds a dqlite FAILURE message. `before` is the partial result, in 64-bit words, that the
@@ -223,7 +219,7 @@ fn dqlite_samples() -> Vec<Sample> {
         sample(wire, failure(&[], 4242, "?"), "dqlite:4242@1", "?"),
         sample(wire, failure(&[], 1, ""), "dqlite:1@1", ""),
         sample(
-            legacy,
+            wire,
             failure(&[], 8202, "not leader"),
             "dqlite:8202@2",
             "not leader",
@@ -231,7 +227,7 @@ fn dqlite_samples() -> Vec<Sample> {
         sample(
             wire,
             failure(&names, 2067, "UNIQUE constraint failed: t.e"),
-            "dqlite:2067@1",
+            "sqlite:2067",
             "UNIQUE constraint failed: t.e",
         ),
         sample(

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use derrno::{Domain, Row};
 use derrno_tests::catalog::{
-    Line, declared, file, get, matches_name, parents, retry_decision, table, upstream,
+    Line, declared, file, get, matches_name, parents, retry_decision, row_with_text, table,
+    upstream,
 };
 
 /// Returns the row described by a line in a transcribed list.
@@ -19,7 +20,7 @@ fn row(domain: Domain, line: &Line) -> Option<Row> {
         ("", "") => table
             .rows()
             .find(|row| row.native() == native && matches_name(row, name)),
-        ("", text) => table.by_text(Some(native), text.as_bytes()),
+        ("", text) => row_with_text(domain, Some(native), text),
         (context, _) => table.row_in(native, context.parse().expect("a number")),
     }
 }
@@ -108,7 +109,7 @@ fn each_retry_difference_from_upstream_has_a_reason() {
             let ours = retry_decision(row.verdict());
             let explains = |reason: &&Line| {
                 let (native, name) = (get(reason, "native"), get(reason, "name"));
-                let by_text = || table(*domain).by_text(Some(row.native()), name.as_bytes());
+                let by_text = || row_with_text(*domain, Some(row.native()), name);
                 [domain.name(), theirs, ours]
                     == ["domain", "upstream", "derrno"].map(|column| get(reason, column))
                     && (native.is_empty() || native == row.native().to_string())

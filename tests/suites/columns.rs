@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use derrno::internal::classify;
-use derrno::{Domain, Row, Status, Table, status};
+use derrno::{Domain, Row, Status, Table};
 
 fn rows() -> impl Iterator<Item = Row> {
     Domain::ALL
@@ -36,7 +36,9 @@ fn every_column_agrees_with_the_rows_in_every_context() {
                 .copied();
             let verdict = match row {
                 Some(row) => row.verdict(),
-                None if definition.status_is_context && context != 0 => status::fallback(context),
+                None if definition.status_is_context && context != 0 => {
+                    derrno::internal::http_fallback(context)
+                }
                 None if definition.fallback(native, context) != definition.fallback(native, 0) => {
                     definition.fallback(native, context)
                 }
@@ -67,7 +69,8 @@ fn every_column_agrees_with_the_rows_in_every_context() {
             );
             assert_eq!(
                 code.parent(),
-                row.and_then(|row| row.parent()).map(|row| row.status()),
+                row.and_then(|row| row.parent())
+                    .map(|row| row.status().code()),
                 "{code}"
             );
             assert_eq!(code.closes(), row.is_some_and(|row| row.closes()), "{code}");
@@ -76,30 +79,13 @@ fn every_column_agrees_with_the_rows_in_every_context() {
 }
 
 #[test]
-fn a_domain_finds_the_same_code_by_name_and_by_text_as_its_table() {
+fn a_domain_finds_the_same_code_by_name_as_its_table() {
     for row in rows() {
         let (table, domain) = (row.table(), row.status().domain());
         assert_eq!(
-            domain.by_code_name(row.name()),
+            domain.status_by_name(row.name()),
             table.by_name(row.name()).map(|row| row.status())
         );
-        let contexts = derrno_codes::domain(table.name())
-            .expect("a built-in domain")
-            .contexts;
-        let patterns = contexts
-            .iter()
-            .filter_map(|context| context.patterns.first());
-        for text in patterns
-            .copied()
-            .chain([row.text(), row.name(), "length 1213486160"])
-        {
-            let (native, text) = (Some(row.native()), text.as_bytes());
-            assert_eq!(
-                domain.by_text(native, text),
-                table.by_text(native, text).map(|row| row.status()),
-                "{row:?}"
-            );
-        }
     }
 }
 

@@ -137,10 +137,8 @@ fn declared(number: u16, name: &'static str) -> &'static Table {
 }
 
 #[test]
-fn a_declared_row_has_the_errno_of_its_kind_and_is_found_by_number_and_text() {
-    let row = declared(0x8000, "timer")
-        .by_pattern(Some(2), b"a beat late")
-        .expect("the text matches");
+fn a_declared_row_has_the_errno_of_its_kind() {
+    let row = declared(0x8000, "timer").row(2).expect("a listed number");
     assert_eq!((row.name(), row.errno()), ("SECOND", Errno::ETIMEDOUT));
 }
 

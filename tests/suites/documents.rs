@@ -68,6 +68,37 @@ fn readme_excerpts_match_their_sources() {
     }
 }
 
+#[test]
+fn hand_written_c_and_python_fit_in_100_columns() {
+    let mut pending = [
+        "benches", "docs", "examples", "ffi", "host", "include", "systems", "tests",
+    ]
+    .map(root)
+    .to_vec();
+    let mut long = Vec::new();
+    while let Some(path) = pending.pop() {
+        let name = path.file_name().expect("a file name").display().to_string();
+        let is_source = [".c", ".h", ".cpp", ".hpp", ".py", ".pyi"]
+            .iter()
+            .any(|end| name.ends_with(end));
+        if path.is_symlink() || ["target", "build"].contains(&name.as_str()) {
+            continue;
+        } else if let Ok(entries) = std::fs::read_dir(&path) {
+            pending.extend(entries.map(|entry| entry.expect("a readable entry").path()));
+        } else if is_source {
+            let text = std::fs::read_to_string(&path).expect("the source is UTF-8");
+            let is_generated = text
+                .lines()
+                .take(8)
+                .any(|line| line.contains("do not edit"));
+            if !is_generated && text.lines().any(|line| line.chars().count() > 100) {
+                long.push(path);
+            }
+        }
+    }
+    assert!(long.is_empty(), "these files have longer lines: {long:#?}");
+}
+
 /// The compiler ignores a file that no `mod` declares, so the tests in such a file would never run.
 #[test]
 fn every_test_file_is_part_of_a_tier() {

@@ -145,13 +145,13 @@ fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
         .iter()
         .map(|record| (record.status.native(), record.boot, record.last_boot))
         .collect();
-    let reset = boot::RESET_SOFTWARE;
+    let reset = boot::RESET_SOFTWARE.native();
     assert_eq!(
         boots,
         [
             (reset, 1, 100),
             (5, 1, 101),
-            (boot::PANIC, 1, 101),
+            (boot::PANIC.native(), 1, 101),
             (reset, 101, 101)
         ]
     );
@@ -176,7 +176,7 @@ fn a_record_does_not_change_until_it_is_confirmed() {
         "a late confirmation must not remove the next record"
     );
     assert_eq!(drain(journal), [next]);
-    assert_eq!((next.code, next.sequence, next.dropped), (code(2), 1, 1));
+    assert_eq!((next.status, next.sequence, next.dropped), (code(2), 1, 1));
 }
 
 #[test]
@@ -287,7 +287,7 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
                 let invented = |a: &Record| {
                     !expected
                         .iter()
-                        .any(|b| same(a, b) || a.code == b.code && a.count + 1 == b.count)
+                        .any(|b| same(a, b) || a.status == b.status && a.count + 1 == b.count)
                 };
                 assert!(
                     !records
@@ -488,12 +488,12 @@ fn the_macros_log_to_the_declared_journal() {
     let records: Vec<_> =
         std::iter::from_fn(|| JOURNAL.peek().inspect(|record| JOURNAL.confirm(record))).collect();
     assert_eq!(
-        (records[0].code, records[0].dropped),
+        (records[0].status, records[0].dropped),
         (PumpError::LostCalibration.into(), 1),
         "a custom code is fatal"
     );
     assert_eq!(
-        (records[3].code, records[3].time, &*records[3].args),
+        (records[3].status, records[3].time, &*records[3].args),
         (code(104), 42, &[1, u32::MAX][..])
     );
 
@@ -510,7 +510,7 @@ fn the_macros_log_to_the_declared_journal() {
             .expect("it was logged");
         assert_eq!(
             (record.status, record.site, &*record.args),
-            (Status::new(Domain::BOOT, native), site, args)
+            (Status::from(native), site, args)
         );
     }
 }

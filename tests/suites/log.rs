@@ -13,7 +13,7 @@ fn records() -> impl Iterator<Item = Record> {
 
 fn largest() -> Record {
     let (code, max) = (
-        Status::new(Domain::new(u16::MAX), i32::MIN).in_context(u16::MAX),
+        Status::from_parts(Domain::new(u16::MAX), u16::MAX, i32::MIN),
         u32::MAX,
     );
     let record = Record::new(code, max, [max; 4]);
@@ -39,7 +39,7 @@ fn specified(record: &Record) -> Vec<u8> {
             }
         };
     }
-    field!(3, code.context_number() != 0, code.context_number());
+    field!(3, code.details() != 0, code.details());
     field!(4, record.site != 0, record.site);
     field!(
         5,
@@ -219,7 +219,7 @@ fn the_tracker_reports_gaps_duplicates_and_restarts() {
 
 #[test]
 fn the_logger_agrees_with_the_table_of_the_boot_domain() {
-    for (reason, native) in [
+    for (reason, code) in [
         (ResetReason::Unknown, boot::RESET_UNKNOWN),
         (ResetReason::PowerOn, boot::RESET_POWER_ON),
         (ResetReason::Pin, boot::RESET_PIN),
@@ -229,10 +229,10 @@ fn the_logger_agrees_with_the_table_of_the_boot_domain() {
         (ResetReason::Watchdog, boot::RESET_WATCHDOG),
         (ResetReason::Lockup, boot::RESET_LOCKUP),
     ] {
-        assert_eq!(reason.code(), Status::new(Domain::BOOT, native));
-        assert_eq!(reason.severity(), boot::classify(native).severity());
+        assert_eq!(reason.status(), code);
+        assert_eq!(reason.severity(), boot::classify(code.native()).severity());
     }
-    for native in [boot::PANIC, boot::FAULT, boot::WATCHDOG] {
-        assert_eq!(boot::classify(native).severity(), Severity::Fatal);
+    for code in [boot::PANIC, boot::FAULT, boot::WATCHDOG] {
+        assert_eq!(boot::classify(code.native()).severity(), Severity::Fatal);
     }
 }

@@ -6,6 +6,7 @@ mod columns;
 mod custom_tables;
 mod custom_tables_csv;
 mod documents;
+mod doubt;
 mod journal;
 mod log;
 mod regressions;

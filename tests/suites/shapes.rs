@@ -112,7 +112,7 @@ fn expected(domain: &Definition, native: i32) -> u32 {
     let primary = || {
         of(native & domain.primary_mask)
             .filter(|_| domain.primary_mask != -1)
-            .map(Verdict::unlisted)
+            .map(Verdict::into_unlisted)
     };
     of(native).or_else(primary).map_or(UNKNOWN, Verdict::bits)
 }

@@ -186,7 +186,7 @@ fn no_stored_record_is_lost_wherever_the_power_is_cut() {
                 "{case}: {host:?}"
             );
             assert_eq!(
-                (last.code.native(), last.boot),
+                (last.status.native(), last.boot),
                 (-1, if earlier.is_empty() { 1 } else { 2 }),
                 "{case}"
             );

@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 
 use derrno::codes::zookeeper;
-use derrno::{Domain, Kind, Origin, Situation, Status, Verdict, status};
+use derrno::{Kind, Origin, Situation, Status, Verdict};
 
 #[test]
 fn a_default_origin_applies_only_to_an_error_without_one() {
@@ -46,13 +46,14 @@ fn formatted_values_contain_their_names() {
     for (text, name) in [
         (
             format!("{verdict}"),
-            "connection_lost, reconnect, maybe_applied",
+            "connection_lost (advice: reconnect, effect: maybe_applied, doubt: unknown",
         ),
         (format!("{}", verdict.into_unlisted()), "unlisted"),
         (format!("{verdict:?}"), "connection_lost"),
         (format!("{:?}", verdict.kind()), "connection_lost"),
         (format!("{:?}", Situation::DEDUP), "DEDUP"),
         (format!("{code:?}"), "CONNECTIONLOSS"),
+        (format!("[{code:<30}]"), "CONNECTIONLOSS   ]"),
         (format!("{row:?}"), "CONNECTIONLOSS"),
         (format!("{:?}", code.domain()), "zookeeper"),
         (format!("{:?}", row.table()), "zookeeper"),
@@ -94,7 +95,7 @@ fn an_unlisted_code_gets_the_kind_of_its_status_but_is_never_retried() {
         (501, Kind::UNSUPPORTED),
         (599, Kind::INTERNAL),
     ] {
-        let verdict = status::fallback(number);
+        let verdict = derrno::internal::http_fallback(number);
         assert_eq!(
             (verdict.kind(), verdict.may_retry(Situation::IDEMPOTENT)),
             (kind, false),

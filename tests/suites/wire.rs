@@ -220,7 +220,7 @@ fn dqlite_failure_is_decoded_after_any_partial_result() {
             panic!("{before:?} {code} {text}")
         };
         assert_eq!(
-            (found.code.native(), found.message),
+            (found.status.native(), found.message),
             (code as i32, text.as_bytes())
         );
         assert_eq!(found.detail.len(), 8 * before.len());
@@ -270,7 +270,7 @@ fn each_operation_of_a_multi_has_its_result() {
         "ffffffff0000000000 00000000 ffffffff00ffffff99 ffffff99 ffffffff00fffffffe fffffffe ffffffff01ffffffff",
     );
     let codes: Vec<String> = zookeeper::results(&failed, true)
-        .map(|result| result.code.to_string())
+        .map(|result| result.status.to_string())
         .collect();
     assert_eq!(
         codes,
@@ -281,7 +281,7 @@ fn each_operation_of_a_multi_has_its_result() {
         ]
     );
     let kinds: Vec<&str> = zookeeper::results(&failed, true)
-        .map(|result| result.code.verdict().kind().name())
+        .map(|result| result.status.verdict().kind().name())
         .collect();
     assert_eq!(kinds, ["aborted", "conflict", "aborted"]);
 }
@@ -397,7 +397,9 @@ fn invalid_fluss_frame_is_malformed_at_its_first_bad_byte() {
 #[test]
 fn unknown_fluss_fields_and_mqtt_properties_are_skipped() {
     let code_and_message = |decoded| match decoded {
-        Decoded::Failed(derrno::wire::PeerError { code, message, .. }) => (code.native(), message),
+        Decoded::Failed(derrno::wire::PeerError {
+            status, message, ..
+        }) => (status.native(), message),
         other => panic!("{other:?}"),
     };
     // Fields of 64 and 32 bits, the varint 128, and then the code and the text.

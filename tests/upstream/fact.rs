@@ -151,7 +151,7 @@ impl Compared {
                 let name = if fact == "name" { value } else { last(code) };
                 let number = code.parse().ok();
                 let same = match fact.as_str() {
-                    "sends" => table(domain).by_text(None, value.as_bytes()),
+                    "sends" => derrno_tests::catalog::row_with_text(domain, None, value),
                     _ => number.and_then(|number| table(domain).row(number)),
                 };
                 compared.unknown.insert(name.into(), (number, same));

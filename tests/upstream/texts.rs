@@ -136,9 +136,7 @@ fn ours(clients: &BTreeSet<Client>) -> BTreeMap<Client, BTreeSet<Print>> {
 /// column.
 fn forwards_server_text(client: Client, text: &str) -> bool {
     let text = text.strip_prefix("nats: ").unwrap_or(text);
-    let row = Domain::JETSTREAM
-        .table()
-        .and_then(|table| table.by_text(None, text.as_bytes()));
+    let row = derrno_tests::catalog::row_with_text(Domain::JETSTREAM, None, text);
     ["nats.rs", "nats.go"].contains(&client.name())
         && row.is_some_and(|row| !row.text().contains('{'))
 }

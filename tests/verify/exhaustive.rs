@@ -244,7 +244,7 @@ macro_rules! every_number {
 
             #[test]
             fn every_number_has_a_verdict() {
-                check_domain(Domain::$domain, derrno::$name::classify, fallback!($name));
+                check_domain(Domain::$domain, derrno::codes::$name::classify, fallback!($name));
             }
         })*
     };

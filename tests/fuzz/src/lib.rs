@@ -47,10 +47,9 @@ pub fn fluss(bytes: &[u8]) {
     }
 }
 
-/// Runs the dqlite decoder for current and legacy servers.
+/// Runs the dqlite decoder.
 pub fn dqlite(bytes: &[u8]) {
-    check_invariants(bytes, dqlite::message(bytes, derrno::codes::dqlite::WIRE));
-    check_invariants(bytes, dqlite::message(bytes, derrno::codes::dqlite::LEGACY));
+    check_invariants(bytes, dqlite::message(bytes));
 }
 
 /// Runs the ZooKeeper decoders.
@@ -115,8 +114,9 @@ pub fn web(bytes: &[u8]) {
 /// Checks that a parsed code round-trips through formatting and parsing.
 pub fn text(bytes: &[u8]) {
     for domain in Domain::ALL {
-        let table = domain.table().expect("every system is enabled");
-        let _ = table.by_text(None, bytes);
+        for native in [-2, 0, 1] {
+            let _ = Status::new(*domain, native).with_text(bytes);
+        }
     }
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;

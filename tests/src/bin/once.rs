@@ -449,7 +449,7 @@ impl Dqlite {
         self.link.send(&[&head, body].concat())?;
         Ok(self
             .link
-            .read(|bytes| wire::dqlite::message(bytes, derrno::codes::dqlite::WIRE))?
+            .read(|bytes| wire::dqlite::message(bytes))?
             .split_off(8))
     }
 

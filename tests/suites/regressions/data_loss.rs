@@ -1,7 +1,7 @@
 //! Regression tests for verdicts that led to duplicate writes or hid data loss. The reasons are
 //! documented with the affected rows and notices.
 
-use derrno::{Effect, Severity, Situation, Status};
+use derrno::{Effect, Facts, Severity, Situation, Status};
 
 #[test]
 fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
@@ -46,14 +46,12 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
 #[test]
 fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_attempt() {
     use derrno::codes::{fluss, kafka};
-    let fluss = [9, 14, 29, 44, 70, 72]
-        .map(|native| (Status::new(fluss::DOMAIN, native), fluss::SINGLE_ATTEMPT));
-    let kafka =
-        [2, 14, 19].map(|native| (Status::new(kafka::DOMAIN, native), kafka::SINGLE_ATTEMPT));
-    for (code, single_attempt) in fluss.into_iter().chain(kafka) {
+    let fluss = [9, 14, 29, 44, 70, 72].map(|native| Status::new(fluss::DOMAIN, native));
+    let kafka = [2, 14, 19].map(|native| Status::new(kafka::DOMAIN, native));
+    for code in fluss.into_iter().chain(kafka) {
         assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
         assert!(
-            code.with_context_number(single_attempt)
+            code.with(Facts::SENT_ONCE)
                 .verdict()
                 .may_retry(Situation::PLAIN),
             "{code}"
@@ -62,8 +60,8 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
     // The server can return these codes after appending the record, even if the client made only
     // one attempt.
     let after_append = [
-        Status::new(fluss::DOMAIN, 12).in_context(fluss::SINGLE_ATTEMPT),
-        Status::new(kafka::DOMAIN, 6).in_context(kafka::SINGLE_ATTEMPT),
+        Status::new(fluss::DOMAIN, 12).with(Facts::SENT_ONCE),
+        Status::new(kafka::DOMAIN, 6).with(Facts::SENT_ONCE),
     ];
     for code in after_append {
         assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");

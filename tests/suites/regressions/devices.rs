@@ -20,16 +20,20 @@ fn an_error_that_can_follow_a_sent_request_is_in_doubt() {
 }
 
 #[test]
-fn a_context_rules_out_the_sent_request() {
-    for (code, context, kind) in [
-        ("lwip:ERR_RTE", 2, Kind::UNAVAILABLE),
-        ("lwip:ERR_MEM", 3, Kind::THROTTLED),
-        ("mbedtls:MBEDTLS_ERR_X509_ALLOC_FAILED", 1, Kind::EXHAUSTED),
-        ("esp:ESP_ERR_HTTP_CONNECT", 2, Kind::UNAVAILABLE),
+fn a_fact_rules_out_the_sent_request() {
+    for (code, fact, kind) in [
+        ("lwip:ERR_RTE", "not_sent", Kind::UNAVAILABLE),
+        ("lwip:ERR_MEM", "not_sent", Kind::THROTTLED),
+        (
+            "mbedtls:MBEDTLS_ERR_X509_ALLOC_FAILED",
+            "not_sent",
+            Kind::THROTTLED,
+        ),
+        ("esp:ESP_ERR_HTTP_CONNECT", "sent_once", Kind::UNAVAILABLE),
     ] {
         in_doubt(code.parse().unwrap(), kind);
         refused(
-            format!("{code}@{context}").parse().unwrap(),
+            format!("{code}+{fact}").parse().unwrap(),
             kind,
             Advice::BACKOFF,
         );

@@ -14,14 +14,13 @@ fn failure(native: u8, text: &str) -> Status {
     let mut bytes = (body.len() as u32 / 8).to_le_bytes().to_vec();
     bytes.extend([0; 4]);
     bytes.extend(&body);
-    match message(&bytes, dqlite::WIRE) {
+    match message(&bytes) {
         Decoded::Failed(failure) => failure.status,
         other => panic!("{native} {text}: {other:?}"),
     }
 }
 
-/// Returns the formatted code for a FAILURE message, after resolving it to the domain that defines
-/// it.
+/// Returns the formatted code for a FAILURE message.
 fn resolved(native: u8, text: &str) -> String {
     failure(native, text).to_string()
 }
@@ -56,7 +55,6 @@ fn dqlite_variant_matches_only_its_own_text() {
 fn failure_with_code_0_is_neither_a_success_nor_an_empty_statement() {
     in_doubt(failure(0, "something else"), Kind::UNKNOWN);
     in_doubt("dqlite:0@1".parse().unwrap(), Kind::UNKNOWN);
-    in_doubt("dqlite:0@3".parse().unwrap(), Kind::UNKNOWN);
     assert_eq!(
         failure(0, "empty statement").verdict().effect(),
         Effect::NotApplied
@@ -115,7 +113,7 @@ fn libdqlite_return_values_differ_from_wire_codes() {
     assert_eq!(dqlite::from_node(1).to_string(), "dqlite:1 DQLITE_ERROR");
     assert_eq!(dqlite::from_node(18).to_string(), "raft:18 RAFT_IOERR");
     assert_eq!(
-        dqlite::from_failure(1, b"no such table: t", dqlite::WIRE)
+        dqlite::from_failure(1, b"no such table: t")
             .verdict()
             .kind(),
         Kind::NOT_FOUND
@@ -128,7 +126,7 @@ fn an_interrupt_on_the_wire_means_that_the_leader_stepped_down() {
     assert!(
         failure(9, "interrupted")
             .verdict()
-            .may_retry(Situation::IDEMPOTENT)
+            .may_retry(Situation::IDEMPOTENT | Situation::CAN_RENEW)
     );
 }
 
@@ -136,9 +134,14 @@ fn an_interrupt_on_the_wire_means_that_the_leader_stepped_down() {
 fn request_with_several_statements_is_not_retried() {
     for code in [
         failure(5, "database is locked"),
-        dqlite::from_failure(10250, b"not leader", dqlite::WIRE),
+        dqlite::from_failure(10250, b"not leader"),
     ] {
-        assert!(code.verdict().may_retry(Situation::PLAIN), "{code}");
-        assert!(!code.verdict().may_retry(Situation::NON_ATOMIC), "{code}");
+        assert!(code.verdict().may_retry(Situation::CAN_RENEW), "{code}");
+        assert!(
+            !code
+                .verdict()
+                .may_retry(Situation::CAN_RENEW | Situation::NON_ATOMIC),
+            "{code}"
+        );
     }
 }

@@ -63,7 +63,7 @@ fn fql_v4_codes_with_spaces_are_recognised() {
         (400, "validation failed", "fauna:validation failed@400"),
     ] {
         let code = v4(status, code);
-        assert_eq!(code, expected.parse().unwrap(), "{expected}");
+        assert_eq!(code, expected.parse::<Status>().unwrap(), "{expected}");
         assert!(!code.verdict().is_unlisted(), "{expected}");
     }
 }
@@ -72,7 +72,7 @@ fn fql_v4_codes_with_spaces_are_recognised() {
 fn code_in_graphql_extensions_is_recognised() {
     let body = r#"{"errors":[{"message":"Transaction was aborted.","extensions":{"code":"contended transaction"}}]}"#;
     let code = response(200, body);
-    assert_eq!(code, "fauna:contended_transaction".parse().unwrap());
+    assert_eq!(code, derrno::codes::fauna::CONTENDED_TRANSACTION);
     assert_eq!(code.verdict().advice(), Advice::REDO);
     let Decoded::Failed(failure) = fauna::response(200, body.as_bytes()) else {
         panic!("an error")

@@ -22,7 +22,7 @@ fn in_doubt(code: Status, kind: Kind) {
         "{code}"
     );
     assert!(
-        !verdict.may_retry(Situation::PLAIN) && !verdict.may_redo(Situation::PLAIN),
+        !verdict.may_retry(Situation::CAN_RENEW) && !verdict.may_redo(Situation::CAN_RENEW),
         "{code}"
     );
 }

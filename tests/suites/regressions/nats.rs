@@ -1,7 +1,7 @@
 //! Regression tests for NATS and JetStream.
 
 use derrno::wire::{Decoded, nats};
-use derrno::{Advice, Domain, Kind, Situation, Status};
+use derrno::{Advice, Domain, Facts, Kind, Situation, Status};
 
 use super::{in_doubt, refused};
 
@@ -32,7 +32,10 @@ fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
         ),
         Kind::IO,
     );
-    in_doubt(response(503, 10077, "store is closed"), Kind::IO);
+    in_doubt(
+        response(503, 10077, "store is closed"),
+        Kind::QUOTA_EXCEEDED,
+    );
     in_doubt(response(503, 10077, ""), Kind::QUOTA_EXCEEDED);
     for full in [
         "maximum messages exceeded",
@@ -42,7 +45,7 @@ fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
         in_doubt(response(503, 10077, full), Kind::QUOTA_EXCEEDED);
     }
     refused(
-        response(503, 10077, "message too large"),
+        response(503, 10077, "message too large").with(Facts::UNREPLICATED),
         Kind::TOO_LARGE,
         Advice::FIX_REQUEST,
     );
@@ -134,7 +137,11 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
         ),
     ];
     for (http, err_code, text, kind, advice) in causes {
-        refused(response(http, err_code, text), kind, advice);
+        refused(
+            response(http, err_code, text).with(Facts::UNREPLICATED),
+            kind,
+            advice,
+        );
     }
     // If the cause is unknown, the same codes are in doubt.
     for err_code in [
@@ -153,38 +160,10 @@ fn sequence_mismatch_is_in_doubt_because_the_entry_was_committed() {
 }
 
 #[test]
-fn body_without_err_code_is_identified_by_its_description() {
-    let old = |http: u16, text: &str| {
-        body(&format!(
-            r#"{{"error":{{"code":{http},"description":"{text}"}}}}"#
-        ))
-    };
-    assert_eq!(
-        old(404, "stream not found").to_string(),
-        "jetstream:10059@404 JSStreamNotFoundErr"
-    );
-    assert_eq!(old(400, "wrong last sequence: 7").native(), 10071);
-    assert_eq!(
-        old(503, "JetStream not enabled for account").native(),
-        10039
-    );
-    refused(
-        old(503, "message too large"),
-        Kind::TOO_LARGE,
-        Advice::FIX_REQUEST,
-    );
-    assert_eq!(
-        body(r#"{"error":"stream not found"}"#).native(),
-        10059,
-        "an error that is a string"
-    );
-    // An unknown description falls back to the status class.
-    let unknown = old(404, "no such thing");
-    assert_eq!(
-        (unknown.native(), unknown.verdict().kind()),
-        (0, Kind::NOT_FOUND)
-    );
-    assert!(unknown.verdict().is_unlisted());
+fn a_body_without_err_code_is_classified_by_its_status() {
+    let old = body(r#"{"error":{"code":404,"description":"stream not found"}}"#);
+    in_doubt(old, Kind::NOT_FOUND);
+    assert!(old.verdict().is_unlisted());
 }
 
 #[test]
@@ -193,7 +172,7 @@ fn a_bare_error_object_is_an_error() {
     assert_eq!(body(bare).native(), 10059);
     assert_eq!(
         body(r#"{"code":503,"description":"JetStream not enabled"}"#).native(),
-        10076
+        0
     );
     assert_eq!(body(r#"{"err_code":10059}"#).native(), 10059);
     for success in [
@@ -239,8 +218,7 @@ fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
             response(400, err_code, "wrong last sequence: 7"),
             Kind::CONFLICT,
         );
-        let single_replica = Status::new(Domain::JETSTREAM, err_code)
-            .in_context(derrno::codes::jetstream::SINGLE_REPLICA);
+        let single_replica = Status::new(Domain::JETSTREAM, err_code).with(Facts::UNREPLICATED);
         refused(single_replica, Kind::CONFLICT, Advice::REDO);
     }
     in_doubt(response(429, 10167, "too many requests"), Kind::THROTTLED);
@@ -273,10 +251,7 @@ fn a_connection_limit_also_closes_established_connections() {
         "maximum connections exceeded",
         "maximum account active connections exceeded",
     ] {
-        let row = derrno::codes::nats_err::TABLE
-            .by_text(None, text.as_bytes())
-            .expect("a row");
-        in_doubt(row.status(), Kind::THROTTLED);
+        in_doubt(derrno::codes::nats_err::from_line(text), Kind::THROTTLED);
     }
 }
 
@@ -284,7 +259,7 @@ fn a_connection_limit_also_closes_established_connections() {
 fn jetstream_error_code_applies_only_to_some_statuses() {
     // "No responders" used to be classified as `backoff` or `fix_config`, depending on whether the
     // status or the JetStream code was used.
-    let no_responders = derrno::codes::nats::from_client(34, 10076);
+    let no_responders = derrno::codes::nats::from_client(34, 10076, "");
     assert_eq!(no_responders.to_string(), "nats:34 NATS_NO_RESPONDERS");
     assert_eq!(no_responders.verdict().advice(), Advice::BACKOFF);
     for (status, jerr, code) in [
@@ -301,8 +276,8 @@ fn jetstream_error_code_applies_only_to_some_statuses() {
         (i32::MIN, i32::MAX, "nats:-2147483648"),
     ] {
         assert_eq!(
-            derrno::codes::nats::from_client(status, jerr),
-            code.parse().unwrap(),
+            derrno::codes::nats::from_client(status, jerr, ""),
+            code.parse::<Status>().unwrap(),
             "{status}, {jerr}"
         );
     }

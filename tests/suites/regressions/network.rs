@@ -1,6 +1,6 @@
 //! Regression tests for sockets and general-purpose protocols.
 
-use derrno::{Advice, Kind, Status};
+use derrno::{Advice, Facts, Kind, Status};
 
 use super::{in_doubt, refused};
 
@@ -14,13 +14,17 @@ fn error_from_a_call_after_a_send_is_in_doubt() {
     in_doubt(code("errno:ENOTCONN"), Kind::CLOSED);
     in_doubt(code("errno:ENOMEM"), Kind::EXHAUSTED);
     in_doubt(code("errno:ENOBUFS"), Kind::EXHAUSTED);
-    in_doubt(code("errno:EINTR@5"), Kind::CANCELLED);
-    in_doubt(code("errno:ECONNREFUSED@5"), Kind::UNAVAILABLE);
-    refused(code("errno:ENOTCONN@1"), Kind::CLOSED, Advice::RECONNECT);
+    in_doubt(code("errno:EINTR"), Kind::CANCELLED);
+    in_doubt(code("errno:ECONNREFUSED"), Kind::UNAVAILABLE);
+    refused(
+        code("errno:ENOTCONN@1+not_sent"),
+        Kind::CLOSED,
+        Advice::RECONNECT,
+    );
 }
 
 #[test]
-fn a_refusal_that_can_follow_a_hidden_resend_needs_a_context() {
+fn a_refusal_that_can_follow_a_hidden_resend_needs_a_fact() {
     for (text, kind) in [
         ("curl:6", Kind::UNAVAILABLE),
         ("curl:7", Kind::UNAVAILABLE),
@@ -28,7 +32,7 @@ fn a_refusal_that_can_follow_a_hidden_resend_needs_a_context() {
         ("coap:503", Kind::UNAVAILABLE),
     ] {
         in_doubt(code(text), kind);
-        refused(code(text).with_context_number(1), kind, Advice::BACKOFF);
+        refused(code(text).with(Facts::SENT_ONCE), kind, Advice::BACKOFF);
     }
 }
 

@@ -30,8 +30,8 @@ const CONTINUE: [&str; 17] = [
 /// Codes for a call that had no effect, so calling again is an ordinary retry.
 const NOT_STARTED: [&str; 3] = [
     "errno:EAGAIN@1",
-    "curl:CURLE_AGAIN",
-    "lwip:ERR_WOULDBLOCK@3",
+    "curl:CURLE_AGAIN+not_sent",
+    "lwip:ERR_WOULDBLOCK+not_sent",
 ];
 
 /// Codes for an in-progress operation for which calling again would start a second operation or is
@@ -81,7 +81,10 @@ fn the_list_is_complete() {
             .iter()
             .any(|word| name.contains(word));
         assert!(
-            !is_suspect || known.contains(&row.status()),
+            !is_suspect
+                || known
+                    .iter()
+                    .any(|known| known.without_facts() == row.status()),
             "decide whether {} continues",
             row.status()
         );
@@ -113,7 +116,7 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
             assert_eq!(caller.request.attempts(), 1, "{code}");
             assert_eq!(caller.clone().attempt(Verdict::OK), DONE, "{code}");
             let rejected = derrno::codes::mbedtls::classify(
-                derrno::codes::mbedtls::ERR_X509_CERT_VERIFY_FAILED,
+                derrno::codes::mbedtls::ERR_X509_CERT_VERIFY_FAILED.native(),
             );
             assert_eq!(caller.attempt(rejected), FAILED, "{code}");
         }

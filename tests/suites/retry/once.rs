@@ -298,7 +298,8 @@ fn a_commit_in_doubt_is_verified_before_it_is_redone() {
 
 #[test]
 fn a_lost_session_stops_the_request_unless_the_caller_renews_it() {
-    let expired = derrno::codes::zookeeper::classify(derrno::codes::zookeeper::SESSIONEXPIRED);
+    let expired =
+        derrno::codes::zookeeper::classify(derrno::codes::zookeeper::SESSIONEXPIRED.native());
     let mut caller = Caller::new(Situation::IDEMPOTENT);
     caller.attempt(expired);
     assert_eq!(

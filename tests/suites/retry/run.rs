@@ -18,7 +18,7 @@ use derrno::retry::{
 };
 use derrno::{Kind, Situation, Status, Verdict, retry};
 
-const LOST: Status = Status::from(zookeeper::CONNECTIONLOSS);
+const LOST: Status = zookeeper::from_client(zookeeper::CONNECTIONLOSS.native(), 0);
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// A clock that advances only when the loop sleeps.
@@ -271,7 +271,7 @@ fn the_error_says_why_the_loop_stopped() {
             .expect("no thread panicked")
             .push(attempt.number)
     };
-    let refused = || io::Error::from_raw_os_error(111);
+    let refused = || io::Error::from(derrno::codes::errno::from_connect(111));
     let options = Retry::new(Duration::from_millis(300), Situation::PLAIN).on_retry(&log);
     let result = poll_once(options.run_async(&clock, async || Err::<(), _>(refused())));
     let error = result
@@ -307,10 +307,34 @@ fn the_error_says_why_the_loop_stopped() {
 fn an_io_error_without_a_number_is_not_a_success() {
     for error in [io::Error::from_raw_os_error(0), io::Error::other("custom")] {
         assert!(
-            error.classify().verdict.is_unlisted() && !error.classify().verdict.is_ok(),
+            error.to_failure().verdict.effect() == derrno::Effect::MaybeApplied,
             "{error}"
         );
     }
+}
+
+#[test]
+fn the_error_states_a_known_reason_for_doubt_unless_an_earlier_attempt_had_none() {
+    let conflict = derrno::codes::jetstream::from_error(10071, 400, "");
+    let run = |situation, errors: &[Status]| {
+        let mut errors = errors.iter();
+        let attempt = || Err::<(), _>(*errors.next().expect("no more attempts"));
+        derrno::retry(Duration::from_secs(60), situation, attempt).unwrap_err()
+    };
+    let error = run(Situation::PLAIN, &[conflict]);
+    assert_eq!(error.doubt, derrno::Doubt::OTHER_REPLICA);
+    assert!(error.to_string().ends_with(&error.doubt.to_string()));
+    let error = run(Situation::GUARDED, &[LOST, conflict]);
+    assert_eq!(error.doubt, derrno::Doubt::UNKNOWN);
+
+    let retry = Retry::new(Duration::from_secs(60), Situation::PLAIN);
+    let retry = retry.facts(derrno::Facts::UNREPLICATED | derrno::Facts::SENT_ONCE);
+    let outcome = |status: Status| retry.run(|| status.into_result()).unwrap_err().outcome;
+    assert_eq!(outcome(conflict), Outcome::Failed);
+    assert_eq!(
+        outcome(conflict.with(derrno::Facts::RESENT)),
+        Outcome::InDoubt
+    );
 }
 
 #[test]

@@ -20,13 +20,13 @@ use derrno_tests::block::write_mode;
 use derrno_tests::workspace::{read, root};
 
 const FILE: &str = "tests/snapshots/codes.txt";
-const FIELDS: [&str; 7] = [
-    "kind", "advice", "effect", "severity", "origin", "lost", "flags",
+const FIELDS: [&str; 8] = [
+    "kind", "advice", "effect", "doubt", "severity", "origin", "lost", "flags",
 ];
 
 const HEADER: &str = "\
 # Every code, written by `cargo xtask generate`.
-# code | kind | advice | effect | severity | origin | lost | flags | other names, first the constant of derrno.h
+# code | kind | advice | effect | doubt | severity | origin | lost | flags | other names, first the constant of derrno.h
 ";
 
 /// Returns the C constant of each code, by domain and number.
@@ -60,10 +60,12 @@ fn line(row: &Row, constants: &HashMap<(String, i32), String>) -> String {
         (false, true) => "retired",
         (true, true) => "closes retired",
     };
+    let doubt = verdict.doubt().names().collect::<Vec<_>>().join(" ");
     let fields = [
         verdict.kind().name(),
         verdict.advice().name(),
         verdict.effect().name(),
+        if doubt.is_empty() { "-" } else { &doubt },
         verdict.severity().name(),
         verdict.origin().name(),
         verdict.lost().name(),
@@ -263,21 +265,21 @@ fn generated_code_snapshot_loses_nothing_and_changed_verdicts_are_in_the_changel
 }
 
 const OLD: &str = "\
-zookeeper:-4 CONNECTIONLOSS | connection_lost | reconnect | maybe_applied | warning | transport | link | -
-zookeeper:-7 OPERATIONTIMEOUT | timeout | backoff | maybe_applied | warning | client | link | -
+zookeeper:-4 CONNECTIONLOSS | connection_lost | reconnect | maybe_applied | unknown | warning | transport | link | -
+zookeeper:-7 OPERATIONTIMEOUT | timeout | backoff | maybe_applied | unknown | warning | client | link | -
 ";
 
 /// Returns `OLD` with two fields of one row changed.
 fn changed() -> String {
     OLD.replace(
-        "reconnect | maybe_applied | warning | transport | link",
-        "backoff | maybe_applied | warning | transport | session",
+        "reconnect | maybe_applied | unknown | warning | transport | link",
+        "backoff | maybe_applied | unknown | warning | transport | session",
     )
 }
 
 #[test]
 fn removed_number_or_name_is_detected() {
-    let old = "zookeeper:-4 CONNECTIONLOSS | a | b | c | d | e | f | - | DERRNO_LOSS, ZLOSS\n";
+    let old = "zookeeper:-4 CONNECTIONLOSS | a | b | c | d | e | f | g | - | DERRNO_LOSS, ZLOSS\n";
     let with = |from: &str, to: &str| removed(old, &old.replace(from, to));
     assert_eq!(with("-4", "-5"), ["zookeeper:-4 CONNECTIONLOSS"]);
     assert_eq!(

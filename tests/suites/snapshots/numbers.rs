@@ -29,7 +29,16 @@ fn stable_numbers() -> Vec<String> {
         ),
         ("origin", ok.with_origin(Origin::from_number(15)).bits()),
         ("lost", ok.with_lost(Lost::from_number(7)).bits()),
-        ("unlisted", ok.into_unlisted().bits()),
+        (
+            "doubt",
+            ok.with_doubt(derrno::Doubt::from_bits(15)).bits()
+                ^ ok.with_effect(Effect::MaybeApplied).bits(),
+        ),
+        (
+            "unlisted",
+            Verdict::from_kind(Kind::BUSY).into_unlisted().bits()
+                ^ Verdict::from_kind(Kind::BUSY).bits(),
+        ),
     ] {
         lines.push(format!("layout {field} {word:#010x}"));
     }
@@ -38,6 +47,10 @@ fn stable_numbers() -> Vec<String> {
             .map(Kind::from_number)
             .map(|kind| format!("kind {} {kind}", kind.number())),
     );
+    let facts = derrno::Facts::ALL.iter();
+    lines.extend(facts.map(|(fact, name)| format!("fact {} {name}", fact.bits())));
+    let reasons = derrno::Doubt::ALL.iter();
+    lines.extend(reasons.map(|(reason, name)| format!("doubt {} {name}", reason.bits())));
     lines.extend(
         Advice::ALL
             .iter()

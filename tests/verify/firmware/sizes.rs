@@ -97,7 +97,7 @@ fn check_guide_block(name: &str, table: &str) {
 }
 
 /// The lookup functions in the `cost` program.
-const LOOKUPS: [&str; 10] = [
+const LOOKUPS: [&str; 11] = [
     "floor",
     "zookeeper",
     "jetstream",
@@ -108,7 +108,11 @@ const LOOKUPS: [&str; 10] = [
     "dqlite",
     "sqlite",
     "any",
+    "errno",
 ];
+
+/// The limit for translating and classifying an errno value on a Cortex-M3.
+const ERRNO_INSTRUCTIONS: u64 = 60;
 
 /// The results of the `cost` program on one board, in instructions and bytes.
 struct Cost {
@@ -185,6 +189,12 @@ fn instruction_counts_match_the_documentation() {
         .concat(),
     );
     for (board, cost) in BOARDS.iter().zip(&costs) {
+        // The listing bounds the worst case, because the function has no loop and makes no call.
+        let (mean, listing) = cost.lookups[LOOKUPS.len() - 1];
+        assert!(
+            board.target != "thumbv7m-none-eabi" || mean.max(listing) <= ERRNO_INSTRUCTIONS,
+            "errno takes {mean} instructions, and has {listing}"
+        );
         let [_, instructions, stack] = cost.decision;
         assert!(
             instructions <= 650,

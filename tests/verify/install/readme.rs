@@ -87,6 +87,20 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
                     &[("rust/Cargo.toml", manifest), ("rust/src/main.rs", rust)],
                 );
                 temp.shell("rust", command);
+                for page in ["README.md", "docs/RETRY.md"] {
+                    for block in read(page).split("```rust\n").skip(1) {
+                        let (source, _) = block.split_once("```").expect("the block ends");
+                        let program = match source.contains("fn main") {
+                            true => source.to_owned(),
+                            false => format!("fn main() {{\n{source}}}\n"),
+                        };
+                        write(&temp.0, &[("rust/examples/snippet.rs", &program)]);
+                        temp.shell(
+                            "rust",
+                            "CARGO_TARGET_DIR=target cargo run -q --example snippet",
+                        );
+                    }
+                }
                 temp.shell("rust", "CARGO_TARGET_DIR=target cargo run -q")
             }
             "C" => {

@@ -3,6 +3,6 @@
 #![no_main]
 use derrno::codes::dqlite;
 derrno_firmware::measured!(|native| {
-    let code = dqlite::from_failure(native, core::hint::black_box(b""), dqlite::WIRE);
+    let code = dqlite::from_failure(native, core::hint::black_box(b""));
     code.context_number().into()
 });

@@ -2,8 +2,8 @@
 //! are linked.
 #![no_std]
 #![no_main]
-use derrno::codes::{dqlite, fluss, jetstream, nats, nats_status, raft, sqlite, zookeeper};
 use derrno::Domain;
+use derrno::codes::{dqlite, fluss, jetstream, nats, nats_status, raft, sqlite, zookeeper};
 derrno_firmware::measured!(|native| {
     let verdict = match Domain::new((native >> 16) as u16) {
         Domain::FLUSS => fluss::classify(native),

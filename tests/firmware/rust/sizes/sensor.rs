@@ -2,6 +2,8 @@
 #![no_std]
 #![no_main]
 derrno_firmware::measured!(|native| {
-    let here = derrno::codes::lwip::classify(native).bits() ^ derrno::codes::esp::classify(native).bits();
-    here ^ derrno::codes::mbedtls::classify(native).bits() ^ derrno::codes::mqtt::classify(native).bits()
+    let here =
+        derrno::codes::lwip::classify(native).bits() ^ derrno::codes::esp::classify(native).bits();
+    here ^ derrno::codes::mbedtls::classify(native).bits()
+        ^ derrno::codes::mqtt::classify(native).bits()
 });

@@ -3,7 +3,7 @@
 #![no_std]
 #![no_main]
 
-use derrno::{Status, Domain};
+use derrno::{Domain, Status};
 use derrno_firmware::{board::send, done, entry};
 
 const SEEN: [(Domain, i32, u16); 3] = [

@@ -7,8 +7,8 @@
 //!
 //! 2. The stack usage of `classify`, in bytes.
 //!
-//! 3. The ticks for `CALLS` calls to `no_lookup`, to `floor`, to each domain's lookup, and to
-//!    `any`.
+//! 3. The ticks for `CALLS` calls to `no_lookup`, to `floor`, to each domain's lookup, to `any`,
+//!    and to `errno`.
 //!
 //! 4. [`DECISIONS`], the ticks for that many empty calls, and the stack usage of a retry decision.
 //!
@@ -21,7 +21,7 @@ use core::hint::black_box;
 use core::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
 use derrno::retry::{Request, ThrottleState};
-use derrno::{Status, Domain, Kind, Situation, Verdict};
+use derrno::{Domain, Kind, Situation, Status, Verdict};
 use derrno_firmware::board::{start_clock, ticks};
 use derrno_firmware::{done, entry, host};
 
@@ -83,9 +83,9 @@ macro_rules! domains {
     ($($domain:ident)*) => {
         $(#[inline(never)]
         fn $domain(_: Domain, native: i32) -> Verdict {
-            derrno::$domain::classify(native)
+            derrno::codes::$domain::classify(native)
         })*
-        const DOMAINS: &[(Domain, fn(Domain, i32) -> Verdict)] = &[$((derrno::$domain::DOMAIN, $domain)),*];
+        const DOMAINS: &[(Domain, fn(Domain, i32) -> Verdict)] = &[$((derrno::codes::$domain::DOMAIN, $domain)),*];
     };
 }
 domains!(zookeeper jetstream nats fluss raft nats_status dqlite sqlite);
@@ -97,6 +97,12 @@ static WORDS: [AtomicU32; 256] = [const { AtomicU32::new(0) }; 256];
 #[inline(never)]
 fn floor(_: Domain, native: i32) -> Verdict {
     Verdict::from_bits(WORDS[native.cast_unsigned().min(255) as usize].load(Relaxed))
+}
+
+/// The path that an application takes: the translation of the C library's number, and the verdict.
+#[inline(never)]
+fn errno(_: Domain, number: i32) -> Verdict {
+    derrno::codes::errno::from_errno(number).verdict()
 }
 
 #[inline(never)]
@@ -191,6 +197,7 @@ fn main() -> ! {
         (0..).flat_map(|i| all().filter_map(move |mut codes| codes.nth(i))),
         any,
     ));
+    send(lookups(codes(Domain::ERRNO), errno));
     send(DECISIONS);
     send(decisions(0, no_lookup));
     send(stack(

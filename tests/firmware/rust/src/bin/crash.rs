@@ -33,7 +33,7 @@ mod application {
     use core::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
     use derrno::log::{LogErr, ResetReason};
-    use derrno::{Status, Domain};
+    use derrno::{Domain, Status};
 
     use crate::board::{reset, send};
 

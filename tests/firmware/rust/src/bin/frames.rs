@@ -5,7 +5,7 @@
 #![no_main]
 
 use derrno::log::{MAX_FRAME, Record};
-use derrno::{Status, Domain};
+use derrno::{Domain, Status};
 use derrno_firmware::{board::send, done, entry};
 
 const SEEN: [Record; 8] = [
@@ -13,7 +13,11 @@ const SEEN: [Record; 8] = [
     Record::new(Status::new(Domain::NATS, 26), 20, [3]),
     Record {
         count: 300,
-        ..Record::new(Status::new(Domain::DQLITE, 5).with_context_number(16), 0x1_0000, [])
+        ..Record::new(
+            Status::new(Domain::DQLITE, 5).with_context_number(16),
+            0x1_0000,
+            [],
+        )
     },
     Record::new(Status::new(Domain::SQLITE, 2067), 0, []),
     Record::new(

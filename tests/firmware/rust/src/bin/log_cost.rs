@@ -8,7 +8,7 @@
 use core::hint::black_box;
 
 use derrno::log::{Journal, MAX_FRAME, Memory, Record};
-use derrno::{Status, Domain, Severity};
+use derrno::{Domain, Severity, Status};
 use derrno_firmware::{done, entry, print};
 
 /// The event that every measurement logs: a code, a time and one argument.

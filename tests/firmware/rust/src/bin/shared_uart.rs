@@ -10,7 +10,7 @@ mod defmt_uart;
 use core::hint::black_box;
 
 use derrno::log::{MAX_FRAME, Record};
-use derrno::{Status, Domain};
+use derrno::{Domain, Status};
 use derrno_firmware::board::send;
 use derrno_firmware::{done, entry};
 
@@ -47,7 +47,9 @@ fn main() -> ! {
     let sequence = listed_codes();
     for code in [
         Status::new(Domain::ZOOKEEPER, -101),
-        Status::new(Domain::DQLITE, 11).with_context_number(1),
+        Status::new(Domain::ERRNO, 111)
+            .in_context(derrno::codes::errno::CONNECT)
+            .with(derrno::Facts::NOT_SENT | derrno::Facts::SENT_ONCE),
         Status::new(Domain::ZOOKEEPER, -9999),
         Status::new(Domain::SQLSTATE, 12345),
         Status::new(Domain::new(0x8001), 7).with_context_number(2),

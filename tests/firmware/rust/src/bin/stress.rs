@@ -7,7 +7,7 @@
 
 use core::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
-use derrno::{Status, Domain};
+use derrno::{Domain, Status};
 use derrno_firmware::board::{send, start_timer, timer_handled};
 use derrno_firmware::{done, entry};
 
@@ -22,7 +22,13 @@ static TICKS: AtomicU32 = AtomicU32::new(0);
 #[inline(always)]
 fn log(source: u32, n: u32) {
     let native = -100 - (n.wrapping_mul(0x9e37_79b1) >> 28).cast_signed();
-    derrno::log!(Status::new(Domain::ZOOKEEPER, native), source, native, n, !n);
+    derrno::log!(
+        Status::new(Domain::ZOOKEEPER, native),
+        source,
+        native,
+        n,
+        !n
+    );
 }
 
 #[cfg_attr(target_arch = "arm", cortex_m_rt::exception)]
