@@ -18,11 +18,12 @@ from h2.connection import H2Connection
 from h2.events import DataReceived, StreamEnded, TrailersReceived
 from process import TIMEOUT, until
 
-NOT_SENT, FROM_ORIGIN = 1, 2  # context numbers
+NOT_SENT, SENT_ONCE = derrno.Fact.NOT_SENT, derrno.Fact.SENT_ONCE
 STATUS = grpc.StatusCode
 # A service config that makes clients retry on UNAVAILABLE.
-RETRY_CONFIG = """{"methodConfig": [{"name": [{}], "retryPolicy": {"maxAttempts": 4, "initialBackoff": "0.01s",
-    "maxBackoff": "0.1s", "backoffMultiplier": 1, "retryableStatusCodes": ["UNAVAILABLE"]}}]}"""
+RETRY_CONFIG = """{"methodConfig": [{"name": [{}], "retryPolicy": {
+    "maxAttempts": 4, "initialBackoff": "0.01s", "maxBackoff": "0.1s", "backoffMultiplier": 1,
+    "retryableStatusCodes": ["UNAVAILABLE"]}}]}"""
 
 
 def wait(what, event):
@@ -185,13 +186,13 @@ def start(method, key, over=None, timeout=TIMEOUT, size=0, **options):
     return call.future(request, timeout=timeout, **options)
 
 
-def end(what, call, context=0):
+def end(what, call, facts=None):
     """Prints and returns the code of a finished call."""
     error = call.exception(TIMEOUT) if not call.cancelled() else None
     code = derrno.from_error(error) if error else derrno.Code("grpc", call.code().value[0])
     assert code.domain == "grpc" and code.native == call.code().value[0], f"{what}: {code}"
-    if context:
-        code = derrno.Code("grpc", code.native, context)
+    if facts:
+        code = code.with_facts(facts)
     scenario.show(what, code)
     return code
 
@@ -234,7 +235,7 @@ def plain():
         unwritten(b"j", timeout=TIMEOUT)
         raise AssertionError("the request cannot be written")
     except grpc.RpcError as error:
-        code = derrno.Code("grpc", derrno.from_error(error).native, NOT_SENT)
+        code = derrno.from_error(error, facts=NOT_SENT)
         scenario.show("request that the client cannot write", code)
         read_back(code, "j")
 
@@ -339,7 +340,7 @@ def retried():
         if before != 1 or method == "open":
             SERVICE.versions[key] = after
         call = start(method, key)
-        code = end(f"{method}, refused at once", call, FROM_ORIGIN)
+        code = end(f"{method}, refused at once", call, SENT_ONCE)
         scenario.effect_seen(code, SERVICE.versions.get(key, 0) != after)
 
 
