@@ -16,7 +16,6 @@ import process
 import scenario
 
 CLIENT, HOME = sys.argv[1], pathlib.Path(sys.argv[2])
-NOT_SENT = 1  # a context number
 
 
 def openssl(*words):
@@ -101,6 +100,13 @@ def unread(link, server):
     return ssl_context
 
 
+def oversized_response(link, server):
+    """Applies the line, then starts a record that does not fit in the client's input buffer."""
+    with link.dup() as raw, secure(link, server):
+        raw.sendall(b"\x17\x03\x03\xff\xff")  # application data, TLS 1.2, 65535 bytes
+        raw.recv(1)
+
+
 def failed(what, server, call, number, name="x", ca="ca.pem"):
     result = subprocess.run(
         [CLIENT, str(server.port), HOME / ca, name, "pay 1"],
@@ -111,17 +117,13 @@ def failed(what, server, call, number, name="x", ca="ca.pem"):
     server.thread.join()
     at, returned = result.stdout.split()
     assert (at, int(returned)) == (call, number), f"{what}: {result.stdout}"
-    code, plain = (
-        derrno.Code("mbedtls", number, context)
-        for context in (NOT_SENT if call == "handshake" else 0, 0)
-    )
-    code = (
-        plain if code.message == plain.message else code
-    )  # not every code has a variant for this context
+    code = derrno.Code("mbedtls", number)
+    if call == "handshake":
+        code = code.with_context("NOT_SENT").with_facts(derrno.Fact.NOT_SENT)
     scenario.show(what, code)
     scenario.effect_seen(code, bool(server.applied))
     line = f"mbedtls_ssl_{call} returned -0x{-number:04X}"
-    assert derrno.from_error(line).native == number, f"{line} is {derrno.from_error(line)}"
+    assert scenario.recognize(line).native == number, f"{line} is {scenario.recognize(line)}"
 
 
 openssl(
@@ -185,4 +187,7 @@ failed(
     Server(lambda link, server: reset(unread(link, server))),
     "read",
     -0x50,
+)
+failed(
+    "the line is read, and the response is too large", Server(oversized_response), "read", -0x7100
 )
