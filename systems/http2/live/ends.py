@@ -417,7 +417,7 @@ def by_curl():
             )
         except FileNotFoundError:
             sys.exit("curl is missing; install the Debian package `curl`")
-        code = derrno.from_error(response.stderr.strip())
+        code = scenario.recognize(response.stderr.strip())
         assert (code.domain, code.native, code.context) == ("http2", 2, RESET), response
         scenario.show(f"curl with a truncated response, {how}", code)
         scenario.effect_seen(code, f"curl-{how}" in keys)

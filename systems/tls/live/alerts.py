@@ -20,7 +20,6 @@ from derrno import wire
 
 HOME = pathlib.Path(sys.argv[1])
 TIMEOUT = 60
-NOT_SENT = 1  # a context number
 
 
 def openssl(*words):
@@ -145,14 +144,14 @@ def wait(what, event):
     assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
 
 
-def recognised(what, error, number, in_context=0):
+def recognised(what, error, number, facts=None):
     """Prints and returns the code recognised in OpenSSL's error text."""
-    code = derrno.from_error(str(error))
+    code = scenario.recognize(str(error))
     assert code.domain == "tls_alert" and code.native == number, (
         f"{what}: {error} is {code}: {code.note}"
     )
-    if in_context:
-        code = derrno.Code("tls_alert", number, in_context)
+    if facts:
+        code = code.with_facts(facts)
     scenario.show(what, code)
     return code
 
@@ -203,7 +202,7 @@ def in_the_clear(what, server, ssl_context, number, name="x"):
         answer = wire.tls(data)
     assert answer.status == "failed" and answer.length == 7 and answer.closes, (what, data)
     assert answer.code.native == number, f"{what}: {answer.code}"
-    recognised(what, response, number, NOT_SENT)
+    recognised(what, response, number, derrno.Fact.NOT_SENT)
 
 
 def certificates():
@@ -335,8 +334,8 @@ def reasons():
                 ssl_context.wrap_socket(link, server_hostname=host).sendall(b"pay 4\n")
             raise AssertionError(f"{what}: Python accepted the certificate")
         except ssl.SSLCertVerificationError as error:
-            assert derrno.from_error(error) == code and derrno.from_error(str(error)) == code, (
-                f"{what}: {error} is {derrno.from_error(str(error))}"
+            assert derrno.from_error(error) == code and scenario.recognize(str(error)) == code, (
+                f"{what}: {error} is {scenario.recognize(str(error))}"
             )
         curl = subprocess.run(
             [
@@ -354,8 +353,8 @@ def reasons():
             text=True,
             cwd=HOME,
         )
-        assert curl.returncode == 60 and derrno.from_error(curl.stderr) == code, (
-            f"{what}: {curl.stderr} is {derrno.from_error(curl.stderr)}"
+        assert curl.returncode == 60 and scenario.recognize(curl.stderr) == code, (
+            f"{what}: {curl.stderr} is {scenario.recognize(curl.stderr)}"
         )
         if number != 62:  # s_client does not check the host name by default
             response = subprocess.run(
@@ -376,7 +375,7 @@ def reasons():
             line = next(
                 line for line in response.stderr.splitlines() if line.startswith("verify error:")
             )
-            assert derrno.from_error(line) == code, f"{what}: {line} is {derrno.from_error(line)}"
+            assert scenario.recognize(line) == code, f"{what}: {line} is {scenario.recognize(line)}"
         scenario.show(what, code)
         scenario.effect_seen(code, bool(server.lines))
 
