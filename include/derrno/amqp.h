@@ -13,8 +13,10 @@
 #define DERRNO_DOMAIN_AMQP 40
 
 // Contexts in the amqp domain, for use with derrno_with_context().
-#define DERRNO_AMQP_CONTEXT_LOGIN DERRNO_CONTEXT(2) // while connecting
-#define DERRNO_AMQP_CONTEXT_CONSUME DERRNO_CONTEXT(3) // while waiting for messages
+// while connecting
+#define DERRNO_AMQP_CONTEXT_LOGIN DERRNO_CONTEXT_BYTE_(2)
+// while waiting for messages
+#define DERRNO_AMQP_CONTEXT_CONSUME DERRNO_CONTEXT_BYTE_(3)
 
 // Codes of amqp: amqp.h and amqp_framing.h of librabbitmq 0.11.0, RabbitMQ 3.10.8.
 #define DERRNO_AMQP_STATUS_SSL_UNIMPLEMENTED (-517)
@@ -69,40 +71,47 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the amqp domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the amqp domain, using an inline lookup.
 static inline derrno_verdict derrno_amqp_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x00019707u, 0x8000a801u,
     };
     static const uint64_t sparse[128] = {
-        0x0000000000000000u, 0x000003240043a602u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffec00019805u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000032a01236210u, 0x000002800043641bu, 0xffffffffffffffffu, 0x000003ee0043a805u,
-        0xffffffd800019707u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff20042641bu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003f40043a421u,
-        0xffffffde0042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff80042a424u, 0xffffffffffffffffu,
-        0x000002720003621au, 0xffffffffffffffffu, 0xfffffbfc0001970au, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffe40042a425u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffe0041a421u,
-        0xffffffffffffffffu, 0xfffffe000042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffea00019604u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x000003280123660bu, 0xffffffffffffffffu, 0x000003ec0043a424u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff000019602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000043a0043a425u, 0x000003f20043a413u, 0xffffffdc00019805u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff60001521au, 0xffffffffffffffffu, 0x000002700003560bu,
-        0xffffffffffffffffu, 0xfffffbfa0001970au, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffe20042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffc0042a424u, 0xffffffffffffffffu,
-        0xfffffdfe00019825u, 0xffffffffffffffffu, 0xfffffc000042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffe80003a813u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000003260123a709u, 0xffffffffffffffffu, 0x000003ea0043a424u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffee0042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x0000032c0523a60du, 0x000004380143a707u, 0x000003f00043a413u, 0x0000019000000000u, 0xffffffda00419708u,
-        0xffffffffffffffffu, 0xfffffff400419707u, 0xffffffffffffffffu, 0x000004240043a709u, 0x0000026e0023a604u,
-        0xfffffbf80001970au, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffe00042a413u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffa0042a424u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xfffffbfe0001970au, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffe60042641du, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000000000000000u, 0x000003240043a602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffec00019805u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000032a01236210u,
+        0x000002800043641bu, 0xffffffffffffffffu, 0x000003ee0043a805u, 0xffffffd800019707u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff20042641bu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000003f40043a421u, 0xffffffde0042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xfffffff80042a424u, 0xffffffffffffffffu, 0x000002720003621au, 0xffffffffffffffffu,
+        0xfffffbfc0001970au, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffe40042a425u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffe0041a421u,
+        0xffffffffffffffffu, 0xfffffe000042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffea00019604u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003280123660bu,
+        0xffffffffffffffffu, 0x000003ec0043a424u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xfffffff000019602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000043a0043a425u, 0x000003f20043a413u,
+        0xffffffdc00019805u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff60001521au,
+        0xffffffffffffffffu, 0x000002700003560bu, 0xffffffffffffffffu, 0xfffffbfa0001970au,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffe20042641bu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffc0042a424u, 0xffffffffffffffffu,
+        0xfffffdfe00019825u, 0xffffffffffffffffu, 0xfffffc000042641bu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffe80003a813u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003260123a709u, 0xffffffffffffffffu,
+        0x000003ea0043a424u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffee0042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000032c0523a60du, 0x000004380143a707u, 0x000003f00043a413u, 0x0000019000000000u,
+        0xffffffda00419708u, 0xffffffffffffffffu, 0xfffffff400419707u, 0xffffffffffffffffu,
+        0x000004240043a709u, 0x0000026e0023a604u, 0xfffffbf80001970au, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffe00042a413u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xfffffffa0042a424u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xfffffbfe0001970au, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffe60042641du, 0xffffffffffffffffu, 0xffffffffffffffffu,
     };
-    static const struct derrno_index_ table = {dense, sparse, -517, -1, 0xb1adb4b5u, 1, 25, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, -517, -1, 0xb1adb4b5u, 1, 25, 0};
     return derrno_sparse_(&table, native);
 }
 // END lookup

@@ -16,13 +16,18 @@
 #define DERRNO_DOMAIN_DQLITEPY 11
 
 // Contexts in the dqlite domain, for use with derrno_with_context().
-#define DERRNO_DQLITE_CONTEXT_WIRE DERRNO_CONTEXT(1) // in a FAILURE on the wire
-#define DERRNO_DQLITE_CONTEXT_LEGACY DERRNO_CONTEXT(2) // in a FAILURE from a server older than 1.6
+// in a FAILURE on the wire
+#define DERRNO_DQLITE_CONTEXT_WIRE DERRNO_CONTEXT_BYTE_(1)
+// in a FAILURE from a server older than 1.6
+#define DERRNO_DQLITE_CONTEXT_LEGACY DERRNO_CONTEXT_BYTE_(2)
 
 // Contexts in the sqlite domain, for use with derrno_with_context().
-#define DERRNO_SQLITE_CONTEXT_AT_COMMIT DERRNO_CONTEXT(1) // in response to COMMIT
-#define DERRNO_SQLITE_CONTEXT_UNCOMMITTED DERRNO_CONTEXT(3) // while a write statement is unfinished
-#define DERRNO_SQLITE_CONTEXT_UNDONE DERRNO_CONTEXT(4) // with none of the statement's changes pending
+// in response to COMMIT
+#define DERRNO_SQLITE_CONTEXT_AT_COMMIT DERRNO_CONTEXT_BYTE_(1)
+// while a write statement is unfinished
+#define DERRNO_SQLITE_CONTEXT_UNCOMMITTED DERRNO_CONTEXT_BYTE_(3)
+// with none of the statement's changes pending
+#define DERRNO_SQLITE_CONTEXT_UNDONE DERRNO_CONTEXT_BYTE_(4)
 
 // Codes of dqlite: canonical/dqlite dqlite.h, gateway.c, translate.c 1.18.6 and 1.11.1; go-dqlite d839b0a.
 #define DERRNO_DQLITE_OK 0
@@ -186,119 +191,138 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the dqlite domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the dqlite domain, using an inline lookup.
 static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
     static const derrno_verdict dense[25] = {
-        0x00000000u, 0x00539801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u, 0x8000a801u,
-        0x8000a801u, 0x00019805u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0003560bu, 0x00039602u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u,
+        0x00000000u, 0x00539801u, 0x00019805u, 0x00579221u, 0x8000a801u, 0x8000a801u, 0x0064d823u,
+        0x8000a801u, 0x8000a801u, 0x00019805u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0003560bu, 0x00039602u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
     };
     static const uint64_t sparse[16] = {
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000040148000a801u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000042148000a801u, 0xffffffffffffffffu, 0x000007d40003560bu, 0x0000040a8000a801u, 0x0000501400455316u,
-        0x000007d20003d823u, 0x000000328000a801u, 0x000052140045a318u, 0x000006148000a801u, 0x000000c88000a801u,
-        0x000007da00039607u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000040148000a801u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000042148000a801u, 0xffffffffffffffffu, 0x000007d40003560bu,
+        0x0000040a8000a801u, 0x0000501400455316u, 0x000007d20003d823u, 0x000000328000a801u,
+        0x000052140045a318u, 0x000006148000a801u, 0x000000c88000a801u, 0x000007da00039607u,
     };
-    static const struct derrno_index_ table = {dense, sparse, 0, -1, 0xd42ee4cdu, 24, 28, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 0, -1, 0xd42ee4cdu, 24, 28, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the sqlite domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the sqlite domain, using an inline lookup.
 static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
-        0x8000a801u, 0x0003a602u, 0x0003a825u, 0x00039709u, 0x00236511u, 0x00235210u, 0x00235210u, 0x0027a221u,
-        0x0003970eu, 0x0023281eu, 0x0024a822u, 0x0004e823u, 0x0003560bu, 0x0424a221u, 0x00049722u, 0x00035210u,
-        0x0003a801u, 0x00135315u, 0x0003a604u, 0x00035606u, 0x0003a602u, 0x00039805u, 0x00079604u, 0x00039709u,
-        0x0003a801u, 0x00039603u, 0x0004d823u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x0003a602u, 0x0003a825u, 0x00039709u, 0x00236511u, 0x00235210u, 0x00235210u,
+        0x0027a221u, 0x0003970eu, 0x0023281eu, 0x0024a822u, 0x0004e823u, 0x0003560bu, 0x0424a221u,
+        0x00049722u, 0x00035210u, 0x0003a801u, 0x00135315u, 0x0003a604u, 0x00035606u, 0x0003a602u,
+        0x00039805u, 0x00079604u, 0x00039709u, 0x0003a801u, 0x00039603u, 0x0004d823u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
     };
     static const uint64_t sparse[256] = {
-        0x0000000000000000u, 0xffffffffffffffffu, 0x000046140024a822u, 0x00001a140024a822u, 0xffffffffffffffffu,
-        0x000002160004e823u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000044140024a822u, 0xffffffffffffffffu,
-        0x000018140027a221u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000c800000000u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000042140024e823u, 0x000016140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000040140024d823u, 0x000014140024a822u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000060a0023521du, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x00000c1c00049722u, 0xffffffffffffffffu, 0x00000c0200039602u, 0x00003e140024a822u, 0xffffffffffffffffu,
-        0x000012140024a822u, 0xffffffffffffffffu, 0x0000182600036606u, 0xffffffffffffffffu, 0x0000040a0023550fu,
-        0xffffffffffffffffu, 0x00000a1c00049722u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x00000a0200039602u,
-        0x00003c140024a822u, 0x000010140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000162600065606u,
-        0xffffffffffffffffu, 0x0000020a00035210u, 0xffffffffffffffffu, 0x0000081c00049722u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000080200039602u, 0x00003a1400249822u, 0x00000e140024a822u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000142600035606u, 0x0000063600000000u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x0000061c00049722u, 0xffffffffffffffffu, 0x000006020003560bu, 0x000038140024a822u, 0xffffffffffffffffu,
-        0x00000c140024a822u, 0xffffffffffffffffu, 0x0000122600065606u, 0xffffffffffffffffu, 0x0000043600000000u,
-        0xffffffffffffffffu, 0x0000041c00049722u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000040200039102u,
-        0x000036140024a822u, 0xffffffffffffffffu, 0x00000a140024a822u, 0xffffffffffffffffu, 0x0000102600035606u,
-        0xffffffffffffffffu, 0x0000023600000000u, 0xffffffffffffffffu, 0x0000021c00049722u, 0xffffffffffffffffu,
-        0x00000c100003970eu, 0x000002020003560bu, 0x000034140024a822u, 0x000008140024a822u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x00000e2600065606u, 0x0000003600000000u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x00000a100003970eu, 0xffffffffffffffffu, 0x0000321400249722u,
-        0x000006140024a822u, 0xffffffffffffffffu, 0x00000c2600035606u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000008100053970eu, 0xffffffffffffffffu,
-        0x000030140024a822u, 0xffffffffffffffffu, 0x0000041400249822u, 0xffffffffffffffffu, 0x00000a2600035606u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000ca00000000u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000006100003970eu, 0x0000022e00039709u, 0x00002e140024680bu, 0x0000021400249822u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000082600065606u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000004100003970eu, 0xffffffffffffffffu, 0x00002c140024a822u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000062600035606u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000002100003970eu, 0xffffffffffffffffu,
-        0x00002a140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000042600265606u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000040c00035210u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000028140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000022600035606u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000020c00235210u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000052140045a318u, 0xffffffffffffffffu, 0x000026140024a822u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000040800235511u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000501400455316u,
-        0x0000241400249822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000022140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000023800000000u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000020140024a822u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x0000003800000000u, 0xffffffffffffffffu, 0x0000040000000000u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x00001e1400249822u, 0xffffffffffffffffu, 0x000006160004e823u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000020000000000u,
-        0xffffffffffffffffu, 0x000048140024a822u, 0x00001c1400249822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x000004160004d823u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu,
+        0x0000000000000000u, 0xffffffffffffffffu, 0x000046140024a822u, 0x00001a140024a822u,
+        0xffffffffffffffffu, 0x000002160004e823u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000044140024a822u, 0xffffffffffffffffu, 0x000018140027a221u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000c800000000u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000042140024e823u, 0x000016140024a822u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000040140024d823u, 0x000014140024a822u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000060a0023521du, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x00000c1c00049722u, 0xffffffffffffffffu, 0x00000c0200039602u,
+        0x00003e140024a822u, 0xffffffffffffffffu, 0x000012140024a822u, 0xffffffffffffffffu,
+        0x0000182600036606u, 0xffffffffffffffffu, 0x0000040a0023550fu, 0xffffffffffffffffu,
+        0x00000a1c00049722u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x00000a0200039602u,
+        0x00003c140024a822u, 0x000010140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000162600065606u, 0xffffffffffffffffu, 0x0000020a00035210u, 0xffffffffffffffffu,
+        0x0000081c00049722u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000080200039602u,
+        0x00003a1400249822u, 0x00000e140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000142600035606u, 0x0000063600000000u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000061c00049722u, 0xffffffffffffffffu, 0x000006020003560bu, 0x000038140024a822u,
+        0xffffffffffffffffu, 0x00000c140024a822u, 0xffffffffffffffffu, 0x0000122600065606u,
+        0xffffffffffffffffu, 0x0000043600000000u, 0xffffffffffffffffu, 0x0000041c00049722u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000040200039102u, 0x000036140024a822u,
+        0xffffffffffffffffu, 0x00000a140024a822u, 0xffffffffffffffffu, 0x0000102600035606u,
+        0xffffffffffffffffu, 0x0000023600000000u, 0xffffffffffffffffu, 0x0000021c00049722u,
+        0xffffffffffffffffu, 0x00000c100003970eu, 0x000002020003560bu, 0x000034140024a822u,
+        0x000008140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x00000e2600065606u,
+        0x0000003600000000u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x00000a100003970eu, 0xffffffffffffffffu, 0x0000321400249722u,
+        0x000006140024a822u, 0xffffffffffffffffu, 0x00000c2600035606u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000008100053970eu, 0xffffffffffffffffu, 0x000030140024a822u, 0xffffffffffffffffu,
+        0x0000041400249822u, 0xffffffffffffffffu, 0x00000a2600035606u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000000ca00000000u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000006100003970eu, 0x0000022e00039709u, 0x00002e140024680bu, 0x0000021400249822u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000082600065606u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000004100003970eu, 0xffffffffffffffffu, 0x00002c140024a822u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000062600035606u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000002100003970eu,
+        0xffffffffffffffffu, 0x00002a140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x0000042600265606u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000040c00035210u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x000028140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0x0000022600035606u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000020c00235210u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000052140045a318u,
+        0xffffffffffffffffu, 0x000026140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000040800235511u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000501400455316u,
+        0x0000241400249822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000022140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000023800000000u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000020140024a822u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000003800000000u, 0xffffffffffffffffu,
+        0x0000040000000000u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x00001e1400249822u, 0xffffffffffffffffu, 0x000006160004e823u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000020000000000u, 0xffffffffffffffffu, 0x000048140024a822u, 0x00001c1400249822u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000004160004d823u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
     };
-    static const struct derrno_index_ table = {dense, sparse, 0, 255, 0x75f44cb9u, 102, 24, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 0, 255, 0x75f44cb9u, 102, 24, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the raft domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the raft domain, using an inline lookup.
 static inline derrno_verdict derrno_raft_classify(int32_t native) {
     static const derrno_verdict dense[26] = {
-        0x00000000u, 0x0007a221u, 0x00059602u, 0x0005560cu, 0x0005560cu, 0x00059602u, 0x0065d823u, 0x00055316u,
-        0x0005a318u, 0x0055631au, 0x0005560cu, 0x00055210u, 0x0064d823u, 0x0005281eu, 0x00059604u, 0x00059604u,
-        0x0005521au, 0x00055210u, 0x0004a822u, 0x0005560bu, 0x00059602u, 0x00079709u, 0x0004a721u, 0x0007a720u,
-        0x0005a801u, 0x8000a801u,
+        0x00000000u, 0x0007a221u, 0x00059602u, 0x0005560cu, 0x0005560cu, 0x00059602u, 0x0065d823u,
+        0x00055316u, 0x0005a318u, 0x0055631au, 0x0005560cu, 0x00055210u, 0x0064d823u, 0x0005281eu,
+        0x00059604u, 0x00059604u, 0x0005521au, 0x00055210u, 0x0004a822u, 0x0005560bu, 0x00059602u,
+        0x00079709u, 0x0004a721u, 0x0007a720u, 0x0005a801u, 0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 0, -1, 0x00000000u, 25, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, 0, -1, 0x00000000u, 25, 0, 0};
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict for a native number in the dqlitepy domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the dqlitepy domain, using an inline lookup.
 static inline derrno_verdict derrno_dqlitepy_classify(int32_t native) {
     static const derrno_verdict dense[22] = {
-        0x0003a801u, 0x0007d707u, 0x0043a801u, 0x0053960du, 0x00035801u, 0x0001560cu, 0x0001161cu, 0x00035801u,
-        0x0063e825u, 0x0003a801u, 0x0032921au, 0x0051941cu, 0x00056317u, 0x0005a801u, 0x0005a60du, 0x00039702u,
-        0x0045e219u, 0x0007a221u, 0x00015605u, 0x0007a221u, 0x0063e825u, 0x8000a801u,
+        0x0003a801u, 0x0007d707u, 0x0043a801u, 0x0053960du, 0x00035801u, 0x0001560cu, 0x0001161cu,
+        0x00035801u, 0x0063e825u, 0x0003a801u, 0x0032921au, 0x0051941cu, 0x00056317u, 0x0005a801u,
+        0x0005a60du, 0x00039702u, 0x0045e219u, 0x0007a221u, 0x00015605u, 0x0007a221u, 0x0063e825u,
+        0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 21, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, 1, -1, 0x00000000u, 21, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup
@@ -322,6 +346,8 @@ extern "C" {
 // Clear `errcode` before each request, as above. The client also returns 1 when the connection
 // breaks in the middle of a response, in which case the previous FAILURE's code and message are
 // left in place.
+//
+// If `rv` is 1, `message` is NULL or a NUL-terminated string.
 struct derrno_code derrno_from_dqlite_client(int rv, uint64_t failure_code, const char *message);
 
 // Returns the code for the result of a dqlite_node_*() function. In old dqlite releases, these
@@ -329,10 +355,10 @@ struct derrno_code derrno_from_dqlite_client(int rv, uint64_t failure_code, cons
 // because its numbers have different meanings.
 struct derrno_code derrno_from_dqlite_node(int rc);
 
-// Decodes a response from a dqlite server. `context` is DERRNO_DQLITE_CONTEXT_WIRE, or
-// DERRNO_DQLITE_CONTEXT_LEGACY for a server older than 1.6. Library only.
-int derrno_decode_dqlite(struct derrno_context context,
-                         const uint8_t *data,
+// Decodes a response from a dqlite server. Library only.
+//
+// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+int derrno_decode_dqlite(const uint8_t *data,
                          size_t len,
                          struct derrno_decoded *out,
                          size_t out_size);

@@ -33,14 +33,15 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the grpc domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the grpc domain, using an inline lookup.
 static inline derrno_verdict derrno_grpc_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
-        0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0083660bu, 0x0083660cu, 0x00039709u,
-        0x0003a221u, 0x0083a60du, 0x00a3650fu, 0x0003a603u, 0x0003a707u, 0x0003a825u, 0x0032621au, 0x0003e823u,
-        0x00039708u, 0x8000a801u,
+        0x00000000u, 0x0003281eu, 0x0003a801u, 0x00039602u, 0x0003621du, 0x0083660bu, 0x0083660cu,
+        0x00039709u, 0x0003a221u, 0x0083a60du, 0x00a3650fu, 0x0003a603u, 0x0003a707u, 0x0003a825u,
+        0x0032621au, 0x0003e823u, 0x00039708u, 0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 0, -1, 0x00000000u, 17, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, 0, -1, 0x00000000u, 17, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup
@@ -57,7 +58,13 @@ extern "C" {
 
 // Decodes the final status of a gRPC call. The message remains percent-encoded. `part` is a
 // DERRNO_GRPC_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
-int derrno_decode_grpc(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
+//
+// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+int derrno_decode_grpc(int part,
+                       const uint8_t *data,
+                       size_t len,
+                       struct derrno_decoded *out,
+                       size_t out_size);
 
 #ifdef __cplusplus
 }  // extern "C"

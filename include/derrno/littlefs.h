@@ -31,18 +31,19 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the littlefs domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the littlefs domain, using an inline lookup.
 static inline derrno_verdict derrno_littlefs_classify(int32_t native) {
     static const derrno_verdict dense[2] = {
         0x0004e823u, 0x8000a801u,
     };
     static const uint64_t sparse[16] = {
-        0x0000000000000000u, 0xffffffca00049604u, 0xffffffd600049602u, 0xffffffde0004560cu, 0xffffffffffffffffu,
-        0xffffffee00049805u, 0xfffffff60027a522u, 0xffffffb800049604u, 0xffffff860004560bu, 0xffffffc800249621u,
-        0xffffffd400049602u, 0xffffffd800049602u, 0xffffffffffffffffu, 0xffffffe800049621u, 0xffffffb20004960du,
-        0xfffffffc0004560bu,
+        0x0000000000000000u, 0xffffffca00049604u, 0xffffffd600049602u, 0xffffffde0004560cu,
+        0xffffffffffffffffu, 0xffffffee00049805u, 0xfffffff60027a522u, 0xffffffb800049604u,
+        0xffffff860004560bu, 0xffffffc800249621u, 0xffffffd400049602u, 0xffffffd800049602u,
+        0xffffffffffffffffu, 0xffffffe800049621u, 0xffffffb20004960du, 0xfffffffc0004560bu,
     };
-    static const struct derrno_index_ table = {dense, sparse, -84, -1, 0x83f699bfu, 1, 28, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, -84, -1, 0x83f699bfu, 1, 28, 0};
     return derrno_sparse_(&table, native);
 }
 // END lookup

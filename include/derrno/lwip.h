@@ -12,8 +12,10 @@
 #define DERRNO_DOMAIN_LWIP 32
 
 // Contexts in the lwip domain, for use with derrno_with_context().
-#define DERRNO_LWIP_CONTEXT_LWIP_1 DERRNO_CONTEXT(1) // from lwIP 1
-#define DERRNO_LWIP_CONTEXT_CONNECT DERRNO_CONTEXT(2) // while connecting
+// from lwIP 1
+#define DERRNO_LWIP_CONTEXT_LWIP_1 DERRNO_CONTEXT_BYTE_(1)
+// while connecting
+#define DERRNO_LWIP_CONTEXT_CONNECT DERRNO_CONTEXT_BYTE_(2)
 
 // Codes of lwip: lwip/err.h 2.1.3, 2.2.1, 1.4.1.
 #define DERRNO_LWIP_ERR_ARG (-16)
@@ -37,14 +39,15 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the lwip domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the lwip domain, using an inline lookup.
 static inline derrno_verdict derrno_lwip_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
-        0x00019805u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0007a222u, 0x0031641cu, 0x0001560cu, 0x00012810u,
-        0x00015210u, 0x0001621fu, 0x00019602u, 0x00012810u, 0x0002621au, 0x0001621du, 0x0001a221u, 0x0001621fu,
-        0x00000000u, 0x8000a801u,
+        0x00019805u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0007a222u, 0x0031641cu, 0x0001560cu,
+        0x00012810u, 0x00015210u, 0x0001621fu, 0x00019602u, 0x00012810u, 0x0002621au, 0x0001621du,
+        0x0001a221u, 0x0001621fu, 0x00000000u, 0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, -16, -1, 0x00000000u, 17, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, -16, -1, 0x00000000u, 17, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup

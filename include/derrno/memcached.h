@@ -12,7 +12,8 @@
 #define DERRNO_DOMAIN_MEMCACHED 44
 
 // Contexts in the memcached domain, for use with derrno_with_context().
-#define DERRNO_MEMCACHED_CONTEXT_BINARY DERRNO_CONTEXT(1) // as a status of the binary protocol
+// as a status of the binary protocol
+#define DERRNO_MEMCACHED_CONTEXT_BINARY DERRNO_CONTEXT_BYTE_(1)
 
 // Codes of memcached: libmemcached-1.0/types/return.h 1.1.4; memcached/protocol_binary.h, proto_text.c 1.6.18.
 #define DERRNO_MEMCACHED_SUCCESS 0
@@ -68,21 +69,23 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the memcached domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the memcached domain, using an inline lookup.
 static inline derrno_verdict derrno_memcached_classify(int32_t native) {
     static const derrno_verdict dense[50] = {
-        0x00000000u, 0x0001a801u, 0x0001521au, 0x0032641bu, 0x0001521au, 0x0032641bu, 0x0032641bu, 0x0032a824u,
-        0x0032a824u, 0x00339602u, 0x0003a825u, 0x00339707u, 0x0003550fu, 0x0003560bu, 0x0003160du, 0x00000000u,
-        0x0003160bu, 0x0003a221u, 0x0032641bu, 0x0001a201u, 0x00019705u, 0x00000000u, 0x00000000u, 0x00000000u,
-        0x00000000u, 0x00000000u, 0x0032641bu, 0x00019602u, 0x00019707u, 0x00019602u, 0x0001960du, 0x0002621du,
-        0x00000000u, 0x00019602u, 0x00019805u, 0x0001521au, 0x00019602u, 0x0003a604u, 0x00019602u, 0x0032a824u,
-        0x00019708u, 0x00039708u, 0x00000000u, 0x00019602u, 0x00019602u, 0x00019707u, 0x0032641bu, 0x0001521au,
-        0x0003a221u, 0x8000a801u,
+        0x00000000u, 0x0001a801u, 0x0001521au, 0x0032641bu, 0x0001521au, 0x0032641bu, 0x0032641bu,
+        0x0032a824u, 0x0032a824u, 0x00339602u, 0x0003a825u, 0x00339707u, 0x0003550fu, 0x0003560bu,
+        0x0003160du, 0x00000000u, 0x0003160bu, 0x0003a221u, 0x0032641bu, 0x0001a201u, 0x00019705u,
+        0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00000000u, 0x0032641bu, 0x00019602u,
+        0x00019707u, 0x00019602u, 0x0001960du, 0x0002621du, 0x00000000u, 0x00019602u, 0x00019805u,
+        0x0001521au, 0x00019602u, 0x0003a604u, 0x00019602u, 0x0032a824u, 0x00019708u, 0x00039708u,
+        0x00000000u, 0x00019602u, 0x00019602u, 0x00019707u, 0x0032641bu, 0x0001521au, 0x0003a221u,
+        0x8000a801u,
     };
     static const uint64_t sparse[2] = {
         0x000001028000a801u, 0x000001048000a801u,
     };
-    static const struct derrno_index_ table = {dense, sparse, 0, -1, 0xa35d2623u, 49, 31, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 0, -1, 0xa35d2623u, 49, 31, 0};
     return derrno_sparse_(&table, native);
 }
 // END lookup

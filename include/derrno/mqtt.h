@@ -14,15 +14,20 @@
 #define DERRNO_DOMAIN_PAHO 31
 
 // Contexts in the mqtt domain, for use with derrno_with_context().
-#define DERRNO_MQTT_CONTEXT_CONNACK DERRNO_CONTEXT(1) // in response to CONNECT
-#define DERRNO_MQTT_CONTEXT_ACK DERRNO_CONTEXT(2) // in response to PUBLISH or SUBSCRIBE
-#define DERRNO_MQTT_CONTEXT_LEFT DERRNO_CONTEXT(3) // in a client's DISCONNECT
+// in response to CONNECT
+#define DERRNO_MQTT_CONTEXT_CONNACK DERRNO_CONTEXT_BYTE_(1)
+// in response to PUBLISH or SUBSCRIBE
+#define DERRNO_MQTT_CONTEXT_ACK DERRNO_CONTEXT_BYTE_(2)
+// in a client's DISCONNECT
+#define DERRNO_MQTT_CONTEXT_LEFT DERRNO_CONTEXT_BYTE_(3)
 
 // Contexts in the mosquitto domain, for use with derrno_with_context().
-#define DERRNO_MOSQUITTO_CONTEXT_PYTHON DERRNO_CONTEXT(1) // from the Paho Python client
+// from the Paho Python client
+#define DERRNO_MOSQUITTO_CONTEXT_PYTHON DERRNO_CONTEXT_BYTE_(1)
 
 // Contexts in the paho domain, for use with derrno_with_context().
-#define DERRNO_PAHO_CONTEXT_ASYNC DERRNO_CONTEXT(1) // from MQTTAsync
+// from MQTTAsync
+#define DERRNO_PAHO_CONTEXT_ASYNC DERRNO_CONTEXT_BYTE_(1)
 
 // Codes of mqtt: MQTT 5.0, 2.4; MQTT 3.1.1, 3.2.2.3; mosquitto 2.0.11, Paho C 1.3.12, PubSubClient 2.8, lwIP 2.1.3.
 #define DERRNO_MQTT_CONNECTION_TIMEOUT (-4)
@@ -144,63 +149,71 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the mqtt domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the mqtt domain, using an inline lookup.
 static inline derrno_verdict derrno_mqtt_classify(int32_t native) {
     static const derrno_verdict dense[31] = {
-        0x0033a801u, 0x0033a824u, 0x0033a824u, 0x0033a801u, 0x00339707u, 0x00339602u, 0x00339708u, 0x0033a709u,
-        0x0033521au, 0x0033621fu, 0x00339709u, 0x0033621au, 0x0033a708u, 0x0033641bu, 0x0043a812u, 0x0033a602u,
-        0x0033a602u, 0x0003a413u, 0x0003a813u, 0x0033621fu, 0x0033a602u, 0x0033a604u, 0x0033621fu, 0x0033a720u,
-        0x0033681bu, 0x0033a602u, 0x0033a707u, 0x0033a707u, 0x0033631au, 0x0033671au, 0x8000a801u,
+        0x0033a801u, 0x0033a824u, 0x0033a824u, 0x0033a801u, 0x00339707u, 0x00339602u, 0x00339708u,
+        0x0033a709u, 0x0033521au, 0x0033621fu, 0x00339709u, 0x0033621au, 0x0033a708u, 0x0033641bu,
+        0x0043a812u, 0x0033a602u, 0x0033a602u, 0x0003a413u, 0x0003a813u, 0x0033621fu, 0x0033a602u,
+        0x0033a604u, 0x0033621fu, 0x0033a720u, 0x0033681bu, 0x0033a602u, 0x0033a707u, 0x0033a707u,
+        0x0033631au, 0x0033671au, 0x8000a801u,
     };
     static const uint64_t sparse[32] = {
-        0x0000000000000000u, 0x000002020033641du, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000000800339708u,
-        0x000001400033641bu, 0xfffffffe0033541cu, 0xffffffffffffffffu, 0x000002000033641bu, 0x0000002200000000u,
-        0xffffffffffffffffu, 0x000000060033521au, 0x0000013e0033621fu, 0xfffffffc0033521au, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x0000002000000000u, 0x0000003200000000u, 0x0000000400339602u, 0x0000013c0033a707u,
-        0xfffffffa0033641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000001440033a707u, 0x0000003000000000u,
-        0x0000000200339707u, 0xffffffffffffffffu, 0xfffffff80033641du, 0xffffffffffffffffu, 0x0000000a00339709u,
-        0x000001420033a707u, 0xffffffffffffffffu,
+        0x0000000000000000u, 0x000002020033641du, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000000800339708u, 0x000001400033641bu, 0xfffffffe0033541cu, 0xffffffffffffffffu,
+        0x000002000033641bu, 0x0000002200000000u, 0xffffffffffffffffu, 0x000000060033521au,
+        0x0000013e0033621fu, 0xfffffffc0033521au, 0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x0000002000000000u, 0x0000003200000000u, 0x0000000400339602u, 0x0000013c0033a707u,
+        0xfffffffa0033641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000001440033a707u,
+        0x0000003000000000u, 0x0000000200339707u, 0xffffffffffffffffu, 0xfffffff80033641du,
+        0xffffffffffffffffu, 0x0000000a00339709u, 0x000001420033a707u, 0xffffffffffffffffu,
     };
-    static const struct derrno_index_ table = {dense, sparse, 128, -1, 0xc8479e1fu, 30, 27, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 128, -1, 0xc8479e1fu, 30, 27, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the mosquitto domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the mosquitto domain, using an inline lookup.
 static inline derrno_verdict derrno_mosquitto_classify(int32_t native) {
     static const derrno_verdict dense[33] = {
-        0x00019720u, 0x00011010u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00012910u, 0x00000000u, 0x0001a221u,
-        0x0032a824u, 0x00019605u, 0x0031641cu, 0x0031521au, 0x0001500bu, 0x0032641bu, 0x0032a70au, 0x00019604u,
-        0x00019707u, 0x00019708u, 0x00019709u, 0x0001a801u, 0x0001a822u, 0x0031521au, 0x0031521au, 0x00000000u,
-        0x00019602u, 0x0032641bu, 0x0031521au, 0x0032a824u, 0x00019602u, 0x0031970au, 0x00019707u, 0x00019604u,
-        0x8000a801u,
+        0x00019720u, 0x00011010u, 0x00000000u, 0x00000000u, 0x00000000u, 0x00012910u, 0x00000000u,
+        0x0001a221u, 0x0032a824u, 0x00019605u, 0x0031641cu, 0x0031521au, 0x0001500bu, 0x0032641bu,
+        0x0032a70au, 0x00019604u, 0x00019707u, 0x00019708u, 0x00019709u, 0x0001a801u, 0x0001a822u,
+        0x0031521au, 0x0031521au, 0x00000000u, 0x00019602u, 0x0032641bu, 0x0031521au, 0x0032a824u,
+        0x00019602u, 0x0031970au, 0x00019707u, 0x00019604u, 0x8000a801u,
     };
     static const uint64_t sparse[64] = {
-        0xffffffffffffffffu, 0x000001188033a708u, 0x000001008033a801u, 0xffffffffffffffffu, 0x0000012e8033a720u,
-        0xffffffffffffffffu, 0x000001168033621au, 0xffffffffffffffffu, 0x000001448033a707u, 0xffffffffffffffffu,
-        0x0000012c8033621fu, 0x0000004200019709u, 0x0000011480339709u, 0xffffffffffffffffu, 0x000001428033a707u,
-        0x0000012a8033a604u, 0x0000004000000000u, 0x000001128033621fu, 0xffffffffffffffffu, 0x000001408033641bu,
-        0xffffffffffffffffu, 0x000001288033a602u, 0x0000003e0001560cu, 0x000001108033521au, 0xffffffffffffffffu,
-        0x0000013e8033621fu, 0x000001268033621fu, 0x0000003c0032681bu, 0x0000010e8033a709u, 0xffffffffffffffffu,
-        0x0000013c8033a707u, 0xffffffffffffffffu, 0x000001248003a813u, 0x0000003a00019602u, 0x0000010c80339708u,
-        0xffffffffffffffffu, 0x0000013a8033671au, 0x000001228003a413u, 0x0000003800019707u, 0x0000010a80339602u,
-        0xffffffffffffffffu, 0x000001388033631au, 0xffffffffffffffffu, 0x000001208033a602u, 0x000000360032641du,
-        0x0000010880339707u, 0xffffffffffffffffu, 0x000001368033a707u, 0x0000011e8033a602u, 0x000000340031970au,
-        0x000001068033a801u, 0xffffffffffffffffu, 0x000001348033a707u, 0xffffffffffffffffu, 0x0000011c8043a812u,
-        0x000001048033a824u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000001328033a602u, 0x0000011a8033641bu,
+        0xffffffffffffffffu, 0x000001188033a708u, 0x000001008033a801u, 0xffffffffffffffffu,
+        0x0000012e8033a720u, 0xffffffffffffffffu, 0x000001168033621au, 0xffffffffffffffffu,
+        0x000001448033a707u, 0xffffffffffffffffu, 0x0000012c8033621fu, 0x0000004200019709u,
+        0x0000011480339709u, 0xffffffffffffffffu, 0x000001428033a707u, 0x0000012a8033a604u,
+        0x0000004000000000u, 0x000001128033621fu, 0xffffffffffffffffu, 0x000001408033641bu,
+        0xffffffffffffffffu, 0x000001288033a602u, 0x0000003e0001560cu, 0x000001108033521au,
+        0xffffffffffffffffu, 0x0000013e8033621fu, 0x000001268033621fu, 0x0000003c0032681bu,
+        0x0000010e8033a709u, 0xffffffffffffffffu, 0x0000013c8033a707u, 0xffffffffffffffffu,
+        0x000001248003a813u, 0x0000003a00019602u, 0x0000010c80339708u, 0xffffffffffffffffu,
+        0x0000013a8033671au, 0x000001228003a413u, 0x0000003800019707u, 0x0000010a80339602u,
+        0xffffffffffffffffu, 0x000001388033631au, 0xffffffffffffffffu, 0x000001208033a602u,
+        0x000000360032641du, 0x0000010880339707u, 0xffffffffffffffffu, 0x000001368033a707u,
+        0x0000011e8033a602u, 0x000000340031970au, 0x000001068033a801u, 0xffffffffffffffffu,
+        0x000001348033a707u, 0xffffffffffffffffu, 0x0000011c8043a812u, 0x000001048033a824u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000001328033a602u, 0x0000011a8033641bu,
         0xffffffffffffffffu, 0x000001028033a824u, 0xffffffffffffffffu, 0x000001308033681bu,
     };
-    static const struct derrno_index_ table = {dense, sparse, -6, -1, 0xea177267u, 32, 26, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, -6, -1, 0xea177267u, 32, 26, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the paho domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the paho domain, using an inline lookup.
 static inline derrno_verdict derrno_paho_classify(int32_t native) {
     static const derrno_verdict dense[21] = {
-        0x00019805u, 0x00015210u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019707u, 0x00019221u,
-        0x00019805u, 0x00019707u, 0x00019805u, 0x00019805u, 0x00000000u, 0x00019805u, 0x00019602u, 0x0001521fu,
-        0x0032641cu, 0x0001a822u, 0x0032a801u, 0x00000000u, 0x8000a801u,
+        0x00019805u, 0x00015210u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019805u, 0x00019707u,
+        0x00019221u, 0x00019805u, 0x00019707u, 0x00019805u, 0x00019805u, 0x00000000u, 0x00019805u,
+        0x00019602u, 0x0001521fu, 0x0032641cu, 0x0001a822u, 0x0032a801u, 0x00000000u, 0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, -19, -1, 0x00000000u, 20, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, -19, -1, 0x00000000u, 20, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup
@@ -212,7 +225,13 @@ extern "C" {
 // Decodes a packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1. Negative
 // acknowledgements, and DISCONNECT packets with an error reason code, are treated as errors.
 // Library only.
-int derrno_decode_mqtt(uint8_t version, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
+//
+// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+int derrno_decode_mqtt(uint8_t version,
+                       const uint8_t *data,
+                       size_t len,
+                       struct derrno_decoded *out,
+                       size_t out_size);
 
 #ifdef __cplusplus
 }  // extern "C"

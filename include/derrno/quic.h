@@ -14,9 +14,12 @@
 #define DERRNO_DOMAIN_QUIC 26
 
 // Contexts in the http3 domain, for use with derrno_with_context().
-#define DERRNO_HTTP3_CONTEXT_NOT_SENT DERRNO_CONTEXT(1) // not sent, or not below the identifier of a GOAWAY
-#define DERRNO_HTTP3_CONTEXT_RESET DERRNO_CONTEXT(2) // in RESET_STREAM or STOP_SENDING
-#define DERRNO_HTTP3_CONTEXT_CLOSE DERRNO_CONTEXT(3) // in CONNECTION_CLOSE
+// not sent, or not below the identifier of a GOAWAY
+#define DERRNO_HTTP3_CONTEXT_NOT_SENT DERRNO_CONTEXT_BYTE_(1)
+// in RESET_STREAM or STOP_SENDING
+#define DERRNO_HTTP3_CONTEXT_RESET DERRNO_CONTEXT_BYTE_(2)
+// in CONNECTION_CLOSE
+#define DERRNO_HTTP3_CONTEXT_CLOSE DERRNO_CONTEXT_BYTE_(3)
 
 // Codes of http3: RFC 9114, 8.1; RFC 9204, 6; RFC 9297, 5.2; nghttp3.h 0.8.0, aioquic 1.7.2.
 #define DERRNO_HTTP3_H3_DATAGRAM_ERROR 51
@@ -65,31 +68,33 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the http3 domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the http3 domain, using an inline lookup.
 static inline derrno_verdict derrno_http3_classify(int32_t native) {
     static const derrno_verdict dense[18] = {
-        0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032621fu,
-        0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032641au, 0x0002281eu, 0x0002a824u, 0x0002a824u, 0x0032641bu,
-        0x0002a707u, 0x8032241bu,
+        0x0032241bu, 0x0032a824u, 0x0032a825u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u,
+        0x0032621fu, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032641au, 0x0002281eu, 0x0002a824u,
+        0x0002a824u, 0x0032641bu, 0x0002a707u, 0x8032241bu,
     };
     static const uint64_t sparse[4] = {
         0x000004040032a824u, 0x000004020032a824u, 0x000004000032a824u, 0x000000660032a824u,
     };
-    static const struct derrno_index_ table = {dense, sparse, 256, -1, 0xbe465733u, 17, 30, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 256, -1, 0xbe465733u, 17, 30, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the quic domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the quic domain, using an inline lookup.
 static inline derrno_verdict derrno_quic_classify(int32_t native) {
     static const derrno_verdict dense[19] = {
-        0x0032241bu, 0x0032a825u, 0x0032521au, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u,
-        0x0032a824u, 0x0032a824u, 0x0032a824u, 0x00325415u, 0x0032681bu, 0x0032a704u, 0x0032a824u, 0x0032641bu,
-        0x0032641bu, 0x0032a707u, 0x8032a801u,
+        0x0032241bu, 0x0032a825u, 0x0032521au, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u,
+        0x0032a824u, 0x0032a824u, 0x0032a824u, 0x0032a824u, 0x00325415u, 0x0032681bu, 0x0032a704u,
+        0x0032a824u, 0x0032641bu, 0x0032641bu, 0x0032a707u, 0x8032a801u,
     };
     static const uint64_t sparse[2] = {
         0x000002000032a70au, 0xffffffffffffffffu,
     };
-    static const struct derrno_index_ table = {dense, sparse, 0, -1, 0xa35d2623u, 18, 31, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 0, -1, 0xa35d2623u, 18, 31, 0};
     return derrno_sparse_(&table, native);
 }
 // END lookup
@@ -100,7 +105,12 @@ extern "C" {
 
 // Decodes a decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING frames are
 // treated as errors. Their codes belong to the QUIC, TLS alert or HTTP/3 domain. Library only.
-int derrno_decode_quic(const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
+//
+// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+int derrno_decode_quic(const uint8_t *data,
+                       size_t len,
+                       struct derrno_decoded *out,
+                       size_t out_size);
 
 #ifdef __cplusplus
 }  // extern "C"

@@ -160,46 +160,52 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the tls_alert domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the tls_alert domain, using an inline lookup.
 static inline derrno_verdict derrno_tls_alert_classify(int32_t native) {
     static const derrno_verdict dense[32] = {
-        0x0032a423u, 0x0032a423u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032970au, 0x00329708u, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032a824u, 0x0032970au, 0x0032a709u, 0x0032a824u, 0x8000a801u,
+        0x0032a423u, 0x0032a423u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032a824u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0032970au,
+        0x00329708u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032a824u,
+        0x0032970au, 0x0032a709u, 0x0032a824u, 0x8000a801u,
     };
     static const uint64_t sparse[32] = {
-        0x000000000032241bu, 0xffffffffffffffffu, 0x000000e800329708u, 0x000000a00032a825u, 0xffffffffffffffffu,
-        0x000000e20032970au, 0x000000680032a824u, 0xffffffffffffffffu, 0x000000dc00329824u, 0x000000f20032970au,
-        0x000000780032970au, 0x0000008e0032970au, 0x000000140032a824u, 0xffffffffffffffffu, 0x000000e600329708u,
-        0x000000b40032281eu, 0xffffffffffffffffu, 0x000000e00032560bu, 0x000000660032a70au, 0x000000da00329824u,
-        0x000000f000329707u, 0xffffffffffffffffu, 0x0000008c00329707u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0x000000e40032970au, 0x000000c800026707u, 0x000000de0032970au, 0x000000ac0032970au,
-        0xffffffffffffffffu, 0xffffffffffffffffu,
+        0x000000000032241bu, 0xffffffffffffffffu, 0x000000e800329708u, 0x000000a00032a825u,
+        0xffffffffffffffffu, 0x000000e20032970au, 0x000000680032a824u, 0xffffffffffffffffu,
+        0x000000dc00329824u, 0x000000f20032970au, 0x000000780032970au, 0x0000008e0032970au,
+        0x000000140032a824u, 0xffffffffffffffffu, 0x000000e600329708u, 0x000000b40032281eu,
+        0xffffffffffffffffu, 0x000000e00032560bu, 0x000000660032a70au, 0x000000da00329824u,
+        0x000000f000329707u, 0xffffffffffffffffu, 0x0000008c00329707u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000000e40032970au, 0x000000c800026707u,
+        0x000000de0032970au, 0x000000ac0032970au, 0xffffffffffffffffu, 0xffffffffffffffffu,
     };
-    static const struct derrno_index_ table = {dense, sparse, 20, -1, 0xa38446e9u, 31, 27, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 20, -1, 0xa38446e9u, 31, 27, 0};
     return derrno_sparse_(&table, native);
 }
 
-// Returns the verdict for a native number in the x509 domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the x509 domain, using an inline lookup.
 static inline derrno_verdict derrno_x509_classify(int32_t native) {
     static const derrno_verdict dense[106] = {
-        0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x00329221u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x00329805u, 0x00329722u, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
-        0x0032970au, 0x8000a801u,
+        0x00000000u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x00329221u, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x00329805u,
+        0x00329722u, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au, 0x0032970au,
+        0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 0, -1, 0x00000000u, 105, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, 0, -1, 0x00000000u, 105, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup
@@ -209,6 +215,8 @@ extern "C" {
 #endif // __cplusplus
 
 // Decodes a TLS record. Only unencrypted alerts are treated as errors. Library only.
+//
+// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
 int derrno_decode_tls(const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
 
 #ifdef __cplusplus

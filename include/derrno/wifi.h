@@ -92,28 +92,31 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the wifi domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the wifi domain, using an inline lookup.
 static inline derrno_verdict derrno_wifi_classify(int32_t native) {
     static const derrno_verdict dense[61] = {
-        0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0002a220u, 0x0032641bu, 0x0032641bu, 0x0032641bu,
-        0x0002a413u, 0x00029707u, 0x00029707u, 0x0032241bu, 0x00029824u, 0x0032a41bu, 0x0002621du, 0x0032641bu,
-        0x00029824u, 0x00029707u, 0x00029707u, 0x00029707u, 0x00029707u, 0x00029707u, 0x0002a708u, 0x00029707u,
-        0x0032611bu, 0x0032611bu, 0x0032641bu, 0x00029709u, 0x00029707u, 0x00029709u, 0x00026511u, 0x0032641bu,
-        0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x00022011u, 0x0002a10du, 0x0002621du, 0x8000a801u,
-        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x00029707u, 0x0032641bu, 0x0032641bu, 0x00029824u,
-        0x0002a414u, 0x00029824u, 0x00029824u, 0x0002281eu, 0x00029720u, 0x0002960du, 0x0032621bu, 0x0002621du,
+        0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0002a220u, 0x0032641bu, 0x0032641bu,
+        0x0032641bu, 0x0002a413u, 0x00029707u, 0x00029707u, 0x0032241bu, 0x00029824u, 0x0032a41bu,
+        0x0002621du, 0x0032641bu, 0x00029824u, 0x00029707u, 0x00029707u, 0x00029707u, 0x00029707u,
+        0x00029707u, 0x0002a708u, 0x00029707u, 0x0032611bu, 0x0032611bu, 0x0032641bu, 0x00029709u,
+        0x00029707u, 0x00029709u, 0x00026511u, 0x0032641bu, 0x0032641bu, 0x0032641bu, 0x0032641bu,
+        0x0032641bu, 0x00022011u, 0x0002a10du, 0x0002621du, 0x8000a801u, 0x8000a801u, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x00029707u, 0x0032641bu, 0x0032641bu, 0x00029824u, 0x0002a414u,
+        0x00029824u, 0x00029824u, 0x0002281eu, 0x00029720u, 0x0002960du, 0x0032621bu, 0x0002621du,
         0x0002621du, 0x0002970au, 0x0002960du, 0x00029707u, 0x8000a801u,
     };
     static const uint64_t sparse[32] = {
-        0x0000007e0002621au, 0x000001a400029707u, 0x0000019a0002621au, 0xffffffffffffffffu, 0x000001900032641bu,
-        0xffffffffffffffffu, 0x000000800002560cu, 0x000001a60002970du, 0xffffffffffffffffu, 0x0000019c0032641bu,
-        0x000001920002521au, 0xffffffffffffffffu, 0x000000820032641bu, 0x000001a80002521au, 0xffffffffffffffffu,
-        0x0000019e0032241bu, 0x0000019400029208u, 0xffffffffffffffffu, 0x000000840032641bu, 0xffffffffffffffffu,
-        0x0000007a0002620bu, 0x000001a000025210u, 0x000001960002521au, 0xffffffffffffffffu, 0x000000860002621au,
-        0xffffffffffffffffu, 0x0000007c0002620bu, 0x000001a20032641bu, 0x000001980002621du, 0xffffffffffffffffu,
-        0x0000008800026210u, 0xffffffffffffffffu,
+        0x0000007e0002621au, 0x000001a400029707u, 0x0000019a0002621au, 0xffffffffffffffffu,
+        0x000001900032641bu, 0xffffffffffffffffu, 0x000000800002560cu, 0x000001a60002970du,
+        0xffffffffffffffffu, 0x0000019c0032641bu, 0x000001920002521au, 0xffffffffffffffffu,
+        0x000000820032641bu, 0x000001a80002521au, 0xffffffffffffffffu, 0x0000019e0032241bu,
+        0x0000019400029208u, 0xffffffffffffffffu, 0x000000840032641bu, 0xffffffffffffffffu,
+        0x0000007a0002620bu, 0x000001a000025210u, 0x000001960002521au, 0xffffffffffffffffu,
+        0x000000860002621au, 0xffffffffffffffffu, 0x0000007c0002620bu, 0x000001a20032641bu,
+        0x000001980002621du, 0xffffffffffffffffu, 0x0000008800026210u, 0xffffffffffffffffu,
     };
-    static const struct derrno_index_ table = {dense, sparse, 1, -1, 0x30d1beabu, 60, 27, 0};
+    static const struct derrno_index_ table = {
+        dense, sparse, 1, -1, 0x30d1beabu, 60, 27, 0};
     return derrno_sparse_(&table, native);
 }
 // END lookup

@@ -14,7 +14,8 @@
 #define DERRNO_DOMAIN_KAZOO 13
 
 // Contexts in the zookeeper domain, for use with derrno_with_context().
-#define DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI DERRNO_CONTEXT(1) // result of one operation in a failed multi
+// result of one operation in a failed multi
+#define DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI DERRNO_CONTEXT_BYTE_(1)
 
 // Codes of zookeeper: apache/zookeeper zookeeper.h and KeeperException.java 3.9.5; kazoo 2.11.0.
 #define DERRNO_ZOOKEEPER_THROTTLEDOP (-127)
@@ -57,43 +58,48 @@
 // BEGIN lookup
 #include <derrno/lookup.h>
 
-// Returns the verdict for a native number in the zookeeper domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the zookeeper domain, using an inline lookup.
 static inline derrno_verdict derrno_zookeeper_classify(int32_t native) {
     static const derrno_verdict dense[129] = {
-        0x0003521fu, 0x8000a801u, 0x00039720u, 0x00439708u, 0x00039707u, 0x0031641du, 0x0003560bu, 0x0003960du,
-        0x0003930eu, 0x00335415u, 0x00000000u, 0x0051641cu, 0x0053a708u, 0x00039602u, 0x00019805u, 0x0043a414u,
-        0x0003960du, 0x0003560cu, 0x8000a801u, 0x0003960du, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
-        0x0003550fu, 0x00039709u, 0x0003560bu, 0x0003a801u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
-        0x0032a70au, 0x00055210u, 0x00059219u, 0x00439414u, 0x8000a825u, 0x8000a825u, 0x0051541cu, 0x00039602u,
-        0x0031641du, 0x00339707u, 0x0003a824u, 0x0032641bu, 0x0003e823u, 0x0031a413u, 0x0007a825u, 0x00000000u,
-        0x8000a801u,
+        0x0003521fu, 0x8000a801u, 0x00039720u, 0x00439708u, 0x00039707u, 0x0031641du, 0x0003560bu,
+        0x0003960du, 0x0003930eu, 0x00335415u, 0x00000000u, 0x0051641cu, 0x0053a708u, 0x00039602u,
+        0x00019805u, 0x0043a414u, 0x0003960du, 0x0003560cu, 0x8000a801u, 0x0003960du, 0x8000a801u,
+        0x8000a801u, 0x8000a801u, 0x8000a801u, 0x0003550fu, 0x00039709u, 0x0003560bu, 0x0003a801u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u, 0x8000a825u,
+        0x0032a70au, 0x00055210u, 0x00059219u, 0x00439414u, 0x8000a825u, 0x8000a825u, 0x0051541cu,
+        0x00039602u, 0x0031641du, 0x00339707u, 0x0003a824u, 0x0032641bu, 0x0003e823u, 0x0031a413u,
+        0x0007a825u, 0x00000000u, 0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, -127, -1, 0x00000000u, 128, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, -127, -1, 0x00000000u, 128, 0, 0};
     return derrno_dense_(&table, native);
 }
 
-// Returns the verdict for a native number in the kazoo domain, with no context, using an inline lookup.
+// Returns the verdict for a number in the kazoo domain, using an inline lookup.
 static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
     static const derrno_verdict dense[50] = {
-        0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du, 0x00016210u,
-        0x00019708u, 0x0041641cu, 0x00015110u, 0x0041681du, 0x0041281eu, 0x0001621du, 0x0001621du, 0x0001621du,
-        0x00000000u, 0x00035511u, 0x0007a825u, 0x0031a413u, 0x0003e823u, 0x0032641bu, 0x0003a824u, 0x00339707u,
-        0x0031641du, 0x00039602u, 0x00439414u, 0x00059219u, 0x00055210u, 0x0003a801u, 0x0003560bu, 0x00039709u,
-        0x0003550fu, 0x0003960du, 0x0003560cu, 0x0003960du, 0x0043a414u, 0x00019805u, 0x00039602u, 0x0053a708u,
-        0x00335415u, 0x0003930eu, 0x0003960du, 0x0003560bu, 0x0031641du, 0x00039707u, 0x00439708u, 0x00039720u,
-        0x0003521fu, 0x8000a801u,
+        0x0001a801u, 0x0001a801u, 0x0006281eu, 0x00019602u, 0x0041541cu, 0x0032641bu, 0x0001621du,
+        0x00016210u, 0x00019708u, 0x0041641cu, 0x00015110u, 0x0041681du, 0x0041281eu, 0x0001621du,
+        0x0001621du, 0x0001621du, 0x00000000u, 0x00035511u, 0x0007a825u, 0x0031a413u, 0x0003e823u,
+        0x0032641bu, 0x0003a824u, 0x00339707u, 0x0031641du, 0x00039602u, 0x00439414u, 0x00059219u,
+        0x00055210u, 0x0003a801u, 0x0003560bu, 0x00039709u, 0x0003550fu, 0x0003960du, 0x0003560cu,
+        0x0003960du, 0x0043a414u, 0x00019805u, 0x00039602u, 0x0053a708u, 0x00335415u, 0x0003930eu,
+        0x0003960du, 0x0003560bu, 0x0031641du, 0x00039707u, 0x00439708u, 0x00039720u, 0x0003521fu,
+        0x8000a801u,
     };
-    static const struct derrno_index_ table = {dense, DERRNO_NULL_, 1, -1, 0x00000000u, 49, 0, 0};
+    static const struct derrno_index_ table = {
+        dense, DERRNO_NULL_, 1, -1, 0x00000000u, 49, 0, 0};
     return derrno_dense_(&table, native);
 }
 // END lookup
@@ -124,13 +130,25 @@ struct derrno_code derrno_zookeeper_code_(int32_t rc, int32_t state);
 // Decodes a reply from a ZooKeeper server.
 // `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
 // Library only.
-int derrno_decode_zookeeper(int part, const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
+//
+// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
+int derrno_decode_zookeeper(int part,
+                            const uint8_t *data,
+                            size_t len,
+                            struct derrno_decoded *out,
+                            size_t out_size);
 
 // Iterates over the results of a multi request. Pass the same `part` that you passed to
 // derrno_decode_zookeeper(), along with the `detail` field of that function's output. Set `*at` to
 // 0 before the first call. Returns false after the last result, if the input is malformed, or if a
 // pointer is NULL. Library only.
-bool derrno_zookeeper_result(int part, const uint8_t *detail, size_t len, size_t *at, struct derrno_code *out);
+//
+// `detail` is NULL or points to `len` bytes; `at` and `out` are NULL or point to a writable value.
+bool derrno_zookeeper_result(int part,
+                             const uint8_t *detail,
+                             size_t len,
+                             size_t *at,
+                             struct derrno_code *out);
 
 #ifdef __cplusplus
 }  // extern "C"

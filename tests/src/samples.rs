@@ -189,7 +189,7 @@ fn dqlite_samples() -> Vec<Sample> {
         sample(
             wire,
             failure(&[], 10506, "disk I/O error"),
-            "dqlite:10506@16",
+            "dqlite:10506",
             "disk I/O error",
         ),
         sample(

@@ -239,10 +239,15 @@ fn may_retry_and_may_redo_agree_with_the_loop() {
                 !retry || retries(verdict, situation),
                 "{verdict} {situation:?}"
             );
-            // The loop continues after a conflict only by running the whole request again.
-            let is_single = !situation.contains(Situation::CAN_REDO);
-            let is_refused = is_single && !retry && retries(verdict, situation);
-            assert!(!is_refused, "{verdict} {situation:?}");
+            // With these two flags, the loop also runs a whole body again.
+            let reruns = [Situation::CAN_REDO, Situation::NON_ATOMIC];
+            if !reruns.iter().any(|flag| situation.contains(*flag)) {
+                assert_eq!(
+                    retry,
+                    retries(verdict, situation),
+                    "{verdict} {situation:?}"
+                );
+            }
             let whole = situation | Situation::CAN_REDO;
             assert!(!redo || retries(verdict, whole), "{verdict} {situation:?}");
         }

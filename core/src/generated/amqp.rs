@@ -32,7 +32,7 @@ pub const STATUS_SSL_UNIMPLEMENTED: Code = Code::new(DOMAIN, -517);
 pub const STATUS_SSL_SET_ENGINE_FAILED: Code = Code::new(DOMAIN, -516);
 /// `AMQP_STATUS_SSL_CONNECTION_FAILED`: the TLS handshake failed; check the certificates, and make sure that you are connecting to the TLS port (5671).
 pub const STATUS_SSL_CONNECTION_FAILED: Code = Code::new(DOMAIN, -515);
-/// `AMQP_STATUS_SSL_PEER_VERIFY_FAILED`: the server's certificate is not trusted; configure its CA certificate with `amqp\_ssl\_socket\_set\_cacert()`.
+/// `AMQP_STATUS_SSL_PEER_VERIFY_FAILED`: the server's certificate is not trusted; configure its CA certificate with `amqp_ssl_socket_set_cacert()`.
 pub const STATUS_SSL_PEER_VERIFY_FAILED: Code = Code::new(DOMAIN, -514);
 /// `AMQP_STATUS_SSL_HOSTNAME_VERIFY_FAILED`: the certificate does not match the host name; connect using a host name listed in the certificate.
 pub const STATUS_SSL_HOSTNAME_VERIFY_FAILED: Code = Code::new(DOMAIN, -513);
@@ -58,9 +58,9 @@ pub const STATUS_HEARTBEAT_TIMEOUT: Code = Code::new(DOMAIN, -15);
 pub const STATUS_TIMER_FAILURE: Code = Code::new(DOMAIN, -14);
 /// `AMQP_STATUS_TIMEOUT`: the response timed out, and the library closed the connection; reconnect, and verify any write before retrying.
 pub const STATUS_TIMEOUT: Code = Code::new(DOMAIN, -13);
-/// `AMQP_STATUS_WRONG_METHOD`: an unexpected method arrived, perhaps a channel close; read the reason with `amqp\_simple\_wait\_frame()`, and verify any write before retrying.
+/// `AMQP_STATUS_WRONG_METHOD`: an unexpected method arrived, perhaps a channel close; read the reason with `amqp_simple_wait_frame()`, and verify any write before retrying.
 pub const STATUS_WRONG_METHOD: Code = Code::new(DOMAIN, -12);
-/// `AMQP_STATUS_TABLE_TOO_BIG`: the headers or arguments do not fit in a frame; reduce their size, or raise `frame\_max`.
+/// `AMQP_STATUS_TABLE_TOO_BIG`: the headers or arguments do not fit in a frame; reduce their size, or raise `frame_max`.
 pub const STATUS_TABLE_TOO_BIG: Code = Code::new(DOMAIN, -11);
 /// `AMQP_STATUS_INVALID_PARAMETER`: an argument is invalid; check the arguments passed to the function.
 pub const STATUS_INVALID_PARAMETER: Code = Code::new(DOMAIN, -10);
@@ -80,7 +80,7 @@ pub const STATUS_UNKNOWN_METHOD: Code = Code::new(DOMAIN, -4);
 pub const STATUS_UNKNOWN_CLASS: Code = Code::new(DOMAIN, -3);
 /// `AMQP_STATUS_BAD_AMQP_DATA`: the received data is not valid AMQP; check the port, make sure that threads do not share the connection, and verify any write before retrying.
 pub const STATUS_BAD_AMQP_DATA: Code = Code::new(DOMAIN, -2);
-/// `AMQP_STATUS_NO_MEMORY`: the library ran out of memory; free memory, for example with `amqp\_maybe\_release\_buffers()`, then reconnect.
+/// `AMQP_STATUS_NO_MEMORY`: the library ran out of memory; free memory, for example with `amqp_maybe_release_buffers()`, then reconnect.
 pub const STATUS_NO_MEMORY: Code = Code::new(DOMAIN, -1);
 /// `AMQP_STATUS_OK`: the call succeeded, which for a publish means only that the message was sent; no action is needed.
 pub const STATUS_OK: Code = Code::new(DOMAIN, 0);
@@ -96,7 +96,7 @@ pub const NO_CONSUMERS: Code = Code::new(DOMAIN, 313);
 pub const CONNECTION_FORCED: Code = Code::new(DOMAIN, 320);
 /// `AMQP_INVALID_PATH`: the virtual host path is unknown; check the virtual host name.
 pub const INVALID_PATH: Code = Code::new(DOMAIN, 402);
-/// `AMQP_ACCESS_REFUSED`: access to the exchange or queue was refused, and the channel is closed; grant access with `rabbitmqctl set\_permissions`.
+/// `AMQP_ACCESS_REFUSED`: access to the exchange or queue was refused, and the channel is closed; grant access with `rabbitmqctl set_permissions`.
 pub const ACCESS_REFUSED: Code = Code::new(DOMAIN, 403);
 /// `AMQP_NOT_FOUND`: the exchange or queue does not exist, and later publishes were dropped; declare the missing exchange or queue, then open a new channel.
 pub const NOT_FOUND: Code = Code::new(DOMAIN, 404);
@@ -575,7 +575,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "amqp",
     source: "amqp.h and amqp_framing.h of librabbitmq 0.11.0, RabbitMQ 3.10.8",

@@ -267,7 +267,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "coap",
     source: "RFC 7252, 7959, 8132, 8323, 8768, 9177; coap3/pdu.h 4.3.1",

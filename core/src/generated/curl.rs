@@ -27,7 +27,7 @@ pub const CURLE_FAILED_INIT: Code = Code::new(DOMAIN, 2);
 pub const CURLE_URL_MALFORMAT: Code = Code::new(DOMAIN, 3);
 /// `CURLE_NOT_BUILT_IN`: this libcurl build lacks the feature; use another build, or do not use the feature.
 pub const CURLE_NOT_BUILT_IN: Code = Code::new(DOMAIN, 4);
-/// `CURLE_COULDNT_RESOLVE_PROXY`: the proxy name could not be resolved; check `http\_proxy`, `https\_proxy` and DNS, and verify any write if a redirect was followed or a connection was reused.
+/// `CURLE_COULDNT_RESOLVE_PROXY`: the proxy name could not be resolved; check `http_proxy`, `https_proxy` and DNS, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_COULDNT_RESOLVE_PROXY: Code = Code::new(DOMAIN, 5);
 /// `CURLE_COULDNT_RESOLVE_HOST`: the server name could not be resolved; check the name and DNS, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_COULDNT_RESOLVE_HOST: Code = Code::new(DOMAIN, 6);
@@ -183,7 +183,7 @@ pub const CURLE_SSL_SHUTDOWN_FAILED: Code = Code::new(DOMAIN, 80);
 pub const CURLE_AGAIN: Code = Code::new(DOMAIN, 81);
 /// `CURLE_SSL_CRL_BADFILE`: the certificate revocation list cannot be read; fix `--crlfile`.
 pub const CURLE_SSL_CRL_BADFILE: Code = Code::new(DOMAIN, 82);
-/// `CURLE_SSL_ISSUER_ERROR`: the server's certificate is not from the required issuer; fix `CURLOPT\_ISSUERCERT`, or check the server's identity.
+/// `CURLE_SSL_ISSUER_ERROR`: the server's certificate is not from the required issuer; fix `CURLOPT_ISSUERCERT`, or check the server's identity.
 pub const CURLE_SSL_ISSUER_ERROR: Code = Code::new(DOMAIN, 83);
 /// `CURLE_FTP_PRET_FAILED`: the FTP server rejected PRET; omit `--ftp-pret`.
 pub const CURLE_FTP_PRET_FAILED: Code = Code::new(DOMAIN, 84);
@@ -211,7 +211,7 @@ pub const CURLE_AUTH_ERROR: Code = Code::new(DOMAIN, 94);
 pub const CURLE_HTTP3: Code = Code::new(DOMAIN, 95);
 /// `CURLE_QUIC_CONNECT_ERROR`: the QUIC connection failed, perhaps because a firewall blocks UDP; try `--http2`, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_QUIC_CONNECT_ERROR: Code = Code::new(DOMAIN, 96);
-/// `CURLE_PROXY`: the SOCKS proxy could not establish the connection; check `CURLINFO\_PROXY\_ERROR`, and verify any write if a redirect was followed or a connection was reused.
+/// `CURLE_PROXY`: the SOCKS proxy could not establish the connection; check `CURLINFO_PROXY_ERROR`, and verify any write if a redirect was followed or a connection was reused.
 pub const CURLE_PROXY: Code = Code::new(DOMAIN, 97);
 /// `CURLE_SSL_CLIENTCERT`: the server requires a client certificate; pass `--cert` and `--key`.
 pub const CURLE_SSL_CLIENTCERT: Code = Code::new(DOMAIN, 98);
@@ -718,7 +718,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "curl",
     source: "curl/curl.h 7.88.1, and of 8.22-rc",

@@ -36,7 +36,7 @@ pub const WIRE: Context = Context::new(DOMAIN, 1);
 pub const LEGACY: Context = Context::new(DOMAIN, 2);
 /// `DQLITE_OK`: the call succeeded; no action is needed.
 pub const OK: Code = Code::new(DOMAIN, 0);
-/// `DQLITE_ERROR`: a node call failed because of an address, directory, lock or Raft error; see `dqlite\_node\_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover.
+/// `DQLITE_ERROR`: a node call failed because of an address, directory, lock or Raft error; see `dqlite_node_errmsg`, then destroy and recreate the node unless it is still running, as it is after a failed handover.
 pub const ERROR: Code = Code::new(DOMAIN, 1);
 /// `DQLITE_MISUSE`: the API was misused, for example by calling a setter on a running node or passing an out-of-range value; fix the calling code.
 pub const MISUSE: Code = Code::new(DOMAIN, 2);
@@ -133,32 +133,32 @@ pub(crate) static VARIANTS: Variants = Variants {
     perfect: Perfect { factor: 0xdf442d22ce4859b9, shift: 58, homes: 31, displacements: &VARIANT_DISPLACEMENTS },
 };
 static EDGES: [Edge; 83] = [
-    Edge::new(114, 2, 23, 65535, 1), Edge::new(119, 45, 47, 31, 255), Edge::new(778, 0, 72, 50, 255),
+    Edge::new(114, 2, 23, 65535, 1), Edge::new(119, 45, 47, 32, 255), Edge::new(778, 0, 72, 51, 255),
     Edge::new(98, 2, 3, 65535, 1), Edge::new(114, 38, 40, 65535, 13), Edge::new(99, 6, 7, 3, 255),
-    Edge::new(115, 40, 41, 27, 255), Edge::new(114, 26, 33, 21, 255), Edge::new(97, 68, 69, 47, 255),
-    Edge::new(15, 0, 65, 44, 255), Edge::new(100, 28, 29, 65535, 10), Edge::new(108, 59, 60, 40, 255),
-    Edge::new(105, 26, 28, 65535, 8), Edge::new(99, 17, 18, 10, 255), Edge::new(115, 75, 78, 54, 255),
-    Edge::new(97, 34, 35, 23, 255), Edge::new(107, 38, 39, 26, 255), Edge::new(108, 2, 13, 8, 255),
-    Edge::new(7, 0, 56, 65535, 0), Edge::new(0, 0, 1, 0, 255), Edge::new(104, 34, 36, 24, 255),
-    Edge::new(10, 0, 59, 65535, 0), Edge::new(25, 0, 67, 46, 255), Edge::new(101, 14, 15, 9, 255),
-    Edge::new(23, 0, 66, 45, 255), Edge::new(32, 16, 17, 65535, 3), Edge::new(100, 0, 68, 65535, 0),
-    Edge::new(114, 6, 8, 4, 255), Edge::new(98, 73, 74, 51, 255), Edge::new(101, 44, 48, 32, 255),
-    Edge::new(99, 75, 76, 52, 255), Edge::new(4, 0, 49, 33, 255), Edge::new(100, 62, 63, 42, 255),
-    Edge::new(116, 40, 42, 28, 255), Edge::new(101, 23, 24, 15, 255), Edge::new(99, 10, 11, 6, 255),
-    Edge::new(110, 56, 57, 38, 255), Edge::new(114, 68, 70, 48, 255), Edge::new(110, 16, 22, 14, 255),
+    Edge::new(115, 40, 41, 28, 255), Edge::new(114, 26, 33, 21, 255), Edge::new(97, 68, 69, 48, 255),
+    Edge::new(15, 0, 65, 45, 255), Edge::new(100, 28, 29, 65535, 10), Edge::new(108, 59, 60, 41, 255),
+    Edge::new(105, 26, 28, 65535, 8), Edge::new(99, 17, 18, 10, 255), Edge::new(115, 75, 78, 55, 255),
+    Edge::new(97, 34, 35, 24, 255), Edge::new(107, 38, 39, 27, 255), Edge::new(108, 2, 13, 8, 255),
+    Edge::new(7, 0, 56, 65535, 0), Edge::new(0, 0, 1, 0, 255), Edge::new(104, 34, 36, 25, 255),
+    Edge::new(10, 0, 59, 65535, 0), Edge::new(25, 0, 67, 47, 255), Edge::new(101, 14, 15, 9, 255),
+    Edge::new(23, 0, 66, 46, 255), Edge::new(32, 16, 17, 65535, 3), Edge::new(100, 0, 68, 65535, 0),
+    Edge::new(114, 6, 8, 4, 255), Edge::new(98, 73, 74, 52, 255), Edge::new(101, 44, 48, 33, 255),
+    Edge::new(99, 75, 76, 53, 255), Edge::new(4, 0, 49, 34, 255), Edge::new(100, 62, 63, 43, 255),
+    Edge::new(116, 40, 42, 29, 255), Edge::new(101, 23, 24, 15, 255), Edge::new(99, 10, 11, 6, 255),
+    Edge::new(110, 56, 57, 39, 255), Edge::new(114, 68, 70, 49, 255), Edge::new(110, 16, 22, 14, 255),
     Edge::new(115, 28, 32, 20, 255), Edge::new(1, 0, 2, 65535, 0), Edge::new(115, 6, 9, 5, 255),
-    Edge::new(8202, 0, 79, 55, 255), Edge::new(100, 10, 12, 7, 255), Edge::new(5, 0, 50, 65535, 0),
+    Edge::new(8202, 0, 79, 56, 255), Edge::new(100, 10, 12, 7, 255), Edge::new(5, 0, 50, 65535, 0),
     Edge::new(116, 2, 34, 65535, 1), Edge::new(97, 3, 4, 1, 255), Edge::new(117, 73, 75, 65535, 13),
-    Edge::new(3, 0, 44, 65535, 10), Edge::new(100, 51, 53, 35, 255), Edge::new(105, 2, 10, 65535, 2),
-    Edge::new(114, 34, 37, 25, 255), Edge::new(111, 14, 16, 65535, 2), Edge::new(99, 2, 6, 65535, 7),
-    Edge::new(115, 62, 64, 43, 255), Edge::new(1005, 0, 73, 65535, 0), Edge::new(115, 17, 20, 12, 8),
-    Edge::new(118, 2, 43, 29, 255), Edge::new(109, 45, 46, 30, 255), Edge::new(114, 75, 77, 53, 255),
+    Edge::new(3, 0, 44, 65535, 10), Edge::new(100, 51, 53, 36, 255), Edge::new(105, 2, 10, 65535, 2),
+    Edge::new(114, 34, 37, 26, 255), Edge::new(111, 14, 16, 65535, 2), Edge::new(99, 2, 6, 65535, 7),
+    Edge::new(115, 62, 64, 44, 255), Edge::new(1005, 0, 73, 65535, 0), Edge::new(115, 17, 20, 12, 8),
+    Edge::new(118, 2, 43, 30, 255), Edge::new(109, 45, 46, 31, 255), Edge::new(114, 75, 77, 54, 255),
     Edge::new(110, 2, 14, 65535, 1), Edge::new(111, 23, 25, 16, 255), Edge::new(105, 3, 5, 2, 255),
-    Edge::new(115, 56, 58, 39, 255), Edge::new(99, 51, 52, 34, 255), Edge::new(12, 0, 62, 65535, 3),
-    Edge::new(116, 20, 21, 13, 255), Edge::new(110, 59, 61, 41, 255), Edge::new(100, 50, 55, 37, 255),
-    Edge::new(97, 26, 27, 17, 255), Edge::new(99, 50, 54, 36, 255), Edge::new(117, 2, 38, 65535, 2),
+    Edge::new(115, 56, 58, 40, 255), Edge::new(99, 51, 52, 35, 255), Edge::new(12, 0, 62, 65535, 3),
+    Edge::new(116, 20, 21, 13, 255), Edge::new(110, 59, 61, 42, 255), Edge::new(100, 50, 55, 38, 255),
+    Edge::new(97, 26, 27, 17, 255), Edge::new(99, 50, 54, 37, 255), Edge::new(117, 2, 38, 65535, 2),
     Edge::new(100, 44, 45, 65535, 15), Edge::new(105, 29, 31, 19, 255), Edge::new(109, 17, 19, 11, 255),
-    Edge::new(97, 50, 51, 65535, 2), Edge::new(517, 0, 71, 49, 255), Edge::new(115, 2, 26, 65535, 7),
+    Edge::new(97, 50, 51, 65535, 2), Edge::new(517, 0, 71, 50, 255), Edge::new(115, 2, 26, 65535, 7),
     Edge::new(97, 29, 30, 18, 255), Edge::EMPTY, Edge::EMPTY, Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 64] = [
@@ -166,7 +166,7 @@ static EDGE_DISPLACEMENTS: [u16; 64] = [
     65524, 37, 48, 0, 32, 44, 20, 10, 65532, 22, 11, 0, 0, 0, 8, 47, 45, 36, 0, 0, 0, 65529, 0, 48, 65526, 0, 65520,
     34, 0, 9, 6, 57, 66, 57, 0, 14, 41, 0, 13,
 ];
-static WORDED_ROWS: [Rule; 56] = [
+static WORDED_ROWS: [Rule; 57] = [
     Rule::new(0, 16, 0, 1, 65535), Rule::new(1, 33, 16, 1, 65535), Rule::new(1, 18, 30, 1, 65535),
     Rule::new(1, 30, 46, 1, 65535), Rule::new(1, 30, 87, 1, 65535), Rule::new(1, 29, 130, 1, 65535),
     Rule::new(1, 32, 178, 1, 65535), Rule::new(1, 36, 195, 2, 65535), Rule::new(1, 20, 218, 1, 65535),
@@ -174,20 +174,20 @@ static WORDED_ROWS: [Rule; 56] = [
     Rule::new(1, 34, 332, 3, 65535), Rule::new(1, 31, 345, 2, 12), Rule::new(1, 16, 362, 1, 65535),
     Rule::new(1, 26, 386, 1, 65535), Rule::new(1, 19, 405, 1, 65535), Rule::new(1, 23, 454, 1, 65535),
     Rule::new(1, 22, 484, 1, 65535), Rule::new(1, 21, 509, 1, 65535), Rule::new(1, 27, 532, 1, 65535),
-    Rule::new(1, 24, 556, 1, 65535), Rule::new(1, 36, 581, 2, 65535), Rule::new(1, 35, 604, 3, 22),
-    Rule::new(1, 37, 634, 3, 65535), Rule::new(1, 36, 662, 2, 65535), Rule::new(1, 28, 687, 1, 65535),
-    Rule::new(1, 17, 701, 1, 65535), Rule::new(1, 32, 729, 2, 65535), Rule::new(1, 36, 751, 2, 65535),
-    Rule::new(3, 17, 773, 1, 65535), Rule::new(3, 18, 807, 1, 65535), Rule::new(3, 16, 831, 1, 65535),
-    Rule::new(4, 1, 855, 1, 65535), Rule::new(5, 19, 861, 1, 65535), Rule::new(5, 18, 907, 1, 65535),
-    Rule::new(5, 17, 954, 1, 65535), Rule::new(5, 16, 977, 1, 65535), Rule::new(7, 17, 996, 1, 65535),
-    Rule::new(7, 16, 1019, 1, 65535), Rule::new(10, 16, 1044, 1, 65535), Rule::new(10, 17, 1063, 1, 65535),
-    Rule::new(12, 1, 1086, 1, 65535), Rule::new(12, 16, 1105, 1, 65535), Rule::new(15, 1, 1136, 1, 65535),
-    Rule::new(23, 1, 1155, 1, 65535), Rule::new(25, 1, 1170, 1, 65535), Rule::new(100, 1, 1186, 1, 65535),
-    Rule::new(100, 16, 1208, 1, 65535), Rule::new(517, 1, 1257, 1, 65535), Rule::new(778, 1, 1276, 1, 65535),
-    Rule::new(1005, 16, 1291, 1, 65535), Rule::new(1005, 19, 1307, 1, 65535), Rule::new(1005, 17, 1335, 1, 65535),
-    Rule::new(1005, 18, 1361, 1, 65535), Rule::new(8202, 2, 1389, 1, 65535),
+    Rule::new(1, 24, 556, 1, 65535), Rule::new(1, 32, 581, 3, 65535), Rule::new(1, 36, 595, 2, 22),
+    Rule::new(1, 35, 618, 3, 23), Rule::new(1, 37, 648, 3, 65535), Rule::new(1, 36, 676, 2, 65535),
+    Rule::new(1, 28, 701, 1, 65535), Rule::new(1, 17, 715, 1, 65535), Rule::new(1, 32, 743, 2, 65535),
+    Rule::new(1, 36, 765, 2, 65535), Rule::new(3, 17, 787, 1, 65535), Rule::new(3, 18, 821, 1, 65535),
+    Rule::new(3, 16, 845, 1, 65535), Rule::new(4, 1, 869, 1, 65535), Rule::new(5, 19, 875, 1, 65535),
+    Rule::new(5, 18, 921, 1, 65535), Rule::new(5, 17, 968, 1, 65535), Rule::new(5, 16, 991, 1, 65535),
+    Rule::new(7, 17, 1010, 1, 65535), Rule::new(7, 16, 1033, 1, 65535), Rule::new(10, 16, 1058, 1, 65535),
+    Rule::new(10, 17, 1077, 1, 65535), Rule::new(12, 1, 1100, 1, 65535), Rule::new(12, 16, 1119, 1, 65535),
+    Rule::new(15, 1, 1150, 1, 65535), Rule::new(23, 1, 1169, 1, 65535), Rule::new(25, 1, 1184, 1, 65535),
+    Rule::new(100, 1, 1200, 1, 65535), Rule::new(100, 16, 1222, 1, 65535), Rule::new(517, 1, 1271, 1, 65535),
+    Rule::new(778, 1, 1290, 1, 65535), Rule::new(1005, 16, 1305, 1, 65535), Rule::new(1005, 19, 1321, 1, 65535),
+    Rule::new(1005, 17, 1349, 1, 65535), Rule::new(1005, 18, 1375, 1, 65535), Rule::new(8202, 2, 1403, 1, 65535),
 ];
-static WORDINGS: [u8; 1400] = *b"\
+static WORDINGS: [u8; 1414] = *b"\
 \x0fempty statement\
 \x0dbarrier error\
 \x0fbind parameters\
@@ -210,6 +210,7 @@ static WORDINGS: [u8; 1400] = *b"\
 \x16server ID is not valid\
 \x17server is shutting down\
 \x18server role is not valid\
+\x06table \x05 has \x00\
 \x06table \x0f already exists\
 \x06table \x15 has no column named \x00\
 \x12there is already a\x07 named \x00\
@@ -502,7 +503,7 @@ the membership change failed for an unknown reason and may still be applied; che
 a transaction is already open on this connection; roll it back before BEGIN\0\
 no transaction is open, possibly because the server rolled it back or an earlier COMMIT succeeded; check the data before starting again\0\
 the table does not exist; create it or check the name\0\
-the SQL has a syntax error; check the SQL near the token quoted in the error message\0\
+the SQL has a syntax error or does not fit the table; see the error message for details\0\
 the Raft barrier failed, so the query did not run; find the leader and retry\0\
 a column, function or other object does not exist; create it or check the name\0\
 the table has no such column; check the column name\0\
@@ -555,9 +556,9 @@ leadership was lost before the query ran; retry on the new leader\0\
 ", &MESSAGES_AT);
 static MESSAGES_AT: [u32; 71] = [
     0, 40, 158, 239, 434, 612, 691, 766, 883, 1001, 1135, 1281, 1432, 1484, 1583, 1680, 1771, 1889, 1965, 2101, 2155,
-    2240, 2317, 2396, 2448, 2585, 2649, 2726, 2852, 2919, 2992, 3061, 3125, 3247, 3360, 3407, 3473, 3559, 3713, 3801,
-    3877, 3932, 4061, 4160, 4249, 4364, 4487, 4559, 4629, 4684, 4772, 4873, 5006, 5143, 5249, 5352, 5434, 5490, 5601,
-    5676, 5749, 5835, 5902, 5976, 6089, 6156, 6293, 6423, 6548, 6636, 6702,
+    2243, 2320, 2399, 2451, 2588, 2652, 2729, 2855, 2922, 2995, 3064, 3128, 3250, 3363, 3410, 3476, 3562, 3716, 3804,
+    3880, 3935, 4064, 4163, 4252, 4367, 4490, 4562, 4632, 4687, 4775, 4876, 5009, 5146, 5252, 5355, 5437, 5493, 5604,
+    5679, 5752, 5838, 5905, 5979, 6092, 6159, 6296, 6426, 6551, 6639, 6705,
 ];
 static NAME_SLOTS: [Slot; 28] = [
     Slot::new(342, 13, 27), Slot::new(752, 12, 57), Slot::new(0, 9, 0), Slot::new(636, 11, 49),
@@ -578,7 +579,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "dqlite",
     source: "canonical/dqlite dqlite.h, gateway.c, translate.c 1.18.6 and 1.11.1; go-dqlite d839b0a",

@@ -2,7 +2,7 @@
 //! The error kinds of the Rust crates embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
 //!
 //! These errors have no numbers of their own, so derrno numbers them. The cargo feature that is named after a crate implements
-//! [`ToCode`](trait@crate::ToCode) and `Into<Code>` for its errors:
+//! [`ToCode`](trait@crate::ToCode) and `Into<Status>` for its errors:
 //!
 //! | feature | types |
 //! | --- | --- |
@@ -516,7 +516,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "embedded",
     source: "embedded-hal 1.0, embedded-io 0.7, embedded-storage 0.3, embedded-nal 0.9, embassy-net 0.9",

@@ -4,7 +4,7 @@
 //! There is one row for each symbol. Other platforms number the same symbols differently: ETIMEDOUT is 110 on Linux, 60 on
 //! macOS, 116 on newlib (where Linux has ESTALE) and 145 on MIPS. [`Platform`] maps such a number to its row. A symbol that
 //! Linux does not define has its Winsock number, or one that derrno assigns from 1001 up. Each row is its own nearest
-//! errno, so [`Code::errno`](crate::Code::errno) agrees with this domain.
+//! errno, so [`Status::to_errno`] agrees with this domain.
 //!
 //! A number does not identify the call that failed, so the base row is the conservative verdict for all calls. When a
 //! firewall or a route starts to reject an established connection, the `recv` that waits for the response can fail with
@@ -270,7 +270,7 @@ pub const EHOSTDOWN: Code = Code::new(DOMAIN, 112);
 pub const EHOSTUNREACH: Code = Code::new(DOMAIN, 113);
 /// `EALREADY`: an earlier operation is still in progress; wait for its result.
 pub const EALREADY: Code = Code::new(DOMAIN, 114);
-/// `EINPROGRESS`: the operation is still in progress and has not failed; poll for writability, then read `SO\_ERROR`.
+/// `EINPROGRESS`: the operation is still in progress and has not failed; poll for writability, then read `SO_ERROR`.
 pub const EINPROGRESS: Code = Code::new(DOMAIN, 115);
 /// `ESTALE`: the file handle is stale, and an earlier write may have been stored; reopen the file, then verify any write before retrying.
 pub const ESTALE: Code = Code::new(DOMAIN, 116);
@@ -300,7 +300,7 @@ pub const EKEYEXPIRED: Code = Code::new(DOMAIN, 127);
 pub const EKEYREVOKED: Code = Code::new(DOMAIN, 128);
 /// `EKEYREJECTED`: the key was rejected; check its signature and permitted usage.
 pub const EKEYREJECTED: Code = Code::new(DOMAIN, 129);
-/// `EOWNERDEAD`: you now hold a mutex whose previous owner died; repair the protected data, then call `pthread\_mutex\_consistent`.
+/// `EOWNERDEAD`: you now hold a mutex whose previous owner died; repair the protected data, then call `pthread_mutex_consistent`.
 pub const EOWNERDEAD: Code = Code::new(DOMAIN, 130);
 /// `ENOTRECOVERABLE`: the mutex was unlocked without being made consistent; destroy the mutex, repair the data, and create a new mutex.
 pub const ENOTRECOVERABLE: Code = Code::new(DOMAIN, 131);
@@ -316,7 +316,7 @@ pub const ERESTARTNOINTR: Code = Code::new(DOMAIN, 513);
 pub const ERESTARTNOHAND: Code = Code::new(DOMAIN, 514);
 /// `ENOIOCTLCMD`: the driver does not support this ioctl and should have returned ENOTTY; check the ioctl request code.
 pub const ENOIOCTLCMD: Code = Code::new(DOMAIN, 515);
-/// `ERESTART_RESTARTBLOCK`: the kernel leaked its internal code for resuming a call through `restart\_syscall`; report the bug.
+/// `ERESTART_RESTARTBLOCK`: the kernel leaked its internal code for resuming a call through `restart_syscall`; report the bug.
 pub const ERESTART_RESTARTBLOCK: Code = Code::new(DOMAIN, 516);
 /// `EPROBE_DEFER`: a driver is waiting for another driver, which is common during boot; no action is needed.
 pub const EPROBE_DEFER: Code = Code::new(DOMAIN, 517);
@@ -1791,7 +1791,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "errno",
     source: "Linux 6.1 asm-generic/errno.h and include/linux/errno.h; newlib 3.3.0, libc 0.2.191, mingw-w64 10.0.0",

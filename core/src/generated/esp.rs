@@ -45,13 +45,13 @@ pub const ERR_INVALID_MAC: Code = Code::new(DOMAIN, 267);
 pub const ERR_NOT_FINISHED: Code = Code::new(DOMAIN, 268);
 /// `ESP_ERR_NOT_ALLOWED`: the operation is not allowed; remove the call, or change the configuration to allow it.
 pub const ERR_NOT_ALLOWED: Code = Code::new(DOMAIN, 269);
-/// `ESP_ERR_NVS_NOT_INITIALIZED`: NVS is not initialized; call `nvs\_flash\_init()` first.
+/// `ESP_ERR_NVS_NOT_INITIALIZED`: NVS is not initialized; call `nvs_flash_init()` first.
 pub const ERR_NVS_NOT_INITIALIZED: Code = Code::new(DOMAIN, 4353);
 /// `ESP_ERR_NVS_NOT_FOUND`: the key or namespace was never written; use a default value.
 pub const ERR_NVS_NOT_FOUND: Code = Code::new(DOMAIN, 4354);
 /// `ESP_ERR_NVS_TYPE_MISMATCH`: the value was stored as a different type; read it as that type, or erase the key.
 pub const ERR_NVS_TYPE_MISMATCH: Code = Code::new(DOMAIN, 4355);
-/// `ESP_ERR_NVS_READ_ONLY`: the handle is read-only; open it with `NVS\_READWRITE`.
+/// `ESP_ERR_NVS_READ_ONLY`: the handle is read-only; open it with `NVS_READWRITE`.
 pub const ERR_NVS_READ_ONLY: Code = Code::new(DOMAIN, 4356);
 /// `ESP_ERR_NVS_NOT_ENOUGH_SPACE`: the NVS partition is full, and the value was not stored; erase keys, or enlarge the partition.
 pub const ERR_NVS_NOT_ENOUGH_SPACE: Code = Code::new(DOMAIN, 4357);
@@ -65,17 +65,17 @@ pub const ERR_NVS_REMOVE_FAILED: Code = Code::new(DOMAIN, 4360);
 pub const ERR_NVS_KEY_TOO_LONG: Code = Code::new(DOMAIN, 4361);
 /// `ESP_ERR_NVS_PAGE_FULL`: the internal NVS error "page full" was returned to the application; report the bug.
 pub const ERR_NVS_PAGE_FULL: Code = Code::new(DOMAIN, 4362);
-/// `ESP_ERR_NVS_INVALID_STATE`: an earlier error left NVS unusable; call `nvs\_flash\_init()` again, reopen the handles, and verify any write before retrying.
+/// `ESP_ERR_NVS_INVALID_STATE`: an earlier error left NVS unusable; call `nvs_flash_init()` again, reopen the handles, and verify any write before retrying.
 pub const ERR_NVS_INVALID_STATE: Code = Code::new(DOMAIN, 4363);
 /// `ESP_ERR_NVS_INVALID_LENGTH`: the buffer is too small for the value; query the length first.
 pub const ERR_NVS_INVALID_LENGTH: Code = Code::new(DOMAIN, 4364);
-/// `ESP_ERR_NVS_NO_FREE_PAGES`: the NVS partition has no free pages, which can happen after a resize; erasing the partition deletes all stored values, so call `nvs\_flash\_erase()` only if that is acceptable.
+/// `ESP_ERR_NVS_NO_FREE_PAGES`: the NVS partition has no free pages, which can happen after a resize; erasing the partition deletes all stored values, so call `nvs_flash_erase()` only if that is acceptable.
 pub const ERR_NVS_NO_FREE_PAGES: Code = Code::new(DOMAIN, 4365);
 /// `ESP_ERR_NVS_VALUE_TOO_LONG`: the value is too long for NVS; store it as a blob or in a file.
 pub const ERR_NVS_VALUE_TOO_LONG: Code = Code::new(DOMAIN, 4366);
 /// `ESP_ERR_NVS_PART_NOT_FOUND`: the partition table has no such NVS partition; add it to `partitions.csv`.
 pub const ERR_NVS_PART_NOT_FOUND: Code = Code::new(DOMAIN, 4367);
-/// `ESP_ERR_NVS_NEW_VERSION_FOUND`: newer firmware has written to NVS; use that firmware, or call `nvs\_flash\_erase()` if it is acceptable that all stored values are lost.
+/// `ESP_ERR_NVS_NEW_VERSION_FOUND`: newer firmware has written to NVS; use that firmware, or call `nvs_flash_erase()` if it is acceptable that all stored values are lost.
 pub const ERR_NVS_NEW_VERSION_FOUND: Code = Code::new(DOMAIN, 4368);
 /// `ESP_ERR_NVS_XTS_ENCR_FAILED`: a value could not be encrypted, so it was not stored; check the encryption keys.
 pub const ERR_NVS_XTS_ENCR_FAILED: Code = Code::new(DOMAIN, 4369);
@@ -83,11 +83,11 @@ pub const ERR_NVS_XTS_ENCR_FAILED: Code = Code::new(DOMAIN, 4369);
 pub const ERR_NVS_XTS_DECR_FAILED: Code = Code::new(DOMAIN, 4370);
 /// `ESP_ERR_NVS_XTS_CFG_FAILED`: the NVS encryption keys were rejected; check the key configuration.
 pub const ERR_NVS_XTS_CFG_FAILED: Code = Code::new(DOMAIN, 4371);
-/// `ESP_ERR_NVS_XTS_CFG_NOT_FOUND`: the NVS encryption keys are missing; pass them to `nvs\_flash\_secure\_init()`.
+/// `ESP_ERR_NVS_XTS_CFG_NOT_FOUND`: the NVS encryption keys are missing; pass them to `nvs_flash_secure_init()`.
 pub const ERR_NVS_XTS_CFG_NOT_FOUND: Code = Code::new(DOMAIN, 4372);
-/// `ESP_ERR_NVS_ENCR_NOT_SUPPORTED`: this build does not support NVS encryption; set `CONFIG\_NVS\_ENCRYPTION`.
+/// `ESP_ERR_NVS_ENCR_NOT_SUPPORTED`: this build does not support NVS encryption; set `CONFIG_NVS_ENCRYPTION`.
 pub const ERR_NVS_ENCR_NOT_SUPPORTED: Code = Code::new(DOMAIN, 4373);
-/// `ESP_ERR_NVS_KEYS_NOT_INITIALIZED`: the key partition is empty; call `nvs\_flash\_generate\_keys()`.
+/// `ESP_ERR_NVS_KEYS_NOT_INITIALIZED`: the key partition is empty; call `nvs_flash_generate_keys()`.
 pub const ERR_NVS_KEYS_NOT_INITIALIZED: Code = Code::new(DOMAIN, 4374);
 /// `ESP_ERR_NVS_CORRUPT_KEY_PART`: the key partition is corrupt; restore the keys, because the stored values cannot be recovered without them.
 pub const ERR_NVS_CORRUPT_KEY_PART: Code = Code::new(DOMAIN, 4375);
@@ -95,7 +95,7 @@ pub const ERR_NVS_CORRUPT_KEY_PART: Code = Code::new(DOMAIN, 4375);
 pub const ERR_NVS_CONTENT_DIFFERS: Code = Code::new(DOMAIN, 4376);
 /// `ESP_ERR_NVS_WRONG_ENCRYPTION`: the NVS partition is marked for flash encryption; remove its `encrypted` flag in `partitions.csv`.
 pub const ERR_NVS_WRONG_ENCRYPTION: Code = Code::new(DOMAIN, 4377);
-/// `ESP_ERR_ULP_SIZE_TOO_BIG`: the ULP program does not fit; raise `CONFIG\_ULP\_COPROC\_RESERVE\_MEM`.
+/// `ESP_ERR_ULP_SIZE_TOO_BIG`: the ULP program does not fit; raise `CONFIG_ULP_COPROC_RESERVE_MEM`.
 pub const ERR_ULP_SIZE_TOO_BIG: Code = Code::new(DOMAIN, 4609);
 /// `ESP_ERR_ULP_INVALID_LOAD_ADDR`: the ULP load address is outside reserved memory; use an address within it.
 pub const ERR_ULP_INVALID_LOAD_ADDR: Code = Code::new(DOMAIN, 4610);
@@ -105,7 +105,7 @@ pub const ERR_ULP_DUPLICATE_LABEL: Code = Code::new(DOMAIN, 4611);
 pub const ERR_ULP_UNDEFINED_LABEL: Code = Code::new(DOMAIN, 4612);
 /// `ESP_ERR_ULP_BRANCH_OUT_OF_RANGE`: a ULP branch target is out of range; use the `BX` instruction instead.
 pub const ERR_ULP_BRANCH_OUT_OF_RANGE: Code = Code::new(DOMAIN, 4613);
-/// `ESP_ERR_OTA_PARTITION_CONFLICT`: the update would overwrite the running firmware; write to the partition returned by `esp\_ota\_get\_next\_update\_partition()`.
+/// `ESP_ERR_OTA_PARTITION_CONFLICT`: the update would overwrite the running firmware; write to the partition returned by `esp_ota_get_next_update_partition()`.
 pub const ERR_OTA_PARTITION_CONFLICT: Code = Code::new(DOMAIN, 5377);
 /// `ESP_ERR_OTA_SELECT_INFO_INVALID`: the otadata partition is corrupt; reflash it over the serial port.
 pub const ERR_OTA_SELECT_INFO_INVALID: Code = Code::new(DOMAIN, 5378);
@@ -115,7 +115,7 @@ pub const ERR_OTA_VALIDATE_FAILED: Code = Code::new(DOMAIN, 5379);
 pub const ERR_OTA_SMALL_SEC_VER: Code = Code::new(DOMAIN, 5380);
 /// `ESP_ERR_OTA_ROLLBACK_FAILED`: there is no firmware to roll back to; keep the current firmware, or flash a different image.
 pub const ERR_OTA_ROLLBACK_FAILED: Code = Code::new(DOMAIN, 5381);
-/// `ESP_ERR_OTA_ROLLBACK_INVALID_STATE`: the running firmware has not been confirmed yet; call `esp\_ota\_mark\_app\_valid\_cancel\_rollback()` first.
+/// `ESP_ERR_OTA_ROLLBACK_INVALID_STATE`: the running firmware has not been confirmed yet; call `esp_ota_mark_app_valid_cancel_rollback()` first.
 pub const ERR_OTA_ROLLBACK_INVALID_STATE: Code = Code::new(DOMAIN, 5382);
 /// `ESP_ERR_OTA_ALREADY_IN_PROGRESS`: another update is writing to this partition; wait for it to finish.
 pub const ERR_OTA_ALREADY_IN_PROGRESS: Code = Code::new(DOMAIN, 5383);
@@ -139,21 +139,21 @@ pub const ERR_BURN_WR_DIS: Code = Code::new(DOMAIN, 5639);
 pub const ERR_IMAGE_FLASH_FAIL: Code = Code::new(DOMAIN, 8193);
 /// `ESP_ERR_IMAGE_INVALID`: the partition has no valid firmware image; reflash it.
 pub const ERR_IMAGE_INVALID: Code = Code::new(DOMAIN, 8194);
-/// `ESP_ERR_WIFI_NOT_INIT`: Wi-Fi is not initialized; call `esp\_wifi\_init()` first.
+/// `ESP_ERR_WIFI_NOT_INIT`: Wi-Fi is not initialized; call `esp_wifi_init()` first.
 pub const ERR_WIFI_NOT_INIT: Code = Code::new(DOMAIN, 12289);
-/// `ESP_ERR_WIFI_NOT_STARTED`: Wi-Fi is not started; call `esp\_wifi\_start()` first.
+/// `ESP_ERR_WIFI_NOT_STARTED`: Wi-Fi is not started; call `esp_wifi_start()` first.
 pub const ERR_WIFI_NOT_STARTED: Code = Code::new(DOMAIN, 12290);
-/// `ESP_ERR_WIFI_NOT_STOPPED`: Wi-Fi is still running; call `esp\_wifi\_stop()` first.
+/// `ESP_ERR_WIFI_NOT_STOPPED`: Wi-Fi is still running; call `esp_wifi_stop()` first.
 pub const ERR_WIFI_NOT_STOPPED: Code = Code::new(DOMAIN, 12291);
 /// `ESP_ERR_WIFI_IF`: the Wi-Fi interface is unavailable in this mode; change the mode or the interface.
 pub const ERR_WIFI_IF: Code = Code::new(DOMAIN, 12292);
-/// `ESP_ERR_WIFI_MODE`: the Wi-Fi mode does not allow this call; change it with `esp\_wifi\_set\_mode()`.
+/// `ESP_ERR_WIFI_MODE`: the Wi-Fi mode does not allow this call; change it with `esp_wifi_set_mode()`.
 pub const ERR_WIFI_MODE: Code = Code::new(DOMAIN, 12293);
 /// `ESP_ERR_WIFI_STATE`: Wi-Fi is connecting or disconnecting; wait for the connection or disconnection event, then retry.
 pub const ERR_WIFI_STATE: Code = Code::new(DOMAIN, 12294);
-/// `ESP_ERR_WIFI_CONN`: Wi-Fi cannot connect, usually because it is already connecting; wait for the connection event, or call `esp\_wifi\_disconnect()` first.
+/// `ESP_ERR_WIFI_CONN`: Wi-Fi cannot connect, usually because it is already connecting; wait for the connection event, or call `esp_wifi_disconnect()` first.
 pub const ERR_WIFI_CONN: Code = Code::new(DOMAIN, 12295);
-/// `ESP_ERR_WIFI_NVS`: Wi-Fi cannot access its settings in NVS; check that `nvs\_flash\_init()` succeeded, and verify the settings.
+/// `ESP_ERR_WIFI_NVS`: Wi-Fi cannot access its settings in NVS; check that `nvs_flash_init()` succeeded, and verify the settings.
 pub const ERR_WIFI_NVS: Code = Code::new(DOMAIN, 12296);
 /// `ESP_ERR_WIFI_MAC`: the Wi-Fi MAC address is invalid; make sure that the first byte is even and that each interface has a different address.
 pub const ERR_WIFI_MAC: Code = Code::new(DOMAIN, 12297);
@@ -163,7 +163,7 @@ pub const ERR_WIFI_SSID: Code = Code::new(DOMAIN, 12298);
 pub const ERR_WIFI_PASSWORD: Code = Code::new(DOMAIN, 12299);
 /// `ESP_ERR_WIFI_TIMEOUT`: the Wi-Fi task did not respond in time; retry if the call is idempotent.
 pub const ERR_WIFI_TIMEOUT: Code = Code::new(DOMAIN, 12300);
-/// `ESP_ERR_WIFI_WAKE_FAIL`: the radio failed to wake; call `esp\_wifi\_force\_wakeup\_acquire()` first.
+/// `ESP_ERR_WIFI_WAKE_FAIL`: the radio failed to wake; call `esp_wifi_force_wakeup_acquire()` first.
 pub const ERR_WIFI_WAKE_FAIL: Code = Code::new(DOMAIN, 12301);
 /// `ESP_ERR_WIFI_WOULD_BLOCK`: the Wi-Fi call would block; retry shortly if a duplicate is harmless.
 pub const ERR_WIFI_WOULD_BLOCK: Code = Code::new(DOMAIN, 12302);
@@ -195,9 +195,9 @@ pub const ERR_WIFI_ROC_IN_PROGRESS: Code = Code::new(DOMAIN, 12316);
 pub const ERR_WIFI_REGISTRAR: Code = Code::new(DOMAIN, 12339);
 /// `ESP_ERR_WIFI_WPS_TYPE`: the WPS type is invalid; use the push-button or PIN method.
 pub const ERR_WIFI_WPS_TYPE: Code = Code::new(DOMAIN, 12340);
-/// `ESP_ERR_WIFI_WPS_SM`: WPS is not enabled; call `esp\_wifi\_wps\_enable()` first.
+/// `ESP_ERR_WIFI_WPS_SM`: WPS is not enabled; call `esp_wifi_wps_enable()` first.
 pub const ERR_WIFI_WPS_SM: Code = Code::new(DOMAIN, 12341);
-/// `ESP_ERR_ESPNOW_NOT_INIT`: ESP-NOW is not initialized; call `esp\_now\_init()` after starting Wi-Fi.
+/// `ESP_ERR_ESPNOW_NOT_INIT`: ESP-NOW is not initialized; call `esp_now_init()` after starting Wi-Fi.
 pub const ERR_ESPNOW_NOT_INIT: Code = Code::new(DOMAIN, 12389);
 /// `ESP_ERR_ESPNOW_ARG`: an ESP-NOW argument is invalid; check the arguments, for example for a payload larger than 250 bytes.
 pub const ERR_ESPNOW_ARG: Code = Code::new(DOMAIN, 12390);
@@ -205,11 +205,11 @@ pub const ERR_ESPNOW_ARG: Code = Code::new(DOMAIN, 12390);
 pub const ERR_ESPNOW_NO_MEM: Code = Code::new(DOMAIN, 12391);
 /// `ESP_ERR_ESPNOW_FULL`: the ESP-NOW peer list is full (20 peers); delete a peer.
 pub const ERR_ESPNOW_FULL: Code = Code::new(DOMAIN, 12392);
-/// `ESP_ERR_ESPNOW_NOT_FOUND`: the ESP-NOW peer was not found; call `esp\_now\_add\_peer()` first.
+/// `ESP_ERR_ESPNOW_NOT_FOUND`: the ESP-NOW peer was not found; call `esp_now_add_peer()` first.
 pub const ERR_ESPNOW_NOT_FOUND: Code = Code::new(DOMAIN, 12393);
 /// `ESP_ERR_ESPNOW_INTERNAL`: ESP-NOW encountered an internal error; check what the peer received before resending.
 pub const ERR_ESPNOW_INTERNAL: Code = Code::new(DOMAIN, 12394);
-/// `ESP_ERR_ESPNOW_EXIST`: the ESP-NOW peer already exists; keep the existing entry, or update it with `esp\_now\_mod\_peer()`.
+/// `ESP_ERR_ESPNOW_EXIST`: the ESP-NOW peer already exists; keep the existing entry, or update it with `esp_now_mod_peer()`.
 pub const ERR_ESPNOW_EXIST: Code = Code::new(DOMAIN, 12395);
 /// `ESP_ERR_ESPNOW_IF`: the ESP-NOW peer's Wi-Fi interface is down; set `ifidx` to the active interface.
 pub const ERR_ESPNOW_IF: Code = Code::new(DOMAIN, 12396);
@@ -229,11 +229,11 @@ pub const ERR_DPP_INVALID_LIST: Code = Code::new(DOMAIN, 12443);
 pub const ERR_DPP_CONF_TIMEOUT: Code = Code::new(DOMAIN, 12444);
 /// `ESP_ERR_MESH_WIFI_NOT_START`: the mesh requires Wi-Fi; start Wi-Fi first.
 pub const ERR_MESH_WIFI_NOT_START: Code = Code::new(DOMAIN, 16385);
-/// `ESP_ERR_MESH_NOT_INIT`: the mesh is not initialized; call `esp\_mesh\_init()` first.
+/// `ESP_ERR_MESH_NOT_INIT`: the mesh is not initialized; call `esp_mesh_init()` first.
 pub const ERR_MESH_NOT_INIT: Code = Code::new(DOMAIN, 16386);
-/// `ESP_ERR_MESH_NOT_CONFIG`: the mesh is not configured; call `esp\_mesh\_set\_config()` first.
+/// `ESP_ERR_MESH_NOT_CONFIG`: the mesh is not configured; call `esp_mesh_set_config()` first.
 pub const ERR_MESH_NOT_CONFIG: Code = Code::new(DOMAIN, 16387);
-/// `ESP_ERR_MESH_NOT_START`: the mesh is not started; call `esp\_mesh\_start()` first.
+/// `ESP_ERR_MESH_NOT_START`: the mesh is not started; call `esp_mesh_start()` first.
 pub const ERR_MESH_NOT_START: Code = Code::new(DOMAIN, 16388);
 /// `ESP_ERR_MESH_NOT_SUPPORT`: the mesh does not support this feature yet; do not use the feature.
 pub const ERR_MESH_NOT_SUPPORT: Code = Code::new(DOMAIN, 16389);
@@ -243,7 +243,7 @@ pub const ERR_MESH_NOT_ALLOWED: Code = Code::new(DOMAIN, 16390);
 pub const ERR_MESH_NO_MEMORY: Code = Code::new(DOMAIN, 16391);
 /// `ESP_ERR_MESH_ARGUMENT`: a mesh argument is invalid; check the arguments against the ESP-WIFI-MESH documentation.
 pub const ERR_MESH_ARGUMENT: Code = Code::new(DOMAIN, 16392);
-/// `ESP_ERR_MESH_EXCEED_MTU`: the packet exceeds `MESH\_MTU`; split it.
+/// `ESP_ERR_MESH_EXCEED_MTU`: the packet exceeds `MESH_MTU`; split it.
 pub const ERR_MESH_EXCEED_MTU: Code = Code::new(DOMAIN, 16393);
 /// `ESP_ERR_MESH_TIMEOUT`: the packet was not forwarded in time; check whether the destination received it.
 pub const ERR_MESH_TIMEOUT: Code = Code::new(DOMAIN, 16394);
@@ -275,9 +275,9 @@ pub const ERR_MESH_VOTING: Code = Code::new(DOMAIN, 16406);
 pub const ERR_MESH_XMIT: Code = Code::new(DOMAIN, 16407);
 /// `ESP_ERR_MESH_QUEUE_READ`: a mesh queue could not be read; restart the mesh if this persists.
 pub const ERR_MESH_QUEUE_READ: Code = Code::new(DOMAIN, 16408);
-/// `ESP_ERR_MESH_PS`: mesh power saving is not configured; enable or disable it before `esp\_mesh\_start()`.
+/// `ESP_ERR_MESH_PS`: mesh power saving is not configured; enable or disable it before `esp_mesh_start()`.
 pub const ERR_MESH_PS: Code = Code::new(DOMAIN, 16409);
-/// `ESP_ERR_MESH_RECV_RELEASE`: the wait in `esp\_mesh\_recv\_toDS()` was released without a packet; call it again if needed.
+/// `ESP_ERR_MESH_RECV_RELEASE`: the wait in `esp_mesh_recv_toDS()` was released without a packet; call it again if needed.
 pub const ERR_MESH_RECV_RELEASE: Code = Code::new(DOMAIN, 16410);
 /// `ESP_ERR_ESP_NETIF_INVALID_PARAMS`: an esp\_netif argument is invalid; check the arguments against the esp\_netif documentation.
 pub const ERR_ESP_NETIF_INVALID_PARAMS: Code = Code::new(DOMAIN, 20481);
@@ -291,13 +291,13 @@ pub const ERR_ESP_NETIF_DHCP_ALREADY_STARTED: Code = Code::new(DOMAIN, 20484);
 pub const ERR_ESP_NETIF_DHCP_ALREADY_STOPPED: Code = Code::new(DOMAIN, 20485);
 /// `ESP_ERR_ESP_NETIF_NO_MEM`: a network interface could not be allocated; free up memory.
 pub const ERR_ESP_NETIF_NO_MEM: Code = Code::new(DOMAIN, 20486);
-/// `ESP_ERR_ESP_NETIF_DHCP_NOT_STOPPED`: an address cannot be set while DHCP is running; call `esp\_netif\_dhcpc\_stop()` first, or `esp\_netif\_dhcps\_stop()` for a DHCP server.
+/// `ESP_ERR_ESP_NETIF_DHCP_NOT_STOPPED`: an address cannot be set while DHCP is running; call `esp_netif_dhcpc_stop()` first, or `esp_netif_dhcps_stop()` for a DHCP server.
 pub const ERR_ESP_NETIF_DHCP_NOT_STOPPED: Code = Code::new(DOMAIN, 20487);
 /// `ESP_ERR_ESP_NETIF_DRIVER_ATTACH_FAILED`: the driver could not be attached to this interface; attach a matching driver.
 pub const ERR_ESP_NETIF_DRIVER_ATTACH_FAILED: Code = Code::new(DOMAIN, 20488);
 /// `ESP_ERR_ESP_NETIF_INIT_FAILED`: esp\_netif failed to initialize; check the preceding log lines, and make sure that enough memory is free.
 pub const ERR_ESP_NETIF_INIT_FAILED: Code = Code::new(DOMAIN, 20489);
-/// `ESP_ERR_ESP_NETIF_DNS_NOT_CONFIGURED`: no DNS server is configured; use DHCP, or call `esp\_netif\_set\_dns\_info()`.
+/// `ESP_ERR_ESP_NETIF_DNS_NOT_CONFIGURED`: no DNS server is configured; use DHCP, or call `esp_netif_set_dns_info()`.
 pub const ERR_ESP_NETIF_DNS_NOT_CONFIGURED: Code = Code::new(DOMAIN, 20490);
 /// `ESP_ERR_ESP_NETIF_MLD6_FAILED`: the interface could not join an IPv6 multicast group; check that IPv6 is enabled.
 pub const ERR_ESP_NETIF_MLD6_FAILED: Code = Code::new(DOMAIN, 20491);
@@ -311,27 +311,27 @@ pub const ERR_ESP_NETIF_TX_FAILED: Code = Code::new(DOMAIN, 20494);
 pub const ERR_FLASH_OP_FAIL: Code = Code::new(DOMAIN, 24577);
 /// `ESP_ERR_FLASH_OP_TIMEOUT`: the flash operation timed out; read the region back, and check the power supply.
 pub const ERR_FLASH_OP_TIMEOUT: Code = Code::new(DOMAIN, 24578);
-/// `ESP_ERR_FLASH_NOT_INITIALISED`: the flash chip is not initialized; call `esp\_flash\_init()` first.
+/// `ESP_ERR_FLASH_NOT_INITIALISED`: the flash chip is not initialized; call `esp_flash_init()` first.
 pub const ERR_FLASH_NOT_INITIALISED: Code = Code::new(DOMAIN, 24579);
 /// `ESP_ERR_FLASH_UNSUPPORTED_HOST`: this SPI bus does not support the flash operation; use another bus.
 pub const ERR_FLASH_UNSUPPORTED_HOST: Code = Code::new(DOMAIN, 24580);
 /// `ESP_ERR_FLASH_UNSUPPORTED_CHIP`: this flash chip does not support the operation; enable its driver in menuconfig.
 pub const ERR_FLASH_UNSUPPORTED_CHIP: Code = Code::new(DOMAIN, 24581);
-/// `ESP_ERR_FLASH_PROTECTED`: the flash chip is write-protected; unlock it with `esp\_flash\_set\_chip\_write\_protect()`.
+/// `ESP_ERR_FLASH_PROTECTED`: the flash chip is write-protected; unlock it with `esp_flash_set_chip_write_protect()`.
 pub const ERR_FLASH_PROTECTED: Code = Code::new(DOMAIN, 24582);
-/// `ESP_ERR_HTTP_MAX_REDIRECT`: there were too many redirects; use the final URL, or raise `max\_redirection\_count`.
+/// `ESP_ERR_HTTP_MAX_REDIRECT`: there were too many redirects; use the final URL, or raise `max_redirection_count`.
 pub const ERR_HTTP_MAX_REDIRECT: Code = Code::new(DOMAIN, 28673);
 /// `ESP_ERR_HTTP_CONNECT`: the client could not connect to the server or to the target of a redirect; check the esp-tls log lines for an address, port, certificate or memory problem.
 pub const ERR_HTTP_CONNECT: Code = Code::new(DOMAIN, 28674);
 /// `ESP_ERR_HTTP_WRITE_DATA`: the request was not sent completely; reconnect, and verify any write before retrying.
 pub const ERR_HTTP_WRITE_DATA: Code = Code::new(DOMAIN, 28675);
-/// `ESP_ERR_HTTP_FETCH_HEADER`: the request was sent, but no response header arrived; raise `timeout\_ms`, and verify any write before retrying.
+/// `ESP_ERR_HTTP_FETCH_HEADER`: the request was sent, but no response header arrived; raise `timeout_ms`, and verify any write before retrying.
 pub const ERR_HTTP_FETCH_HEADER: Code = Code::new(DOMAIN, 28676);
 /// `ESP_ERR_HTTP_INVALID_TRANSPORT`: the URL scheme is not supported; use `http://` or `https://`, or enable TLS.
 pub const ERR_HTTP_INVALID_TRANSPORT: Code = Code::new(DOMAIN, 28677);
-/// `ESP_ERR_HTTP_CONNECTING`: the HTTP client is still connecting; call `esp\_http\_client\_perform()` again on the same client.
+/// `ESP_ERR_HTTP_CONNECTING`: the HTTP client is still connecting; call `esp_http_client_perform()` again on the same client.
 pub const ERR_HTTP_CONNECTING: Code = Code::new(DOMAIN, 28678);
-/// `ESP_ERR_HTTP_EAGAIN`: the response has not arrived yet; call `esp\_http\_client\_perform()` again on the same client, or verify any write before retrying on a new one.
+/// `ESP_ERR_HTTP_EAGAIN`: the response has not arrived yet; call `esp_http_client_perform()` again on the same client, or verify any write before retrying on a new one.
 pub const ERR_HTTP_EAGAIN: Code = Code::new(DOMAIN, 28679);
 /// `ESP_ERR_HTTP_CONNECTION_CLOSED`: the server closed the connection before the response was complete; reconnect, and verify any write before retrying.
 pub const ERR_HTTP_CONNECTION_CLOSED: Code = Code::new(DOMAIN, 28680);
@@ -339,17 +339,17 @@ pub const ERR_HTTP_CONNECTION_CLOSED: Code = Code::new(DOMAIN, 28680);
 pub const ERR_HTTP_NOT_MODIFIED: Code = Code::new(DOMAIN, 28681);
 /// `ESP_ERR_HTTP_RANGE_NOT_SATISFIABLE`: the requested range is not satisfiable (416); restart the download from offset 0.
 pub const ERR_HTTP_RANGE_NOT_SATISFIABLE: Code = Code::new(DOMAIN, 28682);
-/// `ESP_ERR_HTTP_READ_TIMEOUT`: reading the response timed out; raise `timeout\_ms`, and verify any write before retrying.
+/// `ESP_ERR_HTTP_READ_TIMEOUT`: reading the response timed out; raise `timeout_ms`, and verify any write before retrying.
 pub const ERR_HTTP_READ_TIMEOUT: Code = Code::new(DOMAIN, 28683);
 /// `ESP_ERR_HTTP_INCOMPLETE_DATA`: the response was incomplete; verify any write before retrying.
 pub const ERR_HTTP_INCOMPLETE_DATA: Code = Code::new(DOMAIN, 28684);
 /// `ESP_ERR_HTTP_REDIRECT_DOWNGRADE`: a redirect from HTTPS to HTTP was refused; use the correct URL.
 pub const ERR_HTTP_REDIRECT_DOWNGRADE: Code = Code::new(DOMAIN, 28685);
-/// `ESP_ERR_HTTP_HEADER_TOO_LONG`: a request header is too long; raise `buffer\_size\_tx`.
+/// `ESP_ERR_HTTP_HEADER_TOO_LONG`: a request header is too long; raise `buffer_size_tx`.
 pub const ERR_HTTP_HEADER_TOO_LONG: Code = Code::new(DOMAIN, 28686);
 /// `ESP_ERR_ESP_TLS_CANNOT_RESOLVE_HOSTNAME`: the host name could not be resolved; check the name, the network and the DNS server.
 pub const ERR_ESP_TLS_CANNOT_RESOLVE_HOSTNAME: Code = Code::new(DOMAIN, 32769);
-/// `ESP_ERR_ESP_TLS_CANNOT_CREATE_SOCKET`: no socket is available; close unused sockets, or raise `CONFIG\_LWIP\_MAX\_SOCKETS`.
+/// `ESP_ERR_ESP_TLS_CANNOT_CREATE_SOCKET`: no socket is available; close unused sockets, or raise `CONFIG_LWIP_MAX_SOCKETS`.
 pub const ERR_ESP_TLS_CANNOT_CREATE_SOCKET: Code = Code::new(DOMAIN, 32770);
 /// `ESP_ERR_ESP_TLS_UNSUPPORTED_PROTOCOL_FAMILY`: the address family is not supported; use IPv4 or IPv6.
 pub const ERR_ESP_TLS_UNSUPPORTED_PROTOCOL_FAMILY: Code = Code::new(DOMAIN, 32771);
@@ -379,7 +379,7 @@ pub const ERR_MBEDTLS_SSL_CONF_ALPN_PROTOCOLS_FAILED: Code = Code::new(DOMAIN, 3
 pub const ERR_MBEDTLS_X509_CRT_PARSE_FAILED: Code = Code::new(DOMAIN, 32789);
 /// `ESP_ERR_MBEDTLS_SSL_CONF_OWN_CERT_FAILED`: the device's certificate and key were rejected; check that they match.
 pub const ERR_MBEDTLS_SSL_CONF_OWN_CERT_FAILED: Code = Code::new(DOMAIN, 32790);
-/// `ESP_ERR_MBEDTLS_SSL_SETUP_FAILED`: TLS setup failed because no CA certificate is set or 40 KB of heap is not available; check the previous log line, then set `crt\_bundle\_attach` or `cert\_pem`, or free up memory.
+/// `ESP_ERR_MBEDTLS_SSL_SETUP_FAILED`: TLS setup failed because no CA certificate is set or 40 KB of heap is not available; check the previous log line, then set `crt_bundle_attach` or `cert_pem`, or free up memory.
 pub const ERR_MBEDTLS_SSL_SETUP_FAILED: Code = Code::new(DOMAIN, 32791);
 /// `ESP_ERR_MBEDTLS_SSL_WRITE_FAILED`: the TLS write did not complete; reconnect, and verify the write before retrying.
 pub const ERR_MBEDTLS_SSL_WRITE_FAILED: Code = Code::new(DOMAIN, 32792);
@@ -409,21 +409,21 @@ pub const ERR_WOLFSSL_CTX_SETUP_FAILED: Code = Code::new(DOMAIN, 32822);
 pub const ERR_WOLFSSL_SSL_SETUP_FAILED: Code = Code::new(DOMAIN, 32823);
 /// `ESP_ERR_WOLFSSL_SSL_WRITE_FAILED`: the wolfSSL write did not complete; reconnect, and verify the write before retrying. No current release sends it.
 pub const ERR_WOLFSSL_SSL_WRITE_FAILED: Code = Code::new(DOMAIN, 32824);
-/// `ESP_ERR_HTTPS_OTA_IN_PROGRESS`: the update is still downloading; call `esp\_https\_ota\_perform()` again.
+/// `ESP_ERR_HTTPS_OTA_IN_PROGRESS`: the update is still downloading; call `esp_https_ota_perform()` again.
 pub const ERR_HTTPS_OTA_IN_PROGRESS: Code = Code::new(DOMAIN, 36865);
 /// `ESP_ERR_PING_INVALID_PARAMS`: a ping parameter is invalid; check the ping configuration. No current release sends it.
 pub const ERR_PING_INVALID_PARAMS: Code = Code::new(DOMAIN, 40961);
 /// `ESP_ERR_PING_NO_MEM`: the ping session ran out of memory; free up memory. No current release sends it.
 pub const ERR_PING_NO_MEM: Code = Code::new(DOMAIN, 40962);
-/// `ESP_ERR_HTTPD_HANDLERS_FULL`: the web server's handler table is full; raise `max\_uri\_handlers`.
+/// `ESP_ERR_HTTPD_HANDLERS_FULL`: the web server's handler table is full; raise `max_uri_handlers`.
 pub const ERR_HTTPD_HANDLERS_FULL: Code = Code::new(DOMAIN, 45057);
 /// `ESP_ERR_HTTPD_HANDLER_EXISTS`: a handler for this method and path already exists; unregister it first.
 pub const ERR_HTTPD_HANDLER_EXISTS: Code = Code::new(DOMAIN, 45058);
-/// `ESP_ERR_HTTPD_INVALID_REQ`: the request has ended or is being used outside its handler; use `httpd\_req\_async\_handler\_begin()`.
+/// `ESP_ERR_HTTPD_INVALID_REQ`: the request has ended or is being used outside its handler; use `httpd_req_async_handler_begin()`.
 pub const ERR_HTTPD_INVALID_REQ: Code = Code::new(DOMAIN, 45059);
 /// `ESP_ERR_HTTPD_RESULT_TRUNC`: the value was truncated to fit the buffer; query its length first.
 pub const ERR_HTTPD_RESULT_TRUNC: Code = Code::new(DOMAIN, 45060);
-/// `ESP_ERR_HTTPD_RESP_HDR`: the response headers are too many or too long; send fewer headers, or raise `max\_resp\_headers` or `CONFIG\_HTTPD\_MAX\_REQ\_HDR\_LEN`.
+/// `ESP_ERR_HTTPD_RESP_HDR`: the response headers are too many or too long; send fewer headers, or raise `max_resp_headers` or `CONFIG_HTTPD_MAX_REQ_HDR_LEN`.
 pub const ERR_HTTPD_RESP_HDR: Code = Code::new(DOMAIN, 45061);
 /// `ESP_ERR_HTTPD_RESP_SEND`: the response was not sent completely, for example because the browser disconnected; no action is needed.
 pub const ERR_HTTPD_RESP_SEND: Code = Code::new(DOMAIN, 45062);
@@ -1380,7 +1380,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "esp",
     source: "headers of ESP-IDF 5.5.5 and master (6.2) of 2026-07-23",

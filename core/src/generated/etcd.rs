@@ -2,7 +2,7 @@
 //! etcd: the errors of the server and the Go client, under the Go client's names.
 //!
 //! derrno assigns the numbers. The server sends a gRPC status and a text such as `etcdserver: request timed out`. The text
-//! identifies the error, so [`Table::by_text`](crate::Table::by_text) finds its row for clients in any language. An unknown text
+//! identifies the error, so [`Status::with_text`] finds its row for clients in any language. An unknown text
 //! gets the verdict of its status in the `grpc` domain. A row's status is the HTTP status that etcd's gateway returns.
 //!
 //! UNAVAILABLE does not guarantee that nothing was applied. For example, a leader that loses both followers responds to a put with
@@ -725,7 +725,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "etcd",
     source: "etcd 3.7.4; etcd-io/etcd c34dc7ee0 (3.8-dev)",

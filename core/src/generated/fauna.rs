@@ -28,7 +28,7 @@ pub const ABORT: Code = Code::new(DOMAIN, 1);
 pub const BAD_GATEWAY: Code = Code::new(DOMAIN, 2);
 /// `conflict`: the request conflicted with a concurrent change; read the current state and retry. No current release sends it.
 pub const CONFLICT: Code = Code::new(DOMAIN, 3);
-/// `constraint_failure`: the write violates a check, unique or delete constraint; read `constraint\_failures` and fix the data.
+/// `constraint_failure`: the write violates a check, unique or delete constraint; read `constraint_failures` and fix the data.
 pub const CONSTRAINT_FAILURE: Code = Code::new(DOMAIN, 4);
 /// `constraint_violation`: the write violates a constraint (legacy code); fix the data. No current release sends it.
 pub const CONSTRAINT_VIOLATION: Code = Code::new(DOMAIN, 5);
@@ -676,7 +676,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fauna",
     source: "fauna/faunadb ProtocolErrorCode, QueryFailure and openapi.yml 4f8f8be",

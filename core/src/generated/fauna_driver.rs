@@ -17,7 +17,7 @@ pub const ABORT_ERROR: Code = Code::new(DOMAIN, 3);
 pub const AUTHENTICATION_ERROR: Code = Code::new(DOMAIN, 4);
 /// `AuthorizationError`: the secret lacks permission, or the feature is disabled for the account; check the HTTP status, then change the role or the account settings.
 pub const AUTHORIZATION_ERROR: Code = Code::new(DOMAIN, 5);
-/// `ConstraintFailureError`: the write violates a check, unique or delete constraint; read `constraint\_failures` and fix the data.
+/// `ConstraintFailureError`: the write violates a check, unique or delete constraint; read `constraint_failures` and fix the data.
 pub const CONSTRAINT_FAILURE_ERROR: Code = Code::new(DOMAIN, 6);
 /// `ContendedTransactionError`: the transaction conflicted with others, and the server's last attempt may have committed; verify the write, and retry with backoff if it was not applied.
 pub const CONTENDED_TRANSACTION_ERROR: Code = Code::new(DOMAIN, 7);
@@ -322,7 +322,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "fauna_driver",
     source: "fauna-js 2.5.0 src/errors.ts; fauna-python 2.4.0, fauna-go 3.0.2, fauna-dotnet 1.0.1, fauna-jvm 1.0.1",

@@ -111,26 +111,27 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 62, homes: 3, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 22] = [
-    Edge::new(114, 14, 16, 65535, 8), Edge::new(116, 7, 12, 6, 255), Edge::new(110, 14, 15, 8, 255),
-    Edge::new(8, 0, 1, 65535, 0), Edge::new(116, 1, 19, 11, 255), Edge::new(115, 16, 18, 10, 255),
-    Edge::new(97, 9, 10, 4, 255), Edge::new(114, 1, 13, 7, 255), Edge::new(103, 1, 5, 65535, 4),
-    Edge::new(115, 2, 4, 1, 255), Edge::new(114, 16, 17, 9, 255), Edge::new(32, 5, 6, 2, 255),
-    Edge::new(58, 5, 7, 65535, 6), Edge::new(114, 2, 3, 0, 255), Edge::new(115, 1, 14, 65535, 2),
-    Edge::new(99, 1, 2, 65535, 8), Edge::new(108, 9, 11, 5, 255), Edge::new(11, 0, 20, 12, 255),
-    Edge::new(109, 7, 8, 3, 255), Edge::new(114, 7, 9, 65535, 23), Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 24] = [
+    Edge::new(114, 15, 17, 65535, 8), Edge::new(116, 1, 21, 12, 255), Edge::new(116, 7, 12, 6, 255),
+    Edge::new(101, 14, 15, 65535, 2), Edge::new(97, 9, 10, 4, 255), Edge::new(114, 2, 3, 0, 255),
+    Edge::new(115, 2, 4, 1, 255), Edge::new(8, 0, 1, 65535, 0), Edge::new(114, 7, 9, 65535, 23),
+    Edge::new(103, 1, 5, 65535, 4), Edge::new(114, 17, 18, 9, 255), Edge::new(114, 1, 13, 7, 255),
+    Edge::new(99, 1, 2, 65535, 8), Edge::new(108, 9, 11, 5, 255), Edge::new(116, 14, 20, 11, 255),
+    Edge::new(32, 5, 6, 2, 255), Edge::new(110, 15, 16, 8, 255), Edge::new(58, 5, 7, 65535, 6),
+    Edge::new(115, 17, 19, 10, 255), Edge::new(115, 1, 14, 65535, 1), Edge::new(11, 0, 22, 13, 255),
+    Edge::new(109, 7, 8, 3, 255), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 16] = [
-    1, 65531, 1, 2, 3, 65533, 0, 9, 0, 5, 14, 0, 9, 4, 6, 65528,
+    0, 65528, 2, 65535, 7, 2, 65534, 1, 9, 10, 11, 0, 12, 7, 65531, 65532,
 ];
-static WORDED_ROWS: [Rule; 13] = [
+static WORDED_ROWS: [Rule; 14] = [
     Rule::new(8, 16, 0, 2, 65535), Rule::new(8, 16, 42, 2, 65535), Rule::new(8, 17, 80, 3, 65535),
     Rule::new(8, 16, 119, 2, 65535), Rule::new(8, 16, 170, 2, 65535), Rule::new(8, 16, 230, 2, 65535),
     Rule::new(8, 16, 270, 2, 65535), Rule::new(8, 16, 316, 2, 65535), Rule::new(8, 16, 350, 2, 65535),
     Rule::new(8, 16, 380, 2, 65535), Rule::new(8, 16, 422, 2, 65535), Rule::new(8, 16, 460, 2, 65535),
-    Rule::new(11, 16, 500, 3, 65535),
+    Rule::new(8, 16, 518, 2, 65535), Rule::new(11, 16, 558, 3, 65535),
 ];
-static WORDINGS: [u8; 578] = *b"\
+static WORDINGS: [u8; 636] = *b"\
 \x28CLIENT: received message larger than max\x00\
 \x24CLIENT: sent message larger than max\x00\
 \x22gRPC message exceeds maximum size \x02: \x00\
@@ -142,6 +143,7 @@ static WORDINGS: [u8; 578] = *b"\
 \x1csent message larger than max\x00\
 \x28SERVER: received message larger than max\x00\
 \x24SERVER: sent message larger than max\x00\
+\x38Stream removed (CLIENT: received message larger than max\x00\
 \x26trying to send message larger than max\x00\
 \x2fError, decoded message length too large: found \x16 bytes, the limit is: \x06 bytes\
 ";
@@ -319,7 +321,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "grpc",
     source: "googleapis google/rpc/code.proto 16b971c46; grpc doc/statuscodes.md 02760600f; grpcio 1.85.3, tonic 0.14.9",

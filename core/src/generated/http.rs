@@ -637,7 +637,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "http",
     source: "IANA http-status-codes 2025-09-15; RFC 9110; http 1.5.0, CPython 3.11, nginx 1.22.1; AWS, Cloudflare, IIS",

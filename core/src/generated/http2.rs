@@ -275,7 +275,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "http2",
     source: "RFC 9113, 7; nghttp2.h 1.52.0; h2 (crates.io) 0.4.20, h2 (PyPI) 4.4.1",

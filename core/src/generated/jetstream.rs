@@ -5,7 +5,7 @@
 //! Only the `err_code` is reliable: HTTP-like codes have changed between releases, and an invalid
 //! configuration is reported as 500 and a full stream as 503. However, 19 codes wrap a cause, and only its
 //! text distinguishes a rejection from a partial failure. Their known texts are variants, which
-//! [`Table::by_text`](crate::Table::by_text) finds, and the base row has the conservative verdict.
+//! [`Status::with_text`] finds, and the base row has the conservative verdict.
 //!
 //! A client takes the first response, and several servers can respond. A former leader can reject a request that its
 //! successor applies, so every rejection that depends on state or settings is in doubt, including a failed
@@ -16,7 +16,7 @@
 //! At most a consumer, an atomic batch or a fast batch is lost. The connection always stays open.
 //!
 //! nats.c sets 10076 itself when there are no responders, so in C it does not prove that JetStream is
-//! disabled. Use [`nats::code`](crate::codes::nats::code).
+//! disabled. Use [`nats::from_client`](crate::codes::nats::from_client).
 
 #[path = "../systems/jetstream.rs"]
 mod client;
@@ -56,7 +56,7 @@ pub const SNAPSHOT_DELIVER_SUBJECT_INVALID_ERR: Code = Code::new(DOMAIN, 10015);
 pub const CONSUMER_DURABLE_NAME_NOT_IN_SUBJECT_ERR: Code = Code::new(DOMAIN, 10016);
 /// `JSConsumerDurableNameNotMatchSubjectErr`: the subject and body have different durable names; use the same durable name in both.
 pub const CONSUMER_DURABLE_NAME_NOT_MATCH_SUBJECT_ERR: Code = Code::new(DOMAIN, 10017);
-/// `JSConsumerDurableNameNotSetErr`: the request body lacks a durable name; set `durable\_name`.
+/// `JSConsumerDurableNameNotSetErr`: the request body lacks a durable name; set `durable_name`.
 pub const CONSUMER_DURABLE_NAME_NOT_SET_ERR: Code = Code::new(DOMAIN, 10018);
 /// `JSConsumerEphemeralWithDurableInSubjectErr`: an ephemeral consumer was requested on a durable API subject; use the ephemeral API subject. No current release sends it.
 pub const CONSUMER_EPHEMERAL_WITH_DURABLE_IN_SUBJECT_ERR: Code = Code::new(DOMAIN, 10019);
@@ -80,7 +80,7 @@ pub const MAXIMUM_STREAMS_LIMIT_ERR: Code = Code::new(DOMAIN, 10027);
 pub const MEMORY_RESOURCES_EXCEEDED_ERR: Code = Code::new(DOMAIN, 10028);
 /// `JSMirrorConsumerSetupFailedErrF`: the stream exists, but its mirror could not create its internal consumer; check the origin stream.
 pub const MIRROR_CONSUMER_SETUP_FAILED_ERR_F: Code = Code::new(DOMAIN, 10029);
-/// `JSMirrorMaxMessageSizeTooBigErr`: the mirror's maximum message size is below the origin's; raise `max\_msg\_size`.
+/// `JSMirrorMaxMessageSizeTooBigErr`: the mirror's maximum message size is below the origin's; raise `max_msg_size`.
 pub const MIRROR_MAX_MESSAGE_SIZE_TOO_BIG_ERR: Code = Code::new(DOMAIN, 10030);
 /// `JSMirrorWithSourcesErr`: the stream has both a mirror and sources; remove one of the two.
 pub const MIRROR_WITH_SOURCES_ERR: Code = Code::new(DOMAIN, 10031);
@@ -112,7 +112,7 @@ pub const SEQUENCE_NOT_FOUND_ERR_F: Code = Code::new(DOMAIN, 10043);
 pub const CLUSTER_SERVER_NOT_MEMBER_ERR: Code = Code::new(DOMAIN, 10044);
 /// `JSSourceConsumerSetupFailedErrF`: the stream exists, but a source could not create its internal consumer; check the source stream.
 pub const SOURCE_CONSUMER_SETUP_FAILED_ERR_F: Code = Code::new(DOMAIN, 10045);
-/// `JSSourceMaxMessageSizeTooBigErr`: the stream's maximum message size is below that of one of its sources; raise `max\_msg\_size`.
+/// `JSSourceMaxMessageSizeTooBigErr`: the stream's maximum message size is below that of one of its sources; raise `max_msg_size`.
 pub const SOURCE_MAX_MESSAGE_SIZE_TOO_BIG_ERR: Code = Code::new(DOMAIN, 10046);
 /// `JSStorageResourcesExceededErr`: the file storage limit has been reached; raise the limit or free up storage.
 pub const STORAGE_RESOURCES_EXCEEDED_ERR: Code = Code::new(DOMAIN, 10047);
@@ -180,21 +180,21 @@ pub const STREAM_STORE_FAILED_F: Code = Code::new(DOMAIN, 10077);
 pub const CONSUMER_CONFIG_REQUIRED_ERR: Code = Code::new(DOMAIN, 10078);
 /// `JSConsumerDeliverToWildcardsErr`: the push consumer's delivery subject contains wildcards; remove them.
 pub const CONSUMER_DELIVER_TO_WILDCARDS_ERR: Code = Code::new(DOMAIN, 10079);
-/// `JSConsumerPushMaxWaitingErr`: a push consumer cannot set `max\_waiting`; remove the setting.
+/// `JSConsumerPushMaxWaitingErr`: a push consumer cannot set `max_waiting`; remove the setting.
 pub const CONSUMER_PUSH_MAX_WAITING_ERR: Code = Code::new(DOMAIN, 10080);
 /// `JSConsumerDeliverCycleErr`: the delivery subject feeds back into the stream; choose another subject.
 pub const CONSUMER_DELIVER_CYCLE_ERR: Code = Code::new(DOMAIN, 10081);
-/// `JSConsumerMaxPendingAckPolicyRequiredErr`: `max\_ack\_pending` requires an ack policy; set `ack\_policy`.
+/// `JSConsumerMaxPendingAckPolicyRequiredErr`: `max_ack_pending` requires an ack policy; set `ack_policy`.
 pub const CONSUMER_MAX_PENDING_ACK_POLICY_REQUIRED_ERR: Code = Code::new(DOMAIN, 10082);
 /// `JSConsumerSmallHeartbeatErr`: the idle heartbeat is below 100 ms; increase it.
 pub const CONSUMER_SMALL_HEARTBEAT_ERR: Code = Code::new(DOMAIN, 10083);
-/// `JSConsumerPullRequiresAckErr`: a pull consumer on a work queue requires explicit acks; set `ack\_policy` to `explicit`.
+/// `JSConsumerPullRequiresAckErr`: a pull consumer on a work queue requires explicit acks; set `ack_policy` to `explicit`.
 pub const CONSUMER_PULL_REQUIRES_ACK_ERR: Code = Code::new(DOMAIN, 10084);
-/// `JSConsumerPullNotDurableErr`: the pull consumer has no durable name; set `durable\_name`. No current release sends it.
+/// `JSConsumerPullNotDurableErr`: the pull consumer has no durable name; set `durable_name`. No current release sends it.
 pub const CONSUMER_PULL_NOT_DURABLE_ERR: Code = Code::new(DOMAIN, 10085);
 /// `JSConsumerPullWithRateLimitErr`: a pull consumer cannot have a rate limit; remove the limit.
 pub const CONSUMER_PULL_WITH_RATE_LIMIT_ERR: Code = Code::new(DOMAIN, 10086);
-/// `JSConsumerMaxWaitingNegativeErr`: `max\_waiting` is negative; set a positive value.
+/// `JSConsumerMaxWaitingNegativeErr`: `max_waiting` is negative; set a positive value.
 pub const CONSUMER_MAX_WAITING_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10087);
 /// `JSConsumerHBRequiresPushErr`: an idle heartbeat requires a push consumer; remove the heartbeat.
 pub const CONSUMER_HB_REQUIRES_PUSH_ERR: Code = Code::new(DOMAIN, 10088);
@@ -216,17 +216,17 @@ pub const CONSUMER_INVALID_SAMPLING_ERR_F: Code = Code::new(DOMAIN, 10095);
 pub const STREAM_INVALID_ERR: Code = Code::new(DOMAIN, 10096);
 /// `JSStreamHeaderExceedsMaximumErr`: the message headers exceed 64 KiB; reduce their size.
 pub const STREAM_HEADER_EXCEEDS_MAXIMUM_ERR: Code = Code::new(DOMAIN, 10097);
-/// `JSConsumerWQRequiresExplicitAckErr`: a work queue requires explicit acks; set `ack\_policy` to `explicit`.
+/// `JSConsumerWQRequiresExplicitAckErr`: a work queue requires explicit acks; set `ack_policy` to `explicit`.
 pub const CONSUMER_WQ_REQUIRES_EXPLICIT_ACK_ERR: Code = Code::new(DOMAIN, 10098);
 /// `JSConsumerWQMultipleUnfilteredErr`: a work queue allows only one unfiltered consumer; add a filter or use the existing consumer.
 pub const CONSUMER_WQ_MULTIPLE_UNFILTERED_ERR: Code = Code::new(DOMAIN, 10099);
 /// `JSConsumerWQConsumerNotUniqueErr`: the filter overlaps that of another consumer on the work queue; use distinct filters, or bind to the existing consumer.
 pub const CONSUMER_WQ_CONSUMER_NOT_UNIQUE_ERR: Code = Code::new(DOMAIN, 10100);
-/// `JSConsumerWQConsumerNotDeliverAllErr`: a work queue consumer must start from the beginning; set `deliver\_policy` to `all`.
+/// `JSConsumerWQConsumerNotDeliverAllErr`: a work queue consumer must start from the beginning; set `deliver_policy` to `all`.
 pub const CONSUMER_WQ_CONSUMER_NOT_DELIVER_ALL_ERR: Code = Code::new(DOMAIN, 10101);
 /// `JSConsumerNameTooLongErrF`: the consumer name is too long; use a shorter name.
 pub const CONSUMER_NAME_TOO_LONG_ERR_F: Code = Code::new(DOMAIN, 10102);
-/// `JSConsumerBadDurableNameErr`: the durable name contains `.`, `\*` or `\>`; choose another name.
+/// `JSConsumerBadDurableNameErr`: the durable name contains `.`, `*` or `>`; choose another name.
 pub const CONSUMER_BAD_DURABLE_NAME_ERR: Code = Code::new(DOMAIN, 10103);
 /// `JSConsumerStoreFailedErrF`: the server could not open storage for the consumer; have an operator check that server's disk.
 pub const CONSUMER_STORE_FAILED_ERR_F: Code = Code::new(DOMAIN, 10104);
@@ -236,7 +236,7 @@ pub const CONSUMER_EXISTING_ACTIVE_ERR: Code = Code::new(DOMAIN, 10105);
 pub const CONSUMER_REPLACEMENT_WITH_DIFFERENT_NAME_ERR: Code = Code::new(DOMAIN, 10106);
 /// `JSConsumerDescriptionTooLongErrF`: the consumer description is too long; shorten it.
 pub const CONSUMER_DESCRIPTION_TOO_LONG_ERR_F: Code = Code::new(DOMAIN, 10107);
-/// `JSConsumerWithFlowControlNeedsHeartbeats`: flow control requires heartbeats; set `idle\_heartbeat`.
+/// `JSConsumerWithFlowControlNeedsHeartbeats`: flow control requires heartbeats; set `idle_heartbeat`.
 pub const CONSUMER_WITH_FLOW_CONTROL_NEEDS_HEARTBEATS: Code = Code::new(DOMAIN, 10108);
 /// `JSStreamSealedErr`: the stream is permanently sealed; write to another stream.
 pub const STREAM_SEALED_ERR: Code = Code::new(DOMAIN, 10109);
@@ -246,13 +246,13 @@ pub const STREAM_PURGE_FAILED_F: Code = Code::new(DOMAIN, 10110);
 pub const STREAM_ROLLUP_FAILED_F: Code = Code::new(DOMAIN, 10111);
 /// `JSConsumerInvalidDeliverSubject`: the push consumer's delivery subject is invalid; use a valid subject.
 pub const CONSUMER_INVALID_DELIVER_SUBJECT: Code = Code::new(DOMAIN, 10112);
-/// `JSStreamMaxBytesRequired`: the account requires a byte limit on streams; set `max\_bytes`.
+/// `JSStreamMaxBytesRequired`: the account requires a byte limit on streams; set `max_bytes`.
 pub const STREAM_MAX_BYTES_REQUIRED: Code = Code::new(DOMAIN, 10113);
-/// `JSConsumerMaxRequestBatchNegativeErr`: the consumer's `max\_batch` is not positive; set a positive value.
+/// `JSConsumerMaxRequestBatchNegativeErr`: the consumer's `max_batch` is not positive; set a positive value.
 pub const CONSUMER_MAX_REQUEST_BATCH_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10114);
-/// `JSConsumerMaxRequestExpiresTooSmall`: the consumer's `max\_expires` is below 1 ms; increase it.
+/// `JSConsumerMaxRequestExpiresTooSmall`: the consumer's `max_expires` is below 1 ms; increase it.
 pub const CONSUMER_MAX_REQUEST_EXPIRES_TOO_SMALL: Code = Code::new(DOMAIN, 10115);
-/// `JSConsumerMaxDeliverBackoffErr`: `max\_deliver` must exceed the number of backoff steps; raise it or remove steps.
+/// `JSConsumerMaxDeliverBackoffErr`: `max_deliver` must exceed the number of backoff steps; raise it or remove steps.
 pub const CONSUMER_MAX_DELIVER_BACKOFF_ERR: Code = Code::new(DOMAIN, 10116);
 /// `JSStreamInfoMaxSubjectsErr`: the subject list is too long; request the list one page at a time. No current release sends it.
 pub const STREAM_INFO_MAX_SUBJECTS_ERR: Code = Code::new(DOMAIN, 10117);
@@ -262,15 +262,15 @@ pub const STREAM_OFFLINE_ERR: Code = Code::new(DOMAIN, 10118);
 pub const CONSUMER_OFFLINE_ERR: Code = Code::new(DOMAIN, 10119);
 /// `JSNoLimitsErr`: the account or tier has no JetStream limits; have an operator set them.
 pub const NO_LIMITS_ERR: Code = Code::new(DOMAIN, 10120);
-/// `JSConsumerMaxPendingAckExcessErrF`: `max\_ack\_pending` exceeds the system limit; lower the value.
+/// `JSConsumerMaxPendingAckExcessErrF`: `max_ack_pending` exceeds the system limit; lower the value.
 pub const CONSUMER_MAX_PENDING_ACK_EXCESS_ERR_F: Code = Code::new(DOMAIN, 10121);
-/// `JSStreamMaxStreamBytesExceeded`: the stream's `max\_bytes` exceeds the account's limit; lower the value.
+/// `JSStreamMaxStreamBytesExceeded`: the stream's `max_bytes` exceeds the account's limit; lower the value.
 pub const STREAM_MAX_STREAM_BYTES_EXCEEDED: Code = Code::new(DOMAIN, 10122);
 /// `JSStreamMoveAndScaleErr`: a single update cannot both move and scale a stream; use two updates.
 pub const STREAM_MOVE_AND_SCALE_ERR: Code = Code::new(DOMAIN, 10123);
 /// `JSStreamMoveInProgressErr`: the stream is being moved; wait for the move to finish.
 pub const STREAM_MOVE_IN_PROGRESS_ERR: Code = Code::new(DOMAIN, 10124);
-/// `JSConsumerMaxRequestBatchExceededF`: the consumer's `max\_batch` exceeds the server's limit; lower the value.
+/// `JSConsumerMaxRequestBatchExceededF`: the consumer's `max_batch` exceeds the server's limit; lower the value.
 pub const CONSUMER_MAX_REQUEST_BATCH_EXCEEDED_F: Code = Code::new(DOMAIN, 10125);
 /// `JSConsumerReplicasExceedsStream`: the consumer has more replicas than its stream; request fewer replicas.
 pub const CONSUMER_REPLICAS_EXCEEDS_STREAM: Code = Code::new(DOMAIN, 10126);
@@ -284,7 +284,7 @@ pub const STREAM_RECONFIGURE_NOT_IN_PROGRESS_ERR: Code = Code::new(DOMAIN, 10129
 pub const STREAM_NAME_EXIST_RESTORE_FAILED_ERR: Code = Code::new(DOMAIN, 10130);
 /// `JSConsumerCreateFilterSubjectMismatchErr`: the subject and body have different filters; use the same filter in both.
 pub const CONSUMER_CREATE_FILTER_SUBJECT_MISMATCH_ERR: Code = Code::new(DOMAIN, 10131);
-/// `JSConsumerCreateDurableAndNameMismatch`: `name` and `durable\_name` differ; use the same value for both, or set only one.
+/// `JSConsumerCreateDurableAndNameMismatch`: `name` and `durable_name` differ; use the same value for both, or set only one.
 pub const CONSUMER_CREATE_DURABLE_AND_NAME_MISMATCH: Code = Code::new(DOMAIN, 10132);
 /// `JSReplicasCountCannotBeNegative`: the replica count is negative; set a positive value.
 pub const REPLICAS_COUNT_CANNOT_BE_NEGATIVE: Code = Code::new(DOMAIN, 10133);
@@ -292,7 +292,7 @@ pub const REPLICAS_COUNT_CANNOT_BE_NEGATIVE: Code = Code::new(DOMAIN, 10133);
 pub const CONSUMER_REPLICAS_SHOULD_MATCH_STREAM: Code = Code::new(DOMAIN, 10134);
 /// `JSConsumerMetadataLengthErrF`: the consumer's metadata is too large; reduce its size.
 pub const CONSUMER_METADATA_LENGTH_ERR_F: Code = Code::new(DOMAIN, 10135);
-/// `JSConsumerDuplicateFilterSubjects`: both `filter\_subject` and `filter\_subjects` are set; set only one.
+/// `JSConsumerDuplicateFilterSubjects`: both `filter_subject` and `filter_subjects` are set; set only one.
 pub const CONSUMER_DUPLICATE_FILTER_SUBJECTS: Code = Code::new(DOMAIN, 10136);
 /// `JSConsumerMultipleFiltersNotAllowed`: multiple filters cannot be used with the subject-based API; send the filters only in the request body.
 pub const CONSUMER_MULTIPLE_FILTERS_NOT_ALLOWED: Code = Code::new(DOMAIN, 10137);
@@ -306,7 +306,7 @@ pub const SOURCE_DUPLICATE_DETECTED: Code = Code::new(DOMAIN, 10140);
 pub const SOURCE_INVALID_STREAM_NAME: Code = Code::new(DOMAIN, 10141);
 /// `JSMirrorInvalidStreamName`: the mirror has an invalid stream name; check the name.
 pub const MIRROR_INVALID_STREAM_NAME: Code = Code::new(DOMAIN, 10142);
-/// `JSMirrorWithFirstSeqErr`: a mirror cannot set a first sequence; remove `first\_seq`.
+/// `JSMirrorWithFirstSeqErr`: a mirror cannot set a first sequence; remove `first_seq`.
 pub const MIRROR_WITH_FIRST_SEQ_ERR: Code = Code::new(DOMAIN, 10143);
 /// `JSSourceMultipleFiltersNotAllowed`: a source has both transforms and a single filter; set only one.
 pub const SOURCE_MULTIPLE_FILTERS_NOT_ALLOWED: Code = Code::new(DOMAIN, 10144);
@@ -326,7 +326,7 @@ pub const MIRROR_MULTIPLE_FILTERS_NOT_ALLOWED: Code = Code::new(DOMAIN, 10150);
 pub const MIRROR_INVALID_SUBJECT_FILTER: Code = Code::new(DOMAIN, 10151);
 /// `JSMirrorOverlappingSubjectFilters`: the mirror's filters overlap; use distinct filters.
 pub const MIRROR_OVERLAPPING_SUBJECT_FILTERS: Code = Code::new(DOMAIN, 10152);
-/// `JSConsumerInactiveThresholdExcess`: `inactive\_threshold` exceeds the system limit; lower the value.
+/// `JSConsumerInactiveThresholdExcess`: `inactive_threshold` exceeds the system limit; lower the value.
 pub const CONSUMER_INACTIVE_THRESHOLD_EXCESS: Code = Code::new(DOMAIN, 10153);
 /// `JSMirrorInvalidTransformDestination`: the mirror's transform has an invalid destination; fix `dest`.
 pub const MIRROR_INVALID_TRANSFORM_DESTINATION: Code = Code::new(DOMAIN, 10154);
@@ -344,7 +344,7 @@ pub const CONSUMER_PRIORITY_POLICY_WITHOUT_GROUP: Code = Code::new(DOMAIN, 10159
 pub const CONSUMER_INVALID_PRIORITY_GROUP_ERR: Code = Code::new(DOMAIN, 10160);
 /// `JSConsumerEmptyGroupName`: the priority group name is empty; set a name.
 pub const CONSUMER_EMPTY_GROUP_NAME: Code = Code::new(DOMAIN, 10161);
-/// `JSConsumerInvalidGroupNameErr`: the priority group name is invalid; use at most 16 letters, digits, `-`, `\_`, `/` or `=`.
+/// `JSConsumerInvalidGroupNameErr`: the priority group name is invalid; use at most 16 letters, digits, `-`, `_`, `/` or `=`.
 pub const CONSUMER_INVALID_GROUP_NAME_ERR: Code = Code::new(DOMAIN, 10162);
 /// `JSStreamExpectedLastSeqPerSubjectNotReady`: the subject's last sequence cannot be checked yet; check whether the message was stored before retrying. No current release sends it.
 pub const STREAM_EXPECTED_LAST_SEQ_PER_SUBJECT_NOT_READY: Code = Code::new(DOMAIN, 10163);
@@ -382,11 +382,11 @@ pub const CONSUMER_PUSH_WITH_PRIORITY_GROUP_ERR: Code = Code::new(DOMAIN, 10178)
 pub const ATOMIC_PUBLISH_INVALID_BATCH_ID_ERR: Code = Code::new(DOMAIN, 10179);
 /// `JSStreamMinLastSeqErr`: the replica has not reached the requested sequence; retry later. No current release sends it.
 pub const STREAM_MIN_LAST_SEQ_ERR: Code = Code::new(DOMAIN, 10180);
-/// `JSConsumerAckPolicyInvalidErr`: the ack policy is unknown; set a valid `ack\_policy`.
+/// `JSConsumerAckPolicyInvalidErr`: the ack policy is unknown; set a valid `ack_policy`.
 pub const CONSUMER_ACK_POLICY_INVALID_ERR: Code = Code::new(DOMAIN, 10181);
-/// `JSConsumerReplayPolicyInvalidErr`: the replay policy is unknown; set a valid `replay\_policy`.
+/// `JSConsumerReplayPolicyInvalidErr`: the replay policy is unknown; set a valid `replay_policy`.
 pub const CONSUMER_REPLAY_POLICY_INVALID_ERR: Code = Code::new(DOMAIN, 10182);
-/// `JSConsumerAckWaitNegativeErr`: `ack\_wait` is negative; set a positive value.
+/// `JSConsumerAckWaitNegativeErr`: `ack_wait` is negative; set a positive value.
 pub const CONSUMER_ACK_WAIT_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10183);
 /// `JSConsumerBackOffNegativeErr`: a backoff step is negative; set a positive value.
 pub const CONSUMER_BACK_OFF_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10184);
@@ -458,13 +458,13 @@ pub const SOURCE_DURABLE_CONSUMER_DUPLICATE_DETECTED: Code = Code::new(DOMAIN, 1
 pub const SOURCE_CONSUMER_REQUIRES_ACK_FC_ERR: Code = Code::new(DOMAIN, 10217);
 /// `JSConsumerAckFCRequiresPushErr`: the flow-control ack policy requires a push consumer; set a delivery subject.
 pub const CONSUMER_ACK_FC_REQUIRES_PUSH_ERR: Code = Code::new(DOMAIN, 10218);
-/// `JSConsumerAckFCRequiresFCErr`: the flow-control ack policy requires flow control; enable `flow\_control`.
+/// `JSConsumerAckFCRequiresFCErr`: the flow-control ack policy requires flow control; enable `flow_control`.
 pub const CONSUMER_ACK_FC_REQUIRES_FC_ERR: Code = Code::new(DOMAIN, 10219);
-/// `JSConsumerAckFCRequiresMaxAckPendingErr`: the flow-control ack policy requires `max\_ack\_pending`; set a limit.
+/// `JSConsumerAckFCRequiresMaxAckPendingErr`: the flow-control ack policy requires `max_ack_pending`; set a limit.
 pub const CONSUMER_ACK_FC_REQUIRES_MAX_ACK_PENDING_ERR: Code = Code::new(DOMAIN, 10220);
-/// `JSConsumerAckFCRequiresNoAckWaitErr`: the flow-control ack policy does not allow `ack\_wait` or `backoff`; remove both settings.
+/// `JSConsumerAckFCRequiresNoAckWaitErr`: the flow-control ack policy does not allow `ack_wait` or `backoff`; remove both settings.
 pub const CONSUMER_ACK_FC_REQUIRES_NO_ACK_WAIT_ERR: Code = Code::new(DOMAIN, 10221);
-/// `JSConsumerAckFCRequiresNoMaxDeliverErr`: the flow-control ack policy does not allow `max\_deliver`; remove the setting.
+/// `JSConsumerAckFCRequiresNoMaxDeliverErr`: the flow-control ack policy does not allow `max_deliver`; remove the setting.
 pub const CONSUMER_ACK_FC_REQUIRES_NO_MAX_DELIVER_ERR: Code = Code::new(DOMAIN, 10222);
 /// `JSMessageSchedulesTimeZoneInvalidErr`: the schedule's time zone is invalid; correct the corresponding header.
 pub const MESSAGE_SCHEDULES_TIME_ZONE_INVALID_ERR: Code = Code::new(DOMAIN, 10223);
@@ -1916,7 +1916,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "jetstream",
     source: "nats-io/nats-server server/errors.json 1787eee03 (2.15.0-dev)",

@@ -81,9 +81,9 @@ pub const IN_PROGRESS: Code = Code::new(DOMAIN, -178);
 pub const PREV_IN_PROGRESS: Code = Code::new(DOMAIN, -177);
 /// `_EXISTING_SUBSCRIPTION`: the consumer has a conflicting subscription; unsubscribe first. No current release sends it.
 pub const EXISTING_SUBSCRIPTION: Code = Code::new(DOMAIN, -176);
-/// `_ASSIGN_PARTITIONS`: partitions were assigned; call `rd\_kafka\_assign`.
+/// `_ASSIGN_PARTITIONS`: partitions were assigned; call `rd_kafka_assign`.
 pub const ASSIGN_PARTITIONS: Code = Code::new(DOMAIN, -175);
-/// `_REVOKE_PARTITIONS`: partitions are being revoked; commit, then call `rd\_kafka\_assign` with NULL.
+/// `_REVOKE_PARTITIONS`: partitions are being revoked; commit, then call `rd_kafka_assign` with NULL.
 pub const REVOKE_PARTITIONS: Code = Code::new(DOMAIN, -174);
 /// `_CONFLICT`: two settings or calls conflict; change one of them.
 pub const CONFLICT: Code = Code::new(DOMAIN, -173);
@@ -105,7 +105,7 @@ pub const TIMED_OUT_QUEUE: Code = Code::new(DOMAIN, -166);
 pub const UNSUPPORTED_FEATURE: Code = Code::new(DOMAIN, -165);
 /// `_WAIT_CACHE`: the metadata has not arrived yet; wait, then retry.
 pub const WAIT_CACHE: Code = Code::new(DOMAIN, -164);
-/// `_INTR`: the call was interrupted by `rd\_kafka\_yield`; retry.
+/// `_INTR`: the call was interrupted by `rd_kafka_yield`; retry.
 pub const INTR: Code = Code::new(DOMAIN, -163);
 /// `_KEY_SERIALIZATION`: the key could not be serialized, so nothing was sent; fix the key or its serializer.
 pub const KEY_SERIALIZATION: Code = Code::new(DOMAIN, -162);
@@ -131,7 +131,7 @@ pub const RETRY: Code = Code::new(DOMAIN, -153);
 pub const PURGE_QUEUE: Code = Code::new(DOMAIN, -152);
 /// `_PURGE_INFLIGHT`: the application purged the message while it was in flight, so it may have been stored; verify the write before retrying.
 pub const PURGE_INFLIGHT: Code = Code::new(DOMAIN, -151);
-/// `_FATAL`: the client hit a fatal error and is unusable; call `rd\_kafka\_fatal\_error`, and verify in-flight writes before replacing the client.
+/// `_FATAL`: the client hit a fatal error and is unusable; call `rd_kafka_fatal_error`, and verify in-flight writes before replacing the client.
 pub const FATAL: Code = Code::new(DOMAIN, -150);
 /// `_INCONSISTENT`: the idempotent producer and the broker disagree on what was sent; verify the writes, then create a new producer.
 pub const INCONSISTENT: Code = Code::new(DOMAIN, -149);
@@ -257,9 +257,9 @@ pub const OUT_OF_ORDER_SEQUENCE_NUMBER: Code = Code::new(DOMAIN, 45);
 pub const DUPLICATE_SEQUENCE_NUMBER: Code = Code::new(DOMAIN, 46);
 /// `INVALID_PRODUCER_EPOCH`: the producer epoch is stale, because of another instance or a transaction timeout; abort the transaction, check for another instance, and verify the writes.
 pub const INVALID_PRODUCER_EPOCH: Code = Code::new(DOMAIN, 47);
-/// `INVALID_TXN_STATE`: the transaction is in an unexpected state, and a commit with an unknown outcome may have succeeded; stop the producer, and read back the records with `read\_committed`.
+/// `INVALID_TXN_STATE`: the transaction is in an unexpected state, and a commit with an unknown outcome may have succeeded; stop the producer, and read back the records with `read_committed`.
 pub const INVALID_TXN_STATE: Code = Code::new(DOMAIN, 48);
-/// `INVALID_PRODUCER_ID_MAPPING`: the coordinator no longer has the transactional ID or has assigned it another producer ID; read back the records with `read\_committed`, and initialize the producer again.
+/// `INVALID_PRODUCER_ID_MAPPING`: the coordinator no longer has the transactional ID or has assigned it another producer ID; read back the records with `read_committed`, and initialize the producer again.
 pub const INVALID_PRODUCER_ID_MAPPING: Code = Code::new(DOMAIN, 49);
 /// `INVALID_TRANSACTION_TIMEOUT`: `transaction.timeout.ms` exceeds the broker's limit; lower the timeout.
 pub const INVALID_TRANSACTION_TIMEOUT: Code = Code::new(DOMAIN, 50);
@@ -1310,7 +1310,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "kafka",
     source: "kafka-clients 4.4.0, librdkafka 2.0.2 to 2.16.0, kafka-python 3.0.12",

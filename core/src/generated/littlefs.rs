@@ -5,7 +5,8 @@
 //! needs only this small table, whose advice is specific to embedded devices.
 //!
 //! Writes to a file become durable when `lfs_file_close()` or `lfs_file_sync()` returns 0. Until then, a reset or an error
-//! leaves the file unchanged: all writes since the last sync are lost together, as in a transaction.
+//! leaves the file unchanged: all writes since the last sync are lost together, as in a transaction. A file that
+//! `lfs_file_open()` created still exists afterwards, and is empty.
 //!
 //! For example, a logger opens a file to overwrite it and writes 1200 bytes, and the next write returns -28.
 //! `lfs_file_close()` still returns 0, but the file keeps its old contents: `littlefs:-28` loses the transaction. The
@@ -21,13 +22,13 @@ pub const LFS_ERR_CORRUPT: Code = Code::new(DOMAIN, -84);
 pub const LFS_ERR_NOATTR: Code = Code::new(DOMAIN, -61);
 /// `LFS_ERR_NOTEMPTY`: the directory is not empty; remove its entries first.
 pub const LFS_ERR_NOTEMPTY: Code = Code::new(DOMAIN, -39);
-/// `LFS_ERR_NAMETOOLONG`: a name is longer than `name\_max`; shorten it.
+/// `LFS_ERR_NAMETOOLONG`: a name is longer than `name_max`; shorten it.
 pub const LFS_ERR_NAMETOOLONG: Code = Code::new(DOMAIN, -36);
 /// `LFS_ERR_NOSPC`: the flash is full, so the open file keeps its old contents; close the file, delete other files, then rewrite it from the start.
 pub const LFS_ERR_NOSPC: Code = Code::new(DOMAIN, -28);
-/// `LFS_ERR_FBIG`: the file would exceed `file\_max`, so nothing was written; start a new file.
+/// `LFS_ERR_FBIG`: the file would exceed `file_max`, so nothing was written; start a new file.
 pub const LFS_ERR_FBIG: Code = Code::new(DOMAIN, -27);
-/// `LFS_ERR_INVAL`: an argument is invalid, or the flash was formatted with a different geometry; check `block\_size` and `block\_count`.
+/// `LFS_ERR_INVAL`: an argument is invalid, or the flash was formatted with a different geometry; check `block_size` and `block_count`.
 pub const LFS_ERR_INVAL: Code = Code::new(DOMAIN, -22);
 /// `LFS_ERR_ISDIR`: the path is a directory; specify a file.
 pub const LFS_ERR_ISDIR: Code = Code::new(DOMAIN, -21);
@@ -161,7 +162,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "littlefs",
     source: "lfs.h 2.9",

@@ -43,15 +43,15 @@ pub const ERR_WOULDBLOCK: Code = Code::new(DOMAIN, -7);
 pub const ERR_VAL: Code = Code::new(DOMAIN, -6);
 /// `ERR_INPROGRESS`: a connection attempt or DNS query has started, which is not a failure; wait for its callback.
 pub const ERR_INPROGRESS: Code = Code::new(DOMAIN, -5);
-/// `ERR_RTE`: there is no route to this address, but queued data may be sent later; wait for the link, and verify any write before retrying.
+/// `ERR_RTE`: there is no route to this address; wait until the link is up and has an address, and verify any write that was already queued.
 pub const ERR_RTE: Code = Code::new(DOMAIN, -4);
 /// `ERR_TIMEOUT`: the call timed out, but the connection is still open; read again, and verify any write before retrying.
 pub const ERR_TIMEOUT: Code = Code::new(DOMAIN, -3);
-/// `ERR_BUF`: no buffer or local port is free; release unused buffers or ports, or raise `PBUF\_POOL\_SIZE`, and verify any write before retrying.
+/// `ERR_BUF`: no buffer or local port is free; release unused buffers or ports, or raise `PBUF_POOL_SIZE`, and verify any write before retrying.
 pub const ERR_BUF: Code = Code::new(DOMAIN, -2);
-/// `ERR_MEM`: memory is exhausted or the send buffer is full; retry a failed `tcp\_write()` from the sent callback, but verify a whole request before resending it.
+/// `ERR_MEM`: memory is exhausted or the send buffer is full; retry a failed `tcp_write()` from the sent callback, but verify a whole request before resending it.
 pub const ERR_MEM: Code = Code::new(DOMAIN, -1);
-/// `ERR_OK`: the call was accepted; after `tcp\_write()`, the sent callback reports what the peer acknowledged.
+/// `ERR_OK`: the call was accepted; after `tcp_write()`, the sent callback reports what the peer acknowledged.
 pub const ERR_OK: Code = Code::new(DOMAIN, 0);
 
 /// The domain of these codes.
@@ -186,7 +186,7 @@ the port is in use, possibly by a recently closed PCB; wait or use another port\
 the call would block; retry the call when the connection is ready, but verify a request that was already sent before resending it\0\
 a value is invalid, or a host name has no address; check the arguments\0\
 a connection attempt or DNS query has started, which is not a failure; wait for its callback\0\
-there is no route to this address, but queued data may be sent later; wait for the link, and verify any write before retrying\0\
+there is no route to this address; wait until the link is up and has an address, and verify any write that was already queued\0\
 the call timed out, but the connection is still open; read again, and verify any write before retrying\0\
 no buffer or local port is free; release unused buffers or ports, or raise `PBUF_POOL_SIZE`, and verify any write before retrying\0\
 memory is exhausted or the send buffer is full; retry a failed `tcp_write()` from the sent callback, but verify a whole request before resending it\0\
@@ -212,7 +212,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "lwip",
     source: "lwip/err.h 2.1.3, 2.2.1, 1.4.1",

@@ -39,7 +39,7 @@ pub const ERR_SSL_BAD_HS_CERTIFICATE_VERIFY: Code = Code::new(DOMAIN, -32128);
 pub const ERR_SSL_BAD_HS_CLIENT_KEY_EXCHANGE_CS: Code = Code::new(DOMAIN, -32000);
 /// `MBEDTLS_ERR_SSL_CANNOT_WRITE_EARLY_DATA`: early data cannot be sent now; finish the handshake, then send the data normally.
 pub const ERR_SSL_CANNOT_WRITE_EARLY_DATA: Code = Code::new(DOMAIN, -31872);
-/// `MBEDTLS_ERR_SSL_RECEIVED_EARLY_DATA`: early data has arrived during the handshake; read it with `mbedtls\_ssl\_read\_early\_data`, then call the same function again.
+/// `MBEDTLS_ERR_SSL_RECEIVED_EARLY_DATA`: early data has arrived during the handshake; read it with `mbedtls_ssl_read_early_data`, then call the same function again.
 pub const ERR_SSL_RECEIVED_EARLY_DATA: Code = Code::new(DOMAIN, -31744);
 /// `MBEDTLS_ERR_SSL_CANNOT_READ_EARLY_DATA`: there is no early data to read; continue the handshake.
 pub const ERR_SSL_CANNOT_READ_EARLY_DATA: Code = Code::new(DOMAIN, -31616);
@@ -47,7 +47,7 @@ pub const ERR_SSL_CANNOT_READ_EARLY_DATA: Code = Code::new(DOMAIN, -31616);
 pub const ERR_SSL_RECEIVED_NEW_SESSION_TICKET: Code = Code::new(DOMAIN, -31488);
 /// `MBEDTLS_ERR_SSL_BAD_HS_CERTIFICATE_REQUEST`: the CertificateRequest message was malformed; check the server's TLS library. No current release sends it.
 pub const ERR_SSL_BAD_HS_CERTIFICATE_REQUEST: Code = Code::new(DOMAIN, -31360);
-/// `MBEDTLS_ERR_SSL_BAD_CERTIFICATE`: the peer's certificate could not be parsed; inspect it with `openssl s\_client`, and reissue it in a standard format.
+/// `MBEDTLS_ERR_SSL_BAD_CERTIFICATE`: the peer's certificate could not be parsed; inspect it with `openssl s_client`, and reissue it in a standard format.
 pub const ERR_SSL_BAD_CERTIFICATE: Code = Code::new(DOMAIN, -31232);
 /// `MBEDTLS_ERR_SSL_BAD_HS_SERVER_HELLO`: the ServerHello was malformed or selected an option that was not offered; check that the port serves TLS and which TLS version it uses. No current release sends it.
 pub const ERR_SSL_BAD_HS_SERVER_HELLO: Code = Code::new(DOMAIN, -31104);
@@ -55,13 +55,13 @@ pub const ERR_SSL_BAD_HS_SERVER_HELLO: Code = Code::new(DOMAIN, -31104);
 pub const ERR_SSL_BAD_HS_CLIENT_HELLO: Code = Code::new(DOMAIN, -30976);
 /// `MBEDTLS_ERR_SSL_PEER_CLOSE_NOTIFY`: the peer closed the connection gracefully; reconnect, and check the outcome of any pending request.
 pub const ERR_SSL_PEER_CLOSE_NOTIFY: Code = Code::new(DOMAIN, -30848);
-/// `MBEDTLS_ERR_SSL_UNRECOGNIZED_NAME`: the server does not recognize the host name; set the correct name with `mbedtls\_ssl\_set\_hostname`.
+/// `MBEDTLS_ERR_SSL_UNRECOGNIZED_NAME`: the server does not recognize the host name; set the correct name with `mbedtls_ssl_set_hostname`.
 pub const ERR_SSL_UNRECOGNIZED_NAME: Code = Code::new(DOMAIN, -30720);
-/// `MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE`: the peer sent a fatal alert; find the alert number in the debug log and look it up in `tls\_alert`, and verify any write before retrying.
+/// `MBEDTLS_ERR_SSL_FATAL_ALERT_MESSAGE`: the peer sent a fatal alert; find the alert number in the debug log and look it up in `tls_alert`, and verify any write before retrying.
 pub const ERR_SSL_FATAL_ALERT_MESSAGE: Code = Code::new(DOMAIN, -30592);
 /// `MBEDTLS_ERR_SSL_UNEXPECTED_MESSAGE`: an unexpected message arrived; reconnect, check the TLS library on both sides if this persists, and verify any write before retrying.
 pub const ERR_SSL_UNEXPECTED_MESSAGE: Code = Code::new(DOMAIN, -30464);
-/// `MBEDTLS_ERR_SSL_CA_CHAIN_REQUIRED`: no trusted CA certificates are configured; call `mbedtls\_ssl\_conf\_ca\_chain`.
+/// `MBEDTLS_ERR_SSL_CA_CHAIN_REQUIRED`: no trusted CA certificates are configured; call `mbedtls_ssl_conf_ca_chain`.
 pub const ERR_SSL_CA_CHAIN_REQUIRED: Code = Code::new(DOMAIN, -30336);
 /// `MBEDTLS_ERR_SSL_PRIVATE_KEY_REQUIRED`: the private key or pre-shared key is not set; configure the key along with the certificate.
 pub const ERR_SSL_PRIVATE_KEY_REQUIRED: Code = Code::new(DOMAIN, -30208);
@@ -71,7 +71,7 @@ pub const ERR_SSL_NO_APPLICATION_PROTOCOL: Code = Code::new(DOMAIN, -30080);
 pub const ERR_SSL_UNSUPPORTED_EXTENSION: Code = Code::new(DOMAIN, -29952);
 /// `MBEDTLS_ERR_SSL_NO_CLIENT_CERTIFICATE`: the client sent no certificate, but the server requires one; configure a client certificate and key.
 pub const ERR_SSL_NO_CLIENT_CERTIFICATE: Code = Code::new(DOMAIN, -29824);
-/// `MBEDTLS_ERR_SSL_NO_RNG`: no random generator is set; call `mbedtls\_ssl\_conf\_rng` before the handshake.
+/// `MBEDTLS_ERR_SSL_NO_RNG`: no random generator is set; call `mbedtls_ssl_conf_rng` before the handshake.
 pub const ERR_SSL_NO_RNG: Code = Code::new(DOMAIN, -29696);
 /// `MBEDTLS_ERR_SSL_NO_CIPHER_CHOSEN`: there is no common cipher suite; compare the client's and the server's cipher suites, and check the server's key type. No current release sends it.
 pub const ERR_SSL_NO_CIPHER_CHOSEN: Code = Code::new(DOMAIN, -29568);
@@ -85,7 +85,7 @@ pub const ERR_SSL_INVALID_RECORD: Code = Code::new(DOMAIN, -29184);
 pub const ERR_SSL_INVALID_MAC: Code = Code::new(DOMAIN, -29056);
 /// `MBEDTLS_ERR_SSL_BAD_INPUT_DATA`: an argument is invalid, the call came too early, or a record is larger than the input buffer; check the arguments, the call order and the buffer size.
 pub const ERR_SSL_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -28928);
-/// `MBEDTLS_ERR_SSL_FEATURE_UNAVAILABLE`: the library was built without this TLS feature; enable it in `mbedtls\_config.h`.
+/// `MBEDTLS_ERR_SSL_FEATURE_UNAVAILABLE`: the library was built without this TLS feature; enable it in `mbedtls_config.h`.
 pub const ERR_SSL_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -28800);
 /// `MBEDTLS_ERR_SSL_CRYPTO_IN_PROGRESS`: a restartable cryptographic operation is still running; call the same function again.
 pub const ERR_SSL_CRYPTO_IN_PROGRESS: Code = Code::new(DOMAIN, -28672);
@@ -159,7 +159,7 @@ pub const ERR_HKDF_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -24448);
 pub const ERR_SSL_VERSION_MISMATCH: Code = Code::new(DOMAIN, -24320);
 /// `MBEDTLS_ERR_SSL_BAD_CONFIG`: the TLS configuration is inconsistent; review the settings, starting with the version range.
 pub const ERR_SSL_BAD_CONFIG: Code = Code::new(DOMAIN, -24192);
-/// `MBEDTLS_ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME`: no host name was set for certificate verification; call `mbedtls\_ssl\_set\_hostname` before the handshake.
+/// `MBEDTLS_ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME`: no host name was set for certificate verification; call `mbedtls_ssl_set_hostname` before the handshake.
 pub const ERR_SSL_CERTIFICATE_VERIFICATION_WITHOUT_HOSTNAME: Code = Code::new(DOMAIN, -23936);
 /// `MBEDTLS_ERR_PKCS7_CERT_DATE_INVALID`: the PKCS #7 certificate dates are invalid; check the signer's certificate and the clock.
 pub const ERR_PKCS7_CERT_DATE_INVALID: Code = Code::new(DOMAIN, -22656);
@@ -397,7 +397,7 @@ pub const PSA_ERROR_DOES_NOT_EXIST: Code = Code::new(DOMAIN, -140);
 pub const PSA_ERROR_ALREADY_EXISTS: Code = Code::new(DOMAIN, -139);
 /// `PSA_ERROR_BUFFER_TOO_SMALL`: the output buffer is too small; use a larger buffer.
 pub const PSA_ERROR_BUFFER_TOO_SMALL: Code = Code::new(DOMAIN, -138);
-/// `PSA_ERROR_BAD_STATE`: the call is out of sequence, or PSA is not initialized; check the call order, starting with `psa\_crypto\_init`.
+/// `PSA_ERROR_BAD_STATE`: the call is out of sequence, or PSA is not initialized; check the call order, starting with `psa_crypto_init`.
 pub const PSA_ERROR_BAD_STATE: Code = Code::new(DOMAIN, -137);
 /// `PSA_ERROR_INVALID_HANDLE`: the key handle or ID is invalid; pass the handle or ID of an open key.
 pub const PSA_ERROR_INVALID_HANDLE: Code = Code::new(DOMAIN, -136);
@@ -493,7 +493,7 @@ pub const ERR_NET_SOCKET_FAILED: Code = Code::new(DOMAIN, -66);
 pub const ERR_ENTROPY_NO_SOURCES_DEFINED: Code = Code::new(DOMAIN, -64);
 /// `MBEDTLS_ERR_ENTROPY_FILE_IO_ERROR`: the seed file could not be read or written; check its path and permissions.
 pub const ERR_ENTROPY_FILE_IO_ERROR: Code = Code::new(DOMAIN, -63);
-/// `MBEDTLS_ERR_ENTROPY_MAX_SOURCES`: the entropy source limit was reached; raise `MBEDTLS\_ENTROPY\_MAX\_SOURCES`.
+/// `MBEDTLS_ERR_ENTROPY_MAX_SOURCES`: the entropy source limit was reached; raise `MBEDTLS_ENTROPY_MAX_SOURCES`.
 pub const ERR_ENTROPY_MAX_SOURCES: Code = Code::new(DOMAIN, -62);
 /// `MBEDTLS_ERR_ENTROPY_NO_STRONG_SOURCE`: no strong entropy source is configured; add the hardware random number generator.
 pub const ERR_ENTROPY_NO_STRONG_SOURCE: Code = Code::new(DOMAIN, -61);
@@ -555,7 +555,7 @@ pub const ERR_AES_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -33);
 pub const ERR_AES_INVALID_KEY_LENGTH: Code = Code::new(DOMAIN, -32);
 /// `MBEDTLS_ERR_THREADING_MUTEX_ERROR`: a mutex operation failed; check the threading setup, and verify any write before retrying.
 pub const ERR_THREADING_MUTEX_ERROR: Code = Code::new(DOMAIN, -30);
-/// `MBEDTLS_ERR_THREADING_BAD_INPUT_DATA`: a mutex is not initialized; call `mbedtls\_threading\_set\_alt` first.
+/// `MBEDTLS_ERR_THREADING_BAD_INPUT_DATA`: a mutex is not initialized; call `mbedtls_threading_set_alt` first.
 pub const ERR_THREADING_BAD_INPUT_DATA: Code = Code::new(DOMAIN, -28);
 /// `MBEDTLS_ERR_THREADING_FEATURE_UNAVAILABLE`: the library was built without threading; enable it in the build. No current release sends it.
 pub const ERR_THREADING_FEATURE_UNAVAILABLE: Code = Code::new(DOMAIN, -26);
@@ -1878,7 +1878,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mbedtls",
     source: "mbedTLS 3.6.6, 4.1.0 and 2.28.9: include/mbedtls/*.h, psa/crypto_values.h",

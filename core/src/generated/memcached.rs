@@ -21,7 +21,7 @@ use crate::table::parts::*;
 pub const BINARY: Context = Context::new(DOMAIN, 1);
 /// `MEMCACHED_SUCCESS`: the call succeeded; no action is needed.
 pub const SUCCESS: Code = Code::new(DOMAIN, 0);
-/// `MEMCACHED_FAILURE`: the call failed; check `memcached\_last\_error\_message()`, and verify any write before retrying.
+/// `MEMCACHED_FAILURE`: the call failed; check `memcached_last_error_message()`, and verify any write before retrying.
 pub const FAILURE: Code = Code::new(DOMAIN, 1);
 /// `MEMCACHED_HOST_LOOKUP_FAILURE`: the server name could not be resolved; check the name and DNS, then retry.
 pub const HOST_LOOKUP_FAILURE: Code = Code::new(DOMAIN, 2);
@@ -37,7 +37,7 @@ pub const READ_FAILURE: Code = Code::new(DOMAIN, 6);
 pub const UNKNOWN_READ_FAILURE: Code = Code::new(DOMAIN, 7);
 /// `MEMCACHED_PROTOCOL_ERROR`: the response violates the protocol; check that both sides use the same protocol (text or binary), and verify any write before retrying.
 pub const PROTOCOL_ERROR: Code = Code::new(DOMAIN, 8);
-/// `MEMCACHED_CLIENT_ERROR`: the server rejected the command and will read the value that follows as a command; close the connection with `memcached\_quit()`, then use a key of at most 250 bytes with no spaces.
+/// `MEMCACHED_CLIENT_ERROR`: the server rejected the command and will read the value that follows as a command; close the connection with `memcached_quit()`, then use a key of at most 250 bytes with no spaces.
 pub const CLIENT_ERROR: Code = Code::new(DOMAIN, 9);
 /// `MEMCACHED_SERVER_ERROR`: the server failed; see the error message for details, and verify any write before retrying.
 pub const SERVER_ERROR: Code = Code::new(DOMAIN, 10);
@@ -83,7 +83,7 @@ pub const NO_KEY_PROVIDED: Code = Code::new(DOMAIN, 29);
 pub const FETCH_NOTFINISHED: Code = Code::new(DOMAIN, 30);
 /// `MEMCACHED_TIMEOUT`: the request timed out and may still be applied; verify any non-idempotent write (such as `incr` or `append`) before retrying.
 pub const TIMEOUT: Code = Code::new(DOMAIN, 31);
-/// `MEMCACHED_BUFFERED`: the request is buffered in the client and may still fail; call `memcached\_flush\_buffers()` to send it.
+/// `MEMCACHED_BUFFERED`: the request is buffered in the client and may still fail; call `memcached_flush_buffers()` to send it.
 pub const BUFFERED: Code = Code::new(DOMAIN, 32);
 /// `MEMCACHED_BAD_KEY_PROVIDED`: the key is empty, is longer than 250 bytes, or contains a space or control character; hash the key.
 pub const BAD_KEY_PROVIDED: Code = Code::new(DOMAIN, 33);
@@ -113,7 +113,7 @@ pub const PARSE_USER_ERROR: Code = Code::new(DOMAIN, 44);
 pub const DEPRECATED: Code = Code::new(DOMAIN, 45);
 /// `MEMCACHED_IN_PROGRESS`: only part of the value was received; retry the read.
 pub const IN_PROGRESS: Code = Code::new(DOMAIN, 46);
-/// `MEMCACHED_SERVER_TEMPORARILY_DISABLED`: the server failed recently and is skipped for `retry\_timeout` (2 s); continue without the cache, and find the cause of the first failure.
+/// `MEMCACHED_SERVER_TEMPORARILY_DISABLED`: the server failed recently and is skipped for `retry_timeout` (2 s); continue without the cache, and find the cause of the first failure.
 pub const SERVER_TEMPORARILY_DISABLED: Code = Code::new(DOMAIN, 47);
 /// `MEMCACHED_SERVER_MEMORY_ALLOCATION_FAILURE`: the server is out of memory, and the old value was deleted; retry later, or raise the server's memory limit (`-m`).
 pub const SERVER_MEMORY_ALLOCATION_FAILURE: Code = Code::new(DOMAIN, 48);
@@ -171,41 +171,45 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 16] = [
-    Edge::new(11, 0, 11, 9, 255), Edge::new(5, 0, 5, 4, 255), Edge::new(117, 7, 10, 8, 255),
-    Edge::new(6, 0, 6, 5, 255), Edge::new(129, 0, 13, 11, 255), Edge::new(2, 0, 2, 1, 255),
-    Edge::new(130, 0, 14, 12, 255), Edge::new(32, 0, 12, 10, 255), Edge::new(97, 7, 8, 6, 255),
-    Edge::new(4, 0, 4, 3, 255), Edge::new(9, 0, 7, 65535, 13), Edge::new(1, 0, 1, 0, 255),
-    Edge::new(99, 7, 9, 7, 255), Edge::new(3, 0, 3, 2, 255), Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 22] = [
+    Edge::new(0, 0, 1, 65535, 0), Edge::new(110, 7, 8, 5, 255), Edge::new(116, 15, 20, 14, 255),
+    Edge::new(99, 1, 2, 0, 13), Edge::new(114, 7, 9, 6, 5), Edge::new(99, 2, 4, 2, 255), Edge::new(117, 2, 5, 3, 255),
+    Edge::new(32, 9, 10, 7, 255), Edge::new(120, 7, 11, 8, 255), Edge::new(100, 1, 6, 4, 255),
+    Edge::new(111, 16, 17, 11, 14), Edge::new(110, 1, 12, 65535, 4), Edge::new(102, 12, 13, 9, 255),
+    Edge::new(101, 1, 7, 65535, 1), Edge::new(115, 12, 14, 10, 255), Edge::new(97, 2, 3, 1, 255),
+    Edge::new(101, 15, 16, 11, 13), Edge::new(98, 17, 18, 12, 255), Edge::new(117, 17, 19, 13, 255),
+    Edge::new(115, 1, 15, 65535, 1), Edge::EMPTY, Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 16] = [
-    0, 65522, 0, 3, 0, 4, 65532, 4, 5, 2, 65533, 65531, 65528, 1, 0, 0,
+    0, 4, 65530, 8, 0, 65534, 2, 7, 9, 5, 65535, 9, 0, 15, 9, 2,
 ];
-static WORDED_ROWS: [Rule; 13] = [
-    Rule::new(1, 1, 0, 1, 65535), Rule::new(2, 1, 10, 1, 65535), Rule::new(3, 1, 31, 1, 65535),
-    Rule::new(4, 1, 42, 1, 65535), Rule::new(5, 1, 60, 1, 65535), Rule::new(6, 1, 72, 1, 65535),
-    Rule::new(9, 18, 119, 1, 65535), Rule::new(9, 16, 155, 1, 65535), Rule::new(9, 17, 216, 1, 65535),
-    Rule::new(11, 16, 245, 1, 65535), Rule::new(32, 1, 277, 1, 65535), Rule::new(129, 1, 291, 1, 65535),
-    Rule::new(130, 1, 307, 1, 65535),
+static WORDED_ROWS: [Rule; 15] = [
+    Rule::new(9, 0, 0, 2, 65535), Rule::new(9, 18, 15, 1, 0), Rule::new(9, 16, 51, 1, 0), Rule::new(9, 17, 112, 1, 0),
+    Rule::new(22, 0, 141, 1, 65535), Rule::new(21, 0, 149, 1, 65535), Rule::new(11, 0, 153, 1, 65535),
+    Rule::new(11, 16, 159, 1, 6), Rule::new(12, 0, 191, 1, 65535), Rule::new(16, 0, 198, 1, 65535),
+    Rule::new(14, 0, 208, 1, 65535), Rule::new(10, 0, 219, 2, 65535), Rule::new(37, 0, 234, 1, 11),
+    Rule::new(48, 0, 274, 2, 11), Rule::new(15, 0, 303, 1, 65535),
 ];
-static WORDINGS: [u8; 321] = *b"\
-\x09Not found\
-\x14Data exists for key.\
-\x0aToo large.\
-\x11Invalid arguments\
-\x0bNot stored.\
-\x2eNon-numeric server-side value for incr or decr\
+static WORDINGS: [u8; 310] = *b"\
+\x0dCLIENT_ERROR \x00\
 \x23CLIENT_ERROR authentication failure\
 \x3cCLIENT_ERROR cannot increment or decrement non-numeric value\
 \x1cCLIENT_ERROR unauthenticated\
+\x07DELETED\
+\x03END\
+\x05ERROR\
 \x1fERROR Too many open connections\
-\x0dAuth failure.\
-\x0fUnknown command\
-\x0dOut of memory\
+\x06EXISTS\
+\x09NOT_FOUND\
+\x0aNOT_STORED\
+\x0dSERVER_ERROR \x00\
+\x27SERVER_ERROR object too large for cache\
+\x1bSERVER_ERROR out of memory \x00\
+\x06STORED\
 ";
 pub(crate) static RULES: Rules = Rules {
-    ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
+    ignores_number: true, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
+    perfect: Perfect { factor: 0xd94363fc538227b1, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 64] = [
@@ -537,7 +541,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "memcached",
     source: "libmemcached-1.0/types/return.h 1.1.4; memcached/protocol_binary.h, proto_text.c 1.6.18",

@@ -1319,7 +1319,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "modem",
     source: "3GPP TS 27.007 9.2, 27.005 3.2.5, 24.011 E.2, 23.040 9.2.3.22, by ModemManager 1.20.4 and Gammu 1.42.0",

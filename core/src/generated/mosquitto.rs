@@ -46,7 +46,7 @@ pub const MOSQ_ERR_PAYLOAD_SIZE: Code = Code::new(DOMAIN, 9);
 pub const MOSQ_ERR_NOT_SUPPORTED: Code = Code::new(DOMAIN, 10);
 /// `MOSQ_ERR_AUTH`: authentication failed; check the user name and password.
 pub const MOSQ_ERR_AUTH: Code = Code::new(DOMAIN, 11);
-/// `MOSQ_ERR_ACL_DENIED`: the broker's ACL denied access; change `acl\_file` or the client's role.
+/// `MOSQ_ERR_ACL_DENIED`: the broker's ACL denied access; change `acl_file` or the client's role.
 pub const MOSQ_ERR_ACL_DENIED: Code = Code::new(DOMAIN, 12);
 /// `MOSQ_ERR_UNKNOWN`: an unknown error occurred; check the log callback, and verify delivery before retrying.
 pub const MOSQ_ERR_UNKNOWN: Code = Code::new(DOMAIN, 13);
@@ -72,7 +72,7 @@ pub const MOSQ_ERR_DUPLICATE_PROPERTY: Code = Code::new(DOMAIN, 22);
 pub const MOSQ_ERR_TLS_HANDSHAKE: Code = Code::new(DOMAIN, 23);
 /// `MOSQ_ERR_QOS_NOT_SUPPORTED`: the broker does not support this QoS, so nothing was sent; publish with a lower QoS.
 pub const MOSQ_ERR_QOS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 24);
-/// `MOSQ_ERR_OVERSIZE_PACKET`: the message exceeds the broker's size limit and was not sent; send a smaller message, or raise the broker's `max\_packet\_size`.
+/// `MOSQ_ERR_OVERSIZE_PACKET`: the message exceeds the broker's size limit and was not sent; send a smaller message, or raise the broker's `max_packet_size`.
 pub const MOSQ_ERR_OVERSIZE_PACKET: Code = Code::new(DOMAIN, 25);
 /// `MOSQ_ERR_OCSP`: the OCSP check of the broker's certificate failed; enable stapling on the broker, or disable the check.
 pub const MOSQ_ERR_OCSP: Code = Code::new(DOMAIN, 26);
@@ -354,7 +354,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mosquitto",
     source: "mosquitto.h 2.0.11, 2.1.2; paho-mqtt (PyPI) 2.1.0",

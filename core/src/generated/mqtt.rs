@@ -531,7 +531,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mqtt",
     source: "MQTT 5.0, 2.4; MQTT 3.1.1, 3.2.2.3; mosquitto 2.0.11, Paho C 1.3.12, PubSubClient 2.8, lwIP 2.1.3",

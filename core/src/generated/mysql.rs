@@ -4,7 +4,7 @@
 //! The two servers share the numbers up to 3060. Only MySQL uses 3061 to 4001 and the numbers from 6000. MariaDB uses 4193 to
 //! 4999, and TiDB uses 8000 to 9999. From 4002 to 4192, each server assigns its own meaning, and from 5000, MariaDB's client
 //! library overlaps with MySQL's X Protocol. For those numbers, the base row is MariaDB's or the one that loses more, and the
-//! error text identifies the other meaning. [`failure`] classifies a complete server error.
+//! error text identifies the other meaning. [`from_error`] classifies a complete server error.
 //!
 //! TiDB closes the connection when the outcome of a COMMIT is unknown, so its error numbers mean that the write was not applied.
 //!
@@ -96,7 +96,7 @@ pub const ER_CANT_GET_STAT: Code = Code::new(DOMAIN, 1013);
 pub const ER_CANT_GET_WD: Code = Code::new(DOMAIN, 1014);
 /// `ER_CANT_LOCK`: a file cannot be locked; check the errno, and make sure that no other server is using this `datadir`.
 pub const ER_CANT_LOCK: Code = Code::new(DOMAIN, 1015);
-/// `ER_CANT_OPEN_FILE`: a table or log file cannot be opened; check `open\_files\_limit` (errno 24) or the file permissions (errno 13), and verify any write before retrying.
+/// `ER_CANT_OPEN_FILE`: a table or log file cannot be opened; check `open_files_limit` (errno 24) or the file permissions (errno 13), and verify any write before retrying.
 pub const ER_CANT_OPEN_FILE: Code = Code::new(DOMAIN, 1016);
 /// `ER_FILE_NOT_FOUND`: a table file is missing; check the server log, then restore the table.
 pub const ER_FILE_NOT_FOUND: Code = Code::new(DOMAIN, 1017);
@@ -140,15 +140,15 @@ pub const ER_OLD_KEYFILE: Code = Code::new(DOMAIN, 1035);
 pub const ER_OPEN_AS_READONLY: Code = Code::new(DOMAIN, 1036);
 /// `ER_OUTOFMEMORY`: the server is out of memory; wait or add more memory, and verify any write before retrying.
 pub const ER_OUTOFMEMORY: Code = Code::new(DOMAIN, 1037);
-/// `ER_OUT_OF_SORTMEMORY`: the rows do not fit in the sort buffer; raise `sort\_buffer\_size` or sort less data.
+/// `ER_OUT_OF_SORTMEMORY`: the rows do not fit in the sort buffer; raise `sort_buffer_size` or sort less data.
 pub const ER_OUT_OF_SORTMEMORY: Code = Code::new(DOMAIN, 1038);
 /// `ER_UNEXPECTED_EOF`: a file ended unexpectedly; check the server log, then restore the table.
 pub const ER_UNEXPECTED_EOF: Code = Code::new(DOMAIN, 1039);
-/// `ER_CON_COUNT_ERROR`: the server has reached `max\_connections`; close unused connections and try again later.
+/// `ER_CON_COUNT_ERROR`: the server has reached `max_connections`; close unused connections and try again later.
 pub const ER_CON_COUNT_ERROR: Code = Code::new(DOMAIN, 1040);
 /// `ER_OUT_OF_RESOURCES`: the server or its host is out of memory; wait or add more memory, and verify any write before retrying.
 pub const ER_OUT_OF_RESOURCES: Code = Code::new(DOMAIN, 1041);
-/// `ER_BAD_HOST_ERROR`: the server closed the connection because it cannot resolve the client's address; fix the DNS configuration, or set `skip\_name\_resolve`.
+/// `ER_BAD_HOST_ERROR`: the server closed the connection because it cannot resolve the client's address; fix the DNS configuration, or set `skip_name_resolve`.
 pub const ER_BAD_HOST_ERROR: Code = Code::new(DOMAIN, 1042);
 /// `ER_HANDSHAKE_ERROR`: the server closed the connection after a bad handshake; check that the client speaks the MySQL protocol.
 pub const ER_HANDSHAKE_ERROR: Code = Code::new(DOMAIN, 1043);
@@ -198,7 +198,7 @@ pub const ER_PARSE_ERROR: Code = Code::new(DOMAIN, 1064);
 pub const ER_EMPTY_QUERY: Code = Code::new(DOMAIN, 1065);
 /// `ER_NONUNIQ_TABLE`: two tables in the statement have the same name; give one of them an alias.
 pub const ER_NONUNIQ_TABLE: Code = Code::new(DOMAIN, 1066);
-/// `ER_INVALID_DEFAULT`: the column's default value is invalid (for example, a zero date); change the default value or `sql\_mode`.
+/// `ER_INVALID_DEFAULT`: the column's default value is invalid (for example, a zero date); change the default value or `sql_mode`.
 pub const ER_INVALID_DEFAULT: Code = Code::new(DOMAIN, 1067);
 /// `ER_MULTIPLE_PRI_KEY`: more than one primary key is defined; keep only one.
 pub const ER_MULTIPLE_PRI_KEY: Code = Code::new(DOMAIN, 1068);
@@ -206,7 +206,7 @@ pub const ER_MULTIPLE_PRI_KEY: Code = Code::new(DOMAIN, 1068);
 pub const ER_TOO_MANY_KEYS: Code = Code::new(DOMAIN, 1069);
 /// `ER_TOO_MANY_KEY_PARTS`: the index has too many columns; use fewer columns.
 pub const ER_TOO_MANY_KEY_PARTS: Code = Code::new(DOMAIN, 1070);
-/// `ER_TOO_LONG_KEY`: the index key is too long; index a prefix, as in `name(191)`, or use `ROW\_FORMAT=DYNAMIC`.
+/// `ER_TOO_LONG_KEY`: the index key is too long; index a prefix, as in `name(191)`, or use `ROW_FORMAT=DYNAMIC`.
 pub const ER_TOO_LONG_KEY: Code = Code::new(DOMAIN, 1071);
 /// `ER_KEY_COLUMN_DOES_NOT_EXIST`: an indexed column does not exist; fix the column name.
 pub const ER_KEY_COLUMN_DOES_NOT_EXIST: Code = Code::new(DOMAIN, 1072);
@@ -244,7 +244,7 @@ pub const ER_WRONG_SUB_KEY: Code = Code::new(DOMAIN, 1089);
 pub const ER_CANT_REMOVE_ALL_FIELDS: Code = Code::new(DOMAIN, 1090);
 /// `ER_CANT_DROP_FIELD_OR_KEY`: the column or index to be dropped does not exist, for example because a migration ran twice; skip this step.
 pub const ER_CANT_DROP_FIELD_OR_KEY: Code = Code::new(DOMAIN, 1091);
-/// `ER_UPDATE_TABLE_USED`: the statement modifies a table that it also reads; read from a derived table, as in `(SELECT \* FROM t) AS x`.
+/// `ER_UPDATE_TABLE_USED`: the statement modifies a table that it also reads; read from a derived table, as in `(SELECT * FROM t) AS x`.
 pub const ER_UPDATE_TABLE_USED: Code = Code::new(DOMAIN, 1093);
 /// `ER_NO_SUCH_THREAD`: the connection to be killed does not exist; no action is needed.
 pub const ER_NO_SUCH_THREAD: Code = Code::new(DOMAIN, 1094);
@@ -254,7 +254,7 @@ pub const ER_KILL_DENIED_ERROR: Code = Code::new(DOMAIN, 1095);
 pub const ER_NO_TABLES_USED: Code = Code::new(DOMAIN, 1096);
 /// `ER_TOO_BIG_SET`: a SET column has too many members; store the values in a separate table.
 pub const ER_TOO_BIG_SET: Code = Code::new(DOMAIN, 1097);
-/// `ER_NO_UNIQUE_LOGFILE`: the server could not generate a name for a new log file, possibly after the commit; verify the write, then check `open\_files\_limit` or delete old logs.
+/// `ER_NO_UNIQUE_LOGFILE`: the server could not generate a name for a new log file, possibly after the commit; verify the write, then check `open_files_limit` or delete old logs.
 pub const ER_NO_UNIQUE_LOGFILE: Code = Code::new(DOMAIN, 1098);
 /// `ER_TABLE_NOT_LOCKED_FOR_WRITE`: this session has locked the table for reading only; acquire a WRITE lock on the table.
 pub const ER_TABLE_NOT_LOCKED_FOR_WRITE: Code = Code::new(DOMAIN, 1099);
@@ -266,7 +266,7 @@ pub const ER_BLOB_CANT_HAVE_DEFAULT: Code = Code::new(DOMAIN, 1101);
 pub const ER_WRONG_DB_NAME: Code = Code::new(DOMAIN, 1102);
 /// `ER_WRONG_TABLE_NAME`: the table name is invalid; choose another name.
 pub const ER_WRONG_TABLE_NAME: Code = Code::new(DOMAIN, 1103);
-/// `ER_TOO_BIG_SELECT`: the query would read more than `max\_join\_size` rows; add a more selective WHERE clause.
+/// `ER_TOO_BIG_SELECT`: the query would read more than `max_join_size` rows; add a more selective WHERE clause.
 pub const ER_TOO_BIG_SELECT: Code = Code::new(DOMAIN, 1104);
 /// `ER_UNKNOWN_ERROR`: an unspecified error occurred, often in a proxy; see the error message for details.
 pub const ER_UNKNOWN_ERROR: Code = Code::new(DOMAIN, 1105);
@@ -286,7 +286,7 @@ pub const ER_INVALID_GROUP_FUNC_USE: Code = Code::new(DOMAIN, 1111);
 pub const ER_UNSUPPORTED_EXTENSION: Code = Code::new(DOMAIN, 1112);
 /// `ER_TABLE_MUST_HAVE_COLUMNS`: the table has no columns; define at least one.
 pub const ER_TABLE_MUST_HAVE_COLUMNS: Code = Code::new(DOMAIN, 1113);
-/// `ER_RECORD_FILE_FULL`: the table or its disk is full; free up disk space, raise `tmp\_table\_size` or extend the tablespace.
+/// `ER_RECORD_FILE_FULL`: the table or its disk is full; free up disk space, raise `tmp_table_size` or extend the tablespace.
 pub const ER_RECORD_FILE_FULL: Code = Code::new(DOMAIN, 1114);
 /// `ER_UNKNOWN_CHARACTER_SET`: the character set is unknown; use utf8mb4 or upgrade the server.
 pub const ER_UNKNOWN_CHARACTER_SET: Code = Code::new(DOMAIN, 1115);
@@ -296,13 +296,13 @@ pub const ER_TOO_MANY_TABLES: Code = Code::new(DOMAIN, 1116);
 pub const ER_TOO_MANY_FIELDS: Code = Code::new(DOMAIN, 1117);
 /// `ER_TOO_BIG_ROWSIZE`: the row size is too large; change long VARCHAR columns to TEXT.
 pub const ER_TOO_BIG_ROWSIZE: Code = Code::new(DOMAIN, 1118);
-/// `ER_STACK_OVERRUN`: the server's thread stack is too small; raise `thread\_stack`.
+/// `ER_STACK_OVERRUN`: the server's thread stack is too small; raise `thread_stack`.
 pub const ER_STACK_OVERRUN: Code = Code::new(DOMAIN, 1119);
 /// `ER_WRONG_OUTER_JOIN`: two outer joins depend on each other; rewrite the ON conditions.
 pub const ER_WRONG_OUTER_JOIN: Code = Code::new(DOMAIN, 1120);
 /// `ER_NULL_COLUMN_IN_INDEX`: this index cannot include a nullable column; declare the column NOT NULL.
 pub const ER_NULL_COLUMN_IN_INDEX: Code = Code::new(DOMAIN, 1121);
-/// `ER_CANT_FIND_UDF`: the function cannot be loaded; reinstall its library in `plugin\_dir`.
+/// `ER_CANT_FIND_UDF`: the function cannot be loaded; reinstall its library in `plugin_dir`.
 pub const ER_CANT_FIND_UDF: Code = Code::new(DOMAIN, 1122);
 /// `ER_CANT_INITIALIZE_UDF`: the loadable function failed to initialize; check the reported reason and the arguments.
 pub const ER_CANT_INITIALIZE_UDF: Code = Code::new(DOMAIN, 1123);
@@ -310,7 +310,7 @@ pub const ER_CANT_INITIALIZE_UDF: Code = Code::new(DOMAIN, 1123);
 pub const ER_UDF_NO_PATHS: Code = Code::new(DOMAIN, 1124);
 /// `ER_UDF_EXISTS`: the function already exists; use the existing function.
 pub const ER_UDF_EXISTS: Code = Code::new(DOMAIN, 1125);
-/// `ER_CANT_OPEN_LIBRARY`: the shared library cannot be opened; install a build for this server version and platform in `plugin\_dir`.
+/// `ER_CANT_OPEN_LIBRARY`: the shared library cannot be opened; install a build for this server version and platform in `plugin_dir`.
 pub const ER_CANT_OPEN_LIBRARY: Code = Code::new(DOMAIN, 1126);
 /// `ER_CANT_FIND_DL_ENTRY`: a symbol is missing from the shared library; use a build that matches this server version.
 pub const ER_CANT_FIND_DL_ENTRY: Code = Code::new(DOMAIN, 1127);
@@ -344,7 +344,7 @@ pub const ER_NONEXISTING_GRANT: Code = Code::new(DOMAIN, 1141);
 pub const ER_TABLEACCESS_DENIED_ERROR: Code = Code::new(DOMAIN, 1142);
 /// `ER_COLUMNACCESS_DENIED_ERROR`: the user lacks a privilege on the column; grant the reported privilege.
 pub const ER_COLUMNACCESS_DENIED_ERROR: Code = Code::new(DOMAIN, 1143);
-/// `ER_ILLEGAL_GRANT_FOR_TABLE`: the privilege cannot be granted at this level; grant it on `\*.\*`.
+/// `ER_ILLEGAL_GRANT_FOR_TABLE`: the privilege cannot be granted at this level; grant it on `*.*`.
 pub const ER_ILLEGAL_GRANT_FOR_TABLE: Code = Code::new(DOMAIN, 1144);
 /// `ER_GRANT_WRONG_HOST_OR_USER`: the user or host name is too long; shorten it.
 pub const ER_GRANT_WRONG_HOST_OR_USER: Code = Code::new(DOMAIN, 1145);
@@ -352,7 +352,7 @@ pub const ER_GRANT_WRONG_HOST_OR_USER: Code = Code::new(DOMAIN, 1145);
 pub const ER_NO_SUCH_TABLE: Code = Code::new(DOMAIN, 1146);
 /// `ER_NONEXISTING_TABLE_GRANT`: the table grant to be revoked does not exist, but the other listed users may have been processed; check `SHOW GRANTS`.
 pub const ER_NONEXISTING_TABLE_GRANT: Code = Code::new(DOMAIN, 1147);
-/// `ER_NOT_ALLOWED_COMMAND`: the command (usually LOAD DATA LOCAL) is not allowed; enable `local\_infile` on both the server and the client.
+/// `ER_NOT_ALLOWED_COMMAND`: the command (usually LOAD DATA LOCAL) is not allowed; enable `local_infile` on both the server and the client.
 pub const ER_NOT_ALLOWED_COMMAND: Code = Code::new(DOMAIN, 1148);
 /// `ER_SYNTAX_ERROR`: the statement cannot be parsed; fix its syntax.
 pub const ER_SYNTAX_ERROR: Code = Code::new(DOMAIN, 1149);
@@ -362,7 +362,7 @@ pub const ER_DELAYED_CANT_CHANGE_LOCK: Code = Code::new(DOMAIN, 1150);
 pub const ER_TOO_MANY_DELAYED_THREADS: Code = Code::new(DOMAIN, 1151);
 /// `ER_ABORTING_CONNECTION`: the server aborted a client connection; check the server log for the reason, and verify any write before retrying.
 pub const ER_ABORTING_CONNECTION: Code = Code::new(DOMAIN, 1152);
-/// `ER_NET_PACKET_TOO_LARGE`: the server closed the connection because the statement exceeds `max\_allowed\_packet`; raise the server's limit or send less data.
+/// `ER_NET_PACKET_TOO_LARGE`: the server closed the connection because the statement exceeds `max_allowed_packet`; raise the server's limit or send less data.
 pub const ER_NET_PACKET_TOO_LARGE: Code = Code::new(DOMAIN, 1153);
 /// `ER_NET_READ_ERROR_FROM_PIPE`: the server could not read from a pipe; reconnect, and verify any write before retrying.
 pub const ER_NET_READ_ERROR_FROM_PIPE: Code = Code::new(DOMAIN, 1154);
@@ -374,13 +374,13 @@ pub const ER_NET_PACKETS_OUT_OF_ORDER: Code = Code::new(DOMAIN, 1156);
 pub const ER_NET_UNCOMPRESS_ERROR: Code = Code::new(DOMAIN, 1157);
 /// `ER_NET_READ_ERROR`: the server could not read the rest of a request; reconnect, and verify any write before retrying.
 pub const ER_NET_READ_ERROR: Code = Code::new(DOMAIN, 1158);
-/// `ER_NET_READ_INTERRUPTED`: the client sent nothing within `net\_read\_timeout`; reconnect, and verify any write before retrying.
+/// `ER_NET_READ_INTERRUPTED`: the client sent nothing within `net_read_timeout`; reconnect, and verify any write before retrying.
 pub const ER_NET_READ_INTERRUPTED: Code = Code::new(DOMAIN, 1159);
 /// `ER_NET_ERROR_ON_WRITE`: the server ran the statement but could not send the response; reconnect, and verify any write before retrying.
 pub const ER_NET_ERROR_ON_WRITE: Code = Code::new(DOMAIN, 1160);
-/// `ER_NET_WRITE_INTERRUPTED`: the client did not read the response within `net\_write\_timeout`, but the statement may have run; reconnect, and verify any write before retrying.
+/// `ER_NET_WRITE_INTERRUPTED`: the client did not read the response within `net_write_timeout`, but the statement may have run; reconnect, and verify any write before retrying.
 pub const ER_NET_WRITE_INTERRUPTED: Code = Code::new(DOMAIN, 1161);
-/// `ER_TOO_LONG_STRING`: a function result exceeds `max\_allowed\_packet`; raise the limit or return less data.
+/// `ER_TOO_LONG_STRING`: a function result exceeds `max_allowed_packet`; raise the limit or return less data.
 pub const ER_TOO_LONG_STRING: Code = Code::new(DOMAIN, 1162);
 /// `ER_TABLE_CANT_HANDLE_BLOB`: the storage engine does not support BLOB or TEXT; use VARCHAR or another engine.
 pub const ER_TABLE_CANT_HANDLE_BLOB: Code = Code::new(DOMAIN, 1163);
@@ -406,7 +406,7 @@ pub const ER_TOO_MANY_ROWS: Code = Code::new(DOMAIN, 1172);
 pub const ER_REQUIRES_PRIMARY_KEY: Code = Code::new(DOMAIN, 1173);
 /// `ER_NO_RAID_COMPILED`: this version does not support RAID tables; remove the option.
 pub const ER_NO_RAID_COMPILED: Code = Code::new(DOMAIN, 1174);
-/// `ER_UPDATE_WITHOUT_KEY_IN_SAFE_MODE`: safe update mode requires a key column in the WHERE clause; add one or set `sql\_safe\_updates = 0`.
+/// `ER_UPDATE_WITHOUT_KEY_IN_SAFE_MODE`: safe update mode requires a key column in the WHERE clause; add one or set `sql_safe_updates = 0`.
 pub const ER_UPDATE_WITHOUT_KEY_IN_SAFE_MODE: Code = Code::new(DOMAIN, 1175);
 /// `ER_KEY_DOES_NOT_EXISTS`: the index does not exist in the table; fix the index hint.
 pub const ER_KEY_DOES_NOT_EXISTS: Code = Code::new(DOMAIN, 1176);
@@ -428,7 +428,7 @@ pub const ER_ERROR_DURING_CHECKPOINT: Code = Code::new(DOMAIN, 1183);
 pub const ER_NEW_ABORTING_CONNECTION: Code = Code::new(DOMAIN, 1184);
 /// `ER_DUMP_NOT_IMPLEMENTED`: the storage engine cannot dump the table; use `mysqldump`. No current release sends it.
 pub const ER_DUMP_NOT_IMPLEMENTED: Code = Code::new(DOMAIN, 1185);
-/// `ER_FLUSH_MASTER_BINLOG_CLOSED`: the binary log is closed and cannot be reset; set `log\_bin`.
+/// `ER_FLUSH_MASTER_BINLOG_CLOSED`: the binary log is closed and cannot be reset; set `log_bin`.
 pub const ER_FLUSH_MASTER_BINLOG_CLOSED: Code = Code::new(DOMAIN, 1186);
 /// `ER_INDEX_REBUILD`: an index could not be rebuilt; run `REPAIR TABLE`.
 pub const ER_INDEX_REBUILD: Code = Code::new(DOMAIN, 1187);
@@ -450,23 +450,23 @@ pub const ER_CRASHED_ON_USAGE: Code = Code::new(DOMAIN, 1194);
 pub const ER_CRASHED_ON_REPAIR: Code = Code::new(DOMAIN, 1195);
 /// `ER_WARNING_NOT_COMPLETE_ROLLBACK`: ROLLBACK could not undo changes to non-transactional tables; undo the changes manually, and convert the tables to InnoDB.
 pub const ER_WARNING_NOT_COMPLETE_ROLLBACK: Code = Code::new(DOMAIN, 1196);
-/// `ER_TRANS_CACHE_FULL`: the transaction exceeds `max\_binlog\_cache\_size`; commit more often or raise the limit.
+/// `ER_TRANS_CACHE_FULL`: the transaction exceeds `max_binlog_cache_size`; commit more often or raise the limit.
 pub const ER_TRANS_CACHE_FULL: Code = Code::new(DOMAIN, 1197);
 /// `ER_SLAVE_MUST_STOP`: the replica is running; run `STOP SLAVE` first.
 pub const ER_SLAVE_MUST_STOP: Code = Code::new(DOMAIN, 1198);
 /// `ER_SLAVE_NOT_RUNNING`: the replica is not running; run `START SLAVE` first.
 pub const ER_SLAVE_NOT_RUNNING: Code = Code::new(DOMAIN, 1199);
-/// `ER_BAD_SLAVE`: the server is not configured as a replica; set `server\_id` and run `CHANGE MASTER TO`.
+/// `ER_BAD_SLAVE`: the server is not configured as a replica; set `server_id` and run `CHANGE MASTER TO`.
 pub const ER_BAD_SLAVE: Code = Code::new(DOMAIN, 1200);
 /// `ER_MASTER_INFO`: the replica's state cannot be read; check the replica's log, then run `RESET SLAVE ALL` and reconfigure replication.
 pub const ER_MASTER_INFO: Code = Code::new(DOMAIN, 1201);
 /// `ER_SLAVE_THREAD`: a replication thread could not be started; check `SHOW REPLICA STATUS`, then check the process and memory limits.
 pub const ER_SLAVE_THREAD: Code = Code::new(DOMAIN, 1202);
-/// `ER_TOO_MANY_USER_CONNECTIONS`: the user has reached `max\_user\_connections`; close unused connections and try again later.
+/// `ER_TOO_MANY_USER_CONNECTIONS`: the user has reached `max_user_connections`; close unused connections and try again later.
 pub const ER_TOO_MANY_USER_CONNECTIONS: Code = Code::new(DOMAIN, 1203);
 /// `ER_SET_CONSTANTS_ONLY`: only constant expressions are allowed here; compute the value first.
 pub const ER_SET_CONSTANTS_ONLY: Code = Code::new(DOMAIN, 1204);
-/// `ER_LOCK_WAIT_TIMEOUT`: a lock wait exceeded `innodb\_lock\_wait\_timeout`; roll back and retry the whole transaction.
+/// `ER_LOCK_WAIT_TIMEOUT`: a lock wait exceeded `innodb_lock_wait_timeout`; roll back and retry the whole transaction.
 pub const ER_LOCK_WAIT_TIMEOUT: Code = Code::new(DOMAIN, 1205);
 /// `ER_LOCK_TABLE_FULL`: the transaction was rolled back because its locks did not fit in memory; change fewer rows at a time.
 pub const ER_LOCK_TABLE_FULL: Code = Code::new(DOMAIN, 1206);
@@ -544,7 +544,7 @@ pub const ER_OPERAND_COLUMNS: Code = Code::new(DOMAIN, 1241);
 pub const ER_SUBQUERY_NO_1_ROW: Code = Code::new(DOMAIN, 1242);
 /// `ER_UNKNOWN_STMT_HANDLER`: the prepared statement is unknown, for example after a reconnect, which also ends the transaction; prepare the statement again and retry the transaction.
 pub const ER_UNKNOWN_STMT_HANDLER: Code = Code::new(DOMAIN, 1243);
-/// `ER_CORRUPT_HELP_DB`: the HELP tables are missing; load `fill\_help\_tables.sql`.
+/// `ER_CORRUPT_HELP_DB`: the HELP tables are missing; load `fill_help_tables.sql`.
 pub const ER_CORRUPT_HELP_DB: Code = Code::new(DOMAIN, 1244);
 /// `ER_CYCLIC_REFERENCE`: two subqueries refer to each other; rewrite the query.
 pub const ER_CYCLIC_REFERENCE: Code = Code::new(DOMAIN, 1245);
@@ -558,7 +558,7 @@ pub const ER_DERIVED_MUST_HAVE_ALIAS: Code = Code::new(DOMAIN, 1248);
 pub const ER_SELECT_REDUCED: Code = Code::new(DOMAIN, 1249);
 /// `ER_TABLENAME_NOT_ALLOWED_HERE`: the ORDER BY clause of a UNION refers to a table by name; use the unqualified column name.
 pub const ER_TABLENAME_NOT_ALLOWED_HERE: Code = Code::new(DOMAIN, 1250);
-/// `ER_NOT_SUPPORTED_AUTH_MODE`: the client is too old for the account's authentication method; upgrade the client, or switch the account to `mysql\_native\_password`.
+/// `ER_NOT_SUPPORTED_AUTH_MODE`: the client is too old for the account's authentication method; upgrade the client, or switch the account to `mysql_native_password`.
 pub const ER_NOT_SUPPORTED_AUTH_MODE: Code = Code::new(DOMAIN, 1251);
 /// `ER_SPATIAL_CANT_HAVE_NULL`: a SPATIAL index column is nullable; declare it NOT NULL.
 pub const ER_SPATIAL_CANT_HAVE_NULL: Code = Code::new(DOMAIN, 1252);
@@ -576,7 +576,7 @@ pub const ER_ZLIB_Z_MEM_ERROR: Code = Code::new(DOMAIN, 1257);
 pub const ER_ZLIB_Z_BUF_ERROR: Code = Code::new(DOMAIN, 1258);
 /// `ER_ZLIB_Z_DATA_ERROR`: the compressed data is corrupt; restore it from a backup.
 pub const ER_ZLIB_Z_DATA_ERROR: Code = Code::new(DOMAIN, 1259);
-/// `ER_CUT_VALUE_GROUP_CONCAT`: GROUP\_CONCAT truncated its result; raise `group\_concat\_max\_len`.
+/// `ER_CUT_VALUE_GROUP_CONCAT`: GROUP\_CONCAT truncated its result; raise `group_concat_max_len`.
 pub const ER_CUT_VALUE_GROUP_CONCAT: Code = Code::new(DOMAIN, 1260);
 /// `ER_WARN_TOO_FEW_RECORDS`: a line in the file has too few fields; fix the line or the separators.
 pub const ER_WARN_TOO_FEW_RECORDS: Code = Code::new(DOMAIN, 1261);
@@ -602,7 +602,7 @@ pub const ER_CANT_AGGREGATE_3COLLATIONS: Code = Code::new(DOMAIN, 1270);
 pub const ER_CANT_AGGREGATE_NCOLLATIONS: Code = Code::new(DOMAIN, 1271);
 /// `ER_VARIABLE_IS_NOT_STRUCT`: the variable is not a structured variable; remove the dotted qualifier.
 pub const ER_VARIABLE_IS_NOT_STRUCT: Code = Code::new(DOMAIN, 1272);
-/// `ER_UNKNOWN_COLLATION`: the server does not recognize the collation (for example, MySQL 8's `utf8mb4\_0900\_ai\_ci`); replace the collation in the dump file.
+/// `ER_UNKNOWN_COLLATION`: the server does not recognize the collation (for example, MySQL 8's `utf8mb4_0900_ai_ci`); replace the collation in the dump file.
 pub const ER_UNKNOWN_COLLATION: Code = Code::new(DOMAIN, 1273);
 /// `ER_SLAVE_IGNORED_SSL_PARAMS`: the replica ignores the TLS options because it was built without TLS; install a build with TLS support.
 pub const ER_SLAVE_IGNORED_SSL_PARAMS: Code = Code::new(DOMAIN, 1274);
@@ -612,7 +612,7 @@ pub const ER_SERVER_IS_IN_SECURE_AUTH_MODE: Code = Code::new(DOMAIN, 1275);
 pub const ER_WARN_FIELD_RESOLVED: Code = Code::new(DOMAIN, 1276);
 /// `ER_BAD_SLAVE_UNTIL_COND`: the START SLAVE UNTIL conditions are incompatible; fix the UNTIL clause.
 pub const ER_BAD_SLAVE_UNTIL_COND: Code = Code::new(DOMAIN, 1277);
-/// `ER_MISSING_SKIP_SLAVE`: the replica may start automatically after a crash; set `skip\_slave\_start`.
+/// `ER_MISSING_SKIP_SLAVE`: the replica may start automatically after a crash; set `skip_slave_start`.
 pub const ER_MISSING_SKIP_SLAVE: Code = Code::new(DOMAIN, 1278);
 /// `ER_UNTIL_COND_IGNORED`: UNTIL was ignored because the SQL thread is not being started; no action is needed.
 pub const ER_UNTIL_COND_IGNORED: Code = Code::new(DOMAIN, 1279);
@@ -626,7 +626,7 @@ pub const ER_WARN_QC_RESIZE: Code = Code::new(DOMAIN, 1282);
 pub const ER_BAD_FT_COLUMN: Code = Code::new(DOMAIN, 1283);
 /// `ER_UNKNOWN_KEY_CACHE`: the key cache does not exist; set its size first.
 pub const ER_UNKNOWN_KEY_CACHE: Code = Code::new(DOMAIN, 1284);
-/// `ER_WARN_HOSTNAME_WONT_WORK`: host names in grants have no effect when `skip\_name\_resolve` is set; use an IP address instead.
+/// `ER_WARN_HOSTNAME_WONT_WORK`: host names in grants have no effect when `skip_name_resolve` is set; use an IP address instead.
 pub const ER_WARN_HOSTNAME_WONT_WORK: Code = Code::new(DOMAIN, 1285);
 /// `ER_UNKNOWN_STORAGE_ENGINE`: the storage engine is unknown; install its plugin or use InnoDB.
 pub const ER_UNKNOWN_STORAGE_ENGINE: Code = Code::new(DOMAIN, 1286);
@@ -658,7 +658,7 @@ pub const ER_UNKNOWN_TIME_ZONE: Code = Code::new(DOMAIN, 1298);
 pub const ER_WARN_INVALID_TIMESTAMP: Code = Code::new(DOMAIN, 1299);
 /// `ER_INVALID_CHARACTER_STRING`: the string is invalid in this character set; encode it in the connection's character set.
 pub const ER_INVALID_CHARACTER_STRING: Code = Code::new(DOMAIN, 1300);
-/// `ER_WARN_ALLOWED_PACKET_OVERFLOWED`: a function returned NULL because its result exceeded `max\_allowed\_packet`; raise the limit.
+/// `ER_WARN_ALLOWED_PACKET_OVERFLOWED`: a function returned NULL because its result exceeded `max_allowed_packet`; raise the limit.
 pub const ER_WARN_ALLOWED_PACKET_OVERFLOWED: Code = Code::new(DOMAIN, 1301);
 /// `ER_CONFLICTING_DECLARATIONS`: two declarations conflict; remove one of them.
 pub const ER_CONFLICTING_DECLARATIONS: Code = Code::new(DOMAIN, 1302);
@@ -818,7 +818,7 @@ pub const ER_LOG_IN_USE: Code = Code::new(DOMAIN, 1378);
 pub const ER_LOG_PURGE_UNKNOWN_ERR: Code = Code::new(DOMAIN, 1379);
 /// `ER_RELAY_LOG_INIT`: the relay log position cannot be found; set up the replica again.
 pub const ER_RELAY_LOG_INIT: Code = Code::new(DOMAIN, 1380);
-/// `ER_NO_BINARY_LOGGING`: binary logging is disabled; set `log\_bin` and restart.
+/// `ER_NO_BINARY_LOGGING`: binary logging is disabled; set `log_bin` and restart.
 pub const ER_NO_BINARY_LOGGING: Code = Code::new(DOMAIN, 1381);
 /// `ER_RESERVED_SYNTAX`: the syntax is reserved for the server's internal use; rewrite the statement without it.
 pub const ER_RESERVED_SYNTAX: Code = Code::new(DOMAIN, 1382);
@@ -890,9 +890,9 @@ pub const ER_SP_NO_RETSET: Code = Code::new(DOMAIN, 1415);
 pub const ER_CANT_CREATE_GEOMETRY_OBJECT: Code = Code::new(DOMAIN, 1416);
 /// `ER_FAILED_ROUTINE_BREAK_BINLOG`: a function failed after modifying data, so replicas may have diverged; compare their data with the primary's.
 pub const ER_FAILED_ROUTINE_BREAK_BINLOG: Code = Code::new(DOMAIN, 1417);
-/// `ER_BINLOG_UNSAFE_ROUTINE`: binary logging requires the function to declare its behavior; add DETERMINISTIC or READS SQL DATA, or set `log\_bin\_trust\_function\_creators`.
+/// `ER_BINLOG_UNSAFE_ROUTINE`: binary logging requires the function to declare its behavior; add DETERMINISTIC or READS SQL DATA, or set `log_bin_trust_function_creators`.
 pub const ER_BINLOG_UNSAFE_ROUTINE: Code = Code::new(DOMAIN, 1418);
-/// `ER_BINLOG_CREATE_ROUTINE_NEED_SUPER`: creating a function or trigger requires the SUPER privilege while binary logging is enabled; set `log\_bin\_trust\_function\_creators`.
+/// `ER_BINLOG_CREATE_ROUTINE_NEED_SUPER`: creating a function or trigger requires the SUPER privilege while binary logging is enabled; set `log_bin_trust_function_creators`.
 pub const ER_BINLOG_CREATE_ROUTINE_NEED_SUPER: Code = Code::new(DOMAIN, 1419);
 /// `ER_EXEC_STMT_WITH_OPEN_CURSOR`: the prepared statement has an open cursor; reset the statement first.
 pub const ER_EXEC_STMT_WITH_OPEN_CURSOR: Code = Code::new(DOMAIN, 1420);
@@ -926,7 +926,7 @@ pub const ER_FOREIGN_DATA_STRING_INVALID: Code = Code::new(DOMAIN, 1433);
 pub const ER_CANT_CREATE_FEDERATED_TABLE: Code = Code::new(DOMAIN, 1434);
 /// `ER_TRG_IN_WRONG_SCHEMA`: a trigger must be in the same database as its table; create the trigger in that database.
 pub const ER_TRG_IN_WRONG_SCHEMA: Code = Code::new(DOMAIN, 1435);
-/// `ER_STACK_OVERRUN_NEED_MORE`: the operation would overrun the server's thread stack; raise `thread\_stack`.
+/// `ER_STACK_OVERRUN_NEED_MORE`: the operation would overrun the server's thread stack; raise `thread_stack`.
 pub const ER_STACK_OVERRUN_NEED_MORE: Code = Code::new(DOMAIN, 1436);
 /// `ER_TOO_LONG_BODY`: the routine body is too long; split it into smaller routines.
 pub const ER_TOO_LONG_BODY: Code = Code::new(DOMAIN, 1437);
@@ -966,7 +966,7 @@ pub const ER_SP_BAD_VAR_SHADOW: Code = Code::new(DOMAIN, 1453);
 pub const ER_TRG_NO_DEFINER: Code = Code::new(DOMAIN, 1454);
 /// `ER_OLD_FILE_FORMAT`: the object is stored in an old format; recreate the object.
 pub const ER_OLD_FILE_FORMAT: Code = Code::new(DOMAIN, 1455);
-/// `ER_SP_RECURSION_LIMIT`: the procedure exceeded `max\_sp\_recursion\_depth`; raise the limit.
+/// `ER_SP_RECURSION_LIMIT`: the procedure exceeded `max_sp_recursion_depth`; raise the limit.
 pub const ER_SP_RECURSION_LIMIT: Code = Code::new(DOMAIN, 1456);
 /// `ER_SP_PROC_TABLE_CORRUPT`: the routine cannot be loaded because `mysql.proc` is corrupt; run `mariadb-upgrade`.
 pub const ER_SP_PROC_TABLE_CORRUPT: Code = Code::new(DOMAIN, 1457);
@@ -976,7 +976,7 @@ pub const ER_SP_WRONG_NAME: Code = Code::new(DOMAIN, 1458);
 pub const ER_TABLE_NEEDS_UPGRADE: Code = Code::new(DOMAIN, 1459);
 /// `ER_SP_NO_AGGREGATE`: a stored function cannot be AGGREGATE here; use a loadable function.
 pub const ER_SP_NO_AGGREGATE: Code = Code::new(DOMAIN, 1460);
-/// `ER_MAX_PREPARED_STMT_COUNT_REACHED`: the server has reached `max\_prepared\_stmt\_count`; close unused statements or raise the limit.
+/// `ER_MAX_PREPARED_STMT_COUNT_REACHED`: the server has reached `max_prepared_stmt_count`; close unused statements or raise the limit.
 pub const ER_MAX_PREPARED_STMT_COUNT_REACHED: Code = Code::new(DOMAIN, 1461);
 /// `ER_VIEW_RECURSIVE`: a view references itself; remove the recursion.
 pub const ER_VIEW_RECURSIVE: Code = Code::new(DOMAIN, 1462);
@@ -1006,7 +1006,7 @@ pub const ER_AMBIGUOUS_FIELD_TERM: Code = Code::new(DOMAIN, 1475);
 pub const ER_FOREIGN_SERVER_EXISTS: Code = Code::new(DOMAIN, 1476);
 /// `ER_FOREIGN_SERVER_DOESNT_EXIST`: the foreign server does not exist; run `CREATE SERVER`.
 pub const ER_FOREIGN_SERVER_DOESNT_EXIST: Code = Code::new(DOMAIN, 1477);
-/// `ER_ILLEGAL_HA_CREATE_OPTION`: the storage engine does not support a table option, such as ROW\_FORMAT; remove it or set `innodb\_strict\_mode = OFF`.
+/// `ER_ILLEGAL_HA_CREATE_OPTION`: the storage engine does not support a table option, such as ROW\_FORMAT; remove it or set `innodb_strict_mode = OFF`.
 pub const ER_ILLEGAL_HA_CREATE_OPTION: Code = Code::new(DOMAIN, 1478);
 /// `ER_PARTITION_REQUIRES_VALUES_ERROR`: RANGE and LIST partitions require VALUES; add the clause.
 pub const ER_PARTITION_REQUIRES_VALUES_ERROR: Code = Code::new(DOMAIN, 1479);
@@ -1064,7 +1064,7 @@ pub const ER_NO_PARTS_ERROR: Code = Code::new(DOMAIN, 1504);
 pub const ER_PARTITION_MGMT_ON_NONPARTITIONED: Code = Code::new(DOMAIN, 1505);
 /// `ER_FEATURE_NOT_SUPPORTED_WITH_PARTITIONING`: partitioned tables do not support this feature (for example, foreign keys); remove the feature or the partitioning.
 pub const ER_FEATURE_NOT_SUPPORTED_WITH_PARTITIONING: Code = Code::new(DOMAIN, 1506);
-/// `ER_PARTITION_DOES_NOT_EXIST`: the partition does not exist; check `information\_schema.PARTITIONS`.
+/// `ER_PARTITION_DOES_NOT_EXIST`: the partition does not exist; check `information_schema.PARTITIONS`.
 pub const ER_PARTITION_DOES_NOT_EXIST: Code = Code::new(DOMAIN, 1507);
 /// `ER_DROP_LAST_PARTITION`: the last partition cannot be dropped; drop the table instead.
 pub const ER_DROP_LAST_PARTITION: Code = Code::new(DOMAIN, 1508);
@@ -1098,7 +1098,7 @@ pub const ER_PARTITION_FUNCTION_FAILURE: Code = Code::new(DOMAIN, 1521);
 pub const ER_PART_STATE_ERROR: Code = Code::new(DOMAIN, 1522);
 /// `ER_LIMITED_PART_RANGE`: the engine supports only 32-bit integers in VALUES; use smaller values.
 pub const ER_LIMITED_PART_RANGE: Code = Code::new(DOMAIN, 1523);
-/// `ER_PLUGIN_IS_NOT_LOADED`: a required plugin is not loaded (for example, `mysql\_native\_password` in MySQL 8.4); install the plugin, or change the account's authentication method.
+/// `ER_PLUGIN_IS_NOT_LOADED`: a required plugin is not loaded (for example, `mysql_native_password` in MySQL 8.4); install the plugin, or change the account's authentication method.
 pub const ER_PLUGIN_IS_NOT_LOADED: Code = Code::new(DOMAIN, 1524);
 /// `ER_WRONG_VALUE`: the value is invalid for its type; fix the value.
 pub const ER_WRONG_VALUE: Code = Code::new(DOMAIN, 1525);
@@ -1122,7 +1122,7 @@ pub const ER_ALTER_FILEGROUP_FAILED: Code = Code::new(DOMAIN, 1533);
 pub const ER_BINLOG_ROW_LOGGING_FAILED: Code = Code::new(DOMAIN, 1534);
 /// `ER_BINLOG_ROW_WRONG_TABLE_DEF`: the replica's table definition differs from the primary's; use the same definition on both servers.
 pub const ER_BINLOG_ROW_WRONG_TABLE_DEF: Code = Code::new(DOMAIN, 1535);
-/// `ER_BINLOG_ROW_RBR_TO_SBR`: the replica must use row-based logging because its primary does; set `binlog\_format = ROW`.
+/// `ER_BINLOG_ROW_RBR_TO_SBR`: the replica must use row-based logging because its primary does; set `binlog_format = ROW`.
 pub const ER_BINLOG_ROW_RBR_TO_SBR: Code = Code::new(DOMAIN, 1536);
 /// `ER_EVENT_ALREADY_EXISTS`: the event already exists; use the existing event.
 pub const ER_EVENT_ALREADY_EXISTS: Code = Code::new(DOMAIN, 1537);
@@ -1144,9 +1144,9 @@ pub const ER_EVENT_EXEC_TIME_IN_THE_PAST: Code = Code::new(DOMAIN, 1544);
 pub const ER_EVENT_OPEN_TABLE_FAILED: Code = Code::new(DOMAIN, 1545);
 /// `ER_EVENT_NEITHER_M_EXPR_NOR_M_AT`: the event has no schedule; add an AT or EVERY clause.
 pub const ER_EVENT_NEITHER_M_EXPR_NOR_M_AT: Code = Code::new(DOMAIN, 1546);
-/// `ER_COL_COUNT_DOESNT_MATCH_CORRUPTED`: a system table has the wrong number of columns; run `mysql\_upgrade`. No current release sends it.
+/// `ER_COL_COUNT_DOESNT_MATCH_CORRUPTED`: a system table has the wrong number of columns; run `mysql_upgrade`. No current release sends it.
 pub const ER_COL_COUNT_DOESNT_MATCH_CORRUPTED: Code = Code::new(DOMAIN, 1547);
-/// `ER_CANNOT_LOAD_FROM_TABLE`: a system table cannot be read; run `mysql\_upgrade` or restore the table. No current release sends it.
+/// `ER_CANNOT_LOAD_FROM_TABLE`: a system table cannot be read; run `mysql_upgrade` or restore the table. No current release sends it.
 pub const ER_CANNOT_LOAD_FROM_TABLE: Code = Code::new(DOMAIN, 1548);
 /// `ER_EVENT_CANNOT_DELETE`: the event cannot be deleted from `mysql.event`; run `mariadb-upgrade`.
 pub const ER_EVENT_CANNOT_DELETE: Code = Code::new(DOMAIN, 1549);
@@ -1168,9 +1168,9 @@ pub const ER_CANT_LOCK_LOG_TABLE: Code = Code::new(DOMAIN, 1556);
 pub const ER_COL_COUNT_DOESNT_MATCH_PLEASE_UPDATE: Code = Code::new(DOMAIN, 1558);
 /// `ER_TEMP_TABLE_PREVENTS_SWITCH_OUT_OF_RBR`: the session cannot leave row-based logging while it has temporary tables; drop the temporary tables first.
 pub const ER_TEMP_TABLE_PREVENTS_SWITCH_OUT_OF_RBR: Code = Code::new(DOMAIN, 1559);
-/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_FORMAT`: a function or trigger cannot change `binlog\_format`; set it in the caller.
+/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_FORMAT`: a function or trigger cannot change `binlog_format`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_FORMAT: Code = Code::new(DOMAIN, 1560);
-/// `ER_NDB_CANT_SWITCH_BINLOG_FORMAT`: NDB cannot change `binlog\_format` at runtime; set it at startup. No current release sends it.
+/// `ER_NDB_CANT_SWITCH_BINLOG_FORMAT`: NDB cannot change `binlog_format` at runtime; set it at startup. No current release sends it.
 pub const ER_NDB_CANT_SWITCH_BINLOG_FORMAT: Code = Code::new(DOMAIN, 1561);
 /// `ER_PARTITION_NO_TEMPORARY`: a temporary table cannot be partitioned; remove the partitioning.
 pub const ER_PARTITION_NO_TEMPORARY: Code = Code::new(DOMAIN, 1562);
@@ -1202,7 +1202,7 @@ pub const ER_RBR_NOT_AVAILABLE: Code = Code::new(DOMAIN, 1574);
 pub const ER_BASE64_DECODE_ERROR: Code = Code::new(DOMAIN, 1575);
 /// `ER_EVENT_RECURSION_FORBIDDEN`: an event cannot define another event; define it separately.
 pub const ER_EVENT_RECURSION_FORBIDDEN: Code = Code::new(DOMAIN, 1576);
-/// `ER_EVENTS_DB_ERROR`: the event scheduler is disabled; set `event\_scheduler = ON`.
+/// `ER_EVENTS_DB_ERROR`: the event scheduler is disabled; set `event_scheduler = ON`.
 pub const ER_EVENTS_DB_ERROR: Code = Code::new(DOMAIN, 1577);
 /// `ER_ONLY_INTEGERS_ALLOWED`: only integers are allowed here; specify a whole number.
 pub const ER_ONLY_INTEGERS_ALLOWED: Code = Code::new(DOMAIN, 1578);
@@ -1222,7 +1222,7 @@ pub const ER_WRONG_PARAMETERS_TO_STORED_FCT: Code = Code::new(DOMAIN, 1584);
 pub const ER_NATIVE_FCT_NAME_COLLISION: Code = Code::new(DOMAIN, 1585);
 /// `ER_DUP_ENTRY_WITH_KEY_NAME`: a row with the same value for the named key already exists; use the existing row or a different key value.
 pub const ER_DUP_ENTRY_WITH_KEY_NAME: Code = Code::new(DOMAIN, 1586);
-/// `ER_BINLOG_PURGE_EMFILE`: the server cannot purge logs because too many files are open; check the result before retrying, or raise `open\_files\_limit`.
+/// `ER_BINLOG_PURGE_EMFILE`: the server cannot purge logs because too many files are open; check the result before retrying, or raise `open_files_limit`.
 pub const ER_BINLOG_PURGE_EMFILE: Code = Code::new(DOMAIN, 1587);
 /// `ER_EVENT_CANNOT_CREATE_IN_THE_PAST`: the event was dropped immediately because its execution time is in the past; specify a later time.
 pub const ER_EVENT_CANNOT_CREATE_IN_THE_PAST: Code = Code::new(DOMAIN, 1588);
@@ -1232,7 +1232,7 @@ pub const ER_EVENT_CANNOT_ALTER_IN_THE_PAST: Code = Code::new(DOMAIN, 1589);
 pub const ER_SLAVE_INCIDENT: Code = Code::new(DOMAIN, 1590);
 /// `ER_NO_PARTITION_FOR_GIVEN_VALUE_SILENT`: some existing rows would not fall into any partition; add a partition that covers them.
 pub const ER_NO_PARTITION_FOR_GIVEN_VALUE_SILENT: Code = Code::new(DOMAIN, 1591);
-/// `ER_BINLOG_UNSAFE_STATEMENT`: the statement may have a different result on a replica; set `binlog\_format = ROW`.
+/// `ER_BINLOG_UNSAFE_STATEMENT`: the statement may have a different result on a replica; set `binlog_format = ROW`.
 pub const ER_BINLOG_UNSAFE_STATEMENT: Code = Code::new(DOMAIN, 1592);
 /// `ER_SLAVE_FATAL_ERROR`: the replica stopped with a fatal error; see the error message for details.
 pub const ER_SLAVE_FATAL_ERROR: Code = Code::new(DOMAIN, 1593);
@@ -1244,7 +1244,7 @@ pub const ER_SLAVE_RELAY_LOG_WRITE_FAILURE: Code = Code::new(DOMAIN, 1595);
 pub const ER_SLAVE_CREATE_EVENT_FAILURE: Code = Code::new(DOMAIN, 1596);
 /// `ER_SLAVE_MASTER_COM_FAILURE`: a command from the replica failed on the primary; see the error message for details.
 pub const ER_SLAVE_MASTER_COM_FAILURE: Code = Code::new(DOMAIN, 1597);
-/// `ER_BINLOG_LOGGING_IMPOSSIBLE`: the statement cannot be written to the binary log, or the log failed after the commit; verify the write, and check the reported reason (READ COMMITTED often needs `binlog\_format = ROW`).
+/// `ER_BINLOG_LOGGING_IMPOSSIBLE`: the statement cannot be written to the binary log, or the log failed after the commit; verify the write, and check the reported reason (READ COMMITTED often needs `binlog_format = ROW`).
 pub const ER_BINLOG_LOGGING_IMPOSSIBLE: Code = Code::new(DOMAIN, 1598);
 /// `ER_VIEW_NO_CREATION_CTX`: the view has no recorded character set; recreate the view.
 pub const ER_VIEW_NO_CREATION_CTX: Code = Code::new(DOMAIN, 1599);
@@ -1298,7 +1298,7 @@ pub const ER_WARN_ENGINE_TRANSACTION_ROLLBACK: Code = Code::new(DOMAIN, 1622);
 pub const ER_SLAVE_HEARTBEAT_FAILURE: Code = Code::new(DOMAIN, 1623);
 /// `ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE`: the heartbeat period is too long; reduce it.
 pub const ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE: Code = Code::new(DOMAIN, 1624);
-/// `ER_NDB_REPLICATION_SCHEMA_ERROR`: `mysql.ndb\_replication` has the wrong schema; create the table as described in the manual.
+/// `ER_NDB_REPLICATION_SCHEMA_ERROR`: `mysql.ndb_replication` has the wrong schema; create the table as described in the manual.
 pub const ER_NDB_REPLICATION_SCHEMA_ERROR: Code = Code::new(DOMAIN, 1625);
 /// `ER_CONFLICT_FN_PARSE_ERROR`: the conflict function cannot be parsed; fix its syntax.
 pub const ER_CONFLICT_FN_PARSE_ERROR: Code = Code::new(DOMAIN, 1626);
@@ -1330,11 +1330,11 @@ pub const ER_SIGNAL_BAD_CONDITION_TYPE: Code = Code::new(DOMAIN, 1646);
 pub const WARN_COND_ITEM_TRUNCATED: Code = Code::new(DOMAIN, 1647);
 /// `ER_COND_ITEM_TOO_LONG`: a SIGNAL item is too long; shorten it.
 pub const ER_COND_ITEM_TOO_LONG: Code = Code::new(DOMAIN, 1648);
-/// `ER_UNKNOWN_LOCALE`: the locale is unknown; use a name such as `en\_US`.
+/// `ER_UNKNOWN_LOCALE`: the locale is unknown; use a name such as `en_US`.
 pub const ER_UNKNOWN_LOCALE: Code = Code::new(DOMAIN, 1649);
 /// `ER_SLAVE_IGNORE_SERVER_IDS`: IGNORE\_SERVER\_IDS contains this server's ID, which conflicts with `--replicate-same-server-id`; remove the ID from the list, or disable that option.
 pub const ER_SLAVE_IGNORE_SERVER_IDS: Code = Code::new(DOMAIN, 1650);
-/// `ER_QUERY_CACHE_DISABLED`: the query cache is disabled; set `query\_cache\_type` if you need it.
+/// `ER_QUERY_CACHE_DISABLED`: the query cache is disabled; set `query_cache_type` if you need it.
 pub const ER_QUERY_CACHE_DISABLED: Code = Code::new(DOMAIN, 1651);
 /// `ER_SAME_NAME_PARTITION_FIELD`: a partitioning column is listed twice; remove the duplicate.
 pub const ER_SAME_NAME_PARTITION_FIELD: Code = Code::new(DOMAIN, 1652);
@@ -1356,15 +1356,15 @@ pub const ER_FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD: Code = Code::new(DOMAIN,
 pub const ER_PARTITION_FIELDS_TOO_LONG: Code = Code::new(DOMAIN, 1660);
 /// `ER_BINLOG_ROW_ENGINE_AND_STMT_ENGINE`: the tables' storage engines require different binary log formats; modify the tables in separate statements.
 pub const ER_BINLOG_ROW_ENGINE_AND_STMT_ENGINE: Code = Code::new(DOMAIN, 1661);
-/// `ER_BINLOG_ROW_MODE_AND_STMT_ENGINE`: `binlog\_format` is ROW, but a storage engine does not support row-based logging; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_ROW_MODE_AND_STMT_ENGINE`: `binlog_format` is ROW, but a storage engine does not support row-based logging; set `binlog_format = MIXED`.
 pub const ER_BINLOG_ROW_MODE_AND_STMT_ENGINE: Code = Code::new(DOMAIN, 1662);
 /// `ER_BINLOG_UNSAFE_AND_STMT_ENGINE`: the statement is unsafe for replication, and the storage engine does not support row-based logging; convert the table to InnoDB.
 pub const ER_BINLOG_UNSAFE_AND_STMT_ENGINE: Code = Code::new(DOMAIN, 1663);
 /// `ER_BINLOG_ROW_INJECTION_AND_STMT_ENGINE`: a row event cannot be logged for this engine; convert the table to InnoDB.
 pub const ER_BINLOG_ROW_INJECTION_AND_STMT_ENGINE: Code = Code::new(DOMAIN, 1664);
-/// `ER_BINLOG_STMT_MODE_AND_ROW_ENGINE`: InnoDB does not support statement-based logging at READ COMMITTED; set `binlog\_format` to ROW or MIXED.
+/// `ER_BINLOG_STMT_MODE_AND_ROW_ENGINE`: InnoDB does not support statement-based logging at READ COMMITTED; set `binlog_format` to ROW or MIXED.
 pub const ER_BINLOG_STMT_MODE_AND_ROW_ENGINE: Code = Code::new(DOMAIN, 1665);
-/// `ER_BINLOG_ROW_INJECTION_AND_STMT_MODE`: a row event was sent to a server that uses statement-based logging; set `binlog\_format = ROW`.
+/// `ER_BINLOG_ROW_INJECTION_AND_STMT_MODE`: a row event was sent to a server that uses statement-based logging; set `binlog_format = ROW`.
 pub const ER_BINLOG_ROW_INJECTION_AND_STMT_MODE: Code = Code::new(DOMAIN, 1666);
 /// `ER_BINLOG_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE`: one statement cannot modify tables in both a self-logging engine and another engine; use separate statements.
 pub const ER_BINLOG_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE: Code = Code::new(DOMAIN, 1667);
@@ -1372,37 +1372,37 @@ pub const ER_BINLOG_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE: Code = Code::new(D
 pub const ER_BINLOG_UNSAFE_LIMIT: Code = Code::new(DOMAIN, 1668);
 /// `ER_BINLOG_UNSAFE_INSERT_DELAYED`: INSERT DELAYED may run at a different time on a replica; use a plain INSERT.
 pub const ER_BINLOG_UNSAFE_INSERT_DELAYED: Code = Code::new(DOMAIN, 1669);
-/// `ER_BINLOG_UNSAFE_SYSTEM_TABLE`: log and `performance\_schema` tables differ on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_SYSTEM_TABLE`: log and `performance_schema` tables differ on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_SYSTEM_TABLE: Code = Code::new(DOMAIN, 1670);
-/// `ER_BINLOG_UNSAFE_AUTOINC_COLUMNS`: AUTO\_INCREMENT values from a trigger or function may differ on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_AUTOINC_COLUMNS`: AUTO\_INCREMENT values from a trigger or function may differ on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_AUTOINC_COLUMNS: Code = Code::new(DOMAIN, 1671);
-/// `ER_BINLOG_UNSAFE_UDF`: a loadable function's result may differ on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_UDF`: a loadable function's result may differ on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_UDF: Code = Code::new(DOMAIN, 1672);
-/// `ER_BINLOG_UNSAFE_SYSTEM_VARIABLE`: a system variable may differ on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_SYSTEM_VARIABLE`: a system variable may differ on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_SYSTEM_VARIABLE: Code = Code::new(DOMAIN, 1673);
-/// `ER_BINLOG_UNSAFE_SYSTEM_FUNCTION`: the result of a function such as UUID differs on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_SYSTEM_FUNCTION`: the result of a function such as UUID differs on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_SYSTEM_FUNCTION: Code = Code::new(DOMAIN, 1674);
 /// `ER_BINLOG_UNSAFE_NONTRANS_AFTER_TRANS`: a non-transactional table was modified after a transactional one, so replicas may diverge; modify the non-transactional table first.
 pub const ER_BINLOG_UNSAFE_NONTRANS_AFTER_TRANS: Code = Code::new(DOMAIN, 1675);
-/// `ER_SLAVE_CONVERSION_FAILED`: the column has a different type on the replica; use the same type on both servers, or set `slave\_type\_conversions`.
+/// `ER_SLAVE_CONVERSION_FAILED`: the column has a different type on the replica; use the same type on both servers, or set `slave_type_conversions`.
 pub const ER_SLAVE_CONVERSION_FAILED: Code = Code::new(DOMAIN, 1677);
 /// `ER_SLAVE_CANT_CREATE_CONVERSION`: the replica cannot create its conversion table; check the available memory on the replica.
 pub const ER_SLAVE_CANT_CREATE_CONVERSION: Code = Code::new(DOMAIN, 1678);
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_FORMAT`: `binlog\_format` cannot be changed inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_FORMAT`: `binlog_format` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_FORMAT: Code = Code::new(DOMAIN, 1679);
 /// `ER_PATH_LENGTH`: the path is too long; shorten it.
 pub const ER_PATH_LENGTH: Code = Code::new(DOMAIN, 1680);
 /// `ER_WARN_DEPRECATED_SYNTAX_NO_REPLACEMENT`: the syntax is deprecated and has no replacement; stop using it.
 pub const ER_WARN_DEPRECATED_SYNTAX_NO_REPLACEMENT: Code = Code::new(DOMAIN, 1681);
-/// `ER_WRONG_NATIVE_TABLE_STRUCTURE`: a `performance\_schema` table has the column layout of a different server version; run `mariadb-upgrade`.
+/// `ER_WRONG_NATIVE_TABLE_STRUCTURE`: a `performance_schema` table has the column layout of a different server version; run `mariadb-upgrade`.
 pub const ER_WRONG_NATIVE_TABLE_STRUCTURE: Code = Code::new(DOMAIN, 1682);
-/// `ER_WRONG_PERFSCHEMA_USAGE`: `performance\_schema` cannot be used this way; fix the statement.
+/// `ER_WRONG_PERFSCHEMA_USAGE`: `performance_schema` cannot be used this way; fix the statement.
 pub const ER_WRONG_PERFSCHEMA_USAGE: Code = Code::new(DOMAIN, 1683);
 /// `ER_WARN_I_S_SKIPPED_TABLE`: a table was omitted from the list because it is being altered; run the query again later.
 pub const ER_WARN_I_S_SKIPPED_TABLE: Code = Code::new(DOMAIN, 1684);
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_DIRECT`: `binlog\_direct\_non\_transactional\_updates` cannot be changed inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_DIRECT`: `binlog_direct_non_transactional_updates` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_BINLOG_DIRECT: Code = Code::new(DOMAIN, 1685);
-/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_DIRECT`: a function or trigger cannot change `binlog\_direct\_non\_transactional\_updates`; set it in the caller.
+/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_DIRECT`: a function or trigger cannot change `binlog_direct_non_transactional_updates`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_BINLOG_DIRECT: Code = Code::new(DOMAIN, 1686);
 /// `ER_SPATIAL_MUST_HAVE_GEOM_COL`: a SPATIAL index requires a geometry column; use another index type.
 pub const ER_SPATIAL_MUST_HAVE_GEOM_COL: Code = Code::new(DOMAIN, 1687);
@@ -1418,9 +1418,9 @@ pub const ER_WRONG_SPVAR_TYPE_IN_LIMIT: Code = Code::new(DOMAIN, 1691);
 pub const ER_BINLOG_UNSAFE_MULTIPLE_ENGINES_AND_SELF_LOGGING_ENGINE: Code = Code::new(DOMAIN, 1692);
 /// `ER_BINLOG_UNSAFE_MIXED_STATEMENT`: the statement mixes transactional and non-transactional tables, so replicas may diverge; use separate statements.
 pub const ER_BINLOG_UNSAFE_MIXED_STATEMENT: Code = Code::new(DOMAIN, 1693);
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN`: `sql\_log\_bin` cannot be changed inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN`: `sql_log_bin` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN: Code = Code::new(DOMAIN, 1694);
-/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN`: a function or trigger cannot change `sql\_log\_bin`; set it in the caller.
+/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN`: a function or trigger cannot change `sql_log_bin`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN: Code = Code::new(DOMAIN, 1695);
 /// `ER_FAILED_READ_FROM_PAR_FILE`: the partition file cannot be read; restore the table.
 pub const ER_FAILED_READ_FROM_PAR_FILE: Code = Code::new(DOMAIN, 1696);
@@ -1438,9 +1438,9 @@ pub const ER_TRUNCATE_ILLEGAL_FK: Code = Code::new(DOMAIN, 1701);
 pub const ER_PLUGIN_IS_PERMANENT: Code = Code::new(DOMAIN, 1702);
 /// `ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MIN`: heartbeats are disabled because the period is below 1 ms; increase it.
 pub const ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MIN: Code = Code::new(DOMAIN, 1703);
-/// `ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MAX`: the heartbeat period exceeds `slave\_net\_timeout`; reduce the period.
+/// `ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MAX`: the heartbeat period exceeds `slave_net_timeout`; reduce the period.
 pub const ER_SLAVE_HEARTBEAT_VALUE_OUT_OF_RANGE_MAX: Code = Code::new(DOMAIN, 1704);
-/// `ER_STMT_CACHE_FULL`: the rows exceed `max\_binlog\_stmt\_cache\_size`, but some of them remain in non-transactional tables; verify the write, then raise the limit.
+/// `ER_STMT_CACHE_FULL`: the rows exceed `max_binlog_stmt_cache_size`, but some of them remain in non-transactional tables; verify the write, then raise the limit.
 pub const ER_STMT_CACHE_FULL: Code = Code::new(DOMAIN, 1705);
 /// `ER_MULTI_UPDATE_KEY_CONFLICT`: an update modifies a key through two aliases of one table; use two statements.
 pub const ER_MULTI_UPDATE_KEY_CONFLICT: Code = Code::new(DOMAIN, 1706);
@@ -1448,7 +1448,7 @@ pub const ER_MULTI_UPDATE_KEY_CONFLICT: Code = Code::new(DOMAIN, 1706);
 pub const ER_TABLE_NEEDS_REBUILD: Code = Code::new(DOMAIN, 1707);
 /// `WARN_OPTION_BELOW_LIMIT`: a setting is lower than another setting that it should exceed; adjust one of them.
 pub const WARN_OPTION_BELOW_LIMIT: Code = Code::new(DOMAIN, 1708);
-/// `ER_INDEX_COLUMN_TOO_LONG`: an index column is too long; index a prefix, as in `name(191)`, or use `ROW\_FORMAT=DYNAMIC`.
+/// `ER_INDEX_COLUMN_TOO_LONG`: an index column is too long; index a prefix, as in `name(191)`, or use `ROW_FORMAT=DYNAMIC`.
 pub const ER_INDEX_COLUMN_TOO_LONG: Code = Code::new(DOMAIN, 1709);
 /// `ER_ERROR_IN_TRIGGER_BODY`: this version cannot parse a trigger's body; drop and recreate the trigger.
 pub const ER_ERROR_IN_TRIGGER_BODY: Code = Code::new(DOMAIN, 1710);
@@ -1478,13 +1478,13 @@ pub const ER_PLUGIN_NO_INSTALL: Code = Code::new(DOMAIN, 1721);
 pub const ER_BINLOG_UNSAFE_WRITE_AUTOINC_SELECT: Code = Code::new(DOMAIN, 1722);
 /// `ER_BINLOG_UNSAFE_CREATE_SELECT_AUTOINC`: CREATE SELECT may assign different AUTO\_INCREMENT values on a replica; create the table first.
 pub const ER_BINLOG_UNSAFE_CREATE_SELECT_AUTOINC: Code = Code::new(DOMAIN, 1723);
-/// `ER_BINLOG_UNSAFE_INSERT_TWO_KEYS`: ON DUPLICATE KEY with two unique keys may update a different row on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_INSERT_TWO_KEYS`: ON DUPLICATE KEY with two unique keys may update a different row on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_INSERT_TWO_KEYS: Code = Code::new(DOMAIN, 1724);
 /// `ER_TABLE_IN_FK_CHECK`: a foreign key check is running on the table; check the result before retrying.
 pub const ER_TABLE_IN_FK_CHECK: Code = Code::new(DOMAIN, 1725);
 /// `ER_VERS_NOT_ALLOWED`: this operation is not allowed on a system-versioned table; avoid the operation, or drop system versioning from the table.
 pub const ER_VERS_NOT_ALLOWED: Code = Code::new(DOMAIN, 1726);
-/// `ER_BINLOG_UNSAFE_AUTOINC_NOT_FIRST`: AUTO\_INCREMENT values may differ on a replica if the column is not first in its key; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_AUTOINC_NOT_FIRST`: AUTO\_INCREMENT values may differ on a replica if the column is not first in its key; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_AUTOINC_NOT_FIRST: Code = Code::new(DOMAIN, 1727);
 /// `ER_CANNOT_LOAD_FROM_TABLE_V2`: a system table cannot be read; run `mariadb-upgrade` or restore the table.
 pub const ER_CANNOT_LOAD_FROM_TABLE_V2: Code = Code::new(DOMAIN, 1728);
@@ -1500,13 +1500,13 @@ pub const ER_PARTITION_EXCHANGE_PART_TABLE: Code = Code::new(DOMAIN, 1732);
 pub const ER_PARTITION_EXCHANGE_TEMP_TABLE: Code = Code::new(DOMAIN, 1733);
 /// `ER_PARTITION_INSTEAD_OF_SUBPARTITION`: the table is subpartitioned; specify a subpartition.
 pub const ER_PARTITION_INSTEAD_OF_SUBPARTITION: Code = Code::new(DOMAIN, 1734);
-/// `ER_UNKNOWN_PARTITION`: the partition does not exist; check `information\_schema.PARTITIONS`, or create the partition.
+/// `ER_UNKNOWN_PARTITION`: the partition does not exist; check `information_schema.PARTITIONS`, or create the partition.
 pub const ER_UNKNOWN_PARTITION: Code = Code::new(DOMAIN, 1735);
 /// `ER_TABLES_DIFFERENT_METADATA`: the tables have different columns or indexes; give both tables the same definition.
 pub const ER_TABLES_DIFFERENT_METADATA: Code = Code::new(DOMAIN, 1736);
 /// `ER_ROW_DOES_NOT_MATCH_PARTITION`: a row does not belong in the partition; move the row elsewhere first.
 pub const ER_ROW_DOES_NOT_MATCH_PARTITION: Code = Code::new(DOMAIN, 1737);
-/// `ER_BINLOG_CACHE_SIZE_GREATER_THAN_MAX`: `binlog\_cache\_size` was reduced to `max\_binlog\_cache\_size`; lower the cache size or raise the maximum.
+/// `ER_BINLOG_CACHE_SIZE_GREATER_THAN_MAX`: `binlog_cache_size` was reduced to `max_binlog_cache_size`; lower the cache size or raise the maximum.
 pub const ER_BINLOG_CACHE_SIZE_GREATER_THAN_MAX: Code = Code::new(DOMAIN, 1738);
 /// `ER_WARN_INDEX_NOT_APPLICABLE`: the index cannot be used because the types or collations differ; use the same type and collation on both sides of the comparison.
 pub const ER_WARN_INDEX_NOT_APPLICABLE: Code = Code::new(DOMAIN, 1739);
@@ -1520,7 +1520,7 @@ pub const ER_VALUE_TOO_LONG: Code = Code::new(DOMAIN, 1742);
 pub const ER_NETWORK_READ_EVENT_CHECKSUM_FAILURE: Code = Code::new(DOMAIN, 1743);
 /// `ER_BINLOG_READ_EVENT_CHECKSUM_FAILURE`: an event in a log file failed checksum verification; fetch the log from the primary again.
 pub const ER_BINLOG_READ_EVENT_CHECKSUM_FAILURE: Code = Code::new(DOMAIN, 1744);
-/// `ER_BINLOG_STMT_CACHE_SIZE_GREATER_THAN_MAX`: `binlog\_stmt\_cache\_size` was reduced to `max\_binlog\_stmt\_cache\_size`; lower the cache size or raise the maximum.
+/// `ER_BINLOG_STMT_CACHE_SIZE_GREATER_THAN_MAX`: `binlog_stmt_cache_size` was reduced to `max_binlog_stmt_cache_size`; lower the cache size or raise the maximum.
 pub const ER_BINLOG_STMT_CACHE_SIZE_GREATER_THAN_MAX: Code = Code::new(DOMAIN, 1745);
 /// `ER_CANT_UPDATE_TABLE_IN_CREATE_TABLE_SELECT`: the statement cannot modify one table while creating another; use two statements.
 pub const ER_CANT_UPDATE_TABLE_IN_CREATE_TABLE_SELECT: Code = Code::new(DOMAIN, 1746);
@@ -1580,17 +1580,17 @@ pub const ER_MALFORMED_GTID_SET_SPECIFICATION: Code = Code::new(DOMAIN, 1772);
 pub const ER_MALFORMED_GTID_SET_ENCODING: Code = Code::new(DOMAIN, 1773);
 /// `ER_MALFORMED_GTID_SPECIFICATION`: the GTID is malformed; use the form `UUID:NUMBER`.
 pub const ER_MALFORMED_GTID_SPECIFICATION: Code = Code::new(DOMAIN, 1774);
-/// `ER_GNO_EXHAUSTED`: the server has run out of GTID numbers; give the server a new `server\_uuid`.
+/// `ER_GNO_EXHAUSTED`: the server has run out of GTID numbers; give the server a new `server_uuid`.
 pub const ER_GNO_EXHAUSTED: Code = Code::new(DOMAIN, 1775);
 /// `ER_BAD_SLAVE_AUTO_POSITION`: a log position cannot be combined with MASTER\_AUTO\_POSITION; specify only one of them.
 pub const ER_BAD_SLAVE_AUTO_POSITION: Code = Code::new(DOMAIN, 1776);
-/// `ER_AUTO_POSITION_REQUIRES_GTID_MODE_ON`: MASTER\_AUTO\_POSITION requires `GTID\_MODE = ON`; enable GTIDs first.
+/// `ER_AUTO_POSITION_REQUIRES_GTID_MODE_ON`: MASTER\_AUTO\_POSITION requires `GTID_MODE = ON`; enable GTIDs first.
 pub const ER_AUTO_POSITION_REQUIRES_GTID_MODE_ON: Code = Code::new(DOMAIN, 1777);
-/// `ER_CANT_DO_IMPLICIT_COMMIT_IN_TRX_WHEN_GTID_NEXT_IS_SET`: an implicit commit is not allowed while GTID\_NEXT is assigned; set `GTID\_NEXT = AUTOMATIC`.
+/// `ER_CANT_DO_IMPLICIT_COMMIT_IN_TRX_WHEN_GTID_NEXT_IS_SET`: an implicit commit is not allowed while GTID\_NEXT is assigned; set `GTID_NEXT = AUTOMATIC`.
 pub const ER_CANT_DO_IMPLICIT_COMMIT_IN_TRX_WHEN_GTID_NEXT_IS_SET: Code = Code::new(DOMAIN, 1778);
-/// `ER_GTID_MODE_2_OR_3_REQUIRES_ENFORCE_GTID_CONSISTENCY_ON`: `GTID\_MODE = ON` requires ENFORCE\_GTID\_CONSISTENCY; enable that setting first.
+/// `ER_GTID_MODE_2_OR_3_REQUIRES_ENFORCE_GTID_CONSISTENCY_ON`: `GTID_MODE = ON` requires ENFORCE\_GTID\_CONSISTENCY; enable that setting first.
 pub const ER_GTID_MODE_2_OR_3_REQUIRES_ENFORCE_GTID_CONSISTENCY_ON: Code = Code::new(DOMAIN, 1779);
-/// `ER_GTID_MODE_REQUIRES_BINLOG`: GTID\_MODE requires binary logging; set `log\_bin` and `log\_slave\_updates`.
+/// `ER_GTID_MODE_REQUIRES_BINLOG`: GTID\_MODE requires binary logging; set `log_bin` and `log_slave_updates`.
 pub const ER_GTID_MODE_REQUIRES_BINLOG: Code = Code::new(DOMAIN, 1780);
 /// `ER_CANT_SET_GTID_NEXT_TO_GTID_WHEN_GTID_MODE_IS_OFF`: GTID\_NEXT cannot be a GTID while GTID\_MODE is OFF; enable GTIDs or remove them from the dump.
 pub const ER_CANT_SET_GTID_NEXT_TO_GTID_WHEN_GTID_MODE_IS_OFF: Code = Code::new(DOMAIN, 1781);
@@ -1618,7 +1618,7 @@ pub const ER_UNKNOWN_EXPLAIN_FORMAT: Code = Code::new(DOMAIN, 1791);
 pub const ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION: Code = Code::new(DOMAIN, 1792);
 /// `ER_TOO_LONG_TABLE_PARTITION_COMMENT`: the partition comment is too long; shorten it.
 pub const ER_TOO_LONG_TABLE_PARTITION_COMMENT: Code = Code::new(DOMAIN, 1793);
-/// `ER_SLAVE_CONFIGURATION`: the server is not configured as a replica; set `server\_id`, then run `CHANGE MASTER TO`.
+/// `ER_SLAVE_CONFIGURATION`: the server is not configured as a replica; set `server_id`, then run `CHANGE MASTER TO`.
 pub const ER_SLAVE_CONFIGURATION: Code = Code::new(DOMAIN, 1794);
 /// `ER_INNODB_FT_LIMIT`: only one FULLTEXT index can be built at a time; create each index in a separate statement.
 pub const ER_INNODB_FT_LIMIT: Code = Code::new(DOMAIN, 1795);
@@ -1628,13 +1628,13 @@ pub const ER_INNODB_NO_FT_TEMP_TABLE: Code = Code::new(DOMAIN, 1796);
 pub const ER_INNODB_FT_WRONG_DOCID_COLUMN: Code = Code::new(DOMAIN, 1797);
 /// `ER_INNODB_FT_WRONG_DOCID_INDEX`: the FTS\_DOC\_ID\_INDEX index is defined incorrectly; define it as a UNIQUE index on FTS\_DOC\_ID.
 pub const ER_INNODB_FT_WRONG_DOCID_INDEX: Code = Code::new(DOMAIN, 1798);
-/// `ER_INNODB_ONLINE_LOG_TOO_BIG`: the index build was rolled back after too many concurrent changes; retry when the write load is lower, or raise `innodb\_online\_alter\_log\_max\_size`.
+/// `ER_INNODB_ONLINE_LOG_TOO_BIG`: the index build was rolled back after too many concurrent changes; retry when the write load is lower, or raise `innodb_online_alter_log_max_size`.
 pub const ER_INNODB_ONLINE_LOG_TOO_BIG: Code = Code::new(DOMAIN, 1799);
 /// `ER_UNKNOWN_ALTER_ALGORITHM`: the ALGORITHM is unknown; use INPLACE or COPY, or omit it.
 pub const ER_UNKNOWN_ALTER_ALGORITHM: Code = Code::new(DOMAIN, 1800);
 /// `ER_UNKNOWN_ALTER_LOCK`: the LOCK type is unknown; use NONE, SHARED or EXCLUSIVE, or omit it.
 pub const ER_UNKNOWN_ALTER_LOCK: Code = Code::new(DOMAIN, 1801);
-/// `ER_MTS_CHANGE_MASTER_CANT_RUN_WITH_GAPS`: the replica stopped with gaps in the applied transactions; run `START SLAVE UNTIL SQL\_AFTER\_MTS\_GAPS` first.
+/// `ER_MTS_CHANGE_MASTER_CANT_RUN_WITH_GAPS`: the replica stopped with gaps in the applied transactions; run `START SLAVE UNTIL SQL_AFTER_MTS_GAPS` first.
 pub const ER_MTS_CHANGE_MASTER_CANT_RUN_WITH_GAPS: Code = Code::new(DOMAIN, 1802);
 /// `ER_MTS_RECOVERY_FAILURE`: the multithreaded replica cannot recover its position; check its log.
 pub const ER_MTS_RECOVERY_FAILURE: Code = Code::new(DOMAIN, 1803);
@@ -1648,7 +1648,7 @@ pub const ER_SLAVE_SILENT_RETRY_TRANSACTION: Code = Code::new(DOMAIN, 1806);
 pub const ER_DISCARD_FK_CHECKS_RUNNING: Code = Code::new(DOMAIN, 1807);
 /// `ER_TABLE_SCHEMA_MISMATCH`: the file being imported does not match the table definition; create the table with its original definition.
 pub const ER_TABLE_SCHEMA_MISMATCH: Code = Code::new(DOMAIN, 1808);
-/// `ER_TABLE_IN_SYSTEM_TABLESPACE`: the table is in the system tablespace; enable `innodb\_file\_per\_table` and run `ALTER TABLE name FORCE`.
+/// `ER_TABLE_IN_SYSTEM_TABLESPACE`: the table is in the system tablespace; enable `innodb_file_per_table` and run `ALTER TABLE name FORCE`.
 pub const ER_TABLE_IN_SYSTEM_TABLESPACE: Code = Code::new(DOMAIN, 1809);
 /// `ER_IO_READ_ERROR`: the tablespace could not be read; check the server log and disk.
 pub const ER_IO_READ_ERROR: Code = Code::new(DOMAIN, 1810);
@@ -1708,7 +1708,7 @@ pub const ER_READ_ONLY_MODE: Code = Code::new(DOMAIN, 1836);
 pub const ER_GTID_NEXT_TYPE_UNDEFINED_GROUP: Code = Code::new(DOMAIN, 1837);
 /// `ER_VARIABLE_NOT_SETTABLE_IN_SP`: a procedure cannot set this variable; set it in the caller.
 pub const ER_VARIABLE_NOT_SETTABLE_IN_SP: Code = Code::new(DOMAIN, 1838);
-/// `ER_CANT_SET_GTID_PURGED_WHEN_GTID_MODE_IS_OFF`: GTID\_PURGED can only be set when `GTID\_MODE = ON`; enable GTIDs or remove GTID\_PURGED from the dump.
+/// `ER_CANT_SET_GTID_PURGED_WHEN_GTID_MODE_IS_OFF`: GTID\_PURGED can only be set when `GTID_MODE = ON`; enable GTIDs or remove GTID\_PURGED from the dump.
 pub const ER_CANT_SET_GTID_PURGED_WHEN_GTID_MODE_IS_OFF: Code = Code::new(DOMAIN, 1839);
 /// `ER_CANT_SET_GTID_PURGED_WHEN_GTID_EXECUTED_IS_NOT_EMPTY`: GTID\_PURGED can only be set when GTID\_EXECUTED is empty; create the dump with `--set-gtid-purged=OFF`, or reset the new server.
 pub const ER_CANT_SET_GTID_PURGED_WHEN_GTID_EXECUTED_IS_NOT_EMPTY: Code = Code::new(DOMAIN, 1840);
@@ -1718,7 +1718,7 @@ pub const ER_CANT_SET_GTID_PURGED_WHEN_OWNED_GTIDS_IS_NOT_EMPTY: Code = Code::ne
 pub const ER_GTID_PURGED_WAS_CHANGED: Code = Code::new(DOMAIN, 1842);
 /// `ER_GTID_EXECUTED_WAS_CHANGED`: GTID\_EXECUTED was changed; no action is needed.
 pub const ER_GTID_EXECUTED_WAS_CHANGED: Code = Code::new(DOMAIN, 1843);
-/// `ER_BINLOG_STMT_MODE_AND_NO_REPL_TABLES`: one statement modifies both replicated and non-replicated tables; set `binlog\_format = ROW`.
+/// `ER_BINLOG_STMT_MODE_AND_NO_REPL_TABLES`: one statement modifies both replicated and non-replicated tables; set `binlog_format = ROW`.
 pub const ER_BINLOG_STMT_MODE_AND_NO_REPL_TABLES: Code = Code::new(DOMAIN, 1844);
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED`: this ALTER operation requires a table copy or a lock; use the option suggested in the error message.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED: Code = Code::new(DOMAIN, 1845);
@@ -1732,7 +1732,7 @@ pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_PARTITION: Code = Code::new(DO
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_RENAME: Code = Code::new(DOMAIN, 1849);
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COLUMN_TYPE`: changing a column type requires a table copy; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_COLUMN_TYPE: Code = Code::new(DOMAIN, 1850);
-/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_CHECK`: a foreign key can be added in place only without validation; set `foreign\_key\_checks = OFF` for the statement.
+/// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_CHECK`: a foreign key can be added in place only without validation; set `foreign_key_checks = OFF` for the statement.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_FK_CHECK: Code = Code::new(DOMAIN, 1851);
 /// `ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_IGNORE`: creating a unique index that removes duplicate rows requires a table copy; use `ALGORITHM=COPY`.
 pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_IGNORE: Code = Code::new(DOMAIN, 1852);
@@ -1758,7 +1758,7 @@ pub const ER_ALTER_OPERATION_NOT_SUPPORTED_REASON_NOT_NULL: Code = Code::new(DOM
 pub const ER_MUST_CHANGE_PASSWORD_LOGIN: Code = Code::new(DOMAIN, 1862);
 /// `ER_ROW_IN_WRONG_PARTITION`: a row is in the wrong partition; run `REPAIR TABLE`.
 pub const ER_ROW_IN_WRONG_PARTITION: Code = Code::new(DOMAIN, 1863);
-/// `ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX`: an event is larger than `slave\_pending\_jobs\_size\_max`; raise the limit on the replica.
+/// `ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX`: an event is larger than `slave_pending_jobs_size_max`; raise the limit on the replica.
 pub const ER_MTS_EVENT_BIGGER_PENDING_JOBS_SIZE_MAX: Code = Code::new(DOMAIN, 1864);
 /// `ER_INNODB_NO_FT_USES_PARSER`: InnoDB does not support FULLTEXT parsers; omit WITH PARSER.
 pub const ER_INNODB_NO_FT_USES_PARSER: Code = Code::new(DOMAIN, 1865);
@@ -1778,13 +1778,13 @@ pub const ER_SLAVE_MI_INIT_REPOSITORY: Code = Code::new(DOMAIN, 1871);
 pub const ER_SLAVE_RLI_INIT_REPOSITORY: Code = Code::new(DOMAIN, 1872);
 /// `ER_ACCESS_DENIED_CHANGE_USER_ERROR`: the connection was closed because the attempt to change users failed; check the credentials.
 pub const ER_ACCESS_DENIED_CHANGE_USER_ERROR: Code = Code::new(DOMAIN, 1873);
-/// `ER_INNODB_READ_ONLY`: InnoDB is in read-only mode, for example because `innodb\_force\_recovery` is set; repair the data, then restart without that option.
+/// `ER_INNODB_READ_ONLY`: InnoDB is in read-only mode, for example because `innodb_force_recovery` is set; repair the data, then restart without that option.
 pub const ER_INNODB_READ_ONLY: Code = Code::new(DOMAIN, 1874);
 /// `ER_STOP_SLAVE_SQL_THREAD_TIMEOUT`: the replica will stop when its transaction finishes; wait and check `SHOW SLAVE STATUS`.
 pub const ER_STOP_SLAVE_SQL_THREAD_TIMEOUT: Code = Code::new(DOMAIN, 1875);
 /// `ER_STOP_SLAVE_IO_THREAD_TIMEOUT`: the replica will stop reading after the current packet; wait and check `SHOW SLAVE STATUS`.
 pub const ER_STOP_SLAVE_IO_THREAD_TIMEOUT: Code = Code::new(DOMAIN, 1876);
-/// `ER_TABLE_CORRUPT`: the table is missing or corrupt; restore it or consider `innodb\_force\_recovery`.
+/// `ER_TABLE_CORRUPT`: the table is missing or corrupt; restore it or consider `innodb_force_recovery`.
 pub const ER_TABLE_CORRUPT: Code = Code::new(DOMAIN, 1877);
 /// `ER_TEMP_FILE_WRITE_FAILURE`: a temporary file could not be written; free up space in `tmpdir`.
 pub const ER_TEMP_FILE_WRITE_FAILURE: Code = Code::new(DOMAIN, 1878);
@@ -1792,13 +1792,13 @@ pub const ER_TEMP_FILE_WRITE_FAILURE: Code = Code::new(DOMAIN, 1878);
 pub const ER_INNODB_FT_AUX_NOT_HEX_ID: Code = Code::new(DOMAIN, 1879);
 /// `ER_OLD_TEMPORALS_UPGRADED`: temporal columns in the old format were upgraded; no action is needed.
 pub const ER_OLD_TEMPORALS_UPGRADED: Code = Code::new(DOMAIN, 1880);
-/// `ER_INNODB_FORCED_RECOVERY`: the operation is not allowed while `innodb\_force\_recovery` is set; restart the server without that option.
+/// `ER_INNODB_FORCED_RECOVERY`: the operation is not allowed while `innodb_force_recovery` is set; restart the server without that option.
 pub const ER_INNODB_FORCED_RECOVERY: Code = Code::new(DOMAIN, 1881);
 /// `ER_AES_INVALID_IV`: the AES initialization vector is too short; supply 16 bytes.
 pub const ER_AES_INVALID_IV: Code = Code::new(DOMAIN, 1882);
 /// `ER_PLUGIN_CANNOT_BE_UNINSTALLED`: the plugin is in use and cannot be uninstalled; stop using it first.
 pub const ER_PLUGIN_CANNOT_BE_UNINSTALLED: Code = Code::new(DOMAIN, 1883);
-/// `ER_GTID_UNSAFE_BINLOG_SPLITTABLE_STATEMENT_AND_ASSIGNED_GTID`: the statement would be logged as several statements, which cannot share a GTID; set `GTID\_NEXT = AUTOMATIC`.
+/// `ER_GTID_UNSAFE_BINLOG_SPLITTABLE_STATEMENT_AND_ASSIGNED_GTID`: the statement would be logged as several statements, which cannot share a GTID; set `GTID_NEXT = AUTOMATIC`.
 pub const ER_GTID_UNSAFE_BINLOG_SPLITTABLE_STATEMENT_AND_ASSIGNED_GTID: Code = Code::new(DOMAIN, 1884);
 /// `ER_SLAVE_HAS_MORE_GTIDS_THAN_MASTER`: the replica has transactions that its primary does not; compare the two servers, then rebuild the replica.
 pub const ER_SLAVE_HAS_MORE_GTIDS_THAN_MASTER: Code = Code::new(DOMAIN, 1885);
@@ -1848,9 +1848,9 @@ pub const ER_QUERY_CACHE_IS_GLOBALY_DISABLED: Code = Code::new(DOMAIN, 1925);
 pub const ER_VIEW_ORDERBY_IGNORED: Code = Code::new(DOMAIN, 1926);
 /// `ER_CONNECTION_KILLED`: the connection was killed, but a running statement may have completed; reconnect, and verify any write before retrying.
 pub const ER_CONNECTION_KILLED: Code = Code::new(DOMAIN, 1927);
-/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SKIP_REPLICATION`: `skip\_replication` cannot be changed inside a transaction; set it before BEGIN.
+/// `ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SKIP_REPLICATION`: `skip_replication` cannot be changed inside a transaction; set it before BEGIN.
 pub const ER_INSIDE_TRANSACTION_PREVENTS_SWITCH_SKIP_REPLICATION: Code = Code::new(DOMAIN, 1929);
-/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_SKIP_REPLICATION`: a function or trigger cannot change `skip\_replication`; set it in the caller.
+/// `ER_STORED_FUNCTION_PREVENTS_SWITCH_SKIP_REPLICATION`: a function or trigger cannot change `skip_replication`; set it in the caller.
 pub const ER_STORED_FUNCTION_PREVENTS_SWITCH_SKIP_REPLICATION: Code = Code::new(DOMAIN, 1930);
 /// `ER_QUERY_RESULT_INCOMPLETE`: the query reached its row limit, so its result or the rows that it inserted may be incomplete; raise LIMIT ROWS EXAMINED, and verify any write before retrying.
 pub const ER_QUERY_RESULT_INCOMPLETE: Code = Code::new(DOMAIN, 1931);
@@ -1872,7 +1872,7 @@ pub const ER_SQL_DISCOVER_ERROR: Code = Code::new(DOMAIN, 1939);
 pub const ER_FAILED_GTID_STATE_INIT: Code = Code::new(DOMAIN, 1940);
 /// `ER_INCORRECT_GTID_STATE`: the GTID list is malformed; use a form such as `0-1-100`.
 pub const ER_INCORRECT_GTID_STATE: Code = Code::new(DOMAIN, 1941);
-/// `ER_CANNOT_UPDATE_GTID_STATE`: the replica's position cannot be saved; check `mysql.gtid\_slave\_pos`.
+/// `ER_CANNOT_UPDATE_GTID_STATE`: the replica's position cannot be saved; check `mysql.gtid_slave_pos`.
 pub const ER_CANNOT_UPDATE_GTID_STATE: Code = Code::new(DOMAIN, 1942);
 /// `ER_DUPLICATE_GTID_DOMAIN`: two GTIDs in the list have the same domain; remove one of them.
 pub const ER_DUPLICATE_GTID_DOMAIN: Code = Code::new(DOMAIN, 1943);
@@ -1880,15 +1880,15 @@ pub const ER_DUPLICATE_GTID_DOMAIN: Code = Code::new(DOMAIN, 1943);
 pub const ER_GTID_OPEN_TABLE_FAILED: Code = Code::new(DOMAIN, 1944);
 /// `ER_GTID_POSITION_NOT_FOUND_IN_BINLOG`: the replica's GTID position is not in the primary's binary log; compare the two servers, or rebuild the replica from a backup.
 pub const ER_GTID_POSITION_NOT_FOUND_IN_BINLOG: Code = Code::new(DOMAIN, 1945);
-/// `ER_CANNOT_LOAD_SLAVE_GTID_STATE`: the replica's position cannot be loaded; check `mysql.gtid\_slave\_pos`.
+/// `ER_CANNOT_LOAD_SLAVE_GTID_STATE`: the replica's position cannot be loaded; check `mysql.gtid_slave_pos`.
 pub const ER_CANNOT_LOAD_SLAVE_GTID_STATE: Code = Code::new(DOMAIN, 1946);
-/// `ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG`: the binary log has a later GTID than the one specified; check the new `gtid\_slave\_pos`, which the binary log position overrides if CURRENT\_POS is used.
+/// `ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG`: the binary log has a later GTID than the one specified; check the new `gtid_slave_pos`, which the binary log position overrides if CURRENT\_POS is used.
 pub const ER_MASTER_GTID_POS_CONFLICTS_WITH_BINLOG: Code = Code::new(DOMAIN, 1947);
-/// `ER_MASTER_GTID_POS_MISSING_DOMAIN`: the binary log contains a domain that is missing from `gtid\_slave\_pos`; add the domain to `gtid\_slave\_pos`.
+/// `ER_MASTER_GTID_POS_MISSING_DOMAIN`: the binary log contains a domain that is missing from `gtid_slave_pos`; add the domain to `gtid_slave_pos`.
 pub const ER_MASTER_GTID_POS_MISSING_DOMAIN: Code = Code::new(DOMAIN, 1948);
 /// `ER_UNTIL_REQUIRES_USING_GTID`: UNTIL with a GTID position requires GTID-based replication; set MASTER\_USE\_GTID first.
 pub const ER_UNTIL_REQUIRES_USING_GTID: Code = Code::new(DOMAIN, 1949);
-/// `ER_GTID_STRICT_OUT_OF_ORDER`: a GTID is out of order, which `gtid\_strict\_mode` does not allow; find out what is writing to the replica.
+/// `ER_GTID_STRICT_OUT_OF_ORDER`: a GTID is out of order, which `gtid_strict_mode` does not allow; find out what is writing to the replica.
 pub const ER_GTID_STRICT_OUT_OF_ORDER: Code = Code::new(DOMAIN, 1950);
 /// `ER_GTID_START_FROM_BINLOG_HOLE`: the primary's log has a gap at the replica's position; rebuild the replica from a backup.
 pub const ER_GTID_START_FROM_BINLOG_HOLE: Code = Code::new(DOMAIN, 1951);
@@ -1920,13 +1920,13 @@ pub const ER_CHANGE_SLAVE_PARALLEL_THREADS_ACTIVE: Code = Code::new(DOMAIN, 1963
 pub const ER_PRIOR_COMMIT_FAILED: Code = Code::new(DOMAIN, 1964);
 /// `ER_IT_IS_A_VIEW`: the object is a view, but the other listed objects may have been dropped; specify a table instead.
 pub const ER_IT_IS_A_VIEW: Code = Code::new(DOMAIN, 1965);
-/// `ER_SLAVE_SKIP_NOT_IN_GTID`: events cannot be skipped by count when there are several replication domains; set `gtid\_slave\_pos` to a position after the events.
+/// `ER_SLAVE_SKIP_NOT_IN_GTID`: events cannot be skipped by count when there are several replication domains; set `gtid_slave_pos` to a position after the events.
 pub const ER_SLAVE_SKIP_NOT_IN_GTID: Code = Code::new(DOMAIN, 1966);
 /// `ER_TABLE_DEFINITION_TOO_BIG`: the table definition is too large; shorten it.
 pub const ER_TABLE_DEFINITION_TOO_BIG: Code = Code::new(DOMAIN, 1967);
 /// `ER_PLUGIN_INSTALLED`: the plugin is already installed; no action is needed.
 pub const ER_PLUGIN_INSTALLED: Code = Code::new(DOMAIN, 1968);
-/// `ER_STATEMENT_TIMEOUT`: the statement exceeded `max\_statement\_time`, and InnoDB rolls it back; optimize the statement or raise the limit.
+/// `ER_STATEMENT_TIMEOUT`: the statement exceeded `max_statement_time`, and InnoDB rolls it back; optimize the statement or raise the limit.
 pub const ER_STATEMENT_TIMEOUT: Code = Code::new(DOMAIN, 1969);
 /// `ER_SUBQUERIES_NOT_SUPPORTED`: subqueries and stored functions are not allowed here; assign the value to a variable first.
 pub const ER_SUBQUERIES_NOT_SUPPORTED: Code = Code::new(DOMAIN, 1970);
@@ -1968,7 +1968,7 @@ pub const CR_UNKNOWN_HOST: Code = Code::new(DOMAIN, 2005);
 pub const CR_SERVER_GONE_ERROR: Code = Code::new(DOMAIN, 2006);
 /// `CR_VERSION_ERROR`: the client and server have no protocol version in common; upgrade the client or the server, whichever is older.
 pub const CR_VERSION_ERROR: Code = Code::new(DOMAIN, 2007);
-/// `CR_OUT_OF_MEMORY`: the client ran out of memory while reading the result, but the statement may have run; stream the rows with `mysql\_use\_result`.
+/// `CR_OUT_OF_MEMORY`: the client ran out of memory while reading the result, but the statement may have run; stream the rows with `mysql_use_result`.
 pub const CR_OUT_OF_MEMORY: Code = Code::new(DOMAIN, 2008);
 /// `CR_WRONG_HOST_INFO`: the client library received invalid host information; check the host parameter.
 pub const CR_WRONG_HOST_INFO: Code = Code::new(DOMAIN, 2009);
@@ -1992,7 +1992,7 @@ pub const CR_NAMEDPIPEOPEN_ERROR: Code = Code::new(DOMAIN, 2017);
 pub const CR_NAMEDPIPESETSTATE_ERROR: Code = Code::new(DOMAIN, 2018);
 /// `CR_CANT_READ_CHARSET`: the client does not recognize the character set; fix the character set name, or reinstall the client library.
 pub const CR_CANT_READ_CHARSET: Code = Code::new(DOMAIN, 2019);
-/// `CR_NET_PACKET_TOO_LARGE`: the response exceeds the client's `max\_allowed\_packet`, but the statement may have run; raise the limit, and verify any write before retrying.
+/// `CR_NET_PACKET_TOO_LARGE`: the response exceeds the client's `max_allowed_packet`, but the statement may have run; raise the limit, and verify any write before retrying.
 pub const CR_NET_PACKET_TOO_LARGE: Code = Code::new(DOMAIN, 2020);
 /// `CR_EMBEDDED_CONNECTION`: the server is embedded in this program; no action is needed.
 pub const CR_EMBEDDED_CONNECTION: Code = Code::new(DOMAIN, 2021);
@@ -2012,7 +2012,7 @@ pub const CR_MALFORMED_PACKET: Code = Code::new(DOMAIN, 2027);
 pub const CR_WRONG_LICENSE: Code = Code::new(DOMAIN, 2028);
 /// `CR_NULL_POINTER`: the client library received a null pointer; check the arguments passed to the library.
 pub const CR_NULL_POINTER: Code = Code::new(DOMAIN, 2029);
-/// `CR_NO_PREPARE_STMT`: the statement was not prepared; call `mysql\_stmt\_prepare` first.
+/// `CR_NO_PREPARE_STMT`: the statement was not prepared; call `mysql_stmt_prepare` first.
 pub const CR_NO_PREPARE_STMT: Code = Code::new(DOMAIN, 2030);
 /// `CR_PARAMS_NOT_BOUND`: a placeholder has no value; bind all parameters.
 pub const CR_PARAMS_NOT_BOUND: Code = Code::new(DOMAIN, 2031);
@@ -2024,7 +2024,7 @@ pub const CR_NO_PARAMETERS_EXISTS: Code = Code::new(DOMAIN, 2033);
 pub const CR_INVALID_PARAMETER_NO: Code = Code::new(DOMAIN, 2034);
 /// `CR_INVALID_BUFFER_USE`: long data can be sent only for string or binary parameters; bind the value instead.
 pub const CR_INVALID_BUFFER_USE: Code = Code::new(DOMAIN, 2035);
-/// `CR_UNSUPPORTED_PARAM_TYPE`: a bound buffer has an unsupported type; fix `buffer\_type`.
+/// `CR_UNSUPPORTED_PARAM_TYPE`: a bound buffer has an unsupported type; fix `buffer_type`.
 pub const CR_UNSUPPORTED_PARAM_TYPE: Code = Code::new(DOMAIN, 2036);
 /// `CR_SHARED_MEMORY_CONNECTION`: the connection uses shared memory; no action is needed.
 pub const CR_SHARED_MEMORY_CONNECTION: Code = Code::new(DOMAIN, 2037);
@@ -2070,11 +2070,11 @@ pub const CR_STMT_CLOSED: Code = Code::new(DOMAIN, 2056);
 pub const CR_NEW_STMT_METADATA: Code = Code::new(DOMAIN, 2057);
 /// `CR_ALREADY_CONNECTED`: the handle is already connected; use one handle per connection.
 pub const CR_ALREADY_CONNECTED: Code = Code::new(DOMAIN, 2058);
-/// `CR_AUTH_PLUGIN_CANNOT_LOAD`: the client does not have the required authentication plugin (for example, `caching\_sha2\_password`); upgrade the client or install the plugin.
+/// `CR_AUTH_PLUGIN_CANNOT_LOAD`: the client does not have the required authentication plugin (for example, `caching_sha2_password`); upgrade the client or install the plugin.
 pub const CR_AUTH_PLUGIN_CANNOT_LOAD: Code = Code::new(DOMAIN, 2059);
 /// `CR_DUPLICATE_CONNECTION_ATTR`: a connection attribute is specified twice; remove the duplicate.
 pub const CR_DUPLICATE_CONNECTION_ATTR: Code = Code::new(DOMAIN, 2060);
-/// `CR_AUTH_PLUGIN_ERR`: the authentication plugin failed; check the reported reason (`caching\_sha2\_password` requires TLS or the server's public key).
+/// `CR_AUTH_PLUGIN_ERR`: the authentication plugin failed; check the reported reason (`caching_sha2_password` requires TLS or the server's public key).
 pub const CR_AUTH_PLUGIN_ERR: Code = Code::new(DOMAIN, 2061);
 /// `CR_INSECURE_API_ERR`: a library function is insecure; call the suggested replacement.
 pub const CR_INSECURE_API_ERR: Code = Code::new(DOMAIN, 2062);
@@ -2110,7 +2110,7 @@ pub const ER_STORAGE_ENGINE_NOT_LOADED: Code = Code::new(DOMAIN, 3003);
 pub const ER_GET_STACKED_DA_WITHOUT_ACTIVE_HANDLER: Code = Code::new(DOMAIN, 3004);
 /// `ER_WARN_LEGACY_SYNTAX_CONVERTED`: legacy syntax was converted; use the new syntax.
 pub const ER_WARN_LEGACY_SYNTAX_CONVERTED: Code = Code::new(DOMAIN, 3005);
-/// `ER_BINLOG_UNSAFE_FULLTEXT_PLUGIN`: a FULLTEXT parser may behave differently on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_FULLTEXT_PLUGIN`: a FULLTEXT parser may behave differently on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_FULLTEXT_PLUGIN: Code = Code::new(DOMAIN, 3006);
 /// `ER_CANNOT_DISCARD_TEMPORARY_TABLE`: a temporary table has no tablespace to discard; use a permanent table.
 pub const ER_CANNOT_DISCARD_TEMPORARY_TABLE: Code = Code::new(DOMAIN, 3007);
@@ -2132,7 +2132,7 @@ pub const ER_MISSING_HA_CREATE_OPTION: Code = Code::new(DOMAIN, 3014);
 pub const ER_ENGINE_OUT_OF_MEMORY: Code = Code::new(DOMAIN, 3015);
 /// `ER_PASSWORD_EXPIRE_ANONYMOUS_USER`: an anonymous user's password cannot expire; drop that user.
 pub const ER_PASSWORD_EXPIRE_ANONYMOUS_USER: Code = Code::new(DOMAIN, 3016);
-/// `ER_SLAVE_SQL_THREAD_MUST_STOP`: the replica's SQL thread is running; run `STOP SLAVE SQL\_THREAD` first.
+/// `ER_SLAVE_SQL_THREAD_MUST_STOP`: the replica's SQL thread is running; run `STOP SLAVE SQL_THREAD` first.
 pub const ER_SLAVE_SQL_THREAD_MUST_STOP: Code = Code::new(DOMAIN, 3017);
 /// `ER_NO_FT_MATERIALIZED_SUBQUERY`: a materialized subquery cannot have a FULLTEXT index; rewrite the query.
 pub const ER_NO_FT_MATERIALIZED_SUBQUERY: Code = Code::new(DOMAIN, 3018);
@@ -2140,13 +2140,13 @@ pub const ER_NO_FT_MATERIALIZED_SUBQUERY: Code = Code::new(DOMAIN, 3018);
 pub const ER_INNODB_UNDO_LOG_FULL: Code = Code::new(DOMAIN, 3019);
 /// `ER_INVALID_ARGUMENT_FOR_LOGARITHM`: a logarithm requires a positive number; check the argument.
 pub const ER_INVALID_ARGUMENT_FOR_LOGARITHM: Code = Code::new(DOMAIN, 3020);
-/// `ER_SLAVE_CHANNEL_IO_THREAD_MUST_STOP`: the replica's I/O thread is running; run `STOP SLAVE IO\_THREAD` first.
+/// `ER_SLAVE_CHANNEL_IO_THREAD_MUST_STOP`: the replica's I/O thread is running; run `STOP SLAVE IO_THREAD` first.
 pub const ER_SLAVE_CHANNEL_IO_THREAD_MUST_STOP: Code = Code::new(DOMAIN, 3021);
 /// `ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO`: the operation may be unsafe because the replica has open temporary tables; wait until the tables have been dropped.
 pub const ER_WARN_OPEN_TEMP_TABLES_MUST_BE_ZERO: Code = Code::new(DOMAIN, 3022);
 /// `ER_WARN_ONLY_MASTER_LOG_FILE_NO_POS`: a log file was specified without a position; specify both.
 pub const ER_WARN_ONLY_MASTER_LOG_FILE_NO_POS: Code = Code::new(DOMAIN, 3023);
-/// `ER_QUERY_TIMEOUT`: the SELECT exceeded `max\_execution\_time`; optimize the query or raise the limit.
+/// `ER_QUERY_TIMEOUT`: the SELECT exceeded `max_execution_time`; optimize the query or raise the limit.
 pub const ER_QUERY_TIMEOUT: Code = Code::new(DOMAIN, 3024);
 /// `ER_NON_RO_SELECT_DISABLE_TIMER`: the time limit is disabled because the SELECT is not read-only; no action is needed.
 pub const ER_NON_RO_SELECT_DISABLE_TIMER: Code = Code::new(DOMAIN, 3025);
@@ -2160,7 +2160,7 @@ pub const ER_AGGREGATE_ORDER_FOR_UNION: Code = Code::new(DOMAIN, 3028);
 pub const ER_AGGREGATE_ORDER_NON_AGG_QUERY: Code = Code::new(DOMAIN, 3029);
 /// `ER_SLAVE_WORKER_STOPPED_PREVIOUS_THD_ERROR`: a replica worker stopped because another one failed; check the error reported by the failed worker.
 pub const ER_SLAVE_WORKER_STOPPED_PREVIOUS_THD_ERROR: Code = Code::new(DOMAIN, 3030);
-/// `ER_DONT_SUPPORT_SLAVE_PRESERVE_COMMIT_ORDER`: the replica cannot preserve commit order in this configuration; set `log\_slave\_updates`.
+/// `ER_DONT_SUPPORT_SLAVE_PRESERVE_COMMIT_ORDER`: the replica cannot preserve commit order in this configuration; set `log_slave_updates`.
 pub const ER_DONT_SUPPORT_SLAVE_PRESERVE_COMMIT_ORDER: Code = Code::new(DOMAIN, 3031);
 /// `ER_SERVER_OFFLINE_MODE`: the server is in offline mode and accepts only administrators; wait or use another server.
 pub const ER_SERVER_OFFLINE_MODE: Code = Code::new(DOMAIN, 3032);
@@ -2246,13 +2246,13 @@ pub const ER_INVALID_GEOJSON_WRONG_TYPE: Code = Code::new(DOMAIN, 3071);
 pub const ER_INVALID_GEOJSON_UNSPECIFIED: Code = Code::new(DOMAIN, 3072);
 /// `ER_DIMENSION_UNSUPPORTED`: the GeoJSON has an unsupported number of dimensions; omit the altitude.
 pub const ER_DIMENSION_UNSUPPORTED: Code = Code::new(DOMAIN, 3073);
-/// `ER_REPLICA_CHANNEL_DOES_NOT_EXIST`: the replication channel does not exist; check `performance\_schema.replication\_connection\_configuration`.
+/// `ER_REPLICA_CHANNEL_DOES_NOT_EXIST`: the replication channel does not exist; check `performance_schema.replication_connection_configuration`.
 pub const ER_REPLICA_CHANNEL_DOES_NOT_EXIST: Code = Code::new(DOMAIN, 3074);
 /// `ER_SLAVE_MULTIPLE_CHANNELS_HOST_PORT`: another replication channel has this host and port; use that channel. No current release sends it.
 pub const ER_SLAVE_MULTIPLE_CHANNELS_HOST_PORT: Code = Code::new(DOMAIN, 3075);
 /// `ER_REPLICA_CHANNEL_NAME_INVALID_OR_TOO_LONG`: the channel name is empty, invalid or longer than 64 characters; choose another name.
 pub const ER_REPLICA_CHANNEL_NAME_INVALID_OR_TOO_LONG: Code = Code::new(DOMAIN, 3076);
-/// `ER_REPLICA_NEW_CHANNEL_WRONG_REPOSITORY`: multiple channels require table-based repositories; set `master\_info\_repository` and `relay\_log\_info\_repository` to TABLE.
+/// `ER_REPLICA_NEW_CHANNEL_WRONG_REPOSITORY`: multiple channels require table-based repositories; set `master_info_repository` and `relay_log_info_repository` to TABLE.
 pub const ER_REPLICA_NEW_CHANNEL_WRONG_REPOSITORY: Code = Code::new(DOMAIN, 3077);
 /// `ER_SLAVE_CHANNEL_DELETE`: a channel's metadata could not be deleted; check the server log. No current release sends it.
 pub const ER_SLAVE_CHANNEL_DELETE: Code = Code::new(DOMAIN, 3078);
@@ -2268,7 +2268,7 @@ pub const ER_REPLICA_CHANNEL_NOT_RUNNING: Code = Code::new(DOMAIN, 3082);
 pub const ER_REPLICA_CHANNEL_WAS_RUNNING: Code = Code::new(DOMAIN, 3083);
 /// `ER_REPLICA_CHANNEL_WAS_NOT_RUNNING`: the channel is already stopped; no action is needed.
 pub const ER_REPLICA_CHANNEL_WAS_NOT_RUNNING: Code = Code::new(DOMAIN, 3084);
-/// `ER_REPLICA_CHANNEL_SQL_THREAD_MUST_STOP`: the channel's SQL thread is running; run `STOP REPLICA SQL\_THREAD FOR CHANNEL` first.
+/// `ER_REPLICA_CHANNEL_SQL_THREAD_MUST_STOP`: the channel's SQL thread is running; run `STOP REPLICA SQL_THREAD FOR CHANNEL` first.
 pub const ER_REPLICA_CHANNEL_SQL_THREAD_MUST_STOP: Code = Code::new(DOMAIN, 3085);
 /// `ER_REPLICA_CHANNEL_SQL_SKIP_COUNTER`: multiple channels cannot start while the skip counter is set; use FOR CHANNEL to start a single channel.
 pub const ER_REPLICA_CHANNEL_SQL_SKIP_COUNTER: Code = Code::new(DOMAIN, 3086);
@@ -2278,7 +2278,7 @@ pub const ER_WRONG_FIELD_WITH_GROUP_V2: Code = Code::new(DOMAIN, 3087);
 pub const ER_MIX_OF_GROUP_FUNC_AND_FIELDS_V2: Code = Code::new(DOMAIN, 3088);
 /// `ER_WARN_DEPRECATED_SYSVAR_UPDATE`: changing this variable at runtime is deprecated; set it in the configuration file.
 pub const ER_WARN_DEPRECATED_SYSVAR_UPDATE: Code = Code::new(DOMAIN, 3089);
-/// `ER_WARN_DEPRECATED_SQLMODE`: an SQL mode is deprecated; remove it from `sql\_mode`.
+/// `ER_WARN_DEPRECATED_SQLMODE`: an SQL mode is deprecated; remove it from `sql_mode`.
 pub const ER_WARN_DEPRECATED_SQLMODE: Code = Code::new(DOMAIN, 3090);
 /// `ER_CANNOT_LOG_PARTIAL_DROP_DATABASE_WITH_GTID`: the database was only partly dropped, and its directory still exists; follow the three steps in the error message.
 pub const ER_CANNOT_LOG_PARTIAL_DROP_DATABASE_WITH_GTID: Code = Code::new(DOMAIN, 3091);
@@ -2288,15 +2288,15 @@ pub const ER_GROUP_REPLICATION_CONFIGURATION: Code = Code::new(DOMAIN, 3092);
 pub const ER_GROUP_REPLICATION_RUNNING: Code = Code::new(DOMAIN, 3093);
 /// `ER_GROUP_REPLICATION_APPLIER_INIT_ERROR`: the member's applier failed to start; check the member's error log.
 pub const ER_GROUP_REPLICATION_APPLIER_INIT_ERROR: Code = Code::new(DOMAIN, 3094);
-/// `ER_GROUP_REPLICATION_STOP_APPLIER_THREAD_TIMEOUT`: the member will leave the group once its applier finishes; wait and check `replication\_group\_members`.
+/// `ER_GROUP_REPLICATION_STOP_APPLIER_THREAD_TIMEOUT`: the member will leave the group once its applier finishes; wait and check `replication_group_members`.
 pub const ER_GROUP_REPLICATION_STOP_APPLIER_THREAD_TIMEOUT: Code = Code::new(DOMAIN, 3095);
-/// `ER_GROUP_REPLICATION_COMMUNICATION_LAYER_SESSION_ERROR`: the member cannot open its group communication port; check its error log and `group\_replication\_local\_address`.
+/// `ER_GROUP_REPLICATION_COMMUNICATION_LAYER_SESSION_ERROR`: the member cannot open its group communication port; check its error log and `group_replication_local_address`.
 pub const ER_GROUP_REPLICATION_COMMUNICATION_LAYER_SESSION_ERROR: Code = Code::new(DOMAIN, 3096);
-/// `ER_GROUP_REPLICATION_COMMUNICATION_LAYER_JOIN_ERROR`: the member could not join its group; check its error log, `group\_replication\_group\_seeds`, the allowlist and the firewall.
+/// `ER_GROUP_REPLICATION_COMMUNICATION_LAYER_JOIN_ERROR`: the member could not join its group; check its error log, `group_replication_group_seeds`, the allowlist and the firewall.
 pub const ER_GROUP_REPLICATION_COMMUNICATION_LAYER_JOIN_ERROR: Code = Code::new(DOMAIN, 3097);
 /// `ER_BEFORE_DML_VALIDATION_ERROR`: Group Replication rejected the table, usually because it has no primary key; add a primary key.
 pub const ER_BEFORE_DML_VALIDATION_ERROR: Code = Code::new(DOMAIN, 3098);
-/// `ER_PREVENTS_VARIABLE_WITHOUT_RBR`: this setting requires row-based logging; set `binlog\_format = ROW` first.
+/// `ER_PREVENTS_VARIABLE_WITHOUT_RBR`: this setting requires row-based logging; set `binlog_format = ROW` first.
 pub const ER_PREVENTS_VARIABLE_WITHOUT_RBR: Code = Code::new(DOMAIN, 3099);
 /// `ER_RUN_HOOK_ERROR`: a plugin rejected COMMIT, often because the member lost its group, which may still commit it; wait for the group to recover and verify the write before retrying.
 pub const ER_RUN_HOOK_ERROR: Code = Code::new(DOMAIN, 3100);
@@ -2322,13 +2322,13 @@ pub const ER_GENERATED_COLUMN_REF_AUTO_INC: Code = Code::new(DOMAIN, 3109);
 pub const ER_FEATURE_NOT_AVAILABLE: Code = Code::new(DOMAIN, 3110);
 /// `ER_CANT_SET_GTID_MODE`: GTID\_MODE cannot be set to this value now; check the reported reason, and change the mode one step at a time: OFF, OFF\_PERMISSIVE, ON\_PERMISSIVE, ON.
 pub const ER_CANT_SET_GTID_MODE: Code = Code::new(DOMAIN, 3111);
-/// `ER_CANT_USE_AUTO_POSITION_WITH_GTID_MODE_OFF`: auto-positioning requires GTIDs; set `gtid\_mode = ON`.
+/// `ER_CANT_USE_AUTO_POSITION_WITH_GTID_MODE_OFF`: auto-positioning requires GTIDs; set `gtid_mode = ON`.
 pub const ER_CANT_USE_AUTO_POSITION_WITH_GTID_MODE_OFF: Code = Code::new(DOMAIN, 3112);
-/// `ER_CANT_REPLICATE_ANONYMOUS_WITH_AUTO_POSITION`: an auto-positioning replica received a transaction without a GTID; set `gtid\_mode = ON` on the primary. No current release sends it.
+/// `ER_CANT_REPLICATE_ANONYMOUS_WITH_AUTO_POSITION`: an auto-positioning replica received a transaction without a GTID; set `gtid_mode = ON` on the primary. No current release sends it.
 pub const ER_CANT_REPLICATE_ANONYMOUS_WITH_AUTO_POSITION: Code = Code::new(DOMAIN, 3113);
-/// `ER_CANT_REPLICATE_ANONYMOUS_WITH_GTID_MODE_ON`: a replica that requires GTIDs received a transaction without one; use the same `gtid\_mode` on both servers. No current release sends it.
+/// `ER_CANT_REPLICATE_ANONYMOUS_WITH_GTID_MODE_ON`: a replica that requires GTIDs received a transaction without one; use the same `gtid_mode` on both servers. No current release sends it.
 pub const ER_CANT_REPLICATE_ANONYMOUS_WITH_GTID_MODE_ON: Code = Code::new(DOMAIN, 3114);
-/// `ER_CANT_REPLICATE_GTID_WITH_GTID_MODE_OFF`: a replica with GTIDs disabled received a transaction that has a GTID; use the same `gtid\_mode` on both servers. No current release sends it.
+/// `ER_CANT_REPLICATE_GTID_WITH_GTID_MODE_OFF`: a replica with GTIDs disabled received a transaction that has a GTID; use the same `gtid_mode` on both servers. No current release sends it.
 pub const ER_CANT_REPLICATE_GTID_WITH_GTID_MODE_OFF: Code = Code::new(DOMAIN, 3115);
 /// `ER_CANT_ENFORCE_GTID_CONSISTENCY_WITH_ONGOING_GTID_VIOLATING_TX`: open transactions violate GTID consistency; wait for them to finish.
 pub const ER_CANT_ENFORCE_GTID_CONSISTENCY_WITH_ONGOING_GTID_VIOLATING_TX: Code = Code::new(DOMAIN, 3116);
@@ -2366,7 +2366,7 @@ pub const ER_LOCKING_SERVICE_WRONG_NAME: Code = Code::new(DOMAIN, 3131);
 pub const ER_LOCKING_SERVICE_DEADLOCK: Code = Code::new(DOMAIN, 3132);
 /// `ER_LOCKING_SERVICE_TIMEOUT`: the wait for a locking service lock timed out; request the lock again.
 pub const ER_LOCKING_SERVICE_TIMEOUT: Code = Code::new(DOMAIN, 3133);
-/// `ER_GIS_MAX_POINTS_IN_GEOMETRY_OVERFLOWED`: the geometry exceeds `max\_points\_in\_geometry`; use fewer points or raise the limit.
+/// `ER_GIS_MAX_POINTS_IN_GEOMETRY_OVERFLOWED`: the geometry exceeds `max_points_in_geometry`; use fewer points or raise the limit.
 pub const ER_GIS_MAX_POINTS_IN_GEOMETRY_OVERFLOWED: Code = Code::new(DOMAIN, 3134);
 /// `ER_SQL_MODE_MERGED`: the zero-date SQL modes should be used together with strict mode; enable both or neither.
 pub const ER_SQL_MODE_MERGED: Code = Code::new(DOMAIN, 3135);
@@ -2398,7 +2398,7 @@ pub const ER_INVALID_CAST_TO_JSON: Code = Code::new(DOMAIN, 3147);
 pub const ER_INVALID_JSON_PATH_CHARSET: Code = Code::new(DOMAIN, 3148);
 /// `ER_INVALID_JSON_PATH_WILDCARD`: the JSON path cannot contain wildcards here; specify a single element.
 pub const ER_INVALID_JSON_PATH_WILDCARD: Code = Code::new(DOMAIN, 3149);
-/// `ER_JSON_VALUE_TOO_BIG`: the JSON document is too large for its column; split it, or raise `max\_allowed\_packet`.
+/// `ER_JSON_VALUE_TOO_BIG`: the JSON document is too large for its column; split it, or raise `max_allowed_packet`.
 pub const ER_JSON_VALUE_TOO_BIG: Code = Code::new(DOMAIN, 3150);
 /// `ER_JSON_KEY_TOO_BIG`: a JSON key exceeds 65535 bytes; shorten it.
 pub const ER_JSON_KEY_TOO_BIG: Code = Code::new(DOMAIN, 3151);
@@ -2418,7 +2418,7 @@ pub const ER_JSON_DOCUMENT_TOO_DEEP: Code = Code::new(DOMAIN, 3157);
 pub const ER_JSON_DOCUMENT_NULL_KEY: Code = Code::new(DOMAIN, 3158);
 /// `ER_SECURE_TRANSPORT_REQUIRED`: the server requires TLS; enable it in the client.
 pub const ER_SECURE_TRANSPORT_REQUIRED: Code = Code::new(DOMAIN, 3159);
-/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED_MYSQL`: TLS cannot be made mandatory without a server certificate; set `ssl\_cert` and `ssl\_key` first.
+/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED_MYSQL`: TLS cannot be made mandatory without a server certificate; set `ssl_cert` and `ssl_key` first.
 pub const ER_NO_SECURE_TRANSPORTS_CONFIGURED_MYSQL: Code = Code::new(DOMAIN, 3160);
 /// `ER_DISABLED_STORAGE_ENGINE`: the storage engine is disabled; use InnoDB.
 pub const ER_DISABLED_STORAGE_ENGINE: Code = Code::new(DOMAIN, 3161);
@@ -2428,9 +2428,9 @@ pub const ER_USER_DOES_NOT_EXIST: Code = Code::new(DOMAIN, 3162);
 pub const ER_USER_ALREADY_EXISTS: Code = Code::new(DOMAIN, 3163);
 /// `ER_AUDIT_API_ABORT`: the audit plugin or firewall rejected the statement; change the audit or firewall rules.
 pub const ER_AUDIT_API_ABORT: Code = Code::new(DOMAIN, 3164);
-/// `ER_INVALID_JSON_PATH_ARRAY_CELL`: the JSON path must identify an array element; use a path such as `$.list\[0\]`.
+/// `ER_INVALID_JSON_PATH_ARRAY_CELL`: the JSON path must identify an array element; use a path such as `$.list[0]`.
 pub const ER_INVALID_JSON_PATH_ARRAY_CELL: Code = Code::new(DOMAIN, 3165);
-/// `ER_BUFPOOL_RESIZE_INPROGRESS`: the buffer pool is already being resized; wait until `Innodb\_buffer\_pool\_resize\_status` shows completion.
+/// `ER_BUFPOOL_RESIZE_INPROGRESS`: the buffer pool is already being resized; wait until `Innodb_buffer_pool_resize_status` shows completion.
 pub const ER_BUFPOOL_RESIZE_INPROGRESS: Code = Code::new(DOMAIN, 3166);
 /// `ER_FEATURE_DISABLED_SEE_DOC`: the feature is disabled; see the documentation mentioned in the error message.
 pub const ER_FEATURE_DISABLED_SEE_DOC: Code = Code::new(DOMAIN, 3167);
@@ -2440,7 +2440,7 @@ pub const ER_SERVER_ISNT_AVAILABLE: Code = Code::new(DOMAIN, 3168);
 pub const ER_SESSION_WAS_KILLED: Code = Code::new(DOMAIN, 3169);
 /// `ER_CAPACITY_EXCEEDED`: the statement exceeded its memory limit; simplify it or raise the limit.
 pub const ER_CAPACITY_EXCEEDED: Code = Code::new(DOMAIN, 3170);
-/// `ER_CAPACITY_EXCEEDED_IN_RANGE_OPTIMIZER`: range optimization was skipped for lack of memory; raise `range\_optimizer\_max\_mem\_size`.
+/// `ER_CAPACITY_EXCEEDED_IN_RANGE_OPTIMIZER`: range optimization was skipped for lack of memory; raise `range_optimizer_max_mem_size`.
 pub const ER_CAPACITY_EXCEEDED_IN_RANGE_OPTIMIZER: Code = Code::new(DOMAIN, 3171);
 /// `ER_TABLE_NEEDS_UPG_PART`: the table uses an old partitioning format; run `ALTER TABLE name UPGRADE PARTITIONING`. No current release sends it.
 pub const ER_TABLE_NEEDS_UPG_PART: Code = Code::new(DOMAIN, 3172);
@@ -2470,7 +2470,7 @@ pub const ER_TABLESPACE_CANNOT_ENCRYPT: Code = Code::new(DOMAIN, 3183);
 pub const ER_INVALID_ENCRYPTION_OPTION: Code = Code::new(DOMAIN, 3184);
 /// `ER_CANNOT_FIND_KEY_IN_KEYRING`: the encrypted table's key is missing; load this server's keyring.
 pub const ER_CANNOT_FIND_KEY_IN_KEYRING: Code = Code::new(DOMAIN, 3185);
-/// `ER_CAPACITY_EXCEEDED_IN_PARSER`: parsing the statement exceeded `parser\_max\_mem\_size`; send smaller statements.
+/// `ER_CAPACITY_EXCEEDED_IN_PARSER`: parsing the statement exceeded `parser_max_mem_size`; send smaller statements.
 pub const ER_CAPACITY_EXCEEDED_IN_PARSER: Code = Code::new(DOMAIN, 3186);
 /// `ER_UNSUPPORTED_ALTER_ENCRYPTION_INPLACE`: encryption cannot be changed in place; use `ALGORITHM=COPY`.
 pub const ER_UNSUPPORTED_ALTER_ENCRYPTION_INPLACE: Code = Code::new(DOMAIN, 3187);
@@ -2488,15 +2488,15 @@ pub const ER_CANNOT_ADD_FOREIGN_BASE_COL_STORED: Code = Code::new(DOMAIN, 3192);
 pub const ER_TABLE_REFERENCED: Code = Code::new(DOMAIN, 3193);
 /// `ER_PARTITION_ENGINE_DEPRECATED_FOR_TABLE`: the table uses the deprecated partition engine; convert it to InnoDB. No current release sends it.
 pub const ER_PARTITION_ENGINE_DEPRECATED_FOR_TABLE: Code = Code::new(DOMAIN, 3194);
-/// `ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID_ZERO`: setting the SRID this way is deprecated; use `ST\_SRID(x, 0)`. No current release sends it.
+/// `ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID_ZERO`: setting the SRID this way is deprecated; use `ST_SRID(x, 0)`. No current release sends it.
 pub const ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID_ZERO: Code = Code::new(DOMAIN, 3195);
-/// `ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID`: setting the SRID this way is deprecated; use `ST\_SRID(x, srid)`. No current release sends it.
+/// `ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID`: setting the SRID this way is deprecated; use `ST_SRID(x, srid)`. No current release sends it.
 pub const ER_WARN_USING_GEOMFROMWKB_TO_SET_SRID: Code = Code::new(DOMAIN, 3196);
 /// `ER_XA_RETRY`: the storage engine cannot finish the XA branch now; check the result before retrying.
 pub const ER_XA_RETRY: Code = Code::new(DOMAIN, 3197);
 /// `ER_KEYRING_AWS_UDF_AWS_KMS_ERROR`: AWS KMS returned an error; check the reported reason, then the region, permissions and network connectivity.
 pub const ER_KEYRING_AWS_UDF_AWS_KMS_ERROR: Code = Code::new(DOMAIN, 3198);
-/// `ER_BINLOG_UNSAFE_XA`: an XA transaction may deadlock under statement-based replication; set `binlog\_format = ROW`.
+/// `ER_BINLOG_UNSAFE_XA`: an XA transaction may deadlock under statement-based replication; set `binlog_format = ROW`.
 pub const ER_BINLOG_UNSAFE_XA: Code = Code::new(DOMAIN, 3199);
 /// `ER_UDF_ERROR`: a loadable function failed; check the reported reason, and verify any write before retrying.
 pub const ER_UDF_ERROR: Code = Code::new(DOMAIN, 3200);
@@ -2512,7 +2512,7 @@ pub const ER_PLUGIN_FAILED_TO_OPEN_TABLES: Code = Code::new(DOMAIN, 3204);
 pub const ER_PLUGIN_FAILED_TO_OPEN_TABLE: Code = Code::new(DOMAIN, 3205);
 /// `ER_AUDIT_LOG_NO_KEYRING_PLUGIN_INSTALLED`: the audit log has no keyring in which to store its password; install a keyring. No current release sends it.
 pub const ER_AUDIT_LOG_NO_KEYRING_PLUGIN_INSTALLED: Code = Code::new(DOMAIN, 3206);
-/// `ER_AUDIT_LOG_ENCRYPTION_PASSWORD_HAS_NOT_BEEN_SET`: the audit log generated its own password; retrieve it with `audit\_log\_encryption\_password\_get`. No current release sends it.
+/// `ER_AUDIT_LOG_ENCRYPTION_PASSWORD_HAS_NOT_BEEN_SET`: the audit log generated its own password; retrieve it with `audit_log_encryption_password_get`. No current release sends it.
 pub const ER_AUDIT_LOG_ENCRYPTION_PASSWORD_HAS_NOT_BEEN_SET: Code = Code::new(DOMAIN, 3207);
 /// `ER_AUDIT_LOG_COULD_NOT_CREATE_AES_KEY`: the audit log could not create its AES key; check the server log. No current release sends it.
 pub const ER_AUDIT_LOG_COULD_NOT_CREATE_AES_KEY: Code = Code::new(DOMAIN, 3208);
@@ -2532,9 +2532,9 @@ pub const ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_TYPE: Code = Code::new(DOMAIN, 3214)
 pub const ER_AUDIT_LOG_UDF_INVALID_ARGUMENT_COUNT: Code = Code::new(DOMAIN, 3215);
 /// `ER_AUDIT_LOG_HAS_NOT_BEEN_INSTALLED`: the audit log plugin is not installed; run `INSTALL PLUGIN`. No current release sends it.
 pub const ER_AUDIT_LOG_HAS_NOT_BEEN_INSTALLED: Code = Code::new(DOMAIN, 3216);
-/// `ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_TYPE`: `max\_array\_length` has the wrong type; pass a number. No current release sends it.
+/// `ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_TYPE`: `max_array_length` has the wrong type; pass a number. No current release sends it.
 pub const ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_TYPE: Code = Code::new(DOMAIN, 3217);
-/// `ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_VALUE`: `max\_array\_length` is invalid; specify a valid array length.
+/// `ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_VALUE`: `max_array_length` is invalid; specify a valid array length.
 pub const ER_AUDIT_LOG_UDF_READ_INVALID_MAX_ARRAY_LENGTH_ARG_VALUE: Code = Code::new(DOMAIN, 3218);
 /// `ER_AUDIT_LOG_JSON_FILTER_PARSING_ERROR`: the audit log filter cannot be parsed; fix its JSON. No current release sends it.
 pub const ER_AUDIT_LOG_JSON_FILTER_PARSING_ERROR: Code = Code::new(DOMAIN, 3219);
@@ -2560,17 +2560,17 @@ pub const ER_CANT_OPEN_ERROR_LOG: Code = Code::new(DOMAIN, 3228);
 pub const ER_GROUPING_ON_TIMESTAMP_IN_DST: Code = Code::new(DOMAIN, 3229);
 /// `ER_CANT_START_SERVER_NAMED_PIPE`: another server is using this named pipe; stop that server, or set `socket` to a different name. No current release sends it.
 pub const ER_CANT_START_SERVER_NAMED_PIPE: Code = Code::new(DOMAIN, 3230);
-/// `ER_WRITE_SET_EXCEEDS_LIMIT`: the transaction exceeds `group\_replication\_transaction\_size\_limit`; change fewer rows at a time or raise the limit.
+/// `ER_WRITE_SET_EXCEEDS_LIMIT`: the transaction exceeds `group_replication_transaction_size_limit`; change fewer rows at a time or raise the limit.
 pub const ER_WRITE_SET_EXCEEDS_LIMIT: Code = Code::new(DOMAIN, 3231);
 /// `ER_DEPRECATED_TLS_VERSION_SESSION_57`: a client connected with a deprecated TLS version; upgrade the client. No current release sends it.
 pub const ER_DEPRECATED_TLS_VERSION_SESSION_57: Code = Code::new(DOMAIN, 3232);
-/// `ER_WARN_DEPRECATED_TLS_VERSION_57`: a deprecated TLS version is enabled; remove it from `tls\_version`. No current release sends it.
+/// `ER_WARN_DEPRECATED_TLS_VERSION_57`: a deprecated TLS version is enabled; remove it from `tls_version`. No current release sends it.
 pub const ER_WARN_DEPRECATED_TLS_VERSION_57: Code = Code::new(DOMAIN, 3233);
-/// `ER_WARN_WRONG_NATIVE_TABLE_STRUCTURE`: a Performance Schema table is missing or outdated; run `mysql\_upgrade`. No current release sends it.
+/// `ER_WARN_WRONG_NATIVE_TABLE_STRUCTURE`: a Performance Schema table is missing or outdated; run `mysql_upgrade`. No current release sends it.
 pub const ER_WARN_WRONG_NATIVE_TABLE_STRUCTURE: Code = Code::new(DOMAIN, 3234);
-/// `ER_AES_INVALID_KDF_NAME`: the key derivation function name is invalid; use `hkdf` or `pbkdf2\_hmac`.
+/// `ER_AES_INVALID_KDF_NAME`: the key derivation function name is invalid; use `hkdf` or `pbkdf2_hmac`.
 pub const ER_AES_INVALID_KDF_NAME: Code = Code::new(DOMAIN, 3235);
-/// `ER_AES_INVALID_KDF_ITERATIONS`: the `pbkdf2\_hmac` iteration count is out of range; use a value from 1000 to 65535.
+/// `ER_AES_INVALID_KDF_ITERATIONS`: the `pbkdf2_hmac` iteration count is out of range; use a value from 1000 to 65535.
 pub const ER_AES_INVALID_KDF_ITERATIONS: Code = Code::new(DOMAIN, 3236);
 /// `WARN_AES_KEY_SIZE`: the AES key has an unsuitable length; use a key of exactly the required size, or derive one with `hkdf`.
 pub const WARN_AES_KEY_SIZE: Code = Code::new(DOMAIN, 3237);
@@ -2614,9 +2614,9 @@ pub const ER_UNEXPECTED_GEOMETRY_TYPE: Code = Code::new(DOMAIN, 3516);
 pub const ER_SRS_PARSE_ERROR: Code = Code::new(DOMAIN, 3517);
 /// `ER_SRS_PROJ_PARAMETER_MISSING`: the spatial reference system lacks a parameter; add the reported parameter.
 pub const ER_SRS_PROJ_PARAMETER_MISSING: Code = Code::new(DOMAIN, 3518);
-/// `ER_WARN_SRS_NOT_FOUND`: no spatial reference system has this SRID; check `st\_spatial\_reference\_systems`.
+/// `ER_WARN_SRS_NOT_FOUND`: no spatial reference system has this SRID; check `st_spatial_reference_systems`.
 pub const ER_WARN_SRS_NOT_FOUND: Code = Code::new(DOMAIN, 3519);
-/// `ER_SRS_NOT_CARTESIAN`: the function requires a Cartesian SRID, not a geographic one; use SRID 0 or `ST\_Distance\_Sphere`.
+/// `ER_SRS_NOT_CARTESIAN`: the function requires a Cartesian SRID, not a geographic one; use SRID 0 or `ST_Distance_Sphere`.
 pub const ER_SRS_NOT_CARTESIAN: Code = Code::new(DOMAIN, 3520);
 /// `ER_SRS_NOT_CARTESIAN_UNDEFINED`: the function requires a Cartesian SRID, and this one is undefined; define it or use SRID 0.
 pub const ER_SRS_NOT_CARTESIAN_UNDEFINED: Code = Code::new(DOMAIN, 3521);
@@ -2630,11 +2630,11 @@ pub const ER_FAILED_ROLE_GRANT: Code = Code::new(DOMAIN, 3524);
 pub const ER_OPEN_ROLE_TABLES: Code = Code::new(DOMAIN, 3525);
 /// `ER_FAILED_DEFAULT_ROLES`: the default roles could not be set; check that they are granted to the user.
 pub const ER_FAILED_DEFAULT_ROLES: Code = Code::new(DOMAIN, 3526);
-/// `ER_COMPONENTS_NO_SCHEME`: the component name has no scheme; use `file://component\_name`.
+/// `ER_COMPONENTS_NO_SCHEME`: the component name has no scheme; use `file://component_name`.
 pub const ER_COMPONENTS_NO_SCHEME: Code = Code::new(DOMAIN, 3527);
 /// `ER_COMPONENTS_NO_SCHEME_SERVICE`: components cannot be loaded with this scheme; use `file://`.
 pub const ER_COMPONENTS_NO_SCHEME_SERVICE: Code = Code::new(DOMAIN, 3528);
-/// `ER_COMPONENTS_CANT_LOAD`: the component cannot be loaded; check its name and that its file is in `plugin\_dir`.
+/// `ER_COMPONENTS_CANT_LOAD`: the component cannot be loaded; check its name and that its file is in `plugin_dir`.
 pub const ER_COMPONENTS_CANT_LOAD: Code = Code::new(DOMAIN, 3529);
 /// `ER_ROLE_NOT_GRANTED`: the role has not been granted to you; ask an administrator to grant it.
 pub const ER_ROLE_NOT_GRANTED: Code = Code::new(DOMAIN, 3530);
@@ -2676,7 +2676,7 @@ pub const ER_CANNOT_LOCK_USER_MANAGEMENT_CACHES: Code = Code::new(DOMAIN, 3547);
 pub const ER_SRS_NOT_FOUND: Code = Code::new(DOMAIN, 3548);
 /// `ER_VARIABLE_NOT_PERSISTED`: the variable was set but not saved to `mysqld-auto.cnf`; check the permissions and free space in `datadir`, then run `SET PERSIST` again.
 pub const ER_VARIABLE_NOT_PERSISTED: Code = Code::new(DOMAIN, 3549);
-/// `ER_IS_QUERY_INVALID_CLAUSE`: `information\_schema` queries do not allow this clause; remove it.
+/// `ER_IS_QUERY_INVALID_CLAUSE`: `information_schema` queries do not allow this clause; remove it.
 pub const ER_IS_QUERY_INVALID_CLAUSE: Code = Code::new(DOMAIN, 3550);
 /// `ER_UNABLE_TO_STORE_STATISTICS`: the statistics could not be stored; check whether the server is read-only.
 pub const ER_UNABLE_TO_STORE_STATISTICS: Code = Code::new(DOMAIN, 3551);
@@ -2684,11 +2684,11 @@ pub const ER_UNABLE_TO_STORE_STATISTICS: Code = Code::new(DOMAIN, 3551);
 pub const ER_NO_SYSTEM_SCHEMA_ACCESS: Code = Code::new(DOMAIN, 3552);
 /// `ER_NO_SYSTEM_TABLESPACE_ACCESS`: access to the system tablespace is denied; use another tablespace.
 pub const ER_NO_SYSTEM_TABLESPACE_ACCESS: Code = Code::new(DOMAIN, 3553);
-/// `ER_NO_SYSTEM_TABLE_ACCESS`: access to a table reserved for the server is denied; query `information\_schema`.
+/// `ER_NO_SYSTEM_TABLE_ACCESS`: access to a table reserved for the server is denied; query `information_schema`.
 pub const ER_NO_SYSTEM_TABLE_ACCESS: Code = Code::new(DOMAIN, 3554);
-/// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_DICTIONARY_TABLE`: access to the data dictionary table is denied; query `information\_schema`.
+/// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_DICTIONARY_TABLE`: access to the data dictionary table is denied; query `information_schema`.
 pub const ER_NO_SYSTEM_TABLE_ACCESS_FOR_DICTIONARY_TABLE: Code = Code::new(DOMAIN, 3555);
-/// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_SYSTEM_TABLE`: access to the system table is denied; query `information\_schema`.
+/// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_SYSTEM_TABLE`: access to the system table is denied; query `information_schema`.
 pub const ER_NO_SYSTEM_TABLE_ACCESS_FOR_SYSTEM_TABLE: Code = Code::new(DOMAIN, 3556);
 /// `ER_NO_SYSTEM_TABLE_ACCESS_FOR_TABLE`: access to the internal table is denied; query the corresponding views instead.
 pub const ER_NO_SYSTEM_TABLE_ACCESS_FOR_TABLE: Code = Code::new(DOMAIN, 3557);
@@ -2708,7 +2708,7 @@ pub const ER_INVALID_OPTION_CHARACTERS: Code = Code::new(DOMAIN, 3563);
 pub const ER_DUPLICATE_OPTION_KEY: Code = Code::new(DOMAIN, 3564);
 /// `ER_WARN_SRS_NOT_FOUND_AXIS_ORDER`: the axis order is unknown because the SRID is undefined; define a spatial reference system for this SRID.
 pub const ER_WARN_SRS_NOT_FOUND_AXIS_ORDER: Code = Code::new(DOMAIN, 3565);
-/// `ER_NO_ACCESS_TO_NATIVE_FCT`: the function is for internal use only; query the `information\_schema` views.
+/// `ER_NO_ACCESS_TO_NATIVE_FCT`: the function is for internal use only; query the `information_schema` views.
 pub const ER_NO_ACCESS_TO_NATIVE_FCT: Code = Code::new(DOMAIN, 3566);
 /// `ER_RESET_SOURCE_TO_VALUE_OUT_OF_RANGE`: the binary log file number is out of range; use a number in the reported range.
 pub const ER_RESET_SOURCE_TO_VALUE_OUT_OF_RANGE: Code = Code::new(DOMAIN, 3567);
@@ -2716,9 +2716,9 @@ pub const ER_RESET_SOURCE_TO_VALUE_OUT_OF_RANGE: Code = Code::new(DOMAIN, 3567);
 pub const ER_UNRESOLVED_TABLE_LOCK: Code = Code::new(DOMAIN, 3568);
 /// `ER_DUPLICATE_TABLE_LOCK`: FOR UPDATE names a table twice; remove the duplicate.
 pub const ER_DUPLICATE_TABLE_LOCK: Code = Code::new(DOMAIN, 3569);
-/// `ER_BINLOG_UNSAFE_SKIP_LOCKED_MYSQL`: SKIP LOCKED may write different rows on a replica; set `binlog\_format = ROW`.
+/// `ER_BINLOG_UNSAFE_SKIP_LOCKED_MYSQL`: SKIP LOCKED may write different rows on a replica; set `binlog_format = ROW`.
 pub const ER_BINLOG_UNSAFE_SKIP_LOCKED_MYSQL: Code = Code::new(DOMAIN, 3570);
-/// `ER_BINLOG_UNSAFE_NOWAIT`: NOWAIT may have a different outcome on a replica; set `binlog\_format = ROW`.
+/// `ER_BINLOG_UNSAFE_NOWAIT`: NOWAIT may have a different outcome on a replica; set `binlog_format = ROW`.
 pub const ER_BINLOG_UNSAFE_NOWAIT: Code = Code::new(DOMAIN, 3571);
 /// `ER_LOCK_NOWAIT`: the rows are locked and NOWAIT is set; retry later.
 pub const ER_LOCK_NOWAIT: Code = Code::new(DOMAIN, 3572);
@@ -2732,7 +2732,7 @@ pub const ER_CTE_RECURSIVE_FORBIDS_AGGREGATION: Code = Code::new(DOMAIN, 3575);
 pub const ER_CTE_RECURSIVE_FORBIDDEN_JOIN_ORDER: Code = Code::new(DOMAIN, 3576);
 /// `ER_CTE_RECURSIVE_REQUIRES_SINGLE_REFERENCE`: a recursive CTE may reference itself only once, and not in a subquery; rewrite the CTE.
 pub const ER_CTE_RECURSIVE_REQUIRES_SINGLE_REFERENCE: Code = Code::new(DOMAIN, 3577);
-/// `ER_SWITCH_TMP_ENGINE`: the statement requires InnoDB temporary tables; set `internal\_tmp\_disk\_storage\_engine = InnoDB`.
+/// `ER_SWITCH_TMP_ENGINE`: the statement requires InnoDB temporary tables; set `internal_tmp_disk_storage_engine = InnoDB`.
 pub const ER_SWITCH_TMP_ENGINE: Code = Code::new(DOMAIN, 3578);
 /// `ER_WINDOW_NO_SUCH_WINDOW`: the window is not defined; define it in a WINDOW clause.
 pub const ER_WINDOW_NO_SUCH_WINDOW: Code = Code::new(DOMAIN, 3579);
@@ -2810,11 +2810,11 @@ pub const ER_LONGITUDE_OUT_OF_RANGE: Code = Code::new(DOMAIN, 3616);
 pub const ER_LATITUDE_OUT_OF_RANGE: Code = Code::new(DOMAIN, 3617);
 /// `ER_NOT_IMPLEMENTED_FOR_GEOGRAPHIC_SRS`: the function does not support geographic SRIDs; use SRID 0 or another function.
 pub const ER_NOT_IMPLEMENTED_FOR_GEOGRAPHIC_SRS: Code = Code::new(DOMAIN, 3618);
-/// `ER_ILLEGAL_PRIVILEGE_LEVEL`: the privilege cannot be granted on a table; grant it on `\*.\*`.
+/// `ER_ILLEGAL_PRIVILEGE_LEVEL`: the privilege cannot be granted on a table; grant it on `*.*`.
 pub const ER_ILLEGAL_PRIVILEGE_LEVEL: Code = Code::new(DOMAIN, 3619);
 /// `ER_NO_SYSTEM_VIEW_ACCESS`: the view is for internal use only; use another view.
 pub const ER_NO_SYSTEM_VIEW_ACCESS: Code = Code::new(DOMAIN, 3620);
-/// `ER_COMPONENT_FILTER_FLABBERGASTED`: an error log filter cannot be parsed; fix `dragnet.log\_error\_filter\_rules`.
+/// `ER_COMPONENT_FILTER_FLABBERGASTED`: an error log filter cannot be parsed; fix `dragnet.log_error_filter_rules`.
 pub const ER_COMPONENT_FILTER_FLABBERGASTED: Code = Code::new(DOMAIN, 3621);
 /// `ER_PART_EXPR_TOO_LONG`: the partitioning expression is too long; shorten it.
 pub const ER_PART_EXPR_TOO_LONG: Code = Code::new(DOMAIN, 3622);
@@ -2828,9 +2828,9 @@ pub const ER_UNABLE_TO_UPDATE_COLUMN_STATISTICS: Code = Code::new(DOMAIN, 3625);
 pub const ER_UNABLE_TO_DROP_COLUMN_STATISTICS: Code = Code::new(DOMAIN, 3626);
 /// `ER_UNABLE_TO_BUILD_HISTOGRAM`: the column histogram could not be built; check the warnings.
 pub const ER_UNABLE_TO_BUILD_HISTOGRAM: Code = Code::new(DOMAIN, 3627);
-/// `ER_MANDATORY_ROLE`: the role is mandatory; remove it from `mandatory\_roles` first.
+/// `ER_MANDATORY_ROLE`: the role is mandatory; remove it from `mandatory_roles` first.
 pub const ER_MANDATORY_ROLE: Code = Code::new(DOMAIN, 3628);
-/// `ER_MISSING_TABLESPACE_FILE`: the tablespace has no such file; check `information\_schema.FILES`.
+/// `ER_MISSING_TABLESPACE_FILE`: the tablespace has no such file; check `information_schema.FILES`.
 pub const ER_MISSING_TABLESPACE_FILE: Code = Code::new(DOMAIN, 3629);
 /// `ER_PERSIST_ONLY_ACCESS_DENIED_ERROR`: the user is not allowed to persist this variable; grant the reported privileges, such as SYSTEM\_VARIABLES\_ADMIN.
 pub const ER_PERSIST_ONLY_ACCESS_DENIED_ERROR: Code = Code::new(DOMAIN, 3630);
@@ -2844,7 +2844,7 @@ pub const ER_CLONE_DDL_IN_PROGRESS: Code = Code::new(DOMAIN, 3633);
 pub const ER_CLONE_TOO_MANY_CONCURRENT_CLONES: Code = Code::new(DOMAIN, 3634);
 /// `ER_APPLIER_LOG_EVENT_VALIDATION_ERROR`: the group rejected a table in the transaction, usually because it has no primary key; add a primary key on the source.
 pub const ER_APPLIER_LOG_EVENT_VALIDATION_ERROR: Code = Code::new(DOMAIN, 3635);
-/// `ER_CTE_MAX_RECURSION_DEPTH`: a recursive CTE exceeded the maximum recursion depth; check that it terminates, or raise `cte\_max\_recursion\_depth`.
+/// `ER_CTE_MAX_RECURSION_DEPTH`: a recursive CTE exceeded the maximum recursion depth; check that it terminates, or raise `cte_max_recursion_depth`.
 pub const ER_CTE_MAX_RECURSION_DEPTH: Code = Code::new(DOMAIN, 3636);
 /// `ER_NOT_HINT_UPDATABLE_VARIABLE`: SET\_VAR cannot change this variable; use SET SESSION.
 pub const ER_NOT_HINT_UPDATABLE_VARIABLE: Code = Code::new(DOMAIN, 3637);
@@ -2858,7 +2858,7 @@ pub const ER_CLIENT_DOES_NOT_SUPPORT: Code = Code::new(DOMAIN, 3640);
 pub const ER_I_S_SKIPPED_TABLESPACE: Code = Code::new(DOMAIN, 3641);
 /// `ER_TABLESPACE_ENGINE_MISMATCH`: the tablespace belongs to another engine; omit ENGINE.
 pub const ER_TABLESPACE_ENGINE_MISMATCH: Code = Code::new(DOMAIN, 3642);
-/// `ER_WRONG_SRID_FOR_COLUMN`: the geometry's SRID does not match the column's SRID; set the SRID with ST\_SRID or `ST\_GeomFromText(..., 4326)`.
+/// `ER_WRONG_SRID_FOR_COLUMN`: the geometry's SRID does not match the column's SRID; set the SRID with ST\_SRID or `ST_GeomFromText(..., 4326)`.
 pub const ER_WRONG_SRID_FOR_COLUMN: Code = Code::new(DOMAIN, 3643);
 /// `ER_CANNOT_ALTER_SRID_DUE_TO_INDEX`: an index prevents changing the column's SRID; drop the SPATIAL index first.
 pub const ER_CANNOT_ALTER_SRID_DUE_TO_INDEX: Code = Code::new(DOMAIN, 3644);
@@ -2866,7 +2866,7 @@ pub const ER_CANNOT_ALTER_SRID_DUE_TO_INDEX: Code = Code::new(DOMAIN, 3644);
 pub const ER_WARN_BINLOG_PARTIAL_UPDATES_DISABLED: Code = Code::new(DOMAIN, 3645);
 /// `ER_WARN_BINLOG_V1_ROW_EVENTS_DISABLED`: row events are written in the new format; no action is needed. No current release sends it.
 pub const ER_WARN_BINLOG_V1_ROW_EVENTS_DISABLED: Code = Code::new(DOMAIN, 3646);
-/// `ER_WARN_BINLOG_PARTIAL_UPDATES_SUGGESTS_PARTIAL_IMAGES`: partial JSON updates save less space than they could; set `binlog\_row\_image = MINIMAL`.
+/// `ER_WARN_BINLOG_PARTIAL_UPDATES_SUGGESTS_PARTIAL_IMAGES`: partial JSON updates save less space than they could; set `binlog_row_image = MINIMAL`.
 pub const ER_WARN_BINLOG_PARTIAL_UPDATES_SUGGESTS_PARTIAL_IMAGES: Code = Code::new(DOMAIN, 3647);
 /// `ER_COULD_NOT_APPLY_JSON_DIFF`: a JSON diff cannot be applied to the replica's document; rebuild the replica from a backup.
 pub const ER_COULD_NOT_APPLY_JSON_DIFF: Code = Code::new(DOMAIN, 3648);
@@ -2892,7 +2892,7 @@ pub const ER_RESOURCE_GROUP_DISABLED: Code = Code::new(DOMAIN, 3657);
 pub const ER_FEATURE_UNSUPPORTED: Code = Code::new(DOMAIN, 3658);
 /// `ER_ATTRIBUTE_IGNORED`: a resource group attribute was ignored; no action is needed.
 pub const ER_ATTRIBUTE_IGNORED: Code = Code::new(DOMAIN, 3659);
-/// `ER_INVALID_THREAD_ID`: the thread ID is invalid; check `performance\_schema.threads`.
+/// `ER_INVALID_THREAD_ID`: the thread ID is invalid; check `performance_schema.threads`.
 pub const ER_INVALID_THREAD_ID: Code = Code::new(DOMAIN, 3660);
 /// `ER_RESOURCE_GROUP_BIND_FAILED`: the thread cannot be bound to the resource group; see the error message for details.
 pub const ER_RESOURCE_GROUP_BIND_FAILED: Code = Code::new(DOMAIN, 3661);
@@ -2938,7 +2938,7 @@ pub const ER_SCHEMA_DIR_CREATE_FAILED: Code = Code::new(DOMAIN, 3680);
 pub const ER_SCHEMA_DIR_UNKNOWN: Code = Code::new(DOMAIN, 3681);
 /// `ER_ONLY_IMPLEMENTED_FOR_SRID_0_AND_4326`: the function supports only SRIDs 0 and 4326; convert the geometry to one of these.
 pub const ER_ONLY_IMPLEMENTED_FOR_SRID_0_AND_4326: Code = Code::new(DOMAIN, 3682);
-/// `ER_BINLOG_EXPIRE_LOG_DAYS_AND_SECS_USED_TOGETHER`: two binary log expiration settings conflict; keep only `binlog\_expire\_logs\_seconds`. No current release sends it.
+/// `ER_BINLOG_EXPIRE_LOG_DAYS_AND_SECS_USED_TOGETHER`: two binary log expiration settings conflict; keep only `binlog_expire_logs_seconds`. No current release sends it.
 pub const ER_BINLOG_EXPIRE_LOG_DAYS_AND_SECS_USED_TOGETHER: Code = Code::new(DOMAIN, 3683);
 /// `ER_REGEXP_BUFFER_OVERFLOW`: the regular expression's result is too long; use a shorter input string.
 pub const ER_REGEXP_BUFFER_OVERFLOW: Code = Code::new(DOMAIN, 3684);
@@ -2948,7 +2948,7 @@ pub const ER_REGEXP_ILLEGAL_ARGUMENT: Code = Code::new(DOMAIN, 3685);
 pub const ER_REGEXP_INDEX_OUTOFBOUNDS_ERROR: Code = Code::new(DOMAIN, 3686);
 /// `ER_REGEXP_INTERNAL_ERROR`: the regular expression library failed; simplify the expression.
 pub const ER_REGEXP_INTERNAL_ERROR: Code = Code::new(DOMAIN, 3687);
-/// `ER_REGEXP_RULE_SYNTAX`: the regular expression has a syntax error at the reported position; escape backslashes and any leading `\*` or `?`.
+/// `ER_REGEXP_RULE_SYNTAX`: the regular expression has a syntax error at the reported position; escape backslashes and any leading `*` or `?`.
 pub const ER_REGEXP_RULE_SYNTAX: Code = Code::new(DOMAIN, 3688);
 /// `ER_REGEXP_BAD_ESCAPE_SEQUENCE`: the regular expression has an invalid escape sequence; use `\\` for a backslash.
 pub const ER_REGEXP_BAD_ESCAPE_SEQUENCE: Code = Code::new(DOMAIN, 3689);
@@ -2964,19 +2964,19 @@ pub const ER_REGEXP_MAX_LT_MIN: Code = Code::new(DOMAIN, 3693);
 pub const ER_REGEXP_INVALID_BACK_REF: Code = Code::new(DOMAIN, 3694);
 /// `ER_REGEXP_LOOK_BEHIND_LIMIT`: a look-behind assertion has no maximum length; limit its length.
 pub const ER_REGEXP_LOOK_BEHIND_LIMIT: Code = Code::new(DOMAIN, 3695);
-/// `ER_REGEXP_MISSING_CLOSE_BRACKET`: the regular expression has an unclosed `\[`; close or escape it.
+/// `ER_REGEXP_MISSING_CLOSE_BRACKET`: the regular expression has an unclosed `[`; close or escape it.
 pub const ER_REGEXP_MISSING_CLOSE_BRACKET: Code = Code::new(DOMAIN, 3696);
 /// `ER_REGEXP_INVALID_RANGE`: the regular expression has an invalid range; escape the hyphen.
 pub const ER_REGEXP_INVALID_RANGE: Code = Code::new(DOMAIN, 3697);
-/// `ER_REGEXP_STACK_OVERFLOW`: the regular expression exceeded `regexp\_stack\_limit`; simplify it.
+/// `ER_REGEXP_STACK_OVERFLOW`: the regular expression exceeded `regexp_stack_limit`; simplify it.
 pub const ER_REGEXP_STACK_OVERFLOW: Code = Code::new(DOMAIN, 3698);
-/// `ER_REGEXP_TIME_OUT`: the regular expression timed out; simplify it or raise `regexp\_time\_limit`.
+/// `ER_REGEXP_TIME_OUT`: the regular expression timed out; simplify it or raise `regexp_time_limit`.
 pub const ER_REGEXP_TIME_OUT: Code = Code::new(DOMAIN, 3699);
 /// `ER_REGEXP_PATTERN_TOO_BIG`: the regular expression is too long; shorten or split it.
 pub const ER_REGEXP_PATTERN_TOO_BIG: Code = Code::new(DOMAIN, 3700);
-/// `ER_CANT_SET_ERROR_LOG_SERVICE`: `log\_error\_services` is invalid; check the component name, and install the component first.
+/// `ER_CANT_SET_ERROR_LOG_SERVICE`: `log_error_services` is invalid; check the component name, and install the component first.
 pub const ER_CANT_SET_ERROR_LOG_SERVICE: Code = Code::new(DOMAIN, 3701);
-/// `ER_EMPTY_PIPELINE_FOR_ERROR_LOG_SERVICE`: the server would write no error log; set `log\_error\_services` to a non-empty value.
+/// `ER_EMPTY_PIPELINE_FOR_ERROR_LOG_SERVICE`: the server would write no error log; set `log_error_services` to a non-empty value.
 pub const ER_EMPTY_PIPELINE_FOR_ERROR_LOG_SERVICE: Code = Code::new(DOMAIN, 3702);
 /// `ER_COMPONENT_FILTER_DIAGNOSTICS`: an error log filter reported a diagnostic; see the message text for details.
 pub const ER_COMPONENT_FILTER_DIAGNOSTICS: Code = Code::new(DOMAIN, 3703);
@@ -3014,7 +3014,7 @@ pub const ER_SRS_ATTRIBUTE_STRING_TOO_LONG: Code = Code::new(DOMAIN, 3718);
 pub const ER_DEPRECATED_UTF8_ALIAS: Code = Code::new(DOMAIN, 3719);
 /// `ER_DEPRECATED_NATIONAL`: NCHAR currently implies utf8mb3; use CHARACTER SET utf8mb4.
 pub const ER_DEPRECATED_NATIONAL: Code = Code::new(DOMAIN, 3720);
-/// `ER_INVALID_DEFAULT_UTF8MB4_COLLATION`: the default collation for utf8mb4 is invalid; use `utf8mb4\_0900\_ai\_ci` or `utf8mb4\_general\_ci`.
+/// `ER_INVALID_DEFAULT_UTF8MB4_COLLATION`: the default collation for utf8mb4 is invalid; use `utf8mb4_0900_ai_ci` or `utf8mb4_general_ci`.
 pub const ER_INVALID_DEFAULT_UTF8MB4_COLLATION: Code = Code::new(DOMAIN, 3721);
 /// `ER_UNABLE_TO_COLLECT_LOG_STATUS`: a column of the log status could not be collected; see the error message for details.
 pub const ER_UNABLE_TO_COLLECT_LOG_STATUS: Code = Code::new(DOMAIN, 3722);
@@ -3062,17 +3062,17 @@ pub const ER_TRANSFORM_TARGET_SRS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 3742);
 pub const ER_TRANSFORM_SOURCE_SRS_MISSING_TOWGS84: Code = Code::new(DOMAIN, 3743);
 /// `ER_TRANSFORM_TARGET_SRS_MISSING_TOWGS84`: the target SRID has no TOWGS84 clause; add the clause to its definition.
 pub const ER_TRANSFORM_TARGET_SRS_MISSING_TOWGS84: Code = Code::new(DOMAIN, 3744);
-/// `ER_TEMP_TABLE_PREVENTS_SWITCH_SESSION_BINLOG_FORMAT`: `binlog\_format` cannot be changed while the session has temporary tables; drop them first.
+/// `ER_TEMP_TABLE_PREVENTS_SWITCH_SESSION_BINLOG_FORMAT`: `binlog_format` cannot be changed while the session has temporary tables; drop them first.
 pub const ER_TEMP_TABLE_PREVENTS_SWITCH_SESSION_BINLOG_FORMAT: Code = Code::new(DOMAIN, 3745);
-/// `ER_TEMP_TABLE_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog\_format` cannot be changed while replication has temporary tables open; wait until `Replica\_open\_temp\_tables` is 0.
+/// `ER_TEMP_TABLE_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog_format` cannot be changed while replication has temporary tables open; wait until `Replica_open_temp_tables` is 0.
 pub const ER_TEMP_TABLE_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT: Code = Code::new(DOMAIN, 3746);
-/// `ER_RUNNING_APPLIER_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog\_format` cannot be changed while the applier is running; run `STOP REPLICA SQL\_THREAD` first.
+/// `ER_RUNNING_APPLIER_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT`: `binlog_format` cannot be changed while the applier is running; run `STOP REPLICA SQL_THREAD` first.
 pub const ER_RUNNING_APPLIER_PREVENTS_SWITCH_GLOBAL_BINLOG_FORMAT: Code = Code::new(DOMAIN, 3747);
-/// `ER_CLIENT_GTID_UNSAFE_CREATE_DROP_TEMP_TABLE_IN_TRX_IN_SBR`: temporary tables cannot be created inside a transaction here; create them before BEGIN or set `binlog\_format = ROW`.
+/// `ER_CLIENT_GTID_UNSAFE_CREATE_DROP_TEMP_TABLE_IN_TRX_IN_SBR`: temporary tables cannot be created inside a transaction here; create them before BEGIN or set `binlog_format = ROW`.
 pub const ER_CLIENT_GTID_UNSAFE_CREATE_DROP_TEMP_TABLE_IN_TRX_IN_SBR: Code = Code::new(DOMAIN, 3748);
 /// `ER_XA_CANT_CREATE_MDL_BACKUP`: a prepared XA transaction lost its locks when its client disconnected; run `XA RECOVER`, then commit or roll it back. No current release sends it.
 pub const ER_XA_CANT_CREATE_MDL_BACKUP: Code = Code::new(DOMAIN, 3749);
-/// `ER_TABLE_WITHOUT_PK`: the server requires a primary key on every table; add one or set `sql\_require\_primary\_key = OFF`.
+/// `ER_TABLE_WITHOUT_PK`: the server requires a primary key on every table; add one or set `sql_require_primary_key = OFF`.
 pub const ER_TABLE_WITHOUT_PK: Code = Code::new(DOMAIN, 3750);
 /// `ER_WARN_DATA_TRUNCATED_FUNCTIONAL_INDEX`: a value was truncated for a functional index; use a longer type in the index.
 pub const ER_WARN_DATA_TRUNCATED_FUNCTIONAL_INDEX: Code = Code::new(DOMAIN, 3751);
@@ -3158,7 +3158,7 @@ pub const ER_RPL_ENCRYPTION_FAILED_TO_GENERATE_KEY: Code = Code::new(DOMAIN, 379
 pub const ER_RPL_ENCRYPTION_FAILED_TO_STORE_KEY: Code = Code::new(DOMAIN, 3791);
 /// `ER_RPL_ENCRYPTION_FAILED_TO_REMOVE_KEY`: an old binary log key could not be removed; check that the keyring is loaded.
 pub const ER_RPL_ENCRYPTION_FAILED_TO_REMOVE_KEY: Code = Code::new(DOMAIN, 3792);
-/// `ER_RPL_ENCRYPTION_UNABLE_TO_CHANGE_OPTION`: `binlog\_encryption` could not be changed; check the reported reason, which is usually a keyring problem.
+/// `ER_RPL_ENCRYPTION_UNABLE_TO_CHANGE_OPTION`: `binlog_encryption` could not be changed; check the reported reason, which is usually a keyring problem.
 pub const ER_RPL_ENCRYPTION_UNABLE_TO_CHANGE_OPTION: Code = Code::new(DOMAIN, 3793);
 /// `ER_RPL_ENCRYPTION_MASTER_KEY_RECOVERY_FAILED`: the binary log master key cannot be recovered; load the keyring, then restart the server.
 pub const ER_RPL_ENCRYPTION_MASTER_KEY_RECOVERY_FAILED: Code = Code::new(DOMAIN, 3794);
@@ -3176,13 +3176,13 @@ pub const ER_GRP_TRX_CONSISTENCY_BEGIN_NOT_ALLOWED: Code = Code::new(DOMAIN, 379
 pub const ER_FUNCTIONAL_INDEX_ROW_VALUE_IS_NOT_ALLOWED: Code = Code::new(DOMAIN, 3800);
 /// `ER_RPL_ENCRYPTION_FAILED_TO_ENCRYPT`: the binary log could not be encrypted; check the disk and keyring.
 pub const ER_RPL_ENCRYPTION_FAILED_TO_ENCRYPT: Code = Code::new(DOMAIN, 3801);
-/// `ER_PAGE_TRACKING_NOT_STARTED`: page tracking has not been started; run `mysqlbackup\_page\_track\_set(true)` first.
+/// `ER_PAGE_TRACKING_NOT_STARTED`: page tracking has not been started; run `mysqlbackup_page_track_set(true)` first.
 pub const ER_PAGE_TRACKING_NOT_STARTED: Code = Code::new(DOMAIN, 3802);
 /// `ER_PAGE_TRACKING_RANGE_NOT_TRACKED`: pages were not tracked for this range; take a full backup.
 pub const ER_PAGE_TRACKING_RANGE_NOT_TRACKED: Code = Code::new(DOMAIN, 3803);
 /// `ER_PAGE_TRACKING_CANNOT_PURGE`: page tracking data cannot be purged during a clone operation; wait for the operation to finish.
 pub const ER_PAGE_TRACKING_CANNOT_PURGE: Code = Code::new(DOMAIN, 3804);
-/// `ER_RPL_ENCRYPTION_CANNOT_ROTATE_BINLOG_MASTER_KEY`: the key cannot be rotated while `binlog\_encryption` is off; enable `binlog\_encryption` first.
+/// `ER_RPL_ENCRYPTION_CANNOT_ROTATE_BINLOG_MASTER_KEY`: the key cannot be rotated while `binlog_encryption` is off; enable `binlog_encryption` first.
 pub const ER_RPL_ENCRYPTION_CANNOT_ROTATE_BINLOG_MASTER_KEY: Code = Code::new(DOMAIN, 3805);
 /// `ER_BINLOG_MASTER_KEY_RECOVERY_OUT_OF_COMBINATION`: the binary log key sequence numbers are inconsistent; restore the keyring.
 pub const ER_BINLOG_MASTER_KEY_RECOVERY_OUT_OF_COMBINATION: Code = Code::new(DOMAIN, 3806);
@@ -3226,7 +3226,7 @@ pub const WARN_UNENCRYPTED_TABLE_IN_ENCRYPTED_DB: Code = Code::new(DOMAIN, 3824)
 pub const ER_INVALID_ENCRYPTION_REQUEST: Code = Code::new(DOMAIN, 3825);
 /// `ER_CANNOT_SET_TABLE_ENCRYPTION`: overriding the database's encryption setting requires TABLE\_ENCRYPTION\_ADMIN; omit the ENCRYPTION clause.
 pub const ER_CANNOT_SET_TABLE_ENCRYPTION: Code = Code::new(DOMAIN, 3826);
-/// `ER_CANNOT_SET_DATABASE_ENCRYPTION`: overriding `default\_table\_encryption` requires TABLE\_ENCRYPTION\_ADMIN; omit the database's ENCRYPTION clause.
+/// `ER_CANNOT_SET_DATABASE_ENCRYPTION`: overriding `default_table_encryption` requires TABLE\_ENCRYPTION\_ADMIN; omit the database's ENCRYPTION clause.
 pub const ER_CANNOT_SET_DATABASE_ENCRYPTION: Code = Code::new(DOMAIN, 3827);
 /// `ER_CANNOT_SET_TABLESPACE_ENCRYPTION`: overriding a tablespace's encryption setting requires TABLE\_ENCRYPTION\_ADMIN; ask an administrator for this privilege.
 pub const ER_CANNOT_SET_TABLESPACE_ENCRYPTION: Code = Code::new(DOMAIN, 3828);
@@ -3254,11 +3254,11 @@ pub const ER_PLUGIN_NOT_EARLY: Code = Code::new(DOMAIN, 3838);
 pub const ER_INNODB_REDO_LOG_ARCHIVE_START_SUBDIR_PATH: Code = Code::new(DOMAIN, 3839);
 /// `ER_INNODB_REDO_LOG_ARCHIVE_START_TIMEOUT`: redo log archiving did not start in time; check that the directory is writable, then start archiving again.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_START_TIMEOUT: Code = Code::new(DOMAIN, 3840);
-/// `ER_INNODB_REDO_LOG_ARCHIVE_DIRS_INVALID`: no redo log archive directory is configured; set `innodb\_redo\_log\_archive\_dirs`.
+/// `ER_INNODB_REDO_LOG_ARCHIVE_DIRS_INVALID`: no redo log archive directory is configured; set `innodb_redo_log_archive_dirs`.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_DIRS_INVALID: Code = Code::new(DOMAIN, 3841);
-/// `ER_INNODB_REDO_LOG_ARCHIVE_LABEL_NOT_FOUND`: the label is not in `innodb\_redo\_log\_archive\_dirs`; fix the label.
+/// `ER_INNODB_REDO_LOG_ARCHIVE_LABEL_NOT_FOUND`: the label is not in `innodb_redo_log_archive_dirs`; fix the label.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_LABEL_NOT_FOUND: Code = Code::new(DOMAIN, 3842);
-/// `ER_INNODB_REDO_LOG_ARCHIVE_DIR_EMPTY`: a label in `innodb\_redo\_log\_archive\_dirs` has no directory; specify a directory for the label.
+/// `ER_INNODB_REDO_LOG_ARCHIVE_DIR_EMPTY`: a label in `innodb_redo_log_archive_dirs` has no directory; specify a directory for the label.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_DIR_EMPTY: Code = Code::new(DOMAIN, 3843);
 /// `ER_INNODB_REDO_LOG_ARCHIVE_NO_SUCH_DIR`: the redo log archive directory does not exist; create it.
 pub const ER_INNODB_REDO_LOG_ARCHIVE_NO_SUCH_DIR: Code = Code::new(DOMAIN, 3844);
@@ -3340,7 +3340,7 @@ pub const ER_DA_RPL_GTID_TABLE_CANNOT_OPEN: Code = Code::new(DOMAIN, 3881);
 pub const ER_GEOMETRY_IN_UNKNOWN_LENGTH_UNIT: Code = Code::new(DOMAIN, 3882);
 /// `ER_DA_PLUGIN_INSTALL_ERROR`: the plugin could not be installed; see the error message for details.
 pub const ER_DA_PLUGIN_INSTALL_ERROR: Code = Code::new(DOMAIN, 3883);
-/// `ER_NO_SESSION_TEMP`: the session could not allocate a temporary tablespace; free up space in `innodb\_temp\_tablespaces\_dir`.
+/// `ER_NO_SESSION_TEMP`: the session could not allocate a temporary tablespace; free up space in `innodb_temp_tablespaces_dir`.
 pub const ER_NO_SESSION_TEMP: Code = Code::new(DOMAIN, 3884);
 /// `ER_DA_UNKNOWN_ERROR_NUMBER`: an unknown error number was reported; look it up with `perror`.
 pub const ER_DA_UNKNOWN_ERROR_NUMBER: Code = Code::new(DOMAIN, 3885);
@@ -3350,9 +3350,9 @@ pub const ER_COLUMN_CHANGE_SIZE: Code = Code::new(DOMAIN, 3886);
 pub const ER_REGEXP_INVALID_CAPTURE_GROUP_NAME: Code = Code::new(DOMAIN, 3887);
 /// `ER_DA_SSL_LIBRARY_ERROR`: the server could not set up TLS; check the reported reason, then the certificate and key files and their permissions.
 pub const ER_DA_SSL_LIBRARY_ERROR: Code = Code::new(DOMAIN, 3888);
-/// `ER_SECONDARY_ENGINE`: the secondary engine failed; check the reported reason, or bypass the engine with `use\_secondary\_engine = OFF`.
+/// `ER_SECONDARY_ENGINE`: the secondary engine failed; check the reported reason, or bypass the engine with `use_secondary_engine = OFF`.
 pub const ER_SECONDARY_ENGINE: Code = Code::new(DOMAIN, 3889);
-/// `ER_SECONDARY_ENGINE_DDL`: the table has a secondary engine; first alter the table to set `SECONDARY\_ENGINE = NULL`.
+/// `ER_SECONDARY_ENGINE_DDL`: the table has a secondary engine; first alter the table to set `SECONDARY_ENGINE = NULL`.
 pub const ER_SECONDARY_ENGINE_DDL: Code = Code::new(DOMAIN, 3890);
 /// `ER_INCORRECT_CURRENT_PASSWORD`: the current password is incorrect; fix the REPLACE clause.
 pub const ER_INCORRECT_CURRENT_PASSWORD: Code = Code::new(DOMAIN, 3891);
@@ -3364,9 +3364,9 @@ pub const ER_CURRENT_PASSWORD_NOT_REQUIRED: Code = Code::new(DOMAIN, 3893);
 pub const ER_PASSWORD_CANNOT_BE_RETAINED_ON_PLUGIN_CHANGE: Code = Code::new(DOMAIN, 3894);
 /// `ER_CURRENT_PASSWORD_CANNOT_BE_RETAINED`: the old password cannot be retained when the new one is empty; set a non-empty password.
 pub const ER_CURRENT_PASSWORD_CANNOT_BE_RETAINED: Code = Code::new(DOMAIN, 3895);
-/// `ER_PARTIAL_REVOKES_EXIST`: partial revokes exist; leave `partial\_revokes` ON, or first grant the revoked privileges again.
+/// `ER_PARTIAL_REVOKES_EXIST`: partial revokes exist; leave `partial_revokes` ON, or first grant the revoked privileges again.
 pub const ER_PARTIAL_REVOKES_EXIST: Code = Code::new(DOMAIN, 3896);
-/// `ER_CANNOT_GRANT_SYSTEM_PRIV_TO_MANDATORY_ROLE`: the privilege cannot be granted to a mandatory role; remove the role from `mandatory\_roles`.
+/// `ER_CANNOT_GRANT_SYSTEM_PRIV_TO_MANDATORY_ROLE`: the privilege cannot be granted to a mandatory role; remove the role from `mandatory_roles`.
 pub const ER_CANNOT_GRANT_SYSTEM_PRIV_TO_MANDATORY_ROLE: Code = Code::new(DOMAIN, 3897);
 /// `ER_XA_REPLICATION_FILTERS_MYSQL`: a replica with filters may fail on XA transactions; remove the filters.
 pub const ER_XA_REPLICATION_FILTERS_MYSQL: Code = Code::new(DOMAIN, 3898);
@@ -3376,7 +3376,7 @@ pub const ER_UNSUPPORTED_SQL_MODE: Code = Code::new(DOMAIN, 3899);
 pub const ER_REGEXP_INVALID_FLAG: Code = Code::new(DOMAIN, 3900);
 /// `ER_PARTIAL_REVOKE_AND_DB_GRANT_BOTH_EXISTS`: a privilege is both granted and revoked on the same database; run `REVOKE`, then `GRANT` again.
 pub const ER_PARTIAL_REVOKE_AND_DB_GRANT_BOTH_EXISTS: Code = Code::new(DOMAIN, 3901);
-/// `ER_UNIT_NOT_FOUND`: the length unit is unknown; check `information\_schema.ST\_UNITS\_OF\_MEASURE`.
+/// `ER_UNIT_NOT_FOUND`: the length unit is unknown; check `information_schema.ST_UNITS_OF_MEASURE`.
 pub const ER_UNIT_NOT_FOUND: Code = Code::new(DOMAIN, 3902);
 /// `ER_INVALID_JSON_VALUE_FOR_FUNC_INDEX`: a JSON value has the wrong type for its index; fix the value.
 pub const ER_INVALID_JSON_VALUE_FOR_FUNC_INDEX: Code = Code::new(DOMAIN, 3903);
@@ -3394,9 +3394,9 @@ pub const ER_WRONG_MVI_VALUE: Code = Code::new(DOMAIN, 3908);
 pub const ER_WARN_FUNC_INDEX_NOT_APPLICABLE: Code = Code::new(DOMAIN, 3909);
 /// `ER_GRP_RPL_UDF_ERROR`: a Group Replication function failed; see the error message for details.
 pub const ER_GRP_RPL_UDF_ERROR: Code = Code::new(DOMAIN, 3910);
-/// `ER_UPDATE_GTID_PURGED_WITH_GR`: GTID\_PURGED cannot be changed while Group Replication is running; run `STOP GROUP\_REPLICATION` first.
+/// `ER_UPDATE_GTID_PURGED_WITH_GR`: GTID\_PURGED cannot be changed while Group Replication is running; run `STOP GROUP_REPLICATION` first.
 pub const ER_UPDATE_GTID_PURGED_WITH_GR: Code = Code::new(DOMAIN, 3911);
-/// `ER_GROUPING_ON_TIMESTAMP_IN_DST_MYSQL`: grouping by timestamp is nondeterministic across daylight saving changes; set `time\_zone = '+00:00'`.
+/// `ER_GROUPING_ON_TIMESTAMP_IN_DST_MYSQL`: grouping by timestamp is nondeterministic across daylight saving changes; set `time_zone = '+00:00'`.
 pub const ER_GROUPING_ON_TIMESTAMP_IN_DST_MYSQL: Code = Code::new(DOMAIN, 3912);
 /// `ER_TABLE_NAME_CAUSES_TOO_LONG_PATH`: the table's file path would be too long; shorten the database or table name.
 pub const ER_TABLE_NAME_CAUSES_TOO_LONG_PATH: Code = Code::new(DOMAIN, 3913);
@@ -3460,7 +3460,7 @@ pub const ER_ALTER_CONSTRAINT_ENFORCEMENT_NOT_SUPPORTED: Code = Code::new(DOMAIN
 pub const ER_TABLE_VALUE_CONSTRUCTOR_MUST_HAVE_COLUMNS: Code = Code::new(DOMAIN, 3942);
 /// `ER_TABLE_VALUE_CONSTRUCTOR_CANNOT_HAVE_DEFAULT`: VALUES cannot contain DEFAULT outside an INSERT statement; specify the value explicitly.
 pub const ER_TABLE_VALUE_CONSTRUCTOR_CANNOT_HAVE_DEFAULT: Code = Code::new(DOMAIN, 3943);
-/// `ER_CLIENT_QUERY_FAILURE_INVALID_NON_ROW_FORMAT`: the session accepts only row-based changes; set `require\_row\_format = OFF` or omit the statement.
+/// `ER_CLIENT_QUERY_FAILURE_INVALID_NON_ROW_FORMAT`: the session accepts only row-based changes; set `require_row_format = OFF` or omit the statement.
 pub const ER_CLIENT_QUERY_FAILURE_INVALID_NON_ROW_FORMAT: Code = Code::new(DOMAIN, 3944);
 /// `ER_REQUIRE_ROW_FORMAT_INVALID_VALUE`: REQUIRE\_ROW\_FORMAT is invalid; use 0 or 1.
 pub const ER_REQUIRE_ROW_FORMAT_INVALID_VALUE: Code = Code::new(DOMAIN, 3945);
@@ -3468,7 +3468,7 @@ pub const ER_REQUIRE_ROW_FORMAT_INVALID_VALUE: Code = Code::new(DOMAIN, 3945);
 pub const ER_FAILED_TO_DETERMINE_IF_ROLE_IS_MANDATORY: Code = Code::new(DOMAIN, 3946);
 /// `ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST`: the mandatory roles could not be read because privileges are being changed; check the result before retrying.
 pub const ER_FAILED_TO_FETCH_MANDATORY_ROLE_LIST: Code = Code::new(DOMAIN, 3947);
-/// `ER_CLIENT_LOCAL_FILES_DISABLED`: LOAD DATA LOCAL is disabled in MySQL; enable `local\_infile` on both the server and the client.
+/// `ER_CLIENT_LOCAL_FILES_DISABLED`: LOAD DATA LOCAL is disabled in MySQL; enable `local_infile` on both the server and the client.
 pub const ER_CLIENT_LOCAL_FILES_DISABLED: Code = Code::new(DOMAIN, 3948);
 /// `ER_IMP_INCOMPATIBLE_CFG_VERSION`: the `.cfg` file is from a newer release; export from an older release, or import without the file.
 pub const ER_IMP_INCOMPATIBLE_CFG_VERSION: Code = Code::new(DOMAIN, 3949);
@@ -3486,7 +3486,7 @@ pub const ER_MISPLACED_INTO: Code = Code::new(DOMAIN, 3954);
 pub const ER_USER_ACCESS_DENIED_FOR_USER_ACCOUNT_BLOCKED_BY_PASSWORD_LOCK: Code = Code::new(DOMAIN, 3955);
 /// `ER_WARN_DEPRECATED_YEAR_UNSIGNED`: UNSIGNED has no effect on YEAR; remove it.
 pub const ER_WARN_DEPRECATED_YEAR_UNSIGNED: Code = Code::new(DOMAIN, 3956);
-/// `ER_CLONE_NETWORK_PACKET`: cloning requires a larger `max\_allowed\_packet`; set it to at least 2M on both servers.
+/// `ER_CLONE_NETWORK_PACKET`: cloning requires a larger `max_allowed_packet`; set it to at least 2M on both servers.
 pub const ER_CLONE_NETWORK_PACKET: Code = Code::new(DOMAIN, 3957);
 /// `ER_SDI_OPERATION_FAILED_MISSING_RECORD`: a table's SDI is missing from its tablespace; check the server log.
 pub const ER_SDI_OPERATION_FAILED_MISSING_RECORD: Code = Code::new(DOMAIN, 3958);
@@ -3500,9 +3500,9 @@ pub const ER_WARN_DEPRECATED_JSON_TABLE_ON_ERROR_ON_EMPTY: Code = Code::new(DOMA
 pub const ER_WARN_DEPRECATED_INNER_INTO: Code = Code::new(DOMAIN, 3962);
 /// `ER_WARN_DEPRECATED_VALUES_FUNCTION_ALWAYS_NULL`: VALUES() returns NULL outside an INSERT; use `INSERT ... AS new` and `new.name`.
 pub const ER_WARN_DEPRECATED_VALUES_FUNCTION_ALWAYS_NULL: Code = Code::new(DOMAIN, 3963);
-/// `ER_WARN_DEPRECATED_SQL_CALC_FOUND_ROWS`: SQL\_CALC\_FOUND\_ROWS is deprecated; run a second query with `COUNT(\*)`.
+/// `ER_WARN_DEPRECATED_SQL_CALC_FOUND_ROWS`: SQL\_CALC\_FOUND\_ROWS is deprecated; run a second query with `COUNT(*)`.
 pub const ER_WARN_DEPRECATED_SQL_CALC_FOUND_ROWS: Code = Code::new(DOMAIN, 3964);
-/// `ER_WARN_DEPRECATED_FOUND_ROWS`: FOUND\_ROWS() is deprecated; use `COUNT(\*)`.
+/// `ER_WARN_DEPRECATED_FOUND_ROWS`: FOUND\_ROWS() is deprecated; use `COUNT(*)`.
 pub const ER_WARN_DEPRECATED_FOUND_ROWS: Code = Code::new(DOMAIN, 3965);
 /// `ER_MISSING_JSON_VALUE`: the JSON path matches nothing; add NULL ON EMPTY or fix the path.
 pub const ER_MISSING_JSON_VALUE: Code = Code::new(DOMAIN, 3966);
@@ -3518,11 +3518,11 @@ pub const ER_GROUP_REPLICATION_USER_EMPTY_MSG: Code = Code::new(DOMAIN, 3970);
 pub const ER_GROUP_REPLICATION_USER_MANDATORY_MSG: Code = Code::new(DOMAIN, 3971);
 /// `ER_GROUP_REPLICATION_PASSWORD_LENGTH`: the group recovery password exceeds 32 characters; use a shorter one.
 pub const ER_GROUP_REPLICATION_PASSWORD_LENGTH: Code = Code::new(DOMAIN, 3972);
-/// `ER_SUBQUERY_TRANSFORM_REJECTED`: the subquery cannot be transformed; set `optimizer\_switch = 'subquery\_to\_derived=off'`.
+/// `ER_SUBQUERY_TRANSFORM_REJECTED`: the subquery cannot be transformed; set `optimizer_switch = 'subquery_to_derived=off'`.
 pub const ER_SUBQUERY_TRANSFORM_REJECTED: Code = Code::new(DOMAIN, 3973);
 /// `ER_DA_GRP_RPL_RECOVERY_ENDPOINT_FORMAT`: the recovery endpoints are malformed; use a comma-separated list of `IP:port`.
 pub const ER_DA_GRP_RPL_RECOVERY_ENDPOINT_FORMAT: Code = Code::new(DOMAIN, 3974);
-/// `ER_DA_GRP_RPL_RECOVERY_ENDPOINT_INVALID`: the server is not listening on the recovery endpoint; check `bind\_address` and `port`.
+/// `ER_DA_GRP_RPL_RECOVERY_ENDPOINT_INVALID`: the server is not listening on the recovery endpoint; check `bind_address` and `port`.
 pub const ER_DA_GRP_RPL_RECOVERY_ENDPOINT_INVALID: Code = Code::new(DOMAIN, 3975);
 /// `ER_WRONG_VALUE_FOR_VAR_PLUS_ACTIONABLE_PART`: the value is invalid for the variable; follow the advice in the error message.
 pub const ER_WRONG_VALUE_FOR_VAR_PLUS_ACTIONABLE_PART: Code = Code::new(DOMAIN, 3976);
@@ -3538,9 +3538,9 @@ pub const ER_INVALID_JSON_ATTRIBUTE: Code = Code::new(DOMAIN, 3980);
 pub const ER_ENGINE_ATTRIBUTE_NOT_SUPPORTED: Code = Code::new(DOMAIN, 3981);
 /// `ER_INVALID_USER_ATTRIBUTE_JSON`: a user attribute must be a JSON object; use a form such as `'{"key": "value"}'`.
 pub const ER_INVALID_USER_ATTRIBUTE_JSON: Code = Code::new(DOMAIN, 3982);
-/// `ER_INNODB_REDO_DISABLED`: the InnoDB redo log is disabled; run `ALTER INSTANCE ENABLE INNODB REDO\_LOG` first.
+/// `ER_INNODB_REDO_DISABLED`: the InnoDB redo log is disabled; run `ALTER INSTANCE ENABLE INNODB REDO_LOG` first.
 pub const ER_INNODB_REDO_DISABLED: Code = Code::new(DOMAIN, 3983);
-/// `ER_INNODB_REDO_ARCHIVING_ENABLED`: InnoDB is archiving its redo log; run `innodb\_redo\_log\_archive\_stop()` first.
+/// `ER_INNODB_REDO_ARCHIVING_ENABLED`: InnoDB is archiving its redo log; run `innodb_redo_log_archive_stop()` first.
 pub const ER_INNODB_REDO_ARCHIVING_ENABLED: Code = Code::new(DOMAIN, 3984);
 /// `ER_MDL_OUT_OF_RESOURCES`: the server has run out of resources for metadata locks; wait for the load to drop.
 pub const ER_MDL_OUT_OF_RESOURCES: Code = Code::new(DOMAIN, 3985);
@@ -3552,13 +3552,13 @@ pub const ER_FUNCTION_DOES_NOT_SUPPORT_CHARACTER_SET: Code = Code::new(DOMAIN, 3
 pub const ER_IMPOSSIBLE_STRING_CONVERSION: Code = Code::new(DOMAIN, 3988);
 /// `ER_SCHEMA_READ_ONLY`: the database is READ ONLY; make it writable or use another database.
 pub const ER_SCHEMA_READ_ONLY: Code = Code::new(DOMAIN, 3989);
-/// `ER_RPL_ASYNC_RECONNECT_GTID_MODE_OFF`: source failover requires GTIDs; set `gtid\_mode = ON` first.
+/// `ER_RPL_ASYNC_RECONNECT_GTID_MODE_OFF`: source failover requires GTIDs; set `gtid_mode = ON` first.
 pub const ER_RPL_ASYNC_RECONNECT_GTID_MODE_OFF: Code = Code::new(DOMAIN, 3990);
-/// `ER_RPL_ASYNC_RECONNECT_AUTO_POSITION_OFF`: source failover requires auto-positioning; set `SOURCE\_AUTO\_POSITION = 1`.
+/// `ER_RPL_ASYNC_RECONNECT_AUTO_POSITION_OFF`: source failover requires auto-positioning; set `SOURCE_AUTO_POSITION = 1`.
 pub const ER_RPL_ASYNC_RECONNECT_AUTO_POSITION_OFF: Code = Code::new(DOMAIN, 3991);
-/// `ER_DISABLE_GTID_MODE_REQUIRES_ASYNC_RECONNECT_OFF`: GTIDs cannot be disabled while source failover is on; set `SOURCE\_CONNECTION\_AUTO\_FAILOVER = 0` first.
+/// `ER_DISABLE_GTID_MODE_REQUIRES_ASYNC_RECONNECT_OFF`: GTIDs cannot be disabled while source failover is on; set `SOURCE_CONNECTION_AUTO_FAILOVER = 0` first.
 pub const ER_DISABLE_GTID_MODE_REQUIRES_ASYNC_RECONNECT_OFF: Code = Code::new(DOMAIN, 3992);
-/// `ER_DISABLE_AUTO_POSITION_REQUIRES_ASYNC_RECONNECT_OFF`: auto-positioning cannot be disabled while source failover is on; set `SOURCE\_CONNECTION\_AUTO\_FAILOVER = 0` first.
+/// `ER_DISABLE_AUTO_POSITION_REQUIRES_ASYNC_RECONNECT_OFF`: auto-positioning cannot be disabled while source failover is on; set `SOURCE_CONNECTION_AUTO_FAILOVER = 0` first.
 pub const ER_DISABLE_AUTO_POSITION_REQUIRES_ASYNC_RECONNECT_OFF: Code = Code::new(DOMAIN, 3993);
 /// `ER_INVALID_PARAMETER_USE`: a `?` parameter is not allowed here; use a literal.
 pub const ER_INVALID_PARAMETER_USE: Code = Code::new(DOMAIN, 3994);
@@ -3570,11 +3570,11 @@ pub const ER_WARN_VAR_VALUE_CHANGE_NOT_SUPPORTED: Code = Code::new(DOMAIN, 3996)
 pub const ER_INVALID_TIME_ZONE_INTERVAL: Code = Code::new(DOMAIN, 3997);
 /// `ER_INVALID_CAST`: the value cannot be cast to this type; fix the value or the CAST.
 pub const ER_INVALID_CAST: Code = Code::new(DOMAIN, 3998);
-/// `ER_HYPERGRAPH_NOT_SUPPORTED_YET`: the hypergraph optimizer does not support this yet; set `optimizer\_switch = 'hypergraph\_optimizer=off'`.
+/// `ER_HYPERGRAPH_NOT_SUPPORTED_YET`: the hypergraph optimizer does not support this yet; set `optimizer_switch = 'hypergraph_optimizer=off'`.
 pub const ER_HYPERGRAPH_NOT_SUPPORTED_YET: Code = Code::new(DOMAIN, 3999);
-/// `ER_WARN_HYPERGRAPH_EXPERIMENTAL`: the hypergraph optimizer is experimental; disable `hypergraph\_optimizer`.
+/// `ER_WARN_HYPERGRAPH_EXPERIMENTAL`: the hypergraph optimizer is experimental; disable `hypergraph_optimizer`.
 pub const ER_WARN_HYPERGRAPH_EXPERIMENTAL: Code = Code::new(DOMAIN, 4000);
-/// `ER_DA_NO_ERROR_LOG_PARSER_CONFIGURED`: earlier error logs are not loaded into `performance\_schema.error\_log`; add `log\_sink\_json` or `log\_sink\_internal`.
+/// `ER_DA_NO_ERROR_LOG_PARSER_CONFIGURED`: earlier error logs are not loaded into `performance_schema.error_log`; add `log_sink_json` or `log_sink_internal`.
 pub const ER_DA_NO_ERROR_LOG_PARSER_CONFIGURED: Code = Code::new(DOMAIN, 4001);
 /// `ER_WITH_COL_WRONG_LIST`: in MariaDB, the WITH column list does not match the SELECT list; use the same number of columns in both.
 pub const ER_WITH_COL_WRONG_LIST: Code = Code::new(DOMAIN, 4002);
@@ -3588,7 +3588,7 @@ pub const ER_RECURSIVE_WITHOUT_ANCHORS: Code = Code::new(DOMAIN, 4005);
 pub const ER_UNACCEPTABLE_MUTUAL_RECURSION: Code = Code::new(DOMAIN, 4006);
 /// `ER_REF_TO_RECURSIVE_WITH_TABLE_IN_DERIVED`: in MariaDB, a recursive CTE is used in a materialized subquery; move the reference out of the subquery.
 pub const ER_REF_TO_RECURSIVE_WITH_TABLE_IN_DERIVED: Code = Code::new(DOMAIN, 4007);
-/// `ER_NOT_STANDARD_COMPLIANT_RECURSIVE`: in MariaDB, a recursive CTE violates the SQL standard; rewrite it or set `standard\_compliant\_cte = OFF`.
+/// `ER_NOT_STANDARD_COMPLIANT_RECURSIVE`: in MariaDB, a recursive CTE violates the SQL standard; rewrite it or set `standard_compliant_cte = OFF`.
 pub const ER_NOT_STANDARD_COMPLIANT_RECURSIVE: Code = Code::new(DOMAIN, 4008);
 /// `ER_WRONG_WINDOW_SPEC_NAME`: in MariaDB, the window is not defined; define it in a WINDOW clause.
 pub const ER_WRONG_WINDOW_SPEC_NAME: Code = Code::new(DOMAIN, 4009);
@@ -3638,7 +3638,7 @@ pub const ER_PARTITION_DEFAULT_ERROR: Code = Code::new(DOMAIN, 4030);
 pub const ER_CLIENT_INTERACTION_TIMEOUT: Code = Code::new(DOMAIN, 4031);
 /// `ER_INVALID_DEFAULT_PARAM`: in MariaDB, DEFAULT and IGNORE are not allowed for this parameter; supply a value.
 pub const ER_INVALID_DEFAULT_PARAM: Code = Code::new(DOMAIN, 4032);
-/// `ER_BINLOG_NON_SUPPORTED_BULK`: in MariaDB, bulk operations require row-based logging; set `binlog\_format = ROW` or send rows one at a time.
+/// `ER_BINLOG_NON_SUPPORTED_BULK`: in MariaDB, bulk operations require row-based logging; set `binlog_format = ROW` or send rows one at a time.
 pub const ER_BINLOG_NON_SUPPORTED_BULK: Code = Code::new(DOMAIN, 4033);
 /// `ER_BINLOG_UNCOMPRESS_ERROR`: in MariaDB, a compressed binary log event is corrupt; fetch the event again.
 pub const ER_BINLOG_UNCOMPRESS_ERROR: Code = Code::new(DOMAIN, 4034);
@@ -3662,11 +3662,11 @@ pub const ER_JSON_PATH_SYNTAX: Code = Code::new(DOMAIN, 4042);
 pub const ER_JSON_PATH_DEPTH: Code = Code::new(DOMAIN, 4043);
 /// `ER_JSON_PATH_NO_WILDCARD`: in MariaDB, the JSON path cannot contain a wildcard or range here; specify a single element.
 pub const ER_JSON_PATH_NO_WILDCARD: Code = Code::new(DOMAIN, 4044);
-/// `ER_JSON_PATH_ARRAY`: in MariaDB, the JSON path must end with an array index; add one, such as `\[0\]`.
+/// `ER_JSON_PATH_ARRAY`: in MariaDB, the JSON path must end with an array index; add one, such as `[0]`.
 pub const ER_JSON_PATH_ARRAY: Code = Code::new(DOMAIN, 4045);
 /// `ER_JSON_ONE_OR_ALL`: in MariaDB, the argument is invalid; use 'one' or 'all'.
 pub const ER_JSON_ONE_OR_ALL: Code = Code::new(DOMAIN, 4046);
-/// `ER_UNSUPPORTED_COMPRESSED_TABLE`: in MariaDB, tables with `ROW\_FORMAT=COMPRESSED` are read-only; set `innodb\_read\_only\_compressed = OFF` or use another format.
+/// `ER_UNSUPPORTED_COMPRESSED_TABLE`: in MariaDB, tables with `ROW_FORMAT=COMPRESSED` are read-only; set `innodb_read_only_compressed = OFF` or use another format.
 pub const ER_UNSUPPORTED_COMPRESSED_TABLE: Code = Code::new(DOMAIN, 4047);
 /// `ER_GEOJSON_INCORRECT`: in MariaDB, the GeoJSON is invalid; fix the document.
 pub const ER_GEOJSON_INCORRECT: Code = Code::new(DOMAIN, 4048);
@@ -3676,7 +3676,7 @@ pub const ER_GEOJSON_TOO_FEW_POINTS: Code = Code::new(DOMAIN, 4049);
 pub const ER_GEOJSON_NOT_CLOSED: Code = Code::new(DOMAIN, 4050);
 /// `ER_JSON_PATH_EMPTY`: in MariaDB, the path `$` is not allowed here; specify a part of the document.
 pub const ER_JSON_PATH_EMPTY: Code = Code::new(DOMAIN, 4051);
-/// `ER_SLAVE_SAME_ID`: in MariaDB, another replica has the same `server\_id`; give each replica a unique ID.
+/// `ER_SLAVE_SAME_ID`: in MariaDB, another replica has the same `server_id`; give each replica a unique ID.
 pub const ER_SLAVE_SAME_ID: Code = Code::new(DOMAIN, 4052);
 /// `ER_FLASHBACK_NOT_SUPPORTED`: in MariaDB, flashback does not support this operation; restore from a backup.
 pub const ER_FLASHBACK_NOT_SUPPORTED: Code = Code::new(DOMAIN, 4053);
@@ -3684,7 +3684,7 @@ pub const ER_FLASHBACK_NOT_SUPPORTED: Code = Code::new(DOMAIN, 4053);
 pub const ER_KEYS_OUT_OF_ORDER: Code = Code::new(DOMAIN, 4054);
 /// `ER_OVERLAPPING_KEYS`: in MariaDB, bulk load rows overlap existing keys; load them into an empty range.
 pub const ER_OVERLAPPING_KEYS: Code = Code::new(DOMAIN, 4055);
-/// `ER_REQUIRE_ROW_BINLOG_FORMAT`: in MariaDB, this engine requires row-based logging; set `binlog\_format = ROW`.
+/// `ER_REQUIRE_ROW_BINLOG_FORMAT`: in MariaDB, this engine requires row-based logging; set `binlog_format = ROW`.
 pub const ER_REQUIRE_ROW_BINLOG_FORMAT: Code = Code::new(DOMAIN, 4056);
 /// `ER_ISOLATION_MODE_NOT_SUPPORTED`: in MariaDB, MyRocks does not support this isolation level; use READ COMMITTED or REPEATABLE READ.
 pub const ER_ISOLATION_MODE_NOT_SUPPORTED: Code = Code::new(DOMAIN, 4057);
@@ -3734,9 +3734,9 @@ pub const ER_ILLEGAL_PARAMETER_DATA_TYPES2_FOR_OPERATION: Code = Code::new(DOMAI
 pub const ER_ILLEGAL_PARAMETER_DATA_TYPE_FOR_OPERATION: Code = Code::new(DOMAIN, 4079);
 /// `ER_WRONG_PARAMCOUNT_TO_CURSOR`: in MariaDB, the cursor was opened with the wrong number of parameters; fix the OPEN statement.
 pub const ER_WRONG_PARAMCOUNT_TO_CURSOR: Code = Code::new(DOMAIN, 4080);
-/// `ER_DA_GLOBAL_CONN_LIMIT`: MySQL closed the connection because `global\_connection\_memory\_limit` was exceeded; send less data or raise the limit, and verify any write before retrying.
+/// `ER_DA_GLOBAL_CONN_LIMIT`: MySQL closed the connection because `global_connection_memory_limit` was exceeded; send less data or raise the limit, and verify any write before retrying.
 pub const ER_DA_GLOBAL_CONN_LIMIT: Code = Code::new(DOMAIN, 4081);
-/// `ER_DA_CONN_LIMIT`: MySQL closed the connection because the statement exceeded `connection\_memory\_limit`; simplify the statement or raise the limit, and verify any write before retrying.
+/// `ER_DA_CONN_LIMIT`: MySQL closed the connection because the statement exceeded `connection_memory_limit`; simplify the statement or raise the limit, and verify any write before retrying.
 pub const ER_DA_CONN_LIMIT: Code = Code::new(DOMAIN, 4082);
 /// `ER_END_IDENTIFIER_DOES_NOT_MATCH`: in MariaDB, the name after END does not match the opening name; use the same name in both places.
 pub const ER_END_IDENTIFIER_DOES_NOT_MATCH: Code = Code::new(DOMAIN, 4083);
@@ -3748,7 +3748,7 @@ pub const ER_SEQUENCE_INVALID_DATA: Code = Code::new(DOMAIN, 4085);
 pub const ER_SEQUENCE_INVALID_TABLE_STRUCTURE: Code = Code::new(DOMAIN, 4086);
 /// `ER_SEQUENCE_ACCESS_ERROR`: in MariaDB, the sequence cannot be read; check the server log.
 pub const ER_SEQUENCE_ACCESS_ERROR: Code = Code::new(DOMAIN, 4087);
-/// `ER_SEQUENCE_BINLOG_FORMAT`: in MariaDB, sequences require row-based logging; set `binlog\_format` to ROW or MIXED.
+/// `ER_SEQUENCE_BINLOG_FORMAT`: in MariaDB, sequences require row-based logging; set `binlog_format` to ROW or MIXED.
 pub const ER_SEQUENCE_BINLOG_FORMAT: Code = Code::new(DOMAIN, 4088);
 /// `ER_NOT_SEQUENCE`: in MariaDB, the object is not a sequence; check the database and object names.
 pub const ER_NOT_SEQUENCE: Code = Code::new(DOMAIN, 4089);
@@ -3796,7 +3796,7 @@ pub const ER_GIPK_FAILED_AUTOINC_COLUMN_EXISTS: Code = Code::new(DOMAIN, 4109);
 pub const ER_VERS_FIELD_WRONG_TYPE: Code = Code::new(DOMAIN, 4110);
 /// `ER_VERS_ENGINE_UNSUPPORTED`: in MariaDB, this engine does not support transaction-precise versioning; use timestamp versioning.
 pub const ER_VERS_ENGINE_UNSUPPORTED: Code = Code::new(DOMAIN, 4111);
-/// `ER_CREATE_SELECT_WITH_GIPK_DISALLOWED_IN_SBR`: CREATE TABLE ... SELECT without a primary key may produce different results on replicas; set `binlog\_format = ROW`.
+/// `ER_CREATE_SELECT_WITH_GIPK_DISALLOWED_IN_SBR`: CREATE TABLE ... SELECT without a primary key may produce different results on replicas; set `binlog_format = ROW`.
 pub const ER_CREATE_SELECT_WITH_GIPK_DISALLOWED_IN_SBR: Code = Code::new(DOMAIN, 4112);
 /// `ER_PARTITION_WRONG_TYPE`: the partitioning type is wrong; use the reported type.
 pub const ER_PARTITION_WRONG_TYPE: Code = Code::new(DOMAIN, 4113);
@@ -3806,11 +3806,11 @@ pub const WARN_VERS_PART_FULL: Code = Code::new(DOMAIN, 4114);
 pub const WARN_VERS_PARAMETERS: Code = Code::new(DOMAIN, 4115);
 /// `ER_VERS_DROP_PARTITION_INTERVAL`: in MariaDB, only the oldest history partitions can be dropped; drop the oldest partitions first.
 pub const ER_VERS_DROP_PARTITION_INTERVAL: Code = Code::new(DOMAIN, 4116);
-/// `ER_CLIENT_FILE_PRIVILEGE_FOR_REPLICATION_CHECKS`: the replication user is not allowed to read the LOAD DATA file; set `binlog\_format = ROW` on the source.
+/// `ER_CLIENT_FILE_PRIVILEGE_FOR_REPLICATION_CHECKS`: the replication user is not allowed to read the LOAD DATA file; set `binlog_format = ROW` on the source.
 pub const ER_CLIENT_FILE_PRIVILEGE_FOR_REPLICATION_CHECKS: Code = Code::new(DOMAIN, 4117);
 /// `WARN_VERS_PART_NON_HISTORICAL`: in MariaDB, a partition being dropped contains current rows; check whether you still need those rows.
 pub const WARN_VERS_PART_NON_HISTORICAL: Code = Code::new(DOMAIN, 4118);
-/// `ER_VERS_ALTER_NOT_ALLOWED`: in MariaDB, a system-versioned table cannot be altered; set `system\_versioning\_alter\_history = KEEP`.
+/// `ER_VERS_ALTER_NOT_ALLOWED`: in MariaDB, a system-versioned table cannot be altered; set `system_versioning_alter_history = KEEP`.
 pub const ER_VERS_ALTER_NOT_ALLOWED: Code = Code::new(DOMAIN, 4119);
 /// `ER_VERS_ALTER_ENGINE_PROHIBITED`: in MariaDB, the engine of a system-versioned table cannot be changed this way; if you can afford to lose its history, drop system versioning first.
 pub const ER_VERS_ALTER_ENGINE_PROHIBITED: Code = Code::new(DOMAIN, 4120);
@@ -3902,11 +3902,11 @@ pub const ER_UNKNOWN_OPERATOR: Code = Code::new(DOMAIN, 4162);
 pub const ER_USER_LOCK_OVERLONG_NAME: Code = Code::new(DOMAIN, 4163);
 /// `ER_PART_STARTS_BEYOND_INTERVAL`: in MariaDB, the first history partition may exceed its interval; adjust STARTS.
 pub const ER_PART_STARTS_BEYOND_INTERVAL: Code = Code::new(DOMAIN, 4164);
-/// `ER_GALERA_REPLICATION_NOT_SUPPORTED`: in MariaDB, Galera replication is not supported in this configuration; check `wsrep\_provider`.
+/// `ER_GALERA_REPLICATION_NOT_SUPPORTED`: in MariaDB, Galera replication is not supported in this configuration; check `wsrep_provider`.
 pub const ER_GALERA_REPLICATION_NOT_SUPPORTED: Code = Code::new(DOMAIN, 4165);
-/// `ER_LOAD_INFILE_CAPABILITY_DISABLED`: in MariaDB, LOAD DATA LOCAL is disabled; enable `local\_infile` on both the server and the client.
+/// `ER_LOAD_INFILE_CAPABILITY_DISABLED`: in MariaDB, LOAD DATA LOCAL is disabled; enable `local_infile` on both the server and the client.
 pub const ER_LOAD_INFILE_CAPABILITY_DISABLED: Code = Code::new(DOMAIN, 4166);
-/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED`: secure transport cannot be made mandatory without a server certificate; set `ssl\_cert` and `ssl\_key` first.
+/// `ER_NO_SECURE_TRANSPORTS_CONFIGURED`: secure transport cannot be made mandatory without a server certificate; set `ssl_cert` and `ssl_key` first.
 pub const ER_NO_SECURE_TRANSPORTS_CONFIGURED: Code = Code::new(DOMAIN, 4167);
 /// `ER_SLAVE_IGNORED_SHARED_TABLE`: the replica ignored a shared table; no action is needed.
 pub const ER_SLAVE_IGNORED_SHARED_TABLE: Code = Code::new(DOMAIN, 4168);
@@ -3922,7 +3922,7 @@ pub const ER_NOT_ALLOWED_IN_THIS_CONTEXT: Code = Code::new(DOMAIN, 4172);
 pub const ER_DATA_WAS_COMMITED_UNDER_ROLLBACK: Code = Code::new(DOMAIN, 4173);
 /// `ER_PK_INDEX_CANT_BE_IGNORED`: a primary key cannot be IGNORED; remove the option.
 pub const ER_PK_INDEX_CANT_BE_IGNORED: Code = Code::new(DOMAIN, 4174);
-/// `ER_BINLOG_UNSAFE_SKIP_LOCKED`: SKIP LOCKED may skip different rows on a replica; set `binlog\_format = MIXED`.
+/// `ER_BINLOG_UNSAFE_SKIP_LOCKED`: SKIP LOCKED may skip different rows on a replica; set `binlog_format = MIXED`.
 pub const ER_BINLOG_UNSAFE_SKIP_LOCKED: Code = Code::new(DOMAIN, 4175);
 /// `ER_JSON_TABLE_ERROR_ON_FIELD`: a JSON\_TABLE column cannot be set to this value; fix the column or the data.
 pub const ER_JSON_TABLE_ERROR_ON_FIELD: Code = Code::new(DOMAIN, 4176);
@@ -3956,7 +3956,7 @@ pub const ER_VERS_HIST_PART_FAILED: Code = Code::new(DOMAIN, 4189);
 pub const WARN_OPTION_CHANGING: Code = Code::new(DOMAIN, 4190);
 /// `ER_CM_OPTION_MISSING_REQUIREMENT`: a CHANGE MASTER option requires another option; add the missing option.
 pub const ER_CM_OPTION_MISSING_REQUIREMENT: Code = Code::new(DOMAIN, 4191);
-/// `ER_SLAVE_STATEMENT_TIMEOUT`: a statement on the replica exceeded `slave\_max\_statement\_time`; raise the limit.
+/// `ER_SLAVE_STATEMENT_TIMEOUT`: a statement on the replica exceeded `slave_max_statement_time`; raise the limit.
 pub const ER_SLAVE_STATEMENT_TIMEOUT: Code = Code::new(DOMAIN, 4192);
 /// `ER_JSON_INVALID_VALUE_FOR_KEYWORD`: a JSON schema keyword has an invalid value; fix the schema.
 pub const ER_JSON_INVALID_VALUE_FOR_KEYWORD: Code = Code::new(DOMAIN, 4193);
@@ -3968,19 +3968,19 @@ pub const ER_JSON_NO_VARIABLE_SCHEMA: Code = Code::new(DOMAIN, 4195);
 pub const ER_VARIABLE_IGNORED: Code = Code::new(DOMAIN, 4200);
 /// `ER_INCORRECT_COLUMN_NAME_COUNT`: the subquery's column list does not match its SELECT list; use the same number of columns in both.
 pub const ER_INCORRECT_COLUMN_NAME_COUNT: Code = Code::new(DOMAIN, 4201);
-/// `WARN_SORTING_ON_TRUNCATED_LENGTH`: long values were sorted by their prefix only; raise `max\_sort\_length` if the rest of each value matters.
+/// `WARN_SORTING_ON_TRUNCATED_LENGTH`: long values were sorted by their prefix only; raise `max_sort_length` if the rest of each value matters.
 pub const WARN_SORTING_ON_TRUNCATED_LENGTH: Code = Code::new(DOMAIN, 4202);
 /// `ER_VECTOR_BINARY_FORMAT_INVALID`: the binary vector is invalid; build it with VEC\_FromText.
 pub const ER_VECTOR_BINARY_FORMAT_INVALID: Code = Code::new(DOMAIN, 4203);
-/// `ER_VECTOR_FORMAT_INVALID`: the vector string is invalid; use a list of numbers, such as `\[1,2,3\]`.
+/// `ER_VECTOR_FORMAT_INVALID`: the vector string is invalid; use a list of numbers, such as `[1,2,3]`.
 pub const ER_VECTOR_FORMAT_INVALID: Code = Code::new(DOMAIN, 4204);
-/// `ER_PSEUDO_THREAD_ID_OVERWRITE`: the server manages `pseudo\_thread\_id`; do not set it.
+/// `ER_PSEUDO_THREAD_ID_OVERWRITE`: the server manages `pseudo_thread_id`; do not set it.
 pub const ER_PSEUDO_THREAD_ID_OVERWRITE: Code = Code::new(DOMAIN, 4205);
 /// `ER_VEC_DISTANCE_TYPE`: VEC\_DISTANCE cannot determine the distance metric without a vector index; add an index, or use VEC\_DISTANCE\_COSINE or VEC\_DISTANCE\_EUCLIDEAN.
 pub const ER_VEC_DISTANCE_TYPE: Code = Code::new(DOMAIN, 4206);
 /// `WARN_INDEX_HINTS_IGNORED`: index hints are ignored with RETURNING; remove either the hints or RETURNING.
 pub const WARN_INDEX_HINTS_IGNORED: Code = Code::new(DOMAIN, 4207);
-/// `ER_TEMPORARY_TABLES_PREVENT_SWITCH_GTID_DOMAIN_ID`: `gtid\_domain\_id` cannot be changed while the session has temporary tables; drop them first.
+/// `ER_TEMPORARY_TABLES_PREVENT_SWITCH_GTID_DOMAIN_ID`: `gtid_domain_id` cannot be changed while the session has temporary tables; drop them first.
 pub const ER_TEMPORARY_TABLES_PREVENT_SWITCH_GTID_DOMAIN_ID: Code = Code::new(DOMAIN, 4209);
 /// `ER_TOO_MANY_OPEN_CURSORS`: the session has too many open cursors; close unused ones.
 pub const ER_TOO_MANY_OPEN_CURSORS: Code = Code::new(DOMAIN, 4210);
@@ -4004,11 +4004,11 @@ pub const CR_INVALID_STMT: Code = Code::new(DOMAIN, 5007);
 pub const CR_VERSION_MISMATCH: Code = Code::new(DOMAIN, 5008);
 /// `CR_INVALID_PARAMETER`: in MariaDB, Connector/C received an invalid argument; check the arguments passed to the function.
 pub const CR_INVALID_PARAMETER: Code = Code::new(DOMAIN, 5009);
-/// `CR_PLUGIN_NOT_ALLOWED`: in MariaDB, the client does not allow this plugin; add the plugin to `restricted\_auth`.
+/// `CR_PLUGIN_NOT_ALLOWED`: in MariaDB, the client does not allow this plugin; add the plugin to `restricted_auth`.
 pub const CR_PLUGIN_NOT_ALLOWED: Code = Code::new(DOMAIN, 5010);
 /// `CR_CONNSTR_PARSE_ERROR`: in MariaDB, the connection string cannot be parsed; fix its syntax.
 pub const CR_CONNSTR_PARSE_ERROR: Code = Code::new(DOMAIN, 5011);
-/// `CR_ERR_LOAD_PLUGIN`: in MariaDB, a plugin cannot be loaded; install it, or set `plugin\_dir`.
+/// `CR_ERR_LOAD_PLUGIN`: in MariaDB, a plugin cannot be loaded; install it, or set `plugin_dir`.
 pub const CR_ERR_LOAD_PLUGIN: Code = Code::new(DOMAIN, 5012);
 /// `CR_ERR_NET_READ`: in MariaDB, the client could not read from the connection, but the statement may have run; reconnect, and verify any write before retrying.
 pub const CR_ERR_NET_READ: Code = Code::new(DOMAIN, 5013);
@@ -4042,7 +4042,7 @@ pub const ER_X_BAD_UPDATE_DATA: Code = Code::new(DOMAIN, 5050);
 pub const ER_X_BAD_TYPE_OF_UPDATE: Code = Code::new(DOMAIN, 5051);
 /// `ER_X_BAD_COLUMN_TO_UPDATE`: the update names an invalid column; fix its path.
 pub const ER_X_BAD_COLUMN_TO_UPDATE: Code = Code::new(DOMAIN, 5052);
-/// `ER_X_BAD_MEMBER_TO_UPDATE`: the `\_id` field cannot be updated; remove it from the update.
+/// `ER_X_BAD_MEMBER_TO_UPDATE`: the `_id` field cannot be updated; remove it from the update.
 pub const ER_X_BAD_MEMBER_TO_UPDATE: Code = Code::new(DOMAIN, 5053);
 /// `ER_X_BAD_STATEMENT_ID`: the prepared statement no longer exists, for example after a reconnect, which also ends the transaction; prepare the statement again and retry the transaction.
 pub const ER_X_BAD_STATEMENT_ID: Code = Code::new(DOMAIN, 5110);
@@ -4054,7 +4054,7 @@ pub const ER_X_BAD_SCHEMA: Code = Code::new(DOMAIN, 5112);
 pub const ER_X_BAD_TABLE: Code = Code::new(DOMAIN, 5113);
 /// `ER_X_BAD_PROJECTION`: the projection is invalid; fix the list of fields to return.
 pub const ER_X_BAD_PROJECTION: Code = Code::new(DOMAIN, 5114);
-/// `ER_X_DOC_ID_MISSING`: the document lacks a required field, such as `\_id`; add the field.
+/// `ER_X_DOC_ID_MISSING`: the document lacks a required field, such as `_id`; add the field.
 pub const ER_X_DOC_ID_MISSING: Code = Code::new(DOMAIN, 5115);
 /// `ER_X_DUPLICATE_ENTRY`: a document with this value already exists, possibly from your earlier attempt; use the existing document or choose another value.
 pub const ER_X_DUPLICATE_ENTRY: Code = Code::new(DOMAIN, 5116);
@@ -4098,7 +4098,7 @@ pub const ER_X_EXPECT_BAD_CONDITION: Code = Code::new(DOMAIN, 5160);
 pub const ER_X_EXPECT_BAD_CONDITION_VALUE: Code = Code::new(DOMAIN, 5161);
 /// `ER_X_INVALID_NAMESPACE`: the command namespace is unknown; use `sql` or `mysqlx`.
 pub const ER_X_INVALID_NAMESPACE: Code = Code::new(DOMAIN, 5162);
-/// `ER_X_BAD_NOTICE`: the notice name is unknown; run `list\_notices` to see the valid names.
+/// `ER_X_BAD_NOTICE`: the notice name is unknown; run `list_notices` to see the valid names.
 pub const ER_X_BAD_NOTICE: Code = Code::new(DOMAIN, 5163);
 /// `ER_X_CANNOT_DISABLE_NOTICE`: this notice cannot be disabled; leave it enabled.
 pub const ER_X_CANNOT_DISABLE_NOTICE: Code = Code::new(DOMAIN, 5164);
@@ -4116,7 +4116,7 @@ pub const ER_X_FRAME_COMPRESSION_DISABLED: Code = Code::new(DOMAIN, 5170);
 pub const ER_X_DECOMPRESSION_FAILED: Code = Code::new(DOMAIN, 5171);
 /// `ER_X_BAD_COMPRESSED_FRAME`: a compressed frame has invalid contents; connect without compression.
 pub const ER_X_BAD_COMPRESSED_FRAME: Code = Code::new(DOMAIN, 5174);
-/// `ER_X_CAPABILITY_COMPRESSION_INVALID_ALGORITHM`: the server does not support this compression algorithm; choose one from `mysqlx\_compression\_algorithms`.
+/// `ER_X_CAPABILITY_COMPRESSION_INVALID_ALGORITHM`: the server does not support this compression algorithm; choose one from `mysqlx_compression_algorithms`.
 pub const ER_X_CAPABILITY_COMPRESSION_INVALID_ALGORITHM: Code = Code::new(DOMAIN, 5175);
 /// `ER_X_CAPABILITY_COMPRESSION_INVALID_SERVER_STYLE`: the server compression style is invalid; upgrade the client or omit the style.
 pub const ER_X_CAPABILITY_COMPRESSION_INVALID_SERVER_STYLE: Code = Code::new(DOMAIN, 5176);
@@ -4186,7 +4186,7 @@ pub const ER_BULK_SORTING_LOADER_WAIT: Code = Code::new(DOMAIN, 6024);
 pub const ER_BULK_READER_OPEN_FILE_FAILED: Code = Code::new(DOMAIN, 6025);
 /// `ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS`: the table has columns that were added or dropped with the INSTANT algorithm; if you can afford to lose its rows, truncate it before the bulk load.
 pub const ER_BULK_LOAD_TABLE_HAS_INSTANT_COLS: Code = Code::new(DOMAIN, 6026);
-/// `ER_BULK_LOAD_RESOURCE`: the bulk load exceeded its memory limit; raise `bulk\_loader.data\_memory\_size` or lower `bulk\_loader.concurrency`.
+/// `ER_BULK_LOAD_RESOURCE`: the bulk load exceeded its memory limit; raise `bulk_loader.data_memory_size` or lower `bulk_loader.concurrency`.
 pub const ER_BULK_LOAD_RESOURCE: Code = Code::new(DOMAIN, 6027);
 /// `ER_BULK_LOAD_SECONDARY_ENGINE`: the table has a secondary engine; load it without `ALGORITHM=BULK`.
 pub const ER_BULK_LOAD_SECONDARY_ENGINE: Code = Code::new(DOMAIN, 6028);
@@ -4210,9 +4210,9 @@ pub const ER_QUALIFY_WITHOUT_WINDOW_FUNCTION: Code = Code::new(DOMAIN, 6036);
 pub const ER_SUPPORTED_ONLY_WITH_HYPERGRAPH: Code = Code::new(DOMAIN, 6037);
 /// `ER_SPECIFIC_ACCESS_DENIED`: the user lacks the reported privilege; grant it.
 pub const ER_SPECIFIC_ACCESS_DENIED: Code = Code::new(DOMAIN, 6038);
-/// `ER_CANT_SET_GTID_NEXT_TO_AUTOMATIC_TAGGED_WHEN_GTID_MODE_IS_OFF`: a GTID tag requires GTIDs to be enabled; set `gtid\_mode = ON` or omit the tag.
+/// `ER_CANT_SET_GTID_NEXT_TO_AUTOMATIC_TAGGED_WHEN_GTID_MODE_IS_OFF`: a GTID tag requires GTIDs to be enabled; set `gtid_mode = ON` or omit the tag.
 pub const ER_CANT_SET_GTID_NEXT_TO_AUTOMATIC_TAGGED_WHEN_GTID_MODE_IS_OFF: Code = Code::new(DOMAIN, 6039);
-/// `ER_GTID_NEXT_TAG_GTID_MODE_OFF`: a tagged GTID requires GTIDs to be enabled; set `gtid\_mode = ON` or omit the tag.
+/// `ER_GTID_NEXT_TAG_GTID_MODE_OFF`: a tagged GTID requires GTIDs to be enabled; set `gtid_mode = ON` or omit the tag.
 pub const ER_GTID_NEXT_TAG_GTID_MODE_OFF: Code = Code::new(DOMAIN, 6040);
 /// `ER_LH_COL_NOT_NULLABLE`: the file contains NULL for a NOT NULL column; fix the file.
 pub const ER_LH_COL_NOT_NULLABLE: Code = Code::new(DOMAIN, 6041);
@@ -4382,7 +4382,7 @@ pub const ER_ENGINE_CANNOT_BE_DEFAULT: Code = Code::new(DOMAIN, 6122);
 pub const ER_PARTITION_PREFIX_KEY_NOT_SUPPORTED: Code = Code::new(DOMAIN, 6123);
 /// `ER_WARN_DEPRECATED_NON_STANDARD_KEY`: foreign keys that reference non-unique columns are deprecated; add a unique key to the parent table.
 pub const ER_WARN_DEPRECATED_NON_STANDARD_KEY: Code = Code::new(DOMAIN, 6124);
-/// `ER_FK_NO_UNIQUE_INDEX_PARENT`: the referenced columns are not unique; add a UNIQUE key or set `restrict\_fk\_on\_non\_standard\_key = OFF`.
+/// `ER_FK_NO_UNIQUE_INDEX_PARENT`: the referenced columns are not unique; add a UNIQUE key or set `restrict_fk_on_non_standard_key = OFF`.
 pub const ER_FK_NO_UNIQUE_INDEX_PARENT: Code = Code::new(DOMAIN, 6125);
 /// `ER_ACCESS_DENIED_NO_PROXY_GRANT`: the user is not allowed to act as a proxy for the other user; grant the PROXY privilege.
 pub const ER_ACCESS_DENIED_NO_PROXY_GRANT: Code = Code::new(DOMAIN, 6126);
@@ -4404,7 +4404,7 @@ pub const ER_LH_JSON_FILE_FORMAT_WARN_INFER_SCHEMA: Code = Code::new(DOMAIN, 613
 pub const ER_NON_SCALAR_USED_AS_KEY: Code = Code::new(DOMAIN, 6134);
 /// `ER_INCOMPATIBLE_TYPE_AGG`: a column mixes VECTOR with strings or numbers; cast the values to a single type.
 pub const ER_INCOMPATIBLE_TYPE_AGG: Code = Code::new(DOMAIN, 6135);
-/// `ER_DATA_INCOMPATIBLE_WITH_VECTOR`: the value is not a VECTOR; use `STRING\_TO\_VECTOR('\[1,2\]')`.
+/// `ER_DATA_INCOMPATIBLE_WITH_VECTOR`: the value is not a VECTOR; use `STRING_TO_VECTOR('[1,2]')`.
 pub const ER_DATA_INCOMPATIBLE_WITH_VECTOR: Code = Code::new(DOMAIN, 6136);
 /// `ER_EXCEEDS_VECTOR_MAX_DIMENSIONS`: the VECTOR value has more dimensions than its column allows; declare a larger VECTOR(n).
 pub const ER_EXCEEDS_VECTOR_MAX_DIMENSIONS: Code = Code::new(DOMAIN, 6137);
@@ -4412,9 +4412,9 @@ pub const ER_EXCEEDS_VECTOR_MAX_DIMENSIONS: Code = Code::new(DOMAIN, 6137);
 pub const ER_TO_VECTOR_CONVERSION: Code = Code::new(DOMAIN, 6138);
 /// `ER_EXTERNAL_UNSUPPORTED_INDEX_ALGORITHM`: the engine ignores this unsupported index; no action is needed.
 pub const ER_EXTERNAL_UNSUPPORTED_INDEX_ALGORITHM: Code = Code::new(DOMAIN, 6139);
-/// `ER_TP_CANNOT_DISABLE_MTL_WITH_DL`: `thread\_pool\_max\_transactions\_limit` cannot be 0 while dedicated listeners are enabled; disable the listeners first.
+/// `ER_TP_CANNOT_DISABLE_MTL_WITH_DL`: `thread_pool_max_transactions_limit` cannot be 0 while dedicated listeners are enabled; disable the listeners first.
 pub const ER_TP_CANNOT_DISABLE_MTL_WITH_DL: Code = Code::new(DOMAIN, 6140);
-/// `ErrMemExceedThreshold`: in TiDB, the statement exceeded its memory quota and was canceled; change fewer rows at a time or raise `tidb\_mem\_quota\_query`.
+/// `ErrMemExceedThreshold`: in TiDB, the statement exceeded its memory quota and was canceled; change fewer rows at a time or raise `tidb_mem_quota_query`.
 pub const ERR_MEM_EXCEED_THRESHOLD: Code = Code::new(DOMAIN, 8001);
 /// `ErrForUpdateCantRetry`: in TiDB, a transaction that used SELECT FOR UPDATE encountered a conflict at COMMIT; verify the write before retrying the transaction.
 pub const ERR_FOR_UPDATE_CANT_RETRY: Code = Code::new(DOMAIN, 8002);
@@ -4438,7 +4438,7 @@ pub const ERR_INFO_SCHEMA_EXPIRED: Code = Code::new(DOMAIN, 8027);
 pub const ERR_INFO_SCHEMA_CHANGED: Code = Code::new(DOMAIN, 8028);
 /// `ErrUnsupportedIsolationLevel`: in TiDB, the isolation level is unsupported; use REPEATABLE READ or READ COMMITTED.
 pub const ERR_UNSUPPORTED_ISOLATION_LEVEL: Code = Code::new(DOMAIN, 8048);
-/// `ErrSnapshotTooOld`: in TiDB, the snapshot is older than the retained history; read from a later snapshot, or raise `tidb\_gc\_life\_time`.
+/// `ErrSnapshotTooOld`: in TiDB, the snapshot is older than the retained history; read from a later snapshot, or raise `tidb_gc_life_time`.
 pub const ERR_SNAPSHOT_TOO_OLD: Code = Code::new(DOMAIN, 8055);
 /// `ErrSchemaChanged`: in TiDB, the prepared statement no longer matches its tables; prepare it again.
 pub const ERR_SCHEMA_CHANGED: Code = Code::new(DOMAIN, 8113);
@@ -4454,7 +4454,7 @@ pub const ERR_ASSERTION_FAILED: Code = Code::new(DOMAIN, 8141);
 pub const ERR_NON_TRANSACTIONAL_JOB_FAILURE: Code = Code::new(DOMAIN, 8143);
 /// `ErrLazyUniquenessCheckFailure`: in TiDB, the transaction was rolled back because a deferred uniqueness check failed; handle the reported error.
 pub const ERR_LAZY_UNIQUENESS_CHECK_FAILURE: Code = Code::new(DOMAIN, 8147);
-/// `ErrMemoryExceedForQuery`: in TiDB, the statement exceeded `tidb\_mem\_quota\_query` and was canceled; simplify it or raise the limit.
+/// `ErrMemoryExceedForQuery`: in TiDB, the statement exceeded `tidb_mem_quota_query` and was canceled; simplify it or raise the limit.
 pub const ERR_MEMORY_EXCEED_FOR_QUERY: Code = Code::new(DOMAIN, 8175);
 /// `ErrMemoryExceedForInstance`: in TiDB, the server ran out of memory and canceled this statement because it was using the most; wait or simplify the statement, and check the result before retrying.
 pub const ERR_MEMORY_EXCEED_FOR_INSTANCE: Code = Code::new(DOMAIN, 8176);
@@ -4482,7 +4482,7 @@ pub const ERR_TIKV_SERVER_BUSY: Code = Code::new(DOMAIN, 9003);
 pub const ERR_RESOLVE_LOCK_TIMEOUT: Code = Code::new(DOMAIN, 9004);
 /// `ErrRegionUnavailable`: in TiDB, a region has too few replicas or no leader, and nothing was committed; wait, then roll back and retry the transaction.
 pub const ERR_REGION_UNAVAILABLE: Code = Code::new(DOMAIN, 9005);
-/// `ErrTxnAbortedByGC`: in TiDB, the transaction exceeded `tidb\_gc\_life\_time` and was rolled back; use shorter transactions.
+/// `ErrTxnAbortedByGC`: in TiDB, the transaction exceeded `tidb_gc_life_time` and was rolled back; use shorter transactions.
 pub const ERR_TXN_ABORTED_BY_GC: Code = Code::new(DOMAIN, 9006);
 /// `ErrWriteConflict`: in TiDB, the transaction was rolled back because another transaction changed the same rows first; retry it from BEGIN.
 pub const ERR_WRITE_CONFLICT: Code = Code::new(DOMAIN, 9007);
@@ -4492,7 +4492,7 @@ pub const ERR_TIKV_STORE_LIMIT: Code = Code::new(DOMAIN, 9008);
 pub const ERR_TIKV_STALE_COMMAND: Code = Code::new(DOMAIN, 9010);
 /// `ErrTiKVMaxTimestampNotSynced`: in TiDB, a region's leader has just changed and is not ready yet; roll back and retry the transaction.
 pub const ERR_TIKV_MAX_TIMESTAMP_NOT_SYNCED: Code = Code::new(DOMAIN, 9011);
-/// `ErrTiFlashServerTimeout`: in TiDB, a TiFlash query timed out; retry later, or set `tidb\_isolation\_read\_engines` to read from TiKV.
+/// `ErrTiFlashServerTimeout`: in TiDB, a TiFlash query timed out; retry later, or set `tidb_isolation_read_engines` to read from TiKV.
 pub const ERR_TIFLASH_SERVER_TIMEOUT: Code = Code::new(DOMAIN, 9012);
 /// `ErrTiFlashServerBusy`: in TiDB, TiFlash is overloaded; retry the query later.
 pub const ERR_TIFLASH_SERVER_BUSY: Code = Code::new(DOMAIN, 9013);
@@ -16564,7 +16564,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "mysql",
     source: "mysqld_error.h and errmsg.h of MariaDB 10.11.19; mysqld_error.h of MySQL 8.4.2; mysql-connector-python (PyPI) 26.10.0; errmsg-utf8.txt of MariaDB 12 and errcode.go of TiDB, in part",

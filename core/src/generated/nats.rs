@@ -2,7 +2,7 @@
 //! nats.c: the `natsStatus` values that the C client returns.
 //!
 //! The last error text often belongs to an earlier call. When a JetStream call returns NATS_ERR, the reason
-//! is in the separate `jsErrCode`; [`code`] selects which of the two to classify. Every 409 response to a
+//! is in the separate `jsErrCode`; [`from_client`] selects which of the two to classify. Every 409 response to a
 //! pull becomes NATS_LIMIT_REACHED, and a request without permission fails with NATS_TIMEOUT.
 //!
 //! kvStore_Create and the object store send several requests and return the status of the last one. State the
@@ -73,7 +73,7 @@ pub const SYS_ERROR: Code = Code::new(DOMAIN, 25);
 pub const TIMEOUT: Code = Code::new(DOMAIN, 26);
 /// `NATS_FAILED_TO_INITIALIZE`: the library failed to initialize, so nothing was sent; check the process's memory and thread limits.
 pub const FAILED_TO_INITIALIZE: Code = Code::new(DOMAIN, 27);
-/// `NATS_NOT_INITIALIZED`: the library is not initialized; call `nats\_Open` first.
+/// `NATS_NOT_INITIALIZED`: the library is not initialized; call `nats_Open` first.
 pub const NOT_INITIALIZED: Code = Code::new(DOMAIN, 28);
 /// `NATS_SSL_ERROR`: TLS setup or certificate verification failed; check the certificates.
 pub const SSL_ERROR: Code = Code::new(DOMAIN, 29);
@@ -302,7 +302,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats",
     source: "nats.c status.h 3.13.0",

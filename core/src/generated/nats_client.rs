@@ -73,15 +73,15 @@ pub const NOT_JS_MESSAGE_ERROR: Code = Code::new(DOMAIN, 28);
 pub const MSG_ALREADY_ACKD_ERROR: Code = Code::new(DOMAIN, 29);
 /// `nats.js.errors.Error`: JetStream or its client failed; check the exception's subclass, and verify any write before retrying.
 pub const NATS_JS_ERRORS_ERROR: Code = Code::new(DOMAIN, 30);
-/// `APIError`: the JetStream API returned an error; check its `err\_code`.
+/// `APIError`: the JetStream API returned an error; check its `err_code`.
 pub const API_ERROR: Code = Code::new(DOMAIN, 31);
-/// `ServiceUnavailableError`: JetStream is unavailable or could not store the message; use the `err\_code`, or check whether the write was applied.
+/// `ServiceUnavailableError`: JetStream is unavailable or could not store the message; use the `err_code`, or check whether the write was applied.
 pub const SERVICE_UNAVAILABLE_ERROR: Code = Code::new(DOMAIN, 32);
-/// `ServerError`: JetStream returned status 500, which includes configuration errors; check the `err\_code`, and verify any write before retrying.
+/// `ServerError`: JetStream returned status 500, which includes configuration errors; check the `err_code`, and verify any write before retrying.
 pub const SERVER_ERROR: Code = Code::new(DOMAIN, 33);
-/// `NotFoundError`: the stream, consumer or message does not exist; check the `err\_code` to find out which one, then create it or check the name.
+/// `NotFoundError`: the stream, consumer or message does not exist; check the `err_code` to find out which one, then create it or check the name.
 pub const NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 34);
-/// `BadRequestError`: JetStream rejected the request, for example because a compare-and-set failed; check the `err\_code`.
+/// `BadRequestError`: JetStream rejected the request, for example because a compare-and-set failed; check the `err_code`.
 pub const BAD_REQUEST_ERROR: Code = Code::new(DOMAIN, 35);
 /// `ConsumerInvalidResetError`: the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position.
 pub const CONSUMER_INVALID_RESET_ERROR: Code = Code::new(DOMAIN, 36);
@@ -185,7 +185,7 @@ pub const SECURE_CONNECTION_REQUIRED_ERROR: Code = Code::new(DOMAIN, 84);
 pub const NATS_CLIENT_ERRORS_STATUS_ERROR: Code = Code::new(DOMAIN, 85);
 /// `nats.client.protocol.message.ParseError`: data from the server could not be parsed; reconnect, and verify the outcome of any in-flight requests.
 pub const NATS_CLIENT_PROTOCOL_MESSAGE_PARSE_ERROR: Code = Code::new(DOMAIN, 86);
-/// `JetStreamError`: a JetStream operation failed; check the exception's `error\_code`.
+/// `JetStreamError`: a JetStream operation failed; check the exception's `error_code`.
 pub const JET_STREAM_ERROR: Code = Code::new(DOMAIN, 87);
 /// `StreamNotFoundError`: there is no such stream on the server that responded; create the stream, or check the name, account and domain.
 pub const STREAM_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 88);
@@ -205,7 +205,7 @@ pub const MAXIMUM_CONSUMERS_LIMIT_ERROR: Code = Code::new(DOMAIN, 94);
 pub const MESSAGE_NOT_FOUND_ERROR: Code = Code::new(DOMAIN, 95);
 /// `OrderedConsumerClosedError`: the ordered consumer is closed or not active; create a new one.
 pub const ORDERED_CONSUMER_CLOSED_ERROR: Code = Code::new(DOMAIN, 96);
-/// `OrderedConsumerResetError`: the ordered consumer could not be recreated within `max\_reset\_attempts`; check the stream, then create a new consumer.
+/// `OrderedConsumerResetError`: the ordered consumer could not be recreated within `max_reset_attempts`; check the stream, then create a new consumer.
 pub const ORDERED_CONSUMER_RESET_ERROR: Code = Code::new(DOMAIN, 97);
 /// `KeyExistsError`: the key exists or is not at the expected revision; reread the key, and retry unless your value is already there.
 pub const KEY_EXISTS_ERROR: Code = Code::new(DOMAIN, 98);
@@ -965,7 +965,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_client",
     source: "nats-py 2.16.0 nats/errors.py, js/errors.py, aio/errors.py, protocol/parser.py, micro/request.py",

@@ -2,7 +2,7 @@
 //! `-ERR` lines of the NATS server: the text between the quotes, with `{x}` for a variable part.
 //!
 //! derrno assigns the numbers, and an unknown text is number 0. Look up a text with
-//! [`Table::by_text`](crate::Table::by_text), which ignores case because it has changed between releases,
+//! [`from_line`], which ignores case because it has changed between releases,
 //! or decode the whole line with [`wire::nats::line`](crate::wire::nats::line). After most of these errors
 //! the server closes the connection without saying so; [`Row::closes`](crate::Row::closes) identifies them.
 //!
@@ -28,11 +28,11 @@ pub const USER_AUTHENTICATION_EXPIRED: Code = Code::new(DOMAIN, 3);
 pub const ACCOUNT_AUTHENTICATION_EXPIRED: Code = Code::new(DOMAIN, 4);
 /// `User Authentication Revoked`: the user's credentials were revoked; obtain new credentials, and verify the outcome of any in-flight requests.
 pub const USER_AUTHENTICATION_REVOKED: Code = Code::new(DOMAIN, 5);
-/// `maximum connections exceeded`: the server has reached `max\_connections`; retry later or connect to another server, and verify the outcome of any in-flight requests.
+/// `maximum connections exceeded`: the server has reached `max_connections`; retry later or connect to another server, and verify the outcome of any in-flight requests.
 pub const MAXIMUM_CONNECTIONS_EXCEEDED: Code = Code::new(DOMAIN, 6);
 /// `maximum account active connections exceeded`: the account has reached its connection limit; retry later or raise the limit, and verify the outcome of any in-flight requests.
 pub const MAXIMUM_ACCOUNT_ACTIVE_CONNECTIONS_EXCEEDED: Code = Code::new(DOMAIN, 7);
-/// `Connection throttling is active. Please try again later.`: new TLS connections exceed the server's `connection\_rate\_limit`; try connecting again later.
+/// `Connection throttling is active. Please try again later.`: new TLS connections exceed the server's `connection_rate_limit`; try connecting again later.
 pub const CONNECTION_THROTTLING_IS_ACTIVE_PLEASE_TRY_AGAIN_LATER: Code = Code::new(DOMAIN, 8);
 /// `Failed Account Registration`: the server could not bind the client to its account; have an operator check the account.
 pub const FAILED_ACCOUNT_REGISTRATION: Code = Code::new(DOMAIN, 9);
@@ -42,7 +42,7 @@ pub const SECURE_CONNECTION_TLS_REQUIRED: Code = Code::new(DOMAIN, 10);
 pub const STALE_CONNECTION: Code = Code::new(DOMAIN, 11);
 /// `maximum subscriptions exceeded`: the connection has reached its subscription limit; unsubscribe from other subjects or raise the limit.
 pub const MAXIMUM_SUBSCRIPTIONS_EXCEEDED: Code = Code::new(DOMAIN, 12);
-/// `Maximum Payload Violation`: the message exceeds `max\_payload` and was not delivered; split the message or reduce its size.
+/// `Maximum Payload Violation`: the message exceeds `max_payload` and was not delivered; split the message or reduce its size.
 pub const MAXIMUM_PAYLOAD_VIOLATION: Code = Code::new(DOMAIN, 13);
 /// `maximum control line exceeded`: the protocol line is too long and was rejected; use shorter subjects.
 pub const MAXIMUM_CONTROL_LINE_EXCEEDED: Code = Code::new(DOMAIN, 14);
@@ -50,7 +50,7 @@ pub const MAXIMUM_CONTROL_LINE_EXCEEDED: Code = Code::new(DOMAIN, 14);
 pub const UNKNOWN_PROTOCOL_OPERATION: Code = Code::new(DOMAIN, 15);
 /// `invalid client protocol`: the server does not support the protocol version in CONNECT; fix the client or upgrade the server.
 pub const INVALID_CLIENT_PROTOCOL: Code = Code::new(DOMAIN, 16);
-/// `no responders requires headers support`: CONNECT sets `no\_responders` without `headers`; enable headers.
+/// `no responders requires headers support`: CONNECT sets `no_responders` without `headers`; enable headers.
 pub const NO_RESPONDERS_REQUIRES_HEADERS_SUPPORT: Code = Code::new(DOMAIN, 17);
 /// `Invalid Subject`: the subscription's subject is malformed; use a valid subject.
 pub const INVALID_SUBJECT: Code = Code::new(DOMAIN, 18);
@@ -82,7 +82,7 @@ pub const INVALID_SUBSCRIPTION: Code = Code::new(DOMAIN, 30);
 pub const CLUSTER_NAME_CANNOT_CONTAIN_SPACES: Code = Code::new(DOMAIN, 31);
 /// `remote leafnode has same cluster name`: both sides of a leaf node connection have the same cluster name; rename one of the clusters.
 pub const REMOTE_LEAFNODE_HAS_SAME_CLUSTER_NAME: Code = Code::new(DOMAIN, 32);
-/// `Duplicate Remote LeafNode Connection`: another leaf node connection with the same server name replaced this one; use a unique `server\_name`, or remove the duplicate remote.
+/// `Duplicate Remote LeafNode Connection`: another leaf node connection with the same server name replaced this one; use a unique `server_name`, or remove the duplicate remote.
 pub const DUPLICATE_REMOTE_LEAF_NODE_CONNECTION: Code = Code::new(DOMAIN, 33);
 /// `connection rejected since minimum version required is "{version}"`: the leaf node server is older than the minimum required version; upgrade that server.
 pub const CONNECTION_REJECTED_SINCE_MINIMUM_VERSION_REQUIRED_IS_VERSION: Code = Code::new(DOMAIN, 34);
@@ -514,7 +514,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_err",
     source: "nats-io/nats-server 1787eee03 (2.15.0-dev) server/errors.go, client.go, leafnode.go, route.go, gateway.go",

@@ -3,7 +3,7 @@
 //!
 //! Upstream does not name these numbers, so base rows use the HTTP names. The description after the number
 //! determines its meaning. Each description is a variant, numbered from 1 for each status, which
-//! [`Table::by_text`](crate::Table::by_text) finds; an unknown description selects the base row.
+//! [`Status::with_text`] finds; an unknown description selects the base row.
 //!
 //! Almost all statuses are responses to reads (pulls and direct gets). At most a deleted consumer or an
 //! interrupted snapshot is lost, and the connection always stays open. Note that 503 has no description,
@@ -449,7 +449,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "nats_status",
     source: "nats-io/nats-server 1787eee03 (2.15.0-dev), 2.9.10; nats.go 1.53.1; ADR-37",

@@ -44,7 +44,7 @@ pub const MQTTCLIENT_MAX_MESSAGES_INFLIGHT: Code = Code::new(DOMAIN, -4);
 pub const MQTTCLIENT_DISCONNECTED: Code = Code::new(DOMAIN, -3);
 /// `MQTTASYNC_PERSISTENCE_ERROR`: the persistence store failed; check its directory, and verify delivery before retrying.
 pub const MQTTASYNC_PERSISTENCE_ERROR: Code = Code::new(DOMAIN, -2);
-/// `MQTTCLIENT_FAILURE`: an unspecified error occurred, often caused by an unreachable broker or a TLS failure; set `MQTT\_C\_CLIENT\_TRACE=ON`, and verify delivery before retrying.
+/// `MQTTCLIENT_FAILURE`: an unspecified error occurred, often caused by an unreachable broker or a TLS failure; set `MQTT_C_CLIENT_TRACE=ON`, and verify delivery before retrying.
 pub const MQTTCLIENT_FAILURE: Code = Code::new(DOMAIN, -1);
 /// `MQTTCLIENT_SUCCESS`: the call was accepted; for a message, use its delivery token to get the outcome.
 pub const MQTTCLIENT_SUCCESS: Code = Code::new(DOMAIN, 0);
@@ -221,7 +221,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "paho",
     source: "MQTTClient.h and MQTTAsync.h 1.3.12",

@@ -219,7 +219,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "quic",
     source: "RFC 9000, 20.1; RFC 9368, 10.2; ngtcp2.h 0.12.1, quinn-proto 0.11.19, aioquic 1.7.2",

@@ -295,7 +295,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "raft",
     source: "canonical/dqlite src/raft.h 1.18.6; canonical/raft raft.h 0.15.0",

@@ -132,7 +132,7 @@ pub const LOCKED_VTAB: Code = Code::new(DOMAIN, 518);
 pub const READONLY_CANTLOCK: Code = Code::new(DOMAIN, 520);
 /// `SQLITE_IOERR_SHORT_READ`: a read returned too few bytes; check whether the file is truncated.
 pub const IOERR_SHORT_READ: Code = Code::new(DOMAIN, 522);
-/// `SQLITE_CORRUPT_SEQUENCE`: the `sqlite\_sequence` table is corrupt; restore or rebuild it.
+/// `SQLITE_CORRUPT_SEQUENCE`: the `sqlite_sequence` table is corrupt; restore or rebuild it.
 pub const CORRUPT_SEQUENCE: Code = Code::new(DOMAIN, 523);
 /// `SQLITE_CANTOPEN_ISDIR`: the path is a directory; specify a file.
 pub const CANTOPEN_ISDIR: Code = Code::new(DOMAIN, 526);
@@ -234,7 +234,7 @@ pub const IOERR_SEEK: Code = Code::new(DOMAIN, 5642);
 pub const IOERR_DELETE_NOENT: Code = Code::new(DOMAIN, 5898);
 /// `SQLITE_IOERR_MMAP`: memory-mapped I/O failed; check the disk, and verify any write before retrying.
 pub const IOERR_MMAP: Code = Code::new(DOMAIN, 6154);
-/// `SQLITE_IOERR_GETTEMPPATH`: no usable temporary directory was found; set one, for example with `SQLITE\_TMPDIR`.
+/// `SQLITE_IOERR_GETTEMPPATH`: no usable temporary directory was found; set one, for example with `SQLITE_TMPDIR`.
 pub const IOERR_GETTEMPPATH: Code = Code::new(DOMAIN, 6410);
 /// `SQLITE_IOERR_CONVPATH`: a path could not be converted for Cygwin; use another path, and verify any write before retrying.
 pub const IOERR_CONVPATH: Code = Code::new(DOMAIN, 6666);
@@ -382,37 +382,44 @@ pub(crate) static VARIANTS: Variants = Variants {
     slots: &VARIANT_SLOTS,
     perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 61, homes: 7, displacements: &VARIANT_DISPLACEMENTS },
 };
-static EDGES: [Edge; 15] = [
-    Edge::new(111, 7, 9, 65535, 8), Edge::new(110, 1, 7, 65535, 1), Edge::new(116, 9, 11, 6, 255),
-    Edge::new(116, 1, 12, 8, 255), Edge::new(114, 2, 4, 1, 255), Edge::new(115, 2, 5, 2, 255),
-    Edge::new(99, 2, 3, 0, 255), Edge::new(105, 1, 6, 3, 255), Edge::new(102, 9, 10, 5, 255),
-    Edge::new(1, 0, 1, 65535, 0), Edge::new(99, 1, 2, 65535, 7), Edge::new(117, 1, 13, 9, 255),
-    Edge::new(101, 7, 8, 4, 255), Edge::EMPTY, Edge::EMPTY,
+static EDGES: [Edge; 20] = [
+    Edge::new(99, 3, 4, 1, 255), Edge::new(97, 1, 2, 0, 255), Edge::new(1, 0, 1, 65535, 0),
+    Edge::new(102, 12, 14, 8, 255), Edge::new(116, 1, 16, 11, 255), Edge::new(101, 10, 11, 6, 255),
+    Edge::new(116, 12, 15, 9, 255), Edge::new(99, 12, 13, 7, 255), Edge::new(99, 1, 3, 65535, 7),
+    Edge::new(114, 3, 5, 2, 255), Edge::new(111, 10, 12, 65535, 8), Edge::new(115, 3, 6, 3, 255),
+    Edge::new(110, 1, 10, 65535, 1), Edge::new(100, 7, 9, 5, 255), Edge::new(119, 1, 18, 13, 255),
+    Edge::new(105, 1, 7, 65535, 2), Edge::new(117, 1, 17, 12, 255), Edge::new(99, 7, 8, 4, 255), Edge::EMPTY,
+    Edge::EMPTY,
 ];
 static EDGE_DISPLACEMENTS: [u16; 16] = [
-    0, 65535, 0, 1, 0, 0, 5, 0, 3, 8, 9, 0, 7, 0, 10, 0,
+    11, 0, 0, 0, 65533, 3, 65535, 12, 0, 0, 5, 0, 0, 0, 65535, 10,
 ];
-static WORDED_ROWS: [Rule; 10] = [
-    Rule::new(1, 4, 0, 1, 65535), Rule::new(1, 4, 41, 1, 65535), Rule::new(1, 4, 84, 1, 65535),
-    Rule::new(1, 4, 132, 1, 65535), Rule::new(1, 4, 149, 2, 65535), Rule::new(1, 4, 172, 2, 65535),
-    Rule::new(1, 4, 192, 2, 65535), Rule::new(1, 4, 209, 3, 65535), Rule::new(1, 4, 223, 2, 7),
-    Rule::new(1, 4, 246, 2, 65535),
+static WORDED_ROWS: [Rule; 14] = [
+    Rule::new(1, 4, 0, 2, 65535), Rule::new(1, 4, 25, 1, 65535), Rule::new(1, 4, 66, 1, 65535),
+    Rule::new(1, 4, 109, 1, 65535), Rule::new(1, 4, 157, 1, 65535), Rule::new(1, 4, 174, 2, 65535),
+    Rule::new(1, 4, 197, 2, 65535), Rule::new(1, 4, 220, 2, 65535), Rule::new(1, 4, 238, 2, 65535),
+    Rule::new(1, 4, 258, 2, 65535), Rule::new(1, 4, 275, 3, 65535), Rule::new(1, 4, 289, 2, 10),
+    Rule::new(1, 4, 312, 2, 65535), Rule::new(1, 4, 334, 2, 65535),
 ];
-static WORDINGS: [u8; 268] = *b"\
+static WORDINGS: [u8; 374] = *b"\
+\x17ambiguous column name: \x00\
 \x28cannot commit - no transaction is active\
 \x2acannot rollback - no transaction is active\
 \x2fcannot start a transaction within a transaction\
 \x10incomplete input\
+\x06index \x0f already exists\
 \x06near \"\x0f\": syntax error\
+\x10no such column: \x00\
 \x12no such function: \x00\
 \x0fno such table: \x00\
 \x06table \x05 has \x00\
 \x06table \x0f already exists\
 \x14unrecognized token: \x00\
+\x26wrong number of arguments to function \x00\
 ";
 pub(crate) static RULES: Rules = Rules {
     ignores_number: false, edges: &EDGES, rules: &WORDED_ROWS, wordings: &WORDINGS,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &EDGE_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &EDGE_DISPLACEMENTS },
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 125] = [
@@ -863,7 +870,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "sqlite",
     source: "sqlite3.h 3.40.1, apsw 3.54.1.0 for later codes; dqlite.h 1.18.6",

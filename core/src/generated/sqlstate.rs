@@ -2,7 +2,7 @@
 //! SQLSTATE: the error codes of PostgreSQL, and those that CockroachDB adds.
 //!
 //! A code has five characters, of which the first two are its class. The native number is PostgreSQL's `MAKE_SQLSTATE`
-//! encoding, which [`code`] computes. An unlisted code keeps its number and falls back to its class (`40999` to `40000`).
+//! encoding, which [`from_error`] computes. An unlisted code keeps its number and falls back to its class (`40999` to `40000`).
 //! If the class is unlisted too, like that of MySQL's `HY000`, the code is unknown.
 //!
 //! Rows use the PL/pgSQL condition names. Where two codes share a name, the row in class 01, 38 or 39 is named after its
@@ -104,7 +104,7 @@ pub const TRIGGERED_DATA_CHANGE_VIOLATION: Code = Code::new(DOMAIN, 450);
 pub const OPERATOR_INTERVENTION: Code = Code::new(DOMAIN, 453);
 /// `connection_exception`: the connection failed, but a commit in progress may have succeeded; reconnect, and verify any write before retrying.
 pub const CONNECTION_EXCEPTION: Code = Code::new(DOMAIN, 512);
-/// `invalid_authorization_specification`: connections are not allowed for this user, database and address; fix `pg\_hba.conf` or the user name.
+/// `invalid_authorization_specification`: connections are not allowed for this user, database and address; fix `pg_hba.conf` or the user name.
 pub const INVALID_AUTHORIZATION_SPECIFICATION: Code = Code::new(DOMAIN, 514);
 /// `external_routine_exception`: an external routine failed, and its external effects remain; see the error message for details, and verify those effects.
 pub const EXTERNAL_ROUTINE_EXCEPTION: Code = Code::new(DOMAIN, 515);
@@ -130,7 +130,7 @@ pub const INVALID_CATALOG_NAME: Code = Code::new(DOMAIN, 1283);
 pub const LOCATOR_EXCEPTION: Code = Code::new(DOMAIN, 1408);
 /// `sql_routine_exception`: a routine failed; see the error message for details.
 pub const SQL_ROUTINE_EXCEPTION: Code = Code::new(DOMAIN, 1410);
-/// `invalid_schema_name`: the schema does not exist; create the schema or fix `search\_path`.
+/// `invalid_schema_name`: the schema does not exist; create the schema or fix `search_path`.
 pub const INVALID_SCHEMA_NAME: Code = Code::new(DOMAIN, 1411);
 /// `invalid_grantor`: the grantor cannot grant this privilege; run GRANT as a different role.
 pub const INVALID_GRANTOR: Code = Code::new(DOMAIN, 1792);
@@ -148,7 +148,7 @@ pub const DISK_FULL: Code = Code::new(DOMAIN, 4293);
 pub const OUT_OF_MEMORY: Code = Code::new(DOMAIN, 8389);
 /// `too_many_connections`: the server has too many connections, so nothing was sent; reconnect after a delay, and use a connection pool.
 pub const TOO_MANY_CONNECTIONS: Code = Code::new(DOMAIN, 12485);
-/// `configuration_limit_exceeded`: a configured limit, such as `temp\_file\_limit`, was exceeded; raise the limit or reduce the query's resource usage.
+/// `configuration_limit_exceeded`: a configured limit, such as `temp_file_limit`, was exceeded; raise the limit or reduce the query's resource usage.
 pub const CONFIGURATION_LIMIT_EXCEEDED: Code = Code::new(DOMAIN, 16581);
 /// `TransactionCommittedWithSchemaChangeFailure`: the rows were committed, but a schema change failed; repair the schema, and do not retry.
 pub const TRANSACTION_COMMITTED_WITH_SCHEMA_CHANGE_FAILURE: Code = Code::new(DOMAIN, 72232);
@@ -184,7 +184,7 @@ pub const NO_ADDITIONAL_DYNAMIC_RESULT_SETS_RETURNED: Code = Code::new(DOMAIN, 1
 pub const STRING_DATA_RIGHT_TRUNCATION: Code = Code::new(DOMAIN, 16777346);
 /// `restrict_violation`: other rows still reference this row; delete the referencing rows first.
 pub const RESTRICT_VIOLATION: Code = Code::new(DOMAIN, 16777410);
-/// `statement_too_complex`: the statement is nested too deeply; simplify the statement or raise `max\_stack\_depth`.
+/// `statement_too_complex`: the statement is nested too deeply; simplify the statement or raise `max_stack_depth`.
 pub const STATEMENT_TOO_COMPLEX: Code = Code::new(DOMAIN, 16777477);
 /// `active_sql_transaction`: the statement cannot run inside a transaction; run it outside a transaction block.
 pub const ACTIVE_SQL_TRANSACTION: Code = Code::new(DOMAIN, 16777538);
@@ -222,7 +222,7 @@ pub const DEADLOCK_DETECTED: Code = Code::new(DOMAIN, 16908292);
 pub const DEPRECATED_FEATURE: Code = Code::new(DOMAIN, 16908352);
 /// `floating_point_exception`: a floating-point operation failed; check the operands.
 pub const FLOATING_POINT_EXCEPTION: Code = Code::new(DOMAIN, 16908418);
-/// `undefined_table`: the table does not exist or is not in `search\_path`; create the table or fix the name.
+/// `undefined_table`: the table does not exist or is not in `search_path`; create the table or fix the name.
 pub const UNDEFINED_TABLE: Code = Code::new(DOMAIN, 16908420);
 /// `exclusion_violation`: an exclusion constraint was violated, perhaps by a row that an earlier attempt inserted; check the conflicting row.
 pub const EXCLUSION_VIOLATION: Code = Code::new(DOMAIN, 16908482);
@@ -250,7 +250,7 @@ pub const TOO_MANY_COLUMNS: Code = Code::new(DOMAIN, 17039621);
 pub const INVALID_COLUMN_DEFINITION: Code = Code::new(DOMAIN, 17064068);
 /// `invalid_cursor_definition`: the cursor definition is invalid; remove the conflicting options.
 pub const INVALID_CURSOR_DEFINITION: Code = Code::new(DOMAIN, 17170564);
-/// `character_not_in_repertoire`: the bytes are invalid in this encoding or contain a NUL; check `client\_encoding`.
+/// `character_not_in_repertoire`: the bytes are invalid in this encoding or contain a NUL; check `client_encoding`.
 pub const CHARACTER_NOT_IN_REPERTOIRE: Code = Code::new(DOMAIN, 17301634);
 /// `fdw_inconsistent_descriptor_information`: the foreign data wrapper has inconsistent descriptors; check the foreign table's definition.
 pub const FDW_INCONSISTENT_DESCRIPTOR_INFORMATION: Code = Code::new(DOMAIN, 17303960);
@@ -344,7 +344,7 @@ pub const INVALID_BINARY_REPRESENTATION: Code = Code::new(DOMAIN, 50462850);
 pub const DUPLICATE_CURSOR: Code = Code::new(DOMAIN, 50462852);
 /// `idle_in_transaction_session_timeout`: the session timed out while idle in a transaction, which was rolled back; reconnect and retry the transaction.
 pub const IDLE_IN_TRANSACTION_SESSION_TIMEOUT: Code = Code::new(DOMAIN, 50463042);
-/// `lock_not_available`: a lock was not available in time, and `lock\_timeout` can be reported after the commit; roll back, and verify any write before retrying.
+/// `lock_not_available`: a lock was not available in time, and `lock_timeout` can be reported after the commit; roll back, and verify any write before retrying.
 pub const LOCK_NOT_AVAILABLE: Code = Code::new(DOMAIN, 50463045);
 /// `cannot_connect_now`: the server is starting, stopping or recovering, so nothing was sent; wait, then reconnect.
 pub const CANNOT_CONNECT_NOW: Code = Code::new(DOMAIN, 50463173);
@@ -392,7 +392,7 @@ pub const DATATYPE_MISMATCH: Code = Code::new(DOMAIN, 67141764);
 pub const BAD_COPY_FILE_FORMAT: Code = Code::new(DOMAIN, 67240066);
 /// `duplicate_database`: the database already exists; use the existing database or choose a different name.
 pub const DUPLICATE_DATABASE: Code = Code::new(DOMAIN, 67240068);
-/// `transaction_timeout`: the transaction exceeded `transaction\_timeout`, possibly while committing; reconnect, and verify any write before retrying.
+/// `transaction_timeout`: the transaction exceeded `transaction_timeout`, possibly while committing; reconnect, and verify any write before retrying.
 pub const TRANSACTION_TIMEOUT: Code = Code::new(DOMAIN, 67240258);
 /// `unsafe_new_enum_value_usage`: the enum label was added in this transaction; commit the transaction before using the label.
 pub const UNSAFE_NEW_ENUM_VALUE_USAGE: Code = Code::new(DOMAIN, 67240261);
@@ -420,7 +420,7 @@ pub const ERROR_IN_ASSIGNMENT: Code = Code::new(DOMAIN, 83886210);
 pub const NO_ACTIVE_SQL_TRANSACTION_FOR_BRANCH_TRANSACTION: Code = Code::new(DOMAIN, 83886402);
 /// `function_executed_no_return_statement`: a function ended without RETURN; add a RETURN statement.
 pub const FUNCTION_EXECUTED_NO_RETURN_STATEMENT: Code = Code::new(DOMAIN, 83887490);
-/// `fdw_column_name_not_found`: the foreign table has no such column; fix the `column\_name` option.
+/// `fdw_column_name_not_found`: the foreign table has no such column; fix the `column_name` option.
 pub const FDW_COLUMN_NAME_NOT_FOUND: Code = Code::new(DOMAIN, 83888536);
 /// `unique_violation`: the key already exists, perhaps from your own earlier attempt; read the existing row before choosing a different key.
 pub const UNIQUE_VIOLATION: Code = Code::new(DOMAIN, 83906754);
@@ -446,7 +446,7 @@ pub const PRIVILEGE_NOT_REVOKED: Code = Code::new(DOMAIN, 100663360);
 pub const READ_ONLY_SQL_TRANSACTION: Code = Code::new(DOMAIN, 100663618);
 /// `object_in_use`: other sessions are using the object; wait until they finish, then check the object's state and retry.
 pub const OBJECT_IN_USE: Code = Code::new(DOMAIN, 100663621);
-/// `connection_failure`: the connection failed, but a commit in progress may have succeeded; reconnect, then check `txid\_status` or read back the data.
+/// `connection_failure`: the connection failed, but a commit in progress may have succeeded; reconnect, then check `txid_status` or read back the data.
 pub const CONNECTION_FAILURE: Code = Code::new(DOMAIN, 100663808);
 /// `fdw_invalid_data_type_descriptors`: the foreign data wrapper received invalid type descriptors; fix the column types.
 pub const FDW_INVALID_DATA_TYPE_DESCRIPTORS: Code = Code::new(DOMAIN, 100665752);
@@ -454,7 +454,7 @@ pub const FDW_INVALID_DATA_TYPE_DESCRIPTORS: Code = Code::new(DOMAIN, 100665752)
 pub const NONSTANDARD_USE_OF_ESCAPE_CHARACTER: Code = Code::new(DOMAIN, 100794498);
 /// `duplicate_schema`: the schema already exists; use the existing schema or add IF NOT EXISTS.
 pub const DUPLICATE_SCHEMA: Code = Code::new(DOMAIN, 100794500);
-/// `invalid_argument_for_nth_value_function`: the argument of `nth\_value` is not positive; pass a value of at least 1.
+/// `invalid_argument_for_nth_value_function`: the argument of `nth_value` is not positive; pass a value of at least 1.
 pub const INVALID_ARGUMENT_FOR_NTH_VALUE_FUNCTION: Code = Code::new(DOMAIN, 100925570);
 /// `invalid_table_definition`: the table definition is invalid; fix its columns and keys.
 pub const INVALID_TABLE_DEFINITION: Code = Code::new(DOMAIN, 101056644);
@@ -470,7 +470,7 @@ pub const PRIVILEGE_NOT_GRANTED: Code = Code::new(DOMAIN, 117440576);
 pub const INVALID_DATETIME_FORMAT: Code = Code::new(DOMAIN, 117440642);
 /// `schema_and_data_statement_mixing_not_supported`: schema and data statements cannot be mixed here; run them separately.
 pub const SCHEMA_AND_DATA_STATEMENT_MIXING_NOT_SUPPORTED: Code = Code::new(DOMAIN, 117440834);
-/// `transaction_resolution_unknown`: COMMIT was sent and its outcome is unknown; check `txid\_status` or read back the data before retrying.
+/// `transaction_resolution_unknown`: COMMIT was sent and its outcome is unknown; check `txid_status` or read back the data before retrying.
 pub const TRANSACTION_RESOLUTION_UNKNOWN: Code = Code::new(DOMAIN, 117441024);
 /// `fdw_invalid_column_name`: the column name is invalid for the foreign data wrapper; rename the column.
 pub const FDW_INVALID_COLUMN_NAME: Code = Code::new(DOMAIN, 117442968);
@@ -516,7 +516,7 @@ pub const INVALID_ESCAPE_CHARACTER: Code = Code::new(DOMAIN, 151257218);
 pub const INVALID_RECURSION: Code = Code::new(DOMAIN, 151388292);
 /// `sql_json_array_not_found`: a JSON path requires an array here; use lax mode or supply an array.
 pub const SQL_JSON_ARRAY_NOT_FOUND: Code = Code::new(DOMAIN, 151781506);
-/// `reserved_name`: the name is reserved; use a name without the `pg\_` prefix.
+/// `reserved_name`: the name is reserved; use a name without the `pg_` prefix.
 pub const RESERVED_NAME: Code = Code::new(DOMAIN, 151818372);
 /// `generated_always`: the column is always generated; omit the column or use DEFAULT.
 pub const GENERATED_ALWAYS: Code = Code::new(DOMAIN, 156008580);
@@ -562,7 +562,7 @@ pub const SQL_JSON_SCALAR_REQUIRED: Code = Code::new(DOMAIN, 369885314);
 pub const EXPERIMENTAL_FEATURE: Code = Code::new(DOMAIN, 379671784);
 /// `most_specific_type_mismatch`: a value does not have the most specific type; add a cast.
 pub const MOST_SPECIFIC_TYPE_MISMATCH: Code = Code::new(DOMAIN, 385876098);
-/// `invalid_argument_for_width_bucket_function`: the arguments of `width\_bucket` are invalid; check the bucket count and the bounds.
+/// `invalid_argument_for_width_bucket_function`: the arguments of `width_bucket` are invalid; check the bucket count and the bounds.
 pub const INVALID_ARGUMENT_FOR_WIDTH_BUCKET_FUNCTION: Code = Code::new(DOMAIN, 386138242);
 /// `invalid_tablesample_repeat`: the TABLESAMPLE REPEATABLE seed is null; specify a number.
 pub const INVALID_TABLESAMPLE_REPEAT: Code = Code::new(DOMAIN, 386400386);
@@ -592,7 +592,7 @@ pub const FDW_UNABLE_TO_ESTABLISH_CONNECTION: Code = Code::new(DOMAIN, 503318936
 pub const FDW_NO_SCHEMAS: Code = Code::new(DOMAIN, 536873368);
 /// `fdw_schema_not_found`: the foreign server has no such schema; fix the schema name.
 pub const FDW_SCHEMA_NOT_FOUND: Code = Code::new(DOMAIN, 553650584);
-/// `fdw_table_not_found`: the foreign server has no such table; fix the `table\_name` option.
+/// `fdw_table_not_found`: the foreign server has no such table; fix the `table_name` option.
 pub const FDW_TABLE_NOT_FOUND: Code = Code::new(DOMAIN, 570427800);
 /// `invalid_xml_comment`: an XML comment contains `--` or ends with `-`; remove the hyphens.
 pub const INVALID_XML_COMMENT: Code = Code::new(DOMAIN, 587202690);
@@ -3224,7 +3224,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "sqlstate",
     source: "errcodes.txt of PostgreSQL 15.20 and 18.4; CockroachDB pgwire/pgcode/codes.go 089528b2; psycopg 3.2.13",

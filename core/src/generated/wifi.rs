@@ -555,7 +555,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "wifi",
     source: "IEEE 802.11-2020 table 9-49; include/linux/ieee80211.h 6.1; esp_wifi_types_generic.h of ESP-IDF master (6.2)",

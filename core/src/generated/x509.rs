@@ -696,7 +696,8 @@ pub(crate) static NAME_INDEX: NameIndex = NameIndex {
 };
 
 /// Names, messages and attributes of these codes.
-pub(crate) static TABLE: Table = Table::new(Data {
+#[doc(hidden)]
+pub static TABLE: Table = Table::new(Data {
     domain: DOMAIN,
     name: "x509",
     source: "OpenSSL 4.1.0 x509_vfy.h; Go crypto/x509 0184fe5ec; rustls 0.23.46; GnuTLS 3.7.9; mbedTLS 3.5.1",

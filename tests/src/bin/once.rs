@@ -447,10 +447,7 @@ impl Dqlite {
     fn request(&mut self, kind: u8, body: &[u8]) -> Result<Vec<u8>, Verdict> {
         let head = [(body.len() as u32 / 8).to_le_bytes(), [kind, 0, 0, 0]].concat();
         self.link.send(&[&head, body].concat())?;
-        Ok(self
-            .link
-            .read(|bytes| wire::dqlite::message(bytes))?
-            .split_off(8))
+        Ok(self.link.read(wire::dqlite::message)?.split_off(8))
     }
 
     fn sql(&mut self, kind: u8, statement: &str) -> Result<Vec<u8>, Verdict> {

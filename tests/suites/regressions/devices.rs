@@ -27,7 +27,7 @@ fn a_fact_rules_out_the_sent_request() {
         (
             "mbedtls:MBEDTLS_ERR_X509_ALLOC_FAILED",
             "not_sent",
-            Kind::THROTTLED,
+            Kind::EXHAUSTED,
         ),
         ("esp:ESP_ERR_HTTP_CONNECT", "sent_once", Kind::UNAVAILABLE),
     ] {

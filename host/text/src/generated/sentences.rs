@@ -3,19 +3,19 @@
 use derrno::{Status, Domain};
 
 pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
-(Code::new(Domain::SQLSTATE, 100663360), &[
+(Status::new(Domain::SQLSTATE, 100663360), &[
   "no privileges could be revoked for \"{x}\"",
   "no privileges could be revoked for column \"{x}\" of relation \"{x}\"",
   "not all privileges could be revoked for \"{x}\"",
   "not all privileges could be revoked for column \"{x}\" of relation \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 117440576), &[
+(Status::new(Domain::SQLSTATE, 117440576), &[
   "no privileges were granted for \"{x}\"",
   "no privileges were granted for column \"{x}\" of relation \"{x}\"",
   "not all privileges were granted for \"{x}\"",
   "not all privileges were granted for column \"{x}\" of relation \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 50332160), &[
+(Status::new(Domain::SQLSTATE, 50332160), &[
   "there is no client connection",]),
-(Code::new(Domain::SQLSTATE, 100663808), &[
+(Status::new(Domain::SQLSTATE, 100663808), &[
   "connection to client lost",
   "could not connect to publisher when attempting to drop replication slot \"{x}\": {x}",
   "could not connect to the primary server: {x}",
@@ -33,7 +33,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "terminating logical replication worker due to timeout",
   "terminating walreceiver due to timeout",
   "unexpected EOF on client connection with an open transaction",]),
-(Code::new(Domain::SQLSTATE, 16908800), &[
+(Status::new(Domain::SQLSTATE, 16908800), &[
   "bind message has {x} parameter formats but {x} parameters",
   "bind message has {x} result formats but query has {x} columns",
   "bind message supplies {x} parameters, but prepared statement \"{x}\" requires {x}",
@@ -70,7 +70,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "unexpected result after CommandComplete: {x}",
   "unexpected result set after end-of-streaming",
   "unsupported SCRAM channel-binding type \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "\"EEEE\" not supported for input",
   "\"RN\" not supported for input",
   "\"{x}\" is a partitioned table",
@@ -447,9 +447,9 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "{x} is not allowed with set-returning functions in the target list",
   "{x} is not allowed with window functions",
   "{x} is not yet supported in unquoted SQL function body",]),
-(Code::new(Domain::SQLSTATE, 1792), &[
+(Status::new(Domain::SQLSTATE, 1792), &[
   "defaulting grantor to user ID {x}",]),
-(Code::new(Domain::SQLSTATE, 16910080), &[
+(Status::new(Domain::SQLSTATE, 16910080), &[
   "cannot set privileges of array types",
   "cannot use IN SCHEMA clause when using GRANT/REVOKE ON SCHEMAS",
   "column names cannot be included in GRANT/REVOKE ROLE",
@@ -462,18 +462,18 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "role \"{x}\" is a member of role \"{x}\"",
   "sequence \"{x}\" only supports SELECT column privileges",
   "sequence \"{x}\" only supports USAGE, SELECT, and UPDATE privileges",]),
-(Code::new(Domain::SQLSTATE, 33557120), &[
+(Status::new(Domain::SQLSTATE, 33557120), &[
   "GET STACKED DIAGNOSTICS cannot be used outside an exception handler",
   "RAISE without parameters cannot be used outside an exception handler",]),
-(Code::new(Domain::SQLSTATE, 2), &[
+(Status::new(Domain::SQLSTATE, 2), &[
   "case not found",]),
-(Code::new(Domain::SQLSTATE, 66), &[
+(Status::new(Domain::SQLSTATE, 66), &[
   "more than one row returned by a subquery used as an expression",
   "more than one value returned by column XPath expression",
   "multiranges cannot be constructed from multidimensional arrays",
   "new data for materialized view \"{x}\" contains duplicate rows without any null columns",
   "{x} command cannot affect row a second time",]),
-(Code::new(Domain::SQLSTATE, 130), &[
+(Status::new(Domain::SQLSTATE, 130), &[
   "argument must be empty or one-dimensional array",
   "column path filter must not be empty string",
   "empty XPath expression",
@@ -484,11 +484,11 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "result of range difference would not be contiguous",
   "result of range union would not be contiguous",
   "row path filter must not be empty string",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "bit string too long for type bit varying({x})",
   "value too long for type character varying({x})",
   "value too long for type character({x})",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "\"char\" out of range",
   "\"timeout\" must not be negative",
   "\"wait_seconds\" must not be negative or zero",
@@ -515,7 +515,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "value out of range: underflow",
   "value overflows numeric format",
   "{x} is outside the valid range for parameter \"{x}\" ({x} .. {x})",]),
-(Code::new(Domain::SQLSTATE, 67108994), &[
+(Status::new(Domain::SQLSTATE, 67108994), &[
   "ACL arrays must not contain null values",
   "BY value of FOR loop cannot be null",
   "FOREACH expression must not be null",
@@ -553,9 +553,9 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "upper bound of FOR loop cannot be null",
   "variable \"{x}\" must have a default value, since it's declared NOT NULL",
   "weight array may not contain nulls",]),
-(Code::new(Domain::SQLSTATE, 83886210), &[
+(Status::new(Domain::SQLSTATE, 83886210), &[
   "variable \"{x}\" is declared CONSTANT",]),
-(Code::new(Domain::SQLSTATE, 117440642), &[
+(Status::new(Domain::SQLSTATE, 117440642), &[
   "cannot calculate day of year without year information",
   "conflicting values for \"{x}\" field in formatting string",
   "datetime format is not dated and not timed",
@@ -573,7 +573,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "trailing characters remain in input string after datetime format",
   "unmatched format character \"{x}\"",
   "unmatched format separator \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 134217858), &[
+(Status::new(Domain::SQLSTATE, 134217858), &[
   "cannot subtract infinite dates",
   "cannot subtract infinite timestamps",
   "date field value out of range: {x}-{x}-{x}",
@@ -595,56 +595,56 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "timestamptz out of range",
   "timetz out of range",
   "value for \"{x}\" in source string is out of range",]),
-(Code::new(Domain::SQLSTATE, 150995074), &[
+(Status::new(Domain::SQLSTATE, 150995074), &[
   "time zone displacement out of range",
   "time zone displacement out of range: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 318767234), &[
+(Status::new(Domain::SQLSTATE, 318767234), &[
   "SQL regular expression may not contain more than two escape-double-quote separators",]),
-(Code::new(Domain::SQLSTATE, 369098882), &[
+(Status::new(Domain::SQLSTATE, 369098882), &[
   "lexeme array may not contain empty strings",]),
-(Code::new(Domain::SQLSTATE, 402653314), &[
+(Status::new(Domain::SQLSTATE, 402653314), &[
   "nextval: reached maximum value of sequence \"{x}\" ({x})",
   "nextval: reached minimum value of sequence \"{x}\" ({x})",]),
-(Code::new(Domain::SQLSTATE, 17039490), &[
+(Status::new(Domain::SQLSTATE, 17039490), &[
   "negative substring length not allowed",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
+(Status::new(Domain::SQLSTATE, 33816706), &[
   "division by zero",]),
-(Code::new(Domain::SQLSTATE, 50593922), &[
+(Status::new(Domain::SQLSTATE, 50593922), &[
   "frame ending offset must not be negative",
   "frame starting offset must not be negative",
   "invalid preceding or following size in window function",]),
-(Code::new(Domain::SQLSTATE, 67371138), &[
+(Status::new(Domain::SQLSTATE, 67371138), &[
   "argument of ntile must be greater than zero",]),
-(Code::new(Domain::SQLSTATE, 84148354), &[
+(Status::new(Domain::SQLSTATE, 84148354), &[
   "interval field value out of range: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 100925570), &[
+(Status::new(Domain::SQLSTATE, 100925570), &[
   "argument of nth_value must be greater than zero",]),
-(Code::new(Domain::SQLSTATE, 302252162), &[
+(Status::new(Domain::SQLSTATE, 302252162), &[
   "invalid regular expression \"{x}\": {x}",
   "invalid regular expression: {x}",
   "regular expression failed: {x}",]),
-(Code::new(Domain::SQLSTATE, 352583810), &[
+(Status::new(Domain::SQLSTATE, 352583810), &[
   "cannot take logarithm of a negative number",
   "cannot take logarithm of zero",]),
-(Code::new(Domain::SQLSTATE, 369361026), &[
+(Status::new(Domain::SQLSTATE, 369361026), &[
   "a negative number raised to a non-integer power yields a complex result",
   "cannot take square root of a negative number",
   "zero raised to a negative power is undefined",]),
-(Code::new(Domain::SQLSTATE, 386138242), &[
+(Status::new(Domain::SQLSTATE, 386138242), &[
   "count must be greater than zero",
   "lower and upper bounds must be finite",
   "lower bound cannot equal upper bound",
   "operand, lower bound, and upper bound cannot be NaN",]),
-(Code::new(Domain::SQLSTATE, 654573698), &[
+(Status::new(Domain::SQLSTATE, 654573698), &[
   "LIMIT must not be negative",
   "row count cannot be null in FETCH FIRST ... WITH TIES clause",]),
-(Code::new(Domain::SQLSTATE, 671350914), &[
+(Status::new(Domain::SQLSTATE, 671350914), &[
   "OFFSET must not be negative",]),
-(Code::new(Domain::SQLSTATE, 17301634), &[
+(Status::new(Domain::SQLSTATE, 17301634), &[
   "invalid byte sequence for encoding \"{x}\": {x}",
   "invalid byte value for encoding \"{x}\": 0x{x}",
   "invalid multibyte character for locale",]),
-(Code::new(Domain::SQLSTATE, 50856066), &[
+(Status::new(Domain::SQLSTATE, 50856066), &[
   "\"max_wal_size\" must be at least twice \"wal_segment_size\"",
   "\"min_wal_size\" must be at least twice \"wal_segment_size\"",
   "\"vars\" argument is not an object",
@@ -899,15 +899,15 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "{x} does not support the \"global\" option",
   "{x}: no database nor user name specified",
   "{x}{x}{x} is outside the valid range for parameter \"{x}\" ({x} .. {x})",]),
-(Code::new(Domain::SQLSTATE, 84410498), &[
+(Status::new(Domain::SQLSTATE, 84410498), &[
   "LIKE pattern must not end with escape character",
   "invalid escape string",]),
-(Code::new(Domain::SQLSTATE, 101187714), &[
+(Status::new(Domain::SQLSTATE, 101187714), &[
   "bit string length {x} does not match type bit({x})",
   "cannot AND bit strings of different sizes",
   "cannot OR bit strings of different sizes",
   "cannot XOR bit strings of different sizes",]),
-(Code::new(Domain::SQLSTATE, 352845954), &[
+(Status::new(Domain::SQLSTATE, 352845954), &[
   "array must have even number of elements",
   "array must have two columns",
   "array of weight is too short",
@@ -924,21 +924,21 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "source array too small",
   "thresholds must be one-dimensional array",
   "upper bound cannot be less than lower bound",]),
-(Code::new(Domain::SQLSTATE, 386400386), &[
+(Status::new(Domain::SQLSTATE, 386400386), &[
   "TABLESAMPLE REPEATABLE parameter cannot be null",]),
-(Code::new(Domain::SQLSTATE, 403177602), &[
+(Status::new(Domain::SQLSTATE, 403177602), &[
   "TABLESAMPLE parameter cannot be null",
   "sample percentage must be between 0 and 100",
   "tablesample method {x} requires {x} argument, not {x}",]),
-(Code::new(Domain::SQLSTATE, 17563778), &[
+(Status::new(Domain::SQLSTATE, 17563778), &[
   "datetime format is not recognized: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 135004290), &[
+(Status::new(Domain::SQLSTATE, 135004290), &[
   "single boolean result is expected",]),
-(Code::new(Domain::SQLSTATE, 285999234), &[
+(Status::new(Domain::SQLSTATE, 285999234), &[
   "JSON object does not contain key \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16908418), &[
+(Status::new(Domain::SQLSTATE, 16908418), &[
   "floating-point exception",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "\"{x}\" is not a number",
   "\"{x}\" is not a valid hexadecimal digit",
   "a name must follow the \"/\" sign",
@@ -965,7 +965,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "missing name",
   "path element at position {x} is not an integer: \"{x}\"",
   "unrecognized key word: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 50462850), &[
+(Status::new(Domain::SQLSTATE, 50462850), &[
   "could not format cidr value: {x}",
   "could not format inet value: {x}",
   "invalid array flags",
@@ -973,7 +973,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "invalid int2vector data",
   "invalid length in external bit string",
   "invalid oidvector data",]),
-(Code::new(Domain::SQLSTATE, 67240066), &[
+(Status::new(Domain::SQLSTATE, 67240066), &[
   "COPY file signature not recognized",
   "column name mismatch in header line field {x}: got \"{x}\", expected \"{x}\"",
   "column name mismatch in header line field {x}: got null value (\"{x}\"), expected \"{x}\"",
@@ -996,27 +996,27 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "unrecognized critical flags in COPY file header",
   "unterminated CSV quoted field",
   "wrong number of fields in header line: got {x}, expected {x}",]),
-(Code::new(Domain::SQLSTATE, 84017282), &[
+(Status::new(Domain::SQLSTATE, 84017282), &[
   "character with byte sequence {x} in encoding \"{x}\" has no equivalent in encoding \"{x}\"",
   "unsupported Unicode escape sequence",]),
-(Code::new(Domain::SQLSTATE, 100794498), &[
+(Status::new(Domain::SQLSTATE, 100794498), &[
   "nonstandard use of \\' in a string literal",
   "nonstandard use of \\\\ in a string literal",
   "nonstandard use of escape in a string literal",
   "unsafe use of \\' in a string literal",]),
-(Code::new(Domain::SQLSTATE, 33575106), &[
+(Status::new(Domain::SQLSTATE, 33575106), &[
   "column \"{x}\" of relation \"{x}\" contains null values",
   "column \"{x}\" of table \"{x}\" contains null values",
   "domain {x} does not allow null values",
   "null value in column \"{x}\" of relation \"{x}\" violates not-null constraint",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "insert or update on table \"{x}\" violates foreign key constraint \"{x}\"",
   "removing partition \"{x}\" violates foreign key constraint \"{x}\"",
   "update or delete on table \"{x}\" violates foreign key constraint \"{x}\" on table \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "could not create unique index \"{x}\"",
   "duplicate key value violates unique constraint \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "check constraint \"{x}\" of relation \"{x}\" is violated by some row",
   "column \"{x}\" of table \"{x}\" contains values that violate the new constraint",
   "new row for relation \"{x}\" violates check constraint \"{x}\"",
@@ -1026,20 +1026,20 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "skipped scanning foreign table \"{x}\" which is a partition of default partition \"{x}\"",
   "updated partition constraint for default partition \"{x}\" would be violated by some row",
   "value for domain {x} violates check constraint \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "conflicting key value violates exclusion constraint \"{x}\"",
   "could not create exclusion constraint \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 258), &[
+(Status::new(Domain::SQLSTATE, 258), &[
   "cursor \"{x}\" does not have a FOR UPDATE/SHARE reference to table \"{x}\"",
   "cursor \"{x}\" has multiple FOR UPDATE/SHARE references to table \"{x}\"",
   "cursor \"{x}\" is held from a previous transaction",
   "cursor \"{x}\" is not a SELECT query",
   "cursor \"{x}\" is not a simply updatable scan of table \"{x}\"",
   "cursor \"{x}\" is not positioned on a row",]),
-(Code::new(Domain::SQLSTATE, 322), &[
+(Status::new(Domain::SQLSTATE, 322), &[
   "cannot insert tuples in a parallel worker",
   "cannot perform COPY FREEZE because of prior transaction activity",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "SET TRANSACTION SNAPSHOT must be called before any query",
   "cannot create logical replication slot in transaction that has performed writes",
   "cannot export a snapshot from a subtransaction",
@@ -1048,26 +1048,26 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "{x} cannot be executed within a pipeline",
   "{x} cannot run inside a subtransaction",
   "{x} cannot run inside a transaction block",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "cannot create temporary tables during recovery",
   "cannot execute {x} during recovery",
   "cannot execute {x} in a read-only transaction",
   "cannot manipulate replication origins during recovery",]),
-(Code::new(Domain::SQLSTATE, 16908610), &[
+(Status::new(Domain::SQLSTATE, 16908610), &[
   "there is no transaction in progress",
   "{x} can only be used in transaction blocks",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "current transaction is aborted, commands ignored until end of transaction block",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "terminating connection due to idle-in-transaction timeout",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "prepared statement \"{x}\" does not exist",
   "unnamed prepared statement does not exist",]),
-(Code::new(Domain::SQLSTATE, 450), &[
+(Status::new(Domain::SQLSTATE, 450), &[
   "tuple to be deleted was already modified by an operation triggered by the current command",
   "tuple to be updated or deleted was already modified by an operation triggered by the current command",
   "tuple to be updated was already modified by an operation triggered by the current command",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "SCRAM channel binding check failed",
   "SCRAM channel binding negotiation error",
   "connection requires a valid client certificate",
@@ -1077,9 +1077,9 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "pg_hba.conf rejects connection for host \"{x}\", user \"{x}\", database \"{x}\", {x}",
   "pg_hba.conf rejects replication connection for host \"{x}\", user \"{x}\", {x}",
   "role \"{x}\" is not permitted to log in",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "empty password returned by client",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "cannot alter type \"{x}\" because it is the type of a typed table",
   "cannot drop desired object(s) because other objects depend on them",
   "cannot drop objects owned by {x} because they are required by the database system",
@@ -1090,19 +1090,19 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "dependent privileges exist",
   "role \"{x}\" cannot be dropped because some objects depend on it",
   "tablespace \"{x}\" cannot be dropped because some objects depend on it",]),
-(Code::new(Domain::SQLSTATE, 1282), &[
+(Status::new(Domain::SQLSTATE, 1282), &[
   "cannot commit while a subtransaction is active",
   "cannot roll back while a subtransaction is active",
   "invalid transaction termination",]),
-(Code::new(Domain::SQLSTATE, 83887490), &[
+(Status::new(Domain::SQLSTATE, 83887490), &[
   "control reached end of function without RETURN",
   "control reached end of trigger procedure without RETURN",]),
-(Code::new(Domain::SQLSTATE, 259), &[
+(Status::new(Domain::SQLSTATE, 259), &[
   "cursor \"{x}\" does not exist",
   "invalid cursor name: must not be empty",]),
-(Code::new(Domain::SQLSTATE, 515), &[
+(Status::new(Domain::SQLSTATE, 515), &[
   "program \"{x}\" failed",]),
-(Code::new(Domain::SQLSTATE, 16908867), &[
+(Status::new(Domain::SQLSTATE, 16908867), &[
   "BEFORE STATEMENT trigger cannot return a value",
   "function \"{x}\" must be fired AFTER ROW",
   "function \"{x}\" must be fired for DELETE",
@@ -1114,34 +1114,34 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "suppress_redundant_updates_trigger: must be called before update",
   "suppress_redundant_updates_trigger: must be called for each row",
   "suppress_redundant_updates_trigger: must be called on update",]),
-(Code::new(Domain::SQLSTATE, 33686083), &[
+(Status::new(Domain::SQLSTATE, 33686083), &[
   "table-function protocol for materialize mode was not followed",
   "table-function protocol for value-per-call mode was not followed",
   "unrecognized table-function returnMode: {x}",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "savepoint \"{x}\" does not exist",
   "savepoint \"{x}\" does not exist within current savepoint level",]),
-(Code::new(Domain::SQLSTATE, 1283), &[
+(Status::new(Domain::SQLSTATE, 1283), &[
   "database \"{x}\" does not exist",
   "database \"{x}\" has disappeared from pg_database",
   "database {x} does not exist",
   "template database \"{x}\" does not exist",]),
-(Code::new(Domain::SQLSTATE, 1411), &[
+(Status::new(Domain::SQLSTATE, 1411), &[
   "no schema has been selected for CURRENT_SCHEMA",
   "no schema has been selected to create in",
   "schema \"{x}\" does not exist",]),
-(Code::new(Domain::SQLSTATE, 4), &[
+(Status::new(Domain::SQLSTATE, 4), &[
   "transaction aborted during system catalog scan",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "could not serialize access due to concurrent delete",
   "could not serialize access due to concurrent update",
   "could not serialize access due to read/write dependencies among transactions",
   "initial slot snapshot too large",
   "tuple to be deleted was already moved to another partition due to concurrent update",
   "tuple to be locked was already moved to another partition due to concurrent update",]),
-(Code::new(Domain::SQLSTATE, 16908292), &[
+(Status::new(Domain::SQLSTATE, 16908292), &[
   "deadlock detected",]),
-(Code::new(Domain::SQLSTATE, 16797828), &[
+(Status::new(Domain::SQLSTATE, 16797828), &[
   "absolute path not allowed",
   "access to library \"{x}\" is not allowed",
   "cannot create temporary table within security-restricted operation",
@@ -1226,7 +1226,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "query would be affected by row-level security policy for table \"{x}\"",
   "target row violates row-level security policy \"{x}\" (USING expression) for table \"{x}\"",
   "target row violates row-level security policy (USING expression) for table \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16801924), &[
+(Status::new(Domain::SQLSTATE, 16801924), &[
   "\"0\" must be ahead of \"PR\"",
   "\"9\" must be ahead of \"PR\"",
   "\"EEEE\" is incompatible with other formats",
@@ -1481,7 +1481,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "{x} requires a parameter",
   "{x} requires an integer value",
   "{x}: invalid command-line argument: {x}",]),
-(Code::new(Domain::SQLSTATE, 33579140), &[
+(Status::new(Domain::SQLSTATE, 33579140), &[
   "\"{x}\" is not a valid operator name",
   "component in parameter \"dynamic_library_path\" is not an absolute path",
   "invalid configuration parameter name \"{x}\"",
@@ -1495,16 +1495,16 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "relative path not allowed for backup stored on server",
   "tablespace location cannot contain single quotes",
   "zero-length component in parameter \"dynamic_library_path\"",]),
-(Code::new(Domain::SQLSTATE, 17064068), &[
+(Status::new(Domain::SQLSTATE, 17064068), &[
   "cannot specify USING when altering type of generated column",
   "child column \"{x}\" specifies generation expression",
   "column \"{x}\" inherits conflicting default values",
   "column \"{x}\" inherits conflicting generation expressions",
   "column \"{x}\" inherits from generated column but specifies default",
   "column \"{x}\" inherits from generated column but specifies identity",]),
-(Code::new(Domain::SQLSTATE, 34103428), &[
+(Status::new(Domain::SQLSTATE, 34103428), &[
   "identifier too long",]),
-(Code::new(Domain::SQLSTATE, 16806020), &[
+(Status::new(Domain::SQLSTATE, 16806020), &[
   "column \"{x}\" appears twice in primary key constraint",
   "column \"{x}\" appears twice in unique constraint",
   "column \"{x}\" of relation \"{x}\" already exists",
@@ -1515,12 +1515,12 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "column name \"{x}\" specified more than once",
   "cycle column \"{x}\" specified more than once",
   "search column \"{x}\" specified more than once",]),
-(Code::new(Domain::SQLSTATE, 33583236), &[
+(Status::new(Domain::SQLSTATE, 33583236), &[
   "column reference \"{x}\" is ambiguous",
   "common column name \"{x}\" appears more than once in left table",
   "common column name \"{x}\" appears more than once in right table",
   "{x} \"{x}\" is ambiguous",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "attribute {x} of type {x} has been dropped",
   "cannot assign to field \"{x}\" of column \"{x}\" because there is no such column in data type {x}",
   "column \"{x}\" does not exist",
@@ -1539,7 +1539,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "default value for column \"{x}\" of relation \"{x}\" does not exist",
   "record \"{x}\" has no field \"{x}\"",
   "tsvector column \"{x}\" does not exist",]),
-(Code::new(Domain::SQLSTATE, 67137668), &[
+(Status::new(Domain::SQLSTATE, 67137668), &[
   "\"{x}\" is not a valid encoding name",
   "ExtensibleNodeMethods \"{x}\" was not registered",
   "cast from type {x} to type {x} does not exist",
@@ -1604,7 +1604,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "window \"{x}\" does not exist",
   "{x} is not a valid encoding code",
   "{x} is not a valid encoding name",]),
-(Code::new(Domain::SQLSTATE, 290948), &[
+(Status::new(Domain::SQLSTATE, 290948), &[
   "cast from type {x} to type {x} already exists",
   "check constraint \"{x}\" already exists",
   "check constraint name \"{x}\" appears multiple times but with different expressions",
@@ -1640,16 +1640,16 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "type \"{x}\" already exists",
   "type \"{x}\" already exists in schema \"{x}\"",
   "user mapping for \"{x}\" already exists for server \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 33845380), &[
+(Status::new(Domain::SQLSTATE, 33845380), &[
   "WITH query name \"{x}\" specified more than once",
   "name \"{x}\" specified more than once",
   "table name \"{x}\" specified more than once",
   "variable \"{x}\" shadows a previously defined variable",]),
-(Code::new(Domain::SQLSTATE, 50884740), &[
+(Status::new(Domain::SQLSTATE, 50884740), &[
   "function \"{x}\" already exists with same argument types",
   "function {x} already exists in schema \"{x}\"",
   "operator {x} already exists",]),
-(Code::new(Domain::SQLSTATE, 84439172), &[
+(Status::new(Domain::SQLSTATE, 84439172), &[
   "aggregate name \"{x}\" is not unique",
   "function name \"{x}\" is not unique",
   "function {x} is not unique",
@@ -1661,7 +1661,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "routine name \"{x}\" is not unique",
   "type input function {x} has multiple matches",
   "type receive function {x} has multiple matches",]),
-(Code::new(Domain::SQLSTATE, 50364548), &[
+(Status::new(Domain::SQLSTATE, 50364548), &[
   "aggregate function calls cannot be nested",
   "aggregate function calls cannot contain window function calls",
   "aggregate functions are not allowed in {x}",
@@ -1669,7 +1669,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "column \"{x}.{x}\" must appear in the GROUP BY clause or be used in an aggregate function",
   "outer-level aggregate cannot contain a lower-level variable in its direct arguments",
   "subquery uses ungrouped column \"{x}.{x}\" from outer query",]),
-(Code::new(Domain::SQLSTATE, 67141764), &[
+(Status::new(Domain::SQLSTATE, 67141764), &[
   "\"{x}\" is not a valid base type for a domain",
   "FOREACH ... SLICE loop variable must be of an array type",
   "FOREACH expression must yield an array, not type {x}",
@@ -1779,7 +1779,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "wrong result type supplied in RETURN NEXT",
   "{x} must not return a set",
   "{x} types {x} and {x} cannot be matched",]),
-(Code::new(Domain::SQLSTATE, 151027844), &[
+(Status::new(Domain::SQLSTATE, 151027844), &[
   "\"{x}\" exists but is not a directory",
   "\"{x}\" is a composite type",
   "\"{x}\" is a deferrable index",
@@ -1920,14 +1920,14 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "{x} is not an ordered-set aggregate, so it cannot have WITHIN GROUP",
   "{x}(*) must be used to call a parameterless aggregate function",
   "{x}(*) specified, but {x} is not an aggregate function",]),
-(Code::new(Domain::SQLSTATE, 819332), &[
+(Status::new(Domain::SQLSTATE, 819332), &[
   "foreign key referenced-columns list must not contain duplicates",
   "number of referencing and referenced columns for foreign key disagree",
   "there is no unique constraint matching given keys for referenced table \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 101744772), &[
+(Status::new(Domain::SQLSTATE, 101744772), &[
   "cannot cast type {x} to {x}",
   "{x} could not convert type {x} to {x}",]),
-(Code::new(Domain::SQLSTATE, 52461700), &[
+(Status::new(Domain::SQLSTATE, 52461700), &[
   "aggregate {x} does not exist",
   "aggregate {x}(*) does not exist",
   "could not find a function named \"{x}\"",
@@ -1949,16 +1949,16 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "operator requires run-time type coercion: {x}",
   "procedure {x} does not exist",
   "there is no built-in function named \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 156008580), &[
+(Status::new(Domain::SQLSTATE, 156008580), &[
   "cannot insert a non-DEFAULT value into column \"{x}\"",
   "column \"{x}\" can only be updated to DEFAULT",]),
-(Code::new(Domain::SQLSTATE, 151818372), &[
+(Status::new(Domain::SQLSTATE, 151818372), &[
   "replication origin name \"{x}\" is reserved",
   "role name \"{x}\" is reserved",
   "unacceptable schema name \"{x}\"",
   "unacceptable tablespace name \"{x}\"",
   "{x} cannot be used as a role name here",]),
-(Code::new(Domain::SQLSTATE, 16908420), &[
+(Status::new(Domain::SQLSTATE, 16908420), &[
   "OID {x} does not refer to a table",
   "missing FROM-clause entry for table \"{x}\"",
   "relation \"{x}\" does not exist",
@@ -1968,29 +1968,29 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "relation \"{x}.{x}\" does not exist",
   "skipping analyze of \"{x}\" --- relation no longer exists",
   "skipping vacuum of \"{x}\" --- relation no longer exists",]),
-(Code::new(Domain::SQLSTATE, 33685636), &[
+(Status::new(Domain::SQLSTATE, 33685636), &[
   "there is no parameter ${x}",]),
-(Code::new(Domain::SQLSTATE, 50462852), &[
+(Status::new(Domain::SQLSTATE, 50462852), &[
   "closing existing cursor \"{x}\"",
   "cursor \"{x}\" already exists",
   "cursor \"{x}\" already in use",]),
-(Code::new(Domain::SQLSTATE, 67240068), &[
+(Status::new(Domain::SQLSTATE, 67240068), &[
   "database \"{x}\" already exists",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "prepared statement \"{x}\" already exists",]),
-(Code::new(Domain::SQLSTATE, 100794500), &[
+(Status::new(Domain::SQLSTATE, 100794500), &[
   "schema \"{x}\" already exists",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "circular inheritance not allowed",
   "relation \"{x}\" already exists",
   "relation \"{x}\" already exists in schema \"{x}\"",
   "relation \"{x}\" would be inherited from more than once",]),
-(Code::new(Domain::SQLSTATE, 134348932), &[
+(Status::new(Domain::SQLSTATE, 134348932), &[
   "inconsistent types deduced for parameter ${x}",]),
-(Code::new(Domain::SQLSTATE, 151126148), &[
+(Status::new(Domain::SQLSTATE, 151126148), &[
   "table reference \"{x}\" is ambiguous",
   "table reference {x} is ambiguous",]),
-(Code::new(Domain::SQLSTATE, 393348), &[
+(Status::new(Domain::SQLSTATE, 393348), &[
   "ASC/DESC is not allowed in ON CONFLICT clause",
   "FORCE_NOT_NULL column \"{x}\" not referenced by COPY",
   "FORCE_NULL column \"{x}\" not referenced by COPY",
@@ -2023,12 +2023,12 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "there is no unique or exclusion constraint matching the ON CONFLICT specification",
   "{x} function has {x} columns available but {x} columns specified",
   "{x} position {x} is not in select list",]),
-(Code::new(Domain::SQLSTATE, 17170564), &[
+(Status::new(Domain::SQLSTATE, 17170564), &[
   "DECLARE INSENSITIVE CURSOR ... {x} is not valid",
   "cannot open multi-query plan as cursor",
   "cannot open {x} query as cursor",
   "cannot specify both {x} and {x}",]),
-(Code::new(Domain::SQLSTATE, 50724996), &[
+(Status::new(Domain::SQLSTATE, 50724996), &[
   "SQL function cannot accept shell type {x}",
   "SQL function cannot return shell type {x}",
   "SQL functions cannot have arguments of type {x}",
@@ -2072,11 +2072,11 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "return type mismatch in function declared to return {x}",
   "return type {x} is not supported for SQL functions",
   "window functions cannot return sets",]),
-(Code::new(Domain::SQLSTATE, 67502212), &[
+(Status::new(Domain::SQLSTATE, 67502212), &[
   "invalid statement name: must not be empty",]),
-(Code::new(Domain::SQLSTATE, 84279428), &[
+(Status::new(Domain::SQLSTATE, 84279428), &[
   "CREATE specifies a schema ({x}) different from the one being created ({x})",]),
-(Code::new(Domain::SQLSTATE, 101056644), &[
+(Status::new(Domain::SQLSTATE, 101056644), &[
   "FROM must specify exactly one value per partitioning column",
   "ON COMMIT can only be used on temporary tables",
   "TO must specify exactly one value per partitioning column",
@@ -2127,7 +2127,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "primary key column \"{x}\" is not marked NOT NULL",
   "temporary tables cannot specify a schema name",
   "type of inherited column \"{x}\" must be changed in child tables too",]),
-(Code::new(Domain::SQLSTATE, 117833860), &[
+(Status::new(Domain::SQLSTATE, 117833860), &[
   "\"{x}\" is not a partitioned table",
   "\"{x}\" is not partitioned",
   "RETURNING list has too few entries",
@@ -2207,15 +2207,15 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "type send function {x} must return type {x}",
   "type send function {x} should not be volatile",
   "unrecognized collation provider: {x}",]),
-(Code::new(Domain::SQLSTATE, 134611076), &[
+(Status::new(Domain::SQLSTATE, 134611076), &[
   "cannot determine type of empty array",]),
-(Code::new(Domain::SQLSTATE, 151388292), &[
+(Status::new(Domain::SQLSTATE, 151388292), &[
   "aggregate functions are not allowed in a recursive query's recursive term",
   "cyclic dependency detected between extensions \"{x}\" and \"{x}\"",
   "recursive query \"{x}\" does not have the form non-recursive-term UNION [ALL] recursive-term",
   "recursive query \"{x}\" must not contain data-modifying statements",
   "recursive reference to query \"{x}\" must not appear more than once",]),
-(Code::new(Domain::SQLSTATE, 655492), &[
+(Status::new(Domain::SQLSTATE, 655492), &[
   "GROUPS mode requires an ORDER BY clause",
   "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column",
   "cannot copy window \"{x}\" because it has a frame clause",
@@ -2229,14 +2229,14 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "window \"{x}\" is already defined",
   "window function calls cannot be nested",
   "window functions are not allowed in {x}",]),
-(Code::new(Domain::SQLSTATE, 17432708), &[
+(Status::new(Domain::SQLSTATE, 17432708), &[
   "child table \"{x}\" has different collation for column \"{x}\"",
   "collation mismatch between explicit collations \"{x}\" and \"{x}\"",
   "collation mismatch between implicit collations \"{x}\" and \"{x}\"",
   "column \"{x}\" has a collation conflict",
   "inherited column \"{x}\" has a collation conflict",
   "recursive query \"{x}\" column {x} has collation \"{x}\" in non-recursive term but collation \"{x}\" overall",]),
-(Code::new(Domain::SQLSTATE, 34209924), &[
+(Status::new(Domain::SQLSTATE, 34209924), &[
   "could not determine which collation to use for ILIKE",
   "could not determine which collation to use for index expression",
   "could not determine which collation to use for partition expression",
@@ -2245,20 +2245,20 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "could not determine which collation to use for string hashing",
   "could not determine which collation to use for view column \"{x}\"",
   "could not determine which collation to use for {x} function",]),
-(Code::new(Domain::SQLSTATE, 260), &[
+(Status::new(Domain::SQLSTATE, 260), &[
   "new row violates check option for view \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 197), &[
+(Status::new(Domain::SQLSTATE, 197), &[
   "exceeded maxAllocatedDescs ({x}) while trying to execute command \"{x}\"",
   "exceeded maxAllocatedDescs ({x}) while trying to open directory \"{x}\"",
   "exceeded maxAllocatedDescs ({x}) while trying to open file \"{x}\"",
   "insufficient file descriptors available to start server process",
   "no empty local buffer available",
   "too many dynamic shared memory segments",]),
-(Code::new(Domain::SQLSTATE, 4293), &[
+(Status::new(Domain::SQLSTATE, 4293), &[
   "could not extend file \"{x}\": wrote only {x} of {x} bytes at block {x}",
   "could not write block {x} in file \"{x}\": wrote only {x} of {x} bytes",
   "could not write file \"{x}\": wrote only {x} of {x} bytes at offset {x}",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "could not create BIO",
   "could not create ShmemIndex entry for data structure \"{x}\"",
   "could not parse connection string: {x}",
@@ -2270,13 +2270,13 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "out of memory",
   "out of shared memory",
   "out of shared memory ({x} bytes requested)",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "number of requested standby connections exceeds max_wal_senders (currently {x})",
   "remaining connection slots are reserved for non-replication superuser connections",
   "sorry, too many clients already",
   "too many connections for database \"{x}\"",
   "too many connections for role \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16581), &[
+(Status::new(Domain::SQLSTATE, 16581), &[
   "all replication slots are in use",
   "cannot add more timeout reasons",
   "cannot start logical replication workers when max_replication_slots = 0",
@@ -2285,7 +2285,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "out of background worker slots",
   "out of logical replication worker slots",
   "temporary file size exceeds temp_file_limit ({x}kB)",]),
-(Code::new(Domain::SQLSTATE, 261), &[
+(Status::new(Domain::SQLSTATE, 261), &[
   "array lower bound is too large: {x}",
   "array size exceeds the maximum allowed ({x})",
   "bit string length exceeds the maximum allowed ({x})",
@@ -2333,10 +2333,10 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "value is too big in tsquery: \"{x}\"",
   "word is too long ({x} bytes, max {x} bytes)",
   "word is too long in tsquery: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16777477), &[
+(Status::new(Domain::SQLSTATE, 16777477), &[
   "stack depth limit exceeded",
   "too many grouping sets present (maximum 4096)",]),
-(Code::new(Domain::SQLSTATE, 17039621), &[
+(Status::new(Domain::SQLSTATE, 17039621), &[
   "CUBE is limited to 12 elements",
   "ROW expressions can have at most {x} entries",
   "cannot have more than {x} keys in a foreign key",
@@ -2348,7 +2348,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "number of index columns ({x}) exceeds limit ({x})",
   "tables can have at most {x} columns",
   "target lists can have at most {x} entries",]),
-(Code::new(Domain::SQLSTATE, 50856197), &[
+(Status::new(Domain::SQLSTATE, 50856197), &[
   "GROUPING must have fewer than 32 arguments",
   "aggregates cannot have more than {x} argument",
   "cannot pass more than {x} argument to a function",
@@ -2356,7 +2356,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "functions cannot have more than {x} argument",
   "procedures cannot have more than {x} argument",
   "too many arguments",]),
-(Code::new(Domain::SQLSTATE, 325), &[
+(Status::new(Domain::SQLSTATE, 325), &[
   "\"{x}\" is already a view",
   "\"{x}\" is not a directory or symbolic link",
   "ALTER SUBSCRIPTION with refresh and copy_data is not allowed when two_phase is enabled",
@@ -2482,7 +2482,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "wal_level is insufficient to publish logical changes",
   "{x} is already a member of extension \"{x}\"",
   "{x} is not a member of extension \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 100663621), &[
+(Status::new(Domain::SQLSTATE, 100663621), &[
   "aborting because lock on relation \"{x}.{x}\" is not available",
   "cannot change the tablespace of the currently open database",
   "cannot drop the currently open database",
@@ -2498,27 +2498,27 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "replication slot \"{x}\" is active for PID {x}",
   "session user cannot be dropped",
   "source database \"{x}\" is being accessed by other users",]),
-(Code::new(Domain::SQLSTATE, 33685829), &[
+(Status::new(Domain::SQLSTATE, 33685829), &[
   "parameter \"{x}\" cannot be changed",
   "parameter \"{x}\" cannot be changed now",
   "parameter \"{x}\" cannot be changed without restarting the server",
   "parameter \"{x}\" cannot be set after connection start",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "canceling statement due to lock timeout",
   "could not obtain lock on relation \"{x}\"",
   "could not obtain lock on relation \"{x}.{x}\"",
   "could not obtain lock on row in relation \"{x}\"",
   "skipping analyze of \"{x}\" --- lock not available",
   "skipping vacuum of \"{x}\" --- lock not available",]),
-(Code::new(Domain::SQLSTATE, 67240261), &[
+(Status::new(Domain::SQLSTATE, 67240261), &[
   "unsafe use of new value \"{x}\" of enum type {x}",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "COPY from stdin failed: {x}",
   "canceling authentication due to timeout",
   "canceling autovacuum task",
   "canceling statement due to statement timeout",
   "canceling statement due to user request",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "canceling the wait for synchronous replication and terminating connection due to administrator command",
   "postmaster exited during a parallel transaction",
   "terminating autovacuum process due to administrator command",
@@ -2529,25 +2529,25 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "terminating connection due to unexpected postmaster exit",
   "terminating logical replication worker due to administrator command",
   "terminating walreceiver process due to administrator command",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "terminating connection because of crash of another server process",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "the database system is in recovery mode",
   "the database system is not accepting connections",
   "the database system is not yet accepting connections",
   "the database system is shutting down",
   "the database system is starting up",]),
-(Code::new(Domain::SQLSTATE, 84017605), &[
+(Status::new(Domain::SQLSTATE, 84017605), &[
   "terminating connection due to idle-session timeout",]),
-(Code::new(Domain::SQLSTATE, 786949), &[
+(Status::new(Domain::SQLSTATE, 786949), &[
   "could not write block {x} of {x}",]),
-(Code::new(Domain::SQLSTATE, 16908805), &[
+(Status::new(Domain::SQLSTATE, 16908805), &[
   "directory \"{x}\" does not exist",]),
-(Code::new(Domain::SQLSTATE, 33686021), &[
+(Status::new(Domain::SQLSTATE, 33686021), &[
   "directory \"{x}\" exists but is not empty",]),
-(Code::new(Domain::SQLSTATE, 135), &[
+(Status::new(Domain::SQLSTATE, 135), &[
   "snapshot too old",]),
-(Code::new(Domain::SQLSTATE, 22), &[
+(Status::new(Domain::SQLSTATE, 22), &[
   "IP address and mask do not match",
   "authentication file token too long, skipping: \"{x}\"",
   "authentication method \"{x}\" requires argument \"{x}\" to be set",
@@ -2601,15 +2601,15 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "private key file \"{x}\" must be owned by the database user or root",
   "specifying both host name and CIDR mask is invalid: \"{x}\"",
   "unrecognized authentication option name: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16777238), &[
+(Status::new(Domain::SQLSTATE, 16777238), &[
   "lock file \"{x}\" already exists",
   "lock file \"{x}\" is empty",
   "pre-existing shared memory block (key {x}, ID {x}) is still in use",]),
-(Code::new(Domain::SQLSTATE, 33554464), &[
+(Status::new(Domain::SQLSTATE, 33554464), &[
   "query returned no rows",]),
-(Code::new(Domain::SQLSTATE, 67108896), &[
+(Status::new(Domain::SQLSTATE, 67108896), &[
   "assertion failed",]),
-(Code::new(Domain::SQLSTATE, 16779816), &[
+(Status::new(Domain::SQLSTATE, 16779816), &[
   "calculated CRC checksum does not match value stored in file \"{x}\"",
   "checksum mismatch for snapbuild state file \"{x}\": is {x}, should be {x}",
   "checksum verification failure during base backup",
@@ -2631,7 +2631,7 @@ pub(crate) static SENTENCES: &[(Status, &[&str])] = &[
   "replication slot file \"{x}\" has unsupported version {x}",
   "snapbuild state file \"{x}\" has unsupported version: {x} instead of {x}",
   "unexpected directory entry \"{x}\" found in {x}",]),
-(Code::new(Domain::SQLSTATE, 33557032), &[
+(Status::new(Domain::SQLSTATE, 33557032), &[
   "index \"{x}\" contains corrupted page at block {x}",
   "index \"{x}\" contains unexpected zero page at block {x}",
   "index \"{x}\" has wrong hash version",

@@ -3,2340 +3,2340 @@
 use derrno::{Status, Domain};
 
 pub(crate) static TRANSLATIONS: &[(Status, &[&str])] = &[
-(Code::new(Domain::ERRNO, 1), &[
+(Status::new(Domain::ERRNO, 1), &[
   "Die Operation ist nicht erlaubt",]),
-(Code::new(Domain::ERRNO, 2), &[
+(Status::new(Domain::ERRNO, 2), &[
   "Datei oder Verzeichnis nicht gefunden",]),
-(Code::new(Domain::ERRNO, 3), &[
+(Status::new(Domain::ERRNO, 3), &[
   "Kein passender Prozess gefunden",]),
-(Code::new(Domain::ERRNO, 4), &[
+(Status::new(Domain::ERRNO, 4), &[
   "Unterbrechung während des Betriebssystemaufrufs",]),
-(Code::new(Domain::ERRNO, 6), &[
+(Status::new(Domain::ERRNO, 6), &[
   "Kein passendes Gerät bzw. keine passende Adresse gefunden",]),
-(Code::new(Domain::ERRNO, 7), &[
+(Status::new(Domain::ERRNO, 7), &[
   "Die Argumentliste ist zu lang",]),
-(Code::new(Domain::ERRNO, 8), &[
+(Status::new(Domain::ERRNO, 8), &[
   "Fehler im Format der Programmdatei",]),
-(Code::new(Domain::ERRNO, 9), &[
+(Status::new(Domain::ERRNO, 9), &[
   "Ungültiger Dateideskriptor",]),
-(Code::new(Domain::ERRNO, 10), &[
+(Status::new(Domain::ERRNO, 10), &[
   "Keine Kind-Prozesse",]),
-(Code::new(Domain::ERRNO, 11), &[
+(Status::new(Domain::ERRNO, 11), &[
   "Die Ressource ist zur Zeit nicht verfügbar",]),
-(Code::new(Domain::ERRNO, 12), &[
+(Status::new(Domain::ERRNO, 12), &[
   "Nicht genügend Hauptspeicher verfügbar",]),
-(Code::new(Domain::ERRNO, 13), &[
+(Status::new(Domain::ERRNO, 13), &[
   "Keine Berechtigung",]),
-(Code::new(Domain::ERRNO, 14), &[
+(Status::new(Domain::ERRNO, 14), &[
   "Ungültige Adresse",]),
-(Code::new(Domain::ERRNO, 15), &[
+(Status::new(Domain::ERRNO, 15), &[
   "Es ist ein Block-Device notwendig",]),
-(Code::new(Domain::ERRNO, 16), &[
+(Status::new(Domain::ERRNO, 16), &[
   "Das Gerät oder die Ressource ist belegt",]),
-(Code::new(Domain::ERRNO, 17), &[
+(Status::new(Domain::ERRNO, 17), &[
   "Die Datei existiert bereits",]),
-(Code::new(Domain::ERRNO, 18), &[
+(Status::new(Domain::ERRNO, 18), &[
   "Ungültiger Link über Gerätegrenzen hinweg",]),
-(Code::new(Domain::ERRNO, 19), &[
+(Status::new(Domain::ERRNO, 19), &[
   "Kein passendes Gerät gefunden",]),
-(Code::new(Domain::ERRNO, 20), &[
+(Status::new(Domain::ERRNO, 20), &[
   "Ist kein Verzeichnis",]),
-(Code::new(Domain::ERRNO, 21), &[
+(Status::new(Domain::ERRNO, 21), &[
   "Ist ein Verzeichnis",]),
-(Code::new(Domain::ERRNO, 22), &[
+(Status::new(Domain::ERRNO, 22), &[
   "Das Argument ist ungültig",]),
-(Code::new(Domain::ERRNO, 23), &[
+(Status::new(Domain::ERRNO, 23), &[
   "Zu viele offene Dateien im System",]),
-(Code::new(Domain::ERRNO, 24), &[
+(Status::new(Domain::ERRNO, 24), &[
   "Zu viele offene Dateien",]),
-(Code::new(Domain::ERRNO, 25), &[
+(Status::new(Domain::ERRNO, 25), &[
   "Unpassender IOCTL (I/O-Control) für das Gerät",]),
-(Code::new(Domain::ERRNO, 26), &[
+(Status::new(Domain::ERRNO, 26), &[
   "Das Programm kann nicht ausgeführt oder verändert werden (busy)",]),
-(Code::new(Domain::ERRNO, 27), &[
+(Status::new(Domain::ERRNO, 27), &[
   "Die Datei ist zu groß",]),
-(Code::new(Domain::ERRNO, 28), &[
+(Status::new(Domain::ERRNO, 28), &[
   "Auf dem Gerät ist kein Speicherplatz mehr verfügbar",]),
-(Code::new(Domain::ERRNO, 29), &[
+(Status::new(Domain::ERRNO, 29), &[
   "Nicht erlaubter Seek",]),
-(Code::new(Domain::ERRNO, 30), &[
+(Status::new(Domain::ERRNO, 30), &[
   "Das Dateisystem ist nur lesbar",]),
-(Code::new(Domain::ERRNO, 31), &[
+(Status::new(Domain::ERRNO, 31), &[
   "Zu viele Links",]),
-(Code::new(Domain::ERRNO, 32), &[
+(Status::new(Domain::ERRNO, 32), &[
   "Datenübergabe unterbrochen (broken pipe)",]),
-(Code::new(Domain::ERRNO, 33), &[
+(Status::new(Domain::ERRNO, 33), &[
   "Das numerische Argument ist außerhalb des Definitionsbereiches",]),
-(Code::new(Domain::ERRNO, 34), &[
+(Status::new(Domain::ERRNO, 34), &[
   "Das numerische Ergebnis ist außerhalb des gültigen Bereiches",]),
-(Code::new(Domain::ERRNO, 35), &[
+(Status::new(Domain::ERRNO, 35), &[
   "Verklemmung beim Zugriff auf eine Ressource vermieden",]),
-(Code::new(Domain::ERRNO, 36), &[
+(Status::new(Domain::ERRNO, 36), &[
   "Der Dateiname ist zu lang",]),
-(Code::new(Domain::ERRNO, 37), &[
+(Status::new(Domain::ERRNO, 37), &[
   "Keine Sperren verfügbar",]),
-(Code::new(Domain::ERRNO, 38), &[
+(Status::new(Domain::ERRNO, 38), &[
   "Die angeforderte Funktion ist nicht implementiert",]),
-(Code::new(Domain::ERRNO, 39), &[
+(Status::new(Domain::ERRNO, 39), &[
   "Das Verzeichnis ist nicht leer",]),
-(Code::new(Domain::ERRNO, 40), &[
+(Status::new(Domain::ERRNO, 40), &[
   "Zu viele Ebenen aus symbolischen Links",]),
-(Code::new(Domain::ERRNO, 42), &[
+(Status::new(Domain::ERRNO, 42), &[
   "Keine Nachricht des gewünschten Typs",]),
-(Code::new(Domain::ERRNO, 43), &[
+(Status::new(Domain::ERRNO, 43), &[
   "Bezeichner wurde entfernt",]),
-(Code::new(Domain::ERRNO, 44), &[
+(Status::new(Domain::ERRNO, 44), &[
   "Die Kanalnummer ist außerhalb des gültigen Bereiches",]),
-(Code::new(Domain::ERRNO, 45), &[
+(Status::new(Domain::ERRNO, 45), &[
   "Level 2 ist nicht synchronisiert",]),
-(Code::new(Domain::ERRNO, 46), &[
+(Status::new(Domain::ERRNO, 46), &[
   "Level 3 angehalten",]),
-(Code::new(Domain::ERRNO, 47), &[
+(Status::new(Domain::ERRNO, 47), &[
   "Level 3 zurückgesetzt",]),
-(Code::new(Domain::ERRNO, 48), &[
+(Status::new(Domain::ERRNO, 48), &[
   "Die Link-Nummer ist außerhalb des gültigen Bereiches",]),
-(Code::new(Domain::ERRNO, 49), &[
+(Status::new(Domain::ERRNO, 49), &[
   "Das Protokoll ist nicht verfügbar",]),
-(Code::new(Domain::ERRNO, 50), &[
+(Status::new(Domain::ERRNO, 50), &[
   "Keine »CSI«-Struktur verfügbar",]),
-(Code::new(Domain::ERRNO, 51), &[
+(Status::new(Domain::ERRNO, 51), &[
   "Level 2 angehalten",]),
-(Code::new(Domain::ERRNO, 52), &[
+(Status::new(Domain::ERRNO, 52), &[
   "Ungültiger Austausch",]),
-(Code::new(Domain::ERRNO, 53), &[
+(Status::new(Domain::ERRNO, 53), &[
   "Ungültiger Aufruf-Deskriptor",]),
-(Code::new(Domain::ERRNO, 54), &[
+(Status::new(Domain::ERRNO, 54), &[
   "Vermittlung ist überfüllt",]),
-(Code::new(Domain::ERRNO, 55), &[
+(Status::new(Domain::ERRNO, 55), &[
   "Keine Anode",]),
-(Code::new(Domain::ERRNO, 56), &[
+(Status::new(Domain::ERRNO, 56), &[
   "Ungültiger Aufruf-Code",]),
-(Code::new(Domain::ERRNO, 57), &[
+(Status::new(Domain::ERRNO, 57), &[
   "Ungültiger Slot",]),
-(Code::new(Domain::ERRNO, 59), &[
+(Status::new(Domain::ERRNO, 59), &[
   "Ungültiges Font-Dateiformat",]),
-(Code::new(Domain::ERRNO, 60), &[
+(Status::new(Domain::ERRNO, 60), &[
   "Das Gerät ist kein Stream",]),
-(Code::new(Domain::ERRNO, 61), &[
+(Status::new(Domain::ERRNO, 61), &[
   "Keine Daten verfügbar",]),
-(Code::new(Domain::ERRNO, 62), &[
+(Status::new(Domain::ERRNO, 62), &[
   "Der virtuelle Zeitnehmer ist abgelaufen",]),
-(Code::new(Domain::ERRNO, 63), &[
+(Status::new(Domain::ERRNO, 63), &[
   "Keine Stream-Ressourcen mehr verfügbar",]),
-(Code::new(Domain::ERRNO, 64), &[
+(Status::new(Domain::ERRNO, 64), &[
   "Die Maschine ist nicht an das Netzwerk angeschlossen",]),
-(Code::new(Domain::ERRNO, 65), &[
+(Status::new(Domain::ERRNO, 65), &[
   "Das Zusatzpacket ist nicht installiert",]),
-(Code::new(Domain::ERRNO, 66), &[
+(Status::new(Domain::ERRNO, 66), &[
   "Das Objekt ist remote",]),
-(Code::new(Domain::ERRNO, 67), &[
+(Status::new(Domain::ERRNO, 67), &[
   "Der Link wurde beschädigt",]),
-(Code::new(Domain::ERRNO, 68), &[
+(Status::new(Domain::ERRNO, 68), &[
   "Konflikt mit Bekanntmachung",]),
-(Code::new(Domain::ERRNO, 69), &[
+(Status::new(Domain::ERRNO, 69), &[
   "»Srmount«-Fehler",]),
-(Code::new(Domain::ERRNO, 70), &[
+(Status::new(Domain::ERRNO, 70), &[
   "Kommunikationsfehler beim Senden",]),
-(Code::new(Domain::ERRNO, 72), &[
+(Status::new(Domain::ERRNO, 72), &[
   "Ein »Multihop« wurde versucht",]),
-(Code::new(Domain::ERRNO, 73), &[
+(Status::new(Domain::ERRNO, 73), &[
   "RFS-spezifischer Fehler",]),
-(Code::new(Domain::ERRNO, 74), &[
+(Status::new(Domain::ERRNO, 74), &[
   "Ungültige Nachricht",]),
-(Code::new(Domain::ERRNO, 75), &[
+(Status::new(Domain::ERRNO, 75), &[
   "Der Wert ist zu groß für den definierten Datentyp",]),
-(Code::new(Domain::ERRNO, 76), &[
+(Status::new(Domain::ERRNO, 76), &[
   "Der Name ist im Netzwerk nicht eindeutig",]),
-(Code::new(Domain::ERRNO, 77), &[
+(Status::new(Domain::ERRNO, 77), &[
   "Die Dateizugriffsnummer ist in schlechter Verfassung",]),
-(Code::new(Domain::ERRNO, 78), &[
+(Status::new(Domain::ERRNO, 78), &[
   "Die Adresse der Gegenstelle hat sich geändert",]),
-(Code::new(Domain::ERRNO, 79), &[
+(Status::new(Domain::ERRNO, 79), &[
   "Auf eine benötigte Shared Library kann nicht zugegriffen werden",]),
-(Code::new(Domain::ERRNO, 80), &[
+(Status::new(Domain::ERRNO, 80), &[
   "Zugriff auf eine fehlerhafte oder defekte Shared Library",]),
-(Code::new(Domain::ERRNO, 81), &[
+(Status::new(Domain::ERRNO, 81), &[
   "».lib«-Sektion in der »a.out«-Datei ist beschädigt",]),
-(Code::new(Domain::ERRNO, 82), &[
+(Status::new(Domain::ERRNO, 82), &[
   "Versuch zu viele Shared Libraries einzubinden",]),
-(Code::new(Domain::ERRNO, 83), &[
+(Status::new(Domain::ERRNO, 83), &[
   "Eine Shared Library kann nicht direkt ausgeführt werden",]),
-(Code::new(Domain::ERRNO, 84), &[
+(Status::new(Domain::ERRNO, 84), &[
   "Ungültiges oder unvollständiges Multi-Byte- oder Wide-Zeichen",]),
-(Code::new(Domain::ERRNO, 85), &[
+(Status::new(Domain::ERRNO, 85), &[
   "Der unterbrochene Betriebssystemaufruf sollte neu gestartet werden",]),
-(Code::new(Domain::ERRNO, 86), &[
+(Status::new(Domain::ERRNO, 86), &[
   "Fehler in Stream-Pipe",]),
-(Code::new(Domain::ERRNO, 87), &[
+(Status::new(Domain::ERRNO, 87), &[
   "Zu viele Benutzer",]),
-(Code::new(Domain::ERRNO, 88), &[
+(Status::new(Domain::ERRNO, 88), &[
   "Socket-Operation an einem nicht-Socket",]),
-(Code::new(Domain::ERRNO, 89), &[
+(Status::new(Domain::ERRNO, 89), &[
   "Es ist eine Zieladresse notwendig",]),
-(Code::new(Domain::ERRNO, 90), &[
+(Status::new(Domain::ERRNO, 90), &[
   "Die Nachricht ist zu lang",]),
-(Code::new(Domain::ERRNO, 91), &[
+(Status::new(Domain::ERRNO, 91), &[
   "Das Protokoll passt nicht zu dem Socket",]),
-(Code::new(Domain::ERRNO, 92), &[
+(Status::new(Domain::ERRNO, 92), &[
   "Das Protokoll ist nicht verfügbar",]),
-(Code::new(Domain::ERRNO, 93), &[
+(Status::new(Domain::ERRNO, 93), &[
   "Das Protokoll wird nicht unterstützt",]),
-(Code::new(Domain::ERRNO, 94), &[
+(Status::new(Domain::ERRNO, 94), &[
   "Socket-Typ wird nicht unterstützt",]),
-(Code::new(Domain::ERRNO, 95), &[
+(Status::new(Domain::ERRNO, 95), &[
   "Die Operation wird nicht unterstützt",]),
-(Code::new(Domain::ERRNO, 96), &[
+(Status::new(Domain::ERRNO, 96), &[
   "Die Protokollfamilie wird nicht unterstützt",]),
-(Code::new(Domain::ERRNO, 97), &[
+(Status::new(Domain::ERRNO, 97), &[
   "Die Adressfamilie wird von der Protokollfamilie nicht unterstützt",]),
-(Code::new(Domain::ERRNO, 98), &[
+(Status::new(Domain::ERRNO, 98), &[
   "Die Adresse wird bereits verwendet",]),
-(Code::new(Domain::ERRNO, 99), &[
+(Status::new(Domain::ERRNO, 99), &[
   "Die angeforderte Adresse kann nicht zugewiesen werden",]),
-(Code::new(Domain::ERRNO, 100), &[
+(Status::new(Domain::ERRNO, 100), &[
   "Das Netzwerk ist nicht aktiv",]),
-(Code::new(Domain::ERRNO, 101), &[
+(Status::new(Domain::ERRNO, 101), &[
   "Das Netzwerk ist nicht erreichbar",]),
-(Code::new(Domain::ERRNO, 102), &[
+(Status::new(Domain::ERRNO, 102), &[
   "Das Netzwerk hat die Verbindung nach einem Reset verloren",]),
-(Code::new(Domain::ERRNO, 103), &[
+(Status::new(Domain::ERRNO, 103), &[
   "Das Programm verursachte den Abbruch der Verbindung",]),
-(Code::new(Domain::ERRNO, 104), &[
+(Status::new(Domain::ERRNO, 104), &[
   "Die Verbindung wurde vom Kommunikationspartner zurückgesetzt",]),
-(Code::new(Domain::ERRNO, 105), &[
+(Status::new(Domain::ERRNO, 105), &[
   "Kein Hauptspeicher für den Puffer verfügbar",]),
-(Code::new(Domain::ERRNO, 106), &[
+(Status::new(Domain::ERRNO, 106), &[
   "Der Socket ist bereits verbunden",]),
-(Code::new(Domain::ERRNO, 107), &[
+(Status::new(Domain::ERRNO, 107), &[
   "Der Socket ist nicht verbunden",]),
-(Code::new(Domain::ERRNO, 108), &[
+(Status::new(Domain::ERRNO, 108), &[
   "Ein Senden nach dem Beenden des Sockets ist nicht möglich",]),
-(Code::new(Domain::ERRNO, 109), &[
+(Status::new(Domain::ERRNO, 109), &[
   "Zu viele Referenzen: can't splice",]),
-(Code::new(Domain::ERRNO, 110), &[
+(Status::new(Domain::ERRNO, 110), &[
   "Die Wartezeit für die Verbindung ist abgelaufen",]),
-(Code::new(Domain::ERRNO, 111), &[
+(Status::new(Domain::ERRNO, 111), &[
   "Verbindungsaufbau abgelehnt",]),
-(Code::new(Domain::ERRNO, 112), &[
+(Status::new(Domain::ERRNO, 112), &[
   "Der Rechner ist nicht aktiv",]),
-(Code::new(Domain::ERRNO, 113), &[
+(Status::new(Domain::ERRNO, 113), &[
   "Keine Route zum Zielrechner",]),
-(Code::new(Domain::ERRNO, 114), &[
+(Status::new(Domain::ERRNO, 114), &[
   "Die Operation wird bereits ausgeführt",]),
-(Code::new(Domain::ERRNO, 115), &[
+(Status::new(Domain::ERRNO, 115), &[
   "Die Operation ist jetzt in Bearbeitung",]),
-(Code::new(Domain::ERRNO, 116), &[
+(Status::new(Domain::ERRNO, 116), &[
   "Veraltete Dateizugriffsnummer (file handle)",]),
-(Code::new(Domain::ERRNO, 117), &[
+(Status::new(Domain::ERRNO, 117), &[
   "Die Struktur muss bereinigt werden",]),
-(Code::new(Domain::ERRNO, 118), &[
+(Status::new(Domain::ERRNO, 118), &[
   "Keine XENIX »named type« Datei",]),
-(Code::new(Domain::ERRNO, 119), &[
+(Status::new(Domain::ERRNO, 119), &[
   "Keine XENIX-Semaphoren verfügbar",]),
-(Code::new(Domain::ERRNO, 120), &[
+(Status::new(Domain::ERRNO, 120), &[
   "Ist eine »named type file«",]),
-(Code::new(Domain::ERRNO, 121), &[
+(Status::new(Domain::ERRNO, 121), &[
   "Ein-/Ausgabefehler der Gegenstelle (remote)",]),
-(Code::new(Domain::ERRNO, 122), &[
+(Status::new(Domain::ERRNO, 122), &[
   "Der zugewiesene Plattenplatz (Quota) ist überschritten",]),
-(Code::new(Domain::ERRNO, 123), &[
+(Status::new(Domain::ERRNO, 123), &[
   "Kein Medium gefunden",]),
-(Code::new(Domain::ERRNO, 124), &[
+(Status::new(Domain::ERRNO, 124), &[
   "Falscher Medien-Typ",]),
-(Code::new(Domain::ERRNO, 125), &[
+(Status::new(Domain::ERRNO, 125), &[
   "Die Operation wird abgebrochen",]),
-(Code::new(Domain::ERRNO, 126), &[
+(Status::new(Domain::ERRNO, 126), &[
   "Der notwendige Schlüssel ist nicht verfügbar",]),
-(Code::new(Domain::ERRNO, 127), &[
+(Status::new(Domain::ERRNO, 127), &[
   "Der Schlüssel ist nicht mehr gültig",]),
-(Code::new(Domain::ERRNO, 128), &[
+(Status::new(Domain::ERRNO, 128), &[
   "Der Schlüssel wurde widerrufen",]),
-(Code::new(Domain::ERRNO, 129), &[
+(Status::new(Domain::ERRNO, 129), &[
   "Der SChlüssel wurde von Dienst zurückgewiesen",]),
-(Code::new(Domain::ERRNO, 130), &[
+(Status::new(Domain::ERRNO, 130), &[
   "Der Eigentümer-Prozess wurde beendet",]),
-(Code::new(Domain::ERRNO, 131), &[
+(Status::new(Domain::ERRNO, 131), &[
   "Der Status ist nicht wiederherstellbar",]),
-(Code::new(Domain::ERRNO, 132), &[
+(Status::new(Domain::ERRNO, 132), &[
   "Die Operation ist nicht möglich wegen RF-kill",]),
-(Code::new(Domain::ERRNO, 133), &[
+(Status::new(Domain::ERRNO, 133), &[
   "Memory-Seite hat einen Hardware-Fehler",]),
-(Code::new(Domain::GAI, -105), &[
+(Status::new(Domain::GAI, -105), &[
   "Der Parameter-String ist nicht korrekt kodiert",]),
-(Code::new(Domain::GAI, -104), &[
+(Status::new(Domain::GAI, -104), &[
   "Unterbrechung durch ein Signal",]),
-(Code::new(Domain::GAI, -102), &[
+(Status::new(Domain::GAI, -102), &[
   "Die Operation wurde nicht abgebrochen",]),
-(Code::new(Domain::GAI, -101), &[
+(Status::new(Domain::GAI, -101), &[
   "Die Operation wird abgebrochen",]),
-(Code::new(Domain::GAI, -100), &[
+(Status::new(Domain::GAI, -100), &[
   "Die Operation wird bereits ausgeführt",]),
-(Code::new(Domain::GAI, -10), &[
+(Status::new(Domain::GAI, -10), &[
   "Fehler beim Anfordern von Hauptspeicher",]),
-(Code::new(Domain::GAI, -9), &[
+(Status::new(Domain::GAI, -9), &[
   "Die Adressfamilie für Hostnamen wird nicht unterstützt",]),
-(Code::new(Domain::GAI, -8), &[
+(Status::new(Domain::GAI, -8), &[
   "»Servname« wird für »ai_soctype« nicht unterstützt",]),
-(Code::new(Domain::GAI, -7), &[
+(Status::new(Domain::GAI, -7), &[
   "»ai_family« wird nicht unterstützt",]),
-(Code::new(Domain::GAI, -6), &[
+(Status::new(Domain::GAI, -6), &[
   "»ai_family« wird nicht unterstützt",]),
-(Code::new(Domain::GAI, -5), &[
+(Status::new(Domain::GAI, -5), &[
   "Zu diesem Hostnamen gehört keine Adresse",]),
-(Code::new(Domain::GAI, -4), &[
+(Status::new(Domain::GAI, -4), &[
   "Nicht-behebbarer Fehler in der Namensauflösung",]),
-(Code::new(Domain::GAI, -3), &[
+(Status::new(Domain::GAI, -3), &[
   "Temporärer Fehler bei der Namensauflösung",]),
-(Code::new(Domain::GAI, -2), &[
+(Status::new(Domain::GAI, -2), &[
   "Der Name oder der Dienst ist nicht bekannt",]),
-(Code::new(Domain::GAI, -1), &[
+(Status::new(Domain::GAI, -1), &[
   "Ungültiger Wert für »ai_flags«",]),
-(Code::new(Domain::ERRNO, 1), &[
+(Status::new(Domain::ERRNO, 1), &[
   "Operación no permitida",]),
-(Code::new(Domain::ERRNO, 2), &[
+(Status::new(Domain::ERRNO, 2), &[
   "No existe el fichero o el directorio",]),
-(Code::new(Domain::ERRNO, 3), &[
+(Status::new(Domain::ERRNO, 3), &[
   "No existe el proceso",]),
-(Code::new(Domain::ERRNO, 4), &[
+(Status::new(Domain::ERRNO, 4), &[
   "Llamada al sistema interrumpida",]),
-(Code::new(Domain::ERRNO, 5), &[
+(Status::new(Domain::ERRNO, 5), &[
   "Error de entrada/salida",]),
-(Code::new(Domain::ERRNO, 6), &[
+(Status::new(Domain::ERRNO, 6), &[
   "No existe el dispositivo o la dirección",]),
-(Code::new(Domain::ERRNO, 7), &[
+(Status::new(Domain::ERRNO, 7), &[
   "La lista de argumentos es demasiado larga",]),
-(Code::new(Domain::ERRNO, 8), &[
+(Status::new(Domain::ERRNO, 8), &[
   "Formato de ejecutable incorrecto",]),
-(Code::new(Domain::ERRNO, 9), &[
+(Status::new(Domain::ERRNO, 9), &[
   "Descriptor de fichero erróneo",]),
-(Code::new(Domain::ERRNO, 10), &[
+(Status::new(Domain::ERRNO, 10), &[
   "No hay ningún proceso hijo",]),
-(Code::new(Domain::ERRNO, 11), &[
+(Status::new(Domain::ERRNO, 11), &[
   "Recurso no disponible temporalmente",]),
-(Code::new(Domain::ERRNO, 12), &[
+(Status::new(Domain::ERRNO, 12), &[
   "No se pudo asignar memoria",]),
-(Code::new(Domain::ERRNO, 13), &[
+(Status::new(Domain::ERRNO, 13), &[
   "Permiso denegado",]),
-(Code::new(Domain::ERRNO, 14), &[
+(Status::new(Domain::ERRNO, 14), &[
   "Dirección incorrecta",]),
-(Code::new(Domain::ERRNO, 15), &[
+(Status::new(Domain::ERRNO, 15), &[
   "Se requiere un dispositivo de bloques",]),
-(Code::new(Domain::ERRNO, 16), &[
+(Status::new(Domain::ERRNO, 16), &[
   "Dispositivo o recurso ocupado",]),
-(Code::new(Domain::ERRNO, 17), &[
+(Status::new(Domain::ERRNO, 17), &[
   "El fichero ya existe",]),
-(Code::new(Domain::ERRNO, 18), &[
+(Status::new(Domain::ERRNO, 18), &[
   "Enlace cruzado entre dispositivos no permitido",]),
-(Code::new(Domain::ERRNO, 19), &[
+(Status::new(Domain::ERRNO, 19), &[
   "No existe el dispositivo",]),
-(Code::new(Domain::ERRNO, 20), &[
+(Status::new(Domain::ERRNO, 20), &[
   "No es un directorio",]),
-(Code::new(Domain::ERRNO, 21), &[
+(Status::new(Domain::ERRNO, 21), &[
   "Es un directorio",]),
-(Code::new(Domain::ERRNO, 22), &[
+(Status::new(Domain::ERRNO, 22), &[
   "Argumento inválido",]),
-(Code::new(Domain::ERRNO, 23), &[
+(Status::new(Domain::ERRNO, 23), &[
   "Demasiados ficheros abiertos en el sistema",]),
-(Code::new(Domain::ERRNO, 24), &[
+(Status::new(Domain::ERRNO, 24), &[
   "Demasiados ficheros abiertos",]),
-(Code::new(Domain::ERRNO, 25), &[
+(Status::new(Domain::ERRNO, 25), &[
   "Función ioctl no apropiada para el dispositivo",]),
-(Code::new(Domain::ERRNO, 26), &[
+(Status::new(Domain::ERRNO, 26), &[
   "El fichero de texto está ocupado",]),
-(Code::new(Domain::ERRNO, 27), &[
+(Status::new(Domain::ERRNO, 27), &[
   "Fichero demasiado grande",]),
-(Code::new(Domain::ERRNO, 28), &[
+(Status::new(Domain::ERRNO, 28), &[
   "No queda espacio en el dispositivo",]),
-(Code::new(Domain::ERRNO, 29), &[
+(Status::new(Domain::ERRNO, 29), &[
   "Desplazamiento ilegal",]),
-(Code::new(Domain::ERRNO, 30), &[
+(Status::new(Domain::ERRNO, 30), &[
   "Sistema de ficheros de sólo lectura",]),
-(Code::new(Domain::ERRNO, 31), &[
+(Status::new(Domain::ERRNO, 31), &[
   "Demasiados enlaces",]),
-(Code::new(Domain::ERRNO, 32), &[
+(Status::new(Domain::ERRNO, 32), &[
   "Tubería rota",]),
-(Code::new(Domain::ERRNO, 33), &[
+(Status::new(Domain::ERRNO, 33), &[
   "Argumento numérico fuera del dominio de la función",]),
-(Code::new(Domain::ERRNO, 34), &[
+(Status::new(Domain::ERRNO, 34), &[
   "Resultado numérico fuera de rango",]),
-(Code::new(Domain::ERRNO, 35), &[
+(Status::new(Domain::ERRNO, 35), &[
   "Se ha evitado un bloqueo de recursos",]),
-(Code::new(Domain::ERRNO, 36), &[
+(Status::new(Domain::ERRNO, 36), &[
   "Nombre de fichero demasiado largo",]),
-(Code::new(Domain::ERRNO, 37), &[
+(Status::new(Domain::ERRNO, 37), &[
   "No se pueden bloquear más ficheros",]),
-(Code::new(Domain::ERRNO, 38), &[
+(Status::new(Domain::ERRNO, 38), &[
   "Función no implementada",]),
-(Code::new(Domain::ERRNO, 39), &[
+(Status::new(Domain::ERRNO, 39), &[
   "El directorio no está vacío",]),
-(Code::new(Domain::ERRNO, 40), &[
+(Status::new(Domain::ERRNO, 40), &[
   "Demasiados niveles de enlaces simbólicos",]),
-(Code::new(Domain::ERRNO, 42), &[
+(Status::new(Domain::ERRNO, 42), &[
   "Ningún mensaje del tipo deseado",]),
-(Code::new(Domain::ERRNO, 43), &[
+(Status::new(Domain::ERRNO, 43), &[
   "El identificador se ha eliminado",]),
-(Code::new(Domain::ERRNO, 44), &[
+(Status::new(Domain::ERRNO, 44), &[
   "Número de canal fuera de rango",]),
-(Code::new(Domain::ERRNO, 45), &[
+(Status::new(Domain::ERRNO, 45), &[
   "Nivel 2 no sincronizado",]),
-(Code::new(Domain::ERRNO, 46), &[
+(Status::new(Domain::ERRNO, 46), &[
   "Nivel 3 detenido",]),
-(Code::new(Domain::ERRNO, 47), &[
+(Status::new(Domain::ERRNO, 47), &[
   "Nivel 3 restablecido",]),
-(Code::new(Domain::ERRNO, 48), &[
+(Status::new(Domain::ERRNO, 48), &[
   "Número de enlace fuera de rango",]),
-(Code::new(Domain::ERRNO, 49), &[
+(Status::new(Domain::ERRNO, 49), &[
   "Protocolo no disponible",]),
-(Code::new(Domain::ERRNO, 50), &[
+(Status::new(Domain::ERRNO, 50), &[
   "No quedan estructuras CSI disponibles",]),
-(Code::new(Domain::ERRNO, 51), &[
+(Status::new(Domain::ERRNO, 51), &[
   "Nivel 2 detenido",]),
-(Code::new(Domain::ERRNO, 52), &[
+(Status::new(Domain::ERRNO, 52), &[
   "Intercambio inválido",]),
-(Code::new(Domain::ERRNO, 53), &[
+(Status::new(Domain::ERRNO, 53), &[
   "El descriptor de fichero solicitado es erróneo",]),
-(Code::new(Domain::ERRNO, 54), &[
+(Status::new(Domain::ERRNO, 54), &[
   "Intercambio lleno",]),
-(Code::new(Domain::ERRNO, 55), &[
+(Status::new(Domain::ERRNO, 55), &[
   "No hay ningún ánodo",]),
-(Code::new(Domain::ERRNO, 56), &[
+(Status::new(Domain::ERRNO, 56), &[
   "Código de petición incorrecto",]),
-(Code::new(Domain::ERRNO, 57), &[
+(Status::new(Domain::ERRNO, 57), &[
   "Ranura inválida",]),
-(Code::new(Domain::ERRNO, 59), &[
+(Status::new(Domain::ERRNO, 59), &[
   "Formato de fichero fuente incorrecto",]),
-(Code::new(Domain::ERRNO, 60), &[
+(Status::new(Domain::ERRNO, 60), &[
   "El dispositivo no es un `stream'",]),
-(Code::new(Domain::ERRNO, 61), &[
+(Status::new(Domain::ERRNO, 61), &[
   "No hay datos disponibles",]),
-(Code::new(Domain::ERRNO, 62), &[
+(Status::new(Domain::ERRNO, 62), &[
   "El temporizador llegó al final",]),
-(Code::new(Domain::ERRNO, 63), &[
+(Status::new(Domain::ERRNO, 63), &[
   "Alcanzado el límite de recursos de `streams'",]),
-(Code::new(Domain::ERRNO, 64), &[
+(Status::new(Domain::ERRNO, 64), &[
   "La máquina no está en red",]),
-(Code::new(Domain::ERRNO, 65), &[
+(Status::new(Domain::ERRNO, 65), &[
   "El paquete no está instalado",]),
-(Code::new(Domain::ERRNO, 66), &[
+(Status::new(Domain::ERRNO, 66), &[
   "El objeto es remoto",]),
-(Code::new(Domain::ERRNO, 67), &[
+(Status::new(Domain::ERRNO, 67), &[
   "El enlace se ha cortado",]),
-(Code::new(Domain::ERRNO, 68), &[
+(Status::new(Domain::ERRNO, 68), &[
   "Error de anuncio",]),
-(Code::new(Domain::ERRNO, 69), &[
+(Status::new(Domain::ERRNO, 69), &[
   "Error de `srmount'",]),
-(Code::new(Domain::ERRNO, 70), &[
+(Status::new(Domain::ERRNO, 70), &[
   "Error de comunicación al enviar",]),
-(Code::new(Domain::ERRNO, 71), &[
+(Status::new(Domain::ERRNO, 71), &[
   "Error de protocolo",]),
-(Code::new(Domain::ERRNO, 72), &[
+(Status::new(Domain::ERRNO, 72), &[
   "Se ha intentado un `multihop'",]),
-(Code::new(Domain::ERRNO, 73), &[
+(Status::new(Domain::ERRNO, 73), &[
   "error específico de RFS",]),
-(Code::new(Domain::ERRNO, 74), &[
+(Status::new(Domain::ERRNO, 74), &[
   "Mensaje erróneo",]),
-(Code::new(Domain::ERRNO, 75), &[
+(Status::new(Domain::ERRNO, 75), &[
   "Valor demasiado grande para el tipo de datos definido",]),
-(Code::new(Domain::ERRNO, 76), &[
+(Status::new(Domain::ERRNO, 76), &[
   "El nombre no es único en la red",]),
-(Code::new(Domain::ERRNO, 77), &[
+(Status::new(Domain::ERRNO, 77), &[
   "Descriptor de fichero en mal estado",]),
-(Code::new(Domain::ERRNO, 78), &[
+(Status::new(Domain::ERRNO, 78), &[
   "La dirección remota ha cambiado",]),
-(Code::new(Domain::ERRNO, 79), &[
+(Status::new(Domain::ERRNO, 79), &[
   "No se puede acceder a una biblioteca compartida necesaria",]),
-(Code::new(Domain::ERRNO, 80), &[
+(Status::new(Domain::ERRNO, 80), &[
   "Accediendo a una biblioteca compartida que está corrompida",]),
-(Code::new(Domain::ERRNO, 81), &[
+(Status::new(Domain::ERRNO, 81), &[
   "la sección .lib en el a.out está corrompida",]),
-(Code::new(Domain::ERRNO, 82), &[
+(Status::new(Domain::ERRNO, 82), &[
   "Se intentaron enlazar demasiadas bibliotecas compartidas",]),
-(Code::new(Domain::ERRNO, 83), &[
+(Status::new(Domain::ERRNO, 83), &[
   "No se puede ejecutar una biblioteca compartida directamente",]),
-(Code::new(Domain::ERRNO, 84), &[
+(Status::new(Domain::ERRNO, 84), &[
   "El carácter multibyte o extendido está incompleto o es inválido",]),
-(Code::new(Domain::ERRNO, 85), &[
+(Status::new(Domain::ERRNO, 85), &[
   "La llamada al sistema interrumpida debería volverse a iniciar",]),
-(Code::new(Domain::ERRNO, 86), &[
+(Status::new(Domain::ERRNO, 86), &[
   "Error de tubería de `streams'",]),
-(Code::new(Domain::ERRNO, 87), &[
+(Status::new(Domain::ERRNO, 87), &[
   "Demasiados usuarios",]),
-(Code::new(Domain::ERRNO, 88), &[
+(Status::new(Domain::ERRNO, 88), &[
   "Operación de `socket' en un `no-socket'",]),
-(Code::new(Domain::ERRNO, 89), &[
+(Status::new(Domain::ERRNO, 89), &[
   "Se debe especificar la dirección de destino",]),
-(Code::new(Domain::ERRNO, 90), &[
+(Status::new(Domain::ERRNO, 90), &[
   "Mensaje demasiado largo",]),
-(Code::new(Domain::ERRNO, 91), &[
+(Status::new(Domain::ERRNO, 91), &[
   "Tipo de protocolo incorrecto para el `socket'",]),
-(Code::new(Domain::ERRNO, 92), &[
+(Status::new(Domain::ERRNO, 92), &[
   "Protocolo no disponible",]),
-(Code::new(Domain::ERRNO, 93), &[
+(Status::new(Domain::ERRNO, 93), &[
   "Protocolo no soportado",]),
-(Code::new(Domain::ERRNO, 94), &[
+(Status::new(Domain::ERRNO, 94), &[
   "Tipo de `socket' no soportado",]),
-(Code::new(Domain::ERRNO, 95), &[
+(Status::new(Domain::ERRNO, 95), &[
   "La operación no está soportada",]),
-(Code::new(Domain::ERRNO, 96), &[
+(Status::new(Domain::ERRNO, 96), &[
   "Familia de protocolos no soportada",]),
-(Code::new(Domain::ERRNO, 97), &[
+(Status::new(Domain::ERRNO, 97), &[
   "Esta familia de direcciones no está soportada por el protocolo",]),
-(Code::new(Domain::ERRNO, 98), &[
+(Status::new(Domain::ERRNO, 98), &[
   "La dirección ya se está usando",]),
-(Code::new(Domain::ERRNO, 99), &[
+(Status::new(Domain::ERRNO, 99), &[
   "No se puede asignar la dirección solicitada",]),
-(Code::new(Domain::ERRNO, 100), &[
+(Status::new(Domain::ERRNO, 100), &[
   "La red no está activa",]),
-(Code::new(Domain::ERRNO, 101), &[
+(Status::new(Domain::ERRNO, 101), &[
   "La red es inaccesible",]),
-(Code::new(Domain::ERRNO, 102), &[
+(Status::new(Domain::ERRNO, 102), &[
   "La conexión de red se perdió al reinicializar",]),
-(Code::new(Domain::ERRNO, 103), &[
+(Status::new(Domain::ERRNO, 103), &[
   "El programa provocó el fin de la conexión",]),
-(Code::new(Domain::ERRNO, 104), &[
+(Status::new(Domain::ERRNO, 104), &[
   "Conexión reinicializada por la máquina remota",]),
-(Code::new(Domain::ERRNO, 105), &[
+(Status::new(Domain::ERRNO, 105), &[
   "No queda espacio para memoria intermedia",]),
-(Code::new(Domain::ERRNO, 106), &[
+(Status::new(Domain::ERRNO, 106), &[
   "El otro extremo ya está conectado",]),
-(Code::new(Domain::ERRNO, 107), &[
+(Status::new(Domain::ERRNO, 107), &[
   "El otro extremo de la conexión no está conectado",]),
-(Code::new(Domain::ERRNO, 108), &[
+(Status::new(Domain::ERRNO, 108), &[
   "No se puede enviar tras la destrucción del punto de destino",]),
-(Code::new(Domain::ERRNO, 109), &[
+(Status::new(Domain::ERRNO, 109), &[
   "Demasiadas referencias: no se pueden solapar",]),
-(Code::new(Domain::ERRNO, 110), &[
+(Status::new(Domain::ERRNO, 110), &[
   "Expiró el tiempo de conexión",]),
-(Code::new(Domain::ERRNO, 111), &[
+(Status::new(Domain::ERRNO, 111), &[
   "Conexión rehusada",]),
-(Code::new(Domain::ERRNO, 112), &[
+(Status::new(Domain::ERRNO, 112), &[
   "El `host' no está operativo",]),
-(Code::new(Domain::ERRNO, 113), &[
+(Status::new(Domain::ERRNO, 113), &[
   "No existe ninguna ruta hasta el `host'",]),
-(Code::new(Domain::ERRNO, 114), &[
+(Status::new(Domain::ERRNO, 114), &[
   "La operación ya se está llevando a cabo",]),
-(Code::new(Domain::ERRNO, 115), &[
+(Status::new(Domain::ERRNO, 115), &[
   "Operación en curso",]),
-(Code::new(Domain::ERRNO, 116), &[
+(Status::new(Domain::ERRNO, 116), &[
   "`handle' de fichero en desuso",]),
-(Code::new(Domain::ERRNO, 117), &[
+(Status::new(Domain::ERRNO, 117), &[
   "La estructura necesita una limpieza",]),
-(Code::new(Domain::ERRNO, 118), &[
+(Status::new(Domain::ERRNO, 118), &[
   "No es un fichero XENIX del tipo `named'",]),
-(Code::new(Domain::ERRNO, 119), &[
+(Status::new(Domain::ERRNO, 119), &[
   "No quedan semáforos XENIX disponibles",]),
-(Code::new(Domain::ERRNO, 120), &[
+(Status::new(Domain::ERRNO, 120), &[
   "Es un fichero de tipo `named'",]),
-(Code::new(Domain::ERRNO, 121), &[
+(Status::new(Domain::ERRNO, 121), &[
   "Error de E/S en la máquina remota",]),
-(Code::new(Domain::ERRNO, 122), &[
+(Status::new(Domain::ERRNO, 122), &[
   "Se ha excedido la cuota de disco",]),
-(Code::new(Domain::ERRNO, 123), &[
+(Status::new(Domain::ERRNO, 123), &[
   "No se ha encontrado el medio",]),
-(Code::new(Domain::ERRNO, 124), &[
+(Status::new(Domain::ERRNO, 124), &[
   "Tipo de medio erróneo",]),
-(Code::new(Domain::ERRNO, 125), &[
+(Status::new(Domain::ERRNO, 125), &[
   "Operación cancelada",]),
-(Code::new(Domain::ERRNO, 126), &[
+(Status::new(Domain::ERRNO, 126), &[
   "La clave requerida no está disponible",]),
-(Code::new(Domain::ERRNO, 127), &[
+(Status::new(Domain::ERRNO, 127), &[
   "La clave ha caducado",]),
-(Code::new(Domain::ERRNO, 128), &[
+(Status::new(Domain::ERRNO, 128), &[
   "La clave ha sido revocada",]),
-(Code::new(Domain::ERRNO, 129), &[
+(Status::new(Domain::ERRNO, 129), &[
   "La clave fue rechazada por el servicio",]),
-(Code::new(Domain::ERRNO, 130), &[
+(Status::new(Domain::ERRNO, 130), &[
   "El propietario ha muerto",]),
-(Code::new(Domain::ERRNO, 131), &[
+(Status::new(Domain::ERRNO, 131), &[
   "El estado es irrecuperable",]),
-(Code::new(Domain::ERRNO, 132), &[
+(Status::new(Domain::ERRNO, 132), &[
   "Operación imposible por estar la radiofrecuencia desactivada",]),
-(Code::new(Domain::ERRNO, 133), &[
+(Status::new(Domain::ERRNO, 133), &[
   "La página de memoria tiene un error de hardware",]),
-(Code::new(Domain::GAI, -105), &[
+(Status::new(Domain::GAI, -105), &[
   "Cadena de parámetros codificada incorrectamente",]),
-(Code::new(Domain::GAI, -104), &[
+(Status::new(Domain::GAI, -104), &[
   "Interrumpido por una señal",]),
-(Code::new(Domain::GAI, -102), &[
+(Status::new(Domain::GAI, -102), &[
   "Petición no cancelada",]),
-(Code::new(Domain::GAI, -101), &[
+(Status::new(Domain::GAI, -101), &[
   "Petición cancelada",]),
-(Code::new(Domain::GAI, -100), &[
+(Status::new(Domain::GAI, -100), &[
   "Se está procesando la petición",]),
-(Code::new(Domain::GAI, -11), &[
+(Status::new(Domain::GAI, -11), &[
   "Error del sistema",]),
-(Code::new(Domain::GAI, -10), &[
+(Status::new(Domain::GAI, -10), &[
   "Fallo en la asignación de memoria",]),
-(Code::new(Domain::GAI, -9), &[
+(Status::new(Domain::GAI, -9), &[
   "Esta familia de direcciones no está soportada para el `host'",]),
-(Code::new(Domain::GAI, -8), &[
+(Status::new(Domain::GAI, -8), &[
   "No se admite servname para ai_socktype",]),
-(Code::new(Domain::GAI, -7), &[
+(Status::new(Domain::GAI, -7), &[
   "No se admite ai_socktype",]),
-(Code::new(Domain::GAI, -6), &[
+(Status::new(Domain::GAI, -6), &[
   "No se admite ai_familiy",]),
-(Code::new(Domain::GAI, -5), &[
+(Status::new(Domain::GAI, -5), &[
   "No existe ninguna dirección asociada al nombre",]),
-(Code::new(Domain::GAI, -4), &[
+(Status::new(Domain::GAI, -4), &[
   "Fallo irrecuperable en la resolución del nombre",]),
-(Code::new(Domain::GAI, -3), &[
+(Status::new(Domain::GAI, -3), &[
   "Fallo temporal en la resolución del nombre",]),
-(Code::new(Domain::GAI, -2), &[
+(Status::new(Domain::GAI, -2), &[
   "Nombre o servicio desconocido",]),
-(Code::new(Domain::GAI, -1), &[
+(Status::new(Domain::GAI, -1), &[
   "Valor erróneo para ai_flags",]),
-(Code::new(Domain::ERRNO, 1), &[
+(Status::new(Domain::ERRNO, 1), &[
   "Opération non permise",]),
-(Code::new(Domain::ERRNO, 2), &[
+(Status::new(Domain::ERRNO, 2), &[
   "Aucun fichier ou dossier de ce type",]),
-(Code::new(Domain::ERRNO, 3), &[
+(Status::new(Domain::ERRNO, 3), &[
   "Aucun processus de ce type",]),
-(Code::new(Domain::ERRNO, 4), &[
+(Status::new(Domain::ERRNO, 4), &[
   "Appel système interrompu",]),
-(Code::new(Domain::ERRNO, 5), &[
+(Status::new(Domain::ERRNO, 5), &[
   "Erreur d'entrée/sortie",]),
-(Code::new(Domain::ERRNO, 6), &[
+(Status::new(Domain::ERRNO, 6), &[
   "Aucun périphérique ou adresse",]),
-(Code::new(Domain::ERRNO, 7), &[
+(Status::new(Domain::ERRNO, 7), &[
   "Liste d'arguments trop longue",]),
-(Code::new(Domain::ERRNO, 8), &[
+(Status::new(Domain::ERRNO, 8), &[
   "Erreur de format pour exec()",]),
-(Code::new(Domain::ERRNO, 9), &[
+(Status::new(Domain::ERRNO, 9), &[
   "Mauvais descripteur de fichier",]),
-(Code::new(Domain::ERRNO, 10), &[
+(Status::new(Domain::ERRNO, 10), &[
   "Aucun processus enfant",]),
-(Code::new(Domain::ERRNO, 11), &[
+(Status::new(Domain::ERRNO, 11), &[
   "Ressource temporairement non disponible",]),
-(Code::new(Domain::ERRNO, 12), &[
+(Status::new(Domain::ERRNO, 12), &[
   "Ne peut allouer de la mémoire",]),
-(Code::new(Domain::ERRNO, 13), &[
+(Status::new(Domain::ERRNO, 13), &[
   "Permission non accordée",]),
-(Code::new(Domain::ERRNO, 14), &[
+(Status::new(Domain::ERRNO, 14), &[
   "Mauvaise adresse",]),
-(Code::new(Domain::ERRNO, 15), &[
+(Status::new(Domain::ERRNO, 15), &[
   "Bloc de périphérique requis",]),
-(Code::new(Domain::ERRNO, 16), &[
+(Status::new(Domain::ERRNO, 16), &[
   "Périphérique ou ressource occupé",]),
-(Code::new(Domain::ERRNO, 17), &[
+(Status::new(Domain::ERRNO, 17), &[
   "Le fichier existe",]),
-(Code::new(Domain::ERRNO, 18), &[
+(Status::new(Domain::ERRNO, 18), &[
   "Lien physique inter-périphérique invalide",]),
-(Code::new(Domain::ERRNO, 19), &[
+(Status::new(Domain::ERRNO, 19), &[
   "Aucun périphérique de ce type",]),
-(Code::new(Domain::ERRNO, 20), &[
+(Status::new(Domain::ERRNO, 20), &[
   "N'est pas un dossier",]),
-(Code::new(Domain::ERRNO, 21), &[
+(Status::new(Domain::ERRNO, 21), &[
   "est un dossier",]),
-(Code::new(Domain::ERRNO, 22), &[
+(Status::new(Domain::ERRNO, 22), &[
   "Argument invalide",]),
-(Code::new(Domain::ERRNO, 23), &[
+(Status::new(Domain::ERRNO, 23), &[
   "Trop de fichiers ouverts dans le système",]),
-(Code::new(Domain::ERRNO, 24), &[
+(Status::new(Domain::ERRNO, 24), &[
   "Trop de fichiers ouverts",]),
-(Code::new(Domain::ERRNO, 25), &[
+(Status::new(Domain::ERRNO, 25), &[
   "Ioctl() inapproprié pour un périphérique",]),
-(Code::new(Domain::ERRNO, 26), &[
+(Status::new(Domain::ERRNO, 26), &[
   "Fichier texte occupé",]),
-(Code::new(Domain::ERRNO, 27), &[
+(Status::new(Domain::ERRNO, 27), &[
   "Fichier trop gros",]),
-(Code::new(Domain::ERRNO, 28), &[
+(Status::new(Domain::ERRNO, 28), &[
   "Aucun espace disponible sur le périphérique",]),
-(Code::new(Domain::ERRNO, 29), &[
+(Status::new(Domain::ERRNO, 29), &[
   "Repérage non permis",]),
-(Code::new(Domain::ERRNO, 30), &[
+(Status::new(Domain::ERRNO, 30), &[
   "Système de fichiers accessible en lecture seulement",]),
-(Code::new(Domain::ERRNO, 31), &[
+(Status::new(Domain::ERRNO, 31), &[
   "Trop de liens",]),
-(Code::new(Domain::ERRNO, 32), &[
+(Status::new(Domain::ERRNO, 32), &[
   "Relais brisé (pipe)",]),
-(Code::new(Domain::ERRNO, 33), &[
+(Status::new(Domain::ERRNO, 33), &[
   "L'argument numérique est hors du domaine",]),
-(Code::new(Domain::ERRNO, 34), &[
+(Status::new(Domain::ERRNO, 34), &[
   "Le résultat numérique est en dehors de l'intervalle",]),
-(Code::new(Domain::ERRNO, 35), &[
+(Status::new(Domain::ERRNO, 35), &[
   "Blocage évité des accès aux ressources",]),
-(Code::new(Domain::ERRNO, 36), &[
+(Status::new(Domain::ERRNO, 36), &[
   "Nom de fichier trop long",]),
-(Code::new(Domain::ERRNO, 37), &[
+(Status::new(Domain::ERRNO, 37), &[
   "Aucun verrou disponible",]),
-(Code::new(Domain::ERRNO, 38), &[
+(Status::new(Domain::ERRNO, 38), &[
   "Fonction non implantée",]),
-(Code::new(Domain::ERRNO, 39), &[
+(Status::new(Domain::ERRNO, 39), &[
   "Le dossier n'est pas vide",]),
-(Code::new(Domain::ERRNO, 40), &[
+(Status::new(Domain::ERRNO, 40), &[
   "Trop de niveaux de liens symboliques",]),
-(Code::new(Domain::ERRNO, 42), &[
+(Status::new(Domain::ERRNO, 42), &[
   "Aucun message du type désiré",]),
-(Code::new(Domain::ERRNO, 43), &[
+(Status::new(Domain::ERRNO, 43), &[
   "Identificateur éliminé",]),
-(Code::new(Domain::ERRNO, 44), &[
+(Status::new(Domain::ERRNO, 44), &[
   "Numéro de canal en dehors des limites",]),
-(Code::new(Domain::ERRNO, 45), &[
+(Status::new(Domain::ERRNO, 45), &[
   "Niveau 2 non synchronisé",]),
-(Code::new(Domain::ERRNO, 46), &[
+(Status::new(Domain::ERRNO, 46), &[
   "Niveau 3 en halte",]),
-(Code::new(Domain::ERRNO, 47), &[
+(Status::new(Domain::ERRNO, 47), &[
   "Niveau 3 réinitialisé",]),
-(Code::new(Domain::ERRNO, 48), &[
+(Status::new(Domain::ERRNO, 48), &[
   "Numéro du lien hors intervalle",]),
-(Code::new(Domain::ERRNO, 49), &[
+(Status::new(Domain::ERRNO, 49), &[
   "Pilote du protocole n'est pas attaché",]),
-(Code::new(Domain::ERRNO, 50), &[
+(Status::new(Domain::ERRNO, 50), &[
   "Aucune structure CSI disponible",]),
-(Code::new(Domain::ERRNO, 51), &[
+(Status::new(Domain::ERRNO, 51), &[
   "Niveau 2 en halte",]),
-(Code::new(Domain::ERRNO, 52), &[
+(Status::new(Domain::ERRNO, 52), &[
   "Échange invalide",]),
-(Code::new(Domain::ERRNO, 53), &[
+(Status::new(Domain::ERRNO, 53), &[
   "Descripteur de requête invalide",]),
-(Code::new(Domain::ERRNO, 54), &[
+(Status::new(Domain::ERRNO, 54), &[
   "L'échangeur est plein",]),
-(Code::new(Domain::ERRNO, 55), &[
+(Status::new(Domain::ERRNO, 55), &[
   "Aucune « anode » disponible",]),
-(Code::new(Domain::ERRNO, 56), &[
+(Status::new(Domain::ERRNO, 56), &[
   "Code de requête invalide",]),
-(Code::new(Domain::ERRNO, 57), &[
+(Status::new(Domain::ERRNO, 57), &[
   "Dalot invalide",]),
-(Code::new(Domain::ERRNO, 59), &[
+(Status::new(Domain::ERRNO, 59), &[
   "Mauvais format du fichier de fontes",]),
-(Code::new(Domain::ERRNO, 60), &[
+(Status::new(Domain::ERRNO, 60), &[
   "Le périphérique n'est pas de type « stream »",]),
-(Code::new(Domain::ERRNO, 61), &[
+(Status::new(Domain::ERRNO, 61), &[
   "Aucune donnée disponible",]),
-(Code::new(Domain::ERRNO, 62), &[
+(Status::new(Domain::ERRNO, 62), &[
   "Expiration de la minuterie",]),
-(Code::new(Domain::ERRNO, 63), &[
+(Status::new(Domain::ERRNO, 63), &[
   "Aucune autre ressource de type streams disponible",]),
-(Code::new(Domain::ERRNO, 64), &[
+(Status::new(Domain::ERRNO, 64), &[
   "La machine cible n'est pas sur le réseau",]),
-(Code::new(Domain::ERRNO, 65), &[
+(Status::new(Domain::ERRNO, 65), &[
   "Le paquetage n'est pas installé",]),
-(Code::new(Domain::ERRNO, 66), &[
+(Status::new(Domain::ERRNO, 66), &[
   "L'objet est télé-accessible",]),
-(Code::new(Domain::ERRNO, 67), &[
+(Status::new(Domain::ERRNO, 67), &[
   "Le lien a été endommagé",]),
-(Code::new(Domain::ERRNO, 68), &[
+(Status::new(Domain::ERRNO, 68), &[
   "Erreur d'annonce",]),
-(Code::new(Domain::ERRNO, 69), &[
+(Status::new(Domain::ERRNO, 69), &[
   "Erreur srmount()",]),
-(Code::new(Domain::ERRNO, 70), &[
+(Status::new(Domain::ERRNO, 70), &[
   "Erreur de communication lors de la transmission",]),
-(Code::new(Domain::ERRNO, 71), &[
+(Status::new(Domain::ERRNO, 71), &[
   "Erreur de protocole",]),
-(Code::new(Domain::ERRNO, 72), &[
+(Status::new(Domain::ERRNO, 72), &[
   "Tentative de connexion par de multiples noeuds de relais",]),
-(Code::new(Domain::ERRNO, 73), &[
+(Status::new(Domain::ERRNO, 73), &[
   "Erreur spécifique à « RFS »",]),
-(Code::new(Domain::ERRNO, 74), &[
+(Status::new(Domain::ERRNO, 74), &[
   "Message invalide",]),
-(Code::new(Domain::ERRNO, 75), &[
+(Status::new(Domain::ERRNO, 75), &[
   "Valeur trop grande pour le type défini de données",]),
-(Code::new(Domain::ERRNO, 76), &[
+(Status::new(Domain::ERRNO, 76), &[
   "Le nom n'est pas unique sur le réseau",]),
-(Code::new(Domain::ERRNO, 77), &[
+(Status::new(Domain::ERRNO, 77), &[
   "Le descripteur du fichier est dans un mauvais état",]),
-(Code::new(Domain::ERRNO, 78), &[
+(Status::new(Domain::ERRNO, 78), &[
   "L'adresse de l'hôte cible a été modifiée",]),
-(Code::new(Domain::ERRNO, 79), &[
+(Status::new(Domain::ERRNO, 79), &[
   "Ne peut accéder à la librairie partagée demandée",]),
-(Code::new(Domain::ERRNO, 80), &[
+(Status::new(Domain::ERRNO, 80), &[
   "Accès d'une librairie partagée qui est corrompue",]),
-(Code::new(Domain::ERRNO, 81), &[
+(Status::new(Domain::ERRNO, 81), &[
   "La section .lib dans a.out est corrompue",]),
-(Code::new(Domain::ERRNO, 82), &[
+(Status::new(Domain::ERRNO, 82), &[
   "Tentative d'édition de liens à partir de trop de librairies partagées",]),
-(Code::new(Domain::ERRNO, 83), &[
+(Status::new(Domain::ERRNO, 83), &[
   "Ne peut exécuter une librairie partagée directement",]),
-(Code::new(Domain::ERRNO, 84), &[
+(Status::new(Domain::ERRNO, 84), &[
   "Chaîne multi-octets ou étendue de caractères invalide ou incomplète",]),
-(Code::new(Domain::ERRNO, 85), &[
+(Status::new(Domain::ERRNO, 85), &[
   "Appel système interrompu, il aurait dû être relancé",]),
-(Code::new(Domain::ERRNO, 86), &[
+(Status::new(Domain::ERRNO, 86), &[
   "Erreur de relais de type streams",]),
-(Code::new(Domain::ERRNO, 87), &[
+(Status::new(Domain::ERRNO, 87), &[
   "Trop d'usagers",]),
-(Code::new(Domain::ERRNO, 88), &[
+(Status::new(Domain::ERRNO, 88), &[
   "Opération de type socket sur un type non socket",]),
-(Code::new(Domain::ERRNO, 89), &[
+(Status::new(Domain::ERRNO, 89), &[
   "Adresse de destination requise",]),
-(Code::new(Domain::ERRNO, 90), &[
+(Status::new(Domain::ERRNO, 90), &[
   "Message trop long",]),
-(Code::new(Domain::ERRNO, 91), &[
+(Status::new(Domain::ERRNO, 91), &[
   "Mauvais type pour un socket de protocole",]),
-(Code::new(Domain::ERRNO, 92), &[
+(Status::new(Domain::ERRNO, 92), &[
   "Protocole non disponible",]),
-(Code::new(Domain::ERRNO, 93), &[
+(Status::new(Domain::ERRNO, 93), &[
   "Protocole non supporté",]),
-(Code::new(Domain::ERRNO, 94), &[
+(Status::new(Domain::ERRNO, 94), &[
   "Type de socket non supporté",]),
-(Code::new(Domain::ERRNO, 95), &[
+(Status::new(Domain::ERRNO, 95), &[
   "Opération non supportée",]),
-(Code::new(Domain::ERRNO, 96), &[
+(Status::new(Domain::ERRNO, 96), &[
   "Famille de protocoles non supportée",]),
-(Code::new(Domain::ERRNO, 97), &[
+(Status::new(Domain::ERRNO, 97), &[
   "Famille d'adresses non supportée par le protocole",]),
-(Code::new(Domain::ERRNO, 98), &[
+(Status::new(Domain::ERRNO, 98), &[
   "Adresse déjà utilisée",]),
-(Code::new(Domain::ERRNO, 99), &[
+(Status::new(Domain::ERRNO, 99), &[
   "Ne peut attribuer l'adresse demandée",]),
-(Code::new(Domain::ERRNO, 100), &[
+(Status::new(Domain::ERRNO, 100), &[
   "Le réseau ne fonctionne pas",]),
-(Code::new(Domain::ERRNO, 101), &[
+(Status::new(Domain::ERRNO, 101), &[
   "Le réseau n'est pas accessible",]),
-(Code::new(Domain::ERRNO, 102), &[
+(Status::new(Domain::ERRNO, 102), &[
   "Le réseau a rompu la connexion lors de la réinitialisation",]),
-(Code::new(Domain::ERRNO, 103), &[
+(Status::new(Domain::ERRNO, 103), &[
   "Le logiciel a provoqué l'abandon de la connexion",]),
-(Code::new(Domain::ERRNO, 104), &[
+(Status::new(Domain::ERRNO, 104), &[
   "Connexion ré-initialisée par le correspondant",]),
-(Code::new(Domain::ERRNO, 105), &[
+(Status::new(Domain::ERRNO, 105), &[
   "Aucun espace tampon disponible",]),
-(Code::new(Domain::ERRNO, 106), &[
+(Status::new(Domain::ERRNO, 106), &[
   "Noeud final de transport déjà connecté",]),
-(Code::new(Domain::ERRNO, 107), &[
+(Status::new(Domain::ERRNO, 107), &[
   "Noeud final de transport n'est pas connecté",]),
-(Code::new(Domain::ERRNO, 108), &[
+(Status::new(Domain::ERRNO, 108), &[
   "Ne peut transmettre suite à la fermeture du noeud final de transport",]),
-(Code::new(Domain::ERRNO, 109), &[
+(Status::new(Domain::ERRNO, 109), &[
   "Trop de références\u{a0}: ne peut segmenter",]),
-(Code::new(Domain::ERRNO, 110), &[
+(Status::new(Domain::ERRNO, 110), &[
   "Connexion terminée par expiration du délai d'attente",]),
-(Code::new(Domain::ERRNO, 111), &[
+(Status::new(Domain::ERRNO, 111), &[
   "Connexion refusée",]),
-(Code::new(Domain::ERRNO, 112), &[
+(Status::new(Domain::ERRNO, 112), &[
   "L'hôte cible est arrêté ou en panne",]),
-(Code::new(Domain::ERRNO, 113), &[
+(Status::new(Domain::ERRNO, 113), &[
   "Aucun chemin d'accès pour atteindre l'hôte cible",]),
-(Code::new(Domain::ERRNO, 114), &[
+(Status::new(Domain::ERRNO, 114), &[
   "Opération déjà en cours",]),
-(Code::new(Domain::ERRNO, 115), &[
+(Status::new(Domain::ERRNO, 115), &[
   "Opération maintenant en cours",]),
-(Code::new(Domain::ERRNO, 116), &[
+(Status::new(Domain::ERRNO, 116), &[
   "Panne d'accès au fichier",]),
-(Code::new(Domain::ERRNO, 117), &[
+(Status::new(Domain::ERRNO, 117), &[
   "La structure a besoin d'un nettoyage",]),
-(Code::new(Domain::ERRNO, 118), &[
+(Status::new(Domain::ERRNO, 118), &[
   "Aucun fichier de type « XENIX named »",]),
-(Code::new(Domain::ERRNO, 119), &[
+(Status::new(Domain::ERRNO, 119), &[
   "Aucun sémaphore XENIX disponible",]),
-(Code::new(Domain::ERRNO, 120), &[
+(Status::new(Domain::ERRNO, 120), &[
   "est un type de fichier nommé (named)",]),
-(Code::new(Domain::ERRNO, 121), &[
+(Status::new(Domain::ERRNO, 121), &[
   "Erreur d'entrée/sortie sur l'hôte cible",]),
-(Code::new(Domain::ERRNO, 122), &[
+(Status::new(Domain::ERRNO, 122), &[
   "Débordement du quota d'espace disque",]),
-(Code::new(Domain::ERRNO, 123), &[
+(Status::new(Domain::ERRNO, 123), &[
   "Aucun médium trouvé",]),
-(Code::new(Domain::ERRNO, 124), &[
+(Status::new(Domain::ERRNO, 124), &[
   "Mauvais type de médium",]),
-(Code::new(Domain::ERRNO, 125), &[
+(Status::new(Domain::ERRNO, 125), &[
   "Opération annulée",]),
-(Code::new(Domain::ERRNO, 126), &[
+(Status::new(Domain::ERRNO, 126), &[
   "Clé requise non disponible",]),
-(Code::new(Domain::ERRNO, 127), &[
+(Status::new(Domain::ERRNO, 127), &[
   "Expiration de la clé",]),
-(Code::new(Domain::ERRNO, 128), &[
+(Status::new(Domain::ERRNO, 128), &[
   "La clé a été révoquée",]),
-(Code::new(Domain::ERRNO, 129), &[
+(Status::new(Domain::ERRNO, 129), &[
   "La clé a été rejetée par le service",]),
-(Code::new(Domain::ERRNO, 130), &[
+(Status::new(Domain::ERRNO, 130), &[
   "Propriétaire mort",]),
-(Code::new(Domain::ERRNO, 131), &[
+(Status::new(Domain::ERRNO, 131), &[
   "Etat non récupérable",]),
-(Code::new(Domain::ERRNO, 132), &[
+(Status::new(Domain::ERRNO, 132), &[
   "Opération impossible du fait de RF-kill",]),
-(Code::new(Domain::ERRNO, 133), &[
+(Status::new(Domain::ERRNO, 133), &[
   "La page mémoire a une erreur matériel",]),
-(Code::new(Domain::GAI, -105), &[
+(Status::new(Domain::GAI, -105), &[
   "La chaîne paramètre n'est pas correctement encodée",]),
-(Code::new(Domain::GAI, -104), &[
+(Status::new(Domain::GAI, -104), &[
   "Interrompu par un signal",]),
-(Code::new(Domain::GAI, -102), &[
+(Status::new(Domain::GAI, -102), &[
   "La requête ne peut être annulée",]),
-(Code::new(Domain::GAI, -101), &[
+(Status::new(Domain::GAI, -101), &[
   "Requête annulée",]),
-(Code::new(Domain::GAI, -100), &[
+(Status::new(Domain::GAI, -100), &[
   "Traitement de la requête en cours",]),
-(Code::new(Domain::GAI, -11), &[
+(Status::new(Domain::GAI, -11), &[
   "Erreur système",]),
-(Code::new(Domain::GAI, -10), &[
+(Status::new(Domain::GAI, -10), &[
   "Échec d'allocation mémoire",]),
-(Code::new(Domain::GAI, -9), &[
+(Status::new(Domain::GAI, -9), &[
   "Famille d'adresses non supportée pour le nom de l'hôte",]),
-(Code::new(Domain::GAI, -8), &[
+(Status::new(Domain::GAI, -8), &[
   "Servname() n'est pas supportée pour ai_socktype",]),
-(Code::new(Domain::GAI, -7), &[
+(Status::new(Domain::GAI, -7), &[
   "ai_socktype non supporté",]),
-(Code::new(Domain::GAI, -6), &[
+(Status::new(Domain::GAI, -6), &[
   "ai_family non supportée",]),
-(Code::new(Domain::GAI, -5), &[
+(Status::new(Domain::GAI, -5), &[
   "Aucune adresse associée avec le nom de l'hôte",]),
-(Code::new(Domain::GAI, -4), &[
+(Status::new(Domain::GAI, -4), &[
   "Échec non récupérable lors de la résolution du nom",]),
-(Code::new(Domain::GAI, -3), &[
+(Status::new(Domain::GAI, -3), &[
   "Échec temporaire dans la résolution du nom",]),
-(Code::new(Domain::GAI, -2), &[
+(Status::new(Domain::GAI, -2), &[
   "Nom ou service inconnu",]),
-(Code::new(Domain::GAI, -1), &[
+(Status::new(Domain::GAI, -1), &[
   "Mauvaise valeur pour l'indicateur « ai_flags »",]),
-(Code::new(Domain::ERRNO, 1), &[
+(Status::new(Domain::ERRNO, 1), &[
   "許可されていない操作です",]),
-(Code::new(Domain::ERRNO, 2), &[
+(Status::new(Domain::ERRNO, 2), &[
   "そのようなファイルやディレクトリはありません",]),
-(Code::new(Domain::ERRNO, 3), &[
+(Status::new(Domain::ERRNO, 3), &[
   "そのようなプロセスはありません",]),
-(Code::new(Domain::ERRNO, 4), &[
+(Status::new(Domain::ERRNO, 4), &[
   "システムコール割り込み",]),
-(Code::new(Domain::ERRNO, 5), &[
+(Status::new(Domain::ERRNO, 5), &[
   "入力/出力エラーです",]),
-(Code::new(Domain::ERRNO, 6), &[
+(Status::new(Domain::ERRNO, 6), &[
   "そのようなデバイスやアドレスはありません",]),
-(Code::new(Domain::ERRNO, 7), &[
+(Status::new(Domain::ERRNO, 7), &[
   "引数リストが長すぎます",]),
-(Code::new(Domain::ERRNO, 8), &[
+(Status::new(Domain::ERRNO, 8), &[
   "実行形式エラー",]),
-(Code::new(Domain::ERRNO, 9), &[
+(Status::new(Domain::ERRNO, 9), &[
   "不正なファイル記述子です",]),
-(Code::new(Domain::ERRNO, 10), &[
+(Status::new(Domain::ERRNO, 10), &[
   "子プロセスがありません",]),
-(Code::new(Domain::ERRNO, 11), &[
+(Status::new(Domain::ERRNO, 11), &[
   "リソースが一時的に利用できません",]),
-(Code::new(Domain::ERRNO, 12), &[
+(Status::new(Domain::ERRNO, 12), &[
   "メモリを確保できません",]),
-(Code::new(Domain::ERRNO, 13), &[
+(Status::new(Domain::ERRNO, 13), &[
   "許可がありません",]),
-(Code::new(Domain::ERRNO, 14), &[
+(Status::new(Domain::ERRNO, 14), &[
   "不正なアドレスです",]),
-(Code::new(Domain::ERRNO, 15), &[
+(Status::new(Domain::ERRNO, 15), &[
   "ブロックデバイスが必要です",]),
-(Code::new(Domain::ERRNO, 16), &[
+(Status::new(Domain::ERRNO, 16), &[
   "デバイスもしくはリソースがビジー状態です",]),
-(Code::new(Domain::ERRNO, 17), &[
+(Status::new(Domain::ERRNO, 17), &[
   "ファイルが存在します",]),
-(Code::new(Domain::ERRNO, 18), &[
+(Status::new(Domain::ERRNO, 18), &[
   "無効なクロスデバイスリンクです",]),
-(Code::new(Domain::ERRNO, 19), &[
+(Status::new(Domain::ERRNO, 19), &[
   "そのようなデバイスはありません",]),
-(Code::new(Domain::ERRNO, 20), &[
+(Status::new(Domain::ERRNO, 20), &[
   "ディレクトリではありません",]),
-(Code::new(Domain::ERRNO, 21), &[
+(Status::new(Domain::ERRNO, 21), &[
   "ディレクトリです",]),
-(Code::new(Domain::ERRNO, 22), &[
+(Status::new(Domain::ERRNO, 22), &[
   "無効な引数です",]),
-(Code::new(Domain::ERRNO, 23), &[
+(Status::new(Domain::ERRNO, 23), &[
   "システム中のファイルを開きすぎです",]),
-(Code::new(Domain::ERRNO, 24), &[
+(Status::new(Domain::ERRNO, 24), &[
   "ファイルを開きすぎです",]),
-(Code::new(Domain::ERRNO, 25), &[
+(Status::new(Domain::ERRNO, 25), &[
   "デバイスに対する不適切なioctlです",]),
-(Code::new(Domain::ERRNO, 26), &[
+(Status::new(Domain::ERRNO, 26), &[
   "テキストファイルがビジー状態です",]),
-(Code::new(Domain::ERRNO, 27), &[
+(Status::new(Domain::ERRNO, 27), &[
   "ファイルが大きすぎます",]),
-(Code::new(Domain::ERRNO, 28), &[
+(Status::new(Domain::ERRNO, 28), &[
   "デバイスに空き領域がありません",]),
-(Code::new(Domain::ERRNO, 29), &[
+(Status::new(Domain::ERRNO, 29), &[
   "不正なシークです",]),
-(Code::new(Domain::ERRNO, 30), &[
+(Status::new(Domain::ERRNO, 30), &[
   "読み込み専用ファイルシステムです",]),
-(Code::new(Domain::ERRNO, 31), &[
+(Status::new(Domain::ERRNO, 31), &[
   "リンクが多すぎます",]),
-(Code::new(Domain::ERRNO, 33), &[
+(Status::new(Domain::ERRNO, 33), &[
   "数値の引数はドメイン外です",]),
-(Code::new(Domain::ERRNO, 34), &[
+(Status::new(Domain::ERRNO, 34), &[
   "計算結果は範囲外の値です",]),
-(Code::new(Domain::ERRNO, 35), &[
+(Status::new(Domain::ERRNO, 35), &[
   "リソースのデッドロック回避",]),
-(Code::new(Domain::ERRNO, 36), &[
+(Status::new(Domain::ERRNO, 36), &[
   "ファイル名が長すぎます",]),
-(Code::new(Domain::ERRNO, 37), &[
+(Status::new(Domain::ERRNO, 37), &[
   "ロックが利用できません",]),
-(Code::new(Domain::ERRNO, 38), &[
+(Status::new(Domain::ERRNO, 38), &[
   "関数は実装されていません",]),
-(Code::new(Domain::ERRNO, 39), &[
+(Status::new(Domain::ERRNO, 39), &[
   "ディレクトリは空ではありません",]),
-(Code::new(Domain::ERRNO, 40), &[
+(Status::new(Domain::ERRNO, 40), &[
   "シンボリックリンクの階層が多すぎます",]),
-(Code::new(Domain::ERRNO, 42), &[
+(Status::new(Domain::ERRNO, 42), &[
   "要求した形式のメッセージはありません",]),
-(Code::new(Domain::ERRNO, 43), &[
+(Status::new(Domain::ERRNO, 43), &[
   "識別子を除去しました",]),
-(Code::new(Domain::ERRNO, 44), &[
+(Status::new(Domain::ERRNO, 44), &[
   "チャンネル番号が範囲外です",]),
-(Code::new(Domain::ERRNO, 45), &[
+(Status::new(Domain::ERRNO, 45), &[
   "レベル2は同期していません",]),
-(Code::new(Domain::ERRNO, 46), &[
+(Status::new(Domain::ERRNO, 46), &[
   "レベル3停止",]),
-(Code::new(Domain::ERRNO, 47), &[
+(Status::new(Domain::ERRNO, 47), &[
   "レベル3はリセットしました",]),
-(Code::new(Domain::ERRNO, 48), &[
+(Status::new(Domain::ERRNO, 48), &[
   "リンク数が範囲外です",]),
-(Code::new(Domain::ERRNO, 49), &[
+(Status::new(Domain::ERRNO, 49), &[
   "プロトコルドライバがアタッチされていません",]),
-(Code::new(Domain::ERRNO, 50), &[
+(Status::new(Domain::ERRNO, 50), &[
   "CSI 構造が利用できません",]),
-(Code::new(Domain::ERRNO, 51), &[
+(Status::new(Domain::ERRNO, 51), &[
   "レベル2停止",]),
-(Code::new(Domain::ERRNO, 52), &[
+(Status::new(Domain::ERRNO, 52), &[
   "無効な交換です",]),
-(Code::new(Domain::ERRNO, 53), &[
+(Status::new(Domain::ERRNO, 53), &[
   "無効なリクエスト記述子です",]),
-(Code::new(Domain::ERRNO, 55), &[
+(Status::new(Domain::ERRNO, 55), &[
   "アノードがありません",]),
-(Code::new(Domain::ERRNO, 56), &[
+(Status::new(Domain::ERRNO, 56), &[
   "無効なリクエストコードです",]),
-(Code::new(Domain::ERRNO, 57), &[
+(Status::new(Domain::ERRNO, 57), &[
   "無効なスロットです",]),
-(Code::new(Domain::ERRNO, 59), &[
+(Status::new(Domain::ERRNO, 59), &[
   "不正なフォントファイル形式です",]),
-(Code::new(Domain::ERRNO, 60), &[
+(Status::new(Domain::ERRNO, 60), &[
   "デバイスはストリーム型ではありません",]),
-(Code::new(Domain::ERRNO, 61), &[
+(Status::new(Domain::ERRNO, 61), &[
   "利用可能なデータがありません",]),
-(Code::new(Domain::ERRNO, 62), &[
+(Status::new(Domain::ERRNO, 62), &[
   "タイマが破棄されました",]),
-(Code::new(Domain::ERRNO, 63), &[
+(Status::new(Domain::ERRNO, 63), &[
   "ストリームリソース外です",]),
-(Code::new(Domain::ERRNO, 64), &[
+(Status::new(Domain::ERRNO, 64), &[
   "マシンはネットワークにつながっていません",]),
-(Code::new(Domain::ERRNO, 65), &[
+(Status::new(Domain::ERRNO, 65), &[
   "パッケージはインストールされていません",]),
-(Code::new(Domain::ERRNO, 66), &[
+(Status::new(Domain::ERRNO, 66), &[
   "オブジェクトはリモートにあります",]),
-(Code::new(Domain::ERRNO, 67), &[
+(Status::new(Domain::ERRNO, 67), &[
   "リンクが切れています",]),
-(Code::new(Domain::ERRNO, 68), &[
+(Status::new(Domain::ERRNO, 68), &[
   "Advertiseエラー",]),
-(Code::new(Domain::ERRNO, 69), &[
+(Status::new(Domain::ERRNO, 69), &[
   "Srmount エラー",]),
-(Code::new(Domain::ERRNO, 70), &[
+(Status::new(Domain::ERRNO, 70), &[
   "送信中の通信エラー",]),
-(Code::new(Domain::ERRNO, 71), &[
+(Status::new(Domain::ERRNO, 71), &[
   "プロトコルエラー",]),
-(Code::new(Domain::ERRNO, 72), &[
+(Status::new(Domain::ERRNO, 72), &[
   "多重ホップが企てられました",]),
-(Code::new(Domain::ERRNO, 73), &[
+(Status::new(Domain::ERRNO, 73), &[
   "RFS特定エラー",]),
-(Code::new(Domain::ERRNO, 74), &[
+(Status::new(Domain::ERRNO, 74), &[
   "不正なメッセージです",]),
-(Code::new(Domain::ERRNO, 75), &[
+(Status::new(Domain::ERRNO, 75), &[
   "定義されたデータ型に対して値が大きすぎます",]),
-(Code::new(Domain::ERRNO, 76), &[
+(Status::new(Domain::ERRNO, 76), &[
   "名前がネットワーク上で重複しています",]),
-(Code::new(Domain::ERRNO, 77), &[
+(Status::new(Domain::ERRNO, 77), &[
   "ファイル記述子が不正の状態にあります",]),
-(Code::new(Domain::ERRNO, 78), &[
+(Status::new(Domain::ERRNO, 78), &[
   "遠隔アドレスが変更されました",]),
-(Code::new(Domain::ERRNO, 79), &[
+(Status::new(Domain::ERRNO, 79), &[
   "必要な共有ライブラリにアクセスできません",]),
-(Code::new(Domain::ERRNO, 80), &[
+(Status::new(Domain::ERRNO, 80), &[
   "壊れた共有ライブラリにアクセスしています",]),
-(Code::new(Domain::ERRNO, 81), &[
+(Status::new(Domain::ERRNO, 81), &[
   "a.out 中の .lib セクションが壊れています",]),
-(Code::new(Domain::ERRNO, 82), &[
+(Status::new(Domain::ERRNO, 82), &[
   "あまりに多過ぎる共有ライブラリへリンクしようとしています",]),
-(Code::new(Domain::ERRNO, 83), &[
+(Status::new(Domain::ERRNO, 83), &[
   "共有ライブラリは直接実行できません",]),
-(Code::new(Domain::ERRNO, 84), &[
+(Status::new(Domain::ERRNO, 84), &[
   "無効または不完全なマルチバイトまたはワイド文字です",]),
-(Code::new(Domain::ERRNO, 85), &[
+(Status::new(Domain::ERRNO, 85), &[
   "割り込まれたシステムコールは再スタートさせるべきです",]),
-(Code::new(Domain::ERRNO, 86), &[
+(Status::new(Domain::ERRNO, 86), &[
   "ストリームパイプエラー",]),
-(Code::new(Domain::ERRNO, 87), &[
+(Status::new(Domain::ERRNO, 87), &[
   "ユーザが多すぎます",]),
-(Code::new(Domain::ERRNO, 88), &[
+(Status::new(Domain::ERRNO, 88), &[
   "ソケットでないものにソケット操作をしています",]),
-(Code::new(Domain::ERRNO, 89), &[
+(Status::new(Domain::ERRNO, 89), &[
   "送信先アドレスが必要です",]),
-(Code::new(Domain::ERRNO, 90), &[
+(Status::new(Domain::ERRNO, 90), &[
   "メッセージが長すぎます",]),
-(Code::new(Domain::ERRNO, 91), &[
+(Status::new(Domain::ERRNO, 91), &[
   "ソケットに対し間違ったプロトコルの形式です",]),
-(Code::new(Domain::ERRNO, 92), &[
+(Status::new(Domain::ERRNO, 92), &[
   "プロトコルは利用できません",]),
-(Code::new(Domain::ERRNO, 93), &[
+(Status::new(Domain::ERRNO, 93), &[
   "プロトコルはサポートされていません",]),
-(Code::new(Domain::ERRNO, 94), &[
+(Status::new(Domain::ERRNO, 94), &[
   "ソケット形式はサポートしていません",]),
-(Code::new(Domain::ERRNO, 95), &[
+(Status::new(Domain::ERRNO, 95), &[
   "サポートされていない操作です",]),
-(Code::new(Domain::ERRNO, 96), &[
+(Status::new(Domain::ERRNO, 96), &[
   "プロトコルファミリはサポートしていません",]),
-(Code::new(Domain::ERRNO, 97), &[
+(Status::new(Domain::ERRNO, 97), &[
   "アドレスファミリはプロトコルによってサポートされていません",]),
-(Code::new(Domain::ERRNO, 98), &[
+(Status::new(Domain::ERRNO, 98), &[
   "アドレスは既に使用中です",]),
-(Code::new(Domain::ERRNO, 99), &[
+(Status::new(Domain::ERRNO, 99), &[
   "要求アドレスに割り当てられません",]),
-(Code::new(Domain::ERRNO, 100), &[
+(Status::new(Domain::ERRNO, 100), &[
   "ネットワークが落ちています",]),
-(Code::new(Domain::ERRNO, 101), &[
+(Status::new(Domain::ERRNO, 101), &[
   "ネットワークに届きません",]),
-(Code::new(Domain::ERRNO, 102), &[
+(Status::new(Domain::ERRNO, 102), &[
   "リセット中ネットワークの接続が切れました",]),
-(Code::new(Domain::ERRNO, 103), &[
+(Status::new(Domain::ERRNO, 103), &[
   "ソフトウェアが接続を中断しました",]),
-(Code::new(Domain::ERRNO, 104), &[
+(Status::new(Domain::ERRNO, 104), &[
   "接続が相手からリセットされました",]),
-(Code::new(Domain::ERRNO, 105), &[
+(Status::new(Domain::ERRNO, 105), &[
   "利用可能な空きバッファがありません",]),
-(Code::new(Domain::ERRNO, 106), &[
+(Status::new(Domain::ERRNO, 106), &[
   "通信端点が既に接続されています",]),
-(Code::new(Domain::ERRNO, 107), &[
+(Status::new(Domain::ERRNO, 107), &[
   "通信端点が接続されていません",]),
-(Code::new(Domain::ERRNO, 108), &[
+(Status::new(Domain::ERRNO, 108), &[
   "通信端点のシャットダウン後は送信できません",]),
-(Code::new(Domain::ERRNO, 109), &[
+(Status::new(Domain::ERRNO, 109), &[
   "参照が多すぎます: 接続できません",]),
-(Code::new(Domain::ERRNO, 110), &[
+(Status::new(Domain::ERRNO, 110), &[
   "接続がタイムアウトしました",]),
-(Code::new(Domain::ERRNO, 111), &[
+(Status::new(Domain::ERRNO, 111), &[
   "接続を拒否されました",]),
-(Code::new(Domain::ERRNO, 112), &[
+(Status::new(Domain::ERRNO, 112), &[
   "ホストが落ちています",]),
-(Code::new(Domain::ERRNO, 113), &[
+(Status::new(Domain::ERRNO, 113), &[
   "ホストへの経路がありません",]),
-(Code::new(Domain::ERRNO, 114), &[
+(Status::new(Domain::ERRNO, 114), &[
   "操作はすでに処理中です",]),
-(Code::new(Domain::ERRNO, 115), &[
+(Status::new(Domain::ERRNO, 115), &[
   "現在処理中の操作です",]),
-(Code::new(Domain::ERRNO, 117), &[
+(Status::new(Domain::ERRNO, 117), &[
   "構造体を内容消去する必要があります",]),
-(Code::new(Domain::ERRNO, 118), &[
+(Status::new(Domain::ERRNO, 118), &[
   "XENIX の名前付きファイルではありません",]),
-(Code::new(Domain::ERRNO, 119), &[
+(Status::new(Domain::ERRNO, 119), &[
   "XENIX セマフォが利用できません",]),
-(Code::new(Domain::ERRNO, 120), &[
+(Status::new(Domain::ERRNO, 120), &[
   "名前付きファイルです",]),
-(Code::new(Domain::ERRNO, 121), &[
+(Status::new(Domain::ERRNO, 121), &[
   "遠隔I/Oエラーです",]),
-(Code::new(Domain::ERRNO, 122), &[
+(Status::new(Domain::ERRNO, 122), &[
   "ディスク使用量制限を超過しました",]),
-(Code::new(Domain::ERRNO, 123), &[
+(Status::new(Domain::ERRNO, 123), &[
   "メディアが見つかりません",]),
-(Code::new(Domain::ERRNO, 124), &[
+(Status::new(Domain::ERRNO, 124), &[
   "不正なメディア形式です",]),
-(Code::new(Domain::ERRNO, 125), &[
+(Status::new(Domain::ERRNO, 125), &[
   "操作は中断されました",]),
-(Code::new(Domain::ERRNO, 126), &[
+(Status::new(Domain::ERRNO, 126), &[
   "要求されたキーが利用できません",]),
-(Code::new(Domain::ERRNO, 127), &[
+(Status::new(Domain::ERRNO, 127), &[
   "キーが期限切れです",]),
-(Code::new(Domain::ERRNO, 128), &[
+(Status::new(Domain::ERRNO, 128), &[
   "キーが破棄されています",]),
-(Code::new(Domain::ERRNO, 129), &[
+(Status::new(Domain::ERRNO, 129), &[
   "キーがサービスによって拒否されました",]),
-(Code::new(Domain::ERRNO, 130), &[
+(Status::new(Domain::ERRNO, 130), &[
   "所有者が無くなりました",]),
-(Code::new(Domain::ERRNO, 131), &[
+(Status::new(Domain::ERRNO, 131), &[
   "状態の復帰が出来ません",]),
-(Code::new(Domain::ERRNO, 132), &[
+(Status::new(Domain::ERRNO, 132), &[
   "RF-kill のため操作は不可能です",]),
-(Code::new(Domain::GAI, -105), &[
+(Status::new(Domain::GAI, -105), &[
   "パラメーター文字列が正しくエンコードされていません",]),
-(Code::new(Domain::GAI, -104), &[
+(Status::new(Domain::GAI, -104), &[
   "シグナル割り込みが発生しました",]),
-(Code::new(Domain::GAI, -102), &[
+(Status::new(Domain::GAI, -102), &[
   "要求がキャンセルされませんでした",]),
-(Code::new(Domain::GAI, -101), &[
+(Status::new(Domain::GAI, -101), &[
   "要求がキャンセルされました",]),
-(Code::new(Domain::GAI, -100), &[
+(Status::new(Domain::GAI, -100), &[
   "要求された処理は実行中です",]),
-(Code::new(Domain::GAI, -11), &[
+(Status::new(Domain::GAI, -11), &[
   "システムエラー",]),
-(Code::new(Domain::GAI, -10), &[
+(Status::new(Domain::GAI, -10), &[
   "メモリ配置に失敗しました",]),
-(Code::new(Domain::GAI, -9), &[
+(Status::new(Domain::GAI, -9), &[
   "ホスト名に対する Address family がサポートされていません",]),
-(Code::new(Domain::GAI, -8), &[
+(Status::new(Domain::GAI, -8), &[
   "ai_socktype に対して Servname がサポートされていません",]),
-(Code::new(Domain::GAI, -7), &[
+(Status::new(Domain::GAI, -7), &[
   "ai_socktype はサポートされていません",]),
-(Code::new(Domain::GAI, -6), &[
+(Status::new(Domain::GAI, -6), &[
   "ai_family はサポートされていません",]),
-(Code::new(Domain::GAI, -5), &[
+(Status::new(Domain::GAI, -5), &[
   "ホスト名にアドレスが割り当てられていません",]),
-(Code::new(Domain::GAI, -4), &[
+(Status::new(Domain::GAI, -4), &[
   "名前解決で回復できない失敗が発生しました",]),
-(Code::new(Domain::GAI, -3), &[
+(Status::new(Domain::GAI, -3), &[
   "名前解決に一時的に失敗しました",]),
-(Code::new(Domain::GAI, -2), &[
+(Status::new(Domain::GAI, -2), &[
   "名前またはサービスが不明です",]),
-(Code::new(Domain::GAI, -1), &[
+(Status::new(Domain::GAI, -1), &[
   "ai_flags に対する誤った値です",]),
-(Code::new(Domain::ERRNO, 1), &[
+(Status::new(Domain::ERRNO, 1), &[
   "Операция не позволена",]),
-(Code::new(Domain::ERRNO, 2), &[
+(Status::new(Domain::ERRNO, 2), &[
   "Нет такого файла или каталога",]),
-(Code::new(Domain::ERRNO, 3), &[
+(Status::new(Domain::ERRNO, 3), &[
   "Нет такого процесса",]),
-(Code::new(Domain::ERRNO, 4), &[
+(Status::new(Domain::ERRNO, 4), &[
   "Прерван системный вызов",]),
-(Code::new(Domain::ERRNO, 5), &[
+(Status::new(Domain::ERRNO, 5), &[
   "Ошибка ввода/вывода",]),
-(Code::new(Domain::ERRNO, 6), &[
+(Status::new(Domain::ERRNO, 6), &[
   "Нет такого устройства или адреса",]),
-(Code::new(Domain::ERRNO, 7), &[
+(Status::new(Domain::ERRNO, 7), &[
   "Слишком длинный список аргументов",]),
-(Code::new(Domain::ERRNO, 8), &[
+(Status::new(Domain::ERRNO, 8), &[
   "Ошибка формата выполняемого файла",]),
-(Code::new(Domain::ERRNO, 9), &[
+(Status::new(Domain::ERRNO, 9), &[
   "Неправильный дескриптор файла",]),
-(Code::new(Domain::ERRNO, 10), &[
+(Status::new(Domain::ERRNO, 10), &[
   "Нет дочерних процессов",]),
-(Code::new(Domain::ERRNO, 11), &[
+(Status::new(Domain::ERRNO, 11), &[
   "Ресурс временно недоступен",]),
-(Code::new(Domain::ERRNO, 12), &[
+(Status::new(Domain::ERRNO, 12), &[
   "Невозможно выделить память",]),
-(Code::new(Domain::ERRNO, 13), &[
+(Status::new(Domain::ERRNO, 13), &[
   "Отказано в доступе",]),
-(Code::new(Domain::ERRNO, 14), &[
+(Status::new(Domain::ERRNO, 14), &[
   "Неправильный адрес",]),
-(Code::new(Domain::ERRNO, 15), &[
+(Status::new(Domain::ERRNO, 15), &[
   "Требуется блочное устройство",]),
-(Code::new(Domain::ERRNO, 16), &[
+(Status::new(Domain::ERRNO, 16), &[
   "Устройство или ресурс занято",]),
-(Code::new(Domain::ERRNO, 17), &[
+(Status::new(Domain::ERRNO, 17), &[
   "Файл существует",]),
-(Code::new(Domain::ERRNO, 18), &[
+(Status::new(Domain::ERRNO, 18), &[
   "Неверная ссылка между устройствами",]),
-(Code::new(Domain::ERRNO, 19), &[
+(Status::new(Domain::ERRNO, 19), &[
   "Нет такого устройства",]),
-(Code::new(Domain::ERRNO, 20), &[
+(Status::new(Domain::ERRNO, 20), &[
   "Это не каталог",]),
-(Code::new(Domain::ERRNO, 21), &[
+(Status::new(Domain::ERRNO, 21), &[
   "Это каталог",]),
-(Code::new(Domain::ERRNO, 22), &[
+(Status::new(Domain::ERRNO, 22), &[
   "Недопустимый аргумент",]),
-(Code::new(Domain::ERRNO, 23), &[
+(Status::new(Domain::ERRNO, 23), &[
   "Слишком много открытых файлов в системе",]),
-(Code::new(Domain::ERRNO, 24), &[
+(Status::new(Domain::ERRNO, 24), &[
   "Слишком много открытых файлов",]),
-(Code::new(Domain::ERRNO, 25), &[
+(Status::new(Domain::ERRNO, 25), &[
   "Неприменимый к данному устройству ioctl",]),
-(Code::new(Domain::ERRNO, 26), &[
+(Status::new(Domain::ERRNO, 26), &[
   "Текстовый файл занят",]),
-(Code::new(Domain::ERRNO, 27), &[
+(Status::new(Domain::ERRNO, 27), &[
   "Файл слишком велик",]),
-(Code::new(Domain::ERRNO, 28), &[
+(Status::new(Domain::ERRNO, 28), &[
   "На устройстве не осталось свободного места",]),
-(Code::new(Domain::ERRNO, 29), &[
+(Status::new(Domain::ERRNO, 29), &[
   "Недопустимая операция смещения",]),
-(Code::new(Domain::ERRNO, 30), &[
+(Status::new(Domain::ERRNO, 30), &[
   "Файловая система доступна только для чтения",]),
-(Code::new(Domain::ERRNO, 31), &[
+(Status::new(Domain::ERRNO, 31), &[
   "Слишком много ссылок",]),
-(Code::new(Domain::ERRNO, 32), &[
+(Status::new(Domain::ERRNO, 32), &[
   "Обрыв канала",]),
-(Code::new(Domain::ERRNO, 33), &[
+(Status::new(Domain::ERRNO, 33), &[
   "Числовой аргумент вне области определения",]),
-(Code::new(Domain::ERRNO, 34), &[
+(Status::new(Domain::ERRNO, 34), &[
   "Числовой результат вне представимого диапазона",]),
-(Code::new(Domain::ERRNO, 35), &[
+(Status::new(Domain::ERRNO, 35), &[
   "Предотвращена тупиковая ситуация при обращении к ресурсу",]),
-(Code::new(Domain::ERRNO, 36), &[
+(Status::new(Domain::ERRNO, 36), &[
   "Слишком длинное имя файла",]),
-(Code::new(Domain::ERRNO, 37), &[
+(Status::new(Domain::ERRNO, 37), &[
   "Нет доступных блокировок",]),
-(Code::new(Domain::ERRNO, 38), &[
+(Status::new(Domain::ERRNO, 38), &[
   "Функция не реализована",]),
-(Code::new(Domain::ERRNO, 39), &[
+(Status::new(Domain::ERRNO, 39), &[
   "Каталог не пуст",]),
-(Code::new(Domain::ERRNO, 40), &[
+(Status::new(Domain::ERRNO, 40), &[
   "Слишком много уровней символьных ссылок",]),
-(Code::new(Domain::ERRNO, 42), &[
+(Status::new(Domain::ERRNO, 42), &[
   "Нет сообщения желаемого типа",]),
-(Code::new(Domain::ERRNO, 43), &[
+(Status::new(Domain::ERRNO, 43), &[
   "Идентификатор был удален",]),
-(Code::new(Domain::ERRNO, 44), &[
+(Status::new(Domain::ERRNO, 44), &[
   "Номер канала вне диапазона",]),
-(Code::new(Domain::ERRNO, 45), &[
+(Status::new(Domain::ERRNO, 45), &[
   "Уровень 2 не синхронизирован",]),
-(Code::new(Domain::ERRNO, 46), &[
+(Status::new(Domain::ERRNO, 46), &[
   "Уровень 3 остановлен",]),
-(Code::new(Domain::ERRNO, 47), &[
+(Status::new(Domain::ERRNO, 47), &[
   "Уровень 3 сброшен",]),
-(Code::new(Domain::ERRNO, 48), &[
+(Status::new(Domain::ERRNO, 48), &[
   "Число ссылок вне допустимого диапазона",]),
-(Code::new(Domain::ERRNO, 49), &[
+(Status::new(Domain::ERRNO, 49), &[
   "Драйвер протокола не подсоединен",]),
-(Code::new(Domain::ERRNO, 50), &[
+(Status::new(Domain::ERRNO, 50), &[
   "Нет доступной CSI-структуры",]),
-(Code::new(Domain::ERRNO, 51), &[
+(Status::new(Domain::ERRNO, 51), &[
   "Уровень 2 остановлен",]),
-(Code::new(Domain::ERRNO, 52), &[
+(Status::new(Domain::ERRNO, 52), &[
   "Некорректный обмен",]),
-(Code::new(Domain::ERRNO, 53), &[
+(Status::new(Domain::ERRNO, 53), &[
   "Неверный дескриптор запроса",]),
-(Code::new(Domain::ERRNO, 54), &[
+(Status::new(Domain::ERRNO, 54), &[
   "Обмен полный",]),
-(Code::new(Domain::ERRNO, 55), &[
+(Status::new(Domain::ERRNO, 55), &[
   "Нет anode",]),
-(Code::new(Domain::ERRNO, 56), &[
+(Status::new(Domain::ERRNO, 56), &[
   "Неверный код запроса",]),
-(Code::new(Domain::ERRNO, 57), &[
+(Status::new(Domain::ERRNO, 57), &[
   "Некорректный слот",]),
-(Code::new(Domain::ERRNO, 59), &[
+(Status::new(Domain::ERRNO, 59), &[
   "Неверный формат файла со шрифтом",]),
-(Code::new(Domain::ERRNO, 60), &[
+(Status::new(Domain::ERRNO, 60), &[
   "Устройство не является потоком",]),
-(Code::new(Domain::ERRNO, 61), &[
+(Status::new(Domain::ERRNO, 61), &[
   "Нет доступных данных",]),
-(Code::new(Domain::ERRNO, 62), &[
+(Status::new(Domain::ERRNO, 62), &[
   "Таймер истек",]),
-(Code::new(Domain::ERRNO, 63), &[
+(Status::new(Domain::ERRNO, 63), &[
   "Недостаточно потоковых ресурсов",]),
-(Code::new(Domain::ERRNO, 64), &[
+(Status::new(Domain::ERRNO, 64), &[
   "Машина не в сети",]),
-(Code::new(Domain::ERRNO, 65), &[
+(Status::new(Domain::ERRNO, 65), &[
   "Пакет не установлен",]),
-(Code::new(Domain::ERRNO, 66), &[
+(Status::new(Domain::ERRNO, 66), &[
   "Это удаленный объект",]),
-(Code::new(Domain::ERRNO, 67), &[
+(Status::new(Domain::ERRNO, 67), &[
   "Соединение было разорвано",]),
-(Code::new(Domain::ERRNO, 68), &[
+(Status::new(Domain::ERRNO, 68), &[
   "Ошибка объявления",]),
-(Code::new(Domain::ERRNO, 69), &[
+(Status::new(Domain::ERRNO, 69), &[
   "Ошибка Srmount",]),
-(Code::new(Domain::ERRNO, 70), &[
+(Status::new(Domain::ERRNO, 70), &[
   "Ошибка связи при отправке",]),
-(Code::new(Domain::ERRNO, 71), &[
+(Status::new(Domain::ERRNO, 71), &[
   "Ошибка протокола",]),
-(Code::new(Domain::ERRNO, 72), &[
+(Status::new(Domain::ERRNO, 72), &[
   "Попытка Multihop",]),
-(Code::new(Domain::ERRNO, 73), &[
+(Status::new(Domain::ERRNO, 73), &[
   "Специфичная для RFS ошибка",]),
-(Code::new(Domain::ERRNO, 74), &[
+(Status::new(Domain::ERRNO, 74), &[
   "Неправильное сообщение",]),
-(Code::new(Domain::ERRNO, 75), &[
+(Status::new(Domain::ERRNO, 75), &[
   "Значение слишком велико для такого типа данных",]),
-(Code::new(Domain::ERRNO, 76), &[
+(Status::new(Domain::ERRNO, 76), &[
   "Имя не уникально в сети",]),
-(Code::new(Domain::ERRNO, 77), &[
+(Status::new(Domain::ERRNO, 77), &[
   "Дескриптор файла в плохом состоянии",]),
-(Code::new(Domain::ERRNO, 78), &[
+(Status::new(Domain::ERRNO, 78), &[
   "Удаленный адрес был изменен",]),
-(Code::new(Domain::ERRNO, 79), &[
+(Status::new(Domain::ERRNO, 79), &[
   "Невозможно получить доступ к нужной разделяемой библиотеке",]),
-(Code::new(Domain::ERRNO, 80), &[
+(Status::new(Domain::ERRNO, 80), &[
   "Обращение к поврежденной разделяемой библиотеке",]),
-(Code::new(Domain::ERRNO, 81), &[
+(Status::new(Domain::ERRNO, 81), &[
   "Секция .lib в a.out повреждена",]),
-(Code::new(Domain::ERRNO, 82), &[
+(Status::new(Domain::ERRNO, 82), &[
   "Попытка подключить слишком много разделяемый библиотек",]),
-(Code::new(Domain::ERRNO, 83), &[
+(Status::new(Domain::ERRNO, 83), &[
   "Невозможно непосредственно выполнить разделяемую библиотеку",]),
-(Code::new(Domain::ERRNO, 84), &[
+(Status::new(Domain::ERRNO, 84), &[
   "Неверный или неполный мультибайтный или широкий символ",]),
-(Code::new(Domain::ERRNO, 85), &[
+(Status::new(Domain::ERRNO, 85), &[
   "Прерванный системный вызов следует перезапустить",]),
-(Code::new(Domain::ERRNO, 86), &[
+(Status::new(Domain::ERRNO, 86), &[
   "Ошибка потоков канала",]),
-(Code::new(Domain::ERRNO, 87), &[
+(Status::new(Domain::ERRNO, 87), &[
   "Слишком много пользователей",]),
-(Code::new(Domain::ERRNO, 88), &[
+(Status::new(Domain::ERRNO, 88), &[
   "Операция для сокета применена к не-сокету",]),
-(Code::new(Domain::ERRNO, 89), &[
+(Status::new(Domain::ERRNO, 89), &[
   "Требуется указать адрес назначения",]),
-(Code::new(Domain::ERRNO, 90), &[
+(Status::new(Domain::ERRNO, 90), &[
   "Сообщение слишком длинное",]),
-(Code::new(Domain::ERRNO, 91), &[
+(Status::new(Domain::ERRNO, 91), &[
   "Неподдерживаемый тип протокола для сокета",]),
-(Code::new(Domain::ERRNO, 92), &[
+(Status::new(Domain::ERRNO, 92), &[
   "Протокол недоступен",]),
-(Code::new(Domain::ERRNO, 93), &[
+(Status::new(Domain::ERRNO, 93), &[
   "Протокол не поддерживается",]),
-(Code::new(Domain::ERRNO, 94), &[
+(Status::new(Domain::ERRNO, 94), &[
   "Неподдерживаемый тип сокета",]),
-(Code::new(Domain::ERRNO, 95), &[
+(Status::new(Domain::ERRNO, 95), &[
   "Неподдерживаемая операция",]),
-(Code::new(Domain::ERRNO, 96), &[
+(Status::new(Domain::ERRNO, 96), &[
   "Неподдерживаемое семейство протоколов",]),
-(Code::new(Domain::ERRNO, 97), &[
+(Status::new(Domain::ERRNO, 97), &[
   "Семейство адресов не поддерживается протоколом",]),
-(Code::new(Domain::ERRNO, 98), &[
+(Status::new(Domain::ERRNO, 98), &[
   "Адрес уже используется",]),
-(Code::new(Domain::ERRNO, 99), &[
+(Status::new(Domain::ERRNO, 99), &[
   "Невозможно назначить запрошенный адрес",]),
-(Code::new(Domain::ERRNO, 100), &[
+(Status::new(Domain::ERRNO, 100), &[
   "Сеть не работает",]),
-(Code::new(Domain::ERRNO, 101), &[
+(Status::new(Domain::ERRNO, 101), &[
   "Сеть недоступна",]),
-(Code::new(Domain::ERRNO, 102), &[
+(Status::new(Domain::ERRNO, 102), &[
   "Сетевое соединение было разорвано",]),
-(Code::new(Domain::ERRNO, 103), &[
+(Status::new(Domain::ERRNO, 103), &[
   "Программа вызвала разрыв соединения",]),
-(Code::new(Domain::ERRNO, 104), &[
+(Status::new(Domain::ERRNO, 104), &[
   "Соединение разорвано другой стороной",]),
-(Code::new(Domain::ERRNO, 105), &[
+(Status::new(Domain::ERRNO, 105), &[
   "Недостаточно буферного пространства",]),
-(Code::new(Domain::ERRNO, 106), &[
+(Status::new(Domain::ERRNO, 106), &[
   "Конечная точка передачи уже подсоединена",]),
-(Code::new(Domain::ERRNO, 107), &[
+(Status::new(Domain::ERRNO, 107), &[
   "Конечная точка передачи не подсоединена",]),
-(Code::new(Domain::ERRNO, 108), &[
+(Status::new(Domain::ERRNO, 108), &[
   "Невозможно отправить данные после выключения конечной точки передачи",]),
-(Code::new(Domain::ERRNO, 109), &[
+(Status::new(Domain::ERRNO, 109), &[
   "Слишком много ссылок: невозможно объединить",]),
-(Code::new(Domain::ERRNO, 110), &[
+(Status::new(Domain::ERRNO, 110), &[
   "Время ожидания соединения истекло",]),
-(Code::new(Domain::ERRNO, 111), &[
+(Status::new(Domain::ERRNO, 111), &[
   "В соединении отказано",]),
-(Code::new(Domain::ERRNO, 112), &[
+(Status::new(Domain::ERRNO, 112), &[
   "Узел выключен",]),
-(Code::new(Domain::ERRNO, 113), &[
+(Status::new(Domain::ERRNO, 113), &[
   "Нет маршрута до узла",]),
-(Code::new(Domain::ERRNO, 114), &[
+(Status::new(Domain::ERRNO, 114), &[
   "Операция уже выполняется",]),
-(Code::new(Domain::ERRNO, 115), &[
+(Status::new(Domain::ERRNO, 115), &[
   "Операция выполняется в данный момент",]),
-(Code::new(Domain::ERRNO, 116), &[
+(Status::new(Domain::ERRNO, 116), &[
   "Устаревший дескриптор файла",]),
-(Code::new(Domain::ERRNO, 117), &[
+(Status::new(Domain::ERRNO, 117), &[
   "Структуру необходимо почистить",]),
-(Code::new(Domain::ERRNO, 118), &[
+(Status::new(Domain::ERRNO, 118), &[
   "Не является файлом именованного типа XENIX",]),
-(Code::new(Domain::ERRNO, 119), &[
+(Status::new(Domain::ERRNO, 119), &[
   "Семафоры XENIX недоступны",]),
-(Code::new(Domain::ERRNO, 120), &[
+(Status::new(Domain::ERRNO, 120), &[
   "Является файлом именованного типа",]),
-(Code::new(Domain::ERRNO, 121), &[
+(Status::new(Domain::ERRNO, 121), &[
   "Ошибка удаленного ввода/вывода",]),
-(Code::new(Domain::ERRNO, 122), &[
+(Status::new(Domain::ERRNO, 122), &[
   "Превышена дисковая квота",]),
-(Code::new(Domain::ERRNO, 123), &[
+(Status::new(Domain::ERRNO, 123), &[
   "Носитель не найден",]),
-(Code::new(Domain::ERRNO, 124), &[
+(Status::new(Domain::ERRNO, 124), &[
   "Неправильный тип носителя",]),
-(Code::new(Domain::ERRNO, 125), &[
+(Status::new(Domain::ERRNO, 125), &[
   "Операция отменена",]),
-(Code::new(Domain::ERRNO, 126), &[
+(Status::new(Domain::ERRNO, 126), &[
   "Требуемый ключ недоступен",]),
-(Code::new(Domain::ERRNO, 127), &[
+(Status::new(Domain::ERRNO, 127), &[
   "Время жизни ключа истекло",]),
-(Code::new(Domain::ERRNO, 128), &[
+(Status::new(Domain::ERRNO, 128), &[
   "Ключ был отозван",]),
-(Code::new(Domain::ERRNO, 129), &[
+(Status::new(Domain::ERRNO, 129), &[
   "Ключ был отвергнут службой",]),
-(Code::new(Domain::ERRNO, 130), &[
+(Status::new(Domain::ERRNO, 130), &[
   "Владелец умер",]),
-(Code::new(Domain::ERRNO, 131), &[
+(Status::new(Domain::ERRNO, 131), &[
   "Состояние нельзя восстановить",]),
-(Code::new(Domain::ERRNO, 132), &[
+(Status::new(Domain::ERRNO, 132), &[
   "Операция не позволяется из-за RF-kill",]),
-(Code::new(Domain::ERRNO, 133), &[
+(Status::new(Domain::ERRNO, 133), &[
   "В странице памяти аппаратная ошибка",]),
-(Code::new(Domain::GAI, -105), &[
+(Status::new(Domain::GAI, -105), &[
   "Неправильно закодирована строка параметра",]),
-(Code::new(Domain::GAI, -104), &[
+(Status::new(Domain::GAI, -104), &[
   "Прервано по сигналу",]),
-(Code::new(Domain::GAI, -102), &[
+(Status::new(Domain::GAI, -102), &[
   "Запрос не отменен",]),
-(Code::new(Domain::GAI, -101), &[
+(Status::new(Domain::GAI, -101), &[
   "Запрос отменен",]),
-(Code::new(Domain::GAI, -100), &[
+(Status::new(Domain::GAI, -100), &[
   "Обработка запроса продолжается",]),
-(Code::new(Domain::GAI, -11), &[
+(Status::new(Domain::GAI, -11), &[
   "Системная ошибка",]),
-(Code::new(Domain::GAI, -10), &[
+(Status::new(Domain::GAI, -10), &[
   "Ошибка выделения памяти",]),
-(Code::new(Domain::GAI, -9), &[
+(Status::new(Domain::GAI, -9), &[
   "Семейство адресов не поддерживается для данного имени узла",]),
-(Code::new(Domain::GAI, -8), &[
+(Status::new(Domain::GAI, -8), &[
   "Servname не поддерживается для ai_socktype",]),
-(Code::new(Domain::GAI, -7), &[
+(Status::new(Domain::GAI, -7), &[
   "ai_socktype не поддерживается",]),
-(Code::new(Domain::GAI, -6), &[
+(Status::new(Domain::GAI, -6), &[
   "ai_family не поддерживается",]),
-(Code::new(Domain::GAI, -5), &[
+(Status::new(Domain::GAI, -5), &[
   "С именем узла не связано ни одного адреса",]),
-(Code::new(Domain::GAI, -4), &[
+(Status::new(Domain::GAI, -4), &[
   "Неисправимая ошибка в разрешении имен",]),
-(Code::new(Domain::GAI, -3), &[
+(Status::new(Domain::GAI, -3), &[
   "Временный сбой в разрешении имен",]),
-(Code::new(Domain::GAI, -2), &[
+(Status::new(Domain::GAI, -2), &[
   "Неизвестное имя или служба",]),
-(Code::new(Domain::GAI, -1), &[
+(Status::new(Domain::GAI, -1), &[
   "Неправильное значение для ai_flags",]),
-(Code::new(Domain::ERRNO, 1), &[
+(Status::new(Domain::ERRNO, 1), &[
   "不允许的操作",]),
-(Code::new(Domain::ERRNO, 2), &[
+(Status::new(Domain::ERRNO, 2), &[
   "没有那个文件或目录",]),
-(Code::new(Domain::ERRNO, 3), &[
+(Status::new(Domain::ERRNO, 3), &[
   "没有那个进程",]),
-(Code::new(Domain::ERRNO, 4), &[
+(Status::new(Domain::ERRNO, 4), &[
   "被中断的系统调用",]),
-(Code::new(Domain::ERRNO, 5), &[
+(Status::new(Domain::ERRNO, 5), &[
   "输入/输出错误",]),
-(Code::new(Domain::ERRNO, 6), &[
+(Status::new(Domain::ERRNO, 6), &[
   "没有那个设备或地址",]),
-(Code::new(Domain::ERRNO, 7), &[
+(Status::new(Domain::ERRNO, 7), &[
   "参数列表过长",]),
-(Code::new(Domain::ERRNO, 8), &[
+(Status::new(Domain::ERRNO, 8), &[
   "可执行文件格式错误",]),
-(Code::new(Domain::ERRNO, 9), &[
+(Status::new(Domain::ERRNO, 9), &[
   "错误的文件描述符",]),
-(Code::new(Domain::ERRNO, 10), &[
+(Status::new(Domain::ERRNO, 10), &[
   "没有子进程",]),
-(Code::new(Domain::ERRNO, 11), &[
+(Status::new(Domain::ERRNO, 11), &[
   "资源暂时不可用",]),
-(Code::new(Domain::ERRNO, 12), &[
+(Status::new(Domain::ERRNO, 12), &[
   "无法分配内存",]),
-(Code::new(Domain::ERRNO, 13), &[
+(Status::new(Domain::ERRNO, 13), &[
   "权限不够",]),
-(Code::new(Domain::ERRNO, 14), &[
+(Status::new(Domain::ERRNO, 14), &[
   "错误的地址",]),
-(Code::new(Domain::ERRNO, 15), &[
+(Status::new(Domain::ERRNO, 15), &[
   "需要块设备",]),
-(Code::new(Domain::ERRNO, 16), &[
+(Status::new(Domain::ERRNO, 16), &[
   "设备或资源忙",]),
-(Code::new(Domain::ERRNO, 17), &[
+(Status::new(Domain::ERRNO, 17), &[
   "文件已存在",]),
-(Code::new(Domain::ERRNO, 18), &[
+(Status::new(Domain::ERRNO, 18), &[
   "无效的跨设备链接",]),
-(Code::new(Domain::ERRNO, 19), &[
+(Status::new(Domain::ERRNO, 19), &[
   "没有那个设备",]),
-(Code::new(Domain::ERRNO, 20), &[
+(Status::new(Domain::ERRNO, 20), &[
   "不是目录",]),
-(Code::new(Domain::ERRNO, 21), &[
+(Status::new(Domain::ERRNO, 21), &[
   "是一个目录",]),
-(Code::new(Domain::ERRNO, 22), &[
+(Status::new(Domain::ERRNO, 22), &[
   "无效的参数",]),
-(Code::new(Domain::ERRNO, 23), &[
+(Status::new(Domain::ERRNO, 23), &[
   "系统中打开的文件过多",]),
-(Code::new(Domain::ERRNO, 24), &[
+(Status::new(Domain::ERRNO, 24), &[
   "打开的文件过多",]),
-(Code::new(Domain::ERRNO, 25), &[
+(Status::new(Domain::ERRNO, 25), &[
   "对设备不适当的 ioctl 操作",]),
-(Code::new(Domain::ERRNO, 26), &[
+(Status::new(Domain::ERRNO, 26), &[
   "文本文件忙",]),
-(Code::new(Domain::ERRNO, 27), &[
+(Status::new(Domain::ERRNO, 27), &[
   "文件过大",]),
-(Code::new(Domain::ERRNO, 28), &[
+(Status::new(Domain::ERRNO, 28), &[
   "设备上没有空间",]),
-(Code::new(Domain::ERRNO, 29), &[
+(Status::new(Domain::ERRNO, 29), &[
   "非法 seek 操作",]),
-(Code::new(Domain::ERRNO, 30), &[
+(Status::new(Domain::ERRNO, 30), &[
   "只读文件系统",]),
-(Code::new(Domain::ERRNO, 31), &[
+(Status::new(Domain::ERRNO, 31), &[
   "过多的链接",]),
-(Code::new(Domain::ERRNO, 32), &[
+(Status::new(Domain::ERRNO, 32), &[
   "断开的管道",]),
-(Code::new(Domain::ERRNO, 33), &[
+(Status::new(Domain::ERRNO, 33), &[
   "数值参数超出域",]),
-(Code::new(Domain::ERRNO, 34), &[
+(Status::new(Domain::ERRNO, 34), &[
   "数值结果超出范围",]),
-(Code::new(Domain::ERRNO, 35), &[
+(Status::new(Domain::ERRNO, 35), &[
   "已避免资源死锁",]),
-(Code::new(Domain::ERRNO, 36), &[
+(Status::new(Domain::ERRNO, 36), &[
   "文件名过长",]),
-(Code::new(Domain::ERRNO, 37), &[
+(Status::new(Domain::ERRNO, 37), &[
   "没有可用的锁",]),
-(Code::new(Domain::ERRNO, 38), &[
+(Status::new(Domain::ERRNO, 38), &[
   "函数未实现",]),
-(Code::new(Domain::ERRNO, 39), &[
+(Status::new(Domain::ERRNO, 39), &[
   "目录非空",]),
-(Code::new(Domain::ERRNO, 40), &[
+(Status::new(Domain::ERRNO, 40), &[
   "符号连接的层数过多",]),
-(Code::new(Domain::ERRNO, 42), &[
+(Status::new(Domain::ERRNO, 42), &[
   "没有符合需求格式的消息",]),
-(Code::new(Domain::ERRNO, 43), &[
+(Status::new(Domain::ERRNO, 43), &[
   "标识符已删除",]),
-(Code::new(Domain::ERRNO, 44), &[
+(Status::new(Domain::ERRNO, 44), &[
   "通道编号超出范围",]),
-(Code::new(Domain::ERRNO, 45), &[
+(Status::new(Domain::ERRNO, 45), &[
   "级别 2 尚未同步",]),
-(Code::new(Domain::ERRNO, 46), &[
+(Status::new(Domain::ERRNO, 46), &[
   "级别 3 已关闭",]),
-(Code::new(Domain::ERRNO, 47), &[
+(Status::new(Domain::ERRNO, 47), &[
   "级别 3 已重置",]),
-(Code::new(Domain::ERRNO, 48), &[
+(Status::new(Domain::ERRNO, 48), &[
   "链接数超出范围",]),
-(Code::new(Domain::ERRNO, 49), &[
+(Status::new(Domain::ERRNO, 49), &[
   "未加载协议驱动程序",]),
-(Code::new(Domain::ERRNO, 50), &[
+(Status::new(Domain::ERRNO, 50), &[
   "没有可用的 CSI 结构",]),
-(Code::new(Domain::ERRNO, 51), &[
+(Status::new(Domain::ERRNO, 51), &[
   "级别 2 己关闭",]),
-(Code::new(Domain::ERRNO, 52), &[
+(Status::new(Domain::ERRNO, 52), &[
   "无效的交换",]),
-(Code::new(Domain::ERRNO, 53), &[
+(Status::new(Domain::ERRNO, 53), &[
   "无效的请求描述符",]),
-(Code::new(Domain::ERRNO, 54), &[
+(Status::new(Domain::ERRNO, 54), &[
   "交换满",]),
-(Code::new(Domain::ERRNO, 55), &[
+(Status::new(Domain::ERRNO, 55), &[
   "没有 anode",]),
-(Code::new(Domain::ERRNO, 56), &[
+(Status::new(Domain::ERRNO, 56), &[
   "无效的请求码",]),
-(Code::new(Domain::ERRNO, 57), &[
+(Status::new(Domain::ERRNO, 57), &[
   "不适用的 slot",]),
-(Code::new(Domain::ERRNO, 59), &[
+(Status::new(Domain::ERRNO, 59), &[
   "错误的字体文件格式",]),
-(Code::new(Domain::ERRNO, 60), &[
+(Status::new(Domain::ERRNO, 60), &[
   "设备不是流",]),
-(Code::new(Domain::ERRNO, 61), &[
+(Status::new(Domain::ERRNO, 61), &[
   "没有可用的数据",]),
-(Code::new(Domain::ERRNO, 62), &[
+(Status::new(Domain::ERRNO, 62), &[
   "计时器超时",]),
-(Code::new(Domain::ERRNO, 63), &[
+(Status::new(Domain::ERRNO, 63), &[
   "流资源不足",]),
-(Code::new(Domain::ERRNO, 64), &[
+(Status::new(Domain::ERRNO, 64), &[
   "机器不在网络中",]),
-(Code::new(Domain::ERRNO, 65), &[
+(Status::new(Domain::ERRNO, 65), &[
   "包未安装",]),
-(Code::new(Domain::ERRNO, 66), &[
+(Status::new(Domain::ERRNO, 66), &[
   "对象是远程的",]),
-(Code::new(Domain::ERRNO, 67), &[
+(Status::new(Domain::ERRNO, 67), &[
   "链接已有服务",]),
-(Code::new(Domain::ERRNO, 68), &[
+(Status::new(Domain::ERRNO, 68), &[
   "通知错误",]),
-(Code::new(Domain::ERRNO, 69), &[
+(Status::new(Domain::ERRNO, 69), &[
   "Srmount 错误",]),
-(Code::new(Domain::ERRNO, 70), &[
+(Status::new(Domain::ERRNO, 70), &[
   "发送时出现通讯错误",]),
-(Code::new(Domain::ERRNO, 71), &[
+(Status::new(Domain::ERRNO, 71), &[
   "协议错误",]),
-(Code::new(Domain::ERRNO, 72), &[
+(Status::new(Domain::ERRNO, 72), &[
   "尝试 Multihop",]),
-(Code::new(Domain::ERRNO, 73), &[
+(Status::new(Domain::ERRNO, 73), &[
   "RFS 特定错误",]),
-(Code::new(Domain::ERRNO, 74), &[
+(Status::new(Domain::ERRNO, 74), &[
   "错误的消息",]),
-(Code::new(Domain::ERRNO, 75), &[
+(Status::new(Domain::ERRNO, 75), &[
   "对已定义的数据类型来说值过大",]),
-(Code::new(Domain::ERRNO, 76), &[
+(Status::new(Domain::ERRNO, 76), &[
   "网络上的名称不是唯一的",]),
-(Code::new(Domain::ERRNO, 77), &[
+(Status::new(Domain::ERRNO, 77), &[
   "文件描述符处于错误状态",]),
-(Code::new(Domain::ERRNO, 78), &[
+(Status::new(Domain::ERRNO, 78), &[
   "远程地址已改变",]),
-(Code::new(Domain::ERRNO, 79), &[
+(Status::new(Domain::ERRNO, 79), &[
   "无法访问必须的共享库",]),
-(Code::new(Domain::ERRNO, 80), &[
+(Status::new(Domain::ERRNO, 80), &[
   "正在访问一个已毁坏的共享库",]),
-(Code::new(Domain::ERRNO, 81), &[
+(Status::new(Domain::ERRNO, 81), &[
   "a.out 中的 .lib 节已毁坏",]),
-(Code::new(Domain::ERRNO, 82), &[
+(Status::new(Domain::ERRNO, 82), &[
   "试图与过多的共享库相链接",]),
-(Code::new(Domain::ERRNO, 83), &[
+(Status::new(Domain::ERRNO, 83), &[
   "无法直接执行共享库",]),
-(Code::new(Domain::ERRNO, 84), &[
+(Status::new(Domain::ERRNO, 84), &[
   "无效或不完整的多字节字符或宽字符",]),
-(Code::new(Domain::ERRNO, 85), &[
+(Status::new(Domain::ERRNO, 85), &[
   "被中断的系统调用应该重新启动",]),
-(Code::new(Domain::ERRNO, 86), &[
+(Status::new(Domain::ERRNO, 86), &[
   "流管道错误",]),
-(Code::new(Domain::ERRNO, 87), &[
+(Status::new(Domain::ERRNO, 87), &[
   "用户过多",]),
-(Code::new(Domain::ERRNO, 88), &[
+(Status::new(Domain::ERRNO, 88), &[
   "对非套接字进行套接字操作",]),
-(Code::new(Domain::ERRNO, 89), &[
+(Status::new(Domain::ERRNO, 89), &[
   "需要目标地址",]),
-(Code::new(Domain::ERRNO, 90), &[
+(Status::new(Domain::ERRNO, 90), &[
   "消息过长",]),
-(Code::new(Domain::ERRNO, 91), &[
+(Status::new(Domain::ERRNO, 91), &[
   "错误的 socket 协议类型",]),
-(Code::new(Domain::ERRNO, 92), &[
+(Status::new(Domain::ERRNO, 92), &[
   "不可用的协议",]),
-(Code::new(Domain::ERRNO, 93), &[
+(Status::new(Domain::ERRNO, 93), &[
   "不支持的协议",]),
-(Code::new(Domain::ERRNO, 94), &[
+(Status::new(Domain::ERRNO, 94), &[
   "不支持的套接字类型",]),
-(Code::new(Domain::ERRNO, 95), &[
+(Status::new(Domain::ERRNO, 95), &[
   "不支持的操作",]),
-(Code::new(Domain::ERRNO, 96), &[
+(Status::new(Domain::ERRNO, 96), &[
   "不支持的协议族",]),
-(Code::new(Domain::ERRNO, 97), &[
+(Status::new(Domain::ERRNO, 97), &[
   "协议不支持的地址族",]),
-(Code::new(Domain::ERRNO, 98), &[
+(Status::new(Domain::ERRNO, 98), &[
   "地址已在使用",]),
-(Code::new(Domain::ERRNO, 99), &[
+(Status::new(Domain::ERRNO, 99), &[
   "无法指定被请求的地址",]),
-(Code::new(Domain::ERRNO, 100), &[
+(Status::new(Domain::ERRNO, 100), &[
   "网络已关闭",]),
-(Code::new(Domain::ERRNO, 101), &[
+(Status::new(Domain::ERRNO, 101), &[
   "网络不可达",]),
-(Code::new(Domain::ERRNO, 102), &[
+(Status::new(Domain::ERRNO, 102), &[
   "重置时断开网络连接",]),
-(Code::new(Domain::ERRNO, 103), &[
+(Status::new(Domain::ERRNO, 103), &[
   "由软件导致的连接断开",]),
-(Code::new(Domain::ERRNO, 104), &[
+(Status::new(Domain::ERRNO, 104), &[
   "连接被对方重设",]),
-(Code::new(Domain::ERRNO, 105), &[
+(Status::new(Domain::ERRNO, 105), &[
   "没有可用的缓冲区空间",]),
-(Code::new(Domain::ERRNO, 106), &[
+(Status::new(Domain::ERRNO, 106), &[
   "传输端点已连接",]),
-(Code::new(Domain::ERRNO, 107), &[
+(Status::new(Domain::ERRNO, 107), &[
   "传输端点尚未连接",]),
-(Code::new(Domain::ERRNO, 108), &[
+(Status::new(Domain::ERRNO, 108), &[
   "无法在传输端点关闭以后发送",]),
-(Code::new(Domain::ERRNO, 109), &[
+(Status::new(Domain::ERRNO, 109), &[
   "过多的引用：无法接合",]),
-(Code::new(Domain::ERRNO, 110), &[
+(Status::new(Domain::ERRNO, 110), &[
   "连接超时",]),
-(Code::new(Domain::ERRNO, 111), &[
+(Status::new(Domain::ERRNO, 111), &[
   "拒绝连接",]),
-(Code::new(Domain::ERRNO, 112), &[
+(Status::new(Domain::ERRNO, 112), &[
   "主机关闭",]),
-(Code::new(Domain::ERRNO, 113), &[
+(Status::new(Domain::ERRNO, 113), &[
   "没有到主机的路由",]),
-(Code::new(Domain::ERRNO, 114), &[
+(Status::new(Domain::ERRNO, 114), &[
   "操作已经在进行",]),
-(Code::new(Domain::ERRNO, 115), &[
+(Status::new(Domain::ERRNO, 115), &[
   "操作现在正在进行",]),
-(Code::new(Domain::ERRNO, 116), &[
+(Status::new(Domain::ERRNO, 116), &[
   "过旧的文件控柄",]),
-(Code::new(Domain::ERRNO, 117), &[
+(Status::new(Domain::ERRNO, 117), &[
   "结构需要清理",]),
-(Code::new(Domain::ERRNO, 118), &[
+(Status::new(Domain::ERRNO, 118), &[
   "不是 XENIX 命名的类型文件",]),
-(Code::new(Domain::ERRNO, 119), &[
+(Status::new(Domain::ERRNO, 119), &[
   "没有可用的 XENIX 信号量",]),
-(Code::new(Domain::ERRNO, 120), &[
+(Status::new(Domain::ERRNO, 120), &[
   "是一个有名类型文件",]),
-(Code::new(Domain::ERRNO, 121), &[
+(Status::new(Domain::ERRNO, 121), &[
   "远程 I/O 错误",]),
-(Code::new(Domain::ERRNO, 122), &[
+(Status::new(Domain::ERRNO, 122), &[
   "超出磁盘限额",]),
-(Code::new(Domain::ERRNO, 123), &[
+(Status::new(Domain::ERRNO, 123), &[
   "找不到介质",]),
-(Code::new(Domain::ERRNO, 124), &[
+(Status::new(Domain::ERRNO, 124), &[
   "错误的介质类型",]),
-(Code::new(Domain::ERRNO, 125), &[
+(Status::new(Domain::ERRNO, 125), &[
   "操作已取消",]),
-(Code::new(Domain::ERRNO, 126), &[
+(Status::new(Domain::ERRNO, 126), &[
   "需要的关键字不存在",]),
-(Code::new(Domain::ERRNO, 127), &[
+(Status::new(Domain::ERRNO, 127), &[
   "关键字已过期",]),
-(Code::new(Domain::ERRNO, 128), &[
+(Status::new(Domain::ERRNO, 128), &[
   "键值已取消",]),
-(Code::new(Domain::ERRNO, 129), &[
+(Status::new(Domain::ERRNO, 129), &[
   "键值被服务所拒绝",]),
-(Code::new(Domain::ERRNO, 130), &[
+(Status::new(Domain::ERRNO, 130), &[
   "拥有者已消逝",]),
-(Code::new(Domain::ERRNO, 131), &[
+(Status::new(Domain::ERRNO, 131), &[
   "状态无法回复",]),
-(Code::new(Domain::ERRNO, 132), &[
+(Status::new(Domain::ERRNO, 132), &[
   "由于 RF-kill 而无法操作",]),
-(Code::new(Domain::ERRNO, 133), &[
+(Status::new(Domain::ERRNO, 133), &[
   "内存分页有硬件错误",]),
-(Code::new(Domain::GAI, -105), &[
+(Status::new(Domain::GAI, -105), &[
   "参数字串无法正确编码",]),
-(Code::new(Domain::GAI, -104), &[
+(Status::new(Domain::GAI, -104), &[
   "被信号中断",]),
-(Code::new(Domain::GAI, -102), &[
+(Status::new(Domain::GAI, -102), &[
   "请求未取消",]),
-(Code::new(Domain::GAI, -101), &[
+(Status::new(Domain::GAI, -101), &[
   "请求已取消",]),
-(Code::new(Domain::GAI, -100), &[
+(Status::new(Domain::GAI, -100), &[
   "此项请求已经在处理当中",]),
-(Code::new(Domain::GAI, -11), &[
+(Status::new(Domain::GAI, -11), &[
   "系统错误",]),
-(Code::new(Domain::GAI, -10), &[
+(Status::new(Domain::GAI, -10), &[
   "内存分配失败",]),
-(Code::new(Domain::GAI, -9), &[
+(Status::new(Domain::GAI, -9), &[
   "不支持的主机名地址族",]),
-(Code::new(Domain::GAI, -8), &[
+(Status::new(Domain::GAI, -8), &[
   "不支持 ai_socktype 的伺服名称",]),
-(Code::new(Domain::GAI, -7), &[
+(Status::new(Domain::GAI, -7), &[
   "不支持 ai_socktype",]),
-(Code::new(Domain::GAI, -6), &[
+(Status::new(Domain::GAI, -6), &[
   "不支持 ai_family",]),
-(Code::new(Domain::GAI, -5), &[
+(Status::new(Domain::GAI, -5), &[
   "没有与主机名关联的地址",]),
-(Code::new(Domain::GAI, -4), &[
+(Status::new(Domain::GAI, -4), &[
   "域名解析中出现不可修复的失败",]),
-(Code::new(Domain::GAI, -3), &[
+(Status::new(Domain::GAI, -3), &[
   "域名解析暂时失败",]),
-(Code::new(Domain::GAI, -2), &[
+(Status::new(Domain::GAI, -2), &[
   "未知的名称或服务",]),
-(Code::new(Domain::GAI, -1), &[
+(Status::new(Domain::GAI, -1), &[
   "错误的 ai_flags 的值",]),
-(Code::new(Domain::SQLSTATE, 259), &[
+(Status::new(Domain::SQLSTATE, 259), &[
   "Cursor »{x}« existiert nicht",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "vorbereitete Anweisung »{x}« existiert nicht",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "kein pg_hba.conf-Eintrag für Host »{x}«, Benutzer »{x}«, Datenbank »{x}«, {x}",
   "Rolle »{x}« hat keine Berechtigung zum Einloggen",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "gecachter Plan darf den Ergebnistyp nicht ändern",]),
-(Code::new(Domain::SQLSTATE, 1283), &[
+(Status::new(Domain::SQLSTATE, 1283), &[
   "Datenbank »{x}« existiert nicht",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "Shared Memory aufgebraucht",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "tut mir leid, schon zu viele Verbindungen",
   "zu viele Verbindungen von Rolle »{x}«",
   "zu viele Verbindungen für Datenbank »{x}«",
   "die verbleibenden Verbindungen sind für Superuser auf Nicht-Replikationsverbindungen reserviert",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "konnte Zugriff nicht serialisieren wegen gleichzeitiger Aktualisierung",
   "konnte Zugriff nicht serialisieren wegen gleichzeitigem Löschen",
   "konnte Zugriff nicht serialisieren wegen Lese-/Schreib-Abhängigkeiten zwischen Transaktionen",
   "storniere Anfrage wegen Konflikt mit der Wiederherstellung",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "Wert zu lang für Typ character varying({x})",
   "Wert zu lang für Typ character({x})",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "{x} kann nicht in einem Transaktionsblock laufen",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "Sicherungspunkt »{x}« existiert nicht",]),
-(Code::new(Domain::SQLSTATE, 16908292), &[
+(Status::new(Domain::SQLSTATE, 16908292), &[
   "Verklemmung (Deadlock) entdeckt",]),
-(Code::new(Domain::SQLSTATE, 16908420), &[
+(Status::new(Domain::SQLSTATE, 16908420), &[
   "Relation »{x}« existiert nicht",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "kollidierender Schlüsselwert verletzt Exclusion-Constraint »{x}«",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "Verbindung wird abgebrochen aufgrund von Anweisung des Administrators",
   "Verbindung wird abgebrochen aufgrund von Befehl für sofortiges Herunterfahren",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "Passwort-Authentifizierung für Benutzer »{x}« fehlgeschlagen",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "kann {x} nicht löschen, weil andere Objekte davon abhängen",]),
-(Code::new(Domain::SQLSTATE, 33575106), &[
+(Status::new(Domain::SQLSTATE, 33575106), &[
   "NULL-Wert in Spalte »{x}« von Relation »{x}« verletzt Not-Null-Constraint",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "ungültige Eingabesyntax für Typ {x}: »{x}«",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "aktuelle Transaktion wurde abgebrochen, Befehle werden bis zum Ende der Transaktion ignoriert",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "Verbindung wird abgebrochen wegen Absturz eines anderen Serverprozesses",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
+(Status::new(Domain::SQLSTATE, 33816706), &[
   "Division durch Null",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "integer ist außerhalb des gültigen Bereichs",
   "Feldüberlauf bei Typ »numeric«",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "Einfügen oder Aktualisieren in Tabelle »{x}« verletzt Fremdschlüssel-Constraint »{x}«",
   "Aktualisieren oder Löschen in Tabelle »{x}« verletzt Fremdschlüssel-Constraint »{x}« von Tabelle »{x}«",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "Spalte »{x}« von Relation »{x}« existiert nicht",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "Verbindung wird abgebrochen wegen Zeitüberschreitung in inaktiver Transaktion",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "konnte Sperre für Zeile in Relation »{x}« nicht setzen",
   "konnte Sperre für Relation »{x}« nicht setzen",
   "storniere Anfrage wegen Zeitüberschreitung einer Sperre",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "das Datenbanksystem startet",
   "das Datenbanksystem fährt herunter",
   "das Datenbanksystem ist im Wiederherstellungsmodus",
   "das Datenbanksystem nimmt keine Verbindungen an",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "storniere Anfrage wegen Benutzeraufforderung",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "neue Zeile für Relation »{x}« verletzt Check-Constraint »{x}«",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "doppelter Schlüsselwert verletzt Unique-Constraint »{x}«",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "vorbereitete Anweisung »{x}« existiert bereits",]),
-(Code::new(Domain::SQLSTATE, 84017605), &[
+(Status::new(Domain::SQLSTATE, 84017605), &[
   "Verbindung wird abgebrochen wegen Zeitüberschreitung in inaktiver Sitzung",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "{x} kann nicht in einer Read-Only-Transaktion ausgeführt werden",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "Relation »{x}« existiert bereits",]),
-(Code::new(Domain::SQLSTATE, 259), &[
+(Status::new(Domain::SQLSTATE, 259), &[
   "no existe el cursor «{x}»",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "no existe la sentencia preparada «{x}»",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "no hay una línea en pg_hba.conf para «{x}», usuario «{x}», base de datos «{x}», {x}",
   "al rol «{x}» no se le permite conectarse",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "el plan almacenado no debe cambiar el tipo de resultado",]),
-(Code::new(Domain::SQLSTATE, 1283), &[
+(Status::new(Domain::SQLSTATE, 1283), &[
   "no existe la base de datos «{x}»",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "memoria compartida agotada",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "lo siento, ya tenemos demasiados clientes",
   "demasiadas conexiones para el rol «{x}»",
   "demasiadas conexiones para la base de datos «{x}»",
   "las conexiones restantes están reservadas a superusuarios y no de replicación",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "no se pudo serializar el acceso debido a un update concurrente",
   "no se pudo serializar el acceso debido a un delete concurrente",
   "no se pudo serializar el acceso debido a dependencias read/write entre transacciones",
   "cancelando la sentencia debido a un conflicto con la recuperación",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "el valor es demasiado largo para el tipo character varying({x})",
   "el valor es demasiado largo para el tipo character({x})",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "{x} no puede ser ejecutado dentro de un bloque de transacción",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "no existe el “savepoint” «{x}»",]),
-(Code::new(Domain::SQLSTATE, 16908292), &[
+(Status::new(Domain::SQLSTATE, 16908292), &[
   "se ha detectado un deadlock",]),
-(Code::new(Domain::SQLSTATE, 16908420), &[
+(Status::new(Domain::SQLSTATE, 16908420), &[
   "no existe la relación «{x}»",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "llave en conflicto viola la restricción de exclusión «{x}»",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "terminando la conexión debido a una orden del administrador",
   "terminando la conexión debido a una orden de apagado inmediato",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "la autentificación password falló para el usuario «{x}»",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "no se puede eliminar {x} porque otros objetos dependen de él",]),
-(Code::new(Domain::SQLSTATE, 33575106), &[
+(Status::new(Domain::SQLSTATE, 33575106), &[
   "el valor nulo en la columna «{x}» de la relación «{x}» viola la restricción de no nulo",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "la sintaxis de entrada no es válida para tipo {x}: «{x}»",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "transacción abortada, las órdenes serán ignoradas hasta el fin de bloque de transacción",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "terminando la conexión debido a una falla en otro proceso servidor",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
+(Status::new(Domain::SQLSTATE, 33816706), &[
   "división por cero",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "entero fuera de rango",
   "desbordamiento de campo numeric",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "inserción o actualización en la tabla «{x}» viola la llave foránea «{x}»",
   "update o delete en «{x}» viola la llave foránea «{x}» en la tabla «{x}»",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "no existe la columna «{x}» en la relación «{x}»",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "terminando la conexión debido a que se agotó el tiempo de espera para transacciones abiertas inactivas",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "no se pudo bloquear un candado en la fila de la relación «{x}»",
   "no se pudo bloquear un candado en la relación «{x}»",
   "cancelando la sentencia debido a que se agotó el tiempo de espera de candados (locks)",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "el sistema de base de datos está iniciándose",
   "el sistema de base de datos está apagándose",
   "el sistema de base de datos está en modo de recuperación",
   "el sistema de bases de datos no está aceptando conexiones",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "cancelando la sentencia debido a una petición del usuario",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "el nuevo registro para la relación «{x}» viola la restricción «check» «{x}»",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "llave duplicada viola restricción de unicidad «{x}»",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "la sentencia preparada «{x}» ya existe",]),
-(Code::new(Domain::SQLSTATE, 84017605), &[
+(Status::new(Domain::SQLSTATE, 84017605), &[
   "terminando la conexión debido a que se agotó el tiempo de espera para sesiones abiertas inactivas",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "no se puede ejecutar {x} en una transacción de sólo lectura",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "la relación «{x}» ya existe",]),
-(Code::new(Domain::SQLSTATE, 259), &[
+(Status::new(Domain::SQLSTATE, 259), &[
   "le curseur « {x} » n'existe pas",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "l'instruction préparée « {x} » n'existe pas",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "aucune entrée dans pg_hba.conf pour l'hôte « {x} », utilisateur « {x} »,",
   "le rôle « {x} » n'est pas autorisé à se connecter",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "le plan en cache ne doit pas modifier le type en résultat",]),
-(Code::new(Domain::SQLSTATE, 1283), &[
+(Status::new(Domain::SQLSTATE, 1283), &[
   "la base de données « {x} » n'existe pas",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "mémoire partagée épuisée",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "désolé, trop de clients sont déjà connectés",
   "trop de connexions pour le rôle « {x} »",
   "trop de connexions pour la base de données « {x} »",
   "les emplacements de connexions restants sont réservés pour les connexions",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "n'a pas pu sérialiser un accès à cause d'une mise à jour en parallèle",
   "n'a pas pu sérialiser un accès à cause d'une suppression en parallèle",
   "n'a pas pu sérialiser un accès à cause des dépendances de lecture/écriture",
   "annulation de la requête à cause d'un conflit avec la restauration",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "valeur trop longue pour le type character varying({x})",
   "valeur trop longue pour le type character({x})",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "{x} ne peut pas être exécuté dans un bloc de transaction",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "le point de sauvegarde « {x} » n'existe pas",]),
-(Code::new(Domain::SQLSTATE, 16908292), &[
+(Status::new(Domain::SQLSTATE, 16908292), &[
   "interblocage (deadlock) détecté",]),
-(Code::new(Domain::SQLSTATE, 16908420), &[
+(Status::new(Domain::SQLSTATE, 16908420), &[
   "la relation « {x} » n'existe pas",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "la valeur d'une clé en conflit rompt la contrainte d'exclusion « {x} »",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "arrêt des connexions suite à la demande de l'administrateur",
   "arrêt des connexions suite à la commande d'arrêt immédiat",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "authentification par mot de passe échouée pour l'utilisateur  « {x} »",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "n'a pas pu supprimer {x} car d'autres objets en dépendent",]),
-(Code::new(Domain::SQLSTATE, 33575106), &[
+(Status::new(Domain::SQLSTATE, 33575106), &[
   "une valeur NULL viole la contrainte NOT NULL de la colonne « {x} » dans la relation « {x} »",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "syntaxe en entrée invalide pour le type {x} : « {x} »",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "la transaction est annulée, les commandes sont ignorées jusqu'à la fin du bloc",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "arrêt de la connexion à cause de l'arrêt brutal d'un autre processus serveur",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
+(Status::new(Domain::SQLSTATE, 33816706), &[
   "division par zéro",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "entier en dehors des limites",
   "champ numérique en dehors des limites",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "une instruction insert ou update sur la table « {x} » viole la contrainte de clé",
   "UPDATE ou DELETE sur la table « {x} » viole la contrainte de clé étrangère « {x} » de la table « {x} »",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "la colonne « {x} » de la relation « {x} » n'existe pas",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "arrêt des connexions suite à l'expiration du délai d'inactivité en transaction",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "n'a pas pu obtenir un verrou sur la relation « {x} »",
   "n'a pas pu obtenir un verrou sur la relation « {x} »",
   "annulation de la requête à cause du délai écoulé pour l'obtention des verrous",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "le système de bases de données se lance",
   "le système de base de données s'arrête",
   "le système de bases de données est en cours de restauration",
   "le système de bases de données n'accepte pas de connexions",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "annulation de la requête à la demande de l'utilisateur",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "la nouvelle ligne de la relation « {x} » viole la contrainte de vérification « {x} »",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "la valeur d'une clé dupliquée rompt la contrainte unique « {x} »",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "l'instruction préparée « {x} » existe déjà",]),
-(Code::new(Domain::SQLSTATE, 84017605), &[
+(Status::new(Domain::SQLSTATE, 84017605), &[
   "arrêt des connexions suite à l'expiration du délai d'inactivité de la session",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "ne peut pas exécuter {x} dans une transaction en lecture seule",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "la relation « {x} » existe déjà",]),
-(Code::new(Domain::SQLSTATE, 259), &[
+(Status::new(Domain::SQLSTATE, 259), &[
   "カーソル\"{x}\"は存在しません",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "準備された文\"{x}\"は存在しません",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "pg_hba.conf にホスト\"{x}\"、ユーザー\"{x}\"、データベース\"{x}, {x}用のエントリがありません",
   "ロール\"{x}\"はログインが許可されません",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "キャッシュした実行計画は結果型を変更してはなりません",]),
-(Code::new(Domain::SQLSTATE, 1283), &[
+(Status::new(Domain::SQLSTATE, 1283), &[
   "データベース\"{x}\"は存在しません",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "共有メモリが足りません",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "現在クライアント数が多すぎます",
   "ロール\"{x}\"からの接続が多すぎます",
   "データベース\"{x}\"への接続が多すぎます",
   "残りの接続スロットはレプリケーションユーザーではないスーパーユーザー用に予約されています",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "更新が同時に行われたためアクセスの直列化ができませんでした",
   "削除が同時に行われたためアクセスの直列化ができませんでした",
   "トランザクション間で read/write の依存性があったため、アクセスの直列化ができませんでした",
   "リカバリで競合が発生したためステートメントをキャンセルしています",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "値は型character varying({x})としては長すぎます",
   "値は型character({x})としては長すぎます",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "{x}はトランザクションブロックの内側では実行できません",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "セーブポイント\"{x}\"は存在しません",]),
-(Code::new(Domain::SQLSTATE, 16908292), &[
+(Status::new(Domain::SQLSTATE, 16908292), &[
   "デッドロックを検出しました",]),
-(Code::new(Domain::SQLSTATE, 16908420), &[
+(Status::new(Domain::SQLSTATE, 16908420), &[
   "リレーション\"{x}\"は存在しません",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "重複キーの値が排除制約\"{x}\"に違反しています",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "管理者コマンドにより接続を終了しています",
   "即時シャットダウンコマンドによりコネクションを終了します",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "ユーザー\"{x}\"のパスワード認証に失敗しました",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "他のオブジェクトが依存しているため{x}を削除できません",]),
-(Code::new(Domain::SQLSTATE, 33575106), &[
+(Status::new(Domain::SQLSTATE, 33575106), &[
   "リレーション\"{x}\"の列\"{x}\"のNULL値が非NULL制約に違反しています",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "\"{x}\"型の入力構文が不正です: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "現在のトランザクションがアボートしました。トランザクションブロックが終わるまでコマンドは無視されます",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "他のサーバープロセスがクラッシュしたため接続を終了します",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
+(Status::new(Domain::SQLSTATE, 33816706), &[
   "0 による除算が行われました",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "integerの範囲外です",
   "numericフィールドのオーバーフロー",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "テーブル\"{x}\"への挿入、更新は外部キー制約\"{x}\"に違反しています",
   "テーブル\"{x}\"の更新または削除は、テーブル\"{x}\"の外部キー制約\"{x}\"に違反します",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "リレーション\"{x}\"の列\"{x}\"は存在しません",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "トランザクション中アイドルタイムアウトのため接続を終了します",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "リレーション\"{x}\"の行ロックを取得できませんでした",
   "リレーション\"{x}\"のロックを取得できませんでした",
   "ロックのタイムアウトのためステートメントをキャンセルしています",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "データベースシステムは起動処理中です",
   "データベースシステムはシャットダウンしています",
   "データベースシステムはリカバリモードです",
   "データベースシステムは接続を受け付けていません",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "ユーザーからの要求により文をキャンセルしています",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "リレーション\"{x}\"の新しい行は検査制約\"{x}\"に違反しています",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "重複したキー値は一意性制約\"{x}\"違反となります",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "準備された文\"{x}\"はすでに存在します",]),
-(Code::new(Domain::SQLSTATE, 84017605), &[
+(Status::new(Domain::SQLSTATE, 84017605), &[
   "アイドルセッションタイムアウトにより接続を終了します",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "リードオンリーのトランザクションでは {x} を実行できません",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "リレーション\"{x}\"はすでに存在します",]),
-(Code::new(Domain::SQLSTATE, 259), &[
+(Status::new(Domain::SQLSTATE, 259), &[
   "курсор \"{x}\" не существует",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "подготовленный оператор \"{x}\" не существует",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "в pg_hba.conf нет записи для компьютера \"{x}\", пользователя \"{x}\", базы \"{x}\", {x}",
   "для роли \"{x}\" вход запрещён",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "в кешированном плане не должен изменяться тип результата",]),
-(Code::new(Domain::SQLSTATE, 1283), &[
+(Status::new(Domain::SQLSTATE, 1283), &[
   "база данных \"{x}\" не существует",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "нехватка разделяемой памяти",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "извините, уже слишком много клиентов",
   "слишком много подключений для роли \"{x}\"",
   "слишком много подключений к БД \"{x}\"",
   "оставшиеся слоты подключений зарезервированы для подключений суперпользователя (не для репликации)",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "не удалось сериализовать доступ из-за параллельного изменения",
   "не удалось сериализовать доступ из-за параллельного удаления",
   "не удалось сериализовать доступ из-за зависимостей чтения/записи между транзакциями",
   "выполнение оператора отменено из-за конфликта с процессом восстановления",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "значение не умещается в тип character varying({x})",
   "значение не умещается в тип character({x})",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "{x} не может выполняться внутри блока транзакции",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "точка сохранения \"{x}\" не существует",]),
-(Code::new(Domain::SQLSTATE, 16908292), &[
+(Status::new(Domain::SQLSTATE, 16908292), &[
   "обнаружена взаимоблокировка",]),
-(Code::new(Domain::SQLSTATE, 16908420), &[
+(Status::new(Domain::SQLSTATE, 16908420), &[
   "отношение \"{x}\" не существует",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "конфликтующее значение ключа нарушает ограничение-исключение \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "закрытие подключения по команде администратора",
   "закрытие подключения вследствие получения команды для немедленного отключения",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "пользователь \"{x}\" не прошёл проверку подлинности (по паролю)",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "удалить объект {x} нельзя, так как от него зависят другие объекты",]),
-(Code::new(Domain::SQLSTATE, 33575106), &[
+(Status::new(Domain::SQLSTATE, 33575106), &[
   "значение NULL в столбце \"{x}\" отношения \"{x}\" нарушает ограничение NOT NULL",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "неверный синтаксис для типа {x}: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "текущая транзакция прервана, команды до конца блока транзакции игнорируются",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "закрытие подключения из-за краха другого серверного процесса",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
+(Status::new(Domain::SQLSTATE, 33816706), &[
   "деление на ноль",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "целое вне диапазона",
   "переполнение поля numeric",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "INSERT или UPDATE в таблице \"{x}\" нарушает ограничение внешнего ключа \"{x}\"",
   "UPDATE или DELETE в таблице \"{x}\" нарушает ограничение внешнего ключа \"{x}\" таблицы \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "столбец \"{x}\" в таблице \"{x}\" не существует",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "закрытие подключения из-за тайм-аута простоя в транзакции",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "не удалось получить блокировку строки в таблице \"{x}\"",
   "не удалось получить блокировку таблицы \"{x}\"",
   "выполнение оператора отменено из-за тайм-аута блокировки",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "система баз данных запускается",
   "система баз данных останавливается",
   "система баз данных в режиме восстановления",
   "система БД не принимает подключения",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "выполнение оператора отменено по запросу пользователя",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "новая строка в отношении \"{x}\" нарушает ограничение-проверку \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "повторяющееся значение ключа нарушает ограничение уникальности \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "подготовленный оператор \"{x}\" уже существует",]),
-(Code::new(Domain::SQLSTATE, 84017605), &[
+(Status::new(Domain::SQLSTATE, 84017605), &[
   "закрытие подключения из-за тайм-аута простоя сеанса",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "в транзакции в режиме \"только чтение\" нельзя выполнить {x}",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "отношение \"{x}\" уже существует",]),
-(Code::new(Domain::SQLSTATE, 259), &[
+(Status::new(Domain::SQLSTATE, 259), &[
   "游标 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 1283), &[
+(Status::new(Domain::SQLSTATE, 1283), &[
   "数据库 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 16908292), &[
+(Status::new(Domain::SQLSTATE, 16908292), &[
   "检测到死锁",]),
-(Code::new(Domain::SQLSTATE, 16908420), &[
+(Status::new(Domain::SQLSTATE, 16908420), &[
   "关系 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 33816706), &[
+(Status::new(Domain::SQLSTATE, 33816706), &[
   "除以零",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "数据库系统在恢复模式中",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "缓存的计划不得更改结果类型",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "值过长，无法存入 character varying({x}) 类型",
   "值过长，无法存入 character({x}) 类型",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "integer 超出范围",
   "numeric 字段溢出",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "类型 {x} 的输入语法无效: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 33575106), &[
+(Status::new(Domain::SQLSTATE, 33575106), &[
   "关系 \"{x}\" 的列 \"{x}\" 中的 NULL 值违反非空约束",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "对表 \"{x}\" 的插入或更新违反外键约束 \"{x}\"",
   "对表 \"{x}\" 的更新或删除违反表 \"{x}\" 上的外键约束 \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "重复键值违反唯一约束 \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "关系 \"{x}\" 的新行违反检查约束 \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "互相冲突的键值违反排他约束 \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "{x} 不能在事务块中运行",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "不能在只读事务中执行 {x}",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "当前事务已中止，事务块结束之前的命令将被忽略",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "由于事务内空闲超时，正在终止连接",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "预备语句 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "不允许角色 \"{x}\" 进行登录",
   "没有适用于主机 \"{x}\", 用户 \"{x}\", 数据库 \"{x}\", {x} 的 pg_hba.conf 条目",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "用户 \"{x}\" 的密码认证失败",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "不能删除 {x}，因为其他对象依赖于它",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "保存点 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "由于与恢复操作冲突，正在取消语句",
   "由于事务间的读写依赖，无法串行化访问",
   "由于并发删除，无法串行化访问",
   "由于并发更新，无法串行化访问",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "关系 \"{x}\" 的列 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "预备语句 \"{x}\" 已存在",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "关系 \"{x}\" 已存在",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "共享内存不足",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "剩余连接槽位保留给超级用户的非复制连接",
   "客户端连接过多",
   "数据库 \"{x}\" 的连接过多",
   "角色 \"{x}\" 的连接过多",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "无法获取关系 \"{x}\" 上的锁",
   "无法获取关系 \"{x}\" 中行的锁",
   "由于锁超时，正在取消语句",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "由于用户请求，正在取消语句",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "由于立即关闭命令，正在终止连接",
   "由于管理员命令，正在终止连接",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "由于其他服务器进程崩溃，正在终止连接",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "数据库系统不接受连接",
   "数据库系统正在关闭",
   "数据库系统正在启动",]),
-(Code::new(Domain::SQLSTATE, 84017605), &[
+(Status::new(Domain::SQLSTATE, 84017605), &[
   "由于空闲会话超时，正在终止连接",]),
-(Code::new(Domain::SQLSTATE, 1088), &[
+(Status::new(Domain::SQLSTATE, 1088), &[
   "已缓冲的计划不能改变结果类型",]),
-(Code::new(Domain::SQLSTATE, 16777346), &[
+(Status::new(Domain::SQLSTATE, 16777346), &[
   "对于可变字符类型来说，值太长了({x})",
   "对于字符类型来说这个值太长了({x})",]),
-(Code::new(Domain::SQLSTATE, 50331778), &[
+(Status::new(Domain::SQLSTATE, 50331778), &[
   "数字字段溢出",
   "整数超出范围",]),
-(Code::new(Domain::SQLSTATE, 33685634), &[
+(Status::new(Domain::SQLSTATE, 33685634), &[
   "无效的类型 {x} 输入语法: \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 50352322), &[
+(Status::new(Domain::SQLSTATE, 50352322), &[
   "在 \"{x}\" 上的更新或删除操作违反了在 \"{x}\" 上的外键约束 \"{x}\"",
   "插入或更新表 \"{x}\" 违反外键约束 \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 83906754), &[
+(Status::new(Domain::SQLSTATE, 83906754), &[
   "重复键违反唯一约束\"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 67391682), &[
+(Status::new(Domain::SQLSTATE, 67391682), &[
   "关系 \"{x}\" 的新列违反了检查约束 \"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16908482), &[
+(Status::new(Domain::SQLSTATE, 16908482), &[
   "互相冲突的键值违反排他约束\"{x}\"",]),
-(Code::new(Domain::SQLSTATE, 16777538), &[
+(Status::new(Domain::SQLSTATE, 16777538), &[
   "{x} 无法在事物块中运行",]),
-(Code::new(Domain::SQLSTATE, 100663618), &[
+(Status::new(Domain::SQLSTATE, 100663618), &[
   "不能在一个只读模式的事务中执行{x}",]),
-(Code::new(Domain::SQLSTATE, 33685826), &[
+(Status::new(Domain::SQLSTATE, 33685826), &[
   "当前事务被终止, 事务块结束之前的查询被忽略",]),
-(Code::new(Domain::SQLSTATE, 50463042), &[
+(Status::new(Domain::SQLSTATE, 50463042), &[
   "由于空载事务超时而终止连接",]),
-(Code::new(Domain::SQLSTATE, 386), &[
+(Status::new(Domain::SQLSTATE, 386), &[
   "准备好的语句 \"{x}\" 不存在",]),
-(Code::new(Domain::SQLSTATE, 514), &[
+(Status::new(Domain::SQLSTATE, 514), &[
   "不允许角色\"{x}\" 进行登录",
   "没有用于主机 \"{x}\", 用户 \"{x}\", 数据库 \"{x}\", {x} 的 pg_hba.conf 记录",]),
-(Code::new(Domain::SQLSTATE, 16908802), &[
+(Status::new(Domain::SQLSTATE, 16908802), &[
   "用户 \"{x}\" Password 认证失败",]),
-(Code::new(Domain::SQLSTATE, 16909442), &[
+(Status::new(Domain::SQLSTATE, 16909442), &[
   "无法删除 {x} 因为有其它对象倚赖它",]),
-(Code::new(Domain::SQLSTATE, 16778371), &[
+(Status::new(Domain::SQLSTATE, 16778371), &[
   "保存点\"{x}\"不存在",]),
-(Code::new(Domain::SQLSTATE, 16777220), &[
+(Status::new(Domain::SQLSTATE, 16777220), &[
   "由于与恢复操作冲突，正在取消语句命令",
   "由于同步删除，无法序列化访问",
   "由于同步更新而无法串行访问",
   "由于多个事务间的读/写依赖而无法串行访问",]),
-(Code::new(Domain::SQLSTATE, 50360452), &[
+(Status::new(Domain::SQLSTATE, 50360452), &[
   "关系 \"{x}\" 的 \"{x}\" 字段不存在",]),
-(Code::new(Domain::SQLSTATE, 84017284), &[
+(Status::new(Domain::SQLSTATE, 84017284), &[
   "准备好的语句 \"{x}\" 已经存在",]),
-(Code::new(Domain::SQLSTATE, 117571716), &[
+(Status::new(Domain::SQLSTATE, 117571716), &[
   "关系 \"{x}\" 已经存在",]),
-(Code::new(Domain::SQLSTATE, 8389), &[
+(Status::new(Domain::SQLSTATE, 8389), &[
   "共享内存用尽",]),
-(Code::new(Domain::SQLSTATE, 12485), &[
+(Status::new(Domain::SQLSTATE, 12485), &[
   "到数据库 \"{x}\"的连接太多了",
   "对不起, 已经有太多的客户",
   "已保留的连接位置为执行非复制请求的超级用户预留",
   "由角色\"{x}\"发起的连接太多了",]),
-(Code::new(Domain::SQLSTATE, 50463045), &[
+(Status::new(Domain::SQLSTATE, 50463045), &[
   "无法在关系 \"{x}\" 上获得锁",
   "无法在关系 \"{x}\"中的记录上获得锁",
   "由于锁超时，取消语句操作",]),
-(Code::new(Domain::SQLSTATE, 67371461), &[
+(Status::new(Domain::SQLSTATE, 67371461), &[
   "由于用户请求而正在取消查询",]),
-(Code::new(Domain::SQLSTATE, 16908741), &[
+(Status::new(Domain::SQLSTATE, 16908741), &[
   "由于管理员命令中断联接",]),
-(Code::new(Domain::SQLSTATE, 33685957), &[
+(Status::new(Domain::SQLSTATE, 33685957), &[
   "中断联接, 因为其它服务器进程崩溃",]),
-(Code::new(Domain::SQLSTATE, 50463173), &[
+(Status::new(Domain::SQLSTATE, 50463173), &[
   "数据库系统停止中",
   "数据库系统启动中",]),
 ];
