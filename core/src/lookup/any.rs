@@ -47,8 +47,10 @@ pub(super) use hashed::row;
 
 macro_rules! lookups {
     ($($(#[$doc:meta])* $number:literal $ident:ident $module:ident $feature:literal $space:ident;)*) => {
-        /// Dispatches to the per-domain lookup function.
+        /// Dispatches to the per-domain lookup function. Inlining it for a constant domain removes
+        /// the other domains from the program.
         #[cfg(any(test, not(all(target_pointer_width = "64", feature = "all"))))]
+        #[inline]
         const fn by_domain(domain: Domain, native: i32) -> Verdict {
             match domain.number() {
                 $(#[cfg(feature = $feature)] $number => crate::generated::$module::lookup(native),)*

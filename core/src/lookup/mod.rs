@@ -36,6 +36,7 @@ pub trait ToCode {
     ///
     /// An implementation can override this to link only its own domain, and to classify custom
     /// codes without registering their table.
+    #[inline(always)]
     fn verdict(&self) -> Verdict {
         Status::verdict(self.status())
     }
@@ -66,6 +67,7 @@ impl<T: ToCode + ?Sized> ToCode for &T {
         T::status(self)
     }
 
+    #[inline(always)]
     fn verdict(&self) -> Verdict {
         T::verdict(self)
     }
@@ -126,7 +128,11 @@ impl Domain {
             return Some(registered(self)?.by_name(name)?.status());
         };
         let (_, row) = index.find(name)?;
-        Some(Status::new(self, row.native).with_context_number(row.context))
+        let status = Status::new(self, row.native);
+        Some(match row.context {
+            0 => status,
+            context => status.with_context_number(context),
+        })
     }
 
     /// Returns the table of a built-in domain, even if a custom table is registered.
@@ -216,7 +222,8 @@ impl Status {
 
     /// Returns the verdict for the code, its context and the facts, in constant time. An unlisted
     /// code gets its domain's fallback verdict.
-    #[inline]
+    // Always inlined, so that firmware that logs codes of one domain links only that domain's table.
+    #[inline(always)]
     #[must_use]
     pub fn verdict(self) -> Verdict {
         if self.details() == 0 && registered(self.domain()).is_none() {
