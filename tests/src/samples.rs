@@ -216,8 +216,8 @@ fn dqlite_samples() -> Vec<Sample> {
             "dqlite:0@16",
             "empty statement",
         ),
-        sample(wire, failure(&[], 4242, "?"), "dqlite:4242@1", "?"),
-        sample(wire, failure(&[], 1, ""), "dqlite:1@1", ""),
+        sample(wire, failure(&[], 4242, "?"), "sqlite:4242", "?"),
+        sample(wire, failure(&[], 1, ""), "sqlite:1", ""),
         sample(
             wire,
             failure(&[], 8202, "not leader"),
@@ -233,7 +233,7 @@ fn dqlite_samples() -> Vec<Sample> {
         sample(
             wire,
             failure(&rows, 1, "malformed JSON"),
-            "dqlite:1@1",
+            "sqlite:1",
             "malformed JSON",
         ),
         sample(wire, hex("01000000 04000000 0000000000000000"), "", ""),

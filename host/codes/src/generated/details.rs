@@ -125,7 +125,7 @@ pub(crate) static DETAILS: &[&[(u16, D)]] = &[
     (20, D { mentions: Nothing, evidence: Tested, prints: &[], matches: "near \"{token}\": syntax error | unrecognized token: {token} | incomplete input | table {table} has {detail}", review: "statement", ..D::NONE }),
     (21, D { mentions: Effect, evidence: Reviewed, prints: &[], review: "barrier", ..D::NONE }),
     (22, D { mentions: Nothing, evidence: Tested, prints: &[], review: "statement", caveat: "inside a transaction, SQLite 3.40.1 keeps the rows that a statement changed before a full-text query named a missing column; roll back the transaction", ..D::NONE }),
-    (23, D { mentions: Nothing, evidence: Tested, prints: &[], review: "statement", ..D::NONE }),
+    (23, D { mentions: Nothing, evidence: Reviewed, prints: &[], matches: "none", review: "statement", ..D::NONE }),
     (24, D { mentions: Nothing, evidence: Tested, prints: &[], matches: "table {name} already exists | index {name} already exists | view {name} already exists | trigger {name} already exists", review: "statement", ..D::NONE }),
     (25, D { mentions: Nothing, evidence: Reviewed, prints: &[], review: "statement", ..D::NONE }),
     (26, D { mentions: Nothing, evidence: Reviewed, prints: &[], review: "barrier", ..D::NONE }),
