@@ -221,7 +221,7 @@ fn compare() -> Vec<Compared> {
     ];
     let mut comparisons = Vec::new();
     for (platform, upstream, (text, version)) in all {
-        let winsock = platform.id() == Platform::WINSOCK.id();
+        let winsock = platform == Platform::WINSOCK;
         let mut theirs = symbols(&text, if winsock { &["WSA"] } else { &["E"] });
         // Winsock also has unrelated constants with small values. Only six of the small values are
         // error codes.
@@ -236,7 +236,7 @@ fn compare() -> Vec<Compared> {
         let rows = table(Domain::ERRNO)
             .rows()
             .filter(|row| row.context_number() == 0 && row.native() != 0);
-        let ours = rows.filter_map(|row| platform.number(row.status()));
+        let ours = rows.filter_map(|row| platform.number(row.status().code()));
         // Kernel-internal codes are in include/linux/errno.h, which no package provides.
         let ours: BTreeSet<i32> = ours.filter(|number| !(512..600).contains(number)).collect();
         comparisons.push(compared(
@@ -244,7 +244,7 @@ fn compare() -> Vec<Compared> {
             upstream,
             &version,
             &theirs,
-            |number| platform.code(number),
+            |number| platform.code(number).map(Status::from),
             ours,
         ));
     }
@@ -282,10 +282,13 @@ fn compare() -> Vec<Compared> {
     for (upstream, platform, (text, version)) in gai {
         let mut theirs = symbols(&text, &["EAI_"]);
         theirs.retain(|_, number| *number != 0);
-        let code = |number| derrno::codes::gai::from_gai(platform, number);
+        let code = |number| {
+            Some(derrno::codes::gai::from_gai(platform, number))
+                .filter(|status| status.domain() == Domain::GAI)
+        };
         // The rows are based on glibc. Other platforms define only some of these codes.
         let rows = table(Domain::GAI).rows().map(|row| row.native());
-        let ours = rows.filter(|native| platform.id() == Platform::LINUX.id() && *native < 0);
+        let ours = rows.filter(|native| platform == Platform::LINUX && *native < 0);
         comparisons.push(compared(
             Domain::GAI,
             upstream,

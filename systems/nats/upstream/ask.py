@@ -155,7 +155,7 @@ def nats_java_texts():
         server.end()
 
 
-def nats_client():
+def nats_py():
     from nats.js.errors import APIError
 
     tree("nats_client", "nats")

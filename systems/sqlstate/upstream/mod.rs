@@ -120,7 +120,7 @@ fn every_text_is_in_the_server_or_libpq() {
     let mut checked = BTreeMap::<&str, usize>::new();
     for row in table(Domain::SQLSTATE).rows() {
         let text = Some((Client::POSTGRES, row.text())).filter(|(_, text)| {
-            !text.is_empty() && row.context_number() != derrno::codes::sqlstate::COCKROACH
+            !text.is_empty() && row.context_number() != derrno::codes::sqlstate::COCKROACH.number()
         });
         for (client, text) in derrno_codes::prints(&row).iter().copied().chain(text) {
             *checked.entry(client.name()).or_default() += 1;
