@@ -7,6 +7,7 @@
 #[allow(unsafe_code)]
 mod board; // stands in for your HAL
 
+use derrno::Situation;
 use derrno::log::{LogErr, ResetReason, Store};
 use derrno::retry::{DelayClock, Retry};
 use embassy_time::{Delay, Duration, Instant, Timer};
@@ -16,11 +17,7 @@ use embedded_io::Write;
 const VERSION: u32 = 7;
 const SPEED_BY_LEVEL: [u8; 4] = [0, 40, 80, 100];
 
-derrno::journal!(
-    JOURNAL,
-    slots = 16,
-    clock = || Instant::now().as_millis() as u32
-);
+derrno::journal! { JOURNAL, slots = 16, clock = || Instant::now().as_millis() as u32 }
 derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 
 #[derive(derrno::ToCode)]
@@ -44,19 +41,17 @@ fn SysTick() {
 
 #[embassy_executor::task]
 async fn control(mut i2c: board::I2c) {
-    let timeout = Duration::from_secs(2).into();
+    let retry = Retry::new(Duration::from_secs(2).into(), Situation::IDEMPOTENT);
     loop {
         Timer::after_millis(200).await;
         let mut level = [0];
         let read = async || i2c.read(0x48, &mut level).await.log_err();
         let clock = DelayClock::new(Delay, || Instant::now().as_millis(), board::SERIAL_NUMBER);
-        match Retry::new(timeout, derrno::Situation::IDEMPOTENT)
-            .run_async_mut(clock, read)
-            .await
-        {
+        match retry.run_async_mut(clock, read).await {
             Ok(()) if level == [0] => derrno::log!(PumpError::DryRun),
-            Ok(()) => defmt::info!("speed {}%", SPEED_BY_LEVEL[usize::from(level[0])]), // a bug: no range check
-            Err(error) => defmt::warn!("the sensor failed: {}", error.code),
+            // A bug: there is no range check.
+            Ok(()) => defmt::info!("speed {}%", SPEED_BY_LEVEL[usize::from(level[0])]),
+            Err(error) => defmt::warn!("the sensor failed: {}", error.status),
         }
     }
 }
@@ -69,14 +64,11 @@ async fn main(spawner: embassy_executor::Spawner) {
         flash,
         was_reset,
     } = board::init();
-    JOURNAL.log_boot(
-        if was_reset {
-            ResetReason::Software
-        } else {
-            ResetReason::PowerOn
-        },
-        VERSION,
-    );
+    let reason = match was_reset {
+        true => ResetReason::Software,
+        false => ResetReason::PowerOn,
+    };
+    JOURNAL.log_boot(reason, VERSION);
     let mut store = Store::open(flash, 0..board::Flash::SIZE, &JOURNAL)
         .await
         .unwrap();

@@ -63,7 +63,7 @@ fn expected_lines() -> Vec<(&'static str, String)> {
             format!("[2400]{}", line_of("log!(PumpError::Overcurrent")),
         ),
         ("embedded:I2cNoAcknowledgeAddress x", line_of("i2c.read(")),
-        ("PANIC", line_of("a bug")),
+        ("PANIC", line_of("SPEED_BY_LEVEL[")),
         ("-- boot 2", String::new()),
         ("RESET_SOFTWARE", " version 7:".to_owned()),
         ("pump:1 DryRun x", line_of("log!(PumpError::DryRun")),
@@ -205,7 +205,7 @@ fn the_guide_shows_the_application_which_needs_at_most_15_lines_of_glue() {
         .map(str::trim)
         .filter(|line| !line.starts_with("//") && !line.starts_with("use "));
     let names = [
-        "derrno", "JOURNAL", "store", "record", "Retry", "Clock", "timeout",
+        "derrno", "JOURNAL", "store", "record", "Retry", "retry", "Clock",
     ];
     let glue: Vec<_> = code
         .filter(|line| !line.contains("log!(") && names.iter().any(|name| line.contains(name)))

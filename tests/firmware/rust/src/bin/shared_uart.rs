@@ -59,7 +59,7 @@ fn main() -> ! {
         derrno::log_by_severity!(verdict, "{}: {}", code, verdict);
     }
     let plain = Record::new(Status::new(Domain::ERRNO, 110), 1234, []);
-    let full = Record::new(plain.code, 1234, [3, 4]);
+    let full = Record::new(plain.status, 1234, [3, 4]);
     let full = Record {
         sequence,
         boot: 1,
