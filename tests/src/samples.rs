@@ -427,13 +427,13 @@ fn nats_samples() -> Vec<Sample> {
         sample(
             nats::jetstream,
             r#"{"error":"stream not found"}"#,
-            "jetstream:10059",
+            "jetstream:0",
             "stream not found",
         ),
         sample(
             nats::jetstream,
             r#"{"code":404,"description":"consumer not found"}"#,
-            "jetstream:10014@404",
+            "jetstream:0@404",
             "consumer not found",
         ),
         sample(

@@ -72,7 +72,10 @@ fn the_two_documented_files_add_a_system() {
     files.write(&directory).unwrap();
     assert!(files.stale(&directory).is_empty() && !orphan.exists());
     for (path, text) in [
-        ("core/src/generated/valve.rs", "pub const STUCK: i32 = 1;"),
+        (
+            "core/src/generated/valve.rs",
+            "pub const STUCK: Code = Code::new(DOMAIN, 1);",
+        ),
         ("core/Cargo.toml", "\nvalve = []\n"),
         ("include/derrno/valve.h", "#define DERRNO_VALVE_STUCK 1"),
     ] {
