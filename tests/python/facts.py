@@ -30,7 +30,7 @@ import pymysql
 import redis
 import requests
 import urllib3
-from derrno import Code, Doubt, Fact, from_error
+from derrno import Code, Doubt, Fact, RetryError, from_error, retry
 from process import refusing
 from redis._parsers.base import BaseParser
 from redis.backoff import NoBackoff
@@ -261,6 +261,19 @@ class Reads(unittest.TestCase):
         connection.request.side_effect = [rejection, nats.errors.TimeoutError]
         code = from_error(raised(lambda: kv.create("k", b"")))
         self.assertEqual((code.name, code.effect), ("TimeoutError", "maybe_applied"))
+
+    def test_a_failed_read_does_not_repeat_an_earlier_write_of_the_same_attempt(self):
+        connection = mock.Mock(request=mock.AsyncMock(side_effect=nats.errors.TimeoutError))
+        writes = []
+
+        @retry(5)
+        async def write_and_read():
+            writes.append("stored")
+            await nats.js.JetStreamContext(connection).stream_info("s")
+
+        with self.assertRaises(RetryError) as caught:
+            asyncio.run(write_and_read())
+        self.assertEqual((writes, caught.exception.outcome), (["stored"], "in_doubt"))
 
     def test_kazoo(self):
         client = kazoo.client.KazooClient()  # not started, so every call fails
