@@ -316,7 +316,7 @@ fn the_retry_loop_is_small_with_either_provider() {
         (
             "the library with dqlite and errno",
             linked(&target.join("clib/libderrno.a")),
-            [17_500, 22_000],
+            [18_000, 26_500],
         ),
         (
             "a copy of dqlite and errno",

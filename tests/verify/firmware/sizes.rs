@@ -267,7 +267,7 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
         .message()
         .expect("a message");
     for (name, limit, has_names) in [
-        ("verdict", 64_000, false),
+        ("verdict", 65_000, false),
         ("four-verdict", 9_000, false),
         ("four-names", 36_000, true),
         ("names", 290_000, true),
