@@ -820,7 +820,7 @@ fn http2_samples() -> Vec<Sample> {
             "http2:7@2",
             "",
         ),
-        sample(stream_5, goaway(3, 0, ""), "http2:0@1", "").closing(),
+        sample(stream_5, goaway(3, 0, ""), "http2:0@1+not_sent", "").closing(),
         sample(stream_5, goaway(5, 0, ""), "", ""), // the response may still arrive
         sample(stream_5, goaway(0x7fff_ffff, 0, ""), "", ""),
         sample(
@@ -844,14 +844,20 @@ fn mqtt_samples() -> Vec<Sample> {
     let old: fn(&[u8]) -> Decoded<'_> = |bytes| mqtt::packet(bytes, 4);
     let new: fn(&[u8]) -> Decoded<'_> = |bytes| mqtt::packet(bytes, 5);
     vec![
-        sample(old, hex("20 02 00 05"), "mqtt:5@1", "").closing(),
-        sample(new, hex("20 02 00 01"), "mqtt:1@1", "").closing(), // a 3.1.1 broker rejects a version 5 client
+        sample(old, hex("20 02 00 05"), "mqtt:5@1+not_sent", "").closing(),
+        sample(new, hex("20 02 00 01"), "mqtt:1@1+not_sent", "").closing(), // a 3.1.1 broker rejects a version 5 client
         sample(old, hex("20 02 01 00"), "", ""),
         sample(old, hex("40 02 0007"), "", ""),
         sample(old, hex("90 04 0001 00 80"), "mqtt:128@2", ""),
         sample(new, hex("20 09 00 00 06 22000a 210014"), "", ""),
-        sample(new, hex("20 03 00 87 00"), "mqtt:135@1", "").closing(),
-        sample(new, hex("20 08 00 86 05 1f 0002 6e6f"), "mqtt:134@1", "no").closing(),
+        sample(new, hex("20 03 00 87 00"), "mqtt:135@1+not_sent", "").closing(),
+        sample(
+            new,
+            hex("20 08 00 86 05 1f 0002 6e6f"),
+            "mqtt:134@1+not_sent",
+            "no",
+        )
+        .closing(),
         sample(new, hex("40 03 0007 87"), "mqtt:135@2", ""),
         sample(new, hex("40 03 0007 10"), "", ""),
         sample(new, hex("70 04 0007 92 00"), "mqtt:146@2", ""),

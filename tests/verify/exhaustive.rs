@@ -237,6 +237,17 @@ macro_rules! fallback {
     };
 }
 
+/// Expands to a domain's lookup for the numbers in its table.
+macro_rules! lookup {
+    // `errno::classify` takes the C library's numbers, and treats 0 and -n as failures.
+    (errno) => {
+        |native| derrno::internal::classify(Domain::ERRNO, native)
+    };
+    ($other:ident) => {
+        derrno::codes::$other::classify
+    };
+}
+
 macro_rules! every_number {
     ($($(#[$doc:meta])* $number:literal $domain:ident $name:ident $system:literal $space:ident;)*) => {
         $(mod $name {
@@ -244,7 +255,7 @@ macro_rules! every_number {
 
             #[test]
             fn every_number_has_a_verdict() {
-                check_domain(Domain::$domain, derrno::codes::$name::classify, fallback!($name));
+                check_domain(Domain::$domain, lookup!($name), fallback!($name));
             }
         })*
     };

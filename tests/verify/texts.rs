@@ -7,7 +7,7 @@ use derrno_codes::Client;
 use derrno_tests::workspace::{read, unpacked};
 
 /// Client texts and notes are for the host tools only. The C library must not contain such a text
-/// unless the text is also a name, a message or a protocol text.
+/// unless the text is also a name, a message, a protocol text or part of a text rule.
 #[test]
 fn c_library_contains_no_client_texts_or_notes() {
     let library = std::fs::read(derrno_tests::workspace::library().join("libderrno.so"))
@@ -26,6 +26,10 @@ fn c_library_contains_no_client_texts_or_notes() {
                 .chain([derrno_codes::note(&row)]),
         );
     }
+    let wordings = derrno_codes::definitions()
+        .iter()
+        .flat_map(|domain| domain.wordings());
+    linked.extend(wordings.map(|(wording, _)| wording));
     texts.retain(|text| text.len() >= 12 && !linked.iter().any(|linked| linked.contains(text)));
     assert!(texts.len() > 300, "only {} texts to look for", texts.len());
     let found: Vec<_> = texts

@@ -18,7 +18,7 @@ const C: &str = "#include <derrno/zookeeper.h>\n#include <stdio.h>\nint main(voi
     derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS));\n    \
     printf(\"%s, %s\\n\", derrno_kind_name(derrno_kind(v)), derrno_effect_name(derrno_effect(v)));\n}\n";
 const CPP: &str = "#include <derrno.hpp>\n#include <cstdio>\nint main() {\n    auto v = \
-    derrno::internal::classify(derrno::make_error_code(derrno_no_response()));\n    \
+    derrno::classify(derrno::make_error_code(derrno_no_response()));\n    \
     std::printf(\"%s, %s\\n\", derrno::name(v.kind()), derrno::name(v.effect()));\n}\n";
 /// A shared library that embeds derrno.
 const PLUGIN: &str = "#include <derrno/errno.h>\nint plugin(int rc) { return derrno_kind(derrno_classify(derrno_from_errno(rc))); }\n";
