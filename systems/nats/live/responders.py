@@ -24,7 +24,8 @@ def rejected_but_applied(what, native, send, is_applied):
         name = f"n{next(numbers)}"
         response = send(name)
         is_rejected = response.status == "failed" and response.code.native == native
-        return is_rejected and process.within(5, lambda: is_applied(name)) and [response.code]
+        # Most rejected requests are not applied, so a short wait leaves time for more attempts.
+        return is_rejected and process.within(1, lambda: is_applied(name)) and [response.code]
 
     [code] = process.until(what, attempt)
     scenario.show(what, code)
@@ -72,12 +73,12 @@ def odd_member():
         return api(Link(odd, {}, timeout=5), f"CONSUMER.DURABLE.CREATE.orders.{name}", request)
 
     def exists(name):
-        info = api(Link(other, {}, timeout=2), f"CONSUMER.INFO.orders.{name}")
+        info = api(Link(other, {}, timeout=0.5), f"CONSUMER.INFO.orders.{name}")
         return info.status == "not_an_error"
 
     # The metadata leader checks a request before it commits it, so another server has to lead.
     servers.SERVERS[odd].end()
-    servers.ask("STREAM.CREATE.elected", {"name": "elected"})
+    servers.ask("INFO")  # only a metadata leader answers
     servers.SERVERS[odd].start()
     servers.SERVERS[odd].up()
     rejected_but_applied(
