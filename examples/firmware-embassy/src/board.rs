@@ -1,4 +1,4 @@
-//! Board support for QEMU's mps2-an385. It stands in for a HAL and `defmt-rtt`, and does not use
+//! Board support for QEMU's mps2-an385. It replaces a HAL and `defmt-rtt`, and does not use
 //! derrno.
 //!
 //! QEMU emulates the processor, the UART and the timers. The sensor, the motor and the modem are
