@@ -3,7 +3,7 @@
 /// The health of the server, as inferred from a response; see
 /// [`Kind::health`](crate::Kind::health).
 ///
-/// The retry engine uses this to decide how long to back off.
+/// The retry budget uses this to decide how long to back off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Health {

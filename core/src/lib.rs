@@ -12,7 +12,7 @@
 //!
 //! ```
 //! use derrno::codes::zookeeper;
-//! use derrno::{Advice, Effect, Facts, Lost, Situation};
+//! use derrno::{Advice, Effect, Lost, Operation};
 //!
 //! # let (rc, state) = (-4, 3);
 //! let status = zookeeper::from_client(rc, state); // the results of a call and of `zoo_state`
@@ -22,10 +22,10 @@
 //! assert_eq!(verdict.advice(), Advice::RECONNECT);
 //! assert_eq!(verdict.lost(), Lost::LINK); // the session is still alive, so keep the handle
 //! assert_eq!(verdict.effect(), Effect::MaybeApplied);
-//! assert!(!verdict.may_retry(Situation::PLAIN)); // a retry could apply the write twice
+//! assert!(!verdict.may_retry(Operation::WRITE)); // a retry could apply the write twice
 //!
 //! // A read has nothing to apply twice.
-//! assert!(status.with(Facts::READ).verdict().may_retry(Situation::PLAIN));
+//! assert!(verdict.may_retry(Operation::READ));
 //! ```
 //!
 //! To handle one error specially, match [`Status::code`] against the module's constants. To handle
@@ -197,6 +197,7 @@ pub use kind::{Family, Kind};
 pub use lookup::RegisterError;
 pub use lookup::ToCode;
 pub use parse_error::ParseError;
+pub use retry::Operation;
 #[cfg(feature = "std")]
 pub use retry::retry;
 #[cfg(feature = "errno")]
@@ -204,7 +205,7 @@ pub use status::no_response;
 pub use status::{Context, Status};
 pub use table::{Row, Table};
 pub use verdict::Verdict;
-pub use vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
+pub use vocabulary::{Advice, Effect, Lost, Origin, Severity};
 
 /// Re-exports each domain's module.
 macro_rules! modules {

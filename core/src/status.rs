@@ -219,10 +219,10 @@ impl Context {
 /// unexpected end of file or a broken connection when the client library provides no error code.
 ///
 /// ```
-/// use derrno::{Effect, Situation, no_response};
+/// use derrno::{Effect, Operation, no_response};
 /// let verdict = no_response().verdict();
 /// assert_eq!(verdict.effect(), Effect::MaybeApplied);
-/// assert!(verdict.may_retry(Situation::IDEMPOTENT));
+/// assert!(verdict.may_retry(Operation::IDEMPOTENT));
 /// ```
 #[cfg(feature = "errno")]
 #[must_use]

@@ -2,7 +2,7 @@
 
 use crate::doubt::{Doubt, Facts};
 use crate::kind::Kind;
-use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity, Situation};
+use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 
 /// The classification of a code, packed into 32 bits. An all-zero value means success.
 ///
@@ -208,120 +208,6 @@ impl Verdict {
     #[must_use]
     pub const fn is_ok(self) -> bool {
         self.0 & (Verdict::UNLISTED | 0xff) == 0
-    }
-
-    /// Returns whether retrying the same request can help and is safe.
-    ///
-    /// This is true if all of the following hold:
-    ///
-    /// - The advice is `retry_now`, `backoff`, `refresh` or `reconnect`, or it is `fix_config` and
-    ///   the caller [can wait](Situation::CAN_WAIT).
-    /// - The request was definitely not applied, or a duplicate is harmless because the request is
-    ///   [`IDEMPOTENT`](Situation::IDEMPOTENT), [`GUARDED`](Situation::GUARDED) or
-    ///   [`DEDUP`](Situation::DEDUP).
-    /// - The request is not [`IN_TRANSACTION`](Situation::IN_TRANSACTION), or its transaction
-    ///   survived (`lost` is less than `transaction`). Retrying one statement of a lost transaction
-    ///   would commit it without the earlier ones; see [`may_redo`](Verdict::may_redo) instead.
-    /// - If the advice is to reconnect and the session was [lost](Verdict::lost), the caller
-    ///   [replaces it](Situation::CAN_RENEW). An expired session has released its locks, so a
-    ///   request that relied on them must not be retried.
-    ///
-    /// The result is also true if the advice is [`CONTINUE`](Advice::CONTINUE), unless the request
-    /// is `NON_ATOMIC` and unsafe to retry.
-    ///
-    /// With [`NON_ATOMIC`](Situation::NON_ATOMIC), every error is treated as possibly applied.
-    /// Returns `false` for an unlisted code. The [retry engine](mod@crate::retry) retries a request
-    /// if this method allows it. A `GUARDED` retry can fail with "already exists" because the first
-    /// attempt succeeded; in that case, verify whether the existing data came from your request.
-    ///
-    /// ```
-    /// use derrno::Situation;
-    /// let lost = derrno::codes::zookeeper::classify(-4); // CONNECTIONLOSS: may have been applied
-    /// assert!(!lost.may_retry(Situation::PLAIN));
-    /// assert!(lost.may_retry(Situation::IDEMPOTENT));
-    /// assert!(lost.may_retry(Situation::GUARDED)); // such as a create, which cannot succeed twice
-    /// ```
-    #[must_use]
-    pub const fn may_retry(self, situation: Situation) -> bool {
-        if self.advice().number() == Advice::CONTINUE.number() {
-            let repeats_steps = situation.contains(Situation::NON_ATOMIC);
-            return !self.is_unlisted() && (!repeats_steps || self.is_safe_to_resend(situation));
-        }
-        // With `CAN_REDO`, a retry outside an open transaction runs the whole body again.
-        let is_redo = situation.contains(Situation::CAN_REDO)
-            && !situation.contains(Situation::IN_TRANSACTION);
-        self.is_retryable(situation)
-            && !self.ends_transaction(situation)
-            && if is_redo {
-                self.is_safe_to_redo(situation)
-            } else {
-                self.is_safe_to_resend(situation)
-            }
-    }
-
-    /// Returns whether running the whole transaction again can help and is safe.
-    ///
-    /// This is true if both of the following hold:
-    ///
-    /// - The advice is `redo`. Alternatively, the request was
-    ///   [`IN_TRANSACTION`](Situation::IN_TRANSACTION), the transaction was lost (`lost` is
-    ///   `transaction` or greater), and the advice is one that [`may_retry`](Verdict::may_retry)
-    ///   accepts.
-    /// - The request was definitely not applied, or the transaction is
-    ///   [`IDEMPOTENT`](Situation::IDEMPOTENT). A transaction that runs again reads new versions
-    ///   and chooses new IDs, so `GUARDED` and `DEDUP` do not protect it.
-    ///
-    /// Returns `false` for an unlisted code.
-    ///
-    /// ```
-    /// use derrno::codes::sqlite;
-    /// use derrno::Situation;
-    /// let stale = sqlite::classify(517); // BUSY_SNAPSHOT: the transaction reads an old snapshot
-    /// assert!(stale.may_redo(Situation::IN_TRANSACTION));
-    /// assert!(!stale.may_retry(Situation::IN_TRANSACTION));
-    /// ```
-    #[must_use]
-    pub const fn may_redo(self, situation: Situation) -> bool {
-        let redo = self.advice().number() == Advice::REDO.number() && !self.is_unlisted();
-        (redo || self.is_retryable(situation) && self.ends_transaction(situation))
-            && self.is_safe_to_redo(situation)
-    }
-
-    /// Returns whether the advice calls for a retry. Returns `false` for an unlisted code.
-    const fn is_retryable(self, situation: Situation) -> bool {
-        let advice = self.advice().number();
-        let waits =
-            advice == Advice::FIX_CONFIG.number() && situation.contains(Situation::CAN_WAIT);
-        let again = advice >= Advice::RETRY_NOW.number() && advice <= Advice::RECONNECT.number();
-        let needs_session = advice == Advice::RECONNECT.number()
-            && self.lost().number() >= Lost::SESSION.number()
-            && !situation.contains(Situation::CAN_RENEW);
-        (again || waits) && !needs_session && !self.is_unlisted()
-    }
-
-    /// Returns whether the request was not applied or a duplicate is harmless.
-    const fn is_safe_to_resend(self, situation: Situation) -> bool {
-        let is_protected =
-            situation.contains(Situation::GUARDED) || situation.contains(Situation::DEDUP);
-        self.is_safe_to_redo(situation) || is_protected && !self.is_done()
-    }
-
-    /// Returns whether the request was not applied or is idempotent.
-    const fn is_safe_to_redo(self, situation: Situation) -> bool {
-        let rejected = matches!(self.effect(), Effect::NotApplied)
-            && !situation.contains(Situation::NON_ATOMIC);
-        (rejected || situation.contains(Situation::IDEMPOTENT)) && !self.is_done()
-    }
-
-    /// Returns whether there is nothing left to retry.
-    const fn is_done(self) -> bool {
-        self.is_ok() || matches!(self.effect(), Effect::Applied)
-    }
-
-    /// Returns whether the request was part of a transaction that has been lost.
-    const fn ends_transaction(self, situation: Situation) -> bool {
-        situation.contains(Situation::IN_TRANSACTION)
-            && self.lost().number() >= Lost::TRANSACTION.number()
     }
 }
 

@@ -1,155 +1,186 @@
-//! The state machine for a single request, from its first attempt to its outcome.
+//! The state machine for a single request, which combines the safety rules with the budget.
 
+use super::budget::BudgetState;
+use super::operation::Operation;
+use super::options::{FOREVER, Failure, Options};
+use super::outcome::{Outcome, StopReason};
 use super::retry_after::NEVER;
-use super::throttle::{FAILOVER_MS, Incident, MAX_HOLD_MS, SlotRequest, ThrottleState};
-use super::{NO_TIMEOUT, Outcome, Step, StopReason, Verification, jitter, until};
+use super::safety::{self, Decision, Event, History, Verification};
+use crate::doubt::{Doubt, Facts};
 use crate::health::Health;
 use crate::kind::Kind;
 use crate::verdict::Verdict;
-use crate::vocabulary::{Advice, Effect, Lost, Situation};
+use crate::vocabulary::{Advice, Lost};
 
 /// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case
 /// the clock steps backward.
 const MAX_TIMEOUT_MS: u32 = i32::MAX as u32 - 0xffff;
-/// How long a failed attempt may remain in transit and still be applied by the server.
-const LATE_ARRIVAL_MS: u32 = 3_000;
-/// How long a [`Situation::DEDUP`] request may be resent, given that servers remember an ID for two
-/// minutes.
-const DEDUP_MS: u32 = 120_000 - LATE_ARRIVAL_MS;
 /// If the timeout is below this threshold, each wait is limited to an eighth of the timeout.
 const SHORT_TIMEOUT_MS: u32 = 4_000;
-/// The maximum pause after a "not the leader" response, while the cluster may be holding an
-/// election.
-const ELECTION_PROBE_MS: u32 = 400;
+/// The longest delay before a retry that needs no token or can pay one. A request that has no token
+/// also checks for one at about twice this interval.
+const SHORT_DELAY_MS: u32 = 100;
+/// How long "not the leader" is taken to mean that an election is under way.
+const ELECTION_MS: u32 = 10_000;
+/// The backoff that does not involve the budget doubles from twice this value.
+const BACKOFF_UNIT_MS: u32 = 5;
+const MAX_DOUBLINGS: u32 = 8;
+/// Calls that continue an attempt are at most 2^5 ms apart.
+const MAX_CONTINUE_DOUBLINGS: u8 = 5;
+/// How many times a verification may find nothing. With the backoff, this takes about two seconds.
+const MAX_NOT_FOUND: u8 = 9;
 /// The delay that `poll` returns while a result is outstanding.
 const IN_FLIGHT_WAIT_MS: u32 = 1_000;
 
 // What the request does next. These are integers, not an enum, because C callers own the memory.
-// Any other value is treated as finished.
-const FINISHED: u8 = 0;
+// Any other value is treated as stopped.
+const STOPPED: u8 = 0;
 const SEND: u8 = 1;
-const REDO: u8 = 2;
+const CONTINUE: u8 = 2;
 const VERIFY: u8 = 3;
-const CONTINUE: u8 = 4;
+const DONE: u8 = 4;
 
 // Flags.
-/// The request is known to have been applied.
-const APPLIED: u8 = 1;
-/// A completed attempt may have been applied.
-const IN_DOUBT: u8 = 2;
-/// An attempt or a verification has started but its result has not been reported.
-const IN_FLIGHT: u8 = 4;
-/// The single immediate retry has been used.
-const RETRIED_IMMEDIATELY: u8 = 8;
-/// No other request uses the throttle.
-const UNSHARED: u8 = 16;
-/// The caller can verify whether the request was applied.
-const CAN_VERIFY: u8 = 32;
+const CAN_VERIFY: u8 = 1;
+/// An attempt or a verification has started, and its result has not been reported.
+const IN_FLIGHT: u8 = 2;
+/// The latest attempt paid a token.
+const PAID: u8 = 4;
+const LOST_LEADER: u8 = 8;
+/// A pause has been shortened to fit one last attempt in before the deadline.
+const LAST_CHANCE: u8 = 16;
+
+/// What the caller should do next; see [`Request::poll`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "defmt", derive(defmt::Format))]
+pub enum Step {
+    /// Send the request, and report the result.
+    Send,
+    /// Check whether the request was applied, and report the result. This requires
+    /// [`Options::can_verify`].
+    Verify,
+    /// Poll again after this many milliseconds (at least 1). Polling earlier is harmless.
+    Wait(u32),
+    /// The request has finished.
+    Finished(Outcome),
+}
 
 /// The state machine for a single request. It has no clock, lock or source of randomness of its
 /// own.
 ///
-/// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. `now` is a
+/// Call [`poll`](Self::poll) to get the next step, and report each result exactly once. A result
+/// that `poll` did not ask for stops the request in doubt, with [`StopReason::Misuse`]. `now` is a
 /// monotonic time in milliseconds and may wrap around. `random` is any number whose low 15 bits are
-/// random; it is not used after a success. Pass the same [`ThrottleState`] to every call. See the
-/// [module documentation](super) for an example.
+/// random. Pass the same [`BudgetState`] to every call. See the [module documentation](super) for
+/// an example.
 ///
 /// Every bit pattern is valid, and an all-zero value represents a failed request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(C)]
 pub struct Request {
     created_at: u32,
     timeout_ms: u32,
+    min_pause_ms: u32,
+    max_pause_ms: u32,
     /// The earliest time at which the next step may start.
     ready_at: u32,
-    /// When the latest attempt or verification started.
-    started_at: u32,
-    /// When the first attempt that is still in doubt started.
-    first_doubt_at: u32,
-    /// When the latest in-doubt attempt was reported.
-    last_doubt_at: u32,
+    /// The earliest time for the next attempt, which verifications do not change.
+    resend_at: u32,
+    /// The time from which the next attempt needs no token.
+    free_at: u32,
     attempts: u32,
+    /// The budget's round when the latest attempt started.
+    round: u16,
+    operation: Operation,
+    facts: u8,
     phase: u8,
     flags: u8,
-    situation: Situation,
-    /// A [`StopReason`], or 0.
-    stop_reason: u8,
+    /// The bits of [`History::doubt`].
+    doubt: u8,
+    /// [`History::obstacle`], or the reason why the request stopped. Zero is `None`.
+    reason: u8,
     lost: Lost,
-    /// The throttle's epoch when the latest attempt started.
-    epoch: u8,
-    /// How many verifications have been inconclusive.
-    verifications: u8,
-    /// How many times the current attempt has been continued after [`Advice::CONTINUE`].
-    continuations: u8,
+    /// How many verifications or continuations have followed the latest attempt.
+    follow_ups: u8,
+    /// How many of those verifications found nothing.
+    not_found: u8,
+    reserved: u8,
 }
 
 impl Request {
-    /// Creates a request that may be retried for `timeout_ms` milliseconds, or indefinitely with
-    /// [`NO_TIMEOUT`].
-    ///
-    /// A timeout of 0 allows one attempt. Finite timeouts are capped at 24.8 days.
+    /// Creates a request. If the options are invalid, the request has already failed.
     #[must_use]
-    pub const fn new(now: u32, timeout_ms: u32, situation: Situation) -> Request {
-        let too_long = timeout_ms > MAX_TIMEOUT_MS && timeout_ms != NO_TIMEOUT;
+    pub const fn new(options: &Options, now: u32) -> Request {
+        let (phase, reason) = match options.error() {
+            Some(reason) => (STOPPED, reason as u8),
+            None => (SEND, 0),
+        };
+        let timeout_ms = match options.timeout_ms {
+            FOREVER => FOREVER,
+            finite => at_most(finite, MAX_TIMEOUT_MS),
+        };
+        let max_pause_ms = match options.max_pause_ms {
+            0 if timeout_ms < SHORT_TIMEOUT_MS => timeout_ms / 8,
+            0 => MAX_TIMEOUT_MS,
+            stated => stated,
+        };
         Request {
             created_at: now,
-            timeout_ms: if too_long { MAX_TIMEOUT_MS } else { timeout_ms },
+            timeout_ms,
+            min_pause_ms: at_most(options.min_pause_ms, MAX_TIMEOUT_MS),
+            max_pause_ms,
             ready_at: now,
-            started_at: now,
-            first_doubt_at: now,
-            last_doubt_at: now,
+            resend_at: now,
+            free_at: now,
             attempts: 0,
-            phase: SEND,
-            flags: 0,
-            situation,
-            stop_reason: 0,
+            round: 0,
+            operation: options.operation,
+            facts: options.facts.bits(),
+            phase,
+            flags: if options.can_verify { CAN_VERIFY } else { 0 },
+            doubt: 0,
+            reason,
             lost: Lost::NOTHING,
-            epoch: 0,
-            verifications: 0,
-            continuations: 0,
+            follow_ups: 0,
+            not_found: 0,
+            reserved: 0,
         }
     }
 
-    /// Declares that the caller can check whether the request was applied, which enables
-    /// [`Step::Verify`].
-    ///
-    /// This has no effect on a [`Situation::NON_ATOMIC`] request, because checking one step does
-    /// not show whether the other steps were applied.
-    #[must_use]
-    pub const fn with_verify(mut self) -> Request {
-        if !self.situation.contains(Situation::NON_ATOMIC) {
-            self.flags |= CAN_VERIFY;
-        }
-        self
-    }
-
-    /// Declares that no other request uses the [`ThrottleState`].
-    ///
-    /// No other request can then shorten a pause, so the request stops as soon as a pause would
-    /// outlast its deadline.
-    #[must_use]
-    pub const fn unshared(mut self) -> Request {
-        self.flags |= UNSHARED;
-        self
-    }
-
-    /// Returns the outcome that the request would have if it stopped now. An attempt that has not
-    /// been reported is in doubt.
+    /// Returns the outcome that the request would have if it stopped now.
     #[must_use]
     pub const fn outcome(&self) -> Outcome {
-        if self.has(IN_DOUBT | IN_FLIGHT) || self.phase == CONTINUE {
-            Outcome::InDoubt
-        } else if self.has(APPLIED) {
-            Outcome::Done
+        match (self.phase, self.doubt()) {
+            (DONE, _) => Outcome::Done,
+            (_, Doubt::NONE) => Outcome::Failed,
+            _ => Outcome::InDoubt,
+        }
+    }
+
+    /// Returns why the request may have been applied, taking all attempts into account, including
+    /// one that is still running. This is [`Doubt::NONE`] unless the outcome is in doubt.
+    #[must_use]
+    pub const fn doubt(&self) -> Doubt {
+        let doubt = Doubt::from_bits(self.doubt);
+        let is_running = self.phase == CONTINUE || self.phase == SEND && self.has(IN_FLIGHT);
+        if self.phase == DONE {
+            Doubt::NONE
+        } else if doubt.contains(Doubt::UNKNOWN)
+            || is_running && !self.operation.is(Operation::READ)
+        {
+            Doubt::UNKNOWN
         } else {
-            Outcome::Failed
+            doubt
         }
     }
 
     /// Returns why the request stopped, or `None` if it is still running or has succeeded.
     #[must_use]
     pub const fn stop_reason(&self) -> Option<StopReason> {
-        StopReason::from_number(self.stop_reason)
+        match self.phase {
+            SEND | CONTINUE | VERIFY | DONE => None,
+            _ => StopReason::from_number(self.reason),
+        }
     }
 
     /// Returns the number of attempts that have been started. Continuing an attempt does not count
@@ -159,485 +190,328 @@ impl Request {
         self.attempts
     }
 
-    /// Returns the resource that the latest failure invalidated. The caller must replace it before
-    /// the next attempt or verification.
+    /// Returns the resource that must be replaced before the next attempt or verification.
     #[must_use]
     pub const fn lost(&self) -> Lost {
         self.lost
     }
 
-    /// Returns the number of milliseconds until the deadline, or [`NO_TIMEOUT`].
+    /// Returns whether to look up the leader before the next attempt or verification, because the
+    /// server said that it is not the leader, could not be reached, or did not respond.
+    #[must_use]
+    pub const fn lost_leader(&self) -> bool {
+        self.has(LOST_LEADER)
+    }
+
+    /// Returns the number of milliseconds until the deadline, or [`FOREVER`].
     #[must_use]
     pub const fn remaining_ms(&self, now: u32) -> u32 {
-        if self.timeout_ms == NO_TIMEOUT {
-            NO_TIMEOUT
-        } else {
-            until(self.created_at.wrapping_add(self.timeout_ms), now)
+        match self.timeout_ms {
+            FOREVER => FOREVER,
+            timeout_ms => until(self.created_at.wrapping_add(timeout_ms), now),
         }
     }
 
-    /// Returns the next step after any pending wait, without starting the step. The result is never
-    /// [`Step::Wait`].
-    #[must_use]
-    pub const fn planned_step(&self) -> Step {
-        match self.phase {
-            SEND | CONTINUE => Step::Send,
-            REDO => Step::Redo,
-            VERIFY => Step::Verify,
-            _ => Step::Finished(self.outcome()),
-        }
-    }
-
-    /// Estimates the number of milliseconds until the planned step. The actual delay can change if
-    /// other requests share the throttle.
-    #[must_use]
-    pub fn delay_ms(&self, throttle: &ThrottleState, now: u32) -> u32 {
-        match self.phase {
-            SEND | REDO => until(self.ready_at, now).max(throttle.pause_ms(now)),
-            VERIFY | CONTINUE => until(self.ready_at, now),
-            _ => 0,
-        }
-    }
-
-    /// Returns a value to pass as `random` so that devices with consecutive serial numbers retry at
-    /// evenly spaced times.
+    /// Returns the next step for the caller to perform. The first step is always [`Step::Send`],
+    /// unless the options are invalid.
     ///
-    /// After an outage of a minute or more, each device then reconnects at its own offset within
-    /// each 30 s cycle, and the peak load is a third lower than with random jitter. Create the
-    /// request when the connection is lost, with [`NO_TIMEOUT`]. Non-consecutive serial numbers
-    /// work as well as random numbers.
-    #[must_use]
-    pub const fn spread(&self, serial: u32, now: u32) -> u32 {
-        // `jitter` multiplies by 0x9e3779b1, which turns this factor into -2^32 / 29,900. As a
-        // result, the pause is shortened by the time already elapsed in the current 29.9 s cycle.
-        const PER_MS: u32 = 0x6616_5224;
-        serial.wrapping_add(PER_MS.wrapping_mul(now.wrapping_sub(self.created_at)))
-    }
-
-    /// Returns the next step for the caller to perform.
-    ///
-    /// After [`Step::Send`], [`Step::Redo`] or [`Step::Verify`], this method returns [`Step::Wait`]
-    /// until the result is reported, even past the deadline.
-    pub fn poll(&mut self, throttle: &mut ThrottleState, now: u32) -> Step {
+    /// After [`Step::Send`] or [`Step::Verify`], this method returns [`Step::Wait`] until the
+    /// result is reported, even past the deadline.
+    pub fn poll(&mut self, budget: &mut BudgetState, now: u32) -> Step {
         if self.is_finished() {
-            return self.planned_step();
+            return Step::Finished(self.outcome());
         }
         if self.has(IN_FLIGHT) {
             return Step::Wait(IN_FLIGHT_WAIT_MS);
         }
-        let mut wait = if self.has(UNSHARED) {
-            self.delay_ms(throttle, now)
-        } else {
-            until(self.ready_at, now)
-        };
         if self.attempts > 0 {
-            self.check_next_attempt(wait, now);
+            let wait = until(self.ready_at, now);
+            if wait >= self.remaining_ms(now) {
+                self.stop(StopReason::Deadline);
+                return Step::Finished(self.outcome());
+            }
+            if wait > 0 {
+                return Step::Wait(wait);
+            }
         }
-        if wait == 0 && self.is_sending() {
-            wait = self.start_attempt(throttle, now);
+        if self.phase == SEND {
+            let pause = until(self.free_at, now);
+            let needs_token = pause > 0 && self.attempts > 0;
+            if needs_token && !budget.try_pay(now) {
+                // `free_at` is random, so requests that wait for a token do not poll in step.
+                let recheck = 2 * SHORT_DELAY_MS + jitter(self.free_at, SHORT_DELAY_MS);
+                return Step::Wait(pause.min(recheck));
+            }
+            self.set(PAID, needs_token);
+            self.attempts = self.attempts.saturating_add(1);
+            (self.round, self.follow_ups, self.not_found) = (budget.round, 0, 0);
         }
-        if wait > 0 && self.remaining_ms(now) == 0 && !self.is_finished() {
-            self.stop(StopReason::Deadline);
+        self.set(IN_FLIGHT, true);
+        if self.phase == VERIFY {
+            Step::Verify
+        } else {
+            Step::Send
         }
-        if self.is_finished() {
-            return self.planned_step();
-        }
-        if wait > 0 {
-            return Step::Wait(wait.min(self.remaining_ms(now)));
-        }
-        self.flags |= IN_FLIGHT;
-        self.started_at = now;
-        self.planned_step()
     }
 
-    /// Records the result of an attempt. Call it for successes too, with [`Verdict::OK`].
-    ///
-    /// `retry_after_ms` is how long the server asked the client to wait. Pass 0 if the server
-    /// requested no delay, or [`NEVER`] if it asked the client not to retry. Reporting a result
-    /// when no attempt is in flight ends the request in doubt, with [`StopReason::Misuse`].
-    pub fn report(
+    /// Records that the attempt succeeded.
+    pub fn report_success(&mut self, budget: &mut BudgetState, now: u32) {
+        if self.take_result(false) {
+            budget.on_response(self.attempts > 1, now);
+            self.phase = DONE;
+        }
+    }
+
+    /// Records that the attempt failed. A verdict that means success is treated as an unknown
+    /// error.
+    pub fn report_failure(
         &mut self,
-        throttle: &mut ThrottleState,
-        verdict: Verdict,
-        retry_after_ms: u32,
+        budget: &mut BudgetState,
+        failure: &Failure,
         now: u32,
         random: u32,
     ) {
-        // An error in one step does not show whether the earlier steps were applied.
-        let partial = self.situation.contains(Situation::NON_ATOMIC) && !verdict.is_ok();
-        let verdict = if partial {
-            verdict.with_effect(Effect::MaybeApplied)
-        } else {
-            verdict
-        };
-        self.record(throttle, verdict, retry_after_ms, now, random);
-    }
-
-    /// Records an attempt that failed before anything was sent, for example while connecting. The
-    /// attempt counts as not applied.
-    ///
-    /// A success verdict is not valid here, and is treated as [`Kind::UNAVAILABLE`].
-    pub fn report_unsent(
-        &mut self,
-        throttle: &mut ThrottleState,
-        verdict: Verdict,
-        retry_after_ms: u32,
-        now: u32,
-        random: u32,
-    ) {
-        let verdict = if verdict.is_ok() {
-            Verdict::from_kind(Kind::UNAVAILABLE)
-        } else {
-            verdict
-        };
-        self.record(
-            throttle,
-            verdict.with_effect(Effect::NotApplied),
-            retry_after_ms,
-            now,
-            random,
-        );
-    }
-
-    /// Records the result of [`Step::Verify`]. The call is ignored if no verification is in flight.
-    ///
-    /// An attempt can reach the server late, so [`Verification::NotApplied`] is trusted only if the
-    /// verification started at least 3 s after the attempt was reported. Otherwise another
-    /// verification is scheduled for the end of those 3 s.
-    pub fn report_verification(&mut self, verification: Verification, now: u32, random: u32) {
-        if self.phase != VERIFY || !self.has(IN_FLIGHT) {
+        let was_continued = self.phase == CONTINUE;
+        if !self.take_result(false) {
             return;
         }
-        self.flags &= !IN_FLIGHT;
-        let settled_at = self.last_doubt_at.wrapping_add(LATE_ARRIVAL_MS);
-        match verification {
-            Verification::Applied(()) => self.succeed(),
-            Verification::Unknown => {
-                self.verifications = self.verifications.saturating_add(1);
-                self.ready_at =
-                    now.wrapping_add(self.backoff_ms(self.verifications.into(), random));
-            }
-            Verification::NotApplied if until(settled_at, self.started_at) > 0 => {
-                self.ready_at = settled_at
-            }
-            Verification::NotApplied => {
-                self.flags &= !IN_DOUBT;
-                if self.situation.contains(Situation::CAN_REDO) {
-                    self.phase = REDO;
-                } else if self.transaction_is_lost() {
-                    return self.stop(StopReason::NotRetryable);
-                } else {
-                    self.phase = SEND;
-                }
-                (self.lost, self.ready_at) = (Lost::NOTHING, now);
-            }
+        let verdict = if failure.verdict.is_ok() {
+            Verdict::from_kind(Kind::UNKNOWN)
+        } else {
+            // Passing the failure's own facts again keeps the reasons for doubt that they added.
+            let facts = Facts::from_bits(self.facts).union(failure.status.facts());
+            failure.verdict.given(facts)
+        };
+        // Part of a continued attempt has already been sent.
+        let unsent = failure.unsent && !was_continued;
+        self.note_losses(verdict, unsent);
+        self.advance(if unsent {
+            Event::Unsent(verdict)
+        } else {
+            Event::Failed(verdict)
+        });
+        if self.phase == CONTINUE {
+            let wait = 1 << self.follow_ups.min(MAX_CONTINUE_DOUBLINGS);
+            self.follow_ups = self.follow_ups.saturating_add(1);
+            self.ready_at = now.wrapping_add(wait);
+            return;
         }
+        self.follow_ups = 0;
+        let (ready, free) = self.delays(budget, verdict, now, random);
+        self.schedule(ready, free, failure.retry_after_ms, now, random);
     }
 
-    /// Gives up on the attempt or verification in flight, if there is one, without stopping the
-    /// request.
+    /// Records the result of [`Step::Verify`]. If the check itself failed, pass its verdict.
     ///
-    /// The attempt is treated as having received no response: it may have been applied, and it is
-    /// retried after a backoff delay if that is safe. The throttle does not count it as a server
-    /// failure. A blocking loop calls this when the loop body ends without reporting a result.
-    pub fn abandon(&mut self, throttle: &mut ThrottleState, now: u32, random: u32) {
-        if self.phase == VERIFY {
-            self.report_verification(Verification::Unknown, now, random);
-        } else if self.has(IN_FLIGHT) {
-            self.record(
-                throttle,
-                Verdict::from_kind(Kind::UNKNOWN).with_advice(Advice::BACKOFF),
-                0,
-                now,
-                random,
-            );
+    /// A check that failed with a retryable error is repeated until the deadline. Any other error
+    /// counts as [`Verification::NotFound`].
+    pub fn report_verification(
+        &mut self,
+        result: Result<Verification, Verdict>,
+        now: u32,
+        random: u32,
+    ) {
+        if !self.take_result(true) {
+            return;
+        }
+        let is_outage = match result {
+            Ok(_) => {
+                self.note_losses(Verdict::OK, false);
+                false
+            }
+            Err(verdict) => {
+                self.note_losses(verdict, true);
+                safety::obstacle(self.operation.transaction(), verdict).is_none()
+            }
+        };
+        self.advance(Event::Verified(result.unwrap_or(Verification::NotFound)));
+        if self.phase == SEND {
+            // The write was ruled out. The server has just answered, so the budget's pause is not
+            // needed, but the delay that the caller or the server asked for still applies.
+            (self.ready_at, self.free_at) = (self.resend_at, self.resend_at);
+        } else if self.phase == VERIFY {
+            self.follow_ups = self.follow_ups.saturating_add(1);
+            self.not_found = self.not_found.saturating_add(u8::from(!is_outage));
+            let wait = self.limit(backoff(self.follow_ups.into(), random));
+            self.ready_at = now.wrapping_add(wait);
+            if self.not_found >= MAX_NOT_FOUND {
+                self.stop(
+                    StopReason::from_number(self.reason).unwrap_or(StopReason::NotIdempotent),
+                );
+            }
         }
     }
 
-    /// Stops the request with [`StopReason::Cancelled`], unless it has already finished. Any
-    /// attempt in flight is considered in doubt.
-    pub fn cancel(&mut self, throttle: &mut ThrottleState) {
+    /// Stops the request with [`StopReason::Cancelled`], unless it has already finished. A write
+    /// that is in flight is then in doubt, even if its result is reported later.
+    pub fn cancel(&mut self) {
         if !self.is_finished() {
-            if self.take_in_flight(throttle) {
-                self.flags |= IN_DOUBT;
-            }
             self.stop(StopReason::Cancelled);
         }
     }
 
-    /// Returns whether any of `flags` is set.
-    const fn has(&self, flags: u8) -> bool {
-        self.flags & flags != 0
+    const fn has(&self, flag: u8) -> bool {
+        self.flags & flag != 0
+    }
+
+    fn set(&mut self, flag: u8, value: bool) {
+        self.flags = self.flags & !flag | if value { flag } else { 0 };
     }
 
     const fn is_finished(&self) -> bool {
-        !matches!(self.phase, SEND | REDO | VERIFY | CONTINUE)
-    }
-
-    /// Returns whether the planned or current step is a new attempt, which needs a slot in the
-    /// throttle.
-    const fn is_sending(&self) -> bool {
-        matches!(self.phase, SEND | REDO)
-    }
-
-    fn transaction_is_lost(&self) -> bool {
-        self.situation.contains(Situation::IN_TRANSACTION) && self.lost >= Lost::TRANSACTION
-    }
-
-    fn succeed(&mut self) {
-        self.flags = self.flags & !IN_DOUBT | APPLIED;
-        (self.phase, self.lost) = (FINISHED, Lost::NOTHING);
+        !matches!(self.phase, SEND | CONTINUE | VERIFY)
     }
 
     fn stop(&mut self, reason: StopReason) {
-        if self.phase == CONTINUE {
-            self.flags |= IN_DOUBT;
-        }
-        self.flags &= !IN_FLIGHT;
-        (self.phase, self.stop_reason) = (FINISHED, reason as u8);
+        self.doubt = self.doubt().bits();
+        (self.phase, self.reason) = (STOPPED, reason as u8);
     }
 
-    /// Starts an attempt and returns 0, or returns the number of milliseconds by which the throttle
-    /// delays it.
-    fn start_attempt(&mut self, throttle: &mut ThrottleState, now: u32) -> u32 {
-        let slot_request = SlotRequest {
-            first: self.attempts == 0,
-            waited_ms: until(now, self.ready_at),
-            max_hold_ms: MAX_HOLD_MS.min(self.timeout_ms / 4),
+    /// Ends the step in flight, and returns whether its result should be recorded.
+    fn take_result(&mut self, of_verification: bool) -> bool {
+        let was_in_flight = self.has(IN_FLIGHT);
+        self.set(IN_FLIGHT, false);
+        if was_in_flight && self.is_finished() {
+            return false; // a late result of a cancelled request
+        }
+        let is_expected = was_in_flight && (self.phase == VERIFY) == of_verification;
+        if !is_expected {
+            (self.phase, self.reason) = (STOPPED, StopReason::Misuse as u8);
+            self.doubt = Doubt::UNKNOWN.bits();
+        }
+        is_expected
+    }
+
+    /// Applies the safety rules.
+    fn advance(&mut self, event: Event) {
+        let mut history = History {
+            doubt: Doubt::from_bits(self.doubt),
+            obstacle: StopReason::from_number(self.reason),
         };
-        let wait = throttle.acquire(&slot_request, now);
-        if wait == 0 {
-            self.attempts = self.attempts.saturating_add(1);
-            (self.epoch, self.continuations) = (throttle.epoch(), 0);
-            if !self.has(IN_DOUBT) {
-                self.first_doubt_at = now;
+        self.phase = match safety::decide(self.operation, self.has(CAN_VERIFY), &mut history, event)
+        {
+            Decision::Done => DONE,
+            Decision::Resend => SEND,
+            Decision::Continue => CONTINUE,
+            Decision::Verify => VERIFY,
+            Decision::Stop(reason) => {
+                history.obstacle = Some(reason);
+                STOPPED
             }
-        }
-        wait
+        };
+        self.doubt = history.doubt.bits();
+        self.reason = history.obstacle.map_or(0, |reason| reason as u8);
     }
 
-    /// Ends the attempt in flight and frees its slot. Returns `false` if there is none.
-    fn take_in_flight(&mut self, throttle: &mut ThrottleState) -> bool {
-        if !self.has(IN_FLIGHT) || self.phase == VERIFY {
-            return false;
-        }
-        self.flags &= !IN_FLIGHT;
-        if self.is_sending() {
-            throttle.release(self.started_at);
-        }
-        true
-    }
-
-    fn record(
-        &mut self,
-        throttle: &mut ThrottleState,
-        verdict: Verdict,
-        retry_after_ms: u32,
-        now: u32,
-        random: u32,
-    ) {
-        if !self.take_in_flight(throttle) {
-            // The caller reported an attempt that `poll` did not start. A late report after
-            // `cancel` changes nothing.
-            if !(self.is_finished() && self.has(IN_DOUBT)) {
-                self.flags |= IN_DOUBT;
-                self.stop(StopReason::Misuse);
-            }
-            return;
-        }
-        if verdict.advice() == Advice::CONTINUE && !verdict.is_unlisted() {
-            return self.continue_attempt(verdict, now);
-        }
-        self.phase = SEND; // the attempt is over, even if it was being continued
-
-        let health = self.update_throttle(throttle, verdict, now, random);
-        if verdict.is_ok() || verdict.effect() == Effect::Applied && !self.duplicate_is_suspect() {
-            return self.succeed();
-        }
-        let may_be_own_write = self.has(IN_DOUBT) && verdict.kind().may_be_own_write();
-        if verdict.effect() != Effect::NotApplied {
-            self.flags |= IN_DOUBT;
-            self.last_doubt_at = now;
-        }
-        self.lost = verdict.lost();
-        match self.next_phase(verdict, may_be_own_write) {
-            Err(reason) => return self.stop(reason),
-            Ok(_) if retry_after_ms == NEVER => return self.stop(StopReason::Pushback),
-            Ok(phase) => self.phase = phase,
-        }
-
-        let mut wait = 0;
-        if retry_after_ms > 0 {
-            let asked = retry_after_ms.min(MAX_TIMEOUT_MS);
-            wait = (asked + jitter(random, asked / 8)).min(MAX_TIMEOUT_MS);
-        } else if verdict.advice() == Advice::RETRY_NOW && !self.has(RETRIED_IMMEDIATELY) {
-            self.flags |= RETRIED_IMMEDIATELY;
-        } else if matches!(health, Health::Healthy | Health::NoSignal) {
-            wait = self.backoff_ms(self.attempts, random); // the throttle adds no pause in these cases
-        }
-        self.schedule(wait, now);
-        if self.phase == VERIFY {
-            // A verification does not occupy a throttle slot. It waits for the throttle's pause,
-            // but for at most half of the remaining time, so that it can still run before the
-            // deadline.
-            let pause = throttle.pause_ms(now).min(self.remaining_ms(now) / 2);
-            self.ready_at = now.wrapping_add(wait.max(pause));
+    /// Records what must be replaced. A step that did not reach the server has not shown that the
+    /// earlier losses were made good, so `keep_earlier` adds to them.
+    fn note_losses(&mut self, verdict: Verdict, keep_earlier: bool) {
+        let lost_leader = verdict.advice() == Advice::REFRESH
+            || matches!(
+                verdict.kind().health(),
+                Health::Unreachable | Health::NoLeader | Health::TimedOut
+            );
+        self.set(
+            LOST_LEADER,
+            lost_leader || keep_earlier && self.has(LOST_LEADER),
+        );
+        if !keep_earlier || verdict.lost() > self.lost {
+            self.lost = verdict.lost();
         }
     }
 
-    /// Schedules the next call for an operation that is still running.
-    fn continue_attempt(&mut self, verdict: Verdict, now: u32) {
-        self.phase = CONTINUE;
-        // Rerunning a multi-step request would also repeat the steps that precede the unfinished
-        // one.
-        let repeats_steps = self.situation.contains(Situation::NON_ATOMIC)
-            && verdict.effect() != Effect::NotApplied;
-        let harmless = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
-        if repeats_steps && self.situation.bits() & harmless.bits() == 0 {
-            return self.stop(StopReason::NotIdempotent);
-        }
-        let wait = 1 << self.continuations.min(5);
-        self.continuations = self.continuations.saturating_add(1);
-        self.schedule(wait, now);
-    }
-
-    /// Derives the server's health from a verdict, records it in the throttle, and returns it.
-    fn update_throttle(
+    /// Records a failure in the budget, and returns the delays before a retry with a token and
+    /// before one without.
+    fn delays(
         &self,
-        throttle: &mut ThrottleState,
+        budget: &mut BudgetState,
         verdict: Verdict,
         now: u32,
         random: u32,
-    ) -> Health {
+    ) -> (u32, u32) {
+        let own = if verdict.advice() == Advice::RETRY_NOW && self.attempts == 1 {
+            0
+        } else {
+            backoff(self.attempts, random)
+        };
+        let short = own.min(1 + jitter(random, SHORT_DELAY_MS));
         let mut health = verdict.kind().health();
-        // On the first attempt, "not the leader" is just a redirect. On a retry, it means that an
-        // election is under way.
-        if verdict.kind() == Kind::NOT_LEADER && self.attempts > 1 {
-            health = Health::Unreachable;
+        if verdict.kind() == Kind::NOT_LEADER {
+            if until(now, self.created_at) < ELECTION_MS {
+                budget.on_redirect();
+                return (short, short);
+            }
+            health = Health::NoLeader;
         }
         match health {
+            Health::Healthy => budget.on_response(self.has(PAID), now),
             Health::NoSignal => {}
-            Health::Healthy => {
-                throttle.on_healthy(now);
-                if verdict.is_ok() {
-                    throttle.on_success(now);
-                }
-            }
-            Health::Unreachable | Health::Overloaded | Health::NoLeader | Health::TimedOut => {
-                let mut max_pause_ms = self.max_wait_ms();
-                if verdict.kind() == Kind::NOT_LEADER && until(now, self.created_at) < FAILOVER_MS {
-                    max_pause_ms = max_pause_ms.min(ELECTION_PROBE_MS);
-                }
-                let duration_ms = until(now, self.started_at);
-                throttle.on_failure(
-                    &Incident {
-                        health,
-                        epoch: self.epoch,
-                        duration_ms,
-                        max_pause_ms,
-                    },
-                    now,
-                    random,
-                );
+            _ => {
+                let round = (!self.has(PAID)).then_some(self.round);
+                let pause = budget.on_failure(health, round, now).min(self.max_pause_ms);
+                return (short, short.max(pause - jitter(random, pause / 2)));
             }
         }
-        health
+        (own, own)
     }
 
-    /// Returns whether a "duplicate" response needs to be verified. If every earlier attempt was
-    /// rejected, the server may have remembered the ID of a message that it did not store.
-    fn duplicate_is_suspect(&self) -> bool {
-        self.attempts > 1
-            && !self.has(IN_DOUBT)
-            && self.has(CAN_VERIFY)
-            && self.situation.contains(Situation::DEDUP)
-    }
-
-    /// Chooses the next phase after a failure. `may_be_own_write` means that an earlier attempt may
-    /// have caused the failure.
-    fn next_phase(&self, verdict: Verdict, may_be_own_write: bool) -> Result<u8, StopReason> {
-        if verdict.is_unlisted() {
-            return Err(StopReason::Unlisted);
+    /// Fits the delays to the caller's limits, the server's request and the deadline.
+    fn schedule(&mut self, ready: u32, free: u32, retry_after_ms: u32, now: u32, random: u32) {
+        let asked = retry_after_ms.min(MAX_TIMEOUT_MS);
+        let asked = (asked + jitter(random, asked / 8)).min(MAX_TIMEOUT_MS);
+        let ready = self.limit(ready).max(asked);
+        let mut free = if asked > 0 { ready } else { self.limit(free) };
+        let remaining = self.remaining_ms(now);
+        if free >= remaining && !self.has(LAST_CHANCE) {
+            self.set(LAST_CHANCE, true);
+            free = ready.max(remaining - remaining / 8 - jitter(random, remaining / 8));
         }
-        let is = |flag| self.situation.contains(flag);
-        let advice = verdict.advice();
-        let can_resend = match advice {
-            Advice::RETRY_NOW | Advice::BACKOFF | Advice::REFRESH | Advice::RECONNECT => true,
-            Advice::FIX_CONFIG => is(Situation::CAN_WAIT),
-            _ => false,
-        };
-        let can_redo = is(Situation::CAN_REDO) && (can_resend || advice == Advice::REDO);
-        let transaction_is_open = is(Situation::IN_TRANSACTION) && !self.transaction_is_lost();
-        let needs_verifying =
-            may_be_own_write && self.has(CAN_VERIFY) && !(can_resend && is(Situation::IDEMPOTENT));
-
-        let phase = if needs_verifying || verdict.effect() == Effect::Applied {
-            VERIFY
-        } else if can_resend && transaction_is_open {
-            SEND
-        } else if can_redo {
-            REDO
-        } else if can_resend && !self.transaction_is_lost() {
-            SEND
+        (self.resend_at, self.free_at) = (now.wrapping_add(ready), now.wrapping_add(free));
+        if self.is_finished() {
+            return;
+        }
+        if retry_after_ms == NEVER {
+            self.advance(Event::OutOfAttempts(StopReason::Pushback));
+        } else if self.phase == SEND && free >= remaining {
+            self.advance(Event::OutOfAttempts(StopReason::Deadline));
+        }
+        self.ready_at = if self.phase == VERIFY {
+            now
         } else {
-            return Err(StopReason::NotRetryable);
+            self.resend_at
         };
-        if advice == Advice::RECONNECT && self.lost >= Lost::SESSION && !is(Situation::CAN_RENEW) {
-            return Err(StopReason::SessionLost);
-        }
-        Ok(phase)
     }
 
-    /// Returns the maximum wait allowed by a short timeout, or `u32::MAX` if there is no limit.
-    fn max_wait_ms(&self) -> u32 {
-        if self.timeout_ms < SHORT_TIMEOUT_MS {
-            (self.timeout_ms / 8).max(1)
-        } else {
-            u32::MAX
-        }
-    }
-
-    /// Returns the backoff delay. Its upper bound is 10 ms after the first failure, and doubles
-    /// with each failure up to 1.28 s, or up to 20.48 s if the caller can wait.
-    fn backoff_ms(&self, failures: u32, random: u32) -> u32 {
-        let max_doublings = if self.situation.contains(Situation::CAN_WAIT) {
-            12
-        } else {
-            8
-        };
-        1 + jitter(
-            random,
-            self.max_wait_ms().min(5 << failures.min(max_doublings)),
-        )
-    }
-
-    fn schedule(&mut self, wait: u32, now: u32) {
-        self.ready_at = now.wrapping_add(wait);
-        self.check_next_attempt(wait, now);
-    }
-
-    /// Switches to verification, or stops the request, if a resend could apply the write twice.
-    /// Also stops the request if `wait` would reach the deadline.
-    fn check_next_attempt(&mut self, wait: u32, now: u32) {
-        if self.is_sending() && self.has(IN_DOUBT) && !self.is_safe_to_resend(now) {
-            if !self.has(CAN_VERIFY) {
-                return self.stop(StopReason::NotIdempotent);
-            }
-            self.phase = VERIFY;
-        }
-        if wait >= self.remaining_ms(now) {
-            self.stop(StopReason::Deadline);
-        }
-    }
-
-    /// Returns whether another attempt is harmless even if an earlier one was applied.
-    fn is_safe_to_resend(&self, now: u32) -> bool {
-        let is = |flag| self.situation.contains(flag);
-        let deduplicated = is(Situation::DEDUP) && until(now, self.first_doubt_at) < DEDUP_MS;
-        // A transaction that is redone reads new versions and gets new IDs, so neither `GUARDED`
-        // nor `DEDUP` protects it.
-        is(Situation::IDEMPOTENT) || self.phase == SEND && (is(Situation::GUARDED) || deduplicated)
+    /// Applies the caller's shortest and longest pause.
+    fn limit(&self, wait: u32) -> u32 {
+        wait.min(self.max_pause_ms.max(1)).max(self.min_pause_ms)
     }
 }
 
-const _: () = assert!(size_of::<Request>() == 36 && align_of::<Request>() == 4);
+/// Returns a random delay whose upper bound is 10 ms after the first failure, and doubles with each
+/// failure up to 1.28 s.
+fn backoff(failures: u32, random: u32) -> u32 {
+    1 + jitter(random, BACKOFF_UNIT_MS << failures.min(MAX_DOUBLINGS))
+}
+
+/// Maps `random` to a number below `n`, or to 0 if `n` is 0. Only the low 15 bits of `random` need
+/// to be random.
+///
+/// This uses two 16-bit products because a Cortex-M0 has no 64-bit multiplication.
+#[cfg_attr(not(target_pointer_width = "64"), inline(never))]
+fn jitter(random: u32, n: u32) -> u32 {
+    let fraction = random.wrapping_mul(0x9e37_79b1) >> 16;
+    (n >> 16) * fraction + (((n & 0xffff) * fraction) >> 16)
+}
+
+/// Returns the time from `now` to `then`, or 0 if `then` has passed.
+const fn until(then: u32, now: u32) -> u32 {
+    let left = then.wrapping_sub(now);
+    if left > i32::MAX as u32 { 0 } else { left }
+}
+
+const fn at_most(value: u32, limit: u32) -> u32 {
+    if value > limit { limit } else { value }
+}
+
+const _: () = assert!(size_of::<Request>() == 44 && align_of::<Request>() == 4);

@@ -1,5 +1,5 @@
 //! Parses server-requested retry delays into milliseconds, for use with
-//! [`Request::report`](super::Request::report).
+//! [`Failure::retry_after_ms`](super::Failure::retry_after_ms).
 //!
 //! Every function accepts any input. A result of 0 means that the server did not request a delay.
 

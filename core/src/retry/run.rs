@@ -1,15 +1,21 @@
 //! The retry loop. There is a single implementation, which is async; the blocking functions poll
 //! it.
 
-use core::future::ready;
+use core::future::{Ready, ready};
+use core::ops::RangeInclusive;
 use core::sync::atomic::{AtomicBool, Ordering};
 use core::time::Duration;
 
-use super::{
-    Clock, Failure, NO_TIMEOUT, Outcome, Request, RetryError, Step, Throttle, ThrottleState,
-    ToFailure, Verification,
-};
-use crate::{Advice, Doubt, Facts, Lost, Situation, Status, Verdict};
+use super::budget::BudgetState;
+use super::clock::Clock;
+use super::error::{RetryError, ToFailure};
+use super::operation::Operation;
+use super::options::{FOREVER, Failure, Options};
+use super::outcome::StopReason;
+use super::request::{Request, Step};
+use super::safety::Verification;
+use super::shared::Budget;
+use crate::{Effect, Facts, Lost};
 
 /// How often a sleeping loop checks the flag passed to [`Retry::cancel_on`].
 const CANCEL_CHECK_MS: u32 = 100;
@@ -19,78 +25,78 @@ const CANCEL_CHECK_MS: u32 = 100;
 /// ```
 /// use std::time::Duration;
 /// use derrno::codes::zookeeper;
-/// use derrno::{Situation, retry};
+/// use derrno::{Operation, retry};
 ///
 /// let mut responses = [Err(zookeeper::CONNECTIONLOSS), Ok("data")].into_iter();
-/// let data = retry(Duration::from_secs(30), Situation::IDEMPOTENT, || {
-///     responses.next().unwrap()
-/// });
+/// let data = retry(Duration::from_secs(30), Operation::READ, || responses.next().unwrap());
 /// assert_eq!(data.unwrap(), "data");
 /// ```
 ///
-/// This is shorthand for `Retry::new(timeout, situation).run(send)`; see [`Retry`] for the options.
+/// This is shorthand for [`Retry::run`], which has more options.
 ///
 /// # Errors
 /// Returns a [`RetryError`], which indicates whether the request may have been applied.
 #[cfg(feature = "std")]
 pub fn retry<T, E: ToFailure>(
     timeout: Duration,
-    situation: Situation,
-    send: impl FnMut() -> Result<T, E>,
+    operation: Operation,
+    mut send: impl FnMut() -> Result<T, E>,
 ) -> Result<T, RetryError<E>> {
-    Retry::new(timeout, situation).run(send)
+    Retry::new(timeout, operation).run(|_| send())
 }
 
 /// The options for a retry loop. The same value can be reused for any number of requests.
 ///
 /// ```
 /// # #[cfg(feature = "std")] {
+/// # fn find_leader() {}
+/// # fn get() -> Result<u32, derrno::Status> { Ok(7) }
 /// use std::time::Duration;
-/// use derrno::retry::{Attempt, Retry, Throttle};
-/// use derrno::codes::zookeeper;
-/// use derrno::Situation;
+/// use derrno::Operation;
+/// use derrno::retry::{Budget, Retry};
 ///
-/// static THROTTLE: Throttle = Throttle::new(); // for all requests to this server
+/// static BUDGET: Budget = Budget::new(); // for all requests to this server
 ///
-/// let log = |attempt: &Attempt| println!("{}; retrying in {:?}", attempt.status, attempt.delay);
-/// let retry = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT)
-///     .classify_with(|number: &i32| zookeeper::from_client(*number, 0))
-///     .throttle(&THROTTLE)
-///     .on_retry(&log);
-/// assert_eq!(retry.run(|| Ok(7)).unwrap(), 7);
+/// let retry = Retry::new(Duration::from_secs(30), Operation::READ.new_session()).budget(&BUDGET);
+/// let value = retry.run(|attempt| {
+///     if attempt.lost_leader {
+///         find_leader();
+///     }
+///     get()
+/// });
+/// assert_eq!(value.unwrap(), 7);
 /// # }
 /// ```
 ///
+/// If the options [contradict each other](Options), the request fails before its first attempt.
+///
+/// The loop succeeds only with a value from `send` or `verify`. An error such as "duplicate
+/// sequence number" has no value, so it leads to `verify`, or leaves the request in doubt. To
+/// accept such an error, turn it into `Ok` in `send`.
+///
 /// An `io::Error` does not say whether it came from connecting, so a refused connection is in doubt
 /// unless you [add `NOT_SENT`](crate::codes::errno::from_io).
-///
-/// The loop does not reconnect. Unless the client library reconnects automatically, `send` and
-/// `verify` must open a new connection when the previous connection has been lost.
 #[derive(Clone, Copy)]
 pub struct Retry<'a, C = DefaultClassifier> {
-    timeout_ms: u32,
-    situation: Situation,
-    facts: Facts,
+    options: Options,
     classifier: C,
-    throttle: Option<&'a Throttle>,
-    on_retry: Option<&'a (dyn Fn(&Attempt) + Sync)>,
+    budget: Option<&'a Budget>,
     cancel_on: Option<&'a AtomicBool>,
 }
 
-/// A failed attempt, as passed to [`Retry::on_retry`].
+/// What `send` and `verify` need to know before they contact the server. The loop does not
+/// reconnect, so they must replace what was lost unless the client library does that by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Attempt {
-    /// The number of the attempt, starting at 1.
+    /// The number of the attempt, starting at 1. For `verify`, it is that of the latest attempt.
     pub number: u32,
-    /// The status of the attempt.
-    pub status: Status,
-    /// The resource that the error invalidated, which the caller must replace.
+    /// The resource that must be replaced first.
     pub lost: Lost,
-    /// The next step: [`Step::Send`], [`Step::Redo`] or [`Step::Verify`].
-    pub next: Step,
-    /// The expected delay before the next step.
-    pub delay: Duration,
+    /// Whether to look up the leader first; see [`Request::lost_leader`].
+    pub lost_leader: bool,
+    /// The time until the deadline, or `Duration::MAX` if there is none.
+    pub remaining: Duration,
 }
 
 /// Uses the error's own [`ToFailure`] implementation.
@@ -115,6 +121,9 @@ impl<E, R: ToFailure, F: Fn(&E) -> R> Classifier<E> for F {
     }
 }
 
+/// The type of an absent `verify` callback.
+type NoVerify<T, E> = fn(Attempt) -> Ready<Result<Verification<T>, E>>;
+
 impl Retry<'_> {
     /// Creates a retry loop that stops retrying once `timeout` has elapsed.
     ///
@@ -122,89 +131,69 @@ impl Retry<'_> {
     /// timeout allows one attempt, and `Duration::MAX` means no deadline. Finite timeouts are
     /// capped at 24.8 days.
     #[must_use]
-    pub fn new(timeout: Duration, situation: Situation) -> Self {
-        let ms = u32::try_from(timeout.as_millis())
-            .unwrap_or(u32::MAX)
-            .min(NO_TIMEOUT - 1);
-        let timeout_ms = if timeout == Duration::MAX {
-            NO_TIMEOUT
-        } else {
-            ms
-        };
+    pub fn new(timeout: Duration, operation: Operation) -> Self {
         Retry {
-            timeout_ms,
-            situation,
-            facts: Facts::NONE,
+            options: Options::new(milliseconds(timeout), operation),
             classifier: DefaultClassifier,
-            throttle: None,
-            on_retry: None,
+            budget: None,
             cancel_on: None,
         }
     }
 }
 
 impl<'a, C> Retry<'a, C> {
-    /// States facts that hold for every attempt, such as [`Facts::UNREPLICATED`] or
-    /// [`Facts::READ`]. They are added to the facts of each error.
+    /// States facts that hold for every attempt, such as [`Facts::UNREPLICATED`].
     #[must_use]
     pub fn facts(mut self, facts: Facts) -> Self {
-        self.facts |= facts;
+        self.options.facts |= facts;
         self
     }
 
-    /// Sets a function that maps an error to a [`Status`], a [`Failure`] or any other [`ToFailure`]
-    /// type.
+    /// Sets a function that maps an error to a [`Status`](crate::Status), a [`Failure`] or any
+    /// other [`ToFailure`] type.
     #[must_use]
     pub fn classify_with<E, R: ToFailure, F: Fn(&E) -> R>(self, classifier: F) -> Retry<'a, F> {
-        let Retry {
-            timeout_ms,
-            situation,
-            facts,
-            throttle,
-            on_retry,
-            cancel_on,
-            ..
-        } = self;
         Retry {
-            timeout_ms,
-            situation,
-            facts,
+            options: self.options,
             classifier,
-            throttle,
-            on_retry,
-            cancel_on,
+            budget: self.budget,
+            cancel_on: self.cancel_on,
         }
     }
 
-    /// Sets the throttle shared by all requests to this server.
+    /// Sets the budget shared by all requests to this server.
     #[must_use]
-    pub fn throttle(self, throttle: &'a Throttle) -> Self {
-        Retry {
-            throttle: Some(throttle),
-            ..self
-        }
+    pub fn budget(mut self, budget: &'a Budget) -> Self {
+        self.budget = Some(budget);
+        self
     }
 
-    /// Sets a function to call after each failed attempt for which a retry or a verification is
-    /// planned.
+    /// Sets the shortest and the longest pause before a retry. A server can still ask for a longer
+    /// one.
     #[must_use]
-    pub fn on_retry(self, on_retry: &'a (dyn Fn(&Attempt) + Sync)) -> Self {
-        Retry {
-            on_retry: Some(on_retry),
-            ..self
-        }
+    pub fn pause(mut self, range: RangeInclusive<Duration>) -> Self {
+        self.options.min_pause_ms = milliseconds(*range.start());
+        self.options.max_pause_ms = milliseconds(*range.end()).max(1);
+        self
     }
 
-    /// Sets a flag that stops the loop with [`Cancelled`](super::StopReason::Cancelled).
+    /// States how long the server remembers the key of a unique request: `Duration::MAX` for a
+    /// primary key or a path. The default is two minutes, and the timeout must not exceed half of
+    /// the window; see [`Options::dedup_window_ms`].
+    #[must_use]
+    pub fn dedup_window(mut self, window: Duration) -> Self {
+        self.options.dedup_window_ms = milliseconds(window).max(1);
+        self
+    }
+
+    /// Sets a flag that stops the loop with [`StopReason::Cancelled`].
     ///
     /// The flag is checked before each step and every 100 ms while waiting. It does not interrupt
     /// an attempt.
     #[must_use]
-    pub fn cancel_on(self, flag: &'a AtomicBool) -> Self {
-        Retry {
-            cancel_on: Some(flag),
-            ..self
-        }
+    pub fn cancel_on(mut self, flag: &'a AtomicBool) -> Self {
+        self.cancel_on = Some(flag);
+        self
     }
 
     /// Runs one request, and blocks the thread between attempts.
@@ -212,76 +201,59 @@ impl<'a, C> Retry<'a, C> {
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     #[cfg(feature = "std")]
-    pub fn run<T, E>(&self, mut send: impl FnMut() -> Result<T, E>) -> Result<T, RetryError<E>>
+    pub fn run<T, E>(
+        &self,
+        mut send: impl FnMut(Attempt) -> Result<T, E>,
+    ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
     {
-        block_on(self.run_async(sleep, || ready(send())))
+        block_on(self.run_async(sleep, |attempt| ready(send(attempt))))
     }
 
-    /// Like [`run`](Self::run), but calls `verify` to find out whether an in-doubt attempt was
-    /// applied.
+    /// Like [`run`](Self::run), but calls `verify` if the request is in doubt and cannot be resent.
     ///
-    /// An attempt can reach the server late, so [`Verification::NotApplied`] leads to a retry only
-    /// once 3 s have passed since the attempt failed. `verify` is not called if the error is not
-    /// retryable in the first place.
+    /// If `verify` fails with a retryable error, it is called again until the deadline. Any other
+    /// error counts as [`Verification::NotFound`].
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     #[cfg(feature = "std")]
     pub fn run_with_verify<T, E>(
         &self,
-        mut send: impl FnMut() -> Result<T, E>,
-        mut verify: impl FnMut() -> Verification<T>,
+        mut send: impl FnMut(Attempt) -> Result<T, E>,
+        mut verify: impl FnMut(Attempt) -> Result<Verification<T>, E>,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
     {
-        block_on(self.run_async_with_verify(sleep, || ready(send()), || ready(verify())))
+        block_on(self.run_async_with_verify(
+            sleep,
+            |attempt| ready(send(attempt)),
+            |attempt| ready(verify(attempt)),
+        ))
     }
 
     /// Runs one request asynchronously. `clock` is a sleep function such as `tokio::time::sleep`,
     /// or any other [`Clock`].
     ///
-    /// ```
-    /// # #[cfg(feature = "std")] {
-    /// # use std::time::Duration;
-    /// # use derrno::{Status, Situation, retry::Retry};
-    /// # async fn sleep(_: Duration) {}
-    /// # async fn get() -> Result<u32, Status> { Ok(7) }
-    /// # let read = async {
-    /// let retry = Retry::new(Duration::from_secs(30), Situation::IDEMPOTENT);
-    /// let value = retry.run_async(sleep, || get()).await;
-    /// # assert_eq!(value.unwrap(), 7);
-    /// # };
-    /// # let mut context = std::task::Context::from_waker(std::task::Waker::noop());
-    /// # assert!(std::pin::pin!(read).poll(&mut context).is_ready());
-    /// # }
-    /// ```
-    ///
     /// # Cancel safety
-    /// Dropping the future frees its slot in the throttle. The outcome is then unavailable, so
-    /// treat the request as in doubt, or use [`cancel_on`](Self::cancel_on) instead.
+    /// Dropping the future discards the outcome, so treat the request as in doubt, or use
+    /// [`cancel_on`](Self::cancel_on) instead.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     pub async fn run_async<T, E, F>(
         &self,
         clock: impl Clock,
-        mut send: impl FnMut() -> F,
+        mut send: impl FnMut(Attempt) -> F,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
         F: Future<Output = Result<T, E>>,
     {
-        self.drive(
-            clock,
-            (),
-            |()| with_unit(send()),
-            false,
-            || ready(Verification::Unknown),
-        )
-        .await
+        let send = |(), attempt| with_unit(send(attempt));
+        self.drive(clock, (), send, None::<NoVerify<T, E>>).await
     }
 
     /// Like [`run_async`](Self::run_async), but takes an async closure that borrows something
@@ -299,31 +271,30 @@ impl<'a, C> Retry<'a, C> {
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
-        S: AsyncFnMut() -> Result<T, E>,
+        S: AsyncFnMut(Attempt) -> Result<T, E>,
     {
-        let attempt = |mut send: S| async move { (send().await, send) };
-        self.drive(clock, send, attempt, false, || ready(Verification::Unknown))
-            .await
+        let call = |mut send: S, attempt| async move { (send(attempt).await, send) };
+        self.drive(clock, send, call, None::<NoVerify<T, E>>).await
     }
 
-    /// Like [`run_async`](Self::run_async), but calls `verify` to find out whether an in-doubt
-    /// attempt was applied.
+    /// Like [`run_async`](Self::run_async), but calls `verify` if the request is in doubt and
+    /// cannot be resent.
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.
     pub async fn run_async_with_verify<T, E, F, V>(
         &self,
         clock: impl Clock,
-        mut send: impl FnMut() -> F,
-        verify: impl FnMut() -> V,
+        mut send: impl FnMut(Attempt) -> F,
+        verify: impl FnMut(Attempt) -> V,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
         F: Future<Output = Result<T, E>>,
-        V: Future<Output = Verification<T>>,
+        V: Future<Output = Result<Verification<T>, E>>,
     {
-        self.drive(clock, (), |()| with_unit(send()), true, verify)
-            .await
+        let send = |(), attempt| with_unit(send(attempt));
+        self.drive(clock, (), send, Some(verify)).await
     }
 
     /// Implements the retry loop. Each attempt takes ownership of `state` and returns it, so that
@@ -333,90 +304,75 @@ impl<'a, C> Retry<'a, C> {
         &self,
         mut clock: impl Clock,
         mut state: S,
-        mut send: impl FnMut(S) -> F,
-        can_verify: bool,
-        mut verify: impl FnMut() -> V,
+        mut send: impl FnMut(S, Attempt) -> F,
+        mut verify: Option<impl FnMut(Attempt) -> V>,
     ) -> Result<T, RetryError<E>>
     where
         C: Classifier<E>,
         F: Future<Output = (Result<T, E>, S)>,
-        V: Future<Output = Verification<T>>,
+        V: Future<Output = Result<Verification<T>, E>>,
     {
-        let request = Request::new(clock.now_ms(), self.timeout_ms, self.situation);
-        let mut running = Running::new(
-            if can_verify {
-                request.with_verify()
-            } else {
-                request
-            },
-            self.throttle,
-        );
+        let mut options = self.options;
+        options.can_verify = verify.is_some();
+        let mut request = Request::new(&options, clock.now_ms());
+        let mut own_budget = BudgetState::new();
         let (mut last_error, mut last_status) = (None, None);
-        let mut doubt = Doubt::NONE;
         loop {
-            if self
-                .cancel_on
-                .is_some_and(|flag| flag.load(Ordering::Relaxed))
-            {
-                running.step(Request::cancel);
+            if (self.cancel_on).is_some_and(|flag| flag.load(Ordering::Relaxed)) {
+                request.cancel();
             }
             let now = clock.now_ms();
-            match running.step(|request, throttle| request.poll(throttle, now)) {
-                Step::Wait(ms) => {
-                    clock
-                        .sleep_ms(if self.cancel_on.is_some() {
-                            ms.min(CANCEL_CHECK_MS)
-                        } else {
-                            ms
-                        })
-                        .await;
-                }
-                Step::Send | Step::Redo => match send(state).await {
-                    (Ok(value), _) => {
-                        let now = clock.now_ms();
-                        running.step(|request, throttle| {
-                            request.report(throttle, Verdict::OK, 0, now, 0)
-                        });
-                        return Ok(value);
-                    }
-                    (Err(error), returned) => {
-                        state = returned;
-                        let failure = self.classifier.failure(&error).with(self.facts);
-                        self.report(&mut running, failure, clock.now_ms(), clock.random());
-                        if !failure.unsent {
-                            doubt |= failure.verdict.given(self.implied_facts()).doubt();
-                        }
-                        (last_error, last_status) = (Some(error), Some(failure.status));
-                    }
+            let step = self.with_budget(&mut own_budget, |budget| request.poll(budget, now));
+            let attempt = Attempt {
+                number: request.attempts(),
+                lost: request.lost(),
+                lost_leader: request.lost_leader(),
+                remaining: match request.remaining_ms(now) {
+                    FOREVER => Duration::MAX,
+                    ms => Duration::from_millis(ms.into()),
                 },
-                Step::Verify => {
-                    let verification = match verify().await {
-                        Verification::Applied(value) => return Ok(value),
-                        Verification::NotApplied => Verification::NotApplied,
-                        Verification::Unknown => Verification::Unknown,
-                    };
-                    running.request.report_verification(
-                        verification,
-                        clock.now_ms(),
-                        clock.random(),
-                    );
+            };
+            match (step, &mut verify) {
+                (Step::Wait(ms), _) => {
+                    let longest = self.cancel_on.map_or(ms, |_| CANCEL_CHECK_MS);
+                    clock.sleep_ms(ms.min(longest)).await;
                 }
-                Step::Finished(outcome) => {
-                    let (reason, attempts) =
-                        (running.request.stop_reason(), running.request.attempts());
+                (Step::Send, _) => {
+                    let (result, returned) = send(state, attempt).await;
+                    let now = clock.now_ms();
+                    let error = match result {
+                        Err(error) => error,
+                        Ok(value) => {
+                            let report = |budget: &mut _| request.report_success(budget, now);
+                            self.with_budget(&mut own_budget, report);
+                            return Ok(value);
+                        }
+                    };
+                    let (mut failure, random) = (self.classifier.failure(&error), clock.random());
+                    if failure.verdict.effect() == Effect::Applied {
+                        // There is no value to return, so the request must not end as done.
+                        failure.verdict = failure.verdict.with_effect(Effect::MaybeApplied);
+                    }
+                    self.with_budget(&mut own_budget, |budget| {
+                        request.report_failure(budget, &failure, now, random);
+                    });
+                    last_status = Some(failure.status.with(options.facts));
+                    (state, last_error) = (returned, Some(error));
+                }
+                (Step::Verify, Some(verify)) => {
+                    let result = match verify(attempt).await {
+                        Ok(Verification::Found(value)) => return Ok(value),
+                        Ok(Verification::NotFound) => Ok(Verification::NotFound),
+                        Ok(Verification::RuledOut) => Ok(Verification::RuledOut),
+                        Err(error) => Err(self.classifier.failure(&error).verdict),
+                    };
+                    request.report_verification(result, clock.now_ms(), clock.random());
+                }
+                (Step::Finished(_), _) | (Step::Verify, None) => {
                     return Err(RetryError {
-                        outcome,
-                        reason,
-                        attempts,
-                        doubt: match outcome {
-                            Outcome::InDoubt
-                                if doubt == Doubt::NONE || doubt.contains(Doubt::UNKNOWN) =>
-                            {
-                                Doubt::UNKNOWN
-                            }
-                            Outcome::InDoubt => doubt,
-                            _ => Doubt::NONE,
-                        },
+                        reason: request.stop_reason().unwrap_or(StopReason::Misuse),
+                        doubt: request.doubt(),
+                        attempts: request.attempts(),
                         status: last_status,
                         error: last_error,
                     });
@@ -425,85 +381,19 @@ impl<'a, C> Retry<'a, C> {
         }
     }
 
-    /// Returns the facts that the request's flags imply.
-    fn implied_facts(&self) -> Facts {
-        if self.situation.contains(Situation::NON_ATOMIC) {
-            Facts::SEVERAL_STEPS
-        } else {
-            Facts::NONE
-        }
-    }
-
-    /// Reports a failed attempt, and then calls `on_retry` after releasing the throttle's lock.
-    fn report(&self, running: &mut Running<'_>, failure: Failure, now: u32, random: u32) {
-        let delay_ms = running.step(|request, throttle| {
-            let report = if failure.unsent {
-                Request::report_unsent
-            } else {
-                Request::report
-            };
-            report(
-                request,
-                throttle,
-                failure.verdict,
-                failure.retry_after_ms,
-                now,
-                random,
-            );
-            request.delay_ms(throttle, now)
-        });
-        let (request, next) = (&running.request, running.request.planned_step());
-        let is_retry =
-            !matches!(next, Step::Finished(_)) && failure.verdict.advice() != Advice::CONTINUE;
-        if let Some(on_retry) = self.on_retry.filter(|_| is_retry) {
-            let delay = Duration::from_millis(delay_ms.into());
-            on_retry(&Attempt {
-                number: request.attempts(),
-                status: failure.status,
-                lost: request.lost(),
-                next,
-                delay,
-            });
+    fn with_budget<R>(&self, own: &mut BudgetState, step: impl FnOnce(&mut BudgetState) -> R) -> R {
+        match self.budget {
+            Some(shared) => shared.with(step),
+            None => step(own),
         }
     }
 }
 
-/// A request and its throttle. If this guard is dropped because of a panic or a cancelled future,
-/// it cancels the request and frees the throttle slot.
-struct Running<'a> {
-    request: Request,
-    shared: Option<&'a Throttle>,
-    unshared: ThrottleState,
-}
-
-impl<'a> Running<'a> {
-    fn new(request: Request, shared: Option<&'a Throttle>) -> Self {
-        let request = if shared.is_some() {
-            request
-        } else {
-            request.unshared()
-        };
-        Running {
-            request,
-            shared,
-            unshared: ThrottleState::new(),
-        }
+fn milliseconds(duration: Duration) -> u32 {
+    if duration == Duration::MAX {
+        return FOREVER;
     }
-
-    fn step<R>(&mut self, step: impl FnOnce(&mut Request, &mut ThrottleState) -> R) -> R {
-        match self.shared {
-            Some(throttle) => throttle.with(|state| step(&mut self.request, state)),
-            None => step(&mut self.request, &mut self.unshared),
-        }
-    }
-}
-
-impl Drop for Running<'_> {
-    fn drop(&mut self) {
-        if !matches!(self.request.planned_step(), Step::Finished(_)) {
-            self.step(Request::cancel);
-        }
-    }
+    u32::try_from(duration.as_millis()).map_or(FOREVER - 1, |ms| ms.min(FOREVER - 1))
 }
 
 async fn with_unit<T>(future: impl Future<Output = T>) -> (T, ()) {
@@ -511,7 +401,7 @@ async fn with_unit<T>(future: impl Future<Output = T>) -> (T, ()) {
 }
 
 #[cfg(feature = "std")]
-fn sleep(duration: Duration) -> core::future::Ready<()> {
+fn sleep(duration: Duration) -> Ready<()> {
     std::thread::sleep(duration);
     ready(())
 }
@@ -521,11 +411,9 @@ fn sleep(duration: Duration) -> core::future::Ready<()> {
 fn block_on<T>(future: impl Future<Output = T>) -> T {
     use core::task::{Context, Poll, Waker};
     let mut future = core::pin::pin!(future);
+    let mut context = Context::from_waker(Waker::noop());
     loop {
-        if let Poll::Ready(value) = future
-            .as_mut()
-            .poll(&mut Context::from_waker(Waker::noop()))
-        {
+        if let Poll::Ready(value) = future.as_mut().poll(&mut context) {
             return value;
         }
     }

@@ -1,36 +1,37 @@
-//! A throttle that threads or tasks can share.
+//! A budget that threads or tasks can share.
 
-use super::ThrottleState;
+use super::budget::BudgetState;
 
-/// Coordinates the requests to one server, so that they back off together. Create one per server.
+/// Tracks the recent successes and failures of all requests to one server. Create one per server.
 ///
-/// Without a throttle, each request backs off on its own, and thousands of such requests can keep a
-/// server from recovering. [`ThrottleState`] describes the algorithm.
+/// Requests that share a budget retry quickly while the server is answering most requests, and back
+/// off together when it is not. Without one, each request backs off on its own after its first
+/// retry. [`BudgetState`] describes the algorithm.
 ///
 /// The lock is a `std::sync::Mutex`, or a critical section without `std`. The lock is held for one
 /// step of the state machine, and never while sleeping, sending or running a callback.
 #[derive(Debug)]
-pub struct Throttle {
+pub struct Budget {
     #[cfg(feature = "std")]
-    state: std::sync::Mutex<ThrottleState>,
+    state: std::sync::Mutex<BudgetState>,
     #[cfg(not(feature = "std"))]
-    state: critical_section::Mutex<core::cell::Cell<ThrottleState>>,
+    state: critical_section::Mutex<core::cell::Cell<BudgetState>>,
 }
 
-impl Throttle {
-    /// Creates a throttle with no failure history.
+impl Budget {
+    /// Creates a budget with no history.
     #[must_use]
-    pub const fn new() -> Throttle {
-        Throttle {
+    pub const fn new() -> Budget {
+        Budget {
             #[cfg(feature = "std")]
-            state: std::sync::Mutex::new(ThrottleState::new()),
+            state: std::sync::Mutex::new(BudgetState::new()),
             #[cfg(not(feature = "std"))]
-            state: critical_section::Mutex::new(core::cell::Cell::new(ThrottleState::new())),
+            state: critical_section::Mutex::new(core::cell::Cell::new(BudgetState::new())),
         }
     }
 
     #[cfg(feature = "std")]
-    pub(super) fn with<R>(&self, step: impl FnOnce(&mut ThrottleState) -> R) -> R {
+    pub(super) fn with<R>(&self, step: impl FnOnce(&mut BudgetState) -> R) -> R {
         // Every state is valid, so lock poisoning can be ignored.
         step(
             &mut self
@@ -41,7 +42,7 @@ impl Throttle {
     }
 
     #[cfg(not(feature = "std"))]
-    pub(super) fn with<R>(&self, step: impl FnOnce(&mut ThrottleState) -> R) -> R {
+    pub(super) fn with<R>(&self, step: impl FnOnce(&mut BudgetState) -> R) -> R {
         critical_section::with(|token| {
             let cell = self.state.borrow(token);
             let mut state = cell.get();
@@ -52,8 +53,8 @@ impl Throttle {
     }
 }
 
-impl Default for Throttle {
-    fn default() -> Throttle {
-        Throttle::new()
+impl Default for Budget {
+    fn default() -> Budget {
+        Budget::new()
     }
 }

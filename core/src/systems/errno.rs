@@ -31,10 +31,10 @@ pub const fn from_errno(number: i32) -> Status {
 /// are in doubt unless they come from this function.
 ///
 /// ```
-/// use derrno::{Situation, codes::errno};
+/// use derrno::{Operation, codes::errno};
 /// let refused = errno::Platform::CURRENT.number(errno::ECONNREFUSED).unwrap();
-/// assert!(errno::from_connect(refused).verdict().may_retry(Situation::PLAIN));
-/// assert!(!errno::from_errno(refused).verdict().may_retry(Situation::PLAIN));
+/// assert!(errno::from_connect(refused).verdict().may_retry(Operation::WRITE));
+/// assert!(!errno::from_errno(refused).verdict().may_retry(Operation::WRITE));
 /// ```
 #[must_use]
 #[inline]
@@ -297,7 +297,7 @@ mod tests {
     #[cfg(feature = "std")]
     #[test]
     fn an_io_error_without_a_number_is_retried_only_if_that_is_safe() {
-        use crate::Situation;
+        use crate::Operation;
         use std::io::{Error, ErrorKind::*};
         for kind in [
             UnexpectedEof,
@@ -307,8 +307,8 @@ mod tests {
             BrokenPipe,
         ] {
             let verdict = from_io(&kind.into()).verdict();
-            assert!(verdict.may_retry(Situation::IDEMPOTENT), "{kind}");
-            assert!(!verdict.may_retry(Situation::PLAIN), "{kind}");
+            assert!(verdict.may_retry(Operation::IDEMPOTENT), "{kind}");
+            assert!(!verdict.may_retry(Operation::WRITE), "{kind}");
         }
         assert_eq!(from_io(&NotFound.into()), ENOENT);
         assert!(from_io(&Other.into()).verdict().is_unlisted());

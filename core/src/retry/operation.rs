@@ -1,0 +1,139 @@
+//! What a second copy of a request would do.
+
+/// Describes what a second copy of a request would do.
+///
+/// Pick one of the five constants. Add [`transaction`](Self::transaction) or
+/// [`rereads`](Self::rereads) to retry conflicts as well, and [`new_session`](Self::new_session) to
+/// continue after a session is lost.
+///
+/// ```
+/// use derrno::Operation;
+/// use derrno::codes::zookeeper;
+///
+/// let expired = zookeeper::classify(-112); // SESSIONEXPIRED: the client's locks are gone
+/// assert!(!expired.may_retry(Operation::READ));
+/// assert!(expired.may_retry(Operation::READ.new_session()));
+/// ```
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
+#[repr(transparent)]
+pub struct Operation(u8);
+
+// Each operation has a bit of its own, so that a C caller who combines two can be detected.
+const OPERATIONS: u8 = 0b1111;
+const TRANSACTION: u8 = 16;
+const REREADS: u8 = 32;
+const NEW_SESSION: u8 = 64;
+
+impl Operation {
+    /// A second copy would be applied again. The request is retried only after errors that show
+    /// that it was not applied. This is the default.
+    pub const WRITE: Operation = Operation(0);
+    /// The request changes nothing, so it is never in doubt.
+    pub const READ: Operation = Operation(1);
+    /// A second copy is harmless, even if it arrives after later writes.
+    pub const IDEMPOTENT: Operation = Operation(2);
+    /// The request carries a key or ID that was chosen before the first attempt, and the server
+    /// rejects or drops a second copy.
+    pub const UNIQUE: Operation = Operation(4);
+    /// The request has several steps that are not rolled back together. Any failure after sending
+    /// leaves it in doubt.
+    pub const SEVERAL_STEPS: Operation = Operation(8);
+
+    /// The name of each operation and option, for the bindings.
+    #[doc(hidden)]
+    pub const NAMES: &'static [(Operation, &'static str)] = &[
+        (Operation::WRITE, "write"),
+        (Operation::READ, "read"),
+        (Operation::IDEMPOTENT, "idempotent"),
+        (Operation::UNIQUE, "unique"),
+        (Operation::SEVERAL_STEPS, "several_steps"),
+        (Operation(TRANSACTION), "transaction"),
+        (Operation(REREADS), "rereads"),
+        (Operation(NEW_SESSION), "new_session"),
+    ];
+
+    /// States that each attempt runs a whole transaction, so that it is also retried after a
+    /// conflict or a rollback. A statement in autocommit mode is a whole transaction.
+    #[must_use]
+    pub const fn transaction(self) -> Operation {
+        Operation(self.0 | TRANSACTION)
+    }
+
+    /// States that each attempt reads the current value or version before it writes, as a
+    /// compare-and-set does, so that it is also retried after a conflict.
+    ///
+    /// This contradicts [`UNIQUE`](Self::UNIQUE): the server cannot recognize an attempt with a new
+    /// version as a second copy.
+    #[must_use]
+    pub const fn rereads(self) -> Operation {
+        Operation(self.0 | REREADS)
+    }
+
+    /// States that the request may continue in a new session, which you open before the next
+    /// attempt. Do not use this if the request relies on a lock, an ephemeral node or a transaction
+    /// that the old session held.
+    #[must_use]
+    pub const fn new_session(self) -> Operation {
+        Operation(self.0 | NEW_SESSION)
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn bits(self) -> u8 {
+        self.0
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn from_bits(bits: u8) -> Operation {
+        Operation(bits)
+    }
+
+    /// Returns whether there is one operation, and no option contradicts it.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_valid(self) -> bool {
+        let options = self.0 & !OPERATIONS;
+        let allowed = match Operation(self.0 & OPERATIONS) {
+            Self::WRITE | Self::READ | Self::IDEMPOTENT => TRANSACTION | REREADS | NEW_SESSION,
+            Self::UNIQUE => TRANSACTION | NEW_SESSION,
+            Self::SEVERAL_STEPS => NEW_SESSION,
+            _ => return false,
+        };
+        options & !allowed == 0
+    }
+
+    /// Returns whether this is `operation`, ignoring the options.
+    pub(super) const fn is(self, operation: Operation) -> bool {
+        self.0 & OPERATIONS == operation.0
+    }
+
+    /// Returns whether an attempt is a single call, so that its error describes all of it.
+    pub(super) const fn is_one_call(self) -> bool {
+        self.0 & (Operation::SEVERAL_STEPS.0 | TRANSACTION | REREADS) == 0
+    }
+
+    pub(super) const fn is_transaction(self) -> bool {
+        self.0 & TRANSACTION != 0
+    }
+
+    pub(super) const fn retries_conflicts(self) -> bool {
+        self.0 & (TRANSACTION | REREADS) != 0
+    }
+
+    pub(super) const fn accepts_new_session(self) -> bool {
+        self.0 & NEW_SESSION != 0
+    }
+}
+
+impl core::fmt::Debug for Operation {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        let mut tuple = f.debug_tuple("Operation");
+        for &(part, name) in Operation::NAMES {
+            if self.is(part) || self.0 & part.0 != 0 {
+                tuple.field(&format_args!("{name}"));
+            }
+        }
+        tuple.finish()
+    }
+}

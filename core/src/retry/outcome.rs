@@ -1,0 +1,106 @@
+//! How a request ends.
+
+use core::fmt;
+
+/// How a request ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "defmt", derive(defmt::Format))]
+#[repr(u8)]
+pub enum Outcome {
+    /// The request was applied.
+    Done = 1,
+    /// The request was not applied, and never will be.
+    Failed = 2,
+    /// The request may have been applied, or may still be.
+    InDoubt = 3,
+}
+
+impl Outcome {
+    /// Returns `"done"`, `"failed"` or `"in_doubt"`.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Outcome::Done => "done",
+            Outcome::Failed => "failed",
+            Outcome::InDoubt => "in_doubt",
+        }
+    }
+}
+
+impl fmt::Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(match self {
+            Outcome::InDoubt => "in doubt",
+            _ => self.name(),
+        })
+    }
+}
+
+macro_rules! stop_reasons {
+    ($($(#[$doc:meta])* $number:literal $variant:ident $name:literal $text:literal)*) => {
+        /// The reason that a request stopped without succeeding.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+        #[cfg_attr(feature = "defmt", derive(defmt::Format))]
+        #[non_exhaustive]
+        #[repr(u8)]
+        pub enum StopReason {
+            $($(#[$doc])* $variant = $number,)*
+        }
+
+        impl StopReason {
+            #[doc(hidden)]
+            #[must_use]
+            pub const fn from_number(number: u8) -> Option<StopReason> {
+                match number {
+                    $($number => Some(StopReason::$variant),)*
+                    _ => None,
+                }
+            }
+
+            /// Returns the name in snake case, such as `"not_idempotent"`.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $(StopReason::$variant => $name,)*
+                }
+            }
+        }
+
+        impl fmt::Display for StopReason {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.pad(match self {
+                    $(StopReason::$variant => $text,)*
+                })
+            }
+        }
+    };
+}
+
+stop_reasons! {
+    /// Retrying would not fix the error.
+    1 NotRetryable "not_retryable" "the error is not retryable"
+    /// The error code is not in the table.
+    2 Unlisted "unlisted" "the error code is unknown"
+    /// A retry could apply the request twice.
+    3 NotIdempotent "not_idempotent" "a retry could apply the request twice"
+    /// The timeout has expired, or would expire before the next attempt.
+    4 Deadline "deadline" "the timeout expired"
+    /// The server asked the client not to retry.
+    5 Pushback "pushback" "the server asked not to retry"
+    /// A session or handle was lost, and the operation does not
+    /// [accept a new one](super::Operation::new_session).
+    6 SessionLost "session_lost" "the session was lost, and the operation does not accept a new one"
+    /// The caller cancelled the request.
+    7 Cancelled "cancelled" "the request was cancelled"
+    /// A result was reported when no attempt was in flight.
+    8 Misuse "misuse" "the retry API was misused"
+    /// The request met a conflict or was rolled back, and the operation is not a
+    /// [whole transaction](super::Operation::transaction) and does not
+    /// [reread](super::Operation::rereads).
+    9 Conflict "conflict" "only a whole transaction, or a request that rereads, can be retried"
+    /// The [options](super::Options) contradict each other. Nothing was sent.
+    10 InvalidOptions "invalid_options" "the retry options are invalid or contradict each other"
+    /// The timeout of a unique request is more than half of the
+    /// [deduplication window](super::Options::dedup_window_ms). Nothing was sent.
+    11 DedupWindow "dedup_window" "the timeout exceeds half of the deduplication window"
+}

@@ -1,0 +1,168 @@
+//! Decides whether another attempt is safe, and what the outcome is. Nothing here reads a clock.
+//!
+//! tests/suites/retry/model.rs checks these rules against every history of a few attempts.
+
+use super::operation::Operation;
+use super::outcome::StopReason;
+use crate::doubt::Doubt;
+use crate::kind::Kind;
+use crate::verdict::Verdict;
+use crate::vocabulary::{Advice, Effect, Lost};
+
+/// The answer to the question of whether a request in doubt was applied.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "defmt", derive(defmt::Format))]
+pub enum Verification<T = ()> {
+    /// This request's write is there, as opposed to an identical one from another client. The retry
+    /// loop returns the contained value.
+    Found(T),
+    /// The write is not there now. This proves nothing, because it may still be in a buffer, a
+    /// queue or a Raft log. The loop asks again for about two seconds, and then stops in doubt.
+    NotFound,
+    /// The write was not applied and never can be, for example because another client holds the key
+    /// or the server reports its transaction as aborted.
+    RuledOut,
+}
+
+/// Everything that safety depends on, apart from the operation.
+#[derive(Clone, Copy)]
+pub(super) struct History {
+    /// Why some attempt may have been applied.
+    pub(super) doubt: Doubt,
+    /// Why no further attempt may be made, regardless of doubt.
+    pub(super) obstacle: Option<StopReason>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Event {
+    /// An attempt failed after it may have been sent.
+    Failed(Verdict),
+    /// An attempt failed before anything was sent.
+    Unsent(Verdict),
+    Verified(Verification),
+    /// The clock or the server forbids further attempts.
+    OutOfAttempts(StopReason),
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Decision {
+    Done,
+    Resend,
+    /// Make the same call again, to continue an attempt that is still running.
+    Continue,
+    Verify,
+    /// The outcome is "failed" if the history has no doubt, and "in doubt" otherwise.
+    Stop(StopReason),
+}
+
+/// Adds an event to the history, and returns what to do next.
+pub(super) const fn decide(
+    operation: Operation,
+    can_verify: bool,
+    history: &mut History,
+    event: Event,
+) -> Decision {
+    match event {
+        Event::Failed(verdict) | Event::Unsent(verdict) => {
+            let sent = matches!(event, Event::Failed(_));
+            if operation.is_one_call() && !verdict.is_unlisted() {
+                match (verdict.advice(), verdict.effect()) {
+                    (Advice::CONTINUE, _) => return Decision::Continue,
+                    // "Duplicate". A server can remember the ID of a write that it did not store,
+                    // so the caller's own check is preferred.
+                    (Advice::NONE, Effect::Applied) if sent && !can_verify => {
+                        return Decision::Done;
+                    }
+                    _ => {}
+                }
+            }
+            if sent {
+                history.doubt = history.doubt.union(doubt(operation, verdict));
+            }
+            history.obstacle = obstacle(operation, verdict);
+        }
+        Event::Verified(Verification::Found(())) => return Decision::Done,
+        Event::Verified(Verification::NotFound) => {}
+        Event::Verified(Verification::RuledOut) => history.doubt = Doubt::NONE,
+        Event::OutOfAttempts(reason) => history.obstacle = Some(reason),
+    }
+    let in_doubt = !matches!(history.doubt, Doubt::NONE);
+    let copy_is_harmless = operation.is(Operation::IDEMPOTENT) || operation.is(Operation::UNIQUE);
+    match history.obstacle {
+        None if !in_doubt || copy_is_harmless => Decision::Resend,
+        _ if in_doubt && can_verify => Decision::Verify,
+        None => Decision::Stop(StopReason::NotIdempotent),
+        Some(reason) => Decision::Stop(reason),
+    }
+}
+
+/// Returns why an attempt that was sent and failed may have been applied.
+const fn doubt(operation: Operation, verdict: Verdict) -> Doubt {
+    let doubt = match verdict.effect() {
+        Effect::NotApplied | Effect::MaybeApplied => verdict.doubt(),
+        // An error with the effect "applied" can describe a partial or unreplicated write.
+        Effect::Applied | Effect::None => Doubt::UNKNOWN,
+    };
+    if operation.is(Operation::READ) {
+        Doubt::NONE
+    } else if operation.is(Operation::SEVERAL_STEPS) {
+        doubt.union(Doubt::EARLIER_STEP)
+    } else {
+        doubt
+    }
+}
+
+/// Returns why this failure must not be retried even if it was not applied.
+pub(super) const fn obstacle(operation: Operation, verdict: Verdict) -> Option<StopReason> {
+    let (advice, lost) = (verdict.advice(), verdict.lost());
+    let is_conflict = matches!(advice, Advice::REDO);
+    let is_transient = matches!(
+        advice,
+        Advice::RETRY_NOW | Advice::BACKOFF | Advice::REFRESH | Advice::RECONNECT
+    );
+    // A statement that is resent after a rollback runs outside its transaction. Waiting for a lock
+    // can leave a transaction unable to proceed, but does not end it.
+    let rolled_back = matches!(lost, Lost::TRANSACTION) && !matches!(verdict.kind(), Kind::BUSY);
+    if verdict.is_unlisted() {
+        Some(StopReason::Unlisted)
+    } else if !is_transient && !is_conflict {
+        Some(StopReason::NotRetryable)
+    } else if lost.number() >= Lost::SESSION.number() && !operation.accepts_new_session() {
+        Some(StopReason::SessionLost)
+    } else if is_conflict && !operation.retries_conflicts()
+        || rolled_back && !operation.is_transaction()
+    {
+        Some(StopReason::Conflict)
+    } else {
+        None
+    }
+}
+
+impl Verdict {
+    /// Returns whether the [retry loop](mod@crate::retry) would make another attempt if this were
+    /// the verdict of the first one.
+    ///
+    /// This is `false` for a success, an unlisted code and a contradictory operation. It says
+    /// nothing about the outcome: if you retry a request that is in doubt, it stays in doubt until
+    /// an attempt succeeds, whatever the later errors say.
+    ///
+    /// ```
+    /// use derrno::Operation;
+    /// let lost = derrno::codes::zookeeper::classify(-4); // CONNECTIONLOSS: may have been applied
+    /// assert!(!lost.may_retry(Operation::WRITE));
+    /// assert!(lost.may_retry(Operation::READ));
+    /// assert!(lost.may_retry(Operation::UNIQUE)); // such as a create, which cannot succeed twice
+    /// ```
+    #[must_use]
+    #[inline]
+    pub const fn may_retry(self, operation: Operation) -> bool {
+        let mut history = History {
+            doubt: Doubt::NONE,
+            obstacle: None,
+        };
+        let decision = decide(operation, false, &mut history, Event::Failed(self));
+        matches!(decision, Decision::Resend | Decision::Continue)
+            && operation.is_valid()
+            && !self.is_ok()
+    }
+}
