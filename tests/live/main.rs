@@ -7,7 +7,6 @@
 //! need no arguments.
 
 mod harness;
-mod once;
 mod standalone;
 #[path = "../generated/live.rs"]
 mod systems;

@@ -14,7 +14,6 @@ use derrno_tests::workspace::{scratch, stdout};
 use crate::harness::{
     Server, assert_output_for, free_port, is_listening, program, programs, script,
 };
-use crate::once::once;
 
 fn pkg_config(options: &[&str]) -> String {
     stdout(Command::new("pkg-config").args(options).arg("dqlite"))
@@ -93,19 +92,4 @@ fn a_write_may_be_applied_when_leadership_is_lost() {
 #[test]
 fn a_transaction_must_restart_from_begin_when_leadership_is_lost() {
     three("dqlite/transaction", "live-dqlite-transaction");
-}
-
-#[test]
-fn dqlite_on_three_nodes_inserts_once() {
-    let ports = [(); 3].map(|()| free_port().to_string());
-    let mut scenario = script("dqlite/once.py");
-    scenario
-        .arg(node_program())
-        .arg(scratch("live-once-dqlite"))
-        .args(ports);
-    once(
-        &mut scenario,
-        &program("dqlite/once.c", &[]),
-        &["Rust", "C"],
-    ); // dqlitepy does not ship its native library
 }

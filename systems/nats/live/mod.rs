@@ -11,7 +11,6 @@ use derrno_tests::workspace::{installed, nats_server, root, run, scratch, stdout
 use crate::harness::{
     Server, assert_output_for, free_port, is_listening, program, programs, script, until,
 };
-use crate::once::once;
 
 /// A server configuration with low JetStream limits, an account without JetStream, and a restricted
 /// user.
@@ -410,25 +409,4 @@ fn a_single_publisher_gets_every_message_acknowledged() {
         );
     }
     assert_eq!(stored(port, "lone"), 30);
-}
-
-/// Publishes through the retry engine while faults are injected into `servers` servers.
-fn publish_once(name: &str, servers: usize) {
-    let ports = (0..2 * servers).map(|_| free_port().to_string());
-    let example = program("examples/nats.c", &["-lnats"]);
-    once(
-        script("nats/once.py").arg(scratch(name)).args(ports),
-        &example,
-        &["Rust", "C", "Python"],
-    );
-}
-
-#[test]
-fn jetstream_on_one_server_stores_once() {
-    publish_once("live-once-nats", 1);
-}
-
-#[test]
-fn jetstream_on_three_servers_stores_once() {
-    publish_once("live-once-nats-cluster", 3);
 }

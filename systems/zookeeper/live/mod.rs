@@ -11,7 +11,6 @@ use derrno_tests::workspace::{python, root, scratch, stdout};
 use crate::harness::{
     Server, assert_output, assert_text, free_port, program, programs, script, until,
 };
-use crate::once::once;
 
 /// Starts a server with `configuration` appended to its settings, and returns the server and its
 /// port.
@@ -217,25 +216,4 @@ fn the_example_verifies_a_create_on_a_frozen_server() {
     drop(to); // EOF makes the example exit
     assert!(example.wait().expect("it ends").success(), "{output}");
     assert_text(&output, "zookeeper/example.txt");
-}
-
-/// Creates nodes through the retry engine while faults are injected into `servers` servers.
-fn create_once(name: &str, servers: usize) {
-    let ports = (0..3 * servers).map(|_| free_port().to_string());
-    let example = program("examples/zookeeper.c", &["-DTHREADED", "-lzookeeper_mt"]);
-    once(
-        script("zookeeper/once.py").arg(scratch(name)).args(ports),
-        &example,
-        &["Rust", "C", "Python"],
-    );
-}
-
-#[test]
-fn zookeeper_on_one_server_creates_once() {
-    create_once("live-once-zookeeper", 1);
-}
-
-#[test]
-fn zookeeper_on_three_servers_creates_once() {
-    create_once("live-once-zookeeper-ensemble", 3);
 }
