@@ -314,17 +314,15 @@ impl Request {
         if !self.take_result(true) {
             return;
         }
-        let is_outage = match result {
-            Ok(_) => {
-                self.note_losses(Verdict::OK, false);
-                false
-            }
-            Err(verdict) => {
-                self.note_losses(verdict, true);
-                safety::obstacle(self.operation.transaction(), verdict).is_none()
-            }
+        let (event, is_outage) = match result {
+            Ok(answer) => (Event::Verified(answer), false),
+            Err(verdict) => (
+                Event::ReadFailed(verdict),
+                safety::obstacle(self.operation.transaction(), verdict).is_none(),
+            ),
         };
-        self.advance(Event::Verified(result.unwrap_or(Verification::NotFound)));
+        self.note_losses(result.err().unwrap_or(Verdict::OK), result.is_err());
+        self.advance(event);
         if self.phase == SEND {
             // The write was ruled out. The server has just answered, so the budget's pause is not
             // needed, but the delay that the caller or the server asked for still applies.

@@ -40,6 +40,8 @@ pub(super) enum Event {
     /// An attempt failed before anything was sent.
     Unsent(Verdict),
     Verified(Verification),
+    /// The read for a verification failed.
+    ReadFailed(Verdict),
     /// The clock or the server forbids further attempts.
     OutOfAttempts(StopReason),
 }
@@ -84,6 +86,10 @@ pub(super) const fn decide(
         Event::Verified(Verification::Found(())) => return Decision::Done,
         Event::Verified(Verification::NotFound) => {}
         Event::Verified(Verification::RuledOut) => history.doubt = Doubt::NONE,
+        Event::ReadFailed(verdict) if loses_session(operation, verdict) => {
+            history.obstacle = Some(StopReason::SessionLost);
+        }
+        Event::ReadFailed(_) => {}
         Event::OutOfAttempts(reason) => history.obstacle = Some(reason),
     }
     let in_doubt = !matches!(history.doubt, Doubt::NONE);
@@ -127,7 +133,7 @@ pub(super) const fn obstacle(operation: Operation, verdict: Verdict) -> Option<S
         Some(StopReason::Unlisted)
     } else if !is_transient && !is_conflict {
         Some(StopReason::NotRetryable)
-    } else if lost.number() >= Lost::SESSION.number() && !operation.accepts_new_session() {
+    } else if loses_session(operation, verdict) {
         Some(StopReason::SessionLost)
     } else if is_conflict && !operation.retries_conflicts()
         || rolled_back && !operation.is_transaction()
@@ -136,6 +142,10 @@ pub(super) const fn obstacle(operation: Operation, verdict: Verdict) -> Option<S
     } else {
         None
     }
+}
+
+const fn loses_session(operation: Operation, verdict: Verdict) -> bool {
+    verdict.lost().number() >= Lost::SESSION.number() && !operation.accepts_new_session()
 }
 
 impl Verdict {
