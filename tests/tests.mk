@@ -117,11 +117,11 @@ $(TOOLS)/bin/defmt-print:
 	CARGO_PROFILE_DEV_DEBUG=0 $(CARGO) install -q --debug --target-dir $(BUILD) --root $(TOOLS) defmt-print --version 1.2.0 --locked
 
 SOAK_SYSTEMS ?= $(patsubst systems/%/live/soak.py,%,$(wildcard systems/*/live/soak.py))
-soak: setup-verify ## check verdicts on real servers under random faults; rewrites tests/soak/RESULTS.md (not in CI)
-	failed=; for system in $(SOAK_SYSTEMS); do \
-		$(PYTHON)/bin/python tests/soak $$system --record --failures 11200 || failed="$$failed $$system"; done; \
-	$(PYTHON)/bin/python tests/soak table || exit; \
-	test -z "$$failed" || { echo "make soak: failed:$$failed" >&2; exit 1; }
+SOAK_JOBS ?= 3
+soak: setup-verify ## check verdicts and recipes on real servers under random faults; rewrites tests/soak/RESULTS.md (not in CI)
+	printf '%s\n' $(SOAK_SYSTEMS) | xargs -P $(SOAK_JOBS) -I SYSTEM \
+		sh -c '$(PYTHON)/bin/python tests/soak SYSTEM --record $(SOAK_OPTIONS) || { echo "make soak: failed: SYSTEM" >&2; exit 1; }'; \
+	status=$$?; $(PYTHON)/bin/python tests/soak table && exit $$status
 
 KAZOO_TESTS = retry barrier cache counter election lease lock partitioner party queue watchers client connection
 KAZOO_JARS = zookeeper zookeeper-jute slf4j-api metrics-core snappy-java commons-io netty-buffer netty-codec netty-common \
@@ -145,7 +145,7 @@ fuzz: $(TOOLS)/bin/cargo-fuzz ## fuzz the decoders, scan and the retry engine (n
 	$(CARGO) run -q -p derrno-tests --bin seeds $(FUZZ)/corpus
 	for target in $$(cd tests/fuzz/fuzz_targets && ls | sed 's/\.rs//'); do \
 		mkdir -p $(FUZZ)/corpus/$$target; limit=-max_total_time=$(FUZZ_SECONDS); \
-		[ $$target != retry ] || limit=-runs=$$(($(FUZZ_STEPS) / 1000)); \
+		[ $$target != retry_c ] || limit=-runs=$$(($(FUZZ_STEPS) / 1000)); \
 		PATH="$(abspath $(TOOLS))/bin:$$PATH" RUSTC_BOOTSTRAP=1 CARGO_TARGET_DIR=$(abspath $(FUZZ)) \
 		$(CARGO) fuzz run --fuzz-dir tests/fuzz $$target $(FUZZ)/corpus/$$target -- \
 		$$limit -print_final_stats=1 || exit 1; done

@@ -1,5 +1,6 @@
 """Runs the Python code blocks on a page in docs/systems, and compares each block's output with the
-text block that follows it.
+text block that follows it, if any. A block that follows `<!-- examples/FILE -->` must be a verbatim
+part of that file.
 
 Arguments: the name of the system, and an empty directory for its server. Each page states which
 server or mock its examples use.
@@ -21,6 +22,10 @@ from types import SimpleNamespace
 from unittest.mock import AsyncMock, Mock
 
 from process import ROOT, TIMEOUT, Server, free_port, nats_server, refusing
+
+EXAMPLE = re.compile(
+    r"^(?:<!-- (examples/\S+) -->\n+)?```python\n(.*?)^```\n(?:\n```text\n(.*?)^```)?", re.M | re.S
+)
 
 
 def losing(error):
@@ -181,13 +186,13 @@ async def fauna(directory):
 async def main(system, directory):
     sys.path.insert(0, str(ROOT / "systems" / system / "live"))
     page = (ROOT / f"docs/systems/{system}.md").read_text()
-    blocks = re.findall(r"^```(\w*)\n(.*?)^```", page, re.M | re.S)
-    languages = [language for language, _ in blocks]
-    assert blocks and languages == ["python", "text"] * (len(blocks) // 2), (
-        "each example must be followed by its output"
-    )
+    examples = EXAMPLE.findall(page)
+    assert len(examples) == page.count("```python") > 0
     async for names in globals()[system](directory):
-        for (_, source), (_, expected) in zip(blocks[::2], blocks[1::2]):
+        for recipe, source, expected in examples:
+            assert not recipe or source in (ROOT / recipe).read_text(), (
+                f"not in {recipe}:\n{source}"
+            )
             with contextlib.redirect_stdout(io.StringIO()) as output:
                 result = eval(
                     compile(source, f"{system}.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names

@@ -1,5 +1,5 @@
-"""Writes to a real system under random faults, and checks derrno's verdicts against what was
-stored. See README.md.
+"""Writes to a real system under random faults, and checks derrno's verdicts and the outcomes of
+its recipes against what was stored. See README.md.
 """
 
 import argparse
@@ -12,6 +12,7 @@ import shutil
 import sys
 import tempfile
 import time
+import traceback
 
 os.environ.setdefault("DERRNO_SERVERS", "current")  # before `process` reads it
 sys.path.insert(1, str(pathlib.Path(__file__).resolve().parents[1] / "python"))
@@ -20,147 +21,164 @@ import check
 import derrno
 import driver
 import process
+import results
 from writers import WINDOW, Writers
 
 RECOVERY_TIMEOUT = 90  # seconds
-VIOLATION = 3  # the exit status if a violation was found
+MAX_ROUNDS = 50
+# Exit statuses.
+VIOLATION = 3
+UNRESOLVED = 4  # a write ended in doubt although the cluster recovered before its deadline
 
 
-def await_recovery(cluster, writers, after):
-    """Waits until every writer succeeds again.
-
-    If the cluster does not recover, which is not derrno's fault, all nodes are restarted once.
-    """
+def await_recovery(cluster, writers, fault):
+    """Waits until every writer succeeds again, and returns whether that happened."""
     since = time.monotonic()
 
-    def recovers():
-        return process.within(
-            RECOVERY_TIMEOUT, lambda: cluster.revive() or not writers.stalled(since)
-        )
+    def has_recovered():
+        cluster.revive()
+        if writers.any_succeeded(since):
+            fault.recovered = min(fault.recovered, time.monotonic())
+        return not writers.stalled(since)
 
-    if not recovers():
-        print(
-            f"restarting all nodes, because {writers.stalled(since)} cannot write after {after}",
-            flush=True,
-        )
-        for node in cluster.nodes:
-            node.end()
-        if not recovers():
-            sys.exit(f"{writers.stalled(since)} still cannot write")
+    if not process.within(RECOVERY_TIMEOUT, has_recovered):
+        print(f"{writers.stalled(since)} cannot write after {fault.kind}", flush=True)
+        return False
     cluster.settle()
+    return True
 
 
-def inject(cluster, writers, kind, lead, duration):
-    fault = check.Fault(kind)
-
+def inject(cluster, writers, fault, lead, duration):
     def aim():
         writers.burst(lead)
         fault.aimed = time.monotonic()
 
-    with getattr(cluster, kind)(aim):
+    with getattr(cluster, fault.kind)(aim):
         fault.injected = min(time.monotonic(), fault.aimed + WINDOW)
         time.sleep(duration)
         fault.healed = time.monotonic()
-    return fault
+
+
+def inject_all(cluster, writers, kinds, schedule, faults):
+    """Injects one fault of each kind, appends it to `faults`, and returns whether the cluster
+    recovered from all of them.
+    """
+    try:
+        with open(cluster.directory / "faults.log", "w", buffering=1) as log:
+            for kind in kinds:
+                faults.append(fault := check.Fault(kind))
+                lead, duration = schedule.uniform(0, 0.02), schedule.uniform(*cluster.duration)
+                inject(cluster, writers, fault, lead, duration)
+                recovered = await_recovery(cluster, writers, fault)
+                print(time.strftime("%T"), fault, file=log)
+                if not recovered:
+                    return False
+    except (OSError, EOFError, process.NotYet, SystemExit):  # `process.until` exits on a timeout
+        traceback.print_exc()
+        return False
+    return True
 
 
 def read_back(cluster, writes):
-    """Counts the stored values. A replica may lag, so this polls until every acknowledged write is
-    present, or times out.
+    """Returns the number of copies of each value and the counters, or None if they cannot be read.
+    A replica may lag, so this polls until every acknowledged write is present, or times out.
     """
-    acknowledged, end = (
-        {write.value for write in writes if write.code is None},
-        time.monotonic() + process.TIMEOUT,
-    )
-    while True:
+    done = [write for write in writes if write.code is None]
+    values = {write.value for write in done if not write.writer.counter}
+    counts = collections.Counter(write.writer.recipe for write in done if write.writer.counter)
+    end, result = time.monotonic() + process.TIMEOUT, None
+    while time.monotonic() < end:
         try:
             cluster.revive()
-            stored = collections.Counter(cluster.read())
-            if acknowledged <= stored.keys() or time.monotonic() > end:
-                return stored
-        except Exception:
-            if time.monotonic() > end:
-                raise
+            result = stored, counters = collections.Counter(cluster.read()), cluster.counters()
+            if values <= stored.keys() and all(counters[name] >= counts[name] for name in counts):
+                break
+        except (Exception, SystemExit) as error:
+            print(f"cannot read the data yet: {error!r}", flush=True)
         time.sleep(0.5)
+    return result
+
+
+def schedule_of(cluster, options, schedule):
+    """Returns the kinds of the faults in one round."""
+    if options.short:
+        kinds = [kind for kind in dict.fromkeys(cluster.faults) if kind not in cluster.slow_faults]
+        kinds = options.fault or kinds
+        return schedule.sample(kinds, len(kinds))
+    kinds = options.fault or cluster.faults
+    shuffled = (kind for _ in itertools.count() for kind in schedule.sample(kinds, len(kinds)))
+    return list(itertools.islice(shuffled, cluster.faults_per_round))
 
 
 def run_round(module, options, seed):
-    """Starts a cluster, injects faults, and checks the history. Keeps the working directory if
-    anything goes wrong.
+    """Starts a cluster, injects faults, and checks the history, even if the cluster did not
+    recover. Keeps the working directory if anything goes wrong.
     """
     directory = pathlib.Path(tempfile.mkdtemp(prefix=f"derrno-soak-{options.system}-"))
-    print(f"seed {seed}: logs are in {directory}", flush=True)
     schedule = random.Random(f"schedule {seed}")
     cluster = module.Cluster(directory, random.Random(seed))
     server = f"{cluster.name} {cluster.version}"
-    print(f"seed {seed}: {server} with {cluster.settings}", flush=True)
-    kinds = options.fault or (
-        list(dict.fromkeys(cluster.faults)) if options.short else cluster.faults
-    )
-    shuffled = (kind for _ in itertools.count() for kind in schedule.sample(kinds, len(kinds)))
-    writers, faults = Writers(options.system, cluster.writers(), directory), []
+    print(f"seed {seed}: {server} with {cluster.settings}; logs are in {directory}", flush=True)
+    selected = cluster.wrong_writers() if options.wrong else cluster.writers()
+    writers, faults = Writers(options.system, selected, directory), []
     try:
-        await_recovery(cluster, writers, "the start")
-        with open(directory / "faults.log", "w", buffering=1) as log:
-            for kind in itertools.islice(
-                shuffled, len(kinds) if options.short else cluster.faults_per_round
-            ):
-                faults.append(
-                    inject(
-                        cluster,
-                        writers,
-                        kind,
-                        schedule.uniform(0, 0.02),
-                        schedule.uniform(*cluster.duration),
-                    )
-                )
-                print(time.strftime("%T"), faults[-1], file=log)
-                await_recovery(cluster, writers, kind)
-        writers.stop(timeout=15)
+        kinds = schedule_of(cluster, options, schedule)
+        recovered = await_recovery(cluster, writers, check.Fault("the start"))
+        recovered = recovered and inject_all(cluster, writers, kinds, schedule, faults)
+        if not recovered:
+            for node in cluster.nodes:
+                node.end()
+            cluster.revive()
+        writers.stop(timeout=max(writer.deadline if writer.recipe else 15 for writer in selected))
         writes = writers.history()
-        counts, violations = check.check(
-            cluster, writes, faults, read_back(cluster, writes), options.not_applied
-        )
+        data = read_back(cluster, writes)
     finally:
         writers.stop(timeout=0)
         cluster.close()
-    if not violations and not options.keep:
+    if data is None:
+        writes, faults, data = [], [], (collections.Counter(), {})
+    counts, violations, unresolved = check.check(
+        cluster, writes, faults, *data, options.not_applied
+    )
+    counts["total"].update(rounds=1, unrecovered=int(not recovered), unreadable=int(not writes))
+    if recovered and writes and not (violations or unresolved or options.keep):
         shutil.rmtree(directory)
-    return server, counts, violations
+    return server, counts, violations, unresolved
 
 
 def soak(options):
-    module, result = driver.load(options.system), {}
-    for seed in itertools.count(options.seed):
-        server, counts, violations = run_round(module, options, seed)
+    """Runs rounds until there is enough evidence, and returns the exit status."""
+    module, result, all_unresolved = driver.load(options.system), {}, []
+    for seed in range(options.seed, options.seed + (1 if options.short else MAX_ROUNDS)):
+        server, counts, violations, unresolved = run_round(module, options, seed)
         if options.resume and not result:
-            result = check.recorded(options.system).get(server, {})
-        total = collections.Counter(check.add(result, counts)["total"])
-        print(
-            f"seed {seed}: so far",
-            ", ".join(f"{total[column]} {column}" for column in check.COLUMNS),
-            flush=True,
-        )
+            result = results.recorded(options.system).get(server, {})
+        results.add(result, counts)
+        all_unresolved += unresolved
+        parts = result["recipes"] or {"verdicts": result["total"]}
+        hits = {name: part["hits"] for name, part in parts.items()}
+        print(f"seed {seed}: {server}: hits so far: {hits}", *unresolved, sep="\n", flush=True)
         if options.record:
-            check.record(options.system, server, result)
-        if (
-            violations
-            or options.short
-            or (total["failed"] >= options.failures and total["hits"] >= options.hits)
-        ):
+            results.record(options.system, server, result)
+        if violations or min(hits.values()) >= options.hits:
             break
-    print(check.details(result), *violations[:20], sep="\n")
+    print(results.summary({server: result}), results.details(result), *violations[:20], sep="\n")
     if violations:
-        process.exit_now(VIOLATION)
-    if not total["hits"]:
-        sys.exit("no fault hit a write in flight, so the run proves nothing")
+        return VIOLATION
+    # The short run shares its machine with other tests, so only safety is checked.
+    if options.short:
+        return 0 if result["total"]["faults"] else 1
+    if min(hits.values()) < options.hits:
+        print(f"too few faults hit a write in flight in {MAX_ROUNDS} rounds")
+        return 1
+    return UNRESOLVED if all_unresolved else 0
 
 
 def main():
     parser = argparse.ArgumentParser(prog="tests/soak", description=__doc__)
     parser.add_argument(
         "system",
-        choices=[*check.systems(), "table"],
+        choices=[*results.systems(), "table"],
         help="`table` rewrites RESULTS.md from the recorded results",
     )
     parser.add_argument(
@@ -170,13 +188,13 @@ def main():
         "--short", action="store_true", help="run one round that injects each kind of fault once"
     )
     parser.add_argument(
-        "--failures",
+        "--hits",
         type=int,
-        default=5000,
-        help="run until this many definite failures were checked",
+        default=100,
+        help="run until this many faults have hit a write in flight, for each recipe",
     )
     parser.add_argument(
-        "--hits", type=int, default=50, help="and until this many faults have hit a write in flight"
+        "--wrong", action="store_true", help="run the driver's deliberately wrong recipes instead"
     )
     parser.add_argument(
         "--fault", action="append", help="inject only this kind of fault; may be repeated"
@@ -204,10 +222,9 @@ def main():
     )
     options = parser.parse_args()
     if options.system == "table":
-        check.TABLE.write_text(check.table())
+        results.TABLE.write_text(results.table())
     else:
-        soak(options)
-        process.exit_now()
+        process.exit_now(soak(options))
 
 
 if __name__ == "__main__":

@@ -1,12 +1,12 @@
-"""Compares a history with what was stored, and assembles the table of results."""
+"""Compares a history with what was stored."""
 
 import collections
 import dataclasses
-import json
+import math
 
-from process import ROOT
-
-TABLE = ROOT / "tests/soak/RESULTS.md"
+# A write that has less time than this after the recovery, in seconds, may end in doubt: the loop
+# can be in a pause, or the client in a call.
+TIME_TO_VERIFY = 2
 
 
 @dataclasses.dataclass
@@ -15,166 +15,107 @@ class Fault:
     aimed: float = 0  # when the injection began
     injected: float = 0
     healed: float = 0  # when healing began
+    recovered: float = math.inf  # when the cluster first accepted a write that began after that
 
-    def hit(self, write):
+    def hit(self, write, is_routine):
         """Returns whether the write was in flight during the injection, and then failed or stalled
-        until healing began.
+        until healing began. Errors that need no fault do not count, and neither does waiting after
+        one.
         """
-        in_flight = write.began < self.injected and write.ended > self.aimed
-        return in_flight and (write.code is not None or write.ended > self.healed)
+        if not (write.began < self.injected and write.ended > self.aimed):
+            return False
+        routine = [when for when, code in write.errors if is_routine(code)]
+        failed = len(routine) < len(write.errors)
+        return failed or min([write.ended, *routine]) > self.healed
 
 
-def check(cluster, writes, faults, stored, assumed):
-    """Returns the counts for one round and a description of each violation.
+def outcome_of(write, assumed):
+    """Returns the loop's outcome for a recipe, and otherwise what the verdict implies."""
+    code = write.code
+    if code is not None and (code.domain, code.native) in assumed and write.outcome != "done":
+        return "failed"
+    if write.writer.recipe:
+        return write.outcome
+    if code is None or code.effect == "applied":
+        return "done"
+    return "failed" if code.effect == "not_applied" else "in doubt"
 
-    `stored` maps each stored value to its number of copies.
-    The codes in `assumed` are treated as `not_applied` in every context.
+
+def violation(write, outcome, copies):
+    """Describes what is wrong with the number of stored copies, or returns None."""
+    about = f"value {write.value}, writer '{write.writer.name}'"
+    if outcome == "failed" and copies:
+        return f"failed but stored: {write.code}, {about}: {write.text}"
+    if outcome == "done" and not copies:
+        return f"done but missing: {about}"
+    if copies > 1 and not write.writer.may_duplicate:
+        return f"stored {copies} times: {outcome}, {about}"
+    return None
+
+
+def had_time(write, faults):
+    """Returns whether the cluster recovered from every fault in time to verify the write."""
+    deadline = write.began + write.writer.deadline
+    overlapping = [fault for fault in faults if fault.aimed < min(write.ended, deadline)]
+    return all(fault.recovered + TIME_TO_VERIFY < deadline for fault in overlapping)
+
+
+def check(cluster, writes, faults, stored, counters, assumed=()):
+    """Returns the counts for one round, a description of each violation, and a description of each
+    write that ended in doubt although the cluster recovered before its deadline.
+
+    `stored` maps each stored value to its number of copies, and `counters` maps the name of each
+    counter recipe to its value. The codes in `assumed` are treated as `not_applied`.
     """
     assumed = {(code.domain, code.native) for code in assumed}
-    total, codes, violations = (
-        collections.Counter(),
-        collections.defaultdict(collections.Counter),
-        [],
+    total, violations, unresolved = collections.Counter(), [], []
+    recipes, codes, retried, kinds = (
+        collections.defaultdict(collections.Counter) for _ in range(4)
     )
-    hits = set()
+    hits = collections.defaultdict(set)  # the numbers of the faults, for each recipe and for ""
     for write in writes:
-        code, copies = write.code, stored[write.value]
-        failed = code is not None and (
-            code.effect == "not_applied" or (code.domain, code.native) in assumed
-        )
-        done = code is None or code.effect == "applied"
-        routine = code is not None and cluster.needs_no_fault(code)
-        hit_by = (
-            [] if routine else [number for number, fault in enumerate(faults) if fault.hit(write)]
-        )
-        hits.update(hit_by)
-        outcome = (
-            "acknowledged"
-            if done
-            else "in doubt"
-            if not failed
-            else "needed no fault"
-            if routine
-            else "failed"
-        )
-        total.update({"writes": 1, outcome: 1})
-        total["failed in flight"] += outcome == "failed" and bool(hit_by)
-        total["never applied"] += outcome == "in doubt" and not copies
+        recipe, code, copies = write.writer.recipe, write.code, stored[write.value]
+        counts, outcome = recipes[recipe] if recipe else total, outcome_of(write, assumed)
+        hit_by = {n for n, fault in enumerate(faults) if fault.hit(write, cluster.needs_no_fault)}
+        hits[recipe] |= hit_by
+        if not write.writer.counter and (found := violation(write, outcome, copies)):
+            violations.append(found)
+            counts["violations"] += 1
+        if recipe:
+            counts.update({"writes": 1, outcome: 1, "writes hit": int(bool(hit_by))})
+            retried[recipe].update(name_of(code) for _, code in write.errors)
+            if outcome == "in doubt" and had_time(write, faults):
+                counts["unresolved"] += 1
+                unresolved.append(f"in doubt after recovery: {recipe} {write.value}: {write.text}")
+            continue
+        if outcome == "failed" and cluster.needs_no_fault(code):
+            outcome = "needed no fault"
+        counts.update({"writes": 1, "acknowledged" if outcome == "done" else outcome: 1})
+        counts["failed in flight"] += outcome == "failed" and bool(hit_by)
+        counts["never applied"] += outcome == "in doubt" and not copies
         if code is not None:
-            codes[f"{code if code.domain else 'unknown'}|{outcome}"].update(
-                writes=1, stored=int(copies > 0)
-            )
-        if failed and copies:
+            codes[f"{name_of(code)}|{outcome}"].update(writes=1, stored=int(copies > 0))
+    for recipe in {write.writer.recipe for write in writes if write.writer.counter}:
+        counts = recipes[recipe]
+        if not counts["done"] <= counters[recipe] <= counts["done"] + counts["in doubt"]:
+            counts["violations"] += 1
             violations.append(
-                f"failed but stored: {code}, value {write.value}, "
-                f"writer '{write.writer.name}': {write.text}"
-            )
-        elif done and not copies:
-            violations.append(
-                f"acknowledged but absent: value {write.value}, writer '{write.writer.name}'"
-            )
-        elif copies > 1 and not write.writer.may_duplicate:
-            violations.append(
-                f"stored {copies} times: {code or 'acknowledged'}, "
-                f"value {write.value}, writer '{write.writer.name}'"
+                f"wrong count: {recipe} is {counters[recipe]} after {counts['done']} increments "
+                f"that are done and {counts['in doubt']} in doubt"
             )
     written = {write.value for write in writes}
-    violations += [
-        f"stored but never written: value {value}"
-        for value in stored
-        if value > 0 and value not in written
-    ]
-    kinds = collections.defaultdict(collections.Counter)
+    for value in stored.keys() - written:
+        if value > 0:
+            violations.append(f"stored but never written: value {value}")
+            total["violations"] += 1
+    for recipe, counts in recipes.items():
+        counts["hits"] = len(hits[recipe])
     for number, fault in enumerate(faults):
-        kinds[fault.kind].update(injected=1, hit=int(number in hits))
-    total.update(rounds=1, faults=len(faults), hits=len(hits), violations=len(violations))
-    return {"total": total, "faults": kinds, "codes": codes}, violations
+        kinds[fault.kind].update(injected=1, hit=int(any(number in hit for hit in hits.values())))
+    total.update(faults=len(faults), hits=len(hits[""]))
+    counts = dict(total=total, faults=kinds, codes=codes, recipes=recipes, retried=retried)
+    return counts, violations, unresolved
 
 
-def add(result, more):
-    """Adds the nested counts of `more` to `result`."""
-    for key, value in more.items():
-        result[key] = (
-            add(result.get(key, {}), value)
-            if isinstance(value, dict)
-            else result.get(key, 0) + value
-        )
-    return result
-
-
-def recorded(system):
-    """Returns a system's recorded results, keyed by server name and version."""
-    path = ROOT / "systems" / system / "live/soak.json"
-    return json.loads(path.read_text()) if path.exists() else {}
-
-
-def record(system, server, result):
-    results = recorded(system) | {server: result}
-    (ROOT / "systems" / system / "live/soak.json").write_text(
-        json.dumps(results, indent=1, sort_keys=True) + "\n"
-    )
-
-
-def systems():
-    return sorted(path.parts[-3] for path in ROOT.glob("systems/*/live/soak.py"))
-
-
-def markdown(header, rows):
-    rows = [header, ["---"] * len(header), *rows]
-    return "".join(
-        "| " + " | ".join(f"{cell:,}" if isinstance(cell, int) else cell for cell in row) + " |\n"
-        for row in rows
-    )
-
-
-COLUMNS = {
-    "faults": "faults",
-    "hits": "faults that hit a write in flight",
-    "writes": "writes",
-    "acknowledged": "acknowledged",
-    "failed": "definite failures",
-    "failed in flight": "of those, in flight",
-    "needed no fault": "refusals without a fault",
-    "in doubt": "in doubt",
-    "never applied": "of those, never applied",
-    "violations": "violations",
-}
-
-
-def details(result):
-    """Describes the faults and codes in one result."""
-    faults = (
-        f"{kind.replace('_', ' ')} {count['injected']} ({count['hit']})"
-        for kind, count in sorted(result["faults"].items())
-    )
-    codes = sorted(
-        (
-            key.split("|") + [count["writes"], count["stored"]]
-            for key, count in result["codes"].items()
-        ),
-        key=lambda row: (row[1], -row[2]),
-    )
-    table = markdown(
-        ["code", "outcome", "writes", "stored"], [[f"`{code}`", *rest] for code, *rest in codes]
-    )
-    return f"Faults, with the number that hit a write in flight: {', '.join(faults)}.\n\n{table}"
-
-
-def table():
-    """Returns the text of RESULTS.md."""
-    results = {
-        server: result for system in systems() for server, result in recorded(system).items()
-    }
-    rows = [
-        [server, *(result["total"].get(column, 0) for column in COLUMNS)]
-        for server, result in results.items()
-    ]
-    rows.append(["all", *(sum(row[column + 1] for row in rows) for column in range(len(COLUMNS)))])
-    text = (
-        "# Soak results\n\n`make soak` generates this file. "
-        "[README.md](README.md) explains the method and the columns.\n\n"
-    )
-    text += markdown(["server", *COLUMNS.values()], rows)
-    return text + "".join(
-        f"\n## {server}\n\n{details(result)}" for server, result in results.items()
-    )
+def name_of(code):
+    return str(code) if code.domain else "unknown"

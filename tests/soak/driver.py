@@ -7,27 +7,36 @@ A system's driver is `systems/<system>/live/soak.py`. It defines:
   writer process. If `connect` is an asynchronous context manager, `write` must be a coroutine
   function.
 
-`write` stores an integer with a single client call. The soak test passes any exception to
-`derrno.from_error`.
+`write` stores an integer in one of two ways:
+
+- With a single client call. The soak test passes any exception to `derrno.from_error`, and checks
+  the verdict.
+- With a recipe from examples/recipes, if the `Writer` names one. The soak test checks the loop's
+  outcome: done if `write` returns, in doubt if it raises `derrno.InDoubt`, and otherwise failed.
 """
 
 import contextlib
 import dataclasses
+import functools
 import importlib.util
 import os
 import resource
 import signal
 import sys
 import threading
+import time
 
 import process
 from relay import Relay
+
+# Faults that a driver can add to `Driver.faults`. `partition` needs `peer_relay`.
+NETWORK_FAULTS = ("delay_requests", "reject", "disconnect")
 
 
 def load(system):
     """Imports a system's driver."""
     directory = process.ROOT / "systems" / system / "live"
-    sys.path.append(str(directory))
+    sys.path += [str(directory), str(process.ROOT / "examples")]
     spec = importlib.util.spec_from_file_location("soak", directory / "soak.py")
     module = sys.modules["soak"] = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
@@ -57,6 +66,9 @@ class Writer:
     stays_after: tuple = ()
     # The client resends without deduplication, so a duplicate is not derrno's fault.
     may_duplicate: bool = False
+    recipe: str = ""  # the name in RESULTS.md; writers with the same name are counted together
+    counter: bool = False  # the recipe adds 1 to a counter instead of storing the value
+    deadline: float = 30  # the recipe's timeout, in seconds
 
 
 class Driver:
@@ -71,17 +83,24 @@ class Driver:
     name = ""  # shown in RESULTS.md
     version = ""
     faults = ("kill", "restart", "freeze", "delay_replies", "drop_replies", "fill_disk")
+    slow_faults = ()  # left out of the short run
     faults_per_round = 40
+    long_outage = 6  # seconds; longer than the clients' request timeouts
     duration = (0.2, 1.5)  # the minimum and maximum duration of a fault, in seconds
 
     def __init__(self, directory, random):
         self.directory, self.random = directory, random
         self.nodes = []  # instances of process.Server
-        self.relays = []
+        self.relays = []  # between clients and nodes
+        self.peer_relays = {}  # between nodes; maps each relay to the index of its target node
         self.settings = {}  # printed with the seed
 
     def writers(self):
         """Returns a list of `Writer`."""
+        raise NotImplementedError
+
+    def wrong_writers(self):
+        """Returns writers whose recipes are wrong, to show that the check can fail."""
         raise NotImplementedError
 
     def read(self):
@@ -89,6 +108,10 @@ class Driver:
         exception. Values below 1 are ignored.
         """
         raise NotImplementedError
+
+    def counters(self):
+        """Returns the value of each counter, which starts at 0, keyed by `Writer.recipe`."""
+        return {}
 
     def leader(self):
         """Returns the node that accepts writes, or None if it is not known."""
@@ -104,6 +127,12 @@ class Driver:
         """Returns the port of a relay to `port`, which can delay and drop replies."""
         self.relays.append(Relay(port))
         return self.relays[-1].port
+
+    def peer_relay(self, index, port):
+        """Returns the port of a relay to `port` of `self.nodes[index]`, for the other nodes."""
+        relay = Relay(port)
+        self.peer_relays[relay] = index
+        return relay.port
 
     def revive(self):
         """Starts every node that has exited. This is called repeatedly while waiting for writes to
@@ -128,7 +157,7 @@ class Driver:
     def close(self):
         for node in self.nodes:
             node.end()
-        for relay in self.relays:
+        for relay in *self.relays, *self.peer_relays:
             relay.close()
 
     def victims(self):
@@ -190,6 +219,35 @@ class Driver:
     def drop_replies(self, aim):
         return self._on_relays(aim, Relay.losing)
 
+    def delay_requests(self, aim):
+        """Delivers requests late. In most cases the client has already given up and retried."""
+        disconnect = self.random.random() < 0.75
+        return self._on_relays(aim, lambda relay: relay.delaying_requests(disconnect))
+
+    def reject(self, aim):
+        return self._on_relays(aim, Relay.rejecting)
+
+    @contextlib.contextmanager
+    def disconnect(self, aim):
+        """Keeps the clients away for so long that requests time out in their reconnect buffers."""
+        with self.reject(aim):
+            time.sleep(self.long_outage)
+            yield
+
+    @contextlib.contextmanager
+    def partition(self, aim):
+        """Separates one node, usually the leader, from the others, but not from the clients."""
+        node = self.random.choice([*3 * [self.leader() or self.nodes[0]], *self.nodes])
+        is_from_node = functools.cache(functools.partial(owns_port, self.pids([node])))
+        with contextlib.ExitStack() as stack:
+            aim()
+            for relay, index in self.peer_relays.items():
+                is_to_node = self.nodes[index] is node
+                stack.enter_context(
+                    relay.partitioned((lambda _: True) if is_to_node else is_from_node)
+                )
+            yield
+
     @contextlib.contextmanager
     def fill_disk(self, aim):
         """Makes file writes fail by setting a file size limit, which does not require privileges.
@@ -235,6 +293,22 @@ def repeating(aim, inject):
     yield
     healed.set()
     thread.join()
+
+
+def owns_port(pids, port):
+    """Returns whether one of the processes has a TCP socket with this local port."""
+    sockets = set()
+    for table in "/proc/net/tcp", "/proc/net/tcp6":
+        with open(table) as lines:
+            rows = map(str.split, lines)
+            sockets |= {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
+    for pid in pids:
+        with contextlib.suppress(FileNotFoundError):
+            for descriptor in os.listdir(f"/proc/{pid}/fd"):
+                with contextlib.suppress(FileNotFoundError):
+                    if os.readlink(f"/proc/{pid}/fd/{descriptor}") in sockets:
+                        return True
+    return False
 
 
 def send(pids, how):

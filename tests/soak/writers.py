@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import contextvars
 import ctypes
 import dataclasses
 import inspect
@@ -22,6 +23,8 @@ WINDOW = 0.05  # a fault must be injected within this many seconds after `aim` r
 VALUES_PER_LANE = 1_000_000
 # The values of `lost` that require a new connection.
 NEW_CONNECTION = ("link", "session", "handle", "node")
+# Records a failed attempt of the write that is running in this thread or task.
+RECORD_ERROR = contextvars.ContextVar("RECORD_ERROR", default=lambda code: None)
 
 
 @dataclasses.dataclass
@@ -30,9 +33,15 @@ class Write:
     writer: driver.Writer
     began: float
     ended: float = float("inf")
-    # None if the write was acknowledged.
+    outcome: str = "in doubt"  # according to the loop; meaningful only for a recipe
+    # The last error, or None if the write was acknowledged.
     code: derrno.Code | None = dataclasses.field(default_factory=derrno.no_response)
     text: str = "the call did not return"
+    errors: list = dataclasses.field(default_factory=list)  # the time and code of each failure
+
+
+def saved(code):
+    return [code.domain or 0, code.native, code.context, code.facts.value]
 
 
 def restored(domain, native, context, facts):
@@ -47,8 +56,8 @@ class Shared:
         # The start and end of the period in which lanes write without pausing.
         self.burst = SPAWN.RawArray("d", 2)
         self.busy = SPAWN.RawArray("b", lanes)
-        # When each lane began its last successful write.
-        self.succeeded = SPAWN.RawArray("d", lanes)
+        # When each lane began its last write, and its last successful write.
+        self.began, self.succeeded = SPAWN.RawArray("d", lanes), SPAWN.RawArray("d", lanes)
 
 
 class Lane:
@@ -82,24 +91,23 @@ class Lane:
     @contextlib.contextmanager
     def attempt(self):
         value, began = next(self.values), time.monotonic()
-        self.record(value, began)
-        self.shared.busy[self.number] = True
+        self.record("began", value, began)
+        self.shared.began[self.number], self.shared.busy[self.number] = began, True
+        RECORD_ERROR.set(lambda code: self.record("error", value, time.monotonic(), saved(code)))
         try:
             yield value
         except Exception as error:
-            code = error.args[0] if isinstance(error, driver.Failed) else derrno.from_error(error)
-            self.record(
-                value,
-                time.monotonic(),
-                [code.domain or 0, code.native, code.context, code.facts.value],
-                f"{error!r:.300} {code.note}",
-            )
+            in_doubt = isinstance(error, derrno.InDoubt)
+            cause = error.__cause__ or error if in_doubt else error
+            code = cause.args[0] if isinstance(cause, driver.Failed) else derrno.from_error(cause)
+            outcome, text = "in doubt" if in_doubt else "failed", f"{error!r:.300} {code.note}"
+            self.record("ended", value, time.monotonic(), outcome, saved(code), text)
             self.failures += 1
             self.must_reconnect = code.closes or (
                 code.lost in NEW_CONNECTION and code.kind not in self.writer.stays_after
             )
         else:
-            self.record(value, time.monotonic(), None, "")
+            self.record("ended", value, time.monotonic(), "done", None, "")
             self.failures, self.shared.succeeded[self.number] = 0, began
         self.shared.busy[self.number] = False
 
@@ -111,7 +119,7 @@ class Lane:
         try:
             yield
         except Exception as error:
-            self.record(None, time.monotonic(), f"{error!r:.300}")
+            self.record("not connected", None, time.monotonic(), f"{error!r:.300}")
 
     def run(self, connect):
         while not self.shared.stop.value:
@@ -133,10 +141,22 @@ class Lane:
             await asyncio.sleep(self.writer.pace)
 
 
+def observe_retries():
+    """Gives every loop an `on_retry` that records the error, so that recipes run unchanged."""
+    original = derrno.retry.__init__
+
+    def observed(self, *arguments, **options):
+        options.setdefault("on_retry", lambda attempt: RECORD_ERROR.get()(attempt.code))
+        original(self, *arguments, **options)
+
+    derrno.retry.__init__ = observed
+
+
 def work(system, writer, numbers, shared, path):
     """The main function of a writer's process."""
     ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
     os.dup2(os.open(path.with_suffix(".log"), os.O_WRONLY | os.O_CREAT), 2)
+    observe_retries()
     connect, log = driver.load(system).connect, os.open(path, os.O_WRONLY | os.O_APPEND)
     lanes = [Lane(number, writer, shared, log) for number in numbers]
 
@@ -174,7 +194,7 @@ class Writers:
 
     def stalled(self, since):
         """Returns the names of the writers that have not had a successful write since the given
-        time.
+        time, or whose recipe is still working on an earlier write.
         """
         for writer, each in zip(self.writers, self.processes):
             assert each.is_alive(), f"the writer '{writer.name}' exited with {each.exitcode}"
@@ -182,7 +202,14 @@ class Writers:
             w.name
             for w, lanes in zip(self.writers, self.lanes)
             if all(self.shared.succeeded[n] < since for n in lanes)
+            or (
+                w.recipe
+                and any(self.shared.busy[n] and self.shared.began[n] < since for n in lanes)
+            )
         ]
+
+    def any_succeeded(self, since):
+        return max(self.shared.succeeded) >= since
 
     def burst(self, lead):
         """Makes all lanes write concurrently without pausing. Returns `lead` seconds into the
@@ -212,10 +239,15 @@ class Writers:
         """Returns every `Write`."""
         writes = {}
         for writer, path in zip(self.writers, self.paths):
-            for value, when, *outcome in map(json.loads, path.read_text().split("\n")[:-1]):
-                if value and not outcome:
+            for event, value, when, *more in map(json.loads, path.read_text().split("\n")[:-1]):
+                if event == "began":
                     writes[value] = Write(value, writer, when)
-                elif value:
-                    write, (code, text) = writes[value], outcome
-                    write.ended, write.code, write.text = when, code and restored(*code), text
+                elif event == "error":
+                    writes[value].errors.append((when, restored(*more[0])))
+                elif event == "ended":
+                    write = writes[value]
+                    write.outcome, code, write.text = more
+                    write.ended, write.code = when, code and restored(*code)
+                    if code:
+                        write.errors.append((when, write.code))
         return list(writes.values())
