@@ -6,7 +6,7 @@
 // verdict, which describes what happened, what to do, and whether a write may have been applied:
 //
 //     derrno_verdict verdict = derrno_classify(derrno_from_sqlite(db, rc));
-//     if (derrno_may_retry(verdict, 0)) ...
+//     if (derrno_may_retry(verdict, DERRNO_OP_WRITE)) ...
 //
 //     <derrno/SYSTEM.h>       a system's constants, adapters and lookups, such as <derrno/dqlite.h>
 //     <derrno/client/LIB.h>   adapters for a client library, such as <derrno/client/libpq.h>
@@ -129,16 +129,16 @@
 #define DERRNO_LOST_HANDLE 5
 #define DERRNO_LOST_NODE 6
 
-// Flags that describe a request, combined with |. 0 means a non-idempotent write.
-#define DERRNO_IDEMPOTENT 1u // applying the request twice is the same as applying it once
-#define DERRNO_IN_TRANSACTION 2u // the request is one statement of an open transaction
-#define DERRNO_GUARDED 4u // a condition, such as a version, rejects a duplicate
-#define DERRNO_DEDUP 8u // the server discards duplicates
-#define DERRNO_NON_ATOMIC 16u // a failure may leave some of the request's steps applied
-#define DERRNO_CAN_REDO 32u // each attempt runs the whole transaction
-#define DERRNO_CAN_RENEW 64u // each attempt replaces a lost session or handle
-#define DERRNO_CAN_WAIT 128u // keep retrying while an operator fixes the configuration
-#define DERRNO_ALL_FLAGS_ UINT32_C(0xff)
+// Operations: what a second copy of a request would do. Pick one of the first five, and
+// add any of the last three with |. Zero also means DERRNO_OP_WRITE.
+#define DERRNO_OP_WRITE 0x80 // a second copy would be applied again
+#define DERRNO_OP_READ 0x01 // the request changes nothing
+#define DERRNO_OP_IDEMPOTENT 0x02 // a second copy is harmless, even after later writes
+#define DERRNO_OP_UNIQUE 0x04 // the server rejects or drops a second copy, because of a key or ID
+#define DERRNO_OP_SEVERAL_STEPS 0x08 // the steps are not rolled back together
+#define DERRNO_OP_TRANSACTION 0x10 // each attempt runs a whole transaction
+#define DERRNO_OP_REREADS 0x20 // each attempt reads the current value or version before it writes
+#define DERRNO_OP_NEW_SESSION 0x40 // the request may continue in a new session
 
 // Reasons why a failed write may have been applied; see derrno_doubt().
 #define DERRNO_DOUBT_EARLIER_COPY 1u // a client or proxy may have sent the request twice
@@ -429,8 +429,8 @@ static inline struct derrno_code derrno_from_native(uint16_t domain, int32_t nat
 //
 //     derrno_with_facts(code, DERRNO_FACT_SENT_ONCE | DERRNO_FACT_UNREPLICATED)
 //
-// If any other bit is set, such as the request flag DERRNO_IDEMPOTENT, the result is an unlisted
-// code in domain 0, even for a success. It is in doubt and is never retried.
+// If any other bit is set, such as the operation DERRNO_OP_READ, the result is an unlisted code
+// in domain 0, even for a success. It is in doubt and is never retried.
 static inline struct derrno_code derrno_with_facts(struct derrno_code code, uint32_t facts) {
     if (facts & ~DERRNO_ALL_FACTS_) return derrno_from_native(0, code.native);
     code.facts = DERRNO_CAST(uint8_t, code.facts | facts >> DERRNO_FACT_SHIFT_);
@@ -527,58 +527,71 @@ static inline bool derrno_succeeded(struct derrno_code code) {
     return derrno_is_ok(derrno_classify(code));
 }
 
-// Internal: returns whether the advice calls for a retry.
-static inline bool derrno_is_retryable_(derrno_verdict v, uint32_t flags) {
-    const uint8_t advice = derrno_advice(v);
-    if (advice == DERRNO_ADVICE_RECONNECT && derrno_lost(v) >= DERRNO_LOST_SESSION) {
-        return (flags & DERRNO_CAN_RENEW) != 0;
+// Internal: returns whether there is at most one operation, and no option contradicts it.
+static inline bool derrno_is_operation_(int operation) {
+    const int options = DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS | DERRNO_OP_NEW_SESSION;
+    switch (operation & ~options) {
+    case 0:
+    case DERRNO_OP_WRITE:
+    case DERRNO_OP_READ:
+    case DERRNO_OP_IDEMPOTENT: return true;
+    case DERRNO_OP_UNIQUE: return !(operation & DERRNO_OP_REREADS);
+    case DERRNO_OP_SEVERAL_STEPS: return !(operation & (DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS));
+    default: return false;
     }
-    if (advice == DERRNO_ADVICE_FIX_CONFIG) return (flags & DERRNO_CAN_WAIT) != 0;
-    return advice >= DERRNO_ADVICE_RETRY_NOW && advice <= DERRNO_ADVICE_RECONNECT;
 }
 
-// Internal: returns whether a failed request was not applied, or has one of the `harmless` flags.
-static inline bool derrno_is_safe_(derrno_verdict v, uint32_t flags, uint32_t harmless) {
-    const uint8_t effect = derrno_effect(v);
-    const bool rejected = effect == DERRNO_EFFECT_NOT_APPLIED && !(flags & DERRNO_NON_ATOMIC);
-    return (rejected || (flags & harmless)) && effect != DERRNO_EFFECT_APPLIED && !derrno_is_ok(v);
-}
-
-// Internal: returns whether the request was part of a transaction that has been lost.
-static inline bool derrno_ends_transaction_(derrno_verdict v, uint32_t flags) {
-    return (flags & DERRNO_IN_TRANSACTION) && derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
-}
-
-// Returns whether retrying a request with these flags is safe and could succeed. A retry is safe if
-// the request was not applied, or if a duplicate is harmless. Returns false:
+// Returns whether the loop in <derrno/retry.h> would make another attempt if this were the verdict
+// of the first one. `operation` is made of DERRNO_OP_* values.
 //
-// - for an unlisted code;
-// - for a statement whose transaction was aborted by the error;
-// - if the session or handle was lost, unless DERRNO_CAN_RENEW is set;
-// - if `flags` has any other bit, such as a fact. Add facts with derrno_with_facts().
-static inline bool derrno_may_retry(derrno_verdict v, uint32_t flags) {
-    const uint32_t harmless = DERRNO_IDEMPOTENT | DERRNO_GUARDED | DERRNO_DEDUP;
-    // With DERRNO_CAN_REDO, a retry outside an open transaction runs the whole body again.
-    const bool is_redo = (flags & (DERRNO_CAN_REDO | DERRNO_IN_TRANSACTION)) == DERRNO_CAN_REDO;
-    if (derrno_is_unlisted(v) || (flags & ~DERRNO_ALL_FLAGS_)) return false;
-    if (derrno_advice(v) == DERRNO_ADVICE_CONTINUE) {
-        // The next call resumes the request instead of sending it again.
-        return !(flags & DERRNO_NON_ATOMIC) || derrno_is_safe_(v, flags, harmless);
-    }
-    return derrno_is_retryable_(v, flags) && !derrno_ends_transaction_(v, flags) &&
-           derrno_is_safe_(v, flags, is_redo ? DERRNO_IDEMPOTENT : harmless);
+// The result is false for a success, an unlisted code and an invalid operation. It says nothing
+// about the outcome: if you retry a request that is in doubt, it stays in doubt until an attempt
+// succeeds, whatever the later errors say.
+static inline bool derrno_may_retry(derrno_verdict v, int operation) {
+    const int advice = derrno_advice(v), lost = derrno_lost(v);
+    const bool retries_conflicts = (operation & (DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS)) != 0;
+    const bool has_steps = (operation & DERRNO_OP_SEVERAL_STEPS) != 0;
+    const bool rolled_back = lost == DERRNO_LOST_TRANSACTION && derrno_kind(v) != DERRNO_KIND_BUSY;
+    const bool is_transient =
+        advice >= DERRNO_ADVICE_RETRY_NOW && advice <= DERRNO_ADVICE_RECONNECT;
+    if (derrno_is_ok(v) || derrno_is_unlisted(v) || !derrno_is_operation_(operation)) return false;
+    if (advice == DERRNO_ADVICE_CONTINUE) return !retries_conflicts && !has_steps;
+    if (!is_transient && !(advice == DERRNO_ADVICE_REDO && retries_conflicts)) return false;
+    if (lost >= DERRNO_LOST_SESSION && !(operation & DERRNO_OP_NEW_SESSION)) return false;
+    if (rolled_back && !(operation & DERRNO_OP_TRANSACTION)) return false;
+    return (operation & (DERRNO_OP_READ | DERRNO_OP_IDEMPOTENT | DERRNO_OP_UNIQUE)) ||
+           (derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED && !has_steps);
 }
 
-// Returns whether retrying the whole transaction is safe and could succeed. A retry could succeed
-// if the advice is DERRNO_ADVICE_REDO, or if a retryable error aborted the transaction of a
-// DERRNO_IN_TRANSACTION request. The other flags describe the transaction as a whole. It will read
-// new versions and choose new IDs, so DERRNO_GUARDED and DERRNO_DEDUP do not make a retry safe.
-// Returns false for an unlisted code, and if `flags` has any other bit, such as a fact.
-static inline bool derrno_may_redo(derrno_verdict v, uint32_t flags) {
-    const bool helps = derrno_advice(v) == DERRNO_ADVICE_REDO ||
-                       (derrno_is_retryable_(v, flags) && derrno_ends_transaction_(v, flags));
-    if (derrno_is_unlisted(v) || (flags & ~DERRNO_ALL_FLAGS_)) return false;
-    return helps && derrno_is_safe_(v, flags, DERRNO_IDEMPOTENT);
+// An operation is an int and a verdict is not, so swapping the two does not compile. In C99, the
+// result is then false.
+#ifdef __cplusplus
+extern "C++" bool derrno_may_retry(int, derrno_verdict) = delete;
+#elif defined __STDC_VERSION__ && __STDC_VERSION__ >= 201112L
+#define derrno_may_retry(v, operation) \
+    _Generic((v), int: "pass the verdict first", default: derrno_may_retry)(v, operation)
+#endif
+
+// Internal: applies the `facts` member of a code. Each of the first four facts has the bit of the
+// reason that it clears, and the next two have the bit of the reason that they add, shifted left by
+// four.
+static inline derrno_verdict derrno_given_(derrno_verdict verdict, uint32_t facts) {
+    const uint8_t effect = derrno_effect(verdict);
+    uint32_t doubt = DERRNO_GET_(verdict, DERRNO_DOUBT_BITS_);
+    if (effect == DERRNO_EFFECT_NONE || effect == DERRNO_EFFECT_APPLIED) return verdict;
+    if (facts & DERRNO_FACT_READ >> DERRNO_FACT_SHIFT_)
+        return DERRNO_WITH_EFFECT(verdict, DERRNO_EFFECT_NOT_APPLIED);
+    if (facts & DERRNO_FACT_NOT_SENT >> DERRNO_FACT_SHIFT_) {
+        doubt = 0;
+    } else if (effect == DERRNO_EFFECT_MAYBE_APPLIED && doubt == 0) {
+        return verdict; // the reason is unknown, so no other fact clears it
+    }
+    // Adding reasons last lets the cautious fact win if two facts contradict each other.
+    doubt &= ~facts;
+    doubt |= facts >> 4 & (DERRNO_DOUBT_EARLIER_COPY | DERRNO_DOUBT_EARLIER_STEP);
+    verdict = DERRNO_WITH_EFFECT(verdict, doubt == 0 ? DERRNO_EFFECT_NOT_APPLIED
+                                                     : DERRNO_EFFECT_MAYBE_APPLIED);
+    return DERRNO_SET_(verdict, DERRNO_DOUBT_BITS_, doubt);
 }
 
 // Internal, for lookups: marks a verdict as the fallback for an unlisted code, which is never a

@@ -137,11 +137,8 @@ public:
 
     bool is_unlisted() const noexcept { return ::derrno_is_unlisted(bits_); }
     bool is_ok() const noexcept { return ::derrno_is_ok(bits_); }
-    bool may_retry(std::uint32_t flags = 0) const noexcept {
-        return ::derrno_may_retry(bits_, flags);
-    }
-    bool may_redo(std::uint32_t flags = 0) const noexcept {
-        return ::derrno_may_redo(bits_, flags);
+    bool may_retry(int operation = DERRNO_OP_WRITE) const noexcept {
+        return ::derrno_may_retry(bits_, operation);
     }
 
     // Returns the raw value, for use with the C functions.

@@ -6,9 +6,10 @@
 //! pattern is valid for both types, so it is sound to use references here.
 
 use core::ffi::c_char;
+use core::mem::MaybeUninit;
 
-use derrno::retry::{Request, Step, ThrottleState, Verification, retry_after};
-use derrno::{Situation, Verdict};
+use derrno::retry::{BudgetState, Failure, Options, Request, Step, Verification, retry_after};
+use derrno::{Domain, Facts, Operation, Status, Verdict};
 
 use crate::pointer::bytes;
 
@@ -18,89 +19,117 @@ const POLL_FINISHED: u32 = 0;
 const POLL_SEND: u32 = u32::MAX;
 const POLL_VERIFY: u32 = u32::MAX - 1;
 
+// Results of a verification. Any other value means "not found".
+const FOUND: u32 = 0x7001;
+const RULED_OUT: u32 = 0x7003;
+const UNREACHABLE: u32 = 0x7004;
+
+/// See [`Options`].
+#[derive(Clone, Copy, Debug)]
+#[repr(C)]
+#[allow(missing_docs)]
+pub struct derrno_request_options_ {
+    pub timeout_ms: u32,
+    pub min_pause_ms: u32,
+    pub max_pause_ms: u32,
+    pub dedup_window_ms: u32,
+    pub operation: u8,
+    pub facts: u8,
+    pub can_verify: bool,
+}
+
+/// See [`Failure`]. Of its status, the state machine needs only the facts.
+#[derive(Clone, Copy, Debug)]
+#[repr(C)]
+#[allow(missing_docs)]
+pub struct derrno_request_failure_ {
+    pub verdict: u32,
+    pub retry_after_ms: u32,
+    pub facts: u8,
+    pub unsent: bool,
+}
+
 /// See [`Request::new`].
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_request_init_(
-    request: &mut Request,
+    request: &mut MaybeUninit<Request>,
+    given: &derrno_request_options_,
     now: u32,
-    timeout_ms: u32,
-    situation: u8,
-    can_verify: bool,
-    shared: bool,
 ) {
-    let new = Request::new(now, timeout_ms, Situation::from_bits(situation));
-    let new = if can_verify { new.with_verify() } else { new };
-    *request = if shared { new } else { new.unshared() };
+    let mut options = Options::new(given.timeout_ms, Operation::from_bits(given.operation));
+    options.facts = Facts::from_bits(given.facts);
+    options.can_verify = given.can_verify;
+    options.min_pause_ms = given.min_pause_ms;
+    options.max_pause_ms = given.max_pause_ms;
+    options.dedup_window_ms = given.dedup_window_ms;
+    request.write(Request::new(&options, now));
 }
 
 /// See [`Request::poll`].
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_request_poll_(
     request: &mut Request,
-    throttle: &mut ThrottleState,
+    budget: &mut BudgetState,
     now: u32,
 ) -> u32 {
-    match request.poll(throttle, now) {
-        Step::Send | Step::Redo => POLL_SEND,
+    match request.poll(budget, now) {
+        Step::Send => POLL_SEND,
         Step::Verify => POLL_VERIFY,
         Step::Wait(ms) => ms,
         Step::Finished(_) => POLL_FINISHED,
     }
 }
 
-/// See [`Request::report`] and [`Request::report_unsent`].
+/// See [`Request::report_success`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_report_(
+pub extern "C" fn derrno_request_report_success_(
     request: &mut Request,
-    throttle: &mut ThrottleState,
-    verdict: u32,
-    sent: bool,
-    retry_after_ms: u32,
+    budget: &mut BudgetState,
+    now: u32,
+) {
+    request.report_success(budget, now);
+}
+
+/// See [`Request::report_failure`].
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_request_report_failure_(
+    request: &mut Request,
+    budget: &mut BudgetState,
+    given: &derrno_request_failure_,
     now: u32,
     random: u32,
 ) {
-    let verdict = Verdict::from_bits(verdict);
-    if sent {
-        request.report(throttle, verdict, retry_after_ms, now, random);
-    } else {
-        request.report_unsent(throttle, verdict, retry_after_ms, now, random);
-    }
-}
-
-/// See [`Request::report_verification`]. Returns whether a verification was in flight.
-#[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_verified_(
-    request: &mut Request,
-    conclusive: bool,
-    applied: bool,
-    now: u32,
-    random: u32,
-) -> bool {
-    let verification = match (conclusive, applied) {
-        (false, _) => Verification::Unknown,
-        (true, true) => Verification::Applied(()),
-        (true, false) => Verification::NotApplied,
+    let failure = Failure {
+        status: Status::new(Domain::new(0), 0).with(Facts::from_bits(given.facts)),
+        verdict: Verdict::from_bits(given.verdict),
+        retry_after_ms: given.retry_after_ms,
+        unsent: given.unsent,
     };
-    let before = *request;
-    request.report_verification(verification, now, random);
-    *request != before
+    request.report_failure(budget, &failure, now, random);
 }
 
-/// See [`Request::abandon`].
+/// See [`Request::report_verification`]. `error` is used only if `result` is `DERRNO_UNREACHABLE`.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_abandon_(
+pub extern "C" fn derrno_request_report_verification_(
     request: &mut Request,
-    throttle: &mut ThrottleState,
+    result: u32,
+    error: u32,
     now: u32,
     random: u32,
 ) {
-    request.abandon(throttle, now, random);
+    let result = match result {
+        FOUND => Ok(Verification::Found(())),
+        RULED_OUT => Ok(Verification::RuledOut),
+        UNREACHABLE => Err(Verdict::from_bits(error)),
+        _ => Ok(Verification::NotFound),
+    };
+    request.report_verification(result, now, random);
 }
 
 /// See [`Request::cancel`].
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_cancel_(request: &mut Request, throttle: &mut ThrottleState) {
-    request.cancel(throttle);
+pub extern "C" fn derrno_request_cancel_(request: &mut Request) {
+    request.cancel();
 }
 
 /// See [`Request::outcome`].
@@ -109,16 +138,28 @@ pub extern "C" fn derrno_request_outcome_(request: &Request) -> u8 {
     request.outcome() as u8
 }
 
+/// See [`Request::doubt`].
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_request_doubt_(request: &Request) -> u8 {
+    request.doubt().bits()
+}
+
+/// See [`Request::stop_reason`]. Zero is `None`.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_request_stop_reason_(request: &Request) -> u8 {
+    request.stop_reason().map_or(0, |reason| reason as u8)
+}
+
+/// See [`Request::lost_leader`].
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_request_lost_leader_(request: &Request) -> bool {
+    request.lost_leader()
+}
+
 /// See [`Request::remaining_ms`].
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_request_remaining_ms_(request: &Request, now: u32) -> u32 {
     request.remaining_ms(now)
-}
-
-/// See [`Request::spread`].
-#[unsafe(no_mangle)]
-pub extern "C" fn derrno_request_spread_(request: &Request, serial: u32, now: u32) -> u32 {
-    request.spread(serial, now)
 }
 
 /// See [`retry_after::http`].

@@ -3,7 +3,9 @@
 //! derrno.h defines each of them as a `static inline` function of the same name
 //! (host/xtask/src/header/inline.h).
 
-use derrno::{Situation, Status, Verdict};
+use core::ffi::c_int;
+
+use derrno::{Operation, Status, Verdict};
 
 use crate::code::{derrno_code, derrno_verdict};
 
@@ -45,20 +47,18 @@ pub extern "C" fn derrno_succeeded(code: derrno_code) -> bool {
     Status::from(code).is_ok()
 }
 
-/// Converts C request flags to a `Situation`. Returns `None` if any other bit, such as a fact, is
-/// set.
-fn situation(flags: u32) -> Option<Situation> {
-    u8::try_from(flags).ok().map(Situation::from_bits)
-}
+/// `DERRNO_OP_WRITE`, which has a bit of its own in C.
+const WRITE_BIT: u8 = 0x80;
+/// The bits of the other four operations.
+const OTHER_OPERATIONS: u8 = 0x0f;
 
-/// Whether the same request may be retried.
+/// Whether the retry loop would make another attempt after this first failure.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, flags: u32) -> bool {
-    situation(flags).is_some_and(|situation| Verdict::from_bits(verdict).may_retry(situation))
-}
-
-/// Whether the whole transaction may be retried from the beginning.
-#[unsafe(no_mangle)]
-pub extern "C" fn derrno_may_redo(verdict: derrno_verdict, flags: u32) -> bool {
-    situation(flags).is_some_and(|situation| Verdict::from_bits(verdict).may_redo(situation))
+pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, operation: c_int) -> bool {
+    let bits = match u8::try_from(operation) {
+        Ok(bits) if bits & OTHER_OPERATIONS == 0 => bits & !WRITE_BIT,
+        Ok(bits) => bits,
+        Err(_) => return false,
+    };
+    Verdict::from_bits(verdict).may_retry(Operation::from_bits(bits))
 }

@@ -16,12 +16,8 @@
 //     DERRNO_UNLOCK(state)  Leaves the critical section. derrno never sleeps or runs a callback
 //                           while it holds the lock.
 //
-// If your devices have consecutive serial numbers, you can define DERRNO_SERIAL() to return the
-// serial number instead of defining DERRNO_RANDOM(). Their reconnection attempts are then spread
-// more evenly after a long outage.
-//
 // On POSIX and Windows, any macro that you leave undefined gets a default implementation. All
-// source files that share a throttle or a journal must use the same clock and the same lock.
+// source files that share a budget or a journal must use the same clock and the same lock.
 #ifndef DERRNO_PORT_H
 #define DERRNO_PORT_H
 

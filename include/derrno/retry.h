@@ -4,8 +4,7 @@
 // was applied.
 //
 //     struct derrno_retry retry;
-//     derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000});
-//     while (derrno_retry_next(&retry)) {
+//     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_WRITE) {
 //         int rc = sqlite3_exec(db, "INSERT INTO jobs VALUES ('backup')", NULL, NULL, NULL);
 //         derrno_retry_report(&retry, derrno_from_sqlite(db, rc));
 //     }
@@ -24,9 +23,8 @@
 #include <derrno/port.h>
 #include <derrno/retry_state.h>
 
-#if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || \
-    !(defined DERRNO_RANDOM || defined DERRNO_SERIAL) || !defined DERRNO_LOCK || \
-    !defined DERRNO_UNLOCK
+#if !defined DERRNO_NOW_MS || !defined DERRNO_SLEEP_MS || !defined DERRNO_RANDOM || \
+    !defined DERRNO_LOCK || !defined DERRNO_UNLOCK
 #error "derrno has no port for this platform: include one first; see <derrno/port.h>"
 #endif
 
@@ -44,69 +42,93 @@ constexpr derrno_outcome DERRNO_IN_DOUBT = derrno_outcome::in_doubt;
 #else
 enum derrno_outcome {
     DERRNO_DONE = 1, // The request was applied.
-    DERRNO_FAILED,   // The request was not applied.
-    DERRNO_IN_DOUBT  // The request may have been applied.
+    DERRNO_FAILED,   // The request was not applied, and never will be.
+    DERRNO_IN_DOUBT  // The request may have been applied, or may still be.
 };
 #endif
 
-// The result of a `verify` callback. Any other value, such as `true` or an error number, is treated
-// as unknown.
-enum derrno_verification {
-    DERRNO_VERIFY_UNKNOWN = 0,      // The check failed. It is retried until the timeout expires.
-    DERRNO_VERIFY_APPLIED = 0x7001, // The whole request was applied.
-    DERRNO_VERIFY_NOT_APPLIED,      // The request was not applied.
-    // For derrno_retry_poll(): derrno_retry_report_verification() will deliver the result.
-    DERRNO_VERIFY_PENDING
-};
+// A timeout or deduplication window that never expires.
+#define DERRNO_FOREVER INT32_MAX
 
-// Tracks the health of one server. Requests that share a throttle back off and recover together.
+// The recent successes and failures of all requests to one server, which decide how soon a retry
+// starts. A budget never delays a first attempt, and never affects whether a retry is safe.
 //
-// A zero-initialized throttle is ready to use. Threads may share it, and a child process may keep
+// A zero-initialized budget is ready to use. Threads may share it, and a child process may keep
 // using it after fork().
-struct derrno_throttle {
+struct derrno_budget {
     uint32_t lock_;
     union {
-        uint32_t words[sizeof(struct derrno_throttle_state_) / sizeof(uint32_t)];
-        struct derrno_throttle_state_ state;
+        uint32_t words[sizeof(struct derrno_budget_state_) / sizeof(uint32_t)];
+        struct derrno_budget_state_ state;
     } shared_;
 };
 
-// The retry options for one request. All members are optional. Any objects that they point to must
-// outlive the loop.
+struct derrno_retry;
+
+// The options for one request. All members are optional. Any objects that they point to must
+// outlive the loop. Finite times are capped at 24.8 days.
+//
+// In these cases, the request fails before its first attempt with DERRNO_STOP_INVALID_OPTIONS:
+//
+// - A time is negative, or `min_pause_ms` exceeds `max_pause_ms`.
+// - `operation` has two operations or a fact, or `facts` has an operation.
+// - DERRNO_OP_UNIQUE has _REREADS, or DERRNO_OP_SEVERAL_STEPS has _REREADS or _TRANSACTION.
+// - `verify` is set for DERRNO_OP_READ or DERRNO_OP_SEVERAL_STEPS.
+// - `facts` has _NOT_SENT; _READ or _SEVERAL_STEPS without the operation of the same name; or
+//   _BEFORE_COMMIT with DERRNO_OP_TRANSACTION or DERRNO_OP_NEW_SESSION.
+// - `dedup_window_ms` is set for an operation other than DERRNO_OP_UNIQUE.
 struct derrno_retry_options {
-    // How long to keep retrying, or DERRNO_NO_TIMEOUT. A timeout of zero allows a single attempt.
-    // The timeout does not interrupt an attempt, so set a timeout in your client too.
-    uint32_t timeout_ms;
-    // Properties of the request: DERRNO_IDEMPOTENT and the other request flags in <derrno.h>.
-    // Without flags, a request is retried only if it is known not to have been applied. If any
-    // other bit is set, such as a fact, the request fails with DERRNO_STOP_MISUSE before anything
-    // is sent. Add facts to each code with derrno_with_facts().
-    uint32_t flags;
-    // The throttle shared by all requests to the same server.
-    struct derrno_throttle *throttle;
-    // A callback that checks whether an in-doubt attempt was applied, usually by reading the data
-    // back. It receives `arg`, and may be called several times. A request can reach the server
-    // late, so a "not applied" result is not trusted until 3 s after the attempt was reported. The
-    // callback is never called for a DERRNO_NON_ATOMIC request.
-    enum derrno_verification (*verify)(void *arg);
+    // How long to keep retrying, or DERRNO_FOREVER. A timeout of zero allows a single attempt. The
+    // timeout does not interrupt an attempt, so set a timeout in your client too.
+    int32_t timeout_ms;
+    // What a second copy of the request would do: see the DERRNO_OP_* values in <derrno.h>.
+    int operation;
+    // The DERRNO_FACT_* values that hold for every attempt.
+    uint32_t facts;
+    // The budget shared by all requests to the same server.
+    struct derrno_budget *budget;
+    // Checks whether a request that is in doubt and cannot be resent was applied, usually by
+    // reading the data back. It may be called several times. Like an attempt, it must first replace
+    // what was lost; see derrno_retry_lost().
+    enum derrno_verification (*verify)(const struct derrno_retry *retry, void *arg);
     void *arg;
+    // The shortest and the longest pause before a retry. A server can still ask for a longer one. A
+    // longest pause of zero means 30 s.
+    int32_t min_pause_ms, max_pause_ms;
+    // How long the server remembers the key of a DERRNO_OP_UNIQUE request: DERRNO_FOREVER for a
+    // primary key or a path, or zero for JetStream's default of two minutes. If the timeout exceeds
+    // half of the window, the request fails with DERRNO_STOP_DEDUP_WINDOW.
+    int32_t dedup_window_ms;
     // A cancellation flag. When it becomes nonzero, the request is cancelled within 100 ms, or as
     // soon as the attempt in flight is reported. A signal handler can set the flag directly;
     // another thread must use an atomic store.
     const volatile int *cancel_on;
 };
 
-// The state of one request. A zeroed struct represents a request that failed before its first
-// attempt.
+// The result of an attempt, for derrno_retry_report_attempt(). Only `code` is required.
+struct derrno_attempt {
+    struct derrno_code code;
+    // The delay that the server asked for, or DERRNO_RETRY_AFTER_NEVER.
+    uint32_t retry_after_ms;
+    // See derrno_retry_report_unsent().
+    bool unsent;
+    // The verdict to act on, if you know more than the code shows. It cannot turn a failure into a
+    // success.
+    derrno_verdict verdict;
+};
+
+// The state of one request.
 struct derrno_retry {
-    struct derrno_retry_options options_;
     struct derrno_request_ request_;
-    // The request's private throttle, or its working copy of the shared one.
-    struct derrno_throttle_state_ throttle_;
+    // The request's private budget, or its working copy of the shared one.
+    struct derrno_budget_state_ budget_;
     struct derrno_code code_;
-    uint8_t doubt_; // the DERRNO_DOUBT_* bits of all attempts
+    bool running_; // the request has been initialized, and DERRNO_FINISHED has not been returned
     bool awaiting_report_;
-    bool loop_ended_; // derrno_retry_next() has returned false
+    struct derrno_budget *shared_;
+    enum derrno_verification (*verify_)(const struct derrno_retry *retry, void *arg);
+    void *arg_;
+    const volatile int *cancel_on_;
 };
 
 // What an event loop should do next; see derrno_retry_poll().
@@ -128,11 +150,7 @@ struct derrno_retry_step {
 // The port's macros expand only here, where no local variable can shadow a name that they use.
 static inline uint32_t derrno_port_now_(void) { return DERRNO_NOW_MS(); }
 static inline void derrno_port_sleep_(uint32_t derrno_ms_) { DERRNO_SLEEP_MS(derrno_ms_); }
-#ifdef DERRNO_SERIAL
-static inline uint32_t derrno_port_serial_(void) { return DERRNO_SERIAL(); }
-#else
 static inline uint32_t derrno_port_random_(void) { return DERRNO_RANDOM(); }
-#endif
 static inline uint32_t derrno_port_lock_(void) { return DERRNO_LOCK(); }
 static inline void derrno_port_unlock_(uint32_t derrno_state_) {
     (void)derrno_state_; // a port may ignore it
@@ -140,127 +158,87 @@ static inline void derrno_port_unlock_(uint32_t derrno_state_) {
 }
 
 #ifdef DERRNO_HOSTED_LOCK_
-// fork() can copy a throttle while another thread holds its lock, in which case the child's copy of
+// fork() can copy a budget while another thread holds its lock, in which case the child's copy of
 // the lock is never released. A lock that remains held for 100 ms is therefore stolen. If its
-// holder was merely slow, one update is lost, which the throttle tolerates. The state is copied in
+// holder was merely slow, one update is lost, which the budget tolerates. The state is copied in
 // and out with atomic accesses, so there is no data race even in that case.
-static inline struct derrno_throttle_state_ *derrno_retry_lock_(struct derrno_retry *retry,
-                                                                uint32_t *lock_state) {
-    struct derrno_throttle *throttle = retry->options_.throttle;
+static inline struct derrno_budget_state_ *derrno_retry_lock_(struct derrno_retry *retry,
+                                                              uint32_t *lock_state) {
+    struct derrno_budget *budget = retry->shared_;
     *lock_state = 0;
-    if (throttle) {
-        uint32_t words[sizeof retry->throttle_ / sizeof(uint32_t)];
-        (void)derrno_hosted_try_lock_(&throttle->lock_, 100);
+    if (budget) {
+        uint32_t words[sizeof retry->budget_ / sizeof(uint32_t)];
+        (void)derrno_hosted_try_lock_(&budget->lock_, 100);
         for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-            words[i] = derrno_os_load_(&throttle->shared_.words[i]);
+            words[i] = derrno_os_load_(&budget->shared_.words[i]);
         }
-        memcpy(&retry->throttle_, words, sizeof words);
+        memcpy(&retry->budget_, words, sizeof words);
     }
-    return &retry->throttle_;
+    return &retry->budget_;
 }
 
 static inline void derrno_retry_unlock_(struct derrno_retry *retry, uint32_t lock_state) {
-    struct derrno_throttle *throttle = retry->options_.throttle;
-    if (throttle) {
-        uint32_t words[sizeof retry->throttle_ / sizeof(uint32_t)];
-        memcpy(words, &retry->throttle_, sizeof words);
+    struct derrno_budget *budget = retry->shared_;
+    if (budget) {
+        uint32_t words[sizeof retry->budget_ / sizeof(uint32_t)];
+        memcpy(words, &retry->budget_, sizeof words);
         for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-            derrno_os_store_(&throttle->shared_.words[i], words[i]);
+            derrno_os_store_(&budget->shared_.words[i], words[i]);
         }
-        derrno_os_store_(&throttle->lock_, lock_state);
+        derrno_os_store_(&budget->lock_, lock_state);
     }
 }
 #else
-static inline struct derrno_throttle_state_ *derrno_retry_lock_(struct derrno_retry *retry,
-                                                                uint32_t *lock_state) {
-    if (!retry->options_.throttle) {
+static inline struct derrno_budget_state_ *derrno_retry_lock_(struct derrno_retry *retry,
+                                                              uint32_t *lock_state) {
+    if (!retry->shared_) {
         *lock_state = 0;
-        return &retry->throttle_;
+        return &retry->budget_;
     }
     *lock_state = derrno_port_lock_();
-    return &retry->options_.throttle->shared_.state;
+    return &retry->shared_->shared_.state;
 }
 
 static inline void derrno_retry_unlock_(struct derrno_retry *retry, uint32_t lock_state) {
-    if (retry->options_.throttle) {
+    if (retry->shared_) {
         derrno_port_unlock_(lock_state);
     }
 }
 #endif
 
-static inline uint32_t derrno_retry_random_(const struct derrno_retry *retry, uint32_t now) {
-#ifdef DERRNO_SERIAL
-    return derrno_request_spread_(&retry->request_, derrno_port_serial_(), now);
-#else
-    (void)retry, (void)now;
-    return derrno_port_random_();
-#endif
-}
-
 static inline bool derrno_retry_is_cancelled_(const struct derrno_retry *retry) {
 #if defined __GCC_ATOMIC_INT_LOCK_FREE && \
     __GCC_ATOMIC_INT_LOCK_FREE == 2 // otherwise the load would need libatomic
-    return retry->options_.cancel_on &&
-           __atomic_load_n(retry->options_.cancel_on, __ATOMIC_RELAXED);
+    return retry->cancel_on_ && __atomic_load_n(retry->cancel_on_, __ATOMIC_RELAXED);
 #else
-    return retry->options_.cancel_on && *retry->options_.cancel_on;
+    return retry->cancel_on_ && *retry->cancel_on_;
 #endif
 }
 
-static inline void derrno_retry_record_(struct derrno_retry *retry, struct derrno_code code,
-                                        derrno_verdict verdict, bool sent,
-                                        uint32_t retry_after_ms) {
-    const uint32_t now = derrno_port_now_();
-    const uint32_t jitter = sent && derrno_is_ok(verdict) ? 0 : derrno_retry_random_(retry, now);
-    uint32_t lock_state;
-    struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
-    derrno_request_report_(&retry->request_, throttle, verdict, sent, retry_after_ms, now, jitter);
-    derrno_retry_unlock_(retry, lock_state);
-    if (sent) retry->doubt_ |= derrno_doubt(verdict);
-    retry->code_ = code;
-    retry->awaiting_report_ = false;
+// Stops the request in doubt, even if it has already succeeded.
+static inline void derrno_retry_misuse_(struct derrno_retry *retry) {
+    retry->request_.phase = DERRNO_PHASE_STOPPED_;
+    retry->request_.reason = DERRNO_STOP_MISUSE;
+    retry->request_.doubt = DERRNO_DOUBT_UNKNOWN;
+}
+
+static inline uint32_t derrno_retry_time_(int32_t ms) {
+    return ms == DERRNO_FOREVER ? DERRNO_FOREVER_ : DERRNO_CAST(uint32_t, ms);
 }
 
 // Runs the state machine, and returns a delay in milliseconds or a DERRNO_POLL_ value.
 static inline uint32_t derrno_retry_advance_(struct derrno_retry *retry) {
-    const bool cancelled = !retry->awaiting_report_ && derrno_retry_is_cancelled_(retry);
     const uint32_t now = derrno_port_now_();
     uint32_t lock_state, next;
-    struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
-    if (cancelled) {
-        derrno_request_cancel_(&retry->request_, throttle);
+    if (!retry->awaiting_report_ && derrno_retry_is_cancelled_(retry)) {
+        derrno_request_cancel_(&retry->request_);
     }
-    next = derrno_request_poll_(&retry->request_, throttle, now);
+    next = derrno_request_poll_(&retry->request_, derrno_retry_lock_(retry, &lock_state), now);
     derrno_retry_unlock_(retry, lock_state);
     if (next == DERRNO_POLL_SEND_ || next == DERRNO_POLL_VERIFY_) {
         retry->awaiting_report_ = true;
     }
     return next;
-}
-
-// Records "no response" for an attempt or verification that was never reported, for example because
-// of a `continue` statement.
-static inline void derrno_retry_abandon_(struct derrno_retry *retry) {
-    if (retry->awaiting_report_) {
-        const uint32_t now = derrno_port_now_(), jitter = derrno_retry_random_(retry, now);
-        uint32_t lock_state;
-        struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
-        derrno_request_abandon_(&retry->request_, throttle, now, jitter);
-        derrno_retry_unlock_(retry, lock_state);
-        retry->doubt_ |= DERRNO_DOUBT_UNKNOWN;
-        retry->awaiting_report_ = false;
-    }
-}
-
-// Returns the sentence that says why a request is in doubt, or "" if the reason is unknown.
-static inline const char *derrno_retry_doubt_message_(const struct derrno_retry *retry) {
-    const bool has_steps = (retry->options_.flags & DERRNO_NON_ATOMIC) != 0;
-    const uint32_t doubt = retry->doubt_ | (has_steps ? DERRNO_DOUBT_EARLIER_STEP : 0u);
-    if (doubt == 0 || (doubt & DERRNO_DOUBT_UNKNOWN) || retry->awaiting_report_ ||
-        retry->request_.stop_reason == DERRNO_STOP_MISUSE) {
-        return "";
-    }
-    return derrno_doubt_message(DERRNO_SET_(DERRNO_VERDICT_UNKNOWN, DERRNO_DOUBT_BITS_, doubt));
 }
 
 // Appends as much of `text` as fits, and returns the length that the string would have without
@@ -276,133 +254,197 @@ static inline size_t derrno_retry_append_(char *buffer, size_t size, size_t leng
     return length;
 }
 
-// --- Starting a request and reporting results ----------------------------------------------------
+// --- Reporting results ---------------------------------------------------------------------------
 
-// Starts a request and its timeout. `retry` need not be initialized, and may be reused.
-static inline void derrno_retry_init(struct derrno_retry *retry,
-                                     struct derrno_retry_options options) {
-#ifdef __cplusplus
-    *retry = derrno_retry();
-#else
-    *retry = (struct derrno_retry){.awaiting_report_ = false};
-#endif
-    retry->options_ = options;
-    if (options.flags & ~DERRNO_ALL_FLAGS_) { // a fact, or a timeout assigned to the wrong member
-        retry->request_.stop_reason = DERRNO_STOP_MISUSE;
-        return;
-    }
-    derrno_request_init_(&retry->request_, derrno_port_now_(), options.timeout_ms,
-                         DERRNO_CAST(uint8_t, options.flags), !!options.verify, !!options.throttle);
-}
-
-// Records the result of an attempt. Call it exactly once for each attempt, including a successful
-// one. Calling it with no attempt in flight stops the request with DERRNO_STOP_MISUSE and the
-// outcome DERRNO_IN_DOUBT.
-static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_code code) {
-    derrno_retry_record_(retry, code, derrno_classify(code), true, 0);
-}
-
-// Like derrno_retry_report(), but for an attempt that failed before the request was sent, for
-// example while connecting. The attempt is treated as not applied, regardless of the code.
-static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_code code) {
-    derrno_retry_record_(retry, code, derrno_classify(code), false, 0);
-}
-
-// Like derrno_retry_report(), but uses `verdict` instead of classifying the code. `retry_after_ms`
-// is the delay requested by the server, 0 if there is none, or DERRNO_RETRY_AFTER_NEVER.
-static inline void derrno_retry_report_as(struct derrno_retry *retry, struct derrno_code code,
-                                          derrno_verdict verdict, uint32_t retry_after_ms) {
-    derrno_retry_record_(retry, code, verdict, true, retry_after_ms);
-}
-
-// Delivers the result of a `verify` callback that returned DERRNO_VERIFY_PENDING. Does nothing if
-// no verification is pending.
-static inline void derrno_retry_report_verification(struct derrno_retry *retry,
-                                                    enum derrno_verification result) {
-    const uint32_t now = derrno_port_now_();
-    const bool applied = result == DERRNO_VERIFY_APPLIED,
-               conclusive = applied || result == DERRNO_VERIFY_NOT_APPLIED;
-    if (derrno_request_verified_(&retry->request_, conclusive, applied, now,
-                                 derrno_retry_random_(retry, now))) {
-        retry->awaiting_report_ = false;
-    }
-}
-
-// Stops a request that has not finished. If an attempt is in flight, the outcome is in doubt, even
-// if the attempt is reported later. It is safe to leave a loop without calling this function, but
-// an unreported attempt then occupies a slot in the throttle for up to 3 s.
-static inline void derrno_retry_cancel(struct derrno_retry *retry) {
+// Like derrno_retry_report(), but with more information about the attempt:
+//
+//     derrno_retry_report_attempt(&retry, (struct derrno_attempt){
+//         .code = code, .retry_after_ms = derrno_retry_after_http(value, len)});
+static inline void derrno_retry_report_attempt(struct derrno_retry *retry,
+                                               struct derrno_attempt attempt) {
+    const derrno_verdict own = derrno_classify(attempt.code);
+    const struct derrno_request_failure_ failure = {attempt.verdict ? attempt.verdict : own,
+                                                    attempt.retry_after_ms, attempt.code.facts,
+                                                    attempt.unsent};
+    const bool succeeded = derrno_is_ok(own) && derrno_is_ok(failure.verdict) && !attempt.unsent;
+    const uint32_t now = derrno_port_now_(), jitter = succeeded ? 0 : derrno_port_random_();
     uint32_t lock_state;
-    struct derrno_throttle_state_ *throttle = derrno_retry_lock_(retry, &lock_state);
-    derrno_request_cancel_(&retry->request_, throttle);
+    struct derrno_budget_state_ *budget = derrno_retry_lock_(retry, &lock_state);
+    if (succeeded) {
+        derrno_request_report_success_(&retry->request_, budget, now);
+    } else {
+        derrno_request_report_failure_(&retry->request_, budget, &failure, now, jitter);
+    }
     derrno_retry_unlock_(retry, lock_state);
-    if (retry->awaiting_report_) retry->doubt_ |= DERRNO_DOUBT_UNKNOWN;
+    retry->code_ = attempt.code;
+    retry->code_.facts |= retry->request_.facts;
     retry->awaiting_report_ = false;
 }
 
-// --- Running the loop ----------------------------------------------------------------------------
+// Records the result of an attempt. Call it exactly once for each attempt, including a successful
+// one. A missing or extra report stops the request in doubt, with DERRNO_STOP_MISUSE.
+static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_code code) {
+    const struct derrno_attempt attempt = {code, 0, false, 0};
+    derrno_retry_report_attempt(retry, attempt);
+}
+
+// Like derrno_retry_report(), but for an attempt that failed before any of its steps was sent, for
+// example while connecting. The attempt is treated as not applied, regardless of the code.
+static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_code code) {
+    const struct derrno_attempt attempt = {code, 0, true, 0};
+    derrno_retry_report_attempt(retry, attempt);
+}
+
+// Delivers the result of a `verify` callback that returned DERRNO_PENDING.
+static inline void derrno_retry_report_verification(struct derrno_retry *retry,
+                                                    enum derrno_verification result) {
+    derrno_request_report_verification_(&retry->request_, DERRNO_CAST(uint32_t, result),
+                                        DERRNO_VERDICT_CONNECTION_LOST, derrno_port_now_(),
+                                        derrno_port_random_());
+    retry->awaiting_report_ = false;
+}
+
+// Stops a request that has not finished. A write that is in flight is then in doubt, even if its
+// result is reported later. There is no need to call this function before leaving a loop.
+static inline void derrno_retry_cancel(struct derrno_retry *retry) {
+    derrno_request_cancel_(&retry->request_);
+    retry->awaiting_report_ = false;
+}
+
+// --- Event loops ---------------------------------------------------------------------------------
+
+// Starts a request and its timeout, for derrno_retry_poll(). `retry` need not be initialized.
+static inline void derrno_retry_init(struct derrno_retry *retry,
+                                     struct derrno_retry_options options) {
+    // The state machine checks the rest, and rejects an operation with every bit set.
+    const bool is_valid = (options.timeout_ms | options.min_pause_ms | options.max_pause_ms |
+                           options.dedup_window_ms) >= 0 &&
+                          derrno_is_operation_(options.operation) &&
+                          !(options.facts & ~DERRNO_ALL_FACTS_);
+    const struct derrno_request_options_ converted = {
+        derrno_retry_time_(options.timeout_ms),
+        DERRNO_CAST(uint32_t, options.min_pause_ms),
+        DERRNO_CAST(uint32_t, options.max_pause_ms),
+        derrno_retry_time_(options.dedup_window_ms),
+        DERRNO_CAST(uint8_t, is_valid ? options.operation & ~DERRNO_OP_WRITE : UINT8_MAX),
+        DERRNO_CAST(uint8_t, options.facts >> DERRNO_FACT_SHIFT_),
+        options.verify != DERRNO_NULL_};
+#ifdef __cplusplus
+    *retry = derrno_retry();
+#else
+    *retry = (struct derrno_retry){.running_ = false};
+#endif
+    retry->running_ = true;
+    retry->shared_ = options.budget;
+    retry->verify_ = options.verify;
+    retry->arg_ = options.arg;
+    retry->cancel_on_ = options.cancel_on;
+    derrno_request_init_(&retry->request_, &converted, derrno_port_now_());
+}
 
 // Returns the next step for an event loop, and calls `verify` if a verification is due. This
 // function does not sleep between attempts.
 //
 // It returns DERRNO_WAIT until the current attempt or pending verification has been reported, even
 // after the timeout expires. DERRNO_FINISHED therefore means that none of your callbacks still
-// needs `retry`, unless you called derrno_retry_cancel().
+// needs `retry`, unless you called derrno_retry_cancel() or misused the API.
+//
+// After DERRNO_FINISHED, stop your timer, and call derrno_retry_init() before you poll again.
+// Otherwise, the request ends in doubt with DERRNO_STOP_MISUSE, so that one request's success is
+// not attributed to the next.
 static inline struct derrno_retry_step derrno_retry_poll(struct derrno_retry *retry) {
     struct derrno_retry_step step = {DERRNO_FINISHED, 0};
     uint32_t next;
+    if (!retry->running_) derrno_retry_misuse_(retry);
     while ((next = derrno_retry_advance_(retry)) == DERRNO_POLL_VERIFY_) {
-        const enum derrno_verification result = retry->options_.verify(retry->options_.arg);
-        if (result != DERRNO_VERIFY_PENDING) {
-            derrno_retry_report_verification(retry, result);
-        }
+        const enum derrno_verification result = retry->verify_(retry, retry->arg_);
+        if (result != DERRNO_PENDING) derrno_retry_report_verification(retry, result);
     }
-    if (next == DERRNO_POLL_SEND_) {
+    if (next == DERRNO_POLL_FINISHED_) {
+        retry->running_ = false;
+    } else if (next == DERRNO_POLL_SEND_) {
         step.action = DERRNO_SEND;
-    } else if (next != DERRNO_POLL_FINISHED_) {
+    } else {
         step.action = DERRNO_WAIT;
-        step.wait_ms = retry->options_.cancel_on && next > DERRNO_CANCEL_CHECK_MS_
-                           ? DERRNO_CANCEL_CHECK_MS_
-                           : next;
+        step.wait_ms =
+            retry->cancel_on_ && next > DERRNO_CANCEL_CHECK_MS_ ? DERRNO_CANCEL_CHECK_MS_ : next;
     }
     return step;
 }
 
-// Sleeps until the next attempt is due and returns true, which always means "send the request".
-// Returns false when the request has finished. Calls `verify` when a verification is due. If the
-// previous attempt was not reported, it is treated as in doubt.
+// --- The blocking loop ---------------------------------------------------------------------------
+
+// A `for` statement that starts a request, and runs its body once for each attempt. The arguments
+// after `retry` initialize a struct derrno_retry_options. `retry` need not be initialized.
 //
-// After this function has returned false, call derrno_retry_init() before the next loop. Otherwise,
-// nothing is sent, and the request stops with DERRNO_STOP_MISUSE and an in-doubt outcome. This
-// prevents the previous request's success from being attributed to the new request.
-//
-// Do not call this function from an event loop or from a client's callback thread; use
-// derrno_retry_poll() there.
-static inline bool derrno_retry_next(struct derrno_retry *retry) {
-    if (retry->loop_ended_) { // the state machine treats this as a stray report
-        derrno_request_report_(&retry->request_, &retry->throttle_, DERRNO_VERDICT_UNKNOWN, true, 0,
-                               0, 0);
-    }
-    derrno_retry_abandon_(retry);
+// The body must report its result before it ends or uses `continue`. It may leave the loop in any
+// way. The loop sleeps between attempts and calls `verify`, so do not use it in an event loop or on
+// a client's callback thread; use derrno_retry_poll() there.
+#ifdef __cplusplus
+#define DERRNO_RETRY(retry, ...) DERRNO_RETRY_WITH(retry, (derrno_retry_options{__VA_ARGS__}))
+#else
+#define DERRNO_RETRY(retry, ...) \
+    DERRNO_RETRY_WITH(retry, ((struct derrno_retry_options){__VA_ARGS__}))
+#endif
+
+// Like DERRNO_RETRY(), but takes a struct derrno_retry_options.
+#define DERRNO_RETRY_WITH(retry, options) DERRNO_RETRY_AT_(retry, options, __LINE__)
+
+// The variable ensures that `retry` is evaluated once. Its name differs in a nested loop.
+#define DERRNO_RETRY_AT_(retry, options, line) DERRNO_RETRY_FOR_(retry, options, line)
+#define DERRNO_RETRY_FOR_(retry, options, line) \
+    for (struct derrno_retry *const derrno_loop_##line = derrno_retry_start_(retry, options); \
+         derrno_retry_next_(derrno_loop_##line);)
+
+static inline struct derrno_retry *derrno_retry_start_(struct derrno_retry *retry,
+                                                       struct derrno_retry_options options) {
+    derrno_retry_init(retry, options);
+    return retry;
+}
+
+// Sleeps until the next attempt is due and returns true, or returns false if there is none.
+static inline bool derrno_retry_next_(struct derrno_retry *retry) {
     for (;;) {
         const struct derrno_retry_step step = derrno_retry_poll(retry);
-        if (step.action != DERRNO_WAIT) {
-            retry->loop_ended_ = step.action == DERRNO_FINISHED;
-            return !retry->loop_ended_;
-        }
-        if (retry->awaiting_report_) {
-            // `verify` returned DERRNO_VERIFY_PENDING, but a blocking loop cannot wait for it.
-            derrno_retry_abandon_(retry);
+        if (step.action != DERRNO_WAIT) return step.action == DERRNO_SEND;
+        if (retry->awaiting_report_) { // the body did not report, or `verify` is pending
+            derrno_retry_misuse_(retry);
         } else {
             derrno_port_sleep_(step.wait_ms);
         }
     }
 }
 
+// --- Before an attempt or a verification ---------------------------------------------------------
+
+// Returns the DERRNO_LOST_* value for the resource that must be replaced first. The loop does not
+// reconnect, so you must do that unless the client library does it by itself.
+static inline uint8_t derrno_retry_lost(const struct derrno_retry *retry) {
+    return retry->request_.lost;
+}
+
+// Returns whether to look up the leader first, because the server said that it is not the leader,
+// could not be reached, or did not respond.
+static inline bool derrno_retry_lost_leader(const struct derrno_retry *retry) {
+    return derrno_request_lost_leader_(&retry->request_);
+}
+
+// Returns the number of attempts that have been started.
+static inline uint32_t derrno_retry_attempts(const struct derrno_retry *retry) {
+    return retry->request_.attempts;
+}
+
+// Returns the number of milliseconds until the timeout expires: 0 if it has expired, or
+// DERRNO_FOREVER if there is none.
+static inline int32_t derrno_retry_remaining_ms(const struct derrno_retry *retry) {
+    const uint32_t ms = derrno_request_remaining_ms_(&retry->request_, derrno_port_now_());
+    return ms == DERRNO_FOREVER_ ? DERRNO_FOREVER : DERRNO_CAST(int32_t, ms);
+}
+
 // --- Reading the result --------------------------------------------------------------------------
 
 // Returns whether the request was applied. The result is valid at any time, including after
-// `break`: an unreported attempt counts as in doubt, and a request that was never sent counts as
+// `break`: an unreported write counts as in doubt, and a request that was never sent counts as
 // failed.
 static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry *retry) {
     return DERRNO_CAST(enum derrno_outcome, derrno_request_outcome_(&retry->request_));
@@ -416,7 +458,7 @@ static inline enum derrno_outcome derrno_retry_outcome(const struct derrno_retry
 
 // Returns the reason why the request stopped without succeeding.
 static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derrno_retry *retry) {
-    return DERRNO_CAST(enum derrno_stop_reason, retry->request_.stop_reason);
+    return DERRNO_CAST(enum derrno_stop_reason, derrno_request_stop_reason_(&retry->request_));
 }
 
 // Returns the most recently reported code, or an all-zero code if there is none. Use
@@ -426,19 +468,8 @@ static inline struct derrno_code derrno_retry_code(const struct derrno_retry *re
     return retry->code_;
 }
 
-// Returns the number of attempts that have been started.
-static inline uint32_t derrno_retry_attempts(const struct derrno_retry *retry) {
-    return retry->request_.attempts;
-}
-
-// Returns the number of milliseconds until the timeout expires: 0 if it has expired, or
-// DERRNO_NO_TIMEOUT if there is none.
-static inline uint32_t derrno_retry_remaining_ms(const struct derrno_retry *retry) {
-    return derrno_request_remaining_ms_(&retry->request_, derrno_port_now_());
-}
-
 // Formats the outcome for use in a log message, for example "done after 2 attempts" or "in doubt
-// after 1 attempt: a retry could apply the request twice (zookeeper:-4 CONNECTIONLOSS)". If the
+// after 1 attempt (a retry could apply the request twice): zookeeper:-4 CONNECTIONLOSS". If the
 // reasons for doubt are known, the sentence of derrno_doubt_message() follows.
 //
 // Like snprintf(), this function truncates its output to `size` bytes including the NUL and returns
@@ -448,21 +479,24 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
                                          const struct derrno_retry *retry) {
     static const char *const reasons[] = {
         "",
-        ": the error is not retryable",
-        ": the error code is unknown",
-        ": a retry could apply the request twice",
-        ": the timeout expired",
-        ": the server asked not to retry",
-        ": the session or handle was lost",
-        ": cancelled",
-        ": the retry API was misused",
+        "the error is not retryable",
+        "the error code is unknown",
+        "a retry could apply the request twice",
+        "the timeout expired",
+        "the server asked not to retry",
+        "the session was lost, and the operation does not accept a new one",
+        "the request was cancelled",
+        "the retry API was misused",
+        "only a whole transaction, or a request that rereads, can be retried",
+        "the retry options are invalid or contradict each other",
+        "the timeout exceeds half of the deduplication window",
     };
     const enum derrno_outcome outcome = derrno_retry_outcome(retry);
     const char *word = outcome == DERRNO_DONE     ? "done"
                        : outcome == DERRNO_FAILED ? "failed"
                                                   : "in doubt";
-    const char *sentence = derrno_retry_doubt_message_(retry);
-    const size_t reason = retry->request_.stop_reason;
+    const size_t reason = derrno_request_stop_reason_(&retry->request_);
+    const uint8_t doubt = derrno_request_doubt_(&retry->request_);
     char digits[11] = {0}, *first = &digits[10];
     size_t length, written;
     uint32_t rest = retry->request_.attempts;
@@ -481,17 +515,21 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
     length = derrno_retry_append_(buffer, size, length, first);
     length = derrno_retry_append_(buffer, size, length,
                                   retry->request_.attempts == 1 ? " attempt" : " attempts");
-    length = derrno_retry_append_(buffer, size, length,
-                                  reasons[reason < sizeof reasons / sizeof *reasons ? reason : 0]);
-    if (outcome != DERRNO_DONE && (retry->code_.domain != 0 || retry->code_.native != 0)) {
+    if (reason != DERRNO_STOP_NONE && reason < sizeof reasons / sizeof *reasons) {
         length = derrno_retry_append_(buffer, size, length, " (");
-        written = length < size ? length : size;
-        length += derrno_format(size > 0 ? buffer + written : buffer, size - written, retry->code_);
+        length = derrno_retry_append_(buffer, size, length, reasons[reason]);
         length = derrno_retry_append_(buffer, size, length, ")");
     }
-    if (outcome == DERRNO_IN_DOUBT && *sentence != '\0') {
+    if (outcome != DERRNO_DONE && (retry->code_.domain != 0 || retry->code_.native != 0)) {
+        length = derrno_retry_append_(buffer, size, length, ": ");
+        written = length < size ? length : size;
+        length += derrno_format(size > 0 ? buffer + written : buffer, size - written, retry->code_);
+    }
+    // For an unknown reason, the sentence would only repeat "in doubt".
+    if (doubt != 0 && !(doubt & DERRNO_DOUBT_UNKNOWN)) {
+        const derrno_verdict v = DERRNO_SET_(DERRNO_VERDICT_UNKNOWN, DERRNO_DOUBT_BITS_, doubt);
         length = derrno_retry_append_(buffer, size, length, ". ");
-        length = derrno_retry_append_(buffer, size, length, sentence);
+        length = derrno_retry_append_(buffer, size, length, derrno_doubt_message(v));
     }
     return length;
 }

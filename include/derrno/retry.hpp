@@ -2,7 +2,7 @@
 //
 // The retry loop of <derrno/retry.h> for C++11 and later.
 //
-//     auto result = derrno::retry({30s, DERRNO_IDEMPOTENT}, [&] {
+//     auto result = derrno::retry({30s, DERRNO_OP_IDEMPOTENT}, [&] {
 //         return derrno_from_sqlite(db, run_query(db));
 //     });
 //     if (result.outcome() != DERRNO_DONE) std::cerr << result.to_string() << '\n';
@@ -23,51 +23,89 @@
 
 namespace derrno {
 
-// Tracks the health of one server across all requests to that server. Threads may share a throttle.
-class throttle {
+// See struct derrno_budget. Threads may share a budget.
+class budget {
 public:
-    throttle() = default;
-    throttle(const throttle &) = delete;
-    throttle &operator=(const throttle &) = delete;
+    budget() = default;
+    budget(const budget &) = delete;
+    budget &operator=(const budget &) = delete;
 
-    // Returns the C throttle, so that it can be shared with C code or an event loop.
-    ::derrno_throttle *get() noexcept { return &throttle_; }
+    // Returns the C budget, so that it can be shared with C code or an event loop.
+    ::derrno_budget *get() noexcept { return &budget_; }
 
 private:
-    ::derrno_throttle throttle_{};
+    ::derrno_budget budget_{};
 };
 
-// The retry options for one request; see struct derrno_retry_options.
-class retry_options {
+namespace detail {
+
+// Any std::chrono::duration, converted to a time in struct derrno_retry_options.
+struct milliseconds {
+    template <class Rep, class Period>
+    milliseconds(std::chrono::duration<Rep, Period> time) noexcept {
+        const double ms = std::chrono::duration<double, std::milli>(time).count();
+        count = !(ms >= 0)                 ? -1 // also NaN
+                : time >= (time.max)()     ? DERRNO_FOREVER
+                : ms >= DERRNO_FOREVER - 1 ? DERRNO_FOREVER - 1
+                                           : static_cast<std::int32_t>(ms);
+    }
+    // For members where zero would select the default.
+    std::int32_t nonzero() const noexcept { return count == 0 ? 1 : count; }
+
+    std::int32_t count;
+};
+
+} // namespace detail
+
+// The options for one request; see struct derrno_retry_options. Each time is a
+// std::chrono::duration. Its max() never expires, and a negative one is an invalid option. The
+// setters return a modified copy.
+class DERRNO_NODISCARD_ retry_options {
 public:
-    // A timeout of zero or less allows one attempt. A timeout of 2^32 - 1 ms or more, such as
-    // `hours::max()`, never expires.
+    retry_options(detail::milliseconds timeout, int operation) noexcept {
+        options_.timeout_ms = timeout.count;
+        options_.operation = operation;
+    }
     template <class Rep, class Period>
-    retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags = 0) noexcept {
-        const double ms = std::chrono::duration<double, std::milli>(timeout).count();
-        options_.timeout_ms = ms >= DERRNO_NO_TIMEOUT ? DERRNO_NO_TIMEOUT
-                              : ms > 0                ? static_cast<std::uint32_t>(ms)
-                                                      : 0;
-        options_.flags = flags;
+    retry_options(std::chrono::duration<Rep, Period> timeout) noexcept
+        : retry_options(timeout, DERRNO_OP_WRITE) {}
+    retry_options(detail::milliseconds timeout, int operation, budget &shared) noexcept
+        : retry_options(timeout, operation) {
+        options_.budget = shared.get();
     }
 
-    // As above, but with a throttle shared by all requests to the same server.
-    template <class Rep, class Period>
-    retry_options(std::chrono::duration<Rep, Period> timeout, std::uint32_t flags,
-                  throttle &shared) noexcept
-        : retry_options(timeout, flags) {
-        options_.throttle = shared.get();
+    // Adds DERRNO_FACT_* or derrno::fact values that hold for every attempt.
+    template <class Facts> retry_options facts(Facts more) const noexcept {
+        retry_options copy = *this;
+        copy.options_.facts |= static_cast<std::uint32_t>(more);
+        return copy;
     }
 
-    // Returns a copy of these options with a flag that cancels the request when it becomes nonzero.
-    DERRNO_NODISCARD_ retry_options cancel_on(const std::atomic<int> &flag) const noexcept {
+    // Sets the shortest and the longest pause before a retry.
+    retry_options pause(detail::milliseconds shortest,
+                        detail::milliseconds longest) const noexcept {
+        retry_options copy = *this;
+        copy.options_.min_pause_ms = shortest.count;
+        copy.options_.max_pause_ms = longest.nonzero();
+        return copy;
+    }
+
+    // States how long the server remembers the key of a DERRNO_OP_UNIQUE request.
+    retry_options dedup_window(detail::milliseconds window) const noexcept {
+        retry_options copy = *this;
+        copy.options_.dedup_window_ms = window.nonzero();
+        return copy;
+    }
+
+    // Sets a flag that cancels the request when it becomes nonzero.
+    retry_options cancel_on(const std::atomic<int> &flag) const noexcept {
         static_assert(sizeof flag == sizeof(int), "the C loop reads the flag as an int");
         retry_options copy = *this;
         copy.options_.cancel_on = reinterpret_cast<const volatile int *>(&flag);
         return copy;
     }
-    retry_options
-    cancel_on(const std::atomic<int> &&) const = delete; // a temporary would never change
+    // A temporary would never change.
+    retry_options cancel_on(const std::atomic<int> &&) const = delete;
 
     // Returns the C options.
     const ::derrno_retry_options &get() const noexcept { return options_; }
@@ -76,46 +114,52 @@ private:
     ::derrno_retry_options options_{};
 };
 
-// The result of an attempt. A request normally returns a derrno_code, which converts implicitly to
-// this type.
-class attempt {
+// The result of an attempt; see struct derrno_attempt. A request normally returns a derrno_code,
+// which converts implicitly to this type. The setters return a modified copy.
+class DERRNO_NODISCARD_ attempt {
 public:
-    // See derrno_retry_report().
-    attempt(::derrno_code code) noexcept : attempt(code, ::derrno_classify(code), 0) {}
-    // See derrno_retry_report_as().
-    attempt(::derrno_code code, ::derrno_verdict classified, std::uint32_t retry_after_ms) noexcept
-        : code_(code), verdict_(classified), retry_after_ms_(retry_after_ms) {}
-    // See derrno_retry_report_unsent().
-    static attempt unsent(::derrno_code code) noexcept {
-        attempt result(code);
-        result.sent_ = false;
-        return result;
+    attempt(::derrno_code code) noexcept : attempt_{code, 0, false, 0} {}
+
+    attempt unsent() const noexcept {
+        attempt copy = *this;
+        copy.attempt_.unsent = true;
+        return copy;
+    }
+    attempt retry_after_ms(std::uint32_t ms) const noexcept {
+        attempt copy = *this;
+        copy.attempt_.retry_after_ms = ms;
+        return copy;
+    }
+    attempt verdict(::derrno_verdict classified) const noexcept {
+        attempt copy = *this;
+        copy.attempt_.verdict = classified;
+        return copy;
     }
 
-    // Reports this result to a request.
-    void report_to(::derrno_retry &state) const {
-        ::derrno_retry_record_(&state, code_, verdict_, sent_, retry_after_ms_);
-    }
+    // Returns the C struct.
+    const ::derrno_attempt &get() const noexcept { return attempt_; }
 
 private:
-    ::derrno_code code_;
-    ::derrno_verdict verdict_;
-    std::uint32_t retry_after_ms_;
-    bool sent_ = true;
+    ::derrno_attempt attempt_;
 };
 
-// The final result of a request. Each member function corresponds to the derrno_retry_ function of
-// the same name.
-class DERRNO_NODISCARD_ retry_result {
+// A snapshot of a request. derrno::retry() returns the final one, and passes the current one to a
+// callback that takes it. Each member function corresponds to the derrno_retry_ function of the
+// same name.
+class DERRNO_NODISCARD_ retry_state {
 public:
-    explicit retry_result(const ::derrno_retry &state) noexcept : state_(state) {}
+    explicit retry_state(const ::derrno_retry &state) noexcept : state_(state) {}
+
+    std::uint8_t lost() const noexcept { return ::derrno_retry_lost(&state_); }
+    bool lost_leader() const noexcept { return ::derrno_retry_lost_leader(&state_); }
+    std::uint32_t attempts() const noexcept { return ::derrno_retry_attempts(&state_); }
+    std::int32_t remaining_ms() const noexcept { return ::derrno_retry_remaining_ms(&state_); }
 
     ::derrno_outcome outcome() const noexcept { return ::derrno_retry_outcome(&state_); }
     ::derrno_stop_reason stop_reason() const noexcept {
         return ::derrno_retry_stop_reason(&state_);
     }
     ::derrno_code code() const noexcept { return ::derrno_retry_code(&state_); }
-    std::uint32_t attempts() const noexcept { return ::derrno_retry_attempts(&state_); }
 
     // See derrno_retry_format().
     std::string to_string() const {
@@ -130,40 +174,48 @@ private:
 
 namespace detail {
 
-template <class Request> retry_result run(::derrno_retry_options options, Request &request) {
-    struct scope { // frees the throttle's slot if the request throws
-        ::derrno_retry state;
-        ~scope() { ::derrno_retry_cancel(&state); }
-    } loop;
-    ::derrno_retry_init(&loop.state, options);
-    while (::derrno_retry_next(&loop.state)) {
-        const attempt result = request();
-        result.report_to(loop.state);
+// Calls `f` with the state if it accepts one. The last argument makes that the better overload.
+template <class F>
+auto call(F &f, const ::derrno_retry &state, int) -> decltype(f(retry_state(state))) {
+    return f(retry_state(state));
+}
+template <class F> auto call(F &f, const ::derrno_retry &, long) -> decltype(f()) { return f(); }
+
+template <class Request> retry_state run(::derrno_retry_options options, Request &request) {
+    ::derrno_retry state;
+    DERRNO_RETRY_WITH(&state, options) {
+        const attempt result = detail::call(request, state, 0);
+        ::derrno_retry_report_attempt(&state, result.get());
     }
-    return retry_result(loop.state);
+    return retry_state(state);
 }
 
 } // namespace detail
 
 // Calls `request` until it succeeds, a retry would be pointless or unsafe, or the timeout expires.
-// `request` must return a derrno_code or a derrno::attempt, even on success. derrno::to_code() in
-// <derrno.hpp> converts a std::error_code to a derrno_code.
+// `request` takes no argument or a `const derrno::retry_state &`, and must return a derrno_code or
+// a derrno::attempt, even on success. derrno::to_code() in <derrno.hpp> converts a std::error_code
+// to a derrno_code.
 //
 // If `request` throws, the exception propagates and no further attempt is made. In that case, the
 // request may have been applied.
-template <class Request> retry_result retry(const retry_options &options, Request &&request) {
+template <class Request> retry_state retry(const retry_options &options, Request &&request) {
     return detail::run(options.get(), request);
 }
 
-// As above, but calls `verify` to check whether an in-doubt attempt was applied. `verify` returns
-// DERRNO_VERIFY_APPLIED, DERRNO_VERIFY_NOT_APPLIED or DERRNO_VERIFY_UNKNOWN. Exceptions from
-// `verify` also propagate.
+// As above, but calls `verify` if the request is in doubt and cannot be resent. `verify` takes the
+// same arguments as `request`, and returns an enum derrno_verification. Its exceptions also
+// propagate.
 template <class Request, class Verify>
-retry_result retry(const retry_options &options, Request &&request, Verify &&verify) {
-    auto call = [&verify]() -> ::derrno_verification { return verify(); };
+retry_state retry(const retry_options &options, Request &&request, Verify &&verify) {
+    auto check = [&verify](const ::derrno_retry &state) -> ::derrno_verification {
+        return detail::call(verify, state, 0);
+    };
     ::derrno_retry_options with_verify = options.get();
-    with_verify.verify = [](void *arg) { return (*static_cast<decltype(call) *>(arg))(); };
-    with_verify.arg = &call;
+    with_verify.verify = [](const ::derrno_retry *state, void *arg) {
+        return (*static_cast<decltype(check) *>(arg))(*state);
+    };
+    with_verify.arg = &check;
     return detail::run(with_verify, request);
 }
 

@@ -12,25 +12,42 @@
 extern "C" {
 #endif
 
-// A timeout that never expires.
-#define DERRNO_NO_TIMEOUT UINT32_MAX
-
 // The reason why a request stopped without succeeding.
 enum derrno_stop_reason {
     DERRNO_STOP_NONE,           // The request succeeded, or the loop has not finished.
-    DERRNO_STOP_NOT_RETRYABLE,  // Retrying would not help.
+    DERRNO_STOP_NOT_RETRYABLE,  // Retrying would not fix the error.
     DERRNO_STOP_UNLISTED,       // The code is not in derrno's tables.
-    DERRNO_STOP_NOT_IDEMPOTENT, // The request may have been applied, so a retry is not safe.
+    DERRNO_STOP_NOT_IDEMPOTENT, // A retry could apply the request twice.
     DERRNO_STOP_DEADLINE,       // The timeout has expired, or would before the next attempt.
     DERRNO_STOP_PUSHBACK,       // The server asked the client not to retry.
-    DERRNO_STOP_SESSION_LOST,   // The session or handle was lost, and DERRNO_CAN_RENEW is not set.
+    DERRNO_STOP_SESSION_LOST,   // The session or handle was lost; see DERRNO_OP_NEW_SESSION.
     DERRNO_STOP_CANCELLED,      // The application cancelled the request.
-    // The caller reported with no attempt in flight, skipped init, or set an undefined flag.
-    DERRNO_STOP_MISUSE
+    DERRNO_STOP_MISUSE,         // A report was missing or unexpected, or the struct was reused.
+    // The request met a conflict or was rolled back; see DERRNO_OP_TRANSACTION and _REREADS.
+    DERRNO_STOP_CONFLICT,
+    DERRNO_STOP_INVALID_OPTIONS, // An option is invalid or contradicts another. Nothing was sent.
+    DERRNO_STOP_DEDUP_WINDOW // The timeout exceeds half of `dedup_window_ms`. Nothing was sent.
+};
+
+// The result of a `verify` callback. Any other value, such as `true` or an error number, counts as
+// DERRNO_NOT_FOUND.
+enum derrno_verification {
+    // This request's write is there, as opposed to an identical one from another client.
+    DERRNO_FOUND = 0x7001,
+    // The write is not there now. This proves nothing, because it may still be in a buffer, a queue
+    // or a Raft log. The loop asks again for about two seconds, and then stops in doubt.
+    DERRNO_NOT_FOUND,
+    // The write was not applied and never can be, for example because another client holds the key.
+    DERRNO_RULED_OUT,
+    // The check failed, and is worth repeating until the deadline. The loop treats this as a lost
+    // connection.
+    DERRNO_UNREACHABLE,
+    // For event loops only: derrno_retry_report_verification() will deliver the result.
+    DERRNO_PENDING
 };
 
 // --- Retry delays requested by the server --------------------------------------------------------
-// Each function returns the `retry_after_ms` argument for derrno_retry_report_as(). NULL, or a
+// Each function returns a value for `retry_after_ms` in struct derrno_attempt. NULL, or a
 // length above PTRDIFF_MAX, is treated as an empty string.
 
 // The server asked the client not to retry.
@@ -53,44 +70,38 @@ uint32_t derrno_retry_after_fluss(uint32_t pressure);
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
 // --- Private -------------------------------------------------------------------------------------
-// These mirror derrno::retry::Request and derrno::retry::ThrottleState in the Rust crate. Every bit
-// pattern is valid.
+// These mirror Request, BudgetState, Options and Failure in core/src/retry, which documents the
+// members. Every bit pattern is valid for the first two.
 
 struct derrno_request_ {
-    uint32_t created_at;
-    uint32_t timeout_ms;
-    uint32_t ready_at; // the earliest time for the next step
-    uint32_t started_at; // when the latest attempt or verification started
-    uint32_t first_doubt_at; // when the first attempt that is still in doubt started
-    uint32_t last_doubt_at; // when the latest in-doubt attempt was reported
+    uint32_t created_at, timeout_ms, min_pause_ms, max_pause_ms;
+    uint32_t ready_at, resend_at, free_at;
     uint32_t attempts;
-    uint8_t phase;
-    uint8_t flags;
-    uint8_t situation; // DERRNO_IDEMPOTENT and the other request flags
-    uint8_t stop_reason;
-    uint8_t lost;
-    uint8_t epoch; // the throttle's epoch when the latest attempt started
-    uint8_t verifications; // how many verifications were inconclusive
-    uint8_t continuations; // how many times the current attempt was continued
+    uint16_t round;
+    uint8_t operation, facts, phase, flags, doubt, reason, lost, follow_ups, not_found, reserved;
 };
 
-struct derrno_throttle_state_ {
-    uint32_t paused_until;
-    uint32_t updated_at; // when `in_flight` was last brought up to date
-    uint32_t last_success_at;
-    uint32_t last_failure_at;
-    // When a result last arrived, or a delayed request last bypassed the full window.
-    uint32_t last_progress_at;
-    // The attempts that started in each of the last three periods, as of `updated_at`.
-    uint16_t in_flight[3];
-    uint16_t window; // the limit on attempts in flight, in units of 1/32; 0 means no limit
-    uint16_t interval_ms; // the moving average of the time between successes
-    uint16_t sequence; // the jitter seed for requests that the throttle delays
-    uint8_t level; // the backoff level of the next pause
-    uint8_t epoch; // incremented when a failure shrinks the window
-    uint8_t responding; // whether the latest response was healthy
-    uint8_t reserved;
+struct derrno_budget_state_ {
+    uint32_t tokens, updated_at;
+    uint16_t pause_ms, round;
 };
+
+struct derrno_request_options_ {
+    uint32_t timeout_ms, min_pause_ms, max_pause_ms, dedup_window_ms;
+    uint8_t operation; // without the bit of DERRNO_OP_WRITE
+    uint8_t facts; // shifted right by DERRNO_FACT_SHIFT_
+    bool can_verify;
+};
+
+struct derrno_request_failure_ {
+    derrno_verdict verdict;
+    uint32_t retry_after_ms;
+    uint8_t facts; // shifted right by DERRNO_FACT_SHIFT_
+    bool unsent;
+};
+
+#define DERRNO_FOREVER_ UINT32_MAX
+#define DERRNO_PHASE_STOPPED_ 0
 
 // The results of derrno_request_poll_(). Any other value is a delay in milliseconds.
 #define DERRNO_POLL_FINISHED_ 0u
@@ -100,25 +111,25 @@ struct derrno_throttle_state_ {
 // The results of derrno_request_outcome_(), which have the same values as enum derrno_outcome.
 enum { DERRNO_OUTCOME_DONE_ = 1, DERRNO_OUTCOME_FAILED_, DERRNO_OUTCOME_IN_DOUBT_ };
 
-void derrno_request_init_(struct derrno_request_ *request, uint32_t now, uint32_t timeout_ms,
-                          uint8_t situation, bool can_verify, bool shared);
-uint32_t derrno_request_poll_(struct derrno_request_ *request,
-                              struct derrno_throttle_state_ *throttle, uint32_t now);
-void derrno_request_report_(struct derrno_request_ *request,
-                            struct derrno_throttle_state_ *throttle, derrno_verdict verdict,
-                            bool sent, uint32_t retry_after_ms, uint32_t now, uint32_t random);
-// Returns false, and does nothing, if no verification is in flight.
-bool derrno_request_verified_(struct derrno_request_ *request, bool conclusive, bool applied,
-                              uint32_t now, uint32_t random);
-void derrno_request_abandon_(struct derrno_request_ *request,
-                             struct derrno_throttle_state_ *throttle, uint32_t now,
-                             uint32_t random);
-void derrno_request_cancel_(struct derrno_request_ *request,
-                            struct derrno_throttle_state_ *throttle);
+void derrno_request_init_(struct derrno_request_ *request,
+                          const struct derrno_request_options_ *options, uint32_t now);
+uint32_t derrno_request_poll_(struct derrno_request_ *request, struct derrno_budget_state_ *budget,
+                              uint32_t now);
+void derrno_request_report_success_(struct derrno_request_ *request,
+                                    struct derrno_budget_state_ *budget, uint32_t now);
+void derrno_request_report_failure_(struct derrno_request_ *request,
+                                    struct derrno_budget_state_ *budget,
+                                    const struct derrno_request_failure_ *failure, uint32_t now,
+                                    uint32_t random);
+// `result` is an enum derrno_verification. For DERRNO_UNREACHABLE, `error` says why.
+void derrno_request_report_verification_(struct derrno_request_ *request, uint32_t result,
+                                         derrno_verdict error, uint32_t now, uint32_t random);
+void derrno_request_cancel_(struct derrno_request_ *request);
 uint8_t derrno_request_outcome_(const struct derrno_request_ *request);
+uint8_t derrno_request_doubt_(const struct derrno_request_ *request);
+uint8_t derrno_request_stop_reason_(const struct derrno_request_ *request);
+bool derrno_request_lost_leader_(const struct derrno_request_ *request);
 uint32_t derrno_request_remaining_ms_(const struct derrno_request_ *request, uint32_t now);
-uint32_t derrno_request_spread_(const struct derrno_request_ *request, uint32_t serial,
-                                uint32_t now);
 
 #ifdef __cplusplus
 }

@@ -11,19 +11,19 @@ static inline void show(const char *what, struct derrno_code code) {
     fflush(stdout);
 }
 
-// Prints the code, its effect and the retry decision for the flags in `situation`.
-static inline void advise_in(const char *what, struct derrno_code code, uint32_t situation) {
+// Prints the code, its effect and the retry decision for a write with these DERRNO_OP_* options.
+static inline void advise_in(const char *what, struct derrno_code code, int options) {
     char text[200];
     derrno_verdict v = derrno_classify(code);
     derrno_format(text, sizeof text, code);
     printf("%s | %s | %s | %s\n", what, text, derrno_effect_name(derrno_effect(v)),
-           derrno_is_ok(v)                                      ? "done"
-           : derrno_may_retry(v, situation)                     ? "retry"
-           : derrno_may_retry(v, situation | DERRNO_IDEMPOTENT) ? "retry if idempotent"
-           : derrno_may_redo(v, DERRNO_IN_TRANSACTION)          ? "redo from the start"
-                                                                : "do not retry");
+           derrno_is_ok(v)                                        ? "done"
+           : derrno_may_retry(v, options)                         ? "retry"
+           : derrno_may_retry(v, options | DERRNO_OP_IDEMPOTENT)  ? "retry if idempotent"
+           : derrno_may_retry(v, options | DERRNO_OP_TRANSACTION) ? "redo from the start"
+                                                                  : "do not retry");
     fflush(stdout);
 }
 
-// Like advise_in(), but for a single request with no flags.
+// Like advise_in(), but for a plain write.
 static inline void advise(const char *what, struct derrno_code code) { advise_in(what, code, 0); }

@@ -6,7 +6,7 @@
 //     struct derrno_code code = derrno_from_libpq(conn, result);
 //     PQclear(result);
 //
-// A whole transaction can be treated as one request, optionally with the DERRNO_CAN_REDO flag:
+// A whole transaction can be treated as one request, with the option DERRNO_OP_TRANSACTION:
 //
 //     const char *sql = "BEGIN; UPDATE ...; UPDATE ...";
 //     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, sql) : NULL;
@@ -140,8 +140,8 @@ static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *c
                : code;
 }
 
-static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
-    if (PQstatus(conn) != CONNECTION_OK && !(flags & DERRNO_IN_TRANSACTION)) PQreset(conn);
+static inline bool derrno_libpq_ready_(PGconn *conn, int operation) {
+    if (PQstatus(conn) != CONNECTION_OK && (operation & DERRNO_OP_NEW_SESSION)) PQreset(conn);
     return PQstatus(conn) == CONNECTION_OK;
 }
 
@@ -149,10 +149,10 @@ static inline bool derrno_libpq_ready_(PGconn *conn, uint32_t flags) {
 // inherit the old session's settings, LISTEN registrations or prepared statements. If the result is
 // false, derrno_from_libpq(conn, NULL) returns the reason.
 //
-// `retry` points to the request's struct derrno_retry. If the request has the DERRNO_IN_TRANSACTION
-// flag, the macro never reconnects, because the statement would then run outside its transaction.
-// This is a macro so that the rest of this header works without <derrno/retry.h>.
-#define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->options_.flags)
+// `retry` points to the request's struct derrno_retry. The macro reconnects only if the operation
+// has DERRNO_OP_NEW_SESSION, so that a statement never runs outside its transaction or without its
+// locks. This is a macro so that the rest of this header works without <derrno/retry.h>.
+#define derrno_libpq_ready(conn, retry) derrno_libpq_ready_(conn, (retry)->request_.operation)
 
 // Ends a transaction, given the `result` of its last statement. Sends COMMIT if that statement
 // succeeded, and ROLLBACK otherwise. Returns the code of the failed statement or of the COMMIT. Do

@@ -45,7 +45,7 @@ static inline bool derrno_hosted_try_lock_(uint32_t *lock, int sleeps) {
 
 #ifndef DERRNO_LOCK
 // Each executable or shared library has one global lock, which is not async-signal-safe. Each
-// throttle has a separate lock.
+// budget has a separate lock.
 #ifdef __cplusplus
 extern "C" {
 #endif

@@ -2,12 +2,15 @@
 
 use std::fmt::Write;
 
-use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Origin, Severity, Situation, Verdict};
+use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Operation, Origin, Severity, Verdict};
 
-/// Moves the facts above the request flags, so that one cannot be mistaken for the other.
+/// Moves the facts above the operations, so that one cannot be mistaken for the other.
 const FACT_SHIFT: u32 = 8;
+/// `Operation::WRITE` is zero, but in C it needs a bit so that `READ | WRITE` can be rejected.
+const WRITE_BIT: u8 = 0x80;
 
-/// Returns the constants for each field of a verdict, and the flags and facts about a request.
+/// Returns the constants for each field of a verdict, and the operations and facts that describe a
+/// request.
 #[must_use]
 pub fn vocabulary() -> String {
     let mut text = String::new();
@@ -43,27 +46,27 @@ pub fn vocabulary() -> String {
         Lost::ALL
     );
 
-    text +=
-        "\n// Flags that describe a request, combined with |. 0 means a non-idempotent write.\n";
-    for &(flag, name) in Situation::ALL.iter() {
+    text += "\n// Operations: what a second copy of a request would do. Zero means a write.\n\
+             // Pick one of the first five, and add any of the last three with |.\n";
+    for &(operation, name) in Operation::NAMES {
         let meaning = match name {
-            "IDEMPOTENT" => "applying the request twice is the same as applying it once",
-            "IN_TRANSACTION" => "the request is one statement of an open transaction",
-            "GUARDED" => "a condition, such as a version, rejects a duplicate",
-            "DEDUP" => "the server discards duplicates",
-            "NON_ATOMIC" => "a failure may leave some of the request's steps applied",
-            "CAN_REDO" => "each attempt runs the whole transaction",
-            "CAN_RENEW" => "each attempt replaces a lost session or handle",
-            "CAN_WAIT" => "keep retrying while an operator fixes the configuration",
+            "write" => "a second copy would be applied again",
+            "read" => "the request changes nothing",
+            "idempotent" => "a second copy is harmless, even after later writes",
+            "unique" => "the server rejects or drops a second copy, because of a key or ID",
+            "several_steps" => "the steps are not rolled back together",
+            "transaction" => "each attempt runs a whole transaction",
+            "rereads" => "each attempt reads the current value or version before it writes",
+            "new_session" => "the request may continue in a new session",
             _ => "see docs/RETRY.md",
         };
-        let _ = writeln!(text, "#define DERRNO_{name} {}u // {meaning}", flag.bits());
+        let bit = match operation {
+            Operation::WRITE => WRITE_BIT,
+            _ => operation.bits(),
+        };
+        let name = name.to_ascii_uppercase();
+        let _ = writeln!(text, "#define DERRNO_OP_{name} {bit:#04x} // {meaning}");
     }
-
-    let all = Situation::ALL
-        .iter()
-        .fold(0, |all, (flag, _)| all | flag.bits());
-    let _ = writeln!(text, "#define DERRNO_ALL_FLAGS_ UINT32_C({all:#x})");
 
     text += "\n// Reasons why a failed write may have been applied; see derrno_doubt().\n";
     for &(reason, name) in Doubt::ALL {

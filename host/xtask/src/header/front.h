@@ -6,7 +6,7 @@
 // verdict, which describes what happened, what to do, and whether a write may have been applied:
 //
 //     derrno_verdict verdict = derrno_classify(derrno_from_sqlite(db, rc));
-//     if (derrno_may_retry(verdict, 0)) ...
+//     if (derrno_may_retry(verdict, DERRNO_OP_WRITE)) ...
 //
 //     <derrno/SYSTEM.h>       a system's constants, adapters and lookups, such as <derrno/dqlite.h>
 //     <derrno/client/LIB.h>   adapters for a client library, such as <derrno/client/libpq.h>
