@@ -7,31 +7,33 @@ from received bytes.
 """
 
 from . import wire
-from ._native import Code, Throttle, __version__, domains, load_table, rows
+from ._native import Budget, Code, __version__, domains, load_table, rows
 from ._facts import Doubt, Fact
 from ._from_error import from_error, no_response
-from ._retry import NOT_APPLIED, Applied, Attempt, NotApplied, RetryError, retry
-from ._words import Advice, Effect, Family, Kind, Lost, Origin, Outcome, Severity, StopReason
+from ._retry import NOT_FOUND, RULED_OUT, Attempt, Cancelled, Found, InDoubt, Verification, retry
+from ._words import Advice, Effect, Family, Kind, Lost, Operation, Origin, Severity, StopReason
 
 __all__ = [
-    "NOT_APPLIED",
+    "NOT_FOUND",
+    "RULED_OUT",
     "Advice",
-    "Applied",
     "Attempt",
+    "Budget",
+    "Cancelled",
     "Code",
     "Doubt",
     "Effect",
     "Fact",
     "Family",
+    "Found",
+    "InDoubt",
     "Kind",
     "Lost",
-    "NotApplied",
+    "Operation",
     "Origin",
-    "Outcome",
-    "RetryError",
     "Severity",
     "StopReason",
-    "Throttle",
+    "Verification",
     "__version__",
     "domains",
     "from_error",

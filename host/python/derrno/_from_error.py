@@ -196,8 +196,8 @@ def _safety(code: Code) -> tuple[bool, ...]:
         Doubt.UNKNOWN not in code.doubt,
         code.effect != "applied",
         code.may_retry(),
-        code.may_retry(idempotent=True),
-        code.may_redo(),
+        code.may_retry("idempotent"),
+        code.may_retry(transaction=True),
     )
 
 
@@ -237,10 +237,10 @@ def _class(domain: str, kind: type) -> Code | None:
 
 
 def _derrno(error: Any, kind: type) -> Code:
-    """Treats a RetryError as unknown, because the code of its last error could make an outer loop
+    """Treats InDoubt as unknown, because the code of its last error could make an outer loop
     retry the whole request.
     """
-    return _unknown(f"the retry loop has already stopped ({error}); its last code is in error.code")
+    return _unknown(f"the retry loop has already stopped ({error})")
 
 
 def _kazoo(error: Any, kind: type) -> Code | None:

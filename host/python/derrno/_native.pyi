@@ -4,7 +4,7 @@ import os
 from typing import Final, final
 
 from ._facts import Doubt, Fact
-from ._words import Advice, Effect, Family, Kind, Lost, Origin, Outcome, Severity, StopReason
+from ._words import Advice, Effect, Family, Kind, Lost, Operation, Origin, Severity, StopReason
 
 __version__: Final[str]
 
@@ -182,31 +182,17 @@ class Code:
         """
     def may_retry(
         self,
+        operation: Operation = "write",
         *,
-        idempotent: bool = False,
-        guarded: bool = False,
-        dedup: bool = False,
-        in_transaction: bool = False,
-        non_atomic: bool = False,
-        can_renew: bool = False,
+        transaction: bool = False,
+        rereads: bool = False,
+        new_session: bool = False,
     ) -> bool:
-        """Whether `retry` would send the request again after this error on the first attempt.
+        """Whether `retry`, given the same arguments, would make another attempt if the first one
+        failed with this code.
 
-        See `retry` for the flags. Pass `can_renew=True` only if you replace a lost session or
-        handle, and the request does not depend on the old one, as it would on a lock.
-        """
-    def may_redo(
-        self,
-        *,
-        idempotent: bool = False,
-        guarded: bool = False,
-        dedup: bool = False,
-        in_transaction: bool = False,
-        non_atomic: bool = False,
-        can_renew: bool = False,
-    ) -> bool:
-        """Whether `retry` would run the whole transaction again after this error on the first
-        attempt. The flags are those of `may_retry`.
+        Pass `new_session=True` only if a lost session is replaced, and the request does not depend
+        on the old one, as it would on a lock. Raises ValueError for contradictory arguments.
         """
     def __lt__(self, other: Code, /) -> bool: ...
     def __le__(self, other: Code, /) -> bool: ...
@@ -246,52 +232,51 @@ def vocabulary() -> list[tuple[str, list[str]]]: ...
 def now() -> int: ...
 
 @final
-class Throttle:
-    """Coordinates the requests to one server, so that they back off together. This class is
-    thread-safe.
+class Budget:
+    """Tracks the recent successes and failures of the requests to one server. Requests that share a
+    budget retry quickly while the server is answering most of them, and back off together when it
+    is not. This class is thread-safe.
     """
 
-    def __new__(cls) -> Throttle: ...
-    @property
-    def pause(self) -> float:
-        """The number of seconds for which retries remain paused, or 0 if they are not paused."""
+    def __new__(cls) -> Budget: ...
+
+@final
+class Options:
+    def __new__(
+        cls,
+        timeout: float,
+        operation: Operation,
+        transaction: bool,
+        rereads: bool,
+        new_session: bool,
+        facts: int,
+        can_verify: bool,
+        min_pause: float,
+        max_pause: float | None,
+        dedup_window: float | None,
+    ) -> Options: ...
 
 @final
 class Request:
-    def __new__(
-        cls,
-        now: int,
-        timeout: float | None,
-        throttle: Throttle,
-        *,
-        idempotent: bool,
-        in_transaction: bool,
-        guarded: bool,
-        dedup: bool,
-        non_atomic: bool,
-        can_redo: bool,
-        can_renew: bool,
-        can_wait: bool,
-        can_verify: bool,
-    ) -> Request: ...
+    def __new__(cls, options: Options, budget: Budget, now: int) -> Request: ...
     @property
     def attempts(self) -> int: ...
     @property
-    def outcome(self) -> Outcome: ...
+    def doubt(self) -> int: ...
     @property
     def stop_reason(self) -> tuple[StopReason, str] | None: ...
     @property
     def lost(self) -> Lost: ...
     @property
-    def planned(self) -> str: ...
+    def lost_leader(self) -> bool: ...
     def remaining(self, now: int) -> float | None: ...
-    def delay(self, now: int) -> float: ...
-    def poll(self, now: int) -> tuple[str, float]: ...
+    def poll(self, now: int) -> tuple[str, int]: ...
     def report_success(self, now: int) -> None: ...
     def report_failure(
-        self, code: Code, retry_after: float, now: int, random: int, *, unsent: bool, in_doubt: bool
-    ) -> None: ...
-    def report_verification(self, applied: bool | None, now: int, random: int) -> None: ...
+        self, code: Code, unsent: bool, retry_after: float, now: int, random: int
+    ) -> Code: ...
+    def report_not_applied(self, now: int) -> None: ...
+    def report_verification(self, answer: str | Code, now: int, random: int) -> None: ...
     def cancel(self) -> None: ...
 
 @final

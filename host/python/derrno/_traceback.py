@@ -55,9 +55,6 @@ def visible_facts(error: Any, code: Code) -> Fact:
         facts |= Fact.SEVERAL_STEPS
     elif code.domain == "redis" and _is_single_redis_command(calls):
         facts |= Fact.SINGLE_STEP
-    if getattr(error, "in_doubt", None) is True:
-        # `retry(reraise=True)` raised it. The doubt may come from an earlier attempt or step.
-        facts = facts & ~Fact.READ | Fact.RESENT | Fact.SEVERAL_STEPS
     return facts
 
 

@@ -1,5 +1,5 @@
-"""The string values of verdict fields and retry results. A test keeps them consistent with the Rust
-crate.
+"""The string values of verdict fields, operations and stop reasons. A test keeps them consistent
+with the Rust crate.
 """
 
 from typing import Literal, TypeAlias
@@ -67,7 +67,7 @@ Origin: TypeAlias = Literal[
 Lost: TypeAlias = Literal[
     "nothing", "statement", "transaction", "link", "session", "handle", "node"
 ]
-Outcome: TypeAlias = Literal["done", "failed", "in_doubt"]
+Operation: TypeAlias = Literal["read", "write", "idempotent", "unique", "several_steps"]
 StopReason: TypeAlias = Literal[
     "not_retryable",
     "unlisted",
@@ -77,4 +77,7 @@ StopReason: TypeAlias = Literal[
     "session_lost",
     "cancelled",
     "misuse",
+    "conflict",
+    "invalid_options",
+    "dedup_window",
 ]

@@ -2,15 +2,13 @@
 
 use std::hash::{Hash, Hasher};
 
-use derrno::{
-    Advice, Domain, Doubt, Effect, Facts, Kind, Lost, Origin, Severity, Situation, Status, Table,
-};
+use derrno::{Advice, Domain, Doubt, Effect, Facts, Kind, Lost, Origin, Severity, Status, Table};
 use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
 use pyo3::types::PyType;
 
-use crate::{situation, value_error, words};
+use crate::{retry, value_error, words};
 
 /// An error code and its classification. A code consists of a domain, a native number, a
 /// context, and facts about the call.
@@ -486,58 +484,23 @@ impl Code {
         self.status.is_a(ancestor.status.code())
     }
 
-    /// Whether `retry` would send the request again after this error on the first attempt.
+    /// Whether `retry`, given the same arguments, would make another attempt if the first one
+    /// failed with this code.
     ///
-    /// See `retry` for the flags. Pass `can_renew=True` only if you replace a lost session or
-    /// handle, and the request does not depend on the old one, as it would on a lock.
+    /// Pass `new_session=True` only if a lost session is replaced, and the request does not depend
+    /// on the old one, as it would on a lock. Raises ValueError for contradictory arguments.
     #[pyo3(signature = (
-        *, idempotent = false, guarded = false, dedup = false, in_transaction = false,
-        non_atomic = false, can_renew = false
+        operation = "write", *, transaction = false, rereads = false, new_session = false
     ))]
     fn may_retry(
         &self,
-        idempotent: bool,
-        guarded: bool,
-        dedup: bool,
-        in_transaction: bool,
-        non_atomic: bool,
-        can_renew: bool,
-    ) -> bool {
-        let flags = [
-            idempotent,
-            guarded,
-            dedup,
-            in_transaction,
-            non_atomic,
-            can_renew,
-        ];
-        self.verdict().may_retry(predicate_situation(flags))
-    }
-
-    /// Whether `retry` would run the whole transaction again after this error on the first
-    /// attempt. The flags are those of `may_retry`.
-    #[pyo3(signature = (
-        *, idempotent = false, guarded = false, dedup = false, in_transaction = false,
-        non_atomic = false, can_renew = false
-    ))]
-    fn may_redo(
-        &self,
-        idempotent: bool,
-        guarded: bool,
-        dedup: bool,
-        in_transaction: bool,
-        non_atomic: bool,
-        can_renew: bool,
-    ) -> bool {
-        let flags = [
-            idempotent,
-            guarded,
-            dedup,
-            in_transaction,
-            non_atomic,
-            can_renew,
-        ];
-        self.verdict().may_redo(predicate_situation(flags))
+        operation: &str,
+        transaction: bool,
+        rereads: bool,
+        new_session: bool,
+    ) -> PyResult<bool> {
+        let operation = retry::operation(operation, transaction, rereads, new_session)?;
+        Ok(self.verdict().may_retry(operation))
     }
 }
 
@@ -561,25 +524,6 @@ impl Cause {
     fn __repr__(&self) -> String {
         format!("<derrno.Cause {}: {}>", self.summary, self.fix)
     }
-}
-
-fn predicate_situation(flags: [bool; 6]) -> Situation {
-    let [
-        idempotent,
-        guarded,
-        dedup,
-        in_transaction,
-        non_atomic,
-        can_renew,
-    ] = flags;
-    situation(&[
-        (idempotent, Situation::IDEMPOTENT),
-        (guarded, Situation::GUARDED),
-        (dedup, Situation::DEDUP),
-        (in_transaction, Situation::IN_TRANSACTION),
-        (non_atomic, Situation::NON_ATOMIC),
-        (can_renew, Situation::CAN_RENEW),
-    ])
 }
 
 /// Returns the names of all domains.
@@ -671,7 +615,7 @@ pub(crate) fn doubt_message(doubt: u8) -> String {
 
 #[pyfunction]
 pub(crate) fn vocabulary() -> Vec<(&'static str, Vec<&'static str>)> {
-    use derrno::retry::{Outcome, StopReason};
+    use derrno::retry::StopReason;
     let mut families: Vec<_> = (0..Kind::COUNT)
         .map(|number| Kind::from_number(number).family().name())
         .collect();
@@ -690,12 +634,6 @@ pub(crate) fn vocabulary() -> Vec<(&'static str, Vec<&'static str>)> {
         ("Severity", words!(Severity)),
         ("Origin", words!(Origin)),
         ("Lost", words!(Lost)),
-        (
-            "Outcome",
-            [Outcome::Done, Outcome::Failed, Outcome::InDoubt]
-                .map(Outcome::name)
-                .to_vec(),
-        ),
         (
             "StopReason",
             (0..=u8::MAX)

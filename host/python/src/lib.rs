@@ -18,7 +18,7 @@ mod _native {
         from_sqlstate, load_table, rows, status_domains, vocabulary,
     };
     #[pymodule_export]
-    use crate::retry::{Request, Throttle, now};
+    use crate::retry::{Budget, Options, Request, now};
     #[pymodule_export]
     use crate::wire::{
         Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls,
@@ -44,14 +44,6 @@ macro_rules! words {
 }
 
 pub(crate) use words;
-
-/// Builds the request flags from keyword arguments.
-pub(crate) fn situation(flags: &[(bool, derrno::Situation)]) -> derrno::Situation {
-    flags
-        .iter()
-        .filter(|(set, _)| *set)
-        .fold(derrno::Situation::PLAIN, |all, (_, flag)| all | *flag)
-}
 
 /// Fails with a ValueError.
 pub(crate) fn value_error<T>(what: String) -> PyResult<T> {

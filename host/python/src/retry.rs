@@ -1,25 +1,28 @@
-//! The retry state machines as Python objects. The loop is in `_retry.py`.
+//! The retry engine as Python objects. The loop is in `_retry.py`.
 
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-use derrno::retry::{self, NO_TIMEOUT, Step, StopReason, ThrottleState, Verification};
-use derrno::{Effect, Situation, Verdict};
+use derrno::retry::{self, BudgetState, FOREVER, Failure, Step, StopReason, Verification};
+use derrno::{Effect, Facts, Kind, Operation, Status, Verdict};
 use pyo3::prelude::*;
 
 use crate::code::Code;
-use crate::{situation, value_error};
+use crate::value_error;
 
 /// Locks a mutex, ignoring poisoning because every state is valid. No Python code runs while a lock
-/// is held.
+/// is held, so `os.fork` cannot copy one that is locked.
 fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Converts seconds to milliseconds, rounding up and saturating. Returns 0 for a negative value or
-/// NaN.
+/// Converts seconds to milliseconds. Only infinity becomes `FOREVER`, and a negative value or NaN
+/// becomes 0.
 fn ms(seconds: f64) -> u32 {
-    (seconds * 1000.0).ceil() as u32
+    if seconds == f64::INFINITY {
+        return FOREVER;
+    }
+    ((seconds * 1000.0).round() as u32).min(FOREVER - 1)
 }
 
 fn seconds(ms: u32) -> f64 {
@@ -33,22 +36,122 @@ pub(crate) fn now() -> u32 {
     START.elapsed().as_millis() as u32
 }
 
-/// Coordinates the requests to one server, so that they back off together. This class is
-/// thread-safe.
-#[pyclass(frozen, module = "derrno")]
-pub(crate) struct Throttle(Mutex<ThrottleState>);
+/// Builds an operation from the arguments of `retry` or `may_retry`.
+pub(crate) fn operation(
+    name: &str,
+    transaction: bool,
+    rereads: bool,
+    new_session: bool,
+) -> PyResult<Operation> {
+    let plain = match name {
+        "read" => Operation::READ,
+        "write" => Operation::WRITE,
+        "idempotent" => Operation::IDEMPOTENT,
+        "unique" => Operation::UNIQUE,
+        "several_steps" => Operation::SEVERAL_STEPS,
+        _ => {
+            return value_error(format!(
+                "unknown operation {name:?}; use \"read\", \"write\", \"idempotent\", \"unique\" \
+                 or \"several_steps\""
+            ));
+        }
+    };
+    let mut all = plain;
+    all = if transaction { all.transaction() } else { all };
+    all = if rereads { all.rereads() } else { all };
+    all = if new_session { all.new_session() } else { all };
+    if all.is_valid() {
+        return Ok(all);
+    }
+    value_error(if plain == Operation::UNIQUE {
+        "\"unique\" contradicts rereads=True, because the server cannot recognize an attempt with \
+         a new version as a second copy; use \"write\" with rereads=True"
+            .to_owned()
+    } else {
+        "\"several_steps\" contradicts transaction=True and rereads=True, because it is never \
+         resent; use \"write\" if the steps are rolled back together, or if only the last one writes"
+            .to_owned()
+    })
+}
+
+/// Explains which options the engine rejected, and how to fix them.
+fn contradiction(options: &retry::Options, name: &str, reason: StopReason) -> String {
+    let has = |fact| options.facts.contains(fact);
+    let message = if reason == StopReason::DedupWindow {
+        "the timeout of a \"unique\" request exceeds half of dedup_window (120 s by default), so a \
+         late resend could be stored again; shorten the timeout, or set dedup_window to how long \
+         the server remembers the key: math.inf for a primary key or a path"
+    } else if options.can_verify && name == "read" {
+        "a \"read\" is never in doubt, so it has nothing to verify; remove verify"
+    } else if options.can_verify && name == "several_steps" {
+        "verify contradicts \"several_steps\", because one step says nothing about the others; \
+         retry each step on its own"
+    } else if has(Facts::NOT_SENT) {
+        "Fact.NOT_SENT cannot hold for every attempt; remove it, or add it to the codes of \
+         particular errors in classify_with"
+    } else if has(Facts::READ) && name != "read" {
+        "Fact.READ contradicts an operation that writes; use the operation \"read\" instead"
+    } else if has(Facts::SEVERAL_STEPS) && name != "several_steps" {
+        "Fact.SEVERAL_STEPS contradicts the operation; use the operation \"several_steps\" instead"
+    } else if options.dedup_window_ms != 0 && name != "unique" {
+        "dedup_window applies only to the operation \"unique\"; use that, or remove dedup_window"
+    } else if options.max_pause_ms != 0 && options.min_pause_ms > options.max_pause_ms {
+        "min_pause exceeds max_pause; lower the first or raise the second"
+    } else if has(Facts::BEFORE_COMMIT) {
+        "Fact.BEFORE_COMMIT describes one statement of an open transaction, which contradicts \
+         transaction=True and new_session=True; retry the whole transaction without the fact"
+    } else {
+        return reason.to_string();
+    };
+    message.to_owned()
+}
+
+/// Options that the engine has accepted; see `derrno::retry::Options`.
+#[pyclass(frozen, module = "derrno._native")]
+pub(crate) struct Options(retry::Options);
 
 #[pymethods]
-impl Throttle {
+impl Options {
     #[new]
-    fn new() -> Throttle {
-        Throttle(Mutex::new(ThrottleState::new()))
+    #[allow(clippy::too_many_arguments, clippy::fn_params_excessive_bools)]
+    fn new(
+        timeout: f64,
+        operation: &str,
+        transaction: bool,
+        rereads: bool,
+        new_session: bool,
+        facts: u8,
+        can_verify: bool,
+        min_pause: f64,
+        max_pause: Option<f64>,
+        dedup_window: Option<f64>,
+    ) -> PyResult<Options> {
+        let parsed = self::operation(operation, transaction, rereads, new_session)?;
+        let mut options = retry::Options::new(ms(timeout), parsed);
+        options.facts = Facts::from_bits(facts);
+        options.can_verify = can_verify;
+        options.min_pause_ms = ms(min_pause);
+        // In the engine, zero selects the default.
+        options.max_pause_ms = max_pause.map_or(0, |pause| ms(pause).max(1));
+        options.dedup_window_ms = dedup_window.map_or(0, |window| ms(window).max(1));
+        match retry::Request::new(&options, 0).stop_reason() {
+            None => Ok(Options(options)),
+            Some(reason) => value_error(contradiction(&options, operation, reason)),
+        }
     }
+}
 
-    /// The number of seconds for which retries remain paused, or 0 if they are not paused.
-    #[getter]
-    fn pause(&self) -> f64 {
-        seconds(lock(&self.0).pause_ms(now()))
+/// Tracks the recent successes and failures of the requests to one server. Requests that share a
+/// budget retry quickly while the server is answering most of them, and back off together when it
+/// is not. This class is thread-safe.
+#[pyclass(frozen, module = "derrno")]
+pub(crate) struct Budget(Mutex<BudgetState>);
+
+#[pymethods]
+impl Budget {
+    #[new]
+    fn new() -> Budget {
+        Budget(Mutex::new(BudgetState::new()))
     }
 }
 
@@ -56,72 +159,25 @@ impl Throttle {
 #[pyclass(frozen, module = "derrno._native")]
 pub(crate) struct Request {
     state: Mutex<retry::Request>,
-    throttle: Py<Throttle>,
+    budget: Py<Budget>,
+    facts: Facts,
 }
 
 impl Request {
-    fn step<R>(&self, step: impl FnOnce(&mut retry::Request, &mut ThrottleState) -> R) -> R {
-        step(&mut lock(&self.state), &mut lock(&self.throttle.get().0))
-    }
-}
-
-const fn name(step: Step) -> &'static str {
-    match step {
-        Step::Send => "send",
-        Step::Redo => "redo",
-        Step::Verify => "verify",
-        Step::Wait(_) => "wait",
-        Step::Finished(_) => "finished",
+    fn step<R>(&self, step: impl FnOnce(&mut retry::Request, &mut BudgetState) -> R) -> R {
+        step(&mut lock(&self.state), &mut lock(&self.budget.get().0))
     }
 }
 
 #[pymethods]
 impl Request {
     #[new]
-    #[pyo3(signature = (
-        now, timeout, throttle, *,
-        idempotent, in_transaction, guarded, dedup, non_atomic,
-        can_redo, can_renew, can_wait, can_verify
-    ))]
-    // Each flag is a keyword argument.
-    #[allow(clippy::too_many_arguments, clippy::fn_params_excessive_bools)]
-    fn new(
-        now: u32,
-        timeout: Option<f64>,
-        throttle: Py<Throttle>,
-        idempotent: bool,
-        in_transaction: bool,
-        guarded: bool,
-        dedup: bool,
-        non_atomic: bool,
-        can_redo: bool,
-        can_renew: bool,
-        can_wait: bool,
-        can_verify: bool,
-    ) -> PyResult<Request> {
-        if timeout.is_some_and(f64::is_nan) {
-            return value_error("the timeout is NaN".to_owned());
+    fn new(options: &Options, budget: Py<Budget>, now: u32) -> Request {
+        Request {
+            state: Mutex::new(retry::Request::new(&options.0, now)),
+            budget,
+            facts: options.0.facts,
         }
-        let situation = situation(&[
-            (idempotent, Situation::IDEMPOTENT),
-            (in_transaction, Situation::IN_TRANSACTION),
-            (guarded, Situation::GUARDED),
-            (dedup, Situation::DEDUP),
-            (non_atomic, Situation::NON_ATOMIC),
-            (can_redo, Situation::CAN_REDO),
-            (can_renew, Situation::CAN_RENEW),
-            (can_wait, Situation::CAN_WAIT),
-        ]);
-        let timeout = timeout.map_or(NO_TIMEOUT, |seconds| ms(seconds).min(NO_TIMEOUT - 1));
-        let request = retry::Request::new(now, timeout, situation);
-        Ok(Request {
-            state: Mutex::new(if can_verify {
-                request.with_verify()
-            } else {
-                request
-            }),
-            throttle,
-        })
     }
 
     #[getter]
@@ -129,17 +185,17 @@ impl Request {
         lock(&self.state).attempts()
     }
 
+    /// The bits of `derrno.Doubt`.
     #[getter]
-    fn outcome(&self) -> &'static str {
-        lock(&self.state).outcome().name()
+    fn doubt(&self) -> u8 {
+        lock(&self.state).doubt().bits()
     }
 
     /// The stop reason's name and description.
     #[getter]
     fn stop_reason(&self) -> Option<(&'static str, String)> {
-        lock(&self.state)
-            .stop_reason()
-            .map(|reason| (StopReason::name(reason), reason.to_string()))
+        let reason = lock(&self.state).stop_reason();
+        reason.map(|reason| (reason.name(), reason.to_string()))
     }
 
     #[getter]
@@ -148,73 +204,80 @@ impl Request {
     }
 
     #[getter]
-    fn planned(&self) -> &'static str {
-        name(lock(&self.state).planned_step())
+    fn lost_leader(&self) -> bool {
+        lock(&self.state).lost_leader()
     }
 
     fn remaining(&self, now: u32) -> Option<f64> {
         let remaining = lock(&self.state).remaining_ms(now);
-        (remaining != NO_TIMEOUT).then(|| seconds(remaining))
+        (remaining != FOREVER).then(|| seconds(remaining))
     }
 
-    fn delay(&self, now: u32) -> f64 {
-        seconds(self.step(|request, throttle| request.delay_ms(throttle, now)))
-    }
-
-    /// Returns the name of the next step, and the delay in seconds if the step is "wait".
-    fn poll(&self, now: u32) -> (&'static str, f64) {
-        let step = self.step(|request, throttle| request.poll(throttle, now));
-        (
-            name(step),
-            if let Step::Wait(ms) = step {
-                seconds(ms)
-            } else {
-                0.0
-            },
-        )
+    /// Returns the name of the next step, and the delay in milliseconds if the step is "wait".
+    fn poll(&self, now: u32) -> (&'static str, u32) {
+        match self.step(|request, budget| request.poll(budget, now)) {
+            Step::Send => ("send", 0),
+            Step::Verify => ("verify", 0),
+            Step::Wait(ms) => ("wait", ms),
+            Step::Finished(_) => ("finished", 0),
+        }
     }
 
     fn report_success(&self, now: u32) {
-        self.step(|request, throttle| request.report(throttle, Verdict::OK, 0, now, 0));
+        self.step(|request, budget| request.report_success(budget, now));
     }
 
-    /// `in_doubt` overrides the effect of the code.
-    #[pyo3(signature = (code, retry_after, now, random, *, unsent, in_doubt))]
+    /// Records a failed attempt, and returns its code with the facts that the loop acted on.
     fn report_failure(
         &self,
         code: &Code,
+        unsent: bool,
         retry_after: f64,
         now: u32,
         random: u32,
-        unsent: bool,
-        in_doubt: bool,
-    ) {
-        let verdict = code.status.verdict();
-        let verdict = if in_doubt {
-            verdict.with_effect(Effect::MaybeApplied)
-        } else {
-            verdict
-        };
-        let report = if unsent {
-            retry::Request::report_unsent
-        } else {
-            retry::Request::report
-        };
-        self.step(|request, throttle| {
-            report(request, throttle, verdict, ms(retry_after), now, random)
-        });
+    ) -> Code {
+        // A traceback shows only that the last call was a read. The body may have written before
+        // it, so only the operation can state that the whole request writes nothing.
+        let facts = Facts::from_bits(code.status.facts().bits() & !Facts::READ.bits());
+        let mut code = code.clone();
+        code.status = Status::new(code.status.domain(), code.status.native())
+            .with_context_number(code.status.context_number())
+            .with(facts | self.facts);
+        let mut failure = Failure::new(&code.status).retry_after(ms(retry_after));
+        failure.unsent = unsent;
+        if failure.verdict.effect() == Effect::Applied {
+            // There is no value to return, so the request must not end as done.
+            failure.verdict = failure.verdict.with_effect(Effect::MaybeApplied);
+        }
+        self.step(|request, budget| request.report_failure(budget, &failure, now, random));
+        code
     }
 
-    fn report_verification(&self, applied: Option<bool>, now: u32, random: u32) {
-        let verification = match applied {
-            Some(true) => Verification::Applied(()),
-            Some(false) => Verification::NotApplied,
-            None => Verification::Unknown,
+    /// Records an attempt that the application ended without changing anything.
+    fn report_not_applied(&self, now: u32) {
+        let mut failure = Failure::new(&Status::new(derrno::Domain::new(0), 0)).unsent();
+        failure.verdict = Verdict::from_kind(Kind::FAILED_PRECONDITION);
+        self.step(|request, budget| request.report_failure(budget, &failure, now, 0));
+    }
+
+    /// `answer` is the name of a verification, or the code of the error that prevented one.
+    fn report_verification(&self, answer: Answer, now: u32, random: u32) {
+        let result = match answer {
+            Answer::Name(name) if name == "found" => Ok(Verification::Found(())),
+            Answer::Name(name) if name == "ruled_out" => Ok(Verification::RuledOut),
+            Answer::Name(_) => Ok(Verification::NotFound),
+            Answer::Error(code) => Err(code.get().status.verdict()),
         };
-        lock(&self.state).report_verification(verification, now, random);
+        lock(&self.state).report_verification(result, now, random);
     }
 
     fn cancel(&self) {
-        self.step(retry::Request::cancel);
+        lock(&self.state).cancel();
     }
+}
+
+#[derive(FromPyObject)]
+enum Answer {
+    Name(String),
+    Error(Py<Code>),
 }
