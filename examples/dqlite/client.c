@@ -2,6 +2,7 @@
 #include "client.h"
 
 #include <arpa/inet.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -54,7 +55,7 @@ static int request(struct client *client, uint8_t type, uint64_t word, const cha
         memcpy(&client->errcode, client->response, 8);
         snprintf(client->errmsg, sizeof client->errmsg, "%.127s",
                  (const char *)client->response + 8);
-        return fail(client, CLIENT_RECEIVED_FAILURE);
+        return CLIENT_RECEIVED_FAILURE;
     }
     return CLIENT_OK;
 }
@@ -64,8 +65,8 @@ static size_t words_of(const char *text) { return strlen(text) / 8 + 1; }
 // Connects to a node, and succeeds only if that node reports itself as the leader.
 static int connect_if_leader(struct client *client, int node) {
     const struct sockaddr_in address = {.sin_family = AF_INET,
-                                        .sin_port = htons((uint16_t)client->port),
-                                        .sin_addr = {htonl(0x7f000100 + (uint32_t)node)}};
+                                        .sin_port = htons((uint16_t)client->ports[node - 1]),
+                                        .sin_addr = {htonl(INADDR_LOOPBACK)}};
     const uint64_t version = 1;
     client->fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     set_timeout(client, CONNECT_TIMEOUT_MS);
@@ -74,7 +75,17 @@ static int connect_if_leader(struct client *client, int node) {
         return fail(client, CLIENT_ERROR);
     }
     const int rv = request(client, LEADER, 0, "", 0, 1);
-    return rv != CLIENT_OK || client->response[0] == node ? rv : fail(client, CLIENT_ERROR);
+    return rv == CLIENT_OK && client->response[0] == node ? rv : fail(client, CLIENT_ERROR);
+}
+
+// A new dqlite 1.11 leader can compile a statement before it has applied its log, and then reports
+// "no such table". A query that needs no table makes it catch up first.
+static int open_database(struct client *client) {
+    int64_t one;
+    const bool is_open = request(client, OPEN, 0, client->database, 0,
+                                 words_of(client->database) + 2) == CLIENT_OK &&
+                         client_query(client, "SELECT 1", &one) == CLIENT_OK;
+    return is_open ? CLIENT_OK : fail(client, CLIENT_ERROR);
 }
 
 int client_connect(struct client *client) {
@@ -86,7 +97,7 @@ int client_connect(struct client *client) {
         client->node = client->node % NODES + 1;
         if (connect_if_leader(client, client->node) == CLIENT_OK) {
             set_timeout(client, REQUEST_TIMEOUT_MS);
-            return request(client, OPEN, 0, client->database, 0, words_of(client->database) + 2);
+            return open_database(client);
         }
     }
     return CLIENT_ERROR;
@@ -111,10 +122,9 @@ int client_query(struct client *client, const char *sql, int64_t *result) {
 
 int client_add_voter(struct client *client, int node) {
     char address[32];
-    snprintf(address, sizeof address, "127.0.1.%d:%d", node, client->port);
+    snprintf(address, sizeof address, "127.0.0.1:%d", client->ports[node - 1]);
     // This fails if an earlier call already added the node.
     request(client, ADD, (uint64_t)node, address, 1, 1 + words_of(address));
-    const int rv = client_connect(client);
-    return rv != CLIENT_OK ? rv
-                           : request(client, ASSIGN, (uint64_t)node, "", 0, 2); // role 0 is voter
+    const int rv = request(client, ASSIGN, (uint64_t)node, "", 0, 2); // role 0 is voter
+    return rv == CLIENT_OK ? rv : fail(client, rv);
 }

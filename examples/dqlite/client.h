@@ -9,7 +9,7 @@ enum { CLIENT_OK, CLIENT_RECEIVED_FAILURE, CLIENT_SHORT, CLIENT_ERROR };
 enum { NODES = 3 };
 
 struct client {
-    int port;             // node i (1 to NODES) listens on 127.0.1.i, at this port
+    int ports[NODES];     // node i (1 to NODES) listens on 127.0.0.1, at ports[i - 1]
     const char *database; // opened by client_connect()
     int fd;               // -1 while disconnected
     int node;             // the most recently connected node
@@ -22,8 +22,8 @@ struct client {
 int client_connect(struct client *client);
 void client_close(struct client *client);
 
-// These functions close the connection on any error, so that a late response is never mistaken for
-// the response to the next request.
+// If no response arrives, these functions close the connection, so that a late response is never
+// mistaken for the response to the next request. After a FAILURE response, it stays open.
 int client_exec(struct client *client, const char *sql);
 int client_query(struct client *client, const char *sql,
                  int64_t *result); // for queries that return a single integer

@@ -4,8 +4,8 @@
 //
 //     demo DIRECTORY [FAULTS]      DIRECTORY must not exist; FAULTS is 1 to 1000, by default 10
 //
-// The exit status is 1 if a loop that uses derrno duplicated or lost a write, and 2 if the demo
-// could not run.
+// The exit status is 1 if a loop that uses derrno duplicated, lost or misreported a write, and 2 if
+// the demo could not run.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <dqlite.h>
@@ -44,7 +44,7 @@ static long now_ms(void) {
 // --- The cluster ---
 
 static const char *directory;
-static int port;
+static int ports[NODES];
 static pid_t nodes[1 + NODES];
 
 static _Noreturn void run_node(const char *id, const char *address, const char *data) {
@@ -64,7 +64,7 @@ static _Noreturn void run_node(const char *id, const char *address, const char *
 static void start_node(int node) {
     char id[16], address[32], data[4096];
     snprintf(id, sizeof id, "%d", node);
-    snprintf(address, sizeof address, "127.0.1.%d:%d", node, port);
+    snprintf(address, sizeof address, "127.0.0.1:%d", ports[node - 1]);
     snprintf(data, sizeof data, "%s/%d", directory, node);
     nodes[node] = fork();
     if (nodes[node] == 0) {
@@ -83,38 +83,43 @@ static void kill_node(int node) {
     waitpid(nodes[node], NULL, 0);
 }
 
+// The port stays bound, so that it is not given to another socket while its node is down.
 static int free_port(void) {
     struct sockaddr_in address = {.sin_family = AF_INET};
     socklen_t size = sizeof address;
-    const int fd = socket(AF_INET, SOCK_STREAM, 0);
-    if (bind(fd, (struct sockaddr *)&address, size) != 0 ||
+    const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), on = 1;
+    if (setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
+        bind(fd, (struct sockaddr *)&address, size) != 0 ||
         getsockname(fd, (struct sockaddr *)&address, &size) != 0) {
         die("no free port");
     }
-    close(fd);
     return ntohs(address.sin_port);
+}
+
+static bool reconnect(struct client *client) {
+    client_close(client);
+    return client_connect(client) == CLIENT_OK;
 }
 
 // Runs an idempotent statement.
 static void exec(struct client *client, const char *sql) {
-    WAIT_UNTIL(client_connect(client) == CLIENT_OK && client_exec(client, sql) == CLIENT_OK,
-               "a statement succeeds");
+    WAIT_UNTIL(reconnect(client) && client_exec(client, sql) == CLIENT_OK, "a statement succeeds");
 }
 
 // Runs a query on the current leader.
 static int query(struct client *client, const char *sql) {
     int64_t result = 0;
-    WAIT_UNTIL(client_connect(client) == CLIENT_OK &&
+    WAIT_UNTIL(reconnect(client) &&
                    client_exec(client, "UPDATE fence SET n = n + 1") == CLIENT_OK &&
                    client_query(client, sql, &result) == CLIENT_OK,
                "a query succeeds");
     return (int)result;
 }
 
-static struct client open_database(const char *name) {
-    struct client client = {.port = port, .database = name, .fd = -1};
-    exec(&client,
-         "CREATE TABLE IF NOT EXISTS orders (id)"); // no unique key, so that duplicates are visible
+static struct client open_database(const char *name, bool has_key) {
+    struct client client = {.database = name, .fd = -1};
+    memcpy(client.ports, ports, sizeof ports);
+    exec(&client, has_key ? SCHEMA : "CREATE TABLE IF NOT EXISTS orders (id)");
     exec(&client, "CREATE TABLE IF NOT EXISTS fence AS SELECT 0 AS n");
     return client;
 }
@@ -124,7 +129,7 @@ static struct client open_database(const char *name) {
 struct writer {
     const char *name, *database;
     enum derrno_outcome (*insert)(struct client *, int id);
-    bool uses_derrno;
+    bool uses_derrno, has_key;
     pthread_t thread;
     struct client client;
     atomic_int done;
@@ -135,11 +140,15 @@ struct writer {
 static struct writer writers[WRITERS] = {
     {.name = "retry every error", .database = "naive", .insert = insert_naively},
     {.name = "careful, by hand", .database = "careful", .insert = insert_carefully},
-    {.name = "derrno", .database = "derrno", .insert = insert, .uses_derrno = true},
-    {.name = "derrno with verify",
-     .database = "verify",
-     .insert = insert_and_verify,
+    {.name = "derrno, no key",
+     .database = "plain",
+     .insert = insert_without_key,
      .uses_derrno = true},
+    {.name = "derrno with a key",
+     .database = "keyed",
+     .insert = insert,
+     .uses_derrno = true,
+     .has_key = true},
 };
 static atomic_int fault;
 static atomic_bool finished;
@@ -230,11 +239,11 @@ int main(int argc, char **argv) {
         die("usage: demo NEW_DIRECTORY [FAULTS]");
     }
     directory = argv[1];
-    port = free_port();
     for (int node = 1; node <= NODES; node++) {
+        ports[node - 1] = free_port();
         start_node(node);
     }
-    struct client admin = open_database("admin");
+    struct client admin = open_database("admin", false);
     for (int node = 2; node <= NODES; node++) {
         WAIT_UNTIL(client_connect(&admin) == CLIENT_OK &&
                        client_add_voter(&admin, node) == CLIENT_OK,
@@ -242,7 +251,7 @@ int main(int argc, char **argv) {
     }
 
     for (int i = 0; i < WRITERS; i++) {
-        writers[i].client = open_database(writers[i].database);
+        writers[i].client = open_database(writers[i].database, writers[i].has_key);
         if (pthread_create(&writers[i].thread, NULL, write_rows, &writers[i]) != 0) {
             die("a thread did not start");
         }
@@ -263,7 +272,7 @@ int main(int argc, char **argv) {
     }
     puts("\nlost: reported as done, but not stored. phantom: reported as failed, but stored.\n"
          "in doubt: the client was told that the write may or may not be stored.\n"
-         "The loop with derrno is in examples/dqlite/insert.c.");
+         "The loop with a key is in examples/dqlite/insert.c.");
     for (int node = 1; node <= NODES; node++) {
         kill_node(node);
     }

@@ -1,61 +1,88 @@
-// Retries a non-idempotent INSERT across leader failures without ever applying it twice.
+// Stores an order exactly once. Choose a new `id` for each order, before the first attempt.
 #include "insert.h"
 
 #include <derrno/dqlite.h>
 #include <stdio.h>
 
-// A shared throttle lets all requests to the cluster back off and recover together.
-static struct derrno_throttle throttle;
+// The primary key rejects a second copy. The trigger rejects a copy that arrives after settle().
+const char SCHEMA[] = "CREATE TABLE IF NOT EXISTS orders (id INTEGER PRIMARY KEY);"
+                      "CREATE TABLE IF NOT EXISTS totals AS SELECT 0 AS orders;"
+                      "CREATE TABLE IF NOT EXISTS settled (id INTEGER PRIMARY KEY);"
+                      "CREATE TRIGGER IF NOT EXISTS too_late BEFORE INSERT ON orders"
+                      " WHEN NEW.id IN settled BEGIN SELECT RAISE(ABORT, 'too late'); END";
 
-static enum derrno_outcome insert_with(struct client *client, int id,
-                                       struct derrno_retry_options options) {
-    char sql[64];
-    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
-
-    struct derrno_retry retry;
-    options.timeout_ms = 30000;
-    options.throttle = &throttle;
-    options.flags = DERRNO_CAN_RENEW; // the loop body reconnects
-    derrno_retry_init(&retry, options);
-    while (derrno_retry_next(&retry)) {
-        if (client_connect(client) != CLIENT_OK) {
-            derrno_retry_report_unsent(&retry, derrno_no_response());
-            continue;
-        }
-        const int rv = client_exec(client, sql);
-        derrno_retry_report(&retry, derrno_from_dqlite_client(rv, client->errcode, client->errmsg));
-    }
-    return derrno_retry_outcome(&retry);
-}
-
-// Returns DERRNO_IN_DOUBT if the leader fails while the write is in flight.
-enum derrno_outcome insert(struct client *client, int id) {
-    return insert_with(client, id, (struct derrno_retry_options){0});
-}
+static struct derrno_budget budget; // shared by all requests to the cluster
 
 struct order {
     struct client *client;
     int id;
 };
 
-// A deposed leader can still answer queries from stale data, so commit a write on the connection
-// before reading.
-static enum derrno_verification order_exists(void *arg) {
-    const struct order *order = arg;
-    char sql[64];
-    int64_t rows;
-    snprintf(sql, sizeof sql, "SELECT count(*) FROM orders WHERE id = %d", order->id);
-    if (client_connect(order->client) != CLIENT_OK ||
-        client_exec(order->client, "UPDATE fence SET n = n + 1") != CLIENT_OK ||
-        client_query(order->client, sql, &rows) != CLIENT_OK) {
-        return DERRNO_VERIFY_UNKNOWN;
+static bool connect_to_leader(struct client *client, const struct derrno_retry *retry) {
+    if (derrno_retry_lost_leader(retry) || derrno_retry_lost(retry) >= DERRNO_LOST_LINK) {
+        client_close(client);
     }
-    return rows > 0 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
+    return client_connect(client) == CLIENT_OK; // looks for the leader unless it is connected
 }
 
-// Verifies an in-doubt write by reading it back, and retries the write if the row is missing.
-enum derrno_outcome insert_and_verify(struct client *client, int id) {
+static struct derrno_code exec(struct client *client, const char *sql) {
+    const int rv = client_exec(client, sql);
+    return derrno_from_dqlite_client(rv, client->errcode, client->errmsg);
+}
+
+// Blocks any copy that is still on its way, and then checks whether one was stored. Writing first
+// also keeps a deposed leader from answering with stale data.
+static enum derrno_verification settle(const struct derrno_retry *retry, void *arg) {
+    const struct order *order = arg;
+    char block[64], count[64];
+    int64_t rows;
+    snprintf(block, sizeof block, "INSERT OR IGNORE INTO settled VALUES (%d)", order->id);
+    snprintf(count, sizeof count, "SELECT count(*) FROM orders WHERE id = %d", order->id);
+    if (connect_to_leader(order->client, retry) && client_exec(order->client, block) == CLIENT_OK &&
+        client_query(order->client, count, &rows) == CLIENT_OK) {
+        return rows > 0 ? DERRNO_FOUND : DERRNO_RULED_OUT;
+    }
+    client_close(order->client);
+    return DERRNO_UNREACHABLE;
+}
+
+enum derrno_outcome insert(struct client *client, int id) {
     struct order order = {client, id};
-    return insert_with(client, id,
-                       (struct derrno_retry_options){.verify = order_exists, .arg = &order});
+    struct derrno_retry retry;
+    char sql[64];
+    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .budget = &budget, .verify = settle, .arg = &order,
+                 .operation = DERRNO_OP_UNIQUE | DERRNO_OP_NEW_SESSION) {
+        if (connect_to_leader(client, &retry)) {
+            derrno_retry_report(&retry, exec(client, sql));
+        } else {
+            derrno_retry_report_unsent(&retry, derrno_no_response());
+        }
+    }
+    return derrno_retry_outcome(&retry);
+}
+
+// The order's key protects the whole transaction, including the update, which has no key.
+enum derrno_outcome insert_and_count(struct client *client, int id) {
+    struct order order = {client, id};
+    struct derrno_retry retry;
+    char sql[64];
+    snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
+    const char *steps[] = {"BEGIN", sql, "UPDATE totals SET orders = orders + 1", "COMMIT", NULL};
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .budget = &budget, .verify = settle, .arg = &order,
+                 .operation = DERRNO_OP_UNIQUE | DERRNO_OP_TRANSACTION | DERRNO_OP_NEW_SESSION) {
+        if (!connect_to_leader(client, &retry)) {
+            derrno_retry_report_unsent(&retry, derrno_no_response());
+            continue;
+        }
+        struct derrno_code code = exec(client, steps[0]);
+        for (int i = 1; steps[i] != NULL && derrno_succeeded(code); i++) {
+            code = exec(client, steps[i]);
+        }
+        if (!derrno_succeeded(code)) {
+            client_close(client); // rolls back, and unlike ROLLBACK, cannot fail
+        }
+        derrno_retry_report(&retry, code);
+    }
+    return derrno_retry_outcome(&retry);
 }

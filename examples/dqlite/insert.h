@@ -1,4 +1,4 @@
-// Four ways to insert one row. Each has a 30-second timeout and returns the outcome that it would
+// Ways to insert one row. Each has a 30-second timeout and returns the outcome that it would
 // report.
 #ifndef INSERT_H
 #define INSERT_H
@@ -8,8 +8,12 @@
 #include "client.h"
 
 // insert.c
+extern const char SCHEMA[];
 enum derrno_outcome insert(struct client *client, int id);
-enum derrno_outcome insert_and_verify(struct client *client, int id);
+enum derrno_outcome insert_and_count(struct client *client, int id); // as a transaction
+
+// without_key.c
+enum derrno_outcome insert_without_key(struct client *client, int id);
 
 // without_derrno.c
 enum derrno_outcome insert_naively(struct client *client, int id);

@@ -15,6 +15,7 @@ enum derrno_outcome insert_naively(struct client *client, int id) {
         if (client_connect(client) == CLIENT_OK && client_exec(client, sql) == CLIENT_OK) {
             return DERRNO_DONE;
         }
+        client_close(client);
     }
     return DERRNO_FAILED;
 }
@@ -31,6 +32,7 @@ enum derrno_outcome insert_carefully(struct client *client, int id) {
         if (rv == CLIENT_OK) {
             return DERRNO_DONE;
         }
+        client_close(client);
         if (rv != CLIENT_RECEIVED_FAILURE ||
             (client->errcode != SQLITE_BUSY && client->errcode != SQLITE_IOERR_NOT_LEADER)) {
             return DERRNO_IN_DOUBT;

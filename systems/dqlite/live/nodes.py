@@ -11,7 +11,7 @@ import socket
 from process import Server, until
 from wire import *
 
-PORTS, NODES = [], {}  # set by `start`
+PORTS, ADDRESSES, NODES = [], [], {}  # set by `start`
 VOTER = 0
 
 
@@ -23,6 +23,7 @@ def node(program, directory, id, port, settings):
             return True
 
     directory = os.path.join(directory, str(id))
+    settings = settings and [*settings, ADDRESSES[id - 1]]
     return Server(
         [program, str(id), f"127.0.0.1:{port}", directory, *map(str, settings)],
         directory + ".log",
@@ -68,7 +69,7 @@ def pids(ports):
 def join():
     """Joins the nodes into one cluster. Safe to retry."""
     _, link = connect_to_leader()
-    members = [word(id) + text(f"127.0.0.1:{port}") for id, port in enumerate(PORTS, 1)]
+    members = [word(id) + text(ADDRESSES[id - 1]) for id in range(1, len(PORTS) + 1)]
     for id, member in enumerate(members[1:], 2):
         link.ask(ADD, member)
         link.ask(ASSIGN, word(id), word(VOTER))
@@ -85,11 +86,12 @@ def transfer(link, port):
     return link if now == port else None
 
 
-def start(program, directory, *ports, settings=()):
+def start(program, directory, *ports, settings=(), advertise=lambda index, port: port):
     """Starts the nodes and joins them into a cluster. `settings` holds the optional arguments for
-    node.c.
+    node.c. With those, `advertise` can return another port for the other nodes to connect to.
     """
     PORTS[:] = map(int, ports)
+    ADDRESSES[:] = (f"127.0.0.1:{advertise(index, port)}" for index, port in enumerate(PORTS))
     NODES.clear()
     NODES.update(
         {port: node(program, directory, id, port, settings) for id, port in enumerate(PORTS, 1)}

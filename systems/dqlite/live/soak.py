@@ -1,31 +1,67 @@
 """The soak driver for dqlite.
 
 No client library is available for download, so the driver uses the wire protocol and derrno's
-decoder.
+decoder. The recipes are the C functions in examples/dqlite/insert.c.
 """
 
 import contextlib
+import ctypes
+import functools
 import random
 import subprocess
 
+import derrno
 import nodes
 import scenario
-from driver import Driver, Failed, Writer
-from process import ROOT, NotYet, free_port, until
+from driver import NETWORK_FAULTS, Driver, Failed, Writer
+from process import ROOT, SERVERS, NotYet, free_port, until
 from wire import EXEC, EXEC_SQL, PREPARE, TRANSFER, VERSION, Link, leader, pkg_config, text, word
+from writers import RECORD_ERROR
 
 # A database has at most one write in progress. No database name is a prefix of another, because
 # dqlite 1.11 would mix up the two databases.
-DATABASES = [f"db{number:02}" for number in range(32)]
+DATABASES = [f"db{number:02}" for number in range(16)]
+RECIPES = ("insert", "transaction")  # all lanes of a recipe contend for the database of that name
+
+
+@ctypes.CFUNCTYPE(None, ctypes.c_char_p)
+def observe(code):
+    RECORD_ERROR.get()(derrno.Code.parse(code.decode()))
+
+
+@functools.cache
+def load_recipes(path):
+    library = ctypes.CDLL(path)
+    library.write_order.restype = library.schema.restype = ctypes.c_char_p
+    library.set_observer(observe)
+    return library
+
+
+def connect(routes, style, library=None):
+    return connect_recipe(routes, style, library) if library else connect_raw(routes, style)
 
 
 @contextlib.contextmanager
-def connect(routes, style):
+def connect_recipe(routes, recipe, library):
+    ports, write_order = (ctypes.c_int * 3)(*routes.values()), load_recipes(library).write_order
+
+    def write(value):
+        outcome = write_order(ports, recipe.encode(), recipe == "transaction", value).decode()
+        if outcome == "in doubt":
+            raise derrno.InDoubt(outcome, None, None, None, None)
+        if outcome == "failed":
+            raise RuntimeError(outcome)
+
+    yield write
+
+
+@contextlib.contextmanager
+def connect_raw(routes, style):
     """`routes` maps each node's port to the port to connect to. If no node reports a leader, a
     random node is used.
     """
-    ports = random.sample(list(routes), len(routes))
-    link = Link(routes[leader(ports) or ports[0]], 2, database=random.choice(DATABASES))
+    ports = list(routes)
+    link = Link(routes[leader(ports) or random.choice(ports)], 2, database=random.choice(DATABASES))
 
     def request(kind, *body):
         try:
@@ -66,7 +102,10 @@ def connect(routes, style):
 
 class Cluster(Driver):
     name = "dqlite"
-    faults = (*Driver.faults, "freeze", *4 * ["transfer"])
+    faults = (*Driver.faults, *NETWORK_FAULTS, *2 * ["partition", "transfer", "delay_requests"])
+    slow_faults = ("disconnect", "restart", "delay_replies", "fill_disk")
+    faults_per_round = 2 * len(faults)
+    long_outage = 3  # the clients' request timeouts are 1 s and 2 s
     duration = (0.1, 1.2)
 
     def __init__(self, directory, random):
@@ -75,6 +114,12 @@ class Cluster(Driver):
         flags = [*pkg_config("--cflags", "--libs"), f"-Wl,-rpath,{libraries}"]
         subprocess.run(
             ["gcc", ROOT / "systems/dqlite/live/node.c", "-o", directory / "node", *flags],
+            check=True,
+        )
+        self.library = str(directory / "recipes.so")
+        subprocess.run(
+            ["gcc", "-shared", "-fPIC", "-o", self.library, "-I", ROOT / "include"]
+            + [ROOT / "systems/dqlite/live/recipes.c", SERVERS.parent / "clib/libderrno.a"],
             check=True,
         )
         self.settings = {
@@ -86,13 +131,13 @@ class Cluster(Driver):
             directory,
             *(free_port() for _ in range(3)),
             settings=self.settings.values(),
+            advertise=self.peer_relay,
         )
         self.nodes = list(nodes.NODES.values())
-        for database in DATABASES:
-            until(
-                f"{database} has a table",
-                lambda: self.open(database, "CREATE TABLE IF NOT EXISTS log (n)"),
-            )
+        schemas = dict.fromkeys(DATABASES, "CREATE TABLE IF NOT EXISTS log (n)")
+        schemas |= dict.fromkeys(RECIPES, load_recipes(self.library).schema().decode())
+        for database, schema in schemas.items():
+            until(f"{database} has its tables", lambda: self.open(database, schema))
 
     def open(self, database, sql):
         """Connects to the leader and runs a statement."""
@@ -114,19 +159,40 @@ class Cluster(Driver):
             "prepared": direct,
             "transaction": relayed,
         }
-        options = dict(lanes=5, pace=0.15, patience=15, stays_after=("not_leader",))
+        options = dict(lanes=2, pace=0.2, patience=15, stays_after=("not_leader",))
+
+        def recipe(name, **more):
+            settings = dict(routes=relayed, style=name, library=self.library)
+            return Writer(f"{name} recipe", settings, lanes=2, pace=0.2, recipe=name, **more)
+
         return [
-            Writer(style, dict(routes=routes, style=style), **options)
-            for style, routes in styles.items()
+            *(
+                Writer(style, dict(routes=routes, style=style), **options)
+                for style, routes in styles.items()
+            ),
+            recipe("insert"),
+            recipe("transaction"),
+            recipe("transaction", counter=True),
         ]
 
     def read(self):
-        links = (self.open(database, "INSERT INTO log VALUES (0)") for database in DATABASES)
+        columns = dict.fromkeys(DATABASES, ("n", "log")) | dict.fromkeys(RECIPES, ("id", "orders"))
         return [
             int(value)
-            for link in links
-            for value in link.string("SELECT group_concat(n, ' ') FROM log").split()
+            for database, (column, table) in columns.items()
+            for value in self.latest(database)
+            .string(f"SELECT group_concat({column}, ' ') FROM {table}")
+            .split()
         ]
+
+    def counters(self):
+        return {"transaction": self.latest("transaction").number("SELECT orders FROM totals")}
+
+    def latest(self, database):
+        """Returns a connection that has just committed a write, so its reads are up to date."""
+        return self.open(
+            database, "CREATE TABLE IF NOT EXISTS fence (n); INSERT INTO fence VALUES (0)"
+        )
 
     def leader(self):
         return nodes.NODES.get(leader(nodes.PORTS))

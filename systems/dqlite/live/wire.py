@@ -95,15 +95,16 @@ class Link:
 
 
 def leader(ports):
-    """Returns the leader's port according to any reachable node, or None if there is no leader."""
+    """Returns the leader's port according to any reachable node, or None if there is no leader.
+    `ports` is in the order of the node IDs.
+    """
     for port in ports:
         try:
             reply = Link(port, 1).must(LEADER, word(0))
         except (OSError, EOFError, NotYet):
             continue
-        address = reply[8:].split(b"\0")[0].decode()
-        if address:
-            return int(address.split(":")[1])
+        if id := int.from_bytes(reply[:8], "little"):
+            return ports[id - 1]
     return None
 
 
