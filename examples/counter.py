@@ -69,8 +69,8 @@ def count(zk, path):
         try:
             counter += 1
             done += 1
-        except derrno.RetryError as error:
-            doubt += error.in_doubt
+        except derrno.InDoubt:
+            doubt += 1
             assert connected.acquire(timeout=60), "kazoo did not reconnect"
     value = counter.value
     zk.stop()

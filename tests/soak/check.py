@@ -99,9 +99,10 @@ def check(cluster, writes, faults, stored, counters, assumed=()):
         counts = recipes[recipe]
         if not counts["done"] <= counters[recipe] <= counts["done"] + counts["in doubt"]:
             counts["violations"] += 1
-            violations.append(
+            violations.insert(
+                0,
                 f"wrong count: {recipe} is {counters[recipe]} after {counts['done']} increments "
-                f"that are done and {counts['in doubt']} in doubt"
+                f"that are done and {counts['in doubt']} in doubt",
             )
     written = {write.value for write in writes}
     for value in stored.keys() - written:

@@ -85,7 +85,7 @@ class Driver:
     faults = ("kill", "restart", "freeze", "delay_replies", "drop_replies", "fill_disk")
     slow_faults = ()  # left out of the short run
     faults_per_round = 40
-    long_outage = 6  # seconds; longer than the clients' request timeouts
+    long_outage = 6  # seconds; longer than the request and election timeouts
     duration = (0.2, 1.5)  # the minimum and maximum duration of a fault, in seconds
 
     def __init__(self, directory, random):
@@ -246,6 +246,13 @@ class Driver:
                 stack.enter_context(
                     relay.partitioned((lambda _: True) if is_to_node else is_from_node)
                 )
+            yield
+
+    @contextlib.contextmanager
+    def long_partition(self, aim):
+        """Lasts long enough for the other nodes to elect a new leader."""
+        with self.partition(aim):
+            time.sleep(self.long_outage)
             yield
 
     @contextlib.contextmanager

@@ -1,4 +1,4 @@
-//! The short soak test, which injects every kind of fault once into each system. See README.md in
+//! The short soak test, which injects most kinds of fault once into each system. See README.md in
 //! this directory.
 
 use std::io::Write;
@@ -9,6 +9,8 @@ use derrno_tests::workspace::{python, root, run};
 
 /// The exit status of a soak test that found a violation.
 const VIOLATION: i32 = 3;
+/// A soak test spends most of its time waiting, so more can run at once than there are cores.
+const CONCURRENT_SYSTEMS: usize = 4;
 
 fn short_soak(system: &str) -> Command {
     let mut command = Command::new(python());
@@ -16,30 +18,29 @@ fn short_soak(system: &str) -> Command {
     command
 }
 
-/// Asserts that at least one seed finds a violation if `code` is wrongly treated as `not_applied`.
-fn assert_exposed(system: &str, code: &str) {
+/// Asserts that with `options`, at least one seed reports all of the `violations`.
+fn assert_exposed(system: &str, options: &str, violations: &[&str]) {
+    let mut outputs = String::new();
     for seed in 1..=20 {
-        let mut soak = short_soak(system);
-        let output = soak
-            .args(["--not-applied", code, "--seed", &seed.to_string()])
+        let output = short_soak(system)
+            .args(options.split(' '))
+            .args(["--seed", &seed.to_string()])
             .output()
             .expect("Python");
-        if !output.status.success() {
-            let [report, errors] =
-                [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
-            assert_eq!(output.status.code(), Some(VIOLATION), "{report}{errors}");
-            return assert!(
-                report.contains(&format!("failed but stored: {code}")),
-                "{report}"
-            );
+        let [report, errors] =
+            [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
+        if output.status.code() == Some(VIOLATION)
+            && violations.iter().all(|each| report.contains(each))
+        {
+            return;
         }
+        outputs = format!("{report}{errors}");
     }
-    panic!("no seed exposed {code}");
+    panic!("no seed exposed {violations:?}; the last one printed:\n{outputs}");
 }
 
-/// Asserts that a short soak test completes without a violation. A server sometimes fails to
-/// recover from a fault. derrno is not responsible for that, so such a round is reported and rerun
-/// with another seed. A violation is never retried.
+/// Asserts that a short soak test completes without a violation. A round whose cluster does not
+/// start is reported and rerun with another seed. A violation is never retried.
 fn assert_no_violation(system: &str) {
     for seed in 1..=3 {
         let output = short_soak(system)
@@ -63,7 +64,7 @@ fn assert_no_violation(system: &str) {
 }
 
 #[test]
-fn no_system_contradicts_a_verdict() {
+fn no_system_contradicts_a_verdict_or_an_outcome() {
     let entries = std::fs::read_dir(root("systems")).expect("a readable directory");
     let entries = entries.map(|entry| entry.expect("a directory entry"));
     let systems: Vec<_> = entries
@@ -73,8 +74,7 @@ fn no_system_contradicts_a_verdict() {
     let queue = Mutex::new(systems);
     let next = || queue.lock().expect("the lock is not poisoned").pop();
     std::thread::scope(|scope| {
-        // A soak test spends most of its time waiting, so two can run at once.
-        for _ in 0..2 {
+        for _ in 0..CONCURRENT_SYSTEMS {
             scope.spawn(|| {
                 while let Some(system) = next() {
                     assert_no_violation(&system.file_name().to_string_lossy());
@@ -86,7 +86,20 @@ fn no_system_contradicts_a_verdict() {
 
 #[test]
 fn a_wrong_verdict_for_a_cancelled_postgresql_commit_is_found() {
-    assert_exposed("sqlstate", "sqlstate:57014");
+    assert_exposed(
+        "sqlstate",
+        "--not-applied sqlstate:57014 --fault cancel --fault cancel",
+        &["failed but stored: sqlstate:57014"],
+    );
+}
+
+#[test]
+fn recipes_without_a_key_or_token_are_found() {
+    assert_exposed(
+        "nats",
+        "--wrong --fault delay_replies --fault delay_requests",
+        &["times: done", "wrong count"],
+    );
 }
 
 #[test]

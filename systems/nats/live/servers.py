@@ -128,17 +128,26 @@ def stored_subjects(stream):
         assert state.get("subjects"), f"{len(subjects)} of {state['num_subjects']} subjects"
 
 
-def start(directory, *ports, jetstream=""):
+def start(directory, *ports, jetstream="", relay=None):
     """Starts the servers. `jetstream` contains extra settings for the `jetstream` configuration
-    block, or is a list with the settings of each server.
+    block, or is a list with the settings of each server. `relay` maps a server's index and route
+    port to the port that the other servers use instead.
     """
     PORTS.clear()
     PORTS.update(zip(map(int, ports[0::2]), map(int, ports[1::2])))
     SERVERS.clear()
-    routes = ", ".join(f'"nats://127.0.0.1:{each}"' for each in PORTS.values())
+    public = {
+        route: f"127.0.0.1:{relay(index, route) if relay else route}"
+        for index, route in enumerate(PORTS.values())
+    }
+    routes = ", ".join(f'"nats://{address}"' for address in public.values())
     extras = jetstream if isinstance(jetstream, list) else [jetstream] * len(PORTS)
     for (port, route), extra in zip(PORTS.items(), extras, strict=True):
-        cluster = f'cluster {{name: three, listen: "127.0.0.1:{route}", routes: [{routes}]}}'
+        # Neither servers nor clients may learn an address that bypasses the relays.
+        hidden = f', advertise: "{public[route]}", no_advertise: true' if relay else ""
+        cluster = (
+            f'cluster {{name: three, listen: "127.0.0.1:{route}", routes: [{routes}]{hidden}}}'
+        )
         SERVERS[port] = server(directory, port, extra, cluster if len(PORTS) > 1 else "")
     for each in SERVERS.values():
         each.up()

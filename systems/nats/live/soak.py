@@ -1,19 +1,26 @@
 """The soak driver for JetStream, using nats-py."""
 
+import asyncio
+import base64
 import contextlib
+import json
 import subprocess
 
+import derrno
+import nats
 import servers
-from driver import Driver, Writer
+from driver import NETWORK_FAULTS, Driver, Writer
 from link import Link, api
 from process import free_port, nats_server
+from recipes import nats as recipes
+from writers import VALUES_PER_LANE
+
+STREAMS = "soak", "KV_soak"
 
 
 @contextlib.asynccontextmanager
-async def connect(ports, header=None, timeout=1, **options):
-    connection = await servers.connect(
-        servers=[f"nats://127.0.0.1:{port}" for port in ports], connect_timeout=1, **options
-    )
+async def single_call(urls, header=None, timeout=1, **options):
+    connection = await servers.connect(servers=urls, connect_timeout=1, **options)
     stream = connection.jetstream(timeout=timeout)
 
     async def write(value):
@@ -26,11 +33,64 @@ async def connect(ports, header=None, timeout=1, **options):
         await connection.close()
 
 
+@contextlib.asynccontextmanager
+async def with_recipe(urls, recipe, **timeout):
+    connection = await nats.connect(urls, error_cb=servers.ignore)
+    try:
+        js = connection.jetstream(**timeout)
+        kv = await js.key_value("soak")
+
+        async def publish(value):
+            await recipes.publish(js, f"soak.{value}", b"", str(value))
+
+        async def counter(value):
+            await recipes.increment(kv, "counter", str(value // VALUES_PER_LANE), value)
+
+        @derrno.retry(30, "idempotent")
+        async def publish_without_id(value):
+            await js.publish(f"soak.{value}", b"")
+
+        @derrno.retry(30, "idempotent", rereads=True)
+        async def counter_without_token(value):
+            await recipes.increment.__wrapped__(kv, "counter", "", connection.new_inbox())
+
+        writes = publish, counter, publish_without_id, counter_without_token
+        yield next(write for write in writes if write.__name__ == recipe)
+    finally:
+        await connection.close()
+
+
+@contextlib.asynccontextmanager
+async def connect(ports, **settings):
+    urls = [f"nats://127.0.0.1:{port}" for port in ports]
+    async with (with_recipe if "recipe" in settings else single_call)(urls, **settings) as write:
+        yield write
+
+
+async def create_counter(direct):
+    connection = await servers.connect()
+
+    @derrno.retry(60, "idempotent")
+    async def create():
+        kv = await connection.jetstream().create_key_value(bucket="soak", replicas=3, direct=direct)
+        await kv.put("counter", b'{"count": 0, "tokens": {}}')
+
+    await create()
+    await connection.close()
+
+
 class Cluster(Driver):
     name = "nats-server"
-    faults = (*Driver.faults, "kill", "transfer", "transfer")
-    faults_per_round = 18
-    duration = (0.2, 3)
+    faults = (
+        *Driver.faults,
+        *NETWORK_FAULTS,
+        *2 * ["partition", "transfer", "delay_requests", "delay_replies", "freeze"],
+        "drop_replies",
+        "long_partition",
+    )
+    slow_faults = ("disconnect", "long_partition", "restart", "reject")
+    faults_per_round = len(faults)
+    duration = (0.2, 2)
 
     def __init__(self, directory, random):
         super().__init__(directory, random)
@@ -39,26 +99,52 @@ class Cluster(Driver):
         )
         # Compression is left disabled. With it enabled, a 2.15.3 server on two occasions took more
         # than a minute to restore the stream.
-        self.settings = {
-            "duplicate_window": random.choice([120, 5]) * 10**9,
-            "allow_direct": random.choice([False, True]),
-        }
-        servers.start(
-            directory, *(free_port() for _ in range(6)), jetstream="sync_interval: always"
-        )
+        self.settings = {"allow_direct": random.choice([False, True])}
+        ports = (free_port() for _ in range(6))
+        servers.start(directory, *ports, jetstream="sync_interval: always", relay=self.peer_relay)
         self.nodes = list(servers.SERVERS.values())
         servers.make("soak", **self.settings)
+        asyncio.run(create_counter(self.settings["allow_direct"]))
+        self.relayed = [self.relay(port) for port in servers.PORTS]
 
     def writers(self):
-        direct, relayed = list(servers.PORTS), [self.relay(port) for port in servers.PORTS]
+        direct, relayed, options = list(servers.PORTS), self.relayed, dict(lanes=3, pace=0.3)
+        guard = "Nats-Expected-Last-Subject-Sequence"
+        once = dict(allow_reconnect=False, max_reconnect_attempts=1)
+        calls = {
+            "plain": dict(ports=relayed),
+            "message ID": dict(ports=direct, header="Nats-Msg-Id", timeout=4),
+            "guarded": dict(ports=relayed, header=guard),
+            "no reconnects": dict(ports=direct, **once),
+        }
         return [
-            Writer("plain", dict(ports=relayed)),
-            Writer("message ID, long timeout", dict(ports=direct, header="Nats-Msg-Id", timeout=4)),
-            Writer("guarded", dict(ports=relayed, header="Nats-Expected-Last-Subject-Sequence")),
-            Writer(
-                "no reconnects", dict(ports=direct, allow_reconnect=False, max_reconnect_attempts=1)
+            Writer("publish", dict(ports=relayed, recipe="publish"), 4, 0.2, recipe="publish"),
+            self.counter(recipe="counter"),
+            *(
+                Writer(name, call, **options, pace_after_failure=0.1)
+                for name, call in calls.items()
             ),
         ]
+
+    def counter(self, **settings):
+        settings = dict(ports=self.relayed, **settings)
+        return Writer("counter", settings, 3, 0.2, recipe="key-value counter", counter=True)
+
+    def wrong_writers(self):
+        publish = dict(ports=self.relayed, recipe="publish_without_id", timeout=0.1)
+        return [
+            Writer("publish", publish, recipe="publish"),
+            self.counter(recipe="counter_without_token", timeout=0.1),
+        ]
+
+    def counters(self):
+        reply = servers.ask("STREAM.MSG.GET.KV_soak", {"last_by_subj": "$KV.soak.counter"})
+        return {
+            "key-value counter": json.loads(base64.b64decode(reply["message"]["data"]))["count"]
+        }
+
+    def needs_no_fault(self, code):
+        return code.kind == "conflict"
 
     def read(self):
         return [
@@ -67,12 +153,13 @@ class Cluster(Driver):
         ]
 
     def leader(self):
-        return servers.SERVERS[servers.leader("soak")]
+        return servers.SERVERS[servers.leader(self.random.choice(STREAMS))]
 
     @contextlib.contextmanager
     def transfer(self, aim):
-        link = Link(servers.leader("soak"), {}, timeout=2)
+        links = {stream: Link(servers.leader(stream), {}, timeout=2) for stream in STREAMS}
         aim()
-        with contextlib.suppress(OSError, EOFError):
-            api(link, "STREAM.LEADER.STEPDOWN.soak")
+        for stream, link in links.items():
+            with contextlib.suppress(OSError, EOFError):
+                api(link, f"STREAM.LEADER.STEPDOWN.{stream}")
         yield

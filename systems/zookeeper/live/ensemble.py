@@ -26,20 +26,26 @@ def ask(port, word):
 class Ensemble:
     """A set of servers, keyed by client port."""
 
-    def __init__(self, directory, ports, configuration="", properties=()):
+    def __init__(self, directory, ports, configuration="", properties=(), relay=None):
+        """`relay` maps a server's index and one of its ports to the port that its peers use."""
         self.directory, self.configuration, self.properties = directory, configuration, properties
-        triples = [ports[at : at + 3] for at in range(0, len(ports), 3)]
-        peers = "".join(
-            f"server.{id}=127.0.0.1:{peer}:{election}\n"
-            for id, (_, peer, election) in enumerate(triples, 1)
-        )
-        peers = (
-            "reconfigEnabled=true\nskipACL=yes\nstandaloneEnabled=false\n" + peers
-            if len(triples) > 1
-            else ""
-        )
+        clients = ports[0::3]
+        own = public = list(zip(ports[1::3], ports[2::3]))
+        if relay:
+            public = [[relay(index, port) for port in pair] for index, pair in enumerate(own)]
+
+        def peers(reader):
+            # With reconfiguration, the leader's list would replace each server's own.
+            text = (
+                f"reconfigEnabled={str(not relay).lower()}\nskipACL=yes\nstandaloneEnabled=false\n"
+            )
+            for index in range(len(clients)):
+                peer, election = (own if index == reader else public)[index]
+                text += f"server.{index + 1}=127.0.0.1:{peer}:{election}\n"
+            return text if len(clients) > 1 else ""
+
         self.servers = {
-            client: self.server(id, client, peers) for id, (client, _, _) in enumerate(triples, 1)
+            port: self.server(index + 1, port, peers(index)) for index, port in enumerate(clients)
         }
         self.names = ",".join(f"127.0.0.1:{port}" for port in self.servers)
         for server in self.servers.values():

@@ -1,20 +1,24 @@
 """The soak driver for ZooKeeper, using kazoo and libzookeeper.
 
-Each value is written as a sequence node, so that duplicates are detectable.
+Values are written as sequence nodes where possible, so that duplicates are detectable.
 """
 
 import contextlib
 import ctypes
 import functools
+import json
+import math
 import threading
 import time
 
 import derrno
-from driver import Driver, Failed, Writer, frozen_by
+from driver import NETWORK_FAULTS, Driver, Failed, Writer, frozen_by
 from ensemble import Ensemble, ask
 from kazoo.client import KazooClient
 from kazoo.retry import KazooRetry
 from process import free_port
+from recipes import zookeeper as recipes
+from writers import VALUES_PER_LANE
 
 SEQUENCE, READ_ONLY = 2, 1  # libzookeeper flags
 starting, lasting = threading.Lock(), contextlib.ExitStack()
@@ -92,20 +96,45 @@ def libzookeeper(hosts, read_only):
     library.zookeeper_close(handle)
 
 
+@contextlib.contextmanager
+def recipe(hosts, name):
+    client = KazooClient(hosts)
+
+    def create(value):
+        # The lanes compete for the same paths.
+        recipes.create(client, f"/created/{value % VALUES_PER_LANE}", b"%d" % value)
+
+    def sequential(value):
+        path = recipes.create_sequential(client, "/soak", b"", str(value))
+        assert path.startswith(f"/soak/{value}-"), path
+
+    def counter(value):
+        recipes.increment(client, "/counter", str(value // VALUES_PER_LANE), value)
+
+    client.start()
+    try:
+        yield {"create": create, "sequential create": sequential, "counter": counter}[name]
+    finally:
+        client.stop()
+        client.close()
+
+
 def connect(client, **settings):
-    return {"kazoo": kazoo, "libzookeeper": libzookeeper}[client](**settings)
+    return {"kazoo": kazoo, "libzookeeper": libzookeeper, "recipe": recipe}[client](**settings)
 
 
 class Cluster(Driver):
     name = "ZooKeeper"
     faults = (
         *Driver.faults,
-        *6 * ["freeze"],
-        *3 * ["lose_quorum"],
-        "delay_replies",
-        "drop_replies",
+        *NETWORK_FAULTS,
+        "lose_quorum",
+        "long_partition",
+        *3 * ["freeze", "partition", "delay_requests", "drop_replies"],
+        *2 * ["delay_replies", "reject"],
     )
-    faults_per_round = 17
+    slow_faults = ("lose_quorum", "long_partition", "disconnect", "restart", "fill_disk")
+    faults_per_round = len(faults)
     duration = (0.2, 2)
 
     def __init__(self, directory, random):
@@ -123,14 +152,16 @@ class Cluster(Driver):
             "tickTime=250\ninitLimit=40\n"
             "localSessionsEnabled=true\nlocalSessionsUpgradingEnabled=true\n"  # for read-only mode
         )
-        self.ensemble = Ensemble(
-            directory, [free_port() for _ in range(9)], configuration, properties
-        )
+        ports = [free_port() for _ in range(9)]
+        self.ensemble = Ensemble(directory, ports, configuration, properties, self.peer_relay)
         self.ensemble.settled()
         self.nodes = list(self.ensemble.servers.values())
         self.version = ask(self.ensemble.leader(), b"srvr").split()[2].partition("-")[0]
         with session(self.ensemble.names) as client:
-            KazooRetry(max_tries=10)(client.ensure_path, "/soak")
+            retry = KazooRetry(max_tries=10)
+            for path in "/soak", "/soak-tokens", "/created", "/counter":
+                retry(client.ensure_path, path)
+            retry(client.set, "/counter", b'{"count": 0, "tokens": {}}')
 
     def writers(self):
         direct, relayed = (
@@ -138,15 +169,27 @@ class Cluster(Driver):
             ",".join(f"127.0.0.1:{self.relay(port)}" for port in self.ensemble.servers),
         )
         shared = [
-            Writer("kazoo", dict(client="kazoo", hosts=relayed), lanes=8, pace=0.25),
+            Writer("kazoo", dict(client="kazoo", hosts=relayed), lanes=4, pace=0.3),
             Writer(
-                "kazoo, multi", dict(client="kazoo", hosts=direct, multi=True), lanes=8, pace=0.25
+                "kazoo, multi", dict(client="kazoo", hosts=direct, multi=True), lanes=4, pace=0.3
             ),
+        ]
+        shared += [
+            Writer(
+                name,
+                dict(client="recipe", hosts=relayed, name=name),
+                lanes=3,
+                pace=0.2,
+                patience=math.inf,  # losing a race for a path is not a reason to reconnect
+                recipe=name,
+                counter=name == "counter",
+            )
+            for name in ("create", "sequential create", "counter")
         ]
         # Each of these writers is configured with a single server, so it stays connected when that
         # server becomes read-only.
         options = dict(
-            lanes=5, pace=0.25, pace_after_failure=0.01, patience=500, stays_after=("read_only",)
+            lanes=2, pace=0.3, pace_after_failure=0.05, patience=100, stays_after=("read_only",)
         )
         return shared + [
             Writer(
@@ -162,7 +205,19 @@ class Cluster(Driver):
     def read(self):
         with session(self.ensemble.names) as client:
             client.sync("/soak")
-            return [int(name.partition("-")[0]) for name in client.get_children("/soak")]
+            reads = [
+                client.get_async(f"/created/{name}") for name in client.get_children("/created")
+            ]
+            values = [int(name.partition("-")[0]) for name in client.get_children("/soak")]
+            return values + [int(read.get(timeout=30)[0]) for read in reads]
+
+    def counters(self):
+        with session(self.ensemble.names) as client:
+            client.sync("/counter")
+            return {"counter": json.loads(client.get("/counter")[0])["count"]}
+
+    def needs_no_fault(self, code):
+        return code.kind in ("conflict", "already_exists")
 
     def leader(self):
         return self.ensemble.servers[self.ensemble.leader()]

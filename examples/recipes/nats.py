@@ -1,0 +1,37 @@
+"""Exactly-once writes to JetStream with nats-py. docs/systems/nats.md explains them."""
+
+import json
+
+import derrno
+
+
+@derrno.retry(30, "unique")
+async def publish(js, subject, payload, message_id):
+    """Stores a message once, and returns its sequence number."""
+    ack = await js.publish(subject, payload, headers={"Nats-Msg-Id": message_id})
+    if ack.duplicate:  # An older server can remember the ID of a message that it did not store.
+        stored = await js.get_msg(ack.stream, ack.seq)
+        if (stored.headers or {}).get("Nats-Msg-Id") != message_id:
+            raise LookupError(f"message {ack.seq} is not {message_id}")
+    return ack.seq
+
+
+@derrno.retry(30, "idempotent", rereads=True)
+async def increment(kv, key, worker, token):
+    """Adds 1 to a counter once. Each worker makes one call at a time, with a new token."""
+    entry = await kv.get(key)
+    counter = json.loads(entry.value)
+    if counter["tokens"].get(worker) != token:
+        counter["count"] += 1
+        counter["tokens"][worker] = token
+        await kv.update(key, json.dumps(counter).encode(), entry.revision)
+
+
+async def find_value(kv, key, value):
+    return derrno.Found() if (await kv.get(key)).value == value else derrno.RULED_OUT
+
+
+@derrno.retry(30, "unique", verify=find_value)
+async def create(kv, key, value):
+    """Creates a key that is never changed or deleted. The value must identify the caller."""
+    await kv.create(key, value)
