@@ -1,7 +1,9 @@
-// A NATS JetStream publisher that stores each message at most once, whatever happens to the server.
+// A NATS JetStream publisher that stores each message with an ID exactly once.
 //
 // Each input line contains a subject, a payload and optionally a message ID. A publish that is in
-// doubt is retried only if it has an ID, because the stream then drops the duplicate.
+// doubt is retried only if it has an ID, because the stream then drops a second copy that arrives
+// within its `duplicate_window`, which must be at least the default of two minutes. Without an ID,
+// the publish stays in doubt: even if a read finds nothing, the message may still be on its way.
 //
 // In a cluster, one server can reject a message that another one stores, so most rejections are in
 // doubt. The option --single-server rules this out.
@@ -13,20 +15,16 @@
 #include <stdio.h>
 #include <string.h>
 
-static struct derrno_throttle throttle;
-static uint32_t facts; // what is true of every request to this server
+enum { TIMEOUT_MS = 30000 };
 
-static struct derrno_retry_options options_for(uint32_t flags) {
-    return (struct derrno_retry_options){
-        .timeout_ms = 30000, .flags = flags, .throttle = &throttle};
-}
+static struct derrno_budget budget;
+static uint32_t facts; // what is true of every request to this server
 
 // Only the first connection needs a retry loop. After that, nats.c reconnects automatically.
 static natsConnection *connect_to(const char *url) {
     natsConnection *nc = NULL;
     struct derrno_retry retry;
-    derrno_retry_init(&retry, options_for(0));
-    while (derrno_retry_next(&retry)) {
+    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .budget = &budget) {
         derrno_retry_report(&retry, derrno_from_nats_connect(natsConnection_ConnectTo(&nc, url)));
     }
     if (derrno_retry_outcome(&retry) != DERRNO_DONE) {
@@ -35,17 +33,44 @@ static natsConnection *connect_to(const char *url) {
     return nc;
 }
 
-static void publish(jsCtx *js, const char *subject, const char *text, const char *id) {
+// An older server can remember the ID of a message that it did not store, so "duplicate" is not
+// proof. Reads the message back, and returns a code that is in doubt unless it is there.
+static struct derrno_code confirm_duplicate(jsCtx *js, const jsPubAck *ack, const char *id) {
+    natsMsg *stored = NULL;
+    jsErrCode js_error = 0;
+    const char *stored_id = "";
+    natsStatus status = js_GetMsg(&stored, js, ack->Stream, ack->Sequence, NULL, &js_error);
+    struct derrno_code code = derrno_from_nats(status, &js_error);
+    if (status == NATS_OK) {
+        natsMsgHeader_Get(stored, "Nats-Msg-Id", &stored_id);
+        if (strcmp(stored_id, id) != 0) code = derrno_from_nats(NATS_MISMATCH, NULL);
+    }
+    natsMsg_Destroy(stored);
+    return derrno_with_facts(code, DERRNO_FACT_SEVERAL_STEPS);
+}
+
+static void publish(natsConnection *nc, jsCtx *js, const char *subject, const char *text,
+                    const char *id) {
     jsPubOptions options = {.MaxWait = 1000, .MsgId = id};
     struct derrno_retry retry;
-    derrno_retry_init(&retry, options_for(id ? DERRNO_DEDUP : 0));
-    while (derrno_retry_next(&retry)) {
+    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS,
+                 .operation = id ? DERRNO_OP_UNIQUE : DERRNO_OP_WRITE, .facts = facts,
+                 .budget = &budget) {
+        // nats.c would buffer the message, and could deliver it after the duplicate window.
+        if (natsConnection_IsReconnecting(nc)) {
+            derrno_retry_report_unsent(&retry,
+                                       derrno_from_nats(NATS_CONNECTION_DISCONNECTED, NULL));
+            continue;
+        }
+        jsPubAck *ack = NULL;
         jsErrCode js_error = 0;
         natsStatus status =
-            js_Publish(NULL, js, subject, text, (int)strlen(text), &options, &js_error);
-        struct derrno_code code = derrno_with_facts(derrno_from_nats(status, &js_error), facts);
+            js_Publish(&ack, js, subject, text, (int)strlen(text), &options, &js_error);
+        struct derrno_code code = derrno_from_nats(status, &js_error);
+        if (status == NATS_OK && ack->Duplicate) code = confirm_duplicate(js, ack, id);
+        jsPubAck_Destroy(ack);
         derrno_retry_report(&retry, code);
-        if (status != NATS_OK) {
+        if (!derrno_succeeded(code)) {
             printf("attempt failed: %s\n", derrno_name(code));
         }
     }
@@ -70,7 +95,7 @@ int main(int argc, char **argv) {
     while (fgets(line, sizeof line, stdin) != NULL) {
         int words = sscanf(line, "%199s %599s %199s", subject, text, id);
         if (words >= 2) {
-            publish(js, subject, text, words > 2 ? id : NULL);
+            publish(nc, js, subject, text, words > 2 ? id : NULL);
         }
     }
     jsCtx_Destroy(js);

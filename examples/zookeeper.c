@@ -1,6 +1,7 @@
-// Creates ZooKeeper nodes, and finds out whether a create was applied when its response is lost.
+// Creates each ZooKeeper node exactly once, even if a response is lost.
 //
-// Each input line contains a path and a value.
+// Each input line contains a path and a value. The value must identify the request, and nobody may
+// change or delete the node while the request is running.
 //
 //     cc -DTHREADED zookeeper.c $(pkg-config --cflags --libs derrno) -lzookeeper_mt
 //     echo /path value | ./a.out 127.0.0.1:2181
@@ -13,7 +14,7 @@ struct node {
     char path[200], value[200];
 };
 
-static struct derrno_throttle throttle;
+static struct derrno_budget budget;
 static const char *servers;
 static zhandle_t *zh;
 
@@ -32,35 +33,33 @@ static void ignore(int result, const char *path, const void *data) {
     (void)result, (void)path, (void)data;
 }
 
-static enum derrno_verification has_our_value(void *arg) {
+// The loop calls this if a create is rejected after an earlier attempt got no response.
+static enum derrno_verification has_our_value(const struct derrno_retry *retry, void *arg) {
     const struct node *node = arg;
     char found[256];
     int length = sizeof found;
+    (void)retry;
     renew_session();
-    if (derrno_zookeeper_ready(zh) != ZOK) {
-        return DERRNO_VERIFY_UNKNOWN;
-    }
     // Sync first, so that the read sees every committed write.
-    zoo_async(zh, node->path, ignore, NULL);
-    const int result = zoo_get(zh, node->path, 0, found, &length, NULL);
-    if (result != ZOK && result != ZNONODE) {
-        return DERRNO_VERIFY_UNKNOWN;
+    struct derrno_code code = DERRNO_ZOOKEEPER_CALL(zh, zoo_async(zh, node->path, ignore, NULL));
+    if (derrno_succeeded(code)) {
+        code = DERRNO_ZOOKEEPER_CALL(zh, zoo_get(zh, node->path, 0, found, &length, NULL));
     }
-    const bool ours = result == ZOK && length == (int)strlen(node->value) &&
-                      memcmp(found, node->value, (size_t)length) == 0;
-    return ours ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
+    if (!derrno_succeeded(code)) {
+        const bool is_outage =
+            derrno_may_retry(derrno_classify(code), DERRNO_OP_READ | DERRNO_OP_NEW_SESSION);
+        return is_outage ? DERRNO_UNREACHABLE : DERRNO_NOT_FOUND;
+    }
+    // If another client holds the path, no attempt of ours can succeed.
+    const bool ours =
+        length == (int)strlen(node->value) && memcmp(found, node->value, (size_t)length) == 0;
+    return ours ? DERRNO_FOUND : DERRNO_RULED_OUT;
 }
 
 static void create(struct node *node) {
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){
-                                  .timeout_ms = 30000,
-                                  .flags = DERRNO_GUARDED | DERRNO_CAN_RENEW,
-                                  .throttle = &throttle,
-                                  .verify = has_our_value,
-                                  .arg = node,
-                              });
-    while (derrno_retry_next(&retry)) {
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_UNIQUE | DERRNO_OP_NEW_SESSION,
+                 .budget = &budget, .verify = has_our_value, .arg = node) {
         renew_session();
         struct derrno_code code = DERRNO_ZOOKEEPER_CALL(
             zh, zoo_create(zh, node->path, node->value, (int)strlen(node->value),

@@ -57,10 +57,7 @@ static void sensor_task(void *unused) {
 static void network_task(void *unused) {
     (void)unused;
     struct derrno_retry retry;
-    derrno_retry_init(&retry,
-                      (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT,
-                                                    .flags = DERRNO_IDEMPOTENT | DERRNO_CAN_WAIT});
-    while (derrno_retry_next(&retry)) {
+    DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER, .operation = DERRNO_OP_IDEMPOTENT) {
         const int rc = connect_to_server();
         const struct derrno_code code = rc < 0 ? derrno_from_errno(rc) : derrno_ok();
         if (rc < 0) DERRNO_LOG(code);

@@ -24,6 +24,8 @@
 
 DERRNO_LOG_DEFINE(16);
 
+enum { OPERATOR_PAUSE_MS = 2000 }; // short for the demo; a fleet should wait for minutes
+
 static mqtt_client_t client;
 static enum { CONNECTING, CONNECTED, ENDED } state;
 static struct derrno_code cause; // why the connection ended
@@ -131,13 +133,15 @@ int main(int argc, char **argv) {
     derrno_log_boot(DERRNO_BOOT_RESET_UNKNOWN, 1, NULL);
     for (;;) {
         struct derrno_retry retry;
-        derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT,
-                                                                .flags = DERRNO_IDEMPOTENT |
-                                                                         DERRNO_CAN_RENEW |
-                                                                         DERRNO_CAN_WAIT});
-        while (derrno_retry_next(&retry))
+        DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER,
+                     .operation = DERRNO_OP_IDEMPOTENT | DERRNO_OP_NEW_SESSION) {
             derrno_retry_report(&retry, connect_to_broker(atoi(argv[1]), &info));
-        if (derrno_retry_outcome(&retry) != DERRNO_DONE) return 1; // only new firmware can fix this
+        }
+        if (derrno_retry_outcome(&retry) != DERRNO_DONE) {
+            // Retrying cannot fix an error such as an expired certificate, but an operator can.
+            board_run(OPERATOR_PAUSE_MS + rand() % OPERATOR_PAUSE_MS);
+            continue;
+        }
 
         struct derrno_frame frame;
         while (derrno_log_peek(&frame) && publish(&frame)) derrno_log_confirm(&frame);

@@ -16,7 +16,7 @@ static void any_client(void) {
     const struct derrno_code zeroed = {0};
     CHECK_IN_DOUBT(zeroed);
     CHECK(derrno_succeeded(derrno_ok()) &&
-          derrno_may_retry(derrno_classify(derrno_no_response()), DERRNO_IDEMPOTENT));
+          derrno_may_retry(derrno_classify(derrno_no_response()), DERRNO_OP_IDEMPOTENT));
     for (int context = 0; context < 600; context++) {
         CHECK_IN_DOUBT(derrno_with_context(derrno_no_response(), DERRNO_CONTEXT(context)));
     }

@@ -33,16 +33,11 @@ static void classify_is_total(void) {
     CHECK(derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK(derrno_severity(v) == DERRNO_SEVERITY_WARNING);
     CHECK(derrno_origin(v) == DERRNO_ORIGIN_SERVER);
-    CHECK(!derrno_is_unlisted(v) && !derrno_is_ok(v) && !derrno_may_retry(v, DERRNO_IDEMPOTENT));
+    CHECK(!derrno_is_unlisted(v) && !derrno_is_ok(v) && !derrno_may_retry(v, DERRNO_OP_IDEMPOTENT));
     CHECK(derrno_is_ok(derrno_classify(CODE(ZOOKEEPER, 0))));
     v = derrno_classify(CODE(ZOOKEEPER, DERRNO_ZOOKEEPER_CONNECTIONLOSS));
-    CHECK(derrno_lost(v) == DERRNO_LOST_LINK &&
-          !derrno_may_retry(v, DERRNO_IDEMPOTENT | DERRNO_IN_TRANSACTION));
-    CHECK(derrno_may_redo(v, DERRNO_IDEMPOTENT | DERRNO_IN_TRANSACTION) &&
-          !derrno_may_redo(v, DERRNO_IDEMPOTENT));
-    CHECK(derrno_may_retry(v, DERRNO_IDEMPOTENT) && !derrno_may_retry(v, 0));
-    CHECK(derrno_may_retry(v, DERRNO_GUARDED) && derrno_may_retry(v, DERRNO_DEDUP) &&
-          !derrno_may_retry(v, DERRNO_NON_ATOMIC));
+    CHECK(derrno_lost(v) == DERRNO_LOST_LINK);
+    CHECK(derrno_may_retry(v, DERRNO_OP_UNIQUE) && !derrno_may_retry(v, DERRNO_OP_WRITE));
 
     const int32_t natives[] = {INT_MIN, -9999, -1, 0, 1, 4711, INT_MAX};
     for (unsigned domain = 0; domain <= 0xffff; domain++) {
@@ -54,7 +49,7 @@ static void classify_is_total(void) {
         }
     }
     CHECK(derrno_is_unlisted(derrno_classify(CODE(RAFT, 4711))));
-    CHECK(!derrno_may_retry(derrno_classify(CODE(SQLITE, 5 | 99 << 8)), DERRNO_IDEMPOTENT));
+    CHECK(!derrno_may_retry(derrno_classify(CODE(SQLITE, 5 | 99 << 8)), DERRNO_OP_IDEMPOTENT));
 }
 
 static void context_changes_the_verdict(void) {
@@ -239,14 +234,12 @@ static void facts_settle_doubt(void) {
     CHECK(!derrno_succeeded(alone) && !derrno_succeeded(derrno_from_native(0, 0)));
 }
 
-static void facts_and_flags_are_not_interchangeable(void) {
-    const derrno_verdict busy = DERRNO_VERDICT_BUSY, conflict = DERRNO_VERDICT_CONFLICT;
-    CHECK(derrno_may_retry(busy, 0) && derrno_may_redo(conflict, 0));
+static void facts_and_operations_are_not_interchangeable(void) {
+    const uint32_t allowed =
+        DERRNO_OP_READ | DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS | DERRNO_OP_NEW_SESSION;
     for (uint32_t bit = 1; bit != 0; bit <<= 1) {
-        const bool is_flag = bit <= DERRNO_CAN_WAIT;
         const bool is_fact = bit >= DERRNO_FACT_SENT_ONCE && bit <= DERRNO_FACT_READ;
-        CHECK(derrno_may_retry(busy, DERRNO_IDEMPOTENT | bit) == is_flag);
-        CHECK(derrno_may_redo(conflict, DERRNO_IDEMPOTENT | bit) == is_flag);
+        CHECK(derrno_may_retry(DERRNO_VERDICT_BUSY, DERRNO_OP_READ | bit) == !!(bit & allowed));
         const struct derrno_code code = derrno_with_facts(derrno_ok(), DERRNO_FACT_READ | bit);
         CHECK(derrno_succeeded(code) == is_fact);
         if (!is_fact) CHECK_IN_DOUBT(code);
@@ -573,7 +566,7 @@ int main(void) {
     adapters_return_codes();
     a_code_without_text_rules_does_not_read_its_message();
     facts_settle_doubt();
-    facts_and_flags_are_not_interchangeable();
+    facts_and_operations_are_not_interchangeable();
     a_context_is_kept_exactly_or_not_at_all();
     an_impossible_length_is_like_a_null_pointer();
     rows_are_copied();

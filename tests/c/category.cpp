@@ -106,7 +106,7 @@ void standard_errors() {
                                       std::error_code(refused, std::system_category())}) {
         const derrno_code code = derrno::to_code(ec);
         CHECK(code.domain == DERRNO_DOMAIN_ERRNO && code.native == DERRNO_ERRNO_ECONNREFUSED);
-        CHECK(derrno::classify(ec).may_retry(DERRNO_IDEMPOTENT));
+        CHECK(derrno::classify(ec).may_retry(DERRNO_OP_IDEMPOTENT));
         CHECK(!derrno::classify(ec).may_retry());
         CHECK(derrno::classify(derrno::with_facts(code, derrno::fact::not_sent)).may_retry());
     }

@@ -1,5 +1,5 @@
 // Compares the accessors loaded with dlsym() with the inline accessors in the header, for every
-// row's verdict and for arbitrary bit patterns, with every combination of flags.
+// row's verdict and for arbitrary bit patterns, with every operation.
 #include <derrno.h>
 #include <dlfcn.h>
 
@@ -21,11 +21,8 @@ static void find(const char *name, void *function) {
 #define BOOLS(field) \
     bool (*field)(derrno_verdict); \
     find("derrno_" #field, &field)
-#define SITUATIONS(field) \
-    bool (*field)(derrno_verdict, uint32_t); \
-    find("derrno_" #field, &field)
 
-static void check_against_header(derrno_verdict v, const uint32_t *situations, size_t count) {
+static void check_against_header(derrno_verdict v, const int *operations, size_t count) {
     BYTES(kind);
     BYTES(advice);
     BYTES(effect);
@@ -35,8 +32,8 @@ static void check_against_header(derrno_verdict v, const uint32_t *situations, s
     BYTES(lost);
     BOOLS(is_unlisted);
     BOOLS(is_ok);
-    SITUATIONS(may_retry);
-    SITUATIONS(may_redo);
+    bool (*may_retry)(derrno_verdict, int);
+    find("derrno_may_retry", &may_retry);
     if (failures) return; // a function is missing
     CHECK(kind(v) == derrno_kind(v) && advice(v) == derrno_advice(v) &&
           effect(v) == derrno_effect(v));
@@ -45,8 +42,7 @@ static void check_against_header(derrno_verdict v, const uint32_t *situations, s
     CHECK(doubt(v) == derrno_doubt(v));
     CHECK(is_unlisted(v) == derrno_is_unlisted(v) && is_ok(v) == derrno_is_ok(v));
     for (size_t i = 0; i < count; i++) {
-        CHECK(may_retry(v, situations[i]) == derrno_may_retry(v, situations[i]));
-        CHECK(may_redo(v, situations[i]) == derrno_may_redo(v, situations[i]));
+        CHECK(may_retry(v, operations[i]) == derrno_may_retry(v, operations[i]));
     }
 }
 
@@ -56,11 +52,11 @@ int main(int argc, char **argv) {
         fprintf(stderr, "%s\n", argc == 2 ? dlerror() : "usage: loaded LIBRARY");
         return 1;
     }
-    // Every combination of the eight flags, plus some other bits.
-    uint32_t situations[258];
-    for (uint32_t i = 0; i < 256; i++) situations[i] = i;
-    situations[256] = 0xffffffffu;
-    situations[257] = DERRNO_FACT_READ | DERRNO_IDEMPOTENT;
+    // Every combination of the DERRNO_OP_* values, plus some other bits.
+    int operations[258];
+    for (int i = 0; i < 256; i++) operations[i] = i;
+    operations[256] = -1;
+    operations[257] = DERRNO_FACT_READ | DERRNO_OP_IDEMPOTENT;
     bool (*row_at)(uint16_t, size_t, struct derrno_row *, size_t);
     derrno_verdict (*classify)(struct derrno_code);
     find("derrno_row_at", &row_at);
@@ -72,8 +68,8 @@ int main(int argc, char **argv) {
     for (uint16_t domain = 1; domain < 256 && !failures; domain++) {
         for (size_t i = 0; row_at(domain, i, &row, sizeof row); i++, words++) {
             CHECK(succeeded(row.code) == derrno_is_ok(classify(row.code)));
-            check_against_header(classify(row.code), situations, 258);
-            check_against_header(classify(row.code) | DERRNO_UNLISTED, situations, 258);
+            check_against_header(classify(row.code), operations, 258);
+            check_against_header(classify(row.code) | DERRNO_UNLISTED, operations, 258);
         }
     }
     CHECK(words > 1000);
@@ -81,11 +77,11 @@ int main(int argc, char **argv) {
     for (uint32_t i = 0; i < 2 * 16 * 4 * 8 && !failures; i++) {
         const derrno_verdict v = DERRNO_WITH_ADVICE(i % 2, i / 2 % 16);
         check_against_header(DERRNO_WITH_LOST(DERRNO_WITH_EFFECT(v, i / 32 % 4), i / 128),
-                             situations, 258);
+                             operations, 258);
     }
     // Try arbitrary bit patterns, including the reserved bits.
     for (uint32_t i = 0; i < 100000 && !failures; i++) {
-        check_against_header(i * 2654435761u, situations + i % 225, 34);
+        check_against_header(i * 2654435761u, operations + i % 225, 34);
     }
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;

@@ -4,7 +4,7 @@
 #include <derrno/retry.h>
 #include <stdio.h>
 
-static struct derrno_throttle throttle;
+static struct derrno_budget budget;
 
 // The client's simulated results: the database is locked, the connection breaks, and then the
 // statement succeeds.
@@ -23,11 +23,10 @@ static const struct {
 int main(void) {
     struct derrno_retry retry;
     unsigned sent = 0;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.timeout_ms = 30000,
-                                                            .flags = DERRNO_IDEMPOTENT,
-                                                            .throttle = &throttle});
-    for (; sent < 3 && derrno_retry_next(&retry); sent++) {
+    DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_IDEMPOTENT,
+                 .budget = &budget) {
         derrno_retry_report(&retry, CODE(results[sent]));
+        if (++sent == 3) break;
     }
     printf("%s after %u attempts\n",
            derrno_retry_outcome(&retry) == DERRNO_DONE ? "done" : "not done", sent);

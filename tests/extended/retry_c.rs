@@ -3,8 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use derrno::retry::StopReason;
 use derrno_tests::c::{STANDARDS, WARNINGS, archive, compile, vendor, vendored, write};
-use derrno_tests::workspace::{root, run, scratch, stdout};
+use derrno_tests::workspace::{read, root, run, scratch, stdout};
 
 const SANITIZE: [&str; 2] = ["-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
 
@@ -56,13 +57,41 @@ fn the_c_state_machine_is_identical_to_the_rust_one() {
 }
 
 #[test]
+fn stop_reasons_have_the_same_numbers_and_sentences_as_in_rust() {
+    let reasons = || (1..).map_while(StopReason::from_number);
+    let sentences: String = reasons()
+        .map(|reason| format!("        \"{reason}\",\n"))
+        .collect();
+    assert!(
+        read("include/derrno/retry.h").contains(&format!("\"\",\n{sentences}    }};")),
+        "{sentences}"
+    );
+    let header = read("include/derrno/retry_state.h");
+    let names = header.lines().filter_map(|line| {
+        line.strip_prefix("    DERRNO_STOP_")?
+            .split([',', ' '])
+            .next()
+    });
+    assert!(
+        names
+            .skip(1)
+            .eq(reasons().map(|reason| reason.name().to_uppercase()))
+    );
+}
+
+#[test]
 fn misuse_never_gives_a_wrong_outcome() {
     let out = scratch("retry-misuse");
     for (compiler, standard) in STANDARDS
         .into_iter()
         .filter(|(compiler, _)| !compiler.ends_with("++"))
     {
-        with_library(&out, "misuse.c", compiler, &[standard, "-Wconversion"]);
+        with_library(
+            &out,
+            "misuse.c",
+            compiler,
+            &[standard, "-Wconversion", "-Wshadow"],
+        );
     }
     with_vendored(
         &out,
@@ -154,8 +183,8 @@ fn mistakes_do_not_compile() {
             "derrno_retry_report(r, 0);",
         ),
         (
-            "derrno_retry_init(r, (struct derrno_retry_options){0});",
-            "derrno_retry_init(r, DERRNO_IDEMPOTENT, 30);",
+            "DERRNO_RETRY(r, .operation = DERRNO_OP_READ) return 1;",
+            "DERRNO_RETRY(r, .operation = DERRNO_OP_READ, .operation = DERRNO_OP_WRITE) return 1;",
         ),
         (
             "switch (derrno_retry_outcome(r)) { case DERRNO_DONE: case DERRNO_FAILED: case DERRNO_IN_DOUBT:; }",
@@ -164,6 +193,13 @@ fn mistakes_do_not_compile() {
     ] {
         assert!(compiles("gcc", "retry.h", &[], right), "{right}");
         assert!(!compiles("gcc", "retry.h", &[], wrong), "{wrong}");
+    }
+
+    for (arguments, valid) in [("v, DERRNO_OP_READ", true), ("DERRNO_OP_READ, v", false)] {
+        let body = format!("derrno_verdict v = 0; derrno_may_retry({arguments});");
+        for compiler in ["gcc", "g++"] {
+            assert_eq!(compiles(compiler, "retry.h", &[], &body), valid, "{body}");
+        }
     }
 
     for (arguments, valid) in [("rv, errcode", true), ("errcode, rv", false)] {
@@ -178,17 +214,18 @@ fn mistakes_do_not_compile() {
         }
     }
 
-    let cpp = "if (derrno::retry({std::chrono::seconds(1), DERRNO_GUARDED}, derrno_ok, [] { return DERRNO_VERIFY_APPLIED; })\
+    let cpp = "if (derrno::retry({std::chrono::seconds(1), DERRNO_OP_UNIQUE}, derrno_ok, [] { return DERRNO_FOUND; })\
                .outcome() == DERRNO_DONE) return 1;";
     assert!(compiles("g++", "retry.hpp", &[], cpp));
     for (right, wrong) in [
         (" == DERRNO_DONE", ""),
         (".outcome() == DERRNO_DONE", ""),
         (
-            "std::chrono::seconds(1), DERRNO_GUARDED",
-            "DERRNO_GUARDED, std::chrono::seconds(1)",
+            "std::chrono::seconds(1), DERRNO_OP_UNIQUE",
+            "DERRNO_OP_UNIQUE, std::chrono::seconds(1)",
         ),
-        ("DERRNO_VERIFY_APPLIED", "true"),
+        ("DERRNO_FOUND", "true"),
+        ("std::chrono::seconds(1)", "1000"),
     ] {
         assert!(
             !compiles("g++", "retry.hpp", &[], &cpp.replace(right, wrong)),
@@ -198,8 +235,11 @@ fn mistakes_do_not_compile() {
 
     for (body, valid) in [
         ("derrno::with_facts(derrno_ok(), derrno::fact::read);", true),
-        ("derrno::with_facts(derrno_ok(), DERRNO_IDEMPOTENT);", false),
-        ("derrno::verdict(0).may_retry(DERRNO_IDEMPOTENT);", true),
+        (
+            "derrno::with_facts(derrno_ok(), DERRNO_OP_IDEMPOTENT);",
+            false,
+        ),
+        ("derrno::verdict(0).may_retry(DERRNO_OP_IDEMPOTENT);", true),
         ("derrno::verdict(0).may_retry(derrno::fact::read);", false),
     ] {
         let flags = ["-include", "derrno.hpp"];
@@ -213,7 +253,7 @@ fn mistakes_do_not_compile() {
     let port = [
         "-DDERRNO_NOW_MS()=0u",
         "-DDERRNO_SLEEP_MS(ms)=(void)(ms)",
-        "-DDERRNO_SERIAL()=1u",
+        "-DDERRNO_RANDOM()=1u",
         "-DDERRNO_LOCK()=0u",
         "-DDERRNO_UNLOCK(state)=(void)0",
     ];

@@ -8,7 +8,7 @@ static unsigned port;
 
 // Prints the retry decision for a client that reconnects after it loses its session.
 static void report(const char *what, struct derrno_code code) {
-    advise_in(what, code, DERRNO_CAN_RENEW);
+    advise_in(what, code, DERRNO_OP_NEW_SESSION);
 }
 
 static MYSQL *connect_as(const char *user, const char *password, const char *database) {

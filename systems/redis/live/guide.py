@@ -28,7 +28,7 @@ def push(job, lose):
         timeout=TIMEOUT,
         check=False,
     )
-    outcome = done.stdout.strip().partition(":")[0]
+    outcome = done.stdout.strip().partition(" (")[0]
     print(f"{job}, {lose} lost: {outcome}, {ask('LRANGE jobs 0 -1').count(job)} stored")
 
 

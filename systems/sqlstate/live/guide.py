@@ -22,7 +22,7 @@ def enqueue(job, lose):
         job,
     ]
     done = subprocess.run(command, stdout=subprocess.PIPE, text=True, timeout=TIMEOUT, check=False)
-    outcome = done.stdout.strip().partition(":")[0]
+    outcome = done.stdout.strip().partition(" (")[0]
     stored = link.value(f"SELECT count(*) FROM jobs WHERE id = '{job}'")
     print(f"{job}, {lose} lost: {outcome}, {stored} stored")
 

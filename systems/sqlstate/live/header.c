@@ -11,7 +11,7 @@ static PGconn *admin;
 
 // Prints the retry decision for a client that reconnects after it loses its session.
 static void report(const char *what, struct derrno_code code) {
-    advise_in(what, code, DERRNO_CAN_RENEW);
+    advise_in(what, code, DERRNO_OP_NEW_SESSION);
 }
 
 static PGconn *connect_as(const char *user, const char *database, const char *password) {
@@ -140,11 +140,10 @@ int main(int count, char **arguments) {
     conn = ended("SELECT 1");
     fails("a terminated session", conn, "SELECT 1");
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.flags = DERRNO_IN_TRANSACTION});
-    printf("reconnects inside a transaction: %s\n",
-           derrno_libpq_ready(conn, &retry) ? "yes" : "no");
-    derrno_retry_init(&retry, (struct derrno_retry_options){0});
-    printf("reconnects outside a transaction: %s\n",
+    derrno_retry_init(&retry, (struct derrno_retry_options){.operation = DERRNO_OP_WRITE});
+    printf("reconnects by default: %s\n", derrno_libpq_ready(conn, &retry) ? "yes" : "no");
+    derrno_retry_init(&retry, (struct derrno_retry_options){.operation = DERRNO_OP_NEW_SESSION});
+    printf("reconnects if a new session is acceptable: %s\n",
            derrno_libpq_ready(conn, &retry) ? "yes" : "no");
     fails("its statement", conn, "SELECT 1");
     fails("ROLLBACK TO SAVEPOINT", conn, "BEGIN; SAVEPOINT s; ROLLBACK TO s");

@@ -6,7 +6,7 @@
 
 // Most of these errors end the session, so they are retried only if a new one is acceptable.
 static void advise_renewing(const char *what, struct derrno_code code) {
-    advise_in(what, code, DERRNO_CAN_RENEW);
+    advise_in(what, code, DERRNO_OP_NEW_SESSION);
 }
 
 static void ignore(zhandle_t *handle, int type, int state, const char *path, void *context) {

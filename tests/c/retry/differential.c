@@ -4,26 +4,33 @@
 #include <stdio.h>
 #include <string.h>
 
-// The functions of one implementation.
-#define FUNCTIONS(X) \
-    X(derrno_request_init_) \
-    X(derrno_request_poll_) X(derrno_request_report_) X(derrno_request_verified_) \
-        X(derrno_request_abandon_) X(derrno_request_cancel_) X(derrno_request_outcome_) \
-            X(derrno_request_remaining_ms_) X(derrno_request_spread_) X(derrno_retry_after_http) \
-                X(derrno_retry_after_grpc) X(derrno_retry_after_fluss)
-
 // Keep pointers to the Rust functions, and compile the C functions under different names.
-#define KEEP(name) static __typeof__(name) *const rust_##name = name, c_##name;
-FUNCTIONS(KEEP)
+#define KEEP(name) static __typeof__(name) *const rust_##name = name, c_##name
+KEEP(derrno_request_init_);
+KEEP(derrno_request_poll_);
+KEEP(derrno_request_report_success_);
+KEEP(derrno_request_report_failure_);
+KEEP(derrno_request_report_verification_);
+KEEP(derrno_request_cancel_);
+KEEP(derrno_request_outcome_);
+KEEP(derrno_request_doubt_);
+KEEP(derrno_request_stop_reason_);
+KEEP(derrno_request_lost_leader_);
+KEEP(derrno_request_remaining_ms_);
+KEEP(derrno_retry_after_http);
+KEEP(derrno_retry_after_grpc);
+KEEP(derrno_retry_after_fluss);
 #define derrno_request_init_ c_derrno_request_init_
 #define derrno_request_poll_ c_derrno_request_poll_
-#define derrno_request_report_ c_derrno_request_report_
-#define derrno_request_verified_ c_derrno_request_verified_
-#define derrno_request_abandon_ c_derrno_request_abandon_
+#define derrno_request_report_success_ c_derrno_request_report_success_
+#define derrno_request_report_failure_ c_derrno_request_report_failure_
+#define derrno_request_report_verification_ c_derrno_request_report_verification_
 #define derrno_request_cancel_ c_derrno_request_cancel_
 #define derrno_request_outcome_ c_derrno_request_outcome_
+#define derrno_request_doubt_ c_derrno_request_doubt_
+#define derrno_request_stop_reason_ c_derrno_request_stop_reason_
+#define derrno_request_lost_leader_ c_derrno_request_lost_leader_
 #define derrno_request_remaining_ms_ c_derrno_request_remaining_ms_
-#define derrno_request_spread_ c_derrno_request_spread_
 #define derrno_retry_after_http c_derrno_retry_after_http
 #define derrno_retry_after_grpc c_derrno_retry_after_grpc
 #define derrno_retry_after_fluss c_derrno_retry_after_fluss
@@ -33,7 +40,7 @@ enum { REQUESTS = 8 };
 
 static struct world {
     struct derrno_request_ requests[REQUESTS];
-    struct derrno_throttle_state_ throttle;
+    struct derrno_budget_state_ budget;
 } rust, c;
 
 static const uint8_t *input;
@@ -54,12 +61,14 @@ static uint32_t word(void) {
 
 // Returns a number of any magnitude, or a number close to a threshold of the state machine.
 static uint32_t number(void) {
-    static const uint32_t limits[] = {0,    100,  200,   500,   800,   1024,   3000,      4000,
-                                      5000, 8000, 10000, 29900, 60000, 117000, 0x7fff0000};
-    const uint32_t choice = word();
-    return choice & 1 ? word() >> (choice >> 1 & 31)
-                      : limits[(choice >> 8) % 15] + (choice >> 24) % 3 - 1;
+    static const uint32_t limits[] = {0,     100,   800,   1024,  4000,      6400,
+                                      10000, 30000, 60000, 65536, 0x7fff0000};
+    const uint32_t choice = word(),
+                   limit = limits[(choice >> 8) % (sizeof limits / sizeof *limits)];
+    return choice & 1 ? word() >> (choice >> 1 & 31) : limit + (choice >> 24) % 3 - 1;
 }
+
+static uint32_t rarely(uint32_t value) { return word() % 8 == 0 ? value : 0; }
 
 static derrno_verdict any_verdict(void) {
     static const derrno_verdict common[] = {
@@ -90,13 +99,19 @@ static void corrupt(void *in_rust, void *in_c, size_t size) {
     memcpy((uint8_t *)in_c + at, &value, sizeof value);
 }
 
+// `request` and `budget` stand for each implementation's own state.
+#define CALL(world, function, ...) \
+    __extension__({ \
+        struct derrno_request_ *request = &world.requests[i]; \
+        struct derrno_budget_state_ *budget = &world.budget; \
+        (void)budget, function(__VA_ARGS__); \
+    })
 #define BOTH(name, ...) \
-    (rust_##name(&rust.requests[i], __VA_ARGS__), c_##name(&c.requests[i], __VA_ARGS__))
-#define BOTH_THROTTLED(name, ...) \
-    (rust_##name(&rust.requests[i], &rust.throttle, __VA_ARGS__), \
-     c_##name(&c.requests[i], &c.throttle, __VA_ARGS__))
+    (CALL(rust, rust_derrno_request_##name##_, __VA_ARGS__), \
+     CALL(c, c_derrno_request_##name##_, __VA_ARGS__))
 #define SAME(name, ...) \
-    (rust_##name(&rust.requests[i], __VA_ARGS__) == c_##name(&c.requests[i], __VA_ARGS__))
+    (CALL(rust, rust_derrno_request_##name##_, __VA_ARGS__) == \
+     CALL(c, c_derrno_request_##name##_, __VA_ARGS__))
 
 static bool parsers_agree(void) {
     char text[12];
@@ -115,50 +130,62 @@ static bool parsers_agree(void) {
 // Makes one call, usually the one that the request is waiting for. Returns whether the two
 // implementations agree.
 static bool step(void) {
-    const uint32_t choice = word(), i = choice % REQUESTS, random = word(), ms = number();
+    const uint32_t choice = word(), i = choice % REQUESTS, random = word();
     const uint32_t leap = choice >> 24;
     now += leap < 4 ? number() : leap == 4 ? 0 - (word() & 0x3ff) : leap < 100 ? word() & 0xff : 0;
 
-    enum { INIT, POLL, REPORT, VERIFIED, ABANDON, CANCEL, CORRUPT, PARSE } call = POLL;
+    enum { INIT, POLL, FAILURE, VERIFIED, SUCCESS, CANCEL, CORRUPT, PARSE } call = POLL;
     if ((choice >> 8 & 15) == 0) {
         call = choice >> 12 & 7;
     } else if (retry_is_finished(&c.requests[i])) {
         call = INIT;
     } else if (retry_has(&c.requests[i], RETRY_IN_FLIGHT)) {
-        call = c.requests[i].phase == RETRY_VERIFY ? VERIFIED : REPORT;
+        call = c.requests[i].phase == RETRY_VERIFY ? VERIFIED
+               : choice >> 20 & 7                  ? FAILURE
+                                                   : SUCCESS;
     }
 
     bool same = true;
-    const bool flag = (choice >> 16 & 3) != 0, other_flag = (choice >> 18 & 3) != 0;
-    const derrno_verdict verdict = call == REPORT ? any_verdict() : 0;
+    const bool flag = (choice >> 16 & 3) == 0;
+    const derrno_verdict verdict = call == FAILURE || call == VERIFIED ? any_verdict() : 0;
     switch (call) {
-    case INIT:
-        BOTH(derrno_request_init_, now, ms, (uint8_t)(random & random >> 8), flag, other_flag);
+    case INIT: {
+        struct derrno_request_options_ options = {.timeout_ms = number()};
+        options.min_pause_ms = rarely(number());
+        options.max_pause_ms = rarely(number());
+        options.dedup_window_ms = rarely(number());
+        options.operation =
+            (uint8_t)((1u << random % 5 >> 1) | (random & random >> 8 & 0x70) | rarely(word()));
+        options.facts = (uint8_t)rarely(word());
+        options.can_verify = choice >> 18 & 1;
+        BOTH(init, request, &options, now);
         break;
-    case POLL:
-        same = rust_derrno_request_poll_(&rust.requests[i], &rust.throttle, now) ==
-               c_derrno_request_poll_(&c.requests[i], &c.throttle, now);
+    }
+    case POLL: same = SAME(poll, request, budget, now); break;
+    case FAILURE: {
+        struct derrno_request_failure_ failure = {verdict, rarely(number()), 0, flag};
+        failure.facts = (uint8_t)rarely(word());
+        BOTH(report_failure, request, budget, &failure, now, random);
         break;
-    case REPORT:
-        BOTH_THROTTLED(derrno_request_report_, verdict, flag, (choice >> 20 & 7) == 0 ? ms : 0, now,
-                       random);
+    }
+    case VERIFIED: {
+        const uint32_t result = flag               ? DERRNO_FOUND + word() % 5
+                                : choice >> 18 & 1 ? DERRNO_NOT_FOUND
+                                                   : DERRNO_UNREACHABLE;
+        BOTH(report_verification, request, result, verdict, now, random);
         break;
-    case VERIFIED: same = SAME(derrno_request_verified_, flag, !other_flag, now, random); break;
-    case ABANDON: BOTH_THROTTLED(derrno_request_abandon_, now, random); break;
-    case CANCEL:
-        rust_derrno_request_cancel_(&rust.requests[i], &rust.throttle);
-        c_derrno_request_cancel_(&c.requests[i], &c.throttle);
-        break;
+    }
+    case SUCCESS: BOTH(report_success, request, budget, now); break;
+    case CANCEL: BOTH(cancel, request); break;
     case CORRUPT:
-        !flag ? corrupt(&rust.requests[i], &c.requests[i], sizeof *c.requests)
-              : corrupt(&rust.throttle, &c.throttle, sizeof c.throttle);
+        flag ? corrupt(&rust.budget, &c.budget, sizeof c.budget)
+             : corrupt(&rust.requests[i], &c.requests[i], sizeof *c.requests);
         break;
     case PARSE: same = parsers_agree(); break;
     }
-    same = same && memcmp(&rust, &c, sizeof c) == 0 && SAME(derrno_request_remaining_ms_, now) &&
-           SAME(derrno_request_spread_, random, now) &&
-           rust_derrno_request_outcome_(&rust.requests[i]) ==
-               c_derrno_request_outcome_(&c.requests[i]);
+    same = same && memcmp(&rust, &c, sizeof c) == 0 && SAME(remaining_ms, request, now) &&
+           SAME(outcome, request) && SAME(doubt, request) && SAME(stop_reason, request) &&
+           SAME(lost_leader, request);
     if (!same) {
         fprintf(
             stderr,

@@ -18,15 +18,13 @@
 
 enum { THREADS = 16, REQUESTS = 500 };
 
-static struct derrno_throttle throttle;
+static struct derrno_budget budget;
 
 // Runs a request whose first attempt is refused if `refused` is set, and returns whether the
 // request succeeded.
-static bool succeeds(struct derrno_throttle *shared, bool refused) {
+static bool succeeds(struct derrno_budget *shared, bool refused) {
     struct derrno_retry retry;
-    derrno_retry_init(&retry,
-                      (struct derrno_retry_options){.timeout_ms = 600000, .throttle = shared});
-    while (derrno_retry_next(&retry)) {
+    DERRNO_RETRY(&retry, .timeout_ms = 600000, .budget = shared) {
         derrno_retry_report(&retry, refused ? derrno_from_connect(ECONNREFUSED) : derrno_ok());
         refused = false;
     }
@@ -35,12 +33,12 @@ static bool succeeds(struct derrno_throttle *shared, bool refused) {
 
 static void *worker(void *done) {
     for (int i = 0; i < REQUESTS; i++) {
-        *(int *)done += succeeds(&throttle, i % 200 == 100);
+        *(int *)done += succeeds(&budget, i % 200 == 100);
     }
     return NULL;
 }
 
-static void threads_share_a_throttle(void) {
+static void threads_share_a_budget(void) {
     pthread_t threads[THREADS];
     int done[THREADS] = {0};
     for (int i = 0; i < THREADS; i++) {
@@ -55,12 +53,12 @@ static void threads_share_a_throttle(void) {
 // can still be lost when the lock times out and another thread takes it over.
 static void *count(void *total) {
     struct derrno_retry retry;
-    derrno_retry_init(&retry, (struct derrno_retry_options){.throttle = &throttle});
+    derrno_retry_init(&retry, (struct derrno_retry_options){.budget = &budget});
     for (int i = 0; i < 2000; i++) {
         uint32_t state = DERRNO_LOCK();
         ++*(int *)total;
         DERRNO_UNLOCK(state);
-        derrno_retry_lock_(&retry, &state)->sequence++;
+        derrno_retry_lock_(&retry, &state)->round++;
         if (i % 100 == 0) {
             sched_yield(); // let the other thread run, even on one core
         }
@@ -72,11 +70,11 @@ static void *count(void *total) {
 static void locks_exclude_each_other(void) {
     pthread_t threads[2];
     int total = 0;
-    throttle.shared_.state.sequence = 0;
+    budget.shared_.state.round = 0;
     CHECK(pthread_create(&threads[0], NULL, count, &total) == 0 &&
           pthread_create(&threads[1], NULL, count, &total) == 0);
     CHECK(pthread_join(threads[0], NULL) == 0 && pthread_join(threads[1], NULL) == 0);
-    CHECK(total == 4000 && throttle.shared_.state.sequence > 3990);
+    CHECK(total == 4000 && budget.shared_.state.round > 3990);
 }
 
 static bool child_succeeds(bool (*test)(void)) {
@@ -89,11 +87,11 @@ static bool child_succeeds(bool (*test)(void)) {
     return waitpid(child, &status, 0) == child && status == 0;
 }
 
-// Simulates the state after a fork() that happened while another thread was holding the throttle's
+// Simulates the state after a fork() that happened while another thread was holding the budget's
 // lock.
-static bool uses_a_throttle_that_nobody_will_unlock(void) {
-    throttle.lock_ = 1;
-    return succeeds(&throttle, true) && throttle.lock_ == 0;
+static bool uses_a_budget_that_nobody_will_unlock(void) {
+    budget.lock_ = 1;
+    return succeeds(&budget, true) && budget.lock_ == 0;
 }
 
 static bool makes_no_system_call(void) {
@@ -105,7 +103,7 @@ static bool makes_no_system_call(void) {
         BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
     };
     struct sock_fprog filter = {sizeof rules / sizeof *rules, rules};
-    struct derrno_throttle fresh = {0};
+    struct derrno_budget fresh = {0};
     return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
            prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0 && succeeds(NULL, false) &&
            succeeds(&fresh, false);
@@ -124,13 +122,15 @@ static bool waits(uint32_t retry_after_ms, int signals_until_cancel) {
     const struct itimerval on = {{0, 1000}, {0, 1000}}, off = {{0, 0}, {0, 0}};
     struct derrno_retry retry;
     signals = stop = 0, cancel_after = signals_until_cancel;
-    derrno_retry_init(
-        &retry, (struct derrno_retry_options){.timeout_ms = DERRNO_NO_TIMEOUT, .cancel_on = &stop});
-    CHECK(derrno_retry_next(&retry));
     const uint32_t start = DERRNO_NOW_MS();
-    derrno_retry_report_as(&retry, derrno_from_errno(EBUSY), DERRNO_VERDICT_BUSY, retry_after_ms);
-    setitimer(ITIMER_REAL, &on, NULL);
-    const bool again = derrno_retry_next(&retry);
+    DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER, .cancel_on = &stop) {
+        if (derrno_retry_attempts(&retry) > 1) break;
+        derrno_retry_report_attempt(
+            &retry, (struct derrno_attempt){.code = derrno_from_connect(ECONNREFUSED),
+                                            .retry_after_ms = retry_after_ms});
+        setitimer(ITIMER_REAL, &on, NULL);
+    }
+    const bool again = derrno_retry_attempts(&retry) > 1;
     setitimer(ITIMER_REAL, &off, NULL);
     CHECK(again ? DERRNO_NOW_MS() - start >= retry_after_ms
                 : derrno_retry_stop_reason(&retry) == DERRNO_STOP_CANCELLED);
@@ -143,8 +143,8 @@ int main(void) {
 #else
     (void)makes_no_system_call;
 #endif
-    CHECK(child_succeeds(uses_a_throttle_that_nobody_will_unlock));
-    threads_share_a_throttle();
+    CHECK(child_succeeds(uses_a_budget_that_nobody_will_unlock));
+    threads_share_a_budget();
     locks_exclude_each_other();
     sigaction(SIGALRM, &(struct sigaction){.sa_handler = on_signal}, NULL);
     CHECK(waits(50, INT32_MAX) && !waits(3600000, 3));

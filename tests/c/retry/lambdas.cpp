@@ -4,77 +4,65 @@
 #include <derrno/retry.hpp>
 #include <stdexcept>
 
+using std::chrono::duration;
+using std::chrono::hours;
 using std::chrono::seconds;
 
-static void verify_never_runs_the_request() {
-    int counter = 40;
-    const auto increment = [&] { return counter++, LOST; };
-    const auto plain = derrno::retry(seconds(30), increment);
-    CHECK(counter == 41 && plain.outcome() == DERRNO_IN_DOUBT &&
-          plain.stop_reason() == DERRNO_STOP_NOT_IDEMPOTENT);
-    CHECK(plain.code().native == LOST.native);
-
-    counter = 40;
-    const auto read_back = [&] {
-        return counter == 41 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
-    };
-    const auto verified = derrno::retry(seconds(30), increment, read_back);
-    CHECK(counter == 41 && verified.outcome() == DERRNO_DONE &&
-          verified.to_string() == "done after 1 attempt");
+static void callbacks_can_ask_what_was_lost() {
+    int sent = 0;
+    const auto result = derrno::retry(
+        seconds(30),
+        [&](const derrno::retry_state &state) {
+            CHECK(state.lost_leader() == (sent > 0) && state.remaining_ms() > 0);
+            return sent++ ? derrno::attempt(LOST) : derrno::attempt(LOST).unsent();
+        },
+        [](const derrno::retry_state &state) {
+            return state.lost() == DERRNO_LOST_LINK ? DERRNO_FOUND : DERRNO_NOT_FOUND;
+        });
+    CHECK(sent == 2 && result.to_string() == "done after 2 attempts");
 }
 
-template <class Call> static bool throws(Call call) {
+static void an_exception_propagates() {
+    derrno::budget budget;
+    const derrno::retry_options options(seconds(30), DERRNO_OP_WRITE, budget);
     try {
-        (void)call();
-    } catch (const std::runtime_error &) {
-        return true;
-    }
-    return false;
-}
-
-static void an_exception_frees_the_slot() {
-    derrno::throttle throttle;
-    const derrno::retry_options options(seconds(30), 0, throttle);
-    int attempts = 0;
-    CHECK(derrno::retry(options, [&] { return attempts++ ? OK : REFUSED; }).attempts() ==
-          2); // the window is now one attempt
-
-    const uint32_t start = now;
-    CHECK(throws([&] {
-        return derrno::retry(options, []() -> derrno_code { throw std::runtime_error("request"); });
-    }));
-    CHECK(derrno::retry(options, [] { return OK; }).outcome() == DERRNO_DONE && now == start);
-    CHECK(throws([&] {
-        return derrno::retry(
+        (void)derrno::retry(
             options, [] { return LOST; },
             []() -> derrno_verification { throw std::runtime_error("verify"); });
-    }));
+        CHECK(false);
+    } catch (const std::runtime_error &) {}
     CHECK(!locked && derrno::retry(options, [] { return OK; }).outcome() == DERRNO_DONE);
 }
 
+static derrno_stop_reason reason(const derrno::retry_options &options,
+                                 derrno::attempt result = OK) {
+    return derrno::retry(options, [&] { return result; }).stop_reason();
+}
+
 static void attempts_and_options() {
-    int n = 0;
-    const auto unsent = derrno::retry(
-        seconds(30), [&] { return n++ ? derrno::attempt(OK) : derrno::attempt::unsent(LOST); });
-    CHECK(unsent.outcome() == DERRNO_DONE && unsent.attempts() == 2);
-    const auto never = derrno::retry({seconds(30), DERRNO_IDEMPOTENT}, [] {
-        return derrno::attempt(INVALID, DERRNO_VERDICT_BUSY, DERRNO_RETRY_AFTER_NEVER);
-    });
-    CHECK(never.outcome() == DERRNO_FAILED && never.stop_reason() == DERRNO_STOP_PUSHBACK);
+    const derrno::retry_options plain(seconds(30)), unique(hours(1), DERRNO_OP_UNIQUE);
+    const derrno::attempt invalid(INVALID);
+    const std::atomic<int> stop{1};
+    CHECK(reason(plain,
+                 invalid.verdict(DERRNO_VERDICT_BUSY).retry_after_ms(DERRNO_RETRY_AFTER_NEVER)) ==
+          DERRNO_STOP_PUSHBACK);
+    CHECK(reason(plain, invalid.verdict(0)) == DERRNO_STOP_NOT_RETRYABLE);
+    CHECK(reason(plain.cancel_on(stop)) == DERRNO_STOP_CANCELLED);
+    CHECK(reason(unique) == DERRNO_STOP_DEDUP_WINDOW);
+    CHECK(reason(unique.dedup_window(hours(2))) == DERRNO_STOP_NONE);
+    CHECK(reason(seconds(-1)) == DERRNO_STOP_INVALID_OPTIONS);
+    CHECK(reason(duration<double>(-1e-9)) == DERRNO_STOP_INVALID_OPTIONS);
+    CHECK(reason(plain.pause(seconds(2), seconds(1))) == DERRNO_STOP_INVALID_OPTIONS);
+    CHECK(reason(plain.facts(DERRNO_OP_READ)) == DERRNO_STOP_INVALID_OPTIONS);
 
-    std::atomic<int> stop{0};
-    const auto cancelled = derrno::retry(derrno::retry_options(seconds(30)).cancel_on(stop),
-                                         [&] { return stop = 1, REFUSED; });
-    CHECK(cancelled.stop_reason() == DERRNO_STOP_CANCELLED && cancelled.attempts() == 1);
-
-    CHECK(derrno::retry_options(std::chrono::hours::max()).get().timeout_ms == DERRNO_NO_TIMEOUT);
-    CHECK(derrno::retry_options(std::chrono::duration<double>(1.5)).get().timeout_ms == 1500);
-    CHECK(derrno::retry(seconds(-1), [] { return OK; }).outcome() == DERRNO_DONE);
+    CHECK(derrno::retry_options(hours::max()).get().timeout_ms == DERRNO_FOREVER);
+    CHECK(derrno::retry_options(hours(1000)).get().timeout_ms == DERRNO_FOREVER - 1);
+    CHECK(derrno::retry_options(duration<double>(1.5)).get().timeout_ms == 1500);
 }
 
 int main() {
-    verify_never_runs_the_request();
-    an_exception_frees_the_slot();
+    callbacks_can_ask_what_was_lost();
+    an_exception_propagates();
     attempts_and_options();
     return finish();
 }

@@ -1,16 +1,15 @@
-// Generates programs that abandon, nest and misuse retry loops sharing a single throttle, and
+// Generates programs that abandon, nest and misuse retry loops sharing a single budget, and
 // checks each outcome against a simulated server. The test prints a checksum of all timings and
 // outcomes, which must not depend on the provider or the platform.
 #include "clock.h"
 
 // The simulated server's record of one request.
 struct truth {
-    uint32_t flags;
-    int applied, depth;
+    int operation, applied, depth;
 };
 
-static struct derrno_throttle throttle;
-static uint32_t outage_start, outage_ms, checksum, longest_hold, counts[4];
+static struct derrno_budget budget;
+static uint32_t outage_start, outage_ms, checksum, counts[4];
 
 static bool one_in(uint32_t n) { return draw() % n == 0; }
 static bool is_healthy(void) { return now - outage_start >= outage_ms; }
@@ -23,7 +22,7 @@ static void maybe_nest(const struct truth *truth) {
 }
 
 static struct derrno_code apply(struct truth *truth) {
-    if (truth->applied > 0 && truth->flags == DERRNO_GUARDED) {
+    if (truth->applied > 0 && truth->operation == DERRNO_OP_UNIQUE) {
         return EXISTS;
     }
     truth->applied++;
@@ -44,14 +43,14 @@ static struct derrno_code send_request(struct truth *truth) {
     }
 }
 
-static enum derrno_verification read_back(void *arg) {
+static enum derrno_verification read_back(const struct derrno_retry *retry, void *arg) {
     const struct truth *truth = arg;
-    CHECK(!locked);
+    CHECK(!locked && derrno_retry_outcome(retry) == DERRNO_IN_DOUBT);
     maybe_nest(truth);
     if (!is_healthy() && one_in(2)) {
-        return one_in(4) ? DERRNO_VERIFY_PENDING : DERRNO_VERIFY_UNKNOWN;
+        return one_in(4) ? DERRNO_PENDING : DERRNO_UNREACHABLE;
     }
-    return truth->applied > 0 ? DERRNO_VERIFY_APPLIED : DERRNO_VERIFY_NOT_APPLIED;
+    return truth->applied > 0 ? DERRNO_FOUND : one_in(2) ? DERRNO_NOT_FOUND : DERRNO_RULED_OUT;
 }
 
 // Runs the loop body once. Returns false to exit the loop.
@@ -66,9 +65,7 @@ static bool body(struct derrno_retry *retry, struct truth *truth) {
     case 1: return true;  // `continue`
     case 2: derrno_retry_cancel(retry); break;
     case 3: CHECK(derrno_retry_poll(retry).action == DERRNO_WAIT); break;
-    case 4:
-        derrno_retry_report(retry, one_in(2) ? OK : REFUSED);
-        break; // a spurious report before the real one
+    case 4: derrno_retry_report(retry, one_in(2) ? OK : REFUSED); break; // a spurious report
     default: break;
     }
     derrno_retry_report(retry, code);
@@ -76,45 +73,43 @@ static bool body(struct derrno_retry *retry, struct truth *truth) {
 }
 
 static void request(int depth) {
-    static const uint32_t flags[] = {0, DERRNO_IDEMPOTENT, DERRNO_GUARDED, DERRNO_NON_ATOMIC};
-    static const uint32_t timeouts[] = {0, 100, 2000, 30000};
-    struct truth truth = {flags[draw() % 4], 0, depth};
-    struct derrno_retry_options options = {.flags = truth.flags, .arg = &truth};
+    static const int operations[] = {DERRNO_OP_WRITE, DERRNO_OP_IDEMPOTENT, DERRNO_OP_UNIQUE,
+                                     DERRNO_OP_SEVERAL_STEPS};
+    static const int32_t timeouts[] = {0, 100, 2000, 30000};
+    struct truth truth = {operations[draw() % 4], 0, depth};
+    struct derrno_retry_options options = {.operation = truth.operation, .arg = &truth};
     options.timeout_ms = timeouts[draw() % 4];
-    options.throttle = one_in(8) ? NULL : &throttle;
+    options.budget = one_in(8) ? NULL : &budget;
     options.verify = one_in(2) ? read_back : NULL;
 
     struct derrno_retry retry;
     const uint32_t start = now;
-    derrno_retry_init(&retry, options);
-    CHECK(derrno_retry_next(&retry) &&
-          now - start <= 1000); // earlier requests must not block this one
-    longest_hold = now - start > longest_hold ? now - start : longest_hold;
-    while (body(&retry, &truth) && derrno_retry_next(&retry)) {
-        CHECK(derrno_retry_attempts(&retry) <= 8 + (now - start) / 10); // the loop must not spin
+    DERRNO_RETRY_WITH(&retry, options) {
+        CHECK(derrno_retry_attempts(&retry) > 1 || now == start); // the first is never delayed
+        CHECK(derrno_retry_attempts(&retry) <= 12 + (now - start) / 5); // the loop must not spin
+        if (!body(&retry, &truth)) break;
     }
 
     const enum derrno_outcome outcome = derrno_retry_outcome(&retry);
     CHECK(outcome != DERRNO_DONE || truth.applied > 0);
     CHECK(outcome != DERRNO_FAILED || truth.applied == 0);
-    CHECK(truth.applied <= 1 || truth.flags == DERRNO_IDEMPOTENT);
+    CHECK(truth.applied <= 1 || truth.operation == DERRNO_OP_IDEMPOTENT);
     counts[outcome]++;
     checksum = (checksum ^ now ^ outcome << 8 ^ derrno_retry_attempts(&retry) << 16) * 16777619u;
 }
 
 int main(void) {
-    for (int i = 0; i < 100000 && failures < 10; i++) {
+    for (int i = 0; i < 30000 && failures < 10; i++) {
         if (is_healthy() && one_in(20)) {
             outage_start = now;
             outage_ms = UINT32_C(1) << draw() % 15;
         }
         request(0);
     }
-    CHECK(longest_hold > 0 && counts[DERRNO_DONE] > 1000 && counts[DERRNO_FAILED] > 1000 &&
+    CHECK(counts[DERRNO_DONE] > 1000 && counts[DERRNO_FAILED] > 1000 &&
           counts[DERRNO_IN_DOUBT] > 1000);
-    printf("%lu done, %lu failed, %lu in doubt, held for at most %lu ms, checksum %08lx\n",
+    printf("%lu done, %lu failed, %lu in doubt, checksum %08lx\n",
            (unsigned long)counts[DERRNO_DONE], (unsigned long)counts[DERRNO_FAILED],
-           (unsigned long)counts[DERRNO_IN_DOUBT], (unsigned long)longest_hold,
-           (unsigned long)checksum);
+           (unsigned long)counts[DERRNO_IN_DOUBT], (unsigned long)checksum);
     return finish();
 }

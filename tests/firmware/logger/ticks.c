@@ -41,9 +41,9 @@ static void task(void *unused) {
     // A request with a 2 s deadline runs for about 2 s and makes several attempts.
     struct derrno_retry retry;
     const uint32_t before = real_ms();
-    derrno_retry_init(
-        &retry, (struct derrno_retry_options){.timeout_ms = 2000, .flags = DERRNO_IDEMPOTENT});
-    while (derrno_retry_next(&retry)) derrno_retry_report(&retry, derrno_from_errno(-ETIMEDOUT));
+    DERRNO_RETRY(&retry, .timeout_ms = 2000, .operation = DERRNO_OP_READ) {
+        derrno_retry_report(&retry, derrno_from_errno(-ETIMEDOUT));
+    }
     configASSERT(real_ms() - before >= 1500 && real_ms() - before <= 2001 + TICK_MS);
     configASSERT(derrno_retry_attempts(&retry) >= 4 && derrno_retry_attempts(&retry) <= 100);
     board_power_off(0);

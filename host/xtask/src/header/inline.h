@@ -171,13 +171,13 @@ extern "C++" bool derrno_may_retry(int, derrno_verdict) = delete;
 // four.
 static inline derrno_verdict derrno_given_(derrno_verdict verdict, uint32_t facts) {
     const uint8_t effect = derrno_effect(verdict);
-    uint32_t doubt = DERRNO_GET_(verdict, DERRNO_DOUBT_BITS_);
+    uint32_t doubt = derrno_doubt(verdict);
     if (effect == DERRNO_EFFECT_NONE || effect == DERRNO_EFFECT_APPLIED) return verdict;
     if (facts & DERRNO_FACT_READ >> DERRNO_FACT_SHIFT_)
         return DERRNO_WITH_EFFECT(verdict, DERRNO_EFFECT_NOT_APPLIED);
     if (facts & DERRNO_FACT_NOT_SENT >> DERRNO_FACT_SHIFT_) {
         doubt = 0;
-    } else if (effect == DERRNO_EFFECT_MAYBE_APPLIED && doubt == 0) {
+    } else if (doubt == DERRNO_DOUBT_UNKNOWN) {
         return verdict; // the reason is unknown, so no other fact clears it
     }
     // Adding reasons last lets the cautious fact win if two facts contradict each other.

@@ -15,7 +15,7 @@ static sqlite3 *open_file(const char *path) {
 
 static void run(const char *what, sqlite3 *db, const char *sql) {
     struct derrno_code code = derrno_from_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
-    advise_in(what, code, sqlite3_get_autocommit(db) ? 0 : DERRNO_IN_TRANSACTION);
+    advise(what, code);
 }
 
 int main(int count, char **arguments) {
