@@ -2,7 +2,10 @@
 connection itself.
 """
 
+import math
+
 import derrno
+from kazoo.exceptions import ConnectionClosedError
 from kazoo.retry import InterruptedError, KazooRetry, RetryFailedError
 
 # Reads are idempotent, as are recipes that check for their own earlier writes.
@@ -12,14 +15,14 @@ IDEMPOTENT = """get get_children exists sync ensure_path _connect_loop
 
 def call(self, function, *args, **kwargs):
     def retry_after(error):  # uses the delay and backoff configured in KazooRetry
-        self._attempts += 1
-        if derrno.from_error(error).kind == "closed":  # the application has stopped the client
-            raise error
+        if isinstance(error, ConnectionClosedError):  # the application has stopped the client
+            return math.inf
         delay = self._cur_delay
         self._cur_delay = min(delay * self.backoff, self.max_delay)
         return delay
 
-    def check_attempts(attempt=None):
+    def count(attempt):
+        self._attempts = attempt.number
         if self._attempts == self.max_tries:
             raise RetryFailedError("Too many retry attempts")
 
@@ -31,24 +34,26 @@ def call(self, function, *args, **kwargs):
                 raise InterruptedError
 
     self.reset()
-    idempotent = getattr(function, "__name__", "") in IDEMPOTENT
-    # kazoo opens a new session by itself, so the callback only has to permit it.
-    may_renew = self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions
+    operation = "idempotent" if getattr(function, "__name__", "") in IDEMPOTENT else "write"
+    new_session = self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions  # kazoo opens it by itself
     retry = derrno.retry(
         self.deadline,
-        idempotent=idempotent,
-        reconnect=(lambda lost: None) if may_renew else None,
+        operation,
+        new_session=new_session,
         retry_after=retry_after,
-        on_retry=check_attempts,
+        on_retry=count,
         sleep=sleep,
     )
     try:
         return retry(function)(*args, **kwargs)
-    except derrno.RetryError as error:
-        if error.reason == "not_idempotent":
-            check_attempts()
-        late = error.reason == "deadline" and isinstance(error.__cause__, self.retry_exceptions)
-        raise (RetryFailedError("Exceeded retry deadline") if late else error.__cause__) from None
+    except derrno.InDoubt as doubt:
+        error = doubt.__cause__  # kazoo's recipes catch only kazoo's exceptions
+    except Exception as failure:
+        error = failure
+    code = derrno.from_error(error)
+    if code.may_retry(operation, new_session=new_session) and code.kind != "closed":
+        raise RetryFailedError("Exceeded retry deadline") from error
+    raise error
 
 
 KazooRetry.__call__ = call

@@ -19,9 +19,8 @@ assert (code.name, code.kind, code.effect, code.unlisted) == (
 assert derrno.from_error("pump", "NO_ANSWER") == code == derrno.from_error("pump:NO_ANSWER")
 assert derrno.Code(0x8001, 2) == code and derrno.Code.parse(str(code)) == code
 assert [row.native for row in derrno.rows("pump")] == [1, 2]
-assert derrno.from_error("pump", 8).unlisted and not derrno.from_error("pump", 8).may_retry(
-    idempotent=True
-)
+assert derrno.from_error("pump", 8).unlisted
+assert not derrno.from_error("pump", 8).may_retry("idempotent")
 
 text = path.read_text()
 for wrong, reported in [

@@ -71,7 +71,7 @@ def unknown(x, note, native=0):
     assert (code.domain, code.native, code.unlisted) == ("", native, True), (x, code)
     assert note in code.note, code.note
     assert (
-        not code.may_retry(idempotent=True)
+        not code.may_retry("idempotent")
         and code.effect == "maybe_applied"
         and str(code) == "unknown"
     )

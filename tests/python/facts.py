@@ -30,7 +30,7 @@ import pymysql
 import redis
 import requests
 import urllib3
-from derrno import Code, Doubt, Fact, RetryError, from_error, retry
+from derrno import Code, Doubt, Fact, InDoubt, from_error, retry
 from process import refusing
 from redis._parsers.base import BaseParser
 from redis.backoff import NoBackoff
@@ -69,7 +69,7 @@ class Codes(unittest.TestCase):
 
     def test_an_unknown_error_never_permits_a_retry(self):
         code = from_error(KeyError(), facts=Fact.READ)
-        self.assertEqual((code.effect, code.may_retry(idempotent=True)), ("not_applied", False))
+        self.assertEqual((code.effect, code.may_retry("idempotent")), ("not_applied", False))
         self.assertIn("KeyError", code.note)
 
     def test_each_fact_has_the_bit_that_its_name_has_in_rust(self):
@@ -124,7 +124,7 @@ class Connects(unittest.TestCase):
         error = raised(call)
         code = from_error(error)
         self.assertEqual((code.facts, code.effect), (Fact.NOT_SENT, "not_applied"), repr(error))
-        self.assertTrue(code.may_retry(can_renew=True), code)
+        self.assertTrue(code.may_retry(new_session=True), code)
 
     def test_the_standard_library(self):
         address = HOST, self.port
@@ -271,9 +271,9 @@ class Reads(unittest.TestCase):
             writes.append("stored")
             await nats.js.JetStreamContext(connection).stream_info("s")
 
-        with self.assertRaises(RetryError) as caught:
+        with self.assertRaises(InDoubt):
             asyncio.run(write_and_read())
-        self.assertEqual((writes, caught.exception.outcome), (["stored"], "in_doubt"))
+        self.assertEqual(writes, ["stored"])
 
     def test_kazoo(self):
         client = kazoo.client.KazooClient()  # not started, so every call fails

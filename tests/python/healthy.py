@@ -1,4 +1,4 @@
-"""Checks how many everyday errors leave a write in doubt when the server is healthy.
+"""Checks how many everyday errors the retry loop turns into `InDoubt` when the server is healthy.
 
 The errors are those on the error handling pages of nats-py, kazoo and pyfluss.
 """
@@ -17,20 +17,24 @@ def provoke(system, facts, state, reads, others, run=lambda call: call()):
     of every call to the server.
     """
     in_doubt = []
-    for calls, known in (reads, facts | derrno.Fact.READ), (others, facts):
+    for operation, calls in ("read", reads), ("write", others):
+        known = facts | derrno.Fact.READ if operation == "read" else facts
         for what, call in calls.items():
             before = state()
             try:
-                run(call)
-            except Exception as error:
+                derrno.retry(0, operation, facts=facts)(run)(call)
+            except derrno.InDoubt as error:
+                assert operation == "write", f"{what}: {error}"
+                code = derrno.from_error(error.__cause__, facts=known)
+                in_doubt.append(what)
+            except Exception as error:  # the client's own, so existing `except` clauses work
                 code = derrno.from_error(error, facts=known)
+                assert code.effect == "not_applied", f"{what}: {code}"
             else:
                 raise AssertionError(f"{what}: no error")
             assert not code.unlisted, f"{what}: {code.note}"
             assert state() == before, f"{what}: {code}, but the data changed"
             scenario.show(f"everyday: {what}", code)
-            if code.effect != "not_applied":
-                in_doubt.append(what)
     total, limit = LIMITS[system]
     assert len(reads) + len(others) == total
     assert len(in_doubt) <= limit, f"more than {limit} errors are in doubt: {in_doubt}"

@@ -41,13 +41,20 @@ for name in (
     "doubt_message",
 ):
     getattr(lib, f"derrno_{name}").restype = c.c_char_p
-for name in "may_retry", "may_redo", "is_unlisted", "raised_as", "row_at":
+for name in "may_retry", "is_unlisted", "raised_as", "row_at":
     getattr(lib, f"derrno_{name}").restype = c.c_bool
 for name in "kind", "advice", "effect", "severity", "origin", "lost", "doubt":
     getattr(lib, f"derrno_{name}").restype = c.c_uint8
 lib.derrno_classify.restype = c.c_uint32
 UNLISTED = [-(2**31), -9999, -2, -1, 0, 1, 7, 99, 404, 599, 9999, 2**31 - 1]
-FLAGS = {"idempotent": 1, "in_transaction": 2, "guarded": 4, "dedup": 8}
+OPERATIONS = {  # the values of DERRNO_OP_*
+    0x80: {"operation": "write"},
+    0x01: {"operation": "read"},
+    0x22: {"operation": "idempotent", "rereads": True},
+    0x14: {"operation": "unique", "transaction": True},
+    0x48: {"operation": "several_steps", "new_session": True},
+    0xC0: {"operation": "write", "new_session": True},
+}
 
 
 def text(code):
@@ -99,10 +106,8 @@ def same(domain, number, native, context, facts):
             raised(theirs),
         )
     )
-    for flags in range(16):
-        reported = {name: bool(flags & flag) for name, flag in FLAGS.items()}
-        pairs.append((ours.may_retry(**reported), lib.derrno_may_retry(word, flags)))
-        pairs.append((ours.may_redo(**reported), lib.derrno_may_redo(word, flags)))
+    for bits, operation in OPERATIONS.items():
+        pairs.append((ours.may_retry(**operation), lib.derrno_may_retry(word, bits)))
     for at, (one, other) in enumerate(pairs):
         assert one == other, f"{ours!r}, {at}: {one!r} from Python, {other!r} from C"
 

@@ -3,29 +3,29 @@
 import sqlite3
 
 import derrno
-from derrno import NOT_APPLIED, Applied, Code, NotApplied, RetryError, retry, wire
+from derrno import NOT_FOUND, Code, Found, InDoubt, Verification, retry, wire
 
 code: Code = derrno.from_error(ValueError())
 if code.kind == "not_found" and code.advice == "backoff" or code.lost == "session":
     number: int = code.native
 if code.kind == "not_fuond":  # wrong
     pass
-derrno.from_error("zookeeper", -4, context="IN_MULTI").may_retry(idempotent=True, can_renew=False)
+derrno.from_error("zookeeper", -4, context="IN_MULTI").may_retry("unique", new_session=False)
 sentence: str = code.with_facts(code.facts | derrno.Fact.READ).reason
 derrno.from_error(code, facts=code.doubt)  # wrong
-code.may_retry(True)  # wrong
+code.may_retry("raed")  # wrong
 code.native = 5  # wrong
 
 
-def found(path: str) -> Applied[int] | NotApplied:
-    return Applied(5) if path else NOT_APPLIED
+def found(path: str) -> Verification:
+    return Found(5) if path else NOT_FOUND
 
 
 def hit(path: str) -> bool:
     return bool(path)
 
 
-@retry(timeout=5, verify=found, throttle=derrno.Throttle(), on_retry=lambda attempt: attempt.number)
+@retry(5, "unique", verify=found, budget=derrno.Budget(), not_applied=(KeyError, ValueError))
 def create(path: str) -> int:
     return len(path)
 
@@ -35,7 +35,10 @@ def make(path: str) -> int:
     return len(path)
 
 
-@retry(facts=derrno.Fact.SENT_ONCE).with_facts(derrno.Fact.READ)
+retry("read")  # wrong
+
+
+@retry(5, "read", facts=derrno.Fact.SENT_ONCE, on_retry=lambda attempt: attempt.number)
 async def read(path: str) -> bytes:
     return path.encode()
 
@@ -44,7 +47,7 @@ async def use() -> bytes:
     async for attempt in retry(timeout=None, retry_after=lambda error: 1.0):
         with attempt:
             left: float | None = attempt.remaining
-    for attempt in retry(reconnect=lambda lost: lost.upper()):
+    for attempt in retry(reconnect=lambda attempt: attempt.lost_leader or attempt.lost.upper()):
         with attempt as same:
             count: int = same.number
     create(5)  # wrong
@@ -55,8 +58,8 @@ async def use() -> bytes:
 
 try:
     create("x")
-except RetryError as error:
-    doubt: bool = error.in_doubt
+except InDoubt as error:
+    doubt: derrno.Doubt = error.doubt
     why: str = error.reason
 except sqlite3.Error as error:
     pass

@@ -2,13 +2,14 @@
 
 import typing
 
-from derrno import _words
+from derrno import _words, no_response
 from derrno._native import vocabulary
 
 for name, words in vocabulary():
     assert list(typing.get_args(getattr(_words, name))) == words, (
         f"host/python/derrno/_words.py, {name}: now {words}"
     )
-assert len(vocabulary()) == sum(
-    1 for name in vars(_words) if name[0].isupper() and name not in ("Literal", "TypeAlias")
-)
+for operation in typing.get_args(_words.Operation):
+    no_response().may_retry(operation)  # raises ValueError for an unknown name
+aliases = {name for name in vars(_words) if name[0].isupper()} - {"Literal", "TypeAlias"}
+assert aliases == {"Operation", *dict(vocabulary())}

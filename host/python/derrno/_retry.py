@@ -211,8 +211,15 @@ class retry:
             raise TypeError(f"cancel_on must be an Event, not {cancel_on!r}")
         self._options = Options(
             math.inf if timeout is None else timeout,
-            *(operation, transaction, rereads, new_session),
-            *(checked(facts).value, verify is not None, min_pause, max_pause, dedup_window),
+            operation,
+            transaction,
+            rereads,
+            new_session,
+            checked(facts).value,
+            verify is not None,
+            min_pause,
+            max_pause,
+            dedup_window,
         )
         self._budget, self._not_applied, self._sleep = budget or Budget(), classes, sleep
         self._verify, self._reconnect, self._on_retry = verify, reconnect, on_retry
@@ -269,13 +276,26 @@ class _Run:
                 attempt = stop.value
             if attempt is None:
                 return self.finish()
-            yield attempt
+            try:
+                yield attempt
+            except GeneratorExit:
+                return self.abandon()
 
     async def __aiter__(self) -> AsyncIterator[Attempt]:
         self.is_async = True
         while attempt := await self.next():
-            yield attempt
+            try:
+                yield attempt
+            except GeneratorExit:
+                self.abandon()
+                return
         self.finish()
+
+    def abandon(self) -> None:
+        """Logs a failure that the caller would otherwise never see. It is too late to raise it."""
+        if self.attempt and (error := self.attempt._error) is not None:
+            message = "the loop was left after a failure; put `break` or `return` inside the `with`"
+            _log.error(message, exc_info=error)
 
     async def call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         result = function(*args, **kwargs)

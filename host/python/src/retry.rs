@@ -69,7 +69,7 @@ pub(crate) fn operation(
             .to_owned()
     } else {
         "\"several_steps\" contradicts transaction=True and rereads=True, because it is never \
-         resent; use \"write\" if the steps are rolled back together, or if only the last one writes"
+         resent; use \"write\" if the steps are rolled back together, or only the last one writes"
             .to_owned()
     })
 }
