@@ -37,7 +37,7 @@ def losing(error):
         original = getattr(client, method)
 
         def call(*args, **kwargs):
-            delattr(client, method)
+            vars(client).pop(method, None)  # another thread may have been first
             original(*args, **kwargs)
             raise error
 
@@ -132,6 +132,18 @@ async def zookeeper(directory):
     client.stop()
 
 
+async def postgresql(directory):
+    sys.path.insert(0, str(ROOT / "systems/sqlstate/live"))
+    from postgres import OWNER, Postgres
+    from relay import Relay
+
+    relay = Relay(Postgres(free_port()).port)
+    yield {
+        "conninfo": f"host=127.0.0.1 port={relay.port} user={OWNER} dbname=postgres",
+        "lose_response": lambda statement: relay.lose_once("response", statement.encode()),
+    }
+
+
 async def fluss(directory):
     from fluss import ErrorCode, FlussError
 
@@ -163,6 +175,9 @@ async def fauna(directory):
         (429, error("limit_exceeded")),
         (200, {"data": "1001"}),
         (503, error("time_out")),
+        (503, error("time_out")),
+        (400, error("document_id_exists")),
+        (200, {"data": True}),
     ]
 
     class Handler(http.server.BaseHTTPRequestHandler):
@@ -188,6 +203,10 @@ async def main(system, directory):
     page = (ROOT / f"docs/systems/{system}.md").read_text()
     examples = EXAMPLE.findall(page)
     assert len(examples) == page.count("```python") > 0
+    for recipe, source in re.findall(
+        r"^<!-- (examples/\S+) -->\n+```c\n(.*?)^```", page, re.M | re.S
+    ):
+        assert source in (ROOT / recipe).read_text(), f"not in {recipe}:\n{source}"
     async for names in globals()[system](directory):
         for recipe, source, expected in examples:
             assert not recipe or source in (ROOT / recipe).read_text(), (

@@ -186,6 +186,17 @@ fn cluster_errors_invalidate_the_state_listed_in_the_table() {
 }
 
 #[test]
+fn retries_survive_a_long_disconnect_and_contention() {
+    let ports = [(); 6].map(|()| free_port().to_string());
+    assert_output(
+        script("nats/retries.py")
+            .arg(scratch("nats-retries"))
+            .args(ports),
+        "nats/retries.txt",
+    );
+}
+
+#[test]
 fn a_full_disk_keeps_acknowledged_messages() {
     let mut full = script("nats/full.py");
     assert_output(
@@ -341,7 +352,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
             stream(port, name);
             publisher.send(&format!("{name}.x {} id", "x".repeat(101)));
             let output = publisher.end();
-            output.contains(": failed after 1 attempt: ")
+            output.contains(": failed after 1 attempt (")
                 && output.contains("JSStreamMessageExceedsMaximumErr")
         },
     );
@@ -363,7 +374,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
         publisher.send(&format!("{name}.x one"));
         let output = publisher.end();
         assert!(
-            output.contains(": in doubt after 1 attempt: ") && output.contains("NATS_TIMEOUT"),
+            output.contains(": in doubt after 1 attempt (") && output.contains("NATS_TIMEOUT"),
             "{output}"
         );
         publisher.send(&format!("{name}.x one id"));
