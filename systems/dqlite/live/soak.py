@@ -9,6 +9,7 @@ import ctypes
 import functools
 import random
 import subprocess
+import threading
 
 import derrno
 import nodes
@@ -22,11 +23,13 @@ from writers import RECORD_ERROR
 # dqlite 1.11 would mix up the two databases.
 DATABASES = [f"db{number:02}" for number in range(16)]
 RECIPES = ("insert", "transaction")  # all lanes of a recipe contend for the database of that name
+LANE = threading.local()
 
 
 @ctypes.CFUNCTYPE(None, ctypes.c_char_p)
 def observe(code):
-    RECORD_ERROR.get()(derrno.Code.parse(code.decode()))
+    LANE.code = derrno.Code.parse(code.decode())
+    RECORD_ERROR.get()(LANE.code)
 
 
 @functools.cache
@@ -48,9 +51,9 @@ def connect_recipe(routes, recipe, library):
     def write(value):
         outcome = write_order(ports, recipe.encode(), recipe == "transaction", value).decode()
         if outcome == "in doubt":
-            raise derrno.InDoubt(outcome, None, None, None, None)
+            raise derrno.InDoubt(outcome, None, None, LANE.code, None) from Failed(LANE.code)
         if outcome == "failed":
-            raise RuntimeError(outcome)
+            raise Failed(LANE.code)
 
     yield write
 

@@ -1,6 +1,7 @@
 """A Fluss cluster on loopback: ZooKeeper, a coordinator and three tablet servers."""
 
 import contextlib
+import functools
 import json
 import logging
 import pathlib
@@ -53,19 +54,22 @@ def is_serving(port):
         return b"Mode:" in link.makefile("rb").read()
 
 
+def same(port):
+    return port
+
+
 class Node(Server):
     """A coordinator or a tablet server. Clients use `port`, or `secure_port` with SASL."""
 
-    def __init__(self, cluster, name, main, registration, settings, advertise):
+    def __init__(self, cluster, name, main, registration, settings, advertise=same, to_peers=same):
         self.cluster, self.registration = cluster, registration
         internal, self.port, self.secure_port = free_port(), free_port(), free_port()
-        listeners = (
-            f"INTERNAL://127.0.0.1:{internal},SECURE://127.0.0.1:{self.secure_port},"
-            "CLIENT://127.0.0.1:"
-        )
+        listeners = "INTERNAL://127.0.0.1:{},SECURE://127.0.0.1:{},CLIENT://127.0.0.1:{}".format
         settings = settings | {
-            "bind.listeners": f"{listeners}{self.port}",
-            "advertised.listeners": f"{listeners}{advertise(self.port)}",
+            "bind.listeners": listeners(internal, self.secure_port, self.port),
+            "advertised.listeners": listeners(
+                to_peers(internal), self.secure_port, advertise(self.port)
+            ),
         }
         command = jvm.java(
             "fluss-server",
@@ -103,11 +107,14 @@ class Node(Server):
 class Fluss:
     """A running cluster.
 
-    `advertise` maps a tablet server's port to its advertised port. `plugins` is added to the class
+    `advertise` maps a tablet server's port to the one that clients use, and `to_peers` maps its
+    number and internal port to the one that other servers use. `plugins` is added to the class
     path.
     """
 
-    def __init__(self, directory, settings, advertise=lambda port: port, plugins=None):
+    def __init__(
+        self, directory, settings, advertise=same, plugins=None, to_peers=lambda _, port: port
+    ):
         self.directory, self.plugins, port = directory, plugins, free_port()
         (directory / "zoo.cfg").write_text(
             f"dataDir={directory}/zookeeper\nclientPort={port}\nclientPortAddress=127.0.0.1\n"
@@ -129,12 +136,7 @@ class Fluss:
         self.zookeeper.start(TIMEOUT)
         self.zookeeper.chroot = self.zookeeper.create("/fluss")
         self.coordinator = Node(
-            self,
-            "coordinator",
-            "coordinator.CoordinatorServer",
-            "/coordinators/active",
-            {},
-            lambda port: port,
+            self, "coordinator", "coordinator.CoordinatorServer", "/coordinators/active", {}
         )
         self.tablets = []
         for number in range(3):
@@ -147,6 +149,7 @@ class Fluss:
                     f"/tabletservers/ids/{number}",
                     own,
                     advertise,
+                    functools.partial(to_peers, number),
                 )
             )
         for node in self.coordinator, *self.tablets:

@@ -149,10 +149,7 @@ def example(stage):
     output = program.stdout.read()
     stage.python.connect("main", stage.fluss.bootstrap)
     # pyfluss's threads occasionally abort the interpreter during shutdown.
-    assert (
-        program.wait(TIMEOUT) in (0, -signal.SIGABRT)
-        and "order 3: fluss:1 NETWORK_EXCEPTION (maybe_applied)" in output
-    ), output
+    assert program.wait(TIMEOUT) in (0, -signal.SIGABRT) and "order 6: stored" in output, output
     changes = stage.python.do("main", "scan", table, 0, orders[-1], "id")
     assert changes == list(orders), changes
     leader.restart()

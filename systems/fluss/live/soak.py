@@ -1,18 +1,25 @@
 """The soak driver for Fluss, using pyfluss and the Java client."""
 
+import asyncio
 import contextlib
 import functools
+import itertools
 import threading
 import time
 
 import clients
 import cluster
 import derrno
+import fluss
 import process
-from driver import Driver, Failed, Writer, frozen_by
+import pyarrow
+from driver import NETWORK_FAULTS, Driver, Failed, Writer, frozen_by
+from recipes import fluss_tables
 from writers import VALUES_PER_LANE
 
 TABLE = "fluss.log"
+RECIPES = {"append": fluss_tables.APPEND, "upsert": fluss_tables.UPSERT}  # each has its own table
+TABLES = (TABLE, *(f"fluss.{recipe}" for recipe in RECIPES))
 OPENING = threading.Lock()
 
 
@@ -32,8 +39,31 @@ def connected(bootstrap, retries, idempotent, classes=None, timeout=None):
     return client
 
 
-@contextlib.contextmanager
 def connect(**settings):
+    return (connect_recipe if "recipe" in settings else connect_raw)(**settings)
+
+
+@functools.cache
+def event_loop():
+    return clients.Python().loop
+
+
+@contextlib.contextmanager
+def connect_recipe(bootstrap, recipe):
+    """Each lane appends new keys, or upserts increasing versions of one key."""
+    table = fluss_tables.Table(bootstrap, fluss.TablePath("fluss", recipe))
+    with OPENING:
+        loop = event_loop()
+
+    def write(value):  # the task inherits this thread's context, which records the errors
+        row = {"id": value if recipe == "append" else value // VALUES_PER_LANE, "version": value}
+        asyncio.run_coroutine_threadsafe(table.write(row), loop).result()
+
+    yield write
+
+
+@contextlib.contextmanager
+def connect_raw(**settings):
     with OPENING:
         client = connected(**settings)
 
@@ -61,14 +91,15 @@ class Cluster(Driver):
         "kill",
         "restart",
         "fill_disk",
-        *["outage"] * 2,
-        *["stall"] * 5,
-        *["freeze"] * 27,
-        *["drop_replies"] * 12,
-        *["delay_replies"] * 5,
+        "stall",
+        "outage",
+        *NETWORK_FAULTS,
+        *4 * ["partition", "delay_replies", "freeze"],
+        *8 * ["reject", "drop_replies", "delay_requests"],
     )  # the JVM is slow to start
+    slow_faults = ("restart", "fill_disk", "stall", "outage", "disconnect")
     faults_per_round = len(faults)
-    duration = (0.5, 5)
+    duration = (0.7, 4)
 
     def __init__(self, directory, random):
         super().__init__(directory, random)
@@ -77,13 +108,24 @@ class Cluster(Driver):
             "log.replica.max-lag-time": random.choice(["3s", "4s"]),
             "zookeeper.client.session-timeout": random.choice(["7s", "12s"]),
         }
-        self.fluss = cluster.Fluss(directory, self.settings, advertise=self.relay)
+        self.fluss = cluster.Fluss(
+            directory, self.settings, advertise=self.relay, to_peers=self.peer_relay
+        )
         self.nodes, self.client = self.fluss.tablets, clients.Python()
         clients.compile_java(directory)
         self.client.connect("admin", self.fluss.bootstrap)
         self.fluss.prepare_table(TABLE)
         self.client.do("admin", "create_table", TABLE)
         self.client.do("admin", "append", TABLE, 0)
+        columns = pyarrow.schema([("id", pyarrow.int64()), ("version", pyarrow.int64())])
+        admin = self.client.connections["admin"].admin
+        for recipe, properties in RECIPES.items():
+            self.fluss.prepare_table(table := f"fluss.{recipe}")
+            schema = fluss.Schema(columns, primary_keys=["id"])
+            descriptor = fluss.TableDescriptor(schema, bucket_count=1, properties=properties)
+            create = functools.partial(admin.create_table, clients.path(table), descriptor)
+            assert self.client.submit(create).result(process.TIMEOUT).code is None
+            self.fluss.replicas(table)
 
     def writers(self):
         def writer(name, retries, idempotent, lanes, **more):
@@ -101,8 +143,15 @@ class Cluster(Driver):
             )
 
         retries = self.random.choice([1, 3, 10])
+        recipes = (dict(bootstrap=self.fluss.bootstrap, recipe=recipe) for recipe in RECIPES)
         return [
-            writer("pyfluss", 0, False, lanes=20),
+            *(
+                Writer(
+                    f"{each['recipe']} recipe", each, 3, 0.3, recipe=each["recipe"], deadline=120
+                )
+                for each in recipes
+            ),
+            writer("pyfluss", 0, False, lanes=8),
             writer("pyfluss", retries, self.random.choice([False, True]), lanes=4),
             writer(
                 "Java",
@@ -115,8 +164,12 @@ class Cluster(Driver):
         ]
 
     def leader(self):
-        leader = self.fluss.bucket(TABLE)["leader"]
+        leader = self.fluss.bucket(self.random.choice(TABLES))["leader"]
         return self.nodes[leader] if leader >= 0 else None
+
+    def victims(self):
+        """Selects one leader, because several JVMs can take minutes to start under load."""
+        return [self.leader() or self.nodes[0]]
 
     @contextlib.contextmanager
     def stall(self, aim, seconds=10):
@@ -136,20 +189,35 @@ class Cluster(Driver):
 
     def revive(self):
         # In Fluss 0.9.1, a leader can remove itself from the in-sync set and never rejoin it.
-        bucket = self.fluss.bucket(TABLE)
-        if len(bucket["isr"]) == 2 and bucket["leader"] not in (-1, *bucket["isr"]):
-            self.nodes[bucket["leader"]].crash()
+        for bucket in map(self.fluss.bucket, TABLES):
+            if len(bucket["isr"]) == 2 and bucket["leader"] not in (-1, *bucket["isr"]):
+                self.nodes[bucket["leader"]].crash()
         super().revive()
 
     def settle(self):
-        if not process.within(
-            4 * process.TIMEOUT, lambda: self.revive() or len(self.fluss.bucket(TABLE)["isr"]) == 3
-        ):
-            raise TimeoutError(f"the replicas are not in sync: {self.fluss.bucket(TABLE)}")
+        def lagging():
+            self.revive()
+            return [bucket for bucket in map(self.fluss.bucket, TABLES) if len(bucket["isr"]) < 3]
+
+        if not process.within(2 * process.TIMEOUT, lambda: not lagging()):
+            raise TimeoutError(f"the replicas are not in sync: {lagging()}")
 
     def read(self):
         self.client.connect("reader", self.fluss.bootstrap)
-        return self.client.read("reader", TABLE)
+        # A key's changelog repeats a version that is written twice in a row, which changes nothing.
+        # A late copy that overwrote a newer version would appear as a duplicate.
+        upserts = sorted(self.changelog("upsert"), key=lambda value: value // VALUES_PER_LANE)
+        return [
+            *self.client.read("reader", TABLE),
+            *self.changelog("append"),
+            *(value for value, _ in itertools.groupby(upserts)),
+        ]
+
+    def changelog(self, recipe):
+        """Returns the versions in a table's changelog, up to a negative one that marks the end."""
+        table, end = f"fluss.{recipe}", next(self.client.barriers)
+        self.client.do("reader", "upsert", table, end, end)
+        return self.client.do("reader", "scan", table, fluss.EARLIEST_OFFSET, end, "version")
 
     def close(self):
         super().close()

@@ -30,6 +30,11 @@ fn psycopg_exceptions_are_classified() {
 }
 
 #[test]
+fn the_recipe_waits_for_a_standby_and_retries_only_whole_transactions() {
+    scenario("recipe", 1);
+}
+
+#[test]
 fn the_libpq_adapter_classifies_errors_without_a_sqlstate() {
     for program in programs(
         "sqlstate/header.c",

@@ -5,11 +5,13 @@ import os
 import pathlib
 import shutil
 import signal
+import time
 
 import psycopg
-from driver import Driver, Writer, limit_file_size, repeating, send
+from driver import NETWORK_FAULTS, Driver, Writer, limit_file_size, repeating, send
 from postgres import OWNER, Postgres
 from process import free_port
+from recipes.postgresql_orders import SCHEMA, Orders
 
 
 def open_connection(port, options=""):
@@ -23,8 +25,23 @@ def open_connection(port, options=""):
     )
 
 
+def connect(port, style=None, options="", method=None):
+    return connect_recipe(port, method) if method else connect_raw(port, style, options)
+
+
 @contextlib.contextmanager
-def connect(port, style, options=""):
+def connect_recipe(port, method):
+    orders = Orders(
+        f"host=127.0.0.1 port={port} user={OWNER} dbname=postgres application_name=writer"
+    )
+    try:
+        yield lambda value: getattr(orders, method)(str(value), value)
+    finally:
+        orders.db.close()
+
+
+@contextlib.contextmanager
+def connect_raw(port, style, options):
     with contextlib.closing(
         open_connection(port, "-c application_name=writer " + options)
     ) as connection:
@@ -69,8 +86,13 @@ def real_ids_of(pid):
 
 class Cluster(Driver):
     name = "PostgreSQL"
-    faults = (*Driver.faults, "terminate", "lock", *2 * ["cancel", "demote"])
-    faults_per_round = 48
+    faults = (
+        *Driver.faults,
+        *NETWORK_FAULTS,
+        *("terminate", "lock", "cancel", "demote", "delay_requests", "lose_standby"),
+    )
+    slow_faults = ("disconnect", "lose_standby", "freeze", "delay_replies")
+    faults_per_round = 2 * len(faults)
 
     def __init__(self, directory, random):
         super().__init__(directory, random)
@@ -84,7 +106,7 @@ class Cluster(Driver):
         }
         self.server = Postgres(free_port(), **self.settings)
         self.nodes = [self.server]
-        self.sql("CREATE TABLE log (n bigint); CREATE TABLE counter AS SELECT 0 AS n")
+        self.sql("CREATE TABLE log (n bigint); CREATE TABLE counter AS SELECT 0 AS n", SCHEMA)
         self.version = self.sql("SHOW server_version")[0].split()[0]
 
     def sql(self, *statements):
@@ -93,11 +115,20 @@ class Cluster(Driver):
 
     def writers(self):
         port, relayed = self.server.port, self.relay(self.server.port)
+
+        def recipe(name, method, lanes, **more):
+            settings = dict(port=relayed, method=method)
+            return Writer(f"{name} recipe", settings, lanes, pace=0.2, recipe=name, **more)
+
         return [
-            Writer("simple protocol", dict(port=port, style="simple")),
+            recipe("insert", "insert", lanes=3),
+            recipe("transaction", "insert_and_count", lanes=2),
+            recipe("transaction", "insert_and_count", lanes=1, counter=True),
+            Writer("simple protocol", dict(port=port, style="simple"), lanes=3),
             Writer(
                 "extended protocol, lock timeout",
                 dict(port=relayed, style="extended", options="-c lock_timeout=10"),
+                lanes=2,
             ),
             Writer(
                 "transaction, timeouts",
@@ -106,6 +137,7 @@ class Cluster(Driver):
                     style="transaction",
                     options="-c statement_timeout=200 -c lock_timeout=20",
                 ),
+                lanes=2,
             ),
             Writer(
                 "serializable",
@@ -119,7 +151,10 @@ class Cluster(Driver):
         ]
 
     def read(self):
-        return map(int, self.sql("SELECT n FROM log"))
+        return map(int, self.sql("SELECT n FROM log UNION ALL SELECT item FROM orders"))
+
+    def counters(self):
+        return {"transaction": int(self.sql("SELECT orders FROM totals")[0])}
 
     def needs_no_fault(self, code):
         return code.name == "serialization_failure"
@@ -183,12 +218,28 @@ class Cluster(Driver):
 
     @contextlib.contextmanager
     def lock(self, aim):
-        """Locks the table, as a schema change does."""
+        """Locks the tables, as a schema change does."""
         link = self.server.link()
         aim()
-        link.do("BEGIN", "LOCK log")
+        link.do("BEGIN", "LOCK log, orders")
         yield
         link.do("ROLLBACK")
+
+    @contextlib.contextmanager
+    def lose_standby(self, aim):
+        """Makes commits wait for a synchronous standby that is away, as after a partition, and
+        disconnects the clients while they wait.
+        """
+        link = self.server.link()
+        link.do("ALTER SYSTEM SET synchronous_standby_names = 'away'")
+        aim()
+        send([self.server.pid], signal.SIGHUP)
+        time.sleep(self.duration[0])
+        with self.reject(lambda: None):
+            pass
+        time.sleep(self.long_outage)
+        yield
+        link.do("ALTER SYSTEM RESET synchronous_standby_names", "SELECT pg_reload_conf()")
 
     @contextlib.contextmanager
     def demote(self, aim):
