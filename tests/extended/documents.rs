@@ -159,7 +159,7 @@ fn the_demo_and_the_tour_run_against_real_dqlite_nodes() {
             .unwrap_or_else(|| panic!("{table}"))
     };
     assert!(
-        in_doubt("derrno  ") > 0 && in_doubt("derrno with verify") == 0,
+        in_doubt("derrno, no key") > 0 && in_doubt("derrno with a key") == 0,
         "{table}"
     );
 
