@@ -9,7 +9,7 @@ mod sqlite;
 use std::path::PathBuf;
 use std::process::Command;
 
-use derrno_tests::workspace::{scratch, stdout};
+use derrno_tests::workspace::{library, scratch, stdout};
 
 use crate::harness::{
     Server, assert_output_for, free_port, is_listening, program, programs, script,
@@ -92,4 +92,10 @@ fn a_write_may_be_applied_when_leadership_is_lost() {
 #[test]
 fn a_transaction_must_restart_from_begin_when_leadership_is_lost() {
     three("dqlite/transaction", "live-dqlite-transaction");
+}
+
+#[test]
+fn the_recipes_follow_the_leader_and_reject_a_late_copy() {
+    library();
+    three("dqlite/recipe", "live-dqlite-recipe");
 }

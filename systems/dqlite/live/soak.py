@@ -5,17 +5,15 @@ decoder. The recipes are the C functions in examples/dqlite/insert.c.
 """
 
 import contextlib
-import ctypes
-import functools
 import random
 import subprocess
-import threading
 
 import derrno
 import nodes
+import recipe
 import scenario
 from driver import NETWORK_FAULTS, Driver, Failed, Writer
-from process import ROOT, SERVERS, NotYet, free_port, until
+from process import ROOT, NotYet, free_port, until
 from wire import EXEC, EXEC_SQL, PREPARE, TRANSFER, VERSION, Link, leader, pkg_config, text, word
 from writers import RECORD_ERROR
 
@@ -23,21 +21,6 @@ from writers import RECORD_ERROR
 # dqlite 1.11 would mix up the two databases.
 DATABASES = [f"db{number:02}" for number in range(16)]
 RECIPES = ("insert", "transaction")  # all lanes of a recipe contend for the database of that name
-LANE = threading.local()
-
-
-@ctypes.CFUNCTYPE(None, ctypes.c_char_p)
-def observe(code):
-    LANE.code = derrno.Code.parse(code.decode())
-    RECORD_ERROR.get()(LANE.code)
-
-
-@functools.cache
-def load_recipes(path):
-    library = ctypes.CDLL(path)
-    library.write_order.restype = library.schema.restype = ctypes.c_char_p
-    library.set_observer(observe)
-    return library
 
 
 def connect(routes, style, library=None):
@@ -45,15 +28,21 @@ def connect(routes, style, library=None):
 
 
 @contextlib.contextmanager
-def connect_recipe(routes, recipe, library):
-    ports, write_order = (ctypes.c_int * 3)(*routes.values()), load_recipes(library).write_order
-
+def connect_recipe(routes, name, library):
     def write(value):
-        outcome = write_order(ports, recipe.encode(), recipe == "transaction", value).decode()
+        codes = []
+
+        def on_error(code):
+            codes.append(code)
+            RECORD_ERROR.get()(code)
+
+        outcome = recipe.write(
+            library, routes.values(), name, name == "transaction", value, on_error
+        )
         if outcome == "in doubt":
-            raise derrno.InDoubt(outcome, None, None, LANE.code, None) from Failed(LANE.code)
+            raise derrno.InDoubt(outcome, None, None, codes[-1], None) from Failed(codes[-1])
         if outcome == "failed":
-            raise Failed(LANE.code)
+            raise Failed(codes[-1])
 
     yield write
 
@@ -119,12 +108,7 @@ class Cluster(Driver):
             ["gcc", ROOT / "systems/dqlite/live/node.c", "-o", directory / "node", *flags],
             check=True,
         )
-        self.library = str(directory / "recipes.so")
-        subprocess.run(
-            ["gcc", "-shared", "-fPIC", "-o", self.library, "-I", ROOT / "include"]
-            + [ROOT / "systems/dqlite/live/recipes.c", SERVERS.parent / "clib/libderrno.a"],
-            check=True,
-        )
+        self.library = recipe.build(directory)
         self.settings = {
             "network latency": random.choice([20, 40]),
             "snapshot threshold": random.choice([256, 8192]),
@@ -138,7 +122,7 @@ class Cluster(Driver):
         )
         self.nodes = list(nodes.NODES.values())
         schemas = dict.fromkeys(DATABASES, "CREATE TABLE IF NOT EXISTS log (n)")
-        schemas |= dict.fromkeys(RECIPES, load_recipes(self.library).schema().decode())
+        schemas |= dict.fromkeys(RECIPES, recipe.load(self.library).schema().decode())
         for database, schema in schemas.items():
             until(f"{database} has its tables", lambda: self.open(database, schema))
 
@@ -164,7 +148,7 @@ class Cluster(Driver):
         }
         options = dict(lanes=2, pace=0.2, patience=15, stays_after=("not_leader",))
 
-        def recipe(name, **more):
+        def writer(name, **more):
             settings = dict(routes=relayed, style=name, library=self.library)
             return Writer(f"{name} recipe", settings, lanes=2, pace=0.2, recipe=name, **more)
 
@@ -173,9 +157,9 @@ class Cluster(Driver):
                 Writer(style, dict(routes=routes, style=style), **options)
                 for style, routes in styles.items()
             ),
-            recipe("insert"),
-            recipe("transaction"),
-            recipe("transaction", counter=True),
+            writer("insert"),
+            writer("transaction"),
+            writer("transaction", counter=True),
         ]
 
     def read(self):
