@@ -126,6 +126,8 @@ def run_round(module, options, seed):
         recovered = await_recovery(cluster, writers, check.Fault("the start"))
         recovered = recovered and inject_all(cluster, writers, kinds, schedule, faults)
         if not recovered:
+            # The writes that this interrupts cannot be expected to resolve their doubt.
+            faults.append(check.Fault("final_restart", aimed=time.monotonic()))
             for node in cluster.nodes:
                 node.end()
             cluster.revive()
