@@ -9,7 +9,7 @@ const EARNED: u32 = TOKEN / 10;
 /// Tokens lose 3/32 of their value in each period of 2^10 ms, so they last about 10 s.
 const PERIOD_BITS: u32 = 10;
 /// A budget that has not been used for this many periods starts afresh.
-const IDLE_PERIODS: u32 = 64;
+const IDLE_PERIODS: u32 = 256;
 /// Threads read the clock before they take the lock, so `now` can be this far in the past.
 const MAX_SKEW_MS: u32 = 60_000;
 
@@ -25,11 +25,14 @@ const MAX_PAUSE_MS: u32 = 30_000;
 /// - A first attempt is never delayed.
 /// - Each response from a healthy server earns 0.1 token, plus 1 if it answers a retry. Tokens
 ///   decay over 10 s, and a timeout costs one.
-/// - A retry that can pay one token starts within 100 ms. So does the first retry after a calm
-///   period.
-/// - Any other retry waits for the server's *pause*, with jitter. The pause doubles once per round
-///   of failures, up to 30 s, and each response halves it. It is at least 0.1 s after a refusal,
-///   0.8 s after overload, and 6.4 s after a timeout.
+/// - A retry that can pay one token starts within 100 ms.
+/// - Any other retry waits for a token or for 50 to 100 % of the server's *pause*, whichever comes
+///   first. The pause doubles once per round of failures, up to 30 s, and each response halves it.
+///   It is at least 0.1 s after a refusal, 0.8 s after overload, and 6.4 s after a timeout.
+/// - A failure that finds the pause at zero is retried without a token: within 100 ms, or after a
+///   timeout, before the deadline. A refusal is also retried before the deadline if that is more
+///   than 5 s away.
+/// - A budget that has not been used for about four minutes starts afresh.
 ///
 /// An all-zero value is the initial state, and every bit pattern is valid. All requests that share
 /// a state must use the same clock.
@@ -80,11 +83,16 @@ impl BudgetState {
         self.pause_ms /= 2;
     }
 
+    /// Returns whether earlier failures have been forgotten.
+    pub(super) fn is_calm(&mut self, now: u32) -> bool {
+        self.decay(now);
+        self.pause_ms == 0
+    }
+
     /// Records a failure, and returns the pause for a retry without a token. `round` is the round
     /// in which the attempt started, or `None` if the attempt paid a token.
     pub(super) fn on_failure(&mut self, health: Health, round: Option<u16>, now: u32) -> u32 {
         self.decay(now);
-        let was_calm = self.pause_ms == 0;
         let mut pause = u32::from(self.pause_ms);
         if round == Some(self.round) {
             pause *= 2;
@@ -100,7 +108,7 @@ impl BudgetState {
         };
         pause = pause.max(shortest).min(MAX_PAUSE_MS);
         self.pause_ms = pause as u16;
-        if was_calm { 0 } else { pause }
+        pause
     }
 
     fn decay(&mut self, now: u32) {

@@ -22,6 +22,8 @@ const SHORT_TIMEOUT_MS: u32 = 4_000;
 const SHORT_DELAY_MS: u32 = 100;
 /// How long "not the leader" is taken to mean that an election is under way.
 const ELECTION_MS: u32 = 10_000;
+/// A refused request makes another attempt if its deadline is further away than this.
+const LATE_MS: u32 = 5_000;
 /// The backoff that does not involve the budget doubles from twice this value.
 const BACKOFF_UNIT_MS: u32 = 5;
 const MAX_DOUBLINGS: u32 = 8;
@@ -47,8 +49,6 @@ const IN_FLIGHT: u8 = 2;
 /// The latest attempt paid a token.
 const PAID: u8 = 4;
 const LOST_LEADER: u8 = 8;
-/// A pause has been shortened to fit one last attempt in before the deadline.
-const LAST_CHANCE: u8 = 16;
 
 /// What the caller should do next; see [`Request::poll`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -237,14 +237,23 @@ impl Request {
         if self.phase == SEND {
             let pause = until(self.free_at, now);
             let needs_token = pause > 0 && self.attempts > 0;
-            if needs_token && !budget.try_pay(now) {
+            if !needs_token || budget.try_pay(now) {
+                self.set(PAID, needs_token);
+                self.attempts = self.attempts.saturating_add(1);
+                (self.round, self.follow_ups, self.not_found) = (budget.round, 0, 0);
+            } else {
                 // `free_at` is random, so requests that wait for a token do not poll in step.
                 let recheck = 2 * SHORT_DELAY_MS + jitter(self.free_at, SHORT_DELAY_MS);
-                return Step::Wait(pause.min(recheck));
+                let remaining = self.remaining_ms(now);
+                if pause < remaining || remaining > recheck.max(self.timeout_ms / 8) {
+                    return Step::Wait(pause.min(recheck));
+                }
+                // Stop waiting for a token while there is still time to verify.
+                self.advance(Event::OutOfAttempts(StopReason::Deadline));
+                if self.is_finished() {
+                    return Step::Finished(self.outcome());
+                }
             }
-            self.set(PAID, needs_token);
-            self.attempts = self.attempts.saturating_add(1);
-            (self.round, self.follow_ups, self.not_found) = (budget.round, 0, 0);
         }
         self.set(IN_FLIGHT, true);
         if self.phase == VERIFY {
@@ -446,8 +455,19 @@ impl Request {
             Health::NoSignal => {}
             _ => {
                 let round = (!self.has(PAID)).then_some(self.round);
-                let pause = budget.on_failure(health, round, now).min(self.max_pause_ms);
-                return (short, short.max(pause - jitter(random, pause / 2)));
+                let was_calm = budget.is_calm(now);
+                let mut pause = budget.on_failure(health, round, now).min(self.max_pause_ms);
+                pause -= jitter(random, pause / 2);
+                // One more attempt from every request would keep a busy server overloaded, so a
+                // pause is shortened to fit the deadline only in these two cases.
+                let remaining = self.remaining_ms(now);
+                let was_refused = !matches!(health, Health::Overloaded | Health::TimedOut);
+                if was_calm && health != Health::TimedOut {
+                    pause = 0;
+                } else if pause >= remaining && (was_calm || was_refused && remaining > LATE_MS) {
+                    pause = remaining - remaining / 8 - jitter(random, remaining / 8);
+                }
+                return (short, short.max(pause));
             }
         }
         (own, own)
@@ -458,19 +478,14 @@ impl Request {
         let asked = retry_after_ms.min(MAX_TIMEOUT_MS);
         let asked = (asked + jitter(random, asked / 8)).min(MAX_TIMEOUT_MS);
         let ready = self.limit(ready).max(asked);
-        let mut free = if asked > 0 { ready } else { self.limit(free) };
-        let remaining = self.remaining_ms(now);
-        if free >= remaining && !self.has(LAST_CHANCE) {
-            self.set(LAST_CHANCE, true);
-            free = ready.max(remaining - remaining / 8 - jitter(random, remaining / 8));
-        }
+        let free = if asked > 0 { ready } else { self.limit(free) };
         (self.resend_at, self.free_at) = (now.wrapping_add(ready), now.wrapping_add(free));
         if self.is_finished() {
             return;
         }
         if retry_after_ms == NEVER {
             self.advance(Event::OutOfAttempts(StopReason::Pushback));
-        } else if self.phase == SEND && free >= remaining {
+        } else if self.phase == SEND && ready >= self.remaining_ms(now) {
             self.advance(Event::OutOfAttempts(StopReason::Deadline));
         }
         self.ready_at = if self.phase == VERIFY {
