@@ -74,20 +74,39 @@ uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 // members. Every bit pattern is valid for the first two.
 
 struct derrno_request_ {
-    uint32_t created_at, timeout_ms, min_pause_ms, max_pause_ms;
-    uint32_t ready_at, resend_at, free_at;
+    uint32_t created_at;
+    uint32_t timeout_ms;
+    uint32_t min_pause_ms;
+    uint32_t max_pause_ms;
+    uint32_t ready_at;
+    uint32_t resend_at;
+    uint32_t free_at;
     uint32_t attempts;
     uint16_t round;
-    uint8_t operation, facts, phase, flags, doubt, reason, lost, follow_ups, not_found, reserved;
+    uint8_t operation;
+    uint8_t facts;
+    uint8_t phase;
+    uint8_t flags;
+    uint8_t doubt;
+    uint8_t reason;
+    uint8_t lost;
+    uint8_t follow_ups;
+    uint8_t not_found;
+    uint8_t reserved;
 };
 
 struct derrno_budget_state_ {
-    uint32_t tokens, updated_at;
-    uint16_t pause_ms, round;
+    uint32_t tokens;
+    uint32_t updated_at;
+    uint16_t pause_ms;
+    uint16_t round;
 };
 
 struct derrno_request_options_ {
-    uint32_t timeout_ms, min_pause_ms, max_pause_ms, dedup_window_ms;
+    uint32_t timeout_ms;
+    uint32_t min_pause_ms;
+    uint32_t max_pause_ms;
+    uint32_t dedup_window_ms;
     uint8_t operation; // without the bit of DERRNO_OP_WRITE
     uint8_t facts; // shifted right by DERRNO_FACT_SHIFT_
     bool can_verify;

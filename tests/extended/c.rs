@@ -268,7 +268,7 @@ fn declared() -> BTreeSet<String> {
         .map(|(name, _)| name);
     let linked = linked.filter(|name| !by_log_define.contains(&name.as_str()));
     let accessors = "kind advice effect doubt severity origin lost is_ok is_unlisted succeeded \
-                     may_retry may_redo";
+                     may_retry";
     linked
         .chain(accessors.split(' ').map(|name| format!("derrno_{name}")))
         .collect()
