@@ -1,112 +1,130 @@
-//! The interface of a retry policy.
-//!
-//! To add a policy, implement [`Policy`] and add it to a list in `policies/mod.rs`.
+//! The retry policies: derrno's own state machine, and models of its rivals.
 
-use std::time::Duration;
-
+use derrno::retry::{BudgetState, Failure, Options, Outcome, Request, Step};
+use derrno::{Domain, Kind, Operation, Status, Verdict};
 use fastrand::Rng;
 
-/// Why an attempt failed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Failure {
-    /// No server could accept the request, so it was not executed.
-    Refused,
-    /// The server is overloaded, and rejected the request without running it.
-    Shed,
-    /// The server is up but has no leader.
-    NoLeader,
-    /// No response arrived in time. The request may still be in the server's queue.
-    Timeout,
-    /// An established connection broke.
-    Lost,
+/// Microseconds since the start of a simulation.
+pub(crate) type Time = u64;
+pub(crate) const MS: Time = 1_000;
+pub(crate) const SECOND: Time = 1_000 * MS;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Policy {
+    /// derrno, with one budget per client.
+    Derrno,
+    /// derrno, for a caller who passes no budget.
+    Unshared,
+    NoRetry,
+    /// Sleeps for this long after every failure.
+    Fixed(Time),
+    /// Doubles from 100 ms to 10 s, with full jitter.
+    Backoff,
+    /// The example in gRPC's proposal A6: four attempts, a backoff from 100 ms, and 10 tokens. A
+    /// failure costs one, a success earns a tenth, and a retry needs more than five.
+    Grpc,
 }
 
-/// The action that a client takes after a failure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Next {
-    /// Retry after this delay.
-    Wait(Duration),
-    /// Report the failure to the caller.
-    GiveUp,
+/// The state that the requests of one client share.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Client {
+    budget: BudgetState,
+    /// How many tenths of a gRPC token have been spent.
+    spent: u32,
 }
 
-/// Whether an attempt may be sent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Admit {
-    /// Send the attempt now.
-    Go,
-    /// Check again after this delay.
-    Wait(Duration),
-    /// Fail the request without sending it.
-    Refuse,
+/// One idempotent request.
+pub(crate) struct Call {
+    policy: Policy,
+    pub(crate) started_at: Time,
+    pub(crate) deadline: Time,
+    request: Request,
+    own_budget: BudgetState,
+    /// For a rival: the number of failures, and the time of the next attempt.
+    failures: u32,
+    ready_at: Time,
 }
 
-/// The current time and a seeded random number generator.
-pub struct Moment<'a> {
-    /// The time since the start of the scenario, in whole microseconds.
-    pub now: Duration,
-    /// The random number generator, shared by all clients.
-    pub random: &'a mut Rng,
-    /// The serial number of the client.
-    pub client: u32,
+/// derrno's clock, which wraps around 30 s into every simulation.
+fn tick(now: Time) -> u32 {
+    ((now / MS) as u32).wrapping_sub(30_000)
 }
 
-impl Moment<'_> {
-    /// Returns a fraction of the given duration, chosen uniformly at random.
-    pub fn jitter(&mut self, of: Duration) -> Duration {
-        of.mul_f64(self.random.f64())
+/// Describes an error by its kind alone, which is all that the timing depends on.
+pub(crate) fn failure(kind: Kind) -> Failure {
+    Failure {
+        status: Status::new(Domain::NONE, 0),
+        verdict: Verdict::from_kind(kind),
+        retry_after_ms: 0,
+        unsent: false,
     }
 }
 
-/// A retry policy. The default methods send every request once and never retry.
-pub trait Policy: Sync {
-    /// Per-client state, such as a budget or a circuit breaker.
-    type Client;
-    /// Per-request state.
-    type Request;
+impl Call {
+    pub(crate) fn new(policy: Policy, now: Time, timeout: Time) -> Call {
+        let options = Options::new((timeout / MS) as u32, Operation::IDEMPOTENT);
+        Call {
+            policy,
+            started_at: now,
+            deadline: now + timeout,
+            request: Request::new(&options, tick(now)),
+            own_budget: BudgetState::new(),
+            failures: 0,
+            ready_at: now,
+        }
+    }
 
-    /// Returns the name used in the report.
-    fn name(&self) -> &'static str;
-    /// Returns the origin of the parameters and formulas.
-    fn basis(&self) -> Basis;
-    /// Creates the state of a new client.
-    fn client(&self) -> Self::Client;
-    /// Starts a request. `deadline` is measured from the start of the scenario.
-    fn request(
-        &self,
-        client: &mut Self::Client,
-        deadline: Option<Duration>,
-        at: Moment,
-    ) -> Self::Request;
-    /// Called before each attempt.
-    fn admit(&self, _: &mut Self::Client, _: &mut Self::Request, _: Moment) -> Admit {
-        Admit::Go
+    /// Returns the next step. Not to be called after a success.
+    pub(crate) fn poll(&mut self, client: &mut Client, now: Time) -> Step {
+        match self.policy {
+            Policy::Derrno => self.request.poll(&mut client.budget, tick(now)),
+            Policy::Unshared => self.request.poll(&mut self.own_budget, tick(now)),
+            _ if self.ready_at >= self.deadline => Step::Finished(Outcome::Failed),
+            _ if self.ready_at > now => Step::Wait((self.ready_at - now).div_ceil(MS) as u32),
+            _ => Step::Send,
+        }
     }
-    /// Called after each failed attempt.
-    fn failed(&self, _: &mut Self::Client, _: &mut Self::Request, _: Failure, _: Moment) -> Next {
-        Next::GiveUp
-    }
-    /// Called when a request succeeds.
-    fn succeeded(&self, _: &mut Self::Client, _: &mut Self::Request, _: Moment) {}
-    /// Called when a request fails with "not found", which many libraries count as a failure.
-    fn missed(&self, client: &mut Self::Client, request: &mut Self::Request, at: Moment) {
-        self.succeeded(client, request, at);
-    }
-    /// Called when the deadline expires while a request is waiting to be sent.
-    fn dropped(&self, _: &mut Self::Client, _: &mut Self::Request, _: Moment) {}
-}
 
-/// The origin of a policy's parameters and formulas.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Basis {
-    /// The crate itself, driven in simulated time.
-    Crate(&'static str),
-    /// Reimplemented from the source code, with its defaults.
-    Source(&'static str),
-    /// Reimplemented from the documentation, without reading the source code.
-    Documented(&'static str),
-    /// The example loop from a project's documentation.
-    Page(&'static str),
-    /// A baseline for comparison.
-    Plain,
+    /// Records the result of an attempt, and returns whether the server gave a final answer.
+    pub(crate) fn report(
+        &mut self,
+        client: &mut Client,
+        kind: Kind,
+        now: Time,
+        rng: &mut Rng,
+    ) -> bool {
+        let is_served = kind == Kind::OK || kind == Kind::NOT_FOUND;
+        let budget = match self.policy {
+            Policy::Derrno => &mut client.budget,
+            Policy::Unshared => &mut self.own_budget,
+            _ if is_served => {
+                client.spent = client.spent.saturating_sub(1);
+                return true;
+            }
+            rival => {
+                client.spent = (client.spent + 10).min(100);
+                let backoff = rng.u64(..((100 * MS) << self.failures.min(7)).min(10 * SECOND));
+                self.failures += 1;
+                self.ready_at = match rival {
+                    Policy::Fixed(pause) => now + pause,
+                    Policy::Backoff => now + backoff,
+                    Policy::Grpc if self.failures < 4 && client.spent < 50 => now + backoff,
+                    _ => Time::MAX,
+                };
+                return false;
+            }
+        };
+        if kind == Kind::OK {
+            self.request.report_success(budget, tick(now));
+        } else {
+            self.request
+                .report_failure(budget, &failure(kind), tick(now), rng.u32(..));
+        }
+        is_served
+    }
+
+    /// Returns whether to try another node. The rivals do so after every failure.
+    pub(crate) fn lost_leader(&self) -> bool {
+        self.failures > 0 || self.request.lost_leader()
+    }
 }
