@@ -128,9 +128,7 @@ def run_round(module, options, seed):
         if not recovered:
             # The writes that this interrupts cannot be expected to resolve their doubt.
             faults.append(check.Fault("final_restart", aimed=time.monotonic()))
-            for node in cluster.nodes:
-                node.end()
-            cluster.revive()
+            cluster.reset()
         writers.stop(timeout=max(writer.deadline if writer.recipe else 15 for writer in selected))
         writes = writers.history()
         data = read_back(cluster, writes)

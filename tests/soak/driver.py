@@ -154,6 +154,12 @@ class Driver:
                     f"a node is ready ({node.log})", lambda: self.revive() or node.ready()
                 )
 
+    def reset(self):
+        """Restarts every node of a cluster that did not recover, so that its data can be read."""
+        for node in self.nodes:
+            node.end()
+        self.revive()
+
     def close(self):
         for node in self.nodes:
             node.end()

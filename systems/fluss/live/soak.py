@@ -91,21 +91,21 @@ class Cluster(Driver):
         "kill",
         "restart",
         "fill_disk",
-        "stall",
         "outage",
         *NETWORK_FAULTS,
-        *4 * ["partition", "delay_replies", "freeze"],
-        *8 * ["reject", "drop_replies", "delay_requests"],
+        *5 * ["partition", "delay_replies", "freeze"],
+        *16 * ["reject", "drop_replies", "delay_requests"],
     )  # the JVM is slow to start
-    slow_faults = ("restart", "fill_disk", "stall", "outage", "disconnect")
+    slow_faults = ("restart", "fill_disk", "outage", "disconnect")
     faults_per_round = len(faults)
-    duration = (0.7, 4)
+    duration = (0.7, 3)
 
     def __init__(self, directory, random):
         super().__init__(directory, random)
         self.version = cluster.version()
         self.settings = {
-            "log.replica.max-lag-time": random.choice(["3s", "4s"]),
+            # A bucket can stop for good if its new leader takes longer than this to start.
+            "log.replica.max-lag-time": "20s",
             "zookeeper.client.session-timeout": random.choice(["7s", "12s"]),
         }
         self.fluss = cluster.Fluss(
@@ -172,20 +172,21 @@ class Cluster(Driver):
         return [self.leader() or self.nodes[0]]
 
     @contextlib.contextmanager
-    def stall(self, aim, seconds=10):
-        """Freezes both followers for longer than any other fault, so that they drop out of the
-        in-sync set.
+    def outage(self, aim):
+        """Freezes both followers until they have left the in-sync set and the writes in flight have
+        timed out, after which the leader rejects new writes.
         """
         leader = self.leader()
         with frozen_by(aim, self.pids(node for node in self.nodes if node is not leader)):
-            time.sleep(seconds)
+            time.sleep(42)
             yield
 
-    def outage(self, aim):
-        """Stalls the followers until the writes in flight have timed out, after which the leader
-        rejects new writes.
-        """
-        return self.stall(aim, seconds=42)
+    def reset(self):
+        # If all replicas are killed, Fluss 0.9.1 truncates the log to its last checkpoint, which it
+        # takes every 5 s. Without this pause, it would lose acknowledged writes.
+        with self.reject(lambda: None):
+            time.sleep(12)
+            super().reset()
 
     def revive(self):
         # In Fluss 0.9.1, a leader can remove itself from the in-sync set and never rejoin it.
