@@ -143,6 +143,12 @@ fn few_everyday_errors_leave_a_write_in_doubt() {
     );
 }
 
+#[test]
+fn a_client_that_lost_its_lock_does_not_retry_its_write() {
+    let (_server, port) = server("session", "");
+    stdout(script("zookeeper/session.py").arg(&port));
+}
+
 /// Runs the first example in the Python guide. Set `DERRNO_GENERATE=write` to update the output
 /// shown in the guide.
 #[test]
