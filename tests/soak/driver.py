@@ -35,6 +35,8 @@ NETWORK_FAULTS = ("delay_requests", "reject", "disconnect")
 
 def load(system):
     """Imports a system's driver."""
+    # Otherwise every writer process would compile its client library from source.
+    sys.dont_write_bytecode, sys.pycache_prefix = False, str(process.SERVERS.parent / "pycache")
     directory = process.ROOT / "systems" / system / "live"
     sys.path += [str(directory), str(process.ROOT / "examples")]
     spec = importlib.util.spec_from_file_location("soak", directory / "soak.py")
