@@ -24,7 +24,8 @@ static uint32_t facts; // what is true of every request to this server
 static natsConnection *connect_to(const char *url) {
     natsConnection *nc = NULL;
     struct derrno_retry retry;
-    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .budget = &budget) {
+    DERRNO_RETRY(&retry, .timeout_ms = TIMEOUT_MS, .operation = DERRNO_OP_NEW_SESSION,
+                 .budget = &budget) {
         derrno_retry_report(&retry, derrno_from_nats_connect(natsConnection_ConnectTo(&nc, url)));
     }
     if (derrno_retry_outcome(&retry) != DERRNO_DONE) {

@@ -48,8 +48,9 @@ int main(int count, char **arguments) {
     jsOptions options;
     snprintf(address, sizeof address, "nats://store:store@127.0.0.1:%s",
              count > 1 ? arguments[1] : "");
-    advise("connection refused",
-           derrno_from_nats_connect(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1")));
+    advise_in("connection refused",
+              derrno_from_nats_connect(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1")),
+              DERRNO_OP_NEW_SESSION);
     advise("a timeout while connecting", derrno_from_nats_connect(NATS_TIMEOUT));
     advise("a connection", derrno_from_nats_connect(natsConnection_ConnectTo(&nc, address)));
     must(jsOptions_Init(&options));
