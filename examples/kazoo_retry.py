@@ -50,9 +50,11 @@ def call(self, function, *args, **kwargs):
         error = doubt.__cause__  # kazoo's recipes catch only kazoo's exceptions
     except Exception as failure:
         error = failure
-    code = derrno.from_error(error)
-    if code.may_retry(operation, new_session=new_session) and code.kind != "closed":
-        raise RetryFailedError("Exceeded retry deadline") from error
+    if isinstance(error, self.retry_exceptions) and not isinstance(error, ConnectionClosedError):
+        if self._attempts + 1 == self.max_tries:
+            raise RetryFailedError("Too many retry attempts") from error
+        if derrno.from_error(error).may_retry(operation, new_session=new_session):
+            raise RetryFailedError("Exceeded retry deadline") from error
     raise error
 
 

@@ -140,6 +140,7 @@ class Blocking(unittest.TestCase):
         careless = {"classify_with": lambda _: Code.parse(BUSY), "not_applied": Exception}
         for operation in typing.get_args(derrno.Operation):
             self.raised(InDoubt, inner, "done", operation=operation, **careless)
+        self.assertEqual(self.call(inner, verify=script(Found("ours")), **careless), "ours")
 
     def test_an_exception_from_a_callback_does_not_hide_the_doubt(self):
         for callback in "on_retry", "sleep", "retry_after", "classify_with", "reconnect":

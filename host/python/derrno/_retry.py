@@ -13,7 +13,6 @@ import os
 import threading
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from dataclasses import dataclass
 from typing import Any, Final, Generic, ParamSpec, TypeAlias, TypeVar, cast
 
 from ._facts import NO_FACTS, Doubt, Fact, checked
@@ -31,11 +30,11 @@ _CANCEL_CHECK_MS = 100  # how often a sleeping loop checks `cancel_on`
 _CLOCK_MASK = 0xFFFFFFFF
 
 
-@dataclass(frozen=True)
 class Found(Generic[T_co]):
     """Returned by `verify` if this request's write is there. The call then returns `result`."""
 
-    result: T_co = cast(Any, None)
+    def __init__(self, result: T_co = cast(Any, None)) -> None:
+        self.result = result
 
 
 class _Absent(enum.Enum):
@@ -196,8 +195,8 @@ class retry:
         classify_with: Callable[[Exception], Code] = from_error,
         sleep: Callable[[float], Any] | None = None,
     ) -> None:
-        if callable(timeout) or isinstance(timeout, str) or not isinstance(operation, str):
-            raise TypeError('pass the timeout and then the operation, as in retry(30, "read")')
+        if not isinstance(timeout, int | float | None) or not isinstance(operation, str):
+            raise TypeError('pass a timeout in seconds and then the operation: retry(30, "read")')
         _check_seconds(timeout=timeout, dedup_window=dedup_window)
         _check_seconds(min_pause=min_pause, max_pause=max_pause)
         _check_callable(verify=verify, reconnect=reconnect, on_retry=on_retry, sleep=sleep)
@@ -409,9 +408,9 @@ def _check_seconds(**options: object) -> None:
             raise ValueError(f"{name} must be zero or more seconds, or math.inf, not {value!r}")
 
 
-def _check_callable(**options: object) -> None:
+def _check_callable(**options: Callable[..., object] | None) -> None:
     for name, value in options.items():
-        if value is not None and not callable(value):
+        if not (value is None or callable(value)):
             raise TypeError(f"{name} must be a function, not {value!r}")
 
 
