@@ -304,9 +304,8 @@ fn the_retry_loop_is_small_with_either_provider() {
         .current_dir(root(""))
         .args(["-s", "lib", "SYSTEMS=dqlite errno"])
         .env("CARGO_TARGET_DIR", &target));
-    // The size goal for dqlite and errno was 16 KB. The loop needs 8 KB of code and the verdicts
-    // need 6 KB of data. The adapter's text rules do not fit in the remaining space, but writes
-    // would be misclassified without them.
+    // The size goal for dqlite and errno was 16 KB. The adapter's text rules do not fit in that,
+    // but writes would be misclassified without them.
     let results = [
         (
             "the full library",
@@ -316,12 +315,12 @@ fn the_retry_loop_is_small_with_either_provider() {
         (
             "the library with dqlite and errno",
             linked(&target.join("clib/libderrno.a")),
-            [18_000, 26_500],
+            [17_500, 26_000],
         ),
         (
             "a copy of dqlite and errno",
             vendored(&vendor(&out, "dqlite errno --retry")),
-            [16_384, 20_500],
+            [15_000, 20_000],
         ),
     ]
     .map(|(name, provider, limits)| (name, retry_loop(&out, &provider), limits));
