@@ -125,7 +125,7 @@ class Cluster(Driver):
             descriptor = fluss.TableDescriptor(schema, bucket_count=1, properties=properties)
             create = functools.partial(admin.create_table, clients.path(table), descriptor)
             assert self.client.submit(create).result(process.TIMEOUT).code is None
-            self.fluss.replicas(table)
+            self.client.do("admin", "upsert", table, 0, 0)  # the first write can take long
 
     def writers(self):
         def writer(name, retries, idempotent, lanes, **more):
