@@ -566,7 +566,7 @@ static inline bool derrno_may_retry(derrno_verdict v, int operation) {
 // An operation is an int and a verdict is not, so swapping the two does not compile. In C99, the
 // result is then false.
 #ifdef __cplusplus
-extern "C++" bool(derrno_may_retry)(int, int) = delete; // parentheses: not a linked function
+extern "C++" bool (derrno_may_retry) (int, int) = delete; // parentheses: not a linked function
 #elif defined __STDC_VERSION__ && __STDC_VERSION__ >= 201112L
 #define derrno_may_retry(v, operation) \
     _Generic((v), int: "pass the verdict first", default: derrno_may_retry)(v, operation)

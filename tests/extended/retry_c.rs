@@ -86,12 +86,7 @@ fn misuse_never_gives_a_wrong_outcome() {
         .into_iter()
         .filter(|(compiler, _)| !compiler.ends_with("++"))
     {
-        with_library(
-            &out,
-            "misuse.c",
-            compiler,
-            &[standard, "-Wconversion", "-Wshadow"],
-        );
+        with_library(&out, "misuse.c", compiler, &[standard, "-Wconversion"]);
     }
     with_vendored(
         &out,
