@@ -10,7 +10,7 @@ use crate::doubt::{Doubt, Facts};
 use crate::health::Health;
 use crate::kind::Kind;
 use crate::verdict::Verdict;
-use crate::vocabulary::{Advice, Lost};
+use crate::vocabulary::{Advice, Effect, Lost};
 
 /// The maximum timeout and the maximum wait: half the range of the clock, minus a minute in case
 /// the clock steps backward.
@@ -291,13 +291,12 @@ impl Request {
             let facts = Facts::from_bits(self.facts).union(failure.status.facts());
             failure.verdict.given(facts)
         };
-        // Part of a continued attempt has already been sent.
-        let unsent = failure.unsent && !was_continued;
-        self.note_losses(verdict, unsent);
-        self.advance(if unsent {
-            Event::Unsent(verdict)
-        } else {
-            Event::Failed(verdict)
+        self.note_losses(verdict, failure.unsent);
+        self.advance(match (failure.unsent, was_continued) {
+            (false, _) => Event::Failed(verdict),
+            (true, false) => Event::Unsent(verdict),
+            // The earlier calls of this attempt were sent, and their result will never be known.
+            (true, true) => Event::Failed(verdict.with_effect(Effect::MaybeApplied)),
         });
         if self.phase == CONTINUE {
             let wait = 1 << self.follow_ups.min(MAX_CONTINUE_DOUBLINGS);

@@ -19,8 +19,8 @@ pub enum Verification<T = ()> {
     /// The write is not there now. This proves nothing, because it may still be in a buffer, a
     /// queue or a Raft log. The loop asks again for about two seconds, and then stops in doubt.
     NotFound,
-    /// The write was not applied and never can be, for example because another client holds the key
-    /// or the server reports its transaction as aborted.
+    /// The write was not applied and never can be, for example because another client holds the
+    /// key.
     RuledOut,
 }
 
