@@ -5,7 +5,7 @@ mod parquet;
 
 use std::io::{self, Write};
 
-use derrno::{Row, Situation, Status, Verdict};
+use derrno::{Operation, Row, Status, Verdict};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::Value;
 
@@ -47,10 +47,10 @@ const COLUMNS: &[Column] = &[
     ("lost", |row| row.verdict().lost().name().into()),
     ("verdict", |row| row.verdict().bits().into()),
     ("may_retry", |row| {
-        row.verdict().may_retry(Situation::PLAIN).into()
+        row.verdict().may_retry(Operation::WRITE).into()
     }),
     ("may_retry_idempotent", |row| {
-        row.verdict().may_retry(Situation::IDEMPOTENT).into()
+        row.verdict().may_retry(Operation::IDEMPOTENT).into()
     }),
     ("message", |row| row.message().into()),
     ("text", |row| none_if_empty(row.text())),
@@ -131,12 +131,12 @@ pub(crate) fn object(code: Status) -> Value {
             .map(|(name, value): (&str, Value)| (name.to_owned(), value)),
         ),
     }
-    let may_retry = |situation| Value::from(verdict.may_retry(situation));
+    let may_retry = |operation| Value::from(verdict.may_retry(operation));
     let given_facts = [
         ("effect", verdict.effect().name().into()),
         ("verdict", verdict.bits().into()),
-        ("may_retry", may_retry(Situation::PLAIN)),
-        ("may_retry_idempotent", may_retry(Situation::IDEMPOTENT)),
+        ("may_retry", may_retry(Operation::WRITE)),
+        ("may_retry_idempotent", may_retry(Operation::IDEMPOTENT)),
         ("doubt", doubt(verdict)),
         ("facts", facts(code)),
     ];

@@ -4,7 +4,7 @@ use std::fmt;
 use std::io::Write;
 
 use anstyle::{AnsiColor, Style};
-use derrno::{Domain, Lost, Severity, Situation, Status, Table, Verdict};
+use derrno::{Domain, Lost, Operation, Severity, Status, Table, Verdict};
 
 /// The reason why a subcommand failed.
 pub(crate) enum Failure {
@@ -105,19 +105,24 @@ pub(crate) fn holds_classes(table: &Table) -> bool {
 
 /// Describes whether the request may be retried.
 pub(crate) fn retry(verdict: Verdict) -> &'static str {
-    let redo = verdict.may_redo(Situation::IN_TRANSACTION);
-    match (
-        verdict.may_retry(Situation::PLAIN),
-        verdict.may_retry(Situation::IDEMPOTENT),
-    ) {
-        (true, _) if redo => "yes; in a transaction, rerun the whole transaction",
-        (true, _) => "yes",
-        (false, true) => "only if the request is idempotent",
-        (false, false) if redo && verdict.lost() >= Lost::TRANSACTION => {
-            "not this statement; run the whole transaction again"
+    let may_retry = |operation: Operation| verdict.may_retry(operation.new_session());
+    let loses_transaction = verdict.lost() >= Lost::TRANSACTION;
+    if may_retry(Operation::WRITE) {
+        match verdict.lost() {
+            Lost::NOTHING | Lost::STATEMENT => "yes",
+            Lost::TRANSACTION | Lost::LINK => "yes; in a transaction, rerun the whole transaction",
+            _ => "yes, in a new session; in a transaction, rerun the whole transaction",
         }
-        (false, false) if redo => "not unchanged; read the current state first",
-        (false, false) => "not unchanged",
+    } else if verdict.may_retry(Operation::IDEMPOTENT) {
+        "only if the request is idempotent"
+    } else if may_retry(Operation::IDEMPOTENT) {
+        "only if the request is idempotent and can run in a new session"
+    } else if !may_retry(Operation::WRITE.transaction()) {
+        "not unchanged"
+    } else if loses_transaction {
+        "not this statement; run the whole transaction again"
+    } else {
+        "not unchanged; read the current state first"
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Situation, Status, Verdict};
+use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Status, Verdict};
 
 use crate::builtin::{causes, details, domain};
 use crate::cause::Cause;
@@ -316,8 +316,8 @@ impl Answer {
     fn describe_write(&self) -> String {
         let verdict = self.verdict;
         if self.has_reasons() && verdict.advice() != Advice::CONTINUE {
-            let needs_warning =
-                self.mentions != Mentions::Verification && verdict.may_retry(Situation::IDEMPOTENT);
+            let needs_warning = self.mentions != Mentions::Verification
+                && verdict.may_retry(derrno::Operation::IDEMPOTENT.new_session());
             let warning = if needs_warning {
                 VERIFY_IF_POSSIBLE
             } else {

@@ -1,7 +1,7 @@
 //! Descriptions of the fields of a code, as printed by `derrno explain --full` and the site.
 
-use derrno::retry::{Request, Step, StopReason, ThrottleState};
-use derrno::{Doubt, Effect, Facts, Lost, Row, Situation, Status, Verdict};
+use derrno::retry::{BudgetState, FOREVER, Failure, Options, Outcome, Request, StopReason};
+use derrno::{Advice, Domain, Doubt, Effect, Facts, Lost, Operation, Row, Status, Verdict};
 
 use crate::builtin::domain;
 
@@ -75,43 +75,41 @@ pub const fn lost(lost: Lost) -> &'static str {
     }
 }
 
-/// Returns a label and the retry engine's first step after a failure for each of the three kinds of
-/// request.
+/// Returns a label and the retry loop's first step after a failure for three common operations.
 pub fn first_steps(verdict: Verdict) -> impl Iterator<Item = (&'static str, String)> {
     [
-        ("a plain request", Situation::PLAIN),
-        ("an idempotent request", Situation::IDEMPOTENT),
-        (
-            "a request in a transaction",
-            Situation::IN_TRANSACTION | Situation::CAN_REDO,
-        ),
+        ("a plain request", Operation::WRITE),
+        ("an idempotent request", Operation::IDEMPOTENT),
+        ("a whole transaction", Operation::WRITE.transaction()),
     ]
     .into_iter()
-    .map(move |(request, situation)| (request, first_step(verdict, situation)))
+    .map(move |(request, operation)| (request, first_step(verdict, operation)))
 }
 
-/// The random value that yields the longest backoff delay.
-const MAX_JITTER: u32 = 0xf174_d0af;
-
-/// Describes the retry engine's next step and its maximum delay, assuming that the first attempt
-/// fails after one second.
-fn first_step(verdict: Verdict, situation: Situation) -> String {
-    let (mut request, mut throttle) = (Request::new(0, 60_000, situation), ThrottleState::new());
-    request.poll(&mut throttle, 0);
-    request.report(&mut throttle, verdict, 0, 1_000, MAX_JITTER);
-    let action = match (request.planned_step(), request.stop_reason()) {
-        (Step::Finished(outcome), None) => return outcome.to_string(),
-        (Step::Finished(outcome), Some(StopReason::SessionLost)) => {
-            return format!("{outcome}, the {} is lost", request.lost());
-        }
-        (Step::Finished(outcome), Some(reason)) => return format!("{outcome}, {reason}"),
-        (Step::Redo, _) => "run the transaction again",
-        _ if verdict.advice() == derrno::Advice::CONTINUE => "call again",
-        _ => "retry",
+fn first_step(verdict: Verdict, operation: Operation) -> String {
+    if verdict.is_ok() {
+        return Outcome::Done.to_string();
+    }
+    if verdict.may_retry(operation) {
+        let continues = verdict.advice() == Advice::CONTINUE;
+        return if continues { "call again" } else { "retry" }.to_owned();
+    }
+    let (mut request, mut budget) = (
+        Request::new(&Options::new(FOREVER, operation), 0),
+        BudgetState::new(),
+    );
+    let failure = Failure {
+        verdict,
+        ..Failure::new(&Status::from_parts(Domain::NONE, 0, 0))
     };
-    match request.delay_ms(&throttle, 1_000) {
-        0 => format!("{action} immediately"),
-        ms => format!("{action} within {ms} ms"),
+    request.poll(&mut budget, 0);
+    request.report_failure(&mut budget, &failure, 0, 0);
+    match (request.outcome(), request.stop_reason()) {
+        (outcome, None) => outcome.to_string(),
+        (outcome, Some(StopReason::SessionLost)) => {
+            format!("{outcome}, the {} is lost", request.lost())
+        }
+        (outcome, Some(reason)) => format!("{outcome}, {reason}"),
     }
 }
 
@@ -173,34 +171,4 @@ pub fn page(row: &Row) -> Option<String> {
         0 => format!("{}/{name}", domain.name),
         context => format!("{}/{name}#@{context}", domain.name),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_longest_wait_is_reported() {
-        for verdict in [
-            derrno::Kind::THROTTLED,
-            derrno::Kind::NOT_LEADER,
-            derrno::Kind::UNAVAILABLE,
-        ]
-        .map(Verdict::from_kind)
-        {
-            let wait = |random| {
-                let mut request = Request::new(0, 60_000, Situation::IDEMPOTENT);
-                let mut throttle = ThrottleState::new();
-                request.poll(&mut throttle, 0);
-                request.report(&mut throttle, verdict, 0, 1_000, random);
-                request.delay_ms(&throttle, 1_000)
-            };
-            assert_eq!(
-                (0..1 << 16).map(wait).max(),
-                Some(wait(MAX_JITTER)),
-                "{}",
-                verdict.kind()
-            );
-        }
-    }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno::{Doubt, Row, Situation, Status};
+use derrno::{Doubt, Row, Operation, Status};
 use derrno_codegen::tables;
 use derrno_codes::{Answer, Client, advice, words};
 use maud::{Markup, html};
@@ -117,7 +117,7 @@ fn programs(row: &Row) -> Markup {
 /// Returns the code sample for each language.
 pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
     let (name, domain) = (row.name(), row.table().domain());
-    let retry = row.verdict().may_retry(Situation::IDEMPOTENT);
+    let retry = row.verdict().may_retry(Operation::IDEMPOTENT);
     let module = domain.name();
     let constant =
         derrno_codes::domain(module).map_or(String::new(), |one| tables::rust_constant(one, name));
@@ -140,17 +140,17 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
             "Rust",
             format!(
                 "let failed = derrno::Status::from(derrno::codes::{module}::{constant}).verdict();\n\
-                 let retry = failed.may_retry(derrno::Situation::IDEMPOTENT); // {retry}"
+                 let retry = failed.may_retry(derrno::Operation::IDEMPOTENT); // {retry}"
             ),
         ),
         (
             "C",
-            format!("{c}\nbool retry = derrno_may_retry(failed, DERRNO_IDEMPOTENT); // {retry}"),
+            format!("{c}\nbool retry = derrno_may_retry(failed, DERRNO_OP_IDEMPOTENT); // {retry}"),
         ),
         (
             "Python",
             format!(
-                "failed = derrno.from_error({module:?}, {name:?})\nretry = failed.may_retry(idempotent=True)  # {python}"
+                "failed = derrno.from_error({module:?}, {name:?})\nretry = failed.may_retry(\"idempotent\")  # {python}"
             ),
         ),
     ]

@@ -1,7 +1,7 @@
 //! Parses one CSV record into a row.
 
 use derrno::internal::{Errno, context_byte, packed_sqlstate};
-use derrno::{Advice, Doubt, Effect, Kind, Lost, Origin, Severity, Situation, Verdict};
+use derrno::{Advice, Doubt, Effect, Kind, Lost, Operation, Origin, Severity, Verdict};
 
 use crate::evidence::Evidence;
 use crate::model::{Details, Mentions, RowDecl};
@@ -31,10 +31,10 @@ const DERIVED: [(&str, Derive); 7] = [
     }),
     ("verdict", |_, row| row.verdict.bits().to_string()),
     ("may_retry", |_, row| {
-        row.verdict.may_retry(Situation::PLAIN).to_string()
+        row.verdict.may_retry(Operation::WRITE).to_string()
     }),
     ("may_retry_idempotent", |_, row| {
-        row.verdict.may_retry(Situation::IDEMPOTENT).to_string()
+        row.verdict.may_retry(Operation::IDEMPOTENT).to_string()
     }),
     ("grpc", |_, row| row.verdict.kind().grpc().name().to_owned()),
     ("http", |_, row| row.verdict.kind().to_http().to_string()),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use derrno::{Effect, Facts, Situation};
+use derrno::{Effect, Facts, Operation};
 use derrno_codes::{Definition, Evidence, Review, RowDecl};
 use serde::Deserialize;
 use toml::Spanned;
@@ -107,9 +107,9 @@ pub(super) fn check(
 fn permits_retry(row: &RowDecl) -> bool {
     let every_reason =
         Facts::SENT_ONCE | Facts::SINGLE_STEP | Facts::UNREPLICATED | Facts::BEFORE_COMMIT;
-    let (verdict, situation) = (row.verdict.given(every_reason), Situation::CAN_RENEW);
+    let verdict = row.verdict.given(every_reason);
     verdict.effect() == Effect::NotApplied
-        && (verdict.may_retry(situation) || verdict.may_redo(situation))
+        && verdict.may_retry(Operation::WRITE.transaction().new_session())
 }
 
 fn raisers<'a>(class: &'a RowDecl, domains: &'a [Definition]) -> impl Iterator<Item = &'a RowDecl> {
