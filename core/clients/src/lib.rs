@@ -3,18 +3,18 @@
 //! Each client has a feature named after its crate. No features are enabled by default.
 //!
 //! ```
-//! use derrno::{Effect, Situation};
+//! use derrno::{Effect, Operation};
 //! let db = rusqlite::Connection::open_in_memory().unwrap();
 //! db.execute_batch("CREATE TABLE t(v UNIQUE); INSERT INTO t VALUES(1)").unwrap();
 //! let error = db.execute("INSERT INTO t VALUES(1)", []).unwrap_err();
-//! assert!(!derrno_clients::may_retry(&error, Situation::IDEMPOTENT));
+//! assert!(!derrno_clients::may_retry(&error, Operation::IDEMPOTENT));
 //! let code = derrno_clients::from_error(&error);
 //! assert_eq!(code.to_string(), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
 //! assert_eq!(code.verdict().effect(), Effect::NotApplied);
 //! ```
 //!
 //! With `backon`, the retry condition is one line:
-//! `publish.retry(backoff).when(|e| may_retry(e, Situation::DEDUP))`.
+//! `publish.retry(backoff).when(|e| may_retry(e, Operation::UNIQUE))`.
 //!
 //! | feature | the code is taken from |
 //! | --- | --- |
@@ -34,13 +34,13 @@ use std::io;
 
 use derrno::codes::errno;
 #[allow(unused_imports)] // which are used depends on the enabled clients
-use derrno::{Code, Domain, Facts, Situation, Status};
+use derrno::{Code, Domain, Facts, Operation, Status};
 
 /// Returns whether the request may be retried, by applying
 /// [`Verdict::may_retry`](derrno::Verdict::may_retry) to the error's [status](from_error). Returns
 /// `false` for an unknown error.
-pub fn may_retry<E: AsError + ?Sized>(error: &E, situation: Situation) -> bool {
-    from_error(error).verdict().may_retry(situation)
+pub fn may_retry<E: AsError + ?Sized>(error: &E, operation: Operation) -> bool {
+    from_error(error).verdict().may_retry(operation)
 }
 
 /// Returns the status of the first recognized error in the [`source`](Error::source) chain,
@@ -65,8 +65,8 @@ pub fn from_error<E: AsError + ?Sized>(error: &E) -> Status {
 /// place, as `OR FAIL`, `ON CONFLICT FAIL` and `RAISE(FAIL)` do. It also detects that a failed
 /// statement was rolled back. Call it before the next statement on `connection`.
 ///
-/// SQLite's change count excludes rows written by triggers, so use [`Situation::NON_ATOMIC`] if a
-/// trigger writes before such a failure.
+/// SQLite's change count excludes rows written by triggers, so use [`Operation::SEVERAL_STEPS`] if
+/// a trigger writes before such a failure.
 ///
 /// ```
 /// let db = rusqlite::Connection::open_in_memory().unwrap();

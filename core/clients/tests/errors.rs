@@ -5,7 +5,7 @@ use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::time::Duration;
 
-use derrno::{Advice, Effect, Kind, Lost, Situation};
+use derrno::{Advice, Effect, Kind, Lost, Operation};
 use derrno_clients::{AsError, from_error, may_retry};
 
 fn displayed<E: AsError + ?Sized>(error: &E) -> String {
@@ -47,7 +47,7 @@ fn io_error_keeps_its_os_number() {
     assert_eq!(displayed(&error), "errno:2 ENOENT");
     let closed = std::io::Error::from(std::io::ErrorKind::UnexpectedEof);
     assert_eq!(displayed(&closed), "errno:1100 NO_RESPONSE");
-    assert!(may_retry(&closed, Situation::IDEMPOTENT) && !may_retry(&closed, Situation::PLAIN));
+    assert!(may_retry(&closed, Operation::IDEMPOTENT) && !may_retry(&closed, Operation::WRITE));
     let wraps = std::io::Error::other(std::io::Error::from_raw_os_error(111));
     assert_eq!(
         displayed(&wraps),
@@ -58,7 +58,7 @@ fn io_error_keeps_its_os_number() {
     assert_eq!(displayed(&*boxed), "errno:1100 NO_RESPONSE");
     let unknown = std::io::Error::other("not an OS error");
     assert!(
-        from_error(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Situation::IDEMPOTENT)
+        from_error(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Operation::IDEMPOTENT)
     );
 }
 
@@ -175,7 +175,7 @@ fn async_nats_error_is_identified_by_its_kind() {
     );
     let timed_out = PublishError::new(PublishErrorKind::TimedOut);
     assert_eq!(displayed(&timed_out), "nats:26 NATS_TIMEOUT");
-    assert!(!may_retry(&timed_out, Situation::PLAIN) && may_retry(&timed_out, Situation::DEDUP));
+    assert!(!may_retry(&timed_out, Operation::WRITE) && may_retry(&timed_out, Operation::UNIQUE));
     assert!(
         from_error(&PublishError::new(PublishErrorKind::Other))
             .verdict()
@@ -230,7 +230,10 @@ fn refused_connection_maps_to_a_connect_error() {
             &by_grpc,
             &by_postgres,
         ] {
-            assert!(may_retry(error, Situation::PLAIN), "{error:?}");
+            assert!(
+                may_retry(error, Operation::WRITE.new_session()),
+                "{error:?}"
+            );
         }
     });
 }
@@ -247,7 +250,7 @@ fn reqwest_distinguishes_statuses_resets_and_timeouts() {
     );
     let closed = get(serve(b"")).unwrap_err();
     assert_eq!(displayed(&closed), "errno:104 ECONNRESET", "{closed:?}");
-    assert!(may_retry(&closed, Situation::IDEMPOTENT) && !may_retry(&closed, Situation::PLAIN));
+    assert!(may_retry(&closed, Operation::IDEMPOTENT) && !may_retry(&closed, Operation::WRITE));
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", silent.local_addr().unwrap());
     let client = reqwest::Client::builder()
@@ -287,7 +290,7 @@ fn postgres_error_keeps_its_sqlstate() {
         "sqlstate:57P03 cannot_connect_now",
         "{error:?}"
     );
-    assert!(may_retry(&sqlx_core::Error::PoolTimedOut, Situation::PLAIN));
+    assert!(may_retry(&sqlx_core::Error::PoolTimedOut, Operation::WRITE));
     assert!(
         from_error(&sqlx_core::Error::RowNotFound)
             .verdict()
@@ -352,7 +355,7 @@ fn may_retry_works_as_a_backon_predicate() {
     let end = run(async {
         publish
             .retry(backoff)
-            .when(|error| may_retry(error, Situation::DEDUP))
+            .when(|error| may_retry(error, Operation::UNIQUE))
             .await
     });
     assert_eq!(
