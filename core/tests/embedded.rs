@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use derrno::codes::embedded;
-use derrno::{Effect, Kind, Situation, Status, ToCode};
+use derrno::{Effect, Kind, Operation, Status, ToCode};
 use embassy_net::{dns, tcp, udp};
 use embedded_hal::i2c::NoAcknowledgeSource;
 use embedded_hal::{digital, i2c, pwm, spi};
@@ -114,15 +114,15 @@ fn a_failed_bus_transfer_may_have_been_applied() {
     {
         assert_eq!(row.verdict().effect(), Effect::MaybeApplied, "{row:?}");
         assert!(
-            row.name().starts_with("Spi") || row.verdict().may_retry(Situation::IDEMPOTENT),
+            row.name().starts_with("Spi") || row.verdict().may_retry(Operation::IDEMPOTENT),
             "{row:?}"
         );
     }
-    assert!(!ErrorKind::TimedOut.verdict().may_retry(Situation::PLAIN));
+    assert!(!ErrorKind::TimedOut.verdict().may_retry(Operation::WRITE));
     assert!(
         tcp::ConnectError::TimedOut
             .verdict()
-            .may_retry(Situation::PLAIN)
+            .may_retry(Operation::WRITE)
     );
 }
 

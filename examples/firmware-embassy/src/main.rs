@@ -7,7 +7,7 @@
 #[allow(unsafe_code)]
 mod board; // stands in for your HAL
 
-use derrno::Situation;
+use derrno::Operation;
 use derrno::log::{LogErr, ResetReason, Store};
 use derrno::retry::{DelayClock, Retry};
 use embassy_time::{Delay, Duration, Instant, Timer};
@@ -41,11 +41,11 @@ fn SysTick() {
 
 #[embassy_executor::task]
 async fn control(mut i2c: board::I2c) {
-    let retry = Retry::new(Duration::from_secs(2).into(), Situation::IDEMPOTENT);
+    let retry = Retry::new(Duration::from_secs(2).into(), Operation::READ);
     loop {
         Timer::after_millis(200).await;
         let mut level = [0];
-        let read = async || i2c.read(0x48, &mut level).await.log_err();
+        let read = async |_| i2c.read(0x48, &mut level).await.log_err();
         let clock = DelayClock::new(Delay, || Instant::now().as_millis(), board::SERIAL_NUMBER);
         match retry.run_async_mut(clock, read).await {
             Ok(()) if level == [0] => derrno::log!(PumpError::DryRun),

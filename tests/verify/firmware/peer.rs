@@ -5,7 +5,7 @@
 use std::io::{Read as _, Write as _};
 use std::process::{Child, ChildStdin, ChildStdout};
 
-use derrno::Situation;
+use derrno::Operation;
 use derrno::retry::Outcome;
 use derrno_tests::random::Random;
 
@@ -13,9 +13,7 @@ use derrno_tests::board::BOARDS;
 
 /// The response timeout and the maximum delay of a request, in milliseconds.
 const TIMEOUT: u32 = 300;
-const MAX_DELAY: u32 = 2_500;
-/// The server's deduplication window, which equals the window that the retry engine assumes.
-const DEDUP_WINDOW: u32 = 120_000;
+const MAX_DELAY: u32 = 10_000;
 const WRITES: u32 = 400;
 
 /// Totals over all writes.
@@ -27,6 +25,7 @@ struct Count {
     duplicated: u32,
     wrongly_failed: u32,
     in_doubt: u32,
+    unique_in_doubt: u32,
     attempts: u32,
 }
 
@@ -35,9 +34,8 @@ struct Peer {
     from_board: ChildStdout,
     random: Random,
     now: u32,
-    situation: Situation,
+    operation: Operation,
     effects: u32,
-    stored: Option<u32>,
     /// The arrival times of delayed requests.
     late: Vec<u32>,
     /// The attempt whose delayed response is delivered before the next response.
@@ -63,30 +61,19 @@ impl Peer {
             .expect("the board reads its input");
     }
 
-    /// Delivers a request at the given time, and returns the response's type letter.
-    fn deliver(&mut self, at: u32) -> u8 {
-        let known = self.stored.is_some_and(|stored| {
-            self.situation.contains(Situation::GUARDED)
-                || self.situation.contains(Situation::DEDUP) && at - stored < DEDUP_WINDOW
-        });
-        if known {
-            return if self.situation.contains(Situation::GUARDED) {
-                b'x'
-            } else {
-                b'o'
-            };
+    /// Delivers a request, and returns the response's type letter.
+    fn deliver(&mut self) -> u8 {
+        if self.effects > 0 && self.operation == Operation::UNIQUE {
+            return b'x';
         }
         self.effects += 1;
-        self.stored = Some(at);
         b'o'
     }
 
     fn advance(&mut self, ms: u32) {
         self.now += ms;
-        let mut due: Vec<u32> = self.late.extract_if(.., |at| *at <= self.now).collect();
-        due.sort_unstable();
-        for at in due {
-            self.deliver(at);
+        for _ in 0..self.late.extract_if(.., |at| *at <= self.now).count() {
+            self.deliver();
         }
     }
 
@@ -108,14 +95,14 @@ impl Peer {
                         self.late.push(at);
                     }
                     _ => {
-                        self.deliver(self.now); // the response is lost or delayed
+                        self.deliver(); // the response is lost or delayed
                         self.late_response = (roll < 34).then_some(number);
                     }
                 }
                 self.advance(TIMEOUT);
                 b't'
             }
-            _ => self.deliver(self.now),
+            _ => self.deliver(),
         };
         self.respond(letter, number);
     }
@@ -130,28 +117,30 @@ impl Peer {
         let applied = self.effects > 0;
         match outcome {
             done if done == Outcome::Done as u32 => count.lost += u32::from(!applied),
-            doubt if doubt == Outcome::InDoubt as u32 => count.in_doubt += 1,
+            doubt if doubt == Outcome::InDoubt as u32 => {
+                count.in_doubt += 1;
+                count.unique_in_doubt += u32::from(self.operation == Operation::UNIQUE);
+            }
             _ => count.wrongly_failed += u32::from(applied),
         }
     }
 
-    /// Sends the situation flags for the next write, or tells the board to exit.
+    /// Sends the operation for the next write, or tells the board to exit.
     fn next(&mut self) {
-        let situations = [
-            (Situation::PLAIN, true),
-            (Situation::GUARDED, true),
-            (Situation::DEDUP, false),
-            (Situation::PLAIN, false),
+        let operations = [
+            (Operation::WRITE, true),
+            (Operation::UNIQUE, true),
+            (Operation::WRITE, false),
         ];
-        let (situation, verify) = situations[self.count.writes as usize % situations.len()];
-        self.situation = situation;
-        (self.effects, self.stored, self.late_response) = (0, None, None);
+        let (operation, verify) = operations[self.count.writes as usize % operations.len()];
+        self.operation = operation;
+        (self.effects, self.late_response) = (0, None);
         let letter = if self.count.writes < WRITES {
             b'n'
         } else {
             b'e'
         };
-        self.respond(letter, u32::from(situation.bits()) | u32::from(verify) << 8);
+        self.respond(letter, u32::from(operation.bits()) | u32::from(verify) << 8);
     }
 
     fn serve(mut self) -> Count {
@@ -196,9 +185,8 @@ fn board_writes_once_over_a_lossy_link() {
                 from_board: board.stdout.take().expect("piped"),
                 random: Random(11),
                 now: u32::MAX / 2 - 100_000, // the clock crosses 2^31 during the test
-                situation: Situation::PLAIN,
+                operation: Operation::WRITE,
                 effects: 0,
-                stored: None,
                 late: Vec::new(),
                 late_response: None,
                 count: Count::default(),
@@ -217,9 +205,9 @@ fn board_writes_once_over_a_lossy_link() {
             "{}: {count:?}",
             board.machine
         );
-        // Only writes with neither verification nor an ID may end in doubt.
+        // Only writes without a key may end in doubt.
         assert!(
-            count.in_doubt > 0 && count.in_doubt < WRITES / 4,
+            count.in_doubt > 0 && count.unique_in_doubt == 0,
             "{}: {count:?}",
             board.machine
         );

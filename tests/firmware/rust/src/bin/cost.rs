@@ -20,8 +20,8 @@
 use core::hint::black_box;
 use core::sync::atomic::{AtomicU32, Ordering::Relaxed};
 
-use derrno::retry::{Request, ThrottleState};
-use derrno::{Domain, Kind, Situation, Status, Verdict};
+use derrno::retry::{BudgetState, Options, Request};
+use derrno::{Domain, Kind, Operation, Status, Verdict};
 use derrno_firmware::board::{start_clock, ticks};
 use derrno_firmware::{done, entry, host};
 
@@ -136,10 +136,10 @@ fn stack(work: fn(Domain, i32) -> Verdict, native: i32) -> u32 {
 }
 
 /// The states are static so that they do not count toward the stack usage of a decision.
-static mut STATES: (Request, ThrottleState) = INITIAL;
-const INITIAL: (Request, ThrottleState) = (
-    Request::new(0, 60_000, Situation::GUARDED).with_verify(),
-    ThrottleState::new(),
+static mut STATES: (Request, BudgetState) = INITIAL;
+const INITIAL: (Request, BudgetState) = (
+    Request::new(&Options::new(60_000, Operation::UNIQUE), 0),
+    BudgetState::new(),
 );
 /// The number of decisions that are timed for each kind.
 const DECISIONS: u32 = 100;
@@ -148,16 +148,16 @@ const DECISIONS: u32 = 100;
 #[inline(never)]
 fn decide(_: Domain, native: i32) -> Verdict {
     // SAFETY: this program has one thread, and no interrupt handler accesses the states.
-    let (request, throttle) = unsafe { &mut *(&raw mut STATES) };
+    let (request, budget) = unsafe { &mut *(&raw mut STATES) };
     *request = black_box(&INITIAL).0;
-    request.poll(throttle, black_box(4_711));
-    request.report(
-        throttle,
-        Verdict::from_bits(native.cast_unsigned()),
-        0,
-        4_711,
-        native.cast_unsigned(),
-    );
+    request.poll(budget, black_box(4_711));
+    let verdict = Verdict::from_bits(native.cast_unsigned());
+    if verdict.is_ok() {
+        request.report_success(budget, 4_711);
+    } else {
+        let failure = derrno_firmware::failure(verdict);
+        request.report_failure(budget, &failure, 4_711, native.cast_unsigned());
+    }
     Verdict::from_bits(request.outcome() as u32)
 }
 

@@ -9,10 +9,10 @@
 #![no_std]
 #![no_main]
 
-use derrno::retry::{Outcome, Request, Step, ThrottleState, Verification};
-use derrno::{Kind, Situation, Verdict};
+use derrno::retry::{BudgetState, Options, Outcome, Request, Step, Verification};
+use derrno::{Kind, Operation, Verdict};
 use derrno_firmware::board::{receive, send};
-use derrno_firmware::{done, entry};
+use derrno_firmware::{done, entry, failure};
 
 /// The timeout for each request, in milliseconds.
 const TIMEOUT: u32 = 60_000;
@@ -45,41 +45,37 @@ impl Peer {
     }
 }
 
-/// The low byte of `options` holds the situation flags, and bit 8 enables verification.
-fn write(peer: &mut Peer, throttle: &mut ThrottleState, options: u32) -> (Outcome, u32) {
-    let request = Request::new(peer.now, TIMEOUT, Situation::from_bits(options as u8));
-    let mut request = if options & 0x100 == 0 {
-        request
-    } else {
-        request.with_verify()
-    };
+/// The low byte of `options` holds the operation, and bit 8 enables verification.
+fn write(peer: &mut Peer, budget: &mut BudgetState, options: u32) -> (Outcome, u32) {
+    let can_verify = options & 0x100 != 0;
+    let mut options = Options::new(TIMEOUT, Operation::from_bits(options as u8));
+    options.can_verify = can_verify;
+    let mut request = Request::new(&options, peer.now);
     loop {
-        match request.poll(throttle, peer.now) {
-            Step::Send | Step::Redo => {
+        match request.poll(budget, peer.now) {
+            Step::Send => {
                 let number = request.attempts();
                 let mut response = peer.message(b'p', number, 0);
                 while response.1 != number {
                     response = peer.response(); // skip a late response to an earlier attempt
                 }
                 let kind = match response.0 {
-                    b'o' => Kind::OK,
+                    b'o' => {
+                        request.report_success(budget, peer.now);
+                        continue;
+                    }
                     b'b' => Kind::BUSY,
                     b'x' => Kind::ALREADY_EXISTS,
                     _ => Kind::TIMEOUT,
                 };
-                request.report(
-                    throttle,
-                    Verdict::from_kind(kind),
-                    0,
-                    peer.now,
-                    peer.random(),
-                );
+                let failure = failure(Verdict::from_kind(kind));
+                request.report_failure(budget, &failure, peer.now, peer.random());
             }
             Step::Verify => {
                 let verification = match peer.message(b'l', 0, 0).0 {
-                    b'1' => Verification::Applied(()),
-                    b'0' => Verification::NotApplied,
-                    _ => Verification::Unknown,
+                    b'1' => Ok(Verification::Found(())),
+                    b'0' => Ok(Verification::NotFound),
+                    _ => Err(Verdict::from_kind(Kind::TIMEOUT)),
                 };
                 request.report_verification(verification, peer.now, peer.random());
             }
@@ -92,11 +88,11 @@ fn write(peer: &mut Peer, throttle: &mut ThrottleState, options: u32) -> (Outcom
 #[entry]
 fn main() -> ! {
     let mut peer = Peer { now: 0, random: 1 };
-    let mut throttle = ThrottleState::new();
-    let (mut letter, mut situation) = peer.message(b'd', 0, 0);
+    let mut budget = BudgetState::new();
+    let (mut letter, mut operation) = peer.message(b'd', 0, 0);
     while letter != b'e' {
-        let (outcome, attempts) = write(&mut peer, &mut throttle, situation);
-        (letter, situation) = peer.message(b'd', outcome as u32, attempts);
+        let (outcome, attempts) = write(&mut peer, &mut budget, operation);
+        (letter, operation) = peer.message(b'd', outcome as u32, attempts);
     }
     done()
 }
