@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use derrno::{Domain, Row, Situation, Status, Table, Verdict};
+use derrno::{Domain, Row, Operation, Status, Table, Verdict};
 
 use crate::workspace::{read, root};
 
@@ -128,8 +128,8 @@ pub fn parents(row: &Row) -> String {
 #[must_use]
 pub fn retry_decision(verdict: Verdict) -> &'static str {
     match (
-        verdict.may_retry(Situation::CAN_RENEW),
-        verdict.may_retry(Situation::CAN_RENEW | Situation::IDEMPOTENT),
+        verdict.may_retry(Operation::WRITE.new_session()),
+        verdict.may_retry(Operation::IDEMPOTENT.new_session()),
     ) {
         (true, _) => "yes",
         (false, true) => "if idempotent",

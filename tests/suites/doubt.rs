@@ -3,8 +3,7 @@
 use std::collections::HashSet;
 
 use derrno::codes::{dqlite, fluss, jetstream, mysql, nats, sqlstate};
-use derrno::retry::{Request, Step, ThrottleState};
-use derrno::{Domain, Doubt, Effect, Facts, Kind, Row, Situation, Status, Verdict};
+use derrno::{Domain, Doubt, Effect, Facts, Kind, Row, Status, Verdict};
 use derrno_codes::Definition;
 use derrno_tests::catalog::table;
 
@@ -216,40 +215,5 @@ fn a_resending_client_puts_every_failure_in_doubt_except_for_a_read() {
             Effect::NotApplied,
             "{status}"
         );
-    }
-}
-
-#[test]
-fn may_retry_and_may_redo_agree_with_the_loop() {
-    let retries = |verdict, situation| {
-        let (mut request, mut throttle) =
-            (Request::new(0, 600_000, situation), ThrottleState::new());
-        request.poll(&mut throttle, 0);
-        request.report(&mut throttle, verdict, 0, 1, 0);
-        !matches!(request.planned_step(), Step::Finished(_))
-    };
-    let facts = [Facts::NONE, Facts::READ, Facts::RESENT];
-    let verdicts: HashSet<Verdict> = rows()
-        .flat_map(|row| facts.map(|facts| row.status().with(facts).verdict()))
-        .collect();
-    for verdict in verdicts {
-        for situation in (0..=u8::MAX).map(Situation::from_bits) {
-            let (retry, redo) = (verdict.may_retry(situation), verdict.may_redo(situation));
-            assert!(
-                !retry || retries(verdict, situation),
-                "{verdict} {situation:?}"
-            );
-            // With these two flags, the loop also runs a whole body again.
-            let reruns = [Situation::CAN_REDO, Situation::NON_ATOMIC];
-            if !reruns.iter().any(|flag| situation.contains(*flag)) {
-                assert_eq!(
-                    retry,
-                    retries(verdict, situation),
-                    "{verdict} {situation:?}"
-                );
-            }
-            let whole = situation | Situation::CAN_REDO;
-            assert!(!redo || retries(verdict, whole), "{verdict} {situation:?}");
-        }
     }
 }

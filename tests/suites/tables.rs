@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use derrno::{
-    Advice, Domain, Effect, Facts, Kind, Lost, Origin, ParseError, Row, Severity, Situation,
+    Advice, Domain, Effect, Facts, Kind, Lost, Operation, Origin, ParseError, Row, Severity,
     Status, Verdict,
 };
 
@@ -73,7 +73,7 @@ fn write_that_may_have_been_applied_is_not_retried() {
         match verdict.effect() {
             Effect::MaybeApplied | Effect::Applied => {
                 assert_eq!(
-                    verdict.may_retry(Situation::PLAIN),
+                    verdict.may_retry(Operation::WRITE.new_session()),
                     verdict.advice() == Advice::CONTINUE,
                     "{code}"
                 )
@@ -122,7 +122,7 @@ fn each_field_is_read_from_its_documented_bits() {
         ],
         [10, 8, 4, 4]
     );
-    assert_eq!((Lost::ALL.len(), Situation::ALL.len()), (7, 8));
+    assert_eq!(Lost::ALL.len(), 7);
 }
 
 /// A naive reference implementation of `is_a`.
@@ -534,7 +534,7 @@ fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
         }
     }
     for verdict in resets.map(Status::verdict) {
-        assert!(verdict.may_retry(Situation::PLAIN) && verdict.lost() == Lost::NOTHING);
+        assert!(verdict.may_retry(Operation::WRITE) && verdict.lost() == Lost::NOTHING);
     }
 }
 
@@ -548,7 +548,7 @@ fn close_and_fsync_are_never_retried() {
         for context in [CLOSE, FSYNC] {
             let verdict = row.status().in_context(context).verdict();
             assert!(
-                !verdict.may_retry(Situation::IDEMPOTENT | Situation::CAN_RENEW),
+                !verdict.may_retry(Operation::IDEMPOTENT.new_session()),
                 "{} in {context:?}",
                 row.status()
             );
@@ -614,7 +614,7 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
                 "{code} with status {status}"
             );
             assert!(
-                !code.verdict().may_retry(Situation::PLAIN),
+                !code.verdict().may_retry(Operation::WRITE),
                 "{code} with status {status}"
             );
             assert_eq!(code.native(), err);
@@ -634,25 +634,28 @@ fn kafka_retry_decisions_are_safe() {
     use derrno::codes::kafka::classify;
     for err in [15, 16, 51, -185] {
         assert!(
-            !classify(err).may_retry(Situation::PLAIN)
-                && classify(err).may_retry(Situation::IDEMPOTENT)
+            !classify(err).may_retry(Operation::WRITE)
+                && classify(err).may_retry(Operation::IDEMPOTENT)
         );
-        assert!(!classify(err).may_redo(Situation::IN_TRANSACTION), "{err}");
-    }
-    for err in [22, 25, 27, 49, 110, 113, 120, -142, -147] {
-        assert!(!classify(err).may_retry(Situation::IDEMPOTENT), "{err}");
-        assert!(classify(err).may_redo(Situation::IDEMPOTENT), "{err}");
-    }
-    assert!(
-        classify(120).may_redo(Situation::IN_TRANSACTION)
-            && !classify(49).may_redo(Situation::IN_TRANSACTION)
-    );
-    for err in [47, 48, 52, 82, 90, -144, -149, -150] {
-        let all = Situation::IDEMPOTENT | Situation::GUARDED | Situation::DEDUP;
         assert!(
-            !classify(err).may_retry(all) && !classify(err).may_redo(all),
+            !classify(err).may_retry(Operation::WRITE.transaction()),
             "{err}"
         );
+    }
+    for err in [22, 25, 27, 49, 110, 113, 120, -142, -147] {
+        assert!(!classify(err).may_retry(Operation::IDEMPOTENT), "{err}");
+        assert!(
+            classify(err).may_retry(Operation::IDEMPOTENT.transaction().new_session()),
+            "{err}"
+        );
+    }
+    assert!(
+        classify(120).may_retry(Operation::WRITE.transaction())
+            && !classify(49).may_retry(Operation::WRITE.transaction())
+    );
+    for err in [47, 48, 52, 82, 90, -144, -149, -150] {
+        let any = Operation::IDEMPOTENT.transaction().new_session();
+        assert!(!classify(err).may_retry(any), "{err}");
     }
 }
 

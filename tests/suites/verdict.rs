@@ -1,9 +1,9 @@
-//! Building verdicts and situations, formatting them, and converting kinds to other error types.
+//! Building verdicts and operations, formatting them, and converting kinds to other error types.
 
 use std::io::ErrorKind;
 
 use derrno::codes::zookeeper;
-use derrno::{Kind, Origin, Situation, Status, Verdict};
+use derrno::{Kind, Operation, Origin, Status, Verdict};
 
 #[test]
 fn a_default_origin_applies_only_to_an_error_without_one() {
@@ -15,12 +15,6 @@ fn a_default_origin_applies_only_to_an_error_without_one() {
     );
     assert_eq!(from_client.with_default_origin(Origin::HOST), from_client);
     assert_eq!(Verdict::OK.with_default_origin(Origin::HOST), Verdict::OK);
-}
-
-#[test]
-fn setting_a_flag_twice_keeps_it() {
-    let situation = Situation::IN_TRANSACTION | Situation::DEDUP;
-    assert_eq!(situation | Situation::IN_TRANSACTION, situation);
 }
 
 #[test]
@@ -51,7 +45,7 @@ fn formatted_values_contain_their_names() {
         (format!("{}", verdict.into_unlisted()), "unlisted"),
         (format!("{verdict:?}"), "connection_lost"),
         (format!("{:?}", verdict.kind()), "connection_lost"),
-        (format!("{:?}", Situation::DEDUP), "DEDUP"),
+        (format!("{:?}", Operation::UNIQUE), "unique"),
         (format!("{code:?}"), "CONNECTIONLOSS"),
         (format!("[{code:<30}]"), "CONNECTIONLOSS   ]"),
         (format!("{row:?}"), "CONNECTIONLOSS"),
@@ -97,7 +91,7 @@ fn an_unlisted_code_gets_the_kind_of_its_status_but_is_never_retried() {
     ] {
         let verdict = derrno::internal::http_fallback(number);
         assert_eq!(
-            (verdict.kind(), verdict.may_retry(Situation::IDEMPOTENT)),
+            (verdict.kind(), verdict.may_retry(Operation::IDEMPOTENT)),
             (kind, false),
             "{number}"
         );

@@ -1,7 +1,7 @@
 //! Regression tests for verdicts that led to duplicate writes or hid data loss. The reasons are
 //! documented with the affected rows and notices.
 
-use derrno::{Effect, Facts, Severity, Situation, Status};
+use derrno::{Effect, Facts, Operation, Severity, Status};
 
 #[test]
 fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
@@ -33,8 +33,7 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
     let is_unsafe = |code: &Status| {
         let verdict = code.verdict();
         verdict.effect() != Effect::MaybeApplied
-            || verdict.may_retry(Situation::PLAIN)
-            || verdict.may_redo(Situation::PLAIN)
+            || verdict.may_retry(Operation::WRITE.transaction().new_session())
     };
     let all = decoded
         .into_iter()
@@ -53,7 +52,7 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
         assert!(
             code.with(Facts::SENT_ONCE)
                 .verdict()
-                .may_retry(Situation::PLAIN),
+                .may_retry(Operation::WRITE),
             "{code}"
         );
     }

@@ -2,7 +2,7 @@
 
 use derrno::codes::dqlite;
 use derrno::wire::{Decoded, dqlite::message};
-use derrno::{Effect, Kind, Situation, Status};
+use derrno::{Effect, Kind, Operation, Status};
 
 use super::in_doubt;
 
@@ -80,7 +80,7 @@ fn raft_text_with_code_1_is_a_raft_error_not_an_sql_error() {
             "{text}"
         );
         assert!(
-            !failure(1, text).verdict().may_retry(Situation::PLAIN),
+            !failure(1, text).verdict().may_retry(Operation::WRITE),
             "{text}"
         );
     }
@@ -126,7 +126,7 @@ fn an_interrupt_on_the_wire_means_that_the_leader_stepped_down() {
     assert!(
         failure(9, "interrupted")
             .verdict()
-            .may_retry(Situation::IDEMPOTENT | Situation::CAN_RENEW)
+            .may_retry(Operation::IDEMPOTENT.new_session())
     );
 }
 
@@ -136,11 +136,14 @@ fn request_with_several_statements_is_not_retried() {
         failure(5, "database is locked"),
         dqlite::from_failure(10250, b"not leader"),
     ] {
-        assert!(code.verdict().may_retry(Situation::CAN_RENEW), "{code}");
+        assert!(
+            code.verdict().may_retry(Operation::WRITE.new_session()),
+            "{code}"
+        );
         assert!(
             !code
                 .verdict()
-                .may_retry(Situation::CAN_RENEW | Situation::NON_ATOMIC),
+                .may_retry(Operation::SEVERAL_STEPS.new_session()),
             "{code}"
         );
     }

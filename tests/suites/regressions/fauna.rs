@@ -1,7 +1,7 @@
 //! Regression tests for Fauna.
 
 use derrno::wire::{Decoded, fauna};
-use derrno::{Advice, Kind, Situation, Status};
+use derrno::{Advice, Kind, Operation, Status};
 
 use super::in_doubt;
 
@@ -83,5 +83,5 @@ fn code_in_graphql_extensions_is_recognised() {
         200,
         r#"{"data":null,"errors":[{"message":"Cannot query field."}]}"#,
     );
-    assert!(unnamed.verdict().is_unlisted() && !unnamed.verdict().may_retry(Situation::IDEMPOTENT));
+    assert!(unnamed.verdict().is_unlisted() && !unnamed.verdict().may_retry(Operation::IDEMPOTENT));
 }

@@ -10,7 +10,7 @@ mod nats;
 mod network;
 mod zookeeper;
 
-use derrno::{Advice, Effect, Kind, Situation, Status};
+use derrno::{Advice, Effect, Kind, Operation, Status};
 
 /// Asserts that a code has this kind, may have been applied, and does not permit retrying a plain
 /// request.
@@ -22,7 +22,7 @@ fn in_doubt(code: Status, kind: Kind) {
         "{code}"
     );
     assert!(
-        !verdict.may_retry(Situation::CAN_RENEW) && !verdict.may_redo(Situation::CAN_RENEW),
+        !verdict.may_retry(Operation::WRITE.transaction().new_session()),
         "{code}"
     );
 }

@@ -1,7 +1,7 @@
 //! Regression tests for NATS and JetStream.
 
 use derrno::wire::{Decoded, nats};
-use derrno::{Advice, Domain, Facts, Kind, Situation, Status};
+use derrno::{Advice, Domain, Facts, Kind, Operation, Status};
 
 use super::{in_doubt, refused};
 
@@ -293,7 +293,7 @@ fn service_error_code_has_a_message() {
     assert!(failure.status.message().is_some());
     in_doubt(failure.status, Kind::NOT_FOUND);
     assert!(
-        !failure.status.verdict().may_retry(Situation::IDEMPOTENT),
+        !failure.status.verdict().may_retry(Operation::IDEMPOTENT),
         "a service's own code guarantees nothing"
     );
     assert_eq!(

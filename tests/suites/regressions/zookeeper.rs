@@ -1,6 +1,6 @@
 //! Regression tests for ZooKeeper and kazoo.
 
-use derrno::Situation;
+use derrno::Operation;
 use derrno::codes::zookeeper::{self, from_client, from_state};
 
 #[test]
@@ -18,6 +18,6 @@ fn states_map_to_codes_and_an_errno_is_not_a_success() {
 #[test]
 fn an_expired_session_permits_a_retry_only_if_the_caller_opens_a_new_one() {
     let expired = from_state(-112).verdict();
-    assert!(!expired.may_retry(Situation::IDEMPOTENT));
-    assert!(expired.may_retry(Situation::IDEMPOTENT | Situation::CAN_RENEW));
+    assert!(!expired.may_retry(Operation::IDEMPOTENT));
+    assert!(expired.may_retry(Operation::IDEMPOTENT.new_session()));
 }

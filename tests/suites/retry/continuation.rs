@@ -1,10 +1,10 @@
 //! Tests how the retry engine handles codes that mean "call again to continue".
 
 use derrno::retry::{Step, StopReason};
-use derrno::{Advice, Domain, Effect, Kind, Row, Severity, Situation, Status, Verdict};
+use derrno::{Advice, Domain, Effect, Kind, Operation, Row, Severity, Status, Verdict};
 use derrno_codes::{Answer, Mentions};
 
-use super::{Caller, DONE, FAILED, IN_DOUBT};
+use super::{Caller, DONE, FAILED, IN_DOUBT, failure};
 
 /// Codes for an operation that is in progress and is resumed by making the same call again.
 const CONTINUE: [&str; 17] = [
@@ -106,12 +106,8 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
             read_back,
             "{code}: continuing needs no read-back"
         );
-        for situation in [
-            Situation::PLAIN,
-            Situation::IDEMPOTENT,
-            Situation::IN_TRANSACTION,
-        ] {
-            let mut caller = Caller::with_timeout(60_000, situation);
+        for operation in [Operation::WRITE, Operation::IDEMPOTENT, Operation::READ] {
+            let mut caller = Caller::new(60_000, operation);
             (0..500).for_each(|_| assert_eq!(caller.attempt(verdict), Step::Send, "{code}"));
             assert_eq!(caller.request.attempts(), 1, "{code}");
             assert_eq!(caller.clone().attempt(Verdict::OK), DONE, "{code}");
@@ -126,10 +122,10 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
 #[test]
 fn operation_interrupted_by_the_deadline_is_in_doubt() {
     for code in codes(CONTINUE) {
-        let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
+        let mut caller = Caller::new(2_000, Operation::WRITE);
         let start = caller.now;
         while caller.wait() == Step::Send {
-            caller.report(code.verdict(), 0);
+            caller.report(failure(code.verdict()));
         }
         assert_eq!(caller.stopped(), (IN_DOUBT, StopReason::Deadline), "{code}");
         assert!(
@@ -142,9 +138,9 @@ fn operation_interrupted_by_the_deadline_is_in_doubt() {
 #[test]
 fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
     for code in codes(NOT_STARTED) {
-        let mut caller = Caller::with_timeout(2_000, Situation::PLAIN);
+        let mut caller = Caller::new(2_000, Operation::WRITE);
         while caller.wait() == Step::Send {
-            caller.report(code.verdict(), 0);
+            caller.report(failure(code.verdict()));
         }
         assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline), "{code}");
         assert!(caller.request.attempts() > 3, "{code}");
@@ -155,14 +151,14 @@ fn a_call_that_did_nothing_is_retried_and_never_in_doubt() {
 fn request_is_not_retried_if_that_could_apply_it_twice() {
     for code in codes(WAIT_ELSEWHERE) {
         assert_eq!(
-            Caller::new(Situation::PLAIN).attempt(code.verdict()),
+            Caller::new(60_000, Operation::WRITE).attempt(code.verdict()),
             IN_DOUBT,
             "{code}"
         );
     }
     for code in codes(CONTINUE) {
         assert_eq!(
-            Caller::new(Situation::NON_ATOMIC).attempt(code.verdict()),
+            Caller::new(60_000, Operation::SEVERAL_STEPS).attempt(code.verdict()),
             IN_DOUBT,
             "{code}"
         );

@@ -1,126 +1,90 @@
-//! Compares the engine's decisions with tests/snapshots/decisions.txt, for every row's verdict in
-//! every situation. `cargo xtask generate` writes that file.
+//! Pins the engine's first decision for every row's verdict in tests/snapshots/decisions.txt, which
+//! `cargo xtask generate` writes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use derrno::retry::{Step, StopReason};
-use derrno::{Domain, Situation, Verdict};
+use derrno::retry::{Options, Step, StopReason};
+use derrno::{Operation, Verdict};
 use derrno_tests::block::write_mode;
 use derrno_tests::workspace::{read, root};
 
-use super::{Caller, DONE};
+use super::{Caller, DONE, FAILED, rows, verdicts};
 
 const FILE: &str = "tests/snapshots/decisions.txt";
-const HEAD: &str = "# What the retry engine does after a failure, by kind, advice, effect and lost.\n\
-# D done, G failed or in doubt, L the same because a session was lost, s send, t redo, v verify. The first group is for a\n\
-# first failure, the second for one after an attempt in doubt. The situations are: plain, IDEMPOTENT, GUARDED, DEDUP,\n\
-# verify, GUARDED + verify, IN_TRANSACTION, IN_TRANSACTION + CAN_REDO, the same + verify, NON_ATOMIC. The digest covers all.\n\
-# A dash means that no second attempt follows.\n";
-/// The option bit that enables verification. It is above the bits that `Situation` uses.
-const VERIFY: u16 = 0x100;
-const SHOWN: [u16; 10] = [0, 1, 4, 8, VERIFY, VERIFY | 4, 2, 34, VERIFY | 34, 16];
+const HEAD: &str = "\
+# What the retry engine does after a first failure, by kind, advice, effect and lost.
+# D done, F failed, ? in doubt, s send, v verify. The operations are write, write with verify, read,
+# idempotent, unique, several steps, write that rereads, and transaction. The second group is for
+# the same operations if they accept a new session.
+";
+const SHOWN: [(Operation, bool); 8] = [
+    (Operation::WRITE, false),
+    (Operation::WRITE, true),
+    (Operation::READ, false),
+    (Operation::IDEMPOTENT, false),
+    (Operation::UNIQUE, false),
+    (Operation::SEVERAL_STEPS, false),
+    (Operation::WRITE.rereads(), false),
+    (Operation::WRITE.transaction(), false),
+];
 
-/// Returns the letter that represents the decision in the snapshot, or `-` if the first attempt is
-/// in doubt and no second attempt follows.
-fn decision(verdict: Verdict, options: u16, doubt: bool) -> char {
-    let situation = Situation::from_bits(options as u8);
-    let mut caller = if options & VERIFY == 0 {
-        Caller::new(situation)
-    } else {
-        Caller::verifying(situation)
-    };
-    if doubt {
-        caller.poll();
-        caller.request.abandon(&mut caller.throttle, caller.now, 0);
-        if !matches!(caller.request.planned_step(), Step::Send | Step::Redo) {
-            return '-';
-        }
-    }
-    match caller.attempt(verdict) {
+fn decision(verdict: Verdict, operation: Operation, can_verify: bool) -> char {
+    let mut options = Options::new(60_000, operation);
+    options.can_verify = can_verify;
+    match Caller::with(options).attempt(verdict) {
         DONE => 'D',
+        FAILED => 'F',
         Step::Send => 's',
-        Step::Redo => 't',
         Step::Verify => 'v',
-        _ if caller.request.stop_reason() == Some(StopReason::SessionLost) => 'L',
-        _ => 'G',
+        _ => '?',
     }
 }
 
-/// Returns one line for each distinct verdict. Severity and origin must not affect a decision.
-fn lines() -> Vec<String> {
-    let (mut lines, mut seen) = (BTreeMap::new(), std::collections::HashSet::new());
-    for row in Domain::ALL
-        .iter()
-        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
-    {
-        let verdict = row.verdict();
-        if !seen.insert(verdict) {
-            continue;
+#[test]
+fn may_retry_is_the_first_decision_of_the_loop() {
+    for verdict in verdicts().into_iter().chain([Verdict::OK]) {
+        for operation in (0..=u8::MAX).map(Operation::from_bits) {
+            let refusal = Caller::new(0, operation).request.stop_reason();
+            let retries = refusal != Some(StopReason::InvalidOptions)
+                && decision(verdict, operation, false) == 's';
+            assert_eq!(
+                verdict.may_retry(operation),
+                retries,
+                "{verdict} {operation:?}"
+            );
         }
-        let (kind, advice, effect, lost) = (
-            verdict.kind(),
-            verdict.advice(),
-            verdict.effect(),
-            verdict.lost(),
-        );
-        let mut digest = 0xcbf2_9ce4_8422_2325_u64;
-        for situation in 0..2 * VERIFY {
-            for doubt in [false, true] {
-                digest = (digest ^ decision(verdict, situation, doubt) as u64)
-                    .wrapping_mul(0x100_0000_01b3);
-            }
-        }
-        let decisions = |doubt| {
-            SHOWN
-                .map(|situation| decision(verdict, situation, doubt))
-                .iter()
-                .collect::<String>()
-        };
-        let decisions = format!("{} {} {digest:016x}", decisions(false), decisions(true));
-        let before = lines
-            .entry((kind.number(), format!("{kind} {advice} {effect} {lost}")))
-            .or_insert_with(|| decisions.clone());
-        assert_eq!(
-            *before,
-            decisions,
-            "{}: the decision differs from that for another code with the same kind, advice, effect and lost",
-            row.status()
-        );
     }
-    lines
-        .into_iter()
-        .map(|((_, words), decisions)| format!("{words}: {decisions}"))
-        .collect()
 }
 
 #[test]
 fn generated_decisions_are_up_to_date() {
-    let actual = lines();
+    let mut lines = BTreeMap::new();
+    for verdict in rows().collect::<HashSet<_>>() {
+        let group = |adapt: fn(Operation) -> Operation| {
+            String::from_iter(SHOWN.map(|(op, verify)| decision(verdict, adapt(op), verify)))
+        };
+        let (kind, advice) = (verdict.kind(), verdict.advice());
+        let fields = format!("{kind} {advice} {} {}", verdict.effect(), verdict.lost());
+        let line = format!(
+            "{fields}: {} {}\n",
+            group(|op| op),
+            group(Operation::new_session)
+        );
+        let earlier = lines.insert((kind.number(), fields), line.clone());
+        assert!(
+            earlier.is_none_or(|earlier| earlier == line),
+            "another field of {verdict} affects the decision"
+        );
+    }
+    let current = HEAD.to_owned() + &String::from_iter(lines.into_values());
     if write_mode() {
-        let text = actual
-            .iter()
-            .fold(HEAD.to_owned(), |text, line| text + line + "\n");
-        return std::fs::write(root(FILE), text).expect("the snapshot can be written");
+        return std::fs::write(root(FILE), current).expect("the snapshot can be written");
     }
     let snapshot = read(FILE);
-    let snapshot: std::collections::BTreeSet<&str> = snapshot
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-        .collect();
-    let current: std::collections::BTreeSet<&str> = actual.iter().map(String::as_str).collect();
-    let changes: Vec<String> = (snapshot
-        .difference(&current)
-        .map(|line| format!("- {line}")))
-    .chain(
-        current
-            .difference(&snapshot)
-            .map(|line| format!("+ {line}")),
-    )
-    .collect();
+    let [old, new] = [&snapshot, &current].map(|text| BTreeSet::from_iter(text.lines()));
+    let changes = Vec::from_iter(old.symmetric_difference(&new));
     assert!(
         changes.is_empty(),
-        "the decisions have changed; if that is intended, run `cargo xtask generate`:\n{}",
-        changes.join("\n")
+        "the decisions have changed; if that is intended, run `cargo xtask generate`: {changes:#?}"
     );
-    assert!(actual.len() > 100, "too few verdicts were checked");
 }

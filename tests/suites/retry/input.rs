@@ -1,167 +1,196 @@
 //! Checks that invalid input and API misuse have the documented results.
 
 use derrno::retry::retry_after::{NEVER, fauna, fluss, grpc, http};
-use derrno::retry::{NO_TIMEOUT, Request, Step, StopReason, Verification};
-use derrno::{Advice, Effect, Kind, Situation, Verdict};
+use derrno::retry::{
+    BudgetState, FOREVER, Options, Outcome, Request, Step, StopReason, Verification,
+};
+use derrno::{Advice, Effect, Facts, Kind, Operation, Verdict};
+use derrno_tests::random::Random;
 
-use super::{Caller, DONE, FAILED, IN_DOUBT};
+use super::{Caller, DONE, FAILED, IN_DOUBT, failure};
+
+const MINUTE_MS: u32 = 60_000;
+
+fn refusal(operation: Operation, change: impl FnOnce(&mut Options)) -> Option<StopReason> {
+    let mut options = Options::new(MINUTE_MS, operation);
+    change(&mut options);
+    let mut caller = Caller::with(options);
+    let reason = caller.request.stop_reason();
+    assert_eq!(caller.wait(), reason.map_or(Step::Send, |_| FAILED));
+    reason
+}
 
 #[test]
-fn any_bit_pattern_is_accepted_as_a_verdict() {
-    let after = |verdict| {
-        let mut caller = Caller::new(Situation::IDEMPOTENT);
-        (caller.attempt(verdict), caller.request.stop_reason())
-    };
+fn contradictory_options_fail_before_anything_is_sent() {
+    let (write, steps) = (Operation::WRITE, Operation::SEVERAL_STEPS);
+    let both = Operation::from_bits(Operation::READ.bits() | Operation::UNIQUE.bits());
+    for (case, reason) in [
+        refusal(both, |_| {}),
+        refusal(Operation::UNIQUE.rereads(), |_| {}),
+        refusal(steps.transaction(), |_| {}),
+        refusal(steps, |options| options.can_verify = true),
+        refusal(Operation::READ, |options| options.can_verify = true),
+        refusal(write, |options| options.facts = Facts::NOT_SENT),
+        refusal(write, |options| options.facts = Facts::READ),
+        refusal(write, |options| options.facts = Facts::SEVERAL_STEPS),
+        refusal(write.transaction(), |options| {
+            options.facts = Facts::BEFORE_COMMIT
+        }),
+        refusal(write.new_session(), |options| {
+            options.facts = Facts::BEFORE_COMMIT
+        }),
+        refusal(write, |options| options.dedup_window_ms = FOREVER),
+        refusal(write, |options| {
+            (options.min_pause_ms, options.max_pause_ms) = (2, 1)
+        }),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        assert_eq!(reason, Some(StopReason::InvalidOptions), "case {case}");
+    }
+}
+
+#[test]
+fn a_unique_request_cannot_outlast_the_deduplication_window() {
+    let refused = Some(StopReason::DedupWindow);
+    for (timeout_ms, window_ms, expected) in [
+        (MINUTE_MS, 0, None),
+        (MINUTE_MS + 1, 0, refused),
+        (FOREVER, 0, refused),
+        (5_000, 10_000, None),
+        (5_001, 10_000, refused),
+        (FOREVER, FOREVER, None),
+    ] {
+        let reason = refusal(Operation::UNIQUE, |options| {
+            (options.timeout_ms, options.dedup_window_ms) = (timeout_ms, window_ms);
+        });
+        assert_eq!(reason, expected, "{timeout_ms} of {window_ms}");
+    }
+}
+
+#[test]
+fn an_unknown_advice_or_effect_is_treated_cautiously() {
     let busy = Verdict::from_kind(Kind::BUSY);
-    assert_eq!(
-        after(busy.into_unlisted()),
-        (FAILED, Some(StopReason::Unlisted))
-    );
     for advice in (Advice::ALL.len() as u8..=15).map(Advice::from_number) {
+        let mut caller = Caller::new(MINUTE_MS, Operation::IDEMPOTENT);
         assert_eq!(
-            after(busy.with_advice(advice)),
-            (FAILED, Some(StopReason::NotRetryable)),
+            caller.attempt(busy.with_advice(advice)),
+            FAILED,
             "{advice:?}"
         );
     }
-    for reserved in 23..31 {
-        assert_eq!(
-            after(Verdict::from_bits(busy.bits() | 1 << reserved)),
-            after(busy),
-            "bit {reserved}"
-        );
-    }
-    for kind in Kind::COUNT..=255 {
-        let of = |kind: u8| Verdict::from_bits(busy.bits() & !0xff | u32::from(kind));
-        assert_eq!(
-            after(of(kind)),
-            after(of(Kind::UNKNOWN.number())),
-            "kind {kind}"
-        );
-    }
-    assert_eq!(
-        Caller::new(Situation::PLAIN).attempt(busy.with_effect(Effect::None)),
-        IN_DOUBT
-    );
+    let mut caller = Caller::new(MINUTE_MS, Operation::WRITE);
+    assert_eq!(caller.attempt(busy.with_effect(Effect::None)), IN_DOUBT);
 }
 
 #[test]
 fn a_long_timeout_is_clamped() {
-    let remaining = |timeout| Request::new(7, timeout, Situation::PLAIN).remaining_ms(7);
+    let request = |timeout, now| Request::new(&Options::new(timeout, Operation::WRITE), now);
     assert_eq!(
-        [0, 5_000, 1 << 31, u32::MAX - 1, NO_TIMEOUT].map(remaining),
-        [0, 5_000, 0x7fff_0000, 0x7fff_0000, NO_TIMEOUT]
+        [0, 5_000, 1 << 31, u32::MAX - 1, FOREVER]
+            .map(|timeout| request(timeout, 7).remaining_ms(7)),
+        [0, 5_000, 0x7fff_0000, 0x7fff_0000, FOREVER]
     );
-    let longest = Request::new(0xffff, u32::MAX - 1, Situation::PLAIN);
     assert_eq!(
-        longest.remaining_ms(0),
+        request(u32::MAX - 1, 0xffff).remaining_ms(0),
         0x7fff_ffff,
         "it does not expire if the clock steps back by a minute"
     );
 }
 
 #[test]
-fn a_zero_timeout_makes_one_attempt_even_if_the_window_is_full() {
-    let mut caller = Caller::new(Situation::IDEMPOTENT);
-    let request = Request::new(caller.now, 0, Situation::IDEMPOTENT);
-    caller.fail(Kind::TIMEOUT);
-    caller.wait();
-    caller.request = request;
-    assert_eq!(caller.poll(), Step::Send);
-    assert_eq!(caller.clone().report(Verdict::OK, 0), DONE);
-    caller.report(Verdict::from_kind(Kind::BUSY), 0);
+fn a_zero_timeout_allows_one_attempt() {
+    assert_eq!(Caller::new(0, Operation::WRITE).attempt(Verdict::OK), DONE);
+    let mut caller = Caller::new(0, Operation::WRITE);
+    caller.fail(Kind::BUSY);
     assert_eq!(caller.stopped(), (FAILED, StopReason::Deadline));
 }
 
 #[test]
 fn polling_during_an_attempt_does_not_start_another() {
-    let mut caller = Caller::with_timeout(5_000, Situation::IDEMPOTENT);
-    assert_eq!(caller.poll(), Step::Send);
-    for _ in 0..100 {
-        assert!(matches!(caller.poll(), Step::Wait(1..)));
-        caller.now += 100;
+    let mut caller = Caller::new(5_000, Operation::IDEMPOTENT);
+    assert_eq!(caller.wait(), Step::Send);
+    for now in (0..10_000).step_by(100) {
+        assert!(matches!(
+            caller.request.poll(&mut caller.budget, now),
+            Step::Wait(1..)
+        ));
     }
-    assert_eq!(
-        (caller.report(Verdict::OK, 0), caller.request.attempts()),
-        (DONE, 1)
-    );
+    assert_eq!(caller.report(failure(Verdict::OK)), DONE);
 }
 
 #[test]
-fn a_report_without_an_attempt_ends_in_doubt() {
-    for earlier in [
-        None,
-        Some(Kind::OK),
-        Some(Kind::BUSY),
-        Some(Kind::NOT_FOUND),
-    ] {
-        for kind in [Kind::OK, Kind::BUSY] {
-            let mut caller = Caller::new(Situation::IDEMPOTENT);
-            earlier.map(|kind| caller.fail(kind));
-            caller.report(Verdict::from_kind(kind), 0);
+fn a_result_that_was_not_asked_for_ends_in_doubt() {
+    for earlier in [None, Some(Kind::OK), Some(Kind::BUSY), Some(Kind::TIMEOUT)] {
+        let mut caller = Caller::verifying(Operation::WRITE);
+        earlier.map(|kind| caller.fail(kind));
+        let [mut succeeds, mut fails, mut verifies] = [(); 3].map(|()| caller.clone());
+        succeeds.report(failure(Verdict::OK));
+        fails.report(failure(Verdict::from_kind(Kind::BUSY)));
+        verifies
+            .request
+            .report_verification(Ok(Verification::RuledOut), 0, 0);
+        for mut caller in [succeeds, fails, verifies] {
             assert_eq!(
                 caller.stopped(),
                 (IN_DOUBT, StopReason::Misuse),
-                "{earlier:?}, then {kind}"
+                "{earlier:?}"
             );
         }
     }
 }
 
 #[test]
-fn a_verification_that_was_not_requested_is_ignored() {
-    let mut caller = Caller::verifying(Situation::PLAIN);
-    caller.fail(Kind::TIMEOUT);
-    let before = caller.request;
-    for verification in [
-        Verification::Applied(()),
-        Verification::NotApplied,
-        Verification::Unknown,
-    ] {
-        caller
-            .request
-            .report_verification(verification, caller.now, 0);
-        assert_eq!(caller.request, before);
-    }
-}
-
-#[test]
-fn a_loop_without_a_deadline_never_spins() {
-    let retry_now = Verdict::from_kind(Kind::BUSY).with_advice(Advice::RETRY_NOW);
-    for random in 0..100 {
-        let mut reporting = Caller {
-            random,
-            ..Caller::new(Situation::IDEMPOTENT)
-        };
-        let (mut skipping, start) = (reporting.clone(), reporting.now);
-        for _ in 0..500 {
-            reporting.attempt(retry_now);
-            skipping.wait();
-            skipping
+fn verify_is_asked_briefly_if_it_finds_nothing_and_until_the_deadline_during_an_outage() {
+    let duration_ms = |answer| {
+        let mut caller = Caller::verifying(Operation::WRITE);
+        caller.fail(Kind::TIMEOUT);
+        while caller.wait() == Step::Verify {
+            caller
                 .request
-                .abandon(&mut skipping.throttle, skipping.now, random);
+                .report_verification(answer, caller.now, caller.now);
         }
-        assert!(
-            reporting.now.min(skipping.now) - start >= 498,
-            "every retry but one waits"
-        );
-    }
+        assert_eq!(caller.wait(), IN_DOUBT);
+        caller.now - Caller::START
+    };
+    let error = |kind| Err(Verdict::from_kind(kind));
+    assert!((500..3_000).contains(&duration_ms(Ok(Verification::NotFound))));
+    assert!((500..3_000).contains(&duration_ms(error(Kind::PERMISSION_DENIED))));
+    assert!(duration_ms(error(Kind::CONNECTION_LOST)) > MINUTE_MS - 3_000);
 }
 
-// aws-sdk-go-v2 and other clients ignore the retry delay requested by the server.
 #[test]
-fn retry_after_is_honored_and_stops_the_request_if_it_exceeds_the_deadline() {
-    let after = |retry_after| {
-        let mut caller = Caller::with_timeout(60_000, Situation::PLAIN);
-        let start = caller.now;
-        caller.poll();
-        caller.report(Verdict::from_kind(Kind::BUSY), retry_after);
-        caller.wait();
-        (caller.request.stop_reason(), caller.now - start)
-    };
-    assert!((10_000..=11_250).contains(&after(10_000).1));
-    assert_eq!(after(60_001), (Some(StopReason::Deadline), 0));
-    assert_eq!(after(NEVER), (Some(StopReason::Pushback), 0));
+fn calls_in_any_order_neither_panic_nor_revive_a_finished_request() {
+    let (mut random, mut budget, mut now) = (Random(1), BudgetState::new(), 0_u32);
+    let mut number = || random.next() >> random.below(32);
+    for _ in 0..20_000 {
+        let mut options = Options::new(number(), Operation::from_bits(number() as u8 & 0x53));
+        options.can_verify = number() % 2 == 0;
+        (options.min_pause_ms, options.max_pause_ms) = (number() >> 8, number());
+        let mut request = Request::new(&options, now);
+        for _ in 0..20 {
+            now = now.wrapping_add(number() >> 8).wrapping_sub(10);
+            let was_finished =
+                request.stop_reason().is_some() || request.outcome() == Outcome::Done;
+            let step = request.poll(&mut budget, now);
+            assert!(step != Step::Wait(0) && (!was_finished || matches!(step, Step::Finished(_))));
+            let verdict = match number() % 4 {
+                0 => Verdict::from_bits(number()),
+                _ => Verdict::from_kind(Kind::from_number(number() as u8 % Kind::COUNT)),
+            };
+            match (step, number() % 16) {
+                (_, 13) => request.cancel(),
+                (_, 14) => request.report_success(&mut budget, now),
+                (Step::Verify, _) => request.report_verification(Err(verdict), now, number()),
+                (Step::Send, _) | (_, 15) => {
+                    let failure = failure(verdict).retry_after(number());
+                    request.report_failure(&mut budget, &failure, now, number());
+                }
+                _ => {}
+            }
+        }
+    }
 }
 
 #[test]

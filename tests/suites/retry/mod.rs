@@ -1,74 +1,82 @@
-//! Tests the retry engine's safety properties for any input and any order of calls.
+//! Tests the retry engine.
 
+mod budget;
 mod continuation;
+mod engine;
 mod golden;
 mod input;
-mod misuse;
 mod model;
-mod once;
 mod run;
-mod throttle;
-#[allow(unreachable_pub)] // shared with the fuzz target
-#[path = "../../fuzz/src/retry.rs"]
-mod walk;
-mod walks;
 
-use derrno::retry::{NO_TIMEOUT, Outcome, Request, Step, StopReason, ThrottleState, Verification};
-use derrno::{Kind, Situation, Verdict};
+use std::collections::HashSet;
+
+use derrno::retry::{BudgetState, Failure, Options, Outcome, Request, Step, StopReason};
+use derrno::{Domain, Facts, Kind, Operation, Origin, Severity, Status, Verdict};
 
 const DONE: Step = Step::Finished(Outcome::Done);
 const FAILED: Step = Step::Finished(Outcome::Failed);
 const IN_DOUBT: Step = Step::Finished(Outcome::InDoubt);
 
-/// A request and its throttle on a virtual clock. The methods that report a result return the
-/// planned step.
+/// Returns each distinct verdict that a failure can have: those of the rows, with and without
+/// doubt, and those of unlisted codes. Severity and origin are cleared, because a test in
+/// `golden.rs` shows that they affect no decision.
+fn verdicts() -> Vec<Verdict> {
+    let listed = rows().flat_map(|verdict| {
+        [Facts::NONE, Facts::NOT_SENT, Facts::RESENT].map(|facts| verdict.given(facts))
+    });
+    let unlisted = (Kind::ALL.iter()).map(|kind| Verdict::from_kind(*kind).into_unlisted());
+    let distinct: HashSet<Verdict> = (listed.chain(unlisted))
+        .filter(|verdict| !verdict.is_ok())
+        .map(|verdict| (verdict.with_severity(Severity::Info)).with_origin(Origin::UNKNOWN))
+        .collect();
+    distinct.into_iter().collect()
+}
+
+fn rows() -> impl Iterator<Item = Verdict> {
+    let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
+    tables.flat_map(|table| table.rows().map(|row| row.verdict()))
+}
+
+fn failure(verdict: Verdict) -> Failure {
+    Failure {
+        verdict,
+        ..Failure::new(&Status::new(Domain::NONE, 0))
+    }
+}
+
+/// A request and its budget on a virtual clock.
 #[derive(Clone)]
 struct Caller {
-    throttle: ThrottleState,
+    budget: BudgetState,
     request: Request,
-    situation: Situation,
     now: u32,
-    random: u32,
 }
 
 impl Caller {
-    /// Starts a request without a deadline.
-    fn new(situation: Situation) -> Caller {
-        Caller::with_timeout(NO_TIMEOUT, situation)
+    const START: u32 = 1_000;
+
+    fn new(timeout_ms: u32, operation: Operation) -> Caller {
+        Caller::with(Options::new(timeout_ms, operation))
     }
 
-    fn with_timeout(timeout: u32, situation: Situation) -> Caller {
-        let now = 1_000;
+    fn with(options: Options) -> Caller {
         Caller {
-            throttle: ThrottleState::new(),
-            request: Request::new(now, timeout, situation),
-            situation,
-            now,
-            random: 1,
+            budget: BudgetState::new(),
+            request: Request::new(&options, Caller::START),
+            now: Caller::START,
         }
     }
 
-    fn verifying(situation: Situation) -> Caller {
-        let caller = Caller::new(situation);
-        Caller {
-            request: caller.request.with_verify(),
-            ..caller
-        }
-    }
-
-    /// Replaces the request with a new one, and keeps the throttle.
-    fn restart(&mut self) {
-        self.request = Request::new(self.now, NO_TIMEOUT, self.situation);
-    }
-
-    fn poll(&mut self) -> Step {
-        self.request.poll(&mut self.throttle, self.now)
+    fn verifying(operation: Operation) -> Caller {
+        let mut options = Options::new(60_000, operation);
+        options.can_verify = true;
+        Caller::with(options)
     }
 
     /// Polls until the step is not a wait.
     fn wait(&mut self) -> Step {
         for _ in 0..10_000 {
-            match self.poll() {
+            match self.request.poll(&mut self.budget, self.now) {
                 Step::Wait(ms) => self.now = self.now.wrapping_add(ms),
                 step => return step,
             }
@@ -76,52 +84,30 @@ impl Caller {
         panic!("the request waits forever");
     }
 
-    fn report(&mut self, verdict: Verdict, retry_after: u32) -> Step {
-        self.request.report(
-            &mut self.throttle,
-            verdict,
-            retry_after,
-            self.now,
-            self.random,
-        );
-        self.request.planned_step()
+    /// Reports the result of the attempt in flight, and returns the step that will follow.
+    fn report(&mut self, failure: Failure) -> Step {
+        let (request, budget) = (&mut self.request, &mut self.budget);
+        if failure.verdict.is_ok() {
+            request.report_success(budget, self.now);
+        } else {
+            request.report_failure(budget, &failure, self.now, self.now);
+        }
+        self.clone().wait()
     }
 
-    /// Makes the next attempt. A timeout advances the clock by one second; any other result is
-    /// immediate.
+    /// Makes the next attempt, and returns the step that will follow.
     fn attempt(&mut self, verdict: Verdict) -> Step {
-        let step = self.wait();
-        assert!(matches!(step, Step::Send | Step::Redo), "{step:?}");
-        self.now = self.now.wrapping_add(if verdict.kind() == Kind::TIMEOUT {
-            1_000
-        } else {
-            0
-        });
-        self.report(verdict, 0)
+        assert_eq!(self.wait(), Step::Send);
+        self.report(failure(verdict))
     }
 
     fn fail(&mut self, kind: Kind) -> Step {
         self.attempt(Verdict::from_kind(kind))
     }
 
-    fn verify(&mut self, verification: Verification) -> Step {
-        assert_eq!(self.wait(), Step::Verify);
-        self.request
-            .report_verification(verification, self.now, self.random);
-        self.request.planned_step()
-    }
-
-    /// Reports "not applied" until the engine stops asking for verification.
-    fn verify_not_applied(&mut self) -> Step {
-        while self.verify(Verification::NotApplied) == Step::Verify {}
-        self.request.planned_step()
-    }
-
-    /// Returns the planned step and the stop reason of a request that has stopped.
-    fn stopped(&self) -> (Step, StopReason) {
-        (
-            self.request.planned_step(),
-            self.request.stop_reason().expect("the request has stopped"),
-        )
+    /// Returns the last step and the stop reason of a request that has stopped.
+    fn stopped(&mut self) -> (Step, StopReason) {
+        let step = self.wait();
+        (step, self.request.stop_reason().expect("it has stopped"))
     }
 }

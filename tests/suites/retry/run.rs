@@ -4,7 +4,6 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::pin;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
@@ -13,10 +12,9 @@ use std::time::Duration;
 
 use derrno::codes::zookeeper;
 use derrno::retry::{
-    Attempt, Clock, DelayClock, Failure, Outcome, Retry, StopReason, Throttle, ToFailure,
-    Verification,
+    Budget, Clock, DelayClock, Failure, Retry, StopReason, ToFailure, Verification,
 };
-use derrno::{Kind, Situation, Status, Verdict, retry};
+use derrno::{Doubt, Facts, Kind, Lost, Operation, Status, Verdict, retry};
 
 const LOST: Status = zookeeper::from_client(zookeeper::CONNECTIONLOSS.native(), 0);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -56,9 +54,9 @@ fn poll_once<T>(future: impl Future<Output = T>) -> Option<T> {
     }
 }
 
-/// Starts a server that stores one line per connection. In every group of three connections, the
-/// server closes one before storing the line and another before responding. The request "?LINE"
-/// asks whether a line is stored.
+/// Starts a server that stores one line per connection and rejects duplicates. In every group of
+/// three connections, the server closes one before storing the line and another before responding.
+/// The request "?LINE" asks whether a line is stored.
 fn server() -> (SocketAddr, Arc<Mutex<Vec<String>>>) {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
     let (address, written) = (
@@ -85,6 +83,10 @@ fn server() -> (SocketAddr, Arc<Mutex<Vec<String>>>) {
                 continue;
             }
             if number % 3 != 0 {
+                if written.contains(&line) {
+                    stream.write_all(b"x").expect("the client is connected");
+                    continue;
+                }
                 written.push(line);
             }
             if number % 3 == 2 {
@@ -101,25 +103,27 @@ fn request(address: SocketAddr, line: &str) -> io::Result<u8> {
     let mut response = [0];
     match stream.read(&mut response)? {
         0 => Err(io::Error::from_raw_os_error(104)), // ECONNRESET, which is also how a closed connection can appear
+        _ if response == *b"x" => Err(io::ErrorKind::AlreadyExists.into()),
         _ => Ok(response[0]),
     }
 }
 
 #[test]
-fn threads_that_share_a_throttle_write_each_line_once() {
-    static THROTTLE: Throttle = Throttle::new();
+fn threads_that_share_a_budget_write_each_line_once() {
+    static BUDGET: Budget = Budget::new();
     let (address, written) = server();
     std::thread::scope(|scope| {
         for thread in 0..4 {
             scope.spawn(move || {
                 let line = format!("line {thread}");
-                let verify = || match request(address, &format!("?{line}")) {
-                    Ok(b'y') => Verification::Applied(b'k'),
-                    Ok(_) => Verification::NotApplied,
-                    Err(_) => Verification::Unknown,
+                let verify = |_| match request(address, &format!("?{line}"))? {
+                    b'y' => Ok(Verification::Found(b'k')),
+                    _ => Ok(Verification::NotFound),
                 };
-                let retry = Retry::new(MINUTE, Situation::PLAIN).throttle(&THROTTLE);
-                let response = retry.run_with_verify(|| request(address, &line), verify);
+                let retry = Retry::new(MINUTE, Operation::UNIQUE)
+                    .budget(&BUDGET)
+                    .pause(Duration::ZERO..=Duration::from_millis(10));
+                let response = retry.run_with_verify(|_| request(address, &line), verify);
                 assert_eq!(response.unwrap_or_else(|error| panic!("{error}")), b'k');
             });
         }
@@ -134,73 +138,29 @@ fn threads_that_share_a_throttle_write_each_line_once() {
     );
 }
 
-/// Runs `scenario` with a throttle that has room for one attempt, and returns how long the next
-/// request is held back.
-fn hold_after(scenario: impl FnOnce(&Retry<'_>, &Virtual)) -> u32 {
-    let (throttle, clock) = (Throttle::new(), Virtual::default());
-    let retry = Retry::new(MINUTE, Situation::IDEMPOTENT).throttle(&throttle);
-    let mut results = [Err(LOST), Ok(())].into_iter();
-    poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts")));
-    scenario(&retry, &clock);
-    let start = clock.now.get();
-    assert_eq!(
-        poll_once(retry.run_async(&clock, async || Ok::<_, Status>(()))),
-        Some(Ok(()))
-    );
-    clock.now.get() - start
-}
-
 #[test]
-fn a_dropped_future_and_a_panic_free_their_slots() {
-    let hang = std::future::pending::<Result<(), Status>>;
-    assert_eq!(
-        hold_after(|retry, clock| assert!(poll_once(retry.run_async(clock, hang)).is_none())),
-        0
-    );
-    let hold = hold_after(|retry, clock| {
-        let send = async || -> Result<(), Status> { std::panic::resume_unwind(Box::new(())) };
-        assert!(
-            catch_unwind(AssertUnwindSafe(|| poll_once(retry.run_async(clock, send)))).is_err()
-        );
-    });
-    assert_eq!(hold, 0);
-    let hold = hold_after(|retry, clock| {
-        let mut leaked = Box::pin(retry.run_async(clock, hang));
-        poll_once(&mut leaked);
-        std::mem::forget(leaked);
-    });
-    assert!(
-        (1..=1_000).contains(&hold),
-        "a forgotten future keeps its slot for a while: {hold} ms"
-    );
-}
-
-#[test]
-fn callbacks_can_run_requests_through_the_same_throttle() {
+fn callbacks_can_run_requests_through_the_same_budget() {
     // This deadlocks if the lock is held during any callback.
-    static THROTTLE: Throttle = Throttle::new();
+    static BUDGET: Budget = Budget::new();
     let nested = || {
-        Retry::new(Duration::ZERO, Situation::PLAIN)
-            .throttle(&THROTTLE)
-            .run(|| Ok::<_, Status>(7))
+        Retry::new(Duration::ZERO, Operation::WRITE)
+            .budget(&BUDGET)
+            .run(|_| Ok::<_, Status>(7))
     };
-    let on_retry = |_: &Attempt| assert_eq!(nested(), Ok(7));
-    let retry = Retry::new(MINUTE, Situation::PLAIN)
-        .throttle(&THROTTLE)
-        .on_retry(&on_retry);
+    let retry = Retry::new(MINUTE, Operation::WRITE).budget(&BUDGET);
     let retry = retry.classify_with(|code: &Status| nested().map(|_| *code).expect("it succeeds"));
-    let send = || nested().map_or(Ok(0), |_| Err(LOST));
-    let verify = || nested().map_or(Verification::Unknown, Verification::Applied);
+    let send = |_| nested().map_or(Ok(0), |_| Err(LOST));
+    let verify = |_| nested().map(Verification::Found).map_err(|_| LOST);
     assert_eq!(retry.run_with_verify(send, verify), Ok(7));
 }
 
 #[test]
 fn a_successful_first_attempt_neither_sleeps_nor_draws_a_random_number() {
-    let (throttle, clock) = (Throttle::new(), Virtual::default());
-    let retry = Retry::new(MINUTE, Situation::PLAIN);
-    for retry in [retry, retry.throttle(&throttle)] {
+    let (budget, clock) = (Budget::new(), Virtual::default());
+    let retry = Retry::new(MINUTE, Operation::WRITE);
+    for retry in [retry, retry.budget(&budget)] {
         assert_eq!(
-            poll_once(retry.run_async(&clock, async || Ok::<_, Status>(7))),
+            poll_once(retry.run_async(&clock, async |_| Ok::<_, Status>(7))),
             Some(Ok(7))
         );
     }
@@ -212,20 +172,20 @@ fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
     let time = Virtual::default();
     let clock = DelayClock::new(&time, || time.now.get().into(), 42);
     let mut reads = 0;
-    let read = async || {
+    let read = async |_| {
         reads += 1;
         time.now.set(time.now.get() + 25);
         Err::<(), _>(Status::from(derrno::codes::errno::ETIMEDOUT))
     };
     let result = poll_once(
-        Retry::new(Duration::from_secs(2), Situation::IDEMPOTENT).run_async_mut(clock, read),
+        Retry::new(Duration::from_secs(2), Operation::IDEMPOTENT).run_async_mut(clock, read),
     );
     let error = result
         .expect("it does not yield")
         .expect_err("the bus is stuck");
     assert_eq!(
         (error.reason, error.attempts),
-        (Some(StopReason::Deadline), reads)
+        (StopReason::Deadline, reads)
     );
     assert!(
         reads >= 7 && (1_700..=2_025).contains(&time.now.get()),
@@ -236,7 +196,7 @@ fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
 
 #[test]
 fn the_async_loop_can_be_spawned_on_tokio() {
-    static THROTTLE: Throttle = Throttle::new();
+    static BUDGET: Budget = Budget::new();
     async fn send(attempts: &AtomicU32, key: &str) -> Result<usize, Status> {
         tokio::task::yield_now().await;
         if attempts.fetch_add(1, Ordering::Relaxed) < 2 {
@@ -251,13 +211,13 @@ fn the_async_loop_can_be_spawned_on_tokio() {
         .expect("a runtime");
     let task = runtime.spawn(async {
         let (attempts, key) = (AtomicU32::new(0), String::from("key"));
-        let retry = Retry::new(MINUTE, Situation::IDEMPOTENT).throttle(&THROTTLE);
-        let verify = || async { Verification::Applied(key.len()) };
+        let retry = Retry::new(MINUTE, Operation::IDEMPOTENT).budget(&BUDGET);
+        let verify = |_| async { Ok(Verification::Found(key.len())) };
         retry
-            .run_async(tokio::time::sleep, || send(&attempts, &key))
+            .run_async(tokio::time::sleep, |_| send(&attempts, &key))
             .await?;
         retry
-            .run_async_with_verify(tokio::time::sleep, || send(&attempts, &key), verify)
+            .run_async_with_verify(tokio::time::sleep, |_| send(&attempts, &key), verify)
             .await
     });
     assert_eq!(runtime.block_on(task).expect("no thread panicked"), Ok(3));
@@ -265,41 +225,27 @@ fn the_async_loop_can_be_spawned_on_tokio() {
 
 #[test]
 fn the_error_says_why_the_loop_stopped() {
-    let (seen, clock) = (Mutex::new(Vec::new()), Virtual::default());
-    let log = |attempt: &Attempt| {
-        seen.lock()
-            .expect("no thread panicked")
-            .push(attempt.number)
-    };
+    let clock = Virtual::default();
     let refused = || io::Error::from(derrno::codes::errno::from_connect(111));
-    let options = Retry::new(Duration::from_millis(300), Situation::PLAIN).on_retry(&log);
-    let result = poll_once(options.run_async(&clock, async || Err::<(), _>(refused())));
+    let options = Retry::new(Duration::from_millis(300), Operation::WRITE);
+    let result = poll_once(options.run_async(&clock, async |_| Err::<(), _>(refused())));
     let error = result
         .expect("it does not yield")
         .expect_err("the server is down");
-    assert_eq!(
-        (error.outcome, error.reason),
-        (Outcome::Failed, Some(StopReason::Deadline))
-    );
+    assert_eq!(error.reason, StopReason::Deadline);
     assert!(!error.in_doubt());
     assert_eq!(
         std::error::Error::source(&error).map(ToString::to_string),
         Some(refused().to_string())
     );
-    assert!(
-        error.attempts > 2
-            && seen
-                .into_inner()
-                .expect("no thread panicked")
-                .starts_with(&[1, 2])
-    );
+    assert!(error.attempts > 2);
 
     let error =
-        retry(MINUTE, Situation::PLAIN, || Err::<(), _>(LOST)).expect_err("the response is lost");
+        retry(MINUTE, Operation::WRITE, || Err::<(), _>(LOST)).expect_err("the response is lost");
     assert!(error.in_doubt());
     assert_eq!(
         error.to_string(),
-        "in doubt after 1 attempt (a retry could apply it twice): zookeeper:-4 CONNECTIONLOSS"
+        "in doubt after 1 attempt (a retry could apply the request twice): zookeeper:-4 CONNECTIONLOSS"
     );
 }
 
@@ -316,44 +262,83 @@ fn an_io_error_without_a_number_is_not_a_success() {
 #[test]
 fn the_error_states_a_known_reason_for_doubt_unless_an_earlier_attempt_had_none() {
     let conflict = derrno::codes::jetstream::from_error(10071, 400, "");
-    let run = |situation, errors: &[Status]| {
+    let run = |operation, errors: &[Status]| {
         let mut errors = errors.iter();
         let attempt = || Err::<(), _>(*errors.next().expect("no more attempts"));
-        derrno::retry(Duration::from_secs(60), situation, attempt).unwrap_err()
+        derrno::retry(Duration::from_secs(60), operation, attempt).unwrap_err()
     };
-    let error = run(Situation::PLAIN, &[conflict]);
-    assert_eq!(error.doubt, derrno::Doubt::OTHER_REPLICA);
+    let error = run(Operation::WRITE, &[conflict]);
+    assert_eq!(error.doubt, Doubt::OTHER_REPLICA);
     assert!(error.to_string().ends_with(&error.doubt.to_string()));
-    let error = run(Situation::GUARDED, &[LOST, conflict]);
-    assert_eq!(error.doubt, derrno::Doubt::UNKNOWN);
+    let error = run(Operation::UNIQUE, &[LOST, conflict]);
+    assert_eq!(error.doubt, Doubt::UNKNOWN);
 
-    let retry = Retry::new(Duration::from_secs(60), Situation::PLAIN);
-    let retry = retry.facts(derrno::Facts::UNREPLICATED | derrno::Facts::SENT_ONCE);
-    let outcome = |status: Status| retry.run(|| status.into_result()).unwrap_err().outcome;
-    assert_eq!(outcome(conflict), Outcome::Failed);
-    assert_eq!(
-        outcome(conflict.with(derrno::Facts::RESENT)),
-        Outcome::InDoubt
+    let retry = Retry::new(Duration::from_secs(60), Operation::WRITE);
+    let retry = retry.facts(Facts::UNREPLICATED | Facts::SENT_ONCE);
+    let in_doubt = |status: Status| retry.run(|_| status.into_result()).unwrap_err().in_doubt();
+    assert!(!in_doubt(conflict) && in_doubt(conflict.with(Facts::RESENT)));
+}
+
+#[test]
+fn a_stored_write_is_never_reported_as_failed() {
+    let duplicate = Status::from(derrno::codes::fluss::DUPLICATE_SEQUENCE_EXCEPTION);
+    let retry = Retry::new(MINUTE, Operation::UNIQUE);
+    assert!(
+        retry
+            .run(|_| Err::<u32, _>(duplicate))
+            .unwrap_err()
+            .in_doubt()
     );
+    let found = |_| Ok(Verification::Found(7));
+    assert_eq!(retry.run_with_verify(|_| Err(duplicate), found), Ok(7));
+}
+
+#[test]
+fn a_doubtful_rejection_of_the_first_attempt_is_verified() {
+    let exists = derrno::codes::jetstream::from_error(10071, 400, "");
+    let retry = Retry::new(MINUTE, Operation::UNIQUE);
+    let taken = |_| Ok(Verification::<()>::RuledOut);
+    let error = retry.run_with_verify(|_| Err(exists), taken).unwrap_err();
+    assert_eq!((error.in_doubt(), error.error), (false, Some(exists)));
+}
+
+#[test]
+fn each_attempt_learns_what_to_replace() {
+    use derrno::codes::{dqlite, errno};
+    let mut results = [
+        Failure::new(&dqlite::from_failure(10250, "not leader")),
+        Failure::new(&errno::from_connect(111)).unsent(),
+        Failure::new(&dqlite::from_failure(5, "checkpoint in progress")),
+    ]
+    .into_iter();
+    let (clock, mut seen) = (Virtual::default(), Vec::new());
+    let retry = Retry::new(MINUTE, Operation::WRITE.new_session());
+    let result = poll_once(retry.run_async_mut(&clock, async |attempt| {
+        seen.push((attempt.lost, attempt.lost_leader));
+        results.next().map_or(Ok(()), Err)
+    }));
+    assert_eq!(result, Some(Ok(())));
+    let (nothing, everything) = ((Lost::NOTHING, false), (Lost::SESSION, true));
+    assert_eq!(seen, [nothing, everything, everything, nothing]);
 }
 
 #[test]
 fn a_flag_cancels_the_loop() {
-    for (failure, outcome) in [
-        (Failure::new(&LOST), Outcome::InDoubt),
-        (Failure::new(&LOST).unsent(), Outcome::Failed),
+    for (failure, in_doubt) in [
+        (Failure::new(&LOST), true),
+        (Failure::new(&LOST).unsent(), false),
     ] {
         let stop = AtomicBool::new(false);
-        let result = Retry::new(Duration::MAX, Situation::IDEMPOTENT)
+        let result = Retry::new(Duration::MAX, Operation::IDEMPOTENT)
             .cancel_on(&stop)
-            .run(|| {
+            .run(|_| {
                 stop.store(true, Ordering::Relaxed);
                 Err::<(), _>(failure)
             });
         let error = result.expect_err("it is cancelled");
         assert_eq!(
-            (error.outcome, error.reason, error.attempts),
-            (outcome, Some(StopReason::Cancelled), 1)
+            (error.in_doubt(), error.reason, error.attempts),
+            (in_doubt, StopReason::Cancelled, 1)
         );
     }
 }
@@ -368,23 +353,12 @@ fn a_classifier_can_override_the_verdict_and_the_wait() {
         .retry_after(5_000)
     };
     let (clock, mut results) = (Virtual::default(), [Err(LOST), Ok(7)].into_iter());
-    let retry = Retry::new(MINUTE, Situation::PLAIN).classify_with(busy);
+    let retry = Retry::new(MINUTE, Operation::WRITE).classify_with(busy);
     assert_eq!(
-        poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts"))),
+        poll_once(retry.run_async_mut(&clock, async |_| results.next().expect("two attempts"))),
         Some(Ok(7))
     );
     assert!(clock.now.get() >= 5_000);
-}
-
-#[test]
-fn on_retry_is_not_called_if_no_retry_follows() {
-    let on_retry = |attempt: &Attempt| panic!("{attempt:?}");
-    assert!(
-        Retry::new(MINUTE, Situation::PLAIN)
-            .on_retry(&on_retry)
-            .run(|| Err::<(), _>(LOST))
-            .is_err()
-    );
 }
 
 #[test]
@@ -392,12 +366,12 @@ fn only_the_maximum_duration_means_no_deadline() {
     let wait_49_days = Failure::new(&LOST).retry_after(u32::MAX - 1);
     for (timeout, expected) in [
         (Duration::MAX, Ok(())),
-        (Duration::MAX / 2, Err(Some(StopReason::Deadline))),
+        (Duration::MAX / 2, Err(StopReason::Deadline)),
     ] {
         let (clock, mut results) = (Virtual::default(), [Err(wait_49_days), Ok(())].into_iter());
-        let retry = Retry::new(timeout, Situation::IDEMPOTENT);
+        let retry = Retry::new(timeout, Operation::IDEMPOTENT);
         let result =
-            poll_once(retry.run_async_mut(&clock, async || results.next().expect("two attempts")));
+            poll_once(retry.run_async_mut(&clock, async |_| results.next().expect("two attempts")));
         assert_eq!(
             result
                 .expect("it does not yield")

@@ -5,7 +5,7 @@
 use std::collections::HashSet;
 
 use derrno::retry::{Outcome, StopReason};
-use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Situation, Verdict};
+use derrno::{Advice, Domain, Effect, Kind, Lost, Operation, Origin, Severity, Verdict};
 use derrno_tests::block::write_mode;
 use derrno_tests::workspace::{read, root};
 
@@ -77,9 +77,9 @@ fn stable_numbers() -> Vec<String> {
             .map(|lost| format!("lost {} {lost}", lost.number())),
     );
     lines.extend(
-        Situation::ALL
+        Operation::NAMES
             .iter()
-            .map(|(flag, name)| format!("situation {} {name}", flag.bits())),
+            .map(|(flag, name)| format!("operation {} {name}", flag.bits())),
     );
     let outcomes = [Outcome::Done, Outcome::Failed, Outcome::InDoubt];
     lines.extend(outcomes.map(|outcome| format!("outcome {} {}", outcome as u8, outcome.name())));
