@@ -6,14 +6,14 @@
 static int attempts;
 
 // The response to the first attempt is lost.
-static struct derrno_code delete_node(const char *path) {
+static struct derrno_code read_node(const char *path) {
     const bool lost = path[0] == '/' && attempts++ == 0;
     return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER,
                               lost ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK);
 }
 
 int main(void) {
-    const char *path = "/old";
+    const char *path = "/app/config";
     char text[200];
 LOOP
     derrno_retry_format(text, sizeof text, &retry);
