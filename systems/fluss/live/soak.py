@@ -1,4 +1,4 @@
-"""The soak driver for Fluss, using pyfluss and the Java client."""
+"""The soak driver for Fluss, using pyfluss."""
 
 import asyncio
 import contextlib
@@ -23,16 +23,17 @@ TABLES = (TABLE, *(f"fluss.{recipe}" for recipe in RECIPES))
 OPENING = threading.Lock()
 
 
+def connect_request(bootstrap, retries, idempotent):
+    return "connect", bootstrap, retries, str(idempotent).lower(), "all", ""
+
+
 @functools.cache
-def connected(bootstrap, retries, idempotent, classes=None, timeout=None):
+def connected(bootstrap, retries, idempotent):
     """Returns a client with the connection "shared". All lanes share the client, so that several
     batches are in flight.
     """
-    client = clients.java(classes, request_timeout=timeout) if classes else clients.Python()
-    for request in (
-        ("connect", bootstrap, retries, str(idempotent).lower(), "all", ""),
-        ("open", TABLE),
-    ):
+    client = clients.Python()
+    for request in (connect_request(bootstrap, retries, idempotent), ("open", TABLE)):
         # The soak runner enforces a timeout.
         while client.start("shared", *request).result().code is not None:
             time.sleep(1)
@@ -68,12 +69,13 @@ def connect_raw(**settings):
         client = connected(**settings)
 
     def write(value):
-        # A stalled write takes 30 s to fail. If retries are disabled, most lanes stop waiting
-        # earlier and move on to new values.
-        patience = 40 if settings["retries"] or value // VALUES_PER_LANE % 4 == 0 else 2
+        # A stalled write takes 30 s to fail. Most lanes stop waiting earlier.
+        patience = 10 if settings["retries"] else 40 if value // VALUES_PER_LANE % 4 == 0 else 2
         try:
             code, text = client.start("shared", "append", TABLE, value).result(patience)
         except TimeoutError:
+            if settings["retries"]:  # a writer can stall for good, so replace the connection
+                client.start("shared", *connect_request(**settings))
             raise Failed(derrno.no_response(), "the write did not end") from None
         if code is None:
             return
@@ -112,7 +114,6 @@ class Cluster(Driver):
             directory, self.settings, advertise=self.relay, to_peers=self.peer_relay
         )
         self.nodes, self.client = self.fluss.tablets, clients.Python()
-        clients.compile_java(directory)
         self.client.connect("admin", self.fluss.bootstrap)
         self.fluss.prepare_table(TABLE)
         self.client.do("admin", "create_table", TABLE)
@@ -128,11 +129,9 @@ class Cluster(Driver):
             self.client.do("admin", "upsert", table, 0, 0)  # the first write can take long
 
     def writers(self):
-        def writer(name, retries, idempotent, lanes, **more):
-            settings = dict(
-                bootstrap=self.fluss.bootstrap, retries=retries, idempotent=idempotent, **more
-            )
-            name = f"{name}, {retries} retries" + ", idempotent" * idempotent
+        def writer(retries, idempotent, lanes):
+            settings = dict(bootstrap=self.fluss.bootstrap, retries=retries, idempotent=idempotent)
+            name = f"pyfluss, {retries} retries" + ", idempotent" * idempotent
             return Writer(
                 name,
                 settings,
@@ -151,16 +150,8 @@ class Cluster(Driver):
                 )
                 for each in recipes
             ),
-            writer("pyfluss", 0, False, lanes=8),
-            writer("pyfluss", retries, self.random.choice([False, True]), lanes=4),
-            writer(
-                "Java",
-                retries,
-                self.random.choice([False, True]),
-                lanes=4,
-                classes=str(self.directory),
-                timeout=self.random.choice(["1s", "3s"]),
-            ),
+            writer(0, False, lanes=8),
+            writer(retries, self.random.choice([False, True]), lanes=4),
         ]
 
     def leader(self):
