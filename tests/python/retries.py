@@ -1,6 +1,7 @@
 """Tests what derrno.retry adds to the engine. The clock is virtual, so no test sleeps."""
 
 import asyncio
+import io
 import itertools
 import math
 import os
@@ -103,6 +104,11 @@ class Blocking(unittest.TestCase):
                     self.assertIs(failure, error)
                     self.assertTrue(code.effect == "not_applied" or operation == "read", case)
                 self.assertEqual(len(self.send.calls) == 2, code.may_retry(**options), case)
+
+    def test_a_resumed_request_verifies_a_rejected_key(self):
+        options = {"operation": "unique", "verify": script(Found("mine"))}
+        self.raised(Failed, EXISTS, **options)
+        self.assertEqual(self.call(EXISTS, facts=Fact.RESENT, **options), "mine")
 
     def test_a_lost_session_is_retried_only_with_new_session(self):
         options = {"operation": "idempotent", "reconnect": script(None)}
@@ -294,6 +300,38 @@ class Usage(unittest.TestCase):
     def test_a_generator_and_a_hidden_coroutine_are_refused(self):
         self.assertRaises(TypeError, retry(), lambda: (yield))
         self.assertRaises(TypeError, retry(9, "read")(lambda: asyncio.sleep(0)))
+
+    def test_an_argument_that_one_attempt_would_use_up_is_refused(self):
+        send = script("done")
+        for argument in (n for n in [1]), map(str, [1]), io.BytesIO(b"data"):
+            self.assertRaises(TypeError, retry()(send), argument)
+        self.assertEqual(send.calls, [])
+        self.assertEqual(retry()(send)([1], b"data", range(1)), "done")
+
+    def test_a_failed_rollback_does_not_hide_a_commit_in_doubt(self):
+        def attempts(first, translate=False):
+            def transaction():
+                calls.append(None)
+                try:
+                    raise first
+                except OSError as error:
+                    if translate:
+                        raise Failed(BUSY) from error
+                    raise Failed(BUSY)
+
+            calls, loop = [], retry(9, classify_with=classify, sleep=lambda seconds: None)
+            with self.assertRaises((InDoubt, Failed)) as caught:
+                loop(transaction)()
+            return type(caught.exception), len(calls) > 1
+
+        Failed.__module__ = "client"
+        self.addCleanup(setattr, Failed, "__module__", __name__)
+        self.assertEqual(attempts(TimeoutError()), (InDoubt, False))
+        self.assertEqual(attempts(TimeoutError(), translate=True), (Failed, True))
+        try:
+            raise TimeoutError
+        except TimeoutError:  # this happened before the request
+            self.assertEqual(attempts(OSError("not a known error")), (Failed, True))
 
     def test_threads_share_a_budget_with_a_forked_child(self):
         loop = retry(None, classify_with=classify, max_pause=0)

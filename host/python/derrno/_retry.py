@@ -7,9 +7,11 @@ import contextlib
 import enum
 import functools
 import inspect
+import io
 import logging
 import math
 import os
+import sys
 import threading
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
@@ -19,6 +21,7 @@ from ._facts import NO_FACTS, Doubt, Fact, checked
 from ._from_error import from_error
 from ._native import Budget, Code, Options, Request, doubt_message
 from ._native import now as _now
+from ._traceback import hidden_by_cleanup
 from ._words import Lost, Operation, StopReason
 
 P = ParamSpec("P")
@@ -79,6 +82,7 @@ class Attempt:
     result: Any = None
     _error: Exception | None = None
     _entered = False
+    _outer: BaseException | None = None  # what the caller was handling before the attempt
 
     def __init__(self, run: _Run) -> None:
         self._run = run
@@ -102,7 +106,7 @@ class Attempt:
     def __enter__(self) -> Attempt:
         if self._entered:
             raise RuntimeError("an attempt can be used only once; take the next one from the loop")
-        self._entered = True
+        self._entered, self._outer = True, sys.exc_info()[1]
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
@@ -261,6 +265,10 @@ class _Run:
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
 
     def __init__(self, options: retry, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
+        for argument in (*args, *kwargs.values()):
+            if _is_consumed_by_use(argument):
+                kind = type(argument).__name__
+                raise TypeError(f"a retry would find this {kind} empty; pass a list or bytes")
         self.options, self.args, self.kwargs = options, args, kwargs
         self.request = Request(options._options, options._budget, self.now())
 
@@ -354,6 +362,9 @@ class _Run:
             self.code = attempt.code = Code(0, 0)
             return request.report_not_applied(self.now())
         code, delay = self.classify(error), options._retry_after and options._retry_after(error)
+        hidden = map(self.classify, hidden_by_cleanup(error, attempt._outer))
+        if any(each.domain and each.effect != "not_applied" for each in hidden):
+            code = code.with_facts(Fact.SEVERAL_STEPS)
         code = request.report_failure(code, unsent, delay or 0, self.now(), _random())
         self.code = attempt.code = code
         if request.stop_reason is None and code.advice != "continue":
@@ -412,6 +423,14 @@ def _check_callable(**options: Callable[..., object] | None) -> None:
     for name, value in options.items():
         if not (value is None or callable(value)):
             raise TypeError(f"{name} must be a function, not {value!r}")
+
+
+def _is_consumed_by_use(argument: object) -> bool:
+    if isinstance(argument, io.IOBase):
+        return not argument.closed and argument.readable()
+    # A database cursor is an iterator too, but it can be used again.
+    is_plain = type(argument).__module__ in ("builtins", "itertools", "_csv")
+    return is_plain and isinstance(argument, Iterator | AsyncIterator)
 
 
 def _not_awaitable(result: R) -> R:

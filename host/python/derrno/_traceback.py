@@ -9,8 +9,9 @@ from __future__ import annotations
 import asyncio
 import dis
 import re
+import sys
 import traceback
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from ._facts import NO_FACTS, Fact
 from ._native import Code
@@ -39,6 +40,26 @@ def calls_of(error: object) -> list[Call]:
         Call(str(frame.f_globals.get("__name__")), frame.f_code.co_name, frame.f_locals)
         for frame, _ in frames
     ]
+
+
+def hidden_by_cleanup(error: BaseException, outer: BaseException | None) -> list[Exception]:
+    """Returns the exceptions that the application was handling when `error` was raised, as when a
+    rollback fails after a commit. `outer` was being handled before the attempt began.
+
+    Exceptions that a client or the standard library caught are left out, because the error that it
+    raised already describes them.
+    """
+    chain = [error]
+    while (context := chain[-1].__context__) not in (None, outer, *chain):
+        chain.append(cast(BaseException, context))
+    hidden = []
+    for later, earlier in zip(chain, chain[1:]):
+        libraries = {type(each).__module__.partition(".")[0] for each in (later, earlier)}
+        catcher = next((call.package for call in calls_of(earlier)), "")
+        is_translated = later.__suppress_context__ or catcher in libraries | sys.stdlib_module_names
+        if isinstance(earlier, Exception) and not is_translated:
+            hidden.append(earlier)
+    return hidden
 
 
 def visible_facts(error: Any, code: Code) -> Fact:
