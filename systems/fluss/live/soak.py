@@ -98,7 +98,7 @@ class Cluster(Driver):
         *5 * ["partition", "delay_replies", "freeze"],
         *16 * ["reject", "drop_replies", "delay_requests"],
     )  # the JVM is slow to start
-    slow_faults = ("restart", "fill_disk", "outage", "disconnect")
+    slow_faults = ("kill", "restart", "fill_disk", "outage", "disconnect")
     faults_per_round = len(faults)
     duration = (0.7, 3)
 
