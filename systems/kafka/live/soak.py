@@ -81,6 +81,7 @@ class Cluster(Driver):
         *["freeze"] * 4,
         *["stall"] * 3,
     )
+    slow_faults = ("restart", "fill_disk")  # the JVM is slow to start
     faults_per_round = 28
     duration = (0.5, 7)
 
