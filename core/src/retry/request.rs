@@ -482,9 +482,16 @@ impl Request {
         if self.is_finished() {
             return;
         }
+        // Resends can keep failing until the deadline, so the end of the timeout is left to
+        // `verify`.
+        let reserved = if self.has(CAN_VERIFY) && self.doubt != 0 {
+            self.timeout_ms / 8
+        } else {
+            0
+        };
         if retry_after_ms == NEVER {
             self.advance(Event::OutOfAttempts(StopReason::Pushback));
-        } else if self.phase == SEND && ready >= self.remaining_ms(now) {
+        } else if self.phase == SEND && ready + reserved >= self.remaining_ms(now) {
             self.advance(Event::OutOfAttempts(StopReason::Deadline));
         }
         self.ready_at = if self.phase == VERIFY {

@@ -164,13 +164,15 @@ fn a_refused_request_keeps_trying_until_its_deadline_is_near() {
 }
 
 #[test]
-fn a_request_that_gets_no_token_has_time_to_verify() {
-    for seed in 0..200 {
+fn a_request_whose_resends_keep_failing_has_time_to_verify() {
+    for (seed, kind) in (0..200).flat_map(|seed| [(seed, Kind::TIMEOUT), (seed, Kind::BUSY)]) {
         let (mut client, mut options) = (Client::new(seed), Options::new(8_000, Operation::UNIQUE));
         options.can_verify = true;
         let mut request = Request::new(&options, client.now);
+        client.wait(&mut request);
+        client.fail(&mut request, Kind::TIMEOUT, 0);
         while client.wait(&mut request) == Step::Send {
-            client.fail(&mut request, Kind::TIMEOUT, 0);
+            client.fail(&mut request, kind, 0);
         }
         assert_eq!(request.stop_reason(), None, "it stopped without verifying");
         assert!(request.remaining_ms(client.now) >= 700);
