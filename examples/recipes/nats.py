@@ -19,6 +19,7 @@ async def publish(js, subject, payload, message_id):
 @derrno.retry(30, "idempotent", rereads=True)
 async def increment(kv, key, worker, token):
     """Adds 1 to a counter once. Each worker makes one call at a time, with a new token."""
+    worker, token = str(worker), str(token)  # JSON would change other types
     entry = await kv.get(key)
     counter = json.loads(entry.value)
     if counter["tokens"].get(worker) != token:

@@ -20,13 +20,15 @@ def create(zk, path, data):
 
 def find_child(zk, parent, data, token):
     zk.sync(parent)
-    names = [name for name in zk.get_children(parent) if name.rpartition("-")[0] == token]
-    return derrno.Found(f"{parent}/{names[0]}") if names else derrno.NOT_FOUND
+    for name in zk.get_children(parent):
+        if name.rpartition("-")[0] == str(token):
+            return find_node(zk, f"{parent}/{name}", data)
+    return derrno.NOT_FOUND
 
 
 @derrno.retry(30, "unique", new_session=True, verify=find_child)
 def create_sequential(zk, parent, data, token):
-    """Creates a sequential node once, and returns its path."""
+    """Creates a sequential node once, and returns its path. Choose a new token for each call."""
     transaction = zk.transaction()
     transaction.create(f"{parent}-tokens/{token}")  # makes the server reject a second copy
     transaction.create(f"{parent}/{token}-", data, sequence=True)
@@ -40,6 +42,7 @@ def create_sequential(zk, parent, data, token):
 @derrno.retry(30, "idempotent", rereads=True, new_session=True)
 def increment(zk, path, worker, token):
     """Adds 1 to a counter once. Each worker makes one call at a time, with a new token."""
+    worker, token = str(worker), str(token)  # JSON would change other types
     data, stat = zk.get(path)
     counter = json.loads(data)
     if counter["tokens"].get(worker) != token:
