@@ -21,8 +21,8 @@ def create(zk, path, data):
 def find_child(zk, parent, data, token):
     zk.sync(parent)
     for name in zk.get_children(parent):
-        if name.rpartition("-")[0] == str(token):
-            return find_node(zk, f"{parent}/{name}", data)
+        if name.rpartition("-")[0] == str(token) and zk.get(f"{parent}/{name}")[0] == data:
+            return derrno.Found(f"{parent}/{name}")
     return derrno.NOT_FOUND
 
 
