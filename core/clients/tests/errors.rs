@@ -290,7 +290,10 @@ fn postgres_error_keeps_its_sqlstate() {
         "sqlstate:57P03 cannot_connect_now",
         "{error:?}"
     );
-    assert!(may_retry(&sqlx_core::Error::PoolTimedOut, Operation::WRITE));
+    assert!(may_retry(
+        &sqlx_core::Error::PoolTimedOut,
+        Operation::WRITE.new_session()
+    ));
     assert!(
         from_error(&sqlx_core::Error::RowNotFound)
             .verdict()
