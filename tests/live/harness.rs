@@ -3,11 +3,12 @@
 use std::net::{TcpListener, TcpStream, UdpSocket};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use derrno_tests::c::{linked, vendor, vendored};
-use derrno_tests::workspace::{library, missing, python, read, root, run, stdout};
+use derrno_tests::workspace::{library, missing, python, read, root, run, scratch};
 
 /// Polls `condition` until it holds. Panics with `what` after 60 seconds.
 pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {
@@ -135,6 +136,7 @@ pub(crate) fn script(path: &str) -> Command {
     let mut command = Command::new(python());
     command.arg(root(&locate(path)));
     command.env("PYTHONPATH", root("tests/python"));
+    command.env("PYTHONFAULTHANDLER", "1"); // prints every thread's stack on SIGABRT
     command.env("DERRNO_TOOL", derrno_tests::workspace::tool());
     command
 }
@@ -187,6 +189,65 @@ fn compiled(path: &str, vendored_systems: Option<&str>, flags: &[&str]) -> PathB
     run(gcc.args(provider).args(flags));
     built.push(out.clone());
     out
+}
+
+/// How long a scenario may run. The slowest takes about three minutes.
+const SCENARIO_TIMEOUT: Duration = Duration::from_secs(8 * 60);
+
+/// Runs a scenario, and returns its standard output, or a report if it failed or timed out.
+///
+/// A client can block where the scenario's own timeouts cannot reach it. The output goes to files,
+/// because a pipe would stay open for as long as any child process that was left behind.
+pub(crate) fn try_scenario(command: &mut Command) -> Result<String, String> {
+    static RUNS: AtomicU32 = AtomicU32::new(0);
+    let directory = scratch(&format!(
+        "live-output-{}",
+        RUNS.fetch_add(1, Ordering::Relaxed)
+    ));
+    let paths = ["stdout", "stderr"].map(|name| directory.join(name));
+    let [output, errors] =
+        (paths.each_ref()).map(|path| std::fs::File::create(path).expect("a new file"));
+    let process = command
+        .stdin(Stdio::null())
+        .stdout(output)
+        .stderr(errors)
+        .spawn();
+    let mut guard = Server {
+        process: process.unwrap_or_else(|error| missing(command, &error)),
+    };
+    let pid = guard.pid().to_string();
+    let mut wait = |timeout| {
+        let end = Instant::now() + timeout;
+        loop {
+            let status = guard.process.try_wait().expect("the state of a child");
+            if status.is_some() || Instant::now() >= end {
+                return status;
+            }
+            std::thread::sleep(Duration::from_millis(20));
+        }
+    };
+    let status = wait(SCENARIO_TIMEOUT);
+    if status.is_none() {
+        run(Command::new("kill").args(["-ABRT", &pid]));
+        wait(Duration::from_secs(10));
+    }
+    let [output, errors] = paths.map(|path| {
+        String::from_utf8_lossy(&std::fs::read(path).expect("the file exists")).into_owned()
+    });
+    // Standard error comes first, so that the cause survives when a CI service truncates the
+    // report.
+    match status {
+        Some(status) if status.success() => Ok(output),
+        Some(status) => Err(format!("{command:?}: {status}\n{errors}{output}")),
+        None => Err(format!(
+            "{command:?} timed out after {SCENARIO_TIMEOUT:?}\n{errors}{output}"
+        )),
+    }
+}
+
+/// Like [`try_scenario`], but panics with the report.
+pub(crate) fn stdout(command: &mut Command) -> String {
+    try_scenario(command).unwrap_or_else(|report| panic!("{report}"))
 }
 
 /// Runs a program and compares its output with the file `expected`.

@@ -168,13 +168,13 @@ def free_port():
 
 def child(command, **options):
     """Starts a process that is killed when this program exits."""
-    parent = os.getpid()
+    parent, prctl = os.getpid(), ctypes.CDLL(None).prctl  # loading is not safe after a fork
 
     def end_with_parent():
         signal.signal(
             signal.SIGXFSZ, signal.SIG_IGN
         )  # a write past the file size limit then fails, as on a full disk
-        ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
+        prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
         if os.getppid() != parent:
             os._exit(1)
 

@@ -5,6 +5,7 @@ from core/clients/examples/fluss.rs.
 import pathlib
 import re
 import sys
+import traceback
 
 import derrno
 import everyday
@@ -78,9 +79,17 @@ def java_log(stage):
         scenario.show(f"the Java client prints `{fragment}`", scenario.recognize(matching[0]))
 
 
-if __name__ == "__main__":
+def main():
     stage = Stage(pathlib.Path(sys.argv[1]), sys.argv[2])
     for run in *SCENARIOS, error_texts, java_log:
         run(stage)
     stage.fluss.close()
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except BaseException:  # including SystemExit; a failed run must not finalize pyfluss either
+        traceback.print_exc()
+        process.exit_now(1)
     process.exit_now()

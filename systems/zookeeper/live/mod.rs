@@ -6,10 +6,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use derrno_tests::block;
-use derrno_tests::workspace::{python, root, scratch, stdout};
+use derrno_tests::workspace::{python, root, scratch};
 
 use crate::harness::{
-    Server, assert_output, assert_text, free_port, program, programs, script, until,
+    Server, assert_output, assert_text, free_port, program, programs, script, stdout, until,
 };
 
 /// Starts a server with `configuration` appended to its settings, and returns the server and its
