@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use derrno::{Domain, Row, Operation, Status, Table, Verdict};
+use derrno::{Domain, Operation, Row, Status, Table, Verdict};
 
 use crate::workspace::{read, root};
 

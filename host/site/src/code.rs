@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno::{Doubt, Row, Operation, Status};
+use derrno::{Doubt, Operation, Row, Status};
 use derrno_codegen::tables;
 use derrno_codes::{Answer, Client, advice, words};
 use maud::{Markup, html};

@@ -355,8 +355,8 @@ fn c_retry_engine_size_matches_the_guide_and_is_within_limits() {
     let graph =
         std::fs::read_to_string(out.join("engine.ci")).expect("gcc writes it beside the object");
     let flash = elf.flash_bytes();
-    let [report, poll] =
-        ["derrno_request_report_failure_", "derrno_request_poll_"].map(|name| stack_usage(&graph, name));
+    let [report, poll] = ["derrno_request_report_failure_", "derrno_request_poll_"]
+        .map(|name| stack_usage(&graph, name));
     check_guide_block(
         "engine-c",
         &format!(
