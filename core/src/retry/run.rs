@@ -1,7 +1,9 @@
 //! The retry loop. There is a single implementation, which is async; the blocking functions poll
 //! it.
 
-use core::future::{Ready, ready};
+use core::future::Ready;
+#[cfg(feature = "std")]
+use core::future::ready;
 use core::ops::RangeInclusive;
 use core::sync::atomic::{AtomicBool, Ordering};
 use core::time::Duration;
