@@ -7,6 +7,8 @@ import math
 import os
 import pickle
 import random
+import sqlite3
+import tempfile
 import threading
 import types
 import typing
@@ -332,6 +334,26 @@ class Usage(unittest.TestCase):
             raise TimeoutError
         except TimeoutError:  # this happened before the request
             self.assertEqual(attempts(OSError("not a known error")), (Failed, True))
+
+    def test_a_busy_commit_does_not_repeat_the_statements_of_its_open_transaction(self):
+        path = self.enterContext(tempfile.NamedTemporaryFile()).name
+        db, reader = (sqlite3.connect(path, timeout=0) for _ in range(2))
+        db.execute("CREATE TABLE t (x)")
+        loop = retry(transaction=True, sleep=lambda seconds: reader.rollback())
+
+        def without_rollback():
+            db.execute("INSERT INTO t VALUES (1)")
+            db.commit()
+
+        def with_rollback():
+            with db:
+                db.execute("INSERT INTO t VALUES (1)")
+
+        reader.executescript("BEGIN; SELECT * FROM t")
+        self.assertRaises(InDoubt, loop(without_rollback))
+        db.rollback()
+        loop(with_rollback)()
+        self.assertEqual(db.execute("SELECT count(*) FROM t").fetchone(), (1,))
 
     def test_threads_share_a_budget_with_a_forked_child(self):
         loop = retry(None, classify_with=classify, max_pause=0)

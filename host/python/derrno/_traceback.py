@@ -72,7 +72,9 @@ def visible_facts(error: Any, code: Code) -> Fact:
         facts |= Fact.READ
     if _was_resent(error, calls):
         facts |= Fact.RESENT
-    if _had_several_steps(calls, code):
+    # A busy COMMIT leaves SQLite's transaction open, so running its statements again repeats them.
+    is_left_open = code.domain == "sqlite" and _native_method(error)[1] == "commit"
+    if _had_several_steps(calls, code) or (is_left_open and code.kind == "busy"):
         facts |= Fact.SEVERAL_STEPS
     elif code.domain == "redis" and _is_single_redis_command(calls):
         facts |= Fact.SINGLE_STEP
