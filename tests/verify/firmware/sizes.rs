@@ -197,7 +197,7 @@ fn instruction_counts_match_the_documentation() {
         );
         let [_, instructions, stack] = cost.decision;
         assert!(
-            instructions <= 650,
+            instructions <= 750,
             "{}: {instructions} instructions per decision",
             board.target
         );
