@@ -161,12 +161,15 @@ static void files(void) {
 
 // Runs in a child process, because this function lowers resource limits.
 static void limits(void) {
+    // The limit also applies to standard output if that is a file, so it must exceed the output.
+    enum { MAX_SIZE = 1 << 20, ROOM = 10 };
     signal(SIGXFSZ, SIG_IGN);
-    must("a limit", setrlimit(RLIMIT_FSIZE, &(struct rlimit){10, 10}) == 0);
+    must("a limit", setrlimit(RLIMIT_FSIZE, &(struct rlimit){MAX_SIZE, MAX_SIZE}) == 0);
     int file = open("limited", O_CREAT | O_RDWR, 0600);
-    must("a short count comes first", write(file, "0123456789abcdef", 16) == 10);
+    must("a seek", lseek(file, MAX_SIZE - ROOM, SEEK_SET) != -1);
+    must("a short count comes first", write(file, "0123456789abcdef", 16) == ROOM);
     READ_BACK("write past the limit of a file", LOCAL_FILE, EFBIG, write(file, "abcdef", 6),
-              size_of("limited") != 10);
+              size_of("limited") != MAX_SIZE);
     must("a limit",
          setrlimit(RLIMIT_NOFILE, &(struct rlimit){(rlim_t)file + 1, (rlim_t)file + 1}) == 0);
     FAILS("one descriptor too many", LOCAL_FILE, EMFILE, dup(file));
