@@ -10,8 +10,7 @@ import sys
 import threading
 
 from kazoo.client import KazooClient, KazooState
-
-import derrno
+from kazoo.exceptions import ConnectionLoss
 
 SET = (5).to_bytes(4, "big")  # the opcode of setData
 
@@ -69,7 +68,7 @@ def count(zk, path):
         try:
             counter += 1
             done += 1
-        except derrno.InDoubt:
+        except ConnectionLoss:
             doubt += 1
             assert connected.acquire(timeout=60), "kazoo did not reconnect"
     value = counter.value
@@ -84,7 +83,7 @@ zk = KazooClient(hosts)
 print("| 40 times `counter += 1` | done | in doubt | the server has |\n| --- | --- | --- | --- |")
 print("| kazoo's own retry | {} | {} | **{}** |".format(*count(zk, "/with-kazoo")))
 
+import kazoo_retry  # replaces kazoo's retry logic from here on
+
 zk = KazooClient(hosts)
-retry = derrno.retry(30)
-zk.retry = lambda call, *args, **kwargs: retry(call)(*args, **kwargs)
-print("| with these two lines | {} | {} | **{}** |".format(*count(zk, "/with-derrno")))
+print("| with derrno | {} | {} | **{}** |".format(*count(zk, "/with-derrno")))

@@ -17,7 +17,7 @@ class Client:
     nodes, losses = {}, 1
 
     def get(self, path):
-        return self.nodes.get(path)
+        return self.nodes.get(path), None  # the data and the stat
 
     def create(self, path, data):
         if path in self.nodes:
@@ -29,4 +29,4 @@ class Client:
         return path
 
 
-client = zk = Client()
+client = Client()
