@@ -25,7 +25,7 @@ from ._native import (
     from_sqlstate,
     status_domains,
 )
-from ._traceback import calls_of, is_connecting, visible_facts
+from ._traceback import calls_of, is_connecting, is_reloading, visible_facts
 
 _ERROR_STATUSES = range(400, 600)
 
@@ -182,6 +182,8 @@ def _from_exception(error: Any, facts: Fact, wrapped: bool) -> Code:
     if wrapped and inner:
         if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity
             facts |= Fact.RESENT
+        if is_reloading(error):
+            facts |= Fact.SEVERAL_STEPS
         # The facts are applied first, because they can change which member is the least safe.
         codes = [_from_exception(each, facts, wrapped).with_facts(facts) for each in inner]
         return min(codes, key=_safety)

@@ -279,11 +279,12 @@ def _aiohttp_retried(variables: dict[str, Any]) -> bool:
 
 # These patterns search text that a user can influence, but a match only adds doubt.
 _START = r"^(?:\s|/\*(?:(?!\*/).)*\*/|--[^\n]*\n)*"  # white space and comments
+_COMMIT = r"(?:\bcommit|(?:^|;)\s*end)(?:\s+(?:work|transaction|and|no|chain))*"
 _NON_ATOMIC_SQL = {
     "mysql": re.compile(
         _START + r"(?:call|begin\s+not\s+atomic|create\s+or\s+replace\s+table)\b", re.I | re.S
     ),
-    "sqlstate": re.compile(_START + r"call\b|\bcommit\s*;\s*\S|\bconcurrently\b", re.I | re.S),
+    "sqlstate": re.compile(_START + rf"call\b|{_COMMIT}\s*;\s*\S|\bconcurrently\b", re.I | re.S),
 }
 _SQL_DRIVERS = {"MySQLdb", "aiomysql", "asyncpg", "mysql", "psycopg", "pymysql"}
 
@@ -309,6 +310,19 @@ def _had_several_steps(calls: list[Call], code: Code) -> bool:
         elif call.module in ("nats.js.kv", "nats.js.object_store") and callee == "purge_stream":
             return True
     return False
+
+
+_ORM_RELOADS = {
+    "sqlalchemy.orm.attributes": {"_fire_loader_callables"},
+    "sqlalchemy.orm.session": {"refresh"},
+}
+
+
+def is_reloading(error: BaseException) -> bool:
+    """Returns whether SQLAlchemy was loading an object's attributes. A commit expires them, so
+    reading one afterwards sends a query that does not appear in the application's code.
+    """
+    return any(call.is_in(_ORM_RELOADS) for call in calls_of(error))
 
 
 def _text(value: object) -> str:

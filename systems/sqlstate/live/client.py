@@ -72,6 +72,13 @@ with connect(autocommit=True) as link:
             derrno.from_error(error).effect,
             server.link().value("SELECT count(*) FROM steps"),
         ) == ("maybe_applied", "1")
+    for n, commit in enumerate(["COMMIT", "COMMIT WORK", "END", "END TRANSACTION"], start=2):
+        try:
+            link.execute(f"BEGIN; INSERT INTO steps VALUES ({n}); {commit}; SELECT 1 / 0")
+            raise AssertionError("the division succeeded")
+        except psycopg.errors.DivisionByZero as error:
+            assert derrno.from_error(error).effect == "maybe_applied", commit
+            assert server.link().value("SELECT max(n) FROM steps") == str(n)
 
 link = connect()
 link.execute("INSERT INTO log VALUES (2)")

@@ -7,7 +7,7 @@ import asyncpg
 import derrno
 import psycopg2
 import scenario
-import sqlalchemy
+import sqlalchemy.orm
 from postgres import OWNER, Postgres
 from process import refusing
 
@@ -84,3 +84,29 @@ with sqlalchemy.create_engine(
     raised("a duplicate key", link.execute, insert)
     link.rollback()
     raised("the same, unwrapped", link.execute, insert, wrapped=True)
+
+
+@sqlalchemy.orm.registry().mapped
+class Entry:
+    __tablename__ = "log"
+    n = sqlalchemy.Column(sqlalchemy.BigInteger, primary_key=True)
+
+
+# The server becomes unreachable between a commit and the hidden query that reloads the object.
+with refusing() as closed:
+    ports = iter([server.port])
+    engine = sqlalchemy.create_engine(
+        "postgresql+psycopg2://",
+        creator=lambda: psycopg2.connect(
+            **{**ADDRESS, "port": next(ports, closed)}, dbname="postgres"
+        ),
+        poolclass=sqlalchemy.NullPool,
+    )
+    with sqlalchemy.orm.Session(engine) as session:
+        session.add(entry := Entry(n=77))
+        session.commit()
+        try:
+            raise AssertionError(f"{entry.n} was read without a connection")
+        except sqlalchemy.exc.OperationalError as error:
+            assert derrno.from_error(error, wrapped=True).effect == "maybe_applied"
+assert server.link().value("SELECT count(*) FROM log WHERE n = 77") == "1"
