@@ -305,7 +305,8 @@ class Usage(unittest.TestCase):
 
     def test_an_argument_that_one_attempt_would_use_up_is_refused(self):
         send = script("done")
-        for argument in (n for n in [1]), map(str, [1]), io.BytesIO(b"data"):
+        rows = type("Result", (), {"fetchone": None})()
+        for argument in (n for n in [1]), map(str, [1]), io.BytesIO(b"data"), rows:
             self.assertRaises(TypeError, retry()(send), argument)
         self.assertEqual(send.calls, [])
         self.assertEqual(retry()(send)([1], b"data", range(1)), "done")

@@ -428,6 +428,8 @@ def _check_callable(**options: Callable[..., object] | None) -> None:
 def _is_consumed_by_use(argument: object) -> bool:
     if isinstance(argument, io.IOBase):
         return not argument.closed and argument.readable()
+    if hasattr(type(argument), "fetchone") and not hasattr(type(argument), "execute"):
+        return True  # the result of a query
     # A database cursor is an iterator too, but it can be used again.
     is_plain = type(argument).__module__ in ("builtins", "itertools", "_csv")
     return is_plain and isinstance(argument, Iterator | AsyncIterator)
