@@ -1,18 +1,29 @@
 """Exactly-once writes to JetStream with nats-py. docs/systems/nats.md explains them."""
 
 import json
+import re
 
 import derrno
+import nats.js.errors
 
 
-@derrno.retry(30, "unique")
+class InvalidId(ValueError):
+    """The server would ignore or change this message ID."""
+
+
+@derrno.retry(30, "unique", not_applied=InvalidId)
 async def publish(js, subject, payload, message_id):
     """Stores a message once, and returns its sequence number."""
+    if not (isinstance(message_id, str) and re.fullmatch("[!-~]+", message_id)):
+        raise InvalidId(f"{message_id!r} is not a string of visible ASCII characters")
     ack = await js.publish(subject, payload, headers={"Nats-Msg-Id": message_id})
     if ack.duplicate:  # An older server can remember the ID of a message that it did not store.
-        stored = await js.get_msg(ack.stream, ack.seq)
-        if (stored.headers or {}).get("Nats-Msg-Id") != message_id:
-            raise LookupError(f"message {ack.seq} is not {message_id}")
+        try:
+            headers = (await js.get_msg(ack.stream, ack.seq)).headers or {}
+        except nats.js.errors.NotFoundError:
+            headers = {}
+        if headers.get("Nats-Msg-Id") != message_id:
+            raise LookupError(f"message {ack.seq} is not {message_id}")  # ends in doubt
     return ack.seq
 
 

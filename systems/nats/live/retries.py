@@ -53,6 +53,20 @@ async def disconnected():
         print(f"history | the client is disconnected, {what} | at most {copies} copy is stored")
 
 
+async def unusable_ids():
+    nc = await servers.connect()
+    js = nc.jetstream()
+    for message_id in "", "a\n", None:
+        with contextlib.suppress(recipes.InvalidId):
+            await recipes.publish(js, "orders.invalid", b"", message_id)
+            raise AssertionError(f"{message_id!r} was accepted")
+    await recipes.publish(js, "orders.removed", b"", "removed")
+    await derrno.retry(60, "idempotent")(js.purge_stream)("orders", subject="orders.removed")
+    with contextlib.suppress(derrno.InDoubt):  # it was stored, so it must not be reported as failed
+        await recipes.publish(js, "orders.removed", b"", "removed")
+    await nc.close()
+
+
 async def contended():
     nc = await servers.connect()
     create_bucket = derrno.retry(60, "idempotent")(nc.jetstream().create_key_value)
@@ -92,5 +106,6 @@ async def contended():
 servers.start(*sys.argv[1:], relay=lambda _, port: port)  # hides the other servers from clients
 servers.make("orders")
 asyncio.run(disconnected())
+asyncio.run(unusable_ids())
 if CURRENT:  # a 2.9.10 cluster accepts several concurrent updates of the same revision
     asyncio.run(contended())
