@@ -68,7 +68,12 @@ static void publish(natsConnection *nc, jsCtx *js, const char *subject, const ch
         natsStatus status =
             js_Publish(&ack, js, subject, text, (int)strlen(text), &options, &js_error);
         struct derrno_code code = derrno_from_nats(status, &js_error);
-        if (status == NATS_OK && ack->Duplicate) code = confirm_duplicate(js, ack, id);
+        if (status == NATS_OK && ack->Sequence == 0) {
+            // nats.c accepts any JSON object as an acknowledgment, even from a plain subscriber.
+            code = derrno_from_nats(NATS_ERR, NULL);
+        } else if (status == NATS_OK && ack->Duplicate) {
+            code = confirm_duplicate(js, ack, id);
+        }
         jsPubAck_Destroy(ack);
         derrno_retry_report(&retry, code);
         if (!derrno_succeeded(code)) {

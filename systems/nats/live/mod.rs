@@ -383,6 +383,18 @@ fn the_nats_example_retries_only_when_it_is_safe() {
         drop(silent);
         publisher.end().contains(": done after ")
     });
+    scenario("a plain subscriber replies", &mut |publisher, name| {
+        let (mut link, _) = exchange(port, &format!("SUB {name}.* 1\r\n"), "PONG");
+        publisher.send(&format!("{name}.x one"));
+        let mut lines = (&mut link).lines().map(|line| line.expect("a line"));
+        let message = lines.find(|line| line.starts_with("MSG "));
+        let message = message.expect("the subscriber receives the message");
+        let inbox = message.split(' ').nth(3).expect("a reply subject");
+        write!(link.get_mut(), "PUB {inbox} 2\r\n{{}}\r\n").expect("the server reads");
+        let output = publisher.end();
+        assert!(output.contains(": in doubt after "), "{output}");
+        !output.contains("NATS_TIMEOUT")
+    });
 }
 
 /// Publishes 30 messages with IDs while the server is frozen for 2.5 seconds and later stopped for
