@@ -1,6 +1,4 @@
-"""Import this module to make kazoo use derrno's retries for `client.retry`, the recipes, and the
-connection itself.
-"""
+"""Import this module to make kazoo use derrno's retries for `client.retry` and the recipes."""
 
 import math
 
@@ -9,11 +7,18 @@ from kazoo.exceptions import ConnectionClosedError
 from kazoo.retry import InterruptedError, KazooRetry, RetryFailedError
 
 # Reads are idempotent, as are recipes that check for their own earlier writes.
-IDEMPOTENT = """get get_children exists sync ensure_path _connect_loop
-    _inner_acquire _inner_release _inner_join _inner_leave _inner_enter""".split()
+IDEMPOTENT = """KazooClient.get KazooClient.get_children KazooClient.exists KazooClient.sync
+    KazooClient.ensure_path Lock._inner_acquire Lock._inner_release Semaphore._inner_acquire
+    Semaphore._inner_release BaseParty._inner_join BaseParty._inner_leave
+    DoubleBarrier._inner_enter DoubleBarrier._inner_leave""".split()
+kazoo_call = KazooRetry.__call__
 
 
 def call(self, function, *args, **kwargs):
+    name = getattr(function, "__qualname__", "")
+    if name == "ConnectionHandler._connect_loop":  # not a request: it lasts as long as the client
+        return kazoo_call(self, function, *args, **kwargs)
+
     def retry_after(error):  # uses the delay and backoff configured in KazooRetry
         if isinstance(error, ConnectionClosedError):  # the application has stopped the client
             return math.inf
@@ -34,7 +39,7 @@ def call(self, function, *args, **kwargs):
                 raise InterruptedError
 
     self.reset()
-    operation = "idempotent" if getattr(function, "__name__", "") in IDEMPOTENT else "write"
+    operation = "idempotent" if name in IDEMPOTENT else "write"
     new_session = self.EXPIRED_EXCEPTIONS[0] in self.retry_exceptions  # kazoo opens it by itself
     retry = derrno.retry(
         self.deadline,
