@@ -80,6 +80,11 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
                 }
 
                 #[inline]
+                fn status(&self) -> ::derrno::Status {
+                    ::core::convert::From::from(::derrno::ToCode::code(self))
+                }
+
+                #[inline]
                 fn verdict(&self) -> ::derrno::Verdict {
                     match *self { #(Self::#variants { .. } => #constants,)* }
                 }

@@ -19,6 +19,11 @@ macro_rules! codes {
             }
 
             #[inline]
+            fn status(&self) -> Status {
+                self.code().into()
+            }
+
+            #[inline]
             fn verdict(&self) -> Verdict {
                 embedded::classify(self.code().native())
             }

@@ -34,10 +34,6 @@ impl core::error::Error for Status {}
 /// Uses [`errno::from_io`](crate::codes::errno::from_io).
 #[cfg(all(feature = "std", feature = "errno"))]
 impl crate::ToCode for std::io::Error {
-    fn code(&self) -> Code {
-        self.status().code()
-    }
-
     fn status(&self) -> Status {
         crate::generated::errno::from_io(self)
     }

@@ -22,14 +22,32 @@ use crate::verdict::Verdict;
 
 /// An error that has a [`Code`]. The logger and the retry loop accept any such error.
 ///
-/// With the `derive` feature, this trait can be derived for an error enum.
+/// With the `derive` feature, this trait can be derived for an error enum. For an error that
+/// wraps others, implement [`status`](Self::status):
+///
+/// ```
+/// use derrno::codes::zookeeper;
+/// use derrno::{Facts, Operation, Status, ToCode};
+///
+/// struct LockError(Status);
+///
+/// impl ToCode for LockError {
+///     fn status(&self) -> Status {
+///         self.0
+///     }
+/// }
+///
+/// let error = LockError(Status::from(zookeeper::THROTTLEDOP).with(Facts::RESENT));
+/// assert_eq!(error.code(), zookeeper::THROTTLEDOP);
+/// assert!(!error.verdict().may_retry(Operation::WRITE)); // an earlier copy may have been applied
+/// ```
 pub trait ToCode {
-    /// Returns the code of the error.
-    fn code(&self) -> Code;
+    /// Returns the code together with its context and facts, on which the verdict depends.
+    fn status(&self) -> Status;
 
-    /// Returns the code together with its context and facts. Override this if the error has any.
-    fn status(&self) -> Status {
-        self.code().into()
+    /// Returns the code of the error.
+    fn code(&self) -> Code {
+        Status::code(self.status())
     }
 
     /// Returns the verdict for the error.
@@ -46,13 +64,14 @@ impl ToCode for Code {
     fn code(&self) -> Code {
         *self
     }
+
+    #[inline]
+    fn status(&self) -> Status {
+        (*self).into()
+    }
 }
 
 impl ToCode for Status {
-    fn code(&self) -> Code {
-        Status::code(*self)
-    }
-
     fn status(&self) -> Status {
         *self
     }
