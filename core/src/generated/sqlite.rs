@@ -259,9 +259,9 @@ pub const IOERR_BADKEY: Code = Code::new(DOMAIN, 8970);
 /// `SQLITE_IOERR_CODEC`: SQLite reported an I/O error related to a codec; see the error message for details, and verify any write before retrying.
 pub const IOERR_CODEC: Code = Code::new(DOMAIN, 9226);
 /// `SQLITE_IOERR_NOT_LEADER`: the dqlite node is not the leader; connect to the leader and retry.
-pub const IOERR_NOT_LEADER: Code = Code::new(DOMAIN, 10250);
+pub const IOERR_NOT_LEADER: Code = Code::new(Domain::DQLITE, 10250);
 /// `SQLITE_IOERR_LEADERSHIP_LOST`: the dqlite leader stepped down during the write, which may still commit; find the new leader and verify the write before retrying.
-pub const IOERR_LEADERSHIP_LOST: Code = Code::new(DOMAIN, 10506);
+pub const IOERR_LEADERSHIP_LOST: Code = Code::new(Domain::DQLITE, 10506);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::SQLITE;

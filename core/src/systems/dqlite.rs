@@ -199,6 +199,15 @@ mod tests {
     }
 
     #[test]
+    fn a_leadership_error_equals_the_constants_of_both_modules() {
+        let dqlite = [SQLITE_IOERR_NOT_LEADER, SQLITE_IOERR_LEADERSHIP_LOST];
+        let sqlite = [sqlite::IOERR_NOT_LEADER, sqlite::IOERR_LEADERSHIP_LOST];
+        for code in dqlite.into_iter().chain(sqlite) {
+            assert_eq!(from_failure(code.native(), ""), code);
+        }
+    }
+
+    #[test]
     fn an_unknown_message_shows_that_sqlite_sent_a_shared_number() {
         assert_eq!(
             from_failure(15, "locking protocol"),

@@ -412,13 +412,22 @@ fn constants(domain: &Definition) -> Result<String, String> {
             ""
         };
         let message = escaped(row.message);
+        let owner = if domain.name == "sqlite" && DQLITE_EXTENSIONS.contains(&row.name) {
+            "Domain::DQLITE"
+        } else {
+            "DOMAIN"
+        };
         text += &format!(
-            "/// `{}`: {message}.{retired}\npub const {name}: Code = Code::new(DOMAIN, {});\n",
+            "/// `{}`: {message}.{retired}\npub const {name}: Code = Code::new({owner}, {});\n",
             row.name, row.native
         );
     }
     Ok(text)
 }
+
+/// The extended codes that dqlite adds to SQLite's. Both domains list them, and either constant
+/// must equal what dqlite's adapters return.
+const DQLITE_EXTENSIONS: [&str; 2] = ["SQLITE_IOERR_NOT_LEADER", "SQLITE_IOERR_LEADERSHIP_LOST"];
 
 /// Returns the name of a code's constant in its domain's module.
 #[must_use]
