@@ -6,7 +6,7 @@ use crate::domain::Domain;
 ///
 /// Every code in derrno's tables has a constant in [`codes`](crate::codes). Use a code to test for
 /// one particular error. To decide what to do about any error, use the verdict of its
-/// [`Status`](crate::Status).
+/// [`Status`](crate::Status). Import [`ToCode`](crate::ToCode) to call `verdict()` on a code.
 ///
 /// If a system identifies errors only by name, derrno assigns each name a stable number starting at
 /// 1, and uses 0 for an unknown name. A code can hold any number, even one that is not in the

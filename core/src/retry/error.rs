@@ -26,6 +26,9 @@ impl ToFailure for Failure {
 }
 
 /// The error of a request that failed or is in doubt.
+///
+/// To return it as an `io::Error`, use `map_err(io::Error::other)`. An outer loop does not retry
+/// such an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RetryError<E> {
@@ -36,7 +39,8 @@ pub struct RetryError<E> {
     pub doubt: Doubt,
     /// The number of attempts.
     pub attempts: u32,
-    /// The status of the last attempt; `None` if no attempt was made.
+    /// The status of the last attempt; `None` if no attempt was made. Its verdict says nothing
+    /// about earlier attempts, so use [`in_doubt`](Self::in_doubt) for the outcome.
     pub status: Option<Status>,
     /// The error of the last attempt; `None` if no attempt was made.
     pub error: Option<E>,

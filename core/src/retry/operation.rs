@@ -34,6 +34,9 @@ impl Operation {
     pub const IDEMPOTENT: Operation = Operation(2);
     /// The request carries a key or ID that was chosen before the first attempt, and the server
     /// rejects or drops a second copy.
+    ///
+    /// The loop assumes that the server forgets a key after two minutes, and refuses a timeout
+    /// above one minute unless you state the real window with `Retry::dedup_window`.
     pub const UNIQUE: Operation = Operation(4);
     /// The request has several steps that are not rolled back together. Any failure after sending
     /// leaves it in doubt.
@@ -54,6 +57,8 @@ impl Operation {
 
     /// States that each attempt runs a whole transaction, so that it is also retried after a
     /// conflict or a rollback. A statement in autocommit mode is a whole transaction.
+    ///
+    /// A "busy" error does not roll back, so it is retried even without this option.
     #[must_use]
     pub const fn transaction(self) -> Operation {
         Operation(self.0 | TRANSACTION)

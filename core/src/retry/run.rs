@@ -70,6 +70,9 @@ pub fn retry<T, E: ToFailure>(
 /// # }
 /// ```
 ///
+/// The bound `C: Classifier<E>` holds if the error implements [`ToCode`](crate::ToCode), or after
+/// [`classify_with`](Self::classify_with).
+///
 /// If the options [contradict each other](Options), the request fails before its first attempt.
 ///
 /// The loop succeeds only with a value from `send` or `verify`. An error such as "duplicate
@@ -216,7 +219,19 @@ impl<'a, C> Retry<'a, C> {
     /// Like [`run`](Self::run), but calls `verify` if the request is in doubt and cannot be resent.
     ///
     /// If `verify` fails with a retryable error, it is called again until the deadline. Any other
-    /// error counts as [`Verification::NotFound`].
+    /// error counts as [`Verification::NotFound`] and is discarded.
+    ///
+    /// ```
+    /// use std::time::Duration;
+    /// use derrno::Operation;
+    /// use derrno::codes::zookeeper;
+    /// use derrno::retry::{Retry, Verification};
+    ///
+    /// let create = |_| Err(zookeeper::CONNECTIONLOSS); // stored, but the response was lost
+    /// let read_back = |_| Ok(Verification::Found("/jobs/7"));
+    /// let retry = Retry::new(Duration::from_secs(30), Operation::WRITE);
+    /// assert_eq!(retry.run_with_verify(create, read_back), Ok("/jobs/7"));
+    /// ```
     ///
     /// # Errors
     /// Returns a [`RetryError`], which indicates whether the request may have been applied.

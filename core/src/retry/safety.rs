@@ -20,7 +20,8 @@ pub enum Verification<T = ()> {
     /// queue or a Raft log. The loop asks again for about two seconds, and then stops in doubt.
     NotFound,
     /// The write was not applied and never can be, for example because another client holds the
-    /// key.
+    /// key. This ends the doubt about the attempts so far: the loop resends if the last error is
+    /// retryable, and otherwise fails.
     RuledOut,
 }
 

@@ -33,7 +33,11 @@ pub const fn from_node(rc: i32) -> Status {
 /// empty. The result is never a success.
 ///
 /// Most numbers are SQLite's, and compare equal to the constants in [`sqlite`]. Where dqlite gives
-/// such a number its own meaning, the message selects the verdict.
+/// such a number its own meaning, the message selects the verdict. Do not pass these numbers to
+/// [`classify`], which describes the results of `dqlite_node_*` calls.
+///
+/// "Not leader" ends the session, so it is retried only with
+/// [`new_session`](crate::Operation::new_session).
 ///
 /// ```
 /// use derrno::codes::{dqlite, raft, sqlite};
@@ -137,6 +141,7 @@ static SQLITE_SUCCESSES: LowNumbers = low_numbers!(|number| sqlite::classify(num
 /// assert!(dqlite::from_client(0, 5, locked).is_ok());
 /// assert_eq!(dqlite::from_client(1, 5, locked), sqlite::BUSY);
 /// assert_eq!(dqlite::from_client(2, 5, locked), errno::NO_RESPONSE);
+/// assert_eq!(dqlite::from_client(1, 0, None::<&str>), errno::NO_RESPONSE);
 /// ```
 #[cfg(feature = "errno")]
 #[inline]
