@@ -5,6 +5,10 @@
 //! Use them through `derrno::log`. This crate has no stable API.
 #![no_std]
 
+mod image;
+
+pub use image::image_id;
+
 unsafe extern "Rust" {
     /// Logs an event to the application's journal. `place` holds the domain in its low 16 bits and
     /// the context in its high 16 bits.

@@ -59,12 +59,10 @@ impl<'a> Journal<'a> {
     /// Logs the reset reason and the firmware version. Call it once at startup, as soon as the
     /// clock is running.
     ///
-    /// The record also contains a hash of the program's code, which `derrno decode` uses to
-    /// identify the matching ELF file. Computing the hash reads all the code once, with interrupts
-    /// enabled.
+    /// The record also contains the image ID, which `derrno decode` uses to find the matching ELF
+    /// file. Link with `--build-id -Tderrno.x`; otherwise the ID is unknown.
     pub fn log_boot(&self, reason: ResetReason, version: u32) {
-        let hash = |hash: u32, word: &u32| (hash.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1);
-        let image = derrno_rt::text().iter().fold(0, hash);
+        let image = derrno_rt::image_id();
         self.log(reason.status(), reason.severity(), 0, &[version, image]);
         self.lock(|raw| raw.set_image(image));
     }

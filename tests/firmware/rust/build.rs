@@ -16,6 +16,8 @@ fn main() {
         .expect("the board has a memory map");
     println!("cargo::rustc-link-search={}", out.display());
     println!("cargo::rustc-link-arg-bins=-Tlink.x");
+    println!("cargo::rustc-link-arg-bins=-Tderrno.x");
+    println!("cargo::rustc-link-arg-bins=--build-id");
     println!("cargo::rustc-link-arg-bin=shared_uart=-Tdefmt.x");
     println!("cargo::rustc-link-arg-bin=guide=-Tdefmt.x");
     println!("cargo::rustc-link-arg-bin=log_cost=-Tdefmt.x");
