@@ -188,8 +188,17 @@ fn write_with_details(status: Status) {
 impl Format for Record {
     fn format(&self, f: Formatter<'_>) {
         write!(f, "{}", self.status);
+        for (i, value) in self.args.values().enumerate() {
+            match i {
+                0 => write!(f, " [{=i64}", value),
+                _ => write!(f, ", {=i64}", value),
+            }
+            if self.varied >> i & 1 != 0 {
+                write!(f, " (varied)");
+            }
+        }
         if !self.args.is_empty() {
-            write!(f, " {=[?]}", &*self.args);
+            write!(f, "]");
         }
         write!(f, " at {=u32:ms}", self.time);
         if self.is_numbered() {
@@ -204,6 +213,16 @@ impl Format for Record {
         }
         if self.site != 0 {
             write!(f, ", from {=u32:#010x}", self.site);
+        }
+        for address in self.backtrace.iter() {
+            write!(f, ", maybe from {=u32:#010x}", address);
+        }
+        if let Some(firmware) = self.firmware {
+            write!(
+                f,
+                ", version {=u32}, image {=u32:08x}",
+                firmware.version, firmware.image
+            );
         }
         if self.dropped != 0 {
             write!(f, ", after {=u32} dropped events", self.dropped);

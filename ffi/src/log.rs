@@ -2,13 +2,16 @@
 //! `ffi/vendor/log.c` implements the same functions in C.
 //!
 //! # Safety
-//! Only the header calls these functions. It passes a journal of `41 + 13 * slots` words, holds the
-//! journal's lock, and passes valid pointers to the structures below.
+//! Only the header calls these functions. It passes a journal of `103 + 15 * slots` words, holds
+//! the journal's lock, and passes valid pointers to the structures below.
 
 use core::mem::MaybeUninit;
 use core::slice;
 
-use derrno::log::{Args, Header, MAX_ARGS, MAX_FRAME, RawJournal, Record};
+use derrno::log::{
+    Args, Backtrace, Event, Firmware, Header, MAX_ARGS, MAX_BACKTRACE, MAX_FRAME, RawJournal,
+    Record,
+};
 use derrno::{Domain, Severity, Status};
 
 /// `struct derrno_code`, duplicated here so that the fuzz target can compile this file on its own.
@@ -30,13 +33,30 @@ impl PlainCode {
 
 /// `struct derrno_event_`.
 #[repr(C)]
-struct Event {
+struct PlainEvent<'a> {
     code: PlainCode,
     severity: u32,
     site: u32,
     time: u32,
-    /// The argument count, followed by the arguments.
-    args: *const u32,
+    version: u32,
+    image: u32,
+    args: &'a [u32; 1 + MAX_ARGS],
+}
+
+impl PlainEvent<'_> {
+    fn event(&self) -> Event {
+        Event {
+            code: self.code.status(),
+            severity: Severity::from_number(self.severity as u8),
+            site: self.site,
+            time: self.time,
+            firmware: Firmware {
+                version: self.version,
+                image: self.image,
+            },
+            args: *self.args,
+        }
+    }
 }
 
 /// `struct derrno_record_`.
@@ -54,6 +74,14 @@ struct PlainRecord {
     args_len: u32,
     args: [u32; MAX_ARGS],
     current_boot: u32,
+    severity: u32,
+    signs: u32,
+    varied: u32,
+    has_firmware: u32,
+    version: u32,
+    image: u32,
+    backtrace_length: u32,
+    backtrace: [u32; MAX_BACKTRACE],
 }
 
 /// `struct derrno_frame`.
@@ -84,37 +112,41 @@ unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &Event) {
-    // SAFETY: the caller upholds the module's safety contract; `args` points to a length followed
-    // by that many words.
-    let (journal, args) = unsafe {
-        (
-            open(words, slots),
-            slice::from_raw_parts(event.args.add(1), *event.args as usize),
-        )
+unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &PlainEvent<'_>) {
+    // SAFETY: the caller upholds the module's safety contract.
+    unsafe { open(words, slots) }.log(&event.event());
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn derrno_journal_crash_(
+    words: *mut u32,
+    slots: usize,
+    event: &PlainEvent<'_>,
+    backtrace: *const u32,
+    length: usize,
+) {
+    let backtrace = match length {
+        0 => &[],
+        // SAFETY: `backtrace` points to `length` words, and is only null if there are none.
+        _ => unsafe { slice::from_raw_parts(backtrace, length) },
     };
-    journal.log(
-        event.code.status(),
-        Severity::from_number(event.severity as u8),
-        event.site,
-        event.time,
-        args,
-    );
+    // SAFETY: the caller upholds the module's safety contract.
+    unsafe { open(words, slots) }.log_crash(&event.event(), backtrace);
 }
 
 #[unsafe(no_mangle)]
 unsafe extern "C" fn derrno_journal_peek_(
     words: *mut u32,
     slots: usize,
-    min_severity: u32,
     out: &mut MaybeUninit<PlainRecord>,
 ) -> bool {
     // SAFETY: the caller upholds the module's safety contract.
     let journal = unsafe { open(words, slots) };
-    let Some(record) = journal.peek(Severity::from_number(min_severity as u8)) else {
+    let Some(record) = journal.peek() else {
         return false;
     };
     let [context, facts] = record.status.details().to_le_bytes();
+    let Firmware { version, image } = record.firmware.unwrap_or_default();
     out.write(PlainRecord {
         code: PlainCode {
             domain: record.status.domain().number(),
@@ -133,6 +165,14 @@ unsafe extern "C" fn derrno_journal_peek_(
         args_len: record.args.len() as u32,
         args: core::array::from_fn(|i| record.args.get(i).copied().unwrap_or(0)),
         current_boot: journal.boot().into(),
+        severity: journal.peeked_severity().number().into(),
+        signs: record.args.signed().into(),
+        varied: record.varied.into(),
+        has_firmware: record.firmware.is_some().into(),
+        version,
+        image,
+        backtrace_length: record.backtrace.len() as u32,
+        backtrace: core::array::from_fn(|i| record.backtrace.get(i).copied().unwrap_or(0)),
     });
     true
 }
@@ -159,9 +199,13 @@ extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainReco
         .args
         .get(..plain.args_len as usize)
         .unwrap_or(&plain.args);
+    let backtrace = plain.backtrace.get(..plain.backtrace_length as usize);
     let record = Record {
         status: plain.code.status(),
-        args: Args::from_slice(args).unwrap_or_default(),
+        args: Args::from_slice(args)
+            .unwrap_or_default()
+            .with_signed(plain.signs as u8),
+        varied: plain.varied as u8,
         site: plain.site,
         time: plain.time,
         boot: plain.boot as u16,
@@ -170,6 +214,11 @@ extern "C" fn derrno_log_encode_(out: &mut MaybeUninit<Frame>, plain: &PlainReco
         last_boot: plain.last_boot as u16,
         sequence: plain.sequence,
         dropped: plain.dropped,
+        firmware: (plain.has_firmware != 0).then_some(Firmware {
+            version: plain.version,
+            image: plain.image,
+        }),
+        backtrace: Backtrace::new(backtrace.unwrap_or(&plain.backtrace)),
     };
     let ([low, high, ..], [a, b, c, d]) = (
         plain.current_boot.to_le_bytes(),

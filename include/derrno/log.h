@@ -28,7 +28,13 @@ extern "C" {
 #endif
 
 // The size of the longest frame, in bytes.
-#define DERRNO_MAX_FRAME 75
+#define DERRNO_MAX_FRAME 135
+
+// The length of the longest text frame, without its terminating NUL.
+#define DERRNO_MAX_TEXT 185
+
+// The maximum number of return addresses in the record of a crash.
+#define DERRNO_MAX_BACKTRACE 12
 
 // The boot count and the sequence number. Save the bookmark in persistent storage so that both
 // counters resume after a power loss.
@@ -47,14 +53,20 @@ struct derrno_frame {
     uint8_t bytes[DERRNO_MAX_FRAME];
 };
 
+// Room for the result of derrno_log_text().
+struct derrno_text_frame {
+    char text[DERRNO_MAX_TEXT + 1];
+};
+
 // DERRNO_LOG(code, ...) logs a struct derrno_code with the time, the call site and up to four
-// integers, each converted to uint32_t. Every argument is evaluated once.
+// integers, each converted to int32_t if its type is signed, and otherwise to uint32_t. Every
+// argument is evaluated once.
 //
 // If the journal already has a record with the same code and call site, the event is merged into
-// that record. A merged record stores the first event's arguments, a count, and the first and last
-// timestamps. When the journal is full, the oldest record with the lowest severity is evicted. If
-// the new event's severity is lower still, the new event is discarded instead. The next frame
-// reports how many events were discarded.
+// that record. A merged record stores the first event's arguments, which of them varied, a count,
+// and the first and last timestamps. When the journal is full, the oldest record with the lowest
+// severity is evicted. If the new event's severity is lower still, the new event is discarded
+// instead. The next frame reports how many events were discarded.
 //
 // Call sites are recorded on 32-bit targets with GCC and Clang. Elsewhere, all events with the same
 // code are merged.
@@ -69,7 +81,14 @@ struct derrno_frame {
 // number is logged as DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's version number.
 // `build_id` points to the GNU build ID, or is NULL. The first four bytes of the ID are logged, so
 // that `derrno decode --elf` can reject a mismatched ELF file.
+//
+// Call this function first: every later fatal record contains the version and the ID. If the
+// journal did not survive a pin, software, watchdog or lockup reset, it logs boot:JOURNAL_LOST too.
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id);
+
+// Logs the current time in seconds since 1970-01-01 UTC. Call it once per boot, when the time
+// becomes known; `derrno decode` uses it to date the other records of that boot.
+static inline void derrno_log_wall_clock(uint32_t unix_seconds);
 
 // Logs boot:FAULT with the address of the faulting instruction, the return address, a status
 // register and the address that was accessed. Pass 0 for any unknown value. The ports provide fault
@@ -85,10 +104,10 @@ static inline void derrno_log_watchdog(uint32_t pc, uint32_t task);
 // call returns the same frame, even after a reset.
 static inline bool derrno_log_peek(struct derrno_frame *frame);
 
-// Like derrno_log_peek(), but returns only fatal records. Use it when storage is nearly full. Other
-// records stay in the journal. An unconfirmed frame is still returned first, regardless of its
-// severity.
-static inline bool derrno_log_peek_fatal(struct derrno_frame *frame);
+// Converts a frame to printable ASCII without spaces, which can be written anywhere in a line of a
+// text console. Returns `out->text`, which is NUL-terminated, and is empty if the frame is.
+static inline const char *derrno_log_text(const struct derrno_frame *frame,
+                                          struct derrno_text_frame *out);
 
 // Removes the record of a frame that has been sent or stored. Does nothing if the frame is empty or
 // was already confirmed.
@@ -110,12 +129,13 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
 #endif
 #endif
 
-// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 164 bytes of
-// RAM, plus 52 for each record. Use this macro once, at file scope, after including a port. Other
+// Defines the journal, `derrno_journal`, with room for 1 to 255 records. It occupies 412 bytes of
+// RAM, plus 60 for each record. Use this macro once, at file scope, after including a port. Other
 // source files can log without including a port.
 #define DERRNO_LOG_DEFINE(slots) \
     DERRNO_NOINIT uint32_t derrno_journal[DERRNO_JOURNAL_WORDS_(slots)]; \
     const size_t derrno_log_slots_ = (slots); \
+    uint32_t derrno_log_firmware_[2]; \
     uint32_t derrno_log_lock_(void) { \
         static bool recovered; \
         const uint32_t state = DERRNO_LOCK(); \
@@ -131,11 +151,19 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
     } \
     void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site) { \
         const uint32_t severity = derrno_severity(DERRNO_LOG_CLASSIFY_(code)); \
-        const struct derrno_event_ event = {code, severity, site, DERRNO_NOW_MS(), args}; \
+        const struct derrno_event_ event = DERRNO_EVENT_(code, severity, site, args); \
         const uint32_t state = derrno_log_lock_(); \
         derrno_journal_log_(derrno_journal, (slots), &event); \
         (void)state; \
         DERRNO_UNLOCK(state); \
+    } \
+    void derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args, \
+                           const uint32_t *backtrace, size_t length) { \
+        const struct derrno_event_ event = DERRNO_EVENT_( \
+            derrno_from_native(DERRNO_DOMAIN_BOOT, native), DERRNO_SEVERITY_FATAL, site, args); \
+        const uint32_t state = derrno_log_lock_(); \
+        derrno_journal_crash_(derrno_journal, (slots), &event, backtrace, length); \
+        derrno_log_unlock_(state); \
     } \
     DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_code code, const uint32_t *args) { \
         derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
@@ -153,28 +181,42 @@ enum { DERRNO_LOCK, DERRNO_UNLOCK, DERRNO_NOW_MS }; // include a header from <de
 #define DERRNO_LOG_CLASSIFY_ derrno_classify
 #endif
 
-#define DERRNO_JOURNAL_WORDS_(slots) (41 + 13 * (slots))
-#define DERRNO_JOURNAL_IMAGE_ 40
+#define DERRNO_JOURNAL_WORDS_(slots) (103 + 15 * (slots))
+#define DERRNO_JOURNAL_BOOT_ 5
+#define DERRNO_JOURNAL_IMAGE_ 42
+
+// An event's arguments are five words: their types, and then the values, padded with zeros. The
+// types are this number, with bit i set if argument i is signed.
+#define DERRNO_UNSIGNED_ARGS_(count) (1u << (count))
 
 struct derrno_event_ {
     struct derrno_code code;
-    uint32_t severity, site, time;
-    const uint32_t *args; // the argument count, followed by the arguments
+    uint32_t severity, site, time, version, image;
+    const uint32_t *args;
 };
+
+#define DERRNO_EVENT_(code, severity, site, args) \
+    {code, severity, site, DERRNO_NOW_MS(), derrno_log_firmware_[0], derrno_log_firmware_[1], args}
 
 struct derrno_record_ {
     struct derrno_code code;
     uint32_t time, site, sequence, boot, count, last_time, last_boot, dropped;
-    uint32_t args[5]; // same layout as derrno_event_.args
+    uint32_t args[5]; // the argument count, followed by the arguments
     uint32_t current_boot; // for the bookmark
+    uint32_t severity;
+    uint32_t signs, varied; // one bit for each argument
+    uint32_t has_firmware, version, image; // all 0 unless the record is fatal
+    uint32_t backtrace_length;
+    uint32_t backtrace[DERRNO_MAX_BACKTRACE]; // padded with zeros
 };
 
 // Provided by libderrno or derrno.c. These functions use neither the lock nor the clock, and accept
 // any contents of `journal`.
 void derrno_journal_recover_(uint32_t *journal, size_t slots);
 void derrno_journal_log_(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
-bool derrno_journal_peek_(uint32_t *journal, size_t slots, uint32_t min_severity,
-                          struct derrno_record_ *record);
+void derrno_journal_crash_(uint32_t *journal, size_t slots, const struct derrno_event_ *event,
+                           const uint32_t *backtrace, size_t length);
+bool derrno_journal_peek_(uint32_t *journal, size_t slots, struct derrno_record_ *record);
 void derrno_journal_confirm_(uint32_t *journal, size_t slots, uint32_t sequence);
 void derrno_journal_continue_(uint32_t *journal, size_t slots,
                               const struct derrno_bookmark *bookmark);
@@ -183,10 +225,15 @@ void derrno_log_encode_(struct derrno_frame *frame, const struct derrno_record_ 
 // Provided by DERRNO_LOG_DEFINE.
 extern uint32_t derrno_journal[];
 extern const size_t derrno_log_slots_;
+// The version and the image ID. They are not in the journal, where they would outlive an update.
+extern uint32_t derrno_log_firmware_[2];
 uint32_t derrno_log_lock_(void);
 void derrno_log_unlock_(uint32_t state);
 void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site);
 void derrno_log_here_(struct derrno_code code, const uint32_t *args);
+// Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
+void derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
+                       const uint32_t *backtrace, size_t length);
 
 #if defined __GNUC__ && UINTPTR_MAX == UINT32_MAX
 #define DERRNO_NOINLINE_ __attribute__((noinline))
@@ -206,69 +253,102 @@ void derrno_log_here_(struct derrno_code code, const uint32_t *args);
 #define DERRNO_KEEP_CALL_SITE_() (void)0
 #endif
 
-#define DERRNO_LOG_CALL_(code, ...) \
+#define DERRNO_ARG_(value) DERRNO_CAST(uint32_t, value)
+// Yields `bit` if the promoted type of `value` is signed, without evaluating `value`.
+#define DERRNO_SIGN_(value, bit) ((1 ? 0 : +(value)) - 1 < 1 ? (bit) : 0u)
+#define DERRNO_LOG_CALL_(code, count, a, b, c, d) \
     do { \
-        const uint32_t derrno_args_[] = {__VA_ARGS__}; \
+        uint32_t derrno_args_[5]; /* an initializer would become a call to memset */ \
+        derrno_args_[0] = DERRNO_UNSIGNED_ARGS_(count) | DERRNO_SIGN_(a, 1u) | \
+                          DERRNO_SIGN_(b, 2u) | DERRNO_SIGN_(c, 4u) | DERRNO_SIGN_(d, 8u); \
+        derrno_args_[1] = DERRNO_ARG_(a); \
+        derrno_args_[2] = DERRNO_ARG_(b); \
+        derrno_args_[3] = DERRNO_ARG_(c); \
+        derrno_args_[4] = DERRNO_ARG_(d); \
         derrno_log_here_(code, derrno_args_); \
         DERRNO_KEEP_CALL_SITE_(); \
     } while (0)
-#define DERRNO_ARG_(value) DERRNO_CAST(uint32_t, value)
-#define DERRNO_LOG0_(code) DERRNO_LOG_CALL_(code, 0)
-#define DERRNO_LOG1_(code, a) DERRNO_LOG_CALL_(code, 1, DERRNO_ARG_(a))
-#define DERRNO_LOG2_(code, a, b) DERRNO_LOG_CALL_(code, 2, DERRNO_ARG_(a), DERRNO_ARG_(b))
-#define DERRNO_LOG3_(code, a, b, c) \
-    DERRNO_LOG_CALL_(code, 3, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c))
-#define DERRNO_LOG4_(code, a, b, c, d) \
-    DERRNO_LOG_CALL_(code, 4, DERRNO_ARG_(a), DERRNO_ARG_(b), DERRNO_ARG_(c), DERRNO_ARG_(d))
+#define DERRNO_LOG0_(code) DERRNO_LOG_CALL_(code, 0, 0u, 0u, 0u, 0u)
+#define DERRNO_LOG1_(code, a) DERRNO_LOG_CALL_(code, 1, a, 0u, 0u, 0u)
+#define DERRNO_LOG2_(code, a, b) DERRNO_LOG_CALL_(code, 2, a, b, 0u, 0u)
+#define DERRNO_LOG3_(code, a, b, c) DERRNO_LOG_CALL_(code, 3, a, b, c, 0u)
+#define DERRNO_LOG4_(code, a, b, c, d) DERRNO_LOG_CALL_(code, 4, a, b, c, d)
 #define DERRNO_LOG5_(...) derrno_log_takes_at_most_four_arguments_
 #define DERRNO_LOG_SEVENTH_(code, a, b, c, d, e, name, ...) name
 #define DERRNO_LOG_SELECT_(...) \
     DERRNO_LOG_SEVENTH_(__VA_ARGS__, DERRNO_LOG5_, DERRNO_LOG4_, DERRNO_LOG3_, DERRNO_LOG2_, \
                         DERRNO_LOG1_, DERRNO_LOG0_, ~)(__VA_ARGS__)
 
+// Logs a code of the boot domain with up to two arguments and no call site.
+static inline void derrno_log_notice_(int32_t native, unsigned count, uint32_t a, uint32_t b) {
+    uint32_t args[5];
+    args[0] = DERRNO_UNSIGNED_ARGS_(count);
+    args[1] = a;
+    args[2] = b;
+    args[3] = args[4] = 0;
+    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, native), args, 0);
+}
+
 static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8_t *build_id) {
-    const bool known = reason >= DERRNO_BOOT_RESET_UNKNOWN && reason <= DERRNO_BOOT_RESET_LOCKUP;
-    uint32_t args[3], state, image = 0;
+    const unsigned keeps_ram = 1u << DERRNO_BOOT_RESET_PIN | 1u << DERRNO_BOOT_RESET_SOFTWARE |
+                               1u << DERRNO_BOOT_RESET_WATCHDOG | 1u << DERRNO_BOOT_RESET_LOCKUP;
+    uint32_t state, boot, image = 0;
     unsigned i;
+    if (reason < DERRNO_BOOT_RESET_UNKNOWN || reason > DERRNO_BOOT_RESET_LOCKUP)
+        reason = DERRNO_BOOT_RESET_UNKNOWN;
     for (i = 0; build_id && i < 4; i++) image |= DERRNO_CAST(uint32_t, build_id[i]) << 8 * i;
     state = derrno_log_lock_();
-    derrno_journal[DERRNO_JOURNAL_IMAGE_] = image;
+    derrno_log_firmware_[0] = version;
+    derrno_log_firmware_[1] = derrno_journal[DERRNO_JOURNAL_IMAGE_] = image;
+    boot = derrno_journal[DERRNO_JOURNAL_BOOT_];
     derrno_log_unlock_(state);
-    args[0] = 2;
-    args[1] = version;
-    args[2] = image;
-    derrno_log_at_(
-        derrno_from_native(DERRNO_DOMAIN_BOOT, known ? reason : DERRNO_BOOT_RESET_UNKNOWN), args,
-        0);
+    derrno_log_notice_(reason, 2, version, image);
+    if (boot == 1 && (keeps_ram >> reason & 1) != 0)
+        derrno_log_notice_(DERRNO_BOOT_JOURNAL_LOST, 0, 0, 0);
+}
+
+static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
+    derrno_log_notice_(DERRNO_BOOT_WALL_CLOCK, 1, unix_seconds, 0);
 }
 
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address) {
-    const uint32_t args[] = {3, lr, status, address};
-    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_FAULT), args, pc);
+    const uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(3), lr, status, address, 0};
+    derrno_log_crash_(DERRNO_BOOT_FAULT, pc, args, NULL, 0);
 }
 
 static inline void derrno_log_watchdog(uint32_t pc, uint32_t task) {
-    const uint32_t args[] = {1, task};
-    derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_WATCHDOG), args, pc);
+    const uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(1), task, 0, 0, 0};
+    derrno_log_crash_(DERRNO_BOOT_WATCHDOG, pc, args, NULL, 0);
 }
 
-static inline bool derrno_log_peek_(struct derrno_frame *frame, uint32_t min_severity) {
+static inline bool derrno_log_peek(struct derrno_frame *frame) {
     struct derrno_record_ record;
     const uint32_t state = derrno_log_lock_();
-    const bool found =
-        derrno_journal_peek_(derrno_journal, derrno_log_slots_, min_severity, &record);
+    const bool found = derrno_journal_peek_(derrno_journal, derrno_log_slots_, &record);
     derrno_log_unlock_(state);
     frame->size = 0;
     if (found) derrno_log_encode_(frame, &record);
     return found;
 }
 
-static inline bool derrno_log_peek(struct derrno_frame *frame) {
-    return derrno_log_peek_(frame, DERRNO_SEVERITY_INFO);
-}
-
-static inline bool derrno_log_peek_fatal(struct derrno_frame *frame) {
-    return derrno_log_peek_(frame, DERRNO_SEVERITY_FATAL);
+static inline const char *derrno_log_text(const struct derrno_frame *frame,
+                                          struct derrno_text_frame *out) {
+    const char *const base64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    const char *opening = "[derrno:";
+    char *next = out->text;
+    size_t bit;
+    if (frame->size != 0) {
+        const size_t end = frame->size - 2; // the first byte and the last two are constant
+        while (*opening) *next++ = *opening++;
+        for (bit = 8; bit / 8 < end; bit += 6) {
+            const unsigned high = frame->bytes[bit / 8];
+            const unsigned low = bit / 8 + 1 < end ? frame->bytes[bit / 8 + 1] : 0u;
+            *next++ = base64[(high << 8 | low) >> (10 - bit % 8) & 63];
+        }
+        *next++ = ']';
+    }
+    *next = 0;
+    return out->text;
 }
 
 static inline void derrno_log_confirm(const struct derrno_frame *frame) {

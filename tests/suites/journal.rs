@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
 use derrno::codes::boot;
 use derrno::log::{
-    Arrival, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump,
+    Args, Arrival, Event, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump,
 };
 use derrno::{Domain, Severity, Status};
 use derrno_tests::random::Random;
@@ -53,7 +53,7 @@ fn booted<const N: usize>(memory: &Memory<N>) -> RawJournal<'_> {
 fn drain(journal: RawJournal<'_>) -> Vec<Record> {
     let next = || {
         journal
-            .peek(Severity::Info)
+            .peek()
             .inspect(|record| assert!(journal.confirm(record.sequence)))
     };
     std::iter::from_fn(next).collect()
@@ -71,19 +71,49 @@ fn summary(records: &[Record]) -> Vec<(i32, u32, u32)> {
 fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
     let memory = Memory::<8>::new();
     let journal = booted(&memory);
-    journal.log(code(1), Severity::Error, 0x100, 10, &[1]);
-    journal.log(code(1), Severity::Error, 0x200, 11, &[]);
-    journal.log(
+    journal.log(&Event::new(
+        code(1),
+        Severity::Error,
+        0x100,
+        10,
+        Args::new([1]),
+    ));
+    journal.log(&Event::new(
+        code(1),
+        Severity::Error,
+        0x200,
+        11,
+        Args::new([]),
+    ));
+    journal.log(&Event::new(
         code(1).with_context_number(1),
         Severity::Error,
         0x0,
         12,
-        &[],
-    );
-    journal.log(code(1), Severity::Error, 0x1_0000, 13, &[]); // the key collides with the previous record's
-    journal.log(code(1), Severity::Error, 0x100, 20, &[2, 2]);
+        Args::new([]),
+    ));
+    journal.log(&Event::new(
+        code(1),
+        Severity::Error,
+        0x1_0000,
+        13,
+        Args::new([]),
+    )); // the key collides with the previous record's
+    journal.log(&Event::new(
+        code(1),
+        Severity::Error,
+        0x100,
+        20,
+        Args::new([2, 2]),
+    ));
     journal.recover();
-    journal.log(code(1), Severity::Error, 0x100, 5, &[3]);
+    journal.log(&Event::new(
+        code(1),
+        Severity::Error,
+        0x100,
+        5,
+        Args::new([3]),
+    ));
     let records = drain(journal);
     let first = Record::new(code(1), 10, [1]);
     assert_eq!(
@@ -104,9 +134,17 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
 fn a_fatal_record_survives_a_million_reconnect_errors() {
     let memory = Memory::<4>::new();
     let journal = booted(&memory);
-    journal.log(code(-1), Severity::Fatal, 0, 0, &[]);
+    journal.log(&Event::new(code(-1), Severity::Fatal, 0, 0, Args::new([])));
     // Five different errors compete for the three remaining slots.
-    (0..1_000_000).for_each(|n| journal.log(code(n % 5), Severity::Error, 0, n as u32, &[]));
+    (0..1_000_000).for_each(|n| {
+        journal.log(&Event::new(
+            code(n % 5),
+            Severity::Error,
+            0,
+            n as u32,
+            Args::new([]),
+        ))
+    });
     assert_eq!(
         summary(&drain(journal)),
         [(-1, 1, 999_997), (2, 1, 0), (3, 1, 0), (4, 1, 0)]
@@ -126,7 +164,7 @@ fn a_full_journal_drops_the_oldest_of_the_least_severe_records() {
         (4, warning),
         (5, info),
     ] {
-        journal.log(code(native), severity, 0, 0, &[]);
+        journal.log(&Event::new(code(native), severity, 0, 0, Args::new([])));
     }
     assert_eq!(summary(&drain(journal)), [(1, 1, 3), (3, 1, 0), (4, 1, 0)]);
 }
@@ -137,8 +175,13 @@ fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
     for version in [1; 100].into_iter().chain([2]) {
         let journal = Journal::new(&memory, || 0);
         journal.log_boot(ResetReason::Software, version);
-        journal.log(code(5), Severity::Warning, 0x100, &[]);
-        journal.log(Status::from(boot::PANIC), Severity::Fatal, 0, &[12, 3]);
+        journal.log(code(5), Severity::Warning, 0x100, Args::new([]));
+        journal.log(
+            Status::from(boot::PANIC),
+            Severity::Fatal,
+            0,
+            Args::new([12, 3]),
+        );
     }
     let records = drain(memory.raw());
     let boots: Vec<_> = records
@@ -162,15 +205,15 @@ fn a_record_does_not_change_until_it_is_confirmed() {
     let memory = Memory::<1>::new();
     let journal = booted(&memory);
     assert!(!journal.confirm(0), "nothing is being sent");
-    journal.log(code(1), Severity::Info, 0, 0, &[]);
-    let sending = journal.peek(Severity::Info).unwrap();
-    journal.log(code(1), Severity::Info, 0, 1, &[]);
-    journal.log(code(2), Severity::Fatal, 0, 2, &[]);
+    journal.log(&Event::new(code(1), Severity::Info, 0, 0, Args::new([])));
+    let sending = journal.peek().unwrap();
+    journal.log(&Event::new(code(1), Severity::Info, 0, 1, Args::new([])));
+    journal.log(&Event::new(code(2), Severity::Fatal, 0, 2, Args::new([])));
     journal.recover();
     journal.continue_from(9, 9);
-    assert_eq!(journal.peek(Severity::Fatal), Some(sending));
+    assert_eq!(journal.peek(), Some(sending));
     assert!(journal.confirm(sending.sequence));
-    let next = journal.peek(Severity::Info).unwrap();
+    let next = journal.peek().unwrap();
     assert!(
         !journal.confirm(sending.sequence),
         "a late confirmation must not remove the next record"
@@ -192,7 +235,7 @@ fn every_event_from_several_threads_is_received_or_reported_as_dropped() {
                 code(random.below(40) as i32),
                 Severity::from_number(thread as u8),
                 thread,
-                &[n, !n],
+                Args::new([n, !n]),
             );
         }
     };
@@ -236,19 +279,27 @@ fn busy() -> Memory<6> {
     for native in 1..=8 {
         let severity = Severity::from_number(native as u8 % 4);
         let args = [10, 20, 30, u32::MAX];
-        journal.log(
+        journal.log(&Event::new(
             code(-native).with_context_number(native as u16 % 2),
             severity,
             0x800_0100,
             100,
-            &args[..native as usize % 5],
-        );
+            Args::from_slice(&args[..native as usize % 5])
+                .unwrap()
+                .with_signed(0b1010),
+        ));
     }
-    journal.confirm(journal.peek(Severity::Info).unwrap().sequence);
+    journal.confirm(journal.peek().unwrap().sequence);
     journal.recover();
-    journal.log(code(-6), Severity::Error, 0x800_0100, 7, &[]);
-    journal.log(code(9), Severity::Info, 0, 8, &[]);
-    journal.peek(Severity::Info);
+    journal.log(&Event::new(
+        code(-6),
+        Severity::Error,
+        0x800_0100,
+        7,
+        Args::new([]),
+    ));
+    journal.log(&Event::new(code(9), Severity::Info, 0, 8, Args::new([])));
+    journal.peek();
     memory
 }
 
@@ -317,9 +368,8 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
 fn dropped_events_are_reported_when_no_record_is_left() {
     let memory = Memory::<1>::new();
     let journal = booted(&memory);
-    (0..3).for_each(|_| journal.log(code(1), Severity::Error, 0, 0, &[]));
+    (0..3).for_each(|_| journal.log(&Event::new(code(1), Severity::Error, 0, 0, Args::new([]))));
     words(&memory)[45].fetch_xor(1, Relaxed);
-    assert_eq!(journal.peek(Severity::Fatal), None);
     let report = Record::new(Status::from(boot::DROPPED), 0, []);
     assert_eq!(
         drain(journal),
@@ -337,7 +387,15 @@ fn dropped_events_are_reported_when_no_record_is_left() {
 fn a_lost_event_counter_is_rebuilt_from_the_records() {
     let memory = Memory::<2>::new();
     let journal = booted(&memory);
-    (1..=2).for_each(|native| journal.log(code(native), Severity::Error, 0, 0, &[]));
+    (1..=2).for_each(|native| {
+        journal.log(&Event::new(
+            code(native),
+            Severity::Error,
+            0,
+            0,
+            Args::new([]),
+        ))
+    });
     words(&memory)[8..11]
         .iter()
         .for_each(|copy| copy.store(0, Relaxed)); // all three copies of `logged`
@@ -403,15 +461,16 @@ fn garbage_becomes_an_empty_journal_and_is_harmless_before_that() {
     let mut random = Random(2);
     for _ in 0..1000 {
         let memory = load::<4>(&(0..93).map(|_| random.number()).collect::<Vec<_>>());
-        memory
-            .raw()
-            .log(code(1), Severity::Error, 0, 0, &[1, 2, 3, 4, 5]);
-        memory.raw().peek(Severity::Info);
+        memory.raw().log(&Event::new(
+            code(1),
+            Severity::Error,
+            0,
+            0,
+            Args::new([1, 2, 3, 4]),
+        ));
+        memory.raw().peek();
         assert!(!memory.raw().recover());
-        assert_eq!(
-            (memory.raw().peek(Severity::Info), memory.raw().boot()),
-            (None, 1)
-        );
+        assert_eq!((memory.raw().peek(), memory.raw().boot()), (None, 1));
     }
 }
 

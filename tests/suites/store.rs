@@ -98,7 +98,7 @@ fn log(journal: &Journal<'_>, native: i32, severity: Severity, arg: u32) {
         Status::new(Domain::ERRNO, native),
         severity,
         0x0800_4321,
-        &[arg],
+        derrno::log::Args::new([arg]),
     );
 }
 

@@ -11,10 +11,16 @@ pub use image::image_id;
 
 unsafe extern "Rust" {
     /// Logs an event to the application's journal. `place` holds the domain in its low 16 bits and
-    /// the context in its high 16 bits.
+    /// the context in its high 16 bits. `args` holds the types of the arguments, and then their
+    /// words.
     // SAFETY: `derrno::journal!` defines this symbol as a safe function with the same signature.
     #[link_name = "derrno_journal_is_not_declared"]
-    pub safe fn log(place: u32, native: i32, site: u32, severity: u8, args: &[u32]);
+    pub safe fn log(place: u32, native: i32, site: u32, severity: u8, args: &[u32; 5]);
+
+    /// Repairs the application's journal, and logs a fatal code of the `boot` domain to it.
+    // SAFETY: `derrno::journal!` defines this symbol as a safe function with the same signature.
+    #[link_name = "derrno_journal_is_not_declared_for_crashes"]
+    pub safe fn log_crash(native: i32, site: u32, args: &[u32; 5], backtrace: &[u32]);
 }
 
 /// Returns the address of an instruction in the caller, or 0 on processors other than 32-bit Arm

@@ -30,6 +30,12 @@ pub const FAULT: Code = Code::new(DOMAIN, 17);
 pub const WATCHDOG: Code = Code::new(DOMAIN, 18);
 /// `DROPPED`: the journal lost events; drain it more often or give it more slots.
 pub const DROPPED: Code = Code::new(DOMAIN, 19);
+/// `STACK_OVERFLOW`: the stack overflowed; enlarge it or look for deep recursion and large local variables.
+pub const STACK_OVERFLOW: Code = Code::new(DOMAIN, 20);
+/// `JOURNAL_LOST`: the journal and an unknown number of events were lost; check whether an update moved it or a stray write destroyed it.
+pub const JOURNAL_LOST: Code = Code::new(DOMAIN, 21);
+/// `WALL_CLOCK`: the device recorded the date and time; no action is needed.
+pub const WALL_CLOCK: Code = Code::new(DOMAIN, 22);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::BOOT;
@@ -39,9 +45,9 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
     INDEX.classify(native)
 }
 
-static DENSE: [u32; 20] = [
+static DENSE: [u32; 23] = [
     0x0, 0x0, 0x0, 0x0, 0x0, 0x7a822, 0x7a825, 0x7a825, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801, 0x8000a801,
-    0x8000a801, 0x8000a801, 0x7e825, 0x7e825, 0x7e825, 0x75221, 0x8000a801,
+    0x8000a801, 0x8000a801, 0x7e825, 0x7e825, 0x7e825, 0x75221, 0x7e825, 0x7a825, 0x0, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
 // This is a constant because the compiler cannot see the contents of a static from another crate.
@@ -49,8 +55,8 @@ const INDEX: Index = Index {
     dense: &DENSE, low: 1, block: 0, mask: -1, primary: -1, sparse: &SPARSE,
     hash: Hash::None,
 };
-static DENSE_ROWS: [u16; 19] = [
-    0, 1, 2, 3, 4, 5, 6, 7, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 8, 9, 10, 11,
+static DENSE_ROWS: [u16; 22] = [
+    0, 1, 2, 3, 4, 5, 6, 7, 65535, 65535, 65535, 65535, 65535, 65535, 65535, 8, 9, 10, 11, 12, 13, 14,
 ];
 static SPARSE_ROWS: [u16; 0] = [];
 pub(crate) static ROW_INDEX: RowIndex = RowIndex {
@@ -64,7 +70,7 @@ pub(crate) const VARIANTS: Variants = Variants::EMPTY;
 static VARIANT_ROWS: [u16; 0] = [];
 pub(crate) static RULES: Rules = Rules::EMPTY;
 // Number, verdict, context, status, class, errno, flags.
-static META: [Meta; 12] = [
+static META: [Meta; 15] = [
     Meta::new(1, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(2, 0x0, 0, 0, 65535, 0, 0),
     Meta::new(3, 0x0, 0, 0, 65535, 0, 0),
@@ -77,8 +83,11 @@ static META: [Meta; 12] = [
     Meta::new(17, 0x7e825, 0, 0, 65535, 131, 0),
     Meta::new(18, 0x7e825, 0, 0, 65535, 131, 0),
     Meta::new(19, 0x75221, 0, 0, 65535, 28, 0),
+    Meta::new(20, 0x7e825, 0, 0, 65535, 131, 0),
+    Meta::new(21, 0x7a825, 0, 0, 65535, 131, 0),
+    Meta::new(22, 0x0, 0, 0, 65535, 0, 0),
 ];
-pub(crate) static ATTRIBUTES: [Attributes; 12] = Attributes::column(&META);
+pub(crate) static ATTRIBUTES: [Attributes; 15] = Attributes::column(&META);
 static NODES: [Node; 0] = [];
 pub(crate) static NAMES: Strings = Strings::new("\
 RESET_UNKNOWN\0\
@@ -93,9 +102,12 @@ PANIC\0\
 FAULT\0\
 WATCHDOG\0\
 DROPPED\0\
+STACK_OVERFLOW\0\
+JOURNAL_LOST\0\
+WALL_CLOCK\0\
 ", &NAMES_AT);
-static NAMES_AT: [u32; 13] = [
-    0, 14, 29, 39, 54, 65, 80, 95, 108, 114, 120, 129, 137,
+static NAMES_AT: [u32; 16] = [
+    0, 14, 29, 39, 54, 65, 80, 95, 108, 114, 120, 129, 137, 152, 165, 176,
 ];
 static ALIASES: Strings = Strings::new("", &[]);
 static TEXTS: Strings = Strings::new("", &[]);
@@ -112,22 +124,26 @@ the firmware panicked or failed an assertion; fix the bug at the reported locati
 the processor faulted; inspect the instruction at the reported address\0\
 the watchdog is about to reset the device; find out why the reported task stalled\0\
 the journal lost events; drain it more often or give it more slots\0\
+the stack overflowed; enlarge it or look for deep recursion and large local variables\0\
+the journal and an unknown number of events were lost; check whether an update moved it or a stray write destroyed it\0\
+the device recorded the date and time; no action is needed\0\
 ", &MESSAGES_AT);
-static MESSAGES_AT: [u32; 13] = [
-    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 741, 823, 890,
+static MESSAGES_AT: [u32; 16] = [
+    0, 62, 109, 173, 277, 330, 431, 500, 587, 670, 741, 823, 890, 976, 1094, 1153,
 ];
-static NAME_SLOTS: [Slot; 14] = [
-    Slot::new(39, 14, 3), Slot::new(14, 14, 1), Slot::new(80, 14, 6), Slot::new(54, 10, 4), Slot::new(120, 8, 10),
-    Slot::new(65, 14, 5), Slot::new(114, 5, 9), Slot::new(129, 7, 11), Slot::new(0, 13, 0), Slot::new(108, 5, 8),
-    Slot::new(29, 9, 2), Slot::new(95, 12, 7), Slot::new(0, 13, 0), Slot::new(0, 13, 0),
+static NAME_SLOTS: [Slot; 17] = [
+    Slot::new(54, 10, 4), Slot::new(137, 14, 12), Slot::new(129, 7, 11), Slot::new(165, 10, 14), Slot::new(114, 5, 9),
+    Slot::new(14, 14, 1), Slot::new(29, 9, 2), Slot::new(39, 14, 3), Slot::new(65, 14, 5), Slot::new(120, 8, 10),
+    Slot::new(95, 12, 7), Slot::new(80, 14, 6), Slot::new(0, 13, 0), Slot::new(152, 12, 13), Slot::new(0, 13, 0),
+    Slot::new(108, 5, 8), Slot::new(0, 13, 0),
 ];
 static NAME_DISPLACEMENTS: [u16; 16] = [
-    0, 65533, 7, 65535, 65535, 0, 0, 8, 0, 0, 5, 6, 0, 0, 0, 10,
+    0, 0, 65528, 4, 2, 0, 65534, 10, 0, 0, 0, 0, 65534, 65533, 0, 0,
 ];
 static ALIAS_ROWS: [u16; 0] = [];
 pub(crate) static NAME_INDEX: NameIndex = NameIndex {
     halvings: 0, slots: &NAME_SLOTS, alias_rows: &ALIAS_ROWS, names: NAMES, aliases: ALIASES, meta: &META,
-    perfect: Perfect { factor: 0x9e3779b97f4a7c15, shift: 60, homes: 7, displacements: &NAME_DISPLACEMENTS },
+    perfect: Perfect { factor: 0x604a5ce3addef82d, shift: 60, homes: 15, displacements: &NAME_DISPLACEMENTS },
 };
 
 /// Names, messages and attributes of these codes.

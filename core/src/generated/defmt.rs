@@ -14,7 +14,7 @@ pub(crate) const WITH_ROW: u16 = 305;
 /// The first of the variants that take a code and add a fact, in bit order.
 pub(crate) const WITH_FACT: u16 = 306;
 /// The variant of each domain's first row.
-pub(crate) static FIRST_ROWS: [u16; 47] = [314, 314, 411, 481, 606, 631, 672, 927, 980, 1033, 1071, 1146, 1167, 1267, 1316, 1350, 1375, 1479, 1788, 1809, 1829, 1910, 1946, 2154, 2449, 2483, 2534, 2553, 2871, 2976, 3042, 3085, 3107, 3133, 3362, 3438, 3543, 3575, 3639, 3648, 3722, 3785, 6184, 6418, 6433, 6497, 6509];
+pub(crate) static FIRST_ROWS: [u16; 47] = [314, 314, 411, 481, 606, 631, 672, 927, 980, 1033, 1071, 1146, 1167, 1267, 1316, 1350, 1375, 1479, 1788, 1809, 1829, 1910, 1946, 2154, 2449, 2483, 2534, 2553, 2871, 2976, 3042, 3085, 3107, 3133, 3362, 3438, 3543, 3575, 3639, 3648, 3722, 3785, 6184, 6418, 6433, 6497, 6512];
 
 #[inline]
 pub(crate) fn variants() -> defmt::Str {
@@ -6528,6 +6528,9 @@ boot:16 PANIC|\
 boot:17 FAULT|\
 boot:18 WATCHDOG|\
 boot:19 DROPPED|\
+boot:20 STACK_OVERFLOW|\
+boot:21 JOURNAL_LOST|\
+boot:22 WALL_CLOCK|\
 embedded:I2cBus|\
 embedded:I2cArbitrationLoss|\
 embedded:I2cNoAcknowledgeAddress|\

@@ -12,6 +12,9 @@ pub(super) const FAULT: Status = Status::new(Domain::BOOT, 17);
 #[cfg(feature = "logger")]
 pub(super) const WATCHDOG: Status = Status::new(Domain::BOOT, 18);
 pub(super) const DROPPED: Status = Status::new(Domain::BOOT, 19);
+pub(super) const JOURNAL_LOST: Status = Status::new(Domain::BOOT, 21);
+#[cfg(feature = "logger")]
+pub(super) const WALL_CLOCK: Status = Status::new(Domain::BOOT, 22);
 
 /// The reason for the last reset. Read it from your microcontroller's reset status register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -40,6 +43,15 @@ impl ResetReason {
     #[must_use]
     pub const fn status(self) -> Status {
         Status::new(Domain::BOOT, self as i32)
+    }
+
+    /// Returns whether RAM is expected to keep its contents during this kind of reset.
+    #[cfg(feature = "logger")]
+    pub(super) const fn keeps_ram(self) -> bool {
+        matches!(
+            self,
+            Self::Pin | Self::Software | Self::Watchdog | Self::Lockup
+        )
     }
 
     /// Returns the severity of the reset reason.

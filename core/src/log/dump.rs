@@ -5,7 +5,6 @@ use std::vec::Vec;
 use super::journal::memory::MAGIC;
 use super::journal::{Header, MAX_SLOTS, RawJournal, Slot};
 use super::record::Record;
-use crate::vocabulary::Severity;
 
 /// A journal that was found in a dump.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,7 +86,7 @@ fn read(bytes: &[u8], offset: usize, count: usize) -> Dump {
     let corrupt = journal.repair();
     let drain = || {
         journal
-            .peek(Severity::Info)
+            .peek()
             .filter(|record| journal.confirm(record.sequence))
     };
     // A valid journal yields at most one record per slot, plus the outbox and a final report of

@@ -9,18 +9,18 @@ use core::fmt;
 use super::record::{MAX_SHAPE, Record};
 
 /// The maximum length of a frame in bytes, including its delimiters.
-pub const MAX_FRAME: usize = 75;
+pub const MAX_FRAME: usize = 135;
 
 /// A frame, ready to send.
 #[cfg(feature = "heapless")]
 pub type Frame = heapless::Vec<u8, MAX_FRAME>;
 
 /// The last byte before the closing delimiter.
-const TRAILER: u8 = 0xff;
+pub(super) const TRAILER: u8 = 0xff;
 
 /// The maximum frame length in any format version, excluding delimiters. A longer chunk that ends
 /// in `TRAILER` may be a defmt frame.
-const MAX_CHUNK: usize = 134;
+pub(super) const MAX_CHUNK: usize = 134;
 
 /// The initial value of the CRC register, and its residue after a record with a correct checksum.
 const CRC_INITIAL: u32 = 0xffff;

@@ -4,10 +4,16 @@ pub(super) mod memory;
 #[cfg(test)]
 mod tests;
 
+use memory::{
+    ADDRESSES, ARGS, BOOTS, CHECK, COUNT_SHIFT, Checksum, IMAGE, KEY, LAST_TIME, LENGTH,
+    LEVEL_BITS, MAGIC, META, ORDER_SHIFT, PLACE, SITE, TALLY, TIME, VERSION, Word, code_of, copy,
+    key_of, place_of,
+};
 pub use memory::{Header, MAX_SLOTS, Memory, Slot};
-use memory::{LEVEL_BITS, LEVEL_MASK, MAGIC, ORDER_SHIFT, key_of, place_of};
 
-use super::record::{MAX_ARGS, Record};
+use super::args::{Args, PackedArgs};
+use super::backtrace::Backtrace;
+use super::record::{EACH_ARG, Firmware, Record};
 use super::{boot, keep_branch};
 use crate::status::Status;
 use crate::vocabulary::Severity;
@@ -32,17 +38,46 @@ impl<const N: usize> Memory<N> {
     }
 }
 
-/// This is a named function rather than a closure at each call site, so that `fill` is instantiated
-/// only once.
-fn zero() -> u32 {
-    0
+/// One call to the logger.
+#[derive(Clone, Copy, Debug)]
+pub struct Event {
+    /// The error.
+    pub code: Status,
+    /// The severity, which decides what a full journal keeps.
+    pub severity: Severity,
+    /// A code address, or 0.
+    pub site: u32,
+    /// The number of milliseconds since boot.
+    pub time: u32,
+    /// The running firmware.
+    pub firmware: Firmware,
+    /// The types of the arguments, `1 << len | signed`, and then their zero-padded words.
+    pub args: PackedArgs,
+}
+
+impl Event {
+    /// Creates an event of unknown firmware.
+    #[must_use]
+    #[inline]
+    pub fn new(code: Status, severity: Severity, site: u32, time: u32, args: Args) -> Event {
+        Event {
+            code,
+            severity,
+            site,
+            time,
+            firmware: Firmware::default(),
+            args: args.pack(),
+        }
+    }
 }
 
 /// Returns the level that a slot stores for a severity. Level 0 marks a free slot.
 #[inline(always)]
-fn level(severity: Severity) -> u32 {
-    u32::from(severity.number()) + 1
+const fn level(severity: Severity) -> u32 {
+    severity.number() as u32 + 1
 }
+
+const FATAL: u32 = level(Severity::Fatal);
 
 impl<'a> RawJournal<'a> {
     /// Creates a view of a journal. The journal can be found in a RAM dump only if the header is
@@ -55,21 +90,34 @@ impl<'a> RawJournal<'a> {
     /// Repairs any damage caused by a reset or a corrupt word, and increments the boot count. If
     /// the memory contained no journal, this initializes an empty journal and returns `false`.
     pub fn recover(&self) -> bool {
+        let found = self.restore(false);
+        if found {
+            self.header.boot.set(self.header.boot.get().wrapping_add(1));
+        }
+        found
+    }
+
+    /// Repairs the journal, or initializes it and returns `false`. If `is_known` is set, the magic
+    /// numbers are not checked.
+    #[inline(never)]
+    fn restore(&self, is_known: bool) -> bool {
         let header = self.header;
         let [first, second] = &header.magic;
-        let found = first.get() == MAGIC[0] || second.get() == MAGIC[1];
+        let found = is_known || first.get() == MAGIC[0] || second.get() == MAGIC[1];
+        for counter in header.counters() {
+            counter.set(if found { counter.get() } else { 0 });
+        }
         if !found {
-            header.fill(&mut zero);
-            self.slots.iter().for_each(|slot| slot.fill(&mut zero));
+            header.boot.set(1);
+            header.image.set(0);
+            header.outbox.free();
+            header.traces.iter().for_each(Slot::free);
+            self.slots.iter().for_each(Slot::free);
         }
         header.capacity.set(self.slots.len() as u32);
-        for counter in header.counters() {
-            counter.set(counter.get());
-        }
         first.set(MAGIC[0]);
         second.set(MAGIC[1]);
         self.repair();
-        header.boot.set(header.boot.get().wrapping_add(1));
         found
     }
 
@@ -81,19 +129,19 @@ impl<'a> RawJournal<'a> {
         let (mut kept, mut corrupt) = (sending.unwrap_or(0), 0);
         for slot in self.slots.iter().filter(|slot| !slot.is_free()) {
             let intact = slot.is_intact() || {
-                slot.tail.copy_from(&header.undo);
+                copy(&slot.0[BOOTS..], &header.undo);
                 slot.is_intact()
             };
             if !intact {
                 corrupt += 1;
                 slot.free();
             } else if sending.is_some()
-                && slot.meta.get() == outbox.meta.get()
-                && slot.tail.check().get() == outbox.tail.check().get()
+                && slot.get(META) == outbox.get(META)
+                && slot.get(CHECK) == outbox.get(CHECK)
             {
                 slot.free();
             } else {
-                kept = kept.saturating_add(slot.tail.count().get());
+                kept = kept.saturating_add(slot.count());
             }
         }
         let sent = header.sent.get();
@@ -103,109 +151,176 @@ impl<'a> RawJournal<'a> {
         corrupt
     }
 
-    /// Logs an event. `site` is a code address or 0, and `time` is in milliseconds. Arguments after
-    /// the first [`MAX_ARGS`] are ignored.
+    /// Logs an event.
     ///
-    /// The event is merged into a record with the same code and site if there is one. Otherwise it
-    /// takes a free slot, or replaces the oldest of the least severe records. The event is dropped
-    /// if every stored record is more severe.
+    /// The event is merged into a record with the same code, site and firmware if there is one.
+    /// Otherwise it takes a free slot, or replaces the oldest of the least severe records. The
+    /// event is dropped if every stored record is more severe.
+    #[inline(always)]
+    pub fn log(&self, event: &Event) {
+        self.insert(event);
+    }
+
+    /// Logs a fatal event with its backtrace. The journal is repaired first, because the cause of
+    /// the crash may have overwritten it.
     #[inline]
-    pub fn log(&self, code: Status, severity: Severity, site: u32, time: u32, args: &[u32]) {
+    pub fn log_crash(&self, event: &Event, backtrace: &[u32]) {
+        let header = self.header;
+        // The capacity follows the magic numbers, so it shows whether an overrun went any further.
+        if !self.restore(header.capacity.get() == self.slots.len() as u32) {
+            self.log(&Event::new(
+                boot::JOURNAL_LOST,
+                Severity::Error,
+                0,
+                event.time,
+                Args::new([]),
+            ));
+        }
+        let meta = self.insert(event);
+        if meta == 0 || backtrace.is_empty() {
+            return;
+        }
+        // The record that is being sent must not change, so its trace is never replaced.
+        let (mut trace, mut highest) = (&header.traces[0], 0);
+        for other in &header.traces {
+            let age = match other.get(META) {
+                0 => u32::MAX,
+                owner if owner == header.outbox.get(META) => 0,
+                owner => meta.wrapping_sub(owner),
+            };
+            if age > highest {
+                (trace, highest) = (other, age);
+            }
+        }
+        trace.set(META, 0);
+        trace.set(LENGTH, backtrace.len() as u32);
+        for (word, address) in trace.0[ADDRESSES..CHECK].iter().zip(backtrace) {
+            word.set(*address);
+        }
+        trace.commit(meta);
+    }
+
+    /// Logs an event. Returns the `meta` of its new slot, or 0 if it was merged or dropped.
+    #[inline(never)]
+    fn insert(&self, event: &Event) -> u32 {
         let header = self.header;
         let logged = header.logged.get().wrapping_add(1);
         header.logged.set(logged);
 
-        let place = place_of(code);
-        let key = key_of(place, code.native() as u32, site);
-        let arg = |index: usize| args.get(index).copied().unwrap_or(0);
+        let place = place_of(event.code);
+        let key = key_of(place, event.code.native() as u32, event.site);
         let mut rest = self.slots.iter();
         while let Some(slot) = next_with_key(&mut rest, key) {
-            // Reset events from different firmware versions, and panics on different lines, differ
-            // only in their arguments.
-            let same_args = || slot.args[0].get() == arg(0) && slot.args[1].get() == arg(1);
-            if slot.place.get() == place
-                && slot.site.get() == site
-                && (place != place_of(boot::DROPPED) || same_args())
-                && slot.is_intact()
-            {
-                let tail = &slot.tail;
-                header.undo.copy_from(tail);
-                tail.boots()
-                    .set(tail.boots().get() & 0xffff | header.boot.get() << 16);
-                tail.count().set(tail.count().get().saturating_add(1));
-                tail.last_time().set(time);
-                tail.check().set(slot.computed_check(slot.meta.get()));
-                return;
+            if slot.get(PLACE) == place && merge(header, slot, event) {
+                return 0;
             }
         }
 
-        let Some(slot) = least_valuable(self.slots, logged << ORDER_SHIFT) else {
-            return;
+        let level = level(event.severity);
+        let mut slot = match least_valuable(self.slots, logged << ORDER_SHIFT) {
+            Some(slot) if slot.level() <= level => slot,
+            _ => return 0,
         };
-        if slot.meta.get() & LEVEL_MASK > level(severity) {
-            return;
+        slot.set(META, 0);
+        if level == FATAL {
+            slot = vacate_front(self.slots, slot);
         }
-        let meta = logged << ORDER_SHIFT
-            | (args.len().min(MAX_ARGS) as u32) << LEVEL_BITS
-            | level(severity);
-        slot.meta.set(0);
-        slot.key.set(key);
-        slot.place.set(place);
-        slot.site.set(site);
-        slot.time.set(time);
-        slot.args[0].set(arg(0));
-        slot.args[1].set(arg(1));
-        slot.args[2].set(arg(2));
-        slot.args[3].set(arg(3));
-        slot.tail.boots().set(self.boots());
-        slot.tail.count().set(1);
-        slot.tail.last_time().set(time);
-        slot.tail.check().set(slot.computed_check(meta));
-        slot.meta.set(meta);
+        slot.set(KEY, key);
+        slot.set(PLACE, place);
+        slot.set(SITE, event.site);
+        slot.set(VERSION, event.firmware.version);
+        slot.set(IMAGE, event.firmware.image);
+        slot.set(TIME, event.time);
+        slot.set(ARGS, event.args[1]);
+        slot.set(ARGS + 1, event.args[2]);
+        slot.set(ARGS + 2, event.args[3]);
+        slot.set(ARGS + 3, event.args[4]);
+        slot.set(BOOTS, self.boots());
+        slot.set(TALLY, 1 << COUNT_SHIFT);
+        slot.set(LAST_TIME, event.time);
+        let meta = logged << ORDER_SHIFT | event.args[0] << LEVEL_BITS | level;
+        slot.commit(meta);
+        meta
     }
 
-    /// Returns the record to send next, which is the oldest one whose severity is at least
-    /// `minimum`.
+    /// Returns the record to send next, which is the oldest one.
     ///
     /// Until it is [confirmed](Self::confirm), that record cannot change or be dropped, and every
     /// call returns it.
-    pub fn peek(&self, minimum: Severity) -> Option<Record> {
-        let header = self.header;
-        if self.outbox_span().is_none() {
-            self.fill_outbox(minimum)?;
-        }
-        Some(header.outbox.to_record(
-            header.boot_base.get(),
-            self.sequence(),
-            header.dropped.get(),
-        ))
+    #[inline(always)]
+    pub fn peek(&self) -> Option<Record> {
+        let mut record = None;
+        self.peek_into(&mut record);
+        record
     }
 
-    fn fill_outbox(&self, minimum: Severity) -> Option<()> {
+    /// Builds the record in the caller's memory, because moving it would link in `memcpy`.
+    #[inline(never)]
+    pub(super) fn peek_into(&self, out: &mut Option<Record>) {
+        let (header, outbox) = (self.header, &self.header.outbox);
+        if self.outbox_span().is_none() && self.fill_outbox().is_none() {
+            return;
+        }
+        let (meta, place, site) = (outbox.get(META), outbox.get(PLACE), outbox.get(SITE));
+        let (boots, base) = (outbox.get(BOOTS), header.boot_base.get());
+        let types = (meta & ((1 << ORDER_SHIFT) - 1)) >> LEVEL_BITS;
+        let arg = |index| outbox.get(ARGS + index);
+        let record = out.insert(Record {
+            status: code_of(place, key_of(place, outbox.get(KEY), site)),
+            args: Args::unpack([types, arg(0), arg(1), arg(2), arg(3)]),
+            varied: (outbox.get(TALLY) & EACH_ARG) as u8,
+            site,
+            time: outbox.get(TIME),
+            boot: boots.wrapping_add(base) as u16,
+            count: outbox.count(),
+            last_time: outbox.get(LAST_TIME),
+            last_boot: (boots >> 16).wrapping_add(base) as u16,
+            sequence: self.sequence(),
+            dropped: header.dropped.get(),
+            firmware: None,
+            backtrace: Backtrace::EMPTY,
+        });
+        if outbox.level() != FATAL {
+            return;
+        }
+        record.firmware = Some(Firmware {
+            version: outbox.get(VERSION),
+            image: outbox.get(IMAGE),
+        });
+        let is_own = |trace: &&Slot| trace.get(META) == meta && trace.is_intact();
+        if let Some(trace) = header.traces.iter().find(is_own) {
+            let addresses = trace.0[ADDRESSES..CHECK].iter().map(Word::get);
+            record
+                .backtrace
+                .fill(addresses.take(trace.get(LENGTH) as usize));
+        }
+    }
+
+    /// Returns the severity of the record that [`peek`](Self::peek) last returned.
+    #[must_use]
+    pub fn peeked_severity(&self) -> Severity {
+        Severity::from_number(self.header.outbox.level().wrapping_sub(1) as u8 & 3)
+    }
+
+    fn fill_outbox(&self) -> Option<()> {
         let (header, outbox) = (self.header, &self.header.outbox);
         let (logged, sent) = (header.logged.get(), header.sent.get());
         let (oldest, kept) = loop {
-            match oldest(self.slots, logged, minimum) {
+            match oldest(self.slots, logged) {
                 (Some(slot), _) if !slot.is_intact() => slot.free(),
                 found => break found,
             }
         };
         let dropped = logged.wrapping_sub(sent).saturating_sub(kept);
         match oldest {
-            Some(slot) => outbox.copy_from(slot),
-            None if minimum == Severity::Info && dropped != 0 => {
+            Some(slot) => copy(&outbox.0, &slot.0),
+            None if dropped != 0 => {
                 let place = place_of(boot::DROPPED);
-                outbox.fill(&mut zero);
-                outbox.meta.set(level(Severity::Warning));
-                outbox
-                    .key
-                    .set(key_of(place, boot::DROPPED.native() as u32, 0));
-                outbox.place.set(place);
-                outbox.tail.boots().set(self.boots());
-                outbox
-                    .tail
-                    .check()
-                    .set(outbox.computed_check(level(Severity::Warning)));
+                outbox.0.iter().for_each(|word| word.set(0));
+                outbox.set(KEY, key_of(place, boot::DROPPED.native() as u32, 0));
+                outbox.set(PLACE, place);
+                outbox.set(BOOTS, self.boots());
+                outbox.commit(level(Severity::Warning));
             }
             None => return None,
         }
@@ -255,6 +370,12 @@ impl<'a> RawJournal<'a> {
         self.header.image.set(image);
     }
 
+    /// Returns whether the journal was created during the current boot.
+    #[cfg(feature = "logger")]
+    pub(super) fn is_new(&self) -> bool {
+        self.header.boot.get() == 1
+    }
+
     #[cfg(feature = "std")]
     pub(super) fn image(&self) -> u32 {
         self.header.image.get()
@@ -289,13 +410,85 @@ impl<'a> RawJournal<'a> {
         let occupied = header.sequence.get() == header.sent.get()
             && header.seal.get() == header.computed_seal()
             && header.outbox.is_intact();
-        occupied.then(|| {
-            header
-                .dropped
-                .get()
-                .wrapping_add(header.outbox.tail.count().get())
-        })
+        occupied.then(|| header.dropped.get().wrapping_add(header.outbox.count()))
     }
+}
+
+/// Merges an event into a slot with the same key and place. Returns `false` if the slot is free,
+/// is corrupt or holds a different event.
+#[inline(never)]
+fn merge(header: &Header, slot: &Slot, event: &Event) -> bool {
+    if slot.is_free()
+        || slot.get(SITE) != event.site
+        || slot.get(VERSION) != event.firmware.version
+        || slot.get(IMAGE) != event.firmware.image
+        || !slot.is_intact()
+    {
+        return false;
+    }
+    let mut varied = 0;
+    let mut compare = |index: usize, arg: u32| {
+        if slot.get(ARGS + index) != arg {
+            keep_branch();
+            varied += 1 << index;
+        }
+    };
+    compare(0, event.args[1]);
+    compare(1, event.args[2]);
+    compare(2, event.args[3]);
+    compare(3, event.args[4]);
+    // Panics on different lines, and faults with different callers, differ only in their first two
+    // arguments.
+    if varied & 0b11 != 0 && slot.get(PLACE) == place_of(boot::DROPPED) {
+        return false;
+    }
+
+    let boot = header.boot.get();
+    let save = |index: usize, undo: &Word| {
+        let old = slot.get(index);
+        undo.set(old);
+        old
+    };
+    let [a, b, c, d] = &header.undo;
+    let (boots, tally, last_time, check) = (
+        save(BOOTS, a),
+        save(TALLY, b),
+        save(LAST_TIME, c),
+        save(CHECK, d),
+    );
+    let mut change = Checksum::ZERO;
+    let mut replace = |index, old: u32, new: u32| {
+        slot.set(index, new);
+        change = change.add(old ^ new);
+    };
+    replace(BOOTS, boots, boots & 0xffff | boot << 16);
+    replace(
+        TALLY,
+        tally,
+        tally.checked_add(1 << COUNT_SHIFT).unwrap_or(tally) | varied,
+    );
+    replace(LAST_TIME, last_time, event.time);
+    slot.set(CHECK, check ^ change.finish());
+    true
+}
+
+/// Frees the first slot that holds no fatal record by moving its record to `free`, and returns it.
+///
+/// An update that shrinks the journal gives the last slots to other variables before the logger
+/// runs, so fatal records must already be in the first slots.
+#[inline(never)]
+fn vacate_front<'a>(slots: &'a [Slot], free: &'a Slot) -> &'a Slot {
+    let front = slots
+        .iter()
+        .find(|slot| slot.level() != FATAL)
+        .unwrap_or(free);
+    let meta = front.get(META);
+    if meta != 0 {
+        copy(&free.0[KEY..], &front.0[KEY..]);
+        front.set(META, 0);
+        free.set(META, meta);
+    }
+    front
 }
 
 // Each scan is a separate function, so that its variables fit in the registers of a Cortex-M0.
@@ -303,7 +496,7 @@ impl<'a> RawJournal<'a> {
 #[inline(never)]
 fn next_with_key<'a>(slots: &mut core::slice::Iter<'a, Slot>, key: u32) -> Option<&'a Slot> {
     let mut rest = slots.clone();
-    let found = rest.find(|slot| slot.key.get() == key && !slot.is_free());
+    let found = rest.find(|slot| slot.get(KEY) == key);
     *slots = rest;
     found
 }
@@ -314,7 +507,7 @@ fn next_with_key<'a>(slots: &mut core::slice::Iter<'a, Slot>, key: u32) -> Optio
 fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     let (mut found, mut lowest) = (slots.first()?, u32::MAX);
     for slot in slots {
-        let value = slot.meta.get().wrapping_sub(now).rotate_right(LEVEL_BITS);
+        let value = slot.get(META).wrapping_sub(now).rotate_right(LEVEL_BITS);
         if value < lowest {
             keep_branch();
             (found, lowest) = (slot, value);
@@ -323,19 +516,17 @@ fn least_valuable(slots: &[Slot], now: u32) -> Option<&Slot> {
     Some(found)
 }
 
-/// Returns the oldest slot whose severity is at least `minimum`, and the total number of events in
-/// all slots.
+/// Returns the oldest slot, and the total number of events in all slots.
 #[inline(never)]
-fn oldest(slots: &[Slot], logged: u32, minimum: Severity) -> (Option<&Slot>, u32) {
+fn oldest(slots: &[Slot], logged: u32) -> (Option<&Slot>, u32) {
     let now = logged << ORDER_SHIFT | ((1 << ORDER_SHIFT) - 1);
     let (mut found, mut highest, mut kept) = (None, 0, 0u32);
     for slot in slots {
-        let meta = slot.meta.get();
+        let meta = slot.get(META);
         if meta != 0 {
-            kept = kept.saturating_add(slot.tail.count().get());
+            kept = kept.saturating_add(slot.count());
             let age = now.wrapping_sub(meta);
-            // A corrupt level of 0 wraps around, so that the slot is found and freed.
-            if age > highest && (meta - 1) & LEVEL_MASK >= u32::from(minimum.number()) {
+            if age >= highest {
                 keep_branch();
                 (found, highest) = (Some(slot), age);
             }

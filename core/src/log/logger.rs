@@ -1,13 +1,14 @@
 //! The journal shared by tasks and interrupt handlers.
 
 use core::panic::PanicInfo;
-use core::sync::atomic::AtomicBool;
 use core::sync::atomic::Ordering::Relaxed;
+use core::sync::atomic::{AtomicBool, AtomicU32};
 
+use super::args::{Args, PackedArgs};
 use super::boot::{self, ResetReason};
 use super::journal::memory::place_of;
-use super::journal::{Memory, RawJournal};
-use super::record::Record;
+use super::journal::{Event, Memory, RawJournal};
+use super::record::{Firmware, Record};
 use crate::ToCode;
 use crate::status::Status;
 use crate::vocabulary::Severity;
@@ -22,7 +23,10 @@ static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 /// A log of recent errors in RAM. Declare it with [`journal!`](crate::journal).
 ///
 /// - A repeated error from the same call site is merged into the existing record, which keeps the
-///   arguments of the first event and the timestamps of the first and last events.
+///   arguments of the first event, which of them [varied](Record::varied), and the timestamps of
+///   the first and last events.
+/// - A fatal record contains the firmware version and the image ID. At least the three latest
+///   distinct crashes also keep their backtraces.
 /// - When every slot is in use, the oldest of the least severe records is dropped. The next record
 ///   that is sent reports how many events were dropped. The count is exact while fewer than
 ///   2<sup>32</sup> events are waiting to be sent.
@@ -39,6 +43,9 @@ pub struct Journal<'a> {
     raw: RawJournal<'a>,
     clock: fn() -> u32,
     recovered: AtomicBool,
+    // These are not in the journal's memory, where they would outlive a firmware update.
+    version: AtomicU32,
+    image: AtomicU32,
 }
 
 impl<'a> Journal<'a> {
@@ -53,32 +60,91 @@ impl<'a> Journal<'a> {
             raw: memory.raw(),
             clock,
             recovered: AtomicBool::new(false),
+            version: AtomicU32::new(0),
+            image: AtomicU32::new(0),
         }
     }
 
     /// Logs the reset reason and the firmware version. Call it once at startup, as soon as the
-    /// clock is running.
+    /// clock is running; a crash before this call is logged without a version. If the journal did
+    /// not survive a pin, software, watchdog or lockup reset, this also logs `boot:JOURNAL_LOST`.
     ///
     /// The record also contains the image ID, which `derrno decode` uses to find the matching ELF
     /// file. Link with `--build-id -Tderrno.x`; otherwise the ID is unknown.
     pub fn log_boot(&self, reason: ResetReason, version: u32) {
         let image = derrno_rt::image_id();
-        self.log(reason.status(), reason.severity(), 0, &[version, image]);
-        self.lock(|raw| raw.set_image(image));
+        let is_new = self.lock(|raw| {
+            self.version.store(version, Relaxed);
+            self.image.store(image, Relaxed);
+            raw.set_image(image);
+            raw.is_new()
+        });
+        self.log(
+            reason.status(),
+            reason.severity(),
+            0,
+            Args::new([version, image]),
+        );
+        if is_new && reason.keeps_ram() {
+            self.log(boot::JOURNAL_LOST, Severity::Error, 0, Args::new([]));
+        }
     }
 
-    /// Logs an event with an explicit severity and call site (0 for none). Arguments after the
-    /// fourth are ignored.
+    /// Logs the current time in seconds since 1970-01-01 UTC. Call it once per boot, when the time
+    /// becomes known; `derrno decode` uses it to date the other records of that boot.
+    pub fn log_wall_clock(&self, unix_seconds: u32) {
+        self.log(
+            boot::WALL_CLOCK,
+            Severity::Info,
+            0,
+            Args::new([unix_seconds]),
+        );
+    }
+
+    /// Logs an event with an explicit severity and call site (0 for none).
     ///
     /// [`log!`](crate::log!) supplies the severity and the site for you.
+    #[inline(always)]
+    pub fn log(&self, code: Status, severity: Severity, site: u32, args: Args) {
+        self.write(code, severity, site, &args.pack(), None);
+    }
+
+    /// Repairs the journal, and logs a fatal event with a [backtrace](super::Backtrace::new).
+    ///
+    /// [`crash_handlers!`](crate::crash_handlers) calls this for you.
+    #[inline(always)]
+    pub fn log_crash(&self, code: Status, site: u32, args: Args, backtrace: &[u32]) {
+        self.write(code, Severity::Fatal, site, &args.pack(), Some(&backtrace));
+    }
+
     #[inline(never)]
-    pub fn log(&self, code: Status, severity: Severity, site: u32, args: &[u32]) {
-        let time = if SKIP_CLOCK.load(Relaxed) {
-            0
-        } else {
-            (self.clock)()
+    fn write(
+        &self,
+        code: Status,
+        severity: Severity,
+        site: u32,
+        args: &PackedArgs,
+        crash: Option<&&[u32]>,
+    ) {
+        let event = Event {
+            code,
+            severity,
+            site,
+            time: if SKIP_CLOCK.load(Relaxed) {
+                0
+            } else {
+                (self.clock)()
+            },
+            firmware: Firmware {
+                version: self.version.load(Relaxed),
+                image: self.image.load(Relaxed),
+            },
+            args: *args,
         };
-        self.lock(|raw| raw.log(code, severity, site, time, args));
+        self.lock(|raw| match crash {
+            None => raw.log(&event),
+            Some(backtrace) => raw.log_crash(&event, backtrace),
+        });
     }
 
     /// Returns the oldest record without removing it, or `None` if there is nothing to send.
@@ -88,7 +154,9 @@ impl<'a> Journal<'a> {
     /// record.
     #[must_use]
     pub fn peek(&self) -> Option<Record> {
-        self.lock(|raw| raw.peek(Severity::Info))
+        let mut record = None;
+        self.lock(|raw| raw.peek_into(&mut record));
+        record
     }
 
     /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if
@@ -161,7 +229,7 @@ pub fn log_panic(info: &PanicInfo<'_>) {
             file.len() as u32,
         ]
     });
-    log_crash(boot::PANIC, 0, &args);
+    log_crash(boot::PANIC, 0, Args::new(args), &[]);
 }
 
 /// Logs a processor fault. [`crash_handlers!`](crate::crash_handlers) calls this for you.
@@ -171,36 +239,24 @@ pub fn log_panic(info: &PanicInfo<'_>) {
 /// value that is not known.
 #[inline]
 pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
-    log_crash(boot::FAULT, pc, &[lr, status, address]);
+    log_crash(boot::FAULT, pc, Args::new([lr, status, address]), &[]);
 }
 
 /// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning
 /// interrupt, or from a supervisor task. `task` is any number that identifies the stalled task.
 #[inline]
 pub fn log_watchdog(task: u32) {
-    derrno_rt::log(
-        place_of(boot::WATCHDOG),
-        boot::WATCHDOG.native(),
-        0,
-        Severity::Fatal.number(),
-        &[task],
-    );
+    derrno_rt::log_crash(boot::WATCHDOG.native(), 0, &Args::new([task]).pack(), &[]);
 }
 
 // This function and its callers are marked inline, so the journal's symbol is referenced only by
 // programs that call them. Otherwise a library that merely enables the `logger` feature would fail
 // to link.
 #[inline]
-fn log_crash(code: Status, site: u32, args: &[u32]) {
+pub(super) fn log_crash(code: Status, site: u32, args: Args, backtrace: &[u32]) {
     SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);
     CRASHED.store(true, Relaxed);
-    derrno_rt::log(
-        place_of(code),
-        code.native(),
-        site,
-        Severity::Fatal.number(),
-        args,
-    );
+    derrno_rt::log_crash(code.native(), site, &args.pack(), backtrace);
 }
 
 /// Implementation details of the macros. This module is not part of the public API.
@@ -208,25 +264,36 @@ pub mod private {
     pub use derrno_rt as rt;
 
     use super::{Journal, Severity, ToCode, place_of};
+    use crate::log::args::{Arg, Args, MAX_ARGS, PackedArgs};
     use crate::log::journal::memory::code_of;
-    use crate::log::record::MAX_ARGS;
+    use crate::{Domain, Status};
+
+    /// Returns the word of an argument, and whether it is signed.
+    #[inline(always)]
+    pub fn arg<T: Arg>(value: T) -> (u32, bool) {
+        (value.to_word(), T::SIGNED)
+    }
 
     /// The body of `log!`.
     #[inline(always)]
-    pub fn log<const N: usize>(error: &(impl ToCode + ?Sized), site: u32, args: [u32; N]) {
+    pub fn log<const N: usize>(error: &(impl ToCode + ?Sized), site: u32, args: [(u32, bool); N]) {
         const {
             assert!(
                 N <= MAX_ARGS,
                 "`log!` takes at most 4 arguments after the error"
             )
         };
+        let mut all = Args::new([]);
+        for (word, is_signed) in args {
+            all = all.with_word(word, is_signed);
+        }
         let code = error.status();
         rt::log(
             place_of(code),
             code.native(),
             site,
             error.verdict().severity().number(),
-            &args,
+            &all.pack(),
         );
     }
 
@@ -238,13 +305,22 @@ pub mod private {
         native: i32,
         site: u32,
         severity: u8,
-        args: &[u32],
+        args: &PackedArgs,
     ) {
-        journal.log(
-            code_of(place, native as u32),
-            Severity::from_number(severity),
-            site,
-            args,
-        );
+        let code = code_of(place, native as u32);
+        journal.write(code, Severity::from_number(severity), site, args, None);
+    }
+
+    /// The body of the function that `journal!` exports for crashes.
+    #[inline(always)]
+    pub fn dispatch_crash(
+        journal: &Journal<'_>,
+        native: i32,
+        site: u32,
+        args: &PackedArgs,
+        backtrace: &[u32],
+    ) {
+        let code = Status::new(Domain::BOOT, native);
+        journal.write(code, Severity::Fatal, site, args, Some(&backtrace));
     }
 }

@@ -8,7 +8,7 @@
 /// derrno::journal!(JOURNAL, slots = 16, clock = now_ms);
 /// ```
 ///
-/// - `slots` is the number of records to keep, from 1 to 255. The journal uses `164 + 52 * slots`
+/// - `slots` is the number of records to keep, from 1 to 255. The journal uses `412 + 60 * slots`
 ///   bytes of RAM.
 /// - `clock` is a `fn() -> u32` that returns the number of milliseconds since boot. It is called on
 ///   every log call, including those in interrupt handlers.
@@ -42,8 +42,14 @@ macro_rules! journal {
 
             // SAFETY: the signature matches the declaration in `derrno-rt`.
             #[unsafe(no_mangle)]
-            fn derrno_journal_is_not_declared(place: u32, native: i32, site: u32, severity: u8, args: &[u32]) {
+            fn derrno_journal_is_not_declared(place: u32, native: i32, site: u32, severity: u8, args: &[u32; 5]) {
                 $crate::log::__private::dispatch(&$name, place, native, site, severity, args);
+            }
+
+            // SAFETY: the signature matches the declaration in `derrno-rt`.
+            #[unsafe(no_mangle)]
+            fn derrno_journal_is_not_declared_for_crashes(native: i32, site: u32, args: &[u32; 5], backtrace: &[u32]) {
+                $crate::log::__private::dispatch_crash(&$name, native, site, args, backtrace);
             }
 
             $crate::log::Journal::new(&DERRNO_JOURNAL, $clock)
@@ -55,8 +61,9 @@ macro_rules! journal {
 /// any task or interrupt handler, and never waits for I/O.
 ///
 /// The error can be any value that implements [`ToCode`](crate::ToCode); the macro only borrows it.
-/// Each argument is converted with `as u32`. The call site is recorded on 32-bit Arm and RISC-V;
-/// elsewhere it is 0, and repeated errors are merged based on their code alone.
+/// Each argument is an [integer of at most 32 bits](crate::log::Arg), and keeps its sign. The call
+/// site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeated errors are merged
+/// based on their code alone.
 ///
 /// ```
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
@@ -75,7 +82,7 @@ macro_rules! log {
         $crate::log::__private::log(
             &$error,
             $crate::log::__private::rt::site::<{ ::core::line!() }>(),
-            [$($arg as u32),*],
+            [$($crate::log::__private::arg($arg)),*],
         )
     };
 }

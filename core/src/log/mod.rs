@@ -26,12 +26,15 @@
 //! | log errors, panics and faults to RAM that survives a reset | `journal!`, `log!`, `LogErr`, `crash_handlers!`, `Journal` | `logger` |
 //! | keep them across a power loss | `Store` | `sequential-storage` |
 //! | send them on a byte stream | [`Record::encode_frame`], `Record::to_frame` | `heapless` for `to_frame` |
+//! | print them on a text console | [`Record::encode_text`] | |
 //! | send them inside your own postcard messages | `Serialize` and `Deserialize` for [`Record`] | `serde` |
-//! | receive them | [`Record::from_frame`], [`Tracker`] | |
+//! | receive them | [`Record::from_frame`], [`find_text`], [`Tracker`] | |
 //! | read them from a RAM dump | `dump::find` | `std` |
 //!
 #![doc = include_str!("WIRE.md")]
 
+mod args;
+mod backtrace;
 mod boot;
 #[cfg(feature = "std")]
 pub mod dump;
@@ -46,23 +49,27 @@ mod record;
 mod serde;
 #[cfg(feature = "sequential-storage")]
 mod store;
+mod text;
 mod tracker;
 
+pub use args::{Arg, Args, MAX_ARGS};
+pub use backtrace::{Backtrace, MAX_BACKTRACE};
 pub use boot::ResetReason;
 #[cfg(feature = "heapless")]
 pub use frame::Frame;
 pub use frame::{FrameError, MAX_FRAME};
 #[doc(hidden)]
-pub use journal::{Header, RawJournal, Slot};
+pub use journal::{Event, Header, RawJournal, Slot};
 pub use journal::{MAX_SLOTS, Memory};
 #[cfg(feature = "logger")]
 #[doc(hidden)]
 pub use logger::private as __private;
 #[cfg(feature = "logger")]
 pub use logger::{Journal, LogErr, log_fault, log_panic, log_watchdog};
-pub use record::{Args, MAX_ARGS, Record};
+pub use record::{Firmware, Record};
 #[cfg(feature = "sequential-storage")]
 pub use store::{Store, StoreError};
+pub use text::{MAX_TEXT, find_text};
 pub use tracker::{Arrival, Tracker};
 
 /// Stops the compiler from turning an `if` into conditional moves, which a Cortex-M0 has to emulate

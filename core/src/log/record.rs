@@ -1,14 +1,10 @@
 //! Log records, and their encoding as a sequence of integers.
 
-use core::fmt;
-use core::ops::Deref;
-
+use super::args::Args;
+use super::backtrace::{Backtrace, MAX_BACKTRACE};
 use super::keep_branch;
 use crate::domain::Domain;
 use crate::status::Status;
-
-/// The maximum number of arguments in a record.
-pub const MAX_ARGS: usize = 4;
 
 // The bits of the shape field. The shape is encoded first, and indicates which optional fields are
 // present.
@@ -18,7 +14,23 @@ const SITE: u32 = 1 << 4;
 const NUMBERED: u32 = 1 << 5;
 const REPEATED: u32 = 1 << 6;
 const DROPPED: u32 = 1 << 7;
-pub(super) const MAX_SHAPE: u32 = 0xff;
+const SIGNED_SHIFT: u32 = 8;
+const VARIED_SHIFT: u32 = 12;
+const FIRMWARE: u32 = 1 << 16;
+const BACKTRACE_SHIFT: u32 = 17;
+pub(super) const MAX_SHAPE: u32 = (1 << 21) - 1;
+
+/// A mask with one bit for each possible argument.
+pub(super) const EACH_ARG: u32 = 0xf;
+
+/// The firmware that logged an event. Both fields are 0 for an event that precedes `log_boot`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Firmware {
+    /// The application's version number.
+    pub version: u32,
+    /// The image ID, which identifies the ELF file, or 0 if it is not known.
+    pub image: u32,
+}
 
 /// One or more occurrences of an error at one call site.
 ///
@@ -30,6 +42,9 @@ pub struct Record {
     pub status: Status,
     /// The arguments of the first event.
     pub args: Args,
+    /// A mask in which bit `i` is set if argument `i` was not the same in all events. Only the low
+    /// four bits are encoded.
+    pub varied: u8,
     /// The address of an instruction at the call site, or 0 if it is not known.
     pub site: u32,
     /// The time of the first event, in milliseconds since the boot in which it occurred.
@@ -49,6 +64,10 @@ pub struct Record {
     pub sequence: u32,
     /// The number of events that the device has discarded since the previous record.
     pub dropped: u32,
+    /// The firmware that logged the events. A journal sets it in fatal records only.
+    pub firmware: Option<Firmware>,
+    /// The backtrace of the first event, if it was a crash.
+    pub backtrace: Backtrace,
 }
 
 impl Record {
@@ -66,6 +85,7 @@ impl Record {
         Record {
             status,
             args,
+            varied: 0,
             site: 0,
             time,
             boot: 0,
@@ -74,6 +94,8 @@ impl Record {
             last_boot: 0,
             sequence: 0,
             dropped: 0,
+            firmware: None,
+            backtrace: Backtrace::EMPTY,
         }
     }
 
@@ -94,7 +116,10 @@ impl Record {
 
     #[inline(always)]
     fn shape(&self) -> u32 {
-        let mut shape = u32::from(self.args.len);
+        let mut shape = self.args.len() as u32
+            | u32::from(self.args.signed()) << SIGNED_SHIFT
+            | (u32::from(self.varied) & EACH_ARG) << VARIED_SHIFT
+            | (self.backtrace.len as u32) << BACKTRACE_SHIFT;
         let mut set = |present: bool, bit: u32| {
             if present {
                 keep_branch();
@@ -106,6 +131,7 @@ impl Record {
         set(self.is_numbered(), NUMBERED);
         set(self.count != 1, REPEATED);
         set(self.dropped != 0, DROPPED);
+        set(self.firmware.is_some(), FIRMWARE);
         shape
     }
 
@@ -135,8 +161,17 @@ impl Record {
         if shape & DROPPED != 0 {
             put(self.dropped);
         }
-        for arg in self.args.words.iter().take((shape & ARGS) as usize) {
+        for arg in self.args.iter() {
             put(*arg);
+        }
+        if let Some(firmware) = &self.firmware {
+            put(firmware.version);
+            put(firmware.image);
+        }
+        let mut previous = 0;
+        for address in self.backtrace.iter() {
+            put(address ^ previous);
+            previous = *address;
         }
     }
 
@@ -164,79 +199,23 @@ impl Record {
         if shape & DROPPED != 0 {
             record.dropped = next()?;
         }
-        record.args.len = (shape & ARGS) as u8;
-        for arg in record.args.words.get_mut(..usize::from(record.args.len))? {
-            *arg = next()?;
+        for i in 0..shape & ARGS {
+            record.args = record
+                .args
+                .with_word(next()?, shape >> (SIGNED_SHIFT + i) & 1 != 0);
         }
+        record.varied = (shape >> VARIED_SHIFT & EACH_ARG) as u8;
+        if shape & FIRMWARE != 0 {
+            let (version, image) = (next()?, next()?);
+            record.firmware = Some(Firmware { version, image });
+        }
+        let (mut addresses, mut previous) = ([0; MAX_BACKTRACE], 0);
+        let addresses = addresses.get_mut(..(shape >> BACKTRACE_SHIFT) as usize)?;
+        for address in addresses.iter_mut() {
+            previous ^= next()?;
+            *address = previous;
+        }
+        record.backtrace = Backtrace::new(addresses);
         (record.shape() == shape).then_some(record)
-    }
-}
-
-/// Up to [`MAX_ARGS`] numbers that describe an event, such as a bus address or a length. This type
-/// dereferences to a slice.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
-pub struct Args {
-    /// The words after the first `len` are 0.
-    words: [u32; MAX_ARGS],
-    len: u8,
-}
-
-impl Args {
-    /// Creates arguments from an array. Passing an array longer than [`MAX_ARGS`] is a compile
-    /// error.
-    ///
-    /// ```compile_fail
-    /// let args = derrno::log::Args::new([1, 2, 3, 4, 5]);
-    /// ```
-    #[must_use]
-    #[inline]
-    pub const fn new<const N: usize>(args: [u32; N]) -> Args {
-        const { assert!(N <= MAX_ARGS, "a record has at most 4 arguments") };
-        let (mut words, mut i) = ([0; MAX_ARGS], 0);
-        while i < N {
-            words[i] = args[i];
-            i += 1;
-        }
-        Args {
-            words,
-            len: N as u8,
-        }
-    }
-
-    /// Creates arguments from a slice, or returns `None` if the slice is longer than [`MAX_ARGS`].
-    #[must_use]
-    pub fn from_slice(args: &[u32]) -> Option<Args> {
-        let mut words = [0; MAX_ARGS];
-        words
-            .iter_mut()
-            .zip(args)
-            .for_each(|(word, arg)| *word = *arg);
-        (args.len() <= MAX_ARGS).then_some(Args {
-            words,
-            len: args.len() as u8,
-        })
-    }
-
-    /// Creates arguments from the first `len` words of a zero-padded array.
-    pub(super) fn from_padded(words: [u32; MAX_ARGS], len: u32) -> Args {
-        Args {
-            words,
-            len: len.min(MAX_ARGS as u32) as u8,
-        }
-    }
-}
-
-impl Deref for Args {
-    type Target = [u32];
-
-    #[inline]
-    fn deref(&self) -> &[u32] {
-        self.words.get(..usize::from(self.len)).unwrap_or(&[])
-    }
-}
-
-impl fmt::Debug for Args {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        (**self).fmt(f)
     }
 }

@@ -6,9 +6,11 @@ use core::fmt;
 use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Visitor};
 use serde::ser::{Serialize, SerializeTuple, Serializer};
 
-use super::record::{MAX_ARGS, MAX_SHAPE, Record};
+use super::args::MAX_ARGS;
+use super::backtrace::MAX_BACKTRACE;
+use super::record::{MAX_SHAPE, Record};
 
-const MAX_FIELDS: usize = 12 + MAX_ARGS;
+const MAX_FIELDS: usize = 14 + MAX_ARGS + MAX_BACKTRACE;
 
 /// Serializes the fields of a frame as a tuple of numbers.
 ///

@@ -177,7 +177,10 @@ impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
             } else {
                 Severity::Fatal
             };
-            let Some(record) = self.journal.lock(|raw| raw.peek(minimum)) else {
+            let Some(record) = self
+                .journal
+                .lock(|raw| raw.peek().filter(|_| raw.peeked_severity() >= minimum))
+            else {
                 return Ok(saved);
             };
             let mut buffer = Buffer::new();

@@ -83,7 +83,7 @@ static inline void derrno_zephyr_fatal_(unsigned int reason, const DERRNO_ZEPHYR
 #endif
     if (reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS) {
         // These calls trap into the kernel, so pc points to the instruction after the call site.
-        const uint32_t no_args[] = {0};
+        const uint32_t no_args[5] = {DERRNO_UNSIGNED_ARGS_(0)};
         derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), no_args,
                        pc ? pc - 2 : 0);
     } else {

@@ -3,7 +3,7 @@
 use core::sync::atomic::{AtomicU32, Ordering, compiler_fence};
 
 use crate::domain::Domain;
-use crate::log::record::{Args, MAX_ARGS, Record};
+use crate::log::args::MAX_ARGS;
 use crate::status::Status;
 
 /// The maximum number of slots in a journal.
@@ -13,11 +13,17 @@ pub(in crate::log) const MAGIC: [u32; 2] = [0x6e72_7264, 0x9a4c_31e7];
 
 const MULTIPLIER: u32 = 0x9e37_79b1;
 
-/// The fields of a slot's `meta` word: the level, then the number of arguments, then the event's
-/// ordinal.
+/// The fields of a slot's `meta` word: the level, then the types of the arguments, then the
+/// event's ordinal.
 pub(super) const LEVEL_BITS: u32 = 3;
 pub(super) const LEVEL_MASK: u32 = (1 << LEVEL_BITS) - 1;
-pub(super) const ORDER_SHIFT: u32 = 6;
+pub(super) const ORDER_SHIFT: u32 = 8;
+
+/// A slot's `tally` word holds the mask of varied arguments, and above it the number of events.
+pub(super) const COUNT_SHIFT: u32 = 4;
+
+/// The number of backtraces in a journal.
+const TRACES: usize = 4;
 
 /// A word of journal memory. It is atomic so that a `static` can hold it without `unsafe`; the
 /// journal's lock provides the synchronization.
@@ -73,7 +79,7 @@ impl Counter {
     }
 }
 
-/// The part of a journal that precedes its slots: 41 words. Every bit pattern is valid.
+/// The part of a journal that precedes its slots: 103 words. Every bit pattern is valid.
 #[derive(Debug)]
 #[repr(C)]
 pub struct Header {
@@ -84,12 +90,14 @@ pub struct Header {
     pub(super) sent: Counter,
     pub(super) boot_base: Counter,
     pub(super) sequence_base: Counter,
-    pub(super) undo: Tail,
+    pub(super) undo: [Word; 4],
     pub(super) outbox: Slot,
     pub(super) dropped: Word,
     pub(super) sequence: Word,
     pub(super) seal: Word,
     pub(super) image: Word,
+    /// Each holds the `meta` of a crash, the length of its backtrace, the addresses and a checksum.
+    pub(super) traces: [Slot; TRACES],
 }
 
 impl Header {
@@ -102,12 +110,13 @@ impl Header {
             sent: Counter::new(),
             boot_base: Counter::new(),
             sequence_base: Counter::new(),
-            undo: Tail::new(),
+            undo: [const { Word::new() }; 4],
             outbox: Slot::new(),
             dropped: Word::new(),
             sequence: Word::new(),
             seal: Word::new(),
             image: Word::new(),
+            traces: [const { Slot::new() }; TRACES],
         }
     }
 
@@ -122,171 +131,164 @@ impl Header {
     }
 
     /// Sets every word to `next()`, in address order.
+    #[cfg(any(test, feature = "std"))]
     pub(in crate::log) fn fill(&self, next: &mut impl FnMut() -> u32) {
         fill(&self.magic, next);
         fill(&self.capacity.0, next);
         for counter in self.counters() {
             fill(&counter.0, next);
         }
-        fill(&self.undo.0, next);
+        fill(&self.undo, next);
         self.outbox.fill(next);
         for word in [&self.dropped, &self.sequence, &self.seal, &self.image] {
             word.set(next());
         }
+        self.traces.iter().for_each(|trace| trace.fill(next));
     }
 
     /// Computes the seal, which is a checksum of the outbox, its dropped count and its sequence
     /// number.
     pub(super) fn computed_seal(&self) -> u32 {
-        mix(
-            mix(self.outbox.tail.check().get(), self.dropped.get()),
-            self.sequence.get(),
-        )
+        Checksum::SEED
+            .add(self.outbox.get(CHECK))
+            .add(self.dropped.get())
+            .add(self.sequence.get())
+            .finish()
     }
 }
 
-/// The words of a slot that change when an event is merged into it.
+// The words of a slot.
+/// 0 if the slot is free.
+pub(super) const META: usize = 0;
+pub(super) const KEY: usize = 1;
+pub(super) const PLACE: usize = 2;
+pub(super) const SITE: usize = 3;
+pub(super) const VERSION: usize = 4;
+pub(super) const IMAGE: usize = 5;
+pub(super) const TIME: usize = 6;
+pub(super) const ARGS: usize = 7;
+/// The first boot number in the low 16 bits, and the last in the high 16 bits. A merge changes the
+/// words from here on.
+pub(super) const BOOTS: usize = ARGS + MAX_ARGS;
+pub(super) const TALLY: usize = 12;
+pub(super) const LAST_TIME: usize = 13;
+pub(super) const CHECK: usize = 14;
+
+// The words of a trace between `META` and `CHECK`.
+pub(super) const LENGTH: usize = 1;
+pub(super) const ADDRESSES: usize = 2;
+
+/// The space for one record in a journal: 15 words. Every bit pattern is valid.
 #[derive(Debug)]
 #[repr(transparent)]
-pub(super) struct Tail([Word; 4]);
-
-impl Tail {
-    const fn new() -> Tail {
-        Tail([const { Word::new() }; 4])
-    }
-
-    /// The first boot number in the low 16 bits, and the last boot number in the high 16 bits.
-    pub(super) fn boots(&self) -> &Word {
-        &self.0[0]
-    }
-
-    pub(super) fn count(&self) -> &Word {
-        &self.0[1]
-    }
-
-    pub(super) fn last_time(&self) -> &Word {
-        &self.0[2]
-    }
-
-    pub(super) fn check(&self) -> &Word {
-        &self.0[3]
-    }
-
-    #[inline]
-    pub(super) fn copy_from(&self, source: &Tail) {
-        self.boots().set(source.boots().get());
-        self.count().set(source.count().get());
-        self.last_time().set(source.last_time().get());
-        self.check().set(source.check().get());
-    }
-}
-
-/// The space for one record in a journal: 13 words. Every bit pattern is valid.
-#[derive(Debug)]
-#[repr(C)]
-pub struct Slot {
-    /// 0 if the slot is free.
-    pub(super) meta: Word,
-    pub(super) key: Word,
-    pub(super) place: Word,
-    pub(super) site: Word,
-    pub(super) time: Word,
-    pub(super) args: [Word; MAX_ARGS],
-    pub(super) tail: Tail,
-}
+pub struct Slot(pub(super) [Word; CHECK + 1]);
 
 impl Slot {
     pub(in crate::log) const fn new() -> Slot {
-        Slot {
-            meta: Word::new(),
-            key: Word::new(),
-            place: Word::new(),
-            site: Word::new(),
-            time: Word::new(),
-            args: [const { Word::new() }; MAX_ARGS],
-            tail: Tail::new(),
-        }
+        Slot([const { Word::new() }; CHECK + 1])
     }
 
     /// Sets every word to `next()`, in address order.
-    #[inline(never)]
+    #[cfg(any(test, feature = "std"))]
     pub(in crate::log) fn fill(&self, next: &mut impl FnMut() -> u32) {
-        self.meta.set(next());
-        self.key.set(next());
-        self.place.set(next());
-        self.site.set(next());
-        self.time.set(next());
-        fill(&self.args, next);
-        fill(&self.tail.0, next);
+        fill(&self.0, next);
     }
 
-    pub(super) fn copy_from(&self, source: &Slot) {
-        self.meta.set(source.meta.get());
-        self.key.set(source.key.get());
-        self.place.set(source.place.get());
-        self.site.set(source.site.get());
-        self.time.set(source.time.get());
-        for (to, from) in self.args.iter().zip(&source.args) {
-            to.set(from.get());
+    #[inline(always)]
+    pub(super) fn get(&self, index: usize) -> u32 {
+        self.0.get(index).map_or(0, Word::get)
+    }
+
+    #[inline(always)]
+    pub(super) fn set(&self, index: usize, value: u32) {
+        if let Some(word) = self.0.get(index) {
+            word.set(value);
         }
-        self.tail.copy_from(&source.tail);
     }
 
-    /// Computes the checksum of the slot with the given `meta` word. A change to any single word
-    /// changes the result.
+    #[inline(always)]
+    pub(super) fn level(&self) -> u32 {
+        self.get(META) & LEVEL_MASK
+    }
+
+    #[inline(always)]
+    pub(super) fn count(&self) -> u32 {
+        self.get(TALLY) >> COUNT_SHIFT
+    }
+
+    /// Computes the checksum of the slot with the given `meta` word.
     #[inline(never)]
-    pub(super) fn computed_check(&self, meta: u32) -> u32 {
-        let ([a, b, c, d], [boots, count, last_time, _]) = (&self.args, &self.tail.0);
-        let mut hash = mix(MULTIPLIER, meta);
+    fn computed_check(&self, meta: u32) -> u32 {
         // A loop would take twice as long on a Cortex-M0, and is not unrolled when optimizing for
         // size.
         macro_rules! unrolled {
-            ($($word:expr),*) => { $(hash = mix(hash, $word.get());)* };
+            ($($index:literal)*) => { Checksum::SEED.add(meta)$(.add(self.get($index)))* };
         }
-        unrolled!(
-            self.key, self.place, self.site, self.time, a, b, c, d, boots, count, last_time
-        );
-        hash
+        unrolled!(1 2 3 4 5 6 7 8 9 10 11 12 13).finish()
     }
 
-    #[inline]
+    /// Completes a slot whose other words have been written.
+    #[inline(always)]
+    pub(super) fn commit(&self, meta: u32) {
+        self.set(CHECK, self.computed_check(meta));
+        self.set(META, meta);
+    }
+
+    #[inline(always)]
     pub(super) fn is_intact(&self) -> bool {
-        self.computed_check(self.meta.get()) == self.tail.check().get()
+        self.computed_check(self.get(META)) == self.get(CHECK)
     }
 
     #[inline(always)]
     pub(super) fn is_free(&self) -> bool {
-        self.meta.get() == 0
+        self.get(META) == 0
     }
 
+    #[inline(always)]
     pub(super) fn free(&self) {
-        self.meta.set(0);
-        self.tail.check().set(0);
+        self.set(META, 0);
+        self.set(CHECK, 0);
+    }
+}
+
+/// A checksum of up to 14 words that detects every error of up to three bits, and every error
+/// within one word. WIRE.md has the proof.
+#[derive(Clone, Copy)]
+pub(super) struct Checksum {
+    columns: u32,
+    diagonals: u32,
+}
+
+impl Checksum {
+    /// The checksum is linear: adding the changes of the last words to this value gives the change
+    /// of the checksum.
+    pub(super) const ZERO: Checksum = Checksum {
+        columns: 0,
+        diagonals: 0,
+    };
+
+    /// Not zero, so that cleared memory is not intact.
+    const SEED: Checksum = Checksum {
+        columns: 0,
+        diagonals: MULTIPLIER,
+    };
+
+    #[inline(always)]
+    pub(super) fn add(self, word: u32) -> Checksum {
+        Checksum {
+            columns: self.columns ^ word,
+            diagonals: (self.diagonals ^ word).rotate_right(1),
+        }
     }
 
-    pub(super) fn to_record(&self, boot_base: u32, sequence: u32, dropped: u32) -> Record {
-        let (place, site, boots) = (self.place.get(), self.site.get(), self.tail.boots().get());
-        let [a, b, c, d] = &self.args;
-        Record {
-            status: code_of(place, key_of(place, self.key.get(), site)),
-            args: Args::from_padded(
-                [a.get(), b.get(), c.get(), d.get()],
-                self.meta.get() >> LEVEL_BITS & 7,
-            ),
-            site,
-            time: self.time.get(),
-            boot: boots.wrapping_add(boot_base) as u16,
-            count: self.tail.count().get(),
-            last_time: self.tail.last_time().get(),
-            last_boot: (boots >> 16).wrapping_add(boot_base) as u16,
-            sequence,
-            dropped,
-        }
+    #[inline(always)]
+    pub(super) fn finish(self) -> u32 {
+        self.diagonals ^ self.columns ^ self.columns.rotate_right(15)
     }
 }
 
 /// The memory of a journal with `N` slots, where `N` is 1 to [`MAX_SLOTS`]. It occupies
-/// `164 + 52 * N` bytes.
+/// `412 + 60 * N` bytes.
 ///
 /// `journal!` declares one for you. Every bit pattern is valid, so it can be placed in RAM that the
 /// startup code does not initialize.
@@ -315,16 +317,18 @@ impl<const N: usize> Default for Memory<N> {
     }
 }
 
-#[inline(never)]
+#[cfg(any(test, feature = "std"))]
 fn fill(words: &[Word], next: &mut impl FnMut() -> u32) {
     for word in words {
         word.set(next());
     }
 }
 
-#[inline(always)]
-fn mix(hash: u32, word: u32) -> u32 {
-    (hash ^ word).wrapping_mul(MULTIPLIER).rotate_right(15)
+#[inline(never)]
+pub(super) fn copy(to: &[Word], from: &[Word]) {
+    for (to, from) in to.iter().zip(from) {
+        to.set(from.get());
+    }
 }
 
 /// Converts a native code to a slot's key, or a key back to the native code.

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::vec::Vec;
 
-use super::{Memory, RawJournal};
+use super::{Args, Event, Memory, RawJournal};
 use crate::{Domain, Severity, Status};
 
 std::thread_local! {
@@ -63,14 +63,14 @@ const SCRIPT: [Step; 19] = [
 fn run(journal: RawJournal<'_>, index: usize) {
     match SCRIPT[index] {
         Recover => _ = journal.recover(),
-        Log(native, severity) => journal.log(
+        Log(native, severity) => journal.log(&Event::new(
             Status::new(Domain::ERRNO, native),
             severity,
             0x100,
             index as u32,
-            &[7],
-        ),
-        Peek => _ = journal.peek(Severity::Info),
+            Args::new([7]),
+        )),
+        Peek => _ = journal.peek(),
         Confirm => assert!(journal.confirm(journal.sequence())),
     }
 }
@@ -93,7 +93,7 @@ fn after(steps: usize) -> Memory<3> {
 fn contents(memory: &Memory<3>) -> (Vec<(i32, u32, u32, u32)>, u32) {
     let (journal, mut records) = (memory.raw(), Vec::new());
     journal.recover();
-    while let Some(record) = journal.peek(Severity::Info) {
+    while let Some(record) = journal.peek() {
         assert!(journal.confirm(record.sequence));
         if record.count != 0 {
             records.push((
@@ -154,9 +154,13 @@ fn a_crash_during_any_write_is_logged() {
         for stores in 0..30 {
             let memory = after(index);
             reset_after(stores, || run(memory.raw(), index));
-            memory
-                .raw()
-                .log(Status::new(Domain::ERRNO, 99), Severity::Fatal, 0, 0, &[]);
+            memory.raw().log(&Event::new(
+                Status::new(Domain::ERRNO, 99),
+                Severity::Fatal,
+                0,
+                0,
+                Args::new([]),
+            ));
             let (records, _) = contents(&memory);
             assert!(
                 records.contains(&(99, 1, 0, 0)),

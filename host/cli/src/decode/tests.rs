@@ -1,7 +1,7 @@
 //! Tests decoding without starting a process. The command line is tested in tests/cli/decode.rs.
 
 use derrno::codes::boot;
-use derrno::log::{MAX_FRAME, Memory, Record};
+use derrno::log::{Args, Event, MAX_FRAME, Memory, Record};
 use derrno::{Domain, Severity, Status};
 use proptest::prelude::*;
 
@@ -227,14 +227,14 @@ fn logged_events_equal_those_received_dropped_and_missing() {
     journal.recover();
     let mut bytes = Vec::new();
     for n in 0..1000 {
-        journal.log(
+        journal.log(&Event::new(
             Status::new(Domain::ERRNO, n % 7 + n / 100),
             Severity::Error,
             0,
             0,
-            &[],
-        );
-        while let Some(record) = journal.peek(Severity::Info).filter(|_| n % 10 == 9) {
+            Args::new([]),
+        ));
+        while let Some(record) = journal.peek().filter(|_| n % 10 == 9) {
             if n % 70 != 29 {
                 bytes.extend(frame(&record));
             }
@@ -371,10 +371,13 @@ pub(super) fn records() -> impl Strategy<Value = Record> {
         ] = words;
         let (code, args) = (
             Status::new(Domain::new(domain), native),
-            derrno::log::Args::from_slice(&args).unwrap(),
+            Args::from_slice(&args).unwrap(),
         );
         let (boot, last_boot) = (boot as u16, last_boot as u16);
         Record {
+            varied: 0,
+            firmware: None,
+            backtrace: derrno::log::Backtrace::EMPTY,
             status: code,
             args,
             site,

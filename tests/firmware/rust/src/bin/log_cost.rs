@@ -7,7 +7,7 @@
 
 use core::hint::black_box;
 
-use derrno::log::{Journal, MAX_FRAME, Memory, Record};
+use derrno::log::{Args, Journal, MAX_FRAME, Memory, Record};
 use derrno::{Domain, Severity, Status};
 use derrno_firmware::{done, entry, print};
 
@@ -162,7 +162,7 @@ fn journal() {
     let recover = &mut || _ = black_box(Journal::new(&MEMORY, clock).boot_count());
     measure("recover", recover);
     let journal = Journal::new(&MEMORY, clock);
-    (0..16).for_each(|n| journal.log(Status::new(Domain::ZOOKEEPER, n), Severity::Error, 0, &[]));
+    (0..16).for_each(|n| journal.log(Status::new(Domain::ZOOKEEPER, n), Severity::Error, 0, Args::new([])));
     measure("recover", recover);
 }
 
