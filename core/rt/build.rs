@@ -1,12 +1,24 @@
-//! Puts the linker script `derrno.x` on the search path of bare-metal programs.
+//! Puts the linker script `derrno.x` on the search path of bare-metal programs, and describes
+//! their target to the fault handlers.
 
 use std::{env, fs, io, path::PathBuf};
 
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=derrno.x.in");
+    println!("cargo::rustc-check-cfg=cfg(has_handlers, has_stack_limit, is_unoptimized)");
     let is = |key, value| env::var(key).is_ok_and(|actual| actual == value);
     if !is("CARGO_CFG_TARGET_OS", "none") {
         return Ok(());
+    }
+    if is("CARGO_CFG_TARGET_ARCH", "arm") || is("CARGO_CFG_TARGET_ARCH", "riscv32") {
+        println!("cargo::rustc-cfg=has_handlers");
+    }
+    if env::var("TARGET").is_ok_and(|target| target.starts_with("thumbv8m.main")) {
+        println!("cargo::rustc-cfg=has_stack_limit");
+    }
+    // A debug build often optimizes only its dependencies.
+    if is("OPT_LEVEL", "0") || is("PROFILE", "debug") {
+        println!("cargo::rustc-cfg=is_unoptimized");
     }
     // The names that `riscv-rt` and `cortex-m-rt` use for the memory that holds constants.
     let region = if is("CARGO_CFG_TARGET_ARCH", "riscv32") {

@@ -560,7 +560,7 @@ fn the_macros_log_to_the_declared_journal() {
     derrno::log::log_fault(0x100, 1, 2, 3);
     derrno::log::log_watchdog(4);
     for (native, site, args) in [
-        (boot::FAULT, 0x100, &[1, 2, 3][..]),
+        (boot::FAULT, 0x100, &[1, 2, 3, 0][..]),
         (boot::WATCHDOG, 0, &[4]),
     ] {
         let record = JOURNAL

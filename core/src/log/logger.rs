@@ -1,24 +1,17 @@
 //! The journal shared by tasks and interrupt handlers.
 
-use core::panic::PanicInfo;
 use core::sync::atomic::Ordering::Relaxed;
 use core::sync::atomic::{AtomicBool, AtomicU32};
 
 use super::args::{Args, PackedArgs};
 use super::boot::{self, ResetReason};
+use super::crash::SKIP_CLOCK;
 use super::journal::memory::place_of;
 use super::journal::{Event, Memory, RawJournal};
 use super::record::{Firmware, Record};
 use crate::ToCode;
 use crate::status::Status;
 use crate::vocabulary::Severity;
-
-/// Set by the first panic or fault.
-static CRASHED: AtomicBool = AtomicBool::new(false);
-
-/// Set by a second panic or fault, which the clock callback may have caused while the first crash
-/// was being logged.
-static SKIP_CLOCK: AtomicBool = AtomicBool::new(false);
 
 /// A log of recent errors in RAM. Declare it with [`journal!`](crate::journal).
 ///
@@ -216,52 +209,11 @@ impl<T, E: ToCode> LogErr for Result<T, E> {
     }
 }
 
-/// Logs a panic with its location. The message is not logged.
-/// [`crash_handlers!`](crate::crash_handlers) calls this for you.
-#[inline]
-pub fn log_panic(info: &PanicInfo<'_>) {
-    let args = info.location().map_or([0; 4], |location| {
-        let file = location.file();
-        [
-            location.line(),
-            location.column(),
-            file.as_ptr().addr() as u32,
-            file.len() as u32,
-        ]
-    });
-    log_crash(boot::PANIC, 0, Args::new(args), &[]);
-}
-
-/// Logs a processor fault. [`crash_handlers!`](crate::crash_handlers) calls this for you.
-///
-/// `pc` is the address of the faulting instruction, `lr` the return address, `status` the CFSR on
-/// Cortex-M or `mcause` on RISC-V, and `address` the address that was accessed. Pass 0 for any
-/// value that is not known.
-#[inline]
-pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
-    log_crash(boot::FAULT, pc, Args::new([lr, status, address]), &[]);
-}
-
-/// Logs that the watchdog is about to reset the device. Call it from the watchdog's early-warning
-/// interrupt, or from a supervisor task. `task` is any number that identifies the stalled task.
-#[inline]
-pub fn log_watchdog(task: u32) {
-    derrno_rt::log_crash(boot::WATCHDOG.native(), 0, &Args::new([task]).pack(), &[]);
-}
-
-// This function and its callers are marked inline, so the journal's symbol is referenced only by
-// programs that call them. Otherwise a library that merely enables the `logger` feature would fail
-// to link.
-#[inline]
-pub(super) fn log_crash(code: Status, site: u32, args: Args, backtrace: &[u32]) {
-    SKIP_CLOCK.store(CRASHED.load(Relaxed), Relaxed);
-    CRASHED.store(true, Relaxed);
-    derrno_rt::log_crash(code.native(), site, &args.pack(), backtrace);
-}
-
 /// Implementation details of the macros. This module is not part of the public API.
 pub mod private {
     pub use derrno_rt as rt;
+
+    pub use crate::log::crash::fault;
 
     use super::{Journal, Severity, ToCode, place_of};
     use crate::log::args::{Arg, Args, MAX_ARGS, PackedArgs};

@@ -94,9 +94,13 @@ macro_rules! log {
 /// derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 /// ```
 ///
-/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`, and
-/// `ExceptionHandler` on RISC-V, which requires `riscv-rt`. If you use another runtime, or need to
-/// do more work before the reset, write your own handlers and call
+/// Each crash is logged with a backtrace. A stack overflow can be logged only if it causes a fault
+/// before it overwrites anything, so put the stack at the start of RAM, as `flip-link` does.
+///
+/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`. On RISC-V, it is
+/// `ExceptionHandler` and `_start_trap`, which require `riscv-rt` and overwrite `mscratch`. The
+/// handler reserves a stack of 512 bytes (4 KiB in a debug build), on which it also calls the
+/// journal's clock. If you use another runtime, write your own handlers and call
 /// [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
 #[macro_export]
 macro_rules! crash_handlers {
@@ -108,26 +112,14 @@ macro_rules! crash_handlers {
             #[panic_handler]
             fn derrno_panic(info: &::core::panic::PanicInfo<'_>) -> ! {
                 $crate::log::log_panic(info);
+                derrno_reset()
+            }
+
+            extern "C" fn derrno_reset() -> ! {
                 ($reset)()
             }
 
-            #[cfg(target_arch = "arm")]
-            #[::cortex_m_rt::exception]
-            unsafe fn HardFault(frame: &::cortex_m_rt::ExceptionFrame) -> ! {
-                let (status, address) = $crate::log::__private::rt::fault();
-                $crate::log::log_fault(frame.pc(), frame.lr(), status, address);
-                ($reset)()
-            }
-
-            // SAFETY: `riscv-rt` calls this symbol with this signature for exceptions that have no
-            // handler of their own.
-            #[cfg(target_arch = "riscv32")]
-            #[unsafe(export_name = "ExceptionHandler")]
-            extern "C" fn derrno_exception(frame: &::riscv_rt::TrapFrame) -> ! {
-                let (pc, cause, address) = $crate::log::__private::rt::fault();
-                $crate::log::log_fault(pc, frame.ra as u32, cause, address);
-                ($reset)()
-            }
+            $crate::log::__private::rt::fault_handler!($crate::log::__private::fault, derrno_reset);
         }
     };
 }

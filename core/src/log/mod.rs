@@ -36,6 +36,8 @@
 mod args;
 mod backtrace;
 mod boot;
+#[cfg(feature = "logger")]
+mod crash;
 #[cfg(feature = "std")]
 pub mod dump;
 mod frame;
@@ -55,6 +57,8 @@ mod tracker;
 pub use args::{Arg, Args, MAX_ARGS};
 pub use backtrace::{Backtrace, MAX_BACKTRACE};
 pub use boot::ResetReason;
+#[cfg(feature = "logger")]
+pub use crash::{log_fault, log_panic, log_watchdog};
 #[cfg(feature = "heapless")]
 pub use frame::Frame;
 pub use frame::{FrameError, MAX_FRAME};
@@ -65,7 +69,7 @@ pub use journal::{MAX_SLOTS, Memory};
 #[doc(hidden)]
 pub use logger::private as __private;
 #[cfg(feature = "logger")]
-pub use logger::{Journal, LogErr, log_fault, log_panic, log_watchdog};
+pub use logger::{Journal, LogErr};
 pub use record::{Firmware, Record};
 #[cfg(feature = "sequential-storage")]
 pub use store::{Store, StoreError};

@@ -1,0 +1,128 @@
+//! The fault handler for Cortex-M.
+
+use crate::Fault;
+use crate::stack::{LAYOUT, read};
+
+const CFSR: u32 = 0xe000_ed28;
+const MMFAR: u32 = 0xe000_ed34;
+const BFAR: u32 = 0xe000_ed38;
+const FPCCR: *mut u32 = 0xe000_ef34 as *mut u32;
+
+const MMARVALID: u32 = 1 << 7;
+const BFARVALID: u32 = 1 << 15;
+/// STKOF, STKERR or MSTKERR in CFSR.
+const STACKING_FAILED: u32 = 0x10_1010;
+const LSPACT: u32 = 1;
+
+// Bits of EXC_RETURN.
+const USED_PROCESS_STACK: u32 = 1 << 2;
+const HAS_NO_FPU_FRAME: u32 = 1 << 4;
+
+// The frame that the processor pushes when it takes an exception, in bytes.
+const LR_OFFSET: u32 = 20;
+const PC_OFFSET: u32 = 24;
+const FRAME_SIZE: u32 = 32;
+const FPU_FRAME_SIZE: u32 = 72;
+
+/// The size of `vpush {d8-d15}`.
+const LARGEST_PUSH: u32 = 64;
+
+/// Describes the current fault.
+///
+/// # Safety
+///
+/// The caller must be a Cortex-M fault handler that does not return. `sp` and `exc_return` must be
+/// the interrupted stack's pointer and the link register, as they were on entry.
+#[inline]
+#[must_use]
+pub unsafe fn fault(sp: u32, exc_return: u32) -> Fault {
+    let mut fault = Fault::default();
+    let bottom = LAYOUT.stack_bottom.min(LAYOUT.variables);
+    // A push that faults leaves the stack pointer unchanged, so the frame may still have fit.
+    let mut is_full = sp < bottom + LARGEST_PUSH - FRAME_SIZE;
+    // Armv6-M, which has none of these registers, is the only Cortex-M architecture without atomic
+    // instructions.
+    if cfg!(target_has_atomic = "32") {
+        // SAFETY: reading these registers of the System Control Block has no side effects.
+        unsafe {
+            fault.status = read(CFSR);
+            if fault.status & MMARVALID != 0 {
+                fault.address = read(MMFAR);
+            } else if fault.status & BFARVALID != 0 {
+                fault.address = read(BFAR);
+            }
+        }
+        // A task's stack may be in a lower bank of RAM.
+        is_full &= exc_return & USED_PROCESS_STACK == 0;
+    }
+    let mut frame_size = FRAME_SIZE;
+    if cfg!(target_abi = "eabihf") && exc_return & HAS_NO_FPU_FRAME == 0 {
+        frame_size += FPU_FRAME_SIZE;
+        // SAFETY: this only keeps the FPU from saving its registers to a stack that may be full.
+        // They are never restored.
+        unsafe { FPCCR.write_volatile(FPCCR.read_volatile() & !LSPACT) };
+    }
+    fault.is_stack_overflow = is_full || fault.status & STACKING_FAILED != 0;
+    if is_full && sp < bottom {
+        fault.sp = LAYOUT.stack_bottom;
+    } else if fault.status & STACKING_FAILED == 0 {
+        // SAFETY: the processor has just pushed the frame.
+        (fault.pc, fault.lr) = unsafe { (read(sp + PC_OFFSET), read(sp + LR_OFFSET)) };
+        fault.sp = sp.wrapping_add(frame_size);
+    }
+    fault
+}
+
+/// Defines `HardFault`. It calls `$log` with the [`Fault`] on a stack of its own, because the main
+/// stack may be full, and then calls `$reset` at the top of the main stack.
+#[macro_export]
+macro_rules! fault_handler {
+    ($log:path, $reset:path) => {
+        unsafe extern "C" fn derrno_log_fault(sp: u32, exc_return: u32) {
+            // SAFETY: only the handler below calls this function.
+            $log(&unsafe { $crate::fault(sp, exc_return) });
+        }
+
+        // SAFETY: the handler never returns, and masks every interrupt except NMI, so the code
+        // whose stack it reuses does not run again.
+        ::core::arch::global_asm!(
+            ".pushsection .bss.derrno_crash_stack, \"aw\", %nobits",
+            ".balign 8",
+            ".space {size}",
+            "derrno_crash_stack_top:",
+            ".popsection",
+            ".pushsection .HardFault.derrno, \"ax\"",
+            ".global HardFault",
+            ".type HardFault, %function",
+            ".thumb_func",
+            "HardFault:",
+            "movs r0, #4",
+            "mov r1, lr",
+            "tst r0, r1",
+            "mrs r0, MSP",
+            "beq 2f",
+            "mrs r0, PSP",
+            "2:",
+            ".if {has_stack_limit}",
+            "movs r2, #0",
+            ".inst.w 0xf382880a", // msr MSPLIM, r2
+            ".endif",
+            "ldr r2, =derrno_crash_stack_top",
+            "mov sp, r2",
+            "bl {log}",
+            "ldr r2, =_stack_start",
+            "mov sp, r2",
+            "bl {reset}",
+            ".ltorg",
+            ".size HardFault, . - HardFault",
+            ".popsection",
+            size = const $crate::CRASH_STACK,
+            has_stack_limit = const $crate::HAS_STACK_LIMIT as u8,
+            log = sym derrno_log_fault,
+            reset = sym $reset,
+        );
+    };
+}
+
+/// Whether the processor has the MSPLIM register, which may forbid the use of the crash stack.
+pub const HAS_STACK_LIMIT: bool = cfg!(has_stack_limit);
