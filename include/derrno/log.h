@@ -72,10 +72,13 @@ struct derrno_text_frame {
 // code are merged.
 #define DERRNO_LOG(...) DERRNO_LOG_SELECT_(__VA_ARGS__)
 
-// Logs boot:PANIC with the line number and the call site. Use this macro when an assertion fails,
-// and then reset the processor.
+// Logs boot:PANIC with the line number and the call site. The Cortex-M port adds a backtrace. Use
+// this macro when an assertion fails, and then reset the processor.
 #define DERRNO_LOG_PANIC() \
-    DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), __LINE__)
+    do { \
+        derrno_log_panic_(__LINE__); \
+        DERRNO_KEEP_CALL_SITE_(); \
+    } while (0)
 
 // Logs the start of the firmware. `reason` is one of the DERRNO_BOOT_RESET_* constants; any other
 // number is logged as DERRNO_BOOT_RESET_UNKNOWN. `version` is the application's version number.
@@ -92,7 +95,7 @@ static inline void derrno_log_wall_clock(uint32_t unix_seconds);
 
 // Logs boot:FAULT with the address of the faulting instruction, the return address, a status
 // register and the address that was accessed. Pass 0 for any unknown value. The ports provide fault
-// handlers that call this function.
+// handlers that also log a backtrace.
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address);
 
 // Logs boot:WATCHDOG with the address at which the firmware hung and the task's identifier. Either
@@ -168,6 +171,16 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
     DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_code code, const uint32_t *args) { \
         derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
     } \
+    DERRNO_NOINLINE_ void derrno_log_panic_(uint32_t line) { \
+        struct derrno_backtrace_ backtrace; \
+        uint32_t args[5]; \
+        args[0] = DERRNO_UNSIGNED_ARGS_(1); \
+        args[1] = line; \
+        backtrace.length = backtrace.addresses[0] = args[2] = args[3] = args[4] = 0; \
+        DERRNO_SCAN_CALLERS_(&backtrace); \
+        derrno_log_crash_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), args, backtrace.addresses, \
+                          backtrace.length); \
+    } \
     typedef char derrno_a_journal_has_1_to_255_slots_[(slots) >= 1 && (slots) <= 255 ? 1 : -1]
 
 // The rest of this file is internal. core/src/log/WIRE.md specifies the journal and the frame.
@@ -231,19 +244,39 @@ uint32_t derrno_log_lock_(void);
 void derrno_log_unlock_(uint32_t state);
 void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site);
 void derrno_log_here_(struct derrno_code code, const uint32_t *args);
+void derrno_log_panic_(uint32_t line);
 // Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
 void derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
                        const uint32_t *backtrace, size_t length);
 
+struct derrno_backtrace_ {
+    size_t length;
+    uint32_t addresses[DERRNO_MAX_BACKTRACE]; // innermost first
+};
+
+// Appends the callers of the current function. A port that can find them redefines this macro.
+#define DERRNO_SCAN_CALLERS_(backtrace) (void)0
+
+// What the status of a fault means.
+enum {
+    DERRNO_STATUS_UNKNOWN_,
+    DERRNO_STATUS_CFSR_,
+    DERRNO_STATUS_MCAUSE_,
+    DERRNO_STATUS_EXCCAUSE_,
+    DERRNO_STATUS_ZEPHYR_
+};
+
+#ifdef __cplusplus
+#define DERRNO_REINTERPRET_(type, value) reinterpret_cast<type>(value)
+#else
+#define DERRNO_REINTERPRET_(type, value) ((type)(value))
+#endif
+#define DERRNO_ADDRESS_(pointer) DERRNO_REINTERPRET_(uintptr_t, pointer)
+
 #if defined __GNUC__ && UINTPTR_MAX == UINT32_MAX
 #define DERRNO_NOINLINE_ __attribute__((noinline))
-#ifdef __cplusplus
-#define DERRNO_RETURN_ADDRESS_() reinterpret_cast<uintptr_t>(__builtin_return_address(0))
-#else
-#define DERRNO_RETURN_ADDRESS_() ((uintptr_t)__builtin_return_address(0))
-#endif
 // Yields an even address that lies within the call instruction.
-#define DERRNO_CALL_SITE_() ((DERRNO_RETURN_ADDRESS_() - 2u) & ~1u)
+#define DERRNO_CALL_SITE_() ((DERRNO_ADDRESS_(__builtin_return_address(0)) - 2u) & ~1u)
 // Placed after each call, so that the compiler can neither turn the call into a tail call nor merge
 // it with a call on another line.
 #define DERRNO_KEEP_CALL_SITE_() __asm__ volatile("" : : "i"(__LINE__))
@@ -309,6 +342,26 @@ static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8
 
 static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
     derrno_log_notice_(DERRNO_BOOT_WALL_CLOCK, 1, unix_seconds, 0);
+}
+
+// Logs what an exception handler has found, with the arguments that the boot code `native` takes.
+static inline void derrno_log_exception_(int32_t native, uint32_t pc, uint32_t lr, uint32_t status,
+                                         uint32_t address, uint32_t architecture,
+                                         const struct derrno_backtrace_ *backtrace) {
+    uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(4), lr, status, address, architecture};
+    size_t i;
+    // The site and the first two arguments keep different crashes from being merged.
+    if (lr == 0 && backtrace->length != 0) args[1] = backtrace->addresses[0];
+    if (native == DERRNO_BOOT_PANIC || native == DERRNO_BOOT_WATCHDOG) {
+        args[0] = DERRNO_UNSIGNED_ARGS_(1);
+        args[1] = args[2] = args[3] = args[4] = 0; // the line or the task is not known
+    }
+    if (native == DERRNO_BOOT_PANIC) {
+        // All of a kernel's assertions trap at one site, so the column holds a hash of the callers.
+        args[0] = DERRNO_UNSIGNED_ARGS_(2);
+        for (i = 0; i < backtrace->length; i++) args[2] = args[2] * 31 + backtrace->addresses[i];
+    }
+    derrno_log_crash_(native, pc, args, backtrace->addresses, backtrace->length);
 }
 
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address) {

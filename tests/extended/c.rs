@@ -262,6 +262,7 @@ fn declared() -> BTreeSet<String> {
         "derrno_log_at_",
         "derrno_log_crash_",
         "derrno_log_here_",
+        "derrno_log_panic_",
     ];
     let linked = functions()
         .into_iter()

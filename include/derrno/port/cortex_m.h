@@ -6,6 +6,13 @@
 // The lock masks interrupts with PRIMASK, so it works in privileged thread mode and in every
 // interrupt handler. It cannot mask NMI or HardFault; those handlers may log only if they then
 // reset the processor, as the handlers below do.
+//
+// Backtraces and the detection of a stack overflow need the memory layout that docs/FIRMWARE.md
+// describes, and these symbols from the linker script. Without them, a crash has no backtrace.
+//
+//     derrno_code_start, derrno_code_end      the program's code
+//     derrno_stack_bottom, derrno_stack_top   the main stack, at the start of RAM
+//     derrno_ram_end                          the end of that RAM, if it also holds task stacks
 #ifndef DERRNO_PORT_CORTEX_M_H
 #define DERRNO_PORT_CORTEX_M_H
 
@@ -83,39 +90,74 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 }
 #endif
 
-// Defines the exception handler `name`, usually HardFault_Handler. It logs the address of the
-// faulting instruction and the link register. On the Cortex-M3 and later, it also logs CFSR and the
-// fault address. It then resets the processor. Requires <derrno/log.h>.
-#define DERRNO_FAULT_HANDLER(name) \
-    DERRNO_EXCEPTION_HANDLER_(name, { \
-        const uint32_t status = derrno_fault_status_(); \
-        const bool stacked = !(status & DERRNO_STACKING_FAILED_); \
-        const uint32_t address = status & DERRNO_MMFAR_VALID_  ? DERRNO_REGISTER_(0xe000ed34u) \
-                                 : status & DERRNO_BFAR_VALID_ ? DERRNO_REGISTER_(0xe000ed38u) \
-                                                               : 0; \
-        derrno_log_fault(stacked ? frame[6] : 0, stacked ? frame[5] : 0, status, address); \
-    })
+#if __has_include(<derrno/log.h>)
+#include <derrno/log.h>
+
+// Defines the exception handler `name`, usually HardFault_Handler. It logs boot:FAULT or
+// boot:STACK_OVERFLOW with the address of the faulting instruction and a backtrace. On the
+// Cortex-M3 and later, it also logs CFSR and the fault address. It then resets the processor.
+#define DERRNO_FAULT_HANDLER(name) DERRNO_EXCEPTION_HANDLER_(name, DERRNO_BOOT_FAULT)
 
 // Defines the handler `name` for a watchdog's early-warning interrupt. It logs the address of the
-// interrupted instruction, which shows where the firmware hung, and then resets the processor.
-// Requires <derrno/log.h>.
-#define DERRNO_WATCHDOG_HANDLER(name) \
-    DERRNO_EXCEPTION_HANDLER_(name, { derrno_log_watchdog(frame[6], 0); })
+// interrupted instruction and a backtrace, which show where the firmware hung, and then resets the
+// processor.
+#define DERRNO_WATCHDOG_HANDLER(name) DERRNO_EXCEPTION_HANDLER_(name, DERRNO_BOOT_WATCHDOG)
+
+// The size in bytes of the stack that the handlers share, as a multiple of 8 without a suffix. They
+// have their own stack because the main stack may be full. DERRNO_NOW_MS() runs on it too.
+#ifndef DERRNO_CRASH_STACK
+#ifdef __OPTIMIZE__
+#define DERRNO_CRASH_STACK 512
+#else
+#define DERRNO_CRASH_STACK 1024
+#endif
+#endif
 
 // Internals.
 
 #define DERRNO_MMFAR_VALID_ 0x80u
 #define DERRNO_BFAR_VALID_ 0x8000u
-#define DERRNO_STACKING_FAILED_ \
-    0x101010u // STKOF, STKERR or MSTKERR: reading the frame would fault again
+#define DERRNO_STACKING_FAILED_ 0x101010u // STKOF, STKERR or MSTKERR
+#define DERRNO_USED_PROCESS_STACK_ 0x04u  // in EXC_RETURN
+#define DERRNO_HAS_NO_FPU_FRAME_ 0x10u    // in EXC_RETURN
+#define DERRNO_FPU_FRAME_SIZE_ 72u
+#define DERRNO_LARGEST_PUSH_ 64u // vpush {d8-d15}
 
-static inline uint32_t derrno_fault_status_(void) {
-#if __ARM_ARCH_ISA_THUMB == 2
-    return DERRNO_REGISTER_(0xe000ed28u); // CFSR
-#else
-    return 0;
+// An address above the running task's stack, or 0 if none is known.
+#ifndef DERRNO_TASK_STACK_BOUND_
+#define DERRNO_TASK_STACK_BOUND_() 0u
 #endif
+
+// The registers that the processor pushes when it takes an exception.
+struct derrno_exception_frame_ {
+    uint32_t r0_to_r3[4], r12, lr, pc, xpsr;
+};
+
+__attribute__((weak)) extern uint32_t derrno_code_start[], derrno_code_end[], derrno_stack_bottom[],
+    derrno_stack_top[], derrno_ram_end[];
+
+static inline bool derrno_is_in_code_(uintptr_t address) {
+    return address >= DERRNO_ADDRESS_(derrno_code_start) + 4 &&
+           address <= DERRNO_ADDRESS_(derrno_code_end);
 }
+
+#include <derrno/port/backtrace.h>
+
+// Scans the stack that `sp` points into. It reads only RAM that the linker script has described.
+static inline void derrno_scan_stack_(struct derrno_backtrace_ *backtrace, uintptr_t sp) {
+    uintptr_t end = DERRNO_ADDRESS_(derrno_stack_top);
+    if (sp < DERRNO_ADDRESS_(derrno_stack_bottom)) return;
+    if (sp > end) {
+        const uintptr_t bound = DERRNO_TASK_STACK_BOUND_();
+        end = DERRNO_ADDRESS_(derrno_ram_end);
+        if (bound >= sp && bound < end) end = bound;
+    }
+    derrno_scan_(backtrace, sp, end);
+}
+
+#undef DERRNO_SCAN_CALLERS_
+#define DERRNO_SCAN_CALLERS_(backtrace) \
+    derrno_scan_stack_(backtrace, DERRNO_ADDRESS_(__builtin_dwarf_cfa()))
 
 static inline __attribute__((noreturn)) void derrno_system_reset_(void) {
     __asm__ volatile("dsb" : : : "memory");
@@ -123,24 +165,76 @@ static inline __attribute__((noreturn)) void derrno_system_reset_(void) {
     for (;;) __asm__ volatile("dsb");
 }
 
-// Runs `body` with `frame` pointing to the stacked registers r0 to r3, r12, lr and pc. Bit 2 of
-// EXC_RETURN selects the stack.
-#define DERRNO_EXCEPTION_HANDLER_(name, body) \
-    DERRNO_HANDLER_LINKAGE_ void derrno_##name##_(const uint32_t *frame); \
+// Logs the exception whose frame is at `sp`, and resets the processor.
+static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uint32_t exc_return,
+                                                               int32_t code) {
+    const struct derrno_exception_frame_ *frame =
+        DERRNO_REINTERPRET_(const struct derrno_exception_frame_ *, sp);
+    const uintptr_t bottom = DERRNO_ADDRESS_(derrno_stack_bottom);
+    // A push that faults leaves the stack pointer unchanged, so the frame may still have fit.
+    bool is_full = sp + sizeof *frame < bottom + DERRNO_LARGEST_PUSH_;
+    uint32_t pc = 0, lr = 0, status = 0, address = 0;
+    struct derrno_backtrace_ backtrace;
+#if __ARM_ARCH_ISA_THUMB == 2
+    status = DERRNO_REGISTER_(0xe000ed28u); // CFSR
+    if (status & DERRNO_BFAR_VALID_) address = DERRNO_REGISTER_(0xe000ed38u);
+    if (status & DERRNO_MMFAR_VALID_) address = DERRNO_REGISTER_(0xe000ed34u);
+    // A task's stack may be in a lower bank of RAM.
+    if ((exc_return & DERRNO_USED_PROCESS_STACK_) && sp < bottom)
+        is_full = (status & DERRNO_STACKING_FAILED_) != 0;
+#endif
+#ifdef __ARM_FP
+    // Clears FPCCR.LSPACT, so that the FPU does not save its registers to a full stack.
+    DERRNO_REGISTER_(0xe000ef34u) = DERRNO_REGISTER_(0xe000ef34u) & ~1u;
+#endif
+    if (is_full || (status & DERRNO_STACKING_FAILED_)) code = DERRNO_BOOT_STACK_OVERFLOW;
+    if (is_full && sp < bottom) {
+        sp = bottom;
+    } else if (!(status & DERRNO_STACKING_FAILED_)) {
+        pc = frame->pc;
+        lr = frame->lr;
+        sp += sizeof *frame + (exc_return & DERRNO_HAS_NO_FPU_FRAME_ ? 0 : DERRNO_FPU_FRAME_SIZE_);
+    }
+    derrno_scan_link_register_(&backtrace, lr);
+    derrno_scan_stack_(&backtrace, sp);
+    derrno_log_exception_(code, pc, lr, status, address, DERRNO_STATUS_CFSR_, &backtrace);
+    derrno_system_reset_();
+}
+
+#define DERRNO_QUOTE_(text) #text
+#define DERRNO_QUOTE_VALUE_(macro) DERRNO_QUOTE_(macro)
+
+#if __ARM_ARCH >= 8 && __ARM_ARCH_ISA_THUMB == 2
+#define DERRNO_CLEAR_STACK_LIMIT_ "movs r2, #0\n\tmsr msplim, r2\n\t"
+#else
+#define DERRNO_CLEAR_STACK_LIMIT_
+#endif
+
+// Moves to the crash stack before anything is pushed, and calls derrno_exception_().
+#define DERRNO_EXCEPTION_HANDLER_(name, code) \
+    DERRNO_HANDLER_LINKAGE_ void derrno_##name##_(uintptr_t sp, uint32_t exc_return); \
     DERRNO_HANDLER_LINKAGE_ void name(void); \
-    __attribute__((used)) void derrno_##name##_(const uint32_t *frame) { \
-        body derrno_system_reset_(); \
+    __attribute__((used)) void derrno_##name##_(uintptr_t sp, uint32_t exc_return) { \
+        derrno_exception_(sp, exc_return, code); \
     } \
     __attribute__((naked)) void name(void) { \
-        __asm__ volatile(".syntax unified\n\t" \
-                         "movs r0, #4\n\t" \
-                         "mov r1, lr\n\t" \
-                         "tst r0, r1\n\t" \
-                         "mrs r0, msp\n\t" \
-                         "beq 1f\n\t" \
-                         "mrs r0, psp\n" \
-                         "1:\tbl derrno_" #name "_"); \
+        __asm__ volatile( \
+            ".syntax unified\n\t" \
+            ".comm derrno_crash_stack_, " DERRNO_QUOTE_VALUE_(DERRNO_CRASH_STACK) ", 8\n\t" \
+            "cpsid i\n\t" \
+            "movs r0, #4\n\t" \
+            "mov r1, lr\n\t" \
+            "tst r0, r1\n\t" \
+            "mrs r0, msp\n\t" \
+            "beq 1f\n\t" \
+            "mrs r0, psp\n" \
+            "1:\t" DERRNO_CLEAR_STACK_LIMIT_ "ldr r2, 2f\n\t" \
+            "mov sp, r2\n\t" \
+            "bl derrno_" #name "_\n\t" \
+            ".balign 4\n" \
+            "2:\t.word derrno_crash_stack_ + " DERRNO_QUOTE_VALUE_(DERRNO_CRASH_STACK)); \
     } \
     struct derrno_semicolon_
+#endif
 
 #endif

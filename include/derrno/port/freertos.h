@@ -62,7 +62,25 @@ static inline void derrno_freertos_sleep_ms_(uint32_t ms) {
 #endif
 
 #ifdef DERRNO_FREERTOS_CORTEX_M_
+#if INCLUDE_xTaskGetCurrentTaskHandle
+// xTaskCreate() allocates a task's control block right after its stack.
+#define DERRNO_TASK_STACK_BOUND_() DERRNO_ADDRESS_(xTaskGetCurrentTaskHandle())
+#endif
 #include <derrno/port/cortex_m.h>
+
+// Defines the hook that configCHECK_FOR_STACK_OVERFLOW requires. `name` must be
+// vApplicationStackOverflowHook. It logs boot:STACK_OVERFLOW with a backtrace of the task, and then
+// resets the processor.
+#define DERRNO_STACK_OVERFLOW_HANDLER(name) \
+    void name(TaskHandle_t task, char *task_name) { \
+        uintptr_t sp; \
+        (void)task; \
+        (void)task_name; \
+        __asm__ volatile("mrs %0, psp" : "=r"(sp)); \
+        derrno_exception_(sp, DERRNO_USED_PROCESS_STACK_ | DERRNO_HAS_NO_FPU_FRAME_, \
+                          DERRNO_BOOT_STACK_OVERFLOW); \
+    } \
+    struct derrno_semicolon_
 #endif
 
 // The default implementation hashes the uptime. Devices that boot together and fail in the same

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port for Zephyr 3.1 and later. Include it before any other derrno header.
+// The port for Zephyr 3.7 and later. Include it before any other derrno header.
 //
 // The lock is irq_lock(), which also excludes the other CPUs of an SMP system. Supervisor threads
 // and interrupts may log; user threads and zero-latency interrupts may not.
@@ -34,7 +34,11 @@
 #if __has_include(<derrno/log.h>)
 #include <derrno/log.h>
 #include <zephyr/drivers/hwinfo.h>
+#include <zephyr/linker/linker-defs.h>
 #include <zephyr/sys/reboot.h>
+
+// The build ID for derrno_log_boot(). derrno's module defines it if CONFIG_DERRNO_BUILD_ID is set.
+extern const uint8_t derrno_build_id[];
 
 // Returns the reason for the last reset, for derrno_log_boot(), and clears the hardware's flags.
 // The reason is DERRNO_BOOT_RESET_UNKNOWN if CONFIG_HWINFO is not set or the driver does not report
@@ -56,39 +60,75 @@ static inline int32_t derrno_reset_reason(void) {
 }
 
 // Defines Zephyr's fatal error handler. `name` must be k_sys_fatal_error_handler. The handler logs
-// failed assertions, k_panic() and k_oops() as panics, and everything else as a fault whose status
-// is Zephyr's K_ERR_* reason. Addresses are recorded on 32-bit Arm and RISC-V. The handler then
-// reboots, or halts if CONFIG_REBOOT is not set.
+// failed assertions, k_panic() and k_oops() as panics, a failed stack check as a stack overflow,
+// and everything else as a fault whose status is Zephyr's K_ERR_* reason. It then reboots, or halts
+// if CONFIG_REBOOT is not set.
+//
+// Addresses are recorded on 32-bit Arm and RISC-V. A crash in a thread also has a backtrace on
+// Cortex-M and RISC-V, if CONFIG_THREAD_STACK_INFO is set. Set CONFIG_HW_STACK_PROTECTION too,
+// because the thread stacks share the .noinit section with the journal.
 #define DERRNO_FAULT_HANDLER(name) \
-    void name(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) { \
+    void name(unsigned int reason, const struct arch_esf *esf) { \
         derrno_zephyr_fatal_(reason, esf); \
     } \
     struct derrno_semicolon_
 
-// Zephyr 3.7 renamed the type and moved this header.
-#if __has_include(<zephyr/version.h>)
-#define DERRNO_ZEPHYR_ESF_ struct arch_esf
+#if defined CONFIG_THREAD_STACK_INFO && \
+    (defined CONFIG_CPU_CORTEX_M || (defined CONFIG_RISCV && !defined CONFIG_64BIT))
+#define DERRNO_ZEPHYR_HAS_BACKTRACE_
+
+static inline bool derrno_is_in_code_(uintptr_t address) {
+    return address >= DERRNO_ADDRESS_(__text_region_start) + 4 &&
+           address <= DERRNO_ADDRESS_(__text_region_end);
+}
+
+#include <derrno/port/backtrace.h>
+
+// Scans the current thread's stack, unless the crash occurred on another stack.
+static inline void derrno_zephyr_scan_(struct derrno_backtrace_ *backtrace,
+                                       const struct arch_esf *esf, bool overflowed) {
+    const struct k_thread *thread = k_current_get();
+    uintptr_t sp;
+    if (!thread) return;
+#ifdef CONFIG_CPU_CORTEX_M
+    // `esf` is a copy. The low bits of xPSR are the number of the interrupted exception.
+    if (!overflowed && (esf->basic.xpsr & 0x1ffu) != 0) return;
+    __asm__ volatile("mrs %0, psp" : "=r"(sp));
+    sp += sizeof esf->basic;
 #else
-#define DERRNO_ZEPHYR_ESF_ z_arch_esf_t
+    sp = DERRNO_ADDRESS_(esf + 1);
+#endif
+    if (overflowed && sp < thread->stack_info.start) sp = thread->stack_info.start;
+    if (sp >= thread->stack_info.start)
+        derrno_scan_(backtrace, sp, thread->stack_info.start + thread->stack_info.size);
+}
 #endif
 
-static inline void derrno_zephyr_fatal_(unsigned int reason, const DERRNO_ZEPHYR_ESF_ *esf) {
+static inline void derrno_zephyr_fatal_(unsigned int reason, const struct arch_esf *esf) {
+    const bool overflowed = reason == K_ERR_STACK_CHK_FAIL;
+    int32_t code = overflowed ? DERRNO_BOOT_STACK_OVERFLOW : DERRNO_BOOT_FAULT;
+    struct derrno_backtrace_ backtrace = {0, {0}};
+    uint32_t pc = 0, lr = 0;
+    if (esf) {
 #if defined CONFIG_ARM
-    const uint32_t pc = esf ? esf->basic.pc : 0, lr = esf ? esf->basic.lr : 0;
+        // After an overflow, the processor may have failed to save the registers.
+        pc = overflowed ? 0 : esf->basic.pc;
+        lr = overflowed ? 0 : esf->basic.lr;
 #elif defined CONFIG_RISCV && !defined CONFIG_64BIT
-    const uint32_t pc = esf ? esf->mepc : 0, lr = esf ? esf->ra : 0;
-#else
-    const uint32_t pc = 0, lr = 0;
-    (void)esf;
+        pc = esf->mepc;
+        lr = esf->ra;
 #endif
-    if (reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS) {
-        // These calls trap into the kernel, so pc points to the instruction after the call site.
-        const uint32_t no_args[5] = {DERRNO_UNSIGNED_ARGS_(0)};
-        derrno_log_at_(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), no_args,
-                       pc ? pc - 2 : 0);
-    } else {
-        derrno_log_fault(pc, lr, reason, 0);
+#ifdef DERRNO_ZEPHYR_HAS_BACKTRACE_
+        derrno_scan_link_register_(&backtrace, lr);
+        derrno_zephyr_scan_(&backtrace, esf, overflowed);
+#endif
     }
+    if (reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS) {
+        code = DERRNO_BOOT_PANIC;
+        // These calls trap into the kernel, so pc points to the instruction after the call site.
+        if (pc) pc -= 2;
+    }
+    derrno_log_exception_(code, pc, lr, reason, 0, DERRNO_STATUS_ZEPHYR_, &backtrace);
 #ifdef CONFIG_REBOOT
     sys_reboot(SYS_REBOOT_WARM);
 #else

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0 OR MIT
+//
+// Finds return addresses on a stack, without frame pointers or unwinding tables. This header is
+// internal to the ports, and supports Thumb and 32-bit RISC-V code.
+//
+// The port first defines `bool derrno_is_in_code_(uintptr_t address)`, which returns whether the
+// four bytes before `address` are readable code.
+#ifndef DERRNO_PORT_BACKTRACE_H
+#define DERRNO_PORT_BACKTRACE_H
+
+#include <derrno/log.h>
+
+static inline bool derrno_is_return_address_(uint32_t word) {
+    const uint16_t *next = DERRNO_REINTERPRET_(const uint16_t *, word & ~1u);
+    if (!derrno_is_in_code_(word & ~1u)) return false;
+#ifdef __riscv
+    return !(word & 1) && ((next[-2] & 0x0ff7) == 0x00e7 || // JAL or JALR that writes ra
+                           (next[-1] & 0xe003) == 0x2001 || // C.JAL
+                           (next[-1] & 0xf07f) == 0x9002);  // C.JALR
+#else
+    return (word & 1) && ((next[-2] >> 11 == 0x1e && (next[-1] & 0xd000) == 0xd000) || // BL
+                          next[-1] >> 7 == 0x8f);                                      // BLX
+#endif
+}
+
+// Appends the return addresses among the words from `start` up to `end`. Each address is kept only
+// once, so that a recursion does not hide its caller.
+static inline void derrno_scan_(struct derrno_backtrace_ *backtrace, uintptr_t start,
+                                uintptr_t end) {
+    for (; start < end && backtrace->length < DERRNO_MAX_BACKTRACE; start += sizeof(uint32_t)) {
+        const uint32_t word = *DERRNO_REINTERPRET_(const volatile uint32_t *, start);
+        size_t i = 0;
+        if (!derrno_is_return_address_(word)) continue;
+        while (i < backtrace->length && backtrace->addresses[i] != word) i++;
+        if (i == backtrace->length) backtrace->addresses[backtrace->length++] = word;
+    }
+}
+
+// Starts a backtrace with the link register, which a leaf function does not save on the stack.
+static inline void derrno_scan_link_register_(struct derrno_backtrace_ *backtrace, uint32_t lr) {
+    backtrace->addresses[0] = lr;
+    backtrace->length = derrno_is_return_address_(lr);
+}
+
+#endif
