@@ -11,7 +11,8 @@ PUMP = $(abspath $(FIRMWARE))/$(BOARD)/release/pump
 firmware: ## run an embassy board in Rust that panics and loses power, and print its log
 	@$(SETUP) firmware
 	@$(SETUP) $(call build_std,$(BOARD))
-	@cd examples/firmware-embassy && $(CROSS) build -q --release --locked
+	@$(MAKE) -s $(TOOLS)/bin/flip-link
+	@cd examples/firmware-embassy && PATH="$$PATH:$(abspath $(TOOLS))/bin" $(CROSS) rustc -q --release --locked -- -Clinker=flip-link
 	@rm -rf $(FIRMWARE)/embassy && mkdir $(FIRMWARE)/embassy
 	@cd $(FIRMWARE)/embassy && { $(QEMU) $(PUMP) && $(QEMU) $(PUMP); } < /dev/null > serial
 	@$(DERRNO) decode --elf $(PUMP) $(FIRMWARE)/embassy/serial

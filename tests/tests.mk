@@ -57,7 +57,7 @@ setup-verify: setup-test setup-servers ## install the dependencies of `make veri
 	@$(SETUP) verify $(call build_std,$(CROSS_TARGETS))
 	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
 	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node mysql printers zig)) \
-		$(TOOLS)/bin/defmt-print $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES $(BUILD)/conda/done
+		$(TOOLS)/bin/defmt-print $(TOOLS)/bin/flip-link $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES $(BUILD)/conda/done
 	@$(FREERTOS) sources
 	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
 	$(CARGO) build -q -p derrno-cli --all-features
@@ -115,6 +115,11 @@ $(BUILD)/conda/done:
 
 $(TOOLS)/bin/defmt-print:
 	CARGO_PROFILE_DEV_DEBUG=0 $(CARGO) install -q --debug --target-dir $(BUILD) --root $(TOOLS) defmt-print --version 1.2.0 --locked
+
+# flip-link runs rust-lld, which Debian's Rust lacks. A toolchain's own rust-lld takes precedence over the link.
+$(TOOLS)/bin/flip-link:
+	CARGO_PROFILE_DEV_DEBUG=0 $(CARGO) install -q --debug --target-dir $(BUILD) --root $(TOOLS) flip-link --version 0.1.12 --locked
+	ln -sf /usr/bin/ld.lld-22 $(@D)/rust-lld
 
 SOAK_SYSTEMS ?= $(patsubst systems/%/live/soak.py,%,$(wildcard systems/*/live/soak.py))
 SOAK_JOBS ?= 3

@@ -2,7 +2,8 @@
 MEMORY
 {
   FLASH (rx) : ORIGIN = 0x00000000, LENGTH = 4M
-  RAM (rw) : ORIGIN = 0x20000000, LENGTH = 16K
+  RAM (rw) : ORIGIN = 0x20000000, LENGTH = 14K
+  JOURNAL (rw) : ORIGIN = 0x20003800, LENGTH = 2K
 }
 ENTRY(Reset_Handler)
 SECTIONS
@@ -10,9 +11,13 @@ SECTIONS
   .text : { KEEP(*(.vectors)) *(.text .text.*) *(.rodata .rodata.*) } > FLASH
   .note.gnu.build-id : { board_build_id = . + 16; KEEP(*(.note.gnu.build-id)) } > FLASH
   /DISCARD/ : { *(.ARM.exidx .ARM.exidx.* .ARM.extab .ARM.extab.*) }
-  /* The journal, which the start-up code does not clear.
-     It is at the start of RAM, so that firmware updates do not move it and a stack overflow reaches it last. */
-  .noinit (NOLOAD) : { *(.noinit*) } > RAM
+  /* The stack comes first, so that an overflow leaves RAM and faults. */
+  .stack (NOLOAD) : { derrno_stack_bottom = .; . += 3K; derrno_stack_top = .; } > RAM
+  /* The journal is above every stack, at an address that an update does not change. */
+  .noinit (NOLOAD) : { *(.noinit*) } > JOURNAL
+  derrno_code_start = ADDR(.text);
+  derrno_code_end = ADDR(.text) + SIZEOF(.text);
+  derrno_ram_end = ORIGIN(RAM) + LENGTH(RAM);
   .data : ALIGN(4) { *(.data .data.*) . = ALIGN(4); } > RAM AT > FLASH
   .bss : { *(.bss .bss.* COMMON) . = ALIGN(4); } > RAM
   end = .;
@@ -21,5 +26,5 @@ SECTIONS
   data_load = LOADADDR(.data);
   bss_start = ADDR(.bss);
   bss_end = ADDR(.bss) + SIZEOF(.bss);
-  stack_top = ORIGIN(RAM) + LENGTH(RAM);
+  stack_top = derrno_stack_top;
 }

@@ -66,14 +66,18 @@ pub fn init() -> Board {
     critical_section::with(|cs| SCENARIO.borrow(cs).set(scenario));
 
     let mut core = cortex_m::Peripherals::take().unwrap();
-    // SAFETY: these are the registers of the board's UART and timer, and nothing else uses them
-    // yet.
+    // SAFETY: these are the registers of the board's UART, timer and MPU, and nothing else uses
+    // them yet.
     unsafe {
         UART.add(4).write_volatile(16); // BAUDDIV
         UART.add(2).write_volatile(1); // CTRL: transmit
         TIMER.add(2).write_volatile(CYCLES_PER_MS - 1); // RELOAD
         TIMER.write_volatile(0b1001); // CTRL: count and interrupt
         core.NVIC.iser[0].write(1 << TIMER_IRQ);
+        // QEMU's board ignores accesses below RAM, so the MPU has to make a stack overflow fault.
+        core.MPU.rbar.write(0x1000_0010); // region 0 starts at 0x1000_0000
+        core.MPU.rasr.write(0x1000_0037); // 256 MiB without access
+        core.MPU.ctrl.write(0b101); // enable, with the default map elsewhere
     }
     core.SYST.set_clock_source(SystClkSource::Core);
     core.SYST.set_reload(7 * CYCLES_PER_MS - 1);

@@ -229,9 +229,10 @@ fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
     temp.shell(
         "",
         &format!(
-            "alias derrno={}\nexport CARGO_TARGET_DIR={}\n{commands}",
+            "alias derrno={}\nexport CARGO_TARGET_DIR={} PATH=$PATH:{}\n{commands}",
             tool().display(),
-            target_path(target).display()
+            target_path(target).display(),
+            target_path("tools/bin").display() // for flip-link
         ),
     )
 }
