@@ -37,12 +37,18 @@ fn upstream(path: &str) -> PathBuf {
     directory.join(path)
 }
 
-fn program(name: &str) -> PathBuf {
+pub(super) fn program(name: &str) -> PathBuf {
     root(&format!("tests/firmware/logger/{name}.c"))
 }
 
 /// Links a program with a vendored copy of derrno.
-fn link(out: &Path, cpu: &str, source: &Path, vendor_arguments: &str, flags: &[String]) -> PathBuf {
+pub(super) fn link(
+    out: &Path,
+    cpu: &str,
+    source: &Path,
+    vendor_arguments: &str,
+    flags: &[String],
+) -> PathBuf {
     let elf = out.join("firmware.elf");
     let mut gcc = c_compiler(cpu);
     run(gcc
@@ -54,11 +60,11 @@ fn link(out: &Path, cpu: &str, source: &Path, vendor_arguments: &str, flags: &[S
     elf
 }
 
-fn words(flags: &str) -> Vec<String> {
+pub(super) fn words(flags: &str) -> Vec<String> {
     flags.split_whitespace().map(str::to_owned).collect()
 }
 
-fn with_freertos(flags: &str) -> Vec<String> {
+pub(super) fn with_freertos(flags: &str) -> Vec<String> {
     let kernel = upstream("freertos/FreeRTOS-Kernel");
     let headers = ["include", "portable/GCC/ARM_CM3"]
         .map(|path| format!("-I{}", kernel.join(path).display()));

@@ -4,10 +4,12 @@
 //! program contains its expected output.
 
 mod c_logger;
+mod crashes;
 mod defmt;
 mod embassy;
 mod log;
 mod peer;
+mod ports;
 mod sizes;
 
 use derrno_tests::board::{

@@ -181,3 +181,34 @@ pub fn ticks() -> u32 {
     // SAFETY: this is the board's timer register.
     unsafe { (0x200_bff8 as *const u32).read_volatile() }
 }
+
+/// An address at which every access faults.
+pub const UNMAPPED: usize = 0x9f00_0000;
+
+/// Makes a write below the stack fault. The micro:bit does so anyway, but the MPS2 boards ignore
+/// such a write, and the RISC-V board has more RAM there.
+pub fn guard_stack() {
+    #[cfg(any(board = "mps2-an385", board = "mps2-an386"))]
+    {
+        write(0xe000_ed9c, 0x1000_0010); // MPU_RBAR: region 0 starts at 0x1000_0000
+        write(0xe000_eda0, 0x1000_0037); // MPU_RASR: 256 MiB without access
+        write(0xe000_ed94, 0b101); // MPU_CTRL: enable, with the default map elsewhere
+    }
+    #[cfg(board = "virt")]
+    // SAFETY: the locked PMP region makes the 16 MiB of "flash" read-only, and nothing writes there.
+    unsafe {
+        core::arch::asm!(
+            "csrw pmpaddr0, {}", "csrw pmpcfg0, {}", "sfence.vma",
+            in(reg) 0x201f_ffff, in(reg) 0x9d,
+        );
+    }
+}
+
+/// Starts the watchdog, which raises an NMI and later resets the board.
+#[cfg(any(board = "mps2-an385", board = "mps2-an386"))]
+#[inline(never)]
+pub fn wait_for_watchdog() {
+    write(0x4000_8000, 25_000); // LOAD: 1 ms
+    write(0x4000_8008, 0b11); // CONTROL: enable the interrupt and the reset
+    while core::hint::black_box(true) {}
+}
