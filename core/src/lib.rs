@@ -65,7 +65,7 @@
 //! enable only the systems that it uses.
 //!
 //! For [logging on a device](mod@log), `logger` provides the journal and its macros,
-//! `sequential-storage` stores records in flash, `heapless` returns frames as vectors, and `defmt`
+//! `store` keeps records in flash, `heapless` returns frames as vectors, and `defmt`
 //! formats statuses and verdicts for defmt. `embedded-hal-async` adds the async retry loop without
 //! `std`.
 //!

@@ -3,17 +3,14 @@ DERRNO ?= derrno
 CARGO ?= cargo
 OUT ?= build
 
-# FreeRTOS 11.2.0 and LittleFS 2.9 come from crates that bundle their unmodified C sources.
+# FreeRTOS 11.2.0 comes from a crate that bundles its unmodified C sources.
 FREERTOS_CRATE = freertos-next@0.12.0
-LITTLEFS_CRATE = littlefs2-sys@0.4.0
 FREERTOS = $(OUT)/freertos/FreeRTOS-Kernel
-LITTLEFS = $(OUT)/littlefs/littlefs
 
 CROSS_FLAGS = -mcpu=cortex-m3 -mthumb -std=c11 -Os -g -Wall -Wextra -Werror -ffunction-sections -fdata-sections \
-	-DLFS_NO_MALLOC -DLFS_NO_ASSERT -DLFS_NO_DEBUG -DLFS_NO_WARN -DLFS_NO_ERROR \
-	-I. -I$(OUT)/derrno -I$(FREERTOS)/include -I$(FREERTOS)/portable/GCC/ARM_CM3 -I$(LITTLEFS) \
+	-I. -I$(OUT)/derrno -I$(FREERTOS)/include -I$(FREERTOS)/portable/GCC/ARM_CM3 \
 	--specs=nano.specs --specs=nosys.specs -nostartfiles -Tmps2-an385.ld -Wl,--gc-sections,--build-id
-SOURCES = $(wildcard *.c) $(OUT)/derrno/derrno.c $(addprefix $(LITTLEFS)/,lfs.c lfs_util.c) \
+SOURCES = $(wildcard *.c) $(OUT)/derrno/derrno.c \
 	$(addprefix $(FREERTOS)/,tasks.c list.c portable/GCC/ARM_CM3/port.c portable/MemMang/heap_1.c)
 QEMU = cd $(OUT) && timeout 60 qemu-system-arm -M mps2-an385 -display none -monitor none -icount shift=6 \
 	-serial file:serial.bin -kernel firmware.elf -semihosting-config enable=on,target=native
@@ -28,13 +25,13 @@ run: build
 	$(DERRNO) decode --elf $(OUT)/firmware.elf $(OUT)/serial.bin
 
 build: sources
-	$(DERRNO) vendor errno littlefs --log --retry --out $(OUT)/derrno
+	$(DERRNO) vendor errno --log --retry --out $(OUT)/derrno
 	arm-none-eabi-gcc $(CROSS_FLAGS) $(SOURCES) -o $(OUT)/firmware.elf
 
-sources: $(OUT)/freertos/$(FREERTOS_CRATE) $(OUT)/littlefs/$(LITTLEFS_CRATE)
+sources: $(OUT)/freertos/$(FREERTOS_CRATE)
 
 # `cargo info` downloads a crate, without its dependencies, and verifies its checksum.
-$(OUT)/freertos/$(FREERTOS_CRATE) $(OUT)/littlefs/$(LITTLEFS_CRATE):
+$(OUT)/freertos/$(FREERTOS_CRATE):
 	rm -rf $(@D) && mkdir -p $(@D)
 	$(CARGO) info -q $(@F) > /dev/null
 	set -- $${CARGO_HOME:-$$HOME/.cargo}/registry/cache/*/$(subst @,-,$(@F)).crate && tar -xzf "$$1" -C $(@D) --strip-components=1

@@ -1,10 +1,9 @@
 #ifndef FLASH_H
 #define FLASH_H
 
-#include <lfs.h>
+#include <derrno/store.h>
 
-// Mounts LittleFS on the board's flash, which is formatted on first use. Returns 0 or a negative
-// LittleFS error.
-int flash_mount(lfs_t *lfs);
+// The part of the board's flash that is reserved for the log.
+extern const struct derrno_flash board_flash;
 
 #endif

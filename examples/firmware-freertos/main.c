@@ -1,17 +1,17 @@
 // A FreeRTOS device in which two tasks and an interrupt log errors, and a third task saves them to
-// LittleFS. The device fails an assertion, faults, hangs, and finally loses power. Once power is
+// flash. The device fails an assertion, faults, hangs, and finally loses power. Once power is
 // restored, the device uploads its log.
 #include <derrno/port/freertos.h>
 
 #include <derrno/errno.h>
-#include <derrno/littlefs.h>
 #include <derrno/log.h>
 #include <derrno/retry.h>
+#include <derrno/store.h>
 #include <errno.h>
+#include <string.h>
 
 #include "board.h"
 #include "flash.h"
-#include "store.h"
 
 enum { VERSION = 7, SENSOR_ADDRESS = 0x48 };
 
@@ -69,17 +69,17 @@ static void network_task(void *unused) {
 
 static void storage_task(void *unused) {
     (void)unused;
-    static lfs_t lfs;
-    int rc = flash_mount(&lfs);
-    if (rc == 0) rc = store_open(&lfs);
+    struct derrno_store store;
+    struct derrno_frame frame;
+    int rc = derrno_store_open(&store, &board_flash);
     configASSERT(rc == 0);
     for (;;) {
         // Repeated events are merged while they are in the journal, so saving less often reduces
         // flash wear.
         vTaskDelay(pdMS_TO_TICKS(550));
-        rc = store_save();
-        if (rc == 0 && connected) rc = store_upload(board_send);
-        if (rc < 0) DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_LITTLEFS, rc));
+        rc = derrno_store_save(&store); // if this fails, the records stay in RAM
+        while (connected && derrno_store_peek(&store, &frame) > 0 &&
+               board_send(frame.bytes, frame.size) && derrno_store_confirm(&store, &frame) == 0) {}
         if (connected) board_power_off(rc); // the end of the example
     }
 }

@@ -146,7 +146,7 @@ unsafe extern "C" fn derrno_journal_peek_(
         return false;
     };
     let [context, facts] = record.status.details().to_le_bytes();
-    let Firmware { version, image } = record.firmware.unwrap_or_default();
+    let Firmware { version, image } = journal.peeked_firmware();
     out.write(PlainRecord {
         code: PlainCode {
             domain: record.status.domain().number(),

@@ -1,7 +1,8 @@
-//! Finds journals in a device's RAM dump.
+//! Finds journals in a device's RAM dump, and stored records in its flash image.
 
 use std::vec::Vec;
 
+use super::entry::{CELL, Entry, MIN_RECORD_CELLS, NO_HEAD};
 use super::journal::memory::MAGIC;
 use super::journal::{Header, MAX_SLOTS, RawJournal, Slot};
 use super::record::Record;
@@ -42,6 +43,34 @@ pub fn find(bytes: &[u8]) -> Vec<Dump> {
         }
     }
     dumps
+}
+
+/// Returns the records of the store in a little-endian device's flash image, oldest first, or `None`
+/// if the image contains no store.
+///
+/// The image must start at a multiple of 32 bytes, and may contain other data. Records that were
+/// sent recently are included. A corrupt record is omitted.
+#[must_use]
+pub fn stored(image: &[u8]) -> Option<Vec<Record>> {
+    let entry_at = |offset: usize| {
+        let (mut entry, mut cells) = (Entry::EMPTY, 0);
+        while let Some(buffer) = entry.cell_to_read(cells) {
+            *buffer = *image.get(offset + cells * CELL..)?.first_chunk()?;
+            cells += 1;
+        }
+        entry.is_intact().then_some(entry)
+    };
+    let entries = || (0..image.len()).step_by(CELL).filter_map(entry_at);
+    let with_head = entries().filter(|entry| entry.head() != NO_HEAD);
+    let newest = with_head.map(|entry| entry.generation()).max()?;
+    let is_record =
+        |entry: &Entry| entry.generation() == newest && entry.cells() >= MIN_RECORD_CELLS;
+    Some(
+        entries()
+            .filter(is_record)
+            .map(|entry| entry.to_record())
+            .collect(),
+    )
 }
 
 fn length(slots: usize) -> usize {

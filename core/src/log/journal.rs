@@ -302,6 +302,15 @@ impl<'a> RawJournal<'a> {
         Severity::from_number(self.header.outbox.level().wrapping_sub(1) as u8 & 3)
     }
 
+    /// Returns the firmware that logged the record that [`peek`](Self::peek) last returned.
+    #[must_use]
+    pub fn peeked_firmware(&self) -> Firmware {
+        Firmware {
+            version: self.header.outbox.get(VERSION),
+            image: self.header.outbox.get(IMAGE),
+        }
+    }
+
     fn fill_outbox(&self) -> Option<()> {
         let (header, outbox) = (self.header, &self.header.outbox);
         let (logged, sent) = (header.logged.get(), header.sent.get());

@@ -24,12 +24,12 @@
 //! | task | items | Cargo feature |
 //! | --- | --- | --- |
 //! | log errors, panics and faults to RAM that survives a reset | `journal!`, `log!`, `LogErr`, `crash_handlers!`, `Journal` | `logger` |
-//! | keep them across a power loss | `Store` | `sequential-storage` |
+//! | keep them across a power loss | `Store`, `AsyncStore` | `store` |
 //! | send them on a byte stream | [`Record::encode_frame`], `Record::to_frame` | `heapless` for `to_frame` |
 //! | print them on a text console | [`Record::encode_text`] | |
 //! | send them inside your own postcard messages | `Serialize` and `Deserialize` for [`Record`] | `serde` |
 //! | receive them | [`Record::from_frame`], [`find_text`], [`Tracker`] | |
-//! | read them from a RAM dump | `dump::find` | `std` |
+//! | read them from a RAM dump or a flash image | `dump::find`, `dump::stored` | `std` |
 //!
 #![doc = include_str!("WIRE.md")]
 
@@ -40,6 +40,8 @@ mod boot;
 mod crash;
 #[cfg(feature = "std")]
 pub mod dump;
+#[cfg(any(feature = "std", feature = "store"))]
+mod entry;
 mod frame;
 mod journal;
 #[cfg(feature = "logger")]
@@ -49,7 +51,7 @@ mod macros;
 mod record;
 #[cfg(feature = "serde")]
 mod serde;
-#[cfg(feature = "sequential-storage")]
+#[cfg(feature = "store")]
 mod store;
 mod text;
 mod tracker;
@@ -71,8 +73,8 @@ pub use logger::private as __private;
 #[cfg(feature = "logger")]
 pub use logger::{Journal, LogErr};
 pub use record::{Firmware, Record};
-#[cfg(feature = "sequential-storage")]
-pub use store::{Store, StoreError};
+#[cfg(feature = "store")]
+pub use store::{AsyncStore, Store, StoreError};
 pub use text::{MAX_TEXT, find_text};
 pub use tracker::{Arrival, Tracker};
 

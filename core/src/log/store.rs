@@ -1,92 +1,37 @@
-//! Stores records in NOR flash, so that they survive a power loss.
+//! Stores records in NOR flash, so that they survive a power loss. WIRE.md specifies each operation
+//! and explains why it can be interrupted at any point.
+
+mod plan;
 
 use core::fmt;
 use core::ops::Range;
 
-use embedded_storage_async::nor_flash::MultiwriteNorFlash;
-use sequential_storage::cache::{Cache, Uncached};
-use sequential_storage::queue::{QueueConfig, QueueStorage};
+use embedded_storage::nor_flash::NorFlash;
+use embedded_storage_async::nor_flash::NorFlash as AsyncNorFlash;
 
-use super::frame::MAX_FRAME;
+use super::entry::{CELL, Entry, MAX_CELLS, MIN_RECORD_CELLS, NO_HEAD};
 use super::logger::Journal;
 use super::record::Record;
-use crate::vocabulary::Severity;
+use plan::Plan;
 
-/// The length of the bookmark at the start of each item. A bookmark consists of a boot number and a
-/// sequence number.
-const BOOKMARK: usize = 6;
+/// The limits for the length of the range, in bytes.
+const MIN_SIZE: u32 = 2 << 10;
+const MAX_SIZE: u32 = 1 << 20;
 
-/// A buffer large enough for an item of any format version, padded to the largest flash word size.
-/// Some flash drivers require aligned buffers.
-#[repr(align(4))]
-struct Buffer([u8; 160]);
-
-impl Buffer {
-    const fn new() -> Buffer {
-        Buffer([0; 160])
-    }
-}
-
-/// A queue of records in flash, which sits between a [`Journal`] and the link to the host.
-///
-/// ```
-/// # use derrno::log::{Store, StoreError};
-/// # derrno::journal!(JOURNAL, slots = 16, clock = || 0);
-/// # async fn send(_: &[u8]) -> Result<(), ()> { Ok(()) }
-/// # async fn run<F: embedded_storage_async::nor_flash::MultiwriteNorFlash>(flash: F) -> Result<(), StoreError<F::Error>> {
-/// let mut store = Store::open(flash, 0x3_0000..0x3_4000, &JOURNAL).await?;
-/// // Every few seconds:
-/// store.save().await?;
-/// while let Some(record) = store.peek().await? {
-///     if send(&record.to_frame()).await.is_err() {
-///         break;
-///     }
-///     store.confirm(&record).await?;
-/// }
-/// # Ok(()) }
-/// # fn main() {}
-/// ```
-///
-/// A record leaves the journal only after it is in flash, and leaves flash only when you confirm
-/// it. If the power fails or a future is cancelled in between, the record may be delivered twice;
-/// [`Tracker`](super::Tracker) and `derrno decode` detect such duplicates. Do not also drain the
-/// journal directly: a record that you remove from the journal is never saved to flash.
-///
-/// Repeated errors are merged only while they are in RAM, so the interval between calls to
-/// [`save`](Self::save) determines both the flash wear and how many records can be lost in a power
-/// failure. No records are lost on a reset, regardless of the interval. See the firmware guide for
-/// measurements.
-///
-/// The flash must allow a word to be written twice between erases. Most serial NOR flash and the
-/// nRF52's internal flash allow this, but flash with error-correcting codes does not.
-pub struct Store<'a, F: MultiwriteNorFlash> {
-    queue: QueueStorage<F, Cache<Uncached, Uncached, Uncached>>,
-    journal: &'a Journal<'a>,
-}
-
-/// An error from a [`Store`]. No record is lost, and the operation may be retried.
+/// An error from a [`Store`] or an [`AsyncStore`]. No record is lost, and the operation may be
+/// retried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[non_exhaustive]
 pub enum StoreError<E> {
     /// The flash driver failed.
     Flash(E),
-    /// The range does not consist of at least two whole erase pages within the flash, or
-    /// `sequential-storage` does not support the flash's geometry.
+    /// The range is not an even number of whole erase pages within the flash, or its length is not
+    /// between 2 KiB and 1 MiB.
     InvalidRange,
-    /// The range contains other data, or is too corrupt to repair. [`Store::erase`] makes it usable
-    /// again.
-    Corrupt,
-}
-
-impl<E> From<sequential_storage::Error<E>> for StoreError<E> {
-    fn from(error: sequential_storage::Error<E>) -> StoreError<E> {
-        match error {
-            sequential_storage::Error::Storage { value, .. } => StoreError::Flash(value),
-            sequential_storage::Error::ItemTooBig => StoreError::InvalidRange,
-            _ => StoreError::Corrupt,
-        }
-    }
+    /// The flash did not retain what was written. If this error persists, the flash is
+    /// write-protected or worn out.
+    Verify,
 }
 
 impl<E: fmt::Debug> fmt::Display for StoreError<E> {
@@ -94,172 +39,352 @@ impl<E: fmt::Debug> fmt::Display for StoreError<E> {
         match self {
             StoreError::Flash(error) => write!(f, "the flash driver failed: {error:?}"),
             StoreError::InvalidRange => {
-                f.write_str("the flash range must be at least two whole erase pages")
+                f.write_str("the flash range must be an even number of pages, from 2 KiB to 1 MiB")
             }
-            StoreError::Corrupt => f.write_str("the flash range is corrupt; erase it"),
+            StoreError::Verify => f.write_str("the flash did not retain what was written"),
         }
     }
 }
 
 impl<E: fmt::Debug> core::error::Error for StoreError<E> {}
 
-impl<'a, F: MultiwriteNorFlash> Store<'a, F> {
-    /// Opens the store in a range of flash offsets. The range must be erased before its first use.
-    /// After a power loss, this also restores the journal's boot count and sequence numbering from
-    /// the last saved record.
-    ///
-    /// # Errors
-    ///
-    /// See [`StoreError`]. A corrupt range is reported by the other methods instead, so that you
-    /// can still open the store and [`erase`](Self::erase) it.
-    pub async fn open(
-        flash: F,
-        range: Range<u32>,
-        journal: &'a Journal<'a>,
-    ) -> Result<Self, StoreError<F::Error>> {
-        if range.len() < 2 * F::ERASE_SIZE || range.end as usize > flash.capacity() {
-            return Err(StoreError::InvalidRange);
-        }
-        let config = QueueConfig::try_new(range).map_err(|_| StoreError::InvalidRange)?;
-        let mut store = Store {
-            queue: QueueStorage::new(flash, config, Cache::new_uncached()),
-            journal,
-        };
-        match store.continue_numbering().await {
-            Ok(()) | Err(StoreError::Corrupt) => Ok(store),
-            Err(error) => Err(error),
-        }
-    }
+/// What the newest entry says about the store. Positions are cells from the start of the range.
+#[derive(Clone, Copy, Default)]
+struct State {
+    generation: u32,
+    /// The records before this position have been confirmed.
+    head: usize,
+    /// The position after the newest entry, or 0 if there is none.
+    end: usize,
+    /// The number of cells after `end` that may be written.
+    room: usize,
+    /// The sequence number that follows the last saved record, and the boot that saved it.
+    next_sequence: u32,
+    boot: u16,
+}
 
-    async fn continue_numbering(&mut self) -> Result<(), StoreError<F::Error>> {
-        let (mut buffer, mut newest) = (Buffer::new(), None);
-        let mut items = self.queue.iter().await?;
-        while let Some(item) = items.next(&mut buffer.0).await? {
-            newest = item.first_chunk::<BOOKMARK>().copied().or(newest);
-        }
-        if let Some([low, high, sequence @ ..]) = newest {
-            let (boot, sequence) = (
-                u16::from_le_bytes([low, high]),
-                u32::from_le_bytes(sequence),
-            );
-            self.journal.lock(|raw| raw.continue_from(boot, sequence));
-        }
-        Ok(())
-    }
-
-    /// Deletes every stored record by erasing the range. Use this to recover from
-    /// [`StoreError::Corrupt`].
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if the flash driver fails.
-    pub async fn erase(&mut self) -> Result<(), StoreError<F::Error>> {
-        Ok(self.queue.erase_all().await?)
-    }
-
-    /// Moves the journal's records to flash and returns the number of records moved.
-    ///
-    /// Stored records are never overwritten. The last quarter of the range is reserved for fatal
-    /// records. A full store is not an error: a record that does not fit stays in the journal until
-    /// the store has been drained.
-    ///
-    /// # Errors
-    ///
-    /// See [`StoreError`].
-    pub async fn save(&mut self) -> Result<usize, StoreError<F::Error>> {
-        let reserve = self.queue.flash_range().len() as u32 / 4;
-        // The limit covers every record that is currently in the journal. Without it, an error
-        // storm could prevent the call from returning.
-        let limit = self.journal.lock(|raw| raw.capacity()) + 1;
-        for saved in 0..limit {
-            let minimum = if self.queue.space_left().await? > reserve {
-                Severity::Info
+impl State {
+    /// Returns the state that is defined by an entry that ends at `end`.
+    #[inline(never)]
+    fn of(entry: &Entry, end: usize, bank_cells: usize) -> State {
+        State {
+            generation: entry.generation(),
+            head: entry.head(),
+            end,
+            room: if end > bank_cells {
+                2 * bank_cells
             } else {
-                Severity::Fatal
-            };
-            let Some(record) = self
-                .journal
-                .lock(|raw| raw.peek().filter(|_| raw.peeked_severity() >= minimum))
-            else {
-                return Ok(saved);
-            };
-            let mut buffer = Buffer::new();
-            let item = encode_item(&record, self.journal.boot_count(), &mut buffer);
-            match self.queue.push(item, false).await {
-                Err(sequential_storage::Error::FullStorage) => return Ok(saved),
-                result => result?,
-            }
-            self.journal.confirm(&record);
+                bank_cells
+            } - end,
+            next_sequence: entry.next_sequence(),
+            boot: entry.boot(),
         }
-        Ok(limit)
-    }
-
-    /// Returns the oldest stored record without removing it, or `None` if there is none.
-    ///
-    /// # Errors
-    ///
-    /// See [`StoreError`].
-    pub async fn peek(&mut self) -> Result<Option<Record>, StoreError<F::Error>> {
-        let mut buffer = Buffer::new();
-        while let Some(item) = self.queue.peek(&mut buffer.0).await? {
-            if let Some(Ok(record)) = item.get(BOOKMARK..).map(Record::from_frame) {
-                return Ok(Some(record));
-            }
-            // The item is a bare bookmark, or an unreadable record, which the host will report as a
-            // gap.
-            if !self.has_second_item(&mut buffer).await? {
-                break;
-            }
-            self.queue.pop(&mut buffer.0).await?;
-        }
-        Ok(None)
-    }
-
-    /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does nothing if
-    /// the record was already removed.
-    ///
-    /// # Errors
-    ///
-    /// See [`StoreError`].
-    pub async fn confirm(&mut self, record: &Record) -> Result<(), StoreError<F::Error>> {
-        if self.peek().await? != Some(*record) {
-            return Ok(());
-        }
-        let mut buffer = Buffer::new();
-        if !self.has_second_item(&mut buffer).await? {
-            let item = encode_item(record, self.journal.boot_count(), &mut buffer);
-            self.queue
-                .push(item.get(..BOOKMARK).unwrap_or_default(), false)
-                .await?;
-        }
-        self.queue.pop(&mut buffer.0).await?;
-        Ok(())
-    }
-
-    async fn has_second_item(&mut self, buffer: &mut Buffer) -> Result<bool, StoreError<F::Error>> {
-        let mut items = self.queue.iter().await?;
-        Ok(
-            items.next(&mut buffer.0).await?.is_some()
-                && items.next(&mut buffer.0).await?.is_some(),
-        )
     }
 }
 
-impl<F: MultiwriteNorFlash> fmt::Debug for Store<'_, F> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Store")
-            .field("range", &self.queue.flash_range())
-            .finish_non_exhaustive()
-    }
+/// Defines a store. The blocking and the async store differ only in the two keywords.
+macro_rules! store {
+    ($(#[$doc:meta])* $Store:ident, $NorFlash:ident $(, $async:ident, $await:ident)?) => {
+        $(#[$doc])*
+        #[repr(C)] // a Cortex-M0 reaches small offsets with less code
+        pub struct $Store<'a, F> {
+            state: State,
+            start: u32,
+            bank_cells: usize,
+            journal: &'a Journal<'a>,
+            /// The entry that was read last, or that is about to be written.
+            entry: Entry,
+            flash: F,
+        }
+
+        impl<'a, F: $NorFlash> $Store<'a, F> {
+            /// Opens the store in a range of flash offsets, which must be an even number of erase
+            /// pages and from 2 KiB to 1 MiB long. The range needs no preparation: any other data
+            /// in it is erased when the space is needed.
+            ///
+            /// After a power loss, this also restores the journal's boot count and sequence
+            /// numbering, so call it before anything else reads the journal.
+            ///
+            /// The driver's read and write sizes must be 1, 2, 4, 8, 16 or 32 bytes; any other size
+            /// is a compile error.
+            ///
+            /// # Errors
+            ///
+            /// Returns an error if the range is invalid or the driver fails to read it.
+            pub $($async)? fn open(
+                flash: F,
+                range: Range<u32>,
+                journal: &'a Journal<'a>,
+            ) -> Result<Self, StoreError<F::Error>> {
+                const {
+                    assert!(
+                        CELL % F::READ_SIZE + CELL % F::WRITE_SIZE + F::ERASE_SIZE % CELL == 0,
+                        "read and write sizes must divide 32, which must divide the erase size"
+                    );
+                }
+                let (size, page) = (range.end.saturating_sub(range.start), F::ERASE_SIZE as u32);
+                if !(MIN_SIZE..=MAX_SIZE).contains(&size)
+                    || range.start % page != 0
+                    || size % (2 * page) != 0
+                    || range.end as usize > flash.capacity()
+                {
+                    return Err(StoreError::InvalidRange);
+                }
+                let mut store = $Store {
+                    state: State::default(),
+                    start: range.start,
+                    bank_cells: (size / (2 * CELL as u32)) as usize,
+                    journal,
+                    entry: Entry::EMPTY,
+                    flash,
+                };
+                store.load()$(.$await)??;
+                journal.lock(|raw| raw.continue_from(store.state.boot, store.state.next_sequence));
+                Ok(store)
+            }
+
+            /// Moves the journal's records to flash and returns the number of records moved. It
+            /// does not access the flash if the journal is empty, and otherwise may erase half of
+            /// the range.
+            ///
+            /// # Errors
+            ///
+            /// Returns an error if the flash fails. The remaining records stay in the journal.
+            pub $($async)? fn save(&mut self) -> Result<usize, StoreError<F::Error>> {
+                // The limit covers every record that is currently in the journal. Without it, an
+                // error storm could prevent the call from returning.
+                let limit = self.journal.lock(|raw| raw.capacity()) + 1;
+                let mut saved = 0;
+                while saved < limit && peek_into(self.journal, &mut self.entry) {
+                    if self.state.room < MAX_CELLS {
+                        self.compact()$(.$await)??;
+                        continue;
+                    }
+                    // After a reset between the next two steps, the record is already in flash.
+                    if self.entry.next_sequence() != self.state.next_sequence {
+                        let State { generation, head, end, .. } = self.state;
+                        self.entry.seal(generation, head, self.journal.boot_count());
+                        self.write(end)$(.$await)??;
+                    }
+                    self.journal.lock(|raw| raw.confirm(self.entry.sequence()));
+                    saved += 1;
+                }
+                Ok(saved)
+            }
+
+            /// Returns the oldest stored record without removing it, or `None` if there is none.
+            /// The record does not change until you [`confirm`](Self::confirm) it.
+            ///
+            /// # Errors
+            ///
+            /// Returns an error if the driver fails to read.
+            pub $($async)? fn peek(&mut self) -> Result<Option<Record>, StoreError<F::Error>> {
+                let at = self.find_record(self.state.head)$(.$await)??;
+                Ok((at < self.state.end).then(|| self.entry.to_record()))
+            }
+
+            /// Removes a record that [`peek`](Self::peek) returned, after it has been sent. Does
+            /// nothing if the record was already removed. Like [`save`](Self::save), it may erase
+            /// half of the range.
+            ///
+            /// # Errors
+            ///
+            /// Returns an error if the flash fails. The record may then be returned again.
+            pub $($async)? fn confirm(
+                &mut self,
+                record: &Record,
+            ) -> Result<(), StoreError<F::Error>> {
+                if self.state.room < MAX_CELLS {
+                    self.compact()$(.$await)??;
+                }
+                let at = self.find_record(self.state.head)$(.$await)??;
+                if at >= self.state.end || self.entry.sequence() != record.sequence {
+                    return Ok(());
+                }
+                self.mark(self.state.generation, at + self.entry.cells());
+                self.write(self.state.end)$(.$await)?
+            }
+
+            fn offset(&self, cell: usize) -> u32 {
+                self.start + cell as u32 * CELL as u32
+            }
+
+            fn mark(&mut self, generation: u32, head: usize) {
+                self.entry.set_mark(self.state.next_sequence);
+                self.entry.seal(generation, head, self.state.boot);
+            }
+
+            /// Reads the entry at a position. Returns its length, or 0 if it is not intact.
+            $($async)? fn read(&mut self, at: usize) -> Result<usize, StoreError<F::Error>> {
+                let mut cells = 0;
+                loop {
+                    let offset = self.offset(at + cells);
+                    let Some(buffer) = self.entry.cell_to_read(cells) else {
+                        return Ok(if self.entry.is_intact() { cells } else { 0 });
+                    };
+                    if at + cells >= 2 * self.bank_cells {
+                        return Ok(0);
+                    }
+                    self.flash.read(offset, buffer)$(.$await)?.map_err(StoreError::Flash)?;
+                    cells += 1;
+                }
+            }
+
+            /// Reads the first record from `at` on and returns its position, which is at least
+            /// `end` if there is none.
+            $($async)? fn find_record(
+                &mut self,
+                mut at: usize,
+            ) -> Result<usize, StoreError<F::Error>> {
+                while at < self.state.end && self.read(at)$(.$await)?? < MIN_RECORD_CELLS {
+                    at += 1;
+                }
+                Ok(at)
+            }
+
+            /// Writes the entry and reads it back.
+            $($async)? fn write(&mut self, at: usize) -> Result<(), StoreError<F::Error>> {
+                // If this write fails or is canceled, the next one starts with a compaction.
+                self.state.room = 0;
+                let (offset, check) = (self.offset(at), self.entry.check());
+                self.flash.write(offset, self.entry.bytes())$(.$await)?.map_err(StoreError::Flash)?;
+                let cells = self.read(at)$(.$await)??;
+                if cells == 0 || self.entry.check() != check {
+                    return Err(StoreError::Verify);
+                }
+                if self.entry.head() != NO_HEAD {
+                    self.state = State::of(&self.entry, at + cells, self.bank_cells);
+                }
+                Ok(())
+            }
+
+            /// Reads the state from the newest entry.
+            $($async)? fn load(&mut self) -> Result<(), StoreError<F::Error>> {
+                let (mut state, mut at) = (State::default(), 0);
+                while at < 2 * self.bank_cells {
+                    let cells = self.read(at)$(.$await)??;
+                    let entry = &self.entry;
+                    if cells != 0 && entry.head() != NO_HEAD && entry.generation() >= state.generation
+                    {
+                        state = State::of(entry, at + cells, self.bank_cells);
+                    } else if at < state.end + state.room && !entry.is_blank() {
+                        state.room = 0;
+                    }
+                    at += cells.max(1);
+                }
+                self.state = state;
+                Ok(())
+            }
+
+            /// Moves the unconfirmed records to the other bank, merging the repeats.
+            $($async)? fn compact(&mut self) -> Result<(), StoreError<F::Error>> {
+                // A write that reported a failure may have succeeded, and switched banks.
+                self.load()$(.$await)??;
+                self.state.room = 0;
+                let is_in_first = (1..=self.bank_cells).contains(&self.state.end);
+                let bank = if is_in_first { self.bank_cells } else { 0 };
+                let (from, to) = (self.offset(bank), self.offset(bank + self.bank_cells));
+                self.flash.erase(from, to)$(.$await)?.map_err(StoreError::Flash)?;
+
+                let first = self.find_record(self.state.head)$(.$await)??;
+                let (mut plan, mut at) = (Plan::EMPTY, self.state.end);
+                while at > first {
+                    at -= 1;
+                    if self.read(at)$(.$await)?? >= MIN_RECORD_CELLS {
+                        plan.add(&self.entry, at, at == first, self.bank_cells);
+                    }
+                }
+
+                let (generation, mut end) = (self.state.generation.wrapping_add(1), bank);
+                while let Some(cause) = plan.next() {
+                    let (mut merged, mut at) = (Entry::EMPTY, usize::from(cause.first));
+                    while at <= usize::from(cause.last) {
+                        let cells = self.read(at)$(.$await)??;
+                        let matches = cells >= MIN_RECORD_CELLS && self.entry.cause() == cause.hash;
+                        match (matches, at == usize::from(cause.first)) {
+                            (true, true) => merged = self.entry,
+                            (true, false) => merged.merge(&self.entry),
+                            (false, true) => return Err(StoreError::Verify),
+                            (false, false) => {}
+                        }
+                        at += cells.max(1);
+                    }
+                    self.entry = merged;
+                    plan.finish(&mut self.entry);
+                    self.entry.seal(generation, NO_HEAD, self.state.boot);
+                    self.write(end)$(.$await)??;
+                    end += self.entry.cells();
+                }
+                self.mark(generation, bank);
+                self.write(end)$(.$await)?
+            }
+        }
+
+        impl<F: $NorFlash> fmt::Debug for $Store<'_, F> {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.debug_struct(stringify!($Store))
+                    .field("range", &(self.start..self.offset(2 * self.bank_cells)))
+                    .finish_non_exhaustive()
+            }
+        }
+    };
 }
 
-/// Returns a bookmark followed by the record's frame.
-fn encode_item<'b>(record: &Record, boot: u16, buffer: &'b mut Buffer) -> &'b [u8] {
-    let (bookmark, rest) = buffer.0.split_at_mut(BOOKMARK);
-    bookmark[..2].copy_from_slice(&boot.to_le_bytes());
-    bookmark[2..].copy_from_slice(&record.next_sequence().to_le_bytes());
-    let frame = rest
-        .first_chunk_mut::<MAX_FRAME>()
-        .map_or(0, |frame| record.encode_frame(frame).len());
-    buffer.0.get(..BOOKMARK + frame).unwrap_or_default()
+store! {
+    /// A queue of records in NOR flash, which sits between a [`Journal`] and the link to the host.
+    /// For an async driver, use [`AsyncStore`].
+    ///
+    /// ```
+    /// # use derrno::log::{Store, StoreError};
+    /// # use embedded_storage::nor_flash::NorFlash;
+    /// # derrno::journal!(JOURNAL, slots = 16, clock = || 0);
+    /// # fn send(_: &[u8]) -> Result<(), ()> { Ok(()) }
+    /// # fn run<F: NorFlash>(flash: F) -> Result<(), StoreError<F::Error>> {
+    /// let mut store = Store::open(flash, 0x3_0000..0x3_4000, &JOURNAL)?;
+    /// // At startup, and then every few minutes:
+    /// store.save()?;
+    /// while let Some(record) = store.peek()? {
+    ///     if send(&record.to_frame()).is_err() {
+    ///         break;
+    ///     }
+    ///     store.confirm(&record)?;
+    /// }
+    /// # Ok(()) }
+    /// # fn main() {}
+    /// ```
+    ///
+    /// A record leaves the journal only after it is in flash. If the power fails after you have
+    /// sent a record and before it is confirmed, it is delivered twice; [`Tracker`](super::Tracker)
+    /// and `derrno decode` detect such duplicates. Do not also drain the journal directly: a record
+    /// that you remove from the journal is never saved to flash.
+    ///
+    /// The store is never full. When it runs out of space, it merges repeats as the journal does,
+    /// and keeps as many distinct records as fit in a quarter of the range, up to 4 KiB. A record
+    /// takes 64 to 128 bytes. Beyond that, the least severe records are dropped and counted, except
+    /// that fatal records can claim only half of the space.
+    ///
+    /// No byte is written twice between erases. The interval between calls to [`save`](Self::save)
+    /// determines both the wear and how many events a power failure can lose. The firmware guide
+    /// has measurements, and advice for flash with error-correcting codes.
+    Store, NorFlash
+}
+
+store! {
+    /// A [`Store`] for an async flash driver. Both types write the same bytes.
+    ///
+    /// A future may be canceled at any point without losing a record, provided that the driver
+    /// finishes or aborts the canceled operation before it starts another.
+    AsyncStore, AsyncNorFlash, async, await
+}
+
+/// Copies the journal's next record to `entry`. Returns `false` if there is none.
+#[inline(never)]
+fn peek_into(journal: &Journal<'_>, entry: &mut Entry) -> bool {
+    let record = journal.peek();
+    if let Some(record) = &record {
+        let (severity, firmware) =
+            journal.lock(|raw| (raw.peeked_severity(), raw.peeked_firmware()));
+        entry.set_record(record, severity, firmware);
+    }
+    record.is_some()
 }

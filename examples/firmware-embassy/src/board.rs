@@ -308,17 +308,7 @@ impl nor_flash::NorFlash for Flash {
             .map_err(failed)
     }
 
-    /// As with real NOR flash, a write can only clear bits.
     async fn write(&mut self, offset: u32, bytes: &[u8]) -> Result<(), Self::Error> {
-        for (offset, byte) in (offset..).zip(bytes) {
-            let mut old = [0];
-            self.at(offset)?.read_exact(&mut old).map_err(failed)?;
-            self.at(offset)?
-                .write_all(&[old[0] & byte])
-                .map_err(failed)?;
-        }
-        Ok(())
+        self.at(offset)?.write_all(bytes).map_err(failed)
     }
 }
-
-impl nor_flash::MultiwriteNorFlash for Flash {}

@@ -8,7 +8,7 @@
 mod board; // stands in for your HAL
 
 use derrno::Operation;
-use derrno::log::{LogErr, ResetReason, Store};
+use derrno::log::{AsyncStore, LogErr, ResetReason};
 use derrno::retry::{DelayClock, Retry};
 use embassy_time::{Delay, Duration, Instant, Timer};
 use embedded_hal_async::i2c::I2c;
@@ -69,7 +69,7 @@ async fn main(spawner: embassy_executor::Spawner) {
         false => ResetReason::PowerOn,
     };
     JOURNAL.log_boot(reason, VERSION);
-    let mut store = Store::open(flash, 0..board::Flash::SIZE, &JOURNAL)
+    let mut store = AsyncStore::open(flash, 0..board::Flash::SIZE, &JOURNAL)
         .await
         .unwrap();
     spawner.spawn(control(i2c).unwrap());

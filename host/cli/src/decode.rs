@@ -117,9 +117,13 @@ impl<W: Write> Decoder<W> {
         }
     }
 
-    /// Prints the records of a flash image. The flash store uses its pages as a ring buffer, so the
-    /// records must be sorted.
+    /// Prints the records of a flash image, which contains either derrno's store or frames that the
+    /// application stored itself. Such frames are sorted, because they may be in a ring buffer.
     fn flash(&mut self, image: &[u8]) -> io::Result<Counts> {
+        if let Some(records) = dump::stored(image) {
+            records.iter().try_for_each(|record| self.record(record))?;
+            return Ok(Counts::default());
+        }
         let (mut splitter, mut records) = (Splitter::for_flash(), Vec::new());
         let mut collect = |item: Item<'_>| {
             if let Item::Record(record) = item {

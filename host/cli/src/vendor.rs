@@ -30,7 +30,7 @@ pub(crate) struct Args {
     /// Include the retry loop (derrno/retry.h)
     #[arg(long)]
     retry: bool,
-    /// Include the logger (derrno/log.h)
+    /// Include the logger and its flash store (derrno/log.h, derrno/store.h)
     #[arg(long)]
     log: bool,
 }

@@ -1,4 +1,4 @@
-//! Tests the C logger and its ports on emulated boards, with the real FreeRTOS and LittleFS. The
+//! Tests the C logger and its ports on emulated boards, with the real FreeRTOS. The
 //! programs are in tests/firmware/logger.
 
 use std::path::{Path, PathBuf};
@@ -22,7 +22,7 @@ fn make(goal: &str) -> String {
     stdout(&mut make)
 }
 
-/// Returns a path under the directory where the example unpacked FreeRTOS and LittleFS.
+/// Returns a path under the directory where the example unpacked FreeRTOS.
 fn upstream(path: &str) -> PathBuf {
     static UNPACKED: OnceLock<PathBuf> = OnceLock::new();
     let directory = UNPACKED.get_or_init(|| {
@@ -292,33 +292,6 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
             "no {name} at {location}:\n{output}"
         );
     }
-}
-
-#[test]
-fn no_stored_record_is_lost_when_power_fails_at_any_write() {
-    let (out, littlefs) = (scratch("logger-power-cut"), upstream("littlefs/littlefs"));
-    let mut gcc = Command::new("gcc");
-    gcc.args(words(
-        "-O1 -Wall -Wextra -Werror -DLFS_NO_DEBUG -DLFS_NO_WARN -DLFS_NO_ERROR",
-    ));
-    gcc.args(vendored(&vendor(&out, "errno --log")))
-        .arg("-I")
-        .arg(&littlefs)
-        .arg("-I")
-        .arg(root(C_BOARD));
-    gcc.args([
-        program("power_cut"),
-        root(C_BOARD).join("store.c"),
-        littlefs.join("lfs.c"),
-        littlefs.join("lfs_util.c"),
-    ]);
-    run(gcc.arg("-o").arg(out.join("power_cut")));
-    let table = "| LittleFS store | |\n| --- | --- |\n".to_owned()
-        + &stdout(&mut Command::new(out.join("power_cut")));
-    println!("{table}");
-    block::check("docs/FIRMWARE.md", "littlefs", &table, |shown, measured| {
-        shown == measured
-    });
 }
 
 /// Returns the C programs in the guide.

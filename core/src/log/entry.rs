@@ -1,0 +1,294 @@
+//! The entries that a flash store consists of. WIRE.md specifies their layout.
+
+// Reading a flash image needs only part of this module.
+#![cfg_attr(not(feature = "store"), allow(dead_code))]
+
+use super::args::{Args, MAX_ARGS};
+use super::backtrace::{Backtrace, MAX_BACKTRACE};
+use super::boot;
+use super::journal::memory::{code_of, place_of};
+use super::record::{Firmware, Record};
+use crate::vocabulary::Severity;
+
+/// The unit of every read and write, in bytes. It is the largest write size that is supported, so
+/// the format is the same on every chip.
+pub(super) const CELL: usize = 32;
+const CELL_WORDS: usize = CELL / 4;
+
+/// The lengths of entries, in cells. A mark is an entry without a record.
+const MARK_CELLS: usize = 1;
+pub(super) const MIN_RECORD_CELLS: usize = 2;
+pub(super) const MAX_CELLS: usize = 4;
+
+/// The head of an entry that does not define the state of the store.
+pub(super) const NO_HEAD: usize = 0xffff;
+
+/// The upper 24 bits of the `TAG` word.
+const MAGIC: u32 = 0x9a_6e64;
+
+// Word offsets in an entry.
+const CHECK: usize = 0;
+const TAG: usize = 1;
+const GENERATION: usize = 2;
+const HEAD_AND_BOOT: usize = 3;
+const SEQUENCE: usize = 4;
+const DROPPED: usize = 5;
+const COUNT: usize = 6;
+const LAST_TIME: usize = 7;
+const BOOTS: usize = 8;
+const TIME: usize = 9;
+const SHAPE: usize = 10;
+const PLACE: usize = 11;
+const NATIVE: usize = 12;
+const SITE: usize = 13;
+const ARGS: usize = 14;
+const VERSION: usize = ARGS + MAX_ARGS;
+const IMAGE: usize = VERSION + 1;
+const BACKTRACE: usize = IMAGE + 1;
+const WORDS: usize = BACKTRACE + MAX_BACKTRACE;
+const _: () = assert!(WORDS == MAX_CELLS * CELL_WORDS);
+
+// The positions of the four-bit fields in the `SHAPE` word.
+const ARGS_SHIFT: usize = 0;
+const SEVERITY_SHIFT: usize = 4;
+const SIGNED_SHIFT: usize = 8;
+const VARIED_SHIFT: usize = 12;
+const BACKTRACE_SHIFT: usize = 16;
+
+/// The rest of that word is a hash of the firmware. It keeps the records of different images apart
+/// without the extra cell that the version and the image ID would take.
+const FIRMWARE_SHIFT: usize = 20;
+const FIRMWARE_MULTIPLIER: u32 = 0x9e37_79b1;
+
+/// CRC-32/ISO-HDLC, four bits at a time.
+static CRC_TABLE: [u32; 16] = {
+    let (mut table, mut i) = ([0; 16], 0);
+    while i < table.len() {
+        let (mut crc, mut bit) = (i as u32, 0);
+        while bit < 4 {
+            crc = crc >> 1 ^ if crc & 1 != 0 { 0xedb8_8320 } else { 0 };
+            bit += 1;
+        }
+        table[i] = crc;
+        i += 1;
+    }
+    table
+};
+
+/// The bytes of one entry, followed by zeros. Some flash drivers require an aligned buffer.
+#[derive(Clone, Copy)]
+#[repr(align(4))]
+pub(super) struct Entry([[u8; 4]; WORDS]);
+
+impl Entry {
+    pub(super) const EMPTY: Entry = Entry([[0; 4]; WORDS]);
+
+    #[inline(always)]
+    fn get(&self, word: usize) -> u32 {
+        self.0.get(word).map_or(0, |word| u32::from_le_bytes(*word))
+    }
+
+    #[inline(always)]
+    fn set(&mut self, word: usize, value: u32) {
+        if let Some(word) = self.0.get_mut(word) {
+            *word = value.to_le_bytes();
+        }
+    }
+
+    #[inline(always)]
+    fn shape(&self, shift: usize) -> u8 {
+        (self.get(SHAPE) >> shift & 0xf) as u8
+    }
+
+    /// Continues a CRC over the words from `start` to `end`.
+    #[inline(never)]
+    fn crc(&self, crc: u32, start: usize, end: usize) -> u32 {
+        let step = |crc: u32, _| crc >> 4 ^ CRC_TABLE[crc as usize & 0xf];
+        !(start..end).fold(!crc, |crc, word| (0..8).fold(crc ^ self.get(word), step))
+    }
+
+    /// Returns the length that the first cell states, or 0 if that cell does not start an entry.
+    #[inline(never)]
+    pub(super) fn cells(&self) -> usize {
+        let cells = self.get(TAG) ^ MAGIC << 8;
+        if cells <= MAX_CELLS as u32 {
+            cells as usize
+        } else {
+            0
+        }
+    }
+
+    pub(super) fn bytes(&self) -> &[u8] {
+        self.0
+            .as_flattened()
+            .get(..self.cells() * CELL)
+            .unwrap_or_default()
+    }
+
+    /// Returns the buffer for cell `index`, or `None` if the earlier cells are the whole entry.
+    /// Cell 0 starts a new entry.
+    pub(super) fn cell_to_read(&mut self, index: usize) -> Option<&mut [u8; CELL]> {
+        if index == 0 {
+            *self = Entry::EMPTY;
+        } else if index >= self.cells() {
+            return None;
+        }
+        self.0
+            .as_flattened_mut()
+            .get_mut(index * CELL..)?
+            .first_chunk_mut()
+    }
+
+    #[inline(never)]
+    pub(super) fn is_intact(&self) -> bool {
+        let cells = self.cells();
+        cells != 0 && self.get(CHECK) == self.crc(0, TAG, cells * CELL_WORDS)
+    }
+
+    /// Returns whether the first cell is erased. Some chips, such as the STM32L0, erase to zeros.
+    pub(super) fn is_blank(&self) -> bool {
+        let first = self.get(0);
+        matches!(first, 0 | u32::MAX) && (1..CELL_WORDS).all(|word| self.get(word) == first)
+    }
+
+    /// Adds the state of the store and the checksum.
+    pub(super) fn seal(&mut self, generation: u32, head: usize, boot: u16) {
+        self.set(GENERATION, generation);
+        self.set(HEAD_AND_BOOT, head as u32 | u32::from(boot) << 16);
+        self.set(CHECK, self.crc(0, TAG, self.cells() * CELL_WORDS));
+    }
+
+    pub(super) fn check(&self) -> u32 {
+        self.get(CHECK)
+    }
+
+    pub(super) fn generation(&self) -> u32 {
+        self.get(GENERATION)
+    }
+
+    pub(super) fn head(&self) -> usize {
+        usize::from(self.get(HEAD_AND_BOOT) as u16)
+    }
+
+    pub(super) fn boot(&self) -> u16 {
+        (self.get(HEAD_AND_BOOT) >> 16) as u16
+    }
+
+    pub(super) fn sequence(&self) -> u32 {
+        self.get(SEQUENCE)
+    }
+
+    /// Returns the number of events that the entry accounts for.
+    pub(super) fn span(&self) -> u32 {
+        self.get(DROPPED).wrapping_add(self.get(COUNT))
+    }
+
+    pub(super) fn next_sequence(&self) -> u32 {
+        self.sequence().wrapping_add(self.span())
+    }
+
+    pub(super) fn severity(&self) -> u8 {
+        self.shape(SEVERITY_SHIFT)
+    }
+
+    /// Returns a hash of the fields that a repeat has in common with the first event.
+    #[inline(never)]
+    pub(super) fn cause(&self) -> u32 {
+        let is_boot = self.get(PLACE) == place_of(boot::DROPPED);
+        let firmware = self.get(SHAPE) >> FIRMWARE_SHIFT;
+        let crc = self.crc(firmware, PLACE, if is_boot { ARGS + 2 } else { ARGS });
+        self.crc(crc, VERSION, BACKTRACE)
+    }
+
+    /// Adds the events of a later record with the same cause.
+    #[inline(never)]
+    pub(super) fn merge(&mut self, later: &Entry) {
+        let mut varied = u32::from(later.shape(VARIED_SHIFT));
+        for i in 0..MAX_ARGS {
+            varied |= u32::from(self.get(ARGS + i) != later.get(ARGS + i)) << i;
+        }
+        varied &= (1 << self.shape(ARGS_SHIFT)) - 1;
+        self.set(SHAPE, self.get(SHAPE) | varied << VARIED_SHIFT);
+        self.set(DROPPED, self.get(DROPPED).wrapping_add(later.get(DROPPED)));
+        self.set(COUNT, self.get(COUNT).wrapping_add(later.get(COUNT)));
+        self.set(LAST_TIME, later.get(LAST_TIME));
+        self.set(BOOTS, self.get(BOOTS) & 0xffff | later.get(BOOTS) & !0xffff);
+    }
+
+    /// Makes the record account for `span` events from `sequence` on.
+    pub(super) fn renumber(&mut self, sequence: u32, span: u32) {
+        self.set(SEQUENCE, sequence);
+        self.set(DROPPED, span.wrapping_sub(self.get(COUNT)));
+    }
+
+    pub(super) fn set_mark(&mut self, next_sequence: u32) {
+        *self = Entry::EMPTY;
+        self.set(TAG, MAGIC << 8 | MARK_CELLS as u32);
+        self.set(SEQUENCE, next_sequence);
+    }
+
+    pub(super) fn set_record(&mut self, record: &Record, severity: Severity, firmware: Firmware) {
+        self.set_mark(record.sequence);
+        self.set(DROPPED, record.dropped);
+        self.set(COUNT, record.count);
+        self.set(LAST_TIME, record.last_time);
+        self.set(
+            BOOTS,
+            u32::from(record.boot) | u32::from(record.last_boot) << 16,
+        );
+        self.set(TIME, record.time);
+        let shape = (record.args.len() as u32) << ARGS_SHIFT
+            | u32::from(severity.number()) << SEVERITY_SHIFT
+            | u32::from(record.args.signed()) << SIGNED_SHIFT
+            | u32::from(record.varied) << VARIED_SHIFT
+            | (record.backtrace.len() as u32) << BACKTRACE_SHIFT;
+        let hash = (firmware.version ^ firmware.image).wrapping_mul(FIRMWARE_MULTIPLIER);
+        self.set(SHAPE, shape | hash >> FIRMWARE_SHIFT << FIRMWARE_SHIFT);
+        self.set(PLACE, place_of(record.status));
+        self.set(NATIVE, record.status.native() as u32);
+        self.set(SITE, record.site);
+        self.set(TAG, MAGIC << 8 | MIN_RECORD_CELLS as u32);
+        self.extend(ARGS, &record.args);
+        if severity == Severity::Fatal {
+            self.extend(VERSION, &[firmware.version, firmware.image]);
+        }
+        self.extend(BACKTRACE, &record.backtrace);
+    }
+
+    /// Sets the words from `start` on, and makes the entry end with the last of them.
+    #[inline(never)]
+    fn extend(&mut self, start: usize, words: &[u32]) {
+        for (word, value) in (start..WORDS).zip(words) {
+            self.set(word, *value);
+            self.set(TAG, MAGIC << 8 | (word / CELL_WORDS + 1) as u32);
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn to_record(&self) -> Record {
+        let words = self.0.map(u32::from_le_bytes);
+        let list = |start: usize, shift| {
+            let end = start + usize::from(self.shape(shift));
+            words.get(start..end).unwrap_or_default()
+        };
+        let args = Args::from_slice(list(ARGS, ARGS_SHIFT)).unwrap_or_default();
+        Record {
+            status: code_of(words[PLACE], words[NATIVE]),
+            args: args.with_signed(self.shape(SIGNED_SHIFT)),
+            varied: self.shape(VARIED_SHIFT),
+            site: words[SITE],
+            time: words[TIME],
+            boot: words[BOOTS] as u16,
+            count: words[COUNT],
+            last_time: words[LAST_TIME],
+            last_boot: (words[BOOTS] >> 16) as u16,
+            sequence: words[SEQUENCE],
+            dropped: words[DROPPED],
+            firmware: (self.severity() == Severity::Fatal.number()).then_some(Firmware {
+                version: words[VERSION],
+                image: words[IMAGE],
+            }),
+            backtrace: Backtrace::new(list(BACKTRACE, BACKTRACE_SHIFT)),
+        }
+    }
+}

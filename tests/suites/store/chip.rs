@@ -1,0 +1,185 @@
+//! A simulated write-once NOR flash, whose operations can be interrupted.
+
+use std::cell::RefCell;
+
+use derrno_tests::random::Random;
+use embedded_storage::nor_flash::{ErrorType, NorFlash, NorFlashErrorKind, ReadNorFlash};
+use embedded_storage_async::nor_flash as asynch;
+
+pub(super) const PAGE: usize = 512;
+
+/// Every access must be aligned to the largest write size, and so suits each smaller one.
+const UNIT: usize = 32;
+
+/// The flash offset of the range. Any access below it panics.
+pub(super) const START: u32 = 3 * PAGE as u32;
+
+/// The part of an interrupted write or erase that takes effect.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Tear {
+    /// The first bytes.
+    Prefix(usize),
+    SecondHalf,
+    RandomBits,
+    AllButOneBit,
+    All,
+}
+
+type Outcome = Result<(), NorFlashErrorKind>;
+const FAILED: Outcome = Err(NorFlashErrorKind::Other);
+
+pub(super) struct Chip {
+    pub(super) bytes: Vec<u8>,
+    pub(super) erased_value: u8,
+    /// The number of writes and page erases before one is interrupted, and how it ends.
+    pub(super) cut: Option<(usize, Tear)>,
+    /// Whether an interrupted operation reports success.
+    pub(super) is_silent: bool,
+    /// The number of reads before one fails.
+    pub(super) good_reads: usize,
+    /// The number of times that each page has been erased.
+    pub(super) erases: Vec<usize>,
+    /// Whether each unit has been completely erased and not changed since.
+    is_writable: Vec<bool>,
+    random: Random,
+}
+
+impl Chip {
+    pub(super) fn new(size: usize) -> Chip {
+        Chip {
+            bytes: vec![0xff; size],
+            erased_value: 0xff,
+            cut: None,
+            is_silent: false,
+            good_reads: usize::MAX,
+            erases: vec![0; size / PAGE],
+            is_writable: vec![false; size / UNIT],
+            random: Random(1),
+        }
+    }
+
+    pub(super) fn read(&mut self, at: usize, bytes: &mut [u8]) -> Outcome {
+        assert_aligned(at, bytes);
+        self.good_reads = self.good_reads.wrapping_sub(1);
+        if self.good_reads == usize::MAX {
+            return FAILED;
+        }
+        bytes.copy_from_slice(&self.bytes[at..][..bytes.len()]);
+        Ok(())
+    }
+
+    pub(super) fn write(&mut self, at: usize, bytes: &[u8]) -> Outcome {
+        assert_aligned(at, bytes);
+        let units = at / UNIT..(at + bytes.len()) / UNIT;
+        assert!(
+            !self.is_writable[units.clone()].contains(&false),
+            "{at} is not erased"
+        );
+        let outcome = self.change(at, bytes);
+        let is_untouched = self.bytes[at..][..bytes.len()]
+            .iter()
+            .all(|b| *b == self.erased_value);
+        self.is_writable[units].fill(is_untouched);
+        if self.is_silent { Ok(()) } else { outcome }
+    }
+
+    pub(super) fn erase(&mut self, at: usize) -> Outcome {
+        assert!(at.is_multiple_of(PAGE));
+        self.erases[at / PAGE] += 1;
+        let outcome = self.change(at, &[self.erased_value; PAGE]);
+        self.is_writable[at / UNIT..][..PAGE / UNIT].fill(outcome.is_ok());
+        outcome
+    }
+
+    fn change(&mut self, at: usize, new: &[u8]) -> Outcome {
+        let old = &mut self.bytes[at..][..new.len()];
+        let Some((_, tear)) = self.cut.take_if(|(left, _)| *left == 0) else {
+            self.cut = self.cut.map(|(left, tear)| (left - 1, tear));
+            old.copy_from_slice(new);
+            return Ok(());
+        };
+        let last = (0..new.len()).rfind(|i| old[*i] != new[*i]);
+        for (i, byte) in old.iter_mut().enumerate() {
+            let bits = *byte ^ new[i];
+            *byte ^= match tear {
+                Tear::Prefix(len) if i >= len => 0,
+                Tear::SecondHalf if i < new.len() / 2 => 0,
+                Tear::RandomBits => bits & self.random.next() as u8,
+                Tear::AllButOneBit if Some(i) == last => bits & (bits - 1),
+                _ => bits,
+            };
+        }
+        FAILED
+    }
+}
+
+fn assert_aligned(at: usize, bytes: &[u8]) {
+    assert!((at | bytes.len()).is_multiple_of(UNIT) && bytes.as_ptr().addr().is_multiple_of(4));
+}
+
+/// A blocking driver with the smallest write size, and an async driver with the largest. An async
+/// write or erase that is interrupted never completes, so its future has to be canceled.
+pub(super) struct Driver<'a>(pub(super) &'a RefCell<Chip>);
+
+impl ErrorType for Driver<'_> {
+    type Error = NorFlashErrorKind;
+}
+
+impl ReadNorFlash for Driver<'_> {
+    const READ_SIZE: usize = 1;
+
+    fn read(&mut self, offset: u32, bytes: &mut [u8]) -> Outcome {
+        self.0.borrow_mut().read((offset - START) as usize, bytes)
+    }
+
+    fn capacity(&self) -> usize {
+        START as usize + self.0.borrow().bytes.len()
+    }
+}
+
+impl NorFlash for Driver<'_> {
+    const WRITE_SIZE: usize = 1;
+    const ERASE_SIZE: usize = PAGE;
+
+    fn erase(&mut self, from: u32, to: u32) -> Outcome {
+        let mut pages = (from - START..to - START).step_by(PAGE);
+        pages.try_for_each(|at| self.0.borrow_mut().erase(at as usize))
+    }
+
+    fn write(&mut self, offset: u32, bytes: &[u8]) -> Outcome {
+        self.0.borrow_mut().write((offset - START) as usize, bytes)
+    }
+}
+
+impl asynch::ReadNorFlash for Driver<'_> {
+    const READ_SIZE: usize = UNIT;
+
+    async fn read(&mut self, offset: u32, bytes: &mut [u8]) -> Outcome {
+        ReadNorFlash::read(self, offset, bytes)
+    }
+
+    fn capacity(&self) -> usize {
+        ReadNorFlash::capacity(self)
+    }
+}
+
+impl asynch::NorFlash for Driver<'_> {
+    const WRITE_SIZE: usize = UNIT;
+    const ERASE_SIZE: usize = PAGE;
+
+    async fn erase(&mut self, from: u32, to: u32) -> Outcome {
+        hang_on_failure(NorFlash::erase(self, from, to)).await
+    }
+
+    async fn write(&mut self, offset: u32, bytes: &[u8]) -> Outcome {
+        hang_on_failure(NorFlash::write(self, offset, bytes)).await
+    }
+}
+
+async fn hang_on_failure(outcome: Outcome) -> Outcome {
+    if outcome.is_err() {
+        std::future::pending().await
+    } else {
+        outcome
+    }
+}

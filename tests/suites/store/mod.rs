@@ -1,0 +1,352 @@
+//! Tests the flash store, in Rust and in C, on a simulated chip.
+
+mod chip;
+mod device;
+mod power;
+
+use std::cell::Cell;
+
+use derrno::codes::boot;
+use derrno::log::{
+    Args, Arrival, Journal, MAX_FRAME, Record, ResetReason, Store, StoreError, Tracker, dump,
+};
+use derrno::{Domain, Severity, Status};
+use derrno_tests::block;
+use derrno_tests::random::Random;
+
+use chip::{Chip, Driver, START, Tear};
+use device::{Device, SLOTS};
+
+/// The sizes of the smallest store and of a typical one.
+const SMALL: usize = 2 << 10;
+const TYPICAL: usize = 16 << 10;
+
+thread_local!(static NOW: Cell<u32> = const { Cell::new(0) });
+
+fn boot(device: &Device) -> Journal<'_> {
+    Journal::new(device.memory(), || NOW.get())
+}
+
+fn error(native: i32) -> Status {
+    Status::new(Domain::ERRNO, native)
+}
+
+/// Logs a typical event, with a call site and one argument.
+fn log(journal: &Journal<'_>, native: i32, severity: Severity) {
+    journal.log(error(native), severity, 0x0800_4321, Args::new([0x48]));
+}
+
+/// Removes duplicates, and checks that the sequence numbers have no gaps and never restart.
+fn in_order(mut records: Vec<Record>, case: &str) -> Vec<Record> {
+    let mut tracker = Tracker::new();
+    records.retain(|record| match tracker.track(record) {
+        Arrival::InOrder => true,
+        Arrival::Duplicate => false,
+        arrival => panic!("{case}: {arrival:?} at {record:?}"),
+    });
+    records
+}
+
+/// Cuts the power, and returns the records that the device then sends.
+fn upload(device: &Device) -> Vec<Record> {
+    device.clear_ram();
+    let records = device.open(&boot(device)).unwrap().drain();
+    in_order(records, &format!("{:?}", device.kind))
+}
+
+fn count(records: &[Record], status: impl Into<Status>) -> u32 {
+    let status = status.into();
+    records
+        .iter()
+        .filter(|record| record.status == status)
+        .map(|record| record.count)
+        .sum()
+}
+
+fn most_erases(device: &Device) -> usize {
+    *device.chip.borrow().erases.iter().max().unwrap()
+}
+
+/// Logs a warning a minute for 30 days, and one error and one watchdog reset halfway through and at
+/// the end. Returns the wear.
+fn noisy_month(device: &Device, minutes_per_save: u32, is_online: bool) -> usize {
+    const MINUTES: u32 = 30 * 24 * 60;
+    let mut records = Vec::new();
+    for half in 1..=2 {
+        let journal = boot(device);
+        let mut store = device.open(&journal).unwrap();
+        for minute in 1..=MINUTES / 2 {
+            log(&journal, 110, Severity::Warning);
+            if minute % minutes_per_save == 0 {
+                store.save().unwrap();
+                if is_online {
+                    records.extend(store.drain());
+                }
+            }
+        }
+        log(&journal, half, Severity::Error);
+        let journal = boot(device);
+        journal.log_boot(ResetReason::Watchdog, 7);
+        device.open(&journal).unwrap().save().unwrap();
+    }
+    let wear = most_erases(device);
+    records.extend(upload(device));
+    let causes = [error(110), error(1), error(2), boot::RESET_WATCHDOG.into()];
+    assert_eq!(
+        causes.map(|cause| count(&records, cause)),
+        [MINUTES, 1, 1, 2]
+    );
+    wear
+}
+
+/// Crashes 1,000 times at `sites` different addresses, with one error and one watchdog reset
+/// halfway through. The second half runs a new version. Returns the records.
+fn crash_loop(device: &Device, sites: u32) -> Vec<Record> {
+    for n in 0..1000 {
+        let journal = boot(device);
+        let reason = match n {
+            0 => ResetReason::PowerOn,
+            500 => ResetReason::Watchdog,
+            _ => ResetReason::Software,
+        };
+        journal.log_boot(reason, 7 + n / 500);
+        if n == 500 {
+            log(&journal, 5, Severity::Error);
+        }
+        device.open(&journal).unwrap().save().unwrap();
+        journal.log_crash(
+            boot::FAULT.into(),
+            n % sites,
+            Args::new([1, 2, 3, 1]),
+            &[0x4321; 12],
+        );
+    }
+    device.open(&boot(device)).unwrap().save().unwrap();
+    let records = upload(device);
+    let causes = [
+        error(5),
+        boot::RESET_WATCHDOG.into(),
+        boot::RESET_SOFTWARE.into(),
+    ];
+    assert_eq!(causes.map(|cause| count(&records, cause)), [1, 1, 998]);
+    let dropped: u32 = records.iter().map(|record| record.dropped).sum();
+    assert_eq!(count(&records, boot::FAULT) + dropped, 1000);
+    records
+}
+
+#[test]
+fn repeats_are_counted_and_displace_nothing_at_the_documented_wear() {
+    let mut table = String::from("| a store of 16 KiB | erases of each page |\n| --- | --- |\n");
+    let mut row = |label: &str, scenario: fn(&Device) -> usize| {
+        let wear = Device::all(TYPICAL).each_ref().map(scenario);
+        assert_eq!(wear, [wear[0]; 3]);
+        table += &format!("| {label} | {} |\n", wear[0]);
+    };
+    row(
+        "a warning a minute for 30 days, saved every minute",
+        |device| noisy_month(device, 1, false),
+    );
+    row("the same, saved every 15 minutes", |device| {
+        noisy_month(device, 15, false)
+    });
+    row("the same, saved and sent every 15 minutes", |device| {
+        noisy_month(device, 15, true)
+    });
+    row("1,000 crashes, saved at each boot", |device| {
+        let records = crash_loop(device, 1);
+        for version in [7, 8] {
+            let mut records = records.clone();
+            records.retain(|record| record.firmware.is_some_and(|it| it.version == version));
+            assert_eq!(count(&records, boot::FAULT), 500);
+        }
+        most_erases(device)
+    });
+    println!("{table}");
+    block::check("docs/FIRMWARE.md", "flash-wear", &table, |shown, now| {
+        shown == now
+    });
+}
+
+#[test]
+fn crashes_at_ever_changing_addresses_leave_room_for_other_records() {
+    for device in &Device::all(SMALL) {
+        let records = crash_loop(device, 1000);
+        assert_eq!(records.last().unwrap().site, 999);
+    }
+}
+
+#[test]
+fn records_of_different_versions_and_panics_on_different_lines_are_not_merged() {
+    for device in &Device::all(TYPICAL) {
+        for version in [1 << 24, 2 << 24] {
+            let journal = boot(device);
+            journal.log_boot(ResetReason::PowerOn, version);
+            let mut store = device.open(&journal).unwrap();
+            for n in 0..100 {
+                log(&journal, 5, Severity::Error);
+                journal.log_crash(boot::PANIC.into(), 0, Args::new([n % 2]), &[]);
+                store.save().unwrap();
+            }
+        }
+        for record in upload(device) {
+            assert_eq!((record.last_boot, record.varied), (record.boot, 0));
+        }
+    }
+}
+
+#[test]
+fn too_many_causes_displace_the_least_severe_and_least_recent() {
+    for (size, kept) in [(SMALL, 8), (TYPICAL, 64), (2 * TYPICAL, 64)] {
+        for device in &Device::all(size) {
+            let journal = boot(device);
+            let mut store = device.open(&journal).unwrap();
+            log(&journal, -1, Severity::Info);
+            log(&journal, -2, Severity::Error);
+            for native in 0..300 {
+                log(&journal, -3, Severity::Warning);
+                log(&journal, native, Severity::Warning);
+                store.save().unwrap();
+            }
+            // A failed write forces a last compaction.
+            log(&journal, -4, Severity::Info);
+            device.chip.borrow_mut().cut = Some((0, Tear::RandomBits));
+            assert!(store.save().is_err() && store.save().is_ok());
+
+            let records = upload(device);
+            let natives: Vec<_> = records
+                .iter()
+                .map(|record| record.status.native())
+                .collect();
+            let expected = [-1, -2, -3].into_iter().chain(302 - kept..300).chain([-4]);
+            assert_eq!(natives, expected.collect::<Vec<_>>(), "{:?}", device.kind);
+            assert_eq!(count(&records, error(-3)), 300);
+            assert_eq!(records.last().unwrap().next_sequence(), 603);
+        }
+    }
+}
+
+#[test]
+fn numbering_continues_across_power_losses_without_extra_wear() {
+    for erased_value in [0xff, 0] {
+        for device in &Device::all(SMALL) {
+            device.chip.borrow_mut().erased_value = erased_value;
+            let mut records = Vec::new();
+            for _ in 0..50 {
+                device.clear_ram();
+                let journal = boot(device);
+                log(&journal, 5, Severity::Info);
+                let mut store = device.open(&journal).unwrap();
+                store.save().unwrap();
+                if let Some(already_confirmed) = records.last() {
+                    store.confirm(already_confirmed).unwrap();
+                }
+                records.extend(store.drain());
+            }
+            let numbers = records.iter().map(|record| (record.sequence, record.boot));
+            assert!(numbers.eq((0..50).zip(1..)), "{records:?}");
+            assert_eq!(most_erases(device), 3);
+        }
+    }
+}
+
+#[test]
+fn a_range_with_other_data_needs_no_erasing_and_one_save_empties_the_journal() {
+    let mut random = Random(3);
+    for device in &Device::all(SMALL) {
+        device
+            .chip
+            .borrow_mut()
+            .bytes
+            .fill_with(|| random.next() as u8);
+        // The last cell claims to start an entry that extends past the range.
+        device.chip.borrow_mut().bytes[SMALL - 28..][..4].copy_from_slice(b"\x04dn\x9a");
+        assert_eq!(dump::stored(&device.chip.borrow().bytes), None);
+        let journal = boot(device);
+        let mut store = device.open(&journal).unwrap();
+        assert_eq!(
+            (store.save(), store.peek(), most_erases(device)),
+            (Ok(()), Ok(None), 0)
+        );
+        for native in 0..=SLOTS {
+            log(&journal, native as i32, Severity::Error);
+            assert!(journal.peek().is_some());
+        }
+        store.save().unwrap();
+        assert_eq!(upload(device).len(), SLOTS + 1);
+    }
+}
+
+#[test]
+fn a_flipped_bit_loses_at_most_one_record_on_the_device_and_in_an_image() {
+    for device in &Device::all(SMALL) {
+        let journal = boot(device);
+        (0..3).for_each(|native| log(&journal, native, Severity::Error));
+        device.open(&journal).unwrap().save().unwrap();
+        let image = device.chip.borrow().bytes.clone();
+        let records = dump::stored(&image).unwrap();
+        // The bank holds a mark of 32 bytes and three records of 64 bytes.
+        let crc = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(&image[36..96]);
+        assert_eq!((&image[32..36], records.len()), (&crc.to_le_bytes()[..], 3));
+        for byte in 0..256 {
+            let mut image = image.clone();
+            image[byte] ^= 1 << (byte % 8);
+            image[SMALL / 2 - 1] = 0; // the store must erase this new chip before it writes
+            let mut expected = records.clone();
+            if (32..224).contains(&byte) {
+                expected.remove((byte - 32) / 64);
+            }
+            assert_eq!(dump::stored(&image).unwrap(), expected);
+            device.chip.replace(Chip::new(SMALL));
+            device.chip.borrow_mut().bytes = image;
+            let sent = device.open(&journal).unwrap().drain();
+            assert!(
+                sent.iter()
+                    .map(|it| it.status)
+                    .eq(expected.iter().map(|it| it.status))
+            );
+        }
+    }
+}
+
+#[test]
+fn a_write_that_fails_silently_is_an_error_and_the_record_stays_in_the_journal() {
+    for device in &Device::all(SMALL) {
+        let journal = boot(device);
+        let mut store = device.open(&journal).unwrap();
+        log(&journal, 5, Severity::Error);
+        device.chip.borrow_mut().is_silent = true;
+        device.chip.borrow_mut().cut = Some((3, Tear::AllButOneBit));
+        assert_eq!(
+            (store.save(), store.save()),
+            (Err(StoreError::Verify), Ok(()))
+        );
+        assert_eq!(count(&upload(device), error(5)), 1);
+    }
+}
+
+#[test]
+fn a_bad_range_is_an_error() {
+    for size in [0, 1024, 2049, 2560, (1 << 20) + 1024] {
+        for device in &Device::all(size) {
+            assert_eq!(
+                device.open(&boot(device)).err(),
+                Some(StoreError::InvalidRange)
+            );
+        }
+    }
+    let [device, ..] = &Device::all(2 * SMALL);
+    let journal = boot(device);
+    for (start, end) in [(32, 2080), (3072, 5120), (2048, 0)] {
+        let store = Store::open(Driver(&device.chip), START + start..START + end, &journal);
+        assert_eq!(store.err(), Some(StoreError::InvalidRange));
+    }
+    let (invalid_range, not_open) = (-2, -4);
+    for page_size in [0, 16, 96, 4096, 1 << 31] {
+        assert_eq!(device.open_in_c(4096, page_size), invalid_range);
+        let peek = device.peek_in_c(&mut [0; MAX_FRAME]);
+        assert_eq!(
+            [device.save_in_c(), peek, device.confirm_in_c(0)],
+            [not_open; 3]
+        );
+    }
+}

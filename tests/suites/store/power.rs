@@ -1,0 +1,269 @@
+//! Interrupts the flash, and compares what the host receives with a list of every event.
+
+use derrno::log::{Args, Journal, Record, dump};
+use derrno::{Domain, Severity, Status};
+use derrno_tests::random::Random;
+
+use super::chip::{Chip, Tear};
+use super::device::{AnyStore, Device, Result};
+use super::{NOW, SMALL, boot, in_order};
+
+const TEARS: [Tear; 9] = [
+    Tear::Prefix(0),
+    Tear::Prefix(1),
+    Tear::Prefix(16),
+    Tear::Prefix(32),
+    Tear::Prefix(100),
+    Tear::SecondHalf,
+    Tear::RandomBits,
+    Tear::AllButOneBit,
+    Tear::All,
+];
+
+/// What follows a failed operation.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Recovery {
+    PowerLoss,
+    Reset,
+    /// The application continues to use the open store.
+    Continue,
+}
+
+const RECOVERIES: [Recovery; 3] = [Recovery::PowerLoss, Recovery::Reset, Recovery::Continue];
+
+#[derive(Clone, Copy)]
+enum Step {
+    Log {
+        cause: u32,
+        value: i32,
+    },
+    Save,
+    /// Sends a record. The host receives it even if the device gets no acknowledgment.
+    Send {
+        is_acknowledged: bool,
+    },
+    Cut(usize, Tear),
+    FailRead(usize),
+}
+
+/// The number of causes. All of them fit in the smallest store, so no event may be dropped.
+const CAUSES: u32 = 5;
+
+#[derive(Clone, Default)]
+struct Model {
+    /// The events that the host must receive, each as a record with a unique time.
+    events: Vec<Record>,
+    received: Vec<Record>,
+}
+
+impl Model {
+    fn step(
+        &mut self,
+        step: Step,
+        device: &Device,
+        journal: &Journal<'_>,
+        store: &mut AnyStore<'_>,
+    ) -> Result<()> {
+        match step {
+            Step::Log { cause, value } => self.log(journal, cause, value),
+            Step::Save => store.save()?,
+            Step::Send { is_acknowledged } => {
+                if let Some(record) = store.peek()? {
+                    self.received.push(record);
+                    if is_acknowledged {
+                        store.confirm(&record)?;
+                    }
+                }
+            }
+            Step::Cut(after, tear) => device.chip.borrow_mut().cut = Some((after, tear)),
+            Step::FailRead(after) => device.chip.borrow_mut().good_reads = after,
+        }
+        Ok(())
+    }
+
+    /// Logs an event. The causes have entries of every length, and differ in the code or the site.
+    fn log(&mut self, journal: &Journal<'_>, cause: u32, value: i32) {
+        NOW.set(NOW.get() + 1);
+        let status = Status::from_parts(Domain::ERRNO, 0x0102, -(cause as i32 / 2));
+        let mut event = Record::new(status, NOW.get(), []);
+        (event.site, event.boot) = (cause % 2, journal.boot_count());
+        event.args = (0..cause).fold(Args::new([]), |args, i| args.with(value * i as i32));
+        if cause == CAUSES - 1 {
+            event.firmware = Some(derrno::log::Firmware {
+                version: 0,
+                image: 0,
+            });
+            event.backtrace = derrno::log::Backtrace::new(&[NOW.get(); 12]);
+            journal.log_crash(status, event.site, event.args, &event.backtrace);
+        } else {
+            journal.log(status, Severity::Error, event.site, event.args);
+        }
+        self.events.push(event);
+    }
+
+    /// Forgets the events that are still in the journal. Only the first of its records can also be
+    /// in flash.
+    fn lose_power(&mut self, device: &Device, journal: &Journal<'_>) {
+        let stored = dump::stored(&device.chip.borrow().bytes).unwrap_or_default();
+        let ends =
+            [stored.last(), self.received.last()].map(|last| last.map(Record::next_sequence));
+        while let Some(record) = journal.peek() {
+            if !ends.contains(&Some(record.next_sequence())) {
+                self.events.retain(|event| !covers(&record, event));
+            }
+            journal.confirm(&record);
+        }
+        device.clear_ram();
+    }
+
+    /// Checks that each record is exactly the sum of its events, and that no event is left over.
+    fn check(mut self, case: &str) {
+        for record in in_order(self.received, case) {
+            let events: Vec<_> = self
+                .events
+                .extract_if(.., |event| covers(&record, event))
+                .collect();
+            let (first, last) = (events.first().expect(case), events.last().expect(case));
+            let varies = |i: &usize| events.iter().any(|event| event.args[*i] != first.args[*i]);
+            let expected = Record {
+                sequence: record.sequence,
+                count: events.len() as u32,
+                last_time: last.time,
+                last_boot: last.boot,
+                varied: (0..first.args.len()).filter(varies).map(|i| 1 << i).sum(),
+                ..*first
+            };
+            assert_eq!(record, expected, "{case}");
+        }
+        assert_eq!(self.events, [], "{case}: events were lost");
+    }
+}
+
+fn covers(record: &Record, event: &Record) -> bool {
+    (record.status, record.site) == (event.status, event.site)
+        && (record.time..=record.last_time).contains(&event.time)
+}
+
+/// Runs the steps on each kind of store, checks the result, and returns the number of failures.
+/// The stores must also leave the same bytes in flash.
+fn run(devices: &[Device; 3], steps: &[Step], recoveries: &[Recovery], case: &str) -> usize {
+    let failures = devices.each_ref().map(|device| {
+        let case = format!("{:?}, {case}", device.kind);
+        device.chip.replace(Chip::new(SMALL));
+        device.clear_ram();
+        NOW.set(0);
+        let (mut model, mut steps, mut failures) = (Model::default(), steps.iter(), 0);
+        'boot: loop {
+            let journal = boot(device);
+            let mut store = device
+                .open(&journal)
+                .or_else(|_| device.open(&journal))
+                .expect(&case);
+            for step in steps.by_ref() {
+                if model.step(*step, device, &journal, &mut store).is_err() {
+                    failures += 1;
+                    match recoveries[failures % recoveries.len()] {
+                        Recovery::Continue => continue,
+                        Recovery::PowerLoss => model.lose_power(device, &journal),
+                        Recovery::Reset => {}
+                    }
+                    continue 'boot;
+                }
+            }
+            device.chip.borrow_mut().cut = None;
+            device.chip.borrow_mut().good_reads = usize::MAX;
+            store.save().expect(&case);
+            let stored = dump::stored(&device.chip.borrow().bytes).expect(&case);
+            let mut from_image = model.clone();
+            let is_new = |record: &Record| !model.received.contains(record);
+            from_image
+                .received
+                .extend(stored.into_iter().filter(is_new));
+            from_image.check(&case);
+            model.received.extend(store.drain());
+            model.check(&case);
+            return failures;
+        }
+    });
+    for device in devices {
+        assert!(
+            device.chip.borrow().bytes == devices[0].chip.borrow().bytes,
+            "{case}"
+        );
+    }
+    failures[0]
+}
+
+fn random_step(random: &mut Random) -> Step {
+    match random.below(10) {
+        0..5 => Step::Log {
+            cause: random.below(CAUSES),
+            value: -i32::from(random.below(4) == 0),
+        },
+        5..8 => Step::Save,
+        _ => Step::Send {
+            is_acknowledged: random.below(3) != 0,
+        },
+    }
+}
+
+#[test]
+fn no_saved_event_is_lost_or_counted_twice_wherever_the_power_is_cut() {
+    let (devices, mut random) = (Device::all(SMALL), Random(7));
+    let mut steps: Vec<_> = (0..70).map(|_| random_step(&mut random)).collect();
+    for after in 0.. {
+        for (tear, recovery) in TEARS
+            .iter()
+            .flat_map(|tear| RECOVERIES.map(|then| (*tear, then)))
+        {
+            steps[0] = Step::Cut(after, tear);
+            let case = format!("{tear:?} after {after} operations, {recovery:?}");
+            match run(&devices, &steps, &[recovery], &case) {
+                0 => {
+                    let erases = &devices[0].chip.borrow().erases;
+                    assert!(
+                        erases.iter().all(|n| *n >= 2),
+                        "every page is reused: {erases:?}"
+                    );
+                    return println!("each of {after} operations was interrupted");
+                }
+                failures => assert_eq!(failures, 1, "{case}"),
+            }
+        }
+    }
+}
+
+#[test]
+fn no_saved_event_is_lost_when_the_recovery_fails_too() {
+    let (devices, mut failures) = (Device::all(SMALL), 0);
+    for seed in 1..=100 {
+        let mut random = Random(seed * 0x9e37_79b9);
+        let recoveries = [(); 16].map(|()| RECOVERIES[random.roll(RECOVERIES.len())]);
+        let steps = [(); 400].map(|()| match random.below(20) {
+            0..3 => Step::Cut(random.roll(10), TEARS[random.roll(TEARS.len())]),
+            3 => Step::FailRead(random.roll(200)),
+            _ => random_step(&mut random),
+        });
+        failures += run(&devices, &steps, &recoveries, &format!("seed {seed}"));
+    }
+    assert!(failures > 2000, "{failures}");
+}
+
+/// If a driver reports a failure after it has written the last entry of a compaction, the flash has
+/// switched banks without the store's knowledge.
+#[test]
+fn a_write_that_succeeds_despite_an_error_does_not_get_the_wrong_bank_erased() {
+    let devices = Device::all(SMALL);
+    for after in 0..7 {
+        let mut steps: Vec<_> = (0..4).map(|cause| Step::Log { cause, value: 0 }).collect();
+        for (after, tear) in [
+            (6, Tear::RandomBits),
+            (after, Tear::All),
+            (0, Tear::Prefix(1)),
+        ] {
+            steps.extend([Step::Cut(after, tear), Step::Save]);
+        }
+        let recoveries = [Recovery::PowerLoss, Recovery::Continue, Recovery::Continue];
+        assert_eq!(run(&devices, &steps, &recoveries, &format!("{after}")), 3);
+    }
+}
