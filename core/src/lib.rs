@@ -88,6 +88,7 @@ mod convert;
 mod defmt;
 mod domain;
 mod doubt;
+mod fields;
 #[rustfmt::skip]
 mod generated;
 mod health;
@@ -141,8 +142,52 @@ pub use convert::as_numbers;
 /// kind's defaults with an [`Advice`], [`Effect`], [`Severity`], [`Origin`] or [`Lost`] value.
 /// The first paragraph of the doc comment becomes the message, which is limited to 200 ASCII
 /// characters. Without a doc comment, the message is the variant's name split into lower-case
-/// words. Variants may have fields, in which case Rust requires a `#[repr]` such as `#[repr(u8)]`.
-/// Fields are not part of the code.
+/// words.
+///
+/// # Fields
+///
+/// Variants may have fields, in which case Rust requires a `#[repr]`. Fields are not part of the
+/// code, but the logger records them as arguments, and `derrno decode` prints them by name.
+///
+/// ```
+/// #[derive(derrno::ToCode)]
+/// #[derrno(domain = 0x8001, name = "pump")]
+/// #[repr(u8)]
+/// enum PumpError {
+///     #[derrno(kind = OUT_OF_RANGE)]
+///     TooCold { celsius: i8, #[derrno(skip)] sensor: &'static str } = 1, // celsius=-40
+///     #[derrno(kind = IO)]
+///     Modem(derrno::Status) = 2, // source=(errno:5 EIO)
+/// }
+/// ```
+///
+/// A record has room for four 32-bit arguments. A `bool` or a primitive integer of up to 32 bits
+/// takes one, as do the low 32 bits of a `usize` or an `isize`. A 64-bit integer takes two. An
+/// error that implements `ToCode` takes two, plus those of its own fields. Any other type,
+/// including an alias of an integer type, is a compile error unless the field is marked
+/// `#[derrno(skip)]`:
+///
+/// ```compile_fail,E0277
+/// # #[derive(derrno::ToCode)]
+/// # #[derrno(domain = 0x8001, name = "pump")]
+/// # #[repr(u8)]
+/// # enum PumpError {
+/// #[derrno(kind = OUT_OF_RANGE)]
+/// TooCold { celsius: f32 } = 1,
+/// # }
+/// ```
+///
+/// So is a variant whose fields do not fit:
+///
+/// ```compile_fail,E0080
+/// # #[derive(derrno::ToCode)]
+/// # #[derrno(domain = 0x8001, name = "pump")]
+/// # #[repr(u8)]
+/// # enum PumpError {
+/// #[derrno(kind = IO)]
+/// Modem { source: derrno::Status, sent: u64, attempt: u8 } = 2,
+/// # }
+/// ```
 ///
 /// # Generated items
 ///
@@ -228,6 +273,10 @@ pub mod internal {
     pub use crate::projection::{Errno, Grpc};
     pub use crate::status::context_byte;
     pub use crate::table::{declare, parts as table};
+
+    pub mod fields {
+        pub use crate::fields::{Wrapped, wrapped_status};
+    }
 
     pub mod packed_sqlstate {
         pub use crate::packed_sqlstate::{pack, unpack};

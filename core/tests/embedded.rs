@@ -94,16 +94,12 @@ fn every_variant_has_its_own_code_and_every_code_has_a_variant() {
 #[test]
 fn a_wrapper_has_the_code_of_its_inner_error() {
     let timeout = ErrorKind::TimedOut;
-    for error in [
-        &ReadExactError::Other(timeout) as &dyn ToCode,
-        &WriteFmtError::Other(timeout),
-        &nb::Error::Other(timeout),
-    ] {
-        assert_eq!(
-            (error.code(), error.verdict()),
-            (timeout.code(), timeout.verdict())
-        );
+    fn describe(error: impl ToCode) -> (derrno::Code, derrno::Verdict) {
+        (error.code(), error.verdict())
     }
+    assert_eq!(describe(ReadExactError::Other(timeout)), describe(timeout));
+    assert_eq!(describe(WriteFmtError::Other(timeout)), describe(timeout));
+    assert_eq!(describe(nb::Error::Other(timeout)), describe(timeout));
 }
 
 #[test]

@@ -22,7 +22,7 @@ enum ValveError<E> {
     #[derrno(kind = IO, advice = RECONNECT, effect = NotApplied, severity = Fatal, origin = CLIENT, lost = HANDLE)]
     Stuck { position: u8 } = 2147483647,
     #[derrno(kind = TIMEOUT)]
-    BusTimeout(E) = -2147483648,
+    BusTimeout(#[derrno(skip)] E) = -2147483648,
     #[derrno(kind = OK)]
     Idle = 0,
 }

@@ -4,6 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote, quote_spanned};
 use syn::DeriveInput;
 
+use crate::fields::{self, Field};
 use crate::parse::{Domain, OVERRIDES, Row};
 
 pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
@@ -19,6 +20,22 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
         .map(|i| format_ident!("__DERRNO_VERDICT_{i}"))
         .collect();
     let verdicts = rows.iter().map(verdict);
+
+    let with_fields = || rows.iter().filter(|row| !row.fields.is_empty());
+    let words = with_fields().map(|row| fields::words(&row.variant, &row.fields));
+    let arms = rows.iter().map(|row| fields::arm(&row.variant, &row.fields));
+    // The fields of a generic enum are checked where it is logged, and any others right here.
+    let mut bounded = input.generics.clone();
+    let check_fields = if bounded.params.is_empty() {
+        quote!(const _: usize = <#ident as ::derrno::ToCode>::FIELD_WORDS;)
+    } else {
+        for ty in with_fields().flat_map(|row| &row.fields).filter_map(Field::wrapped) {
+            let bound = syn::parse_quote!(#ty: ::derrno::internal::fields::Wrapped);
+            bounded.make_where_clause().predicates.push(bound);
+        }
+        TokenStream::new()
+    };
+    let field_bounds = &bounded.where_clause;
 
     let source = format!("enum {ident}");
     let c_source = format!("{source}\0");
@@ -36,6 +53,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
         #[allow(deprecated)]
         const _: () = {
             #check_name
+            #check_fields
             #(const #constants: ::derrno::Verdict = #verdicts;)*
 
             #[allow(dead_code)]
@@ -72,7 +90,21 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
             }
 
             #[automatically_derived]
-            impl #generics ::derrno::ToCode for #ident #arguments #bounds {
+            impl #generics ::derrno::ToCode for #ident #arguments #field_bounds {
+                const FIELD_WORDS: usize = {
+                    let most = 0;
+                    #(
+                        let words = #words;
+                        let most = if words > most { words } else { most };
+                    )*
+                    most
+                };
+
+                #[inline]
+                fn append_fields(&self, __args: ::derrno::log::Args) -> ::derrno::log::Args {
+                    match self { #(#arms)* }
+                }
+
                 #[inline]
                 fn code(&self) -> ::derrno::Code {
                     let native = match *self { #(Self::#variants { .. } => #natives,)* };
@@ -91,7 +123,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
             }
 
             #[automatically_derived]
-            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Code #bounds {
+            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Code #field_bounds {
                 #[inline]
                 fn from(error: #ident #arguments) -> ::derrno::Code {
                     ::derrno::ToCode::code(&error)
@@ -99,7 +131,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
             }
 
             #[automatically_derived]
-            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Status #bounds {
+            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Status #field_bounds {
                 #[inline]
                 fn from(error: #ident #arguments) -> ::derrno::Status {
                     ::derrno::ToCode::status(&error)
@@ -129,7 +161,7 @@ fn verdict(row: &Row) -> TokenStream {
 
 fn csv(domain: &Domain) -> String {
     let mut text = format!(
-        "domain,domain_number,native,name,kind,{},message\n",
+        "domain,domain_number,native,name,kind,{},fields,message\n",
         OVERRIDES.join(",")
     );
     for row in &domain.rows {
@@ -137,7 +169,7 @@ fn csv(domain: &Domain) -> String {
             constant.map_or(String::new(), |c| snake_case(&c.to_string()))
         };
         text += &format!(
-            "{},{:#06x},{},{},{},{},\"{}\"\n",
+            "{},{:#06x},{},{},{},{},{},\"{}\"\n",
             domain.name.value(),
             domain.number,
             row.native,
@@ -147,6 +179,7 @@ fn csv(domain: &Domain) -> String {
                 .each_ref()
                 .map(|value| word(value.as_ref()))
                 .join(","),
+            fields::cell(&row.fields),
             row.message.replace('"', "\"\""),
         );
     }

@@ -3,6 +3,7 @@
 #![forbid(unsafe_code)]
 
 mod emit;
+mod fields;
 mod parse;
 
 /// This macro is available as `derrno::ToCode` with the `derive` feature.

@@ -8,6 +8,8 @@ use syn::{
     Variant,
 };
 
+use crate::fields::Field;
+
 /// The keys that override a kind's defaults. They are also column names in the CSV format.
 pub(crate) const OVERRIDES: [&str; 5] = ["advice", "effect", "severity", "origin", "lost"];
 
@@ -29,6 +31,8 @@ pub(crate) struct Row {
     pub(crate) kind: Ident,
     /// In the same order as [`OVERRIDES`].
     pub(crate) overrides: [Option<Ident>; OVERRIDES.len()],
+    /// The fields that are not skipped.
+    pub(crate) fields: Vec<Field>,
 }
 
 pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
@@ -135,7 +139,26 @@ fn row(variant: &Variant, default_origin: Option<&Ident>) -> Result<Row> {
         message,
         kind,
         overrides,
+        fields: fields(variant)?,
     })
+}
+
+fn fields(variant: &Variant) -> Result<Vec<Field>> {
+    let mut fields = Vec::new();
+    for (index, field) in variant.fields.iter().enumerate() {
+        let mut is_skipped = false;
+        each_key(&field.attrs, |key, meta| {
+            if key != "skip" {
+                return Err(meta.error("unknown key; a field accepts only `skip`"));
+            }
+            is_skipped = true;
+            Ok(())
+        })?;
+        if !is_skipped {
+            fields.push(Field::new(field, index, variant.fields.len())?);
+        }
+    }
+    Ok(fields)
 }
 
 /// Calls `visit` for each key in the `#[derrno(...)]` attributes.
@@ -306,6 +329,8 @@ mod tests {
                 "#[doc = \"above 80 \u{b0}C\"] #[derrno(kind = IO)] A = 1",
                 "printable ASCII",
             ),
+            ("#[derrno(kind = IO)] A(#[derrno(omit)] u8) = 1", "only `skip`"),
+            ("#[derrno(kind = IO)] A { \u{e9}tat: u8 } = 1", "must be ASCII"),
             (&long, "more than 200 bytes"),
         ]
         .into_iter()

@@ -39,11 +39,13 @@ macro_rules! codes {
 }
 
 /// Like `codes!`, for an enum with one unit variant and an `Other` variant that wraps another
-/// error.
+/// error. Any further items become part of the `ToCode` implementation.
 #[cfg(any(feature = "embedded-io", feature = "embedded-nal"))]
 macro_rules! wrapper {
-    ($type:ty where E: $bound:path { $variant:ident => $native:ident, Other($error:ident) => $inner:expr }) => {
+    ($type:ty where E: $bound:path { $variant:ident => $native:ident, Other($error:ident) => $inner:expr } $($items:tt)*) => {
         impl<E: $bound> ToCode for $type {
+            $($items)*
+
             fn code(&self) -> Code {
                 match self {
                     Self::$variant => embedded::$native,
@@ -169,6 +171,15 @@ wrapper! {
     embedded_nal::nb::Error<E> where E: ToCode {
         WouldBlock => NAL_WOULD_BLOCK,
         Other(error) => error
+    }
+
+    const FIELD_WORDS: usize = E::FIELD_WORDS;
+
+    fn append_fields(&self, args: crate::log::Args) -> crate::log::Args {
+        match self {
+            Self::WouldBlock => args,
+            Self::Other(error) => error.append_fields(args),
+        }
     }
 }
 

@@ -14,6 +14,7 @@ pub use custom::RegisterError;
 use crate::code::Code;
 use crate::domain::Domain;
 use crate::doubt::Facts;
+use crate::log::Args;
 use crate::projection::Errno;
 use crate::status::Status;
 use crate::table::parts::{Attributes, Strings};
@@ -41,7 +42,18 @@ use crate::verdict::Verdict;
 /// assert_eq!(error.code(), zookeeper::THROTTLEDOP);
 /// assert!(!error.verdict().may_retry(Operation::WRITE)); // an earlier copy may have been applied
 /// ```
+///
+/// The trait is not dyn compatible; use a [`Status`] to hold the code of any error.
 pub trait ToCode {
+    /// The most words that `append_fields` adds. `log!` checks at compile time that they fit.
+    #[doc(hidden)]
+    const FIELD_WORDS: usize = 0;
+
+    /// Appends the values that are logged with the code.
+    #[doc(hidden)]
+    #[inline(always)]
+    fn append_fields(&self, args: Args) -> Args { args }
+
     /// Returns the code together with its context and facts, on which the verdict depends.
     fn status(&self) -> Status;
 
@@ -78,6 +90,13 @@ impl ToCode for Status {
 }
 
 impl<T: ToCode + ?Sized> ToCode for &T {
+    const FIELD_WORDS: usize = T::FIELD_WORDS;
+
+    #[inline(always)]
+    fn append_fields(&self, args: Args) -> Args {
+        T::append_fields(self, args)
+    }
+
     fn code(&self) -> Code {
         T::code(self)
     }

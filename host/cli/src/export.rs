@@ -76,6 +76,7 @@ const COLUMNS: &[Column] = &[
     ("evidence", |row| derrno_codes::evidence(row).name().into()),
     ("caveat", |row| none_if_empty(derrno_codes::caveat(row))),
     ("doubt", |row| doubt(row.verdict())),
+    ("fields", |row| none_if_empty(derrno_codes::fields(row))),
 ];
 
 /// Returns the reasons for a doubt, separated by spaces as in a table's CSV file, or null.

@@ -65,6 +65,12 @@ pub fn review(row: &Row) -> Option<&'static Review> {
         .find(|review| (review.system, review.id) == key)
 }
 
+/// Returns the argument names of a row; see [`Details::fields`].
+#[must_use]
+pub fn fields(row: &Row) -> &'static str {
+    details(row).fields
+}
+
 /// Returns the caveat of a row; see [`Details::caveat`].
 #[must_use]
 pub fn caveat(row: &Row) -> &'static str {

@@ -20,6 +20,7 @@ pub mod csv;
 #[cfg(feature = "all")]
 pub mod custom;
 mod evidence;
+mod field;
 #[cfg(feature = "all")]
 #[rustfmt::skip]
 mod generated;
@@ -32,7 +33,7 @@ pub mod words;
 pub use {
     answer::{Answer, Diagnosis, advice},
     builtin::{
-        cause_in, causes, caveat, definitions, domain, evidence, if_persistent, note, prints,
+        cause_in, causes, caveat, definitions, domain, evidence, fields, if_persistent, note, prints,
         review,
     },
     generated::ALL,
@@ -42,6 +43,7 @@ pub use cause::{Cause, CauseGroup};
 pub use client::Client;
 pub use context::{Author, Operation, Platform, is_between_servers};
 pub use evidence::{Evidence, Review};
+pub use field::{Field, FieldType};
 pub use model::{
     Context, Definition, Details, Domain, Hint, Mentions, Range, RowDecl, Space, Unlisted,
 };

@@ -280,6 +280,9 @@ pub struct Details {
     pub review: &'static str,
     /// An exception to the verdict, such as the releases in which it is wrong, or `""`.
     pub caveat: &'static str,
+    /// The names of the arguments that firmware logs with the code, or `""`; see
+    /// [`Field`](crate::Field).
+    pub fields: &'static str,
 }
 
 impl Details {
@@ -294,6 +297,7 @@ impl Details {
         evidence: Evidence::Inferred,
         review: "",
         caveat: "",
+        fields: "",
     };
 }
 

@@ -295,6 +295,7 @@ fn host_details(domains: &[Definition]) -> String {
             evidence,
             review,
             caveat,
+            fields,
         } = row.details;
         let prints = list(prints, |(client, text)| {
             format!("(C::new({:?}), {text:?}),", client.name())
@@ -306,6 +307,7 @@ fn host_details(domains: &[Definition]) -> String {
             ("addendum", addendum),
             ("review", review),
             ("caveat", caveat),
+            ("fields", fields),
         ];
         let texts = list(
             texts.iter().filter(|(_, text)| !text.is_empty()),

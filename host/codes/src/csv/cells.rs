@@ -15,10 +15,10 @@ const REQUIRED: [&str; 6] = [
     "message",
 ];
 #[rustfmt::skip]
-const OPTIONAL: [&str; 28] = [
+const OPTIONAL: [&str; 29] = [
     "context", "advice", "effect", "severity", "origin", "lost", "text", "status", "aliases", "errno", "closes", "retired",
     "source", "note", "mentions", "summary", "addendum", "parent", "second_parent", "raised_as", "upstream_retry",
-    "doubt", "match", "evidence", "review", "caveat", "reference", "rationale",
+    "doubt", "match", "evidence", "review", "caveat", "reference", "rationale", "fields",
 ];
 
 type Derive = fn(&str, &RowDecl) -> String;
@@ -243,6 +243,12 @@ impl<'a> Cells<'a> {
         cell.to_owned().leak()
     }
 
+    fn fields(&mut self) -> &'static str {
+        let cell = self.text("fields");
+        self.errors.extend(crate::Field::parse_all(cell).err());
+        cell
+    }
+
     /// Parses the row, or returns `None` if the row has no number. A built-in row may omit both its
     /// verdict and its message.
     pub(super) fn row(&mut self, domain: &str, line: usize, builtin: bool) -> Option<RowDecl> {
@@ -312,6 +318,7 @@ impl<'a> Cells<'a> {
                 evidence: evidence.unwrap_or(Evidence::Inferred),
                 review: self.text("review"),
                 caveat: self.text("caveat"),
+                fields: self.fields(),
             },
             line,
             native: self.native()?,

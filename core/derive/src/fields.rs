@@ -1,0 +1,115 @@
+//! Generates the code that logs the fields of a variant, and the names that the host prints.
+
+use proc_macro2::TokenStream;
+use quote::{format_ident, quote, quote_spanned};
+use syn::ext::IdentExt;
+use syn::spanned::Spanned;
+use syn::{Error, Ident, Member, Result, Type};
+
+/// A field that is logged.
+pub(crate) struct Field {
+    member: Member,
+    name: String,
+    encoding: Encoding,
+}
+
+enum Encoding {
+    Word,
+    /// The low word, and then the high word.
+    TwoWords { is_signed: bool },
+    Wrapped(Box<Type>),
+}
+
+impl Encoding {
+    /// The table is written before types are resolved, so integers are recognized by name. The
+    /// compiler checks that any other type has a code.
+    fn of(ty: &Type) -> Encoding {
+        let name = match ty {
+            Type::Group(group) => return Encoding::of(&group.elem), // from a `macro_rules!`
+            Type::Path(path) => path.path.get_ident().map(Ident::to_string),
+            _ => None,
+        };
+        match name.as_deref() {
+            Some("bool" | "u8" | "u16" | "u32" | "usize") => Encoding::Word,
+            Some("i8" | "i16" | "i32" | "isize") => Encoding::Word,
+            Some("u64") => Encoding::TwoWords { is_signed: false },
+            Some("i64") => Encoding::TwoWords { is_signed: true },
+            _ => Encoding::Wrapped(Box::new(ty.clone())),
+        }
+    }
+}
+
+impl Field {
+    /// Describes the field at `index` in a variant that has `count` fields.
+    pub(crate) fn new(field: &syn::Field, index: usize, count: usize) -> Result<Field> {
+        let encoding = Encoding::of(&field.ty);
+        let stem = match encoding {
+            Encoding::Wrapped(_) => "source",
+            _ => "value",
+        };
+        let (member, name) = match &field.ident {
+            Some(ident) => (ident.clone().into(), ident.unraw().to_string()),
+            None if count == 1 => (index.into(), stem.to_owned()),
+            None => (index.into(), format!("{stem}{index}")),
+        };
+        if !name.is_ascii() {
+            return Err(Error::new_spanned(field, "the name of a logged field must be ASCII"));
+        }
+        Ok(Field { member, name, encoding })
+    }
+
+    /// Returns the type of a wrapped error.
+    pub(crate) fn wrapped(&self) -> Option<&Type> {
+        match &self.encoding {
+            Encoding::Wrapped(ty) => Some(ty),
+            _ => None,
+        }
+    }
+}
+
+/// Returns the `fields` cell of the table.
+pub(crate) fn cell(fields: &[Field]) -> String {
+    let entry = |Field { name, encoding, .. }: &Field| match encoding {
+        Encoding::Word => name.clone(),
+        Encoding::TwoWords { is_signed: false } => format!("{name}:u64"),
+        Encoding::TwoWords { is_signed: true } => format!("{name}:i64"),
+        Encoding::Wrapped(_) => format!("{name}:code"),
+    };
+    fields.iter().map(entry).collect::<Vec<_>>().join(" ")
+}
+
+/// Generates a constant expression for the number of words in a variant. Evaluating it fails if
+/// they do not fit in a record.
+pub(crate) fn words(variant: &Ident, fields: &[Field]) -> TokenStream {
+    let sizes = fields.iter().map(|field| match &field.encoding {
+        Encoding::Word => quote!(1),
+        Encoding::TwoWords { .. } => quote!(2),
+        Encoding::Wrapped(ty) => {
+            quote_spanned!(ty.span()=> <#ty as ::derrno::internal::fields::Wrapped>::WORDS)
+        }
+    });
+    let message = format!(
+        "the fields of `{variant}` do not fit in the 4 arguments of a record (a 64-bit integer or \
+         a wrapped error takes 2); mark some with `#[derrno(skip)]`"
+    );
+    quote!({
+        let words: usize = #(#sizes)+*;
+        ::core::assert!(words <= ::derrno::log::MAX_ARGS, #message);
+        words
+    })
+}
+
+/// Generates the `match` arm that appends a variant's fields to `__args`.
+pub(crate) fn arm(variant: &Ident, fields: &[Field]) -> TokenStream {
+    let members = fields.iter().map(|field| &field.member);
+    let values: Vec<_> = (0..fields.len()).map(|i| format_ident!("__value{i}")).collect();
+    let mut args = quote!(__args);
+    for (field, value) in fields.iter().zip(&values) {
+        args = match &field.encoding {
+            Encoding::Word => quote!(#args.with(*#value)),
+            Encoding::TwoWords { .. } => quote!(#args.with(*#value as u32).with((*#value >> 32) as u32)),
+            Encoding::Wrapped(ty) => quote!(<#ty as ::derrno::internal::fields::Wrapped>::append(#value, #args)),
+        };
+    }
+    quote!(Self::#variant { #(#members: #values,)* .. } => #args,)
+}
