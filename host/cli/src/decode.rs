@@ -1,15 +1,22 @@
 //! `derrno decode`: prints the records that a device logged, and reports what was lost.
 
+mod boots;
+mod code;
+mod cpu;
 mod elf;
-#[cfg(feature = "parquet")]
+mod event;
 mod fleet;
+mod group;
 mod history;
-#[cfg(feature = "parquet")]
+mod images;
 mod interrupt;
 mod print;
+#[cfg(feature = "parquet")]
+mod rows;
 mod stream;
 #[cfg(test)]
 mod tests;
+mod timeline;
 
 use std::fs::File;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Read, Write, stderr, stdout};
@@ -24,10 +31,11 @@ use rustix::termios::{OptionalActions, tcgetattr, tcgetsid, tcsetattr};
 
 use crate::input;
 use crate::show::{Failure, Outcome, warn};
-use elf::Firmware;
-use history::{History, Totals};
+use history::Totals;
+use images::Images;
 use print::{Printer, Style};
 use stream::{Counts, Item, Splitter};
+use timeline::Timeline;
 
 /// The maximum size of a RAM dump, flash image or ELF file. Unlike streams, these files are read
 /// entirely into memory.
@@ -35,17 +43,24 @@ const MAX_IMAGE: u64 = 1 << 30;
 
 /// The arguments of `derrno decode`.
 #[derive(clap::Args)]
+#[command(group(clap::ArgGroup::new("fleet").conflicts_with_all(["follow", "baud", "ram", "flash"])))]
 pub(crate) struct Decode {
-    /// The file or serial device to read; if omitted or `-`, standard input is read. With
-    /// --parquet, any number of files and directories may be given
+    /// The file or serial device to read, or `-` for standard input. With --group or --parquet, any
+    /// number of files and directories may be given
+    #[arg(default_value = "-")]
     files: Vec<PathBuf>,
-    /// The firmware's ELF file, used to look up the source lines of call sites and the names of
-    /// custom codes
+    /// The firmware's ELF file, or a directory of them, for source lines, backtraces and the names of
+    /// custom codes (may be repeated)
     ///
-    /// Source lines are shown only for boots whose image ID matches the ELF file. If a boot did not
-    /// report an image ID, its source lines are marked with a trailing `?`.
-    #[arg(long, value_name = "FILE")]
-    elf: Option<PathBuf>,
+    /// Each boot is decoded with the file that matches its image ID, and with no other.
+    #[arg(long, value_name = "PATH")]
+    elf: Vec<PathBuf>,
+    /// Use the ELF file even where the log has no image ID, and mark the results with `?`
+    #[arg(long, requires = "elf", conflicts_with = "fleet")]
+    assume_elf: bool,
+    /// Add the verdict and the message to each record
+    #[arg(short, long, conflicts_with = "fleet")]
+    verbose: bool,
     /// Treat the input as a dump of the device's RAM, and print the records that the journal has
     /// not yet sent
     #[arg(long, conflicts_with_all = ["flash", "follow", "baud"])]
@@ -65,25 +80,31 @@ pub(crate) struct Decode {
     /// Set the baud rate of the serial device; by default it is left unchanged
     #[arg(long)]
     baud: Option<u32>,
+    /// Group the crashes and errors of many devices by firmware version and call site
+    ///
+    /// Each input file is the log of one device and is named after that device. A group is marked
+    /// `new` if no lower version in the input has the same code in the same function.
+    #[arg(long, group = "fleet")]
+    group: bool,
     /// Write the records from multiple devices to a Parquet file, or to standard output with `-`
     ///
     /// Each input file is the log of one device and is named after that device: `pump-7.log`
     /// belongs to `pump-7`. The columns are device, received (the time at which the file was
     /// written), time, count and args; code, kind, advice, effect, severity and lost as in
-    /// `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing and site as with
-    /// --json. Requires a build with `--features parquet`.
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "baud", "ram", "flash"])]
+    /// `derrno export`; and boot, last_time, last_boot, sequence, dropped, missing, site, version
+    /// and varied as with --json. Requires a build with `--features parquet`.
+    #[arg(long, value_name = "FILE", group = "fleet", conflicts_with = "json")]
     parquet: Option<PathBuf>,
-    /// With --parquet: read input lines that each contain a Unix timestamp, a device name and
-    /// hex-encoded bytes, as printed by `mosquitto_sub -F '%U %t %x'`
-    #[arg(long, requires = "parquet")]
+    /// With --group or --parquet: read input lines that each contain a Unix timestamp, a device
+    /// name and hex-encoded bytes, as printed by `mosquitto_sub -F '%U %t %x'`
+    #[arg(long, requires = "fleet")]
     lines: bool,
 }
 
 /// Prints the records of one device.
 struct Decoder<W> {
     printer: Printer<W>,
-    history: History,
+    timeline: Timeline,
     totals: Totals,
     /// Whether unreadable bytes are reported immediately, as well as in the summary.
     is_live: bool,
@@ -93,28 +114,32 @@ impl<W: Write> Decoder<W> {
     fn new(printer: Printer<W>) -> Decoder<W> {
         Decoder {
             printer,
-            history: History::default(),
+            timeline: Timeline::default(),
             totals: Totals::default(),
             is_live: false,
         }
     }
 
     fn record(&mut self, record: &Record) -> io::Result<()> {
-        self.history
-            .add(record, &mut self.totals)
-            .map_or(Ok(()), |entry| self.printer.entry(&entry))
+        self.item(Item::Record(record))
     }
 
     fn item(&mut self, item: Item<'_>) -> io::Result<()> {
         match item {
-            Item::Record(record) => self.record(record),
-            Item::Text(text) => self.printer.text(text),
             Item::Unreadable { what, offset, len } if self.is_live => {
-                self.printer.out.flush()?;
+                self.flush()?;
                 writeln!(stderr(), "derrno: {what} at offset {offset}, length {len}")
             }
-            Item::Unreadable { .. } => Ok(()),
+            item => self
+                .timeline
+                .push(item, &mut self.totals, &mut self.printer),
         }
+    }
+
+    /// Prints everything that has been read.
+    fn flush(&mut self) -> io::Result<()> {
+        self.timeline.flush(&mut self.printer)?;
+        self.printer.out.flush()
     }
 
     /// Prints the records of a flash image, which contains either derrno's store or frames that the
@@ -143,11 +168,9 @@ impl<W: Write> Decoder<W> {
     fn ram(&mut self, image: &[u8]) -> io::Result<usize> {
         let journals = dump::find(image);
         for journal in &journals {
-            self.history = History::default();
-            if let Some(firmware) = &mut self.printer.firmware {
-                firmware.forget_boots();
-                firmware.set_image(journal.boot, journal.image);
-            }
+            self.flush()?;
+            self.timeline = Timeline::default();
+            self.timeline.dumped_image = Some((journal.boot, journal.image));
             self.totals.corrupt_slots += journal.corrupt as u64;
             self.totals.truncated_journals += u64::from(journal.truncated);
             journal
@@ -161,18 +184,24 @@ impl<W: Write> Decoder<W> {
 
 /// Runs `derrno decode`.
 pub(crate) fn decode(args: &Decode) -> Outcome {
-    let firmware = args.elf.as_deref().map(load_firmware).transpose()?;
-    #[cfg(feature = "parquet")]
-    if let Some(path) = &args.parquet {
-        return fleet::decode(args, path);
-    }
-    #[cfg(not(feature = "parquet"))]
-    if args.parquet.is_some() {
-        return Err(Failure::missing_feature("parquet"));
-    }
+    let mut images = Images::open(&args.elf, args.assume_elf)?;
+    let status = match &args.parquet {
+        #[cfg(feature = "parquet")]
+        Some(path) => rows::decode(args, &mut images, path),
+        #[cfg(not(feature = "parquet"))]
+        Some(_) => Err(Failure::missing_feature("parquet")),
+        None if args.group => group::decode(args, &mut images),
+        None => return decode_device(args, images),
+    };
+    images.warnings.iter().for_each(warn);
+    status
+}
+
+/// Prints the log of one device.
+fn decode_device(args: &Decode, images: Images) -> Outcome {
     if args.files.len() > 1 {
         return Err(Failure::Usage(
-            "decode one log at a time, or use --parquet FILE for many".to_owned(),
+            "decode one log at a time, or use --group or --parquet FILE for many".to_owned(),
         ));
     }
     let name = args
@@ -189,9 +218,10 @@ pub(crate) fn decode(args: &Decode) -> Outcome {
     let out = BufWriter::with_capacity(64 << 10, stdout().lock());
     let mut decoder = Decoder {
         is_live: args.follow,
-        ..Decoder::new(Printer::new(out, style, firmware))
+        ..Decoder::new(Printer::new(out, style, images))
     };
     decoder.printer.keep_credentials = args.keep_credentials;
+    decoder.printer.is_verbose = args.verbose;
     let counts = if args.ram {
         if decoder.ram(&read_image(input).map_err(failed)?)? == 0 {
             return Err(Failure::Unknown(format!(
@@ -204,11 +234,9 @@ pub(crate) fn decode(args: &Decode) -> Outcome {
     } else {
         read_stream(input, len, &mut decoder, failed)?
     };
-    decoder.printer.out.flush()?;
+    decoder.flush()?;
     let status = report(&decoder.totals, &counts)?;
-    for warning in decoder.printer.firmware.iter().flat_map(Firmware::warnings) {
-        warn(warning);
-    }
+    decoder.printer.images.warnings.iter().for_each(warn);
     if decoder.printer.masked > 0 {
         let masked = history::Count(decoder.printer.masked, "credential");
         warn(format_args!(
@@ -230,20 +258,6 @@ fn report(totals: &Totals, counts: &Counts) -> io::Result<u8> {
         writeln!(stderr(), "derrno: {line}")?;
     }
     Ok(u8::from(!totals.losses(counts).is_empty()))
-}
-
-/// Reads an ELF file and registers its custom domains.
-fn load_firmware(path: &Path) -> Result<Firmware, Failure> {
-    let name = path.display().to_string();
-    let bytes = File::open(path)
-        .and_then(read_image)
-        .map_err(|error| Failure::Io(name.clone(), error))?;
-    let bytes = &*bytes.leak();
-    let firmware = Firmware::parse(bytes)
-        .map_err(|error| Failure::Usage(format!("{name}: not a valid ELF file: {error}")))?;
-    derrno_codes::custom::load_elf(&name, bytes)
-        .map_err(|invalid| Failure::Usage(invalid.to_string()))?;
-    Ok(firmware)
 }
 
 fn read_image(input: impl Read) -> io::Result<Vec<u8>> {
@@ -272,7 +286,10 @@ fn read_stream(
             Ok(0) => break,
             Ok(read) => {
                 splitter.push(&buffer[..read], &mut |item| decoder.item(item))?;
-                decoder.printer.out.flush()?;
+                // The next read may block.
+                if decoder.is_live || len.is_none() {
+                    decoder.flush()?;
+                }
                 bar.inc(read as u64);
             }
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
@@ -283,7 +300,10 @@ fn read_stream(
             {
                 break;
             }
-            Err(error) => return Err(failed(error)),
+            Err(error) => {
+                decoder.flush()?;
+                return Err(failed(error));
+            }
         }
     }
     splitter.finish(&mut |item| decoder.item(item))?;

@@ -80,8 +80,8 @@ enum Command {
     },
     /// Decode a device's log from a stream, a flash image or a RAM dump
     ///
-    /// Each record is printed on one line: seconds since boot, severity, code, `xCOUNT until TIME`
-    /// if the event was repeated, [ARGUMENTS], the call site, and then the verdict and the message.
+    /// Each record is printed on one line: seconds since boot, severity, code, arguments, `xCOUNT
+    /// until TIME` if the event was repeated, and the call site. A backtrace follows a crash.
     /// Lines that start with `--` report boots, drops and gaps. Text between frames is printed, and
     /// defmt frames are skipped. A summary is written to standard error. Exit status: 0 if no data
     /// loss was detected, 1 if events were lost or bytes were unreadable, 2 if the input could not

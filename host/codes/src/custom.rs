@@ -40,8 +40,15 @@ pub fn read(file: &str, contents: &[u8]) -> Result<Vec<Definition>, Invalid> {
     Ok(domains)
 }
 
+/// Returns the domains in an ELF file, if any, without registering them. `file` is used in error
+/// messages.
+///
 /// `#[derive(ToCode)]` appends one NUL-terminated CSV file for each enum to the `.derrno` section.
-fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
+///
+/// # Errors
+///
+/// Fails if the contents are corrupt.
+pub fn read_elf(file: &str, elf: &[u8]) -> Result<Vec<Definition>, Invalid> {
     let corrupt =
         |error: object::Error| invalid(file, 0, format!("cannot read the ELF file: {error}"));
     let elf = object::File::parse(elf).map_err(corrupt)?;
@@ -80,17 +87,6 @@ pub fn load(path: &Path) -> Result<Vec<&'static Table>, Invalid> {
     let file = path.display().to_string();
     let contents = std::fs::read(path).map_err(|error| invalid(&file, 0, error.to_string()))?;
     register(&file, read(&file, &contents)?)
-}
-
-/// Registers any tables that are embedded in an ELF file. A file without tables is not an error.
-/// `file` is used in error messages.
-///
-/// # Errors
-///
-/// Fails if the contents are corrupt, or if a different table already uses the number or name of
-/// one of the domains.
-pub fn load_elf(file: &str, elf: &[u8]) -> Result<Vec<&'static Table>, Invalid> {
-    register(file, read_elf(file, elf)?)
 }
 
 fn register(file: &str, definitions: Vec<Definition>) -> Result<Vec<&'static Table>, Invalid> {

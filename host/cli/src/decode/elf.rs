@@ -1,341 +1,280 @@
-//! `--elf`: resolves code addresses to source lines, unless the records come from different
-//! firmware.
+//! Resolves addresses and custom codes in one ELF file.
 
+mod dwarf;
 #[cfg(all(test, target_os = "linux"))]
 mod tests;
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
+use std::fmt::{self, Display, Write};
 use std::path::{Path, PathBuf};
 
-use addr2line::gimli::{self, Dwarf, EndianSlice, RunTimeEndian, SectionId};
-use addr2line::{Context, Frame};
-use derrno::log::Record;
-use object::SectionKind::{Data, ReadOnlyData, ReadOnlyString, Text};
-use object::{Object, ObjectSection, ObjectSymbol, SymbolKind};
+use addr2line::{Context, Location};
+use derrno::{Domain, Table};
+use derrno_codes::{Definition, custom};
+use derrno_report::printable;
+use object::SectionKind::{self, Data, ReadOnlyData, ReadOnlyString, Text};
+use object::{Architecture, Object, ObjectSection, ObjectSymbol, SymbolKind};
+use serde_json::{Value, json};
 
-use super::history::is_reset;
+use super::cpu;
 
-/// addr2line recurses into nested entries, so debug information nested more deeply than this could
-/// overflow the stack.
-const MAX_DEPTH: isize = 200;
+/// The maximum length of a function name, and of a panic's file name, in bytes.
+const MAX_NAME: usize = 1024;
 
-/// The maximum length of a panic's source file name that is read from the firmware.
-const MAX_FILE_NAME: u32 = 1024;
+/// Parts of the paths at which the sources of language runtimes are built.
+const RUNTIMES: [&str; 7] = [
+    "/library/core/src/",
+    "/library/alloc/src/",
+    "/compiler-builtins/",
+    "/compiler_builtins",
+    "/newlib/",
+    "/picolibc/",
+    "/libgcc/",
+];
 
-type Reader = EndianSlice<'static, RunTimeEndian>;
-
-/// A line of source code.
-pub(super) struct Location {
-    pub(super) file: String,
-    pub(super) line: u32,
-    /// Whether the device's image ID confirmed that the device was running this ELF file.
-    pub(super) is_verified: bool,
+/// A place in the program. Its strings are safe to print.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Frame {
+    pub(super) file: Option<String>,
+    pub(super) line: Option<u32>,
+    pub(super) function: Option<String>,
+    /// An address within the instruction, or 0.
+    pub(super) address: u32,
+    /// Whether the code belongs to derrno or to the language's runtime.
+    pub(super) is_library: bool,
 }
 
-/// The firmware's ELF file, and a record of which boots ran this firmware.
-pub(super) struct Firmware {
+impl Frame {
+    pub(super) fn at(address: u32) -> Frame {
+        Frame {
+            address,
+            ..Frame::default()
+        }
+    }
+
+    pub(super) fn is_resolved(&self) -> bool {
+        self.file.is_some() || self.function.is_some()
+    }
+
+    /// Describes the place as precisely as it is known, as in `at main.c:7`.
+    pub(super) fn position(&self) -> String {
+        match (&self.file, self.line, self.address) {
+            (Some(file), Some(line), _) => format!("at {file}:{line}"),
+            (_, Some(line), 0) => format!("on line {line}"),
+            (_, Some(line), address) => format!("on line {line} at {address:#010x}"),
+            (_, None, address) => format!("at {address:#010x}"),
+        }
+    }
+
+    pub(super) fn json(&self) -> Value {
+        let address = Some(self.address).filter(|address| *address != 0);
+        json!({"address": address, "function": self.function, "file": self.file, "line": self.line})
+    }
+}
+
+impl Display for Frame {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "{} {}",
+            self.function.as_deref().unwrap_or("code"),
+            self.position()
+        )
+    }
+}
+
+/// The ELF file of one firmware image.
+pub(super) struct Elf {
     file: object::File<'static>,
-    lines: Option<Context<Reader>>,
-    /// The image IDs that identify this file; see WIRE.md.
-    ids: Vec<u32>,
-    /// For each boot that reported an image ID, whether the device was running this ELF file.
-    boots: HashMap<u16, bool>,
-    /// Whether the last image ID belonged to different firmware.
-    last_was_other: bool,
+    lines: Option<Context<dwarf::Reader>>,
+    /// The size and the symbol of each function, by address.
+    functions: BTreeMap<u64, (u64, &'static str)>,
+    tables: Vec<(&'static Table, Definition)>,
     /// Paths are shown relative to this directory.
     directory: PathBuf,
-    warnings: Vec<&'static str>,
 }
 
-impl Firmware {
-    /// Parses an ELF file. Missing or corrupt debug information is a [warning](Self::warnings), not
-    /// an error.
-    pub(super) fn parse(bytes: &'static [u8]) -> Result<Firmware, object::Error> {
-        let file = object::File::parse(bytes)?;
-        let build_id = file
-            .build_id()
-            .ok()
-            .flatten()
-            .and_then(|id| id.first_chunk().copied());
-        let text = file
-            .section_by_name(".text")
-            .and_then(|section| section.data().ok());
-        let ids = build_id
-            .map(u32::from_le_bytes)
-            .into_iter()
-            .chain(text.map(checksum))
+impl Elf {
+    /// Missing or corrupt debug information is reported to `warn`, and is not an error.
+    pub(super) fn new(
+        file: object::File<'static>,
+        domains: Vec<Definition>,
+        mut warn: impl FnMut(&str),
+    ) -> Elf {
+        let thumb_bit = u64::from(file.architecture() == Architecture::Arm);
+        let functions: BTreeMap<_, _> = file
+            .symbols()
+            .filter(|symbol| symbol.kind() == SymbolKind::Text && symbol.size() > 0)
+            .filter_map(|symbol| {
+                Some((
+                    symbol.address() & !thumb_bit,
+                    (symbol.size(), symbol.name().ok()?),
+                ))
+            })
             .collect();
-        let mut warnings = Vec::new();
-        let lines = if file.section_by_name(".debug_line").is_none() {
-            warnings
-                .push("the ELF file has no debug information; build with `debug = true` or `-g`");
-            None
-        } else {
-            let lines = debug_information(&file);
-            warnings.extend(
-                lines
-                    .is_none()
-                    .then_some("the ELF file's debug information is corrupt or compressed"),
-            );
-            lines
-        };
-        let directory = std::env::current_dir().unwrap_or_default();
-        Ok(Firmware {
-            file,
-            lines,
-            ids,
-            boots: HashMap::new(),
-            last_was_other: false,
-            directory,
-            warnings,
-        })
-    }
-
-    /// Returns warnings about addresses that could not be resolved or verified.
-    pub(super) fn warnings(&self) -> &[&'static str] {
-        &self.warnings
-    }
-
-    fn warn(&mut self, warning: &'static str) {
-        if !self.warnings.contains(&warning) {
-            self.warnings.push(warning);
+        let lines = dwarf::load(&file, functions.contains_key(&0));
+        if file.section_by_name(".debug_line").is_none() {
+            warn("no debug information; build with `debug = true` or `-g`");
+        } else if lines.is_none() {
+            warn("the debug information is corrupt or compressed");
         }
-    }
-
-    /// Clears the recorded boots. Call this when the device restarts its boot numbering.
-    pub(super) fn forget_boots(&mut self) {
-        self.boots.clear();
-    }
-
-    /// Records the image ID if `record` reports a reset.
-    pub(super) fn observe(&mut self, record: &Record) {
-        if let (true, [_, image, ..]) = (is_reset(record.status), &record.args[..]) {
-            // A merged record can skip boots, which may have run different firmware.
-            let later = record.last_boot.wrapping_sub(record.boot);
-            let between = if u32::from(later) + 1 == record.count {
-                1..later.min(256)
+        let mut tables: Vec<(_, Definition)> = Vec::new();
+        for domain in &domains {
+            if domains
+                .iter()
+                .any(|other| other.number == domain.number && !is_same(other, domain))
+            {
+                warn(&format!(
+                    "several enums use domain {:#x}; give each its own",
+                    domain.number
+                ));
             } else {
-                0..0
-            };
-            for offset in between.chain([0, later]) {
-                self.set_image(record.boot.wrapping_add(offset), *image);
+                tables.push((custom::table(domain), domain.clone()));
             }
         }
-    }
-
-    /// Records which firmware was running during a boot. An ID of 0 means that the firmware is
-    /// unknown.
-    pub(super) fn set_image(&mut self, boot: u16, image: u32) {
-        if image == 0 {
-            return;
-        }
-        self.last_was_other = !self.ids.contains(&image);
-        self.boots.insert(boot, !self.last_was_other);
-        if self.last_was_other {
-            self.warn(
-                "some records come from other firmware than the ELF file; their call sites are shown as \
-                 addresses, and the names of custom codes may be wrong",
-            );
+        Elf {
+            file,
+            lines,
+            functions,
+            tables,
+            directory: std::env::current_dir().unwrap_or_default(),
         }
     }
 
-    /// Returns the source line of an instruction that ran in the given boot.
-    pub(super) fn locate(&mut self, boot: u16, address: u32) -> Option<Location> {
-        self.resolve(boot, |firmware| firmware.find_line(address.into()))
+    /// Returns a custom domain that the firmware declares.
+    pub(super) fn table(&self, domain: Domain) -> Option<&(&'static Table, Definition)> {
+        self.tables
+            .iter()
+            .find(|(table, _)| table.domain() == domain)
+    }
+
+    fn read(&self, kinds: &[SectionKind], address: u32, len: u32) -> Option<&'static [u8]> {
+        self.file
+            .sections()
+            .filter(|section| kinds.contains(&section.kind()))
+            .find_map(|section| section.data_range(address.into(), len.into()).ok()?)
+    }
+
+    /// Returns an address within the call instruction, if `word` is a return address.
+    pub(super) fn call_before(&self, word: u32) -> Option<u32> {
+        cpu::call_before(self.file.architecture(), word, |address, len| {
+            let bytes = self.read(&[Text], address, len)?.iter();
+            Some(bytes.rfold(0, |bits, byte| bits << 8 | u32::from(*byte)))
+        })
     }
 
     /// Returns the location of a Rust panic, whose file name is stored in the firmware's flash.
-    pub(super) fn locate_panic(
-        &mut self,
-        boot: u16,
-        line: u32,
-        name: u32,
-        len: u32,
-    ) -> Option<Location> {
-        self.resolve(boot, |firmware| {
-            let sections = firmware.file.sections();
-            let bytes = sections
-                .filter(|section| {
-                    matches!(section.kind(), Text | Data | ReadOnlyData | ReadOnlyString)
-                })
-                .find_map(|section| section.data_range(name.into(), len.into()).ok()?)
-                .filter(|_| (1..=MAX_FILE_NAME).contains(&len))?;
-            Some((std::str::from_utf8(bytes).ok()?.to_owned(), line))
-        })
+    pub(super) fn panic_location(&self, line: u32, name: u32, len: u32) -> Option<Frame> {
+        let name = self
+            .read(&[Text, Data, ReadOnlyData, ReadOnlyString], name, len)
+            .filter(|name| (1..=MAX_NAME).contains(&name.len()))?;
+        let location = Location {
+            file: Some(std::str::from_utf8(name).ok()?),
+            line: Some(line),
+            column: None,
+        };
+        Some(self.frame(0, None, Some(location)))
     }
 
-    fn resolve(
-        &mut self,
-        boot: u16,
-        find: impl FnOnce(&Self) -> Option<(String, u32)>,
-    ) -> Option<Location> {
-        let is_verified = match self.boots.get(&boot) {
-            Some(true) => true,
-            None if !self.last_was_other => false,
-            _ => return None,
-        };
-        let Some((file, line)) = find(self) else {
-            self.warn("the ELF file has no source line for some addresses");
-            return None;
-        };
-        if !is_verified {
-            self.warn("a line marked `?` is only right if the device ran this ELF file; its boot reported no image ID");
-        }
-        let file = Path::new(&file)
-            .strip_prefix(&self.directory)
-            .unwrap_or(Path::new(&file));
-        Some(Location {
-            file: file.display().to_string(),
-            line,
-            is_verified,
-        })
+    /// Returns the symbol of the function that contains an address.
+    pub(super) fn symbol(&self, address: u32) -> Option<&'static str> {
+        let (start, (size, name)) = self.functions.range(..=u64::from(address)).next_back()?;
+        (u64::from(address) - start < *size).then_some(name)
     }
 
-    fn find_line(&self, address: u64) -> Option<(String, u32)> {
-        let contains = |section: &object::Section<'_, '_>| {
-            address
-                .checked_sub(section.address())
-                .is_some_and(|offset| offset < section.size())
-        };
-        self.file
-            .sections()
-            .find(|section| section.kind() == Text && contains(section))?;
-        let lines = self.lines.as_ref()?;
-        let known = |location: addr2line::Location<'_>| {
-            Some((
-                location.file?.to_owned(),
-                location.line.filter(|line| *line != 0)?,
-            ))
-        };
-        let mut frames = lines.find_frames(address).skip_all_loads().ok()?;
-        let mut skipped = false;
-        while let Some(frame) = frames.next().ok()? {
-            if !is_library(&frame) {
-                if skipped {
-                    return known(frame.location?);
-                }
-                break;
-            }
-            skipped = true;
-        }
-        known(lines.find_location(address).ok()??)
-    }
-}
-
-/// Whether an inlined frame belongs to derrno's logger or to Rust's standard library rather than to
-/// the calling code.
-fn is_library(frame: &Frame<'_, Reader>) -> bool {
-    let name = frame
-        .function
-        .as_ref()
-        .and_then(|function| function.raw_name().ok())
-        .unwrap_or_default();
-    let file = frame
-        .location
-        .as_ref()
-        .and_then(|location| location.file)
-        .unwrap_or_default()
-        .replace('\\', "/");
-    // With `debug = "line-tables-only"`, function names do not include the crate name.
-    name.contains("9derrno_rt")
-        || name.contains("6derrno3log")
-        || name.starts_with("site<") && file.ends_with("/src/lib.rs")
-        || name.starts_with("log_err<") && file.ends_with("/src/log/logger.rs")
-        || file.contains("/library/core/src/")
-}
-
-/// Computes the image ID of a `.text` section.
-fn checksum(text: &[u8]) -> u32 {
-    let words = text
-        .as_chunks()
-        .0
-        .iter()
-        .map(|word| u32::from_le_bytes(*word));
-    words.fold(0, |sum, word| {
-        (sum.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b1)
-    })
-}
-
-fn debug_information(file: &object::File<'static>) -> Option<Context<Reader>> {
-    let endian = if file.is_little_endian() {
-        RunTimeEndian::Little
-    } else {
-        RunTimeEndian::Big
-    };
-    let load = |id: SectionId| -> Result<Reader, ()> {
-        let data = match file
-            .section_by_name(id.name())
-            .map(|section| section.uncompressed_data())
+    /// Returns the function that contains an instruction, preceded by the application's functions
+    /// that were inlined there, innermost first. There is always at least one frame.
+    pub(super) fn frames(&self, address: u32) -> Vec<Frame> {
+        let mut found = Vec::new();
+        if self.read(&[Text], address, 1).is_some()
+            && let Some(lines) = &self.lines
+            && let Ok(mut frames) = lines.find_frames(address.into()).skip_all_loads()
         {
-            None => &[],
-            Some(Ok(std::borrow::Cow::Borrowed(data))) => data,
-            Some(_) => return Err(()),
-        };
-        let data = if id == SectionId::DebugLine {
-            without_discarded_code(file, data)
-        } else {
-            data
-        };
-        Ok(EndianSlice::new(data, endian))
-    };
-    let dwarf = Dwarf::load(load).ok()?;
-    if !is_shallow(&dwarf).ok()? {
-        return None;
-    }
-    Context::from_dwarf(dwarf).ok()
-}
-
-/// Linkers move the line entries of discarded functions to address 0. On a chip whose flash starts
-/// there, these entries would shadow those of real code, so this function moves them to the address
-/// that DWARF reserves for discarded code.
-fn without_discarded_code(file: &object::File<'_>, lines: &'static [u8]) -> &'static [u8] {
-    let is_function_at_0 = |symbol: object::Symbol<'_, '_>| {
-        symbol.kind() == SymbolKind::Text
-            && symbol.address() <= 1
-            && symbol.size() > 0
-            && !symbol.is_undefined()
-    };
-    if file.symbols().any(is_function_at_0) {
-        return lines;
-    }
-    let width = if file.is_64() { 8 } else { 4 };
-    let set_address_0 = &[
-        0,
-        width as u8 + 1,
-        gimli::DW_LNE_set_address.0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-    ][..3 + width];
-    let patched = lines.to_vec().leak();
-    for (at, _) in lines
-        .windows(3 + width)
-        .enumerate()
-        .filter(|(_, window)| *window == set_address_0)
-    {
-        patched[at + 3..][..width].fill(0xff);
-    }
-    patched
-}
-
-fn is_shallow(dwarf: &Dwarf<Reader>) -> gimli::Result<bool> {
-    let mut units = dwarf.units();
-    while let Some(unit) = units.next()? {
-        let abbreviations = dwarf.abbreviations(&unit)?;
-        let mut entries = unit.entries_raw(&abbreviations, None)?;
-        while !entries.is_empty() {
-            if let Some(abbreviation) = entries.read_abbreviation()? {
-                entries.skip_attributes(abbreviation.attributes())?;
-            }
-            if !(-MAX_DEPTH..=MAX_DEPTH).contains(&entries.next_depth()) {
-                return Ok(false);
+            while let Ok(Some(frame)) = frames.next() {
+                let name = frame
+                    .function
+                    .and_then(|function| function.name.to_string().ok());
+                found.push((name, frame.location));
             }
         }
+        let (name, location) = found.pop().unwrap_or_default();
+        let outermost = self.frame(address, self.symbol(address).or(name), location);
+        found
+            .into_iter()
+            .map(|(name, location)| self.frame(address, name, location))
+            .filter(|frame| !frame.is_library)
+            .chain([outermost])
+            .collect()
     }
-    Ok(true)
+
+    fn frame(&self, address: u32, symbol: Option<&str>, location: Option<Location<'_>>) -> Frame {
+        let function = symbol.map(demangle);
+        let (file, line) = location.map_or((None, None), |at| (at.file, at.line));
+        let relative = |file| {
+            let path = Path::new(file);
+            printable(
+                &path
+                    .strip_prefix(&self.directory)
+                    .unwrap_or(path)
+                    .to_string_lossy(),
+            )
+        };
+        Frame {
+            is_library: is_library(function.as_deref().unwrap_or(""), file.unwrap_or("")),
+            file: file.map(relative),
+            line: line.filter(|line| *line != 0),
+            function,
+            address,
+        }
+    }
+}
+
+/// Whether two declarations give their codes the same names.
+fn is_same(a: &Definition, b: &Definition) -> bool {
+    let names = |row: &derrno_codes::RowDecl| (row.native, row.name, row.details.fields);
+    a.name == b.name && a.rows.iter().map(names).eq(b.rows.iter().map(names))
+}
+
+/// Whether code belongs to derrno's logger or to the language's runtime, not to the application.
+fn is_library(function: &str, file: &str) -> bool {
+    let file = file.replace('\\', "/");
+    ["derrno::", "derrno_rt::", "derrno_log_", "core::"].iter().any(|start| function.starts_with(start))
+        || function.ends_with("rust_begin_unwind")
+        || function.contains(" as derrno::log::")
+        // With `debug = "line-tables-only"`, the names of inlined functions have no path.
+        || function.starts_with("site<") && file.ends_with("/src/lib.rs")
+        || function.starts_with("log_err<") && file.ends_with("/src/log/logger.rs")
+        || RUNTIMES.iter().any(|part| file.contains(part))
+}
+
+/// Returns the name of a Rust, C++ or C function, without anything that varies between builds.
+fn demangle(symbol: &str) -> String {
+    /// Stops at `MAX_NAME` bytes, because a short symbol can expand to an enormous name.
+    struct Bounded(String);
+
+    impl Write for Bounded {
+        fn write_str(&mut self, text: &str) -> fmt::Result {
+            if self.0.len() + text.len() > MAX_NAME {
+                return Err(fmt::Error);
+            }
+            self.0.write_str(text)
+        }
+    }
+
+    // GCC appends suffixes such as `.isra.0`.
+    let plain = symbol.split('.').next().unwrap_or(symbol);
+    let mut name = Bounded(String::new());
+    let written = if let Ok(rust) = rustc_demangle::try_demangle(symbol) {
+        write!(name, "{rust:#}")
+    } else if plain.starts_with("_Z")
+        && let Ok(cpp) = cpp_demangle::Symbol::new(plain)
+    {
+        let options = cpp_demangle::DemangleOptions::new()
+            .no_params()
+            .no_return_type();
+        cpp.structured_demangle(&mut name, &options)
+    } else {
+        name.write_str(plain)
+    };
+    printable(&name.0) + if written.is_ok() { "" } else { "..." }
 }

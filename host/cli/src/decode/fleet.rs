@@ -1,162 +1,51 @@
-//! `--parquet`: writes the records from multiple devices to a single table.
+//! Reads the logs of many devices, for `--group` and `--parquet`.
 
 use std::collections::HashMap;
 use std::fmt::Display;
 use std::io::{self, BufRead, BufReader, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{Instant, UNIX_EPOCH};
 
-use derrno::Status;
 use walkdir::WalkDir;
 
-use super::history::{Count, History, Totals};
+use super::history::{Count, Totals};
 use super::interrupt::Interrupt;
-use super::print::MAX_CACHED;
 use super::stream::{Item, Splitter};
+use super::timeline::{Sink, Timeline};
 use super::{Decode, report};
-use crate::parquet::{Cell, Table};
-use crate::show::{Outcome, warn};
-use crate::{export, output};
+use crate::show::{Failure, Outcome, warn};
 
-/// The columns. Their names and order are stable, and new ones are appended.
-const COLUMNS: [&str; 20] = [
-    "binary device (UTF8)",
-    "int64 received (TIMESTAMP(MILLIS,true))",
-    "int64 time",
-    "int64 count",
-    "binary args (UTF8)",
-    "binary code (UTF8)",
-    "binary kind (UTF8)",
-    "binary advice (UTF8)",
-    "binary effect (UTF8)",
-    "binary severity (UTF8)",
-    "binary lost (UTF8)",
-    "int64 boot",
-    "int64 last_time",
-    "int64 last_boot",
-    "int64 sequence",
-    "int64 dropped",
-    "int64 missing",
-    "int64 site",
-    "binary doubt (UTF8)",
-    "binary facts (UTF8)",
-];
+/// The maximum length of a line with `--lines`, in bytes.
+const MAX_LINE: u64 = 16 << 20;
 
-/// The output table, and the cell values shared by the rows that are written next.
-struct Rows {
-    table: Table,
-    device: Cell,
-    received: Cell,
-    verdicts: HashMap<Status, ([Cell; 6], [Cell; 2])>,
-    totals: Totals,
+/// Receives the records of many devices.
+pub(super) trait Collector: Sink {
+    /// Starts a log, which was received at the given Unix time in milliseconds.
+    fn begin(&mut self, device: &str, received: i64);
+
+    /// Completes the output.
+    fn finish(self) -> Result<(), Failure>;
 }
 
-impl Rows {
-    fn push(&mut self, item: Item<'_>, history: &mut History) -> io::Result<()> {
-        let Item::Record(record) = item else {
-            return Ok(());
-        };
-        let Some(entry) = history.add(record, &mut self.totals) else {
-            return Ok(());
-        };
-        let text = |text: &str| Cell::Text(text.into());
-        let number = |number: u32| Cell::Number(number.into());
-        if self.verdicts.len() > MAX_CACHED {
-            self.verdicts.clear();
-        }
-        let code = record.status;
-        let (verdict, doubt_and_facts) = self.verdicts.entry(code).or_insert_with(|| {
-            let verdict = code.verdict();
-            let (kind, advice, effect) = (
-                verdict.kind().name(),
-                verdict.advice().name(),
-                verdict.effect().name(),
-            );
-            let optional = |names: serde_json::Value| names.as_str().map_or(Cell::Null, text);
-            let cells = [
-                // Without the facts, the code can be joined with the output of `derrno export`.
-                &code.without_facts().to_string(),
-                kind,
-                advice,
-                effect,
-                verdict.severity().name(),
-                verdict.lost().name(),
-            ];
-            (
-                cells.map(text),
-                [export::doubt(verdict), export::facts(code)].map(optional),
-            )
-        });
-        let args: Vec<_> = record.args.iter().map(u32::to_string).collect();
-        let event = [
-            self.device.clone(),
-            self.received.clone(),
-            number(record.time),
-            number(record.count),
-            if args.is_empty() {
-                Cell::Null
-            } else {
-                text(&args.join(" "))
-            },
-        ];
-        let numbering = [
-            record.boot.into(),
-            record.last_time,
-            record.last_boot.into(),
-            record.sequence,
-            record.dropped,
-            entry.missing,
-            record.site,
-        ];
-        self.table.push(
-            event
-                .into_iter()
-                .chain(verdict.iter().cloned())
-                .chain(numbering.map(number))
-                .chain(doubt_and_facts.iter().cloned()),
-        )
-    }
-}
-
-/// Reads all logs and writes one table.
-pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
+/// Passes all logs to `collector`, and prints the summary.
+pub(super) fn read(
+    args: &Decode,
+    interrupt: &Interrupt,
+    collector: impl Collector,
+    is_output: impl Fn(&Path) -> bool,
+) -> Outcome {
     let start = Instant::now();
-    let stdin = [PathBuf::from("-")];
-    let inputs = if args.files.is_empty() {
-        &stdin[..]
-    } else {
-        &args.files
-    };
-    output::check(path, b"PAR1", inputs)?;
-    let interrupt = Interrupt::register()?;
-    let rows = Rows {
-        table: Table::new(&COLUMNS, path)?,
-        device: Cell::Null,
-        received: Cell::Null,
-        verdicts: HashMap::new(),
-        totals: Totals::default(),
-    };
     let mut fleet = Fleet {
-        rows,
+        collector,
+        totals: Totals::default(),
         interrupt: interrupt.clone(),
         splitter: Splitter::default(),
-        histories: HashMap::new(),
+        timelines: HashMap::new(),
         buffer: vec![0; 64 << 10],
         logs: 0,
         failed: 0,
     };
-    // The output file may be inside an input directory.
-    let written = [
-        std::fs::metadata(path),
-        fleet.rows.table.output.file().metadata(),
-    ];
-    let is_output = |input: &Path| {
-        written
-            .iter()
-            .flatten()
-            .any(|file| file.is_file() && output::is_same_file(input, file))
-    };
-    for path in inputs {
+    for path in &args.files {
         let entries = WalkDir::new(if path == Path::new("-") {
             Path::new("/dev/stdin")
         } else {
@@ -172,40 +61,42 @@ pub(super) fn decode(args: &Decode, path: &Path) -> Outcome {
         }
     }
     let Fleet {
-        rows,
+        collector,
+        totals,
         splitter,
         logs,
         failed,
         ..
     } = fleet;
-    rows.table.finish()?;
+    collector.finish()?;
     warn(format_args!(
         "{} in {:.1} s",
         Count(logs, "log"),
         start.elapsed().as_secs_f64()
     ));
-    let status = report(&rows.totals, &splitter.counts)?;
+    let status = report(&totals, &splitter.counts)?;
     if interrupt.is_set() {
-        warn("interrupted; the table has the records that were read so far");
+        warn("interrupted; the output has the records that were read so far");
         return Ok(130);
     }
     Ok(if failed > 0 { 2 } else { status })
 }
 
-/// Reads logs into the table. Its methods return only output errors; input errors are reported and
+/// Reads logs into a collector. Its methods return only output errors; input errors are reported and
 /// skipped.
-struct Fleet {
-    rows: Rows,
+struct Fleet<C> {
+    collector: C,
+    totals: Totals,
     interrupt: Interrupt,
     splitter: Splitter,
     /// With `--lines`, the messages from different devices are interleaved.
-    histories: HashMap<String, History>,
+    timelines: HashMap<String, Timeline>,
     buffer: Vec<u8>,
     logs: u64,
     failed: u64,
 }
 
-impl Fleet {
+impl<C: Collector> Fleet<C> {
     /// Reports an input that cannot be read. The other inputs are still read.
     fn skip(&mut self, what: impl Display, why: impl Display) -> io::Result<()> {
         self.failed += 1;
@@ -230,8 +121,8 @@ impl Fleet {
             Err::<_, io::Error>(error) => return self.skip(path.display(), error),
         };
         self.begin(&name(path), written as i64);
-        let mut history = History::default();
-        let mut push = |item: Item<'_>| self.rows.push(item, &mut history);
+        let mut timeline = Timeline::default();
+        let mut push = |item: Item<'_>| timeline.push(item, &mut self.totals, &mut self.collector);
         let error = loop {
             match file.read(&mut self.buffer) {
                 Ok(0) => break None,
@@ -241,20 +132,24 @@ impl Fleet {
             }
         };
         self.splitter.finish(&mut push)?;
+        timeline.flush(&mut self.collector)?;
         error.map_or(Ok(()), |error| self.skip(path.display(), error))
     }
 
     /// Reads lines that each contain a time, a device name and hex-encoded bytes.
     fn lines(&mut self, path: &Path) -> io::Result<()> {
-        let file = match self.interrupt.open(path) {
+        let mut file = match self.interrupt.open(path) {
             Ok(file) => BufReader::new(file),
             Err(error) => return self.skip(path.display(), error),
         };
-        for (number, line) in (1_u64..).zip(file.split(b'\n')) {
-            let line = match line {
-                Ok(line) => line,
+        for number in 1_u64.. {
+            let mut line = Vec::new();
+            match file.by_ref().take(MAX_LINE).read_until(b'\n', &mut line) {
+                Ok(0) => break,
+                Ok(len) if (len as u64) < MAX_LINE => {}
+                Ok(_) => return self.skip(path.display(), "a line is longer than 16 MiB"),
                 Err(error) => return self.skip(path.display(), error),
-            };
+            }
             let Some((received, name, bytes)) =
                 std::str::from_utf8(&line).ok().and_then(parse_line)
             else {
@@ -263,17 +158,18 @@ impl Fleet {
                 continue;
             };
             self.begin(name, received);
-            let history = self.histories.entry(name.to_owned()).or_default();
-            let mut push = |item: Item<'_>| self.rows.push(item, history);
+            let timeline = self.timelines.entry(name.to_owned()).or_default();
+            let mut push =
+                |item: Item<'_>| timeline.push(item, &mut self.totals, &mut self.collector);
             self.splitter.push(&bytes, &mut push)?;
             self.splitter.finish(&mut push)?;
+            timeline.flush(&mut self.collector)?;
         }
         Ok(())
     }
 
     fn begin(&mut self, device: &str, received: i64) {
-        self.rows.device = Cell::Text(device.into());
-        self.rows.received = Cell::Number(received);
+        self.collector.begin(device, received);
         self.logs += 1;
     }
 }

@@ -7,22 +7,32 @@ use derrno::Status;
 use derrno::codes::boot;
 use derrno::log::{Args, Arrival, Record, Tracker};
 
+use super::boots::Moment;
 use super::stream::Counts;
 
-/// A record, with the gaps and restarts that its sequence number reveals.
-pub(super) struct Entry<'a> {
-    pub(super) record: &'a Record,
+/// A record, with what the other records of the device reveal about it.
+pub(super) struct Entry {
+    pub(super) record: Record,
     /// The number of events before this record that the device sent but that never arrived.
     pub(super) missing: u32,
     /// Whether the device lost its journal and restarted its sequence numbers.
     pub(super) is_restart: bool,
     /// Whether the record is from a different boot than the previous record.
     pub(super) is_new_boot: bool,
+    pub(super) moment: Moment,
+    /// The version and the image ID of the firmware that logged the first event.
+    pub(super) version: Option<u32>,
+    pub(super) image: Option<u32>,
+    /// The Unix time of the first event, in milliseconds.
+    pub(super) unix_time: Option<i64>,
 }
 
 /// The number of recent records to remember, so that resent records can be recognized as
 /// duplicates.
 const RESEND_WINDOW: usize = 32;
+
+pub(super) const JOURNAL_LOST: &str =
+    "the journal was lost; events that were only in RAM cannot be counted";
 
 /// The tracking state of one device.
 #[derive(Default)]
@@ -38,7 +48,7 @@ pub(super) struct History {
 
 impl History {
     /// Adds a record to the totals. Returns `None` for a duplicate.
-    pub(super) fn add<'a>(&mut self, record: &'a Record, totals: &mut Totals) -> Option<Entry<'a>> {
+    pub(super) fn add(&mut self, record: &Record, totals: &mut Totals) -> Option<Entry> {
         // Record 0 is left to the tracker, because a device that restarts its numbering often logs
         // an identical first record.
         let is_resent = record.sequence != 0 && self.recent.contains(record);
@@ -68,11 +78,16 @@ impl History {
         totals.events += u64::from(record.count);
         totals.dropped += u64::from(record.dropped);
         totals.missing += u64::from(missing);
+        totals.lost_journal |= is_restart || record.status == boot::JOURNAL_LOST;
         let mut entry = Entry {
-            record,
+            record: *record,
             missing,
             is_restart,
             is_new_boot: false,
+            moment: Moment::default(),
+            version: None,
+            image: None,
+            unix_time: None,
         };
         if !record.is_numbered() {
             totals.unnumbered += 1;
@@ -100,8 +115,7 @@ impl History {
         totals.reboots += u64::from(later);
         let lost_power =
             [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.status.code());
-        totals.lost_power |=
-            is_restart || previous.is_some() && is_reset(record.status) && lost_power;
+        totals.lost_power |= previous.is_some() && lost_power;
         if is_reset(record.status) {
             // Deep sleep can power down the RAM, and a firmware update can move the journal. A
             // flash store keeps the sequence numbers continuous in both cases, so no gap would
@@ -141,6 +155,7 @@ pub(super) struct Totals {
     unnumbered: u64,
     /// The number of events that precede the first record.
     earlier: u64,
+    lost_journal: bool,
     lost_power: bool,
     may_have_lost_journal: bool,
 }
@@ -190,6 +205,7 @@ impl Totals {
             lines.push(losses.join(", "));
         } else if self.records > 0
             && self.unnumbered == 0
+            && !self.lost_journal
             && !self.lost_power
             && !self.may_have_lost_journal
         {
@@ -201,7 +217,9 @@ impl Totals {
                 Count(self.earlier, "earlier event")
             ));
         }
-        if self.lost_power {
+        if self.lost_journal {
+            lines.push(JOURNAL_LOST.to_owned());
+        } else if self.lost_power {
             lines.push(
                 "the device lost power; events that were only in RAM cannot be counted".to_owned(),
             );

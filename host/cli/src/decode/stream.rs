@@ -3,7 +3,7 @@
 
 use std::io;
 
-use derrno::log::{FrameError, MAX_FRAME, Record};
+use derrno::log::{FrameError, MAX_FRAME, MAX_TEXT, Record, find_text};
 
 /// The maximum number of bytes to buffer while waiting for a delimiter.
 const MAX_PENDING: usize = 4096;
@@ -81,8 +81,18 @@ impl Splitter {
     ) -> io::Result<()> {
         for part in chunk.split_inclusive(|byte| *byte == 0) {
             let data = part.strip_suffix(&[0]).unwrap_or(part);
-            for block in data.chunks(MAX_PENDING) {
+            let lines = data.split_inclusive(|byte| *byte == b'\n');
+            for block in lines.flat_map(|line| line.chunks(MAX_PENDING)) {
                 self.pending.extend(block);
+                if let Some(lines) = self.pending.strip_suffix(b"\n")
+                    && lines
+                        .rsplit(|byte| *byte == b'\n')
+                        .next()
+                        .and_then(find_text)
+                        .is_some()
+                {
+                    self.end_segment(false, emit)?;
+                }
                 if self.pending.len() > MAX_PENDING {
                     self.discard_front(emit)?;
                 }
@@ -144,7 +154,12 @@ impl Splitter {
             .filter(|end| *end > front.len() / 2)
             .or_else(|| (front.len() - 3..=front.len()).rfind(starts_character))
             .unwrap_or(front.len());
-        if self.is_flash {
+        // A text frame starts with a bracket, and must not be cut in two.
+        let bracket = (end - MAX_TEXT..end).rfind(|at| self.pending[*at] == b'[');
+        let end = bracket.filter(|_| Some(end) != line_end).unwrap_or(end);
+        if find_text(&self.pending[..end]).is_some() {
+            self.console(end, emit)?;
+        } else if self.is_flash {
             self.counts.storage_bytes += end as u64;
         } else if as_text(&self.pending[..end]).is_some() {
             self.show(end, emit)?;
@@ -164,6 +179,8 @@ impl Splitter {
     ) -> io::Result<()> {
         let result = if self.pending.is_empty() {
             Ok(())
+        } else if find_text(&self.pending).is_some() && Record::from_frame(&self.pending).is_err() {
+            self.console(self.pending.len(), emit)
         } else {
             self.classify(is_delimited, emit)
         };
@@ -172,30 +189,82 @@ impl Splitter {
         result
     }
 
+    /// Reads the pending bytes up to `end` as console output that contains text frames. The rest of
+    /// each line is emitted before its records.
+    fn console(
+        &mut self,
+        end: usize,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
+        let shown = self.shown.min(end);
+        self.counts.text_bytes += shown as u64;
+        let lines = self.pending[shown..end].to_vec();
+        for mut line in lines.split_inclusive(|byte| *byte == b'\n') {
+            let (mut rest, mut frames) = (Vec::new(), Vec::new());
+            while let Some((range, frame)) = find_text(line) {
+                rest.extend(&line[..range.start]);
+                line = &line[range.end..];
+                frames.push((range.len(), frame));
+            }
+            rest.extend(line);
+            match as_text(&rest) {
+                _ if self.is_flash => self.counts.storage_bytes += rest.len() as u64,
+                Some(text) if !frames.is_empty() && text.trim().is_empty() => {
+                    self.counts.frame_bytes += rest.len() as u64;
+                }
+                Some(text) => {
+                    self.counts.text_bytes += rest.len() as u64;
+                    emit(Item::Text(text))?;
+                }
+                None => self.unreadable("unrecognized data", rest.len(), emit)?,
+            }
+            for (len, frame) in frames {
+                self.frame(frame, len, emit)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Counts and emits a frame that took `len` bytes.
+    fn frame(
+        &mut self,
+        frame: Result<Record, FrameError>,
+        len: usize,
+        emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
+        match frame {
+            Ok(record) => {
+                self.counts.frame_bytes += len as u64;
+                emit(Item::Record(&record))
+            }
+            Err(FrameError::NewerVersion) => {
+                self.counts.newer_frames += 1;
+                self.unreadable("frame in a newer format", len, emit)
+            }
+            Err(_) => {
+                self.counts.corrupt_frames += 1;
+                self.unreadable("corrupt frame", len, emit)
+            }
+        }
+    }
+
     fn classify(
         &mut self,
         is_delimited: bool,
         emit: &mut impl FnMut(Item<'_>) -> io::Result<()>,
     ) -> io::Result<()> {
         let (segment, len) = (&self.pending[..], self.pending.len());
-        let is_corrupt = match Record::from_frame(segment) {
-            Ok(record) => {
-                self.counts.frame_bytes += len as u64;
-                return emit(Item::Record(&record));
-            }
-            Err(FrameError::NewerVersion) => {
-                self.counts.newer_frames += 1;
-                return self.unreadable("frame in a newer format", len, emit);
-            }
+        let frame = Record::from_frame(segment);
+        let is_frame = match frame {
+            Ok(_) | Err(FrameError::NewerVersion) => true,
             // In flash, item headers and erased bytes can look like the end of a frame.
             Err(FrameError::Corrupt) => {
                 !self.is_flash || len >= MIN_FRAME && segment[len - 2] != TRAILER
             }
             Err(_) => has_corrupt_end(segment),
         };
-        if is_corrupt {
-            self.counts.corrupt_frames += 1;
-            return self.unreadable("corrupt frame", len, emit);
+        if is_frame {
+            return self.frame(frame, len, emit);
         }
         if self.is_flash {
             self.counts.storage_bytes += len as u64;

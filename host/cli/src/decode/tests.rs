@@ -1,13 +1,17 @@
 //! Tests decoding without starting a process. The command line is tested in tests/cli/decode.rs.
 
+mod text;
+mod time;
+
 use derrno::codes::boot;
-use derrno::log::{Args, Event, MAX_FRAME, Memory, Record};
+use derrno::log::{Args, Backtrace, Event, Firmware, MAX_FRAME, Memory, Record};
 use derrno::{Domain, Severity, Status};
 use proptest::prelude::*;
 
+use super::history::JOURNAL_LOST;
 use super::print::{Printer, Style};
 use super::stream::{Counts, Splitter};
-use super::{Decoder, Firmware};
+use super::{Decoder, Images};
 
 const TIMEOUT: Status = Status::new(Domain::ERRNO, 110);
 
@@ -27,6 +31,19 @@ fn event(boot: u16, sequence: u32) -> Record {
     }
 }
 
+/// Assigns consecutive sequence numbers.
+pub(super) fn numbered(records: &[Record]) -> Vec<Record> {
+    let mut next = 0;
+    let number = |record: &Record| {
+        next += record.count;
+        Record {
+            sequence: next - record.count,
+            ..*record
+        }
+    };
+    records.iter().map(number).collect()
+}
+
 fn stream(records: &[Record]) -> Vec<u8> {
     records.iter().flat_map(frame).collect()
 }
@@ -39,11 +56,12 @@ pub(super) struct Decoded {
 impl Decoded {
     pub(super) fn new(
         style: Style,
-        firmware: Option<Firmware>,
+        images: Images,
         read: impl FnOnce(&mut Decoder<Vec<u8>>) -> Counts,
     ) -> Decoded {
-        let mut decoder = Decoder::new(Printer::new(Vec::new(), style, firmware));
+        let mut decoder = Decoder::new(Printer::new(Vec::new(), style, images));
         let counts = read(&mut decoder);
+        decoder.flush().unwrap();
         let decoded = Decoded { decoder, counts };
         let output = decoded.output();
         assert!(
@@ -51,15 +69,19 @@ impl Decoded {
             "{output:?}"
         );
         if style == Style::Json {
-            output.lines().for_each(|line| {
-                drop(serde_json::from_str::<serde_json::Value>(line).expect(line))
-            });
+            decoded.objects().for_each(drop);
         }
         decoded
     }
 
     pub(super) fn output(&self) -> &str {
         std::str::from_utf8(&self.decoder.printer.out).expect("the output is UTF-8")
+    }
+
+    fn objects(&self) -> impl Iterator<Item = serde_json::Value> {
+        self.output()
+            .lines()
+            .map(|line| serde_json::from_str(line).expect(line))
     }
 
     fn notices(&self) -> Vec<&str> {
@@ -80,7 +102,7 @@ impl Decoded {
 
 /// Decodes a stream that arrives in chunks, and checks that every byte is counted.
 fn in_chunks(style: Style, bytes: &[u8], size: usize) -> Decoded {
-    let decoded = Decoded::new(style, None, |decoder| {
+    let decoded = Decoded::new(style, Images::default(), |decoder| {
         let (mut splitter, mut emit) = (Splitter::default(), |item: super::Item<'_>| {
             decoder.item(item)
         });
@@ -132,7 +154,7 @@ fn drops_gaps_duplicates_and_reboots_are_reported() {
     assert!(
         decoded
             .output()
-            .contains("9.000 warning errno:110 ETIMEDOUT x3 until 0.042 in boot 4:")
+            .contains("9.000 warning errno:110 ETIMEDOUT x3 until 0.042 in boot 4\n")
     );
     assert_eq!(
         decoded.summary(),
@@ -218,6 +240,20 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
             .iter()
             .any(|line| line.contains("7 earlier events"))
     );
+}
+
+#[test]
+fn a_lost_journal_is_reported() {
+    let stated = Record {
+        status: boot::JOURNAL_LOST.into(),
+        ..event(2, 8)
+    };
+    for after in [stated, event(1, 0)] {
+        let decoded = decode(&stream(&[event(1, 7), after]));
+        assert!(decoded.notices().contains(&JOURNAL_LOST));
+        let says = |line: &str| decoded.summary().contains(&line.to_owned());
+        assert!(says(JOURNAL_LOST) && !says(COMPLETE));
+    }
 }
 
 #[test]
@@ -333,8 +369,11 @@ fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
         page
     };
     let mut image = [page(256..260), page(250..256)].concat();
-    let flash =
-        |image: &[u8]| Decoded::new(Style::Plain, None, |decoder| decoder.flash(image).unwrap());
+    let flash = |image: &[u8]| {
+        Decoded::new(Style::Plain, Images::default(), |decoder| {
+            decoder.flash(image).unwrap()
+        })
+    };
     assert_eq!(
         (
             flash(&image).decoder.totals.records,
@@ -355,41 +394,55 @@ fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
 /// Arbitrary records, with a bias towards the `boot` domain, whose arguments the printer
 /// interprets.
 pub(super) fn records() -> impl Strategy<Value = Record> {
-    let code = prop_oneof![(Just(Domain::BOOT.number()), 0..20), any::<(u16, i32)>()];
+    let code = prop_oneof![(Just(Domain::BOOT.number()), 0..24), any::<(u16, i32)>()];
     let word = || prop_oneof![0..3_u32, 0..0x2000_u32, Just(u32::MAX), any::<u32>()];
     let args = prop::collection::vec(word(), 0..=4);
-    (code, args, prop::array::uniform8(word())).prop_map(|((domain, native), args, words)| {
-        let [
-            site,
-            time,
-            boot,
-            count,
-            last_time,
-            last_boot,
-            sequence,
-            dropped,
-        ] = words;
-        let (code, args) = (
-            Status::new(Domain::new(domain), native),
-            Args::from_slice(&args).unwrap(),
-        );
-        let (boot, last_boot) = (boot as u16, last_boot as u16);
-        Record {
-            varied: 0,
-            firmware: None,
-            backtrace: derrno::log::Backtrace::EMPTY,
-            status: code,
-            args,
-            site,
-            time,
-            boot,
-            count,
-            last_time,
-            last_boot,
-            sequence,
-            dropped,
-        }
-    })
+    let firmware = (word(), word()).prop_map(|(version, image)| Firmware { version, image });
+    let crash = (
+        prop::option::of(firmware),
+        prop::collection::vec(word(), 0..13),
+    );
+    let parts = (
+        code,
+        args,
+        prop::array::uniform8(word()),
+        any::<u8>(),
+        crash,
+    );
+    parts.prop_map(
+        |((domain, native), args, words, masks, (firmware, stack))| {
+            let [
+                site,
+                time,
+                boot,
+                count,
+                last_time,
+                last_boot,
+                sequence,
+                dropped,
+            ] = words;
+            let (code, args) = (
+                Status::new(Domain::new(domain), native),
+                Args::from_slice(&args).unwrap().with_signed(masks),
+            );
+            let (boot, last_boot) = (boot as u16, last_boot as u16);
+            Record {
+                varied: masks >> 4 & ((1 << args.len()) - 1),
+                firmware,
+                backtrace: Backtrace::new(&stack),
+                status: code,
+                args,
+                site,
+                time,
+                boot,
+                count,
+                last_time,
+                last_boot,
+                sequence,
+                dropped,
+            }
+        },
+    )
 }
 
 /// A mix of frames, the start of a journal, text, defmt, long runs and noise.
@@ -401,6 +454,7 @@ fn hostile_input() -> impl Strategy<Value = Vec<u8>> {
     };
     let part = prop_oneof![
         4 => records().prop_map(|record| frame(&record)),
+        2 => (records(), 0..400_usize).prop_map(|(record, len)| text::text(&record).bytes().take(len).collect()),
         2 => prop::collection::vec(any::<u8>(), 0..200),
         2 => prop::collection::vec(any::<char>(), 0..30).prop_map(|text| String::from_iter(text).into_bytes()),
         1 => (any::<u8>(), 0..9000_usize).prop_map(|(byte, len)| vec![byte; len]),
@@ -419,9 +473,9 @@ proptest! {
         let style = if json { Style::Json } else { Style::Plain };
         let (whole, chunked) = (in_chunks(style, &bytes, usize::MAX), in_chunks(style, &bytes, size));
         prop_assert_eq!(whole.decoder.totals.records, chunked.decoder.totals.records);
-        let flash = Decoded::new(style, None, |decoder| decoder.flash(&bytes).unwrap());
+        let flash = Decoded::new(style, Images::default(), |decoder| decoder.flash(&bytes).unwrap());
         prop_assert_eq!(flash.counts.total(), bytes.len() as u64);
-        let ram = Decoded::new(style, None, |decoder| decoder.ram(&bytes).map(|_| Counts::default()).unwrap());
+        let ram = Decoded::new(style, Images::default(), |decoder| decoder.ram(&bytes).map(|_| Counts::default()).unwrap());
         prop_assert!(![whole, chunked, flash, ram].iter().any(|decoded| decoded.summary().is_empty()));
     }
 }

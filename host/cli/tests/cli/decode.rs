@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use std::process::{Child, Output, Stdio};
 
 use derrno::codes::boot;
-use derrno::log::{MAX_FRAME, Record};
-use derrno::{Domain, Status};
+use derrno::log::{Args, Backtrace, Firmware, MAX_FRAME, Record};
+use derrno::{Domain, Status, ToCode};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, tcgetattr};
 
-use crate::tool::{Running, derrno, fails, wait_until};
+use crate::tool::{Running, derrno, directory, fails, wait_until};
 
 pub(crate) fn push(record: &Record, capture: &mut Vec<u8>) {
     capture.extend(record.encode_frame(&mut [0; MAX_FRAME]));
@@ -58,7 +58,9 @@ fn each_record_is_one_line() {
             count: 3,
             last_time: 5000,
             site: 0x4321,
-            ..Record::new(code("zookeeper:NONODE"), 1234, [7, 9])
+            varied: 1,
+            args: Args::new([7]).with(-40),
+            ..Record::new(code("zookeeper:NONODE"), 1234, [])
         },
         Record::new(code("zookeeper:-4@7"), 0, []),
         Record::new(code("0x8001:-7"), u32::MAX, []),
@@ -67,21 +69,24 @@ fn each_record_is_one_line() {
         Record::new(boot::PANIC.into(), 3, [42, 9, 0x1000, 11]),
         Record {
             site: 0x200,
-            ..Record::new(boot::FAULT.into(), 4, [0x301, 0x8200, 0x5000_0000])
+            firmware: Some(Firmware {
+                version: 8,
+                image: 1,
+            }),
+            backtrace: Backtrace::new(&[0x405]),
+            ..Record::new(boot::FAULT.into(), 4, [0x301, 0x8200, 0x5000_0000, 1])
         },
     ];
-    let (mut lines, status) = lines(&[], &records);
-    for (line, record) in lines.iter_mut().zip(&records) {
-        *line = line.replace(record.status.message().unwrap_or("\n"), "{message}");
-    }
+    let (lines, status) = lines(&[], &records);
     let expected = [
-        "     1.234 warning zookeeper:-101 NONODE x3 until 5.000 [7, 9] at 0x00004321: not_found, do fix_request, write not_applied: {message}",
-        "     0.000 warning zookeeper:-4@7 CONNECTIONLOSS: connection_lost, do reconnect, write maybe_applied, lost link: {message}",
-        "4294967.295 error   0x8001:-7: unknown, do stop, write maybe_applied: custom code; use --table, or --elf for Rust firmware, to see its name",
-        "     0.001 error   zookeeper:-9999: unknown, do stop, write maybe_applied: unknown code",
-        "     0.002 info    boot:3 RESET_PIN version 7: {message}",
-        "     0.003 fatal   boot:16 PANIC on line 42: {message}",
-        "     0.004 fatal   boot:17 FAULT at 0x00000200, link register 0x00000301, status 0x8200, address 0x50000000: {message}",
+        "     1.234 warning zookeeper:-101 NONODE [7, -40] x3 until 5.000 (values varied) at 0x00004321",
+        "     0.000 warning zookeeper:-4@7 CONNECTIONLOSS",
+        "4294967.295 error   0x8001:-7",
+        "     0.001 error   zookeeper:-9999",
+        "     0.002 info    boot:3 RESET_PIN version 7",
+        "     0.003 fatal   boot:16 PANIC on line 42",
+        "     0.004 fatal   boot:17 FAULT version 8 at 0x00000200: precise bus error, address 0x50000000",
+        "                   candidates 0x301 0x405",
     ];
     assert_eq!((lines, status), (expected.map(str::to_owned).to_vec(), 0));
 }
@@ -117,7 +122,8 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
             "code": "zookeeper:-101 NONODE", "domain": "zookeeper", "native": -101, "context": 0, "name": "NONODE",
             "kind": "not_found", "advice": "fix_request", "effect": "not_applied", "severity": "warning",
             "origin": "server", "lost": "nothing", "message": second.status.message(), "listed": true,
-            "doubt": null, "facts": null
+            "doubt": null, "facts": null, "utc": null, "version": null, "image": null, "fields": {},
+            "varied": 0, "fault": null, "backtrace": [], "candidates": []
         })
     );
     assert_eq!(
@@ -133,7 +139,7 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
 #[test]
 fn facts_change_the_verdict_but_not_the_code_column() {
     let records = ["errno:2", "errno:2+sent_once"].map(|text| Record::new(code(text), 0, []));
-    let (text, _) = lines(&[], &records);
+    let (text, _) = lines(&["--verbose"], &records);
     assert!(
         text[0].contains("write maybe_applied (earlier_copy)"),
         "{text:?}"
@@ -147,12 +153,124 @@ fn facts_change_the_verdict_but_not_the_code_column() {
 }
 
 #[test]
+fn the_fields_of_an_enum_are_printed_by_name() {
+    #[derive(ToCode)]
+    #[derrno(domain = 0x8001, name = "node")]
+    #[repr(u8)]
+    enum Node<E> {
+        #[derrno(kind = IO)]
+        Cold {
+            #[derrno(skip)]
+            _sensor: &'static str,
+            celsius: i8,
+            millivolts: u32,
+        } = 1,
+        #[derrno(kind = IO)]
+        Drift(i64, u64) = 2,
+        #[derrno(kind = IO)]
+        Radio { source: E, channel: u8 } = 3,
+    }
+
+    #[derive(ToCode)]
+    #[derrno(domain = 0x8002, name = "radio")]
+    #[repr(u8)]
+    enum Radio {
+        #[derrno(kind = IO)]
+        Weak(i16) = 1,
+    }
+
+    fn record(error: Node<impl ToCode>) -> Record {
+        Record {
+            args: error.append_fields(Args::new([])).with(9),
+            ..Record::new(error.status(), 0, [])
+        }
+    }
+
+    let records = [
+        record(Node::<Status>::Cold {
+            _sensor: "",
+            celsius: -40,
+            millivolts: u32::MAX,
+        }),
+        record(Node::<Status>::Drift(-5_000_000_000, u64::MAX)),
+        record(Node::Radio {
+            source: code("zookeeper:-4@7"),
+            channel: 11,
+        }),
+        record(Node::Radio {
+            source: Radio::Weak(-90),
+            channel: 11,
+        }),
+    ];
+    let directory = directory("decode-fields");
+    let [node, radio] =
+        [("node", Node::<Status>::CSV), ("radio", Radio::CSV)].map(|(name, csv)| {
+            std::fs::write(directory.join(name), csv).expect("a scratch file");
+            format!("--table={}", directory.join(name).display())
+        });
+    let expected = [
+        "node:1 Cold celsius=-40 millivolts=4294967295 [9]",
+        "node:2 Drift value0=-5000000000 value1=18446744073709551615",
+        "node:3 Radio source=(zookeeper:-4@7 CONNECTIONLOSS) channel=11 [9]",
+        "node:3 Radio source=(radio:1 Weak value=-90) channel=11",
+    ];
+    assert_eq!(
+        lines(&[&node, &radio], &records).0,
+        expected.map(|line| format!("     0.000 error   {line}"))
+    );
+    assert!(lines(&[&node], &records).0[3].ends_with("source=(0x8002:1) [-90, 11]"));
+    let json = &lines(&[&node, &radio, "--json"], &records).0[3];
+    let object: serde_json::Value = serde_json::from_str(json).expect("JSON");
+    assert_eq!(object["fields"]["source"]["fields"]["value"], -90);
+}
+
+#[test]
+fn devices_are_grouped_by_version_and_call_site() {
+    let directory = directory("decode-group");
+    let reset = |version| Record::new(boot::RESET_PIN.into(), 0, [version, version]);
+    let error = |name, site| Record {
+        site,
+        count: 5,
+        ..Record::new(code(name), 0, [])
+    };
+    let (old, moved, new) = (error("errno:5", 2), error("errno:5", 4), error("raft:1", 6));
+    for (name, records) in [
+        ("a.log", &[reset(9), old, old, reset(10), new][..]),
+        ("b.log", &[reset(10), moved, new]),
+        ("c.log", &[reset(10)]),
+        ("d.log", &[new]),
+    ] {
+        let mut log = Vec::new();
+        records.iter().for_each(|record| push(record, &mut log));
+        std::fs::write(directory.join(name), log).expect("a scratch file");
+    }
+    let (lines, status) = lines(
+        &["--group", "--json", directory.to_str().expect("UTF-8")],
+        &[],
+    );
+    let summarize = |line: &String| {
+        let group: serde_json::Value = serde_json::from_str(line).expect("JSON");
+        let keys = ["version", "version_devices", "devices", "events", "new"];
+        keys.map(|key| group[key].to_string()).join(" ")
+    };
+    let expected = [
+        r#"null 1 ["d"] 5 false"#,
+        r#"9 1 ["a"] 10 false"#,
+        r#"10 3 ["a","b"] 10 true"#,
+        r#"10 3 ["b"] 5 false"#,
+    ];
+    assert_eq!(Vec::from_iter(lines.iter().map(summarize)), expected);
+    assert_eq!(status, 0);
+}
+
+#[test]
 fn every_code_is_decoded() {
     let rows = Domain::ALL
         .iter()
         .flat_map(|domain| domain.table().expect("all features are on").rows());
     let records: Vec<_> = rows.map(|row| Record::new(row.status(), 0, [])).collect();
-    let (lines, status) = lines(&[], &records);
+    let (mut lines, status) = lines(&["--verbose"], &records);
+    lines.retain(|line| !line.starts_with("-- "));
     assert_eq!((lines.len(), status), (records.len(), 0));
     for (line, Record { status: code, .. }) in lines.iter().zip(&records) {
         assert!(
@@ -182,6 +300,7 @@ fn input_that_cannot_be_read_is_an_error() {
     assert!(fails(&["decode", "/no/such/file"], 2).starts_with("derrno: /no/such/file: "));
     assert!(fails(&["decode", "/"], 2).starts_with("derrno: /: "));
     fails(&["decode", "a", "b"], 2);
+    fails(&["decode", "--group", "--follow"], 2);
     let manifest = concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml");
     assert!(fails(&["decode", "--elf", manifest, manifest], 2).contains("ELF"));
     assert!(fails(&["decode", "--ram", manifest], 1).contains("no journal"));
@@ -273,7 +392,7 @@ fn a_serial_device_delivers_every_byte() {
         &mut bytes,
     );
     device.write_all(&bytes).expect("writes");
-    assert!(line(&mut lines).contains(" [10, 4, 3, 19]: "));
+    assert!(line(&mut lines).contains(" [10, 4, 3, 19]\n"));
     drop(device);
     let mut said = String::new();
     child

@@ -116,7 +116,7 @@ fn a_fleet_becomes_one_table() {
     );
     let expected = "device=pump-1 time=1234 count=3 args=7 9 code=zookeeper:-112 SESSIONEXPIRED kind=session_expired \
                     advice=reconnect effect=maybe_applied severity=error lost=session boot=0 last_time=1234 last_boot=0 \
-                    sequence=0 dropped=0 missing=0 site=0 doubt=unknown facts=NULL";
+                    sequence=0 dropped=0 missing=0 site=0 doubt=unknown facts=NULL version=NULL varied=0";
     assert!(
         rows.iter().any(|cells| row(cells).join(" ") == expected),
         "{rows:?}"

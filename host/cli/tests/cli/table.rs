@@ -57,7 +57,7 @@ fn custom_codes_are_decoded_by_name() {
         log.extend(&bytes[..len]);
     }
     assert_eq!(
-        piped(&["decode", "--table", &table], &log),
+        piped(&["decode", "--verbose", "--table", &table], &log),
         "     0.005 warning pump:7 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\
          \u{20}    0.005 error   pump:7@3 NO_ANSWER: io, do stop, write maybe_applied: the controller is broken; replace it\n\
          \u{20}    0.005 warning pump:7@4 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\

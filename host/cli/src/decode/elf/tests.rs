@@ -1,195 +1,345 @@
-//! Tests `--elf` with a C program compiled for the host. The firmware tests cover Rust and Arm.
+//! Tests `--elf` with C programs compiled for the host. The firmware tests cover real crashes.
 
-use std::io::Write;
-use std::process::{Command, Stdio};
+use std::fs;
+use std::path::PathBuf;
+use std::process::Command;
 use std::sync::LazyLock;
 
-use derrno::codes::boot;
-use derrno::log::Record;
+use derrno::codes::{boot, errno};
+use derrno::log::{Args, Backtrace, Firmware, Record};
 use derrno::{Domain, Status};
-use object::{Object, ObjectSection, ObjectSymbol};
+use object::{Object, ObjectSymbol};
 use proptest::prelude::*;
+use sha2::{Digest, Sha256};
+use tempfile::TempDir;
 
-use super::{Firmware, checksum};
+use crate::decode::fleet::Collector;
+use crate::decode::group::Groups;
+use crate::decode::history::Totals;
+use crate::decode::images::Images;
 use crate::decode::print::Style;
-use crate::decode::stream::Counts;
-use crate::decode::tests::{Decoded, records};
+use crate::decode::stream::{Counts, Item};
+use crate::decode::tests::{Decoded, numbered, records};
+use crate::decode::timeline::Timeline;
 
-/// Links a program at a low address, where the line entries of its large discarded function overlap
-/// those of real code.
-fn compile(name: &str, flags: &str, body: &str) -> &'static [u8] {
-    let unused = "v++;\n".repeat(200);
-    let assembly =
-        r#"__asm__(".pushsection .text.raw,\"ax\"; .globl raw; raw: .long 0; .popsection");"#;
-    let source = format!(
-        "{assembly}\nvolatile int v;\nvoid unused(void) {{ {unused} }}\n#line 7 \"pump\\033.c\"\nvoid start(void) {{ {body} }}\n"
-    );
-    let path = std::env::temp_dir().join(format!("derrno-{name}-{}", std::process::id()));
-    let mut cc = Command::new("cc");
-    cc.args(flags.split_whitespace()).args([
-        "-nostdlib",
-        "-static",
-        "-ffunction-sections",
-        "-xc",
-        "-",
-        "-o",
-    ]);
-    cc.arg(&path)
-        .arg("-Wl,--gc-sections,-e,start,-u,raw,-Ttext=0x400,--build-id=0x0102030405060708");
-    let mut child = cc.stdin(Stdio::piped()).spawn().expect("cc starts");
-    child
-        .stdin
-        .take()
-        .expect("piped")
-        .write_all(source.as_bytes())
-        .expect("cc reads the source");
-    assert!(child.wait().expect("cc ends").success());
-    let bytes = std::fs::read(&path).expect("cc wrote the program");
-    std::fs::remove_file(path).expect("the program can be removed");
-    bytes.leak()
+const CUSTOM: Status = Status::new(Domain::new(0x8001), 1);
+
+struct Program(Vec<u8>);
+
+impl Program {
+    /// Links a program whose function `start` is on `line`, and whose custom code is called `name`.
+    /// Its address is low, so the entries of its large discarded function overlap those of real
+    /// code. The function `caller` contains the Thumb instructions `blx r3` and `bx lr`.
+    fn compile(flags: &str, line: u32, name: &str, body: &str) -> Program {
+        let unused = "bump();\n".repeat(200);
+        let table = format!(
+            r"domain,domain_number,native,name,kind,message\\npump,0x8001,1,{name},io,it failed"
+        );
+        let source = format!(
+            r#"__asm__(".pushsection .text.raw,\"ax\"; .globl raw; raw: .long 0; .popsection");
+            __asm__(".pushsection .derrno,\"\"; .asciz \"{table}\"; .popsection");
+            volatile int v;
+            __attribute__((always_inline)) static inline void bump(void) {{ v++; }}
+            void unused(void) {{ {unused} }}
+            #line {line} "pump\033.c"
+            void start(void) {{ {body} }}
+            void caller(void) {{ __asm__(".balign 4; call: .short 0x4798, 0x4770"); }}"#
+        );
+        let directory = TempDir::new().unwrap();
+        fs::write(directory.path().join("main.c"), source).unwrap();
+        let mut cc = Command::new("cc");
+        cc.current_dir(&directory)
+            .args(["-nostdlib", "-static", "-ffunction-sections", "main.c"])
+            .arg(format!(
+                "-fdebug-prefix-map={}=/src",
+                directory.path().canonicalize().unwrap().display()
+            ))
+            .arg("-Wl,--gc-sections,-e,start,-u,raw,-u,caller,-Ttext=0x400,--build-id")
+            .args(flags.split_whitespace());
+        assert!(cc.status().expect("cc starts").success());
+        let mut bytes = fs::read(directory.path().join("a.out")).unwrap();
+        const E_MACHINE: usize = 18;
+        bytes[E_MACHINE..][..2].copy_from_slice(&object::elf::EM_ARM.to_le_bytes());
+        Program(bytes)
+    }
+
+    fn address(&self, symbol: &str) -> u32 {
+        let file = object::File::parse(&*self.0).unwrap();
+        file.symbol_by_name(symbol).unwrap().address() as u32
+    }
+
+    fn image(&self) -> u32 {
+        let build_id = object::File::parse(&*self.0).unwrap().build_id().unwrap();
+        let sha = Sha256::digest(&self.0);
+        u32::from_le_bytes(*build_id.unwrap_or(&sha).first_chunk().unwrap())
+    }
 }
 
-static PROGRAM: LazyLock<&[u8]> = LazyLock::new(|| compile("program", "-g", "v = 1;"));
-const BUILD_ID: u32 = 0x0403_0201;
+static OLD: LazyLock<Program> = LazyLock::new(|| Program::compile("-g", 7, "Dry", ""));
+static NEW: LazyLock<Program> = LazyLock::new(|| Program::compile("-g", 9, "Hot", ""));
+const IN_OLD: &str = "pump:1 Dry at /src/pump\\u{1b}.c:7";
+const IN_NEW: &str = "pump:1 Hot at /src/pump\\u{1b}.c:9";
 
-fn address_of(program: &[u8], symbol: &str) -> u32 {
-    object::File::parse(program)
-        .unwrap()
-        .symbol_by_name(symbol)
-        .unwrap()
-        .address() as u32
-}
-
-fn start() -> u32 {
-    address_of(&PROGRAM, "start")
+fn unresolved() -> String {
+    format!("0x8001:1 at {:#010x}", OLD.address("start"))
 }
 
 fn reset(boot: u16, image: u32) -> Record {
     Record {
         boot,
         last_boot: boot,
-        ..Record::new(Status::from(boot::RESET_PIN), 0, [1, image])
+        ..Record::new(boot::RESET_PIN.into(), 0, [1, image])
     }
 }
 
-fn error(boot: u16, site: u32) -> Record {
+fn error(boot: u16) -> Record {
     Record {
         boot,
         last_boot: boot,
-        site,
-        ..Record::new(Status::new(Domain::ERRNO, 5), 0, [])
+        site: OLD.address("start"),
+        ..Record::new(CUSTOM, 0, [])
     }
 }
 
-fn decode(style: Style, firmware: Firmware, records: &[Record]) -> Decoded {
-    Decoded::new(style, Some(firmware), |decoder| {
-        records
-            .iter()
-            .for_each(|record| decoder.record(record).unwrap());
-        Counts::default()
-    })
+fn fault(site: u32, link: u32, candidates: &[u32]) -> Record {
+    Record {
+        status: boot::FAULT.into(),
+        site,
+        args: Args::new([link, 0, 0, 1]),
+        firmware: Some(Firmware {
+            version: 1,
+            image: OLD.image(),
+        }),
+        backtrace: Backtrace::new(candidates),
+        ..error(1)
+    }
 }
 
-/// Assigns sequence numbers to the records. Returns the call site printed for the last record, and
-/// the number of warnings.
-fn site(program: &'static [u8], records: &[Record]) -> (String, usize) {
-    let mut next = 0;
-    let number = |record: &Record| {
-        next += record.count;
-        Record {
-            sequence: next - record.count,
-            ..*record
-        }
+/// Writes the programs and an unrelated file to a directory.
+fn install(programs: &[&Program]) -> (TempDir, Vec<PathBuf>) {
+    let directory = TempDir::new().unwrap();
+    fs::write(directory.path().join("README"), "releases").unwrap();
+    let write = |(i, program): (usize, &&Program)| {
+        let path = directory.path().join(i.to_string());
+        fs::write(&path, &program.0).unwrap();
+        path
     };
-    let records: Vec<_> = records.iter().map(number).collect();
-    let decoded = decode(Style::Plain, Firmware::parse(program).unwrap(), &records);
-    let line = decoded.output().lines().last().unwrap();
-    let site = line
-        .split_once(" at ")
-        .unwrap()
-        .1
-        .split_once(": ")
-        .unwrap()
-        .0;
-    (
-        site.to_owned(),
-        decoded
-            .decoder
-            .printer
-            .firmware
-            .as_ref()
-            .unwrap()
-            .warnings()
-            .len(),
-    )
+    let paths = programs.iter().enumerate().map(write).collect();
+    (directory, paths)
+}
+
+fn decode(style: Style, paths: &[PathBuf], assume: bool, records: &[Record]) -> Option<Decoded> {
+    Some(Decoded::new(
+        style,
+        Images::open(paths, assume).ok()?,
+        |decoder| {
+            records
+                .iter()
+                .for_each(|record| decoder.record(record).unwrap());
+            Counts::default()
+        },
+    ))
+}
+
+/// Returns what is printed for each record with the severity "error".
+fn errors_with(paths: &[PathBuf], assume: bool, records: &[Record]) -> Vec<String> {
+    let decoded = decode(Style::Plain, paths, assume, records).unwrap();
+    let lines = decoded.output().lines();
+    lines
+        .filter_map(|line| Some(line.split_once(" error   ")?.1.to_owned()))
+        .collect()
+}
+
+fn errors(programs: &[&Program], records: &[Record]) -> Vec<String> {
+    errors_with(&install(programs).1, false, &numbered(records))
 }
 
 #[test]
-fn a_line_is_certain_only_if_the_image_id_matches() {
-    let (line, address) = ("pump\\u{1b}.c:7".to_owned(), format!("{:#010x}", start()));
-    let file = object::File::parse(*PROGRAM).unwrap();
-    let sum = checksum(file.section_by_name(".text").unwrap().data().unwrap());
-    let site = |records: &[Record]| site(*PROGRAM, records);
+fn each_boot_is_decoded_with_its_own_file_or_with_none() {
+    let log = numbered(&[
+        reset(1, OLD.image()),
+        error(1),
+        reset(2, NEW.image()),
+        error(2),
+        error(1),
+        reset(3, 99),
+        error(3),
+        reset(4, 0),
+        error(4),
+        error(5),
+    ]);
+    let ((directory, files), none) = (install(&[&OLD, &NEW]), &*unresolved());
+    for paths in [&files[..], &[directory.path().to_owned()]] {
+        assert_eq!(
+            errors_with(paths, false, &log),
+            [IN_OLD, IN_NEW, IN_OLD, none, none, none]
+        );
+        assert!(Images::open(paths, true).is_err());
+    }
+    let assumed = "pump:1 Dry? at /src/pump\\u{1b}.c:7?";
     assert_eq!(
-        site(&[reset(1, BUILD_ID), error(1, start())]),
-        (line.clone(), 0)
+        errors_with(&files[..1], true, &log),
+        [IN_OLD, none, IN_OLD, none, assumed, assumed]
     );
-    assert_eq!(site(&[reset(1, sum), error(1, start())]), (line.clone(), 0));
-    assert_eq!(
-        site(&[reset(1, 99), error(1, start())]),
-        (address.clone(), 1)
-    );
-    assert_eq!(
-        site(&[reset(1, 0), error(1, start())]),
-        (format!("{line}?"), 1)
-    );
-    assert_eq!(
-        site(&[reset(1, sum), error(2, start())]),
-        (format!("{line}?"), 1)
-    );
-    assert_eq!(
-        site(&[reset(1, 99), error(2, start())]),
-        (address.clone(), 1)
-    );
-    // Records from before and after a firmware update.
-    assert_eq!(
-        site(&[reset(1, 99), reset(2, sum), error(1, start())]),
-        (address, 1)
-    );
-    assert_eq!(
-        site(&[reset(1, 99), reset(2, sum), error(2, start())]),
-        (line.clone(), 1)
-    );
-    let merged = |count| Record {
+}
+
+#[test]
+fn the_image_id_changes_with_a_line_or_a_name_alone() {
+    for (line, name, is_same) in [(7, "Dry", true), (8, "Dry", false), (7, "Wet", false)] {
+        assert_eq!(
+            Program::compile("-g", line, name, "").image() == OLD.image(),
+            is_same
+        );
+    }
+}
+
+#[test]
+fn the_image_of_a_boot_is_inferred_only_if_the_log_proves_it() {
+    let merged = |boot, last_boot, count| Record {
         count,
-        last_boot: 3,
-        ..reset(1, sum)
+        last_boot,
+        ..reset(boot, OLD.image())
     };
-    assert_eq!(site(&[merged(3), error(2, start())]), (line.clone(), 0));
-    assert_eq!(
-        site(&[merged(2), error(2, start())]),
-        (format!("{line}?"), 1)
-    );
+    for (log, is_known) in [
+        (&[error(1), fault(0, 0, &[])][..], true),
+        (&[merged(1, 3, 3), error(2)], true),
+        (&[merged(u16::MAX, 3, 5), error(2)], true),
+        (&[merged(1, 3, 2), error(3)], true),
+        (&[merged(1, 3, 2), error(2)], false),
+        (&[merged(1, 5, 3), merged(2, 4, 2), error(3)], true),
+        (&[merged(1, 3, 2), reset(2, 99), error(2)], false),
+        (&[reset(1, 99), error(1), reset(1, OLD.image())], false),
+    ] {
+        assert_eq!(errors(&[&OLD], log) == [IN_OLD], is_known, "{log:?}");
+    }
+    // Both records have the sequence number 0, so the journal was lost between them.
+    for log in [
+        [reset(1, OLD.image()), error(1)],
+        [error(1), reset(1, OLD.image())],
+    ] {
+        assert_eq!(
+            errors_with(&install(&[&OLD]).1, false, &log),
+            [unresolved()]
+        );
+    }
+}
+
+#[test]
+fn a_file_is_also_found_by_its_sha_256_but_never_by_an_ambiguous_id() {
+    let [plain, first, stripped, second] = [
+        "none -g",
+        "0x0102030405 -g",
+        "0x0102030405",
+        "0x0102030406 -g",
+    ]
+    .map(|flags| Program::compile(&format!("-Wl,--build-id={flags}"), 7, "Dry", ""));
+    let errors = |files: &[&Program]| errors(files, &[reset(1, files[0].image()), error(1)]);
+    assert_eq!(errors(&[&plain]), [IN_OLD]);
+    assert_eq!(errors(&[&stripped, &first, &stripped]), [IN_OLD]);
+    assert_eq!(errors(&[&first, &second]), [unresolved()]);
 }
 
 #[test]
 fn an_address_without_a_line_stays_an_address() {
-    let resolve = |program, address| site(program, &[reset(1, BUILD_ID), error(1, address)]);
-    // Only the discarded function has line entries for these two addresses.
-    for address in [0x10, address_of(&PROGRAM, "raw")] {
-        assert_eq!(resolve(*PROGRAM, address), (format!("{address:#010x}"), 1));
-    }
-    let nested = format!(
-        "{}{}",
-        "{ volatile int x = v; ".repeat(250),
-        "}".repeat(250)
+    let nested = "{ volatile int x = v; ".repeat(250) + &"}".repeat(250);
+    let (stripped, nested) = (
+        Program::compile("", 7, "Dry", ""),
+        Program::compile("-g", 7, "Dry", &nested),
     );
-    for program in [
-        compile("stripped", "", "v = 1;"),
-        compile("nested", "-g", &nested),
+    for (program, site, function) in [
+        // Only the discarded function has entries for these two addresses.
+        (&*OLD, 0x10, ""),
+        (&OLD, OLD.address("raw"), ""),
+        (&stripped, stripped.address("start"), " in start"),
+        (&nested, nested.address("start"), " in start"),
     ] {
-        let start = address_of(program, "start");
-        assert_eq!(resolve(program, start).0, format!("{start:#010x}"));
+        let log = [reset(1, program.image()), Record { site, ..error(1) }];
+        assert_eq!(
+            errors(&[program], &log),
+            [format!("pump:1 Dry{function} at {site:#010x}")]
+        );
+    }
+}
+
+#[test]
+fn a_backtrace_has_only_the_candidates_that_follow_a_call() {
+    let (start, after_call) = (OLD.address("start"), OLD.address("call") + 3);
+    let noise = [start | 1, after_call - 1, after_call + 2, 1, u32::MAX];
+    for (record, frames) in [
+        (fault(start, 0xffff_fff9, &noise), 0),
+        (fault(start, after_call, &noise), 1),
+        (fault(start, after_call, &[after_call]), 1),
+        (fault(start, 0, &[1, after_call, after_call]), 2),
+        (fault(after_call - 1, after_call, &[]), 0),
+    ] {
+        let decoded = decode(Style::Plain, &install(&[&OLD]).1, false, &[record]).unwrap();
+        let lines: Vec<_> = decoded.output().lines().skip(2).map(str::trim).collect();
+        assert_eq!(
+            lines,
+            vec!["from caller at /src/pump\\u{1b}.c:8"; frames],
+            "{record:?}"
+        );
+    }
+}
+
+#[test]
+fn a_group_is_new_if_its_function_is_new_but_not_if_its_line_moved() {
+    let log = |version, program: &Program, sites: &[&str]| {
+        let args = Args::new([version, program.image()]);
+        let mut log = vec![Record {
+            args,
+            ..reset(1, 0)
+        }];
+        log.extend(sites.iter().map(|site| Record {
+            status: errno::EIO.into(),
+            site: program.address(site),
+            ..error(1)
+        }));
+        numbered(&log)
+    };
+    // A null call and a fault in code without lines are both attributed to their caller.
+    let crash = |site| vec![fault(site, OLD.address("call") + 3, &[])];
+    let logs = [
+        log(1, &OLD, &["start"]),
+        log(2, &NEW, &["start", "caller", "call"]),
+        crash(0),
+        crash(OLD.address("raw")),
+    ];
+    let (_directory, files) = install(&[&OLD, &NEW]);
+    let mut images = Images::open(&files, false).ok().unwrap();
+    let mut out = Vec::new();
+    let mut groups = Groups::new(&mut out, &mut images, false);
+    for (device, log) in logs.iter().enumerate() {
+        let (mut timeline, mut totals) = (Timeline::default(), Totals::default());
+        groups.begin(&device.to_string(), 0);
+        for record in log {
+            timeline
+                .push(Item::Record(record), &mut totals, &mut groups)
+                .unwrap();
+        }
+        timeline.flush(&mut groups).unwrap();
+    }
+    assert!(groups.finish().is_ok());
+    let expected = r"-- version 1: 3 devices
+devices   events
+      2        2     fatal   boot:17 FAULT in caller at /src/pump\u{1b}.c:8
+      1        1     error   errno:5 EIO in start at /src/pump\u{1b}.c:7
+-- version 2: 1 device
+devices   events
+      1        1     error   errno:5 EIO in start at /src/pump\u{1b}.c:9
+      1        2 new error   errno:5 EIO in caller at /src/pump\u{1b}.c:10
+";
+    assert_eq!(String::from_utf8(out).unwrap(), expected);
+}
+
+#[test]
+fn function_names_do_not_depend_on_the_build() {
+    for (symbol, name) in [
+        ("_ZN4pump4main17h0123456789abcdefE", "pump::main"),
+        ("_ZN4Pump4stopEi.part.0", "Pump::stop"),
+        ("f.isra.0", "f"),
+    ] {
+        assert_eq!(super::demangle(symbol), name);
     }
 }
 
@@ -202,14 +352,12 @@ proptest! {
         mut records in prop::collection::vec(records(), 0..8),
         json: bool,
     ) {
-        let bytes = PROGRAM.to_vec().leak();
+        let mut program = Program(OLD.0.clone());
         for (at, value) in changes {
-            *at.get_mut(bytes) = value;
+            *at.get_mut(&mut program.0) = value;
         }
-        let _ = derrno_codes::custom::load_elf("corrupt", bytes);
-        records.insert(0, error(1, start()));
-        if let Ok(firmware) = Firmware::parse(bytes) {
-            decode(if json { Style::Json } else { Style::Plain }, firmware, &records);
-        }
+        records.splice(..0, [error(1), fault(0, OLD.address("call") + 3, &[])]);
+        let style = if json { Style::Json } else { Style::Plain };
+        decode(style, &install(&[&program]).1, true, &records);
     }
 }

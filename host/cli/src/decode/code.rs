@@ -1,0 +1,160 @@
+//! Looks up a code in the tables of the firmware that logged it, and names its arguments.
+
+use std::collections::HashMap;
+use std::fmt::{self, Display};
+use std::rc::Rc;
+
+use derrno::internal::fields::wrapped_status;
+use derrno::{Domain, Status, Table, Verdict};
+use derrno_codes::{Field, FieldType};
+use derrno_report::printable;
+use serde_json::json;
+
+use super::elf::Elf;
+
+/// The maximum number of cached descriptions. A corrupt or hostile device can send any number of
+/// distinct codes.
+pub(super) const MAX_CACHED: usize = 1 << 14;
+
+/// The description of a code. Its strings are safe to print.
+pub(super) struct CodeInfo {
+    pub(super) status: Status,
+    pub(super) verdict: Verdict,
+    pub(super) label: String,
+    pub(super) label_without_facts: String,
+    pub(super) domain: String,
+    pub(super) name: Option<String>,
+    pub(super) message: Option<String>,
+    pub(super) is_from_elf: bool,
+    /// Whether the code is in a custom domain that is not known.
+    pub(super) lacks_table: bool,
+    fields: Vec<Field<'static>>,
+}
+
+impl CodeInfo {
+    /// The tables of `elf` take precedence over those of `--table`. They cannot be registered,
+    /// because another image may give the same numbers other meanings.
+    pub(super) fn new(status: Status, elf: Option<&Elf>) -> CodeInfo {
+        let own = elf.and_then(|elf| elf.table(status.domain()));
+        let (native, context) = (status.native(), status.context_number());
+        let (domain, verdict, row, fields);
+        if let Some((table, definition)) = own {
+            domain = table.name().to_owned();
+            verdict = table.verdict_in(native, context).given(status.facts());
+            row = table.row_in(native, context);
+            let declared = row.and_then(|row| definition.rows.get(usize::from(row.index())));
+            fields = declared.map(|row| row.details.fields);
+        } else {
+            (domain, verdict, row) = (status.domain().to_string(), status.verdict(), status.row());
+            fields = row.as_ref().map(derrno_codes::fields);
+        }
+        let label = |status: Status| {
+            let text = status.to_string();
+            if own.is_none() {
+                return printable(&text);
+            }
+            let numbers = text.split([':', ' ']).nth(1).unwrap_or_default();
+            let name = row.map_or("", |row| row.name());
+            printable(format!("{domain}:{numbers} {name}").trim_end())
+        };
+        CodeInfo {
+            status,
+            verdict,
+            label: label(status),
+            label_without_facts: label(status.without_facts()),
+            domain: printable(&domain),
+            name: row.map(|row| printable(row.name())),
+            message: row.map(|row| printable(row.message())),
+            is_from_elf: own.is_some(),
+            lacks_table: status.domain() >= Domain::FIRST_CUSTOM
+                && own.is_none()
+                && Table::for_domain(status.domain()).is_none(),
+            fields: Field::parse_all(fields.unwrap_or("")).unwrap_or_default(),
+        }
+    }
+
+    /// Removes the code's fields from the front of `args`, and returns them.
+    pub(super) fn take_fields(&self, args: &mut &[i64], elf: Option<&Elf>) -> Vec<Named> {
+        let mut values = Vec::new();
+        for field in &self.fields {
+            let wide = |low: i64, high: i64| high << 32 | i64::from(low as u32);
+            let (value, rest) = match (field.ty, *args) {
+                (FieldType::Word, [word, rest @ ..]) => (Value::Number((*word).into()), rest),
+                (FieldType::I64, [low, high, rest @ ..]) => {
+                    (Value::Number(wide(*low, *high).into()), rest)
+                }
+                (FieldType::U64, [low, high, rest @ ..]) => (
+                    Value::Number(wide(*low, *high).cast_unsigned().into()),
+                    rest,
+                ),
+                (FieldType::Code, [place, native, rest @ ..]) => {
+                    let code = CodeInfo::new(wrapped_status(*place as u32, *native as u32), elf);
+                    let mut rest = rest;
+                    let fields = code.take_fields(&mut rest, elf);
+                    (Value::Error(Box::new(code), fields), rest)
+                }
+                _ => break,
+            };
+            // The arguments after an unknown error may be fields of that error.
+            let is_last = matches!(&value, Value::Error(code, _) if code.lacks_table);
+            *args = rest;
+            values.push((field.name, value));
+            if is_last {
+                break;
+            }
+        }
+        values
+    }
+}
+
+/// A cache of descriptions, indexed by the image ID and the code.
+#[derive(Default)]
+pub(super) struct Codes(HashMap<(Option<u32>, Status), Rc<CodeInfo>>);
+
+impl Codes {
+    pub(super) fn get(
+        &mut self,
+        status: Status,
+        image: Option<u32>,
+        elf: Option<&Elf>,
+    ) -> Rc<CodeInfo> {
+        if self.0.len() > MAX_CACHED {
+            self.0.clear();
+        }
+        let describe = || Rc::new(CodeInfo::new(status, elf));
+        Rc::clone(self.0.entry((image, status)).or_insert_with(describe))
+    }
+}
+
+/// The value of a field.
+pub(super) enum Value {
+    Number(serde_json::Number),
+    Error(Box<CodeInfo>, Vec<Named>),
+}
+
+pub(super) type Named = (&'static str, Value);
+
+/// Formats fields. As text, each is preceded by a space.
+pub(super) struct Values<'a>(pub(super) &'a [Named]);
+
+impl Values<'_> {
+    pub(super) fn json(&self) -> serde_json::Value {
+        let member = |(name, value): &Named| match value {
+            Value::Number(number) => (*name, json!(number)),
+            Value::Error(code, fields) => (
+                *name,
+                json!({"code": code.label, "fields": Values(fields).json()}),
+            ),
+        };
+        self.0.iter().map(member).collect()
+    }
+}
+
+impl Display for Values<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.iter().try_for_each(|(name, value)| match value {
+            Value::Number(number) => write!(f, " {name}={number}"),
+            Value::Error(code, fields) => write!(f, " {name}=({}{})", code.label, Values(fields)),
+        })
+    }
+}

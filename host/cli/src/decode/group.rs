@@ -1,0 +1,224 @@
+//! `--group`: counts the crashes and errors of many devices by firmware version and call site.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::io::{self, BufWriter, Write, stdout};
+use std::rc::Rc;
+
+use derrno::{Code, Severity};
+use derrno_report::printable;
+use serde_json::json;
+
+use super::Decode;
+use super::code::Codes;
+use super::elf::Frame;
+use super::event::Event;
+use super::fleet::{self, Collector};
+use super::history::{Count, Entry};
+use super::images::Images;
+use super::interrupt::Interrupt;
+use super::timeline::Sink;
+use crate::show::{Failure, Outcome, warn};
+
+/// Limits the memory that corrupt or hostile logs can take.
+const MAX_GROUPS: usize = 100_000;
+
+/// What the events of a group have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    severity: Severity,
+    code: Code,
+    label: String,
+    site: Option<Frame>,
+}
+
+#[derive(Default)]
+struct Group {
+    devices: BTreeSet<Rc<str>>,
+    events: u64,
+}
+
+#[derive(Default)]
+struct Version {
+    devices: HashSet<Rc<str>>,
+    groups: BTreeMap<Key, Group>,
+}
+
+pub(super) struct Groups<'a, W> {
+    out: W,
+    images: &'a mut Images,
+    codes: Codes,
+    is_json: bool,
+    device: Rc<str>,
+    /// `None` collects the records whose version is unknown.
+    versions: BTreeMap<Option<u32>, Version>,
+    len: usize,
+    /// The number of records for which there was no room.
+    omitted: u64,
+}
+
+impl<W> Groups<'_, W> {
+    pub(super) fn new(out: W, images: &mut Images, is_json: bool) -> Groups<'_, W> {
+        Groups {
+            out,
+            images,
+            codes: Codes::default(),
+            is_json,
+            device: "".into(),
+            versions: BTreeMap::new(),
+            len: 0,
+            omitted: 0,
+        }
+    }
+}
+
+/// Reads all logs and prints the groups.
+pub(super) fn decode(args: &Decode, images: &mut Images) -> Outcome {
+    let groups = Groups::new(stdout().lock(), images, args.json);
+    fleet::read(args, &Interrupt::register()?, groups, |_| false)
+}
+
+/// Returns the innermost place in the application's own code, or else the innermost known place.
+fn call_site(event: &Event) -> Option<Frame> {
+    let frames = || event.site.iter().chain(&event.backtrace);
+    let own = frames().find(|frame| frame.file.is_some() && !frame.is_library);
+    let unchecked = event.candidates.first().copied().map(Frame::at);
+    let mut site = own.or(frames().next()).cloned().or(unchecked)?;
+    if let (Some(file), Some(_)) = (&site.file, site.line) {
+        // One line can have many addresses.
+        site.address = 0;
+        // The location of a Rust panic has no function, but the backtrace may pass through it.
+        site.function = site.function.or_else(|| {
+            frames()
+                .filter(|frame| frame.line == site.line)
+                .filter(|frame| frame.file.as_ref().is_some_and(|path| path.ends_with(file)))
+                .find_map(|frame| frame.function.clone())
+        });
+    }
+    Some(site)
+}
+
+impl<W> Sink for Groups<'_, W> {
+    fn entry(&mut self, entry: &Entry) -> io::Result<()> {
+        let is_full = self.len + self.versions.len() >= MAX_GROUPS;
+        if is_full && !self.versions.contains_key(&entry.version) {
+            self.omitted += 1;
+            return Ok(());
+        }
+        let version = self.versions.entry(entry.version).or_default();
+        version.devices.insert(Rc::clone(&self.device));
+        let event = Event::new(entry, self.images, &mut self.codes);
+        if event.severity == Severity::Info || entry.record.count == 0 {
+            return Ok(());
+        }
+        let key = Key {
+            severity: event.severity,
+            code: entry.record.status.code(),
+            label: event.code.label_without_facts.clone(),
+            site: call_site(&event),
+        };
+        if is_full && !version.groups.contains_key(&key) {
+            self.omitted += 1;
+            return Ok(());
+        }
+        let group = version.groups.entry(key).or_default();
+        self.len += usize::from(group.events == 0);
+        group.devices.insert(Rc::clone(&self.device));
+        group.events += u64::from(entry.record.count);
+        Ok(())
+    }
+}
+
+impl<W: Write> Collector for Groups<'_, W> {
+    fn begin(&mut self, device: &str, _: i64) {
+        self.device = printable(device).into();
+    }
+
+    fn finish(self) -> Result<(), Failure> {
+        let mut out = BufWriter::new(self.out);
+        let mut earlier = None::<Seen<'_>>;
+        for (number, version) in &self.versions {
+            if !self.is_json {
+                let number = number.map_or("unknown".to_owned(), |number| number.to_string());
+                let devices = Count(version.devices.len() as u64, "device");
+                writeln!(out, "-- version {number}: {devices}")?;
+                if !version.groups.is_empty() {
+                    writeln!(out, "devices   events")?;
+                }
+            }
+            let mut groups = Vec::from_iter(&version.groups);
+            groups.sort_by_key(|(key, group)| Reverse((key.severity, group.devices.len())));
+            for (key, group) in groups {
+                let is_new = earlier.as_ref().is_some_and(|seen| !seen.may_contain(key));
+                if self.is_json {
+                    let object = json!({
+                        "version": number,
+                        "version_devices": version.devices.len(),
+                        "devices": Vec::from_iter(group.devices.iter().map(|name| &**name)),
+                        "events": group.events,
+                        "new": is_new,
+                        "severity": key.severity.name(),
+                        "code": key.label,
+                        "location": key.site.as_ref().map(Frame::json),
+                    });
+                    writeln!(out, "{object}")?;
+                } else {
+                    write_group(&mut out, key, group, is_new)?;
+                }
+            }
+            if number.is_some() {
+                let seen = earlier.get_or_insert_default();
+                version.groups.keys().for_each(|key| seen.insert(key));
+            }
+        }
+        out.flush()?;
+        if self.omitted > 0 {
+            let records = Count(self.omitted, "record");
+            warn(format_args!(
+                "{records} did not fit in {MAX_GROUPS} groups; use --parquet"
+            ));
+        }
+        Ok(())
+    }
+}
+
+fn write_group(out: &mut impl Write, key: &Key, group: &Group, is_new: bool) -> io::Result<()> {
+    let (devices, events) = (group.devices.len(), group.events);
+    let new = if is_new { "new" } else { "" };
+    write!(
+        out,
+        "{devices:7} {events:8} {new:3} {:7} {}",
+        key.severity, key.label
+    )?;
+    match &key.site {
+        Some(site) if site.function.is_some() => writeln!(out, " in {site}"),
+        Some(site) => writeln!(out, " {}", site.position()),
+        None => writeln!(out),
+    }
+}
+
+/// The codes of earlier versions, and the functions in which they occurred. Lines and addresses are
+/// not compared, because they change between versions.
+#[derive(Default)]
+struct Seen<'a>(BTreeMap<Code, HashSet<Option<&'a str>>>);
+
+impl<'a> Seen<'a> {
+    fn function(key: &Key) -> Option<&str> {
+        key.site.as_ref()?.function.as_deref()
+    }
+
+    fn insert(&mut self, key: &'a Key) {
+        self.0
+            .entry(key.code)
+            .or_default()
+            .insert(Self::function(key));
+    }
+
+    /// An unknown function could be any function.
+    fn may_contain(&self, key: &Key) -> bool {
+        let function = Self::function(key);
+        self.0.get(&key.code).is_some_and(|functions| {
+            function.is_none() || functions.contains(&None) || functions.contains(&function)
+        })
+    }
+}
