@@ -1,7 +1,7 @@
 //! Logs an error that is wrapped in another. `#[derive(ToCode)]` generates the calls.
 
 use crate::ToCode;
-use crate::log::Args;
+use crate::args::Args;
 
 /// An error that is a field of another error.
 #[diagnostic::on_unimplemented(

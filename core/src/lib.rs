@@ -82,6 +82,7 @@
 #[cfg(any(test, feature = "std", feature = "custom"))]
 extern crate std;
 
+mod args;
 mod code;
 mod convert;
 #[cfg(feature = "defmt")]

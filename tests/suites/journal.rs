@@ -533,10 +533,18 @@ fn the_macros_log_to_the_declared_journal() {
 
     #[derive(derrno::ToCode, Debug, PartialEq)]
     #[derrno(domain = 0x8001, name = "pump")]
+    #[repr(u8)]
     enum PumpError {
         #[derrno(kind = CORRUPT)]
         LostCalibration = 1,
+        #[derrno(kind = IO)]
+        TooCold { celsius: i8 } = 2,
     }
+
+    derrno::log!(&PumpError::TooCold { celsius: -40 }, 7);
+    let record = JOURNAL.peek().expect("it was logged");
+    assert!(record.args.values().eq([-40, 7]));
+    JOURNAL.confirm(&record);
 
     assert_eq!(Ok::<_, Status>(1).log_err(), Ok(1));
     assert_eq!(

@@ -23,13 +23,18 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
 
     let with_fields = || rows.iter().filter(|row| !row.fields.is_empty());
     let words = with_fields().map(|row| fields::words(&row.variant, &row.fields));
-    let arms = rows.iter().map(|row| fields::arm(&row.variant, &row.fields));
+    let arms = rows
+        .iter()
+        .map(|row| fields::arm(&row.variant, &row.fields));
     // The fields of a generic enum are checked where it is logged, and any others right here.
     let mut bounded = input.generics.clone();
     let check_fields = if bounded.params.is_empty() {
         quote!(const _: usize = <#ident as ::derrno::ToCode>::FIELD_WORDS;)
     } else {
-        for ty in with_fields().flat_map(|row| &row.fields).filter_map(Field::wrapped) {
+        for ty in with_fields()
+            .flat_map(|row| &row.fields)
+            .filter_map(Field::wrapped)
+        {
             let bound = syn::parse_quote!(#ty: ::derrno::internal::fields::Wrapped);
             bounded.make_where_clause().predicates.push(bound);
         }

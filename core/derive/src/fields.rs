@@ -16,7 +16,9 @@ pub(crate) struct Field {
 enum Encoding {
     Word,
     /// The low word, and then the high word.
-    TwoWords { is_signed: bool },
+    TwoWords {
+        is_signed: bool,
+    },
     Wrapped(Box<Type>),
 }
 
@@ -53,9 +55,16 @@ impl Field {
             None => (index.into(), format!("{stem}{index}")),
         };
         if !name.is_ascii() {
-            return Err(Error::new_spanned(field, "the name of a logged field must be ASCII"));
+            return Err(Error::new_spanned(
+                field,
+                "the name of a logged field must be ASCII",
+            ));
         }
-        Ok(Field { member, name, encoding })
+        Ok(Field {
+            member,
+            name,
+            encoding,
+        })
     }
 
     /// Returns the type of a wrapped error.
@@ -102,13 +111,19 @@ pub(crate) fn words(variant: &Ident, fields: &[Field]) -> TokenStream {
 /// Generates the `match` arm that appends a variant's fields to `__args`.
 pub(crate) fn arm(variant: &Ident, fields: &[Field]) -> TokenStream {
     let members = fields.iter().map(|field| &field.member);
-    let values: Vec<_> = (0..fields.len()).map(|i| format_ident!("__value{i}")).collect();
+    let values: Vec<_> = (0..fields.len())
+        .map(|i| format_ident!("__value{i}"))
+        .collect();
     let mut args = quote!(__args);
     for (field, value) in fields.iter().zip(&values) {
         args = match &field.encoding {
             Encoding::Word => quote!(#args.with(*#value)),
-            Encoding::TwoWords { .. } => quote!(#args.with(*#value as u32).with((*#value >> 32) as u32)),
-            Encoding::Wrapped(ty) => quote!(<#ty as ::derrno::internal::fields::Wrapped>::append(#value, #args)),
+            Encoding::TwoWords { .. } => {
+                quote!(#args.with(*#value as u32).with((*#value >> 32) as u32))
+            }
+            Encoding::Wrapped(ty) => {
+                quote!(<#ty as ::derrno::internal::fields::Wrapped>::append(#value, #args))
+            }
         };
     }
     quote!(Self::#variant { #(#members: #values,)* .. } => #args,)

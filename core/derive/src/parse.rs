@@ -329,8 +329,14 @@ mod tests {
                 "#[doc = \"above 80 \u{b0}C\"] #[derrno(kind = IO)] A = 1",
                 "printable ASCII",
             ),
-            ("#[derrno(kind = IO)] A(#[derrno(omit)] u8) = 1", "only `skip`"),
-            ("#[derrno(kind = IO)] A { \u{e9}tat: u8 } = 1", "must be ASCII"),
+            (
+                "#[derrno(kind = IO)] A(#[derrno(omit)] u8) = 1",
+                "only `skip`",
+            ),
+            (
+                "#[derrno(kind = IO)] A { \u{e9}tat: u8 } = 1",
+                "must be ASCII",
+            ),
             (&long, "more than 200 bytes"),
         ]
         .into_iter()

@@ -228,14 +228,14 @@ pub mod private {
 
     /// The body of `log!`.
     #[inline(always)]
-    pub fn log<const N: usize>(error: &(impl ToCode + ?Sized), site: u32, args: [(u32, bool); N]) {
+    pub fn log<E: ToCode + ?Sized, const N: usize>(error: &E, site: u32, args: [(u32, bool); N]) {
         const {
             assert!(
-                N <= MAX_ARGS,
-                "`log!` takes at most 4 arguments after the error"
+                E::FIELD_WORDS + N <= MAX_ARGS,
+                "`log!` takes at most 4 arguments, including the fields of the largest variant"
             )
         };
-        let mut all = Args::new([]);
+        let mut all = error.append_fields(Args::new([]));
         for (word, is_signed) in args {
             all = all.with_word(word, is_signed);
         }

@@ -76,6 +76,18 @@ macro_rules! journal {
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
 /// derrno::log!(derrno::codes::errno::from_errno(5), 1, 2, 3, 4, 5);
 /// ```
+///
+/// The fields of an enum that derives `ToCode` are logged before the arguments. The variant is not
+/// known at compile time, so the arguments must fit alongside the fields of the largest one:
+///
+/// ```compile_fail,E0080
+/// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
+/// # #[derive(derrno::ToCode)]
+/// # #[derrno(domain = 0x8001, name = "pump")]
+/// # #[repr(u8)]
+/// # enum PumpError { #[derrno(kind = IO)] TooCold { celsius: i8 } = 1 }
+/// derrno::log!(PumpError::TooCold { celsius: -40 }, 1, 2, 3, 4);
+/// ```
 #[macro_export]
 macro_rules! log {
     ($error:expr $(, $arg:expr)* $(,)?) => {

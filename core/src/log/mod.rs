@@ -33,7 +33,6 @@
 //!
 #![doc = include_str!("WIRE.md")]
 
-mod args;
 mod backtrace;
 mod boot;
 #[cfg(feature = "logger")]
@@ -55,6 +54,8 @@ mod serde;
 mod store;
 mod text;
 mod tracker;
+
+use crate::args;
 
 pub use args::{Arg, Args, MAX_ARGS};
 pub use backtrace::{Backtrace, MAX_BACKTRACE};

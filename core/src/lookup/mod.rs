@@ -11,10 +11,10 @@ pub use any::classify;
 #[cfg(feature = "custom")]
 pub use custom::RegisterError;
 
+use crate::args::Args;
 use crate::code::Code;
 use crate::domain::Domain;
 use crate::doubt::Facts;
-use crate::log::Args;
 use crate::projection::Errno;
 use crate::status::Status;
 use crate::table::parts::{Attributes, Strings};
@@ -52,7 +52,9 @@ pub trait ToCode {
     /// Appends the values that are logged with the code.
     #[doc(hidden)]
     #[inline(always)]
-    fn append_fields(&self, args: Args) -> Args { args }
+    fn append_fields(&self, args: Args) -> Args {
+        args
+    }
 
     /// Returns the code together with its context and facts, on which the verdict depends.
     fn status(&self) -> Status;

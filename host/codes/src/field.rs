@@ -50,7 +50,9 @@ impl Field<'_> {
             }
             words += if ty == FieldType::Word { 1 } else { 2 };
             if words > MAX_ARGS {
-                return Err(format!("the fields take more than {MAX_ARGS} arguments; remove some"));
+                return Err(format!(
+                    "the fields take more than {MAX_ARGS} arguments; remove some"
+                ));
             }
             fields.push(Field { name, ty });
         }
@@ -62,7 +64,14 @@ impl Field<'_> {
 mod tests {
     #[test]
     fn a_malformed_or_oversized_list_is_rejected() {
-        for cell in ["a,b", "a:f32", ":code", "a a", "a b c d e", "a:u64 b:code c"] {
+        for cell in [
+            "a,b",
+            "a:f32",
+            ":code",
+            "a a",
+            "a b c d e",
+            "a:u64 b:code c",
+        ] {
             assert!(super::Field::parse_all(cell).is_err(), "{cell}");
         }
     }

@@ -33,8 +33,8 @@ pub mod words;
 pub use {
     answer::{Answer, Diagnosis, advice},
     builtin::{
-        cause_in, causes, caveat, definitions, domain, evidence, fields, if_persistent, note, prints,
-        review,
+        cause_in, causes, caveat, definitions, domain, evidence, fields, if_persistent, note,
+        prints, review,
     },
     generated::ALL,
 };

@@ -91,7 +91,7 @@ impl Args {
     }
 
     #[inline(always)]
-    pub(super) fn with_word(mut self, word: u32, is_signed: bool) -> Args {
+    pub(crate) fn with_word(mut self, word: u32, is_signed: bool) -> Args {
         if let Some(target) = self.words.get_mut(usize::from(self.len)) {
             *target = word;
             self.signed |= u8::from(is_signed) << self.len;
@@ -125,13 +125,13 @@ impl Args {
     }
 
     #[inline(always)]
-    pub(super) const fn pack(self) -> PackedArgs {
+    pub(crate) const fn pack(self) -> PackedArgs {
         let [a, b, c, d] = self.words;
         [1 << self.len | self.signed as u32, a, b, c, d]
     }
 
     #[inline(always)]
-    pub(super) fn unpack([types, words @ ..]: PackedArgs) -> Args {
+    pub(crate) fn unpack([types, words @ ..]: PackedArgs) -> Args {
         let mut len = 0;
         while types >> len > 1 {
             len += 1;
@@ -143,7 +143,7 @@ impl Args {
 
 /// Arguments as a journal stores them: their types, `1 << len | signed`, and then the zero-padded
 /// words.
-pub(super) type PackedArgs = [u32; 1 + MAX_ARGS];
+pub(crate) type PackedArgs = [u32; 1 + MAX_ARGS];
 
 impl Deref for Args {
     type Target = [u32];
