@@ -61,8 +61,7 @@ static inline int32_t derrno_reset_reason(void) {
 
 // Defines Zephyr's fatal error handler. `name` must be k_sys_fatal_error_handler. The handler logs
 // failed assertions, k_panic() and k_oops() as panics, a failed stack check as a stack overflow,
-// and everything else as a fault whose status is Zephyr's K_ERR_* reason. It then reboots, or halts
-// if CONFIG_REBOOT is not set.
+// and everything else as a fault. It then reboots, or halts if CONFIG_REBOOT is not set.
 //
 // Addresses are recorded on 32-bit Arm and RISC-V. A crash in a thread also has a backtrace on
 // Cortex-M and RISC-V, if CONFIG_THREAD_STACK_INFO is set. Set CONFIG_HW_STACK_PROTECTION too,
@@ -104,8 +103,27 @@ static inline void derrno_zephyr_scan_(struct derrno_backtrace_ *backtrace,
 }
 #endif
 
+// Zephyr has already cleared CFSR. Returns the bit that it derived `reason` from, or 0.
+static inline uint32_t derrno_zephyr_cfsr_(unsigned int reason) {
+    switch (reason) {
+#ifdef CONFIG_CPU_CORTEX_M
+    case K_ERR_ARM_MEM_INSTRUCTION_ACCESS: return 1u << 0;
+    case K_ERR_ARM_MEM_DATA_ACCESS: return 1u << 1;
+    case K_ERR_ARM_BUS_INSTRUCTION_BUS: return 1u << 8;
+    case K_ERR_ARM_BUS_PRECISE_DATA_BUS: return 1u << 9;
+    case K_ERR_ARM_BUS_IMPRECISE_DATA_BUS: return 1u << 10;
+    case K_ERR_ARM_USAGE_UNDEFINED_INSTRUCTION: return 1u << 16;
+    case K_ERR_ARM_USAGE_ILLEGAL_EPSR: return 1u << 17;
+    case K_ERR_ARM_USAGE_UNALIGNED_ACCESS: return 1u << 24;
+    case K_ERR_ARM_USAGE_DIV_0: return 1u << 25;
+#endif
+    default: return 0;
+    }
+}
+
 static inline void derrno_zephyr_fatal_(unsigned int reason, const struct arch_esf *esf) {
     const bool overflowed = reason == K_ERR_STACK_CHK_FAIL;
+    const uint32_t cfsr = derrno_zephyr_cfsr_(reason);
     int32_t code = overflowed ? DERRNO_BOOT_STACK_OVERFLOW : DERRNO_BOOT_FAULT;
     struct derrno_backtrace_ backtrace = {0, {0}};
     uint32_t pc = 0, lr = 0;
@@ -128,7 +146,8 @@ static inline void derrno_zephyr_fatal_(unsigned int reason, const struct arch_e
         // These calls trap into the kernel, so pc points to the instruction after the call site.
         if (pc) pc -= 2;
     }
-    derrno_log_exception_(code, pc, lr, reason, 0, DERRNO_STATUS_ZEPHYR_, &backtrace);
+    derrno_log_exception_(code, pc, lr, cfsr ? cfsr : reason, 0,
+                          cfsr ? DERRNO_STATUS_CFSR_ : DERRNO_STATUS_ZEPHYR_, &backtrace);
 #ifdef CONFIG_REBOOT
     sys_reboot(SYS_REBOOT_WARM);
 #else
