@@ -31,11 +31,11 @@ const LARGEST_PUSH: u32 = 64;
 ///
 /// # Safety
 ///
-/// The caller must be a Cortex-M fault handler that does not return. `sp` and `exc_return` must be
-/// the interrupted stack's pointer and the link register, as they were on entry.
+/// The caller must be a Cortex-M fault handler that does not return. The arguments must be the
+/// interrupted stack's pointer, the link register and r7, as they were on entry.
 #[inline]
 #[must_use]
-pub unsafe fn fault(sp: u32, exc_return: u32) -> Fault {
+pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32) -> Fault {
     let mut fault = Fault::default();
     let bottom = LAYOUT.stack_bottom.min(LAYOUT.variables);
     // A push that faults leaves the stack pointer unchanged, so the frame may still have fit.
@@ -64,7 +64,10 @@ pub unsafe fn fault(sp: u32, exc_return: u32) -> Fault {
     }
     fault.is_stack_overflow = is_full || fault.status & STACKING_FAILED != 0;
     if is_full && sp < bottom {
-        fault.sp = LAYOUT.stack_bottom;
+        // Rust keeps a frame pointer in r7 by default. Starting there skips the variables that did
+        // not fit, which are full of stale return addresses.
+        let is_in_stack = (LAYOUT.stack_bottom..LAYOUT.stack_top).contains(&r7);
+        fault.sp = if is_in_stack { r7 } else { LAYOUT.stack_bottom };
     } else if fault.status & STACKING_FAILED == 0 {
         // SAFETY: the processor has just pushed the frame.
         (fault.pc, fault.lr) = unsafe { (read(sp + PC_OFFSET), read(sp + LR_OFFSET)) };
@@ -78,9 +81,9 @@ pub unsafe fn fault(sp: u32, exc_return: u32) -> Fault {
 #[macro_export]
 macro_rules! fault_handler {
     ($log:path, $reset:path) => {
-        unsafe extern "C" fn derrno_log_fault(sp: u32, exc_return: u32) {
+        unsafe extern "C" fn derrno_log_fault(sp: u32, exc_return: u32, r7: u32) {
             // SAFETY: only the handler below calls this function.
-            $log(&unsafe { $crate::fault(sp, exc_return) });
+            $log(&unsafe { $crate::fault(sp, exc_return, r7) });
         }
 
         // SAFETY: the handler never returns, and masks every interrupt except NMI, so the code
@@ -109,6 +112,7 @@ macro_rules! fault_handler {
             ".endif",
             "ldr r2, =derrno_crash_stack_top",
             "mov sp, r2",
+            "mov r2, r7",
             "bl {log}",
             "ldr r2, =_stack_start",
             "mov sp, r2",

@@ -9,7 +9,7 @@ pub(crate) struct Layout {
     code_start: u32,
     code_end: u32,
     pub(crate) stack_bottom: u32,
-    stack_top: u32,
+    pub(crate) stack_top: u32,
     /// The start of the variables, which `flip-link` moves above the stack.
     #[cfg(target_arch = "arm")]
     pub(crate) variables: u32,
@@ -91,22 +91,21 @@ fn is_return_address(word: u32) -> bool {
     }
 }
 
-/// Fills `found`, which must be zeroed, with the return addresses from `sp` to the top of the main
-/// stack, and returns their number. Returns 0 if `sp` is not in that stack.
+/// Fills `found` with the return addresses from `sp` to the top of the main stack, and returns
+/// their number. Returns 0 if `sp` is not in that stack.
 ///
-/// Each address is kept only once, so that a recursion does not hide its caller.
+/// Consecutive duplicates are dropped, so that a recursion does not hide its caller.
 #[inline]
 pub fn scan(sp: u32, found: &mut [u32]) -> usize {
-    let (mut at, mut length) = (sp & !3, 0);
+    let (mut at, mut length, mut last) = (sp & !3, 0, 0);
     if LAYOUT.stack_bottom == 0 || at < LAYOUT.stack_bottom {
         return 0;
     }
     while at < LAYOUT.stack_top && length < found.len() {
         // SAFETY: the address is aligned and inside the stack.
         let word = unsafe { read(at) };
-        #[allow(clippy::manual_contains)] // `contains` is unrolled, and much larger
-        if is_return_address(word) && !found.iter().any(|known| *known == word) {
-            found[length] = word;
+        if word != last && is_return_address(word) {
+            (found[length], last) = (word, word);
             length += 1;
         }
         at += 4;

@@ -30,7 +30,7 @@ const ARCHITECTURE: u32 = if cfg!(target_arch = "arm") {
 
 /// Logs a panic with its location and a backtrace. The message is not logged.
 /// [`crash_handlers!`](crate::crash_handlers) calls this for you.
-#[inline]
+#[inline(always)] // saves a place in the backtrace
 pub fn log_panic(info: &PanicInfo<'_>) {
     let args = info.location().map_or([0; 4], |location| {
         let file = location.file();

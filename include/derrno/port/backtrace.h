@@ -23,16 +23,15 @@ static inline bool derrno_is_return_address_(uint32_t word) {
 #endif
 }
 
-// Appends the return addresses among the words from `start` up to `end`. Each address is kept only
-// once, so that a recursion does not hide its caller.
+// Appends the return addresses among the words from `start` up to `end`. Consecutive duplicates
+// are dropped, so that a recursion does not hide its caller.
 static inline void derrno_scan_(struct derrno_backtrace_ *backtrace, uintptr_t start,
                                 uintptr_t end) {
+    uint32_t last = backtrace->addresses[0]; // the link register, or 0
     for (; start < end && backtrace->length < DERRNO_MAX_BACKTRACE; start += sizeof(uint32_t)) {
         const uint32_t word = *DERRNO_REINTERPRET_(const volatile uint32_t *, start);
-        size_t i = 0;
-        if (!derrno_is_return_address_(word)) continue;
-        while (i < backtrace->length && backtrace->addresses[i] != word) i++;
-        if (i == backtrace->length) backtrace->addresses[backtrace->length++] = word;
+        if (word != last && derrno_is_return_address_(word))
+            backtrace->addresses[backtrace->length++] = last = word;
     }
 }
 

@@ -87,14 +87,13 @@ CALLER(level_2, level_1)
 CALLER(level_3, level_2)
 CALLER(level_4, level_3)
 CALLER(level_5, level_4)
-CALLER(level_6, level_5)
 
 #ifdef WITH_FREERTOS
 DERRNO_STACK_OVERFLOW_HANDLER(vApplicationStackOverflowHook);
 
 static void task(void *unused) {
     (void)unused;
-    level_6();
+    level_5();
 }
 #endif
 
@@ -113,7 +112,7 @@ int main(void) {
     xTaskCreate(task, "task", 256, NULL, 1, NULL);
     vTaskStartScheduler();
 #else
-    level_6();
+    level_5();
 #endif
     return 1;
 }

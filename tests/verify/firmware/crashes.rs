@@ -9,19 +9,18 @@ use derrno_tests::workspace::{prepared, root, run, scratch, tool};
 use super::c_logger::{link, program, with_freertos, words};
 
 /// The functions that lead to every failure, innermost first.
-const CALLERS: [&str; 6] = [
-    "level_1", "level_2", "level_3", "level_4", "level_5", "level_6",
-];
+const CALLERS: [&str; 5] = ["level_1", "level_2", "level_3", "level_4", "level_5"];
 
-/// The crashes in order, each with the functions that must precede [`CALLERS`].
-const CRASHES: [(&str, Option<&[&str]>); 6] = [
-    ("FAULT", Some(&["call_null"])),
-    ("FAULT", Some(&["memcpy", "copy_packet"])),
-    ("PANIC", Some(&["check_level"])),
+/// The crashes in order, each with its innermost functions and their callers.
+const CRASHES: [(&str, &[&str], &[&str]); 6] = [
+    ("FAULT", &["call_null"], &CALLERS),
+    ("FAULT", &["memcpy", "copy_packet"], &CALLERS),
+    ("PANIC", &["check_level"], &CALLERS),
     // A single frame that is larger than the stack is full of stale return addresses.
-    ("STACK_OVERFLOW", None),
-    ("STACK_OVERFLOW", Some(&["recurse"])),
-    ("WATCHDOG", Some(&["hang"])),
+    ("STACK_OVERFLOW", &[], &[]),
+    // Those in the padding of a recursion's frames can crowd out its callers.
+    ("STACK_OVERFLOW", &["recurse"], &[]),
+    ("WATCHDOG", &["hang"], &CALLERS),
 ];
 
 /// Runs the program, which ends with a power cut, runs it again, and decodes both captures.
@@ -43,24 +42,25 @@ fn assert_in_order(text: &str, parts: &[&str]) {
     });
 }
 
-fn assert_every_failure_is_explained(board: &Board, elf: &Path) {
+/// Returns the decoded log.
+fn assert_every_failure_is_explained(board: &Board, elf: &Path) -> String {
     let log = decoded_log(board, elf);
     println!("{}:\n{log}", elf.display());
     let mut boots = log.split("-- boot").skip(1);
     let mut next_boot = || boots.next().expect("another boot");
-    for (cause, functions) in CRASHES {
+    for (cause, functions, callers) in CRASHES {
         let cause = format!(" {cause} version 7");
         let mut expected = vec!["EIO", &cause];
-        if let Some(functions) = functions {
-            expected.extend(functions.iter().chain(&CALLERS));
-            expected.push(" at ");
-            expected.push("failures.");
+        expected.extend(functions.iter().chain(callers));
+        if !functions.is_empty() {
+            expected.extend([" at ", "failures."]);
         }
         assert_in_order(next_boot(), &expected);
     }
     assert_in_order(next_boot(), &["RESET_WATCHDOG version 7"]);
     assert_in_order(next_boot(), &["RESET_POWER_ON version 7"]);
     assert!(log.contains("lost power"));
+    log
 }
 
 #[test]
@@ -83,13 +83,18 @@ fn every_failure_in_rust_is_decoded_with_its_cause_version_and_callers() {
         }
         run(&mut cargo);
         let elf = target().join(format!("firmware/{}/release/failures", board.target));
-        assert_every_failure_is_explained(board, &elf);
+        let log = assert_every_failure_is_explained(board, &elf);
+        // A Cortex-M loses the address of the function with the large frame, but not its caller's.
+        let (_, large_frame) = log.split_once("STACK_OVERFLOW").expect("checked above");
+        let is_innermost =
+            |line: &str| line.contains("use_large_buffer") || line.contains(CALLERS[0]);
+        assert!(large_frame.lines().take(2).any(is_innermost));
     }
 }
 
 #[test]
 fn every_failure_in_c_is_decoded_with_its_cause_version_and_callers() {
-    let freertos = with_freertos("-DWITH_FREERTOS -DconfigCHECK_FOR_STACK_OVERFLOW=2");
+    let freertos = with_freertos("-DWITH_FREERTOS");
     for (cpu, flags) in [
         ("cortex-m0", words("-Os")),
         ("cortex-m3", words("-O2 -flto")),

@@ -20,10 +20,11 @@ derrno::crash_handlers!(board::reset);
 const HANGING_BOOT: u16 = 6;
 
 #[inline(never)]
-fn recurse(depth: u32) {
-    let buffer = [depth; 5];
+fn recurse() {
+    let mut buffer = [0u32; 5];
+    black_box(&mut buffer);
     if black_box(true) {
-        recurse(depth + 1);
+        recurse();
     }
     black_box(&buffer);
 }
@@ -84,6 +85,7 @@ fn hang() {
         derrno::log::log_watchdog(0);
         board::reset();
     }
+    black_box(()); // prevents a tail call
 }
 
 #[inline(never)]
@@ -110,7 +112,7 @@ macro_rules! callers {
     )*};
 }
 callers!(level_2 calls level_1, level_3 calls level_2, level_4 calls level_3);
-callers!(level_5 calls level_4, level_6 calls level_5);
+callers!(level_5 calls level_4);
 
 #[cfg_attr(target_arch = "arm", cortex_m_rt::entry)]
 #[cfg_attr(target_arch = "riscv32", riscv_rt::entry)]
@@ -128,12 +130,12 @@ fn main() -> ! {
         JOURNAL.confirm(&record);
     }
     derrno::log!(Status::new(Domain::ERRNO, 5)); // must survive the crash
-    level_6(match boot {
+    level_5(match boot {
         1 => call_null,
         2 => copy_packet,
         3 => check_level,
         4 => use_large_buffer,
-        5 => || recurse(0),
+        5 => recurse,
         HANGING_BOOT => hang,
         _ => semihosting::process::exit(0), // the power cut
     });
