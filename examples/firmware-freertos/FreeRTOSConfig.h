@@ -27,6 +27,7 @@
 #define configMAX_SYSCALL_INTERRUPT_PRIORITY 0x40
 #define configMINIMAL_STACK_SIZE 128
 #define configTOTAL_HEAP_SIZE 9000
+#define configCHECK_FOR_STACK_OVERFLOW 2
 #define configUSE_IDLE_HOOK 0
 #define configUSE_TICK_HOOK 0
 #define INCLUDE_vTaskDelay 1

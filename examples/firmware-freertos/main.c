@@ -18,6 +18,7 @@ enum { VERSION = 7, SENSOR_ADDRESS = 0x48 };
 DERRNO_LOG_DEFINE(16);
 DERRNO_FAULT_HANDLER(HardFault_Handler);
 DERRNO_WATCHDOG_HANDLER(NMI_Handler);
+DERRNO_STACK_OVERFLOW_HANDLER(vApplicationStackOverflowHook);
 
 // Stub drivers that return a negative errno value. The network is reachable only if the command
 // line is "online".

@@ -22,20 +22,21 @@ derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 
 #[derive(derrno::ToCode)]
 #[derrno(domain = 0x8001, name = "pump")]
+#[repr(u8)]
 enum PumpError {
     /// The tank is empty; open the inlet.
     #[derrno(kind = FAILED_PRECONDITION)]
     DryRun = 1,
     /// The motor draws too much current; check it for a blockage.
     #[derrno(kind = IO)]
-    Overcurrent = 2,
+    Overcurrent { milliamps: u32 } = 2,
 }
 
 #[cortex_m_rt::exception]
 fn SysTick() {
     let milliamps = board::motor_milliamps();
     if milliamps > 2000 {
-        derrno::log!(PumpError::Overcurrent, milliamps);
+        derrno::log!(PumpError::Overcurrent { milliamps });
     }
 }
 

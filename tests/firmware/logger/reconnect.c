@@ -4,6 +4,7 @@
 #include "board.h"
 
 DERRNO_LOG_DEFINE(4);
+DERRNO_STACK_OVERFLOW_HANDLER(vApplicationStackOverflowHook);
 
 int mqtt_connect(void) {
     static const int connacks[] = {3, 3, 5, 0}; // server unavailable, not authorized, accepted

@@ -8,6 +8,7 @@
 #include "board.h"
 
 DERRNO_LOG_DEFINE(16);
+DERRNO_STACK_OVERFLOW_HANDLER(vApplicationStackOverflowHook);
 
 enum { SOURCES = 4, EVENTS = 25000 };
 static volatile uint32_t logged[SOURCES];

@@ -10,6 +10,7 @@
 #include "board.h"
 
 DERRNO_LOG_DEFINE(1);
+DERRNO_STACK_OVERFLOW_HANDLER(vApplicationStackOverflowHook);
 
 #define TIMER1(offset) (*(volatile uint32_t *)(0x40001000u + (offset)))
 #define TICK_MS ((999 + configTICK_RATE_HZ) / configTICK_RATE_HZ)

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use derrno_tests::workspace::{read, root, scratch, stdout, tool};
 use derrno_tests::{block, board};
-use object::{Object, ObjectSection};
+use object::{Object, ObjectSymbol};
 
 const SOURCE: &str = "examples/firmware-embassy/src/main.rs";
 
@@ -50,33 +50,33 @@ fn line_of(text: &str) -> String {
         .lines()
         .position(|line| line.contains(text))
         .expect(text);
-    format!(" at src/main.rs:{}:", line + 1)
+    format!(" at src/main.rs:{}", line + 1)
 }
 
 /// Returns the expected output lines, each as a code and a call site.
 fn expected_lines() -> Vec<(&'static str, String)> {
     vec![
         ("-- boot 1", String::new()),
-        ("RESET_POWER_ON", " version 7:".to_owned()),
+        ("RESET_POWER_ON", " version 7".to_owned()),
         (
-            "pump:2 Overcurrent x",
-            format!("[2400]{}", line_of("log!(PumpError::Overcurrent")),
+            "pump:2 Overcurrent milliamps=2400 x",
+            line_of("log!(PumpError::Overcurrent"),
         ),
         ("embedded:I2cNoAcknowledgeAddress x", line_of("i2c.read(")),
-        ("PANIC", line_of("SPEED_BY_LEVEL[")),
+        ("PANIC version 7", line_of("SPEED_BY_LEVEL[")),
         ("-- boot 2", String::new()),
-        ("RESET_SOFTWARE", " version 7:".to_owned()),
+        ("RESET_SOFTWARE", " version 7".to_owned()),
         ("pump:1 DryRun x", line_of("log!(PumpError::DryRun")),
         ("embedded:IoNotConnected", line_of("modem.write_all(")),
         ("-- boot 3", String::new()),
-        ("RESET_POWER_ON", " version 7:".to_owned()),
+        ("RESET_POWER_ON", " version 7".to_owned()),
     ]
 }
 
 fn assert_lines(output: &str, expected: &[(&str, String)]) {
     let lines: Vec<_> = output
         .lines()
-        .filter(|line| !line.starts_with("derrno: "))
+        .filter(|line| line.starts_with("-- boot") || line.trim().starts_with(char::is_numeric))
         .collect();
     assert_eq!(lines.len(), expected.len(), "{output}");
     for (line, (code, site)) in lines.iter().zip(expected) {
@@ -95,8 +95,15 @@ fn serial_capture_shows_a_panic_a_reset_and_a_power_cut() {
         output.contains("2 reboots") && output.contains("lost power"),
         "{output}"
     );
-    // Timestamps and counts depend on the compiler.
-    let words = |text: &str| text.replace(|c: char| c.is_ascii_digit() || c == ' ', "");
+    // Timestamps, counts and backtraces depend on the compiler.
+    let words = |text: &str| {
+        let records = text
+            .lines()
+            .filter(|line| !line.trim().starts_with("from "));
+        records
+            .collect::<String>()
+            .replace(|c: char| c.is_ascii_digit() || c == ' ', "")
+    };
     let shown = format!("```text\n{output}```\n");
     block::check("docs/FIRMWARE.md", "story", &shown, |shown, now| {
         words(shown) == words(now)
@@ -121,31 +128,34 @@ fn flash_image_contains_the_same_events() {
 }
 
 #[test]
-fn no_line_is_shown_without_the_right_elf_file() {
+fn no_name_or_line_is_shown_without_the_right_elf_file() {
     let mut bytes = std::fs::read(program()).expect("the program exists");
-    let text = object::File::parse(&*bytes)
-        .expect("ELF")
-        .section_by_name(".text")
-        .expect("code")
-        .file_range();
-    bytes[text.expect("the code is in the file").0 as usize + 100] ^= 1;
+    let file = object::File::parse(&*bytes).expect("ELF");
+    let id = file.build_id().ok().flatten().expect("a build ID");
+    let offset = id.as_ptr().addr() - bytes.as_ptr().addr();
+    bytes[offset] ^= 1;
     let other = scratch("embassy-other").join("pump");
     std::fs::write(&other, bytes).expect("the directory is writable");
-    for (elf, custom) in [
-        (None, "0x8001:2 x"),
-        (Some(&*other), "pump:2 Overcurrent x"),
-    ] {
+    for elf in [None, Some(&*other)] {
         let output = decode(&[], elf, &RUN.join("serial"));
         assert!(
-            !output.contains(".rs") && output.contains(custom),
+            !output.contains(".rs") && !output.contains("Overcurrent"),
             "{output}"
         );
-        assert!(
-            output.contains("I2cNoAcknowledgeAddress") && output.contains("PANIC on line"),
-            "{output}"
-        );
-        assert_eq!(output.contains("other firmware"), elf.is_some(), "{output}");
+        for code in ["0x8001:2 ", "I2cNoAcknowledgeAddress", "PANIC version 7"] {
+            assert!(output.contains(code), "{output}");
+        }
     }
+}
+
+#[test]
+fn the_stack_is_at_the_start_of_ram_and_the_journal_is_in_its_own_region() {
+    let bytes = std::fs::read(program()).expect("the program exists");
+    let file = object::File::parse(&*bytes).expect("ELF");
+    let address = |name| file.symbol_by_name(name).expect(name).address();
+    assert_eq!(address("_stack_end"), 0x2000_0000);
+    assert!(address("_stack_start") <= address("__sdata"));
+    assert_eq!(address("DERRNO_JOURNAL"), 0x2000_3800);
 }
 
 #[test]

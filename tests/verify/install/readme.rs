@@ -241,7 +241,10 @@ fn run_readme_commands(example: &str, program: &str, target: &str) -> String {
 fn rust_firmware_builds_outside_the_repository_as_its_readme_describes() {
     let output = run_readme_commands("firmware-embassy", "cargo run", "firmware/outside");
     assert!(
-        output.contains("PANIC at src/main.rs:") && output.contains("-- boot 3"),
+        output
+            .lines()
+            .any(|line| line.contains("PANIC version 7") && line.contains("src/main.rs:"))
+            && output.contains("-- boot 3"),
         "{output}"
     );
 }
