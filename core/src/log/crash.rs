@@ -69,11 +69,11 @@ pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
 /// Logs that the watchdog is about to reset the device. Call it from a supervisor task, or from the
 /// watchdog's early-warning interrupt, where the backtrace shows the callers of the interrupted
 /// function. `task` is any number that identifies the stalled task.
-#[inline]
+#[inline(always)]
 pub fn log_watchdog(task: u32) {
     log::<MAX_BACKTRACE>(
         boot::WATCHDOG.native(),
-        0,
+        derrno_rt::site::<0>(),
         &mut Args::new([task]).pack(),
         stack_pointer(),
     );
