@@ -112,9 +112,13 @@ unsafe extern "C" fn derrno_journal_recover_(words: *mut u32, slots: usize) {
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn derrno_journal_log_(words: *mut u32, slots: usize, event: &PlainEvent<'_>) {
+unsafe extern "C" fn derrno_journal_log_(
+    words: *mut u32,
+    slots: usize,
+    event: &PlainEvent<'_>,
+) -> u32 {
     // SAFETY: the caller upholds the module's safety contract.
-    unsafe { open(words, slots) }.log(&event.event());
+    unsafe { open(words, slots) }.insert(&event.event())
 }
 
 #[unsafe(no_mangle)]

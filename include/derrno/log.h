@@ -226,7 +226,7 @@ struct derrno_record_ {
 // Provided by libderrno or derrno.c. These functions use neither the lock nor the clock, and accept
 // any contents of `journal`.
 void derrno_journal_recover_(uint32_t *journal, size_t slots);
-void derrno_journal_log_(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
+uint32_t derrno_journal_log_(uint32_t *journal, size_t slots, const struct derrno_event_ *event);
 void derrno_journal_crash_(uint32_t *journal, size_t slots, const struct derrno_event_ *event,
                            const uint32_t *backtrace, size_t length);
 bool derrno_journal_peek_(uint32_t *journal, size_t slots, struct derrno_record_ *record);

@@ -17,14 +17,19 @@
 
 static jmp_buf reset;
 static unsigned stores_until_reset; // 0 disables the reset
+static volatile uint32_t *previous, *interrupted; // the targets of the last two stores
 
-static void before_store(void) {
+static volatile uint32_t *before_store(volatile uint32_t *word) {
+    previous = interrupted;
+    interrupted = word;
     if (stores_until_reset != 0 && --stores_until_reset == 0) longjmp(reset, 1);
+    return word;
 }
 
-#define LOG_STORE(word, value) (before_store(), (word) = (value))
+#define LOG_STORE(word, value) (*before_store(&(word)) = (value))
 #define derrno_journal_recover_ c_recover
 #define derrno_journal_log_ c_log
+#define derrno_journal_crash_ c_crash
 #define derrno_journal_peek_ c_peek
 #define derrno_journal_confirm_ c_confirm
 #define derrno_journal_continue_ c_continue
@@ -32,6 +37,7 @@ static void before_store(void) {
 #include "../../ffi/vendor/log.c"
 #undef derrno_journal_recover_
 #undef derrno_journal_log_
+#undef derrno_journal_crash_
 #undef derrno_journal_peek_
 #undef derrno_journal_confirm_
 #undef derrno_journal_continue_
@@ -49,6 +55,7 @@ static struct events {
     bool corrupted;
 } events;
 static unsigned long operations, resets, frames;
+static bool may_move; // whether the operation logs a fatal event, which may move another record
 
 static uint8_t next_byte(void) { return input < input_end ? *input++ : 0; }
 
@@ -64,8 +71,8 @@ static uint32_t next_number(void) {
 }
 
 static void log_event(void) {
-    const uint32_t args[] = {next_byte() % 5, next_number(), next_number(), next_number(),
-                             next_number()};
+    uint32_t args[5] = {1u + next_byte() % 31}, backtrace[DERRNO_MAX_BACKTRACE + 2];
+    for (int i = 1; args[0] >> i != 0; i++) args[i] = next_number();
     struct derrno_event_ event = {.args = args};
     event.code.domain = (uint16_t)(DERRNO_DOMAIN_BOOT + next_number());
     const uint32_t details = next_number();
@@ -75,20 +82,31 @@ static void log_event(void) {
     event.severity = next_byte() % 4;
     event.site = next_number();
     event.time = next_number();
+    event.version = next_byte() < 16 ? next_number() : 7;
+    event.image = next_byte() < 16 ? next_number() : 8;
     events.begun++;
-    c_log(in_c, slots, &event);
+    may_move = event.severity == DERRNO_SEVERITY_FATAL;
+    if (may_move && next_byte() < 128) {
+        const size_t length = next_byte() % (DERRNO_MAX_BACKTRACE + 3);
+        for (size_t i = 0; i < length; i++) backtrace[i] = next_number();
+        c_crash(in_c, slots, &event, backtrace, length);
+        derrno_journal_crash_(in_rust, slots, &event, length ? backtrace : NULL, length);
+    } else {
+        c_log(in_c, slots, &event);
+        derrno_journal_log_(in_rust, slots, &event);
+    }
     events.completed++;
-    derrno_journal_log_(in_rust, slots, &event);
 }
 
 // Peeks at the next frame in both journals and optionally confirms it. Returns whether there was a
 // frame.
-static bool send(uint32_t min_severity, bool confirm) {
+static bool send(bool confirm) {
     struct derrno_record_ records[2];
     struct derrno_frame c, rust;
-    const bool found = c_peek(in_c, slots, min_severity, &records[0]);
-    CHECK(derrno_journal_peek_(in_rust, slots, min_severity, &records[1]) == found);
+    const bool found = c_peek(in_c, slots, &records[0]);
+    CHECK(derrno_journal_peek_(in_rust, slots, &records[1]) == found);
     if (!found) return false;
+    CHECK(memcmp(&records[0], &records[1], sizeof records[0]) == 0);
     c_encode(&c, &records[0]);
     derrno_log_encode_(&rust, &records[1]);
     CHECK(c.size == rust.size && c.size <= DERRNO_MAX_FRAME &&
@@ -117,7 +135,7 @@ static void operate(uint8_t choice) {
     if (choice < 170) {
         log_event();
     } else if (choice < 240) {
-        send(choice % 8 == 0 ? DERRNO_SEVERITY_FATAL : DERRNO_SEVERITY_INFO, choice % 3 != 0);
+        send(choice % 3 != 0);
     } else if (choice < 248) {
         recover();
     } else if (choice < 255) {
@@ -126,7 +144,7 @@ static void operate(uint8_t choice) {
         c_continue(in_c, slots, &bookmark);
         derrno_journal_continue_(in_rust, slots, &bookmark);
     } else {
-        const size_t word = next_byte() % (bytes / 4);
+        const size_t word = (next_byte() + 256u * (next_byte() % 2)) % (bytes / 4);
         in_rust[word] = in_c[word] = next_number();
         events.corrupted = true;
     }
@@ -134,9 +152,9 @@ static void operate(uint8_t choice) {
 
 // Returns the number of events in the slots and the outbox.
 static uint32_t kept(void) {
-    const uint32_t in_slots =
-        UINT32_MAX - log_not_kept(in_c + LOG_SLOTS, in_c + bytes / 4, UINT32_MAX);
-    return in_slots + (log_outbox_is_occupied(in_c) ? in_c[LOG_OUTBOX + LOG_COUNT] : 0);
+    uint32_t in_slots;
+    log_oldest(in_c + LOG_SLOTS, in_c + bytes / 4, 0, &in_slots);
+    return in_slots + (log_outbox_is_occupied(in_c) ? LOG_COUNT(in_c + LOG_OUTBOX) : 0);
 }
 
 static void operate_until_reset(uint8_t choice) {
@@ -146,6 +164,7 @@ static void operate_until_reset(uint8_t choice) {
 
     // Do a trial run to find out what state the journal would be in if the operation completed.
     const struct events events_before = events;
+    may_move = false;
     kept_before = kept();
     operate(choice);
     kept_if_completed = kept();
@@ -155,18 +174,23 @@ static void operate_until_reset(uint8_t choice) {
     free(saved);
     input = start;
 
-    stores_until_reset = 1 + operations % 23;
+    stores_until_reset = 1 + operations % (may_move ? 73 : 23);
     if (setjmp(reset) == 0) {
         operate(choice);
         stores_until_reset = 0;
         return;
     }
     resets++;
+    // A record that is being moved is in neither slot just before its new `meta` is stored.
+    const ptrdiff_t at = interrupted - (in_c + LOG_SLOTS);
+    const bool is_moved = may_move && at >= 0 && at % LOG_SLOT_WORDS == LOG_META &&
+                          previous != interrupted + LOG_CHECK;
+    const uint32_t in_transit = is_moved ? LOG_COUNT(interrupted) : 0;
     memcpy(in_rust, in_c, bytes);
     recover();
     // The old record is evicted before the new one is fully written, so one event may be missing.
     CHECK(events.corrupted || kept() == kept_before || kept() == kept_if_completed ||
-          kept() + 1 == kept_if_completed);
+          kept() + 1 + in_transit == kept_if_completed);
 }
 
 void compare_loggers(const uint8_t *data, size_t size);
@@ -185,7 +209,7 @@ void compare_loggers(const uint8_t *data, size_t size) {
         (next_byte() < 32 && choice != 255 ? operate_until_reset : operate)(choice);
         CHECK(memcmp(in_c, in_rust, bytes) == 0);
     }
-    for (size_t i = 0; send(DERRNO_SEVERITY_INFO, true); i++) CHECK(i < slots + 2);
+    for (size_t i = 0; send(true); i++) CHECK(i < slots + 2);
     CHECK(events.corrupted ||
           (events.confirmed >= events.completed && events.confirmed <= events.begun));
     free(in_c);

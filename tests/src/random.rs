@@ -1,6 +1,6 @@
 //! Deterministic pseudorandom numbers and records.
 
-use derrno::log::{Args, Record};
+use derrno::log::{Args, Backtrace, Firmware, Record};
 use derrno::{Domain, Status};
 
 /// An xorshift64 generator. The seed must not be 0.
@@ -46,14 +46,23 @@ impl Random {
         }
         if self.below(2) == 0 {
             record.count = self.number() & !1;
+            record.varied = self.below(16) as u8;
             (record.last_time, record.last_boot) = (self.number(), self.number() as u16);
         }
         if self.below(2) == 0 {
             record.dropped = self.number();
         }
+        if self.below(4) == 0 {
+            let (version, image, base) = (self.number(), self.number(), self.number());
+            record.firmware = Some(Firmware { version, image });
+            let addresses: Vec<_> = (0..self.below(15)).map(|_| base ^ self.number()).collect();
+            record.backtrace = Backtrace::new(&addresses);
+        }
         let args: Vec<_> = (0..self.below(5)).map(|_| self.number()).collect();
         Record {
-            args: Args::from_slice(&args).expect("at most four"),
+            args: Args::from_slice(&args)
+                .expect("at most four")
+                .with_signed(self.number() as u8),
             ..record
         }
     }

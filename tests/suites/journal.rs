@@ -5,11 +5,18 @@ use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
 use derrno::codes::boot;
 use derrno::log::{
-    Args, Arrival, Event, Journal, LogErr, Memory, RawJournal, Record, ResetReason, Tracker, dump,
+    Args, Arrival, Event, Firmware, Journal, LogErr, Memory, RawJournal, Record, ResetReason,
+    Tracker, dump,
 };
 use derrno::{Domain, Severity, Status};
 use derrno_tests::random::Random;
 use derrno_tests::workspace::read;
+
+mod crashes;
+
+/// The number of words before the first slot, and in each slot.
+const HEADER: usize = 103;
+const SLOT: usize = 15;
 
 const fn code(native: i32) -> Status {
     Status::new(Domain::ERRNO, native)
@@ -121,6 +128,7 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
         Record {
             site: 0x100,
             count: 3,
+            varied: 0b11,
             boot: 1,
             last_time: 5,
             last_boot: 2,
@@ -171,10 +179,10 @@ fn a_full_journal_drops_the_oldest_of_the_least_severe_records() {
 
 #[test]
 fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
-    let memory = Memory::<4>::new();
+    let memory = Memory::<6>::new();
     for version in [1; 100].into_iter().chain([2]) {
         let journal = Journal::new(&memory, || 0);
-        journal.log_boot(ResetReason::Software, version);
+        journal.log_boot(ResetReason::Unknown, version);
         journal.log(code(5), Severity::Warning, 0x100, Args::new([]));
         journal.log(
             Status::from(boot::PANIC),
@@ -188,14 +196,16 @@ fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
         .iter()
         .map(|record| (record.status.native(), record.boot, record.last_boot))
         .collect();
-    let reset = boot::RESET_SOFTWARE.native();
+    let reset = boot::RESET_UNKNOWN.native();
     assert_eq!(
         boots,
         [
             (reset, 1, 100),
-            (5, 1, 101),
-            (boot::PANIC.native(), 1, 101),
-            (reset, 101, 101)
+            (5, 1, 100),
+            (boot::PANIC.native(), 1, 100),
+            (reset, 101, 101),
+            (5, 101, 101),
+            (boot::PANIC.native(), 101, 101)
         ]
     );
 }
@@ -279,7 +289,7 @@ fn busy() -> Memory<6> {
     for native in 1..=8 {
         let severity = Severity::from_number(native as u8 % 4);
         let args = [10, 20, 30, u32::MAX];
-        journal.log(&Event::new(
+        let event = Event::new(
             code(-native).with_context_number(native as u16 % 2),
             severity,
             0x800_0100,
@@ -287,7 +297,20 @@ fn busy() -> Memory<6> {
             Args::from_slice(&args[..native as usize % 5])
                 .unwrap()
                 .with_signed(0b1010),
-        ));
+        );
+        match severity {
+            Severity::Fatal => journal.log_crash(
+                &Event {
+                    firmware: Firmware {
+                        version: 7,
+                        image: 0xfeed_c0de,
+                    },
+                    ..event
+                },
+                &[0x800_0201, 0x800_0301],
+            ),
+            _ => journal.log(&event),
+        }
     }
     journal.confirm(journal.peek().unwrap().sequence);
     journal.recover();
@@ -311,6 +334,12 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
         Record {
             sequence: b.sequence,
             dropped: b.dropped,
+            // A record outlives its corrupt trace.
+            backtrace: if a.backtrace.is_empty() || b.backtrace.is_empty() {
+                b.backtrace
+            } else {
+                a.backtrace
+            },
             ..*a
         } == *b
     };
@@ -369,7 +398,7 @@ fn dropped_events_are_reported_when_no_record_is_left() {
     let memory = Memory::<1>::new();
     let journal = booted(&memory);
     (0..3).for_each(|_| journal.log(&Event::new(code(1), Severity::Error, 0, 0, Args::new([]))));
-    words(&memory)[45].fetch_xor(1, Relaxed);
+    words(&memory)[HEADER + 4].fetch_xor(1, Relaxed);
     let report = Record::new(Status::from(boot::DROPPED), 0, []);
     assert_eq!(
         drain(journal),
@@ -435,6 +464,7 @@ fn a_journal_written_by_the_first_release_is_still_read() {
         records[3],
         Record {
             count: 2,
+            varied: 1,
             last_time: 7,
             last_boot: 42,
             ..first
@@ -446,7 +476,7 @@ fn a_journal_written_by_the_first_release_is_still_read() {
     let grown: Vec<_> = golden
         .iter()
         .copied()
-        .chain((0..26).map(|_| random.next()))
+        .chain((0..2 * SLOT).map(|_| random.next()))
         .collect();
     assert_eq!(drain(booted(&load::<8>(&grown))), records);
     let shrunk = drain(booted(&load::<2>(&golden)));
@@ -460,7 +490,11 @@ fn a_journal_written_by_the_first_release_is_still_read() {
 fn garbage_becomes_an_empty_journal_and_is_harmless_before_that() {
     let mut random = Random(2);
     for _ in 0..1000 {
-        let memory = load::<4>(&(0..93).map(|_| random.number()).collect::<Vec<_>>());
+        let memory = load::<4>(
+            &(0..HEADER + 4 * SLOT)
+                .map(|_| random.number())
+                .collect::<Vec<_>>(),
+        );
         memory.raw().log(&Event::new(
             code(1),
             Severity::Error,
@@ -505,7 +539,7 @@ fn journals_are_found_anywhere_in_a_dump() {
         );
     }
     let mut corrupt = image(&busy());
-    corrupt[41 + 4] ^= 1;
+    corrupt[HEADER + 4] ^= 1;
     assert_eq!(dump::find(&bytes(&corrupt))[0].corrupt, 1);
 }
 
@@ -563,6 +597,7 @@ fn the_macros_log_to_the_declared_journal() {
         (records[3].status, records[3].time, &*records[3].args),
         (code(104), 42, &[1, u32::MAX][..])
     );
+    assert!(records[3].args.values().eq([1, -1]));
 
     // Log only one fault: a second would turn off the clock for every journal in this process.
     derrno::log::log_fault(0x100, 1, 2, 3);

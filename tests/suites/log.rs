@@ -2,13 +2,22 @@
 //! crates.
 
 use derrno::codes::boot;
-use derrno::log::{Arrival, FrameError, MAX_FRAME, Record, ResetReason, Tracker};
+use derrno::log::{
+    Arrival, Backtrace, Firmware, FrameError, MAX_FRAME, MAX_TEXT, Record, ResetReason, Tracker,
+    find_text,
+};
 use derrno::{Domain, Severity, Status};
 use derrno_tests::random::Random;
 
 fn records() -> impl Iterator<Item = Record> {
     let mut random = Random(37);
-    (0..20_000).map(move |_| random.record()).chain([largest()])
+    (0..20_000).map(move |_| random.record()).chain([
+        largest(),
+        Record {
+            backtrace: Backtrace::new(&[u32::MAX, 0].repeat(6)),
+            ..largest()
+        },
+    ])
 }
 
 fn largest() -> Record {
@@ -24,13 +33,18 @@ fn largest() -> Record {
         last_boot: u16::MAX,
         sequence: max,
         dropped: max,
+        firmware: Some(Firmware {
+            version: max,
+            image: max,
+        }),
+        backtrace: Backtrace::new(&[max, 0xf000_0000].repeat(6)),
         ..record
     }
 }
 
 /// Encodes a record with postcard, using the types that WIRE.md specifies.
 fn specified(record: &Record) -> Vec<u8> {
-    let (code, mut shape, mut optional) = (record.status, record.args.len() as u16, Vec::new());
+    let (code, mut shape, mut optional) = (record.status, record.args.len() as u32, Vec::new());
     macro_rules! field {
         ($bit:literal, $present:expr, $value:expr) => {
             if $present {
@@ -52,15 +66,21 @@ fn specified(record: &Record) -> Vec<u8> {
         (record.count, record.last_time, record.last_boot)
     );
     field!(7, record.dropped != 0, record.dropped);
+    for arg in record.args.iter() {
+        optional = postcard::to_extend(arg, optional).unwrap();
+    }
+    let Firmware { version, image } = record.firmware.unwrap_or_default();
+    field!(16, record.firmware.is_some(), (version, image));
+    for pair in [&[0], &*record.backtrace].concat().windows(2) {
+        shape += 1 << 17;
+        optional = postcard::to_extend(&(pair[0] ^ pair[1]), optional).unwrap();
+    }
+    shape |= u32::from(record.args.signed()) << 8 | u32::from(record.varied) << 12;
     let head = postcard::to_extend(
         &(shape, code.domain().number(), code.native(), record.time),
         Vec::new(),
     );
-    let bytes = [head.unwrap(), optional].concat();
-    record
-        .args
-        .iter()
-        .fold(bytes, |bytes, arg| postcard::to_extend(arg, bytes).unwrap())
+    [head.unwrap(), optional].concat()
 }
 
 fn framed(payload: &[u8]) -> Vec<u8> {
@@ -87,6 +107,36 @@ fn a_record_is_postcard_and_a_frame_is_cobs_with_a_crc() {
 }
 
 #[test]
+fn a_text_frame_is_found_in_a_console_line() {
+    let mut buffer = [0; MAX_TEXT];
+    for record in records().step_by(20) {
+        let text = record.encode_text(&mut buffer);
+        assert!(text.bytes().all(|byte| byte.is_ascii_graphic()));
+        let line = format!("\x1b[31mE (12) [derrno::log] {text}ok\x1b[0m\r\n");
+        let (range, found) = find_text(line.as_bytes()).unwrap();
+        assert_eq!((&line[range], found), (text, Ok(record)));
+    }
+    assert_eq!(largest().encode_text(&mut buffer).len(), MAX_TEXT);
+}
+
+#[test]
+fn a_damaged_text_frame_is_corrupt() {
+    let text = largest().encode_text(&mut [0; MAX_TEXT]).to_owned();
+    for at in "[derrno:A".len()..text.len() - 1 {
+        let (front, back) = text.split_at(at);
+        for damaged in [
+            front,
+            &format!("{front}]"),
+            &format!("{front}\r\n{back}"),
+            &format!("{front}AAAA{back}"),
+        ] {
+            let (_, found) = find_text(damaged.as_bytes()).unwrap();
+            assert_eq!(found, Err(FrameError::Corrupt), "{damaged}");
+        }
+    }
+}
+
+#[test]
 fn bit_flip_or_truncation_never_yields_another_record() {
     for record in records().step_by(200) {
         let frame = record.to_frame();
@@ -110,7 +160,7 @@ fn bit_flip_or_truncation_never_yields_another_record() {
 
 #[test]
 fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
-    let cases: [(&[u8], FrameError); 10] = [
+    let cases: [(&[u8], FrameError); 11] = [
         (&[], FrameError::Corrupt),
         (&[0, 9, 1], FrameError::Corrupt), // no timestamp
         (&[5, 9, 1, 1, 1, 2, 3, 4, 5], FrameError::Corrupt), // five arguments
@@ -124,8 +174,9 @@ fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
             FrameError::Corrupt,
         ),
         (&[0x40, 9, 1, 1, 1, 2, 3], FrameError::Corrupt), // a merged record with a count of 1
-        (&[0xff, 1, 9, 1, 1], FrameError::Corrupt),       // the highest shape of this version
-        (&[0x80, 2, 9, 1, 1], FrameError::NewerVersion),
+        (&[0xff, 0xff, 0x7f, 9, 1, 1], FrameError::Corrupt), // the highest shape of this version
+        (&[0x80, 2, 9, 1, 1], FrameError::Corrupt),       // a sign without an argument
+        (&[0x80, 0x80, 0x80, 1, 9, 1, 1], FrameError::NewerVersion),
         (&[0xff; 100], FrameError::Corrupt),
     ];
     for (payload, error) in cases {
@@ -144,7 +195,7 @@ fn a_malformed_record_is_rejected_even_with_a_correct_checksum() {
         Err(FrameError::Corrupt),
         "a trailing byte"
     );
-    let long_and_newer = [&[0x80, 2][..], &[1; 128]].concat();
+    let long_and_newer = [&[0x80, 0x80, 0x80, 1][..], &[1; 126]].concat();
     assert_eq!(
         Record::from_frame(&framed(&long_and_newer)),
         Err(FrameError::NewerVersion)
@@ -232,7 +283,18 @@ fn the_logger_agrees_with_the_table_of_the_boot_domain() {
         assert_eq!(reason.status(), code);
         assert_eq!(reason.severity(), boot::classify(code.native()).severity());
     }
-    for code in [boot::PANIC, boot::FAULT, boot::WATCHDOG] {
+    for (code, severity) in [
+        (boot::JOURNAL_LOST, Severity::Error),
+        (boot::WALL_CLOCK, Severity::Info),
+    ] {
+        assert_eq!(boot::classify(code.native()).severity(), severity);
+    }
+    for code in [
+        boot::STACK_OVERFLOW,
+        boot::PANIC,
+        boot::FAULT,
+        boot::WATCHDOG,
+    ] {
         assert_eq!(boot::classify(code.native()).severity(), Severity::Fatal);
     }
 }

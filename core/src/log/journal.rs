@@ -141,7 +141,7 @@ impl<'a> RawJournal<'a> {
             {
                 slot.free();
             } else {
-                kept = kept.saturating_add(slot.count());
+                kept = kept.wrapping_add(slot.count());
             }
         }
         let sent = header.sent.get();
@@ -202,7 +202,7 @@ impl<'a> RawJournal<'a> {
 
     /// Logs an event. Returns the `meta` of its new slot, or 0 if it was merged or dropped.
     #[inline(never)]
-    fn insert(&self, event: &Event) -> u32 {
+    pub fn insert(&self, event: &Event) -> u32 {
         let header = self.header;
         let logged = header.logged.get().wrapping_add(1);
         header.logged.set(logged);
@@ -533,7 +533,7 @@ fn oldest(slots: &[Slot], logged: u32) -> (Option<&Slot>, u32) {
     for slot in slots {
         let meta = slot.get(META);
         if meta != 0 {
-            kept = kept.saturating_add(slot.count());
+            kept = kept.wrapping_add(slot.count());
             let age = now.wrapping_sub(meta);
             if age >= highest {
                 keep_branch();

@@ -1,6 +1,6 @@
 //! Invariants that hold for any input. The fuzz targets and the property tests share this file.
 
-use derrno::log::{MAX_FRAME, Record, dump};
+use derrno::log::{MAX_FRAME, Record, dump, find_text};
 use derrno::wire::{
     Decoded, dqlite, fauna, fluss, grpc, http, http2, json, mqtt, nats, quic, sqlstate, tls,
     zookeeper,
@@ -141,6 +141,10 @@ pub fn log(bytes: &[u8]) {
     let round_trip = |record: &Record| Record::from_frame(record.encode_frame(&mut [0; MAX_FRAME]));
     for record in bytes.split(|byte| *byte == 0).flat_map(Record::from_frame) {
         assert_eq!(round_trip(&record), Ok(record));
+    }
+    let text = [b"[derrno:", bytes].concat();
+    if let Some((range, _)) = find_text(&text) {
+        assert!(!text[range].is_empty());
     }
     // The fuzzer would take a long time to find the magic numbers, so prepend them.
     let start = [0x6e72_7264u32, 0x9a4c_31e7, 3, 3, 3]

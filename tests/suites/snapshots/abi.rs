@@ -26,6 +26,7 @@ fn headers() -> String {
         let is_linked = [
             "void derrno_journal_",
             "bool derrno_journal_",
+            "uint32_t derrno_journal_",
             "void derrno_log_encode_",
             "#define DERRNO_JOURNAL_",
         ];

@@ -269,21 +269,21 @@ impl Checksum {
 
     /// Not zero, so that cleared memory is not intact.
     const SEED: Checksum = Checksum {
-        columns: 0,
-        diagonals: MULTIPLIER,
+        columns: MULTIPLIER,
+        diagonals: 0,
     };
 
     #[inline(always)]
     pub(super) fn add(self, word: u32) -> Checksum {
         Checksum {
             columns: self.columns ^ word,
-            diagonals: (self.diagonals ^ word).rotate_right(1),
+            diagonals: self.diagonals.rotate_right(1) ^ (self.columns ^ word),
         }
     }
 
     #[inline(always)]
     pub(super) fn finish(self) -> u32 {
-        self.diagonals ^ self.columns ^ self.columns.rotate_right(15)
+        self.diagonals ^ self.diagonals.rotate_right(1) ^ self.columns.rotate_right(15)
     }
 }
 

@@ -151,21 +151,42 @@ fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
 #[test]
 fn a_crash_during_any_write_is_logged() {
     for (index, _) in SCRIPT.iter().enumerate().skip(1) {
-        for stores in 0..30 {
+        for stores in 0..40 {
             let memory = after(index);
             reset_after(stores, || run(memory.raw(), index));
-            memory.raw().log(&Event::new(
-                Status::new(Domain::ERRNO, 99),
-                Severity::Fatal,
-                0,
-                0,
-                Args::new([]),
-            ));
+            memory.raw().log_crash(
+                &Event::new(
+                    Status::new(Domain::ERRNO, 99),
+                    Severity::Fatal,
+                    0,
+                    0,
+                    Args::new([]),
+                ),
+                &[1],
+            );
             let (records, _) = contents(&memory);
             assert!(
                 records.contains(&(99, 1, 0, 0)),
                 "step {index} after {stores} stores: {records:?}"
             );
         }
+    }
+}
+
+#[test]
+fn the_checksum_detects_every_error_of_one_or_two_bits() {
+    let memory = after(2);
+    let slot = &memory.slots[0];
+    let flip = |bit: usize| slot.set(bit / 32, slot.get(bit / 32) ^ 1 << (bit % 32));
+    for first in 0..8 * size_of_val(slot) {
+        assert!(slot.is_intact());
+        flip(first);
+        assert!(!slot.is_intact(), "bit {first}");
+        for second in 0..first {
+            flip(second);
+            assert!(!slot.is_intact(), "bits {first} and {second}");
+            flip(second);
+        }
+        flip(first);
     }
 }

@@ -1,0 +1,141 @@
+//! Tests what a journal keeps about crashes, lost journals and repeated events.
+
+use super::*;
+
+fn started<const N: usize>(memory: &Memory<N>, version: u32) -> Journal<'_> {
+    let journal = Journal::new(memory, || 0);
+    journal.log_boot(ResetReason::Unknown, version);
+    journal
+}
+
+/// Logs a fault whose backtrace is derived from its site.
+fn crash(journal: &Journal<'_>, site: u32) {
+    journal.log_crash(boot::FAULT.into(), site, Args::new([]), &[site; 12]);
+}
+
+fn flood(journal: &Journal<'_>, events: i32) {
+    (0..events).for_each(|n| journal.log(code(n), Severity::Error, 0, Args::new([])));
+}
+
+#[test]
+fn a_fatal_record_keeps_its_version_in_a_full_journal_and_after_an_update() {
+    let memory = Memory::<4>::new();
+    for version in [7, 8] {
+        let journal = started(&memory, version);
+        flood(&journal, 20);
+        journal.log(code(-1), Severity::Fatal, 0, Args::new([]));
+        crash(&journal, 0x100);
+    }
+    flood(&started(&memory, 9), 20);
+    let kept = |record: &Record| (record.firmware.unwrap().version, record.backtrace.len());
+    let kept: Vec<_> = drain(memory.raw()).iter().map(kept).collect();
+    assert_eq!(kept, [(7, 0), (7, 12), (8, 0), (8, 12)]);
+}
+
+#[test]
+fn a_crash_before_the_reset_record_is_not_blamed_on_the_previous_firmware() {
+    let memory = Memory::<1>::new();
+    started(&memory, 7);
+    crash(&Journal::new(&memory, || 0), 0x100);
+    assert_eq!(drain(memory.raw())[0].firmware, Some(Firmware::default()));
+}
+
+#[test]
+fn the_latest_crashes_and_the_one_being_sent_keep_their_backtraces() {
+    let memory = Memory::<8>::new();
+    let journal = Journal::new(&memory, || 0);
+    crash(&journal, 1);
+    assert!(journal.peek().is_some());
+    for site in [2, 3, 4, 5, 6, 6, 6, 6] {
+        crash(&journal, site);
+    }
+    let first = |record: &Record| record.backtrace.first().copied();
+    let kept: Vec<_> = drain(memory.raw()).iter().map(first).collect();
+    assert_eq!(kept, [Some(1), None, None, Some(4), Some(5), Some(6)]);
+}
+
+#[test]
+fn a_crash_after_an_overrun_survives_and_no_loss_is_silent() {
+    const WORDS: usize = HEADER + 4 * SLOT;
+    for overrun in (0..WORDS).flat_map(|at| [0..at, at..WORDS]) {
+        for value in [0, u32::MAX, 0x4141_4141] {
+            let memory = Memory::<4>::new();
+            let journal = started(&memory, 7);
+            flood(&journal, 2);
+            for word in &words(&memory)[overrun.clone()] {
+                word.store(value, Relaxed);
+            }
+            crash(&journal, 0x100);
+
+            let records = drain(booted(&memory));
+            let case = format!("{overrun:?} = {value:#x}: {records:?}");
+            let fault = records.last().expect(&case);
+            assert_eq!(fault.firmware.expect(&case).version, 7);
+            assert_eq!(*fault.backtrace, [0x100; 12], "{case}");
+            let is_lost = records[0].status == boot::JOURNAL_LOST;
+            assert!(
+                is_lost || (records[0].sequence, fault.next_sequence()) == (0, 4),
+                "{case}"
+            );
+            assert!(overrun.end > 2 || records.len() == 4, "{case}");
+        }
+    }
+}
+
+#[test]
+fn a_missing_journal_is_reported_unless_the_reset_explains_it() {
+    use ResetReason::*;
+    for (reasons, expected) in [
+        ([Pin, Software, Watchdog, Lockup], 1),
+        ([Unknown, PowerOn, Wake, Brownout], 0),
+    ] {
+        for reason in reasons {
+            let memory = Memory::<4>::new();
+            (0..3).for_each(|_| Journal::new(&memory, || 0).log_boot(reason, 7));
+            let mut records = drain(memory.raw());
+            records.retain(|record| record.status == boot::JOURNAL_LOST);
+            let reports: u32 = records.iter().map(|record| record.count).sum();
+            assert_eq!(reports, expected, "{reason:?}");
+        }
+    }
+}
+
+#[test]
+fn shrinking_keeps_the_fatal_records_and_counts_the_rest() {
+    for events in 0..40 {
+        let memory = Memory::<16>::new();
+        let journal = started(&memory, 7);
+        flood(&journal, events);
+        crash(&journal, 0x100);
+        flood(&journal, events);
+        journal.log(code(-1), Severity::Fatal, 0x200, Args::new([]));
+        let records = drain(booted(&load::<2>(&image(&memory))));
+        assert_eq!((records[0].site, records[1].site), (0x100, 0x200));
+        assert_eq!(*records[0].backtrace, [0x100; 12]);
+        assert_eq!(records[1].next_sequence(), 2 * events as u32 + 3);
+    }
+}
+
+#[test]
+fn a_merged_record_marks_exactly_the_arguments_that_varied() {
+    for mask in 0..16 {
+        let memory = Memory::<1>::new();
+        let journal = Journal::new(&memory, || 0);
+        for args in [[0; 4], [1, 2, 4, 8].map(|bit| mask & bit), [0; 4]] {
+            journal.log(code(1), Severity::Error, 0, Args::new(args));
+        }
+        let record = journal.peek().unwrap();
+        assert_eq!((record.count, u32::from(record.varied)), (3, mask));
+    }
+}
+
+#[test]
+fn different_wall_clock_times_are_not_merged() {
+    let (memory, times) = (Memory::<2>::new(), [1_800_000_000, u32::MAX]);
+    for time in times {
+        Journal::new(&memory, || 0).log_wall_clock(time);
+    }
+    let logged = |record: &Record| (record.status, record.args[0]);
+    let logged: Vec<_> = drain(memory.raw()).iter().map(logged).collect();
+    assert_eq!(logged, times.map(|time| (boot::WALL_CLOCK.into(), time)));
+}
