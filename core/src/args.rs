@@ -92,8 +92,15 @@ impl Args {
 
     #[inline(always)]
     pub(crate) fn with_word(mut self, word: u32, is_signed: bool) -> Args {
-        if let Some(target) = self.words.get_mut(usize::from(self.len)) {
-            *target = word;
+        if usize::from(self.len) < MAX_ARGS {
+            // Indexing would keep the compiler from folding a chain of calls into a few stores.
+            let [a, b, c, d] = self.words;
+            self.words = match self.len {
+                0 => [word, b, c, d],
+                1 => [a, word, c, d],
+                2 => [a, b, word, d],
+                _ => [a, b, c, word],
+            };
             self.signed |= u8::from(is_signed) << self.len;
             self.len += 1;
         }

@@ -184,7 +184,7 @@ static void operate_until_reset(uint8_t choice) {
     // A record that is being moved is in neither slot just before its new `meta` is stored.
     const ptrdiff_t at = interrupted - (in_c + LOG_SLOTS);
     const bool is_moved = may_move && at >= 0 && at % LOG_SLOT_WORDS == LOG_META &&
-                          previous != interrupted + LOG_CHECK;
+                          *interrupted == 0 && previous != interrupted + LOG_CHECK;
     const uint32_t in_transit = is_moved ? LOG_COUNT(interrupted) : 0;
     memcpy(in_rust, in_c, bytes);
     recover();

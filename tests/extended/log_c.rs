@@ -4,7 +4,7 @@
 use std::process::Command;
 
 use derrno::codes::errno;
-use derrno::log::Record;
+use derrno::log::{MAX_TEXT, Record};
 use derrno_tests::board::records;
 use derrno_tests::c::{STANDARDS, WARNINGS, archive, linked, vendor, vendored, write};
 use derrno_tests::workspace::{root, run, scratch, stdout};
@@ -42,7 +42,11 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
             .args(provider)
             .arg("-o")
             .arg(&program));
-        run(&mut Command::new(&program)).stdout
+        let output = run(&mut Command::new(&program));
+        let line = |record: &Record| format!("{}\n", record.encode_text(&mut [0; MAX_TEXT]));
+        let text: String = records(&output.stdout).iter().map(line).collect();
+        assert_eq!(String::from_utf8_lossy(&output.stderr), text);
+        output.stdout
     };
     let expected = frames("gcc", &["-std=c99"], vendored(&vendor(&out, "errno --log")));
     for (compiler, standard) in STANDARDS {
@@ -63,33 +67,36 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
         (
             record.status.domain().number(),
             record.status.native(),
-            record.args.to_vec(),
+            record.args.values().collect::<Vec<_>>(),
         )
     };
     assert_eq!(
-        records.iter().take(6).map(summary).collect::<Vec<_>>(),
+        records.iter().take(8).map(summary).collect::<Vec<_>>(),
         [
             (45, 3, vec![7, 0x0403_0201]),
+            (45, 21, vec![]),    // a pin reset should have found a journal
             (45, 1, vec![7, 0]), // not a reset reason
-            (17, 5, vec![u32::MAX, 97, 4, 1]),
+            (17, 5, vec![-1, 97, 4, 1]),
             (17, 2, vec![1]),
+            (45, 22, vec![4_000_000_000]),
             (45, 18, vec![3]),
             (45, 17, vec![0x300, 4, 5]),
         ]
     );
-    assert_eq!(records[3].status, errno::from_connect(2));
+    assert_eq!(records[4].status, errno::from_connect(2));
     assert_eq!(
         (records[0].boot, records[0].sequence),
         (10, 100),
         "the bookmark"
     );
-    assert_eq!((records[4].site, records[5].site), (0x100, 0x200));
+    assert_eq!((records[6].site, records[7].site), (0x100, 0x200));
+    assert_eq!(records[7].firmware.unwrap().version, 7);
     assert_eq!(
         records
             .iter()
             .map(|record| record.count + record.dropped)
             .sum::<u32>(),
-        1006
+        1008
     );
 }
 

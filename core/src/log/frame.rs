@@ -26,23 +26,12 @@ pub(super) const MAX_CHUNK: usize = 134;
 const CRC_INITIAL: u32 = 0xffff;
 const CRC_RESIDUE: u32 = 0xf0b8;
 
-static CRC_TABLE: [u16; 256] = {
-    let (mut table, mut i) = ([0; 256], 0);
-    while i < table.len() {
-        let (mut crc, mut bit) = (i as u16, 0);
-        while bit < 8 {
-            crc = crc >> 1 ^ if crc & 1 != 0 { 0x8408 } else { 0 };
-            bit += 1;
-        }
-        table[i] = crc;
-        i += 1;
-    }
-    table
-};
-
+/// Performs eight steps of the polynomial 0x8408 at once. A table would take 512 bytes.
 #[inline(always)]
 fn crc_step(crc: u32, byte: u8) -> u32 {
-    crc >> 8 ^ u32::from(CRC_TABLE[usize::from(crc as u8 ^ byte)])
+    let x = crc as u8 ^ byte;
+    let x = u32::from(x ^ x << 4);
+    crc >> 8 ^ x >> 4 ^ x << 3 ^ x << 8
 }
 
 /// An error returned when decoding a frame fails.

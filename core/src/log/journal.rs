@@ -12,7 +12,6 @@ use memory::{
 pub use memory::{Header, MAX_SLOTS, Memory, Slot};
 
 use super::args::{Args, PackedArgs};
-use super::backtrace::Backtrace;
 use super::record::{EACH_ARG, Firmware, Record};
 use super::{boot, keep_branch};
 use crate::status::Status;
@@ -204,16 +203,17 @@ impl<'a> RawJournal<'a> {
     #[inline(never)]
     pub fn insert(&self, event: &Event) -> u32 {
         let header = self.header;
-        let logged = header.logged.get().wrapping_add(1);
+        let logged = header.logged.get_inline().wrapping_add(1);
         header.logged.set(logged);
 
         let place = place_of(event.code);
         let key = key_of(place, event.code.native() as u32, event.site);
-        let mut rest = self.slots.iter();
-        while let Some(slot) = next_with_key(&mut rest, key) {
+        let mut rest = self.slots;
+        while let [slot, after @ ..] = skip_to_key(rest, key) {
             if slot.get(PLACE) == place && merge(header, slot, event) {
                 return 0;
             }
+            rest = after;
         }
 
         let level = level(event.severity);
@@ -247,41 +247,36 @@ impl<'a> RawJournal<'a> {
     ///
     /// Until it is [confirmed](Self::confirm), that record cannot change or be dropped, and every
     /// call returns it.
-    #[inline(always)]
     pub fn peek(&self) -> Option<Record> {
-        let mut record = None;
-        self.peek_into(&mut record);
-        record
+        let mut record = Record::new(boot::DROPPED, 0, []);
+        self.peek_into(&mut record).then_some(record)
     }
 
-    /// Builds the record in the caller's memory, because moving it would link in `memcpy`.
-    #[inline(never)]
-    pub(super) fn peek_into(&self, out: &mut Option<Record>) {
+    /// Overwrites a record that has no firmware or backtrace with the one to send next. Returns
+    /// `false` if there is none.
+    #[inline]
+    pub(super) fn peek_into(&self, record: &mut Record) -> bool {
         let (header, outbox) = (self.header, &self.header.outbox);
         if self.outbox_span().is_none() && self.fill_outbox().is_none() {
-            return;
+            return false;
         }
         let (meta, place, site) = (outbox.get(META), outbox.get(PLACE), outbox.get(SITE));
         let (boots, base) = (outbox.get(BOOTS), header.boot_base.get());
         let types = (meta & ((1 << ORDER_SHIFT) - 1)) >> LEVEL_BITS;
         let arg = |index| outbox.get(ARGS + index);
-        let record = out.insert(Record {
-            status: code_of(place, key_of(place, outbox.get(KEY), site)),
-            args: Args::unpack([types, arg(0), arg(1), arg(2), arg(3)]),
-            varied: (outbox.get(TALLY) & EACH_ARG) as u8,
-            site,
-            time: outbox.get(TIME),
-            boot: boots.wrapping_add(base) as u16,
-            count: outbox.count(),
-            last_time: outbox.get(LAST_TIME),
-            last_boot: (boots >> 16).wrapping_add(base) as u16,
-            sequence: self.sequence(),
-            dropped: header.dropped.get(),
-            firmware: None,
-            backtrace: Backtrace::EMPTY,
-        });
+        record.status = code_of(place, key_of(place, outbox.get(KEY), site));
+        record.args = Args::unpack([types, arg(0), arg(1), arg(2), arg(3)]);
+        record.varied = (outbox.get(TALLY) & EACH_ARG) as u8;
+        record.site = site;
+        record.time = outbox.get(TIME);
+        record.boot = boots.wrapping_add(base) as u16;
+        record.count = outbox.count();
+        record.last_time = outbox.get(LAST_TIME);
+        record.last_boot = (boots >> 16).wrapping_add(base) as u16;
+        record.sequence = self.sequence();
+        record.dropped = header.dropped.get();
         if outbox.level() != FATAL {
-            return;
+            return true;
         }
         record.firmware = Some(Firmware {
             version: outbox.get(VERSION),
@@ -294,6 +289,7 @@ impl<'a> RawJournal<'a> {
                 .backtrace
                 .fill(addresses.take(trace.get(LENGTH) as usize));
         }
+        true
     }
 
     /// Returns the severity of the record that [`peek`](Self::peek) last returned.
@@ -425,7 +421,7 @@ impl<'a> RawJournal<'a> {
 
 /// Merges an event into a slot with the same key and place. Returns `false` if the slot is free,
 /// is corrupt or holds a different event.
-#[inline(never)]
+#[inline(always)]
 fn merge(header: &Header, slot: &Slot, event: &Event) -> bool {
     if slot.is_free()
         || slot.get(SITE) != event.site
@@ -452,7 +448,7 @@ fn merge(header: &Header, slot: &Slot, event: &Event) -> bool {
         return false;
     }
 
-    let boot = header.boot.get();
+    let boot = header.boot.get_inline();
     let save = |index: usize, undo: &Word| {
         let old = slot.get(index);
         undo.set(old);
@@ -502,12 +498,28 @@ fn vacate_front<'a>(slots: &'a [Slot], free: &'a Slot) -> &'a Slot {
 
 // Each scan is a separate function, so that its variables fit in the registers of a Cortex-M0.
 
+/// Returns the slots from the first one with the key on. Examining four at a time saves loop
+/// instructions.
 #[inline(never)]
-fn next_with_key<'a>(slots: &mut core::slice::Iter<'a, Slot>, key: u32) -> Option<&'a Slot> {
-    let mut rest = slots.clone();
-    let found = rest.find(|slot| slot.get(KEY) == key);
-    *slots = rest;
-    found
+fn skip_to_key(mut slots: &[Slot], key: u32) -> &[Slot] {
+    while let Some((chunk, rest)) = slots.split_first_chunk::<4>() {
+        macro_rules! unrolled {
+            ($($index:literal)*) => {$(
+                if chunk[$index].get(KEY) == key {
+                    return slots.get($index..).unwrap_or_default();
+                }
+            )*};
+        }
+        unrolled!(0 1 2 3);
+        slots = rest;
+    }
+    while let [slot, rest @ ..] = slots {
+        if slot.get(KEY) == key {
+            break;
+        }
+        slots = rest;
+    }
+    slots
 }
 
 /// Returns a free slot if there is one, and otherwise the oldest slot with the lowest severity.

@@ -23,6 +23,7 @@ use crate::vocabulary::Severity;
 /// - When every slot is in use, the oldest of the least severe records is dropped. The next record
 ///   that is sent reports how many events were dropped. The count is exact while fewer than
 ///   2<sup>32</sup> events are waiting to be sent.
+/// - An update that reduces the number of slots keeps the first slots, where fatal records are put.
 /// - The records survive a reset, even one in the middle of a write. A corrupt word causes the loss
 ///   of at most one record.
 ///
@@ -146,9 +147,19 @@ impl<'a> Journal<'a> {
     /// lost if a send fails, is cancelled or is interrupted by a reset. Later events go into a new
     /// record.
     #[must_use]
+    #[inline(never)]
     pub fn peek(&self) -> Option<Record> {
+        // With neither function inlined, the compiler builds the record in the caller's memory
+        // instead of linking in `memcpy` to move it there.
+        #[inline(never)]
+        fn fill(journal: &Journal<'_>, out: &mut Option<Record>) {
+            let record = out.insert(Record::new(boot::DROPPED, 0, []));
+            if !journal.lock(|raw| raw.peek_into(record)) {
+                *out = None;
+            }
+        }
         let mut record = None;
-        self.lock(|raw| raw.peek_into(&mut record));
+        fill(self, &mut record);
         record
     }
 
@@ -236,9 +247,15 @@ pub mod private {
             )
         };
         let mut all = error.append_fields(Args::new([]));
-        for (word, is_signed) in args {
-            all = all.with_word(word, is_signed);
+        // A loop is not unrolled when optimizing for size.
+        macro_rules! unrolled {
+            ($($index:literal)*) => {$(
+                if let Some(&(word, is_signed)) = args.get($index) {
+                    all = all.with_word(word, is_signed);
+                }
+            )*};
         }
+        unrolled!(0 1 2 3);
         let code = error.status();
         rt::log(
             place_of(code),

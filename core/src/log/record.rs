@@ -164,6 +164,9 @@ impl Record {
         for arg in self.args.iter() {
             put(*arg);
         }
+        if shape < FIRMWARE {
+            return;
+        }
         if let Some(firmware) = &self.firmware {
             put(firmware.version);
             put(firmware.image);

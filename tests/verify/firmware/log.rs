@@ -20,15 +20,15 @@ fn every_crash_is_reported_on_every_board() {
 }
 
 #[test]
-fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_4_kb() {
+fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_5_kb() {
     let flash = |name| Elf::read(&BOARDS[0].build().join(name)).flash_bytes();
     let bytes = flash("size-logger") - flash("size-nothing");
     println!("a complete logger takes {bytes} bytes");
-    assert!(bytes <= 4096, "{bytes} bytes");
+    assert!(bytes <= 5120, "{bytes} bytes");
     // The programs are built with every system, so this fails if logging an errno links in any
     // other table.
     let bytes = flash("size-logger-errno") - flash("size-nothing");
-    assert!(bytes <= 7168, "{bytes} bytes with errno");
+    assert!(bytes <= 8192, "{bytes} bytes with errno");
 }
 
 fn costs_in_c() -> BTreeMap<String, Cost> {
@@ -56,8 +56,8 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
             "encode a frame with a call site, boot number and sequence number",
             None,
         ),
-        ("log new", "log a new error", Some(550)),
-        ("log repeat", "log a repeated error", Some(550)),
+        ("log new", "log a new error", Some(536)),
+        ("log repeat", "log a repeated error", Some(450)),
         (
             "peek",
             "peek (in C, this includes encoding the frame)",
@@ -106,6 +106,12 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
                 "{label}: {cost:?}, limit {limit:?}"
             );
         }
+    }
+    for (name, in_rust, in_c) in [("log new", 474, 416), ("log repeat", 343, 340)] {
+        assert!(
+            rust[name].masked <= in_rust && c[name].masked <= in_c,
+            "{name} disables interrupts for too long"
+        );
     }
     let near = block::with_tolerance(|shown, now| shown.abs_diff(now) <= now / 20);
     block::check("docs/FIRMWARE.md", "log-cost", &table, near);

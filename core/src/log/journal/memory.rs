@@ -65,6 +65,11 @@ impl Counter {
 
     #[inline(never)]
     pub(super) fn get(&self) -> u32 {
+        self.get_inline()
+    }
+
+    #[inline(always)]
+    pub(super) fn get_inline(&self) -> u32 {
         let [a, b, c] = &self.0;
         let a = a.get();
         if a == b.get() { a } else { c.get() }
