@@ -21,8 +21,8 @@ use super::cpu;
 /// The maximum length of a function name, and of a panic's file name, in bytes.
 const MAX_NAME: usize = 1024;
 
-/// Parts of the paths at which the sources of language runtimes are built.
-const RUNTIMES: [&str; 7] = [
+/// Parts of the paths at which the sources of runtimes and their abort functions are built.
+const RUNTIMES: [&str; 11] = [
     "/library/core/src/",
     "/library/alloc/src/",
     "/compiler-builtins/",
@@ -30,6 +30,10 @@ const RUNTIMES: [&str; 7] = [
     "/newlib/",
     "/picolibc/",
     "/libgcc/",
+    "/components/esp_system/",
+    "/components/esp_libc/",
+    "/zephyr/arch/",
+    "/zephyr/lib/os/",
 ];
 
 /// A place in the program. Its strings are safe to print.
@@ -210,23 +214,29 @@ impl Elf {
     fn frame(&self, address: u32, symbol: Option<&str>, location: Option<Location<'_>>) -> Frame {
         let function = symbol.map(demangle);
         let (file, line) = location.map_or((None, None), |at| (at.file, at.line));
-        let relative = |file| {
-            let path = Path::new(file);
-            printable(
-                &path
-                    .strip_prefix(&self.directory)
-                    .unwrap_or(path)
-                    .to_string_lossy(),
-            )
-        };
         Frame {
             is_library: is_library(function.as_deref().unwrap_or(""), file.unwrap_or("")),
-            file: file.map(relative),
+            file: file.map(|file| printable(shorten(file, &self.directory))),
             line: line.filter(|line| *line != 0),
             function,
             address,
         }
     }
+}
+
+/// Removes the part of a path that only says where the program, a runtime or a crate was built.
+fn shorten<'a>(file: &'a str, directory: &Path) -> &'a str {
+    let in_runtime = || {
+        RUNTIMES
+            .iter()
+            .find_map(|part| Some(&file[file.rfind(part)? + 1..]))
+    };
+    let in_registry = || Some(file.split_once("/registry/src/")?.1.split_once('/')?.1);
+    let relative = || Path::new(file).strip_prefix(directory).ok()?.to_str();
+    in_runtime()
+        .or_else(in_registry)
+        .or_else(relative)
+        .unwrap_or(file)
 }
 
 /// Whether two declarations give their codes the same names.
@@ -238,7 +248,7 @@ fn is_same(a: &Definition, b: &Definition) -> bool {
 /// Whether code belongs to derrno's logger or to the language's runtime, not to the application.
 fn is_library(function: &str, file: &str) -> bool {
     let file = file.replace('\\', "/");
-    ["derrno::", "derrno_rt::", "derrno_log_", "core::"].iter().any(|start| function.starts_with(start))
+    ["derrno::", "derrno_rt::", "derrno_log_", "derrno_journal_", "core::"].iter().any(|start| function.trim_start_matches('<').starts_with(start))
         || function.ends_with("rust_begin_unwind")
         || function.contains(" as derrno::log::")
         // With `debug = "line-tables-only"`, the names of inlined functions have no path.

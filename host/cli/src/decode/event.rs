@@ -93,6 +93,36 @@ impl Event {
                 .backtrace
                 .extend(calls.flat_map(|call| elf.frames(call)));
         }
+        if record.status == boot::PANIC {
+            event.place_panic();
+        }
         event
+    }
+
+    /// The location of a Rust panic has no function, but the backtrace usually passes through it.
+    fn place_panic(&mut self) {
+        let Some(Frame {
+            file: Some(file),
+            line,
+            function: function @ None,
+            ..
+        }) = &mut self.site
+        else {
+            return;
+        };
+        let is_site = |frame: &Frame| {
+            frame.line == *line
+                && frame
+                    .file
+                    .as_ref()
+                    .is_some_and(|path| path.ends_with(&**file))
+        };
+        if let Some(at) = self.backtrace.iter().position(is_site) {
+            function.clone_from(&self.backtrace[at].function);
+            // The calls that lead to the panic handler say nothing about the cause.
+            if self.backtrace[..at].iter().all(|frame| frame.is_library) {
+                self.backtrace.drain(..=at);
+            }
+        }
     }
 }

@@ -84,16 +84,9 @@ fn call_site(event: &Event) -> Option<Frame> {
     let own = frames().find(|frame| frame.file.is_some() && !frame.is_library);
     let unchecked = event.candidates.first().copied().map(Frame::at);
     let mut site = own.or(frames().next()).cloned().or(unchecked)?;
-    if let (Some(file), Some(_)) = (&site.file, site.line) {
+    if site.file.is_some() && site.line.is_some() {
         // One line can have many addresses.
         site.address = 0;
-        // The location of a Rust panic has no function, but the backtrace may pass through it.
-        site.function = site.function.or_else(|| {
-            frames()
-                .filter(|frame| frame.line == site.line)
-                .filter(|frame| frame.file.as_ref().is_some_and(|path| path.ends_with(file)))
-                .find_map(|frame| frame.function.clone())
-        });
     }
     Some(site)
 }

@@ -78,7 +78,7 @@ impl History {
         totals.events += u64::from(record.count);
         totals.dropped += u64::from(record.dropped);
         totals.missing += u64::from(missing);
-        totals.lost_journal |= is_restart || record.status == boot::JOURNAL_LOST;
+        totals.lost_journal |= record.status == boot::JOURNAL_LOST;
         let mut entry = Entry {
             record: *record,
             missing,
@@ -115,7 +115,8 @@ impl History {
         totals.reboots += u64::from(later);
         let lost_power =
             [boot::RESET_POWER_ON, boot::RESET_BROWNOUT].contains(&record.status.code());
-        totals.lost_power |= previous.is_some() && lost_power;
+        totals.lost_power |= self.boots.is_some() && lost_power;
+        totals.lost_journal |= is_restart && !lost_power;
         if is_reset(record.status) {
             // Deep sleep can power down the RAM, and a firmware update can move the journal. A
             // flash store keeps the sequence numbers continuous in both cases, so no gap would

@@ -39,6 +39,7 @@ impl Program {
             r#"__asm__(".pushsection .text.raw,\"ax\"; .globl raw; raw: .long 0; .popsection");
             __asm__(".pushsection .derrno,\"\"; .asciz \"{table}\"; .popsection");
             volatile int v;
+            const char file[] = "pump\033.c";
             __attribute__((always_inline)) static inline void bump(void) {{ v++; }}
             void unused(void) {{ {unused} }}
             #line {line} "pump\033.c"
@@ -54,7 +55,7 @@ impl Program {
                 "-fdebug-prefix-map={}=/src",
                 directory.path().canonicalize().unwrap().display()
             ))
-            .arg("-Wl,--gc-sections,-e,start,-u,raw,-u,caller,-Ttext=0x400,--build-id")
+            .arg("-Wl,--gc-sections,-e,start,-u,raw,-u,file,-u,caller,-Ttext=0x400,--build-id")
             .args(flags.split_whitespace());
         assert!(cc.status().expect("cc starts").success());
         let mut bytes = fs::read(directory.path().join("a.out")).unwrap();
@@ -278,6 +279,38 @@ fn a_backtrace_has_only_the_candidates_that_follow_a_call() {
             lines,
             vec!["from caller at /src/pump\\u{1b}.c:8"; frames],
             "{record:?}"
+        );
+    }
+}
+
+#[test]
+fn a_rust_panic_takes_its_function_from_the_backtrace() {
+    for (line, end) in [
+        (8, " 1 in caller at pump\\u{1b}.c:8\n"),
+        (3, " 1 at pump\\u{1b}.c:3\n"),
+    ] {
+        let panic = Record {
+            status: boot::PANIC.into(),
+            args: Args::new([line, 1, OLD.address("file"), 7]),
+            ..fault(0, 0, &[OLD.address("call") + 3])
+        };
+        let decoded = decode(Style::Plain, &install(&[&OLD]).1, false, &[panic]).unwrap();
+        assert!(decoded.output().contains(end), "{}", decoded.output());
+        assert_eq!(decoded.output().contains("from caller"), line != 8);
+    }
+}
+
+#[test]
+fn paths_do_not_show_where_they_were_built() {
+    for (prefix, short) in [
+        ("/app/", "src/main.rs"),
+        ("/build/newlib/../", "newlib/libc/memcpy.S"),
+        ("/cargo/registry/src/index/", "heapless-0.9.1/src/vec.rs"),
+        ("", "/elsewhere/main.c"),
+    ] {
+        assert_eq!(
+            super::shorten(&format!("{prefix}{short}"), "/app".as_ref()),
+            short
         );
     }
 }
