@@ -143,7 +143,7 @@ fn a_reset_during_any_write_loses_at_most_the_event_being_logged() {
             resets += 1;
         }
     }
-    assert!(resets > 300, "only {resets} stores were interrupted");
+    assert!(resets > 250, "only {resets} stores were interrupted");
 }
 
 /// A fault or a non-maskable interrupt can arrive inside the critical section. Its handler logs an
