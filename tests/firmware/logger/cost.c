@@ -34,6 +34,9 @@ static void encode(void) { derrno_log_encode_(&frame, &record); }
 __attribute__((noipa)) static void log_event(void) {
     DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, native), argument);
 }
+static void log_fatal(void) {
+    DERRNO_LOG(derrno_from_native(DERRNO_DOMAIN_BOOT, DERRNO_BOOT_PANIC), argument);
+}
 static void peek(void) { derrno_log_peek(&frame); }
 static void confirm(void) { derrno_log_confirm(&frame); }
 static void recover(void) {
@@ -60,5 +63,7 @@ int main(void) {
         measure("peek\n", peek);
         measure("confirm\n", confirm);
     }
+    for (native = -1000; native > -1017; native--) log_event();
+    measure("log fatal\n", log_fatal);
     return 0;
 }

@@ -59,6 +59,11 @@ fn logging_cost_matches_the_guide_and_is_within_limits() {
         ("log new", "log a new error", Some(536)),
         ("log repeat", "log a repeated error", Some(450)),
         (
+            "log fatal",
+            "log the first fatal error, which moves another record",
+            None,
+        ),
+        (
             "peek",
             "peek (in C, this includes encoding the frame)",
             None,

@@ -7,6 +7,7 @@
 
 use core::hint::black_box;
 
+use derrno::codes::boot::PANIC;
 use derrno::log::{Args, Journal, MAX_FRAME, Memory, Record};
 use derrno::{Domain, Severity, Status};
 use derrno_firmware::{done, entry, print};
@@ -157,12 +158,26 @@ fn journal() {
             measure("confirm", &mut || JOURNAL.confirm(record));
         }
     }
+    (0..17).for_each(|n| log(-1000 - n));
+    measure("log fatal", &mut || {
+        derrno::log!(
+            Status::new(Domain::BOOT, black_box(PANIC.native())),
+            black_box(ARGUMENT)
+        )
+    });
 
     static MEMORY: Memory<16> = Memory::new();
     let recover = &mut || _ = black_box(Journal::new(&MEMORY, clock).boot_count());
     measure("recover", recover);
     let journal = Journal::new(&MEMORY, clock);
-    (0..16).for_each(|n| journal.log(Status::new(Domain::ZOOKEEPER, n), Severity::Error, 0, Args::new([])));
+    (0..16).for_each(|n| {
+        journal.log(
+            Status::new(Domain::ZOOKEEPER, n),
+            Severity::Error,
+            0,
+            Args::new([]),
+        )
+    });
     measure("recover", recover);
 }
 
