@@ -414,6 +414,13 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_5_kb() {
         table += &format!("| with {system} verdicts | {bytes} |\n");
         assert!(bytes <= limit, "{system}: {bytes} bytes");
     }
+    let [without, with] = ["", "-DSTORE"].map(|store| {
+        let code = "derrno_from_native(DERRNO_DOMAIN_LWIP,input)";
+        let flags = format!("-DHEADER=<derrno/lwip.h> -DCODE={code} {store}");
+        flash(&program("size"), "lwip", &flags)
+    });
+    table += &format!("| the flash store adds | {} |\n", with - without);
+    assert!(with - without <= 4096, "{table}");
     println!("{table}");
     block::check(
         "docs/FIRMWARE.md",

@@ -11,6 +11,7 @@ mod log;
 mod peer;
 mod ports;
 mod sizes;
+mod store;
 
 use derrno_tests::board::{
     BOARDS, assert_expected_output, assert_no_panic_heap_or_state, programs,

@@ -12,7 +12,7 @@ use derrno_tests::elf::Elf;
 
 /// Each program's name, its description, and the maximum number of bytes that it may add to an
 /// empty program.
-const USES: [(&str, &str, Option<u64>); 11] = [
+const USES: [(&str, &str, Option<u64>); 13] = [
     ("one", "classify ZooKeeper codes", Some(1024)),
     (
         "numbers",
@@ -39,6 +39,16 @@ const USES: [(&str, &str, Option<u64>); 11] = [
         None,
     ),
     (
+        "store",
+        "blocking flash store, in addition to the logger",
+        Some(4096),
+    ),
+    (
+        "store-async",
+        "async flash store, in addition to the logger",
+        Some(5632),
+    ),
+    (
         "retry",
         "complete retry engine, including a caller",
         Some(4100),
@@ -59,6 +69,9 @@ fn measure() -> Vec<[u64; BOARDS.len()]> {
             if name == ENGINE {
                 let caller = added("retry", |elf| elf.symbol_bytes("main"));
                 return added("retry", Elf::flash_bytes) - caller;
+            }
+            if matches!(name, "store" | "store-async") {
+                return added(name, Elf::flash_bytes) - added("no-store", Elf::flash_bytes);
             }
             added(name, Elf::flash_bytes)
         })

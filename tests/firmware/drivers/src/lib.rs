@@ -2,10 +2,6 @@
 
 #![no_std]
 
-use derrno::log::{AsyncStore, Journal, Store};
-use embassy_nrf::{nvmc::Nvmc, qspi::Qspi};
-use embassy_stm32::flash::{Async, Bank1Region1, Blocking, Flash};
-
 macro_rules! use_store {
     ($name:ident, $Store:ident<$Flash:ty> $(, $async:ident, $await:ident)?) => {
         pub $($async)? fn $name(flash: $Flash, size: u32, journal: &Journal<'_>) -> Option<()> {
@@ -17,15 +13,28 @@ macro_rules! use_store {
     };
 }
 
-use_store!(stm32, Store<Flash<'_, Blocking>>);
-use_store!(stm32_region, Store<Bank1Region1<'_, Blocking>>);
-use_store!(stm32_async, AsyncStore<Flash<'_, Async>>, async, await);
-use_store!(
-    stm32_region_async,
-    AsyncStore<Bank1Region1<'_, Async>>,
-    async,
-    await
-);
-use_store!(nrf, Store<Nvmc<'_>>);
-use_store!(nrf_qspi, Store<Qspi<'_>>);
-use_store!(nrf_qspi_async, AsyncStore<Qspi<'_>>, async, await);
+#[cfg(feature = "embassy-stm32")]
+pub mod stm32 {
+    use derrno::log::{AsyncStore, Journal, Store};
+    use embassy_stm32::flash::{Async, Bank1Region1, Blocking, Flash};
+
+    use_store!(whole, Store<Flash<'_, Blocking>>);
+    use_store!(region, Store<Bank1Region1<'_, Blocking>>);
+    use_store!(whole_async, AsyncStore<Flash<'_, Async>>, async, await);
+    use_store!(
+        region_async,
+        AsyncStore<Bank1Region1<'_, Async>>,
+        async,
+        await
+    );
+}
+
+#[cfg(feature = "embassy-nrf")]
+pub mod nrf {
+    use derrno::log::{AsyncStore, Journal, Store};
+    use embassy_nrf::{nvmc::Nvmc, qspi::Qspi};
+
+    use_store!(internal, Store<Nvmc<'_>>);
+    use_store!(qspi, Store<Qspi<'_>>);
+    use_store!(qspi_async, AsyncStore<Qspi<'_>>, async, await);
+}
