@@ -76,7 +76,6 @@ static CRC_TABLE: [u32; 16] = {
 };
 
 /// The bytes of one entry, followed by zeros. Some flash drivers require an aligned buffer.
-#[derive(Clone, Copy)]
 #[repr(align(4))]
 pub(super) struct Entry([[u8; 4]; WORDS]);
 
@@ -152,6 +151,7 @@ impl Entry {
     }
 
     /// Adds the state of the store and the checksum.
+    #[inline(never)]
     pub(super) fn seal(&mut self, generation: u32, head: usize, boot: u16) {
         self.set(GENERATION, generation);
         self.set(HEAD_AND_BOOT, head as u32 | u32::from(boot) << 16);
@@ -198,6 +198,12 @@ impl Entry {
         let firmware = self.get(SHAPE) >> FIRMWARE_SHIFT;
         let crc = self.crc(firmware, PLACE, if is_boot { ARGS + 2 } else { ARGS });
         self.crc(crc, VERSION, BACKTRACE)
+    }
+
+    /// An assignment in an `async fn` would link `memmove`, which is large.
+    #[inline(never)]
+    pub(super) fn copy_from(&mut self, other: &Entry) {
+        *self = Entry(other.0);
     }
 
     /// Adds the events of a later record with the same cause.
@@ -266,29 +272,29 @@ impl Entry {
 
     #[inline(never)]
     pub(super) fn to_record(&self) -> Record {
-        let words = self.0.map(u32::from_le_bytes);
-        let list = |start: usize, shift| {
-            let end = start + usize::from(self.shape(shift));
-            words.get(start..end).unwrap_or_default()
-        };
-        let args = Args::from_slice(list(ARGS, ARGS_SHIFT)).unwrap_or_default();
-        Record {
-            status: code_of(words[PLACE], words[NATIVE]),
-            args: args.with_signed(self.shape(SIGNED_SHIFT)),
+        let length_bit = 1 << self.shape(ARGS_SHIFT).min(MAX_ARGS as u8);
+        let types = length_bit | u32::from(self.shape(SIGNED_SHIFT)) & (length_bit - 1);
+        let arg = |i| self.get(ARGS + i);
+        let mut record = Record {
+            status: code_of(self.get(PLACE), self.get(NATIVE)),
+            args: Args::unpack([types, arg(0), arg(1), arg(2), arg(3)]),
             varied: self.shape(VARIED_SHIFT),
-            site: words[SITE],
-            time: words[TIME],
-            boot: words[BOOTS] as u16,
-            count: words[COUNT],
-            last_time: words[LAST_TIME],
-            last_boot: (words[BOOTS] >> 16) as u16,
-            sequence: words[SEQUENCE],
-            dropped: words[DROPPED],
+            site: self.get(SITE),
+            time: self.get(TIME),
+            boot: self.get(BOOTS) as u16,
+            count: self.get(COUNT),
+            last_time: self.get(LAST_TIME),
+            last_boot: (self.get(BOOTS) >> 16) as u16,
+            sequence: self.get(SEQUENCE),
+            dropped: self.get(DROPPED),
             firmware: (self.severity() == Severity::Fatal.number()).then_some(Firmware {
-                version: words[VERSION],
-                image: words[IMAGE],
+                version: self.get(VERSION),
+                image: self.get(IMAGE),
             }),
-            backtrace: Backtrace::new(list(BACKTRACE, BACKTRACE_SHIFT)),
-        }
+            backtrace: Backtrace::EMPTY,
+        };
+        let addresses = BACKTRACE..BACKTRACE + usize::from(self.shape(BACKTRACE_SHIFT));
+        record.backtrace.fill(addresses.map(|word| self.get(word)));
+        record
     }
 }

@@ -64,6 +64,12 @@ struct State {
 }
 
 impl State {
+    /// See [`Entry::copy_from`].
+    #[inline(never)]
+    fn copy_from(&mut self, other: &State) {
+        *self = *other;
+    }
+
     /// Returns the state that is defined by an entry that ends at `end`.
     #[inline(never)]
     fn of(entry: &Entry, end: usize, bank_cells: usize) -> State {
@@ -179,7 +185,7 @@ macro_rules! store {
             ///
             /// Returns an error if the driver fails to read.
             pub $($async)? fn peek(&mut self) -> Result<Option<Record>, StoreError<F::Error>> {
-                let at = self.find_record(self.state.head)$(.$await)??;
+                let at = self.read_first()$(.$await)??;
                 Ok((at < self.state.end).then(|| self.entry.to_record()))
             }
 
@@ -197,7 +203,7 @@ macro_rules! store {
                 if self.state.room < MAX_CELLS {
                     self.compact()$(.$await)??;
                 }
-                let at = self.find_record(self.state.head)$(.$await)??;
+                let at = self.read_first()$(.$await)??;
                 if at >= self.state.end || self.entry.sequence() != record.sequence {
                     return Ok(());
                 }
@@ -209,6 +215,7 @@ macro_rules! store {
                 self.start + cell as u32 * CELL as u32
             }
 
+            #[inline(never)]
             fn mark(&mut self, generation: u32, head: usize) {
                 self.entry.set_mark(self.state.next_sequence);
                 self.entry.seal(generation, head, self.state.boot);
@@ -230,12 +237,10 @@ macro_rules! store {
                 }
             }
 
-            /// Reads the first record from `at` on and returns its position, which is at least
-            /// `end` if there is none.
-            $($async)? fn find_record(
-                &mut self,
-                mut at: usize,
-            ) -> Result<usize, StoreError<F::Error>> {
+            /// Reads the first unconfirmed record and returns its position, which is at least `end`
+            /// if there is none.
+            $($async)? fn read_first(&mut self) -> Result<usize, StoreError<F::Error>> {
+                let mut at = self.state.head;
                 while at < self.state.end && self.read(at)$(.$await)?? < MIN_RECORD_CELLS {
                     at += 1;
                 }
@@ -264,15 +269,15 @@ macro_rules! store {
                 while at < 2 * self.bank_cells {
                     let cells = self.read(at)$(.$await)??;
                     let entry = &self.entry;
-                    if cells != 0 && entry.head() != NO_HEAD && entry.generation() >= state.generation
-                    {
+                    let has_head = cells != 0 && entry.head() != NO_HEAD;
+                    if has_head && entry.generation() >= state.generation {
                         state = State::of(entry, at + cells, self.bank_cells);
                     } else if at < state.end + state.room && !entry.is_blank() {
                         state.room = 0;
                     }
                     at += cells.max(1);
                 }
-                self.state = state;
+                self.state.copy_from(&state);
                 Ok(())
             }
 
@@ -286,7 +291,7 @@ macro_rules! store {
                 let (from, to) = (self.offset(bank), self.offset(bank + self.bank_cells));
                 self.flash.erase(from, to)$(.$await)?.map_err(StoreError::Flash)?;
 
-                let first = self.find_record(self.state.head)$(.$await)??;
+                let first = self.read_first()$(.$await)??;
                 let (mut plan, mut at) = (Plan::EMPTY, self.state.end);
                 while at > first {
                     at -= 1;
@@ -302,14 +307,14 @@ macro_rules! store {
                         let cells = self.read(at)$(.$await)??;
                         let matches = cells >= MIN_RECORD_CELLS && self.entry.cause() == cause.hash;
                         match (matches, at == usize::from(cause.first)) {
-                            (true, true) => merged = self.entry,
+                            (true, true) => merged.copy_from(&self.entry),
                             (true, false) => merged.merge(&self.entry),
                             (false, true) => return Err(StoreError::Verify),
                             (false, false) => {}
                         }
                         at += cells.max(1);
                     }
-                    self.entry = merged;
+                    self.entry.copy_from(&merged);
                     plan.finish(&mut self.entry);
                     self.entry.seal(generation, NO_HEAD, self.state.boot);
                     self.write(end)$(.$await)??;
