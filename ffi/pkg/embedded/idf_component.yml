@@ -2,4 +2,4 @@ version: "@VERSION@"
 description: "errno for distributed systems: classifies error codes, retries requests and logs errors"
 license: "Apache-2.0 OR MIT"
 dependencies:
-  idf: ">=5.0"
+  idf: ">=5.3"
