@@ -49,7 +49,7 @@ int main(void) {
         __asm__ volatile("udf #0"); // FAULT
         return 1;
     case 1:
-        board_feed_watchdog(1);
+        board_feed_watchdog(10);
         for (;;) __asm__ volatile("nop"); // WATCHDOG
     default:
         while (derrno_log_peek(&frame) && board_send(frame.bytes, frame.size))

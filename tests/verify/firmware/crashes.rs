@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
+use derrno_tests::block;
 use derrno_tests::board::{BOARDS, Board, cross_cargo, target};
 use derrno_tests::workspace::{prepared, root, run, scratch, tool};
 
@@ -29,6 +30,7 @@ fn decoded_log(board: &Board, elf: &Path) -> String {
     let serial = [board.run(elf).serial, board.run(elf).serial].concat();
     std::fs::write(&capture, serial).expect("the directory is writable");
     let mut decode = Command::new(tool());
+    decode.current_dir(root("tests/firmware/logger"));
     let output = run(decode.arg("decode").arg("--elf").arg(elf).arg(capture));
     String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8")
 }
@@ -95,13 +97,22 @@ fn every_failure_in_rust_is_decoded_with_its_cause_version_and_callers() {
 #[test]
 fn every_failure_in_c_is_decoded_with_its_cause_version_and_callers() {
     let freertos = with_freertos("-DWITH_FREERTOS");
-    for (cpu, flags) in [
+    let [.., log] = [
         ("cortex-m0", words("-Os")),
         ("cortex-m3", words("-O2 -flto")),
         ("cortex-m3", freertos),
-    ] {
+    ]
+    .map(|(cpu, flags)| {
         let out = scratch("logger-failures");
         let elf = link(&out, cpu, &program("failures"), "errno --log", &flags);
-        assert_every_failure_is_explained(&BOARDS[1], &elf);
-    }
+        assert_every_failure_is_explained(&BOARDS[1], &elf)
+    });
+    let lines = log
+        .split_inclusive('\n')
+        .skip_while(|line| !line.contains("in memcpy"));
+    let excerpt = format!("```text\n{}```\n", lines.take(4).collect::<String>());
+    let letters = |text: &str| text.replace(|c: char| !c.is_alphabetic(), "");
+    block::check("docs/FIRMWARE.md", "backtrace", &excerpt, |shown, now| {
+        letters(shown) == letters(now)
+    });
 }

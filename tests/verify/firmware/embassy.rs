@@ -95,16 +95,14 @@ fn serial_capture_shows_a_panic_a_reset_and_a_power_cut() {
         output.contains("2 reboots") && output.contains("lost power"),
         "{output}"
     );
-    // Timestamps, counts and backtraces depend on the compiler.
-    let words = |text: &str| {
-        let records = text
-            .lines()
-            .filter(|line| !line.trim().starts_with("from "));
-        records
-            .collect::<String>()
-            .replace(|c: char| c.is_ascii_digit() || c == ' ', "")
-    };
-    let shown = format!("```text\n{output}```\n");
+    assert!(output.contains("from main at src/main.rs"), "{output}");
+    // Timestamps, counts, backtraces and the names of closures depend on the compiler.
+    let words = |text: &str| text.replace(|c: char| !c.is_alphabetic(), "");
+    let lines = output.split_inclusive('\n');
+    let records: String = lines
+        .filter(|line| !line.trim().starts_with("from "))
+        .collect();
+    let shown = format!("```text\n{records}```\n");
     block::check("docs/FIRMWARE.md", "story", &shown, |shown, now| {
         words(shown) == words(now)
     });

@@ -34,9 +34,9 @@ fn call_null() {
     // SAFETY: the call faults, and the handler does not return.
     unsafe {
         #[cfg(target_arch = "arm")]
-        core::arch::asm!("blx {}", in(reg) 0, clobber_abi("C"));
+        core::arch::asm!("blx {}", in(reg) 0, out("lr") _);
         #[cfg(target_arch = "riscv32")]
-        core::arch::asm!("jalr {}", in(reg) 0, clobber_abi("C"));
+        core::arch::asm!("jalr {}", in(reg) 0, out("ra") _);
     }
 }
 
