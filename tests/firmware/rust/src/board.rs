@@ -195,7 +195,7 @@ pub fn guard_stack() {
         write(0xe000_ed94, 0b101); // MPU_CTRL: enable, with the default map elsewhere
     }
     #[cfg(board = "virt")]
-    // SAFETY: the locked PMP region makes the 16 MiB of "flash" read-only, and nothing writes there.
+    // SAFETY: the locked PMP region only makes the 16 MiB of "flash" read-only.
     unsafe {
         core::arch::asm!(
             "csrw pmpaddr0, {}", "csrw pmpcfg0, {}", "sfence.vma",
