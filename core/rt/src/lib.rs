@@ -78,7 +78,7 @@ pub fn site<const LINE: u32>() -> u32 {
 }
 
 /// The size in bytes of the stack on which a fault is logged.
-pub const CRASH_STACK: usize = if cfg!(is_unoptimized) { 4096 } else { 512 };
+pub const CRASH_STACK: usize = if cfg!(is_unoptimized) { 4096 } else { 768 };
 
 /// What the processor reports about a fault. Values that are not known are 0.
 #[derive(Clone, Copy, Debug, Default)]

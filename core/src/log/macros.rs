@@ -111,7 +111,7 @@ macro_rules! log {
 ///
 /// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`. On RISC-V, it is
 /// `ExceptionHandler` and `_start_trap`, which require `riscv-rt` and overwrite `mscratch`. The
-/// handler reserves a stack of 512 bytes (4 KiB in a debug build), on which it also calls the
+/// handler reserves a stack of 768 bytes (4 KiB in a debug build), on which it also calls the
 /// journal's clock. If you use another runtime, write your own handlers and call
 /// [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
 #[macro_export]
