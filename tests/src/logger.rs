@@ -90,13 +90,9 @@ pub fn reports_every_crash(board: &Board) {
         records[6]
     );
 
-    let hash = |hash: u32, word: &[u8; 4]| {
-        (hash.rotate_left(5) ^ u32::from_le_bytes(*word)).wrapping_mul(0x9e37_79b1)
-    };
-    assert_eq!(
-        *records[3].args,
-        [7, elf.section(".text").as_chunks().0.iter().fold(0, hash)]
-    );
+    // The build ID follows the four words of the note's header.
+    let image = u32::from_le_bytes(elf.section(".note.gnu.build-id").as_chunks().0[4]);
+    assert_eq!(*records[3].args, [7, image]);
 
     let [line, _, file, len] = *records[4].args else {
         panic!("{:?}", records[4])
