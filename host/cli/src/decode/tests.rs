@@ -465,8 +465,17 @@ fn hostile_input() -> impl Strategy<Value = Vec<u8>> {
     prop::collection::vec(part, 0..12).prop_map(|parts| parts.concat())
 }
 
+/// Generates the same cases on every run. Set `PROPTEST_CASES` to try more.
+pub(super) fn repeatable() -> ProptestConfig {
+    ProptestConfig {
+        failure_persistence: None,
+        rng_seed: proptest::test_runner::RngSeed::Fixed(1),
+        ..ProptestConfig::default()
+    }
+}
+
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(repeatable())]
 
     #[test]
     fn hostile_input_is_counted_and_crashes_nothing(bytes in hostile_input(), size in 1..5000_usize, json: bool) {

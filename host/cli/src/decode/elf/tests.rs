@@ -19,7 +19,7 @@ use crate::decode::history::Totals;
 use crate::decode::images::Images;
 use crate::decode::print::Style;
 use crate::decode::stream::{Counts, Item};
-use crate::decode::tests::{Decoded, numbered, records};
+use crate::decode::tests::{Decoded, numbered, records, repeatable};
 use crate::decode::timeline::Timeline;
 
 const CUSTOM: Status = Status::new(Domain::new(0x8001), 1);
@@ -377,7 +377,7 @@ fn function_names_do_not_depend_on_the_build() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(repeatable())]
 
     #[test]
     fn a_corrupt_elf_file_crashes_nothing(
