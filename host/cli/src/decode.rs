@@ -49,8 +49,8 @@ pub(crate) struct Decode {
     /// number of files and directories may be given
     #[arg(default_value = "-")]
     files: Vec<PathBuf>,
-    /// The firmware's ELF file, or a directory of them, for source lines, backtraces and the names of
-    /// custom codes (may be repeated)
+    /// The firmware's ELF file, or a directory of them, for source lines, backtraces and the names
+    /// of custom codes (may be repeated)
     ///
     /// Each boot is decoded with the file that matches its image ID, and with no other.
     #[arg(long, value_name = "PATH")]

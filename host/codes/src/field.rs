@@ -29,7 +29,7 @@ impl Field<'_> {
     ///
     /// # Errors
     ///
-    /// Returns a message if an entry is malformed or repeated, or the fields do not fit in a record.
+    /// Returns a message if an entry is malformed or repeated, or the fields do not fit.
     pub fn parse_all(cell: &str) -> Result<Vec<Field<'_>>, String> {
         let (mut fields, mut words) = (Vec::<Field<'_>>::new(), 0);
         for entry in cell.split_whitespace() {

@@ -3,7 +3,7 @@
 use object::Architecture;
 
 /// Returns an address within the call instruction that ends at the return address `word`, or `None`
-/// if there is no such call. `read` returns a little-endian instruction, given its address and size.
+/// if there is none. `read` returns a little-endian instruction, given its address and size.
 pub(super) fn call_before(
     architecture: Architecture,
     word: u32,

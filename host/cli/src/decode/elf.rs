@@ -248,7 +248,15 @@ fn is_same(a: &Definition, b: &Definition) -> bool {
 /// Whether code belongs to derrno's logger or to the language's runtime, not to the application.
 fn is_library(function: &str, file: &str) -> bool {
     let file = file.replace('\\', "/");
-    ["derrno::", "derrno_rt::", "derrno_log_", "derrno_journal_", "core::"].iter().any(|start| function.trim_start_matches('<').starts_with(start))
+    let function = function.trim_start_matches('<');
+    let prefixes = [
+        "derrno::",
+        "derrno_rt::",
+        "derrno_log_",
+        "derrno_journal_",
+        "core::",
+    ];
+    prefixes.iter().any(|prefix| function.starts_with(prefix))
         || function.ends_with("rust_begin_unwind")
         || function.contains(" as derrno::log::")
         // With `debug = "line-tables-only"`, the names of inlined functions have no path.

@@ -82,8 +82,8 @@ pub(super) fn read(
     Ok(if failed > 0 { 2 } else { status })
 }
 
-/// Reads logs into a collector. Its methods return only output errors; input errors are reported and
-/// skipped.
+/// Reads logs into a collector. Its methods return only output errors; input errors are reported
+/// and skipped.
 struct Fleet<C> {
     collector: C,
     totals: Totals,

@@ -1,6 +1,6 @@
 //! Loads debug information, without the entries of discarded code.
 //!
-//! Linkers move the entries of discarded functions to address 0. On a chip whose flash starts there,
+//! Linkers move the entries of discarded functions to address 0. If the flash starts there,
 //! they would shadow those of real code, so they are moved to the address that DWARF reserves for
 //! discarded code, in which all bits are set.
 
