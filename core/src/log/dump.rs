@@ -45,8 +45,8 @@ pub fn find(bytes: &[u8]) -> Vec<Dump> {
     dumps
 }
 
-/// Returns the records of the store in a little-endian device's flash image, oldest first, or `None`
-/// if the image contains no store.
+/// Returns the records of the store in a little-endian device's flash image, oldest first, or
+/// `None` if the image contains no store.
 ///
 /// The image must start at a multiple of 32 bytes, and may contain other data. Records that were
 /// sent recently are included. A corrupt record is omitted.
