@@ -2,12 +2,15 @@
 groups:
   - name: derrno
     rules:
-      # Counts only events that show a client's write, not reads, failed connections or a server's own log.
-      - alert: WritesInDoubt
-        expr: sum by (instance, domain, name) (increase(derrno_writes_in_doubt_total[10m])) > 0
+      # A code such as HTTP 404 is in doubt only if the request was sent twice. Remove the condition
+      # on `doubt` if your clients or proxies resend writes.
+      - alert: MaybeApplied
+        expr: >-
+          sum by (instance, domain, name, doubt)
+          (increase(derrno_errors_total{effect="maybe_applied", doubt!="earlier_copy"}[10m])) > 0
         annotations:
-          summary: '{{ $labels.domain }} {{ $labels.name }}: writes that failed may have been applied'
-          description: Verify them before retrying. `derrno explain {{ $labels.name }}` has details.
+          summary: '{{ $labels.domain }} {{ $labels.name }}: if this was a write, it may have been applied'
+          description: Verify writes before retrying. `derrno explain '{{ $labels.name }}'` has details.
       - alert: ErrorRateRising
         expr: >-
           sum by (instance, domain, name) (increase(derrno_errors_total[10m]))

@@ -41,8 +41,7 @@ LINES = {
     "ERROR rpc error: code = Unavailable desc = connection refused, order {}": (2, 2, 200),
 }
 EVENT = pa.schema(
-    dict.fromkeys(["code", "kind", "effect", "lost", "severity"], pa.string())
-    | {"write_in_doubt": pa.bool_()}
+    dict.fromkeys(["code", "kind", "effect", "doubt", "lost", "severity"], pa.string())
 )
 SERVICES = ["basket", "orders", "payments", "search", "stock"]
 
