@@ -18,7 +18,8 @@ fn report_can_be_filtered_and_navigated_by_keyboard() {
     let page = out.join("report.html");
     // The report must escape any HTML that appears in a log.
     let hostile = out.join("hostile.log");
-    let line = "KeeperErrorCode = ConnectionLoss for </script><script>document.body.remove()</script><!--\n";
+    // The line is also a stray error, logged days after the others.
+    let line = "2026-12-26 08:00:00 ERROR KeeperErrorCode = ConnectionLoss for </script><script>document.body.remove()</script><!--\n";
     std::fs::write(&hostile, line).expect("the file can be written");
     let mut scan = Command::new(tool());
     scan.current_dir(root("examples/frozen-leader"))

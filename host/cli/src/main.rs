@@ -87,7 +87,7 @@ enum Command {
     /// loss was detected, 1 if events were lost or bytes were unreadable, 2 if the input could not
     /// be read.
     Decode(decode::Decode),
-    /// Count the errors in logs and explain them, most severe first
+    /// Count the errors in logs and explain them, highest log level first
     ///
     /// An event is a log line or a stack trace. Each event is counted once, under the best match
     /// that `derrno explain` finds for it; guesses are ignored. Codes are sorted by severity, then

@@ -1,13 +1,13 @@
 // Renders the data produced by `Log::json`. Log text is untrusted, so it is always inserted as text nodes, never as
 // HTML.
 
-const SEVERITIES = ["fatal", "error", "warning", "info"];
+const LEVELS = ["fatal", "error", "warning", "none", "info"];
 const SECOND = 1000, MINUTE = 60 * SECOND, HOUR = 60 * MINUTE, DAY = 24 * HOUR;
 const TICKS = [SECOND, 2 * SECOND, 5 * SECOND, 10 * SECOND, 30 * SECOND, MINUTE, 2 * MINUTE, 5 * MINUTE, 10 * MINUTE, 30 * MINUTE,
   HOUR, 2 * HOUR, 6 * HOUR, 12 * HOUR, DAY, 2 * DAY, 7 * DAY, 14 * DAY, 30 * DAY, 90 * DAY, 365 * DAY, 3650 * DAY];
 const MAX_BARS = 120;
-const VISIBLE_WRITES = 3;
-const PLOT = { width: 1000, height: 32, minBar: 3 };
+const MIN_STEPS = 8;
+const PLOT = { width: 1000, height: 32, minBar: 2 };
 
 /** Creates an element. Children that are false, null or empty are skipped. */
 function make(name, attributes = {}, ...children) {
@@ -24,6 +24,7 @@ function make(name, attributes = {}, ...children) {
 const number = (count) => count.toLocaleString("en");
 const plural = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
 const sum = (values) => values.reduce((total, value) => total + value, 0);
+const total = (series) => sum(series.map(({ count }) => count));
 const clamp = (value, low, high) => Math.min(Math.max(value, low), high);
 const button = (text, onclick, attributes) => make("button", { type: "button", onclick, ...attributes }, text);
 /** Renders text in backticks as code. */
@@ -76,214 +77,190 @@ function causeTable(caption, causes) {
     make("tbody", {}, causes.map((cause) => make("tr", {}, columns.map((column) => cell(cause, column))))));
 }
 
-/** Renders the details of a code, notice or template. */
-function rowDetails(row, format, href) {
-  const page = row.page && href(row.page);
-  const persistence = row.persisted
-    ? `It kept recurring for ${duration(row.persisted[1] - row.persisted[0])}, from ${format.range(row.persisted)}${row.if_persistent ? `, which suggests that ${row.if_persistent}` : ""}.`
-    : row.span && `${row.count === 1 || format.time(row.span[0]) === format.time(row.span[1]) ? "It was logged at" : "The events range from"} ${format.range(row.span)}.`;
+/** Renders the details of a code, notice or template. `sample` is the element that holds its examples. */
+function rowDetails({ title, answer, span, series }, sample, format, href) {
+  const page = answer?.page && href(answer.page), patterns = Object.entries(answer?.patterns ?? {});
+  const levels = [...new Set(series.map((one) => one.logged))].map((logged) => `${plural(total(series.filter((one) => one.logged === logged)), "event")} ${logged}`);
   return make("div", { class: "body" },
-    row.unrecognised ? make("p", {}, make("code", {}, row.title))
-      : make("p", {}, prose(row.what), " ", row.write && make("strong", {}, row.write), " ", prose([row.then, row.caveat, row.note].join(" "))),
-    row.writes_in_doubt > 0 && row.writes_in_doubt < row.count && make("p", {}, `A write is in doubt in ${number(row.writes_in_doubt)} of these ${number(row.count)} events.`),
-    persistence && make("p", {}, prose(persistence)),
-    row.or?.length > 0 && make("p", {}, `The lines may also mean ${row.or.join(", ")}.`),
-    !row.unrecognised && [causeTable("Causes that some of the lines prove", row.causes), causeTable("Possible causes", row.candidates)],
-    row.examples.length > 0 && [make("p", { class: "caption" }, `Examples (${row.examples.length} of ${number(row.count)})`), examples(row.examples, format)],
-    page && make("p", {}, make("a", { href: page }, `More about ${row.title}`)));
+    make("p", {}, answer ? prose(answer.text) : make("code", {}, title)),
+    make("p", {}, `The whole log has ${levels.join(", ")}${span ? ` (${format.range(span)})` : ""}.`),
+    patterns.length > 1 && make("p", {}, `This row combines ${patterns.map(([text, count]) => `"${text}" (${number(count)})`).join(", ")}.`),
+    answer?.or.length > 0 && make("p", {}, `The lines may also mean ${answer.or.join(", ")}.`),
+    answer && [causeTable("Causes that some of the lines prove", answer.causes), causeTable("Possible causes", answer.candidates)],
+    sample,
+    page && make("p", {}, make("a", { href: page }, `More about ${title}`)));
+}
+
+// A period is a half-open range of steps, `{ from, to }`.
+const contains = ({ from, to }, step) => step >= from && step < to;
+const percent = ({ from, to }, step) => (100 * (step - from)) / (to - from);
+const stepsPerBar = ({ from, to }) => Math.ceil((to - from) / MAX_BARS);
+
+/** Sums the series into the bars of a period. */
+function barsOf(series, period) {
+  const bar = stepsPerBar(period), bars = new Array(Math.ceil((period.to - period.from) / bar)).fill(0);
+  for (const { steps } of series) for (const [step, count] of steps) if (contains(period, step)) bars[Math.floor((step - period.from) / bar)] += count;
+  return bars;
+}
+
+/** Draws the series as bars that are stacked by level, with the highest level at the bottom. `peak` is the count at full height. */
+function plotOf(series, period, peak) {
+  const unit = (PLOT.width * stepsPerBar(period)) / (period.to - period.from), width = (unit * 0.85).toFixed(1);
+  const bar = (count, i) => (count ? `M${(i * unit).toFixed(1)} ${PLOT.height}h${width}v-${Math.max((PLOT.height * count) / peak, PLOT.minBar).toFixed(1)}h-${width}z` : "");
+  const paths = LEVELS.map((level, rank) => series.some((one) => one.level === level)
+    && make("svg:path", { class: level, d: barsOf(series.filter((one) => LEVELS.indexOf(one.level) <= rank), period).map(bar).join("") }));
+  return make("svg:svg", { viewBox: `0 0 ${PLOT.width} ${PLOT.height}`, preserveAspectRatio: "none", "aria-hidden": "true" }, paths.reverse());
 }
 
 /** Fills `element` with the report. `href(page)` returns the URL of a code's page, such as `zookeeper/CONNECTIONLOSS`, if there is one. */
 export function render(data, element, { href = (page) => data.site && `${data.site}/${page}` } = {}) {
   const format = timeFormat(data);
   const hasTimeline = data.span != null && data.span[1] > data.span[0];
-  // The timeline spans a whole number of steps, which are aligned in UTC.
-  const origin = (data.zone ?? 0) * MINUTE;
-  const stepStart = (ms) => origin + Math.floor((ms - origin) / data.step) * data.step;
-  const [start, end] = hasTimeline ? [stepStart(data.span[0]), stepStart(data.span[1]) + data.step] : [0, data.step];
-  const initial = { search: "", lane: "", severity: "", from: start, to: end };
+  const stepAt = (ms) => (ms - data.origin) / data.step, timeAt = (step) => data.origin + step * data.step;
+  const whole = { from: 0, to: hasTimeline ? Math.floor(stepAt(data.span[1])) + 1 : 1 };
+
+  /** Widens a period to whole steps, and moves it inside the timeline. */
+  function fit(from, to) {
+    const length = Math.min(Math.max(Math.ceil(to) - Math.floor(from), MIN_STEPS), whole.to);
+    from = clamp(Math.round((from + to - length) / 2), 0, whole.to - length);
+    return { from, to: from + length };
+  }
+
+  const initial = { search: "", lane: "", ...(data.focus ? fit(data.focus[0], data.focus[1] + 1) : whole) };
   const view = { ...initial };
-  const isZoomed = () => view.from > start || view.to < end;
-  const percent = (ms) => clamp((100 * (ms - view.from)) / (view.to - view.from), 0, 100);
-
-  function show(changes) {
-    Object.assign(view, changes);
-    update();
-  }
-
-  /** Shows a period, widened to whole steps and moved inside the timeline. */
-  function zoom(from, to) {
-    const length = Math.min(Math.max(Math.ceil((to - from) / data.step) + 1, 8) * data.step, end - start);
-    from = clamp(stepStart((from + to - length + data.step) / 2), start, end - length);
-    show({ from, to: from + length });
-  }
 
   /** Zooms by a factor and pans by a fraction of the visible period. */
   function move(factor, shift) {
-    const length = view.to - view.from, middle = view.from + length * (0.5 + shift), half = (length * factor - data.step) / 2;
-    zoom(middle - half, middle + half);
+    const length = view.to - view.from, middle = view.from + Math.round(length * shift) + length / 2;
+    show(fit(middle - (length * factor) / 2, middle + (length * factor) / 2));
   }
 
-  /** Creates one row of the chart. `select` returns the series to draw. */
-  function chartLine(tag, label, select) {
-    const plot = hasTimeline && make("span", { class: "plot" }), count = make("span", { class: "count" });
-    return { head: make(tag, { class: "row" }, make("span", { class: "name" }, label), plot, count), plot, count, select };
+  function ticksOf(period) {
+    const [from, to] = [period.from, period.to].map(timeAt), labels = [];
+    const interval = TICKS.find((length) => (to - from) / length <= 6) ?? TICKS.at(-1);
+    for (let at = Math.ceil(from / interval) * interval; at <= to; at += interval) {
+      const left = percent(period, stepAt(at));
+      if (left > 7 && left < 93) labels.push(make("span", { style: `left:${left}%` }, format.tick(at, interval)));
+    }
+    return labels;
   }
 
-  const inLane = (series) => view.lane === "" || series.lane === Number(view.lane);
-  const seriesOf = (rows) => rows.flatMap((row) => row.series).filter(inLane);
-  const unrecognised = data.rows.filter((row) => row.unrecognised);
-  const total = chartLine("div", make("strong", {}, "All events"), () => seriesOf(data.rows));
+  /** Creates a plot of `period`. Dragging across it zooms to the selected part. */
+  function zoomable(period) {
+    // A click may be the end of a drag, so it must not expand the row.
+    const plot = make("span", { class: "plot", onclick: (event) => event.preventDefault() });
+    plot.onpointerdown = (down) => {
+      if (down.button !== 0) return;
+      const box = plot.getBoundingClientRect(), band = plot.appendChild(make("span", { class: "band", hidden: true }));
+      const ends = (event) => [down, event].map(({ clientX }) => clamp(clientX - box.left, 0, box.width)).sort((a, b) => a - b);
+      plot.setPointerCapture(down.pointerId);
+      plot.onpointermove = (event) => {
+        const [left, right] = ends(event);
+        Object.assign(band, { hidden: false, style: `left:${left}px;width:${right - left}px` });
+      };
+      plot.onpointerup = plot.onpointercancel = (event) => {
+        plot.onpointermove = plot.onpointerup = plot.onpointercancel = null;
+        band.remove();
+        const [left, right] = ends(event);
+        if (event.type === "pointerup" && right - left > 4) show(fit(...[left, right].map((x) => period.from + ((period.to - period.from) * x) / box.width)));
+      };
+    };
+    return plot;
+  }
+
+  function chartLine(tag, ...label) {
+    const plot = zoomable(view), count = make("span", { class: "count" });
+    return { head: make(tag, { class: "row" }, make("span", { class: "name" }, label), hasTimeline && plot, count), plot, count };
+  }
 
   const rows = data.rows.map((row) => {
-    const label = [make("span", { class: row.unrecognised ? "title template" : "title", title: row.title }, row.title),
-      make("span", { class: "about" }, make("span", { class: "severity" }, row.severity), " ", row.what?.replaceAll("`", ""))];
-    const line = chartLine("summary", label, () => seriesOf([row]));
-    const text = [row.title, row.what, ...row.examples.map((example) => example.text)].join("\n").toLowerCase();
-    return { ...line, row, text, element: make("details", { class: `finding ${row.severity}` }, line.head, rowDetails(row, format, href)) };
+    const { title, answer, series } = row, sample = make("div", { class: "sample" });
+    const about = answer ? `${answer.harmless ? "Usually harmless. " : ""}${answer.what}` : "Not recognized.";
+    const line = chartLine("summary", make("span", { class: answer ? "title" : "title template", title }, title),
+      make("span", { class: "about" }, prose(about), " ", answer?.write && make("span", { class: "write" }, answer.write)));
+    const text = [title, about, ...Object.keys(answer?.patterns ?? {}), ...series.flatMap((one) => one.examples).map((example) => example.text)].join("\n").toLowerCase();
+    return { ...line, row, text, sample, element: make("details", { class: "finding" }, line.head, rowDetails(row, sample, format, href)) };
   });
-  const matches = ({ row, text }) => view.search.toLowerCase().split(/\s+/).every((word) => text.includes(word))
-    && (!view.severity || SEVERITIES.indexOf(row.severity) <= SEVERITIES.indexOf(view.severity));
-
-  const silence = data.story.find((highlight) => highlight.silent_file);
-  const files = data.lanes.length < 2 ? [] : data.lanes.map((name, lane) => {
-    const label = make("span", { class: "title path", title: name }, make("bdi", { dir: "ltr" }, name));
-    const line = chartLine("div", label, () => seriesOf(rows.filter(matches).map(({ row }) => row)).filter((series) => series.lane === lane));
-    return { ...line, lane, element: line.head, silence: silence?.silent_file === name && silence.span };
+  const files = data.lanes.length < 2 ? [] : data.lanes.map((name) => {
+    const line = chartLine("div", make("span", { class: "title path", title: name }, make("bdi", { dir: "ltr" }, name)));
+    return { ...line, element: line.head };
   });
-
-  const groups = [
-    ["files", "By file", files, files.length <= 6],
-    ["recognised", "Recognised", rows.filter(({ row }) => !row.unrecognised && row.severity !== "info"), true],
-    ["unrecognised", "Not recognised", rows.filter(({ row }) => row.unrecognised), true],
-    ["harmless", "Usually harmless", rows.filter(({ row }) => !row.unrecognised && row.severity === "info"), false],
-  ].filter(([, , lines]) => lines.length > 0).map(([name, title, lines, open]) => {
-    const count = make("span", { class: "muted" });
-    return { lines, count, element: make("details", { class: `group ${name}`, open }, make("summary", {}, make("h2", {}, title), count), lines.map((line) => line.element)) };
+  // The first series of a row has its highest level.
+  const groups = [...LEVELS, "files"].flatMap((name) => {
+    const lines = name === "files" ? files : rows.filter(({ row }) => row.series[0].level === name), count = make("span", { class: "muted" });
+    if (lines.length === 0) return [];
+    const heading = make("summary", {}, make("h2", {}, name === "files" ? "By file" : `Logged ${lines[0].row.series[0].logged}`), count);
+    return { lines, count, element: make("details", { class: `group ${name}`, open: name !== "info" }, heading, lines.map((line) => line.element)) };
   });
 
-  const ticks = make("span", { class: "ticks", "aria-hidden": "true" }), scale = make("span");
-  const status = make("p", { class: "status", role: "status" });
+  const overview = zoomable(whole), ticks = make("span", { class: "ticks", "aria-hidden": "true" });
+  const status = make("p", { class: "status", role: "status" }), scale = make("span");
 
-  function update() {
-    let bar = data.step;
-    while ((view.to - view.from) / bar > MAX_BARS) bar += Math.max(data.step, Math.floor(bar / data.step / 4) * data.step);
-    /** Sums the series into the bars of the visible period. */
-    const barsOf = (all) => {
-      const bars = new Array(Math.ceil((view.to - view.from) / bar)).fill(0);
-      for (const { times } of all) for (const [at, count] of times) if (at >= view.from && at < view.to) bars[Math.floor((at - view.from) / bar)] += count;
-      return bars;
-    };
-    // All rows use the same scale as the total.
-    const all = barsOf(total.select()), unknown = barsOf(seriesOf(unrecognised)), peak = Math.max(...all, 1);
-    const unit = (PLOT.width * bar) / (view.to - view.from), width = (unit * 0.85).toFixed(1);
-    const path = (name, bars) => make("svg:path", { class: name, d: bars.map((count, i) =>
-      (count ? `M${(i * unit).toFixed(1)} ${PLOT.height}h${width}v-${Math.max((PLOT.height * count) / peak, PLOT.minBar).toFixed(1)}h-${width}z` : "")).join("") });
-
-    for (const line of [total, ...files, ...rows]) {
-      const series = line.select(), bars = barsOf(series);
-      line.events = isZoomed() ? sum(bars) : sum(series.map(({ count }) => count));
-      line.count.textContent = number(line.events);
-      if (line.element) line.element.hidden = line.row ? line.events === 0 || !matches(line) : !inLane(line);
-      if (!hasTimeline) continue;
-      line.plot.replaceChildren(make("svg:svg", { viewBox: `0 0 ${PLOT.width} ${PLOT.height}`, preserveAspectRatio: "none", "aria-hidden": "true" },
-        path("all", all), path("unknown", unknown), line !== total && path("own", bars)));
-      if (line.silence) {
-        const [from, to] = line.silence.map(percent);
-        if (to > from) line.plot.append(make("span", { class: "silence", style: `left:${from}%;width:${to - from}%` }, "logged nothing"));
-      }
+  /** Changes the view and redraws everything that depends on it. */
+  function show(changes) {
+    Object.assign(view, changes);
+    const isZoomed = view.to - view.from < whole.to, words = view.search.toLowerCase().split(/\s+/);
+    for (const line of rows) {
+      line.series = words.every((word) => line.text.includes(word)) ? line.row.series.filter(({ lane }) => view.lane === "" || lane === Number(view.lane)) : [];
     }
+    const all = rows.flatMap((line) => line.series);
+    files.forEach((line, lane) => (line.series = all.filter((one) => one.lane === lane)));
+    const visible = (series) => (isZoomed ? sum(barsOf(series, view)) : total(series));
+    const share = (series) => `${visible(series) < total(series) ? `${number(visible(series))} of ` : ""}${plural(total(series), "event")}`;
+    const peakOf = (lines) => Math.max(1, ...lines.map((line) => Math.max(...barsOf(line.series, view))));
+    // Routine messages and whole files have their own scales, so that they do not flatten the errors.
+    const isApart = (group) => group.element.matches(".info, .files");
+    const commonPeak = peakOf(groups.filter((group) => !isApart(group)).flatMap((group) => group.lines));
+
     for (const group of groups) {
-      const visible = group.lines.filter((line) => !line.element.hidden);
-      group.element.hidden = visible.length === 0;
-      group.count.textContent = `${plural(sum(visible.map((line) => line.events)), "event")} in ${plural(visible.length, group.lines === files ? "file" : "row")}`;
-      if (view.search && group.lines !== files) group.element.open = true;
+      const peak = isApart(group) ? peakOf(group.lines) : commonPeak;
+      for (const { element, series, count, plot } of group.lines) {
+        // Zooming never hides a row, because the worst error may be outside the period.
+        element.hidden = series.length === 0;
+        count.replaceChildren(make("b", {}, number(visible(series))), visible(series) < total(series) ? make("small", {}, ` of ${number(total(series))}`) : "");
+        plot.replaceChildren(plotOf(series, view, peak));
+      }
+      group.element.hidden = group.lines.every((line) => line.element.hidden);
+      group.count.textContent = share(group.lines.flatMap((line) => line.series)) + (hasTimeline ? `; a full bar is ${number(peak)}` : "");
+      if (view.search) group.element.open = true;
+    }
+    for (const { series, sample } of rows) {
+      let kept = series.flatMap((one) => one.examples).filter(({ time }) => !isZoomed || (time != null && contains(view, stepAt(time))));
+      const found = kept.filter(({ text }) => words.every((word) => text.toLowerCase().includes(word)));
+      if (found.length > 0) kept = found;
+      const shown = kept.filter((_, i) => (i * data.examples) % kept.length < data.examples);
+      sample.replaceChildren(...(shown.length > 0 ? [make("p", { class: "caption" }, `Examples${isZoomed ? " from this period" : ""} (${shown.length} of ${number(visible(series))})`), examples(shown, format)]
+        : isZoomed ? [make("p", {}, "The report has no example from this period. ", button("Show the whole log", () => show(whole)))] : []));
     }
 
-    const step = TICKS.find((length) => (view.to - view.from) / length <= 6) ?? TICKS.at(-1);
-    ticks.replaceChildren();
-    for (let at = Math.ceil(view.from / step) * step; hasTimeline && at <= view.to; at += step) {
-      if (percent(at) > 3 && percent(at) < 97) ticks.append(make("span", { style: `left:${percent(at)}%` }, format.tick(at, step)));
-    }
-    scale.textContent = `In every row, full height is ${plural(peak, "event")} per ${duration(bar)}. Drag to zoom.`;
-    const isFiltered = Object.keys(initial).some((key) => view[key] !== initial[key]);
-    const shown = sum(rows.filter((line) => !line.element.hidden).map((line) => line.events));
-    status.textContent = isFiltered ? `Showing ${plural(shown, "event")}${isZoomed() ? ` from ${format.range([view.from, view.to])}` : ""}.` : "";
-    resetButton.hidden = !isFiltered;
+    overview.replaceChildren(plotOf(all, whole, Math.max(1, ...barsOf(all, whole))),
+      make("span", { class: "band", hidden: !isZoomed, style: `left:${percent(whole, view.from)}%;width:${percent(whole, view.to - view.from)}%` }));
+    ticks.replaceChildren(...ticksOf(view));
+    scale.textContent = hasTimeline ? `One bar covers ${duration(stepsPerBar(view) * data.step)}` : "Message";
+    status.textContent = `${isZoomed ? format.range([view.from, view.to].map(timeAt)) : "Whole log"}: ${share(all)}`;
+    resetButton.hidden = Object.keys(initial).every((key) => view[key] === initial[key]);
   }
 
-  /** Zooms to the period that the pointer is dragged over. */
-  function drag(down) {
-    const box = down.target.closest(".plot")?.getBoundingClientRect();
-    if (!box || down.button !== 0) return;
-    const ends = (event) => [down, event].map(({ clientX }) => clamp(clientX - box.left, 0, box.width)).sort((a, b) => a - b);
-    const band = chart.appendChild(make("div", { class: "band" })), done = new AbortController();
-    const on = (name, listener) => addEventListener(name, listener, { signal: done.signal });
-    const finish = () => (done.abort(), band.remove());
-    on("pointermove", (event) => {
-      const [left, right] = ends(event);
-      band.style.cssText = `left:${box.left - chart.getBoundingClientRect().left + left}px;width:${right - left}px`;
-    });
-    on("pointercancel", finish);
-    on("pointerup", (event) => {
-      finish();
-      const [left, right] = ends(event);
-      if (right - left > 4) zoom(...[left, right].map((x) => view.from + ((view.to - view.from) * x) / box.width));
-    });
-  }
-
-  function reset() {
-    controls.reset();
-    show(initial);
-  }
-
-  function reveal({ element, head }) {
-    if (element.hidden) reset();
-    element.open = element.parentElement.open = true;
-    head.focus();
-    element.scrollIntoView();
-  }
-
-  function highlight({ topic, label, headline, detail, span, subject }) {
-    const line = rows.find(({ row }) => row.title === subject);
-    const margin = span && (span[1] - span[0]) / 10;
-    return make("section", { class: topic }, make("h2", {}, label), make("div", {},
-      make("p", {}, make("strong", {}, prose(headline))),
-      make("p", { class: "detail" }, detail, " ", line && button("Details", () => reveal(line)), " ",
-        hasTimeline && span && button("Zoom here", () => (zoom(span[0] - margin, span[1] + margin), controls.scrollIntoView()))),
-      topic === "writes_in_doubt" && data.writes.length > 0 && writesInDoubt()));
-  }
-
-  function writesInDoubt() {
-    const list = examples(data.writes, format), rest = [...list.querySelectorAll("details")].slice(VISIBLE_WRITES);
-    const label = `Show ${data.writes.length < data.writes_in_doubt ? "the first" : "all"} ${data.writes.length}`;
-    if (rest.length > 0) list.append(make("details", { class: "more" }, make("summary", {}, label), rest));
-    return list;
-  }
-
-  const select = (name, label, options) => options.length > 1 && make("select", { "aria-label": label, onchange: (event) => show({ [name]: event.target.value }) },
-    options.map(([value, text]) => make("option", { value }, text)));
-  const severities = SEVERITIES.filter((severity) => data.rows.some((row) => row.severity === severity)).slice(0, -1);
-  const resetButton = button("Reset", reset);
+  const resetButton = button("Reset", () => show(initial), { type: "reset" });
   const controls = make("form", { class: "controls", onsubmit: (event) => event.preventDefault() },
     make("input", { type: "search", "aria-label": "Search", placeholder: "Search errors and examples", oninput: (event) => show({ search: event.target.value }) }),
-    select("lane", "File", [["", "All files"], ...files.map(({ lane }) => [lane, data.lanes[lane]])]),
-    select("severity", "Severity", [["", "All severities"], ...severities.map((severity) => [severity, `At least ${severity}`])]),
-    hasTimeline && make("span", { class: "zoom" }, [["←", "Earlier", 1, -0.5], ["+", "Zoom in", 0.5, 0], ["−", "Zoom out", 2, 0], ["→", "Later", 1, 0.5]]
-      .map(([sign, label, factor, shift]) => button(sign, () => move(factor, shift), { "aria-label": label, title: label }))),
-    resetButton, status);
-  // A click on a plot may be the end of a drag, so it must not expand the row.
-  const chart = make("div", { class: hasTimeline ? "chart" : "chart untimed", onpointerdown: drag, onclick: (event) => event.target.closest(".plot") && event.preventDefault() },
-    hasTimeline && make("p", { class: "legend" }, make("span", { class: "key all" }, "all events"), make("span", { class: "key unknown" }, "not recognised"), scale),
-    make("div", { class: "row headings" }, make("span", {}, "Error"), hasTimeline && ticks, make("span", { class: "count" }, "Events")),
-    total.head, groups.map((group) => group.element));
+    files.length > 0 && make("select", { "aria-label": "File", onchange: (event) => show({ lane: event.target.value }) },
+      make("option", { value: "" }, "All files"), data.lanes.map((name, value) => make("option", { value }, name))),
+    hasTimeline && [make("span", { class: "zoom" }, [["←", "Earlier", 1, -0.5], ["+", "Zoom in", 0.5, 0], ["−", "Zoom out", 2, 0], ["→", "Later", 1, 0.5]]
+      .map(([sign, label, factor, shift]) => button(sign, () => move(factor, shift), { "aria-label": label, title: label }))), button("Whole log", () => show(whole))],
+    resetButton);
 
   const title = data.files > 1 ? `${data.lanes[0]} and ${plural(data.files - 1, "other file")}` : data.lanes[0] === "-" ? "Standard input" : data.lanes[0] ?? "No input";
   element.replaceChildren(make("div", { class: "report" },
     make("header", {}, make("h1", {}, title),
-      make("p", { class: "muted" }, `${plural(data.lines, "line")}, ${format.whole ?? "without timestamps"}. ${data.coverage} ${data.notes.join(" ")}`),
-      data.failed.map(({ file, error }) => make("p", { class: "error severity" }, `${file}: ${error}`))),
-    data.story.length > 0 && make("div", { class: "story" }, data.story.map(highlight)),
-    rows.length > 0 && [controls, chart]));
-  update();
+      make("p", { class: "muted" }, `${plural(data.lines, "line")}, ${format.whole ?? "without timestamps"}. ${data.notes.join(" ")}`),
+      data.failed.map(({ file, error }) => make("p", { class: "failed" }, `${file}: ${error}`))),
+    rows.length > 0 && [
+      hasTimeline && make("div", { class: "overview" }, make("h2", {}, "Whole log"), make("span", { class: "muted" }, "Drag to choose the period shown below."),
+        overview, make("span", { class: "ticks", "aria-hidden": "true" }, ticksOf(whole))),
+      controls, status,
+      make("div", { class: hasTimeline ? "chart" : "chart untimed" },
+        make("div", { class: "row headings" }, scale, hasTimeline && ticks, make("span", { class: "count" }, "Events")),
+        groups.map((group) => group.element))]));
+  show({});
 }

@@ -4,7 +4,8 @@ use std::ops::Range;
 
 use derrno_text::Time;
 
-use crate::Options;
+use crate::lines::{count_lines, line_at};
+use crate::options::Options;
 use crate::redact::{MARGIN, redact_excerpt, redact_line};
 
 /// The maximum length of an example line, in characters.
@@ -32,9 +33,10 @@ pub struct Example {
 }
 
 /// The location of an event, from which an [`Example`] can be created.
-#[derive(Clone)]
 pub(crate) struct Location<'a> {
     pub(crate) file: &'a str,
+    /// The position of `file` in [`Log::files`](crate::Log::files).
+    pub(crate) file_index: usize,
     pub(crate) buffer: &'a [u8],
     /// The offset at which the event starts, and the number of that line.
     pub(crate) start: usize,
@@ -127,17 +129,6 @@ pub fn shorten(line: &str, words: &str, width: usize) -> String {
         .chain(rest.take(room.saturating_sub(DOTS.len())))
         .chain(DOTS.chars())
         .collect()
-}
-
-/// Returns the line that contains the offset, without its newline.
-pub(crate) fn line_at(text: &[u8], at: usize) -> Range<usize> {
-    let start = memchr::memrchr(b'\n', &text[..at]).map_or(0, |end| end + 1);
-    start..memchr::memchr(b'\n', &text[at..]).map_or(text.len(), |len| at + len)
-}
-
-/// Counts newlines.
-pub(crate) fn count_lines(text: &[u8]) -> u64 {
-    memchr::memchr_iter(b'\n', text).count() as u64
 }
 
 #[cfg(test)]

@@ -4,9 +4,8 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, MatchKind};
-use derrno::Severity;
 
-use crate::example::line_at;
+use crate::lines::line_at;
 
 /// The number of bytes that are searched for a level in a plain-text line and in a JSON object,
 /// respectively.
@@ -25,18 +24,69 @@ const HINTS: &[&str] = &[
 const LEVEL_KEYS: &[&str] = &["level\"", "\"severity\"", "\"levelname\"", "\"lvl\""];
 const MESSAGE_KEYS: &[&str] = &["\"msg\"", "\"message\"", "\"MESSAGE\""];
 
+/// The level at which an event was logged, from lowest to highest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// INFO or below.
+    Info,
+    /// The line has no level, so it may or may not report a problem.
+    None,
+    /// WARN.
+    Warning,
+    /// ERROR.
+    Error,
+    /// FATAL, CRITICAL or a similar level.
+    Fatal,
+}
+
+impl Level {
+    /// Returns the level of a line.
+    pub(crate) fn of(line: &[u8]) -> Level {
+        header(line).map_or(Level::None, |header| header.level)
+    }
+
+    /// Returns the name used in JSON output.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Level::Info => "info",
+            Level::None => "none",
+            Level::Warning => "warning",
+            Level::Error => "error",
+            Level::Fatal => "fatal",
+        }
+    }
+
+    /// Returns the words that follow "logged", such as `at WARN`.
+    #[must_use]
+    pub const fn phrase(self) -> &'static str {
+        match self {
+            Level::Info => "at INFO or below",
+            Level::None => "without a level",
+            Level::Warning => "at WARN",
+            Level::Error => "at ERROR",
+            Level::Fatal => "at FATAL",
+        }
+    }
+}
+
 /// The level of a line, and the position of its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Level {
-    /// Levels below INFO are also reported as [`Severity::Info`].
-    pub(crate) severity: Severity,
+pub(crate) struct Header {
+    pub(crate) level: Level,
     pub(crate) message: Range<usize>,
 }
 
 /// Returns the lines in a block that were logged at WARN or above. All ranges are relative to the
 /// block.
-pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Level)> {
-    static SEARCH: LazyLock<AhoCorasick> = LazyLock::new(|| searcher(HINTS));
+pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Header)> {
+    static SEARCH: LazyLock<AhoCorasick> = LazyLock::new(|| {
+        // Leftmost matching enables the SIMD prefilter.
+        AhoCorasick::builder()
+            .match_kind(MatchKind::LeftmostFirst)
+            .build(HINTS)
+            .expect("a few short patterns fit in an automaton")
+    });
     // The hints for klog include the preceding newline, so the first line is always parsed.
     let mut next = (!block.is_empty()).then(|| line_at(block, 0));
     std::iter::from_fn(move || {
@@ -45,27 +95,19 @@ pub(crate) fn warnings(block: &[u8]) -> impl Iterator<Item = (Range<usize>, Leve
             next = SEARCH
                 .find(&block[line.end..])
                 .map(|hint| line_at(block, line.end + hint.end() - 1));
-            if let Some(mut level) = level(&block[line.clone()])
-                && level.severity != Severity::Info
+            if let Some(mut header) = header(&block[line.clone()])
+                && header.level != Level::Info
             {
-                level.message = line.start + level.message.start..line.start + level.message.end;
-                return Some((line, level));
+                header.message = line.start + header.message.start..line.start + header.message.end;
+                return Some((line, header));
             }
         }
     })
 }
 
-/// Builds a searcher. Leftmost matching enables its SIMD prefilter.
-pub(crate) fn searcher<T: AsRef<[u8]>>(patterns: impl IntoIterator<Item = T>) -> AhoCorasick {
-    let searcher = AhoCorasick::builder()
-        .match_kind(MatchKind::LeftmostFirst)
-        .build(patterns);
-    searcher.expect("a few short patterns fit in an automaton")
-}
-
 /// Returns the level of a line. Only the first level name is used, so `INFO status is ERROR` is not
 /// an error.
-pub(crate) fn level(line: &[u8]) -> Option<Level> {
+fn header(line: &[u8]) -> Option<Header> {
     let line = line.trim_ascii_end();
     match line {
         // Stack frames have no level.
@@ -75,29 +117,30 @@ pub(crate) fn level(line: &[u8]) -> Option<Level> {
     }
 }
 
-fn parse_json(line: &[u8]) -> Option<Level> {
-    let severity = match LEVEL_KEYS
+fn parse_json(line: &[u8]) -> Option<Header> {
+    let level = match LEVEL_KEYS
         .iter()
         .find_map(|key| json_value(line, key))
         .map(|value| &line[value])
     {
         // pino and Bunyan
-        Some(b"40") => Severity::Warning,
-        Some(b"50") => Severity::Error,
-        Some(b"60") => Severity::Fatal,
-        Some(name) => severity_from_name(name)?,
+        Some(b"10" | b"20" | b"30") => Level::Info,
+        Some(b"40") => Level::Warning,
+        Some(b"50") => Level::Error,
+        Some(b"60") => Level::Fatal,
+        Some(name) => level_from_name(name)?,
         // journald
         None => match json_value(line, "\"PRIORITY\"").map(|value| &line[value]) {
-            Some(b"0" | b"1" | b"2") => Severity::Fatal,
-            Some(b"3") => Severity::Error,
-            Some(b"4") => Severity::Warning,
+            Some(b"0" | b"1" | b"2") => Level::Fatal,
+            Some(b"3") => Level::Error,
+            Some(b"4") => Level::Warning,
             // Docker and journald wrap a line that may have its own level.
             _ => {
                 let inner =
                     json_value(line, "\"log\"").or_else(|| json_value(line, "\"MESSAGE\""))?;
-                let Level { severity, message } = parse_text(&line[inner.clone()])?;
-                return Some(Level {
-                    severity,
+                let Header { level, message } = parse_text(&line[inner.clone()])?;
+                return Some(Header {
+                    level,
                     message: inner.start + message.start..inner.end,
                 });
             }
@@ -107,7 +150,7 @@ fn parse_json(line: &[u8]) -> Option<Level> {
         .iter()
         .find_map(|key| json_value(line, key))
         .unwrap_or(0..line.len());
-    Some(Level { severity, message })
+    Some(Header { level, message })
 }
 
 /// Finds the value of a JSON key, without its quotes.
@@ -125,25 +168,25 @@ fn json_value(line: &[u8], key: &str) -> Option<Range<usize>> {
     Some(start + 1..start + 1 + len.unwrap_or(string.len()))
 }
 
-fn parse_text(line: &[u8]) -> Option<Level> {
+fn parse_text(line: &[u8]) -> Option<Header> {
     let start = skip_colour(line, 0);
-    let (severity, end) = parse_letter_level(&line[start..])
-        .map(|(severity, len)| (severity, start + len))
+    let (level, end) = parse_letter_level(&line[start..])
+        .map(|(level, len)| (level, start + len))
         .or_else(|| find_level_name(line))?;
-    Some(Level {
-        severity,
+    Some(Header {
+        level,
         message: message_start(line, end)..line.len(),
     })
 }
 
 /// Parses the one-letter level used by klog (`E1126 00:05:35.1 7 x.go:1] `) and ESP-IDF
-/// (`E (12345) `). Returns the severity and the length of the header.
-fn parse_letter_level(line: &[u8]) -> Option<(Severity, usize)> {
-    let (severity, rest) = match line.split_first()? {
-        (b'I' | b'D' | b'V', rest) => (Severity::Info, rest),
-        (b'W', rest) => (Severity::Warning, rest),
-        (b'E', rest) => (Severity::Error, rest),
-        (b'F', rest) => (Severity::Fatal, rest),
+/// (`E (12345) `). Returns the level and the length of the header.
+fn parse_letter_level(line: &[u8]) -> Option<(Level, usize)> {
+    let (level, rest) = match line.split_first()? {
+        (b'I' | b'D' | b'V', rest) => (Level::Info, rest),
+        (b'W', rest) => (Level::Warning, rest),
+        (b'E', rest) => (Level::Error, rest),
+        (b'F', rest) => (Level::Fatal, rest),
         _ => return None,
     };
     let close = match rest {
@@ -152,13 +195,13 @@ fn parse_letter_level(line: &[u8]) -> Option<(Severity, usize)> {
         _ => return None,
     };
     Some((
-        severity,
+        level,
         memchr::memchr(close, &line[..line.len().min(MAX_HEADER_LEN)])? + 1,
     ))
 }
 
-/// Finds the first level name in a line, and returns its severity and end offset.
-fn find_level_name(line: &[u8]) -> Option<(Severity, usize)> {
+/// Finds the first level name in a line, and returns its level and end offset.
+fn find_level_name(line: &[u8]) -> Option<(Level, usize)> {
     let mut at = 0;
     while at < line.len().min(MAX_HEADER_LEN) {
         if !line[at].is_ascii_alphanumeric() {
@@ -171,10 +214,10 @@ fn find_level_name(line: &[u8]) -> Option<(Severity, usize)> {
             .take(MAX_HEADER_LEN)
             .take_while(|b| b.is_ascii_alphanumeric())
             .count();
-        if let Some(severity) = severity_from_name(&line[start..at])
+        if let Some(level) = level_from_name(&line[start..at])
             && is_level(&line[..start], &line[start..at], &line[at..])
         {
-            return Some((severity, at));
+            return Some((level, at));
         }
     }
     None
@@ -207,8 +250,8 @@ fn is_level(before: &[u8], word: &[u8], after: &[u8]) -> bool {
     }
 }
 
-/// Maps the name of a level to a severity, ignoring case.
-fn severity_from_name(word: &[u8]) -> Option<Severity> {
+/// Parses the name of a level, ignoring case.
+fn level_from_name(word: &[u8]) -> Option<Level> {
     if word.len() < 3 || !word[0].is_ascii_alphabetic() {
         return None;
     }
@@ -218,11 +261,11 @@ fn severity_from_name(word: &[u8]) -> Option<Severity> {
     lower.make_ascii_lowercase();
     match &*lower {
         b"trace" | b"debug" | b"dbg" | b"info" | b"inf" | b"notice" | b"note" | b"log"
-        | b"statement" | b"detail" => Some(Severity::Info),
-        b"warn" | b"warning" | b"wrn" => Some(Severity::Warning),
-        b"error" | b"err" | b"severe" => Some(Severity::Error),
+        | b"statement" | b"detail" => Some(Level::Info),
+        b"warn" | b"warning" | b"wrn" => Some(Level::Warning),
+        b"error" | b"err" | b"severe" => Some(Level::Error),
         b"fatal" | b"ftl" | b"crit" | b"critical" | b"alert" | b"emerg" | b"panic" => {
-            Some(Severity::Fatal)
+            Some(Level::Fatal)
         }
         _ => None,
     }
@@ -276,18 +319,18 @@ fn skip_colour(line: &[u8], at: usize) -> usize {
 mod tests {
     use super::*;
 
-    /// Returns the severity and the message. The line is placed second in its block, so that it
+    /// Returns the level and the message. The line is placed second in its block, so that it
     /// must pass the `HINTS` prefilter.
     fn parse(line: &str) -> Option<(&'static str, String)> {
         let block = format!("first\n{line}\nlast");
-        let (range, level) = warnings(block.as_bytes()).next()?;
+        let (range, header) = warnings(block.as_bytes()).next()?;
         assert_eq!(&block[range], line);
-        Some((level.severity.name(), block[level.message].to_owned()))
+        Some((header.level.name(), block[header.message].to_owned()))
     }
 
     #[test]
     fn common_formats_are_detected() {
-        for (severity, line) in [
+        for (level, line) in [
             (
                 "error",
                 "[Thu Nov 26 00:05:35 2026] [error] [client 10.0.0.1] it broke",
@@ -337,11 +380,7 @@ mod tests {
                 r#"{"log":"00:05:35 ERROR it broke","stream":"stderr"}"#,
             ),
         ] {
-            assert_eq!(
-                parse(line),
-                Some((severity, "it broke".to_owned())),
-                "{line}"
-            );
+            assert_eq!(parse(line), Some((level, "it broke".to_owned())), "{line}");
         }
     }
 
@@ -369,8 +408,10 @@ mod tests {
             "x ERROR\x1b[0m [a] - b msg=c",
         ] {
             for len in 0..=line.len() {
-                for (_, level) in warnings(&line.as_bytes()[..len]) {
-                    assert!(level.message.start <= level.message.end && level.message.end <= len);
+                for (_, header) in warnings(&line.as_bytes()[..len]) {
+                    assert!(
+                        header.message.start <= header.message.end && header.message.end <= len
+                    );
                 }
             }
         }

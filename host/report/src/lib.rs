@@ -1,18 +1,17 @@
 //! Summarizes logs: which errors occurred, how often and when, and which ones were not recognised.
 //!
 //! ```
-//! use derrno::{Status, Domain};
-//! use derrno_report::{Log, Options};
-//! use derrno_text::{Meaning, Scanner};
+//! use derrno_report::{Level, Log, Options};
+//! use derrno_text::Scanner;
 //!
 //! let scanner = Scanner::new();
 //! let mut log = Log::new(&scanner, Options::default());
 //! log.begin("app.log");
 //! log.push(b"2026-11-26 00:05:35 ERROR KeeperErrorCode = ConnectionLoss for /x\n");
 //! log.end();
-//! let (meaning, seen) = log.summary().worst_first()[0];
-//! assert_eq!(meaning, Meaning::Status(Status::new(Domain::ZOOKEEPER, -4)));
-//! assert_eq!(seen.tally.count, 1);
+//! let rows = log.summary().rows(10);
+//! assert_eq!(rows[0].title, "zookeeper:-4 CONNECTIONLOSS");
+//! assert_eq!((rows[0].tally.count, rows[0].tally.level()), (1, Level::Error));
 //! assert!(log.html().starts_with("<!doctype html>"));
 //! ```
 //!
@@ -22,13 +21,14 @@
 
 mod example;
 mod input;
-mod leadership;
 mod level;
+mod lines;
 mod log;
+mod notes;
+mod options;
 mod page;
 mod redact;
 mod seen;
-mod story;
 mod summary;
 mod tally;
 mod template;
@@ -36,11 +36,12 @@ mod timeline;
 
 pub use example::{Example, shorten};
 pub use input::{FailedInput, check_text, decode};
-pub use log::{Log, Options};
+pub use level::Level;
+pub use log::Log;
+pub use notes::plural;
+pub use options::Options;
 pub use page::diagnoses;
 pub use redact::{mask_credentials, printable, redact};
-pub use seen::{Seen, if_persistent, title};
-pub use story::{Highlight, duration, plural};
-pub use summary::{Event, Summary};
+pub use seen::Seen;
+pub use summary::{Event, Row, Summary};
 pub use tally::{Span, Tally};
-pub use template::Template;

@@ -4,8 +4,9 @@ use std::io::{self, ErrorKind, Read};
 
 use derrno_text::{Scanner, last_event};
 
-use crate::example::count_lines;
 use crate::input::{FailedInput, decode};
+use crate::lines::count_lines;
+use crate::options::Options;
 use crate::redact::printable;
 use crate::summary::{Block, Event, Summary};
 
@@ -17,40 +18,6 @@ const READ_SIZE: usize = 64 << 10;
 /// The number of bytes kept before and after the scanned range, to provide context lines for
 /// events.
 const CONTEXT_BYTES: usize = 8 << 10;
-
-/// Options that control which data a [`Log`] collects.
-#[derive(Clone, Debug)]
-pub struct Options {
-    /// The number of example events to keep for each code.
-    pub examples: usize,
-    /// The number of context lines to keep before and after each example.
-    pub context: usize,
-    /// Selects only the events with this effect, advice, severity or kind.
-    pub only: Option<String>,
-    /// The current time in milliseconds since the Unix epoch. It is used to infer the year of
-    /// timestamps that have none.
-    pub now: i64,
-    /// Whether to collect the individual events for [`Log::take_events`].
-    pub events: bool,
-    /// The URL of the reference site that the report links to for each code, or `""` for no links.
-    pub site: String,
-    /// Whether to disable the masking of credentials in collected lines.
-    pub keep_credentials: bool,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            examples: 8,
-            context: 4,
-            only: None,
-            now: 0,
-            events: false,
-            site: String::new(),
-            keep_credentials: false,
-        }
-    }
-}
 
 /// Reads log files one after another and summarizes them.
 #[derive(Clone)]
@@ -265,9 +232,10 @@ impl<'a> Log<'a> {
         self.found += other.found;
     }
 
-    /// Returns [`Options::site`].
-    pub(crate) fn site(&self) -> &str {
-        &self.options.site
+    /// Returns the options that the log was created with.
+    #[must_use]
+    pub fn options(&self) -> &Options {
+        &self.options
     }
 
     /// Returns the names of the files.
@@ -298,11 +266,5 @@ impl<'a> Log<'a> {
     #[must_use]
     pub fn summary(&self) -> &Summary {
         &self.summary
-    }
-
-    /// Returns the number of credentials that were masked in the collected lines.
-    #[must_use]
-    pub fn masked(&self) -> u64 {
-        self.summary.masked()
     }
 }

@@ -1,12 +1,14 @@
 //! The HTML report and the data that it displays.
 
+use derrno::{Effect, Severity};
 use derrno_codes::Diagnosis;
 use derrno_text::Meaning;
 use serde_json::{Value, json};
 
-use crate::seen::{Seen, if_persistent, title};
-use crate::tally::{LANES, Span, Tally};
-use crate::{Example, Log};
+use crate::level::Level;
+use crate::log::Log;
+use crate::summary::Row;
+use crate::tally::{LANES, Series, Span};
 
 const PAGE: &str = include_str!("../page/report.html");
 const STYLE: &str = include_str!("../page/report.css");
@@ -14,53 +16,25 @@ const SCRIPT: &str = include_str!("../page/report.js");
 
 /// The number of templates that get their own row. The remaining templates share a single row.
 const MAX_TEMPLATES: usize = 30;
+/// The least time before and after the errors that is searched for related events.
+const MIN_MARGIN_MS: i64 = 60_000;
 
 impl Log<'_> {
     /// Returns the data for `render` in `page/report.js`.
     ///
     /// Times are milliseconds since the Unix epoch in the log's local time, which is `zone` minutes
-    /// east of UTC. Each row has a series for each of the `lanes` in which it occurs, with the
-    /// start time and count of every non-empty `step`.
+    /// east of UTC. The timeline consists of steps of `step` milliseconds, numbered from `origin`.
+    /// Each row has a series for each lane and level, with the number and count of every non-empty
+    /// step. `focus` contains the first and the last step that are shown initially.
     #[must_use]
     pub fn json(&self) -> String {
-        let summary = self.summary();
-        let (codes, templates) = (summary.worst_first(), summary.templates(MAX_TEMPLATES));
-        let mut rest = summary.templates.dropped.clone();
-        for template in summary.templates.all() {
-            if !templates.iter().any(|shown| std::ptr::eq(*shown, template)) {
-                rest.merge(template.tally.clone(), 0, 0);
-            }
-        }
-        let mut rows: Vec<_> = codes
-            .iter()
-            .map(|(meaning, seen)| (code(*meaning, seen), &seen.tally))
-            .collect();
-        let unrecognised = |title: &str, severity: &str| json!({ "title": title, "severity": severity, "unrecognised": true });
-        rows.extend(
-            templates
-                .iter()
-                .map(|one| (unrecognised(&one.text(), one.severity.name()), &one.tally)),
-        );
-        if rest.count > 0 {
-            rows.push((unrecognised("(less common messages)", "warning"), &rest));
-        }
-
-        let lanes = rows.iter().flat_map(|(_, tally)| &tally.lanes);
-        let step = lanes.map(|lane| lane.timeline.step()).max().unwrap_or(1000);
-        let axis = Axis {
-            span: summary.span(),
-            step,
-        };
-        let rows: Vec<_> = rows
-            .into_iter()
-            .map(|(row, tally)| axis.row(row, tally))
-            .collect();
-        let story = self.story().into_iter().map(|one| {
-            json!({
-                "topic": one.topic, "label": one.label, "headline": one.headline, "detail": one.detail,
-                "span": axis.span(one.span), "subject": one.subject, "silent_file": one.silent_file,
-            })
-        });
+        let rows = self.summary().rows(MAX_TEMPLATES);
+        let series: Vec<_> = rows.iter().flat_map(|row| &row.tally.series).collect();
+        let span = self.summary().span();
+        let steps = series.iter().map(|one| one.timeline.step());
+        let step = steps.max().unwrap_or(1);
+        let origin = span.map_or(0, |span| span.first.ms.div_euclid(step) * step);
+        let axis = Axis { span, step, origin };
         let mut lanes: Vec<_> = self.files().iter().take(LANES).cloned().collect();
         if self.files().len() > LANES {
             lanes[LANES - 1] = format!("{} other files", self.files().len() - (LANES - 1));
@@ -69,17 +43,14 @@ impl Log<'_> {
             .failures()
             .iter()
             .map(|input| json!({ "file": input.file, "error": input.error }));
-        let writes: Vec<_> = summary
-            .writes_in_doubt
-            .iter()
-            .map(|one| axis.example(one))
-            .collect();
         json!({
-            "files": self.files().len(), "lanes": lanes, "lines": self.lines(), "site": self.site(),
-            "span": axis.span(axis.span), "zone": axis.zone(), "step": step, "failed": failed.collect::<Value>(),
-            "dated": axis.span.is_some_and(|span| span.first.has_date()),
-            "coverage": self.coverage(), "notes": self.notes(), "story": story.collect::<Vec<_>>(),
-            "writes_in_doubt": summary.writes_in_doubt(), "writes": writes, "rows": rows,
+            "files": self.files().len(), "lanes": lanes, "lines": self.lines(),
+            "failed": failed.collect::<Value>(), "notes": self.notes(),
+            "site": self.options().site, "examples": self.options().examples,
+            "span": axis.span(span), "dated": span.is_some_and(|span| span.first.has_date()),
+            "zone": axis.zone(), "origin": axis.local(origin), "step": step,
+            "focus": axis.focus(&series),
+            "rows": rows.iter().map(|row| axis.row(row)).collect::<Value>(),
         })
         .to_string()
     }
@@ -120,6 +91,8 @@ impl Log<'_> {
 struct Axis {
     span: Option<Span>,
     step: i64,
+    /// The start of step 0.
+    origin: i64,
 }
 
 impl Axis {
@@ -137,55 +110,88 @@ impl Axis {
         Some([self.local(span.first.ms), self.local(span.last.ms)])
     }
 
-    /// Adds the counts, times and examples to a row.
-    fn row(&self, mut row: Value, tally: &Tally) -> Value {
-        let series = tally.lanes.iter().map(|lane| {
-            let counts = self
-                .span(lane.span)
-                .map(|_| lane.timeline.counts(self.step))
-                .unwrap_or_default();
-            let times: Vec<_> = counts
-                .into_iter()
-                .map(|(at, count)| (self.local(at), count))
-                .collect();
-            json!({ "lane": lane.index, "count": lane.count, "times": times })
-        });
-        row["count"] = tally.count.into();
-        row["span"] = json!(self.span(tally.span()));
-        row["persisted"] = json!(self.span(tally.persisted()));
-        row["series"] = series.collect();
-        row["examples"] = tally
-            .examples
-            .iter()
-            .map(|example| self.example(example))
-            .collect();
-        row
+    /// Returns the number and the count of each non-empty step.
+    fn counts(&self, series: &Series) -> Vec<(i64, u64)> {
+        let counts = self
+            .span(series.span)
+            .map(|_| series.timeline.counts(self.step));
+        let numbered = |(at, count)| ((at - self.origin) / self.step, count);
+        counts.into_iter().flatten().map(numbered).collect()
     }
 
-    fn example(&self, example: &Example) -> Value {
+    /// Returns the first and the last step of the period in which the errors are.
+    ///
+    /// This is the shortest period that contains more than three quarters of the events at ERROR
+    /// or above, so that a stray error does not stretch it. It is extended to the other events that
+    /// are within its own length of it. In a log without errors, all events above INFO count.
+    fn focus(&self, series: &[&Series]) -> Option<[i64; 2]> {
+        let at_least = |level| {
+            let series = series.iter().filter(|one| one.level >= level);
+            let mut counts: Vec<_> = series.flat_map(|one| self.counts(one)).collect();
+            counts.sort_unstable();
+            counts
+        };
+        let all = at_least(Level::None);
+        let [first, last] =
+            shortest_period(&at_least(Level::Error)).or_else(|| shortest_period(&all))?;
+        let margin = (last - first + 1).max(MIN_MARGIN_MS / self.step);
+        let steps = all.iter().map(|(at, _)| *at);
+        let near = steps.filter(|at| (first - margin..=last + margin).contains(at));
+        Some([near.clone().min()?, near.max()?])
+    }
+
+    fn series(&self, series: &Series) -> Value {
+        let examples = series.examples().into_iter().map(|one| {
+            json!({
+                "file": one.file, "line": one.line, "text": one.text, "words": one.words,
+                "above": one.above, "below": one.below,
+                "time": self.span(one.time.map(Span::at)).map(|[time, _]| time),
+            })
+        });
         json!({
-            "file": example.file, "line": example.line, "text": example.text, "words": example.words,
-            "above": example.above, "below": example.below,
-            "time": self.span(example.time.map(Span::at)).map(|[time, _]| time),
+            "lane": series.lane, "level": series.level.name(), "logged": series.level.phrase(),
+            "count": series.count, "steps": self.counts(series),
+            "examples": examples.collect::<Value>(),
+        })
+    }
+
+    fn row(&self, row: &Row<'_>) -> Value {
+        let answer = row.seen.map(|seen| {
+            let page = match seen.meaning {
+                Meaning::Status(code) => code.row().as_ref().and_then(derrno_codes::words::page),
+                Meaning::Notice(_) => None,
+            };
+            let verdict = seen.meaning.verdict();
+            json!({
+                "what": seen.answer.what, "text": seen.answer.to_string(), "page": page,
+                "harmless": verdict.severity() == Severity::Info, "patterns": seen.patterns,
+                "write": (verdict.effect() == Effect::MaybeApplied).then_some(&seen.answer.write),
+                "causes": diagnoses(&seen.causes), "candidates": diagnoses(&seen.answer.candidates),
+                "or": seen.others.iter().map(ToString::to_string).collect::<Value>(),
+            })
+        });
+        let series = row.tally.series.iter().map(|one| self.series(one));
+        json!({
+            "title": row.title, "answer": answer, "span": self.span(row.tally.span()),
+            "series": series.collect::<Value>(),
         })
     }
 }
 
-/// Describes a code or a notice.
-fn code(meaning: Meaning, seen: &Seen) -> Value {
-    let row = match meaning {
-        Meaning::Status(code) => code.row(),
-        Meaning::Notice(_) => None,
-    };
-    json!({
-        "title": title(meaning), "severity": meaning.verdict().severity().name(),
-        "page": row.as_ref().and_then(derrno_codes::words::page),
-        "what": seen.answer.what, "write": seen.answer.write, "then": seen.answer.then,
-        "caveat": seen.answer.caveat, "note": seen.answer.note,
-        "writes_in_doubt": seen.writes_in_doubt, "if_persistent": if_persistent(meaning),
-        "causes": diagnoses(&seen.causes), "candidates": diagnoses(&seen.answer.candidates),
-        "or": seen.others.iter().map(ToString::to_string).collect::<Vec<_>>(),
-    })
+/// Returns the shortest range of steps that contains more than three quarters of the events.
+/// `counts` must be sorted by step.
+fn shortest_period(counts: &[(i64, u64)]) -> Option<[i64; 2]> {
+    let needed = counts.iter().map(|(_, count)| count).sum::<u64>() * 3 / 4 + 1;
+    let (mut first, mut inside) = (0, 0);
+    let periods = counts.iter().filter_map(|&(last, count)| {
+        inside += count;
+        while inside - counts[first].1 >= needed {
+            inside -= counts[first].1;
+            first += 1;
+        }
+        (inside >= needed).then_some([counts[first].0, last])
+    });
+    periods.min_by_key(|[first, last]| last - first)
 }
 
 /// Converts causes to a JSON array.

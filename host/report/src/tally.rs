@@ -1,16 +1,17 @@
-//! Counts events by file and by time, in bounded memory.
+//! Counts events by file, level and time, in bounded memory.
+
+use std::cmp::Reverse;
 
 use derrno_text::Time;
 
-use crate::example::Example;
+use crate::example::{Example, Location};
+use crate::level::Level;
+use crate::options::Options;
 use crate::timeline::Timeline;
 
 /// The maximum number of timeline lanes. Each file gets its own lane, except that the last lane is
 /// shared by all remaining files.
 pub(crate) const LANES: usize = 16;
-
-/// The maximum gap, in milliseconds, between two events in the same run.
-const MAX_GAP_MS: i64 = 60_000;
 
 /// An inclusive time range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,12 +30,6 @@ impl Span {
         }
     }
 
-    /// Returns the length in milliseconds.
-    #[must_use]
-    pub fn length(self) -> i64 {
-        self.last.ms - self.first.ms
-    }
-
     /// Returns `true` if both spans have a date or neither does. Otherwise their times cannot be
     /// compared.
     pub(crate) fn is_comparable(self, other: Span) -> bool {
@@ -48,16 +43,8 @@ impl Span {
             return if self.first.has_date() { self } else { other };
         }
         Span {
-            first: if other.first.ms < self.first.ms {
-                other.first
-            } else {
-                self.first
-            },
-            last: if other.last.ms > self.last.ms {
-                other.last
-            } else {
-                self.last
-            },
+            first: std::cmp::min_by_key(self.first, other.first, |time| time.ms),
+            last: std::cmp::max_by_key(other.last, self.last, |time| time.ms),
         }
     }
 
@@ -67,31 +54,51 @@ impl Span {
     }
 }
 
-/// The events of one file, or of the files that share the last lane.
+/// The examples with the highest scores, best first. Among equal scores, the earlier example wins.
 #[derive(Clone, Default)]
-pub(crate) struct Lane {
-    pub(crate) index: usize,
+struct Sample(Vec<(u32, Example)>);
+
+impl Sample {
+    fn offer(&mut self, limit: usize, score: u32, example: impl FnOnce() -> Example) {
+        let at = self.0.partition_point(|(kept, _)| *kept >= score);
+        if at < limit {
+            self.0.truncate(limit - 1);
+            self.0.reserve_exact(1);
+            self.0.insert(at, (score, example()));
+        }
+    }
+
+    fn merge(&mut self, other: Sample, limit: usize) {
+        for (score, example) in other.0 {
+            self.offer(limit, score, || example);
+        }
+    }
+}
+
+/// The events that share a lane, a level and a kind of timestamp: with a date, without one, or none.
+#[derive(Clone)]
+pub(crate) struct Series {
+    pub(crate) lane: usize,
+    pub(crate) level: Level,
     pub(crate) count: u64,
     pub(crate) span: Option<Span>,
     pub(crate) timeline: Timeline,
+    /// Every 2^n-th event, starting with the first. These examples cover the busy periods.
+    regular: Sample,
+    /// The events after the longest pauses. These examples cover the quiet periods.
+    isolated: Sample,
+    /// The time of the previous event.
+    previous_ms: Option<i64>,
 }
 
-impl Lane {
-    /// Extends the lane's span to cover `span`. Returns `false` if `span` is ignored because it has
-    /// no date but the lane's span does. If the timeline has no dates so far, the first span with a
-    /// date resets it.
-    fn extend_span(&mut self, span: Span) -> bool {
-        if self
-            .span
-            .is_some_and(|current| !current.is_comparable(span))
-        {
-            if !span.first.has_date() {
-                return false;
-            }
-            self.timeline = Timeline::default();
-        }
-        span.add_to(&mut self.span);
-        true
+impl Series {
+    /// Returns every example that was kept, ordered by file and line.
+    pub(crate) fn examples(&self) -> Vec<&Example> {
+        let all = self.regular.0.iter().chain(&self.isolated.0);
+        let mut all: Vec<_> = all.map(|(_, example)| example).collect();
+        all.sort_by_key(|example| (&example.file, example.line));
+        all.dedup_by_key(|example| (&example.file, example.line));
+        all
     }
 }
 
@@ -100,122 +107,112 @@ impl Lane {
 pub struct Tally {
     /// The number of events.
     pub count: u64,
-    /// The first event, followed by a sample of events that are spread evenly over the log.
-    pub examples: Vec<Example>,
-    pub(crate) lanes: Vec<Lane>,
-    /// The base-2 logarithm of the sampling interval for examples.
-    sampling_shift: u32,
-    /// The span and event count of the current run of closely spaced events.
-    run: Option<(Span, u64)>,
-    longest_run: Option<Span>,
+    /// Sorted by level, highest first, and then by lane.
+    pub(crate) series: Vec<Series>,
 }
 
 impl Tally {
-    /// Counts an event in the file with the given index.
-    pub(crate) fn add(&mut self, file: usize, time: Option<Time>) {
+    /// Counts an event, and may keep it as an example.
+    pub(crate) fn add(&mut self, level: Level, event: &Location<'_>, options: &Options) {
         self.count += 1;
-        let lane = self.lane(file);
-        lane.count += 1;
-        let Some(time) = time else { return };
-        if !lane.extend_span(Span::at(time)) {
+        let series = self.series_for(event.file_index, level, event.time.map(Span::at));
+        let (limit, example) = (options.examples, || event.example(options));
+        series
+            .regular
+            .offer(limit, series.count.trailing_zeros(), example);
+        series.count += 1;
+        let Some(Time { ms, .. }) = event.time else {
             return;
-        }
-        lane.timeline.add(time.ms);
-        let (run, count) = match self.run {
-            Some((run, count)) if (time.ms - run.last.ms).abs() <= MAX_GAP_MS => {
-                (run.union(Span::at(time)), count + 1)
-            }
-            _ => (Span::at(time), 1),
         };
-        self.run = Some((run, count));
-        if count >= 5 && run.length() >= MAX_GAP_MS {
-            self.keep_longer_run(run);
+        series.timeline.add(ms);
+        // Copying an example is slow. A logarithmic score limits how often one is replaced.
+        let previous = series.previous_ms.replace(ms).unwrap_or(ms);
+        if let Some(pause) = ms.abs_diff(previous).checked_ilog2() {
+            series
+                .isolated
+                .offer(limit.saturating_sub(1), pause, example);
         }
     }
 
-    fn keep_longer_run(&mut self, run: Span) {
-        if self
-            .longest_run
-            .is_none_or(|longest| run.length() > longest.length())
-        {
-            self.longest_run = Some(run);
-        }
-    }
-
-    fn lane(&mut self, file: usize) -> &mut Lane {
-        let index = file.min(LANES - 1);
-        let at = self
-            .lanes
-            .iter()
-            .position(|lane| lane.index == index)
-            .unwrap_or_else(|| {
-                self.lanes.push(Lane {
-                    index,
-                    ..Lane::default()
-                });
-                self.lanes.len() - 1
+    /// Finds or creates a series, and extends it to cover `span`.
+    fn series_for(&mut self, file: usize, level: Level, span: Option<Span>) -> &mut Series {
+        let lane = file.min(LANES - 1);
+        let key = |level, lane, span: Option<Span>| {
+            (Reverse(level), lane, span.map(|span| span.first.has_date()))
+        };
+        let found = self
+            .series
+            .binary_search_by_key(&key(level, lane, span), |one| {
+                key(one.level, one.lane, one.span)
             });
-        &mut self.lanes[at]
+        let (Ok(at) | Err(at)) = found;
+        if found.is_err() {
+            let series = Series {
+                lane,
+                level,
+                count: 0,
+                span,
+                timeline: Timeline::default(),
+                regular: Sample::default(),
+                isolated: Sample::default(),
+                previous_ms: None,
+            };
+            self.series.insert(at, series);
+        } else if let Some(span) = span {
+            span.add_to(&mut self.series[at].span);
+        }
+        &mut self.series[at]
+    }
+
+    /// Returns the highest level of any event, or [`Level::Info`] if there are no events.
+    #[must_use]
+    pub fn level(&self) -> Level {
+        self.series.first().map_or(Level::Info, |one| one.level)
+    }
+
+    /// Returns the number of events at each level that occurs, highest level first.
+    pub fn levels(&self) -> impl Iterator<Item = (Level, u64)> {
+        let levels = self.series.chunk_by(|a, b| a.level == b.level);
+        levels.map(|all| (all[0].level, all.iter().map(|one| one.count).sum()))
     }
 
     /// Returns the times of the first and the last event.
     #[must_use]
     pub fn span(&self) -> Option<Span> {
-        self.lanes
-            .iter()
-            .filter_map(|lane| lane.span)
-            .reduce(Span::union)
+        let spans = self.series.iter().filter_map(|one| one.span);
+        spans.reduce(Span::union)
     }
 
-    /// Returns the longest period in which the event recurred continuously: at least five times
-    /// over at least a minute, with no gap longer than a minute. Returns `None` if there is no such
-    /// period.
+    /// Returns at most `limit` examples, starting with the first event at the highest level.
     #[must_use]
-    pub fn persisted(&self) -> Option<Span> {
-        self.longest_run
-    }
-
-    /// Stores the most recently counted event as an example if it falls on the sampling interval.
-    /// At most `limit` examples are kept.
-    pub(crate) fn sample(&mut self, limit: usize, example: impl FnOnce() -> Example) {
-        let is_wanted = match limit {
-            0 | 1 => self.examples.len() < limit,
-            _ => (self.count - 1).trailing_zeros() >= self.sampling_shift,
-        };
-        if is_wanted {
-            self.examples.push(example());
-            if self.examples.len() > limit {
-                self.sampling_shift += 1;
-                self.halve_examples();
-            }
+    pub fn examples(&self, limit: usize) -> Vec<&Example> {
+        let mut all = Vec::new();
+        for series in &self.series {
+            all.extend(
+                series
+                    .regular
+                    .0
+                    .iter()
+                    .map(|(score, one)| (series.level, *score, one)),
+            );
         }
-    }
-
-    /// Drops every second example.
-    fn halve_examples(&mut self) {
-        self.examples = std::mem::take(&mut self.examples)
-            .into_iter()
-            .step_by(2)
-            .collect();
+        all.sort_by_key(|&(level, score, _)| Reverse((level, score)));
+        all.truncate(limit);
+        all.sort_by_key(|&(level, _, one)| (Reverse(level), &one.file, one.line));
+        all.into_iter().map(|(.., example)| example).collect()
     }
 
     /// Merges another tally into this one. `first_file` is the index of that tally's first file in
-    /// the merged file list.
+    /// the merged file list, and `limit` is [`Options::examples`].
     pub(crate) fn merge(&mut self, other: Tally, first_file: usize, limit: usize) {
         self.count += other.count;
-        for theirs in other.lanes {
-            let ours = self.lane(first_file + theirs.index);
+        for theirs in other.series {
+            let ours = self.series_for(first_file + theirs.lane, theirs.level, theirs.span);
             ours.count += theirs.count;
-            if theirs.span.is_some_and(|span| ours.extend_span(span)) {
-                ours.timeline.merge(theirs.timeline);
-            }
-        }
-        if let Some(run) = other.longest_run {
-            self.keep_longer_run(run);
-        }
-        self.examples.extend(other.examples.into_iter().take(limit));
-        while self.examples.len() > limit.max(1) {
-            self.halve_examples();
+            ours.timeline.merge(theirs.timeline);
+            ours.regular.merge(theirs.regular, limit);
+            ours.isolated
+                .merge(theirs.isolated, limit.saturating_sub(1));
         }
     }
 }

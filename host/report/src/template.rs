@@ -10,9 +10,8 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::ops::Range;
 
-use derrno::Severity;
-
-use crate::Options;
+use crate::level::Level;
+use crate::options::Options;
 use crate::redact::redact_excerpt;
 use crate::tally::Tally;
 
@@ -24,22 +23,20 @@ const MAX_BYTES: usize = 512;
 const MAX_WORDS: usize = 32;
 const MAX_TEMPLATES: usize = 256;
 const MAX_CACHED: usize = 4096;
-const MAX_EXAMPLES: usize = 4;
 
 /// A group of similar lines at WARN or above that derrno does not recognise.
 #[derive(Clone)]
-pub struct Template {
+pub(crate) struct Template {
     /// The level at which the lines were logged.
-    pub severity: Severity,
+    level: Level,
     /// The line counts, timestamps and examples.
-    pub tally: Tally,
+    pub(crate) tally: Tally,
     words: Vec<String>,
 }
 
 impl Template {
     /// Returns the message, with `<*>` in place of the parts that vary.
-    #[must_use]
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         if self.words.is_empty() {
             "(no message)".to_owned()
         } else {
@@ -60,21 +57,16 @@ pub(crate) struct Templates {
 }
 
 impl Templates {
-    /// Returns the maximum number of examples per template.
-    pub(crate) fn example_limit(options: &Options) -> usize {
-        options.examples.min(MAX_EXAMPLES)
-    }
-
     /// Returns the tally of the template for the message at `range` in `buffer`.
     pub(crate) fn tally(
         &mut self,
-        severity: Severity,
+        level: Level,
         buffer: &[u8],
         range: Range<usize>,
         options: &Options,
     ) -> &mut Tally {
         let message = &buffer[range.clone()];
-        let key = fingerprint(severity, &message[..message.len().min(MAX_BYTES)]);
+        let key = fingerprint(level, &message[..message.len().min(MAX_BYTES)]);
         let index = self.cache.get(&key).copied().unwrap_or_else(|| {
             // Mask credentials first, because a wildcard could replace the keyword that identifies
             // a credential.
@@ -85,7 +77,7 @@ impl Templates {
             );
             let text = without_package(&text[..text.floor_char_boundary(MAX_BYTES)]);
             let index = self.insert(
-                severity,
+                level,
                 text.split_whitespace()
                     .take(MAX_WORDS)
                     .map(generalize)
@@ -101,9 +93,9 @@ impl Templates {
     }
 
     /// Finds or creates the template for a message, and returns its index.
-    fn insert(&mut self, severity: Severity, words: Vec<String>) -> usize {
+    fn insert(&mut self, level: Level, words: Vec<String>) -> usize {
         let candidates = self.templates.iter().enumerate().filter(|(_, template)| {
-            (template.severity, template.words.len()) == (severity, words.len())
+            (template.level, template.words.len()) == (level, words.len())
                 && template.words.first() == words.first()
         });
         let best = candidates
@@ -132,7 +124,7 @@ impl Templates {
             self.drop_rare();
         }
         self.templates.push(Template {
-            severity,
+            level,
             tally: Tally::default(),
             words,
         });
@@ -143,7 +135,7 @@ impl Templates {
     fn drop_rare(&mut self) {
         self.cache.clear();
         self.templates
-            .sort_by_key(|template| Reverse((template.tally.count, template.severity.number())));
+            .sort_by_key(|template| Reverse((template.tally.count, template.level)));
         for template in self.templates.drain(MAX_TEMPLATES / 2..) {
             self.dropped.merge(template.tally, 0, 0);
         }
@@ -154,15 +146,15 @@ impl Templates {
     pub(crate) fn merge(&mut self, other: Templates, first_file: usize, options: &Options) {
         self.dropped.merge(other.dropped, first_file, 0);
         for Template {
-            severity,
+            level,
             tally,
             words,
         } in other.templates
         {
-            let index = self.insert(severity, words);
+            let index = self.insert(level, words);
             self.templates[index]
                 .tally
-                .merge(tally, first_file, Templates::example_limit(options));
+                .merge(tally, first_file, options.examples);
         }
     }
 
@@ -170,25 +162,26 @@ impl Templates {
         &self.templates
     }
 
-    /// Returns at most `limit` templates, most severe first. Templates are selected by frequency,
-    /// but a third of the slots are reserved for the most severe templates, so that frequent
+    /// Returns at most `limit` templates, and a tally of all other lines. Templates are selected by
+    /// frequency, but a third of the slots are reserved for the highest levels, so that frequent
     /// warnings cannot hide a rare error.
-    pub(crate) fn top(&self, limit: usize) -> Vec<&Template> {
-        let by_severity =
-            |template: &&Template| Reverse((template.severity.number(), template.tally.count));
+    pub(crate) fn top(&self, limit: usize) -> (Vec<&Template>, Tally) {
+        let by_level = |template: &&Template| Reverse((template.level, template.tally.count));
         let mut top: Vec<_> = self.templates.iter().collect();
-        top.sort_by_key(by_severity);
+        top.sort_by_key(by_level);
         let reserved = limit.div_ceil(3).min(top.len());
         top[reserved..].sort_by_key(|template| Reverse(template.tally.count));
-        top.truncate(limit);
-        top.sort_by_key(by_severity);
-        top
+        let mut rest = self.dropped.clone();
+        for template in top.drain(limit.min(top.len())..) {
+            rest.merge(template.tally.clone(), 0, 0);
+        }
+        (top, rest)
     }
 }
 
 /// Hashes a message with FNV-1a, skipping every run of letters and digits that contains a digit.
-fn fingerprint(severity: Severity, message: &[u8]) -> u64 {
-    let mut hash = 0xcbf2_9ce4_8422_2325 ^ (u64::from(severity.number()) << 32);
+fn fingerprint(level: Level, message: &[u8]) -> u64 {
+    let mut hash = 0xcbf2_9ce4_8422_2325 ^ ((level as u64) << 32);
     let (mut before_run, mut has_digit) = (hash, false);
     for &byte in message {
         let ends_run = !byte.is_ascii_alphanumeric();
@@ -243,15 +236,15 @@ fn generalize(word: &str) -> String {
 mod tests {
     use super::*;
 
-    fn add(templates: &mut Templates, severity: Severity, message: &str) {
+    fn add(templates: &mut Templates, level: Level, message: &str) {
         templates
             .tally(
-                severity,
+                level,
                 message.as_bytes(),
                 0..message.len(),
                 &Options::default(),
             )
-            .add(0, None);
+            .count += 1;
     }
 
     #[test]
@@ -262,10 +255,11 @@ mod tests {
             "cannot reach 10.0.0.27:8080, user bob gave up",
             "cannot parse the file that was given",
         ] {
-            add(&mut templates, Severity::Warning, message);
+            add(&mut templates, Level::Warning, message);
         }
         let found: Vec<_> = templates
             .top(9)
+            .0
             .iter()
             .map(|one| (one.text(), one.tally.count))
             .collect();
@@ -285,10 +279,10 @@ mod tests {
                 .bytes()
                 .map(|digit| char::from(digit - b'0' + b'a'))
                 .collect();
-            add(&mut templates, Severity::Warning, &unique);
+            add(&mut templates, Level::Warning, &unique);
             // A common template that first appears after the table has filled up.
             if n >= 4000 {
-                add(&mut templates, Severity::Warning, "the disk is slow");
+                add(&mut templates, Level::Warning, "the disk is slow");
             }
         }
         assert!(templates.all().len() <= MAX_TEMPLATES && templates.cache.len() <= MAX_CACHED);
@@ -298,6 +292,6 @@ mod tests {
             .map(|template| template.tally.count)
             .sum();
         assert_eq!(kept + templates.dropped.count, 6000);
-        assert!(templates.top(1)[0].tally.count >= 999);
+        assert!(templates.top(1).0[0].tally.count >= 999);
     }
 }

@@ -3,7 +3,7 @@
 /// The initial bucket width in milliseconds. The width doubles whenever there are too many buckets.
 const MIN_BUCKET_MS: i64 = 125;
 /// The maximum number of non-empty buckets.
-const MAX_BUCKETS: usize = 512;
+const MAX_BUCKETS: usize = 2048;
 
 /// A sparse histogram, stored as sorted pairs of a bucket index and a count.
 #[derive(Clone, Default)]
@@ -96,10 +96,10 @@ mod tests {
         assert!(
             counts
                 .iter()
-                .all(|counts| (256..=512).contains(&counts.len())),
+                .all(|counts| (MAX_BUCKETS / 2..=MAX_BUCKETS).contains(&counts.len())),
             "{step}: {counts:?}"
         );
-        assert_eq!(step, 128_000);
+        assert_eq!(step, 32_000);
         assert_eq!(
             counts
                 .iter()

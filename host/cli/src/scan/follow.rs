@@ -7,6 +7,7 @@ use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant, SystemTime};
 
+use derrno::Effect;
 use derrno_report::{Log, check_text, decode};
 use derrno_text::{Meaning, Scanner};
 use rustix::fs::OFlags;
@@ -216,10 +217,9 @@ impl Printer<'_> {
                 Meaning::Status(code) => format!("{code}  {}", code.verdict().kind()),
                 Meaning::Notice(notice) => notice.to_string(),
             };
-            let doubt = if event.write_in_doubt {
-                ", write in doubt"
-            } else {
-                ""
+            let doubt = match event.meaning.verdict().effect() {
+                Effect::MaybeApplied => ", maybe_applied",
+                _ => "",
             };
             writeln!(
                 out,

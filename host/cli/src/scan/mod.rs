@@ -13,7 +13,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use derrno::{Advice, Effect, Kind, Severity};
-use derrno_report::{Log, Options};
+use derrno_report::{Log, Options, plural};
 use derrno_text::Scanner;
 use indicatif::{ProgressBar, ProgressStyle};
 use rustix::fs::OFlags;
@@ -150,10 +150,12 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
     }
     written?;
     if has_result {
-        let (found, lines, bytes, files) =
-            (log.found(), log.lines(), log.bytes(), log.files().len());
         warn(format_args!(
-            "{found} events in {lines} lines, {bytes} bytes of {files} files"
+            "{} in {}, {} of {}",
+            plural(log.found(), "event"),
+            plural(log.lines(), "line"),
+            plural(log.bytes(), "byte"),
+            plural(log.files().len() as u64, "file"),
         ));
     }
     Ok(exit_status(&log))

@@ -1,12 +1,11 @@
 //! Prints the summary of a scan as text, JSON or OpenMetrics.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
 use derrno::Severity;
-use derrno_report::{Event, Example, Log, Seen, Span, Tally, Template};
-use derrno_report::{diagnoses, duration, if_persistent, plural, shorten, title};
-use derrno_text::{LineContext, Meaning};
+use derrno_report::{Event, Example, Level, Log, Row, Seen, Span, diagnoses, plural, shorten};
+use derrno_text::Meaning;
 use serde_json::{Value, json};
 
 use super::Scan;
@@ -18,6 +17,8 @@ use crate::show::{Failure, LABEL, Styled, severity_style};
 const INDENT: usize = 10;
 /// The width of a label, including its trailing space.
 const LABEL_WIDTH: usize = 10;
+/// Log text is not shortened below this width. It is better to wrap than to cut off the error.
+const MIN_LINE_WIDTH: usize = 60;
 /// The maximum number of unrecognised-line templates to print in text and JSON output,
 /// respectively.
 const TEXT_TEMPLATES: usize = 10;
@@ -55,72 +56,57 @@ impl<W: Write> Text<W> {
             .span()
             .map_or("without timestamps".to_owned(), range);
         self.paragraph(0, &format!("Read {lines} in {files}, {range}."))?;
-        for sentence in [log.coverage()].into_iter().chain(log.notes()) {
-            self.paragraph(0, &sentence)?;
+        for note in log.notes() {
+            self.paragraph(0, &note)?;
         }
-        for highlight in log.story() {
-            writeln!(self.out, "\n{}", Styled(LABEL.bold(), highlight.label))?;
-            self.paragraph(2, &highlight.headline)?;
-            self.paragraph(2, &highlight.detail)?;
-        }
-
-        let (harmless, problems): (Vec<_>, Vec<_>) = summary
-            .worst_first()
-            .into_iter()
-            .partition(|(meaning, _)| meaning.verdict().severity() == Severity::Info);
-        for (meaning, seen) in problems {
-            writeln!(self.out)?;
-            self.code(meaning, seen)?;
-        }
-        let templates = summary.templates(TEXT_TEMPLATES);
-        if !templates.is_empty() {
-            writeln!(self.out, "\n{}", Styled(LABEL.bold(), "Not recognised"))?;
-            for template in &templates {
-                let text = shorten(
-                    &template.text(),
-                    "",
-                    self.width.saturating_sub(INDENT + "  warning".len()),
-                );
-                self.heading(&template.tally, &text, template.severity)?;
-                self.times(&template.tally, "")?;
-                self.examples(&template.tally.examples)?;
+        let rows = summary.rows(TEXT_TEMPLATES);
+        for rows in rows.chunk_by(|a, b| a.tally.level() == b.tally.level()) {
+            let heading = format!("Logged {}", rows[0].tally.level().phrase());
+            writeln!(self.out, "\n{}", Styled(LABEL.bold(), heading))?;
+            for row in rows {
+                self.row(row, log.options().examples)?;
             }
-            let rest = summary.lines_in_templates()
-                - templates.iter().map(|one| one.tally.count).sum::<u64>();
-            if rest > 0 {
-                writeln!(self.out, "{rest:>8}  in less common messages")?;
-            }
-        }
-        if !harmless.is_empty() {
-            writeln!(self.out, "\n{}", Styled(LABEL.bold(), "Usually harmless"))?;
-        }
-        for (meaning, seen) in harmless {
-            self.heading(&seen.tally, &title(meaning), Severity::Info)?;
-            self.paragraph(INDENT, &seen.answer.to_string())?;
         }
         Ok(())
     }
 
-    fn code(&mut self, meaning: Meaning, seen: &Seen) -> io::Result<()> {
-        self.heading(&seen.tally, &title(meaning), meaning.verdict().severity())?;
-        self.paragraph(INDENT, &seen.answer.to_string())?;
-        if (1..seen.tally.count).contains(&seen.writes_in_doubt) {
-            self.field(
-                "in doubt",
-                &format!("{} of these events", seen.writes_in_doubt),
-            )?;
+    fn row(&mut self, Row { title, tally, seen }: &Row<'_>, examples: usize) -> io::Result<()> {
+        let severity = seen.map(|seen| seen.meaning.verdict().severity());
+        let style = severity.map(severity_style).unwrap_or_default().bold();
+        let rating = severity.map_or("not recognized", Severity::name);
+        let room = self
+            .width
+            .saturating_sub(INDENT + "  ".len() + rating.len());
+        let title = Styled(style, shorten(title, "", room.max(MIN_LINE_WIDTH)));
+        writeln!(self.out, "\n{:>8}  {title}  {rating}", tally.count)?;
+        if let Some(seen) = seen {
+            self.paragraph(INDENT, &seen.answer.to_string())?;
+            let others: Vec<_> = seen.others.iter().map(ToString::to_string).collect();
+            self.field("or", &others.join(", "))?;
+            let is_routine = tally.level() == Level::Info || severity == Some(Severity::Info);
+            if !is_routine || !seen.causes.is_empty() {
+                self.causes(seen, tally.count)?;
+            }
         }
-        self.field(
-            "or",
-            &seen
-                .others
-                .iter()
-                .map(ToString::to_string)
-                .collect::<Vec<_>>()
-                .join(", "),
-        )?;
-        self.times(&seen.tally, if_persistent(meaning))?;
-        let scope = if seen.tally.count == 1 {
+        self.field("logged", &tally.span().map(range).unwrap_or_default())?;
+        if tally.levels().count() > 1 {
+            let levels = tally
+                .levels()
+                .map(|(level, n)| format!("{n} {}", level.phrase()));
+            self.field("levels", &levels.collect::<Vec<_>>().join(", "))?;
+        }
+        for example in tally.examples(examples) {
+            let place = format!("{}:{}: ", example.file, example.line);
+            let used = INDENT + LABEL_WIDTH + place.chars().count();
+            let room = self.width.saturating_sub(used).max(MIN_LINE_WIDTH);
+            let text = shorten(&example.text, &example.words, room);
+            self.labeled("example", &(place + &text))?;
+        }
+        Ok(())
+    }
+
+    fn causes(&mut self, seen: &Seen, events: u64) -> io::Result<()> {
+        let scope = if events == 1 {
             ""
         } else {
             "in at least some events, "
@@ -131,66 +117,18 @@ impl<W: Write> Text<W> {
         }
         if seen.causes.is_empty() {
             for cause in &seen.answer.candidates {
-                let check = if cause.check.is_empty() {
-                    String::new()
-                } else {
-                    format!(" ({})", cause.check)
-                };
-                self.field("possibly", &format!("{}{check}", cause.summary))?;
+                match cause.check {
+                    "" => self.field("possibly", &cause.summary)?,
+                    check => self.field("possibly", &format!("{} ({check})", cause.summary))?,
+                }
             }
         }
-        self.examples(&seen.tally.examples)
-    }
-
-    fn heading(&mut self, tally: &Tally, title: &str, severity: Severity) -> io::Result<()> {
-        writeln!(
-            self.out,
-            "{:>8}  {}  {severity}",
-            tally.count,
-            Styled(severity_style(severity).bold(), title)
-        )
-    }
-
-    fn times(&mut self, tally: &Tally, if_persistent: &str) -> io::Result<()> {
-        self.field("logged", &tally.span().map(range).unwrap_or_default())?;
-        let Some(run) = tally.persisted() else {
-            return Ok(());
-        };
-        let hint = if if_persistent.is_empty() {
-            String::new()
-        } else {
-            format!(", which suggests that {if_persistent}")
-        };
-        self.field(
-            "persisted",
-            &format!("for {} from {}{hint}", duration(run.length()), run.first),
-        )
-    }
-
-    fn examples(&mut self, examples: &[Example]) -> io::Result<()> {
-        for Example {
-            file,
-            line,
-            text,
-            words,
-            ..
-        } in examples
-        {
-            let place = format!("{file}:{line}: ");
-            // If the path is long, let the line wrap rather than cut off the error.
-            let room = self
-                .width
-                .saturating_sub(INDENT + LABEL_WIDTH + place.chars().count())
-                .max(60);
-            let label = Styled(LABEL, format!("{:LABEL_WIDTH$}", "example"));
-            writeln!(
-                self.out,
-                "{:INDENT$}{label}{place}{}",
-                "",
-                shorten(text, words, room)
-            )?;
-        }
         Ok(())
+    }
+
+    fn labeled(&mut self, label: &str, line: &str) -> io::Result<()> {
+        let label = Styled(LABEL, format!("{label:LABEL_WIDTH$}"));
+        writeln!(self.out, "{:INDENT$}{label}{line}", "")
     }
 
     fn paragraph(&mut self, indent: usize, text: &str) -> io::Result<()> {
@@ -203,12 +141,7 @@ impl<W: Write> Text<W> {
     /// Prints a label and its text, unless the text is empty.
     fn field(&mut self, mut label: &str, text: &str) -> io::Result<()> {
         for line in wrapped(text, self.width.saturating_sub(INDENT + LABEL_WIDTH)) {
-            writeln!(
-                self.out,
-                "{:INDENT$}{}{line}",
-                "",
-                Styled(LABEL, format!("{label:LABEL_WIDTH$}"))
-            )?;
+            self.labeled(label, &line)?;
             label = "";
         }
         Ok(())
@@ -240,31 +173,26 @@ fn range(mut span: Span) -> String {
 /// distinguishes them.
 fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     let summary = log.summary();
-    for (meaning, seen) in summary.worst_first() {
-        let details = json!({
-            "type": "code", "message": seen.answer.to_string(), "sure": seen.sure, "writes_in_doubt": seen.writes_in_doubt,
-            "or": seen.others.iter().map(ToString::to_string).collect::<Vec<_>>(),
-            "if_persistent": if_persistent(meaning),
-            "causes": diagnoses(&seen.causes), "candidates": diagnoses(&seen.answer.candidates),
+    for Row { title, tally, seen } in summary.rows(JSON_TEMPLATES) {
+        let what = match seen {
+            None => json!({ "type": "unrecognised", "template": title }),
+            Some(seen) => {
+                let details = json!({
+                    "type": "code", "message": seen.answer.to_string(), "sure": seen.sure,
+                    "or": seen.others.iter().map(ToString::to_string).collect::<Value>(),
+                    "causes": diagnoses(&seen.causes),
+                    "candidates": diagnoses(&seen.answer.candidates),
+                });
+                merged([identity(seen.meaning), details])
+            }
+        };
+        let examples = tally.examples(log.options().examples);
+        let counts = json!({
+            "count": tally.count, "level": tally.level().name(),
+            "examples": examples.into_iter().map(place).collect::<Value>(),
         });
-        json_line(
-            &merged([identity(meaning), counts(&seen.tally), details]),
-            out,
-        )?;
+        json_line(&merged([what, counts, ends(tally.span())]), out)?;
     }
-    for template @ Template {
-        severity, tally, ..
-    } in summary.templates(JSON_TEMPLATES)
-    {
-        let identity = json!({ "type": "unrecognised", "template": template.text(), "level": severity.name() });
-        json_line(&merged([identity, counts(tally)]), out)?;
-    }
-    let story = log.story().into_iter().map(|one| {
-        let text = format!("{} {}", one.headline, one.detail);
-        let highlight =
-            json!({ "topic": one.topic, "text": text, "subject": one.subject, "silent_file": one.silent_file });
-        merged([highlight, ends(one.span)])
-    });
     let failed = log
         .failures()
         .iter()
@@ -272,31 +200,23 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     let totals = json!({
         "type": "summary", "files": log.files().len(), "lines": log.lines(), "bytes": log.bytes(), "events": log.found(),
         "recognised": summary.recognised(), "unrecognised": summary.unrecognised(),
-        "writes_in_doubt": summary.writes_in_doubt(), "masked": log.masked(), "failed": failed.collect::<Value>(),
-        "files_without_zone": log.files_without_zone(), "story": story.collect::<Value>(),
+        "masked": summary.masked(), "failed": failed.collect::<Value>(),
+        "files_without_zone": log.files_without_zone(),
     });
     json_line(&merged([totals, ends(summary.span())]), out)
 }
 
 /// A cache of event explanations.
-pub(super) type Messages = HashMap<(Meaning, LineContext), String>;
+pub(super) type Messages = HashMap<Meaning, String>;
 
-/// Returns the JSON object for a single event. Its `message` makes only claims for which the line
-/// contains evidence.
+/// Returns the JSON object for a single event.
 pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
-    let LineContext { author, operation } = event.context;
     let message = messages
-        .entry((event.meaning, event.context))
-        .or_insert_with(|| {
-            event
-                .meaning
-                .answer()
-                .in_context(author, operation)
-                .to_string()
-        });
+        .entry(event.meaning)
+        .or_insert_with(|| event.meaning.answer().to_string());
     let details = json!({
-        "type": "event", "message": message, "confidence": event.confidence.name(), "write_in_doubt": event.write_in_doubt,
-        "author": author.name(), "operation": operation.name(),
+        "type": "event", "message": message, "confidence": event.confidence.name(),
+        "level": event.level.name(),
     });
     merged([identity(event.meaning), details, place(&event.line)])
 }
@@ -306,17 +226,9 @@ fn identity(meaning: Meaning) -> Value {
         Meaning::Status(code) => export::object(code),
         Meaning::Notice(notice) => json!({
             "code": null, "kind": notice.verdict.kind().name(), "effect": notice.verdict.effect().name(),
-            "severity": notice.verdict.severity().name(), "text": notice.text, "message": notice.message,
+            "severity": notice.verdict.severity().name(), "text": notice.text, "doubt": export::doubt(notice.verdict),
         }),
     }
-}
-
-fn counts(tally: &Tally) -> Value {
-    let counts = json!({
-        "count": tally.count, "persisted_seconds": tally.persisted().map(|run| run.length() / 1000),
-        "examples": tally.examples.iter().map(place).collect::<Value>(),
-    });
-    merged([counts, ends(tally.span())])
 }
 
 fn ends(span: Option<Span>) -> Value {
@@ -344,38 +256,19 @@ pub(super) fn json_line(object: &Value, out: &mut impl Write) -> Result<(), Fail
 /// Prints OpenMetrics text. The metric and label names are stable.
 fn metrics(log: &Log<'_>, out: &mut impl Write) -> io::Result<()> {
     let summary = log.summary();
-    let codes = summary.worst_first();
-    describe("errors", "counter", "Events with this code.", out)?;
-    for (meaning, seen) in &codes {
-        let verdict = meaning.verdict();
-        let (effect, severity) = (verdict.effect().name(), verdict.severity().name());
-        let mut labels = labels(*meaning);
-        if let Meaning::Status(_) = meaning {
-            labels += &format!(
-                ",kind=\"{}\",advice=\"{}\"",
-                verdict.kind().name(),
-                verdict.advice().name()
-            );
+    // Notices of different systems can share a pattern, but a series must be printed only once.
+    let mut series = BTreeMap::<_, u64>::new();
+    for row in summary.rows(0) {
+        let Some(seen) = row.seen else { continue };
+        let mut add = |name, count| *series.entry(labels(seen.meaning, name)).or_default() += count;
+        match seen.meaning {
+            Meaning::Status(code) => add(code.name().unwrap_or(""), row.tally.count),
+            Meaning::Notice(_) => seen.patterns.iter().for_each(|(text, n)| add(text, *n)),
         }
-        let count = seen.tally.count;
-        writeln!(
-            out,
-            "derrno_errors_total{{{labels},effect=\"{effect}\",severity=\"{severity}\"}} {count}"
-        )?;
     }
-    describe(
-        "writes_in_doubt",
-        "counter",
-        "Events in which a client's write may have been applied.",
-        out,
-    )?;
-    for (meaning, seen) in codes.iter().filter(|(_, seen)| seen.writes_in_doubt > 0) {
-        writeln!(
-            out,
-            "derrno_writes_in_doubt_total{{{}}} {}",
-            labels(*meaning),
-            seen.writes_in_doubt
-        )?;
+    describe("errors", "counter", "Events with this code.", out)?;
+    for (labels, count) in series {
+        writeln!(out, "derrno_errors_total{{{labels}}} {count}")?;
     }
     for (name, help, count) in [
         (
@@ -410,21 +303,28 @@ fn describe(name: &str, kind: &str, help: &str, out: &mut impl Write) -> io::Res
     )
 }
 
-/// Returns the labels that identify a code or a notice.
-fn labels(meaning: Meaning) -> String {
-    let escape = |text: &str| {
-        text.replace('\\', "\\\\")
-            .replace('"', "\\\"")
-            .replace('\n', "\\n")
-    };
-    match meaning {
+/// Returns the labels that identify a code or a pattern of a notice, and give its verdict.
+fn labels(meaning: Meaning, name: &str) -> String {
+    let name = name
+        .replace('\\', "\\\\")
+        .replace('"', "\\\"")
+        .replace('\n', "\\n");
+    let verdict = meaning.verdict();
+    let identity = match meaning {
         Meaning::Status(code) => format!(
-            "domain=\"{}\",native=\"{}\",context=\"{}\",name=\"{}\"",
+            r#"domain="{}",native="{}",context="{}",name="{name}",kind="{}",advice="{}""#,
             code.domain(),
             code.native(),
             code.context_number(),
-            escape(code.name().unwrap_or(""))
+            verdict.kind().name(),
+            verdict.advice().name()
         ),
-        Meaning::Notice(notice) => format!("domain=\"\",name=\"{}\"", escape(notice.text)),
-    }
+        Meaning::Notice(_) => format!(r#"domain="",name="{name}""#),
+    };
+    format!(
+        r#"{identity},effect="{}",doubt="{}",severity="{}""#,
+        verdict.effect().name(),
+        export::doubt(verdict).as_str().unwrap_or(""),
+        verdict.severity().name()
+    )
 }

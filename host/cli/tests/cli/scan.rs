@@ -13,6 +13,10 @@ const LOG: &str = "\
 nothing of ours: connection refused, already exists, no such host
 ";
 
+/// A line with a code and conclusive evidence of its cause.
+const PROOF: &str =
+    "ERROR KeeperErrorCode = ConnectionLoss for /x: Packet len10350856 is out of range!\n";
+
 fn file(name: &str, bytes: &[u8]) -> PathBuf {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, bytes).expect("the file is writable");
@@ -70,10 +74,9 @@ fn a_cause_is_stated_only_if_a_line_proves_it() {
         found[0]["causes"].as_array().expect("an array").len()
     };
     let plain = "ERROR KeeperErrorCode = ConnectionLoss for /x\n";
-    let proof = "WARN [QuorumPeer:Follower@128] - Exception when following the leader\n";
     assert_eq!(causes(plain), 0);
-    assert_eq!(causes(proof), 1);
-    assert_eq!(causes(&(plain.repeat(300) + &proof.repeat(300))), 1);
+    assert_eq!(causes(PROOF), 1);
+    assert_eq!(causes(&(plain.repeat(300) + &PROOF.repeat(300))), 1);
 }
 
 /// Stack traces from two clients. Each spans many lines and contains several codes.
@@ -144,7 +147,7 @@ fn metrics_have_stable_names_and_labels() {
     assert!(
         text.contains(
             "derrno_errors_total{domain=\"zookeeper\",native=\"-4\",context=\"0\",name=\"CONNECTIONLOSS\",\
-             kind=\"connection_lost\",advice=\"reconnect\",effect=\"maybe_applied\",severity=\"warning\"} 2\n"
+             kind=\"connection_lost\",advice=\"reconnect\",effect=\"maybe_applied\",doubt=\"unknown\",severity=\"warning\"} 2\n"
         ),
         "{text}"
     );
@@ -155,32 +158,8 @@ fn metrics_have_stable_names_and_labels() {
 }
 
 #[test]
-fn the_metric_for_alerts_counts_only_writes() {
-    let log = r#"10.0.0.1 - - [10/Oct/2026:13:55:36 +0000] "GET /a HTTP/1.1" 404 7 "-" "curl"
-ERROR getData: KeeperErrorCode = ConnectionLoss for /x
-ERROR setData: KeeperErrorCode = ConnectionLoss for /x
-"#;
-    let (text, _) = scanned(&[
-        "scan",
-        "--metrics",
-        file("alert.log", log.as_bytes()).to_str().expect("text"),
-    ]);
-    let series: Vec<_> = text
-        .lines()
-        .filter(|line| line.starts_with("derrno_writes_in_doubt_total"))
-        .collect();
-    assert!(
-        matches!(series[..], [one] if one.contains("CONNECTIONLOSS") && one.ends_with(" 1")),
-        "{text}"
-    );
-}
-
-#[test]
 fn the_summary_links_to_the_source_of_a_proven_cause() {
-    let log = file(
-        "source.log",
-        b"ERROR java.io.IOException: Packet len10350856 is out of range!\n",
-    );
+    let log = file("source.log", PROOF.as_bytes());
     let log = log.to_str().expect("text");
     let found = objects(&scanned(&["scan", "--json", log]).0);
     let source = found[0]["causes"][0]["source"].as_str().expect("a source");
@@ -193,40 +172,33 @@ fn an_unknown_filter_is_an_error() {
 }
 
 #[test]
-fn a_json_message_mentions_a_write_only_if_the_line_shows_one() {
-    let messages = |args: &[&str], verbs: &[&str]| -> Vec<bool> {
-        let line = |verb| {
-            format!("2026-11-26T00:05:36Z ERROR {verb}: KeeperErrorCode = ConnectionLoss for /x\n")
-        };
-        let log = file(
-            "messages.log",
-            verbs.iter().map(line).collect::<String>().as_bytes(),
+fn the_verdict_does_not_depend_on_the_words_around_the_code() {
+    let lines = ["INSERT INTO jobs", "INSERT INTO handshake", "SELECT 1"]
+        .map(|request| format!("ERROR {request} failed: leadership lost (10506)\n"));
+    let input = std::fs::File::open(file("verdicts.log", lines.concat().as_bytes()))
+        .expect("the file is readable");
+    let mut scan = derrno(&["scan", "--follow", "--json", "--only", "maybe_applied"]);
+    let output = scan.stdin(input).output().expect("derrno starts");
+    let found = objects(&String::from_utf8_lossy(&output.stdout));
+    assert_eq!(found.len(), 4, "three events and their code: {found:?}");
+    for one in &found {
+        assert_eq!(
+            [&one["effect"], &one["doubt"]],
+            ["maybe_applied", "unknown"]
         );
-        let input = std::fs::File::open(log).expect("the file is readable");
-        let output = derrno(args).stdin(input).output().expect("derrno starts");
-        let found = objects(&String::from_utf8_lossy(&output.stdout));
-        assert!(
-            found.iter().all(|one| one["effect"] == "maybe_applied"),
-            "{found:?}"
-        );
-        found
-            .iter()
-            .map(|one| {
-                one["message"]
-                    .as_str()
-                    .expect("a message")
-                    .contains("write")
-            })
-            .collect()
-    };
-    let events = messages(
-        &["scan", "--follow", "--json"],
-        &["getData", "setData", "getData"],
-    );
-    assert_eq!(events[..3], [false, true, false]);
-    assert_eq!(messages(&["scan", "--json"], &["getData"]), [false]);
-    assert_eq!(
-        messages(&["scan", "--json"], &["getData", "setData"]),
-        [true]
-    );
+    }
+}
+
+#[test]
+fn a_count_of_one_is_singular() {
+    let log = file("singular.log", PROOF.as_bytes());
+    let (out, error) = scanned(&["scan", log.to_str().expect("text")]);
+    for count in ["1 event", "1 line", "1 file"] {
+        for text in [&out, &error] {
+            assert!(
+                text.contains(count) && !text.contains(&format!("{count}s")),
+                "{text}"
+            );
+        }
+    }
 }

@@ -61,14 +61,14 @@ impl Scan {
     fn summary(&self) -> &Value {
         self.all("summary")[0]
     }
+}
 
-    fn highlight(&self, topic: &str) -> Option<&Value> {
-        self.summary()["story"]
-            .as_array()
-            .expect("an array")
-            .iter()
-            .find(|one| one["topic"] == topic)
-    }
+/// Returns the data of the HTML report for a log.
+fn report(name: &str, log: &str) -> Value {
+    let page = output(&["--html", "-"], &[file(name, log)]);
+    let (_, data) = page.split_once("id=\"data\">").expect("a data element");
+    let (data, _) = data.split_once("</script>").expect("a closing tag");
+    serde_json::from_str(data).expect("the data is JSON")
 }
 
 #[test]
@@ -100,10 +100,6 @@ fn unrecognised_errors_are_counted_and_shown() {
     assert_eq!(
         templates,
         json!([["the tank burst", 1, 2], ["pump <*> is running dry", 7, 2]])
-    );
-    assert_eq!(
-        scan.highlight("most_severe").expect("a finding")["subject"],
-        "the tank burst"
     );
 
     assert!(output(&[], &files).contains("pump <*> is running dry"));
@@ -166,87 +162,72 @@ fn only_selects_notices_by_their_verdict() {
 }
 
 #[test]
-fn scattered_events_did_not_persist() {
-    let persisted = |name, interval: u32| {
-        let log: String = (0..28)
-            .map(|n| line(n * interval, &format!("ERROR {LOSS}")))
-            .collect();
-        Scan::new(&[], &[file(name, &log)]).all("code")[0]["persisted_seconds"].clone()
-    };
-    assert_eq!(persisted("daily", 86_400), Value::Null);
-    assert_eq!(persisted("continuous", 10), 270);
-}
-
-#[test]
-fn the_story_has_the_most_severe_finding_and_the_biggest_burst() {
-    let mut log = line(0, "INFO KeeperErrorCode = NodeExists for /x");
-    log.extend((0..10).map(|n| line(600 + n, "WARN the valve is slow")));
-    log.extend((0..100).map(|n| line(3600 + n, "WARN the pump is dry")));
-    log += &line(
-        7200,
-        "ERROR sqlite3: SQLITE_CORRUPT: database disk image is malformed",
-    );
-    let scan = Scan::new(&[], &[file("story", &log)]);
-    assert_eq!(
-        scan.highlight("most_severe").expect("a finding")["subject"],
-        "sqlite:11 SQLITE_CORRUPT"
-    );
-    let burst = scan.highlight("burst").expect("a burst");
-    assert_eq!(
-        [&burst["first"], &burst["last"]],
-        ["2026-11-01 01:00:00", "2026-11-01 01:01:39"]
-    );
-    assert_eq!(burst["subject"], "the pump is dry");
-
-    let steady: String = (0..1000)
-        .map(|n| line(n * 7, "WARN the pump is dry"))
-        .collect();
-    assert_eq!(
-        Scan::new(&[], &[file("steady", &steady)]).highlight("burst"),
-        None
-    );
-}
-
-#[test]
-fn a_frozen_leader_is_identified() {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/frozen-leader");
-    let files = [
-        "shop.log",
-        "zookeeper-1.log",
-        "zookeeper-2.log",
-        "zookeeper-3.log",
+fn rows_are_ranked_by_the_level_in_the_log_first() {
+    // The most severe and most frequent codes have the lowest levels.
+    let log = [
+        line(0, "INFO sqlite3: SQLITE_CORRUPT").repeat(9),
+        line(1, "sqlite3: SQLITE_NOTADB").repeat(5),
+        line(2, "WARN sqlite3: SQLITE_FULL").repeat(3),
+        line(3, &format!("INFO {LOSS}")),
+        line(4, &format!("ERROR {LOSS}")),
+        line(5, "FATAL the tank burst"),
     ]
-    .map(|name| directory.join(name));
-    let scan = Scan::new(&[], &files);
-    assert_eq!(
-        scan.highlight("leader_change").expect("an election")["silent_file"],
-        json!(files[3])
-    );
-    assert!(scan.highlight("writes_in_doubt").is_some());
-
-    // Without the old leader's log, nothing shows that the leader was frozen. The server logs do
-    // not show any in-doubt writes.
-    let scan = Scan::new(&[], &files[1..3]);
-    assert_eq!(
-        scan.highlight("leader_change").expect("an election")["silent_file"],
-        Value::Null
-    );
-    assert_eq!(scan.highlight("writes_in_doubt"), None);
+    .concat();
+    let files = [file("ranked", &log)];
+    let expected = [
+        ("fatal", "tank"),
+        ("error", "ERROR Keeper"),
+        ("warning", "SQLITE_FULL"),
+        ("none", "SQLITE_NOTADB"),
+        ("info", "SQLITE_CORRUPT"),
+    ];
+    let (scan, report) = (Scan::new(&[], &files), report("ranked", &log));
+    for (at, (level, words)) in expected.into_iter().enumerate() {
+        for row in [&scan.0[at], &report["rows"][at]["series"][0]] {
+            assert_eq!(row["level"], level);
+        }
+        assert!(scan.0[at]["examples"].to_string().contains(words));
+    }
+    let text = output(&[], &files);
+    let offsets = expected.map(|(_, words)| text.find(words).expect("a row"));
+    assert!(offsets.is_sorted(), "{text}");
 }
 
 #[test]
-fn an_election_at_startup_is_not_an_incident() {
-    let elected = line(5, "INFO 8e9e became leader at term 3");
-    assert_eq!(
-        Scan::new(&[], &[file("startup", &elected)]).highlight("leader_change"),
-        None
-    );
-    let log = line(4, "INFO raft.node: 8e9e lost leader 91bc at term 3") + &elected;
-    assert!(
-        Scan::new(&[], &[file("failover", &log)])
-            .highlight("leader_change")
-            .is_some()
-    );
+fn the_messages_of_one_notice_share_a_row() {
+    let log = [
+        "Connection broken for id 1, my id = 3",
+        "Interrupting SendWorker",
+        "Send worker leaving thread",
+    ]
+    .map(|text| line(0, &format!("WARN [QuorumCnxManager] - {text}")));
+    let files = [file("notice", &log.concat())];
+    assert_eq!(Scan::new(&[], &files).0[0]["count"], log.len());
+    // The name of a series must not depend on which message was logged first.
+    let metrics = output(&["--metrics"], &files);
+    assert_eq!(metrics.matches("derrno_errors_total{").count(), log.len());
+}
+
+#[test]
+fn the_report_opens_on_the_errors_and_has_examples_of_stray_events() {
+    const DAY: u32 = 86_400;
+    const START: u32 = 9 * DAY;
+    // Warnings count only if there are no errors.
+    for (level, noise) in [("ERROR", "WARN"), ("WARN", "INFO")] {
+        let error = |at| line(at, &format!("{level} the pump is dry"));
+        let mut log = error(0);
+        log.extend((0..=24).map(|minute| error(START + minute * 60)));
+        log += &line(20 * DAY, &format!("{noise} {LOSS}")).repeat(200);
+        log += &error(27 * DAY);
+        let data = report("focus", &log);
+        let number = |value: &Value| value.as_u64().expect("a number");
+        let focus = [0, 1].map(|end| number(&data["focus"][end]) * number(&data["step"]) / 1000);
+        assert_eq!(focus, [START, START + 24 * 60].map(u64::from));
+        let examples = data["rows"][0]["series"][0]["examples"]
+            .as_array()
+            .expect("an array");
+        assert!(examples.iter().any(|one| one["time"] == data["span"][1]));
+    }
 }
 
 #[test]
@@ -282,12 +263,13 @@ fn a_shortened_example_keeps_the_error() {
 }
 
 #[test]
-fn facts_do_not_split_the_events_of_a_code() {
-    let log = ["", "+sent_once", "+resent"]
-        .map(|facts| line(0, &format!("ERROR failed: errno:2{facts} ENOENT")));
-    let metrics = output(&["--metrics"], &[file("facts", &log.concat())]);
-    let counts = metrics.lines();
-    let counts = counts.filter(|line| line.starts_with("derrno_errors_total"));
-    let counts: Vec<_> = counts.filter_map(|line| line.rsplit(' ').next()).collect();
-    assert_eq!(counts, ["3"], "{metrics}");
+fn facts_split_the_events_of_a_code_only_if_they_change_its_verdict() {
+    let log = ["+not_sent", "+sent_once", ""]
+        .map(|facts| line(0, &format!("ERROR zookeeper:-4{facts} CONNECTIONLOSS")));
+    let scan = Scan::new(&[], &[file("facts", &log.concat())]);
+    let rows = scan.all("code").into_iter();
+    let rows: Value = rows
+        .map(|row| json!([row["effect"], row["count"]]))
+        .collect();
+    assert_eq!(rows, json!([["maybe_applied", 2], ["not_applied", 1]]));
 }
