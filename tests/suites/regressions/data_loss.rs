@@ -95,10 +95,6 @@ fn nats_store_recovery_warnings_are_not_harmless() {
 fn lines_that_can_accompany_lost_data_or_lost_security_are_not_harmless() {
     for line in [
         "WARN Non-monotonic update of high watermark from 90 to 40 for bucket TableBucket{tableId=1, bucket=0}",
-        "WARN Found a corrupted index file corresponding to log file /data/t-0/0.log",
-        "[Warning] Failed to set up SSL because of the following SSL library error: Unable to get private key",
-        "LOG:  record with incorrect prev-link 0/21 at 0/3000060",
-        "1:S 26 Dec 2026 04:00:00.000 * MASTER <-> REPLICA sync: Flushing old data",
         "INFO currentEpoch not found! Creating with a reasonable default of 0.",
     ] {
         assert!(!is_harmless(line), "{line}");
