@@ -85,6 +85,8 @@ const times = await page.locator(".lines summary > :first-child").allTextContent
 assert.ok(times.length > 0 && times.every((time) => time.includes(" 13:25:0")), `${times}`);
 for (let i = 0; i < 4; i++) await press("Zoom out");
 assert.equal(await total(), events);
+
+// The overview reaches the stray error.
 await dragOverEnd(page.locator(".overview .plot"));
 assert.deepEqual([await total(), await count(STRAY)], [1, 1]);
 await close();

@@ -6,7 +6,9 @@ const SECOND = 1000, MINUTE = 60 * SECOND, HOUR = 60 * MINUTE, DAY = 24 * HOUR;
 const TICKS = [SECOND, 2 * SECOND, 5 * SECOND, 10 * SECOND, 30 * SECOND, MINUTE, 2 * MINUTE, 5 * MINUTE, 10 * MINUTE, 30 * MINUTE,
   HOUR, 2 * HOUR, 6 * HOUR, 12 * HOUR, DAY, 2 * DAY, 7 * DAY, 14 * DAY, 30 * DAY, 90 * DAY, 365 * DAY, 3650 * DAY];
 const MAX_BARS = 120;
+// A step is 125 ms times a power of two, so this many steps are a whole number of seconds.
 const MIN_STEPS = 8;
+const FOCUS_PADDING = 0.05;
 const PLOT = { width: 1000, height: 32, minBar: 2 };
 
 /** Creates an element. Children that are false, null or empty are skipped. */
@@ -94,7 +96,12 @@ function rowDetails({ title, answer, span, series }, sample, format, href) {
 // A period is a half-open range of steps, `{ from, to }`.
 const contains = ({ from, to }, step) => step >= from && step < to;
 const percent = ({ from, to }, step) => (100 * (step - from)) / (to - from);
-const stepsPerBar = ({ from, to }) => Math.ceil((to - from) / MAX_BARS);
+
+/** Returns the width of a bar. Wide bars cover whole seconds, so that a steady rate looks steady if timestamps have no fraction. */
+function stepsPerBar({ from, to }) {
+  const steps = Math.ceil((to - from) / MAX_BARS);
+  return steps < MIN_STEPS ? steps : Math.ceil(steps / MIN_STEPS) * MIN_STEPS;
+}
 
 /** Sums the series into the bars of a period. */
 function barsOf(series, period) {
@@ -126,8 +133,9 @@ export function render(data, element, { href = (page) => data.site && `${data.si
     return { from, to: from + length };
   }
 
-  const initial = { search: "", lane: "", ...(data.focus ? fit(data.focus[0], data.focus[1] + 1) : whole) };
-  const view = { ...initial };
+  const padding = data.focus && (data.focus[1] - data.focus[0]) * FOCUS_PADDING;
+  const initial = { search: "", lane: "", ...(data.focus ? fit(data.focus[0] - padding, data.focus[1] + 1 + padding) : whole) };
+  const view = {};
 
   /** Zooms by a factor and pans by a fraction of the visible period. */
   function move(factor, shift) {
@@ -190,7 +198,7 @@ export function render(data, element, { href = (page) => data.site && `${data.si
     const lines = name === "files" ? files : rows.filter(({ row }) => row.series[0].level === name), count = make("span", { class: "muted" });
     if (lines.length === 0) return [];
     const heading = make("summary", {}, make("h2", {}, name === "files" ? "By file" : `Logged ${lines[0].row.series[0].logged}`), count);
-    return { lines, count, element: make("details", { class: `group ${name}`, open: name !== "info" }, heading, lines.map((line) => line.element)) };
+    return { name, lines, count, element: make("details", { class: `group ${name}` }, heading, lines.map((line) => line.element)) };
   });
 
   const overview = zoomable(whole), ticks = make("span", { class: "ticks", "aria-hidden": "true" });
@@ -206,10 +214,9 @@ export function render(data, element, { href = (page) => data.site && `${data.si
     const all = rows.flatMap((line) => line.series);
     files.forEach((line, lane) => (line.series = all.filter((one) => one.lane === lane)));
     const visible = (series) => (isZoomed ? sum(barsOf(series, view)) : total(series));
-    const share = (series) => `${visible(series) < total(series) ? `${number(visible(series))} of ` : ""}${plural(total(series), "event")}`;
     const peakOf = (lines) => Math.max(1, ...lines.map((line) => Math.max(...barsOf(line.series, view))));
     // Routine messages and whole files have their own scales, so that they do not flatten the errors.
-    const isApart = (group) => group.element.matches(".info, .files");
+    const isApart = ({ name }) => name === "info" || name === "files";
     const commonPeak = peakOf(groups.filter((group) => !isApart(group)).flatMap((group) => group.lines));
 
     for (const group of groups) {
@@ -217,18 +224,20 @@ export function render(data, element, { href = (page) => data.site && `${data.si
       for (const { element, series, count, plot } of group.lines) {
         // Zooming never hides a row, because the worst error may be outside the period.
         element.hidden = series.length === 0;
+        element.classList.toggle("outside", visible(series) === 0);
         count.replaceChildren(make("b", {}, number(visible(series))), visible(series) < total(series) ? make("small", {}, ` of ${number(total(series))}`) : "");
         plot.replaceChildren(plotOf(series, view, peak));
       }
-      group.element.hidden = group.lines.every((line) => line.element.hidden);
-      group.count.textContent = share(group.lines.flatMap((line) => line.series)) + (hasTimeline ? `; a full bar is ${number(peak)}` : "");
-      if (view.search) group.element.open = true;
+      const shown = group.lines.filter((line) => !line.element.hidden).length;
+      group.element.hidden = shown === 0;
+      group.count.textContent = plural(shown, "row") + (hasTimeline ? `, scale 0 to ${number(peak)}` : "");
+      if ("search" in changes) group.element.open = view.search !== "" || group.name !== "info";
     }
     for (const { series, sample } of rows) {
       let kept = series.flatMap((one) => one.examples).filter(({ time }) => !isZoomed || (time != null && contains(view, stepAt(time))));
       const found = kept.filter(({ text }) => words.every((word) => text.toLowerCase().includes(word)));
       if (found.length > 0) kept = found;
-      const shown = kept.filter((_, i) => (i * data.examples) % kept.length < data.examples);
+      const shown = kept.filter((_, i) => (i * data.examples) % kept.length < data.examples).sort((a, b) => a.time - b.time);
       sample.replaceChildren(...(shown.length > 0 ? [make("p", { class: "caption" }, `Examples${isZoomed ? " from this period" : ""} (${shown.length} of ${number(visible(series))})`), examples(shown, format)]
         : isZoomed ? [make("p", {}, "The report has no example from this period. ", button("Show the whole log", () => show(whole)))] : []));
     }
@@ -237,7 +246,7 @@ export function render(data, element, { href = (page) => data.site && `${data.si
       make("span", { class: "band", hidden: !isZoomed, style: `left:${percent(whole, view.from)}%;width:${percent(whole, view.to - view.from)}%` }));
     ticks.replaceChildren(...ticksOf(view));
     scale.textContent = hasTimeline ? `One bar covers ${duration(stepsPerBar(view) * data.step)}` : "Message";
-    status.textContent = `${isZoomed ? format.range([view.from, view.to].map(timeAt)) : "Whole log"}: ${share(all)}`;
+    status.textContent = `${isZoomed ? format.range([view.from, view.to].map(timeAt)) : "Whole log"}: ${visible(all) < total(all) ? `${number(visible(all))} of ` : ""}${plural(total(all), "event")}`;
     resetButton.hidden = Object.keys(initial).every((key) => view[key] === initial[key]);
   }
 
@@ -256,11 +265,11 @@ export function render(data, element, { href = (page) => data.site && `${data.si
       make("p", { class: "muted" }, `${plural(data.lines, "line")}, ${format.whole ?? "without timestamps"}. ${data.notes.join(" ")}`),
       data.failed.map(({ file, error }) => make("p", { class: "failed" }, `${file}: ${error}`))),
     rows.length > 0 && [
-      hasTimeline && make("div", { class: "overview" }, make("h2", {}, "Whole log"), make("span", { class: "muted" }, "Drag to choose the period shown below."),
+      hasTimeline && make("div", { class: "overview" }, make("h2", {}, "Whole log"), make("span", { class: "muted" }, "Drag to choose a period."),
         overview, make("span", { class: "ticks", "aria-hidden": "true" }, ticksOf(whole))),
       controls, status,
       make("div", { class: hasTimeline ? "chart" : "chart untimed" },
         make("div", { class: "row headings" }, scale, hasTimeline && ticks, make("span", { class: "count" }, "Events")),
         groups.map((group) => group.element))]));
-  show({});
+  show(initial);
 }
