@@ -26,7 +26,7 @@ impl Default for Options {
     fn default() -> Options {
         Options {
             examples: 8,
-            context: 4,
+            context: 2,
             only: None,
             now: 0,
             events: false,

@@ -1,6 +1,7 @@
 //! Aggregates the occurrences of a single code or notice in a log.
 
 use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hasher};
 
 use derrno::{Status, Verdict};
 use derrno_codes::{Answer, Diagnosis, causes};
@@ -50,6 +51,8 @@ pub struct Seen {
     /// events is examined.
     pub causes: Vec<Diagnosis>,
     pub(crate) tally: Tally,
+    /// The [`fingerprint`] of each distinct event among the first [`EXPLAIN_FIRST`].
+    explained: Vec<u64>,
 }
 
 impl Seen {
@@ -72,6 +75,7 @@ impl Seen {
             causes: answer.cause.iter().cloned().collect(),
             answer,
             tally: Tally::default(),
+            explained: Vec::new(),
         }
     }
 
@@ -82,8 +86,14 @@ impl Seen {
             *self.patterns.entry(notice.text).or_default() += 1;
         }
         let count = self.tally.count;
-        let is_sampled =
-            (2..=EXPLAIN_FIRST).contains(&count) || count.is_multiple_of(EXPLAIN_INTERVAL);
+        let mut is_sampled = count.is_multiple_of(EXPLAIN_INTERVAL);
+        if count <= EXPLAIN_FIRST {
+            let fingerprint = fingerprint(event, best);
+            if !self.explained.contains(&fingerprint) {
+                self.explained.push(fingerprint);
+                is_sampled = count > 1;
+            }
+        }
         // An event can have a cause only if the code has known causes or the event has other
         // findings.
         let may_have_cause = |code: Status| {
@@ -118,4 +128,14 @@ impl Seen {
             (Meaning::Notice(notice), len) => format!("{notice} and {} related", len - 1),
         }
     }
+}
+
+/// Hashes an event without the digits before its finding, such as the time and the thread number.
+fn fingerprint(event: &[u8], finding: &Finding) -> u64 {
+    let (before, rest) = event.split_at(finding.span.start.min(event.len()));
+    let mut hasher = DefaultHasher::new();
+    for part in before.split(u8::is_ascii_digit).chain([rest]) {
+        hasher.write(part);
+    }
+    hasher.finish()
 }

@@ -102,7 +102,7 @@ impl Scan {
         let now = SystemTime::now()
             .duration_since(UNIX_EPOCH)
             .unwrap_or_default();
-        let (examples, context) = if self.html.is_some() { (8, 4) } else { (1, 0) };
+        let (examples, context) = if self.html.is_some() { (8, 2) } else { (1, 0) };
         Options {
             examples: self.examples.unwrap_or(examples),
             context,

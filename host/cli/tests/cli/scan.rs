@@ -76,6 +76,7 @@ fn a_cause_is_stated_only_if_a_line_proves_it() {
     let plain = "ERROR KeeperErrorCode = ConnectionLoss for /x\n";
     assert_eq!(causes(plain), 0);
     assert_eq!(causes(PROOF), 1);
+    assert_eq!(causes(&(plain.repeat(20) + PROOF)), 1);
     assert_eq!(causes(&(plain.repeat(300) + &PROOF.repeat(300))), 1);
 }
 
