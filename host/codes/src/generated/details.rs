@@ -822,7 +822,7 @@ pub(crate) static DETAILS: &[&[(u16, D)]] = &[
     (9, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
     (10, D { mentions: Effect, evidence: Reviewed, prints: &[], review: "dqlitepy", ..D::NONE }),
     (11, D { mentions: Effect, evidence: Reviewed, prints: &[], review: "dqlitepy", ..D::NONE }),
-    (12, D { mentions: Verification, evidence: Inferred, prints: &[(C::new("go-dqlite"), "no available dqlite leader server found"),(C::new("its log"), "no known leader"),], ..D::NONE }),
+    (12, D { mentions: Verification, evidence: Inferred, prints: &[(C::new("go-dqlite"), "no available dqlite leader server found"),], ..D::NONE }),
     (13, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
     (14, D { mentions: Verification, evidence: Inferred, prints: &[], ..D::NONE }),
     (15, D { mentions: Nothing, evidence: Reviewed, prints: &[], review: "dqlitepy", ..D::NONE }),
