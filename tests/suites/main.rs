@@ -10,6 +10,7 @@ mod doubt;
 mod journal;
 mod log;
 mod regressions;
+mod reports;
 mod retry;
 mod shapes;
 mod snapshots;
