@@ -27,7 +27,7 @@ try {
 
   // Enter a log line and open the page for its error code, using only the keyboard.
   await page.keyboard.type("2026-12-01 create failed: KeeperErrorCode = ConnectionLoss for /app/lock");
-  await answer.getByText("Your write may have been applied.").waitFor();
+  await answer.getByText("If this was a write, it may have been applied.").waitFor();
   assert.match(await answer.innerText(), /CONNECTIONLOSS/);
   await axe(page);
   await page.keyboard.press("Enter");

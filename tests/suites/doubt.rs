@@ -75,8 +75,7 @@ fn quoted_text_never_weakens_the_effect() {
     let mut phrases = vec!["bad size 1213486160".to_owned(), "(a.c:1): ".to_owned()];
     for domain in derrno_codes::ALL {
         let contexts = domain.contexts.iter().flat_map(|context| context.patterns);
-        let hints = domain.hints.iter().flat_map(|hint| hint.patterns);
-        phrases.extend(contexts.chain(hints).map(|phrase| (*phrase).to_owned()));
+        phrases.extend(contexts.map(|phrase| (*phrase).to_owned()));
     }
     let (mut checked, mut weakened) = (0, Vec::new());
     for definition in derrno_codes::definitions() {

@@ -2,24 +2,23 @@
 
 use std::fmt;
 
-use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Status, Verdict};
+use derrno::{Advice, Doubt, Effect, Facts, Lost, Status, Verdict};
 
 use crate::builtin::{causes, details, domain};
 use crate::cause::Cause;
-use crate::context::{Author, Operation, Platform, is_between_servers};
 use crate::evidence::Evidence;
 use crate::model::{Details, Mentions};
+use crate::platform::Platform;
 
 /// The explanation of a failure, as printed by `derrno explain`, `derrno scan`, the report and the
-/// site.
+/// site. The sentences are those of the table: they may be omitted, but are never reworded.
 ///
 /// ```
 /// use derrno::{Status, Domain};
-/// use derrno_codes::{Answer, Author, Operation};
+/// use derrno_codes::Answer;
 ///
 /// let lost = Answer::for_code(Status::new(Domain::ZOOKEEPER, -4));
-/// assert!(lost.write_in_doubt);
-/// assert!(!lost.in_context(Author::Client, Operation::Read).write_in_doubt);
+/// assert_eq!(lost.write, "If this was a write, it may have been applied.");
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
@@ -28,11 +27,9 @@ pub struct Answer {
     /// What happened, without a full stop or any claim about the write. Use it when this failure is
     /// the cause of another failure.
     pub summary: String,
-    /// The outcome of the write. Empty if there is no write, or if `what` already states the
-    /// outcome. If the write is in doubt for a known reason, this states the reason.
+    /// The effect on a write, with the reasons for any doubt. It is never empty if a write may have
+    /// been applied. It is empty if nothing failed, or if `what` says that nothing was written.
     pub write: String,
-    /// Whether the failed operation is a write that may have been applied.
-    pub write_in_doubt: bool,
     /// What to do, or `""`.
     pub then: String,
     /// An exception to the statement about the write, or `""`.
@@ -96,8 +93,7 @@ impl Answer {
     /// The maximum number of candidate causes in an answer.
     pub const MAX_CANDIDATES: usize = 3;
 
-    /// Explains any code, whether or not it is listed. The failed operation is assumed to be a
-    /// write, unless the code only occurs between servers.
+    /// Explains any code, whether or not it is listed.
     #[must_use]
     pub fn for_code(code: Status) -> Answer {
         Answer::on_platform(code, None)
@@ -124,9 +120,7 @@ impl Answer {
             details.evidence == Evidence::Inferred && code.domain() < derrno::Domain::FIRST_CUSTOM;
         answer.apply_facts(code);
         answer.write = answer.describe_write();
-        if is_between_servers(code) {
-            (answer.write, answer.write_in_doubt) = (String::new(), false);
-        } else if answer.is_inferred && answer.has_reasons() && answer.caveat.is_empty() {
+        if answer.is_inferred && answer.has_reasons() && answer.caveat.is_empty() {
             INFERRED_REASONS.clone_into(&mut answer.caveat);
         }
         answer.platform = platform;
@@ -141,7 +135,7 @@ impl Answer {
         answer
     }
 
-    /// Corrects the row's wording, which describes the code without facts, for the facts of a call.
+    /// Accounts for the facts of a call, which the row's message does not know about.
     fn apply_facts(&mut self, code: Status) {
         let (before, after) = (code.without_facts().verdict(), code.verdict());
         let wrote_nothing = [Facts::NOT_SENT, Facts::READ]
@@ -152,33 +146,10 @@ impl Answer {
             self.is_inferred = false;
             self.caveat.clear();
         }
-        match (before.effect(), after.effect()) {
-            (Effect::MaybeApplied, Effect::NotApplied) => {
-                self.remove_doubt();
-                self.remove_verification();
-            }
-            (Effect::NotApplied, Effect::MaybeApplied) => self.what = format!("{}.", self.summary),
-            _ => return,
-        }
-        self.mentions = Mentions::Nothing;
-    }
-
-    /// Removes the clauses of the message that suggest that a write was applied.
-    fn remove_doubt(&mut self) {
-        self.what = format!("{}.", before_doubt(before_earlier_attempt(&self.summary)));
-        let advice = before_earlier_attempt(&self.then);
-        if advice.len() < self.then.len() {
-            self.then = format!("{advice}.");
-        }
-    }
-
-    /// Removes the advice to verify the write.
-    fn remove_verification(&mut self) {
-        if self.mentions == Mentions::Verification {
-            self.then = match before_verification(&self.then) {
-                "" => general_advice(self.verdict).to_owned(),
-                rest => format!("{rest}."),
-            };
+        if before.effect() != after.effect() {
+            self.what = format!("{}.", self.summary);
+            self.mentions = Mentions::Nothing;
+            FACTS_DECIDE.clone_into(&mut self.note);
         }
     }
 
@@ -212,7 +183,6 @@ impl Answer {
             summary: what.trim_end_matches('.').to_owned(),
             what,
             write: String::new(),
-            write_in_doubt: verdict.effect() == Effect::MaybeApplied,
             then: sentence(then),
             caveat: String::new(),
             note: String::new(),
@@ -227,47 +197,12 @@ impl Answer {
         answer
     }
 
-    /// Adapts the answer to a log line. Statements about a write are removed unless the line shows
-    /// a client's write. If a server logged the line, advice for a client is replaced with advice
-    /// for the operator.
+    /// Removes any claim that nothing was written, for a code that may be misidentified.
     #[must_use]
-    pub fn in_context(mut self, author: Author, operation: Operation) -> Answer {
-        if operation == Operation::Write && author != Author::Server {
-            return self;
-        }
-        let verdict = self.verdict;
-        let is_for_client = !matches!(
-            verdict.advice(),
-            Advice::FIX_REQUEST | Advice::FIX_CONFIG | Advice::STOP
-        ) && verdict.effect() != Effect::None;
-        if verdict.effect() == Effect::MaybeApplied {
-            self.remove_doubt();
-        }
-        if author == Author::Server && is_for_client {
-            operator_advice(verdict.kind()).clone_into(&mut self.then);
-        } else {
-            self.remove_verification();
-        }
-        // The answer will not mention an in-doubt write, so it must warn against a retry that could
-        // duplicate a write.
-        let may_be_write = author != Author::Server && operation == Operation::Unknown;
-        let invites_retry = !matches!(verdict.advice(), Advice::FIX_REQUEST | Advice::CONTINUE);
-        let needs_care = self.write_in_doubt && may_be_write && invites_retry;
-        self.caveat = if needs_care {
-            IDEMPOTENT_ONLY.to_owned()
-        } else {
-            String::new()
-        };
-        (self.write, self.write_in_doubt) = (String::new(), false);
-        self
-    }
-
-    /// Removes any claim that nothing was written, for a code that is only a guess.
-    #[must_use]
-    pub fn for_guess(mut self) -> Answer {
+    pub fn without_reassurance(mut self) -> Answer {
         if self.verdict.effect() == Effect::NotApplied {
             self.write.clear();
-        } else if self.has_reasons() && !self.write.is_empty() {
+        } else if self.has_reasons() {
             self.verdict = self.verdict.with_doubt(Doubt::UNKNOWN);
             self.write = self.describe_write();
             if self.caveat == INFERRED_REASONS {
@@ -328,14 +263,14 @@ impl Answer {
         let sentence = match (verdict.effect(), self.mentions) {
             (Effect::NotApplied, _) if self.is_inferred => INFERRED,
             (Effect::MaybeApplied, _) if verdict.advice() == Advice::CONTINUE => {
-                "If you stop now, your write may have been applied."
+                "If this was a write and you stop now, it may have been applied."
             }
-            (Effect::None, _) | (Effect::MaybeApplied, Mentions::Effect) => "",
-            (Effect::Applied, _) => "Your write was applied.",
-            (Effect::MaybeApplied, Mentions::Verification) => "Your write may have been applied.",
-            (Effect::MaybeApplied, _) => {
-                "Your write may have been applied: verify it before retrying."
+            (Effect::None, _) => "",
+            (Effect::Applied, _) => "If this was a write, it was applied.",
+            (Effect::MaybeApplied, Mentions::Nothing) => {
+                "If this was a write, it may have been applied. Verify it before retrying."
             }
+            (Effect::MaybeApplied, _) => "If this was a write, it may have been applied.",
             _ if verdict.advice() == Advice::REDO && verdict.lost() == Lost::TRANSACTION => {
                 "Nothing was written. Do not retry this statement by itself."
             }
@@ -346,10 +281,11 @@ impl Answer {
     }
 }
 
-const INFERRED: &str = "The write was probably not applied (inferred, not verified).";
+const INFERRED: &str = "If this was a write, it was probably not applied (inferred, not verified).";
 const INFERRED_REASONS: &str = "The effect on the write is inferred, not verified.";
 const VERIFY_IF_POSSIBLE: &str = " If that is possible, verify the write before retrying.";
-const IDEMPOTENT_ONLY: &str = "Retry the operation only if it is idempotent.";
+const FACTS_DECIDE: &str =
+    "The effect on a write reflects the facts of this call; the rest describes the code alone.";
 const UNLISTED: &str = "this code is not in the table of its domain";
 const UNLISTED_ADVICE: &str = "look it up in the documentation of your release or vendor, and verify any write before retrying";
 
@@ -360,113 +296,6 @@ impl fmt::Display for Answer {
             write!(f, "{}{text}", if i > 0 { " " } else { "" })?;
         }
         Ok(())
-    }
-}
-
-/// Truncates `text` before a clause that attributes the error to an earlier write attempt.
-fn before_earlier_attempt(text: &str) -> &str {
-    let mention = ["earlier attempt", "a retried "]
-        .iter()
-        .find_map(|words| text.find(words));
-    &text[..mention
-        .and_then(|at| text[..at].rfind(", "))
-        .unwrap_or(text.len())]
-}
-
-/// Removes a final clause that speculates about the write, such as `, and it may have been stored`.
-fn before_doubt(summary: &str) -> &str {
-    const CONJUNCTIONS: &[&str] = &[
-        ", and ",
-        ", but ",
-        ", so ",
-        ", which ",
-        ", though ",
-        " and ",
-    ];
-    const GUESSES: &[&str] = &[
-        ", possibly after ",
-        ", perhaps after ",
-        ", perhaps because an earlier ",
-        ", possibly while ",
-    ];
-    let hedged = || {
-        CONJUNCTIONS
-            .iter()
-            .find_map(|word| summary[..summary.find(" may ")? + 1].rfind(word))
-    };
-    let end = GUESSES
-        .iter()
-        .find_map(|words| summary.find(words))
-        .or_else(hedged);
-    &summary[..end.unwrap_or(summary.len())]
-}
-
-/// Truncates `advice` before the clause about verifying the write. Returns `""` if that clause
-/// comes first or is not found.
-fn before_verification(advice: &str) -> &str {
-    const OPENINGS: &[&str] = &[
-        "verify",
-        "read back",
-        "read it back",
-        "check whether",
-        "check what",
-    ];
-    let lower = advice.to_ascii_lowercase();
-    let start = OPENINGS
-        .iter()
-        .filter_map(|opening| lower.find(opening))
-        .min()
-        .unwrap_or(0);
-    advice[..start]
-        .rfind([',', ';'])
-        .map_or("", |end| &advice[..end])
-}
-
-/// Returns advice that depends only on the verdict and does not assume a write.
-fn general_advice(verdict: Verdict) -> &'static str {
-    match (verdict.advice(), verdict.lost()) {
-        (Advice::RECONNECT, Lost::SESSION) => {
-            "Open a new session, and recreate what the old one owned."
-        }
-        (Advice::RECONNECT, Lost::HANDLE) => "Create a new client.",
-        (Advice::RECONNECT, _) => "Reconnect, unless the client does so itself.",
-        (Advice::REFRESH, _) => "Refresh the metadata or find the current leader.",
-        (Advice::BACKOFF | Advice::RETRY_NOW, _) => {
-            "If this persists, check the server's log and the network."
-        }
-        (Advice::REDO, _) => "Read the current state again.",
-        _ => "Check the rest of the message and the preceding log lines for the reason.",
-    }
-}
-
-/// Returns advice for a server operator about an error from which clients and peers normally
-/// recover.
-fn operator_advice(kind: Kind) -> &'static str {
-    match kind {
-        Kind::SESSION_EXPIRED => {
-            "If this recurs, check that client for pauses, crashes and network problems."
-        }
-        Kind::CONNECTION_LOST | Kind::CLOSED | Kind::UNAVAILABLE => {
-            "If this persists, check that the other end is running and reachable, and read its log."
-        }
-        Kind::NOT_LEADER
-        | Kind::NO_LEADER
-        | Kind::LEADERSHIP_LOST
-        | Kind::NO_QUORUM
-        | Kind::STALE_METADATA => {
-            "This is expected while servers restart or leadership moves. If it persists, check that all servers are \
-             running and can reach each other."
-        }
-        Kind::TIMEOUT => {
-            "If this recurs, check the load, disk latency and network of the servers involved."
-        }
-        Kind::THROTTLED | Kind::EXHAUSTED | Kind::QUOTA_EXCEEDED => {
-            "If this recurs, find what consumes the resource, or raise the limit."
-        }
-        Kind::BUSY | Kind::CONFLICT | Kind::ABORTED => {
-            "If this is frequent, find the clients that compete for the same data."
-        }
-        _ => "If this recurs, check the preceding lines of this server's log.",
     }
 }
 
@@ -515,6 +344,8 @@ pub const fn advice(advice: Advice) -> &'static str {
 
 #[cfg(test)]
 mod tests {
+    use derrno::Kind;
+
     use super::*;
 
     fn rows(effect: Effect) -> impl Iterator<Item = derrno::Row> {
@@ -551,39 +382,16 @@ mod tests {
     /// Omitting the warning could lead to a lost or duplicate write.
     #[test]
     fn no_cause_hides_that_a_write_is_in_doubt() {
-        for row in rows(Effect::MaybeApplied).filter(|row| !is_between_servers(row.status())) {
-            let bare = Answer::for_code(row.status());
-            let answer = with_cause(bare.clone().in_context(Author::Client, Operation::Write));
-            assert!(answer.write_in_doubt, "{}", row.status());
-            assert_eq!(
-                answer.write.is_empty(),
-                bare.write.is_empty(),
-                "{}: {answer}",
-                row.status()
-            );
-        }
-    }
-
-    /// This also catches a row whose `mentions` or `summary` column is missing.
-    #[test]
-    fn no_row_warns_about_a_write_after_a_read() {
-        let mut wrong = Vec::new();
         for row in rows(Effect::MaybeApplied) {
-            let answer = Answer::for_code(row.status()).in_context(Author::Client, Operation::Read);
-            let text = answer.to_string().to_lowercase();
-            let warns = [
-                "any write",
-                "verify the write",
-                "may have been applied",
-                "may have been stored",
-                "earlier attempt",
-                "a retried",
-            ];
-            if answer.write_in_doubt || warns.iter().any(|words| text.contains(words)) {
-                wrong.push(format!("{}: {answer}", row.status()));
+            let bare = Answer::for_code(row.status());
+            for answer in [
+                with_cause(bare.clone()),
+                bare.clone().without_reassurance(),
+                bare,
+            ] {
+                assert!(!answer.write.is_empty(), "{}: {answer}", row.status());
             }
         }
-        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 
     #[test]
@@ -606,42 +414,35 @@ mod tests {
 
     #[test]
     fn a_known_reason_is_always_stated() {
-        for row in rows(Effect::MaybeApplied).filter(|row| !is_between_servers(row.status())) {
+        for row in rows(Effect::MaybeApplied) {
             let (answer, doubt) = (Answer::for_code(row.status()), row.verdict().doubt());
             if doubt != Doubt::UNKNOWN && row.verdict().advice() != Advice::CONTINUE {
                 assert!(
                     answer.write.starts_with(&doubt.to_string()),
                     "{row:?}: {answer}"
                 );
-                let guess = answer.for_guess().to_string();
-                assert!(!guess.contains("Nothing was written"), "{row:?}: {guess}");
+                let text = answer.without_reassurance().to_string();
+                assert!(!text.contains("Nothing was written"), "{row:?}: {text}");
             }
         }
     }
 
     #[test]
-    fn the_answer_agrees_with_the_facts() {
-        for row in rows(Effect::MaybeApplied).filter(|row| !is_between_servers(row.status())) {
-            let answer = Answer::for_code(row.status().with(Facts::NOT_SENT));
-            let text = answer.to_string();
-            let warns = [
-                "verify any write",
-                "may have been applied",
-                "may have been stored",
-            ];
-            assert!(!answer.write_in_doubt, "{row:?}");
-            assert!(
-                !warns.iter().any(|words| text.contains(words)),
-                "{row:?}: {text}"
-            );
-            assert_eq!(answer.candidates, Answer::for_code(row.status()).candidates);
-        }
-        for row in rows(Effect::NotApplied).filter(|row| !is_between_servers(row.status())) {
-            let answer = Answer::for_code(row.status().with(Facts::RESENT));
-            assert!(
-                answer.write_in_doubt && !answer.write.is_empty(),
-                "{row:?}: {answer}"
-            );
+    fn facts_change_the_effect_but_not_the_advice() {
+        for (effect, fact, is_settled) in [
+            (Effect::MaybeApplied, Facts::NOT_SENT, true),
+            (Effect::NotApplied, Facts::RESENT, false),
+        ] {
+            for row in rows(effect) {
+                let answer = Answer::for_code(row.status().with(fact));
+                assert!(!answer.write.is_empty(), "{row:?}");
+                assert_eq!(
+                    answer.write.starts_with("Nothing was written."),
+                    is_settled,
+                    "{row:?}"
+                );
+                assert_eq!(answer.then, Answer::for_code(row.status()).then);
+            }
         }
     }
 

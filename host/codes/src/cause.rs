@@ -1,6 +1,6 @@
 //! Common causes of a code, and how to recognize them in a log line.
 
-use crate::context::Platform;
+use crate::platform::Platform;
 use crate::unescape::Unescaped;
 
 /// One reason why a code occurs, and how to fix the problem.

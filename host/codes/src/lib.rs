@@ -15,7 +15,6 @@ mod answer;
 mod builtin;
 mod cause;
 mod client;
-mod context;
 pub mod csv;
 #[cfg(feature = "all")]
 pub mod custom;
@@ -25,6 +24,7 @@ mod field;
 #[rustfmt::skip]
 mod generated;
 mod model;
+mod platform;
 mod unescape;
 #[cfg(feature = "all")]
 pub mod words;
@@ -41,10 +41,8 @@ pub use {
 
 pub use cause::{Cause, CauseGroup};
 pub use client::Client;
-pub use context::{Author, Operation, Platform, is_between_servers};
 pub use evidence::{Evidence, Review};
 pub use field::{Field, FieldType};
-pub use model::{
-    Context, Definition, Details, Domain, Hint, Mentions, Range, RowDecl, Space, Unlisted,
-};
+pub use model::{Context, Definition, Details, Domain, Mentions, Range, RowDecl, Space, Unlisted};
+pub use platform::Platform;
 pub use unescape::Unescaped;

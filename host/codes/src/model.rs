@@ -3,7 +3,7 @@
 use std::ops::{Deref, RangeInclusive};
 
 use derrno::internal::Errno;
-use derrno::{Facts, Kind, Verdict};
+use derrno::{Kind, Verdict};
 
 use crate::client::Client;
 use crate::evidence::Evidence;
@@ -28,8 +28,6 @@ pub struct Domain {
     pub classes: &'static str,
     /// The named contexts.
     pub contexts: &'static [Context],
-    /// The phrases from which the log analyzer infers facts about a call.
-    pub hints: &'static [Hint],
     /// Whether the error message alone identifies a code, so that text rules ignore the number.
     pub text_identifies_code: bool,
     /// Whether a code's context is the HTTP-like status that accompanies the code.
@@ -61,7 +59,6 @@ impl Domain {
             source: "",
             classes: "",
             contexts: &[],
-            hints: &[],
             text_identifies_code: false,
             status_is_context: false,
             unlisted: &[],
@@ -107,24 +104,9 @@ pub struct Context {
     pub label: &'static str,
     /// The documentation for the constant.
     pub description: &'static str,
-    /// The facts that the log analyzer adds when a line shows this context.
-    pub facts: Facts,
     /// Lower-case patterns by which the log analyzer identifies the context. A pattern that ends in
     /// `: ` is the name of a call, as printed by `perror` and Go, and matches only directly before
     /// the code's message.
-    pub patterns: &'static [&'static str],
-}
-
-/// Phrases in a log line that suggest facts about the call. No library or binding uses them.
-pub struct Hint {
-    /// The facts.
-    pub facts: Facts,
-    /// The numbers that the hint applies to. Empty for all numbers.
-    pub natives: &'static [i32],
-    /// The lower-case words that begin each error of the domain, or `""`. If a line has them twice,
-    /// one error quotes another, and the hint may describe either call, so it is not applied.
-    pub unless_repeated: &'static str,
-    /// Lower-case patterns, like those of a [`Context`].
     pub patterns: &'static [&'static str],
 }
 

@@ -57,15 +57,6 @@ impl Dictionary {
         let numbers: Vec<_> = forms
             .flat_map(|form| NumberFormat::matching(form, filter))
             .collect();
-        Dictionary::index(filter, phrases, numbers)
-    }
-
-    /// Indexes only the system names.
-    pub(crate) fn system_names_only(filter: &Filter) -> Dictionary {
-        Dictionary::index(filter, Vec::new(), Vec::new())
-    }
-
-    fn index(filter: &Filter, phrases: Vec<Phrase>, numbers: Vec<NumberFormat>) -> Dictionary {
         let mut entries = Vec::new();
         for_each_literal(&phrases, &numbers, |literal, pattern| {
             if filter.may_contain(literal.as_bytes()) {

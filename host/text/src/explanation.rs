@@ -2,10 +2,10 @@
 //! contains evidence.
 
 use derrno::{Advice, Domain, Effect, Kind, Status};
-use derrno_codes::{Answer, Author, Cause, Client, Diagnosis, Operation, Platform, Unescaped};
+use derrno_codes::{Answer, Cause, Client, Diagnosis, Platform, Unescaped};
 
-use crate::context::{LineContext, platform, platform_advice};
 use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
+use crate::platform::{platform, platform_advice};
 
 /// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a
 /// higher-level error.
@@ -13,8 +13,7 @@ const UNDERLYING_DOMAINS: &[Domain] =
     &[Domain::ERRNO, Domain::GAI, Domain::X509, Domain::TLS_ALERT];
 
 impl Meaning {
-    /// Explains the code or notice without a log event as context. The explanation always includes
-    /// the effect on a write.
+    /// Explains the code or notice without a log event as context.
     #[must_use]
     pub fn answer(self) -> Answer {
         match self {
@@ -26,33 +25,26 @@ impl Meaning {
 
 impl Finding {
     /// Explains the finding in the context of its log event. `others` contains the remaining
-    /// findings in that event.
+    /// findings in that event. The event selects the causes, but never changes the verdict.
     ///
     /// ```
-    /// let line = "java.io.IOException: Packet len10350856 is out of range!";
+    /// let line = "INSERT INTO jobs failed: leadership lost (10506)";
     /// let found = derrno_text::recognise(line.as_bytes());
     /// let answer = found[0].answer(&found[1..], line);
-    /// assert!(answer.cause.is_some() && !answer.write_in_doubt);
+    /// assert_eq!(answer.write, "If this was a write, it may have been applied.");
     /// ```
     #[must_use]
     pub fn answer<'a>(&self, others: impl IntoIterator<Item = &'a Finding>, event: &str) -> Answer {
-        let context = LineContext::from_event(event.as_bytes(), self);
-        let platform = platform(&Unescaped::new(event.as_bytes()).bytes);
-        let answer = self.code().map_or_else(
-            || self.meaning.answer(),
-            |code| Answer::on_platform(code, platform),
-        );
-        let mut answer = answer.in_context(context.author, context.operation);
         let Some(code) = self.code() else {
-            return answer;
+            return self.meaning.answer();
         };
-        // If the code is only a guess, do not claim that the write was not applied.
+        let platform = platform(&Unescaped::new(event.as_bytes()).bytes);
+        let mut answer = Answer::on_platform(code, platform);
         if self.confidence == Confidence::Possible {
-            answer = answer.for_guess();
+            answer = answer.without_reassurance();
         }
         if let Some(advice) = platform.and_then(|platform| platform_advice(platform, code)) {
             advice.clone_into(&mut answer.then);
-            answer.caveat.clear();
         }
         answer.note = self.note(code, platform, event);
         // The common causes of errno codes assume a Unix system.
@@ -98,9 +90,9 @@ impl Finding {
         if let Some(specific) = specific.filter(|_| is_broad) {
             matches[..=specific].rotate_right(1);
         }
-        // If the code is only a guess, its cause cannot be certain either.
-        let is_guess = self.confidence == Confidence::Possible;
-        if let Some(cause) = confirmed_cause(code, platform, &matches).filter(|_| !is_guess) {
+        // If the code is only possible, its cause cannot be certain either.
+        let is_uncertain = self.confidence == Confidence::Possible;
+        if let Some(cause) = confirmed_cause(code, platform, &matches).filter(|_| !is_uncertain) {
             return answer.because(Diagnosis::new(cause, true), cause.harmless);
         }
         if let Some((cause, replaces_advice)) =
@@ -274,8 +266,7 @@ fn underlying_cause(code: Status) -> Option<Diagnosis> {
         || verdict.kind() == Kind::UNAVAILABLE;
     // Omit "nothing was sent" from the summary. It is true for this connection, but not necessarily
     // for the request.
-    let Answer { summary, then, .. } =
-        Answer::for_code(code).in_context(Author::Unknown, Operation::Connect);
+    let Answer { summary, then, .. } = Answer::for_code(code);
     let fix = then.trim_end_matches('.').to_owned();
     (is_persistent && !fix.is_empty()).then_some(Diagnosis {
         summary,

@@ -71,37 +71,6 @@ impl Filter {
         }
         true
     }
-
-    /// Returns `false` if the line is definitely not a fuzzy match for `pattern`. A fuzzy match
-    /// requires at least three words. One word may be missing from the line if the pattern has six
-    /// or more words.
-    pub(crate) fn may_resemble(&self, pattern: &str) -> bool {
-        let Some(bits) = &self.bits else { return true };
-        let pattern = pattern.as_bytes();
-        let (mut run, mut words, mut is_variable) = (0, 0, false);
-        let mut missing_word = None;
-        for (at, byte) in pattern.iter().enumerate() {
-            // `OutOfMemory` counts as three words, and `HTTPError` as two.
-            let is_lower = |at: usize| pattern.get(at).is_some_and(u8::is_ascii_lowercase);
-            match byte {
-                b'a'..=b'z' | b'0'..=b'9' | 0x80.. => run += 1,
-                b'A'..=b'Z' if is_lower(at + 1) || is_lower(at.wrapping_sub(1)) => run = 1,
-                b'A'..=b'Z' => run += 1,
-                b'{' | b'}' => (run, is_variable) = (0, !is_variable),
-                _ => run = 0,
-            }
-            words += usize::from(run == 1 && !is_variable);
-            if run >= GRAM
-                && missing_word != Some(words)
-                && !is_variable
-                && !is_set(bits, &pattern[at + 1 - GRAM..=at])
-                && missing_word.replace(words).is_some()
-            {
-                return false;
-            }
-        }
-        words >= if missing_word.is_some() { 6 } else { 3 }
-    }
 }
 
 fn is_set(bits: &[u64], gram: &[u8]) -> bool {

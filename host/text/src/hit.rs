@@ -3,8 +3,7 @@
 use std::cell::OnceCell;
 use std::ops::Range;
 
-use derrno::{Domain, Effect, Facts, Status};
-use derrno_codes::Hint;
+use derrno::{Domain, Status};
 
 use crate::codes;
 use crate::domains::Domains;
@@ -143,79 +142,40 @@ impl<'a> Hit<'a> {
         })
     }
 
-    /// Returns a code with the context and the facts that the line indicates. A context is added
-    /// only if it selects a row, and facts only if they change the verdict.
+    /// Returns the code in the first context that has a row and that the line indicates. Facts
+    /// about the call are never inferred.
     pub(crate) fn refine(&self, code: Status) -> Status {
-        let domain = derrno_codes::domain(code.domain().name());
-        let contexts = domain.map_or(&[][..], |domain| domain.contexts);
-        let hints = domain.map_or(&[][..], |domain| domain.hints);
-        let variants = groups::for_domain(code.domain()).variants.iter();
-        let variants = variants.filter(|variant| variant.domain == code.domain());
-        // Returns the first context that is of interest and that the line indicates.
-        let indicated = |is_wanted: &dyn Fn(u16) -> bool| {
-            let by_condition = variants.clone().filter(|variant| {
-                is_wanted(variant.context)
-                    && variant
-                        .conditions
-                        .iter()
-                        .any(|condition| self.holds(*condition))
-            });
-            let by_pattern = contexts.iter().filter(|context| {
-                is_wanted(context.number) && self.has_pattern(code.domain(), context.patterns)
-            });
-            by_condition
-                .map(|variant| variant.context)
-                .chain(by_pattern.map(|context| context.number))
-                .next()
-        };
-        let has_row = |context: u16| {
-            code.with_context_number(context)
-                .row()
-                .is_some_and(|row| row.context_number() == context)
-        };
-        let code = match code.context_number() {
-            0 => code.with_context_number(indicated(&has_row).unwrap_or(0)),
-            _ => code,
-        };
-        if code.verdict().effect() != Effect::MaybeApplied {
+        if code.context_number() != 0 {
             return code;
         }
-        let facts_of = |number: u16| {
-            let context = contexts.iter().find(|context| context.number == number);
-            context.map_or(Facts::NONE, |context| context.facts)
+        let has_row = |context: u16| {
+            let row = code.with_context_number(context).row();
+            row.is_some_and(|row| row.context_number() == context)
         };
-        let context = match code.context_number() {
-            0 => indicated(&|context| facts_of(context) != Facts::NONE).unwrap_or(0),
-            context => context,
-        };
-        let hinted = hints.iter().filter(|hint| self.has_hint(code, hint));
-        hinted.fold(code.with(facts_of(context)), |code, hint| {
-            code.with(hint.facts)
-        })
+        let variants = groups::for_domain(code.domain()).variants.iter();
+        let by_condition = variants
+            .filter(|variant| variant.domain == code.domain() && has_row(variant.context))
+            .filter(|variant| variant.conditions.iter().any(|one| self.holds(*one)))
+            .map(|variant| variant.context);
+        let by_pattern = derrno_codes::domain(code.domain().name())
+            .into_iter()
+            .flat_map(|domain| domain.contexts)
+            .filter(|context| !context.patterns.is_empty() && has_row(context.number))
+            .filter(|context| self.has_pattern(context.patterns))
+            .map(|context| context.number);
+        code.with_context_number(by_condition.chain(by_pattern).next().unwrap_or(0))
     }
 
-    fn has_hint(&self, code: Status, hint: &Hint) -> bool {
-        let is_nested = || {
-            let mut errors = memchr::memmem::find_iter(&self.line.lower, hint.unless_repeated);
-            !hint.unless_repeated.is_empty() && errors.nth(1).is_some()
-        };
-        (hint.natives.is_empty() || hint.natives.contains(&code.native()))
-            && self.has_pattern(code.domain(), hint.patterns)
-            && !is_nested()
-    }
-
-    /// Returns whether the line matches one of the patterns of a context or a hint.
-    fn has_pattern(&self, domain: Domain, patterns: &'static [&'static str]) -> bool {
+    /// Returns whether the line matches one of the patterns of a context.
+    fn has_pattern(&self, patterns: &[&str]) -> bool {
+        // An event can describe several calls, such as a failed read followed by a refused connect,
+        // so search only this line and its stack frames.
+        let own = String::from_utf8_lossy(self.line.with_frames(self.span.start));
         patterns
             .iter()
             .any(|pattern| match pattern.ends_with(": ") {
                 true => ends_with_call(self.line.slice(0..self.span.start), pattern),
-                // A stack trace can contain several system calls, such as a failed read followed by a
-                // refused connect, so search only this line and its stack frames.
-                false if domain == Domain::ERRNO => {
-                    has_any(self.line.with_frames(self.span.start), &[pattern])
-                }
-                false => self.line.mentions(std::slice::from_ref(pattern)),
+                false => own.contains(pattern),
             })
     }
 
@@ -300,7 +260,7 @@ impl<'a> Hit<'a> {
             Condition::Hosted => {
                 named.hosted.intersects(self.domain())
                     || Domains::from_slice(&[Domain::ESP, Domain::ERRNO]).intersects(self.domain())
-                        && crate::context::has_esp_prefix(line.bytes)
+                        && crate::platform::has_esp_prefix(line.bytes)
             }
             Condition::AnyNamed => !named.domains.union(named.hosted).is_empty(),
             Condition::OtherNamed => named.others,
@@ -535,14 +495,16 @@ fn is_specific_enough(phrase: &Phrase) -> bool {
     phrase.stats.is_distinctive() || is_fixed || is_long
 }
 
-/// Returns whether `text` ends with the name of a call, ignoring case. The name must start at a
-/// word boundary, so `connect: ` does not match `disconnect: `.
+/// Returns whether `text` ends with the name of a call, ignoring case. The call must not be the end
+/// of another name, so `connect: ` matches neither `disconnect: ` nor `orders.connect: `.
 fn ends_with_call(text: &[u8], call: &str) -> bool {
     let start = text.len().checked_sub(call.len());
     start.is_some_and(|start| {
         let (before, end) = text.split_at(start);
         end.eq_ignore_ascii_case(call.as_bytes())
-            && !before.last().is_some_and(u8::is_ascii_alphabetic)
+            && !before
+                .last()
+                .is_some_and(|b| b.is_ascii_alphabetic() || b"./-".contains(b))
     })
 }
 

@@ -17,13 +17,14 @@
 //!
 //! Evidence is ranked from most to least specific: extended number, number, name, message text,
 //! exception class, status. A bare number in prose is not treated as an error code. A generic
-//! message matches only if the line also identifies the system; otherwise, [`guess()`] can provide
-//! a best guess for a human reader. Colour codes, JSON escapes and HTML escapes do not prevent a
-//! match. Lines may have any length and may contain NULs or invalid UTF-8.
+//! message matches only if the line also identifies the system. Color codes, JSON escapes and HTML
+//! escapes do not prevent a match. Lines may have any length and may contain NULs or invalid UTF-8.
+//!
+//! The results are for people. Do not base a retry on them: classify the client's error with the
+//! `derrno` crate instead.
 #![forbid(unsafe_code)]
 
 mod codes;
-mod context;
 mod derived;
 mod dictionary;
 mod domains;
@@ -36,15 +37,13 @@ mod finding;
 mod findings;
 mod form;
 mod groups;
-mod guess;
 mod hit;
-mod keywords;
 mod line;
 mod literals;
 mod notice;
 mod number_formats;
-mod operation;
 mod phrases;
+mod platform;
 mod readers;
 mod recognise;
 mod row_texts;
@@ -61,11 +60,8 @@ mod generated {
     pub(crate) mod translations;
 }
 
-pub use context::LineContext;
-pub use derrno_codes::{Author, Operation};
 pub use event::last_event;
 pub use finding::{Confidence, Evidence, Finding, Meaning};
-pub use guess::guess;
 pub use notice::Notice;
 pub use recognise::{Recogniser, recognise};
 pub use scan::Scanner;

@@ -85,6 +85,20 @@ pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
     })
 }
 
+/// Strips a prefix that matches `layout`, in which `#` matches a number. Returns `None` if there is
+/// no such prefix.
+pub(crate) fn strip_layout<'a>(text: &'a [u8], layout: &str) -> Option<&'a [u8]> {
+    layout
+        .bytes()
+        .try_fold(text, |rest, expected| match expected {
+            b'#' => {
+                let digits = rest.iter().take_while(|byte| byte.is_ascii_digit()).count();
+                (digits > 0).then(|| &rest[digits..])
+            }
+            _ => rest.strip_prefix(&[expected]),
+        })
+}
+
 fn is_blank(byte: u8) -> bool {
     byte.is_ascii_whitespace() || byte == 0
 }

@@ -16,40 +16,18 @@ use crate::stopwords::TextStats;
 
 /// Returns the phrases that pass the filter. The result may include a few false positives.
 pub(crate) fn matching(filter: &Filter) -> Vec<Phrase> {
-    collect(&|pattern| filter.may_match(pattern), Some(filter))
-}
-
-/// Returns the error messages that pass [`Filter::may_resemble`]. Code names are not included.
-pub(crate) fn fuzzy_candidates(filter: &Filter) -> Vec<Phrase> {
-    collect(
-        &|text| {
-            filter.may_resemble(text)
-                || strip_trailing_placeholder(text).is_some_and(|text| filter.may_resemble(text))
-        },
-        None,
-    )
-}
-
-/// A cheap predicate that determines whether to build the phrase for a pattern.
-type PatternFilter<'a> = &'a dyn Fn(&str) -> bool;
-
-fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phrase> {
     let mut phrases = Vec::new();
     for table in codes::tables() {
         let system = groups::for_domain(table.domain());
         // Some forms contain the row's number but not its name, such as `503 Server Error`.
         let is_nameless = |form: &NameForm| !form.prints.contains("{name}");
-        let every_name = name_filter.is_some_and(|filter| {
-            system
-                .names
-                .iter()
-                .any(|form| is_nameless(form) && filter.may_match(form.prints))
-        });
+        let every_name = system
+            .names
+            .iter()
+            .any(|form| is_nameless(form) && filter.may_match(form.prints));
         for row in table.rows() {
-            add_texts(&row, system, accepts, &mut phrases);
-            if let Some(filter) =
-                name_filter.filter(|_| row.context_number() == 0 && !row.verdict().is_ok())
-            {
+            add_texts(&row, system, filter, &mut phrases);
+            if row.context_number() == 0 && !row.verdict().is_ok() {
                 let names = codes::names(&row)
                     .filter(|name| every_name || filter.may_contain(name.as_bytes()));
                 names.for_each(|name| add_name(&row, name, system, filter, &mut phrases));
@@ -65,7 +43,7 @@ fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phra
                     Meaning::Status(message.code),
                     system,
                     message.rules,
-                    accepts,
+                    filter,
                     &mut phrases,
                 );
                 phrases[start..]
@@ -80,7 +58,7 @@ fn collect(accepts: PatternFilter<'_>, name_filter: Option<&Filter>) -> Vec<Phra
             Meaning::Notice(notice),
             group,
             rules,
-            accepts,
+            filter,
             &mut phrases,
         );
     }
@@ -93,14 +71,14 @@ fn add_pattern(
     meaning: Meaning,
     group: &'static Group,
     rules: Rules,
-    accepts: PatternFilter<'_>,
+    filter: &Filter,
     phrases: &mut Vec<Phrase>,
 ) {
     let others = openssl_variants(pattern);
     for text in [pattern]
         .into_iter()
         .chain(others.iter().map(String::as_str))
-        .filter(|text| accepts(text))
+        .filter(|text| filter.may_match(text))
     {
         let phrase = Phrase::from_pattern(text, meaning, None, group, rules);
         phrases.extend(phrase.map(|phrase| Phrase {
@@ -158,12 +136,7 @@ fn applies_to(domains: &[Domain], row: &Row) -> bool {
     domains.is_empty() || domains.contains(&row.status().domain())
 }
 
-fn add_texts(
-    row: &Row,
-    system: &'static Group,
-    accepts: PatternFilter<'_>,
-    phrases: &mut Vec<Phrase>,
-) {
+fn add_texts(row: &Row, system: &'static Group, filter: &Filter, phrases: &mut Vec<Phrase>) {
     let derived = (system.derived)(row);
     let printed = codes::prints(row)
         .iter()
@@ -185,7 +158,7 @@ fn add_texts(
         } else {
             &form.prints.replace("{text}", text)
         };
-        if !accepts(text) {
+        if !filter.may_match(text) {
             continue;
         }
         if is_plain && is_class(text) {

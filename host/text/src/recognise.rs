@@ -149,16 +149,6 @@ impl Recogniser {
             .map(String::as_str)
     }
 
-    /// Returns the domains of the systems mentioned in a line. `filter` must have been built from
-    /// the same line.
-    pub(crate) fn named_domains(line: &[u8], filter: &Filter) -> Domains {
-        let systems = Recogniser {
-            dictionary: Dictionary::system_names_only(filter),
-            literals: OnceLock::new(),
-        };
-        systems.look_up(&Line::new(line)).0.domains
-    }
-
     fn recognise_window(&self, bytes: &[u8]) -> Vec<Finding> {
         let line = Line::new(bytes);
         let (named, mut hits) = self.look_up(&line);
@@ -368,7 +358,7 @@ fn add_finding(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Findin
 }
 
 /// Returns the finding for a code that was parsed from the line rather than matched by a phrase.
-pub(crate) fn code_finding(
+fn code_finding(
     code: Status,
     span: Range<usize>,
     evidence: Evidence,

@@ -45,7 +45,7 @@ const STOPWORDS: &[&str] = &[
 const LEADER_WORDS: &[&str] = &["leader", "leadership"];
 
 /// Returns `true` if `word` is a stopword, ignoring case.
-pub(crate) fn is_stopword(word: &str) -> bool {
+fn is_stopword(word: &str) -> bool {
     static ALL: LazyLock<HashSet<&str>> = LazyLock::new(|| STOPWORDS.iter().copied().collect());
     match word.bytes().any(|byte| byte.is_ascii_uppercase()) {
         true => ALL.contains(word.to_ascii_lowercase().as_str()),

@@ -8,8 +8,7 @@ use std::ops::Range;
 
 use memchr::memmem;
 
-use crate::context::strip_layout;
-use crate::line::{byte_set, lower_case};
+use crate::line::{byte_set, lower_case, strip_layout};
 
 /// The maximum path length to examine. This bounds the work for a line that repeats a key many
 /// times.
@@ -258,7 +257,7 @@ fn quoted(line: &[u8], at: usize) -> Option<Range<usize>> {
 }
 
 /// Returns the span of a Common Log Format timestamp, such as `[10/Oct/2026:13:55:36 +0000] `.
-pub(crate) fn access_log_time(line: &[u8]) -> Option<Range<usize>> {
+fn access_log_time(line: &[u8]) -> Option<Range<usize>> {
     memchr::memchr_iter(b'[', &line[..line.len().min(1024)]).find_map(|open| {
         let year = strip_layout(&line[open..], "[#/")?.get(3..)?;
         let zone = strip_layout(year, "/#:#:#:#").or_else(|| strip_layout(year, "/# #:#:#"))?;

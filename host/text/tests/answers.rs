@@ -1,29 +1,15 @@
 //! Tests that an explanation only makes claims that are supported by the log line.
 
-use derrno::{Domain, Facts, Status};
+use derrno::{Domain, Effect, Facts, Status};
 use derrno_codes::{Answer, Platform};
-use derrno_text::{Author, LineContext, Operation, Recogniser};
+use derrno_text::Recogniser;
 
-fn answer(line: &str) -> (Option<Status>, LineContext, Answer) {
+fn answer(line: &str) -> (Option<Status>, Answer) {
     let found = Recogniser::shared().recognise(line.as_bytes());
     let best = found
         .first()
         .unwrap_or_else(|| panic!("nothing found in: {line}"));
-    let (context, answer) = (
-        LineContext::from_event(line.as_bytes(), best),
-        best.answer(&found[1..], line),
-    );
-    assert_eq!(
-        answer.write_in_doubt,
-        best.write_in_doubt(line.as_bytes()),
-        "{line}"
-    );
-    assert_eq!(
-        answer.write_in_doubt,
-        context.write_in_doubt(best.meaning),
-        "{line}"
-    );
-    (best.code(), context, answer)
+    (best.code(), best.answer(&found[1..], line))
 }
 
 fn code(text: &str) -> Option<Status> {
@@ -36,115 +22,69 @@ fn code(text: &str) -> Option<Status> {
 const LOSS: &str = "KeeperErrorCode = ConnectionLoss for /orders/delete";
 
 #[test]
-fn a_write_is_in_doubt_if_the_line_shows_one() {
-    for line in [
-        &format!("failed to create the order: {LOSS}"),
-        &format!(
-            "{LOSS}\n\tat org.apache.zookeeper.KeeperException.create(KeeperException.java:102)\n\tat org.apache.zookeeper.ZooKeeper.setData(ZooKeeper.java:1)"
-        ),
-        "Traceback (most recent call last):\n  File \"a.py\", line 3, in run\n    zk.create_async(path).get()\nkazoo.exceptions.ConnectionLoss",
-        r#"Post "https://api.test/orders": read tcp 10.0.0.1:1->10.0.0.2:443: read: connection reset by peer"#,
-        "INSERT INTO t SELECT 1: ERROR 2013 (HY000): Lost connection to MySQL server during query",
-        "publish failed: nats: timeout",
-        "nats: failed to publish message: nats: timeout",
-        "write /data/orders: no space left on device",
-        "DELETE /orders/7 failed: HTTP/1.1 404 Not Found",
-        "exec: SQLITE_IOERR_LEADERSHIP_LOST",
+fn the_name_of_a_table_or_subject_does_not_change_the_verdict() {
+    for error in [
+        LOSS,
+        "leadership lost (10506)",
+        "nats: timeout",
+        "org.apache.fluss.exception.TimeoutException: a",
+        "fauna: 503 time_out",
+        "Connection reset by peer",
+        "Permission denied",
+        "mbedtls_ssl_write returned -0x4e",
+        "mbedtls_ssl_read returned -0x6800",
+        "ERROR 2013 (HY000): Lost connection to MySQL server during query",
     ] {
-        assert!(answer(line).2.write_in_doubt, "{line}");
+        for template in [
+            "INSERT INTO @ failed",
+            "publish to orders.@",
+            "write /data/@",
+        ] {
+            for name in [
+                "jobs",
+                "handshake",
+                "connect",
+                "bind",
+                "login",
+                "get",
+                "amounts",
+            ] {
+                let line = format!("{}: {error}", template.replace('@', name));
+                let (code, answer) = answer(&line);
+                let code = code.expect("a code");
+                assert_eq!(code.facts(), Facts::NONE, "{line}");
+                assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{line}");
+                assert!(answer.write.contains("may have been applied"), "{line}");
+            }
+        }
     }
 }
 
 #[test]
-fn no_write_is_mentioned_unless_the_line_shows_one() {
-    for (operation, line) in [
-        (Operation::Unknown, LOSS),
-        (
-            Operation::Read,
-            &format!(
-                "{LOSS}\n\tat org.apache.zookeeper.KeeperException.create(KeeperException.java:102)\n\tat org.apache.zookeeper.ZooKeeper.getData(ZooKeeper.java:1)\n\tat a.B.create(B.java:1)"
-            ),
-        ),
-        (
-            Operation::Read,
-            r#"Get "https://api.test/create": read tcp 10.0.0.1:1->10.0.0.2:443: read: connection reset by peer"#,
-        ),
-        (
-            Operation::Read,
-            "SELECT a FROM t FOR UPDATE: ERROR 2013 (HY000): Lost connection to MySQL server during query",
-        ),
-        (
-            Operation::Read,
-            "WARN org.apache.fluss.client.lookup.LookupSender [] - Get error lookup response. Error: NOT_LEADER_OR_FOLLOWER",
-        ),
-        (
-            Operation::Connect,
-            "Could not connect through proxy p:5070, status code 503",
-        ),
-        (
-            Operation::Connect,
-            "Session 0x0 for server null, unexpected error, closing socket connection and attempting reconnect",
-        ),
-        (
-            Operation::Unknown,
-            "org.apache.fluss.exception.TimeoutException: a\n\tat org.apache.fluss.client.metadata.MetadataUpdater.checkAndUpdatePartitionMetadata(MetadataUpdater.java:192)",
-        ),
-        (
-            Operation::Unknown,
-            "write tcp 10.0.0.1:1->10.0.0.2:443: write: broken pipe",
-        ),
-        (
-            Operation::Unknown,
-            &format!("Error creating bean with name 'a': {LOSS}"),
-        ),
-        (
-            Operation::Unknown,
-            "POST /orders failed: HTTP/1.1 404 Not Found",
-        ),
-        (
-            Operation::Unknown,
-            "chdir(/a) failed: No such file or directory",
-        ),
-    ] {
-        let (_, context, answer) = answer(line);
-        assert_eq!(context.operation, operation, "{line}");
-        assert!(
-            !answer.write_in_doubt && !answer.to_string().contains("write"),
-            "{line}: {answer}"
+fn every_row_keeps_its_own_sentences_in_a_servers_log() {
+    let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
+    let codes = tables
+        .flat_map(|table| table.rows())
+        .map(|row| row.status());
+    for code in codes.filter(|code| !code.verdict().is_ok()) {
+        let (own, logged) = (
+            Answer::for_code(code),
+            answer(&format!("sshd[1]: {code}")).1,
         );
+        assert_eq!(logged.what, own.what, "{code}");
+        assert!(logged.write.starts_with(&own.write), "{code}");
+        // The fix for a confirmed cause may replace the advice.
+        assert!(logged.then == own.then || logged.cause.is_some(), "{code}");
     }
-}
-
-/// Without the caveat, a user might retry an in-doubt write and apply it twice.
-#[test]
-fn an_unknown_operation_gets_a_caveat_about_retrying() {
-    assert!(!answer(LOSS).2.caveat.is_empty());
-    assert!(answer(&format!("getChildren: {LOSS}")).2.caveat.is_empty());
-}
-
-#[test]
-fn server_logs_get_no_client_advice() {
-    for line in [
-        "2015-07-30 20:06:34,001 - INFO  [SessionTracker:ZooKeeperServer@325] - Expiring session 0x2, timeout of 10000ms exceeded",
-        "Cannot open channel to 2 at election address /10.10.34.12:3888",
-        r#"10.0.0.1 - - [10/Oct/2026:13:55:36 +0000] "POST /a HTTP/1.1" 504 7 "-" "curl""#,
-        "2026-11-26 09:00:00 UTC [7] FATAL:  terminating connection due to administrator command\n\tINSERT INTO t",
-        "Dec 10 11:03:53 a sshd[25457]: fatal: Write failed: Connection reset by peer",
-    ] {
-        let (code, context, answer) = answer(line);
-        assert_eq!(context.author, Author::Server, "{line}");
-        assert!(!answer.write_in_doubt && answer.write.is_empty(), "{line}");
-        let for_client =
-            Answer::for_code(code.expect("a code")).in_context(Author::Client, context.operation);
-        assert_ne!(answer.then, for_client.then, "{line}");
-    }
-    let quoted = "java.lang.RuntimeException: insert: org.apache.fluss.exception.TimeoutException: org.apache.fluss.server.A";
-    assert_ne!(answer(quoted).1.author, Author::Server);
+    let (found, bind) =
+        answer("sshd[1]: error: Bind to port 22 on 0.0.0.0 failed: Address already in use.");
+    assert_eq!(found.map(Status::native), Some(98));
+    assert!(bind.then.contains("port"), "{bind}");
 }
 
 #[test]
 fn a_cause_is_certain_only_if_the_line_proves_it() {
-    let proven = answer("java.io.IOException: Packet len10350856 is out of range!").2;
+    let proven = answer("java.io.IOException: Packet len10350856 is out of range!").1;
     assert!(
         proven
             .cause
@@ -157,7 +97,7 @@ fn a_cause_is_certain_only_if_the_line_proves_it() {
         "FlussRuntimeException: Leader not found for table bucket: TableBucket{tableId=3, bucket=5}",
         "mbedtls_ssl_write returns: error: [write():211]: (0XFFFFFFB2) UNKNOWN ERROR CODE (004E)",
     ] {
-        let answer = answer(line).2;
+        let answer = answer(line).1;
         assert!(
             answer.cause.is_none() && (1..=3).contains(&answer.candidates.len()),
             "{line}: {answer:?}"
@@ -169,7 +109,7 @@ fn a_cause_is_certain_only_if_the_line_proves_it() {
 fn a_failure_of_the_socket_below_tls_has_several_candidate_causes() {
     assert!(
         answer("mbedtls_ssl_write returned -0x4e")
-            .2
+            .1
             .candidates
             .len()
             > 1
@@ -180,7 +120,7 @@ fn a_failure_of_the_socket_below_tls_has_several_candidate_causes() {
 fn a_conclusive_match_outranks_a_longer_pattern() {
     let broad = "http2: server sent GOAWAY and closed the connection; LastStreamID=1, ErrCode=ENHANCE_YOUR_CALM";
     let line = format!(r#"{broad}, debug="too_many_pings""#);
-    let (code, _, answer) = answer(&line);
+    let (code, answer) = answer(&line);
     let expected = derrno_codes::cause_in(
         &code.and_then(Status::row).expect("a row"),
         "too_many_pings",
@@ -199,25 +139,25 @@ fn the_platform_determines_numbering_and_advice() {
         answer("E (412) sdmmc_cmd: sdmmc_card_init: send_scr returned 0x109").0,
         code("esp:0x109")
     );
-    let (found, _, esp) = answer("E (9120) example: Socket failed: errno 113");
+    let (found, esp) = answer("E (9120) example: Socket failed: errno 113");
     assert_eq!(found, code("errno:ECONNABORTED"));
     assert!(!esp.note.is_empty());
     assert_eq!(
         answer("FAILURE (9120) example: Socket failed: errno 113").0,
         code("errno:EHOSTUNREACH")
     );
-    let zephyr = answer("[00:00:02.114,000] <err> llext: Failed to copy regions, ret -12").2;
-    let linux = answer("mmap: cannot allocate memory").2;
+    let zephyr = answer("[00:00:02.114,000] <err> llext: Failed to copy regions, ret -12").1;
+    let linux = answer("mmap: cannot allocate memory").1;
     assert!(zephyr.candidates.is_empty() && !linux.candidates.is_empty());
     assert_ne!(zephyr.then, linux.then);
 }
 
 #[test]
 fn an_equivalent_code_from_another_library_gets_a_note() {
-    let (code, _, dotnet) = answer("NATS.Client.Core.NatsNoRespondersException: No responders");
+    let (code, dotnet) = answer("NATS.Client.Core.NatsNoRespondersException: No responders");
     assert_eq!(code.map(Status::domain), Some(Domain::NATS));
     assert!(!dotnet.note.is_empty());
-    assert!(answer("nats request: NATS_NO_RESPONDERS").2.note.is_empty());
+    assert!(answer("nats request: NATS_NO_RESPONDERS").1.note.is_empty());
 }
 
 #[test]
@@ -264,10 +204,6 @@ fn fields_that_a_remote_party_controls_yield_no_finding() {
         }
     }
     assert_eq!(
-        derrno_text::guess(access.replace("AGENT", "no such host").as_bytes()),
-        None
-    );
-    assert_eq!(
         Recogniser::shared().recognise(b"fetched https://a.test/SQLITE_CORRUPT?b=1"),
         []
     );
@@ -300,7 +236,7 @@ fn a_symptom_alone_does_not_confirm_a_cause() {
         "SQLSTATE[HY000] [2002] Permission denied",
         "job 7 last_error: ERROR 1062 (23000): Duplicate entry '1' for key 'PRIMARY'",
     ] {
-        assert_eq!(answer(line).2.cause, None, "{line}");
+        assert_eq!(answer(line).1.cause, None, "{line}");
     }
 }
 
@@ -311,7 +247,7 @@ fn the_standard_error_message_does_not_match_a_cause() {
         "ERROR 2005 (HY000): Unknown MySQL server host 'db' (-2)",
         r#"ERROR:  relation "orders" already exists"#,
     ] {
-        let answer = answer(line).2;
+        let answer = answer(line).1;
         assert!(
             answer.cause.is_none() && answer.candidates.iter().all(|cause| !cause.matched),
             "{line}"
@@ -319,7 +255,7 @@ fn the_standard_error_message_does_not_match_a_cause() {
     }
     assert_eq!(
         answer("failed to ensure schema: locking protocol")
-            .2
+            .1
             .candidates,
         []
     );
@@ -337,7 +273,7 @@ fn the_setting_in_the_line_identifies_the_exceeded_limit() {
         );
         assert!(
             answer(&line)
-                .2
+                .1
                 .cause
                 .is_some_and(|cause| cause.summary.contains("max.request.size")),
             "{line}"
@@ -346,14 +282,14 @@ fn the_setting_in_the_line_identifies_the_exceeded_limit() {
     let broker_error = format!(
         "{class}: The request included a message larger than the max message size the server will accept."
     );
-    assert_eq!(answer(&broker_error).2.cause, None);
+    assert_eq!(answer(&broker_error).1.cause, None);
 }
 
 #[test]
 fn platform_specific_causes_require_evidence_of_the_platform() {
     assert_eq!(
         answer("shmget(key=5432001, size=415776768, 03600) failed: Invalid argument")
-            .2
+            .1
             .candidates,
         []
     );
@@ -376,7 +312,7 @@ fn platform_specific_causes_require_evidence_of_the_platform() {
 #[test]
 fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
     let has = |line: &str, label: &str| {
-        let answer = answer(line).2;
+        let answer = answer(line).1;
         answer
             .cause
             .iter()
@@ -439,33 +375,16 @@ fn a_platforms_causes_are_omitted_for_a_line_from_another_platform() {
 fn a_platforms_cause_is_certain_only_if_the_line_shows_the_platform() {
     assert_eq!(
         answer("ENOSPC: no space left on device, watch '/a'")
-            .2
+            .1
             .cause,
         None
     );
     assert!(
         answer("inotify_add_watch /a: no space left on device")
-            .2
+            .1
             .cause
             .is_some()
     );
-}
-
-#[test]
-fn a_guess_uses_the_codes_of_the_mentioned_tls_library() {
-    assert_eq!(
-        answer("0x2700 - X509 - Certificate verification failed").0,
-        code("mbedtls:-9984")
-    );
-    let guess = |library| {
-        let line = format!("{library} could not validate the certificate");
-        derrno_text::guess(line.as_bytes())
-            .and_then(|finding| finding.code())
-            .map(Status::domain)
-    };
-    assert_eq!(guess("OpenSSL"), Some(Domain::X509));
-    assert_eq!(guess("mbedTLS"), Some(Domain::MBEDTLS));
-    assert_ne!(guess("wolfSSL"), Some(Domain::X509));
 }
 
 #[test]
@@ -479,78 +398,5 @@ fn a_failure_to_load_the_database_is_not_a_lost_connection() {
             .map(derrno_text::Finding::code)
             .collect::<Vec<_>>(),
         [code("zookeeper:-3")]
-    );
-}
-
-#[test]
-fn errors_that_servers_also_log_do_not_imply_a_write() {
-    let sequence = "org.apache.fluss.exception.OutOfOrderSequenceException: Out of order batch sequence for writer 3";
-    assert!(!answer(sequence).2.write_in_doubt);
-    assert!(
-        answer(&format!("failed to write the batch: {sequence}"))
-            .2
-            .write_in_doubt
-    );
-    let fenced = Answer::for_code(code("fluss:24").expect("a code"));
-    assert!(!fenced.write_in_doubt && fenced.write.is_empty());
-    assert_eq!(
-        answer("update failed: org.apache.fluss.exception.FencedLeaderEpochException: a")
-            .1
-            .author,
-        Author::Server
-    );
-}
-
-#[test]
-fn a_json_envelope_does_not_affect_author_or_operation() {
-    let error = "FATAL:  terminating connection due to administrator command";
-    for prefix in ["[20]: [3-1] db=a,user=b", "2026-11-26 09:00:00 UTC [7]"] {
-        let line = format!(
-            r#"{{"insertId":"{}","textPayload":"{prefix} {error}"}}"#,
-            "a".repeat(400)
-        );
-        assert_eq!(
-            answer(&line).1,
-            LineContext {
-                author: Author::Server,
-                operation: Operation::Unknown
-            },
-            "{line}"
-        );
-    }
-    assert!(
-        answer(&format!(
-            r#"{{"insertId":"a","msg":"insert failed: {error}"}}"#
-        ))
-        .2
-        .write_in_doubt
-    );
-}
-
-#[test]
-fn a_hint_applies_only_to_the_call_that_failed() {
-    let unreachable = "rpc error: code = Unavailable desc = failed to connect to all addresses";
-    let facts = |line: &str| {
-        let found = derrno_text::recognise(line.as_bytes());
-        let codes = found.iter().filter_map(|finding| finding.code());
-        codes.fold(Facts::NONE, |facts, code| facts | code.facts())
-    };
-    assert_eq!(facts(unreachable), Facts::NOT_SENT);
-    // A handler that ran reports its own outgoing call.
-    assert_eq!(
-        facts(&format!(
-            "rpc error: code = Unavailable desc = {unreachable}"
-        )),
-        Facts::NONE
-    );
-    assert_eq!(
-        facts(&unreachable.replace("Unavailable", "Unknown")),
-        Facts::NONE
-    );
-
-    assert_eq!(facts("mkdir /a: permission denied"), Facts::NOT_SENT);
-    assert_eq!(
-        facts("read tcp 10.0.0.1:80: read: permission denied"),
-        Facts::NONE
     );
 }

@@ -237,21 +237,8 @@ fn host_domains(domains: &[Definition]) -> String {
         let contexts = list(definition.contexts, |context| {
             format!(
                 "\n        Context {{ name: {:?}, number: {}, label: {:?}, description: {:?}, \
-                 facts: derrno::Facts::from_bits({}), patterns: &{:?} }},",
-                context.name,
-                context.number,
-                context.label,
-                context.description,
-                context.facts.bits(),
-                context.patterns
-            )
-        });
-        let hints = list(definition.hints, |hint| {
-            let (facts, patterns) = (hint.facts.bits(), hint.patterns);
-            let (natives, unless_repeated) = (hint.natives, hint.unless_repeated);
-            format!(
-                "\n        Hint {{ facts: derrno::Facts::from_bits({facts}), natives: &{natives:?}, \
-                 unless_repeated: {unless_repeated:?}, patterns: &{patterns:?} }},"
+                 patterns: &{:?} }},",
+                context.name, context.number, context.label, context.description, context.patterns
             )
         });
         let unlisted = list(definition.unlisted, |rule| {
@@ -269,7 +256,7 @@ fn host_domains(domains: &[Definition]) -> String {
         format!(
             "    Domain {{ number: {number}, name: {name:?}, system: {system:?}, space: Space::{space:?}, \
              summary: {summary:?}, source: {source:?}, classes: {classes:?}, status_is_context: {status_is_context}, \
-             text_identifies_code: {text_identifies_code}, hints: &[{hints}], \
+             text_identifies_code: {text_identifies_code}, \
              span: {span:?}, primary_mask: {primary_mask}, contexts: &[{contexts}], unlisted: &[{unlisted}], \
              ranges: &[{ranges}] }},\n"
         )
@@ -388,7 +375,7 @@ fn host_causes(data: &Data) -> String {
         )
     };
     format!(
-        "\nuse crate::cause::{{Cause, CauseGroup}};\nuse crate::context::Platform::*;\n\n/// The causes of each domain.\n\
+        "\nuse crate::cause::{{Cause, CauseGroup}};\nuse crate::platform::Platform::*;\n\n/// The causes of each domain.\n\
          pub(crate) static CAUSES: &[&[CauseGroup]] = &[\n{}];\n",
         list(&data.domains, domain)
     )

@@ -1,7 +1,7 @@
 //! The output of `derrno explain --json`. The keys are stable, and new ones are added at the end.
 
 use derrno_codes::Diagnosis;
-use derrno_text::{LineContext, Meaning};
+use derrno_text::Meaning;
 use serde_json::{Value, json};
 
 use super::Candidate;
@@ -13,7 +13,7 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
         Meaning::Status(code) => export::object(code),
         Meaning::Notice(notice) => json!({
             "code": null, "kind": notice.verdict.kind().name(), "effect": notice.verdict.effect().name(),
-            "text": notice.text, "message": notice.message,
+            "doubt": export::doubt(notice.verdict), "text": notice.text, "message": notice.message,
         }),
     };
     if let Meaning::Status(code) = candidate.meaning
@@ -26,18 +26,13 @@ pub(super) fn candidate(candidate: &Candidate, all: &[Candidate], input: &str) -
             .collect();
     }
     if let Some(finding) = &candidate.finding {
-        let context = LineContext::from_event(input.as_bytes(), finding);
         object["confidence"] = finding.confidence.name().into();
         object["evidence"] = finding.evidence.name().into();
         object["span"] = json!([finding.span.start, finding.span.end]);
         object["client"] = finding.client.map(|client| client.name()).into();
-        object["author"] = context.author.name().into();
-        object["operation"] = context.operation.name().into();
     }
     let answer = candidate.answer(all, input);
-    object["write_in_doubt"] = answer.write_in_doubt.into();
     object["answer"] = answer.to_string().into();
-    object["is_equivalent"] = (!answer.note.is_empty()).into();
     object["cause"] = answer.cause.as_ref().map(diagnosis).into();
     object["candidates"] = answer.candidates.iter().map(diagnosis).collect();
     object

@@ -11,8 +11,8 @@ use std::io::{IsTerminal, Read, Write};
 
 use anstyle::Style;
 use derrno::{Domain, Facts, Kind, Status};
-use derrno_codes::{Answer, Author, Client, Operation};
-use derrno_text::{Confidence, Finding, Meaning, guess, recognise};
+use derrno_codes::{Answer, Client};
+use derrno_text::{Confidence, Finding, Meaning, recognise};
 use serde_json::json;
 
 pub(crate) use causes::{width, wrapped};
@@ -126,7 +126,7 @@ impl Candidate {
         };
         let evidence = finding.evidence.name().replace('_', " ");
         match finding.confidence {
-            Confidence::Possible => format!("{subject}: a guess, other programs print this too"),
+            Confidence::Possible => format!("{subject}: possible, other programs print this too"),
             confidence => format!("{subject}: {}, from its {evidence}", confidence.name()),
         }
     }
@@ -226,8 +226,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
         } else {
             Vec::new()
         };
-        // If the query includes the domain, such a name is a bare code, so its explanation includes
-        // the effect.
+        // If the query includes the domain, such a name is a bare code rather than a match.
         for one in printed.iter_mut().filter(|_| query.domain.is_some()) {
             one.finding
                 .take_if(|finding| finding.code().is_some_and(|code| codes.contains(&code)));
@@ -276,15 +275,7 @@ fn candidates(text: &str) -> Result<Vec<Candidate>, Failure> {
     if !query.name.is_empty() && query.name.split_whitespace().nth(3).is_none() {
         return Err(wrong_name());
     }
-    // A single word is more likely to be a mistyped name.
-    let guessed = guess(text.as_bytes()).filter(|_| text.contains(' '));
-    let Some(finding) = guessed else {
-        return Err(Failure::Unknown(full::unknown(text, before, &query)));
-    };
-    Ok(vec![Candidate {
-        meaning: finding.meaning,
-        finding: Some(finding),
-    }])
+    Err(Failure::Unknown(full::unknown(text, before, &query)))
 }
 
 /// Returns the findings in a line, optionally limited to one domain.
@@ -359,16 +350,12 @@ fn title(candidate: &Candidate) -> (String, Style) {
 fn write_briefly(candidate: &Candidate, width: usize, out: &mut impl Write) -> Outcome {
     const MIN_WIDTH: usize = 28;
     let (title, style) = title(candidate);
-    let is_guess = candidate
+    let is_possible = candidate
         .finding
         .as_ref()
         .is_some_and(|one| one.confidence == Confidence::Possible);
-    let what = candidate
-        .meaning
-        .answer()
-        .in_context(Author::Unknown, Operation::Unknown)
-        .what;
-    let text = format!("{}{what}", if is_guess { "(a guess) " } else { "" });
+    let what = candidate.meaning.answer().what;
+    let text = format!("{}{what}", if is_possible { "(possible) " } else { "" });
     let lines = wrapped(&text, width.saturating_sub(title.len() + 4).max(MIN_WIDTH));
     writeln!(
         out,

@@ -346,7 +346,7 @@ fn other_errors_in_the_line_are_listed_apart_from_alternatives() {
     .map(|title| text.find(title).unwrap_or_else(|| panic!("{text}")))
     .into();
     assert!(
-        text[also..instead].contains("\n  errno:13+not_sent EACCES  "),
+        text[also..instead].contains("\n  errno:13 EACCES  "),
         "{text}"
     );
     assert!(
@@ -356,7 +356,7 @@ fn other_errors_in_the_line_are_listed_apart_from_alternatives() {
 }
 
 #[test]
-fn generic_text_is_only_a_guess() {
+fn generic_text_is_only_possible() {
     assert_eq!(
         best("leader of shard 7: not leader")["confidence"],
         "possible"
@@ -371,13 +371,13 @@ fn generic_text_is_only_a_guess() {
 }
 
 #[test]
-fn keyword_match_is_reported_as_a_guess() {
-    let text = prints(&[
-        "explain",
-        "ssh: Could not resolve hostname zk1: no such host",
-    ]);
-    assert!(text.starts_with("gai:-2 EAI_NONAME  "), "{text}");
-    assert!(!text.contains("Nothing was written"), "{text}");
+fn keywords_alone_get_no_answer() {
+    for line in [
+        "sync[7]: The certificate of db-1 seems to have expired",
+        "the link to the peer was dropped",
+    ] {
+        assert!(fails(&["explain", line], 1).contains("no known"), "{line}");
+    }
 }
 
 #[test]
@@ -434,26 +434,24 @@ fn a_deadline_error_is_listed_beside_the_underlying_error() {
 }
 
 #[test]
-fn a_write_is_in_doubt_for_a_bare_code_and_for_a_line_that_shows_a_write() {
-    for (input, in_doubt) in [
-        ("zookeeper:-4", true),
-        ("insert order: driver: bad connection", true),
-        ("driver: bad connection", false),
-        (
-            "getData failed: KeeperErrorCode = ConnectionLoss for /a",
-            false,
-        ),
+fn the_effect_is_stated_whatever_the_operation() {
+    for input in [
+        "zookeeper:-4",
+        "INSERT INTO handshake failed: leadership lost (10506)",
+        "publish to orders.connect failed: nats: timeout",
+        "driver: bad connection",
+        "getData failed: KeeperErrorCode = ConnectionLoss for /a",
     ] {
         let found = best(input);
         assert_eq!(
-            (&found["effect"], &found["write_in_doubt"]),
-            (&"maybe_applied".into(), &in_doubt.into()),
+            [&found["effect"], &found["doubt"]],
+            ["maybe_applied", "unknown"],
             "{input}"
         );
-        assert_eq!(
-            prints(&["explain", input]).contains("may have been applied"),
-            in_doubt,
-            "{input}"
+        let text = prints(&["explain", input]);
+        assert!(
+            text.contains("\nIf this was a write, it may have been applied."),
+            "{text}"
         );
     }
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use derrno::internal::{context_byte, http_fallback};
-use derrno::{Facts, Kind, Origin, Verdict};
-use derrno_codes::{Context, Definition, Domain, Hint, Mentions, Range, Space, Unlisted, csv};
+use derrno::{Kind, Origin, Verdict};
+use derrno_codes::{Context, Definition, Domain, Mentions, Range, Space, Unlisted, csv};
 use serde::Deserialize;
 use toml::Spanned;
 
@@ -39,8 +39,6 @@ struct Settings {
     #[serde(default)]
     context: Vec<Spanned<ContextEntry>>,
     #[serde(default)]
-    hint: Vec<Spanned<HintEntry>>,
-    #[serde(default)]
     unlisted: Vec<Spanned<Rule>>,
     #[serde(default)]
     range: Vec<Spanned<RangeEntry>>,
@@ -54,20 +52,7 @@ struct ContextEntry {
     #[serde(default)]
     label: String,
     description: String,
-    facts: Option<String>,
     #[serde(default, rename = "match")]
-    patterns: Vec<String>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct HintEntry {
-    facts: String,
-    #[serde(default)]
-    natives: Vec<i32>,
-    #[serde(default)]
-    unless_repeated: String,
-    #[serde(rename = "match")]
     patterns: Vec<String>,
 }
 
@@ -91,10 +76,6 @@ struct RangeEntry {
     native: [i32; 2],
     message: String,
     mentions: Option<String>,
-}
-
-fn fact(name: &str) -> Result<Facts, String> {
-    Facts::from_name(name).ok_or_else(|| format!("unknown fact `{name}`; use one such as not_sent"))
 }
 
 /// Applies a system's settings to the domains defined in its `codes.csv`.
@@ -199,29 +180,13 @@ fn configure(
                 "a context must have a unique name and a unique number from 1 to 55".to_owned(),
             );
         }
-        let facts = entry.facts.as_deref().map_or(Ok(Facts::NONE), fact);
-        let facts = facts.map_err(|message| report(offset, message));
         contexts.push(Context {
             name: entry.name.leak(),
             number: entry.number,
             label: entry.label.leak(),
             description: entry.description.leak(),
-            facts: facts.unwrap_or_default(),
             patterns: leak(entry.patterns),
         });
-    }
-    let mut hints = Vec::new();
-    for entry in settings.hint {
-        let (offset, entry) = (entry.span().start, entry.into_inner());
-        match fact(&entry.facts) {
-            Ok(facts) => hints.push(Hint {
-                facts,
-                natives: entry.natives.leak(),
-                unless_repeated: entry.unless_repeated.leak(),
-                patterns: leak(entry.patterns),
-            }),
-            Err(message) => report(offset, message),
-        }
     }
     let ranges = settings.range.into_iter().map(|entry| {
         let (
@@ -263,7 +228,6 @@ fn configure(
         source: settings.source.leak(),
         classes: settings.classes.unwrap_or_default().leak(),
         contexts: contexts.leak(),
-        hints: hints.leak(),
         text_identifies_code: settings.text_identifies_code || space == Space::Names,
         status_is_context: settings.status_is_context,
         span: settings
