@@ -19,10 +19,15 @@ pub fn explain(text: &str) -> String {
         return html! { p.none { "No known error code or message was found in this line." } }
             .into_string();
     };
+    let instead = others.iter().filter(|other| !other.is_beside(best));
+    let groups = [
+        ("Also in this line", best.also_in_line(others)),
+        ("Less likely meanings", instead.collect()),
+    ];
     html! {
         (full(best.meaning, &best.answer(others, text)))
-        @if !others.is_empty() {
-            h2 { "Other possible meanings" }
+        @for (heading, others) in groups.iter().filter(|group| !group.1.is_empty()) {
+            h2 { (heading) }
             ul.codes { @for one in others { li { div { (title(one.meaning)) } span.what { (one.meaning.answer().summary) } } } }
         }
     }

@@ -26,10 +26,10 @@ pub(crate) fn names(row: &Row) -> impl Iterator<Item = &'static str> + use<'_> {
     row.aliases().chain([row.name()])
 }
 
-/// Returns the codes that clients raise as the given exception class.
-pub(crate) fn raised_as(class: Status) -> Vec<Status> {
+/// Returns the code that clients raise as the given exception class, if there is exactly one.
+pub(crate) fn raised_as(class: Status) -> Option<Status> {
     let tables = Domain::ALL.iter().filter_map(|domain| domain.table());
-    tables
+    let mut codes = tables
         .filter(|table| {
             table
                 .classes()
@@ -39,8 +39,8 @@ pub(crate) fn raised_as(class: Status) -> Vec<Status> {
         .filter(|row| {
             row.context_number() == 0 && row.raised_as().is_some_and(|row| row.status() == class)
         })
-        .map(|row| row.status())
-        .collect()
+        .map(|row| row.status());
+    codes.next().filter(|_| codes.next().is_none())
 }
 
 /// Returns the translations of a row's error message.

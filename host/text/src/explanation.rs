@@ -2,9 +2,9 @@
 //! contains evidence.
 
 use derrno::{Advice, Domain, Effect, Kind, Status};
-use derrno_codes::{Answer, Cause, Client, Diagnosis, Platform, Unescaped};
+use derrno_codes::{Answer, Cause, Diagnosis, Platform, Unescaped};
 
-use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
+use crate::finding::{Confidence, Evidence, Finding, Meaning};
 use crate::platform::{platform, platform_advice};
 
 /// The domains of the operating system, DNS and TLS layers. An error in these layers can cause a
@@ -46,7 +46,9 @@ impl Finding {
         if let Some(advice) = platform.and_then(|platform| platform_advice(platform, code)) {
             advice.clone_into(&mut answer.then);
         }
-        answer.note = self.note(code, platform, event);
+        if let Some(note) = self.note(code, platform, event) {
+            answer.note = note;
+        }
         // The common causes of errno codes assume a Unix system.
         if platform.is_some_and(|platform| !Platform::Unix.includes(platform))
             && code.domain().system() == Domain::ERRNO.system()
@@ -176,10 +178,8 @@ impl Finding {
 
     /// Returns a note if the reported code is merely equivalent to the logged error, because that
     /// error comes from another library or uses another platform's numbering.
-    fn note(&self, code: Status, platform: Option<Platform>, event: &str) -> String {
-        let Some(name) = code.name().filter(|name| !event.contains(name)) else {
-            return String::new();
-        };
+    fn note(&self, code: Status, platform: Option<Platform>, event: &str) -> Option<String> {
+        let name = code.name().filter(|name| !event.contains(name))?;
         if code.domain() == Domain::ERRNO && self.evidence == Evidence::Number {
             let text = event.get(self.span.clone()).unwrap_or_default();
             let mut numbers = text.split(|c: char| !c.is_ascii_digit());
@@ -187,37 +187,22 @@ impl Finding {
                 let platform = platform
                     .filter(|platform| *platform != Platform::Linux)
                     .map_or("This platform", Platform::name);
-                return format!(
+                return Some(format!(
                     "{platform} numbers errors differently; {} is the Linux equivalent.",
                     code.without_facts()
-                );
+                ));
             }
         }
-        let is_mapped =
-            self.client == Some(Client::LOG) && matches!(self.origin, Origin::Pattern(_));
-        let is_other_client = |client_name: &str| {
-            self.client
-                .is_some_and(|client| client.name() != client_name)
-        };
-        match library(code) {
-            Some((library, client_name)) if is_other_client(client_name) => {
-                format!(
-                    "{name} is the closest code in {library}; the line may come from another library."
-                )
-            }
-            // These patterns also match messages from servers and host applications, which do not
-            // use the client's codes.
-            None if is_mapped && [Domain::ZOOKEEPER, Domain::FLUSS].contains(&code.domain()) => {
-                format!(
-                    "The line does not contain {name}; it is the closest code for this message."
-                )
-            }
-            _ => String::new(),
-        }
+        let (library, own_client) = library(code)?;
+        (self.client?.name() != own_client).then(|| {
+            format!(
+                "{name} is the closest code in {library}; the line may come from another library."
+            )
+        })
     }
 }
 
-/// Returns the name of the client library that defines a code, and the name of the [`Client`] that
+/// Returns the name of the client library that defines a code, and the name of the `Client` that
 /// represents that library.
 fn library(code: Status) -> Option<(&'static str, &'static str)> {
     Some(match code.domain() {

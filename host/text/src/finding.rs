@@ -44,10 +44,10 @@ impl Evidence {
 /// nothing about the confidence in the error's cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Confidence {
-    /// The matched text identifies the code unambiguously.
+    /// The line contains the code's number, its name or its own message, and identifies the system.
     Sure,
     /// The text matches one of the system's messages, but nothing else in the line confirms the
-    /// system.
+    /// system, or the message only implies the code.
     Likely,
     /// Other programs print the same text, so the code is correct only if the line comes from this
     /// system.
@@ -69,7 +69,7 @@ impl Confidence {
 /// The code or notice that a finding represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Meaning {
-    /// An error code, with the context and the facts that the line indicates.
+    /// An error code, with the context that the line indicates.
     Status(Status),
     /// A known message that has no code.
     Notice(&'static Notice),
@@ -192,6 +192,29 @@ impl Finding {
     #[must_use]
     pub fn is_beside(&self, other: &Finding) -> bool {
         other.span.end <= self.span.start || self.span.end <= other.span.start
+    }
+
+    /// Returns those of `others` that the line contains besides this finding, one for each part of
+    /// the line. Codes that are only possible or implied are omitted. `others` must be ranked.
+    #[must_use]
+    pub fn also_in_line<'a>(
+        &self,
+        others: impl IntoIterator<Item = &'a Finding>,
+    ) -> Vec<&'a Finding> {
+        let mut listed: Vec<&Finding> = Vec::new();
+        for other in others {
+            let is_there = other.confidence < Confidence::Possible && !other.is_implied();
+            if is_there && other.is_beside(self) && listed.iter().all(|one| other.is_beside(one)) {
+                listed.push(other);
+            }
+        }
+        listed
+    }
+
+    /// Returns `true` if the code comes from a `message` entry, which no upstream check compares
+    /// with the code's own messages.
+    pub(crate) fn is_implied(&self) -> bool {
+        self.client == Some(Client::LOG) && matches!(self.origin, Origin::Pattern(_))
     }
 
     /// Returns the rank, which combines the finding's effective confidence with its layer.

@@ -244,7 +244,7 @@ fn name_phrase(
         .replace("{name}", name);
     let raised = match form.evidence {
         Evidence::Class => codes::raised_as(row.status()),
-        _ => Vec::new(),
+        _ => None,
     };
     let parts = vec![printed.to_ascii_lowercase().into_bytes()];
     Some(Phrase {
@@ -254,11 +254,7 @@ fn name_phrase(
         stats: TextStats::from_name(name),
         number: form.number,
         has_status: form.has_status,
-        raised: if raised.len() <= 3 {
-            raised
-        } else {
-            Vec::new()
-        },
+        raised,
         pattern: printed,
         parts,
         variable_ends: (false, false),
@@ -295,9 +291,8 @@ pub(crate) struct Phrase {
     pub(crate) is_success: bool,
     pub(crate) is_retired: bool,
     pub(crate) contains_name_word: bool,
-    /// The codes that clients raise as this exception class. Empty if there are more than three
-    /// such codes.
-    pub(crate) raised: Vec<Status>,
+    /// The only code that clients raise as this exception class.
+    pub(crate) raised: Option<Status>,
 }
 
 impl Phrase {
@@ -372,7 +367,7 @@ impl Phrase {
             is_success: row.is_some_and(|row| row.verdict().is_ok()),
             is_retired: row.is_some_and(Row::is_retired),
             contains_name_word: false,
-            raised: Vec::new(),
+            raised: None,
         }
     }
 

@@ -130,9 +130,12 @@ impl Recogniser {
             if end == line.len() {
                 let mut found = found.ranked();
                 sort_root_cause_first(line, &mut found);
-                found
-                    .iter_mut()
-                    .for_each(|finding| finding.span = text.place(finding.span.clone()));
+                for finding in &mut found {
+                    finding.span = text.place(finding.span.clone());
+                    if finding.is_implied() {
+                        finding.confidence = finding.confidence.max(Confidence::Likely);
+                    }
+                }
                 return found;
             }
             start = end - OVERLAP;
@@ -345,12 +348,12 @@ impl Recogniser {
     }
 }
 
-/// Adds the finding for a phrase. If the phrase is an exception class, also adds the codes that are
-/// raised as that class.
+/// Adds the finding for a phrase. If the phrase is an exception class, also adds the code that the
+/// class stands for.
 fn add_finding(phrase: &Phrase, finding: Option<Finding>, found: &mut Vec<Finding>) {
     let Some(finding) = finding else { return };
-    found.extend(phrase.raised.iter().map(|code| Finding {
-        meaning: Meaning::Status(*code),
+    found.extend(phrase.raised.map(|code| Finding {
+        meaning: Meaning::Status(code),
         confidence: finding.confidence.max(Confidence::Likely),
         ..finding.clone()
     }));

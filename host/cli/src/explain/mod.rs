@@ -181,9 +181,15 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
     }
     // A match in another part of the line may be the cause. A match in the same part is an
     // alternative interpretation.
-    let (beside, instead): (Vec<_>, Vec<_>) = others
-        .iter()
-        .partition(|other| other.is_beside(&candidates[0]));
+    let best = &candidates[0];
+    let findings = others.iter().filter_map(|other| other.finding.as_ref());
+    let also = best
+        .finding
+        .as_ref()
+        .map_or(Vec::new(), |best| best.also_in_line(findings));
+    let (mut beside, instead): (Vec<_>, Vec<_>) =
+        others.iter().partition(|other| other.is_beside(best));
+    beside.retain(|other| also.iter().any(|one| one.meaning == other.meaning));
     for (title, group) in [
         ("Also in this line", beside),
         ("Less likely meanings", instead),

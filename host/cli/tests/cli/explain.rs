@@ -356,6 +356,31 @@ fn other_errors_in_the_line_are_listed_apart_from_alternatives() {
 }
 
 #[test]
+fn only_what_the_line_contains_is_listed_or_certain() {
+    let also = |line: &str| {
+        let text = prints(&[
+            "explain",
+            &format!("KeeperErrorCode = NoNode for /a; {line}"),
+        ]);
+        let block = text
+            .split("\n\n")
+            .find(|block| block.starts_with("Also in this line"));
+        block.map_or(0, |block| block.lines().count() - 1)
+    };
+    // Several codes share this message.
+    assert_eq!(also("exec: database is locked"), 1);
+    assert_eq!(also("shard 7: not leader"), 0);
+
+    let implied = "java.net.UnknownHostException: db";
+    assert_eq!(also(implied), 0);
+    assert_eq!(best(implied)["confidence"], "likely");
+
+    // The statuses 408 and 409 are also raised as this class.
+    let timeout = titles("nats.errors.TimeoutError: nats: timeout");
+    assert!(!timeout.concat().contains("nats_status"), "{timeout:?}");
+}
+
+#[test]
 fn generic_text_is_only_possible() {
     assert_eq!(
         best("leader of shard 7: not leader")["confidence"],
