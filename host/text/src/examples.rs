@@ -57,42 +57,36 @@ fn each_example_is_matched_by_its_own_pattern_first() {
         .filter(|path| path.is_dir())
         .chain([systems.clone()])
     {
-        let mut check =
-            |file: &str, entry: &Value, is_cause: bool, is_expected: &dyn Fn(&Finding) -> bool| {
-                // The generator requires an example for every entry, except for name forms that no
-                // built-in row uses.
-                let Some(example) = string(entry, "example") else {
-                    return;
-                };
-                let found = Recogniser::shared().recognise(example.as_bytes());
-                // Compare only every eighth example, to keep the test fast.
-                if count % 8 == 0 {
-                    let single =
-                        Recogniser::for_line(example.as_bytes()).recognise(example.as_bytes());
-                    assert_eq!(
-                        single, found,
-                        "the single-line index and the full index disagree: {example}"
-                    );
-                }
-                // A cause always ranks below the code that it explains, so it is compared only with
-                // other notices.
-                let first = found
-                    .iter()
-                    .find(|finding| !is_cause || finding.code().is_none());
-                count += 1;
-                let is_first = first.is_some_and(is_expected);
-                let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
-                // A code with `Sure` confidence can suppress an outranked notice entirely. The
-                // notice is still useful, because it suppresses shorter matches within its span.
-                let is_in_line = string(entry, "match").is_some_and(|text| example.contains(text));
-                if is_first == is_outranked || !(found.iter().any(is_expected) || is_in_line) {
-                    let actual = first.map(|first| (first.origin, first.code()));
-                    failures.push(format!(
-                        "{}: `{example}` is matched by {actual:?}",
-                        directory.join(file).display()
-                    ));
-                }
+        let mut check = |file: &str, entry: &Value, is_expected: &dyn Fn(&Finding) -> bool| {
+            // The generator requires an example for every entry, except for name forms that no
+            // built-in row uses.
+            let Some(example) = string(entry, "example") else {
+                return;
             };
+            let found = Recogniser::shared().recognise(example.as_bytes());
+            // Compare only every eighth example, to keep the test fast.
+            if count % 8 == 0 {
+                let single = Recogniser::for_line(example.as_bytes()).recognise(example.as_bytes());
+                assert_eq!(
+                    single, found,
+                    "the single-line index and the full index disagree: {example}"
+                );
+            }
+            let first = found.first();
+            count += 1;
+            let is_first = first.is_some_and(is_expected);
+            let is_outranked = entry.get("outranked").and_then(Value::as_bool) == Some(true);
+            // A code with `Sure` confidence can suppress an outranked notice entirely. The
+            // notice is still useful, because it suppresses shorter matches within its span.
+            let is_in_line = string(entry, "match").is_some_and(|text| example.contains(text));
+            if is_first == is_outranked || !(found.iter().any(is_expected) || is_in_line) {
+                let actual = first.map(|first| (first.origin, first.code()));
+                failures.push(format!(
+                    "{}: `{example}` is matched by {actual:?}",
+                    directory.join(file).display()
+                ));
+            }
+        };
         let file = read(&directory.join("patterns.toml"));
         for group in file.as_table().unwrap().values() {
             let domains: Vec<_> = array(group, "domains")
@@ -106,7 +100,7 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                     .filter(|form| form.get("rules").is_some())
                     .enumerate()
                 {
-                    check("patterns.toml", form, false, &|first| {
+                    check("patterns.toml", form, &|first| {
                         let is_in_group = first
                             .code()
                             .is_some_and(|code| domains.contains(&code.domain()));
@@ -137,7 +131,7 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                         .without_facts()
                 });
                 for pattern in array(entry, "patterns") {
-                    check("patterns.toml", pattern, false, &|first| {
+                    check("patterns.toml", pattern, &|first| {
                         let found = first
                             .code()
                             .map(|code| code.with_context_number(0).without_facts());
@@ -148,9 +142,8 @@ fn each_example_is_matched_by_its_own_pattern_first() {
             }
         }
         for entry in array(&read(&directory.join("notices.toml")), "notice") {
-            let is_cause = entry.get("is_cause").and_then(Value::as_bool) == Some(true);
             for pattern in array(entry, "patterns") {
-                check("notices.toml", pattern, is_cause, &|first| {
+                check("notices.toml", pattern, &|first| {
                     let Meaning::Notice(notice) = first.meaning else {
                         return false;
                     };

@@ -1,7 +1,7 @@
 //! Explains a log event. The explanation includes only statements and causes for which the event
 //! contains evidence.
 
-use derrno::{Advice, Domain, Effect, Kind, Status};
+use derrno::{Advice, Domain, Kind, Status};
 use derrno_codes::{Answer, Cause, Diagnosis, Platform, Unescaped};
 
 use crate::finding::{Confidence, Evidence, Finding, Meaning};
@@ -64,9 +64,8 @@ impl Finding {
 
     /// Adds a cause to the answer. The candidates are, in order of preference:
     /// 1. a known cause of the code for which the event contains conclusive evidence;
-    /// 2. a notice that explains the code;
-    /// 3. a known cause of the code that matches the event inconclusively;
-    /// 4. an underlying error.
+    /// 2. a known cause of the code that matches the event inconclusively;
+    /// 3. an underlying error.
     fn diagnose(
         &self,
         mut answer: Answer,
@@ -96,11 +95,6 @@ impl Finding {
         let is_uncertain = self.confidence == Confidence::Possible;
         if let Some(cause) = confirmed_cause(code, platform, &matches).filter(|_| !is_uncertain) {
             return answer.because(Diagnosis::new(cause, true), cause.harmless);
-        }
-        if let Some((cause, replaces_advice)) =
-            others.iter().find_map(|other| other.as_cause_of(code))
-        {
-            return answer.because(cause, replaces_advice);
         }
         // A certificate error implies that the connection succeeded, so do not look for an
         // underlying error.
@@ -136,37 +130,6 @@ impl Finding {
         candidates.truncate(Answer::MAX_CANDIDATES);
         answer.candidates = candidates;
         answer
-    }
-
-    /// If this finding is a notice that explains a code, returns it as a cause of `code`. The flag
-    /// is `true` if the cause's fix replaces the code's advice.
-    fn as_cause_of(&self, code: Status) -> Option<(Diagnosis, bool)> {
-        let Meaning::Notice(notice) = self.meaning else {
-            return None;
-        };
-        let (summary, fix) = notice
-            .message
-            .split_once("; ")
-            .filter(|_| notice.is_cause)?;
-        // The code determines the outcome of a write, so omit a summary that would contradict that
-        // outcome.
-        let may_be_written = matches!(
-            code.verdict().effect(),
-            Effect::MaybeApplied | Effect::Applied
-        );
-        let summary = if notice.denies_write && may_be_written {
-            notice.to_string()
-        } else {
-            summary.to_owned()
-        };
-        let cause = Diagnosis {
-            summary,
-            check: "",
-            fix: fix.to_owned(),
-            source: "",
-            matched: true,
-        };
-        Some((cause, notice.replaces_advice))
     }
 
     /// Returns this finding's code if it is a lower-level error that may have caused `upper`.

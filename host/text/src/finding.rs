@@ -110,8 +110,6 @@ pub(crate) enum Layer {
     Transport,
     /// System calls.
     Kernel,
-    /// A notice that explains a code in the same line.
-    Cause,
 }
 
 /// A code or notice that was found in a line.
@@ -220,52 +218,24 @@ impl Finding {
     /// Returns the rank, which combines the finding's effective confidence with its layer.
     pub(crate) fn rank(&self) -> Rank {
         // `Fatal error during startup` ranks below the cause that follows it.
-        if matches!(self.meaning, Meaning::Notice(notice) if notice.wraps_cause) {
-            return Rank {
-                confidence: Confidence::Possible,
-                tier: Tier::Last,
-            };
-        }
-        let confidence = self.confidence;
+        let wraps_cause = matches!(self.meaning, Meaning::Notice(notice) if notice.wraps_cause);
         // A protocol only carries the errors of other systems, so it must not outrank a sure
         // finding from such a system.
-        let at_most_likely = if confidence == Confidence::Sure {
-            Confidence::Likely
-        } else {
-            confidence
+        let at_most_likely = self.confidence.max(Confidence::Likely);
+        let (confidence, tier) = match self.tie.layer {
+            _ if wraps_cause => (Confidence::Possible, Tier::Last),
+            Layer::Peer => (self.confidence, Tier::First),
+            Layer::System => (self.confidence, Tier::System),
+            Layer::Protocol => (at_most_likely, Tier::Protocol),
+            Layer::Transport => (at_most_likely, Tier::LowLevel),
+            // Any program can print an operating system error, so it is the most probable of the
+            // possible findings.
+            Layer::Kernel if self.confidence == Confidence::Possible => {
+                (self.confidence, Tier::First)
+            }
+            Layer::Kernel => (self.confidence, Tier::LowLevel),
         };
-        match self.tie.layer {
-            Layer::Peer => Rank {
-                confidence,
-                tier: Tier::First,
-            },
-            Layer::System => Rank {
-                confidence,
-                tier: Tier::System,
-            },
-            Layer::Protocol => Rank {
-                confidence: at_most_likely,
-                tier: Tier::Protocol,
-            },
-            Layer::Transport => Rank {
-                confidence: at_most_likely,
-                tier: Tier::LowLevel,
-            },
-            // Any program can print an operating system error, so such an error is the best guess
-            // among low-confidence findings.
-            Layer::Kernel if confidence == Confidence::Possible => Rank {
-                confidence,
-                tier: Tier::First,
-            },
-            Layer::Kernel => Rank {
-                confidence,
-                tier: Tier::LowLevel,
-            },
-            Layer::Cause => Rank {
-                confidence,
-                tier: Tier::Last,
-            },
-        }
+        Rank { confidence, tier }
     }
 
     /// Returns a key that sorts by rank and then by the tie-breakers. Smaller keys rank first.

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use derrno::{Domain, Facts, Status};
 
-use crate::finding::{Confidence, Evidence, Finding, Layer, Meaning, Origin};
+use crate::finding::{Confidence, Evidence, Finding, Meaning, Origin};
 
 /// The best finding so far for each code and notice. The codes are keyed without their facts.
 #[derive(Default)]
@@ -114,8 +114,7 @@ fn drop_redundant(found: &mut Vec<Finding>) {
         let Some(code) = finding.code() else {
             let is_disjoint =
                 |at: &Range<usize>| at.end <= finding.span.start || finding.span.end <= at.start;
-            return finding.tie.layer == Layer::Cause
-                || exact.iter().all(|(_, at, _)| is_disjoint(at));
+            return exact.iter().all(|(_, at, _)| is_disjoint(at));
         };
         let system = code.domain().system();
         let mut same_system = exact

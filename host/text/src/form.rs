@@ -80,7 +80,7 @@ pub(crate) struct CodeForm {
     pub(crate) code: NumberReader,
     /// The context that this form implies, or 0.
     pub(crate) context: u16,
-    pub(crate) rules: RuleList,
+    pub(crate) rules: Rules,
 }
 
 /// Maps a number in a domain to its code and the kind of evidence.
@@ -144,18 +144,7 @@ pub(crate) struct NoticeForm(
 
 /// Rule sets that are evaluated as a single list. The first rule whose conditions all hold
 /// determines the result.
-pub(crate) type RuleList = &'static [&'static [Rule]];
-
-/// A pattern's primary rules, and the fallback rules that are tried if the primary rules yield no
-/// finding.
-#[derive(Clone, Copy)]
-pub(crate) struct Rules(pub(crate) RuleList, pub(crate) RuleList);
-
-impl Rules {
-    pub(crate) fn iter(self) -> impl Iterator<Item = &'static Rule> {
-        self.0.iter().chain(self.1).copied().flatten()
-    }
-}
+pub(crate) type Rules = &'static [&'static [Rule]];
 
 /// A list of conditions, and the confidence of a match that satisfies all of them. A confidence of
 /// `None` rejects the match.
@@ -178,114 +167,46 @@ pub(crate) fn is_self_identifying((conditions, confidence): &Rule) -> bool {
         && (conditions.is_empty() || !conditions.iter().all(is_range))
 }
 
-/// A condition on a match and the line that contains it.
+/// A condition on a match and the line that contains it. The section "Rules" of `systems/README.md`
+/// defines each one.
 #[derive(Clone, Copy)]
 pub(crate) enum Condition {
     Not(&'static Condition),
 
     // Conditions on the whole line.
-    /// The line mentions the system, or another system that is built on it.
     Named,
-    /// The line mentions the system itself.
     NamedDirectly,
-    /// The system's name directly precedes the match, as in `zk: ` or `a.b.KeeperException: `.
-    NamedBefore,
-    /// The line mentions a program that embeds the system. For `esp` and `errno`, an ESP-IDF log
-    /// prefix such as `E (412) ` also satisfies this condition.
     Hosted,
-    /// The line mentions any system that derrno covers, or a program that embeds such a system.
     AnyNamed,
-    /// The line mentions a system that derrno does not cover.
     OtherNamed,
-    /// The line contains one of these words, ignoring case.
-    Mentions(&'static [&'static str]),
+    Mentions(Words),
 
     // Conditions on the text around the match.
-    /// The match is a whole segment, delimited by colons, quotes, brackets or the ends of the line.
     Segment,
-    /// The match starts a segment.
     StartsSegment,
-    /// The match ends a segment.
     EndsSegment,
-    /// The match, including its variable parts, spans the whole line, and its pattern is not too
-    /// generic.
     WholeLine,
-    /// The match spans the whole line, apart from quotes and a final full stop.
-    Alone,
-    /// The match is at the start of the line.
-    StartsLine,
-    /// One of these strings directly precedes the match, ignoring case. If the pattern starts with
-    /// a placeholder, the string may occur anywhere before the match.
-    After(&'static [&'static str]),
-    /// One of these strings directly follows the match.
-    Before(&'static [&'static str]),
-    /// One of these keys occurs earlier in the line, as in `"errors": `.
-    AfterKey(&'static [&'static str]),
-    /// This text occurs earlier in the line.
-    Earlier(&'static str),
-    /// This text occurs later in the line.
-    Later(&'static str),
-    /// One of these words occurs in the preceding 40 bytes, ignoring case.
-    Near(&'static [&'static str]),
-    /// The match follows `"code":` or `code=`.
-    AfterCode,
-    /// The match follows a function name in the style of Go and `perror`, such as `read: ` or
-    /// `open /x: `.
-    AfterCall,
-    /// The match follows a function name in the style of Node.js, such as `connect `.
-    AfterCallName,
-    /// More words follow on the same line.
     MoreWords,
-    /// The match is followed by details rather than by the rest of a sentence: `: 10.0.0.1:80`,
-    /// ` (x)` or ` key=value`.
-    DetailFollows,
-    /// The matched name appears next to its error message or to a function name.
-    WithText,
-
-    // Conditions on the matched phrase, which is an error message or a name.
-    /// The phrase has at least two words, and at least one of them is not a stopword.
-    Distinctive,
-    /// The phrase is a single word.
-    OneWord,
-    /// The phrase equals one of these strings.
-    Is(&'static [&'static str]),
-    /// Apart from stopwords, the phrase contains only words such as `leader`, which are common to
-    /// all systems with leader election.
-    OnlyLeaderWords,
-    /// The phrase has at least four words, and at least two of them are not stopwords.
-    VeryDistinctive,
-    /// The phrase starts with one of the system's client prefixes.
-    Prefixed,
-    /// The phrase belongs to a variant of a code.
-    OfVariant,
-    /// The phrase belongs to a success code.
-    Success,
-    /// The matched text equals the phrase exactly, including case.
-    ExactCase,
-    /// The matched text contains an upper-case letter.
-    Capitals,
-    /// The phrase is a constant name with two or more words, such as `NO_NODE`.
-    TwoWordConstant,
-    /// The phrase is a constant name with at least six characters.
-    LongConstant,
-
-    // Conditions on a class name and its package path.
-    /// The package path contains the system name.
-    OwnPath,
-    /// The class name is qualified with a package path.
+    After(Words),
+    Before(Words),
+    Near(Words),
+    Earlier(Words),
+    NamedBefore,
+    AfterCall,
     AnyPath,
-    /// The class name contains the system's name.
-    HasSystem,
-
-    // Conditions on the error number.
-    /// A number next to the match is consistent with the code.
+    OwnPath,
     Numbered,
-    /// A number next to the match is consistent with the code, and is an extended error number.
-    Extended,
-    /// The parsed number, or the row's number for a phrase, is in this inclusive range.
+
+    // Conditions on what was matched.
+    OneWord,
+    Distinctive,
+    VeryDistinctive,
+    Is(Words),
+    Prefixed,
+    Constant,
+    ExactCase,
+    OfVariant,
     Between(i32, i32),
-    /// The number is quoted.
-    Quoted,
-    /// The text that `{text}` matched is a known error message.
-    KnownText,
 }
+
+type Words = &'static [&'static str];

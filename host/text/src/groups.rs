@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use derrno::Domain;
 
-use crate::finding::{Evidence, Layer};
+use crate::finding::Evidence;
 use crate::form::{Group, NameForm, Names, NoticeForm, Rules};
 use crate::generated::patterns::{CLASS_RULES, DEFAULT, GROUPS, NOTICES};
 use crate::notice::Notice;
@@ -32,11 +32,7 @@ pub(crate) fn for_domain(domain: Domain) -> &'static Group {
 }
 
 /// Returns a separate notice for each pattern, so that a finding can report which pattern matched.
-pub(crate) fn notices() -> impl Iterator<Item = (&'static Group, Rules, &'static Notice)> {
-    static CAUSES: Group = Group {
-        layer: Layer::Cause,
-        ..DEFAULT
-    };
+pub(crate) fn notices() -> &'static [(Rules, Notice)] {
     static ALL: LazyLock<Vec<(Rules, Notice)>> = LazyLock::new(|| {
         let each = |NoticeForm(texts, rules, notice): &'static NoticeForm| {
             texts
@@ -45,11 +41,5 @@ pub(crate) fn notices() -> impl Iterator<Item = (&'static Group, Rules, &'static
         };
         NOTICES.iter().flat_map(each).collect()
     });
-    ALL.iter().map(|(rules, notice)| {
-        (
-            if notice.is_cause { &CAUSES } else { &DEFAULT },
-            *rules,
-            notice,
-        )
-    })
+    &ALL
 }

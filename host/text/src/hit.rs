@@ -5,10 +5,9 @@ use std::ops::Range;
 
 use derrno::{Domain, Status};
 
-use crate::codes;
 use crate::domains::Domains;
 use crate::finding::{Confidence, Evidence, Finding, Meaning, TieBreak};
-use crate::form::{Condition, Rule, RuleList};
+use crate::form::{Condition, POSSIBLE, Rule, Rules};
 use crate::groups;
 use crate::line::{Boundary, Line, adjacent_numbers, has_any, is_word};
 use crate::number_formats::ParsedCode;
@@ -71,7 +70,7 @@ impl<'a> Hit<'a> {
     }
 
     /// Returns the first rule whose conditions all hold.
-    pub(crate) fn rule(&self, rules: RuleList) -> Option<&'static Rule> {
+    pub(crate) fn rule(&self, rules: Rules) -> Option<&'static Rule> {
         rules
             .iter()
             .copied()
@@ -85,14 +84,16 @@ impl<'a> Hit<'a> {
         let Matched::Phrase(phrase) = self.matched else {
             return None;
         };
-        let mut rules = [phrase.rules.0, phrase.rules.1]
-            .into_iter()
-            .filter_map(|rules| self.rule(rules));
-        let (conditions, confidence) =
-            rules.find_map(|(conditions, confidence)| Some((conditions, (*confidence)?)))?;
+        let (conditions, confidence) = match phrase.is_success && !self.holds(Condition::Prefixed) {
+            // The message of a success code, such as `ok`, means nothing inside another message.
+            true if self.holds(Condition::WholeLine) => (&[][..], POSSIBLE),
+            true => return None,
+            false => *self.rule(phrase.rules)?,
+        };
+        let confidence = confidence?;
         let uses_number = conditions
             .iter()
-            .any(|condition| matches!(condition, Condition::Numbered | Condition::Extended));
+            .any(|condition| matches!(condition, Condition::Numbered));
         let numbered = if uses_number {
             self.numbered(phrase)
         } else {
@@ -246,8 +247,6 @@ impl<'a> Hit<'a> {
             Matched::Phrase(phrase) => Some(phrase),
             Matched::Status(..) => None,
         };
-        let holds_for_phrase =
-            || phrase.and_then(|phrase| phrase.evaluate_static(condition)) == Some(true);
         let (before, after) = (
             || line.slice(0..span.start),
             || line.slice(span.end..line.bytes.len()),
@@ -280,10 +279,8 @@ impl<'a> Hit<'a> {
                 } else {
                     span.end
                 };
-                line.is_whole(&(start..end)) && phrase.is_some_and(is_specific_enough)
+                line.is_whole(&(start..end)) && phrase.is_none_or(is_specific_enough)
             }
-            Condition::Alone => line.is_whole(span),
-            Condition::StartsLine => before().is_empty(),
             Condition::After(words) => words.iter().any(|word| {
                 let search_start = if self.variable_ends().0 {
                     0
@@ -298,29 +295,16 @@ impl<'a> Hit<'a> {
             Condition::Before(words) => words
                 .iter()
                 .any(|word| after().starts_with(word.as_bytes())),
-            Condition::AfterKey(keys) => keys.iter().any(|key| is_after_key(before(), key)),
-            Condition::Earlier(word) => has_any(before(), &[word]),
-            Condition::Later(word) => has_any(after(), &[word]),
+            Condition::Earlier(words) => has_any(before(), words),
             Condition::Near(words) => line
                 .lower
                 .get(span.start.saturating_sub(40)..span.start)
                 .is_some_and(|near| has_any(near, words)),
-            Condition::AfterCode => is_after_code(line, span.start),
             Condition::AfterCall => self.is_after_call(),
-            Condition::AfterCallName => is_after_call_name(before()),
             Condition::MoreWords => line.rest(span.end).iter().any(|b| is_word(*b)),
-            Condition::DetailFollows => {
-                // Other programs also start their messages with `Protocol error: `.
-                let rest = line.rest(span.end);
-                is_detail(rest) && !(self.text().ends_with(b"error") && rest.starts_with(b": "))
-            }
-            Condition::WithText => phrase
-                .and_then(Phrase::code)
-                .is_some_and(|code| self.has_adjacent_message(code)),
             Condition::ExactCase => {
                 phrase.is_some_and(|phrase| self.text() == phrase.pattern.as_bytes())
             }
-            Condition::Capitals => self.text().iter().any(u8::is_ascii_uppercase),
             Condition::OwnPath => {
                 let path = line.path_start(span.start);
                 let mut occurrences = named
@@ -332,37 +316,25 @@ impl<'a> Hit<'a> {
             }
             Condition::AnyPath => self.has_path(),
             Condition::Numbered => phrase.is_some_and(|phrase| self.numbered(phrase).is_some()),
-            Condition::Extended => phrase
-                .and_then(|phrase| self.numbered(phrase))
-                .is_some_and(|numbered| numbered.evidence == Evidence::ExtendedNumber),
             Condition::Between(min, max) => match self.matched {
                 Matched::Status(parsed, _) => parsed
                     .number
                     .is_some_and(|number| (min..=max).contains(&number)),
-                Matched::Phrase(_) => holds_for_phrase(),
+                Matched::Phrase(phrase) => self
+                    .numbered(phrase)
+                    .map_or(phrase.code(), |numbered| Some(numbered.code))
+                    .is_some_and(|code| (min..=max).contains(&code.native())),
             },
-            Condition::Quoted => match self.matched {
-                Matched::Status(parsed, _) => {
-                    let quote = |b: u8| matches!(b, b'"' | b'\'');
-                    quote(line.before(parsed.value.start)) && quote(line.byte(parsed.value.end))
-                }
-                Matched::Phrase(_) => false,
-            },
-            Condition::KnownText => {
-                matches!(self.matched, Matched::Status(parsed, _) if parsed.has_known_text)
-            }
             // These conditions depend only on the phrase, and are always false for a parsed code.
             Condition::Distinctive
             | Condition::OneWord
             | Condition::Is(_)
-            | Condition::OnlyLeaderWords
             | Condition::VeryDistinctive
             | Condition::Prefixed
             | Condition::OfVariant
-            | Condition::Success
-            | Condition::TwoWordConstant
-            | Condition::LongConstant
-            | Condition::HasSystem => holds_for_phrase(),
+            | Condition::Constant => {
+                phrase.and_then(|phrase| phrase.evaluate_static(condition)) == Some(true)
+            }
         }
     }
 
@@ -426,55 +398,7 @@ impl<'a> Hit<'a> {
         let is_call = |call: &&str| first == call.as_bytes() || before.ends_with(call.as_bytes());
         !is_lower || CALLS.iter().any(is_call)
     }
-
-    /// Returns `true` if the code's error message is next to its name, as in
-    /// `ENOENT: no such file or directory`, `= -1 ENOENT (No such file or directory)` or
-    /// `broken pipe (EPIPE)`.
-    fn has_adjacent_message(&self, code: Status) -> bool {
-        let row = code.row();
-        let mut prints = row
-            .iter()
-            .flat_map(codes::prints)
-            .map(|(_, text)| text.as_bytes());
-        let after = self.line.rest(self.span.end);
-        if let Some(text) = after
-            .strip_prefix(b": ")
-            .or_else(|| after.strip_prefix(b" ("))
-        {
-            // libuv uses different messages, but appends the function name:
-            // `ETXTBSY: text file is busy, unlink '/x'`.
-            let call = memchr::memmem::find(text, b", ")
-                .and_then(|at| text.get(at + 2..))
-                .unwrap_or(&[]);
-            let word = call.split(|b| !is_word(*b)).next().unwrap_or(&[]);
-            let begins = |print: &[u8]| {
-                text.get(..print.len())
-                    .is_some_and(|at| at.eq_ignore_ascii_case(print))
-            };
-            return CALLS.iter().any(|call| call.as_bytes() == word) || prints.any(begins);
-        }
-        let before = self.line.slice(0..self.span.start);
-        let Some(text) = before
-            .strip_suffix(b" (")
-            .filter(|_| after.starts_with(b")"))
-        else {
-            return false;
-        };
-        let ends = |print: &[u8]| {
-            text.get(text.len().saturating_sub(print.len())..)
-                .is_some_and(|at| at.eq_ignore_ascii_case(print))
-        };
-        prints.any(ends)
-    }
 }
-
-/// Function names that Node.js prints before an error name. Words such as `close` are omitted
-/// because they also occur in prose.
-#[rustfmt::skip]
-const NODE_CALLS: &[&str] = &[
-    "accept", "bind", "connect", "getaddrinfo", "listen", "mkdir", "open", "read", "recv", "rename", "rmdir", "scandir",
-    "send", "shutdown", "spawn", "stat", "unlink", "write",
-];
 
 /// Function names that Go, `perror` and libuv print next to an error message.
 #[rustfmt::skip]
@@ -506,58 +430,6 @@ fn ends_with_call(text: &[u8], call: &str) -> bool {
                 .last()
                 .is_some_and(|b| b.is_ascii_alphabetic() || b"./-".contains(b))
     })
-}
-
-fn is_after_call_name(before: &[u8]) -> bool {
-    let Some(before) = before.strip_suffix(b" ") else {
-        return false;
-    };
-    let ends = |call: &&str| before.strip_suffix(call.as_bytes());
-    NODE_CALLS
-        .iter()
-        .filter_map(ends)
-        .any(|before| before.last().is_none_or(|last| !is_word(*last)))
-}
-
-/// Returns `true` if `"code":` or `code=` precedes offset `at`. ` .code=` and `code ==` are ignored
-/// because they indicate source code.
-fn is_after_code(line: &Line<'_>, at: usize) -> bool {
-    let before = line.slice(at.saturating_sub(16)..at);
-    let is_separator = |b: &u8| matches!(b, b'"' | b'\'' | b' ' | b':' | b'=');
-    let key: Vec<u8> = before
-        .iter()
-        .copied()
-        .filter(|b| !is_separator(b))
-        .collect();
-    let is_source = [" .code", "code =="]
-        .iter()
-        .any(|marker| memchr::memmem::find(before, marker.as_bytes()).is_some());
-    key.ends_with(b"code") && !is_source && before.iter().any(|b| matches!(b, b':' | b'='))
-}
-
-/// Returns whether `before` contains the key, as in `"errors": `.
-fn is_after_key(before: &[u8], key: &str) -> bool {
-    memchr::memmem::find_iter(before, key.as_bytes()).any(|at| {
-        let mut rest = before.get(at + key.len()..).unwrap_or(&[]).iter();
-        rest.find(|b| !matches!(b, b'"' | b'\'' | b' ')) == Some(&b':')
-    })
-}
-
-/// Returns `true` if `rest` starts with details rather than the rest of a sentence. Details can be
-/// an address after a colon, text in parentheses, a closing quote or `key=value`.
-fn is_detail(rest: &[u8]) -> bool {
-    let pair = |rest: &[u8]| {
-        let word = rest
-            .iter()
-            .take_while(|b| is_word(**b) || **b == b'.')
-            .count();
-        word > 0 && rest.get(word) == Some(&b'=')
-    };
-    match rest {
-        [b':' | b';', b' ', ..] | [b' ', b'(' | b':', ..] | [b'"' | b'\'' | b')', ..] => true,
-        [b' ', rest @ ..] => pair(rest),
-        _ => false,
-    }
 }
 
 /// Returns `true` if `between`, the text between a system name and a match, consists only of the

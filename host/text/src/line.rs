@@ -211,12 +211,20 @@ impl<'a> Line<'a> {
                 match self.byte(at) {
                     b'(' | b'[' | b'{' | b'|' | b'\n' | b'\r' => Boundary::Segment,
                     b'-' | b'=' if !is_word(self.byte(at + 1)) => Boundary::Segment,
+                    _ if self.starts_field(at) => Boundary::Segment,
                     _ => Boundary::Word,
                 }
             }
             b'.' | b'$' | b'/' | b'-' => Boundary::InsideToken,
             _ => Boundary::Word,
         }
+    }
+
+    /// Returns `true` if a field such as `attempt=3` starts at offset `at`.
+    fn starts_field(&self, at: usize) -> bool {
+        const MAX_KEY_LEN: usize = 64;
+        let mut key = self.slice(at..at + MAX_KEY_LEN).iter();
+        is_word(self.byte(at)) && key.find(|b| !is_word(**b) && **b != b'.') == Some(&b'=')
     }
 
     /// Returns `true` if a new sentence starts at offset `at`. This detects a lost newline, as in

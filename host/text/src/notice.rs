@@ -18,14 +18,6 @@ pub struct Notice {
     pub verdict: Verdict,
     /// The information about the write that `message` already includes.
     pub(crate) mentions: Mentions,
-    /// Whether the notice explains a code in the same line. Such a notice ranks below that code.
-    pub(crate) is_cause: bool,
-    /// Whether the description claims that nothing was changed. If so, the description is omitted
-    /// when the code indicates that the write may have been applied.
-    pub(crate) denies_write: bool,
-    /// Whether the notice, when used as a cause, replaces all of the code's advice, including
-    /// advice to reconnect.
-    pub(crate) replaces_advice: bool,
     /// Whether the log message merely wraps the actual cause. Such a notice ranks last.
     pub(crate) wraps_cause: bool,
 }
@@ -57,9 +49,6 @@ impl Notice {
             message,
             verdict,
             mentions: Mentions::Nothing,
-            is_cause: false,
-            denies_write: false,
-            replaces_advice: false,
             wraps_cause: false,
         }
     }

@@ -54,10 +54,6 @@ pub(crate) struct ParsedCode {
     /// Whether the number is in the table. An unlisted number is accepted only if the form is
     /// unique to its system.
     pub(crate) is_listed: bool,
-    /// Whether the text that `{text}` matched is a known error message.
-    pub(crate) has_known_text: bool,
-    /// The span of the value alone, as opposed to the whole match.
-    pub(crate) value: Range<usize>,
     pub(crate) span: Range<usize>,
 }
 
@@ -139,15 +135,13 @@ impl NumberFormat {
         let (domain, table) = (self.form.domain, self.form.domain.table()?);
         let mut start = prefix.start;
         let mut at = prefix.end - self.digits;
-        let mut value = at..at;
         let mut found: Option<(Status, Evidence)> = None;
-        let (mut parsed_number, mut is_listed, mut has_known_text) = (None, true, false);
+        let (mut parsed_number, mut is_listed) = (None, true);
         if self.after_state {
             start = prefix
                 .start
                 .checked_sub(6)
                 .filter(|at| line.byte(at + 5) == b' ')?;
-            value = start..start + 5;
             found = Some((self.form.code)(
                 domain,
                 parse_sqlstate(line, start, domain)?,
@@ -205,8 +199,8 @@ impl NumberFormat {
                             (unlisted(table, number)?, Evidence::Number)
                         }
                     };
-                    (found, parsed_number, value) =
-                        (Some((code, evidence)), Some(number), at..at + len);
+                    found = Some((code, evidence));
+                    parsed_number = Some(number);
                     at += len;
                 }
                 Step::Hex => {
@@ -216,16 +210,13 @@ impl NumberFormat {
                     if len < 3 || rest.get(len).is_some_and(|b| is_word(*b)) {
                         return None;
                     }
-                    (found, parsed_number, value) = (
-                        Some((self.form.code)(domain, number)?),
-                        Some(number),
-                        at..at + len,
-                    );
+                    found = Some((self.form.code)(domain, number)?);
+                    parsed_number = Some(number);
                     at += len;
                 }
                 Step::Name => {
                     let (code, len) = parse_name(table, rest)?;
-                    (found, value) = (Some((code, Evidence::Number)), at..at + len);
+                    found = Some((code, Evidence::Number));
                     at += len;
                 }
                 Step::LaterName => {
@@ -237,41 +228,34 @@ impl NumberFormat {
                     let (offset, (code, len)) = offsets.find_map(|offset| {
                         Some((offset, parse_name(table, rest.get(offset..)?)?))
                     })?;
-                    (found, value) = (
-                        Some((code, Evidence::Number)),
-                        at + offset..at + offset + len,
-                    );
-                    at = value.end;
+                    found = Some((code, Evidence::Number));
+                    at += offset + len;
                 }
                 Step::Text => {
                     let len = message_len(rest, line.before(at));
                     let text = rest.get(..len)?.trim_ascii();
                     let row = row_texts::find(table, parsed_number, text);
-                    has_known_text = row.is_some();
                     let evidence = match parsed_number {
                         None => Evidence::Text,
-                        Some(_) if has_known_text => Evidence::Number,
+                        Some(_) if row.is_some() => Evidence::Number,
                         Some(_) => Evidence::Status,
                     };
                     let code = row.map_or(Status::new(domain, parsed_number.unwrap_or(0)), |row| {
                         row.status()
                     });
-                    (found, value) = (Some((code, evidence)), at..at + len);
+                    found = Some((code, evidence));
                     // If there is a number, the span ends after the number.
                     at += if parsed_number.is_none() { len } else { 0 };
                 }
                 Step::Sentence => {
                     let (code, len) = sentences::find(rest)?;
-                    (found, value) = (Some((code, Evidence::Text)), at..at + len);
+                    found = Some((code, Evidence::Text));
                     at += len;
                 }
                 Step::State => {
                     let native = parse_sqlstate(line, at, domain)?;
-                    (found, parsed_number, value) = (
-                        Some((self.form.code)(domain, native)?),
-                        Some(native),
-                        at..at + 5,
-                    );
+                    found = Some((self.form.code)(domain, native)?);
+                    parsed_number = Some(native);
                     at += 5;
                 }
             }
@@ -287,8 +271,6 @@ impl NumberFormat {
             evidence,
             number: parsed_number,
             is_listed,
-            has_known_text,
-            value,
             span: start..at,
         })
     }

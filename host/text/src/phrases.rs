@@ -9,7 +9,7 @@ use crate::domains::Domains;
 use crate::filter::Filter;
 use crate::finding::{Evidence, Layer, Meaning, Origin};
 use crate::form::{Condition, Group, NameForm, Names, NumberMatcher, Rules, TextForm};
-use crate::generated::patterns::GROUPS;
+use crate::generated::patterns::{DEFAULT, GROUPS};
 use crate::groups;
 use crate::readers::same;
 use crate::stopwords::TextStats;
@@ -52,12 +52,12 @@ pub(crate) fn matching(filter: &Filter) -> Vec<Phrase> {
             }
         }
     }
-    for (group, rules, notice) in groups::notices() {
+    for (rules, notice) in groups::notices() {
         add_pattern(
             notice.text,
             Meaning::Notice(notice),
-            group,
-            rules,
+            &DEFAULT,
+            *rules,
             filter,
             &mut phrases,
         );
@@ -316,29 +316,21 @@ impl Phrase {
     /// Evaluates a condition that depends only on the phrase. Returns `None` for a condition that
     /// depends on the line.
     pub(crate) fn evaluate_static(&self, condition: Condition) -> Option<bool> {
-        let is_constant = || self.pattern.bytes().all(|b| !b.is_ascii_lowercase());
         Some(match condition {
             Condition::Not(condition) => !self.evaluate_static(*condition)?,
             Condition::Distinctive => self.stats.is_distinctive(),
             Condition::OneWord => self.stats.words < 2,
             Condition::Is(texts) => texts.iter().any(|text| text.as_bytes() == self.parts[0]),
-            Condition::OnlyLeaderWords => self.stats.has_only_leader_words(),
             Condition::VeryDistinctive => self.stats.rare >= 2 && self.stats.words >= 4,
             Condition::Prefixed => {
                 let has_prefix = |prefix: &&str| self.parts[0].starts_with(prefix.as_bytes());
                 !self.variable_ends.0 && self.system.prefixes.iter().any(has_prefix)
             }
             Condition::OfVariant => self.code().is_some_and(|code| code.context_number() != 0),
-            Condition::Success => self.is_success,
-            Condition::TwoWordConstant => is_constant() && self.pattern.contains('_'),
-            Condition::LongConstant => is_constant() && self.pattern.len() > 5,
-            Condition::Between(min, max) => self
-                .code()
-                .is_some_and(|code| (min..=max).contains(&code.native())),
-            Condition::HasSystem => self.code().is_some_and(|code| {
-                let name = self.pattern.to_ascii_lowercase();
-                name.contains(code.domain().name()) || name.contains(code.domain().system())
-            }),
+            Condition::Constant => {
+                (self.pattern.len() > 5 || self.pattern.contains('_'))
+                    && !self.pattern.contains(char::is_lowercase)
+            }
             _ => return None,
         })
     }

@@ -200,12 +200,8 @@ impl Recogniser {
             let mut longer = near.filter(|other| {
                 other.span.end >= hit.span.end && other.span.len() > hit.span.len()
             });
-            let covers = |other: &Hit<'_>| {
-                other.finding().is_some_and(|other| {
-                    (other.tie.layer == Layer::Cause) == (phrase.system.layer == Layer::Cause)
-                })
-            };
-            if phrase.system.layer == Layer::Peer || !longer.any(covers) {
+            if phrase.system.layer == Layer::Peer || !longer.any(|other| other.finding().is_some())
+            {
                 add_finding(phrase, hit.finding(), &mut found);
             }
         }
@@ -333,6 +329,13 @@ impl Recogniser {
             let is_named = named
                 .domains
                 .intersects(Domains::from_slice(&[parsed.code.domain()]));
+            // A message that is not in the table does not identify a code.
+            let is_unknown = parsed.evidence == Evidence::Text && parsed.code.row().is_none();
+            let confidence = if is_unknown {
+                confidence.max(Confidence::Likely)
+            } else {
+                confidence
+            };
             let found = code_finding(
                 hit.refine(parsed.code),
                 parsed.span.clone(),

@@ -40,10 +40,6 @@ const STOPWORDS: &[&str] = &[
     "yet", "you",
 ];
 
-/// Words that are common to all leader-based systems and therefore do not identify a particular
-/// system.
-const LEADER_WORDS: &[&str] = &["leader", "leadership"];
-
 /// Returns `true` if `word` is a stopword, ignoring case.
 fn is_stopword(word: &str) -> bool {
     static ALL: LazyLock<HashSet<&str>> = LazyLock::new(|| STOPWORDS.iter().copied().collect());
@@ -59,8 +55,6 @@ pub(crate) struct TextStats {
     pub(crate) words: usize,
     /// The number of words that are not stopwords.
     pub(crate) rare: usize,
-    /// The number of rare words that are in `LEADER_WORDS`.
-    leader_words: usize,
 }
 
 impl TextStats {
@@ -77,11 +71,6 @@ impl TextStats {
             {
                 stats.words += 1;
                 stats.rare += usize::from(!is_stopword(word) && word.len() > 1);
-                stats.leader_words += usize::from(
-                    LEADER_WORDS
-                        .iter()
-                        .any(|leader_word| leader_word.eq_ignore_ascii_case(word)),
-                );
             }
             match tail.split_once('}') {
                 Some((_, after)) => rest = after,
@@ -109,11 +98,6 @@ impl TextStats {
     /// mention its system.
     pub(crate) fn is_distinctive(self) -> bool {
         self.rare > 0 && self.words > 1
-    }
-
-    /// Returns `true` if the message could come from any leader-based system.
-    pub(crate) fn has_only_leader_words(self) -> bool {
-        self.rare > 0 && self.rare == self.leader_words
     }
 }
 

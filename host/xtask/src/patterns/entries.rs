@@ -47,7 +47,7 @@ impl Scope<'_> {
                     let rules: Rules = self.parse(value).unwrap_or_default();
                     format!(
                         "pub(crate) const CLASS_RULES: Rules = {};\n",
-                        self.rules(&rules, &Vec::new())
+                        self.rules(&rules)
                     )
                 }
                 _ => format!("pub(crate) const DEFAULT: Group = {};\n", self.group(value)),
@@ -201,7 +201,7 @@ impl Scope<'_> {
     }
 
     fn code_form(&mut self, form: &CodeForm) -> Vec<String> {
-        let (domain, rules) = (self.domain(&form.domain), self.rule_list(&form.rules));
+        let (domain, rules) = (self.domain(&form.domain), self.rules(&form.rules));
         let read = self.function("readers", form.read.as_ref(), "listed");
         let context = form.context.as_ref().map_or(0, |name| {
             self.context(form.domain.get_ref(), name.get_ref(), name)
@@ -238,7 +238,7 @@ impl Scope<'_> {
                 .as_ref()
                 .map_or("{text}", |format| format.get_ref()),
             self.function("readers", form.number.as_ref(), "same"),
-            self.rules(&form.rules, &form.fallback),
+            self.rules(&form.rules),
         )
     }
 
@@ -260,7 +260,7 @@ impl Scope<'_> {
                 .map_or("{name}", |format| format.get_ref()),
             self.function("readers", form.number.as_ref(), "same"),
             form.has_status,
-            self.rules(&form.rules, &form.fallback),
+            self.rules(&form.rules),
         )
     }
 
@@ -283,10 +283,7 @@ impl Scope<'_> {
     }
 
     fn message(&mut self, message: &Message) -> Vec<String> {
-        let (code, rules) = (
-            self.code(&message.code),
-            self.rules(&message.rules, &message.fallback),
-        );
+        let (code, rules) = (self.code(&message.code), self.rules(&message.rules));
         let entry = |texts| format!("Messages {{ code: {code}, rules: {rules}, texts: {texts} }}");
         self.patterns(&message.patterns)
             .into_iter()
@@ -302,29 +299,10 @@ impl Scope<'_> {
                 format!("`{words}` can cause data loss; add a warning that says what is lost"),
             );
         }
-        if notice.is_cause && !message.contains("; ") {
-            self.report(
-                &notice.message,
-                "write the message as `what happened; what to do`",
-            );
+        let mut fields = String::new();
+        if notice.wraps_cause {
+            fields += "wraps_cause: true, ";
         }
-        if !notice.is_cause && (notice.denies_write || notice.replaces_advice) {
-            self.report(
-                &notice.message,
-                "`denies_write` and `replaces_advice` need `is_cause = true`",
-            );
-        }
-        let flags = [
-            ("is_cause", notice.is_cause),
-            ("denies_write", notice.denies_write),
-            ("replaces_advice", notice.replaces_advice),
-            ("wraps_cause", notice.wraps_cause),
-        ];
-        let mut fields: String = flags
-            .iter()
-            .filter(|flag| flag.1)
-            .map(|flag| format!("{}: true, ", flag.0))
-            .collect();
         if let Some(mentions) = &notice.mentions {
             fields += &format!("mentions: derrno_codes::Mentions::{mentions:?}, ");
         }
@@ -335,7 +313,7 @@ impl Scope<'_> {
         if !fields.is_empty() {
             value = format!("Notice {{ {fields}..{value} }}");
         }
-        let rules = self.rules(&notice.rules, &notice.fallback);
+        let rules = self.rules(&notice.rules);
         let entry = |texts| format!("NoticeForm({texts}, {rules}, {value}),\n");
         self.patterns(&notice.patterns)
             .into_iter()

@@ -61,15 +61,12 @@ keywords! {
     Mentions { Effect, Verification }
     Condition {
         Not(Box<Condition>),
-        Mentions(Words), After(Words), Before(Words), AfterKey(Words), Near(Words), Is(Words),
-        Earlier(String), Later(String),
+        Named, NamedDirectly, Hosted, AnyNamed, OtherNamed, Mentions(Words),
+        Segment, StartsSegment, EndsSegment, WholeLine, MoreWords,
+        After(Words), Before(Words), Near(Words), Earlier(Words),
+        NamedBefore, AfterCall, AnyPath, OwnPath, Numbered,
+        OneWord, Distinctive, VeryDistinctive, Is(Words), Prefixed, Constant, ExactCase, OfVariant,
         Between(i32, i32), AtLeast(i32), AtMost(i32),
-        Named, NamedDirectly, NamedBefore, Hosted, AnyNamed, OtherNamed,
-        Segment, StartsSegment, EndsSegment, WholeLine, Alone, StartsLine,
-        AfterCode, AfterCall, AfterCallName, MoreWords, DetailFollows, WithText,
-        Distinctive, VeryDistinctive, OneWord, OnlyLeaderWords, Prefixed, OfVariant, Success,
-        ExactCase, Capitals, TwoWordConstant, LongConstant,
-        OwnPath, AnyPath, HasSystem, Numbered, Extended, Quoted, KnownText,
     }
 }
 
@@ -138,8 +135,6 @@ pub(super) struct TextForm {
     pub format: Option<Name>,
     pub number: Option<Name>,
     pub rules: Rules,
-    #[serde(default)]
-    pub fallback: Rules,
     pub example: Name,
 }
 
@@ -155,8 +150,6 @@ pub(super) struct NameForm {
     #[serde(default)]
     pub has_status: bool,
     pub rules: Rules,
-    #[serde(default)]
-    pub fallback: Rules,
     pub example: Option<Name>,
 }
 
@@ -173,8 +166,6 @@ pub(super) struct Variant {
 pub(super) struct Message {
     pub code: Name,
     pub rules: Rules,
-    #[serde(default)]
-    pub fallback: Rules,
     pub patterns: Vec<Pattern>,
 }
 
@@ -185,12 +176,6 @@ pub(super) struct Notice {
     pub message: Name,
     pub mentions: Option<Mentions>,
     #[serde(default)]
-    pub is_cause: bool,
-    #[serde(default)]
-    pub denies_write: bool,
-    #[serde(default)]
-    pub replaces_advice: bool,
-    #[serde(default)]
     pub wraps_cause: bool,
     /// See [`crate::printers`].
     #[serde(rename = "printed_by")]
@@ -199,7 +184,5 @@ pub(super) struct Notice {
     #[serde(rename = "settings")]
     _settings: Option<Vec<String>>,
     pub rules: Rules,
-    #[serde(default)]
-    pub fallback: Rules,
     pub patterns: Vec<Pattern>,
 }

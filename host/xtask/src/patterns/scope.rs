@@ -185,11 +185,9 @@ impl<'a> Scope<'a> {
             Condition::Mentions(words) => format!("Mentions({})", self.words(words)),
             Condition::After(words) => format!("After({})", self.words(words)),
             Condition::Before(words) => format!("Before({})", self.words(words)),
-            Condition::AfterKey(words) => format!("AfterKey({})", self.words(words)),
+            Condition::Earlier(words) => format!("Earlier({})", self.words(words)),
             Condition::Near(words) => format!("Near({})", self.words(words)),
             Condition::Is(words) => format!("Is({})", self.words(words)),
-            Condition::Earlier(text) => format!("Earlier({text:?})"),
-            Condition::Later(text) => format!("Later({text:?})"),
             Condition::Between(least, most) => format!("Between({least}, {most})"),
             Condition::AtLeast(least) => format!("Between({least}, i32::MAX)"),
             Condition::AtMost(most) => format!("Between(i32::MIN, {most})"),
@@ -225,16 +223,8 @@ impl<'a> Scope<'a> {
         }
     }
 
-    pub(super) fn rule_list(&mut self, rules: &Rules) -> String {
+    pub(super) fn rules(&mut self, rules: &Rules) -> String {
         slice(rules.iter().map(|item| self.expand(item).0))
-    }
-
-    pub(super) fn rules(&mut self, rules: &Rules, fallback: &Rules) -> String {
-        format!(
-            "Rules({}, {})",
-            self.rule_list(rules),
-            self.rule_list(fallback)
-        )
     }
 
     /// The path of a function in a module of `derrno-text`.
