@@ -5,7 +5,7 @@ use derrno::{Domain, Table};
 use crate::domains::Domains;
 use crate::filter::Filter;
 use crate::finding::Confidence;
-use crate::form::{Condition, Rule};
+use crate::form::{Condition, Rules};
 use crate::generated::patterns::{GROUPS, OTHER_SOFTWARE};
 use crate::groups;
 use crate::literals::Literals;
@@ -15,6 +15,11 @@ use crate::phrases::{self, Phrase};
 /// The number of characters of a phrase that are indexed. A prefix of this length rarely occurs by
 /// chance.
 const PREFIX_LEN: usize = 16;
+
+/// Uncommon escapes. The scanner searches the raw log, in which they may disguise a literal.
+const ESCAPES: [&str; 9] = [
+    r#"\\\""#, r"\u002", r"\u003", "&quot;", "&#", "&lt;", "&gt;", "\u{201c}", "\u{2019}",
+];
 
 /// The meaning of an indexed literal.
 #[derive(Clone, Copy)]
@@ -87,51 +92,35 @@ impl Dictionary {
 
     /// Returns the literals of the scanner's prefilter; see `Recogniser::literals`.
     pub(crate) fn triggers(&self) -> Vec<String> {
-        let mut triggers = Vec::new();
-        for_each_literal(&self.phrases, &self.numbers, |literal, pattern| {
-            if self.is_trigger(literal, pattern) {
-                let literal = literal.to_ascii_lowercase();
-                // The scanner searches the raw log, in which quotes may be JSON-escaped.
-                if literal.contains('"') {
-                    triggers.push(prefix(&literal.replace('"', "\\\"")).to_owned());
-                }
-                triggers.push(prefix(&literal).to_owned());
+        let mut triggers = Vec::from(ESCAPES.map(str::to_owned));
+        let mut add = |literal: &str| {
+            let literal = prefix(literal).to_ascii_lowercase();
+            // These escapes are too common to be triggers by themselves.
+            for special in ['"', '\'', '/']
+                .into_iter()
+                .filter(|one| literal.contains(*one))
+            {
+                triggers.push(literal.replace(special, &format!("\\{special}")));
             }
+            triggers.push(literal);
+        };
+        for_each_literal(&self.phrases, &self.numbers, |literal, pattern| {
+            let (rules, phrase) = match pattern {
+                Pattern::Host(_) | Pattern::Other => return,
+                // A code of an unregistered domain is never more than possible.
+                Pattern::Derrno if literal.starts_with("0x") => return,
+                Pattern::Derrno | Pattern::System { .. } => return add(literal),
+                Pattern::Number(i, _) => (self.numbers[i].form.rules, None),
+                Pattern::Phrase(i) => (self.phrases[i].rules, Some(&self.phrases[i])),
+            };
+            required_literals(literal, rules, phrase)
+                .into_iter()
+                .for_each(&mut add);
         });
         // A literal is redundant if another literal is a prefix of it.
         triggers.sort_unstable();
         triggers.dedup_by(|next, kept| next.starts_with(kept.as_str()));
         triggers
-    }
-
-    fn is_trigger(&self, literal: &str, pattern: Pattern) -> bool {
-        match pattern {
-            Pattern::System { .. } => true,
-            Pattern::Host(_) | Pattern::Other => false,
-            // Numbers such as 0x8000 are too common, for example in hex dumps.
-            Pattern::Derrno => !literal.starts_with("0x"),
-            Pattern::Number(i, _) => self.numbers[i]
-                .form
-                .rules
-                .iter()
-                .copied()
-                .flatten()
-                .any(is_sufficient),
-            Pattern::Phrase(i) => {
-                let phrase = &self.phrases[i];
-                let is_word = phrase.stats.words < 2 && !phrase.pattern.contains('_');
-                let may_hold = |condition: &Condition| match condition {
-                    // A single word, as in `unknown: -1`, occurs in too many lines to be a useful
-                    // trigger.
-                    Condition::Numbered | Condition::Extended | Condition::After(_) => !is_word,
-                    _ => phrase.evaluate_static(*condition) != Some(false),
-                };
-                phrase
-                    .rules
-                    .iter()
-                    .any(|rule| is_sufficient(rule) && rule.0.iter().all(may_hold))
-            }
-        }
     }
 }
 
@@ -203,16 +192,38 @@ fn for_each_literal(
     }
 }
 
-/// Returns `true` if a rule can yield a likely or sure finding in a line that does not mention the
-/// system. Other rules need no trigger, because the system name already acts as a trigger.
-fn is_sufficient((conditions, confidence): &Rule) -> bool {
-    use Condition::{Mentions, Named, NamedBefore, NamedDirectly, OwnPath};
-    let needs_name = |condition: &Condition| {
-        matches!(
-            condition,
-            Named | NamedDirectly | NamedBefore | Mentions(_) | OwnPath
-        )
+/// Returns literals of which a line must contain at least one, or else the name of a system, for
+/// the rules to yield a sure or likely finding. `own` is the literal of the pattern itself.
+fn required_literals<'a>(own: &'a str, rules: Rules, phrase: Option<&Phrase>) -> Vec<&'a str> {
+    use Condition::{
+        After, Earlier, Mentions, Named, NamedBefore, NamedDirectly, Near, Not, OwnPath,
     };
-    confidence.is_some_and(|confidence| confidence <= Confidence::Likely)
-        && !conditions.iter().any(needs_name)
+    let holds = |condition: &Condition| match condition {
+        Named | NamedDirectly | NamedBefore | OwnPath => Some(false),
+        Not(Named) => Some(true),
+        _ => phrase?.evaluate_static(*condition),
+    };
+    // A longer literal occurs in fewer unrelated lines.
+    let shortest = |words: &[&str]| words.iter().map(|word| word.len()).min();
+    let mut required = Vec::new();
+    for (conditions, confidence) in rules.iter().copied().flatten() {
+        if confidence.is_some_and(|confidence| confidence <= Confidence::Likely)
+            && conditions.iter().all(|one| holds(one) != Some(false))
+        {
+            let words = conditions.iter().find_map(|condition| match condition {
+                Mentions(words) | After(words) | Earlier(words) | Near(words) => {
+                    (shortest(words) > Some(own.len())).then_some(*words)
+                }
+                _ => None,
+            });
+            match words {
+                Some(words) => required.extend(words),
+                None => return vec![own],
+            }
+        }
+        if conditions.iter().all(|one| holds(one) == Some(true)) {
+            break;
+        }
+    }
+    required
 }

@@ -1,4 +1,7 @@
-//! Groups lines into events: a timestamped line and the stack trace below it.
+//! Groups lines into events.
+//!
+//! An event runs from one timestamp to the next. The shape of a stack trace matters only if a log
+//! has no timestamps, or if a collector such as syslog has added one to every line.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -24,7 +27,6 @@ struct LineInfo<'a> {
 
 /// Prefixes of lines that continue a stack trace.
 const CONTINUATION_PREFIXES: &[&[u8]] = &[
-    b"Caused by: ",
     b"Caused by:",
     b"Suppressed: ",
     b"During handling of the above exception",
@@ -53,6 +55,11 @@ impl<'a> TimestampCache<'a> {
             return Some(self.last.len() - 1);
         }
         let (_, end) = find_timestamp(line, 0)?;
+        // A time in an exception's message, such as a certificate's expiry, is not a timestamp.
+        let word = line.split(|byte| *byte == b' ').next()?;
+        if word.len() < end && word.ends_with(b"Exception:") {
+            return None;
+        }
         self.last = line.get(..=end).unwrap_or(&[]);
         Some(end)
     }
@@ -129,8 +136,8 @@ impl<'a> LineInfo<'a> {
             || self.is_exception()
     }
 
-    /// Returns `true` if this line belongs to the same event as the line above it.
-    fn continues_event(&self, above: &LineInfo<'_>) -> bool {
+    /// Returns `true` if this line continues a stack trace in the line above it.
+    fn continues_trace(&self, above: &LineInfo<'_>) -> bool {
         if self.text.starts_with(b"Traceback") {
             // Consecutive tracebacks are separate events.
             return !above.is_exception() || above.is_continuation;
@@ -138,9 +145,7 @@ impl<'a> LineInfo<'a> {
         let is_python = above.is_continuation
             && above.text.starts_with(b" ")
             && !above.text.trim_ascii().starts_with(b"at ");
-        self.is_continuation
-            || above.has_time && !above.is_continuation && !self.has_time
-            || is_python && self.is_exception()
+        self.is_continuation || is_python && self.is_exception()
     }
 }
 
@@ -156,23 +161,34 @@ pub(crate) fn event_span<'a>(
     let (mut start, mut end) = (line.start, line.end);
     let current = LineInfo::new(slice(line), timestamps);
     let mut first = LineInfo { ..current };
+    let mut has_time = current.has_time;
+    // Where the event starts if no timestamp turns up above it.
+    let mut trace_start = None;
     while start > from && first.may_continue_event() && end - start < MAX_EVENT_LEN {
         let above = memchr::memrchr(b'\n', slice(from..start - 1)).map_or(from, |at| from + at + 1);
         let info = LineInfo::new(slice(above..start - 1), timestamps);
-        if !first.continues_event(&info) {
-            break;
+        if !first.continues_trace(&info) {
+            if first.has_time {
+                break;
+            }
+            trace_start.get_or_insert(start);
+        }
+        if info.has_time {
+            (has_time, trace_start) = (true, None);
         }
         (start, first) = (above, info);
     }
+    let start = trace_start.unwrap_or(start);
     let mut last = current;
     while end + 1 < block.len() && end - start < MAX_EVENT_LEN {
         let next = end + 1;
         let until =
             memchr::memchr(b'\n', slice(next..block.len())).map_or(block.len(), |len| next + len);
         let info = LineInfo::new(slice(next..until), timestamps);
-        if !info.continues_event(&last) {
+        if (info.has_time || !has_time) && !info.continues_trace(&last) {
             break;
         }
+        has_time |= info.has_time;
         (end, last) = (until, info);
     }
     start..end
@@ -285,11 +301,11 @@ mod tests {
     }
 
     #[test]
-    fn lines_without_a_timestamp_are_separate_events() {
+    fn an_event_runs_until_the_next_timestamp() {
         assert_eq!(events("a: 1\nb: 2\nc: 3").len(), 3);
-        // A line without a timestamp joins the previous event only if it directly follows the
-        // timestamped line.
-        assert_eq!(events("2026-11-26 00:05:35 a\nb: 2\nc: 3\nd: 4\n").len(), 3);
+        assert_eq!(events("2026-11-26 00:05:35 a\nb: 2\nc: 3\nd: 4\n").len(), 1);
+        let endless = "2026-11-26 00:05:35 a\n".to_owned() + &"b\n".repeat(MAX_EVENT_LEN / 2);
+        assert!(events(&endless).len() > 1);
         assert_eq!(
             last_event(b"2026-11-26 00:05:35 a\n2026-11-26 00:05:36 b\nx\n\ty\n"),
             22

@@ -143,8 +143,8 @@ impl Recogniser {
     }
 
     /// Returns the lower-case literals that the scanner uses as a prefilter. A line that contains
-    /// none of them has no sure or likely finding, unless the finding is based on a single common
-    /// word next to a number, such as `unknown: -1`.
+    /// none of them has no sure or likely finding, unless a color code or a line break interrupts
+    /// the message.
     pub fn literals(&self) -> impl Iterator<Item = &str> + Clone {
         self.literals
             .get_or_init(|| self.dictionary.triggers())

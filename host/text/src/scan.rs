@@ -33,7 +33,8 @@ impl Scanner {
 
     /// Calls `each` for every event in `block` that has a sure or likely finding. The callback
     /// receives the event's byte range, excluding the final newline, and its findings, with the
-    /// root cause first. An event is a line together with its stack trace and continuation lines.
+    /// root cause first. An event runs until the next timestamp, for at most 64 KiB. In a log
+    /// without timestamps, it is a line together with its stack trace.
     ///
     /// `block` should end at an event boundary; see [`last_event`](crate::last_event). An event
     /// that is split across blocks is treated as two events.
