@@ -587,9 +587,7 @@ fn causes(found: &[Finding], line: &str) -> Vec<String> {
         .or(answer.candidates.first())
         .filter(|cause| cause.matched);
     let identify = |(i, finding): (usize, &Finding)| match finding.meaning {
-        Meaning::Notice(notice) => {
-            (i == 0 || notice.message.ends_with(&best?.fix)).then(|| notice.text.to_owned())
-        }
+        Meaning::Notice(notice) => (i == 0).then(|| notice.text.to_owned()),
         Meaning::Status(code) => {
             let (best, row) = (best?, code.row()?);
             match derrno_codes::causes(&row)

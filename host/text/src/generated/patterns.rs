@@ -398,7 +398,7 @@ Group { domains: &[Domain::ESP], inside: &[], layer: Layer::System, derived: der
   Messages { code: Status::new(Domain::ESP, 12396), rules: &[SHARED_RULES_SURE], texts: &["ESPNOW: Peer interface is invalid"] },
   Messages { code: Status::new(Domain::ESP, 12289), rules: &[SHARED_RULES_SURE], texts: &["wifi is not init"] },
   Messages { code: Status::new(Domain::ESP, 12290), rules: &[SHARED_RULES_SURE], texts: &["wifi not start", "WiFi not started"] },
-  Messages { code: Status::new(Domain::GAI, -2), rules: &[SHARED_RULES_SURE], texts: &["OSError: -202", "getaddrinfo() returns 202", "DNS lookup failed err=202", "hostByName(): DNS Failed", "Couldn't resolve IP address for '"] },
+  Messages { code: Status::new(Domain::GAI, -2), rules: &[SHARED_RULES_SURE], texts: &["hostByName(): DNS Failed", "Couldn't resolve IP address for '"] },
   Messages { code: Status::new(Domain::ESP, 257), rules: &[SHARED_RULES_SURE], texts: &["Couldn't allocate memory to upgrade data buffer", "No mem for receive buffer"] },] },
 // etcd: etcd
 Group { domains: &[Domain::ETCD], inside: &[], layer: Layer::System, derived: derived::none,
@@ -1131,7 +1131,7 @@ Group { domains: &[Domain::SQLITE], inside: &[], layer: Layer::System, derived: 
   CodeForm { domain: Domain::SQLITE, context: 0, code: readers::sqlite_number, rules: &[DQLITE_RULES_IF_NAMED], prints: SHARED_LISTS_ERROR_CODE_KEYS },
   CodeForm { domain: Domain::SQLITE, context: 0, code: readers::sqlite_number, rules: &[DQLITE_RULES_IF_NAMED], prints: SHARED_LISTS_RETCODE_KEYS },],
  texts: &[
-  TextForm { domains: &[], clients: &[Client::new("sqlite3_errmsg")], prints: "{text}", number: readers::sqlite_primary, rules: &[DQLITE_RULES_NUMBERED, SHARED_RULES_PREFIXED, DQLITE_RULES_WEAK_WITH_NUMBER, SHARED_RULES_TEXT] },
+  TextForm { domains: &[], clients: &[Client::new("sqlite3_errmsg")], prints: "{text}", number: readers::sqlite_primary, rules: &[&[(&[Numbered, Not(&OneWord)], SURE)], SHARED_RULES_PREFIXED, SHARED_RULES_TEXT] },
   TextForm { domains: &[], clients: &[], prints: "{text}", number: readers::sqlite_extended, rules: &[DQLITE_RULES_NUMBERED, SHARED_RULES_PREFIXED, DQLITE_RULES_WEAK_WITH_NUMBER, SHARED_RULES_TEXT] },],
  names: &[
   NameForm { domains: &[], names: Names::Prefixed(&["SQLITE_"]), evidence: Evidence::Name, prints: "{name}", number: readers::sqlite_after_name, has_status: false, rules: &[DQLITE_RULES_CONSTRAINT_NAME, SHARED_RULES_UNIQUE_NAME] },
@@ -1660,7 +1660,7 @@ NoticeForm(&["pbuf_free: p->ref > 0", "recv for wrong pcb!", "Function called wi
 NoticeForm(&["in connect{line}[Errno 104] ECONNRESET"], &[SHARED_RULES_LIKELY], Notice::new(NoticeKind::Warning, "", "the connection was reset while connecting, which is how lwIP reports a closed port; check the host and port, and make sure that the server is running")),
 NoticeForm(&["in connect{line}[Errno 113] ECONNABORTED"], &[SHARED_RULES_LIKELY], Notice::new(NoticeKind::Warning, "", "the connection attempt was aborted, usually because the server did not respond; check the network, host, port and firewall")),
 NoticeForm(&["[Errno {n}] EHOSTUNREACH", "OSError: 118"], &[SHARED_RULES_LIKELY], Notice::new(NoticeKind::InDoubt, "", "the device has no route to the host; wait until it has an IP address, and check the gateway if the address is static")),
-NoticeForm(&["OSError: -202", "OSError: -2"], &[SHARED_RULES_LIKELY], Notice::new(NoticeKind::Warning, "", "the host name could not be resolved; wait for an IP address, check the DNS server, and pass the name without a scheme such as `http://`")),
+NoticeForm(&["OSError: -202"], &[SHARED_RULES_LIKELY], Notice::new(NoticeKind::Warning, "", "the host name could not be resolved; wait for an IP address, check the DNS server, and pass the name without a scheme such as `http://`")),
 NoticeForm(&["OSError: 23"], &[SHARED_RULES_LIKELY], Notice::new(NoticeKind::Warning, "", "the device has run out of sockets; close every response and connection after use")),
 NoticeForm(&["(UNKNOWN[27])"], &[SHARED_RULES_LIKELY], Notice { mentions: derrno_codes::Mentions::Verification, ..Notice::new(NoticeKind::InDoubt, "", "Gammu reported an unknown error, but a message may have been sent; before retrying, check whether it was delivered, then check the SIM's credit and the SMS centre number") }),
 NoticeForm(&["operator-determined-barring"], &[SHARED_RULES_LIKELY], Notice::new(NoticeKind::Warning, "", "the operator has barred data service for this SIM; contact the operator")),
