@@ -106,8 +106,10 @@ impl Summary {
             let inside =
                 std::iter::from_fn(|| warnings.next_if(|(line, _)| line.start < event.end));
             let level = inside.map(|(_, header)| header.level).max();
-            let level = level
-                .unwrap_or_else(|| Level::of(&text[line_at(text, event.start)]).min(Level::None));
+            // An uncaught exception follows whatever was logged last, so INFO is not inherited.
+            let at = event.start + findings.first().map_or(0, |best| best.span.start);
+            let level =
+                level.unwrap_or_else(|| Level::of(&text[line_at(text, at)]).min(Level::None));
             counter.recognised(event, level, findings);
         });
         warnings.for_each(|(line, header)| counter.unrecognised(line.start, &header));

@@ -166,7 +166,7 @@ fn rows_are_ranked_by_the_level_in_the_log_first() {
     // The most severe and most frequent codes have the lowest levels.
     let log = [
         line(0, "INFO sqlite3: SQLITE_CORRUPT").repeat(9),
-        line(1, "sqlite3: SQLITE_NOTADB").repeat(5),
+        line(1, "INFO starting\npanicked at sqlite3: SQLITE_NOTADB").repeat(5),
         line(2, "WARN sqlite3: SQLITE_FULL").repeat(3),
         line(3, &format!("INFO {LOSS}")),
         line(4, &format!("ERROR {LOSS}")),
