@@ -33,10 +33,6 @@ def check_patterns():
     """Checks that the literal parts of each message in patterns.toml occur in a class file of the
     client or the server.
     """
-    elsewhere = {
-        "no alive tablet server in cluster",
-        "java.io.FileNotFoundException",
-    }  # these come from Fluss 0.5 to 0.8 and from the JDK
     classes = b""
     for name in "fluss-client", "fluss-server":
         with zipfile.ZipFile(next(jvm.jars(name).glob(f"{name}-*.jar"))) as jar:
@@ -52,7 +48,7 @@ def check_patterns():
         for pattern in patterns
         if any(part.strip().encode() not in classes for part in re.split(r"\{\w*\}", pattern))
     }
-    assert absent == elsewhere, absent ^ elsewhere
+    assert not absent, absent
 
 
 main(globals())
