@@ -347,6 +347,9 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "the Java client's outgoing queue is full", check: "", fix: "check the connection, publish more slowly, or raise `maxMessagesInOutgoingQueue`", source: "https://github.com/nats-io/nats.java/blob/103c3653260c/src/main/java/io/nats/client/impl/WriterMessageQueue.java#L78", patterns: &["Output queue is full"], conclusive: true, requires_match: true, harmless: false, platform: None },
         Cause { summary: "the reconnect buffer filled up during a disconnection", check: "run `nc HOST 4222`, which should print `INFO` immediately", fix: "restore the connection and publish again; in nats.go, `ReconnectBufSize` sets the limit", source: "https://github.com/nats-io/nats.go/blob/850f889cf3d6/nats.go#L4595", patterns: &["outbound buffer limit", "during reconnect"], conclusive: true, requires_match: true, harmless: false, platform: None },
     ] },
+    CauseGroup { codes: &[("NATS_NOT_FOUND", 0)], if_persistent: "", causes: &[
+        Cause { summary: "no stream covers the subject", check: "run `nats stream ls --subject SUBJECT`", fix: "create the stream before subscribing, or fix the subject, the account or the JetStream domain", source: "https://github.com/nats-io/nats.go/blob/v1.55.0/jsm.go#L1816", patterns: &["no stream matches subject", "No matching streams for subject"], conclusive: true, requires_match: true, harmless: false, platform: None },
+    ] },
 ],
 &[ // jetstream
     CauseGroup { codes: &[("JSClusterNotAvailErr", 0), ("JSClusterNotLeaderErr", 0), ("JSClusterNotAssignedErr", 0)], if_persistent: "the cluster cannot elect a leader", causes: &[

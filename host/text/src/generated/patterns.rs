@@ -131,7 +131,7 @@ const TLS_RULES_VERIFY: &[Rule] = &[(&[Is(&["self-signed certificate in certific
 const TLS_RULES_NODE: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[OneWord], REJECT), (&[Is(&["out_of_mem"]), Not(&Named)], REJECT), (&[], SURE)];
 const TLS_RULES_WITHOUT_REASON: &[Rule] = &[(&[Before(&[": ok("])], LIKELY), (&[Mentions(&["] certificate verify failed: "])], POSSIBLE), (&[Before(&[" (_ssl"])], LIKELY), (&[Before(&[": ", " (", ":self", ":unable"])], POSSIBLE), (&[], LIKELY)];
 const ZOOKEEPER_LISTS_HTTP_METHODS_AS_LENGTHS: &[&str] = &["1195725856", "1347375956", "1347769376", "1212498244", "1330664521", "1347569952"];
-const ZOOKEEPER_LISTS_TLS_RECORDS_AS_LENGTHS: &[&str] = &["369295616", "369295617", "369295618", "369296128", "369296129", "369296130"];
+const ZOOKEEPER_LISTS_TLS_RECORDS_AS_LENGTHS: &[&str] = &["369295616", "369295617", "369295618", "369295619", "369296128", "369296129", "369296130"];
 const ZOOKEEPER_RULES_NEGATIVE: &[Rule] = &[(&[Between(i32::MIN, -1), Named], SURE), (&[Between(i32::MIN, -1), WholeLine], POSSIBLE)];
 const ZOOKEEPER_RULES_ANY_CASE: &[Rule] = &[(&[Numbered, Between(i32::MIN, -1)], SURE), (&[ExactCase, Named, Constant, Not(&OneWord)], SURE), (&[ExactCase, Named, Constant], LIKELY)];
 const ZOOKEEPER_RULES_IN_KAZOO_TRACEBACK: &[Rule] = &[(&[ExactCase, StartsSegment, Earlier(&["/kazoo/"])], SURE)];
@@ -1411,7 +1411,7 @@ Group { domains: &[Domain::ZOOKEEPER], inside: &[Domain::KAZOO], layer: Layer::S
   Messages { code: Status::new(Domain::ZOOKEEPER, -111), rules: &[SHARED_RULES_LIKELY], texts: &["Node not empty: /"] },
   Messages { code: Status::new(Domain::ZOOKEEPER, -102), rules: &[SHARED_RULES_LIKELY], texts: &["Authentication is not valid : /", "Insufficient permission : /"] },
   Messages { code: Status::new(Domain::ZOOKEEPER, -13), rules: &[SHARED_RULES_SURE], texts: &["No quorum of new config is connected and up-to-date with the leader"] },
-  Messages { code: Status::new(Domain::ZOOKEEPER, -115), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["SASL configuration failed", "SASL authentication failed using login context '{name}'", "SASL authentication with Zookeeper Quorum member failed", "Authentication failed for scheme: {scheme}", "[ZooKeeperClient{name} Auth failed", "state changed (AuthFailed)", "Error occurred while connecting to Zookeeper server[{address}]. Authentication failed"] },] },
+  Messages { code: Status::new(Domain::ZOOKEEPER, -115), rules: &[SHARED_RULES_ONLY_IF_NAMED], texts: &["SASL authentication failed using login context '{name}'", "SASL authentication with Zookeeper Quorum member failed", "Authentication failed for scheme: {scheme}", "[ZooKeeperClient{name} Auth failed", "state changed (AuthFailed)", "Error occurred while connecting to Zookeeper server[{address}]. Authentication failed"] },] },
 ];
 
 pub(crate) static NOTICES: &[NoticeForm] = &[
@@ -2024,4 +2024,6 @@ NoticeForm(&["Could not load collection from ZK"], &[SHARED_RULES_LIKELY], Notic
 NoticeForm(&["Unable to read HiveServer2 {what} from ZooKeeper"], &[SHARED_RULES_LIKELY], Notice { wraps_cause: true, ..Notice::new(NoticeKind::Warning, "", "the Hive client found no HiveServer2 in ZooKeeper; start HiveServer2, or fix the ZooKeeper address or `zooKeeperNamespace` in the URL") }),
 NoticeForm(&["(UNKNOWN_STATUS_OF_INSERT)"], &[SHARED_RULES_SURE], Notice::new(NoticeKind::InDoubt, "", "ClickHouse lost contact with ZooKeeper or with its replicas during the insert; resend exactly the same block, which a replicated table discards as a duplicate if deduplication is enabled")),
 NoticeForm(&["Table is in readonly mode"], &[SHARED_RULES_SURE], Notice::new(NoticeKind::Warning, "", "the ClickHouse replica has no ZooKeeper session, or its metadata is missing from ZooKeeper; restore the connection, and run `SYSTEM RESTORE REPLICA` only if the metadata is lost")),
+NoticeForm(&["Packet len352518400 is out of range", "Packet len 352518400 is out of range", "Packet len352518912 is out of range", "Packet len 352518912 is out of range"], &[SHARED_RULES_SURE], Notice::new(NoticeKind::Warning, "", "the client reached a TLS port without TLS, and read the server's alert as a length; set `zookeeper.client.secure=true` or use the plaintext port, and do not raise `jute.maxbuffer`")),
+NoticeForm(&["SASL configuration failed"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "the client's SASL login failed, often because the JAAS file has no `Client` section, so it connects without SASL; fix that section, or set `zookeeper.sasl.client=false` if the servers do not require authentication")),
 ];
