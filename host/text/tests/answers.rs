@@ -392,11 +392,6 @@ fn a_failure_to_load_the_database_is_not_a_lost_connection() {
     let line = "FATAL [main:QuorumPeer@400] - Unable to load database on disk \n\
                 Caused by: java.io.IOException: Unreasonable length = 6559049";
     let found = Recogniser::shared().recognise(line.as_bytes());
-    assert_eq!(
-        found
-            .iter()
-            .map(derrno_text::Finding::code)
-            .collect::<Vec<_>>(),
-        [code("zookeeper:-3")]
-    );
+    assert!(!found.is_empty());
+    assert!(found.iter().all(|finding| finding.code().is_none()));
 }
