@@ -304,8 +304,7 @@ fn sentence(text: &str) -> String {
     let word = text.split(' ').next().unwrap_or_default();
     let is_identifier = word.contains(['_', '.', '/', '('])
         || word.contains(char::is_uppercase)
-        || word.ends_with("ctl")
-        || COMMANDS.contains(&word);
+        || LOWER_CASE_NAMES.contains(&word);
     let mut letters = text.chars();
     match letters.next() {
         Some(_) if is_identifier => format!("{text}."),
@@ -314,13 +313,8 @@ fn sentence(text: &str) -> String {
     }
 }
 
-/// Commands that may start a sentence.
-#[rustfmt::skip]
-const COMMANDS: &[&str] = &[
-    "apk", "apt", "cd", "certbot", "chmod", "chown", "composer", "curl", "df", "dmesg", "dnf", "docker", "dqlite", "etcd", "gem", "git", "helm",
-    "keytool", "kinit", "kubeadm", "ldd", "lxc", "lxd", "microk8s", "minikube", "mkdir", "mmcli", "nats", "npm", "nsc", "occ",
-    "openssl", "pip", "psql", "setsebool", "ss", "ssh", "sudo", "west", "yarn", "yum",
-];
+/// Names that stay in lower case at the start of a sentence. Commands are written in backticks.
+const LOWER_CASE_NAMES: &[&str] = &["dqlite", "etcd", "npm"];
 
 /// Returns a short description of an [`Advice`] value.
 #[must_use]
@@ -373,7 +367,7 @@ mod tests {
         for (text, expected) in [
             ("wait", "Wait."),
             ("max_payload is 1 MB", "max_payload is 1 MB."),
-            ("chown it", "chown it."),
+            ("`chown` it", "`chown` it."),
         ] {
             assert_eq!(sentence(text), expected);
         }
