@@ -90,36 +90,41 @@ impl Dictionary {
         }
     }
 
-    /// Returns the literals of the scanner's prefilter; see `Recogniser::literals`.
-    pub(crate) fn triggers(&self) -> Vec<String> {
-        let mut triggers = Vec::from(ESCAPES.map(str::to_owned));
-        let mut add = |literal: &str| {
+    /// Returns the literals of the scanner's prefilter; see `Recogniser::literals`. The flag is
+    /// `true` for a key such as `rc`, which matters only if a number follows.
+    pub(crate) fn triggers(&self) -> Vec<(String, bool)> {
+        let mut triggers = Vec::from(ESCAPES.map(|escape| (escape.to_owned(), false)));
+        let mut add = |literal: &str, is_key: bool| {
+            let is_key = is_key && literal.len() <= PREFIX_LEN;
             let literal = prefix(literal).to_ascii_lowercase();
             // These escapes are too common to be triggers by themselves.
             for special in ['"', '\'', '/']
                 .into_iter()
                 .filter(|one| literal.contains(*one))
             {
-                triggers.push(literal.replace(special, &format!("\\{special}")));
+                triggers.push((literal.replace(special, &format!("\\{special}")), is_key));
             }
-            triggers.push(literal);
+            triggers.push((literal, is_key));
         };
         for_each_literal(&self.phrases, &self.numbers, |literal, pattern| {
             let (rules, phrase) = match pattern {
                 Pattern::Host(_) | Pattern::Other => return,
                 // A code of an unregistered domain is never more than possible.
                 Pattern::Derrno if literal.starts_with("0x") => return,
-                Pattern::Derrno | Pattern::System { .. } => return add(literal),
+                Pattern::Derrno | Pattern::System { .. } => return add(literal, false),
                 Pattern::Number(i, _) => (self.numbers[i].form.rules, None),
                 Pattern::Phrase(i) => (self.phrases[i].rules, Some(&self.phrases[i])),
             };
-            required_literals(literal, rules, phrase)
-                .into_iter()
-                .for_each(&mut add);
+            for required in required_literals(literal, rules, phrase) {
+                add(
+                    required,
+                    required == literal && matches!(pattern, Pattern::Number(_, true)),
+                );
+            }
         });
-        // A literal is redundant if another literal is a prefix of it.
+        // A literal is redundant if it starts with a literal that needs no number.
         triggers.sort_unstable();
-        triggers.dedup_by(|next, kept| next.starts_with(kept.as_str()));
+        triggers.dedup_by(|next, kept| next.0 == kept.0 || !kept.1 && next.0.starts_with(&kept.0));
         triggers
     }
 }

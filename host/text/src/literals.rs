@@ -116,11 +116,16 @@ impl Literals {
         }
     }
 
-    /// Returns the start of the next literal at or after `from`. If two literals overlap, the later
-    /// one may be returned.
-    pub(crate) fn find(&self, text: &[u8], from: usize) -> Option<usize> {
-        self.search(text.get(from..)?, |_, span| {
-            ControlFlow::Break(from + span.start)
+    /// Returns the start of the first literal for which `accepts`, given its index and its end,
+    /// returns `true`. If two literals overlap, the later one may be returned.
+    pub(crate) fn find(
+        &self,
+        text: &[u8],
+        accepts: impl Fn(usize, usize) -> bool,
+    ) -> Option<usize> {
+        self.search(text, |literal, span| match accepts(literal, span.end) {
+            true => ControlFlow::Break(span.start),
+            false => ControlFlow::Continue(()),
         })
         .break_value()
     }
@@ -363,7 +368,7 @@ mod tests {
             assert_eq!(literals.find_all(text), expected(text), "{literal}");
             assert!(
                 literals
-                    .find(text, padding)
+                    .find(text, |_, _| true)
                     .is_some_and(|at| (padding..text.len()).contains(&at)),
                 "{literal}"
             );

@@ -284,11 +284,11 @@ impl NumberFormat {
     }
 }
 
-/// Returns whether `rest` may start with a number, after any separators.
+/// Returns whether `rest` may start with a number, after any separators. An escape may hide one.
 pub(crate) fn has_number(rest: &[u8]) -> bool {
     matches!(
         rest.iter().take(9).find(|byte| !is_separator(**byte)),
-        Some(b'-' | b'0'..=b'9')
+        Some(b'-' | b'0'..=b'9' | b'\\' | b'\x1b')
     )
 }
 

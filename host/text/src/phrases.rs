@@ -331,6 +331,8 @@ impl Phrase {
                 (self.pattern.len() > 5 || self.pattern.contains('_'))
                     && !self.pattern.contains(char::is_lowercase)
             }
+            // An adjacent number may select a related code, but never one with the other sign.
+            Condition::Between(_, ..0) if self.code()?.native() >= 0 => false,
             _ => return None,
         })
     }

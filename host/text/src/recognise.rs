@@ -51,7 +51,7 @@ const MAX_SINGLE_LINE_CALLS: usize = 8;
 /// Finds codes in log lines, using an index of all known error messages and code names.
 pub struct Recogniser {
     dictionary: Dictionary,
-    literals: OnceLock<Vec<String>>,
+    literals: OnceLock<Vec<(String, bool)>>,
 }
 
 static SHARED: OnceLock<Recogniser> = OnceLock::new();
@@ -146,10 +146,12 @@ impl Recogniser {
     /// none of them has no sure or likely finding, unless a color code or a line break interrupts
     /// the message.
     pub fn literals(&self) -> impl Iterator<Item = &str> + Clone {
-        self.literals
-            .get_or_init(|| self.dictionary.triggers())
-            .iter()
-            .map(String::as_str)
+        self.triggers().iter().map(|(literal, _)| literal.as_str())
+    }
+
+    /// Returns [`Dictionary::triggers`].
+    pub(crate) fn triggers(&self) -> &[(String, bool)] {
+        self.literals.get_or_init(|| self.dictionary.triggers())
     }
 
     fn recognise_window(&self, bytes: &[u8]) -> Vec<Finding> {

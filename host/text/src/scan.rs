@@ -5,6 +5,7 @@ use std::ops::Range;
 use crate::event::{TimestampCache, event_span};
 use crate::finding::{Confidence, Finding};
 use crate::literals::Literals;
+use crate::number_formats::has_number;
 use crate::recognise::Recogniser;
 
 /// Finds the log events that contain a code or a known message. Build one `Scanner` and share it
@@ -86,8 +87,13 @@ impl Scanner {
     /// started. The callback returns the offset at which to resume.
     fn for_each_trigger(&self, block: &[u8], mut on_match: impl FnMut(usize, usize) -> usize) {
         let mut from = 0;
-        while let Some(at) = self.literals.find(block, from) {
-            from = on_match(at, from);
+        let triggers = self.recogniser.triggers();
+        while let Some(rest) = block.get(from..)
+            && let Some(at) = self
+                .literals
+                .find(rest, |i, end| !triggers[i].1 || has_number(&rest[end..]))
+        {
+            from = on_match(from + at, from);
         }
     }
 

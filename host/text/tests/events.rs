@@ -107,3 +107,15 @@ fn scan_and_explain_agree_on_every_event() {
     }
     assert_eq!(scanned.next(), None);
 }
+
+#[test]
+fn an_unindented_message_does_not_split_a_stack_trace() {
+    let event = "2026-01-05 10:00:00,000 ERROR app - Unable to connect to database\n\
+        com.mysql.cj.jdbc.exceptions.CommunicationsException: Communications link failure\n\n\
+        The last packet sent successfully to the server was 0 milliseconds ago.\n\
+        \tat java.sql.DriverManager.getConnection(DriverManager.java:677)\n\
+        Caused by: java.net.NoRouteToHostException: No route to host (Host unreachable)";
+    let mut lengths = Vec::new();
+    Scanner::new().scan(event.as_bytes(), |span, _| lengths.push(span.len()));
+    assert_eq!(lengths, [event.len()]);
+}
