@@ -57,7 +57,7 @@ pub(crate) fn matching(filter: &Filter) -> Vec<Phrase> {
             notice.text,
             Meaning::Notice(notice),
             &DEFAULT,
-            *rules,
+            rules,
             filter,
             &mut phrases,
         );
