@@ -32,7 +32,7 @@ const USES: [(&str, &str, Option<u64>); 13] = [
         "logger",
         "complete logger with crash handlers and lwIP verdicts",
         None,
-    ), // 4 KB on a Cortex-M0
+    ), // 5 KB on a Cortex-M0
     (
         "logger-errno",
         "complete logger with errno verdicts and C library errno translation",
@@ -42,7 +42,7 @@ const USES: [(&str, &str, Option<u64>); 13] = [
         "store",
         "blocking flash store, in addition to the logger",
         Some(4400),
-    ), // 4 KB on a Cortex-M0
+    ), // 5 KB on a Cortex-M0
     (
         "store-async",
         "async flash store, in addition to the logger",
