@@ -7,7 +7,7 @@
 
 use core::hint::black_box;
 
-use derrno::codes::zookeeper::ZDATAINCONSISTENCY;
+use derrno::codes::zookeeper::DATAINCONSISTENCY;
 use derrno::log::{Args, Journal, MAX_FRAME, Memory, Record};
 use derrno::{Domain, Severity, Status};
 use derrno_firmware::{done, entry, print};
@@ -159,7 +159,7 @@ fn journal() {
         }
     }
     (0..17).for_each(|n| log(-1000 - n));
-    measure("log fatal", &mut || log(ZDATAINCONSISTENCY.native()));
+    measure("log fatal", &mut || log(DATAINCONSISTENCY.native()));
 
     static MEMORY: Memory<16> = Memory::new();
     let recover = &mut || _ = black_box(Journal::new(&MEMORY, clock).boot_count());
