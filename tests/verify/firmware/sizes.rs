@@ -42,7 +42,7 @@ const USES: [(&str, &str, Option<u64>); 13] = [
         "store",
         "blocking flash store, in addition to the logger",
         Some(4400),
-    ), // 5 KB on a Cortex-M0
+    ), // 4 KB on a Cortex-M0
     (
         "store-async",
         "async flash store, in addition to the logger",
