@@ -9,7 +9,7 @@ use crate::domains::Domains;
 use crate::finding::{Confidence, Evidence, Finding, Meaning, TieBreak};
 use crate::form::{Condition, POSSIBLE, Rule, Rules};
 use crate::groups;
-use crate::line::{Boundary, Line, adjacent_numbers, has_any, is_word};
+use crate::line::{Boundary, Line, adjacent_numbers, as_text, has_any, is_word};
 use crate::number_formats::ParsedCode;
 use crate::phrases::Phrase;
 
@@ -158,7 +158,9 @@ impl<'a> Hit<'a> {
             .filter(|variant| variant.domain == code.domain() && has_row(variant.context))
             .filter(|variant| variant.conditions.iter().any(|one| self.holds(*one)))
             .map(|variant| variant.context);
-        let by_pattern = derrno_codes::domain(code.domain().name())
+        let by_pattern = derrno_codes::ALL
+            .iter()
+            .find(|domain| domain.number == code.domain().number())
             .into_iter()
             .flat_map(|domain| domain.contexts)
             .filter(|context| !context.patterns.is_empty() && has_row(context.number))
@@ -171,7 +173,7 @@ impl<'a> Hit<'a> {
     fn has_pattern(&self, patterns: &[&str]) -> bool {
         // An event can describe several calls, such as a failed read followed by a refused connect,
         // so search only this line and its stack frames.
-        let own = String::from_utf8_lossy(self.line.with_frames(self.span.start));
+        let own = as_text(self.line.with_frames(self.span.start));
         patterns
             .iter()
             .any(|pattern| match pattern.ends_with(": ") {

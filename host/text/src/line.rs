@@ -1,5 +1,6 @@
 //! A log line, with helpers for inspecting the text around a match.
 
+use std::borrow::Cow;
 use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
@@ -66,12 +67,15 @@ pub(crate) fn lower_case<'a>(word: &[u8], buffer: &'a mut [u8; 16]) -> &'a [u8] 
     lower
 }
 
+/// Like [`String::from_utf8_lossy`], but faster for valid UTF-8.
+pub(crate) fn as_text(bytes: &[u8]) -> Cow<'_, str> {
+    std::str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
+}
+
 /// Returns `true` if `text` contains any of the words. For short inputs, this is faster than
 /// building a searcher for each word.
 pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
-    let string = LazyCell::new(|| {
-        std::str::from_utf8(text).map_or_else(|_| String::from_utf8_lossy(text), Into::into)
-    });
+    let string = LazyCell::new(|| as_text(text));
     if words.len() < 8 {
         return words.iter().any(|word| string.contains(word));
     }
