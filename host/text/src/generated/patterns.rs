@@ -278,8 +278,7 @@ Group { domains: &[Domain::DQLITE, Domain::DQLITEPY], inside: &[Domain::SQLITE, 
  variants: &[],
  messages: &[
   Messages { code: Status::new(Domain::DQLITE, 5).with_context_number(16), rules: &[&[(&[NamedDirectly], SURE)]], texts: &["(try: {n}): database is locked"] },
-  Messages { code: Status::new(Domain::DQLITE, 10250).with_context_number(16), rules: &[SHARED_RULES_SURE], texts: &["no available dqlite leader server found", "no available cowsql leader server found"] },
-  Messages { code: Status::new(Domain::DQLITE, 1), rules: &[SHARED_RULES_SURE], texts: &["dqlite server: run failed with"] },] },
+  Messages { code: Status::new(Domain::DQLITE, 10250).with_context_number(16), rules: &[SHARED_RULES_SURE], texts: &["no available dqlite leader server found", "no available cowsql leader server found"] },] },
 // embedded: embedded
 Group { domains: &[Domain::EMBEDDED], inside: &[], layer: Layer::System, derived: derived::none,
  words: &["embedded_hal*", "embedded_io*", "embedded_nal*", "embedded_storage*", "embassy*"], hosts: &[], prefixes: &[],
@@ -1767,7 +1766,7 @@ NoticeForm(&["Loop detected for leafnode"], &[SHARED_RULES_LOGGED], Notice::new(
 NoticeForm(&["config reload not supported for"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "this setting cannot be reloaded; restart the server to change it")),
 NoticeForm(&["Failed to reload server configuration"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "the configuration could not be reloaded; see the error that follows, and validate the file with `nats-server -t -c FILE`")),
 NoticeForm(&["Waiting for routing to be established"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "JetStream is waiting for routes to the other servers; if this continues after startup, check `routes` and the cluster names")),
-NoticeForm(&["Expected first catchup entry to be a snapshot"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Harmless, "", "a replica received an unexpected entry while catching up and will retry; no action is needed")),
+NoticeForm(&["Expected first catchup entry to be a snapshot"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "a replica received an unexpected entry while catching up and will retry; if this repeats, check whether the replica is stuck with `nats stream info`")),
 NoticeForm(&["Resetting WAL state"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "this replica is discarding its Raft log, including committed entries, and acknowledged messages are lost unless another replica has them; compare the replicas with `nats stream info`")),
 NoticeForm(&["Error truncating WAL"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "this replica could not truncate its Raft log; check the disk, and compare the replicas with `nats stream info` before restarting the server; if this recurs and the other replicas are current, remove this replica and add it again")),
 NoticeForm(&["Leader falling behind, stepping down"], &[SHARED_RULES_LOGGED], Notice::new(NoticeKind::Warning, "", "the leader stepped down because it could not keep up; check the CPU load, and use a faster disk for `store_dir`")),
