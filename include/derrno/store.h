@@ -78,7 +78,8 @@ struct derrno_store {
 
 // Opens the store, and restores the journal's boot count and sequence numbers after a power loss.
 // Call it before anything else reads the journal. `flash` must outlive the store. The region needs
-// no preparation: any other data in it is erased when the space is needed. Returns 0 or an error.
+// no preparation: any other data in it is erased when the space is needed. If an update moves or
+// resizes it, earlier records may be lost or sent again. Returns 0 or an error.
 static inline int derrno_store_open(struct derrno_store *store, const struct derrno_flash *flash);
 
 // Moves the journal's records to flash. A record leaves the journal only after it has been written
@@ -311,10 +312,13 @@ static inline int derrno_store_next_(struct derrno_store *store, uint32_t *at, u
 static inline void derrno_store_adopt_(const struct derrno_store *store, uint32_t end,
                                        struct derrno_store_state_ *state) {
     const uint32_t *const entry = store->entry_;
+    const uint32_t bank = end > store->bank_cells_ ? store->bank_cells_ : 0;
     state->generation = entry[DERRNO_ENTRY_GENERATION_];
     state->head = DERRNO_HEAD_OF_(entry);
+    // The head is outside these bounds only if an update has moved or resized the region.
+    if (state->head < bank || state->head > end) state->head = bank;
     state->end = end;
-    state->room = (end > store->bank_cells_ ? 2 * store->bank_cells_ : store->bank_cells_) - end;
+    state->room = bank + store->bank_cells_ - end;
     state->next_sequence = entry[DERRNO_ENTRY_SEQUENCE_] + DERRNO_SPAN_OF_(entry);
     state->boot = entry[DERRNO_ENTRY_HEAD_AND_BOOT_] >> 16;
 }

@@ -73,15 +73,14 @@ impl State {
     /// Returns the state that is defined by an entry that ends at `end`.
     #[inline(never)]
     fn of(entry: &Entry, end: usize, bank_cells: usize) -> State {
+        let bank = if end > bank_cells { bank_cells } else { 0 };
+        // The head is outside these bounds only if an update has moved or resized the range.
+        let is_valid = (bank..=end).contains(&entry.head());
         State {
             generation: entry.generation(),
-            head: entry.head(),
+            head: if is_valid { entry.head() } else { bank },
             end,
-            room: if end > bank_cells {
-                2 * bank_cells
-            } else {
-                bank_cells
-            } - end,
+            room: bank + bank_cells - end,
             next_sequence: entry.next_sequence(),
             boot: entry.boot(),
         }
@@ -106,7 +105,8 @@ macro_rules! store {
         impl<'a, F: $NorFlash> $Store<'a, F> {
             /// Opens the store in a range of flash offsets, which must be an even number of erase
             /// pages and from 2 KiB to 1 MiB long. The range needs no preparation: any other data
-            /// in it is erased when the space is needed.
+            /// in it is erased when the space is needed. If an update moves or resizes the range,
+            /// earlier records may be lost or sent again.
             ///
             /// After a power loss, this also restores the journal's boot count and sequence
             /// numbering, so call it before anything else reads the journal.

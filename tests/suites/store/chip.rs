@@ -58,6 +58,13 @@ impl Chip {
         }
     }
 
+    pub(super) fn remove_first_half(&mut self) {
+        let half = self.bytes.len() / 2;
+        self.bytes.drain(..half);
+        self.erases.drain(..half / PAGE);
+        self.is_writable.drain(..half / UNIT);
+    }
+
     pub(super) fn read(&mut self, at: usize, bytes: &mut [u8]) -> Outcome {
         assert_aligned(at, bytes);
         self.good_reads = self.good_reads.wrapping_sub(1);

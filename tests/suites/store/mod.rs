@@ -350,3 +350,22 @@ fn a_bad_range_is_an_error() {
         );
     }
 }
+
+#[test]
+fn new_records_are_kept_after_an_update_moves_the_start_of_the_range() {
+    /// Enough records to move the head into the second bank.
+    const OLD: i32 = 90;
+    for device in Device::all(TYPICAL) {
+        let journal = boot(&device);
+        let mut store = device.open(&journal).unwrap();
+        for native in 0..OLD {
+            log(&journal, native, Severity::Error);
+            store.save().unwrap();
+            store.drain();
+        }
+        device.chip.borrow_mut().remove_first_half();
+        log(&journal, OLD, Severity::Error);
+        device.open(&journal).unwrap().save().unwrap();
+        assert_eq!(count(&upload(&device), error(OLD)), 1, "{:?}", device.kind);
+    }
+}
