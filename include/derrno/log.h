@@ -174,10 +174,11 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
     DERRNO_NOINLINE_ void derrno_log_panic_(uint32_t line) { \
         struct derrno_backtrace_ backtrace; \
         uint32_t args[5]; \
-        args[0] = DERRNO_UNSIGNED_ARGS_(1); \
+        args[0] = DERRNO_UNSIGNED_ARGS_(2); \
         args[1] = line; \
-        backtrace.length = backtrace.addresses[0] = args[2] = args[3] = args[4] = 0; \
+        backtrace.length = backtrace.addresses[0] = args[3] = args[4] = 0; \
         DERRNO_SCAN_CALLERS_(&backtrace); \
+        args[2] = derrno_hash_callers_(&backtrace); \
         derrno_log_crash_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), args, backtrace.addresses, \
                           backtrace.length); \
     } \
@@ -344,12 +345,19 @@ static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
     derrno_log_notice_(DERRNO_BOOT_WALL_CLOCK, 1, unix_seconds, 0);
 }
 
+// Many assertions can share one handler, so a panic's column holds this hash to keep them apart.
+static inline uint32_t derrno_hash_callers_(const struct derrno_backtrace_ *backtrace) {
+    uint32_t hash = 0;
+    size_t i;
+    for (i = 0; i < backtrace->length; i++) hash = hash * 31 + backtrace->addresses[i];
+    return hash;
+}
+
 // Logs what an exception handler has found, with the arguments that the boot code `native` takes.
 static inline void derrno_log_exception_(int32_t native, uint32_t pc, uint32_t lr, uint32_t status,
                                          uint32_t address, uint32_t architecture,
                                          const struct derrno_backtrace_ *backtrace) {
     uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(4), lr, status, address, architecture};
-    size_t i;
     // The site and the first two arguments keep different crashes from being merged.
     if (lr == 0 && backtrace->length != 0) args[1] = backtrace->addresses[0];
     if (native == DERRNO_BOOT_PANIC || native == DERRNO_BOOT_WATCHDOG) {
@@ -357,9 +365,8 @@ static inline void derrno_log_exception_(int32_t native, uint32_t pc, uint32_t l
         args[1] = args[2] = args[3] = args[4] = 0; // the line or the task is not known
     }
     if (native == DERRNO_BOOT_PANIC) {
-        // All of a kernel's assertions trap at one site, so the column holds a hash of the callers.
         args[0] = DERRNO_UNSIGNED_ARGS_(2);
-        for (i = 0; i < backtrace->length; i++) args[2] = args[2] * 31 + backtrace->addresses[i];
+        args[2] = derrno_hash_callers_(backtrace);
     }
     derrno_log_crash_(native, pc, args, backtrace->addresses, backtrace->length);
 }

@@ -604,7 +604,7 @@ fn the_macros_log_to_the_declared_journal() {
     derrno::log::log_watchdog(4);
     for (native, site, args) in [
         (boot::FAULT, 0x100, &[1, 2, 3, 0][..]),
-        (boot::WATCHDOG, 0, &[4]),
+        (boot::WATCHDOG, 0, &[4, 0]),
     ] {
         let record = JOURNAL
             .peek()

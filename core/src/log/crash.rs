@@ -74,7 +74,7 @@ pub fn log_watchdog(task: u32) {
     log::<MAX_BACKTRACE>(
         boot::WATCHDOG.native(),
         derrno_rt::site::<0>(),
-        &mut Args::new([task]).pack(),
+        &mut Args::new([task, 0]).pack(),
         stack_pointer(),
     );
 }
@@ -99,9 +99,13 @@ fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, sp: u3
     let mut found = [0; DEPTH];
     let length = derrno_rt::scan(sp, &mut found);
     // If the registers were lost, only this argument keeps different overflows from being merged.
-    let [_, lr, ..] = args;
+    let [_, lr, callers, ..] = args;
     if native == boot::STACK_OVERFLOW.native() && *lr == 0 {
         *lr = found[0];
+    }
+    // Every hang is logged from the same handler, so only the callers distinguish them.
+    if native == boot::WATCHDOG.native() {
+        *callers = found.iter().fold(0, |hash, word| hash.rotate_left(1) ^ word);
     }
     derrno_rt::log_crash(native, site, args, found.get(..length).unwrap_or(&[]));
     CRASHING.store(false, Relaxed);

@@ -57,6 +57,7 @@ impl Event {
         match (record.status.code(), &record.args[..]) {
             (_, [_, _]) if is_reset(record.status) => {}
             (boot::WALL_CLOCK, [_]) => {}
+            (boot::WATCHDOG, &[task, _callers]) => event.unnamed = vec![task.into()],
             (boot::PANIC, &[line, ref rest @ ..]) => {
                 if let (Some(elf), &[_, name, len]) = (elf, rest) {
                     event.site = elf.panic_location(line, name, len).or(event.site);
