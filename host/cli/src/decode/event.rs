@@ -74,7 +74,10 @@ impl Event {
                     let caller = elf.call_before(link).and_then(|call| elf.symbol(call));
                     caller.is_some() && caller == elf.symbol(record.site)
                 });
-                if link != 0 && !is_stale && event.candidates.first() != Some(&link) {
+                if event.candidates.first() == Some(&link) {
+                    event.candidates.remove(0);
+                }
+                if link != 0 && !is_stale {
                     event.candidates.insert(0, link);
                 }
             }
