@@ -90,6 +90,8 @@ impl<'a> RawJournal<'a> {
     /// the memory contained no journal, this initializes an empty journal and returns `false`.
     pub fn recover(&self) -> bool {
         let found = self.restore(false);
+        // This boot may run another image, and crash before it logs its ID.
+        self.header.image.set(0);
         if found {
             self.header.boot.set(self.header.boot.get().wrapping_add(1));
         }
