@@ -47,7 +47,8 @@ struct derrno_flash {
     uint32_t page_size;
 };
 
-// The errors of a store. No record is lost, and the call may be retried.
+// The errors of a store. The call may be retried. No record is lost, unless the store holds more
+// distinct records than it promises to keep.
 enum {
     // A function of the driver failed.
     DERRNO_STORE_FLASH = -1,

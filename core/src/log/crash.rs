@@ -105,7 +105,9 @@ fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, sp: u3
     }
     // Every hang is logged from the same handler, so only the callers distinguish them.
     if native == boot::WATCHDOG.native() {
-        *callers = found.iter().fold(0, |hash, word| hash.rotate_left(1) ^ word);
+        *callers = found
+            .iter()
+            .fold(0, |hash, word| hash.rotate_left(1) ^ word);
     }
     derrno_rt::log_crash(native, site, args, found.get(..length).unwrap_or(&[]));
     CRASHING.store(false, Relaxed);

@@ -18,11 +18,12 @@ use crate::vocabulary::Severity;
 /// - A repeated error from the same call site is merged into the existing record, which keeps the
 ///   arguments of the first event, which of them [varied](Record::varied), and the timestamps of
 ///   the first and last events.
-/// - A fatal record contains the firmware version and the image ID. At least the three latest
-///   distinct crashes also keep their backtraces.
+/// - A fatal record contains the firmware version and the image ID. At least the three crashes
+///   whose records were created last also keep their backtraces.
 /// - When every slot is in use, the oldest of the least severe records is dropped. The next record
 ///   that is sent reports how many events were dropped. The count is exact while fewer than
-///   2<sup>32</sup> events are waiting to be sent.
+///   2<sup>32</sup> events are waiting to be sent, and the records stay in order while fewer than
+///   2<sup>24</sup> are.
 /// - An update that reduces the number of slots keeps the first slots, where fatal records are put.
 /// - The records survive a reset, even one in the middle of a write. A corrupt word causes the loss
 ///   of at most one record.

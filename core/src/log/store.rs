@@ -18,8 +18,8 @@ use plan::Plan;
 const MIN_SIZE: u32 = 2 << 10;
 const MAX_SIZE: u32 = 1 << 20;
 
-/// An error from a [`Store`] or an [`AsyncStore`]. No record is lost, and the operation may be
-/// retried.
+/// An error from a [`Store`] or an [`AsyncStore`]. The operation may be retried. No record is
+/// lost, unless the store holds more distinct records than it [promises to keep](Store).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "defmt", derive(defmt::Format))]
 #[non_exhaustive]
@@ -377,8 +377,8 @@ store! {
 store! {
     /// A [`Store`] for an async flash driver. Both types write the same bytes.
     ///
-    /// A future may be canceled at any point without losing a record, provided that the driver
-    /// finishes or aborts the canceled operation before it starts another.
+    /// A future may be canceled at any point, which counts as a failed write, provided that the
+    /// driver finishes or aborts the canceled operation before it starts another.
     AsyncStore, AsyncNorFlash, async, await
 }
 
