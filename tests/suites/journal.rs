@@ -285,7 +285,6 @@ fn busy() -> Memory<6> {
     let memory = Memory::new();
     let journal = booted(&memory);
     journal.continue_from(40, 5000);
-    journal.set_image(0xfeed_c0de);
     for native in 1..=8 {
         let severity = Severity::from_number(native as u8 % 4);
         let args = [10, 20, 30, u32::MAX];
@@ -314,6 +313,7 @@ fn busy() -> Memory<6> {
     }
     journal.confirm(journal.peek().unwrap().sequence);
     journal.recover();
+    journal.set_image(0xfeed_c0de);
     journal.log(&Event::new(
         code(-6),
         Severity::Error,
@@ -615,4 +615,11 @@ fn the_macros_log_to_the_declared_journal() {
             (Status::from(native), site, args)
         );
     }
+}
+
+#[test]
+fn a_dump_has_no_image_id_until_the_current_boot_has_logged_one() {
+    let memory = busy();
+    booted(&memory);
+    assert_eq!(dump::find(&bytes(&image(&memory)))[0].image, 0);
 }
