@@ -458,7 +458,7 @@ static inline struct derrno_code derrno_with_context(struct derrno_code code,
 #define DERRNO_CONTEXT(number) derrno_context_(number)
 static inline struct derrno_context derrno_context_(int32_t number) {
     struct derrno_context context = {0};
-    if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + UINT8_MAX) {
+    if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
         context.number = DERRNO_CAST(uint8_t, number - DERRNO_HTTP_STATUS_OFFSET);
     } else if (number > 0 && number < DERRNO_FIRST_HTTP_STATUS_ - DERRNO_HTTP_STATUS_OFFSET) {
         context.number = DERRNO_CAST(uint8_t, number);
