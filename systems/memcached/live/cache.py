@@ -91,7 +91,7 @@ class Client:
             code = code.with_facts(derrno.Fact.NOT_SENT)
         if number not in (0, 9) and b"SUCCESS" not in message:
             found = scenario.recognize(b"libmemcached: " + message)
-            assert str(found) == str(code), f"{code}: {message} {found}"
+            assert (found, found.context) == (code, code.context), f"{code}: {message} {found}"
         return code
 
     def store(self, verb, key, value, cas=()):
