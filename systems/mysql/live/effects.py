@@ -98,14 +98,17 @@ link = Link(server.port)
 link.do("START TRANSACTION WITH CONSISTENT SNAPSHOT", "SELECT 1 FROM log")
 root.do("CREATE TABLE later (n INT) ENGINE=InnoDB")
 scenario.show("a table created after the snapshot", link.fails("SELECT * FROM later"))
+# An abandoned transaction would block DDL until the garbage collector closed its connection.
+link.do("ROLLBACK")
 
 n = next(numbers)
 server.check_stored(
     "a write in a transaction that is READ ONLY",
     n,
-    Link(server.port).fails("START TRANSACTION READ ONLY", insert(n)),
+    link.fails("START TRANSACTION READ ONLY", insert(n)),
     False,
 )
+link.do("ROLLBACK")
 
 # --- DDL and BEGIN implicitly commit the open transaction
 
@@ -146,6 +149,8 @@ check_applied(
 )
 code = warning(root, "INSERT INTO later SELECT seq FROM seq_1_to_100 LIMIT ROWS EXAMINED 10")
 check_applied("an insert that reaches its row limit", code, root.value("SELECT 1 FROM later"))
+# An abandoned transaction would block DDL until the garbage collector closed its connection.
+link.do("ROLLBACK")
 
 # --- A statement that lists several users or objects keeps its changes to the others
 
