@@ -1,6 +1,6 @@
 //! Starts and stops servers, and runs the scenarios that provoke their errors.
 
-use std::net::{TcpListener, TcpStream, UdpSocket};
+use std::net::{TcpStream, UdpSocket};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -8,7 +8,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use derrno_tests::c::{linked, vendor, vendored};
-use derrno_tests::workspace::{library, missing, python, read, root, run, scratch};
+use derrno_tests::workspace::{library, missing, python, read, root, run, scratch, target_path};
 
 /// Polls `condition` until it holds. Panics with `what` after 60 seconds.
 pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {
@@ -108,9 +108,16 @@ pub(crate) fn free_port() -> u16 {
         .and_then(|port| port.parse().ok())
         .expect("a port");
     let last = if first > 11_000 { first } else { u16::MAX };
+    let sockets = ["/proc/net/tcp", "/proc/net/tcp6"]
+        .map(|table| std::fs::read_to_string(table).unwrap_or_default())
+        .concat();
     let free = (10_000..last).find_map(|port| {
         let claim = UdpSocket::bind(("127.0.0.1", port)).ok()?;
-        TcpListener::bind(("127.0.0.1", port)).ok()?; // closed immediately so that the server can bind it
+        // Probing with a listener could block the server: a child that another thread forks would
+        // keep the listener open until it calls `exec`.
+        if sockets.contains(&format!(":{port:04X} ")) || is_listening(port) {
+            return None;
+        }
         CLAIMS.lock().expect("the lock is not poisoned").push(claim);
         Some(port)
     });
@@ -136,8 +143,19 @@ pub(crate) fn script(path: &str) -> Command {
     let mut command = Command::new(python());
     command.arg(root(&locate(path)));
     command.env("PYTHONPATH", root("tests/python"));
+    // Otherwise every scenario may have to compile its client libraries from source.
+    command.env_remove("PYTHONDONTWRITEBYTECODE");
+    command.env("PYTHONPYCACHEPREFIX", target_path("pycache"));
     command.env("PYTHONFAULTHANDLER", "1"); // prints every thread's stack on SIGABRT
     command.env("DERRNO_TOOL", derrno_tests::workspace::tool());
+    command
+}
+
+/// Like [`script`], but passes an empty directory and `ports` free ports as the arguments.
+pub(crate) fn script_with(path: &str, ports: usize) -> Command {
+    let mut command = script(path);
+    command.arg(scratch(&format!("live-{}", path.replace(['/', '.'], "-"))));
+    command.args((0..ports).map(|_| free_port().to_string()));
     command
 }
 

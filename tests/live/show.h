@@ -1,6 +1,7 @@
 // Prints the lines that are compared with a scenario's expected output.
 #include <derrno.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 static inline void show(const char *what, struct derrno_code code) {
     char text[200];
@@ -9,6 +10,21 @@ static inline void show(const char *what, struct derrno_code code) {
     printf("%s | %s | %s | %s\n", what, text, derrno_kind_name(derrno_kind(v)),
            derrno_effect_name(derrno_effect(v)));
     fflush(stdout);
+}
+
+// Prints whether a failed write was applied. Exits if that contradicts the code's effect.
+static inline void effect_seen(struct derrno_code code, int applied) {
+    char text[200];
+    derrno_verdict v = derrno_classify(code);
+    derrno_format(text, sizeof text, code);
+    printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
+           applied                                           ? "seen applied"
+           : derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED ? "seen not applied"
+                                                             : "never seen applied");
+    if (derrno_effect(v) == (applied ? DERRNO_EFFECT_NOT_APPLIED : DERRNO_EFFECT_APPLIED)) {
+        fprintf(stderr, "%s: the effect is wrong, because applied is %d\n", text, applied);
+        exit(1);
+    }
 }
 
 // Prints the code, its effect and the retry decision for a write with these DERRNO_OP_* options.

@@ -17,6 +17,7 @@ import sys
 import time
 
 TIMEOUT = 60  # seconds
+TRIES = 5  # `until` tries at least this often, so that one slow attempt cannot use up its timeout
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SERVERS = (
     ROOT / os.environ.get("CARGO_TARGET_DIR", "target") / "servers"
@@ -35,6 +36,22 @@ def go_program(name):
     if not path.exists():
         sys.exit(f"{path} is missing; run `make setup-verify`")
     return str(path)
+
+
+def nginx(home, port, settings):
+    """Starts nginx with `settings` in its `http` block, and waits until it listens on `port`."""
+    kinds = "client_body", "proxy", "fastcgi", "uwsgi", "scgi"
+    paths = "".join(f"{kind}_temp_path {home}/{kind};\n" for kind in kinds)
+    config, log = home / "nginx.conf", home / "error.log"
+    config.write_text(
+        f"daemon off; master_process off; pid {home}/pid; error_log {log};\n"
+        + ("user root;\n" if os.geteuid() == 0 else "")
+        + f"events {{ worker_connections 64; }}\nhttp {{\n{paths}{settings}}}\n"
+    )
+    command = [*server("usr/sbin/nginx"), "-p", home, "-c", config, "-e", log]
+    started = Server(command, log, lambda: is_listening(port))
+    started.up()
+    return started
 
 
 def nats_server():
@@ -57,29 +74,40 @@ def exit_now(status=0):
     os._exit(status)
 
 
-def until(what, found, seconds=TIMEOUT):
+def until(what, found, seconds=TIMEOUT, tries=TRIES):
     """Polls `found` until it returns a true value, and returns that value. Ignores connection
     errors and exits on timeout.
     """
     errors = []
-    if result := within(seconds, found, errors):
+    if result := within(seconds, found, errors, tries):
         return result
     print(f"timed out after {seconds} s waiting until {what} ({errors[-1:]})", file=sys.stderr)
     sys.exit(1)
 
 
-def within(seconds, found, errors=None):
+def within(seconds, found, errors=None, tries=1):
     """Like `until`, but returns None after `seconds`."""
     end = time.monotonic() + seconds
-    while time.monotonic() < end:
+    while time.monotonic() < end or tries > 0:
+        tries -= 1
         try:
             if result := found():
                 return result
         except (OSError, EOFError, NotYet) as error:
             if errors is not None:
-                errors[:] = [error]
+                errors[:] = [repr(error)]  # the exception would keep the attempt's sockets open
         waited = time.monotonic() - (end - seconds)
         time.sleep(min(max(0.01, waited / 10), 0.1))
+
+
+def wait(what, event):
+    """Waits for a `threading.Event`."""
+    assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
+
+
+def is_listening(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
 def states(pid):

@@ -30,6 +30,11 @@ class Relay:
         _shut_down(self.listener)
         self.listener.close()
 
+    def cut(self):
+        """Closes the open connections."""
+        for connection in list(self.connections):
+            _shut_down(connection.client)
+
     @contextlib.contextmanager
     def delaying(self):
         """Holds back all responses, and delivers them when the context exits."""
@@ -68,8 +73,7 @@ class Relay:
         _shut_down(self.listener)
         self.acceptor.join()
         self.listener.close()
-        for connection in list(self.connections):
-            _shut_down(connection.client)
+        self.cut()
         try:
             yield
         finally:

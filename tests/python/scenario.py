@@ -6,7 +6,7 @@ import os
 import pathlib
 import subprocess
 
-from derrno import Code, Fact, wire
+from derrno import Code, Fact, from_error, wire
 
 _TARGET = pathlib.Path(__file__).parents[2] / os.environ.get("CARGO_TARGET_DIR", "target")
 _TOOL = os.environ.get("DERRNO_TOOL", _TARGET / "debug/derrno")
@@ -48,6 +48,20 @@ def show(what, code):
     print(f"{what} | {code} | {code.kind} | {code.effect}", flush=True)
 
 
+def show_error(what, error, **options):
+    """Prints an exception's class and classification. `options` are those of `from_error`."""
+    show(f"{what}: {type(error).__module__}.{type(error).__name__}", from_error(error, **options))
+
+
+def raised(what, call, *arguments, wrapped=False, **options):
+    """Makes a call that must fail, and prints its exception."""
+    try:
+        call(*arguments, **options)
+    except Exception as error:
+        return show_error(what, error, wrapped=wrapped)
+    raise AssertionError(f"{what}: no exception")
+
+
 def lost(code, seen, proof):
     """Asserts that `code.lost` matches the observed loss, and prints the evidence."""
     assert code.lost == seen, f"{code}: lost is {code.lost}, but the observed loss is {seen}"
@@ -57,14 +71,17 @@ def lost(code, seen, proof):
 _seen = set()
 
 
-def effect_seen(code, applied):
-    """Asserts that `code.effect` is consistent with whether the write was applied, and prints each
-    distinct result once.
-    """
-    reported = code.effect
-    assert reported in ("maybe_applied", "applied" if applied else "not_applied"), (
-        f"{code}: {reported}, but applied is {applied}"
+def check_effect(code, applied):
+    """Asserts that `code.effect` is consistent with whether the write was applied."""
+    assert code.effect in ("maybe_applied", "applied" if applied else "not_applied"), (
+        f"{code}: {code.effect}, but applied is {applied}"
     )
+
+
+def effect_seen(code, applied):
+    """Like `check_effect`, but also prints each distinct result once."""
+    check_effect(code, applied)
+    reported = code.effect
     seen = (
         "seen applied"
         if applied

@@ -12,6 +12,9 @@ const VIOLATION: i32 = 3;
 /// A soak test spends most of its time waiting, so more can run at once than there are cores.
 const CONCURRENT_SYSTEMS: usize = 4;
 
+/// These start first, so that the others run in the meantime.
+const SLOWEST: [&str; 2] = ["fluss", "kafka"];
+
 fn short_soak(system: &str) -> Command {
     let mut command = Command::new(python());
     command.arg(root("tests/soak")).args([system, "--short"]);
@@ -67,10 +70,11 @@ fn assert_no_violation(system: &str) {
 fn no_system_contradicts_a_verdict_or_an_outcome() {
     let entries = std::fs::read_dir(root("systems")).expect("a readable directory");
     let entries = entries.map(|entry| entry.expect("a directory entry"));
-    let systems: Vec<_> = entries
+    let mut systems: Vec<_> = entries
         .filter(|system| system.path().join("live/soak.py").exists())
         .collect();
     assert!(!systems.is_empty(), "no driver was found");
+    systems.sort_by_key(|system| SLOWEST.iter().any(|slow| system.file_name() == *slow));
     let queue = Mutex::new(systems);
     let next = || queue.lock().expect("the lock is not poisoned").pop();
     std::thread::scope(|scope| {
@@ -97,7 +101,7 @@ fn a_wrong_verdict_for_a_cancelled_postgresql_commit_is_found() {
 fn recipes_without_a_key_or_token_are_found() {
     assert_exposed(
         "nats",
-        "--wrong --fault delay_replies --fault delay_requests",
+        "--wrong --fault drop_acks",
         &["times: done", "wrong count"],
     );
 }

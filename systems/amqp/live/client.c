@@ -70,21 +70,6 @@ static int messages(const char *queue) {
     return count;
 }
 
-static void effect(struct derrno_code code, int applied) {
-    char line[200];
-    derrno_verdict v = derrno_classify(code);
-    int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    derrno_format(line, sizeof line, code);
-    printf("effect | %s | %s | %s\n", line, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied"
-           : maybe ? "seen not applied"
-                   : "never seen applied");
-    if (applied && !maybe) {
-        fprintf(stderr, "%s: applied, but derrno says it was not\n", line);
-        exit(1);
-    }
-}
-
 static void connections(void) {
     struct derrno_code code;
     int open = port;
@@ -104,7 +89,7 @@ static void commands(void) {
     declare(rabbit, "none", 1, 0);
     struct derrno_code code = reply(rabbit);
     show("a missing queue", code);
-    effect(code, messages("none") >= 0);
+    effect_seen(code, messages("none") >= 0);
     amqp_destroy_connection(rabbit);
 
     rabbit = connected();
@@ -145,8 +130,8 @@ static void publishes(void) {
     struct derrno_code code = reply(rabbit);
     show("a missing exchange", code);
     UNTIL("the earlier message is stored", messages("before") == 1);
-    effect(code, 1);
-    effect(code, messages("after") == 1);
+    effect_seen(code, 1);
+    effect_seen(code, messages("after") == 1);
     amqp_destroy_connection(rabbit);
 
     rabbit = connected();
@@ -156,7 +141,7 @@ static void publishes(void) {
     code = reply(rabbit);
     show("an ack with an unknown delivery tag", code);
     UNTIL("the earlier message is stored", messages("before") == 2);
-    effect(code, 1);
+    effect_seen(code, 1);
     amqp_destroy_connection(rabbit);
 
     rabbit = connected();
@@ -166,7 +151,7 @@ static void publishes(void) {
     declare(rabbit, "after", 1, 0);
     code = reply(rabbit);
     show("a message over max_message_size", code);
-    effect(code, messages("after") == 1);
+    effect_seen(code, messages("after") == 1);
     amqp_destroy_connection(rabbit);
 
     rabbit = connected();
@@ -186,7 +171,7 @@ static void publishes(void) {
     code = derrno_from_native(DERRNO_DOMAIN_AMQP,
                               ((amqp_basic_return_t *)frame.payload.method.decoded)->reply_code);
     show("a mandatory message without a queue", code);
-    effect(code, messages("nowhere") == 1);
+    effect_seen(code, messages("nowhere") == 1);
     amqp_destroy_connection(rabbit);
 }
 
@@ -208,16 +193,16 @@ static void a_partial_commit(void) {
     UNTIL("the other message is stored", messages("roomy") == 1);
     // Neither the adapter's facts nor the text are needed to keep the commit in doubt.
     code.facts = 0;
-    effect(code, 1);
+    effect_seen(code, 1);
     code = derrno_from_native(DERRNO_DOMAIN_AMQP, code.native);
-    effect(derrno_with_facts(code, DERRNO_FACT_SINGLE_STEP), 1);
+    effect_seen(derrno_with_facts(code, DERRNO_FACT_SINGLE_STEP), 1);
     amqp_destroy_connection(rabbit);
 
     rabbit = connected();
     amqp_queue_delete(rabbit, 1, text("roomy"), 0, 1);
     code = reply(rabbit);
     show("deleting a queue that must be empty", code);
-    effect(code, messages("roomy") < 0);
+    effect_seen(code, messages("roomy") < 0);
     amqp_destroy_connection(rabbit);
 }
 
@@ -234,7 +219,7 @@ static void mistakes(void) {
     declare(rabbit, "after", 1, 0);
     struct derrno_code code = reply(rabbit);
     show("the immediate flag", code);
-    effect(code, messages("after") == 1);
+    effect_seen(code, messages("after") == 1);
     amqp_destroy_connection(rabbit);
 
     rabbit = connected();
@@ -261,13 +246,17 @@ static void a_frozen_server(void) {
     amqp_connection_state_t rabbit = connected();
     struct timeval time = {0, 200000};
     amqp_set_rpc_timeout(rabbit, &time);
+    // rabbitmq-c closes its socket on a timeout, and RabbitMQ may then discard the request. A
+    // second descriptor keeps the connection open, as if the FIN had been delayed.
+    const int held = dup(amqp_get_sockfd(rabbit));
     freeze(server);
     declare(rabbit, "slow", 0, 0);
     struct derrno_code code = reply(rabbit);
     thaw(server);
     show("response timeout", code);
     UNTIL("the queue exists", messages("slow") == 0);
-    effect(code, 1);
+    close(held);
+    effect_seen(code, 1);
     amqp_destroy_connection(rabbit);
 }
 

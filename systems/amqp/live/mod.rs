@@ -43,7 +43,12 @@ fn scenario(mut client: Command) {
         .env("RABBITMQ_MNESIA_BASE", &home)
         .env("RABBITMQ_LOG_BASE", &home);
     let limits = "-rabbit max_message_size 1000 -rabbit consumer_timeout 1000 -rabbit channel_tick_interval 100";
-    server.env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", limits);
+    // Erlang's schedulers otherwise spin, which makes the server very slow on a busy machine.
+    let schedulers = "+S 1 +stbt u +sbwt none +sbwtdcpu none +sbwtdio none";
+    server.env(
+        "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
+        format!("{schedulers} {limits}"),
+    );
     let server = Server::start(&mut server, &home.join("log"), || is_listening(port));
     assert_output(
         client.args([port.to_string(), server.pid().to_string()]),

@@ -71,21 +71,6 @@ static int exists(const char *path) {
     return answer().native == DERRNO_COAP_RESPONSE_CODE_CONTENT;
 }
 
-static void effect(struct derrno_code code, int applied) {
-    char text[200];
-    derrno_verdict v = derrno_classify(code);
-    int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    derrno_format(text, sizeof text, code);
-    printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied"
-           : maybe ? "seen not applied"
-                   : "never seen applied");
-    if (applied && !maybe) {
-        fprintf(stderr, "%s: applied, but derrno says it was not\n", text);
-        exit(1);
-    }
-}
-
 int main(int count, char **arguments) {
     struct sockaddr_in to = {.sin_family = AF_INET,
                              .sin_port = htons((uint16_t)atoi(count > 1 ? arguments[1] : "0"))};
@@ -107,6 +92,6 @@ int main(int count, char **arguments) {
     show("a new resource", put("lamp"));
     struct derrno_code code = put("fan");
     show("one resource too many", code);
-    effect(code, exists("fan"));
+    effect_seen(code, exists("fan"));
     return 0;
 }

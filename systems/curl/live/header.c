@@ -44,7 +44,8 @@ int main(int count, char **arguments) {
     get("the same with CURLOPT_FAILONERROR", server, "/503", CURLOPT_FAILONERROR, 1);
     get("the connection closes before the response", server, "/end", CURLOPT_NOSIGNAL, 1);
     get("the connection closes during the response", server, "/part", CURLOPT_NOSIGNAL, 1);
-    get("response timeout", server, "/never", CURLOPT_TIMEOUT_MS, 300);
+    // This timeout also has to cover connecting and sending.
+    get("response timeout", server, "/never", CURLOPT_TIMEOUT_MS, 3000);
     get("connect timeout", full, "/", CURLOPT_TIMEOUT_MS, 300);
     get("connection refused", "http://127.0.0.1:1", "/", CURLOPT_NOSIGNAL, 1);
     get("an unresolvable host name", "http://nobody.invalid", "/", CURLOPT_NOSIGNAL, 1);

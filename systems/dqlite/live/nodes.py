@@ -6,9 +6,8 @@ retried.
 """
 
 import os
-import socket
 
-from process import Server, until
+from process import Server, is_listening, until
 from wire import *
 
 PORTS, ADDRESSES, NODES = [], [], {}  # set by `start`
@@ -17,17 +16,12 @@ VOTER = 0
 
 def node(program, directory, id, port, settings):
     """Starts a node that has not joined the cluster yet. The first node is the leader."""
-
-    def listens():
-        with socket.create_connection(("127.0.0.1", port), 5):
-            return True
-
     directory = os.path.join(directory, str(id))
     settings = settings and [*settings, ADDRESSES[id - 1]]
     return Server(
         [program, str(id), f"127.0.0.1:{port}", directory, *map(str, settings)],
         directory + ".log",
-        listens,
+        lambda: is_listening(port),
     )
 
 

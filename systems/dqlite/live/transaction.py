@@ -8,7 +8,7 @@ import sys
 
 import scenario
 from nodes import *
-from process import freeze, thaw, unread, until
+from process import freeze, frozen, unread, until
 
 NOT_LEADER, LEADERSHIP_LOST, NOT_FOUND = 10250, 10506, 12
 numbers = itertools.count(1)
@@ -69,26 +69,18 @@ def lost():
     """
     port, link, n = begin_transfer()
     _, other = connect_to_leader()
-    away = pids(followers(port))
-    freeze(*away)
-    try:
+    with frozen(*pids(followers(port))):
         other.send(ADD, word(1000 + n) + text(f"127.0.0.1:{n}"))
         until("the leader reads", lambda: unread(port, other.socket) == 0)
         return send(link, entry("credit", n)), n
-    finally:
-        thaw(*away)
 
 
 def lost_at_commit():
     """The leader steps down during COMMIT."""
     port, link, n = begin_transfer()
     link.sql(entry("credit", n))
-    away = pids(followers(port))
-    freeze(*away)
-    try:
+    with frozen(*pids(followers(port))):
         return send(link, "COMMIT"), n
-    finally:
-        thaw(*away)
 
 
 def lost_at_commit_and_discarded():
@@ -160,13 +152,12 @@ def commit_applied():
     stored_rows = ledger(n)
     assert stored_rows in {(0, 0), (1, 1)}, "the transaction is atomic"
     again = send(connect_to_leader()[1], "COMMIT")
-    assert (
-        again is not None
-        and b"no transaction is active" in again.message
-        or again.code.native == NOT_LEADER
-    ), again
+    assert again is not None, "a second COMMIT succeeded"
+    if again.code.native in (NOT_LEADER, LEADERSHIP_LOST, NOT_FOUND):
+        return None  # another election
+    assert b"no transaction is active" in again.message, again.message
     run(connect_to_leader()[1], n)
-    if stored_rows == (0, 0) or again.code.native == NOT_LEADER:
+    if stored_rows == (0, 0):
         return None
     assert ledger(n) == (2, 2), ledger(n)
     return failure

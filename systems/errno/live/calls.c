@@ -66,18 +66,7 @@ static void expect_error(const char *what, enum call call, int number, int expec
 // of the write.
 static void read_back(const char *what, enum call call, int number, int expected, bool applied) {
     expect_error(what, call, number, expected);
-    derrno_verdict v = derrno_classify(code_for(call, number));
-    bool maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    char text[100];
-    derrno_format(text, sizeof text, code_for(call, number));
-    printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied"
-           : maybe ? "seen not applied"
-                   : "never seen applied");
-    if (derrno_effect(v) == (applied ? DERRNO_EFFECT_NOT_APPLIED : DERRNO_EFFECT_APPLIED)) {
-        fail(what, applied ? "was applied, but derrno says it was not"
-                           : "was not applied, but derrno says it was");
-    }
+    effect_seen(code_for(call, number), applied);
 }
 
 // Runs a call that must fail with `expected`.

@@ -18,11 +18,22 @@ from members import code_of, leads, metric, post, start
 
 HOME, PORTS = pathlib.Path(sys.argv[1]), [int(port) for port in sys.argv[2:]]
 LARGE = "v" * 1_400_000  # the request size limit is 1.5 MiB
+UNAVAILABLE = 14  # the gRPC status of timeouts and leader changes
 numbers = itertools.count()
 
 
+def answered(path, **body):
+    """Like `post`, but repeats a request that an election interrupts."""
+
+    def attempt():
+        result = post(LEADER, path, **body)
+        return result[1].get("code") != UNAVAILABLE and result
+
+    return process.until(f"{path} is answered", attempt)
+
+
 def failed(what, path, **body):
-    succeeded, answer = post(LEADER, path, **body)
+    succeeded, answer = answered(path, **body)
     assert not succeeded, f"{what}: {answer}"
     code = code_of(answer)
     scenario.show(what, code)
@@ -45,11 +56,11 @@ def refused():
         ("a put with ignore_value on a missing key", {"ignore_value": True}),
     ):
         scenario.effect_seen(failed(what, "kv/put", key="refused", **more), key_exists("refused"))
-    assert post(LEADER, "lease/grant", ID=5, TTL=600)[0]
+    answered("lease/grant", ID=5, TTL=600)
     failed("an existing lease", "lease/grant", ID=5, TTL=600)
     failed("a future revision", "kv/range", key="a", revision=99)
-    revision = post(LEADER, "kv/put", key="a", value="v")[1]["header"]["revision"]
-    assert post(LEADER, "kv/compaction", revision=revision)[0]
+    revision = answered("kv/put", key="a", value="v")[1]["header"]["revision"]
+    answered("kv/compaction", revision=revision)
     failed("a revision that was compacted", "kv/range", key="a", revision=1)
     failed("a login while authentication is disabled", "auth/authenticate", name="me", password="x")
     failed("enabling authentication without a root user", "auth/enable")
@@ -66,35 +77,17 @@ def without_a_quorum():
 
     The same member is then re-elected, because the other member lacks that entry.
     """
-    answers = {}
-
-    def put(leader, key):
-        answers[key] = post(leader, "kv/put", key=key, value="v")[1]
-
-    def is_logged(key):
-        """Returns whether the leader logged the put before stepping down. If so, the put fails
-        during the freeze.
-        """
-        leader = process.until("a member leads", lambda: next(filter(leads, MEMBERS), None))
-        with process.frozen(
-            *(server.pid for client, server in MEMBERS.items() if client != leader)
-        ):
-            thread = threading.Thread(target=put, args=(leader, key))
-            thread.start()
-            pending = b"etcd_server_proposals_pending "
-            process.until(
-                "the leader logs the write or steps down",
-                lambda: metric(leader, pending) or not leads(leader),
-            )
-            if had := metric(leader, pending) == 1:
-                thread.join()
-        thread.join()
-        return had
-
-    key = next(key for key in map("late{}".format, range(100)) if is_logged(key))
-    code = code_of(answers[key])
+    leader = process.until("a member leads", lambda: next(filter(leads, MEMBERS), None))
+    (other,) = set(MEMBERS) - {leader}
+    key = f"late{next(numbers)}"
+    with process.frozen(MEMBERS[other].pid):
+        code = code_of(post(leader, "kv/put", key=key, value="v")[1])
+    scenario.check_effect(code, applied := key_exists(key))
+    if not applied or code.name != "ErrTimeout":
+        return False  # an election came first
     scenario.show("a put while the other member is frozen", code)
-    scenario.effect_seen(code, process.until("the key exists", lambda: key_exists(key)))
+    scenario.effect_seen(code, applied)
+    return True
 
 
 def during_a_transfer():
@@ -186,7 +179,7 @@ def cluster(name):
 MEMBERS, LEADER, FOLLOWER = cluster("first")
 refused()
 process.until("a write is dropped", during_a_transfer)
-without_a_quorum()
+process.until("a write that timed out is applied", without_a_quorum)
 for n in range(20):
     if over_the_quota():
         break

@@ -15,7 +15,8 @@ import scenario
 from derrno import Fact
 from members import code_of, leads, metric, post, start
 
-MEMBERS = start(pathlib.Path(sys.argv[1]), [int(port) for port in sys.argv[2:]], {})
+SETTINGS = {"unsafe-no-fsync": "true"}  # a slow disk would cause elections
+MEMBERS = start(pathlib.Path(sys.argv[1]), [int(port) for port in sys.argv[2:]], SETTINGS)
 PORT = next(iter(MEMBERS))
 # A user must have access to every key of a lease, so the restricted users get their own leases.
 SHARED_LEASE = 5
@@ -84,7 +85,7 @@ def during_transfers():
     ports = itertools.islice(itertools.cycle(MEMBERS), CANDIDATES)
     candidates = [pool.submit(keep_campaigning, port) for port in ports]
     try:
-        process.until("a campaign sees the leader change", transfer)
+        process.until("a campaign sees the leader change", transfer, 5 * process.TIMEOUT)
     finally:
         running = False
     for candidate in candidates:

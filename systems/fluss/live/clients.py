@@ -80,7 +80,7 @@ class Client:
                 raise NotYet(text)
             return [text]
 
-        return until(f"{self.name} can {operation} {arguments}", attempt)[0]
+        return until(f"{self.name} can {operation} {arguments}", attempt, tries=1)[0]
 
     def connect(
         self, connection, bootstrap, retries=UNLIMITED, idempotent=True, acks="all", password=""

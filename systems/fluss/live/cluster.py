@@ -10,7 +10,7 @@ import socket
 import jvm
 from kazoo.client import KazooClient
 from kazoo.exceptions import NoNodeError
-from process import TIMEOUT, Server, free_port, until
+from process import TIMEOUT, Server, free_port, is_listening, until
 
 HERE = pathlib.Path(__file__).parent
 JAVA_OPTIONS = [
@@ -38,11 +38,6 @@ SETTINGS = {
 def version():
     """Returns the release of the downloaded server, such as "0.9.1"."""
     return next(jvm.jars("fluss-server").glob("fluss-server-*.jar")).stem.split("-")[2]
-
-
-def is_listening(port):
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
 def is_serving(port):

@@ -8,7 +8,7 @@ from derrno import Fact
 from process import TIMEOUT, refusing
 
 ONE_ATTEMPT = 0, "false", "all", ""  # no retries, no idempotence, acks from all, no password
-PATIENCE = 5  # seconds; pyfluss waits indefinitely for a partition that does not exist
+PATIENCE = 2  # seconds; pyfluss waits indefinitely for a partition that does not exist
 LOG, REGIONS = "everyday.log", "everyday.regions"
 
 

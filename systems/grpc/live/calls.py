@@ -7,7 +7,6 @@ so that the connection breaks, the deadline expires or the call is cancelled at 
 import itertools
 import socket
 import threading
-import time
 from concurrent import futures
 
 import derrno
@@ -16,7 +15,8 @@ import scenario
 from h2.config import H2Configuration
 from h2.connection import H2Connection
 from h2.events import DataReceived, StreamEnded, TrailersReceived
-from process import TIMEOUT, until
+from process import TIMEOUT, until, wait
+from relay import Relay
 
 NOT_SENT, SENT_ONCE = derrno.Fact.NOT_SENT, derrno.Fact.SENT_ONCE
 STATUS = grpc.StatusCode
@@ -24,10 +24,6 @@ STATUS = grpc.StatusCode
 RETRY_CONFIG = """{"methodConfig": [{"name": [{}], "retryPolicy": {
     "maxAttempts": 4, "initialBackoff": "0.01s", "maxBackoff": "0.1s", "backoffMultiplier": 1,
     "retryableStatusCodes": ["UNAVAILABLE"]}}]}"""
-
-
-def wait(what, event):
-    assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
 
 
 class Hold:
@@ -122,42 +118,6 @@ class Service(grpc.GenericRpcHandler):
 
     def refuses_before(self, key, context):
         context.abort(getattr(STATUS, key), "no")
-
-
-class Proxy:
-    """A TCP proxy whose connections can be cut."""
-
-    def __init__(self, port):
-        self.to, self.ends, self.lock = port, [], threading.Lock()
-        self.listener = socket.create_server(("127.0.0.1", 0))
-        self.port = self.listener.getsockname()[1]
-        threading.Thread(target=self.accept, daemon=True).start()
-
-    def accept(self):
-        while True:
-            here, _ = self.listener.accept()
-            arrived = socket.create_connection(("127.0.0.1", self.to))
-            with self.lock:
-                self.ends += [here, arrived]
-            for source, sink in ((here, arrived), (arrived, here)):
-                threading.Thread(target=self.carry, args=(source, sink), daemon=True).start()
-
-    def carry(self, source, sink):
-        try:
-            while data := source.recv(65536):
-                sink.sendall(data)
-        except OSError:
-            pass
-
-    def cut(self):
-        with self.lock:
-            ends, self.ends = self.ends, []
-        for end in ends:
-            try:
-                end.shutdown(socket.SHUT_RDWR)
-            except OSError:
-                pass
-            end.close()
 
 
 def serve(**options):
@@ -264,7 +224,7 @@ def held_in_time(method, key, where):
     def attempt():
         name = f"{key}-{next(numbers)}"
         hold = SERVICE.holds[name] = Hold(where)
-        call = start(method, name, timeout=3)
+        call = start(method, name, timeout=1)
         until(
             f"the handler of {name} is paused {where} its write, or the deadline passes",
             lambda: hold.arrived.is_set() or call.done(),
@@ -296,7 +256,7 @@ def cut():
     for where in ("before", "after"):
         # Use a new channel each time, because a call fails if it starts before the channel detects
         # the broken connection.
-        proxy = Proxy(PORT)
+        proxy = Relay(PORT)
         over = channel(proxy.port)
         key = f"cut-{where}"
         call, hold = held("create", key, where, over)
@@ -304,12 +264,10 @@ def cut():
         code = end(f"connection that breaks {where} the write", call)
         hold.resume()
         read_back(code, key)
-    deadline, tries = time.monotonic() + TIMEOUT, 0
-    while start("create", f"cut-again-{tries}", over, wait_for_ready=True).exception(TIMEOUT):
-        tries += 1
-        assert time.monotonic() < deadline, (
-            f"timed out after {TIMEOUT} s waiting until the channel connects again"
-        )
+    until(
+        "the channel connects again",
+        lambda: not start("create", str(next(numbers)), over, wait_for_ready=True).exception(),
+    )
     scenario.lost(
         code, "link", "the same channel reconnects automatically and carries the next call"
     )
@@ -325,7 +283,7 @@ def retried():
         ("first_version", 0, 1),
         ("open", 1, 2),
     ):
-        proxy = Proxy(PORT)
+        proxy = Relay(PORT)
         over = channel(proxy.port, **{"grpc.service_config": RETRY_CONFIG})
         key = f"again-{method}"
         if before:

@@ -7,34 +7,21 @@ port for nginx.
 """
 
 import http.server
-import os
 import pathlib
 import socket
-import subprocess
 import sys
 import threading
-import time
 
 import derrno
-import process
 import scenario
 from derrno import wire
+from process import TIMEOUT, nginx, until, wait
 
 HOME, PORT = pathlib.Path(sys.argv[1]), int(sys.argv[2])
-TIMEOUT = 60
 
 CONFIG = """
-daemon off;
-%(user)s
-pid %(home)s/pid;
-error_log %(home)s/error.log;
-events { worker_connections 64; }
-http {
     log_format short "$status $request_uri";
     access_log %(home)s/access.log short;
-    client_body_temp_path %(home)s/body;
-    proxy_temp_path %(home)s/proxy;
-    fastcgi_temp_path %(home)s/f; uwsgi_temp_path %(home)s/u; scgi_temp_path %(home)s/s;
     limit_req_zone $binary_remote_addr zone=slow:1m rate=1r/m;
     upstream once { server 127.0.0.1:%(first)d; }
     upstream both { server 127.0.0.1:%(first)d max_fails=0; server 127.0.0.1:%(second)d backup; }
@@ -67,19 +54,7 @@ http {
         location /moved/307/ { return 307 /once/; }
         location /moved/308/ { return 308 /once/; }
     }
-}
 """
-
-
-def wait(what, event):
-    assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
-
-
-def until(what, condition):
-    end = time.monotonic() + TIMEOUT
-    while not condition():
-        assert time.monotonic() < end, f"timed out after {TIMEOUT} s waiting until {what}"
-        time.sleep(0.01)
 
 
 versions = {}
@@ -160,36 +135,6 @@ class Hold(threading.Event):
 FIRST, SECOND = serve(True), serve(False)
 
 
-def start_nginx():
-    (HOME / "static").mkdir()
-    (HOME / "static" / "file").write_text("ten bytes\n")
-    (HOME / "users").write_text("")
-    for path in (HOME, HOME / "static", HOME / "users"):
-        path.chmod(0o755)
-    user = "user root;" if os.geteuid() == 0 else ""
-    config = CONFIG % {"home": HOME, "port": PORT, "first": FIRST, "second": SECOND, "user": user}
-    (HOME / "nginx.conf").write_text(config)
-    nginx = subprocess.Popen(
-        [
-            *process.server("usr/sbin/nginx"),
-            "-p",
-            HOME,
-            "-c",
-            HOME / "nginx.conf",
-            "-e",
-            HOME / "error.log",
-        ]
-    )
-
-    def listens():
-        assert nginx.poll() is None, (HOME / "error.log").read_text()
-        with socket.socket() as link:
-            return link.connect_ex(("127.0.0.1", PORT)) == 0
-
-    until("nginx listens", listens)
-    return nginx
-
-
 def connect(port=PORT):
     return socket.create_connection(("127.0.0.1", port), timeout=TIMEOUT)
 
@@ -232,16 +177,12 @@ def expect_status(what, answer, status, facts=None, closes=None):
     return code
 
 
-def read_back(code, applied):
-    scenario.effect_seen(code, applied)
-
-
 def ask(what, status, method, path, key, **options):
     """Sends one write that must fail with `status`, and checks whether it changed `key`."""
     facts, closes = options.pop("facts", None), options.pop("closes", None)
     before = versions.get(key)
     code = expect_status(what, receive(send(method, path, **options)), status, facts, closes)
-    read_back(code, versions.get(key) != before)
+    scenario.effect_seen(code, versions.get(key) != before)
 
 
 def proxied():
@@ -263,7 +204,7 @@ def proxied():
         code = expect_status(f"server that is too slow for the proxy, {what}", receive(link), 504)
         holds[key][1].set()
         wait("the handler finishes", holds[key][1].done)
-        read_back(code, key in versions)
+        scenario.effect_seen(code, key in versions)
     # The proxy generates these responses without contacting the origin.
     ask(
         "body over the limit of the proxy",
@@ -355,20 +296,19 @@ def logged():
     scenario.show("client that left, in the log", code)
     holds["left"][1].set()
     wait("the handler finishes", holds["left"][1].done)
-    read_back(code, "left" in versions)
+    scenario.effect_seen(code, "left" in versions)
     assert receive(send("POST", "/silent/do/silent")) is None
     until("nginx logs that it closed", lambda: "444 /silent/do/silent" in log.read_text())
     code = derrno.Code("http", 444)
     scenario.show("connection closed without a response, in the log", code)
-    read_back(code, "silent" in versions)
+    scenario.effect_seen(code, "silent" in versions)
 
 
-NGINX = start_nginx()
-try:
-    proxied()
-    retried()
-    direct()
-    logged()
-finally:
-    NGINX.terminate()
-    NGINX.wait()
+(HOME / "static").mkdir()
+(HOME / "static" / "file").write_text("ten bytes\n")
+(HOME / "users").write_text("")
+nginx(HOME, PORT, CONFIG % {"home": HOME, "port": PORT, "first": FIRST, "second": SECOND})
+proxied()
+retried()
+direct()
+logged()

@@ -12,15 +12,14 @@ import threading
 import aiohttp
 import boto3
 import botocore.config
-import derrno
 import httpx
 import redis
 import requests
-import scenario
 import urllib3
-from process import refusing
+from process import TIMEOUT, refusing
 from redis.backoff import NoBackoff
 from redis.retry import Retry
+from scenario import raised
 
 
 class Answers(http.server.BaseHTTPRequestHandler):
@@ -54,27 +53,17 @@ class Answers(http.server.BaseHTTPRequestHandler):
         pass
 
 
-def raised(what, call, *arguments, **options):
-    try:
-        call(*arguments, **options)
-    except Exception as error:
-        return scenario.show(
-            f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error)
-        )
-    raise AssertionError(f"{what}: no exception")
-
-
-def by_httpx(url, **options):
-    httpx.get(url, **options).raise_for_status()
+def by_httpx(url, timeout=None):
+    httpx.get(url, timeout=timeout).raise_for_status()
 
 
 def by_requests(url, **options):
     requests.get(url, **options).raise_for_status()
 
 
-def by_aiohttp(url, timeout=None):
+def by_aiohttp(url, timeout=(None, None)):
     async def get():
-        settings = aiohttp.ClientTimeout(total=None, sock_connect=timeout, sock_read=timeout)
+        settings = aiohttp.ClientTimeout(total=None, sock_connect=timeout[0], sock_read=timeout[1])
         async with aiohttp.ClientSession(timeout=settings) as session, session.get(url) as answer:
             answer.raise_for_status()
             await answer.read()
@@ -126,23 +115,20 @@ with refusing() as port:
         raised("the server is overloaded", get, f"{here}/503")
         raised("the connection closes before the response", get, f"{here}/end")
         raised("the connection closes during the response", get, f"{here}/part")
-        raised("response timeout", get, f"{here}/never", timeout=0.3)
-        raised("connect timeout", get, nowhere, timeout=0.3)
+        raised("response timeout", get, f"{here}/never", timeout=(None, 0.3))  # connect, read
+        raised("connect timeout", get, nowhere, timeout=(0.3, None))
         raised("connection refused", get, refused)
         raised("an unresolvable host name", get, "http://nobody.invalid")
         raised("TLS to a plaintext server", get, f"https{here[4:]}/200")
 
-    raised("connection refused", redis.Redis(port=port).get, "key")
-    raised(
-        "connect timeout",
-        redis.Redis(port=full.getsockname()[1], socket_connect_timeout=0.3).get,
-        "key",
-    )
+    quickly = {"socket_connect_timeout": 0.3, "retry": Retry(NoBackoff(), 1)}
+    raised("connection refused", redis.Redis(port=port, **quickly).get, "key")
+    raised("connect timeout", redis.Redis(port=full.getsockname()[1], **quickly).get, "key")
 
     def bucket(url, attempts=1):
         settings = botocore.config.Config(
             retries={"total_max_attempts": attempts},
-            connect_timeout=0.3,
+            connect_timeout=0.3 if url == nowhere else TIMEOUT,
             s3={"addressing_style": "path"},
         )
         keys = {

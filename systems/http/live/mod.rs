@@ -1,18 +1,11 @@
 //! A Python server, both directly and behind nginx, using raw requests.
 
-use derrno_tests::workspace::scratch;
-
-use crate::harness::{assert_output, free_port, script};
+use crate::harness::{assert_output, script, script_with};
 
 #[test]
 fn http_statuses_and_effects_match_the_table() {
-    let mut answers = script("http/answers.py");
-    assert_output(
-        answers
-            .arg(scratch("live-http"))
-            .arg(free_port().to_string()),
-        "http/answers.txt",
-    );
+    let mut script = script_with("http/answers.py", 1);
+    assert_output(&mut script, "http/answers.txt");
 }
 
 #[test]

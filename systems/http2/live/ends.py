@@ -6,7 +6,6 @@ stores the keys, and can be paused so that the error arrives during a request. A
 directory and a port for nginx.
 """
 
-import os
 import pathlib
 import socket
 import socketserver
@@ -26,23 +25,13 @@ from hyperframe.frame import (
     SettingsFrame,
     WindowUpdateFrame,
 )
-from process import TIMEOUT, child, server, until
+from process import TIMEOUT, nginx, wait
 
 HOME, PORT = pathlib.Path(sys.argv[1]), int(sys.argv[2])
 NOT_SENT, RESET, GOAWAY = 1, 2, 3  # context numbers
 
 CONFIG = """
-daemon off;
-master_process off;
-%(user)s
-pid %(home)s/pid;
-error_log %(home)s/error.log;
-events { worker_connections 64; }
-http {
     access_log off;
-    client_body_temp_path %(home)s/body;
-    proxy_temp_path %(home)s/proxy;
-    fastcgi_temp_path %(home)s/f; uwsgi_temp_path %(home)s/u; scgi_temp_path %(home)s/s;
     client_max_body_size 100;
     proxy_next_upstream off;
     proxy_buffering off;
@@ -53,14 +42,9 @@ http {
         http2_max_concurrent_streams 3;
         location / { proxy_pass http://127.0.0.1:%(origin)d; }
     }
-}
 """
 
 keys, holds = set(), {}
-
-
-def wait(what, event):
-    assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
 
 
 class Hold:
@@ -115,41 +99,9 @@ def serve():
 ORIGIN = serve()
 
 
-class Nginx:
-    """An nginx process that allows `requests` requests per connection."""
-
-    def __init__(self, requests=1000):
-        user = "user root;" if os.geteuid() == 0 else ""
-        config = CONFIG % {
-            "home": HOME,
-            "port": PORT,
-            "origin": ORIGIN,
-            "user": user,
-            "requests": requests,
-        }
-        (HOME / "nginx.conf").write_text(config)
-        HOME.chmod(0o755)
-        command = [
-            *server("usr/sbin/nginx"),
-            "-p",
-            HOME,
-            "-c",
-            HOME / "nginx.conf",
-            "-e",
-            HOME / "error.log",
-        ]
-        self.process = child(command)
-
-        def listens():
-            assert self.process.poll() is None, (HOME / "error.log").read_text()
-            with socket.socket() as link:
-                return link.connect_ex(("127.0.0.1", PORT)) == 0
-
-        until("nginx listens", listens)
-
-    def kill(self):
-        self.process.kill()
-        self.process.wait(TIMEOUT)
+def start_nginx(requests=1000):
+    """Starts an nginx that allows `requests` requests per connection."""
+    return nginx(HOME, PORT, CONFIG % {"port": PORT, "origin": ORIGIN, "requests": requests})
 
 
 class Link:
@@ -354,7 +306,7 @@ def full():
     """nginx allows two requests per connection, so its GOAWAY reports the second stream as the last
     stream ID.
     """
-    nginx = Nginx(requests=2)
+    proxy = start_nginx(requests=2)
     link = Link()
     assert link.end(link.ask("/write/first")) == "answered"
     (second, taken), (third, late) = link.request("/write/second"), link.request("/write/third")
@@ -388,45 +340,29 @@ def full():
             "its response may still arrive"
         )
         code = expect_error(f"GOAWAY without an error, and then nothing, {how}", answer, 0, GOAWAY)
-        nginx.kill()
+        proxy.end()
         assert link.end(stream) is None, "the connection ends"
         resume(hold)
         scenario.effect_seen(code, f"{how}-taken" in keys)
-        nginx = Nginx(requests=2)
-    nginx.kill()
+        proxy = start_nginx(requests=2)
+    proxy.end()
 
 
 def by_curl():
     for how in ("write", "leave"):
         url = f"http://127.0.0.1:{PORT}/{how}-break/curl-{how}"
-        command = [
-            "curl",
-            "-sS",
-            "--http2-prior-knowledge",
-            "--noproxy",
-            "*",
-            "-X",
-            "POST",
-            "-o",
-            "/dev/null",
-            url,
-        ]
-        try:
-            response = subprocess.run(
-                command, capture_output=True, timeout=TIMEOUT, text=True, check=False
-            )
-        except FileNotFoundError:
-            sys.exit("curl is missing; install the Debian package `curl`")
+        command = f"curl -sS --http2-prior-knowledge --noproxy * -X POST -o /dev/null {url}"
+        response = subprocess.run(command.split(), capture_output=True, timeout=TIMEOUT, text=True)
         code = scenario.recognize(response.stderr.strip())
         assert (code.domain, code.native, code.context) == ("http2", 2, RESET), response
         scenario.show(f"curl with a truncated response, {how}", code)
         scenario.effect_seen(code, f"curl-{how}" in keys)
 
 
-NGINX = Nginx()
+NGINX = start_nginx()
 refused()
 resets()
 goaways()
 by_curl()
-NGINX.kill()
+NGINX.end()
 full()

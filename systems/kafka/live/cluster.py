@@ -4,14 +4,13 @@ import collections
 import contextlib
 import itertools
 import pathlib
-import socket
 import subprocess
 import time
 
 import jvm
 from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
-from process import TIMEOUT, NotYet, Server, free_port, until, within
+from process import TIMEOUT, NotYet, Server, free_port, is_listening, until, within
 from relay import Relay
 
 LOGGING = f"-Dlog4j2.configurationFile={pathlib.Path(__file__).with_name('log4j2.properties')}"
@@ -87,12 +86,8 @@ class Node(Server):
         super().__init__(
             jvm.java("kafka", LOGGING, "kafka.Kafka", config),
             directory / f"node-{number}.log",
-            self.is_listening,
+            lambda: is_listening(port),
         )
-
-    def is_listening(self):
-        socket.create_connection(("127.0.0.1", self.port)).close()
-        return True
 
     def has_appended(self, topic, value):
         """Returns whether a value is in this broker's log file, even if it is not committed."""
@@ -152,6 +147,11 @@ class Kafka:
         if partition := self.metadata(topic).topics[topic].partitions.get(0):
             return partition
         raise NotYet(f"{topic} is not known")
+
+    def leader(self, topic):
+        """Waits until a topic's first partition has a leader, and returns that broker."""
+        number = until(f"{topic} has a leader", lambda: max(0, self.partition(topic).leader))
+        return self.brokers[number - 1]
 
     def await_in_sync(self, topic):
         until(f"all replicas of {topic} are in sync", lambda: len(self.partition(topic).isrs) == 3)

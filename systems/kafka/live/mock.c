@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
+#include "process.h"
 #include "show.h"
 
 enum { PRODUCE = 0, BROKER = 1 };
@@ -27,11 +27,6 @@ static void must(const char *what, bool good) {
         fail(what, "unexpected failure");
     }
 }
-
-// Polls `condition` until it holds. Exits after 60 seconds.
-#define UNTIL(what, condition) \
-    for (time_t end = time(NULL) + 60; !(condition);) \
-        if (time(NULL) > end) fail(what, "timed out after 60 s")
 
 // A delivery report.
 struct report {

@@ -37,7 +37,7 @@ def produce_requests(kafka):
 
     name = kafka.unique("producer")
     assert not Transactional(Confluent, kafka).init()  # waits for the coordinator to be ready
-    coordinator = kafka.brokers[kafka.partition("__transaction_state").leader - 1]
+    coordinator = kafka.leader("__transaction_state")
     producer = call(
         coordinator,
         2,
@@ -82,7 +82,7 @@ def produce_requests(kafka):
 def commit_requests(kafka):
     topic, classic, modern = kafka.create(ANY_REPLICA), kafka.unique("group"), kafka.unique("group")
     assert not committed(kafka, classic, topic)  # waits for the coordinator to be ready
-    coordinator = kafka.brokers[kafka.partition("__consumer_offsets").leader - 1]
+    coordinator = kafka.leader("__consumer_offsets")
 
     def commit(what, group, member, generation):
         data = message("OffsetCommitRequestData$OffsetCommitRequestPartition", committed_offset=1)

@@ -6,8 +6,8 @@ import functools
 import sys
 
 from clients import NO_RETRIES, C, Confluent, Java, elect_preferred_leaders, prefer
-from process import frozen, refusing, until
-from scenario import effect_seen, show
+from process import NotYet, frozen, refusing, until, within
+from scenario import check_effect, effect_seen, show
 
 PROGRAMS = sys.argv[1:]  # producer.c, built against each provider
 ANY_REPLICA = {
@@ -36,9 +36,11 @@ def producers(kafka, settings=(), *, java=({}, NO_RETRIES), rdkafka=({},)):
     kinds = [Confluent, *(functools.partial(C, program) for program in PROGRAMS)]
     clients = [Java(settings | extra) for extra in java]
     clients += [kind(settings | {"log_level": 0} | extra) for extra in rdkafka for kind in kinds]
-    yield clients
-    for client in clients:
-        client.close()
+    try:
+        yield clients
+    finally:
+        for client in clients:
+            client.close()
 
 
 def connect(clients, topic):
@@ -53,16 +55,38 @@ def send(kafka, clients, topic, size=0, **options):
     """Sends a unique value from each client."""
     values = [f"{kafka.unique('value')}.".ljust(size, ".") for _ in clients]
     return [
-        Sent(client, value, client.send(topic, value, **options))
+        Sent(client, value, functools.cache(client.send(topic, value, **options)))
         for client, value in zip(clients, values)
     ]
 
 
-def await_appended(broker, topic, sent):
-    until(
-        f"broker {broker.number} has the records",
-        lambda: all(broker.has_appended(topic, each.value) for each in sent),
-    )
+def finished(sent):
+    """Waits until each record has a result."""
+    for each in sent:
+        each.wait()
+    return sent
+
+
+def appended(broker, topic, sent):
+    return all(broker.has_appended(topic, each.value) for each in sent)
+
+
+def racing(scenario):
+    """Repeats a scenario until its `require` passes, because it races against timers."""
+    return lambda kafka: until(f"{scenario.__name__} occurs", lambda: scenario(kafka) or True)
+
+
+def require(kafka, topic, sent, wanted):
+    """Checks the effect of each result. Then raises `NotYet`, unless each record has the wanted
+    error number, context and presence in the topic.
+    """
+    values, found = kafka.stored(topic), []
+    for _, value, wait in sent:
+        if failure := wait():
+            check_effect(failure.code, value in values)
+            found.append((failure.code.native, failure.code.context, value in values))
+    if found != wanted:
+        raise NotYet(found)
 
 
 def results(what, sent):
@@ -188,14 +212,12 @@ def lost_messages(kafka):
             for client in clients:
                 connect([client], topic)
                 leader.relay.lose_once(lost, b"value-")
-                [each] = send(kafka, [client], topic)
-                sent.append(
-                    each._replace(wait=functools.partial(lambda failure: failure, each.wait()))
-                )
+                sent += finished(send(kafka, [client], topic))
             failed[lost] = results(f"a lost {lost}", sent)
         connect(clients[1:2], topic)
         with leader.relay.delaying():
-            await_appended(leader, topic, sent := send(kafka, clients[1:2], topic))
+            sent = send(kafka, clients[1:2], topic)
+            until("the leader has the record", lambda: appended(leader, topic, sent))
             clients[1].producer.purge()
             failed["response"] += results("purged in flight", sent)
     with producers(
@@ -207,11 +229,12 @@ def lost_messages(kafka):
     read_back(kafka, topic, stored=failed["response"], absent=failed["request"])
 
 
+@racing
 def refused_after_a_stored_attempt(kafka):
     """The leader appends a record but has no followers to replicate it to. It then rejects the
     client's retry with error 19.
     """
-    topic, [leader, *followers] = kafka.create(), kafka.brokers
+    topic, [_, *followers] = kafka.create(), kafka.brokers
     plain, idempotent = ({"retries": 4, "enable.idempotence": choice} for choice in (False, True))
     with producers(
         kafka,
@@ -222,19 +245,21 @@ def refused_after_a_stored_attempt(kafka):
         connect(clients, topic)
         kafka.await_in_sync(topic)
         with frozen(*(follower.pid for follower in followers)):
-            await_appended(leader, topic, sent := send(kafka, clients, topic))
-            stored = results("the followers stall during a write", sent)
+            during = finished(send(kafka, clients, topic))
             # After timing out, the first client may wait for metadata from a frozen broker.
             until(
                 "the first client reconnects",
                 lambda: clients[0].send(topic, "probe")().code.native == 19,
             )
-            absent = results(
-                "the followers stalled before a write", send(kafka, clients[:2], topic)
-            )
+            after = finished(send(kafka, clients[:2], topic))
+        wanted = [(7, 0, True)] + [(19, 0, True)] * len(during[1:]) + [(19, 0, False)] * len(after)
+        require(kafka, topic, during + after, wanted)
+        stored = results("the followers stall during a write", during)
+        absent = results("the followers stalled before a write", after)
         read_back(kafka, topic, stored=stored, absent=absent)
 
 
+@racing
 def timed_out_after_a_stored_attempt(kafka):
     """The leader steps down after an append and responds with error 6. The clients cannot reach the
     new leader to retry.
@@ -246,9 +271,12 @@ def timed_out_after_a_stored_attempt(kafka):
     timeouts = {"request.timeout.ms": 12_000, "delivery.timeout.ms": 12_000}
     with successor.relay.losing(), straggler.relay.losing(), producers(kafka, timeouts) as clients:
         connect(clients, topic)
+        kafka.await_in_sync(topic)
         with frozen(straggler.pid):
-            await_appended(successor, topic, sent := send(kafka, clients, topic))
+            sent = send(kafka, clients, topic)
+            within(10, lambda: appended(successor, topic, sent))
             elect_preferred_leaders(kafka)
-            stored = results("the leader steps down during a write", sent)
-    assert "kafka:-192@3 _MSG_TIMED_OUT" in (str(code) for _, code in stored)
-    read_back(kafka, topic, stored=stored)
+            finished(sent)
+    wanted = [(7, 0, True), (6, 0, True), (-192, 0, True)] + [(-192, 3, True)] * len(PROGRAMS)
+    require(kafka, topic, sent, wanted)
+    read_back(kafka, topic, stored=results("the leader steps down during a write", sent))

@@ -6,7 +6,6 @@ acknowledged record.
 
 import contextlib
 import itertools
-import signal
 import threading
 import time
 
@@ -22,7 +21,7 @@ from clients import (
     sent_once,
 )
 from cluster import START_TIMEOUT, Kafka
-from driver import Driver, Failed, Writer, send
+from driver import Driver, Failed, Writer, frozen_by
 from kafka import KafkaProducer
 from kafka.errors import KafkaError
 from process import TIMEOUT, within
@@ -174,11 +173,6 @@ class Cluster(Driver):
     def stall(self, aim):
         """Freezes all followers long enough for the leader to remove them from the in-sync set."""
         leader = self.leader()
-        pids = self.pids(node for node in self.nodes if node is not leader)
-        aim()
-        send(pids, signal.SIGSTOP)
-        try:
+        with frozen_by(aim, self.pids(node for node in self.nodes if node is not leader)):
             time.sleep(1.5 * self.settings["replica.lag.time.max.ms"] / 1000)
             yield
-        finally:
-            send(pids, signal.SIGCONT)

@@ -14,45 +14,9 @@ import threading
 import derrno
 import process
 import scenario
+from certificates import authority, certificate
 
 CLIENT, HOME = sys.argv[1], pathlib.Path(sys.argv[2])
-
-
-def openssl(*words):
-    subprocess.run(["openssl", *words], check=True, capture_output=True, cwd=HOME)
-
-
-def certificate(name, days="2"):
-    (HOME / "extension").write_text("subjectAltName=DNS:x")
-    openssl(
-        "req",
-        "-newkey",
-        "rsa:2048",
-        "-nodes",
-        "-subj",
-        "/CN=x",
-        "-keyout",
-        f"{name}.key",
-        "-out",
-        f"{name}.csr",
-    )
-    openssl(
-        "x509",
-        "-req",
-        "-in",
-        f"{name}.csr",
-        "-CA",
-        "ca.pem",
-        "-CAkey",
-        "ca.key",
-        "-CAcreateserial",
-        "-days",
-        days,
-        "-extfile",
-        "extension",
-        "-out",
-        f"{name}.pem",
-    )
 
 
 def reset(link):
@@ -126,23 +90,9 @@ def failed(what, server, call, number, name="x", ca="ca.pem"):
     assert scenario.recognize(line).native == number, f"{line} is {scenario.recognize(line)}"
 
 
-openssl(
-    "req",
-    "-x509",
-    "-newkey",
-    "rsa:2048",
-    "-nodes",
-    "-subj",
-    "/CN=ca",
-    "-days",
-    "2",
-    "-keyout",
-    "ca.key",
-    "-out",
-    "ca.pem",
-)
-certificate("server")
-certificate("late", "-1")
+authority(HOME, "ca")
+for name, days in ("server", "2"), ("late", "-1"):
+    certificate(HOME, name, "ca", days, "subjectAltName=DNS:x")
 
 failed("the certificate has expired", Server(secure, "late"), "handshake", -0x2700)
 failed("the certificate is for another name", Server(secure), "handshake", -0x2700, "y")

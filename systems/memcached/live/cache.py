@@ -21,7 +21,7 @@ from derrno._native import by_text
 LIB = ctypes.CDLL("libmemcached.so.11")
 LIB.memcached_create.restype = LIB.memcached_get.restype = ctypes.c_void_p
 LIB.memcached_last_error_message.restype = ctypes.c_char_p
-POLL_TIMEOUT = 8  # MEMCACHED_BEHAVIOR_POLL_TIMEOUT
+POLL_TIMEOUT, RETRY_TIMEOUT = 8, 15  # MEMCACHED_BEHAVIOR_*, in milliseconds and in seconds
 LARGE = b"x" * 2_000_000
 
 
@@ -32,18 +32,8 @@ class Cache(process.Server):
         home.mkdir()
         ports = home / "ports"
         os.environ["MEMCACHED_PORT_FILENAME"] = str(ports)
-        command = [
-            *process.server("usr/bin/memcached"),
-            "-u",
-            "root",
-            "-l",
-            "127.0.0.1",
-            "-p",
-            "-1",
-            "-U",
-            "0",
-            *options,
-        ]
+        options = *"-u root -l 127.0.0.1 -p -1 -U 0".split(), *options
+        command = [*process.server("usr/bin/memcached"), *options]
         super().__init__(
             command, home / "log", lambda: ports.exists() and ports.read_text().endswith("\n")
         )
@@ -76,10 +66,14 @@ class Cache(process.Server):
 
 
 class Client:
-    def __init__(self, port, timeout_ms=process.TIMEOUT * 1000):
+    def __init__(self, port):
         self.handle = ctypes.c_void_p(LIB.memcached_create(None))
         LIB.memcached_server_add(self.handle, b"127.0.0.1", ctypes.c_uint16(port))
-        LIB.memcached_behavior_set(self.handle, POLL_TIMEOUT, ctypes.c_uint64(timeout_ms))
+        self.configure(POLL_TIMEOUT, process.TIMEOUT * 1000)
+        self.configure(RETRY_TIMEOUT, process.TIMEOUT)
+
+    def configure(self, behavior, value):
+        LIB.memcached_behavior_set(self.handle, behavior, ctypes.c_uint64(value))
 
     def code(self, number):
         """Returns the code for a number, and checks that the recogniser finds the same code in the
@@ -174,9 +168,10 @@ def refused(cache, client):
 
 
 def frozen(cache):
-    client = Client(cache.port, 200)
+    client = Client(cache.port)
     client.store("set", b"count", b"5")
     client.store("set", b"name", b"old")
+    client.configure(POLL_TIMEOUT, 200)
     for what, write, key, after in (
         (
             "a set while the server is frozen",

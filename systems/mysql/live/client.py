@@ -2,42 +2,31 @@
 free port.
 """
 
+import contextlib
 import socket
 import sys
 import threading
 
-import derrno
 import mysql.connector
 import MySQLdb
 import pymysql
-import scenario
 import sqlalchemy
 from servers import Link, MariaDB
-from process import refusing
+from process import refusing, until
+from scenario import raised
 
 server = MariaDB(int(sys.argv[1]))
 ADDRESS = {"host": "127.0.0.1", "user": "root"}
 
 
-def raised(what, call, *arguments, **how):
-    try:
-        call(*arguments)
-    except Exception as error:
-        return scenario.show(
-            f"{what}: {type(error).__module__}.{type(error).__name__}",
-            derrno.from_error(error, **how),
-        )
-    raise AssertionError(f"{what}: no exception")
-
-
-for driver, options in (
-    (pymysql, {"read_timeout": 1}),
-    (MySQLdb, {"read_timeout": 1}),
-    (mysql.connector, {"read_timeout": 1, "use_pure": True}),
-):
+for driver, options in (pymysql, {}), (MySQLdb, {}), (mysql.connector, {"use_pure": True}):
 
     def connect(port=server.port, **more):
         return driver.connect(port=port, **ADDRESS, **options, **more)
+
+    def connect_with_timeout():
+        with contextlib.suppress(driver.Error):  # the timeout also applies to the login
+            return connect(database="test", read_timeout=1)
 
     def execute(link, sql):
         link.cursor().execute(sql)
@@ -53,7 +42,7 @@ for driver, options in (
     raised(
         "a response that takes too long",
         execute,
-        connect(database="test"),
+        until("a login succeeds", connect_with_timeout),
         f"INSERT INTO log SELECT {number} + SLEEP(60)",
     )
     with refusing() as port:

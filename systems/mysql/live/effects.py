@@ -22,29 +22,12 @@ root.do(
 root.do("CREATE USER app IDENTIFIED BY 'right'", "GRANT ALL ON test.* TO app")
 
 
-# --- A deadlock rolls back the whole transaction. The victim is the transaction that has made fewer
-# changes.
-
-victim, n = server.begin_write()
-other = Link(server.port)
-other.do(
-    "BEGIN", *(insert(n + 1000 + i) for i in range(9)), "UPDATE account SET amount = 1 WHERE id = 2"
-)
-victim.do("UPDATE account SET amount = 2 WHERE id = 1")
-later = Background(victim, "UPDATE account SET amount = 2 WHERE id = 2")
-server.waits(victim)
-other.do("UPDATE account SET amount = 1 WHERE id = 1")
-code = later.ended()
-victim.do("COMMIT")
-server.check_stored("a deadlock", n, code, False)
-other.do("ROLLBACK")
-victim.do("BEGIN", insert(n), "UPDATE account SET amount = 2 WHERE id = 2", "COMMIT")
-assert server.is_stored(n)
-scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
+server.deadlock()
 
 # --- A lock wait timeout rolls back the statement or the whole transaction, depending on a server
 # setting
 
+other = Link(server.port)
 other.do("BEGIN", "UPDATE account SET amount = 3 WHERE id = 1")
 link, n = server.begin_write()
 code = link.fails(
@@ -196,7 +179,8 @@ server.check_stored(
 
 # The client times out, but the server keeps running the statement.
 other.do("BEGIN", "UPDATE account SET amount = 6 WHERE id = 1")
-link, n = Link(server.port, read_timeout=1), next(numbers)
+link, n = Link(server.port), next(numbers)
+link.link._read_timeout = 1  # the `read_timeout` option would also apply to the login
 code = link.fails(f"INSERT INTO log SELECT {n} FROM account WHERE id = 1 FOR UPDATE")
 other.do("ROLLBACK")
 until("the statement completes", lambda: server.is_stored(n))

@@ -13,7 +13,7 @@ from process import SERVERS, Server, server, until
 PORT, ONE, TWO = (int(port) for port in sys.argv[1:])
 TIMES = (
     "evs.keepalive_period=PT0.1S;evs.inactive_check_period=PT0.1S;"
-    "evs.suspect_timeout=PT1S;evs.inactive_timeout=PT2S"
+    "evs.suspect_timeout=PT3S;evs.inactive_timeout=PT6S"
 )
 node = MariaDB(
     PORT,
@@ -50,6 +50,7 @@ link = Link(PORT)
 link.do("BEGIN", "INSERT INTO log VALUES (1)")
 arbitrator.end()
 until("the node is alone", lambda: status("cluster_status") == "non-Primary")
+until("the node stops serving", lambda: status("ready") == "OFF")
 code = link.fails("INSERT INTO log VALUES (2)")
 scenario.show("a write on a node that has lost its quorum", code)
 scenario.show("a read on it", Link(PORT, database=None).fails("SELECT * FROM test.log"))

@@ -100,4 +100,5 @@ with frozen(two.pid):
     assert not one.is_stored(n)
 until("the other has stored it", lambda: two.is_stored(n))
 two.check_stored("a write in a group without a quorum", n, code, True)
+until("the member is read-only", lambda: root.value("SELECT @@super_read_only"))
 scenario.show("a write on the member that has left", link.fails(insert(n)))

@@ -11,6 +11,7 @@ import sys
 import derrno
 import MySQLdb
 import scenario
+from process import until
 from servers import Background, Link, MySQL, insert, numbers
 
 STATEMENT_ONLY = 4
@@ -27,29 +28,12 @@ root.do(
 
 # --- Errors that roll back the whole transaction
 
-link, n = server.begin_write()
-other = Link(server.port)
-other.do(
-    "BEGIN",
-    *(insert(next(numbers)) for _ in range(9)),
-    "UPDATE account SET amount = 1 WHERE id = 2",
-)
-link.do("UPDATE account SET amount = 2 WHERE id = 1")
-later = Background(link, "UPDATE account SET amount = 2 WHERE id = 2")
-server.waits(link)
-other.do("UPDATE account SET amount = 1 WHERE id = 1")
-code = later.ended()
-link.do("COMMIT")
-server.check_stored("a deadlock", n, code, False)
-other.do("ROLLBACK")
-link.do("BEGIN", insert(n), "UPDATE account SET amount = 2 WHERE id = 2", "COMMIT")
-assert server.is_stored(n)
-scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
+server.deadlock()
 
 # The server closes an idle connection. This uses mysqlclient, because PyMySQL hides the reason.
 n = next(numbers)
 idle = MySQLdb.connect(host="127.0.0.1", port=server.port, user="root", database="test")
-for sql in "SET wait_timeout = 1", "BEGIN", insert(n):
+for sql in "BEGIN", insert(n), "SET wait_timeout = 1":
     idle.cursor().execute(sql)
 server.gone(idle.thread_id())
 try:
@@ -63,6 +47,7 @@ scenario.lost(code, "session", "retrying the transaction on a new connection sto
 
 # --- Errors that roll back only the statement
 
+other = Link(server.port)
 other.do("BEGIN", "UPDATE account SET amount = 3 WHERE id = 1")
 WAITS = "UPDATE account SET amount = 4 WHERE id = 1"
 
@@ -138,16 +123,23 @@ for option, user in ("read_only", "app"), ("super_read_only", "root"):
         code, "transaction", "retrying the transaction on a writable server stores it once"
     )
 
-# --- A server that shuts down while a statement is waiting
 
-root.do("BEGIN", "UPDATE account SET amount = 5 WHERE id = 1")
-link, n = server.begin_write()
-later = Background(link, WAITS)
-server.waits(link)
-server.end(signal.SIGTERM)
-code = later.ended()
-server.start()
-server.up()
+def shut_down_while_waiting():
+    """Returns None if the server first closed the connection, or released the lock."""
+    holder = Link(server.port)
+    holder.do("BEGIN", "UPDATE account SET amount = 5 WHERE id = 1")
+    link, n = server.begin_write()
+    later = Background(link, WAITS)
+    server.waits(link)
+    server.end(signal.SIGTERM)
+    code = later.ended()
+    server.start()
+    server.up()
+    assert not server.is_stored(n), code
+    return (n, code) if code and code.name == "ER_SERVER_SHUTDOWN" else None
+
+
+n, code = until("a statement reports the shutdown", shut_down_while_waiting)
 server.check_stored("a shutdown while it waits", n, code, False)
 code = code.with_facts(derrno.Fact.BEFORE_COMMIT)
 scenario.effect_seen(code, False)

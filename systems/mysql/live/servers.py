@@ -105,6 +105,7 @@ class MariaDB(Server):
             "pid-file": os.path.join(self.home, "pid"),
             "innodb-flush-log-at-trx-commit": 0,
             "innodb-buffer-pool-size": "16M",
+            "connect-timeout": TIMEOUT,
         } | {name.replace("_", "-"): value for name, value in settings.items()}
         command = [*program, *(f"--{name}={value}" for name, value in settings.items())]
         super().__init__(command, os.path.join(self.home, "log"), lambda: self.answers())
@@ -120,6 +121,7 @@ class MariaDB(Server):
         options = [
             "--no-defaults",
             f"--basedir={SERVERS / 'usr'}",
+            "--innodb-log-file-size=8M",
             *(["--user=root"] if os.getuid() == 0 else []),
         ]
         install = [
@@ -176,6 +178,24 @@ class MariaDB(Server):
         link, n = Link(self.port, **options), next(numbers)
         link.do("BEGIN", insert(n))
         return link, n
+
+    def deadlock(self):
+        """Checks that a deadlock on the table `account` rolls back the whole transaction."""
+        update = "UPDATE account SET amount = 2 WHERE id = {}".format
+        (victim, n), other = self.begin_write(), Link(self.port)
+        # The victim is the transaction that has made fewer changes.
+        other.do("BEGIN", *(insert(next(numbers)) for _ in range(9)), update(2))
+        victim.do(update(1))
+        later = Background(victim, update(2))
+        self.waits(victim)
+        other.do(update(1))
+        code = later.ended()
+        victim.do("COMMIT")
+        self.check_stored("a deadlock", n, code, False)
+        other.do("ROLLBACK")
+        victim.do("BEGIN", insert(n), update(2), "COMMIT")
+        assert self.is_stored(n)
+        scenario.lost(code, "transaction", "retrying the transaction from BEGIN stores it once")
 
     def check_stored(self, what, n, code, stored):
         """Prints a failure, and checks whether its write was stored."""

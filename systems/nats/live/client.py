@@ -114,7 +114,8 @@ async def basics():
     await fails("ack of a plain message", (await quiet.next_msg(TIMEOUT)).ack())
     await quiet.unsubscribe()
     await fails("closed subscription", quiet.unsubscribe())
-    await fails("no responders", nc.request("nobody.home"), derrno.Code("nats_status", 503))
+    request = nc.request("nobody.home", timeout=TIMEOUT)
+    await fails("no responders", request, derrno.Code("nats_status", 503))
     released = asyncio.Event()
 
     async def hold(_):
@@ -188,7 +189,7 @@ async def links():
 
 
 async def jetstream():
-    nc, plain, tight = await connect(), await connect(PLAIN), await connect(port=IMPATIENT)
+    nc, plain = await connect(), await connect(PLAIN)
     js = nc.jetstream(timeout=TIMEOUT)
     await js.add_stream(name="P", subjects=["p.>"], storage="memory", allow_direct=True)
     await js.publish("p.a")
@@ -198,6 +199,7 @@ async def jetstream():
     )
     await writes("three replicas on one server", js.add_stream(name="N", num_replicas=3))
     await fails("no JetStream for the account", plain.jetstream(timeout=TIMEOUT).account_info())
+    tight = await connect(port=IMPATIENT)
     await fails("no JetStream on the server", tight.jetstream(timeout=TIMEOUT).account_info())
     await fails(
         "direct get without a selector",

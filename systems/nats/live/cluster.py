@@ -13,6 +13,7 @@ import shutil
 import signal
 import sys
 
+import derrno
 import scenario
 import nats
 import process
@@ -79,7 +80,7 @@ async def link_lost():
 
     await until("the request gets no responders", nobody_listens)
     scenario.lost(
-        nats_client(error),
+        derrno.from_error(error),
         "link",
         "the subscription survives a reconnect, but not closing and recreating the connection",
     )
@@ -92,7 +93,7 @@ async def closed():
     try:
         await nc.publish("news")
     except nats.errors.Error as error:
-        code = nats_client(error)
+        code = derrno.from_error(error)
     for dead in nc.publish("news"), nc.subscribe("news"), nc.flush(), sub.next_msg(1):
         try:
             await dead
@@ -164,14 +165,7 @@ def consumer_deleted(port):
     process.until(
         "a pull waits", lambda: pull(link, "c") and ask("CONSUMER.INFO.pulled.c").get("num_waiting")
     )
-
-    def deleted():
-        response = api(other, "CONSUMER.DELETE.pulled.c")
-        return (
-            response.status == "not_an_error" or refused(response).name == "JSConsumerNotFoundErr"
-        )
-
-    process.until("the consumer is deleted", deleted)
+    ask("CONSUMER.DELETE.pulled.c", accept="JSConsumerNotFoundErr")
     code = refused(link.until("HMSG")[1])
     new = Link(port, {})
     links = (link, link.sid), (new, new.sid)
@@ -204,7 +198,7 @@ async def publish_fails(to, *frozen_ones):
         await nc.jetstream().publish(subject, timeout=1)
         code = None
     except nats.errors.TimeoutError as error:
-        code = nats_client(error)
+        code = derrno.from_error(error)
     except nats.errors.Error:
         code = None
     await nc.close()
@@ -296,14 +290,18 @@ def set_storage_limit(port, size):
     SERVERS[port].up()
 
 
+def elect(stream, ports):
+    """Makes leaders step down until one of the given servers leads."""
+    process.until(
+        f"one of {ports} leads",
+        lambda: leader(stream) in ports or not ask(f"STREAM.LEADER.STEPDOWN.{stream}"),
+        tries=30,
+    )
+
+
 def until_full(port, name):
     make(name)
-    process.until(
-        "the server is the leader",
-        lambda: (
-            leader(name) == port or ask(f"STREAM.LEADER.STEPDOWN.{name}") and leader(name) == port
-        ),
-    )
+    elect(name, [port])
     link, others = Link(port, {}), [other for other in PORTS if other != port]
     size, sids = 50_000, {}
     with frozen(
@@ -324,17 +322,14 @@ def until_full(port, name):
     def kept():
         """Returns whether the other servers report having the message."""
         links = (Link(other, {}, timeout=2) for other in others)
-        states = (
-            json.loads(api(each, f"STREAM.INFO.{name}", {"subjects_filter": ">"}).data)["state"]
-            for each in links
-        )
-        return any(subject in (state.get("subjects") or {}) for state in states)
+        replies = (api(each, f"STREAM.INFO.{name}", {"subjects_filter": ">"}) for each in links)
+        return any(f'"{subject}"'.encode() in reply.data for reply in replies)
 
     if refused(response).name == "JSInsufficientResourcesErr":
         process.until("the others have the message", kept)
         show("the stream leader is out of space", response)
         scenario.effect_seen(refused(response), True)
-    ask(f"STREAM.DELETE.{name}")
+    delete(name)
     return refused(response).name == "JSInsufficientResourcesErr"
 
 
@@ -354,10 +349,9 @@ def no_block():
         response = link.ask(f"{name}.{number}", bytes(500_000))
         if response.status == "failed":
             break
-    ask(f"STREAM.LEADER.STEPDOWN.{name}")
-    process.until("another server is the leader", lambda: leader(name) != port)
+    elect(name, set(PORTS) - {port})
     if response.status != "failed" or refused(response).native != 10077:
-        ask(f"STREAM.DELETE.{name}")
+        delete(name)
         return None  # the leader had already changed
     process.until(
         "the others have the message", lambda: f"{name}.{number}" in stored_subjects(name)

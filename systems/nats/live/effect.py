@@ -22,6 +22,7 @@ from link import NARROW, READER, STORE, Link, Proxy, refused, until
 from nats.micro.request import ServiceError
 from nats.js.errors import NotFoundError
 from process import TIMEOUT
+from servers import ignore
 
 PORT, PID, CONFIG, IMPATIENT = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3], int(sys.argv[4])
 TIMES = 5
@@ -34,10 +35,6 @@ numbers = itertools.count()
 one_at_a_time = asyncio.Lock()
 
 
-async def ignore(_):
-    pass
-
-
 async def connect(login=STORE, port=PORT, **options):
     return await nats.connect(
         f"nats://127.0.0.1:{port}",
@@ -47,16 +44,12 @@ async def connect(login=STORE, port=PORT, **options):
     )
 
 
-def class_code(error):
-    return derrno.from_error(error)
-
-
 async def caught(awaitable):
     """Returns the code of the exception that `awaitable` raises."""
     try:
         await awaitable
     except Exception as error:
-        return class_code(error)
+        return derrno.from_error(error)
     raise AssertionError("no exception")
 
 
@@ -163,7 +156,7 @@ async def link_cut(subject, way):
         marker = {"down": b'"seq"', "up": subject.encode()}[way]
         await until("the publish or its answer is lost", lambda: marker in proxy.dropped[way])
         proxy.cut()
-        code = class_code(await heard.get())
+        code = derrno.from_error(await heard.get())
         publish.cancel()
         return code
 
@@ -183,7 +176,7 @@ async def silent(subject, port, ways, before, options):
             await nc.publish(subject)
         nc.options["max_outstanding_pings"] = 1  # nats-py rereads this option on every ping
         await until("the connection is dropped", lambda: nc.is_closed)
-        return class_code(nc.last_error)
+        return derrno.from_error(nc.last_error)
 
 
 # Returns a PUB line without its payload.
@@ -227,7 +220,7 @@ async def client_password_revoked(subject, up):
             await nc.flush()
         revoke_password()
         await until("the credentials are revoked", lambda: nc.is_closed)
-        return class_code(nc.last_error)
+        return derrno.from_error(nc.last_error)
 
 
 async def fail(request):
@@ -399,7 +392,7 @@ async def main():
     await effect(PORT, "full", False, answered, {})
     await effect(PORT, "late", False, answered, {})
     await effect(
-        PORT, "late", False, from_client, lambda nc, subject: nc.jetstream().publish(subject)
+        PORT, "late", False, from_client, lambda nc, to: nc.jetstream(timeout=TIMEOUT).publish(to)
     )
     await nc.close()
 

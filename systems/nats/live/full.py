@@ -5,7 +5,6 @@ Arguments: a directory and a port.
 """
 
 import asyncio
-import contextlib
 import os
 import sys
 
@@ -41,11 +40,10 @@ async def publish_until_full():
     js, stored = nc.jetstream(timeout=TIMEOUT), []
     await js.add_stream(name="full", subjects=["full.*"])
     for number in range(FIT):
-        with contextlib.suppress(nats.errors.TimeoutError):  # a reply may arrive late
-            await js.publish(f"full.{number}", bytes(SIZE), timeout=10)
-            stored.append(number)
+        await js.publish(f"full.{number}", bytes(SIZE))
+        stored.append(number)
     try:
-        await js.publish(f"full.{FIT}", bytes(SIZE), timeout=10)
+        await js.publish(f"full.{FIT}", bytes(SIZE), timeout=5)
     except nats.errors.Error as error:
         return stored, error
     raise AssertionError("the file size limit had no effect")
@@ -53,7 +51,7 @@ async def publish_until_full():
 
 async def subjects():
     nc = await nats.connect(f"nats://127.0.0.1:{PORT}", connect_timeout=TIMEOUT)
-    info = await nc.jetstream().stream_info("full", subjects_filter=">")
+    info = await nc.jetstream(timeout=TIMEOUT).stream_info("full", subjects_filter=">")
     await nc.close()
     return set(info.state.subjects)
 

@@ -52,8 +52,11 @@ int main(int count, char **arguments) {
               derrno_from_nats_connect(natsConnection_ConnectTo(&nc, "nats://127.0.0.1:1")),
               DERRNO_OP_NEW_SESSION);
     advise("a timeout while connecting", derrno_from_nats_connect(NATS_TIMEOUT));
-    advise("a connection", derrno_from_nats_connect(natsConnection_ConnectTo(&nc, address)));
+    natsStatus status;
+    UNTIL("the server answers", (status = natsConnection_ConnectTo(&nc, address)) != NATS_TIMEOUT);
+    advise("a connection", derrno_from_nats_connect(status));
     must(jsOptions_Init(&options));
+    options.Wait = 60000;
     options.PublishAsync.ErrHandler = not_stored;
     must(natsConnection_JetStream(&js, nc, &options));
     stream("FULL", "full", 1);

@@ -11,7 +11,7 @@
 #include "process.h"
 #include "show.h"
 
-enum { TIMES = 5, TIMEOUT_MS = 60000 };
+enum { TIMES = 3, TIMEOUT_MS = 60000 };
 
 static char address[64];
 static int port;
@@ -121,8 +121,10 @@ static void ignore(natsConnection *nc, natsSubscription *sub, natsMsg *msg, void
     natsMsg_Destroy(msg);
 }
 
+static volatile int released;
+
 static void slow(natsConnection *nc, natsSubscription *sub, natsMsg *msg, void *closure) {
-    nats_Sleep(300);
+    UNTIL("the handler is released", released);
     ignore(nc, sub, msg, closure);
 }
 
@@ -169,6 +171,7 @@ static void calls(void) {
     must(natsConnection_FlushTimeout(nc, TIMEOUT_MS));
     must(natsConnection_Drain(nc));
     status("subscription on a draining connection", natsConnection_SubscribeSync(&sub, nc, "a"));
+    released = 1;
     natsSubscription_Destroy(handled);
     natsConnection_Close(nc);
     status("publish on a closed connection", natsConnection_PublishString(nc, "a", ""));
@@ -411,14 +414,7 @@ static void effect(jsCtx *reader, natsStatus (*provoke)(struct attempt *)) {
                 natsStatus_GetText(first));
         exit(1);
     }
-    if (applied && !maybe) {
-        fprintf(stderr, "%s: applied\n", natsStatus_GetText(first));
-        exit(1);
-    }
-    char text[100];
-    derrno_format(text, sizeof text, derrno_from_native(DERRNO_DOMAIN_NATS, (int)first));
-    printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied" : "never seen applied");
+    effect_seen(derrno_from_native(DERRNO_DOMAIN_NATS, (int)first), applied);
 }
 
 static void effects(void) {

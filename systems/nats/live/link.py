@@ -21,11 +21,11 @@ async def until(what, found):
     value, or fails on timeout.
     """
     end = time.monotonic() + process.TIMEOUT
-    while True:
+    for tries in itertools.count(1):
         result = found()
         if result := await result if inspect.isawaitable(result) else result:
             return result
-        assert time.monotonic() < end, f"timed out after {process.TIMEOUT} s waiting until {what}"
+        assert time.monotonic() < end or tries < process.TRIES, f"timed out waiting until {what}"
         await asyncio.sleep(0.01)
 
 

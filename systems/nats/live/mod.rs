@@ -9,7 +9,8 @@ use std::time::Duration;
 use derrno_tests::workspace::{installed, nats_server, root, run, scratch, stdout};
 
 use crate::harness::{
-    Server, assert_output_for, free_port, is_listening, program, programs, script, until,
+    Server, assert_output_for, free_port, is_listening, program, programs, script, script_with,
+    until,
 };
 
 /// A server configuration with low JetStream limits, an account without JetStream, and a restricted
@@ -17,6 +18,7 @@ use crate::harness::{
 const FULL: &str = r#"
 max_payload: 8192
 max_control_line: 512
+authorization {timeout: 60}
 jetstream {store_dir: "@home@"}
 accounts {
   STORE {
@@ -133,13 +135,8 @@ fn everyday_errors_on_a_single_server_leave_no_doubt() {
 
 #[test]
 fn one_server_can_apply_a_request_that_another_rejects() {
-    let ports = [(); 8].map(|()| free_port().to_string());
-    assert_output(
-        script("nats/responders.py")
-            .arg(scratch("nats-responders"))
-            .args(ports),
-        "nats/responders.txt",
-    );
+    let mut script = script_with("nats/responders.py", 8);
+    assert_output(&mut script, "nats/responders.txt");
 }
 
 #[test]
@@ -176,33 +173,20 @@ fn nats_effects_match_the_table() {
 
 #[test]
 fn cluster_errors_invalidate_the_state_listed_in_the_table() {
-    let ports = [(); 6].map(|()| free_port().to_string());
-    assert_output(
-        script("nats/cluster.py")
-            .arg(scratch("nats-cluster"))
-            .args(ports),
-        "nats/cluster.txt",
-    );
+    let mut script = script_with("nats/cluster.py", 6);
+    assert_output(&mut script, "nats/cluster.txt");
 }
 
 #[test]
 fn retries_survive_a_long_disconnect_and_contention() {
-    let ports = [(); 6].map(|()| free_port().to_string());
-    assert_output(
-        script("nats/retries.py")
-            .arg(scratch("nats-retries"))
-            .args(ports),
-        "nats/retries.txt",
-    );
+    let mut script = script_with("nats/retries.py", 6);
+    assert_output(&mut script, "nats/retries.txt");
 }
 
 #[test]
 fn a_full_disk_keeps_acknowledged_messages() {
-    let mut full = script("nats/full.py");
-    assert_output(
-        full.arg(scratch("nats-full")).arg(free_port().to_string()),
-        "nats/full.txt",
-    );
+    let mut script = script_with("nats/full.py", 1);
+    assert_output(&mut script, "nats/full.txt");
 }
 
 /// Sends `lines` over a new connection and reads until `marker` appears. Returns the connection and
@@ -340,7 +324,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
             stream(port, name);
             let once = (0..2).all(|_| {
                 publisher.send(&format!("{name}.x one id"));
-                publisher.line() == format!("{name}.x: done after 1 attempt\n")
+                publisher.end() == format!("{name}.x: done after 1 attempt\n")
             });
             assert_eq!(stored(port, name), 1);
             once

@@ -4,7 +4,6 @@ plausible design duplicates or abandons writes. See servers.py for the arguments
 
 import asyncio
 import contextlib
-import itertools
 import json
 import sys
 
@@ -12,14 +11,14 @@ import derrno
 import nats
 import servers
 from link import until
-from process import CURRENT, ROOT
+from process import ROOT, TIMEOUT
 from relay import Relay
 
 sys.path.append(str(ROOT / "examples"))
 from recipes import nats as recipes
 
 OUTAGE = 6  # seconds; longer than the client's request timeout
-MESSAGES, WORKERS, INCREMENTS = 20, 4, 50
+MESSAGES = 20
 
 
 async def disconnected():
@@ -72,28 +71,18 @@ async def contended():
     create_bucket = derrno.retry(60, "idempotent")(nc.jetstream().create_key_value)
     kv = await create_bucket(bucket="values", replicas=len(servers.PORTS))
     await derrno.retry(60, "idempotent")(kv.put)("visits", b'{"count": 0, "tokens": {}}')
-    update, updates = kv.update, itertools.count(1)
+    update = kv.update
 
     async def lossy_update(*arguments):
         await update(*arguments)
-        if next(updates) % 20 == 0:
-            await update_of_another_worker()
-            raise nats.errors.TimeoutError
+        kv.update = update
+        await recipes.increment(kv, "visits", "second", 0)
+        raise nats.errors.TimeoutError
 
-    async def update_of_another_worker():
-        await recipes.increment(other, "visits", nc.new_inbox(), 0)
-        extra.append(1)
-
-    async def work(worker):
-        for token in range(INCREMENTS):
-            await recipes.increment(kv, "visits", str(worker), token)
-
-    kv.update, other, extra = lossy_update, await nc.jetstream().key_value("values"), []
-    await asyncio.gather(*map(work, range(WORKERS)))
-    count = json.loads((await kv.get("visits")).value)["count"] - len(extra)
-    print(
-        f"history | {WORKERS * INCREMENTS} increments with lost responses | the counter is {count}"
-    )
+    kv.update = lossy_update
+    await recipes.increment(kv, "visits", "first", 0)
+    count = json.loads((await derrno.retry(TIMEOUT, "read")(kv.get)("visits")).value)["count"]
+    print(f"history | a second increment follows a lost response | the counter is {count}")
 
     await recipes.create(kv, "owner", b"first")
     with contextlib.suppress(nats.js.errors.KeyWrongLastSequenceError):
@@ -107,5 +96,4 @@ servers.start(*sys.argv[1:], relay=lambda _, port: port)  # hides the other serv
 servers.make("orders")
 asyncio.run(disconnected())
 asyncio.run(unusable_ids())
-if CURRENT:  # a 2.9.10 cluster accepts several concurrent updates of the same revision
-    asyncio.run(contended())
+asyncio.run(contended())

@@ -9,7 +9,6 @@ import json
 import os
 import signal
 
-import derrno
 import nats
 import process
 from link import Link, api
@@ -37,10 +36,6 @@ jetstream {{store_dir: "{home}", max_mem: 64M, max_file: 256M
     return Server([*process.nats_server(), "-c", file.name], os.path.join(home, "log"), has_leader)
 
 
-def nats_client(error):
-    return derrno.from_error(error)
-
-
 async def connect(**options):
     servers = [f"nats://127.0.0.1:{port}" for port in PORTS]
     return await nats.connect(
@@ -58,9 +53,9 @@ async def ignore(_):
     pass
 
 
-def ask(subject, body=None):
+def ask(subject, body=None, accept=None):
     """Sends a JetStream request to each server in turn until one succeeds, and returns the parsed
-    reply.
+    reply. The error named `accept` counts as success.
     """
 
     def asked():
@@ -69,10 +64,14 @@ def ask(subject, body=None):
                 response = api(Link(port, {}, timeout=2), subject, body)
             except (OSError, EOFError):
                 continue
-            if response.status == "not_an_error":
+            if response.status == "not_an_error" or accept and response.code.name == accept:
                 return json.loads(response.data)
 
     return process.until(f"the servers answer {subject}", asked)
+
+
+def delete(stream):
+    ask(f"STREAM.DELETE.{stream}", accept="JSStreamNotFoundErr")  # a reply may have been late
 
 
 def leader(stream):

@@ -11,7 +11,7 @@ import nats
 import servers
 from driver import NETWORK_FAULTS, Driver, Writer
 from link import Link, api
-from process import free_port, nats_server
+from process import free_port, nats_server, until
 from recipes import nats as recipes
 from writers import VALUES_PER_LANE
 
@@ -126,15 +126,15 @@ class Cluster(Driver):
             ),
         ]
 
-    def counter(self, **settings):
+    def counter(self, lanes=3, **settings):
         settings = dict(ports=self.relayed, **settings)
-        return Writer("counter", settings, 3, 0.2, recipe="key-value counter", counter=True)
+        return Writer("counter", settings, lanes, 0.2, recipe="key-value counter", counter=True)
 
     def wrong_writers(self):
-        publish = dict(ports=self.relayed, recipe="publish_without_id", timeout=0.1)
+        publish = dict(ports=self.relayed, recipe="publish_without_id", timeout=1)
         return [
             Writer("publish", publish, recipe="publish"),
-            self.counter(recipe="counter_without_token", timeout=0.1),
+            self.counter(lanes=1, recipe="counter_without_token", timeout=1),
         ]
 
     def counters(self):
@@ -162,4 +162,14 @@ class Cluster(Driver):
         for stream, link in links.items():
             with contextlib.suppress(OSError, EOFError):
                 api(link, f"STREAM.LEADER.STEPDOWN.{stream}")
+        yield
+
+    @contextlib.contextmanager
+    def drop_acks(self, aim):
+        """Drops the reply to one publish and to one update, which exposes each wrong recipe."""
+        aim()
+        for marker in b"PUB soak.", b"PUB $KV.soak.counter":
+            for relay in self.relays:
+                relay.lose_once("response", marker)
+            until("a reply is dropped", lambda: any(not relay.loss for relay in self.relays))
         yield

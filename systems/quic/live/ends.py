@@ -8,7 +8,6 @@ violation. Every error frame is decoded from its raw bytes. Argument: a director
 
 import logging
 import pathlib
-import subprocess
 import sys
 
 import derrno
@@ -17,33 +16,11 @@ from aioquic.h3.connection import H3Connection, encode_frame
 from aioquic.h3.events import HeadersReceived
 from aioquic.quic.configuration import QuicConfiguration
 from aioquic.quic.connection import QuicConnection
+from certificates import authority
 from derrno import wire
 
 HOME = pathlib.Path(sys.argv[1])
 HEADERS = [(b":method", b"POST"), (b":scheme", b"https"), (b":authority", b"test")]
-
-
-def make_certificate():
-    command = [
-        "openssl",
-        "req",
-        "-x509",
-        "-newkey",
-        "rsa:2048",
-        "-nodes",
-        "-subj",
-        "/CN=test",
-        "-days",
-        "2",
-        "-keyout",
-        HOME / "key.pem",
-        "-out",
-        HOME / "cert.pem",
-    ]
-    try:
-        subprocess.run(command, check=True, capture_output=True)
-    except FileNotFoundError:
-        sys.exit("openssl is missing; install the Debian package `openssl`")
 
 
 class Client(QuicConnection):
@@ -76,7 +53,7 @@ class Pair:
     def __init__(self, protocols=("h3",), with_http3=True):
         mine = QuicConfiguration(is_client=True, alpn_protocols=list(protocols), verify_mode=0)
         theirs = QuicConfiguration(is_client=False, alpn_protocols=["h3"], max_stream_data=1000)
-        theirs.load_cert_chain(HOME / "cert.pem", HOME / "key.pem")
+        theirs.load_cert_chain(HOME / "test.pem", HOME / "test.key")
         self.client = Client(configuration=mine)
         self.client.connect(("127.0.0.1", 2), now=0.0)
         self.server = QuicConnection(
@@ -317,7 +294,7 @@ def decided():
 
 
 logging.disable()
-make_certificate()
+authority(HOME, "test")
 handshake()
 connection_faults()
 settings()

@@ -1,13 +1,9 @@
 //! aioquic as both client and server.
 
-use derrno_tests::workspace::scratch;
-
-use crate::harness::{assert_output, script};
+use crate::harness::{assert_output, script_with};
 
 #[test]
 fn quic_errors_and_effects_match_the_table() {
-    assert_output(
-        script("quic/ends.py").arg(scratch("live-quic")),
-        "quic/ends.txt",
-    );
+    let mut script = script_with("quic/ends.py", 0);
+    assert_output(&mut script, "quic/ends.txt");
 }

@@ -58,27 +58,12 @@ static int info_contains(redisContext *redis, const char *section, const char *l
     return found;
 }
 
-static void effect(struct derrno_code code, int applied) {
-    char text[200];
-    derrno_verdict v = derrno_classify(code);
-    int maybe = derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
-    derrno_format(text, sizeof text, code);
-    printf("effect | %s | %s | %s\n", text, derrno_effect_name(derrno_effect(v)),
-           applied ? "seen applied"
-           : maybe ? "seen not applied"
-                   : "never seen applied");
-    if (applied && !maybe) {
-        fprintf(stderr, "%s: applied, but derrno says it was not\n", text);
-        exit(1);
-    }
-}
-
 // Runs a SET command that must fail, and checks whether the key was stored.
 static struct derrno_code refused(const char *what, redisContext *redis, int server,
                                   const char *key) {
     struct derrno_code code = ask(redis, 1, "SET %s 1", key);
     show(what, code);
-    effect(code, key_exists(server, key));
+    effect_seen(code, key_exists(server, key));
     return code;
 }
 
@@ -100,25 +85,25 @@ static void scripts_and_transactions(redisContext *redis) {
         ask(redis, 0, "EVAL %s 0",
             "redis.call('set', 'one', 1); return redis.call('lpush', 'text', 1)");
     show("a script that fails after a write", code);
-    effect(code, key_exists(0, "one"));
+    effect_seen(code, key_exists(0, "one"));
     must(redis, "MULTI");
     must(redis, "SET two 1");
     must(redis, "LPUSH text 1");
     code = ask(redis, 0, "EXEC");
     show("a transaction in which one command fails", code);
-    effect(code, key_exists(0, "two"));
+    effect_seen(code, key_exists(0, "two"));
     must(redis, "MULTI");
     must(redis, "SET fourteen 1");
     must(redis, "INCR text");
     code = ask(redis, 0, "EXEC");
     show("a transaction in which another command fails", code);
-    effect(code, key_exists(0, "fourteen"));
+    effect_seen(code, key_exists(0, "fourteen"));
     must(redis, "MULTI");
     must(redis, "SET three 1");
     ask(redis, 0, "GET");
     code = ask(redis, 0, "EXEC");
     show("a transaction with a command that was refused", code);
-    effect(code, key_exists(0, "three"));
+    effect_seen(code, key_exists(0, "three"));
 }
 
 // Runs a script that writes a key and then fails, and checks that the code admits the write.
@@ -129,7 +114,7 @@ static void write_then_fail(const char *what, redisContext *redis, const char *f
     must(redis, "DEL written");
     const struct derrno_code code = ask(redis, 0, "EVAL %s 0 %s", script, argument);
     show(what, code);
-    effect(code, key_exists(0, "written"));
+    effect_seen(code, key_exists(0, "written"));
 }
 
 // Text that a script quotes must not make its write look rejected.
@@ -156,7 +141,8 @@ static void quoted_arguments(redisContext *redis) {
             ask(redis, 0, "EVAL %s 0 %s",
                 "redis.call('incr', 'raised'); error({err = ARGV[1] .. ' 1 host:6379'})",
                 derrno_name(row));
-        if (derrno_effect(derrno_classify(code)) != DERRNO_EFFECT_MAYBE_APPLIED) effect(code, 1);
+        if (derrno_effect(derrno_classify(code)) != DERRNO_EFFECT_MAYBE_APPLIED)
+            effect_seen(code, 1);
     }
     printf("a script raises each of %d prefixes | all in doubt\n", prefixes);
 }
@@ -166,12 +152,12 @@ static void limits(redisContext *redis) {
     struct derrno_code code = ask(redis, 1, "SET four 1");
     must(redis, "CONFIG SET maxmemory 0");
     show("no memory left", code);
-    effect(code, key_exists(0, "four"));
+    effect_seen(code, key_exists(0, "four"));
     must(redis, "CONFIG SET min-replicas-to-write 1");
     refused("too few replicas", redis, 0, "five");
     code = ask(redis, 0, "EVAL %s 0", "redis.call('set', 'five', 1)");
     show("too few replicas for a script", code);
-    effect(code, key_exists(0, "five"));
+    effect_seen(code, key_exists(0, "five"));
     must(redis, "CONFIG SET min-replicas-to-write 0");
     must(redis, "ACL SETUSER narrow on >narrow ~a +get");
     redisContext *narrow = to(0);
@@ -229,7 +215,7 @@ static void a_frozen_server(void) {
     redisFree(redis);
     show("response timeout", code);
     UNTIL("the command runs", key_exists(0, "eight"));
-    effect(code, 1);
+    effect_seen(code, 1);
 }
 
 static void a_link_that_ends(redisContext *redis) {
@@ -240,7 +226,7 @@ static void a_link_that_ends(redisContext *redis) {
     // Either the write or the read may be the first to detect the closed connection.
     code.native = code.native == 1 ? 3 : code.native;
     show("the server closes the connection", code);
-    effect(code, key_exists(0, "nine"));
+    effect_seen(code, key_exists(0, "nine"));
     redisFree(other);
 }
 
@@ -255,7 +241,7 @@ static void failover(redisContext *redis) {
     refused("a write to a replica", other, 1, "ten");
     code = ask(other, 0, "EVAL %s 0", "redis.call('set', 'ten', 1)");
     show("a script on a replica", code);
-    effect(code, key_exists(1, "ten"));
+    effect_seen(code, key_exists(1, "ten"));
     must(redis, "SET eleven 1");
     must(redis, "FAILOVER");
     UNTIL("the replica takes over",
@@ -279,7 +265,7 @@ static void migrate(redisContext *redis) {
     thaw(pid[1]);
     show("the other server froze while a key moved there", code);
     UNTIL("the key exists", key_exists(1, "thirteen"));
-    effect(code, key_exists(0, "thirteen"));
+    effect_seen(code, key_exists(0, "thirteen"));
 }
 
 static void cluster(void) {

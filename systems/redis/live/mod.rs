@@ -16,26 +16,20 @@ fn redis_errors_and_effects_match_the_table() {
         .for_each(|client| scenario(Command::new(client)));
 }
 
+fn start(name: &str, cluster_enabled: &str) -> (Server, u16) {
+    let (home, port) = (scratch(&format!("live-redis-{name}")), free_port());
+    let mut server = workspace::server("usr/bin/redis-server");
+    server.args(["--bind", "127.0.0.1", "--port", &port.to_string()]);
+    server.args(["--save", "", "--repl-diskless-sync-delay", "0"]);
+    server.args(["--cluster-enabled", cluster_enabled]);
+    server.arg("--dir").arg(&home);
+    let server = Server::start(&mut server, &home.join("log"), || is_listening(port));
+    (server, port)
+}
+
 fn scenario(mut client: Command) {
-    let directory = scratch("live-redis");
     let servers = ["one", "two", "cluster"].map(|name| {
-        let (home, port) = (directory.join(name), free_port());
-        std::fs::create_dir_all(&home).expect("the directory can be created");
-        let mut server = workspace::server("usr/bin/redis-server");
-        server
-            .args([
-                "--bind",
-                "127.0.0.1",
-                "--port",
-                &port.to_string(),
-                "--save",
-                "",
-                "--dir",
-            ])
-            .arg(&home);
-        server.args(["--repl-diskless-sync-delay", "0", "--cluster-enabled"]);
-        server.arg(if name == "cluster" { "yes" } else { "no" });
-        let server = Server::start(&mut server, &home.join("log"), || is_listening(port));
+        let (server, port) = start(name, if name == "cluster" { "yes" } else { "no" });
         client.args([port.to_string(), server.pid().to_string()]);
         server
     });
@@ -47,20 +41,7 @@ fn scenario(mut client: Command) {
 fn the_event_loop_of_the_c_guide_stores_each_job_once() {
     let out = scratch("live-guide-libuv");
     for program in guide_programs(&out, "push.c", "redis errno", &["-luv"]) {
-        let port = free_port();
-        let mut server = workspace::server("usr/bin/redis-server");
-        server
-            .args([
-                "--bind",
-                "127.0.0.1",
-                "--port",
-                &port.to_string(),
-                "--save",
-                "",
-                "--dir",
-            ])
-            .arg(&out);
-        let _server = Server::start(&mut server, &out.join("log"), || is_listening(port));
+        let (_server, port) = start("guide", "no");
         assert_output(
             script("redis/guide.py").arg(port.to_string()).arg(program),
             "redis/guide.txt",

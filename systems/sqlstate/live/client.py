@@ -83,7 +83,7 @@ with connect(autocommit=True) as link:
 link = connect()
 link.execute("INSERT INTO log VALUES (2)")
 pid = link.info.backend_pid
-server.link().do(f"SELECT pg_terminate_backend({pid})")
+server.link().do(f"SELECT pg_terminate_backend({pid}, 60000)")
 raised("a terminated session", link.execute, "SELECT 1")
 raised("a closed session", link.execute, "SELECT 1")
 

@@ -144,8 +144,8 @@ def blocked(link):
 # --- A session that ends inside a transaction, before COMMIT was sent
 
 link, n = begin_write()
-server.link().do(f"SELECT pg_terminate_backend({link.pid})")
-code = ended(link.query("SELECT 1"))
+idle(link).do(f"SELECT pg_terminate_backend({link.pid})")
+code = ended(link.until_ready())
 check_stored("terminated inside a transaction", n, within(code), False)
 scenario.effect_seen(code, False)
 check_retry(within(code), n, link)

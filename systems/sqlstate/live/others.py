@@ -6,29 +6,14 @@ import sys
 import asyncpg
 import derrno
 import psycopg2
-import scenario
 import sqlalchemy.orm
 from postgres import OWNER, Postgres
 from process import refusing
+from scenario import raised, show_error
 
 server = Postgres(int(sys.argv[1]))
 server.link().do("CREATE TABLE log (n bigint UNIQUE)", "INSERT INTO log VALUES (1)")
 ADDRESS = {"host": "127.0.0.1", "port": server.port, "user": OWNER}
-
-
-def shown(what, error, **how):
-    scenario.show(
-        f"{what}: {type(error).__module__}.{type(error).__name__}", derrno.from_error(error, **how)
-    )
-
-
-def raised(what, call, *arguments, **how):
-    try:
-        call(*arguments)
-    except Exception as error:
-        return shown(what, error, **how)
-    raise AssertionError(f"{what}: no exception")
-
 
 link = psycopg2.connect(dbname="postgres", **ADDRESS)
 cursor = link.cursor()
@@ -54,7 +39,7 @@ async def through_asyncpg():
         try:
             await link.execute(sql)
         except asyncpg.PostgresError as error:
-            shown(what, error)
+            show_error(what, error)
     # The backend is killed during the statement and sends no error.
     waits = asyncio.ensure_future(link.execute("SELECT pg_sleep(60)"))
     other = await asyncpg.connect(database="postgres", **ADDRESS)
@@ -70,7 +55,7 @@ async def through_asyncpg():
         try:
             await call
         except Exception as error:
-            shown(what, error)
+            show_error(what, error)
 
 
 asyncio.run(through_asyncpg())

@@ -52,8 +52,7 @@ def show(what, write, item):
 remove_standby()
 write = pool.submit(Orders(CONNINFO).insert_and_count, "a", 1)
 waiting("SyncRep", "COMMIT")
-with relay.rejecting():
-    pass
+relay.cut()
 waiting("transactionid")
 print(f"disconnected while the standby is away: {stored(1)} visible, and the resend waits")
 set_standby("")
@@ -61,7 +60,7 @@ show("the standby returns", write, 1)
 
 remove_standby()
 write = pool.submit(Orders(CONNINFO).insert, "b", 2)
-link.do(f"SELECT pg_terminate_backend({waiting('SyncRep', 'WITH claim')})")
+link.do(f"SELECT pg_terminate_backend({waiting('SyncRep', 'WITH claim')}, {TIMEOUT * 1000})")
 waiting("SyncRep", "ON CONFLICT")
 print(f"terminated while the standby is away: {stored(2)} visible, and the verification waits")
 set_standby("")

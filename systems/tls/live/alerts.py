@@ -16,68 +16,11 @@ import threading
 
 import derrno
 import scenario
+from certificates import authority, certificate
 from derrno import wire
+from process import TIMEOUT, wait
 
 HOME = pathlib.Path(sys.argv[1])
-TIMEOUT = 60
-
-
-def openssl(*words):
-    try:
-        subprocess.run(["openssl", *words], check=True, capture_output=True, cwd=HOME)
-    except FileNotFoundError:
-        sys.exit("openssl is missing; install the Debian package `openssl`")
-
-
-def authority(name):
-    openssl(
-        "req",
-        "-x509",
-        "-newkey",
-        "rsa:2048",
-        "-nodes",
-        "-subj",
-        f"/CN={name}",
-        "-days",
-        "2",
-        "-keyout",
-        f"{name}.key",
-        "-out",
-        f"{name}.pem",
-    )
-
-
-def certificate(name, issuer, days="2", extension=None):
-    (HOME / "extension").write_text(extension or "basicConstraints=CA:FALSE")
-    openssl(
-        "req",
-        "-newkey",
-        "rsa:2048",
-        "-nodes",
-        "-subj",
-        f"/CN={name}",
-        "-keyout",
-        f"{name}.key",
-        "-out",
-        f"{name}.csr",
-    )
-    openssl(
-        "x509",
-        "-req",
-        "-in",
-        f"{name}.csr",
-        "-CA",
-        f"{issuer}.pem",
-        "-CAkey",
-        f"{issuer}.key",
-        "-CAcreateserial",
-        "-days",
-        days,
-        "-extfile",
-        "extension",
-        "-out",
-        f"{name}.pem",
-    )
 
 
 def context(side, name=None, trusts="ca", **options):
@@ -140,12 +83,8 @@ class Server:
             secure.sendall(b"done\n")
 
 
-def wait(what, event):
-    assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
-
-
 def recognised(what, error, number, facts=None):
-    """Prints and returns the code recognised in OpenSSL's error text."""
+    """Prints and returns the code recognized in OpenSSL's error text."""
     code = scenario.recognize(str(error))
     assert code.domain == "tls_alert" and code.native == number, (
         f"{what}: {error} is {code}: {code.note}"
@@ -293,10 +232,9 @@ def tampered():
         response = None
         while response is None:
             try:
-                incoming.write(link.recv(65536))
-                secure.read(100)
+                secure.read(100)  # the alert may arrive together with the first response
             except ssl.SSLWantReadError:
-                pass
+                incoming.write(link.recv(65536))
             except ssl.SSLError as error:
                 response = error
         code = recognised(f"a bit is changed in {what}", response, 20)
@@ -305,13 +243,20 @@ def tampered():
         scenario.effect_seen(code, line in server.lines)
 
 
+def run(command):
+    return subprocess.run(
+        command.split(), input="", capture_output=True, text=True, cwd=HOME, timeout=TIMEOUT
+    )
+
+
 def reasons():
     """Python, curl and s_client each reject a certificate, with different messages that must map to
     the same code.
     """
-    certificate("named", "ca", extension="subjectAltName=DNS:named")
-    certificate("late-server", "ca", "-1", "subjectAltName=DNS:x")
-    certificate("for-clients", "ca", extension="subjectAltName=DNS:x\nextendedKeyUsage=clientAuth")
+    certificate(HOME, "named", "ca", extension="subjectAltName=DNS:named")
+    certificate(HOME, "late-server", "ca", "-1", "subjectAltName=DNS:x")
+    for_clients = "subjectAltName=DNS:x\nextendedKeyUsage=clientAuth"
+    certificate(HOME, "for-clients", "ca", extension=for_clients)
     (HOME / "chain.pem").write_text(
         (HOME / "stranger.pem").read_text() + (HOME / "other.pem").read_text()
     )
@@ -337,41 +282,14 @@ def reasons():
             assert derrno.from_error(error) == code and scenario.recognize(str(error)) == code, (
                 f"{what}: {error} is {scenario.recognize(str(error))}"
             )
-        curl = subprocess.run(
-            [
-                "curl",
-                "-sS",
-                "-m",
-                str(TIMEOUT),
-                "--cacert",
-                "ca.pem",
-                "--resolve",
-                f"{host}:{server.port}:127.0.0.1",
-                f"https://{host}:{server.port}/",
-            ],
-            capture_output=True,
-            text=True,
-            cwd=HOME,
-        )
+        address = f"{host}:{server.port}"
+        curl = run(f"curl -sS --cacert ca.pem --resolve {address}:127.0.0.1 https://{address}/")
         assert curl.returncode == 60 and scenario.recognize(curl.stderr) == code, (
             f"{what}: {curl.stderr} is {scenario.recognize(curl.stderr)}"
         )
         if number != 62:  # s_client does not check the host name by default
-            response = subprocess.run(
-                [
-                    "openssl",
-                    "s_client",
-                    "-connect",
-                    f"127.0.0.1:{server.port}",
-                    "-CAfile",
-                    "ca.pem",
-                    "-verify_return_error",
-                ],
-                capture_output=True,
-                text=True,
-                stdin=subprocess.DEVNULL,
-                cwd=HOME,
-            )
+            options = "-CAfile ca.pem -verify_return_error"
+            response = run(f"openssl s_client -connect 127.0.0.1:{server.port} {options}")
             line = next(
                 line for line in response.stderr.splitlines() if line.startswith("verify error:")
             )
@@ -380,11 +298,11 @@ def reasons():
         scenario.effect_seen(code, bool(server.lines))
 
 
-authority("ca")
-authority("other")
-certificate("server", "ca")
-certificate("stranger", "other")
-certificate("late", "ca", "-1")
+authority(HOME, "ca")
+authority(HOME, "other")
+certificate(HOME, "server", "ca")
+certificate(HOME, "stranger", "other")
+certificate(HOME, "late", "ca", "-1")
 certificates()
 handshakes()
 closed()

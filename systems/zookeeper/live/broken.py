@@ -3,58 +3,18 @@
 Arguments: the port of a running server, a directory, and a port for a second server.
 """
 
-import contextlib
 import logging
-import os
-import socket
+import resource
 import sys
-import threading
 
 from kazoo import exceptions
 from kazoo.client import KazooClient
 
 import derrno
 import scenario
-from ensemble import ZOOKEEPER, ask
-from process import Server, until
-
-
-class Cut:
-    """A TCP proxy that drops all traffic in the direction specified by `cut`."""
-
-    def __init__(self, port):
-        self.port, self.lost = port, {"up": b"", "down": b""}
-        self.cut, self.ends = None, []
-        self.listener = socket.create_server(("127.0.0.1", 0))
-        threading.Thread(target=self.accept, daemon=True).start()
-
-    def accept(self):
-        while self.listener.fileno() >= 0:
-            try:
-                near, _ = self.listener.accept()
-            except OSError:
-                return
-            far = socket.create_connection(("127.0.0.1", self.port))
-            self.ends += near, far
-            for way, source, sink in ("up", near, far), ("down", far, near):
-                threading.Thread(target=self.carry, args=(way, source, sink), daemon=True).start()
-
-    def carry(self, way, source, sink):
-        try:
-            while data := source.recv(65536):
-                if self.cut == way:
-                    self.lost[way] += data
-                else:
-                    sink.sendall(data)
-        except OSError:
-            pass
-
-    def end(self):
-        """Closes every connection and stops accepting new ones."""
-        for each in self.listener, *self.ends:
-            with contextlib.suppress(OSError):
-                each.shutdown(socket.SHUT_RDWR)  # close() alone does not wake a blocked reader
-            each.close()
+from ensemble import Ensemble
+from process import until
+from relay import Relay
 
 
 def kazoo(port):
@@ -83,17 +43,12 @@ def fails(result):
         pass
 
 
-def cut(way, applied):
+def cut(lost, applied):
     """Drops either the request or the response of a create operation."""
-    between = Cut(PORT)
-    client = kazoo(between.listener.getsockname()[1])
-    path = f"/cut-{way}"
-    between.cut = way
-    result = client.create_async(path)
-    # Both the request and the response contain the path.
-    until(f"the proxy drops the {way}stream message", lambda: path.encode() in between.lost[way])
-    between.end()
-    fails(result)
+    relay, path = Relay(PORT), f"/lost-{lost}"
+    client = kazoo(relay.port)
+    relay.lose_once(lost, path.encode())
+    fails(client.create_async(path))
     assert bool(observer.exists(path)) == applied, path
     connection_lost(applied)
     client.stop()
@@ -103,23 +58,10 @@ def full_disk():
     """A server exits when it runs out of space for its log. After a restart, the unacknowledged
     node does not exist.
     """
-    home = os.path.join(DIRECTORY, "full")
-    os.makedirs(home)
-    config = os.path.join(home, "zoo.cfg")
-    with open(config, "w") as file:
-        file.write(
-            f"dataDir={home}\nclientPort={OTHER}\nclientPortAddress=127.0.0.1\n"
-            "admin.enableServer=false\n"
-            "tickTime=500\nmaxSessionTimeout=60000\n4lw.commands.whitelist=srvr\n"
-        )
-    java = [ZOOKEEPER, config, "-Dzookeeper.preAllocSize=64"]
+    ensemble = Ensemble(DIRECTORY, [OTHER], properties=["-Dzookeeper.preAllocSize=64"])
+    server = ensemble.servers[OTHER]
     # A file size limit simulates a full disk.
-    server = Server(
-        ["prlimit", "--fsize=400000", *java],
-        os.path.join(home, "log"),
-        lambda: "Mode:" in ask(OTHER, b"srvr"),
-    )
-    server.up()
+    resource.prlimit(server.pid, resource.RLIMIT_FSIZE, (400_000, 400_000))
     client, made = kazoo(OTHER), 0
     while True:
         result = client.create_async(f"/full-{made}", bytes(20_000))
@@ -130,9 +72,10 @@ def full_disk():
             break
     assert 5 < made < 100, made
     until("the server exits", lambda: server.process.poll() is not None)
-    server.command = java
+    client.stop()  # a starting server may accept its connection and never respond
     server.start()
     server.up()
+    client = kazoo(OTHER)
     existing = set(client.retry(client.get_children, "/"))
     assert {f"full-{number}" for number in range(made)} <= existing, "an acknowledged node is gone"
     connection_lost(f"full-{made}" in existing)
@@ -147,7 +90,7 @@ def full_disk():
 logging.getLogger("kazoo").setLevel(logging.CRITICAL)
 PORT, DIRECTORY, OTHER = int(sys.argv[1]), sys.argv[2], int(sys.argv[3])
 observer = kazoo(PORT)
-cut("up", False)
-cut("down", True)
+cut("request", False)
+cut("response", True)
 full_disk()
 observer.stop()

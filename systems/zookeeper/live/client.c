@@ -77,10 +77,7 @@ static int applied_after(const char *name, int closing, int expected) {
 static void maybe_applied(const char *what, const char *name, int closing, int expected) {
     UNTIL(what, applied_after(name, closing, expected));
     show(what, code(expected));
-    derrno_verdict v = derrno_classify(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, expected));
-    printf("effect | zookeeper:%d %s | %s | seen applied\n", expected,
-           derrno_name(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, expected)),
-           derrno_effect_name(derrno_effect(v)));
+    effect_seen(code(expected), 1);
 }
 
 int main(int count, char **arguments) {

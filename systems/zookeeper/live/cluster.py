@@ -72,6 +72,12 @@ class Handle:
         assert self.process.wait(60) == 0
 
 
+def kazoo():
+    """Returns a client whose backoff is capped, so that it notices the end of an election."""
+    retry = {"max_tries": -1, "max_delay": 0.5}
+    return KazooClient(ensemble.names, timeout=12, connection_retry=retry, command_retry=retry)
+
+
 def zookeeper(native):
     return derrno.Code("zookeeper", native)
 
@@ -100,18 +106,14 @@ def session_survives(native, provoke):
     """Checks that the lock is kept if the same handle is reused, but lost if the handle is closed
     and reopened.
     """
-    for rebuilt in False, True:
-        until(
-            f"a session survives a connection lost with {native}",
-            lambda: survives(native, provoke, rebuilt),
-        )
+    until(f"a session survives a connection lost with {native}", lambda: survives(native, provoke))
     scenario.lost(
         zookeeper(native), "link", "the same handle keeps its lock, a new one has lost it"
     )
     scenario.effect_seen(zookeeper(native), False)
 
 
-def survives(native, provoke, rebuilt):
+def survives(native, provoke):
     """Returns False if, on a slow machine, the connection was lost too early or the session was
     lost as well.
     """
@@ -121,16 +123,14 @@ def survives(native, provoke, rebuilt):
     if provoke(handle, path) != native or applied(path):
         return False
     handle.must("connected")
-    if rebuilt:
-        handle.must("rebuild")
-        assert handle.ask("mine", lock) != 0, "a new handle has the lock of the old one"
-        # The servers may still be processing the old handle's close request.
-        until("another gets the lock of a handle that was closed", lambda: contender_gets(lock))
-    else:
-        gets = contender_gets(lock)
-        handle.must("create", late)  # success proves that the session is still alive
-        assert not gets, "another client took the lock of a live handle"
-        handle.must("mine", lock)
+    gets = contender_gets(lock)
+    handle.must("create", late)  # success proves that the session is still alive
+    assert not gets, "another client took the lock of a live handle"
+    handle.must("mine", lock)
+    handle.must("rebuild")
+    assert handle.ask("mine", lock) != 0, "a new handle has the lock of the old one"
+    # The servers may still be processing the old handle's close request.
+    until("another gets the lock of a handle that was closed", lambda: contender_gets(lock))
     handle.end()
     return True
 
@@ -251,20 +251,19 @@ def lock_of_kazoo():
     """Checks that a kazoo Lock survives a lost connection, but is lost if the client is closed and
     recreated.
     """
-    for rebuilt in False, True:
-        code = until("a kazoo session survives a lost connection", lambda: lock_survives(rebuilt))
+    code = until("a kazoo session survives a lost connection", lock_survives)
     scenario.lost(
         code, "link", "the same client keeps its kazoo Lock, but a recreated client loses it"
     )
 
 
-def lock_survives(rebuilt):
+def lock_survives():
     """Returns the code for the lost connection, or None if the session was also lost because the
     machine is slow.
     """
     number = next(numbers)
     lost, over = threading.Event(), threading.Event()
-    holder = KazooClient(ensemble.names, timeout=12)
+    holder = kazoo()
     holder.add_listener(
         lambda state: (
             (over if state == KazooState.LOST else lost).set()
@@ -293,27 +292,18 @@ def lock_survives(rebuilt):
         code = derrno.from_error(error)
     assert lost.wait(60), "kazoo did not report the lost connection"
     other = observer.Lock(f"/recipe-{number}", "other")
-    if rebuilt:
-        holder.stop()
-        holder.close()
-        holder = KazooClient(ensemble.names, timeout=12)
-        holder.start(60)
-        assert other.acquire(timeout=60), "the lock of a client that was closed is free"
-        assert not holds(holder.Lock(f"/recipe-{number}", "holder"))
-        other.release()
-    else:
-        until("the client connects again", lambda: holder.connected or over.is_set())
-        got, holding = other.acquire(blocking=False), not over.is_set() and holds(lock)
-        if got:
-            other.release()
-        if over.is_set():
-            code = None
-        else:
-            assert not got, "another gets the lock"
-            assert holding and lock.is_acquired
-            lock.release()
+    until("the client connects again", lambda: holder.connected or over.is_set())
+    got, holding = other.acquire(blocking=False), not over.is_set() and holds(lock)
+    if over.is_set():
+        return None
+    assert not got, "another gets the lock"
+    assert holding and lock.is_acquired
     holder.stop()
-    holder.close()
+    holder = kazoo()
+    holder.start(60)
+    assert other.acquire(timeout=60), "the lock of a client that was closed is free"
+    assert not holds(holder.Lock(f"/recipe-{number}", "holder"))
+    holder.stop()
     return code
 
 
@@ -334,7 +324,7 @@ LINK_OR_SESSION = [*AGAIN, native_of("INVALIDSTATE")]
 numbers = itertools.count()
 PROGRAM, DIRECTORY, *PORTS = sys.argv[1:]
 ensemble = Ensemble(DIRECTORY, list(map(int, PORTS)))
-observer = KazooClient(ensemble.names, timeout=10, command_retry={"max_tries": -1})
+observer = kazoo()
 observer.start(60)
 session_survives(native_of("CONNECTIONLOSS"), killed_under)
 session_survives(native_of("OPERATIONTIMEOUT"), silent_under)

@@ -10,8 +10,6 @@ from process import Server, until
 
 ZOOKEEPER = os.path.join(os.path.dirname(__file__), "server")
 
-SESSION_MS = 12000
-
 
 def ask(port, word):
     """Sends a four-letter command and returns the response."""
@@ -39,7 +37,7 @@ class Ensemble:
             text = (
                 f"reconfigEnabled={str(not relay).lower()}\nskipACL=yes\nstandaloneEnabled=false\n"
             )
-            for index in range(len(clients)):
+            for index in range(len(own)):
                 peer, election = (own if index == reader else public)[index]
                 text += f"server.{index + 1}=127.0.0.1:{peer}:{election}\n"
             return text if len(clients) > 1 else ""

@@ -74,10 +74,6 @@ static int run_command(const char *word, const char *path) {
     } else if (strcmp(word, "close") == 0) {
         zookeeper_close(zh);
         return completed;
-    } else if (strcmp(word, "login") == 0) { // uses an unknown authentication scheme
-        int result = zoo_add_auth(zh, "nope", "x", 1, NULL, NULL);
-        UNTIL("the login fails", zoo_state(zh) == ZOO_AUTH_FAILED_STATE);
-        return result;
     } else if (strcmp(word, "open") == 0) {
         open_handle();
         return ZOK;

@@ -9,7 +9,8 @@ use derrno_tests::block;
 use derrno_tests::workspace::{python, root, scratch};
 
 use crate::harness::{
-    Server, assert_output, assert_text, free_port, program, programs, script, stdout, until,
+    Server, assert_output, assert_text, free_port, program, programs, script, script_with, stdout,
+    until,
 };
 
 /// Starts a server with `configuration` appended to its settings, and returns the server and its
@@ -105,12 +106,8 @@ fn ensemble_errors_invalidate_the_state_listed_in_the_table() {
 
 #[test]
 fn writes_rejected_for_a_local_session_or_by_a_read_only_server_are_not_applied() {
-    let ports = [(); 9].map(|()| free_port().to_string());
-    let mut local = script("zookeeper/local.py");
-    assert_output(
-        local.arg(scratch("zookeeper-local")).args(ports),
-        "zookeeper/local.txt",
-    );
+    let mut script = script_with("zookeeper/local.py", 9);
+    assert_output(&mut script, "zookeeper/local.txt");
 }
 
 #[test]

@@ -4,15 +4,14 @@ to that error's code.
 
 import itertools
 import sys
-import time
 
 from kazoo import exceptions
 from kazoo.client import KazooClient
-from kazoo.security import ACL, OPEN_ACL_UNSAFE, Id, make_acl
+from kazoo.security import ACL, Id, make_acl
 
 import derrno
 import scenario
-from process import frozen, unread, until
+from process import frozen, unread, until, within
 
 IN_MULTI = 1  # the context for results of a failed multi request
 port, server = int(sys.argv[1]), int(sys.argv[2])
@@ -135,10 +134,7 @@ def frozen_under():
             raise AssertionError(f"a frozen server returned {result.get(timeout=60)}")
         except exceptions.ConnectionLoss as error:
             lost = error
-    for _ in range(100):  # the server may not have applied the request yet
-        if existing := zk.exists(path):
-            break
-        time.sleep(0.02)
+    existing = within(2, lambda: zk.exists(path))
     client.stop()
     client.close()
     return lost if existing else None

@@ -8,7 +8,7 @@ import sys
 
 import scenario
 from derrno import wire
-from process import until
+from process import until, within
 from raw import *
 
 port = int(sys.argv[1])
@@ -135,16 +135,16 @@ reply = other.read()
 scenario.show("log in with an unknown scheme", reply.code)
 assert reply.closes and other.closed()
 scenario.effect_seen(reply.code, link.ask(GET, get("/wire/login")).status == "not_an_error")
-early = Link(port)
-early.send(CREATE, create("/wire/before-login"))
-early.send(AUTH, struct.pack(">i", 0) + text("nope") + text("x"), xid=-4)
-while (failed := early.read()).status == "not_an_error":
-    pass
-until(
-    "the create before the login is applied",
-    lambda: link.ask(GET, get("/wire/before-login")).status == "not_an_error",
-)
-scenario.effect_seen(failed.code, True)
+
+
+def create_before_login():
+    """The failed login closes the connection, so the server may drop the earlier request."""
+    early, path = Link(port), f"/wire/before-login-{next(numbers)}"
+    early.send(CREATE, create(path))
+    early.send(AUTH, struct.pack(">i", 0) + text("nope") + text("x"), xid=-4)
+    while (failed := early.read()).status == "not_an_error":
+        pass
+    return within(2, lambda: link.ask(GET, get(path)).status == "not_an_error") and failed
 
 
 def expires_in_flight():
@@ -166,6 +166,7 @@ def expires_in_flight():
 
 
 numbers = itertools.count()
+scenario.effect_seen(until("a create before a login is applied", create_before_login).code, True)
 code = until("a create in flight is applied, and its session expires", expires_in_flight)
 scenario.show("connect with a session that has expired", code)
 scenario.effect_seen(code, True)
