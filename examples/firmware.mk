@@ -35,7 +35,7 @@ firmware-mqtt: $(MQTT)/upstream.a ## run a board that reports link, broker and c
 	$(GCC_MQTT) -Wall -Wextra -Werror --specs=nano.specs --specs=rdimon.specs \
 		-Wl,--gc-sections,--undefined=vectors,--section-start=.vectors=0,--wrap=mbedtls_ssl_handshake \
 		$(EXAMPLE_MQTT)/*.c $(MQTT)/derrno/derrno.c $(MQTT)/upstream.a -o $(MQTT)/pump
-	@PYTHONPATH=tests/python python3 tests/firmware/mqtt.py $(MQTT)/pump $(MQTT)/run $(DERRNO)
+	@PYTHONPATH=tests/programs/python python3 tests/programs/firmware/mqtt.py $(MQTT)/pump $(MQTT)/run $(DERRNO)
 $(MQTT)/upstream.a: $(EXAMPLE_MQTT)/lwipopts.h
 	@$(SETUP) mqtt
 	@$(SETUP) --into $(MQTT) mqtt-source

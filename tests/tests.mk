@@ -91,7 +91,7 @@ $(BUILD)/node/done: tests/setup/package.json tests/setup/package-lock.json
 	touch $@
 
 $(BUILD)/printers/done: systems/packages.toml | $(PYTHON)/done
-	$(PYTHON)/bin/python -B tests/upstream/packages.py
+	$(PYTHON)/bin/python -B tests/suites/upstream/packages.py
 	touch $@
 
 # Debian does not package MySQL. Each test server copies the data directory and generates its own UUID (auto.cnf).
@@ -123,10 +123,10 @@ $(TOOLS)/bin/flip-link:
 
 SOAK_SYSTEMS ?= $(patsubst systems/%/live/soak.py,%,$(wildcard systems/*/live/soak.py))
 SOAK_JOBS ?= 3
-soak: setup-verify ## check verdicts and recipes on real servers under random faults; rewrites tests/soak/RESULTS.md (not in CI)
+soak: setup-verify ## check verdicts and recipes on real servers under random faults; rewrites tests/suites/soak/RESULTS.md (not in CI)
 	printf '%s\n' $(SOAK_SYSTEMS) | xargs -P $(SOAK_JOBS) -I SYSTEM \
-		sh -c '$(PYTHON)/bin/python tests/soak SYSTEM --record $(SOAK_OPTIONS) || { echo "make soak: failed: SYSTEM" >&2; exit 1; }'; \
-	status=$$?; $(PYTHON)/bin/python tests/soak table && exit $$status
+		sh -c '$(PYTHON)/bin/python tests/suites/soak SYSTEM --record $(SOAK_OPTIONS) || { echo "make soak: failed: SYSTEM" >&2; exit 1; }'; \
+	status=$$?; $(PYTHON)/bin/python tests/suites/soak table && exit $$status
 
 KAZOO_TESTS = retry barrier cache counter election lease lock partitioner party queue watchers client connection
 KAZOO_JARS = zookeeper zookeeper-jute slf4j-api metrics-core snappy-java commons-io netty-buffer netty-codec netty-common \
@@ -162,4 +162,4 @@ picture: ## redraw docs/report.png from the logs in examples/frozen-leader
 	@$(SETUP) picture
 	@$(MAKE) -s $(BUILD)/node/done
 	cd examples/frozen-leader && $(CARGO) run -q -p derrno-cli -- scan --html $(abspath $(BUILD))/report.html *.log
-	NODE_PATH=$(abspath $(BUILD))/node/node_modules node tests/browser/picture.mjs $(abspath $(BUILD))/report.html docs/report.png
+	NODE_PATH=$(abspath $(BUILD))/node/node_modules node tests/programs/browser/picture.mjs $(abspath $(BUILD))/report.html docs/report.png

@@ -1,12 +1,12 @@
 //! Compiles the C side of the differential targets.
 
 fn main() {
-    for path in ["../c", "../../include", "../../ffi/vendor"] {
+    for path in ["../programs/c", "../../include", "../../ffi/vendor"] {
         println!("cargo::rerun-if-changed={path}");
     }
     for (name, file) in [
-        ("retry", "../c/retry/differential.c"),
-        ("log", "../c/log_providers.c"),
+        ("retry", "../programs/c/retry/differential.c"),
+        ("log", "../programs/c/log_providers.c"),
     ] {
         cc::Build::new()
             .file(file)

@@ -183,8 +183,8 @@ pub fn cross_library(triple: &str) -> PathBuf {
 }
 
 impl Board {
-    /// Builds the programs in tests/firmware/rust on the first call, and returns the directory that
-    /// contains them.
+    /// Builds the programs in tests/programs/firmware/rust on the first call, and returns the
+    /// directory that contains them.
     pub fn build(&self) -> PathBuf {
         static BUILT: Mutex<Vec<&str>> = Mutex::new(Vec::new());
         let mut built = BUILT
@@ -193,7 +193,7 @@ impl Board {
         if !built.contains(&self.target) {
             let mut cargo = cross_cargo(self.target, "build");
             run(cargo
-                .current_dir(root("tests/firmware/rust"))
+                .current_dir(root("tests/programs/firmware/rust"))
                 .arg("--release"));
             built.push(self.target);
         }

@@ -149,7 +149,7 @@ pub fn write(directory: &Path, files: &[(&str, &str)]) {
     }
 }
 
-/// Builds and runs tests/c/category.cpp, which compares derrno.hpp with the library.
+/// Builds and runs tests/programs/c/category.cpp, which compares derrno.hpp with the library.
 pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
     let flags = [
         flags,
@@ -158,7 +158,7 @@ pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
     .concat();
     let program = compile(
         out,
-        &root("tests/c/category.cpp"),
+        &root("tests/programs/c/category.cpp"),
         compiler,
         compiler,
         &flags,
@@ -171,7 +171,7 @@ pub fn check_cpp(out: &Path, compiler: &str, flags: &[&str]) {
     );
 }
 
-/// Compiles tests/c/inline.c, which calls every domain's inline lookup.
+/// Compiles tests/programs/c/inline.c, which calls every domain's inline lookup.
 pub fn inline_lookups(
     out: &Path,
     compiler: &str,
@@ -196,7 +196,7 @@ pub fn inline_lookups(
     let include = format!("-I{}", out.display());
     compile(
         out,
-        &root("tests/c/inline.c"),
+        &root("tests/programs/c/inline.c"),
         compiler,
         compiler,
         &[flags, &[&include]].concat(),

@@ -1,9 +1,9 @@
 //! The conformance suite for the C API: a list of calls for which both providers (the library and
 //! the vendored source) must return the same results.
 //!
-//! `tests/c/conformance.c` makes the calls. Lookups, facts and text rules are compared with the
-//! Rust API. libderrno's adapters are themselves the Rust implementation, so adapters are checked
-//! by comparing the providers with each other.
+//! `tests/programs/c/conformance.c` makes the calls. Lookups, facts and text rules are compared
+//! with the Rust API. libderrno's adapters are themselves the Rust implementation, so adapters are
+//! checked by comparing the providers with each other.
 
 use std::collections::{BTreeSet, HashSet};
 use std::fs::File;
@@ -118,7 +118,7 @@ impl Suite {
             .args(WARNINGS)
             .arg("-I")
             .arg(&self.directory)
-            .arg(root("tests/c/conformance.c"));
+            .arg(root("tests/programs/c/conformance.c"));
         run(cc.args(arguments).arg("-o").arg(&program));
         let output = stdout(
             Command::new(program)

@@ -98,7 +98,7 @@ pub fn reports_every_crash(board: &Board) {
         panic!("{:?}", records[4])
     };
     assert_eq!(elf.bytes_at(file, len), Some(&b"src/bin/crash.rs"[..]));
-    let source = read("tests/firmware/rust/src/bin/crash.rs");
+    let source = read("tests/programs/firmware/rust/src/bin/crash.rs");
     assert!(
         source
             .lines()

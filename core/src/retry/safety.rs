@@ -1,6 +1,6 @@
 //! Decides whether another attempt is safe, and what the outcome is. Nothing here reads a clock.
 //!
-//! tests/suites/retry/model.rs checks these rules against every history of a few attempts.
+//! tests/suites/default/retry/model.rs checks these rules against every history of a few attempts.
 
 use super::operation::Operation;
 use super::outcome::StopReason;

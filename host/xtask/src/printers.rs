@@ -1,5 +1,5 @@
 //! Validates `printed_by` and `fragments` in causes and notices. These keys are not compiled into
-//! the programs; only `tests/upstream/printers.py` uses them.
+//! the programs; only `tests/suites/upstream/printers.py` uses them.
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,4 +1,4 @@
-"""Prints the upstream libraries' error codes and messages. See tests/upstream/upstream.py."""
+"""Prints upstream's error codes and messages. See tests/suites/upstream/upstream.py."""
 
 import ctypes
 import inspect

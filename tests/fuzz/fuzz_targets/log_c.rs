@@ -1,5 +1,5 @@
-//! Compares the C logger with the Rust logger. tests/c/log_providers.c interprets the input and
-//! compares the results.
+//! Compares the C logger with the Rust logger. tests/programs/c/log_providers.c interprets the
+//! input and compares the results.
 
 #![no_main]
 

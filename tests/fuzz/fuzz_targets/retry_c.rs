@@ -2,7 +2,7 @@
 
 #![no_main]
 
-// The Rust side of tests/c/retry/differential.c, and the one module it depends on.
+// The Rust side of tests/programs/c/retry/differential.c, and the one module it depends on.
 #[allow(dead_code)]
 #[path = "../../../ffi/src/pointer.rs"]
 mod pointer;

@@ -1,4 +1,4 @@
-//! Tests the `derrno vendor` command. tests/suites/vendor.rs compiles the generated source.
+//! Tests the `derrno vendor` command. tests/suites/default/vendor.rs compiles the generated source.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,0 +1,611 @@
+"""Tests `derrno.from_error` with exceptions and invalid input. Prints the number of client
+exception classes that are recognised.
+
+The live scenarios cover exceptions caused by real servers.
+"""
+
+import ast
+import asyncio
+import csv
+import importlib
+import json
+import pathlib
+import pkgutil
+import socket
+import sqlite3
+import ssl
+import subprocess
+import sys
+import tempfile
+import threading
+
+import confluent_kafka
+import derrno
+import dqlitepy.exceptions
+import fauna.errors
+import fluss
+import grpc
+import kafka.errors
+import kazoo.client
+import kazoo.exceptions
+import kazoo.retry
+import nats.errors
+import nats.js.errors
+import nats.js.object_store
+import psycopg
+import redis.exceptions
+import requests
+import sqlalchemy.exc
+import tenacity
+from derrno import Fact, from_error
+from redis._parsers.base import BaseParser
+
+SYSTEMS = pathlib.Path(__file__).parents[3] / "systems"
+
+
+def classes(package):
+    """Returns every exception class that a package defines."""
+    found = set()
+    for module in pkgutil.walk_packages(package.__path__, package.__name__ + "."):
+        if ".tests" in module.name or ".testing" in module.name:
+            continue
+        try:
+            names = vars(importlib.import_module(module.name)).values()
+        except ImportError:  # needs an optional dependency, such as gevent
+            continue
+        found |= {
+            each for each in names if isinstance(each, type) and issubclass(each, BaseException)
+        }
+    return {each for each in found if each.__module__.partition(".")[0] == package.__name__}
+
+
+def names(domain):
+    """Returns the primary name of every code in a domain."""
+    files = (path.read_text(encoding="utf-8").splitlines() for path in SYSTEMS.glob("*/codes.csv"))
+    rows = (row for lines in files for row in csv.DictReader(lines) if row["domain"] == domain)
+    return {derrno.Code(domain, row["name"]).name for row in rows}
+
+
+def unknown(x, note, native=0):
+    code = from_error(x) if not isinstance(x, tuple) else from_error(*x)
+    assert (code.domain, code.native, code.unlisted) == ("", native, True), (x, code)
+    assert note in code.note, code.note
+    assert (
+        not code.may_retry("idempotent")
+        and code.effect == "maybe_applied"
+        and str(code) == "unknown"
+    )
+
+
+def known(x, text, effect):
+    code = from_error(x)
+    assert (str(code), code.effect) == (text, effect), (x, code, code.effect, code.note)
+
+
+count = 0
+for package, domain, absent in [
+    # Of the two missing classes, one comes from a handler whose library is not installed, and the
+    # other is a name from the C client.
+    (kazoo, "kazoo", {"TimeoutError", "SequentialGeventHandler.timeout_exception"}),
+    # These classes belong to a newer version of nats-py or to the other nats.py packages.
+    (nats, "nats_client", {row.name for row in derrno.rows("nats_client") if row.native > 80}),
+    (dqlitepy, "dqlitepy", set()),
+]:
+    met = set()
+    for each in classes(package):
+        code = from_error(each.__new__(each))
+        if code.domain:
+            path = f"{each.__module__}.{each.__qualname__}"
+            assert code.domain == domain and {path, each.__qualname__} & {
+                code.name,
+                *code.aliases,
+            }, (each, code)
+            met.add(code.name)
+            count += 1
+    assert names(domain) - met == absent, (domain, names(domain) - met ^ absent)
+driver = {
+    from_error(each.__new__(each)).name
+    for each in classes(fauna)
+    if each.__module__.startswith("fauna.errors")
+}
+assert (
+    {"NetworkError", "ClientError", "ThrottlingError"} <= driver <= names("fauna_driver") | {""}
+), driver
+count += len(driver)
+
+# kazoo: the class takes precedence over the number, which here means an expired session.
+known(kazoo.exceptions.ConnectionClosedError(), "kazoo:ConnectionClosedError", "maybe_applied")
+known(kazoo.exceptions.NoNodeError(), "kazoo:NoNodeError", "not_applied")
+
+
+def kazoo_effect(call, *errors):
+    """Returns the `effect` for the exception that `call` raises when its requests fail with
+    `errors` in turn.
+    """
+    remaining = list(errors)
+
+    def request(*args):
+        if error := remaining.pop(0):
+            raise error
+
+    try:
+        call(request)
+    except kazoo.exceptions.KazooException as error:
+        return from_error(error).effect
+
+
+def delete_tree(request):
+    client = kazoo.client.KazooClient()
+    client.get_children, client.delete = lambda path: ["child"] * (path == "/a"), request
+    kazoo.client.KazooClient.delete(client, "/a", recursive=True)
+
+
+# Even if the last request was rejected, an earlier attempt by KazooRetry or an earlier step of a
+# recursive delete may have been applied.
+kazoo_retry = kazoo.retry.KazooRetry(max_tries=3, delay=0)
+assert kazoo_effect(kazoo_retry, kazoo.exceptions.NodeExistsError) == "not_applied"
+assert (
+    kazoo_effect(kazoo_retry, kazoo.exceptions.ConnectionLoss, kazoo.exceptions.NodeExistsError)
+    == "maybe_applied"
+)
+assert kazoo_effect(delete_tree, None, kazoo.exceptions.NotEmptyError) == "maybe_applied"
+# nats-py: the code is selected by err_code, then by the status, and then by the class.
+api = nats.js.errors.BadRequestError(code=400, err_code=10071, description="wrong last sequence")
+known(api, "jetstream:10071@400 JSStreamWrongLastSequenceErrF", "maybe_applied")
+full = nats.js.errors.ServiceUnavailableError(
+    code=503, err_code=10077, description="maximum messages exceeded"
+)
+known(
+    full, "jetstream:10077@1 JSStreamStoreFailedF", "maybe_applied"
+)  # the text is more specific than the status
+known(
+    nats.js.errors.APIError(code=408, description="Requests Pending"),
+    "nats_status:408@2 Request Timeout",
+    "not_applied",
+)
+known(
+    nats.js.errors.ServiceUnavailableError(code=503, description="raft: not leader"),
+    "nats_client:ServiceUnavailableError",
+    "maybe_applied",
+)
+known(nats.errors.ConnectionClosedError(), "nats_client:ConnectionClosedError", "maybe_applied")
+# nats-jetstream calls the code `error_code`, and nats-core stores the status as a string.
+jetstream_error = type(
+    "JetStreamError",
+    (Exception,),
+    {"__module__": "nats.jetstream.errors", "code": 503, "error_code": 10008},
+)
+known(jetstream_error(), "jetstream:10008@503 JSClusterNotAvailErr", "maybe_applied")
+status_error = type(
+    "StatusError",
+    (Exception,),
+    {"__module__": "nats.client.errors", "status": "404", "description": "No Results"},
+)
+known(status_error(), "nats_status:404@3 Not Found", "not_applied")
+
+
+class FailingPurge:
+    """A JetStream context that stores every message and cannot purge."""
+
+    async def publish(self, *_, **__):
+        pass
+
+    async def purge_stream(self, *_, **__):
+        raise nats.errors.OutboundBufferLimitError
+
+
+async def delete_object():
+    async def info(name):
+        return nats.js.api.ObjectInfo(name=name, bucket="b", nuid="n")
+
+    store = nats.js.object_store.ObjectStore("b", "OBJ_b", FailingPurge())
+    store.get_info = info
+    try:
+        await store.delete("o")
+    except nats.errors.Error as error:
+        return error
+
+
+known(
+    asyncio.run(delete_object()),
+    "nats_client:OutboundBufferLimitError+several_steps",
+    "maybe_applied",
+)
+known(
+    nats.errors.TimeoutError(), "nats_client:TimeoutError", "maybe_applied"
+)  # also a subclass of the built-in TimeoutError
+
+
+# grpcio: the status selects the code, and the text selects the variant. A manually constructed
+# error has neither.
+class Call(grpc.RpcError, grpc.Call):
+    def __init__(self, status, text):
+        self.status, self.text = status, text
+
+    def code(self):
+        return self.status
+
+    def details(self):
+        return self.text
+
+
+Call.__abstractmethods__ = frozenset()
+known(Call(grpc.StatusCode.UNAVAILABLE, "Socket closed"), "grpc:14 UNAVAILABLE", "maybe_applied")
+known(
+    Call(grpc.StatusCode.RESOURCE_EXHAUSTED, "CLIENT: Received message larger than max (5 vs. 4)"),
+    "grpc:8@16 RESOURCE_EXHAUSTED",
+    "maybe_applied",
+)
+known(
+    Call(grpc.StatusCode.UNAVAILABLE, "failed to connect to all addresses"),
+    "grpc:14 UNAVAILABLE",
+    "maybe_applied",
+)
+assert derrno.from_error(Call(None, None)).unlisted and derrno.from_error(grpc.RpcError()).unlisted
+
+# psycopg: the SQLSTATE selects the code. libpq reports a broken connection only in the message.
+known(
+    psycopg.errors.SerializationFailure("m"), "sqlstate:40001 serialization_failure", "not_applied"
+)
+known(
+    psycopg.errors.InFailedSqlTransaction("m"),
+    "sqlstate:25P02 in_failed_sql_transaction",
+    "not_applied",
+)
+known(
+    psycopg.errors.TransactionResolutionUnknown("m"),
+    "sqlstate:08007 transaction_resolution_unknown",
+    "maybe_applied",
+)
+known(
+    psycopg.OperationalError("consuming input failed: server closed the connection unexpectedly"),
+    "sqlstate:08006 connection_failure",
+    "maybe_applied",
+)
+# If the database is unreachable, psycopg raises an exception without a SQLSTATE.
+full = socket.create_server(
+    ("127.0.0.1", 0), backlog=0
+)  # never accepts, so one connection fills the backlog
+waiting = socket.create_connection(full.getsockname())
+nowhere = f"host=127.0.0.1 port={full.getsockname()[1]} connect_timeout=2"
+for address in "host=nobody.invalid", "host=/nowhere", nowhere:
+    try:
+        psycopg.connect(address)
+    except psycopg.OperationalError as error:
+        known(
+            error,
+            "sqlstate:08001+not_sent sqlclient_unable_to_establish_sqlconnection",
+            "not_applied",
+        )
+    else:
+        raise AssertionError(address)
+for late in "the connection is closed", "connection already closed":
+    known(
+        psycopg.OperationalError(late),
+        "sqlstate:08003+not_sent connection_does_not_exist",
+        "not_applied",
+    )
+unknown(psycopg.InterfaceError("m"), "psycopg.InterfaceError is not a known exception")
+assert (
+    derrno.Code("sqlstate", "23999").kind == "constraint"
+)  # unlisted, so it falls back to its class
+
+# redis-py: each exception maps to the code for the Redis error reply, even in versions before 8,
+# which do not record the stripped error prefix.
+with open(SYSTEMS / "redis/upstream/redis.csv", newline="", encoding="utf-8") as text:
+    lines = [row["text"] for row in csv.DictReader(text) if row["text"]]
+for line in lines:
+    error, code = BaseParser.parse_error(line), derrno._native.by_text("redis", None, line.encode())
+    assert str(from_error(error)) == str(code), (line, error, from_error(error))
+    error.status_code = None
+    assert str(from_error(error)) == str(code), (line, error, from_error(error))
+assert len(lines) > 50
+# Other commands in a pipeline may have been applied.
+known(
+    redis.exceptions.ResponseError("value is not an integer or out of range"),
+    "redis:ERR@22",
+    "not_applied",
+)
+piped = "Command # 2 (INCRBY s 1) of pipeline caused error: value is not an integer or out of range"
+known(redis.exceptions.ResponseError(piped), "redis:ERR@22+several_steps", "maybe_applied")
+
+
+def effect_of(call, *arguments):
+    try:
+        call(*arguments)
+    except redis.RedisError as error:
+        return from_error(error).effect
+
+
+class Refusing(redis.Redis):
+    def _execute_command(self, *args, **options):
+        raise redis.exceptions.ResponseError("value is not an integer or out of range")
+
+
+# A script that returns the result of redis.pcall() sends the error of a single command.
+assert effect_of(Refusing().incr, "s") == "not_applied"
+assert effect_of(Refusing().eval, "return redis.pcall('incr', 's')", 0) == "maybe_applied"
+commands, replies = (
+    [(("INCR", "a"), {}), (("INCR", "b"), {})],
+    [1, redis.exceptions.ReadOnlyError("You can't write")],
+)
+assert (
+    effect_of(Refusing().pipeline(transaction=False).raise_first_error, commands, replies)
+    == "maybe_applied"
+)
+# An error from inside a script is in doubt.
+for line in [
+    "NOGROUP No such key 's' or consumer group 'g'",
+    "INVALIDOBJ Corrupted HLL object detected",
+    "ERR string exceeds maximum allowed size (proto-max-bulk-len)",
+    "ERR value is not an integer or out of range",
+    "ERR no such key",
+    "ERR invalid expire time in 'set' command",
+    "ERR increment or decrement would overflow",
+]:
+    line += " script: 1a, on @user_script:1."
+    code = from_error(BaseParser.parse_error(line))
+    assert (code.domain, code.effect) == ("redis", "maybe_applied"), (line, code)
+known(
+    redis.exceptions.MaxConnectionsError("Too many connections"),
+    "errno:11@1+not_sent EAGAIN",
+    "not_applied",
+)
+known(redis.exceptions.DataError("Invalid input"), "errno:22+not_sent EINVAL", "not_applied")
+known(redis.exceptions.InvalidResponse("Protocol Error"), "errno:71 EPROTO", "maybe_applied")
+
+# dqlitepy: its numbers differ from those in dqlite.h, so only the exception class is used.
+known(dqlitepy.exceptions.NodeError(1, "dqlitepy_node_exec"), "dqlitepy:NodeError", "maybe_applied")
+# fauna: the HTTP status determines the verdict.
+known(fauna.errors.ServiceTimeoutError(503, "time_out", "m"), "fauna:time_out@503", "maybe_applied")
+known(fauna.errors.ServiceError(503, "never_heard_of", "m"), "fauna:0@503", "maybe_applied")
+known(fauna.errors.NetworkError("m"), "fauna_driver:NetworkError", "maybe_applied")
+# kafka-python: the error number selects the code. A class without a number must be an alias of a
+# code. Base classes are unknown.
+aliases = set()
+for each in vars(kafka.errors).values():
+    if not isinstance(each, type):
+        continue
+    code, number = from_error(each.__new__(each)), getattr(each, "errno", None)
+    if number is not None:
+        assert (code.domain, code.native) == ("kafka" if number else "", number), (
+            each,
+            code,
+        )  # NoError is not a success
+    elif code.domain:
+        assert code.domain == "kafka" and each.__name__ in code.aliases, (each, code)
+        aliases.add(each.__name__)
+    count += bool(code.domain)
+ours = {
+    alias
+    for number in range(-200, 200)
+    for alias in from_error("kafka", number).aliases
+    if not alias.isupper()
+}
+assert aliases == ours, aliases ^ ours
+known(kafka.errors.NotEnoughReplicasError("m"), "kafka:19 NOT_ENOUGH_REPLICAS", "maybe_applied")
+known(kafka.errors.KafkaTimeoutError("m"), "kafka:-185 _TIMED_OUT", "maybe_applied")
+unknown(kafka.errors.RetriableError("m"), "kafka.errors.RetriableError is not a known exception")
+# confluent-kafka: a KafkaError, either inside an exception or from a delivery report.
+late = confluent_kafka.KafkaError(confluent_kafka.KafkaError._MSG_TIMED_OUT)
+known(late, "kafka:-192 _MSG_TIMED_OUT", "maybe_applied")
+known(confluent_kafka.KafkaException(late), "kafka:-192 _MSG_TIMED_OUT", "maybe_applied")
+known(confluent_kafka.KafkaError(19), "kafka:19 NOT_ENOUGH_REPLICAS", "maybe_applied")
+known(confluent_kafka.KafkaError(17), "kafka:17 INVALID_TOPIC_EXCEPTION", "not_applied")
+unknown(confluent_kafka.KafkaException("m"), "cimpl.KafkaException is not a known exception")
+try:
+    confluent_kafka.Producer({"no.such": "setting"})
+except confluent_kafka.KafkaException as error:
+    known(error, "kafka:-186 _INVALID_ARG", "not_applied")
+# pyfluss.
+known(fluss.FlussError("m", 46), "fluss:46 AUTHENTICATE_EXCEPTION", "maybe_applied")
+out_of_range = fluss.FlussError(
+    "Fluss hitting unexpected error The fetching offset 7 is out of range: m: None", -2
+)
+known(out_of_range, "fluss:-2@25 CLIENT_ERROR", "not_applied")
+assert (
+    from_error(fluss.FlussError("Fluss writer closed: the writer is closed.", -2)).kind == "closed"
+)
+
+
+class Ours(kazoo.exceptions.NoNodeError):
+    """A subclass, which is classified like its parent."""
+
+
+class FlussError(Exception):
+    """An unrelated class with the same name as the one in pyfluss."""
+
+    error_code = 46
+
+
+known(Ours(), "kazoo:NoNodeError", "not_applied")
+unknown(FlussError("m"), "__main__.FlussError is not a known exception")
+
+
+# sqlite3.
+def sqlite(*statements):
+    with sqlite3.connect("file::memory:", uri=True) as link:
+        try:
+            for each in statements:
+                link.execute(each)
+        except sqlite3.Error as error:
+            return error
+    raise AssertionError(statements)
+
+
+known(
+    sqlite("CREATE TABLE t (a UNIQUE)", "INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (1)"),
+    "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE",
+    "not_applied",
+)
+unknown(sqlite3.ProgrammingError("Cannot operate on a closed database."), "no code")
+
+# OSError: the symbolic errno name selects the code.
+known(ConnectionRefusedError(), "errno:111 ECONNREFUSED", "maybe_applied")
+known(TimeoutError(), "errno:110 ETIMEDOUT", "maybe_applied")
+known(PermissionError(13, "from recv"), "errno:13 EACCES", "maybe_applied")
+known(PermissionError(13, "from open", "/a"), "errno:13+not_sent EACCES", "not_applied")
+assert not from_error(OSError("no number")).domain
+assert from_error(socket.gaierror(socket.EAI_NONAME, "m")) == from_error("gai", "EAI_NONAME")
+unknown(ssl.SSLError(1, "its number is not an errno"), "ssl.SSLError is not a known exception")
+
+# Only the text form of a code is accepted, not an error message.
+known(b"zookeeper:-4", "zookeeper:-4 CONNECTIONLOSS", "maybe_applied")
+for text in "exec: database is locked (code 517)", "connect: connection refused", "5:7", "\udc80":
+    unknown(text, "derrno explain")
+
+# An error that is not recognized yields an unknown code with an explanation.
+unknown(("zookeeper", "NOPE"), 'zookeeper has no code named "NOPE"')
+unknown(("zookeeper", 2**40), "does not fit in 32 bits")
+unknown(5, "without a domain")
+unknown(None, "NoneType is neither")
+try:
+    try:
+        raise kazoo.exceptions.ConnectionLoss()
+    except kazoo.exceptions.ConnectionLoss as inner:
+        raise ValueError("outer") from inner
+except ValueError as error:
+    unknown(error, "wrapped=True")
+    lost = from_error(error, wrapped=True)
+    assert str(lost) == "kazoo:ConnectionLoss", lost
+
+
+# Wrapped exceptions are inspected only with wrapped=True.
+def raises(error):
+    raise error
+
+
+try:
+    tenacity.Retrying(stop=tenacity.stop_after_attempt(1))(
+        raises, kazoo.exceptions.ConnectionLoss()
+    )
+except tenacity.RetryError as error:
+    unknown(error, "what it wraps")
+    assert from_error(error, wrapped=True) == lost
+unique = sqlalchemy.exc.IntegrityError("INSERT", {}, psycopg.errors.UniqueViolation("m"))
+unknown(unique, "what it wraps")
+assert from_error(unique, wrapped=True).name == "unique_violation"
+try:
+    tenacity.Retrying(stop=tenacity.stop_after_attempt(2))(raises, kazoo.exceptions.NoNodeError())
+except tenacity.RetryError as error:
+    assert from_error(error, wrapped=True).facts == Fact.RESENT
+if sys.version_info >= (3, 11):  # a member that is in doubt wins
+    members = [kazoo.exceptions.NoNodeError(), kazoo.exceptions.ConnectionLoss()]
+    several = ExceptionGroup("two", members)
+    unknown(several, "what it wraps")
+    for group in several, ExceptionGroup("one", [several]):
+        assert from_error(group, wrapped=True) == lost
+unknown(KeyError("m"), "not a known exception")
+assert from_error(KeyError("m"), wrapped=True).unlisted
+
+
+# The docstrings shown by help() must match those in the stubs, which editors display.
+def documented(ours, stub):
+    for each in stub.body:
+        reported = (
+            ast.get_docstring(each) if isinstance(each, (ast.ClassDef, ast.FunctionDef)) else None
+        )
+        if reported and not each.name.startswith("__"):
+            assert getattr(ours, each.name).__doc__.split() == reported.split(), each.name
+        if isinstance(each, ast.ClassDef):
+            documented(getattr(ours, each.name), each)
+
+
+documented(
+    derrno._native,
+    ast.parse(pathlib.Path(derrno.__file__).with_name("_native.pyi").read_text(encoding="utf-8")),
+)
+assert len(derrno.Code.lost.__doc__) > 40
+text = json.dumps(lost, default=str)
+assert derrno.Code.parse(json.loads(text)) == lost, text
+
+
+class Broken(nats.js.errors.APIError):
+    code = err_code = description = property(lambda self: 1 / 0)
+
+    def __init__(self):
+        pass
+
+
+unknown(Broken(), "Broken could not be read: ZeroDivisionError")
+assert (
+    from_error("zookeeper", -9999).native == -9999 and from_error("zookeeper", -9999).unlisted
+)  # the number is preserved
+
+# No argument may cause a failure to be reported as a success, or an in-doubt request as having a
+# definite outcome.
+assert (
+    from_error("errno", 0) == derrno.no_response()
+    and from_error(BlockingIOError(11, "timed out")).effect == "maybe_applied"
+)
+done = sqlite3.OperationalError("no more rows available")
+done.sqlite_errorcode = 101
+unparsable = requests.Response()
+unparsable.status_code = 200
+for error in (
+    done,
+    requests.RequestException(response=unparsable),
+    confluent_kafka.KafkaException(confluent_kafka.KafkaError(0)),
+):
+    assert from_error(error).effect == "maybe_applied" and from_error(error).unlisted, repr(error)
+assert from_error(done).native == 101
+
+
+def tls_failure(after_request):
+    """Returns the exception that `requests` raises when the server sends plain text during the
+    handshake or after the request.
+    """
+    with (
+        tempfile.TemporaryDirectory() as directory,
+        socket.create_server(("127.0.0.1", 0)) as listener,
+    ):
+        pem = f"{directory}/server.pem"
+        subprocess.run(
+            [
+                "openssl",
+                "req",
+                "-x509",
+                "-newkey",
+                "ed25519",
+                "-nodes",
+                "-subj",
+                "/CN=test",
+                "-addext",
+                "subjectAltName=IP:127.0.0.1",
+                "-keyout",
+                pem,
+                "-out",
+                pem,
+            ],
+            check=True,
+            capture_output=True,
+        )
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(pem)
+
+        def serve():
+            with listener.accept()[0] as plain:
+                with (
+                    context.wrap_socket(plain.dup(), server_side=True)
+                    if after_request
+                    else plain.dup() as peer
+                ):
+                    peer.recv(4096)
+                    plain.sendall(b"this is not a TLS record")
+
+        threading.Thread(target=serve).start()
+        try:
+            requests.post(
+                f"https://127.0.0.1:{listener.getsockname()[1]}",
+                verify=pem,
+                proxies={"https": ""},
+                timeout=60,
+            )
+        except requests.exceptions.SSLError as error:
+            return error
+
+
+assert from_error(tls_failure(after_request=False)).effect == "not_applied"
+error = tls_failure(after_request=True)
+assert error and from_error(error).effect == "maybe_applied"
+print(count, "classes are known")

@@ -1,0 +1,365 @@
+//! Compares the vendored C source with the library. `tests/suites/verify/vendor.rs` adds other
+//! compilers, sanitizers and size limits.
+
+use std::fmt::Write;
+use std::path::Path;
+use std::process::Command;
+
+use derrno::Kind;
+use derrno_codegen::vendor::{Options, Sources, generate};
+use derrno_codes::{Definition, csv, custom, definitions};
+use derrno_tests::c::{WARNINGS, vendor, vendored, write};
+use derrno_tests::cargo::link_args;
+use derrno_tests::conformance::Suite;
+use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
+use object::{Object, ObjectSymbol};
+
+fn library() -> Vec<String> {
+    [format!("-I{}", root("include").display())]
+        .into_iter()
+        .chain(link_args())
+        .collect()
+}
+
+#[test]
+fn both_providers_conform() {
+    let out = scratch("vendor-conformance");
+    let suite = Suite::new(&out, &definitions().iter().collect::<Vec<_>>());
+    let copy = vendored(&vendor(&out, "all --names --messages"));
+    suite.compare(&suite.run("library", &library()), &suite.run("copy", &copy));
+}
+
+/// CSV cells that try to break out of a C string or comment. Each `#error` would fail the build if
+/// it were treated as code.
+const HOSTILE: [&str; 6] = [
+    "*/ #error",
+    "/* \"; #error \\",
+    "??/",
+    "a ??) \\\" {x} %s\\0",
+    "{a}{b} }{",
+    "\\",
+];
+
+#[test]
+fn custom_tables_conform_whatever_their_cells_and_numbers() {
+    let out = scratch("vendor-custom");
+    let mut table =
+        "domain,domain_number,native,context,name,kind,message,text,source\n".to_owned();
+    for (i, cell) in HOSTILE
+        .map(|cell| cell.replace('"', "\"\""))
+        .iter()
+        .enumerate()
+    {
+        let (native, source) = (i32::MIN + i as i32, if i == 0 { "*/ ??/ \\" } else { "" });
+        let _ = writeln!(
+            table,
+            "hostile,0xfe01,{native},0,\"A{i} {cell}\",busy,\"{cell}; {cell}\",,\"{source}\""
+        );
+        let _ = writeln!(
+            table,
+            ",,{native},599,\"A{i} {cell}\",io,it broke; fix it,\"{cell}\","
+        );
+    }
+    // Add a table with a single row, a table that exactly fills an 8-bit index, and a table with
+    // scattered numbers.
+    for (domain, number, rows, step) in [
+        ("single", 0xfe02, 1, 1),
+        ("full", 0xfe03, 256, 1),
+        ("wide", 0xfe04, 1000, 0x3e37_79b1),
+    ] {
+        for i in 0..rows {
+            let (native, kind) = (
+                i32::wrapping_mul(i, step),
+                Kind::from_number(2 + (i % 30) as u8),
+            );
+            let _ = writeln!(
+                table,
+                "{domain},{number},{native},0,E{i},{kind},it broke; fix it,text {i},"
+            );
+        }
+    }
+    write(&out, &[("codes*.csv", &table)]);
+    let arguments = format!(
+        "--table={} hostile single full wide errno --names --messages",
+        out.join("codes*.csv").display()
+    );
+    let mut copy = vendored(&vendor(&out, &arguments));
+    copy.push("-Wconversion".to_owned());
+    let custom = custom::definitions();
+    let domains = custom.iter().filter(|domain| domain.number >> 8 == 0xfe);
+    let domains: Vec<_> = domains
+        .chain(
+            definitions()
+                .iter()
+                .filter(|domain| domain.system == "errno"),
+        )
+        .collect();
+    assert_eq!(domains.len(), 6);
+    let _ = Suite::new(&out, &domains).run("copy", &copy);
+}
+
+#[test]
+fn custom_domain_cannot_use_a_path_or_a_reserved_name() {
+    let sources = Sources::read(&root("")).expect("the C files");
+    let attempt = |domain: &str, names: [&str; 2]| {
+        let rows = format!(
+            "{domain},0x8001,1,{},io,it broke; fix it\n,,2,{},io,it broke; fix it\n",
+            names[0], names[1]
+        );
+        let table = format!("domain,domain_number,native,name,kind,message\n{rows}");
+        let custom: Vec<Definition> =
+            csv::read("codes.csv", table.as_bytes()).map_err(|error| error.to_string())?;
+        let options = Options {
+            systems: vec![domain.to_owned()],
+            ..Options::default()
+        };
+        generate(&options, &sources, definitions(), &custom)
+    };
+    assert!(attempt("pump", ["A", "B"]).is_ok());
+    for domain in [
+        "../pump",
+        "a b",
+        "Pump",
+        "port",
+        "tls",
+        "sqlite",
+        "all",
+        "names",
+        "derrno_kind",
+    ] {
+        assert!(
+            attempt(domain, ["A", "B"]).is_err_and(|error| error.contains(domain)),
+            "{domain}"
+        );
+    }
+    assert!(attempt("pump", ["DRY_RUN", "dry-run"]).is_err_and(|error| error.contains("dry-run")));
+}
+
+/// Returns the compiler's errors if a program with these includes and this expression does not
+/// build.
+fn build(
+    out: &Path,
+    includes: &[&str],
+    expression: &str,
+    arguments: &[String],
+) -> Result<(), String> {
+    let includes: String = includes
+        .iter()
+        .map(|header| format!("#include <derrno/{header}.h>\n"))
+        .collect();
+    let main = format!(
+        "{includes}int main(void) {{\n    struct derrno_code c = {{0, {{0}}, 0, 0}};\n    return (void)c, !({expression});\n}}\n"
+    );
+    write(out, &[("main.c", &main)]);
+    let mut cc = Command::new("cc");
+    let output = cc
+        .current_dir(out)
+        .args(["-std=c99", "main.c"])
+        .args(WARNINGS)
+        .args(arguments)
+        .output()
+        .expect("cc");
+    if output.status.success() {
+        Ok(())
+    } else {
+        Err(String::from_utf8_lossy(&output.stderr).into_owned())
+    }
+}
+
+#[test]
+fn using_an_omitted_feature_fails_to_build() {
+    let out = scratch("vendor-omissions");
+    // Headers from an earlier, larger copy must not be left behind.
+    vendor(&out, "lwip zookeeper --names --messages --retry");
+    let directory = vendor(&out, "lwip");
+    run(Command::new("cc")
+        .current_dir(&directory)
+        .args(["-c", "-fPIC", "-I.", "derrno.c"]));
+    let copy = vec![
+        format!("-I{}", directory.display()),
+        directory.join("derrno.o").display().to_string(),
+    ];
+    let shared = [&copy[..], &["-shared".to_owned(), "-fPIC".to_owned()]].concat();
+    // The headers of an installed library may be on the include path too.
+    let mixed = [&copy[..], &library()[..1]].concat();
+    assert_eq!(
+        build(
+            &out,
+            &["lwip"],
+            "derrno_classify(c) + derrno_lwip_classify(1)",
+            &shared
+        ),
+        Ok(())
+    );
+
+    for (header, expression, missing, arguments) in [
+        ("zookeeper", "DERRNO_DOMAIN_ZOOKEEPER", "zookeeper.h", &copy),
+        ("wifi", "DERRNO_DOMAIN_WIFI", "wifi", &mixed),
+        ("retry", "0", "retry.h", &copy),
+        ("lwip", "derrno_name(c)", "derrno_name", &copy),
+        ("lwip", "derrno_name(c)", "derrno_name", &shared),
+        ("lwip", "derrno_format(NULL, 0, c)", "derrno_format", &copy),
+        ("lwip", "derrno_message(c)", "derrno_message", &copy),
+        (
+            "lwip",
+            "derrno_doubt_message(0)",
+            "derrno_doubt_message",
+            &copy,
+        ),
+        (
+            "lwip",
+            "derrno_no_response().native",
+            "derrno_no_response",
+            &copy,
+        ),
+        ("lwip", "derrno_parse(NULL, &c)", "derrno_parse", &copy),
+    ] {
+        assert_eq!(
+            build(&out, &[header], expression, &library()),
+            Ok(()),
+            "{expression}"
+        );
+        let result = build(&out, &[header], expression, arguments);
+        assert!(
+            result
+                .as_ref()
+                .is_err_and(|errors| errors.contains(missing)),
+            "{header}, {expression}: {result:?}"
+        );
+    }
+}
+
+#[test]
+fn the_header_of_a_custom_domain_does_not_build_with_the_library() {
+    let out = scratch("vendor-custom-library");
+    write(
+        &out,
+        &[(
+            "valve.csv",
+            "domain,domain_number,native,name,kind,message\nlone,0xfd01,1,STUCK,io,it is stuck; free it\n",
+        )],
+    );
+    let directory = vendor(
+        &out,
+        &format!("--table={} lone", out.join("valve.csv").display()),
+    );
+    assert_eq!(
+        build(&out, &["lone"], "derrno_classify(c)", &vendored(&directory)),
+        Ok(())
+    );
+    let mixed = [library(), vendored(&directory)[..1].to_vec()].concat();
+    assert!(
+        build(&out, &["lone"], "derrno_classify(c)", &mixed)
+            .is_err_and(|errors| errors.contains("lone"))
+    );
+}
+
+#[test]
+fn a_program_switches_provider_without_changing_a_line() {
+    let out = scratch("vendor-switch");
+    write(&out, &[("app.c", &read("tests/programs/c/retry_size.c"))]);
+    run(Command::new("cc")
+        .current_dir(&out)
+        .args(["app.c", "-o", "linked"])
+        .args(library()));
+    run(Command::new(tool())
+        .current_dir(&out)
+        .args(["vendor", "dqlite", "--retry", "--out", "copy"]));
+    run(Command::new("cc").current_dir(&out).args([
+        "-Icopy",
+        "app.c",
+        "copy/derrno.c",
+        "-o",
+        "app",
+    ]));
+    for program in ["linked", "app"] {
+        assert_eq!(
+            stdout(&mut Command::new(out.join(program))),
+            "done after 3 attempts\n"
+        );
+    }
+}
+
+#[test]
+fn a_complete_copy_defines_every_function_that_is_not_marked_library_only() {
+    let flags = Options {
+        names: true,
+        messages: true,
+        retry: true,
+        log: true,
+        ..Options::default()
+    };
+    let options = Options {
+        systems: vec!["all".to_owned()],
+        ..flags
+    };
+    let files = generate(
+        &options,
+        &Sources::read(&root("")).expect("the C files"),
+        definitions(),
+        &[],
+    )
+    .expect("a copy");
+    let (_, source) = files
+        .iter()
+        .find(|(path, _)| *path == "derrno.c")
+        .expect("derrno.c");
+    let mut signatures: Vec<_> = source
+        .lines()
+        .filter(|line| line.starts_with(char::is_alphabetic))
+        .collect();
+    // DERRNO_LOG_DEFINE() defines some functions in the application.
+    let log = read("include/derrno/log.h");
+    let definition = log
+        .lines()
+        .skip_while(|line| !line.starts_with("#define DERRNO_LOG_DEFINE("));
+    signatures.extend(definition.take_while(|line| line.ends_with('\\')));
+    let mut count = 0;
+    for paragraph in files.iter().flat_map(|(_, text)| text.split("\n\n")) {
+        let is_library_only = paragraph.replace("\n//", "").contains("Library only");
+        for declaration in paragraph
+            .lines()
+            .filter_map(|line| line.strip_prefix("DERRNO_HIDDEN_ ")?.split_once('('))
+        {
+            let name = declaration.0.rsplit([' ', '*']).next().expect("a name");
+            let is_defined = signatures
+                .iter()
+                .any(|line| line.split([' ', '*', '(', ')']).any(|word| word == name));
+            assert_ne!(
+                is_defined, is_library_only,
+                "{name}: define it in ffi/vendor, or mark it \"Library only\""
+            );
+            count += 1;
+        }
+    }
+    assert!(count > 80, "only {count} declarations were found");
+}
+
+#[test]
+fn shared_library_does_not_export_vendored_symbols() {
+    let out = scratch("vendor-exports");
+    let copy = vendored(&vendor(&out, "all --names --messages --retry --log"));
+    write(
+        &out,
+        &[(
+            "user.c",
+            "#include <derrno.h>\nconst char *user(void) { return derrno_version(); }\n",
+        )],
+    );
+    run(Command::new("cc")
+        .current_dir(&out)
+        .args(["-shared", "-fPIC", "user.c", "-o", "user.so"])
+        .args(copy));
+    let bytes = std::fs::read(out.join("user.so")).expect("the library");
+    let file = object::File::parse(&*bytes).expect("an ELF file");
+    let exports = file
+        .dynamic_symbols()
+        .filter(|symbol| symbol.is_definition())
+        .filter_map(|symbol| symbol.name().ok());
+    assert_eq!(
+        exports
+            .filter(|name| !name.starts_with('_'))
+            .collect::<Vec<_>>(),
+        ["user"]
+    );
+}

@@ -1,0 +1,173 @@
+//! Runs the example programs in docs/C.md and docs/RETRY.md, and `make demo`.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use derrno_tests::c::{archive, compile, guide_programs, write};
+use derrno_tests::workspace::{library, python, read, root, run, scratch, stdout};
+
+/// Runs each C or C++ code block that is followed by a `text` block, and compares the program's
+/// output with that text.
+#[test]
+fn c_guide_programs_print_the_documented_output() {
+    let out = scratch("c-guide");
+    let page = read("docs/C.md");
+    let blocks: Vec<(&str, &str)> = page
+        .split("```")
+        .skip(1)
+        .step_by(2)
+        .filter_map(|block| block.split_once('\n'))
+        .collect();
+    let mut count = 0;
+    for pair in blocks.windows(2) {
+        let [(language @ ("c" | "cpp"), source), ("text", output)] = *pair else {
+            continue;
+        };
+        let (compiler, standard) = if language == "c" {
+            ("gcc", "-std=c99")
+        } else {
+            ("g++", "-std=c++11")
+        };
+        write(&out, &[("guide.c", source)]);
+        let program = compile(
+            &out,
+            &out.join("guide.c"),
+            "a",
+            compiler,
+            &[standard],
+            &archive(),
+        );
+        assert_eq!(stdout(&mut Command::new(program)), output, "{source}");
+        count += 1;
+    }
+    // These programs are run by the next test, or against real servers by the live tests for
+    // `sqlstate` and `redis`.
+    let named = ["insert.c", "threads.c", "insert.cpp", "enqueue.c", "push.c"];
+    let programs = blocks
+        .iter()
+        .filter(|(language, _)| matches!(*language, "c" | "cpp"))
+        .count();
+    assert_eq!(
+        programs,
+        count + named.len(),
+        "a program in docs/C.md is not run by any test"
+    );
+}
+
+#[test]
+fn c_guide_sqlite_programs_store_each_row_once() {
+    let out = scratch("c-guide-sqlite");
+    let sql = |statement: &str| {
+        let script = "import sqlite3, sys; print(*sqlite3.connect('jobs.db').execute(sys.argv[1]).fetchone() or ())";
+        stdout(
+            Command::new(python())
+                .current_dir(&out)
+                .args(["-c", script, statement]),
+        )
+    };
+    for (name, success, rows, second_run) in [
+        ("insert.c", "stored\n", "1\n", "not stored: UNIQUE"),
+        ("threads.c", "40 stored\n", "40\n", "40 stored\n"),
+        (
+            "insert.cpp",
+            "done after 1 attempt\n",
+            "1\n",
+            "failed after 1 attempt",
+        ),
+    ] {
+        for program in guide_programs(&out, name, "dqlite", &["-lsqlite3", "-pthread"]) {
+            let _ = std::fs::remove_file(out.join("jobs.db"));
+            sql("CREATE TABLE jobs (id TEXT PRIMARY KEY)");
+            assert_eq!(
+                stdout(Command::new(&program).current_dir(&out)),
+                success,
+                "{name}"
+            );
+            assert_eq!(sql("SELECT count(*) FROM jobs"), rows, "{name}");
+            let again = Command::new(&program)
+                .current_dir(&out)
+                .output()
+                .expect("it runs");
+            assert!(
+                again.stdout.starts_with(second_run.as_bytes()),
+                "{name}: {again:?}"
+            );
+        }
+    }
+}
+
+/// Inserts the code block in docs/RETRY.md that starts with `prefix` into a template from
+/// tests/programs/c/readme, and returns the path of the resulting file.
+fn with_loop(out: &Path, name: &str, prefix: &str) -> PathBuf {
+    let page = read("docs/RETRY.md");
+    let block = page
+        .split("```")
+        .find(|block| block.starts_with(prefix))
+        .expect("the page has the block");
+    let (_, shown) = block.split_once('\n').expect("lines");
+    let path = out.join(name);
+    let indented: String = shown.lines().map(|line| format!("    {line}\n")).collect();
+    let program = read(&format!("tests/programs/c/readme/{name}")).replace("LOOP\n", &indented);
+    std::fs::write(&path, program).expect("the program can be written");
+    path
+}
+
+#[test]
+fn retry_guide_c_and_cpp_loops_run() {
+    let out = scratch("readme-loop");
+    let done = "done after 2 attempts\n";
+    for (compiler, standard, name, prefix, expected) in [
+        ("gcc", "-std=c99", "loop.c", "c\nstruct", done),
+        ("g++", "-std=c++17", "loop.cpp", "cpp\nauto", done),
+    ] {
+        let mut cc = Command::new(compiler);
+        cc.args([standard, "-Wall", "-Wextra", "-Wpedantic", "-Werror", "-I"])
+            .arg(root("include"));
+        cc.arg(with_loop(&out, name, prefix))
+            .arg("-o")
+            .arg(out.join("c"))
+            .arg(library().join("libderrno.a"));
+        run(&mut cc);
+        assert_eq!(stdout(&mut Command::new(out.join("c"))), expected, "{name}");
+    }
+}
+
+#[test]
+fn the_demo_and_the_tour_run_against_real_dqlite_nodes() {
+    library();
+    // A single test runs both make targets, because each target relinks the library.
+    let make = |arguments: &[&str]| {
+        stdout(
+            Command::new("make")
+                .current_dir(root(""))
+                .arg("-s")
+                .args(arguments)
+                .env("CARGO", env!("CARGO")),
+        )
+    };
+    // The demo itself fails if a loop that uses derrno duplicates or loses a write. This test also
+    // checks that the faults interrupted some writes.
+    let table = make(&["demo", "FAULTS=4"]);
+    let in_doubt = |row: &str| -> u32 {
+        let line = table
+            .lines()
+            .find(|line| line.starts_with(row))
+            .unwrap_or_else(|| panic!("{table}"));
+        line.split_whitespace()
+            .nth_back(2)
+            .and_then(|cell| cell.parse().ok())
+            .unwrap_or_else(|| panic!("{table}"))
+    };
+    assert!(
+        in_doubt("derrno, no key") > 0 && in_doubt("derrno with a key") == 0,
+        "{table}"
+    );
+
+    let tour = make(&["tour"]);
+    assert!(
+        tour.ends_with("errors of a real dqlite node, 0 unexpected\n"),
+        "{tour}"
+    );
+    assert!(tour.contains("27 errors"), "{tour}");
+    assert!(tour.contains("dqlite:5@16 SQLITE_BUSY"), "{tour}");
+}

@@ -1,6 +1,0 @@
-//! Checks the stability guarantees against tests/snapshots. `cargo xtask generate` records the
-//! changes that are permitted.
-
-mod abi;
-mod codes;
-mod numbers;

@@ -1,0 +1,118 @@
+//! Makes a Rust program and a C program fail in every way, and checks what `derrno decode` prints.
+
+use std::path::Path;
+use std::process::Command;
+
+use derrno_tests::block;
+use derrno_tests::board::{BOARDS, Board, cross_cargo, target};
+use derrno_tests::workspace::{prepared, root, run, scratch, tool};
+
+use super::c_logger::{link, program, with_freertos, words};
+
+/// The functions that lead to every failure, innermost first.
+const CALLERS: [&str; 5] = ["level_1", "level_2", "level_3", "level_4", "level_5"];
+
+/// The crashes in order, each with its innermost functions and their callers.
+const CRASHES: [(&str, &[&str], &[&str]); 6] = [
+    ("FAULT", &["call_null"], &CALLERS),
+    ("FAULT", &["memcpy", "copy_packet"], &CALLERS),
+    ("PANIC", &["check_level"], &CALLERS),
+    // A single frame that is larger than the stack is full of stale return addresses.
+    ("STACK_OVERFLOW", &[], &[]),
+    // Those in the padding of a recursion's frames can crowd out its callers.
+    ("STACK_OVERFLOW", &["recurse"], &[]),
+    ("WATCHDOG", &["hang"], &CALLERS),
+];
+
+/// Runs the program, which ends with a power cut, runs it again, and decodes both captures.
+fn decoded_log(board: &Board, elf: &Path) -> String {
+    let capture = elf.with_extension("serial");
+    let serial = [board.run(elf).serial, board.run(elf).serial].concat();
+    std::fs::write(&capture, serial).expect("the directory is writable");
+    let mut decode = Command::new(tool());
+    decode.current_dir(root("tests/programs/firmware/logger"));
+    let output = run(decode.arg("decode").arg("--elf").arg(elf).arg(capture));
+    String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8")
+}
+
+fn assert_in_order(text: &str, parts: &[&str]) {
+    parts.iter().fold(text, |rest, part| {
+        let found = rest.split_once(part);
+        found
+            .unwrap_or_else(|| panic!("`{part}` is missing or out of order in:{text}"))
+            .1
+    });
+}
+
+/// Returns the decoded log.
+fn assert_every_failure_is_explained(board: &Board, elf: &Path) -> String {
+    let log = decoded_log(board, elf);
+    println!("{}:\n{log}", elf.display());
+    let mut boots = log.split("-- boot").skip(1);
+    let mut next_boot = || boots.next().expect("another boot");
+    for (cause, functions, callers) in CRASHES {
+        let cause = format!(" {cause} version 7");
+        let mut expected = vec!["EIO", &cause];
+        expected.extend(functions.iter().chain(callers));
+        if !functions.is_empty() {
+            expected.extend([" at ", "failures."]);
+        }
+        assert_in_order(next_boot(), &expected);
+    }
+    assert_in_order(next_boot(), &["RESET_WATCHDOG version 7"]);
+    assert_in_order(next_boot(), &["RESET_POWER_ON version 7"]);
+    assert!(log.contains("lost power"));
+    log
+}
+
+#[test]
+fn every_failure_in_rust_is_decoded_with_its_cause_version_and_callers() {
+    let flip_link = prepared("tools/bin/flip-link", "setup-verify");
+    let mut path = std::env::var_os("PATH").expect("PATH is set");
+    path.push(":");
+    path.push(flip_link.parent().expect("a directory"));
+    for board in &BOARDS {
+        let mut cargo = cross_cargo(board.target, "rustc");
+        cargo
+            .current_dir(root("tests/programs/firmware/rust"))
+            .env("PATH", &path);
+        cargo.args(words(
+            "--release --bin failures --features failures -- -g -Cstrip=none",
+        ));
+        // The RISC-V board's linker script puts the stack first.
+        if board.target.starts_with("thumb") {
+            cargo.arg("-Clinker=flip-link");
+        }
+        run(&mut cargo);
+        let elf = target().join(format!("firmware/{}/release/failures", board.target));
+        let log = assert_every_failure_is_explained(board, &elf);
+        // A Cortex-M loses the address of the function with the large frame, but not its caller's.
+        let (_, large_frame) = log.split_once("STACK_OVERFLOW").expect("checked above");
+        let is_innermost =
+            |line: &str| line.contains("use_large_buffer") || line.contains(CALLERS[0]);
+        assert!(large_frame.lines().take(2).any(is_innermost));
+    }
+}
+
+#[test]
+fn every_failure_in_c_is_decoded_with_its_cause_version_and_callers() {
+    let freertos = with_freertos("-DWITH_FREERTOS");
+    let [.., log] = [
+        ("cortex-m0", words("-Os")),
+        ("cortex-m3", words("-O2 -flto")),
+        ("cortex-m3", freertos),
+    ]
+    .map(|(cpu, flags)| {
+        let out = scratch("logger-failures");
+        let elf = link(&out, cpu, &program("failures"), "errno --log", &flags);
+        assert_every_failure_is_explained(&BOARDS[1], &elf)
+    });
+    let lines = log
+        .split_inclusive('\n')
+        .skip_while(|line| !line.contains("in memcpy"));
+    let excerpt = format!("```text\n{}```\n", lines.take(4).collect::<String>());
+    let letters = |text: &str| text.replace(|c: char| !c.is_alphabetic(), "");
+    block::check("docs/FIRMWARE.md", "backtrace", &excerpt, |shown, now| {
+        letters(shown) == letters(now)
+    });
+}

@@ -1,0 +1,176 @@
+//! Tests the headers with other C libraries, word sizes and byte orders, and tests the library on
+//! Windows.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use derrno::codes::errno::{self, Platform};
+use derrno_tests::c::{compile, inline_lookups, write};
+use derrno_tests::headers::includes;
+use derrno_tests::workspace::{read, root, run, scratch, stdout};
+
+#[test]
+fn inline_lookups_agree_across_platforms() {
+    let out = scratch("adopt-machines");
+    let mut expected = None;
+    for (compiler, flags, runner) in [
+        ("gcc", &[][..], None),
+        ("musl-gcc", &["-static"], None),
+        ("i686-linux-gnu-gcc", &["-static"], Some("qemu-i386")),
+        ("s390x-linux-gnu-gcc", &["-static"], Some("qemu-s390x")),
+    ] {
+        let program = inline_lookups(
+            &out,
+            compiler,
+            &[&["-std=c99", "-O1", "-DCHECKSUMS"], flags].concat(),
+            &[],
+        );
+        let output = match runner {
+            Some(runner) => stdout(Command::new(runner).arg(&program)),
+            None => stdout(&mut Command::new(&program)),
+        };
+        assert_eq!(
+            output.lines().count(),
+            derrno::Domain::ALL.len(),
+            "{output}"
+        );
+        assert_eq!(
+            *expected.get_or_insert_with(|| output.clone()),
+            output,
+            "{compiler}"
+        );
+        println!("{compiler}: {} lines match", output.lines().count());
+    }
+    // Check the headers for the MSVC target, as far as Clang can do so without Microsoft's C
+    // library.
+    let mut clang = Command::new("clang");
+    clang.args([
+        "--target=x86_64-pc-windows-msvc",
+        "-ffreestanding",
+        "-std=c11",
+        "-fsyntax-only",
+        "-Wall",
+        "-Werror",
+    ]);
+    write(
+        &out,
+        &[(
+            "all.c",
+            &includes(|header| read(&format!("include/{header}")).contains("DERRNO_SYSTEM_")),
+        )],
+    );
+    run(clang.arg("-I").arg(root("include")).arg(out.join("all.c")));
+    println!("clang, x86_64-pc-windows-msvc: compiled");
+}
+
+/// Compiles `derrno_from_errno` with an `<errno.h>` that has the numbers of each known platform.
+#[test]
+fn errno_is_translated_as_in_rust_on_every_platform() {
+    let out = scratch("errno-platforms");
+    let table = errno::DOMAIN.table().expect("every system is enabled");
+    for platform in Platform::ALL {
+        let (mut header, mut checks) = (String::new(), String::new());
+        for row in table.rows().filter(|row| row.context_number() == 0) {
+            let (name, native) = (row.name(), row.native());
+            let number = platform.number(row.status().code());
+            if let Some(number) = number.filter(|_| name.starts_with('E')) {
+                // Many C libraries give an alias the same value, which a `switch` must not repeat.
+                for symbol in row
+                    .aliases()
+                    .chain([name])
+                    .filter(|name| name.starts_with('E'))
+                {
+                    header += &format!("#define {symbol} {number}\n");
+                }
+                checks += &format!("if (derrno_from_errno({name}).native != {native}) return 1;\n");
+            }
+        }
+        if *platform == Platform::NUTTX {
+            header += "#define __NuttX__\n";
+        }
+        assert!(checks.lines().count() > 30, "{platform:?}");
+        let main = format!("#include <derrno/errno.h>\nint main(void) {{\n{checks}return 0; }}\n");
+        write(&out, &[("errno.h", &header), ("main.c", &main)]);
+        let flags = ["-std=c99", &format!("-I{}", out.display())];
+        let program = compile(
+            &out,
+            &out.join("main.c"),
+            platform.name(),
+            "gcc",
+            &flags,
+            &[],
+        );
+        run(&mut Command::new(program));
+    }
+}
+
+/// A Wine prefix. It uses half a gigabyte of disk space, so the test deletes it afterwards.
+struct Windows(PathBuf);
+
+impl Windows {
+    /// Returns a command for one of Wine's programs.
+    fn wine(&self, program: &str) -> Command {
+        let mut wine = Command::new(format!("/usr/lib/wine/{program}"));
+        wine.env("WINEPREFIX", self.0.join("wine"))
+            .env("WINEDEBUG", "-all");
+        wine
+    }
+
+    /// Returns a program's output with Unix line endings.
+    fn output(&self, program: &Path) -> String {
+        stdout(self.wine("wine64").arg(program)).replace("\r\n", "\n")
+    }
+}
+
+impl Drop for Windows {
+    fn drop(&mut self) {
+        let _ = self.wine("wineserver64").arg("--kill").output();
+        let _ = self.wine("wineserver64").arg("--wait").output();
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+/// Builds with mingw-w64 and runs under Wine.
+#[test]
+fn c_and_cpp_tests_pass_on_windows() {
+    let windows = Windows(scratch("adopt-windows"));
+    let out = &windows.0;
+    let library = derrno_tests::board::cross_library("x86_64-pc-windows-gnu");
+    let build_and_run = |compiler: &str, standard: &str, source: &str| {
+        let program = out.join(source).with_extension("exe");
+        let mut compile = Command::new(format!("x86_64-w64-mingw32-{compiler}"));
+        compile.args([
+            standard,
+            "-O1",
+            "-Wall",
+            "-Wextra",
+            "-Wpedantic",
+            "-Werror",
+            "-static",
+            "-I",
+        ]);
+        compile
+            .arg(root("include"))
+            .arg(root("tests/programs/c").join(source))
+            .arg(&library);
+        run(compile.args(["-lws2_32", "-o"]).arg(&program));
+        windows.output(&program)
+    };
+
+    for (compiler, standard, source) in [
+        ("gcc", "-std=c99", "api.c"),
+        ("gcc", "-std=c99", "windows.c"),
+        ("g++", "-std=c++11", "category.cpp"),
+    ] {
+        let output = build_and_run(compiler, standard, source);
+        assert!(
+            output.ends_with(" 0 failures\n") || output.ends_with("\n0 failures\n"),
+            "{source}: {output}"
+        );
+    }
+    assert_eq!(
+        build_and_run("gcc", "-std=c99", "retry_size.c"),
+        "done after 3 attempts\n",
+        "the Windows port"
+    );
+}

@@ -1,0 +1,338 @@
+//! Tests the vendored C source with every compiler and the sanitizers, and measures the code size
+//! of both providers.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::Command;
+
+use derrno_codes::{Definition, RowDecl, definitions};
+use derrno_tests::c::{STANDARDS, WARNINGS, archive, linked, vendor, vendored, write};
+use derrno_tests::conformance::Suite;
+use derrno_tests::workspace::{root, run, scratch, stdout, target_path};
+
+const EVERYTHING: &str = "--names --messages --retry --log";
+const STRICT: [&str; 4] = ["-Wconversion", "-Wsign-conversion", "-Wshadow", "-Wundef"];
+const CORTEX_M0: [&str; 5] = [
+    "-std=c99",
+    "-ffreestanding",
+    "-mthumb",
+    "-mcpu=cortex-m0",
+    "-Os",
+];
+const DISCARD_UNUSED: [&str; 3] = [
+    "-ffunction-sections",
+    "-fdata-sections",
+    "-Wl,--gc-sections",
+];
+
+fn compiler(name: &str, copy: &Path) -> Command {
+    let mut command = Command::new(name);
+    command.current_dir(copy).arg("-I.").args(WARNINGS);
+    command
+}
+
+fn undefined(nm: &str, object: &Path) -> Vec<String> {
+    let symbols = stdout(
+        Command::new(nm)
+            .args(["-u", "--format=just-symbols"])
+            .arg(object),
+    );
+    symbols.lines().map(str::to_owned).collect()
+}
+
+fn domains_of(system: &str) -> impl Iterator<Item = &'static Definition> {
+    definitions()
+        .iter()
+        .filter(move |domain| domain.system == system)
+}
+
+#[test]
+fn the_shipped_library_and_a_sanitized_copy_conform() {
+    let out = scratch("vendor-sanitizers");
+    let suite = Suite::new(&out, &definitions().iter().collect::<Vec<_>>());
+    let library = linked(&archive()[0]);
+    let mut copy = vendored(&vendor(&out, "all --names --messages"));
+    copy.extend(
+        [
+            "-O1",
+            "-funsigned-char",
+            "-fsanitize=address,undefined",
+            "-fno-sanitize-recover=all",
+        ]
+        .map(String::from),
+    );
+    suite.compare(&suite.run("library", &library), &suite.run("copy", &copy));
+}
+
+/// A vendored copy of one system includes the systems that its codes and adapters refer to, so it
+/// gives the same results as a full copy.
+#[test]
+fn each_system_conforms_alone_and_its_client_adapters_link() {
+    let systems: BTreeSet<_> = definitions().iter().map(|domain| domain.system).collect();
+    let mut adapters = BTreeSet::new();
+    for system in systems {
+        let out = scratch("vendor-alone");
+        let copy = vendor(&out, system);
+        run(compiler("gcc", &copy)
+            .args(STRICT)
+            .args(["-std=c99", "-c", "derrno.c"]));
+
+        vendor(&out, &format!("{system} --names --messages"));
+        let has = |system: &str| copy.join(format!("derrno/{system}.h")).exists();
+        let domains: Vec<_> = definitions()
+            .iter()
+            .filter(|domain| has(domain.system))
+            .collect();
+        let _ = Suite::new(&out, &domains).run("copy", &vendored(&copy));
+
+        for adapter in std::fs::read_dir(copy.join("derrno/client"))
+            .into_iter()
+            .flatten()
+        {
+            let name = adapter.expect("a file").file_name();
+            write(
+                &copy,
+                &[(
+                    "user.c",
+                    &format!("#include <derrno/client/{}>\n", name.display()),
+                )],
+            );
+            // Non-inline functions have hidden visibility, so a missing definition is a link error
+            // even in a shared library.
+            let mut gcc = compiler("gcc", &copy);
+            gcc.args([
+                "-I/usr/include/postgresql",
+                "-I/usr/include/mariadb",
+                "-fkeep-inline-functions",
+            ]);
+            run(gcc.args(["-shared", "-fPIC", "user.c", "derrno.c"]));
+            adapters.insert(name);
+        }
+    }
+    let all = std::fs::read_dir(root("include/derrno/client")).expect("the adapters");
+    assert_eq!(
+        adapters,
+        all.map(|file| file.expect("a file").file_name()).collect()
+    );
+}
+
+#[test]
+fn a_copy_compiles_without_warnings_in_every_standard() {
+    let copy = vendor(&scratch("vendor-standards"), &format!("all {EVERYTHING}"));
+    let systems: BTreeSet<_> = definitions()
+        .iter()
+        .map(|domain| domain.system)
+        .chain(["retry", "log"])
+        .collect();
+    let includes: String = systems
+        .iter()
+        .map(|system| format!("#include <derrno/{system}.h>\n"))
+        .collect();
+    let cpp = "#ifdef __cplusplus\n#include <derrno.hpp>\nstruct user { derrno_code code; derrno_retry retry; };\n#endif\n";
+    write(&copy, &[("user.c", &(includes + cpp))]);
+    for (name, standard) in STANDARDS
+        .into_iter()
+        .chain([("clang", "-std=c99"), ("clang++", "-std=c++17")])
+    {
+        let files: &[&str] = if name.ends_with("++") {
+            &["-xc++", "user.c"]
+        } else {
+            &["user.c", "derrno.c"]
+        };
+        run(compiler(name, &copy)
+            .args(STRICT)
+            .args([standard, "-fsyntax-only"])
+            .args(files));
+    }
+}
+
+#[test]
+fn a_copy_needs_no_c_library_and_no_ram() {
+    let copy = vendor(
+        &scratch("vendor-freestanding"),
+        &format!("all {EVERYTHING}"),
+    );
+    let headers = stdout(Command::new("arm-none-eabi-gcc").arg("-print-file-name=include"));
+    let mut gcc = compiler("arm-none-eabi-gcc", &copy);
+    run(gcc.args(CORTEX_M0).args(STRICT).args([
+        "-nostdinc",
+        "-isystem",
+        headers.trim(),
+        "-c",
+        "derrno.c",
+    ]));
+    let is_compiler_support = |name: &String| {
+        name.starts_with("__aeabi_")
+            || name.starts_with("__gnu_")
+            || ["memcpy", "memmove", "memset"].contains(&&**name)
+    };
+    let needed = undefined("arm-none-eabi-nm", &copy.join("derrno.o"));
+    assert!(needed.iter().all(is_compiler_support), "{needed:?}");
+    assert_eq!(
+        sizes("arm-none-eabi-size", &copy.join("derrno.o"))[1..],
+        [0, 0]
+    );
+}
+
+/// Returns the sizes of the text, data and bss segments in bytes.
+fn sizes(size: &str, file: &Path) -> [usize; 3] {
+    let output = stdout(Command::new(size).arg(file));
+    let mut numbers = output
+        .lines()
+        .nth(1)
+        .expect("a line of numbers")
+        .split_whitespace();
+    [(); 3].map(|()| {
+        numbers
+            .next()
+            .and_then(|number| number.parse().ok())
+            .expect("a number")
+    })
+}
+
+/// Returns the flash size of a Cortex-M0 program that links only `function` from the vendored
+/// source.
+fn flash(copy: &Path, function: &str) -> usize {
+    let mut gcc = compiler("arm-none-eabi-gcc", copy);
+    gcc.args(CORTEX_M0).args(DISCARD_UNUSED).args([
+        "-nostartfiles",
+        "--specs=nano.specs",
+        "derrno.c",
+        "-e",
+        function,
+    ]);
+    run(&mut gcc);
+    sizes("arm-none-eabi-size", &copy.join("a.out"))[0]
+}
+
+#[test]
+fn firmware_links_only_the_columns_that_it_uses() {
+    for systems in ["lwip", "errno", "zookeeper", "lwip mbedtls mqtt esp"] {
+        let copy = vendor(
+            &scratch("vendor-flash"),
+            &format!("{systems} --names --messages --retry"),
+        );
+        let has = |domain: &&Definition| copy.join(format!("derrno/{}.h", domain.system)).exists();
+        let rows: Vec<_> = definitions()
+            .iter()
+            .filter(has)
+            .flat_map(|domain| &domain.rows)
+            .collect();
+        let bytes = |column: fn(&RowDecl) -> &'static str| {
+            let distinct =
+                |domain: &Definition| domain.rows.iter().map(column).collect::<BTreeSet<_>>();
+            definitions()
+                .iter()
+                .filter(has)
+                .flat_map(distinct)
+                .map(|text| text.len() + 1)
+                .sum::<usize>()
+        };
+        let (name_bytes, message_bytes) = (bytes(|row| row.name), bytes(|row| row.message));
+        let [verdicts, names, messages] =
+            ["classify", "name", "message"].map(|name| flash(&copy, &format!("derrno_{name}")));
+        println!(
+            "{systems}: {} rows; verdicts {verdicts}, names {names} (text {name_bytes}), messages {messages} (text {message_bytes})",
+            rows.len()
+        );
+        assert!(
+            verdicts <= 400 + 11 * rows.len() && verdicts <= 9 * 1024,
+            "{systems}: verdicts"
+        );
+        // On top of the space for the rows, each string needs space for its characters and an
+        // offset.
+        assert!(
+            (name_bytes..=verdicts + name_bytes + 3 * rows.len()).contains(&names),
+            "{systems}: names"
+        );
+        assert!(
+            (message_bytes..=verdicts + message_bytes + 5 * rows.len() + 100).contains(&messages),
+            "{systems}: messages"
+        );
+    }
+    let copy = vendor(&scratch("vendor-flash"), &format!("all {EVERYTHING}"));
+    let (one, rows) = (
+        flash(&copy, "derrno_zookeeper_classify"),
+        domains_of("zookeeper").next().expect("a domain").rows.len(),
+    );
+    println!("derrno_zookeeper_classify() in a copy of everything: {one}");
+    assert!(
+        one <= 200 + 11 * rows,
+        "the lookup of one domain links no other table"
+    );
+}
+
+/// Returns the number of bytes that tests/programs/c/retry_size.c adds to an empty program, first
+/// without and then with dqlite's client adapter.
+fn retry_loop(out: &Path, provider: &[String]) -> [usize; 2] {
+    write(
+        out,
+        &[(
+            "empty.c",
+            "#include <stdio.h>\nint main(void) { return printf(\"%d\", 1); }\n",
+        )],
+    );
+    let size = |source: &Path, flag: &str, provider: &[String]| {
+        let mut gcc = Command::new("gcc");
+        run(gcc
+            .current_dir(out)
+            .args(["-O2", flag])
+            .args(DISCARD_UNUSED)
+            .arg(source)
+            .args(provider));
+        sizes("size", &out.join("a.out"))[..2].iter().sum::<usize>()
+    };
+    let empty = size(&out.join("empty.c"), "-O2", &[]);
+    ["-DWITHOUT_ADAPTER", "-UWITHOUT_ADAPTER"].map(|flag| {
+        let bytes = size(&root("tests/programs/c/retry_size.c"), flag, provider) - empty;
+        assert_eq!(
+            stdout(&mut Command::new(out.join("a.out"))),
+            "done after 3 attempts\n"
+        );
+        bytes
+    })
+}
+
+#[test]
+fn the_retry_loop_is_small_with_either_provider() {
+    let (out, target) = (
+        scratch("vendor-retry-size"),
+        target_path("clib-dqlite-errno"),
+    );
+    let mut make = Command::new("make");
+    run(make
+        .current_dir(root(""))
+        .args(["-s", "lib", "SYSTEMS=dqlite errno"])
+        .env("CARGO_TARGET_DIR", &target));
+    // The size goal for dqlite and errno was 16 KB. The adapter's text rules do not fit in that,
+    // but writes would be misclassified without them.
+    let results = [
+        (
+            "the full library",
+            linked(&archive()[0]),
+            [250_000, 250_000],
+        ),
+        (
+            "the library with dqlite and errno",
+            linked(&target.join("clib/libderrno.a")),
+            [17_500, 26_000],
+        ),
+        (
+            "a copy of dqlite and errno",
+            vendored(&vendor(&out, "dqlite errno --retry")),
+            [15_000, 20_000],
+        ),
+    ]
+    .map(|(name, provider, limits)| (name, retry_loop(&out, &provider), limits));
+    for (name, [alone, with_adapter], _) in results {
+        println!(
+            "the retry loop with {name}: {alone} bytes, {with_adapter} with dqlite's client adapter"
+        );
+    }
+    for (name, sizes, limits) in results {
+        assert!(
+            sizes[0] <= limits[0] && sizes[1] <= limits[1],
+            "{name}: {sizes:?} exceeds {limits:?}"
+        );
+    }
+}
