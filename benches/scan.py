@@ -16,7 +16,7 @@ LOGS = ["dqlite", "etcd", "fluss", "kafka", "nats", "zookeeper"]
 LINES = {
     "a client error": "KeeperErrorCode = ConnectionLoss for /app/lock",
     "a server warning": "[WRN] Healthcheck failed: JetStream is not current with the meta leader",
-    "an unrecognised line": (
+    "an unrecognized line": (
         "Error: cannot fetch node config from database: unexpected response type 6"
     ),
 }

@@ -112,7 +112,7 @@ def reference(header):
     for item in [
         *declarations(header.read_text().split("\n", 2)[2], is_cpp),
         "",
-    ]:  # the first two lines are the licence
+    ]:  # the first two lines are the license
         is_code = item and not item.startswith("//")
         if not is_code and (group or not item):
             public = {text: name for name, text in group if name and name not in functions}

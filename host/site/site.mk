@@ -1,8 +1,8 @@
-# Builds the catalogue as a static site: pages generated from the code tables, and the log recognizer compiled to
+# Builds the catalog as a static site: pages generated from the code tables, and the log recognizer compiled to
 # WebAssembly.
 WASM = wasm32-unknown-unknown
 .PHONY: site
-site: $(BUILD)/conda/done ## build the code catalogue and the book as a static site in target/site
+site: $(BUILD)/conda/done ## build the code catalog and the book as a static site in target/site
 	@$(SETUP) site
 	@$(SETUP) $(call build_std,$(WASM))
 	CARGO_TARGET_DIR=$(abspath $(BUILD)/browser) CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="-C target-feature=+simd128" \

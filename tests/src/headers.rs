@@ -37,7 +37,7 @@ pub fn includes(filter: impl Fn(&str) -> bool) -> String {
 
 /// Returns every function that a C header declares or defines, and whether it is inline.
 ///
-/// A declaration is recognised by a return type that starts in the first column.
+/// A declaration is recognized by a return type that starts in the first column.
 #[must_use]
 pub fn functions() -> BTreeMap<String, bool> {
     let mut functions = BTreeMap::new();

@@ -317,7 +317,7 @@ mod tests {
             ("#[derrno(kind = IO)] A = 1 + 1", "integer literal"),
             ("#[derrno(kind = IO)] A = 0x8000_0000", "fits in an `i32`"),
             (
-                "#[derrno(kind = IO, colour = RED)] A = 1",
+                "#[derrno(kind = IO, color = RED)] A = 1",
                 "use `kind`, `advice`",
             ),
             ("#[derrno(kind = IO, kind = BUSY)] A = 1", "duplicate key"),

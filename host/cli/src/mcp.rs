@@ -189,7 +189,7 @@ async fn subcommand(args: Vec<String>) -> Result<String, String> {
     .await
 }
 
-/// Runs a command on another thread, and returns its output without colours. A non-zero exit status
+/// Runs a command on another thread, and returns its output without colors. A non-zero exit status
 /// is treated as an error.
 async fn respond(
     command: impl FnOnce(&mut Vec<u8>) -> Outcome + Send + 'static,

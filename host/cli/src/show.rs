@@ -1,4 +1,4 @@
-//! Errors, colours and phrases shared by several subcommands.
+//! Errors, colors and phrases shared by several subcommands.
 
 use std::fmt;
 use std::io::Write;
@@ -62,7 +62,7 @@ impl From<std::io::Error> for Failure {
 /// The exit status of a subcommand that completed, or the reason why it failed.
 pub(crate) type Outcome = Result<u8, Failure>;
 
-/// Returns the colour of a severity.
+/// Returns the color of a severity.
 pub(crate) const fn severity_style(severity: Severity) -> Style {
     match severity {
         Severity::Info => Style::new(),
@@ -75,7 +75,7 @@ pub(crate) const fn severity_style(severity: Severity) -> Style {
 /// The style of a label.
 pub(crate) const LABEL: Style = AnsiColor::Cyan.on_default();
 
-/// Styled text. `anstream` removes the style if colours are disabled.
+/// Styled text. `anstream` removes the style if colors are disabled.
 pub(crate) struct Styled<T>(pub(crate) Style, pub(crate) T);
 
 impl<T: fmt::Display> fmt::Display for Styled<T> {

@@ -1,11 +1,11 @@
-//! Removes the colour codes and escape sequences that a terminal, a log format or a web page added
+//! Removes the color codes and escape sequences that a terminal, a log format or a web page added
 //! to a message.
 
 use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::ops::Range;
 
-/// Text from which colour codes and JSON, Python, rsyslog and HTML escapes have been removed.
+/// Text from which color codes and JSON, Python, rsyslog and HTML escapes have been removed.
 ///
 /// ```
 /// let logged = br#"{"log":"\u001b[31mfailed\u001b[0m\nrole \"app\" does not exist"}"#;
@@ -40,7 +40,7 @@ const WRITTEN: &[(&str, u8)] = &[
     ("\u{a0}", b' '),
 ];
 
-/// The forms in which the ESC byte of a colour sequence appears in logs. It is often missing
+/// The forms in which the ESC byte of a color sequence appears in logs. It is often missing
 /// altogether.
 const ESC: &[&str] = &[
     "\x1b", "u001b", "u001B", "x1b", "033", "e", "#033", "^[", "\u{241b}", "\u{fffd}", "",
@@ -51,7 +51,7 @@ const ESC: &[&str] = &[
 fn may_have_escape(text: &[u8]) -> bool {
     memchr::memchr3(b'\\', b'&', b'#', text).is_some()
         || !text.is_ascii()
-        || memchr::memchr_iter(b'[', text).any(|at| colour(&text[at..]).is_some())
+        || memchr::memchr_iter(b'[', text).any(|at| color(&text[at..]).is_some())
 }
 
 impl<'a> Unescaped<'a> {
@@ -128,7 +128,7 @@ impl<'a> Unescaped<'a> {
 }
 
 /// Returns the length of the escape at the start of `text`, and the byte that it represents (none
-/// for a colour code).
+/// for a color code).
 fn escape(
     before: &[u8],
     text: &[u8],
@@ -136,14 +136,14 @@ fn escape(
 ) -> Option<(usize, Option<u8>)> {
     // A fast path for brackets, which most log lines contain.
     if text.starts_with(b"[") {
-        return Some((colour(text)?, None));
+        return Some((color(text)?, None));
     }
     // Each level of nested logging doubles the backslashes.
     let slashes = text.iter().take_while(|byte| **byte == b'\\').count();
     let rest = &text[slashes..];
-    let coloured =
-        |esc: &&str| Some(slashes + esc.len() + colour(rest.strip_prefix(esc.as_bytes())?)?);
-    if let Some(len) = ESC.iter().find_map(coloured) {
+    let colored =
+        |esc: &&str| Some(slashes + esc.len() + color(rest.strip_prefix(esc.as_bytes())?)?);
+    if let Some(len) = ESC.iter().find_map(colored) {
         return Some((len, None));
     }
     if slashes == 0 {
@@ -172,8 +172,8 @@ fn escape(
     (slashes + len > 1).then_some((slashes + len, Some(byte)))
 }
 
-/// Returns the length of a leading colour sequence such as `[1;31m`.
-fn colour(text: &[u8]) -> Option<usize> {
+/// Returns the length of a leading color sequence such as `[1;31m`.
+fn color(text: &[u8]) -> Option<usize> {
     let numbers = text.strip_prefix(b"[")?;
     let len = numbers
         .iter()

@@ -169,7 +169,7 @@ fn json_value(line: &[u8], key: &str) -> Option<Range<usize>> {
 }
 
 fn parse_text(line: &[u8]) -> Option<Header> {
-    let start = skip_colour(line, 0);
+    let start = skip_color(line, 0);
     let (level, end) = parse_letter_level(&line[start..])
         .map(|(level, len)| (level, start + len))
         .or_else(|| find_level_name(line))?;
@@ -205,7 +205,7 @@ fn find_level_name(line: &[u8]) -> Option<(Level, usize)> {
     let mut at = 0;
     while at < line.len().min(MAX_HEADER_LEN) {
         if !line[at].is_ascii_alphanumeric() {
-            at = skip_colour(line, at).max(at + 1);
+            at = skip_color(line, at).max(at + 1);
             continue;
         }
         let start = at;
@@ -295,7 +295,7 @@ fn message_start(line: &[u8], mut at: usize) -> usize {
             _ if depth > 0 => {}
             _ => return at,
         }
-        at = skip_colour(head, at).max(at + 1);
+        at = skip_color(head, at).max(at + 1);
         if depth == 0 {
             outside = at;
         }
@@ -303,8 +303,8 @@ fn message_start(line: &[u8], mut at: usize) -> usize {
     outside
 }
 
-/// Skips the ANSI colour sequence at `at`, if there is one.
-fn skip_colour(line: &[u8], at: usize) -> usize {
+/// Skips the ANSI color sequence at `at`, if there is one.
+fn skip_color(line: &[u8], at: usize) -> usize {
     match &line[at..] {
         [0x1b, b'[', rest @ ..] => rest
             .iter()

@@ -1,4 +1,4 @@
-//! Summarizes logs: which errors occurred, how often and when, and which ones were not recognised.
+//! Summarizes logs: which errors occurred, how often and when, and which ones were not recognized.
 //!
 //! ```
 //! use derrno_report::{Level, Log, Options};

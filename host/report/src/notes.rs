@@ -26,8 +26,8 @@ impl Log<'_> {
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let summary = self.summary();
-        let known = summary.recognised();
-        let mut notes = vec![match known + summary.unrecognised() {
+        let known = summary.recognized();
+        let mut notes = vec![match known + summary.unrecognized() {
             0 => "derrno found no line with a level of WARN or above.".to_owned(),
             all => format!(
                 "derrno recognized {known} of {} at level WARN or above ({}%).",

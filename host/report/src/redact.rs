@@ -16,7 +16,7 @@ pub(crate) const MARGIN: usize = 4096;
 /// Line endings that announce a value on the next line, in a shell command or a YAML block scalar.
 const CONTINUATION_MARKS: &[&str] = &[" \\", " |", " |-", " >", " >-"];
 
-/// Prepares one line for output: removes colours, masks credentials unless `keep_credentials` is
+/// Prepares one line for output: removes colors, masks credentials unless `keep_credentials` is
 /// set, and applies [`printable`]. Returns the text and the number of masked credentials.
 ///
 /// Do not truncate the line first, because a credential is recognized by the text around it.
@@ -77,7 +77,7 @@ pub(crate) fn redact_excerpt(buffer: &[u8], range: Range<usize>, keep_credential
     let (start, end) = (range.start - from, range.end - from);
     let line = line_at(window, start);
     let text = plain(&window[line.start..line.end.max(end)]);
-    // An offset inside a colour sequence or a multi-byte character is mapped only approximately,
+    // An offset inside a color sequence or a multi-byte character is mapped only approximately,
     // but this does not affect masking.
     let [start, end] =
         [start, end].map(|at| text.floor_char_boundary(plain(&window[line.start..at]).len()));
@@ -89,9 +89,9 @@ pub(crate) fn redact_excerpt(buffer: &[u8], range: Range<usize>, keep_credential
     printable(mask(&text, start.min(end)..end, &found).trim_end())
 }
 
-/// Decodes a line, removes its colour codes, and replaces NULs, tabs and line breaks with spaces.
+/// Decodes a line, removes its color codes, and replaces NULs, tabs and line breaks with spaces.
 fn plain(line: &[u8]) -> String {
-    without_colours(&String::from_utf8_lossy(line)).replace(['\0', '\t', '\r', '\n'], " ")
+    without_colors(&String::from_utf8_lossy(line)).replace(['\0', '\t', '\r', '\n'], " ")
 }
 
 /// Escapes the characters that could control a terminal, reorder displayed text, or hide text from
@@ -112,7 +112,7 @@ pub fn printable(text: &str) -> String {
 }
 
 /// Removes ANSI control sequences such as `ESC[31m`.
-fn without_colours(text: &str) -> String {
+fn without_colors(text: &str) -> String {
     let mut parts = text.split("\x1b[");
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {

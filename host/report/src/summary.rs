@@ -17,12 +17,12 @@ use crate::seen::{Key, Seen};
 use crate::tally::{Series, Span, Tally};
 use crate::template::Templates;
 
-/// The number of neighbouring lines that are searched for a timestamp.
+/// The number of neighboring lines that are searched for a timestamp.
 const NEARBY_LINES: usize = 8;
 /// The title of the row for the unrecognized lines whose templates are not shown.
 const OTHER_MESSAGES: &str = "(less common messages)";
 
-/// A single recognised event.
+/// A single recognized event.
 #[derive(Clone, Debug)]
 pub struct Event {
     /// The code or notice that was found.
@@ -60,8 +60,8 @@ pub struct Summary {
     seen: HashMap<Key, Seen>,
     templates: Templates,
     /// The numbers of events at WARN or above, whether or not [`Options::only`] selects them.
-    recognised: u64,
-    unrecognised: u64,
+    recognized: u64,
+    unrecognized: u64,
     /// The time range of each file, in the same order as [`Log::files`](crate::Log::files).
     pub(crate) spans: Vec<Option<Span>>,
     /// The time of the last event in the current file.
@@ -71,7 +71,7 @@ pub struct Summary {
 
 impl Summary {
     /// Counts the events in a block from the most recent file. Returns the number of events that
-    /// were recognised and selected.
+    /// were recognized and selected.
     pub(crate) fn count(&mut self, scanner: &Scanner, options: &Options, block: &Block<'_>) -> u64 {
         let text = &block.buffer[block.range.clone()];
         if text.is_empty() {
@@ -101,7 +101,7 @@ impl Summary {
         scanner.scan(text, |event, findings| {
             while let Some((line, header)) = warnings.next_if(|(line, _)| line.start < event.start)
             {
-                counter.unrecognised(line.start, &header);
+                counter.unrecognized(line.start, &header);
             }
             let inside =
                 std::iter::from_fn(|| warnings.next_if(|(line, _)| line.start < event.end));
@@ -110,9 +110,9 @@ impl Summary {
             let at = event.start + findings.first().map_or(0, |best| best.span.start);
             let level =
                 level.unwrap_or_else(|| Level::of(&text[line_at(text, at)]).min(Level::None));
-            counter.recognised(event, level, findings);
+            counter.recognized(event, level, findings);
         });
-        warnings.for_each(|(line, header)| counter.unrecognised(line.start, &header));
+        warnings.for_each(|(line, header)| counter.unrecognized(line.start, &header));
         let found = counter.found;
 
         // Parsing every timestamp would be slow, so the time range is derived from the first and
@@ -147,8 +147,8 @@ impl Summary {
             ours.tally.merge(tally, first_file, options.examples);
         }
         self.templates.merge(other.templates, first_file, options);
-        self.recognised += other.recognised;
-        self.unrecognised += other.unrecognised;
+        self.recognized += other.recognized;
+        self.unrecognized += other.unrecognized;
         self.spans.resize(first_file, None);
         self.spans.extend(other.spans);
     }
@@ -190,14 +190,14 @@ impl Summary {
 
     /// Returns the number of events at WARN or above that have a code or a notice.
     #[must_use]
-    pub fn recognised(&self) -> u64 {
-        self.recognised
+    pub fn recognized(&self) -> u64 {
+        self.recognized
     }
 
     /// Returns the number of lines at WARN or above that have no code or notice.
     #[must_use]
-    pub fn unrecognised(&self) -> u64 {
-        self.unrecognised
+    pub fn unrecognized(&self) -> u64 {
+        self.unrecognized
     }
 
     /// Returns the time range of the logs. The range uses the logs' time zone if they all share
@@ -238,13 +238,13 @@ struct Counter<'a> {
 }
 
 impl<'a> Counter<'a> {
-    fn recognised(&mut self, event: Range<usize>, level: Level, findings: &[Finding]) {
+    fn recognized(&mut self, event: Range<usize>, level: Level, findings: &[Finding]) {
         let Some((best, rest)) = findings.split_first() else {
             return;
         };
         let (options, start) = (self.options, event.start);
         let event = &self.block.buffer[self.block.range.start..][event];
-        self.summary.recognised += u64::from(level >= Level::Warning);
+        self.summary.recognized += u64::from(level >= Level::Warning);
         let only = options.only.as_deref();
         if only.is_some_and(|word| !is_selected(word, best.meaning)) {
             return;
@@ -265,9 +265,9 @@ impl<'a> Counter<'a> {
         }
     }
 
-    fn unrecognised(&mut self, start: usize, header: &Header) {
+    fn unrecognized(&mut self, start: usize, header: &Header) {
         let (options, level) = (self.options, header.level);
-        self.summary.unrecognised += 1;
+        self.summary.unrecognized += 1;
         let only = options.only.as_deref();
         if only.is_some_and(|word| word != level.name()) {
             return;

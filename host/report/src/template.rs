@@ -1,4 +1,4 @@
-//! Groups unrecognised lines into templates with the Drain algorithm (He et al., ICWS 2017).
+//! Groups unrecognized lines into templates with the Drain algorithm (He et al., ICWS 2017).
 //!
 //! A line is compared only with templates that have the same level, word count and first word. The
 //! line is assigned to the most similar template, and the words that differ become wildcards.
@@ -24,7 +24,7 @@ const MAX_WORDS: usize = 32;
 const MAX_TEMPLATES: usize = 256;
 const MAX_CACHED: usize = 4096;
 
-/// A group of similar lines at WARN or above that derrno does not recognise.
+/// A group of similar lines at WARN or above that derrno does not recognize.
 #[derive(Clone)]
 pub(crate) struct Template {
     /// The level at which the lines were logged.

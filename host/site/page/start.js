@@ -1,5 +1,5 @@
 // The start page. This script searches code names. It passes log lines and files to the worker, which runs the
-// recogniser as WebAssembly.
+// recognizer as WebAssembly.
 const $ = (id) => document.getElementById(id);
 const [line, answer, names] = ["line", "answer", "names"].map($);
 const all = codes.split("\n").map((text) => ({ text: text.toLowerCase(), fields: text.split("\t") }));
@@ -97,7 +97,7 @@ function start() {
   const source = URL.createObjectURL(new Blob([tool.worker], { type: "text/javascript" }));
   worker = new Worker(source);
   worker.onmessage = ({ data }) => handlers[data.type](data);
-  worker.onerror = (error) => handlers.failed({ why: `The recogniser failed: ${error.message}. Reload the page.` });
+  worker.onerror = (error) => handlers.failed({ why: `The recognizer failed: ${error.message}. Reload the page.` });
   worker.postMessage({ wasm: tool.wasm });
 }
 

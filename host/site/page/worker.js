@@ -1,4 +1,4 @@
-// Runs the recogniser in a worker, which has no network access.
+// Runs the recognizer in a worker, which has no network access.
 const files = new FileReaderSync();
 let wasm, file, at, before, of, last;
 
@@ -45,7 +45,7 @@ function scan(all, now) {
 }
 
 onmessage = ({ data }) => {
-  const cannot = (error) => postMessage({ type: "failed", why: `This browser cannot run the recogniser: ${error.message}` });
+  const cannot = (error) => postMessage({ type: "failed", why: `This browser cannot run the recognizer: ${error.message}` });
   if (data.wasm) start(data.wasm).catch(cannot);
   else if (data.files) scan(data.files, data.now);
   else if (data.page) postMessage({ type: "page", html: text(wasm.page()) });

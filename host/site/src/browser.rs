@@ -1,7 +1,7 @@
 //! Explains lines and scans logs for the start page's worker, `page/worker.js`.
 
 use derrno_codes::{Answer, words};
-use derrno_text::{Meaning, recognise};
+use derrno_text::{Meaning, recognize};
 use maud::{Markup, html};
 
 use crate::answer::{causes, sentences, steps};
@@ -14,7 +14,7 @@ pub fn explain(text: &str) -> String {
     if let Ok(code) = text.parse() {
         return full(Meaning::Status(code), &Answer::for_code(code)).into_string();
     }
-    let found = recognise(text.as_bytes());
+    let found = recognize(text.as_bytes());
     let Some((best, others)) = found.split_first() else {
         return html! { p.none { "No known error code or message was found in this line." } }
             .into_string();

@@ -1,4 +1,4 @@
-//! The catalogue as a static site, which `make site` generates. The start page runs this crate as
+//! The catalog as a static site, which `make site` generates. The start page runs this crate as
 //! WebAssembly, so an explanation of a log line looks the same as a code's reference page.
 
 mod answer;

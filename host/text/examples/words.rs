@@ -4,7 +4,7 @@ use std::io::Write;
 
 fn main() -> std::io::Result<()> {
     let mut out = std::io::stdout().lock();
-    derrno_text::Recogniser::shared()
+    derrno_text::Recognizer::shared()
         .literals()
         .try_for_each(|literal| writeln!(out, "{literal}"))
 }

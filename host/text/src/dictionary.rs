@@ -90,7 +90,7 @@ impl Dictionary {
         }
     }
 
-    /// Returns the literals of the scanner's prefilter; see `Recogniser::literals`. The flag is
+    /// Returns the literals of the scanner's prefilter; see `Recognizer::literals`. The flag is
     /// `true` for a key such as `rc`, which matters only if a number follows.
     pub(crate) fn triggers(&self) -> Vec<(String, bool)> {
         let mut triggers = Vec::from(ESCAPES.map(|escape| (escape.to_owned(), false)));

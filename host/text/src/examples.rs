@@ -7,7 +7,7 @@ use derrno::{Domain, Status};
 use toml::{Table, Value};
 
 use crate::finding::{Finding, Meaning, Origin};
-use crate::recognise::Recogniser;
+use crate::recognize::Recognizer;
 
 fn array<'a>(table: &'a Value, key: &str) -> &'a [Value] {
     table
@@ -63,10 +63,10 @@ fn each_example_is_matched_by_its_own_pattern_first() {
             let Some(example) = string(entry, "example") else {
                 return;
             };
-            let found = Recogniser::shared().recognise(example.as_bytes());
+            let found = Recognizer::shared().recognize(example.as_bytes());
             // Compare only every eighth example, to keep the test fast.
             if count % 8 == 0 {
-                let single = Recogniser::for_line(example.as_bytes()).recognise(example.as_bytes());
+                let single = Recognizer::for_line(example.as_bytes()).recognize(example.as_bytes());
                 assert_eq!(
                     single, found,
                     "the single-line index and the full index disagree: {example}"

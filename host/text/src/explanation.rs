@@ -29,7 +29,7 @@ impl Finding {
     ///
     /// ```
     /// let line = "INSERT INTO jobs failed: leadership lost (10506)";
-    /// let found = derrno_text::recognise(line.as_bytes());
+    /// let found = derrno_text::recognize(line.as_bytes());
     /// let answer = found[0].answer(&found[1..], line);
     /// assert_eq!(answer.write, "If this was a write, it may have been applied.");
     /// ```

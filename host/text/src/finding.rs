@@ -140,7 +140,7 @@ pub(crate) enum Origin {
     Text(usize),
     /// A name form, by its index in the group.
     Name(usize),
-    /// A rule built into the recogniser.
+    /// A rule built into the recognizer.
     BuiltIn,
 }
 

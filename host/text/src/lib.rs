@@ -1,18 +1,18 @@
 //! Finds derrno's error codes in log lines.
 //!
 //! Errors are usually available only as text, such as a wrapped Go error, a Java exception or a
-//! server log line. [`recognise`] finds the codes in such a line, and reports the position,
+//! server log line. [`recognize`] finds the codes in such a line, and reports the position,
 //! evidence and confidence of each.
 //!
 //! ```
-//! use derrno_text::{Evidence, Confidence, recognise};
+//! use derrno_text::{Evidence, Confidence, recognize};
 //!
 //! let line = b"exec: database is locked (code 517)";
-//! let best = &recognise(line)[0];
+//! let best = &recognize(line)[0];
 //! assert_eq!(best.code().unwrap().to_string(), "sqlite:517 SQLITE_BUSY_SNAPSHOT");
 //! assert_eq!((best.evidence, best.confidence), (Evidence::ExtendedNumber, Confidence::Sure));
 //!
-//! assert!(recognise(b"ssh: Could not resolve hostname zk1: no such host").is_empty());
+//! assert!(recognize(b"ssh: Could not resolve hostname zk1: no such host").is_empty());
 //! ```
 //!
 //! Evidence is ranked from most to least specific: extended number, number, name, message text,
@@ -45,7 +45,7 @@ mod number_formats;
 mod phrases;
 mod platform;
 mod readers;
-mod recognise;
+mod recognize;
 mod row_texts;
 mod scan;
 mod sentences;
@@ -63,6 +63,6 @@ mod generated {
 pub use event::last_event;
 pub use finding::{Confidence, Evidence, Finding, Meaning};
 pub use notice::Notice;
-pub use recognise::{Recogniser, recognise};
+pub use recognize::{Recognizer, recognize};
 pub use scan::Scanner;
 pub use time::{Time, time};

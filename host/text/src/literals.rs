@@ -324,11 +324,11 @@ mod tests {
     use aho_corasick::AhoCorasick;
 
     use super::*;
-    use crate::recognise::Recogniser;
+    use crate::recognize::Recognizer;
 
     #[test]
     fn the_search_agrees_with_aho_corasick() {
-        let mut all: Vec<_> = Recogniser::shared().literals().map(str::to_owned).collect();
+        let mut all: Vec<_> = Recognizer::shared().literals().map(str::to_owned).collect();
         all.extend(["q7", "q7x", "7xq7", "q7xq7"].map(str::to_owned));
         let literals = Literals::new(all.clone());
         let automaton = AhoCorasick::builder()

@@ -1,7 +1,7 @@
 //! Matches a whole error message against the `text` column of a table.
 //!
 //! [`Status::with_text`](derrno::Status::with_text) accepts only wordings that are safe to act on.
-//! The log analyser only explains a message, so it also accepts a text that begins with a
+//! The log analyzer only explains a message, so it also accepts a text that begins with a
 //! placeholder.
 
 use derrno::{Row, Table};

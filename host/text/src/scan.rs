@@ -6,13 +6,13 @@ use crate::event::{TimestampCache, event_span};
 use crate::finding::{Confidence, Finding};
 use crate::literals::Literals;
 use crate::number_formats::has_number;
-use crate::recognise::Recogniser;
+use crate::recognize::Recognizer;
 
 /// Finds the log events that contain a code or a known message. Build one `Scanner` and share it
 /// between threads.
 pub struct Scanner {
     literals: Literals,
-    recogniser: &'static Recogniser,
+    recognizer: &'static Recognizer,
 }
 
 impl Default for Scanner {
@@ -22,13 +22,13 @@ impl Default for Scanner {
 }
 
 impl Scanner {
-    /// Builds the index of [`Recogniser::literals`].
+    /// Builds the index of [`Recognizer::literals`].
     #[must_use]
     pub fn new() -> Scanner {
-        let recogniser = Recogniser::shared();
+        let recognizer = Recognizer::shared();
         Scanner {
-            literals: Literals::new(recogniser.literals().map(str::to_owned).collect()),
-            recogniser,
+            literals: Literals::new(recognizer.literals().map(str::to_owned).collect()),
+            recognizer,
         }
     }
 
@@ -87,7 +87,7 @@ impl Scanner {
     /// started. The callback returns the offset at which to resume.
     fn for_each_trigger(&self, block: &[u8], mut on_match: impl FnMut(usize, usize) -> usize) {
         let mut from = 0;
-        let triggers = self.recogniser.triggers();
+        let triggers = self.recognizer.triggers();
         while let Some(rest) = block.get(from..)
             && let Some(at) = self
                 .literals
@@ -98,7 +98,7 @@ impl Scanner {
     }
 
     fn likely_findings(&self, block: &[u8], line: Range<usize>) -> Option<Vec<Finding>> {
-        let found = self.recogniser.recognise(block.get(line)?);
+        let found = self.recognizer.recognize(block.get(line)?);
         found
             .first()
             .is_some_and(|best| best.confidence <= Confidence::Likely)

@@ -2,10 +2,10 @@
 
 use derrno::{Domain, Effect, Facts, Status};
 use derrno_codes::{Answer, Platform};
-use derrno_text::Recogniser;
+use derrno_text::Recognizer;
 
 fn answer(line: &str) -> (Option<Status>, Answer) {
-    let found = Recogniser::shared().recognise(line.as_bytes());
+    let found = Recognizer::shared().recognize(line.as_bytes());
     let best = found
         .first()
         .unwrap_or_else(|| panic!("nothing found in: {line}"));
@@ -197,14 +197,14 @@ fn fields_that_a_remote_party_controls_yield_no_finding() {
             .map(|template| template.replace('@', injected))
         {
             assert_eq!(
-                Recogniser::shared().recognise(line.as_bytes()),
+                Recognizer::shared().recognize(line.as_bytes()),
                 [],
                 "{line}"
             );
         }
     }
     assert_eq!(
-        Recogniser::shared().recognise(b"fetched https://a.test/SQLITE_CORRUPT?b=1"),
+        Recognizer::shared().recognize(b"fetched https://a.test/SQLITE_CORRUPT?b=1"),
         []
     );
 }
@@ -391,7 +391,7 @@ fn a_platforms_cause_is_certain_only_if_the_line_shows_the_platform() {
 fn a_failure_to_load_the_database_is_not_a_lost_connection() {
     let line = "FATAL [main:QuorumPeer@400] - Unable to load database on disk \n\
                 Caused by: java.io.IOException: Unreasonable length = 6559049";
-    let found = Recogniser::shared().recognise(line.as_bytes());
+    let found = Recognizer::shared().recognize(line.as_bytes());
     assert!(!found.is_empty());
     assert!(found.iter().all(|finding| finding.code().is_none()));
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use derrno_text::{Confidence, Recogniser, Scanner, last_event, time};
+use derrno_text::{Confidence, Recognizer, Scanner, last_event, time};
 use toml::Value;
 
 /// Lines that may follow the first line of an event.
@@ -97,7 +97,7 @@ fn scan_and_explain_agree_on_every_event() {
             event.start,
             "{text}"
         );
-        let found = Recogniser::shared().recognise(text.as_bytes());
+        let found = Recognizer::shared().recognize(text.as_bytes());
         if found
             .first()
             .is_some_and(|best| best.confidence <= Confidence::Likely)

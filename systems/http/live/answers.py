@@ -1,7 +1,7 @@
 """Provokes error responses with and without an nginx proxy, and checks whether each write was
 applied.
 
-Two origin servers share a table of keys, and the path selects their behaviour. nginx either never
+Two origin servers share a table of keys, and the path selects their behavior. nginx either never
 retries or, as it does by default, fails over to the second server. Arguments: a directory and a
 port for nginx.
 """

@@ -76,7 +76,7 @@ class Client:
         LIB.memcached_behavior_set(self.handle, behavior, ctypes.c_uint64(value))
 
     def code(self, number):
-        """Returns the code for a number, and checks that the recogniser finds the same code in the
+        """Returns the code for a number, and checks that the recognizer finds the same code in the
         error message.
         """
         code = derrno.Code("memcached", number)

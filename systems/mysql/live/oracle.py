@@ -1,4 +1,4 @@
-"""Provokes the MySQL errors whose code or rollback behaviour differs from that of MariaDB.
+"""Provokes the MySQL errors whose code or rollback behavior differs from that of MariaDB.
 
 Each error occurs in a transaction that has already performed a write.
 

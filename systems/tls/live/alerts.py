@@ -2,7 +2,7 @@
 applied.
 
 The server uses Python's ssl module, and treats each line as a request that it applies and answers.
-Plaintext alerts are decoded from their raw bytes, and encrypted alerts are recognised from
+Plaintext alerts are decoded from their raw bytes, and encrypted alerts are recognized from
 OpenSSL's error text. Argument: a directory for keys.
 """
 
@@ -83,7 +83,11 @@ class Server:
             secure.sendall(b"done\n")
 
 
-def recognised(what, error, number, facts=None):
+def wait(what, event):
+    assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
+
+
+def recognized(what, error, number, facts=None):
     """Prints and returns the code recognized in OpenSSL's error text."""
     code = scenario.recognize(str(error))
     assert code.domain == "tls_alert" and code.native == number, (
@@ -108,7 +112,7 @@ def refused(what, server, ssl_context, number, line=b"pay 1\n"):
         response = link.recv(100)
         raise AssertionError(f"{what}: no alert but {response}")
     except ssl.SSLError as error:
-        code = recognised(what, error, number)
+        code = recognized(what, error, number)
     link.close()
     wait("the server is done with the connection", server.over)
     server.over.clear()
@@ -141,7 +145,7 @@ def in_the_clear(what, server, ssl_context, number, name="x"):
         answer = wire.tls(data)
     assert answer.status == "failed" and answer.length == 7 and answer.closes, (what, data)
     assert answer.code.native == number, f"{what}: {answer.code}"
-    recognised(what, response, number, derrno.Fact.NOT_SENT)
+    recognized(what, response, number, derrno.Fact.NOT_SENT)
 
 
 def certificates():
@@ -237,7 +241,7 @@ def tampered():
                 incoming.write(link.recv(65536))
             except ssl.SSLError as error:
                 response = error
-        code = recognised(f"a bit is changed in {what}", response, 20)
+        code = recognized(f"a bit is changed in {what}", response, 20)
         link.close()
         wait("the server is done with the connection", server.over)
         scenario.effect_seen(code, line in server.lines)

@@ -67,7 +67,7 @@ try {
   }
   closeSync(file);
   await page.goto(at);
-  await page.locator("#line").fill("warm"); // load the recogniser before timing starts
+  await page.locator("#line").fill("warm"); // load the recognizer before timing starts
   await answer.locator(".none").waitFor();
   const start = performance.now();
   await page.locator("#files").setInputFiles(log);

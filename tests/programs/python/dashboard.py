@@ -23,7 +23,7 @@ board = json.loads(pathlib.Path(board).read_text())
 
 
 def assert_subset(part, whole, at=""):
-    """Fails if the SDK dropped or changed a field, which Grafana then would not recognise."""
+    """Fails if the SDK dropped or changed a field, which Grafana then would not recognize."""
     if isinstance(part, dict) and isinstance(whole, dict):
         for key, value in part.items():
             assert key in whole, f"Grafana has no field {at}.{key}"

@@ -1,5 +1,5 @@
 """Tests `derrno.from_error` with exceptions and invalid input. Prints the number of client
-exception classes that are recognised.
+exception classes that are recognized.
 
 The live scenarios cover exceptions caused by real servers.
 """

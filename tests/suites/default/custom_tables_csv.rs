@@ -77,8 +77,8 @@ fn an_invalid_cell_is_rejected_at_its_line() {
         ),
         (HEAD.to_owned(), "1: the file has no rows"),
         (
-            with("colour", "red"),
-            "1: unknown column `colour`; use domain, domain_number,",
+            with("color", "red"),
+            "1: unknown column `color`; use domain, domain_number,",
         ),
         (with("effect,effect", ","), "1: duplicate column `effect`"),
         (

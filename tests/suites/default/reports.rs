@@ -3,7 +3,7 @@
 
 use derrno::Status;
 use derrno_tests::workspace::root;
-use derrno_text::{Finding, Meaning, recognise};
+use derrno_text::{Finding, Meaning, recognize};
 
 /// Returns everything that is reported about an event: the answer, its causes and all codes.
 fn report(found: &[Finding], event: &str) -> String {
@@ -26,7 +26,7 @@ fn real_reports_get_their_code_or_notice_and_their_cause() {
     for record in reader.records() {
         let record = record.unwrap();
         let [event, code, notice, cause, never] = std::array::from_fn(|column| &record[column]);
-        let found = recognise(event.as_bytes());
+        let found = recognize(event.as_bytes());
         let report = report(&found, event);
         let mut fail = |problem: String| wrong.push(format!("{event}\n{problem}, in:\n{report}"));
 

@@ -11,7 +11,7 @@ use derrno_codegen::tables::{self, UNKNOWN};
 use derrno_codes::{Definition, Domain, RowDecl};
 use derrno_tests::workspace::{root, run, scratch};
 
-/// Returns a domain with the given numbers, in which neighbouring codes have different verdicts.
+/// Returns a domain with the given numbers, in which neighboring codes have different verdicts.
 fn domain(name: &'static str, natives: impl IntoIterator<Item = i32>, primary: i32) -> Definition {
     let mut natives: Vec<i32> = natives.into_iter().collect();
     natives.sort_unstable();

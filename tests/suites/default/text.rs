@@ -1,4 +1,4 @@
-//! Tests the recogniser on typical log lines, on each client's error messages in that client's
+//! Tests the recognizer on typical log lines, on each client's error messages in that client's
 //! output formats, and on binary input.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,7 +7,7 @@ use derrno::codes::sqlite;
 use derrno::{Domain, Row, Status};
 use derrno_codes::{Answer, Client};
 use derrno_tests::workspace::root;
-use derrno_text::{Confidence, Finding, Meaning, Scanner, recognise};
+use derrno_text::{Confidence, Finding, Meaning, Scanner, recognize};
 
 fn code(text: &str) -> Status {
     text.parse()
@@ -33,7 +33,7 @@ fn sample_lines_get_their_expected_codes() {
     let mut lines = 0;
     for line in reader.records() {
         let line = line.expect("a valid CSV record");
-        let found = recognise(line[0].as_bytes());
+        let found = recognize(line[0].as_bytes());
         lines += 1;
         let matches = match &line[1] {
             "-" => found.is_empty(),
@@ -99,7 +99,7 @@ fn scanning_a_column_matches_scanning_each_line() {
 }
 
 #[test]
-fn every_code_is_recognised_in_derrnos_own_format() {
+fn every_code_is_recognized_in_derrnos_own_format() {
     let rows = Domain::ALL
         .iter()
         .filter_map(|domain| domain.table())
@@ -109,7 +109,7 @@ fn every_code_is_recognised_in_derrnos_own_format() {
         .filter(|code| !code.verdict().is_ok())
     {
         let line = format!("x failed: {code} (y)");
-        let found = recognise(line.as_bytes());
+        let found = recognize(line.as_bytes());
         assert_eq!(
             found.first().and_then(Finding::code),
             Some(code),
@@ -129,7 +129,7 @@ fn generic_leadership_text_is_only_possible_without_a_system_name() {
         "shard 7: not leader",
         "job 9: leadership lost",
     ] {
-        let found = recognise(line.as_bytes());
+        let found = recognize(line.as_bytes());
         assert!(
             found
                 .iter()
@@ -141,7 +141,7 @@ fn generic_leadership_text_is_only_possible_without_a_system_name() {
         "k3s[7]: begin transaction: not leader",
         "lxd.daemon[7]: commit: leadership lost",
     ] {
-        let found = recognise(line.as_bytes());
+        let found = recognize(line.as_bytes());
         assert_eq!(
             found.first().map(|first| first.confidence),
             Some(Confidence::Likely),
@@ -149,20 +149,20 @@ fn generic_leadership_text_is_only_possible_without_a_system_name() {
         );
     }
     // A program that embeds a system also has error numbers of its own.
-    assert_eq!(recognise(b"lxd: instance stopped, error code=5"), []);
+    assert_eq!(recognize(b"lxd: instance stopped, error code=5"), []);
 }
 
 /// If several codes can wrap the same cause, the cause's message alone does not identify the code.
 #[test]
 fn cause_without_its_code_number_is_not_certain() {
-    let found = recognise(b"nats: error: stream store EOF");
+    let found = recognize(b"nats: error: stream store EOF");
     assert!(
         found
             .iter()
             .all(|finding| finding.confidence >= Confidence::Likely),
         "{found:?}"
     );
-    let numbered = recognise(b"nats: error: stream store EOF (10057)");
+    let numbered = recognize(b"nats: error: stream store EOF (10057)");
     assert_eq!(numbered[0].confidence, Confidence::Sure, "{numbered:?}");
 }
 
@@ -424,7 +424,7 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
 }
 
 #[test]
-fn every_client_text_is_recognised_in_each_format() {
+fn every_client_text_is_recognized_in_each_format() {
     let mut counts: BTreeMap<(Client, &str), [usize; 2]> = BTreeMap::new();
     let (mut missed, mut wrapped) = (Vec::new(), BTreeSet::new());
     for table in Domain::ALL.iter().filter_map(|domain| domain.table()) {
@@ -449,7 +449,7 @@ fn every_client_text_is_recognised_in_each_format() {
                         found == code || found.with_context_number(0) == code && is_specific
                     };
                     let hit = |line: &str| {
-                        recognise(line.as_bytes())
+                        recognize(line.as_bytes())
                             .iter()
                             .any(|finding| finding.code().is_some_and(is_right))
                     };
@@ -467,7 +467,7 @@ fn every_client_text_is_recognised_in_each_format() {
                     if form == "wrapped" && is_named() {
                         wrapped.insert([client.name().to_owned(), text.to_owned()]);
                     } else {
-                        let found = codes(&recognise(line.as_bytes()));
+                        let found = codes(&recognize(line.as_bytes()));
                         let message =
                             format!("{client:?} {form}: {line}: expected {code}, found {found:?}");
                         missed.push((client, form.is_empty() && is_named(), message));
@@ -515,7 +515,7 @@ fn every_client_text_is_recognised_in_each_format() {
         .collect();
     assert!(
         new.is_empty(),
-        "not recognised inside another message, and missing from tests/data/text/everyday.csv:\n{}",
+        "not recognized inside another message, and missing from tests/data/text/everyday.csv:\n{}",
         new.join("\n")
     );
     let stale: Vec<_> = listed
@@ -524,7 +524,7 @@ fn every_client_text_is_recognised_in_each_format() {
         .collect();
     assert!(
         stale.is_empty(),
-        "these are now recognised; remove them from tests/data/text/everyday.csv:\n{}",
+        "these are now recognized; remove them from tests/data/text/everyday.csv:\n{}",
         stale.join("\n")
     );
 }
@@ -532,7 +532,7 @@ fn every_client_text_is_recognised_in_each_format() {
 #[test]
 fn span_refers_to_the_original_escaped_line() {
     let line = r#"{"log":"\u001b[31mfailed\u001b[0m\npq: relation \"orders\" does not exist\n"}"#;
-    let span = recognise(line.as_bytes())[0].span.clone();
+    let span = recognize(line.as_bytes())[0].span.clone();
     assert!(
         line[span.clone()].ends_with(r#"relation \"orders\" does not exist"#),
         "{}",
@@ -554,14 +554,14 @@ fn binary_and_truncated_input_does_not_panic() {
         b"-ERR '",
         b"NATS/1.0 ",
     ] {
-        let _ = recognise(bytes);
+        let _ = recognize(bytes);
     }
-    let _ = recognise(&random);
+    let _ = recognize(&random);
     // Try every prefix and suffix of a line, so that each format is truncated at every position.
     let line = b"zk retcode=-7 KeeperErrorCode = NoNode NATS/1.0 409 x -ERR 'x' {\"code\":\"time_out\"} (code 5) SQLITE_BUSY (517)";
     for cut in 0..line.len() {
-        let _ = recognise(&line[..cut]);
-        let _ = recognise(&line[cut..]);
+        let _ = recognize(&line[..cut]);
+        let _ = recognize(&line[cut..]);
     }
 }
 
@@ -570,7 +570,7 @@ fn code_at_the_end_of_a_long_line_has_the_right_span() {
     let mut line = b"zookeeper ".repeat(7_000_000);
     let start = line.len();
     line.extend_from_slice(b"KeeperErrorCode = NodeExists for /x");
-    let found = recognise(&line);
+    let found = recognize(&line);
     let best = found.first().expect("a finding");
     assert_eq!(best.code(), Some(Status::new(Domain::ZOOKEEPER, -110)));
     assert_eq!(best.span.start, start);
@@ -644,7 +644,7 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
                     escaped(&format!("{{\"msg\":\"failed\\n{quoted}\"}}"))
                 ),
             ] {
-                let found = recognise(wrapped.as_bytes());
+                let found = recognize(wrapped.as_bytes());
                 let best = found.first().map(Finding::code);
                 let matches = best.is_some_and(|best| match (best, expected) {
                     (Some(best), Some(expected)) => {
@@ -681,7 +681,7 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
 
 /// Log lines from unsupported software must not be reported as errors of a supported system.
 #[test]
-fn lines_from_other_software_are_not_recognised() {
+fn lines_from_other_software_are_not_recognized() {
     let corpus = derrno_tests::workspace::read("tests/data/text/foreign.log");
     let mut wrong = Vec::new();
     for line in corpus.lines().flat_map(|line| {
@@ -690,7 +690,7 @@ fn lines_from_other_software_are_not_recognised() {
             format!("Nov 26 00:05:35 host program[77]: {line}"),
         ]
     }) {
-        let found = recognise(line.as_bytes());
+        let found = recognize(line.as_bytes());
         if found
             .first()
             .is_some_and(|best| best.confidence != Confidence::Possible)

@@ -13,7 +13,7 @@ use derrno_tests::workspace::{missing, node_modules, prepared, python, root, run
 use crate::fact::{Compared, Fact};
 
 /// Returns a domain's codes as the `domain,code` lines that the query programs read. A code
-/// includes its status if the client's behaviour depends on the status.
+/// includes its status if the client's behavior depends on the status.
 pub(crate) fn code_list(domain: Domain) -> String {
     let codes: BTreeSet<String> = table(domain)
         .rows()

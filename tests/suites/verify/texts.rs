@@ -1,4 +1,4 @@
-//! Checks the recogniser's message texts against Debian's gettext catalogues and the C library.
+//! Checks the recognizer's message texts against Debian's gettext catalogs and the C library.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,9 +39,9 @@ fn c_library_contains_no_client_texts_or_notes() {
     assert!(found.is_empty(), "in libderrno.so: {found:?}");
 }
 
-/// Reads a gettext catalogue as a map from English texts to translations, with `{x}` for each
+/// Reads a gettext catalog as a map from English texts to translations, with `{x}` for each
 /// placeholder.
-fn catalogue(path: &str) -> BTreeMap<String, String> {
+fn catalog(path: &str) -> BTreeMap<String, String> {
     let path = unpacked(path);
     let bytes = std::fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     let number =
@@ -49,7 +49,7 @@ fn catalogue(path: &str) -> BTreeMap<String, String> {
     assert_eq!(
         number(0),
         0x9504_12de,
-        "{} is not a catalogue",
+        "{} is not a catalog",
         path.display()
     );
     let text =
@@ -77,7 +77,7 @@ fn catalogue(path: &str) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// Replaces each placeholder in a row's text with `{x}`, to match [`catalogue`].
+/// Replaces each placeholder in a row's text with `{x}`, to match [`catalog`].
 fn normalize_placeholders(text: &str) -> String {
     let (mut filled, mut rest) = (String::new(), text);
     while let Some((literal, tail)) = rest.split_once('{') {
@@ -88,13 +88,13 @@ fn normalize_placeholders(text: &str) -> String {
     filled + rest
 }
 
-/// Compares the translations of strerror and PostgreSQL messages with Debian's catalogues.
+/// Compares the translations of strerror and PostgreSQL messages with Debian's catalogs.
 #[test]
-fn translations_match_the_catalogues() {
+fn translations_match_the_catalogs() {
     let mut table = BTreeSet::new();
     for language in ["de", "es", "fr", "ja", "ru", "zh_CN"] {
         let of = |name: &str| {
-            catalogue(&format!(
+            catalog(&format!(
                 "usr/share/locale/{language}/LC_MESSAGES/{name}.mo"
             ))
         };
@@ -104,7 +104,7 @@ fn translations_match_the_catalogues() {
             .filter_map(|domain| domain.table())
         {
             for row in row.rows().filter(|row| !row.verdict().is_ok()) {
-                let catalogue = if row.status().domain() == Domain::SQLSTATE {
+                let catalog = if row.status().domain() == Domain::SQLSTATE {
                     &postgres
                 } else {
                     &libc
@@ -116,13 +116,13 @@ fn translations_match_the_catalogues() {
                 {
                     let english = normalize_placeholders(text);
                     // A single word is too generic to be matched.
-                    let translated = catalogue.get(&english).filter(|text| **text != english);
+                    let translated = catalog.get(&english).filter(|text| **text != english);
                     if let Some(text) =
                         translated.filter(|text| text.contains(' ') || !text.is_ascii())
                     {
                         let code = row.status().to_string();
                         let code = code.split(' ').next().unwrap_or_default();
-                        // The recogniser matches only the first line of a multi-line message.
+                        // The recognizer matches only the first line of a multi-line message.
                         table.insert(format!(
                             "{code}\t{}",
                             text.lines().next().unwrap_or_default()
@@ -157,12 +157,12 @@ fn translations_match_the_catalogues() {
     );
 }
 
-/// Every text in sentences.tsv must be in PostgreSQL's catalogues, and must have the same SQLSTATE
+/// Every text in sentences.tsv must be in PostgreSQL's catalogs, and must have the same SQLSTATE
 /// as in the rows.
 #[test]
-fn postgresql_texts_match_its_catalogues() {
+fn postgresql_texts_match_its_catalogs() {
     let of =
-        |name: &str| catalogue(&format!("usr/share/locale/de/LC_MESSAGES/{name}.mo")).into_keys();
+        |name: &str| catalog(&format!("usr/share/locale/de/LC_MESSAGES/{name}.mo")).into_keys();
     // An entry with a plural form contains both forms, separated by a NUL.
     let singular = |text: String| text.split('\0').next().unwrap_or_default().to_owned();
     let known: BTreeSet<_> = of("postgres-15")
@@ -182,7 +182,7 @@ fn postgresql_texts_match_its_catalogues() {
         .collect();
     assert!(
         unknown.is_empty(),
-        "not in the catalogues of PostgreSQL 15: {unknown:#?}"
+        "not in the catalogs of PostgreSQL 15: {unknown:#?}"
     );
     let mut compared = 0;
     for row in Domain::SQLSTATE

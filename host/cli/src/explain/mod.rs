@@ -12,7 +12,7 @@ use std::io::{IsTerminal, Read, Write};
 use anstyle::Style;
 use derrno::{Domain, Facts, Kind, Status};
 use derrno_codes::{Answer, Client};
-use derrno_text::{Confidence, Finding, Meaning, recognise};
+use derrno_text::{Confidence, Finding, Meaning, recognize};
 use serde_json::json;
 
 pub(crate) use causes::{width, wrapped};
@@ -297,7 +297,7 @@ fn found(domain: Option<Domain>, text: &str) -> Vec<Candidate> {
         meaning: finding.meaning,
         finding: Some(finding),
     };
-    recognise(quoted.as_bytes())
+    recognize(quoted.as_bytes())
         .into_iter()
         .filter(|one| of_domain(one.code()))
         .map(candidate)

@@ -19,7 +19,7 @@ const INDENT: usize = 10;
 const LABEL_WIDTH: usize = 10;
 /// Log text is not shortened below this width. It is better to wrap than to cut off the error.
 const MIN_LINE_WIDTH: usize = 60;
-/// The maximum number of unrecognised-line templates to print in text and JSON output,
+/// The maximum number of unrecognized-line templates to print in text and JSON output,
 /// respectively.
 const TEXT_TEMPLATES: usize = 10;
 const JSON_TEMPLATES: usize = 100;
@@ -175,7 +175,7 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     let summary = log.summary();
     for Row { title, tally, seen } in summary.rows(JSON_TEMPLATES) {
         let what = match seen {
-            None => json!({ "type": "unrecognised", "template": title }),
+            None => json!({ "type": "unrecognized", "template": title }),
             Some(seen) => {
                 let details = json!({
                     "type": "code", "message": seen.answer.to_string(), "sure": seen.sure,
@@ -199,7 +199,7 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
         .map(|failure| json!({ "file": failure.file, "error": failure.error }));
     let totals = json!({
         "type": "summary", "files": log.files().len(), "lines": log.lines(), "bytes": log.bytes(), "events": log.found(),
-        "recognised": summary.recognised(), "unrecognised": summary.unrecognised(),
+        "recognized": summary.recognized(), "unrecognized": summary.unrecognized(),
         "masked": summary.masked(), "failed": failed.collect::<Value>(),
         "files_without_zone": log.files_without_zone(),
     });
@@ -272,14 +272,14 @@ fn metrics(log: &Log<'_>, out: &mut impl Write) -> io::Result<()> {
     }
     for (name, help, count) in [
         (
-            "recognised",
-            "Events at level WARN or above that were recognised.",
-            summary.recognised(),
+            "recognized",
+            "Events at level WARN or above that were recognized.",
+            summary.recognized(),
         ),
         (
-            "unrecognised",
-            "Lines at level WARN or above that were not recognised.",
-            summary.unrecognised(),
+            "unrecognized",
+            "Lines at level WARN or above that were not recognized.",
+            summary.unrecognized(),
         ),
         ("lines", "Lines read.", log.lines()),
         ("bytes", "Bytes read.", log.bytes()),

@@ -268,7 +268,7 @@ fn an_argument_that_is_not_understood_is_a_usage_error() {
 }
 
 #[test]
-fn colours_are_used_only_on_a_terminal_or_on_request() {
+fn colors_are_used_only_on_a_terminal_or_on_request() {
     let with = |name: &str| {
         let output = derrno(&["explain", "-101"])
             .env(name, "1")

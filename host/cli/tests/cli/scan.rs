@@ -126,9 +126,9 @@ fn a_stack_trace_is_one_event_with_the_code_of_its_root_cause() {
 }
 
 #[test]
-fn colour_codes_are_stripped() {
+fn color_codes_are_stripped() {
     let log = file(
-        "colours.log",
+        "colors.log",
         b"\x1b[1;31mERROR\x1b[0m exec: \x1b[1mdatabase is locked\x1b[0m\n",
     );
     let (out, _) = scanned(&["scan", log.to_str().expect("text")]);

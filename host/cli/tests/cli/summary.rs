@@ -72,7 +72,7 @@ fn report(name: &str, log: &str) -> Value {
 }
 
 #[test]
-fn unrecognised_errors_are_counted_and_shown() {
+fn unrecognized_errors_are_counted_and_shown() {
     let mut first = line(0, "INFO starting with no ERROR");
     first.extend((1..=6).map(|n| line(n, &format!("WARN [pool-{n}] pump {n} is running dry"))));
     // The level is on the first line of the event, and the code is on the second.
@@ -87,13 +87,13 @@ fn unrecognised_errors_are_counted_and_shown() {
 
     let scan = Scan::new(&[], &files);
     let summary = scan.summary();
-    assert_eq!([&summary["recognised"], &summary["unrecognised"]], [1, 8]);
+    assert_eq!([&summary["recognized"], &summary["unrecognized"]], [1, 8]);
     assert_eq!(
         [&summary["first"], &summary["last"]],
         ["2026-11-01 00:00:00", "2026-11-01 00:01:30"]
     );
     let templates: Value = scan
-        .all("unrecognised")
+        .all("unrecognized")
         .iter()
         .map(|one| json!([one["template"], one["count"], one["examples"][0]["line"]]))
         .collect();
@@ -104,7 +104,7 @@ fn unrecognised_errors_are_counted_and_shown() {
 
     assert!(output(&[], &files).contains("pump <*> is running dry"));
     assert!(output(&["--html", "-"], &files).contains("is running dry"));
-    assert!(output(&["--metrics"], &files).contains("\nderrno_unrecognised_total 8\n"));
+    assert!(output(&["--metrics"], &files).contains("\nderrno_unrecognized_total 8\n"));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::process::{Child, Command, Output, Stdio};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::{Duration, Instant};
 
-/// Returns a command that runs the program without inherited colour settings.
+/// Returns a command that runs the program without inherited color settings.
 pub(crate) fn derrno(args: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_derrno"));
     for name in ["NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {

@@ -8,7 +8,7 @@ use crate::tool::{derrno, directory};
 /// Sets the window title, clears the screen and reverses the text.
 const HOSTILE: &str = "\x1b]0;title\x07\u{9b}2J\u{202e}\u{200f}";
 
-/// Returns standard output and standard error. Colours are enabled so that nothing strips escape
+/// Returns standard output and standard error. Colors are enabled so that nothing strips escape
 /// sequences.
 fn run(directory: &Path, args: &[&str], stdin: &str) -> String {
     let mut command = derrno(args);

@@ -133,7 +133,7 @@ fn a_credential_is_masked_when_its_name_is_on_the_previous_line() {
 }
 
 #[test]
-fn colours_do_not_hide_a_credential() {
+fn colors_do_not_hide_a_credential() {
     assert_eq!(
         redact(b"\x1b[36mpassword\x1b[0m=x", false),
         ("password=***".to_owned(), 1)

@@ -18,7 +18,7 @@ fn errors_affect_transactions_as_classified() {
 }
 
 #[test]
-fn the_sqlite_adapter_recognises_a_busy_commit() {
+fn the_sqlite_adapter_recognizes_a_busy_commit() {
     for program in programs("dqlite/sqlite/header.c", "dqlite", &["-lsqlite3"]) {
         let database = scratch("live-sqlite-header").join("db");
         assert_output(

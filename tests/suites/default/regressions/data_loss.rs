@@ -106,7 +106,7 @@ fn lines_that_can_accompany_lost_data_or_lost_security_are_not_harmless() {
 #[test]
 fn a_zxid_gap_is_not_harmless() {
     assert!(is_harmless("WARN Got zxid 0x100000009 expected 0x1"));
-    let found = derrno_text::recognise(b"WARN Got zxid 0x100000009 expected 0x100000005");
+    let found = derrno_text::recognize(b"WARN Got zxid 0x100000009 expected 0x100000005");
     assert!(
         found
             .iter()
@@ -115,6 +115,6 @@ fn a_zxid_gap_is_not_harmless() {
 }
 
 fn is_harmless(line: &str) -> bool {
-    let found = derrno_text::recognise(line.as_bytes());
+    let found = derrno_text::recognize(line.as_bytes());
     found.first().expect(line).meaning.verdict().severity() == Severity::Info
 }

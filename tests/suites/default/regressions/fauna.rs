@@ -21,7 +21,7 @@ fn an_unlisted_409_is_a_conflict() {
 }
 
 #[test]
-fn fql_v4_codes_with_spaces_are_recognised() {
+fn fql_v4_codes_with_spaces_are_recognized() {
     let v4 = |status, code: &str| {
         response(
             status,
@@ -69,7 +69,7 @@ fn fql_v4_codes_with_spaces_are_recognised() {
 }
 
 #[test]
-fn code_in_graphql_extensions_is_recognised() {
+fn code_in_graphql_extensions_is_recognized() {
     let body = r#"{"errors":[{"message":"Transaction was aborted.","extensions":{"code":"contended transaction"}}]}"#;
     let code = response(200, body);
     assert_eq!(code, derrno::codes::fauna::CONTENDED_TRANSACTION);

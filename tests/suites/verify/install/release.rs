@@ -199,9 +199,9 @@ fn embedded_manifests_are_accepted_by_their_tools() {
 
     // PlatformIO validates the license over the network, so remove that field.
     let library = fs::read_to_string(directory.join("library.json")).expect("the path exists");
-    let licence = "  \"license\": \"Apache-2.0 OR MIT\",\n";
-    assert!(library.contains(licence), "{library}");
-    fs::write(directory.join("library.json"), library.replace(licence, ""))
+    let license = "  \"license\": \"Apache-2.0 OR MIT\",\n";
+    assert!(library.contains(license), "{library}");
+    fs::write(directory.join("library.json"), library.replace(license, ""))
         .expect("the file can be written");
     let mut pack = Command::new(tools.join("pio"));
     pack.args(["pkg", "pack", "-o"])

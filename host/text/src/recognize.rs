@@ -44,21 +44,21 @@ const MAX_PLACEHOLDER_LEN: usize = 512;
 /// pattern are evaluated.
 const MAX_HITS: usize = 512;
 const KEPT_REPEATS: u32 = 4;
-/// The number of calls to [`recognise`] that use a single-line index before the full index is
+/// The number of calls to [`recognize`] that use a single-line index before the full index is
 /// built. Building a single-line index costs about a twentieth as much as building the full index.
 const MAX_SINGLE_LINE_CALLS: usize = 8;
 
 /// Finds codes in log lines, using an index of all known error messages and code names.
-pub struct Recogniser {
+pub struct Recognizer {
     dictionary: Dictionary,
     literals: OnceLock<Vec<(String, bool)>>,
 }
 
-static SHARED: OnceLock<Recogniser> = OnceLock::new();
+static SHARED: OnceLock<Recognizer> = OnceLock::new();
 
-impl Default for Recogniser {
-    fn default() -> Recogniser {
-        Recogniser::new()
+impl Default for Recognizer {
+    fn default() -> Recognizer {
+        Recognizer::new()
     }
 }
 
@@ -67,53 +67,53 @@ impl Default for Recogniser {
 ///
 /// If several findings tie for first place, all of them are returned; compare
 /// [`Finding::confidence`] and [`Finding::evidence`] to detect a tie. Codes from custom tables that
-/// were registered before the first call are also recognised: in derrno's own format (`pump:7`), by
+/// were registered before the first call are also recognized: in derrno's own format (`pump:7`), by
 /// their error message, or by a constant name with at least two words.
 ///
 /// The first few calls build a small index for just the given line, which is faster for a program
-/// that explains only one line. Later calls use [`Recogniser::shared`]. The results are the same
+/// that explains only one line. Later calls use [`Recognizer::shared`]. The results are the same
 /// either way.
 #[must_use]
-pub fn recognise(line: &[u8]) -> Vec<Finding> {
+pub fn recognize(line: &[u8]) -> Vec<Finding> {
     static CALLS: AtomicUsize = AtomicUsize::new(0);
     if SHARED.get().is_none()
         && line.len() <= WINDOW
         && CALLS.fetch_add(1, Relaxed) < MAX_SINGLE_LINE_CALLS
     {
-        Recogniser::for_line(line).recognise(line)
+        Recognizer::for_line(line).recognize(line)
     } else {
-        Recogniser::shared().recognise(line)
+        Recognizer::shared().recognize(line)
     }
 }
 
-impl Recogniser {
+impl Recognizer {
     /// Builds the index.
     #[must_use]
-    pub fn new() -> Recogniser {
-        Recogniser {
+    pub fn new() -> Recognizer {
+        Recognizer {
             dictionary: Dictionary::new(&Filter::ALL),
             literals: OnceLock::new(),
         }
     }
 
     /// Builds an index that is valid for this line only.
-    pub(crate) fn for_line(line: &[u8]) -> Recogniser {
+    pub(crate) fn for_line(line: &[u8]) -> Recognizer {
         let filter = Filter::new(&Unescaped::new(line).bytes);
-        Recogniser {
+        Recognizer {
             dictionary: Dictionary::new(&filter),
             literals: OnceLock::new(),
         }
     }
 
-    /// Returns the process-wide recogniser, which is built on first use.
+    /// Returns the process-wide recognizer, which is built on first use.
     #[must_use]
-    pub fn shared() -> &'static Recogniser {
-        SHARED.get_or_init(Recogniser::new)
+    pub fn shared() -> &'static Recognizer {
+        SHARED.get_or_init(Recognizer::new)
     }
 
-    /// Returns the findings in a line, best first; see [`recognise`].
+    /// Returns the findings in a line, best first; see [`recognize`].
     #[must_use]
-    pub fn recognise(&self, line: &[u8]) -> Vec<Finding> {
+    pub fn recognize(&self, line: &[u8]) -> Vec<Finding> {
         let mut untrusted = Untrusted::new(line);
         let text = Unescaped::new(line);
         let line = &*text.bytes;
@@ -121,7 +121,7 @@ impl Recogniser {
         let mut start = 0;
         loop {
             let end = (start + WINDOW).min(line.len());
-            for mut finding in self.recognise_window(line.get(start..end).unwrap_or(&[])) {
+            for mut finding in self.recognize_window(line.get(start..end).unwrap_or(&[])) {
                 finding.span = finding.span.start + start..finding.span.end + start;
                 if !untrusted.taints(&text.place(finding.span.clone())) {
                     found.add(finding);
@@ -154,7 +154,7 @@ impl Recogniser {
         self.literals.get_or_init(|| self.dictionary.triggers())
     }
 
-    fn recognise_window(&self, bytes: &[u8]) -> Vec<Finding> {
+    fn recognize_window(&self, bytes: &[u8]) -> Vec<Finding> {
         let line = Line::new(bytes);
         let (named, mut hits) = self.look_up(&line);
         if hits.is_empty() {
