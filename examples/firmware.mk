@@ -31,7 +31,7 @@ GCC_MQTT = arm-none-eabi-gcc -mcpu=cortex-m3 -mthumb -std=gnu11 -Os -ffunction-s
 	$(addprefix -I$(MQTT)/,derrno lwip/src/include lwip/port/include mbedtls/include mbedtls/configs)
 .PHONY: firmware-mqtt
 firmware-mqtt: $(MQTT)/upstream.a ## run a board that reports link, broker and certificate failures over MQTT
-	$(DERRNO) vendor lwip mbedtls mqtt tls --log --retry --out $(MQTT)/derrno
+	$(DERRNO) vendor lwip mbedtls mqtt tls --log --retry --port cortex_m --out $(MQTT)/derrno
 	$(GCC_MQTT) -Wall -Wextra -Werror --specs=nano.specs --specs=rdimon.specs \
 		-Wl,--gc-sections,--undefined=vectors,--section-start=.vectors=0,--wrap=mbedtls_ssl_handshake \
 		$(EXAMPLE_MQTT)/*.c $(MQTT)/derrno/derrno.c $(MQTT)/upstream.a -o $(MQTT)/pump

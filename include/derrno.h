@@ -39,7 +39,7 @@
 // Domain numbers from this value up are for custom tables.
 #define DERRNO_DOMAIN_FIRST_CUSTOM 0x8000
 
-// Internal: DERRNO_DOMAIN_ERRNO and DERRNO_ERRNO_NO_RESPONSE, for use without <derrno/errno.h>.
+// Internal: DERRNO_DOMAIN_ERRNO and DERRNO_ERRNO_NO_RESPONSE, for use without the errno system.
 #define DERRNO_DOMAIN_ERRNO_ 17
 #define DERRNO_NO_RESPONSE_ 1100
 
@@ -542,7 +542,7 @@ static inline bool derrno_is_operation_(int operation) {
     }
 }
 
-// Returns whether the loop in <derrno/retry.h> would make another attempt if this were the verdict
+// Returns whether the retry loop would make another attempt if this were the verdict
 // of the first one. `operation` is made of DERRNO_OP_* values.
 //
 // The result is false for a success, an unlisted code and an invalid operation. It says nothing

@@ -25,7 +25,7 @@ run: build
 	$(DERRNO) decode --elf $(OUT)/firmware.elf $(OUT)/serial.bin
 
 build: sources
-	$(DERRNO) vendor errno --log --retry --out $(OUT)/derrno
+	$(DERRNO) vendor errno --log --retry --port freertos --out $(OUT)/derrno
 	arm-none-eabi-gcc $(CROSS_FLAGS) $(SOURCES) -o $(OUT)/firmware.elf
 
 sources: $(OUT)/freertos/$(FREERTOS_CRATE)

@@ -7,7 +7,7 @@ dist-embedded:
 	rm -rf $(EMBEDDED) && mkdir -p $(EMBEDDED)
 	cp -r ffi/pkg/embedded/. LICENSE $(EMBEDDED)
 	sed -i 's/@VERSION@/$(VERSION)/' $(EMBEDDED)/idf_component.yml $(EMBEDDED)/library.json
-	$(VENDOR) errno lwip mbedtls mqtt --log --retry --out $(EMBEDDED)/src
+	$(VENDOR) errno lwip mbedtls mqtt --log --retry --port zephyr,esp_idf,freertos,cortex_m --out $(EMBEDDED)/src
 
 # Builds all release artifacts in one directory. The archives are reproducible: their entries are sorted, are owned by
 # root, and carry the commit's timestamp. The wheel is reproducible with the same compiler and build path.

@@ -13,7 +13,7 @@
 //     while (derrno_log_peek(&frame) && send(frame.bytes, frame.size)) derrno_log_confirm(&frame);
 //
 // Each function acquires the port's lock internally. The functions never block, allocate memory or
-// fail. See docs/FIRMWARE.md for a guide.
+// fail. derrno's firmware guide has a tutorial.
 #ifndef DERRNO_LOG_H
 #define DERRNO_LOG_H
 
@@ -184,7 +184,7 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
     } \
     typedef char derrno_a_journal_has_1_to_255_slots_[(slots) >= 1 && (slots) <= 255 ? 1 : -1]
 
-// The rest of this file is internal. core/src/log/WIRE.md specifies the journal and the frame.
+// The rest of this file is internal. derrno's wire format specifies the journal and the frame.
 
 // Without a port, DERRNO_LOG_DEFINE calls these constants instead of the macros, and fails to
 // compile. This header cannot use #error, because FreeRTOSConfig.h may include it before the port.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The platform layer, or port, provides the clock, sleep, randomness and lock that <derrno/retry.h>
-// and <derrno/log.h> use.
+// The platform layer, or port, provides the clock, sleep, randomness and lock that the retry loop
+// and the logger use.
 //
-// POSIX and Windows programs need no configuration. Firmware must either include a header from
-// <derrno/port/...> before any other derrno header, or define these macros itself:
+// POSIX and Windows programs need no configuration. Firmware must either include the header of
+// its port before any other derrno header, or define these macros itself:
 //
 //     DERRNO_NOW_MS()       A monotonic clock in milliseconds (not ticks), as a uint32_t that wraps
 //                           at 2^32.

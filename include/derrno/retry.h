@@ -14,9 +14,9 @@
 //     case DERRNO_IN_DOUBT: // it may have been applied
 //     }
 //
-// See docs/C.md for a guide. The loop does not allocate and needs no cleanup. Firmware must supply
-// a port: see <derrno/port.h>. Only one thread at a time may use a struct derrno_retry. No pointer
-// argument may be NULL unless its description says so.
+// The loop does not allocate and needs no cleanup. Firmware must supply a port, which defines
+// DERRNO_NOW_MS() and related macros. Only one thread at a time may use a struct derrno_retry. No
+// pointer argument may be NULL unless its description says so.
 #ifndef DERRNO_RETRY_H
 #define DERRNO_RETRY_H
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The retry loop of <derrno/retry.h> for C++11 and later.
+// The retry loop for C++11 and later.
 //
 //     auto result = derrno::retry({30s, DERRNO_OP_IDEMPOTENT}, [&] {
 //         return derrno_from_sqlite(db, run_query(db));

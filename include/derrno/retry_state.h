@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The part of <derrno/retry.h> that libderrno or the vendored derrno.c implements: the retry state
-// machine, which has no clock, lock or sleep of its own. Include <derrno/retry.h> instead of this
-// file. Names that end in an underscore are private.
+// The retry loop's state machine, which has no clock, lock or sleep of its own. Programs use it
+// through DERRNO_RETRY() or derrno_retry_poll(). Names that end in an underscore are private.
 #ifndef DERRNO_RETRY_STATE_H
 #define DERRNO_RETRY_STATE_H
 
@@ -47,7 +46,7 @@ enum derrno_verification {
 };
 
 // --- Retry delays requested by the server --------------------------------------------------------
-// Each function returns a value for `retry_after_ms` in struct derrno_attempt. NULL, or a
+// Values for `retry_after_ms` in struct derrno_attempt. In a function's arguments, NULL, or a
 // length above PTRDIFF_MAX, is treated as an empty string.
 
 // The server asked the client not to retry.
@@ -70,17 +69,16 @@ uint32_t derrno_retry_after_fluss(uint32_t pressure);
 uint32_t derrno_retry_after_fauna(const char *body, size_t len);
 
 // --- Private -------------------------------------------------------------------------------------
-// These mirror Request, BudgetState, Options and Failure in core/src/retry, which documents the
-// members. Every bit pattern is valid for the first two.
+// Every bit pattern is valid for the first two structs. Times are in milliseconds.
 
 struct derrno_request_ {
     uint32_t created_at;
     uint32_t timeout_ms;
     uint32_t min_pause_ms;
     uint32_t max_pause_ms;
-    uint32_t ready_at;
-    uint32_t resend_at;
-    uint32_t free_at;
+    uint32_t ready_at; // when the next step may start
+    uint32_t resend_at; // when a retry with a token may start
+    uint32_t free_at; // when a retry without a token may start
     uint32_t attempts;
     uint16_t round;
     uint8_t operation;
@@ -90,8 +88,8 @@ struct derrno_request_ {
     uint8_t doubt;
     uint8_t reason;
     uint8_t lost;
-    uint8_t follow_ups;
-    uint8_t not_found;
+    uint8_t follow_ups; // continuations or verifications since the latest attempt
+    uint8_t not_found; // verifications that settled nothing, not counting outages
     uint8_t reserved;
 };
 

@@ -20,7 +20,7 @@
 //
 // Call these functions from one task, and do not also call derrno_log_confirm(). No pointer may be
 // NULL. The functions are defined in this header, so each source file that calls them gets its own
-// copy. docs/FIRMWARE.md gives the wear, the stack usage, and advice for flash with ECC.
+// copy. derrno's firmware guide gives the wear, the stack usage, and advice for flash with ECC.
 #ifndef DERRNO_STORE_H
 #define DERRNO_STORE_H
 
@@ -98,7 +98,7 @@ static inline int derrno_store_peek(struct derrno_store *store, struct derrno_fr
 static inline int derrno_store_confirm(struct derrno_store *store,
                                        const struct derrno_frame *frame);
 
-// The rest of this file is internal. core/src/log/WIRE.md specifies the entries and each operation.
+// The rest of this file is internal. derrno's wire format specifies the entries and each operation.
 
 #define DERRNO_CELL_ 32u
 #define DERRNO_CELL_WORDS_ 8u

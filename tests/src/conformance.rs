@@ -102,7 +102,10 @@ impl Suite {
             directory,
             &[(
                 "conformance_domains.h",
-                &format!("{includes}#define DOMAINS(X){list}\n"),
+                &format!(
+                    "#include <derrno.h>\n#ifndef DERRNO_VENDORED\n{includes}#endif\n\
+                     #define DOMAINS(X){list}\n"
+                ),
             )],
         );
         suite

@@ -103,12 +103,12 @@ enum Command {
     Table(table::Args),
     /// Write the C API as source code, for programs that do not link against the library
     ///
-    /// Writes derrno.h, derrno.c and the headers in derrno/ for the given systems and their
-    /// dependencies. The source is freestanding C99 and gives the same results as the library.
+    /// Writes derrno.h and derrno.c for the given systems. The source is C99, gives the same
+    /// results as the library, and can be linked into one program with other copies.
     /// Using an omitted system or feature causes a compile-time or link-time error. Files that this
     /// command did not write are never overwritten.
     ///
-    /// Example: derrno vendor dqlite errno --retry --out third_party/derrno
+    /// Example: derrno vendor dqlite --retry --out third_party/derrno
     Vendor(vendor::Args),
     /// Expose the explain, scan and list commands to an AI assistant over the Model Context
     /// Protocol

@@ -27,12 +27,26 @@ pub(crate) struct Args {
     /// Include derrno_message()
     #[arg(long)]
     messages: bool,
-    /// Include the retry loop (derrno/retry.h)
+    /// Include the retry loop
     #[arg(long)]
     retry: bool,
-    /// Include the logger and its flash store (derrno/log.h, derrno/store.h)
+    /// Include the logger and its flash store for firmware; implies --split
     #[arg(long)]
     log: bool,
+    /// Include the adapter for a client library: curl, hiredis, libpq, mysql, nats, rabbitmq,
+    /// rdkafka, sqlite or zookeeper
+    #[arg(long = "client", value_name = "NAME", value_delimiter = ',')]
+    clients: Vec<String>,
+    /// The platforms to support: posix (the default), windows, cortex_m, freertos, zephyr or
+    /// esp_idf; the last four imply --split
+    #[arg(long = "port", value_name = "NAME", value_delimiter = ',')]
+    ports: Vec<String>,
+    /// Also write derrno.hpp, the C++ API; implies --names and --messages
+    #[arg(long)]
+    cpp: bool,
+    /// Write separate headers with the library's names, such as derrno/retry.h
+    #[arg(long)]
+    split: bool,
 }
 
 /// Runs `derrno vendor`. `tables` have already been loaded.
@@ -44,6 +58,10 @@ pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
         messages,
         retry,
         log,
+        clients,
+        ports,
+        cpp,
+        split,
     } = args;
     let custom = custom::definitions();
     let builtin = || ALL.iter().flat_map(|domain| [domain.system, domain.name]);
@@ -72,6 +90,10 @@ pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
         messages,
         retry,
         log,
+        clients,
+        ports,
+        cpp,
+        split,
     };
     let files = vendor::generate(
         &options,

@@ -7,8 +7,8 @@
 // interrupt handler. It cannot mask NMI or HardFault; those handlers may log only if they then
 // reset the processor, as the handlers below do.
 //
-// Backtraces and the detection of a stack overflow need the memory layout that docs/FIRMWARE.md
-// describes, and these symbols from the linker script. Without them, a crash has no backtrace.
+// Backtraces and the detection of a stack overflow need the memory layout in derrno's firmware
+// guide, and these symbols from the linker script. Without them, a crash has no backtrace.
 //
 //     derrno_code_start, derrno_code_end      the program's code
 //     derrno_stack_bottom, derrno_stack_top   the main stack, at the start of RAM

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// Code shared by posix.h and windows.h, which include this file after defining the derrno_os_
-// functions.
+// The part of the POSIX and Windows ports that builds on their derrno_os_ functions.
 #ifndef DERRNO_PORT_HOSTED_H
 #define DERRNO_PORT_HOSTED_H
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port for POSIX systems, which <derrno/port.h> selects by default. It requires GCC, Clang or a
-// compatible compiler.
+// The default port on POSIX systems. It requires GCC, Clang or a compatible compiler.
 #ifndef DERRNO_PORT_POSIX_H
 #define DERRNO_PORT_POSIX_H
 

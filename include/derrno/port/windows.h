@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0 OR MIT
 //
-// The port for Windows. <derrno/port.h> selects it by default.
+// The default port on Windows.
 #ifndef DERRNO_PORT_WINDOWS_H
 #define DERRNO_PORT_WINDOWS_H
 

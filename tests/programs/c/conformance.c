@@ -146,6 +146,8 @@ static void call(const int64_t number[4], const struct string string[3]) {
     case 'C': print_code(derrno_from_connect(a)); break;
     case 'o': print_code(a ? derrno_ok() : derrno_no_response()); break;
     case 'e': print_code(derrno_from_errno(a)); break;
+#endif
+#ifdef DERRNO_DOMAIN_GAI
     case 'g': print_code(derrno_from_gai(a)); break;
 #endif
 #ifdef DERRNO_DOMAIN_DQLITE

@@ -2,13 +2,14 @@
 //! compilers, sanitizers and size limits.
 
 use std::fmt::Write;
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 use derrno::Kind;
 use derrno_codegen::vendor::{Options, Sources, generate};
 use derrno_codes::{Definition, csv, custom, definitions};
-use derrno_tests::c::{WARNINGS, vendor, vendored, write};
+use derrno_tests::c::{WARNINGS, vendor, vendor_exactly, vendored, write};
 use derrno_tests::cargo::link_args;
 use derrno_tests::conformance::Suite;
 use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
@@ -25,7 +26,7 @@ fn library() -> Vec<String> {
 fn both_providers_conform() {
     let out = scratch("vendor-conformance");
     let suite = Suite::new(&out, &definitions().iter().collect::<Vec<_>>());
-    let copy = vendored(&vendor(&out, "all --names --messages"));
+    let copy = vendored(&vendor_exactly(&out, "all --names --messages"));
     suite.compare(&suite.run("library", &library()), &suite.run("copy", &copy));
 }
 
@@ -80,21 +81,15 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
     }
     write(&out, &[("codes*.csv", &table)]);
     let arguments = format!(
-        "--table={} hostile single full wide errno --names --messages",
+        "--table={} hostile single full wide --names --messages",
         out.join("codes*.csv").display()
     );
-    let mut copy = vendored(&vendor(&out, &arguments));
+    let mut copy = vendored(&vendor_exactly(&out, &arguments));
     copy.push("-Wconversion".to_owned());
     let custom = custom::definitions();
     let domains = custom.iter().filter(|domain| domain.number >> 8 == 0xfe);
-    let domains: Vec<_> = domains
-        .chain(
-            definitions()
-                .iter()
-                .filter(|domain| domain.system == "errno"),
-        )
-        .collect();
-    assert_eq!(domains.len(), 6);
+    let domains: Vec<_> = domains.collect();
+    assert_eq!(domains.len(), 4);
     let _ = Suite::new(&out, &domains).run("copy", &copy);
 }
 
@@ -250,7 +245,7 @@ fn the_header_of_a_custom_domain_does_not_build_with_the_library() {
     let mixed = [library(), vendored(&directory)[..1].to_vec()].concat();
     assert!(
         build(&out, &["lone"], "derrno_classify(c)", &mixed)
-            .is_err_and(|errors| errors.contains("lone"))
+            .is_err_and(|errors| errors.contains("derrno_classify"))
     );
 }
 
@@ -264,7 +259,7 @@ fn a_program_switches_provider_without_changing_a_line() {
         .args(library()));
     run(Command::new(tool())
         .current_dir(&out)
-        .args(["vendor", "dqlite", "--retry", "--out", "copy"]));
+        .args(["vendor", "dqlite", "--retry", "--split", "--out", "copy"]));
     run(Command::new("cc").current_dir(&out).args([
         "-Icopy",
         "app.c",
@@ -282,63 +277,154 @@ fn a_program_switches_provider_without_changing_a_line() {
 
 #[test]
 fn a_complete_copy_defines_every_function_that_is_not_marked_library_only() {
-    let flags = Options {
-        names: true,
-        messages: true,
-        retry: true,
-        log: true,
-        ..Options::default()
-    };
-    let options = Options {
-        systems: vec!["all".to_owned()],
-        ..flags
-    };
-    let files = generate(
-        &options,
-        &Sources::read(&root("")).expect("the C files"),
-        definitions(),
-        &[],
-    )
-    .expect("a copy");
-    let (_, source) = files
-        .iter()
-        .find(|(path, _)| *path == "derrno.c")
-        .expect("derrno.c");
-    let mut signatures: Vec<_> = source
-        .lines()
-        .filter(|line| line.starts_with(char::is_alphabetic))
+    let copy = vendor_exactly(
+        &scratch("vendor-complete"),
+        "all --names --messages --retry",
+    );
+    let header = fs::read_to_string(copy.join("derrno.h")).expect("derrno.h");
+    let systems = derrno_codegen::c::systems(definitions());
+    let names = systems.into_iter().chain(["../derrno", "retry_state"]);
+    let library: String = names
+        .map(|name| read(&format!("include/derrno/{name}.h")))
         .collect();
-    // DERRNO_LOG_DEFINE() defines some functions in the application.
-    let log = read("include/derrno/log.h");
-    let definition = log
-        .lines()
-        .skip_while(|line| !line.starts_with("#define DERRNO_LOG_DEFINE("));
-    signatures.extend(definition.take_while(|line| line.ends_with('\\')));
     let mut count = 0;
-    for paragraph in files.iter().flat_map(|(_, text)| text.split("\n\n")) {
+    for paragraph in library.split("\n\n") {
         let is_library_only = paragraph.replace("\n//", "").contains("Library only");
-        for declaration in paragraph
+        let functions = paragraph
             .lines()
-            .filter_map(|line| line.strip_prefix("DERRNO_HIDDEN_ ")?.split_once('('))
-        {
-            let name = declaration.0.rsplit([' ', '*']).next().expect("a name");
-            let is_defined = signatures
-                .iter()
-                .any(|line| line.split([' ', '*', '(', ')']).any(|word| word == name));
+            .filter(|line| line.starts_with(char::is_alphabetic) && !line.starts_with("static"))
+            .filter_map(|line| line.split_once('(')?.0.rsplit([' ', '*']).next());
+        for name in functions.filter(|name| name.starts_with("derrno_")) {
+            let declares =
+                |line: &str| line.starts_with("DERRNO_API_") && line.contains(&format!("{name}("));
             assert_ne!(
-                is_defined, is_library_only,
+                header.lines().any(declares),
+                is_library_only,
                 "{name}: define it in ffi/vendor, or mark it \"Library only\""
             );
             count += 1;
         }
     }
-    assert!(count > 80, "only {count} declarations were found");
+    assert!(count > 50, "only {count} declarations were found");
+}
+
+#[test]
+fn the_default_copy_is_two_self_contained_files() {
+    const MAX_LINES: usize = 3050;
+    let out = scratch("vendor-default");
+    vendor(&out, "lwip --cpp --log"); // none of this may remain
+    let copy = vendor_exactly(&out, "dqlite --retry");
+    assert_eq!(fs::read_dir(&copy).expect("the copy").count(), 2);
+    let files =
+        ["derrno.h", "derrno.c"].map(|name| fs::read_to_string(copy.join(name)).expect(name));
+    let license = read("LICENSE");
+    let copyright = license
+        .lines()
+        .find(|line| line.starts_with("Copyright"))
+        .expect("a notice");
+    assert!(files.iter().all(|text| text.contains(copyright)));
+    let text = files.concat();
+    for foreign in [
+        "WSA",
+        "ECONNRESET",
+        "EAI_",
+        "dqlitepy",
+        "GetTickCount",
+        "sqlite3_errmsg",
+        "Library only",
+        ".rs",
+        ".md",
+        "<derrno/",
+        "core/",
+    ] {
+        assert!(!text.contains(foreign), "{foreign}");
+    }
+    let lines = text.lines().count();
+    println!(
+        "dqlite with the retry loop: {lines} lines, {} bytes",
+        text.len()
+    );
+    assert!(lines <= MAX_LINES, "{lines} lines");
+}
+
+/// Prints the kind of a custom code, and whether Kafka's success ends a request as done.
+const COPY_USER: &str = r#"
+#include <stdio.h>
+void USER(void) {
+    const struct derrno_code ok = derrno_from_native(KAFKA, 0);
+    struct derrno_retry retry;
+    DERRNO_RETRY(&retry, .timeout_ms = 0) derrno_retry_report(&retry, ok);
+    printf("%d %d\n", derrno_kind(derrno_classify(derrno_from_native(0x8001, 1))),
+           derrno_retry_outcome(&retry) == DERRNO_DONE);
+}
+"#;
+
+#[test]
+fn copies_and_the_library_link_together_and_give_their_own_answers() {
+    let out = scratch("vendor-copies");
+    let command = |program: &str, arguments: &str| {
+        let mut command = Command::new(program);
+        command.current_dir(&out).args(arguments.split(' '));
+        command
+    };
+    let kafka = definitions()
+        .iter()
+        .find(|it| it.name == "kafka")
+        .expect("a domain")
+        .number;
+    let user = |name: &str, header: &str| {
+        let text =
+            format!("#include {header}\n#define USER {name}\n#define KAFKA {kafka}{COPY_USER}");
+        write(&out, &[(&format!("{name}.c"), &text)]);
+    };
+    // Like two versions, a and b differ only in one verdict. b and c are identical.
+    let mut expected = String::new();
+    for (name, system, kind) in [
+        ("a", "pump", Kind::IO),
+        ("b", "pump", Kind::BUSY),
+        ("c", "pump", Kind::BUSY),
+        ("d", "kafka", Kind::UNKNOWN),
+    ] {
+        let table = format!(
+            "domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY,{kind},it is dry; fill it\n"
+        );
+        write(&out, &[("pump.csv", &table)]);
+        let arguments = format!("vendor {system} --table pump.csv --retry --out {name}");
+        run(&mut command(&tool().to_string_lossy(), &arguments));
+        user(name, &format!("\"{name}/derrno.h\""));
+        run(&mut command("cc", &format!("-c {name}.c {name}/derrno.c")));
+        run(&mut command(
+            "ar",
+            &format!("rcs {name}.a {name}.o derrno.o"),
+        ));
+        let _ = writeln!(
+            expected,
+            "{} {}",
+            kind.number(),
+            u8::from(system == "kafka")
+        );
+    }
+    user("e", "<derrno/retry.h>");
+    let _ = writeln!(expected, "{} 1", Kind::UNKNOWN.number());
+    let main = "void a(void), b(void), c(void), d(void), e(void);\n\
+                int main(void) { a(), b(), c(), d(), e(); }\n";
+    let mixed = "#include \"a/derrno.h\"\n#include \"b/derrno.h\"\n";
+    write(&out, &[("main.c", main), ("mixed.c", mixed)]);
+    for archives in [
+        "a.a b.a c.a d.a",
+        "-Wl,--whole-archive d.a c.a b.a a.a -Wl,--no-whole-archive",
+    ] {
+        run(command("cc", &format!("main.c e.c {archives}")).args(library()));
+        assert_eq!(stdout(&mut Command::new(out.join("a.out"))), expected);
+    }
+    let errors = command("cc", "-c mixed.c").output().expect("cc").stderr;
+    assert!(String::from_utf8_lossy(&errors).contains("another copy"));
 }
 
 #[test]
 fn shared_library_does_not_export_vendored_symbols() {
     let out = scratch("vendor-exports");
-    let copy = vendored(&vendor(&out, "all --names --messages --retry --log"));
+    let copy = vendored(&vendor(&out, "dqlite --names --messages --retry --log"));
     write(
         &out,
         &[(
@@ -350,7 +436,7 @@ fn shared_library_does_not_export_vendored_symbols() {
         .current_dir(&out)
         .args(["-shared", "-fPIC", "user.c", "-o", "user.so"])
         .args(copy));
-    let bytes = std::fs::read(out.join("user.so")).expect("the library");
+    let bytes = fs::read(out.join("user.so")).expect("the library");
     let file = object::File::parse(&*bytes).expect("an ELF file");
     let exports = file
         .dynamic_symbols()

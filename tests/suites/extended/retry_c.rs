@@ -29,7 +29,10 @@ fn with_library(out: &Path, name: &str, compiler: &str, flags: &[&str]) -> Strin
 /// Builds a C program against a vendored copy, without using `include/`, runs it, and returns its
 /// output.
 fn with_vendored(out: &Path, name: &str, flags: &[&str]) -> String {
-    let (copy, program) = (vendor(out, "errno --retry --names"), out.join("program"));
+    let (copy, program) = (
+        vendor(out, "errno fluss grpc http --retry --names"),
+        out.join("program"),
+    );
     let mut gcc = Command::new("gcc");
     run(gcc
         .args(WARNINGS)

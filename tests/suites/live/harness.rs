@@ -7,8 +7,8 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use derrno_tests::c::{linked, vendor, vendored};
-use derrno_tests::workspace::{library, missing, python, read, root, run, scratch, target_path};
+use derrno_tests::c::{linked, vendor_for, vendored};
+use derrno_tests::workspace::{library, missing, python, read, root, run, scratch};
 
 /// Polls `condition` until it holds. Panics with `what` after 60 seconds.
 pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {
@@ -181,7 +181,8 @@ fn compiled(path: &str, vendored_systems: Option<&str>, flags: &[&str]) -> PathB
         return out;
     }
     let provider = match vendored_systems {
-        Some(systems) => vendored(&vendor(
+        Some(systems) => vendored(&vendor_for(
+            &source,
             &out.with_extension("d"),
             &format!("{systems} --names --messages"),
         )),

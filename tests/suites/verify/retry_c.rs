@@ -15,7 +15,7 @@ fn the_autotools_project_of_the_c_guide_builds_with_either_provider() {
     }
     std::fs::create_dir(project.join("third_party")).expect("the directory can be created");
     std::fs::rename(
-        vendor(&out, "dqlite --retry"),
+        vendor(&out, "dqlite --retry --client=sqlite"),
         project.join("third_party/derrno"),
     )
     .expect("it can be moved");

@@ -6,7 +6,9 @@ use std::path::Path;
 use std::process::Command;
 
 use derrno_codes::{Definition, RowDecl, definitions};
-use derrno_tests::c::{STANDARDS, WARNINGS, archive, linked, vendor, vendored, write};
+use derrno_tests::c::{
+    STANDARDS, WARNINGS, archive, linked, vendor, vendor_exactly, vendored, write,
+};
 use derrno_tests::conformance::Suite;
 use derrno_tests::workspace::{root, run, scratch, stdout, target_path};
 
@@ -40,10 +42,16 @@ fn undefined(nm: &str, object: &Path) -> Vec<String> {
     symbols.lines().map(str::to_owned).collect()
 }
 
+/// Returns the domains that a copy of `system` contains.
 fn domains_of(system: &str) -> impl Iterator<Item = &'static Definition> {
     definitions()
         .iter()
         .filter(move |domain| domain.system == system)
+        .filter(|domain| {
+            definitions()
+                .iter()
+                .all(|other| other.classes != domain.name)
+        })
 }
 
 #[test]
@@ -51,7 +59,7 @@ fn the_shipped_library_and_a_sanitized_copy_conform() {
     let out = scratch("vendor-sanitizers");
     let suite = Suite::new(&out, &definitions().iter().collect::<Vec<_>>());
     let library = linked(&archive()[0]);
-    let mut copy = vendored(&vendor(&out, "all --names --messages"));
+    let mut copy = vendored(&vendor_exactly(&out, "all --names --messages"));
     copy.extend(
         [
             "-O1",
@@ -64,72 +72,81 @@ fn the_shipped_library_and_a_sanitized_copy_conform() {
     suite.compare(&suite.run("library", &library), &suite.run("copy", &copy));
 }
 
-/// A vendored copy of one system includes the systems that its codes and adapters refer to, so it
-/// gives the same results as a full copy.
+/// A table is the same in every copy. The types of the text rules are not, and an adapter can
+/// return a code of a table that was left out, so systems with either also run the suite.
 #[test]
-fn each_system_conforms_alone_and_its_client_adapters_link() {
-    let systems: BTreeSet<_> = definitions().iter().map(|domain| domain.system).collect();
-    let mut adapters = BTreeSet::new();
-    for system in systems {
+fn each_system_compiles_and_conforms_alone() {
+    for system in derrno_codegen::c::systems(definitions()) {
         let out = scratch("vendor-alone");
-        let copy = vendor(&out, system);
+        let has_delay_parser = matches!(system, "fluss" | "grpc" | "http");
+        let retry = if has_delay_parser { "--retry" } else { "" };
+        let copy = vendor_exactly(&out, &format!("{system} {retry}"));
         run(compiler("gcc", &copy)
             .args(STRICT)
-            .args(["-std=c99", "-c", "derrno.c"]));
+            .args(["-std=c99", "-S", "derrno.c"]));
 
-        vendor(&out, &format!("{system} --names --messages"));
-        let has = |system: &str| copy.join(format!("derrno/{system}.h")).exists();
-        let domains: Vec<_> = definitions()
-            .iter()
-            .filter(|domain| has(domain.system))
-            .collect();
-        let _ = Suite::new(&out, &domains).run("copy", &vendored(&copy));
-
-        for adapter in std::fs::read_dir(copy.join("derrno/client"))
-            .into_iter()
-            .flatten()
-        {
-            let name = adapter.expect("a file").file_name();
-            write(
-                &copy,
-                &[(
-                    "user.c",
-                    &format!("#include <derrno/client/{}>\n", name.display()),
-                )],
-            );
-            // Non-inline functions have hidden visibility, so a missing definition is a link error
-            // even in a shared library.
-            let mut gcc = compiler("gcc", &copy);
-            gcc.args([
-                "-I/usr/include/postgresql",
-                "-I/usr/include/mariadb",
-                "-fkeep-inline-functions",
-            ]);
-            run(gcc.args(["-shared", "-fPIC", "user.c", "derrno.c"]));
-            adapters.insert(name);
+        let domains: Vec<_> = domains_of(system).collect();
+        let has_adapters = root(&format!("ffi/vendor/systems/{system}.c")).exists();
+        if has_adapters || domains.iter().any(|domain| !domain.wordings().is_empty()) {
+            vendor_exactly(&out, &format!("{system} --names --messages --port=windows"));
+            let suite = Suite::new(&out, &domains);
+            let answers = suite.run("copy", &vendored(&copy));
+            // These are the adapters that return codes of errno, whose table a copy reduces.
+            if matches!(system, "dqlite" | "zookeeper") {
+                suite.compare(&suite.run("library", &linked(&archive()[0])), &answers);
+            }
         }
     }
-    let all = std::fs::read_dir(root("include/derrno/client")).expect("the adapters");
-    assert_eq!(
-        adapters,
-        all.map(|file| file.expect("a file").file_name()).collect()
+}
+
+#[test]
+fn each_client_adapter_brings_what_it_needs() {
+    for file in std::fs::read_dir(root("include/derrno/client")).expect("the adapters") {
+        let path = file.expect("a file").path();
+        let name = path.file_stem().expect("a name").display();
+        let copy = vendor_exactly(&scratch("vendor-client"), &format!("boot --client={name}"));
+        // A copy declares only what it defines, so there is no need to link.
+        write(&copy, &[("user.c", "#include <derrno.h>\n")]);
+        let headers = ["-I/usr/include/postgresql", "-I/usr/include/mariadb"];
+        run(compiler("gcc", &copy)
+            .args(headers)
+            .args(["-fsyntax-only", "user.c"]));
+    }
+}
+
+/// Without optimization, the linker keeps one definition of each C++ inline function.
+#[test]
+fn two_copies_give_their_own_answers_in_cpp() {
+    let out = scratch("vendor-cpp");
+    let body =
+        |domain| format!("derrno::classify(derrno_from_native(DERRNO_DOMAIN_{domain}, 0)).is_ok()");
+    let lwip = format!("bool lwip() {{ return {}; }}", body("LWIP"));
+    let grpc = format!(
+        "bool lwip(); int main() {{ return !(lwip() && {}); }}",
+        body("GRPC")
     );
+    let mut gcc = compiler("gcc", &out);
+    for (system, code) in [("lwip", lwip), ("grpc", grpc)] {
+        let copy = vendor_exactly(&out.join(system), &format!("{system} --cpp"));
+        write(
+            &copy,
+            &[("user.cpp", &format!("#include \"derrno.hpp\"\n{code}\n"))],
+        );
+        gcc.args(["user.cpp", "derrno.c"].map(|file| copy.join(file)));
+    }
+    run(gcc.arg("-lstdc++"));
+    run(&mut Command::new(out.join("a.out")));
 }
 
 #[test]
 fn a_copy_compiles_without_warnings_in_every_standard() {
-    let copy = vendor(&scratch("vendor-standards"), &format!("all {EVERYTHING}"));
-    let systems: BTreeSet<_> = definitions()
-        .iter()
-        .map(|domain| domain.system)
-        .chain(["retry", "log"])
-        .collect();
-    let includes: String = systems
-        .iter()
-        .map(|system| format!("#include <derrno/{system}.h>\n"))
-        .collect();
-    let cpp = "#ifdef __cplusplus\n#include <derrno.hpp>\nstruct user { derrno_code code; derrno_retry retry; };\n#endif\n";
-    write(&copy, &[("user.c", &(includes + cpp))]);
+    let out = scratch("vendor-standards");
+    let copy = vendor_exactly(&out, "all --retry --cpp --port=posix --port=windows");
+    let logger = vendor(&out.join("logger"), "boot --log");
+    let user = "#include <derrno.h>\n#ifdef __cplusplus\n#include <derrno.hpp>\n\
+                struct user { derrno_code code; derrno_retry retry; };\n#endif\n";
+    write(&copy, &[("user.c", user)]);
+    write(&logger, &[("user.c", "#include \"derrno/log.h\"\n")]);
     for (name, standard) in STANDARDS
         .into_iter()
         .chain([("clang", "-std=c99"), ("clang++", "-std=c++17")])
@@ -139,22 +156,24 @@ fn a_copy_compiles_without_warnings_in_every_standard() {
         } else {
             &["user.c", "derrno.c"]
         };
-        run(compiler(name, &copy)
-            .args(STRICT)
-            .args([standard, "-fsyntax-only"])
-            .args(files));
+        for directory in [&copy, &logger] {
+            run(compiler(name, directory)
+                .args(STRICT)
+                .args([standard, "-fsyntax-only"])
+                .args(files));
+        }
     }
 }
 
 #[test]
-fn a_copy_needs_no_c_library_and_no_ram() {
+fn a_copy_needs_no_c_library_no_ram_and_no_unused_table() {
     let copy = vendor(
         &scratch("vendor-freestanding"),
         &format!("all {EVERYTHING}"),
     );
     let headers = stdout(Command::new("arm-none-eabi-gcc").arg("-print-file-name=include"));
     let mut gcc = compiler("arm-none-eabi-gcc", &copy);
-    run(gcc.args(CORTEX_M0).args(STRICT).args([
+    run(gcc.args(CORTEX_M0).args(DISCARD_UNUSED).args(STRICT).args([
         "-nostdinc",
         "-isystem",
         headers.trim(),
@@ -171,6 +190,13 @@ fn a_copy_needs_no_c_library_and_no_ram() {
     assert_eq!(
         sizes("arm-none-eabi-size", &copy.join("derrno.o"))[1..],
         [0, 0]
+    );
+    let one = flash(&copy, "derrno_zookeeper_classify");
+    let rows = domains_of("zookeeper").next().expect("a domain").rows.len();
+    println!("derrno_zookeeper_classify() in a copy of everything: {one}");
+    assert!(
+        one <= 200 + 11 * rows,
+        "the lookup of one domain links no other table"
     );
 }
 
@@ -190,16 +216,19 @@ fn sizes(size: &str, file: &Path) -> [usize; 3] {
     })
 }
 
-/// Returns the flash size of a Cortex-M0 program that links only `function` from the vendored
-/// source.
+/// Returns the flash size of a Cortex-M0 program that links only `function` from the copy's
+/// `derrno.o`.
 fn flash(copy: &Path, function: &str) -> usize {
+    let header = std::fs::read_to_string(copy.join("derrno.h")).expect("derrno.h");
+    let rename = format!("#define {function} ");
+    let symbol = header.lines().find_map(|line| line.strip_prefix(&rename));
     let mut gcc = compiler("arm-none-eabi-gcc", copy);
     gcc.args(CORTEX_M0).args(DISCARD_UNUSED).args([
         "-nostartfiles",
         "--specs=nano.specs",
-        "derrno.c",
+        "derrno.o",
         "-e",
-        function,
+        symbol.expect("the copy has the function"),
     ]);
     run(&mut gcc);
     sizes("arm-none-eabi-size", &copy.join("a.out"))[0]
@@ -207,23 +236,22 @@ fn flash(copy: &Path, function: &str) -> usize {
 
 #[test]
 fn firmware_links_only_the_columns_that_it_uses() {
-    for systems in ["lwip", "errno", "zookeeper", "lwip mbedtls mqtt esp"] {
+    for systems in ["lwip", "errno", "zookeeper errno", "lwip mbedtls mqtt esp"] {
         let copy = vendor(
             &scratch("vendor-flash"),
-            &format!("{systems} --names --messages --retry"),
+            &format!("{systems} --names --messages --port=windows"),
         );
-        let has = |domain: &&Definition| copy.join(format!("derrno/{}.h", domain.system)).exists();
-        let rows: Vec<_> = definitions()
-            .iter()
-            .filter(has)
-            .flat_map(|domain| &domain.rows)
-            .collect();
+        let mut gcc = compiler("arm-none-eabi-gcc", &copy);
+        run(gcc
+            .args(CORTEX_M0)
+            .args(DISCARD_UNUSED)
+            .args(["-c", "derrno.c"]));
+        let domains = || systems.split(' ').flat_map(domains_of);
+        let rows: Vec<_> = domains().flat_map(|domain| &domain.rows).collect();
         let bytes = |column: fn(&RowDecl) -> &'static str| {
             let distinct =
                 |domain: &Definition| domain.rows.iter().map(column).collect::<BTreeSet<_>>();
-            definitions()
-                .iter()
-                .filter(has)
+            domains()
                 .flat_map(distinct)
                 .map(|text| text.len() + 1)
                 .sum::<usize>()
@@ -250,16 +278,6 @@ fn firmware_links_only_the_columns_that_it_uses() {
             "{systems}: messages"
         );
     }
-    let copy = vendor(&scratch("vendor-flash"), &format!("all {EVERYTHING}"));
-    let (one, rows) = (
-        flash(&copy, "derrno_zookeeper_classify"),
-        domains_of("zookeeper").next().expect("a domain").rows.len(),
-    );
-    println!("derrno_zookeeper_classify() in a copy of everything: {one}");
-    assert!(
-        one <= 200 + 11 * rows,
-        "the lookup of one domain links no other table"
-    );
 }
 
 /// Returns the number of bytes that tests/programs/c/retry_size.c adds to an empty program, first

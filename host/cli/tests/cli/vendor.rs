@@ -28,18 +28,19 @@ fn the_tool_has_the_c_files_of_the_repository() {
     assert_eq!(
         prints(&arguments(
             &out,
-            "zookeeper --log lwip --names --retry zookeeper --messages"
+            "zookeeper --log lwip --names --retry zookeeper --messages --client zookeeper"
         )),
         ""
     );
     let systems = vec!["lwip".to_owned(), "zookeeper".to_owned()];
     let options = Options {
         systems,
-        tables: Vec::new(),
+        clients: vec!["zookeeper".to_owned()],
         names: true,
         messages: true,
         retry: true,
         log: true,
+        ..Options::default()
     };
     let sources =
         Sources::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("c")).expect("the C files");
@@ -73,7 +74,18 @@ fn the_quoted_command_regenerates_the_copy() {
     let first = Command::new(tool)
         .current_dir(&out)
         .args([
-            "--table", table, "vendor", "pump", "lwip", "--names", "--out=a",
+            "--table",
+            table,
+            "vendor",
+            "pump",
+            "lwip",
+            "--names",
+            "--out=a",
+            "--retry",
+            "--port=windows,posix",
+            "--client=libpq",
+            "--cpp",
+            "--split",
         ])
         .status();
     assert!(first.expect("the tool runs").success());
@@ -109,7 +121,7 @@ fn other_files_are_never_overwritten_or_deleted() {
     assert!(fails(&arguments(&out, "lwip"), 2).contains("derrno.h"));
     fs::remove_file(out.join("derrno.h")).expect("the link");
 
-    prints(&arguments(&out, "lwip wifi"));
+    prints(&arguments(&out, "lwip wifi --split"));
     fs::copy(out.join("derrno/wifi.h"), out.join("derrno/mine.h")).expect("a copy");
     prints(&arguments(&out, "lwip"));
     assert!(out.join("derrno/mine.h").exists() && !out.join("derrno/wifi.h").exists());
@@ -120,6 +132,8 @@ fn a_wrong_name_or_directory_is_an_error() {
     let out = empty_directory("vendor-errors");
     assert!(fails(&arguments(&out, "zookeper"), 2).contains("`zookeeper`"));
     assert!(fails(&arguments(&out, "sqlite"), 2).contains("`dqlite`"));
+    assert!(fails(&arguments(&out, "lwip --client ../log"), 2).contains("libpq"));
+    assert!(fails(&arguments(&out, "lwip --port hosted"), 2).contains("posix"));
     assert!(fails(&["vendor", "lwip"], 2).contains("--out"));
     assert!(fails(&["vendor", "lwip", "--out", "/dev/null/x"], 2).contains("/dev/null/x"));
     assert_eq!(fs::read_dir(out).expect("the directory").count(), 0);

@@ -135,7 +135,7 @@ static inline bool derrno_is_operation_(int operation) {
     }
 }
 
-// Returns whether the loop in <derrno/retry.h> would make another attempt if this were the verdict
+// Returns whether the retry loop would make another attempt if this were the verdict
 // of the first one. `operation` is made of DERRNO_OP_* values.
 //
 // The result is false for a success, an unlisted code and an invalid operation. It says nothing

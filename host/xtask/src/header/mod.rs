@@ -61,7 +61,7 @@ fn main_header(errno: &Definition) -> String {
 // Domain numbers from this value up are for custom tables.
 #define DERRNO_DOMAIN_FIRST_CUSTOM {first_custom:#06x}
 
-// Internal: DERRNO_DOMAIN_ERRNO and DERRNO_ERRNO_NO_RESPONSE, for use without <derrno/errno.h>.
+// Internal: DERRNO_DOMAIN_ERRNO and DERRNO_ERRNO_NO_RESPONSE, for use without the errno system.
 #define DERRNO_DOMAIN_ERRNO_ {domain}
 #define DERRNO_NO_RESPONSE_ {no_response}
 

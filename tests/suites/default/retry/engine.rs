@@ -4,8 +4,7 @@ use std::process::Command;
 
 use derrno::Verdict;
 use derrno::retry::{BudgetState, Failure, Options, Outcome, Request, Step, Verification};
-use derrno_tests::c::{vendor, vendored};
-use derrno_tests::workspace::{run, scratch};
+use derrno_tests::workspace::{root, run, scratch};
 use libloading::Library;
 
 /// The transitions of a request, each with a fresh budget and no jitter. The defaults are those of
@@ -86,15 +85,18 @@ pub(super) struct C {
 impl C {
     pub(super) fn load() -> C {
         let out = scratch("retry-model");
-        let (source, path) = (
-            vendored(&vendor(&out, "errno --retry")),
-            out.join("retry.so"),
-        );
-        // The macro removes the attribute that hides the functions.
+        let path = out.join("retry.so");
         run(Command::new("cc")
-            .args(["-O2", "-shared", "-fPIC", "-Dvisibility(kind)=", "-o"])
-            .arg(&path)
-            .args(source));
+            .current_dir(root(""))
+            .args([
+                "-O2",
+                "-shared",
+                "-fPIC",
+                "-Iinclude",
+                "ffi/vendor/retry.c",
+                "-o",
+            ])
+            .arg(&path));
         // SAFETY: the library has no initializers, each type matches the function's declaration,
         // every bit pattern is a valid `Request` or `BudgetState`, and the struct keeps the library
         // loaded for as long as the pointers exist.

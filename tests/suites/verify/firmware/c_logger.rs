@@ -10,7 +10,7 @@ use derrno::log::{Arrival, Record, Tracker};
 use derrno::{Domain, Status};
 use derrno_tests::block;
 use derrno_tests::board::{C_BOARD, c_compiler, decode, records, target};
-use derrno_tests::c::{vendor, vendored, write};
+use derrno_tests::c::{vendor_for, vendored, write};
 use derrno_tests::elf::Elf;
 use derrno_tests::workspace::{read, root, run, scratch, stdout, tool};
 
@@ -52,7 +52,7 @@ pub(super) fn link(
     let elf = out.join("firmware.elf");
     let mut gcc = c_compiler(cpu);
     run(gcc
-        .args(vendored(&vendor(out, vendor_arguments)))
+        .args(vendored(&vendor_for(source, out, vendor_arguments)))
         .arg(source)
         .args(flags)
         .arg("-o")
@@ -355,7 +355,7 @@ fn reconnect_loop_of_the_guide_survives_an_authorization_failure() {
         &out,
         "cortex-m3",
         &program("reconnect"),
-        "mqtt --log --retry",
+        "mqtt --log --retry --port=freertos",
         &flags,
     );
     let logged: Vec<_> = records(&serial(&elf))

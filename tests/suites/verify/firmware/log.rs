@@ -34,7 +34,7 @@ fn a_complete_logger_with_the_verdicts_of_one_system_fits_in_5_kb() {
 fn costs_in_c() -> BTreeMap<String, Cost> {
     let out = scratch("logger-cost");
     let (mut gcc, program) = (c_compiler("cortex-m0"), out.join("log_cost_c"));
-    gcc.args(vendored(&vendor(&out, "zookeeper --log")))
+    gcc.args(vendored(&vendor(&out, "zookeeper --log --port=cortex_m")))
         .arg(root("tests/programs/firmware/logger/cost.c"));
     run(gcc.arg("-o").arg(&program));
     trace::costs(&program)

@@ -136,7 +136,7 @@ fn the_embedded_component_links_only_the_names_of_the_chosen_system() {
                set(CMAKE_TRY_COMPILE_TARGET_TYPE STATIC_LIBRARY)\n\
                set(CMAKE_C_FLAGS \"-mcpu=cortex-m0 -mthumb -Os -ffunction-sections -fdata-sections -Wall -Werror\")\n\
                set(CMAKE_EXE_LINKER_FLAGS \"-nostartfiles -Wl,--gc-sections,--entry=name\")\n";
-    let main = "#include <derrno/lwip.h>\n\
+    let main = "#include <derrno.h>\n\
                 const char *name(int rc) { return derrno_name(derrno_from_native(DERRNO_DOMAIN_LWIP, rc)); }\n";
     write(&out, &[("arm.cmake", arm), ("main.c", main)]);
 
