@@ -25,7 +25,7 @@ test: setup-test ## run `cargo test`, the lints, and the tests for C, C++, Pytho
 
 # Every step runs even if an earlier one fails, so that one long run shows all failures.
 verify: setup-verify ## run all other tests: other servers, upstream checks, all boards, packaging
-	$(BUILD)/conda/bin/actionlint .github/workflows/ci.yml
+	$(BUILD)/conda/bin/actionlint .github/workflows/*.yml
 	$(BUILD)/conda/bin/cargo-deny --log-level error --workspace --all-features check licenses bans sources
 	failed=; suites=$$($(VERIFY_SUITES)) && test -n "$$suites" || exit; \
 	$(TEST) $$suites || failed="$$failed suites"; \
@@ -56,14 +56,14 @@ setup-test: ## install the dependencies of `make test`, so that you can run sing
 setup-verify: setup-test setup-servers ## install the dependencies of `make verify`
 	@$(SETUP) verify $(call build_std,$(CROSS_TARGETS))
 	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
-	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node mysql printers zig)) \
+	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node mysql printers)) \
 		$(TOOLS)/bin/defmt-print $(TOOLS)/bin/flip-link $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES $(BUILD)/conda/done
 	@$(FREERTOS) sources
 	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
 	$(CARGO) build -q -p derrno-cli --all-features
 	install $(BUILD)/debug/derrno $(TOOLS)/bin/derrno
 
-# An unoptimized wheel for the tests. `make dist` builds the release wheel.
+# An unoptimized wheel for the tests. The release workflow builds the optimized ones.
 wheel: $(PYTHON)/done
 	rm -f $(WHEEL)
 	$(PYTHON)/bin/maturin build -q --profile dev -m host/python/Cargo.toml --target-dir $(BUILD) -o $(BUILD)/wheels

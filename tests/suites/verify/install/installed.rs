@@ -92,9 +92,8 @@ fn library_for_selected_systems_omits_the_others() {
     let out = scratch("adopt-systems");
     let mut make = Command::new("make");
     make.current_dir(root(""))
-        .args(["-s", "lib", "install-files", "SYSTEMS=dqlite", "PREFIX=/"]);
-    make.arg(format!("DESTDIR={}", out.display()))
-        .arg(format!("TOOL={}", tool().display()));
+        .args(["-s", "install-lib", "SYSTEMS=dqlite", "PREFIX=/"]);
+    make.arg(format!("DESTDIR={}", out.display()));
     run(make.env("CARGO_TARGET_DIR", target_path("clib-dqlite")));
     for (header, is_installed) in [
         ("dqlite.h", true),

@@ -1,4 +1,4 @@
-//! Runs the README's installation commands and the firmware example outside the repository.
+//! Runs the documented installation commands and the firmware example outside the repository.
 
 use std::fs;
 use std::path::PathBuf;
@@ -7,8 +7,16 @@ use std::process::Command;
 use derrno_tests::c::guide_file;
 use derrno_tests::workspace::{read, root, stdout, target_path, tool};
 
-use super::release::DIST_LOCK;
 use super::{C, CPP, EXPECTED_OUTPUT, write};
+
+/// Makes Cargo reuse what `make setup-verify` compiled, without replacing the programs and the wheel
+/// that other tests are using.
+const REUSE_BUILD: &str = "CARGO_BUILD_BUILD_DIR=$CARGO_TARGET_DIR CARGO_TARGET_DIR=$PWD/target";
+/// Makes `make` install the existing C library, which other tests are linking against.
+const REUSE_LIBRARY: &str = "make() { command make --old-file=lib \"$@\"; }\n";
+/// Runs a new Rust project with the cheapest possible build.
+const CARGO_RUN: &str =
+    "CARGO_TARGET_DIR=target CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=0 cargo run -q";
 
 /// A temporary directory outside the repository, which is removed when dropped.
 struct TempDir(PathBuf);
@@ -50,9 +58,9 @@ impl Drop for TempDir {
 
 /// Runs each command in a new project directory, and then builds and runs that project.
 #[test]
-fn each_readme_installation_command_works_in_an_empty_directory() {
-    let readme = read("README.md");
-    let table = readme
+fn each_installation_command_works_in_an_empty_directory() {
+    let page = read("docs/INSTALL.md");
+    let table = page
         .split_once("<!-- front -->\n")
         .and_then(|(_, rest)| rest.split_once("<!-- /front -->"));
     let temp = TempDir::new("front");
@@ -65,7 +73,7 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
     let lists = "cmake_minimum_required(VERSION 3.14)\nproject(user C)\nfind_package(derrno CONFIG REQUIRED)\n\
                  add_executable(prog prog.c)\ntarget_link_libraries(prog PRIVATE derrno::derrno)\n";
     for row in table
-        .expect("the README has the installation table")
+        .expect("the page has the installation table")
         .0
         .lines()
         .skip(2)
@@ -95,17 +103,14 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
                             false => format!("fn main() {{\n{source}}}\n"),
                         };
                         write(&temp.0, &[("rust/examples/snippet.rs", &program)]);
-                        temp.shell(
-                            "rust",
-                            "CARGO_TARGET_DIR=target cargo run -q --example snippet",
-                        );
+                        temp.shell("rust", &format!("{CARGO_RUN} --example snippet"));
                     }
                 }
-                temp.shell("rust", "CARGO_TARGET_DIR=target cargo run -q")
+                temp.shell("rust", CARGO_RUN)
             }
             "C" => {
                 write(&temp.0, &[("c/prog.c", C)]);
-                temp.shell("c", command);
+                temp.shell("c", &format!("{REUSE_LIBRARY}{command}"));
                 let flags =
                     "$(PKG_CONFIG_PATH=local/lib/pkgconfig pkg-config --cflags --libs derrno)";
                 temp.shell(
@@ -125,11 +130,8 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
             }
             "Python" => {
                 temp.shell("", "python3 -m venv venv");
-                let _guard = DIST_LOCK.lock();
-                temp.shell(
-                    "",
-                    &format!("PIP_QUIET=1 PIP_DISABLE_PIP_VERSION_CHECK=1 {command}"),
-                );
+                let profile = "MATURIN_PEP517_ARGS='--profile dev'";
+                temp.shell("", &format!("{REUSE_BUILD} {profile} {command} -q"));
                 let program = "import derrno; c = derrno.from_error('zookeeper', -4); print(f'{c.kind}, {c.effect}')";
                 temp.shell("", &format!("python -c \"{program}\""))
             }
@@ -154,21 +156,12 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
                     ],
                 );
                 temp.shell("device", command);
-                temp.shell("device", "CARGO_TARGET_DIR=target cargo run -q")
+                temp.shell("device", CARGO_RUN)
             }
             "the host tool" => {
-                // This only checks that the tool builds, so disable optimization.
-                let build_dirs =
-                    "CARGO_BUILD_BUILD_DIR=$CARGO_TARGET_DIR CARGO_TARGET_DIR=$PWD/target";
-                let unoptimized = ["derrno", "derrno-codes", "derrno-text"]
-                    .map(|name| format!(" --config profile.dev.package.{name}.opt-level=0"));
-                temp.shell(
-                    "",
-                    &format!(
-                        "{build_dirs} {command} -q --locked --profile dev{}",
-                        unoptimized.concat()
-                    ),
-                );
+                // `the_crates_can_be_published` builds the tool with its default features.
+                let options = "-q --locked --profile dev --all-features";
+                temp.shell("", &format!("{REUSE_BUILD} {command} {options}"));
                 let output = temp.shell("", "derrno explain zookeeper:-4");
                 assert!(
                     output.starts_with("zookeeper:-4 CONNECTIONLOSS\n"),
@@ -181,14 +174,12 @@ fn each_readme_installation_command_works_in_an_empty_directory() {
         assert_eq!(output, EXPECTED_OUTPUT, "{kind}");
     }
     assert_eq!(kinds.len(), 8, "{kinds:?}");
-    // This is part of the same test because both steps install the library, and each installation
-    // relinks it.
-    follow_c_tutorial();
 }
 
 /// Runs the shell commands in docs/C.md that install the library and build `insert.c`, first with
 /// the library and then with a vendored copy.
-fn follow_c_tutorial() {
+#[test]
+fn the_commands_of_the_c_tutorial_work() {
     let temp = TempDir::new("c-tutorial");
     guide_file(&temp.0, "insert.c");
     let page = read("docs/C.md");
@@ -201,7 +192,7 @@ fn follow_c_tutorial() {
         panic!("{blocks:?}")
     };
     assert!(
-        temp.shell("", &format!("{install}{build}"))
+        temp.shell("", &format!("{REUSE_LIBRARY}{install}{build}"))
             .ends_with("\nstored\n")
     );
 

@@ -1,12 +1,13 @@
-//! Tests the release artifacts: the crates, the C firmware archive, the wheel and the checksums.
+//! Tests the release artifacts: the crates, the C firmware archive and the wheel.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::Mutex;
 
 use derrno_tests::elf::Elf;
-use derrno_tests::workspace::{embedded_tools, root, run, scratch, stdout, target_path, tool};
+use derrno_tests::workspace::{
+    embedded_tools, root, run, scratch, stdout, target_path, tool, wheel,
+};
 
 use super::write;
 
@@ -104,10 +105,6 @@ fn remove_unpacked_crates(crates: &[&str]) {
         }
     }
 }
-
-/// Serializes the tests that build the firmware archive or the wheel, because they share an output
-/// directory.
-pub(crate) static DIST_LOCK: Mutex<()> = Mutex::new(());
 
 /// Builds the firmware archive under `out`, and returns the directory that holds the archive's
 /// contents.
@@ -231,158 +228,9 @@ fn embedded_manifests_are_accepted_by_their_tools() {
     );
 }
 
-/// Two builds must be identical, the source archive must match the files that Git tracks, and the
-/// other artifacts must work from C and Python.
 #[test]
-fn release_is_complete_and_reproducible() {
-    let out = scratch("adopt-dist");
-    let _guard = DIST_LOCK.lock();
-    let dist = |name: &str| {
-        let mut make = Command::new("make");
-        make.current_dir(root(""))
-            .args(["-s", "dist"])
-            .env("CARGO_TARGET_DIR", target_path(""))
-            .env("CARGO", env!("CARGO"));
-        run(make.arg(format!("DIST={}", out.join(name).display())));
-        fs::read_to_string(out.join(name).join("SHA256SUMS")).expect("checksums")
-    };
-    let sums = dist("dist");
-    assert_eq!(
-        dist("again"),
-        sums,
-        "two builds of the same tree must be identical"
-    );
-    let dist = out.join("dist");
-    run(Command::new("sha256sum")
-        .args(["-c", "SHA256SUMS"])
-        .current_dir(&dist));
-    let version = env!("CARGO_PKG_VERSION");
-    let mut files: Vec<_> = sums
-        .lines()
-        .filter_map(|line| line.split_whitespace().last())
-        .map(|file| file.replace(version, "V"))
-        .collect();
-    files.retain(|file| !file.ends_with(".whl"));
-    assert_eq!(sums.lines().count(), files.len() + 1, "one wheel: {sums}");
-    assert_eq!(
-        files,
-        [
-            "THIRD-PARTY-LICENSES",
-            "derrno-V-embedded.tar.gz",
-            "derrno-V.crate",
-            "derrno-V.tar.gz",
-            "derrno-cli-V.crate",
-            "derrno-codegen-V.crate",
-            "derrno-codes-V.crate",
-            "derrno-derive-V.crate",
-            "derrno-report-V.crate",
-            "derrno-rt-V.crate",
-            "derrno-text-V.crate"
-        ]
-    );
-
-    let unpack = |file: String| {
-        run(Command::new("tar")
-            .arg("-xzf")
-            .arg(dist.join(file))
-            .current_dir(&out))
-    };
-    unpack(format!("derrno-{version}.tar.gz"));
-    let source = out.join(format!("derrno-{version}"));
-    let tracked = stdout(Command::new("git").args(["ls-files"]).current_dir(root("")));
-    assert!(tracked.lines().count() > 300);
-    for file in tracked.lines() {
-        let read = |path: PathBuf| match fs::read_link(&path) {
-            Ok(target) => target.into_os_string().into_encoded_bytes(),
-            Err(_) => fs::read(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display())),
-        };
-        assert_eq!(read(source.join(file)), read(root(file)), "{file}");
-    }
-    let pkgid = Command::new(env!("CARGO"))
-        .args(["pkgid", "--offline", "-p", "derrno-ffi"])
-        .current_dir(&source)
-        .output();
-    assert!(
-        pkgid.expect("cargo runs").status.success(),
-        "the source is a workspace"
-    );
-    fs::remove_dir_all(&source).expect("unpacked");
-
-    unpack(format!("derrno-{version}-embedded.tar.gz"));
-    let mut compile = Command::new("cc");
-    compile
-        .args(["-std=c99", "-Isrc", "src/derrno.c", "-o", "log"])
-        .arg(root("tests/programs/c/log.c"));
-    run(compile.current_dir(&source));
-    assert!(!run(&mut Command::new(source.join("log"))).stdout.is_empty());
-
-    run(Command::new("python3")
-        .args(["-m", "venv"])
-        .arg(out.join("venv")));
-    let wheel = sums.lines().find_map(|line| {
-        line.split_whitespace()
-            .last()
-            .filter(|file| file.ends_with(".whl"))
-    });
-    let mut pip = Command::new(out.join("venv/bin/pip"));
-    run(pip
-        .args(["install", "-q", "--no-index", "--disable-pip-version-check"])
-        .arg(dist.join(wheel.expect("a wheel"))));
-    let mut python = Command::new(out.join("venv/bin/python"));
-    python
-        .args([
-            "-c",
-            "import derrno; print(derrno.from_error('zookeeper', -4).effect)",
-        ])
-        .current_dir(&out);
-    assert_eq!(stdout(&mut python), "maybe_applied\n");
-
-    // The extension module links third-party crates, so the wheel must include their license
-    // notices.
-    let licenses = "import importlib.metadata\nfor file in sorted(importlib.metadata.files('derrno')):\n    \
-                    if file.parent.name == 'licenses': print(file.read_text('utf-8'), end='')";
-    let mut python = Command::new(out.join("venv/bin/python"));
-    let expected = [root("LICENSE"), dist.join("THIRD-PARTY-LICENSES")]
-        .map(|file| fs::read_to_string(file).expect("the file can be read"))
-        .map(|text| text.replace("\r\n", "\n"));
-    assert!(
-        expected[1].contains("==== pyo3 "),
-        "the notices do not cover PyO3"
-    );
-    let installed = stdout(
-        python
-            .args(["-X", "utf8", "-c", licenses])
-            .current_dir(&out),
-    );
-    assert!(
-        installed == expected.concat(),
-        "the wheel lacks LICENSE or THIRD-PARTY-LICENSES"
-    );
-
-    // The wheel targets manylinux2014, so it must not require a glibc newer than 2.17.
-    let native = "import derrno._native; print(derrno._native.__file__)";
-    let native = stdout(
-        Command::new(out.join("venv/bin/python"))
-            .args(["-c", native])
-            .current_dir(&out),
-    );
-    let versions = stdout(
-        Command::new("readelf")
-            .args(["--version-info", "--wide"])
-            .arg(native.trim()),
-    );
-    let required: Vec<u32> = versions
-        .split("GLIBC_2.")
-        .skip(1)
-        .map(|rest| {
-            let minor: String = rest.chars().take_while(char::is_ascii_digit).collect();
-            minor
-                .parse()
-                .unwrap_or_else(|error| panic!("{rest}: {error}"))
-        })
-        .collect();
-    assert!(
-        required.iter().max().is_some_and(|newest| *newest <= 17),
-        "glibc 2.x, where x is {required:?}"
-    );
+fn the_wheel_can_be_published() {
+    run(Command::new(embedded_tools().join("python"))
+        .args(["-m", "twine", "check", "--strict"])
+        .arg(wheel()));
 }

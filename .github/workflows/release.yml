@@ -1,0 +1,119 @@
+# Builds the release files and, for a tag, attaches them to a draft release. It uploads nothing to a
+# package registry. actionlint checks this file, but it has never run on GitHub.
+name: Release
+
+on:
+  push:
+    tags: ["v[0-9]*"]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+env:
+  RUST_VERSION: "1.95"
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  source:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - run: rustup default "$RUST_VERSION"
+      - run: cargo publish --workspace --locked --dry-run
+      - name: Collect the license notices, the export schema and the C source for firmware
+        run: |
+          ffi/pkg/third-party-licenses dist/THIRD-PARTY-LICENSES all
+          cp host/cli/export.schema.json dist
+          make dist-embedded
+          name=$(ls target/dist-embedded)
+          tar -C target/dist-embedded -czf "dist/$name-embedded.tar.gz" "$name"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: source
+          path: dist
+
+  binaries:
+    needs: source
+    strategy:
+      fail-fast: false
+      matrix:
+        # On Linux, the tool is linked statically so that it runs on any distribution.
+        include:
+          - { os: ubuntu-24.04, target: x86_64-unknown-linux-musl }
+          - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
+          - { os: macos-15-intel, target: x86_64-apple-darwin }
+          - { os: macos-15, target: aarch64-apple-darwin }
+          - { os: windows-2025, target: x86_64-pc-windows-msvc }
+    runs-on: ${{ matrix.os }}
+    steps:
+      - name: Keep symbolic links and line endings on Windows
+        run: |
+          git config --global core.symlinks true
+          git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.12"
+      - uses: actions/download-artifact@v4
+        with:
+          name: source
+      - run: rustup default "$RUST_VERSION" && rustup target add ${{ matrix.target }}
+
+      - name: Build the tool
+        id: tool
+        uses: taiki-e/upload-rust-binary-action@v1
+        with:
+          bin: derrno
+          manifest-path: host/cli/Cargo.toml
+          features: mcp,parquet
+          target: ${{ matrix.target }}
+          build-tool: cargo
+          include: LICENSE,THIRD-PARTY-LICENSES
+          dry-run: true # the last job uploads the archive
+      - name: Run the tool
+        run: |
+          target/${{ matrix.target }}/release/derrno explain zookeeper:-4
+          target/${{ matrix.target }}/release/derrno scan examples/frozen-leader/shop.log
+          target/${{ matrix.target }}/release/derrno vendor dqlite --retry --out target/vendored
+
+      - run: cp THIRD-PARTY-LICENSES host/python
+      - name: Build the wheel
+        uses: PyO3/maturin-action@v1
+        with:
+          rust-toolchain: ${{ env.RUST_VERSION }}
+          manylinux: "2014"
+          # Build scripts that were compiled for the tool do not run in the manylinux container.
+          args: --release --locked -m host/python/Cargo.toml --target-dir target/wheel --out .
+      - name: Check and import the wheel
+        run: |
+          pipx run twine check --strict ./*.whl
+          pip install --no-index ./*.whl
+          python -c "import derrno; assert derrno.from_error('zookeeper', -4).name == 'CONNECTIONLOSS'"
+
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.target }}
+          path: |
+            ${{ steps.tool.outputs.tar || steps.tool.outputs.zip }}
+            *.whl
+
+  draft:
+    if: github.event_name == 'push'
+    needs: binaries
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - run: |
+          sha256sum -- * > SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." ./*
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
