@@ -20,10 +20,15 @@ fn main() -> io::Result<()> {
             files.push(path);
         }
     }
+    assert!(
+        !files.is_empty(),
+        "the symbolic links in c/ are broken; use `git clone -c core.symlinks=true`"
+    );
     files.sort();
     let mut list = String::new();
     for path in files {
         let name = path.strip_prefix("c").unwrap_or(&path);
+        let name = name.to_string_lossy().replace('\\', "/");
         let _ = writeln!(
             list,
             "({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/\", {path:?}))),"

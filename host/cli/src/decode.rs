@@ -25,12 +25,10 @@ use std::time::Duration;
 
 use anstream::{AutoStream, ColorChoice};
 use derrno::log::{Record, dump};
-use indicatif::{ProgressBar, ProgressStyle};
-use rustix::fs::OFlags;
-use rustix::termios::{OptionalActions, tcgetattr, tcgetsid, tcsetattr};
+use indicatif::ProgressBar;
 
-use crate::input;
-use crate::show::{Failure, Outcome, warn};
+use crate::os;
+use crate::show::{Failure, Outcome, progress_bar, warn};
 use history::Totals;
 use images::Images;
 use print::{Printer, Style};
@@ -293,13 +291,7 @@ fn read_stream(
                 bar.inc(read as u64);
             }
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
-            // The other end of a serial line has hung up.
-            Err(error)
-                if len.is_none()
-                    && error.raw_os_error() == Some(rustix::io::Errno::IO.raw_os_error()) =>
-            {
-                break;
-            }
+            Err(error) if len.is_none() && os::is_hangup(&error) => break,
             Err(error) => {
                 decoder.flush()?;
                 return Err(failed(error));
@@ -315,41 +307,25 @@ fn read_stream(
 /// raw mode.
 fn open(args: &Decode) -> io::Result<(File, Option<u64>)> {
     let path = args.files.first().map_or(Path::new("-"), PathBuf::as_path);
-    let file = input::open(path, OFlags::empty())?;
-    if file.is_terminal() {
-        // Raw mode would disable Ctrl-C on the user's own terminal.
-        if tcgetsid(&file).is_ok() {
-            return Err(io::Error::other(
-                "the input is this terminal; specify a file or a serial device",
-            ));
-        }
-        raw(&file, args.baud)?;
+    let file = os::open_input(path)?;
+    // Raw mode would disable Ctrl-C on the user's own terminal.
+    if os::is_own_terminal(&file) {
+        return Err(io::Error::other(
+            "the input is this terminal; specify a file or a serial device",
+        ));
+    }
+    os::configure_serial(&file, args.baud)?;
+    if path == Path::new("-") {
+        return Ok((file, None));
     }
     let metadata = file.metadata()?;
-    Ok((
-        file,
-        (metadata.is_file() && path != Path::new("-")).then_some(metadata.len()),
-    ))
-}
-
-fn raw(device: &impl rustix::fd::AsFd, baud: Option<u32>) -> io::Result<()> {
-    let mut settings = tcgetattr(device)?;
-    settings.make_raw();
-    if let Some(baud) = baud {
-        settings.set_speed(baud)?;
-    }
-    Ok(tcsetattr(device, OptionalActions::Now, &settings)?)
+    Ok((file, metadata.is_file().then_some(metadata.len())))
 }
 
 /// Returns a progress bar for a large file, unless the records are printed to the same terminal.
 fn progress(len: Option<u64>) -> ProgressBar {
     match len {
-        Some(len) if len > 16 << 20 && !stdout().is_terminal() => {
-            let style = ProgressStyle::with_template(
-                "{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {eta}",
-            );
-            ProgressBar::new(len).with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
-        }
+        Some(len) if len > 16 << 20 && !stdout().is_terminal() => progress_bar(len),
         _ => ProgressBar::hidden(),
     }
 }

@@ -9,10 +9,10 @@
 mod decode;
 mod explain;
 mod export;
-mod input;
 mod list;
 #[cfg(feature = "mcp")]
 mod mcp;
+mod os;
 mod output;
 #[cfg(feature = "parquet")]
 mod parquet;

@@ -14,10 +14,9 @@ use rmcp::handler::server::wrapper::Parameters;
 use rmcp::schemars::{self, JsonSchema};
 use rmcp::service::RequestContext;
 use rmcp::{RoleServer, ServerHandler, ServiceExt, tool, tool_handler, tool_router};
-use rustix::fs::OFlags;
 
 use crate::show::{Failure, Outcome};
-use crate::{Cli, input, scan};
+use crate::{Cli, os, scan};
 
 /// The maximum size of a result in bytes, excluding the notices that precede it.
 const MAX_OUTPUT: usize = 32 << 10;
@@ -163,12 +162,9 @@ fn open_below(roots: &[PathBuf], path: &Path) -> io::Result<File> {
         .and_then(|root| fs::canonicalize(root.join(path)).ok());
     let path =
         path.filter(|path| roots.iter().any(|root| path.starts_with(root)) && path.is_file());
-    // The flags and the second check guard against the file being replaced by a symlink or a pipe
+    // This call and the second check guard against the file being replaced by a symlink or a pipe
     // after the first check.
-    let file = input::open(
-        &path.ok_or_else(refused)?,
-        OFlags::NOFOLLOW | OFlags::NONBLOCK,
-    )?;
+    let file = os::open_untrusted(&path.ok_or_else(refused)?)?;
     if file.metadata()?.is_file() {
         Ok(file)
     } else {

@@ -1,13 +1,12 @@
 //! Writes output files without destroying existing data.
 
-use std::fs::{self, File, Metadata, Permissions};
+use std::fs::{self, File};
 use std::io::{self, Read};
-use std::os::fd::AsFd;
-use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
 use tempfile::TempPath;
 
+use crate::os::{self, FileId};
 use crate::show::Failure;
 
 /// An output file that is written atomically. Dropping it without [`Output::commit`] leaves an
@@ -23,7 +22,7 @@ impl Output {
     pub(crate) fn create(path: &Path) -> io::Result<Output> {
         if path == Path::new("-") {
             return Ok(Output {
-                file: io::stdout().as_fd().try_clone_to_owned()?.into(),
+                file: os::duplicate(io::stdout())?,
                 rename: None,
             });
         }
@@ -39,14 +38,13 @@ impl Output {
         }
         // If the path is a symbolic link, the link is preserved and its target is replaced.
         let path = fs::canonicalize(path).or_else(|_| std::path::absolute(path))?;
-        let permissions = existing.map_or(Permissions::from_mode(0o666), |existing| {
-            existing.permissions()
-        });
+        let mut builder = tempfile::Builder::new();
+        let permissions = existing.map(|existing| existing.permissions());
+        if let Some(permissions) = permissions.or_else(os::default_permissions) {
+            builder.permissions(permissions);
+        }
         let directory = path.parent().unwrap_or(&path);
-        let temporary = tempfile::Builder::new()
-            .prefix(".derrno-")
-            .permissions(permissions)
-            .tempfile_in(directory)?;
+        let temporary = builder.prefix(".derrno-").tempfile_in(directory)?;
         let (file, temporary) = temporary.into_parts();
         Ok(Output {
             file,
@@ -75,12 +73,12 @@ impl Output {
 /// The path `-` is standard output or standard input. Empty files and devices may always be written
 /// to.
 pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Result<(), Failure> {
-    let existing = match fs::metadata(output) {
-        Ok(existing) if output != Path::new("-") && existing.is_file() => existing,
-        _ => return Ok(()),
-    };
+    if output == Path::new("-") || !output.is_file() {
+        return Ok(());
+    }
     let name = output.display();
-    if inputs.iter().any(|input| is_same_file(input, &existing)) {
+    let is_input = |id| inputs.iter().any(|input| os::input_id(input) == Some(id));
+    if FileId::of_path(output).is_some_and(is_input) {
         return Err(Failure::Usage(format!(
             "{name} is also an input; choose another output file"
         )));
@@ -95,18 +93,4 @@ pub(crate) fn check(output: &Path, signature: &[u8], inputs: &[PathBuf]) -> Resu
         )));
     }
     Ok(())
-}
-
-/// Returns whether `input` refers to the given file, even under a different name. The path `-` is
-/// standard input.
-pub(crate) fn is_same_file(input: &Path, file: &Metadata) -> bool {
-    let input = if input == Path::new("-") {
-        io::stdin()
-            .as_fd()
-            .try_clone_to_owned()
-            .and_then(|stdin| File::from(stdin).metadata())
-    } else {
-        fs::metadata(input)
-    };
-    input.is_ok_and(|input| (input.dev(), input.ino()) == (file.dev(), file.ino()))
 }

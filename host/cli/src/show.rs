@@ -5,6 +5,7 @@ use std::io::Write;
 
 use anstyle::{AnsiColor, Style};
 use derrno::{Domain, Lost, Operation, Severity, Status, Table, Verdict};
+use indicatif::{ProgressBar, ProgressStyle};
 
 /// The reason why a subcommand failed.
 pub(crate) enum Failure {
@@ -70,6 +71,13 @@ pub(crate) const fn severity_style(severity: Severity) -> Style {
         Severity::Error => AnsiColor::Red.on_default(),
         _ => AnsiColor::Red.on_default().bold(),
     }
+}
+
+/// Returns a progress bar for reading `len` bytes.
+pub(crate) fn progress_bar(len: u64) -> ProgressBar {
+    let style =
+        ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {eta}");
+    ProgressBar::new(len).with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
 }
 
 /// The style of a label.

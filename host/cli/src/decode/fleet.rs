@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::fmt::Display;
 use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
-use std::time::{Instant, UNIX_EPOCH};
+use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use walkdir::WalkDir;
 
@@ -45,17 +45,23 @@ pub(super) fn read(
         logs: 0,
         failed: 0,
     };
-    for path in &args.files {
-        let entries = WalkDir::new(if path == Path::new("-") {
-            Path::new("/dev/stdin")
-        } else {
-            path
-        });
-        for entry in entries.into_iter().take_while(|_| !interrupt.is_set()) {
+    let read = if args.lines {
+        Fleet::lines
+    } else {
+        Fleet::file
+    };
+    for path in args.files.iter().take_while(|_| !interrupt.is_set()) {
+        if path == Path::new("-") {
+            read(&mut fleet, path)?;
+            continue;
+        }
+        for entry in WalkDir::new(path)
+            .into_iter()
+            .take_while(|_| !interrupt.is_set())
+        {
             match entry {
                 Ok(entry) if entry.file_type().is_dir() || is_output(entry.path()) => {}
-                Ok(entry) if args.lines => fleet.lines(entry.path())?,
-                Ok(entry) => fleet.file(entry.path())?,
+                Ok(entry) => read(&mut fleet, entry.path())?,
                 Err(error) => fleet.skip(path.display(), error)?,
             }
         }
@@ -106,21 +112,15 @@ impl<C: Collector> Fleet<C> {
 
     /// Reads one device's log file. The device name is taken from the file name.
     fn file(&mut self, path: &Path) -> io::Result<()> {
-        let open = || {
-            let file = self.interrupt.open(path)?;
-            let written = file.file.metadata()?.modified()?;
-            Ok((
-                file,
-                written
-                    .duration_since(UNIX_EPOCH)
-                    .map_or(0, |since| since.as_millis()),
-            ))
-        };
-        let (mut file, written) = match open() {
+        let mut file = match self.interrupt.open(path) {
             Ok(file) => file,
-            Err::<_, io::Error>(error) => return self.skip(path.display(), error),
+            Err(error) => return self.skip(path.display(), error),
         };
-        self.begin(&name(path), written as i64);
+        // On Windows, a pipe has no modification time.
+        let written = file.file.metadata().and_then(|file| file.modified());
+        let written = written.unwrap_or_else(|_| SystemTime::now());
+        let since = written.duration_since(UNIX_EPOCH).unwrap_or_default();
+        self.begin(&name(path), since.as_millis() as i64);
         let mut timeline = Timeline::default();
         let mut push = |item: Item<'_>| timeline.push(item, &mut self.totals, &mut self.collector);
         let error = loop {
@@ -177,6 +177,9 @@ impl<C: Collector> Fleet<C> {
 /// Returns a file's name without an extension such as `.log`. A name such as `10.0.0.7` is left
 /// intact.
 fn name(path: &Path) -> String {
+    if path == Path::new("-") {
+        return "stdin".into();
+    }
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     match name.rsplit_once('.') {
         Some((name, ending))

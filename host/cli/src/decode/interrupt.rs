@@ -7,11 +7,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use rustix::fs::OFlags;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
 
-use crate::input::{self, wait_readable};
+use crate::os::{self, wait_readable};
 
 /// The maximum number of bytes to read after a signal. A pipe can hold this much data that has
 /// already been written.
@@ -37,7 +36,7 @@ impl Interrupt {
 
     pub(super) fn open(&self, path: &Path) -> io::Result<Interruptible> {
         Ok(Interruptible {
-            file: input::open(path, OFlags::empty())?,
+            file: os::open_input(path)?,
             interrupt: self.clone(),
             drained: 0,
         })

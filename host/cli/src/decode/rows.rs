@@ -13,6 +13,7 @@ use super::history::Entry;
 use super::images::Images;
 use super::interrupt::Interrupt;
 use super::timeline::Sink;
+use crate::os::FileId;
 use crate::parquet::{Cell, Table};
 use crate::show::{Failure, Outcome};
 use crate::{export, output};
@@ -152,12 +153,11 @@ pub(super) fn decode(args: &Decode, images: &mut Images, path: &Path) -> Outcome
         verdicts: HashMap::new(),
     };
     // The output file may be inside an input directory.
-    let written = [std::fs::metadata(path), rows.table.output.file().metadata()];
-    let is_output = |input: &Path| {
-        written
-            .iter()
-            .flatten()
-            .any(|file| file.is_file() && output::is_same_file(input, file))
-    };
+    let written = [
+        FileId::of_path(path),
+        FileId::of_file(rows.table.output.file()),
+    ];
+    let is_output =
+        |input: &Path| FileId::of_path(input).is_some_and(|id| written.contains(&Some(id)));
     fleet::read(args, &interrupt, rows, is_output)
 }

@@ -103,10 +103,7 @@ fn write_cause(
 
 /// Returns the width of the terminal, or `usize::MAX` if standard output is a pipe or a file.
 pub(crate) fn width() -> usize {
-    match rustix::termios::tcgetwinsize(io::stdout()) {
-        Ok(size) if size.ws_col > 0 => usize::from(size.ws_col),
-        _ => usize::MAX,
-    }
+    terminal_size::terminal_size_of(io::stdout()).map_or(usize::MAX, |(width, _)| width.0.into())
 }
 
 /// Wraps `text` at word boundaries into lines of at most `width` bytes. Empty text yields no lines.

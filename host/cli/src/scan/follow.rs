@@ -1,19 +1,17 @@
 //! `--follow`: prints each event as it is logged, and prints the counts periodically.
 
 use std::collections::HashMap;
-use std::fs::{self, File, Metadata};
+use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Write};
-use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant, SystemTime};
 
 use derrno::Effect;
 use derrno_report::{Log, check_text, decode};
 use derrno_text::{Meaning, Scanner};
-use rustix::fs::OFlags;
 
 use super::{Scan, exit_status, print};
-use crate::input::{self, wait_readable};
+use crate::os::{self, FileId, wait_readable};
 use crate::show::{Failure, Outcome, warn};
 
 /// How often files are checked for new lines.
@@ -53,7 +51,7 @@ enum State {
 
 impl<'a> Source<'a> {
     fn open(path: &Path, mut log: Log<'a>) -> io::Result<Source<'a>> {
-        let file = input::open(path, OFlags::empty())?;
+        let file = os::open_input(path)?;
         let is_file = path != Path::new("-") && file.metadata()?.is_file();
         log.begin(&path.display().to_string());
         let state = if is_file {
@@ -74,14 +72,9 @@ impl<'a> Source<'a> {
 
     /// Returns whether the path now refers to a different file.
     fn is_replaced(&self) -> bool {
-        let id = |file: io::Result<Metadata>| {
-            file.ok()
-                .filter(Metadata::is_file)
-                .map(|file| (file.dev(), file.ino()))
-        };
         self.state == State::Current
-            && id(fs::metadata(&self.path))
-                .is_some_and(|named| Some(named) != id(self.file.metadata()))
+            && FileId::of_path(&self.path)
+                .is_some_and(|named| Some(named) != FileId::of_file(&self.file))
     }
 
     /// Reads one chunk, and returns `true` if more data may be available.
@@ -100,9 +93,7 @@ impl<'a> Source<'a> {
         } else {
             // A single call reads both the old and the new bytes, so a truncation cannot occur
             // between the two.
-            let len = self
-                .file
-                .read_at(buffer, self.offset - self.tail.len() as u64)?;
+            let len = os::read_at(&self.file, buffer, self.offset - self.tail.len() as u64)?;
             if !buffer[..len].starts_with(&self.tail) {
                 self.recover();
                 return Ok(true);
@@ -256,6 +247,15 @@ pub(super) fn follow(
             Ok(source) => sources.push(source),
             Err(error) => fail(&mut closed, path, &error),
         }
+    }
+    // Reading a stream blocks on Windows, which would delay everything else indefinitely.
+    if cfg!(windows)
+        && sources.iter().any(|source| source.state == State::Stream)
+        && (sources.len() > 1 || args.every.is_some())
+    {
+        return Err(Failure::Usage(
+            "on Windows, a pipe cannot be followed with --every or with other inputs".to_owned(),
+        ));
     }
     let mut printer = Printer {
         args,

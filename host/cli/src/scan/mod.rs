@@ -15,12 +15,11 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use derrno::{Advice, Effect, Kind, Severity};
 use derrno_report::{Log, Options, plural};
 use derrno_text::Scanner;
-use indicatif::{ProgressBar, ProgressStyle};
-use rustix::fs::OFlags;
+use indicatif::ProgressBar;
 
-use crate::input;
+use crate::os;
 use crate::output::{self, Output};
-use crate::show::{Failure, Outcome, site, warn};
+use crate::show::{Failure, Outcome, progress_bar, site, warn};
 
 /// The first bytes of every HTML report.
 const REPORT_SIGNATURE: &[u8] = b"<!doctype html>\n<!-- derrno report -->";
@@ -130,14 +129,7 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
         output::check(path, REPORT_SIGNATURE, &files)?;
     }
     let bar = progress(&files);
-    let log = read_all(
-        args,
-        &scanner,
-        &files,
-        &|path| input::open(path, OFlags::empty()),
-        &|| true,
-        &bar,
-    );
+    let log = read_all(args, &scanner, &files, &os::open_input, &|| true, &bar);
     bar.finish_and_clear();
     // An empty result must not be mistaken for a clean log, or replace an earlier report.
     let has_result = log.bytes() > 0 || log.failures().len() < files.len();
@@ -218,9 +210,7 @@ fn progress(files: &[PathBuf]) -> ProgressBar {
         .filter_map(|file| file.metadata().ok())
         .map(|file| file.len())
         .sum();
-    let style =
-        ProgressStyle::with_template("{bar:40} {bytes}/{total_bytes} {bytes_per_sec} {eta}");
-    ProgressBar::new(size).with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
+    progress_bar(size)
 }
 
 /// Reads the files in parallel and merges the results in the order of `files`.
