@@ -1,5 +1,6 @@
 //! `derrno export`: exports the rows with all their columns, as JSON, CSV, Parquet or Markdown.
 
+mod binding;
 #[cfg(feature = "parquet")]
 mod parquet;
 
@@ -15,7 +16,7 @@ use crate::show::{Failure, Outcome};
 /// The output format.
 #[derive(Clone, Copy, clap::ValueEnum)]
 pub(crate) enum Format {
-    /// An array of objects, one per line
+    /// A versioned document with the rows and the rules that a language binding needs
     Json,
     /// Comma-separated values with a header line
     Csv,
@@ -178,13 +179,17 @@ pub(crate) fn export(format: Format, selection: &Selection, out: &mut impl Write
     };
     match format {
         Format::Json => {
-            let mut before = "[\n";
-            for row in selection.rows()? {
-                write!(out, "{before}")?;
-                serde_json::to_writer(&mut *out, &Object(row)).map_err(io::Error::from)?;
-                before = ",\n";
+            let rows = selection.rows()?;
+            writeln!(out, "{{")?;
+            for (name, value) in binding::members(selection) {
+                writeln!(out, "\"{name}\":{value},")?;
             }
-            out.write_all(if before == "[\n" { b"[]\n" } else { b"\n]\n" })?;
+            write!(out, "\"rows\":[")?;
+            for (index, row) in rows.enumerate() {
+                writeln!(out, "{}", if index == 0 { "" } else { "," })?;
+                serde_json::to_writer(&mut *out, &Object(row)).map_err(io::Error::from)?;
+            }
+            writeln!(out, "\n]}}")?;
         }
         Format::Csv => {
             let mut csv = csv::Writer::from_writer(out);

@@ -6,6 +6,7 @@ mod c;
 mod commands;
 mod counts;
 mod exhaustive;
+mod export;
 mod features;
 mod firmware;
 mod fleet;

@@ -109,8 +109,9 @@ fn domains_are_listed_with_their_number_and_source() {
 
 #[test]
 fn export_formats_are_complete_and_consistent() {
-    let json: Vec<serde_json::Value> =
+    let json: serde_json::Value =
         serde_json::from_str(&prints(&["export", "--format", "json"])).expect("JSON");
+    let json = json["rows"].as_array().expect("rows");
     let csv_text = prints(&["export", "--format", "csv"]);
     let mut csv = csv::Reader::from_reader(csv_text.as_bytes());
     let names: Vec<String> = csv
@@ -131,7 +132,7 @@ fn export_formats_are_complete_and_consistent() {
 
     for (((row, object), cells), line) in rows()
         .iter()
-        .zip(&json)
+        .zip(json)
         .zip(&csv)
         .zip(markdown.lines().skip(2))
     {
@@ -194,7 +195,13 @@ fn export_formats_are_complete_and_consistent() {
 fn an_export_of_no_rows_is_still_well_formed() {
     let nothing = ["raft", "--kind", "no_leader"];
     let export = |format| prints(&[&["export", "--format", format], &nothing[..]].concat());
-    assert_eq!(export("json"), "[]\n");
+    let json: serde_json::Value = serde_json::from_str(&export("json")).expect("JSON");
+    assert_eq!(json["rows"], serde_json::json!([]));
+    assert_eq!(
+        json["domains"],
+        serde_json::json!({}),
+        "no domain is complete"
+    );
     assert_eq!(
         (
             export("csv").lines().count(),

@@ -80,7 +80,8 @@ pub fn tree(domain: &Definition) -> Result<Tree, String> {
 }
 
 /// Splits a wording at its placeholders. Adjacent placeholders count as one.
-fn parts(wording: &'static str) -> Vec<&'static str> {
+#[must_use]
+pub fn parts(wording: &'static str) -> Vec<&'static str> {
     let (mut parts, mut rest) = (Vec::new(), wording);
     while let Some((part, after)) = rest
         .split_once('{')
