@@ -72,8 +72,7 @@
 //! For custom codes, `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program
 //! register a custom table, so that [`Status`] can look up its names and verdicts.
 //!
-//! For interoperability with other crates, `status-code` adds a conversion to `http::StatusCode`,
-//! and `serde` serializes statuses and verdicts. The [`codes::embedded`] module lists the features
+//! `serde` serializes statuses and verdicts. The [`codes::embedded`] module lists the features
 //! for embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
 #![no_std]
 #![forbid(unsafe_code)]

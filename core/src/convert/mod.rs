@@ -6,6 +6,7 @@
 //! - [`Status`] implements `core::error::Error`, so `?` converts it to `Box<dyn Error>` or
 //!   `anyhow::Error`.
 //! - `tonic::Code::from(kind.to_grpc())` converts a kind to a gRPC status.
+//! - `http::StatusCode::from_u16(kind.to_http())` converts it to an HTTP status.
 //! - `tracing` accepts a code as `error = %code`.
 
 #[cfg(any(
@@ -22,7 +23,7 @@ mod serde;
 #[cfg(feature = "serde")]
 pub use serde::as_numbers;
 
-#[cfg(any(feature = "std", feature = "embedded-io", feature = "status-code"))]
+#[cfg(any(feature = "std", feature = "embedded-io"))]
 use crate::Kind;
 
 use crate::{Code, Status};
@@ -124,19 +125,5 @@ impl From<Kind> for embedded_io::ErrorKind {
 impl embedded_io::Error for Status {
     fn kind(&self) -> embedded_io::ErrorKind {
         self.verdict().kind().into()
-    }
-}
-
-/// Converts to the closest HTTP status; see [`Kind::to_http`].
-///
-/// ```
-/// use http::StatusCode;
-/// assert_eq!(StatusCode::from(derrno::Kind::NOT_FOUND), StatusCode::NOT_FOUND);
-/// ```
-#[cfg(feature = "status-code")]
-impl From<Kind> for http::StatusCode {
-    fn from(kind: Kind) -> http::StatusCode {
-        http::StatusCode::from_u16(kind.to_http())
-            .unwrap_or(http::StatusCode::INTERNAL_SERVER_ERROR)
     }
 }

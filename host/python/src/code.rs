@@ -8,7 +8,7 @@ use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
 use pyo3::types::PyType;
 
-use crate::{retry, value_error, words};
+use crate::{operation, value_error, words};
 
 /// An error code and its classification. A code consists of a domain, a native number, a
 /// context, and facts about the call.
@@ -499,7 +499,7 @@ impl Code {
         rereads: bool,
         new_session: bool,
     ) -> PyResult<bool> {
-        let operation = retry::operation(operation, transaction, rereads, new_session)?;
+        let operation = operation::parse(operation, transaction, rereads, new_session)?;
         Ok(self.verdict().may_retry(operation))
     }
 }

@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod code;
+mod operation;
 mod retry;
 mod wire;
 

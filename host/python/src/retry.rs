@@ -4,11 +4,11 @@ use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use derrno::retry::{self, BudgetState, FOREVER, Failure, Step, StopReason, Verification};
-use derrno::{Effect, Facts, Kind, Operation, Status, Verdict};
+use derrno::{Effect, Facts, Kind, Status, Verdict};
 use pyo3::prelude::*;
 
 use crate::code::Code;
-use crate::value_error;
+use crate::{operation, value_error};
 
 /// Locks a mutex, ignoring poisoning because every state is valid. No Python code runs while a lock
 /// is held, so `os.fork` cannot copy one that is locked.
@@ -34,44 +34,6 @@ fn seconds(ms: u32) -> f64 {
 pub(crate) fn now() -> u32 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
     START.elapsed().as_millis() as u32
-}
-
-/// Builds an operation from the arguments of `retry` or `may_retry`.
-pub(crate) fn operation(
-    name: &str,
-    transaction: bool,
-    rereads: bool,
-    new_session: bool,
-) -> PyResult<Operation> {
-    let plain = match name {
-        "read" => Operation::READ,
-        "write" => Operation::WRITE,
-        "idempotent" => Operation::IDEMPOTENT,
-        "unique" => Operation::UNIQUE,
-        "several_steps" => Operation::SEVERAL_STEPS,
-        _ => {
-            return value_error(format!(
-                "unknown operation {name:?}; use \"read\", \"write\", \"idempotent\", \"unique\" \
-                 or \"several_steps\""
-            ));
-        }
-    };
-    let mut all = plain;
-    all = if transaction { all.transaction() } else { all };
-    all = if rereads { all.rereads() } else { all };
-    all = if new_session { all.new_session() } else { all };
-    if all.is_valid() {
-        return Ok(all);
-    }
-    value_error(if plain == Operation::UNIQUE {
-        "\"unique\" contradicts rereads=True, because the server cannot recognize an attempt with \
-         a new version as a second copy; use \"write\" with rereads=True"
-            .to_owned()
-    } else {
-        "\"several_steps\" contradicts transaction=True and rereads=True, because it is never \
-         resent; use \"write\" if the steps are rolled back together, or only the last one writes"
-            .to_owned()
-    })
 }
 
 /// Explains which options the engine rejected, and how to fix them.
@@ -126,7 +88,7 @@ impl Options {
         max_pause: Option<f64>,
         dedup_window: Option<f64>,
     ) -> PyResult<Options> {
-        let parsed = self::operation(operation, transaction, rereads, new_session)?;
+        let parsed = operation::parse(operation, transaction, rereads, new_session)?;
         let mut options = retry::Options::new(ms(timeout), parsed);
         options.facts = Facts::from_bits(facts);
         options.can_verify = can_verify;

@@ -54,35 +54,6 @@ impl Scanner {
         });
     }
 
-    /// Like [`scan`](Self::scan), but for strings that are stored contiguously, as in an Arrow
-    /// column. `ends` contains the end offset of each string. `each` receives the index of the
-    /// string instead of a byte range.
-    pub fn scan_column(
-        &self,
-        column: &[u8],
-        ends: &[usize],
-        mut each: impl FnMut(usize, &[Finding]),
-    ) {
-        let mut row = 0;
-        self.for_each_trigger(column, |at, from| {
-            row += ends
-                .get(row..)
-                .unwrap_or(&[])
-                .partition_point(|end| *end <= at);
-            let Some(end) = ends.get(row) else {
-                return column.len();
-            };
-            let start = row
-                .checked_sub(1)
-                .and_then(|before| ends.get(before))
-                .map_or(from, |start| *start);
-            if let Some(found) = self.likely_findings(column, start..*end) {
-                each(row, &found);
-            }
-            *end
-        });
-    }
-
     /// Calls `on_match` with the offset of each trigger literal and the offset at which that search
     /// started. The callback returns the offset at which to resume.
     fn for_each_trigger(&self, block: &[u8], mut on_match: impl FnMut(usize, usize) -> usize) {

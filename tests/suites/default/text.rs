@@ -7,7 +7,7 @@ use derrno::codes::sqlite;
 use derrno::{Domain, Row, Status};
 use derrno_codes::{Answer, Client};
 use derrno_tests::workspace::root;
-use derrno_text::{Confidence, Finding, Meaning, Scanner, recognize};
+use derrno_text::{Confidence, Finding, Meaning, recognize};
 
 fn code(text: &str) -> Status {
     text.parse()
@@ -67,35 +67,6 @@ fn sample_lines_get_their_expected_codes() {
         wrong.len(),
         wrong.join("\n")
     );
-}
-
-/// Arrow stores a column's strings without separators, but a match must not span two strings.
-#[test]
-fn scanning_a_column_matches_scanning_each_line() {
-    let mut reader = csv::Reader::from_path(root("tests/data/text/lines.csv"))
-        .expect("tests/data/text/lines.csv");
-    let lines = reader.records().flat_map(|line| {
-        [
-            line.expect("a valid CSV record")[0].replace('\n', " "),
-            String::new(),
-        ]
-    });
-    let mut lines: Vec<String> = lines.collect();
-    lines.extend(["database is lo".to_owned(), "cked (code 517)".to_owned()]);
-    let mut column = Vec::new();
-    let ends = lines.iter().map(|line| {
-        column.extend_from_slice(line.as_bytes());
-        column.len()
-    });
-    let ends: Vec<usize> = ends.collect();
-    let (scanner, mut found) = (Scanner::new(), vec![Vec::new(); lines.len()]);
-    scanner.scan_column(&column, &ends, |row, findings| found[row] = codes(findings));
-    for (line, found) in lines.iter().zip(&found) {
-        let mut separately = Vec::new();
-        scanner.scan(line.as_bytes(), |_, findings| separately = codes(findings));
-        assert_eq!(*found, separately, "{line}");
-    }
-    assert!(found.iter().filter(|found| !found.is_empty()).count() > 100);
 }
 
 #[test]

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use derrno::Status;
 use derrno::codes::boot;
 use derrno::log::{Firmware, Record};
-
-use super::history::is_reset;
 
 /// The number of boots that are remembered.
 pub(super) const MAX_BOOTS: usize = 4096;
@@ -16,6 +15,12 @@ const CLOCK_PERIOD: u64 = 1 << 32;
 /// A task can be preempted between reading the clock and logging, so time may go back by this many
 /// milliseconds without having wrapped.
 const MAX_DISORDER: u32 = 60_000;
+
+/// Whether a code reports a reset. The arguments of a reset record are the firmware version and the
+/// image ID.
+pub(super) fn is_reset(code: Status) -> bool {
+    (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.code())
+}
 
 /// When the first event of a record occurred.
 #[derive(Clone, Copy, Default)]

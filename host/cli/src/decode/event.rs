@@ -5,10 +5,11 @@ use std::rc::Rc;
 use derrno::Severity;
 use derrno::codes::boot;
 
+use super::boots::is_reset;
 use super::code::{CodeInfo, Codes, Named};
 use super::cpu::describe_fault;
 use super::elf::Frame;
-use super::history::{Entry, is_reset};
+use super::history::Entry;
 use super::images::Images;
 
 /// What the first event of a record means.

@@ -3,11 +3,10 @@
 use std::collections::VecDeque;
 use std::fmt::{self, Display};
 
-use derrno::Status;
 use derrno::codes::boot;
 use derrno::log::{Args, Arrival, Record, Tracker};
 
-use super::boots::Moment;
+use super::boots::{Moment, is_reset};
 use super::stream::Counts;
 
 /// A record, with what the other records of the device reveal about it.
@@ -133,12 +132,6 @@ impl History {
         self.boots = Some((record.boot, latest.wrapping_add(later)));
         Some(entry)
     }
-}
-
-/// Whether a code reports a reset. The arguments of a reset record are the firmware version and the
-/// image ID.
-pub(super) fn is_reset(code: Status) -> bool {
-    (boot::RESET_UNKNOWN..=boot::RESET_LOCKUP).contains(&code.code())
 }
 
 /// The totals for all inputs.

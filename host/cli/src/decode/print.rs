@@ -9,9 +9,10 @@ use derrno::{Domain, Doubt, Lost};
 use derrno_report::{mask_credentials, printable};
 use serde_json::json;
 
+use super::boots::is_reset;
 use super::code::{CodeInfo, Codes, Values};
 use super::event::Event;
-use super::history::{Count, Entry, JOURNAL_LOST, is_reset};
+use super::history::{Count, Entry, JOURNAL_LOST};
 use super::images::{Images, image_text};
 use super::timeline::Sink;
 use crate::export;

@@ -4,8 +4,8 @@
 use std::collections::VecDeque;
 use std::io;
 
-use super::boots::{Boots, MAX_BOOTS};
-use super::history::{Entry, History, Totals, is_reset};
+use super::boots::{Boots, MAX_BOOTS, is_reset};
+use super::history::{Entry, History, Totals};
 use super::stream::Item;
 
 /// The number of records and texts that are held back. Each record can mention two boots.
