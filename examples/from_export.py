@@ -47,7 +47,8 @@ class Classifier:
 
     def fallback(self, domain, native, context):
         rules = self.export["domains"][domain]
-        primary = self.rows.get((domain, native & rules["primary_mask"], 0))
+        mask = rules["primary_mask"]
+        primary = self.rows.get((domain, native & mask if mask > 0 else -(-native & mask), 0))
         if primary and primary["kind"] != "ok":
             return primary["verdict"] | UNLISTED
         return next(
