@@ -8,6 +8,7 @@ pub mod cargo;
 pub mod catalog;
 pub mod conformance;
 pub mod elf;
+pub mod go;
 pub mod headers;
 pub mod logger;
 pub mod random;

@@ -6,6 +6,7 @@
 mod cpp;
 mod data;
 mod documents;
+mod go;
 mod header;
 mod patterns;
 mod printers;
@@ -48,6 +49,7 @@ pub fn generate(root: &Path) -> Result<Files, Problems> {
         return Err(problems);
     }
     files.extend(header::files(&data));
+    files.extend(go::files(&data));
     files.insert(cpp::PATH.to_owned(), cpp::generate());
     files.extend(
         documents::files(&data.domains)

@@ -42,7 +42,7 @@ fn assert_output(command: &mut Command, expected: &str) {
 }
 
 /// Starts a single node and returns the node and its port.
-fn node(name: &str) -> (Server, u16) {
+pub(crate) fn node(name: &str) -> (Server, u16) {
     let (directory, port) = (scratch(name), free_port());
     let mut command = Command::new(node_program());
     command

@@ -15,7 +15,7 @@ use crate::harness::{
 
 /// Starts a server with `configuration` appended to its settings, and returns the server and its
 /// port.
-fn server(name: &str, configuration: &str) -> (Server, String) {
+pub(crate) fn server(name: &str, configuration: &str) -> (Server, String) {
     let home = scratch(&format!("zookeeper-{name}"));
     let port = free_port();
     let text = format!(

@@ -6,6 +6,7 @@
 //! the servers and runs the programs. A directory without `mod.rs` contains Python programs that
 //! need no arguments.
 
+mod go;
 mod harness;
 mod standalone;
 #[path = "../../generated/live.rs"]

@@ -10,6 +10,7 @@ mod export;
 mod features;
 mod firmware;
 mod fleet;
+mod go;
 mod install;
 mod json;
 mod oldest_rust;

@@ -1,0 +1,124 @@
+// Package derrno reports what an error means, whether the failed write may have been applied, and
+// whether it is safe to retry. Start with [FromError] and [Request].
+//
+// It knows the errors of net, syscall, context and database/sql. For a client's errors, also
+// import derrno/nats, derrno/zookeeper, derrno/etcd or derrno/dqlite for its side effect.
+package derrno
+
+import (
+	"fmt"
+	"strings"
+
+	"derrno/internal/table"
+)
+
+// A Verdict classifies an error. It has the same bits as in Rust and C, and zero means success.
+type Verdict uint32
+
+const unknown Verdict = table.UnknownVerdict
+
+// Classify returns the verdict for a system's own error number, in constant time. The verdict is
+// unlisted if the number is not in the table, or if the system's package is not imported.
+// [DomainErrno] uses Linux's numbers; pass a syscall.Errno to [FromError] instead.
+func Classify(domain Domain, native int32) Verdict {
+	verdict, _ := lookup(domain, native, 0)
+	return verdict
+}
+
+func lookup(domain Domain, native int32, context uint16) (Verdict, *table.Row) {
+	if domain >= table.DomainLimit || table.Domains[domain] == nil {
+		return unknown, nil
+	} else if row := table.Domains[domain].Row(native, context); row != nil {
+		return Verdict(row.Verdict), row
+	}
+	return Verdict(table.Domains[domain].Unlisted(native, context)), nil
+}
+
+// Unlisted reports whether the error is missing from the tables. Such an error is never retried.
+func (v Verdict) Unlisted() bool { return v&table.UnlistedBit != 0 }
+
+// Doubt returns why the write may have been applied, or 0 unless the effect is EffectMaybeApplied.
+func (v Verdict) Doubt() Doubt {
+	if v.Effect() != EffectMaybeApplied {
+		return 0
+	} else if v&doubtMask == 0 {
+		return DoubtUnknown
+	}
+	return Doubt(v & doubtMask >> doubtShift)
+}
+
+// String returns the kind, advice and effect.
+func (v Verdict) String() string {
+	return fmt.Sprintf("%v (advice: %v, effect: %v)", v.Kind(), v.Advice(), v.Effect())
+}
+
+// risk is like Doubt, but includes "applied" errors, which can describe a partial write.
+func (v Verdict) risk() Doubt {
+	if v.Effect() == EffectApplied || v.Effect() == EffectNone {
+		return DoubtUnknown
+	}
+	return v.Doubt()
+}
+
+func (v Verdict) withDoubt(doubt Doubt) Verdict {
+	v &^= effectMask | doubtMask
+	if doubt == 0 {
+		return v | Verdict(EffectNotApplied)<<effectShift
+	} else if doubt&DoubtUnknown == 0 {
+		v |= Verdict(doubt) << doubtShift
+	}
+	return v | Verdict(EffectMaybeApplied)<<effectShift
+}
+
+// given must receive all facts at once, so that the cautious one wins if two contradict.
+func (v Verdict) given(facts Facts) Verdict {
+	// The first four facts have the bit of the reason that they clear, and the next two add one.
+	cleared := Doubt(facts & (SentOnce | SingleStep | Unreplicated | BeforeCommit))
+	added := Doubt(facts & (Resent | SeveralSteps) / Resent)
+	switch {
+	case v.Effect() == EffectNone || v.Effect() == EffectApplied:
+		return v
+	case facts&Read != 0:
+		return v.withDoubt(0)
+	case facts&NotSent != 0:
+		return v.withDoubt(added)
+	}
+	return v.withDoubt(v.Doubt()&^cleared | added)
+}
+
+// Error lets errors.Is find a kind in an error from [Wrap] or [Request].
+func (k Kind) Error() string { return k.String() }
+
+// A Status is an error code with its verdict.
+type Status struct {
+	Verdict
+	Domain  Domain // 0 for a nil or unrecognized error
+	Native  int32  // the system's own number
+	context uint16
+}
+
+// Message says what happened and what to do. It is empty for a nil error.
+func (s Status) Message() string {
+	if _, row := lookup(s.Domain, s.Native, s.context); row != nil {
+		return row.Message
+	} else if s.Verdict == 0 {
+		return ""
+	}
+	return string(stopUnlisted)
+}
+
+// String returns the code, such as "zookeeper:-101 NONODE", or else "ok" or "unknown".
+func (s Status) String() string {
+	if s.Domain == 0 {
+		return s.Kind().String()
+	}
+	context := strings.TrimSuffix(fmt.Sprint("@", s.context), "@0")
+	switch _, row := lookup(s.Domain, s.Native, s.context); {
+	case row == nil:
+		return fmt.Sprintf("%v:%d%s", s.Domain, s.Native, context)
+	case table.Domains[s.Domain].Symbolic:
+		return fmt.Sprintf("%v:%s%s", s.Domain, row.Name, context)
+	default:
+		return fmt.Sprintf("%v:%d%s %s", s.Domain, s.Native, context, row.Name)
+	}
+}

@@ -1,0 +1,3 @@
+module derrno
+
+go 1.21

@@ -1,0 +1,137 @@
+package derrno
+
+import "slices"
+
+// This file mirrors core/src/retry/safety.rs, and vectors_test.go compares their decisions.
+
+type step uint8
+
+const (
+	send step = iota
+	sending
+	resume // make the same call again, to continue an attempt that is still running
+	verify
+	stopped
+	done
+)
+
+type stopReason string
+
+const (
+	stopNotRetryable  stopReason = "the error is not retryable"
+	stopUnlisted      stopReason = "the error is unknown; is its derrno package imported?"
+	stopNotIdempotent stopReason = "a retry could apply the request twice"
+	stopSessionLost   stopReason = "a lost session is retried only with OpNewSession"
+	stopConflict      stopReason = "a conflict is retried only with OpTransaction or OpRereads"
+	stopInvalid       stopReason = "the request's fields are missing or contradict each other"
+	stopDedupWindow   stopReason = "half of the deduplication window has passed"
+)
+
+type history struct {
+	step     step
+	doubt    Doubt      // why some attempt may have been applied
+	obstacle stopReason // why no further attempt may be made, regardless of doubt
+}
+
+func (r *Request) valid() bool {
+	op, facts := r.Operation, r.Facts
+	base := op &^ (OpTransaction | OpRereads | OpNewSession)
+	return !(r.Send == nil || base&(base-1) != 0 ||
+		base == OpUnique && op&OpRereads != 0 ||
+		base == OpSeveralSteps && op&(OpTransaction|OpRereads) != 0 ||
+		r.Verify != nil && (base == OpRead || base == OpSeveralSteps) ||
+		facts&NotSent != 0 ||
+		facts&Read != 0 && base != OpRead ||
+		facts&SeveralSteps != 0 && base != OpSeveralSteps ||
+		facts&BeforeCommit != 0 && op&(OpTransaction|OpNewSession) != 0 ||
+		r.DedupWindow < 0 || r.DedupWindow != 0 && base != OpUnique)
+}
+
+// failed records an attempt. Each member of a joined error can add doubt or forbid a retry.
+func (r *Request) failed(causes []Status) {
+	isOneCall := len(causes) == 1 && r.Operation&(OpSeveralSteps|OpTransaction|OpRereads) == 0
+	switch s := causes[0]; {
+	case !isOneCall || s.Unlisted():
+	case s.Advice() == AdviceContinue:
+		r.step = resume
+		return
+	case s.Advice() == AdviceNone && s.Effect() == EffectApplied && r.Verify == nil:
+		r.step = done // the server dropped a duplicate
+		return
+	}
+	for _, s := range causes {
+		if r.Operation&OpRead == 0 {
+			r.doubt |= s.risk()
+		}
+		if r.obstacle == "" {
+			r.obstacle = s.obstacle(r.Operation)
+		}
+	}
+	if r.Operation&OpSeveralSteps != 0 {
+		r.doubt |= DoubtEarlierStep
+	}
+	r.decide()
+}
+
+func (r *Request) verified(answer Verification, failure Verdict) {
+	switch {
+	case failure.losesSession(r.Operation):
+		r.obstacle = stopSessionLost
+	case failure != 0:
+	case answer == Found:
+		r.step = done
+	case answer == RuledOut:
+		r.doubt = 0
+		r.decide()
+	}
+}
+
+func (r *Request) decide() {
+	switch {
+	case r.obstacle == "" && (r.doubt == 0 || r.Operation&(OpIdempotent|OpUnique) != 0):
+		r.step = send
+	case r.doubt != 0 && r.Verify != nil:
+		r.step = verify
+	case r.obstacle == "":
+		r.step, r.obstacle = stopped, stopNotIdempotent
+	default:
+		r.step = stopped
+	}
+}
+
+// reasons returns the doubt about all attempts, including one that is still running.
+func (r *Request) reasons() Doubt {
+	isRunning := r.step == sending || r.step == resume
+	if r.doubt&DoubtUnknown != 0 || isRunning && r.Operation&OpRead == 0 {
+		return DoubtUnknown
+	}
+	return r.doubt
+}
+
+// obstacle returns why this failure must not be retried even if it was not applied.
+func (v Verdict) obstacle(op Operation) stopReason {
+	// A statement that is resent after a rollback would run outside its transaction.
+	rolledBack := v.Lost() == LostTransaction && v.Kind() != KindBusy
+	switch {
+	case v.Unlisted():
+		return stopUnlisted
+	case v.Advice() < AdviceRetryNow || v.Advice() > AdviceRedo:
+		return stopNotRetryable
+	case v.losesSession(op):
+		return stopSessionLost
+	case v.Advice() == AdviceRedo && op&(OpTransaction|OpRereads) == 0,
+		rolledBack && op&OpTransaction == 0:
+		return stopConflict
+	}
+	return ""
+}
+
+func (v Verdict) losesSession(op Operation) bool {
+	return v.Lost() >= LostSession && op&OpNewSession == 0
+}
+
+// rank is higher for a failure that fewer operations may retry.
+func (v Verdict) rank() int {
+	order := []stopReason{stopSessionLost, stopConflict, stopNotRetryable, stopUnlisted}
+	return slices.Index(order, v.obstacle(OpWrite))
+}

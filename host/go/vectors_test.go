@@ -1,0 +1,165 @@
+//go:build vectors
+
+package derrno
+
+// `cargo test --test verify go::` writes Rust's answers to a file, and runs this test.
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"reflect"
+	"strconv"
+	"strings"
+	"testing"
+
+	"derrno/internal/table"
+)
+
+func TestVectors(t *testing.T) {
+	data, err := os.ReadFile(os.Getenv("DERRNO_VECTORS"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := 0
+	for _, domain := range table.Domains {
+		if domain != nil {
+			rows += len(domain.Rows)
+		}
+	}
+	registerScripted(t)
+	asked, wrong := map[string]int{}, map[string]int{}
+	for _, line := range strings.Split(strings.TrimSuffix(string(data), "\n"), "\n") {
+		fields := strings.Split(line, "\t")
+		var numbers []int64
+		for _, word := range strings.Fields(fields[1]) {
+			number, _ := strconv.ParseInt(word, 10, 64)
+			numbers = append(numbers, number)
+		}
+		asked[fields[0]]++
+		if got := answer(fields[0], numbers, fields[2]); got != fields[3] {
+			if wrong[fields[0]]++; wrong[fields[0]] <= 5 {
+				t.Errorf("%q: Go answers %q", line, got)
+			}
+		}
+	}
+	if asked["row"] != rows {
+		t.Errorf("Go has %d rows, but Rust has %d", rows, asked["row"])
+	}
+	t.Log(asked)
+}
+
+func answer(question string, n []int64, text string) string {
+	var m table.Match
+	switch question {
+	case "number":
+		v, _ := lookup(Domain(n[0]), int32(n[1]), uint16(n[2]))
+		if n[2] == 0 {
+			v = Classify(Domain(n[0]), int32(n[1]))
+		}
+		return fmt.Sprint(uint32(v))
+	case "row":
+		v, _ := lookup(Domain(n[0]), int32(n[1]), uint16(n[2]))
+		s := Status{v, Domain(n[0]), int32(n[1]), uint16(n[2])}
+		return fmt.Sprint(s, s.Kind(), s.Advice(), s.Effect(), s.Severity(), s.Origin(), s.Lost(),
+			" ", s.Message())
+	case "facts":
+		return fmt.Sprint(uint32(Verdict(n[0]).given(Facts(n[1]))))
+	case "message":
+		return FromError(errors.New(text)).Kind().String()
+	case "errno":
+		system, arch, _ := strings.Cut(text, "/")
+		if row := errnoTable.Row(fromErrno(system, arch, int32(n[0])), 0); row != nil {
+			return row.Name
+		}
+		return ""
+	case "history":
+		return replay(Request{Operation: Operation(n[0]), Facts: Facts(n[1])}, n[2] != 0, n[3:])
+	case "text":
+		domain := table.Domains[n[0]]
+		m = domain.ByText(int32(n[1]), text, domain.Code(int32(n[1]), 0))
+	case "dqlite":
+		m = fromStruct("github.com/canonical/go-dqlite/v3/internal/protocol", "Error", struct {
+			Code    int64
+			Message string
+		}{n[1], text})
+	case "jetstream":
+		m = fromStruct("github.com/nats-io/nats.go", "APIError", struct {
+			Code        int64
+			ErrorCode   uint16
+			Description string
+		}{n[0], uint16(n[1]), text})
+	}
+	return fmt.Sprint(m.Domain, m.Native, m.Context)
+}
+
+func fromStruct(path, name string, value any) table.Match {
+	return recognize(table.Error{Package: path, Type: name, Value: reflect.ValueOf(value)})
+}
+
+// A scripted error has any verdict, including one from a system that Go has no table for.
+type scripted uint32
+
+func (scripted) Error() string { return "scripted" }
+
+func registerScripted(t *testing.T) {
+	domain := &table.Domain{Number: 1, Rows: make([]table.Row, 1)}
+	for table.Domains[domain.Number] != nil {
+		domain.Number++
+	}
+	t.Cleanup(func() { table.Domains[domain.Number] = nil })
+	table.Register(func(e table.Error) (none table.Match) {
+		verdict, ok := e.Err.(scripted)
+		if !ok {
+			return none
+		}
+		domain.Rows[0].Verdict = uint32(verdict)
+		return domain.Code(0, 0)
+	}, domain)
+}
+
+const ruledOutEvent = -3
+
+var (
+	answers   = map[int64]Verification{-1: Found, -2: NotFound, ruledOutEvent: RuledOut}
+	stopNames = map[stopReason]string{
+		stopNotRetryable: "not_retryable", stopUnlisted: "unlisted", stopConflict: "conflict",
+		stopNotIdempotent: "not_idempotent", stopSessionLost: "session_lost",
+		stopInvalid: "invalid_options",
+	}
+)
+
+// replay makes an attempt for each event, and describes the state as the Rust test does.
+func replay(r Request, canVerify bool, events []int64) string {
+	var event int64
+	result := func() (Verification, error) {
+		if event < 0 {
+			return answers[event], nil
+		}
+		return Found, scripted(event) // an answer that comes with an error must be ignored
+	}
+	r.Send = func() error { _, err := result(); return err }
+	if canVerify {
+		r.Verify = result
+	}
+	if !r.valid() {
+		r.Attempt()
+	}
+	for _, event = range events {
+		r.Attempt()
+	}
+	switch doubt := uint8(r.reasons()); {
+	case r.Err() == nil:
+		return "done"
+	case InDoubt(r.Err()) != (doubt != 0):
+		return "the error disagrees with the request"
+	case !r.Pending():
+		return fmt.Sprint(stopNames[r.obstacle], " ", doubt)
+	case r.step == verify:
+		return fmt.Sprint("verify ", doubt, " ", replay(r, true, []int64{ruledOutEvent}))
+	case r.step == resume:
+		return fmt.Sprint("continue ", doubt)
+	default:
+		return fmt.Sprint("send ", doubt)
+	}
+}

@@ -1,0 +1,217 @@
+package live
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"derrno"
+	"live/recipes"
+	. "live/scenario"
+
+	"github.com/cenkalti/backoff/v5"
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+)
+
+const (
+	long    = time.Minute           // for calls that get a response
+	short   = 20 * time.Millisecond // for calls that never do
+	nowhere = "127.0.0.1:1"
+	unknown = derrno.DoubtUnknown
+	replica = derrno.DoubtOtherReplica
+)
+
+func within(t *testing.T, timeout time.Duration) context.Context {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+func connect(t *testing.T) (*Proxy, *nats.Conn, jetstream.JetStream) {
+	proxy := NewProxy(t, os.Getenv("NATS_URL"))
+	nc := Must(nats.Connect(proxy.Address, nats.Timeout(long), nats.ReconnectWait(short)))
+	t.Cleanup(nc.Close)
+	return proxy, nc, Must(jetstream.New(nc))
+}
+
+func TestCoreNATS(t *testing.T) {
+	_, nc, _ := connect(t)
+	wrongPassword := "app:wrong@" + os.Getenv("NATS_URL")
+	Expect(t, Err(nats.Connect(nowhere, nats.Timeout(long))), "unavailable", 0)
+	Expect(t, Err(nats.Connect(wrongPassword, nats.Timeout(long))), "unauthenticated", 0)
+	Expect(t, Err(nc.Request("nobody", nil, long)), "unavailable", 0)
+	Expect(t, nc.Publish("", nil), "invalid_argument", 0)
+	Expect(t, nc.Publish("big", make([]byte, nc.MaxPayload()+1)), "too_large", 0)
+	Expect(t, Err(nc.Request("forbidden", nil, short)), "timeout", unknown)
+	OK(nc.FlushTimeout(long))
+	Expect(t, nc.LastError(), "permission_denied", 0)
+	nc.Close()
+	Expect(t, nc.Publish("late", nil), "closed", unknown)
+}
+
+func TestJetStream(t *testing.T) {
+	proxy, _, js := connect(t)
+	ctx := within(t, long)
+	config := jetstream.StreamConfig{Name: "new", MaxMsgs: 1, Discard: jetstream.DiscardNew}
+	stream := Must(js.CreateStream(ctx, config))
+	Must(js.Publish(ctx, "new", nil))
+	Expect(t, Err(js.Publish(ctx, "new", nil)), "quota_exceeded", replica)
+	Expect(t, Err(js.Publish(ctx, "nobody", nil, jetstream.WithRetryAttempts(0))), "unavailable", 0)
+	config.MaxMsgs++
+	Expect(t, Err(js.CreateStream(ctx, config)), "already_exists", replica)
+	Expect(t, Err(js.Stream(ctx, "missing")), "not_found", replica)
+	Expect(t, Err(js.Stream(ctx, "a.b")), "invalid_argument", 0)
+	Expect(t, Err(stream.Consumer(ctx, "missing")), "not_found", replica)
+	consumer := Must(stream.CreateConsumer(ctx,
+		jetstream.ConsumerConfig{Durable: "small", MaxRequestBatch: 1}))
+	batch := Must(consumer.Fetch(2))
+	<-batch.Messages()
+	Expect(t, batch.Error(), "too_large", unknown)
+
+	bucket := jetstream.KeyValueConfig{Bucket: "new"}
+	kv := Must(js.CreateKeyValue(ctx, bucket))
+	Must(kv.Create(ctx, "key", nil))
+	bucket.History = 2
+	Expect(t, Err(js.CreateKeyValue(ctx, bucket)), "already_exists", replica)
+	Expect(t, Err(js.KeyValue(ctx, "missing")), "not_found", replica)
+	Expect(t, Err(kv.Get(ctx, "missing")), "not_found", 0)
+	Expect(t, Err(kv.Put(ctx, "a b", nil)), "invalid_argument", 0)
+	Expect(t, Err(kv.Create(ctx, "key", nil)), "conflict", replica)
+	Expect(t, derrno.Wrap(Err(kv.Update(ctx, "key", nil, 9)), derrno.Unreplicated), "conflict", 0)
+	Equal(t, Must(kv.Get(ctx, "key")).Revision(), 1)
+	objects := Must(js.CreateObjectStore(ctx, jetstream.ObjectStoreConfig{Bucket: "new"}))
+	Expect(t, Err(objects.GetBytes(ctx, "missing")), "not_found", 0)
+	Expect(t, js.DeleteObjectStore(ctx, "missing"), "not_found", replica)
+
+	proxy.Mute()
+	for _, err := range []error{
+		Err(js.Publish(within(t, short), "new", nil)),
+		Err(js.CreateStream(within(t, short), config)),
+		Err(kv.Get(within(t, short), "key")),
+		Err(kv.Create(within(t, short), "other", nil)),
+		Err(kv.Update(within(t, short), "key", nil, 1)),
+		kv.Delete(within(t, short), "key"),
+		Err(objects.PutString(within(t, short), "name", "")),
+	} {
+		Expect(t, err, "timeout", unknown)
+	}
+}
+
+func TestLegacyJetStream(t *testing.T) {
+	proxy, nc, _ := connect(t)
+	js := Must(nc.JetStream(nats.MaxWait(long)))
+	Must(js.AddStream(&nats.StreamConfig{Name: "old"}))
+	Expect(t, Err(js.Publish("old", nil, nats.ExpectLastSequence(9))), "conflict", replica)
+	Expect(t, Err(js.StreamInfo("missing")), "not_found", replica)
+	Expect(t, Err(js.SubscribeSync("nobody")), "not_found", replica)
+	// Unrecognized: the client formats this message on the spot, and gives it no type or code.
+	Expect(t, Err(js.SubscribeSync("")), "unknown", unknown)
+	kv := Must(js.CreateKeyValue(&nats.KeyValueConfig{Bucket: "old"}))
+	Must(kv.Create("key", nil))
+	Expect(t, Err(kv.Create("key", nil)), "conflict", replica)
+	Expect(t, Err(kv.Update("key", nil, 9)), "conflict", replica)
+	Expect(t, Err(kv.Get("missing")), "not_found", 0)
+	objects := Must(js.CreateObjectStore(&nats.ObjectStoreConfig{Bucket: "old"}))
+	Expect(t, Err(objects.GetBytes("missing")), "not_found", 0)
+	proxy.Mute()
+	Expect(t, Err(js.Publish("old", nil, nats.AckWait(short))), "timeout", unknown)
+}
+
+// These need an older server or lost messages, so they are not provoked.
+func TestOtherNATSErrors(t *testing.T) {
+	Equal(t, derrno.InDoubt(jetstream.ErrStreamSourceNotSupported), true)
+	Equal(t, derrno.FromError(&nats.ErrConsumerSequenceMismatch{}).Kind(), derrno.KindOutOfSequence)
+}
+
+const ack = `"seq":`
+
+func TestPublishRecipe(t *testing.T) {
+	t.Parallel()
+	proxy, _, js := connect(t)
+	ctx := within(t, long)
+	stream := Must(js.CreateStream(ctx, jetstream.StreamConfig{Name: "orders"}))
+	proxy.Lose("order-1", ack)
+	OK(recipes.Publish(ctx, js, "orders", "order-1", nil))
+	err := recipes.Publish(ctx, js, "orders", "", nil)
+	Equal(t, err != nil && !derrno.InDoubt(err), true)
+	Equal(t, Must(stream.Info(ctx)).State.Msgs, 1)
+	Equal(t, proxy.Lost(), 1)
+}
+
+func TestCreateRecipe(t *testing.T) {
+	t.Parallel()
+	proxy, _, js := connect(t)
+	ctx := within(t, long)
+	kv := Must(js.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "owners"}))
+	proxy.Lose("winner", ack)
+	OK(recipes.Create(ctx, kv, "job", []byte("winner")))
+	proxy.Lose("loser", ack)
+	err := recipes.Create(ctx, kv, "job", []byte("loser"))
+	Equal(t, errors.Is(err, jetstream.ErrKeyExists) && !derrno.InDoubt(err), true)
+	Equal(t, Must(kv.Get(ctx, "job")).Revision(), 1)
+	Equal(t, proxy.Lost(), 2)
+}
+
+func TestIncrementRecipe(t *testing.T) {
+	t.Parallel()
+	_, _, js := connect(t)
+	ctx := within(t, long)
+	kv := Must(js.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "counters"}))
+	Must(kv.PutString(ctx, "n", "{}"))
+	var workers sync.WaitGroup
+	for worker := range 3 {
+		proxy, _, js := connect(t)
+		kv := Must(js.KeyValue(ctx, "counters"))
+		proxy.Lose("tokens", "\n{\"stream\"") // a rejection begins with "error" instead
+		workers.Go(func() {
+			for token := range 4 {
+				OK(recipes.Increment(ctx, kv, "n", fmt.Sprint(worker), fmt.Sprint(token)))
+			}
+			Equal(t, proxy.Lost(), 1)
+		})
+	}
+	workers.Wait()
+	count, _, _ := strings.Cut(string(Must(kv.Get(ctx, "n")).Value()), ",")
+	Equal(t, count, `{"count":12`)
+}
+
+func TestLoopsKeepDoubt(t *testing.T) {
+	type loop = func(context.Context, *derrno.Request) error
+	careless := func(ctx context.Context, r *derrno.Request) error {
+		return Err(backoff.Retry(ctx, func() (any, error) { return nil, r.Attempt() },
+			backoff.WithMaxTries(3), backoff.WithBackOff(&backoff.ZeroBackOff{})))
+	}
+	// The first attempt times out, and the others have the result that `then` returns.
+	inDoubt := func(run loop, op derrno.Operation, then func(context.CancelCauseFunc) error) bool {
+		ctx, cancel := context.WithCancelCause(within(t, long))
+		defer cancel(nil)
+		sent := 0
+		return derrno.InDoubt(run(ctx, &derrno.Request{Operation: op, Send: func() error {
+			if sent++; sent == 1 {
+				return nats.ErrTimeout
+			}
+			return then(cancel)
+		}}))
+	}
+	succeed := func(context.CancelCauseFunc) error { return nil }
+	reject := func(context.CancelCauseFunc) error { return nats.ErrMaxPayload }
+	stop := func(cause error) func(context.CancelCauseFunc) error {
+		return func(cancel context.CancelCauseFunc) error {
+			cancel(cause)
+			return nats.ErrNoResponders
+		}
+	}
+	for _, run := range []loop{recipes.Retry, recipes.RetryWithBackoff, careless} {
+		Equal(t, inDoubt(run, derrno.OpWrite, succeed), true)
+		Equal(t, inDoubt(run, derrno.OpUnique, succeed), false)
+		Equal(t, inDoubt(run, derrno.OpUnique, reject), true)
+		Equal(t, inDoubt(run, derrno.OpUnique, stop(nil)), true)
+	}
+	Equal(t, inDoubt(recipes.RetryWithBackoff, derrno.OpUnique, stop(nats.ErrMaxPayload)), true)
+}

@@ -1,0 +1,62 @@
+//! The Go module. Its tests against real servers are in the live suite.
+
+mod vectors;
+
+use std::process::Command;
+
+use derrno_tests::go::go;
+use derrno_tests::workspace::{read, root, run, scratch, stdout};
+
+#[test]
+fn the_module_passes_its_tests_and_agrees_with_rust() {
+    let file = scratch("go-vectors").join("vectors.tsv");
+    std::fs::write(&file, vectors::all()).expect("the directory is writable");
+    let mut test = go(
+        "host/go",
+        "test -v -vet=off -tags=vectors -bench=. -benchtime=1x",
+    );
+    println!("{}", stdout(test.env("DERRNO_VECTORS", file)));
+}
+
+#[test]
+fn the_source_passes_gofmt_and_vet() {
+    let mut gofmt = Command::new("gofmt");
+    gofmt
+        .arg("-l")
+        .args(["host/go", "tests/programs/go"].map(root));
+    assert_eq!(stdout(&mut gofmt), "", "run `gofmt -w` on these files");
+    run(&mut go("host/go", "vet -tags=vectors ./..."));
+}
+
+#[test]
+fn no_package_links_a_dependency_or_another_system() {
+    for package in ["", "/dqlite", "/etcd", "/nats", "/zookeeper"] {
+        let mut list = go("host/go", "list -deps -f");
+        list.args([
+            "{{if not .Standard}}{{.ImportPath}}{{end}}",
+            &format!("derrno{package}"),
+        ]);
+        assert_eq!(
+            stdout(&mut list),
+            format!("derrno/internal/table\nderrno{package}\n")
+        );
+    }
+}
+
+#[test]
+fn the_guide_shows_code_that_the_live_tests_run() {
+    let sources = [
+        "first/main.go",
+        "recipes/recipes.go",
+        "dqlite/dqlite_test.go",
+    ]
+    .map(|path| read(&format!("tests/programs/go/{path}")))
+    .concat();
+    for rest in read("docs/GO.md").split("```go\n").skip(1) {
+        let (block, _) = rest.split_once("```").expect("the block ends");
+        assert!(
+            sources.contains(block),
+            "tests/programs/go does not have this code:\n{block}"
+        );
+    }
+}
