@@ -51,6 +51,17 @@ pub fn clients(subcommand: &str) -> Command {
     cargo
         .current_dir(root("core/clients"))
         .env("CARGO_TARGET_DIR", target_path("clients"));
+    // ring's build script watches the variables that describe the calling package, so inheriting
+    // them would rebuild most of the clients whenever the caller changes.
+    for (name, _) in std::env::vars_os() {
+        let text = name.to_string_lossy();
+        if text.starts_with("CARGO_PKG_")
+            || text.starts_with("CARGO_MANIFEST_")
+            || text == "OUT_DIR"
+        {
+            cargo.env_remove(&name);
+        }
+    }
     // Use Debian's librdkafka. Building it takes minutes, and the tests only need its error names.
     let rdkafka = format!(
         "target.{}-unknown-linux-gnu.rdkafka.rustc-link-lib=['rdkafka']",

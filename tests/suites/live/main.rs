@@ -8,6 +8,7 @@
 
 mod go;
 mod harness;
+mod rust_clients;
 mod standalone;
 #[path = "../../generated/live.rs"]
 mod systems;

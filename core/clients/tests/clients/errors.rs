@@ -6,9 +6,9 @@ use std::net::TcpListener;
 use std::time::Duration;
 
 use derrno::{Advice, Effect, Kind, Lost, Operation};
-use derrno_clients::{AsError, from_error, may_retry};
+use derrno_clients::{ClientError, from_dyn, from_error, may_retry};
 
-fn displayed<E: AsError + ?Sized>(error: &E) -> String {
+fn displayed<E: ClientError>(error: &E) -> String {
     from_error(error).to_string()
 }
 
@@ -55,7 +55,10 @@ fn io_error_keeps_its_os_number() {
         "the code comes from the wrapped error"
     );
     let boxed: Box<dyn std::error::Error + Send + Sync> = Box::new(closed);
-    assert_eq!(displayed(&*boxed), "errno:1100 NO_RESPONSE");
+    assert_eq!(
+        from_dyn::<std::io::Error>(&*boxed).to_string(),
+        "errno:1100 NO_RESPONSE"
+    );
     let unknown = std::io::Error::other("not an OS error");
     assert!(
         from_error(&unknown).verdict().is_unlisted() && !may_retry(&unknown, Operation::IDEMPOTENT)
@@ -136,51 +139,6 @@ fn jetstream_error_is_identified_by_number_and_description() {
             .verdict()
             .is_unlisted()
     );
-
-    // Wrapper types carry the JetStream error either in their kind or as their source.
-    use async_nats::jetstream::context::{
-        CreateStreamError, CreateStreamErrorKind, PublishError, PublishErrorKind,
-    };
-    use async_nats::jetstream::context::{GetStreamError, GetStreamErrorKind};
-    let get = GetStreamError::new(GetStreamErrorKind::JetStream(api_error(missing)));
-    assert_eq!(from_error(&get), code(missing));
-    let create = CreateStreamError::new(CreateStreamErrorKind::JetStream(api_error(full)));
-    assert_eq!(from_error(&create), code(full));
-    assert_eq!(
-        from_error(&PublishError::with_source(
-            PublishErrorKind::Other,
-            api_error(full)
-        )),
-        code(full)
-    );
-}
-
-#[test]
-fn async_nats_error_is_identified_by_its_kind() {
-    use async_nats::client::{RequestError, RequestErrorKind};
-    use async_nats::jetstream::context::{PublishError, PublishErrorKind};
-    let publish = |kind| displayed(&PublishError::new(kind));
-    assert_eq!(
-        publish(PublishErrorKind::StreamNotFound),
-        "nats:34 NATS_NO_RESPONDERS",
-        "the underlying cause"
-    );
-    assert_eq!(
-        publish(PublishErrorKind::WrongLastSequence),
-        "jetstream:10071 JSStreamWrongLastSequenceErrF"
-    );
-    assert_eq!(
-        displayed(&RequestError::new(RequestErrorKind::MaxPayloadExceeded)),
-        "nats:21 NATS_MAX_PAYLOAD"
-    );
-    let timed_out = PublishError::new(PublishErrorKind::TimedOut);
-    assert_eq!(displayed(&timed_out), "nats:26 NATS_TIMEOUT");
-    assert!(!may_retry(&timed_out, Operation::WRITE) && may_retry(&timed_out, Operation::UNIQUE));
-    assert!(
-        from_error(&PublishError::new(PublishErrorKind::Other))
-            .verdict()
-            .is_unlisted()
-    );
 }
 
 #[test]
@@ -209,7 +167,7 @@ fn refused_connection_maps_to_a_connect_error() {
             .await
             .unwrap_err();
         assert_eq!(
-            displayed(&by_grpc),
+            from_dyn::<tonic::Status>(&by_grpc).to_string(),
             "errno:111@1+not_sent ECONNREFUSED",
             "{by_grpc:?}"
         );
@@ -231,7 +189,9 @@ fn refused_connection_maps_to_a_connect_error() {
             &by_postgres,
         ] {
             assert!(
-                may_retry(error, Operation::WRITE.new_session()),
+                from_dyn::<tonic::Status>(error)
+                    .verdict()
+                    .may_retry(Operation::WRITE.new_session()),
                 "{error:?}"
             );
         }
@@ -317,11 +277,8 @@ fn session_abandoned_by_zookeeper_client_is_lost() {
         (Kind::ALREADY_EXISTS, Advice::FIX_REQUEST)
     );
     assert_eq!(from_error(&E::UnexpectedErrorCode(-122)).native(), -122);
-    assert!(
-        from_error(&E::UnexpectedError("x".into()))
-            .verdict()
-            .is_unlisted()
-    );
+    let unexpected = from_error(&E::UnexpectedError("x".into()));
+    assert_eq!(unexpected.verdict().effect(), Effect::MaybeApplied);
 }
 
 #[test]

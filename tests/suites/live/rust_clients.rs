@@ -1,0 +1,37 @@
+//! Starts the servers for the live tests of the derrno-clients crate.
+//!
+//! These tests are not among their systems' scenarios, so that `make test` does not have to build
+//! the Rust clients.
+
+use std::process::Command;
+
+use derrno_tests::block;
+use derrno_tests::cargo::clients;
+use derrno_tests::workspace::{go_program, read, run, scratch};
+
+use crate::harness::{Server, free_port, is_listening, stdout};
+use crate::systems::zookeeper;
+
+#[test]
+fn async_nats_and_zookeeper_client_errors_are_classified() {
+    run(clients("test").arg("--no-run")); // also builds the tutorial's program
+    let (home, port) = (scratch("rust-clients"), free_port());
+    let mut nats = Command::new(go_program("nats-server"));
+    nats.args(["-js", "-a", "127.0.0.1", "-p", &port.to_string(), "-sd"])
+        .arg(&home);
+    let _nats = Server::start(&mut nats, &home.join("log"), || is_listening(port));
+    let (_zookeeper, zookeeper_port) = zookeeper::server("rust-clients", "");
+    // The tests spend their time waiting for timeouts, so they all run at once.
+    stdout(
+        clients("test")
+            .args(["--test=clients", "--", "--ignored", "--test-threads=16"])
+            .env("DERRNO_NATS", format!("127.0.0.1:{port}"))
+            .env("DERRNO_ZOOKEEPER", format!("127.0.0.1:{zookeeper_port}")),
+    );
+}
+
+#[test]
+fn the_tutorial_shows_the_tested_program() {
+    let program = format!("```rust\n{}```\n", read("core/clients/examples/orders.rs"));
+    block::check("docs/RUST.md", "orders", &program, str::eq);
+}
