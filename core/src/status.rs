@@ -49,6 +49,7 @@ impl Status {
     /// violation equals `sqlite::CONSTRAINT_UNIQUE` but not `sqlite::CONSTRAINT`, and a missing
     /// stream equals a `jetstream` code but not `nats::NOT_FOUND`. For such categories, use
     /// [`Verdict::kind`](crate::Verdict::kind).
+    #[cfg_attr(target_pointer_width = "64", inline)]
     #[must_use]
     pub const fn code(self) -> Code {
         #[cfg(feature = "dqlite")]

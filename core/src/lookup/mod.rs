@@ -152,9 +152,15 @@ impl Domain {
     /// assert_eq!(code.native(), -101);
     /// assert_eq!(Domain::ZOOKEEPER.by_code_name("ZNONODE"), Some(code)); // the C spelling
     /// ```
-    #[inline]
+    // Always inlined, so that a constant domain selects its index at compile time.
+    #[inline(always)]
     #[must_use]
     pub fn by_code_name(self, name: impl AsRef<[u8]>) -> Option<Code> {
+        if let Some(index) = columns::name_index(self) {
+            let (_, row) = index.find(name.as_ref())?;
+            let status = Status::new(self, row.native);
+            return Some(status.with_context_number(row.context).code());
+        }
         self.status_by_name(name).map(Status::code)
     }
 

@@ -167,6 +167,16 @@ impl Verdict {
     #[must_use]
     #[inline]
     pub const fn may_retry(self, operation: Operation) -> bool {
+        if cfg!(target_pointer_width = "64") {
+            self.retries_without_branches(operation)
+        } else {
+            // Firmware shares `decide` with the retry loop, which saves flash.
+            self.retries(operation)
+        }
+    }
+
+    #[inline]
+    const fn retries(self, operation: Operation) -> bool {
         let mut history = History {
             doubt: Doubt::NONE,
             obstacle: None,
@@ -175,5 +185,52 @@ impl Verdict {
         matches!(decision, Decision::Resend | Decision::Continue)
             && operation.is_valid()
             && !self.is_ok()
+    }
+
+    /// Computes the same result as `retries`. Branches on the verdict would be mispredicted.
+    #[inline]
+    const fn retries_without_branches(self, operation: Operation) -> bool {
+        let (advice, lost) = (self.advice().number(), self.lost().number());
+        let last_advice = match operation.retries_conflicts() {
+            true => Advice::REDO,
+            false => Advice::RECONNECT,
+        };
+        let is_retryable =
+            (advice >= Advice::RETRY_NOW.number()) & (advice <= last_advice.number());
+        let has_session = (lost < Lost::SESSION.number()) | operation.accepts_new_session();
+        let has_transaction = (lost != Lost::TRANSACTION.number())
+            | matches!(self.kind(), Kind::BUSY)
+            | operation.is_transaction();
+        let is_safe = match operation.is(Operation::WRITE) {
+            true => matches!(self.effect(), Effect::NotApplied),
+            false => !operation.is(Operation::SEVERAL_STEPS),
+        };
+        let resends = is_retryable & has_session & has_transaction & is_safe;
+        let continues = (advice == Advice::CONTINUE.number()) & operation.is_one_call();
+        (resends | continues) & !self.is_unlisted() & !self.is_ok() & operation.is_valid()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn may_retry_agrees_with_decide() {
+        // The advice, effect, lost and unlisted fields, and one reason for doubt.
+        const FIELDS: u32 = 0x80f0_3f00;
+        let next = |bits: &u32| Some(bits.checked_sub(1)? & FIELDS);
+        for bits in core::iter::successors(Some(FIELDS), next) {
+            for kind in Kind::ALL {
+                let verdict = Verdict::from_bits(bits | u32::from(kind.0));
+                for operation in (0..=u8::MAX).map(Operation::from_bits) {
+                    assert_eq!(
+                        verdict.retries_without_branches(operation),
+                        verdict.retries(operation),
+                        "{verdict} {operation:?}"
+                    );
+                }
+            }
+        }
     }
 }

@@ -167,6 +167,7 @@ fn from_cleared_number(message: impl AsRef<[u8]>) -> Status {
 
 /// Returns the code for a FAILURE response that has one of SQLite's numbers. Only FAILURE responses
 /// have a context in this domain.
+#[cfg_attr(target_pointer_width = "64", inline)]
 pub(crate) const fn sqlite_code(status: Status) -> Option<Code> {
     let (is_dqlite, number) = (status.domain().number() == DOMAIN.number(), status.native());
     if !is_dqlite || status.context_number() == 0 || number >= FIRST_OWN_NUMBER {

@@ -58,8 +58,24 @@ impl NameIndex {
         let candidate = [&self.names, &self.aliases][column]
             .bytes()
             .get(start..start.wrapping_add(name.len()))?;
-        (candidate == name).then_some((slot.row, meta))
+        equal(candidate, name).then_some((slot.row, meta))
     }
+}
+
+/// Compares two names of the same length.
+///
+/// Five overlapping words cover most names, without a call to `memcmp` or a hard-to-predict branch
+/// on the length, and [`sum`] has already loaded three of them. This takes more flash, so only
+/// 64-bit targets do it.
+#[inline(always)]
+fn equal(a: &[u8], b: &[u8]) -> bool {
+    let len = b.len();
+    if !cfg!(target_pointer_width = "64") || !matches!(len, 8..=40) {
+        return a == b;
+    }
+    let same = |end| word_to(a, end) == word_to(b, end);
+    let (second, middle, fourth) = (len.min(16), (len - 8) / 2 + 8, len.max(16) - 8);
+    same(8) && same(second) && same(middle) && same(fourth) && same(len)
 }
 
 /// Computes a fingerprint of a name. The fingerprint is the same on every target, and combines the
@@ -110,4 +126,22 @@ fn word_to(name: &[u8], end: usize) -> u64 {
     name.get(..end)
         .and_then(<[u8]>::last_chunk)
         .map_or(0, |bytes| u64::from_le_bytes(*bytes))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_byte_of_a_name_is_compared() {
+        let name = [b'a'; 64];
+        for len in 0..name.len() {
+            for changed in 0..=len {
+                let mut other = name;
+                other[changed] = b'b';
+                let is_equal = equal(&name[..len], &other[..len]);
+                assert_eq!(is_equal, changed == len, "byte {changed} of {len}");
+            }
+        }
+    }
 }

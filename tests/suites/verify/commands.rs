@@ -54,7 +54,7 @@ fn the_standard_commands_need_only_rust_and_cc() {
         explanation.contains("zookeeper:-112 SESSIONEXPIRED"),
         "{explanation}"
     );
-    let table = stdout(&mut cargo("bench -q -- zookeeper"));
+    let table = stdout(&mut cargo("bench -q -- zookeeper --rounds 1"));
     assert!(
         table.contains("zookeeper") && !table.contains("jetstream"),
         "{table}"

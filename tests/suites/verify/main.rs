@@ -1,6 +1,7 @@
 //! The tests that `make verify` adds: they cover every board and platform, packaging, and the
 //! exhaustive lookups.
 
+mod bench;
 mod browser;
 mod c;
 mod commands;

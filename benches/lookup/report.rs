@@ -1,0 +1,109 @@
+//! Formats the results as Markdown or JSON.
+
+use serde_json::{Map, json};
+
+use crate::measure::{FLOOR, Group, MODES, Measurement, Mode};
+
+/// Times within this factor of the best one count as a tie.
+const TIE: f64 = 1.05;
+
+/// Returns the contents of RESULTS.md.
+pub(crate) fn page(results: &[Measurement]) -> String {
+    format!(
+        "# Benchmark results\n\n\
+         `cargo bench -- --save benches` wrote this page; do not edit it.\n\
+         [The tutorial](../docs/BENCHMARKS.md) explains the rows, the columns and the method.\n\n\
+         ![Time per lookup by table size, for derrno and its alternatives](lookup.svg)\n\n{}",
+        markdown(results)
+    )
+}
+
+pub(crate) fn markdown(results: &[Measurement]) -> String {
+    let mut text = format!(
+        "Times are in nanoseconds per call, so lower is better. The best in each row is bold,\n\
+         as is any within {:.0}% of it. The array load is the floor, and does not compete.\n\
+         Measured on {}.\n",
+        (TIE - 1.0) * 100.0,
+        machine()
+    );
+    for group in results.chunk_by(|a, b| a.case.group == b.case.group) {
+        text += match group[0].case.group {
+            Group::Decision => "\n## From a client's error to the retry decision\n",
+            Group::Number => "\n## From a number to its verdict\n",
+            Group::Name => "\n## From a name to its code\n",
+        };
+        for (mode, title) in MODES {
+            text += &format!("\n{}", table(group, mode, title));
+        }
+    }
+    text
+}
+
+fn table(results: &[Measurement], mode: Mode, title: &str) -> String {
+    // The first case of a group has all of the group's implementations.
+    let columns = || results[0].times.iter().map(|(name, _)| *name);
+    let headings = [title, "size"].into_iter().chain(columns());
+    let mut rows: Vec<Vec<_>> = vec![headings.map(String::from).collect()];
+    for result in results {
+        let rivals = columns().filter(|name| *name != FLOOR);
+        let times = rivals.filter_map(|name| result.time(name, mode));
+        let best = times.fold(f64::INFINITY, f64::min);
+        let label = format!("{}, {}", result.case.table, result.mix);
+        let mut row = vec![label, result.case.size.to_string()];
+        row.extend(columns().map(|name| match result.time(name, mode) {
+            Some(time) if name != FLOOR && time <= best * TIE => format!("**{time:.1}**"),
+            Some(time) => format!("{time:.1}  "),
+            None => String::new(),
+        }));
+        rows.push(row);
+    }
+    align(rows)
+}
+
+/// Pads the cells, so that the table is also readable in a terminal.
+fn align(mut rows: Vec<Vec<String>>) -> String {
+    let rule = (0..rows[0].len()).map(|i| if i == 0 { "---" } else { "---:" });
+    rows.insert(1, rule.map(String::from).collect());
+    let mut text = String::new();
+    for row in &rows {
+        for (i, cell) in row.iter().enumerate() {
+            let width = rows.iter().map(|row| row[i].len()).fold(0, usize::max);
+            text += &match i {
+                0 => format!("| {cell:<width$} |"),
+                _ => format!(" {cell:>width$} |"),
+            };
+        }
+        text.push('\n');
+    }
+    text
+}
+
+pub(crate) fn json(results: &[Measurement]) -> String {
+    let case = |result: &Measurement| {
+        let times = |mode: Mode| -> Map<_, _> {
+            let round = |times: &[f64; 2]| json!((times[mode as usize] * 100.0).round() / 100.0);
+            let all = result.times.iter();
+            all.map(|(name, times)| (name.to_string(), round(times)))
+                .collect()
+        };
+        json!({
+            "group": result.case.group.name(),
+            "table": result.case.table,
+            "size": result.case.size,
+            "mix": result.mix,
+            "throughput_ns": times(Mode::Throughput),
+            "latency_ns": times(Mode::Latency),
+        })
+    };
+    let cases: Vec<_> = results.iter().map(case).collect();
+    format!("{:#}", json!({ "machine": machine(), "cases": cases }))
+}
+
+/// Describes the CPU, the operating system and the compiler.
+fn machine() -> String {
+    use std::env::consts::{ARCH, OS};
+    let info = std::fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
+    let model = (info.lines()).find_map(|line| line.strip_prefix("model name\t: "));
+    let (model, rustc) = (model.unwrap_or("an unknown CPU"), env!("RUSTC_VERSION"));
+    format!("{model} ({ARCH}, {OS}) with rustc {rustc}")
+}
