@@ -53,10 +53,8 @@ enum Command {
     ///
     /// CODE is a number (-101, 4294967195, 0xffffff9b) or a case-insensitive name (NONODE),
     /// optionally with a domain, a context and facts about the call (zookeeper:-101,
-    /// fauna:time_out@503, errno:ENOENT+sent_once). It can also be
-    /// an exception, a log line or a response (KeeperErrorCode = NoNode for /x); multiple arguments
-    /// are joined with spaces. For this kind of input, a write is reported as in doubt only if the
-    /// text shows that the operation was a write.
+    /// fauna:time_out@503, errno:ENOENT+sent_once). It can also be an exception, a log line or a
+    /// response (KeeperErrorCode = NoNode for /x); multiple arguments are joined with spaces.
     ///
     /// The most likely meaning is explained in full, and the others get one line each. Exact
     /// matches of a name or number come first, followed by aliases, case-insensitive matches of
@@ -90,9 +88,9 @@ enum Command {
     /// Count the errors in logs and explain them, highest log level first
     ///
     /// An event is a log line or a stack trace. Each event is counted once, under the best match
-    /// that `derrno explain` finds for it; guesses are ignored. Codes are sorted by severity, then
-    /// by whether a write is in doubt, then by count. The exit status is 0 if all input was read,
-    /// and 2 if an input could not be read.
+    /// that `derrno explain` finds for it; guesses are ignored. Within a log level, codes are
+    /// sorted by severity, then by whether a write is in doubt, then by count. The exit status is 0
+    /// if all input was read, and 2 if an input could not be read.
     Scan(scan::Scan),
     /// Validate a table of custom codes
     ///

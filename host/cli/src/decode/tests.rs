@@ -354,8 +354,7 @@ fn a_truncated_capture_loses_only_the_incomplete_frame() {
 #[test]
 fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
     let page = |sequences: std::ops::Range<u32>| {
-        // A sequential-storage item consists of a CRC, a length, a CRC of the length, and then a
-        // bookmark.
+        // An application's own storage format: a header and a bookmark precede each frame.
         let item = |n: u32| {
             [
                 b"\x91\x82\x73\xff\x15\0\x33\xff\x01\0",

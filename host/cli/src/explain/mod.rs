@@ -31,7 +31,7 @@ pub(crate) struct Explain {
     /// Explain every possible meaning, not just the most likely one
     #[arg(long)]
     all: bool,
-    /// Also print every known cause, the verdict, the retry engine's first step, aliases and
+    /// Also print every known cause, the verdict, the retry loop's first step, aliases and
     /// sources
     #[arg(long)]
     full: bool,
