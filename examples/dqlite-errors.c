@@ -74,7 +74,7 @@ static void show(const char *what, struct derrno_code code, const char *message,
 // --- The C API -------------------------------------------------------------------------------
 
 // Shows the result of a dqlite_node_*() call. `before` and `since` are the expected results before
-// version 1.12 and from 1.12 onwards, respectively.
+// version 1.12 and from 1.12 onward, respectively.
 static void api(const char *what, int result, int before, int since, const char *errmsg) {
     show(what, derrno_from_dqlite_node(result), errmsg, strlen(errmsg),
          result == before || result == since);

@@ -1,4 +1,4 @@
-// QEMU's mps2-an385 board: start-up code, a clock, an lwIP driver for its LAN9118 network chip, and
+// QEMU's mps2-an385 board: startup code, a clock, an lwIP driver for its LAN9118 network chip, and
 // entropy for mbedTLS.
 #include "board.h"
 

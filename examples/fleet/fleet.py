@@ -224,7 +224,7 @@ def ask_all(engines: list[str], cores: list[int], data: pathlib.Path) -> None:
     first, figures = None, []
     for engine in engines:
         for core_count in cores:
-            # Use a new process, because an engine sizes its thread pool at start-up.
+            # Use a new process, because an engine sizes its thread pool at startup.
             with concurrent.futures.ProcessPoolExecutor(
                 1, multiprocessing.get_context("spawn")
             ) as pool:

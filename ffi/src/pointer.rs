@@ -83,7 +83,7 @@ pub(crate) unsafe fn bytes<'a>(bytes: *const u8, len: usize) -> &'a [u8] {
     if bytes.is_null() || len > MAX_LEN {
         return &[];
     }
-    // SAFETY: `from_raw_parts` requires a non-NULL, aligned pointer to `len` initialised bytes that
+    // SAFETY: `from_raw_parts` requires a non-NULL, aligned pointer to `len` initialized bytes that
     // lie within a single allocation and are not modified, and a length of at most `isize::MAX`:
     // - the pointer and the length are checked above, and `u8` has no alignment requirement;
     // - the caller guarantees the rest for the duration of the call.
@@ -102,7 +102,7 @@ pub(crate) unsafe fn buffer<'a>(buffer: *mut c_char, len: usize) -> &'a mut [u8]
     // access:
     // - the pointer and the length are checked above, and `u8` has no alignment requirement;
     // - the caller guarantees exclusive access to `len` writable bytes; C bytes may be
-    //   uninitialised, but this library only writes to them, and every bit pattern is a valid `u8`.
+    //   uninitialized, but this library only writes to them, and every bit pattern is a valid `u8`.
     unsafe { core::slice::from_raw_parts_mut(buffer.cast(), len) }
 }
 

@@ -171,7 +171,7 @@ static void limits(void) {
 static void on_signal(int number) { (void)number; }
 
 static void *interrupt(void *thread) {
-    // Keep signalling until cancelled, since the first signals may arrive before the write blocks.
+    // Keep signaling until cancelled, since the first signals may arrive before the write blocks.
     for (int i = 0; i < 6000; i++) {
         pthread_kill(*(pthread_t *)thread, SIGUSR1);
         usleep(10000);

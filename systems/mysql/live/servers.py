@@ -116,7 +116,7 @@ class MariaDB(Server):
         )
 
     def installed(self, data):
-        """Initialises the data directory and returns the command that starts the server."""
+        """Initializes the data directory and returns the command that starts the server."""
         # MariaDB refuses to run as root without --user=root.
         options = [
             "--no-defaults",
@@ -205,7 +205,7 @@ class MariaDB(Server):
 
 
 class MySQL(MariaDB):
-    """A MySQL server. `make setup-verify` installs it with an initialised data directory."""
+    """A MySQL server. `make setup-verify` installs it with an initialized data directory."""
 
     def __init__(self, directory, port, **settings):
         self.directory = directory

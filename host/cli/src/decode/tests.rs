@@ -390,7 +390,7 @@ fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
     );
 }
 
-/// Arbitrary records, with a bias towards the `boot` domain, whose arguments the printer
+/// Arbitrary records, with a bias toward the `boot` domain, whose arguments the printer
 /// interprets.
 pub(super) fn records() -> impl Strategy<Value = Record> {
     let code = prop_oneof![(Just(Domain::BOOT.number()), 0..24), any::<(u16, i32)>()];
