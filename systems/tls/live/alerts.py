@@ -83,10 +83,6 @@ class Server:
             secure.sendall(b"done\n")
 
 
-def wait(what, event):
-    assert event.wait(TIMEOUT), f"timed out after {TIMEOUT} s waiting until {what}"
-
-
 def recognized(what, error, number, facts=None):
     """Prints and returns the code recognized in OpenSSL's error text."""
     code = scenario.recognize(str(error))

@@ -17,6 +17,7 @@ import sys
 import time
 
 TIMEOUT = 60  # seconds
+TRIES = 5  # `until` tries at least this often, so that one slow attempt cannot use up its timeout
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 SERVERS = (
     ROOT / os.environ.get("CARGO_TARGET_DIR", "target") / "servers"

@@ -8,7 +8,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use derrno_tests::c::{linked, vendor_for, vendored};
-use derrno_tests::workspace::{library, missing, python, read, root, run, scratch};
+use derrno_tests::workspace::{library, missing, python, read, root, run, scratch, target_path};
 
 /// Polls `condition` until it holds. Panics with `what` after 60 seconds.
 pub(crate) fn until(what: &str, mut condition: impl FnMut() -> bool) {
@@ -143,6 +143,9 @@ pub(crate) fn script(path: &str) -> Command {
     let mut command = Command::new(python());
     command.arg(root(&locate(path)));
     command.env("PYTHONPATH", root("tests/programs/python"));
+    // Otherwise every scenario may have to compile its client libraries from source.
+    command.env_remove("PYTHONDONTWRITEBYTECODE");
+    command.env("PYTHONPYCACHEPREFIX", target_path("pycache"));
     command.env("PYTHONFAULTHANDLER", "1"); // prints every thread's stack on SIGABRT
     command.env("DERRNO_TOOL", derrno_tests::workspace::tool());
     command
