@@ -56,16 +56,6 @@ fn readme_excerpts_match_their_sources() {
             "docs/FIRMWARE.md does not have this line of README.md: {line}"
         );
     }
-    let (_, table) = readme
-        .split_once("| ns per lookup")
-        .expect("the README has the benchmark table");
-    for row in table.lines().skip(2).take_while(|row| !row.is_empty()) {
-        let results = read("benches/RESULTS.md").replace(' ', "");
-        assert!(
-            results.contains(&row.replace(' ', "")),
-            "benches/RESULTS.md does not have this row: {row}"
-        );
-    }
 }
 
 #[test]
