@@ -26,7 +26,7 @@ var errnoTable = &table.Domain{
 		{Native: 0, Context: 0, Verdict: 0x0, Name: "OK", Message: "the call succeeded; no action is needed"},
 		{Native: 1, Context: 0, Verdict: 0x7a709, Name: "EPERM", Message: "the operation is not permitted; check privileges, ownership and the immutable flag"},
 		{Native: 2, Context: 0, Verdict: 0x87660b, Name: "ENOENT", Message: "the file or directory does not exist; check the path or create it"},
-		{Native: 3, Context: 0, Verdict: 0x7560b, Name: "ESRCH", Message: "the process or thread does not exist, possibly because you already signalled it; treat it as terminated"},
+		{Native: 3, Context: 0, Verdict: 0x7560b, Name: "ESRCH", Message: "the process or thread does not exist, possibly because you already signaled it; treat it as terminated"},
 		{Native: 4, Context: 0, Verdict: 0x7211e, Name: "EINTR", Message: "a signal interrupted the call; retry the call unless it was `close`, and use `poll` to wait for an interrupted `connect`"},
 		{Native: 4, Context: 1, Verdict: 0x22810, Name: "EINTR", Message: "a signal interrupted `connect`, which continues in the background; poll for writability, then read `SO_ERROR`"},
 		{Native: 4, Context: 2, Verdict: 0x57a822, Name: "EINTR", Message: "`close` failed with EINTR and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data"},

@@ -2478,7 +2478,7 @@ pub(crate) static CAUSES: &[&[CauseGroup]] = &[
         Cause { summary: "the TLS library does not accept the cipher list", check: "run `openssl ciphers -v`", fix: "correct the `--ciphers` list, using the cipher names of the TLS library reported by `curl -V`", source: "https://github.com/curl/curl/blob/5c61e168698a/docs/libcurl/libcurl-errors.md?plain=1#L313", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("CURLE_BAD_CONTENT_ENCODING", 0)], if_persistent: "", causes: &[
-        Cause { summary: "the response's encoding is unsupported or mislabelled", check: "check the `Content-Encoding` header", fix: "omit `--compressed`, or fix the server's compression", source: "https://github.com/curl/curl/blob/5c61e168698a/lib/content_encoding.c#L701", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
+        Cause { summary: "the response's encoding is unsupported or mislabeled", check: "check the `Content-Encoding` header", fix: "omit `--compressed`, or fix the server's compression", source: "https://github.com/curl/curl/blob/5c61e168698a/lib/content_encoding.c#L701", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
     ] },
     CauseGroup { codes: &[("CURLE_LOGIN_DENIED", 0)], if_persistent: "", causes: &[
         Cause { summary: "the server rejected the credentials", check: "add `-v` to see the server's response", fix: "correct the user name and password", source: "https://github.com/curl/curl/blob/5c61e168698a/docs/libcurl/libcurl-errors.md?plain=1#L348", patterns: &[], conclusive: false, requires_match: false, harmless: false, platform: None },
