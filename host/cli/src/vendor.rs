@@ -14,9 +14,13 @@ const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/c_sources.r
 /// The arguments of `derrno vendor`.
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// The systems to include, such as dqlite or errno, or domains loaded with `--table`; use `all`
-    /// for every built-in system
-    #[arg(required = true, value_name = "SYSTEM")]
+    /// The systems or domains to include, such as dqlite, errno or one loaded with `--table`; use
+    /// `all` for every built-in system
+    #[arg(
+        required_unless_present = "clients",
+        value_name = "SYSTEM",
+        value_delimiter = ','
+    )]
     systems: Vec<String>,
     /// The directory to write to; it is created if necessary
     #[arg(long, value_name = "DIR")]
@@ -33,12 +37,13 @@ pub(crate) struct Args {
     /// Include the logger and its flash store for firmware; implies --split
     #[arg(long)]
     log: bool,
-    /// Include the adapter for a client library: curl, hiredis, libpq, mysql, nats, rabbitmq,
-    /// rdkafka, sqlite or zookeeper
+    /// Include a client library's adapter and its system: curl, hiredis, libpq, mysql, nats,
+    /// rabbitmq, rdkafka, sqlite or zookeeper. Other adapters, such as dqlite's, come with their
+    /// system
     #[arg(long = "client", value_name = "NAME", value_delimiter = ',')]
     clients: Vec<String>,
     /// The platforms to support: posix (the default), windows, cortex_m, freertos, zephyr or
-    /// esp_idf; the last four imply --split
+    /// esp_idf; the last four are for --retry and --log, and imply --split
     #[arg(long = "port", value_name = "NAME", value_delimiter = ',')]
     ports: Vec<String>,
     /// Also write derrno.hpp, the C++ API; implies --names and --messages
@@ -51,18 +56,6 @@ pub(crate) struct Args {
 
 /// Runs `derrno vendor`. `tables` have already been loaded.
 pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
-    let Args {
-        systems,
-        out,
-        names,
-        messages,
-        retry,
-        log,
-        clients,
-        ports,
-        cpp,
-        split,
-    } = args;
     let custom = custom::definitions();
     let builtin = || ALL.iter().flat_map(|domain| [domain.system, domain.name]);
     let known = || {
@@ -70,13 +63,14 @@ pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
             .chain(custom.iter().map(|domain| domain.name))
             .chain(["all"])
     };
-    if let Some(name) = systems
+    if let Some(name) = args
+        .systems
         .iter()
         .find(|name| known().all(|known| known != *name))
     {
         let near = nearest(name, known());
         return Err(Failure::Usage(format!(
-            "there is no system or custom domain `{name}`{near}"
+            "`{name}` is not a system or a domain in `derrno list`{near}"
         )));
     }
     let tables = tables
@@ -84,16 +78,16 @@ pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
         .map(|file| file.display().to_string())
         .collect();
     let options = Options {
-        systems,
         tables,
-        names,
-        messages,
-        retry,
-        log,
-        clients,
-        ports,
-        cpp,
-        split,
+        systems: args.systems,
+        names: args.names,
+        messages: args.messages,
+        retry: args.retry,
+        log: args.log,
+        clients: args.clients,
+        ports: args.ports,
+        cpp: args.cpp,
+        split: args.split,
     };
     let files = vendor::generate(
         &options,
@@ -103,7 +97,7 @@ pub(crate) fn vendor(args: Args, tables: &[PathBuf]) -> Outcome {
     );
     files
         .map_err(Failure::Usage)?
-        .write(&out)
+        .write(&args.out)
         .map_err(|error| Failure::Usage(error.to_string()))?;
     Ok(0)
 }

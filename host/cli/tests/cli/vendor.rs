@@ -128,10 +128,23 @@ fn other_files_are_never_overwritten_or_deleted() {
 }
 
 #[test]
+fn a_domain_or_a_client_selects_its_system() {
+    let out = empty_directory("vendor-selection");
+    for (selection, function) in [
+        ("sqlite", "derrno_sqlite_classify"),
+        ("lwip,gai", "derrno_from_gai"),
+        ("--client libpq", "derrno_from_sqlstate"),
+    ] {
+        prints(&arguments(&out, selection));
+        let source = fs::read_to_string(out.join("derrno.c")).expect("derrno.c");
+        assert!(source.contains(function), "{selection}");
+    }
+}
+
+#[test]
 fn a_wrong_name_or_directory_is_an_error() {
     let out = empty_directory("vendor-errors");
     assert!(fails(&arguments(&out, "zookeper"), 2).contains("`zookeeper`"));
-    assert!(fails(&arguments(&out, "sqlite"), 2).contains("`dqlite`"));
     assert!(fails(&arguments(&out, "lwip --client ../log"), 2).contains("libpq"));
     assert!(fails(&arguments(&out, "lwip --port hosted"), 2).contains("posix"));
     assert!(fails(&["vendor", "lwip"], 2).contains("--out"));
