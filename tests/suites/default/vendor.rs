@@ -417,8 +417,11 @@ fn copies_and_the_library_link_together_and_give_their_own_answers() {
         run(command("cc", &format!("main.c e.c {archives}")).args(library()));
         assert_eq!(stdout(&mut Command::new(out.join("a.out"))), expected);
     }
-    let errors = command("cc", "-c mixed.c").output().expect("cc").stderr;
-    assert!(String::from_utf8_lossy(&errors).contains("another copy"));
+    fs::copy(out.join("a/derrno.c"), out.join("b/stale.c")).expect("a copy");
+    for arguments in ["-c mixed.c", "-c b/stale.c"] {
+        let errors = command("cc", arguments).output().expect("cc").stderr;
+        assert!(String::from_utf8_lossy(&errors).contains("another copy"));
+    }
 }
 
 #[test]
