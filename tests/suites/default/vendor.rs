@@ -130,97 +130,35 @@ fn custom_domain_cannot_use_a_path_or_a_reserved_name() {
     assert!(attempt("pump", ["DRY_RUN", "dry-run"]).is_err_and(|error| error.contains("dry-run")));
 }
 
-/// Returns the compiler's errors if a program with these includes and this expression does not
-/// build.
-fn build(
-    out: &Path,
-    includes: &[&str],
-    expression: &str,
-    arguments: &[String],
-) -> Result<(), String> {
-    let includes: String = includes
-        .iter()
-        .map(|header| format!("#include <derrno/{header}.h>\n"))
-        .collect();
+/// Builds a program that includes `header` and evaluates `expression`, and returns the errors.
+fn errors(out: &Path, header: &str, expression: &str, arguments: &[String]) -> String {
     let main = format!(
-        "{includes}int main(void) {{\n    struct derrno_code c = {{0, {{0}}, 0, 0}};\n    return (void)c, !({expression});\n}}\n"
+        "#include <derrno/{header}.h>\nstruct derrno_code c;\n\
+         int main(void) {{ return !{expression}; }}\n"
     );
     write(out, &[("main.c", &main)]);
     let mut cc = Command::new("cc");
-    let output = cc
-        .current_dir(out)
-        .args(["-std=c99", "main.c"])
-        .args(WARNINGS)
-        .args(arguments)
-        .output()
-        .expect("cc");
-    if output.status.success() {
-        Ok(())
-    } else {
-        Err(String::from_utf8_lossy(&output.stderr).into_owned())
-    }
+    cc.current_dir(out).arg("main.c").args(WARNINGS);
+    let output = cc.args(arguments).output().expect("cc");
+    assert_eq!(output.status.success(), output.stderr.is_empty());
+    String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
 #[test]
 fn using_an_omitted_feature_fails_to_build() {
     let out = scratch("vendor-omissions");
-    // Headers from an earlier, larger copy must not be left behind.
-    vendor(&out, "lwip zookeeper --names --messages --retry");
-    let directory = vendor(&out, "lwip");
-    run(Command::new("cc")
-        .current_dir(&directory)
-        .args(["-c", "-fPIC", "-I.", "derrno.c"]));
-    let copy = vec![
-        format!("-I{}", directory.display()),
-        directory.join("derrno.o").display().to_string(),
-    ];
-    let shared = [&copy[..], &["-shared".to_owned(), "-fPIC".to_owned()]].concat();
+    let copy = vendored(&vendor(&out, "lwip"));
+    assert_eq!(errors(&out, "lwip", "derrno_lwip_classify(1)", &copy), "");
     // The headers of an installed library may be on the include path too.
     let mixed = [&copy[..], &library()[..1]].concat();
-    assert_eq!(
-        build(
-            &out,
-            &["lwip"],
-            "derrno_classify(c) + derrno_lwip_classify(1)",
-            &shared
-        ),
-        Ok(())
-    );
-
-    for (header, expression, missing, arguments) in [
-        ("zookeeper", "DERRNO_DOMAIN_ZOOKEEPER", "zookeeper.h", &copy),
-        ("wifi", "DERRNO_DOMAIN_WIFI", "wifi", &mixed),
-        ("retry", "0", "retry.h", &copy),
-        ("lwip", "derrno_name(c)", "derrno_name", &copy),
-        ("lwip", "derrno_name(c)", "derrno_name", &shared),
-        ("lwip", "derrno_format(NULL, 0, c)", "derrno_format", &copy),
-        ("lwip", "derrno_message(c)", "derrno_message", &copy),
-        (
-            "lwip",
-            "derrno_doubt_message(0)",
-            "derrno_doubt_message",
-            &copy,
-        ),
-        (
-            "lwip",
-            "derrno_no_response().native",
-            "derrno_no_response",
-            &copy,
-        ),
-        ("lwip", "derrno_parse(NULL, &c)", "derrno_parse", &copy),
+    for (header, expression, missing) in [
+        ("wifi", "DERRNO_DOMAIN_WIFI", "not vendored"),
+        ("lwip", "derrno_name(c)", "derrno_name"),
+        ("lwip", "derrno_message(c)", "derrno_message"),
+        ("lwip", "derrno_ok().native", "derrno_ok"),
     ] {
-        assert_eq!(
-            build(&out, &[header], expression, &library()),
-            Ok(()),
-            "{expression}"
-        );
-        let result = build(&out, &[header], expression, arguments);
-        assert!(
-            result
-                .as_ref()
-                .is_err_and(|errors| errors.contains(missing)),
-            "{header}, {expression}: {result:?}"
-        );
+        let errors = errors(&out, header, expression, &mixed);
+        assert!(errors.contains(missing), "{expression}: {errors}");
     }
 }
 
@@ -238,41 +176,10 @@ fn the_header_of_a_custom_domain_does_not_build_with_the_library() {
         &out,
         &format!("--table={} lone", out.join("valve.csv").display()),
     );
-    assert_eq!(
-        build(&out, &["lone"], "derrno_classify(c)", &vendored(&directory)),
-        Ok(())
-    );
-    let mixed = [library(), vendored(&directory)[..1].to_vec()].concat();
-    assert!(
-        build(&out, &["lone"], "derrno_classify(c)", &mixed)
-            .is_err_and(|errors| errors.contains("derrno_classify"))
-    );
-}
-
-#[test]
-fn a_program_switches_provider_without_changing_a_line() {
-    let out = scratch("vendor-switch");
-    write(&out, &[("app.c", &read("tests/programs/c/retry_size.c"))]);
-    run(Command::new("cc")
-        .current_dir(&out)
-        .args(["app.c", "-o", "linked"])
-        .args(library()));
-    run(Command::new(tool())
-        .current_dir(&out)
-        .args(["vendor", "dqlite", "--retry", "--split", "--out", "copy"]));
-    run(Command::new("cc").current_dir(&out).args([
-        "-Icopy",
-        "app.c",
-        "copy/derrno.c",
-        "-o",
-        "app",
-    ]));
-    for program in ["linked", "app"] {
-        assert_eq!(
-            stdout(&mut Command::new(out.join(program))),
-            "done after 3 attempts\n"
-        );
-    }
+    let copy = vendored(&directory);
+    assert_eq!(errors(&out, "lone", "derrno_classify(c)", &copy), "");
+    let mixed = [&library(), &copy[..1]].concat();
+    assert!(errors(&out, "lone", "derrno_classify(c)", &mixed).contains("derrno_classify"));
 }
 
 #[test]

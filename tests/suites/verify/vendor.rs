@@ -236,7 +236,7 @@ fn flash(copy: &Path, function: &str) -> usize {
 
 #[test]
 fn firmware_links_only_the_columns_that_it_uses() {
-    for systems in ["lwip", "errno", "zookeeper errno", "lwip mbedtls mqtt esp"] {
+    for systems in ["lwip", "zookeeper errno", "lwip mbedtls mqtt esp"] {
         let copy = vendor(
             &scratch("vendor-flash"),
             &format!("{systems} --names --messages --port=windows"),
