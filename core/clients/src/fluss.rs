@@ -1,7 +1,7 @@
 //! fluss-rs. The numbers are the same as in the client's Python and C++ bindings.
 
 use derrno::codes::fluss::{CLIENT_ERROR, NETWORK_EXCEPTION, from_client};
-use derrno::{Domain, Status};
+use derrno::{Domain, Facts, Status};
 use fluss::error::{ApiError, Error, FlussError};
 use fluss::metadata::{AclError, BucketStatsError};
 
@@ -11,11 +11,10 @@ map_errors! {
         match (error) in Error;
         FlussAPIError { api_error } => api_error.to_status(),
         RpcError { .. } => from_client(NETWORK_EXCEPTION.native(), error.to_string()),
-        // The text selects a row, as it does for the bindings.
         BufferExhausted { .. } | IllegalArgument { .. } | InvalidServerType { .. }
         | RowConvertError { .. } | UnexpectedError { .. } | UnsupportedOperation { .. }
         | UnsupportedVersion { .. } | WakeupError { .. } | WriterClosed { .. }
-            => from_client(CLIENT_ERROR.native(), error.to_string()),
+            => client_error(error),
         // These do not show how far the request got.
         ArrowError { .. } | IoUnexpectedError { .. } | IoUnsupported { .. } | JsonSerdeError { .. }
         | RemoteStorageUnexpectedError { .. } => CLIENT_ERROR,
@@ -31,4 +30,21 @@ map_errors! {
     impl AclError => (Status::new(Domain::FLUSS, error.code))
     impl BucketStatsError => (Status::new(Domain::FLUSS, error.code))
     impl FlussError => (Status::new(Domain::FLUSS, error.code()))
+}
+
+/// The text selects a row, as it does for the bindings.
+fn client_error(error: &Error) -> Status {
+    let status = from_client(CLIENT_ERROR.native(), error.to_string());
+    // `append_arrow_batch` queues one part for each bucket. If the buffer rejects a part, the
+    // earlier parts are still sent.
+    let is_from_buffer = match error {
+        Error::BufferExhausted { .. } | Error::WriterClosed { .. } => true,
+        Error::IllegalArgument { message } => message.contains("total buffer memory limit"),
+        _ => false,
+    };
+    if is_from_buffer {
+        status.with(Facts::SEVERAL_STEPS)
+    } else {
+        status
+    }
 }
