@@ -42,6 +42,7 @@
 ))]
 #[macro_use]
 mod mapping;
+mod boxed;
 #[cfg(feature = "fluss-rs")]
 mod fluss;
 #[cfg(feature = "async-nats")]
@@ -54,7 +55,10 @@ mod zookeeper;
 
 use std::error::Error;
 
+use derrno::retry::Outcome;
 use derrno::{Domain, Operation, Status};
+
+pub use boxed::{Boxed, boxed};
 
 const UNKNOWN: Status = Status::new(Domain::NONE, 0);
 
@@ -92,7 +96,7 @@ const UNKNOWN: Status = Status::new(Domain::NONE, 0);
     message = "derrno-clients does not support the error type `{Self}`",
     note = "enable the client's feature, and check that `cargo tree --duplicates` does not list \
             the client",
-    note = "for a boxed error, use `derrno_clients::from_dyn`"
+    note = "for a boxed error or an `anyhow::Error`, use `derrno_clients::boxed` or `from_dyn`"
 )]
 pub trait ClientError {
     /// Returns the status that the error carries. Callers should use [`from_error`], which also
@@ -119,7 +123,11 @@ pub fn from_error<E: ClientError>(error: &E) -> Status {
 /// Like [`from_error`], but for an error whose type is erased, as in `Box<dyn Error>` or
 /// `anyhow::Error`. Uses the first error in the [`source`](Error::source) chain that comes from
 /// any enabled client, starting with `error` itself. Your own [`ClientError`] implementations are
-/// not consulted.
+/// not consulted. For the retry loop, use [`boxed()`].
+///
+/// A `RetryError` that is in doubt maps to an unknown code, whatever its last attempt returned.
+/// thiserror's `#[error(transparent)]` removes the client's error from the chain, so implement
+/// [`ClientError`] for such a type instead.
 ///
 /// `E` is any error type of the client that you called. It does not affect the result. It lets the
 /// compiler check that your version of the client is supported.
@@ -199,7 +207,15 @@ fn find(error: &(dyn Error + 'static)) -> Option<Status> {
         #[cfg(feature = "zookeeper-client")]
         zookeeper::recognize,
         others::recognize,
+        loop_in_doubt,
     ];
     std::iter::successors(Some(error), |error| (*error).source())
         .find_map(|error| clients.iter().find_map(|recognize| recognize(error)))
+}
+
+/// Stops the search at a `RetryError` that is in doubt, because its source describes only the last
+/// attempt. The type is generic, so it cannot be downcast.
+fn loop_in_doubt(error: &(dyn Error + 'static)) -> Option<Status> {
+    let prefix = format!("{} after ", Outcome::InDoubt);
+    error.to_string().starts_with(&prefix).then_some(UNKNOWN)
 }

@@ -20,9 +20,10 @@ fn run<T>(what: impl Future<Output = T>) -> T {
         .block_on(what)
 }
 
-/// Returns a loopback address with no listener, and a UDP socket that reserves the port number.
-fn closed_port() -> (std::net::UdpSocket, String) {
-    let claim = std::net::UdpSocket::bind("127.0.0.1:0").expect("a port");
+/// Returns a loopback address with no listener, and a socket that reserves the port.
+fn closed_port() -> (tokio::net::TcpSocket, String) {
+    let claim = tokio::net::TcpSocket::new_v4().unwrap();
+    claim.bind(([127, 0, 0, 1], 0).into()).expect("a port");
     let address = claim.local_addr().unwrap().to_string();
     (claim, address)
 }
@@ -341,6 +342,13 @@ fn fluss_rs_error_is_classified_by_its_code_or_variant() {
         message: "the writer is closed".into(),
     };
     assert_eq!(from_error(&closed).verdict().kind(), Kind::CLOSED);
+    let full = Error::BufferExhausted {
+        message: "the buffer is full".into(),
+    };
+    let too_large = Error::IllegalArgument {
+        message: "Batch size 2 exceeds total buffer memory limit 1".into(),
+    };
+    crate::assert_in_doubt(&[&closed, &full, &too_large].map(from_error));
 }
 
 #[test]
@@ -361,4 +369,30 @@ fn errors_with_success_codes_and_read_timeouts_are_in_doubt() {
         assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
     }
     assert_eq!(from_error(&done).native(), 101);
+}
+
+#[test]
+fn a_wrapped_retry_error_keeps_the_doubt_of_earlier_attempts() {
+    use async_nats::RequestError;
+    use async_nats::RequestErrorKind::{MaxPayloadExceeded, NoResponders, TimedOut};
+    for (first, effect) in [
+        (TimedOut, Effect::MaybeApplied),
+        (NoResponders, Effect::NotApplied),
+    ] {
+        let error = || {
+            let mut kinds = [first, MaxPayloadExceeded].into_iter();
+            derrno::retry::Retry::new(Duration::MAX, Operation::IDEMPOTENT)
+                .pause(Duration::ZERO..=Duration::from_millis(1))
+                .classify_with(from_error)
+                .run(|_| Err::<(), _>(RequestError::new(kinds.next().unwrap())))
+                .unwrap_err()
+        };
+        assert_eq!(error().attempts, 2);
+        for status in [
+            from_dyn::<RequestError>(&*anyhow::Error::new(error()).context("cannot publish")),
+            from_error(&std::io::Error::other(error())),
+        ] {
+            assert_eq!(status.verdict().effect(), effect, "{status}");
+        }
+    }
 }
