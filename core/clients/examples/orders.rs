@@ -17,7 +17,11 @@ async fn main() -> Result<ExitCode, async_nats::Error> {
     };
     let id = format!("order-{}", number.parse::<u64>()?);
 
-    let js = jetstream::new(async_nats::connect(address).await?);
+    let client = retry(Operation::READ.new_session())
+        .classify_with(from_error)
+        .run_async(sleep, |_| async_nats::connect(address))
+        .await?;
+    let js = jetstream::new(client);
     let stream = retry(Operation::IDEMPOTENT)
         .classify_with(from_error)
         .run_async(sleep, |_| js.get_or_create_stream("ORDERS"))

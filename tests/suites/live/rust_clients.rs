@@ -20,7 +20,8 @@ fn async_nats_and_zookeeper_client_errors_are_classified() {
     nats.args(["-js", "-a", "127.0.0.1", "-p", &port.to_string(), "-sd"])
         .arg(&home);
     let _nats = Server::start(&mut nats, &home.join("log"), || is_listening(port));
-    let (_zookeeper, zookeeper_port) = zookeeper::server("rust-clients", "");
+    // A slow disk must not make a write time out.
+    let (_zookeeper, zookeeper_port) = zookeeper::server("rust-clients", "forceSync=no");
     // The tests spend their time waiting for timeouts, so they all run at once.
     stdout(
         clients("test")
@@ -31,7 +32,12 @@ fn async_nats_and_zookeeper_client_errors_are_classified() {
 }
 
 #[test]
-fn the_tutorial_shows_the_tested_program() {
-    let program = format!("```rust\n{}```\n", read("core/clients/examples/orders.rs"));
-    block::check("docs/RUST.md", "orders", &program, str::eq);
+fn the_tutorial_shows_the_tested_code() {
+    for (name, path) in [
+        ("orders", "core/clients/examples/orders.rs"),
+        ("counter", "core/clients/tests/clients/counter.rs"),
+    ] {
+        let code = format!("```rust\n{}```\n", read(path));
+        block::check("docs/RUST.md", name, &code, str::eq);
+    }
 }

@@ -15,6 +15,7 @@ macro_rules! assert_codes {
     };
 }
 
+mod counter;
 mod errors;
 mod nats;
 mod proxy;

@@ -36,7 +36,7 @@ async fn stores(js: &Context, name: &str) -> (kv::Store, ObjectStore) {
     (kv, objects)
 }
 
-fn bucket(name: &str) -> kv::Config {
+pub(crate) fn bucket(name: &str) -> kv::Config {
     kv::Config {
         bucket: name.into(),
         storage: stream::StorageType::Memory,
