@@ -29,10 +29,9 @@ fn every_column_agrees_with_the_rows_in_every_context() {
             .flat_map(|n| contexts.iter().map(move |c| (*n, *c)))
         {
             let code = Status::new(domain, native).with_context_number(context);
-            let resolved = code;
             let row = rows
-                .get(&resolved)
-                .or_else(|| rows.get(&resolved.with_context_number(0)))
+                .get(&code)
+                .or_else(|| rows.get(&code.with_context_number(0)))
                 .copied();
             let verdict = match row {
                 Some(row) => row.verdict(),
@@ -42,7 +41,7 @@ fn every_column_agrees_with_the_rows_in_every_context() {
                 None if definition.fallback(native, context) != definition.fallback(native, 0) => {
                     definition.fallback(native, context)
                 }
-                None => classify(resolved.domain(), resolved.native()),
+                None => classify(code.domain(), code.native()),
             };
             assert_eq!((code.row(), code.verdict()), (row, verdict), "{code}");
             assert_eq!(

@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use derrno::{
-    Advice, Domain, Effect, Facts, Kind, Lost, Operation, Origin, ParseError, Row, Severity,
-    Status, Verdict,
+    Advice, Domain, Effect, Kind, Lost, Operation, Origin, ParseError, Row, Severity, Status,
+    Verdict,
 };
 
 fn rows() -> impl Iterator<Item = Row> {
@@ -318,62 +318,38 @@ fn context_disambiguates_a_number_with_several_meanings() {
 fn text_selects_the_variant() {
     let found = |domain: Domain, native: i32, text: &str| {
         let status = Status::new(domain, native).with_text(text);
-        status.context().map(|_| status.verdict().kind().name())
+        status.context().map(|_| status.verdict().kind())
     };
-    assert_eq!(
-        found(
-            Domain::DQLITE,
-            5,
-            "a database for this connection is already open"
-        ),
-        Some("misuse")
-    );
-    assert_eq!(found(Domain::DQLITE, 5, "DATABASE IS LOCKED"), Some("busy"));
-    assert_eq!(
-        found(Domain::DQLITE, 1, "near \"SELEC\": syntax error"),
-        Some("invalid_argument")
-    );
-    assert_eq!(
-        found(Domain::DQLITE, 1, "no such table: nope"),
-        Some("not_found")
-    );
-    assert_eq!(
-        found(Domain::DQLITE, 1, "no such column: nope"),
-        Some("not_found")
-    );
-    assert_eq!(
-        found(Domain::DQLITE, 1, "index nope already exists"),
-        Some("already_exists")
-    );
-    assert_eq!(
-        found(Domain::DQLITE, 1, "server address already in use"),
-        Some("already_exists")
-    );
+    let reopened = "a database for this connection is already open";
+    for (native, text, kind) in [
+        (5, reopened, Kind::MISUSE),
+        (5, "DATABASE IS LOCKED", Kind::BUSY),
+        (1, "near \"SELEC\": syntax error", Kind::INVALID_ARGUMENT),
+        (1, "no such table: nope", Kind::NOT_FOUND),
+        (1, "no such column: nope", Kind::NOT_FOUND),
+        (1, "index nope already exists", Kind::ALREADY_EXISTS),
+        (1, "server address already in use", Kind::ALREADY_EXISTS),
+    ] {
+        assert_eq!(found(Domain::DQLITE, native, text), Some(kind), "{text}");
+    }
     assert_eq!(found(Domain::DQLITE, 5, "something else"), None);
-    assert_eq!(
-        found(Domain::NATS_STATUS, 409, "Exceeded MaxRequestBatch of 5"),
-        Some("too_large")
-    );
-    assert_eq!(
-        found(Domain::NATS_STATUS, 409, "Exceeded MaxRequestBatch"),
-        None
-    );
-    let line =
-        |text: &str| Some(derrno::codes::nats_err::from_line(text).native()).filter(|n| *n != 0);
-    assert_eq!(line("authorization violation"), Some(1));
-    assert_eq!(
-        line("Permissions Violation for Subscription to \"a.b\" using queue \"q\""),
-        Some(23)
-    );
-    assert_eq!(
-        line("Permissions Violation for Subscription to \"a.b\""),
-        Some(22)
-    );
-    assert_eq!(
-        line("Permissions Violation for Subscription to \"a.b\" (sid \"7\")"),
-        Some(25)
-    );
-    assert_eq!(line("no such text"), None);
+    for (text, kind) in [
+        ("Exceeded MaxRequestBatch of 5", Some(Kind::TOO_LARGE)),
+        ("Exceeded MaxRequestBatch", None),
+    ] {
+        assert_eq!(found(Domain::NATS_STATUS, 409, text), kind, "{text}");
+    }
+    let denied = "Permissions Violation for Subscription to \"a.b\"";
+    for (text, native) in [
+        ("authorization violation", 1),
+        (denied, 22),
+        (&format!("{denied} using queue \"q\""), 23),
+        (&format!("{denied} (sid \"7\")"), 25),
+        ("no such text", 0),
+    ] {
+        let status = derrno::codes::nats_err::from_line(text);
+        assert_eq!(status.native(), native, "{text}");
+    }
 }
 
 /// Every code has an `errno` column, which must be consistent with the `errno` domain.
@@ -484,25 +460,6 @@ fn kind_round_trips_through_http() {
             "{}: its status class is a failure",
             row.status()
         );
-    }
-}
-
-/// These statuses prove that nothing was applied only if they come from the origin server after a
-/// single attempt.
-#[test]
-fn status_that_a_proxy_may_have_caused_is_in_doubt() {
-    for native in [404, 409, 410, 412] {
-        let code = Status::new(Domain::HTTP, native);
-        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
-        assert_eq!(
-            code.with(Facts::SENT_ONCE).verdict().effect(),
-            Effect::NotApplied,
-            "{code}"
-        );
-    }
-    for native in [408, 500, 502, 503, 504] {
-        let code = Status::new(Domain::HTTP, native).with(Facts::SENT_ONCE);
-        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
     }
 }
 

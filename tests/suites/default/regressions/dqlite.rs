@@ -27,28 +27,16 @@ fn resolved(native: u8, text: &str) -> String {
 
 #[test]
 fn dqlite_variant_matches_only_its_own_text() {
-    assert_eq!(
-        resolved(15, "locking protocol"),
-        "sqlite:15 SQLITE_PROTOCOL"
-    );
-    assert_eq!(failure(15, "locking protocol").verdict().kind(), Kind::BUSY);
-    assert_eq!(
-        resolved(15, "bad format version"),
-        "dqlite:15@1 SQLITE_PROTOCOL"
-    );
-    assert_eq!(
-        resolved(12, "unknown operation"),
-        "sqlite:12 SQLITE_NOTFOUND"
-    );
-    assert_eq!(resolved(4, "query aborted"), "sqlite:4 SQLITE_ABORT");
-    assert_eq!(
-        resolved(23, "access to t.x is prohibited"),
-        "sqlite:23 SQLITE_AUTH"
-    );
-    assert_eq!(
-        resolved(25, "column index out of range"),
-        "sqlite:25 SQLITE_RANGE"
-    );
+    for (native, text, expected) in [
+        (15, "locking protocol", "sqlite:15 SQLITE_PROTOCOL"),
+        (15, "bad format version", "dqlite:15@1 SQLITE_PROTOCOL"),
+        (12, "unknown operation", "sqlite:12 SQLITE_NOTFOUND"),
+        (4, "query aborted", "sqlite:4 SQLITE_ABORT"),
+        (23, "access to t.x is prohibited", "sqlite:23 SQLITE_AUTH"),
+        (25, "column index out of range", "sqlite:25 SQLITE_RANGE"),
+    ] {
+        assert_eq!(resolved(native, text), expected);
+    }
 }
 
 #[test]

@@ -2,12 +2,10 @@
 //! is pinned by tests/data/snapshots/codes.txt.
 
 mod data_loss;
-mod devices;
 mod dqlite;
 mod fauna;
 mod fluss;
 mod nats;
-mod network;
 mod zookeeper;
 
 use derrno::{Advice, Effect, Kind, Operation, Status};

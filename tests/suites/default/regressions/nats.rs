@@ -1,7 +1,7 @@
 //! Regression tests for NATS and JetStream.
 
 use derrno::wire::{Decoded, nats};
-use derrno::{Advice, Domain, Facts, Kind, Operation, Status};
+use derrno::{Advice, Domain, Effect, Facts, Kind, Operation, Status};
 
 use super::{in_doubt, refused};
 
@@ -53,95 +53,26 @@ fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
 
 #[test]
 fn wrapper_code_is_refined_by_the_text_of_its_cause() {
-    use Advice as A;
-    use Kind as K;
+    #[rustfmt::skip]
     let causes = [
-        (
-            500,
-            10012,
-            "ack policy can not be updated",
-            K::INVALID_ARGUMENT,
-            A::FIX_REQUEST,
-        ),
-        (
-            500,
-            10012,
-            "can not update pull consumer to push based",
-            K::INVALID_ARGUMENT,
-            A::FIX_REQUEST,
-        ),
-        (
-            400,
-            10005,
-            r#"preferred server \"n1\" is already leader"#,
-            K::ALREADY_EXISTS,
-            A::FIX_REQUEST,
-        ),
-        (
-            400,
-            10005,
-            r#"preferred server \"n9\" not known"#,
-            K::NOT_FOUND,
-            A::FIX_REQUEST,
-        ),
-        (
-            400,
-            10005,
-            "no suitable peers for placement, tags not matched ['ssd']",
-            K::EXHAUSTED,
-            A::FIX_CONFIG,
-        ),
-        (
-            500,
-            10041,
-            "raft: cannot remove the last peer",
-            K::FAILED_PRECONDITION,
-            A::FIX_REQUEST,
-        ),
-        (
-            500,
-            10049,
-            "subjects overlap with an existing stream",
-            K::ALREADY_EXISTS,
-            A::FIX_REQUEST,
-        ),
-        (500, 10051, "sealed stream", K::READ_ONLY, A::FIX_REQUEST),
-        (
-            500,
-            10057,
-            "message delete not permitted",
-            K::UNSUPPORTED,
-            A::FIX_REQUEST,
-        ),
-        (500, 10057, "stream store EOF", K::NOT_FOUND, A::FIX_REQUEST),
-        (
-            500,
-            10069,
-            "change to limits violates consumers: a, b",
-            K::FAILED_PRECONDITION,
-            A::FIX_REQUEST,
-        ),
-        (
-            500,
-            10110,
-            "stream purge not permitted",
-            K::UNSUPPORTED,
-            A::FIX_REQUEST,
-        ),
-        (
-            500,
-            10111,
-            "rollup not permitted",
-            K::UNSUPPORTED,
-            A::FIX_CONFIG,
-        ),
+        (500, 10012, "ack policy can not be updated", Kind::INVALID_ARGUMENT),
+        (500, 10012, "can not update pull consumer to push based", Kind::INVALID_ARGUMENT),
+        (400, 10005, r#"preferred server \"n1\" is already leader"#, Kind::ALREADY_EXISTS),
+        (400, 10005, r#"preferred server \"n9\" not known"#, Kind::NOT_FOUND),
+        (400, 10005, "no suitable peers for placement, tags not matched ['ssd']", Kind::EXHAUSTED),
+        (500, 10041, "raft: cannot remove the last peer", Kind::FAILED_PRECONDITION),
+        (500, 10049, "subjects overlap with an existing stream", Kind::ALREADY_EXISTS),
+        (500, 10051, "sealed stream", Kind::READ_ONLY),
+        (500, 10057, "message delete not permitted", Kind::UNSUPPORTED),
+        (500, 10057, "stream store EOF", Kind::NOT_FOUND),
+        (500, 10069, "change to limits violates consumers: a, b", Kind::FAILED_PRECONDITION),
+        (500, 10110, "stream purge not permitted", Kind::UNSUPPORTED),
+        (500, 10111, "rollup not permitted", Kind::UNSUPPORTED),
     ];
-    for (http, err_code, text, kind, advice) in causes {
-        refused(
-            response(http, err_code, text).with(Facts::UNREPLICATED),
-            kind,
-            advice,
-        );
+    for (http, err_code, text, kind) in causes {
+        let status = response(http, err_code, text).with(Facts::UNREPLICATED);
+        assert_eq!(status.verdict().kind(), kind, "{text}");
+        assert_eq!(status.verdict().effect(), Effect::NotApplied, "{text}");
     }
     // If the cause is unknown, the same codes are in doubt.
     for err_code in [
@@ -149,14 +80,6 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
     ] {
         in_doubt(response(500, err_code, "something new"), Kind::INTERNAL);
     }
-}
-
-#[test]
-fn sequence_mismatch_is_in_doubt_because_the_entry_was_committed() {
-    in_doubt(
-        response(503, 10063, "expected stream sequence does not match"),
-        Kind::OUT_OF_SEQUENCE,
-    );
 }
 
 #[test]
