@@ -1,5 +1,5 @@
 //! Stopwords: generic words that occur in the error messages of any program. A message that
-//! consists only of stopwords is recognised only if the line also mentions the message's system.
+//! consists only of stopwords is recognized only if the line also mentions the message's system.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -94,7 +94,7 @@ impl TextStats {
         TextStats::from_pattern(&spaced)
     }
 
-    /// Returns `true` if the message is distinctive enough to be recognised in a line that does not
+    /// Returns `true` if the message is distinctive enough to be recognized in a line that does not
     /// mention its system.
     pub(crate) fn is_distinctive(self) -> bool {
         self.rare > 0 && self.words > 1
