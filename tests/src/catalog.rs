@@ -163,3 +163,8 @@ pub fn row_with_text(domain: Domain, native: Option<i32>, text: &str) -> Option<
             .filter(|row| native.is_none_or(|native| native == row.native()))
     })
 }
+
+/// Returns every row of every built-in domain.
+pub fn rows() -> impl Iterator<Item = Row> {
+    Domain::ALL.iter().flat_map(|domain| table(*domain).rows())
+}

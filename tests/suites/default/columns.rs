@@ -5,12 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use derrno::internal::classify;
 use derrno::{Domain, Row, Status, Table};
-
-fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL
-        .iter()
-        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
-}
+use derrno_tests::catalog::rows;
 
 #[test]
 fn every_column_agrees_with_the_rows_in_every_context() {

@@ -5,11 +5,7 @@ use std::collections::HashSet;
 use derrno::codes::{dqlite, fluss, jetstream, mysql, nats, sqlstate};
 use derrno::{Domain, Doubt, Effect, Facts, Kind, Row, Status, Verdict};
 use derrno_codes::Definition;
-use derrno_tests::catalog::table;
-
-fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL.iter().flat_map(|domain| table(*domain).rows())
-}
+use derrno_tests::catalog::{rows, table};
 
 /// Returns a message for a template, with `inserted` in the placeholder at `position` and a
 /// harmless word in the others.

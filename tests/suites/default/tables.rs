@@ -6,12 +6,7 @@ use derrno::{
     Advice, Domain, Effect, Kind, Lost, Operation, Origin, ParseError, Row, Severity, Status,
     Verdict,
 };
-
-fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL
-        .iter()
-        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
-}
+use derrno_tests::catalog::rows;
 
 #[test]
 fn names_are_unique_and_find_their_rows() {

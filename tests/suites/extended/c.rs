@@ -8,6 +8,7 @@ use std::process::Command;
 
 use derrno::Domain;
 use derrno_tests::c::{STANDARDS, archive, compile, inline_lookups, write};
+use derrno_tests::catalog::rows;
 use derrno_tests::headers::functions;
 use derrno_tests::workspace::{installed, library, root, run, scratch, stdout};
 
@@ -164,10 +165,7 @@ fn soname_link(out: &Path, library: &Path) -> PathBuf {
 
 fn rust_dump() -> String {
     let mut text = String::new();
-    for row in Domain::ALL
-        .iter()
-        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
-    {
+    for row in rows() {
         let code = row.status();
         let native = |row: Option<derrno::Row>| row.map_or(0, |row| row.native());
         text += &format!(
@@ -340,16 +338,7 @@ fn table_strings_need_no_relocations() {
         .lines()
         .filter(|line| line.contains("R_"))
         .count();
-    let rows: usize = Domain::ALL
-        .iter()
-        .map(|domain| {
-            domain
-                .table()
-                .expect("every system is enabled")
-                .rows()
-                .len()
-        })
-        .sum();
+    let rows = rows().count();
     println!("{count} relocations for {rows} rows");
     assert!(
         count < rows / 2,

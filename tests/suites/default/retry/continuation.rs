@@ -1,8 +1,9 @@
 //! Tests how the retry engine handles codes that mean "call again to continue".
 
 use derrno::retry::{Step, StopReason};
-use derrno::{Advice, Domain, Effect, Kind, Operation, Row, Severity, Status, Verdict};
+use derrno::{Advice, Effect, Kind, Operation, Severity, Status, Verdict};
 use derrno_codes::{Answer, Mentions};
+use derrno_tests::catalog::rows;
 
 use super::{Caller, DONE, FAILED, IN_DOUBT, failure};
 
@@ -55,12 +56,6 @@ fn codes<const N: usize>(texts: [&str; N]) -> [Status; N] {
         text.parse()
             .unwrap_or_else(|error| panic!("{text}: {error}"))
     })
-}
-
-fn rows() -> impl Iterator<Item = Row> {
-    Domain::ALL
-        .iter()
-        .flat_map(|domain| domain.table().expect("every system is enabled").rows())
 }
 
 #[test]
