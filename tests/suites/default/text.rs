@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use derrno::codes::sqlite;
 use derrno::{Domain, Row, Status};
 use derrno_codes::{Answer, Client};
+use derrno_tests::catalog::rows;
 use derrno_tests::workspace::root;
 use derrno_text::{Confidence, Finding, Meaning, recognize};
 
@@ -71,11 +72,7 @@ fn sample_lines_get_their_expected_codes() {
 
 #[test]
 fn every_code_is_recognized_in_derrnos_own_format() {
-    let rows = Domain::ALL
-        .iter()
-        .filter_map(|domain| domain.table())
-        .flat_map(|table| table.rows());
-    for code in rows
+    for code in rows()
         .map(|row| row.status())
         .filter(|code| !code.verdict().is_ok())
     {
@@ -398,51 +395,49 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
 fn every_client_text_is_recognized_in_each_format() {
     let mut counts: BTreeMap<(Client, &str), [usize; 2]> = BTreeMap::new();
     let (mut missed, mut wrapped) = (Vec::new(), BTreeSet::new());
-    for table in Domain::ALL.iter().filter_map(|domain| domain.table()) {
-        for row in table.rows() {
-            let (code, domain) = (row.status(), row.status().domain());
-            // JetStream's descriptions are in the `text` column.
-            let description = (Client::SERVER, row.text());
-            let described =
-                domain == Domain::JETSTREAM && row.context_number() == 0 && !row.text().is_empty();
-            let texts = derrno_codes::prints(&row)
-                .iter()
-                .copied()
-                .chain(described.then_some(description));
-            for (client, text) in texts {
-                for (form, line) in forms(&row, client, text) {
-                    // A variant that has exactly this text is a more specific result.
-                    let is_right = |found: Status| {
-                        let found = found.without_facts();
-                        // SQLite's UNDONE has no text of its own.
-                        let is_specific = found.context() == Some(sqlite::UNDONE)
-                            || found.row().is_some_and(|row| row.text() == text);
-                        found == code || found.with_context_number(0) == code && is_specific
-                    };
-                    let hit = |line: &str| {
-                        recognize(line.as_bytes())
-                            .iter()
-                            .any(|finding| finding.code().is_some_and(is_right))
-                    };
-                    let [hits, all] = counts.entry((client, form)).or_default();
-                    *all += 1;
-                    if hit(&line) {
-                        *hits += 1;
-                        continue;
-                    }
-                    let is_named = || {
-                        [domain.name(), domain.system()]
-                            .iter()
-                            .any(|name| hit(&format!("{name}: {line}")))
-                    };
-                    if form == "wrapped" && is_named() {
-                        wrapped.insert([client.name().to_owned(), text.to_owned()]);
-                    } else {
-                        let found = codes(&recognize(line.as_bytes()));
-                        let message =
-                            format!("{client:?} {form}: {line}: expected {code}, found {found:?}");
-                        missed.push((client, form.is_empty() && is_named(), message));
-                    }
+    for row in rows() {
+        let (code, domain) = (row.status(), row.status().domain());
+        // JetStream's descriptions are in the `text` column.
+        let description = (Client::SERVER, row.text());
+        let described =
+            domain == Domain::JETSTREAM && row.context_number() == 0 && !row.text().is_empty();
+        let texts = derrno_codes::prints(&row)
+            .iter()
+            .copied()
+            .chain(described.then_some(description));
+        for (client, text) in texts {
+            for (form, line) in forms(&row, client, text) {
+                // A variant that has exactly this text is a more specific result.
+                let is_right = |found: Status| {
+                    let found = found.without_facts();
+                    // SQLite's UNDONE has no text of its own.
+                    let is_specific = found.context() == Some(sqlite::UNDONE)
+                        || found.row().is_some_and(|row| row.text() == text);
+                    found == code || found.with_context_number(0) == code && is_specific
+                };
+                let hit = |line: &str| {
+                    recognize(line.as_bytes())
+                        .iter()
+                        .any(|finding| finding.code().is_some_and(is_right))
+                };
+                let [hits, all] = counts.entry((client, form)).or_default();
+                *all += 1;
+                if hit(&line) {
+                    *hits += 1;
+                    continue;
+                }
+                let is_named = || {
+                    [domain.name(), domain.system()]
+                        .iter()
+                        .any(|name| hit(&format!("{name}: {line}")))
+                };
+                if form == "wrapped" && is_named() {
+                    wrapped.insert([client.name().to_owned(), text.to_owned()]);
+                } else {
+                    let found = codes(&recognize(line.as_bytes()));
+                    let message =
+                        format!("{client:?} {form}: {line}: expected {code}, found {found:?}");
+                    missed.push((client, form.is_empty() && is_named(), message));
                 }
             }
         }

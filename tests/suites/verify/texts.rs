@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use derrno::Domain;
 use derrno_codes::Client;
+use derrno_tests::catalog::rows;
 use derrno_tests::workspace::{read, unpacked};
 
 /// Client texts and notes are for the host tools only. The C library must not contain such a text
@@ -13,11 +14,7 @@ fn c_library_contains_no_client_texts_or_notes() {
     let library = std::fs::read(derrno_tests::workspace::library().join("libderrno.so"))
         .expect("the library is built");
     let (mut linked, mut texts) = (Vec::new(), Vec::new());
-    for row in Domain::ALL
-        .iter()
-        .filter_map(|domain| domain.table())
-        .flat_map(|table| table.rows())
-    {
+    for row in rows() {
         linked.extend(row.aliases().chain([row.name(), row.message(), row.text()]));
         texts.extend(
             derrno_codes::prints(&row)
