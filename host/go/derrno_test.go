@@ -62,6 +62,7 @@ func TestFromError(t *testing.T) {
 		{syscall.ECONNREFUSED, "errno:111 ECONNREFUSED", DoubtUnknown},
 		{syscall.Errno(0), "errno:0 OK", DoubtUnknown},
 		{&url.Error{Err: refused}, "errno:111@1 ECONNREFUSED", DoubtEarlierCopy},
+		{&url.Error{Err: &url.Error{Err: refused}}, "errno:111@1 ECONNREFUSED", DoubtUnknown},
 		{&net.OpError{Op: "read", Err: syscall.EBADF}, "errno:9 EBADF", DoubtUnknown},
 		{&os.PathError{Op: "sync", Err: syscall.ENOSPC}, "errno:28@3 ENOSPC", DoubtUnknown},
 		{&net.DNSError{IsNotFound: true}, "gai:-2 EAI_NONAME", 0},
@@ -144,7 +145,7 @@ func TestMisuseNeitherResendsNorLosesDoubt(t *testing.T) {
 		"a loop that ignores Pending":       after(OpWrite, timeout, nil).Err(),
 		"an outer loop":                     after(OpWrite, Wrap(inner, SentOnce), nil).Err(),
 		"a recovered panic":                 panicked.Attempt(),
-		"a reused request":                  after(OpWrite, nil).Attempt(),
+		"a reused request":                  after(OpWrite, nil, nil).Err(),
 		"a loop that outlasts the window":   late.Attempt(),
 		"a lost session without the option": after(OpIdempotent, driver.ErrBadConn, nil).Err(),
 	} {

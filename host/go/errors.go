@@ -100,6 +100,9 @@ func (c call) walk(err error) (all []Status) {
 		return all
 	case *url.Error: // net/http follows redirects, and resends some requests
 		c.doubt |= DoubtEarlierCopy
+		if _, ok := e.Err.(*net.OpError); !ok {
+			c.doubt |= DoubtUnknown // may be context.Cause, which is often another request's error
+		}
 	case *net.DNSError:
 		return []Status{c.status(err)}
 	case *net.OpError:

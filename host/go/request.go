@@ -48,17 +48,17 @@ var (
 // Attempt calls Send if that is safe, or else Verify if that can help, and returns [Request.Err].
 // It calls neither once the request has stopped, so a loop that retries every error cannot write
 // twice. Contradictory fields stop the request before it is sent. Calling Attempt again after it
-// has returned nil is an error.
+// has returned nil is an error, which Err then reports too.
 func (r *Request) Attempt() error {
 	window := r.DedupWindow
 	if window == 0 {
 		window = defaultDedupWindow
 	}
-	switch {
-	case r.step == done:
-		return errReused
-	case !r.valid():
-		r.step, r.obstacle = stopped, stopInvalid
+	switch mistake := r.mistake(); {
+	case r.step == done: // Err must not report the first write's success for a second write
+		r.history, r.last = history{stopped, DoubtUnknown, stopInvalid}, errReused
+	case mistake != "":
+		r.step, r.obstacle, r.last = stopped, stopInvalid, errors.New("derrno: "+mistake)
 	case r.doubt == 0:
 		r.doubtSince = time.Now()
 	case r.step == send && r.Operation&OpUnique != 0 && time.Since(r.doubtSince) >= window/2:

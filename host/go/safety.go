@@ -23,7 +23,7 @@ const (
 	stopNotIdempotent stopReason = "a retry could apply the request twice"
 	stopSessionLost   stopReason = "a lost session is retried only with OpNewSession"
 	stopConflict      stopReason = "a conflict is retried only with OpTransaction or OpRereads"
-	stopInvalid       stopReason = "the request's fields are missing or contradict each other"
+	stopInvalid       stopReason = "the request is invalid"
 	stopDedupWindow   stopReason = "half of the deduplication window has passed"
 )
 
@@ -33,18 +33,27 @@ type history struct {
 	obstacle stopReason // why no further attempt may be made, regardless of doubt
 }
 
-func (r *Request) valid() bool {
+// mistake returns what is wrong with the request's fields, or "" if they are valid.
+func (r *Request) mistake() string {
 	op, facts := r.Operation, r.Facts
-	base := op &^ (OpTransaction | OpRereads | OpNewSession)
-	return !(r.Send == nil || base&(base-1) != 0 ||
-		base == OpUnique && op&OpRereads != 0 ||
-		base == OpSeveralSteps && op&(OpTransaction|OpRereads) != 0 ||
-		r.Verify != nil && (base == OpRead || base == OpSeveralSteps) ||
-		facts&NotSent != 0 ||
-		facts&Read != 0 && base != OpRead ||
-		facts&SeveralSteps != 0 && base != OpSeveralSteps ||
-		facts&BeforeCommit != 0 && op&(OpTransaction|OpNewSession) != 0 ||
-		r.DedupWindow < 0 || r.DedupWindow != 0 && base != OpUnique)
+	switch base := op &^ (OpTransaction | OpRereads | OpNewSession); {
+	case r.Send == nil:
+		return "Send is nil"
+	case base&(base-1) != 0,
+		base == OpUnique && op&OpRereads != 0,
+		base == OpSeveralSteps && op&(OpTransaction|OpRereads) != 0:
+		return "the flags in Operation contradict each other"
+	case r.Verify != nil && (base == OpRead || base == OpSeveralSteps):
+		return "Verify cannot be used with OpRead or OpSeveralSteps"
+	case facts&NotSent != 0,
+		facts&Read != 0 && base != OpRead,
+		facts&SeveralSteps != 0 && base != OpSeveralSteps,
+		facts&BeforeCommit != 0 && op&(OpTransaction|OpNewSession) != 0:
+		return "Facts cannot be true of every attempt of this Operation"
+	case r.DedupWindow < 0, r.DedupWindow != 0 && base != OpUnique:
+		return "DedupWindow must be positive, and requires OpUnique"
+	}
+	return ""
 }
 
 // failed records an attempt. Each member of a joined error can add doubt or forbid a retry.

@@ -142,7 +142,7 @@ func replay(r Request, canVerify bool, events []int64) string {
 	if canVerify {
 		r.Verify = result
 	}
-	if !r.valid() {
+	if r.mistake() != "" {
 		r.Attempt()
 	}
 	for _, event = range events {
