@@ -23,7 +23,7 @@ func Retry(ctx context.Context, request *derrno.Request) error {
 	for ctx.Err() == nil && request.Attempt() != nil && request.Pending() {
 		select {
 		case <-ctx.Done():
-		case <-time.After(rand.N(pause)):
+		case <-time.After(rand.N(pause)): // math/rand/v2
 		}
 		pause = min(2*pause, 5*time.Second)
 	}
@@ -54,7 +54,8 @@ func Publish(ctx context.Context, js jetstream.JetStream, subject, id string, da
 	return Retry(ctx, &derrno.Request{Operation: derrno.OpUnique, Send: func() error {
 		ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 		defer cancel()
-		ack, err := js.Publish(ctx, subject, data, jetstream.WithMsgID(id))
+		ack, err := js.Publish(ctx, subject, data,
+			jetstream.WithMsgID(id), jetstream.WithRetryAttempts(0))
 		if err != nil || !ack.Duplicate {
 			return err
 		}
