@@ -133,9 +133,8 @@ fn a_fleet_becomes_one_table() {
     let output = decode(&["--lines", "--parquet", "-"], stream.as_bytes());
     assert_eq!(output.status.code(), Some(2));
     let said = String::from_utf8_lossy(&output.stderr);
-    let wrong = |line| {
-        format!("derrno: /dev/stdin:{line}: expected a time, a device name and bytes in hex\n")
-    };
+    let wrong =
+        |line| format!("derrno: -:{line}: expected a time, a device name and bytes in hex\n");
     assert!(
         said.starts_with(&(wrong(3) + &wrong(4) + "derrno: 2 logs in ")),
         "{said}"
