@@ -19,7 +19,7 @@ fn minimal_path() -> PathBuf {
         .chain(std::env::split_paths(&path))
         .collect();
     for name in
-        "cargo rustc rustdoc cargo-clippy clippy-driver cc as ld sh cat cut grep head sed setsid tail tr"
+        "cargo rustc rustdoc cargo-clippy clippy-driver cc ar as ld sh cat cut grep head sed setsid tail tr"
             .split(' ')
     {
         let program = searched.iter().map(|directory| directory.join(name)).find(|path| path.exists());
