@@ -16,15 +16,16 @@ LIVE = $(TEST) --test live -- --test-threads=$(LIVE_THREADS)
 
 test: setup-test ## run `cargo test`, the lints, and the tests for C, C++, Python, one board, dqlite, NATS and ZooKeeper
 	$(CARGO) fmt --all --check
-	$(CARGO) xtask generate --check
 	$(CARGO) clippy -q --workspace --all-targets --all-features -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(CARGO) doc -q --workspace --no-deps --all-features
 	$(TEST)
 	$(TEST) $(TEST_SUITES:%=--test=%)
 	$(LIVE) $(TEST_SYSTEMS:%=systems::%::)
 
-# Every step runs even if an earlier one fails, so that one long run shows all failures.
+# Every step runs even if an earlier one fails, so that one long run shows all failures. `cargo test` already
+# finds stale files; the check here shows that the generator builds without the tables that it writes.
 verify: setup-verify ## run all other tests: other servers, upstream checks, all boards, packaging
+	$(CARGO) xtask generate --check
 	$(BUILD)/conda/bin/actionlint .github/workflows/*.yml
 	$(BUILD)/conda/bin/cargo-deny --log-level error --workspace --all-features check licenses bans sources
 	failed=; suites=$$($(VERIFY_SUITES)) && test -n "$$suites" || exit; \
