@@ -74,12 +74,16 @@ def visible_facts(error: Any, code: Code) -> Fact:
         facts |= Fact.RESENT
     # A busy COMMIT leaves SQLite's transaction open, so running its statements again repeats them.
     is_left_open = code.domain == "sqlite" and _native_method(error)[1] == "commit"
-    if _had_several_steps(calls, code) or (is_left_open and code.kind == "busy"):
+    is_batch = code.domain == "fluss" and _native_method(error)[1] in _FLUSS_BATCHES
+    if _had_several_steps(calls, code) or is_batch or (is_left_open and code.kind == "busy"):
         facts |= Fact.SEVERAL_STEPS
     elif code.domain == "redis" and _is_single_redis_command(calls):
         facts |= Fact.SINGLE_STEP
     return facts
 
+
+# These pyfluss methods queue rows in parts. If one is rejected, the earlier ones are still sent.
+_FLUSS_BATCHES = {"write_arrow", "write_arrow_batch", "write_pandas"}
 
 # The functions that open a connection and log in. None of them sends the caller's request.
 _CONNECTS = {

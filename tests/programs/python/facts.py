@@ -292,7 +292,7 @@ class Reads(unittest.TestCase):
                 future.set_exception(fluss.FlussError("m", -1))
                 return future
 
-            drop_database = list_tables
+            drop_database = write_arrow_batch = list_tables
 
         async def read():
             await Admin().list_tables("d")
@@ -300,8 +300,12 @@ class Reads(unittest.TestCase):
         async def write():
             await Admin().drop_database("d")
 
+        async def batch():
+            await Admin().write_arrow_batch("d")
+
         self.assertEqual(from_error(raised(read)).facts, Fact.READ)
         self.assertEqual(from_error(raised(write)).facts, NONE)
+        self.assertEqual(from_error(raised(batch)).facts, Fact.SEVERAL_STEPS)
 
 
 def replying(line):
