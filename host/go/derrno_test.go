@@ -145,6 +145,7 @@ func TestMisuseNeitherResendsNorLosesDoubt(t *testing.T) {
 		"a loop that ignores Pending":       after(OpWrite, timeout, nil).Err(),
 		"an outer loop":                     after(OpWrite, Wrap(inner, SentOnce), nil).Err(),
 		"a recovered panic":                 panicked.Attempt(),
+		"a resumed request never attempted": (&Request{Operation: OpUnique, Facts: Resent}).Err(),
 		"a reused request":                  after(OpWrite, nil, nil).Err(),
 		"a loop that outlasts the window":   late.Attempt(),
 		"a lost session without the option": after(OpIdempotent, driver.ErrBadConn, nil).Err(),

@@ -114,6 +114,11 @@ func (r *Request) reasons() Doubt {
 	if r.doubt&DoubtUnknown != 0 || isRunning && r.Operation&OpRead == 0 {
 		return DoubtUnknown
 	}
+	// An earlier request may have stored this write, even if this one has not started.
+	isResumed := r.Facts&Resent != 0 && r.Operation&(OpIdempotent|OpUnique) != 0
+	if isResumed && r.last == nil {
+		return DoubtEarlierCopy
+	}
 	return r.doubt
 }
 

@@ -113,6 +113,11 @@ impl Operation {
         self.0 & OPERATIONS == operation.0
     }
 
+    /// Returns whether a write may be resent while it is in doubt.
+    pub(super) const fn copy_is_harmless(self) -> bool {
+        self.is(Operation::IDEMPOTENT) || self.is(Operation::UNIQUE)
+    }
+
     /// Returns whether an attempt is a single call, so that its error describes all of it.
     pub(super) const fn is_one_call(self) -> bool {
         self.0 & (Operation::SEVERAL_STEPS.0 | TRANSACTION | REREADS) == 0

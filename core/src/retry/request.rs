@@ -124,6 +124,14 @@ impl Request {
             0 => MAX_TIMEOUT_MS,
             stated => stated,
         };
+        // An earlier request may have stored this write, even if this one never sends anything.
+        let is_resumed =
+            options.facts.contains(Facts::RESENT) && options.operation.copy_is_harmless();
+        let doubt = if is_resumed && phase == SEND {
+            Doubt::EARLIER_COPY
+        } else {
+            Doubt::NONE
+        };
         Request {
             created_at: now,
             timeout_ms,
@@ -138,7 +146,7 @@ impl Request {
             facts: options.facts.bits(),
             phase,
             flags: if options.can_verify { CAN_VERIFY } else { 0 },
-            doubt: 0,
+            doubt: doubt.bits(),
             reason,
             lost: Lost::NOTHING,
             follow_ups: 0,

@@ -94,9 +94,8 @@ pub(super) const fn decide(
         Event::OutOfAttempts(reason) => history.obstacle = Some(reason),
     }
     let in_doubt = !matches!(history.doubt, Doubt::NONE);
-    let copy_is_harmless = operation.is(Operation::IDEMPOTENT) || operation.is(Operation::UNIQUE);
     match history.obstacle {
-        None if !in_doubt || copy_is_harmless => Decision::Resend,
+        None if !in_doubt || operation.copy_is_harmless() => Decision::Resend,
         _ if in_doubt && can_verify => Decision::Verify,
         None => Decision::Stop(StopReason::NotIdempotent),
         Some(reason) => Decision::Stop(reason),

@@ -83,8 +83,9 @@ pub(super) struct C {
 }
 
 impl C {
-    pub(super) fn load() -> C {
-        let out = scratch("retry-model");
+    /// Compiles it in the scratch directory `name`.
+    pub(super) fn load(name: &str) -> C {
+        let out = scratch(name);
         let path = out.join("retry.so");
         run(Command::new("cc")
             .current_dir(root(""))

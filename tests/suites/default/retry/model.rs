@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 use derrno::retry::retry_after::NEVER;
 use derrno::retry::{Failure, Options, Outcome, Request, Step, StopReason, Verification};
-use derrno::{Advice, Effect, Kind, Lost, Operation, Verdict};
+use derrno::{Advice, Effect, Facts, Kind, Lost, Operation, Verdict};
 use foldhash::{HashMap, HashSet};
 
 use super::engine::{C, Engine, Rust};
@@ -380,7 +380,7 @@ fn no_history_of_the_rust_engine_violates_a_property() {
 
 #[test]
 fn no_history_of_the_c_engine_violates_a_property() {
-    prove("C", &C::load());
+    prove("C", &C::load("retry-model"));
 }
 
 /// The Rust engine with a defect that derrno once had, put back by changing the engine's input.
@@ -433,4 +433,35 @@ fn the_model_catches_earlier_defects() {
         let (_, violations) = check(&defect, std::iter::once(declared));
         assert!(violations.contains(expected), "{defect:?}: {violations:?}");
     }
+}
+
+/// The model starts with nothing stored, which is not known of a resumed request.
+fn assert_resumed_requests_start_in_doubt(engine: &impl Engine) {
+    let refused = failure(Verdict::from_kind(Kind::UNAVAILABLE)).unsent();
+    for (operation, facts, expected) in [
+        (Operation::UNIQUE, Facts::RESENT, Outcome::InDoubt),
+        (Operation::IDEMPOTENT, Facts::RESENT, Outcome::InDoubt),
+        (Operation::UNIQUE, Facts::NONE, Outcome::Failed),
+        (Operation::READ, Facts::RESENT, Outcome::Failed),
+        (Operation::WRITE, Facts::RESENT, Outcome::Failed),
+    ] {
+        let mut options = Options::new(TIMEOUT_MS, operation);
+        options.facts = facts;
+        let new = engine.start(&options);
+        let unconnected = engine.fail(engine.poll(new, 0).0, &refused, 0);
+        assert_eq!(unconnected.stop_reason(), None, "{operation:?}");
+        for request in [new, unconnected] {
+            assert_eq!(
+                engine.cancel(request).outcome(),
+                expected,
+                "{operation:?} {facts:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_resumed_request_that_sends_nothing_stays_in_doubt() {
+    assert_resumed_requests_start_in_doubt(&Rust);
+    assert_resumed_requests_start_in_doubt(&C::load("retry-resumed"));
 }
