@@ -8,6 +8,7 @@
 // the demo could not run.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
+#include <derrno/dqlite.h>
 #include <dqlite.h>
 #include <pthread.h>
 #include <signal.h>
@@ -99,6 +100,13 @@ static int free_port(void) {
 static bool reconnect(struct client *client) {
     client_close(client);
     return client_connect(client) == CLIENT_OK;
+}
+
+// An attempt that timed out may have been applied, and the next one then finds the role assigned.
+static bool join(struct client *client, int node) {
+    const int rv = client_add_voter(client, node);
+    const struct derrno_code code = derrno_from_dqlite_client(rv, client->errcode, client->errmsg);
+    return rv == CLIENT_OK || derrno_kind(derrno_classify(code)) == DERRNO_KIND_ALREADY_EXISTS;
 }
 
 // Runs an idempotent statement.
@@ -245,9 +253,7 @@ int main(int argc, char **argv) {
     }
     struct client admin = open_database("admin", false);
     for (int node = 2; node <= NODES; node++) {
-        WAIT_UNTIL(client_connect(&admin) == CLIENT_OK &&
-                       client_add_voter(&admin, node) == CLIENT_OK,
-                   "a node joins");
+        WAIT_UNTIL(client_connect(&admin) == CLIENT_OK && join(&admin, node), "a node joins");
     }
 
     for (int i = 0; i < WRITERS; i++) {
