@@ -204,6 +204,7 @@ fn peer(scenario: &Path) -> String {
             .and_then(|path| std::fs::read_to_string(path).ok())
             .unwrap_or_default();
     }
+    let text = text.replace("\n//! ", " "); // joins the lines of a paragraph
     let line = text.lines().next().unwrap_or_default();
     line.trim_start_matches("//! ")
         .trim_start_matches("\"\"\"")
