@@ -80,14 +80,14 @@ jobs:
           target/${{ matrix.target }}/release/derrno scan examples/frozen-leader/shop.log
           target/${{ matrix.target }}/release/derrno vendor dqlite --retry --out target/vendored
 
-      - run: cp THIRD-PARTY-LICENSES host/python
+      - run: cp THIRD-PARTY-LICENSES bindings/python
       - name: Build the wheel
         uses: PyO3/maturin-action@v1
         with:
           rust-toolchain: ${{ env.RUST_VERSION }}
           manylinux: "2014"
           # Build scripts that were compiled for the tool do not run in the manylinux container.
-          args: --release --locked -m host/python/Cargo.toml --target-dir target/wheel --out .
+          args: --release --locked -m bindings/python/Cargo.toml --target-dir target/wheel --out .
       - name: Check and import the wheel
         run: |
           pipx run twine check --strict ./*.whl

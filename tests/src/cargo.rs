@@ -49,7 +49,7 @@ pub fn link_args() -> [String; 3] {
 pub fn clients(subcommand: &str) -> Command {
     let mut cargo = Command::new(env!("CARGO"));
     cargo
-        .current_dir(root("core/clients"))
+        .current_dir(root("bindings/rust"))
         .env("CARGO_TARGET_DIR", target_path("clients"));
     // ring's build script watches the variables that describe the calling package, so inheriting
     // them would rebuild most of the clients whenever the caller changes.

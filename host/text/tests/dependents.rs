@@ -9,7 +9,7 @@ fn only_the_tools_depend_on_the_analyzer() {
         "derrno-site",
         "derrno-tests",
     ];
-    for path in ["Cargo.lock", "core/clients/Cargo.lock"] {
+    for path in ["Cargo.lock", "bindings/rust/Cargo.lock"] {
         let path = format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"));
         let lock: toml::Table = std::fs::read_to_string(path).unwrap().parse().unwrap();
         for package in lock["package"].as_array().unwrap() {

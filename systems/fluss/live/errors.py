@@ -1,5 +1,5 @@
 """Runs all scenarios on one cluster. The arguments are an empty directory and the program built
-from core/clients/examples/fluss.rs.
+from bindings/rust/examples/fluss.rs.
 """
 
 import pathlib

@@ -7,7 +7,7 @@ from derrno._native import vocabulary
 
 for name, words in vocabulary():
     assert list(typing.get_args(getattr(_words, name))) == words, (
-        f"host/python/derrno/_words.py, {name}: now {words}"
+        f"bindings/python/derrno/_words.py, {name}: now {words}"
     )
 for operation in typing.get_args(_words.Operation):
     no_response().may_retry(operation)  # raises ValueError for an unknown name

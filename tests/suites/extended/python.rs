@@ -65,7 +65,7 @@ fn mypy_reports_exactly_the_expected_errors() {
             .current_dir(&home);
         mypy.output().expect("Python runs")
     };
-    let package = mypy(&root("host/python/derrno"));
+    let package = mypy(&root("bindings/python/derrno"));
     assert!(
         package.status.success(),
         "{}",

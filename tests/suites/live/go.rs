@@ -82,7 +82,7 @@ fn dqlite_client() {
     let (_node, port) = dqlite::node("live-go-dqlite");
     let own = scratch("live-go-path");
     std::fs::create_dir(own.join("src")).expect("the directory is writable");
-    for (target, link) in [("host/go", "src/derrno"), (PROGRAMS, "src/live")] {
+    for (target, link) in [("bindings/go", "src/derrno"), (PROGRAMS, "src/live")] {
         symlink(root(target), own.join(link)).expect("the directory is writable");
     }
     let path = std::env::join_paths([own, unpacked("usr/share/gocode")]).expect("valid paths");

@@ -34,8 +34,8 @@ fn async_nats_and_zookeeper_client_errors_are_classified() {
 #[test]
 fn the_tutorial_shows_the_tested_code() {
     for (name, path) in [
-        ("orders", "core/clients/examples/orders.rs"),
-        ("counter", "core/clients/tests/clients/counter.rs"),
+        ("orders", "bindings/rust/examples/orders.rs"),
+        ("counter", "bindings/rust/tests/clients/counter.rs"),
     ] {
         let code = format!("```rust\n{}```\n", read(path));
         block::check("docs/RUST.md", name, &code, str::eq);

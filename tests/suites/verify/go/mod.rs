@@ -12,7 +12,7 @@ fn the_module_passes_its_tests_and_agrees_with_rust() {
     let file = scratch("go-vectors").join("vectors.tsv");
     std::fs::write(&file, vectors::all()).expect("the directory is writable");
     let mut test = go(
-        "host/go",
+        "bindings/go",
         "test -v -vet=off -tags=vectors -bench=. -benchtime=1x",
     );
     println!("{}", stdout(test.env("DERRNO_VECTORS", file)));
@@ -23,15 +23,15 @@ fn the_source_passes_gofmt_and_vet() {
     let mut gofmt = Command::new("gofmt");
     gofmt
         .arg("-l")
-        .args(["host/go", "tests/programs/go"].map(root));
+        .args(["bindings/go", "tests/programs/go"].map(root));
     assert_eq!(stdout(&mut gofmt), "", "run `gofmt -w` on these files");
-    run(&mut go("host/go", "vet -tags=vectors ./..."));
+    run(&mut go("bindings/go", "vet -tags=vectors ./..."));
 }
 
 #[test]
 fn no_package_links_a_dependency_or_another_system() {
     for package in ["", "/dqlite", "/etcd", "/nats", "/zookeeper"] {
-        let mut list = go("host/go", "list -deps -f");
+        let mut list = go("bindings/go", "list -deps -f");
         list.args([
             "{{if not .Standard}}{{.ImportPath}}{{end}}",
             &format!("derrno{package}"),

@@ -1,4 +1,4 @@
-//! Rust's answers, which host/go/vectors_test.go must reproduce. Each line has a question's name,
+//! Rust's answers, which bindings/go/vectors_test.go must reproduce. Each line has a question's name,
 //! its numbers, its text and the answer, separated by tabs.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet, VecDeque};
