@@ -43,7 +43,7 @@ lib: ## build the C library, target/clib/libderrno.a and .so; SYSTEMS="dqlite er
 	ffi/pkg/split-archive $(CLIB)/libderrno.a
 	ffi/pkg/list-headers $(SYSTEMS) > $(CLIB)/headers
 
-include tests/tests.mk tests/setup/servers.mk ffi/pkg/install.mk ffi/pkg/release.mk examples/firmware.mk host/site/site.mk
+include tests/tests.mk tests/setup/servers.mk ffi/pkg/install.mk ffi/pkg/release.mk examples/firmware.mk tools/site/site.mk
 
 bench-c: ## time lookups from C (`cargo bench` covers Rust)
 	@$(SETUP) bench

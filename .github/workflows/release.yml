@@ -27,7 +27,7 @@ jobs:
       - name: Collect the license notices, the export schema and the C source for firmware
         run: |
           ffi/pkg/third-party-licenses dist/THIRD-PARTY-LICENSES all
-          cp host/cli/export.schema.json dist
+          cp tools/cli/export.schema.json dist
           make dist-embedded
           name=$(ls target/dist-embedded)
           tar -C target/dist-embedded -czf "dist/$name-embedded.tar.gz" "$name"
@@ -68,7 +68,7 @@ jobs:
         uses: taiki-e/upload-rust-binary-action@v1
         with:
           bin: derrno
-          manifest-path: host/cli/Cargo.toml
+          manifest-path: tools/cli/Cargo.toml
           features: mcp,parquet
           target: ${{ matrix.target }}
           build-tool: cargo

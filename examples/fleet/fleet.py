@@ -141,7 +141,7 @@ def make(records: int, pumps: int, data: pathlib.Path) -> None:
     tool = shutil.which(os.environ.get("DERRNO", "derrno"))
     if tool is None:
         sys.exit(
-            "derrno is not on the PATH; `cargo install --path host/cli --features parquet` "
+            "derrno is not on the PATH; `cargo install --path tools/cli --features parquet` "
             "installs it in ~/.cargo/bin"
         )
     if data.exists():

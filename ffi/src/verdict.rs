@@ -1,7 +1,7 @@
 //! Exported versions of the verdict accessors, for programs that load the library at run time.
 //!
 //! derrno.h defines each of them as a `static inline` function of the same name
-//! (host/xtask/src/header/inline.h).
+//! (tools/xtask/src/header/inline.h).
 
 use core::ffi::c_int;
 

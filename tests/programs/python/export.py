@@ -16,7 +16,7 @@ def closed(schema):
 
 
 export, cases = (json.loads(Path(path).read_bytes()) for path in sys.argv[1:])
-schema = json.loads((ROOT / "host/cli/export.schema.json").read_bytes(), object_hook=closed)
+schema = json.loads((ROOT / "tools/cli/export.schema.json").read_bytes(), object_hook=closed)
 Draft202012Validator.check_schema(schema)
 Draft202012Validator(schema).validate(export)
 

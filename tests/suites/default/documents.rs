@@ -61,7 +61,7 @@ fn readme_excerpts_match_their_sources() {
 #[test]
 fn hand_written_c_and_python_fit_in_100_columns() {
     let mut pending = [
-        "benches", "bindings", "docs", "examples", "ffi", "host", "include", "systems", "tests",
+        "benches", "bindings", "docs", "examples", "ffi", "include", "systems", "tests", "tools",
     ]
     .map(root)
     .to_vec();

@@ -47,11 +47,11 @@ fn the_crates_can_be_published() {
         "core/derive",
         "core/rt",
         "core",
-        "host/codes",
-        "host/codegen",
-        "host/text",
-        "host/report",
-        "host/cli",
+        "tools/codes",
+        "tools/codegen",
+        "tools/text",
+        "tools/report",
+        "tools/cli",
     ]) {
         let mut list = Command::new(env!("CARGO"));
         list.current_dir(root(directory))

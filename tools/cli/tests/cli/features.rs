@@ -10,7 +10,7 @@ fn parquet_names_its_feature() {
         ["export", "--format", "parquet"],
     ] {
         assert!(
-            fails(&args, 2).contains("cargo install --path host/cli --features parquet"),
+            fails(&args, 2).contains("cargo install --path tools/cli --features parquet"),
             "{args:?}"
         );
     }
@@ -19,5 +19,5 @@ fn parquet_names_its_feature() {
 #[test]
 #[cfg(not(feature = "mcp"))]
 fn mcp_names_its_feature() {
-    assert!(fails(&["mcp"], 2).contains("cargo install --path host/cli --features mcp"));
+    assert!(fails(&["mcp"], 2).contains("cargo install --path tools/cli --features mcp"));
 }

@@ -23,8 +23,8 @@ use source::Problems;
 /// The directories that hold only generated files. The generator deletes any other file in them.
 const GENERATED: [&str; 4] = [
     "core/src/generated",
-    "host/codes/src/generated",
-    "host/text/src/generated",
+    "tools/codes/src/generated",
+    "tools/text/src/generated",
     "tests/generated",
 ];
 

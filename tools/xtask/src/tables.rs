@@ -22,7 +22,7 @@ pub(crate) fn files(data: &Data, problems: &mut Problems) -> Vec<(String, String
     };
     let host = |name: &str, text: String| {
         (
-            format!("host/codes/src/generated/{name}.rs"),
+            format!("tools/codes/src/generated/{name}.rs"),
             format!("{HEAD}{text}"),
         )
     };

@@ -31,7 +31,7 @@ fn copy_of_data(name: &str) -> PathBuf {
     let _ = fs::remove_dir_all(&directory);
     copy(&root("systems"), &directory.join("systems"));
     // The patterns refer to functions in these source files.
-    copy(&root("host/text/src"), &directory.join("host/text/src"));
+    copy(&root("tools/text/src"), &directory.join("tools/text/src"));
     directory
 }
 

@@ -89,7 +89,7 @@ pub(crate) fn generate(
     ]
     .map(|(name, text)| {
         (
-            format!("host/text/src/generated/{name}.rs"),
+            format!("tools/text/src/generated/{name}.rs"),
             format!("{HEADER}{text}"),
         )
     })

@@ -23,7 +23,7 @@ impl Failure {
     pub(crate) fn missing_feature(feature: &str) -> Failure {
         Failure::Usage(format!(
             "this build lacks the `{feature}` feature; in the derrno source tree, run \
-             `cargo install --path host/cli --features {feature}`"
+             `cargo install --path tools/cli --features {feature}`"
         ))
     }
 
