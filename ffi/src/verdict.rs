@@ -1,7 +1,7 @@
 //! Exported versions of the verdict accessors, for programs that load the library at run time.
 //!
 //! derrno.h defines each of them as a `static inline` function of the same name
-//! (tools/xtask/src/header/inline.h).
+//! (ffi/templates/inline.h).
 
 use core::ffi::c_int;
 

@@ -8,7 +8,7 @@ use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Origin, Severity};
 /// The path of the header, relative to the workspace root.
 pub(crate) const PATH: &str = "include/derrno.hpp";
 
-const TEMPLATE: &str = include_str!("derrno.hpp.in");
+const TEMPLATE: &str = include_str!("../../../ffi/templates/derrno.hpp.in");
 
 /// Returns the contents of the header.
 pub(crate) fn generate() -> String {

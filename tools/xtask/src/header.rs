@@ -34,7 +34,7 @@ pub(crate) fn files(data: &Data) -> Vec<(String, String)> {
         let lookups = format!("#include <derrno/lookup.h>\n{lookups}");
         let mut declarations = declarations(system);
         match system {
-            "dqlite" => declarations += include_str!("dqlite.h"),
+            "dqlite" => declarations += include_str!("../../../ffi/templates/dqlite.h"),
             "errno" => declarations += &errno_functions(errno, &data.platforms),
             _ => {}
         }
@@ -76,12 +76,16 @@ fn main_header(errno: &Definition) -> String {
         vocabulary = c::vocabulary().trim_end()
     );
     let mut config = config();
-    config.header = Some(include_str!("front.h").trim().into());
+    config.header = Some(include_str!("../../../ffi/templates/front.h").trim().into());
     config.sys_includes = ["stdbool.h", "stddef.h", "stdint.h"]
         .map(String::from)
         .into();
     config.after_includes = Some(constants);
-    config.trailer = Some(include_str!("inline.h").trim().into());
+    config.trailer = Some(
+        include_str!("../../../ffi/templates/inline.h")
+            .trim()
+            .into(),
+    );
     bindings(config, &SOURCES)
 }
 
@@ -143,7 +147,7 @@ fn errno_functions(errno: &Definition, platforms: &[Platform]) -> String {
             let _ = writeln!(winsock, "    case {number}: return {};", constant(name));
         }
     }
-    include_str!("errno.h")
+    include_str!("../../../ffi/templates/errno.h")
         .replace(
             "@LINUX_LIMIT@",
             &platform("linux").unchanged_below.to_string(),
