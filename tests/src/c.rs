@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_codegen::vendor::{self, Options, Sources};
+use derrno_codes::codegen::vendor::{self, Options, Sources};
 use derrno_codes::{custom, definitions};
 
 use crate::workspace::{library, read, root, run, stdout};
@@ -209,7 +209,7 @@ pub fn inline_lookups(
     libraries: &[PathBuf],
 ) -> PathBuf {
     let domains = derrno_codes::definitions();
-    let systems = derrno_codegen::c::systems(domains);
+    let systems = derrno_codes::codegen::c::systems(domains);
     let mut header: String = systems
         .iter()
         .map(|system| format!("#include <derrno/{system}.h>\n"))
@@ -219,7 +219,7 @@ pub fn inline_lookups(
         format!(
             " X({}, {})",
             domain.number,
-            derrno_codegen::c::lookup_name(domain)
+            derrno_codes::codegen::c::lookup_name(domain)
         )
     }));
     write(out, &[("domains.h", &(header + "\n"))]);

@@ -276,9 +276,9 @@ fn csv_table_and_its_c_header_return_the_same_verdicts() {
 
     let lookup = format!(
         "#include <derrno/lookup.h>\n{}",
-        derrno_codegen::c::lookup(domain)
+        derrno_codes::codegen::c::lookup(domain)
     );
-    let header = derrno_codegen::c::system_header(domain.name, &[domain], "", &lookup)
+    let header = derrno_codes::codegen::c::system_header(domain.name, &[domain], "", &lookup)
         .expect("distinct names");
     std::fs::write(out.join("every.h"), header).expect("the file can be written");
     let numbers: Vec<String> = near.iter().map(|native| format!("{native}ll")).collect();
@@ -287,7 +287,7 @@ fn csv_table_and_its_c_header_return_the_same_verdicts() {
          for (size_t i = 0; i < sizeof near / sizeof *near; i++)\n        \
          printf(\"%ld 0x%lx\\n\", (long)near[i], (unsigned long){}((int32_t)near[i]));\n}}\n",
         numbers.join(", "),
-        derrno_codegen::c::lookup_name(domain)
+        derrno_codes::codegen::c::lookup_name(domain)
     );
     std::fs::write(out.join("every.c"), program).expect("the file can be written");
     let mut gcc = Command::new("cc");

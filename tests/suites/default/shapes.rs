@@ -6,8 +6,8 @@ use std::process::{Command, Stdio};
 
 use derrno::internal::table::{Hash, Index, Perfect};
 use derrno::{Kind, Verdict};
-use derrno_codegen::c;
-use derrno_codegen::tables::{self, UNKNOWN};
+use derrno_codes::codegen::c;
+use derrno_codes::codegen::tables::{self, UNKNOWN};
 use derrno_codes::{Definition, Domain, RowDecl};
 use derrno_tests::workspace::{root, run, scratch};
 

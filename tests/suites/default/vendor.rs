@@ -7,7 +7,7 @@ use std::path::Path;
 use std::process::Command;
 
 use derrno::Kind;
-use derrno_codegen::vendor::{Options, Sources, generate};
+use derrno_codes::codegen::vendor::{Options, Sources, generate};
 use derrno_codes::{Definition, csv, custom, definitions};
 use derrno_tests::c::{WARNINGS, vendor, vendor_exactly, vendored, write};
 use derrno_tests::cargo::link_args;
@@ -189,7 +189,7 @@ fn a_complete_copy_defines_every_function_that_is_not_marked_library_only() {
         "all --names --messages --retry",
     );
     let header = fs::read_to_string(copy.join("derrno.h")).expect("derrno.h");
-    let systems = derrno_codegen::c::systems(definitions());
+    let systems = derrno_codes::codegen::c::systems(definitions());
     let names = systems.into_iter().chain(["../derrno", "retry_state"]);
     let library: String = names
         .map(|name| read(&format!("include/derrno/{name}.h")))

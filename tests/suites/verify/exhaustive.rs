@@ -5,7 +5,7 @@
 //! each domain's fallback rule. The generic `classify` is then compared with each domain's lookup.
 
 use derrno::{Advice, Domain, Effect, Kind, Verdict};
-use derrno_codegen::tables;
+use derrno_codes::codegen::tables;
 
 const UNKNOWN: Verdict = Verdict::from_kind(Kind::UNKNOWN).into_unlisted();
 

@@ -4,8 +4,8 @@ use std::collections::{BTreeSet, HashSet};
 use std::process::Command;
 
 use derrno::{Domain, Facts, Operation, Status};
-use derrno_codegen::tables::rules::parts;
 use derrno_codes::Definition;
+use derrno_codes::codegen::tables::rules::parts;
 use derrno_tests::c::write;
 use derrno_tests::workspace::{python, root, scratch, stdout, tool};
 use serde_json::json;

@@ -76,7 +76,7 @@ fn the_shipped_library_and_a_sanitized_copy_conform() {
 /// return a code of a table that was left out, so systems with either also run the suite.
 #[test]
 fn each_system_compiles_and_conforms_alone() {
-    for system in derrno_codegen::c::systems(definitions()) {
+    for system in derrno_codes::codegen::c::systems(definitions()) {
         let out = scratch("vendor-alone");
         let has_delay_parser = matches!(system, "fluss" | "grpc" | "http");
         let retry = if has_delay_parser { "--retry" } else { "" };

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use derrno_codegen::vendor::{self, Options};
+use derrno_codes::codegen::vendor::{self, Options};
 use derrno_codes::{ALL, custom, definitions};
 
 use crate::explain::nearest;

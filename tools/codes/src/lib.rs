@@ -3,7 +3,7 @@
 //! The `derrno` crate provides what an application needs: verdicts, names and messages. This crate
 //! adds the error messages that clients print ([`Details::prints`]), common [causes](Cause), and
 //! the sentences that the command-line tool prints. It also reads tables of custom codes from
-//! [CSV](csv).
+//! [CSV](csv), and [turns tables into Rust and C source](codegen).
 //!
 //! The built-in data is generated from the repository's `systems` directory. It requires the `all`
 //! feature, which is enabled by default.
@@ -15,6 +15,7 @@ mod answer;
 mod builtin;
 mod cause;
 mod client;
+pub mod codegen;
 pub mod csv;
 #[cfg(feature = "all")]
 pub mod custom;

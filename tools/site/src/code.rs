@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use derrno::{Doubt, Operation, Row, Status};
-use derrno_codegen::tables;
+use derrno_codes::codegen::tables;
 use derrno_codes::{Answer, Client, advice, words};
 use maud::{Markup, html};
 
@@ -197,7 +197,7 @@ mod tests {
         let read = |path: &str| {
             std::fs::read_to_string(format!("../../{path}")).expect("the file is in the workspace")
         };
-        let systems = derrno_codegen::c::systems(derrno_codes::definitions());
+        let systems = derrno_codes::codegen::c::systems(derrno_codes::definitions());
         let headers = systems
             .iter()
             .map(|system| read(&format!("include/derrno/{system}.h")));

@@ -6,9 +6,9 @@
 
 use std::fmt::Write;
 
-use derrno_codegen::c;
-use derrno_codegen::tables::constant;
 use derrno_codes::Definition;
+use derrno_codes::codegen::c;
+use derrno_codes::codegen::tables::constant;
 
 use crate::data::{Data, Platform};
 use crate::source::root;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use derrno_codegen::{c, tables};
+use derrno_codes::codegen::{c, tables};
 use derrno_codes::{Cause, CauseGroup, Definition, Details, Domain, Review, RowDecl};
 
 use crate::data::{Data, Platform};

@@ -37,7 +37,7 @@ fn headers() -> String {
         in_prototype &= line.ends_with(',');
         in_struct &= line != "};";
     }
-    for system in derrno_codegen::c::systems(derrno_codes::definitions()) {
+    for system in derrno_codes::codegen::c::systems(derrno_codes::definitions()) {
         let header = read(&format!("include/derrno/{system}.h")).replace("\\\n", "");
         let (constants, rest) = header
             .split_once("// BEGIN lookup")

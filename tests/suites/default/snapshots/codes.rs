@@ -33,7 +33,7 @@ const HEADER: &str = "\
 /// Returns the C constant of each code, by domain and number.
 fn constants() -> HashMap<(String, i32), String> {
     let mut constants = HashMap::new();
-    let systems = derrno_codegen::c::systems(derrno_codes::definitions());
+    let systems = derrno_codes::codegen::c::systems(derrno_codes::definitions());
     let headers: String = systems
         .iter()
         .map(|system| read(&format!("include/derrno/{system}.h")))

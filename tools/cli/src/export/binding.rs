@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use derrno::codes::errno::Platform;
 use derrno::internal::http_fallback;
 use derrno::{Advice, Doubt, Effect, Facts, Kind, Lost, Origin, Severity, Verdict};
-use derrno_codegen::tables::rules::parts;
+use derrno_codes::codegen::tables::rules::parts;
 use derrno_codes::{Definition, Space};
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use derrno_codegen::vendor::{Options, Sources, generate};
+use derrno_codes::codegen::vendor::{Options, Sources, generate};
 
 use crate::tool::{fails, prints};
 

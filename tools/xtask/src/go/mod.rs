@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use derrno::internal::http_fallback;
-use derrno_codegen::tables::rules;
+use derrno_codes::codegen::tables::rules;
 use derrno_codes::{Client, Definition, Space};
 
 use crate::data::{Data, Platform};

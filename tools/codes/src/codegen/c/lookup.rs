@@ -3,9 +3,9 @@
 
 use std::fmt::{LowerHex, Write};
 
-use derrno_codes::Definition;
+use crate::Definition;
 
-use crate::tables::{Hash, index};
+use crate::codegen::tables::{Hash, index};
 
 /// Returns the name of the function that maps a domain's native numbers to verdicts.
 ///

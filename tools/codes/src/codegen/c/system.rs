@@ -3,11 +3,11 @@
 use std::collections::{BTreeSet, HashMap};
 use std::fmt::Write;
 
-use derrno_codes::{Definition, Space};
+use crate::{Definition, Space};
 
 use super::text::constant_name;
-use crate::syntax::comment;
-use crate::tables::constant;
+use crate::codegen::syntax::comment;
+use crate::codegen::tables::constant;
 
 /// Returns the names of the systems that these domains belong to.
 #[must_use]

@@ -10,7 +10,7 @@ mod source;
 
 use std::collections::BTreeMap;
 
-use derrno_codes::Definition;
+use crate::Definition;
 
 pub use all::All;
 pub use defmt::defmt_variants;

@@ -4,9 +4,9 @@
 //! variant, and the host prints that variant. Using one string for all domains keeps a code as
 //! small on the wire as an `i32`.
 
+use crate::{Definition, RowDecl, Space};
 use derrno::Facts;
 use derrno::internal::packed_sqlstate;
-use derrno_codes::{Definition, RowDecl, Space};
 
 /// The number of custom domains, counted from 0x8000, that each have their own variant.
 const CUSTOM_DOMAINS: u16 = 256;

@@ -4,9 +4,9 @@
 use std::collections::HashMap;
 use std::fmt::{Display, Write};
 
+use crate::{Definition, Domain, RowDecl, Space};
 use derrno::internal::context_byte;
 use derrno::internal::table::{CLOSES, Edge, NONE, RETIRED, Region, Variant};
-use derrno_codes::{Definition, Domain, RowDecl, Space};
 
 use super::index::{Hash, index};
 use super::names::{intervals, names};

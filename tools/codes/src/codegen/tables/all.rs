@@ -31,7 +31,7 @@ pub struct All {
 impl All {
     /// Returns whether some of the domain's numbers must be resolved by the per-domain lookup.
     #[must_use]
-    pub fn delegates(&self, domain: &derrno_codes::Domain) -> bool {
+    pub fn delegates(&self, domain: &crate::Domain) -> bool {
         self.domains[usize::from(domain.number)].unlisted == DELEGATE
     }
 }

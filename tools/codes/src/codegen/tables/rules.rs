@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::Definition;
 use derrno::internal::table::{CASE_BIT, LEAF, NONE};
-use derrno_codes::Definition;
 
 /// The most candidates that one message may be compared with. It keeps the cost independent of the
 /// number of rules.
