@@ -15,6 +15,6 @@ dist-embedded:
 BASE ?= $(shell git describe --tags --abbrev=0 2>/dev/null)
 semver: $(TOOLS)/bin/cargo-semver-checks ## check the crates for breaking changes since the last release, or since BASE=revision
 	@test -n "$(BASE)" || { echo "make semver: there is no release yet; name a revision, as in make semver BASE=main"; exit 1; }
-	PATH="$(abspath $(TOOLS))/bin:$$PATH" $(CARGO) semver-checks --baseline-rev $(BASE) -p derrno -p derrno-codes -p derrno-text -p derrno-report
+	PATH="$(abspath $(TOOLS))/bin:$$PATH" $(CARGO) semver-checks --baseline-rev $(BASE) -p derrno -p derrno-codes -p derrno-text
 $(TOOLS)/bin/cargo-semver-checks:
 	$(CARGO) install -q cargo-semver-checks --version 0.48.0 --locked --root $(TOOLS)

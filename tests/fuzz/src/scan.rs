@@ -3,8 +3,8 @@
 
 use std::sync::LazyLock;
 
-use derrno_report::{Log, Options, printable};
 use derrno_text::Scanner;
+use derrno_text::report::{Log, Options, printable};
 use serde_json::Value;
 
 static SCANNER: LazyLock<Scanner> = LazyLock::new(Scanner::new);

@@ -384,7 +384,7 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
                     expected
                         .iter()
                         .map(|record| record.count + record.dropped)
-                        .sum(),
+                        .sum::<u32>(),
                     "{case}"
                 );
                 assert_eq!(records[0].sequence, expected[0].sequence, "{case}");

@@ -201,7 +201,7 @@ fn detail_identifies_the_affected_stream_or_frame() {
     );
     assert_eq!(detail(quic::frame(&hex("04 4108 410b 00"))), [0x41, 0x08]);
     assert_eq!(detail(quic::frame(&hex("1c 0a 4108 00"))), [0x41, 0x08]);
-    assert_eq!(detail(quic::frame(&hex("1d 410b 00"))), []);
+    assert_eq!(detail(quic::frame(&hex("1d 410b 00"))), b"");
 }
 
 #[test]

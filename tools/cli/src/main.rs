@@ -203,7 +203,7 @@ fn parse_arguments() -> Result<Cli, Failure> {
         // clap quotes an invalid argument verbatim, and a glob can turn any file name into an
         // argument.
         let is_safe =
-            |argument: &str| derrno_report::redact(argument.as_bytes(), false).0 == argument;
+            |argument: &str| derrno_text::report::redact(argument.as_bytes(), false).0 == argument;
         if !error.use_stderr()
             || std::env::args_os().all(|argument| is_safe(&argument.to_string_lossy()))
         {

@@ -32,13 +32,14 @@ impl Failure {
         let (status, message) = match self {
             Failure::Unknown(message) => (1, message),
             Failure::Usage(message) => (2, message),
-            Failure::Io(what, error) => {
-                (2, format!("{}: {error}", derrno_report::printable(&what)))
-            }
+            Failure::Io(what, error) => (
+                2,
+                format!("{}: {error}", derrno_text::report::printable(&what)),
+            ),
         };
         let lines: Vec<_> = message
             .lines()
-            .map(|line| derrno_report::redact(line.as_bytes(), false).0)
+            .map(|line| derrno_text::report::redact(line.as_bytes(), false).0)
             .collect();
         (status, lines.join("\n"))
     }
@@ -50,7 +51,7 @@ pub(crate) fn warn(message: impl fmt::Display) {
     let _ = writeln!(
         std::io::stderr(),
         "derrno: {}",
-        derrno_report::printable(&message.to_string())
+        derrno_text::report::printable(&message.to_string())
     );
 }
 

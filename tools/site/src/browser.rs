@@ -70,8 +70,8 @@ mod worker {
     use std::io::{BufReader, Read};
     use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 
-    use derrno_report::{Log, Options};
     use derrno_text::Scanner;
+    use derrno_text::report::{Log, Options};
 
     // SAFETY: `read` in page/worker.js writes at most `length` bytes to `to`, and returns the
     // number written.

@@ -35,12 +35,12 @@ fn main() -> Result<(), Box<dyn Error>> {
         format!(
             "{}\n{}",
             include_str!("../page/site.css"),
-            include_str!("../../report/page/report.css")
+            include_str!("../../text/page/report.css")
         ),
     )?;
     // A page cannot load modules unless it is served by a web server, so the report's module is
     // inlined.
-    let report = include_str!("../../report/page/report.js").replace("export ", "");
+    let report = include_str!("../../text/page/report.js").replace("export ", "");
     write(
         "start.js",
         format!(

@@ -2,7 +2,7 @@
 //!
 //! Errors are usually available only as text, such as a wrapped Go error, a Java exception or a
 //! server log line. [`recognize`] finds the codes in such a line, and reports the position,
-//! evidence and confidence of each.
+//! evidence and confidence of each. The [`report`] module summarizes whole logs.
 //!
 //! ```
 //! use derrno_text::{Evidence, Confidence, recognize};
@@ -46,6 +46,7 @@ mod phrases;
 mod platform;
 mod readers;
 mod recognize;
+pub mod report;
 mod row_texts;
 mod scan;
 mod sentences;

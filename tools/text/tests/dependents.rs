@@ -2,13 +2,7 @@
 
 #[test]
 fn only_the_tools_depend_on_the_analyzer() {
-    const TOOLS: [&str; 5] = [
-        "derrno-text",
-        "derrno-report",
-        "derrno-cli",
-        "derrno-site",
-        "derrno-tests",
-    ];
+    const TOOLS: [&str; 4] = ["derrno-text", "derrno-cli", "derrno-site", "derrno-tests"];
     for path in ["Cargo.lock", "bindings/rust/Cargo.lock"] {
         let path = format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"));
         let lock: toml::Table = std::fs::read_to_string(path).unwrap().parse().unwrap();

@@ -20,7 +20,6 @@ fn the_crates_can_be_published() {
         "derrno",
         "derrno-codes",
         "derrno-text",
-        "derrno-report",
         "derrno-cli",
     ];
     let target = scratch("adopt-crates");
@@ -48,7 +47,6 @@ fn the_crates_can_be_published() {
         "core",
         "tools/codes",
         "tools/text",
-        "tools/report",
         "tools/cli",
     ]) {
         let mut list = Command::new(env!("CARGO"));

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use derrno::internal::fields::wrapped_status;
 use derrno::{Domain, Status, Table, Verdict};
 use derrno_codes::{Field, FieldType};
-use derrno_report::printable;
+use derrno_text::report::printable;
 use serde_json::json;
 
 use super::elf::Elf;

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use addr2line::{Context, Location};
 use derrno::{Domain, Table};
 use derrno_codes::{Definition, custom};
-use derrno_report::printable;
+use derrno_text::report::printable;
 use object::SectionKind::{self, Data, ReadOnlyData, ReadOnlyString, Text};
 use object::{Architecture, Object, ObjectSection, ObjectSymbol, SymbolKind};
 use serde_json::{Value, json};

@@ -6,7 +6,7 @@ use std::io::{self, BufWriter, Write, stdout};
 use std::rc::Rc;
 
 use derrno::{Code, Severity};
-use derrno_report::printable;
+use derrno_text::report::printable;
 use serde_json::json;
 
 use super::Decode;

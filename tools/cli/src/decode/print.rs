@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use chrono::DateTime;
 use derrno::codes::boot;
 use derrno::{Domain, Doubt, Lost};
-use derrno_report::{mask_credentials, printable};
+use derrno_text::report::{mask_credentials, printable};
 use serde_json::json;
 
 use super::boots::is_reset;

@@ -146,7 +146,7 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
     let text = args.text()?;
     // The other errors quote parts of the input, in which a credential may no longer be
     // recognizable.
-    let has_credentials = || derrno_report::redact(text.as_bytes(), false).1 > 0;
+    let has_credentials = || derrno_text::report::redact(text.as_bytes(), false).1 > 0;
     let candidates = candidates(&text).map_err(|failure| {
         if has_credentials() {
             Failure::Unknown(full::NOT_FOUND.to_owned())
@@ -159,8 +159,7 @@ pub(crate) fn explain(args: Explain, out: &mut impl Write) -> Outcome {
             .iter()
             .map(|one| json::candidate(one, &candidates, &text))
             .collect();
-        let object =
-            json!({ "input": derrno_report::redact(text.as_bytes(), false).0, "found": found });
+        let object = json!({ "input": derrno_text::report::redact(text.as_bytes(), false).0, "found": found });
         serde_json::to_writer(&mut *out, &object).map_err(std::io::Error::from)?;
         writeln!(out)?;
         return Ok(0);

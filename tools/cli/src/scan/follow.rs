@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant, SystemTime};
 
 use derrno::Effect;
-use derrno_report::{Log, check_text, decode};
+use derrno_text::report::{Log, check_text, decode};
 use derrno_text::{Meaning, Scanner};
 
 use super::{Scan, exit_status, print};

@@ -13,8 +13,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use derrno::{Advice, Effect, Kind, Severity};
-use derrno_report::{Log, Options, plural};
 use derrno_text::Scanner;
+use derrno_text::report::{Log, Options, plural};
 use indicatif::ProgressBar;
 
 use crate::os;

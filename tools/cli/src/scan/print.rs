@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
 use derrno::Severity;
-use derrno_report::{Event, Example, Level, Log, Row, Seen, Span, diagnoses, plural, shorten};
 use derrno_text::Meaning;
+use derrno_text::report::{
+    Event, Example, Level, Log, Row, Seen, Span, diagnoses, plural, shorten,
+};
 use serde_json::{Value, json};
 
 use super::Scan;

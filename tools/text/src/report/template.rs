@@ -10,10 +10,10 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::ops::Range;
 
-use crate::level::Level;
-use crate::options::Options;
-use crate::redact::redact_excerpt;
-use crate::tally::Tally;
+use crate::report::level::Level;
+use crate::report::options::Options;
+use crate::report::redact::redact_excerpt;
+use crate::report::tally::Tally;
 
 const WILDCARD: &str = "<*>";
 /// The minimum percentage of identical words required for a line to match a template.

@@ -2,11 +2,11 @@
 
 use std::ops::Range;
 
-use derrno_text::Time;
+use crate::Time;
 
-use crate::lines::{count_lines, line_at};
-use crate::options::Options;
-use crate::redact::{MARGIN, redact_excerpt, redact_line};
+use crate::report::lines::{count_lines, line_at};
+use crate::report::options::Options;
+use crate::report::redact::{MARGIN, redact_excerpt, redact_line};
 
 /// The maximum length of an example line, in characters.
 const MAX_CHARS: usize = 300;
@@ -14,7 +14,7 @@ const MAX_CHARS: usize = 300;
 /// A log line and its context. Credentials are masked and control characters are escaped.
 #[derive(Clone, Debug)]
 pub struct Example {
-    /// The name that was passed to [`Log::begin`](crate::Log::begin).
+    /// The name that was passed to [`Log::begin`](crate::report::Log::begin).
     pub file: String,
     /// The line number, starting at 1.
     pub line: u64,
@@ -35,7 +35,7 @@ pub struct Example {
 /// The location of an event, from which an [`Example`] can be created.
 pub(crate) struct Location<'a> {
     pub(crate) file: &'a str,
-    /// The position of `file` in [`Log::files`](crate::Log::files).
+    /// The position of `file` in [`Log::files`](crate::report::Log::files).
     pub(crate) file_index: usize,
     pub(crate) buffer: &'a [u8],
     /// The offset at which the event starts, and the number of that line.

@@ -6,16 +6,16 @@ use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 use std::ops::Range;
 
+use crate::{Confidence, Finding, Meaning, Scanner, Time, time};
 use derrno::{Effect, Severity};
-use derrno_text::{Confidence, Finding, Meaning, Scanner, Time, time};
 
-use crate::example::{Example, Location};
-use crate::level::{self, Header, Level};
-use crate::lines::{count_lines, line_at};
-use crate::options::Options;
-use crate::seen::{Key, Seen};
-use crate::tally::{Series, Span, Tally};
-use crate::template::Templates;
+use crate::report::example::{Example, Location};
+use crate::report::level::{self, Header, Level};
+use crate::report::lines::{count_lines, line_at};
+use crate::report::options::Options;
+use crate::report::seen::{Key, Seen};
+use crate::report::tally::{Series, Span, Tally};
+use crate::report::template::Templates;
 
 /// The number of neighboring lines that are searched for a timestamp.
 const NEARBY_LINES: usize = 8;
@@ -62,7 +62,7 @@ pub struct Summary {
     /// The numbers of events at WARN or above, whether or not [`Options::only`] selects them.
     recognized: u64,
     unrecognized: u64,
-    /// The time range of each file, in the same order as [`Log::files`](crate::Log::files).
+    /// The time range of each file, in the same order as [`Log::files`](crate::report::Log::files).
     pub(crate) spans: Vec<Option<Span>>,
     /// The time of the last event in the current file.
     last_time: Option<Time>,

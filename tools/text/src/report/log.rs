@@ -2,13 +2,13 @@
 
 use std::io::{self, ErrorKind, Read};
 
-use derrno_text::{Scanner, last_event};
+use crate::{Scanner, last_event};
 
-use crate::input::{FailedInput, decode};
-use crate::lines::count_lines;
-use crate::options::Options;
-use crate::redact::printable;
-use crate::summary::{Block, Event, Summary};
+use crate::report::input::{FailedInput, decode};
+use crate::report::lines::count_lines;
+use crate::report::options::Options;
+use crate::report::redact::printable;
+use crate::report::summary::{Block, Event, Summary};
 
 /// The maximum size of the buffer. A longer line is scanned in chunks of this size.
 const MAX_BUFFER_LEN: usize = 1 << 20;

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hasher};
 
+use crate::{Confidence, Finding, Meaning};
 use derrno::{Status, Verdict};
 use derrno_codes::{Answer, Diagnosis, causes};
-use derrno_text::{Confidence, Finding, Meaning};
 
-use crate::tally::Tally;
+use crate::report::tally::Tally;
 
 /// The maximum number of distinct confirmed causes that are kept for a code.
 const MAX_CAUSES: usize = 5;

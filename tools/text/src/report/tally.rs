@@ -2,12 +2,12 @@
 
 use std::cmp::Reverse;
 
-use derrno_text::Time;
+use crate::Time;
 
-use crate::example::{Example, Location};
-use crate::level::Level;
-use crate::options::Options;
-use crate::timeline::Timeline;
+use crate::report::example::{Example, Location};
+use crate::report::level::Level;
+use crate::report::options::Options;
+use crate::report::timeline::Timeline;
 
 /// The maximum number of timeline lanes. Each file gets its own lane, except that the last lane is
 /// shared by all remaining files.

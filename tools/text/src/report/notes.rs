@@ -1,7 +1,7 @@
 //! Sentences about what a summary covers and what it leaves out.
 
-use crate::log::Log;
-use crate::tally::Span;
+use crate::report::log::Log;
+use crate::report::tally::Span;
 
 /// The maximum number of file names listed in a sentence.
 const MAX_NAMES: usize = 3;

@@ -1,7 +1,7 @@
 //! Summarizes logs: which errors occurred, how often and when, and which ones were not recognized.
 //!
 //! ```
-//! use derrno_report::{Level, Log, Options};
+//! use derrno_text::report::{Level, Log, Options};
 //! use derrno_text::Scanner;
 //!
 //! let scanner = Scanner::new();
@@ -15,9 +15,8 @@
 //! assert!(log.html().starts_with("<!doctype html>"));
 //! ```
 //!
-//! The crate uses no files, threads or clocks, so it runs in a browser. Its memory use does not
+//! The module uses no files, threads or clocks, so it runs in a browser. Its memory use does not
 //! grow with the length of a log.
-#![forbid(unsafe_code)]
 
 mod example;
 mod input;

@@ -1,6 +1,6 @@
 //! The options of a scan.
 
-/// Options that control which data a [`Log`](crate::Log) collects.
+/// Options that control which data a [`Log`](crate::report::Log) collects.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// The number of example events to show for each code. The HTML report contains more, so that
@@ -14,7 +14,7 @@ pub struct Options {
     /// timestamps that have none.
     pub now: i64,
     /// Whether to collect the individual events for
-    /// [`Log::take_events`](crate::Log::take_events).
+    /// [`Log::take_events`](crate::report::Log::take_events).
     pub events: bool,
     /// The URL of the reference site that the report links to for each code, or `""` for no links.
     pub site: String,

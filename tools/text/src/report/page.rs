@@ -1,18 +1,18 @@
 //! The HTML report and the data that it displays.
 
+use crate::Meaning;
 use derrno::{Effect, Severity};
 use derrno_codes::Diagnosis;
-use derrno_text::Meaning;
 use serde_json::{Value, json};
 
-use crate::level::Level;
-use crate::log::Log;
-use crate::summary::Row;
-use crate::tally::{LANES, Series, Span};
+use crate::report::level::Level;
+use crate::report::log::Log;
+use crate::report::summary::Row;
+use crate::report::tally::{LANES, Series, Span};
 
-const PAGE: &str = include_str!("../page/report.html");
-const STYLE: &str = include_str!("../page/report.css");
-const SCRIPT: &str = include_str!("../page/report.js");
+const PAGE: &str = include_str!("../../page/report.html");
+const STYLE: &str = include_str!("../../page/report.css");
+const SCRIPT: &str = include_str!("../../page/report.js");
 
 /// The number of templates that get their own row. The remaining templates share a single row.
 const MAX_TEMPLATES: usize = 30;

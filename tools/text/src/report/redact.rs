@@ -7,7 +7,7 @@ mod tests;
 use std::ops::Range;
 
 use self::credentials::find_credentials;
-use crate::lines::line_at;
+use crate::report::lines::line_at;
 
 /// The replacement for a credential.
 const MASK: &str = "***";
@@ -23,7 +23,7 @@ const CONTINUATION_MARKS: &[&str] = &[" \\", " |", " |-", " >", " >-"];
 ///
 /// ```
 /// let line = b"\x1b[31mcannot reach postgres://app:hunter2@db/shop\x1b[0m";
-/// assert_eq!(derrno_report::redact(line, false), ("cannot reach postgres://app:***@db/shop".to_owned(), 1));
+/// assert_eq!(derrno_text::report::redact(line, false), ("cannot reach postgres://app:***@db/shop".to_owned(), 1));
 /// ```
 #[must_use]
 pub fn redact(line: &[u8], keep_credentials: bool) -> (String, u64) {

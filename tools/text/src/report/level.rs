@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, MatchKind};
 
-use crate::lines::line_at;
+use crate::report::lines::line_at;
 
 /// The number of bytes that are searched for a level in a plain-text line and in a JSON object,
 /// respectively.
