@@ -69,7 +69,7 @@ jobs:
         with:
           bin: derrno
           manifest-path: tools/cli/Cargo.toml
-          features: mcp,parquet
+          features: parquet
           target: ${{ matrix.target }}
           build-tool: cargo
           include: LICENSE,THIRD-PARTY-LICENSES

@@ -1,11 +1,14 @@
 //! Invariants of `derrno scan` for any input. The fuzz target and a property test of the CLI share
 //! this file.
 
+use std::io::Read;
 use std::sync::LazyLock;
 
 use derrno_text::Scanner;
-use derrno_text::report::{Log, Options, printable};
+use derrno_text::report::{Log, Options, decode, printable};
 use serde_json::Value;
+
+const MAX_DECODED_LEN: u64 = 8 << 20;
 
 static SCANNER: LazyLock<Scanner> = LazyLock::new(Scanner::new);
 
@@ -34,8 +37,12 @@ pub(crate) fn scan(bytes: &[u8]) {
     // Scan the input as a file, which may be compressed. The limit guards against a decompression
     // bomb.
     let mut file = Log::new(&SCANNER, options.clone());
-    let mut reads = 0..100;
-    file.scan("fuzz", &input[..], || reads.next().is_some());
+    if let Ok(text) = decode(&input[..]) {
+        let mut text = text.take(MAX_DECODED_LEN);
+        file.begin("fuzz");
+        while let Ok(1..) = file.read(&mut text) {}
+        file.end();
+    }
 
     // Scan the input incrementally, as when following a growing log.
     let mut followed = Log::new(&SCANNER, options);

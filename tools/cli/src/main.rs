@@ -10,8 +10,6 @@ mod decode;
 mod explain;
 mod export;
 mod list;
-#[cfg(feature = "mcp")]
-mod mcp;
 mod os;
 mod output;
 #[cfg(feature = "parquet")]
@@ -108,17 +106,6 @@ enum Command {
     ///
     /// Example: derrno vendor dqlite --retry --out third_party/derrno
     Vendor(vendor::Args),
-    /// Expose the explain, scan and list commands to an AI assistant over the Model Context
-    /// Protocol
-    ///
-    /// The server communicates over standard input and output. Requires a build with
-    /// `--features mcp`.
-    Mcp {
-        /// Allow scan to read regular files under this directory (may be repeated); by default, no
-        /// files can be read
-        #[arg(long, value_name = "DIR")]
-        root: Vec<PathBuf>,
-    },
     /// Print a shell completion script
     Completions {
         /// The shell to generate completions for
@@ -161,10 +148,6 @@ fn run(command: Command, tables: &[PathBuf], out: &mut impl Write) -> Outcome {
         Command::Decode(args) => decode::decode(&args),
         Command::Table(args) => table::table(&args, out),
         Command::Vendor(args) => vendor::vendor(args, tables),
-        #[cfg(feature = "mcp")]
-        Command::Mcp { root } => mcp::mcp(&root),
-        #[cfg(not(feature = "mcp"))]
-        Command::Mcp { .. } => Err(Failure::missing_feature("mcp")),
         Command::Completions { shell } => {
             let mut script = Vec::new(); // `generate` panics when it cannot write
             clap_complete::generate(shell, &mut Cli::command(), "derrno", &mut script);

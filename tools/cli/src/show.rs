@@ -19,7 +19,7 @@ pub(crate) enum Failure {
 
 impl Failure {
     /// The command requires a Cargo feature that is not enabled in this build.
-    #[cfg(not(all(feature = "mcp", feature = "parquet")))]
+    #[cfg(not(feature = "parquet"))]
     pub(crate) fn missing_feature(feature: &str) -> Failure {
         Failure::Usage(format!(
             "this build lacks the `{feature}` feature; in the derrno source tree, run \

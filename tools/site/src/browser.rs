@@ -149,7 +149,7 @@ mod worker {
         let mut state = state();
         let name = String::from_utf8_lossy(&state.input).into_owned();
         if let Some(log) = &mut state.log {
-            log.scan(&name, BufReader::with_capacity(1 << 22, File), || true);
+            log.scan(&name, BufReader::with_capacity(1 << 22, File));
         }
     }
 

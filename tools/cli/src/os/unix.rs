@@ -41,13 +41,6 @@ pub(super) fn open(path: &Path) -> io::Result<File> {
     Ok(rustix::fs::open(path, READ, Mode::empty())?.into())
 }
 
-/// Opens a file without following a symbolic link or waiting for the writer of a pipe.
-#[cfg(feature = "mcp")]
-pub(crate) fn open_untrusted(path: &Path) -> io::Result<File> {
-    let flags = READ | OFlags::NOFOLLOW | OFlags::NONBLOCK;
-    Ok(rustix::fs::open(path, flags, Mode::empty())?.into())
-}
-
 pub(crate) fn read_at(file: &File, buffer: &mut [u8], offset: u64) -> io::Result<usize> {
     file.read_at(buffer, offset)
 }

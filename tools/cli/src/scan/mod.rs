@@ -4,8 +4,7 @@
 mod follow;
 mod print;
 
-use std::fs::File;
-use std::io::{self, IsTerminal, Write, stderr};
+use std::io::{IsTerminal, Write, stderr};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
@@ -27,7 +26,7 @@ const REPORT_SIGNATURE: &[u8] = b"<!doctype html>\n<!-- derrno report -->";
 const BATCH: usize = 256;
 
 /// The arguments of `derrno scan`.
-#[derive(clap::Args, Default)]
+#[derive(clap::Args)]
 pub(crate) struct Scan {
     /// Text or JSON log files in UTF-8 or UTF-16, optionally compressed with gzip, zstd, bzip2 or
     /// xz; if omitted or `-`, standard input is read
@@ -129,7 +128,7 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
         output::check(path, REPORT_SIGNATURE, &files)?;
     }
     let bar = progress(&files);
-    let log = read_all(args, &scanner, &files, &os::open_input, &|| true, &bar);
+    let log = read_all(args, &scanner, &files, &bar);
     bar.finish_and_clear();
     // An empty result must not be mistaken for a clean log, or replace an earlier report.
     let has_result = log.bytes() > 0 || log.failures().len() < files.len();
@@ -169,34 +168,6 @@ fn write(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure
         .map_err(|error| Failure::Io(path.display().to_string(), error))
 }
 
-/// Opens `files` with `open` and prints their text summary. Reading stops when `proceed` returns
-/// `false`.
-#[cfg(feature = "mcp")]
-pub(crate) fn summarize(
-    files: &[PathBuf],
-    open: &(dyn Fn(&Path) -> io::Result<File> + Sync),
-    proceed: &(dyn Fn() -> bool + Sync),
-    out: &mut impl Write,
-) -> Outcome {
-    let (args, scanner) = (Scan::default(), Scanner::new());
-    let log = read_all(
-        &args,
-        &scanner,
-        files,
-        open,
-        proceed,
-        &ProgressBar::hidden(),
-    );
-    // Failures are printed first, because a long result may be truncated.
-    for input in log.failures() {
-        writeln!(out, "{}: {}", input.file, input.error)?;
-    }
-    if log.bytes() > 0 || log.failures().len() < files.len() {
-        print::summary(&args, &log, out)?;
-    }
-    Ok(exit_status(&log))
-}
-
 fn exit_status(log: &Log<'_>) -> u8 {
     if log.failures().is_empty() { 0 } else { 2 }
 }
@@ -218,8 +189,6 @@ fn read_all<'a>(
     args: &Scan,
     scanner: &'a Scanner,
     files: &[PathBuf],
-    open: &(dyn Fn(&Path) -> io::Result<File> + Sync),
-    proceed: &(dyn Fn() -> bool + Sync),
     bar: &ProgressBar,
 ) -> Log<'a> {
     let options = args.options();
@@ -228,15 +197,15 @@ fn read_all<'a>(
             Log::new(scanner, options.clone()),
             path.display().to_string(),
         );
-        match open(path) {
-            Ok(file) => log.scan(&name, bar.wrap_read(file), proceed),
+        match os::open_input(path) {
+            Ok(file) => log.scan(&name, bar.wrap_read(file)),
             Err(error) => log.fail(&name, &error),
         }
         log
     };
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let mut all = Log::new(scanner, options.clone());
-    for batch in files.chunks(BATCH).take_while(|_| proceed()) {
+    for batch in files.chunks(BATCH) {
         let (next, (sender, receiver)) = (AtomicUsize::new(0), mpsc::channel());
         let take = || {
             let index = next.fetch_add(1, Ordering::Relaxed);

@@ -3,7 +3,6 @@
 use crate::tool::fails;
 
 #[test]
-#[cfg(not(feature = "parquet"))]
 fn parquet_names_its_feature() {
     for args in [
         ["decode", "--parquet", "-"],
@@ -14,10 +13,4 @@ fn parquet_names_its_feature() {
             "{args:?}"
         );
     }
-}
-
-#[test]
-#[cfg(not(feature = "mcp"))]
-fn mcp_names_its_feature() {
-    assert!(fails(&["mcp"], 2).contains("cargo install --path tools/cli --features mcp"));
 }

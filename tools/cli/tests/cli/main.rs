@@ -2,13 +2,11 @@
 
 mod decode;
 mod explain;
-#[cfg(not(all(feature = "mcp", feature = "parquet")))]
+#[cfg(not(feature = "parquet"))]
 mod features;
 mod follow;
 mod input;
 mod list;
-#[cfg(feature = "mcp")]
-mod mcp;
 mod output;
 #[cfg(feature = "parquet")]
 mod parquet;

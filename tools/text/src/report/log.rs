@@ -59,19 +59,14 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Reads and scans a whole input, which may be compressed or encoded in UTF-16. Stops early if
-    /// `proceed` returns `false`.
+    /// Reads and scans a whole input, which may be compressed or encoded in UTF-16.
     ///
     /// If an error occurs, it is added to [`Log::failures`]. Lines that were read before the error
     /// are still counted.
-    pub fn scan(&mut self, name: &str, source: impl Read, mut proceed: impl FnMut() -> bool) {
+    pub fn scan(&mut self, name: &str, source: impl Read) {
         let result = decode(source).and_then(|mut text| {
             self.begin(name);
-            while self.read(&mut text)? > 0 {
-                if !proceed() {
-                    return Err(io::Error::other("cancelled"));
-                }
-            }
+            while self.read(&mut text)? > 0 {}
             Ok(())
         });
         self.end();
