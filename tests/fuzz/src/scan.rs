@@ -29,14 +29,10 @@ pub(crate) fn scan(bytes: &[u8]) {
     };
     let padding = (buffers * (1_usize << 20)).saturating_sub(usize::from(*shift));
     let input = [&vec![filler; padding], bytes].concat();
-    let options = Options {
-        events: true,
-        ..Options::default()
-    };
 
     // Scan the input as a file, which may be compressed. The limit guards against a decompression
     // bomb.
-    let mut file = Log::new(&SCANNER, options.clone());
+    let mut file = Log::new(&SCANNER, Options::default());
     if let Ok(text) = decode(&input[..]) {
         let mut text = text.take(MAX_DECODED_LEN);
         file.begin("fuzz");
@@ -44,18 +40,17 @@ pub(crate) fn scan(bytes: &[u8]) {
         file.end();
     }
 
-    // Scan the input incrementally, as when following a growing log.
-    let mut followed = Log::new(&SCANNER, options);
-    followed.begin("fuzz");
-    followed.push(&input[..padding]);
+    // Scan the input in pieces, as it arrives from a pipe.
+    let mut piped = Log::new(&SCANNER, Options::default());
+    piped.begin("fuzz");
+    piped.push(&input[..padding]);
     for piece in bytes.chunks(usize::from(*piece) + 1) {
-        followed.push(piece);
-        followed.flush();
+        piped.push(piece);
     }
-    followed.end();
-    assert_eq!(followed.bytes(), input.len() as u64);
+    piped.end();
+    assert_eq!(piped.bytes(), input.len() as u64);
 
-    file.add(followed);
+    file.add(piped);
     assert_printable(&serde_json::from_str(&file.json()).expect("valid JSON"));
 }
 

@@ -53,11 +53,11 @@ pub(super) struct Interruptible {
 impl Read for Interruptible {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         while !self.interrupt.is_set() {
-            if wait_readable(&[&self.file], Duration::from_millis(100))? {
+            if wait_readable(&self.file, Duration::from_millis(100))? {
                 return self.file.read(buffer);
             }
         }
-        if self.drained >= DRAIN || !wait_readable(&[&self.file], Duration::ZERO)? {
+        if self.drained >= DRAIN || !wait_readable(&self.file, Duration::ZERO)? {
             return Ok(0);
         }
         self.file.read(buffer).inspect(|len| self.drained += len)

@@ -3,7 +3,7 @@
 use std::fs::{File, Metadata, Permissions};
 use std::io::{self, IsTerminal};
 use std::os::fd::AsFd;
-use std::os::unix::fs::{FileExt, MetadataExt, PermissionsExt};
+use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::path::Path;
 use std::time::Duration;
 
@@ -41,22 +41,15 @@ pub(super) fn open(path: &Path) -> io::Result<File> {
     Ok(rustix::fs::open(path, READ, Mode::empty())?.into())
 }
 
-pub(crate) fn read_at(file: &File, buffer: &mut [u8], offset: u64) -> io::Result<usize> {
-    file.read_at(buffer, offset)
-}
-
 /// Returns the permissions for a new file, if they differ from those of a temporary file.
 pub(crate) fn default_permissions() -> Option<Permissions> {
     Some(Permissions::from_mode(0o666))
 }
 
-/// Waits until one of the files can be read without blocking. Returns `false` after the timeout or
-/// a signal.
-pub(crate) fn wait_readable(files: &[&File], timeout: Duration) -> io::Result<bool> {
-    let mut files: Vec<_> = files
-        .iter()
-        .map(|file| PollFd::new(*file, PollFlags::IN))
-        .collect();
+/// Waits until the file can be read without blocking. Returns `false` after the timeout or a
+/// signal.
+pub(crate) fn wait_readable(file: &File, timeout: Duration) -> io::Result<bool> {
+    let mut files = [PollFd::new(file, PollFlags::IN)];
     match poll(&mut files, Timespec::try_from(timeout).ok().as_ref()) {
         Err(Errno::INTR) => Ok(false),
         ready => Ok(ready? > 0),

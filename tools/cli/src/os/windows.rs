@@ -2,7 +2,6 @@
 
 use std::fs::{File, Permissions};
 use std::io::{self, IsTerminal};
-use std::os::windows::fs::FileExt;
 use std::os::windows::io::AsHandle;
 use std::path::Path;
 use std::time::Duration;
@@ -30,20 +29,13 @@ pub(super) fn open(path: &Path) -> io::Result<File> {
     File::open(path)
 }
 
-pub(crate) fn read_at(file: &File, buffer: &mut [u8], offset: u64) -> io::Result<usize> {
-    file.seek_read(buffer, offset)
-}
-
 pub(crate) fn default_permissions() -> Option<Permissions> {
     None
 }
 
 /// Windows has no `poll` for pipes, so every file counts as readable, and the read may block.
-pub(crate) fn wait_readable(files: &[&File], timeout: Duration) -> io::Result<bool> {
-    if files.is_empty() {
-        std::thread::sleep(timeout);
-    }
-    Ok(!files.is_empty())
+pub(crate) fn wait_readable(_: &File, _: Duration) -> io::Result<bool> {
+    Ok(true)
 }
 
 pub(crate) fn is_own_terminal(file: &File) -> bool {

@@ -1,14 +1,13 @@
 //! `derrno scan`: counts the errors in logs, and prints a summary or writes a report. It runs in
 //! constant memory.
 
-mod follow;
 mod print;
 
 use std::io::{IsTerminal, Write, stderr};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use derrno::{Advice, Effect, Kind, Severity};
@@ -31,17 +30,6 @@ pub(crate) struct Scan {
     /// Text or JSON log files in UTF-8 or UTF-16, optionally compressed with gzip, zstd, bzip2 or
     /// xz; if omitted or `-`, standard input is read
     files: Vec<PathBuf>,
-    /// Keep reading as the files grow, even across log rotation, and print each event as it is
-    /// found
-    #[arg(long)]
-    follow: bool,
-    /// With --follow: print the running totals at this interval, such as 30s, 1m or 2h
-    #[arg(long, value_name = "TIME", value_parser = interval, requires = "follow")]
-    every: Option<Duration>,
-    /// With --follow: print at most N lines per code in each interval [default: 10, or all with
-    /// --json]
-    #[arg(long, value_name = "N")]
-    repeats: Option<u64>,
     /// Count only the codes with this effect, advice, severity or kind
     #[arg(long, value_name = "WORD", value_parser = filter_values())]
     only: Option<String>,
@@ -49,35 +37,14 @@ pub(crate) struct Scan {
     #[arg(long, value_name = "N")]
     examples: Option<usize>,
     /// Write a self-contained HTML report instead of the summary; use `-` for standard output
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["follow", "json", "metrics"])]
+    #[arg(long, value_name = "FILE", conflicts_with = "json")]
     html: Option<PathBuf>,
-    /// Print one JSON object per code, or per event with --follow
-    #[arg(long, conflicts_with = "metrics")]
-    json: bool,
-    /// Print the counts in the OpenMetrics text format
+    /// Print one JSON object per code
     #[arg(long)]
-    metrics: bool,
+    json: bool,
     /// Do not mask passwords, tokens and keys in the lines that are shown
     #[arg(long)]
     keep_credentials: bool,
-}
-
-/// Parses `30s`, `1m` or `2h`. A number without a unit is in seconds.
-fn interval(text: &str) -> Result<Duration, String> {
-    let (digits, factor) = match text.strip_suffix(['s', 'm', 'h']) {
-        Some(digits) if text.ends_with('m') => (digits, 60),
-        Some(digits) if text.ends_with('h') => (digits, 3600),
-        Some(digits) => (digits, 1),
-        None => (text, 1),
-    };
-    match digits
-        .parse::<u64>()
-        .ok()
-        .and_then(|n| n.checked_mul(factor))
-    {
-        Some(seconds) if seconds > 0 => Ok(Duration::from_secs(seconds)),
-        _ => Err("expected an interval such as 30s, 1m or 2h".to_owned()),
-    }
 }
 
 fn filter_values() -> impl TypedValueParser<Value = String> {
@@ -106,7 +73,6 @@ impl Scan {
             context,
             only: self.only.clone(),
             now: i64::try_from(now.as_millis()).unwrap_or(0),
-            events: self.follow,
             site: site(),
             keep_credentials: self.keep_credentials,
         }
@@ -121,9 +87,6 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
     } else {
         args.files.clone()
     };
-    if args.follow {
-        return follow::follow(args, &scanner, &files, out);
-    }
     if let Some(path) = &args.html {
         output::check(path, REPORT_SIGNATURE, &files)?;
     }
@@ -149,7 +112,7 @@ pub(crate) fn scan(args: &Scan, out: &mut impl Write) -> Outcome {
             plural(log.files().len() as u64, "file"),
         ));
     }
-    Ok(exit_status(&log))
+    Ok(if log.failures().is_empty() { 0 } else { 2 })
 }
 
 fn write(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
@@ -166,10 +129,6 @@ fn write(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure
     Output::create(path)
         .and_then(save)
         .map_err(|error| Failure::Io(path.display().to_string(), error))
-}
-
-fn exit_status(log: &Log<'_>) -> u8 {
-    if log.failures().is_empty() { 0 } else { 2 }
 }
 
 fn progress(files: &[PathBuf]) -> ProgressBar {

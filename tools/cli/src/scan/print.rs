@@ -1,13 +1,10 @@
-//! Prints the summary of a scan as text, JSON or OpenMetrics.
+//! Prints the summary of a scan as text or JSON.
 
-use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
 use derrno::Severity;
 use derrno_text::Meaning;
-use derrno_text::report::{
-    Event, Example, Level, Log, Row, Seen, Span, diagnoses, plural, shorten,
-};
+use derrno_text::report::{Example, Level, Log, Row, Seen, Span, diagnoses, plural, shorten};
 use serde_json::{Value, json};
 
 use super::Scan;
@@ -28,9 +25,7 @@ const JSON_TEMPLATES: usize = 100;
 
 /// Prints the summary in the requested format.
 pub(super) fn summary(args: &Scan, log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
-    if args.metrics {
-        Ok(metrics(log, out)?)
-    } else if args.json {
+    if args.json {
         json(log, out)
     } else {
         Ok(Text {
@@ -208,21 +203,6 @@ fn json(log: &Log<'_>, out: &mut impl Write) -> Result<(), Failure> {
     json_line(&merged([totals, ends(summary.span())]), out)
 }
 
-/// A cache of event explanations.
-pub(super) type Messages = HashMap<Meaning, String>;
-
-/// Returns the JSON object for a single event.
-pub(super) fn event(event: &Event, messages: &mut Messages) -> Value {
-    let message = messages
-        .entry(event.meaning)
-        .or_insert_with(|| event.meaning.answer().to_string());
-    let details = json!({
-        "type": "event", "message": message, "confidence": event.confidence.name(),
-        "level": event.level.name(),
-    });
-    merged([identity(event.meaning), details, place(&event.line)])
-}
-
 fn identity(meaning: Meaning) -> Value {
     match meaning {
         Meaning::Status(code) => export::object(code),
@@ -250,83 +230,7 @@ fn merged<const N: usize>(objects: [Value; N]) -> Value {
     Value::Object(maps.flatten().collect())
 }
 
-pub(super) fn json_line(object: &Value, out: &mut impl Write) -> Result<(), Failure> {
+fn json_line(object: &Value, out: &mut impl Write) -> Result<(), Failure> {
     serde_json::to_writer(&mut *out, object).map_err(io::Error::from)?;
     Ok(writeln!(out)?)
-}
-
-/// Prints OpenMetrics text. The metric and label names are stable.
-fn metrics(log: &Log<'_>, out: &mut impl Write) -> io::Result<()> {
-    let summary = log.summary();
-    // Notices of different systems can share a pattern, but a series must be printed only once.
-    let mut series = BTreeMap::<_, u64>::new();
-    for row in summary.rows(0) {
-        let Some(seen) = row.seen else { continue };
-        let mut add = |name, count| *series.entry(labels(seen.meaning, name)).or_default() += count;
-        match seen.meaning {
-            Meaning::Status(code) => add(code.name().unwrap_or(""), row.tally.count),
-            Meaning::Notice(_) => seen.patterns.iter().for_each(|(text, n)| add(text, *n)),
-        }
-    }
-    describe("errors", "counter", "Events with this code.", out)?;
-    for (labels, count) in series {
-        writeln!(out, "derrno_errors_total{{{labels}}} {count}")?;
-    }
-    for (name, help, count) in [
-        (
-            "recognized",
-            "Events at level WARN or above that were recognized.",
-            summary.recognized(),
-        ),
-        (
-            "unrecognized",
-            "Lines at level WARN or above that were not recognized.",
-            summary.unrecognized(),
-        ),
-        ("lines", "Lines read.", log.lines()),
-        ("bytes", "Bytes read.", log.bytes()),
-    ] {
-        describe(name, "counter", help, out)?;
-        writeln!(out, "derrno_{name}_total {count}")?;
-    }
-    describe(
-        "failed_inputs",
-        "gauge",
-        "Inputs that could not be read completely.",
-        out,
-    )?;
-    writeln!(out, "derrno_failed_inputs {}\n# EOF", log.failures().len())
-}
-
-fn describe(name: &str, kind: &str, help: &str, out: &mut impl Write) -> io::Result<()> {
-    writeln!(
-        out,
-        "# TYPE derrno_{name} {kind}\n# HELP derrno_{name} {help}"
-    )
-}
-
-/// Returns the labels that identify a code or a pattern of a notice, and give its verdict.
-fn labels(meaning: Meaning, name: &str) -> String {
-    let name = name
-        .replace('\\', "\\\\")
-        .replace('"', "\\\"")
-        .replace('\n', "\\n");
-    let verdict = meaning.verdict();
-    let identity = match meaning {
-        Meaning::Status(code) => format!(
-            r#"domain="{}",native="{}",context="{}",name="{name}",kind="{}",advice="{}""#,
-            code.domain(),
-            code.native(),
-            code.context_number(),
-            verdict.kind().name(),
-            verdict.advice().name()
-        ),
-        Meaning::Notice(_) => format!(r#"domain="",name="{name}""#),
-    };
-    format!(
-        r#"{identity},effect="{}",doubt="{}",severity="{}""#,
-        verdict.effect().name(),
-        export::doubt(verdict).as_str().unwrap_or(""),
-        verdict.severity().name()
-    )
 }

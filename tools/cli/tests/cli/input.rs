@@ -43,6 +43,11 @@ impl Scanned {
         }
     }
 
+    /// Returns the totals, which `--json` prints last.
+    fn summary(&self) -> Value {
+        serde_json::from_str(self.stdout.lines().last().unwrap()).unwrap()
+    }
+
     /// Returns the object that `--json` printed for a ZooKeeper code.
     fn code(&self, native: i32) -> Value {
         let mut objects = self
@@ -150,7 +155,7 @@ fn binary_and_truncated_inputs_are_never_reported_as_clean() {
             scanned.stderr
         );
     }
-    let scanned = Scanned::new(&directory, &["--metrics", &names[0]]);
+    let scanned = Scanned::new(&directory, &["--json", &names[0]]);
     assert_eq!((scanned.status, scanned.stdout.as_str()), (Some(2), ""));
 }
 
@@ -181,10 +186,12 @@ fn a_bad_input_does_not_discard_the_others() {
         201,
         "the lines before the cut are counted too"
     );
-    assert!(
-        scan(&["--metrics"])
-            .stdout
-            .contains("\nderrno_failed_inputs 3\n")
+    assert_eq!(
+        scan(&["--json"]).summary()["failed"]
+            .as_array()
+            .unwrap()
+            .len(),
+        bad.len()
     );
     assert!(scan(&["--html", "-"]).stdout.contains("missing.log"));
     scan(&[]);
@@ -239,26 +246,10 @@ fn an_error_in_a_very_long_line_is_found_once() {
                 "error at {before}"
             );
         }
-        let mut follower = Running::start(&mut derrno(&["scan", "--follow", "--metrics"]));
-        follower.write(&text);
-        follower.child.stdin.take();
-        let metrics: Vec<_> = std::iter::repeat_with(|| follower.line())
-            .take_while(|line| line != "# EOF")
-            .collect();
-        let counts = metrics
-            .iter()
-            .filter(|line| line.starts_with("derrno_errors_total"));
+        let summary = scanned.summary();
         assert_eq!(
-            counts.filter(|line| line.ends_with(" 1")).count(),
-            2,
-            "error at {before}"
-        );
-        assert!(
-            metrics.contains(&"derrno_lines_total 2".to_owned()),
-            "error at {before}"
-        );
-        assert!(
-            metrics.contains(&format!("derrno_bytes_total {}", text.len())),
+            [&summary["lines"], &summary["bytes"]],
+            [2, text.len()],
             "error at {before}"
         );
     }

@@ -4,7 +4,6 @@ mod decode;
 mod explain;
 #[cfg(not(feature = "parquet"))]
 mod features;
-mod follow;
 mod input;
 mod list;
 mod output;

@@ -139,26 +139,6 @@ fn color_codes_are_stripped() {
 }
 
 #[test]
-fn metrics_have_stable_names_and_labels() {
-    let (text, _) = scanned(&[
-        "scan",
-        "--metrics",
-        file("metrics.log", LOG.as_bytes()).to_str().expect("text"),
-    ]);
-    assert!(
-        text.contains(
-            "derrno_errors_total{domain=\"zookeeper\",native=\"-4\",context=\"0\",name=\"CONNECTIONLOSS\",\
-             kind=\"connection_lost\",advice=\"reconnect\",effect=\"maybe_applied\",doubt=\"unknown\",severity=\"warning\"} 2\n"
-        ),
-        "{text}"
-    );
-    assert!(
-        text.contains("\nderrno_lines_total 6\n") && text.ends_with("# EOF\n"),
-        "{text}"
-    );
-}
-
-#[test]
 fn the_summary_links_to_the_source_of_a_proven_cause() {
     let log = file("source.log", PROOF.as_bytes());
     let log = log.to_str().expect("text");
@@ -178,16 +158,14 @@ fn the_verdict_does_not_depend_on_the_words_around_the_code() {
         .map(|request| format!("ERROR {request} failed: leadership lost (10506)\n"));
     let input = std::fs::File::open(file("verdicts.log", lines.concat().as_bytes()))
         .expect("the file is readable");
-    let mut scan = derrno(&["scan", "--follow", "--json", "--only", "maybe_applied"]);
+    let mut scan = derrno(&["scan", "--json", "--only", "maybe_applied"]);
     let output = scan.stdin(input).output().expect("derrno starts");
     let found = objects(&String::from_utf8_lossy(&output.stdout));
-    assert_eq!(found.len(), 4, "three events and their code: {found:?}");
-    for one in &found {
-        assert_eq!(
-            [&one["effect"], &one["doubt"]],
-            ["maybe_applied", "unknown"]
-        );
-    }
+    assert_eq!(found[0]["count"], lines.len(), "{found:?}");
+    assert_eq!(
+        [&found[0]["effect"], &found[0]["doubt"]],
+        ["maybe_applied", "unknown"]
+    );
 }
 
 #[test]

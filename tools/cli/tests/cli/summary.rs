@@ -104,7 +104,6 @@ fn unrecognized_errors_are_counted_and_shown() {
 
     assert!(output(&[], &files).contains("pump <*> is running dry"));
     assert!(output(&["--html", "-"], &files).contains("is running dry"));
-    assert!(output(&["--metrics"], &files).contains("\nderrno_unrecognized_total 8\n"));
 }
 
 #[test]
@@ -203,9 +202,6 @@ fn the_messages_of_one_notice_share_a_row() {
     .map(|text| line(0, &format!("WARN [QuorumCnxManager] - {text}")));
     let files = [file("notice", &log.concat())];
     assert_eq!(Scan::new(&[], &files).0[0]["count"], log.len());
-    // The name of a series must not depend on which message was logged first.
-    let metrics = output(&["--metrics"], &files);
-    assert_eq!(metrics.matches("derrno_errors_total{").count(), log.len());
 }
 
 #[test]

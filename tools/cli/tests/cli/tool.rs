@@ -99,6 +99,7 @@ impl Running {
     }
 
     /// Sends a signal such as `INT`.
+    #[cfg(feature = "parquet")]
     pub(crate) fn signal(&self, name: &str) {
         let command = format!("kill -{name} {}", self.child.id());
         assert!(

@@ -20,13 +20,7 @@ fn run(directory: &Path, args: &[&str], stdin: &str) -> String {
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }
 
-const SCANS: [&[&str]; 5] = [
-    &["scan"],
-    &["scan", "--json"],
-    &["scan", "--html", "-"],
-    &["scan", "--follow"],
-    &["scan", "--follow", "--json"],
-];
+const SCANS: [&[&str]; 3] = [&["scan"], &["scan", "--json"], &["scan", "--html", "-"]];
 
 #[test]
 fn credentials_are_masked_unless_the_user_keeps_them() {
@@ -94,7 +88,6 @@ fn control_and_bidi_characters_never_reach_the_output() {
     let mut commands = vec![
         vec!["scan", &name, &missing],
         vec!["scan", "--json", &name, &missing],
-        vec!["scan", "--follow", &missing],
         vec!["scan", "--html", &name, "device"],
         vec!["scan", &option],
         vec!["explain"],

@@ -126,31 +126,24 @@ pub fn decode<'a>(source: impl Read + 'a) -> io::Result<Box<dyn Read + 'a>> {
     Err(invalid("compressed too many times"))
 }
 
-/// Checks that `head`, the first bytes of an input, is plain text that needs no decoding.
-///
-/// # Errors
-///
-/// Fails for any other format. The error message names the format.
-pub fn check_text(head: &[u8]) -> io::Result<()> {
+/// Checks that `head`, the first bytes of an input, is plain text. The error message names any
+/// other format.
+fn check_text(head: &[u8]) -> io::Result<()> {
     let head = &head[..head.len().min(SAMPLE)];
-    Err(invalid(match Encoding::detect(head) {
-        Some(Encoding::Utf16(_)) => "UTF-16 text cannot be read while it grows",
-        Some(_) => "compressed data cannot be read while it grows",
-        None if head.starts_with(b"PK\x03\x04") => "this is a zip archive; extract the logs first",
-        None if head
-            .get(257..263)
-            .is_some_and(|magic| matches!(magic, b"ustar\0" | b"ustar ")) =>
-        {
+    let magic = head.get(257..263);
+    Err(invalid(match head {
+        _ if head.starts_with(b"PK\x03\x04") => "this is a zip archive; extract the logs first",
+        _ if matches!(magic, Some(b"ustar\0" | b"ustar ")) => {
             "this is a tar archive; extract the logs first"
         }
-        None if head.starts_with(b"LPKSHHRH") => {
+        _ if head.starts_with(b"LPKSHHRH") => {
             "this is a systemd journal; pipe it through `journalctl --file`"
         }
-        None if head.starts_with(b"\x04\x22\x4d\x18") => {
-            "this is LZ4 data; pipe it through `lz4 -dc`"
+        _ if head.starts_with(b"\x04\x22\x4d\x18") => "this is LZ4 data; pipe it through `lz4 -dc`",
+        _ if Encoding::detect(head).is_some() || is_binary(head) => {
+            "this is binary data, not a text log"
         }
-        None if is_binary(head) => "this is binary data, not a text log",
-        None => return Ok(()),
+        _ => return Ok(()),
     }))
 }
 

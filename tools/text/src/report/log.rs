@@ -8,7 +8,7 @@ use crate::report::input::{FailedInput, decode};
 use crate::report::lines::count_lines;
 use crate::report::options::Options;
 use crate::report::redact::printable;
-use crate::report::summary::{Block, Event, Summary};
+use crate::report::summary::{Block, Summary};
 
 /// The maximum size of the buffer. A longer line is scanned in chunks of this size.
 const MAX_BUFFER_LEN: usize = 1 << 20;
@@ -92,11 +92,7 @@ impl<'a> Log<'a> {
     /// Ends the current file and starts the next one.
     pub fn begin(&mut self, name: &str) {
         self.end();
-        let name = printable(name);
-        // A followed file is restarted when it is truncated, but it must be listed only once.
-        if self.files.last() != Some(&name) {
-            self.files.push(name);
-        }
+        self.files.push(printable(name));
     }
 
     /// Appends plain-text data to the current file. The data does not have to end at a line
@@ -176,9 +172,8 @@ impl<'a> Log<'a> {
         self.processed -= from;
     }
 
-    /// Processes all complete lines without waiting for the rest of the last event. Use this when
-    /// following a growing log.
-    pub fn flush(&mut self) {
+    /// Processes all complete lines without waiting for the rest of the last event.
+    fn flush(&mut self) {
         if let Some(last) = memchr::memrchr(b'\n', &self.buffer[self.processed..self.filled]) {
             self.process(self.processed + last + 1);
             self.compact();
@@ -208,12 +203,6 @@ impl<'a> Log<'a> {
         self.lines += lines + u64::from(text.last().is_some_and(|last| *last != b'\n'));
         self.bytes += text.len() as u64;
         self.processed = end;
-    }
-
-    /// Returns the events found since the last call. The result is empty unless [`Options::events`]
-    /// is set.
-    pub fn take_events(&mut self) -> Vec<Event> {
-        std::mem::take(&mut self.summary.events)
     }
 
     /// Merges the results of another `Log` into this one.

@@ -34,7 +34,7 @@ mod template;
 mod timeline;
 
 pub use example::{Example, shorten};
-pub use input::{FailedInput, check_text, decode};
+pub use input::{FailedInput, decode};
 pub use level::Level;
 pub use log::Log;
 pub use notes::plural;
@@ -42,5 +42,5 @@ pub use options::Options;
 pub use page::diagnoses;
 pub use redact::{mask_credentials, printable, redact};
 pub use seen::Seen;
-pub use summary::{Event, Row, Summary};
+pub use summary::{Row, Summary};
 pub use tally::{Span, Tally};

@@ -13,9 +13,6 @@ pub struct Options {
     /// The current time in milliseconds since the Unix epoch. It is used to infer the year of
     /// timestamps that have none.
     pub now: i64,
-    /// Whether to collect the individual events for
-    /// [`Log::take_events`](crate::report::Log::take_events).
-    pub events: bool,
     /// The URL of the reference site that the report links to for each code, or `""` for no links.
     pub site: String,
     /// Whether to disable the masking of credentials in collected lines.
@@ -29,7 +26,6 @@ impl Default for Options {
             context: 2,
             only: None,
             now: 0,
-            events: false,
             site: String::new(),
             keep_credentials: false,
         }

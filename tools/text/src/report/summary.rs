@@ -6,10 +6,10 @@ use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 use std::ops::Range;
 
-use crate::{Confidence, Finding, Meaning, Scanner, Time, time};
+use crate::{Finding, Meaning, Scanner, Time, time};
 use derrno::{Effect, Severity};
 
-use crate::report::example::{Example, Location};
+use crate::report::example::Location;
 use crate::report::level::{self, Header, Level};
 use crate::report::lines::{count_lines, line_at};
 use crate::report::options::Options;
@@ -21,19 +21,6 @@ use crate::report::template::Templates;
 const NEARBY_LINES: usize = 8;
 /// The title of the row for the unrecognized lines whose templates are not shown.
 const OTHER_MESSAGES: &str = "(less common messages)";
-
-/// A single recognized event.
-#[derive(Clone, Debug)]
-pub struct Event {
-    /// The code or notice that was found.
-    pub meaning: Meaning,
-    /// The confidence in that meaning.
-    pub confidence: Confidence,
-    /// The level at which the event was logged.
-    pub level: Level,
-    /// The line that contains the error.
-    pub line: Example,
-}
 
 /// One kind of event: a code, a notice, or a template of unrecognized lines.
 pub struct Row<'a> {
@@ -66,7 +53,6 @@ pub struct Summary {
     pub(crate) spans: Vec<Option<Span>>,
     /// The time of the last event in the current file.
     last_time: Option<Time>,
-    pub(crate) events: Vec<Event>,
 }
 
 impl Summary {
@@ -255,14 +241,6 @@ impl<'a> Counter<'a> {
         let seen = entry.or_insert_with(|| Seen::new(best, rest, event));
         seen.tally.add(level, &location, options);
         seen.record(best, rest, event);
-        if options.events {
-            self.summary.events.push(Event {
-                meaning: best.meaning,
-                confidence: best.confidence,
-                level,
-                line: location.example(options),
-            });
-        }
     }
 
     fn unrecognized(&mut self, start: usize, header: &Header) {
