@@ -49,7 +49,7 @@ static void die(const char *what) {
     exit(2);
 }
 
-static void show(const char *what, struct derrno_code code, const char *message, size_t message_len,
+static void show(const char *what, struct derrno_status code, const char *message, size_t message_len,
                  bool as_expected) {
     const derrno_verdict v = derrno_classify(code);
     char text[80];
@@ -217,8 +217,8 @@ static void do_sql(struct connection *conn, uint8_t type, const char *text) {
 }
 
 static void expect(const char *what, int result, const struct derrno_decoded *reply, int native) {
-    bool as_expected = result == DERRNO_DECODED_FAILED && reply->code.native == native;
-    show(what, reply->code, (const char *)reply->message, reply->message_len, as_expected);
+    bool as_expected = result == DERRNO_DECODED_FAILED && reply->status.native == native;
+    show(what, reply->status, (const char *)reply->message, reply->message_len, as_expected);
 }
 
 static void fails(struct connection *conn, uint8_t type, const char *what, const char *text,

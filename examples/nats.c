@@ -29,19 +29,19 @@ static natsConnection *connect_to(const char *url) {
         derrno_retry_report(&retry, derrno_from_nats_connect(natsConnection_ConnectTo(&nc, url)));
     }
     if (derrno_retry_outcome(&retry) != DERRNO_DONE) {
-        printf("%s: %s\n", url, derrno_message(derrno_retry_code(&retry)));
+        printf("%s: %s\n", url, derrno_message(derrno_retry_status(&retry)));
     }
     return nc;
 }
 
 // An older server can remember the ID of a message that it did not store, so "duplicate" is not
 // proof. Reads the message back, and returns a code that is in doubt unless it is there.
-static struct derrno_code confirm_duplicate(jsCtx *js, const jsPubAck *ack, const char *id) {
+static struct derrno_status confirm_duplicate(jsCtx *js, const jsPubAck *ack, const char *id) {
     natsMsg *stored = NULL;
     jsErrCode js_error = 0;
     const char *stored_id = "";
     natsStatus status = js_GetMsg(&stored, js, ack->Stream, ack->Sequence, NULL, &js_error);
-    struct derrno_code code = derrno_from_nats(status, &js_error);
+    struct derrno_status code = derrno_from_nats(status, &js_error);
     if (status == NATS_OK) {
         natsMsgHeader_Get(stored, "Nats-Msg-Id", &stored_id);
         if (strcmp(stored_id, id) != 0) code = derrno_from_nats(NATS_MISMATCH, NULL);
@@ -67,7 +67,7 @@ static void publish(natsConnection *nc, jsCtx *js, const char *subject, const ch
         jsErrCode js_error = 0;
         natsStatus status =
             js_Publish(&ack, js, subject, text, (int)strlen(text), &options, &js_error);
-        struct derrno_code code = derrno_from_nats(status, &js_error);
+        struct derrno_status code = derrno_from_nats(status, &js_error);
         if (status == NATS_OK && ack->Sequence == 0) {
             // nats.c accepts any JSON object as an acknowledgment, even from a plain subscriber.
             code = derrno_from_nats(NATS_ERR, NULL);

@@ -41,7 +41,7 @@ static enum derrno_verification has_our_value(const struct derrno_retry *retry, 
     (void)retry;
     renew_session();
     // Sync first, so that the read sees every committed write.
-    struct derrno_code code = DERRNO_ZOOKEEPER_CALL(zh, zoo_async(zh, node->path, ignore, NULL));
+    struct derrno_status code = DERRNO_ZOOKEEPER_CALL(zh, zoo_async(zh, node->path, ignore, NULL));
     if (derrno_succeeded(code)) {
         code = DERRNO_ZOOKEEPER_CALL(zh, zoo_get(zh, node->path, 0, found, &length, NULL));
     }
@@ -61,7 +61,7 @@ static void create(struct node *node) {
     DERRNO_RETRY(&retry, .timeout_ms = 30000, .operation = DERRNO_OP_UNIQUE | DERRNO_OP_NEW_SESSION,
                  .budget = &budget, .verify = has_our_value, .arg = node) {
         renew_session();
-        struct derrno_code code = DERRNO_ZOOKEEPER_CALL(
+        struct derrno_status code = DERRNO_ZOOKEEPER_CALL(
             zh, zoo_create(zh, node->path, node->value, (int)strlen(node->value),
                            &ZOO_OPEN_ACL_UNSAFE, 0, NULL, 0));
         derrno_retry_report(&retry, code);

@@ -13,7 +13,7 @@ struct call {
     int32_t number;
     const char *state, *text;
     size_t len;
-    struct derrno_code code;
+    struct derrno_status code;
 };
 
 // The functions are never inlined or specialized for their arguments.
@@ -37,7 +37,7 @@ static const struct {
 };
 
 // callgrind writes the counts after each call of this function.
-__attribute__((noipa)) static void report(struct derrno_code code) {
+__attribute__((noipa)) static void report(struct derrno_status code) {
     char text[200];
     derrno_format(text, sizeof text, code);
     puts(text);

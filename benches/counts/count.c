@@ -31,7 +31,7 @@ enum {
 };
 FOR_EACH(CLASSIFY)
 
-static derrno_verdict (*classifier_for(uint16_t domain))(int32_t) {
+static derrno_verdict (*classifier_for(uint8_t domain))(int32_t) {
     switch (domain) { FOR_EACH(CASE) }
     return NULL;
 }
@@ -42,13 +42,13 @@ MEASURED uint32_t inline_floor(int32_t native) {
     return floor_words[(uint32_t)native < 255 ? (uint32_t)native : 255];
 }
 
-MEASURED derrno_verdict call_classify(struct derrno_code code) { return derrno_classify(code); }
-MEASURED const char *call_name(struct derrno_code code) { return derrno_name(code); }
-MEASURED const char *call_message(struct derrno_code code) { return derrno_message(code); }
-MEASURED bool call_by_name(uint16_t domain, const char *name, struct derrno_code *out) {
+MEASURED derrno_verdict call_classify(struct derrno_status code) { return derrno_classify(code); }
+MEASURED const char *call_name(struct derrno_status code) { return derrno_name(code); }
+MEASURED const char *call_message(struct derrno_status code) { return derrno_message(code); }
+MEASURED bool call_by_name(uint8_t domain, const char *name, struct derrno_status *out) {
     return derrno_find(domain, name, out);
 }
-MEASURED size_t call_format(char *buffer, size_t size, struct derrno_code code) {
+MEASURED size_t call_format(char *buffer, size_t size, struct derrno_status code) {
     return derrno_format(buffer, size, code);
 }
 
@@ -60,13 +60,13 @@ static uint32_t bytes(const char *name, const char *message) {
 
 int main(void) {
     uint32_t sum = 0;
-    uint16_t domain;
+    uint8_t domain;
     int32_t native;
     char name[128], buffer[256];
-    while (scanf("%" SCNu16 " %" SCNd32 " %127[^\n]", &domain, &native, name) == 3) {
+    while (scanf("%" SCNu8 " %" SCNd32 " %127[^\n]", &domain, &native, name) == 3) {
         derrno_verdict (*const classify)(int32_t) = classifier_for(domain);
-        const struct derrno_code code = {.domain = domain, .native = native};
-        struct derrno_code found = {0};
+        const struct derrno_status code = {.table_domain = domain, .native = native};
+        struct derrno_status found = {0};
         call_by_name(domain, name, &found);
         sum += (uint32_t)call_format(buffer, sizeof buffer, code) + (uint32_t)found.native +
                (classify ? classify(native) : 0);

@@ -79,13 +79,13 @@ fn jetstream(bench: &mut Bench) {
         failures(Domain::JETSTREAM).map(from_row).collect(),
         [
             error(
-                jetstream::STREAM_WRONG_LAST_SEQUENCE_ERR_F,
+                jetstream::STREAM_WRONG_LAST_SEQUENCE,
                 400,
                 "wrong last sequence: 3",
             ),
-            error(jetstream::STREAM_OFFLINE_ERR, 500, "stream is offline"),
+            error(jetstream::STREAM_OFFLINE, 500, "stream is offline"),
             error(
-                jetstream::STREAM_STORE_FAILED_F,
+                jetstream::STREAM_STORE_FAILED,
                 503,
                 "maximum messages exceeded",
             ),

@@ -104,7 +104,7 @@ fn parse(line: &str) -> Result<(Status, f64), String> {
         _ => ("1", line),
     };
     let status = code.parse::<Status>().map_err(|error| error.to_string())?;
-    Table::for_domain(status.domain()).ok_or("the domain is not built in")?;
+    Table::for_domain(status.table_domain()).ok_or("the domain is not built in")?;
     let count: NonZeroU64 = count
         .parse()
         .or(Err("the count must be a positive integer"))?;

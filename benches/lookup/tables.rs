@@ -129,18 +129,14 @@ fn all_codes() -> impl Iterator<Item = Status> {
 /// Measures statuses from any domains. The maps hold those statuses and all codes of their domains.
 pub(crate) fn any_domain(bench: &mut Bench, mix: &Mix<Status>) {
     // The maps are faster with one integer than with a struct.
-    let pack = |status: Status| {
-        let (domain, details) = (status.domain().number(), status.details());
-        (status.native() as u64) << 32 | u64::from(details) << 16 | u64::from(domain)
-    };
+    let pack = |status: Status| (status.native() as u64) << 32 | u64::from(status.place());
     let derrno = lookup!(|key: u64| {
-        let (domain, details) = (Domain::new(key as u16), (key >> 16) as u16);
-        Status::from_parts(domain, details, (key >> 32) as i32)
+        Status::from_place(key as u32, (key >> 32) as i32)
             .verdict()
             .bits()
     });
-    let domains: hashbrown::HashSet<_> = mix.keys().map(Status::domain).collect();
-    let codes = all_codes().filter(|status| domains.contains(&status.domain()));
+    let domains: hashbrown::HashSet<_> = mix.keys().map(Status::table_domain).collect();
+    let codes = all_codes().filter(|status| domains.contains(&status.table_domain()));
     let entries = (codes.chain(mix.keys())).map(|status| (pack(status), status.verdict().bits()));
     let (maps, mix) = (Maps::new(entries, 0), mix.map(pack));
     maps.compare(

@@ -37,9 +37,17 @@ func lookup(domain Domain, native int32, context uint16) (Verdict, *table.Row) {
 // Unlisted reports whether the error is missing from the tables. Such an error is never retried.
 func (v Verdict) Unlisted() bool { return v&table.UnlistedBit != 0 }
 
+// InDoubt reports whether the effect is EffectMaybeApplied. For an error, use the function
+// [InDoubt], which also covers a write that was applied in part.
+func (v Verdict) InDoubt() bool { return v.Effect() == EffectMaybeApplied }
+
+// Includes reports whether l is other or a larger resource. Do not compare the numbers: a later
+// release may add a value anywhere.
+func (l Lost) Includes(other Lost) bool { return l >= other }
+
 // Doubt returns why the write may have been applied, or 0 unless the effect is EffectMaybeApplied.
 func (v Verdict) Doubt() Doubt {
-	if v.Effect() != EffectMaybeApplied {
+	if !v.InDoubt() {
 		return 0
 	} else if v&doubtMask == 0 {
 		return DoubtUnknown
@@ -80,6 +88,8 @@ func (v Verdict) given(facts Facts) Verdict {
 		return v
 	case facts&Read != 0:
 		return v.withDoubt(0)
+	case facts >= Read<<1: // a fact of a later release
+		return v.withDoubt(DoubtUnknown)
 	case facts&NotSent != 0:
 		return v.withDoubt(added)
 	}
@@ -89,17 +99,40 @@ func (v Verdict) given(facts Facts) Verdict {
 // Error lets errors.Is find a kind in an error from [Wrap] or [Request].
 func (k Kind) Error() string { return k.String() }
 
-// A Status is an error code with its verdict.
+// A Code identifies an error. Codes can be compared with ==. dqlite reports most failures with
+// SQLite's numbers, so "database is locked" is Code{DomainSqlite, 5}.
+type Code struct {
+	Domain Domain // 0 for a nil or unrecognized error
+	Native int32  // the system's own number
+}
+
+// A Status is the result of a call: a code, and the verdict for all that is known about the call.
 type Status struct {
 	Verdict
-	Domain  Domain // 0 for a nil or unrecognized error
-	Native  int32  // the system's own number
+	Code
+	table   Domain // describes the status; for dqlite, not always the domain of the code
 	context uint16
+}
+
+// newStatus derives the code as core/src/systems/dqlite.rs does.
+func newStatus(v Verdict, table Domain, native int32, context uint16) Status {
+	const firstOwn, notLeader, leadershipLost = 1001, 10250, 10506
+	domain := table
+	switch {
+	case table == DomainSqlite && (native == notLeader || native == leadershipLost):
+		domain = DomainDqlite
+	case table != DomainDqlite || context == 0 || native >= firstOwn:
+	case Classify(DomainSqlite, native).Kind() == KindOK:
+		domain = 0 // a failure with the number 0 must not be SQLITE_OK
+	default:
+		domain = DomainSqlite
+	}
+	return Status{v, Code{domain, native}, table, context}
 }
 
 // Message says what happened and what to do. It is empty for a nil error.
 func (s Status) Message() string {
-	if _, row := lookup(s.Domain, s.Native, s.context); row != nil {
+	if _, row := lookup(s.table, s.Native, s.context); row != nil {
 		return row.Message
 	} else if s.Verdict == 0 {
 		return ""
@@ -109,16 +142,16 @@ func (s Status) Message() string {
 
 // String returns the code, such as "zookeeper:-101 NONODE", or else "ok" or "unknown".
 func (s Status) String() string {
-	if s.Domain == 0 {
+	if s.table == 0 {
 		return s.Kind().String()
 	}
 	context := strings.TrimSuffix(fmt.Sprint("@", s.context), "@0")
-	switch _, row := lookup(s.Domain, s.Native, s.context); {
+	switch _, row := lookup(s.table, s.Native, s.context); {
 	case row == nil:
-		return fmt.Sprintf("%v:%d%s", s.Domain, s.Native, context)
-	case table.Domains[s.Domain].Symbolic:
-		return fmt.Sprintf("%v:%s%s", s.Domain, row.Name, context)
+		return fmt.Sprintf("%v:%d%s", s.table, s.Native, context)
+	case table.Domains[s.table].Symbolic:
+		return fmt.Sprintf("%v:%s%s", s.table, row.Name, context)
 	default:
-		return fmt.Sprintf("%v:%d%s %s", s.Domain, s.Native, context, row.Name)
+		return fmt.Sprintf("%v:%d%s %s", s.table, s.Native, context, row.Name)
 	}
 }

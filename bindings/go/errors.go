@@ -23,7 +23,10 @@ func FromError(err error, facts ...Facts) Status {
 	worst := slices.MaxFunc(all, func(a, b Status) int { return a.rank() - b.rank() })
 	for _, s := range all {
 		if s.Verdict != worst.Verdict {
-			lost := max(worst.Verdict&lostMask, s.Verdict&lostMask)
+			lost := worst.Verdict & lostMask
+			if s.Lost().Includes(worst.Lost()) {
+				lost = s.Verdict & lostMask
+			}
 			worst.Verdict = worst.withDoubt(worst.risk()|s.risk())&^lostMask | lost
 		}
 	}
@@ -167,7 +170,7 @@ func (c call) status(err error) Status {
 	if m.EndsSession {
 		v = v&^lostMask | Verdict(LostSession)<<lostShift
 	}
-	return Status{v.given(c.facts), Domain(m.Domain), m.Native, m.Context}
+	return newStatus(v.given(c.facts), Domain(m.Domain), m.Native, m.Context)
 }
 
 func recognize(e table.Error) table.Match {

@@ -141,7 +141,7 @@ func (v Verdict) obstacle(op Operation) stopReason {
 }
 
 func (v Verdict) losesSession(op Operation) bool {
-	return v.Lost() >= LostSession && op&OpNewSession == 0
+	return v.Lost().Includes(LostSession) && op&OpNewSession == 0
 }
 
 // rank is higher for a failure that fewer operations may retry.

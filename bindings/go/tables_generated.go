@@ -25,7 +25,7 @@ var errnoTable = &table.Domain{
 	Rows: []table.Row{
 		{Native: 0, Context: 0, Verdict: 0x0, Name: "OK", Message: "the call succeeded; no action is needed"},
 		{Native: 1, Context: 0, Verdict: 0x7a709, Name: "EPERM", Message: "the operation is not permitted; check privileges, ownership and the immutable flag"},
-		{Native: 2, Context: 0, Verdict: 0x87660b, Name: "ENOENT", Message: "the file or directory does not exist; check the path or create it"},
+		{Native: 2, Context: 0, Verdict: 0x107660b, Name: "ENOENT", Message: "the file or directory does not exist; check the path or create it"},
 		{Native: 3, Context: 0, Verdict: 0x7560b, Name: "ESRCH", Message: "the process or thread does not exist, possibly because you already signaled it; treat it as terminated"},
 		{Native: 4, Context: 0, Verdict: 0x7211e, Name: "EINTR", Message: "a signal interrupted the call; retry the call unless it was `close`, and use `poll` to wait for an interrupted `connect`"},
 		{Native: 4, Context: 1, Verdict: 0x22810, Name: "EINTR", Message: "a signal interrupted `connect`, which continues in the background; poll for writability, then read `SO_ERROR`"},
@@ -53,7 +53,7 @@ var errnoTable = &table.Domain{
 		{Native: 16, Context: 0, Verdict: 0x75210, Name: "EBUSY", Message: "the device, mount or file is in use; retry when it is free"},
 		{Native: 16, Context: 2, Verdict: 0x57a822, Name: "EBUSY", Message: "`close` failed with EBUSY and released the descriptor, but earlier writes may have been lost; do not close it again, and verify the written data"},
 		{Native: 16, Context: 3, Verdict: 0x7a822, Name: "EBUSY", Message: "`fsync` failed with EBUSY, and earlier writes may be lost even if a retry succeeds; rewrite the data from its original source"},
-		{Native: 17, Context: 0, Verdict: 0x87660c, Name: "EEXIST", Message: "the file already exists; use the existing file or choose another name"},
+		{Native: 17, Context: 0, Verdict: 0x107660c, Name: "EEXIST", Message: "the file already exists; use the existing file or choose another name"},
 		{Native: 18, Context: 0, Verdict: 0x79607, Name: "EXDEV", Message: "a rename or link cannot cross file systems; copy the file, then remove the original"},
 		{Native: 19, Context: 0, Verdict: 0x7660b, Name: "ENODEV", Message: "the device does not exist or does not support this operation; check that you specified the right device"},
 		{Native: 20, Context: 0, Verdict: 0x79602, Name: "ENOTDIR", Message: "a path component is not a directory; check the path"},

@@ -60,9 +60,9 @@ func answer(question string, n []int64, text string) string {
 		return fmt.Sprint(uint32(v))
 	case "row":
 		v, _ := lookup(Domain(n[0]), int32(n[1]), uint16(n[2]))
-		s := Status{v, Domain(n[0]), int32(n[1]), uint16(n[2])}
+		s := newStatus(v, Domain(n[0]), int32(n[1]), uint16(n[2]))
 		return fmt.Sprint(s, s.Kind(), s.Advice(), s.Effect(), s.Severity(), s.Origin(), s.Lost(),
-			" ", s.Message())
+			" ", s.Message(), " ", uint8(s.Domain))
 	case "facts":
 		return fmt.Sprint(uint32(Verdict(n[0]).given(Facts(n[1]))))
 	case "message":

@@ -321,7 +321,7 @@ func (x Lost) String() string {
 // Lost returns which resource must be replaced before the next attempt.
 func (v Verdict) Lost() Lost { return Lost(v & lostMask >> lostShift) }
 
-const lostMask, lostShift = 0x700000, 20
+const lostMask, lostShift = 0xf00000, 20
 
 // Doubt is a set of reasons why a failed write may have been applied. [Facts] rule reasons out.
 type Doubt uint8
@@ -375,7 +375,7 @@ func (x Doubt) String() string {
 	return "unknown"
 }
 
-const doubtMask, doubtShift = 0x7800000, 23
+const doubtMask, doubtShift = 0xf000000, 24
 
 // Facts say what is known about a call, and combine with |. They change only the effect and the
 // doubt. A false fact can make a retry duplicate a write.
@@ -388,7 +388,7 @@ const doubtMask, doubtShift = 0x7800000, 23
 //   - SeveralSteps: the request's steps are not rolled back together. Adds DoubtEarlierStep.
 //   - NotSent: the call failed before it sent anything.
 //   - Read: the request writes nothing, so it is never in doubt.
-type Facts uint8
+type Facts uint16
 
 const (
 	SentOnce     Facts = 1
@@ -428,7 +428,7 @@ const (
 )
 
 // A Domain is a space of error numbers.
-type Domain uint16
+type Domain uint8
 
 const (
 	DomainErrno      Domain = 17

@@ -6,7 +6,7 @@ use crate::domain::Domain;
 ///
 /// Every code in derrno's tables has a constant in [`codes`](crate::codes). Use a code to test for
 /// one particular error. To decide what to do about any error, use the verdict of its
-/// [`Status`](crate::Status). Import [`ToCode`](crate::ToCode) to call `verdict()` on a code.
+/// [`Status`](crate::Status).
 ///
 /// If a system identifies errors only by name, derrno assigns each name a stable number starting at
 /// 1, and uses 0 for an unknown name. A code can hold any number, even one that is not in the
@@ -21,9 +21,32 @@ use crate::domain::Domain;
 ///     zookeeper::NODEEXISTS => println!("someone else was faster"),
 ///     other => println!("{other}"),
 /// }
-/// assert_eq!(status, zookeeper::NONODE);
+/// assert!(status.is(zookeeper::NONODE));
 /// assert_eq!(zookeeper::NONODE.native(), -101);
 /// assert_eq!("zookeeper:NONODE".parse(), Ok(zookeeper::NONODE));
+/// ```
+///
+/// A code lacks the context and the facts of the call, which can put a write in doubt. It therefore
+/// has no verdict:
+///
+/// ```compile_fail,E0599
+/// use derrno::ToStatus;
+/// derrno::no_response().code().verdict();
+/// ```
+///
+/// It cannot enter the retry loop:
+///
+/// ```compile_fail,E0277
+/// use derrno::{Operation, no_response, retry};
+/// retry(std::time::Duration::ZERO, Operation::WRITE, || Err::<(), _>(no_response().code()));
+/// ```
+///
+/// And only [`Status::from_code`](crate::Status::from_code) turns it into a status, never `?`:
+///
+/// ```compile_fail,E0277
+/// fn send() -> Result<(), derrno::Status> {
+///     Err(derrno::no_response().code())?
+/// }
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Code {

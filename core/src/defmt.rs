@@ -6,9 +6,7 @@ use defmt::{Format, Formatter, Str, export, write};
 use crate::code::Code;
 use crate::domain::Domain;
 use crate::doubt::{Doubt, Facts};
-use crate::generated::defmt::{
-    CUSTOM_DOMAINS, DOMAINS, FIRST_ROWS, OTHER_DOMAIN, WITH_CONTEXT, WITH_FACT, WITH_ROW, variants,
-};
+use crate::generated::defmt::{FIRST_ROWS, WITH_CONTEXT, WITH_FACT, WITH_ROW, variants};
 use crate::kind::Kind;
 use crate::log::Record;
 use crate::status::Status;
@@ -27,9 +25,9 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 macro_rules! log_by_severity {
     ($verdict:expr, $($format:tt)+) => {
         match $crate::Verdict::severity($verdict) {
-            $crate::Severity::Fatal | $crate::Severity::Error => ::defmt::error!($($format)+),
-            $crate::Severity::Warning => ::defmt::warn!($($format)+),
-            $crate::Severity::Info => ::defmt::info!($($format)+),
+            $crate::Severity::FATAL | $crate::Severity::ERROR => ::defmt::error!($($format)+),
+            $crate::Severity::WARNING => ::defmt::warn!($($format)+),
+            $crate::Severity::INFO => ::defmt::info!($($format)+),
         }
     };
 }
@@ -87,7 +85,7 @@ flags! { Facts Doubt }
 
 impl Format for Code {
     fn format(&self, f: Formatter<'_>) {
-        write!(f, "{}", Status::from(*self));
+        write!(f, "{}", Status::from_code(*self));
     }
 }
 
@@ -95,7 +93,8 @@ impl Format for Domain {
     fn format(&self, f: Formatter<'_>) {
         match self.interned() {
             Some(name) => write!(f, "{}", name),
-            None => write!(f, "{=u16:#06x}", self.number()),
+            None if *self == Domain::NONE => write!(f, "unknown"),
+            None => write!(f, "{=u8:#06x}", self.number()),
         }
     }
 }
@@ -140,17 +139,9 @@ fn row_variant(code: Status) -> Option<u16> {
 /// Writes the domain and the native code.
 #[inline(never)]
 fn write_numbers(code: Status) {
-    let number = code.domain().number();
-    let variant = match number.wrapping_sub(Domain::FIRST_CUSTOM.number()) {
-        _ if number < DOMAINS => number,
-        custom @ ..CUSTOM_DOMAINS => DOMAINS + custom,
-        _ => {
-            export::u16(&OTHER_DOMAIN);
-            number
-        }
-    };
-    let ([low, high], [a, b, c, d]) = (variant.to_le_bytes(), code.native().to_le_bytes());
-    export::write(&[low, high, a, b, c, d]);
+    // The first variants are the domains, by number.
+    let [a, b, c, d] = code.native().to_le_bytes();
+    export::write(&[code.table_domain().number(), 0, a, b, c, d]);
 }
 
 #[inline(never)]
@@ -165,7 +156,7 @@ fn write_with_details(status: Status) {
     if row.is_some() {
         nest(WITH_ROW);
     }
-    for bit in (0..8).rev() {
+    for bit in (0..Facts::ALL.len() as u16).rev() {
         if facts.bits() >> bit & 1 != 0 {
             nest(WITH_FACT + bit);
         }

@@ -1,13 +1,13 @@
 //! Domain numbers, names and systems. This module does not depend on the tables.
 
 /// A set of error codes that share a numbering scheme. A domain either belongs to one built-in
-/// system or is a custom domain. Custom domain numbers start at 0x8000.
+/// system or is a custom domain. Custom domains have the numbers from 0x80 to 0xff.
 ///
 /// This is not an `enum`, because a record from another device may have a domain that is unknown to
 /// this build.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(transparent)]
-pub struct Domain(u16);
+pub struct Domain(u8);
 
 #[rustfmt::skip]
 #[path = "generated/domains.rs"]
@@ -126,21 +126,22 @@ const _: () = {
 };
 
 impl Domain {
-    /// The domain of a number that cannot be interpreted. All its codes are unlisted.
+    /// The domain of a number that cannot be interpreted. All its codes are unlisted, and it is
+    /// printed as `unknown`.
     pub const NONE: Domain = Domain(0);
 
     /// The first domain number that is reserved for custom codes.
-    pub const FIRST_CUSTOM: Domain = Domain(0x8000);
+    pub const FIRST_CUSTOM: Domain = Domain(0x80);
 
     /// Returns the domain with this number, even if it is unknown to this build.
     #[must_use]
-    pub const fn new(number: u16) -> Domain {
+    pub const fn new(number: u8) -> Domain {
         Domain(number)
     }
 
     /// Returns the number, which is part of the wire format and never changes.
     #[must_use]
-    pub const fn number(self) -> u16 {
+    pub const fn number(self) -> u8 {
         self.0
     }
 }

@@ -2,7 +2,7 @@
 
 /// Defines a set of flags with the usual operations.
 macro_rules! flags {
-    ($type:ident { $($(#[$doc:meta])* $bit:literal $flag:ident $name:literal)* }) => {
+    ($type:ident: $bits:ty { $($(#[$doc:meta])* $bit:literal $flag:ident $name:literal)* }) => {
         impl $type {
             $($(#[$doc])* pub const $flag: $type = $type($bit);)*
 
@@ -23,14 +23,21 @@ macro_rules! flags {
 
             #[doc(hidden)]
             #[must_use]
-            pub const fn bits(self) -> u8 {
+            pub const fn bits(self) -> $bits {
                 self.0
             }
 
             #[doc(hidden)]
             #[must_use]
-            pub const fn from_bits(bits: u8) -> $type {
-                $type(bits & (0 $(| $bit)*))
+            pub const fn from_bits(bits: $bits) -> $type {
+                $type(bits)
+            }
+
+            /// Returns whether a flag from a later release is set.
+            #[doc(hidden)]
+            #[must_use]
+            pub const fn has_unknown(self) -> bool {
+                self.0 & !(0 $(| $bit)*) != 0
             }
 
             /// Returns the names of the flags that are set.
@@ -85,7 +92,7 @@ macro_rules! flags {
 }
 
 /// What is known about a call, beyond its error code. Combine facts with `|`, and add them to a
-/// status using [`Status::with`](crate::Status::with).
+/// status using [`Status::with_facts`](crate::Status::with_facts).
 ///
 /// Many errors are plain rejections that leave a write in doubt only because of one known path,
 /// which [`Verdict::doubt`](crate::Verdict::doubt) names. A fact rules such a path out. Adapters
@@ -97,18 +104,19 @@ macro_rules! flags {
 /// use derrno::{Doubt, Effect, Facts};
 ///
 /// let status = jetstream::from_error(10071, 400, "wrong last sequence: 3");
-/// assert_eq!(status.verdict().effect(), Effect::MaybeApplied);
+/// assert_eq!(status.verdict().effect(), Effect::MAYBE_APPLIED);
 /// assert_eq!(status.verdict().doubt(), Doubt::OTHER_REPLICA);
 ///
 /// const ONE_SERVER: Facts = Facts::UNREPLICATED.union(Facts::SENT_ONCE);
-/// assert_eq!(status.with(ONE_SERVER).verdict().effect(), Effect::NotApplied);
+/// assert_eq!(status.with_facts(ONE_SERVER).verdict().effect(), Effect::NOT_APPLIED);
 /// ```
 ///
 /// [`RESENT`](Facts::RESENT) and [`SEVERAL_STEPS`](Facts::SEVERAL_STEPS) work in the other
 /// direction: they put every failure in doubt, and they override all facts except
-/// [`READ`](Facts::READ).
+/// [`READ`](Facts::READ). So does a fact that is unknown to this build, such as one in a log record
+/// from a newer device.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Facts(u8);
+pub struct Facts(u16);
 
 // Each of the first four facts has the bit of the reason that it clears, and the next two have the
 // bit of the reason that they add, shifted by `ADDED_SHIFT`.
@@ -116,7 +124,7 @@ const KNOWN_REASONS: u8 = 0b1111;
 const ADDED_REASONS: u8 = 0b11;
 const ADDED_SHIFT: u8 = 4;
 
-flags! { Facts {
+flags! { Facts: u16 {
     /// No client library, retransmission, proxy or redirect sent the request more than once, and no
     /// proxy responded in the server's place. Clears [`Doubt::EARLIER_COPY`].
     1 SENT_ONCE "sent_once"
@@ -159,7 +167,7 @@ impl Facts {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Doubt(u8);
 
-flags! { Doubt {
+flags! { Doubt: u8 {
     /// A client or proxy may have sent the request twice, and the first copy was applied.
     1 EARLIER_COPY "earlier_copy"
     /// The request may have had several steps, and an earlier one was applied.
@@ -216,13 +224,16 @@ impl Doubt {
 
     /// Returns the reasons that remain, or are added, once these facts are known.
     pub(crate) const fn given(self, facts: Facts) -> Doubt {
-        let remaining = if facts.contains(Facts::NOT_SENT) {
+        let bits = facts.0 as u8;
+        let remaining = if facts.has_unknown() {
+            Doubt::UNKNOWN.0
+        } else if facts.contains(Facts::NOT_SENT) {
             0
         } else {
-            self.0 & !(facts.0 & KNOWN_REASONS)
+            self.0 & !(bits & KNOWN_REASONS)
         };
         // Adding reasons last lets the cautious fact win if two facts contradict each other.
-        let added = facts.0 >> ADDED_SHIFT & ADDED_REASONS;
+        let added = bits >> ADDED_SHIFT & ADDED_REASONS;
         if facts.contains(Facts::READ) {
             Doubt::NONE
         } else {
@@ -271,7 +282,7 @@ mod tests {
             (Doubt::UNKNOWN, None, None),
         ];
         for doubt in (0..32).map(Doubt) {
-            for facts in (0..=u8::MAX).map(Facts) {
+            for facts in (0..=0xff).map(Facts) {
                 let has = |fact: Option<Facts>| fact.is_some_and(|fact| facts.contains(fact));
                 for (reason, cleared_by, added_by) in rules {
                     let cleared = has(cleared_by) || facts.contains(Facts::NOT_SENT);
@@ -283,6 +294,14 @@ mod tests {
                     );
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_fact_from_a_later_release_puts_every_write_in_doubt() {
+        for facts in (0x100..=u16::MAX).map(Facts) {
+            let is_read = facts.contains(Facts::READ);
+            assert_eq!(Doubt::NONE.given(facts).contains(Doubt::UNKNOWN), !is_read);
         }
     }
 

@@ -1,12 +1,12 @@
-//! Logs an error that is wrapped in another. `#[derive(ToCode)]` generates the calls.
+//! Logs an error that is wrapped in another. `#[derive(ToStatus)]` generates the calls.
 
-use crate::ToCode;
+use crate::ToStatus;
 use crate::args::Args;
 
 /// An error that is a field of another error.
 #[diagnostic::on_unimplemented(
     message = "a field of type `{Self}` cannot be logged",
-    label = "use a primitive integer or an error that implements `ToCode`, or add `#[derrno(skip)]`"
+    label = "use a primitive integer or an error that implements `ToStatus`, or add `#[derrno(skip)]`"
 )]
 pub trait Wrapped {
     /// The most words that [`append`](Self::append) adds.
@@ -17,20 +17,18 @@ pub trait Wrapped {
 }
 
 #[diagnostic::do_not_recommend]
-impl<T: ToCode> Wrapped for T {
+impl<T: ToStatus> Wrapped for T {
     const WORDS: usize = 2 + T::FIELD_WORDS;
 
     #[inline(always)]
     fn append(&self, args: Args) -> Args {
         let status = self.status();
-        let place = u32::from(status.domain().number()) | u32::from(status.details()) << 16;
-        self.append_fields(args.with(place).with(status.native()))
+        self.append_fields(args.with(status.place()).with(status.native()))
     }
 }
 
 /// Returns the status of a wrapped error, given the first two words that were logged for it.
 #[must_use]
 pub const fn wrapped_status(place: u32, native: u32) -> crate::Status {
-    let domain = crate::Domain::new(place as u16);
-    crate::Status::from_parts(domain, (place >> 16) as u16, native as i32)
+    crate::Status::from_place(place, native as i32)
 }

@@ -36,7 +36,7 @@ pub const fn http_fallback(status: u16) -> Verdict {
 /// always to stop, because recommending a retry or a fix could be wrong.
 const fn guess(kind: Kind) -> Verdict {
     Verdict::from_kind(kind)
-        .with_effect(Effect::MaybeApplied)
+        .with_effect(Effect::MAYBE_APPLIED)
         .with_advice(Advice::STOP)
         .into_unlisted()
 }

@@ -11,23 +11,24 @@ use crate::vocabulary::{Advice, Effect, Lost, Severity};
 /// never stored or transmitted, so this is a closed `enum`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(u8)]
+#[allow(clippy::upper_case_acronyms)] // spelled like the kinds
 pub enum Family {
     /// The operation succeeded, or the error is unknown.
-    None = 0,
+    NONE = 0,
     /// The request is invalid or unsupported.
-    Request = 1,
+    REQUEST = 1,
     /// Authentication, authorization or TLS failed.
-    Access = 2,
+    ACCESS = 2,
     /// The request conflicts with the current state.
-    State = 3,
+    STATE = 3,
     /// The cluster has a leadership or quorum problem.
-    Cluster = 4,
+    CLUSTER = 4,
     /// The server could not be reached, or the request was interrupted.
-    Link = 5,
+    LINK = 5,
     /// A rate limit or quota was exceeded, or a resource is exhausted.
-    Capacity = 6,
+    CAPACITY = 6,
     /// Storage, data or software is faulty.
-    Fault = 7,
+    FAULT = 7,
 }
 
 impl Family {
@@ -35,14 +36,14 @@ impl Family {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Family::None => "none",
-            Family::Request => "request",
-            Family::Access => "access",
-            Family::State => "state",
-            Family::Cluster => "cluster",
-            Family::Link => "link",
-            Family::Capacity => "capacity",
-            Family::Fault => "fault",
+            Family::NONE => "none",
+            Family::REQUEST => "request",
+            Family::ACCESS => "access",
+            Family::STATE => "state",
+            Family::CLUSTER => "cluster",
+            Family::LINK => "link",
+            Family::CAPACITY => "capacity",
+            Family::FAULT => "fault",
         }
     }
 }
@@ -132,16 +133,16 @@ kinds! {
     /// The operation succeeded. This includes notices, and results such as "row", "done" and
     /// "nothing to do".
     0 OK "ok" {
-        family: None, health: Healthy,
-        advice: NONE, effect: None, severity: Info, lost: NOTHING,
+        family: NONE, health: Healthy,
+        advice: NONE, effect: NONE, severity: INFO, lost: NOTHING,
         grpc: OK, http: 200, errno: OK,
     }
     /// The code is a generic failure, or is not in the table.
     ///
     /// If a peer reports an internal bug, the kind is [`INTERNAL`](Kind::INTERNAL).
     1 UNKNOWN "unknown" {
-        family: None, health: NoSignal,
-        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        family: NONE, health: NoSignal,
+        advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNKNOWN, http: 500, errno: EIO,
     }
     /// The request or configuration is invalid, regardless of the system's state.
@@ -150,40 +151,40 @@ kinds! {
     /// [`FAILED_PRECONDITION`](Kind::FAILED_PRECONDITION). If the peer's response cannot be parsed,
     /// it is [`PROTOCOL`](Kind::PROTOCOL).
     2 INVALID_ARGUMENT "invalid_argument" {
-        family: Request, health: Healthy,
-        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: REQUEST, health: Healthy,
+        advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INVALID_ARGUMENT, http: 400, errno: EINVAL,
     }
     /// An offset or index is outside the range that currently exists.
     3 OUT_OF_RANGE "out_of_range" {
-        family: Request, health: Healthy,
-        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: REQUEST, health: Healthy,
+        advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: OUT_OF_RANGE, http: 416, errno: ERANGE,
     }
     /// A single item exceeds a size or length limit.
     ///
     /// For a limit on a count or a total, the kind is [`QUOTA_EXCEEDED`](Kind::QUOTA_EXCEEDED).
     4 TOO_LARGE "too_large" {
-        family: Request, health: Healthy,
-        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: REQUEST, health: Healthy,
+        advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INVALID_ARGUMENT, http: 413, errno: EMSGSIZE,
     }
     /// The application violated the API's contract. This is a bug in the caller, not bad data.
     5 MISUSE "misuse" {
-        family: Request, health: NoSignal,
-        advice: STOP, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: REQUEST, health: NoSignal,
+        advice: STOP, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 500, errno: EPERM,
     }
     /// The write violates a constraint, such as a unique key, a check or a foreign key.
     6 CONSTRAINT "constraint" {
-        family: Request, health: Healthy, may_be_own_write: true,
-        advice: FIX_REQUEST, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: REQUEST, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 422, errno: EDOM,
     }
     /// The feature is not implemented, is disabled, or requires a different version.
     7 UNSUPPORTED "unsupported" {
-        family: Request, health: Healthy,
-        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: REQUEST, health: Healthy,
+        advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNIMPLEMENTED, http: 501, errno: ENOTSUP,
     }
     /// The credentials are missing or invalid, or could not be obtained.
@@ -191,32 +192,32 @@ kinds! {
     /// If the caller is authenticated but not authorized, the kind is
     /// [`PERMISSION_DENIED`](Kind::PERMISSION_DENIED).
     8 UNAUTHENTICATED "unauthenticated" {
-        family: Access, health: Healthy,
-        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: ACCESS, health: Healthy,
+        advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAUTHENTICATED, http: 401, errno: EACCES,
     }
     /// The caller is authenticated, but is not allowed to perform the operation.
     9 PERMISSION_DENIED "permission_denied" {
-        family: Access, health: Healthy,
-        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: ACCESS, health: Healthy,
+        advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: PERMISSION_DENIED, http: 403, errno: EPERM,
     }
     /// A secure connection is required, is not available, or could not be established.
     10 TLS "tls" {
-        family: Access, health: NoSignal,
-        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: ACCESS, health: NoSignal,
+        advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAVAILABLE, http: 502, errno: ECONNABORTED,
     }
     /// The requested object does not exist or was deleted.
     11 NOT_FOUND "not_found" {
-        family: State, health: Healthy, may_be_own_write: true,
-        advice: FIX_REQUEST, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: STATE, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: NOT_FOUND, http: 404, errno: ENOENT,
     }
     /// The object being created or registered already exists.
     12 ALREADY_EXISTS "already_exists" {
-        family: State, health: Healthy, may_be_own_write: true,
-        advice: FIX_REQUEST, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: STATE, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: ALREADY_EXISTS, http: 409, errno: EEXIST,
     }
     /// The request is valid, but the system is not in the required state. The state must be changed
@@ -224,70 +225,70 @@ kinds! {
     ///
     /// If the condition will clear on its own, the kind is [`BUSY`](Kind::BUSY).
     13 FAILED_PRECONDITION "failed_precondition" {
-        family: State, health: Healthy, may_be_own_write: true,
-        advice: FIX_REQUEST, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: STATE, health: Healthy, may_be_own_write: true,
+        advice: FIX_REQUEST, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 400, errno: ENOTEMPTY,
     }
     /// The target of a write is read-only.
     14 READ_ONLY "read_only" {
-        family: State, health: Healthy,
-        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: STATE, health: Healthy,
+        advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 405, errno: EROFS,
     }
     /// A concurrent change caused a compare-and-set, snapshot or serialization conflict.
     15 CONFLICT "conflict" {
-        family: State, health: Healthy, may_be_own_write: true,
-        advice: REDO, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: STATE, health: Healthy, may_be_own_write: true,
+        advice: REDO, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: ABORTED, http: 409, errno: ESTALE,
     }
     /// A lock or another running operation is blocking the request. The same request can succeed
     /// later.
     16 BUSY "busy" {
-        family: State, health: Healthy,
-        advice: BACKOFF, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: STATE, health: Healthy,
+        advice: BACKOFF, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 423, errno: EBUSY,
     }
     /// The operation was rolled back or skipped, because another part of the request failed or the
     /// application aborted it.
     17 ABORTED "aborted" {
-        family: State, health: Healthy, may_be_own_write: true,
-        advice: REDO, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: STATE, health: Healthy, may_be_own_write: true,
+        advice: REDO, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: ABORTED, http: 409, errno: ECANCELED,
     }
     /// A newer epoch or owner has superseded the caller, which must stop.
     18 FENCED "fenced" {
-        family: State, health: Healthy, may_be_own_write: true,
-        advice: STOP, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: STATE, health: Healthy, may_be_own_write: true,
+        advice: STOP, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: FAILED_PRECONDITION, http: 409, errno: EOWNERDEAD,
     }
     /// Numbered requests or messages are missing, reordered or duplicated.
     19 OUT_OF_SEQUENCE "out_of_sequence" {
-        family: State, health: Healthy, may_be_own_write: true,
-        advice: RECONNECT, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: STATE, health: Healthy, may_be_own_write: true,
+        advice: RECONNECT, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: ABORTED, http: 409, errno: EILSEQ,
     }
     /// The server no longer recognizes the session, cursor, writer or batch.
     20 SESSION_EXPIRED "session_expired" {
-        family: State, health: Healthy,
-        advice: RECONNECT, effect: NotApplied, severity: Error, lost: SESSION,
+        family: STATE, health: Healthy,
+        advice: RECONNECT, effect: NOT_APPLIED, severity: ERROR, lost: SESSION,
         grpc: FAILED_PRECONDITION, http: 410, errno: EIDRM,
     }
     /// The caller's cached schema or routing information is out of date.
     21 STALE_METADATA "stale_metadata" {
-        family: State, health: Healthy,
-        advice: REFRESH, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: STATE, health: Healthy,
+        advice: REFRESH, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 421, errno: ESTALE,
     }
     /// The node is running, but is not the leader.
     22 NOT_LEADER "not_leader" {
-        family: Cluster, health: Healthy,
-        advice: REFRESH, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: CLUSTER, health: Healthy,
+        advice: REFRESH, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 421, errno: EAGAIN,
     }
     /// The cluster currently has no leader.
     23 NO_LEADER "no_leader" {
-        family: Cluster, health: NoLeader,
-        advice: REFRESH, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: CLUSTER, health: NoLeader,
+        advice: REFRESH, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: EAGAIN,
     }
     /// The leader stepped down while it was processing the request.
@@ -295,87 +296,87 @@ kinds! {
     /// The next leader may still apply the request. If the node rejected the request without
     /// processing it, the kind is [`NOT_LEADER`](Kind::NOT_LEADER).
     24 LEADERSHIP_LOST "leadership_lost" {
-        family: Cluster, health: NoLeader,
-        advice: REFRESH, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        family: CLUSTER, health: NoLeader,
+        advice: REFRESH, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: EOWNERDEAD,
     }
     /// Too few replicas or peers are available or in sync.
     25 NO_QUORUM "no_quorum" {
-        family: Cluster, health: NoLeader,
-        advice: BACKOFF, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: CLUSTER, health: NoLeader,
+        advice: BACKOFF, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: EAGAIN,
     }
     /// No server is reachable, or the server is starting, draining, offline or shutting down.
     26 UNAVAILABLE "unavailable" {
-        family: Link, health: Unreachable,
-        advice: BACKOFF, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: LINK, health: Unreachable,
+        advice: BACKOFF, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: UNAVAILABLE, http: 503, errno: ECONNREFUSED,
     }
     /// An established connection was lost.
     27 CONNECTION_LOST "connection_lost" {
-        family: Link, health: Unreachable,
-        advice: RECONNECT, effect: MaybeApplied, severity: Warning, lost: LINK,
+        family: LINK, health: Unreachable,
+        advice: RECONNECT, effect: MAYBE_APPLIED, severity: WARNING, lost: LINK,
         grpc: UNAVAILABLE, http: 502, errno: ECONNRESET,
     }
     /// The local handle is closed, closing or draining.
     28 CLOSED "closed" {
-        family: Link, health: NoSignal,
-        advice: RECONNECT, effect: NotApplied, severity: Warning, lost: HANDLE,
+        family: LINK, health: NoSignal,
+        advice: RECONNECT, effect: NOT_APPLIED, severity: WARNING, lost: HANDLE,
         grpc: FAILED_PRECONDITION, http: 503, errno: ENOTCONN,
     }
     /// No response arrived in time.
     29 TIMEOUT "timeout" {
-        family: Link, health: TimedOut,
-        advice: BACKOFF, effect: MaybeApplied, severity: Warning, lost: NOTHING,
+        family: LINK, health: TimedOut,
+        advice: BACKOFF, effect: MAYBE_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: DEADLINE_EXCEEDED, http: 504, errno: ETIMEDOUT,
     }
     /// The operation was cancelled.
     30 CANCELLED "cancelled" {
-        family: Link, health: NoSignal,
-        advice: STOP, effect: MaybeApplied, severity: Info, lost: NOTHING,
+        family: LINK, health: NoSignal,
+        advice: STOP, effect: MAYBE_APPLIED, severity: INFO, lost: NOTHING,
         grpc: CANCELLED, http: 499, errno: ECANCELED,
     }
     /// The request rate or the amount of work in flight is too high. The condition is temporary.
     31 THROTTLED "throttled" {
-        family: Capacity, health: Overloaded,
-        advice: BACKOFF, effect: NotApplied, severity: Warning, lost: NOTHING,
+        family: CAPACITY, health: Overloaded,
+        advice: BACKOFF, effect: NOT_APPLIED, severity: WARNING, lost: NOTHING,
         grpc: RESOURCE_EXHAUSTED, http: 429, errno: EAGAIN,
     }
     /// A configured limit on a count or a size was reached. The condition persists until someone
     /// intervenes.
     32 QUOTA_EXCEEDED "quota_exceeded" {
-        family: Capacity, health: Healthy,
-        advice: FIX_CONFIG, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: CAPACITY, health: Healthy,
+        advice: FIX_CONFIG, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: RESOURCE_EXHAUSTED, http: 429, errno: EDQUOT,
     }
     /// A resource such as memory, disk space or file descriptors is exhausted.
     33 EXHAUSTED "exhausted" {
-        family: Capacity, health: Overloaded,
-        advice: BACKOFF, effect: NotApplied, severity: Error, lost: NOTHING,
+        family: CAPACITY, health: Overloaded,
+        advice: BACKOFF, effect: NOT_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: RESOURCE_EXHAUSTED, http: 507, errno: ENOSPC,
     }
     /// A storage or file operation failed.
     34 IO "io" {
-        family: Fault, health: Unreachable,
-        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        family: FAULT, health: Unreachable,
+        advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INTERNAL, http: 500, errno: EIO,
     }
     /// Stored or received data failed an integrity check.
     35 CORRUPT "corrupt" {
-        family: Fault, health: NoSignal,
-        advice: STOP, effect: NotApplied, severity: Fatal, lost: NOTHING,
+        family: FAULT, health: NoSignal,
+        advice: STOP, effect: NOT_APPLIED, severity: FATAL, lost: NOTHING,
         grpc: DATA_LOSS, http: 500, errno: EBADMSG,
     }
     /// The peer's framing or encoding is invalid.
     36 PROTOCOL "protocol" {
-        family: Fault, health: Unreachable,
-        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        family: FAULT, health: Unreachable,
+        advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INTERNAL, http: 502, errno: EPROTO,
     }
     /// The peer or a library encountered an internal error, comparable to HTTP status 500.
     37 INTERNAL "internal" {
-        family: Fault, health: Unreachable,
-        advice: STOP, effect: MaybeApplied, severity: Error, lost: NOTHING,
+        family: FAULT, health: Unreachable,
+        advice: STOP, effect: MAYBE_APPLIED, severity: ERROR, lost: NOTHING,
         grpc: INTERNAL, http: 500, errno: ENOTRECOVERABLE,
     }
 }
@@ -495,7 +496,7 @@ impl Kind {
 /// The defaults are stored separately from `ROWS`, so that building a verdict at run time does not
 /// link all of `ROWS`.
 const DEFAULTS: &[(Advice, Effect, Severity, Lost)] = &{
-    let mut defaults = [(Advice::NONE, Effect::None, Severity::Info, Lost::NOTHING); ROWS.len()];
+    let mut defaults = [(Advice::NONE, Effect::NONE, Severity::INFO, Lost::NOTHING); ROWS.len()];
     let mut i = 0;
     while i < ROWS.len() {
         defaults[i] = (

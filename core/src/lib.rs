@@ -16,19 +16,19 @@
 //!
 //! # let (rc, state) = (-4, 3);
 //! let status = zookeeper::from_client(rc, state); // the results of a call and of `zoo_state`
-//! assert_eq!(status, zookeeper::CONNECTIONLOSS);
+//! assert!(status.is(zookeeper::CONNECTIONLOSS));
 //!
 //! let verdict = status.verdict();
 //! assert_eq!(verdict.advice(), Advice::RECONNECT);
 //! assert_eq!(verdict.lost(), Lost::LINK); // the session is still alive, so keep the handle
-//! assert_eq!(verdict.effect(), Effect::MaybeApplied);
+//! assert_eq!(verdict.effect(), Effect::MAYBE_APPLIED);
 //! assert!(!verdict.may_retry(Operation::WRITE)); // a retry could apply the write twice
 //!
 //! // A read has nothing to apply twice.
 //! assert!(verdict.may_retry(Operation::READ));
 //! ```
 //!
-//! To handle one error specially, match [`Status::code`] against the module's constants. To handle
+//! To handle one error specially, use [`Status::is`] or match on [`Status::code`]. To handle
 //! a category, such as any constraint violation, test the verdict's [`Kind`]. To have derrno retry
 //! for you, return [`Status::into_result`] to the [retry loop](mod@retry).
 //!
@@ -43,7 +43,7 @@
 //! | an error from async-nats, sqlx, reqwest or another Rust client | the `derrno-clients` crate |
 //! | a number from a system that has no adapter | [`Status::new`], and [`Status::with_text`] if there is a message |
 //! | bytes received from a server | [`wire`] |
-//! | an error enum of your own | `#[derive(ToCode)]` (feature `derive`) |
+//! | an error enum of your own | `#[derive(ToStatus)]` (feature `derive`) |
 //!
 //! Every lookup accepts any input: an unknown code keeps its number and is given its domain's
 //! fallback verdict, marked as [unlisted](Verdict::is_unlisted). It is never a success, and never
@@ -69,7 +69,7 @@
 //! formats statuses and verdicts for defmt. `embedded-hal-async` adds the async retry loop without
 //! `std`.
 //!
-//! For custom codes, `derive` provides `#[derive(ToCode)]`, and `custom` lets a host program
+//! For custom codes, `derive` provides `#[derive(ToStatus)]`, and `custom` lets a host program
 //! register a custom table, so that [`Status`] can look up its names and verdicts.
 //!
 //! `serde` serializes statuses and verdicts. The [`codes::embedded`] module lists the features
@@ -113,16 +113,16 @@ pub use convert::as_numbers;
 /// codes.
 ///
 /// ```
-/// use derrno::{Advice, Code, ToCode};
+/// use derrno::{Advice, Code, ToStatus};
 ///
-/// #[derive(ToCode)]
-/// #[derrno(domain = 0x8001, name = "pump")]
+/// #[derive(ToStatus)]
+/// #[derrno(domain = 0x81, name = "pump")]
 /// enum PumpError {
 ///     /// The pump is running dry; open the inlet.
 ///     #[derrno(kind = FAILED_PRECONDITION)]
 ///     DryRun = 1,
 ///     /// The controller did not respond; read the valve position before retrying.
-///     #[derrno(kind = TIMEOUT, severity = Error)]
+///     #[derrno(kind = TIMEOUT, severity = ERROR)]
 ///     NoResponse = 7,
 /// }
 ///
@@ -134,7 +134,7 @@ pub use convert::as_numbers;
 ///
 /// # Attributes
 ///
-/// The enum needs a `domain` number from 0x8000 to 0xffff that is unique within the program, and a
+/// The enum needs a `domain` number from 0x80 to 0xff that is unique within the program, and a
 /// lower-case `name`. It may also set a default `origin`.
 ///
 /// Each variant needs an explicit discriminant, which is its native code, and a `kind`, which names
@@ -150,8 +150,8 @@ pub use convert::as_numbers;
 /// code, but the logger records them as arguments, and `derrno decode` prints them by name.
 ///
 /// ```
-/// #[derive(derrno::ToCode)]
-/// #[derrno(domain = 0x8001, name = "pump")]
+/// #[derive(derrno::ToStatus)]
+/// #[derrno(domain = 0x81, name = "pump")]
 /// #[repr(u8)]
 /// enum PumpError {
 ///     #[derrno(kind = OUT_OF_RANGE)]
@@ -163,13 +163,13 @@ pub use convert::as_numbers;
 ///
 /// A record has room for four 32-bit arguments. A `bool` or a primitive integer of up to 32 bits
 /// takes one, as do the low 32 bits of a `usize` or an `isize`. A 64-bit integer takes two. An
-/// error that implements `ToCode` takes two, plus those of its own fields. Any other type,
+/// error that implements `ToStatus` takes two, plus those of its own fields. Any other type,
 /// including an alias of an integer type, is a compile error unless the field is marked
 /// `#[derrno(skip)]`:
 ///
 /// ```compile_fail,E0277
-/// # #[derive(derrno::ToCode)]
-/// # #[derrno(domain = 0x8001, name = "pump")]
+/// # #[derive(derrno::ToStatus)]
+/// # #[derrno(domain = 0x81, name = "pump")]
 /// # #[repr(u8)]
 /// # enum PumpError {
 /// #[derrno(kind = OUT_OF_RANGE)]
@@ -180,8 +180,8 @@ pub use convert::as_numbers;
 /// So is a variant whose fields do not fit:
 ///
 /// ```compile_fail,E0080
-/// # #[derive(derrno::ToCode)]
-/// # #[derrno(domain = 0x8001, name = "pump")]
+/// # #[derive(derrno::ToStatus)]
+/// # #[derrno(domain = 0x81, name = "pump")]
 /// # #[repr(u8)]
 /// # enum PumpError {
 /// #[derrno(kind = IO)]
@@ -191,7 +191,7 @@ pub use convert::as_numbers;
 ///
 /// # Generated items
 ///
-/// The macro implements [`ToCode`](trait@ToCode) and `From<PumpError>` for [`Code`] and [`Status`].
+/// The macro implements [`ToStatus`](trait@ToStatus) and `From<PumpError>` for [`Status`].
 /// It adds the constants `DOMAIN` and `CSV`, the methods `name` and `message`, and the function
 /// `table`. A program contains the names and messages only if it uses `CSV` or calls one of these
 /// functions.
@@ -215,8 +215,8 @@ pub use convert::as_numbers;
 /// An invalid declaration is a compile error. For example, an unknown constant is rejected:
 ///
 /// ```compile_fail,E0599
-/// #[derive(derrno::ToCode)]
-/// #[derrno(domain = 0x8001, name = "pump")]
+/// #[derive(derrno::ToStatus)]
+/// #[derrno(domain = 0x81, name = "pump")]
 /// enum PumpError {
 ///     #[derrno(kind = TIMED_OUT)]
 ///     NoResponse = 7,
@@ -226,28 +226,26 @@ pub use convert::as_numbers;
 /// The name of a built-in domain is also rejected:
 ///
 /// ```compile_fail,E0080
-/// #[derive(derrno::ToCode)]
-/// #[derrno(domain = 0x8001, name = "mqtt")]
+/// #[derive(derrno::ToStatus)]
+/// #[derrno(domain = 0x81, name = "mqtt")]
 /// enum MqttError {
 ///     #[derrno(kind = TIMEOUT)]
 ///     NoResponse = 7,
 /// }
 /// ```
 #[cfg(feature = "derive")]
-pub use derrno_derive::ToCode;
+pub use derrno_derive::ToStatus;
 pub use domain::Domain;
 pub use doubt::{Doubt, Facts};
 pub use kind::{Family, Kind};
 #[cfg(feature = "custom")]
 pub use lookup::RegisterError;
-pub use lookup::ToCode;
+pub use lookup::ToStatus;
 pub use parse_error::ParseError;
 pub use retry::Operation;
 #[cfg(feature = "std")]
 pub use retry::retry;
-#[cfg(feature = "errno")]
-pub use status::no_response;
-pub use status::{Context, Status};
+pub use status::{Context, Status, no_response};
 pub use table::{Row, Table};
 pub use verdict::Verdict;
 pub use vocabulary::{Advice, Effect, Lost, Origin, Severity};

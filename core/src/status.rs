@@ -8,33 +8,45 @@ use crate::doubt::Facts;
 ///
 /// An adapter, such as [`zookeeper::from_client`](crate::codes::zookeeper::from_client), creates a
 /// status from whatever the client returned. Add what you know about the call using
-/// [`with`](Status::with), and then ask for the [`verdict`](Status::verdict).
+/// [`with_facts`](Status::with_facts), and then ask for the [`verdict`](Status::verdict).
 ///
 /// Besides its [`Code`], a status holds the [`Context`] that the adapter read from the response,
-/// and [`Facts`] about the call. Comparing a status with a `Code` ignores both. Two statuses are
-/// equal only if all three parts are equal.
+/// and [`Facts`] about the call. The verdict depends on all three, and two statuses are equal only
+/// if all three are. To test for one error, use [`is`](Status::is).
 ///
 /// ```
 /// use derrno::codes::{dqlite, sqlite};
 /// use derrno::{Advice, Status};
 ///
 /// let status = dqlite::from_failure(5, "database is locked");
-/// assert_eq!(status, sqlite::BUSY);
+/// assert!(status.is(sqlite::BUSY));
 /// assert_eq!(status.verdict().advice(), Advice::BACKOFF);
 ///
-/// assert_eq!(Status::from(sqlite::BUSY).to_string(), "sqlite:5 SQLITE_BUSY");
+/// assert_eq!(Status::from_code(sqlite::BUSY).to_string(), "sqlite:5 SQLITE_BUSY");
 /// assert_eq!(status.to_string().parse(), Ok(status));
+/// ```
+///
+/// A status cannot be compared with a code using `==`, which would not be transitive:
+///
+/// ```compile_fail,E0308
+/// use derrno::codes::{dqlite, sqlite};
+/// let _ = dqlite::from_failure(5, "database is locked") == sqlite::BUSY;
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[repr(C)]
 pub struct Status {
     domain: Domain,
-    /// The context in the low byte and the facts in the high byte, as in a log record.
-    details: u16,
+    /// The result of [`context_byte`].
+    context: u8,
+    facts: u16,
     native: i32,
 }
 
 impl Status {
+    /// A success, for a client that has no code for it. It is the `errno` domain's 0, but does not
+    /// need that feature.
+    pub const OK: Status = Status::new(Domain::ERRNO, 0);
+
     /// Creates a status from a native number, which need not be in the domain's table. Prefer the
     /// domain's `from_*` adapter if it has one, because the number alone can be ambiguous.
     #[must_use]
@@ -42,27 +54,37 @@ impl Status {
         Status::from_parts(domain, 0, native)
     }
 
-    /// Returns the code, for comparing with the constants in [`codes`](crate::codes).
+    /// Creates the status of a call about which nothing is known but the code.
+    ///
+    /// Do not use this to rebuild a status from its [`code`](Status::code): the result lacks the
+    /// context and the facts, and its verdict can be less cautious.
+    #[must_use]
+    pub const fn from_code(code: Code) -> Status {
+        Status::new(code.domain(), code.native())
+    }
+
+    /// Returns whether the status has this [`code`](Status::code), whatever its context and facts.
+    #[inline]
+    #[must_use]
+    pub const fn is(self, code: Code) -> bool {
+        self.native == code.native() && self.code().domain().number() == code.domain().number()
+    }
+
+    /// Returns the code, for matching against the constants in [`codes`](crate::codes).
     ///
     /// dqlite reports SQLite's numbers in its FAILURE responses, so those result in
     /// [`sqlite`](crate::codes::sqlite) codes. The code is always the most specific one: a unique
-    /// violation equals `sqlite::CONSTRAINT_UNIQUE` but not `sqlite::CONSTRAINT`, and a missing
-    /// stream equals a `jetstream` code but not `nats::NOT_FOUND`. For such categories, use
+    /// violation is `sqlite::CONSTRAINT_UNIQUE` but not `sqlite::CONSTRAINT`, and a missing
+    /// stream is a `jetstream` code but not `nats::NOT_FOUND`. For such categories, use
     /// [`Verdict::kind`](crate::Verdict::kind).
     #[cfg_attr(target_pointer_width = "64", inline)]
     #[must_use]
     pub const fn code(self) -> Code {
         #[cfg(feature = "dqlite")]
-        if let Some(code) = crate::generated::dqlite::sqlite_code(self) {
+        if let Some(code) = crate::generated::dqlite::shared_code(self) {
             return code;
         }
         Code::new(self.domain, self.native)
-    }
-
-    /// Returns the domain whose table describes the status.
-    #[must_use]
-    pub const fn domain(self) -> Domain {
-        self.domain
     }
 
     /// Returns the number that the system reported.
@@ -73,28 +95,28 @@ impl Status {
 
     /// Returns the status with these facts added to those that it already has.
     #[must_use]
-    pub const fn with(self, facts: Facts) -> Status {
-        let details = self.details | (facts.bits() as u16) << 8;
-        Status { details, ..self }
+    pub const fn with_facts(self, facts: Facts) -> Status {
+        let facts = self.facts | facts.bits();
+        Status { facts, ..self }
     }
 
     /// Returns the facts about the call.
     #[must_use]
     pub const fn facts(self) -> Facts {
-        Facts::from_bits((self.details >> 8) as u8)
+        Facts::from_bits(self.facts)
     }
 
     /// Returns the status in a context that only the caller can know, such as
     /// [`errno::FSYNC`](crate::codes::errno::FSYNC).
     ///
     /// If the context belongs to another domain, the number cannot be interpreted. It is then moved
-    /// to domain 0, in which every number is [unlisted](crate::Verdict::is_unlisted).
+    /// to [`Domain::NONE`], in which every number is [unlisted](crate::Verdict::is_unlisted).
     #[must_use]
-    pub const fn in_context(self, context: Context) -> Status {
+    pub const fn with_context(self, context: Context) -> Status {
         if context.domain.number() == self.domain.number() {
             self.with_context_number(context.number)
         } else {
-            Status::new(Domain::NONE, self.native).with(self.facts())
+            Status::new(Domain::NONE, self.native).with_facts(self.facts())
         }
     }
 
@@ -112,25 +134,54 @@ impl Status {
 #[doc(hidden)]
 impl Status {
     #[must_use]
-    pub const fn from_parts(domain: Domain, details: u16, native: i32) -> Status {
+    pub const fn from_parts(domain: Domain, details: u32, native: i32) -> Status {
         Status {
             domain,
-            details,
+            context: details as u8,
+            facts: (details >> 8) as u16,
             native,
         }
     }
 
-    /// Returns the context's byte in the low eight bits, and the facts in the high eight bits.
+    /// The inverse of [`place`](Status::place).
+    #[inline(always)]
     #[must_use]
-    pub const fn details(self) -> u16 {
-        self.details
+    pub const fn from_place(place: u32, native: i32) -> Status {
+        Status::from_parts(Domain::new(place as u8), place >> 8, native)
+    }
+
+    /// Returns everything but the native number in one word: `domain | details << 8`.
+    #[inline(always)]
+    #[must_use]
+    pub const fn place(self) -> u32 {
+        self.domain.number() as u32 | (self.context as u32) << 8 | (self.facts as u32) << 16
+    }
+
+    /// Returns the context's byte in the low eight bits, and the facts in the next sixteen.
+    #[inline(always)]
+    #[must_use]
+    pub const fn details(self) -> u32 {
+        self.place() >> 8
+    }
+
+    /// Returns the domain whose table describes the status. For dqlite, this is not always the
+    /// domain of its code.
+    #[must_use]
+    pub const fn table_domain(self) -> Domain {
+        self.domain
+    }
+
+    #[deprecated = "use `table_domain`"]
+    #[must_use]
+    pub const fn domain(self) -> Domain {
+        self.domain
     }
 
     /// Replaces the context. A number that no context can have removes it.
     #[must_use]
     pub const fn with_context_number(self, number: u16) -> Status {
-        let details = self.details & 0xff00 | context_byte(number) as u16;
-        Status { details, ..self }
+        let context = context_byte(number);
+        Status { context, ..self }
     }
 
     /// Sets the context to an HTTP status from 400 to 599, and removes it for any other number.
@@ -143,7 +194,7 @@ impl Status {
     /// Returns the number of the context, or 0 if there is none.
     #[must_use]
     pub const fn context_number(self) -> u16 {
-        match self.details & 0xff {
+        match self.context as u16 {
             number @ 0..=LAST_NUMBERED_CONTEXT => number,
             byte => byte + HTTP_STATUS_OFFSET,
         }
@@ -151,8 +202,7 @@ impl Status {
 
     #[must_use]
     pub const fn without_facts(self) -> Status {
-        let details = self.details & 0xff;
-        Status { details, ..self }
+        Status { facts: 0, ..self }
     }
 }
 
@@ -171,32 +221,11 @@ pub const fn context_byte(number: u16) -> u8 {
     }
 }
 
-impl From<Code> for Status {
-    #[inline]
-    fn from(code: Code) -> Status {
-        Status::new(code.domain(), code.native())
-    }
-}
-
-impl PartialEq<Code> for Status {
-    #[inline]
-    fn eq(&self, code: &Code) -> bool {
-        self.code() == *code
-    }
-}
-
-impl PartialEq<Status> for Code {
-    #[inline]
-    fn eq(&self, status: &Status) -> bool {
-        status == self
-    }
-}
-
 /// A circumstance that changes what a native number means, such as the wording of the error message
 /// or the call that failed.
 ///
 /// Adapters set the context. The few that only the caller can know are constants in the domain's
-/// module; see [`Status::in_context`].
+/// module; see [`Status::with_context`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Context {
     domain: Domain,
@@ -222,14 +251,16 @@ impl Context {
 /// ```
 /// use derrno::{Effect, Operation, no_response};
 /// let verdict = no_response().verdict();
-/// assert_eq!(verdict.effect(), Effect::MaybeApplied);
+/// assert_eq!(verdict.effect(), Effect::MAYBE_APPLIED);
 /// assert!(verdict.may_retry(Operation::IDEMPOTENT));
 /// ```
-#[cfg(feature = "errno")]
 #[must_use]
 pub const fn no_response() -> Status {
-    Status::new(Domain::ERRNO, crate::generated::errno::NO_RESPONSE.native())
+    Status::new(Domain::ERRNO, NO_RESPONSE)
 }
+
+/// The number of `errno::NO_RESPONSE`, for builds without that module.
+pub(crate) const NO_RESPONSE: i32 = 1100;
 
 #[cfg(test)]
 mod tests {
@@ -240,20 +271,20 @@ mod tests {
     #[test]
     fn a_context_is_kept_exactly_or_not_at_all() {
         for number in 0..=u16::MAX {
-            let status = STATUS.with(Facts::RESENT).with_context_number(number);
+            let status = STATUS.with_facts(Facts::RESENT).with_context_number(number);
             let fits = matches!(number, 1..=55 | 400..=599);
             assert_eq!(
                 status.context().map(Context::number),
                 fits.then_some(number)
             );
             assert_eq!(status.facts(), Facts::RESENT);
-            assert_eq!(status, STATUS.code());
+            assert!(status.is(STATUS.code()));
         }
     }
 
     #[test]
     fn a_context_of_another_domain_is_not_ignored() {
-        let status = STATUS.in_context(Context::new(Domain::ERRNO, 1));
+        let status = STATUS.with_context(Context::new(Domain::ERRNO, 1));
         assert!(status.verdict().is_unlisted());
         assert_eq!(status.native(), STATUS.native());
     }

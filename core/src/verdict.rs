@@ -13,9 +13,9 @@ use crate::vocabulary::{Advice, Effect, Lost, Origin, Severity};
 /// | 12..13 | [`Effect`] |
 /// | 14..15 | [`Severity`] |
 /// | 16..19 | [`Origin`] |
-/// | 20..22 | [`Lost`] |
-/// | 23..26 | [`Doubt`]; if the write is in doubt and no bit is set, the reason is unknown |
-/// | 27..30 | reserved, 0 |
+/// | 20..23 | [`Lost`] |
+/// | 24..27 | [`Doubt`]; if the write is in doubt and no bit is set, the reason is unknown |
+/// | 28..30 | reserved, 0 |
 /// | 31 | unlisted: the code is not in the table, and the other fields hold the domain's fallback values |
 ///
 /// The layout and the numbers are part of the ABI and the wire format, and never change.
@@ -28,7 +28,7 @@ impl Verdict {
     pub const OK: Verdict = Verdict(0);
 
     const UNLISTED: u32 = 1 << 31;
-    const DOUBT_SHIFT: u32 = 23;
+    const DOUBT_SHIFT: u32 = 24;
     const DOUBT_MASK: u8 = 0b1111;
 
     /// Creates a verdict with the default advice, effect, severity and lost resource for `kind`,
@@ -66,14 +66,14 @@ impl Verdict {
     #[must_use]
     pub const fn with_doubt(self, doubt: Doubt) -> Verdict {
         if doubt.bits() == Doubt::NONE.bits() {
-            return self.with_effect(Effect::NotApplied);
+            return self.with_effect(Effect::NOT_APPLIED);
         }
         let known = if doubt.contains(Doubt::UNKNOWN) {
             0
         } else {
             doubt.bits()
         };
-        self.with_effect(Effect::MaybeApplied).replace(
+        self.with_effect(Effect::MAYBE_APPLIED).replace(
             Verdict::DOUBT_SHIFT,
             Verdict::DOUBT_MASK,
             known,
@@ -86,8 +86,10 @@ impl Verdict {
     #[must_use]
     pub const fn given(self, facts: Facts) -> Verdict {
         match self.effect() {
-            Effect::None | Effect::Applied => self,
-            Effect::NotApplied | Effect::MaybeApplied => self.with_doubt(self.doubt().given(facts)),
+            Effect::NONE | Effect::APPLIED => self,
+            Effect::NOT_APPLIED | Effect::MAYBE_APPLIED => {
+                self.with_doubt(self.doubt().given(facts))
+            }
         }
     }
 
@@ -166,14 +168,23 @@ impl Verdict {
         Effect::from_number((self.0 >> 12) as u8)
     }
 
+    /// Returns whether a failed write may have been applied, that is, whether the effect is
+    /// [`MAYBE_APPLIED`](Effect::MAYBE_APPLIED).
+    ///
+    /// This describes one attempt. After several, an earlier one may still be in doubt.
+    #[must_use]
+    pub const fn in_doubt(self) -> bool {
+        matches!(self.effect(), Effect::MAYBE_APPLIED)
+    }
+
     /// Returns why a write may have been applied, or [`Doubt::NONE`] unless the effect is
-    /// [`MaybeApplied`](Effect::MaybeApplied). [`Facts`] can rule reasons out.
+    /// [`MAYBE_APPLIED`](Effect::MAYBE_APPLIED). [`Facts`] can rule reasons out.
     #[must_use]
     pub const fn doubt(self) -> Doubt {
         let known = (self.0 >> Verdict::DOUBT_SHIFT) as u8 & Verdict::DOUBT_MASK;
         match (self.effect(), known) {
-            (Effect::MaybeApplied, 0) => Doubt::UNKNOWN,
-            (Effect::MaybeApplied, _) => Doubt::from_bits(known),
+            (Effect::MAYBE_APPLIED, 0) => Doubt::UNKNOWN,
+            (Effect::MAYBE_APPLIED, _) => Doubt::from_bits(known),
             _ => Doubt::NONE,
         }
     }
@@ -258,14 +269,14 @@ mod tests {
     fn facts_change_only_the_effect_and_its_reasons() {
         for verdict in verdicts() {
             assert_eq!(verdict.given(Facts::NONE), verdict);
-            for facts in (0..=u8::MAX).map(Facts::from_bits) {
+            for facts in (0..=0x1ff).map(Facts::from_bits) {
                 let given = verdict.given(facts);
                 assert_eq!(
-                    given.with_effect(Effect::None),
-                    verdict.with_effect(Effect::None)
+                    given.with_effect(Effect::NONE),
+                    verdict.with_effect(Effect::NONE)
                 );
                 assert_eq!(
-                    given.effect() == Effect::MaybeApplied,
+                    given.effect() == Effect::MAYBE_APPLIED,
                     given.doubt() != Doubt::NONE
                 );
             }
@@ -282,7 +293,7 @@ mod tests {
     fn replacing_the_effect_forgets_the_reasons() {
         for verdict in verdicts() {
             assert_eq!(
-                verdict.with_effect(Effect::MaybeApplied).doubt(),
+                verdict.with_effect(Effect::MAYBE_APPLIED).doubt(),
                 Doubt::UNKNOWN
             );
         }

@@ -65,7 +65,8 @@ macro_rules! open_fields {
         ///
         /// This is not an `enum`, because a verdict from a newer device may have a value that is
         /// unknown to this build. The number of such a value is preserved.
-        #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
+        /// The numbers are not ordered, so that a value can be added anywhere.
+        #[derive(Clone, Copy, PartialEq, Eq, Hash)]
         #[repr(transparent)]
         pub struct $type(u8);
 
@@ -73,7 +74,8 @@ macro_rules! open_fields {
             $($(#[$item])* pub const $ident: $type = $type($number);)*
 
             /// The bits of a verdict that hold the number.
-            pub(crate) const MASK: u8 = (1 << $bits) - 1;
+            #[doc(hidden)]
+            pub const MASK: u8 = (1 << $bits) - 1;
 
             #[doc(hidden)]
             #[must_use]
@@ -106,6 +108,8 @@ macro_rules! closed_fields {
         $(#[$doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
         #[repr(u8)]
+        // The values are spelled like those of the other fields, which are constants.
+        #[allow(non_camel_case_types, clippy::upper_case_acronyms)]
         pub enum $type {
             $($(#[$item])* $ident = $number,)*
         }
@@ -143,26 +147,26 @@ closed_fields! {
     /// situations out.
     Effect {
         /// Not applicable, because nothing failed.
-        0 None "none"
+        0 NONE "none"
         /// The request was definitely not applied.
-        1 NotApplied "not_applied"
+        1 NOT_APPLIED "not_applied"
         /// The request may have been applied. Unless the request is idempotent, check whether it
         /// was applied before retrying.
-        2 MaybeApplied "maybe_applied"
+        2 MAYBE_APPLIED "maybe_applied"
         /// The request was applied. Treat the error as a success or as a duplicate.
-        3 Applied "applied"
+        3 APPLIED "applied"
     }
 
     /// How severe an error is.
     Severity {
         /// Part of normal operation.
-        0 Info "info"
+        0 INFO "info"
         /// Expected occasionally, but worth monitoring.
-        1 Warning "warning"
+        1 WARNING "warning"
         /// Needs investigation.
-        2 Error "error"
+        2 ERROR "error"
         /// Data or the process is at risk; stop and alert an operator.
-        3 Fatal "fatal"
+        3 FATAL "fatal"
     }
 }
 
@@ -220,7 +224,7 @@ open_fields! {
     /// was lost: the handle reconnects by itself and keeps its session, including its ephemeral
     /// nodes and locks. An application that closes the handle and opens another one releases those
     /// locks.
-    Lost 3 {
+    Lost 4 {
         /// Nothing was lost. The request can be retried on the same connection.
         0 NOTHING "nothing"
         /// A prepared statement, cursor, scanner, subscription or consumer was lost. Recreate it
@@ -239,5 +243,36 @@ open_fields! {
         5 HANDLE "handle"
         /// The server process cannot continue. Restart or replace the node.
         6 NODE "node"
+    }
+}
+
+impl Lost {
+    /// Returns whether this resource is `other` or a larger one. A value that is unknown to this
+    /// build includes every other.
+    ///
+    /// ```
+    /// use derrno::Lost;
+    /// assert!(Lost::SESSION.includes(Lost::LINK));
+    /// assert!(!Lost::TRANSACTION.includes(Lost::LINK));
+    /// ```
+    #[inline]
+    #[must_use]
+    pub const fn includes(self, other: Lost) -> bool {
+        self.rank() >= other.rank()
+    }
+
+    /// Orders the resources by size, independently of their numbers.
+    #[inline]
+    const fn rank(self) -> u8 {
+        match self {
+            Lost::NOTHING => 0,
+            Lost::STATEMENT => 1,
+            Lost::TRANSACTION => 2,
+            Lost::LINK => 3,
+            Lost::SESSION => 4,
+            Lost::HANDLE => 5,
+            Lost::NODE => 6,
+            Lost(unknown) => unknown,
+        }
     }
 }

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use derrno::codes::embedded;
-use derrno::{Effect, Kind, Operation, Status, ToCode};
+use derrno::{Effect, Kind, Operation, Status, ToStatus};
 use embassy_net::{dns, tcp, udp};
 use embedded_hal::i2c::NoAcknowledgeSource;
 use embedded_hal::{digital, i2c, pwm, spi};
@@ -21,7 +21,7 @@ use embedded_nal::{TcpErrorKind, nb};
 use embedded_storage::nor_flash::NorFlashErrorKind;
 
 /// Checks that the name of each error's code is `prefix` followed by the name of its variant.
-fn codes<E: ToCode + Into<Status> + Debug>(
+fn codes<E: ToStatus + Into<Status> + Debug>(
     prefix: &str,
     errors: impl IntoIterator<Item = E>,
 ) -> Vec<Status> {
@@ -94,7 +94,7 @@ fn every_variant_has_its_own_code_and_every_code_has_a_variant() {
 #[test]
 fn a_wrapper_has_the_code_of_its_inner_error() {
     let timeout = ErrorKind::TimedOut;
-    fn describe(error: impl ToCode) -> (derrno::Code, derrno::Verdict) {
+    fn describe(error: impl ToStatus) -> (derrno::Code, derrno::Verdict) {
         (error.code(), error.verdict())
     }
     assert_eq!(describe(ReadExactError::Other(timeout)), describe(timeout));
@@ -108,7 +108,7 @@ fn a_failed_bus_transfer_may_have_been_applied() {
         .rows()
         .filter(|row| row.name().starts_with("I2c") || row.name().starts_with("Spi"))
     {
-        assert_eq!(row.verdict().effect(), Effect::MaybeApplied, "{row:?}");
+        assert_eq!(row.verdict().effect(), Effect::MAYBE_APPLIED, "{row:?}");
         assert!(
             row.name().starts_with("Spi") || row.verdict().may_retry(Operation::IDEMPOTENT),
             "{row:?}"

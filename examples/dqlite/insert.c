@@ -19,13 +19,14 @@ struct order {
 };
 
 static bool connect_to_leader(struct client *client, const struct derrno_retry *retry) {
-    if (derrno_retry_lost_leader(retry) || derrno_retry_lost(retry) >= DERRNO_LOST_LINK) {
+    if (derrno_retry_lost_leader(retry) ||
+        derrno_lost_includes(derrno_retry_lost(retry), DERRNO_LOST_LINK)) {
         client_close(client);
     }
     return client_connect(client) == CLIENT_OK; // looks for the leader unless it is connected
 }
 
-static struct derrno_code exec(struct client *client, const char *sql) {
+static struct derrno_status exec(struct client *client, const char *sql) {
     const int rv = client_exec(client, sql);
     return derrno_from_dqlite_client(rv, client->errcode, client->errmsg);
 }
@@ -75,7 +76,7 @@ enum derrno_outcome insert_and_count(struct client *client, int id) {
             derrno_retry_report_unsent(&retry, derrno_no_response());
             continue;
         }
-        struct derrno_code code = exec(client, steps[0]);
+        struct derrno_status code = exec(client, steps[0]);
         for (int i = 1; steps[i] != NULL && derrno_succeeded(code); i++) {
             code = exec(client, steps[i]);
         }

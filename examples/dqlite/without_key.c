@@ -13,7 +13,8 @@ enum derrno_outcome insert_without_key(struct client *client, int id) {
     snprintf(sql, sizeof sql, "INSERT INTO orders VALUES (%d)", id);
     DERRNO_RETRY(&retry, .timeout_ms = 30000, .budget = &budget,
                  .operation = DERRNO_OP_WRITE | DERRNO_OP_NEW_SESSION) {
-        if (derrno_retry_lost_leader(&retry) || derrno_retry_lost(&retry) >= DERRNO_LOST_LINK) {
+        if (derrno_retry_lost_leader(&retry) ||
+            derrno_lost_includes(derrno_retry_lost(&retry), DERRNO_LOST_LINK)) {
             client_close(client);
         }
         if (client_connect(client) != CLIENT_OK) {

@@ -60,7 +60,7 @@ static void network_task(void *unused) {
     struct derrno_retry retry;
     DERRNO_RETRY(&retry, .timeout_ms = DERRNO_FOREVER, .operation = DERRNO_OP_IDEMPOTENT) {
         const int rc = connect_to_server();
-        const struct derrno_code code = rc < 0 ? derrno_from_errno(rc) : derrno_ok();
+        const struct derrno_status code = rc < 0 ? derrno_from_errno(rc) : derrno_ok();
         if (rc < 0) DERRNO_LOG(code);
         derrno_retry_report(&retry, code);
     }

@@ -28,16 +28,16 @@ enum { OPERATOR_PAUSE_MS = 2000 }; // short for the demo; a fleet should wait fo
 
 static mqtt_client_t client;
 static enum { CONNECTING, CONNECTED, ENDED } state;
-static struct derrno_code cause; // why the connection ended
+static struct derrno_status cause; // why the connection ended
 
 // Keeps only the first error, because it comes from the lowest layer and is therefore the most
 // specific.
-static void set_cause(struct derrno_code code) {
-    if (cause.domain == 0) cause = code;
+static void set_cause(struct derrno_status code) {
+    if (cause.table_domain == 0) cause = code;
 }
 
 // Nothing is published until the connection is established.
-static struct derrno_code while_connecting(struct derrno_code code, struct derrno_context context) {
+static struct derrno_status while_connecting(struct derrno_status code, struct derrno_context context) {
     return derrno_with_facts(derrno_with_context(code, context), DERRNO_FACT_NOT_SENT);
 }
 
@@ -66,7 +66,7 @@ int __wrap_mbedtls_ssl_handshake(mbedtls_ssl_context *tls) {
 // callback.
 static altcp_err_fn mqtt_on_tcp_error;
 static void on_tcp_error(void *arg, err_t error) {
-    const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_LWIP, error);
+    const struct derrno_status code = derrno_from_native(DERRNO_DOMAIN_LWIP, error);
     set_cause(state == CONNECTING ? while_connecting(code, DERRNO_LWIP_CONTEXT_CONNECT) : code);
     mqtt_on_tcp_error(arg, error);
 }
@@ -79,13 +79,13 @@ static void on_status(mqtt_client_t *unused, void *arg, mqtt_connection_status_t
 
 static void log_cause(void) {
     DERRNO_LOG(cause);
-    printf("lost %u:%ld\n", cause.domain, (long)cause.native);
+    printf("lost %u:%ld\n", cause.table_domain, (long)cause.native);
 }
 
-static struct derrno_code connect_to_broker(uint16_t port,
+static struct derrno_status connect_to_broker(uint16_t port,
                                             const struct mqtt_connect_client_info_t *info) {
     static const ip_addr_t broker = IPADDR4_INIT_BYTES(10, 0, 2, 2); // the host, as seen from QEMU
-    cause.domain = 0;
+    cause.table_domain = 0;
     state = CONNECTING;
     const err_t error = mqtt_client_connect(&client, &broker, port, on_status, NULL, info);
     if (error == ERR_OK) {

@@ -1,75 +1,67 @@
-//! Codes and their verdicts.
+//! Statuses and their verdicts.
 
-use core::ffi::c_char;
+use core::ffi::{c_char, c_int};
 
-use derrno::{Domain, Status};
+use derrno::{Domain, Lost, Operation, Status, Verdict};
 
 use crate::pointer::bytes;
 
-/// The classification of a code, packed into 32 bits. Read its fields with derrno_effect(),
+/// The classification of a status, packed into 32 bits. Read it with derrno_in_doubt(),
 /// derrno_may_retry() and the other accessors.
 pub type derrno_verdict = u32;
 
-/// A circumstance that changes what an error number means, such as the wording of the message or
-/// the call that failed. Adapters set the context. This type is a struct so that passing an error
-/// number in its place is a compile error.
+/// The result of a call: a code, which identifies the error, with its context and facts. The
+/// derrno_from_*() functions create statuses, and DERRNO_IS() compares one with a constant. A
+/// zeroed status is classified as unknown, never as a success.
 #[repr(C)]
 #[derive(Clone, Copy)]
-pub struct derrno_context {
-    /// 0 means no context. An HTTP status is stored as the status minus DERRNO_HTTP_STATUS_OFFSET.
-    pub number: u8,
-}
-
-/// The result of an operation. Codes are created by the derrno_from_*() functions. A zeroed code is
-/// classified as unknown, never as a success.
-#[repr(C)]
-#[derive(Clone, Copy)]
-pub struct derrno_code {
-    /// The set of codes that `native` belongs to, such as DERRNO_DOMAIN_SQLITE.
-    pub domain: u16,
-    /// Set by the adapters, or by derrno_with_context().
-    pub context: derrno_context,
+pub struct derrno_status {
+    /// The table that describes the status. This is not always the domain of its code, which
+    /// derrno_domain() returns.
+    pub table_domain: u8,
+    /// Set by the adapters, or by derrno_with_context(). 0 means no context, and an HTTP status is
+    /// stored minus DERRNO_HTTP_STATUS_OFFSET.
+    pub context: u8,
     /// Set by the adapters, or by derrno_with_facts(). Read it with derrno_has_facts().
-    pub facts: u8,
+    pub facts: u16,
     /// The error number as defined by the system.
     pub native: i32,
 }
 
-impl From<Status> for derrno_code {
+impl From<Status> for derrno_status {
     #[inline]
-    fn from(status: Status) -> derrno_code {
-        let [number, facts] = status.details().to_le_bytes();
-        derrno_code {
-            domain: status.domain().number(),
-            context: derrno_context { number },
-            facts,
+    fn from(status: Status) -> derrno_status {
+        derrno_status {
+            table_domain: status.table_domain().number(),
+            context: status.details() as u8,
+            facts: status.facts().bits(),
             native: status.native(),
         }
     }
 }
 
-impl From<derrno_code> for Status {
+impl From<derrno_status> for Status {
     #[inline]
-    fn from(code: derrno_code) -> Status {
-        let details = u16::from_le_bytes([code.context.number, code.facts]);
-        Status::from_parts(Domain::new(code.domain), details, code.native)
+    fn from(status: derrno_status) -> Status {
+        let details = u32::from(status.context) | u32::from(status.facts) << 8;
+        Status::from_parts(Domain::new(status.table_domain), details, status.native)
     }
 }
 
-/// Returns the verdict for a code in constant time. An unknown number or domain gets a conservative
+/// Returns the verdict for a status in constant time. An unknown number or domain gets a conservative
 /// verdict for which derrno_is_unlisted() is true. A context that does not apply to the number is
 /// ignored.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_classify(code: derrno_code) -> derrno_verdict {
+pub extern "C" fn derrno_classify(status: derrno_status) -> derrno_verdict {
     // One comparison checks that there is no context or fact, and that the domain is built in.
-    let domain_and_details = u32::from(code.domain) | u32::from(Status::from(code).details()) << 16;
-    if domain_and_details <= LAST_DOMAIN {
+    let place = Status::from(status).place();
+    if place <= LAST_DOMAIN {
         // `min` does not change the value, but lets the compiler eliminate the range check inside
         // the lookup.
-        let domain = Domain::new(domain_and_details.min(LAST_DOMAIN) as u16);
-        derrno::internal::classify(domain, code.native).bits()
+        let domain = Domain::new(place.min(LAST_DOMAIN) as u8);
+        derrno::internal::classify(domain, status.native).bits()
     } else {
-        classify_slowly(code)
+        classify_slowly(status)
     }
 }
 
@@ -80,25 +72,70 @@ const LAST_DOMAIN: u32 = match Domain::ALL.last() {
 };
 
 #[inline(never)]
-extern "C" fn classify_slowly(code: derrno_code) -> derrno_verdict {
-    Status::from(code).verdict_with_details().bits()
+extern "C" fn classify_slowly(status: derrno_status) -> derrno_verdict {
+    Status::from(status).verdict_with_details().bits()
 }
 
-/// Refines a code using the server's error message, given as `len` bytes at `text`, and keeps its
+/// `DERRNO_OP_WRITE`, which has a bit of its own in C.
+/// cbindgen:ignore
+const WRITE_BIT: u8 = 0x80;
+/// The bits of the other four operations.
+/// cbindgen:ignore
+const OTHER_OPERATIONS: u8 = 0x0f;
+
+/// Returns whether the retry loop would make another attempt if this were the verdict of the first
+/// one. `operation` is made of DERRNO_OP_* values.
+///
+/// The result is false for a success, an unlisted code and an invalid operation. It says nothing
+/// about the outcome: if you retry a request that is in doubt, it stays in doubt until an attempt
+/// succeeds, whatever the later errors say.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, operation: c_int) -> bool {
+    let bits = match u8::try_from(operation) {
+        Ok(bits) if bits & OTHER_OPERATIONS == 0 => bits & !WRITE_BIT,
+        Ok(bits) => bits,
+        Err(_) => return false,
+    };
+    Verdict::from_bits(verdict).may_retry(Operation::from_bits(bits))
+}
+
+/// Returns whether the resource `lost` is `other` or a larger one. Both are DERRNO_LOST_* values,
+/// whose numbers are not ordered. An unknown value includes every known one.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_lost_includes(lost: u8, other: u8) -> bool {
+    let from_number = |number: u8| Lost::from_number(number.min(Lost::MASK));
+    from_number(lost).includes(from_number(other))
+}
+
+/// Returns the domain of a status's code, so that you can `switch` on its `native` number. dqlite
+/// reports most failures with SQLite's numbers, and their domain is DERRNO_DOMAIN_SQLITE.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_domain(status: derrno_status) -> u8 {
+    Status::from(status).code().domain().number()
+}
+
+/// Returns whether a status has this code, whatever its context and facts. For a built-in domain,
+/// use DERRNO_IS(), which cannot pair a number with the wrong domain.
+#[unsafe(no_mangle)]
+pub extern "C" fn derrno_is(status: derrno_status, domain: u8, native: i32) -> bool {
+    Status::from(status).is(Status::new(Domain::new(domain), native).code())
+}
+
+/// Refines a status using the server's error message, given as `len` bytes at `text`, and keeps its
 /// facts. In a domain without error numbers, such as Redis, the message alone determines the code.
 ///
 /// Only a message that begins with the server's own fixed wording for this code has any effect, so
 /// user data that the server quotes cannot. Case is ignored. For any other message, the result is
-/// `code`.
+/// `status`.
 ///
 /// `text` is NULL or points to `len` bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn derrno_with_text(
-    code: derrno_code,
+    status: derrno_status,
     text: *const c_char,
     len: usize,
-) -> derrno_code {
+) -> derrno_status {
     // SAFETY: the caller upholds the safety contract of `bytes`.
     let text = unsafe { bytes(text.cast(), len) };
-    Status::from(code).with_text(text).into()
+    Status::from(status).with_text(text).into()
 }

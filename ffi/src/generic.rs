@@ -1,20 +1,19 @@
-//! Codes that are not specific to a client. They belong to the errno domain.
+//! Statuses that are not specific to a client. They belong to the errno domain, but do not need
+//! its table.
 
 use derrno::Status;
-use derrno::codes::errno;
 
-use crate::code::derrno_code;
+use crate::code::derrno_status;
 
-/// Returns a success code, for clients that do not define one. Requires the errno system.
+/// Returns a success, for clients that have no code for it.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_ok() -> derrno_code {
-    Status::from(errno::OK).into()
+pub extern "C" fn derrno_ok() -> derrno_status {
+    Status::OK.into()
 }
 
-/// Returns the code for "the request was sent, but no response arrived": a timeout, an end of file
-/// or a broken connection. It is never a success, and the write may have been applied. Requires the
-/// errno system.
+/// Returns the status for "the request was sent, but no response arrived": a timeout, an end of file
+/// or a broken connection. It is never a success, and the write may have been applied.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_no_response() -> derrno_code {
+pub extern "C" fn derrno_no_response() -> derrno_status {
     derrno::no_response().into()
 }

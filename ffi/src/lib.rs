@@ -11,7 +11,6 @@
 
 pub mod catalog;
 pub mod code;
-#[cfg(feature = "errno")]
 pub mod generic;
 #[cfg(feature = "log")]
 mod log;

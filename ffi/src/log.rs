@@ -14,19 +14,19 @@ use derrno::log::{
 };
 use derrno::{Domain, Severity, Status};
 
-/// `struct derrno_code`, duplicated here so that the fuzz target can compile this file on its own.
+/// `struct derrno_status`, duplicated here so that the fuzz target can compile this file on its own.
 #[derive(Clone, Copy)]
 #[repr(C)]
 struct PlainCode {
-    domain: u16,
+    domain: u8,
     context: u8,
-    facts: u8,
+    facts: u16,
     native: i32,
 }
 
 impl PlainCode {
     fn status(self) -> Status {
-        let details = u16::from_le_bytes([self.context, self.facts]);
+        let details = u32::from(self.context) | u32::from(self.facts) << 8;
         Status::from_parts(Domain::new(self.domain), details, self.native)
     }
 }
@@ -149,13 +149,12 @@ unsafe extern "C" fn derrno_journal_peek_(
     let Some(record) = journal.peek() else {
         return false;
     };
-    let [context, facts] = record.status.details().to_le_bytes();
     let Firmware { version, image } = journal.peeked_firmware();
     out.write(PlainRecord {
         code: PlainCode {
-            domain: record.status.domain().number(),
-            context,
-            facts,
+            domain: record.status.table_domain().number(),
+            context: record.status.details() as u8,
+            facts: record.status.facts().bits(),
             native: record.status.native(),
         },
         time: record.time,

@@ -4,7 +4,7 @@ use core::ffi::c_char;
 
 use derrno::{Advice, Domain, Effect, Kind, Lost, Origin, Severity, Status, Verdict};
 
-use crate::code::{derrno_code, derrno_verdict};
+use crate::code::{derrno_status, derrno_verdict};
 use crate::pointer::{buffer, c_str};
 
 /// The ABI version. Within one ABI version, functions and constants may be added, but are never
@@ -13,17 +13,17 @@ pub const DERRNO_ABI_VERSION: u32 = 1;
 
 /// Returns the system's own name for a code, such as "SQLITE_BUSY", or "" if the code is unlisted.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_name(code: derrno_code) -> *const c_char {
-    c_str(Status::from(code).name_with_nul().unwrap_or("\0"))
+pub extern "C" fn derrno_name(status: derrno_status) -> *const c_char {
+    c_str(Status::from(status).name_with_nul().unwrap_or("\0"))
 }
 
 /// Returns a message that says what happened and what to do. An unlisted code gets a generic
 /// message.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_message(code: derrno_code) -> *const c_char {
+pub extern "C" fn derrno_message(status: derrno_status) -> *const c_char {
     const UNLISTED: &str =
         "derrno does not know this code; treat the outcome as unknown and look it up upstream\0";
-    c_str(Status::from(code).message_with_nul().unwrap_or(UNLISTED))
+    c_str(Status::from(status).message_with_nul().unwrap_or(UNLISTED))
 }
 
 /// Returns one sentence that says why a write is in doubt, or "" if it is not. For example:
@@ -33,17 +33,21 @@ pub extern "C" fn derrno_doubt_message(verdict: derrno_verdict) -> *const c_char
     c_str(Verdict::from_bits(verdict).doubt().sentence_with_nul())
 }
 
-/// Formats a code, for example as "zookeeper:-101 NONODE" or "errno:111@1+not_sent ECONNREFUSED".
+/// Formats a status, for example as "zookeeper:-101 NONODE" or "errno:111@1+not_sent ECONNREFUSED".
 /// Like snprintf(), this function writes at most `size` bytes including the NUL, and returns the
 /// length of the complete text.
 ///
 /// `buf` is NULL or points to `size` writable bytes.
 #[unsafe(no_mangle)]
-pub unsafe extern "C" fn derrno_format(buf: *mut c_char, size: usize, code: derrno_code) -> usize {
+pub unsafe extern "C" fn derrno_format(
+    buf: *mut c_char,
+    size: usize,
+    status: derrno_status,
+) -> usize {
     // SAFETY: the caller upholds the safety contract of `buffer`.
     let buf = unsafe { buffer(buf, size) };
     let room = buf.len().saturating_sub(1);
-    let length = Status::from(code).write(buf.get_mut(..room).unwrap_or_default());
+    let length = Status::from(status).write(buf.get_mut(..room).unwrap_or_default());
     if let Some(end) = buf.get_mut(length.min(room)) {
         *end = 0;
     }
@@ -52,7 +56,7 @@ pub unsafe extern "C" fn derrno_format(buf: *mut c_char, size: usize, code: derr
 
 /// Returns the name of a domain, such as "sqlite", or "" for an unknown number.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_domain_name(domain: u16) -> *const c_char {
+pub extern "C" fn derrno_domain_name(domain: u8) -> *const c_char {
     c_str(Domain::new(domain).name_with_nul())
 }
 
@@ -66,7 +70,7 @@ pub extern "C" fn derrno_kind_name(kind: u8) -> *const c_char {
 /// Returns the name of an advice value, such as "backoff".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_advice_name(advice: u8) -> *const c_char {
-    c_str(if advice > 15 {
+    c_str(if advice > Advice::MASK {
         "unknown\0"
     } else {
         Advice::from_number(advice).name_with_nul()
@@ -96,7 +100,7 @@ pub extern "C" fn derrno_severity_name(severity: u8) -> *const c_char {
 /// Returns the name of an origin, such as "server".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_origin_name(origin: u8) -> *const c_char {
-    c_str(if origin > 15 {
+    c_str(if origin > Origin::MASK {
         "unknown\0"
     } else {
         Origin::from_number(origin).name_with_nul()
@@ -106,7 +110,7 @@ pub extern "C" fn derrno_origin_name(origin: u8) -> *const c_char {
 /// Returns the name of a DERRNO_LOST_* value, such as "session".
 #[unsafe(no_mangle)]
 pub extern "C" fn derrno_lost_name(lost: u8) -> *const c_char {
-    c_str(if lost > 7 {
+    c_str(if lost > Lost::MASK {
         "unknown\0"
     } else {
         Lost::from_number(lost).name_with_nul()

@@ -57,7 +57,7 @@ pub extern "C" fn derrno_request_init_(
     now: u32,
 ) {
     let mut options = Options::new(given.timeout_ms, Operation::from_bits(given.operation));
-    options.facts = Facts::from_bits(given.facts);
+    options.facts = Facts::from_bits(given.facts.into());
     options.can_verify = given.can_verify;
     options.min_pause_ms = given.min_pause_ms;
     options.max_pause_ms = given.max_pause_ms;
@@ -100,7 +100,7 @@ pub extern "C" fn derrno_request_report_failure_(
     random: u32,
 ) {
     let failure = Failure {
-        status: Status::new(Domain::new(0), 0).with(Facts::from_bits(given.facts)),
+        status: Status::new(Domain::new(0), 0).with_facts(Facts::from_bits(given.facts.into())),
         verdict: Verdict::from_bits(given.verdict),
         retry_after_ms: given.retry_after_ms,
         unsent: given.unsent,

@@ -3,11 +3,9 @@
 //! derrno.h defines each of them as a `static inline` function of the same name
 //! (ffi/templates/inline.h).
 
-use core::ffi::c_int;
+use derrno::{Status, Verdict};
 
-use derrno::{Operation, Status, Verdict};
-
-use crate::code::{derrno_code, derrno_verdict};
+use crate::code::{derrno_status, derrno_verdict};
 
 macro_rules! accessors {
     ($word:ident as $of:ident: $($(#[$doc:meta])* $name:ident -> $type:ty { $read:expr })*) => { $(
@@ -27,6 +25,8 @@ accessors! { derrno_verdict as Verdict:
     derrno_advice -> u8 { |verdict| verdict.advice().number() }
     /// Whether a mutating request was applied.
     derrno_effect -> u8 { |verdict| verdict.effect().number() }
+    /// Whether a write may have been applied.
+    derrno_in_doubt -> bool { Verdict::in_doubt }
     /// Why a write is in doubt.
     derrno_doubt -> u8 { |verdict| verdict.doubt().bits() }
     /// How severe the error is.
@@ -43,22 +43,6 @@ accessors! { derrno_verdict as Verdict:
 
 /// Whether the call succeeded.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_succeeded(code: derrno_code) -> bool {
+pub extern "C" fn derrno_succeeded(code: derrno_status) -> bool {
     Status::from(code).is_ok()
-}
-
-/// `DERRNO_OP_WRITE`, which has a bit of its own in C.
-const WRITE_BIT: u8 = 0x80;
-/// The bits of the other four operations.
-const OTHER_OPERATIONS: u8 = 0x0f;
-
-/// Whether the retry loop would make another attempt after this first failure.
-#[unsafe(no_mangle)]
-pub extern "C" fn derrno_may_retry(verdict: derrno_verdict, operation: c_int) -> bool {
-    let bits = match u8::try_from(operation) {
-        Ok(bits) if bits & OTHER_OPERATIONS == 0 => bits & !WRITE_BIT,
-        Ok(bits) => bits,
-        Err(_) => return false,
-    };
-    Verdict::from_bits(verdict).may_retry(Operation::from_bits(bits))
 }

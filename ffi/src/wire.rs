@@ -5,7 +5,7 @@ use core::ffi::c_int;
 use derrno::wire::Decoded;
 use derrno::{Domain, Status};
 
-use crate::code::derrno_code;
+use crate::code::derrno_status;
 use crate::pointer::{bytes, write_sized};
 
 /// Decoder result: a complete message that is not an error.
@@ -27,8 +27,8 @@ pub struct derrno_decoded {
     /// minimum number of missing bytes. For DERRNO_DECODED_MALFORMED, it is the offset of the first
     /// invalid byte.
     pub length: usize,
-    /// The error code.
-    pub code: derrno_code,
+    /// The error.
+    pub status: derrno_status,
     /// The peer's error message. It points into the input and is not NUL-terminated.
     pub message: *const u8,
     /// The length of `message` in bytes.
@@ -64,7 +64,7 @@ pub(crate) unsafe fn decode(
     let decoded = decoder(unsafe { bytes(data, len) });
     let no_error = |length| derrno_decoded {
         length,
-        code: Status::new(Domain::new(0), 0).into(),
+        status: Status::new(Domain::new(0), 0).into(),
         message: core::ptr::null(),
         message_len: 0,
         detail: core::ptr::null(),
@@ -79,7 +79,7 @@ pub(crate) unsafe fn decode(
         Decoded::Failed(failure) => {
             let value = derrno_decoded {
                 length: failure.length,
-                code: failure.status.into(),
+                status: failure.status.into(),
                 message: failure.message.as_ptr(),
                 message_len: failure.message.len(),
                 detail: failure.detail.as_ptr(),

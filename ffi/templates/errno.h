@@ -50,23 +50,23 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 // the result of WSAGetLastError() is also accepted. A value that <errno.h> does not define becomes
 // an unlisted code with a negative number.
 //
-//     struct derrno_code code = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
+//     struct derrno_status status = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
 //
 // The result is never a success: 0 maps to derrno_no_response(). The value -1 maps to an unlisted
 // code rather than EPERM, because it is usually the call's return value passed by mistake. The code
 // describes only the call that failed, not the whole request. Once a request has been sent, report
 // a failure to receive its response as derrno_no_response().
-static inline struct derrno_code derrno_from_errno(int error) {
-    const struct derrno_code code = {DERRNO_DOMAIN_ERRNO, {0}, 0, derrno_errno_native_(error)};
-    return code;
+static inline struct derrno_status derrno_from_errno(int error) {
+    const struct derrno_status status = {DERRNO_DOMAIN_ERRNO, 0, 0, derrno_errno_native_(error)};
+    return status;
 }
 
 // Like derrno_from_errno(), but for a failed connect(), after which nothing was sent. An
 // established connection can report the same errors after it has delivered a request, so they are
 // in doubt unless they come from this function.
-static inline struct derrno_code derrno_from_connect(int error) {
-    const struct derrno_code code = derrno_from_errno(error);
-    return derrno_with_facts(derrno_with_context(code, DERRNO_ERRNO_CONTEXT_CONNECT),
+static inline struct derrno_status derrno_from_connect(int error) {
+    const struct derrno_status status = derrno_from_errno(error);
+    return derrno_with_facts(derrno_with_context(status, DERRNO_ERRNO_CONTEXT_CONNECT),
                              DERRNO_FACT_NOT_SENT);
 }
 

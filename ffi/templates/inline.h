@@ -1,56 +1,74 @@
 #ifdef __cplusplus
 #define DERRNO_CAST(type, value) static_cast<type>(value)
-#define DERRNO_CONTEXT_BYTE_(byte) (derrno_context{byte})
+#define DERRNO_CONTEXT_(domain, number) (derrno_context{domain, number})
 #define DERRNO_NULL_ nullptr
 extern "C" {
 #else
 #define DERRNO_CAST(type, value) ((type)(value))
-#define DERRNO_CONTEXT_BYTE_(byte) ((struct derrno_context){byte})
+#define DERRNO_CONTEXT_(domain, number) ((struct derrno_context){domain, number})
 #define DERRNO_NULL_ NULL
 #endif
 
-// Creates a code from a domain and a native error number. Prefer an adapter if one exists for your
-// client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because errno
-// is often 0 after a timeout. Use derrno_from_errno() for errno values.
-static inline struct derrno_code derrno_from_native(uint16_t domain, int32_t native) {
+// Creates a status from a domain and a native error number. Prefer an adapter if one exists for
+// your client library. For (DERRNO_DOMAIN_ERRNO, 0), the result is derrno_no_response(), because
+// errno is often 0 after a timeout. Use derrno_from_errno() for errno values.
+static inline struct derrno_status derrno_from_native(uint8_t domain, int32_t native) {
     const bool no_response = domain == DERRNO_DOMAIN_ERRNO_ && native == 0;
-    const struct derrno_code code = {domain, {0}, 0, no_response ? DERRNO_NO_RESPONSE_ : native};
-    return code;
+    const struct derrno_status status = {domain, 0, 0, no_response ? DERRNO_NO_RESPONSE_ : native};
+    return status;
 }
 
-// Returns a copy of `code` with these DERRNO_FACT_* values added to its facts. Facts change only
+// Returns whether a status has a code, whatever its context and facts. The last two arguments are
+// the parts of the code's constant. For DERRNO_SQLITE_BUSY, from SQLite or from dqlite, write:
+//
+//     DERRNO_IS(status, SQLITE, BUSY)
+#define DERRNO_IS(status, domain, name) \
+    derrno_is(status, DERRNO_DOMAIN_##domain, DERRNO_##domain##_##name)
+
+// Returns a copy of `status` with these DERRNO_FACT_* values added to its facts. Facts change only
 // whether a failed write is in doubt. A false fact can make a retry duplicate a write.
 //
-//     derrno_with_facts(code, DERRNO_FACT_SENT_ONCE | DERRNO_FACT_UNREPLICATED)
+//     derrno_with_facts(status, DERRNO_FACT_SENT_ONCE | DERRNO_FACT_UNREPLICATED)
 //
 // If any other bit is set, such as the operation DERRNO_OP_READ, the result is an unlisted code
 // in domain 0, even for a success. It is in doubt and is never retried.
-static inline struct derrno_code derrno_with_facts(struct derrno_code code, uint32_t facts) {
-    if (facts & ~DERRNO_ALL_FACTS_) return derrno_from_native(0, code.native);
-    code.facts = DERRNO_CAST(uint8_t, code.facts | facts >> DERRNO_FACT_SHIFT_);
-    return code;
+static inline struct derrno_status derrno_with_facts(struct derrno_status status, uint32_t facts) {
+    if (facts & ~DERRNO_ALL_FACTS_) return derrno_from_native(0, status.native);
+    status.facts = DERRNO_CAST(uint16_t, status.facts | facts >> DERRNO_FACT_SHIFT_);
+    return status;
 }
 
-// Returns whether a code has all of these DERRNO_FACT_* values.
-static inline bool derrno_has_facts(struct derrno_code code, uint32_t facts) {
-    return (DERRNO_CAST(uint32_t, code.facts) << DERRNO_FACT_SHIFT_ & facts) == facts;
+// Returns whether a status has all of these DERRNO_FACT_* values.
+static inline bool derrno_has_facts(struct derrno_status status, uint32_t facts) {
+    return (DERRNO_CAST(uint32_t, status.facts) << DERRNO_FACT_SHIFT_ & facts) == facts;
 }
 
-// Returns a copy of `code`, with the same facts, in a context that only the caller can know:
+// A circumstance that changes what an error number of one domain means, such as the call that
+// failed. Each system's header names its contexts.
+struct derrno_context {
+    uint8_t domain;
+    uint8_t number; // as in `struct derrno_status`
+};
+
+// Returns a copy of `status`, with the same facts, in a context that only the caller can know:
 //
 //     derrno_with_context(derrno_from_errno(errno), DERRNO_ERRNO_CONTEXT_FSYNC)
-static inline struct derrno_code derrno_with_context(struct derrno_code code,
-                                                     struct derrno_context context) {
-    code.context = context;
-    return code;
+//
+// If the context belongs to another domain, the result is an unlisted code in domain 0, even for a
+// success. It is never retried.
+static inline struct derrno_status derrno_with_context(struct derrno_status status,
+                                                       struct derrno_context context) {
+    const bool belongs = context.domain == status.table_domain;
+    status.table_domain = belongs ? status.table_domain : 0;
+    status.context = belongs ? context.number : 0;
+    return status;
 }
 
-// Returns the context whose number follows the `@` in a formatted code, which may be an HTTP status
-// from 400 to 599. A number that no context can have results in no context. Programs rarely need
-// this: adapters set the context, and each system's header names its contexts.
-#define DERRNO_CONTEXT(number) derrno_context_(number)
-static inline struct derrno_context derrno_context_(int32_t number) {
-    struct derrno_context context = {0};
+// Returns the context of a domain whose number follows the `@` in a formatted status, which may be
+// an HTTP status from 400 to 599. A number that no context can have results in no context. Programs
+// rarely need this: adapters set the context, and each system's header names its contexts.
+static inline struct derrno_context derrno_context_of(uint8_t domain, int32_t number) {
+    struct derrno_context context = {domain, 0};
     if (number >= DERRNO_FIRST_HTTP_STATUS_ && number <= DERRNO_HTTP_STATUS_OFFSET + 0xff) {
         context.number = DERRNO_CAST(uint8_t, number - DERRNO_HTTP_STATUS_OFFSET);
     } else if (number > 0 && number < DERRNO_FIRST_HTTP_STATUS_ - DERRNO_HTTP_STATUS_OFFSET) {
@@ -65,8 +83,8 @@ static inline struct derrno_context derrno_context_(int32_t number) {
 #define DERRNO_EFFECT_BITS_ 0x00003000u
 #define DERRNO_SEVERITY_BITS_ 0x0000c000u
 #define DERRNO_ORIGIN_BITS_ 0x000f0000u
-#define DERRNO_LOST_BITS_ 0x00700000u
-#define DERRNO_DOUBT_BITS_ 0x07800000u
+#define DERRNO_LOST_BITS_ 0x00f00000u
+#define DERRNO_DOUBT_BITS_ 0x0f000000u
 #define DERRNO_LOWEST_(bits) ((bits) & (~(bits) + 1u))
 #define DERRNO_GET_(v, bits) DERRNO_CAST(uint8_t, ((v) & (bits)) / DERRNO_LOWEST_(bits))
 #define DERRNO_SET_(v, bits, value) \
@@ -89,10 +107,16 @@ static inline uint8_t derrno_origin(derrno_verdict v) {
 }
 static inline uint8_t derrno_lost(derrno_verdict v) { return DERRNO_GET_(v, DERRNO_LOST_BITS_); }
 
+// Returns whether a failed write may have been applied. This describes one attempt; after several,
+// an earlier one may still be in doubt.
+static inline bool derrno_in_doubt(derrno_verdict v) {
+    return derrno_effect(v) == DERRNO_EFFECT_MAYBE_APPLIED;
+}
+
 // Returns the DERRNO_DOUBT_* bits that say why a write may have been applied, or 0 unless the
 // effect is DERRNO_EFFECT_MAYBE_APPLIED. derrno_doubt_message() states them in a sentence.
 static inline uint8_t derrno_doubt(derrno_verdict v) {
-    if (derrno_effect(v) != DERRNO_EFFECT_MAYBE_APPLIED) return 0;
+    if (!derrno_in_doubt(v)) return 0;
     if (!(v & DERRNO_DOUBT_BITS_)) return DERRNO_DOUBT_UNKNOWN;
     return DERRNO_GET_(v, DERRNO_DOUBT_BITS_);
 }
@@ -117,8 +141,8 @@ static inline bool derrno_is_ok(derrno_verdict v) {
 }
 
 // Returns whether the call succeeded.
-static inline bool derrno_succeeded(struct derrno_code code) {
-    return derrno_is_ok(derrno_classify(code));
+static inline bool derrno_succeeded(struct derrno_status status) {
+    return derrno_is_ok(derrno_classify(status));
 }
 
 // Internal: returns whether there is at most one operation, and no option contradicts it.
@@ -135,28 +159,6 @@ static inline bool derrno_is_operation_(int operation) {
     }
 }
 
-// Returns whether the retry loop would make another attempt if this were the verdict
-// of the first one. `operation` is made of DERRNO_OP_* values.
-//
-// The result is false for a success, an unlisted code and an invalid operation. It says nothing
-// about the outcome: if you retry a request that is in doubt, it stays in doubt until an attempt
-// succeeds, whatever the later errors say.
-static inline bool derrno_may_retry(derrno_verdict v, int operation) {
-    const int advice = derrno_advice(v), lost = derrno_lost(v);
-    const bool retries_conflicts = (operation & (DERRNO_OP_TRANSACTION | DERRNO_OP_REREADS)) != 0;
-    const bool has_steps = (operation & DERRNO_OP_SEVERAL_STEPS) != 0;
-    const bool rolled_back = lost == DERRNO_LOST_TRANSACTION && derrno_kind(v) != DERRNO_KIND_BUSY;
-    const bool is_transient =
-        advice >= DERRNO_ADVICE_RETRY_NOW && advice <= DERRNO_ADVICE_RECONNECT;
-    if (derrno_is_ok(v) || derrno_is_unlisted(v) || !derrno_is_operation_(operation)) return false;
-    if (advice == DERRNO_ADVICE_CONTINUE) return !retries_conflicts && !has_steps;
-    if (!is_transient && !(advice == DERRNO_ADVICE_REDO && retries_conflicts)) return false;
-    if (lost >= DERRNO_LOST_SESSION && !(operation & DERRNO_OP_NEW_SESSION)) return false;
-    if (rolled_back && !(operation & DERRNO_OP_TRANSACTION)) return false;
-    return (operation & (DERRNO_OP_READ | DERRNO_OP_IDEMPOTENT | DERRNO_OP_UNIQUE)) ||
-           (derrno_effect(v) == DERRNO_EFFECT_NOT_APPLIED && !has_steps);
-}
-
 // An operation is an int and a verdict is not, so swapping the two does not compile. In C99, the
 // result is then false.
 #ifdef __cplusplus
@@ -166,39 +168,17 @@ extern "C++" bool (derrno_may_retry) (int, int) = delete; // parentheses: not a 
     _Generic((v), int: "pass the verdict first", default: derrno_may_retry)(v, operation)
 #endif
 
-// Internal: applies the `facts` member of a code. Each of the first four facts has the bit of the
-// reason that it clears, and the next two have the bit of the reason that they add, shifted left by
-// four.
-static inline derrno_verdict derrno_given_(derrno_verdict verdict, uint32_t facts) {
-    const uint8_t effect = derrno_effect(verdict);
-    uint32_t doubt = derrno_doubt(verdict);
-    if (effect == DERRNO_EFFECT_NONE || effect == DERRNO_EFFECT_APPLIED) return verdict;
-    if (facts & DERRNO_FACT_READ >> DERRNO_FACT_SHIFT_)
-        return DERRNO_WITH_EFFECT(verdict, DERRNO_EFFECT_NOT_APPLIED);
-    if (facts & DERRNO_FACT_NOT_SENT >> DERRNO_FACT_SHIFT_) {
-        doubt = 0;
-    } else if (doubt == DERRNO_DOUBT_UNKNOWN) {
-        return verdict; // the reason is unknown, so no other fact clears it
-    }
-    // Adding reasons last lets the cautious fact win if two facts contradict each other.
-    doubt &= ~facts;
-    doubt |= facts >> 4 & (DERRNO_DOUBT_EARLIER_COPY | DERRNO_DOUBT_EARLIER_STEP);
-    verdict = DERRNO_WITH_EFFECT(verdict, doubt == 0 ? DERRNO_EFFECT_NOT_APPLIED
-                                                     : DERRNO_EFFECT_MAYBE_APPLIED);
-    return DERRNO_SET_(verdict, DERRNO_DOUBT_BITS_, doubt);
-}
-
 // Internal, for lookups: marks a verdict as the fallback for an unlisted code, which is never a
 // success.
 static inline derrno_verdict derrno_into_unlisted_(derrno_verdict v) {
     return (derrno_kind(v) == DERRNO_KIND_OK ? DERRNO_VERDICT_UNKNOWN : v) | DERRNO_UNLISTED;
 }
 
-// Internal, for adapters: returns the code for a call that is known to have failed. If `code`
+// Internal, for adapters: returns the status of a call that is known to have failed. If `status`
 // denotes success, its number is moved to domain 0, where every number is classified as unknown and
 // in doubt.
-static inline struct derrno_code derrno_failure_(struct derrno_code code) {
-    return derrno_succeeded(code) ? derrno_from_native(0, code.native) : code;
+static inline struct derrno_status derrno_failure_(struct derrno_status status) {
+    return derrno_succeeded(status) ? derrno_from_native(0, status.native) : status;
 }
 
 #ifdef __cplusplus

@@ -14,9 +14,9 @@
 
 // Contexts in the amqp domain, for use with derrno_with_context().
 // while connecting
-#define DERRNO_AMQP_CONTEXT_LOGIN DERRNO_CONTEXT_BYTE_(2)
+#define DERRNO_AMQP_CONTEXT_LOGIN DERRNO_CONTEXT_(DERRNO_DOMAIN_AMQP, 2)
 // while waiting for messages
-#define DERRNO_AMQP_CONTEXT_CONSUME DERRNO_CONTEXT_BYTE_(3)
+#define DERRNO_AMQP_CONTEXT_CONSUME DERRNO_CONTEXT_(DERRNO_DOMAIN_AMQP, 3)
 
 // Codes of amqp: amqp.h and amqp_framing.h of librabbitmq 0.11.0, RabbitMQ 3.10.8.
 #define DERRNO_AMQP_STATUS_SSL_UNIMPLEMENTED (-517)
@@ -79,7 +79,7 @@ static inline derrno_verdict derrno_amqp_classify(int32_t native) {
     static const uint64_t sparse[128] = {
         0x0000000000000000u, 0x000003240043a602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffec00019805u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000032a01236210u,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000032a02236210u,
         0x000002800043641bu, 0xffffffffffffffffu, 0x000003ee0043a805u, 0xffffffd800019707u,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffff20042641bu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
@@ -89,7 +89,7 @@ static inline derrno_verdict derrno_amqp_classify(int32_t native) {
         0xffffffe40042a425u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffe0041a421u,
         0xffffffffffffffffu, 0xfffffe000042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffea00019604u, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003280123660bu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003280223660bu,
         0xffffffffffffffffu, 0x000003ec0043a424u, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xfffffff000019602u, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000043a0043a425u, 0x000003f20043a413u,
@@ -99,10 +99,10 @@ static inline derrno_verdict derrno_amqp_classify(int32_t native) {
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xfffffffc0042a424u, 0xffffffffffffffffu,
         0xfffffdfe00019825u, 0xffffffffffffffffu, 0xfffffc000042641bu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffe80003a813u, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003260123a709u, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003260223a709u, 0xffffffffffffffffu,
         0x000003ea0043a424u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffee0042641bu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu,
-        0x0000032c0523a60du, 0x000004380143a707u, 0x000003f00043a413u, 0x0000019000000000u,
+        0x0000032c0a23a60du, 0x000004380243a707u, 0x000003f00043a413u, 0x0000019000000000u,
         0xffffffda00419708u, 0xffffffffffffffffu, 0xfffffff400419707u, 0xffffffffffffffffu,
         0x000004240043a709u, 0x0000026e0023a604u, 0xfffffbf80001970au, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffe00042a413u, 0xffffffffffffffffu,

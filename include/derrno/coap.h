@@ -66,18 +66,18 @@ static inline derrno_verdict derrno_coap_classify(int32_t native) {
         0x000003ea00039707u, 0xffffffffffffffffu, 0x000003300003a513u, 0x000005820032641bu,
         0xffffffffffffffffu, 0x0000019400000000u, 0x000003e68000681du, 0xffffffffffffffffu,
         0x0000032c00039607u, 0x0000057e00000000u, 0x000003f80003970du, 0x000001ce00000000u,
-        0x0000033e00039607u, 0xffffffffffffffffu, 0x000004ae8000a825u, 0x000003280083660bu,
+        0x0000033e00039607u, 0xffffffffffffffffu, 0x000004ae8000a825u, 0x000003280103660bu,
         0x0000057a00000000u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000033a00039604u,
         0x000004aa8000a825u, 0x0000032400039607u, 0x0000034c00039602u, 0x000003f00003621du,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000032000039602u,
-        0x0000019a00000000u, 0x000003ec0003a824u, 0x000003708000681du, 0x000003320083650fu,
-        0xffffffffffffffffu, 0x0000035a0083621fu, 0x0000019600000000u, 0x000003e80003a825u,
+        0x0000019a00000000u, 0x000003ec0003a824u, 0x000003708000681du, 0x000003320103650fu,
+        0xffffffffffffffffu, 0x0000035a0103621fu, 0x0000019600000000u, 0x000003e80003a825u,
         0xffffffffffffffffu, 0xffffffffffffffffu, 0x000005800032241bu, 0xffffffffffffffffu,
         0x0000019200000000u, 0xffffffffffffffffu, 0xffffffffffffffffu, 0x0000032a00039607u,
         0xffffffffffffffffu, 0x0000057c00000000u, 0xffffffffffffffffu, 0xffffffffffffffffu,
         0xffffffffffffffffu, 0x000004ac8000a825u, 0x0000032600039709u, 0x000003f200039707u,
-        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003380083650fu, 0x000004a88000a825u,
-        0x0000032200039708u, 0xffffffffffffffffu, 0x000003ee0083621au, 0xffffffffffffffffu,
+        0xffffffffffffffffu, 0xffffffffffffffffu, 0x000003380103650fu, 0x000004a88000a825u,
+        0x0000032200039708u, 0xffffffffffffffffu, 0x000003ee0103621au, 0xffffffffffffffffu,
     };
     static const struct derrno_index_ table = {
         dense, sparse, 100, -1, 0x738411edu, 62, 26, 3};

@@ -15,7 +15,7 @@
 
 // Contexts in the curl domain, for use with derrno_with_context().
 // before the request was sent
-#define DERRNO_CURL_CONTEXT_NOT_SENT DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_CURL_CONTEXT_NOT_SENT DERRNO_CONTEXT_(DERRNO_DOMAIN_CURL, 1)
 
 // Codes of curl: curl/curl.h 7.88.1, and of 8.22-rc.
 #define DERRNO_CURL_CURLE_OK 0
@@ -127,12 +127,12 @@
 // Returns the verdict for a number in the curl domain, using an inline lookup.
 static inline derrno_verdict derrno_curl_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
-        0x00000000u, 0x0001a707u, 0x0001a221u, 0x00019602u, 0x00019707u, 0x0082621au, 0x0082621au,
-        0x0082621au, 0x0032a824u, 0x00039709u, 0x0002621au, 0x00039824u, 0x0002621du, 0x00039824u,
+        0x00000000u, 0x0001a707u, 0x0001a221u, 0x00019602u, 0x00019707u, 0x0102621au, 0x0102621au,
+        0x0102621au, 0x0032a824u, 0x00039709u, 0x0002621au, 0x00039824u, 0x0002621du, 0x00039824u,
         0x00039824u, 0x0002521au, 0x0032a424u, 0x00039707u, 0x0032641bu, 0x0003560bu, 0x00019801u,
         0x00036811u, 0x0003a801u, 0x0007a822u, 0x00019801u, 0x0003a709u, 0x0007a822u, 0x0001a221u,
         0x0032641du, 0x00019801u, 0x00039707u, 0x00039707u, 0x00019801u, 0x00039707u, 0x00019801u,
-        0x0082a70au, 0x00019603u, 0x0001560bu, 0x00039708u, 0x00039801u, 0x00019801u, 0x00019801u,
+        0x0102a70au, 0x00019603u, 0x0001560bu, 0x00039708u, 0x00039801u, 0x00019801u, 0x00019801u,
         0x0001281eu, 0x00019805u, 0x00019801u, 0x0001970du, 0x00019801u, 0x0003a720u, 0x00019707u,
         0x00019602u, 0x00019801u, 0x0002970au, 0x0032641bu, 0x0001570bu, 0x0001970au, 0x0032641bu,
         0x0032641bu, 0x00019801u, 0x0001970au, 0x0001970au, 0x0002970au, 0x0001a824u, 0x00019801u,
@@ -140,7 +140,7 @@ static inline derrno_verdict derrno_curl_classify(int32_t native) {
         0x0003a221u, 0x00039824u, 0x0003a414u, 0x0003560cu, 0x0003560bu, 0x00019801u, 0x00019801u,
         0x0001970au, 0x0003560bu, 0x0032a401u, 0x0031301bu, 0x0001621fu, 0x0001970au, 0x0002970au,
         0x00039707u, 0x0003a413u, 0x0043a414u, 0x00039824u, 0x00016811u, 0x0001521fu, 0x0002970au,
-        0x0002970au, 0x0002641bu, 0x00019805u, 0x00019708u, 0x0032a424u, 0x0082621au, 0x0082621au,
+        0x0002970au, 0x0002641bu, 0x00019805u, 0x00019708u, 0x0032a424u, 0x0102621au, 0x0102621au,
         0x00029708u, 0x0037a425u, 0x0001a604u, 0x0002970au, 0x8000a801u,
     };
     static const struct derrno_index_ table = {

@@ -17,17 +17,17 @@
 
 // Contexts in the dqlite domain, for use with derrno_with_context().
 // in a FAILURE on the wire
-#define DERRNO_DQLITE_CONTEXT_WIRE DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_DQLITE_CONTEXT_WIRE DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 1)
 // in a FAILURE from a server older than 1.6
-#define DERRNO_DQLITE_CONTEXT_LEGACY DERRNO_CONTEXT_BYTE_(2)
+#define DERRNO_DQLITE_CONTEXT_LEGACY DERRNO_CONTEXT_(DERRNO_DOMAIN_DQLITE, 2)
 
 // Contexts in the sqlite domain, for use with derrno_with_context().
 // in response to COMMIT
-#define DERRNO_SQLITE_CONTEXT_AT_COMMIT DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_SQLITE_CONTEXT_AT_COMMIT DERRNO_CONTEXT_(DERRNO_DOMAIN_SQLITE, 1)
 // while a write statement is unfinished
-#define DERRNO_SQLITE_CONTEXT_UNCOMMITTED DERRNO_CONTEXT_BYTE_(3)
+#define DERRNO_SQLITE_CONTEXT_UNCOMMITTED DERRNO_CONTEXT_(DERRNO_DOMAIN_SQLITE, 3)
 // with none of the statement's changes pending
-#define DERRNO_SQLITE_CONTEXT_UNDONE DERRNO_CONTEXT_BYTE_(4)
+#define DERRNO_SQLITE_CONTEXT_UNDONE DERRNO_CONTEXT_(DERRNO_DOMAIN_SQLITE, 4)
 
 // Codes of dqlite: canonical/dqlite dqlite.h, gateway.c, translate.c 1.18.6 and 1.11.1; go-dqlite d839b0a.
 #define DERRNO_DQLITE_OK 0
@@ -214,7 +214,7 @@ static inline derrno_verdict derrno_dqlite_classify(int32_t native) {
 static inline derrno_verdict derrno_sqlite_classify(int32_t native) {
     static const derrno_verdict dense[103] = {
         0x8000a801u, 0x0003a602u, 0x0003a825u, 0x00039709u, 0x00236511u, 0x00235210u, 0x00235210u,
-        0x0027a221u, 0x0003970eu, 0x0023281eu, 0x0024a822u, 0x0004e823u, 0x0003560bu, 0x0424a221u,
+        0x0027a221u, 0x0003970eu, 0x0023281eu, 0x0024a822u, 0x0004e823u, 0x0003560bu, 0x0824a221u,
         0x00049722u, 0x00035210u, 0x0003a801u, 0x00135315u, 0x0003a604u, 0x00035606u, 0x0003a602u,
         0x00039805u, 0x00079604u, 0x00039709u, 0x0003a801u, 0x00039603u, 0x0004d823u, 0x8000a801u,
         0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u, 0x8000a801u,
@@ -331,12 +331,12 @@ static inline derrno_verdict derrno_dqlitepy_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for the result of dqlite's C client (src/client/protocol.h):
+// Returns the status for the result of dqlite's C client (src/client/protocol.h):
 //
 //   client.errcode = 0;
 //   int rv = clientSendExecSQL(&client, sql, NULL, 0, &context);
 //   if (rv == 0) rv = clientRecvResult(&client, &id, &changes, &context);
-//   struct derrno_code code = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
+//   struct derrno_status status = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
 //
 // `rv` is 0 on success, and 1 if the server sent a FAILURE response with `failure_code` and
 // `message`. For any other `rv`, those two arguments are ignored and the result is
@@ -348,12 +348,12 @@ extern "C" {
 // left in place.
 //
 // If `rv` is 1, `message` is NULL or a NUL-terminated string.
-struct derrno_code derrno_from_dqlite_client(int rv, uint64_t failure_code, const char *message);
+struct derrno_status derrno_from_dqlite_client(int rv, uint64_t failure_code, const char *message);
 
-// Returns the code for the result of a dqlite_node_*() function. In old dqlite releases, these
+// Returns the status for the result of a dqlite_node_*() function. In old dqlite releases, these
 // functions can also return raft error codes. Do not pass a return value from the C client,
 // because its numbers have different meanings.
-struct derrno_code derrno_from_dqlite_node(int rc);
+struct derrno_status derrno_from_dqlite_node(int rc);
 
 // Decodes a response from a dqlite server. Library only.
 //

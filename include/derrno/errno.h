@@ -14,17 +14,17 @@
 
 // Contexts in the errno domain, for use with derrno_with_context().
 // from connect
-#define DERRNO_ERRNO_CONTEXT_CONNECT DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_ERRNO_CONTEXT_CONNECT DERRNO_CONTEXT_(DERRNO_DOMAIN_ERRNO, 1)
 // from close
-#define DERRNO_ERRNO_CONTEXT_CLOSE DERRNO_CONTEXT_BYTE_(2)
+#define DERRNO_ERRNO_CONTEXT_CLOSE DERRNO_CONTEXT_(DERRNO_DOMAIN_ERRNO, 2)
 // from fsync
-#define DERRNO_ERRNO_CONTEXT_FSYNC DERRNO_CONTEXT_BYTE_(3)
+#define DERRNO_ERRNO_CONTEXT_FSYNC DERRNO_CONTEXT_(DERRNO_DOMAIN_ERRNO, 3)
 // from bind or listen
-#define DERRNO_ERRNO_CONTEXT_BIND DERRNO_CONTEXT_BYTE_(6)
+#define DERRNO_ERRNO_CONTEXT_BIND DERRNO_CONTEXT_(DERRNO_DOMAIN_ERRNO, 6)
 // from a file watch
-#define DERRNO_ERRNO_CONTEXT_WATCH DERRNO_CONTEXT_BYTE_(7)
+#define DERRNO_ERRNO_CONTEXT_WATCH DERRNO_CONTEXT_(DERRNO_DOMAIN_ERRNO, 7)
 // from a server that uses another protocol
-#define DERRNO_ERRNO_CONTEXT_WRONG_PORT DERRNO_CONTEXT_BYTE_(8)
+#define DERRNO_ERRNO_CONTEXT_WRONG_PORT DERRNO_CONTEXT_(DERRNO_DOMAIN_ERRNO, 8)
 
 // Codes of errno: Linux 6.1 asm-generic/errno.h and include/linux/errno.h; newlib 3.3.0, libc 0.2.191, mingw-w64 10.0.0.
 #define DERRNO_ERRNO_OK 0
@@ -290,9 +290,9 @@
 // Returns the verdict for a number in the errno domain, using an inline lookup.
 static inline derrno_verdict derrno_errno_lookup_(int32_t native) {
     static const derrno_verdict dense[109] = {
-        0x00000000u, 0x0007a709u, 0x0087660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu,
+        0x00000000u, 0x0007a709u, 0x0107660bu, 0x0007560bu, 0x0007211eu, 0x0007a822u, 0x0007560bu,
         0x00079604u, 0x00079602u, 0x00079805u, 0x0007560bu, 0x0007621fu, 0x0007a221u, 0x0007a709u,
-        0x00079805u, 0x00079602u, 0x00075210u, 0x0087660cu, 0x00079607u, 0x0007660bu, 0x00079602u,
+        0x00079805u, 0x00079602u, 0x00075210u, 0x0107660cu, 0x00079607u, 0x0007660bu, 0x00079602u,
         0x00079602u, 0x0007a602u, 0x00079221u, 0x00079221u, 0x00079607u, 0x00075210u, 0x00079604u,
         0x0007a721u, 0x00079607u, 0x0007970eu, 0x00079620u, 0x0032641bu, 0x00079602u, 0x00079603u,
         0x0007550fu, 0x00079604u, 0x00079221u, 0x00079707u, 0x0007960du, 0x00079602u, 0x8000a801u,
@@ -402,7 +402,7 @@ extern "C" {
 
 // Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is returned
 // unchanged, in domain 0.
-struct derrno_code derrno_from_gai(int rc);
+struct derrno_status derrno_from_gai(int rc);
 
 #ifdef __cplusplus
 }  // extern "C"
@@ -1116,23 +1116,23 @@ static inline int32_t derrno_errno_native_(int32_t error) {
 // the result of WSAGetLastError() is also accepted. A value that <errno.h> does not define becomes
 // an unlisted code with a negative number.
 //
-//     struct derrno_code code = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
+//     struct derrno_status status = fsync(fd) == 0 ? derrno_ok() : derrno_from_errno(errno);
 //
 // The result is never a success: 0 maps to derrno_no_response(). The value -1 maps to an unlisted
 // code rather than EPERM, because it is usually the call's return value passed by mistake. The code
 // describes only the call that failed, not the whole request. Once a request has been sent, report
 // a failure to receive its response as derrno_no_response().
-static inline struct derrno_code derrno_from_errno(int error) {
-    const struct derrno_code code = {DERRNO_DOMAIN_ERRNO, {0}, 0, derrno_errno_native_(error)};
-    return code;
+static inline struct derrno_status derrno_from_errno(int error) {
+    const struct derrno_status status = {DERRNO_DOMAIN_ERRNO, 0, 0, derrno_errno_native_(error)};
+    return status;
 }
 
 // Like derrno_from_errno(), but for a failed connect(), after which nothing was sent. An
 // established connection can report the same errors after it has delivered a request, so they are
 // in doubt unless they come from this function.
-static inline struct derrno_code derrno_from_connect(int error) {
-    const struct derrno_code code = derrno_from_errno(error);
-    return derrno_with_facts(derrno_with_context(code, DERRNO_ERRNO_CONTEXT_CONNECT),
+static inline struct derrno_status derrno_from_connect(int error) {
+    const struct derrno_status status = derrno_from_errno(error);
+    return derrno_with_facts(derrno_with_context(status, DERRNO_ERRNO_CONTEXT_CONNECT),
                              DERRNO_FACT_NOT_SENT);
 }
 

@@ -52,12 +52,12 @@ static inline derrno_verdict derrno_fauna_driver_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for the `code` string of an error response, such as "time_out", and the
+// Returns the status for the `code` string of an error response, such as "time_out", and the
 // response's HTTP status. An unknown string results in an unlisted code, whose kind is derived
 // from the status. Pass 0 if the status is unknown; only one from 400 to 599 is kept.
 //
 // `code` is NULL or a NUL-terminated string.
-struct derrno_code derrno_from_fauna(const char *code, int http_status);
+struct derrno_status derrno_from_fauna(const char *code, int http_status);
 
 // Decodes the HTTP status and the complete body of a Fauna response. If `status` is 0, the input
 // is decoded as one line of an event stream or feed. Library only.

@@ -14,9 +14,9 @@
 
 // Contexts in the fluss domain, for use with derrno_with_context().
 // write with acks=all
-#define DERRNO_FLUSS_CONTEXT_ACKS_ALL DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_FLUSS_CONTEXT_ACKS_ALL DERRNO_CONTEXT_(DERRNO_DOMAIN_FLUSS, 1)
 // write with acks 0 or 1
-#define DERRNO_FLUSS_CONTEXT_ACKS_LEADER DERRNO_CONTEXT_BYTE_(2)
+#define DERRNO_FLUSS_CONTEXT_ACKS_LEADER DERRNO_CONTEXT_(DERRNO_DOMAIN_FLUSS, 2)
 
 // Codes of fluss: apache/fluss Errors.java 545c55390 (1.0-SNAPSHOT); pyfluss and fluss-rs 1.0.0.
 #define DERRNO_FLUSS_CLIENT_ERROR (-2)
@@ -102,17 +102,17 @@
 // Returns the verdict for a number in the fluss domain, using an inline lookup.
 static inline derrno_verdict derrno_fluss_classify(int32_t native) {
     static const derrno_verdict dense[77] = {
-        0x0001a801u, 0x0003a825u, 0x00000000u, 0x0032631bu, 0x0083a707u, 0x0003a223u, 0x0003560bu,
-        0x0003960du, 0x0083660cu, 0x0083660bu, 0x0003560cu, 0x0083630bu, 0x0004a322u, 0x0004a222u,
-        0x00056316u, 0x00039604u, 0x0083a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
+        0x0001a801u, 0x0003a825u, 0x00000000u, 0x0032631bu, 0x0103a707u, 0x0003a223u, 0x0003560bu,
+        0x0003960du, 0x0103660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
+        0x00056316u, 0x00039604u, 0x0103a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
         0x00035603u, 0x00039602u, 0x0003630bu, 0x0005650fu, 0x0005a812u, 0x0005a312u, 0x0003621du,
-        0x0004a322u, 0x00055511u, 0x0005b219u, 0x0085a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
+        0x0004a322u, 0x00055511u, 0x0005b219u, 0x0105a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
         0x0043a414u, 0x00039602u, 0x00039602u, 0x0003560bu, 0x00039602u, 0x00039603u, 0x00039602u,
-        0x00039707u, 0x0003560bu, 0x0083660cu, 0x00039602u, 0x00856317u, 0x00039720u, 0x0083a708u,
-        0x00039707u, 0x0083a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
-        0x0003560cu, 0x0005a60du, 0x00039602u, 0x0083a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
+        0x00039707u, 0x0003560bu, 0x0103660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
+        0x00039707u, 0x0103a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
+        0x0003560cu, 0x0005a60du, 0x00039602u, 0x0103a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
         0x0005a60du, 0x0005960du, 0x00039602u, 0x00039602u, 0x00055316u, 0x00139514u, 0x00139514u,
-        0x00039602u, 0x0003521fu, 0x0084a221u, 0x00059721u, 0x0084221fu, 0x0003521fu, 0x8000a801u,
+        0x00039602u, 0x0003521fu, 0x0104a221u, 0x00059721u, 0x0104221fu, 0x0003521fu, 0x8000a801u,
     };
     static const struct derrno_index_ table = {
         dense, DERRNO_NULL_, -2, -1, 0x00000000u, 76, 0, 0};
@@ -126,17 +126,17 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
         0x0001a801u, 0x0003a801u, 0x00019602u, 0x0003a801u, 0x00039702u, 0x0004a803u, 0x00039602u,
         0x00036315u, 0x0003a603u, 0x00039602u, 0x00035315u, 0x00049822u, 0x0004a822u, 0x00049803u,
         0x0004560bu, 0x0004a822u, 0x0003621au, 0x0003960du, 0x00039621u, 0x00016315u, 0x0005521au,
-        0x00039805u, 0x0001181eu, 0x0003a825u, 0x0032631bu, 0x0083a707u, 0x0003a223u, 0x0003560bu,
-        0x0003960du, 0x0083660cu, 0x0083660bu, 0x0003560cu, 0x0083630bu, 0x0004a322u, 0x0004a222u,
-        0x00056316u, 0x00039604u, 0x0083a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
+        0x00039805u, 0x0001181eu, 0x0003a825u, 0x0032631bu, 0x0103a707u, 0x0003a223u, 0x0003560bu,
+        0x0003960du, 0x0103660cu, 0x0103660bu, 0x0003560cu, 0x0103630bu, 0x0004a322u, 0x0004a222u,
+        0x00056316u, 0x00039604u, 0x0103a223u, 0x00039602u, 0x00039602u, 0x00039602u, 0x00039602u,
         0x00035603u, 0x00039602u, 0x0003630bu, 0x0005650fu, 0x0005a812u, 0x0005a312u, 0x0003621du,
-        0x0004a322u, 0x00055511u, 0x0005b219u, 0x0085a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
+        0x0004a322u, 0x00055511u, 0x0005b219u, 0x0105a219u, 0x00039708u, 0x0043a413u, 0x00033013u,
         0x0043a414u, 0x00039602u, 0x00039602u, 0x0003560bu, 0x00039602u, 0x00039603u, 0x00039602u,
-        0x00039707u, 0x0003560bu, 0x0083660cu, 0x00039602u, 0x00856317u, 0x00039720u, 0x0083a708u,
-        0x00039707u, 0x0083a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
-        0x0003560cu, 0x0005a60du, 0x00039602u, 0x0083a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
+        0x00039707u, 0x0003560bu, 0x0103660cu, 0x00039602u, 0x01056317u, 0x00039720u, 0x0103a708u,
+        0x00039707u, 0x0103a709u, 0x00039720u, 0x00059812u, 0x00035208u, 0x00039702u, 0x0003560bu,
+        0x0003560cu, 0x0005a60du, 0x00039602u, 0x0103a707u, 0x0003560bu, 0x0003560cu, 0x0003560bu,
         0x0005a60du, 0x0005960du, 0x00039602u, 0x00039602u, 0x00055316u, 0x00139514u, 0x00139514u,
-        0x00039602u, 0x0003521fu, 0x0084a221u, 0x00059721u, 0x0084221fu, 0x0003521fu, 0x8000a801u,
+        0x00039602u, 0x0003521fu, 0x0104a221u, 0x00059721u, 0x0104221fu, 0x0003521fu, 0x8000a801u,
     };
     static const struct derrno_index_ table = {
         dense, DERRNO_NULL_, 1, -1, 0x00000000u, 104, 0, 0};
@@ -160,11 +160,11 @@ static inline derrno_verdict derrno_fluss_java_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for a libfluss `Result`. All client-side errors have the number -2, so the
+// Returns the status for a libfluss `Result`. All client-side errors have the number -2, so the
 // error message in `text` is used to distinguish them. `text` may be NULL.
 //
 // `text` is NULL or points to `len` bytes.
-struct derrno_code derrno_from_fluss(int32_t error_code, const char *text, size_t len);
+struct derrno_status derrno_from_fluss(int32_t error_code, const char *text, size_t len);
 
 // Decodes a response from a Fluss server.
 // `part` is a DERRNO_FLUSS_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.

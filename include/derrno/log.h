@@ -58,7 +58,7 @@ struct derrno_text_frame {
     char text[DERRNO_MAX_TEXT + 1];
 };
 
-// DERRNO_LOG(code, ...) logs a struct derrno_code with the time, the call site and up to four
+// DERRNO_LOG(code, ...) logs a struct derrno_status with the time, the call site and up to four
 // integers, each converted to int32_t if its type is signed, and otherwise to uint32_t. Every
 // argument is evaluated once.
 //
@@ -152,7 +152,7 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
         (void)state; \
         DERRNO_UNLOCK(state); \
     } \
-    void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site) { \
+    void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t site) { \
         const uint32_t severity = derrno_severity(DERRNO_LOG_CLASSIFY_(code)); \
         const struct derrno_event_ event = DERRNO_EVENT_(code, severity, site, args); \
         const uint32_t state = derrno_log_lock_(); \
@@ -168,7 +168,7 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
         derrno_journal_crash_(derrno_journal, (slots), &event, backtrace, length); \
         derrno_log_unlock_(state); \
     } \
-    DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_code code, const uint32_t *args) { \
+    DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_status code, const uint32_t *args) { \
         derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
     } \
     DERRNO_NOINLINE_ void derrno_log_panic_(uint32_t line) { \
@@ -204,7 +204,7 @@ enum { DERRNO_LOCK, DERRNO_UNLOCK, DERRNO_NOW_MS }; // include a header from <de
 #define DERRNO_UNSIGNED_ARGS_(count) (1u << (count))
 
 struct derrno_event_ {
-    struct derrno_code code;
+    struct derrno_status code;
     uint32_t severity, site, time, version, image;
     const uint32_t *args;
 };
@@ -213,7 +213,7 @@ struct derrno_event_ {
     {code, severity, site, DERRNO_NOW_MS(), derrno_log_firmware_[0], derrno_log_firmware_[1], args}
 
 struct derrno_record_ {
-    struct derrno_code code;
+    struct derrno_status code;
     uint32_t time, site, sequence, boot, count, last_time, last_boot, dropped;
     uint32_t args[5]; // the argument count, followed by the arguments
     uint32_t current_boot; // for the bookmark
@@ -243,8 +243,8 @@ extern const size_t derrno_log_slots_;
 extern uint32_t derrno_log_firmware_[2];
 uint32_t derrno_log_lock_(void);
 void derrno_log_unlock_(uint32_t state);
-void derrno_log_at_(struct derrno_code code, const uint32_t *args, uint32_t site);
-void derrno_log_here_(struct derrno_code code, const uint32_t *args);
+void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t site);
+void derrno_log_here_(struct derrno_status code, const uint32_t *args);
 void derrno_log_panic_(uint32_t line);
 // Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
 void derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,

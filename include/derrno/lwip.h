@@ -13,9 +13,9 @@
 
 // Contexts in the lwip domain, for use with derrno_with_context().
 // from lwIP 1
-#define DERRNO_LWIP_CONTEXT_LWIP_1 DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_LWIP_CONTEXT_LWIP_1 DERRNO_CONTEXT_(DERRNO_DOMAIN_LWIP, 1)
 // while connecting
-#define DERRNO_LWIP_CONTEXT_CONNECT DERRNO_CONTEXT_BYTE_(2)
+#define DERRNO_LWIP_CONTEXT_CONNECT DERRNO_CONTEXT_(DERRNO_DOMAIN_LWIP, 2)
 
 // Codes of lwip: lwip/err.h 2.1.3, 2.2.1, 1.4.1.
 #define DERRNO_LWIP_ERR_ARG (-16)

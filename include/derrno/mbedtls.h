@@ -13,9 +13,9 @@
 
 // Contexts in the mbedtls domain, for use with derrno_with_context().
 // before anything was sent
-#define DERRNO_MBEDTLS_CONTEXT_NOT_SENT DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_MBEDTLS_CONTEXT_NOT_SENT DERRNO_CONTEXT_(DERRNO_DOMAIN_MBEDTLS, 1)
 // from mbedTLS 2
-#define DERRNO_MBEDTLS_CONTEXT_VERSION_2 DERRNO_CONTEXT_BYTE_(2)
+#define DERRNO_MBEDTLS_CONTEXT_VERSION_2 DERRNO_CONTEXT_(DERRNO_DOMAIN_MBEDTLS, 2)
 
 // Codes of mbedtls: mbedTLS 3.6.6, 4.1.0 and 2.28.9: include/mbedtls/*.h, psa/crypto_values.h.
 #define DERRNO_MBEDTLS_ERR_SSL_HW_ACCEL_FAILED (-32640)

@@ -13,7 +13,7 @@
 
 // Contexts in the memcached domain, for use with derrno_with_context().
 // as a status of the binary protocol
-#define DERRNO_MEMCACHED_CONTEXT_BINARY DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_MEMCACHED_CONTEXT_BINARY DERRNO_CONTEXT_(DERRNO_DOMAIN_MEMCACHED, 1)
 
 // Codes of memcached: libmemcached-1.0/types/return.h 1.1.4; memcached/protocol_binary.h, proto_text.c 1.6.18.
 #define DERRNO_MEMCACHED_SUCCESS 0

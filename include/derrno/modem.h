@@ -13,7 +13,7 @@
 
 // Contexts in the modem domain, for use with derrno_with_context().
 // after +CMS ERROR
-#define DERRNO_MODEM_CONTEXT_SMS DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_MODEM_CONTEXT_SMS DERRNO_CONTEXT_(DERRNO_DOMAIN_MODEM, 1)
 
 // Codes of modem: 3GPP TS 27.007 9.2, 27.005 3.2.5, 24.011 E.2, 23.040 9.2.3.22, by ModemManager 1.20.4 and Gammu 1.42.0.
 #define DERRNO_MODEM_CME_PHONE_FAILURE 0

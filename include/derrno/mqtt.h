@@ -15,19 +15,19 @@
 
 // Contexts in the mqtt domain, for use with derrno_with_context().
 // in response to CONNECT
-#define DERRNO_MQTT_CONTEXT_CONNACK DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_MQTT_CONTEXT_CONNACK DERRNO_CONTEXT_(DERRNO_DOMAIN_MQTT, 1)
 // in response to PUBLISH or SUBSCRIBE
-#define DERRNO_MQTT_CONTEXT_ACK DERRNO_CONTEXT_BYTE_(2)
+#define DERRNO_MQTT_CONTEXT_ACK DERRNO_CONTEXT_(DERRNO_DOMAIN_MQTT, 2)
 // in a client's DISCONNECT
-#define DERRNO_MQTT_CONTEXT_LEFT DERRNO_CONTEXT_BYTE_(3)
+#define DERRNO_MQTT_CONTEXT_LEFT DERRNO_CONTEXT_(DERRNO_DOMAIN_MQTT, 3)
 
 // Contexts in the mosquitto domain, for use with derrno_with_context().
 // from the Paho Python client
-#define DERRNO_MOSQUITTO_CONTEXT_PYTHON DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_MOSQUITTO_CONTEXT_PYTHON DERRNO_CONTEXT_(DERRNO_DOMAIN_MOSQUITTO, 1)
 
 // Contexts in the paho domain, for use with derrno_with_context().
 // from MQTTAsync
-#define DERRNO_PAHO_CONTEXT_ASYNC DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_PAHO_CONTEXT_ASYNC DERRNO_CONTEXT_(DERRNO_DOMAIN_PAHO, 1)
 
 // Codes of mqtt: MQTT 5.0, 2.4; MQTT 3.1.1, 3.2.2.3; mosquitto 2.0.11, Paho C 1.3.12, PubSubClient 2.8, lwIP 2.1.3.
 #define DERRNO_MQTT_CONNECTION_TIMEOUT (-4)

@@ -15,7 +15,7 @@
 
 // Contexts in the hiredis domain, for use with derrno_with_context().
 // from redisConnect
-#define DERRNO_HIREDIS_CONTEXT_CONNECT DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_HIREDIS_CONTEXT_CONNECT DERRNO_CONTEXT_(DERRNO_DOMAIN_HIREDIS, 1)
 
 // Codes of hiredis: hiredis/read.h 0.14.1, and of 1.4.
 #define DERRNO_HIREDIS_REDIS_ERR (-1)
@@ -33,11 +33,11 @@
 // Returns the verdict for a number in the redis domain, using an inline lookup.
 static inline derrno_verdict derrno_redis_classify(int32_t native) {
     static const derrno_verdict dense[36] = {
-        0x0183a602u, 0x0103a602u, 0x00039708u, 0x00039708u, 0x0103a709u, 0x0003560bu, 0x0003521au,
-        0x00035210u, 0x0003920du, 0x0003100bu, 0x0003531au, 0x0104a70eu, 0x00035316u, 0x0103a721u,
-        0x00235611u, 0x00039219u, 0x0183660cu, 0x0183660cu, 0x0103660bu, 0x0003121eu, 0x00039707u,
+        0x0303a602u, 0x0203a602u, 0x00039708u, 0x00039708u, 0x0203a709u, 0x0003560bu, 0x0003521au,
+        0x00035210u, 0x0003920du, 0x0003100bu, 0x0003531au, 0x0204a70eu, 0x00035316u, 0x0203a721u,
+        0x00235611u, 0x00039219u, 0x0303660cu, 0x0303660cu, 0x0203660bu, 0x0003121eu, 0x00039707u,
         0x00339709u, 0x0002681du, 0x0003521au, 0x00039219u, 0x00035315u, 0x00035115u, 0x00035210u,
-        0x00039602u, 0x0103e823u, 0x00055210u, 0x0005521au, 0x00059219u, 0x00035316u, 0x0003960du,
+        0x00039602u, 0x0203e823u, 0x00055210u, 0x0005521au, 0x00059219u, 0x00035316u, 0x0003960du,
         0x8000a801u,
     };
     static const struct derrno_index_ table = {

@@ -107,7 +107,7 @@ struct derrno_retry_options {
 
 // The result of an attempt, for derrno_retry_report_attempt(). Only `code` is required.
 struct derrno_attempt {
-    struct derrno_code code;
+    struct derrno_status code;
     // The delay that the server asked for, or DERRNO_RETRY_AFTER_NEVER.
     uint32_t retry_after_ms;
     // See derrno_retry_report_unsent().
@@ -122,7 +122,7 @@ struct derrno_retry {
     struct derrno_request_ request_;
     // The request's private budget, or its working copy of the shared one.
     struct derrno_budget_state_ budget_;
-    struct derrno_code code_;
+    struct derrno_status code_;
     bool running_; // the request has been initialized, and DERRNO_FINISHED has not been returned
     bool awaiting_report_;
     struct derrno_budget *shared_;
@@ -264,7 +264,7 @@ static inline void derrno_retry_report_attempt(struct derrno_retry *retry,
                                                struct derrno_attempt attempt) {
     const derrno_verdict own = derrno_classify(attempt.code);
     const struct derrno_request_failure_ failure = {attempt.verdict ? attempt.verdict : own,
-                                                    attempt.retry_after_ms, attempt.code.facts,
+                                                    attempt.retry_after_ms, DERRNO_CAST(uint8_t, attempt.code.facts),
                                                     attempt.unsent};
     const bool succeeded = derrno_is_ok(own) && derrno_is_ok(failure.verdict) && !attempt.unsent;
     const uint32_t now = derrno_port_now_(), jitter = succeeded ? 0 : derrno_port_random_();
@@ -283,14 +283,14 @@ static inline void derrno_retry_report_attempt(struct derrno_retry *retry,
 
 // Records the result of an attempt. Call it exactly once for each attempt, including a successful
 // one. A missing or extra report stops the request in doubt, with DERRNO_STOP_MISUSE.
-static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_code code) {
+static inline void derrno_retry_report(struct derrno_retry *retry, struct derrno_status code) {
     const struct derrno_attempt attempt = {code, 0, false, 0};
     derrno_retry_report_attempt(retry, attempt);
 }
 
 // Like derrno_retry_report(), but for an attempt that failed before any of its steps was sent, for
 // example while connecting. The attempt is treated as not applied, regardless of the code.
-static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_code code) {
+static inline void derrno_retry_report_unsent(struct derrno_retry *retry, struct derrno_status code) {
     const struct derrno_attempt attempt = {code, 0, true, 0};
     derrno_retry_report_attempt(retry, attempt);
 }
@@ -464,7 +464,7 @@ static inline enum derrno_stop_reason derrno_retry_stop_reason(const struct derr
 // Returns the most recently reported code, or an all-zero code if there is none. Use
 // derrno_retry_outcome() to determine whether the request was applied, because the last attempt can
 // fail even though an earlier attempt was applied.
-static inline struct derrno_code derrno_retry_code(const struct derrno_retry *retry) {
+static inline struct derrno_status derrno_retry_status(const struct derrno_retry *retry) {
     return retry->code_;
 }
 
@@ -520,7 +520,7 @@ static inline size_t derrno_retry_format(char *buffer, size_t size,
         length = derrno_retry_append_(buffer, size, length, reasons[reason]);
         length = derrno_retry_append_(buffer, size, length, ")");
     }
-    if (outcome != DERRNO_DONE && (retry->code_.domain != 0 || retry->code_.native != 0)) {
+    if (outcome != DERRNO_DONE && (retry->code_.table_domain != 0 || retry->code_.native != 0)) {
         length = derrno_retry_append_(buffer, size, length, ": ");
         written = length < size ? length : size;
         length += derrno_format(size > 0 ? buffer + written : buffer, size - written, retry->code_);

@@ -114,11 +114,11 @@ private:
     ::derrno_retry_options options_{};
 };
 
-// The result of an attempt; see struct derrno_attempt. A request normally returns a derrno_code,
+// The result of an attempt; see struct derrno_attempt. A request normally returns a derrno_status,
 // which converts implicitly to this type. The setters return a modified copy.
 class DERRNO_NODISCARD_ attempt {
 public:
-    attempt(::derrno_code code) noexcept : attempt_{code, 0, false, 0} {}
+    attempt(::derrno_status code) noexcept : attempt_{code, 0, false, 0} {}
 
     attempt unsent() const noexcept {
         attempt copy = *this;
@@ -159,7 +159,7 @@ public:
     ::derrno_stop_reason stop_reason() const noexcept {
         return ::derrno_retry_stop_reason(&state_);
     }
-    ::derrno_code code() const noexcept { return ::derrno_retry_code(&state_); }
+    ::derrno_status code() const noexcept { return ::derrno_retry_status(&state_); }
 
     // See derrno_retry_format().
     std::string to_string() const {
@@ -193,9 +193,9 @@ template <class Request> retry_state run(::derrno_retry_options options, Request
 } // namespace detail
 
 // Calls `request` until it succeeds, a retry would be pointless or unsafe, or the timeout expires.
-// `request` takes no argument or a `const derrno::retry_state &`, and must return a derrno_code or
-// a derrno::attempt, even on success. derrno::to_code() in <derrno.hpp> converts a std::error_code
-// to a derrno_code.
+// `request` takes no argument or a `const derrno::retry_state &`, and must return a derrno_status or
+// a derrno::attempt, even on success. derrno::to_status() in <derrno.hpp> converts a std::error_code
+// to a derrno_status.
 //
 // If `request` throws, the exception propagates and no further attempt is made. In that case, the
 // request may have been applied.

@@ -234,9 +234,9 @@ static inline bool derrno_entry_from_journal_(uint32_t *entry, uint32_t *boot) {
         record.args[0] << DERRNO_SHIFT_ARGS_ | record.severity << DERRNO_SHIFT_SEVERITY_ |
         record.signs << DERRNO_SHIFT_SIGNED_ | record.varied << DERRNO_SHIFT_VARIED_ |
         record.backtrace_length << DERRNO_SHIFT_BACKTRACE_ | firmware << DERRNO_SHIFT_FIRMWARE_;
-    entry[DERRNO_ENTRY_PLACE_] = record.code.domain |
-                                 DERRNO_CAST(uint32_t, record.code.context.number) << 16 |
-                                 DERRNO_CAST(uint32_t, record.code.facts) << 24;
+    entry[DERRNO_ENTRY_PLACE_] = record.code.table_domain |
+                                 DERRNO_CAST(uint32_t, record.code.context) << 8 |
+                                 DERRNO_CAST(uint32_t, record.code.facts) << 16;
     entry[DERRNO_ENTRY_NATIVE_] = DERRNO_CAST(uint32_t, record.code.native);
     entry[DERRNO_ENTRY_SITE_] = record.site;
     derrno_entry_copy_(entry + DERRNO_ENTRY_ARGS_, record.args + 1, record.args[0]);
@@ -255,9 +255,9 @@ static inline bool derrno_entry_from_journal_(uint32_t *entry, uint32_t *boot) {
 static inline void derrno_entry_to_record_(const uint32_t *entry, struct derrno_record_ *record) {
     const uint32_t args = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_ARGS_);
     const uint32_t addresses = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_BACKTRACE_);
-    record->code.domain = DERRNO_CAST(uint16_t, entry[DERRNO_ENTRY_PLACE_]);
-    record->code.context.number = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_] >> 16);
-    record->code.facts = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_] >> 24);
+    record->code.table_domain = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_]);
+    record->code.context = DERRNO_CAST(uint8_t, entry[DERRNO_ENTRY_PLACE_] >> 8);
+    record->code.facts = DERRNO_CAST(uint16_t, entry[DERRNO_ENTRY_PLACE_] >> 16);
     record->code.native = DERRNO_CAST(int32_t, entry[DERRNO_ENTRY_NATIVE_]);
     record->severity = DERRNO_SHAPE_OF_(entry, DERRNO_SHIFT_SEVERITY_);
     record->time = entry[DERRNO_ENTRY_TIME_];

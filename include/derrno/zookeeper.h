@@ -15,7 +15,7 @@
 
 // Contexts in the zookeeper domain, for use with derrno_with_context().
 // result of one operation in a failed multi
-#define DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI DERRNO_CONTEXT_BYTE_(1)
+#define DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI DERRNO_CONTEXT_(DERRNO_DOMAIN_ZOOKEEPER, 1)
 
 // Codes of zookeeper: apache/zookeeper zookeeper.h and KeeperException.java 3.9.5; kazoo 2.11.0.
 #define DERRNO_ZOOKEEPER_THROTTLEDOP (-127)
@@ -120,12 +120,13 @@ static inline derrno_verdict derrno_kazoo_classify(int32_t native) {
 extern "C" {
 #endif // __cplusplus
 
-// Returns the code for a libzookeeper connection state, from zoo_state() or a session event.
+// Returns the status for a libzookeeper connection state, from zoo_state() or a session event.
 // Returns an unlisted code for an unknown state.
-struct derrno_code derrno_from_zookeeper_state(int32_t state);
+struct derrno_status derrno_from_zookeeper_state(int32_t state);
 
-// Internal: use derrno_from_zookeeper().
-struct derrno_code derrno_zookeeper_code_(int32_t rc, int32_t state);
+// Returns the status for a libzookeeper result and the handle's zoo_state(), or 0 if that is
+// unknown. With libzookeeper's header at hand, use derrno_from_zookeeper().
+struct derrno_status derrno_from_zookeeper_client(int32_t rc, int32_t state);
 
 // Decodes a reply from a ZooKeeper server.
 // `part` is a DERRNO_ZOOKEEPER_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
@@ -148,7 +149,7 @@ bool derrno_zookeeper_result(int part,
                              const uint8_t *detail,
                              size_t len,
                              size_t *at,
-                             struct derrno_code *out);
+                             struct derrno_status *out);
 
 #ifdef __cplusplus
 }  // extern "C"

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno::internal::context_byte;
-use derrno::{Domain, Doubt, Effect, Facts, Status, Verdict};
+use derrno::{Advice, Domain, Doubt, Effect, Facts, Kind, Lost, Operation, Status, Verdict};
 use derrno_codes::Definition;
 
 use crate::c::{WARNINGS, write};
@@ -47,20 +47,25 @@ impl Suite {
         };
         for domain in domains {
             suite.lookups(domain);
+            for row in domain.rows.iter().filter(|_| domain.system == "dqlite") {
+                let status = Status::new(Domain::new(domain.number), row.native);
+                suite.comparisons(status.with_context_number(row.context));
+            }
             suite.facts(domain);
             suite.text_rules(domain);
             suite.adapters(domain);
         }
-        for number in [0, 999, 0x8fff, u16::MAX] {
-            let code = Status::from_parts(Domain::new(number), number, -7);
+        for number in [0, 0x7f, 0x8f, u8::MAX] {
+            let code = Status::from_parts(Domain::new(number), u32::from(number) * 0x1_0101, -7);
             suite.lookup(code);
             suite.with_text(code, Some("no such table: t".to_owned()));
         }
+        suite.rules();
         for reasons in (0..=Doubt::UNKNOWN.bits()).map(Doubt::from_bits) {
             let verdict = Verdict::OK.with_doubt(reasons);
             suite.call('M', [verdict.bits().into(), 0], []).expected = format!("{reasons}|");
         }
-        let applied = Verdict::OK.with_effect(Effect::Applied);
+        let applied = Verdict::OK.with_effect(Effect::APPLIED);
         suite.call('M', [applied.bits().into(), 0], []).expected = "|".to_owned();
         for word in 0..=255 {
             suite.call('W', [word, 0], []);
@@ -164,9 +169,32 @@ impl Suite {
         self.calls.last_mut().expect("a call was just added")
     }
 
+    /// Every advice, effect and resource, including those that a later release may add.
+    fn rules(&mut self) {
+        for number in 0..=0x7ff_u16 {
+            let [low, high] = number.to_le_bytes();
+            let kind = [Kind::BUSY, Kind::CONFLICT][usize::from(high >> 2)];
+            let verdict = Verdict::from_kind(kind)
+                .with_advice(Advice::from_number(low))
+                .with_lost(Lost::from_number(low >> 4))
+                .with_effect(Effect::from_number(high));
+            let retries = verdict.may_retry(Operation::WRITE);
+            self.call('R', [verdict.bits().into(), (number % 20).into()], [])
+                .expected = u8::from(retries).to_string();
+        }
+    }
+
+    /// Checks `derrno_is()` against [`Status::is`].
+    fn comparisons(&mut self, status: Status) {
+        let has =
+            |domain: &u8| status.is(Status::new(Domain::new(*domain), status.native()).code());
+        let domains = (0..=u8::MAX).filter(has).map(|domain| format!("{domain} "));
+        self.call_with_code('Q', status, None, domains.collect::<String>() + "0");
+    }
+
     fn call_with_code(&mut self, operation: char, code: Status, text: Text, expected: String) {
         let numbers = [
-            code.domain().number().into(),
+            code.table_domain().number().into(),
             code.native().into(),
             code.details().into(),
         ];
@@ -243,7 +271,7 @@ impl Suite {
         }
         let first = code(domain.rows[0].native)
             .with_context_number(7)
-            .with(Facts::READ);
+            .with_facts(Facts::READ);
         (0..first.to_string().len() + 3).for_each(|size| {
             self.call_with_code('F', first, Some(" ".repeat(size)), String::new())
         });
@@ -267,8 +295,8 @@ impl Suite {
         for code in rows.chain([code(i32::MAX)]) {
             let verdict = code.verdict();
             let is_new = seen.insert((verdict.effect(), verdict.doubt(), verdict.is_unlisted()));
-            for bits in (1..=u8::MAX).filter(|bits| is_new || bits.is_power_of_two()) {
-                self.lookup(code.with(Facts::from_bits(bits)));
+            for bits in (1..=0x1ff_u16).filter(|bits| is_new || bits.is_power_of_two()) {
+                self.lookup(code.with_facts(Facts::from_bits(bits)));
             }
         }
     }
@@ -277,7 +305,7 @@ impl Suite {
     fn text_rules(&mut self, domain: &Definition) {
         let code = |native| {
             let code = Status::new(Domain::new(domain.number), native);
-            code.with_context_number(9).with(Facts::SENT_ONCE)
+            code.with_context_number(9).with_facts(Facts::SENT_ONCE)
         };
         for (native, text) in texts(domain) {
             self.with_text(code(native), text);
@@ -420,8 +448,9 @@ impl Suite {
 
 /// Returns the start of what `print_code()` in the C program prints.
 fn printed(code: Status) -> String {
-    let (domain, native) = (code.domain().number(), code.native());
-    format!("{domain}:{native} {:04x} ", code.details())
+    let (domain, native) = (code.table_domain().number(), code.native());
+    let of_code = code.code().domain().number();
+    format!("{domain}:{native} {:04x} {of_code} ", code.details())
 }
 
 fn natives(domain: &Definition) -> BTreeSet<i32> {

@@ -28,8 +28,8 @@ pub mod readme {}
 
 /// An enum that no program uses. Its table must still end up in the ELF file of any program that
 /// links this library.
-#[derive(derrno::ToCode)]
-#[derrno(domain = 0xfff0, name = "in_library")]
+#[derive(derrno::ToStatus)]
+#[derrno(domain = 0xf0, name = "in_library")]
 pub enum InLibrary {
     /// The only code.
     #[derrno(kind = IO)]

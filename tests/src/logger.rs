@@ -59,7 +59,7 @@ pub fn reports_every_crash(board: &Board) {
         .iter()
         .map(|record| (record.status, record.count, record.boot, record.last_boot))
         .collect();
-    let (error, event) = (Status::new(Domain::ZOOKEEPER, -4), Status::from);
+    let (error, event) = (Status::new(Domain::ZOOKEEPER, -4), Status::from_code);
     let expected = [
         (error, 5, 1, 5),
         (error, 5, 1, 5),

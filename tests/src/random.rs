@@ -35,7 +35,7 @@ impl Random {
     /// Returns an arbitrary record.
     pub fn record(&mut self) -> Record {
         let context = self.number() as u16 * self.below(2) as u16;
-        let code = Status::new(Domain::new(self.number() as u16), self.number() as i32);
+        let code = Status::new(Domain::new(self.number() as u8), self.number() as i32);
         let mut record = Record::new(code.with_context_number(context), self.number(), []);
         if self.below(2) == 0 {
             record.site = self.number();

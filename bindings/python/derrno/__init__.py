@@ -1,14 +1,14 @@
 """errno for distributed systems: classifies exceptions and error numbers, and retries requests
 safely.
 
-`from_error` returns the `Code` for an error, which says what happened and what to do. `retry`
+`from_error` returns the `Status` for an error, which says what happened and what to do. `retry`
 retries a request as long as retrying is safe and could succeed. The `wire` module decodes errors
 from received bytes.
 """
 
 from . import wire
-from ._native import Budget, Code, __version__, domains, load_table, rows
-from ._facts import Doubt, Fact
+from ._native import Budget, Code, Status, __version__, domains, load_table, rows
+from ._facts import Doubt, Facts
 from ._from_error import from_error, no_response
 from ._retry import NOT_FOUND, RULED_OUT, Attempt, Cancelled, Found, InDoubt, Verification, retry
 from ._words import Advice, Effect, Family, Kind, Lost, Operation, Origin, Severity, StopReason
@@ -23,7 +23,7 @@ __all__ = [
     "Code",
     "Doubt",
     "Effect",
-    "Fact",
+    "Facts",
     "Family",
     "Found",
     "InDoubt",
@@ -32,6 +32,7 @@ __all__ = [
     "Operation",
     "Origin",
     "Severity",
+    "Status",
     "StopReason",
     "Verification",
     "__version__",

@@ -3,7 +3,7 @@
 import enum
 
 
-class Fact(enum.Flag):
+class Facts(enum.Flag):
     """Something that is known about a call. Facts combine with `|`.
 
     A fact changes only a code's `effect`, `doubt` and `reason`. If two facts contradict each other,
@@ -35,11 +35,11 @@ class Fact(enum.Flag):
 class Doubt(enum.Flag):
     """The reasons why a failed write may have been applied. It is empty if there is no doubt.
 
-    - `EARLIER_COPY`: a client or proxy may have sent the request twice. See `Fact.SENT_ONCE`.
-    - `EARLIER_STEP`: an earlier step of the request may have been applied. See `Fact.SINGLE_STEP`.
-    - `OTHER_REPLICA`: another replica may have applied the request. See `Fact.UNREPLICATED`.
-    - `COMMIT`: the request may have included a commit. See `Fact.BEFORE_COMMIT`.
-    - `UNKNOWN`: any other reason, such as a missing response. Only `Fact.NOT_SENT` and `Fact.READ`
+    - `EARLIER_COPY`: a client or proxy may have sent the request twice. See `Facts.SENT_ONCE`.
+    - `EARLIER_STEP`: an earlier step of the request may have been applied. See `Facts.SINGLE_STEP`.
+    - `OTHER_REPLICA`: another replica may have applied the request. See `Facts.UNREPLICATED`.
+    - `COMMIT`: the request may have included a commit. See `Facts.BEFORE_COMMIT`.
+    - `UNKNOWN`: any other reason, such as a missing response. Only `Facts.NOT_SENT` and `Facts.READ`
       clear it, and it is never combined with another reason.
     """
 
@@ -50,11 +50,11 @@ class Doubt(enum.Flag):
     UNKNOWN = 16
 
 
-NO_FACTS = Fact(0)
+NO_FACTS = Facts(0)
 
 
-def checked(facts: object) -> Fact:
+def checked(facts: object) -> Facts:
     """Returns an argument named `facts`, or raises TypeError if it has the wrong type."""
-    if not isinstance(facts, Fact):
-        raise TypeError(f"facts must be a derrno.Fact, such as Fact.READ, not {facts!r}")
+    if not isinstance(facts, Facts):
+        raise TypeError(f"facts must be a derrno.Facts, such as Facts.READ, not {facts!r}")
     return facts

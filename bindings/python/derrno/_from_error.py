@@ -15,9 +15,10 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from ._facts import NO_FACTS, Doubt, Fact, checked
+from ._facts import NO_FACTS, Doubt, Facts, checked
 from ._native import (
     Code,
+    Status,
     by_text,
     context_names,
     from_fluss,
@@ -35,15 +36,15 @@ def from_error(
     code: int | str | None = None,
     /,
     *,
-    facts: Fact = NO_FACTS,
+    facts: Facts = NO_FACTS,
     context: str | int | None = None,
     wrapped: bool = False,
-) -> Code:
-    """Returns the code for an exception, for a domain name plus an error number or name, or for the
+) -> Status:
+    """Returns the status for an exception, for a domain name plus an error number or name, or for the
     text form of a code. Error messages are not classified; use `derrno explain` for those.
 
     An error that is not recognized never raises an exception, so the original error is not masked.
-    The result is then a code without a domain: it is `unlisted`, its `may_retry()` method returns
+    The result is then a status without a domain: it is `unlisted`, its `may_retry()` method returns
     False, and its `note` explains what was missing. An invalid argument is a programming error, and
     raises TypeError or ValueError.
 
@@ -51,20 +52,20 @@ def from_error(
     reveals, such as a failed connect or a retry by the client.
 
     `context` is the name of one of the domain's contexts, such as "FSYNC", or the HTTP status (400
-    to 599) that accompanied a Fauna or JetStream code. It replaces any context that the code has.
+    to 599) that accompanied a Fauna or JetStream code. It replaces any context that the status has.
 
     With `wrapped=True`, an unrecognized exception is unwrapped through `__cause__`, SQLAlchemy's
     `orig`, tenacity's last attempt, or the members of an exception group. For a group, the result
-    is the code of the member that is least safe to retry.
+    is the status of the member that is least safe to retry.
 
     >>> from_error("zookeeper", -4).effect
     'maybe_applied'
-    >>> from_error("zookeeper", -4, facts=Fact.READ).effect
+    >>> from_error("zookeeper", -4, facts=Facts.READ).effect
     'not_applied'
     >>> from_error("zookeeper", "NONODE").kind, from_error("fauna", "time_out", context=503).effect
     ('not_found', 'maybe_applied')
     >>> from_error("sqlite:517")
-    <derrno.Code sqlite:517 SQLITE_BUSY_SNAPSHOT>
+    <derrno.Status sqlite:517 SQLITE_BUSY_SNAPSHOT>
     >>> from_error(KeyError("x")).note
     'builtins.KeyError is not a known exception'
     >>> try:
@@ -74,6 +75,8 @@ def from_error(
     ('', 'errno')
     """
     checked(facts)
+    if isinstance(error, Code):
+        raise TypeError("a Code lacks the facts of the call; pass the Status that it came from")
     if context is not None:
         _check_context(context)
     if code is not None:
@@ -93,17 +96,17 @@ def from_error(
     return found.with_facts(facts)
 
 
-def no_response() -> Code:
+def no_response() -> Status:
     """Returns the code for "the request was sent, but no response arrived". It is never a success.
 
     >>> no_response().effect
     'maybe_applied'
     """
-    return Code("errno", "NO_RESPONSE")
+    return Status("errno", "NO_RESPONSE")
 
 
-def _unknown(note: str, native: int = 0) -> Code:
-    return Code(0, native, note=note)
+def _unknown(note: str, native: int = 0) -> Status:
+    return Status(0, native, note=note)
 
 
 def _check_context(context: object) -> None:
@@ -117,26 +120,26 @@ def _check_context(context: object) -> None:
         )
 
 
-def _from_number(domain: object, code: object) -> Code:
+def _from_number(domain: object, code: object) -> Status:
     """The domain comes from the programmer, but the code may come from a server."""
     if not isinstance(domain, (str, int)) or not isinstance(code, (str, int)):
         raise TypeError("the domain and the code must each be a name or an integer")
     if not isinstance(domain, str) and domain not in range(2**16):
         raise ValueError(f"the domain number {domain} does not fit in 16 bits")
-    unnamed = Code(domain, 0)  # raises ValueError for an unknown domain
+    unnamed = Status(domain, 0)  # raises ValueError for an unknown domain
     if isinstance(code, int) and not -(2**31) <= code < 2**31:
         return _unknown(f"{code} does not fit in 32 bits")
     if unnamed.domain == "errno" and code == 0:  # errno is often 0 after a timeout
         return no_response()
     try:
-        return Code(domain, code)
+        return Status(domain, code)
     except ValueError as error:
         # Fauna classifies an unknown name by its HTTP status.
         return unnamed if unnamed.domain == "fauna" else _unknown(str(error))
 
 
-def _from_object(error: object, facts: Fact, wrapped: bool) -> Code:
-    if isinstance(error, Code):
+def _from_object(error: object, facts: Facts, wrapped: bool) -> Status:
+    if isinstance(error, Status):
         return error
     # confluent-kafka's KafkaError can be raised, but isinstance() does not consider it an
     # exception.
@@ -151,10 +154,10 @@ def _from_object(error: object, facts: Fact, wrapped: bool) -> Code:
     return _unknown(f"{type(error).__qualname__} is neither an exception nor a code")
 
 
-def _from_text(text: str) -> Code:
+def _from_text(text: str) -> Status:
     if not text[:1].isdigit() or text.startswith("0x"):  # not "5:7", which may be a time
         try:
-            return Code.parse(text)
+            return Status.parse(text)
         except ValueError:
             pass
     return _unknown(
@@ -163,7 +166,7 @@ def _from_text(text: str) -> Code:
     )
 
 
-def _from_exception(error: Any, facts: Fact, wrapped: bool) -> Code:
+def _from_exception(error: Any, facts: Facts, wrapped: bool) -> Status:
     for kind in type(error).__mro__:
         for reader in _READERS.get(kind.__module__.partition(".")[0], ()):
             code = reader(error, kind)
@@ -181,9 +184,9 @@ def _from_exception(error: Any, facts: Fact, wrapped: bool) -> Code:
     inner = _unwrap(error)
     if wrapped and inner:
         if getattr(getattr(error, "last_attempt", None), "attempt_number", 1) > 1:  # tenacity
-            facts |= Fact.RESENT
+            facts |= Facts.RESENT
         if is_reloading(error):
-            facts |= Fact.SEVERAL_STEPS
+            facts |= Facts.SEVERAL_STEPS
         # The facts are applied first, because they can change which member is the least safe.
         codes = [_from_exception(each, facts, wrapped).with_facts(facts) for each in inner]
         return min(codes, key=_safety)
@@ -192,7 +195,7 @@ def _from_exception(error: Any, facts: Fact, wrapped: bool) -> Code:
     return _unknown(f"{kind.__module__}.{kind.__qualname__} is not a known exception{hint}")
 
 
-def _safety(code: Code) -> tuple[bool, ...]:
+def _safety(code: Status) -> tuple[bool, ...]:
     return (
         code.effect != "maybe_applied",
         Doubt.UNKNOWN not in code.doubt,
@@ -216,8 +219,8 @@ def _unwrap(error: Any) -> list[BaseException]:
     return found if isinstance(members, tuple) else found[:1]
 
 
-def _failed_connect(name: str) -> Code:
-    return Code("errno", name, "CONNECT").with_facts(Fact.NOT_SENT)
+def _failed_connect(name: str) -> Status:
+    return Status("errno", name, "CONNECT").with_facts(Facts.NOT_SENT)
 
 
 def _status(status: object) -> int:
@@ -229,23 +232,23 @@ def _status(status: object) -> int:
 # recognize.
 
 
-def _class(domain: str, kind: type) -> Code | None:
+def _class(domain: str, kind: type) -> Status | None:
     for name in (f"{kind.__module__}.{kind.__qualname__}", kind.__qualname__):
         try:
-            return Code(domain, name)
+            return Status(domain, name)
         except ValueError:
             pass
     return None
 
 
-def _derrno(error: Any, kind: type) -> Code:
+def _derrno(error: Any, kind: type) -> Status:
     """Treats InDoubt as unknown, because the code of its last error could make an outer loop
     retry the whole request.
     """
     return _unknown(f"the retry loop has already stopped ({error})")
 
 
-def _kazoo(error: Any, kind: type) -> Code | None:
+def _kazoo(error: Any, kind: type) -> Status | None:
     """Classifies by exception class, because ConnectionClosedError has the same number as an
     expired session.
     """
@@ -256,7 +259,7 @@ _NATS_BEFORE_SENDING = {"nats.aio.client": {"publish", "subscribe", "_request_ne
 _NO_RESPONDERS = 503
 
 
-def _nats(error: Any, kind: type) -> Code | None:
+def _nats(error: Any, kind: type) -> Status | None:
     """Classifies by the JetStream error code and description, falling back to the status and then
     to the exception class.
     """
@@ -268,21 +271,21 @@ def _nats(error: Any, kind: type) -> Code | None:
     if isinstance(number, int) and number:
         variant = by_text("jetstream", number, text)
         return (
-            variant if variant and variant.context else Code("jetstream", number, _status(status))
+            variant if variant and variant.context else Status("jetstream", number, _status(status))
         )
     if isinstance(status, int) and status:
-        known = by_text("nats_status", status, text) or Code("nats_status", status)
+        known = by_text("nats_status", status, text) or Status("nats_status", status)
         # "No responders" has no description. A 503 with a description is a JetStream error, such as
         # "raft: not leader".
         if known.context or status != _NO_RESPONDERS or not text:
             return known
     elif kind.__name__ == "ServiceUnavailableError":
         if calls and calls[-1].is_in({"nats.js.manager": {"_api_request"}}):
-            return Code("nats_status", _NO_RESPONDERS)
+            return Status("nats_status", _NO_RESPONDERS)
     code = _class("nats_client", kind)
     is_closed = kind.__name__ in ("ConnectionClosedError", "ConnectionDrainingError")
     if code and is_closed and calls and calls[-1].is_in(_NATS_BEFORE_SENDING):
-        return code.with_facts(Fact.NOT_SENT)
+        return code.with_facts(Facts.NOT_SENT)
     return code
 
 
@@ -290,12 +293,12 @@ def _bytes(text: object) -> bytes:
     return str(text).encode(errors="replace")
 
 
-def _dqlitepy(error: Any, kind: type) -> Code | None:
+def _dqlitepy(error: Any, kind: type) -> Status | None:
     """Classifies by exception class, because dqlitepy's numbers differ from those in dqlite.h."""
     return _class("dqlitepy", kind)
 
 
-def _fluss(error: Any, kind: type) -> Code | None:
+def _fluss(error: Any, kind: type) -> Status | None:
     """Classifies by error number, and by message for client-side errors. FlussError's module is
     `builtins`.
     """
@@ -308,7 +311,7 @@ def _fluss(error: Any, kind: type) -> Code | None:
     )
 
 
-def _fauna(error: Any, kind: type) -> Code | None:
+def _fauna(error: Any, kind: type) -> Status | None:
     """Classifies by Fauna's error code and HTTP status if present, and otherwise by the driver's
     exception class.
     """
@@ -319,31 +322,31 @@ def _fauna(error: Any, kind: type) -> Code | None:
     # The driver wraps the exceptions of httpx.
     cause = error.__cause__
     if code and type(cause).__module__ == "httpx" and type(cause).__name__ in _UNSENT:
-        return code.with_facts(Fact.NOT_SENT | visible_facts(cause, code))
+        return code.with_facts(Facts.NOT_SENT | visible_facts(cause, code))
     return code
 
 
-def _kafka(error: Any, kind: type) -> Code | None:
+def _kafka(error: Any, kind: type) -> Status | None:
     """Classifies by kafka-python's error number, or by exception class if there is none."""
     number = getattr(error, "errno", None)
-    code = Code("kafka", number) if isinstance(number, int) else _class("kafka", kind)
+    code = Status("kafka", number) if isinstance(number, int) else _class("kafka", kind)
     is_unsent = kind.__name__ == "NoBrokersAvailable"
-    return code.with_facts(Fact.NOT_SENT) if code and is_unsent else code
+    return code.with_facts(Facts.NOT_SENT) if code and is_unsent else code
 
 
-def _confluent_kafka(error: Any, kind: type) -> Code | None:
+def _confluent_kafka(error: Any, kind: type) -> Status | None:
     """Classifies a KafkaError, which is not an exception, or a KafkaException that wraps one."""
     held = error.args[0] if isinstance(error, BaseException) and error.args else error
     is_client_error = (
         type(held).__module__ == "confluent_kafka.cimpl" and type(held).__name__ == "KafkaError"
     )
-    return Code("kafka", held.code()) if is_client_error else None
+    return Status("kafka", held.code()) if is_client_error else None
 
 
-def _sqlite3(error: Any, kind: type) -> Code | None:
+def _sqlite3(error: Any, kind: type) -> Status | None:
     number = getattr(error, "sqlite_errorcode", None)
     if isinstance(number, int):
-        return by_text("sqlite", number, _bytes(error)) or Code("sqlite", number)
+        return by_text("sqlite", number, _bytes(error)) or Status("sqlite", number)
     if issubclass(kind, sqlite3.Error):
         return _unknown(
             "this sqlite3 exception has no code; only database errors have one, "
@@ -352,7 +355,7 @@ def _sqlite3(error: Any, kind: type) -> Code | None:
     return None
 
 
-def _psycopg(error: Any, kind: type) -> Code | None:
+def _psycopg(error: Any, kind: type) -> Status | None:
     """Classifies by SQLSTATE. libpq's own errors, which include a failed login, have none."""
     state = getattr(error, "sqlstate", None) or getattr(error, "pgcode", None)
     diag, text = getattr(error, "diag", None), str(error)
@@ -365,13 +368,13 @@ def _psycopg(error: Any, kind: type) -> Code | None:
         states = (state for state, words in _LOGIN_ERRORS.items() if re.match(words, reason))
         return from_sqlstate(next(states, "08001"), "FATAL", "")
     if _CLOSED.fullmatch(text):
-        return Code("sqlstate", "08003").with_facts(Fact.NOT_SENT)
-    return Code("sqlstate", "08006") if _LIBPQ_BROKEN.match(text) else None
+        return Status("sqlstate", "08003").with_facts(Facts.NOT_SENT)
+    return Status("sqlstate", "08006") if _LIBPQ_BROKEN.match(text) else None
 
 
-def _psycopg_pool(error: Any, kind: type) -> Code | None:
+def _psycopg_pool(error: Any, kind: type) -> Status | None:
     is_waiting = kind.__name__ in ("PoolTimeout", "TooManyRequests")
-    return Code("sqlstate", "08001").with_facts(Fact.NOT_SENT) if is_waiting else None
+    return Status("sqlstate", "08001").with_facts(Facts.NOT_SENT) if is_waiting else None
 
 
 _LOGIN_ERRORS = {
@@ -395,7 +398,7 @@ _LIBPQ_BROKEN = re.compile(
 )
 
 
-def _asyncpg(error: Any, kind: type) -> Code | None:
+def _asyncpg(error: Any, kind: type) -> Status | None:
     """Classifies by SQLSTATE. asyncpg reports 08003 even if the connection broke during a
     statement, so that case is converted to 08006.
     """
@@ -405,7 +408,7 @@ def _asyncpg(error: Any, kind: type) -> Code | None:
         return from_sqlstate(
             "08006" if broken else state, getattr(error, "severity_en", None) or "", text
         )
-    return Code("sqlstate", "08003").with_facts(Fact.NOT_SENT) if _CLOSED.fullmatch(text) else None
+    return Status("sqlstate", "08003").with_facts(Facts.NOT_SENT) if _CLOSED.fullmatch(text) else None
 
 
 _MYSQL_FIRST_ERROR = 1000
@@ -414,38 +417,38 @@ _MYSQL_LOGIN_VARIANTS = (2013, 2026, 2055)
 _MYSQL_CLOSED = re.compile(r"(MySQL Connection|Connection to MySQL is) not available\.?")
 
 
-def _mysql(error: Any, kind: type) -> Code | None:
+def _mysql(error: Any, kind: type) -> Status | None:
     """Classifies by number, SQLSTATE and message."""
     number, text = getattr(error, "errno", None), str(getattr(error, "msg", None) or error)
     if not isinstance(number, int):  # PyMySQL and mysqlclient
         number, text = error.args if len(error.args) == 2 else (-1, text)
     if not isinstance(number, int) or number < _MYSQL_FIRST_ERROR:
         is_closed = number == 0 or _MYSQL_CLOSED.fullmatch(str(text))
-        return Code("mysql", _MYSQL_SERVER_GONE).with_facts(Fact.NOT_SENT) if is_closed else None
+        return Status("mysql", _MYSQL_SERVER_GONE).with_facts(Facts.NOT_SENT) if is_closed else None
     if kind.__name__ in ("ReadTimeoutError", "WriteTimeoutError"):
         # Connector/Python uses 3024, which is the server's code for a SELECT timeout.
         number = _MYSQL_SERVER_LOST
     if number in _MYSQL_LOGIN_VARIANTS and is_connecting(error):
-        return Code("mysql", number, "CONNECTING")
+        return Status("mysql", number, "CONNECTING")
     return from_mysql(number, getattr(error, "sqlstate", None) or "", str(text))
 
 
 _TOO_MANY_REQUESTS = 429
 
 
-def _http(error: Any, kind: type) -> Code | None:
+def _http(error: Any, kind: type) -> Status | None:
     """Classifies by HTTP status, falling back to the exception class, which shows whether the
     request was sent.
     """
     response = getattr(error, "response", None)
     if isinstance(response, dict):  # botocore, whose services may report throttling as 400
         if response.get("Error", {}).get("Code") in _THROTTLED:
-            return Code("http", _TOO_MANY_REQUESTS)
+            return Status("http", _TOO_MANY_REQUESTS)
         status = response.get("ResponseMetadata", {}).get("HTTPStatusCode")
     else:
         status = getattr(response, "status_code", None) or getattr(error, "status", None)
     if isinstance(status, int) and status:
-        return Code("http", status)
+        return Status("http", status)
     # requests wraps urllib3, whose MaxRetryError wraps the last error.
     wrapped = (getattr(each, "reason", each) for each in (error, *error.args[:1]))
     names = [kind.__name__, *(type(each).__name__ for each in wrapped)]
@@ -453,12 +456,12 @@ def _http(error: Any, kind: type) -> Code | None:
     if unsent or "SSLError" in names or kind.__name__ == "ClientConnectorCertificateError":
         cause = _socket_error(error)
         if isinstance(cause, ssl.SSLCertVerificationError):
-            return Code("x509", cause.verify_code).with_facts(Fact.NOT_SENT)
+            return Status("x509", cause.verify_code).with_facts(Facts.NOT_SENT)
         # The same TLS error can also be raised while reading a response.
         if unsent or any(call.function == "do_handshake" for call in calls_of(cause)):
             return _failed_connect(unsent or "ECONNRESET")
-        return Code("errno", "ECONNRESET")
-    return Code("errno", _BROKEN[kind.__name__]) if kind.__name__ in _BROKEN else None
+        return Status("errno", "ECONNRESET")
+    return Status("errno", _BROKEN[kind.__name__]) if kind.__name__ in _BROKEN else None
 
 
 def _socket_error(error: BaseException | None) -> BaseException | None:
@@ -514,7 +517,7 @@ _BROKEN = {
 }
 
 
-def _redis(error: Any, kind: type) -> Code | None:
+def _redis(error: Any, kind: type) -> Status | None:
     """Classifies by the server's error prefix or its exception class. A failure without a response
     maps to an errno.
     """
@@ -529,30 +532,30 @@ def _redis(error: Any, kind: type) -> Code | None:
         # A transaction raises an error from this function only if no command ran.
         is_aborted = [call.function for call in calls_of(error)[-1:]] == ["_execute_transaction"]
         is_partial = is_pipelined and not is_aborted
-        return reported.with_facts(Fact.SEVERAL_STEPS) if is_partial else reported
+        return reported.with_facts(Facts.SEVERAL_STEPS) if is_partial else reported
     if text in _POOL_EXHAUSTED:
         return _failed_connect("EAGAIN")
     if name == "DataError":  # a value that the client cannot encode
-        return Code("errno", "EINVAL").with_facts(Fact.NOT_SENT)
+        return Status("errno", "EINVAL").with_facts(Facts.NOT_SENT)
     if name in _REDIS_UNSENT and is_connecting(error):
         return _failed_connect(_REDIS_UNSENT[name])
-    return Code("errno", _REDIS_ERRNOS[name]) if name in _REDIS_ERRNOS else None
+    return Status("errno", _REDIS_ERRNOS[name]) if name in _REDIS_ERRNOS else None
 
 
-def _redis_reply(error: Any, kind: type, text: str) -> Code | None:
+def _redis_reply(error: Any, kind: type, text: str) -> Status | None:
     """redis-py strips the prefix from some errors. Version 8 keeps it in `status_code`; for older
     versions, the prefix is inferred from the exception class and the message.
     """
     is_noauth = kind.__name__ == "AuthenticationError" and text.startswith(_NOAUTH)
     word = "NOAUTH" if is_noauth else getattr(error, "status_code", None)
     if word:
-        return by_text("redis", None, _bytes(f"{word} {text}")) or Code("redis", 0)
+        return by_text("redis", None, _bytes(f"{word} {text}")) or Status("redis", 0)
     if kind.__name__ in ("AuthenticationError", "ConnectionError", "ResponseError"):
         reported = by_text("redis", None, _bytes(f"ERR {text}"))
         if reported is not None and reported.context:
             return reported
     if kind.__name__ == "ResponseError":
-        return by_text("redis", None, _bytes(text)) or Code("redis", "ERR")
+        return by_text("redis", None, _bytes(text)) or Status("redis", "ERR")
     return _class("redis", kind)
 
 
@@ -566,24 +569,24 @@ _REDIS_ERRNOS = {
 }
 
 
-def _os(error: Any, kind: type) -> Code | None:
+def _os(error: Any, kind: type) -> Status | None:
     """Looks up an errno by its name, which is portable. SSL and resolver errors whose number is not
     an errno are skipped.
     """
     if isinstance(error, ssl.SSLCertVerificationError):
-        return Code("x509", error.verify_code)
+        return Status("x509", error.verify_code)
     if not isinstance(error, OSError) or isinstance(error, (ssl.SSLError, socket.herror)):
         return None
     try:
         if isinstance(error, socket.gaierror):
             known = {getattr(socket, name): name for name in dir(socket) if name.startswith("EAI_")}
-            return Code("gai", known.get(error.errno, ""))
+            return Status("gai", known.get(error.errno, ""))
         name = errno.errorcode.get(error.errno or 0, "") or _NAMES.get(kind, "")
         if is_connecting(error):
             # asyncio reports no number if several addresses failed.
             return _failed_connect(name or "ENOTCONN")
         is_refused_locally = error.filename is not None and name in _FILE_REFUSALS
-        return Code("errno", name).with_facts(Fact.NOT_SENT if is_refused_locally else NO_FACTS)
+        return Status("errno", name).with_facts(Facts.NOT_SENT if is_refused_locally else NO_FACTS)
     except ValueError:
         return None
 
@@ -592,7 +595,7 @@ def _os(error: Any, kind: type) -> Code | None:
 _FILE_REFUSALS = ("EACCES", "EINVAL", "ENODEV", "ENOTSUP", "EOPNOTSUPP", "EPERM")
 
 
-def _grpc(error: Any, kind: type) -> Code | None:
+def _grpc(error: Any, kind: type) -> Status | None:
     """Classifies by grpcio's status, refined by its message. For etcd, the message alone identifies
     the code.
 
@@ -604,7 +607,7 @@ def _grpc(error: Any, kind: type) -> Code | None:
     if not isinstance(number, int):
         return None
     text = _bytes(error.details() or "")
-    return by_text("etcd", None, text) or by_text("grpc", number, text) or Code("grpc", number)
+    return by_text("etcd", None, text) or by_text("grpc", number, text) or Status("grpc", number)
 
 
 _NAMES: dict[type, str] = {  # asyncio and others raise these without a number
@@ -615,7 +618,7 @@ _NAMES: dict[type, str] = {  # asyncio and others raise these without a number
     TimeoutError: "ETIMEDOUT",
 }
 
-_READERS: dict[str, tuple[Callable[[Any, type], Code | None], ...]] = {
+_READERS: dict[str, tuple[Callable[[Any, type], Status | None], ...]] = {
     "MySQLdb": (_mysql,),
     "aiohttp": (_http,),
     "asyncmy": (_mysql,),

@@ -3,7 +3,7 @@
 import os
 from typing import Final, final
 
-from ._facts import Doubt, Fact
+from ._facts import Doubt, Facts
 from ._words import Advice, Effect, Family, Kind, Lost, Operation, Origin, Severity, StopReason
 
 __version__: Final[str]
@@ -26,48 +26,85 @@ class Cause:
         """The URL of the document that describes the cause."""
     @property
     def conclusive(self) -> bool:
-        """Whether a match by `Code.cause_in` is conclusive evidence of this cause, rather than a
+        """Whether a match by `Status.cause_in` is conclusive evidence of this cause, rather than a
         hint.
         """
 
 @final
 class Code:
-    """An error code and its classification. A code consists of a domain, a native number, a
-    context, and facts about the call.
+    """The identity of an error: a domain and a native number. It equals every `Status` that has it.
 
-    Two codes are equal if they have the same domain and native number, so the result of
-    `from_error()` can be compared with a plain code. Equal codes can still differ in their context
-    and facts, and therefore in their verdicts. `str(code)` shows every part, as in
+    A code lacks the context and the facts of a call, so it has no verdict.
+    """
+
+    def __new__(cls, domain: str | int, native: int | str) -> Code:
+        """Creates a code, from the same arguments as `Status`."""
+    @property
+    def domain(self) -> str:
+        """The domain's name, a number such as "0x0081" for an unnamed custom domain, or "" if the
+        domain is unknown.
+        """
+    @property
+    def native(self) -> int:
+        """The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown
+        name.
+        """
+    @property
+    def name(self) -> str:
+        """The system's own name for the code, or "" for an unlisted code."""
+    def __lt__(self, other: Code | Status, /) -> bool: ...
+    def __le__(self, other: Code | Status, /) -> bool: ...
+    def __gt__(self, other: Code | Status, /) -> bool: ...
+    def __ge__(self, other: Code | Status, /) -> bool: ...
+    def __eq__(self, other: object, /) -> bool: ...
+    def __hash__(self) -> int: ...
+
+@final
+class Status:
+    """The result of a call, and its classification. A status consists of a `Code`, a context, and
+    facts about the call.
+
+    Statuses and codes are equal if they have the same code, so the result of `from_error()` can be
+    compared with `Code("zookeeper", "NONODE")`. Equal statuses can still differ in their context
+    and facts, and therefore in their verdicts. `str(status)` shows every part, as in
     "errno:111@1+not_sent ECONNREFUSED".
     """
 
     def __new__(
         cls, domain: str | int, native: int | str, context: int | str = 0, *, note: str = ""
-    ) -> Code:
-        """Creates a code without facts. Each argument may be a name or a number.
+    ) -> Status:
+        """Creates a status without facts. Each argument may be a name or a number.
 
         A native number that is not in the table produces an unlisted code. Raises ValueError for an
         unknown domain, name or context, and TypeError if the native number exceeds 32 bits.
         """
 
     @classmethod
-    def parse(cls, text: str) -> Code:
+    def parse(cls, text: str) -> Status:
         """Parses a code such as "zookeeper:-101", "zookeeper:NONODE+read", "fauna:time_out@503" or
         "zookeeper:-101 NONODE".
 
         Raises ValueError for any other text.
         """
 
-    def with_facts(self, facts: Fact) -> Code:
-        """Returns a copy of the code with these facts added to the ones that it has."""
-    def with_context(self, context: str | int) -> Code:
-        """Returns a copy of the code in another context, with the same facts.
+    def with_facts(self, facts: Facts) -> Status:
+        """Returns a copy of the status with these facts added to the ones that it has."""
+    def with_context(self, context: str | int) -> Status:
+        """Returns a copy of the status in another context, with the same facts.
 
         `context` is the name of one of the domain's contexts, an HTTP status, or the `context` of
         another code. Raises ValueError for any other value.
         """
     @property
-    def facts(self) -> Fact:
+    def code(self) -> Code:
+        """The identity of the error, without the context and the facts."""
+    @property
+    def in_doubt(self) -> bool:
+        """Whether a failed write may have been applied, that is, whether `effect` is
+        "maybe_applied".
+        """
+    @property
+    def facts(self) -> Facts:
         """What is known about the call."""
     @property
     def doubt(self) -> Doubt:
@@ -77,8 +114,11 @@ class Code:
         """One sentence that states the `doubt`, or "" if there is none."""
     @property
     def domain(self) -> str:
-        """The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the
-        domain is unknown.
+        """The same as `code.domain`."""
+    @property
+    def table_domain(self) -> str:
+        """The domain to pass to the constructor, together with `native` and `context`, to get this
+        status again. It differs from `domain` where dqlite reports one of SQLite's numbers.
         """
     @property
     def native(self) -> int:
@@ -159,7 +199,7 @@ class Code:
     def retired(self) -> bool:
         """Whether the code is obsolete: no current release sends it."""
     @property
-    def status(self) -> int:
+    def http_status(self) -> int:
         """The HTTP-like status that accompanies the code, or 0 if there is none."""
     @property
     def errno(self) -> str:
@@ -171,12 +211,12 @@ class Code:
     def http(self) -> int:
         """The closest HTTP status."""
     @property
-    def parents(self) -> list[Code]:
+    def parents(self) -> list[Status]:
         """The direct base classes of an exception class. There are at most two."""
     @property
-    def raised_as(self) -> Code | None:
+    def raised_as(self) -> Status | None:
         """The exception class that the system's client raises for this code, or None."""
-    def is_a(self, ancestor: Code) -> bool:
+    def is_a(self, ancestor: Code | Status) -> bool:
         """Whether this code, or the exception class raised for it, is `ancestor` or a subclass of
         `ancestor`. Always False for an unlisted code.
         """
@@ -194,10 +234,10 @@ class Code:
         Pass `new_session=True` only if a lost session is replaced, and the request does not depend
         on the old one, as it would on a lock. Raises ValueError for contradictory arguments.
         """
-    def __lt__(self, other: Code, /) -> bool: ...
-    def __le__(self, other: Code, /) -> bool: ...
-    def __gt__(self, other: Code, /) -> bool: ...
-    def __ge__(self, other: Code, /) -> bool: ...
+    def __lt__(self, other: Code | Status, /) -> bool: ...
+    def __le__(self, other: Code | Status, /) -> bool: ...
+    def __gt__(self, other: Code | Status, /) -> bool: ...
+    def __ge__(self, other: Code | Status, /) -> bool: ...
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...
 
@@ -214,17 +254,17 @@ def load_table(path: str | os.PathLike[str]) -> list[str]:
     Raises ValueError, with the file name and line number, if the file is invalid.
     """
 
-def rows(domain: str | int) -> list[Code]:
+def rows(domain: str | int) -> list[Status]:
     """Returns every code in a domain, including variants. The list is empty for an unknown domain
     number.
 
     Raises ValueError for an unknown domain name.
     """
 
-def by_text(domain: str | int, native: int | None, text: bytes) -> Code | None: ...
-def from_fluss(error_code: int, text: bytes) -> Code: ...
-def from_mysql(number: int, state: str, text: str) -> Code: ...
-def from_sqlstate(characters: str, severity: str, text: str) -> Code: ...
+def by_text(domain: str | int, native: int | None, text: bytes) -> Status | None: ...
+def from_fluss(error_code: int, text: bytes) -> Status: ...
+def from_mysql(number: int, state: str, text: str) -> Status: ...
+def from_sqlstate(characters: str, severity: str, text: str) -> Status: ...
 def context_names() -> list[str]: ...
 def status_domains() -> list[str]: ...
 def doubt_message(doubt: int) -> str: ...
@@ -273,10 +313,10 @@ class Request:
     def poll(self, now: int) -> tuple[str, int]: ...
     def report_success(self, now: int) -> None: ...
     def report_failure(
-        self, code: Code, unsent: bool, retry_after: float, now: int, random: int
-    ) -> Code: ...
+        self, code: Status, unsent: bool, retry_after: float, now: int, random: int
+    ) -> Status: ...
     def report_not_applied(self, now: int) -> None: ...
-    def report_verification(self, answer: str | Code, now: int, random: int) -> None: ...
+    def report_verification(self, answer: str | Status, now: int, random: int) -> None: ...
     def cancel(self) -> None: ...
 
 @final
@@ -294,7 +334,7 @@ class Decoded:
         the offset of the first invalid byte if "malformed".
         """
     @property
-    def code(self) -> Code | None:
+    def code(self) -> Status | None:
         """If "failed", the code, including its context."""
     @property
     def closes(self) -> bool:
@@ -324,7 +364,7 @@ def zookeeper(part: str, data: bytes) -> Decoded:
     `part` is "reply", "connect", "multi" or "multi_read". Any other value raises ValueError.
     """
 
-def zookeeper_results(part: str, detail: bytes) -> list[Code]:
+def zookeeper_results(part: str, detail: bytes) -> list[Status]:
     """Returns the code for each operation in the `detail` of a failed multi request.
 
     `part` is "multi" or "multi_read". Any other value raises ValueError.

@@ -17,9 +17,9 @@ import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from typing import Any, Final, Generic, ParamSpec, TypeAlias, TypeVar, cast
 
-from ._facts import NO_FACTS, Doubt, Fact, checked
+from ._facts import NO_FACTS, Doubt, Facts, checked
 from ._from_error import from_error
-from ._native import Budget, Code, Options, Request, doubt_message
+from ._native import Budget, Status, Options, Request, doubt_message
 from ._native import now as _now
 from ._traceback import hidden_by_cleanup
 from ._words import Lost, Operation, StopReason
@@ -58,7 +58,7 @@ class InDoubt(Exception):
     """
 
     def __init__(
-        self, message: str, reason: StopReason, attempts: int, code: Code, doubt: Doubt
+        self, message: str, reason: StopReason, attempts: int, code: Status, doubt: Doubt
     ) -> None:
         super().__init__(message, reason, attempts, code, doubt)
         self.reason, self.attempts, self.code, self.doubt = reason, attempts, code, doubt
@@ -78,7 +78,7 @@ class Attempt:
     loop with `Found(result)`, the last attempt has that `result`.
     """
 
-    code: Code | None = None
+    code: Status | None = None
     result: Any = None
     _error: Exception | None = None
     _entered = False
@@ -157,7 +157,7 @@ class retry:
       called again until the deadline. Any other exception or value counts as `NOT_FOUND`.
     - `not_applied`: your own exception classes, which the body raises only if the attempt changed
       nothing. They are not retried. Any other unknown exception leaves a write in doubt.
-    - `facts`: what you know about every attempt, such as `Fact.UNREPLICATED`.
+    - `facts`: what you know about every attempt, such as `Facts.UNREPLICATED`.
     - `reconnect`: called with the `Attempt` before an attempt or a verification, if `lost` or
       `lost_leader` is set. An exception from it counts as a failure that sent nothing.
     - `dedup_window`: how many seconds the server remembers a unique key: 120 by default, or
@@ -169,7 +169,7 @@ class retry:
     - `on_retry`: called with the `Attempt` after each failure that does not end the request. The
       "derrno" logger reports the same events at level INFO.
     - `cancel_on`: an event that stops the loop. It is checked before each step and every 0.1 s.
-    - `classify_with`: maps an exception to its code. `Fact.READ` in that code is ignored, because
+    - `classify_with`: maps an exception to its code. `Facts.READ` in that code is ignored, because
       the body may have written before the call that failed.
     - `sleep`: replaces `time.sleep` or `asyncio.sleep`. The delay counts as elapsed when it
       returns, so a test can pass `lambda seconds: None`.
@@ -187,7 +187,7 @@ class retry:
         new_session: bool = False,
         verify: Callable[..., Verification | Awaitable[Verification]] | None = None,
         not_applied: type[Exception] | tuple[type[Exception], ...] = (),
-        facts: Fact = NO_FACTS,
+        facts: Facts = NO_FACTS,
         reconnect: Callable[[Attempt], Any] | None = None,
         dedup_window: float | None = None,
         budget: Budget | None = None,
@@ -196,7 +196,7 @@ class retry:
         retry_after: Callable[[Exception], float] | None = None,
         on_retry: Callable[[Attempt], Any] | None = None,
         cancel_on: threading.Event | asyncio.Event | None = None,
-        classify_with: Callable[[Exception], Code] = from_error,
+        classify_with: Callable[[Exception], Status] = from_error,
         sleep: Callable[[float], Any] | None = None,
     ) -> None:
         if not isinstance(timeout, int | float | None) or not isinstance(operation, str):
@@ -260,7 +260,7 @@ class _Run:
     is_async = False
     attempt: Attempt | None = None  # the latest attempt that was handed to the caller
     error: Exception | None = None
-    code = Code(0, 0)
+    code = Status(0, 0)
     note = ""
     skipped_ms = 0  # the waiting time that a custom `sleep` skipped
 
@@ -351,7 +351,7 @@ class _Run:
         if self.options._reconnect and (attempt.lost != "nothing" or attempt.lost_leader):
             await self.call(self.options._reconnect, attempt)
 
-    def classify(self, error: Exception) -> Code:
+    def classify(self, error: Exception) -> Status:
         # A nested loop's doubt is an unknown error, whatever a custom classifier would say.
         return (from_error if isinstance(error, InDoubt) else self.options._classify)(error)
 
@@ -359,12 +359,12 @@ class _Run:
         options, request = self.options, self.request
         self.error, self.note = error, ""
         if isinstance(error, options._not_applied) and not isinstance(error, InDoubt):
-            self.code = attempt.code = Code(0, 0)
+            self.code = attempt.code = Status(0, 0)
             return request.report_not_applied(self.now())
         code, delay = self.classify(error), options._retry_after and options._retry_after(error)
         hidden = map(self.classify, hidden_by_cleanup(error, attempt._outer))
         if any(each.domain and each.effect != "not_applied" for each in hidden):
-            code = code.with_facts(Fact.SEVERAL_STEPS)
+            code = code.with_facts(Facts.SEVERAL_STEPS)
         code = request.report_failure(code, unsent, delay or 0, self.now(), _random())
         self.code = attempt.code = code
         if request.stop_reason is None and code.advice != "continue":
@@ -372,7 +372,7 @@ class _Run:
             if options._on_retry:
                 await self.call(options._on_retry, attempt)
 
-    async def verify(self) -> str | Code:
+    async def verify(self) -> str | Status:
         assert self.attempt and self.options._verify
         try:
             await self.reconnect(self.attempt)

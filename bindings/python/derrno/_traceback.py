@@ -13,8 +13,8 @@ import sys
 import traceback
 from typing import Any, NamedTuple, cast
 
-from ._facts import NO_FACTS, Fact
-from ._native import Code
+from ._facts import NO_FACTS, Facts
+from ._native import Status
 
 
 class Call(NamedTuple):
@@ -62,23 +62,23 @@ def hidden_by_cleanup(error: BaseException, outer: BaseException | None) -> list
     return hidden
 
 
-def visible_facts(error: Any, code: Code) -> Fact:
+def visible_facts(error: Any, code: Status) -> Facts:
     """Returns the facts that the traceback shows, given the code of the error."""
     calls, facts = calls_of(error), NO_FACTS
     # confluent-kafka's `produce` raises an exception only if it did not queue the message.
     if is_connecting(error) or (code.domain == "kafka" and _native_method(error)[1] == "produce"):
-        facts |= Fact.NOT_SENT
+        facts |= Facts.NOT_SENT
     if _is_read(error, calls, code):
-        facts |= Fact.READ
+        facts |= Facts.READ
     if _was_resent(error, calls):
-        facts |= Fact.RESENT
+        facts |= Facts.RESENT
     # A busy COMMIT leaves SQLite's transaction open, so running its statements again repeats them.
     is_left_open = code.domain == "sqlite" and _native_method(error)[1] == "commit"
     is_batch = code.domain == "fluss" and _native_method(error)[1] in _FLUSS_BATCHES
     if _had_several_steps(calls, code) or is_batch or (is_left_open and code.kind == "busy"):
-        facts |= Fact.SEVERAL_STEPS
+        facts |= Facts.SEVERAL_STEPS
     elif code.domain == "redis" and _is_single_redis_command(calls):
-        facts |= Fact.SINGLE_STEP
+        facts |= Facts.SINGLE_STEP
     return facts
 
 
@@ -161,7 +161,7 @@ _FLUSS_READS = {
 }
 
 
-def _is_read(error: Any, calls: list[Call], code: Code) -> bool:
+def _is_read(error: Any, calls: list[Call], code: Status) -> bool:
     """Returns whether the client function that the application called is a read. A read inside
     another function proves nothing: nats-py's `create`, for example, reads after it has written.
     """
@@ -293,7 +293,7 @@ _NON_ATOMIC_SQL = {
 _SQL_DRIVERS = {"MySQLdb", "aiomysql", "asyncpg", "mysql", "psycopg", "pymysql"}
 
 
-def _had_several_steps(calls: list[Call], code: Code) -> bool:
+def _had_several_steps(calls: list[Call], code: Status) -> bool:
     """Returns whether an earlier step of the request may have been applied; see rule 2 in
     docs/EVIDENCE.md.
     """
@@ -346,7 +346,7 @@ _BEFORE_SCRIPT = {
 _ERR_TOO_MANY_CLIENTS, _ERR_KILLED_BEFORE_WRITE = 16, 37  # contexts in systems/redis/codes.csv
 
 
-def _precedes_script(code: Code) -> bool:
+def _precedes_script(code: Status) -> bool:
     if code.name == "ERR":
         return code.context in (_ERR_TOO_MANY_CLIENTS, _ERR_KILLED_BEFORE_WRITE)
     return code.name in _BEFORE_SCRIPT

@@ -1,30 +1,30 @@
-//! The `Code` class and the functions that return codes.
-
-use std::hash::{Hash, Hasher};
+//! The `Status` class and the functions that return codes.
 
 use derrno::{Advice, Domain, Doubt, Effect, Facts, Kind, Lost, Origin, Severity, Status, Table};
 use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
+use pyo3::pyclass::CompareOp;
 use pyo3::sync::PyOnceLock;
 use pyo3::types::PyType;
 
+use crate::identity::{AnyCode, PyCode, compare, hash};
 use crate::{operation, value_error, words};
 
-/// An error code and its classification. A code consists of a domain, a native number, a
-/// context, and facts about the call.
+/// The result of a call, and its classification. A status consists of a `Code`, a context, and facts
+/// about the call.
 ///
-/// Two codes are equal if they have the same domain and native number, so the result of
-/// `from_error()` can be compared with a plain code. Equal codes can still differ in their context
-/// and facts, and therefore in their verdicts. `str(code)` shows every part, as in
+/// Statuses and codes are equal if they have the same code, so the result of `from_error()` can be
+/// compared with `Code("zookeeper", "NONODE")`. Equal statuses can still differ in their context and
+/// facts, and therefore in their verdicts. `str(status)` shows every part, as in
 /// "errno:111@1+not_sent ECONNREFUSED".
-#[pyclass(frozen, eq, ord, hash, module = "derrno")]
+#[pyclass(frozen, name = "Status", module = "derrno")]
 #[derive(Clone)]
-pub(crate) struct Code {
+pub(crate) struct PyStatus {
     pub(crate) status: Status,
     note: String,
 }
 
-impl Code {
+impl PyStatus {
     fn verdict(&self) -> derrno::Verdict {
         self.status.verdict()
     }
@@ -34,19 +34,19 @@ impl Code {
     }
 }
 
-impl From<Status> for Code {
-    fn from(status: Status) -> Code {
-        Code {
+impl From<Status> for PyStatus {
+    fn from(status: Status) -> PyStatus {
+        PyStatus {
             status,
             note: String::new(),
         }
     }
 }
 
-/// Returns the class `derrno.Fact`, which is defined in Python because it is an `enum.Flag`.
+/// Returns the class `derrno.Facts`, which is defined in Python because it is an `enum.Flag`.
 fn fact_class(py: Python<'_>) -> PyResult<&Bound<'_, PyType>> {
     static CLASS: PyOnceLock<Py<PyType>> = PyOnceLock::new();
-    CLASS.import(py, "derrno._facts", "Fact")
+    CLASS.import(py, "derrno._facts", "Facts")
 }
 
 fn doubt_class(py: Python<'_>) -> PyResult<&Bound<'_, PyType>> {
@@ -74,33 +74,15 @@ impl From<&derrno_codes::Cause> for Cause {
     }
 }
 
-impl PartialEq for Code {
-    fn eq(&self, other: &Code) -> bool {
-        self.status.code() == other.status.code()
-    }
-}
-
-impl PartialOrd for Code {
-    fn partial_cmp(&self, other: &Code) -> Option<std::cmp::Ordering> {
-        self.status.code().partial_cmp(&other.status.code())
-    }
-}
-
-impl Hash for Code {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.status.code().hash(state);
-    }
-}
-
 /// A domain, given by name or by number.
 #[derive(FromPyObject)]
 pub(crate) enum DomainArg {
     Name(String),
-    Number(u16),
+    Number(u8),
 }
 
 impl DomainArg {
-    fn domain(self) -> PyResult<Domain> {
+    pub(crate) fn domain(self) -> PyResult<Domain> {
         match self {
             DomainArg::Number(number) => Ok(Domain::new(number)),
             DomainArg::Name(name) => match Domain::by_name(&name) {
@@ -113,13 +95,28 @@ impl DomainArg {
 
 /// The arguments that pickle uses to restore a code: the domain, the native number, the
 /// context and facts, and the note.
-type Parts = (u16, i32, u16, String);
+type Parts = (u8, i32, u32, String);
 
 /// A native number, or a name.
 #[derive(FromPyObject)]
 pub(crate) enum Native {
     Number(i32),
     Name(String),
+}
+
+impl Native {
+    pub(crate) fn in_domain(self, domain: Domain) -> PyResult<Status> {
+        let name = match self {
+            Native::Number(native) => return Ok(Status::new(domain, native)),
+            Native::Name(name) => name,
+        };
+        match (domain.status_by_name(&name), domain.parse_native(&name)) {
+            (Some(status), _) => Ok(status),
+            // A valid SQLSTATE is accepted even if it is unlisted.
+            (None, Some(native)) if domain.is_sqlstate() => Ok(Status::new(domain, native)),
+            _ => value_error(format!("{domain} has no code named {name:?}")),
+        }
+    }
 }
 
 /// A context, given by name or by number.
@@ -132,7 +129,7 @@ pub(crate) enum ContextArg {
 impl ContextArg {
     /// Replaces the context of `status`.
     fn apply(self, status: Status) -> PyResult<Status> {
-        let domain = status.domain();
+        let domain = status.table_domain();
         let number = match self {
             ContextArg::Number(number) => number,
             ContextArg::Name(name) => {
@@ -158,31 +155,25 @@ fn contexts(domain: Domain) -> &'static [derrno_codes::Context] {
 }
 
 #[pymethods]
-impl Code {
+impl PyStatus {
     #[new]
     #[pyo3(
         signature = (domain, native, context = ContextArg::Number(0), *, note = ""),
         text_signature = "(domain, native, context=0, *, note='')"
     )]
-    fn new(domain: DomainArg, native: Native, context: ContextArg, note: &str) -> PyResult<Code> {
-        let domain = domain.domain()?;
-        let status = match native {
-            Native::Number(native) => Status::new(domain, native),
-            Native::Name(name) => {
-                match (domain.status_by_name(&name), domain.parse_native(&name)) {
-                    (Some(status), _) => status,
-                    // A valid SQLSTATE is accepted even if it is unlisted.
-                    (None, Some(native)) if domain.is_sqlstate() => Status::new(domain, native),
-                    _ => return value_error(format!("{domain} has no code named {name:?}")),
-                }
-            }
-        };
+    fn new(
+        domain: DomainArg,
+        native: Native,
+        context: ContextArg,
+        note: &str,
+    ) -> PyResult<PyStatus> {
+        let status = native.in_domain(domain.domain()?)?;
         let status = match context {
             // A name may denote a variant, which already has a context.
             ContextArg::Number(0) => status,
             context => context.apply(status)?,
         };
-        Ok(Code {
+        Ok(PyStatus {
             status,
             note: note.to_owned(),
         })
@@ -193,7 +184,7 @@ impl Code {
     ///
     /// Raises ValueError for any other text.
     #[classmethod]
-    fn parse(_class: &Bound<'_, PyType>, text: &str) -> PyResult<Code> {
+    fn parse(_class: &Bound<'_, PyType>, text: &str) -> PyResult<PyStatus> {
         match text.parse::<Status>() {
             Ok(code) => Ok(code.into()),
             Err(error) => value_error(format!("{text:?} is not a valid code: {error}")),
@@ -201,15 +192,15 @@ impl Code {
     }
 
     /// Returns a copy of the code with these facts added to the ones that it has.
-    fn with_facts(&self, facts: &Bound<'_, PyAny>) -> PyResult<Code> {
+    fn with_facts(&self, facts: &Bound<'_, PyAny>) -> PyResult<PyStatus> {
         if !facts.is_instance(fact_class(facts.py())?)? {
             return Err(PyTypeError::new_err(format!(
-                "facts must be a derrno.Fact, such as Fact.READ, not {facts:?}"
+                "facts must be a derrno.Facts, such as Facts.READ, not {facts:?}"
             )));
         }
         let facts = Facts::from_bits(facts.getattr("value")?.extract()?);
-        Ok(Code {
-            status: self.status.with(facts),
+        Ok(PyStatus {
+            status: self.status.with_facts(facts),
             note: self.note.clone(),
         })
     }
@@ -218,11 +209,31 @@ impl Code {
     ///
     /// `context` is the name of one of the domain's contexts, an HTTP status, or the `context` of
     /// another code. Raises ValueError for any other value.
-    fn with_context(&self, context: ContextArg) -> PyResult<Code> {
-        Ok(Code {
+    fn with_context(&self, context: ContextArg) -> PyResult<PyStatus> {
+        Ok(PyStatus {
             status: context.apply(self.status)?,
             note: self.note.clone(),
         })
+    }
+
+    /// The identity of the error, without the context and the facts.
+    #[getter]
+    fn code(&self) -> PyCode {
+        PyCode(self.status.code())
+    }
+
+    /// Whether a failed write may have been applied, that is, whether `effect` is "maybe_applied".
+    #[getter]
+    fn in_doubt(&self) -> bool {
+        self.verdict().in_doubt()
+    }
+
+    fn __richcmp__(&self, other: &Bound<'_, PyAny>, op: CompareOp) -> Py<PyAny> {
+        compare(self.status.code(), other, op)
+    }
+
+    fn __hash__(&self) -> u64 {
+        hash(self.status.code())
     }
 
     /// What is known about the call.
@@ -243,10 +254,10 @@ impl Code {
         self.verdict().doubt().to_string()
     }
 
-    fn __reduce__<'py>(slf: &Bound<'py, Code>) -> PyResult<(Bound<'py, PyAny>, Parts)> {
+    fn __reduce__<'py>(slf: &Bound<'py, PyStatus>) -> PyResult<(Bound<'py, PyAny>, Parts)> {
         let this = slf.get();
         let parts = (
-            this.status.domain().number(),
+            this.status.table_domain().number(),
             this.status.native(),
             this.status.details(),
             this.note.clone(),
@@ -255,15 +266,15 @@ impl Code {
     }
 
     #[staticmethod]
-    fn _restore(domain: u16, native: i32, details: u16, note: String) -> Code {
-        Code {
+    fn _restore(domain: u8, native: i32, details: u32, note: String) -> PyStatus {
+        PyStatus {
             status: Status::from_parts(Domain::new(domain), details, native),
             note,
         }
     }
 
     fn __str__(&self) -> String {
-        if self.status.domain().number() == 0 {
+        if self.status.table_domain().number() == 0 {
             "unknown".into()
         } else {
             self.status.to_string()
@@ -271,18 +282,20 @@ impl Code {
     }
 
     fn __repr__(&self) -> String {
-        format!("<derrno.Code {}>", self.__str__())
+        format!("<derrno.Status {}>", self.__str__())
     }
 
-    /// The domain's name, a number such as "0x8001" for an unnamed custom domain, or "" if the
-    /// domain is unknown.
+    /// The same as `code.domain`.
     #[getter]
     fn domain(&self) -> String {
-        if self.status.domain().number() == 0 {
-            String::new()
-        } else {
-            self.status.domain().to_string()
-        }
+        self.code().domain()
+    }
+
+    /// The domain to pass to the constructor, together with `native` and `context`, to get this
+    /// status again. It differs from `domain` where dqlite reports one of SQLite's numbers.
+    #[getter]
+    fn table_domain(&self) -> String {
+        PyCode(derrno::Code::new(self.status.table_domain(), 0)).domain()
     }
 
     /// The system's error number. Symbolic codes are numbered from 1, and 0 means an unknown name.
@@ -437,7 +450,7 @@ impl Code {
 
     /// The HTTP-like status that accompanies the code, or 0 if there is none.
     #[getter]
-    fn status(&self) -> u16 {
+    fn http_status(&self) -> u16 {
         self.row().map_or(0, |row| row.http_status())
     }
 
@@ -461,7 +474,7 @@ impl Code {
 
     /// The direct base classes of an exception class. There are at most two.
     #[getter]
-    fn parents(&self) -> Vec<Code> {
+    fn parents(&self) -> Vec<PyStatus> {
         let row = self.row();
         let parents = row
             .map(|row| [row.parent(), row.second_parent()])
@@ -472,16 +485,16 @@ impl Code {
 
     /// The exception class that the system's client raises for this code, or None.
     #[getter]
-    fn raised_as(&self) -> Option<Code> {
+    fn raised_as(&self) -> Option<PyStatus> {
         self.status
             .raised_as()
-            .map(|class| Status::from(class).into())
+            .map(|class| Status::from_code(class).into())
     }
 
     /// Whether this code, or the exception class raised for it, is `ancestor` or a subclass of
     /// `ancestor`. Always False for an unlisted code.
-    fn is_a(&self, ancestor: &Code) -> bool {
-        self.status.is_a(ancestor.status.code())
+    fn is_a(&self, ancestor: AnyCode<'_>) -> bool {
+        self.status.is_a(ancestor.code())
     }
 
     /// Whether `retry`, given the same arguments, would make another attempt if the first one
@@ -515,7 +528,7 @@ pub(crate) struct Cause {
     fix: &'static str,
     /// The URL of the document that describes the cause.
     source: &'static str,
-    /// Whether a match by `Code.cause_in` is conclusive evidence of this cause, rather than a hint.
+    /// Whether a match by `Status.cause_in` is conclusive evidence of this cause, rather than a hint.
     conclusive: bool,
 }
 
@@ -556,7 +569,7 @@ pub(crate) fn load_table(path: std::path::PathBuf) -> PyResult<Vec<&'static str>
 ///
 /// Raises ValueError for an unknown domain name.
 #[pyfunction]
-pub(crate) fn rows(domain: DomainArg) -> PyResult<Vec<Code>> {
+pub(crate) fn rows(domain: DomainArg) -> PyResult<Vec<PyStatus>> {
     let table = Table::for_domain(domain.domain()?);
     Ok(table.map_or(Vec::new(), |table| {
         table.rows().map(|row| row.status().into()).collect()
@@ -569,24 +582,24 @@ pub(crate) fn by_text(
     domain: DomainArg,
     native: Option<i32>,
     text: &[u8],
-) -> PyResult<Option<Code>> {
+) -> PyResult<Option<PyStatus>> {
     let plain = Status::new(domain.domain()?, native.unwrap_or(0));
     let refined = plain.with_text(text);
     Ok((refined != plain).then(|| refined.into()))
 }
 
 #[pyfunction]
-pub(crate) fn from_sqlstate(characters: &str, severity: &str, text: &str) -> Code {
+pub(crate) fn from_sqlstate(characters: &str, severity: &str, text: &str) -> PyStatus {
     derrno::codes::sqlstate::from_error(characters, severity, text).into()
 }
 
 #[pyfunction]
-pub(crate) fn from_mysql(number: i32, state: &str, text: &str) -> Code {
+pub(crate) fn from_mysql(number: i32, state: &str, text: &str) -> PyStatus {
     derrno::codes::mysql::from_error(number, state, text).into()
 }
 
 #[pyfunction]
-pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> Code {
+pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> PyStatus {
     derrno::codes::fluss::from_client(error_code, text).into()
 }
 

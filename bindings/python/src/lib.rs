@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod code;
+mod identity;
 mod operation;
 mod retry;
 mod wire;
@@ -15,9 +16,11 @@ use pyo3::prelude::*;
 mod _native {
     #[pymodule_export]
     use crate::code::{
-        Cause, Code, by_text, context_names, domains, doubt_message, from_fluss, from_mysql,
+        Cause, PyStatus, by_text, context_names, domains, doubt_message, from_fluss, from_mysql,
         from_sqlstate, load_table, rows, status_domains, vocabulary,
     };
+    #[pymodule_export]
+    use crate::identity::PyCode;
     #[pymodule_export]
     use crate::retry::{Budget, Options, Request, now};
     #[pymodule_export]

@@ -7,7 +7,7 @@ use derrno::retry::{self, BudgetState, FOREVER, Failure, Step, StopReason, Verif
 use derrno::{Effect, Facts, Kind, Status, Verdict};
 use pyo3::prelude::*;
 
-use crate::code::Code;
+use crate::code::PyStatus;
 use crate::{operation, value_error};
 
 /// Locks a mutex, ignoring poisoning because every state is valid. No Python code runs while a lock
@@ -49,18 +49,18 @@ fn contradiction(options: &retry::Options, name: &str, reason: StopReason) -> St
         "verify contradicts \"several_steps\", because one step says nothing about the others; \
          retry each step on its own"
     } else if has(Facts::NOT_SENT) {
-        "Fact.NOT_SENT cannot hold for every attempt; remove it, or add it to the codes of \
+        "Facts.NOT_SENT cannot hold for every attempt; remove it, or add it to the codes of \
          particular errors in classify_with"
     } else if has(Facts::READ) && name != "read" {
-        "Fact.READ contradicts an operation that writes; use the operation \"read\" instead"
+        "Facts.READ contradicts an operation that writes; use the operation \"read\" instead"
     } else if has(Facts::SEVERAL_STEPS) && name != "several_steps" {
-        "Fact.SEVERAL_STEPS contradicts the operation; use the operation \"several_steps\" instead"
+        "Facts.SEVERAL_STEPS contradicts the operation; use the operation \"several_steps\" instead"
     } else if options.dedup_window_ms != 0 && name != "unique" {
         "dedup_window applies only to the operation \"unique\"; use that, or remove dedup_window"
     } else if options.max_pause_ms != 0 && options.min_pause_ms > options.max_pause_ms {
         "min_pause exceeds max_pause; lower the first or raise the second"
     } else if has(Facts::BEFORE_COMMIT) {
-        "Fact.BEFORE_COMMIT describes one statement of an open transaction, which contradicts \
+        "Facts.BEFORE_COMMIT describes one statement of an open transaction, which contradicts \
          transaction=True and new_session=True; retry the whole transaction without the fact"
     } else {
         return reason.to_string();
@@ -90,7 +90,7 @@ impl Options {
     ) -> PyResult<Options> {
         let parsed = operation::parse(operation, transaction, rereads, new_session)?;
         let mut options = retry::Options::new(ms(timeout), parsed);
-        options.facts = Facts::from_bits(facts);
+        options.facts = Facts::from_bits(facts.into());
         options.can_verify = can_verify;
         options.min_pause_ms = ms(min_pause);
         // In the engine, zero selects the default.
@@ -192,24 +192,24 @@ impl Request {
     /// Records a failed attempt, and returns its code with the facts that the loop acted on.
     fn report_failure(
         &self,
-        code: &Code,
+        code: &PyStatus,
         unsent: bool,
         retry_after: f64,
         now: u32,
         random: u32,
-    ) -> Code {
+    ) -> PyStatus {
         // A traceback shows only that the last call was a read. The body may have written before
         // it, so only the operation can state that the whole request writes nothing.
         let facts = Facts::from_bits(code.status.facts().bits() & !Facts::READ.bits());
         let mut code = code.clone();
-        code.status = Status::new(code.status.domain(), code.status.native())
+        code.status = Status::new(code.status.table_domain(), code.status.native())
             .with_context_number(code.status.context_number())
-            .with(facts | self.facts);
+            .with_facts(facts | self.facts);
         let mut failure = Failure::new(&code.status).retry_after(ms(retry_after));
         failure.unsent = unsent;
-        if failure.verdict.effect() == Effect::Applied {
+        if failure.verdict.effect() == Effect::APPLIED {
             // There is no value to return, so the request must not end as done.
-            failure.verdict = failure.verdict.with_effect(Effect::MaybeApplied);
+            failure.verdict = failure.verdict.with_effect(Effect::MAYBE_APPLIED);
         }
         self.step(|request, budget| request.report_failure(budget, &failure, now, random));
         code
@@ -241,5 +241,5 @@ impl Request {
 #[derive(FromPyObject)]
 enum Answer {
     Name(String),
-    Error(Py<Code>),
+    Error(Py<PyStatus>),
 }

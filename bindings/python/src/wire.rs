@@ -5,7 +5,7 @@ use derrno::wire::fluss::CodeField;
 use pyo3::prelude::*;
 use pyo3::types::PyBytes;
 
-use crate::code::Code;
+use crate::code::PyStatus;
 use crate::value_error;
 
 /// The result of a decoder.
@@ -18,7 +18,7 @@ pub(crate) struct Decoded {
     /// the offset of the first invalid byte if "malformed".
     length: usize,
     /// If "failed", the code, including its context.
-    code: Option<Code>,
+    code: Option<PyStatus>,
     /// If "failed", whether the peer closes the connection after this error.
     closes: bool,
     /// If "failed", the peer's error message as raw bytes, which may not be valid UTF-8.
@@ -96,7 +96,7 @@ pub(crate) fn zookeeper(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Dec
 ///
 /// `part` is "multi" or "multi_read". Any other value raises ValueError.
 #[pyfunction]
-pub(crate) fn zookeeper_results(part: &str, detail: &[u8]) -> PyResult<Vec<Code>> {
+pub(crate) fn zookeeper_results(part: &str, detail: &[u8]) -> PyResult<Vec<PyStatus>> {
     let transaction = match part {
         "multi" => true,
         "multi_read" => false,

@@ -4,7 +4,7 @@ use std::error::Error;
 use std::fmt;
 use std::ops::Deref;
 
-use derrno::Status;
+use derrno::{Status, ToStatus};
 
 use crate::{ClientError, from_dyn};
 
@@ -19,7 +19,7 @@ pub struct Boxed<B> {
 /// Wraps an `anyhow::Error` or a `Box<dyn Error + Send + Sync>` for the retry loop.
 ///
 /// Those types do not implement [`Error`], so `?` cannot convert a `RetryError` that contains one.
-/// The wrapper implements both [`Error`] and [`ClientError`]. Its status and the meaning of `E` are
+/// The wrapper implements both [`Error`] and [`ToStatus`]. Its status and the meaning of `E` are
 /// the same as for [`from_dyn`].
 ///
 /// ```
@@ -27,12 +27,20 @@ pub struct Boxed<B> {
 /// use derrno_clients::{boxed, from_error};
 ///
 /// let error: async_nats::Error = RequestError::new(RequestErrorKind::TimedOut).into();
-/// assert_eq!(from_error(&boxed::<RequestError, _>(error)), derrno::codes::nats::TIMEOUT);
+/// assert!(from_error(&boxed::<RequestError, _>(error)).is(derrno::codes::nats::TIMEOUT));
 /// ```
 pub fn boxed<E: ClientError, B: Deref<Target = dyn Error + Send + Sync>>(error: B) -> Boxed<B> {
     let status = from_dyn::<E>(&*error);
     Boxed { error, status }
 }
+
+impl<B> ToStatus for Boxed<B> {
+    fn status(&self) -> Status {
+        self.status
+    }
+}
+
+impl<B> crate::sealed::Sealed for Boxed<B> {}
 
 impl<B> ClientError for Boxed<B> {
     fn to_status(&self) -> Status {

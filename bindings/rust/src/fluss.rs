@@ -43,7 +43,7 @@ fn client_error(error: &Error) -> Status {
         _ => false,
     };
     if is_from_buffer {
-        status.with(Facts::SEVERAL_STEPS)
+        status.with_facts(Facts::SEVERAL_STEPS)
     } else {
         status
     }

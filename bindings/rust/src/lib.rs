@@ -11,7 +11,7 @@
 //! assert!(!derrno_clients::may_retry(&error, Operation::IDEMPOTENT));
 //! let code = derrno_clients::from_error(&error);
 //! assert_eq!(code.to_string(), "sqlite:2067 SQLITE_CONSTRAINT_UNIQUE");
-//! assert_eq!(code.verdict().effect(), Effect::NotApplied);
+//! assert_eq!(code.verdict().effect(), Effect::NOT_APPLIED);
 //! ```
 //!
 //! With `backon`, the retry condition is one line:
@@ -62,28 +62,29 @@ pub use boxed::{Boxed, boxed};
 
 const UNKNOWN: Status = Status::new(Domain::NONE, 0);
 
-/// An error type that [`from_error`] accepts.
+/// The error types of the enabled clients, which [`from_error`] accepts. This trait is sealed.
 ///
-/// This trait is implemented for the error types of the enabled clients, in the [supported
-/// versions](crate). Cargo can link two versions of a client into one program, but an error of the
+/// Only the [supported versions](crate) implement it.
+/// Cargo can link two versions of a client into one program, but an error of the
 /// other version does not compile:
 ///
 /// ```compile_fail,E0277
 /// let _ = |error: reqwest_0_12::Error| derrno_clients::from_error(&error);
 /// ```
 ///
-/// Implement it for an error type of your own that wraps a client's:
+/// For an error type of your own that wraps a client's, implement [`derrno::ToStatus`]. The retry
+/// loop then accepts it directly:
 ///
 /// ```
-/// use derrno_clients::{ClientError, from_error};
+/// use derrno_clients::from_error;
 ///
 /// enum AppError {
 ///     Http(reqwest::Error),
 ///     Io(std::io::Error),
 /// }
 ///
-/// impl ClientError for AppError {
-///     fn to_status(&self) -> derrno::Status {
+/// impl derrno::ToStatus for AppError {
+///     fn status(&self) -> derrno::Status {
 ///         match self {
 ///             AppError::Http(error) => from_error(error),
 ///             AppError::Io(error) => from_error(error),
@@ -96,12 +97,18 @@ const UNKNOWN: Status = Status::new(Domain::NONE, 0);
     message = "derrno-clients does not support the error type `{Self}`",
     note = "enable the client's feature, and check that `cargo tree --duplicates` does not list \
             the client",
-    note = "for a boxed error or an `anyhow::Error`, use `derrno_clients::boxed` or `from_dyn`"
+    note = "for a boxed error or an `anyhow::Error`, use `derrno_clients::boxed` or `from_dyn`",
+    note = "for an error type of your own, implement `derrno::ToStatus`"
 )]
-pub trait ClientError {
+pub trait ClientError: sealed::Sealed {
     /// Returns the status that the error carries. Callers should use [`from_error`], which also
     /// handles an error that carries a success code.
+    #[doc(hidden)]
     fn to_status(&self) -> Status;
+}
+
+mod sealed {
+    pub trait Sealed {}
 }
 
 /// Returns whether the request may be retried, by applying
@@ -122,12 +129,12 @@ pub fn from_error<E: ClientError>(error: &E) -> Status {
 
 /// Like [`from_error`], but for an error whose type is erased, as in `Box<dyn Error>` or
 /// `anyhow::Error`. Uses the first error in the [`source`](Error::source) chain that comes from
-/// any enabled client, starting with `error` itself. Your own [`ClientError`] implementations are
+/// any enabled client, starting with `error` itself. Your own `ToStatus` implementations are
 /// not consulted. For the retry loop, use [`boxed()`].
 ///
 /// A `RetryError` that is in doubt maps to an unknown code, whatever its last attempt returned.
 /// thiserror's `#[error(transparent)]` removes the client's error from the chain, so implement
-/// [`ClientError`] for such a type instead.
+/// [`derrno::ToStatus`] for such a type instead.
 ///
 /// `E` is any error type of the client that you called. It does not affect the result. It lets the
 /// compiler check that your version of the client is supported.
@@ -135,7 +142,7 @@ pub fn from_error<E: ClientError>(error: &E) -> Status {
 /// ```
 /// use async_nats::{RequestError, RequestErrorKind};
 /// let boxed: async_nats::Error = RequestError::new(RequestErrorKind::TimedOut).into();
-/// assert_eq!(derrno_clients::from_dyn::<RequestError>(&*boxed), derrno::codes::nats::TIMEOUT);
+/// assert!(derrno_clients::from_dyn::<RequestError>(&*boxed).is(derrno::codes::nats::TIMEOUT));
 /// ```
 ///
 /// ```compile_fail,E0277
@@ -159,8 +166,8 @@ pub fn from_dyn<E: ClientError>(error: &(dyn Error + 'static)) -> Status {
 /// let status = |sql| derrno_clients::from_rusqlite(&db, &db.execute(sql, []).unwrap_err());
 /// let effect = |sql| status(sql).verdict().effect();
 /// # use derrno::Effect;
-/// assert_eq!(effect("INSERT OR FAIL INTO t VALUES(2), (1)"), Effect::MaybeApplied);
-/// assert_eq!(effect("INSERT INTO t VALUES(3), (1)"), Effect::NotApplied);
+/// assert_eq!(effect("INSERT OR FAIL INTO t VALUES(2), (1)"), Effect::MAYBE_APPLIED);
+/// assert_eq!(effect("INSERT INTO t VALUES(3), (1)"), Effect::NOT_APPLIED);
 /// ```
 #[cfg(feature = "rusqlite")]
 #[must_use]
@@ -174,13 +181,13 @@ pub fn from_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Er
     let can_keep_rows = code.native() & 0xff == SQLITE_CONSTRAINT
         && ![SQLITE_CONSTRAINT_FOREIGNKEY, SQLITE_CONSTRAINT_COMMITHOOK].contains(&code.native());
     if can_keep_rows && connection.changes() != 0 {
-        return code.with(derrno::Facts::SEVERAL_STEPS);
+        return code.with_facts(derrno::Facts::SEVERAL_STEPS);
     }
     // Outside a transaction, the statement's own transaction was rolled back with it.
-    let undone = code.in_context(derrno::codes::sqlite::UNDONE);
+    let undone = code.with_context(derrno::codes::sqlite::UNDONE);
     let is_undone =
         connection.is_autocommit() && !connection.is_busy() && undone.row() != code.row();
-    if is_undone && code.domain() == Domain::SQLITE {
+    if is_undone && code.code().domain() == Domain::SQLITE {
         undone
     } else {
         code
@@ -189,7 +196,7 @@ pub fn from_rusqlite(connection: &::rusqlite::Connection, error: &::rusqlite::Er
 
 fn as_failure(status: Status) -> Status {
     // librdkafka reports events such as _PARTITION_EOF as errors, although they are not failures.
-    let is_event = status.domain() == Domain::KAFKA && status.native() != 0;
+    let is_event = status.code().domain() == Domain::KAFKA && status.native() != 0;
     if status.is_ok() && !is_event {
         Status::new(Domain::NONE, status.native())
     } else {

@@ -1,5 +1,24 @@
 //! The macro that maps a client's error types variant by variant.
 
+use derrno::{Code, Status};
+
+/// The value of a `match` arm: a status, or a code if the variant reveals nothing more.
+pub(crate) trait Arm {
+    fn into_status(self) -> Status;
+}
+
+impl Arm for Code {
+    fn into_status(self) -> Status {
+        Status::from_code(self)
+    }
+}
+
+impl Arm for Status {
+    fn into_status(self) -> Status {
+        self
+    }
+}
+
 /// Implements `ClientError` for each type, with a `match` whose arms give a code or a status.
 ///
 /// Also defines `recognize`, which downcasts to each type, and `mapped`, which lists the types and
@@ -40,16 +59,18 @@ macro_rules! map_errors {
             // A misspelled variant would be a binding that matches everything.
             #[deny(non_snake_case, unreachable_patterns)]
             match $subject {
-                $($pattern => derrno::Status::from($status),)*
+                $($pattern => crate::mapping::Arm::into_status($status),)*
             }
         }));
     };
     (@impl $error:ident, $type:ty, ($status:expr)) => {
+        impl crate::sealed::Sealed for $type {}
+
         impl crate::ClientError for $type {
             fn to_status(&self) -> derrno::Status {
                 #[allow(unused_variables)]
                 let $error = self;
-                derrno::Status::from($status)
+                crate::mapping::Arm::into_status($status)
             }
         }
     };

@@ -13,6 +13,9 @@ use crate::{ClientError, UNKNOWN, find};
 macro_rules! adapters {
     ($($($feature:literal:)? ($type:ty) => $function:path;)*) => {
         $($(#[cfg(feature = $feature)])?
+        impl crate::sealed::Sealed for $type {}
+
+        $(#[cfg(feature = $feature)])?
         impl ClientError for $type {
             fn to_status(&self) -> Status {
                 find(self).unwrap_or(UNKNOWN)
@@ -43,17 +46,17 @@ adapters! {
 /// Classifies an I/O error by the client's error that it wraps, or else as [`errno::from_io`] does.
 fn io_error(error: &io::Error) -> Option<Status> {
     let inner = error.get_ref().and_then(|inner| find(inner));
-    inner.or(Some(errno::from_io(error)).filter(|status| status.domain() != Domain::NONE))
+    inner.or(Some(errno::from_io(error)).filter(|status| status.code().domain() != Domain::NONE))
 }
 
 /// Returns the status of a failed connect, given the error that caused it.
 #[cfg(any(feature = "reqwest", feature = "tonic"))]
 fn failed_connect(cause: Option<Status>, default: Code) -> Status {
-    let cause = cause.filter(|cause| cause.domain() == Domain::ERRNO);
+    let cause = cause.filter(|cause| cause.code().domain() == Domain::ERRNO);
     cause
-        .unwrap_or(default.into())
-        .in_context(errno::CONNECT)
-        .with(Facts::NOT_SENT)
+        .unwrap_or(Status::from_code(default))
+        .with_context(errno::CONNECT)
+        .with_facts(Facts::NOT_SENT)
 }
 
 #[cfg(feature = "rdkafka")]
@@ -77,9 +80,9 @@ fn http(error: &::reqwest::Error) -> Option<Status> {
         };
         Some(failed_connect(cause, code))
     } else if error.is_timeout() {
-        Some(errno::ETIMEDOUT.into())
+        Some(Status::from_code(errno::ETIMEDOUT))
     } else if error.is_request() || error.is_body() {
-        Some(cause.unwrap_or(errno::ECONNRESET.into()))
+        Some(cause.unwrap_or(Status::from_code(errno::ECONNRESET)))
     } else {
         cause
     }
@@ -157,7 +160,7 @@ fn grpc(error: &::tonic::Status) -> Option<Status> {
     let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
     let unsent = causes.any(|cause| cause.is::<::tonic::ConnectError>());
     Some(if unsent {
-        status.with(Facts::NOT_SENT)
+        status.with_facts(Facts::NOT_SENT)
     } else {
         status
     })

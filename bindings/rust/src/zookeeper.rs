@@ -17,7 +17,7 @@ map_errors! {
         BadArguments(_) => BADARGUMENTS,
         Unimplemented => UNIMPLEMENTED,
         // A lock's node is gone, so the check that precedes a guarded write failed.
-        RuntimeInconsistent => Status::from(RUNTIMEINCONSISTENCY).in_context(IN_MULTI),
+        RuntimeInconsistent => Status::from_code(RUNTIMEINCONSISTENCY).with_context(IN_MULTI),
         NoHosts | ConnectionLoss => CONNECTIONLOSS,
         // The client treats its session as expired after any of these errors, and the handle
         // becomes unusable.

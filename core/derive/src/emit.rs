@@ -29,7 +29,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
     // The fields of a generic enum are checked where it is logged, and any others right here.
     let mut bounded = input.generics.clone();
     let check_fields = if bounded.params.is_empty() {
-        quote!(const _: usize = <#ident as ::derrno::ToCode>::FIELD_WORDS;)
+        quote!(const _: usize = <#ident as ::derrno::ToStatus>::FIELD_WORDS;)
     } else {
         for ty in with_fields()
             .flat_map(|row| &row.fields)
@@ -95,7 +95,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
             }
 
             #[automatically_derived]
-            impl #generics ::derrno::ToCode for #ident #arguments #field_bounds {
+            impl #generics ::derrno::ToStatus for #ident #arguments #field_bounds {
                 const FIELD_WORDS: usize = {
                     let most = 0;
                     #(
@@ -118,7 +118,7 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
 
                 #[inline]
                 fn status(&self) -> ::derrno::Status {
-                    ::core::convert::From::from(::derrno::ToCode::code(self))
+                    ::derrno::Status::from_code(::derrno::ToStatus::code(self))
                 }
 
                 #[inline]
@@ -128,18 +128,10 @@ pub(crate) fn items(input: &DeriveInput, domain: &Domain) -> TokenStream {
             }
 
             #[automatically_derived]
-            impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Code #field_bounds {
-                #[inline]
-                fn from(error: #ident #arguments) -> ::derrno::Code {
-                    ::derrno::ToCode::code(&error)
-                }
-            }
-
-            #[automatically_derived]
             impl #generics ::core::convert::From<#ident #arguments> for ::derrno::Status #field_bounds {
                 #[inline]
                 fn from(error: #ident #arguments) -> ::derrno::Status {
-                    ::derrno::ToCode::status(&error)
+                    ::derrno::ToStatus::status(&error)
                 }
             }
 
@@ -171,10 +163,10 @@ fn csv(domain: &Domain) -> String {
     );
     for row in &domain.rows {
         let word = |constant: Option<&syn::Ident>| {
-            constant.map_or(String::new(), |c| snake_case(&c.to_string()))
+            constant.map_or(String::new(), |c| c.to_string().to_ascii_lowercase())
         };
         text += &format!(
-            "{},{:#06x},{},{},{},{},{},\"{}\"\n",
+            "{},{:#04x},{},{},{},{},{},\"{}\"\n",
             domain.name.value(),
             domain.number,
             row.native,
@@ -189,20 +181,6 @@ fn csv(domain: &Domain) -> String {
         );
     }
     text
-}
-
-/// Converts a constant (`NOT_FOUND`) or an enum variant (`NotApplied`) to its name in a table.
-fn snake_case(ident: &str) -> String {
-    let mut name = String::new();
-    let mut follows_lower = false;
-    for c in ident.chars() {
-        if follows_lower && c.is_ascii_uppercase() {
-            name.push('_');
-        }
-        follows_lower = c.is_ascii_lowercase();
-        name.push(c.to_ascii_lowercase());
-    }
-    name
 }
 
 /// Appends the table and a NUL to the ELF section `.derrno`.

@@ -6,8 +6,8 @@ mod emit;
 mod fields;
 mod parse;
 
-/// This macro is available as `derrno::ToCode` with the `derive` feature.
-#[proc_macro_derive(ToCode, attributes(derrno))]
+/// This macro is available as `derrno::ToStatus` with the `derive` feature.
+#[proc_macro_derive(ToStatus, attributes(derrno))]
 pub fn derive_to_code(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let input = syn::parse_macro_input!(input as syn::DeriveInput);
     match parse::domain(&input) {

@@ -17,7 +17,7 @@ pub(crate) const OVERRIDES: [&str; 5] = ["advice", "effect", "severity", "origin
 const MAX_MESSAGE: usize = 200;
 
 pub(crate) struct Domain {
-    pub(crate) number: u16,
+    pub(crate) number: u8,
     pub(crate) name: LitStr,
     /// Sorted by number.
     pub(crate) rows: Vec<Row>,
@@ -41,7 +41,7 @@ pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
         _ => {
             return Err(Error::new_spanned(
                 &input.ident,
-                "`ToCode` can only be derived for an enum with variants",
+                "`ToStatus` can only be derived for an enum with variants",
             ));
         }
     };
@@ -53,13 +53,13 @@ pub(crate) fn domain(input: &DeriveInput) -> Result<Domain> {
         _ => Err(meta.error("unknown key; use `domain`, `name` or `origin`")),
     })?;
     let (Some(number), Some(name)) = (number, name) else {
-        let message = "the enum needs a domain number and a name, such as `#[derrno(domain = 0x8001, name = \"pump\")]`";
+        let message = "the enum needs a domain number and a name, such as `#[derrno(domain = 0x81, name = \"pump\")]`";
         return Err(Error::new_spanned(&input.ident, message));
     };
-    let Ok(number @ 0x8000..) = number.base10_parse::<u16>() else {
+    let Ok(number @ 0x80..) = number.base10_parse::<u8>() else {
         return Err(Error::new_spanned(
             number,
-            "the number of a custom domain must be from 0x8000 to 0xffff",
+            "the number of a custom domain must be from 0x80 to 0xff",
         ));
     };
     let text = name.value();
@@ -264,31 +264,31 @@ mod tests {
         for (attribute, expected) in [
             ("", "needs a domain number and a name"),
             (
-                "#[derrno(domain = 0x8001)]",
+                "#[derrno(domain = 0x81)]",
                 "needs a domain number and a name",
             ),
             (
                 "#[derrno(domain = 17, name = \"pump\")]",
-                "from 0x8000 to 0xffff",
+                "from 0x80 to 0xff",
             ),
             (
-                "#[derrno(domain = 0x10000, name = \"pump\")]",
-                "from 0x8000 to 0xffff",
+                "#[derrno(domain = 0x100, name = \"pump\")]",
+                "from 0x80 to 0xff",
             ),
             (
-                "#[derrno(domain = 0x8001, name = \"Pump\")]",
+                "#[derrno(domain = 0x81, name = \"Pump\")]",
                 "lower-case letters",
             ),
             (
-                "#[derrno(domain = 0x8001, name = \"\")]",
+                "#[derrno(domain = 0x81, name = \"\")]",
                 "lower-case letters",
             ),
             (
-                "#[derrno(domain = 0x8001, name = \"pump\", domain = 0x8002)]",
+                "#[derrno(domain = 0x81, name = \"pump\", domain = 0x82)]",
                 "duplicate key",
             ),
             (
-                "#[derrno(number = 0x8001)]",
+                "#[derrno(number = 0x81)]",
                 "use `domain`, `name` or `origin`",
             ),
         ] {
@@ -342,7 +342,7 @@ mod tests {
         .into_iter()
         .unzip();
         let errors = errors(&format!(
-            "#[derrno(domain = 0x8001, name = \"pump\")] enum E {{ {} }}",
+            "#[derrno(domain = 0x81, name = \"pump\")] enum E {{ {} }}",
             variants.join(",")
         ));
         assert_eq!(errors.len(), expected.len(), "{errors:?}");

@@ -2,16 +2,16 @@
 //! `systems/embedded/codes.csv`.
 
 use crate::generated::embedded;
-use crate::{Code, Status, ToCode, Verdict};
+use crate::{Code, Status, ToStatus, Verdict};
 
-/// Implements `ToCode` and `From` with a `match` that maps each variant to a constant in the
+/// Implements `ToStatus` and `From` with a `match` that maps each variant to a constant in the
 /// `embedded` module.
 ///
 /// A `#[non_exhaustive]` enum needs a final `_` arm, which maps unknown variants to the
 /// unlisted code.
 macro_rules! codes {
     ($($type:ty { $($pattern:pat => $native:expr,)* })*) => {$(
-        impl ToCode for $type {
+        impl ToStatus for $type {
             #[inline]
             fn code(&self) -> Code {
                 use crate::generated::embedded::*;
@@ -20,7 +20,7 @@ macro_rules! codes {
 
             #[inline]
             fn status(&self) -> Status {
-                self.code().into()
+                Status::from_code(self.code())
             }
 
             #[inline]
@@ -39,11 +39,11 @@ macro_rules! codes {
 }
 
 /// Like `codes!`, for an enum with one unit variant and an `Other` variant that wraps another
-/// error. Any further items become part of the `ToCode` implementation.
+/// error. Any further items become part of the `ToStatus` implementation.
 #[cfg(any(feature = "embedded-io", feature = "embedded-nal"))]
 macro_rules! wrapper {
     ($type:ty where E: $bound:path { $variant:ident => $native:ident, Other($error:ident) => $inner:expr } $($items:tt)*) => {
-        impl<E: $bound> ToCode for $type {
+        impl<E: $bound> ToStatus for $type {
             $($items)*
 
             fn code(&self) -> Code {
@@ -55,7 +55,7 @@ macro_rules! wrapper {
 
             fn status(&self) -> Status {
                 match self {
-                    Self::$variant => embedded::$native.into(),
+                    Self::$variant => Status::from_code(embedded::$native),
                     Self::Other($error) => $inner.status(),
                 }
             }
@@ -168,7 +168,7 @@ codes! {
 
 #[cfg(feature = "embedded-nal")]
 wrapper! {
-    embedded_nal::nb::Error<E> where E: ToCode {
+    embedded_nal::nb::Error<E> where E: ToStatus {
         WouldBlock => NAL_WOULD_BLOCK,
         Other(error) => error
     }

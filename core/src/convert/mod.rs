@@ -7,7 +7,7 @@
 //!   `anyhow::Error`.
 //! - `tonic::Code::from(kind.to_grpc())` converts a kind to a gRPC status.
 //! - `http::StatusCode::from_u16(kind.to_http())` converts it to an HTTP status.
-//! - `tracing` accepts a code as `error = %code`.
+//! - `tracing` accepts a status as `error = %status`.
 
 #[cfg(any(
     feature = "embedded-hal",
@@ -26,15 +26,13 @@ pub use serde::as_numbers;
 #[cfg(any(feature = "std", feature = "embedded-io"))]
 use crate::Kind;
 
-use crate::{Code, Status};
-
-impl core::error::Error for Code {}
+use crate::Status;
 
 impl core::error::Error for Status {}
 
 /// Uses [`errno::from_io`](crate::codes::errno::from_io).
 #[cfg(all(feature = "std", feature = "errno"))]
-impl crate::ToCode for std::io::Error {
+impl crate::ToStatus for std::io::Error {
     fn status(&self) -> Status {
         crate::generated::errno::from_io(self)
     }
@@ -78,7 +76,7 @@ impl From<Kind> for std::io::ErrorKind {
 /// ```
 /// use derrno::codes::zookeeper;
 /// use derrno::Status;
-/// let error = std::io::Error::from(Status::from(zookeeper::NONODE));
+/// let error = std::io::Error::from(Status::from_code(zookeeper::NONODE));
 /// assert_eq!(error.kind(), std::io::ErrorKind::NotFound);
 /// assert_eq!(error.to_string(), "zookeeper:-101 NONODE");
 /// let code = error.get_ref().and_then(|inner| inner.downcast_ref::<Status>());

@@ -57,7 +57,7 @@ text_or_numbers! {
     ///
     /// ```
     /// use derrno::{Facts, Status, codes::zookeeper};
-    /// let status = Status::from(zookeeper::NONODE).with(Facts::RESENT);
+    /// let status = Status::from_code(zookeeper::NONODE).with_facts(Facts::RESENT);
     /// let text = serde_json::to_string(&status).unwrap();
     /// assert_eq!(text, r#""zookeeper:-101+resent NONODE""#);
     /// assert_eq!(serde_json::from_str::<Status>(&text).unwrap(), status);
@@ -87,11 +87,15 @@ impl<'de> Deserialize<'de> for Verdict {
     }
 }
 
-fn to_numbers(status: Status) -> (u16, u16, i32) {
-    (status.domain().number(), status.details(), status.native())
+fn to_numbers(status: Status) -> (u8, u32, i32) {
+    (
+        status.table_domain().number(),
+        status.details(),
+        status.native(),
+    )
 }
 
-fn from_numbers((domain, details, native): (u16, u16, i32)) -> Status {
+fn from_numbers((domain, details, native): (u8, u32, i32)) -> Status {
     Status::from_parts(Domain::new(domain), details, native)
 }
 

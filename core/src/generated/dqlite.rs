@@ -99,7 +99,7 @@ pub(crate) const fn unlisted_in(_: u16) -> Option<Verdict> {
     None
 }
 static VARIANT_SLOTS: [Variant; 57] = [
-    Variant::new(10250, 16, 0xc16317), Variant::new(0, 1, 0x3a801), Variant::new(3, 17, 0x79221),
+    Variant::new(10250, 16, 0x1416317), Variant::new(0, 1, 0x3a801), Variant::new(3, 17, 0x79221),
     Variant::new(7, 16, 0x39221), Variant::new(7, 17, 0x455316), Variant::new(1005, 18, 0x39607),
     Variant::new(1005, 19, 0x39607), Variant::new(100, 1, 0x23a602), Variant::new(1, 18, 0x39602),
     Variant::new(1, 25, 0x5521a), Variant::new(8458, 2, 0x45a318), Variant::new(1, 22, 0x3560c),
@@ -316,7 +316,7 @@ static META: [Meta; 70] = [
     Meta::new(8202, 0x455316, 2, 0, 65535, 11, 2),
     Meta::new(8458, 0x45a318, 2, 0, 65535, 130, 2),
     Meta::new(10250, 0x455316, 0, 0, 65535, 11, 0),
-    Meta::new(10250, 0xc16317, 16, 0, 65535, 11, 0),
+    Meta::new(10250, 0x1416317, 16, 0, 65535, 11, 0),
     Meta::new(10506, 0x45a318, 0, 0, 65535, 130, 0),
     Meta::new(10506, 0x45a318, 16, 0, 65535, 130, 2),
     Meta::new(10506, 0x45a318, 17, 0, 65535, 130, 0),

@@ -2,7 +2,7 @@
 //! The error kinds of the Rust crates embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.
 //!
 //! These errors have no numbers of their own, so derrno numbers them. The cargo feature that is named after a crate implements
-//! [`ToCode`](trait@crate::ToCode) and `Into<Status>` for its errors:
+//! [`ToStatus`](trait@crate::ToStatus) and `Into<Status>` for its errors:
 //!
 //! | feature | types |
 //! | --- | --- |
@@ -148,7 +148,7 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 58] = [
-    0x26222, 0x26210, 0x102621a, 0x36210, 0x2621a, 0x76222, 0x2a201, 0x76222, 0x26210, 0x2a724, 0x7a822, 0x2a201,
+    0x26222, 0x26210, 0x202621a, 0x36210, 0x2621a, 0x76222, 0x2a201, 0x76222, 0x26210, 0x2a724, 0x7a822, 0x2a201,
     0x7a801, 0x7a801, 0x2a801, 0x7560b, 0x7a709, 0x2621a, 0x32641b, 0x32641b, 0x32641b, 0x75210, 0x7621a, 0x32641b,
     0x7560c, 0x1a602, 0x2a824, 0x2621d, 0x7211e, 0x7a707, 0x7a221, 0x7a821, 0x32641b, 0x6a825, 0x49602, 0x49603,
     0x4a822, 0x32641b, 0x2a801, 0x2291f, 0x32641b, 0x19805, 0x2521a, 0x2521d, 0x7521a, 0x19805, 0x19602, 0x2511b,
@@ -299,7 +299,7 @@ pub(crate) static RULES: Rules = Rules {
 static META: [Meta; 57] = [
     Meta::new(1, 0x26222, 0, 0, 65535, 5, 0),
     Meta::new(2, 0x26210, 0, 0, 65535, 11, 0),
-    Meta::new(3, 0x102621a, 0, 0, 65535, 6, 0),
+    Meta::new(3, 0x202621a, 0, 0, 65535, 6, 0),
     Meta::new(4, 0x36210, 0, 0, 65535, 5, 0),
     Meta::new(5, 0x2621a, 0, 0, 65535, 5, 0),
     Meta::new(6, 0x76222, 0, 0, 65535, 75, 0),

@@ -25,265 +25,265 @@ pub use client::*;
 use crate::table::parts::*;
 
 /// `JSAccountResourcesExceededErr`: the account's storage or stream limit has been reached; free space or raise the limit, and verify the write if the cluster is older than 2.10.8.
-pub const ACCOUNT_RESOURCES_EXCEEDED_ERR: Code = Code::new(DOMAIN, 10002);
+pub const ACCOUNT_RESOURCES_EXCEEDED: Code = Code::new(DOMAIN, 10002);
 /// `JSBadRequestErr`: the request is malformed or incomplete; check its fields.
-pub const BAD_REQUEST_ERR: Code = Code::new(DOMAIN, 10003);
+pub const BAD_REQUEST: Code = Code::new(DOMAIN, 10003);
 /// `JSClusterIncompleteErr`: the listing is incomplete because some servers did not respond; retry the request. No current release sends it.
-pub const CLUSTER_INCOMPLETE_ERR: Code = Code::new(DOMAIN, 10004);
+pub const CLUSTER_INCOMPLETE: Code = Code::new(DOMAIN, 10004);
 /// `JSClusterNoPeersErrF`: too few peers match the placement or replica count; add peers or relax the placement constraints.
-pub const CLUSTER_NO_PEERS_ERR_F: Code = Code::new(DOMAIN, 10005);
+pub const CLUSTER_NO_PEERS: Code = Code::new(DOMAIN, 10005);
 /// `JSClusterNotActiveErr`: the operation requires a cluster, but the server is standalone; run the server as part of a cluster.
-pub const CLUSTER_NOT_ACTIVE_ERR: Code = Code::new(DOMAIN, 10006);
+pub const CLUSTER_NOT_ACTIVE: Code = Code::new(DOMAIN, 10006);
 /// `JSClusterNotAssignedErr`: this stream or consumer is not assigned to the responding server; verify any write on the current leader.
-pub const CLUSTER_NOT_ASSIGNED_ERR: Code = Code::new(DOMAIN, 10007);
+pub const CLUSTER_NOT_ASSIGNED: Code = Code::new(DOMAIN, 10007);
 /// `JSClusterNotAvailErr`: the cluster, stream or consumer has no leader; wait for the election, then verify any write before retrying.
-pub const CLUSTER_NOT_AVAIL_ERR: Code = Code::new(DOMAIN, 10008);
+pub const CLUSTER_NOT_AVAIL: Code = Code::new(DOMAIN, 10008);
 /// `JSClusterNotLeaderErr`: the responding server is not the leader, which may have received the request too; verify any write before retrying.
-pub const CLUSTER_NOT_LEADER_ERR: Code = Code::new(DOMAIN, 10009);
+pub const CLUSTER_NOT_LEADER: Code = Code::new(DOMAIN, 10009);
 /// `JSClusterRequiredErr`: the operation requires a cluster; send it to a clustered server.
-pub const CLUSTER_REQUIRED_ERR: Code = Code::new(DOMAIN, 10010);
+pub const CLUSTER_REQUIRED: Code = Code::new(DOMAIN, 10010);
 /// `JSClusterTagsErr`: the operation does not accept placement tags; remove them. No current release sends it.
-pub const CLUSTER_TAGS_ERR: Code = Code::new(DOMAIN, 10011);
+pub const CLUSTER_TAGS: Code = Code::new(DOMAIN, 10011);
 /// `JSConsumerCreateErrF`: the consumer could not be created or updated; see the error message for details, and check the consumer before retrying.
-pub const CONSUMER_CREATE_ERR_F: Code = Code::new(DOMAIN, 10012);
+pub const CONSUMER_CREATE: Code = Code::new(DOMAIN, 10012);
 /// `JSConsumerNameExistErr`: a consumer with this name has different settings; use the existing consumer or choose another name.
-pub const CONSUMER_NAME_EXIST_ERR: Code = Code::new(DOMAIN, 10013);
+pub const CONSUMER_NAME_EXIST: Code = Code::new(DOMAIN, 10013);
 /// `JSConsumerNotFoundErr`: the stream has no such consumer, or a cluster has just deleted it as requested; create the consumer or check the name.
-pub const CONSUMER_NOT_FOUND_ERR: Code = Code::new(DOMAIN, 10014);
+pub const CONSUMER_NOT_FOUND: Code = Code::new(DOMAIN, 10014);
 /// `JSSnapshotDeliverSubjectInvalidErr`: the snapshot's delivery subject is invalid; choose another subject.
-pub const SNAPSHOT_DELIVER_SUBJECT_INVALID_ERR: Code = Code::new(DOMAIN, 10015);
+pub const SNAPSHOT_DELIVER_SUBJECT_INVALID: Code = Code::new(DOMAIN, 10015);
 /// `JSConsumerDurableNameNotInSubjectErr`: the durable API subject lacks the durable name; add the name to the subject.
-pub const CONSUMER_DURABLE_NAME_NOT_IN_SUBJECT_ERR: Code = Code::new(DOMAIN, 10016);
+pub const CONSUMER_DURABLE_NAME_NOT_IN_SUBJECT: Code = Code::new(DOMAIN, 10016);
 /// `JSConsumerDurableNameNotMatchSubjectErr`: the subject and body have different durable names; use the same durable name in both.
-pub const CONSUMER_DURABLE_NAME_NOT_MATCH_SUBJECT_ERR: Code = Code::new(DOMAIN, 10017);
+pub const CONSUMER_DURABLE_NAME_NOT_MATCH_SUBJECT: Code = Code::new(DOMAIN, 10017);
 /// `JSConsumerDurableNameNotSetErr`: the request body lacks a durable name; set `durable_name`.
-pub const CONSUMER_DURABLE_NAME_NOT_SET_ERR: Code = Code::new(DOMAIN, 10018);
+pub const CONSUMER_DURABLE_NAME_NOT_SET: Code = Code::new(DOMAIN, 10018);
 /// `JSConsumerEphemeralWithDurableInSubjectErr`: an ephemeral consumer was requested on a durable API subject; use the ephemeral API subject. No current release sends it.
-pub const CONSUMER_EPHEMERAL_WITH_DURABLE_IN_SUBJECT_ERR: Code = Code::new(DOMAIN, 10019);
+pub const CONSUMER_EPHEMERAL_WITH_DURABLE_IN_SUBJECT: Code = Code::new(DOMAIN, 10019);
 /// `JSConsumerEphemeralWithDurableNameErr`: an ephemeral consumer has a durable name; remove the name or use the durable API.
-pub const CONSUMER_EPHEMERAL_WITH_DURABLE_NAME_ERR: Code = Code::new(DOMAIN, 10020);
+pub const CONSUMER_EPHEMERAL_WITH_DURABLE_NAME: Code = Code::new(DOMAIN, 10020);
 /// `JSStreamExternalApiOverlapErrF`: the external API prefix overlaps a subject; choose another prefix.
-pub const STREAM_EXTERNAL_API_OVERLAP_ERR_F: Code = Code::new(DOMAIN, 10021);
+pub const STREAM_EXTERNAL_API_OVERLAP: Code = Code::new(DOMAIN, 10021);
 /// `JSStreamExternalDelPrefixOverlapsErrF`: the external delivery prefix overlaps a stream subject; choose another prefix.
-pub const STREAM_EXTERNAL_DEL_PREFIX_OVERLAPS_ERR_F: Code = Code::new(DOMAIN, 10022);
+pub const STREAM_EXTERNAL_DEL_PREFIX_OVERLAPS: Code = Code::new(DOMAIN, 10022);
 /// `JSInsufficientResourcesErr`: the server is out of memory or disk for JetStream; wait for space or a new leader, and verify any write before retrying.
-pub const INSUFFICIENT_RESOURCES_ERR: Code = Code::new(DOMAIN, 10023);
+pub const INSUFFICIENT_RESOURCES: Code = Code::new(DOMAIN, 10023);
 /// `JSStreamInvalidExternalDeliverySubjErrF`: the external delivery prefix contains wildcards; remove them.
-pub const STREAM_INVALID_EXTERNAL_DELIVERY_SUBJ_ERR_F: Code = Code::new(DOMAIN, 10024);
+pub const STREAM_INVALID_EXTERNAL_DELIVERY_SUBJ: Code = Code::new(DOMAIN, 10024);
 /// `JSInvalidJSONErr`: the request body is not valid JSON for this call; check its syntax and fields.
-pub const INVALID_JSON_ERR: Code = Code::new(DOMAIN, 10025);
+pub const INVALID_JSON: Code = Code::new(DOMAIN, 10025);
 /// `JSMaximumConsumersLimitErr`: the consumer limit has been reached; raise the limit or delete unused consumers.
-pub const MAXIMUM_CONSUMERS_LIMIT_ERR: Code = Code::new(DOMAIN, 10026);
+pub const MAXIMUM_CONSUMERS_LIMIT: Code = Code::new(DOMAIN, 10026);
 /// `JSMaximumStreamsLimitErr`: the stream limit has been reached; raise the limit or delete unused streams.
-pub const MAXIMUM_STREAMS_LIMIT_ERR: Code = Code::new(DOMAIN, 10027);
+pub const MAXIMUM_STREAMS_LIMIT: Code = Code::new(DOMAIN, 10027);
 /// `JSMemoryResourcesExceededErr`: the memory storage limit has been reached; raise the limit or free up storage.
-pub const MEMORY_RESOURCES_EXCEEDED_ERR: Code = Code::new(DOMAIN, 10028);
+pub const MEMORY_RESOURCES_EXCEEDED: Code = Code::new(DOMAIN, 10028);
 /// `JSMirrorConsumerSetupFailedErrF`: the stream exists, but its mirror could not create its internal consumer; check the origin stream.
-pub const MIRROR_CONSUMER_SETUP_FAILED_ERR_F: Code = Code::new(DOMAIN, 10029);
+pub const MIRROR_CONSUMER_SETUP_FAILED: Code = Code::new(DOMAIN, 10029);
 /// `JSMirrorMaxMessageSizeTooBigErr`: the mirror's maximum message size is below the origin's; raise `max_msg_size`.
-pub const MIRROR_MAX_MESSAGE_SIZE_TOO_BIG_ERR: Code = Code::new(DOMAIN, 10030);
+pub const MIRROR_MAX_MESSAGE_SIZE_TOO_BIG: Code = Code::new(DOMAIN, 10030);
 /// `JSMirrorWithSourcesErr`: the stream has both a mirror and sources; remove one of the two.
-pub const MIRROR_WITH_SOURCES_ERR: Code = Code::new(DOMAIN, 10031);
+pub const MIRROR_WITH_SOURCES: Code = Code::new(DOMAIN, 10031);
 /// `JSMirrorWithStartSeqAndTimeErr`: the mirror has both a start sequence and a start time; set only one. No current release sends it.
-pub const MIRROR_WITH_START_SEQ_AND_TIME_ERR: Code = Code::new(DOMAIN, 10032);
+pub const MIRROR_WITH_START_SEQ_AND_TIME: Code = Code::new(DOMAIN, 10032);
 /// `JSMirrorWithSubjectFiltersErr`: the mirror has a subject filter; remove the filter. No current release sends it.
-pub const MIRROR_WITH_SUBJECT_FILTERS_ERR: Code = Code::new(DOMAIN, 10033);
+pub const MIRROR_WITH_SUBJECT_FILTERS: Code = Code::new(DOMAIN, 10033);
 /// `JSMirrorWithSubjectsErr`: a mirror cannot have its own subjects; remove them.
-pub const MIRROR_WITH_SUBJECTS_ERR: Code = Code::new(DOMAIN, 10034);
+pub const MIRROR_WITH_SUBJECTS: Code = Code::new(DOMAIN, 10034);
 /// `JSNoAccountErr`: the server does not recognize the account; check the credentials and account configuration.
-pub const NO_ACCOUNT_ERR: Code = Code::new(DOMAIN, 10035);
+pub const NO_ACCOUNT: Code = Code::new(DOMAIN, 10035);
 /// `JSClusterUnSupportFeatureErr`: the feature is not supported in a cluster; do not use this feature with clustered servers. No current release sends it.
-pub const CLUSTER_UN_SUPPORT_FEATURE_ERR: Code = Code::new(DOMAIN, 10036);
+pub const CLUSTER_UN_SUPPORT_FEATURE: Code = Code::new(DOMAIN, 10036);
 /// `JSNoMessageFoundErr`: there is no message for that sequence or subject; treat the message as missing.
-pub const NO_MESSAGE_FOUND_ERR: Code = Code::new(DOMAIN, 10037);
+pub const NO_MESSAGE_FOUND: Code = Code::new(DOMAIN, 10037);
 /// `JSNotEmptyRequestErr`: the call does not accept a body; send an empty request.
-pub const NOT_EMPTY_REQUEST_ERR: Code = Code::new(DOMAIN, 10038);
+pub const NOT_EMPTY_REQUEST: Code = Code::new(DOMAIN, 10038);
 /// `JSNotEnabledForAccountErr`: JetStream is not enabled for the account; have an operator enable it.
-pub const NOT_ENABLED_FOR_ACCOUNT_ERR: Code = Code::new(DOMAIN, 10039);
+pub const NOT_ENABLED_FOR_ACCOUNT: Code = Code::new(DOMAIN, 10039);
 /// `JSClusterPeerNotMemberErr`: the named peer is not in the group; check the peer name.
-pub const CLUSTER_PEER_NOT_MEMBER_ERR: Code = Code::new(DOMAIN, 10040);
+pub const CLUSTER_PEER_NOT_MEMBER: Code = Code::new(DOMAIN, 10040);
 /// `JSRaftGeneralErrF`: the Raft layer failed; see the error message for details, and check the current state before retrying.
-pub const RAFT_GENERAL_ERR_F: Code = Code::new(DOMAIN, 10041);
+pub const RAFT_GENERAL: Code = Code::new(DOMAIN, 10041);
 /// `JSRestoreSubscribeFailedErrF`: the restore could not subscribe to its subject; check whether the stream exists before retrying.
-pub const RESTORE_SUBSCRIBE_FAILED_ERR_F: Code = Code::new(DOMAIN, 10042);
+pub const RESTORE_SUBSCRIBE_FAILED: Code = Code::new(DOMAIN, 10042);
 /// `JSSequenceNotFoundErrF`: the sequence is not in the stream; treat the message as deleted.
-pub const SEQUENCE_NOT_FOUND_ERR_F: Code = Code::new(DOMAIN, 10043);
+pub const SEQUENCE_NOT_FOUND: Code = Code::new(DOMAIN, 10043);
 /// `JSClusterServerNotMemberErr`: the named server is not in the cluster; check the server name.
-pub const CLUSTER_SERVER_NOT_MEMBER_ERR: Code = Code::new(DOMAIN, 10044);
+pub const CLUSTER_SERVER_NOT_MEMBER: Code = Code::new(DOMAIN, 10044);
 /// `JSSourceConsumerSetupFailedErrF`: the stream exists, but a source could not create its internal consumer; check the source stream.
-pub const SOURCE_CONSUMER_SETUP_FAILED_ERR_F: Code = Code::new(DOMAIN, 10045);
+pub const SOURCE_CONSUMER_SETUP_FAILED: Code = Code::new(DOMAIN, 10045);
 /// `JSSourceMaxMessageSizeTooBigErr`: the stream's maximum message size is below that of one of its sources; raise `max_msg_size`.
-pub const SOURCE_MAX_MESSAGE_SIZE_TOO_BIG_ERR: Code = Code::new(DOMAIN, 10046);
+pub const SOURCE_MAX_MESSAGE_SIZE_TOO_BIG: Code = Code::new(DOMAIN, 10046);
 /// `JSStorageResourcesExceededErr`: the file storage limit has been reached; raise the limit or free up storage.
-pub const STORAGE_RESOURCES_EXCEEDED_ERR: Code = Code::new(DOMAIN, 10047);
+pub const STORAGE_RESOURCES_EXCEEDED: Code = Code::new(DOMAIN, 10047);
 /// `JSStreamAssignmentErrF`: the stream could not be assigned; see the error message for details, and check the stream before retrying.
-pub const STREAM_ASSIGNMENT_ERR_F: Code = Code::new(DOMAIN, 10048);
+pub const STREAM_ASSIGNMENT: Code = Code::new(DOMAIN, 10048);
 /// `JSStreamCreateErrF`: the stream could not be created, which on older servers can mean that its subjects overlap; see the error message for details, and check the stream before retrying.
-pub const STREAM_CREATE_ERR_F: Code = Code::new(DOMAIN, 10049);
+pub const STREAM_CREATE: Code = Code::new(DOMAIN, 10049);
 /// `JSStreamDeleteErrF`: the stream deletion failed and may be incomplete; check whether the stream still exists.
-pub const STREAM_DELETE_ERR_F: Code = Code::new(DOMAIN, 10050);
+pub const STREAM_DELETE: Code = Code::new(DOMAIN, 10050);
 /// `JSStreamGeneralErrorF`: the stream operation failed; see the error message for details, and check the stream before retrying.
-pub const STREAM_GENERAL_ERROR_F: Code = Code::new(DOMAIN, 10051);
+pub const STREAM_GENERAL: Code = Code::new(DOMAIN, 10051);
 /// `JSStreamInvalidConfigF`: a stream or consumer setting is invalid; correct the setting named in the error message.
-pub const STREAM_INVALID_CONFIG_F: Code = Code::new(DOMAIN, 10052);
+pub const STREAM_INVALID_CONFIG: Code = Code::new(DOMAIN, 10052);
 /// `JSStreamLimitsErrF`: the stream would exceed the limit named in the error message; request fewer resources or raise the limit.
-pub const STREAM_LIMITS_ERR_F: Code = Code::new(DOMAIN, 10053);
+pub const STREAM_LIMITS: Code = Code::new(DOMAIN, 10053);
 /// `JSStreamMessageExceedsMaximumErr`: the message exceeds the stream's maximum size; send a smaller message or raise the limit.
-pub const STREAM_MESSAGE_EXCEEDS_MAXIMUM_ERR: Code = Code::new(DOMAIN, 10054);
+pub const STREAM_MESSAGE_EXCEEDS_MAXIMUM: Code = Code::new(DOMAIN, 10054);
 /// `JSStreamMirrorNotUpdatableErr`: mirror settings cannot be changed after creation; create another stream.
-pub const STREAM_MIRROR_NOT_UPDATABLE_ERR: Code = Code::new(DOMAIN, 10055);
+pub const STREAM_MIRROR_NOT_UPDATABLE: Code = Code::new(DOMAIN, 10055);
 /// `JSStreamMismatchErr`: the subject and body have different stream names; use the same stream name in both.
-pub const STREAM_MISMATCH_ERR: Code = Code::new(DOMAIN, 10056);
+pub const STREAM_MISMATCH: Code = Code::new(DOMAIN, 10056);
 /// `JSStreamMsgDeleteFailedF`: the message could not be deleted, or is missing or protected; check whether it still exists.
-pub const STREAM_MSG_DELETE_FAILED_F: Code = Code::new(DOMAIN, 10057);
+pub const STREAM_MSG_DELETE_FAILED: Code = Code::new(DOMAIN, 10057);
 /// `JSStreamNameExistErr`: a stream with this name has different settings; use or update the existing stream, or choose another name.
-pub const STREAM_NAME_EXIST_ERR: Code = Code::new(DOMAIN, 10058);
+pub const STREAM_NAME_EXIST: Code = Code::new(DOMAIN, 10058);
 /// `JSStreamNotFoundErr`: there is no such stream on the server that responded; create the stream, or check the name, account and domain.
-pub const STREAM_NOT_FOUND_ERR: Code = Code::new(DOMAIN, 10059);
+pub const STREAM_NOT_FOUND: Code = Code::new(DOMAIN, 10059);
 /// `JSStreamNotMatchErr`: the subject belongs to a different stream than expected; check which stream owns the subject.
-pub const STREAM_NOT_MATCH_ERR: Code = Code::new(DOMAIN, 10060);
+pub const STREAM_NOT_MATCH: Code = Code::new(DOMAIN, 10060);
 /// `JSStreamReplicasNotUpdatableErr`: the replica count cannot be changed by this update; keep the current count. No current release sends it.
-pub const STREAM_REPLICAS_NOT_UPDATABLE_ERR: Code = Code::new(DOMAIN, 10061);
+pub const STREAM_REPLICAS_NOT_UPDATABLE: Code = Code::new(DOMAIN, 10061);
 /// `JSStreamRestoreErrF`: the restore failed and the stream's state is uncertain; inspect the stream before restoring again.
-pub const STREAM_RESTORE_ERR_F: Code = Code::new(DOMAIN, 10062);
+pub const STREAM_RESTORE: Code = Code::new(DOMAIN, 10062);
 /// `JSStreamSequenceNotMatchErr`: the leader's sequence does not match the replicated log, and other replicas may have the message; verify the write before retrying.
-pub const STREAM_SEQUENCE_NOT_MATCH_ERR: Code = Code::new(DOMAIN, 10063);
+pub const STREAM_SEQUENCE_NOT_MATCH: Code = Code::new(DOMAIN, 10063);
 /// `JSStreamSnapshotErrF`: the snapshot failed and the stream is unchanged; retry the snapshot.
-pub const STREAM_SNAPSHOT_ERR_F: Code = Code::new(DOMAIN, 10064);
+pub const STREAM_SNAPSHOT: Code = Code::new(DOMAIN, 10064);
 /// `JSStreamSubjectOverlapErr`: the subjects overlap those of another stream; change the subjects.
-pub const STREAM_SUBJECT_OVERLAP_ERR: Code = Code::new(DOMAIN, 10065);
+pub const STREAM_SUBJECT_OVERLAP: Code = Code::new(DOMAIN, 10065);
 /// `JSStreamTemplateCreateErrF`: the stream template could not be created; check whether it exists. No current release sends it.
-pub const STREAM_TEMPLATE_CREATE_ERR_F: Code = Code::new(DOMAIN, 10066);
+pub const STREAM_TEMPLATE_CREATE: Code = Code::new(DOMAIN, 10066);
 /// `JSStreamTemplateDeleteErrF`: the stream template could not be deleted; check whether it still exists. No current release sends it.
-pub const STREAM_TEMPLATE_DELETE_ERR_F: Code = Code::new(DOMAIN, 10067);
+pub const STREAM_TEMPLATE_DELETE: Code = Code::new(DOMAIN, 10067);
 /// `JSStreamTemplateNotFoundErr`: there is no such stream template; check the template name. No current release sends it.
-pub const STREAM_TEMPLATE_NOT_FOUND_ERR: Code = Code::new(DOMAIN, 10068);
+pub const STREAM_TEMPLATE_NOT_FOUND: Code = Code::new(DOMAIN, 10068);
 /// `JSStreamUpdateErrF`: the stream could not be updated; see the error message for details, and check its configuration before retrying.
-pub const STREAM_UPDATE_ERR_F: Code = Code::new(DOMAIN, 10069);
+pub const STREAM_UPDATE: Code = Code::new(DOMAIN, 10069);
 /// `JSStreamWrongLastMsgIDErrF`: the last message ID does not match the expected value; reread the stream, and retry unless your message is already there.
-pub const STREAM_WRONG_LAST_MSG_ID_ERR_F: Code = Code::new(DOMAIN, 10070);
+pub const STREAM_WRONG_LAST_MSG_ID: Code = Code::new(DOMAIN, 10070);
 /// `JSStreamWrongLastSequenceErrF`: the last sequence number does not match the expected value; reread the stream, and retry unless your message is already there.
-pub const STREAM_WRONG_LAST_SEQUENCE_ERR_F: Code = Code::new(DOMAIN, 10071);
+pub const STREAM_WRONG_LAST_SEQUENCE: Code = Code::new(DOMAIN, 10071);
 /// `JSTempStorageFailedErr`: there is no temporary storage for the restore; free space, and check whether the stream exists before retrying. No current release sends it.
-pub const TEMP_STORAGE_FAILED_ERR: Code = Code::new(DOMAIN, 10072);
+pub const TEMP_STORAGE_FAILED: Code = Code::new(DOMAIN, 10072);
 /// `JSTemplateNameNotMatchSubjectErr`: the subject and body have different template names; use the same template name in both. No current release sends it.
-pub const TEMPLATE_NAME_NOT_MATCH_SUBJECT_ERR: Code = Code::new(DOMAIN, 10073);
+pub const TEMPLATE_NAME_NOT_MATCH_SUBJECT: Code = Code::new(DOMAIN, 10073);
 /// `JSStreamReplicasNotSupportedErr`: a standalone server supports only one replica; request a single replica, or use a cluster.
-pub const STREAM_REPLICAS_NOT_SUPPORTED_ERR: Code = Code::new(DOMAIN, 10074);
+pub const STREAM_REPLICAS_NOT_SUPPORTED: Code = Code::new(DOMAIN, 10074);
 /// `JSPeerRemapErr`: no other peer can take over, or the change was only partly proposed; check what changed, and add peers if needed.
-pub const PEER_REMAP_ERR: Code = Code::new(DOMAIN, 10075);
+pub const PEER_REMAP: Code = Code::new(DOMAIN, 10075);
 /// `JSNotEnabledErr`: JetStream is disabled, or nothing responded (nats.c and nats.js report any 503 this way); check that JetStream is enabled and that the stream exists.
-pub const NOT_ENABLED_ERR: Code = Code::new(DOMAIN, 10076);
+pub const NOT_ENABLED: Code = Code::new(DOMAIN, 10076);
 /// `JSStreamStoreFailedF`: the stream is full, or its store failed during the write; see the error message for details, and verify the write before retrying.
-pub const STREAM_STORE_FAILED_F: Code = Code::new(DOMAIN, 10077);
+pub const STREAM_STORE_FAILED: Code = Code::new(DOMAIN, 10077);
 /// `JSConsumerConfigRequiredErr`: the request has no consumer configuration; include a consumer configuration in the request.
-pub const CONSUMER_CONFIG_REQUIRED_ERR: Code = Code::new(DOMAIN, 10078);
+pub const CONSUMER_CONFIG_REQUIRED: Code = Code::new(DOMAIN, 10078);
 /// `JSConsumerDeliverToWildcardsErr`: the push consumer's delivery subject contains wildcards; remove them.
-pub const CONSUMER_DELIVER_TO_WILDCARDS_ERR: Code = Code::new(DOMAIN, 10079);
+pub const CONSUMER_DELIVER_TO_WILDCARDS: Code = Code::new(DOMAIN, 10079);
 /// `JSConsumerPushMaxWaitingErr`: a push consumer cannot set `max_waiting`; remove the setting.
-pub const CONSUMER_PUSH_MAX_WAITING_ERR: Code = Code::new(DOMAIN, 10080);
+pub const CONSUMER_PUSH_MAX_WAITING: Code = Code::new(DOMAIN, 10080);
 /// `JSConsumerDeliverCycleErr`: the delivery subject feeds back into the stream; choose another subject.
-pub const CONSUMER_DELIVER_CYCLE_ERR: Code = Code::new(DOMAIN, 10081);
+pub const CONSUMER_DELIVER_CYCLE: Code = Code::new(DOMAIN, 10081);
 /// `JSConsumerMaxPendingAckPolicyRequiredErr`: `max_ack_pending` requires an ack policy; set `ack_policy`.
-pub const CONSUMER_MAX_PENDING_ACK_POLICY_REQUIRED_ERR: Code = Code::new(DOMAIN, 10082);
+pub const CONSUMER_MAX_PENDING_ACK_POLICY_REQUIRED: Code = Code::new(DOMAIN, 10082);
 /// `JSConsumerSmallHeartbeatErr`: the idle heartbeat is below 100 ms; increase it.
-pub const CONSUMER_SMALL_HEARTBEAT_ERR: Code = Code::new(DOMAIN, 10083);
+pub const CONSUMER_SMALL_HEARTBEAT: Code = Code::new(DOMAIN, 10083);
 /// `JSConsumerPullRequiresAckErr`: a pull consumer on a work queue requires explicit acks; set `ack_policy` to `explicit`.
-pub const CONSUMER_PULL_REQUIRES_ACK_ERR: Code = Code::new(DOMAIN, 10084);
+pub const CONSUMER_PULL_REQUIRES_ACK: Code = Code::new(DOMAIN, 10084);
 /// `JSConsumerPullNotDurableErr`: the pull consumer has no durable name; set `durable_name`. No current release sends it.
-pub const CONSUMER_PULL_NOT_DURABLE_ERR: Code = Code::new(DOMAIN, 10085);
+pub const CONSUMER_PULL_NOT_DURABLE: Code = Code::new(DOMAIN, 10085);
 /// `JSConsumerPullWithRateLimitErr`: a pull consumer cannot have a rate limit; remove the limit.
-pub const CONSUMER_PULL_WITH_RATE_LIMIT_ERR: Code = Code::new(DOMAIN, 10086);
+pub const CONSUMER_PULL_WITH_RATE_LIMIT: Code = Code::new(DOMAIN, 10086);
 /// `JSConsumerMaxWaitingNegativeErr`: `max_waiting` is negative; set a positive value.
-pub const CONSUMER_MAX_WAITING_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10087);
+pub const CONSUMER_MAX_WAITING_NEGATIVE: Code = Code::new(DOMAIN, 10087);
 /// `JSConsumerHBRequiresPushErr`: an idle heartbeat requires a push consumer; remove the heartbeat.
-pub const CONSUMER_HB_REQUIRES_PUSH_ERR: Code = Code::new(DOMAIN, 10088);
+pub const CONSUMER_HB_REQUIRES_PUSH: Code = Code::new(DOMAIN, 10088);
 /// `JSConsumerFCRequiresPushErr`: flow control requires a push consumer; disable flow control.
-pub const CONSUMER_FC_REQUIRES_PUSH_ERR: Code = Code::new(DOMAIN, 10089);
+pub const CONSUMER_FC_REQUIRES_PUSH: Code = Code::new(DOMAIN, 10089);
 /// `JSConsumerDirectRequiresPushErr`: a direct consumer must be a push consumer; set a delivery subject.
-pub const CONSUMER_DIRECT_REQUIRES_PUSH_ERR: Code = Code::new(DOMAIN, 10090);
+pub const CONSUMER_DIRECT_REQUIRES_PUSH: Code = Code::new(DOMAIN, 10090);
 /// `JSConsumerDirectRequiresEphemeralErr`: a direct consumer must be ephemeral; remove the durable name.
-pub const CONSUMER_DIRECT_REQUIRES_EPHEMERAL_ERR: Code = Code::new(DOMAIN, 10091);
+pub const CONSUMER_DIRECT_REQUIRES_EPHEMERAL: Code = Code::new(DOMAIN, 10091);
 /// `JSConsumerOnMappedErr`: a direct consumer cannot be assigned by the cluster; remove the `direct` setting. No current release sends it.
-pub const CONSUMER_ON_MAPPED_ERR: Code = Code::new(DOMAIN, 10092);
+pub const CONSUMER_ON_MAPPED: Code = Code::new(DOMAIN, 10092);
 /// `JSConsumerFilterNotSubsetErr`: the filter subject is not covered by the stream's subjects; use a filter that matches a subset of them. No current release sends it.
-pub const CONSUMER_FILTER_NOT_SUBSET_ERR: Code = Code::new(DOMAIN, 10093);
+pub const CONSUMER_FILTER_NOT_SUBSET: Code = Code::new(DOMAIN, 10093);
 /// `JSConsumerInvalidPolicyErrF`: the delivery policy conflicts with the start options; see the error message for details.
-pub const CONSUMER_INVALID_POLICY_ERR_F: Code = Code::new(DOMAIN, 10094);
+pub const CONSUMER_INVALID_POLICY: Code = Code::new(DOMAIN, 10094);
 /// `JSConsumerInvalidSamplingErrF`: the ack sampling frequency is invalid; specify a percentage.
-pub const CONSUMER_INVALID_SAMPLING_ERR_F: Code = Code::new(DOMAIN, 10095);
+pub const CONSUMER_INVALID_SAMPLING: Code = Code::new(DOMAIN, 10095);
 /// `JSStreamInvalidErr`: the stream is closing or no longer valid; look the stream up again, and check whether the consumer exists.
-pub const STREAM_INVALID_ERR: Code = Code::new(DOMAIN, 10096);
+pub const STREAM_INVALID: Code = Code::new(DOMAIN, 10096);
 /// `JSStreamHeaderExceedsMaximumErr`: the message headers exceed 64 KiB; reduce their size.
-pub const STREAM_HEADER_EXCEEDS_MAXIMUM_ERR: Code = Code::new(DOMAIN, 10097);
+pub const STREAM_HEADER_EXCEEDS_MAXIMUM: Code = Code::new(DOMAIN, 10097);
 /// `JSConsumerWQRequiresExplicitAckErr`: a work queue requires explicit acks; set `ack_policy` to `explicit`.
-pub const CONSUMER_WQ_REQUIRES_EXPLICIT_ACK_ERR: Code = Code::new(DOMAIN, 10098);
+pub const CONSUMER_WQ_REQUIRES_EXPLICIT_ACK: Code = Code::new(DOMAIN, 10098);
 /// `JSConsumerWQMultipleUnfilteredErr`: a work queue allows only one unfiltered consumer; add a filter or use the existing consumer.
-pub const CONSUMER_WQ_MULTIPLE_UNFILTERED_ERR: Code = Code::new(DOMAIN, 10099);
+pub const CONSUMER_WQ_MULTIPLE_UNFILTERED: Code = Code::new(DOMAIN, 10099);
 /// `JSConsumerWQConsumerNotUniqueErr`: the filter overlaps that of another consumer on the work queue; use distinct filters, or bind to the existing consumer.
-pub const CONSUMER_WQ_CONSUMER_NOT_UNIQUE_ERR: Code = Code::new(DOMAIN, 10100);
+pub const CONSUMER_WQ_CONSUMER_NOT_UNIQUE: Code = Code::new(DOMAIN, 10100);
 /// `JSConsumerWQConsumerNotDeliverAllErr`: a work queue consumer must start from the beginning; set `deliver_policy` to `all`.
-pub const CONSUMER_WQ_CONSUMER_NOT_DELIVER_ALL_ERR: Code = Code::new(DOMAIN, 10101);
+pub const CONSUMER_WQ_CONSUMER_NOT_DELIVER_ALL: Code = Code::new(DOMAIN, 10101);
 /// `JSConsumerNameTooLongErrF`: the consumer name is too long; use a shorter name.
-pub const CONSUMER_NAME_TOO_LONG_ERR_F: Code = Code::new(DOMAIN, 10102);
+pub const CONSUMER_NAME_TOO_LONG: Code = Code::new(DOMAIN, 10102);
 /// `JSConsumerBadDurableNameErr`: the durable name contains `.`, `*` or `>`; choose another name.
-pub const CONSUMER_BAD_DURABLE_NAME_ERR: Code = Code::new(DOMAIN, 10103);
+pub const CONSUMER_BAD_DURABLE_NAME: Code = Code::new(DOMAIN, 10103);
 /// `JSConsumerStoreFailedErrF`: the server could not open storage for the consumer; have an operator check that server's disk.
-pub const CONSUMER_STORE_FAILED_ERR_F: Code = Code::new(DOMAIN, 10104);
+pub const CONSUMER_STORE_FAILED: Code = Code::new(DOMAIN, 10104);
 /// `JSConsumerExistingActiveErr`: the consumer has an active subscriber; wait for that subscriber to unsubscribe, or bind to another consumer.
-pub const CONSUMER_EXISTING_ACTIVE_ERR: Code = Code::new(DOMAIN, 10105);
+pub const CONSUMER_EXISTING_ACTIVE: Code = Code::new(DOMAIN, 10105);
 /// `JSConsumerReplacementWithDifferentNameErr`: the existing durable consumer differs in immutable fields; use a different name, or recreate the consumer if you can accept losing its position.
-pub const CONSUMER_REPLACEMENT_WITH_DIFFERENT_NAME_ERR: Code = Code::new(DOMAIN, 10106);
+pub const CONSUMER_REPLACEMENT_WITH_DIFFERENT_NAME: Code = Code::new(DOMAIN, 10106);
 /// `JSConsumerDescriptionTooLongErrF`: the consumer description is too long; shorten it.
-pub const CONSUMER_DESCRIPTION_TOO_LONG_ERR_F: Code = Code::new(DOMAIN, 10107);
+pub const CONSUMER_DESCRIPTION_TOO_LONG: Code = Code::new(DOMAIN, 10107);
 /// `JSConsumerWithFlowControlNeedsHeartbeats`: flow control requires heartbeats; set `idle_heartbeat`.
 pub const CONSUMER_WITH_FLOW_CONTROL_NEEDS_HEARTBEATS: Code = Code::new(DOMAIN, 10108);
 /// `JSStreamSealedErr`: the stream is permanently sealed; write to another stream.
-pub const STREAM_SEALED_ERR: Code = Code::new(DOMAIN, 10109);
+pub const STREAM_SEALED: Code = Code::new(DOMAIN, 10109);
 /// `JSStreamPurgeFailedF`: the purge was denied, or failed and may be incomplete; check the message count.
-pub const STREAM_PURGE_FAILED_F: Code = Code::new(DOMAIN, 10110);
+pub const STREAM_PURGE_FAILED: Code = Code::new(DOMAIN, 10110);
 /// `JSStreamRollupFailedF`: the stream does not allow rollups, or the header is invalid; fix the header or the stream's configuration.
-pub const STREAM_ROLLUP_FAILED_F: Code = Code::new(DOMAIN, 10111);
+pub const STREAM_ROLLUP_FAILED: Code = Code::new(DOMAIN, 10111);
 /// `JSConsumerInvalidDeliverSubject`: the push consumer's delivery subject is invalid; use a valid subject.
 pub const CONSUMER_INVALID_DELIVER_SUBJECT: Code = Code::new(DOMAIN, 10112);
 /// `JSStreamMaxBytesRequired`: the account requires a byte limit on streams; set `max_bytes`.
 pub const STREAM_MAX_BYTES_REQUIRED: Code = Code::new(DOMAIN, 10113);
 /// `JSConsumerMaxRequestBatchNegativeErr`: the consumer's `max_batch` is not positive; set a positive value.
-pub const CONSUMER_MAX_REQUEST_BATCH_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10114);
+pub const CONSUMER_MAX_REQUEST_BATCH_NEGATIVE: Code = Code::new(DOMAIN, 10114);
 /// `JSConsumerMaxRequestExpiresTooSmall`: the consumer's `max_expires` is below 1 ms; increase it.
 pub const CONSUMER_MAX_REQUEST_EXPIRES_TOO_SMALL: Code = Code::new(DOMAIN, 10115);
 /// `JSConsumerMaxDeliverBackoffErr`: `max_deliver` must exceed the number of backoff steps; raise it or remove steps.
-pub const CONSUMER_MAX_DELIVER_BACKOFF_ERR: Code = Code::new(DOMAIN, 10116);
+pub const CONSUMER_MAX_DELIVER_BACKOFF: Code = Code::new(DOMAIN, 10116);
 /// `JSStreamInfoMaxSubjectsErr`: the subject list is too long; request the list one page at a time. No current release sends it.
-pub const STREAM_INFO_MAX_SUBJECTS_ERR: Code = Code::new(DOMAIN, 10117);
+pub const STREAM_INFO_MAX_SUBJECTS: Code = Code::new(DOMAIN, 10117);
 /// `JSStreamOfflineErr`: the stream is offline on this server; wait for a leader or repair the stream.
-pub const STREAM_OFFLINE_ERR: Code = Code::new(DOMAIN, 10118);
+pub const STREAM_OFFLINE: Code = Code::new(DOMAIN, 10118);
 /// `JSConsumerOfflineErr`: the consumer is offline on this server; wait for a leader or repair the consumer.
-pub const CONSUMER_OFFLINE_ERR: Code = Code::new(DOMAIN, 10119);
+pub const CONSUMER_OFFLINE: Code = Code::new(DOMAIN, 10119);
 /// `JSNoLimitsErr`: the account or tier has no JetStream limits; have an operator set them.
-pub const NO_LIMITS_ERR: Code = Code::new(DOMAIN, 10120);
+pub const NO_LIMITS: Code = Code::new(DOMAIN, 10120);
 /// `JSConsumerMaxPendingAckExcessErrF`: `max_ack_pending` exceeds the system limit; lower the value.
-pub const CONSUMER_MAX_PENDING_ACK_EXCESS_ERR_F: Code = Code::new(DOMAIN, 10121);
+pub const CONSUMER_MAX_PENDING_ACK_EXCESS: Code = Code::new(DOMAIN, 10121);
 /// `JSStreamMaxStreamBytesExceeded`: the stream's `max_bytes` exceeds the account's limit; lower the value.
 pub const STREAM_MAX_STREAM_BYTES_EXCEEDED: Code = Code::new(DOMAIN, 10122);
 /// `JSStreamMoveAndScaleErr`: a single update cannot both move and scale a stream; use two updates.
-pub const STREAM_MOVE_AND_SCALE_ERR: Code = Code::new(DOMAIN, 10123);
+pub const STREAM_MOVE_AND_SCALE: Code = Code::new(DOMAIN, 10123);
 /// `JSStreamMoveInProgressErr`: the stream is being moved; wait for the move to finish.
-pub const STREAM_MOVE_IN_PROGRESS_ERR: Code = Code::new(DOMAIN, 10124);
+pub const STREAM_MOVE_IN_PROGRESS: Code = Code::new(DOMAIN, 10124);
 /// `JSConsumerMaxRequestBatchExceededF`: the consumer's `max_batch` exceeds the server's limit; lower the value.
-pub const CONSUMER_MAX_REQUEST_BATCH_EXCEEDED_F: Code = Code::new(DOMAIN, 10125);
+pub const CONSUMER_MAX_REQUEST_BATCH_EXCEEDED: Code = Code::new(DOMAIN, 10125);
 /// `JSConsumerReplicasExceedsStream`: the consumer has more replicas than its stream; request fewer replicas.
 pub const CONSUMER_REPLICAS_EXCEEDS_STREAM: Code = Code::new(DOMAIN, 10126);
 /// `JSConsumerNameContainsPathSeparatorsErr`: the consumer name contains a path separator; choose another name.
-pub const CONSUMER_NAME_CONTAINS_PATH_SEPARATORS_ERR: Code = Code::new(DOMAIN, 10127);
+pub const CONSUMER_NAME_CONTAINS_PATH_SEPARATORS: Code = Code::new(DOMAIN, 10127);
 /// `JSStreamNameContainsPathSeparatorsErr`: the stream name contains a path separator; choose another name.
-pub const STREAM_NAME_CONTAINS_PATH_SEPARATORS_ERR: Code = Code::new(DOMAIN, 10128);
+pub const STREAM_NAME_CONTAINS_PATH_SEPARATORS: Code = Code::new(DOMAIN, 10128);
 /// `JSStreamReconfigureNotInProgressErr`: there is no stream reconfiguration to cancel; check the stream's state.
-pub const STREAM_RECONFIGURE_NOT_IN_PROGRESS_ERR: Code = Code::new(DOMAIN, 10129);
+pub const STREAM_RECONFIGURE_NOT_IN_PROGRESS: Code = Code::new(DOMAIN, 10129);
 /// `JSStreamNameExistRestoreFailedErr`: a stream with the same name as the one being restored already exists; choose a different name, or delete the existing stream first if you can accept losing its messages.
-pub const STREAM_NAME_EXIST_RESTORE_FAILED_ERR: Code = Code::new(DOMAIN, 10130);
+pub const STREAM_NAME_EXIST_RESTORE_FAILED: Code = Code::new(DOMAIN, 10130);
 /// `JSConsumerCreateFilterSubjectMismatchErr`: the subject and body have different filters; use the same filter in both.
-pub const CONSUMER_CREATE_FILTER_SUBJECT_MISMATCH_ERR: Code = Code::new(DOMAIN, 10131);
+pub const CONSUMER_CREATE_FILTER_SUBJECT_MISMATCH: Code = Code::new(DOMAIN, 10131);
 /// `JSConsumerCreateDurableAndNameMismatch`: `name` and `durable_name` differ; use the same value for both, or set only one.
 pub const CONSUMER_CREATE_DURABLE_AND_NAME_MISMATCH: Code = Code::new(DOMAIN, 10132);
 /// `JSReplicasCountCannotBeNegative`: the replica count is negative; set a positive value.
@@ -291,7 +291,7 @@ pub const REPLICAS_COUNT_CANNOT_BE_NEGATIVE: Code = Code::new(DOMAIN, 10133);
 /// `JSConsumerReplicasShouldMatchStream`: the consumer's replica count differs from that of its interest-based stream; use the stream's replica count.
 pub const CONSUMER_REPLICAS_SHOULD_MATCH_STREAM: Code = Code::new(DOMAIN, 10134);
 /// `JSConsumerMetadataLengthErrF`: the consumer's metadata is too large; reduce its size.
-pub const CONSUMER_METADATA_LENGTH_ERR_F: Code = Code::new(DOMAIN, 10135);
+pub const CONSUMER_METADATA_LENGTH: Code = Code::new(DOMAIN, 10135);
 /// `JSConsumerDuplicateFilterSubjects`: both `filter_subject` and `filter_subjects` are set; set only one.
 pub const CONSUMER_DUPLICATE_FILTER_SUBJECTS: Code = Code::new(DOMAIN, 10136);
 /// `JSConsumerMultipleFiltersNotAllowed`: multiple filters cannot be used with the subject-based API; send the filters only in the request body.
@@ -307,7 +307,7 @@ pub const SOURCE_INVALID_STREAM_NAME: Code = Code::new(DOMAIN, 10141);
 /// `JSMirrorInvalidStreamName`: the mirror has an invalid stream name; check the name.
 pub const MIRROR_INVALID_STREAM_NAME: Code = Code::new(DOMAIN, 10142);
 /// `JSMirrorWithFirstSeqErr`: a mirror cannot set a first sequence; remove `first_seq`.
-pub const MIRROR_WITH_FIRST_SEQ_ERR: Code = Code::new(DOMAIN, 10143);
+pub const MIRROR_WITH_FIRST_SEQ: Code = Code::new(DOMAIN, 10143);
 /// `JSSourceMultipleFiltersNotAllowed`: a source has both transforms and a single filter; set only one.
 pub const SOURCE_MULTIPLE_FILTERS_NOT_ALLOWED: Code = Code::new(DOMAIN, 10144);
 /// `JSSourceInvalidSubjectFilter`: a source's transform has an invalid source subject; fix `src`.
@@ -335,149 +335,149 @@ pub const STREAM_TRANSFORM_INVALID_SOURCE: Code = Code::new(DOMAIN, 10155);
 /// `JSStreamTransformInvalidDestination`: the stream's transform has an invalid destination; fix `dest`.
 pub const STREAM_TRANSFORM_INVALID_DESTINATION: Code = Code::new(DOMAIN, 10156);
 /// `JSPedanticErrF`: pedantic mode does not adjust settings; set the value requested in the error message.
-pub const PEDANTIC_ERR_F: Code = Code::new(DOMAIN, 10157);
+pub const PEDANTIC: Code = Code::new(DOMAIN, 10157);
 /// `JSStreamDuplicateMessageConflict`: a message with this ID is still being stored; retry with the same ID to learn the outcome.
 pub const STREAM_DUPLICATE_MESSAGE_CONFLICT: Code = Code::new(DOMAIN, 10158);
 /// `JSConsumerPriorityPolicyWithoutGroup`: the priority policy requires a priority group; add at least one group.
 pub const CONSUMER_PRIORITY_POLICY_WITHOUT_GROUP: Code = Code::new(DOMAIN, 10159);
 /// `JSConsumerInvalidPriorityGroupErr`: the consumer has no such priority group; check the group name.
-pub const CONSUMER_INVALID_PRIORITY_GROUP_ERR: Code = Code::new(DOMAIN, 10160);
+pub const CONSUMER_INVALID_PRIORITY_GROUP: Code = Code::new(DOMAIN, 10160);
 /// `JSConsumerEmptyGroupName`: the priority group name is empty; set a name.
 pub const CONSUMER_EMPTY_GROUP_NAME: Code = Code::new(DOMAIN, 10161);
 /// `JSConsumerInvalidGroupNameErr`: the priority group name is invalid; use at most 16 letters, digits, `-`, `_`, `/` or `=`.
-pub const CONSUMER_INVALID_GROUP_NAME_ERR: Code = Code::new(DOMAIN, 10162);
+pub const CONSUMER_INVALID_GROUP_NAME: Code = Code::new(DOMAIN, 10162);
 /// `JSStreamExpectedLastSeqPerSubjectNotReady`: the subject's last sequence cannot be checked yet; check whether the message was stored before retrying. No current release sends it.
 pub const STREAM_EXPECTED_LAST_SEQ_PER_SUBJECT_NOT_READY: Code = Code::new(DOMAIN, 10163);
 /// `JSStreamWrongLastSequenceConstantErr`: another write to the subject is in flight; reread the stream, and retry unless your message is already there.
-pub const STREAM_WRONG_LAST_SEQUENCE_CONSTANT_ERR: Code = Code::new(DOMAIN, 10164);
+pub const STREAM_WRONG_LAST_SEQUENCE_CONSTANT: Code = Code::new(DOMAIN, 10164);
 /// `JSMessageTTLInvalidErr`: the message's TTL is invalid; fix the `Nats-TTL` header.
-pub const MESSAGE_TTL_INVALID_ERR: Code = Code::new(DOMAIN, 10165);
+pub const MESSAGE_TTL_INVALID: Code = Code::new(DOMAIN, 10165);
 /// `JSMessageTTLDisabledErr`: the stream does not allow per-message TTLs; enable them or remove the header.
-pub const MESSAGE_TTL_DISABLED_ERR: Code = Code::new(DOMAIN, 10166);
+pub const MESSAGE_TTL_DISABLED: Code = Code::new(DOMAIN, 10166);
 /// `JSStreamTooManyRequests`: the stream's inbound queue is full; slow down, and retry with the same `Nats-Msg-Id`.
 pub const STREAM_TOO_MANY_REQUESTS: Code = Code::new(DOMAIN, 10167);
 /// `JSMessageIncrDisabledErr`: counters are disabled on the stream; enable them or remove the increment header.
-pub const MESSAGE_INCR_DISABLED_ERR: Code = Code::new(DOMAIN, 10168);
+pub const MESSAGE_INCR_DISABLED: Code = Code::new(DOMAIN, 10168);
 /// `JSMessageIncrMissingErr`: a message to a counter stream has no increment; add the header.
-pub const MESSAGE_INCR_MISSING_ERR: Code = Code::new(DOMAIN, 10169);
+pub const MESSAGE_INCR_MISSING: Code = Code::new(DOMAIN, 10169);
 /// `JSMessageIncrPayloadErr`: a counter message has a payload; send the message with an empty payload.
-pub const MESSAGE_INCR_PAYLOAD_ERR: Code = Code::new(DOMAIN, 10170);
+pub const MESSAGE_INCR_PAYLOAD: Code = Code::new(DOMAIN, 10170);
 /// `JSMessageIncrInvalidErr`: the increment is invalid or conflicts with other headers; fix the headers.
-pub const MESSAGE_INCR_INVALID_ERR: Code = Code::new(DOMAIN, 10171);
+pub const MESSAGE_INCR_INVALID: Code = Code::new(DOMAIN, 10171);
 /// `JSMessageCounterBrokenErr`: the stored counter value is corrupt; repair the subject manually.
-pub const MESSAGE_COUNTER_BROKEN_ERR: Code = Code::new(DOMAIN, 10172);
+pub const MESSAGE_COUNTER_BROKEN: Code = Code::new(DOMAIN, 10172);
 /// `JSMirrorWithCountersErr`: a mirror cannot enable counters; remove the setting.
-pub const MIRROR_WITH_COUNTERS_ERR: Code = Code::new(DOMAIN, 10173);
+pub const MIRROR_WITH_COUNTERS: Code = Code::new(DOMAIN, 10173);
 /// `JSAtomicPublishDisabledErr`: the stream does not allow atomic batches; enable them or publish individually.
-pub const ATOMIC_PUBLISH_DISABLED_ERR: Code = Code::new(DOMAIN, 10174);
+pub const ATOMIC_PUBLISH_DISABLED: Code = Code::new(DOMAIN, 10174);
 /// `JSAtomicPublishMissingSeqErr`: a message has no batch sequence number, so the whole batch was dropped; number the messages and resend the batch.
-pub const ATOMIC_PUBLISH_MISSING_SEQ_ERR: Code = Code::new(DOMAIN, 10175);
+pub const ATOMIC_PUBLISH_MISSING_SEQ: Code = Code::new(DOMAIN, 10175);
 /// `JSAtomicPublishIncompleteBatchErr`: the atomic batch has a gap, is unknown or has timed out; check whether it was stored before resending it.
-pub const ATOMIC_PUBLISH_INCOMPLETE_BATCH_ERR: Code = Code::new(DOMAIN, 10176);
+pub const ATOMIC_PUBLISH_INCOMPLETE_BATCH: Code = Code::new(DOMAIN, 10176);
 /// `JSAtomicPublishUnsupportedHeaderBatchErr`: the batch used an unsupported header and was dropped; remove the header.
-pub const ATOMIC_PUBLISH_UNSUPPORTED_HEADER_BATCH_ERR: Code = Code::new(DOMAIN, 10177);
+pub const ATOMIC_PUBLISH_UNSUPPORTED_HEADER_BATCH: Code = Code::new(DOMAIN, 10177);
 /// `JSConsumerPushWithPriorityGroupErr`: a push consumer cannot have priority groups; use a pull consumer.
-pub const CONSUMER_PUSH_WITH_PRIORITY_GROUP_ERR: Code = Code::new(DOMAIN, 10178);
+pub const CONSUMER_PUSH_WITH_PRIORITY_GROUP: Code = Code::new(DOMAIN, 10178);
 /// `JSAtomicPublishInvalidBatchIDErr`: the atomic batch ID is empty or longer than 64 characters; choose another ID.
-pub const ATOMIC_PUBLISH_INVALID_BATCH_ID_ERR: Code = Code::new(DOMAIN, 10179);
+pub const ATOMIC_PUBLISH_INVALID_BATCH_ID: Code = Code::new(DOMAIN, 10179);
 /// `JSStreamMinLastSeqErr`: the replica has not reached the requested sequence; retry later. No current release sends it.
-pub const STREAM_MIN_LAST_SEQ_ERR: Code = Code::new(DOMAIN, 10180);
+pub const STREAM_MIN_LAST_SEQ: Code = Code::new(DOMAIN, 10180);
 /// `JSConsumerAckPolicyInvalidErr`: the ack policy is unknown; set a valid `ack_policy`.
-pub const CONSUMER_ACK_POLICY_INVALID_ERR: Code = Code::new(DOMAIN, 10181);
+pub const CONSUMER_ACK_POLICY_INVALID: Code = Code::new(DOMAIN, 10181);
 /// `JSConsumerReplayPolicyInvalidErr`: the replay policy is unknown; set a valid `replay_policy`.
-pub const CONSUMER_REPLAY_POLICY_INVALID_ERR: Code = Code::new(DOMAIN, 10182);
+pub const CONSUMER_REPLAY_POLICY_INVALID: Code = Code::new(DOMAIN, 10182);
 /// `JSConsumerAckWaitNegativeErr`: `ack_wait` is negative; set a positive value.
-pub const CONSUMER_ACK_WAIT_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10183);
+pub const CONSUMER_ACK_WAIT_NEGATIVE: Code = Code::new(DOMAIN, 10183);
 /// `JSConsumerBackOffNegativeErr`: a backoff step is negative; set a positive value.
-pub const CONSUMER_BACK_OFF_NEGATIVE_ERR: Code = Code::new(DOMAIN, 10184);
+pub const CONSUMER_BACK_OFF_NEGATIVE: Code = Code::new(DOMAIN, 10184);
 /// `JSRequiredApiLevelErr`: the request requires a newer API level; upgrade the server or remove the requirement.
-pub const REQUIRED_API_LEVEL_ERR: Code = Code::new(DOMAIN, 10185);
+pub const REQUIRED_API_LEVEL: Code = Code::new(DOMAIN, 10185);
 /// `JSMirrorWithMsgSchedulesErr`: a mirror cannot enable message schedules; remove the setting.
-pub const MIRROR_WITH_MSG_SCHEDULES_ERR: Code = Code::new(DOMAIN, 10186);
+pub const MIRROR_WITH_MSG_SCHEDULES: Code = Code::new(DOMAIN, 10186);
 /// `JSSourceWithMsgSchedulesErr`: a stream with sources cannot enable message schedules; remove the setting.
-pub const SOURCE_WITH_MSG_SCHEDULES_ERR: Code = Code::new(DOMAIN, 10187);
+pub const SOURCE_WITH_MSG_SCHEDULES: Code = Code::new(DOMAIN, 10187);
 /// `JSMessageSchedulesDisabledErr`: the stream does not allow scheduled messages; enable them or remove the schedule.
-pub const MESSAGE_SCHEDULES_DISABLED_ERR: Code = Code::new(DOMAIN, 10188);
+pub const MESSAGE_SCHEDULES_DISABLED: Code = Code::new(DOMAIN, 10188);
 /// `JSMessageSchedulesPatternInvalidErr`: the schedule pattern is invalid; check its syntax.
-pub const MESSAGE_SCHEDULES_PATTERN_INVALID_ERR: Code = Code::new(DOMAIN, 10189);
+pub const MESSAGE_SCHEDULES_PATTERN_INVALID: Code = Code::new(DOMAIN, 10189);
 /// `JSMessageSchedulesTargetInvalidErr`: the schedule's target subject is invalid; correct the corresponding header.
-pub const MESSAGE_SCHEDULES_TARGET_INVALID_ERR: Code = Code::new(DOMAIN, 10190);
+pub const MESSAGE_SCHEDULES_TARGET_INVALID: Code = Code::new(DOMAIN, 10190);
 /// `JSMessageSchedulesTTLInvalidErr`: the scheduled message's TTL is invalid; correct the corresponding header.
-pub const MESSAGE_SCHEDULES_TTL_INVALID_ERR: Code = Code::new(DOMAIN, 10191);
+pub const MESSAGE_SCHEDULES_TTL_INVALID: Code = Code::new(DOMAIN, 10191);
 /// `JSMessageSchedulesRollupInvalidErr`: the scheduled message's rollup is invalid; correct the corresponding header.
-pub const MESSAGE_SCHEDULES_ROLLUP_INVALID_ERR: Code = Code::new(DOMAIN, 10192);
+pub const MESSAGE_SCHEDULES_ROLLUP_INVALID: Code = Code::new(DOMAIN, 10192);
 /// `JSStreamExpectedLastSeqPerSubjectInvalid`: the expected last sequence specifies a subject but no sequence number; add the sequence header.
 pub const STREAM_EXPECTED_LAST_SEQ_PER_SUBJECT_INVALID: Code = Code::new(DOMAIN, 10193);
 /// `JSStreamOfflineReasonErrF`: the stream is offline, often because a newer server created it; see the error message for details, then upgrade the server or repair the stream.
-pub const STREAM_OFFLINE_REASON_ERR_F: Code = Code::new(DOMAIN, 10194);
+pub const STREAM_OFFLINE_REASON: Code = Code::new(DOMAIN, 10194);
 /// `JSConsumerOfflineReasonErrF`: the consumer is offline, often because a newer server created it; see the error message for details, then upgrade the server or repair the consumer.
-pub const CONSUMER_OFFLINE_REASON_ERR_F: Code = Code::new(DOMAIN, 10195);
+pub const CONSUMER_OFFLINE_REASON: Code = Code::new(DOMAIN, 10195);
 /// `JSConsumerPriorityGroupWithPolicyNone`: priority groups require a priority policy; set a policy.
 pub const CONSUMER_PRIORITY_GROUP_WITH_POLICY_NONE: Code = Code::new(DOMAIN, 10196);
 /// `JSConsumerPinnedTTLWithoutPriorityPolicyNone`: a pin TTL requires the pinned priority policy; set that policy.
 pub const CONSUMER_PINNED_TTL_WITHOUT_PRIORITY_POLICY_NONE: Code = Code::new(DOMAIN, 10197);
 /// `JSMirrorWithAtomicPublishErr`: a mirror cannot enable atomic publishing; remove the setting.
-pub const MIRROR_WITH_ATOMIC_PUBLISH_ERR: Code = Code::new(DOMAIN, 10198);
+pub const MIRROR_WITH_ATOMIC_PUBLISH: Code = Code::new(DOMAIN, 10198);
 /// `JSAtomicPublishTooLargeBatchErrF`: the atomic batch is too large; split it into smaller batches.
-pub const ATOMIC_PUBLISH_TOO_LARGE_BATCH_ERR_F: Code = Code::new(DOMAIN, 10199);
+pub const ATOMIC_PUBLISH_TOO_LARGE_BATCH: Code = Code::new(DOMAIN, 10199);
 /// `JSAtomicPublishInvalidBatchCommitErr`: the atomic batch has an invalid commit header and none of it was stored; fix the header and resend the batch.
-pub const ATOMIC_PUBLISH_INVALID_BATCH_COMMIT_ERR: Code = Code::new(DOMAIN, 10200);
+pub const ATOMIC_PUBLISH_INVALID_BATCH_COMMIT: Code = Code::new(DOMAIN, 10200);
 /// `JSAtomicPublishContainsDuplicateMessageErr`: the atomic batch was rejected because it repeats a message ID from the stream or the batch; remove that message.
-pub const ATOMIC_PUBLISH_CONTAINS_DUPLICATE_MESSAGE_ERR: Code = Code::new(DOMAIN, 10201);
+pub const ATOMIC_PUBLISH_CONTAINS_DUPLICATE_MESSAGE: Code = Code::new(DOMAIN, 10201);
 /// `JSClusterServerMemberChangeInflightErr`: another membership change is in progress; wait for it to finish, then check whether your change is still needed.
-pub const CLUSTER_SERVER_MEMBER_CHANGE_INFLIGHT_ERR: Code = Code::new(DOMAIN, 10202);
+pub const CLUSTER_SERVER_MEMBER_CHANGE_INFLIGHT: Code = Code::new(DOMAIN, 10202);
 /// `JSMessageSchedulesSourceInvalidErr`: the schedule's source is invalid; correct the corresponding header.
-pub const MESSAGE_SCHEDULES_SOURCE_INVALID_ERR: Code = Code::new(DOMAIN, 10203);
+pub const MESSAGE_SCHEDULES_SOURCE_INVALID: Code = Code::new(DOMAIN, 10203);
 /// `JSConsumerInvalidResetErr`: the delivery policy does not allow this reset, or the consumer closed after the reset; check the consumer's position.
-pub const CONSUMER_INVALID_RESET_ERR: Code = Code::new(DOMAIN, 10204);
+pub const CONSUMER_INVALID_RESET: Code = Code::new(DOMAIN, 10204);
 /// `JSBatchPublishDisabledErr`: fast batches are disabled on the stream, possibly mid-batch; check what was stored, then enable them or publish individually.
-pub const BATCH_PUBLISH_DISABLED_ERR: Code = Code::new(DOMAIN, 10205);
+pub const BATCH_PUBLISH_DISABLED: Code = Code::new(DOMAIN, 10205);
 /// `JSBatchPublishInvalidPatternErr`: the reply subject of a fast batch message is malformed; check what was stored, and fix the subject.
-pub const BATCH_PUBLISH_INVALID_PATTERN_ERR: Code = Code::new(DOMAIN, 10206);
+pub const BATCH_PUBLISH_INVALID_PATTERN: Code = Code::new(DOMAIN, 10206);
 /// `JSBatchPublishInvalidBatchIDErr`: the fast batch ID is invalid; choose another ID.
-pub const BATCH_PUBLISH_INVALID_BATCH_ID_ERR: Code = Code::new(DOMAIN, 10207);
+pub const BATCH_PUBLISH_INVALID_BATCH_ID: Code = Code::new(DOMAIN, 10207);
 /// `JSBatchPublishUnknownBatchIDErr`: the fast batch is unknown or expired, or the leader changed; check what was stored before sending the rest.
-pub const BATCH_PUBLISH_UNKNOWN_BATCH_ID_ERR: Code = Code::new(DOMAIN, 10208);
+pub const BATCH_PUBLISH_UNKNOWN_BATCH_ID: Code = Code::new(DOMAIN, 10208);
 /// `JSMirrorWithBatchPublishErr`: a mirror cannot enable fast batches; remove the setting.
-pub const MIRROR_WITH_BATCH_PUBLISH_ERR: Code = Code::new(DOMAIN, 10209);
+pub const MIRROR_WITH_BATCH_PUBLISH: Code = Code::new(DOMAIN, 10209);
 /// `JSAtomicPublishTooManyInflight`: too many atomic batches are open; wait, and check whether the batch was stored before resending it.
 pub const ATOMIC_PUBLISH_TOO_MANY_INFLIGHT: Code = Code::new(DOMAIN, 10210);
 /// `JSBatchPublishTooManyInflight`: too many fast batches are open; wait, and check what was stored before resending the batch.
 pub const BATCH_PUBLISH_TOO_MANY_INFLIGHT: Code = Code::new(DOMAIN, 10211);
 /// `JSMessageSchedulesSchedulerInvalidErr`: the scheduler header is invalid; fix its value.
-pub const MESSAGE_SCHEDULES_SCHEDULER_INVALID_ERR: Code = Code::new(DOMAIN, 10212);
+pub const MESSAGE_SCHEDULES_SCHEDULER_INVALID: Code = Code::new(DOMAIN, 10212);
 /// `JSMirrorDurableConsumerCfgInvalid`: the mirror's consumer configuration is invalid; check its settings.
 pub const MIRROR_DURABLE_CONSUMER_CFG_INVALID: Code = Code::new(DOMAIN, 10213);
 /// `JSMirrorConsumerRequiresAckFCErr`: a mirror's consumer requires the flow-control ack policy; set that policy.
-pub const MIRROR_CONSUMER_REQUIRES_ACK_FC_ERR: Code = Code::new(DOMAIN, 10214);
+pub const MIRROR_CONSUMER_REQUIRES_ACK_FC: Code = Code::new(DOMAIN, 10214);
 /// `JSSourceDurableConsumerCfgInvalid`: a source's consumer configuration is invalid; check its settings.
 pub const SOURCE_DURABLE_CONSUMER_CFG_INVALID: Code = Code::new(DOMAIN, 10215);
 /// `JSSourceDurableConsumerDuplicateDetected`: the same source consumer is listed twice; remove the duplicate.
 pub const SOURCE_DURABLE_CONSUMER_DUPLICATE_DETECTED: Code = Code::new(DOMAIN, 10216);
 /// `JSSourceConsumerRequiresAckFCErr`: a source's consumer requires the flow-control ack policy; set that policy.
-pub const SOURCE_CONSUMER_REQUIRES_ACK_FC_ERR: Code = Code::new(DOMAIN, 10217);
+pub const SOURCE_CONSUMER_REQUIRES_ACK_FC: Code = Code::new(DOMAIN, 10217);
 /// `JSConsumerAckFCRequiresPushErr`: the flow-control ack policy requires a push consumer; set a delivery subject.
-pub const CONSUMER_ACK_FC_REQUIRES_PUSH_ERR: Code = Code::new(DOMAIN, 10218);
+pub const CONSUMER_ACK_FC_REQUIRES_PUSH: Code = Code::new(DOMAIN, 10218);
 /// `JSConsumerAckFCRequiresFCErr`: the flow-control ack policy requires flow control; enable `flow_control`.
-pub const CONSUMER_ACK_FC_REQUIRES_FC_ERR: Code = Code::new(DOMAIN, 10219);
+pub const CONSUMER_ACK_FC_REQUIRES_FC: Code = Code::new(DOMAIN, 10219);
 /// `JSConsumerAckFCRequiresMaxAckPendingErr`: the flow-control ack policy requires `max_ack_pending`; set a limit.
-pub const CONSUMER_ACK_FC_REQUIRES_MAX_ACK_PENDING_ERR: Code = Code::new(DOMAIN, 10220);
+pub const CONSUMER_ACK_FC_REQUIRES_MAX_ACK_PENDING: Code = Code::new(DOMAIN, 10220);
 /// `JSConsumerAckFCRequiresNoAckWaitErr`: the flow-control ack policy does not allow `ack_wait` or `backoff`; remove both settings.
-pub const CONSUMER_ACK_FC_REQUIRES_NO_ACK_WAIT_ERR: Code = Code::new(DOMAIN, 10221);
+pub const CONSUMER_ACK_FC_REQUIRES_NO_ACK_WAIT: Code = Code::new(DOMAIN, 10221);
 /// `JSConsumerAckFCRequiresNoMaxDeliverErr`: the flow-control ack policy does not allow `max_deliver`; remove the setting.
-pub const CONSUMER_ACK_FC_REQUIRES_NO_MAX_DELIVER_ERR: Code = Code::new(DOMAIN, 10222);
+pub const CONSUMER_ACK_FC_REQUIRES_NO_MAX_DELIVER: Code = Code::new(DOMAIN, 10222);
 /// `JSMessageSchedulesTimeZoneInvalidErr`: the schedule's time zone is invalid; correct the corresponding header.
-pub const MESSAGE_SCHEDULES_TIME_ZONE_INVALID_ERR: Code = Code::new(DOMAIN, 10223);
+pub const MESSAGE_SCHEDULES_TIME_ZONE_INVALID: Code = Code::new(DOMAIN, 10223);
 /// `JSClusterRescueErr`: the cluster rescue was not applied; see the error message for details, and check the cluster's state.
-pub const CLUSTER_RESCUE_ERR: Code = Code::new(DOMAIN, 10224);
+pub const CLUSTER_RESCUE: Code = Code::new(DOMAIN, 10224);
 /// `JSConsumerStreamIdentityMismatchF`: the consumer belongs to an earlier stream with this name; look up the stream and the consumer, then bind again.
-pub const CONSUMER_STREAM_IDENTITY_MISMATCH_F: Code = Code::new(DOMAIN, 10225);
+pub const CONSUMER_STREAM_IDENTITY_MISMATCH: Code = Code::new(DOMAIN, 10225);
 /// `JSStreamReconfigureInProgressErr`: a reconfiguration of the stream is in progress; wait for it to finish, then check whether your change is still needed.
-pub const STREAM_RECONFIGURE_IN_PROGRESS_ERR: Code = Code::new(DOMAIN, 10226);
+pub const STREAM_RECONFIGURE_IN_PROGRESS: Code = Code::new(DOMAIN, 10226);
 /// `JSMessageSourceHdrNotAllowedErr`: the message has a header reserved for sources; remove the header.
-pub const MESSAGE_SOURCE_HDR_NOT_ALLOWED_ERR: Code = Code::new(DOMAIN, 10227);
+pub const MESSAGE_SOURCE_HDR_NOT_ALLOWED: Code = Code::new(DOMAIN, 10227);
 /// `JSSourceConsumerFlowControlStalledErr`: flow control replies are not reaching the consumer of a source or mirror; the stream exists, so check the route to its origin.
-pub const SOURCE_CONSUMER_FLOW_CONTROL_STALLED_ERR: Code = Code::new(DOMAIN, 10228);
+pub const SOURCE_CONSUMER_FLOW_CONTROL_STALLED: Code = Code::new(DOMAIN, 10228);
 
 /// The domain of these codes.
 pub const DOMAIN: Domain = Domain::JETSTREAM;
@@ -488,26 +488,26 @@ pub(crate) const fn lookup(native: i32) -> Verdict {
 }
 
 static DENSE: [u32; 228] = [
-    0x203a720, 0x203a602, 0x5521a, 0x205a721, 0x39707, 0x56315, 0x56317, 0x56316, 0x39707, 0x39602, 0x3a825,
-    0x203660c, 0x203660b, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x203a602, 0x204a221,
-    0x39602, 0x203a602, 0x203a720, 0x203a720, 0x304a720, 0x3b825, 0x203a602, 0x39602, 0x39602, 0x39602, 0x39602,
-    0x203a708, 0x39707, 0x3560b, 0x39602, 0x203a707, 0x205660b, 0x5a825, 0x3a225, 0x203660b, 0x205660b, 0x3b825,
-    0x203a602, 0x304a720, 0x5a825, 0x3a825, 0x3a825, 0x3a825, 0x203a602, 0x203a720, 0x203a604, 0x203a60d, 0x39602,
-    0x3a825, 0x203660c, 0x203660b, 0x203a60d, 0x39602, 0x3a825, 0x5a213, 0x39225, 0x203660c, 0x3a825, 0x3a825,
-    0x3560b, 0x3a825, 0x203650f, 0x203650f, 0x4a221, 0x39602, 0x39707, 0x5a721, 0x39707, 0x4a720, 0x39602, 0x39602,
-    0x39602, 0x203a602, 0x39602, 0x39602, 0x203a602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
-    0x39602, 0x39602, 0x39602, 0x39602, 0x203a60d, 0x39604, 0x203a602, 0x203a602, 0x203a602, 0x203a602, 0x39604,
-    0x39602, 0x4a725, 0x2036210, 0x3960d, 0x39604, 0x39602, 0x203a60e, 0x3a825, 0x203a602, 0x39602, 0x203a602,
-    0x39602, 0x39602, 0x39602, 0x39604, 0x203621a, 0x203621a, 0x203a707, 0x203a602, 0x203a602, 0x203a602, 0x2056210,
-    0x203a602, 0x203a602, 0x39602, 0x39602, 0x205a60d, 0x203660c, 0x39602, 0x39602, 0x39602, 0x203a602, 0x39604,
+    0x403a720, 0x403a602, 0x5521a, 0x405a721, 0x39707, 0x56315, 0x56317, 0x56316, 0x39707, 0x39602, 0x3a825,
+    0x403660c, 0x403660b, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x403a602, 0x404a221,
+    0x39602, 0x403a602, 0x403a720, 0x403a720, 0x604a720, 0x3b825, 0x403a602, 0x39602, 0x39602, 0x39602, 0x39602,
+    0x403a708, 0x39707, 0x3560b, 0x39602, 0x403a707, 0x405660b, 0x5a825, 0x3a225, 0x403660b, 0x405660b, 0x3b825,
+    0x403a602, 0x604a720, 0x5a825, 0x3a825, 0x3a825, 0x3a825, 0x403a602, 0x403a720, 0x403a604, 0x403a60d, 0x39602,
+    0x3a825, 0x403660c, 0x403660b, 0x403a60d, 0x39602, 0x3a825, 0x5a213, 0x39225, 0x403660c, 0x3a825, 0x3a825,
+    0x3560b, 0x3a825, 0x403650f, 0x403650f, 0x4a221, 0x39602, 0x39707, 0x5a721, 0x39707, 0x4a720, 0x39602, 0x39602,
+    0x39602, 0x403a602, 0x39602, 0x39602, 0x403a602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
+    0x39602, 0x39602, 0x39602, 0x39602, 0x403a60d, 0x39604, 0x403a602, 0x403a602, 0x403a602, 0x403a602, 0x39604,
+    0x39602, 0x4a725, 0x4036210, 0x3960d, 0x39604, 0x39602, 0x403a60e, 0x3a825, 0x403a602, 0x39602, 0x403a602,
+    0x39602, 0x39602, 0x39602, 0x39604, 0x403621a, 0x403621a, 0x403a707, 0x403a602, 0x403a602, 0x403a602, 0x4056210,
+    0x403a602, 0x403a602, 0x39602, 0x39602, 0x405a60d, 0x403660c, 0x39602, 0x39602, 0x39602, 0x403a602, 0x39604,
     0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602,
-    0x203660c, 0x203660b, 0x39602, 0x39602, 0x39602, 0x203a602, 0x39602, 0x39602, 0x39602, 0x203a602, 0x36210,
-    0x39602, 0x203a602, 0x39602, 0x39602, 0x3621a, 0x203650f, 0x39602, 0x203a707, 0x203621f, 0x203a707, 0x203a602,
-    0x39602, 0x39602, 0x204e823, 0x39602, 0x203a707, 0x239602, 0x2236511, 0x239602, 0x39602, 0x39602, 0x5621a,
-    0x39602, 0x39602, 0x39602, 0x39602, 0x203a707, 0x39602, 0x39602, 0x203a707, 0x39602, 0x203a602, 0x39602, 0x39602,
-    0x39602, 0x203671a, 0x203671a, 0x39602, 0x39602, 0x39602, 0x223a604, 0x239602, 0x223660c, 0x2056210, 0x203a602,
-    0x3a602, 0x3a707, 0x3a602, 0x39602, 0x13a414, 0x39602, 0x203621f, 0x203621f, 0x203a602, 0x39602, 0x3b602, 0x39602,
-    0x39602, 0x3b602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x2136415, 0x2056210, 0x39602,
+    0x403660c, 0x403660b, 0x39602, 0x39602, 0x39602, 0x403a602, 0x39602, 0x39602, 0x39602, 0x403a602, 0x36210,
+    0x39602, 0x403a602, 0x39602, 0x39602, 0x3621a, 0x403650f, 0x39602, 0x403a707, 0x403621f, 0x403a707, 0x403a602,
+    0x39602, 0x39602, 0x404e823, 0x39602, 0x403a707, 0x239602, 0x4236511, 0x239602, 0x39602, 0x39602, 0x5621a,
+    0x39602, 0x39602, 0x39602, 0x39602, 0x403a707, 0x39602, 0x39602, 0x403a707, 0x39602, 0x403a602, 0x39602, 0x39602,
+    0x39602, 0x403671a, 0x403671a, 0x39602, 0x39602, 0x39602, 0x423a604, 0x239602, 0x423660c, 0x4056210, 0x403a602,
+    0x3a602, 0x3a707, 0x3a602, 0x39602, 0x13a414, 0x39602, 0x403621f, 0x403621f, 0x403a602, 0x39602, 0x3b602, 0x39602,
+    0x39602, 0x3b602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x39602, 0x5960d, 0x4136415, 0x4056210, 0x39602,
     0x3b825, 0x8000a801,
 ];
 static SPARSE: [u64; 0] = [];
@@ -537,15 +537,15 @@ pub(crate) const fn unlisted_in(context: u16) -> Option<Verdict> {
     if context == 0 { None } else { Some(http_fallback(context)) }
 }
 static VARIANT_SLOTS: [Variant; 28] = [
-    Variant::new(10077, 5, 0x4a822), Variant::new(10041, 3, 0x5560b), Variant::new(10057, 3, 0x203660b),
-    Variant::new(10005, 1, 0x205621a), Variant::new(10077, 2, 0x204a720), Variant::new(10005, 2, 0x205660c),
-    Variant::new(10077, 3, 0x204a720), Variant::new(10041, 1, 0x56316), Variant::new(10057, 2, 0x203660b),
+    Variant::new(10077, 5, 0x4a822), Variant::new(10041, 3, 0x5560b), Variant::new(10057, 3, 0x403660b),
+    Variant::new(10005, 1, 0x405621a), Variant::new(10077, 2, 0x404a720), Variant::new(10005, 2, 0x405660c),
+    Variant::new(10077, 3, 0x404a720), Variant::new(10041, 1, 0x56316), Variant::new(10057, 2, 0x403660b),
     Variant::new(10057, 1, 0x39607), Variant::new(10041, 4, 0x5960d), Variant::new(10041, 5, 0x59602),
-    Variant::new(10077, 1, 0x204a720), Variant::new(10005, 3, 0x205660b), Variant::new(10077, 4, 0x204a604),
-    Variant::new(10005, 4, 0x205621a), Variant::new(10041, 2, 0x2056210), Variant::new(10049, 1, 0x3560c),
-    Variant::new(10057, 4, 0x203660b), Variant::new(10012, 3, 0x204a722), Variant::new(10012, 1, 0x203a602),
-    Variant::new(10051, 1, 0x39602), Variant::new(10111, 1, 0x203a707), Variant::new(10069, 1, 0x203a60d),
-    Variant::new(10049, 2, 0x204a722), Variant::new(10012, 2, 0x203a602), Variant::new(10110, 1, 0x39607),
+    Variant::new(10077, 1, 0x404a720), Variant::new(10005, 3, 0x405660b), Variant::new(10077, 4, 0x404a604),
+    Variant::new(10005, 4, 0x405621a), Variant::new(10041, 2, 0x4056210), Variant::new(10049, 1, 0x3560c),
+    Variant::new(10057, 4, 0x403660b), Variant::new(10012, 3, 0x404a722), Variant::new(10012, 1, 0x403a602),
+    Variant::new(10051, 1, 0x39602), Variant::new(10111, 1, 0x403a707), Variant::new(10069, 1, 0x403a60d),
+    Variant::new(10049, 2, 0x404a722), Variant::new(10012, 2, 0x403a602), Variant::new(10110, 1, 0x39607),
     Variant::new(10051, 2, 0x3960e),
 ];
 static VARIANT_DISPLACEMENTS: [u16; 32] = [
@@ -644,14 +644,14 @@ pub(crate) static RULES: Rules = Rules {
 };
 // Number, verdict, context, status, class, errno, flags.
 static META: [Meta; 255] = [
-    Meta::new(10002, 0x203a720, 0, 400, 34, 122, 0),
-    Meta::new(10003, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10002, 0x403a720, 0, 400, 34, 122, 0),
+    Meta::new(10003, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10004, 0x5521a, 0, 503, 31, 111, 2),
-    Meta::new(10005, 0x205a721, 0, 400, 34, 28, 0),
-    Meta::new(10005, 0x205621a, 1, 400, 34, 111, 0),
-    Meta::new(10005, 0x205660c, 2, 400, 34, 17, 0),
-    Meta::new(10005, 0x205660b, 3, 400, 34, 2, 0),
-    Meta::new(10005, 0x205621a, 4, 400, 34, 111, 0),
+    Meta::new(10005, 0x405a721, 0, 400, 34, 28, 0),
+    Meta::new(10005, 0x405621a, 1, 400, 34, 111, 0),
+    Meta::new(10005, 0x405660c, 2, 400, 34, 17, 0),
+    Meta::new(10005, 0x405660b, 3, 400, 34, 2, 0),
+    Meta::new(10005, 0x405621a, 4, 400, 34, 111, 0),
     Meta::new(10006, 0x39707, 0, 500, 32, 95, 0),
     Meta::new(10007, 0x56315, 0, 500, 32, 116, 0),
     Meta::new(10008, 0x56317, 0, 503, 31, 11, 0),
@@ -659,11 +659,11 @@ static META: [Meta; 255] = [
     Meta::new(10010, 0x39707, 0, 503, 31, 95, 0),
     Meta::new(10011, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10012, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10012, 0x203a602, 1, 500, 32, 22, 0),
-    Meta::new(10012, 0x203a602, 2, 500, 32, 22, 0),
-    Meta::new(10012, 0x204a722, 3, 500, 32, 5, 0),
-    Meta::new(10013, 0x203660c, 0, 400, 34, 17, 0),
-    Meta::new(10014, 0x203660b, 0, 404, 33, 2, 0),
+    Meta::new(10012, 0x403a602, 1, 500, 32, 22, 0),
+    Meta::new(10012, 0x403a602, 2, 500, 32, 22, 0),
+    Meta::new(10012, 0x404a722, 3, 500, 32, 5, 0),
+    Meta::new(10013, 0x403660c, 0, 400, 34, 17, 0),
+    Meta::new(10014, 0x403660b, 0, 404, 33, 2, 0),
     Meta::new(10015, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10016, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10017, 0x39602, 0, 400, 34, 22, 0),
@@ -671,88 +671,88 @@ static META: [Meta; 255] = [
     Meta::new(10019, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10020, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10021, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10022, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10023, 0x204a221, 0, 503, 31, 28, 0),
+    Meta::new(10022, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10023, 0x404a221, 0, 503, 31, 28, 0),
     Meta::new(10024, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10025, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10026, 0x203a720, 0, 400, 34, 122, 0),
-    Meta::new(10027, 0x203a720, 0, 400, 34, 122, 0),
-    Meta::new(10028, 0x304a720, 0, 500, 32, 122, 0),
+    Meta::new(10025, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10026, 0x403a720, 0, 400, 34, 122, 0),
+    Meta::new(10027, 0x403a720, 0, 400, 34, 122, 0),
+    Meta::new(10028, 0x604a720, 0, 500, 32, 122, 0),
     Meta::new(10029, 0x3b825, 0, 500, 32, 131, 0),
-    Meta::new(10030, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10030, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10031, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10032, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10033, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10034, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10035, 0x203a708, 0, 503, 31, 13, 0),
+    Meta::new(10035, 0x403a708, 0, 503, 31, 13, 0),
     Meta::new(10036, 0x39707, 0, 503, 31, 95, 2),
     Meta::new(10037, 0x3560b, 0, 404, 33, 2, 0),
     Meta::new(10038, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10039, 0x203a707, 0, 503, 31, 95, 0),
-    Meta::new(10040, 0x205660b, 0, 400, 34, 2, 0),
+    Meta::new(10039, 0x403a707, 0, 503, 31, 95, 0),
+    Meta::new(10040, 0x405660b, 0, 400, 34, 2, 0),
     Meta::new(10041, 0x5a825, 0, 500, 32, 131, 0),
     Meta::new(10041, 0x56316, 1, 500, 32, 11, 0),
-    Meta::new(10041, 0x2056210, 2, 500, 32, 16, 0),
+    Meta::new(10041, 0x4056210, 2, 500, 32, 16, 0),
     Meta::new(10041, 0x5560b, 3, 500, 32, 2, 0),
     Meta::new(10041, 0x5960d, 4, 500, 32, 39, 0),
     Meta::new(10041, 0x59602, 5, 500, 32, 22, 0),
     Meta::new(10042, 0x3a225, 0, 500, 32, 131, 0),
-    Meta::new(10043, 0x203660b, 0, 400, 34, 2, 0),
-    Meta::new(10044, 0x205660b, 0, 400, 34, 2, 0),
+    Meta::new(10043, 0x403660b, 0, 400, 34, 2, 0),
+    Meta::new(10044, 0x405660b, 0, 400, 34, 2, 0),
     Meta::new(10045, 0x3b825, 0, 500, 32, 131, 0),
-    Meta::new(10046, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10047, 0x304a720, 0, 500, 32, 122, 0),
+    Meta::new(10046, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10047, 0x604a720, 0, 500, 32, 122, 0),
     Meta::new(10048, 0x5a825, 0, 500, 32, 131, 0),
     Meta::new(10049, 0x3a825, 0, 500, 32, 131, 0),
     Meta::new(10049, 0x3560c, 1, 500, 32, 17, 0),
-    Meta::new(10049, 0x204a722, 2, 500, 32, 5, 0),
+    Meta::new(10049, 0x404a722, 2, 500, 32, 5, 0),
     Meta::new(10050, 0x3a825, 0, 500, 32, 131, 0),
     Meta::new(10051, 0x3a825, 0, 500, 32, 131, 0),
     Meta::new(10051, 0x39602, 1, 500, 32, 22, 0),
     Meta::new(10051, 0x3960e, 2, 500, 32, 30, 0),
-    Meta::new(10052, 0x203a602, 0, 500, 32, 22, 0),
-    Meta::new(10053, 0x203a720, 0, 500, 32, 122, 0),
-    Meta::new(10054, 0x203a604, 0, 400, 34, 90, 0),
-    Meta::new(10055, 0x203a60d, 0, 400, 34, 39, 0),
+    Meta::new(10052, 0x403a602, 0, 500, 32, 22, 0),
+    Meta::new(10053, 0x403a720, 0, 500, 32, 122, 0),
+    Meta::new(10054, 0x403a604, 0, 400, 34, 90, 0),
+    Meta::new(10055, 0x403a60d, 0, 400, 34, 39, 0),
     Meta::new(10056, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10057, 0x3a825, 0, 500, 32, 131, 0),
     Meta::new(10057, 0x39607, 1, 500, 32, 95, 0),
-    Meta::new(10057, 0x203660b, 2, 500, 32, 2, 0),
-    Meta::new(10057, 0x203660b, 3, 500, 32, 2, 0),
-    Meta::new(10057, 0x203660b, 4, 500, 32, 2, 0),
-    Meta::new(10058, 0x203660c, 0, 400, 34, 17, 0),
-    Meta::new(10059, 0x203660b, 0, 404, 33, 2, 0),
-    Meta::new(10060, 0x203a60d, 0, 400, 34, 39, 0),
+    Meta::new(10057, 0x403660b, 2, 500, 32, 2, 0),
+    Meta::new(10057, 0x403660b, 3, 500, 32, 2, 0),
+    Meta::new(10057, 0x403660b, 4, 500, 32, 2, 0),
+    Meta::new(10058, 0x403660c, 0, 400, 34, 17, 0),
+    Meta::new(10059, 0x403660b, 0, 404, 33, 2, 0),
+    Meta::new(10060, 0x403a60d, 0, 400, 34, 39, 0),
     Meta::new(10061, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10062, 0x3a825, 0, 500, 32, 131, 0),
     Meta::new(10063, 0x5a213, 0, 503, 31, 84, 0),
     Meta::new(10064, 0x39225, 0, 500, 32, 131, 0),
-    Meta::new(10065, 0x203660c, 0, 400, 34, 17, 0),
+    Meta::new(10065, 0x403660c, 0, 400, 34, 17, 0),
     Meta::new(10066, 0x3a825, 0, 500, 32, 131, 2),
     Meta::new(10067, 0x3a825, 0, 500, 32, 131, 2),
     Meta::new(10068, 0x3560b, 0, 404, 33, 2, 2),
     Meta::new(10069, 0x3a825, 0, 500, 32, 131, 0),
-    Meta::new(10069, 0x203a60d, 1, 500, 32, 39, 0),
-    Meta::new(10070, 0x203650f, 0, 400, 34, 116, 0),
-    Meta::new(10071, 0x203650f, 0, 400, 34, 116, 0),
+    Meta::new(10069, 0x403a60d, 1, 500, 32, 39, 0),
+    Meta::new(10070, 0x403650f, 0, 400, 34, 116, 0),
+    Meta::new(10071, 0x403650f, 0, 400, 34, 116, 0),
     Meta::new(10072, 0x4a221, 0, 500, 32, 28, 2),
     Meta::new(10073, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10074, 0x39707, 0, 500, 32, 95, 0),
     Meta::new(10075, 0x5a721, 0, 503, 31, 28, 0),
     Meta::new(10076, 0x39707, 0, 503, 31, 95, 0),
     Meta::new(10077, 0x4a720, 0, 503, 31, 122, 0),
-    Meta::new(10077, 0x204a720, 1, 503, 31, 122, 0),
-    Meta::new(10077, 0x204a720, 2, 503, 31, 122, 0),
-    Meta::new(10077, 0x204a720, 3, 503, 31, 122, 0),
-    Meta::new(10077, 0x204a604, 4, 503, 31, 90, 0),
+    Meta::new(10077, 0x404a720, 1, 503, 31, 122, 0),
+    Meta::new(10077, 0x404a720, 2, 503, 31, 122, 0),
+    Meta::new(10077, 0x404a720, 3, 503, 31, 122, 0),
+    Meta::new(10077, 0x404a604, 4, 503, 31, 90, 0),
     Meta::new(10077, 0x4a822, 5, 503, 31, 5, 0),
     Meta::new(10078, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10079, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10080, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10081, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10081, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10082, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10083, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10084, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10084, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10085, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10086, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10087, 0x39602, 0, 400, 34, 22, 0),
@@ -764,47 +764,47 @@ static META: [Meta; 255] = [
     Meta::new(10093, 0x39602, 0, 400, 34, 22, 2),
     Meta::new(10094, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10095, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10096, 0x203a60d, 0, 500, 32, 39, 0),
+    Meta::new(10096, 0x403a60d, 0, 500, 32, 39, 0),
     Meta::new(10097, 0x39604, 0, 400, 34, 90, 0),
-    Meta::new(10098, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10099, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10100, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10101, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10098, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10099, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10100, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10101, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10102, 0x39604, 0, 400, 34, 90, 0),
     Meta::new(10103, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10104, 0x4a725, 0, 500, 32, 131, 0),
-    Meta::new(10105, 0x2036210, 0, 400, 34, 16, 0),
+    Meta::new(10105, 0x4036210, 0, 400, 34, 16, 0),
     Meta::new(10106, 0x3960d, 0, 400, 34, 39, 0),
     Meta::new(10107, 0x39604, 0, 400, 34, 90, 0),
     Meta::new(10108, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10109, 0x203a60e, 0, 400, 34, 30, 0),
+    Meta::new(10109, 0x403a60e, 0, 400, 34, 30, 0),
     Meta::new(10110, 0x3a825, 0, 500, 32, 131, 0),
     Meta::new(10110, 0x39607, 1, 500, 32, 95, 0),
-    Meta::new(10111, 0x203a602, 0, 500, 32, 22, 0),
-    Meta::new(10111, 0x203a707, 1, 500, 32, 95, 0),
+    Meta::new(10111, 0x403a602, 0, 500, 32, 22, 0),
+    Meta::new(10111, 0x403a707, 1, 500, 32, 95, 0),
     Meta::new(10112, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10113, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10113, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10114, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10115, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10116, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10117, 0x39604, 0, 500, 32, 90, 2),
-    Meta::new(10118, 0x203621a, 0, 500, 32, 111, 0),
-    Meta::new(10119, 0x203621a, 0, 500, 32, 111, 0),
-    Meta::new(10120, 0x203a707, 0, 400, 34, 95, 0),
-    Meta::new(10121, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10122, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10123, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10124, 0x2056210, 0, 400, 34, 16, 0),
-    Meta::new(10125, 0x203a602, 0, 400, 34, 22, 0),
-    Meta::new(10126, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10118, 0x403621a, 0, 500, 32, 111, 0),
+    Meta::new(10119, 0x403621a, 0, 500, 32, 111, 0),
+    Meta::new(10120, 0x403a707, 0, 400, 34, 95, 0),
+    Meta::new(10121, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10122, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10123, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10124, 0x4056210, 0, 400, 34, 16, 0),
+    Meta::new(10125, 0x403a602, 0, 400, 34, 22, 0),
+    Meta::new(10126, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10127, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10128, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10129, 0x205a60d, 0, 400, 34, 39, 0),
-    Meta::new(10130, 0x203660c, 0, 400, 34, 17, 0),
+    Meta::new(10129, 0x405a60d, 0, 400, 34, 39, 0),
+    Meta::new(10130, 0x403660c, 0, 400, 34, 17, 0),
     Meta::new(10131, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10132, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10133, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10134, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10134, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10135, 0x39604, 0, 400, 34, 90, 0),
     Meta::new(10136, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10137, 0x39602, 0, 400, 34, 22, 0),
@@ -818,35 +818,35 @@ static META: [Meta; 255] = [
     Meta::new(10145, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10146, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10147, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10148, 0x203660c, 0, 400, 34, 17, 0),
-    Meta::new(10149, 0x203660b, 0, 400, 34, 2, 0),
+    Meta::new(10148, 0x403660c, 0, 400, 34, 17, 0),
+    Meta::new(10149, 0x403660b, 0, 400, 34, 2, 0),
     Meta::new(10150, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10151, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10152, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10153, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10153, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10154, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10155, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10156, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10157, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10157, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10158, 0x36210, 0, 409, 30, 16, 0),
     Meta::new(10159, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10160, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10160, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10161, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10162, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10163, 0x3621a, 0, 503, 31, 111, 2),
-    Meta::new(10164, 0x203650f, 0, 400, 34, 116, 0),
+    Meta::new(10164, 0x403650f, 0, 400, 34, 116, 0),
     Meta::new(10165, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10166, 0x203a707, 0, 400, 34, 95, 0),
-    Meta::new(10167, 0x203621f, 0, 429, 30, 11, 0),
-    Meta::new(10168, 0x203a707, 0, 400, 34, 95, 0),
-    Meta::new(10169, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10166, 0x403a707, 0, 400, 34, 95, 0),
+    Meta::new(10167, 0x403621f, 0, 429, 30, 11, 0),
+    Meta::new(10168, 0x403a707, 0, 400, 34, 95, 0),
+    Meta::new(10169, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10170, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10171, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10172, 0x204e823, 0, 400, 34, 74, 0),
+    Meta::new(10172, 0x404e823, 0, 400, 34, 74, 0),
     Meta::new(10173, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10174, 0x203a707, 0, 400, 34, 95, 0),
+    Meta::new(10174, 0x403a707, 0, 400, 34, 95, 0),
     Meta::new(10175, 0x239602, 0, 400, 34, 22, 0),
-    Meta::new(10176, 0x2236511, 0, 400, 34, 125, 0),
+    Meta::new(10176, 0x4236511, 0, 400, 34, 125, 0),
     Meta::new(10177, 0x239602, 0, 400, 34, 22, 0),
     Meta::new(10178, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10179, 0x39602, 0, 400, 34, 22, 0),
@@ -855,34 +855,34 @@ static META: [Meta; 255] = [
     Meta::new(10182, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10183, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10184, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10185, 0x203a707, 0, 412, 30, 95, 0),
+    Meta::new(10185, 0x403a707, 0, 412, 30, 95, 0),
     Meta::new(10186, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10187, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10188, 0x203a707, 0, 400, 34, 95, 0),
+    Meta::new(10188, 0x403a707, 0, 400, 34, 95, 0),
     Meta::new(10189, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10190, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10190, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10191, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10192, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10193, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10194, 0x203671a, 0, 500, 32, 111, 0),
-    Meta::new(10195, 0x203671a, 0, 500, 32, 111, 0),
+    Meta::new(10194, 0x403671a, 0, 500, 32, 111, 0),
+    Meta::new(10195, 0x403671a, 0, 500, 32, 111, 0),
     Meta::new(10196, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10197, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10198, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10199, 0x223a604, 0, 400, 34, 90, 0),
+    Meta::new(10199, 0x423a604, 0, 400, 34, 90, 0),
     Meta::new(10200, 0x239602, 0, 400, 34, 22, 0),
-    Meta::new(10201, 0x223660c, 0, 400, 34, 17, 0),
-    Meta::new(10202, 0x2056210, 0, 400, 34, 16, 0),
-    Meta::new(10203, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10201, 0x423660c, 0, 400, 34, 17, 0),
+    Meta::new(10202, 0x4056210, 0, 400, 34, 16, 0),
+    Meta::new(10203, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10204, 0x3a602, 0, 400, 35, 22, 0),
     Meta::new(10205, 0x3a707, 0, 400, 34, 95, 0),
     Meta::new(10206, 0x3a602, 0, 400, 34, 22, 0),
     Meta::new(10207, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10208, 0x13a414, 0, 400, 34, 43, 0),
     Meta::new(10209, 0x39602, 0, 400, 34, 22, 0),
-    Meta::new(10210, 0x203621f, 0, 429, 30, 11, 0),
-    Meta::new(10211, 0x203621f, 0, 429, 30, 11, 0),
-    Meta::new(10212, 0x203a602, 0, 400, 34, 22, 0),
+    Meta::new(10210, 0x403621f, 0, 429, 30, 11, 0),
+    Meta::new(10211, 0x403621f, 0, 429, 30, 11, 0),
+    Meta::new(10212, 0x403a602, 0, 400, 34, 22, 0),
     Meta::new(10213, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10214, 0x3b602, 0, 400, 34, 22, 0),
     Meta::new(10215, 0x39602, 0, 400, 34, 22, 0),
@@ -895,8 +895,8 @@ static META: [Meta; 255] = [
     Meta::new(10222, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10223, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10224, 0x5960d, 0, 400, 34, 39, 0),
-    Meta::new(10225, 0x2136415, 0, 400, 34, 116, 0),
-    Meta::new(10226, 0x2056210, 0, 400, 34, 16, 0),
+    Meta::new(10225, 0x4136415, 0, 400, 34, 116, 0),
+    Meta::new(10226, 0x4056210, 0, 400, 34, 16, 0),
     Meta::new(10227, 0x39602, 0, 400, 34, 22, 0),
     Meta::new(10228, 0x3b825, 0, 500, 32, 131, 0),
 ];

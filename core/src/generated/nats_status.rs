@@ -58,7 +58,7 @@ static DENSE: [u32; 64] = [
 static SPARSE: [u64; 32] = [
     0xffffffffffffffff, 0x19800000000, 0x3300003581d, 0x4ae8000a825, 0x3ec8000681a, 0x4a88000a825, 0x3e68000681d,
     0x3248000a802, 0xffffffffffffffff, 0xffffffffffffffff, 0x33800039707, 0xffffffffffffffff, 0x3320003960d,
-    0xffffffffffffffff, 0x3ee0003521a, 0x4aa8000a825, 0x3e80003a825, 0x3268000a809, 0x35a0203621f, 0x32000039602,
+    0xffffffffffffffff, 0x3ee0003521a, 0x4aa8000a825, 0x3e80003a825, 0x3268000a809, 0x35a0403621f, 0x32000039602,
     0x33a00039604, 0xffffffffffffffff, 0xffffffffffffffff, 0x34e00039612, 0x3f08000681d, 0x4ac8000a825, 0x3ea8000a807,
     0x3280003560b, 0xc800000000, 0x3228000a808, 0xffffffffffffffff, 0x3708000681d,
 ];
@@ -90,7 +90,7 @@ static VARIANT_SLOTS: [Variant; 41] = [
     Variant::new(500, 1, 0x39825), Variant::new(408, 3, 0x3111e), Variant::new(503, 1, 0x3521f),
     Variant::new(408, 4, 0x39602), Variant::new(409, 8, 0x0), Variant::new(400, 3, 0x39602),
     Variant::new(409, 4, 0x35604), Variant::new(400, 4, 0x39602), Variant::new(400, 2, 0x39602),
-    Variant::new(429, 1, 0x203621f), Variant::new(408, 8, 0x13551d), Variant::new(423, 2, 0x31612),
+    Variant::new(429, 1, 0x403621f), Variant::new(408, 8, 0x13551d), Variant::new(423, 2, 0x31612),
     Variant::new(423, 1, 0x39612), Variant::new(100, 1, 0x0), Variant::new(408, 5, 0x39602),
     Variant::new(409, 6, 0x3521f), Variant::new(408, 7, 0x13151e), Variant::new(409, 7, 0x31604),
     Variant::new(408, 9, 0x3111e), Variant::new(400, 1, 0x39602),
@@ -244,8 +244,8 @@ static META: [Meta; 53] = [
     Meta::new(423, 0x39612, 0, 0, 30, 130, 0),
     Meta::new(423, 0x39612, 1, 0, 30, 130, 0),
     Meta::new(423, 0x31612, 2, 0, 30, 130, 0),
-    Meta::new(429, 0x203621f, 0, 0, 30, 11, 0),
-    Meta::new(429, 0x203621f, 1, 0, 30, 11, 0),
+    Meta::new(429, 0x403621f, 0, 0, 30, 11, 0),
+    Meta::new(429, 0x403621f, 1, 0, 30, 11, 0),
     Meta::new(500, 0x3a825, 0, 0, 30, 131, 0),
     Meta::new(500, 0x39825, 1, 0, 30, 131, 0),
     Meta::new(503, 0x3521a, 0, 0, 2, 111, 0),

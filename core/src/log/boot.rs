@@ -60,8 +60,8 @@ impl ResetReason {
     #[must_use]
     pub const fn severity(self) -> Severity {
         match self {
-            ResetReason::Brownout | ResetReason::Watchdog | ResetReason::Lockup => Severity::Error,
-            _ => Severity::Info,
+            ResetReason::Brownout | ResetReason::Watchdog | ResetReason::Lockup => Severity::ERROR,
+            _ => Severity::INFO,
         }
     }
 }

@@ -255,7 +255,7 @@ impl Entry {
         self.set(SITE, record.site);
         self.set(TAG, MAGIC << 8 | MIN_RECORD_CELLS as u32);
         self.extend(ARGS, &record.args);
-        if severity == Severity::Fatal {
+        if severity == Severity::FATAL {
             self.extend(VERSION, &[firmware.version, firmware.image]);
         }
         self.extend(BACKTRACE, &record.backtrace);
@@ -287,7 +287,7 @@ impl Entry {
             last_boot: (self.get(BOOTS) >> 16) as u16,
             sequence: self.get(SEQUENCE),
             dropped: self.get(DROPPED),
-            firmware: (self.severity() == Severity::Fatal.number()).then_some(Firmware {
+            firmware: (self.severity() == Severity::FATAL.number()).then_some(Firmware {
                 version: self.get(VERSION),
                 image: self.get(IMAGE),
             }),

@@ -76,7 +76,7 @@ const fn level(severity: Severity) -> u32 {
     severity.number() as u32 + 1
 }
 
-const FATAL: u32 = level(Severity::Fatal);
+const FATAL: u32 = level(Severity::FATAL);
 
 impl<'a> RawJournal<'a> {
     /// Creates a view of a journal. The journal can be found in a RAM dump only if the header is
@@ -171,7 +171,7 @@ impl<'a> RawJournal<'a> {
         if !self.restore(header.capacity.get() == self.slots.len() as u32) {
             self.log(&Event::new(
                 boot::JOURNAL_LOST,
-                Severity::Error,
+                Severity::ERROR,
                 0,
                 event.time,
                 Args::new([]),
@@ -327,7 +327,7 @@ impl<'a> RawJournal<'a> {
                 outbox.set(KEY, key_of(place, boot::DROPPED.native() as u32, 0));
                 outbox.set(PLACE, place);
                 outbox.set(BOOTS, self.boots());
-                outbox.commit(level(Severity::Warning));
+                outbox.commit(level(Severity::WARNING));
             }
             None => return None,
         }

@@ -9,7 +9,7 @@ use super::crash::SKIP_CLOCK;
 use super::journal::memory::place_of;
 use super::journal::{Event, Memory, RawJournal};
 use super::record::{Firmware, Record};
-use crate::ToCode;
+use crate::ToStatus;
 use crate::status::Status;
 use crate::vocabulary::Severity;
 
@@ -81,7 +81,7 @@ impl<'a> Journal<'a> {
             Args::new([version, image]),
         );
         if is_new && reason.keeps_ram() {
-            self.log(boot::JOURNAL_LOST, Severity::Error, 0, Args::new([]));
+            self.log(boot::JOURNAL_LOST, Severity::ERROR, 0, Args::new([]));
         }
     }
 
@@ -90,7 +90,7 @@ impl<'a> Journal<'a> {
     pub fn log_wall_clock(&self, unix_seconds: u32) {
         self.log(
             boot::WALL_CLOCK,
-            Severity::Info,
+            Severity::INFO,
             0,
             Args::new([unix_seconds]),
         );
@@ -109,7 +109,7 @@ impl<'a> Journal<'a> {
     /// [`crash_handlers!`](crate::crash_handlers) calls this for you.
     #[inline(always)]
     pub fn log_crash(&self, code: Status, site: u32, args: Args, backtrace: &[u32]) {
-        self.write(code, Severity::Fatal, site, &args.pack(), Some(&backtrace));
+        self.write(code, Severity::FATAL, site, &args.pack(), Some(&backtrace));
     }
 
     #[inline(never)]
@@ -211,7 +211,7 @@ pub trait LogErr: Sized {
     fn log_err(self) -> Self;
 }
 
-impl<T, E: ToCode> LogErr for Result<T, E> {
+impl<T, E: ToStatus> LogErr for Result<T, E> {
     #[inline(always)]
     fn log_err(self) -> Self {
         if let Err(error) = &self {
@@ -227,7 +227,7 @@ pub mod private {
 
     pub use crate::log::crash::fault;
 
-    use super::{Journal, Severity, ToCode, place_of};
+    use super::{Journal, Severity, ToStatus, place_of};
     use crate::log::args::{Arg, Args, MAX_ARGS, PackedArgs};
     use crate::log::journal::memory::code_of;
     use crate::{Domain, Status};
@@ -240,7 +240,7 @@ pub mod private {
 
     /// The body of `log!`.
     #[inline(always)]
-    pub fn log<E: ToCode + ?Sized, const N: usize>(error: &E, site: u32, args: [(u32, bool); N]) {
+    pub fn log<E: ToStatus + ?Sized, const N: usize>(error: &E, site: u32, args: [(u32, bool); N]) {
         const {
             assert!(
                 E::FIELD_WORDS + N <= MAX_ARGS,
@@ -291,6 +291,6 @@ pub mod private {
         backtrace: &[u32],
     ) {
         let code = Status::new(Domain::BOOT, native);
-        journal.write(code, Severity::Fatal, site, args, Some(&backtrace));
+        journal.write(code, Severity::FATAL, site, args, Some(&backtrace));
     }
 }

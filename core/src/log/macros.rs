@@ -60,7 +60,7 @@ macro_rules! journal {
 /// Logs an error with the current time, the call site and up to four arguments. It can be used in
 /// any task or interrupt handler, and never waits for I/O.
 ///
-/// The error can be any value that implements [`ToCode`](crate::ToCode); the macro only borrows it.
+/// The error can be any value that implements [`ToStatus`](crate::ToStatus); the macro only borrows it.
 /// Each argument is an [integer of at most 32 bits](crate::log::Arg), and keeps its sign. The call
 /// site is recorded on 32-bit Arm and RISC-V; elsewhere it is 0, and repeated errors are merged
 /// based on their code alone.
@@ -77,13 +77,13 @@ macro_rules! journal {
 /// derrno::log!(derrno::codes::errno::from_errno(5), 1, 2, 3, 4, 5);
 /// ```
 ///
-/// The fields of an enum that derives `ToCode` are logged before the arguments. The variant is not
+/// The fields of an enum that derives `ToStatus` are logged before the arguments. The variant is not
 /// known at compile time, so the arguments must fit alongside the fields of the largest one:
 ///
 /// ```compile_fail,E0080
 /// # derrno::journal!(JOURNAL, slots = 4, clock = || 0);
-/// # #[derive(derrno::ToCode)]
-/// # #[derrno(domain = 0x8001, name = "pump")]
+/// # #[derive(derrno::ToStatus)]
+/// # #[derrno(domain = 0x81, name = "pump")]
 /// # #[repr(u8)]
 /// # enum PumpError { #[derrno(kind = IO)] TooCold { celsius: i8 } = 1 }
 /// derrno::log!(PumpError::TooCold { celsius: -40 }, 1, 2, 3, 4);

@@ -140,11 +140,11 @@ impl Record {
     pub(super) fn for_each_field(&self, mut put: impl FnMut(u32)) {
         let (shape, native) = (self.shape(), self.status.native());
         put(shape);
-        put(self.status.domain().number().into());
+        put(self.status.table_domain().number().into());
         put((native << 1 ^ native >> 31) as u32);
         put(self.time);
         if shape & DETAILS != 0 {
-            put(self.status.details().into());
+            put(self.status.details());
         }
         if shape & SITE != 0 {
             put(self.site);
@@ -182,11 +182,15 @@ impl Record {
     /// or if the encoder would have produced a different shape for this record.
     pub(super) fn from_fields(shape: u32, mut next: impl FnMut() -> Option<u32>) -> Option<Record> {
         let narrow = |field: u32| u16::try_from(field).ok();
-        let (domain, zigzag) = (Domain::new(narrow(next()?)?), next()?);
+        let (domain, zigzag) = (Domain::new(next()?.try_into().ok()?), next()?);
         let native = (zigzag >> 1 ^ (zigzag & 1).wrapping_neg()) as i32;
         let mut record = Record::new(Status::new(domain, native), next()?, []);
         if shape & DETAILS != 0 {
-            record.status = Status::from_parts(domain, narrow(next()?)?, native);
+            let details = next()?;
+            record.status = Status::from_parts(domain, details, native);
+            if record.status.details() != details {
+                return None;
+            }
         }
         if shape & SITE != 0 {
             record.site = next()?;

@@ -54,6 +54,8 @@ macro_rules! lookups {
         const fn by_domain(domain: Domain, native: i32) -> Verdict {
             match domain.number() {
                 $(#[cfg(feature = $feature)] $number => crate::generated::$module::lookup(native),)*
+                #[cfg(not(feature = "errno"))]
+                ERRNO => without_errno(native),
                 _ => {
                     let _ = native;
                     crate::table::UNKNOWN
@@ -64,6 +66,22 @@ macro_rules! lookups {
 }
 
 domains! { lookups }
+
+#[cfg(not(feature = "errno"))]
+const ERRNO: u8 = Domain::ERRNO.number();
+
+/// Classifies `Status::OK` and `no_response()`, which every build has.
+#[cfg(any(test, not(feature = "errno")))]
+const fn without_errno(native: i32) -> Verdict {
+    use crate::{Kind, Origin};
+    match native {
+        0 => Verdict::OK,
+        crate::status::NO_RESPONSE => {
+            Verdict::from_kind(Kind::CONNECTION_LOST).with_origin(Origin::TRANSPORT)
+        }
+        _ => crate::table::UNKNOWN,
+    }
+}
 
 #[cfg(all(target_pointer_width = "64", feature = "all"))]
 mod hashed {
@@ -118,11 +136,18 @@ mod hashed {
 mod tests {
     use super::*;
 
+    #[test]
+    fn the_generic_statuses_mean_the_same_without_the_errno_table() {
+        for status in [crate::Status::OK, crate::no_response()] {
+            assert_eq!(without_errno(status.native()), status.verdict());
+        }
+    }
+
     /// The combined table and the per-domain lookups are generated separately, so comparing them
     /// checks both.
     #[test]
     fn combined_table_matches_domain_lookups() {
-        for number in 0..=u16::MAX {
+        for number in 0..=u8::MAX {
             let domain = Domain::new(number);
             let rows = crate::Table::for_domain(domain)
                 .into_iter()

@@ -22,7 +22,7 @@ pub(super) fn find(domain: Domain) -> Option<&'static Table> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RegisterError {
-    /// The domain number is below 0x8000. That range is reserved for built-in domains.
+    /// The domain number is below 0x80. That range is reserved for built-in domains.
     Reserved,
     /// The name is invalid or belongs to a built-in domain. A name must start with a letter and
     /// contain only lower-case letters, digits and `_`.
@@ -36,7 +36,7 @@ pub enum RegisterError {
 impl fmt::Display for RegisterError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            RegisterError::Reserved => f.write_str("domain numbers below 32768 (0x8000) are reserved for derrno"),
+            RegisterError::Reserved => f.write_str("domain numbers below 128 (0x80) are reserved for derrno"),
             RegisterError::BadName => f.write_str(
                 "the name of a domain is lower-case letters, digits and `_`, starts with a letter, and differs from the built-in names",
             ),
@@ -65,8 +65,8 @@ impl Table {
     /// # #[cfg(feature = "derive")] {
     /// use derrno::{Status, Kind};
     ///
-    /// #[derive(derrno::ToCode)]
-    /// #[derrno(domain = 0x8001, name = "pump")]
+    /// #[derive(derrno::ToStatus)]
+    /// #[derrno(domain = 0x81, name = "pump")]
     /// enum PumpError {
     ///     #[derrno(kind = TIMEOUT)]
     ///     NoResponse = 7,
@@ -85,7 +85,8 @@ impl Table {
         }
         let plain = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'_';
         let starts = name.bytes().next().is_some_and(|b| b.is_ascii_lowercase());
-        if !starts || !name.bytes().all(plain) || Domain::listed(name).is_some() {
+        let is_builtin = Domain::listed(name).is_some() || name == super::UNKNOWN_DOMAIN;
+        if !starts || !name.bytes().all(plain) || is_builtin {
             return Err(RegisterError::BadName);
         }
         for slot in &ALL {

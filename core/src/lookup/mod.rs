@@ -11,6 +11,8 @@ pub use any::classify;
 #[cfg(feature = "custom")]
 pub use custom::RegisterError;
 
+use core::time::Duration;
+
 use crate::args::Args;
 use crate::code::Code;
 use crate::domain::Domain;
@@ -21,30 +23,36 @@ use crate::table::parts::{Attributes, Strings};
 use crate::table::{Row, Table};
 use crate::verdict::Verdict;
 
-/// An error that has a [`Code`]. The logger and the retry loop accept any such error.
+/// An error that has a [`Status`]. The logger and the retry loop accept any such error.
 ///
 /// With the `derive` feature, this trait can be derived for an error enum. For an error that
 /// wraps others, implement [`status`](Self::status):
 ///
 /// ```
 /// use derrno::codes::zookeeper;
-/// use derrno::{Facts, Operation, Status, ToCode};
+/// use derrno::{Facts, Operation, Status, ToStatus};
 ///
 /// struct LockError(Status);
 ///
-/// impl ToCode for LockError {
+/// impl ToStatus for LockError {
 ///     fn status(&self) -> Status {
 ///         self.0
 ///     }
 /// }
 ///
-/// let error = LockError(Status::from(zookeeper::THROTTLEDOP).with(Facts::RESENT));
+/// let error = LockError(Status::from_code(zookeeper::THROTTLEDOP).with_facts(Facts::RESENT));
 /// assert_eq!(error.code(), zookeeper::THROTTLEDOP);
 /// assert!(!error.verdict().may_retry(Operation::WRITE)); // an earlier copy may have been applied
 /// ```
 ///
-/// The trait is not dyn compatible; use a [`Status`] to hold the code of any error.
-pub trait ToCode {
+/// The trait is not dyn compatible; use a [`Status`] to hold any error.
+#[diagnostic::on_unimplemented(
+    message = "`{Self}` does not have a derrno status",
+    note = "for a `Code`, pass the `Status` that it came from, or use `Status::from_code`",
+    note = "for a client library's error, use an adapter such as `derrno_clients::from_error`",
+    note = "for an error type of your own, implement or derive `ToStatus`"
+)]
+pub trait ToStatus {
     /// The most words that `append_fields` adds. `log!` checks at compile time that they fit.
     #[doc(hidden)]
     const FIELD_WORDS: usize = 0;
@@ -72,26 +80,20 @@ pub trait ToCode {
     fn verdict(&self) -> Verdict {
         Status::verdict(self.status())
     }
-}
 
-impl ToCode for Code {
-    fn code(&self) -> Code {
-        *self
-    }
-
-    #[inline]
-    fn status(&self) -> Status {
-        (*self).into()
+    /// Returns how long the server asked the client to wait before the next attempt, if it did.
+    fn retry_after(&self) -> Option<Duration> {
+        None
     }
 }
 
-impl ToCode for Status {
+impl ToStatus for Status {
     fn status(&self) -> Status {
         *self
     }
 }
 
-impl<T: ToCode + ?Sized> ToCode for &T {
+impl<T: ToStatus + ?Sized> ToStatus for &T {
     const FIELD_WORDS: usize = T::FIELD_WORDS;
 
     #[inline(always)]
@@ -111,7 +113,14 @@ impl<T: ToCode + ?Sized> ToCode for &T {
     fn verdict(&self) -> Verdict {
         T::verdict(self)
     }
+
+    fn retry_after(&self) -> Option<Duration> {
+        T::retry_after(self)
+    }
 }
+
+/// How [`Domain::NONE`] is printed.
+const UNKNOWN_DOMAIN: &str = "unknown";
 
 /// Returns the registered table for a custom domain. Always returns `None` without the `custom`
 /// feature.
@@ -137,10 +146,13 @@ impl Domain {
         Domain::listed(name)
     }
 
-    /// Returns the name of a built-in or registered domain, or `""` for any other domain.
+    /// Returns the name that is printed for the domain, or `""` if it is printed as a number.
     #[inline]
     fn any_name(self) -> &'static str {
-        registered(self).map_or(self.name(), Table::name)
+        match self {
+            Domain::NONE => UNKNOWN_DOMAIN,
+            _ => registered(self).map_or(self.name(), Table::name),
+        }
     }
 
     /// Returns the code with exactly this name or alias, or `None` if the name or the domain is
@@ -202,14 +214,14 @@ impl Code {
     /// Returns the code's name in the upstream system, or `None` if the code is unlisted.
     #[must_use]
     pub fn name(self) -> Option<&'static str> {
-        Status::from(self).name()
+        Status::from_code(self).name()
     }
 
     /// Returns a one-sentence message that describes the code, or `None` if the code is unlisted.
     /// [`Status::message`] can be more specific.
     #[must_use]
     pub fn message(self) -> Option<&'static str> {
-        Status::from(self).message()
+        Status::from_code(self).message()
     }
 }
 
@@ -222,11 +234,14 @@ impl Status {
     pub(crate) fn locate(self) -> Option<(Domain, u16)> {
         #[cfg(all(target_pointer_width = "64", feature = "all"))]
         if self.context_number() == 0 {
-            return Some((self.domain(), any::row(self.domain(), self.native())?));
+            return Some((
+                self.table_domain(),
+                any::row(self.table_domain(), self.native())?,
+            ));
         }
-        let rows = columns::rows(self.domain())?;
+        let rows = columns::rows(self.table_domain())?;
         Some((
-            self.domain(),
+            self.table_domain(),
             rows.find(self.native(), self.context_number())?,
         ))
     }
@@ -234,7 +249,7 @@ impl Status {
     /// Returns the code's row in a registered custom table.
     #[inline(always)]
     fn custom_row(self) -> Option<Row> {
-        registered(self.domain())?.row_in(self.native(), self.context_number())
+        registered(self.table_domain())?.row_in(self.native(), self.context_number())
     }
 
     /// Returns the code's string from one column of the built-in tables, with its NUL terminator.
@@ -272,8 +287,8 @@ impl Status {
     #[inline(always)]
     #[must_use]
     pub fn verdict(self) -> Verdict {
-        if self.details() == 0 && registered(self.domain()).is_none() {
-            classify(self.domain(), self.native())
+        if self.details() == 0 && registered(self.table_domain()).is_none() {
+            classify(self.table_domain(), self.native())
         } else {
             self.verdict_with_details()
         }
@@ -283,7 +298,7 @@ impl Status {
     #[doc(hidden)]
     #[must_use]
     pub fn verdict_with_details(self) -> Verdict {
-        let verdict = match registered(self.domain()) {
+        let verdict = match registered(self.table_domain()) {
             Some(table) => table.verdict_in(self.native(), self.context_number()),
             None => self.builtin_verdict(),
         };
@@ -295,7 +310,7 @@ impl Status {
 
     #[inline(always)]
     fn builtin_verdict(self) -> Verdict {
-        let (domain, native, context) = (self.domain(), self.native(), self.context_number());
+        let (domain, native, context) = (self.table_domain(), self.native(), self.context_number());
         let variant = columns::variants(domain).and_then(|all| all.find(native, context));
         if let Some((_, verdict)) = variant {
             return verdict;
@@ -325,7 +340,7 @@ impl Status {
     /// ```
     /// use derrno::codes::zookeeper;
     /// assert!(zookeeper::from_client(0, 0).into_result().is_ok());
-    /// assert_eq!(zookeeper::from_client(-101, 0).into_result().unwrap_err(), zookeeper::NONODE);
+    /// assert_eq!(zookeeper::from_client(-101, 0).into_result().unwrap_err().native(), -101);
     /// ```
     #[inline]
     pub fn into_result(self) -> Result<(), Status> {
@@ -343,13 +358,13 @@ impl Status {
     /// ```
     /// use derrno::{Status, codes::redis};
     /// let error = Status::new(redis::DOMAIN, 0);
-    /// assert_eq!(error.with_text("MOVED 3999 127.0.0.1:6381"), redis::MOVED);
+    /// assert!(error.with_text("MOVED 3999 127.0.0.1:6381").is(redis::MOVED));
     /// assert_eq!(error.with_text("the user wrote: MOVED 3999 127.0.0.1:6381"), error);
     /// ```
     #[inline(always)]
     #[must_use]
     pub fn with_text(self, message: impl AsRef<[u8]>) -> Status {
-        columns::rules(self.domain()).map_or(self, |rules| rules.refine(self, &message))
+        columns::rules(self.table_domain()).map_or(self, |rules| rules.refine(self, &message))
     }
 
     /// Returns the code's name in the upstream system, or `None` if the code is unlisted.
@@ -434,12 +449,12 @@ impl Status {
     /// use derrno::Status;
     /// use derrno::codes::{kazoo, zookeeper};
     /// let expired = kazoo::SESSION_EXPIRED_ERROR;
-    /// assert!(Status::from(zookeeper::SESSIONEXPIRED).is_a(expired));
-    /// assert!(Status::from(kazoo::CONNECTION_CLOSED_ERROR).is_a(expired));
+    /// assert!(Status::from_code(zookeeper::SESSIONEXPIRED).is_a(expired));
+    /// assert!(Status::from_code(kazoo::CONNECTION_CLOSED_ERROR).is_a(expired));
     /// ```
     #[must_use]
     pub fn is_a(self, ancestor: Code) -> bool {
-        match (self.row(), Status::from(ancestor).row()) {
+        match (self.row(), Status::from_code(ancestor).row()) {
             (Some(row), Some(ancestor)) => row.is_a(&ancestor),
             _ => false,
         }

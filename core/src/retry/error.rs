@@ -4,16 +4,16 @@ use core::fmt;
 
 use super::options::Failure;
 use super::outcome::{Outcome, StopReason};
-use crate::{Doubt, Status, ToCode};
+use crate::{Doubt, Status, ToStatus};
 
-/// An error that the retry loop can classify. It is implemented for every [`ToCode`] type, which
+/// An error that the retry loop can classify. It is implemented for every [`ToStatus`] type, which
 /// includes `std::io::Error`.
 pub trait ToFailure {
     /// Describes the failed attempt.
     fn to_failure(&self) -> Failure;
 }
 
-impl<T: ToCode> ToFailure for T {
+impl<T: ToStatus> ToFailure for T {
     fn to_failure(&self) -> Failure {
         Failure::new(self)
     }

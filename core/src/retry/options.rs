@@ -2,7 +2,7 @@
 
 use super::operation::Operation;
 use super::outcome::StopReason;
-use crate::{Facts, Status, ToCode, Verdict};
+use crate::{Facts, Status, ToStatus, Verdict};
 
 /// The value of [`Options::timeout_ms`] or [`Options::dedup_window_ms`] that never expires.
 pub const FOREVER: u32 = u32::MAX;
@@ -105,7 +105,7 @@ impl Options {
 ///
 /// fn classify(status: &Status) -> Failure {
 ///     let mut failure = Failure::new(status);
-///     if *status == nats::INSUFFICIENT_BUFFER {
+///     if status.is(nats::INSUFFICIENT_BUFFER) {
 ///         // This buffer drains by itself.
 ///         failure.verdict = failure.verdict.with_advice(Advice::BACKOFF);
 ///     }
@@ -130,7 +130,7 @@ pub struct Failure {
 impl Failure {
     /// Creates a failure with the code and verdict of `error`.
     #[must_use]
-    pub fn new(error: &impl ToCode) -> Failure {
+    pub fn new(error: &impl ToStatus) -> Failure {
         Failure {
             status: error.status(),
             verdict: error.verdict(),

@@ -143,7 +143,7 @@ impl Request {
             attempts: 0,
             round: 0,
             operation: options.operation,
-            facts: options.facts.bits(),
+            facts: options.facts.bits() as u8,
             phase,
             flags: if options.can_verify { CAN_VERIFY } else { 0 },
             doubt: doubt.bits(),
@@ -296,7 +296,7 @@ impl Request {
             Verdict::from_kind(Kind::UNKNOWN)
         } else {
             // Passing the failure's own facts again keeps the reasons for doubt that they added.
-            let facts = Facts::from_bits(self.facts).union(failure.status.facts());
+            let facts = Facts::from_bits(self.facts as u16).union(failure.status.facts());
             failure.verdict.given(facts)
         };
         self.note_losses(verdict, failure.unsent);
@@ -304,7 +304,7 @@ impl Request {
             (false, _) => Event::Failed(verdict),
             (true, false) => Event::Unsent(verdict),
             // The earlier calls of this attempt were sent, and their result will never be known.
-            (true, true) => Event::Failed(verdict.with_effect(Effect::MaybeApplied)),
+            (true, true) => Event::Failed(verdict.with_effect(Effect::MAYBE_APPLIED)),
         });
         if self.phase == CONTINUE {
             let wait = 1 << self.follow_ups.min(MAX_CONTINUE_DOUBLINGS);
@@ -429,7 +429,7 @@ impl Request {
             LOST_LEADER,
             lost_leader || keep_earlier && self.has(LOST_LEADER),
         );
-        if !keep_earlier || verdict.lost() > self.lost {
+        if !keep_earlier || !self.lost.includes(verdict.lost()) {
             self.lost = verdict.lost();
         }
     }

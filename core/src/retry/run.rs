@@ -29,7 +29,7 @@ const CANCEL_CHECK_MS: u32 = 100;
 /// use derrno::codes::zookeeper;
 /// use derrno::{Operation, retry};
 ///
-/// let mut responses = [Err(zookeeper::CONNECTIONLOSS), Ok("data")].into_iter();
+/// let mut responses = [Err(derrno::Status::from_code(zookeeper::CONNECTIONLOSS)), Ok("data")].into_iter();
 /// let data = retry(Duration::from_secs(30), Operation::READ, || responses.next().unwrap());
 /// assert_eq!(data.unwrap(), "data");
 /// ```
@@ -70,7 +70,7 @@ pub fn retry<T, E: ToFailure>(
 /// # }
 /// ```
 ///
-/// The bound `C: Classifier<E>` holds if the error implements [`ToCode`](crate::ToCode), or after
+/// The bound `C: Classifier<E>` holds if the error implements [`ToStatus`](crate::ToStatus), or after
 /// [`classify_with`](Self::classify_with).
 ///
 /// If the options [contradict each other](Options), the request fails before its first attempt.
@@ -227,7 +227,7 @@ impl<'a, C> Retry<'a, C> {
     /// use derrno::codes::zookeeper;
     /// use derrno::retry::{Retry, Verification};
     ///
-    /// let create = |_| Err(zookeeper::CONNECTIONLOSS); // stored, but the response was lost
+    /// let create = |_| Err(derrno::Status::from_code(zookeeper::CONNECTIONLOSS)); // stored, but the response was lost
     /// let read_back = |_| Ok(Verification::Found("/jobs/7"));
     /// let retry = Retry::new(Duration::from_secs(30), Operation::WRITE);
     /// assert_eq!(retry.run_with_verify(create, read_back), Ok("/jobs/7"));
@@ -366,14 +366,14 @@ impl<'a, C> Retry<'a, C> {
                         }
                     };
                     let (mut failure, random) = (self.classifier.failure(&error), clock.random());
-                    if failure.verdict.effect() == Effect::Applied {
+                    if failure.verdict.effect() == Effect::APPLIED {
                         // There is no value to return, so the request must not end as done.
-                        failure.verdict = failure.verdict.with_effect(Effect::MaybeApplied);
+                        failure.verdict = failure.verdict.with_effect(Effect::MAYBE_APPLIED);
                     }
                     self.with_budget(&mut own_budget, |budget| {
                         request.report_failure(budget, &failure, now, random);
                     });
-                    last_status = Some(failure.status.with(options.facts));
+                    last_status = Some(failure.status.with_facts(options.facts));
                     (state, last_error) = (returned, Some(error));
                 }
                 (Step::Verify, Some(verify)) => {

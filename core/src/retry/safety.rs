@@ -73,7 +73,7 @@ pub(super) const fn decide(
                     (Advice::CONTINUE, _) => return Decision::Continue,
                     // "Duplicate". A server can remember the ID of a write that it did not store,
                     // so the caller's own check is preferred.
-                    (Advice::NONE, Effect::Applied) if sent && !can_verify => {
+                    (Advice::NONE, Effect::APPLIED) if sent && !can_verify => {
                         return Decision::Done;
                     }
                     _ => {}
@@ -105,9 +105,9 @@ pub(super) const fn decide(
 /// Returns why an attempt that was sent and failed may have been applied.
 const fn doubt(operation: Operation, verdict: Verdict) -> Doubt {
     let doubt = match verdict.effect() {
-        Effect::NotApplied | Effect::MaybeApplied => verdict.doubt(),
+        Effect::NOT_APPLIED | Effect::MAYBE_APPLIED => verdict.doubt(),
         // An error with the effect "applied" can describe a partial or unreplicated write.
-        Effect::Applied | Effect::None => Doubt::UNKNOWN,
+        Effect::APPLIED | Effect::NONE => Doubt::UNKNOWN,
     };
     if operation.is(Operation::READ) {
         Doubt::NONE
@@ -145,7 +145,7 @@ pub(super) const fn obstacle(operation: Operation, verdict: Verdict) -> Option<S
 }
 
 const fn loses_session(operation: Operation, verdict: Verdict) -> bool {
-    verdict.lost().number() >= Lost::SESSION.number() && !operation.accepts_new_session()
+    verdict.lost().includes(Lost::SESSION) && !operation.accepts_new_session()
 }
 
 impl Verdict {
@@ -196,12 +196,12 @@ impl Verdict {
         };
         let is_retryable =
             (advice >= Advice::RETRY_NOW.number()) & (advice <= last_advice.number());
-        let has_session = (lost < Lost::SESSION.number()) | operation.accepts_new_session();
+        let has_session = !self.lost().includes(Lost::SESSION) | operation.accepts_new_session();
         let has_transaction = (lost != Lost::TRANSACTION.number())
             | matches!(self.kind(), Kind::BUSY)
             | operation.is_transaction();
         let is_safe = match operation.is(Operation::WRITE) {
-            true => matches!(self.effect(), Effect::NotApplied),
+            true => matches!(self.effect(), Effect::NOT_APPLIED),
             false => !operation.is(Operation::SEVERAL_STEPS),
         };
         let resends = is_retryable & has_session & has_transaction & is_safe;
@@ -217,7 +217,7 @@ mod tests {
     #[test]
     fn may_retry_agrees_with_decide() {
         // The advice, effect, lost and unlisted fields, and one reason for doubt.
-        const FIELDS: u32 = 0x80f0_3f00;
+        const FIELDS: u32 = 0x81f0_3f00;
         let next = |bits: &u32| Some(bits.checked_sub(1)? & FIELDS);
         for bits in core::iter::successors(Some(FIELDS), next) {
             for kind in Kind::ALL {

@@ -8,7 +8,6 @@ use crate::table::parts::Edge;
 const FIRST_OWN_NUMBER: i32 = 1001;
 
 /// The value that dqlite's C client returns after it has received a FAILURE response.
-#[cfg(feature = "errno")]
 const RECEIVED_FAILURE: i32 = 1;
 
 /// Returns the status for the result of a `dqlite_node_*` call.
@@ -19,8 +18,8 @@ const RECEIVED_FAILURE: i32 = 1;
 ///
 /// ```
 /// use derrno::codes::{dqlite, raft};
-/// assert_eq!(dqlite::from_node(1), dqlite::ERROR);
-/// assert_eq!(dqlite::from_node(12), raft::CORRUPT);
+/// assert!(dqlite::from_node(1).is(dqlite::ERROR));
+/// assert!(dqlite::from_node(12).is(raft::CORRUPT));
 /// assert!(dqlite::from_node(4711).verdict().is_unlisted());
 /// ```
 #[must_use]
@@ -41,10 +40,10 @@ pub const fn from_node(rc: i32) -> Status {
 ///
 /// ```
 /// use derrno::codes::{dqlite, raft, sqlite};
-/// assert_eq!(dqlite::from_failure(5, "database is locked"), sqlite::BUSY);
-/// assert_eq!(dqlite::from_failure(1, "no such table: jobs"), sqlite::ERROR);
-/// assert_eq!(dqlite::from_failure(1, "I/O error"), raft::IOERR); // from a membership change
-/// assert_eq!(dqlite::from_failure(10250, "not leader"), dqlite::SQLITE_IOERR_NOT_LEADER);
+/// assert!(dqlite::from_failure(5, "database is locked").is(sqlite::BUSY));
+/// assert!(dqlite::from_failure(1, "no such table: jobs").is(sqlite::ERROR));
+/// assert!(dqlite::from_failure(1, "I/O error").is(raft::IOERR)); // from a membership change
+/// assert!(dqlite::from_failure(10250, "not leader").is(dqlite::SQLITE_IOERR_NOT_LEADER));
 /// ```
 #[inline]
 #[must_use]
@@ -67,7 +66,7 @@ fn from_message(number: i32, root: &Edge, message: impl AsRef<[u8]>) -> Status {
     // A failed membership change is reported as a generic error with raft's message.
     match raft::RULES.find(number, &message) {
         Some(rule) => rule.status(Domain::RAFT),
-        None => sqlite::ERROR.into(),
+        None => Status::from_code(sqlite::ERROR),
     }
 }
 
@@ -89,7 +88,7 @@ fn from_number(number: i32, has_other_message: bool) -> Status {
     }
     match (SHARED.contains(number), SQLITE_SUCCESSES.contains(number)) {
         (true, false) if has_other_message => sqlite,
-        (true, _) => own.in_context(WIRE),
+        (true, _) => own.with_context(WIRE),
         (false, true) => own, // unlisted, because a FAILURE is not a success whatever its number
         (false, false) => sqlite,
     }
@@ -139,16 +138,15 @@ static SQLITE_SUCCESSES: LowNumbers = low_numbers!(|number| sqlite::classify(num
 /// use derrno::codes::{dqlite, errno, sqlite};
 /// let locked = Some("database is locked");
 /// assert!(dqlite::from_client(0, 5, locked).is_ok());
-/// assert_eq!(dqlite::from_client(1, 5, locked), sqlite::BUSY);
-/// assert_eq!(dqlite::from_client(2, 5, locked), errno::NO_RESPONSE);
-/// assert_eq!(dqlite::from_client(1, 0, None::<&str>), errno::NO_RESPONSE);
+/// assert!(dqlite::from_client(1, 5, locked).is(sqlite::BUSY));
+/// assert!(dqlite::from_client(2, 5, locked).is(errno::NO_RESPONSE));
+/// assert!(dqlite::from_client(1, 0, None::<&str>).is(errno::NO_RESPONSE));
 /// ```
-#[cfg(feature = "errno")]
 #[inline]
 #[must_use]
 pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>) -> Status {
     match (rv, i32::try_from(failure_code), message) {
-        (0, ..) => OK.into(),
+        (0, ..) => Status::from_code(OK),
         (RECEIVED_FAILURE, Ok(0), Some(message)) => from_cleared_number(message),
         (RECEIVED_FAILURE, Ok(number), Some(message)) => from_failure(number, message),
         _ => crate::no_response(),
@@ -156,7 +154,6 @@ pub fn from_client(rv: i32, failure_code: u64, message: Option<impl AsRef<[u8]>>
 }
 
 /// The caller clears the number before each request, so 0 is a response only with a known message.
-#[cfg(feature = "errno")]
 #[inline(never)]
 fn from_cleared_number(message: impl AsRef<[u8]>) -> Status {
     match RULES.find(0, &message) {
@@ -165,19 +162,26 @@ fn from_cleared_number(message: impl AsRef<[u8]>) -> Status {
     }
 }
 
-/// Returns the code for a FAILURE response that has one of SQLite's numbers. Only FAILURE responses
-/// have a context in this domain.
+/// Returns the code of a status whose number both dqlite's and SQLite's tables describe.
 #[cfg_attr(target_pointer_width = "64", inline)]
-pub(crate) const fn sqlite_code(status: Status) -> Option<Code> {
-    let (is_dqlite, number) = (status.domain().number() == DOMAIN.number(), status.native());
-    if !is_dqlite || status.context_number() == 0 || number >= FIRST_OWN_NUMBER {
-        None
-    } else if sqlite::classify(number).is_ok() {
-        // A FAILURE with the number 0 must not compare equal to `OK`.
-        Some(Code::new(Domain::NONE, number))
-    } else {
-        Some(Code::new(Domain::SQLITE, number))
-    }
+pub(crate) const fn shared_code(status: Status) -> Option<Code> {
+    const NOT_LEADER: i32 = SQLITE_IOERR_NOT_LEADER.native();
+    const LEADERSHIP_LOST: i32 = SQLITE_IOERR_LEADERSHIP_LOST.native();
+    let number = status.native();
+    let domain = match (status.table_domain(), number) {
+        (Domain::SQLITE, NOT_LEADER | LEADERSHIP_LOST) => DOMAIN,
+        // In this domain, only a FAILURE response has a context.
+        (DOMAIN, ..FIRST_OWN_NUMBER) if status.context_number() != 0 => {
+            // A FAILURE with the number 0 must not be `OK`.
+            if sqlite::classify(number).is_ok() {
+                Domain::NONE
+            } else {
+                Domain::SQLITE
+            }
+        }
+        _ => return None,
+    };
+    Some(Code::new(domain, number))
 }
 
 #[cfg(test)]
@@ -199,7 +203,7 @@ mod tests {
     fn a_failure_is_not_mistaken_for_a_result_of_the_node_api() {
         for code in [OK, ERROR, MISUSE, NOMEM, EBADF, RAFT_NOTFOUND] {
             for message in ["", "no such table: t", "failed to encode server"] {
-                assert_ne!(from_failure(code.native(), message), code);
+                assert_ne!(from_failure(code.native(), message).code(), code);
             }
         }
     }
@@ -209,7 +213,7 @@ mod tests {
         let dqlite = [SQLITE_IOERR_NOT_LEADER, SQLITE_IOERR_LEADERSHIP_LOST];
         let sqlite = [sqlite::IOERR_NOT_LEADER, sqlite::IOERR_LEADERSHIP_LOST];
         for code in dqlite.into_iter().chain(sqlite) {
-            assert_eq!(from_failure(code.native(), ""), code);
+            assert_eq!(from_failure(code.native(), "").code(), code);
         }
     }
 
@@ -217,7 +221,7 @@ mod tests {
     fn an_unknown_message_shows_that_sqlite_sent_a_shared_number() {
         assert_eq!(
             from_failure(15, "locking protocol"),
-            Status::from(sqlite::PROTOCOL)
+            Status::from_code(sqlite::PROTOCOL)
         );
         assert_eq!(from_failure(15, "").context(), Some(WIRE));
     }

@@ -14,8 +14,8 @@ use super::*;
 ///
 /// ```
 /// use derrno::codes::errno;
-/// assert_eq!(errno::from_errno(5), errno::EIO);
-/// assert_eq!(errno::from_errno(-5), errno::EIO);
+/// assert!(errno::from_errno(5).is(errno::EIO));
+/// assert!(errno::from_errno(-5).is(errno::EIO));
 /// assert_eq!(errno::from_errno(4711).to_string(), "errno:-4711");
 /// ```
 #[must_use]
@@ -39,7 +39,7 @@ pub const fn from_errno(number: i32) -> Status {
 #[must_use]
 #[inline]
 pub const fn from_connect(number: i32) -> Status {
-    from_errno(number).in_context(CONNECT).with(Facts::NOT_SENT)
+    from_errno(number).with_context(CONNECT).with_facts(Facts::NOT_SENT)
 }
 
 /// Returns the status for an I/O error: the [`Status`] that it wraps, its OS error number, or the
@@ -52,10 +52,10 @@ pub const fn from_connect(number: i32) -> Status {
 /// use std::net::TcpStream;
 ///
 /// fn connect(address: &str) -> Result<TcpStream, Status> {
-///     TcpStream::connect(address).map_err(|error| errno::from_io(&error).with(Facts::NOT_SENT))
+///     TcpStream::connect(address).map_err(|error| errno::from_io(&error).with_facts(Facts::NOT_SENT))
 /// }
 ///
-/// assert_eq!(errno::from_io(&std::io::ErrorKind::TimedOut.into()), errno::ETIMEDOUT);
+/// assert!(errno::from_io(&std::io::ErrorKind::TimedOut.into()).is(errno::ETIMEDOUT));
 /// ```
 #[cfg(feature = "std")]
 #[must_use]
@@ -67,7 +67,7 @@ pub fn from_io(error: &std::io::Error) -> Status {
             return from_errno(number);
         }
         if let Some(code) = Platform::WINSOCK.code(number).filter(|code| *code != OK) {
-            return code.into();
+            return Status::from_code(code);
         }
     }
     let inner = error.get_ref();
@@ -104,7 +104,7 @@ pub fn from_io(error: &std::io::Error) -> Status {
         ErrorKind::AddrNotAvailable => EADDRNOTAVAIL,
         _ => return Status::new(Domain::NONE, error.raw_os_error().unwrap_or(0)),
     };
-    code.into()
+    Status::from_code(code)
 }
 
 /// Returns the verdict for [`from_errno`], and links only this domain's verdicts.
@@ -310,11 +310,11 @@ mod tests {
             assert!(verdict.may_retry(Operation::IDEMPOTENT), "{kind}");
             assert!(!verdict.may_retry(Operation::WRITE), "{kind}");
         }
-        assert_eq!(from_io(&NotFound.into()), ENOENT);
+        assert_eq!(from_io(&NotFound.into()).code(), ENOENT);
         assert!(from_io(&Other.into()).verdict().is_unlisted());
         assert!(!from_io(&Error::from_raw_os_error(0)).is_ok());
-        assert!(!from_io(&Status::from(OK).into()).is_ok());
-        let unsent = Status::from(ECONNREFUSED).with(Facts::NOT_SENT);
+        assert!(!from_io(&Status::from_code(OK).into()).is_ok());
+        let unsent = Status::from_code(ECONNREFUSED).with_facts(Facts::NOT_SENT);
         assert_eq!(from_io(&Error::other(Error::from(unsent))), unsent);
     }
 }

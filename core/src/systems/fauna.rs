@@ -10,8 +10,8 @@ use super::*;
 /// ```
 /// use derrno::{Effect, codes::fauna};
 /// let status = fauna::from_error("time_out", 503);
-/// assert_eq!(status, fauna::TIME_OUT);
-/// assert_eq!(status.verdict().effect(), Effect::MaybeApplied);
+/// assert!(status.is(fauna::TIME_OUT));
+/// assert_eq!(status.verdict().effect(), Effect::MAYBE_APPLIED);
 /// assert!(fauna::from_error("no_such_code", 400).verdict().is_unlisted());
 /// ```
 #[inline]

@@ -10,7 +10,7 @@ use super::*;
 ///
 /// ```
 /// use derrno::{Kind, codes::fluss};
-/// assert_eq!(fluss::from_client(46, ""), fluss::AUTHENTICATE_EXCEPTION);
+/// assert!(fluss::from_client(46, "").is(fluss::AUTHENTICATE_EXCEPTION));
 /// let closed = fluss::from_client(-2, "Fluss writer closed: the writer is closed.");
 /// assert_eq!(closed.verdict().kind(), Kind::CLOSED);
 /// ```

@@ -55,9 +55,9 @@ fn from_winsock(number: i32) -> Option<Code> {
 ///
 /// ```
 /// use derrno::codes::{errno::Platform, gai};
-/// assert_eq!(gai::from_gai(Platform::CURRENT, -2), gai::EAI_NONAME);
-/// assert_eq!(gai::from_gai(Platform::DARWIN, 8), gai::EAI_NONAME);
-/// assert_eq!(gai::from_gai(Platform::WINSOCK, 8), gai::EAI_MEMORY);
+/// assert!(gai::from_gai(Platform::CURRENT, -2).is(gai::EAI_NONAME));
+/// assert!(gai::from_gai(Platform::DARWIN, 8).is(gai::EAI_NONAME));
+/// assert!(gai::from_gai(Platform::WINSOCK, 8).is(gai::EAI_MEMORY));
 /// assert!(gai::from_gai(Platform::LINUX, 4711).verdict().is_unlisted());
 /// ```
 #[inline]
@@ -70,5 +70,5 @@ pub fn from_gai(platform: Platform, number: i32) -> Status {
     } else {
         from_bsd_or_lwip(number)
     };
-    code.unwrap_or(Code::new(Domain::NONE, number)).into()
+    Status::from_code(code.unwrap_or(Code::new(Domain::NONE, number)))
 }

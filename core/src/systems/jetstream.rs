@@ -13,7 +13,7 @@ use crate::table::parts::Edge;
 /// ```
 /// use derrno::{Kind, codes::jetstream};
 /// let full = jetstream::from_error(10077, 503, "maximum messages exceeded");
-/// assert_eq!(full, jetstream::STREAM_STORE_FAILED_F);
+/// assert!(full.is(jetstream::STREAM_STORE_FAILED));
 /// assert_eq!(full.verdict().kind(), Kind::QUOTA_EXCEEDED);
 /// ```
 #[inline]
@@ -22,7 +22,7 @@ pub fn from_error(err_code: i32, http_status: u16, description: impl AsRef<[u8]>
     let status = Status::new(DOMAIN, err_code).with_http_status(http_status);
     // A publish acknowledgement reports an error from Raft without its number.
     let number = if err_code == 0 {
-        RAFT_GENERAL_ERR_F.native()
+        RAFT_GENERAL.native()
     } else {
         err_code
     };

@@ -15,9 +15,9 @@ const STATUS_NOT_PERSISTED: i32 = 0;
 /// ```
 /// use derrno::{Effect, codes::kafka};
 /// let effect = |err, status| kafka::from_delivery(err, status).verdict().effect();
-/// assert_eq!(effect(21, 0), Effect::NotApplied);
-/// assert_eq!(effect(21, 1), Effect::MaybeApplied); // possibly persisted
-/// assert_eq!(effect(6, 0), Effect::MaybeApplied); // librdkafka issue 4953
+/// assert_eq!(effect(21, 0), Effect::NOT_APPLIED);
+/// assert_eq!(effect(21, 1), Effect::MAYBE_APPLIED); // possibly persisted
+/// assert_eq!(effect(6, 0), Effect::MAYBE_APPLIED); // librdkafka issue 4953
 /// assert!(kafka::from_delivery(0, 2).is_ok());
 /// ```
 #[inline]
@@ -27,7 +27,7 @@ pub fn from_delivery(err: i32, message_status: i32) -> Status {
     if classify(err).is_ok() {
         status
     } else if message_status != STATUS_NOT_PERSISTED {
-        status.with(Facts::RESENT)
+        status.with_facts(Facts::RESENT)
     } else {
         VARIANTS.select(status, NOT_PERSISTED)
     }

@@ -29,10 +29,10 @@ pub fn from_error(number: i32, state: impl AsRef<[u8]>, message: impl AsRef<[u8]
     }
     // The first two characters of a SQLSTATE are its class.
     match state.as_ref() {
-        [b'0', b'8', ..] => status.in_context(BROKEN),
-        [b'4', b'0', ..] => status.in_context(ROLLED_BACK),
+        [b'0', b'8', ..] => status.with_context(BROKEN),
+        [b'4', b'0', ..] => status.with_context(ROLLED_BACK),
         [b'0', b'A', ..] | [b'2', b'1'..=b'8', ..] | [b'4', b'2' | b'4', ..] => {
-            status.in_context(REFUSED)
+            status.with_context(REFUSED)
         }
         _ => status,
     }

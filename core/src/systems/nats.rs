@@ -12,8 +12,8 @@ use crate::generated::jetstream;
 ///
 /// ```
 /// use derrno::codes::{jetstream, nats};
-/// assert_eq!(nats::from_client(1, 10071, ""), jetstream::STREAM_WRONG_LAST_SEQUENCE_ERR_F);
-/// assert_eq!(nats::from_client(34, 10076, ""), nats::NO_RESPONDERS);
+/// assert!(nats::from_client(1, 10071, "").is(jetstream::STREAM_WRONG_LAST_SEQUENCE));
+/// assert!(nats::from_client(34, 10076, "").is(nats::NO_RESPONDERS));
 /// ```
 #[inline]
 #[must_use]
@@ -22,7 +22,7 @@ pub fn from_client(status: i32, js_err_code: i32, message: impl AsRef<[u8]>) -> 
         ERR | NOT_FOUND if js_err_code != 0 => {
             jetstream::from_error(js_err_code, 0, WithoutLocation(message))
         }
-        code => code.into(),
+        code => Status::from_code(code),
     }
 }
 

@@ -7,8 +7,8 @@ use super::*;
 ///
 /// ```
 /// use derrno::codes::nats_err;
-/// assert_eq!(nats_err::from_line("-ERR 'Stale Connection'\r\n"), nats_err::STALE_CONNECTION);
-/// assert_eq!(nats_err::from_line("stale connection"), nats_err::STALE_CONNECTION);
+/// assert!(nats_err::from_line("-ERR 'Stale Connection'\r\n").is(nats_err::STALE_CONNECTION));
+/// assert!(nats_err::from_line("stale connection").is(nats_err::STALE_CONNECTION));
 /// assert!(nats_err::from_line("no such text").verdict().is_unlisted());
 /// ```
 #[must_use]

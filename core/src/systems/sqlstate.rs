@@ -16,7 +16,7 @@ const INVALID: i32 = -1;
 /// ```
 /// use derrno::{Advice, codes::sqlstate};
 /// let conflict = sqlstate::from_error("40001", "ERROR", "");
-/// assert_eq!(conflict, sqlstate::SERIALIZATION_FAILURE);
+/// assert!(conflict.is(sqlstate::SERIALIZATION_FAILURE));
 /// assert_eq!(conflict.verdict().advice(), Advice::REDO);
 /// assert_eq!(sqlstate::from_error("23999", "", "").to_string(), "sqlstate:23999");
 /// ```
@@ -49,7 +49,7 @@ fn refine(status: Status, severity: impl AsRef<[u8]>, message: impl AsRef<[u8]>)
     };
     // This comes before the text rules, because a function can raise an error with any message.
     if matches!(context, Some(AS_ERROR | AS_FATAL)) && classify(native).is_ok() {
-        return RAISE_EXCEPTION.into();
+        return Status::from_code(RAISE_EXCEPTION);
     }
     match (RULES.find(native, &message), context) {
         (Some(rule), _) => rule.status(DOMAIN),

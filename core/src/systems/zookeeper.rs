@@ -26,9 +26,9 @@ mod state {
 /// ```
 /// use derrno::codes::{errno, zookeeper};
 /// let (connected, expired) = (3, -112);
-/// assert_eq!(zookeeper::from_client(-4, connected), zookeeper::CONNECTIONLOSS);
-/// assert_eq!(zookeeper::from_client(-4, expired), zookeeper::SESSIONEXPIRED);
-/// assert_eq!(zookeeper::from_client(2, 0), errno::ENOENT);
+/// assert!(zookeeper::from_client(-4, connected).is(zookeeper::CONNECTIONLOSS));
+/// assert!(zookeeper::from_client(-4, expired).is(zookeeper::SESSIONEXPIRED));
+/// assert!(zookeeper::from_client(2, 0).is(errno::ENOENT));
 /// assert!(zookeeper::from_client(connected, -4).verdict().is_unlisted()); // swapped
 /// ```
 #[inline]
@@ -67,7 +67,7 @@ pub const fn from_client(rc: i32, state: i32) -> Status {
 /// ```
 /// use derrno::codes::zookeeper;
 /// assert!(zookeeper::from_state(3).is_ok());
-/// assert_eq!(zookeeper::from_state(-113), zookeeper::AUTHFAILED);
+/// assert!(zookeeper::from_state(-113).is(zookeeper::AUTHFAILED));
 /// assert!(zookeeper::from_state(-4).verdict().is_unlisted());
 /// ```
 #[must_use]
@@ -85,5 +85,5 @@ pub const fn from_state(state: i32) -> Status {
         ..0 => Code::new(Domain::NONE, state),
         _ => Code::new(DOMAIN, state),
     };
-    Status::new(code.domain(), code.native())
+    Status::from_code(code)
 }

@@ -1,4 +1,4 @@
-//! Builds the table for a custom domain. `#[derive(ToCode)]` and the CSV reader use this module
+//! Builds the table for a custom domain. `#[derive(ToStatus)]` and the CSV reader use this module
 //! after validating their input.
 
 use super::data::{Data, RowDecl, Table};

@@ -100,7 +100,7 @@ impl Rule {
     /// Returns the status that the rule selects.
     #[inline(always)]
     pub(crate) const fn status(self, domain: Domain) -> Status {
-        Status::from_parts(domain, self.context as u16, self.native)
+        Status::from_parts(domain, self.context as u32, self.native)
     }
 }
 
@@ -139,7 +139,9 @@ impl Rules {
     #[inline(always)]
     pub(crate) fn refine(&self, status: Status, text: &impl AsRef<[u8]>) -> Status {
         match self.find(status.native(), text) {
-            Some(rule) => rule.status(status.domain()).with(status.facts()),
+            Some(rule) => rule
+                .status(status.table_domain())
+                .with_facts(status.facts()),
             None => status,
         }
     }

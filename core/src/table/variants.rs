@@ -65,7 +65,7 @@ impl Variants {
     #[cfg(any(feature = "kafka", feature = "sqlstate"))]
     pub(crate) fn select(&self, status: crate::Status, context: crate::Context) -> crate::Status {
         match self.find(status.native(), context.number()) {
-            Some(_) => status.in_context(context),
+            Some(_) => status.with_context(context),
             None => status,
         }
     }

@@ -23,7 +23,7 @@ use crate::status::Status;
 /// use derrno::wire::{Decoded, grpc, header};
 /// let lines = b"grpc-status: 14\r\ngrpc-message: no 100%25\r\ngrpc-retry-pushback-ms: 250\r\n";
 /// let Decoded::Failed(failure) = grpc::trailers(lines) else { panic!() };
-/// assert_eq!(failure.status, derrno::codes::grpc::UNAVAILABLE);
+/// assert!(failure.status.is(derrno::codes::grpc::UNAVAILABLE));
 /// assert_eq!(grpc::percent_decode(failure.message).collect::<Vec<u8>>(), b"no 100%");
 /// let wait = header(failure.detail, b"grpc-retry-pushback-ms").map_or(0, retry_after::grpc);
 /// assert_eq!(wait, 250);

@@ -71,8 +71,8 @@ fn read(bytes: &[u8], stream: u32) -> Result<Decoded<'_>, Decoded<'_>> {
     if (native, context) == (0, GOAWAY) && stream != 0 {
         return Ok(Decoded::NotAnError(length));
     }
-    let code = Status::new(Domain::HTTP2, native).in_context(context);
-    let code = code.with(if context == NOT_SENT {
+    let code = Status::new(Domain::HTTP2, native).with_context(context);
+    let code = code.with_facts(if context == NOT_SENT {
         crate::Facts::NOT_SENT
     } else {
         crate::Facts::NONE

@@ -59,9 +59,11 @@ fn read(bytes: &[u8], version: u8) -> Result<Decoded<'_>, Decoded<'_>> {
     };
     let code = Status::new(Domain::MQTT, i32::from(found.code));
     let code = match kind {
-        2 => code.in_context(CONNACK).with(crate::Facts::NOT_SENT),
+        2 => code
+            .with_context(CONNACK)
+            .with_facts(crate::Facts::NOT_SENT),
         14 => code,
-        _ => code.in_context(ACK),
+        _ => code.with_context(ACK),
     };
     // A packet that reports a failure cannot have a success code.
     if code.is_ok() {

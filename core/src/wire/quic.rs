@@ -40,7 +40,7 @@ fn read(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
             let start = input.at;
             varint(&mut input)?;
             let stream = bytes.get(start..input.at);
-            let code = Status::new(Domain::HTTP3, native(&mut input)?).in_context(http3::RESET);
+            let code = Status::new(Domain::HTTP3, native(&mut input)?).with_context(http3::RESET);
             if kind == 4 {
                 varint(&mut input)?; // the final size
             }
@@ -56,8 +56,8 @@ fn read(bytes: &[u8]) -> Result<Decoded<'_>, Decoded<'_>> {
             let size = varint(&mut input)?;
             let message = input.take(usize::try_from(size).unwrap_or(usize::MAX))?;
             let code = match quic::alert(native) {
-                _ if kind == 0x1d => Status::new(Domain::HTTP3, native).in_context(http3::CLOSE),
-                Some(alert) => alert.into(),
+                _ if kind == 0x1d => Status::new(Domain::HTTP3, native).with_context(http3::CLOSE),
+                Some(alert) => Status::from_code(alert),
                 None => Status::new(Domain::QUIC, native),
             };
             (code, at_fault, message)

@@ -54,14 +54,14 @@ pub fn message(bytes: &[u8]) -> Decoded<'_> {
 /// ```
 /// use derrno::{Effect, wire::{Decoded, sqlstate::commit}};
 /// let Decoded::Failed(failure) = commit(b"C\0\0\0\x0dROLLBACK\0") else { panic!() };
-/// assert_eq!(failure.status.verdict().effect(), Effect::NotApplied);
+/// assert_eq!(failure.status.verdict().effect(), Effect::NOT_APPLIED);
 /// assert_eq!(commit(b"C\0\0\0\x0bCOMMIT\0"), Decoded::NotAnError(12));
 /// ```
 #[must_use]
 pub fn commit(bytes: &[u8]) -> Decoded<'_> {
     match whole(bytes) {
         Ok((b'C', body @ b"ROLLBACK\0")) => {
-            let code = Status::from(IN_FAILED_SQL_TRANSACTION).in_context(AT_COMMIT);
+            let code = Status::from_code(IN_FAILED_SQL_TRANSACTION).with_context(AT_COMMIT);
             Decoded::Failed(PeerError::new(
                 code,
                 body.strip_suffix(b"\0").unwrap_or(body),

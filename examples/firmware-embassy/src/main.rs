@@ -20,8 +20,8 @@ const SPEED_BY_LEVEL: [u8; 4] = [0, 40, 80, 100];
 derrno::journal! { JOURNAL, slots = 16, clock = || Instant::now().as_millis() as u32 }
 derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 
-#[derive(derrno::ToCode)]
-#[derrno(domain = 0x8001, name = "pump")]
+#[derive(derrno::ToStatus)]
+#[derrno(domain = 0x81, name = "pump")]
 #[repr(u8)]
 enum PumpError {
     /// The tank is empty; open the inlet.

@@ -5,16 +5,16 @@ use core::ffi::{c_char, c_int};
 use derrno::codes::dqlite;
 use derrno::wire;
 
-use crate::code::derrno_code;
+use crate::code::derrno_status;
 use crate::pointer::LazyString;
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for the result of dqlite's C client (src/client/protocol.h):
+/// Returns the status for the result of dqlite's C client (src/client/protocol.h):
 ///
 ///   client.errcode = 0;
 ///   int rv = clientSendExecSQL(&client, sql, NULL, 0, &context);
 ///   if (rv == 0) rv = clientRecvResult(&client, &id, &changes, &context);
-///   struct derrno_code code = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
+///   struct derrno_status status = derrno_from_dqlite_client(rv, client.errcode, client.errmsg);
 ///
 /// `rv` is 0 on success, and 1 if the server sent a FAILURE response with `failure_code` and
 /// `message`. For any other `rv`, those two arguments are ignored and the result is
@@ -31,18 +31,18 @@ pub unsafe extern "C" fn derrno_from_dqlite_client(
     rv: c_int,
     failure_code: u64,
     message: *const c_char,
-) -> derrno_code {
+) -> derrno_status {
     // SAFETY: the caller upholds the safety contract of `new` if `rv` is 1. After any other result
     // the message may be uninitialized or freed, but `from_client` then does not read it.
     let message = (!message.is_null()).then(|| unsafe { LazyString::new(message) });
     dqlite::from_client(rv, failure_code, message).into()
 }
 
-/// Returns the code for the result of a dqlite_node_*() function. In old dqlite releases, these
+/// Returns the status for the result of a dqlite_node_*() function. In old dqlite releases, these
 /// functions can also return raft error codes. Do not pass a return value from the C client,
 /// because its numbers have different meanings.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_code {
+pub extern "C" fn derrno_from_dqlite_node(rc: c_int) -> derrno_status {
     dqlite::from_node(rc).into()
 }
 

@@ -6,11 +6,11 @@ use core::ffi::c_int;
 use derrno::codes::errno::Platform;
 use derrno::codes::gai;
 
-use crate::code::derrno_code;
+use crate::code::derrno_status;
 
 /// Returns the code for the result of getaddrinfo() or getnameinfo(). An unknown number is returned
 /// unchanged, in domain 0.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_code {
+pub extern "C" fn derrno_from_gai(rc: c_int) -> derrno_status {
     gai::from_gai(Platform::CURRENT, rc).into()
 }

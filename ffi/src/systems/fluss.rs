@@ -5,11 +5,11 @@ use core::ffi::{c_char, c_int};
 use derrno::wire::Decoded;
 use derrno::wire::fluss::{CodeField, frame, item};
 
-use crate::code::derrno_code;
+use crate::code::derrno_status;
 use crate::pointer::bytes;
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a libfluss `Result`. All client-side errors have the number -2, so the
+/// Returns the status for a libfluss `Result`. All client-side errors have the number -2, so the
 /// error message in `text` is used to distinguish them. `text` may be NULL.
 ///
 /// `text` is NULL or points to `len` bytes.
@@ -18,7 +18,7 @@ pub unsafe extern "C" fn derrno_from_fluss(
     error_code: i32,
     text: *const c_char,
     len: usize,
-) -> derrno_code {
+) -> derrno_status {
     // SAFETY: the caller upholds the safety contract of `bytes`.
     derrno::codes::fluss::from_client(error_code, unsafe { bytes(text.cast(), len) }).into()
 }

@@ -5,7 +5,7 @@ use core::ffi::{c_char, c_int};
 use derrno::wire::Decoded;
 use derrno::wire::sqlstate::{commit, message};
 
-use crate::code::derrno_code;
+use crate::code::derrno_status;
 use crate::pointer::{LazyString, exact_string};
 use crate::wire::{decode, derrno_decoded};
 
@@ -19,7 +19,7 @@ pub unsafe extern "C" fn derrno_from_sqlstate(
     state: *const c_char,
     severity: *const c_char,
     text: *const c_char,
-) -> derrno_code {
+) -> derrno_status {
     // SAFETY: the caller upholds the safety contracts of `exact_string` and `new`.
     let (state, severity, text) = unsafe {
         (

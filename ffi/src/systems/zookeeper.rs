@@ -5,20 +5,21 @@ use core::ffi::c_int;
 use derrno::wire::Decoded;
 use derrno::wire::zookeeper::{connect, multi, multi_read, reply, results};
 
-use crate::code::derrno_code;
+use crate::code::derrno_status;
 use crate::pointer::{bytes, write};
 use crate::wire::{decode, derrno_decoded};
 
-/// Returns the code for a libzookeeper connection state, from zoo_state() or a session event.
+/// Returns the status for a libzookeeper connection state, from zoo_state() or a session event.
 /// Returns an unlisted code for an unknown state.
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_from_zookeeper_state(state: i32) -> derrno_code {
+pub extern "C" fn derrno_from_zookeeper_state(state: i32) -> derrno_status {
     derrno::codes::zookeeper::from_state(state).into()
 }
 
-/// Internal: use derrno_from_zookeeper().
+/// Returns the status for a libzookeeper result and the handle's zoo_state(), or 0 if that is
+/// unknown. With libzookeeper's header at hand, use derrno_from_zookeeper().
 #[unsafe(no_mangle)]
-pub extern "C" fn derrno_zookeeper_code_(rc: i32, state: i32) -> derrno_code {
+pub extern "C" fn derrno_from_zookeeper_client(rc: i32, state: i32) -> derrno_status {
     derrno::codes::zookeeper::from_client(rc, state).into()
 }
 
@@ -68,7 +69,7 @@ pub unsafe extern "C" fn derrno_zookeeper_result(
     detail: *const u8,
     len: usize,
     at: *mut usize,
-    out: *mut derrno_code,
+    out: *mut derrno_status,
 ) -> bool {
     if at.is_null()
         || out.is_null()

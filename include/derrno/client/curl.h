@@ -2,7 +2,7 @@
 //
 // The adapter for libcurl.
 //
-//     struct derrno_code code = derrno_from_curl(curl, curl_easy_perform(curl));
+//     struct derrno_status code = derrno_from_curl(curl, curl_easy_perform(curl));
 #ifndef DERRNO_CLIENT_CURL_H
 #define DERRNO_CLIENT_CURL_H
 
@@ -13,12 +13,12 @@
 #endif
 
 // Returns true if the code proves that the last connection of a transfer applied nothing.
-static inline bool derrno_curl_is_rejection_(struct derrno_code code) {
+static inline bool derrno_curl_is_rejection_(struct derrno_status code) {
     return derrno_doubt(derrno_classify(code)) != DERRNO_DOUBT_UNKNOWN;
 }
 
 // Returns true if a transfer that failed with `code` did not send its request.
-static inline bool derrno_curl_not_sent_(struct derrno_code code, long request_bytes,
+static inline bool derrno_curl_not_sent_(struct derrno_status code, long request_bytes,
                                          bool started) {
     switch (code.native) {
     case CURLE_COULDNT_CONNECT:
@@ -34,7 +34,7 @@ static inline bool derrno_curl_not_sent_(struct derrno_code code, long request_b
     }
 }
 
-// Returns the code for a transfer: the HTTP status if a complete response arrived, and otherwise
+// Returns the status for a transfer: the HTTP status if a complete response arrived, and otherwise
 // libcurl's code. Call this function before you reset or reuse the handle.
 //
 // The code has the fact `not_sent` if the first connection could not be established, and `resent`
@@ -42,8 +42,8 @@ static inline bool derrno_curl_not_sent_(struct derrno_code code, long request_b
 // neither. libcurl also resends a request if a reused connection closes without a response. An HTTP
 // status does not reveal such a resend; set CURLOPT_FRESH_CONNECT to prevent it, or add
 // DERRNO_FACT_RESENT.
-static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
-    const struct derrno_code code =
+static inline struct derrno_status derrno_from_curl(CURL *curl, CURLcode rc) {
+    const struct derrno_status code =
         derrno_from_native(DERRNO_DOMAIN_CURL, DERRNO_CAST(int32_t, rc));
     long status = 0, request_bytes = 0, redirects = 0;
     double started = 0; // the time at which libcurl started sending, or 0
@@ -56,7 +56,7 @@ static inline struct derrno_code derrno_from_curl(CURL *curl, CURLcode rc) {
     if (rc == CURLE_OK && !known) return derrno_failure_(code);
     const bool responded =
         rc == CURLE_OK ? status >= 100 : rc == CURLE_HTTP_RETURNED_ERROR && status >= 400;
-    const struct derrno_code last =
+    const struct derrno_status last =
         responded ? derrno_from_native(DERRNO_DOMAIN_HTTP, DERRNO_CAST(int32_t, status)) : code;
     if (redirects > 0) return derrno_with_facts(last, DERRNO_FACT_RESENT);
     if (!known || responded || rc == CURLE_OK) return last;

@@ -3,14 +3,14 @@
 // The adapter for libpq.
 //
 //     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, "UPDATE ...") : NULL;
-//     struct derrno_code code = derrno_from_libpq(conn, result);
+//     struct derrno_status code = derrno_from_libpq(conn, result);
 //     PQclear(result);
 //
 // A whole transaction can be treated as one request, with the option DERRNO_OP_TRANSACTION:
 //
 //     const char *sql = "BEGIN; UPDATE ...; UPDATE ...";
 //     PGresult *result = derrno_libpq_ready(conn, &retry) ? PQexec(conn, sql) : NULL;
-//     struct derrno_code code = derrno_libpq_end(conn, result);
+//     struct derrno_status code = derrno_libpq_end(conn, result);
 //     PQclear(result);
 //
 // If you send COMMIT yourself, use derrno_from_libpq_commit() for the COMMIT and
@@ -28,15 +28,15 @@
 #include <libpq-fe.h>
 #endif
 
-static inline struct derrno_code derrno_libpq_code_(int32_t native) {
+static inline struct derrno_status derrno_libpq_code_(int32_t native) {
     return derrno_from_native(DERRNO_DOMAIN_SQLSTATE, native);
 }
 
-// Returns the code for a failed connection attempt. libpq provides no SQLSTATE in this case, so
+// Returns the status for a failed connection attempt. libpq provides no SQLSTATE in this case, so
 // this function matches the server's English error message. An unrecognized message maps to 08001.
 // The message quotes the user and database names, so it must only choose among codes that have the
 // same effect.
-static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
+static inline struct derrno_status derrno_libpq_refused_(const PGconn *conn) {
     const char *text = PQerrorMessage(conn);
     if (strstr(text, "authentication failed") || PQconnectionNeedsPassword(conn)) {
         return derrno_libpq_code_(DERRNO_SQLSTATE_INVALID_PASSWORD);
@@ -51,7 +51,7 @@ static inline struct derrno_code derrno_libpq_refused_(const PGconn *conn) {
 }
 
 // Returns a code that describes the connection's state after a call that returned no PGresult.
-static inline struct derrno_code derrno_libpq_connection_(const PGconn *conn) {
+static inline struct derrno_status derrno_libpq_connection_(const PGconn *conn) {
     if (conn == DERRNO_NULL_) return derrno_libpq_code_(-1);
     if (PQstatus(conn) == CONNECTION_OK) {
         const bool idle =
@@ -74,12 +74,12 @@ static inline bool derrno_libpq_rolled_back_(PGresult *result) {
            strcmp(PQcmdStatus(result), "ROLLBACK") == 0;
 }
 
-static inline struct derrno_code derrno_libpq_not_committed_(void) {
+static inline struct derrno_status derrno_libpq_not_committed_(void) {
     return derrno_with_context(derrno_libpq_code_(DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION),
                                DERRNO_SQLSTATE_CONTEXT_AT_COMMIT);
 }
 
-// Returns the code for a result. If the connection broke during the statement, the code is 08006,
+// Returns the status for a result. If the connection broke during the statement, the code is 08006,
 // which is in doubt.
 //
 // A transaction that ended with the command tag ROLLBACK maps to 25P02, because the server also
@@ -91,12 +91,12 @@ static inline struct derrno_code derrno_libpq_not_committed_(void) {
 // If `result` is NULL, the code describes the state of the connection, so call this function before
 // using `conn` again. The code is then a success only if the connection is open, has no error and
 // has no query in progress.
-static inline struct derrno_code derrno_from_libpq(const PGconn *conn, PGresult *result) {
+static inline struct derrno_status derrno_from_libpq(const PGconn *conn, PGresult *result) {
     const char *state = PQresultErrorField(result, PG_DIAG_SQLSTATE);
     const ExecStatusType status = PQresultStatus(result);
     if (result == DERRNO_NULL_) return derrno_libpq_connection_(conn);
     if (state != DERRNO_NULL_) {
-        const struct derrno_code code =
+        const struct derrno_status code =
             derrno_from_sqlstate(state, PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED),
                                  PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY));
         return status == PGRES_FATAL_ERROR ? derrno_failure_(code) : code;
@@ -117,20 +117,20 @@ static inline struct derrno_code derrno_from_libpq(const PGconn *conn, PGresult 
     return derrno_libpq_code_(finished ? DERRNO_SQLSTATE_SUCCESSFUL_COMPLETION : -1);
 }
 
-// Returns the code for the result of COMMIT or COMMIT AND CHAIN. The command tag ROLLBACK always
+// Returns the status for the result of COMMIT or COMMIT AND CHAIN. The command tag ROLLBACK always
 // maps to 25P02, and a NULL result is never a success.
-static inline struct derrno_code derrno_from_libpq_commit(const PGconn *conn, PGresult *result) {
-    const struct derrno_code code = derrno_from_libpq(conn, result);
+static inline struct derrno_status derrno_from_libpq_commit(const PGconn *conn, PGresult *result) {
+    const struct derrno_status code = derrno_from_libpq(conn, result);
     if (derrno_libpq_rolled_back_(result)) return derrno_libpq_not_committed_();
     return result == DERRNO_NULL_ ? derrno_failure_(code) : code;
 }
 
-// Returns the code for a statement that was sent after BEGIN but before any COMMIT or PREPARE
+// Returns the status for a statement that was sent after BEGIN but before any COMMIT or PREPARE
 // TRANSACTION. If the connection broke or the statement was cancelled or timed out, the code
 // reports that the transaction was not applied.
-static inline struct derrno_code derrno_from_libpq_before_commit(const PGconn *conn,
+static inline struct derrno_status derrno_from_libpq_before_commit(const PGconn *conn,
                                                                  PGresult *result) {
-    const struct derrno_code code = derrno_from_libpq(conn, result);
+    const struct derrno_status code = derrno_from_libpq(conn, result);
     const bool is_open = PQstatus(conn) == CONNECTION_OK;
     if (result == DERRNO_NULL_ && is_open) return derrno_failure_(code);
     // An error leaves a transaction block aborted. If the session is idle instead, the statement
@@ -158,8 +158,8 @@ static inline bool derrno_libpq_ready_(PGconn *conn, int operation) {
 // succeeded, and ROLLBACK otherwise. Returns the code of the failed statement or of the COMMIT. Do
 // not send COMMIT yourself: if its response were lost, this function would wrongly report that the
 // transaction was not applied.
-static inline struct derrno_code derrno_libpq_end(PGconn *conn, PGresult *result) {
-    struct derrno_code code = derrno_from_libpq_before_commit(conn, result);
+static inline struct derrno_status derrno_libpq_end(PGconn *conn, PGresult *result) {
+    struct derrno_status code = derrno_from_libpq_before_commit(conn, result);
     const bool commits = derrno_succeeded(code);
     PGresult *end = PQstatus(conn) == CONNECTION_OK ? PQexec(conn, commits ? "COMMIT" : "ROLLBACK")
                                                     : DERRNO_NULL_;

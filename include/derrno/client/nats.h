@@ -5,7 +5,7 @@
 //
 //     jsErrCode js_err = 0;
 //     natsStatus status = js_Publish(&ack, js, subject, data, length, NULL, &js_err);
-//     struct derrno_code code = derrno_from_nats(status, &js_err);
+//     struct derrno_status code = derrno_from_nats(status, &js_err);
 #ifndef DERRNO_CLIENT_NATS_H
 #define DERRNO_CLIENT_NATS_H
 
@@ -27,26 +27,26 @@
 // can reject a request that another one applies. If there is a single server, add
 // DERRNO_FACT_UNREPLICATED with derrno_with_facts(). kvStore_Create() and the object store send
 // several requests and return the status of the last one, so they need DERRNO_FACT_SEVERAL_STEPS.
-static inline struct derrno_code derrno_from_nats(natsStatus status, const jsErrCode *js_err) {
+static inline struct derrno_status derrno_from_nats(natsStatus status, const jsErrCode *js_err) {
     natsStatus last = NATS_OK;
     const char *text = nats_GetLastError(&last);
-    return derrno_nats_code_(DERRNO_CAST(int32_t, status),
+    return derrno_from_nats_client(DERRNO_CAST(int32_t, status),
                              js_err ? DERRNO_CAST(int32_t, *js_err) : 0,
                              last == status ? text : DERRNO_NULL_);
 }
 
-// Returns the code for the result of natsConnection_Connect() or natsConnection_ConnectTo(). No
+// Returns the status for the result of natsConnection_Connect() or natsConnection_ConnectTo(). No
 // request was sent, so even a timeout or a broken socket leaves nothing in doubt.
-static inline struct derrno_code derrno_from_nats_connect(natsStatus status) {
-    const struct derrno_code code = derrno_from_nats(status, DERRNO_NULL_);
+static inline struct derrno_status derrno_from_nats_connect(natsStatus status) {
+    const struct derrno_status code = derrno_from_nats(status, DERRNO_NULL_);
     return status == NATS_OK ? code : derrno_with_facts(code, DERRNO_FACT_NOT_SENT);
 }
 
-// Returns the code for a failed js_PublishAsync() call. Call this function from the publish error
+// Returns the status for a failed js_PublishAsync() call. Call this function from the publish error
 // handler. The code is never a success, and is unknown if `error` is NULL.
-static inline struct derrno_code derrno_from_nats_async(const jsPubAckErr *error) {
+static inline struct derrno_status derrno_from_nats_async(const jsPubAckErr *error) {
     if (error == DERRNO_NULL_) return derrno_from_native(0, 0);
-    return derrno_failure_(derrno_nats_code_(DERRNO_CAST(int32_t, error->Err),
+    return derrno_failure_(derrno_from_nats_client(DERRNO_CAST(int32_t, error->Err),
                                              DERRNO_CAST(int32_t, error->ErrCode), error->ErrText));
 }
 

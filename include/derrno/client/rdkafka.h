@@ -3,7 +3,7 @@
 // The adapter for librdkafka. If rdkafka.h is not installed as <librdkafka/rdkafka.h>, include it
 // before this header.
 //
-//     struct derrno_code code = derrno_from_rdkafka(message); // in the delivery report callback
+//     struct derrno_status code = derrno_from_rdkafka(message); // in the delivery report callback
 //
 // For an rd_kafka_resp_err_t returned by a call, use derrno_from_native(DERRNO_DOMAIN_KAFKA, err).
 // If rd_kafka_produce() itself fails, the message was never queued, so add DERRNO_FACT_NOT_SENT.
@@ -22,9 +22,9 @@
 // `err` field, because the broker may have stored the message during one of librdkafka's earlier
 // attempts. An error with the status "possibly persisted" gets DERRNO_FACT_RESENT. The code is
 // unknown if `message` is NULL.
-static inline struct derrno_code derrno_from_rdkafka(const rd_kafka_message_t *message) {
+static inline struct derrno_status derrno_from_rdkafka(const rd_kafka_message_t *message) {
     if (message == DERRNO_NULL_) return derrno_from_native(0, 0);
-    return derrno_kafka_code_(DERRNO_CAST(int32_t, message->err),
+    return derrno_from_kafka_delivery(DERRNO_CAST(int32_t, message->err),
                               DERRNO_CAST(int32_t, rd_kafka_message_status(message)));
 }
 

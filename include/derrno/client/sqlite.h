@@ -2,7 +2,7 @@
 //
 // The adapter for SQLite. Its codes belong to the dqlite system.
 //
-//     struct derrno_code code = derrno_from_sqlite(db, sqlite3_step(statement));
+//     struct derrno_status code = derrno_from_sqlite(db, sqlite3_step(statement));
 #ifndef DERRNO_CLIENT_SQLITE_H
 #define DERRNO_CLIENT_SQLITE_H
 
@@ -43,9 +43,9 @@ static inline bool derrno_sqlite_can_keep_rows_(int32_t native) {
 // With SQLite 3.39 or later and no attached database, SQLITE_BUSY from COMMIT gets the context
 // DERRNO_SQLITE_CONTEXT_AT_COMMIT: the transaction is still open, and only the COMMIT needs to be
 // retried.
-static inline struct derrno_code derrno_from_sqlite(sqlite3 *db, int rc) {
+static inline struct derrno_status derrno_from_sqlite(sqlite3 *db, int rc) {
     const int last = db == DERRNO_NULL_ ? rc : sqlite3_extended_errcode(db);
-    const struct derrno_code code =
+    const struct derrno_status code =
         derrno_from_native(DERRNO_DOMAIN_SQLITE, rc == (last & 0xff) ? last : rc);
     // Foreign key and commit hook errors never leave rows behind. They can also occur at COMMIT,
     // when sqlite3_changes() still refers to an earlier statement.

@@ -3,7 +3,7 @@
 // The adapter for libzookeeper. If zookeeper.h is not installed as <zookeeper/zookeeper.h>, include
 // it before this header.
 //
-//     struct derrno_code code = DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, path, -1));
+//     struct derrno_status code = DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, path, -1));
 #ifndef DERRNO_CLIENT_ZOOKEEPER_H
 #define DERRNO_CLIENT_ZOOKEEPER_H
 
@@ -27,11 +27,11 @@ static inline int derrno_zookeeper_ready(zhandle_t *zh) {
 // positive errno value. If the session has expired in the meantime, the code reports the expiry.
 // `zh` may be NULL. An errno value without a handle means that zookeeper_init() failed, so nothing
 // was sent.
-static inline struct derrno_code derrno_from_zookeeper(zhandle_t *zh, int rc) {
+static inline struct derrno_status derrno_from_zookeeper(zhandle_t *zh, int rc) {
     if (rc == ENOTCONN && derrno_zookeeper_ready(zh) == ZINVALIDSTATE) rc = ZINVALIDSTATE;
     if (rc == ENOTCONN || (rc > 0 && zh == DERRNO_NULL_)) return derrno_from_connect(rc);
     return rc > 0 ? derrno_from_errno(rc)
-                  : derrno_zookeeper_code_(rc, zh == DERRNO_NULL_ ? 0 : zoo_state(zh));
+                  : derrno_from_zookeeper_client(rc, zh == DERRNO_NULL_ ? 0 : zoo_state(zh));
 }
 
 // Makes the call only if the handle is connected, and returns the resulting code. A request on a

@@ -13,7 +13,7 @@ static amqp_bytes_t text(const char *string) { return amqp_cstring_bytes(string)
 
 // Connects and stores the login result in `code`.
 static amqp_connection_state_t login(const char *host, const char *password,
-                                     struct derrno_code *code) {
+                                     struct derrno_status *code) {
     amqp_connection_state_t rabbit = amqp_new_connection();
     amqp_socket_t *tcp = amqp_tcp_socket_new(rabbit);
     int status = amqp_socket_open(tcp, "127.0.0.1", port);
@@ -28,14 +28,14 @@ static amqp_connection_state_t login(const char *host, const char *password,
 // Returns whether the server accepts logins. There is a short delay between when it starts
 // listening and when it accepts them.
 static int answers(void) {
-    struct derrno_code code;
+    struct derrno_status code;
     amqp_destroy_connection(login("/", "guest", &code));
     return code.native == AMQP_STATUS_OK;
 }
 
 // Returns a connection with channel 1 open.
 static amqp_connection_state_t connected(void) {
-    struct derrno_code code;
+    struct derrno_status code;
     amqp_connection_state_t rabbit = login("/", "guest", &code);
     amqp_channel_open(rabbit, 1);
     if (code.native != AMQP_STATUS_OK ||
@@ -46,7 +46,7 @@ static amqp_connection_state_t connected(void) {
     return rabbit;
 }
 
-static struct derrno_code reply(amqp_connection_state_t rabbit) {
+static struct derrno_status reply(amqp_connection_state_t rabbit) {
     return derrno_from_rabbitmq(amqp_get_rpc_reply(rabbit));
 }
 
@@ -71,7 +71,7 @@ static int messages(const char *queue) {
 }
 
 static void connections(void) {
-    struct derrno_code code;
+    struct derrno_status code;
     int open = port;
     port = 1;
     amqp_destroy_connection(login("/", "guest", &code));
@@ -87,7 +87,7 @@ static void connections(void) {
 static void commands(void) {
     amqp_connection_state_t rabbit = connected(), other = connected();
     declare(rabbit, "none", 1, 0);
-    struct derrno_code code = reply(rabbit);
+    struct derrno_status code = reply(rabbit);
     show("a missing queue", code);
     effect_seen(code, messages("none") >= 0);
     amqp_destroy_connection(rabbit);
@@ -127,7 +127,7 @@ static void publishes(void) {
     publish(rabbit, "none", "x", "2");
     publish(rabbit, "", "after", "3");
     declare(rabbit, "before", 1, 0);
-    struct derrno_code code = reply(rabbit);
+    struct derrno_status code = reply(rabbit);
     show("a missing exchange", code);
     UNTIL("the earlier message is stored", messages("before") == 1);
     effect_seen(code, 1);
@@ -188,7 +188,7 @@ static void a_partial_commit(void) {
     publish(rabbit, "", "roomy", "1");
     publish(rabbit, "", "full", "2");
     amqp_tx_commit(rabbit, 1);
-    struct derrno_code code = reply(rabbit);
+    struct derrno_status code = reply(rabbit);
     show("a commit that one queue rejects", code);
     UNTIL("the other message is stored", messages("roomy") == 1);
     // Neither the adapter's facts nor the text are needed to keep the commit in doubt.
@@ -217,7 +217,7 @@ static void mistakes(void) {
     rabbit = connected();
     amqp_basic_publish(rabbit, 1, text(""), text("after"), 0, 1, NULL, text("6"));
     declare(rabbit, "after", 1, 0);
-    struct derrno_code code = reply(rabbit);
+    struct derrno_status code = reply(rabbit);
     show("the immediate flag", code);
     effect_seen(code, messages("after") == 1);
     amqp_destroy_connection(rabbit);
@@ -251,7 +251,7 @@ static void a_frozen_server(void) {
     const int held = dup(amqp_get_sockfd(rabbit));
     freeze(server);
     declare(rabbit, "slow", 0, 0);
-    struct derrno_code code = reply(rabbit);
+    struct derrno_status code = reply(rabbit);
     thaw(server);
     show("response timeout", code);
     UNTIL("the queue exists", messages("slow") == 0);

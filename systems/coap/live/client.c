@@ -46,9 +46,9 @@ static void body(const char *text) {
 }
 
 // Sends the message and returns the response code. derrno represents 4.04 as 404.
-static struct derrno_code answer(void) {
+static struct derrno_status answer(void) {
     unsigned char response[1500] = {0};
-    struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_COAP, 0);
+    struct derrno_status code = derrno_from_native(DERRNO_DOMAIN_COAP, 0);
     if (send(link_to_server, message, length, 0) != (ssize_t)length ||
         recv(link_to_server, response, sizeof response, 0) < 4) {
         fprintf(stderr, "no response from coap-server\n");
@@ -58,7 +58,7 @@ static struct derrno_code answer(void) {
     return code;
 }
 
-static struct derrno_code put(const char *path) {
+static struct derrno_status put(const char *path) {
     begin(PUT);
     option(URI_PATH, path);
     body("on");
@@ -90,7 +90,7 @@ int main(int count, char **arguments) {
     show("an option that the server does not know", answer());
     // The server allows only one dynamic resource.
     show("a new resource", put("lamp"));
-    struct derrno_code code = put("fan");
+    struct derrno_status code = put("fan");
     show("one resource too many", code);
     effect_seen(code, exists("fan"));
     return 0;

@@ -28,7 +28,7 @@ static void crash_after_a_write(const char *url) {
     curl_easy_setopt(curl, CURLOPT_URL, url);
     advise("a first request", derrno_from_curl(curl, curl_easy_perform(curl)));
     curl_easy_setopt(curl, CURLOPT_POSTFIELDS, "debit");
-    const struct derrno_code code = derrno_from_curl(curl, curl_easy_perform(curl));
+    const struct derrno_status code = derrno_from_curl(curl, curl_easy_perform(curl));
     advise("the server reads the next request and crashes", code);
     advise("the same if the caller is wrong", derrno_with_facts(code, DERRNO_FACT_SENT_ONCE));
     curl_easy_cleanup(curl);

@@ -182,4 +182,4 @@ until("leadership is lost under ADD", add)
 if not OLD:  # 1.18.3 and later interrupt the statement
     until("a statement is interrupted", interrupted)
 for _, code, applied in sorted(effects):
-    scenario.effect_seen(derrno.Code.parse(code.split()[0]), applied)
+    scenario.effect_seen(derrno.Status.parse(code.split()[0]), applied)

@@ -15,7 +15,7 @@ _THREAD = threading.local()
 
 @ctypes.CFUNCTYPE(None, ctypes.c_char_p)
 def _observe(code):
-    _THREAD.on_error(derrno.Code.parse(code.decode()))
+    _THREAD.on_error(derrno.Status.parse(code.decode()))
 
 
 def build(directory):

@@ -3,7 +3,7 @@
 
 static void (*observe)(const char *code);
 
-static struct derrno_code observed(struct derrno_code code) {
+static struct derrno_status observed(struct derrno_status code) {
     char text[128];
     if (!derrno_succeeded(code)) {
         derrno_format(text, sizeof text, code);

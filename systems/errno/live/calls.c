@@ -46,9 +46,9 @@ static void must(const char *what, bool good) {
 // What the caller knows about the call that failed.
 enum call { ANY_CALL, LOCAL_FILE, CONNECT };
 
-static struct derrno_code code_for(enum call call, int number) {
+static struct derrno_status code_for(enum call call, int number) {
     if (call == CONNECT) return derrno_from_connect(number);
-    const struct derrno_code code = derrno_from_errno(number);
+    const struct derrno_status code = derrno_from_errno(number);
     return call == LOCAL_FILE ? derrno_with_facts(code, DERRNO_FACT_NOT_SENT) : code;
 }
 
@@ -384,7 +384,7 @@ static void sockets(void) {
 }
 
 static void lookup(const char *what, int number, int expected) {
-    const struct derrno_code code = derrno_from_gai(number);
+    const struct derrno_status code = derrno_from_gai(number);
     if (number != expected) {
         fprintf(stderr, "%s: got %d (%s), expected %d\n", what, number, gai_strerror(number),
                 expected);

@@ -244,7 +244,7 @@ fn compare() -> Vec<Compared> {
             upstream,
             &version,
             &theirs,
-            |number| platform.code(number).map(Status::from),
+            |number| platform.code(number).map(Status::from_code),
             ours,
         ));
     }
@@ -284,7 +284,7 @@ fn compare() -> Vec<Compared> {
         theirs.retain(|_, number| *number != 0);
         let code = |number| {
             Some(derrno::codes::gai::from_gai(platform, number))
-                .filter(|status| status.domain() == Domain::GAI)
+                .filter(|status| status.table_domain() == Domain::GAI)
         };
         // The rows are based on glibc. Other platforms define only some of these codes.
         let rows = table(Domain::GAI).rows().map(|row| row.native());

@@ -12,7 +12,7 @@ import sys
 
 import process
 import scenario
-from derrno import Fact
+from derrno import Facts
 from members import code_of, leads, metric, post, start
 
 SETTINGS = {"unsafe-no-fsync": "true"}  # a slow disk would cause elections
@@ -135,7 +135,7 @@ def with_authentication():
     narrow = log_in("narrow")
     what = "a campaign by a user who may access only its own key"
     check_stored(what, "denied", campaign("denied", token=narrow), root)
-    code = code_of(post(PORT, "kv/put", key="other", token=narrow)[1]).with_facts(Fact.SINGLE_STEP)
+    code = code_of(post(PORT, "kv/put", key="other", token=narrow)[1]).with_facts(Facts.SINGLE_STEP)
     scenario.show("a put by that user", code)
     scenario.effect_seen(code, key_exists("other", root))
 

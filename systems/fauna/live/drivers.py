@@ -102,7 +102,7 @@ def show(before, js, py, code):
     is also classified that way.
     """
     for name in (js, py):
-        seen = derrno.Code("fauna_driver", name).effect
+        seen = derrno.Status("fauna_driver", name).effect
         assert seen != "not_applied" or code.effect == seen, (name, str(code))
     scenario.show(before + (js if js == py else f"{js}, {py} in Python"), code)
 
@@ -139,7 +139,7 @@ def shape(status, body):
 def link(name, *arguments):
     js, error = provoke(*arguments)
     assert js == type(error).__name__, (name, js, error)
-    scenario.show(name, derrno.Code("fauna_driver", js))
+    scenario.show(name, derrno.Status("fauna_driver", js))
 
 
 ALLOWED = {
@@ -159,7 +159,7 @@ in_context = {row["name"] for row in rows if row["context"]}
 for row in rows:
     if " " in row["name"]:
         continue  # an FQL v4 code, which these drivers do not support
-    if row["context"] or row["name"] not in in_context:
+    if row["context"] or row["name"] not in with_context:
         code(row["name"], int(row["status"] or 400))
 shape(400, '{"error":{"code":"never_heard_of","message":"m"}}')
 shape(503, '{"error":{"code":"never_heard_of","message":"m"}}')

@@ -31,13 +31,13 @@ UNLIMITED = 2**31 - 1  # the default number of retries
 
 def sent_once(code):
     """States that the request was sent once, if that changes the code's effect."""
-    return if_effective(code, code.with_facts(derrno.Fact.SENT_ONCE))
+    return if_effective(code, code.with_facts(derrno.Facts.SENT_ONCE))
 
 
 def sent_once_to_leader(code):
     """Like `sent_once`, for a write with acks=1."""
     specific = code if code.context or code.domain != "fluss" else code.with_context("ACKS_LEADER")
-    return if_effective(code, specific.with_facts(derrno.Fact.SENT_ONCE))
+    return if_effective(code, specific.with_facts(derrno.Facts.SENT_ONCE))
 
 
 def as_reported(code):
@@ -113,7 +113,7 @@ class Program(Client):
                 Result(
                     scenario.recognize(text)
                     if code == "?"
-                    else derrno.Code.parse(code)
+                    else derrno.Status.parse(code)
                     if code
                     else None,
                     text,

@@ -59,7 +59,7 @@ def error_texts(stage):
         # A log line does not show which call failed, so it has no facts, and a failed connection
         # may belong to a writer's later attempt.
         context = 0 if code.name == "NETWORK_EXCEPTION" else code.context
-        code, found = derrno.Code(code.domain, code.native, context), scenario.recognize(text)
+        code, found = derrno.Status(code.domain, code.native, context), scenario.recognize(text)
         assert found.effect == code.effect and found.kind in (code.kind, "unknown"), (
             f"{what}: {client.name} reports {code}, but its text is {found}:\n{text}"
         )

@@ -4,7 +4,7 @@ import asyncio
 
 import healthy
 from clients import Connection
-from derrno import Fact
+from derrno import Facts
 from process import TIMEOUT, refusing
 
 ONE_ATTEMPT = 0, "false", "all", ""  # no retries, no idempotence, acks from all, no password
@@ -43,4 +43,4 @@ def errors(stage):
                 client.append(REGIONS, 1, "south"), PATIENCE
             ),
         }
-        healthy.provoke("fluss", Fact.SENT_ONCE, state, reads, others, run)
+        healthy.provoke("fluss", Facts.SENT_ONCE, state, reads, others, run)

@@ -18,7 +18,7 @@ from h2.events import DataReceived, StreamEnded, TrailersReceived
 from process import TIMEOUT, until, wait
 from relay import Relay
 
-NOT_SENT, SENT_ONCE = derrno.Fact.NOT_SENT, derrno.Fact.SENT_ONCE
+NOT_SENT, SENT_ONCE = derrno.Facts.NOT_SENT, derrno.Facts.SENT_ONCE
 STATUS = grpc.StatusCode
 # A service config that makes clients retry on UNAVAILABLE.
 RETRY_CONFIG = """{"methodConfig": [{"name": [{}], "retryPolicy": {
@@ -149,7 +149,7 @@ def start(method, key, over=None, timeout=TIMEOUT, size=0, **options):
 def end(what, call, facts=None):
     """Prints and returns the code of a finished call."""
     error = call.exception(TIMEOUT) if not call.cancelled() else None
-    code = derrno.from_error(error) if error else derrno.Code("grpc", call.code().value[0])
+    code = derrno.from_error(error) if error else derrno.Status("grpc", call.code().value[0])
     assert code.domain == "grpc" and code.native == call.code().value[0], f"{what}: {code}"
     if facts:
         code = code.with_facts(facts)

@@ -170,7 +170,7 @@ def expect_status(what, answer, status, facts=None, closes=None):
         f"{what}: {answer.status} {answer.code}"
     )
     assert closes is None or answer.closes == closes, f"{what}: closes {answer.closes}"
-    code = derrno.Code("http", status)
+    code = derrno.Status("http", status)
     if facts:
         code = code.with_facts(facts)
     scenario.show(what, code)
@@ -269,7 +269,7 @@ def retried():
 
 def direct():
     """Provokes the same status codes directly from the origin, without retries."""
-    of = {"port": FIRST, "facts": derrno.Fact.SENT_ONCE}
+    of = {"port": FIRST, "facts": derrno.Facts.SENT_ONCE}
     ask("DELETE of a missing key", 404, "DELETE", "/do/u", "u", **of)
     versions["v"] = 2
     ask("PUT with an old version", 412, "PUT", "/do/v", "v", headers='If-Match: "1"\r\n', **of)
@@ -292,14 +292,14 @@ def logged():
     wait("the server has the request", holds["left"][0])
     link.close()
     until("nginx logs the client that left", lambda: "499 /once/hold/left" in log.read_text())
-    code = derrno.Code("http", 499)
+    code = derrno.Status("http", 499)
     scenario.show("client that left, in the log", code)
     holds["left"][1].set()
     wait("the handler finishes", holds["left"][1].done)
     scenario.effect_seen(code, "left" in versions)
     assert receive(send("POST", "/silent/do/silent")) is None
     until("nginx logs that it closed", lambda: "444 /silent/do/silent" in log.read_text())
-    code = derrno.Code("http", 444)
+    code = derrno.Status("http", 444)
     scenario.show("connection closed without a response, in the log", code)
     scenario.effect_seen(code, "silent" in versions)
 

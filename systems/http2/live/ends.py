@@ -243,7 +243,7 @@ def resets():
         link.send(RstStreamFrame(stream, 8))
         link.pong()
         resume(hold)
-        code = derrno.Code("http2", 8, RESET)
+        code = derrno.Status("http2", 8, RESET)
         scenario.show(f"client that cancels, {how}", code)
         scenario.effect_seen(code, f"{how}-cancel" in keys)
         # The response arrives before the request body is complete.

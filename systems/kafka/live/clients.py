@@ -26,7 +26,7 @@ _load, _loading = functools.cache(lambda: jvm.load("kafka", LOGGING)), threading
 
 
 def sent_once(code):
-    return code.with_facts(derrno.Fact.SENT_ONCE)
+    return code.with_facts(derrno.Facts.SENT_ONCE)
 
 
 def as_texts(settings):
@@ -208,7 +208,7 @@ class Confluent:
             return error and Failure(derrno.from_error(error), str(error))
 
         return (
-            (lambda: failure._replace(code=failure.code.with_facts(derrno.Fact.NOT_SENT)))
+            (lambda: failure._replace(code=failure.code.with_facts(derrno.Facts.NOT_SENT)))
             if failure
             else wait
         )
@@ -236,7 +236,7 @@ class C:
 
         def wait():
             line = self.process.stdout.readline()
-            code = derrno.Code.parse(line.split()[0])
+            code = derrno.Status.parse(line.split()[0])
             return Failure(code, line) if code.native else None
 
         return wait

@@ -42,16 +42,16 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     report->status = rd_kafka_message_status(message);
     report->done = true;
     // The adapter must derive the same code from the message.
-    struct derrno_code read = derrno_from_rdkafka(message),
-                       reported = derrno_kafka_code_(report->err, report->status);
-    must("the header", read.domain == reported.domain && read.native == reported.native &&
-                           read.context.number == reported.context.number &&
+    struct derrno_status read = derrno_from_rdkafka(message),
+                       reported = derrno_from_kafka_delivery(report->err, report->status);
+    must("the header", read.table_domain == reported.table_domain && read.native == reported.native &&
+                           read.context == reported.context &&
                            read.facts == reported.facts);
 #ifndef DERRNO_VENDORED // the vendored source does not include derrno_find()
     // If this librdkafka version has a name for the code, derrno must resolve that name to the same
     // code.
     const char *name = rd_kafka_err2name(message->err);
-    struct derrno_code code;
+    struct derrno_status code;
     must(name, strchr(name, '?') || (derrno_find(DERRNO_DOMAIN_KAFKA, name, &code) == 1 &&
                                      code.native == message->err));
 #endif
@@ -133,7 +133,7 @@ static void expect_error(const char *what, int err, int status, int expected, in
                 rd_kafka_err2name(err), status, expected, expected_status);
         exit(1);
     }
-    show(what, derrno_kafka_code_(err, status));
+    show(what, derrno_from_kafka_delivery(err, status));
 }
 
 // Checks and prints an error that has no message status.

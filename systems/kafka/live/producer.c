@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static void print_code(struct derrno_code code) {
+static void print_code(struct derrno_status code) {
     char text[200];
     derrno_format(text, sizeof text, code);
     puts(text);

@@ -74,7 +74,7 @@ def produce_requests(kafka):
         ),
         ("an old producer epoch", "old", produce(batch("old", 1_000_000, 0, 1)), 0),
     ]:
-        failed.append((value, sent_once(derrno.Code("kafka", native, context))))
+        failed.append((value, sent_once(derrno.Status("kafka", native, context))))
         show(what, failed[-1][1])
     read_back(kafka, topic, absent=failed)
 
@@ -96,7 +96,7 @@ def commit_requests(kafka):
             generation_id_or_member_epoch=generation,
             topics=[data],
         )
-        code = sent_once(derrno.Code("kafka", error_of(call(coordinator, 9, data))))
+        code = sent_once(derrno.Status("kafka", error_of(call(coordinator, 9, data))))
         show(what, code)
         effect_seen(code, committed(kafka, group, topic))
 
@@ -131,4 +131,4 @@ def handshake(kafka):
         5,
         message("ApiVersionsRequestData", **client, cluster_id="another", node_id=1),
     )
-    show("a handshake that expects another cluster", derrno.Code("kafka", error_of(response)))
+    show("a handshake that expects another cluster", derrno.Status("kafka", error_of(response)))

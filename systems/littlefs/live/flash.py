@@ -64,7 +64,7 @@ def refused(what, call, *arguments):
     try:
         call(*arguments)
     except LittleFSError as error:
-        code = derrno.Code("littlefs", error.code)
+        code = derrno.Status("littlefs", error.code)
         print(f"{what} | {code} | {code.kind} | {code.effect}")
         return code
     raise SystemExit(f"{what}: no error")

@@ -81,9 +81,9 @@ def failed(what, server, call, number, name="x", ca="ca.pem"):
     server.thread.join()
     at, returned = result.stdout.split()
     assert (at, int(returned)) == (call, number), f"{what}: {result.stdout}"
-    code = derrno.Code("mbedtls", number)
+    code = derrno.Status("mbedtls", number)
     if call == "handshake":
-        code = code.with_context("NOT_SENT").with_facts(derrno.Fact.NOT_SENT)
+        code = code.with_context("NOT_SENT").with_facts(derrno.Facts.NOT_SENT)
     scenario.show(what, code)
     scenario.effect_seen(code, bool(server.applied))
     line = f"mbedtls_ssl_{call} returned -0x{-number:04X}"

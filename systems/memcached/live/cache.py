@@ -60,7 +60,7 @@ class Cache(process.Server):
             link.sendall(
                 struct.pack(">BBHBBHIIQ", 0x80, opcode, *sizes, 0, 0) + extras + key + value
             )
-            return derrno.Code(
+            return derrno.Status(
                 "memcached", struct.unpack(">6xH", link.recv(8, socket.MSG_WAITALL))[0], 1
             )
 
@@ -79,10 +79,10 @@ class Client:
         """Returns the code for a number, and checks that the recognizer finds the same code in the
         error message.
         """
-        code = derrno.Code("memcached", number)
+        code = derrno.Status("memcached", number)
         message = LIB.memcached_last_error_message(self.handle)
         if b"Connection refused" in message:
-            code = code.with_facts(derrno.Fact.NOT_SENT)
+            code = code.with_facts(derrno.Facts.NOT_SENT)
         if number not in (0, 9) and b"SUCCESS" not in message:
             found = scenario.recognize(b"libmemcached: " + message)
             assert (found, found.context) == (code, code.context), f"{code}: {message} {found}"

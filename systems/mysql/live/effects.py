@@ -9,7 +9,7 @@ import struct
 import sys
 
 import scenario
-from derrno import Code, Fact
+from derrno import Status, Facts
 from servers import SLEEPS, Background, Link, MariaDB, failure, insert, numbers
 from process import until
 
@@ -109,7 +109,7 @@ assert server.is_stored(n), "BEGIN commits"
 def warning(link, sql):
     """Runs a statement that succeeds, and returns the code of its first warning."""
     (_, number, _), *_ = link.do(sql, "SHOW WARNINGS")
-    return Code("mysql", number)
+    return Status("mysql", number)
 
 
 def check_applied(what, code, applied):
@@ -193,7 +193,7 @@ root.do(f"KILL {link.id}")
 server.gone(link.id)
 code = link.fails("SELECT 1")
 server.check_stored("a terminated session", n, code, False)
-code = code.with_facts(Fact.BEFORE_COMMIT)
+code = code.with_facts(Facts.BEFORE_COMMIT)
 scenario.effect_seen(code, False)
 Link(server.port).do("BEGIN", insert(n), "COMMIT")
 assert server.is_stored(n)

@@ -7,7 +7,7 @@
 static unsigned port;
 
 // Prints the retry decision for a client that reconnects after it loses its session.
-static void report(const char *what, struct derrno_code code) {
+static void report(const char *what, struct derrno_status code) {
     advise_in(what, code, DERRNO_OP_NEW_SESSION);
 }
 

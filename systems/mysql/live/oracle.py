@@ -60,7 +60,7 @@ def check_statement_rollback(what, link, n, code, context=0):
     assert root.value("SELECT amount FROM account WHERE id = 1") == 10, (
         f"{what}: the statement itself is rolled back"
     )
-    code = derrno.Code("mysql", code.native, context or code.context)
+    code = derrno.Status("mysql", code.native, context or code.context)
     scenario.effect_seen(code, False)
     scenario.lost(code, "nothing", "a later COMMIT stores the earlier statement")
 
@@ -141,7 +141,7 @@ def shut_down_while_waiting():
 
 n, code = until("a statement reports the shutdown", shut_down_while_waiting)
 server.check_stored("a shutdown while it waits", n, code, False)
-code = code.with_facts(derrno.Fact.BEFORE_COMMIT)
+code = code.with_facts(derrno.Facts.BEFORE_COMMIT)
 scenario.effect_seen(code, False)
 Link(server.port).do("BEGIN", insert(n), "COMMIT")
 assert server.is_stored(n)

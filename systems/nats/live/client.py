@@ -41,10 +41,10 @@ def raised(what, error, code=None):
     known = names.get(path) or names[type(error).__name__]
     scenario.show(what, known)
     if getattr(error, "err_code", None):
-        code = derrno.Code("jetstream", error.err_code, error.code)
+        code = derrno.Status("jetstream", error.err_code, error.code)
         assert derrno.from_error(error) == code, f"{what}: {derrno.from_error(error)}"
     found = derrno.from_error(error)
-    if found == derrno.Code("nats_status", 503):  # the traceback shows that nobody responded
+    if found == derrno.Status("nats_status", 503):  # the traceback shows that nobody responded
         return found
     assert found in (known, code), f"{what}: {found}"
     if code:
@@ -115,7 +115,7 @@ async def basics():
     await quiet.unsubscribe()
     await fails("closed subscription", quiet.unsubscribe())
     request = nc.request("nobody.home", timeout=TIMEOUT)
-    await fails("no responders", request, derrno.Code("nats_status", 503))
+    await fails("no responders", request, derrno.Status("nats_status", 503))
     released = asyncio.Event()
 
     async def hold(_):
@@ -204,12 +204,12 @@ async def jetstream():
     await fails(
         "direct get without a selector",
         js.get_msg("P", direct=True),
-        derrno.Code("nats_status", 408, 5),
+        derrno.Status("nats_status", 408, 5),
     )
     await fails(
         "direct get of a missing message",
         js.get_msg("P", 9, direct=True),
-        derrno.Code("nats_status", 404, 2),
+        derrno.Status("nats_status", 404, 2),
     )
     await fails("publish to no stream", js.publish("nowhere"))
     busy = nc.jetstream(timeout=TIMEOUT, publish_async_max_pending=0)
@@ -221,7 +221,7 @@ async def jetstream():
     await message.ack()
     await fails("second ack", message.ack())
     await fails(
-        "fetch with no messages", pull.fetch(timeout=0.5), derrno.Code("nats_status", 408, 1)
+        "fetch with no messages", pull.fetch(timeout=0.5), derrno.Status("nats_status", 408, 1)
     )
 
     async def only_heartbeats():

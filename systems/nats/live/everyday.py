@@ -9,13 +9,13 @@ import sys
 import derrno
 import healthy
 import nats
-from derrno import Fact
+from derrno import Facts
 from link import STORE
 from process import TIMEOUT, refusing
 from servers import ignore
 
 PORT, PLAIN_PORT = sys.argv[1:]
-FACTS = Fact.SENT_ONCE | Fact.UNREPLICATED
+FACTS = Facts.SENT_ONCE | Facts.UNREPLICATED
 WORKERS, INCREMENTS = 4, 50
 wait = asyncio.new_event_loop().run_until_complete
 

@@ -16,10 +16,10 @@ static void must(natsStatus status) {
     }
 }
 
-static struct derrno_code publish(const char *what, const char *subject, jsPubOptions *options) {
+static struct derrno_status publish(const char *what, const char *subject, jsPubOptions *options) {
     jsErrCode why = 0;
     const natsStatus status = js_Publish(NULL, js, subject, "", 0, options, &why);
-    const struct derrno_code code = derrno_from_nats(status, &why);
+    const struct derrno_status code = derrno_from_nats(status, &why);
     advise(what, code);
     return code;
 }
@@ -69,7 +69,7 @@ int main(int count, char **arguments) {
     UNTIL("the error handler is called", stored_late);
 
     publish("a first message", "guarded", &(jsPubOptions){.ExpectStream = "GUARDED"});
-    const struct derrno_code conflict =
+    const struct derrno_status conflict =
         publish("unexpected last sequence", "guarded", &(jsPubOptions){.ExpectLastSeq = 9});
     advise("the same on a single server", derrno_with_facts(conflict, DERRNO_FACT_UNREPLICATED));
     // This call sets no error text, so the text from the previous call is still present.

@@ -303,7 +303,7 @@ fn the_nats_example_retries_only_when_it_is_safe() {
     let many = FULL.replace("max_streams: 8", "max_streams: 1000");
     let (_server, port, _) = start("example", "many", &many);
     let output = Publisher::new(&example, "store:wrong", port).line();
-    let rejected = derrno::Status::from(derrno::codes::nats::CONNECTION_AUTH_FAILED);
+    let rejected = derrno::Status::from_code(derrno::codes::nats::CONNECTION_AUTH_FAILED);
     assert!(
         output.contains(rejected.message().expect("a listed code")),
         "{output}"

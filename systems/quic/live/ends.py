@@ -139,7 +139,7 @@ def handshake():
         "no common ALPN protocol",
         pair.client.ends[-1],
         "tls_alert:120+not_sent",
-        derrno.Fact.NOT_SENT,
+        derrno.Facts.NOT_SENT,
     )
 
 

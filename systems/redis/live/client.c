@@ -20,12 +20,12 @@ static redisContext *to(int server) {
 }
 
 // Runs a command and returns its code. If `single` is set, states that it is a single step.
-static struct derrno_code ask(redisContext *redis, int single, const char *format, ...) {
+static struct derrno_status ask(redisContext *redis, int single, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
     redisReply *reply = redisvCommand(redis, format, arguments);
     va_end(arguments);
-    struct derrno_code code = derrno_from_hiredis(redis, reply);
+    struct derrno_status code = derrno_from_hiredis(redis, reply);
     if (single && derrno_doubt(derrno_classify(code)) & DERRNO_DOUBT_EARLIER_STEP)
         code = derrno_with_facts(code, DERRNO_FACT_SINGLE_STEP);
     if (reply != NULL) freeReplyObject(reply);
@@ -33,8 +33,8 @@ static struct derrno_code ask(redisContext *redis, int single, const char *forma
 }
 
 static void must(redisContext *redis, const char *command) {
-    struct derrno_code code = ask(redis, 0, command);
-    if (code.domain != DERRNO_DOMAIN_HIREDIS || code.native != 0) {
+    struct derrno_status code = ask(redis, 0, command);
+    if (code.table_domain != DERRNO_DOMAIN_HIREDIS || code.native != 0) {
         show(command, code);
         exit(1);
     }
@@ -59,9 +59,9 @@ static int info_contains(redisContext *redis, const char *section, const char *l
 }
 
 // Runs a SET command that must fail, and checks whether the key was stored.
-static struct derrno_code refused(const char *what, redisContext *redis, int server,
+static struct derrno_status refused(const char *what, redisContext *redis, int server,
                                   const char *key) {
-    struct derrno_code code = ask(redis, 1, "SET %s 1", key);
+    struct derrno_status code = ask(redis, 1, "SET %s 1", key);
     show(what, code);
     effect_seen(code, key_exists(server, key));
     return code;
@@ -81,7 +81,7 @@ static void commands(redisContext *redis) {
 
 // Redis does not roll back a script or transaction that fails partway through.
 static void scripts_and_transactions(redisContext *redis) {
-    struct derrno_code code =
+    struct derrno_status code =
         ask(redis, 0, "EVAL %s 0",
             "redis.call('set', 'one', 1); return redis.call('lpush', 'text', 1)");
     show("a script that fails after a write", code);
@@ -112,7 +112,7 @@ static void write_then_fail(const char *what, redisContext *redis, const char *f
     char script[200];
     snprintf(script, sizeof script, "redis.call('set', 'written', 1); %s", failure);
     must(redis, "DEL written");
-    const struct derrno_code code = ask(redis, 0, "EVAL %s 0 %s", script, argument);
+    const struct derrno_status code = ask(redis, 0, "EVAL %s 0 %s", script, argument);
     show(what, code);
     effect_seen(code, key_exists(0, "written"));
 }
@@ -135,9 +135,9 @@ static void quoted_arguments(redisContext *redis) {
 
     int prefixes = 0;
     for (int32_t native = 1;; native++, prefixes++) {
-        const struct derrno_code row = derrno_from_native(DERRNO_DOMAIN_REDIS, native);
+        const struct derrno_status row = derrno_from_native(DERRNO_DOMAIN_REDIS, native);
         if (derrno_is_unlisted(derrno_classify(row))) break;
-        const struct derrno_code code =
+        const struct derrno_status code =
             ask(redis, 0, "EVAL %s 0 %s",
                 "redis.call('incr', 'raised'); error({err = ARGV[1] .. ' 1 host:6379'})",
                 derrno_name(row));
@@ -149,7 +149,7 @@ static void quoted_arguments(redisContext *redis) {
 
 static void limits(redisContext *redis) {
     must(redis, "CONFIG SET maxmemory 1");
-    struct derrno_code code = ask(redis, 1, "SET four 1");
+    struct derrno_status code = ask(redis, 1, "SET four 1");
     must(redis, "CONFIG SET maxmemory 0");
     show("no memory left", code);
     effect_seen(code, key_exists(0, "four"));
@@ -183,9 +183,9 @@ static void a_long_script(redisContext *redis) {
     redisAppendCommand(busy, "EVAL %s 0", "while true do end");
     int sent = 0;
     UNTIL("the script is sent", redisBufferWrite(busy, &sent) == REDIS_OK && sent);
-    struct derrno_code code = {0};
+    struct derrno_status code = {0};
     UNTIL("the script blocks the server",
-          (code = ask(redis, 1, "SET seven 1")).domain == DERRNO_DOMAIN_REDIS);
+          (code = ask(redis, 1, "SET seven 1")).table_domain == DERRNO_DOMAIN_REDIS);
     show("a script runs for too long", code);
     must(redis, "SCRIPT KILL");
     void *reply = NULL;
@@ -210,7 +210,7 @@ static void a_frozen_server(void) {
     struct timeval time = {0, 200000};
     redisSetTimeout(redis, time);
     freeze(pid[0]);
-    struct derrno_code code = ask(redis, 1, "SET eight 1");
+    struct derrno_status code = ask(redis, 1, "SET eight 1");
     thaw(pid[0]);
     redisFree(redis);
     show("response timeout", code);
@@ -222,7 +222,7 @@ static void a_link_that_ends(redisContext *redis) {
     redisContext *other = to(0);
     must(other, "PING");
     must(redis, "CLIENT KILL TYPE normal SKIPME yes");
-    struct derrno_code code = ask(other, 1, "SET nine 1");
+    struct derrno_status code = ask(other, 1, "SET nine 1");
     // Either the write or the read may be the first to detect the closed connection.
     code.native = code.native == 1 ? 3 : code.native;
     show("the server closes the connection", code);
@@ -234,7 +234,7 @@ static void a_link_that_ends(redisContext *redis) {
 // write.
 static void failover(redisContext *redis) {
     redisContext *other = to(1);
-    struct derrno_code code = ask(other, 0, "REPLICAOF 127.0.0.1 %d", port[0]);
+    struct derrno_status code = ask(other, 0, "REPLICAOF 127.0.0.1 %d", port[0]);
     UNTIL("the replica has all data",
           code.native == 0 && info_contains(other, "replication", "master_link_status:up") &&
               info_contains(redis, "replication", "state=online"));
@@ -261,7 +261,7 @@ static void failover(redisContext *redis) {
 static void migrate(redisContext *redis) {
     must(redis, "SET thirteen 1");
     freeze(pid[1]);
-    struct derrno_code code = ask(redis, 0, "MIGRATE 127.0.0.1 %d thirteen 0 200", port[1]);
+    struct derrno_status code = ask(redis, 0, "MIGRATE 127.0.0.1 %d thirteen 0 200", port[1]);
     thaw(pid[1]);
     show("the other server froze while a key moved there", code);
     UNTIL("the key exists", key_exists(1, "thirteen"));
@@ -272,7 +272,7 @@ static void cluster(void) {
     redisContext *node = to(2);
     show("a cluster without its slots", ask(node, 1, "SET a 1"));
     must(node, "CLUSTER ADDSLOTSRANGE 0 16383");
-    UNTIL("the cluster is up", ask(node, 1, "SET a 1").domain == DERRNO_DOMAIN_HIREDIS);
+    UNTIL("the cluster is up", ask(node, 1, "SET a 1").table_domain == DERRNO_DOMAIN_HIREDIS);
     show("keys of two slots", ask(node, 1, "MGET a b"));
     redisFree(node);
 }

@@ -35,11 +35,11 @@ def raised(what, call, *arguments):
             assert (
                 derrno.from_error(type(error)()).native
                 == code.native
-                == derrno.Code("sqlstate", error.sqlstate).native
+                == derrno.Status("sqlstate", error.sqlstate).native
             )
             assert (
                 type(error).__name__ in code.aliases
-                or type(error).__name__ in derrno.Code("sqlstate", error.sqlstate).aliases
+                or type(error).__name__ in derrno.Status("sqlstate", error.sqlstate).aliases
             )
         return code
     raise AssertionError(f"{what}: no exception")

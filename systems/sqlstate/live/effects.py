@@ -10,7 +10,7 @@ import signal
 import sys
 
 import scenario
-from derrno import Code, Fact
+from derrno import Status, Facts
 from postgres import Link, Postgres
 from process import freeze, until
 
@@ -54,7 +54,7 @@ def ended(response):
 
 def within(code):
     """Returns the same code with the fact that COMMIT was not sent."""
-    return code.with_facts(Fact.BEFORE_COMMIT)
+    return code.with_facts(Facts.BEFORE_COMMIT)
 
 
 def check_stored(what, n, code, stored):
@@ -159,7 +159,7 @@ scenario.effect_seen(code, False)
 check_retry(within(code), n, link)
 
 # A killed backend sends no error. libpq would report no code, and JDBC would report 08006.
-LOST = Code("sqlstate", "08006")
+LOST = Status("sqlstate", "08006")
 link, n = begin_write()
 server.kill(link.pid)
 response = link.query("SELECT 1")

@@ -10,7 +10,7 @@ static char port[20];
 static PGconn *admin;
 
 // Prints the retry decision for a client that reconnects after it loses its session.
-static void report(const char *what, struct derrno_code code) {
+static void report(const char *what, struct derrno_status code) {
     advise_in(what, code, DERRNO_OP_NEW_SESSION);
 }
 

@@ -88,7 +88,7 @@ def conflict(write, *arguments):
 def retry_one_statement():
     with psycopg.connect(CONNINFO, autocommit=True) as db:
         db.execute("BEGIN ISOLATION LEVEL SERIALIZABLE; INSERT INTO orders VALUES (5)")
-        for attempt in derrno.retry(30, facts=derrno.Fact.BEFORE_COMMIT):
+        for attempt in derrno.retry(30, facts=derrno.Facts.BEFORE_COMMIT):
             with attempt:
                 db.execute("UPDATE totals SET orders = orders + 1")
 

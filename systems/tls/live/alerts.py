@@ -141,7 +141,7 @@ def in_the_clear(what, server, ssl_context, number, name="x"):
         answer = wire.tls(data)
     assert answer.status == "failed" and answer.length == 7 and answer.closes, (what, data)
     assert answer.code.native == number, f"{what}: {answer.code}"
-    recognized(what, response, number, derrno.Fact.NOT_SENT)
+    recognized(what, response, number, derrno.Facts.NOT_SENT)
 
 
 def certificates():
@@ -193,7 +193,7 @@ def closed():
         link = connect(server)
         link.sendall(line)
         assert link.recv(100) == b"", "expected a clean shutdown"
-        code = derrno.Code("tls_alert", 0)
+        code = derrno.Status("tls_alert", 0)
         scenario.show(f"close_notify {what}", code)
         link.close()
         wait("the server is done with the connection", server.over)
@@ -271,7 +271,7 @@ def reasons():
     )
     for what, name, host, number in scenarios:
         server = Server(context(ssl.PROTOCOL_TLS_SERVER, name))
-        code = derrno.Code("x509", number)
+        code = derrno.Status("x509", number)
         ssl_context = client()
         ssl_context.check_hostname = True
         try:

@@ -30,8 +30,8 @@ def kazoo(port):
 
 def connection_lost(applied):
     """Records the effect for both the exception class and its code."""
-    code = derrno.Code("zookeeper", "CONNECTIONLOSS")
-    for each in derrno.Code("kazoo", "ConnectionLoss"), code:
+    code = derrno.Status("zookeeper", "CONNECTIONLOSS")
+    for each in derrno.Status("kazoo", "ConnectionLoss"), code:
         scenario.effect_seen(each, applied)
 
 

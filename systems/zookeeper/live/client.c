@@ -20,7 +20,7 @@ static zhandle_t *handle(int timeout) {
     return zh;
 }
 
-static struct derrno_code code(int result) {
+static struct derrno_status code(int result) {
     return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, result);
 }
 

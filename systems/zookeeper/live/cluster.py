@@ -79,7 +79,7 @@ def kazoo():
 
 
 def zookeeper(native):
-    return derrno.Code("zookeeper", native)
+    return derrno.Status("zookeeper", native)
 
 
 def native_of(name):

@@ -4,7 +4,7 @@ import logging
 import sys
 
 import healthy
-from derrno import Fact
+from derrno import Facts
 from kazoo.client import KazooClient
 from kazoo.security import READ_ACL_UNSAFE, make_acl
 from process import TIMEOUT, refusing
@@ -57,6 +57,6 @@ with refusing() as nowhere:
         "lock timeout": lambda: zk.Lock("/lock").acquire(timeout=1),
         "data too large": lambda: zk.create("/new", bytes(2 * MAX_BUFFER)),
     }
-    healthy.provoke("zookeeper", Fact.SENT_ONCE | Fact.UNREPLICATED, state, reads, others)
+    healthy.provoke("zookeeper", Facts.SENT_ONCE | Facts.UNREPLICATED, state, reads, others)
 for client in zk, observer, stranger:
     client.stop()

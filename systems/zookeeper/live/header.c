@@ -5,7 +5,7 @@
 #include "show.h"
 
 // Most of these errors end the session, so they are retried only if a new one is acceptable.
-static void advise_renewing(const char *what, struct derrno_code code) {
+static void advise_renewing(const char *what, struct derrno_status code) {
     advise_in(what, code, DERRNO_OP_NEW_SESSION);
 }
 
@@ -22,7 +22,7 @@ static zhandle_t *open_handle(const char *servers, const clientid_t *session) {
     return zh;
 }
 
-static struct derrno_code delete(zhandle_t *zh) {
+static struct derrno_status delete(zhandle_t *zh) {
     return DERRNO_ZOOKEEPER_CALL(zh, zoo_delete(zh, "/none", -1));
 }
 

@@ -27,7 +27,7 @@ def check_class(what, error, context=0):
     """Asserts that an exception's class matches its code. Results of a failed multi request need a
     context.
     """
-    code = derrno.Code("zookeeper", error.code, context)
+    code = derrno.Status("zookeeper", error.code, context)
     name = type(error).__name__
     assert derrno.from_error(error) == code.raised_as, (
         f"{what}: {derrno.from_error(error)}, not {code.raised_as}"

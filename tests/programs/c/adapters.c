@@ -10,15 +10,16 @@
 
 #include "check.h"
 
-static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
+static uint8_t effect(struct derrno_status code) { return derrno_effect(derrno_classify(code)); }
 
 static void any_client(void) {
-    const struct derrno_code zeroed = {0};
+    const struct derrno_status zeroed = {0};
     CHECK_IN_DOUBT(zeroed);
     CHECK(derrno_succeeded(derrno_ok()) &&
           derrno_may_retry(derrno_classify(derrno_no_response()), DERRNO_OP_IDEMPOTENT));
     for (int context = 0; context < 600; context++) {
-        CHECK_IN_DOUBT(derrno_with_context(derrno_no_response(), DERRNO_CONTEXT(context)));
+        CHECK_IN_DOUBT(derrno_with_context(derrno_no_response(),
+                                           derrno_context_of(DERRNO_DOMAIN_ERRNO, context)));
     }
 }
 
@@ -92,7 +93,7 @@ static void sqlite(void) {
     sqlite3_close(db);
 }
 
-static struct derrno_code exec(sqlite3 *db, const char *sql) {
+static struct derrno_status exec(sqlite3 *db, const char *sql) {
     return derrno_from_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
 }
 
@@ -109,7 +110,7 @@ static void sqlite_unfinished_and_partial_writes(void) {
     CHECK(sqlite3_prepare_v2(db, "INSERT INTO t VALUES (1) RETURNING v", -1, &insert, NULL) ==
           SQLITE_OK);
     CHECK(sqlite3_prepare_v2(db, "SELECT v FROM t", -1, &read, NULL) == SQLITE_OK);
-    const struct derrno_code first_row = derrno_from_sqlite(db, sqlite3_step(insert));
+    const struct derrno_status first_row = derrno_from_sqlite(db, sqlite3_step(insert));
     CHECK_IN_DOUBT(first_row);
     CHECK_CODE(first_row, "sqlite:100@3 SQLITE_ROW");
     CHECK_IN_DOUBT(exec(
@@ -153,8 +154,8 @@ static void zookeeper(void) {
     const int states[] = {0, 1, 2, 3, 5, 999, -112, -113};
     for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
         for (int rc = -200; rc < 0; rc++) {
-            const struct derrno_code alone = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, rc);
-            const struct derrno_code code = derrno_zookeeper_code_(rc, states[i]);
+            const struct derrno_status alone = derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, rc);
+            const struct derrno_status code = derrno_from_zookeeper_client(rc, states[i]);
             CHECK(derrno_succeeded(alone) || !derrno_succeeded(code));
             if (effect(alone) == DERRNO_EFFECT_MAYBE_APPLIED) CHECK_IN_DOUBT(code);
         }

@@ -24,7 +24,10 @@
 #include "check.h"
 
 #define CODE(domain, native) derrno_from_native(DERRNO_DOMAIN_##domain, native)
-#define IN(code, expected) ((code).context.number == (expected).number)
+static struct derrno_status in_context(struct derrno_status status, int32_t number) {
+    return derrno_with_context(status, derrno_context_of(status.table_domain, number));
+}
+#define IN(code, expected) ((code).context == (expected).number)
 
 static void classify_is_total(void) {
     derrno_verdict v = derrno_classify(CODE(ZOOKEEPER, DERRNO_ZOOKEEPER_NONODE));
@@ -40,10 +43,10 @@ static void classify_is_total(void) {
     CHECK(derrno_may_retry(v, DERRNO_OP_UNIQUE) && !derrno_may_retry(v, DERRNO_OP_WRITE));
 
     const int32_t natives[] = {INT_MIN, -9999, -1, 0, 1, 4711, INT_MAX};
-    for (unsigned domain = 0; domain <= 0xffff; domain++) {
+    for (unsigned domain = 0; domain <= UINT8_MAX; domain++) {
         for (size_t i = 0; i < sizeof natives / sizeof *natives; i++) {
-            v = derrno_classify(derrno_from_native((uint16_t)domain, natives[i]));
-            if (*derrno_domain_name((uint16_t)domain) == '\0') {
+            v = derrno_classify(derrno_from_native((uint8_t)domain, natives[i]));
+            if (*derrno_domain_name((uint8_t)domain) == '\0') {
                 CHECK(v == (DERRNO_VERDICT_UNKNOWN | DERRNO_UNLISTED));
             }
         }
@@ -66,14 +69,38 @@ static void context_changes_the_verdict(void) {
               CODE(DQLITE, 517), DERRNO_DQLITE_CONTEXT_WIRE))) == DERRNO_KIND_CONFLICT);
     CHECK(derrno_kind(derrno_classify(derrno_with_context(
               CODE(DQLITE, 8202), DERRNO_DQLITE_CONTEXT_LEGACY))) == DERRNO_KIND_NOT_LEADER);
-    CHECK(derrno_kind(derrno_classify(derrno_with_context(CODE(FAUNA, 0), DERRNO_CONTEXT(404)))) ==
+    CHECK(derrno_kind(derrno_classify(in_context(CODE(FAUNA, 0), 404))) ==
           DERRNO_KIND_NOT_FOUND);
     CHECK(derrno_is_unlisted(
-        derrno_classify(derrno_with_context(CODE(FAUNA, 0), DERRNO_CONTEXT(404)))));
-    CHECK(derrno_classify(derrno_with_context(CODE(RAFT, 8), DERRNO_CONTEXT(0xffff))) ==
+        derrno_classify(in_context(CODE(FAUNA, 0), 404))));
+    CHECK(derrno_classify(in_context(CODE(RAFT, 8), 0xffff)) ==
           derrno_classify(CODE(RAFT, 8)));
     CHECK(derrno_is_unlisted(
-        derrno_classify(derrno_with_context(derrno_from_native(0, 0), DERRNO_CONTEXT(0xffff)))));
+        derrno_classify(in_context(derrno_from_native(0, 0), 0xffff))));
+}
+
+static void a_context_of_another_domain_is_rejected(void) {
+    const struct derrno_status timeout = CODE(ZOOKEEPER, DERRNO_ZOOKEEPER_OPERATIONTIMEOUT);
+    const struct derrno_status wrong = derrno_with_context(timeout, DERRNO_ERRNO_CONTEXT_CONNECT);
+    CHECK_CODE(wrong, "unknown:-7");
+    CHECK_IN_DOUBT(wrong);
+    CHECK(!derrno_may_retry(derrno_classify(wrong), DERRNO_OP_READ));
+    CHECK(!derrno_succeeded(derrno_with_context(derrno_ok(), DERRNO_SQLITE_CONTEXT_UNDONE)));
+}
+
+static void a_status_is_compared_with_a_constant(void) {
+    const struct derrno_status busy = derrno_from_dqlite_client(1, 5, "database is locked");
+    const struct derrno_status unique = derrno_from_dqlite_client(1, 2067, "UNIQUE constraint");
+    const struct derrno_status follower = derrno_from_dqlite_client(1, 10250, "not leader");
+    CHECK(DERRNO_IS(busy, SQLITE, BUSY) && !DERRNO_IS(busy, SQLITE, LOCKED));
+    CHECK(DERRNO_IS(unique, SQLITE, CONSTRAINT_UNIQUE) && !DERRNO_IS(unique, SQLITE, CONSTRAINT));
+    CHECK(derrno_domain(busy) == DERRNO_DOMAIN_SQLITE);
+    CHECK(derrno_domain(unique) == DERRNO_DOMAIN_SQLITE);
+    CHECK(DERRNO_IS(follower, SQLITE, IOERR_NOT_LEADER));
+    CHECK(DERRNO_IS(follower, DQLITE, SQLITE_IOERR_NOT_LEADER));
+    CHECK(!DERRNO_IS(derrno_from_dqlite_client(1, 0, "empty statement"), SQLITE, OK));
+    CHECK(DERRNO_IS(derrno_from_connect(ECONNREFUSED), ERRNO, ECONNREFUSED)); // also a macro
+    CHECK(!DERRNO_IS(derrno_from_errno(EIO), SQLITE, BUSY)); // both are 5
 }
 
 static void strings_are_never_null(void) {
@@ -81,13 +108,13 @@ static void strings_are_never_null(void) {
     CHECK_STR(derrno_name(derrno_with_context(CODE(DQLITE, 517), DERRNO_DQLITE_CONTEXT_WIRE)),
               "SQLITE_BUSY_SNAPSHOT");
     CHECK_STR(derrno_name(CODE(ZOOKEEPER, 4711)), "");
-    CHECK_STR(derrno_name(derrno_from_native(999, 0)), "");
+    CHECK_STR(derrno_name(derrno_from_native(127, 0)), "");
     const char *unlisted = derrno_message(CODE(ZOOKEEPER, 4711));
     CHECK(*derrno_message(CODE(ZOOKEEPER, -101)) != '\0' &&
           strcmp(derrno_message(CODE(ZOOKEEPER, -101)), unlisted) != 0);
     CHECK(*unlisted != '\0');
     CHECK_STR(derrno_message(
-                  derrno_with_context(derrno_from_native(999, INT_MIN), DERRNO_CONTEXT(0xffff))),
+                  in_context(derrno_from_native(127, INT_MIN), 0xffff)),
               unlisted);
     CHECK_STR(derrno_alias(CODE(ZOOKEEPER, -101), 0), "ZNONODE");
     CHECK_STR(derrno_alias(CODE(ZOOKEEPER, -101), 1), "");
@@ -116,47 +143,47 @@ static void format_truncates_and_terminates(void) {
     derrno_format(buf, sizeof buf, CODE(ZOOKEEPER, INT_MIN));
     CHECK_STR(buf, "zookeeper:-2147483648");
     derrno_format(buf, sizeof buf,
-                  derrno_with_context(derrno_from_native(0x8001, 7), DERRNO_CONTEXT(599)));
-    CHECK_STR(buf, "0x8001:7@599");
-    derrno_format(buf, sizeof buf, derrno_with_context(CODE(FAUNA, 52), DERRNO_CONTEXT(503)));
+                  in_context(derrno_from_native(0x81, 7), 599));
+    CHECK_STR(buf, "0x0081:7@599");
+    derrno_format(buf, sizeof buf, in_context(CODE(FAUNA, 52), 503));
     CHECK_STR(buf, "fauna:time_out@503");
 }
 
 static void codes_are_found(void) {
-    struct derrno_code code = {1, {2}, 0, 3};
+    struct derrno_status code = {1, 2, 0, 3};
     CHECK(derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "ZNONODE", &code) && code.native == -101 &&
-          code.context.number == 0);
+          code.context == 0);
     CHECK(derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "NONODE", NULL));
     code.native = 42;
     CHECK(!derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "nonode", &code) &&
           !derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "", &code));
     CHECK(!derrno_find(DERRNO_DOMAIN_ZOOKEEPER, "\xff\xfe", &code) &&
           !derrno_find(DERRNO_DOMAIN_ZOOKEEPER, NULL, &code));
-    CHECK(!derrno_find(999, "NONODE", &code) && code.native == 42);
+    CHECK(!derrno_find(127, "NONODE", &code) && code.native == 42);
 
-    CHECK(derrno_parse("fauna:time_out@503", &code) && code.domain == DERRNO_DOMAIN_FAUNA &&
-          IN(code, DERRNO_CONTEXT(503)));
+    CHECK(derrno_parse("fauna:time_out@503", &code) && code.table_domain == DERRNO_DOMAIN_FAUNA &&
+          IN(code, derrno_context_of(0, 503)));
     CHECK(derrno_parse("zookeeper:-101 NONODE", &code) && code.native == -101);
     CHECK(!derrno_parse("zookeeper", &code) && !derrno_parse(NULL, &code) &&
           !derrno_parse("", NULL));
 }
 
-static struct derrno_code refined(struct derrno_code code, const char *text) {
+static struct derrno_status refined(struct derrno_status code, const char *text) {
     return derrno_with_text(code, text, strlen(text));
 }
 
 static void text_refines_a_code(void) {
-    const struct derrno_code busy =
+    const struct derrno_status busy =
         derrno_with_context(CODE(DQLITE, 5), DERRNO_DQLITE_CONTEXT_WIRE);
     CHECK_CODE(refined(busy, "database is locked"), "dqlite:5@16 SQLITE_BUSY");
     CHECK(IN(derrno_with_text(busy, "database is locked", 3), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK(IN(derrno_with_text(busy, NULL, 10), DERRNO_DQLITE_CONTEXT_WIRE));
     CHECK(IN(derrno_with_text(busy, "database is locked", (size_t)-1), DERRNO_DQLITE_CONTEXT_WIRE));
-    CHECK_CODE(refined(derrno_from_native(999, 5), "database is locked"), "0x03e7:5");
-    CHECK(refined(CODE(JETSTREAM, 10077), "maximum messages exceeded").context.number == 1);
+    CHECK_CODE(refined(derrno_from_native(127, 5), "database is locked"), "0x03e7:5");
+    CHECK(refined(CODE(JETSTREAM, 10077), "maximum messages exceeded").context == 1);
     // Text that a server quotes has no effect.
-    CHECK(refined(CODE(JETSTREAM, 10077), "x: maximum messages exceeded").context.number == 0);
-    CHECK(refined(CODE(REDIS, 0), "ERR bad size 1213486160").domain == DERRNO_DOMAIN_REDIS);
+    CHECK(refined(CODE(JETSTREAM, 10077), "x: maximum messages exceeded").context == 0);
+    CHECK(refined(CODE(REDIS, 0), "ERR bad size 1213486160").table_domain == DERRNO_DOMAIN_REDIS);
 }
 
 static void adapters_return_codes(void) {
@@ -174,7 +201,7 @@ static void adapters_return_codes(void) {
     CHECK(derrno_kind(derrno_classify(derrno_from_fluss(-2, closed, strlen(closed)))) ==
           DERRNO_KIND_CLOSED);
     CHECK(derrno_from_fluss(-2, NULL, 10).native == -2 &&
-          derrno_from_fluss(-2, NULL, 10).context.number == 0);
+          derrno_from_fluss(-2, NULL, 10).context == 0);
     CHECK_CODE(derrno_from_zookeeper_state(-113), "zookeeper:-115 AUTHFAILED");
     CHECK(derrno_is_unlisted(derrno_classify(derrno_from_zookeeper_state(-4))));
     CHECK_CODE(derrno_from_dqlite_node(1), "dqlite:1 DQLITE_ERROR");
@@ -189,10 +216,10 @@ static void adapters_return_codes(void) {
     CHECK_CODE(derrno_from_fauna("time_out", 503), "fauna:time_out@503");
     CHECK_CODE(derrno_from_fauna("time_out", 503 + 0x10000), "fauna:time_out");
     CHECK(derrno_kind(derrno_classify(derrno_from_fauna(NULL, 404))) == DERRNO_KIND_NOT_FOUND);
-    CHECK(derrno_from_jetstream(10077, 503, "maximum messages exceeded").context.number == 1);
-    CHECK(IN(derrno_from_jetstream(10077, 503, NULL), DERRNO_CONTEXT(503)));
-    CHECK(derrno_from_jetstream(10077, 1, NULL).context.number == 0); // 1 is not an HTTP status
-    CHECK(derrno_nats_code_(1, 10077, "(js.c:535): maximum messages exceeded").context.number == 1);
+    CHECK(derrno_from_jetstream(10077, 503, "maximum messages exceeded").context == 1);
+    CHECK(IN(derrno_from_jetstream(10077, 503, NULL), derrno_context_of(0, 503)));
+    CHECK(derrno_from_jetstream(10077, 1, NULL).context == 0); // 1 is not an HTTP status
+    CHECK(derrno_from_nats_client(1, 10077, "(js.c:535): maximum messages exceeded").context == 1);
 }
 
 // Reading any of these messages would crash.
@@ -201,31 +228,31 @@ static void a_code_without_text_rules_does_not_read_its_message(void) {
     CHECK(derrno_from_dqlite_client(1, 10506, invalid).native == 10506);
     CHECK(derrno_from_dqlite_client(1, 2067, invalid).native == 2067);
     CHECK(derrno_from_jetstream(10071, 400, invalid).native == 10071);
-    CHECK(derrno_nats_code_(1, 10071, invalid).native == 10071);
+    CHECK(derrno_from_nats_client(1, 10071, invalid).native == 10071);
     CHECK_CODE(derrno_from_sqlstate("23505", invalid, invalid), "sqlstate:23505 unique_violation");
 }
 
 static void facts_settle_doubt(void) {
-    const struct derrno_code cas = derrno_from_jetstream(10071, 400, "wrong last sequence: 3");
+    const struct derrno_status cas = derrno_from_jetstream(10071, 400, "wrong last sequence: 3");
     derrno_verdict v = derrno_classify(cas);
     CHECK(derrno_doubt(v) == DERRNO_DOUBT_OTHER_REPLICA);
     CHECK_STR(derrno_doubt_message(v),
               "Nothing was written, unless another replica applied the request.");
     CHECK(derrno_doubt(DERRNO_WITH_EFFECT(v, DERRNO_EFFECT_MAYBE_APPLIED)) == DERRNO_DOUBT_UNKNOWN);
 
-    const struct derrno_code alone = derrno_with_facts(cas, DERRNO_FACT_UNREPLICATED);
+    const struct derrno_status alone = derrno_with_facts(cas, DERRNO_FACT_UNREPLICATED);
     CHECK(derrno_classify(alone) == DERRNO_WITH_EFFECT(v, DERRNO_EFFECT_NOT_APPLIED));
     CHECK(derrno_doubt(derrno_classify(alone)) == 0);
     CHECK_STR(derrno_doubt_message(derrno_classify(alone)), "");
 
-    const struct derrno_code resent = derrno_with_facts(alone, DERRNO_FACT_RESENT);
+    const struct derrno_status resent = derrno_with_facts(alone, DERRNO_FACT_RESENT);
     CHECK(derrno_has_facts(resent, DERRNO_FACT_UNREPLICATED | DERRNO_FACT_RESENT));
     CHECK(!derrno_has_facts(alone, DERRNO_FACT_UNREPLICATED | DERRNO_FACT_RESENT));
     CHECK(derrno_doubt(derrno_classify(resent)) == DERRNO_DOUBT_EARLIER_COPY);
-    CHECK(derrno_with_context(resent, DERRNO_CONTEXT(0)).facts == resent.facts);
-    const struct derrno_code full = refined(
+    CHECK(in_context(resent, 0).facts == resent.facts);
+    const struct derrno_status full = refined(
         derrno_with_facts(CODE(JETSTREAM, 10077), DERRNO_FACT_READ), "maximum messages exceeded");
-    CHECK(full.context.number == 1 && derrno_has_facts(full, DERRNO_FACT_READ));
+    CHECK(full.context == 1 && derrno_has_facts(full, DERRNO_FACT_READ));
 
     v = derrno_classify(derrno_no_response());
     CHECK(derrno_doubt(v) == DERRNO_DOUBT_UNKNOWN);
@@ -240,7 +267,7 @@ static void facts_and_operations_are_not_interchangeable(void) {
     for (uint32_t bit = 1; bit != 0; bit <<= 1) {
         const bool is_fact = bit >= DERRNO_FACT_SENT_ONCE && bit <= DERRNO_FACT_READ;
         CHECK(derrno_may_retry(DERRNO_VERDICT_BUSY, DERRNO_OP_READ | bit) == !!(bit & allowed));
-        const struct derrno_code code = derrno_with_facts(derrno_ok(), DERRNO_FACT_READ | bit);
+        const struct derrno_status code = derrno_with_facts(derrno_ok(), DERRNO_FACT_READ | bit);
         CHECK(derrno_succeeded(code) == is_fact);
         if (!is_fact) CHECK_IN_DOUBT(code);
     }
@@ -250,9 +277,9 @@ static void a_context_is_kept_exactly_or_not_at_all(void) {
     for (int number = -1; number < 1000; number++) {
         char expected[32];
         const bool fits = (number >= 1 && number <= 55) || (number >= 400 && number <= 599);
-        snprintf(expected, sizeof expected, "0x8001:7@%d", number);
-        CHECK_CODE(derrno_with_context(derrno_from_native(0x8001, 7), DERRNO_CONTEXT(number)),
-                   fits ? expected : "0x8001:7");
+        snprintf(expected, sizeof expected, "0x0081:7@%d", number);
+        CHECK_CODE(in_context(derrno_from_native(0x81, 7), number),
+                   fits ? expected : "0x0081:7");
     }
 }
 
@@ -265,21 +292,21 @@ static void an_impossible_length_is_like_a_null_pointer(void) {
         CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &d, lengths[i]) ==
               DERRNO_DECODED_FAILED);
         CHECK(d.length == 77);
-        CHECK(derrno_from_fluss(-2, "Fluss writer closed: x", lengths[i]).context.number == 0);
+        CHECK(derrno_from_fluss(-2, "Fluss writer closed: x", lengths[i]).context == 0);
         CHECK(derrno_from_nats_err("Stale Connection", lengths[i]).native == 0);
         CHECK(derrno_retry_after_http("5", lengths[i]) == 0);
     }
 }
 
 static void classes_have_parents(void) {
-    struct derrno_code raised = {0, {0}, 0, 0}, base = raised;
+    struct derrno_status raised = {0, 0, 0, 0}, base = raised;
     CHECK(derrno_raised_as(CODE(ZOOKEEPER, -101), &raised) &&
           derrno_parse("kazoo:ZookeeperError", &base));
     CHECK_STR(derrno_name(raised), "NoNodeError");
     CHECK(derrno_is_a(CODE(ZOOKEEPER, -101), base) && derrno_is_a(raised, base) &&
           !derrno_is_a(base, raised));
     CHECK(!derrno_is_a(CODE(ZOOKEEPER, 4711), base) &&
-          !derrno_is_a(raised, derrno_from_native(999, 1)));
+          !derrno_is_a(raised, derrno_from_native(127, 1)));
     CHECK(!derrno_raised_as(CODE(RAFT, 8), &raised) &&
           derrno_raised_as(CODE(ZOOKEEPER, -101), NULL));
 }
@@ -287,12 +314,12 @@ static void classes_have_parents(void) {
 static void rows_are_copied(void) {
     struct derrno_row row;
     CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 8, &row, sizeof row));
-    CHECK_CODE(row.code, "raft:8 RAFT_LEADERSHIPLOST");
+    CHECK_CODE(row.status, "raft:8 RAFT_LEADERSHIPLOST");
     CHECK_STR(row.text, "server has lost leadership");
     CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 24, NULL, sizeof row) &&
           !derrno_row_at(DERRNO_DOMAIN_RAFT, 25, &row, sizeof row));
     CHECK(!derrno_row_at(DERRNO_DOMAIN_RAFT, (size_t)-1, &row, sizeof row) &&
-          !derrno_row_at(999, 0, &row, sizeof row));
+          !derrno_row_at(127, 0, &row, sizeof row));
     CHECK(derrno_row_at(DERRNO_DOMAIN_NATS_ERR, 0, &row, sizeof row) &&
           row.flags == DERRNO_ROW_CLOSES);
     CHECK(derrno_row_at(DERRNO_DOMAIN_KAZOO, 1, &row, sizeof row) && row.parents[0] == 1 &&
@@ -304,15 +331,15 @@ static void rows_are_copied(void) {
         uint64_t added;
     } longer;
     memset(&longer, 0xff, sizeof longer);
-    CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 1, &longer.row, sizeof row.code));
-    CHECK(longer.row.code.native == 1 && longer.row.flags == 0xffffffffu);
+    CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 1, &longer.row, sizeof row.status));
+    CHECK(longer.row.status.native == 1 && longer.row.flags == 0xffffffffu);
     CHECK(derrno_row_at(DERRNO_DOMAIN_RAFT, 2, &longer.row, sizeof longer) &&
-          longer.row.code.native == 2 && longer.added == 0);
+          longer.row.status.native == 2 && longer.added == 0);
 }
 
 static void numbers_have_names(void) {
     CHECK_STR(derrno_domain_name(DERRNO_DOMAIN_ZOOKEEPER), "zookeeper");
-    CHECK_STR(derrno_domain_name(999), "");
+    CHECK_STR(derrno_domain_name(127), "");
     CHECK_STR(derrno_kind_name(DERRNO_KIND_LEADERSHIP_LOST), "leadership_lost");
     CHECK_STR(derrno_advice_name(DERRNO_ADVICE_FIX_CONFIG), "fix_config");
     CHECK_STR(derrno_effect_name(DERRNO_EFFECT_APPLIED), "applied");
@@ -328,7 +355,7 @@ static void numbers_have_names(void) {
           derrno_to_http(DERRNO_VERDICT_NOT_FOUND) == 404);
     CHECK(derrno_to_grpc(0xffffffffu) == 2 && derrno_to_http(0xffffffffu) == 500);
     CHECK(derrno_to_errno(CODE(SQLITE, DERRNO_SQLITE_NOMEM)) == 12 &&
-          derrno_to_errno(derrno_from_native(999, 0)) == 5);
+          derrno_to_errno(derrno_from_native(127, 0)) == 5);
     CHECK_STR(derrno_version(), DERRNO_VERSION);
 }
 
@@ -377,9 +404,9 @@ static void received_bytes_are_decoded(void) {
     CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, sizeof fluss, &d, sizeof d) ==
           DERRNO_DECODED_FAILED);
     CHECK(d.length == sizeof fluss && d.closes == 1 && d.message_len == 0);
-    CHECK(d.code.domain == DERRNO_DOMAIN_FLUSS &&
-          d.code.native == DERRNO_FLUSS_AUTHENTICATE_EXCEPTION);
-    CHECK(derrno_kind(derrno_classify(d.code)) == DERRNO_KIND_UNAUTHENTICATED);
+    CHECK(d.status.table_domain == DERRNO_DOMAIN_FLUSS &&
+          d.status.native == DERRNO_FLUSS_AUTHENTICATE_EXCEPTION);
+    CHECK(derrno_kind(derrno_classify(d.status)) == DERRNO_KIND_UNAUTHENTICATED);
     CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, fluss, 6, &d, sizeof d) ==
               DERRNO_DECODED_INCOMPLETE &&
           d.length == 1);
@@ -391,7 +418,7 @@ static void received_bytes_are_decoded(void) {
               DERRNO_DECODED_MALFORMED &&
           d.length == 1);
     CHECK(derrno_decode_fluss(77, fluss, sizeof fluss, &d, sizeof d) == DERRNO_DECODED_MALFORMED &&
-          d.code.domain == 0);
+          d.status.table_domain == 0);
     CHECK(derrno_decode_fluss(DERRNO_FLUSS_PART_FRAME, NULL, 7, &d, sizeof d) ==
               DERRNO_DECODED_INCOMPLETE &&
           d.length == 4);
@@ -400,7 +427,7 @@ static void received_bytes_are_decoded(void) {
                                  0, 0, 0, 0,  0, 32, 0xff, 0xff, 0xff, 0x9b};
     CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_REPLY, zookeeper, sizeof zookeeper, &d,
                                   sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_ZOOKEEPER_NONODE);
+    CHECK(d.status.native == DERRNO_ZOOKEEPER_NONODE);
     CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI, zookeeper, sizeof zookeeper, NULL,
                                   0) == DERRNO_DECODED_FAILED);
     CHECK(derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_MULTI_READ, zookeeper, sizeof zookeeper,
@@ -413,10 +440,10 @@ static void received_bytes_are_decoded(void) {
     uint8_t dqlite[40] = {4, 0, 0, 0, 0, 0, 0, 0, 12};
     memcpy(dqlite + 16, "no database opened", 18);
     CHECK(derrno_decode_dqlite(dqlite, sizeof dqlite, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == 12 && d.message_len == 18 &&
+    CHECK(d.status.native == 12 && d.message_len == 18 &&
           memcmp(d.message, "no database opened", 18) == 0);
     CHECK(d.message > dqlite && d.detail_len == 0 &&
-          derrno_advice(derrno_classify(d.code)) == DERRNO_ADVICE_RECONNECT);
+          derrno_advice(derrno_classify(d.status)) == DERRNO_ADVICE_RECONNECT);
     CHECK(derrno_decode_dqlite(NULL, 0, NULL, 0) == DERRNO_DECODED_INCOMPLETE);
 
     CHECK(decode_nats(DERRNO_NATS_PART_LINE, "-ERR 'Stale Connection'\r\n", &d) ==
@@ -424,44 +451,44 @@ static void received_bytes_are_decoded(void) {
           d.closes == 1);
     CHECK(decode_nats(DERRNO_NATS_PART_HEADERS, "NATS/1.0 503\r\n\r\n", &d) ==
               DERRNO_DECODED_FAILED &&
-          d.code.native == 503);
+          d.status.native == 503);
     CHECK(decode_nats(DERRNO_NATS_PART_JETSTREAM, "{\"error\":{\"code\":404,\"err_code\":10059}}",
                       &d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND_ERR &&
-          IN(d.code, DERRNO_CONTEXT(404)) && d.detail_len == 29);
+    CHECK(d.status.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND &&
+          IN(d.status, derrno_context_of(0, 404)) && d.detail_len == 29);
     const char fatal[] =
         "E\0\0\0\x19VFATAL\0C40001\0Mlate\0"; // the literal's NUL terminates the field list
     CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)fatal, sizeof fatal,
                                  &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(IN(d.code, DERRNO_SQLSTATE_CONTEXT_AS_FATAL) && d.closes == 1 &&
+    CHECK(IN(d.status, DERRNO_SQLSTATE_CONTEXT_AS_FATAL) && d.closes == 1 &&
           d.length == sizeof fatal && d.message_len == 4);
     const char rollback[] = "C\0\0\0\x0dROLLBACK";
     CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)rollback,
                                  sizeof rollback, &d, sizeof d) == DERRNO_DECODED_NOT_AN_ERROR);
     CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_COMMIT, (const uint8_t *)rollback,
                                  sizeof rollback, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION &&
-          derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_NOT_APPLIED);
+    CHECK(d.status.native == DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION &&
+          derrno_effect(derrno_classify(d.status)) == DERRNO_EFFECT_NOT_APPLIED);
     CHECK(derrno_decode_sqlstate(2, (const uint8_t *)rollback, sizeof rollback, &d, sizeof d) ==
           DERRNO_DECODED_MALFORMED);
     const char head[] = "HTTP/1.1 503 Service Unavailable\r\n\r\n",
                trailers[] = "grpc-status: 14\r\n\r\n";
     CHECK(derrno_decode_http((const uint8_t *)head, strlen(head), &d, sizeof d) ==
               DERRNO_DECODED_FAILED &&
-          d.code.native == 503);
+          d.status.native == 503);
     CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_TRAILERS, (const uint8_t *)trailers, strlen(trailers),
                              &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_GRPC_UNAVAILABLE);
+    CHECK(d.status.native == DERRNO_GRPC_UNAVAILABLE);
     const char web[] = "\x80\0\0\0\x10grpc-status: 5\r\n";
     CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_WEB, (const uint8_t *)web, sizeof web - 1, &d,
                              sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.code.native == DERRNO_GRPC_NOT_FOUND);
+    CHECK(d.status.native == DERRNO_GRPC_NOT_FOUND);
     const char limited[] = "{\"stats\":{\"rate_limits_hit\":[\"read\"]}}";
     CHECK(derrno_retry_after_fauna(limited, strlen(limited)) == 1000 &&
           derrno_retry_after_fauna(NULL, 3) == 0);
     const uint8_t record[] = {21, 3, 3, 0, 2, 2, 40};
     CHECK(derrno_decode_tls(record, sizeof record, &d, sizeof d) == DERRNO_DECODED_FAILED &&
-          d.code.native == 40);
+          d.status.native == 40);
     CHECK(decode_nats(3, "", &d) == DERRNO_DECODED_MALFORMED);
 
     // GOAWAY with last stream ID 3: stream 5 was not processed, but stream 3 may still get a
@@ -469,36 +496,36 @@ static void received_bytes_are_decoded(void) {
     const uint8_t goaway[] = {0, 0, 9, 7, 0, 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 'x'};
     CHECK(derrno_decode_http2(5, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED &&
           d.closes == 1);
-    CHECK(derrno_has_facts(d.code, DERRNO_FACT_NOT_SENT) &&
-          derrno_may_retry(derrno_classify(d.code), 0) && d.message_len == 1 && d.detail_len == 4);
+    CHECK(derrno_has_facts(d.status, DERRNO_FACT_NOT_SENT) &&
+          derrno_may_retry(derrno_classify(d.status), 0) && d.message_len == 1 && d.detail_len == 4);
     CHECK(derrno_decode_http2(3, goaway, sizeof goaway, &d, sizeof d) ==
               DERRNO_DECODED_NOT_AN_ERROR &&
           d.length == sizeof goaway);
     CHECK(derrno_decode_http2(0, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(IN(d.code, DERRNO_HTTP2_CONTEXT_GOAWAY) &&
-          derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_MAYBE_APPLIED);
+    CHECK(IN(d.status, DERRNO_HTTP2_CONTEXT_GOAWAY) &&
+          derrno_effect(derrno_classify(d.status)) == DERRNO_EFFECT_MAYBE_APPLIED);
     CHECK(derrno_decode_http2(5, goaway, 9, NULL, 0) == DERRNO_DECODED_INCOMPLETE);
     const uint8_t refused[] = {0x20, 2, 0, 5};
     CHECK(derrno_decode_mqtt(4, refused, sizeof refused, &d, sizeof d) == DERRNO_DECODED_FAILED &&
           d.closes == 1);
-    CHECK(d.code.native == DERRNO_MQTT_CONNACK_REFUSED_NOT_AUTHORIZED &&
-          IN(d.code, DERRNO_MQTT_CONTEXT_CONNACK));
+    CHECK(d.status.native == DERRNO_MQTT_CONNACK_REFUSED_NOT_AUTHORIZED &&
+          IN(d.status, DERRNO_MQTT_CONTEXT_CONNACK));
     const uint8_t alert[] = {0x1c, 0x41, 0x78, 6, 0}; // 0x178
     CHECK(derrno_decode_quic(alert, sizeof alert, &d, sizeof d) == DERRNO_DECODED_FAILED &&
           d.closes == 1);
-    CHECK(d.code.domain == DERRNO_DOMAIN_TLS_ALERT && d.code.native == 0x178 - 0x100);
+    CHECK(d.status.table_domain == DERRNO_DOMAIN_TLS_ALERT && d.status.native == 0x178 - 0x100);
     const uint8_t rejected[] = {4, 8, 0x41, 0x0b, 0};
     CHECK(derrno_decode_quic(rejected, sizeof rejected, &d, sizeof d) == DERRNO_DECODED_FAILED &&
           d.closes == 0);
-    CHECK(d.code.native == DERRNO_HTTP3_H3_REQUEST_REJECTED &&
-          IN(d.code, DERRNO_HTTP3_CONTEXT_RESET));
+    CHECK(d.status.native == DERRNO_HTTP3_H3_REQUEST_REJECTED &&
+          IN(d.status, DERRNO_HTTP3_CONTEXT_RESET));
     CHECK(derrno_decode_quic(alert, 3, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE && d.length == 1);
 
     const char late[] = "{\"error\":{\"code\":\"time_out\",\"message\":\"late\"}}";
     CHECK(derrno_decode_fauna(503, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
               DERRNO_DECODED_FAILED &&
-          IN(d.code, DERRNO_CONTEXT(503)));
-    CHECK(derrno_effect(derrno_classify(d.code)) == DERRNO_EFFECT_MAYBE_APPLIED &&
+          IN(d.status, derrno_context_of(0, 503)));
+    CHECK(derrno_effect(derrno_classify(d.status)) == DERRNO_EFFECT_MAYBE_APPLIED &&
           d.message_len == 4);
     CHECK(derrno_decode_fauna(0, (const uint8_t *)late, strlen(late), &d, sizeof d) ==
           DERRNO_DECODED_INCOMPLETE);
@@ -514,13 +541,13 @@ static void multi_results_can_be_iterated(void) {
                              0xff, 0xff, 0xff, 1,    0xff, 0xff, 0xff, 0xff};
     const int32_t natives[] = {DERRNO_ZOOKEEPER_OK, DERRNO_ZOOKEEPER_BADVERSION,
                                DERRNO_ZOOKEEPER_RUNTIMEINCONSISTENCY};
-    struct derrno_code code = {0, {0}, 0, 77};
+    struct derrno_status code = {0, 0, 0, 77};
     size_t at = 0;
     for (int i = 0; i < 3; i++) {
         CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at,
                                       &code) == 1);
         CHECK(at == (size_t)(i + 1) * 13 && code.native == natives[i]);
-        CHECK(code.domain == DERRNO_DOMAIN_ZOOKEEPER &&
+        CHECK(code.table_domain == DERRNO_DOMAIN_ZOOKEEPER &&
               IN(code, DERRNO_ZOOKEEPER_CONTEXT_IN_MULTI));
     }
     CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI, multi, sizeof multi, &at, &code) ==
@@ -529,7 +556,7 @@ static void multi_results_can_be_iterated(void) {
     at = 13;
     CHECK(derrno_zookeeper_result(DERRNO_ZOOKEEPER_PART_MULTI_READ, multi, sizeof multi, &at,
                                   &code) == 1 &&
-          code.context.number == 0);
+          code.context == 0);
 
     const size_t bad[] = {1, sizeof multi, sizeof multi + 1, (size_t)-1};
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
@@ -558,6 +585,8 @@ int main(void) {
     received_bytes_are_decoded();
     classify_is_total();
     context_changes_the_verdict();
+    a_context_of_another_domain_is_rejected();
+    a_status_is_compared_with_a_constant();
     strings_are_never_null();
     format_truncates_and_terminates();
     codes_are_found();

@@ -26,17 +26,17 @@ namespace {
 void rows() {
     unsigned seen = 0;
     derrno_row row;
-    for (std::uint16_t domain = 1; domain < 256; domain++) {
+    for (std::uint8_t domain = 1; domain != 0; domain++) {
         for (std::size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++, seen++) {
-            const std::error_code ec = derrno::make_error_code(row.code);
-            const derrno_code back = derrno::to_code(ec);
-            CHECK(back.domain == domain && back.context.number == row.code.context.number &&
-                  back.native == row.code.native);
-            CHECK(ec == derrno::make_error_code(row.code) && ec.value() == row.code.native);
+            const std::error_code ec = derrno::make_error_code(row.status);
+            const derrno_status back = derrno::to_status(ec);
+            CHECK(back.table_domain == domain && back.context == row.status.context &&
+                  back.native == row.status.native);
+            CHECK(ec == derrno::make_error_code(row.status) && ec.value() == row.status.native);
             CHECK(std::string(ec.category().name()) == derrno_domain_name(domain) &&
-                  ec.message() == derrno_message(row.code));
-            CHECK(derrno::classify(ec).bits() == derrno_classify(row.code));
-            const int kind = derrno_kind(derrno_classify(row.code));
+                  ec.message() == derrno_message(row.status));
+            CHECK(derrno::classify(ec).bits() == derrno_classify(row.status));
+            const int kind = derrno_kind(derrno_classify(row.status));
             CHECK(ec == static_cast<derrno::kind>(kind) &&
                   ec != static_cast<derrno::kind>(kind + 1));
         }
@@ -65,19 +65,19 @@ void conditions() {
     // An unlisted number, an unknown domain, and another library's category.
     ec = derrno::make_error_code(derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, -4711));
     CHECK(derrno::classify(ec).is_unlisted() && ec.value() == -4711);
-    ec = derrno::make_error_code(derrno_from_native(4711, 7));
+    ec = derrno::make_error_code(derrno_from_native(127, 7));
     CHECK(std::string(ec.category().name()) == "unknown" && ec == derrno::kind::unknown &&
-          derrno::to_code(ec).domain == 4711);
+          derrno::to_status(ec).table_domain == 4711);
     ec = std::make_error_code(std::io_errc::stream);
     CHECK(derrno::classify(ec).is_unlisted() && ec != derrno::kind::unknown &&
-          derrno::to_code(ec).native == ec.value());
+          derrno::to_status(ec).native == ec.value());
     CHECK(derrno::classify(std::error_code()).is_ok());
     CHECK(std::error_condition(4711, derrno::make_error_condition(derrno::kind::ok).category())
               .message() == "unknown");
 }
 
 void facts_and_doubt() {
-    const derrno_code cas = derrno_from_jetstream(10071, 400, nullptr);
+    const derrno_status cas = derrno_from_jetstream(10071, 400, nullptr);
     const derrno::verdict verdict = derrno::classify(derrno::make_error_code(cas));
     CHECK(verdict.doubt() == derrno::doubt::other_replica);
     CHECK(derrno::contains(verdict.doubt() | derrno::doubt::commit, derrno::doubt::commit));
@@ -87,15 +87,15 @@ void facts_and_doubt() {
 
     const std::error_code ec = derrno::make_error_code(
         derrno::with_facts(cas, derrno::fact::sent_once | derrno::fact::unreplicated));
-    CHECK(derrno_has_facts(derrno::to_code(ec), DERRNO_FACT_SENT_ONCE | DERRNO_FACT_UNREPLICATED));
+    CHECK(derrno_has_facts(derrno::to_status(ec), DERRNO_FACT_SENT_ONCE | DERRNO_FACT_UNREPLICATED));
     CHECK(derrno::classify(ec).effect() == derrno::effect::not_applied);
     CHECK(derrno::classify(ec).doubt() == derrno::doubt::none);
 }
 
 void standard_errors() {
-    CHECK(derrno_succeeded(derrno::to_code(std::error_code())));
-    CHECK(derrno_succeeded(derrno::to_code(std::make_error_code(std::errc()))));
-    CHECK(!derrno_succeeded(derrno::to_code({0, std::iostream_category()})));
+    CHECK(derrno_succeeded(derrno::to_status(std::error_code())));
+    CHECK(derrno_succeeded(derrno::to_status(std::make_error_code(std::errc()))));
+    CHECK(!derrno_succeeded(derrno::to_status({0, std::iostream_category()})));
 #ifdef _WIN32
     const int refused = 10061; // WSAECONNREFUSED
     CHECK(derrno::classify(std::error_code(5, std::system_category())).is_unlisted()); // not EIO
@@ -104,8 +104,8 @@ void standard_errors() {
 #endif
     for (const std::error_code &ec : {std::make_error_code(std::errc::connection_refused),
                                       std::error_code(refused, std::system_category())}) {
-        const derrno_code code = derrno::to_code(ec);
-        CHECK(code.domain == DERRNO_DOMAIN_ERRNO && code.native == DERRNO_ERRNO_ECONNREFUSED);
+        const derrno_status code = derrno::to_status(ec);
+        CHECK(code.table_domain == DERRNO_DOMAIN_ERRNO && code.native == DERRNO_ERRNO_ECONNREFUSED);
         CHECK(derrno::classify(ec).may_retry(DERRNO_OP_IDEMPOTENT));
         CHECK(!derrno::classify(ec).may_retry());
         CHECK(derrno::classify(derrno::with_facts(code, derrno::fact::not_sent)).may_retry());
@@ -121,7 +121,7 @@ void threads() {
     const auto create = [&](int thread) {
         for (std::uint8_t i = 0; i < 250; i++) {
             for (arrived++; arrived < 2 * (i + 1);) std::this_thread::yield();
-            seen[thread][i] = &derrno::make_error_code({0x8001, {i}, 0, 1}).category();
+            seen[thread][i] = &derrno::make_error_code({0x81, i, 0, 1}).category();
         }
     };
     std::thread other(create, 1);
@@ -137,20 +137,20 @@ void exceptions() {
             derrno_with_context(derrno_from_errno(EIO), DERRNO_ERRNO_CONTEXT_FSYNC));
     } catch (const std::system_error &thrown) {
         CHECK(thrown.code() == derrno::kind::io &&
-              derrno::to_code(thrown.code()).context.number == DERRNO_ERRNO_CONTEXT_FSYNC.number);
+              derrno::to_status(thrown.code()).context == DERRNO_ERRNO_CONTEXT_FSYNC.number);
         CHECK(std::string(thrown.what()).find("errno:5@3 EIO") == 0);
     }
 }
 
 #ifdef DERRNO_BOOST
 void with_boost() {
-    const derrno_code code = derrno_from_dqlite_client(1, 1, "I/O error");
+    const derrno_status code = derrno_from_dqlite_client(1, 1, "I/O error");
     const boost::system::error_code ec = derrno::boost::make_error_code(code);
     CHECK(derrno::boost::classify(ec).bits() == derrno_classify(code) &&
           ec == derrno::classify(code).kind());
     CHECK(ec != derrno::kind::ok && ec.message() == derrno_message(code));
     CHECK(derrno::boost::classify(boost::system::error_code()).is_ok());
-    CHECK(derrno_succeeded(derrno::boost::to_code(boost::system::error_code())));
+    CHECK(derrno_succeeded(derrno::boost::to_status(boost::system::error_code())));
     CHECK(derrno::boost::classify(make_error_code(boost::system::errc::timed_out)).kind() ==
           derrno::kind::timeout);
 }

@@ -38,17 +38,17 @@ static struct string read_string(void) {
 static const char *const unreadable = (const char *)16;
 static const size_t impossible_lengths[] = {SIZE_MAX, (size_t)PTRDIFF_MAX + 1};
 
-static void print_code(struct derrno_code code) {
-    printf("%u:%" PRId32 " %02x%02x %08" PRIx32 " ", code.domain, code.native, code.facts,
-           code.context.number, derrno_classify(code));
+static void print_code(struct derrno_status code) {
+    printf("%u:%" PRId32 " %02x%02x %u %08" PRIx32 " ", code.table_domain, code.native, code.facts,
+           code.context, derrno_domain(code), derrno_classify(code));
 }
 
-static void expect_same(struct derrno_code a, struct derrno_code b) {
+static void expect_same(struct derrno_status a, struct derrno_status b) {
     if (memcmp(&a, &b, sizeof a) != 0) abort();
 }
 
 // An impossible length means no text, even if the text would select a rule.
-static void print_with_impossible_lengths(struct derrno_code code, const char *text) {
+static void print_with_impossible_lengths(struct derrno_status code, const char *text) {
     for (size_t i = 0; i < 2; i++) {
         const size_t len = impossible_lengths[i];
         expect_same(derrno_with_text(code, text, len), code);
@@ -64,7 +64,7 @@ static void print_with_impossible_lengths(struct derrno_code code, const char *t
 }
 
 // An impossible size means no buffer.
-static void print_with_impossible_sizes(struct derrno_code code) {
+static void print_with_impossible_sizes(struct derrno_status code) {
     for (size_t i = 0; i < 2; i++) {
         char text[400] = "#";
         const size_t len = derrno_format(text, impossible_lengths[i], code);
@@ -73,42 +73,42 @@ static void print_with_impossible_sizes(struct derrno_code code) {
 }
 
 // A number without text rules does not read the message.
-static void print_without_reading(struct derrno_code code) {
+static void print_without_reading(struct derrno_status code) {
     print_code(derrno_with_text(code, unreadable, 80));
 #ifdef DERRNO_DOMAIN_DQLITE
-    if (code.domain == DERRNO_DOMAIN_DQLITE) {
+    if (code.table_domain == DERRNO_DOMAIN_DQLITE) {
         print_code(derrno_from_dqlite_client(1, DERRNO_SQLITE_CONSTRAINT_UNIQUE, unreadable));
         print_code(derrno_from_dqlite_client(2, DERRNO_SQLITE_ERROR, unreadable));
     }
 #endif
 #ifdef DERRNO_DOMAIN_FLUSS
-    if (code.domain == DERRNO_DOMAIN_FLUSS)
+    if (code.table_domain == DERRNO_DOMAIN_FLUSS)
         print_code(derrno_from_fluss(code.native, unreadable, 80));
 #endif
 #ifdef DERRNO_DOMAIN_MYSQL
-    if (code.domain == DERRNO_DOMAIN_MYSQL)
+    if (code.table_domain == DERRNO_DOMAIN_MYSQL)
         print_code(derrno_mysql_code_(code.native, "HY000", unreadable));
 #endif
 #ifdef DERRNO_DOMAIN_NATS
-    if (code.domain == DERRNO_DOMAIN_JETSTREAM) {
+    if (code.table_domain == DERRNO_DOMAIN_JETSTREAM) {
         print_code(derrno_from_jetstream(code.native, 400, unreadable));
-        print_code(derrno_nats_code_(DERRNO_NATS_ERR, code.native, unreadable));
+        print_code(derrno_from_nats_client(DERRNO_NATS_ERR, code.native, unreadable));
     }
 #endif
 #ifdef DERRNO_DOMAIN_SQLSTATE
-    if (code.domain == DERRNO_DOMAIN_SQLSTATE)
+    if (code.table_domain == DERRNO_DOMAIN_SQLSTATE)
         print_code(derrno_from_sqlstate("23505", "ERROR", unreadable));
 #endif
 }
 
-static void print_lookup(struct derrno_code code) {
+static void print_lookup(struct derrno_status code) {
     char text[400];
     const size_t len = derrno_format(text, sizeof text, code);
     printf("%08" PRIx32 "|%s|%s|%zu|%s", derrno_classify(code), derrno_name(code), text, len,
            derrno_message(code));
 }
 
-static void print_truncated(struct derrno_code code, size_t size) {
+static void print_truncated(struct derrno_status code, size_t size) {
     char text[400];
     memset(text, '#', sizeof text);
     text[size + 2] = '\0';
@@ -116,7 +116,7 @@ static void print_truncated(struct derrno_code code, size_t size) {
     printf("%s %s", text, text + size);
 }
 
-static derrno_verdict classify_in_domain(uint16_t domain, int32_t native) {
+static derrno_verdict classify_in_domain(uint8_t domain, int32_t native) {
 #define X(number, name) \
     if (domain == number) return derrno_##name##_classify(native);
     DOMAINS(X)
@@ -125,17 +125,28 @@ static derrno_verdict classify_in_domain(uint16_t domain, int32_t native) {
 
 static void call(const int64_t number[4], const struct string string[3]) {
     const int32_t a = (int32_t)number[1], b = (int32_t)number[2];
-    const struct derrno_code code = {
-        (uint16_t)number[1], {(uint8_t)number[3]}, (uint8_t)(number[3] >> 8), b};
+    const struct derrno_status code = {
+        (uint8_t)number[1], (uint8_t)number[3], (uint16_t)(number[3] >> 8), b};
     const uint8_t word = (uint8_t)a;
     switch (number[0]) {
     case 'L': print_lookup(code); break;
     case 'F': print_truncated(code, string[0].len); break;
-    case 'D': printf("%08" PRIx32, classify_in_domain(code.domain, b)); break;
+    case 'D': printf("%08" PRIx32, classify_in_domain(code.table_domain, b)); break;
     case 'W':
         printf("%s %s %s %s %s %s %s %s", derrno_kind_name(word), derrno_advice_name(word),
                derrno_effect_name(word), derrno_severity_name(word), derrno_origin_name(word),
-               derrno_lost_name(word), derrno_domain_name(code.domain), derrno_version());
+               derrno_lost_name(word), derrno_domain_name(code.table_domain), derrno_version());
+        break;
+    case 'R': // every operation, and every resource
+        for (int operation = 0; operation <= UINT8_MAX + 1; operation++)
+            putchar('0' + derrno_may_retry((derrno_verdict)number[1], operation));
+        for (uint8_t other = 0; other <= 16; other++)
+            putchar('0' + derrno_lost_includes((uint8_t)b, other));
+        break;
+    case 'Q': // the same number in every domain
+        for (int domain = 0; domain <= UINT8_MAX; domain++)
+            if (derrno_is(code, (uint8_t)domain, b)) printf("%d ", domain);
+        printf("%d", derrno_is(code, derrno_domain(code), b ^ 1));
         break;
     case 'M': printf("%s|", derrno_doubt_message((derrno_verdict)number[1])); break;
     case 'B': print_with_impossible_sizes(code); break;
@@ -163,13 +174,13 @@ static void call(const int64_t number[4], const struct string string[3]) {
     case 'f': print_code(derrno_from_fluss(a, string[0].bytes, string[0].len)); break;
 #endif
 #ifdef DERRNO_DOMAIN_KAFKA
-    case 'k': print_code(derrno_kafka_code_(a, b)); break;
+    case 'k': print_code(derrno_from_kafka_delivery(a, b)); break;
 #endif
 #ifdef DERRNO_DOMAIN_MYSQL
     case 'm': print_code(derrno_mysql_code_(a, string[1].terminated, string[0].terminated)); break;
 #endif
 #ifdef DERRNO_DOMAIN_NATS
-    case 'j': print_code(derrno_nats_code_(a, b, string[0].terminated)); break;
+    case 'j': print_code(derrno_from_nats_client(a, b, string[0].terminated)); break;
     case 'J': print_code(derrno_from_jetstream(a, b, string[0].terminated)); break;
     case 'r': print_code(derrno_from_nats_err(string[0].bytes, string[0].len)); break;
 #endif
@@ -180,7 +191,7 @@ static void call(const int64_t number[4], const struct string string[3]) {
         break;
 #endif
 #ifdef DERRNO_DOMAIN_ZOOKEEPER
-    case 'z': print_code(derrno_zookeeper_code_(a, b)); break;
+    case 'z': print_code(derrno_from_zookeeper_client(a, b)); break;
     case 'h': print_code(derrno_from_zookeeper_state(a)); break;
 #endif
     default: abort();

@@ -11,15 +11,15 @@
 #include "domains.h"
 
 #ifdef CHECKSUMS
-static void test(uint16_t domain, derrno_verdict lookup(int32_t)) {
+static void test(uint8_t domain, derrno_verdict lookup(int32_t)) {
     uint32_t sum = 0;
     for (int32_t native = -70000; native <= 70000; native++)
         sum = (sum ^ lookup(native)) * 16777619u + 1;
     CHECK(printf("domain %d: %08lx\n", (int)domain, (unsigned long)sum) > 0);
 }
 #else
-static derrno_verdict expected(uint16_t domain, int32_t native) {
-    const struct derrno_code code = {domain, {0}, 0, native};
+static derrno_verdict expected(uint8_t domain, int32_t native) {
+    const struct derrno_status code = {domain, 0, 0, native};
     return derrno_classify(code);
 }
 
@@ -33,7 +33,7 @@ static derrno_verdict expected(uint16_t domain, int32_t native) {
 
 // Counts the numbers in [first, last) whose verdict differs from that of the first number with the
 // same low bits.
-INLINED uint64_t outliers(uint16_t domain, derrno_verdict lookup(int32_t), int32_t first,
+INLINED uint64_t outliers(uint8_t domain, derrno_verdict lookup(int32_t), int32_t first,
                           int32_t last) {
     uint64_t count = 0;
     for (int32_t low = 0; low < 4096; low++) {
@@ -44,7 +44,7 @@ INLINED uint64_t outliers(uint16_t domain, derrno_verdict lookup(int32_t), int32
     return count;
 }
 
-INLINED uint64_t differences(uint16_t domain, derrno_verdict lookup(int32_t), int64_t first,
+INLINED uint64_t differences(uint8_t domain, derrno_verdict lookup(int32_t), int64_t first,
                              int64_t last) {
     uint64_t count = 0;
     for (int64_t native = first; native <= last; native++)
@@ -52,12 +52,12 @@ INLINED uint64_t differences(uint16_t domain, derrno_verdict lookup(int32_t), in
     return count;
 }
 
-INLINED void test(uint16_t domain, derrno_verdict lookup(int32_t)) {
+INLINED void test(uint8_t domain, derrno_verdict lookup(int32_t)) {
     uint64_t far_rows = 0;
     struct derrno_row row;
     for (size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++) {
         far_rows +=
-            row.code.context.number == 0 && (row.code.native < -NEAR || row.code.native >= NEAR);
+            row.status.context == 0 && (row.status.native < -NEAR || row.status.native >= NEAR);
     }
     const uint64_t far = outliers(domain, lookup, INT32_MIN, -NEAR) +
                          outliers(domain, lookup, NEAR, INT32_MAX - 4095);
@@ -67,10 +67,10 @@ INLINED void test(uint16_t domain, derrno_verdict lookup(int32_t)) {
     printf("%d: %llu wrong\n", domain, (unsigned long long)wrong);
 }
 #else
-static void test(uint16_t domain, derrno_verdict lookup(int32_t)) {
+static void test(uint8_t domain, derrno_verdict lookup(int32_t)) {
     struct derrno_row row;
     for (size_t i = 0; derrno_row_at(domain, i, &row, sizeof row); i++) {
-        for (int32_t near = row.code.native - 1; near <= row.code.native + 1; near++)
+        for (int32_t near = row.status.native - 1; near <= row.status.native + 1; near++)
             CHECK(lookup(near) == expected(domain, near));
     }
     for (int32_t native = -5000; native <= 5000; native++) {

@@ -58,18 +58,18 @@ int main(int argc, char **argv) {
     operations[256] = -1;
     operations[257] = DERRNO_FACT_READ | DERRNO_OP_IDEMPOTENT;
     bool (*row_at)(uint16_t, size_t, struct derrno_row *, size_t);
-    derrno_verdict (*classify)(struct derrno_code);
+    derrno_verdict (*classify)(struct derrno_status);
     find("derrno_row_at", &row_at);
     find("derrno_classify", &classify);
-    bool (*succeeded)(struct derrno_code);
+    bool (*succeeded)(struct derrno_status);
     find("derrno_succeeded", &succeeded);
     size_t words = 0;
     struct derrno_row row;
-    for (uint16_t domain = 1; domain < 256 && !failures; domain++) {
+    for (uint8_t domain = 1; domain != 0 && !failures; domain++) {
         for (size_t i = 0; row_at(domain, i, &row, sizeof row); i++, words++) {
-            CHECK(succeeded(row.code) == derrno_is_ok(classify(row.code)));
-            check_against_header(classify(row.code), operations, 258);
-            check_against_header(classify(row.code) | DERRNO_UNLISTED, operations, 258);
+            CHECK(succeeded(row.status) == derrno_is_ok(classify(row.status)));
+            check_against_header(classify(row.status), operations, 258);
+            check_against_header(classify(row.status) | DERRNO_UNLISTED, operations, 258);
         }
     }
     CHECK(words > 1000);

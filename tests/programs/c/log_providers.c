@@ -74,10 +74,10 @@ static void log_event(void) {
     uint32_t args[5] = {1u + next_byte() % 31}, backtrace[DERRNO_MAX_BACKTRACE + 2];
     for (int i = 1; args[0] >> i != 0; i++) args[i] = next_number();
     struct derrno_event_ event = {.args = args};
-    event.code.domain = (uint16_t)(DERRNO_DOMAIN_BOOT + next_number());
+    event.code.table_domain = (uint8_t)(DERRNO_DOMAIN_BOOT + next_number());
     const uint32_t details = next_number();
-    event.code.context.number = (uint8_t)details;
-    event.code.facts = (uint8_t)(details >> 8);
+    event.code.context = (uint8_t)details;
+    event.code.facts = (uint16_t)(details >> 8);
     event.code.native = (int32_t)next_number();
     event.severity = next_byte() % 4;
     event.site = next_number();

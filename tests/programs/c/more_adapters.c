@@ -12,7 +12,7 @@
 
 #include "check.h"
 
-static uint8_t effect(struct derrno_code code) { return derrno_effect(derrno_classify(code)); }
+static uint8_t effect(struct derrno_status code) { return derrno_effect(derrno_classify(code)); }
 
 // A scripted HTTP server that accepts one connection and reads one request for each response. An
 // empty response closes the connection.
@@ -35,7 +35,7 @@ static void *serve(void *arg) {
 }
 
 // Sends the requests that the scripted server expects, and returns the code for the last request.
-static struct derrno_code post(struct server server) {
+static struct derrno_status post(struct server server) {
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t size = sizeof address;
     server.listener = socket(AF_INET, SOCK_STREAM, 0);
@@ -51,7 +51,7 @@ static struct derrno_code post(struct server server) {
     curl_easy_setopt(curl, CURLOPT_PROXY, "");
     curl_easy_setopt(curl, CURLOPT_POSTFIELDS, "write");
     curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 1L);
-    struct derrno_code code = {0};
+    struct derrno_status code = {0};
     for (long i = 0, redirects = 0; i < 2 && server.responses[i]; i += 1 + redirects) {
         code = derrno_from_curl(curl, curl_easy_perform(curl));
         curl_easy_getinfo(curl, CURLINFO_REDIRECT_COUNT, &redirects);
@@ -168,9 +168,9 @@ static void rdkafka(void) {
     CHECK_IN_DOUBT(derrno_from_rdkafka(NULL));
     for (int32_t err = -200; err < 200; err++) {
         if (!derrno_succeeded(derrno_from_native(DERRNO_DOMAIN_KAFKA, err))) {
-            CHECK(effect(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_POSSIBLY_PERSISTED)) >=
+            CHECK(effect(derrno_from_kafka_delivery(err, RD_KAFKA_MSG_STATUS_POSSIBLY_PERSISTED)) >=
                   DERRNO_EFFECT_MAYBE_APPLIED);
-            CHECK(!derrno_succeeded(derrno_kafka_code_(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
+            CHECK(!derrno_succeeded(derrno_from_kafka_delivery(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
         }
     }
 }

@@ -6,7 +6,7 @@
 
 struct newer_decoded {
     size_t length;
-    struct derrno_code code;
+    struct derrno_status status;
     const uint8_t *message;
     size_t message_len;
     const uint8_t *detail;
@@ -41,7 +41,7 @@ int main(void) {
         const int result = derrno_decode_zookeeper(DERRNO_ZOOKEEPER_PART_REPLY, no_node, len,
                                                    &out.known, sizeof out.newer);
         CHECK(result == (len < sizeof no_node ? DERRNO_DECODED_INCOMPLETE : DERRNO_DECODED_FAILED));
-        CHECK(out.newer.code.native == (len < sizeof no_node ? 0 : DERRNO_ZOOKEEPER_NONODE));
+        CHECK(out.newer.status.native == (len < sizeof no_node ? 0 : DERRNO_ZOOKEEPER_NONODE));
         CHECK(out.newer.added_byte == 0 && out.newer.added_half == 0 && out.newer.added_word == 0);
         CHECK(out.newer.appended == 0);
     }

@@ -6,7 +6,7 @@ import sys
 import derrno
 
 path = pathlib.Path(sys.argv[1])
-assert derrno.from_error(0x8001, 2).unlisted and "pump" not in derrno.domains()
+assert derrno.from_error(0x81, 2).unlisted and "pump" not in derrno.domains()
 assert derrno.load_table(path) == ["pump"] == derrno.load_table(str(path))
 assert "pump" in derrno.domains()
 code = derrno.from_error("pump", 2)
@@ -17,7 +17,7 @@ assert (code.name, code.kind, code.effect, code.unlisted) == (
     False,
 )
 assert derrno.from_error("pump", "NO_ANSWER") == code == derrno.from_error("pump:NO_ANSWER")
-assert derrno.Code(0x8001, 2) == code and derrno.Code.parse(str(code)) == code
+assert derrno.Status(0x81, 2) == code and derrno.Status.parse(str(code)) == code
 assert [row.native for row in derrno.rows("pump")] == [1, 2]
 assert derrno.from_error("pump", 8).unlisted
 assert not derrno.from_error("pump", 8).may_retry("idempotent")
@@ -25,7 +25,7 @@ assert not derrno.from_error("pump", 8).may_retry("idempotent")
 text = path.read_text()
 for wrong, reported in [
     (
-        text.replace("pump,0x8001", "pomp,0x8001"),
+        text.replace("pump,0x81", "pomp,0x81"),
         ":2: the number or the name is taken by the domain `pump`",
     ),
     (text.replace("timeout", "tiemout"), ":3: unknown kind `tiemout`"),

@@ -37,7 +37,7 @@ import redis.exceptions
 import requests
 import sqlalchemy.exc
 import tenacity
-from derrno import Fact, from_error
+from derrno import Facts, from_error
 from redis._parsers.base import BaseParser
 
 SYSTEMS = pathlib.Path(__file__).parents[3] / "systems"
@@ -63,7 +63,7 @@ def names(domain):
     """Returns the primary name of every code in a domain."""
     files = (path.read_text(encoding="utf-8").splitlines() for path in SYSTEMS.glob("*/codes.csv"))
     rows = (row for lines in files for row in csv.DictReader(lines) if row["domain"] == domain)
-    return {derrno.Code(domain, row["name"]).name for row in rows}
+    return {derrno.Status(domain, row["name"]).name for row in rows}
 
 
 def unknown(x, note, native=0):
@@ -287,7 +287,7 @@ for late in "the connection is closed", "connection already closed":
     )
 unknown(psycopg.InterfaceError("m"), "psycopg.InterfaceError is not a known exception")
 assert (
-    derrno.Code("sqlstate", "23999").kind == "constraint"
+    derrno.Status("sqlstate", "23999").kind == "constraint"
 )  # unlisted, so it falls back to its class
 
 # redis-py: each exception maps to the code for the Redis error reply, even in versions before 8,
@@ -488,7 +488,7 @@ assert from_error(unique, wrapped=True).name == "unique_violation"
 try:
     tenacity.Retrying(stop=tenacity.stop_after_attempt(2))(raises, kazoo.exceptions.NoNodeError())
 except tenacity.RetryError as error:
-    assert from_error(error, wrapped=True).facts == Fact.RESENT
+    assert from_error(error, wrapped=True).facts == Facts.RESENT
 if sys.version_info >= (3, 11):  # a member that is in doubt wins
     members = [kazoo.exceptions.NoNodeError(), kazoo.exceptions.ConnectionLoss()]
     several = ExceptionGroup("two", members)
@@ -515,9 +515,9 @@ documented(
     derrno._native,
     ast.parse(pathlib.Path(derrno.__file__).with_name("_native.pyi").read_text(encoding="utf-8")),
 )
-assert len(derrno.Code.lost.__doc__) > 40
+assert len(derrno.Status.lost.__doc__) > 40
 text = json.dumps(lost, default=str)
-assert derrno.Code.parse(json.loads(text)) == lost, text
+assert derrno.Status.parse(json.loads(text)) == lost, text
 
 
 class Broken(nats.js.errors.APIError):

@@ -30,14 +30,14 @@ import pymysql
 import redis
 import requests
 import urllib3
-from derrno import Code, Doubt, Fact, InDoubt, from_error, retry
+from derrno import Code, Doubt, Facts, InDoubt, Status, from_error, retry
 from process import refusing
 from redis._parsers.base import BaseParser
 from redis.backoff import NoBackoff
 from redis.retry import Retry
 
 HOST = "127.0.0.1"
-NONE = Fact(0)
+NONE = Facts(0)
 
 
 def raised(call):
@@ -53,46 +53,60 @@ def raised(call):
 
 class Codes(unittest.TestCase):
     def test_a_fact_clears_its_reason(self):
-        code = Code("jetstream", 10071)
+        code = Status("jetstream", 10071)
         self.assertEqual((code.effect, code.doubt), ("maybe_applied", Doubt.OTHER_REPLICA))
         self.assertRegex(code.reason, "^Nothing was written, unless another replica")
-        self.assertEqual(code.with_facts(Fact.SENT_ONCE).effect, "maybe_applied")
-        clear = code.with_facts(Fact.UNREPLICATED)
+        self.assertEqual(code.with_facts(Facts.SENT_ONCE).effect, "maybe_applied")
+        clear = code.with_facts(Facts.UNREPLICATED)
         self.assertEqual((clear.effect, clear.doubt, clear.reason), ("not_applied", Doubt(0), ""))
 
     def test_facts_accumulate_and_the_cautious_one_wins(self):
-        code = from_error(kazoo.exceptions.NoNodeError(), facts=Fact.RESENT)
-        code = from_error(code, facts=Fact.SENT_ONCE)
+        code = from_error(kazoo.exceptions.NoNodeError(), facts=Facts.RESENT)
+        code = from_error(code, facts=Facts.SENT_ONCE)
         self.assertEqual(
-            (code.facts, code.doubt), (Fact.RESENT | Fact.SENT_ONCE, Doubt.EARLIER_COPY)
+            (code.facts, code.doubt), (Facts.RESENT | Facts.SENT_ONCE, Doubt.EARLIER_COPY)
         )
 
     def test_an_unknown_error_never_permits_a_retry(self):
-        code = from_error(KeyError(), facts=Fact.READ)
+        code = from_error(KeyError(), facts=Facts.READ)
         self.assertEqual((code.effect, code.may_retry("idempotent")), ("not_applied", False))
         self.assertIn("KeyError", code.note)
 
     def test_each_fact_has_the_bit_that_its_name_has_in_rust(self):
-        for fact in Fact:
-            self.assertEqual(Code.parse(f"errno:5+{fact.name.lower()}").facts, fact)
+        for fact in Facts:
+            self.assertEqual(Status.parse(f"errno:5+{fact.name.lower()}").facts, fact)
 
     def test_copies_keep_the_context_and_the_facts(self):
-        code = from_error("fauna", "time_out", context=503, facts=Fact.READ | Fact.SENT_ONCE)
+        code = from_error("fauna", "time_out", context=503, facts=Facts.READ | Facts.SENT_ONCE)
         self.assertEqual(str(code), "fauna:time_out@503+sent_once+read")
         copies = pickle.loads(pickle.dumps(code)), copy.copy(code), from_error(str(code))
         self.assertEqual([str(each) for each in copies], [str(code)] * 3)
 
     def test_a_result_equals_the_plain_code(self):
         error = nats.js.errors.BadRequestError(code=400, err_code=10071)
-        code, plain = from_error(error, facts=Fact.UNREPLICATED), Code("jetstream", 10071)
+        code, plain = from_error(error, facts=Facts.UNREPLICATED), Status("jetstream", 10071)
         self.assertTrue(code == plain and code in {plain} and code <= plain and code >= plain)
-        self.assertTrue(code != Code("jetstream", 10070) and code != Code("errno", 10071))
+        self.assertTrue(code != Status("jetstream", 10070) and code != Status("errno", 10071))
+
+    def test_equality_is_transitive_across_statuses_and_codes(self):
+        busy = Status("dqlite", 517, "WIRE")
+        same = [busy, busy.with_facts(Facts.RESENT), Status("sqlite", 517), Code("sqlite", 517)]
+        for one in same:
+            self.assertTrue(all(one == other and hash(one) == hash(other) for other in same))
+            self.assertTrue(one != Code("dqlite", 517) and one != 517)
+        self.assertEqual((busy.domain, busy.table_domain), ("sqlite", "dqlite"))
+
+    def test_only_a_status_has_a_verdict(self):
+        status = from_error("zookeeper", -4)
+        self.assertTrue(status.in_doubt and not status.with_facts(Facts.READ).in_doubt)
+        self.assertFalse(hasattr(status.code, "effect") or hasattr(status.code, "may_retry"))
+        self.assertRaises(TypeError, from_error, status.code)
 
 
 class Arguments(unittest.TestCase):
     def test_a_context_applies_to_every_form_of_error(self):
-        for error in [OSError(5, "m")], ["errno", "EIO"], ["errno:5"], [Code("errno", 5)]:
-            code = from_error(*error, context="FSYNC", facts=Fact.SENT_ONCE)
+        for error in [OSError(5, "m")], ["errno", "EIO"], ["errno:5"], [Status("errno", 5)]:
+            code = from_error(*error, context="FSYNC", facts=Facts.SENT_ONCE)
             self.assertEqual(str(code), "errno:5@3+sent_once EIO")
         self.assertEqual(from_error("fauna", "a_new_code", context=401).kind, "unauthenticated")
 
@@ -102,14 +116,14 @@ class Arguments(unittest.TestCase):
             self.assertRaises(ValueError, from_error, error, context=context)
         self.assertRaises(ValueError, from_error, KeyError(), context=99)
         self.assertRaises(ValueError, from_error, "zookeper", -4)
-        self.assertRaises(ValueError, Code, "errno", 5, 99)
-        self.assertRaises(TypeError, from_error, error, context=Fact.READ)
+        self.assertRaises(ValueError, Status, "errno", 5, 99)
+        self.assertRaises(TypeError, from_error, error, context=Facts.READ)
         self.assertRaises(TypeError, from_error, error, 5)
         self.assertRaises(TypeError, from_error, "zookeeper", -4.0)
         self.assertRaises(TypeError, from_error, "zookeeper", -4, wrapped=True)
         for facts in 128, "READ", Doubt.COMMIT, None:
             self.assertRaises(TypeError, from_error, error, facts=facts)
-            self.assertRaises(TypeError, Code("errno", 5).with_facts, facts)
+            self.assertRaises(TypeError, Status("errno", 5).with_facts, facts)
 
     def test_an_unrecognized_error_does_not_raise(self):
         for context in "FSYNC", 503:
@@ -123,7 +137,7 @@ class Connects(unittest.TestCase):
     def assert_unsent(self, call):
         error = raised(call)
         code = from_error(error)
-        self.assertEqual((code.facts, code.effect), (Fact.NOT_SENT, "not_applied"), repr(error))
+        self.assertEqual((code.facts, code.effect), (Facts.NOT_SENT, "not_applied"), repr(error))
         self.assertTrue(code.may_retry(new_session=True), code)
 
     def test_the_standard_library(self):
@@ -243,7 +257,7 @@ class Connects(unittest.TestCase):
             lambda: requests.post(url),
             lambda: urllib3.request("POST", url),
         ):
-            code = from_error(raised(call), facts=Fact.SENT_ONCE)
+            code = from_error(raised(call), facts=Facts.SENT_ONCE)
             self.assertEqual((code.name, code.doubt), ("ECONNREFUSED", Doubt.EARLIER_COPY), code)
 
 
@@ -253,7 +267,7 @@ class Reads(unittest.TestCase):
         js = nats.js.JetStreamContext(connection)
         kv = nats.js.kv.KeyValue("b", "KV_b", "$KV.b.", js, direct=False)
         for call in lambda: js.stream_info("s"), lambda: js.subscribe("a"), lambda: kv.get("k"):
-            self.assertEqual(from_error(raised(call)).facts, Fact.READ)
+            self.assertEqual(from_error(raised(call)).facts, Facts.READ)
         for call in lambda: js.delete_stream("s"), lambda: kv.put("k", b""):
             self.assertEqual(from_error(raised(call)).facts, NONE)
         # `create` reads the key after a rejection that is itself in doubt.
@@ -277,10 +291,10 @@ class Reads(unittest.TestCase):
 
     def test_kazoo(self):
         client = kazoo.client.KazooClient()  # not started, so every call fails
-        self.assertEqual(from_error(raised(lambda: client.get("/a"))).facts, Fact.READ)
+        self.assertEqual(from_error(raised(lambda: client.get("/a"))).facts, Facts.READ)
         self.assertEqual(from_error(raised(lambda: client.set("/a", b""))).facts, NONE)
         self.assertNotIn(
-            Fact.READ, from_error(raised(lambda: client.delete("/a", recursive=True))).facts
+            Facts.READ, from_error(raised(lambda: client.delete("/a", recursive=True))).facts
         )
 
     def test_fluss(self):
@@ -303,9 +317,9 @@ class Reads(unittest.TestCase):
         async def batch():
             await Admin().write_arrow_batch("d")
 
-        self.assertEqual(from_error(raised(read)).facts, Fact.READ)
+        self.assertEqual(from_error(raised(read)).facts, Facts.READ)
         self.assertEqual(from_error(raised(write)).facts, NONE)
-        self.assertEqual(from_error(raised(batch)).facts, Fact.SEVERAL_STEPS)
+        self.assertEqual(from_error(raised(batch)).facts, Facts.SEVERAL_STEPS)
 
 
 def replying(line):
@@ -325,7 +339,7 @@ class Steps(unittest.TestCase):
         self.assertEqual(from_error(raised(lambda: client.set("k", 1))).effect, "not_applied")
         for command in "EVAL", b"evalsha", "FCALL f":
             code = from_error(
-                raised(lambda: client.execute_command(command)), facts=Fact.SINGLE_STEP
+                raised(lambda: client.execute_command(command)), facts=Facts.SINGLE_STEP
             )
             self.assertEqual((code.name, code.doubt), ("OOM", Doubt.EARLIER_STEP))
         for command in "EXEC", "MIGRATE", "RG.PYEXECUTE":

@@ -18,7 +18,7 @@ def provoke(system, facts, state, reads, others, run=lambda call: call()):
     """
     in_doubt = []
     for operation, calls in ("read", reads), ("write", others):
-        known = facts | derrno.Fact.READ if operation == "read" else facts
+        known = facts | derrno.Facts.READ if operation == "read" else facts
         for what, call in calls.items():
             before = state()
             try:

@@ -17,7 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import derrno
-from derrno import NOT_FOUND, RULED_OUT, Code, Doubt, Fact, Found, InDoubt, _retry, retry
+from derrno import NOT_FOUND, RULED_OUT, Status, Doubt, Facts, Found, InDoubt, _retry, retry
 
 
 class Failed(Exception):
@@ -25,7 +25,7 @@ class Failed(Exception):
 
     def __init__(self, code):
         super().__init__(code)
-        self.code = Code.parse(code) if isinstance(code, str) else code
+        self.code = Status.parse(code) if isinstance(code, str) else code
 
 
 class InsufficientFunds(Exception):
@@ -110,7 +110,7 @@ class Blocking(unittest.TestCase):
     def test_a_resumed_request_verifies_a_rejected_key(self):
         options = {"operation": "unique", "verify": script(Found("mine"))}
         self.raised(Failed, EXISTS, **options)
-        self.assertEqual(self.call(EXISTS, facts=Fact.RESENT, **options), "mine")
+        self.assertEqual(self.call(EXISTS, facts=Facts.RESENT, **options), "mine")
 
     def test_a_lost_session_is_retried_only_with_new_session(self):
         options = {"operation": "idempotent", "reconnect": script(None)}
@@ -133,7 +133,7 @@ class Blocking(unittest.TestCase):
         for each in error, pickle.loads(pickle.dumps(error)):
             self.assertEqual(
                 (str(each), each.reason, each.attempts, each.code, each.doubt),
-                (str(error), "not_retryable", 2, Code.parse(EXISTS), Doubt.UNKNOWN),
+                (str(error), "not_retryable", 2, Status.parse(EXISTS), Doubt.UNKNOWN),
             )
 
     def test_an_applications_exception_is_in_doubt_unless_it_is_declared(self):
@@ -145,7 +145,7 @@ class Blocking(unittest.TestCase):
 
     def test_an_outer_loop_keeps_the_doubt_of_an_inner_one(self):
         inner = self.raised(InDoubt, LOST, EXISTS, operation="unique")
-        careless = {"classify_with": lambda _: Code.parse(BUSY), "not_applied": Exception}
+        careless = {"classify_with": lambda _: Status.parse(BUSY), "not_applied": Exception}
         for operation in typing.get_args(derrno.Operation):
             self.raised(InDoubt, inner, "done", operation=operation, **careless)
         self.assertEqual(self.call(inner, verify=script(Found("ours")), **careless), "ours")
@@ -161,7 +161,7 @@ class Blocking(unittest.TestCase):
         error = self.raised(InDoubt, REPLICATED_CONFLICT, "done", rereads=True)
         self.assertTrue(str(error).endswith(error.code.reason), error)
         self.assertEqual(
-            self.call(REPLICATED_CONFLICT, 1, rereads=True, facts=Fact.UNREPLICATED), 1
+            self.call(REPLICATED_CONFLICT, 1, rereads=True, facts=Facts.UNREPLICATED), 1
         )
         self.raised(InDoubt, LOST + "+read", "done")  # the body may have written before it read
 
@@ -265,8 +265,8 @@ class Usage(unittest.TestCase):
             ("dedup_window", unique | {"dedup_window": 0}),
             ("dedup_window", {"dedup_window": 600}),
             ("min_pause", {"min_pause": 2, "max_pause": 1}),
-            ("BEFORE_COMMIT", {"facts": Fact.BEFORE_COMMIT, "transaction": True}),
-            *((name, {"facts": Fact[name]}) for name in ("READ", "NOT_SENT", "SEVERAL_STEPS")),
+            ("BEFORE_COMMIT", {"facts": Facts.BEFORE_COMMIT, "transaction": True}),
+            *((name, {"facts": Facts[name]}) for name in ("READ", "NOT_SENT", "SEVERAL_STEPS")),
             *((name, {name: "x"}) for name in ("facts", "verify", "budget", "not_applied")),
             ("cancel_on", {"cancel_on": True}),
         ]:

@@ -10,11 +10,11 @@ import sys
 import derrno
 
 
-class Code(c.Structure):
+class Status(c.Structure):
     _fields_ = [
-        ("domain", c.c_uint16),
+        ("domain", c.c_uint8),
         ("context", c.c_uint8),
-        ("facts", c.c_uint8),
+        ("facts", c.c_uint16),
         ("native", c.c_int32),
     ]
 
@@ -64,14 +64,14 @@ def text(code):
 
 
 def raised(code):
-    out = Code()
+    out = Status()
     if lib.derrno_raised_as(code, c.byref(out)):
         return (out.domain, out.native, out.context)
 
 
 def same(domain, number, native, context, facts):
-    ours = derrno.Code(domain, native, context).with_facts(derrno.Fact(facts))
-    theirs = Code(number, byte(context), facts, native)
+    ours = derrno.Status(domain, native, context).with_facts(derrno.Facts(facts))
+    theirs = Status(number, byte(context), facts, native)
     word = lib.derrno_classify(theirs)
     pairs = [
         (ours.verdict, word),
@@ -92,7 +92,7 @@ def same(domain, number, native, context, facts):
     for words in "name", "message":
         pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}")(theirs).decode()))
     pairs.append(
-        (ours.grpc, lib.derrno_name(Code(NUMBERS["grpc"], 0, 0, lib.derrno_to_grpc(word))).decode())
+        (ours.grpc, lib.derrno_name(Status(NUMBERS["grpc"], 0, 0, lib.derrno_to_grpc(word))).decode())
     )
     pairs.append(((ours.aliases + [""])[0], lib.derrno_alias(theirs, c.c_size_t(0)).decode()))
     pairs.append(
@@ -130,9 +130,9 @@ for domain, number in NUMBERS.items():
             same(domain, number, native, context, 0)
             same(domain, number, native, context, asked % 256)  # cycles through the sets of facts
             asked += 1
-cause = derrno.Code("errno", "EADDRNOTAVAIL", 1).causes[0]
+cause = derrno.Status("errno", "EADDRNOTAVAIL", 1).causes[0]
 assert "ip_local_port_range" in cause.fix and cause.summary and cause.check and cause.source, cause
 line = "zookeeper.ClientCnxn: Packet len10350856 is out of range!"
-lost = derrno.Code("zookeeper", "CONNECTIONLOSS")
+lost = derrno.Status("zookeeper", "CONNECTIONLOSS")
 assert "jute.maxbuffer" in lost.cause_in(line).fix and lost.cause_in("zk: lost") is None
 print(asked, "codes, the same from Python and from C")

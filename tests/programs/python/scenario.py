@@ -6,7 +6,7 @@ import os
 import pathlib
 import subprocess
 
-from derrno import Code, Fact, from_error, wire
+from derrno import Status, Facts, from_error, wire
 
 _TARGET = pathlib.Path(__file__).parents[3] / os.environ.get("CARGO_TARGET_DIR", "target")
 _TOOL = os.environ.get("DERRNO_TOOL", _TARGET / "debug/derrno")
@@ -36,10 +36,10 @@ def recognize(text):
     tool = subprocess.run([_TOOL, "explain", "--json", "-"], input=data, capture_output=True)
     best = json.loads(tool.stdout)["found"][0] if tool.stdout else {"code": None}
     if best["code"] is None or best.get("confidence") == "possible":
-        return Code(0, 0, note=f"derrno explain does not recognize {text!r}")
-    code = Code.parse(best["code"])
+        return Status(0, 0, note=f"derrno explain does not recognize {text!r}")
+    code = Status.parse(best["code"])
     for name in (best["facts"] or "").split():
-        code = code.with_facts(Fact[name.upper()])
+        code = code.with_facts(Facts[name.upper()])
     return code
 
 

@@ -3,15 +3,15 @@
 import sqlite3
 
 import derrno
-from derrno import NOT_FOUND, Code, Found, InDoubt, Verification, retry, wire
+from derrno import NOT_FOUND, Status, Found, InDoubt, Verification, retry, wire
 
-code: Code = derrno.from_error(ValueError())
+code: Status = derrno.from_error(ValueError())
 if code.kind == "not_found" and code.advice == "backoff" or code.lost == "session":
     number: int = code.native
 if code.kind == "not_fuond":  # wrong
     pass
 derrno.from_error("zookeeper", -4, context="IN_MULTI").may_retry("unique", new_session=False)
-sentence: str = code.with_facts(code.facts | derrno.Fact.READ).reason
+sentence: str = code.with_facts(code.facts | derrno.Facts.READ).reason
 derrno.from_error(code, facts=code.doubt)  # wrong
 code.may_retry("raed")  # wrong
 code.native = 5  # wrong
@@ -38,7 +38,7 @@ def make(path: str) -> int:
 retry("read")  # wrong
 
 
-@retry(5, "read", facts=derrno.Fact.SENT_ONCE, on_retry=lambda attempt: attempt.number)
+@retry(5, "read", facts=derrno.Facts.SENT_ONCE, on_retry=lambda attempt: attempt.number)
 async def read(path: str) -> bytes:
     return path.encode()
 

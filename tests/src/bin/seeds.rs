@@ -24,7 +24,7 @@ fn main() -> std::io::Result<()> {
         let code = row.status();
         let name = format!(
             "{}-{}-{}",
-            code.domain(),
+            code.table_domain(),
             code.native(),
             code.context_number()
         );

@@ -51,7 +51,7 @@ fn a_context_cannot_be_mistaken_for_a_code() {
             &[(
                 "f.c",
                 &format!(
-                    "#include <derrno/dqlite.h>\nvoid f(struct derrno_code *c) {{ {statement}; }}\n"
+                    "#include <derrno/dqlite.h>\nvoid f(struct derrno_status *c) {{ {statement}; }}\n"
                 ),
             )],
         );
@@ -81,7 +81,7 @@ fn a_context_cannot_be_mistaken_for_a_code() {
     }
     // A positional initializer would put the number into the context and leave the native code at
     // 0, which often means success.
-    let positional = "struct derrno_code code = {DERRNO_DOMAIN_DQLITE, @}; *c = code";
+    let positional = "struct derrno_status code = {DERRNO_DOMAIN_DQLITE, @}; *c = code";
     assert!(compiles(
         &["-Wall", "-Werror"],
         &positional.replace('@', "{0}, 0, 5")

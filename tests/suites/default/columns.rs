@@ -36,7 +36,7 @@ fn every_column_agrees_with_the_rows_in_every_context() {
                 None if definition.fallback(native, context) != definition.fallback(native, 0) => {
                     definition.fallback(native, context)
                 }
-                None => classify(code.domain(), code.native()),
+                None => classify(code.table_domain(), code.native()),
             };
             assert_eq!((code.row(), code.verdict()), (row, verdict), "{code}");
             assert_eq!(
@@ -75,7 +75,7 @@ fn every_column_agrees_with_the_rows_in_every_context() {
 #[test]
 fn a_domain_finds_the_same_code_by_name_as_its_table() {
     for row in rows() {
-        let (table, domain) = (row.table(), row.status().domain());
+        let (table, domain) = (row.table(), row.status().table_domain());
         assert_eq!(
             domain.status_by_name(row.name()),
             table.by_name(row.name()).map(|row| row.status())

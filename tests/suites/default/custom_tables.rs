@@ -1,17 +1,17 @@
-//! Tests custom domains declared with `#[derive(ToCode)]`. The macro's error messages are tested in
+//! Tests custom domains declared with `#[derive(ToStatus)]`. The macro's error messages are tested in
 //! its own crate.
 #![forbid(unsafe_code)]
 
 use derrno::internal::Errno;
 use derrno::internal::declare;
 use derrno::{
-    Advice, Domain, Effect, Kind, Lost, Origin, RegisterError, Severity, Status, Table, ToCode,
+    Advice, Domain, Effect, Kind, Lost, Origin, RegisterError, Severity, Status, Table, ToStatus,
     Verdict,
 };
 use derrno_codes::{csv, custom};
 
-#[derive(ToCode)]
-#[derrno(domain = 0xffff, name = "valve", origin = HOST)]
+#[derive(ToStatus)]
+#[derrno(domain = 0xff, name = "valve", origin = HOST)]
 #[repr(i32)]
 #[allow(dead_code)]
 enum ValveError<E> {
@@ -19,7 +19,7 @@ enum ValveError<E> {
     /// free it.
     ///
     /// This paragraph is not part of the message, so it may mention 80 °C.
-    #[derrno(kind = IO, advice = RECONNECT, effect = NotApplied, severity = Fatal, origin = CLIENT, lost = HANDLE)]
+    #[derrno(kind = IO, advice = RECONNECT, effect = NOT_APPLIED, severity = FATAL, origin = CLIENT, lost = HANDLE)]
     Stuck { position: u8 } = 2147483647,
     #[derrno(kind = TIMEOUT)]
     BusTimeout(#[derrno(skip)] E) = -2147483648,
@@ -41,8 +41,8 @@ fn variant_has_its_declared_code_and_verdict() {
     let stuck = Error::Stuck { position: 3 };
     let verdict = Verdict::from_kind(Kind::IO)
         .with_advice(Advice::RECONNECT)
-        .with_effect(Effect::NotApplied)
-        .with_severity(Severity::Fatal)
+        .with_effect(Effect::NOT_APPLIED)
+        .with_severity(Severity::FATAL)
         .with_origin(Origin::CLIENT)
         .with_lost(Lost::HANDLE);
     assert_eq!((stuck.verdict(), stuck.name()), (verdict, "Stuck"));
@@ -52,7 +52,7 @@ fn variant_has_its_declared_code_and_verdict() {
     );
     assert_eq!(
         Status::from(stuck),
-        Status::new(Domain::new(0xffff), i32::MAX)
+        Status::new(Domain::new(0xff), i32::MAX)
     );
 
     let timeout = Error::BusTimeout(());
@@ -117,7 +117,7 @@ fn the_host_reads_the_tables_from_a_section_that_is_not_loaded() {
 }
 
 /// Declares a table in which the codes 1 and 2 have the same text.
-fn declared(number: u16, name: &'static str) -> &'static Table {
+fn declared(number: u8, name: &'static str) -> &'static Table {
     let row = |native, name| {
         declare::row(
             native,
@@ -138,7 +138,7 @@ fn declared(number: u16, name: &'static str) -> &'static Table {
 
 #[test]
 fn a_declared_row_has_the_errno_of_its_kind() {
-    let row = declared(0x8000, "timer").row(2).expect("a listed number");
+    let row = declared(0x80, "timer").row(2).expect("a listed number");
     assert_eq!((row.name(), row.errno()), ("SECOND", Errno::ETIMEDOUT));
 }
 
@@ -156,16 +156,16 @@ fn only_the_exact_name_of_a_domain_is_built_in() {
 
 #[test]
 fn a_table_is_registered_only_with_a_free_number_and_a_valid_name() {
-    let table = declared(0x8000, "timer_2");
+    let table = declared(0x80, "timer_2");
     assert_eq!((table.register(), table.register()), (Ok(()), Ok(())));
     assert_eq!(Status::new(table.domain(), 2).name(), Some("SECOND"));
     for (number, name, error) in [
-        (0x7fff, "metronome", RegisterError::Reserved),
-        (0xfd00, "2timer", RegisterError::BadName),
-        (0xfd00, "ti-mer", RegisterError::BadName),
-        (0xfd00, "mqtt", RegisterError::BadName),
-        (0xfd00, "timer_2", RegisterError::Taken("timer_2")),
-        (0x8000, "metronome", RegisterError::Taken("timer_2")),
+        (0x7f, "metronome", RegisterError::Reserved),
+        (0xfd, "2timer", RegisterError::BadName),
+        (0xfd, "ti-mer", RegisterError::BadName),
+        (0xfd, "mqtt", RegisterError::BadName),
+        (0xfd, "timer_2", RegisterError::Taken("timer_2")),
+        (0x80, "metronome", RegisterError::Taken("timer_2")),
     ] {
         assert_eq!(
             declared(number, name).register(),
@@ -173,7 +173,7 @@ fn a_table_is_registered_only_with_a_free_number_and_a_valid_name() {
             "{number:#x} {name}"
         );
     }
-    assert_eq!(declared(0xfd00, "metronome").register(), Ok(()));
+    assert_eq!(declared(0xfd, "metronome").register(), Ok(()));
     assert!(
         RegisterError::Taken("timer_2")
             .to_string()

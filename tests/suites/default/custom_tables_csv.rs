@@ -11,7 +11,7 @@ use derrno_tests::random::Random;
 use derrno_tests::workspace::{root, run, scratch, stdout};
 
 const HEAD: &str = "domain,domain_number,native,name,kind,message\n";
-const DRY: &str = "pump,0x8001,1,DRY_RUN,busy,the pump runs dry; open the inlet\n";
+const DRY: &str = "pump,0x81,1,DRY_RUN,busy,the pump runs dry; open the inlet\n";
 
 /// Returns the error message for a file, or "nothing" if the file is accepted.
 fn rejection(text: &[u8]) -> String {
@@ -66,7 +66,7 @@ fn an_invalid_row_is_rejected_at_its_line() {
 fn an_invalid_cell_is_rejected_at_its_line() {
     let with = |columns: &str, cells: &str| {
         format!(
-            "{},{columns}\npump,0x8001,1,DRY_RUN,busy,the pump runs dry; open the inlet,{cells}\n",
+            "{},{columns}\npump,0x81,1,DRY_RUN,busy,the pump runs dry; open the inlet,{cells}\n",
             HEAD.trim()
         )
     };
@@ -141,27 +141,27 @@ fn an_invalid_cell_is_rejected_at_its_line() {
             "2: the kind is missing",
         ),
         (
-            HEAD.to_owned() + &DRY.replace("0x8001", ""),
+            HEAD.to_owned() + &DRY.replace("0x81", ""),
             "2: `pump` has no number",
         ),
         (
-            HEAD.to_owned() + &DRY.replace("0x8001", "65536"),
-            "2: invalid domain_number `65536`; use a number from 32768",
+            HEAD.to_owned() + &DRY.replace("0x81", "256"),
+            "2: invalid domain_number `256`; use a number from 128",
         ),
         (
             HEAD.to_owned() + &DRY.replace("pump,", ","),
             "2: the first row has no domain",
         ),
         (
-            HEAD.to_owned() + DRY + &DRY.replace("0x8001", "0x8002"),
-            "3: `pump` already has the number 32769",
+            HEAD.to_owned() + DRY + &DRY.replace("0x81", "0x82"),
+            "3: `pump` already has the number 129",
         ),
         (
             HEAD.to_owned() + DRY + &DRY.replace("pump,", "valve,"),
             "3: `pump` already has this domain number",
         ),
         (
-            HEAD.to_owned() + DRY + &DRY.replace("pump,0x8001", "valve,0x8002") + DRY,
+            HEAD.to_owned() + DRY + &DRY.replace("pump,0x81", "valve,0x82") + DRY,
             "4: the rows of `pump` are not adjacent",
         ),
         (
@@ -184,7 +184,7 @@ fn an_invalid_cell_is_rejected_at_its_line() {
         message,
         "pump.csv:4: the name `DRY_RUN` is already used in line 2; rename one"
     );
-    let latin = [HEAD.as_bytes(), b"p\xfcmp,0x8001,1,DRY_RUN,busy,a; b\n"].concat();
+    let latin = [HEAD.as_bytes(), b"p\xfcmp,0x81,1,DRY_RUN,busy,a; b\n"].concat();
     assert_eq!(
         rejection(&latin),
         "pump.csv:2: the line is not valid UTF-8; save the file as UTF-8"
@@ -205,7 +205,7 @@ fn exhaustive_table() -> String {
     numbers.extend([i32::MIN, -1, 0, 1, i32::MAX]);
     for (i, native) in numbers.into_iter().enumerate() {
         let domain = if i == 0 {
-            "every,0xfffe,\"a \"\"test\"\" of \\ it\""
+            "every,0xfe,\"a \"\"test\"\" of \\ it\""
         } else {
             ",,"
         };

@@ -35,7 +35,7 @@ fn classify(domain: Domain, native: i32, message: &str) -> Status {
 /// Returns whether `after` claims more about a write than `before` does.
 fn is_weaker(after: Verdict, before: Verdict) -> bool {
     let claims_write =
-        |verdict: Verdict| matches!(verdict.effect(), Effect::None | Effect::Applied);
+        |verdict: Verdict| matches!(verdict.effect(), Effect::NONE | Effect::APPLIED);
     let keeps_doubt = after.doubt() == Doubt::UNKNOWN || after.doubt().contains(before.doubt());
     !keeps_doubt || claims_write(after) && !claims_write(before)
 }
@@ -131,7 +131,10 @@ fn every_wording_selects_its_row_in_any_case_and_only_at_the_start() {
             );
             assert_eq!(bare.with_text(format!("~{message}")), bare, "{wording}");
             let facts = Facts::RESENT;
-            assert_eq!(bare.with(facts).with_text(&message), expected.with(facts));
+            assert_eq!(
+                bare.with_facts(facts).with_text(&message),
+                expected.with_facts(facts)
+            );
         }
     }
 }
@@ -169,8 +172,10 @@ fn an_unlisted_code_is_never_a_success() {
                 let status = Status::new(*domain, native).with_context_number(context);
                 let verdict = status.verdict();
                 assert_eq!(verdict.kind() == Kind::OK, status.is_ok(), "{status}");
-                let is_failure =
-                    matches!(verdict.effect(), Effect::NotApplied | Effect::MaybeApplied);
+                let is_failure = matches!(
+                    verdict.effect(),
+                    Effect::NOT_APPLIED | Effect::MAYBE_APPLIED
+                );
                 assert!(!verdict.is_unlisted() || is_failure, "{status}");
             }
         }
@@ -181,8 +186,8 @@ fn an_unlisted_code_is_never_a_success() {
 fn facts_combine_in_any_order_and_survive_printing() {
     for status in rows().map(|row| row.status()).step_by(7) {
         for ((first, _), (second, _)) in Facts::ALL.iter().zip(Facts::ALL.iter().rev()) {
-            let both = status.with(*first).with(*second);
-            assert_eq!(both, status.with(*second | *first));
+            let both = status.with_facts(*first).with_facts(*second);
+            assert_eq!(both, status.with_facts(*second | *first));
             assert_eq!(both.code(), status.code());
             assert_eq!(both.to_string().parse(), Ok(both));
         }
@@ -194,20 +199,20 @@ fn a_resending_client_puts_every_failure_in_doubt_except_for_a_read() {
     let is_failure = |row: &Row| {
         matches!(
             row.verdict().effect(),
-            Effect::NotApplied | Effect::MaybeApplied
+            Effect::NOT_APPLIED | Effect::MAYBE_APPLIED
         )
     };
     for status in rows().filter(is_failure).map(|row| row.status()) {
-        let effect = |facts| status.with(facts).verdict().effect();
-        assert_eq!(effect(Facts::NOT_SENT), Effect::NotApplied, "{status}");
+        let effect = |facts| status.with_facts(facts).verdict().effect();
+        assert_eq!(effect(Facts::NOT_SENT), Effect::NOT_APPLIED, "{status}");
         assert_eq!(
             effect(Facts::RESENT | Facts::NOT_SENT),
-            Effect::MaybeApplied,
+            Effect::MAYBE_APPLIED,
             "{status}"
         );
         assert_eq!(
             effect(Facts::RESENT | Facts::READ),
-            Effect::NotApplied,
+            Effect::NOT_APPLIED,
             "{status}"
         );
     }

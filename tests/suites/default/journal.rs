@@ -80,35 +80,35 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
     let journal = booted(&memory);
     journal.log(&Event::new(
         code(1),
-        Severity::Error,
+        Severity::ERROR,
         0x100,
         10,
         Args::new([1]),
     ));
     journal.log(&Event::new(
         code(1),
-        Severity::Error,
+        Severity::ERROR,
         0x200,
         11,
         Args::new([]),
     ));
     journal.log(&Event::new(
         code(1).with_context_number(1),
-        Severity::Error,
+        Severity::ERROR,
         0x0,
         12,
         Args::new([]),
     ));
     journal.log(&Event::new(
         code(1),
-        Severity::Error,
+        Severity::ERROR,
         0x1_0000,
         13,
         Args::new([]),
     )); // the key collides with the previous record's
     journal.log(&Event::new(
         code(1),
-        Severity::Error,
+        Severity::ERROR,
         0x100,
         20,
         Args::new([2, 2]),
@@ -116,7 +116,7 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
     journal.recover();
     journal.log(&Event::new(
         code(1),
-        Severity::Error,
+        Severity::ERROR,
         0x100,
         5,
         Args::new([3]),
@@ -142,12 +142,12 @@ fn a_repeat_merges_with_any_record_of_the_same_code_and_site() {
 fn a_fatal_record_survives_a_million_reconnect_errors() {
     let memory = Memory::<4>::new();
     let journal = booted(&memory);
-    journal.log(&Event::new(code(-1), Severity::Fatal, 0, 0, Args::new([])));
+    journal.log(&Event::new(code(-1), Severity::FATAL, 0, 0, Args::new([])));
     // Five different errors compete for the three remaining slots.
     (0..1_000_000).for_each(|n| {
         journal.log(&Event::new(
             code(n % 5),
-            Severity::Error,
+            Severity::ERROR,
             0,
             n as u32,
             Args::new([]),
@@ -163,7 +163,7 @@ fn a_fatal_record_survives_a_million_reconnect_errors() {
 fn a_full_journal_drops_the_oldest_of_the_least_severe_records() {
     let memory = Memory::<3>::new();
     let journal = booted(&memory);
-    let (info, warning, error) = (Severity::Info, Severity::Warning, Severity::Error);
+    let (info, warning, error) = (Severity::INFO, Severity::WARNING, Severity::ERROR);
     for (native, severity) in [
         (1, error),
         (2, warning),
@@ -183,10 +183,10 @@ fn a_crash_loop_keeps_its_cause_and_an_update_gets_its_own_record() {
     for version in [1; 100].into_iter().chain([2]) {
         let journal = Journal::new(&memory, || 0);
         journal.log_boot(ResetReason::Unknown, version);
-        journal.log(code(5), Severity::Warning, 0x100, Args::new([]));
+        journal.log(code(5), Severity::WARNING, 0x100, Args::new([]));
         journal.log(
-            Status::from(boot::PANIC),
-            Severity::Fatal,
+            Status::from_code(boot::PANIC),
+            Severity::FATAL,
             0,
             Args::new([12, 3]),
         );
@@ -215,10 +215,10 @@ fn a_record_does_not_change_until_it_is_confirmed() {
     let memory = Memory::<1>::new();
     let journal = booted(&memory);
     assert!(!journal.confirm(0), "nothing is being sent");
-    journal.log(&Event::new(code(1), Severity::Info, 0, 0, Args::new([])));
+    journal.log(&Event::new(code(1), Severity::INFO, 0, 0, Args::new([])));
     let sending = journal.peek().unwrap();
-    journal.log(&Event::new(code(1), Severity::Info, 0, 1, Args::new([])));
-    journal.log(&Event::new(code(2), Severity::Fatal, 0, 2, Args::new([])));
+    journal.log(&Event::new(code(1), Severity::INFO, 0, 1, Args::new([])));
+    journal.log(&Event::new(code(2), Severity::FATAL, 0, 2, Args::new([])));
     journal.recover();
     journal.continue_from(9, 9);
     assert_eq!(journal.peek(), Some(sending));
@@ -298,7 +298,7 @@ fn busy() -> Memory<6> {
                 .with_signed(0b1010),
         );
         match severity {
-            Severity::Fatal => journal.log_crash(
+            Severity::FATAL => journal.log_crash(
                 &Event {
                     firmware: Firmware {
                         version: 7,
@@ -316,12 +316,12 @@ fn busy() -> Memory<6> {
     journal.set_image(0xfeed_c0de);
     journal.log(&Event::new(
         code(-6),
-        Severity::Error,
+        Severity::ERROR,
         0x800_0100,
         7,
         Args::new([]),
     ));
-    journal.log(&Event::new(code(9), Severity::Info, 0, 8, Args::new([])));
+    journal.log(&Event::new(code(9), Severity::INFO, 0, 8, Args::new([])));
     journal.peek();
     memory
 }
@@ -397,9 +397,9 @@ fn one_corrupt_word_loses_at_most_one_record_and_its_events_are_reported() {
 fn dropped_events_are_reported_when_no_record_is_left() {
     let memory = Memory::<1>::new();
     let journal = booted(&memory);
-    (0..3).for_each(|_| journal.log(&Event::new(code(1), Severity::Error, 0, 0, Args::new([]))));
+    (0..3).for_each(|_| journal.log(&Event::new(code(1), Severity::ERROR, 0, 0, Args::new([]))));
     words(&memory)[HEADER + 4].fetch_xor(1, Relaxed);
-    let report = Record::new(Status::from(boot::DROPPED), 0, []);
+    let report = Record::new(Status::from_code(boot::DROPPED), 0, []);
     assert_eq!(
         drain(journal),
         [Record {
@@ -419,7 +419,7 @@ fn a_lost_event_counter_is_rebuilt_from_the_records() {
     (1..=2).for_each(|native| {
         journal.log(&Event::new(
             code(native),
-            Severity::Error,
+            Severity::ERROR,
             0,
             0,
             Args::new([]),
@@ -497,7 +497,7 @@ fn garbage_becomes_an_empty_journal_and_is_harmless_before_that() {
         );
         memory.raw().log(&Event::new(
             code(1),
-            Severity::Error,
+            Severity::ERROR,
             0,
             0,
             Args::new([1, 2, 3, 4]),
@@ -565,8 +565,8 @@ fn a_dump_has_no_journal_if_two_of_its_first_words_are_wrong_or_its_size_is_impo
 fn the_macros_log_to_the_declared_journal() {
     derrno::journal!(JOURNAL, slots = 4, clock = || 42);
 
-    #[derive(derrno::ToCode, Debug, PartialEq)]
-    #[derrno(domain = 0x8001, name = "pump")]
+    #[derive(derrno::ToStatus, Debug, PartialEq)]
+    #[derrno(domain = 0x81, name = "pump")]
     #[repr(u8)]
     enum PumpError {
         #[derrno(kind = CORRUPT)]
@@ -612,7 +612,7 @@ fn the_macros_log_to_the_declared_journal() {
             .expect("it was logged");
         assert_eq!(
             (record.status, record.site, &*record.args),
-            (Status::from(native), site, args)
+            (Status::from_code(native), site, args)
         );
     }
 }

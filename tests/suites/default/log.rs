@@ -22,7 +22,7 @@ fn records() -> impl Iterator<Item = Record> {
 
 fn largest() -> Record {
     let (code, max) = (
-        Status::from_parts(Domain::new(u16::MAX), u16::MAX, i32::MIN),
+        Status::from_parts(Domain::new(u8::MAX), u32::MAX, i32::MIN),
         u32::MAX,
     );
     let record = Record::new(code, max, [max; 4]);
@@ -77,7 +77,12 @@ fn specified(record: &Record) -> Vec<u8> {
     }
     shape |= u32::from(record.args.signed()) << 8 | u32::from(record.varied) << 12;
     let head = postcard::to_extend(
-        &(shape, code.domain().number(), code.native(), record.time),
+        &(
+            shape,
+            code.table_domain().number(),
+            code.native(),
+            record.time,
+        ),
         Vec::new(),
     );
     [head.unwrap(), optional].concat()
@@ -280,12 +285,12 @@ fn the_logger_agrees_with_the_table_of_the_boot_domain() {
         (ResetReason::Watchdog, boot::RESET_WATCHDOG),
         (ResetReason::Lockup, boot::RESET_LOCKUP),
     ] {
-        assert_eq!(reason.status(), code);
+        assert_eq!(reason.status().code(), code);
         assert_eq!(reason.severity(), boot::classify(code.native()).severity());
     }
     for (code, severity) in [
-        (boot::JOURNAL_LOST, Severity::Error),
-        (boot::WALL_CLOCK, Severity::Info),
+        (boot::JOURNAL_LOST, Severity::ERROR),
+        (boot::WALL_CLOCK, Severity::INFO),
     ] {
         assert_eq!(boot::classify(code.native()).severity(), severity);
     }
@@ -295,6 +300,6 @@ fn the_logger_agrees_with_the_table_of_the_boot_domain() {
         boot::FAULT,
         boot::WATCHDOG,
     ] {
-        assert_eq!(boot::classify(code.native()).severity(), Severity::Fatal);
+        assert_eq!(boot::classify(code.native()).severity(), Severity::FATAL);
     }
 }

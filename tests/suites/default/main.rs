@@ -14,6 +14,7 @@ mod reports;
 mod retry;
 mod shapes;
 mod snapshots;
+mod status;
 mod store;
 mod tables;
 mod text;

@@ -27,7 +27,7 @@ fn domain(name: &'static str, natives: impl IntoIterator<Item = i32>, primary: i
     Definition {
         domain: Domain {
             primary_mask: primary,
-            ..Domain::new(0x8000, name)
+            ..Domain::new(0x80, name)
         },
         rows,
     }

@@ -66,14 +66,14 @@ fn write_that_may_have_been_applied_is_not_retried() {
         let code = row.status();
         assert!(!verdict.is_unlisted(), "{code}");
         match verdict.effect() {
-            Effect::MaybeApplied | Effect::Applied => {
+            Effect::MAYBE_APPLIED | Effect::APPLIED => {
                 assert_eq!(
                     verdict.may_retry(Operation::WRITE.new_session()),
                     verdict.advice() == Advice::CONTINUE,
                     "{code}"
                 )
             }
-            Effect::None => assert_eq!(verdict, Verdict::OK, "{code}: only ok has no effect"),
+            Effect::NONE => assert_eq!(verdict, Verdict::OK, "{code}: only ok has no effect"),
             _ => {}
         }
         if verdict.kind() == Kind::OK {
@@ -103,7 +103,7 @@ fn each_field_is_read_from_its_documented_bits() {
             assert_eq!(u32::from(verdict.effect().number()), word >> 12 & 3);
             assert_eq!(u32::from(verdict.severity().number()), word >> 14 & 3);
             assert_eq!(u32::from(verdict.origin().number()), word >> 16 & 15);
-            assert_eq!(u32::from(verdict.lost().number()), word >> 20 & 7);
+            assert_eq!(u32::from(verdict.lost().number()), word >> 20 & 15);
             assert_eq!(verdict.is_ok(), kind == 0 && word >> 31 == 0, "{word:#x}");
         }
     }
@@ -208,7 +208,7 @@ fn text_form_round_trips() {
     }
     for (text, code) in [
         ("zookeeper:-9999", Status::new(Domain::ZOOKEEPER, -9999)),
-        ("0x8001:7", Status::new(Domain::new(0x8001), 7)),
+        ("0x0081:7", Status::new(Domain::new(0x81), 7)),
         (
             "fauna:0@418",
             Status::new(Domain::FAUNA, 0).with_context_number(418),
@@ -223,7 +223,7 @@ fn text_form_round_trips() {
         " zookeeper:ZNONODE ".parse(),
         Ok(Status::new(Domain::ZOOKEEPER, -101))
     );
-    assert_eq!("32769:7".parse(), Ok(Status::new(Domain::new(0x8001), 7)));
+    assert_eq!("129:7".parse(), Ok(Status::new(Domain::new(0x81), 7)));
 }
 
 #[test]
@@ -233,7 +233,7 @@ fn invalid_text_gives_a_specific_parse_error() {
         ("", E::NoColon),
         ("NONODE", E::NoColon),
         ("zookepeer:-101", E::UnknownDomain),
-        ("65536:1", E::UnknownDomain),
+        ("256:1", E::UnknownDomain),
         ("zookeeper:", E::UnknownName),
         ("zookeeper:NONODES", E::UnknownName),
         ("zookeeper:1.5", E::UnknownName),
@@ -254,38 +254,38 @@ fn invalid_text_gives_a_specific_parse_error() {
 #[test]
 fn context_disambiguates_a_number_with_several_meanings() {
     for (code, kind, effect) in [
-        ("zookeeper:0", "ok", Effect::None),
-        ("zookeeper:0@1", "aborted", Effect::NotApplied),
-        ("zookeeper:-2", "out_of_sequence", Effect::MaybeApplied),
-        ("zookeeper:-2@1", "aborted", Effect::NotApplied),
-        ("zookeeper:-101@1", "not_found", Effect::NotApplied),
-        ("fluss:12", "not_leader", Effect::MaybeApplied),
-        ("fluss:12@1", "leadership_lost", Effect::MaybeApplied),
-        ("fluss:12@2+sent_once", "not_leader", Effect::NotApplied),
-        ("fluss:28@1", "no_quorum", Effect::Applied),
-        ("fauna:time_out@440", "timeout", Effect::MaybeApplied),
+        ("zookeeper:0", "ok", Effect::NONE),
+        ("zookeeper:0@1", "aborted", Effect::NOT_APPLIED),
+        ("zookeeper:-2", "out_of_sequence", Effect::MAYBE_APPLIED),
+        ("zookeeper:-2@1", "aborted", Effect::NOT_APPLIED),
+        ("zookeeper:-101@1", "not_found", Effect::NOT_APPLIED),
+        ("fluss:12", "not_leader", Effect::MAYBE_APPLIED),
+        ("fluss:12@1", "leadership_lost", Effect::MAYBE_APPLIED),
+        ("fluss:12@2+sent_once", "not_leader", Effect::NOT_APPLIED),
+        ("fluss:28@1", "no_quorum", Effect::APPLIED),
+        ("fauna:time_out@440", "timeout", Effect::MAYBE_APPLIED),
         (
             "fauna:forbidden@403",
             "permission_denied",
-            Effect::NotApplied,
+            Effect::NOT_APPLIED,
         ),
-        ("fauna:forbidden@410", "unsupported", Effect::NotApplied),
-        ("fauna:0@503", "unavailable", Effect::MaybeApplied),
-        ("fauna:0@404", "not_found", Effect::MaybeApplied),
-        ("jetstream:0@429", "throttled", Effect::MaybeApplied),
-        ("jetstream:10037@404", "not_found", Effect::NotApplied),
-        ("dqlite:1", "unknown", Effect::NotApplied),
-        ("dqlite:0@1", "unknown", Effect::MaybeApplied), // depends on the text
-        ("dqlite:0@16", "invalid_argument", Effect::NotApplied),
-        ("dqlite:12@1", "session_expired", Effect::NotApplied),
-        ("dqlite:8202@2", "not_leader", Effect::NotApplied),
-        ("dqlite:8458@2", "leadership_lost", Effect::MaybeApplied),
-        ("dqlite:10506@1", "leadership_lost", Effect::MaybeApplied),
-        ("dqlite:10506", "leadership_lost", Effect::MaybeApplied),
-        ("dqlite:10250@1", "not_leader", Effect::NotApplied),
-        ("dqlite:1002@1", "not_found", Effect::NotApplied),
-        ("nats_status:599", "internal", Effect::MaybeApplied),
-        ("nats_micro:404", "not_found", Effect::MaybeApplied),
+        ("fauna:forbidden@410", "unsupported", Effect::NOT_APPLIED),
+        ("fauna:0@503", "unavailable", Effect::MAYBE_APPLIED),
+        ("fauna:0@404", "not_found", Effect::MAYBE_APPLIED),
+        ("jetstream:0@429", "throttled", Effect::MAYBE_APPLIED),
+        ("jetstream:10037@404", "not_found", Effect::NOT_APPLIED),
+        ("dqlite:1", "unknown", Effect::NOT_APPLIED),
+        ("dqlite:0@1", "unknown", Effect::MAYBE_APPLIED), // depends on the text
+        ("dqlite:0@16", "invalid_argument", Effect::NOT_APPLIED),
+        ("dqlite:12@1", "session_expired", Effect::NOT_APPLIED),
+        ("dqlite:8202@2", "not_leader", Effect::NOT_APPLIED),
+        ("dqlite:8458@2", "leadership_lost", Effect::MAYBE_APPLIED),
+        ("dqlite:10506@1", "leadership_lost", Effect::MAYBE_APPLIED),
+        ("dqlite:10506", "leadership_lost", Effect::MAYBE_APPLIED),
+        ("dqlite:10250@1", "not_leader", Effect::NOT_APPLIED),
+        ("dqlite:1002@1", "not_found", Effect::NOT_APPLIED),
+        ("nats_status:599", "internal", Effect::MAYBE_APPLIED),
+        ("nats_micro:404", "not_found", Effect::MAYBE_APPLIED),
     ] {
         let parsed: Status = code.parse().unwrap();
         let verdict = parsed.verdict();
@@ -465,8 +465,8 @@ fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
     // A stream reset with these codes guarantees that the request was not processed; see RFC 9113
     // section 8.7 and RFC 9114 section 4.1.1. The QUIC codes are responses to the first packet.
     let resets = [
-        Status::new(Domain::HTTP2, 7).in_context(http2::RESET),
-        Status::new(Domain::HTTP3, 0x10b).in_context(http3::RESET),
+        Status::new(Domain::HTTP2, 7).with_context(http2::RESET),
+        Status::new(Domain::HTTP3, 0x10b).with_context(http3::RESET),
     ];
     let refusals = [Status::new(Domain::QUIC, 2), Status::new(Domain::QUIC, 11)];
     for domain in [Domain::HTTP2, Domain::HTTP3, Domain::QUIC] {
@@ -479,7 +479,7 @@ fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
             let unsent = matches!(status.context(), Some(http2::NOT_SENT | http3::NOT_SENT));
             let guaranteed = unsent || resets.contains(&status) || refusals.contains(&status);
             assert_eq!(
-                status.verdict().effect() == Effect::NotApplied,
+                status.verdict().effect() == Effect::NOT_APPLIED,
                 guaranteed,
                 "{status}"
             );
@@ -498,7 +498,7 @@ fn close_and_fsync_are_never_retried() {
     let table = Domain::ERRNO.table().expect("every system is enabled");
     for row in table.rows().filter(|row| row.native() < 600) {
         for context in [CLOSE, FSYNC] {
-            let verdict = row.status().in_context(context).verdict();
+            let verdict = row.status().with_context(context).verdict();
             assert!(
                 !verdict.may_retry(Operation::IDEMPOTENT.new_session()),
                 "{} in {context:?}",
@@ -562,7 +562,7 @@ fn possibly_persisted_kafka_message_is_never_reported_as_not_applied() {
             let code = kafka::from_delivery(err, status);
             let is_ok = kafka::classify(err).is_ok();
             assert!(
-                is_ok || code.verdict().effect() != Effect::NotApplied,
+                is_ok || code.verdict().effect() != Effect::NOT_APPLIED,
                 "{code} with status {status}"
             );
             assert!(

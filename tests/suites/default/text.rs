@@ -158,7 +158,7 @@ fn forms(row: &Row, client: Client, text: &str) -> Vec<(&'static str, String)> {
         return vec![("", text)];
     }
     let class = row.raised_as().map_or("APIError", |class| class.name());
-    match (client, row.status().domain()) {
+    match (client, row.status().table_domain()) {
         (Client::SERVER, Domain::JETSTREAM) => vec![
             ("the description", text.clone()),
             (
@@ -396,7 +396,7 @@ fn every_client_text_is_recognized_in_each_format() {
     let mut counts: BTreeMap<(Client, &str), [usize; 2]> = BTreeMap::new();
     let (mut missed, mut wrapped) = (Vec::new(), BTreeSet::new());
     for row in rows() {
-        let (code, domain) = (row.status(), row.status().domain());
+        let (code, domain) = (row.status(), row.status().table_domain());
         // JetStream's descriptions are in the `text` column.
         let description = (Client::SERVER, row.text());
         let described =
@@ -615,7 +615,8 @@ fn variations_of_a_line_get_the_same_code_and_cause() {
                 let matches = best.is_some_and(|best| match (best, expected) {
                     (Some(best), Some(expected)) => {
                         // An expected code without a context or facts accepts any.
-                        best == expected || expected == Status::new(best.domain(), best.native())
+                        best == expected
+                            || expected == Status::new(best.table_domain(), best.native())
                     }
                     (best, expected) => best == expected,
                 });

@@ -54,7 +54,7 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
         let (native, source) = (i32::MIN + i as i32, if i == 0 { "*/ ??/ \\" } else { "" });
         let _ = writeln!(
             table,
-            "hostile,0xfe01,{native},0,\"A{i} {cell}\",busy,\"{cell}; {cell}\",,\"{source}\""
+            "hostile,0xe1,{native},0,\"A{i} {cell}\",busy,\"{cell}; {cell}\",,\"{source}\""
         );
         let _ = writeln!(
             table,
@@ -64,9 +64,9 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
     // Add a table with a single row, a table that exactly fills an 8-bit index, and a table with
     // scattered numbers.
     for (domain, number, rows, step) in [
-        ("single", 0xfe02, 1, 1),
-        ("full", 0xfe03, 256, 1),
-        ("wide", 0xfe04, 1000, 0x3e37_79b1),
+        ("single", 0xe2, 1, 1),
+        ("full", 0xe3, 256, 1),
+        ("wide", 0xe4, 1000, 0x3e37_79b1),
     ] {
         for i in 0..rows {
             let (native, kind) = (
@@ -87,7 +87,7 @@ fn custom_tables_conform_whatever_their_cells_and_numbers() {
     let mut copy = vendored(&vendor_exactly(&out, &arguments));
     copy.push("-Wconversion".to_owned());
     let custom = custom::definitions();
-    let domains = custom.iter().filter(|domain| domain.number >> 8 == 0xfe);
+    let domains = custom.iter().filter(|domain| domain.number >> 4 == 0xe);
     let domains: Vec<_> = domains.collect();
     assert_eq!(domains.len(), 4);
     let _ = Suite::new(&out, &domains).run("copy", &copy);
@@ -98,7 +98,7 @@ fn custom_domain_cannot_use_a_path_or_a_reserved_name() {
     let sources = Sources::read(&root("")).expect("the C files");
     let attempt = |domain: &str, names: [&str; 2]| {
         let rows = format!(
-            "{domain},0x8001,1,{},io,it broke; fix it\n,,2,{},io,it broke; fix it\n",
+            "{domain},0x81,1,{},io,it broke; fix it\n,,2,{},io,it broke; fix it\n",
             names[0], names[1]
         );
         let table = format!("domain,domain_number,native,name,kind,message\n{rows}");
@@ -133,7 +133,7 @@ fn custom_domain_cannot_use_a_path_or_a_reserved_name() {
 /// Builds a program that includes `header` and evaluates `expression`, and returns the errors.
 fn errors(out: &Path, header: &str, expression: &str, arguments: &[String]) -> String {
     let main = format!(
-        "#include <derrno/{header}.h>\nstruct derrno_code c;\n\
+        "#include <derrno/{header}.h>\nstruct derrno_status c;\n\
          int main(void) {{ return !{expression}; }}\n"
     );
     write(out, &[("main.c", &main)]);
@@ -169,7 +169,7 @@ fn the_header_of_a_custom_domain_does_not_build_with_the_library() {
         &out,
         &[(
             "valve.csv",
-            "domain,domain_number,native,name,kind,message\nlone,0xfd01,1,STUCK,io,it is stuck; free it\n",
+            "domain,domain_number,native,name,kind,message\nlone,0xd1,1,STUCK,io,it is stuck; free it\n",
         )],
     );
     let directory = vendor(
@@ -258,10 +258,10 @@ fn the_default_copy_is_two_self_contained_files() {
 const COPY_USER: &str = r#"
 #include <stdio.h>
 void USER(void) {
-    const struct derrno_code ok = derrno_from_native(KAFKA, 0);
+    const struct derrno_status ok = derrno_from_native(KAFKA, 0);
     struct derrno_retry retry;
     DERRNO_RETRY(&retry, .timeout_ms = 0) derrno_retry_report(&retry, ok);
-    printf("%d %d\n", derrno_kind(derrno_classify(derrno_from_native(0x8001, 1))),
+    printf("%d %d\n", derrno_kind(derrno_classify(derrno_from_native(0x81, 1))),
            derrno_retry_outcome(&retry) == DERRNO_DONE);
 }
 "#;
@@ -293,7 +293,7 @@ fn copies_and_the_library_link_together_and_give_their_own_answers() {
         ("d", "kafka", Kind::UNKNOWN),
     ] {
         let table = format!(
-            "domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY,{kind},it is dry; fill it\n"
+            "domain,domain_number,native,name,kind,message\npump,0x81,1,DRY,{kind},it is dry; fill it\n"
         );
         write(&out, &[("pump.csv", &table)]);
         let arguments = format!("vendor {system} --table pump.csv --retry --out {name}");

@@ -35,7 +35,7 @@ fn a_kind_from_a_newer_release_behaves_like_unknown() {
 
 #[test]
 fn formatted_values_contain_their_names() {
-    let code = Status::from(zookeeper::CONNECTIONLOSS);
+    let code = Status::from_code(zookeeper::CONNECTIONLOSS);
     let (verdict, row) = (code.verdict(), code.row().expect("a listed code"));
     for (text, name) in [
         (
@@ -49,7 +49,7 @@ fn formatted_values_contain_their_names() {
         (format!("{code:?}"), "CONNECTIONLOSS"),
         (format!("[{code:<30}]"), "CONNECTIONLOSS   ]"),
         (format!("{row:?}"), "CONNECTIONLOSS"),
-        (format!("{:?}", code.domain()), "zookeeper"),
+        (format!("{:?}", code.table_domain()), "zookeeper"),
         (format!("{:?}", row.table()), "zookeeper"),
     ] {
         assert!(text.contains(name), "`{text}` does not contain `{name}`");

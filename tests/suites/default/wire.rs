@@ -61,7 +61,7 @@ fn every_prefix_of_a_sample_is_incomplete() {
                 }
                 // A Fauna error with an empty body is complete, because the HTTP status is enough.
                 Decoded::Failed(failure)
-                    if failure.status.domain() == Domain::FAUNA && cut == 0 => {}
+                    if failure.status.table_domain() == Domain::FAUNA && cut == 0 => {}
                 other => panic!("{shown}: {other:?}"),
             }
         }
@@ -316,7 +316,7 @@ fn mutated_code_text_is_rejected_or_round_trips() {
     let texts = [
         "zookeeper:-101 NONODE",
         "fauna:time_out@503",
-        "0x8001:7",
+        "0x0081:7",
         "dqlite:5@16 SQLITE_BUSY",
         "nats_err:20",
     ];

@@ -118,7 +118,7 @@ fn verdicts_do_not_link_names_and_names_do_not_link_messages() {
         ("*derrno_message(code)", [false, true]),
     ] {
         let body = format!(
-            "struct derrno_code code = derrno_from_dqlite_client(n, 5, *args); return {call};"
+            "struct derrno_status code = derrno_from_dqlite_client(n, 5, *args); return {call};"
         );
         let program = linked(&out, &body);
         println!("{call}: {} bytes", program.len() - empty);
@@ -269,7 +269,7 @@ fn declared() -> BTreeSet<String> {
         .map(|(name, _)| name);
     let linked = linked.filter(|name| !by_log_define.contains(&name.as_str()));
     let accessors = "kind advice effect doubt severity origin lost is_ok is_unlisted succeeded \
-                     may_retry";
+                     in_doubt";
     linked
         .chain(accessors.split(' ').map(|name| format!("derrno_{name}")))
         .collect()

@@ -65,7 +65,7 @@ fn a_program_logs_the_same_frames_with_either_provider_in_c_and_cpp() {
     let records = records(&expected);
     let summary = |record: &Record| {
         (
-            record.status.domain().number(),
+            record.status.table_domain().number(),
             record.status.native(),
             record.args.values().collect::<Vec<_>>(),
         )
@@ -115,7 +115,7 @@ fn misuse_does_not_compile() {
         gcc.output().expect("gcc runs").status.success()
     };
     let call =
-        |arguments| format!("void f(struct derrno_code code) {{ DERRNO_LOG({arguments}); }}");
+        |arguments| format!("void f(struct derrno_status code) {{ DERRNO_LOG({arguments}); }}");
     assert!(compiles("-fhosted", "DERRNO_LOG_DEFINE(255);"));
     assert!(!compiles("-fhosted", "DERRNO_LOG_DEFINE(256);"));
     assert!(!compiles("-fhosted", "DERRNO_LOG_DEFINE(0);"));

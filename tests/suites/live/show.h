@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static inline void show(const char *what, struct derrno_code code) {
+static inline void show(const char *what, struct derrno_status code) {
     char text[200];
     derrno_verdict v = derrno_classify(code);
     derrno_format(text, sizeof text, code);
@@ -13,7 +13,7 @@ static inline void show(const char *what, struct derrno_code code) {
 }
 
 // Prints whether a failed write was applied. Exits if that contradicts the code's effect.
-static inline void effect_seen(struct derrno_code code, int applied) {
+static inline void effect_seen(struct derrno_status code, int applied) {
     char text[200];
     derrno_verdict v = derrno_classify(code);
     derrno_format(text, sizeof text, code);
@@ -28,7 +28,7 @@ static inline void effect_seen(struct derrno_code code, int applied) {
 }
 
 // Prints the code, its effect and the retry decision for a write with these DERRNO_OP_* options.
-static inline void advise_in(const char *what, struct derrno_code code, int options) {
+static inline void advise_in(const char *what, struct derrno_status code, int options) {
     char text[200];
     derrno_verdict v = derrno_classify(code);
     derrno_format(text, sizeof text, code);
@@ -42,4 +42,4 @@ static inline void advise_in(const char *what, struct derrno_code code, int opti
 }
 
 // Like advise_in(), but for a plain write.
-static inline void advise(const char *what, struct derrno_code code) { advise_in(what, code, 0); }
+static inline void advise(const char *what, struct derrno_status code) { advise_in(what, code, 0); }

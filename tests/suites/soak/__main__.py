@@ -203,7 +203,7 @@ def main():
         "--not-applied",
         action="append",
         default=[],
-        type=derrno.Code.parse,
+        type=derrno.Status.parse,
         metavar="CODE",
         help="override a code's effect",
     )

@@ -9,8 +9,8 @@ from check import Fault, check
 from driver import Driver, Writer
 from writers import Write
 
-REFUSED, IN_DOUBT = derrno.Code("zookeeper", "NOTREADONLY"), derrno.no_response()
-CONFLICT = derrno.Code("zookeeper", "BADVERSION")
+REFUSED, IN_DOUBT = derrno.Status("zookeeper", "NOTREADONLY"), derrno.no_response()
+CONFLICT = derrno.Status("zookeeper", "BADVERSION")
 
 
 class Cluster(Driver):

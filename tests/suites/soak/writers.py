@@ -35,17 +35,17 @@ class Write:
     ended: float = float("inf")
     outcome: str = "in doubt"  # according to the loop; meaningful only for a recipe
     # The last error, or None if the write was acknowledged.
-    code: derrno.Code | None = dataclasses.field(default_factory=derrno.no_response)
+    code: derrno.Status | None = dataclasses.field(default_factory=derrno.no_response)
     text: str = "the call did not return"
     errors: list = dataclasses.field(default_factory=list)  # the time and code of each failure
 
 
 def saved(code):
-    return [code.domain or 0, code.native, code.context, code.facts.value]
+    return [code.table_domain or 0, code.native, code.context, code.facts.value]
 
 
 def restored(domain, native, context, facts):
-    return derrno.Code(domain, native, context).with_facts(derrno.Fact(facts))
+    return derrno.Status(domain, native, context).with_facts(derrno.Facts(facts))
 
 
 class Shared:

@@ -36,7 +36,7 @@ pub(crate) struct RetryDifference {
 impl RetryDifference {
     /// Formats the number, the name and both decisions as columns of retry.csv.
     pub(crate) fn describe(&self) -> String {
-        let native = if self.row.status().domain().has_symbolic_codes() {
+        let native = if self.row.status().table_domain().has_symbolic_codes() {
             String::new()
         } else {
             self.row.native().to_string()

@@ -56,7 +56,7 @@ fn bad_input_is_rejected() {
         ("# empty\n", "mix: no codes"),
         ("fauna:time out\n\n3 fluss:X\n", "mix:3: `3 fluss:X`"),
         ("0 fluss:1", "positive integer"),
-        ("0x8001:1", "not built in"),
+        ("0x0081:1", "not built in"),
     ] {
         std::fs::write(&file, text).expect("the directory is writable");
         assert_fails(bench("--mix").arg(&file), expected);

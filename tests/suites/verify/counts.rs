@@ -64,7 +64,7 @@ fn unlisted() -> Vec<(Status, String)> {
             native ^ i32::MIN,
             native ^ (i as i32) << 16,
         ];
-        let near = near.map(|native| Status::new(code.domain(), native));
+        let near = near.map(|native| Status::new(code.table_domain(), native));
         let near: Vec<_> = near
             .into_iter()
             .filter(|code| code.row().is_none())
@@ -163,7 +163,7 @@ fn sum(codes: &[(Status, String)]) -> u32 {
     let operations: BTreeSet<_> = ROWS.iter().map(|row| row.1).collect();
     let sum = codes.iter().map(|(code, name)| {
         let row = code
-            .domain()
+            .table_domain()
             .table()
             .expect("every system is enabled")
             .rows()
@@ -171,7 +171,7 @@ fn sum(codes: &[(Status, String)]) -> u32 {
         let verdict = row
             .map_or_else(|| code.verdict(), |row| row.verdict())
             .bits();
-        let times = 1 + u32::from(operations.contains(code.domain().name()));
+        let times = 1 + u32::from(operations.contains(code.table_domain().name()));
         let words = row.map_or(0, |row| row.name().len() + row.message().len());
         let native = row
             .filter(|row| row.name() == name)
@@ -196,9 +196,14 @@ fn instruction_counts_match_the_documentation() {
     for (which, codes) in [("listed", listed()), ("unlisted", unlisted())] {
         assert!(codes.len() > 900, "too few codes");
         let input = scratch(&format!("counts-{which}")).join("codes");
-        let lines = codes
-            .iter()
-            .map(|(code, name)| format!("{} {} {}\n", code.domain().number(), code.native(), name));
+        let lines = codes.iter().map(|(code, name)| {
+            format!(
+                "{} {} {}\n",
+                code.table_domain().number(),
+                code.native(),
+                name
+            )
+        });
         std::fs::write(&input, lines.collect::<String>()).expect("the codes can be written");
         for (linkage, program) in &programs {
             let (output, costs) = count(program, &input);

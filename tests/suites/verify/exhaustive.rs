@@ -192,7 +192,7 @@ macro_rules! fallback {
     (http) => {
         |native| {
             let redirect =
-                Verdict::from_kind(Kind::STALE_METADATA).with_effect(Effect::MaybeApplied);
+                Verdict::from_kind(Kind::STALE_METADATA).with_effect(Effect::MAYBE_APPLIED);
             if native / 100 == 3 {
                 redirect.with_advice(Advice::STOP).into_unlisted()
             } else {
@@ -210,7 +210,7 @@ macro_rules! fallback {
         |_| {
             let verdict = Verdict::from_kind(Kind::CONNECTION_LOST).with_lost(derrno::Lost::LINK);
             verdict
-                .with_severity(derrno::Severity::Info)
+                .with_severity(derrno::Severity::INFO)
                 .with_origin(derrno::Origin::TRANSPORT)
                 .into_unlisted()
         }
@@ -276,7 +276,7 @@ fn every_number_of_an_unknown_domain_is_unknown() {
 
 #[test]
 fn every_domain_number_can_be_classified() {
-    for number in 0..=u16::MAX {
+    for number in 0..=u8::MAX {
         let domain = Domain::new(number);
         let known = Domain::ALL.contains(&domain);
         assert_eq!(domain.table().is_some(), known, "{domain}");

@@ -13,7 +13,7 @@ use serde_json::json;
 /// Returns the arguments of `classify` in examples/from_export.py and the library's answer, as JSON.
 fn case(status: Status, text: &str) -> String {
     let verdict = status.with_text(text).verdict();
-    let (domain, context) = (status.domain().name(), status.context_number());
+    let (domain, context) = (status.table_domain().name(), status.context_number());
     let facts = Vec::from_iter(status.facts().names());
     let expected = json!({
         "kind": verdict.kind().name(),
@@ -68,8 +68,9 @@ fn the_export_is_valid_and_enough_to_classify() {
                 verdict.doubt(),
                 verdict.may_retry(Operation::IDEMPOTENT),
             );
-            let last = if seen.insert(class) { u8::MAX } else { 0 };
-            cases.extend((0..=last).map(|bits| case(status.with(Facts::from_bits(bits)), "")));
+            let last = if seen.insert(class) { 0xff } else { 0 };
+            cases
+                .extend((0..=last).map(|bits| case(status.with_facts(Facts::from_bits(bits)), "")));
         }
         for (wording, row) in domain.wordings() {
             let text = parts(wording).join("some\nname");

@@ -101,7 +101,7 @@ fn translations_match_the_catalogs() {
             .filter_map(|domain| domain.table())
         {
             for row in row.rows().filter(|row| !row.verdict().is_ok()) {
-                let catalog = if row.status().domain() == Domain::SQLSTATE {
+                let catalog = if row.status().table_domain() == Domain::SQLSTATE {
                     &postgres
                 } else {
                     &libc

@@ -144,7 +144,7 @@ fn a_copy_compiles_without_warnings_in_every_standard() {
     let copy = vendor_exactly(&out, "all --retry --cpp --port=posix --port=windows");
     let logger = vendor(&out.join("logger"), "boot --log");
     let user = "#include <derrno.h>\n#ifdef __cplusplus\n#include <derrno.hpp>\n\
-                struct user { derrno_code code; derrno_retry retry; };\n#endif\n";
+                struct user { derrno_status code; derrno_retry retry; };\n#endif\n";
     write(&copy, &[("user.c", user)]);
     write(&logger, &[("user.c", "#include \"derrno/log.h\"\n")]);
     for (name, standard) in STANDARDS

@@ -116,8 +116,8 @@ pub(crate) fn object(code: Status) -> Value {
         ),
         None => map.extend(
             [
-                ("domain", code.domain().to_string().into()),
-                ("domain_number", code.domain().number().into()),
+                ("domain", code.table_domain().to_string().into()),
+                ("domain_number", code.table_domain().number().into()),
                 ("native", code.native().into()),
                 ("context", code.context_number().into()),
                 ("name", Value::Null),

@@ -38,7 +38,7 @@ use show::{Failure, Outcome};
 )]
 struct Cli {
     /// Load custom codes from a CSV file with the same columns as `derrno export`, or from an ELF
-    /// file that uses `#[derive(ToCode)]` (may be repeated)
+    /// file that uses `#[derive(ToStatus)]` (may be repeated)
     #[arg(long, value_name = "FILE", global = true)]
     table: Vec<PathBuf>,
     #[command(subcommand)]
@@ -93,7 +93,7 @@ enum Command {
     /// Validate a table of custom codes
     ///
     /// The table is a CSV file with the same columns as `derrno export`. The required columns are
-    /// domain, domain_number (0x8000 and up), native, name, kind and message. An empty domain cell
+    /// domain, domain_number (0x80 to 0xff), native, name, kind and message. An empty domain cell
     /// inherits the value from the row above. Other empty cells take the default values for the
     /// row's kind. Use `--table FILE` to load the codes in another subcommand.
     Table(table::Args),

@@ -67,9 +67,9 @@ pub(crate) type Outcome = Result<u8, Failure>;
 /// Returns the color of a severity.
 pub(crate) const fn severity_style(severity: Severity) -> Style {
     match severity {
-        Severity::Info => Style::new(),
-        Severity::Warning => AnsiColor::Yellow.on_default(),
-        Severity::Error => AnsiColor::Red.on_default(),
+        Severity::INFO => Style::new(),
+        Severity::WARNING => AnsiColor::Yellow.on_default(),
+        Severity::ERROR => AnsiColor::Red.on_default(),
         _ => AnsiColor::Red.on_default().bold(),
     }
 }
@@ -115,7 +115,7 @@ pub(crate) fn holds_classes(table: &Table) -> bool {
 /// Describes whether the request may be retried.
 pub(crate) fn retry(verdict: Verdict) -> &'static str {
     let may_retry = |operation: Operation| verdict.may_retry(operation.new_session());
-    let loses_transaction = verdict.lost() >= Lost::TRANSACTION;
+    let loses_transaction = verdict.lost().includes(Lost::TRANSACTION);
     if may_retry(Operation::WRITE) {
         match verdict.lost() {
             Lost::NOTHING | Lost::STATEMENT => "yes",

@@ -13,7 +13,7 @@ use crate::show::{Failure, Outcome};
 #[derive(clap::Args)]
 pub(crate) struct Args {
     /// A CSV file with the same columns as `derrno export`, or an ELF file that uses
-    /// `#[derive(ToCode)]`
+    /// `#[derive(ToStatus)]`
     file: PathBuf,
 }
 

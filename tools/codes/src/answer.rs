@@ -116,8 +116,8 @@ impl Answer {
         }
         answer.caveat = sentence(details.caveat.trim_end_matches('.'));
         // The effects in a custom table are trusted.
-        answer.is_inferred =
-            details.evidence == Evidence::Inferred && code.domain() < derrno::Domain::FIRST_CUSTOM;
+        answer.is_inferred = details.evidence == Evidence::Inferred
+            && code.table_domain() < derrno::Domain::FIRST_CUSTOM;
         answer.apply_facts(code);
         answer.write = answer.describe_write();
         if answer.is_inferred && answer.has_reasons() && answer.caveat.is_empty() {
@@ -141,7 +141,7 @@ impl Answer {
         let wrote_nothing = [Facts::NOT_SENT, Facts::READ]
             .iter()
             .any(|fact| code.facts().contains(*fact));
-        if wrote_nothing && after.effect() == Effect::NotApplied {
+        if wrote_nothing && after.effect() == Effect::NOT_APPLIED {
             // This does not depend on the evidence for the row, or on its exceptions.
             self.is_inferred = false;
             self.caveat.clear();
@@ -160,7 +160,7 @@ impl Answer {
 
     fn unlisted(code: Status) -> Answer {
         let verdict = code.verdict();
-        let ranges = domain(code.domain().name()).map_or(&[][..], |domain| domain.ranges);
+        let ranges = domain(code.table_domain().name()).map_or(&[][..], |domain| domain.ranges);
         if let Some(range) = ranges
             .iter()
             .find(|range| range.natives.contains(&code.native()))
@@ -200,7 +200,7 @@ impl Answer {
     /// Removes any claim that nothing was written, for a code that may be misidentified.
     #[must_use]
     pub fn without_reassurance(mut self) -> Answer {
-        if self.verdict.effect() == Effect::NotApplied {
+        if self.verdict.effect() == Effect::NOT_APPLIED {
             self.write.clear();
         } else if self.has_reasons() {
             self.verdict = self.verdict.with_doubt(Doubt::UNKNOWN);
@@ -261,16 +261,16 @@ impl Answer {
             return format!("{}{warning}", verdict.doubt());
         }
         let sentence = match (verdict.effect(), self.mentions) {
-            (Effect::NotApplied, _) if self.is_inferred => INFERRED,
-            (Effect::MaybeApplied, _) if verdict.advice() == Advice::CONTINUE => {
+            (Effect::NOT_APPLIED, _) if self.is_inferred => INFERRED,
+            (Effect::MAYBE_APPLIED, _) if verdict.advice() == Advice::CONTINUE => {
                 "If this was a write and you stop now, it may have been applied."
             }
-            (Effect::None, _) => "",
-            (Effect::Applied, _) => "If this was a write, it was applied.",
-            (Effect::MaybeApplied, Mentions::Nothing) => {
+            (Effect::NONE, _) => "",
+            (Effect::APPLIED, _) => "If this was a write, it was applied.",
+            (Effect::MAYBE_APPLIED, Mentions::Nothing) => {
                 "If this was a write, it may have been applied. Verify it before retrying."
             }
-            (Effect::MaybeApplied, _) => "If this was a write, it may have been applied.",
+            (Effect::MAYBE_APPLIED, _) => "If this was a write, it may have been applied.",
             _ if verdict.advice() == Advice::REDO && verdict.lost() == Lost::TRANSACTION => {
                 "Nothing was written. Do not retry this statement by itself."
             }
@@ -376,7 +376,7 @@ mod tests {
     /// Omitting the warning could lead to a lost or duplicate write.
     #[test]
     fn no_cause_hides_that_a_write_is_in_doubt() {
-        for row in rows(Effect::MaybeApplied) {
+        for row in rows(Effect::MAYBE_APPLIED) {
             let bare = Answer::for_code(row.status());
             for answer in [
                 with_cause(bare.clone()),
@@ -390,7 +390,7 @@ mod tests {
 
     #[test]
     fn only_a_reviewed_row_says_that_nothing_was_written() {
-        for row in rows(Effect::NotApplied) {
+        for row in rows(Effect::NOT_APPLIED) {
             let is_inferred = details(&row).evidence == Evidence::Inferred;
             for answer in [
                 Answer::for_code(row.status()),
@@ -408,7 +408,7 @@ mod tests {
 
     #[test]
     fn a_known_reason_is_always_stated() {
-        for row in rows(Effect::MaybeApplied) {
+        for row in rows(Effect::MAYBE_APPLIED) {
             let (answer, doubt) = (Answer::for_code(row.status()), row.verdict().doubt());
             if doubt != Doubt::UNKNOWN && row.verdict().advice() != Advice::CONTINUE {
                 assert!(
@@ -424,11 +424,11 @@ mod tests {
     #[test]
     fn facts_change_the_effect_but_not_the_advice() {
         for (effect, fact, is_settled) in [
-            (Effect::MaybeApplied, Facts::NOT_SENT, true),
-            (Effect::NotApplied, Facts::RESENT, false),
+            (Effect::MAYBE_APPLIED, Facts::NOT_SENT, true),
+            (Effect::NOT_APPLIED, Facts::RESENT, false),
         ] {
             for row in rows(effect) {
-                let answer = Answer::for_code(row.status().with(fact));
+                let answer = Answer::for_code(row.status().with_facts(fact));
                 assert!(!answer.write.is_empty(), "{row:?}");
                 assert_eq!(
                     answer.write.starts_with("Nothing was written."),

@@ -33,7 +33,7 @@ pub fn read(file: &str, contents: &[u8]) -> Result<Vec<Definition>, Invalid> {
     }
     let domains = read_elf(file, contents)?;
     if domains.is_empty() {
-        let message = "the ELF file has no custom codes; declare them with `#[derive(derrno::ToCode)]`, and do not \
+        let message = "the ELF file has no custom codes; declare them with `#[derive(derrno::ToStatus)]`, and do not \
                        strip the section `.derrno`";
         return Err(invalid(file, 0, message.to_owned()));
     }
@@ -43,7 +43,7 @@ pub fn read(file: &str, contents: &[u8]) -> Result<Vec<Definition>, Invalid> {
 /// Returns the domains in an ELF file, if any, without registering them. `file` is used in error
 /// messages.
 ///
-/// `#[derive(ToCode)]` appends one NUL-terminated CSV file for each enum to the `.derrno` section.
+/// `#[derive(ToStatus)]` appends one NUL-terminated CSV file for each enum to the `.derrno` section.
 ///
 /// # Errors
 ///

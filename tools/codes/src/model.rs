@@ -12,7 +12,7 @@ use crate::evidence::Evidence;
 #[derive(Clone)]
 pub struct Domain {
     /// The number that identifies the domain in log records. It never changes.
-    pub number: u16,
+    pub number: u8,
     /// The name, such as `"zookeeper"`.
     pub name: &'static str,
     /// The system that the domain belongs to. This is also the name of its Cargo feature. Empty for
@@ -49,7 +49,7 @@ pub struct Domain {
 impl Domain {
     /// Creates a domain of plain numbers with no contexts and no rules for unlisted codes.
     #[must_use]
-    pub const fn new(number: u16, name: &'static str) -> Domain {
+    pub const fn new(number: u8, name: &'static str) -> Domain {
         Domain {
             number,
             name,

@@ -10,12 +10,12 @@ use crate::builtin::domain;
 #[must_use]
 pub fn effect(verdict: Verdict) -> &'static str {
     match verdict.effect() {
-        Effect::None => "the code is not a failure",
-        Effect::NotApplied if verdict.kind().may_be_own_write() => {
+        Effect::NONE => "the code is not a failure",
+        Effect::NOT_APPLIED if verdict.kind().may_be_own_write() => {
             "this attempt was not applied, but an earlier one in doubt may have been"
         }
-        Effect::NotApplied => "this attempt was not applied",
-        Effect::MaybeApplied => "the write may have been applied",
+        Effect::NOT_APPLIED => "this attempt was not applied",
+        Effect::MAYBE_APPLIED => "the write may have been applied",
         _ => "the write was applied",
     }
 }
@@ -38,7 +38,7 @@ pub fn doubt(code: Status) -> Vec<String> {
     }
     let describe = |(reason, fact, meaning): &(Doubt, Facts, &str)| {
         let name: String = reason.names().collect();
-        if code.with(*fact).verdict().doubt().contains(*reason) {
+        if code.with_facts(*fact).verdict().doubt().contains(*reason) {
             format!("{name}: follows from the facts of this call")
         } else {
             let fact: String = fact.names().collect();
@@ -123,7 +123,7 @@ pub fn context(code: Status, row: Option<Row>) -> Option<String> {
     if let Some(row) = row.filter(|row| row.context_number() == context && !row.text().is_empty()) {
         return Some(format!("with the text `{}`", row.text()));
     }
-    let decl = domain(code.domain().name());
+    let decl = domain(code.table_domain().name());
     let named = decl.and_then(|decl| decl.contexts.iter().find(|named| named.number == context));
     Some(match named.map(|named| named.label) {
         Some(words) if !words.is_empty() => words.to_owned(),

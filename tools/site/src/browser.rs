@@ -41,7 +41,7 @@ fn title(meaning: Meaning) -> Markup {
                 @if let Some(page) = code.row().and_then(|row| words::page(&row)) {
                     a href=(link("", &page)) { (code.name().unwrap_or_default()) } " "
                 }
-                span.number { (code.domain()) " " (number(code)) }
+                span.number { (code.table_domain()) " " (number(code)) }
             }
             Meaning::Notice(text) => { "\u{201c}" (text.text) "\u{201d}" }
         }

@@ -46,7 +46,7 @@ fn anchor(row: &Row) -> Option<String> {
 /// Formats the code's number in upstream's notation. Returns an empty string if the domain has only
 /// names.
 pub(crate) fn number(code: Status) -> String {
-    match code.domain() {
+    match code.table_domain() {
         domain if domain.has_symbolic_codes() => String::new(),
         // Extract the number from the formatted code, such as `57P01` from
         // `sqlstate:57P01 admin_shutdown`.
@@ -124,13 +124,13 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
     let upper = module.to_ascii_uppercase();
     let c = if domain.has_symbolic_codes() {
         format!(
-            "struct derrno_code code;\nderrno_parse(\"{module}:{name}\", &code);\n\
+            "struct derrno_status code;\nderrno_parse(\"{module}:{name}\", &code);\n\
              derrno_verdict failed = derrno_classify(code);"
         )
     } else {
         let constant = tables::constant(module, name);
         format!(
-            "struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_{upper}, DERRNO_{upper}_{constant});\n\
+            "struct derrno_status code = derrno_from_native(DERRNO_DOMAIN_{upper}, DERRNO_{upper}_{constant});\n\
              derrno_verdict failed = derrno_classify(code);"
         )
     };
@@ -139,7 +139,7 @@ pub(crate) fn lines(row: &Row) -> [(&'static str, String); 3] {
         (
             "Rust",
             format!(
-                "let failed = derrno::Status::from(derrno::codes::{module}::{constant}).verdict();\n\
+                "let failed = derrno::Status::from_code(derrno::codes::{module}::{constant}).verdict();\n\
                  let retry = failed.may_retry(derrno::Operation::IDEMPOTENT); // {retry}"
             ),
         ),

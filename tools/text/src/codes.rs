@@ -33,7 +33,7 @@ pub(crate) fn raised_as(class: Status) -> Option<Status> {
         .filter(|table| {
             table
                 .classes()
-                .is_some_and(|classes| classes.domain() == class.domain())
+                .is_some_and(|classes| classes.domain() == class.table_domain())
         })
         .flat_map(|table| table.rows())
         .filter(|row| {

@@ -44,7 +44,7 @@ pub(crate) fn amqp(row: &Row) -> Texts {
 
 /// Fauna error names that contain a space belong to FQL v4.
 pub(crate) fn fauna(row: &Row) -> Texts {
-    let is_base = row.status().domain() == Domain::FAUNA && row.context_number() == 0;
+    let is_base = row.status().table_domain() == Domain::FAUNA && row.context_number() == 0;
     let v4_names = codes::names(row).filter(|name| is_base && name.contains(' '));
     v4_names.map(|name| (Client::FQL_V4, name.into())).collect()
 }
@@ -80,7 +80,7 @@ pub(crate) fn kafka(row: &Row) -> Texts {
 /// Some clients print MQTT 5 reasons as identifiers: `SessionTakenOver` in MQTTnet,
 /// `SESSION_TAKEN_OVER` in HiveMQ.
 pub(crate) fn mqtt(row: &Row) -> Texts {
-    let is_reason = row.status().domain() == Domain::MQTT && row.native() >= 0x80;
+    let is_reason = row.status().table_domain() == Domain::MQTT && row.native() >= 0x80;
     let texts = codes::prints(row)
         .iter()
         .filter(|(_, text)| is_reason && text.contains(' '));
@@ -95,7 +95,7 @@ pub(crate) fn mqtt(row: &Row) -> Texts {
 
 /// The name of a NATS `-ERR` error is also its error message.
 pub(crate) fn nats(row: &Row) -> Texts {
-    let is_text = row.status().domain() == Domain::NATS_ERR;
+    let is_text = row.status().table_domain() == Domain::NATS_ERR;
     let name = codes::names(row).last().filter(|_| is_text);
     name.map(|name| (Client::SERVER, name.into()))
         .into_iter()

@@ -191,9 +191,9 @@ fn for_each_literal(
     for domain in domains.chain(Table::registered().map(Table::name)) {
         add(&format!("{domain}:"), Pattern::Derrno);
     }
-    // An unregistered custom domain is printed as its number, 0x8000 and up.
+    // An unregistered custom domain is printed as its number, 0x0080 and up.
     for digit in "89abcdef".chars() {
-        add(&format!("0x{digit}"), Pattern::Derrno);
+        add(&format!("0x00{digit}"), Pattern::Derrno);
     }
 }
 

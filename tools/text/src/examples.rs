@@ -103,7 +103,7 @@ fn each_example_is_matched_by_its_own_pattern_first() {
                     check("patterns.toml", form, &|first| {
                         let is_in_group = first
                             .code()
-                            .is_some_and(|code| domains.contains(&code.domain()));
+                            .is_some_and(|code| domains.contains(&code.table_domain()));
                         first.origin == origin(index) && (domains.is_empty() || is_in_group)
                     });
                 }

@@ -51,7 +51,7 @@ impl Finding {
         }
         // The common causes of errno codes assume a Unix system.
         if platform.is_some_and(|platform| !Platform::Unix.includes(platform))
-            && code.domain().system() == Domain::ERRNO.system()
+            && code.table_domain().system() == Domain::ERRNO.system()
         {
             answer.candidates.clear();
         }
@@ -98,7 +98,7 @@ impl Finding {
         }
         // A certificate error implies that the connection succeeded, so do not look for an
         // underlying error.
-        if matches.is_empty() && code.domain() != Domain::X509 {
+        if matches.is_empty() && code.table_domain() != Domain::X509 {
             for underlying in others
                 .iter()
                 .filter_map(|other| other.as_underlying_error(self))
@@ -136,14 +136,14 @@ impl Finding {
     fn as_underlying_error(&self, upper: &Finding) -> Option<Status> {
         let is_underlying = self.is_beside(upper) && self.tie.layer != upper.tie.layer;
         self.code()
-            .filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.domain()))
+            .filter(|code| is_underlying && UNDERLYING_DOMAINS.contains(&code.table_domain()))
     }
 
     /// Returns a note if the reported code is merely equivalent to the logged error, because that
     /// error comes from another library or uses another platform's numbering.
     fn note(&self, code: Status, platform: Option<Platform>, event: &str) -> Option<String> {
         let name = code.name().filter(|name| !event.contains(name))?;
-        if code.domain() == Domain::ERRNO && self.evidence == Evidence::Number {
+        if code.table_domain() == Domain::ERRNO && self.evidence == Evidence::Number {
             let text = event.get(self.span.clone()).unwrap_or_default();
             let mut numbers = text.split(|c: char| !c.is_ascii_digit());
             if numbers.all(|number| number.parse() != Ok(code.native())) {
@@ -168,7 +168,7 @@ impl Finding {
 /// Returns the name of the client library that defines a code, and the name of the `Client` that
 /// represents that library.
 fn library(code: Status) -> Option<(&'static str, &'static str)> {
-    Some(match code.domain() {
+    Some(match code.table_domain() {
         Domain::NATS => ("nats.c", "natsStatus_GetText"),
         Domain::KAFKA if code.native() < -1 => ("librdkafka", "librdkafka"),
         Domain::MOSQUITTO => ("libmosquitto", "libmosquitto"),

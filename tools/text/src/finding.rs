@@ -241,7 +241,7 @@ impl Finding {
     /// Returns a key that sorts by rank and then by the tie-breakers. Smaller keys rank first.
     pub(crate) fn sort_key(&self) -> impl Ord + use<> {
         let code = self.code().map(Status::without_facts);
-        let is_class = code.is_some_and(|code| code.domain().has_symbolic_codes());
+        let is_class = code.is_some_and(|code| code.table_domain().has_symbolic_codes());
         let is_variant = code.is_some_and(|code| code.context_number() != 0);
         (
             self.rank(),

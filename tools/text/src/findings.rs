@@ -52,7 +52,7 @@ fn merge(best: &mut Finding, mut other: Finding) {
     }
     let is_one_call = best.origin != Origin::BuiltIn || other.origin != Origin::BuiltIn;
     if let Some((code, other)) = best.code().zip(other.code()).filter(|_| is_one_call) {
-        best.meaning = Meaning::Status(code.with(other.facts()));
+        best.meaning = Meaning::Status(code.with_facts(other.facts()));
     }
 }
 
@@ -65,14 +65,14 @@ fn prefer_variants(found: &mut Vec<Finding>) {
     for variant in variants {
         let is_base = |finding: &Finding| {
             finding.code().map(Status::without_facts)
-                == Some(Status::new(variant.domain(), variant.native()))
+                == Some(Status::new(variant.table_domain(), variant.native()))
         };
         if let Some(base) = found.iter().position(is_base) {
             let duplicate = found
                 .iter()
                 .position(|finding| finding.code() == Some(variant));
             let facts = found[base].code().map_or(Facts::NONE, Status::facts);
-            found[base].meaning = Meaning::Status(variant.with(facts));
+            found[base].meaning = Meaning::Status(variant.with_facts(facts));
             found.remove(duplicate.map_or(base, |duplicate| duplicate.max(base)));
         }
     }
@@ -85,7 +85,7 @@ fn drop_sqlite_siblings(found: &mut Vec<Finding>) {
     let number = |finding: &Finding, evidence| {
         let code = finding
             .code()
-            .filter(|code| [Domain::SQLITE, Domain::DQLITE].contains(&code.domain()))?;
+            .filter(|code| [Domain::SQLITE, Domain::DQLITE].contains(&code.table_domain()))?;
         (finding.evidence == evidence).then_some(code.native())
     };
     let extended = |finding| number(finding, Evidence::Name).filter(|number| *number > 0xff);
@@ -116,21 +116,22 @@ fn drop_redundant(found: &mut Vec<Finding>) {
                 |at: &Range<usize>| at.end <= finding.span.start || finding.span.end <= at.start;
             return exact.iter().all(|(_, at, _)| is_disjoint(at));
         };
-        let system = code.domain().system();
+        let system = code.table_domain().system();
         let mut same_system = exact
             .iter()
-            .filter(|(other, ..)| !system.is_empty() && other.domain().system() == system);
+            .filter(|(other, ..)| !system.is_empty() && other.table_domain().system() == system);
         match finding.evidence {
             Evidence::ExtendedNumber => true,
             Evidence::Number => !exact.iter().any(|(other, at, evidence)| {
                 let is_more_specific =
                     is_extended_code_of(*other, *evidence, code) || reinterprets(at, finding);
-                other.domain() == code.domain()
+                other.table_domain() == code.table_domain()
                     && (is_more_specific && other.native() != code.native()
                         || extends_past(at, finding) && *other != code)
             }),
             Evidence::Class => same_system.all(|(other, ..)| {
-                other.raised_as() == Some(code.code()) || other.domain() == code.domain()
+                other.raised_as() == Some(code.code())
+                    || other.table_domain() == code.table_domain()
             }),
             _ => same_system.all(|(other, ..)| *other == code),
         }

@@ -153,14 +153,14 @@ impl<'a> Hit<'a> {
             let row = code.with_context_number(context).row();
             row.is_some_and(|row| row.context_number() == context)
         };
-        let variants = groups::for_domain(code.domain()).variants.iter();
+        let variants = groups::for_domain(code.table_domain()).variants.iter();
         let by_condition = variants
-            .filter(|variant| variant.domain == code.domain() && has_row(variant.context))
+            .filter(|variant| variant.domain == code.table_domain() && has_row(variant.context))
             .filter(|variant| variant.conditions.iter().any(|one| self.holds(*one)))
             .map(|variant| variant.context);
         let by_pattern = derrno_codes::ALL
             .iter()
-            .find(|domain| domain.number == code.domain().number())
+            .find(|domain| domain.number == code.table_domain().number())
             .into_iter()
             .flat_map(|domain| domain.contexts)
             .filter(|context| !context.patterns.is_empty() && has_row(context.number))

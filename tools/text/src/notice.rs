@@ -37,11 +37,11 @@ impl Notice {
         let unknown = Verdict::from_kind(Kind::UNKNOWN);
         let verdict = match kind {
             NoticeKind::Harmless => unknown
-                .with_effect(Effect::None)
-                .with_severity(Severity::Info),
+                .with_effect(Effect::NONE)
+                .with_severity(Severity::INFO),
             NoticeKind::Warning => unknown
-                .with_effect(Effect::None)
-                .with_severity(Severity::Warning),
+                .with_effect(Effect::NONE)
+                .with_severity(Severity::WARNING),
             NoticeKind::InDoubt => unknown,
         };
         Notice {

@@ -133,7 +133,7 @@ fn strip_trailing_placeholder(text: &str) -> Option<&str> {
 }
 
 fn applies_to(domains: &[Domain], row: &Row) -> bool {
-    domains.is_empty() || domains.contains(&row.status().domain())
+    domains.is_empty() || domains.contains(&row.status().table_domain())
 }
 
 fn add_texts(row: &Row, system: &'static Group, filter: &Filter, phrases: &mut Vec<Phrase>) {
@@ -342,7 +342,7 @@ impl Phrase {
         Phrase {
             meaning,
             domain: match meaning {
-                Meaning::Status(code) => Domains::from_slice(&[code.domain()]),
+                Meaning::Status(code) => Domains::from_slice(&[code.table_domain()]),
                 Meaning::Notice(_) => Domains::default(),
             },
             system,

@@ -10,7 +10,7 @@ use derrno::{Code, Domain, Status};
 use crate::finding::Evidence;
 
 fn found(code: Code) -> Option<(Status, Evidence)> {
-    Some((code.into(), Evidence::Number))
+    Some((Status::from_code(code), Evidence::Number))
 }
 
 /// Accepts a number that the domain's table lists as an error.
@@ -22,7 +22,7 @@ pub(crate) fn listed(domain: Domain, number: i32) -> Option<(Status, Evidence)> 
 /// Accepts the code's own number. Always fails for a domain with symbolic codes, because no client
 /// prints numbers for such codes.
 pub(crate) fn same(code: Status, number: i32) -> Option<(Status, Evidence)> {
-    (number == code.native() && !code.domain().has_symbolic_codes())
+    (number == code.native() && !code.table_domain().has_symbolic_codes())
         .then_some((code, Evidence::Number))
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn positive(code: Status, number: i32) -> Option<(Status, Evidence)> 
 pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     let code = Platform::NEWLIB
         .code(number.checked_abs()?)
-        .map(Status::from)
+        .map(Status::from_code)
         .filter(|code| !code.verdict().is_ok())?;
     Some((code, Evidence::Number))
 }
@@ -54,7 +54,7 @@ pub(crate) fn newlib_errno(_: Domain, number: i32) -> Option<(Status, Evidence)>
 pub(crate) fn macos_errno(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     let code = Platform::DARWIN
         .code(number)
-        .map(Status::from)
+        .map(Status::from_code)
         .filter(|code| !code.verdict().is_ok())?;
     Some((code, Evidence::Number))
 }
@@ -84,14 +84,14 @@ pub(crate) fn windows_error(_: Domain, number: i32) -> Option<(Status, Evidence)
         }
         _ => Platform::WINSOCK.code(number)?,
     };
-    Some((code.into(), Evidence::Number))
+    Some((Status::from_code(code), Evidence::Number))
 }
 
 /// Accepts the code's number on any platform. For a `getaddrinfo` code, only the Linux number is
 /// accepted.
 pub(crate) fn errno_on_any_platform(code: Status, number: i32) -> Option<(Status, Evidence)> {
-    let agrees = match code.domain() {
-        Domain::GAI => gai::from_gai(Platform::LINUX, number) == code.code(),
+    let agrees = match code.table_domain() {
+        Domain::GAI => gai::from_gai(Platform::LINUX, number).code() == code.code(),
         _ => {
             let number = number.checked_abs().unwrap_or(number);
             Platform::ALL
@@ -125,7 +125,7 @@ pub(crate) fn wifi_state(domain: Domain, number: i32) -> Option<(Status, Evidenc
 pub(crate) fn fauna_status(code: Status, number: i32) -> Option<(Status, Evidence)> {
     let status = u16::try_from(number).ok()?;
     let rows = || {
-        code.domain()
+        code.table_domain()
             .table()
             .into_iter()
             .flat_map(|table| table.rows())
@@ -162,7 +162,7 @@ pub(crate) fn mbedtls_part(code: Status, number: i32) -> Option<(Status, Evidenc
 
 /// Accepts a status code from the memcached binary protocol.
 pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    let code = Status::new(domain, number).in_context(memcached::BINARY);
+    let code = Status::new(domain, number).with_context(memcached::BINARY);
     code.row()
         .filter(|row| row.context_number() == memcached::BINARY.number())
         .map(|_| (code, Evidence::Number))
@@ -180,7 +180,7 @@ pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Status, Evidence
 pub(crate) fn paho_disconnect(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     if number == mosquitto::MOSQ_ERR_PROXY.native() {
         return Some((
-            Status::new(domain, number).in_context(mosquitto::PYTHON),
+            Status::new(domain, number).with_context(mosquitto::PYTHON),
             Evidence::Number,
         ));
     }
@@ -235,7 +235,7 @@ pub(crate) fn quic_tls_alert(_: Domain, number: i32) -> Option<(Status, Evidence
 pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
     quic::alert(number)?;
     listed(domain, number)
-        .map(|(code, evidence)| (code.in_context(derrno::codes::http3::CLOSE), evidence))
+        .map(|(code, evidence)| (code.with_context(derrno::codes::http3::CLOSE), evidence))
 }
 
 /// Numbers above 255 are extended codes, which contain the primary code in their low byte.
@@ -290,7 +290,7 @@ pub(crate) fn sqlstate_known_class(domain: Domain, number: i32) -> Option<(Statu
 /// Maps any number to a connection failure.
 pub(crate) fn sqlstate_not_connected(_: Domain, _: i32) -> Option<(Status, Evidence)> {
     Some((
-        sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION.into(),
+        Status::from_code(sqlstate::SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
         Evidence::Status,
     ))
 }

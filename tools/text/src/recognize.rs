@@ -330,7 +330,7 @@ impl Recognizer {
         Some(rule.1.map(|confidence| {
             let is_named = named
                 .domains
-                .intersects(Domains::from_slice(&[parsed.code.domain()]));
+                .intersects(Domains::from_slice(&[parsed.code.table_domain()]));
             // A message that is not in the table does not identify a code.
             let is_unknown = parsed.evidence == Evidence::Text && parsed.code.row().is_none();
             let confidence = if is_unknown {
@@ -373,7 +373,7 @@ fn code_finding(
     confidence: Confidence,
     is_named: bool,
 ) -> Finding {
-    let layer = groups::for_domain(code.domain()).layer;
+    let layer = groups::for_domain(code.table_domain()).layer;
     let is_retired = code.row().is_some_and(|row| row.is_retired());
     let tie = TieBreak {
         layer,
@@ -439,7 +439,7 @@ fn match_phrase(phrase: &Phrase, line: &Line<'_>, anchor: Range<usize>) -> Optio
 }
 
 /// Parses a code in derrno's own output format, such as `zookeeper:-101 NONODE`,
-/// `fauna:time_out@503`, `nats_err:Stale Connection` or `0x8002:-14`.
+/// `fauna:time_out@503`, `nats_err:Stale Connection` or `0x0082:-14`.
 fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
     // `http://` is common and never a code.
     let follows = line.byte(prefix.end);
@@ -458,14 +458,14 @@ fn parse_derrno_code(line: &Line<'_>, prefix: Range<usize>) -> Option<Finding> {
         .filter_map(|end| Some((rest.get(..end)?.parse::<Status>().ok()?, end)))
         .next()?;
     let is_known = code.row().is_some();
-    if code.verdict().is_ok() || !is_known && code.domain() < Domain::FIRST_CUSTOM {
+    if code.verdict().is_ok() || !is_known && code.table_domain() < Domain::FIRST_CUSTOM {
         return None;
     }
     // `nats:34` could be a host and port, so the finding is sure only if it includes a name or a
     // minus sign.
     let text = rest.get(..end)?;
-    let is_sure =
-        is_known && (code.domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));
+    let is_sure = is_known
+        && (code.table_domain().has_symbolic_codes() || code.native() < 0 || text.contains(' '));
     let confidence = if is_sure {
         Confidence::Sure
     } else {

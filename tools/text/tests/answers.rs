@@ -53,7 +53,7 @@ fn the_name_of_a_table_or_subject_does_not_change_the_verdict() {
                 let (code, answer) = answer(&line);
                 let code = code.expect("a code");
                 assert_eq!(code.facts(), Facts::NONE, "{line}");
-                assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{line}");
+                assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{line}");
                 assert!(!answer.write.is_empty(), "{line}");
             }
         }
@@ -155,7 +155,7 @@ fn the_platform_determines_numbering_and_advice() {
 #[test]
 fn an_equivalent_code_from_another_library_gets_a_note() {
     let (code, dotnet) = answer("NATS.Client.Core.NatsNoRespondersException: No responders");
-    assert_eq!(code.map(Status::domain), Some(Domain::NATS));
+    assert_eq!(code.map(Status::table_domain), Some(Domain::NATS));
     assert!(!dotnet.note.is_empty());
     assert!(answer("nats request: NATS_NO_RESPONDERS").1.note.is_empty());
 }

@@ -269,7 +269,7 @@ fn evidence(all: &[Definition]) -> String {
         for row in domain
             .rows
             .iter()
-            .filter(|row| row.verdict.effect() == Effect::NotApplied)
+            .filter(|row| row.verdict.effect() == Effect::NOT_APPLIED)
         {
             systems.entry(domain.system).or_default()[row.details.evidence as usize] += 1;
         }

@@ -98,7 +98,7 @@ fn declarations(system: &str) -> String {
     let mut config = config();
     // The structs are defined in another file, so cbindgen does not know that they need a tag.
     let tagged = |name: &str| (name.to_owned(), format!("struct {name}"));
-    config.export.rename = ["derrno_code", "derrno_decoded"].map(tagged).into();
+    config.export.rename = ["derrno_status", "derrno_decoded"].map(tagged).into();
     format!("\n{}\n", bindings(config, &[&file]).trim())
 }
 

@@ -84,13 +84,13 @@ map_errors! {
 }
 
 fn rejected_login() -> Status {
-    Status::from(nats::CONNECTION_AUTH_FAILED).with(Facts::NOT_SENT)
+    Status::from_code(nats::CONNECTION_AUTH_FAILED).with_facts(Facts::NOT_SENT)
 }
 
 /// A service chooses its own codes. Only those that look like HTTP errors have a common meaning.
 fn service(code: usize) -> Status {
     match i32::try_from(code) {
         Ok(code @ 400..600) => Status::new(Domain::NATS_MICRO, code),
-        _ => nats_client::SERVICE_ERROR.into(),
+        _ => Status::from_code(nats_client::SERVICE_ERROR),
     }
 }

@@ -36,7 +36,7 @@ map_errors! {
         match (error.kind()) in stream::ConsumerResetErrorKind;
         // The stream or the consumer is missing, or nothing responded.
         NotFound => nats_client::NOT_FOUND_ERROR,
-        InvalidReset => jetstream::CONSUMER_INVALID_RESET_ERR,
+        InvalidReset => jetstream::CONSUMER_INVALID_RESET,
         TimedOut => nats::TIMEOUT,
         JetStream(inner) => inner.to_status(),
         Request => cause(error),
@@ -44,9 +44,9 @@ map_errors! {
     impl context::ConsumerInfoError => {
         match (error.kind()) in context::ConsumerInfoErrorKind;
         InvalidName => nats::INVALID_ARG,
-        Offline => jetstream::CONSUMER_OFFLINE_ERR,
-        NotFound => jetstream::CONSUMER_NOT_FOUND_ERR,
-        StreamNotFound => jetstream::STREAM_NOT_FOUND_ERR,
+        Offline => jetstream::CONSUMER_OFFLINE,
+        NotFound => jetstream::CONSUMER_NOT_FOUND,
+        StreamNotFound => jetstream::STREAM_NOT_FOUND,
         NoResponders => nats::NO_RESPONDERS,
         TimedOut => nats::TIMEOUT,
         JetStream(inner) => inner.to_status(),

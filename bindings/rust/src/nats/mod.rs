@@ -48,11 +48,11 @@ fn cause(error: &dyn Error) -> Status {
     let status = error.source().and_then(find);
     let status = status.or_else(|| match source_text(error).as_str() {
         // The task that owns the connection has ended. The error's type is private.
-        "channel closed" | "broken pipe" => Some(nats::CONNECTION_CLOSED.into()),
-        "invalid stream name" => Some(nats::INVALID_ARG.into()),
+        "channel closed" | "broken pipe" => Some(Status::from_code(nats::CONNECTION_CLOSED)),
+        "invalid stream name" => Some(Status::from_code(nats::INVALID_ARG)),
         text => pull_status(text),
     });
-    status.unwrap_or(nats_client::ERROR.into())
+    status.unwrap_or(Status::from_code(nats_client::ERROR))
 }
 
 /// Like [`cause`], for the object store, which formats a `PublishError` as `step: kind: source`.

@@ -27,7 +27,7 @@ map_errors! {
         TooLongHistory => nats_client::KEY_HISTORY_TOO_LARGE_ERROR,
         LimitMarkersNotSupported => nats_client::KEY_VALUE_LIMIT_MARKER_TTL_NOT_SUPPORTED_ERROR,
         TimedOut => nats::TIMEOUT,
-        NotFound => jetstream::STREAM_NOT_FOUND_ERR,
+        NotFound => jetstream::STREAM_NOT_FOUND,
         BucketUpdate | JetStream => cause(error),
     }
     impl context::ObjectStoreError => {
@@ -57,7 +57,7 @@ map_errors! {
         match (error.kind()) in kv::UpdateErrorKind;
         InvalidKey => nats_client::INVALID_KEY_ERROR,
         TimedOut => nats::TIMEOUT,
-        WrongLastRevision => jetstream::STREAM_WRONG_LAST_SEQUENCE_ERR_F,
+        WrongLastRevision => jetstream::STREAM_WRONG_LAST_SEQUENCE,
         Other => cause(error),
     }
     impl kv::EntryError => {
@@ -143,6 +143,6 @@ map_errors! {
 }
 
 /// Marks the failure of a step that can follow a write by the same call.
-fn after_write(status: impl Into<Status>) -> Status {
-    status.into().with(Facts::SEVERAL_STEPS)
+fn after_write(status: impl crate::mapping::Arm) -> Status {
+    status.into_status().with_facts(Facts::SEVERAL_STEPS)
 }

@@ -17,8 +17,8 @@ map_errors! {
         BrokenPipe => nats::CONNECTION_CLOSED,
         MaxPayloadExceeded => nats::MAX_PAYLOAD,
         MaxAckPending => nats_client::TOO_MANY_STALLED_MSGS_ERROR,
-        WrongLastMessageId => jetstream::STREAM_WRONG_LAST_MSG_ID_ERR_F,
-        WrongLastSequence => jetstream::STREAM_WRONG_LAST_SEQUENCE_ERR_F,
+        WrongLastMessageId => jetstream::STREAM_WRONG_LAST_MSG_ID,
+        WrongLastSequence => jetstream::STREAM_WRONG_LAST_SEQUENCE,
         Other => cause(error),
     }
     impl context::RequestError => {
@@ -41,7 +41,7 @@ map_errors! {
         DomainAndExternalSet => nats::INVALID_CONFIG,
         TimedOut => nats::TIMEOUT,
         JetStreamUnavailable => nats::NO_RESPONDERS,
-        NotFound => jetstream::STREAM_NOT_FOUND_ERR,
+        NotFound => jetstream::STREAM_NOT_FOUND,
         JetStream(inner) => inner.to_status(),
         Response | ResponseParse => cause(error),
     }
@@ -54,7 +54,7 @@ map_errors! {
     impl context::GetStreamByNameError => {
         match (error.kind()) in context::GetStreamByNameErrorKind;
         InvalidSubject => nats::INVALID_SUBJECT,
-        NotFound => jetstream::STREAM_NOT_FOUND_ERR,
+        NotFound => jetstream::STREAM_NOT_FOUND,
         JetStream(inner) => inner.to_status(),
         Request => cause(error),
     }
@@ -62,14 +62,14 @@ map_errors! {
         match (error.kind()) in stream::DirectGetErrorKind;
         InvalidSubject => nats::INVALID_SUBJECT,
         TimedOut => nats::TIMEOUT,
-        NotFound => jetstream::NO_MESSAGE_FOUND_ERR,
+        NotFound => jetstream::NO_MESSAGE_FOUND,
         ErrorResponse(status, text) => header_status(status.as_u16().into(), &text),
         Request | Other => cause(error),
     }
     impl stream::LastRawMessageError => {
         match (error.kind()) in stream::LastRawMessageErrorKind;
         InvalidSubject => nats::INVALID_SUBJECT,
-        NoMessageFound => jetstream::NO_MESSAGE_FOUND_ERR,
+        NoMessageFound => jetstream::NO_MESSAGE_FOUND,
         JetStream(inner) => inner.to_status(),
         Other => cause(error),
     }

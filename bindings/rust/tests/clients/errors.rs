@@ -126,10 +126,10 @@ fn jetstream_error_is_identified_by_number_and_description() {
     let full = r#"{"code":503,"err_code":10077,"description":"maximum bytes exceeded"}"#;
     assert_eq!(
         (code(full).verdict().kind(), code(full).verdict().effect()),
-        (Kind::QUOTA_EXCEEDED, Effect::MaybeApplied)
+        (Kind::QUOTA_EXCEEDED, Effect::MAYBE_APPLIED)
     );
     let store = code(r#"{"code":503,"err_code":10077,"description":"store is closed"}"#).verdict();
-    assert_eq!(store.effect(), Effect::MaybeApplied);
+    assert_eq!(store.effect(), Effect::MAYBE_APPLIED);
     let forged = std::io::Error::other("bad key: x (code 400, error code 10058)");
     assert!(
         from_error(&forged).verdict().is_unlisted(),
@@ -279,7 +279,7 @@ fn session_abandoned_by_zookeeper_client_is_lost() {
     );
     assert_eq!(from_error(&E::UnexpectedErrorCode(-122)).native(), -122);
     let unexpected = from_error(&E::UnexpectedError("x".into()));
-    assert_eq!(unexpected.verdict().effect(), Effect::MaybeApplied);
+    assert_eq!(unexpected.verdict().effect(), Effect::MAYBE_APPLIED);
 }
 
 #[test]
@@ -366,7 +366,7 @@ fn errors_with_success_codes_and_read_timeouts_are_in_doubt() {
         from_error(&zookeeper_client::Error::UnexpectedErrorCode(0)),
         from_error(&done),
     ] {
-        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
+        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
     }
     assert_eq!(from_error(&done).native(), 101);
 }
@@ -376,8 +376,8 @@ fn a_wrapped_retry_error_keeps_the_doubt_of_earlier_attempts() {
     use async_nats::RequestError;
     use async_nats::RequestErrorKind::{MaxPayloadExceeded, NoResponders, TimedOut};
     for (first, effect) in [
-        (TimedOut, Effect::MaybeApplied),
-        (NoResponders, Effect::NotApplied),
+        (TimedOut, Effect::MAYBE_APPLIED),
+        (NoResponders, Effect::NOT_APPLIED),
     ] {
         let error = || {
             let mut kinds = [first, MaxPayloadExceeded].into_iter();

@@ -53,8 +53,8 @@ async fn check_codes(calls: Vec<(&str, Code, Call<'_>)>) -> Vec<Status> {
 #[track_caller]
 fn assert_in_doubt(statuses: &[Status]) {
     for status in statuses {
-        let status = status.with(Facts::UNREPLICATED | Facts::SENT_ONCE | Facts::SINGLE_STEP);
-        assert_eq!(status.verdict().effect(), Effect::MaybeApplied, "{status}");
+        let status = status.with_facts(Facts::UNREPLICATED | Facts::SENT_ONCE | Facts::SINGLE_STEP);
+        assert_eq!(status.verdict().effect(), Effect::MAYBE_APPLIED, "{status}");
     }
 }
 

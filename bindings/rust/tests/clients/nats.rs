@@ -194,22 +194,22 @@ async fn rejected_calls_write_nothing() {
             client.request("nobody", "".into()),
             js.publish("nobody", "".into()).await.unwrap(),
         ]
-        jetstream::STREAM_NOT_FOUND_ERR => [
+        jetstream::STREAM_NOT_FOUND => [
             js.get_stream("none"),
             js.get_key_value("none"),
             js.update_key_value(bucket("none")),
             js.get_object_store("none"),
             js.stream_by_subject("nobody"),
         ]
-        jetstream::STREAM_NAME_EXIST_ERR => [js.create_stream("KV_reject")]
-        jetstream::STREAM_WRONG_LAST_SEQUENCE_ERR_F => [
+        jetstream::STREAM_NAME_EXIST => [js.create_stream("KV_reject")]
+        jetstream::STREAM_WRONG_LAST_SEQUENCE => [
             kv.update("k", "".into(), 0),
             kv.delete_expect_revision("k", Some(99)),
         ]
-        jetstream::STREAM_WRONG_LAST_MSG_ID_ERR_F => [
+        jetstream::STREAM_WRONG_LAST_MSG_ID => [
             js.send_publish("$KV.reject.k", after_id()).await.unwrap(),
         ]
-        jetstream::NO_MESSAGE_FOUND_ERR => [kv.stream.direct_get(99), kv.stream.get_raw_message(99)]
+        jetstream::NO_MESSAGE_FOUND => [kv.stream.direct_get(99), kv.stream.get_raw_message(99)]
         nats_client::KEY_EXISTS_ERROR => [kv.create("k", "".into())]
         nats_client::INVALID_KEY_ERROR => [kv.put("", "".into()), kv.create("", "".into())]
         nats_client::INVALID_BUCKET_NAME_ERROR => [js.create_key_value(bucket("a.b"))]
@@ -268,7 +268,7 @@ async fn consumer_errors_are_classified() {
         assert_eq!(status.verdict().kind(), Kind::TOO_LARGE);
     }
     assert_codes! {
-        jetstream::CONSUMER_NOT_FOUND_ERR => [
+        jetstream::CONSUMER_NOT_FOUND => [
             stream.get_consumer::<pull::Config>("none"),
             stream.delete_consumer("none"),
         ]
@@ -306,7 +306,7 @@ async fn calls_that_fail_after_writing_are_in_doubt() {
     let before = last_sequence(&js, "OBJ_steps").await;
     assert_in_doubt(&assert_codes! {
         nats_client::INVALID_OBJECT_NAME_ERROR => [objects.put("", &mut &b"data"[..])]
-        jetstream::STREAM_STORE_FAILED_F => [objects.put("p", &mut &[0; OBJECT_STORE_BYTES][..])]
+        jetstream::STREAM_STORE_FAILED => [objects.put("p", &mut &[0; OBJECT_STORE_BYTES][..])]
     });
     assert!(last_sequence(&js, "OBJ_steps").await > before);
 

@@ -79,7 +79,7 @@ async fn rejected_calls_write_nothing() {
     };
     assert_eq!(state().await, before);
     for status in statuses {
-        assert_eq!(status.verdict().effect(), Effect::NotApplied, "{status}");
+        assert_eq!(status.verdict().effect(), Effect::NOT_APPLIED, "{status}");
     }
 }
 

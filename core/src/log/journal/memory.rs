@@ -2,7 +2,6 @@
 
 use core::sync::atomic::{AtomicU32, Ordering, compiler_fence};
 
-use crate::domain::Domain;
 use crate::log::args::MAX_ARGS;
 use crate::status::Status;
 
@@ -345,14 +344,10 @@ pub(super) fn key_of(place: u32, native: u32, site: u32) -> u32 {
 /// Packs the domain and the context of a code into one word.
 #[inline(always)]
 pub(in crate::log) const fn place_of(code: Status) -> u32 {
-    code.domain().number() as u32 | (code.details() as u32) << 16
+    code.place()
 }
 
 #[inline(always)]
 pub(in crate::log) const fn code_of(place: u32, native: u32) -> Status {
-    Status::from_parts(
-        Domain::new(place as u16),
-        (place >> 16) as u16,
-        native as i32,
-    )
+    Status::from_place(place, native as i32)
 }

@@ -22,7 +22,7 @@ pub(super) struct Cause {
 
 impl Cause {
     fn is_fatal(&self) -> bool {
-        self.severity == u16::from(Severity::Fatal.number())
+        self.severity == u16::from(Severity::FATAL.number())
     }
 }
 

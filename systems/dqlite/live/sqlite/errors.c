@@ -275,8 +275,8 @@ static void run_scenario(const struct scenario *scenario) {
             continue;
         }
         met = 1;
-        const struct derrno_code code = derrno_from_native(DERRNO_DOMAIN_SQLITE, outcome.code);
-        const struct derrno_code refined =
+        const struct derrno_status code = derrno_from_native(DERRNO_DOMAIN_SQLITE, outcome.code);
+        const struct derrno_status refined =
             !transaction        ? derrno_with_context(code, DERRNO_SQLITE_CONTEXT_UNDONE)
             : outcome.at_commit ? code
                                 : derrno_with_facts(code, DERRNO_FACT_BEFORE_COMMIT);
@@ -327,7 +327,7 @@ static void check_verdict(const struct seen *of) {
     if (!of->in_transaction) {
         return;
     }
-    int lost = derrno_lost(v) >= DERRNO_LOST_TRANSACTION;
+    int lost = derrno_lost_includes(derrno_lost(v), DERRNO_LOST_TRANSACTION);
     printf("lost | %s | %s | %s\n", name, derrno_lost_name(derrno_lost(v)),
            of->rolled_back ? "the transaction is rolled back or cannot write in some scenario"
                            : "the transaction can continue in every scenario");

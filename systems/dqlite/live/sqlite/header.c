@@ -14,7 +14,7 @@ static sqlite3 *open_file(const char *path) {
 }
 
 static void run(const char *what, sqlite3 *db, const char *sql) {
-    struct derrno_code code = derrno_from_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
+    struct derrno_status code = derrno_from_sqlite(db, sqlite3_exec(db, sql, NULL, NULL, NULL));
     advise(what, code);
 }
 

@@ -8,7 +8,7 @@ using namespace std::chrono_literals;
 static int attempts;
 
 // The response to the first attempt is lost.
-static struct derrno_code read_node(const char *path) {
+static struct derrno_status read_node(const char *path) {
     const bool lost = path[0] == '/' && attempts++ == 0;
     return derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER,
                               lost ? DERRNO_ZOOKEEPER_CONNECTIONLOSS : DERRNO_ZOOKEEPER_OK);

@@ -37,7 +37,7 @@ static void outcomes(void) {
     CHECK(sleeps == 0 && draws == 0);
     RUN(INVALID, OK, .timeout_ms = 30000);
     ENDED(FAILED, NOT_RETRYABLE, 1);
-    CHECK(derrno_retry_code(&retry).native == INVALID.native);
+    CHECK(derrno_retry_status(&retry).native == INVALID.native);
     RUN(LOST, OK, .timeout_ms = 30000, .operation = DERRNO_OP_WRITE);
     ENDED(IN_DOUBT, NOT_IDEMPOTENT, 1);
     RUN(REFUSED, OK, .operation = DERRNO_OP_READ);

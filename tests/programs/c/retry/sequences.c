@@ -21,7 +21,7 @@ static void maybe_nest(const struct truth *truth) {
     }
 }
 
-static struct derrno_code apply(struct truth *truth) {
+static struct derrno_status apply(struct truth *truth) {
     if (truth->applied > 0 && truth->operation == DERRNO_OP_UNIQUE) {
         return EXISTS;
     }
@@ -29,7 +29,7 @@ static struct derrno_code apply(struct truth *truth) {
     return OK;
 }
 
-static struct derrno_code send_request(struct truth *truth) {
+static struct derrno_status send_request(struct truth *truth) {
     now += draw() % 3;
     if (is_healthy()) {
         return apply(truth);
@@ -59,7 +59,7 @@ static bool body(struct derrno_retry *retry, struct truth *truth) {
     if (one_in(12)) { // `break` or `continue` before sending
         return one_in(2);
     }
-    const struct derrno_code code = send_request(truth);
+    const struct derrno_status code = send_request(truth);
     switch (draw() % 16) {
     case 0: return false; // `break`, `return` or an exception
     case 1: return true;  // `continue`

@@ -9,7 +9,7 @@
 static void print(const char *text) { board_send(text, strlen(text)); }
 
 int main(void) {
-    const struct derrno_code seen[] = {
+    const struct derrno_status seen[] = {
         derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, DERRNO_ZOOKEEPER_NONODE),
         derrno_from_native(DERRNO_DOMAIN_ZOOKEEPER, -9999),
         derrno_from_native(DERRNO_DOMAIN_NATS, 26),
@@ -19,7 +19,7 @@ int main(void) {
         derrno_from_native(DERRNO_DOMAIN_SQLITE, 2067),
         derrno_from_native(DERRNO_DOMAIN_RAFT, 1),
         derrno_from_native(DERRNO_DOMAIN_FLUSS, 43),
-        derrno_from_native(0x8001, 7),
+        derrno_from_native(0x81, 7),
     };
     for (size_t i = 0; i < sizeof seen / sizeof seen[0]; i++) {
         char text[80];

@@ -15,7 +15,7 @@ static volatile int32_t native;
 static volatile uint32_t argument = 1000;
 static struct derrno_frame frame;
 static struct derrno_record_ record = {
-    .code = {DERRNO_DOMAIN_ZOOKEEPER, {0}, 0, -101}, .time = 100000, .count = 1, .args = {1, 1000}};
+    .code = {DERRNO_DOMAIN_ZOOKEEPER, 0, 0, -101}, .time = 100000, .count = 1, .args = {1, 1000}};
 
 __attribute__((noipa)) void bench_start(void) {}
 __attribute__((noipa)) void bench_stop(void) {}

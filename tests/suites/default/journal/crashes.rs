@@ -10,11 +10,16 @@ fn started<const N: usize>(memory: &Memory<N>, version: u32) -> Journal<'_> {
 
 /// Logs a fault whose backtrace is derived from its site.
 fn crash(journal: &Journal<'_>, site: u32) {
-    journal.log_crash(boot::FAULT.into(), site, Args::new([]), &[site; 12]);
+    journal.log_crash(
+        Status::from_code(boot::FAULT),
+        site,
+        Args::new([]),
+        &[site; 12],
+    );
 }
 
 fn flood(journal: &Journal<'_>, events: i32) {
-    (0..events).for_each(|n| journal.log(code(n), Severity::Error, 0, Args::new([])));
+    (0..events).for_each(|n| journal.log(code(n), Severity::ERROR, 0, Args::new([])));
 }
 
 #[test]
@@ -23,7 +28,7 @@ fn a_fatal_record_keeps_its_version_in_a_full_journal_and_after_an_update() {
     for version in [7, 8] {
         let journal = started(&memory, version);
         flood(&journal, 20);
-        journal.log(code(-1), Severity::Fatal, 0, Args::new([]));
+        journal.log(code(-1), Severity::FATAL, 0, Args::new([]));
         crash(&journal, 0x100);
     }
     flood(&started(&memory, 9), 20);
@@ -79,7 +84,7 @@ fn a_crash_after_an_overrun_survives_and_the_loss_is_reported() {
             if (1..20).contains(&overrun.start) {
                 continue;
             }
-            let is_lost = records[0].status == boot::JOURNAL_LOST;
+            let is_lost = records[0].status.code() == boot::JOURNAL_LOST;
             assert!(
                 is_lost || (records[0].sequence, fault.next_sequence()) == (0, 4),
                 "{case}"
@@ -100,7 +105,7 @@ fn a_missing_journal_is_reported_unless_the_reset_explains_it() {
             let memory = Memory::<4>::new();
             (0..3).for_each(|_| Journal::new(&memory, || 0).log_boot(reason, 7));
             let mut records = drain(memory.raw());
-            records.retain(|record| record.status == boot::JOURNAL_LOST);
+            records.retain(|record| record.status.code() == boot::JOURNAL_LOST);
             let reports: u32 = records.iter().map(|record| record.count).sum();
             assert_eq!(reports, expected, "{reason:?}");
         }
@@ -115,7 +120,7 @@ fn shrinking_keeps_the_fatal_records_and_counts_the_rest() {
         flood(&journal, events);
         crash(&journal, 0x100);
         flood(&journal, events);
-        journal.log(code(-1), Severity::Fatal, 0x200, Args::new([]));
+        journal.log(code(-1), Severity::FATAL, 0x200, Args::new([]));
         let records = drain(booted(&load::<2>(&image(&memory))));
         assert_eq!((records[0].site, records[1].site), (0x100, 0x200));
         assert_eq!(*records[0].backtrace, [0x100; 12]);
@@ -129,7 +134,7 @@ fn a_merged_record_marks_exactly_the_arguments_that_varied() {
         let memory = Memory::<1>::new();
         let journal = Journal::new(&memory, || 0);
         for args in [[0; 4], [1, 2, 4, 8].map(|bit| mask & bit), [0; 4]] {
-            journal.log(code(1), Severity::Error, 0, Args::new(args));
+            journal.log(code(1), Severity::ERROR, 0, Args::new(args));
         }
         let record = journal.peek().unwrap();
         assert_eq!((record.count, u32::from(record.varied)), (3, mask));
@@ -144,5 +149,8 @@ fn different_wall_clock_times_are_not_merged() {
     }
     let logged = |record: &Record| (record.status, record.args[0]);
     let logged: Vec<_> = drain(memory.raw()).iter().map(logged).collect();
-    assert_eq!(logged, times.map(|time| (boot::WALL_CLOCK.into(), time)));
+    assert_eq!(
+        logged,
+        times.map(|time| (Status::from_code(boot::WALL_CLOCK), time))
+    );
 }

@@ -32,7 +32,7 @@ fn errors_that_can_follow_a_stored_write_do_not_permit_a_retry() {
     ];
     let is_unsafe = |code: &Status| {
         let verdict = code.verdict();
-        verdict.effect() != Effect::MaybeApplied
+        verdict.effect() != Effect::MAYBE_APPLIED
             || verdict.may_retry(Operation::WRITE.transaction().new_session())
     };
     let all = decoded
@@ -48,9 +48,9 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
     let fluss = [9, 14, 29, 44, 70, 72].map(|native| Status::new(fluss::DOMAIN, native));
     let kafka = [2, 14, 19].map(|native| Status::new(kafka::DOMAIN, native));
     for code in fluss.into_iter().chain(kafka) {
-        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
+        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
         assert!(
-            code.with(Facts::SENT_ONCE)
+            code.with_facts(Facts::SENT_ONCE)
                 .verdict()
                 .may_retry(Operation::WRITE),
             "{code}"
@@ -59,11 +59,11 @@ fn a_refusal_that_can_follow_a_hidden_retry_is_definite_only_after_a_single_atte
     // The server can return these codes after appending the record, even if the client made only
     // one attempt.
     let after_append = [
-        Status::new(fluss::DOMAIN, 12).with(Facts::SENT_ONCE),
-        Status::new(kafka::DOMAIN, 6).with(Facts::SENT_ONCE),
+        Status::new(fluss::DOMAIN, 12).with_facts(Facts::SENT_ONCE),
+        Status::new(kafka::DOMAIN, 6).with_facts(Facts::SENT_ONCE),
     ];
     for code in after_append {
-        assert_eq!(code.verdict().effect(), Effect::MaybeApplied, "{code}");
+        assert_eq!(code.verdict().effect(), Effect::MAYBE_APPLIED, "{code}");
     }
 }
 
@@ -110,11 +110,11 @@ fn a_zxid_gap_is_not_harmless() {
     assert!(
         found
             .iter()
-            .all(|finding| finding.meaning.verdict().severity() != Severity::Info)
+            .all(|finding| finding.meaning.verdict().severity() != Severity::INFO)
     );
 }
 
 fn is_harmless(line: &str) -> bool {
     let found = derrno_text::recognize(line.as_bytes());
-    found.first().expect(line).meaning.verdict().severity() == Severity::Info
+    found.first().expect(line).meaning.verdict().severity() == Severity::INFO
 }

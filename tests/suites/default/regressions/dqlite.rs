@@ -45,7 +45,7 @@ fn failure_with_code_0_is_neither_a_success_nor_an_empty_statement() {
     in_doubt("dqlite:0@1".parse().unwrap(), Kind::UNKNOWN);
     assert_eq!(
         failure(0, "empty statement").verdict().effect(),
-        Effect::NotApplied
+        Effect::NOT_APPLIED
     );
 }
 
@@ -64,7 +64,7 @@ fn raft_text_with_code_1_is_a_raft_error_not_an_sql_error() {
         assert_eq!(resolved(1, text), expected);
         assert_eq!(
             failure(1, text).verdict().effect(),
-            Effect::MaybeApplied,
+            Effect::MAYBE_APPLIED,
             "{text}"
         );
         assert!(

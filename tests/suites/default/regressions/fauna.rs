@@ -72,7 +72,7 @@ fn fql_v4_codes_with_spaces_are_recognized() {
 fn code_in_graphql_extensions_is_recognized() {
     let body = r#"{"errors":[{"message":"Transaction was aborted.","extensions":{"code":"contended transaction"}}]}"#;
     let code = response(200, body);
-    assert_eq!(code, derrno::codes::fauna::CONTENDED_TRANSACTION);
+    assert_eq!(code.code(), derrno::codes::fauna::CONTENDED_TRANSACTION);
     assert_eq!(code.verdict().advice(), Advice::REDO);
     let Decoded::Failed(failure) = fauna::response(200, body.as_bytes()) else {
         panic!("an error")

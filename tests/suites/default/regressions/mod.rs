@@ -16,7 +16,7 @@ fn in_doubt(code: Status, kind: Kind) {
     let verdict = code.verdict();
     assert_eq!(
         (verdict.kind(), verdict.effect()),
-        (kind, Effect::MaybeApplied),
+        (kind, Effect::MAYBE_APPLIED),
         "{code}"
     );
     assert!(
@@ -29,5 +29,5 @@ fn in_doubt(code: Status, kind: Kind) {
 fn refused(code: Status, kind: Kind, advice: Advice) {
     let verdict = code.verdict();
     let ours = (verdict.kind(), verdict.advice(), verdict.effect());
-    assert_eq!(ours, (kind, advice, Effect::NotApplied), "{code}");
+    assert_eq!(ours, (kind, advice, Effect::NOT_APPLIED), "{code}");
 }

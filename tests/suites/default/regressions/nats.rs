@@ -45,7 +45,7 @@ fn a_failed_store_is_in_doubt_since_a_replica_may_hold_the_message() {
         in_doubt(response(503, 10077, full), Kind::QUOTA_EXCEEDED);
     }
     refused(
-        response(503, 10077, "message too large").with(Facts::UNREPLICATED),
+        response(503, 10077, "message too large").with_facts(Facts::UNREPLICATED),
         Kind::TOO_LARGE,
         Advice::FIX_REQUEST,
     );
@@ -70,9 +70,9 @@ fn wrapper_code_is_refined_by_the_text_of_its_cause() {
         (500, 10111, "rollup not permitted", Kind::UNSUPPORTED),
     ];
     for (http, err_code, text, kind) in causes {
-        let status = response(http, err_code, text).with(Facts::UNREPLICATED);
+        let status = response(http, err_code, text).with_facts(Facts::UNREPLICATED);
         assert_eq!(status.verdict().kind(), kind, "{text}");
-        assert_eq!(status.verdict().effect(), Effect::NotApplied, "{text}");
+        assert_eq!(status.verdict().effect(), Effect::NOT_APPLIED, "{text}");
     }
     // If the cause is unknown, the same codes are in doubt.
     for err_code in [
@@ -141,7 +141,8 @@ fn a_former_leader_can_refuse_a_message_that_its_successor_stores() {
             response(400, err_code, "wrong last sequence: 7"),
             Kind::CONFLICT,
         );
-        let single_replica = Status::new(Domain::JETSTREAM, err_code).with(Facts::UNREPLICATED);
+        let single_replica =
+            Status::new(Domain::JETSTREAM, err_code).with_facts(Facts::UNREPLICATED);
         refused(single_replica, Kind::CONFLICT, Advice::REDO);
     }
     in_doubt(response(429, 10167, "too many requests"), Kind::THROTTLED);

@@ -92,7 +92,7 @@ fn a_continued_operation_counts_as_one_attempt_with_the_result_of_its_last_call(
         let verdict = code.verdict();
         assert_eq!(
             (verdict.effect(), verdict.severity()),
-            (Effect::MaybeApplied, Severity::Info),
+            (Effect::MAYBE_APPLIED, Severity::INFO),
             "{code}"
         );
         let read_back = Answer::new("", Verdict::from_kind(Kind::TIMEOUT), Mentions::Nothing).write;

@@ -127,7 +127,7 @@ impl Engine for C {
                 options.dedup_window_ms,
             ],
             operation: options.operation.bits(),
-            facts: options.facts.bits(),
+            facts: options.facts.bits() as u8,
             can_verify: options.can_verify,
         };
         (self.init)(&mut request, &options, 0);
@@ -156,7 +156,7 @@ impl Engine for C {
         let failure = CFailure {
             verdict: failure.verdict.bits(),
             retry_after_ms: failure.retry_after_ms,
-            facts: failure.status.facts().bits(),
+            facts: failure.status.facts().bits() as u8,
             unsent: failure.unsent,
         };
         (self.report_failure)(&mut request, &mut BudgetState::new(), &failure, now, 0);

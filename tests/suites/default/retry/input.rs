@@ -81,7 +81,7 @@ fn an_unknown_advice_or_effect_is_treated_cautiously() {
         );
     }
     let mut caller = Caller::new(MINUTE_MS, Operation::WRITE);
-    assert_eq!(caller.attempt(busy.with_effect(Effect::None)), IN_DOUBT);
+    assert_eq!(caller.attempt(busy.with_effect(Effect::NONE)), IN_DOUBT);
 }
 
 #[test]

@@ -27,7 +27,7 @@ fn verdicts() -> Vec<Verdict> {
     let unlisted = (Kind::ALL.iter()).map(|kind| Verdict::from_kind(*kind).into_unlisted());
     let distinct: HashSet<Verdict> = (listed.chain(unlisted))
         .filter(|verdict| !verdict.is_ok())
-        .map(|verdict| (verdict.with_severity(Severity::Info)).with_origin(Origin::UNKNOWN))
+        .map(|verdict| (verdict.with_severity(Severity::INFO)).with_origin(Origin::UNKNOWN))
         .collect();
     distinct.into_iter().collect()
 }

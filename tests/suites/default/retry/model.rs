@@ -130,15 +130,17 @@ impl Model<'_> {
         let fate = match (verdict.advice(), verdict.effect()) {
             (Advice::CONTINUE, _) if is_known => Fate::Open,
             _ if failure.unsent => Fate::Unsent,
-            (Advice::NONE, Effect::Applied) if is_known => Fate::Accepted,
-            (_, Effect::NotApplied) if !has_steps => Fate::Rejected,
+            (Advice::NONE, Effect::APPLIED) if is_known => Fate::Accepted,
+            (_, Effect::NOT_APPLIED) if !has_steps => Fate::Rejected,
             _ => Fate::Unknown,
         };
         // The live tests show that SQLite's "busy" leaves the transaction open.
         let rolled_back = verdict.lost() == Lost::TRANSACTION && verdict.kind() != Kind::BUSY;
         let forbidden = if verdict.is_unlisted() {
             Some(SENT_AFTER_UNLISTED)
-        } else if verdict.lost() >= Lost::SESSION && !declared.has_option(Operation::new_session) {
+        } else if verdict.lost().includes(Lost::SESSION)
+            && !declared.has_option(Operation::new_session)
+        {
             Some(SENT_WITHOUT_SESSION)
         } else if rolled_back && !is_transaction {
             Some(SENT_OUTSIDE_TRANSACTION)
@@ -203,7 +205,7 @@ impl Model<'_> {
             (Err(Verdict::from_kind(Kind::SESSION_EXPIRED)), true),
         ];
         for (answer, _) in answers.into_iter().filter(|(_, is_true)| *is_true) {
-            let loses_session = answer.is_err_and(|verdict| verdict.lost() >= Lost::SESSION)
+            let loses_session = answer.is_err_and(|verdict| verdict.lost().includes(Lost::SESSION))
                 && !self.declared.has_option(Operation::new_session);
             let is_conclusive = answer.is_ok_and(|answer| answer != Verification::NotFound);
             let forbidden = loses_session.then_some(SENT_WITHOUT_SESSION);

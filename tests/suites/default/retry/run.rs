@@ -175,7 +175,7 @@ fn a_device_retries_a_bus_timeout_with_a_hal_delay() {
     let read = async |_| {
         reads += 1;
         time.now.set(time.now.get() + 25);
-        Err::<(), _>(Status::from(derrno::codes::errno::ETIMEDOUT))
+        Err::<(), _>(Status::from_code(derrno::codes::errno::ETIMEDOUT))
     };
     let result = poll_once(
         Retry::new(Duration::from_secs(2), Operation::IDEMPOTENT).run_async_mut(clock, read),
@@ -253,7 +253,7 @@ fn the_error_says_why_the_loop_stopped() {
 fn an_io_error_without_a_number_is_not_a_success() {
     for error in [io::Error::from_raw_os_error(0), io::Error::other("custom")] {
         assert!(
-            error.to_failure().verdict.effect() == derrno::Effect::MaybeApplied,
+            error.to_failure().verdict.effect() == derrno::Effect::MAYBE_APPLIED,
             "{error}"
         );
     }
@@ -276,12 +276,12 @@ fn the_error_states_a_known_reason_for_doubt_unless_an_earlier_attempt_had_none(
     let retry = Retry::new(Duration::from_secs(60), Operation::WRITE);
     let retry = retry.facts(Facts::UNREPLICATED | Facts::SENT_ONCE);
     let in_doubt = |status: Status| retry.run(|_| status.into_result()).unwrap_err().in_doubt();
-    assert!(!in_doubt(conflict) && in_doubt(conflict.with(Facts::RESENT)));
+    assert!(!in_doubt(conflict) && in_doubt(conflict.with_facts(Facts::RESENT)));
 }
 
 #[test]
 fn a_stored_write_is_never_reported_as_failed() {
-    let duplicate = Status::from(derrno::codes::fluss::DUPLICATE_SEQUENCE_EXCEPTION);
+    let duplicate = Status::from_code(derrno::codes::fluss::DUPLICATE_SEQUENCE_EXCEPTION);
     let retry = Retry::new(MINUTE, Operation::UNIQUE);
     assert!(
         retry

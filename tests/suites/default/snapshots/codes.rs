@@ -72,7 +72,7 @@ fn line(row: &Row, constants: &HashMap<(String, i32), String>) -> String {
         verdict.lost().name(),
         flags,
     ];
-    let constant = constants.get(&(row.status().domain().to_string(), row.native()));
+    let constant = constants.get(&(row.status().table_domain().to_string(), row.native()));
     let mut names: Vec<String> = constant
         .filter(|_| row.context_number() == 0)
         .cloned()

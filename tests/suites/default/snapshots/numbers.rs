@@ -32,7 +32,7 @@ fn stable_numbers() -> Vec<String> {
         (
             "doubt",
             ok.with_doubt(derrno::Doubt::from_bits(15)).bits()
-                ^ ok.with_effect(Effect::MaybeApplied).bits(),
+                ^ ok.with_effect(Effect::MAYBE_APPLIED).bits(),
         ),
         (
             "unlisted",

@@ -76,7 +76,7 @@ fn noisy_month(device: &Device, minutes_per_save: u32, is_online: bool) -> usize
         let journal = boot(device);
         let mut store = device.open(&journal).unwrap();
         for minute in 1..=MINUTES / 2 {
-            log(&journal, 110, Severity::Warning);
+            log(&journal, 110, Severity::WARNING);
             if minute % minutes_per_save == 0 {
                 store.save().unwrap();
                 if is_online {
@@ -84,14 +84,19 @@ fn noisy_month(device: &Device, minutes_per_save: u32, is_online: bool) -> usize
                 }
             }
         }
-        log(&journal, half, Severity::Error);
+        log(&journal, half, Severity::ERROR);
         let journal = boot(device);
         journal.log_boot(ResetReason::Watchdog, 7);
         device.open(&journal).unwrap().save().unwrap();
     }
     let wear = most_erases(device);
     records.extend(upload(device));
-    let causes = [error(110), error(1), error(2), boot::RESET_WATCHDOG.into()];
+    let causes = [
+        error(110),
+        error(1),
+        error(2),
+        Status::from_code(boot::RESET_WATCHDOG),
+    ];
     assert_eq!(
         causes.map(|cause| count(&records, cause)),
         [MINUTES, 1, 1, 2]
@@ -111,11 +116,11 @@ fn crash_loop(device: &Device, sites: u32) -> Vec<Record> {
         };
         journal.log_boot(reason, 7 + n / 500);
         if n == 500 {
-            log(&journal, 5, Severity::Error);
+            log(&journal, 5, Severity::ERROR);
         }
         device.open(&journal).unwrap().save().unwrap();
         journal.log_crash(
-            boot::FAULT.into(),
+            Status::from_code(boot::FAULT),
             n % sites,
             Args::new([1, 2, 3, 1]),
             &[0x4321; 12],
@@ -125,12 +130,15 @@ fn crash_loop(device: &Device, sites: u32) -> Vec<Record> {
     let records = upload(device);
     let causes = [
         error(5),
-        boot::RESET_WATCHDOG.into(),
-        boot::RESET_SOFTWARE.into(),
+        Status::from_code(boot::RESET_WATCHDOG),
+        Status::from_code(boot::RESET_SOFTWARE),
     ];
     assert_eq!(causes.map(|cause| count(&records, cause)), [1, 1, 998]);
     let dropped: u32 = records.iter().map(|record| record.dropped).sum();
-    assert_eq!(count(&records, boot::FAULT) + dropped, 1000);
+    assert_eq!(
+        count(&records, Status::from_code(boot::FAULT)) + dropped,
+        1000
+    );
     records
 }
 
@@ -157,7 +165,7 @@ fn repeats_are_counted_and_displace_nothing_at_the_documented_wear() {
         for version in [7, 8] {
             let mut records = records.clone();
             records.retain(|record| record.firmware.is_some_and(|it| it.version == version));
-            assert_eq!(count(&records, boot::FAULT), 500);
+            assert_eq!(count(&records, Status::from_code(boot::FAULT)), 500);
         }
         most_erases(device)
     });
@@ -183,8 +191,8 @@ fn records_of_different_versions_and_panics_on_different_lines_are_not_merged() 
             journal.log_boot(ResetReason::PowerOn, version);
             let mut store = device.open(&journal).unwrap();
             for n in 0..100 {
-                log(&journal, 5, Severity::Error);
-                journal.log_crash(boot::PANIC.into(), 0, Args::new([n % 2]), &[]);
+                log(&journal, 5, Severity::ERROR);
+                journal.log_crash(Status::from_code(boot::PANIC), 0, Args::new([n % 2]), &[]);
                 store.save().unwrap();
             }
         }
@@ -200,15 +208,15 @@ fn too_many_causes_displace_the_least_severe_and_least_recent() {
         for device in &Device::all(size) {
             let journal = boot(device);
             let mut store = device.open(&journal).unwrap();
-            log(&journal, -1, Severity::Info);
-            log(&journal, -2, Severity::Error);
+            log(&journal, -1, Severity::INFO);
+            log(&journal, -2, Severity::ERROR);
             for native in 0..300 {
-                log(&journal, -3, Severity::Warning);
-                log(&journal, native, Severity::Warning);
+                log(&journal, -3, Severity::WARNING);
+                log(&journal, native, Severity::WARNING);
                 store.save().unwrap();
             }
             // A failed write forces a last compaction.
-            log(&journal, -4, Severity::Info);
+            log(&journal, -4, Severity::INFO);
             device.chip.borrow_mut().cut = Some((0, Tear::RandomBits));
             assert!(store.save().is_err() && store.save().is_ok());
 
@@ -234,7 +242,7 @@ fn numbering_continues_across_power_losses_without_extra_wear() {
             for _ in 0..50 {
                 device.clear_ram();
                 let journal = boot(device);
-                log(&journal, 5, Severity::Info);
+                log(&journal, 5, Severity::INFO);
                 let mut store = device.open(&journal).unwrap();
                 store.save().unwrap();
                 if let Some(already_confirmed) = records.last() {
@@ -268,7 +276,7 @@ fn a_range_with_other_data_needs_no_erasing_and_one_save_empties_the_journal() {
             (Ok(()), Ok(None), 0)
         );
         for native in 0..=SLOTS {
-            log(&journal, native as i32, Severity::Error);
+            log(&journal, native as i32, Severity::ERROR);
             assert!(journal.peek().is_some());
         }
         store.save().unwrap();
@@ -280,7 +288,7 @@ fn a_range_with_other_data_needs_no_erasing_and_one_save_empties_the_journal() {
 fn a_flipped_bit_loses_at_most_one_record_on_the_device_and_in_an_image() {
     for device in &Device::all(SMALL) {
         let journal = boot(device);
-        (0..3).for_each(|native| log(&journal, native, Severity::Error));
+        (0..3).for_each(|native| log(&journal, native, Severity::ERROR));
         device.open(&journal).unwrap().save().unwrap();
         let image = device.chip.borrow().bytes.clone();
         let records = dump::stored(&image).unwrap();
@@ -313,7 +321,7 @@ fn a_write_that_fails_silently_is_an_error_and_the_record_stays_in_the_journal()
     for device in &Device::all(SMALL) {
         let journal = boot(device);
         let mut store = device.open(&journal).unwrap();
-        log(&journal, 5, Severity::Error);
+        log(&journal, 5, Severity::ERROR);
         device.chip.borrow_mut().is_silent = true;
         device.chip.borrow_mut().cut = Some((3, Tear::AllButOneBit));
         assert_eq!(
@@ -359,12 +367,12 @@ fn new_records_are_kept_after_an_update_moves_the_start_of_the_range() {
         let journal = boot(&device);
         let mut store = device.open(&journal).unwrap();
         for native in 0..OLD {
-            log(&journal, native, Severity::Error);
+            log(&journal, native, Severity::ERROR);
             store.save().unwrap();
             store.drain();
         }
         device.chip.borrow_mut().remove_first_half();
-        log(&journal, OLD, Severity::Error);
+        log(&journal, OLD, Severity::ERROR);
         device.open(&journal).unwrap().save().unwrap();
         assert_eq!(count(&upload(&device), error(OLD)), 1, "{:?}", device.kind);
     }

@@ -96,7 +96,7 @@ impl Model {
             event.backtrace = derrno::log::Backtrace::new(&[NOW.get(); 12]);
             journal.log_crash(status, event.site, event.args, &event.backtrace);
         } else {
-            journal.log(status, Severity::Error, event.site, event.args);
+            journal.log(status, Severity::ERROR, event.site, event.args);
         }
         self.events.push(event);
     }

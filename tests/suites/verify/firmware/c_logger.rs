@@ -144,7 +144,7 @@ fn under_stress_every_event_is_received_or_reported_as_dropped() {
         let (mut received, mut dropped) = ([0; 4], 0);
         for record in &records {
             dropped += record.dropped;
-            if record.status != boot::DROPPED {
+            if record.status.code() != boot::DROPPED {
                 let [source, n, inverse, native] = record.args[..] else {
                     panic!("{record:?}")
                 };
@@ -224,7 +224,8 @@ fn the_cortex_m_port_records_errno_call_sites_faults_and_hangs() {
                 errno::ENOTCONN,
                 boot::FAULT,
                 boot::WATCHDOG
-            ],
+            ]
+            .map(derrno::Status::from_code),
             "{cpu}: {records:?}"
         );
         let lines: Vec<_> = records
@@ -249,7 +250,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
     assert_complete(&records);
     let boots = records
         .iter()
-        .filter(|record| record.status.domain() == Domain::BOOT);
+        .filter(|record| record.status.table_domain() == Domain::BOOT);
     assert_eq!(
         boots
             .map(|record| (record.boot, record.status.code()))
@@ -267,7 +268,7 @@ fn the_freertos_example_reports_a_panic_a_fault_a_hang_and_a_power_cut() {
     );
     let fault = records
         .iter()
-        .find(|record| record.status == boot::FAULT)
+        .find(|record| record.status.code() == boot::FAULT)
         .expect("a fault");
     assert_eq!(fault.args[2], 0xf000_0000, "the address that was accessed");
 
@@ -338,7 +339,7 @@ fn the_first_program_of_the_guide_runs() {
     let [start, error] = records(&frames)[..] else {
         panic!("{}", decode(&frames))
     };
-    assert_eq!(start.status, boot::RESET_POWER_ON);
+    assert_eq!(start.status.code(), boot::RESET_POWER_ON);
     assert_eq!(
         (error.status.code(), error.count, &error.args[..]),
         (errno::ETIMEDOUT, 3, &[0x48][..])

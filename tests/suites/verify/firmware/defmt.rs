@@ -12,8 +12,8 @@ const LAST_LINES: [&str; 8] = [
     "WARN  errno:111@1+sent_once+not_sent (errno:111 ECONNREFUSED): unavailable (advice: backoff, effect: not_applied, severity: warning, origin: transport, lost: nothing)",
     "ERROR zookeeper:-9999: unknown (advice: stop, effect: maybe_applied, doubt: unknown, severity: error, origin: unknown, lost: nothing, unlisted)",
     "ERROR sqlstate:0x3039: unknown (advice: stop, effect: maybe_applied, doubt: unknown, severity: error, origin: unknown, lost: nothing, unlisted)",
-    "ERROR 0x8001:7@2: unknown (advice: stop, effect: maybe_applied, doubt: unknown, severity: error, origin: unknown, lost: nothing, unlisted)",
-    "ERROR 0x9000:-1: unknown (advice: stop, effect: maybe_applied, doubt: unknown, severity: error, origin: unknown, lost: nothing, unlisted)",
+    "ERROR 0x0081:7@2: unknown (advice: stop, effect: maybe_applied, doubt: unknown, severity: error, origin: unknown, lost: nothing, unlisted)",
+    "ERROR 0x007f:-1: unknown (advice: stop, effect: maybe_applied, doubt: unknown, severity: error, origin: unknown, lost: nothing, unlisted)",
     "INFO  errno:110 ETIMEDOUT at 1.234",
     "INFO  errno:110 ETIMEDOUT [3, 4] at 1.234 in boot 1, 5 times until 9.000 in boot 2, from 0x00004321, after 6 dropped events",
 ];

@@ -140,7 +140,7 @@ fn no_name_or_line_is_shown_without_the_right_elf_file() {
             !output.contains(".rs") && !output.contains("Overcurrent"),
             "{output}"
         );
-        for code in ["0x8001:2 ", "I2cNoAcknowledgeAddress", "PANIC version 7"] {
+        for code in ["0x0081:2 ", "I2cNoAcknowledgeAddress", "PANIC version 7"] {
             assert!(output.contains(code), "{output}");
         }
     }

@@ -277,7 +277,7 @@ fn a_lookup_links_only_what_it_reads_on_a_cortex_m0() {
     run(cargo.args(["--bin", "size-four-verdict", "--bin", "size-four-names"]));
 
     let program = |name: &str| Elf::read(&directory.join(format!("size-{name}")));
-    let message = derrno::Status::from(derrno::codes::lwip::ERR_ARG)
+    let message = derrno::Status::from_code(derrno::codes::lwip::ERR_ARG)
         .message()
         .expect("a message");
     for (name, limit, has_names) in [

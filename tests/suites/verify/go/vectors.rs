@@ -22,7 +22,7 @@ pub(super) fn all() -> String {
     }
     errnos(&mut out);
     let verdicts = distinct_verdicts();
-    for facts in 0..=u8::MAX {
+    for facts in 0..=0xff {
         for verdict in &verdicts {
             let given = verdict.given(Facts::from_bits(facts)).bits();
             out += &format!("facts\t{} {facts}\t\t{given}\n", verdict.bits());
@@ -51,7 +51,7 @@ fn numbers(domain: &Definition, out: &mut String) {
         let status = status(row.native, row.context);
         let (v, message) = (status.verdict(), row.message);
         *out += &format!(
-            "row\t{id} {} {}\t\t{status} {} {} {} {} {} {} {message}\n",
+            "row\t{id} {} {}\t\t{status} {} {} {} {} {} {} {message} {}\n",
             row.native,
             row.context,
             v.kind(),
@@ -59,7 +59,8 @@ fn numbers(domain: &Definition, out: &mut String) {
             v.effect(),
             v.severity(),
             v.origin(),
-            v.lost()
+            v.lost(),
+            status.code().domain().number()
         );
         natives.extend([row.native, row.native + 1]);
         contexts.insert(row.context);
@@ -107,14 +108,14 @@ fn texts(domain: &Definition, out: &mut String) {
         let mut put = |question, argument: u16, status: Status| {
             *out += &format!(
                 "{question}\t{argument} {native}\t{text}\t{} {} {}\n",
-                status.domain().number(),
+                status.table_domain().number(),
                 status.native(),
                 status.context_number()
             );
         };
         put(
             "text",
-            domain.number,
+            domain.number.into(),
             Status::new(Domain::new(domain.number), native).with_text(&text),
         );
         if domain.system == "dqlite" {
@@ -155,7 +156,13 @@ fn distinct_verdicts() -> Vec<Verdict> {
     let verdicts = rows.flat_map(|row| [row.verdict, row.verdict.into_unlisted()]);
     let key = |v: Verdict| {
         let flags = (v.kind() == Kind::BUSY, v.is_unlisted(), v.is_ok());
-        (v.advice(), v.effect(), v.doubt().bits(), v.lost(), flags)
+        (
+            v.advice().number(),
+            v.effect(),
+            v.doubt().bits(),
+            v.lost(),
+            flags,
+        )
     };
     let distinct: BTreeMap<_, _> = verdicts.map(|verdict| (key(verdict), verdict)).collect();
     distinct.into_values().collect()

@@ -35,7 +35,7 @@ impl CodeInfo {
     /// The tables of `elf` take precedence over those of `--table`. They cannot be registered,
     /// because another image may give the same numbers other meanings.
     pub(super) fn new(status: Status, elf: Option<&Elf>) -> CodeInfo {
-        let own = elf.and_then(|elf| elf.table(status.domain()));
+        let own = elf.and_then(|elf| elf.table(status.table_domain()));
         let (native, context) = (status.native(), status.context_number());
         let (domain, verdict, row, fields);
         if let Some((table, definition)) = own {
@@ -45,7 +45,11 @@ impl CodeInfo {
             let declared = row.and_then(|row| definition.rows.get(usize::from(row.index())));
             fields = declared.map(|row| row.details.fields);
         } else {
-            (domain, verdict, row) = (status.domain().to_string(), status.verdict(), status.row());
+            (domain, verdict, row) = (
+                status.table_domain().to_string(),
+                status.verdict(),
+                status.row(),
+            );
             fields = row.as_ref().map(derrno_codes::fields);
         }
         let label = |status: Status| {
@@ -66,9 +70,9 @@ impl CodeInfo {
             name: row.map(|row| printable(row.name())),
             message: row.map(|row| printable(row.message())),
             is_from_elf: own.is_some(),
-            lacks_table: status.domain() >= Domain::FIRST_CUSTOM
+            lacks_table: status.table_domain() >= Domain::FIRST_CUSTOM
                 && own.is_none()
-                && Table::for_domain(status.domain()).is_none(),
+                && Table::for_domain(status.table_domain()).is_none(),
             fields: Field::parse_all(fields.unwrap_or("")).unwrap_or_default(),
         }
     }

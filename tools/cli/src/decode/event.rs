@@ -43,7 +43,7 @@ impl Event {
         let is_fatal = record.firmware.is_some();
         let mut event = Event {
             severity: if is_fatal {
-                Severity::Fatal
+                Severity::FATAL
             } else {
                 code.verdict.severity()
             },
@@ -98,7 +98,7 @@ impl Event {
                 .backtrace
                 .extend(calls.flat_map(|call| elf.frames(call)));
         }
-        if record.status == boot::PANIC {
+        if record.status.code() == boot::PANIC {
             event.place_panic();
         }
         event

@@ -101,7 +101,7 @@ impl<W> Sink for Groups<'_, W> {
         let version = self.versions.entry(entry.version).or_default();
         version.devices.insert(Rc::clone(&self.device));
         let event = Event::new(entry, self.images, &mut self.codes);
-        if event.severity == Severity::Info || entry.record.count == 0 {
+        if event.severity == Severity::INFO || entry.record.count == 0 {
             return Ok(());
         }
         let key = Key {

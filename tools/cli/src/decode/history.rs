@@ -77,7 +77,7 @@ impl History {
         totals.events += u64::from(record.count);
         totals.dropped += u64::from(record.dropped);
         totals.missing += u64::from(missing);
-        totals.lost_journal |= record.status == boot::JOURNAL_LOST;
+        totals.lost_journal |= record.status.code() == boot::JOURNAL_LOST;
         let mut entry = Entry {
             record: *record,
             missing,

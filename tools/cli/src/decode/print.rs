@@ -64,7 +64,7 @@ impl<W: Write> Sink for Printer<W> {
             return write_json(&mut self.out, entry, &event);
         }
         write_notices(&mut self.out, entry)?;
-        if entry.record.count == 0 && entry.record.status == boot::DROPPED {
+        if entry.record.count == 0 && entry.record.status.code() == boot::DROPPED {
             return Ok(());
         }
         self.write_record(entry, &event)
@@ -157,7 +157,7 @@ impl<W: Write> Printer<W> {
 
 /// Writes the restarts, losses and reboots that occurred between the previous record and this one.
 fn write_notices(out: &mut impl Write, entry: &Entry) -> io::Result<()> {
-    if entry.is_restart || entry.record.status == boot::JOURNAL_LOST {
+    if entry.is_restart || entry.record.status.code() == boot::JOURNAL_LOST {
         writeln!(out, "-- {JOURNAL_LOST}")?;
     }
     if entry.missing > 0 {
@@ -186,7 +186,7 @@ fn write_notices(out: &mut impl Write, entry: &Entry) -> io::Result<()> {
 fn write_verdict(out: &mut impl Write, code: &CodeInfo) -> io::Result<()> {
     let verdict = code.verdict;
     // A reset or a crash is not the result of a request, so there is nothing to retry.
-    if code.status.domain() != Domain::BOOT {
+    if code.status.table_domain() != Domain::BOOT {
         write!(
             out,
             ": {}, do {}, write {}",

@@ -195,7 +195,7 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
             .any(|line| line == COMPLETE)
     };
     let power_on = Record {
-        status: Status::from(boot::RESET_POWER_ON),
+        status: Status::from_code(boot::RESET_POWER_ON),
         ..event(2, 2)
     };
     assert!(is_complete(&[event(1, 0), event(1, 1), event(2, 2)]));
@@ -212,7 +212,7 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
         "unsaved events leave no gap"
     );
     let reset = |reason: derrno::Code, version, boot, sequence| Record {
-        status: Status::from(reason),
+        status: Status::from_code(reason),
         args: Record::new(TIMEOUT, 0, [version]).args,
         ..event(boot, sequence)
     };
@@ -245,7 +245,7 @@ fn the_log_is_only_called_complete_if_sequence_numbers_prove_it() {
 #[test]
 fn a_lost_journal_is_reported() {
     let stated = Record {
-        status: boot::JOURNAL_LOST.into(),
+        status: Status::from_code(boot::JOURNAL_LOST),
         ..event(2, 8)
     };
     for after in [stated, event(1, 0)] {
@@ -265,7 +265,7 @@ fn logged_events_equal_those_received_dropped_and_missing() {
     for n in 0..1000 {
         journal.log(&Event::new(
             Status::new(Domain::ERRNO, n % 7 + n / 100),
-            Severity::Error,
+            Severity::ERROR,
             0,
             0,
             Args::new([]),
@@ -393,7 +393,7 @@ fn a_flash_image_is_sorted_and_its_bookkeeping_is_not_a_loss() {
 /// Arbitrary records, with a bias toward the `boot` domain, whose arguments the printer
 /// interprets.
 pub(super) fn records() -> impl Strategy<Value = Record> {
-    let code = prop_oneof![(Just(Domain::BOOT.number()), 0..24), any::<(u16, i32)>()];
+    let code = prop_oneof![(Just(Domain::BOOT.number()), 0..24), any::<(u8, i32)>()];
     let word = || prop_oneof![0..3_u32, 0..0x2000_u32, Just(u32::MAX), any::<u32>()];
     let args = prop::collection::vec(word(), 0..=4);
     let firmware = (word(), word()).prop_map(|(version, image)| Firmware { version, image });

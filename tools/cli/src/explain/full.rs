@@ -24,7 +24,7 @@ pub(super) fn write(code: Status, printed_by: &str, out: &mut impl Write) -> Out
     };
     line("text of", printed_by)?;
     line("when", &words::context(code, entry).unwrap_or_default())?;
-    let numbered = code.domain().has_symbolic_codes() && code.native() != 0;
+    let numbered = code.table_domain().has_symbolic_codes() && code.native() != 0;
     line(
         "number",
         &if numbered {

@@ -291,7 +291,7 @@ fn found(domain: Option<Domain>, text: &str) -> Vec<Candidate> {
         _ => text.to_owned(),
     };
     let of_domain =
-        |code: Option<Status>| domain.is_none() || code.map(|code| code.domain()) == domain;
+        |code: Option<Status>| domain.is_none() || code.map(|code| code.table_domain()) == domain;
     let candidate = |finding: Finding| Candidate {
         meaning: finding.meaning,
         finding: Some(finding),

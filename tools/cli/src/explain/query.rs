@@ -144,7 +144,7 @@ impl<'a> Query<'a> {
         }
         codes
             .into_iter()
-            .map(|code| code.with(self.facts))
+            .map(|code| code.with_facts(self.facts))
             .collect()
     }
 
@@ -166,7 +166,7 @@ impl<'a> Query<'a> {
 /// Parses the domain before the first `:`, by name or number.
 pub(super) fn domain(text: &str) -> Option<Domain> {
     Domain::by_name(text).or_else(|| match text.strip_prefix("0x") {
-        Some(hex) => u16::from_str_radix(hex, 16).ok().map(Domain::new),
+        Some(hex) => u8::from_str_radix(hex, 16).ok().map(Domain::new),
         None => text.parse().ok().map(Domain::new),
     })
 }

@@ -80,7 +80,7 @@ impl<W: Write> Text<W> {
             self.paragraph(INDENT, &seen.answer.to_string())?;
             let others: Vec<_> = seen.others.iter().map(ToString::to_string).collect();
             self.field("or", &others.join(", "))?;
-            let is_routine = tally.level() == Level::Info || severity == Some(Severity::Info);
+            let is_routine = tally.level() == Level::Info || severity == Some(Severity::INFO);
             if !is_routine || !seen.causes.is_empty() {
                 self.causes(seen, tally.count)?;
             }

@@ -6,7 +6,7 @@ use std::process::{Child, Output, Stdio};
 
 use derrno::codes::boot;
 use derrno::log::{Args, Backtrace, Firmware, MAX_FRAME, Record};
-use derrno::{Domain, Status, ToCode};
+use derrno::{Domain, Status, ToStatus};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 use rustix::termios::{LocalModes, tcgetattr};
 
@@ -63,10 +63,10 @@ fn each_record_is_one_line() {
             ..Record::new(code("zookeeper:NONODE"), 1234, [])
         },
         Record::new(code("zookeeper:-4@7"), 0, []),
-        Record::new(code("0x8001:-7"), u32::MAX, []),
+        Record::new(code("0x0081:-7"), u32::MAX, []),
         Record::new(code("zookeeper:-9999"), 1, []),
-        Record::new(boot::RESET_PIN.into(), 2, [7, 0xabcd]),
-        Record::new(boot::PANIC.into(), 3, [42, 9, 0x1000, 11]),
+        Record::new(Status::from_code(boot::RESET_PIN), 2, [7, 0xabcd]),
+        Record::new(Status::from_code(boot::PANIC), 3, [42, 9, 0x1000, 11]),
         Record {
             site: 0x200,
             firmware: Some(Firmware {
@@ -74,14 +74,18 @@ fn each_record_is_one_line() {
                 image: 1,
             }),
             backtrace: Backtrace::new(&[0x405]),
-            ..Record::new(boot::FAULT.into(), 4, [0x301, 0x8200, 0x5000_0000, 1])
+            ..Record::new(
+                Status::from_code(boot::FAULT),
+                4,
+                [0x301, 0x8200, 0x5000_0000, 1],
+            )
         },
     ];
     let (lines, status) = lines(&[], &records);
     let expected = [
         "     1.234 warning zookeeper:-101 NONODE [7, -40] x3 until 5.000 (values varied) at 0x00004321",
         "     0.000 warning zookeeper:-4@7 CONNECTIONLOSS",
-        "4294967.295 error   0x8001:-7",
+        "4294967.295 error   0x0081:-7",
         "     0.001 error   zookeeper:-9999",
         "     0.002 info    boot:3 RESET_PIN version 7",
         "     0.003 fatal   boot:16 PANIC on line 42",
@@ -96,7 +100,7 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
     let first = Record {
         boot: 1,
         last_boot: 1,
-        ..Record::new(code("0x8001:-7"), 0, [])
+        ..Record::new(code("0x0081:-7"), 0, [])
     };
     let second = Record::new(code("zookeeper:NONODE"), 1234, [7, 9]);
     let second = Record {
@@ -128,7 +132,7 @@ fn json_has_every_field_and_a_loss_sets_the_exit_status() {
     );
     assert_eq!(
         (&objects[0]["domain"], &objects[0]["listed"], status),
-        (&"0x8001".into(), &false.into(), 1)
+        (&"0x0081".into(), &false.into(), 1)
     );
     assert_eq!(
         decode(&["--json"], b"boot ok\r\n").stdout,
@@ -154,8 +158,8 @@ fn facts_change_the_verdict_but_not_the_code_column() {
 
 #[test]
 fn the_fields_of_an_enum_are_printed_by_name() {
-    #[derive(ToCode)]
-    #[derrno(domain = 0x8001, name = "node")]
+    #[derive(ToStatus)]
+    #[derrno(domain = 0x81, name = "node")]
     #[repr(u8)]
     enum Node<E> {
         #[derrno(kind = IO)]
@@ -171,15 +175,15 @@ fn the_fields_of_an_enum_are_printed_by_name() {
         Radio { source: E, channel: u8 } = 3,
     }
 
-    #[derive(ToCode)]
-    #[derrno(domain = 0x8002, name = "radio")]
+    #[derive(ToStatus)]
+    #[derrno(domain = 0x82, name = "radio")]
     #[repr(u8)]
     enum Radio {
         #[derrno(kind = IO)]
         Weak(i16) = 1,
     }
 
-    fn record(error: Node<impl ToCode>) -> Record {
+    fn record(error: Node<impl ToStatus>) -> Record {
         Record {
             args: error.append_fields(Args::new([])).with(9),
             ..Record::new(error.status(), 0, [])
@@ -218,7 +222,7 @@ fn the_fields_of_an_enum_are_printed_by_name() {
         lines(&[&node, &radio], &records).0,
         expected.map(|line| format!("     0.000 error   {line}"))
     );
-    assert!(lines(&[&node], &records).0[3].ends_with("source=(0x8002:1) [-90, 11]"));
+    assert!(lines(&[&node], &records).0[3].ends_with("source=(0x0082:1) [-90, 11]"));
     let json = &lines(&[&node, &radio, "--json"], &records).0[3];
     let object: serde_json::Value = serde_json::from_str(json).expect("JSON");
     assert_eq!(object["fields"]["source"]["fields"]["value"], -90);
@@ -227,7 +231,7 @@ fn the_fields_of_an_enum_are_printed_by_name() {
 #[test]
 fn devices_are_grouped_by_version_and_call_site() {
     let directory = directory("decode-group");
-    let reset = |version| Record::new(boot::RESET_PIN.into(), 0, [version, version]);
+    let reset = |version| Record::new(Status::from_code(boot::RESET_PIN), 0, [version, version]);
     let error = |name, site| Record {
         site,
         count: 5,

@@ -196,7 +196,7 @@ fn an_unlisted_number_of_a_domain_gets_the_fallback() {
     );
     assert!(text.contains("kind      internal"), "{text}");
     assert!(
-        prints(&["explain", "0x8001:7"]).starts_with("0x8001:7\nThis code is not in the table")
+        prints(&["explain", "0x0081:7"]).starts_with("0x0081:7\nThis code is not in the table")
     );
 }
 
@@ -221,7 +221,7 @@ fn a_mistyped_name_or_domain_is_an_error_with_a_suggestion() {
         ),
         ("-987654", "no domain has a code `-987654`"),
         ("99999999999", "no domain has a code `99999999999`"),
-        ("0x8001:x", "no domain has a code `0x8001:x`"),
+        ("0x0081:x", "no domain has a code `0x0081:x`"),
     ] {
         assert_eq!(
             fails(&["explain", code], 1),

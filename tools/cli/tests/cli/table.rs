@@ -17,7 +17,7 @@ fn file(name: &str, text: &[u8]) -> String {
 }
 
 const PUMP: &[u8] = b"domain,domain_number,source,native,context,name,kind,message,text\n\
-    pump,0x8001,pump.h,1,,DRY_RUN,busy,the pump runs dry; open the inlet,\n\
+    pump,0x81,pump.h,1,,DRY_RUN,busy,the pump runs dry; open the inlet,\n\
     ,,,7,,NO_ANSWER,timeout,the controller is silent; read the valve,valve {n} is silent\n\
     ,,,7,3,NO_ANSWER,io,the controller is broken; replace it,\n";
 
@@ -43,14 +43,14 @@ fn piped(args: &[&str], input: &[u8]) -> String {
 #[test]
 fn custom_codes_are_decoded_by_name() {
     let table = file("decode.csv", PUMP);
-    let own = Status::new(Domain::new(0x8001), 7);
+    let own = Status::new(Domain::new(0x81), 7);
     let mut log = Vec::new();
     for code in [
         own,
         own.with_context_number(3),
         own.with_context_number(4),
-        Status::new(Domain::new(0x8001), 9),
-        Status::new(Domain::new(0x8002), 7),
+        Status::new(Domain::new(0x81), 9),
+        Status::new(Domain::new(0x82), 7),
     ] {
         let mut bytes = [0; MAX_FRAME];
         let len = Record::new(code, 5, []).encode_frame(&mut bytes).len();
@@ -62,7 +62,7 @@ fn custom_codes_are_decoded_by_name() {
          \u{20}    0.005 error   pump:7@3 NO_ANSWER: io, do stop, write maybe_applied: the controller is broken; replace it\n\
          \u{20}    0.005 warning pump:7@4 NO_ANSWER: timeout, do backoff, write maybe_applied: the controller is silent; read the valve\n\
          \u{20}    0.005 error   pump:9: unknown, do stop, write maybe_applied: unknown code\n\
-         \u{20}    0.005 error   0x8002:7: unknown, do stop, write maybe_applied: custom code; use --table, or --elf for Rust firmware, to see its name\n"
+         \u{20}    0.005 error   0x0082:7: unknown, do stop, write maybe_applied: custom code; use --table, or --elf for Rust firmware, to see its name\n"
     );
     let json = piped(&["decode", "--json", "--table", &table], &log);
     assert!(
@@ -74,7 +74,7 @@ fn custom_codes_are_decoded_by_name() {
 #[test]
 fn every_subcommand_knows_the_codes_of_a_table() {
     let table = file("explain.csv", PUMP);
-    for asked in ["pump:7", "0x8001:7", "NO_ANSWER", "no_answer"] {
+    for asked in ["pump:7", "0x0081:7", "NO_ANSWER", "no_answer"] {
         let said = prints(&["--table", &table, "explain", asked]);
         assert!(
             said.starts_with("pump:7 NO_ANSWER\nThe controller is silent.\n"),
@@ -106,7 +106,7 @@ fn every_subcommand_knows_the_codes_of_a_table() {
         prints(&["export", "--table", &again, "--format", "csv", "pump"]),
         exported
     );
-    assert_eq!(prints(&["table", &again]), "pump, 0x8001: 3 valid rows\n");
+    assert_eq!(prints(&["table", &again]), "pump, 0x0081: 3 valid rows\n");
 }
 
 #[test]

@@ -130,7 +130,7 @@ fn a_line_break_in_a_table_cannot_inject_source_code() {
             *cell = format!("\"{cell}\n#error injected\"");
         }
         let table = format!(
-            "{},domain_number,native,kind\n{},0x8001,1,busy\n",
+            "{},domain_number,native,kind\n{},0x81,1,busy\n",
             columns.join(","),
             cells.join(",")
         );

@@ -67,7 +67,7 @@ fn the_quoted_command_regenerates_the_copy() {
     let table = "it's $a.csv";
     fs::write(
         out.join(table),
-        "domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY,io,it is dry; fill it\n",
+        "domain,domain_number,native,name,kind,message\npump,0x81,1,DRY,io,it is dry; fill it\n",
     )
     .expect("a table");
     let tool = env!("CARGO_BIN_EXE_derrno");

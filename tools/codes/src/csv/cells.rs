@@ -127,7 +127,7 @@ pub fn verdict<'a>(base: Verdict, get: impl Fn(&str) -> &'a str) -> Result<Verdi
         doubt |= reason.map_or(Doubt::NONE, |(reason, _)| reason);
     }
     if doubt != Doubt::NONE {
-        if verdict.effect() != Effect::MaybeApplied {
+        if verdict.effect() != Effect::MAYBE_APPLIED {
             errors
                 .push("`doubt` needs the effect `maybe_applied`; set it or remove `doubt`".into());
         }

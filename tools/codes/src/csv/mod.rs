@@ -7,12 +7,12 @@
 //!
 //! ```
 //! let file = b"domain,domain_number,native,name,kind,message,effect\n\
-//!     pump,0x8001,1,DRY_RUN,failed_precondition,the pump is running dry; open the inlet and restart it,\n\
+//!     pump,0x81,1,DRY_RUN,failed_precondition,the pump is running dry; open the inlet and restart it,\n\
 //!     ,,7,NO_RESPONSE,timeout,the controller was not reached; retry,not_applied\n";
 //! let domains = derrno_codes::csv::read("pump.csv", file).unwrap();
 //! assert_eq!((domains[0].name, domains[0].rows[1].name), ("pump", "NO_RESPONSE"));
 //!
-//! let file = b"domain,domain_number,native,name,kind,message\npump,0x8001,1,DRY_RUN,dry,it is dry; fill it\n";
+//! let file = b"domain,domain_number,native,name,kind,message\npump,0x81,1,DRY_RUN,dry,it is dry; fill it\n";
 //! let error = derrno_codes::csv::read("pump.csv", file).err().unwrap();
 //! assert!(error.to_string().starts_with("pump.csv:2: unknown kind `dry`"));
 //! ```
@@ -90,7 +90,7 @@ pub fn read(file: &str, text: &[u8]) -> Result<Vec<Definition>, Invalid> {
 /// Parses the `codes.csv` of a built-in system, and returns whatever could be parsed, together with
 /// the errors.
 ///
-/// Unlike custom domains, built-in domains have numbers below 0x8000 and may declare exception
+/// Unlike custom domains, built-in domains have numbers below 0x80 and may declare exception
 /// classes. A class row may leave its verdict and message empty, for the caller to fill in.
 #[must_use]
 pub fn read_builtin(text: &[u8]) -> (Vec<Definition>, Vec<Problem>) {
@@ -209,11 +209,11 @@ fn select_domain<'a>(
 ) -> &'a mut Definition {
     let (name, source) = (cells.text("domain"), cells.text("source"));
     let range = if builtin {
-        "1 to 32767"
+        "1 to 127"
     } else {
-        "32768 (0x8000) to 65535"
+        "128 (0x80) to 255"
     };
-    let number: Option<u16> = cells.number("domain_number", range);
+    let number: Option<u8> = cells.number("domain_number", range);
     let last = domains.len().checked_sub(1);
     let known = if name.is_empty() {
         last

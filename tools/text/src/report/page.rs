@@ -164,8 +164,8 @@ impl Axis {
             let verdict = seen.meaning.verdict();
             json!({
                 "what": seen.answer.what, "text": seen.answer.to_string(), "page": page,
-                "harmless": verdict.severity() == Severity::Info, "patterns": seen.patterns,
-                "write": (verdict.effect() == Effect::MaybeApplied).then_some(&seen.answer.write),
+                "harmless": verdict.severity() == Severity::INFO, "patterns": seen.patterns,
+                "write": (verdict.effect() == Effect::MAYBE_APPLIED).then_some(&seen.answer.write),
                 "causes": diagnoses(&seen.causes), "candidates": diagnoses(&seen.answer.candidates),
                 "or": seen.others.iter().map(ToString::to_string).collect::<Value>(),
             })

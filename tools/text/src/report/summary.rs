@@ -163,9 +163,9 @@ impl Summary {
             let verdict = seen.map(|seen| seen.meaning.verdict());
             let rank = (
                 tally.level(),
-                verdict.is_none_or(|verdict| verdict.severity() != Severity::Info),
+                verdict.is_none_or(|verdict| verdict.severity() != Severity::INFO),
                 verdict.map(|verdict| verdict.severity().number()),
-                verdict.map(|verdict| verdict.effect() == Effect::MaybeApplied),
+                verdict.map(|verdict| verdict.effect() == Effect::MAYBE_APPLIED),
                 title != OTHER_MESSAGES,
                 tally.levels().next(),
             );

@@ -243,7 +243,7 @@ fn check_group(group: &CauseGroup, domain: &Definition) -> Vec<String> {
                 "`{}` has no row `{name}` in context {context}; use a name from codes.csv",
                 domain.name
             )),
-            Some(row) if row.verdict.effect() == Effect::MaybeApplied => {
+            Some(row) if row.verdict.effect() == Effect::MAYBE_APPLIED => {
                 errors.extend(group.causes.iter().filter(claims_no_write).map(|cause| {
                     format!(
                         "`{name}` is in doubt, but `{}` says that nothing was written; remove the claim",

@@ -108,7 +108,7 @@ fn permits_retry(row: &RowDecl) -> bool {
     let every_reason =
         Facts::SENT_ONCE | Facts::SINGLE_STEP | Facts::UNREPLICATED | Facts::BEFORE_COMMIT;
     let verdict = row.verdict.given(every_reason);
-    verdict.effect() == Effect::NotApplied
+    verdict.effect() == Effect::NOT_APPLIED
         && verdict.may_retry(Operation::WRITE.transaction().new_session())
 }
 

@@ -20,7 +20,7 @@ const FACTS: &str = "
 //   - SeveralSteps: the request's steps are not rolled back together. Adds DoubtEarlierStep.
 //   - NotSent: the call failed before it sent anything.
 //   - Read: the request writes nothing, so it is never in doubt.
-type Facts uint8
+type Facts uint16
 ";
 
 const OPERATION: &str = "
@@ -47,7 +47,7 @@ type Doubt uint8
 
 type Values = Vec<(u16, String)>;
 
-fn values<T: Copy>(all: &[(T, &str)], bits: impl Fn(T) -> u8) -> Values {
+fn values<T: Copy, B: Into<u16>>(all: &[(T, &str)], bits: impl Fn(T) -> B) -> Values {
     all.iter()
         .map(|&(value, name)| (bits(value).into(), name.to_owned()))
         .collect()
@@ -96,7 +96,7 @@ pub(super) fn public(domains: &[&Definition]) -> String {
         )
     });
     text += &stringer("Doubt", &sets.collect());
-    let in_doubt = Verdict::OK.with_effect(Effect::MaybeApplied).bits();
+    let in_doubt = Verdict::OK.with_effect(Effect::MAYBE_APPLIED).bits();
     text += &position("doubt", |bit| {
         !matches!(
             Verdict::from_bits(in_doubt | bit).doubt(),
@@ -115,9 +115,9 @@ pub(super) fn public(domains: &[&Definition]) -> String {
 
     let domains = domains
         .iter()
-        .map(|domain| (domain.number, domain.name.to_owned()))
+        .map(|domain| (domain.number.into(), domain.name.to_owned()))
         .collect();
-    text += "\n// A Domain is a space of error numbers.\ntype Domain uint16\n";
+    text += "\n// A Domain is a space of error numbers.\ntype Domain uint8\n";
     text + &constants("Domain", " Domain", &domains) + &stringer("Domain", &domains)
 }
 

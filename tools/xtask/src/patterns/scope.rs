@@ -308,7 +308,7 @@ impl<'a> Scope<'a> {
         };
         let mut base = format!("Status::new(Domain::{}, {native})", name.to_uppercase());
         if let Some(fact) = fact {
-            base += &format!(".with(derrno::Facts::from_bits({}))", fact.bits());
+            base += &format!(".with_facts(derrno::Facts::from_bits({}))", fact.bits());
         }
         match self.context(name, context, code) {
             0 => base,

@@ -2,5 +2,5 @@
 #![no_std]
 #![no_main]
 derrno_firmware::measured!(|native| {
-    derrno::internal::classify(derrno::Domain::new((native >> 16) as u16), native).bits()
+    derrno::internal::classify(derrno::Domain::new((native >> 16) as u8), native).bits()
 });

@@ -1,10 +1,10 @@
 //! Classifies the codes of a custom enum.
 #![no_std]
 #![no_main]
-use derrno::ToCode;
+use derrno::ToStatus;
 
-#[derive(ToCode)]
-#[derrno(domain = 0x8001, name = "pump")]
+#[derive(ToStatus)]
+#[derrno(domain = 0x81, name = "pump")]
 enum PumpError {
     /// The pump is running dry; open the inlet.
     #[derrno(kind = FAILED_PRECONDITION)]

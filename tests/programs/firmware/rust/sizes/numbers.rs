@@ -5,7 +5,7 @@
 use derrno::Domain;
 use derrno::codes::{dqlite, fluss, jetstream, nats, nats_status, raft, sqlite, zookeeper};
 derrno_firmware::measured!(|native| {
-    let verdict = match Domain::new((native >> 16) as u16) {
+    let verdict = match Domain::new((native >> 16) as u8) {
         Domain::FLUSS => fluss::classify(native),
         Domain::DQLITE => dqlite::classify(native),
         Domain::SQLITE => sqlite::classify(native),

@@ -22,7 +22,7 @@ use crate::decode::stream::{Counts, Item};
 use crate::decode::tests::{Decoded, numbered, records, repeatable};
 use crate::decode::timeline::Timeline;
 
-const CUSTOM: Status = Status::new(Domain::new(0x8001), 1);
+const CUSTOM: Status = Status::new(Domain::new(0x81), 1);
 
 struct Program(Vec<u8>);
 
@@ -33,7 +33,7 @@ impl Program {
     fn compile(flags: &str, line: u32, name: &str, body: &str) -> Program {
         let unused = "bump();\n".repeat(200);
         let table = format!(
-            r"domain,domain_number,native,name,kind,message\\npump,0x8001,1,{name},io,it failed"
+            r"domain,domain_number,native,name,kind,message\\npump,0x81,1,{name},io,it failed"
         );
         let source = format!(
             r#"__asm__(".pushsection .text.raw,\"ax\"; .globl raw; raw: .long 0; .popsection");
@@ -82,14 +82,14 @@ const IN_OLD: &str = "pump:1 Dry at /src/pump\\u{1b}.c:7";
 const IN_NEW: &str = "pump:1 Hot at /src/pump\\u{1b}.c:9";
 
 fn unresolved() -> String {
-    format!("0x8001:1 at {:#010x}", OLD.address("start"))
+    format!("0x0081:1 at {:#010x}", OLD.address("start"))
 }
 
 fn reset(boot: u16, image: u32) -> Record {
     Record {
         boot,
         last_boot: boot,
-        ..Record::new(boot::RESET_PIN.into(), 0, [1, image])
+        ..Record::new(Status::from_code(boot::RESET_PIN), 0, [1, image])
     }
 }
 
@@ -104,7 +104,7 @@ fn error(boot: u16) -> Record {
 
 fn fault(site: u32, link: u32, candidates: &[u32]) -> Record {
     Record {
-        status: boot::FAULT.into(),
+        status: Status::from_code(boot::FAULT),
         site,
         args: Args::new([link, 0, 0, 1]),
         firmware: Some(Firmware {
@@ -290,7 +290,7 @@ fn a_rust_panic_takes_its_function_from_the_backtrace() {
         (3, " 1 at pump\\u{1b}.c:3\n"),
     ] {
         let panic = Record {
-            status: boot::PANIC.into(),
+            status: Status::from_code(boot::PANIC),
             args: Args::new([line, 1, OLD.address("file"), 7]),
             ..fault(0, 0, &[OLD.address("call") + 3])
         };
@@ -324,7 +324,7 @@ fn a_group_is_new_if_its_function_is_new_but_not_if_its_line_moved() {
             ..reset(1, 0)
         }];
         log.extend(sites.iter().map(|site| Record {
-            status: errno::EIO.into(),
+            status: Status::from_code(errno::EIO),
             site: program.address(site),
             ..error(1)
         }));

@@ -1,5 +1,6 @@
 //! Tests clock wraps and wall-clock time.
 
+use derrno::Status;
 use derrno::codes::boot;
 use derrno::log::{Args, Record};
 use serde_json::{Value, json};
@@ -16,7 +17,7 @@ fn at(boot: u16, time: u32) -> Record {
 
 fn clock(boot: u16, time: u32, seconds: u32) -> Record {
     Record {
-        status: boot::WALL_CLOCK.into(),
+        status: Status::from_code(boot::WALL_CLOCK),
         args: Args::new([seconds]),
         ..at(boot, time)
     }

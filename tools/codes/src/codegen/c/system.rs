@@ -112,7 +112,8 @@ fn contexts(domain: &Definition) -> String {
         let byte = derrno::internal::context_byte(context.number);
         let _ = writeln!(
             text,
-            "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT_BYTE_({byte})"
+            "#define DERRNO_{upper}_CONTEXT_{name} DERRNO_CONTEXT_({}, {byte})",
+            domain_constant(domain)
         );
     }
     text

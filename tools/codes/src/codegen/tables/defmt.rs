@@ -8,9 +8,6 @@ use crate::{Definition, RowDecl, Space};
 use derrno::Facts;
 use derrno::internal::packed_sqlstate;
 
-/// The number of custom domains, counted from 0x8000, that each have their own variant.
-const CUSTOM_DOMAINS: u16 = 256;
-
 /// Returns the source of `core/src/generated/defmt.rs`.
 ///
 /// # Panics
@@ -25,19 +22,18 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
         .max()
         .unwrap_or(0);
     let by_number = |number| domains.iter().find(|domain| domain.number == number);
-    let numbers = (0..count).chain(0x8000..0x8000 + CUSTOM_DOMAINS);
-    let mut variants: Vec<String> = numbers
+    let mut variants: Vec<String> = (0..=u8::MAX)
         .map(|number| match by_number(number) {
             // Five decimal digits would be mistaken for a SQLSTATE.
             Some(domain) if domain.space == Space::Characters => {
                 format!("{}:{{=i32:#x}}", domain.name)
             }
             Some(domain) => format!("{}:{{=i32}}", domain.name),
-            None => format!("{number:#06x}:{{=i32}}"),
+            None => format!("{}:{{=i32}}", unnamed(number)),
         })
         .collect();
     let other = variants.len();
-    variants.extend(["{=u16:#06x}:{=i32}", "{=?}@{=u16}", "{=?} ({=?})"].map(str::to_owned));
+    variants.extend(["{=?}@{=u16}", "{=?} ({=?})"].map(str::to_owned));
     variants.extend(Facts::ALL.iter().map(|(_, name)| format!("{{=?}}+{name}")));
     let mut first_rows = Vec::new();
     for domain in (0..count).map(by_number) {
@@ -57,13 +53,7 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
         .map(|variant| variant.escape_default().to_string())
         .collect();
     format!(
-        "/// The first variants are the built-in domains, by number. Each takes a native code.\n\
-         pub(crate) const DOMAINS: u16 = {count};\n\
-         /// The number of custom-domain variants, which follow the built-in domains.\n\
-         pub(crate) const CUSTOM_DOMAINS: u16 = {CUSTOM_DOMAINS};\n\
-         /// The variant that takes a domain number and a native code.\n\
-         pub(crate) const OTHER_DOMAIN: u16 = {other};\n\
-         /// The variant that takes a code and a context.\n\
+        "/// The variant that takes a code and a context.\n\
          pub(crate) const WITH_CONTEXT: u16 = {};\n\
          /// The variant that takes a code and the code of its row.\n\
          pub(crate) const WITH_ROW: u16 = {};\n\
@@ -72,9 +62,9 @@ pub fn defmt_variants(domains: &[Definition]) -> String {
          /// The variant of each domain's first row.\n\
          pub(crate) static FIRST_ROWS: [u16; {count}] = {first_rows:?};\n\n\
          #[inline]\npub(crate) fn variants() -> defmt::Str {{\n    defmt::intern!(\"\\\n{}\")\n}}\n",
+        other,
         other + 1,
         other + 2,
-        other + 3,
         lines.join("|\\\n"),
     )
 }
@@ -94,5 +84,13 @@ fn text(domain: &Definition, row: &RowDecl) -> String {
             format!("{}:{} {name}", domain.name, state.escape_ascii())
         }
         _ => format!("{}:{} {name}", domain.name, row.native),
+    }
+}
+
+/// Returns how a domain that is not built in is printed.
+fn unnamed(number: u8) -> String {
+    match number {
+        0 => derrno::Domain::NONE.to_string(),
+        _ => format!("{number:#06x}"),
     }
 }

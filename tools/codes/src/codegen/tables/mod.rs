@@ -85,7 +85,7 @@ pub fn all(domains: &[Definition]) -> All {
     let part_of = |number| match domains.iter().find(|domain| domain.number == number) {
         Some(domain) => part(domain),
         None => all::Part {
-            domain: number,
+            domain: number.into(),
             unlisted: Some(UNKNOWN),
             codes: Vec::new(),
         },
@@ -114,7 +114,7 @@ fn part(domain: &Definition) -> all::Part {
         })
         .collect();
     all::Part {
-        domain: domain.number,
+        domain: domain.number.into(),
         unlisted,
         codes,
     }

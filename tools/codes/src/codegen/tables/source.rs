@@ -461,13 +461,17 @@ fn escaped(sentence: &str) -> String {
 }
 
 /// Converts a name to a constant: `JSStreamNotFoundErr` in `jetstream` becomes
-/// `STREAM_NOT_FOUND_ERR`.
+/// `STREAM_NOT_FOUND`.
 #[must_use]
 pub fn constant(domain: &str, name: &str) -> String {
-    let camel = name
-        .strip_prefix("JS")
-        .filter(|_| domain == "jetstream")
-        .unwrap_or(name);
+    let camel = match name.strip_prefix("JS") {
+        // nats-server ends most names in `Err`, and adds `F` if the text has placeholders.
+        Some(name) if domain == "jetstream" => ["ErrorF", "ErrF", "Err", "F"]
+            .iter()
+            .find_map(|suffix| name.strip_suffix(suffix))
+            .unwrap_or(name),
+        _ => name,
+    };
     // These product names are single words.
     let camel = camel
         .replace("TiDB", "Tidb")

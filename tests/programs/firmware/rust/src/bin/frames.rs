@@ -30,7 +30,7 @@ const SEEN: [Record; 8] = [
         ..Record::new(Status::new(Domain::FLUSS, 43), 70_001, [])
     },
     Record::new(Status::new(Domain::ZOOKEEPER, -9999), 70_002, []),
-    Record::new(Status::new(Domain::new(0x8001), 1), 70_003, []),
+    Record::new(Status::new(Domain::new(0x81), 1), 70_003, []),
 ];
 
 #[entry]

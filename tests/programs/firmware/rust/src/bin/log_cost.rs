@@ -168,7 +168,7 @@ fn journal() {
     (0..16).for_each(|n| {
         journal.log(
             Status::new(Domain::ZOOKEEPER, n),
-            Severity::Error,
+            Severity::ERROR,
             0,
             Args::new([]),
         )

@@ -48,12 +48,12 @@ fn main() -> ! {
     for code in [
         Status::new(Domain::ZOOKEEPER, -101),
         Status::new(Domain::ERRNO, 111)
-            .in_context(derrno::codes::errno::CONNECT)
-            .with(derrno::Facts::NOT_SENT | derrno::Facts::SENT_ONCE),
+            .with_context(derrno::codes::errno::CONNECT)
+            .with_facts(derrno::Facts::NOT_SENT | derrno::Facts::SENT_ONCE),
         Status::new(Domain::ZOOKEEPER, -9999),
         Status::new(Domain::SQLSTATE, 12345),
-        Status::new(Domain::new(0x8001), 7).with_context_number(2),
-        Status::new(Domain::new(0x9000), -1),
+        Status::new(Domain::new(0x81), 7).with_context_number(2),
+        Status::new(Domain::new(0x7f), -1),
     ] {
         let verdict = black_box(code).verdict();
         derrno::log_by_severity!(verdict, "{}: {}", code, verdict);
