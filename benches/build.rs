@@ -16,7 +16,7 @@ fn main() {
         Domain::FLUSS,
         Domain::SQLITE,
         Domain::JETSTREAM,
-        Domain::MYSQL,
+        Domain::SQLSTATE,
     ] {
         let verdicts = rows(domain).map(|row| (row.native(), row.verdict().bits()));
         let unlisted = Status::new(domain, i32::MAX).verdict().bits();

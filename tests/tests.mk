@@ -57,7 +57,7 @@ setup-test: ## install the dependencies of `make test`, so that you can run sing
 setup-verify: setup-test setup-servers ## install the dependencies of `make verify`
 	@$(SETUP) verify $(call build_std,$(CROSS_TARGETS))
 	@$(SETUP) --into $(BUILD)/rust-1.85 oldest-rust
-	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node mysql printers)) \
+	@$(MAKE) -s $(PYTHON)/verify.done $(addprefix $(BUILD)/,$(addsuffix /done,fleet embedded node printers)) \
 		$(TOOLS)/bin/defmt-print $(TOOLS)/bin/flip-link $(MQTT)/upstream.a site $(CLIB)/THIRD-PARTY-LICENSES $(BUILD)/conda/done
 	@$(FREERTOS) sources
 	$(BUILD)/fleet/bin/python $(PIP_INSTALL) --force-reinstall $(WHEEL)
@@ -93,17 +93,6 @@ $(BUILD)/node/done: tests/setup/package.json tests/setup/package-lock.json
 
 $(BUILD)/printers/done: systems/packages.toml | $(PYTHON)/done
 	$(PYTHON)/bin/python -B tests/suites/upstream/packages.py
-	touch $@
-
-# Debian does not package MySQL. Each test server copies the data directory and generates its own UUID (auto.cnf).
-$(BUILD)/mysql/done:
-	@command -v micromamba > /dev/null || \
-		{ echo "MySQL comes from conda-forge: install micromamba (see mamba.readthedocs.io) and put it on the PATH" >&2; exit 1; }
-	rm -rf $(@D)
-	micromamba create -y -q -p $(abspath $(@D)) -c conda-forge mysql-server==8.4.2
-	$(@D)/bin/mysqld --no-defaults --user=root --initialize-insecure --datadir=$(abspath $(@D))/data \
-		--log-error=$(abspath $(@D))/log --innodb-redo-log-capacity=8M --innodb-flush-method=nosync
-	rm $(@D)/data/auto.cnf
 	touch $@
 
 # These tools are installed as prebuilt binaries, because they would take minutes to compile.

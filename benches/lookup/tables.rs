@@ -61,7 +61,7 @@ pub(crate) fn run(bench: &mut Bench) {
     by_number!(bench, fluss);
     by_number!(bench, sqlite);
     by_number!(bench, jetstream);
-    by_number!(bench, mysql);
+    by_number!(bench, sqlstate);
     let all: Vec<_> = all_codes().collect();
     any_domain(bench, &Mix::uniform(&all));
     any_domain(bench, &Mix::skewed_at_random(&all));

@@ -38,7 +38,7 @@
 //! | a nats.c result, a JetStream error, or an `-ERR` line | [`codes::nats::from_client`], [`codes::jetstream::from_error`], [`codes::nats_err::from_line`] |
 //! | a dqlite FAILURE response | [`codes::dqlite::from_failure`] |
 //! | a Fluss or Fauna error | [`codes::fluss::from_client`], [`codes::fauna::from_error`] |
-//! | a PostgreSQL or MySQL error | [`codes::sqlstate::from_error`], [`codes::mysql::from_error`] |
+//! | a PostgreSQL error | [`codes::sqlstate::from_error`] |
 //! | an `io::Error` or an errno value | [`codes::errno::from_io`], [`codes::errno::from_errno`] |
 //! | an error from async-nats, sqlx, reqwest or another Rust client | the `derrno-clients` crate |
 //! | a number from a system that has no adapter | [`Status::new`], and [`Status::with_text`] if there is a message |

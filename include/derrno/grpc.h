@@ -46,28 +46,4 @@ static inline derrno_verdict derrno_grpc_classify(int32_t native) {
 }
 // END lookup
 
-// For derrno_decode_grpc(): the trailers, or a trailers-only response, as "name: value" lines.
-#define DERRNO_GRPC_PART_TRAILERS 0
-
-// For derrno_decode_grpc(): a gRPC-Web frame.
-#define DERRNO_GRPC_PART_WEB 1
-
-#ifdef __cplusplus
-extern "C" {
-#endif // __cplusplus
-
-// Decodes the final status of a gRPC call. The message remains percent-encoded. `part` is a
-// DERRNO_GRPC_PART_* value; any other value results in DERRNO_DECODED_MALFORMED. Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_grpc(int part,
-                       const uint8_t *data,
-                       size_t len,
-                       struct derrno_decoded *out,
-                       size_t out_size);
-
-#ifdef __cplusplus
-}  // extern "C"
-#endif  // __cplusplus
-
 #endif

@@ -408,13 +408,6 @@ static inline derrno_verdict derrno_sqlstate_classify(int32_t native) {
 }
 // END lookup
 
-// For derrno_decode_sqlstate(): any message.
-#define DERRNO_SQLSTATE_PART_MESSAGE 0
-
-// For derrno_decode_sqlstate(): the response to COMMIT, where the command tag ROLLBACK is also an
-// error.
-#define DERRNO_SQLSTATE_PART_COMMIT 1
-
 #ifdef __cplusplus
 extern "C" {
 #endif // __cplusplus
@@ -427,17 +420,6 @@ extern "C" {
 struct derrno_status derrno_from_sqlstate(const char *state,
                                           const char *severity,
                                           const char *text);
-
-// Decodes a message from a PostgreSQL server (protocol version 3).
-// `part` is a DERRNO_SQLSTATE_PART_* value; any other value results in DERRNO_DECODED_MALFORMED.
-// Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_sqlstate(int part,
-                           const uint8_t *data,
-                           size_t len,
-                           struct derrno_decoded *out,
-                           size_t out_size);
 
 #ifdef __cplusplus
 }  // extern "C"

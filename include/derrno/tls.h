@@ -210,17 +210,4 @@ static inline derrno_verdict derrno_x509_classify(int32_t native) {
 }
 // END lookup
 
-#ifdef __cplusplus
-extern "C" {
-#endif // __cplusplus
-
-// Decodes a TLS record. Only unencrypted alerts are treated as errors. Library only.
-//
-// `data` is NULL or points to `len` bytes; `out` is NULL or points to `out_size` writable bytes.
-int derrno_decode_tls(const uint8_t *data, size_t len, struct derrno_decoded *out, size_t out_size);
-
-#ifdef __cplusplus
-}  // extern "C"
-#endif  // __cplusplus
-
 #endif

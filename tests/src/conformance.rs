@@ -365,11 +365,7 @@ impl Suite {
         });
         let malformed = ["", "0", "08", "40p01", "4000", "400011"].map(text);
         for state in classes.map(Some).chain(malformed).chain([None]) {
-            if domain.name == "mysql" {
-                for number in [0, 1290, 9999] {
-                    self.call('m', [number, 0], [&None, &state]);
-                }
-            } else if domain.name == "sqlstate" {
+            if domain.name == "sqlstate" {
                 for severity in [None, text("ERROR")] {
                     self.call('s', [0, 0], [&None, &state, &severity]);
                 }
@@ -418,7 +414,6 @@ impl Suite {
                     self.call('j', [1, number], [&text(&format!("{location}{plain}"))]);
                 }
             }
-            "mysql" => _ = self.call('m', [number, 0], [message, &text("42000")]),
             "nats_err" => {
                 self.call('r', [0, 0], [message]);
                 for line in [

@@ -1,9 +1,7 @@
 //! Protocol messages and their expected decodings. They are used by the decoder tests and as seeds
 //! for the fuzzer.
 
-use derrno::wire::{
-    Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls, zookeeper,
-};
+use derrno::wire::{Decoded, dqlite, fauna, fluss, http, mqtt, nats, zookeeper};
 
 /// A message and its expected decoding.
 pub struct Sample {
@@ -55,27 +53,16 @@ impl Sample {
 
 /// Returns the samples, grouped by fuzz target.
 #[must_use]
-pub fn by_system() -> [(&'static str, Vec<Sample>); 7] {
+pub fn by_system() -> [(&'static str, Vec<Sample>); 6] {
     [
         ("fluss", fluss_samples()),
         ("dqlite", dqlite_samples()),
         ("zookeeper", zookeeper_samples()),
         ("nats", nats_samples()),
         ("fauna", fauna_samples()),
-        ("sqlstate", sqlstate_samples()),
         (
             "web",
-            [
-                grpc_samples(),
-                http_samples(),
-                tls_samples(),
-                http2_samples(),
-                quic_samples(),
-                mqtt_samples(),
-            ]
-            .into_iter()
-            .flatten()
-            .collect(),
+            http_samples().into_iter().chain(mqtt_samples()).collect(),
         ),
     ]
 }
@@ -509,40 +496,6 @@ fn fauna_samples() -> Vec<Sample> {
     ]
 }
 
-/// gRPC trailers from grpcio 1.85.3, and gRPC-Web frames.
-fn grpc_samples() -> Vec<Sample> {
-    let web = |flags: u8, body: &str| [&[flags], &framed(body.as_bytes())[..]].concat();
-    vec![
-        sample(
-            grpc::trailers,
-            "grpc-status: 8\r\ngrpc-message: SERVER: Received message larger than max (4000 vs. 3000)\r\n",
-            "grpc:8@16",
-            "SERVER: Received message larger than max (4000 vs. 3000)",
-        )
-        .unframed(),
-        sample(
-            grpc::trailers,
-            "grpc-status: 10\r\ngrpc-message: n%C3%A4h 100%25\r\n",
-            "grpc:10",
-            "n%C3%A4h 100%25",
-        )
-        .unframed(),
-        sample(grpc::trailers, "Grpc-Message:\r\nGRPC-STATUS:14", "grpc:14", "").unframed(),
-        sample(grpc::trailers, "grpc-status: 4711\r\n", "grpc:4711", "").unframed(),
-        sample(grpc::trailers, "grpc-status: none\r\ngrpc-message: ?\r\n", "grpc:2", "?").unframed(),
-        sample(grpc::trailers, "grpc-status: 99999999999\r\n", "grpc:2", "").unframed(),
-        sample(grpc::trailers, "content-type: application/grpc\r\ngrpc-status: 0\r\n", "", "").unframed(),
-        sample(
-            grpc::web,
-            web(0x80, "grpc-status:5\r\ngrpc-message:no such book\r\n"),
-            "grpc:5",
-            "no such book",
-        ),
-        sample(grpc::web, web(0x80, "grpc-status:0\r\n"), "", ""),
-        sample(grpc::web, web(0, "any message"), "", ""),
-    ]
-}
-
 /// HTTP/1 responses from nginx 1.22.1 and other servers.
 fn http_samples() -> Vec<Sample> {
     let busy =
@@ -603,242 +556,6 @@ fn http_samples() -> Vec<Sample> {
     ]
 }
 
-/// TLS alerts from OpenSSL 3.0, and records that are not alerts.
-fn tls_samples() -> Vec<Sample> {
-    vec![
-        sample(tls::record, hex("15 0303 0002 02 28"), "tls_alert:40", "").closing(),
-        sample(tls::record, hex("15 0301 0002 02 46"), "tls_alert:70", "").closing(),
-        sample(tls::record, hex("15 0303 0002 01 00"), "tls_alert:0", "").closing(),
-        sample(tls::record, hex("15 0303 0002 01 64"), "tls_alert:100", ""),
-        sample(tls::record, hex("15 0303 0002 02 ff"), "tls_alert:255", "").closing(),
-        sample(tls::record, hex("17 0303 0003 010203"), "", ""),
-        sample(tls::record, hex("14 0303 0001 01"), "", ""),
-    ]
-}
-
-/// Builds a PostgreSQL message from its type byte and its strings.
-fn postgres(letter: u8, texts: &[&str]) -> Vec<u8> {
-    let mut body: Vec<u8> = texts
-        .iter()
-        .flat_map(|text| [text.as_bytes(), b"\0"].concat())
-        .collect();
-    if matches!(letter, b'E' | b'N') {
-        body.push(0);
-    }
-    let mut message = vec![letter];
-    message.extend((4 + body.len() as u32).to_be_bytes());
-    message.extend(body);
-    message
-}
-
-/// PostgreSQL errors, notices that report an error, and other messages.
-fn sqlstate_samples() -> Vec<Sample> {
-    let by_zero = hex(
-        "45 00000041 53 4552524f5200 56 4552524f5200 43 323230313200 \
-         4d 6469766973696f6e206279207a65726f00 46 696e742e6300 4c 38343100 52 696e743464697600 00",
-    );
-    let message = sqlstate::message;
-    vec![
-        sample(message, by_zero, "sqlstate:22012", "division by zero"),
-        sample(
-            message,
-            postgres(b'E', &["SFEHLER", "VERROR", "C40P01", "MVerklemmung"]),
-            "sqlstate:40P01",
-            "Verklemmung",
-        ),
-        // Servers before version 9.6 do not send the V field.
-        sample(
-            message,
-            postgres(b'E', &["SFATAL", "C57P01", "Mend"]),
-            "sqlstate:57P01",
-            "end",
-        )
-        .closing(),
-        sample(
-            message,
-            postgres(b'E', &["VFATAL", "C3D000", "Mno such database"]),
-            "sqlstate:3D000@3",
-            "no such database",
-        )
-        .closing(),
-        sample(
-            message,
-            postgres(b'E', &["VERROR", "C53100", "Mfull"]),
-            "sqlstate:53100@2",
-            "full",
-        ),
-        sample(
-            message,
-            postgres(b'E', &["VPANIC", "C53100", "Mfull"]),
-            "sqlstate:53100",
-            "full",
-        )
-        .closing(),
-        // An unlisted code in a known class, a code in an unknown class, an invalid code, and no
-        // code.
-        sample(
-            message,
-            postgres(b'E', &["VERROR", "C23999", "M"]),
-            "sqlstate:23999",
-            "",
-        ),
-        sample(
-            message,
-            postgres(b'E', &["VERROR", "CHY000", "Mgeneral"]),
-            "sqlstate:HY000",
-            "general",
-        ),
-        sample(
-            message,
-            postgres(b'E', &["VERROR", "C4000", "Mshort"]),
-            "sqlstate:-1",
-            "short",
-        ),
-        sample(message, postgres(b'E', &[]), "sqlstate:-1", ""),
-        // A user-defined function may raise an error with a success code.
-        sample(
-            message,
-            postgres(b'E', &["VERROR", "C02000", "Mnone"]),
-            "sqlstate:P0001",
-            "none",
-        ),
-        sample(
-            message,
-            postgres(
-                b'N',
-                &[
-                    "VWARNING",
-                    "C01000",
-                    "Mcanceling wait for synchronous replication due to user request",
-                ],
-            ),
-            "sqlstate:01000@7",
-            "canceling wait for synchronous replication due to user request",
-        ),
-        sample(
-            message,
-            postgres(b'N', &["VWARNING", "C57P02", "Mcrash"]),
-            "sqlstate:57P02",
-            "crash",
-        )
-        .closing(),
-        sample(
-            message,
-            postgres(b'N', &["VWARNING", "C25P01", "Mnone"]),
-            "sqlstate:25P01@1",
-            "none",
-        ),
-        sample(
-            message,
-            postgres(b'N', &["VNOTICE", "C42622", "Mcut"]),
-            "",
-            "",
-        ),
-        sample(
-            message,
-            postgres(b'N', &["VWARNING", "C01000", "Mother"]),
-            "",
-            "",
-        ),
-        sample(message, b"Z\0\0\0\x05E", "", ""),
-        sample(message, postgres(b'C', &["ROLLBACK"]), "", ""),
-        sample(
-            sqlstate::commit,
-            postgres(b'C', &["ROLLBACK"]),
-            "sqlstate:25P02@5",
-            "ROLLBACK",
-        ),
-        sample(sqlstate::commit, postgres(b'C', &["COMMIT"]), "", ""),
-        sample(
-            sqlstate::commit,
-            postgres(b'E', &["VERROR", "C40001", "Mlate"]),
-            "sqlstate:40001",
-            "late",
-        ),
-    ]
-}
-
-fn stream_5(bytes: &[u8]) -> Decoded<'_> {
-    http2::frame(bytes, 5)
-}
-
-fn connection(bytes: &[u8]) -> Decoded<'_> {
-    http2::frame(bytes, 0)
-}
-
-/// HTTP/2 frames from h2 (PyPI) and nghttp2, decoded for stream 5 and for the whole connection.
-fn http2_samples() -> Vec<Sample> {
-    let goaway = |last: u32, code: u32, debug: &str| {
-        let body = [
-            &last.to_be_bytes()[..],
-            &code.to_be_bytes()[..],
-            debug.as_bytes(),
-        ]
-        .concat();
-        [
-            &(body.len() as u32).to_be_bytes()[1..],
-            &[7, 0, 0, 0, 0, 0],
-            &body,
-        ]
-        .concat()
-    };
-    vec![
-        sample(
-            stream_5,
-            hex("000004 03 00 00000005 00000007"),
-            "http2:7@2",
-            "",
-        ),
-        sample(
-            stream_5,
-            hex("000004 03 00 80000005 00000008"),
-            "http2:8@2",
-            "",
-        ),
-        sample(
-            stream_5,
-            hex("000004 03 00 00000005 00000002"),
-            "http2:2@2",
-            "",
-        ),
-        sample(
-            stream_5,
-            hex("000004 03 00 00000005 00000000"),
-            "http2:0@2",
-            "",
-        ),
-        sample(
-            stream_5,
-            hex("000004 03 00 00000005 ffffffff"),
-            "http2:-1@2",
-            "",
-        ),
-        sample(stream_5, hex("000004 03 00 00000003 00000007"), "", ""), // another stream
-        sample(
-            connection,
-            hex("000004 03 00 00000003 00000007"),
-            "http2:7@2",
-            "",
-        ),
-        sample(stream_5, goaway(3, 0, ""), "http2:0@1+not_sent", "").closing(),
-        sample(stream_5, goaway(5, 0, ""), "", ""), // the response may still arrive
-        sample(stream_5, goaway(0x7fff_ffff, 0, ""), "", ""),
-        sample(
-            stream_5,
-            goaway(5, 11, "too_many_pings"),
-            "http2:11@3",
-            "too_many_pings",
-        )
-        .closing(),
-        sample(stream_5, goaway(0x8000_0005, 7, ""), "http2:7@3", "").closing(),
-        sample(connection, goaway(5, 0, "bye"), "http2:0@3", "bye").closing(),
-        sample(connection, goaway(0, 99, ""), "http2:99@3", "").closing(),
-        sample(stream_5, hex("000000 04 00 00000000"), "", ""), // SETTINGS
-        sample(stream_5, hex("000002 00 01 00000005 6f6b"), "", ""), // DATA
-        sample(stream_5, hex("000001 ff 00 00000000 00"), "", ""), // an unknown frame type
-    ]
-}
-
 /// MQTT packets from mosquitto, and packets with properties that mosquitto omits.
 fn mqtt_samples() -> Vec<Sample> {
     let old: fn(&[u8]) -> Decoded<'_> = |bytes| mqtt::packet(bytes, 4);
@@ -874,31 +591,6 @@ fn mqtt_samples() -> Vec<Sample> {
         sample(new, hex("e0 00"), "", ""),
         sample(new, hex("30 05 0001 61 00 78"), "", ""), // PUBLISH
         sample(new, hex("d0 00"), "", ""),               // PINGRESP
-    ]
-}
-
-/// QUIC and HTTP/3 frames as encoded by aioquic.
-fn quic_samples() -> Vec<Sample> {
-    vec![
-        sample(quic::frame, hex("1c 02 00 00"), "quic:2", "").closing(),
-        sample(quic::frame, hex("1c 0a 08 03 6f6f70"), "quic:10", "oop").closing(),
-        sample(quic::frame, hex("1c 4178 06 00"), "tls_alert:120", "").closing(),
-        sample(quic::frame, hex("1c 41ff 06 00"), "tls_alert:255", "").closing(),
-        sample(quic::frame, hex("1c 80000010 00 4001 78"), "quic:16", "x").closing(),
-        sample(
-            quic::frame,
-            hex("1c c000000080000000 00 00"),
-            "quic:2147483647",
-            "",
-        )
-        .closing(),
-        sample(quic::frame, hex("1d 4100 03 627965"), "http3:256@3", "bye").closing(),
-        sample(quic::frame, hex("1d 410b 00"), "http3:267@3", "").closing(),
-        sample(quic::frame, hex("1d 21 00"), "http3:33@3", "").closing(), // a reserved code, sent to exercise unknown-code handling
-        sample(quic::frame, hex("04 08 410b 00"), "http3:267@2", ""),
-        sample(quic::frame, hex("05 08 410c"), "http3:268@2", ""),
-        sample(quic::frame, hex("00"), "", ""),
-        sample(quic::frame, hex("4001"), "", ""),
     ]
 }
 

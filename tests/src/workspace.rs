@@ -137,13 +137,6 @@ pub fn node_modules() -> &'static Path {
     FOUND.get_or_init(|| prepared("node/node_modules", "setup-verify"))
 }
 
-/// Returns the directory in which `make setup-verify` installs MySQL and an initialized data
-/// directory.
-pub fn mysql() -> &'static Path {
-    static FOUND: OnceLock<PathBuf> = OnceLock::new();
-    FOUND.get_or_init(|| prepared("mysql", "setup-verify"))
-}
-
 /// Returns the class path of a set of jars from tests/setup/java/pom.xml, such as `kafka`.
 #[must_use]
 pub fn jars(set: &str) -> PathBuf {

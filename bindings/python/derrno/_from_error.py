@@ -22,7 +22,6 @@ from ._native import (
     by_text,
     context_names,
     from_fluss,
-    from_mysql,
     from_sqlstate,
     status_domains,
 )
@@ -411,28 +410,6 @@ def _asyncpg(error: Any, kind: type) -> Status | None:
     return Status("sqlstate", "08003").with_facts(Facts.NOT_SENT) if _CLOSED.fullmatch(text) else None
 
 
-_MYSQL_FIRST_ERROR = 1000
-_MYSQL_SERVER_GONE, _MYSQL_SERVER_LOST = 2006, 2013
-_MYSQL_LOGIN_VARIANTS = (2013, 2026, 2055)
-_MYSQL_CLOSED = re.compile(r"(MySQL Connection|Connection to MySQL is) not available\.?")
-
-
-def _mysql(error: Any, kind: type) -> Status | None:
-    """Classifies by number, SQLSTATE and message."""
-    number, text = getattr(error, "errno", None), str(getattr(error, "msg", None) or error)
-    if not isinstance(number, int):  # PyMySQL and mysqlclient
-        number, text = error.args if len(error.args) == 2 else (-1, text)
-    if not isinstance(number, int) or number < _MYSQL_FIRST_ERROR:
-        is_closed = number == 0 or _MYSQL_CLOSED.fullmatch(str(text))
-        return Status("mysql", _MYSQL_SERVER_GONE).with_facts(Facts.NOT_SENT) if is_closed else None
-    if kind.__name__ in ("ReadTimeoutError", "WriteTimeoutError"):
-        # Connector/Python uses 3024, which is the server's code for a SELECT timeout.
-        number = _MYSQL_SERVER_LOST
-    if number in _MYSQL_LOGIN_VARIANTS and is_connecting(error):
-        return Status("mysql", number, "CONNECTING")
-    return from_mysql(number, getattr(error, "sqlstate", None) or "", str(text))
-
-
 _TOO_MANY_REQUESTS = 429
 
 
@@ -619,9 +596,7 @@ _NAMES: dict[type, str] = {  # asyncio and others raise these without a number
 }
 
 _READERS: dict[str, tuple[Callable[[Any, type], Status | None], ...]] = {
-    "MySQLdb": (_mysql,),
     "aiohttp": (_http,),
-    "asyncmy": (_mysql,),
     "asyncpg": (_asyncpg,),
     "botocore": (_http,),
     "builtins": (_fluss, _os),
@@ -634,13 +609,10 @@ _READERS: dict[str, tuple[Callable[[Any, type], Status | None], ...]] = {
     "httpx": (_http,),
     "kafka": (_kafka,),
     "kazoo": (_kazoo,),
-    "mariadb": (_mysql,),
-    "mysql": (_mysql,),
     "nats": (_nats,),
     "psycopg": (_psycopg,),
     "psycopg2": (_psycopg,),
     "psycopg_pool": (_psycopg_pool,),
-    "pymysql": (_mysql,),
     "redis": (_redis,),
     "requests": (_http,),
     "sqlite3": (_sqlite3,),

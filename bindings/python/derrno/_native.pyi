@@ -263,7 +263,6 @@ def rows(domain: str | int) -> list[Status]:
 
 def by_text(domain: str | int, native: int | None, text: bytes) -> Status | None: ...
 def from_fluss(error_code: int, text: bytes) -> Status: ...
-def from_mysql(number: int, state: str, text: str) -> Status: ...
 def from_sqlstate(characters: str, severity: str, text: str) -> Status: ...
 def context_names() -> list[str]: ...
 def status_domains() -> list[str]: ...
@@ -377,42 +376,13 @@ def nats(part: str, data: bytes) -> Decoded:
     for the JSON body of a JetStream reply. Any other value raises ValueError.
     """
 
-def grpc(part: str, data: bytes) -> Decoded:
-    """Decodes the final status of a gRPC call.
-
-    `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value
-    raises ValueError.
-    """
-
 def http(data: bytes) -> Decoded:
     """Decodes the head of an HTTP/1 response."""
-
-def sqlstate(part: str, data: bytes) -> Decoded:
-    """Decodes a message from a PostgreSQL server.
-
-    `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an
-    error. Any other value raises ValueError.
-    """
-
-def tls(data: bytes) -> Decoded:
-    """Decodes one TLS record. Only unencrypted alerts are treated as errors."""
-
-def http2(stream: int, data: bytes) -> Decoded:
-    """Decodes one HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
-
-    GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a
-    graceful GOAWAY that still covers the stream.
-    """
 
 def mqtt(version: int, data: bytes) -> Decoded:
     """Decodes one packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1.
 
     Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as
-    errors.
-    """
-
-def quic(data: bytes) -> Decoded:
-    """Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as
     errors.
     """
 

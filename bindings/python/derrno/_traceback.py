@@ -87,8 +87,6 @@ _FLUSS_BATCHES = {"write_arrow", "write_arrow_batch", "write_pandas"}
 
 # The functions that open a connection and log in. None of them sends the caller's request.
 _CONNECTS = {
-    "MySQLdb.connections": {"__init__"},
-    "aiomysql.connection": {"_connect"},
     "asyncio.base_events": {"create_connection"},
     "asyncio.proactor_events": {"sock_connect"},
     "asyncio.selector_events": {"sock_connect"},
@@ -97,15 +95,11 @@ _CONNECTS = {
     "asyncmy.connection": {"connect"},
     "asyncpg.connection": {"connect"},
     "kazoo.client": {"start"},
-    "mysql.connector.abstracts": {"connect"},
-    "mysql.connector.aio.abstracts": {"connect"},
-    "mysql.connector.aio.connection": {"connect"},
     "nats.aio.client": {"connect"},
     "psycopg": {"connect"},
     "psycopg.connection": {"connect"},
     "psycopg.connection_async": {"connect"},
     "psycopg2": {"connect"},
-    "pymysql.connections": {"connect"},
     "redis.asyncio.connection": {"connect", "connect_check_health"},
     "redis.connection": {"connect", "connect_check_health"},
     "socket": {"create_connection"},
@@ -284,13 +278,8 @@ def _aiohttp_retried(variables: dict[str, Any]) -> bool:
 # These patterns search text that a user can influence, but a match only adds doubt.
 _START = r"^(?:\s|/\*(?:(?!\*/).)*\*/|--[^\n]*\n)*"  # white space and comments
 _COMMIT = r"(?:\bcommit|(?:^|;)\s*end)(?:\s+(?:work|transaction|and|no|chain))*"
-_NON_ATOMIC_SQL = {
-    "mysql": re.compile(
-        _START + r"(?:call|begin\s+not\s+atomic|create\s+or\s+replace\s+table)\b", re.I | re.S
-    ),
-    "sqlstate": re.compile(_START + rf"call\b|{_COMMIT}\s*;\s*\S|\bconcurrently\b", re.I | re.S),
-}
-_SQL_DRIVERS = {"MySQLdb", "aiomysql", "asyncpg", "mysql", "psycopg", "pymysql"}
+_NON_ATOMIC_SQL = re.compile(_START + rf"call\b|{_COMMIT}\s*;\s*\S|\bconcurrently\b", re.I | re.S)
+_SQL_DRIVERS = {"asyncpg", "psycopg"}
 
 
 def _had_several_steps(calls: list[Call], code: Status) -> bool:
@@ -298,11 +287,11 @@ def _had_several_steps(calls: list[Call], code: Status) -> bool:
     docs/EVIDENCE.md.
     """
     for call, callee in zip(calls, [*(call.function for call in calls[1:]), ""]):
-        if call.package in _SQL_DRIVERS and code.domain in _NON_ATOMIC_SQL:
-            sql = call.variables.get("query", call.variables.get("operation"))
+        if call.package in _SQL_DRIVERS and code.domain == "sqlstate":
+            sql = call.variables.get("query")
             if call.function in ("callproc", "nextset"):
                 return True
-            if _NON_ATOMIC_SQL[code.domain].search(_text(sql)):
+            if _NON_ATOMIC_SQL.search(_text(sql)):
                 return True
         elif call.package == "redis" and code.domain == "redis":
             if call.function in ("_execute_pipeline", "raise_first_error", "_raise_first_error"):

@@ -594,11 +594,6 @@ pub(crate) fn from_sqlstate(characters: &str, severity: &str, text: &str) -> PyS
 }
 
 #[pyfunction]
-pub(crate) fn from_mysql(number: i32, state: &str, text: &str) -> PyStatus {
-    derrno::codes::mysql::from_error(number, state, text).into()
-}
-
-#[pyfunction]
 pub(crate) fn from_fluss(error_code: i32, text: &[u8]) -> PyStatus {
     derrno::codes::fluss::from_client(error_code, text).into()
 }

@@ -16,8 +16,8 @@ use pyo3::prelude::*;
 mod _native {
     #[pymodule_export]
     use crate::code::{
-        Cause, PyStatus, by_text, context_names, domains, doubt_message, from_fluss, from_mysql,
-        from_sqlstate, load_table, rows, status_domains, vocabulary,
+        Cause, PyStatus, by_text, context_names, domains, doubt_message, from_fluss, from_sqlstate,
+        load_table, rows, status_domains, vocabulary,
     };
     #[pymodule_export]
     use crate::identity::PyCode;
@@ -25,8 +25,7 @@ mod _native {
     use crate::retry::{Budget, Options, Request, now};
     #[pymodule_export]
     use crate::wire::{
-        Decoded, dqlite, fauna, fluss, grpc, http, http2, mqtt, nats, quic, sqlstate, tls,
-        zookeeper, zookeeper_results,
+        Decoded, dqlite, fauna, fluss, http, mqtt, nats, zookeeper, zookeeper_results,
     };
 
     use pyo3::prelude::*;

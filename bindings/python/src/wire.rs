@@ -122,38 +122,10 @@ pub(crate) fn nats(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded>
     Ok(Decoded::of(py, decoded))
 }
 
-/// Decodes the final status of a gRPC call.
-///
-/// `part` is "trailers" for `name: value` lines, or "web" for a gRPC-Web frame. Any other value
-/// raises ValueError.
-#[pyfunction]
-pub(crate) fn grpc(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
-    let decoded = match part {
-        "trailers" => wire::grpc::trailers(data),
-        "web" => wire::grpc::web(data),
-        _ => return unknown_part(part, "trailers, web"),
-    };
-    Ok(Decoded::of(py, decoded))
-}
-
 /// Decodes the head of an HTTP/1 response.
 #[pyfunction]
 pub(crate) fn http(py: Python<'_>, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::http::response(data))
-}
-
-/// Decodes a message from a PostgreSQL server.
-///
-/// `part` is "message", or "commit" for the response to COMMIT, where a ROLLBACK tag is also an
-/// error. Any other value raises ValueError.
-#[pyfunction]
-pub(crate) fn sqlstate(py: Python<'_>, part: &str, data: &[u8]) -> PyResult<Decoded> {
-    let decoded = match part {
-        "message" => wire::sqlstate::message(data),
-        "commit" => wire::sqlstate::commit(data),
-        _ => return unknown_part(part, "message, commit"),
-    };
-    Ok(Decoded::of(py, decoded))
 }
 
 /// Decodes the HTTP status and complete body of a Fauna response, or one line of an event stream if
@@ -170,21 +142,6 @@ pub(crate) fn fauna(py: Python<'_>, status: u16, data: &[u8]) -> Decoded {
     )
 }
 
-/// Decodes one TLS record. Only unencrypted alerts are treated as errors.
-#[pyfunction]
-pub(crate) fn tls(py: Python<'_>, data: &[u8]) -> Decoded {
-    Decoded::of(py, wire::tls::record(data))
-}
-
-/// Decodes one HTTP/2 frame for the request on `stream`, or for the connection if `stream` is 0.
-///
-/// GOAWAY frames, and RST_STREAM frames on this stream, are treated as errors, except for a
-/// graceful GOAWAY that still covers the stream.
-#[pyfunction]
-pub(crate) fn http2(py: Python<'_>, stream: u32, data: &[u8]) -> Decoded {
-    Decoded::of(py, wire::http2::frame(data, stream))
-}
-
 /// Decodes one packet from an MQTT broker. `version` is 5, or 4 for MQTT 3.1.1.
 ///
 /// Negative acknowledgements, and DISCONNECT packets with an error reason code, are treated as
@@ -192,11 +149,4 @@ pub(crate) fn http2(py: Python<'_>, stream: u32, data: &[u8]) -> Decoded {
 #[pyfunction]
 pub(crate) fn mqtt(py: Python<'_>, version: u8, data: &[u8]) -> Decoded {
     Decoded::of(py, wire::mqtt::packet(data, version))
-}
-
-/// Decodes one decrypted QUIC frame. CONNECTION_CLOSE, RESET_STREAM and STOP_SENDING count as
-/// errors.
-#[pyfunction]
-pub(crate) fn quic(py: Python<'_>, data: &[u8]) -> Decoded {
-    Decoded::of(py, wire::quic::frame(data))
 }

@@ -52,12 +52,6 @@ macro_rules! domains {
             22 KAFKA kafka "kafka" numbers;
             /// SQLSTATE codes of PostgreSQL and CockroachDB: five characters packed into a number.
             23 SQLSTATE sqlstate "sqlstate" characters;
-            /// HTTP/2 error codes, sent in RST_STREAM and GOAWAY.
-            24 HTTP2 http2 "http2" numbers;
-            /// HTTP/3 and QPACK error codes, which end a stream or connection.
-            25 HTTP3 http3 "quic" numbers;
-            /// QUIC transport error codes, which end a connection.
-            26 QUIC quic "quic" numbers;
             /// mbedTLS and PSA error codes, including sums of a high-level and a low-level code.
             27 MBEDTLS mbedtls "mbedtls" numbers;
             /// OpenSSL's certificate verification errors.
@@ -84,16 +78,10 @@ macro_rules! domains {
             38 HIREDIS hiredis "redis" numbers;
             /// Errors of the etcd server and its Go client.
             39 ETCD etcd "etcd" names;
-            /// AMQP 0-9-1 reply codes and, below 0, librabbitmq statuses.
-            40 AMQP amqp "amqp" numbers;
-            /// Error numbers of MySQL, MariaDB and TiDB servers and, from 2000, of the client libraries.
-            41 MYSQL mysql "mysql" numbers;
             /// Cellular modem error codes from `+CME ERROR:` and `+CMS ERROR:`.
             42 MODEM modem "modem" numbers;
             /// Error codes of LittleFS, a file system for microcontrollers.
             43 LITTLEFS littlefs "littlefs" numbers;
-            /// libmemcached return codes and, in a context, the statuses of memcached's binary protocol.
-            44 MEMCACHED memcached "memcached" numbers;
             /// Resets, panics, faults and watchdog timeouts of a device.
             45 BOOT boot "boot" numbers;
             /// The error kinds of embedded-hal, embedded-io, embedded-storage, embedded-nal and embassy-net.

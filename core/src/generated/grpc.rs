@@ -23,8 +23,7 @@
 //! A call without trailers gets its status from a fixed mapping. HTTP 400 becomes INTERNAL, 401 UNAUTHENTICATED, 403
 //! PERMISSION_DENIED and 404 UNIMPLEMENTED; 429, 502, 503 and 504 become UNAVAILABLE, and all others UNKNOWN. For a reset
 //! HTTP/2 stream, CANCEL becomes CANCELLED, REFUSED_STREAM becomes UNAVAILABLE, and so on. Only REFUSED_STREAM guarantees
-//! that the request did not run, and the libraries retry it automatically. If you see it yourself, use `not_sent` or the
-//! code from the domain `http2`.
+//! that the request did not run, and the libraries retry it automatically. If you see it yourself, use `not_sent`.
 //!
 //! After UNAVAILABLE the connection is lost, but the channel reconnects automatically, so keep the channel. ABORTED ends
 //! the transaction, if the service has transactions. Any status ends a stream.

@@ -22,8 +22,8 @@
 //! outcome. A redirect does not mean that a write succeeded. After 307 and 308 nothing was applied, whereas 301, 302 and
 //! 303 can point either to the result of the write or to a login page.
 //!
-//! HTTP/2 and HTTP/3 use the same statuses. Their own error codes, for requests that get no response, are in the domains
-//! `http2` and `http3`.
+//! HTTP/2 and HTTP/3 use the same statuses. derrno has no table of their own error codes, which report a reset stream or
+//! connection.
 //!
 //! Nothing is lost, except the connection if the server is known to close it; [`wire::http`](crate::wire::http) reads
 //! `Connection: close`. Cookies and logins are the application's concern.

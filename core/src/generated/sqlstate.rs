@@ -29,7 +29,7 @@
 //! | [`STANDBY`] | the message says that the commit succeeded locally and the wait for a standby was cancelled |
 //! | [`TIMED_OUT`] | the message says that statement_timeout expired |
 //!
-//! [`wire::sqlstate`](crate::wire::sqlstate) reads the severity and the message. Messages follow lc_messages, so
+//! [`from_error`] reads the severity and the message. Messages follow lc_messages, so
 //! `STANDBY` and `TIMED_OUT` are detected only if the server's messages are in English.
 //!
 //! There are four common pitfalls. COMMIT of a failed transaction succeeds, with the tag ROLLBACK. `01000` after COMMIT

@@ -22,12 +22,8 @@ pub mod dqlite;
 pub mod fauna;
 #[cfg(feature = "fluss")]
 pub mod fluss;
-#[cfg(feature = "grpc")]
-pub mod grpc;
 #[cfg(feature = "http")]
 pub mod http;
-#[cfg(feature = "http2")]
-pub mod http2;
 #[cfg(any(feature = "fauna", feature = "nats"))]
 #[doc(hidden)]
 pub mod json;
@@ -35,12 +31,6 @@ pub mod json;
 pub mod mqtt;
 #[cfg(feature = "nats")]
 pub mod nats;
-#[cfg(feature = "quic")]
-pub mod quic;
-#[cfg(feature = "sqlstate")]
-pub mod sqlstate;
-#[cfg(feature = "tls")]
-pub mod tls;
 #[cfg(feature = "zookeeper")]
 pub mod zookeeper;
 
@@ -100,7 +90,7 @@ impl<'a> PeerError<'a> {
 /// ```
 /// assert_eq!(derrno::wire::header(b"A: b\r\nRetry-After: 3\r\n", b"retry-after"), Some(&b"3"[..]));
 /// ```
-#[cfg(any(feature = "grpc", feature = "http", feature = "nats"))]
+#[cfg(any(feature = "http", feature = "nats"))]
 #[must_use]
 pub fn header<'a>(lines: &'a [u8], name: &[u8]) -> Option<&'a [u8]> {
     lines.split(|b| *b == b'\n').find_map(|line| {

@@ -5,16 +5,12 @@ so that the connection breaks, the deadline expires or the call is cancelled at 
 """
 
 import itertools
-import socket
 import threading
 from concurrent import futures
 
 import derrno
 import grpc
 import scenario
-from h2.config import H2Configuration
-from h2.connection import H2Connection
-from h2.events import DataReceived, StreamEnded, TrailersReceived
 from process import TIMEOUT, until, wait
 from relay import Relay
 
@@ -315,41 +311,10 @@ def overloaded():
     server.stop(0).wait()
 
 
-def trailers():
-    """Reads the raw trailers with an HTTP/2 library that is unaware of gRPC."""
-    link = socket.create_connection(("127.0.0.1", PORT), timeout=TIMEOUT)
-    http = H2Connection(H2Configuration(client_side=True, header_encoding=None))
-    http.initiate_connection()
-    headers = [
-        (":method", "POST"),
-        (":scheme", "http"),
-        (":path", "/test/throws_after"),
-        (":authority", "test"),
-    ]
-    http.send_headers(1, [*headers, ("te", "trailers"), ("content-type", "application/grpc")])
-    http.send_data(1, b"\0\0\0\0\1o", end_stream=True)
-    lines, ended = b"", False
-    while not ended:
-        link.sendall(http.data_to_send())
-        data = link.recv(65536)
-        assert data, "the server closed the connection"
-        for event in http.receive_data(data):
-            if isinstance(event, TrailersReceived) or hasattr(event, "headers") and not lines:
-                lines = b"".join(name + b": " + value + b"\r\n" for name, value in event.headers)
-            if isinstance(event, DataReceived):
-                http.acknowledge_received_data(event.flow_controlled_length, 1)
-            ended |= isinstance(event, StreamEnded)
-    answer = scenario.decode("grpc", "trailers", lines)
-    assert answer.message == b"Exception calling application: n%C3%A4h, 100%25", answer.message
-    scenario.show("trailers of a handler that throws, over raw HTTP/2", answer.code)
-    link.close()
-
-
 plain()
 unreachable()
 abandoned()
 cut()
 retried()
 overloaded()
-trailers()
 SERVER.stop(0).wait()

@@ -1,4 +1,4 @@
-//! A grpcio server, using grpcio and raw HTTP/2.
+//! A grpcio server, using grpcio.
 
 use crate::harness::{assert_output, script};
 

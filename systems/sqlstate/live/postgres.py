@@ -1,8 +1,9 @@
-"""Runs PostgreSQL on loopback, with a wire protocol client that passes every message through
-derrno's decoder.
+"""Runs PostgreSQL on loopback, with a wire protocol client that passes every error and notice to
+derrno's adapter.
 """
 
 import atexit
+import collections
 import contextlib
 import os
 import pwd
@@ -13,12 +14,31 @@ import socket
 import subprocess
 import tempfile
 
-import scenario
+from derrno import Status
+from derrno._native import from_sqlstate
 from process import TIMEOUT, SERVERS, Server, server, until
 
 BIN = "usr/lib/postgresql/15/bin/"
 OWNER = "derrno"
 READY = "database system is ready to accept connections"
+
+Failure = collections.namedtuple("Failure", "code message closes")
+
+
+def failure_in(letter, body, commits):
+    """Returns the failure that a message reports, or None. `commits` is true after a COMMIT."""
+    if commits and (letter, body) == (b"C", b"ROLLBACK\0"):
+        # The transaction had already failed, and the server sends no code for that.
+        return Failure(Status("sqlstate", "25P02", "AT_COMMIT"), b"ROLLBACK", False)
+    if letter not in (b"E", b"N"):
+        return None
+    fields = {field[:1]: field[1:] for field in body.split(b"\0")}
+    severity = "WARNING" if letter == b"N" else fields.get(b"V", fields[b"S"]).decode()
+    code = from_sqlstate(fields[b"C"].decode(), severity, fields[b"M"].decode(errors="replace"))
+    closes = code.closes or severity in ("FATAL", "PANIC")
+    # A notice is only a failure if its text selects a variant or the connection closes.
+    is_failure = letter == b"E" or code.context or closes
+    return Failure(code, fields[b"M"], closes) if is_failure else None
 
 
 class Response:
@@ -62,14 +82,9 @@ class Link:
         with contextlib.suppress(EOFError, ConnectionResetError, BrokenPipeError):
             while not response.state:
                 head = self.read(5)
-                data = head + self.read(int.from_bytes(head[1:], "big") - 4)
-                answer = scenario.decode("sqlstate", "commit" if self.commits else "message", data)
-                assert answer.status in ("not_an_error", "failed") and answer.length == len(data), (
-                    data
-                )
-                if answer.status == "failed":
-                    response.failures.append(answer)
-                body = data[5:]
+                body = self.read(int.from_bytes(head[1:], "big") - 4)
+                if failure := failure_in(head[:1], body, self.commits):
+                    response.failures.append(failure)
                 if head[:1] == b"R" and body == b"\0\0\0\3":  # cleartext password request
                     self.send(b"p", password.encode() + b"\0")
                 elif head[:1] == b"K":

@@ -17,7 +17,6 @@ import threading
 import derrno
 import scenario
 from certificates import authority, certificate
-from derrno import wire
 from process import TIMEOUT, wait
 
 HOME = pathlib.Path(sys.argv[1])
@@ -115,6 +114,10 @@ def refused(what, server, ssl_context, number, line=b"pay 1\n"):
     scenario.effect_seen(code, line in server.lines)
 
 
+RECORD_HEADER = 5  # a type, a version and a length
+ALERT_RECORD, FATAL = 21, 2
+
+
 def in_the_clear(what, server, ssl_context, number, name="x"):
     """Provokes a seven-byte plaintext alert during the handshake."""
     link = socket.create_connection(("127.0.0.1", server.port), timeout=TIMEOUT)
@@ -135,12 +138,9 @@ def in_the_clear(what, server, ssl_context, number, name="x"):
             response = error
             break
     link.close()
-    answer = wire.tls(data)
-    while answer.status == "not_an_error":
-        data = data[answer.length :]
-        answer = wire.tls(data)
-    assert answer.status == "failed" and answer.length == 7 and answer.closes, (what, data)
-    assert answer.code.native == number, f"{what}: {answer.code}"
+    while data[0] != ALERT_RECORD:
+        data = data[RECORD_HEADER + int.from_bytes(data[3:RECORD_HEADER], "big") :]
+    assert data[RECORD_HEADER:] == bytes([FATAL, number]), (what, data)
     recognized(what, response, number, derrno.Facts.NOT_SENT)
 
 

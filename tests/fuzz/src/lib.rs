@@ -1,10 +1,7 @@
 //! Invariants that hold for any input. The fuzz targets and the property tests share this file.
 
 use derrno::log::{MAX_FRAME, Record, dump, find_text};
-use derrno::wire::{
-    Decoded, dqlite, fauna, fluss, grpc, http, http2, json, mqtt, nats, quic, sqlstate, tls,
-    zookeeper,
-};
+use derrno::wire::{Decoded, dqlite, fauna, fluss, http, json, mqtt, nats, zookeeper};
 use derrno::{Domain, Status};
 
 /// Checks that all offsets and slices are within the input, and that a failure never has a success
@@ -72,17 +69,6 @@ pub fn nats(bytes: &[u8]) {
     }
 }
 
-/// Runs the PostgreSQL decoders.
-pub fn sqlstate(bytes: &[u8]) {
-    for decode in [sqlstate::message, sqlstate::commit] {
-        check_invariants(bytes, decode(bytes));
-    }
-    for letter in 0..=u8::MAX {
-        let text = sqlstate::field(bytes, letter).unwrap_or_default();
-        assert!(!text.contains(&0), "{bytes:?} {letter}");
-    }
-}
-
 /// Runs the Fauna decoders.
 pub fn fauna(bytes: &[u8]) {
     for status in [0, 200, 400, 403, 440, 503, 999] {
@@ -91,24 +77,12 @@ pub fn fauna(bytes: &[u8]) {
     check_invariants(bytes, fauna::event(bytes));
 }
 
-/// Runs the gRPC, HTTP, HTTP/2, MQTT, QUIC and TLS decoders.
+/// Runs the HTTP and MQTT decoders.
 pub fn web(bytes: &[u8]) {
-    for decode in [
-        grpc::trailers,
-        grpc::web,
-        http::response,
-        tls::record,
-        quic::frame,
-    ] {
-        check_invariants(bytes, decode(bytes));
-    }
-    for stream in [0, 1, 5, u32::MAX] {
-        check_invariants(bytes, http2::frame(bytes, stream));
-    }
+    check_invariants(bytes, http::response(bytes));
     for version in [3, 4, 5, 6] {
         check_invariants(bytes, mqtt::packet(bytes, version));
     }
-    assert!(grpc::percent_decode(bytes).count() <= bytes.len());
 }
 
 /// Checks that a parsed code round-trips through formatting and parsing.

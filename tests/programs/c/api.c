@@ -7,11 +7,9 @@
 #include <derrno/fluss.h>
 #include <derrno/grpc.h>
 #include <derrno/http.h>
-#include <derrno/http2.h>
 #include <derrno/kafka.h>
 #include <derrno/mqtt.h>
 #include <derrno/nats.h>
-#include <derrno/quic.h>
 #include <derrno/redis.h>
 #include <derrno/retry_state.h>
 #include <derrno/sqlstate.h>
@@ -456,70 +454,20 @@ static void received_bytes_are_decoded(void) {
                       &d) == DERRNO_DECODED_FAILED);
     CHECK(d.status.native == DERRNO_JETSTREAM_STREAM_NOT_FOUND &&
           IN(d.status, derrno_context_of(0, 404)) && d.detail_len == 29);
-    const char fatal[] =
-        "E\0\0\0\x19VFATAL\0C40001\0Mlate\0"; // the literal's NUL terminates the field list
-    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)fatal, sizeof fatal,
-                                 &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(IN(d.status, DERRNO_SQLSTATE_CONTEXT_AS_FATAL) && d.closes == 1 &&
-          d.length == sizeof fatal && d.message_len == 4);
-    const char rollback[] = "C\0\0\0\x0dROLLBACK";
-    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_MESSAGE, (const uint8_t *)rollback,
-                                 sizeof rollback, &d, sizeof d) == DERRNO_DECODED_NOT_AN_ERROR);
-    CHECK(derrno_decode_sqlstate(DERRNO_SQLSTATE_PART_COMMIT, (const uint8_t *)rollback,
-                                 sizeof rollback, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.status.native == DERRNO_SQLSTATE_IN_FAILED_SQL_TRANSACTION &&
-          derrno_effect(derrno_classify(d.status)) == DERRNO_EFFECT_NOT_APPLIED);
-    CHECK(derrno_decode_sqlstate(2, (const uint8_t *)rollback, sizeof rollback, &d, sizeof d) ==
-          DERRNO_DECODED_MALFORMED);
-    const char head[] = "HTTP/1.1 503 Service Unavailable\r\n\r\n",
-               trailers[] = "grpc-status: 14\r\n\r\n";
+    const char head[] = "HTTP/1.1 503 Service Unavailable\r\n\r\n";
     CHECK(derrno_decode_http((const uint8_t *)head, strlen(head), &d, sizeof d) ==
               DERRNO_DECODED_FAILED &&
           d.status.native == 503);
-    CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_TRAILERS, (const uint8_t *)trailers, strlen(trailers),
-                             &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.status.native == DERRNO_GRPC_UNAVAILABLE);
-    const char web[] = "\x80\0\0\0\x10grpc-status: 5\r\n";
-    CHECK(derrno_decode_grpc(DERRNO_GRPC_PART_WEB, (const uint8_t *)web, sizeof web - 1, &d,
-                             sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(d.status.native == DERRNO_GRPC_NOT_FOUND);
     const char limited[] = "{\"stats\":{\"rate_limits_hit\":[\"read\"]}}";
     CHECK(derrno_retry_after_fauna(limited, strlen(limited)) == 1000 &&
           derrno_retry_after_fauna(NULL, 3) == 0);
-    const uint8_t record[] = {21, 3, 3, 0, 2, 2, 40};
-    CHECK(derrno_decode_tls(record, sizeof record, &d, sizeof d) == DERRNO_DECODED_FAILED &&
-          d.status.native == 40);
     CHECK(decode_nats(3, "", &d) == DERRNO_DECODED_MALFORMED);
 
-    // GOAWAY with last stream ID 3: stream 5 was not processed, but stream 3 may still get a
-    // response.
-    const uint8_t goaway[] = {0, 0, 9, 7, 0, 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 'x'};
-    CHECK(derrno_decode_http2(5, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED &&
-          d.closes == 1);
-    CHECK(derrno_has_facts(d.status, DERRNO_FACT_NOT_SENT) &&
-          derrno_may_retry(derrno_classify(d.status), 0) && d.message_len == 1 && d.detail_len == 4);
-    CHECK(derrno_decode_http2(3, goaway, sizeof goaway, &d, sizeof d) ==
-              DERRNO_DECODED_NOT_AN_ERROR &&
-          d.length == sizeof goaway);
-    CHECK(derrno_decode_http2(0, goaway, sizeof goaway, &d, sizeof d) == DERRNO_DECODED_FAILED);
-    CHECK(IN(d.status, DERRNO_HTTP2_CONTEXT_GOAWAY) &&
-          derrno_effect(derrno_classify(d.status)) == DERRNO_EFFECT_MAYBE_APPLIED);
-    CHECK(derrno_decode_http2(5, goaway, 9, NULL, 0) == DERRNO_DECODED_INCOMPLETE);
     const uint8_t refused[] = {0x20, 2, 0, 5};
     CHECK(derrno_decode_mqtt(4, refused, sizeof refused, &d, sizeof d) == DERRNO_DECODED_FAILED &&
           d.closes == 1);
     CHECK(d.status.native == DERRNO_MQTT_CONNACK_REFUSED_NOT_AUTHORIZED &&
           IN(d.status, DERRNO_MQTT_CONTEXT_CONNACK));
-    const uint8_t alert[] = {0x1c, 0x41, 0x78, 6, 0}; // 0x178
-    CHECK(derrno_decode_quic(alert, sizeof alert, &d, sizeof d) == DERRNO_DECODED_FAILED &&
-          d.closes == 1);
-    CHECK(d.status.table_domain == DERRNO_DOMAIN_TLS_ALERT && d.status.native == 0x178 - 0x100);
-    const uint8_t rejected[] = {4, 8, 0x41, 0x0b, 0};
-    CHECK(derrno_decode_quic(rejected, sizeof rejected, &d, sizeof d) == DERRNO_DECODED_FAILED &&
-          d.closes == 0);
-    CHECK(d.status.native == DERRNO_HTTP3_H3_REQUEST_REJECTED &&
-          IN(d.status, DERRNO_HTTP3_CONTEXT_RESET));
-    CHECK(derrno_decode_quic(alert, 3, &d, sizeof d) == DERRNO_DECODED_INCOMPLETE && d.length == 1);
 
     const char late[] = "{\"error\":{\"code\":\"time_out\",\"message\":\"late\"}}";
     CHECK(derrno_decode_fauna(503, (const uint8_t *)late, strlen(late), &d, sizeof d) ==

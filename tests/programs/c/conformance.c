@@ -85,10 +85,6 @@ static void print_without_reading(struct derrno_status code) {
     if (code.table_domain == DERRNO_DOMAIN_FLUSS)
         print_code(derrno_from_fluss(code.native, unreadable, 80));
 #endif
-#ifdef DERRNO_DOMAIN_MYSQL
-    if (code.table_domain == DERRNO_DOMAIN_MYSQL)
-        print_code(derrno_mysql_code_(code.native, "HY000", unreadable));
-#endif
 #ifdef DERRNO_DOMAIN_NATS
     if (code.table_domain == DERRNO_DOMAIN_JETSTREAM) {
         print_code(derrno_from_jetstream(code.native, 400, unreadable));
@@ -175,9 +171,6 @@ static void call(const int64_t number[4], const struct string string[3]) {
 #endif
 #ifdef DERRNO_DOMAIN_KAFKA
     case 'k': print_code(derrno_from_kafka_delivery(a, b)); break;
-#endif
-#ifdef DERRNO_DOMAIN_MYSQL
-    case 'm': print_code(derrno_mysql_code_(a, string[1].terminated, string[0].terminated)); break;
 #endif
 #ifdef DERRNO_DOMAIN_NATS
     case 'j': print_code(derrno_from_nats_client(a, b, string[0].terminated)); break;

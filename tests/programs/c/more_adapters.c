@@ -4,8 +4,6 @@
 #include <derrno/client/curl.h>
 #include <derrno/client/hiredis.h>
 #include <derrno/client/libpq.h>
-#include <derrno/client/mysql.h>
-#include <derrno/client/rabbitmq.h>
 #include <derrno/client/rdkafka.h>
 #include <pthread.h>
 #include <unistd.h>
@@ -133,37 +131,6 @@ static void libpq(void) {
     CHECK(!derrno_succeeded(derrno_libpq_end(refused, done)));
 }
 
-static void mysql(void) {
-    MYSQL *mysql = mysql_init(NULL);
-    CHECK(derrno_succeeded(derrno_from_mysql(mysql, 0)));
-    // The error is on a statement handle, or a later call has cleared it.
-    CHECK(derrno_is_unlisted(derrno_classify(derrno_from_mysql(mysql, 1))));
-    CHECK(derrno_is_unlisted(derrno_classify(derrno_from_mysql_before_commit(mysql, 1))));
-    CHECK(mysql_real_connect(mysql, "127.0.0.1", "root", NULL, NULL, 1, NULL, 0) == NULL);
-    CHECK(effect(derrno_from_mysql(mysql, 1)) == DERRNO_EFFECT_NOT_APPLIED);
-    CHECK_IN_DOUBT(derrno_from_mysql(mysql, 0)); // the error is from another call
-    CHECK_IN_DOUBT(derrno_from_mysql(NULL, 0));
-    CHECK_IN_DOUBT(derrno_from_mysql_stmt(NULL, 0));
-    mysql_close(mysql);
-}
-
-static void rabbitmq(void) {
-    amqp_connection_close_t close = {.reply_code = AMQP_REPLY_SUCCESS};
-    const amqp_rpc_reply_t replies[] = {
-        {.reply_type = AMQP_RESPONSE_NONE},
-        {.reply_type = AMQP_RESPONSE_LIBRARY_EXCEPTION},
-        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION},
-        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION,
-         .reply = {AMQP_CONNECTION_CLOSE_METHOD, &close}},
-        {.reply_type = AMQP_RESPONSE_SERVER_EXCEPTION, .reply = {AMQP_BASIC_ACK_METHOD, &close}},
-        {.reply_type = (amqp_response_type_enum)77},
-    };
-    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++)
-        CHECK_IN_DOUBT(derrno_from_rabbitmq(replies[i]));
-    CHECK(derrno_succeeded(
-        derrno_from_rabbitmq((amqp_rpc_reply_t){.reply_type = AMQP_RESPONSE_NORMAL})));
-}
-
 static void rdkafka(void) {
     CHECK_IN_DOUBT(derrno_from_rdkafka(NULL));
     for (int32_t err = -200; err < 200; err++) {
@@ -179,8 +146,6 @@ int main(void) {
     curl();
     hiredis();
     libpq();
-    mysql();
-    rabbitmq();
     rdkafka();
     printf("%d checks, %d failures\n", checks, failures);
     return failures != 0;

@@ -21,12 +21,10 @@ import fluss
 import httpx
 import kazoo.client
 import kazoo.exceptions
-import mysql.connector
 import nats
 import nats.js
 import nats.js.kv
 import psycopg
-import pymysql
 import redis
 import requests
 import urllib3
@@ -223,9 +221,7 @@ class Connects(unittest.TestCase):
             lambda: fauna.client.Client(endpoint=url, secret="s").query(fauna.fql("1")),
             lambda: httpx.post(url),
             lambda: kazoo.client.KazooClient(f"{HOST}:{port}", logger=mock.Mock()).start(0.1),
-            lambda: mysql.connector.connect(host=HOST, port=port),
             lambda: psycopg.connect(host=HOST, port=port),
-            lambda: pymysql.connect(host=HOST, port=port),
             lambda: redis.Redis(HOST, port, retry=Retry(NoBackoff(), 2)).incr("key"),
             lambda: requests.post(url),
             lambda: urllib3.request("POST", url),  # retries the connect three times
@@ -362,7 +358,6 @@ HOSTILE = [
     'connection to server at "db", port 5432 failed: FATAL:  the database system is starting up',
     "could not translate host name",
     "ERROR: could not serialize access due to concurrent update (SQLSTATE 40001)",
-    "MySQL Connection not available.",
     "[SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: self-signed certificate",
     "ThrottlingException",
     "Too many connections",
@@ -394,12 +389,10 @@ QUOTING = [
     lambda text: f"the order {text} failed",
     lambda text: fluss.FlussError(f"cannot convert {text}", -2),
     lambda text: httpx.ReadTimeout(f"no response from /{text}"),
-    lambda text: mysql.connector.InterfaceError(f"Failed parsing {text}"),
     lambda text: nats.js.errors.ServerError(code=500, err_code=10077, description=f"open {text}"),
     lambda text: OSError(104, f"reset by {text}"),
     lambda text: psycopg.DataError(f"cannot parse the result {text}"),
     lambda text: psycopg.OperationalError(f"server closed the connection unexpectedly\n{text}"),
-    lambda text: pymysql.ProgrammingError(f"cannot decode {text}"),
     lambda text: redis.ConnectionError(f"Error while reading from {text}"),
     lambda text: redis.ResponseError(f"Command # 2 (SET {text}) of pipeline caused error: oops"),
     lambda text: redis.TimeoutError(f"Timeout reading from {text}"),

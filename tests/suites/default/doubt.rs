@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use derrno::codes::{dqlite, fluss, jetstream, mysql, nats, sqlstate};
+use derrno::codes::{dqlite, fluss, jetstream, nats, sqlstate};
 use derrno::{Domain, Doubt, Effect, Facts, Kind, Row, Status, Verdict};
 use derrno_codes::Definition;
 use derrno_tests::catalog::{rows, table};
@@ -26,7 +26,6 @@ fn classify(domain: Domain, native: i32, message: &str) -> Status {
         Domain::DQLITE | Domain::SQLITE => dqlite::from_failure(native, message),
         Domain::JETSTREAM => nats::from_client(nats::ERR.native(), native, message),
         Domain::FLUSS => fluss::from_client(native, message),
-        Domain::MYSQL => mysql::from_error(native, "HY000", message),
         _ if domain.has_symbolic_codes() => Status::new(domain, 0).with_text(message),
         _ => Status::new(domain, native).with_text(message),
     }
@@ -155,7 +154,6 @@ fn a_code_without_text_rules_does_not_read_the_message() {
         nats::from_client(nats::ERR.native(), 10071, Unread),
         jetstream::from_error(10059, 404, Unread),
         fluss::from_client(7, Unread),
-        mysql::from_error(1062, Unread, Unread),
     ] {
         assert!(!status.verdict().is_unlisted(), "{status}");
     }

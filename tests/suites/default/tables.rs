@@ -458,38 +458,6 @@ fn kind_round_trips_through_http() {
     }
 }
 
-/// A request that was sent is classified as not applied only if the standard guarantees this.
-#[test]
-fn http2_http3_and_quic_guarantee_only_what_their_standards_do() {
-    use derrno::codes::{http2, http3};
-    // A stream reset with these codes guarantees that the request was not processed; see RFC 9113
-    // section 8.7 and RFC 9114 section 4.1.1. The QUIC codes are responses to the first packet.
-    let resets = [
-        Status::new(Domain::HTTP2, 7).with_context(http2::RESET),
-        Status::new(Domain::HTTP3, 0x10b).with_context(http3::RESET),
-    ];
-    let refusals = [Status::new(Domain::QUIC, 2), Status::new(Domain::QUIC, 11)];
-    for domain in [Domain::HTTP2, Domain::HTTP3, Domain::QUIC] {
-        for status in domain
-            .table()
-            .expect("every system is enabled")
-            .rows()
-            .map(|row| row.status())
-        {
-            let unsent = matches!(status.context(), Some(http2::NOT_SENT | http3::NOT_SENT));
-            let guaranteed = unsent || resets.contains(&status) || refusals.contains(&status);
-            assert_eq!(
-                status.verdict().effect() == Effect::NOT_APPLIED,
-                guaranteed,
-                "{status}"
-            );
-        }
-    }
-    for verdict in resets.map(Status::verdict) {
-        assert!(verdict.may_retry(Operation::WRITE) && verdict.lost() == Lost::NOTHING);
-    }
-}
-
 /// A failed `close` still releases the descriptor, and a failed `fsync` clears the error. A retry
 /// could therefore close another file or falsely report success.
 #[test]

@@ -109,7 +109,6 @@ fn mutated_samples_satisfy_the_invariants() {
             fuzz::nats,
             fuzz::fauna,
             fuzz::web,
-            fuzz::sqlstate,
         ];
         all[random.roll(all.len())](&bytes);
     }
@@ -135,73 +134,6 @@ fn invalid_http_response_is_malformed_at_its_first_bad_byte() {
             "{bytes}"
         );
     }
-}
-
-#[test]
-fn invalid_tls_record_or_unreadable_alert_is_malformed() {
-    use derrno::wire::tls;
-    for (bytes, at) in [
-        ("485454502f", 0),            // "HTTP/" on a TLS port
-        ("15 0203 0002 02 28", 1),    // SSL 2
-        ("15 0303 001a 00000000", 3), // encrypted
-        ("17 0303 ffff 00", 3),       // exceeds the maximum record length
-        ("15 0303 0002 00 28", 5),    // no level
-    ] {
-        assert_eq!(tls::record(&hex(bytes)), Decoded::Malformed(at), "{bytes}");
-    }
-}
-
-#[test]
-fn invalid_http2_or_unsupported_quic_frame_is_malformed() {
-    use derrno::wire::{http2, quic};
-    for (bytes, at) in [
-        ("485454502f", 0),                             // "HTTP/" from an HTTP/1 server
-        ("000005 03 00 00000005", 0),                  // RST_STREAM with the wrong length
-        ("000007 07 00 00000000", 0),                  // GOAWAY that is too short
-        ("000004 03 00 80000000 00000007", 5),         // RST_STREAM on stream 0
-        ("000008 07 00 00000001 0000000000000000", 5), // GOAWAY on a nonzero stream
-    ] {
-        assert_eq!(
-            http2::frame(&hex(bytes), 5),
-            Decoded::Malformed(at),
-            "{bytes}"
-        );
-    }
-    for bytes in ["06", "1e", "40", "ffffffffffffffff"] {
-        let other = if bytes == "40" {
-            Decoded::Incomplete(1)
-        } else {
-            Decoded::Malformed(0)
-        };
-        assert_eq!(quic::frame(&hex(bytes)), other, "{bytes}");
-    }
-}
-
-/// A client with many requests in flight uses the `detail` field to identify the requests that
-/// failed.
-#[test]
-fn detail_identifies_the_affected_stream_or_frame() {
-    use derrno::wire::{http2, quic};
-    fn detail(decoded: Decoded<'_>) -> Vec<u8> {
-        match decoded {
-            Decoded::Failed(derrno::wire::PeerError { detail, .. }) => detail.to_vec(),
-            other => panic!("{other:?}"),
-        }
-    }
-    assert_eq!(
-        detail(http2::frame(&hex("000004 03 00 00000005 00000007"), 0)),
-        [0, 0, 0, 5]
-    );
-    assert_eq!(
-        detail(http2::frame(
-            &hex("000008 07 00 00000000 00000003 00000000"),
-            5
-        )),
-        [0, 0, 0, 3]
-    );
-    assert_eq!(detail(quic::frame(&hex("04 4108 410b 00"))), [0x41, 0x08]);
-    assert_eq!(detail(quic::frame(&hex("1c 0a 4108 00"))), [0x41, 0x08]);
-    assert_eq!(detail(quic::frame(&hex("1d 410b 00"))), b"");
 }
 
 #[test]
@@ -342,44 +274,6 @@ fn random_log_input_satisfies_the_invariants() {
 }
 
 #[test]
-fn postgresql_message_with_a_wrong_length_or_terminator_is_malformed() {
-    use derrno::wire::sqlstate::{field, message};
-    for (bytes, at) in [
-        (&b"E\0\0\0\x03"[..], 1),     // shorter than the length field itself
-        (b"E\xff\xff\xff\xff", 1),    // negative
-        (b"E\x40\0\0\0", 1),          // longer than any message
-        (b"\x16\x03\x01\0\x04", 0),   // TLS
-        (b"E\0\0\0\x04", 5),          // no terminator
-        (b"E\0\0\0\x07C40", 8),       // an unterminated field
-        (b"E\0\0\0\x0bC40001\0", 12), // no terminator after the last field
-        (b"E\0\0\0\x06\0\0", 6),      // bytes after the terminator
-    ] {
-        assert_eq!(message(bytes), Decoded::Malformed(at), "{bytes:?}");
-    }
-    assert_eq!(field(b"VERROR\0C40001\0\0", b'C'), Some(&b"40001"[..]));
-    assert_eq!(field(b"VERROR\0C40001\0\0", b'D'), None);
-    assert_eq!(
-        field(b"Dx\0Dy\0\0", b'D'),
-        Some(&b"x"[..]),
-        "the first of two"
-    );
-}
-
-#[test]
-fn the_longest_tls_record_and_a_long_http2_frame_are_read_to_their_end() {
-    use derrno::wire::{http2, tls};
-    assert_eq!(
-        tls::record(&hex("17 0303 4800")),
-        Decoded::Incomplete(0x4800)
-    );
-    assert_eq!(tls::record(&hex("17 0303 4801")), Decoded::Malformed(3));
-    assert_eq!(
-        http2::frame(&hex("010203 00 00 00000001"), 1),
-        Decoded::Incomplete(0x01_0203)
-    );
-}
-
-#[test]
 fn invalid_fluss_frame_is_malformed_at_its_first_bad_byte() {
     for (bytes, at) in [
         ("00000000", 0),                            // no room for a type
@@ -435,12 +329,9 @@ fn mqtt_packet_must_have_a_valid_type_flags_and_length() {
 }
 
 #[test]
-fn invalid_dqlite_grpc_or_zookeeper_message_is_malformed_at_its_first_bad_byte() {
-    use derrno::wire::grpc;
+fn invalid_dqlite_or_zookeeper_message_is_malformed_at_its_first_bad_byte() {
     let too_large = failure(&[1, 2, 3], 1 << 40, "no");
     assert_eq!(wire(&too_large), Decoded::Malformed(32));
-    assert_eq!(grpc::web(&hex("02 00000000")), Decoded::Malformed(0));
-    assert_eq!(grpc::web(b"\x80\0\0\0\x03a:b"), Decoded::Malformed(8));
     let connected = hex("00000017 00000000 00007530 0000000000000001 00000000 00 ffff");
     assert_eq!(zookeeper::connect(&connected), Decoded::Malformed(25));
     let unknown_operation = multi_reply("00000002 00 00000000  00000063 00 00000000");

@@ -29,8 +29,8 @@ pub(crate) struct Server {
 
 impl Server {
     /// Starts a server and waits until `ready` returns `true`. Panics with the server's log if the
-    /// server exits or is not ready within five minutes. RabbitMQ can take more than a minute on a
-    /// busy machine.
+    /// server exits or is not ready within five minutes. A JVM can take more than a minute on a busy
+    /// machine.
     pub(crate) fn start(command: &mut Command, log: &Path, ready: impl Fn() -> bool) -> Server {
         let output = std::fs::File::create(log).expect("the log can be created");
         let errors = output.try_clone().expect("the log can be shared");

@@ -15,7 +15,6 @@ import tarfile
 import tempfile
 import tomllib
 import zipfile
-import zlib
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -160,9 +159,6 @@ def expand(data):
                     yield from expand(members.extractfile(member).read())
     else:
         yield data
-        # An Erlang module stores its strings in a compressed chunk.
-        if data.startswith(b"FOR1") and b"LitT" in data:
-            yield zlib.decompressobj().decompress(data[data.index(b"LitT") + 12 :])
 
 
 def commit_files(pin, checkouts):

@@ -27,21 +27,9 @@ fn the_error_categories_work_with_boost() {
 #[test]
 fn adapters_never_turn_a_failure_into_a_success() {
     let out = scratch("c-more-adapters");
-    let clients = [
-        "-lcurl",
-        "-lhiredis",
-        "-lpq",
-        "-lmariadb",
-        "-lrabbitmq",
-        "-lrdkafka",
-        "-pthread",
-    ];
+    let clients = ["-lcurl", "-lhiredis", "-lpq", "-lrdkafka", "-pthread"];
     let libraries = [archive(), clients.map(PathBuf::from).into()].concat();
-    let flags = [
-        "-std=gnu11",
-        "-I/usr/include/postgresql",
-        "-I/usr/include/mariadb",
-    ];
+    let flags = ["-std=gnu11", "-I/usr/include/postgresql"];
     run(&mut Command::new(compile(
         &out,
         &root("tests/programs/c/more_adapters.c"),
@@ -80,7 +68,7 @@ fn client_headers_compile_alone_in_every_standard() {
             command
                 .arg("-I")
                 .arg(root("include"))
-                .args(["-I/usr/include/postgresql", "-I/usr/include/mariadb"]);
+                .args(["-I/usr/include/postgresql"]);
             run(command
                 .args(if compiler == "g++" {
                     &["-x", "c++"][..]

@@ -200,28 +200,6 @@ macro_rules! fallback {
             }
         }
     };
-    (http2) => {
-        |_| {
-            let verdict = Verdict::from_kind(Kind::INTERNAL).with_origin(derrno::Origin::TRANSPORT);
-            verdict.with_lost(derrno::Lost::LINK).into_unlisted()
-        }
-    };
-    (http3) => {
-        |_| {
-            let verdict = Verdict::from_kind(Kind::CONNECTION_LOST).with_lost(derrno::Lost::LINK);
-            verdict
-                .with_severity(derrno::Severity::INFO)
-                .with_origin(derrno::Origin::TRANSPORT)
-                .into_unlisted()
-        }
-    };
-    (quic) => {
-        |_| {
-            UNKNOWN
-                .with_origin(derrno::Origin::TRANSPORT)
-                .with_lost(derrno::Lost::LINK)
-        }
-    };
     (mosquitto) => {
         |native| {
             let is_reason = (0x80..=0xa2).contains(&native);

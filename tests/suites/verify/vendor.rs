@@ -107,7 +107,7 @@ fn each_client_adapter_brings_what_it_needs() {
         let copy = vendor_exactly(&scratch("vendor-client"), &format!("boot --client={name}"));
         // A copy declares only what it defines, so there is no need to link.
         write(&copy, &[("user.c", "#include <derrno.h>\n")]);
-        let headers = ["-I/usr/include/postgresql", "-I/usr/include/mariadb"];
+        let headers = ["-I/usr/include/postgresql"];
         run(compiler("gcc", &copy)
             .args(headers)
             .args(["-fsyntax-only", "user.c"]));

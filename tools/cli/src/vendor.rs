@@ -37,8 +37,8 @@ pub(crate) struct Args {
     /// Include the logger and its flash store for firmware; implies --split
     #[arg(long)]
     log: bool,
-    /// Include a client library's adapter and its system: curl, hiredis, libpq, mysql, nats,
-    /// rabbitmq, rdkafka, sqlite or zookeeper. Other adapters, such as dqlite's, come with their
+    /// Include a client library's adapter and its system: curl, hiredis, libpq, nats, rdkafka,
+    /// sqlite or zookeeper. Other adapters, such as dqlite's, come with their
     /// system
     #[arg(long = "client", value_name = "NAME", value_delimiter = ',')]
     clients: Vec<String>,

@@ -26,22 +26,6 @@ pub(crate) fn postgres_translations(row: &Row) -> Texts {
         .collect()
 }
 
-/// amqplib prints the number and the name, as in `Channel closed by server: 404 (NOT-FOUND)`.
-pub(crate) fn amqp(row: &Row) -> Texts {
-    let name = row
-        .name()
-        .strip_prefix("AMQP_")
-        .filter(|_| row.native() > 300 && row.context_number() == 0);
-    name.map(|name| {
-        (
-            Client::LOG,
-            format!("{} ({})", row.native(), name.replace('_', "-")).into(),
-        )
-    })
-    .into_iter()
-    .collect()
-}
-
 /// Fauna error names that contain a space belong to FQL v4.
 pub(crate) fn fauna(row: &Row) -> Texts {
     let is_base = row.status().table_domain() == Domain::FAUNA && row.context_number() == 0;

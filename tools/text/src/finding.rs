@@ -106,8 +106,6 @@ pub(crate) enum Layer {
     System,
     /// gRPC, HTTP or TLS, which carry a system's responses.
     Protocol,
-    /// HTTP/2 or QUIC, on which the `Protocol` layer runs.
-    Transport,
     /// System calls.
     Kernel,
 }
@@ -227,7 +225,6 @@ impl Finding {
             Layer::Peer => (self.confidence, Tier::First),
             Layer::System => (self.confidence, Tier::System),
             Layer::Protocol => (at_most_likely, Tier::Protocol),
-            Layer::Transport => (at_most_likely, Tier::LowLevel),
             // Any program can print an operating system error, so it is the most probable of the
             // possible findings.
             Layer::Kernel if self.confidence == Confidence::Possible => {

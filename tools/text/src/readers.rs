@@ -2,9 +2,7 @@
 //! `patterns.toml` refer to these functions.
 
 use derrno::codes::errno::Platform;
-use derrno::codes::{
-    errno, gai, mbedtls, memcached, modem, mosquitto, mqtt, mysql, paho, quic, sqlstate,
-};
+use derrno::codes::{errno, gai, mbedtls, modem, mosquitto, mqtt, paho, sqlstate};
 use derrno::{Code, Domain, Status};
 
 use crate::finding::Evidence;
@@ -160,14 +158,6 @@ pub(crate) fn mbedtls_part(code: Status, number: i32) -> Option<(Status, Evidenc
         .then_some((code, Evidence::Number))
 }
 
-/// Accepts a status code from the memcached binary protocol.
-pub(crate) fn memcached_status(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    let code = Status::new(domain, number).with_context(memcached::BINARY);
-    code.row()
-        .filter(|row| row.context_number() == memcached::BINARY.number())
-        .map(|_| (code, Evidence::Number))
-}
-
 /// Looks up an SMS error number. Numbers below 256 have different meanings after `+CMS ERROR:` and
 /// `+CME ERROR:`.
 pub(crate) fn modem_sms(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
@@ -205,37 +195,9 @@ pub(crate) fn paho_java(_: Domain, number: i32) -> Option<(Status, Evidence)> {
     }
 }
 
-/// Accepts a MySQL error number that is printed with its SQLSTATE. The number is more specific, so
-/// it ranks higher.
-pub(crate) fn mysql_with_sqlstate(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    listed(domain, number).map(|(code, _)| (code, Evidence::ExtendedNumber))
-}
-
-/// Connector/J reports 0 for a lost connection.
-pub(crate) fn mysql_connector_j(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    mysql_with_sqlstate(
-        domain,
-        if number == 0 {
-            mysql::CR_SERVER_LOST.native()
-        } else {
-            number
-        },
-    )
-}
-
 /// The number takes precedence over the message, because newer servers may reword the message.
 pub(crate) fn jetstream_number(_: Status, number: i32) -> Option<(Status, Evidence)> {
     listed(Domain::JETSTREAM, number).filter(|_| (10_000..11_000).contains(&number))
-}
-
-pub(crate) fn quic_tls_alert(_: Domain, number: i32) -> Option<(Status, Evidence)> {
-    found(quic::alert(number)?)
-}
-
-pub(crate) fn http3_close(domain: Domain, number: i32) -> Option<(Status, Evidence)> {
-    quic::alert(number)?;
-    listed(domain, number)
-        .map(|(code, evidence)| (code.with_context(derrno::codes::http3::CLOSE), evidence))
 }
 
 /// Numbers above 255 are extended codes, which contain the primary code in their low byte.

@@ -33,7 +33,6 @@ fn the_name_of_a_table_or_subject_does_not_change_the_verdict() {
         "Permission denied",
         "mbedtls_ssl_write returned -0x4e",
         "mbedtls_ssl_read returned -0x6800",
-        "ERROR 2013 (HY000): Lost connection to MySQL server during query",
     ] {
         for template in [
             "INSERT INTO @ failed",
@@ -244,7 +243,6 @@ fn a_symptom_alone_does_not_confirm_a_cause() {
 fn the_standard_error_message_does_not_match_a_cause() {
     for line in [
         "ERROR 1045 (28000): Access denied for user 'web'@'localhost' (using password: YES)",
-        "ERROR 2005 (HY000): Unknown MySQL server host 'db' (-2)",
         r#"ERROR:  relation "orders" already exists"#,
     ] {
         let answer = answer(line).1;

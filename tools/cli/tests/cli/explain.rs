@@ -77,7 +77,7 @@ fn a_line_gets_its_code_and_cause_and_fields_only_with_full() {
 fn the_most_likely_meaning_comes_first() {
     // Base rows precede variants, and domains are ordered by number.
     assert_eq!(
-        titles("5")[..10],
+        titles("5")[..8],
         [
             "fluss:5 DATABASE_NOT_EMPTY",
             "sqlite:5 SQLITE_BUSY",
@@ -86,8 +86,6 @@ fn the_most_likely_meaning_comes_first() {
             "errno:5 EIO",
             "grpc:5 NOT_FOUND",
             "kafka:5 LEADER_NOT_AVAILABLE",
-            "http2:5 STREAM_CLOSED",
-            "quic:5 STREAM_STATE_ERROR",
             "x509:5 X509_V_ERR_UNABLE_TO_DECRYPT_CRL_SIGNATURE"
         ]
     );

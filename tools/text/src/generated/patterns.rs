@@ -44,8 +44,6 @@ pub(crate) const DEFAULT: Group = Group { domains: &[], inside: &[], layer: Laye
   NameForm { domains: &[], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_NAME] },],
  variants: &[],
  messages: &[] };
-const AMQP_RULES_BEFORE_SERVER_TEXT: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[Before(&[" - "]), Named], SURE), (&[Before(&[" - "]), Mentions(&["vhost", "delivery tag", "channel", "broker", "queue", "exchange", "consumer"])], SURE), (&[Before(&[" - "])], POSSIBLE)];
-const AMQP_RULES_GENERIC_IN_AMQP_LOG: &[Rule] = &[(&[Mentions(&["amq", "rabbit", "celery", "kombu", "pika", "erlang", "erl_", "epmd", "forkpoolworker"])], LIKELY), (&[AnyNamed], REJECT), (&[OtherNamed], REJECT), (&[Segment], POSSIBLE), (&[WholeLine], POSSIBLE)];
 const COAP_RULES_WITH_CLASS: &[Rule] = &[(&[Named, Near(&["4.0", "4.1", "4.2", "5.0"])], SURE), (&[Near(&[" 4.0", " 5.0"]), Segment], POSSIBLE), (&[After(&["4.00 ", "4.01 ", "4.03 ", "4.04 ", "4.05 ", "5.00 ", "5.03 "]), EndsSegment], LIKELY)];
 const DQLITE_RULES_OVER_1000: &[Rule] = &[(&[NamedDirectly, Between(1001, i32::MAX)], SURE)];
 const DQLITE_RULES_NUMBERED: &[Rule] = &[(&[Numbered, Near(&["general error: "])], SURE), (&[Numbered, Between(256, i32::MAX), Not(&OneWord)], SURE), (&[Numbered, Named, Not(&OneWord)], SURE), (&[Numbered, Distinctive], SURE)];
@@ -80,16 +78,11 @@ const GRPC_RULES_GRPCURL: &[Rule] = &[(&[ExactCase, Earlier(&["ERROR:"]), Mentio
 const HTTP_RULES_PHRASE: &[Rule] = &[(&[ExactCase], LIKELY)];
 const HTTP_RULES_SERVED_FILE: &[Rule] = &[(&[Mentions(&["_temp/", "/tmp/", "/var/lib/nginx/"])], REJECT), (&[], SURE)];
 const HTTP_RULES_HAPROXY_STATE: &[Rule] = &[(&[ExactCase, After(&["- "]), Before(&[" "])], LIKELY)];
-const HTTP2_RULES_SHARED_ERROR_NAME: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[Is(&["no_error"])], REJECT), (&[Named, Constant, Not(&OneWord)], SURE)];
 const KAFKA_RULES_RDKAFKA_PREFIX: &[Rule] = &[(&[ExactCase, Segment, Named], SURE), (&[ExactCase, Segment], LIKELY)];
 const KAFKA_RULES_CONSTANT: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[Not(&Constant)], REJECT), (&[OneWord, Between(-1, i32::MAX)], REJECT), (&[VeryDistinctive, Before(&["{", "[", ": ", "'", "\""])], LIKELY), (&[Numbered, Between(i32::MIN, -1)], SURE), (&[Numbered, Named], SURE), (&[Named], SURE), (&[Mentions(&["with correlation id", "(sessionid=", "[consumer clientid=", "[producer clientid="])], SURE)];
 const LITTLEFS_RULES_LITTLEFS_NUMBER: &[Rule] = &[(&[NamedDirectly, Between(-84, -1)], SURE)];
 const LWIP_RULES_LWIP_NUMBER: &[Rule] = &[(&[NamedDirectly, Between(-16, -1)], SURE)];
 const MBEDTLS_RULES_MBEDTLS_NUMBER: &[Rule] = &[(&[After(&["unknown error "])], REJECT), (&[Between(-11, -1), Mentions(&["httpclient", "returnerror"])], REJECT), (&[Mentions(&["handshake error: -", "(-0xffff"])], REJECT), (&[NamedDirectly], SURE), (&[Named], LIKELY)];
-const MEMCACHED_RULES_NAMED: &[Rule] = &[(&[NamedDirectly], SURE)];
-const MEMCACHED_RULES_DALLI: &[Rule] = &[(&[NamedDirectly], SURE), (&[], POSSIBLE)];
-const MEMCACHED_RULES_MEMCACHED_NUMBER: &[Rule] = &[(&[NamedDirectly, Between(1, 48)], POSSIBLE)];
-const MEMCACHED_RULES_SERVER_RESPONSE: &[Rule] = &[(&[Not(&ExactCase), OneWord], REJECT), (&[OneWord, Not(&Constant)], REJECT), (&[Is(&["exists"])], REJECT), (&[Distinctive, StartsSegment, Named], SURE), (&[Named, Segment], LIKELY)];
 const MODEM_RULES_CME_OR_CMS_TEXT: &[Rule] = &[(&[After(&["cms error: "]), OfVariant], SURE), (&[After(&["cms error: "]), Between(300, 500)], SURE), (&[Earlier(&["Error.Message."]), Between(300, 500)], SURE), (&[OfVariant], REJECT), (&[Between(300, 500)], REJECT), (&[After(&["cms error: "])], REJECT), (&[After(&["cme error: ", "cme error "])], SURE), (&[Earlier(&["Error.MobileEquipment."])], SURE), (&[Named, Distinctive, Segment], LIKELY)];
 const MODEM_RULES_WEAK_IF_MODEM_MENTIONED: &[Rule] = &[(&[Mentions(&["modem", "gprs", "gsm", "lte"])], POSSIBLE)];
 const MQTT_LISTS_RESULT: &[&str] = &["return code={number}", "result code={number}", "reason code={number}"];
@@ -99,11 +92,6 @@ const MQTT_RULES_REASON: &[Rule] = &[(&[Between(128, 162), After(&["result code 
 const MQTT_RULES_TRANSLATED: &[Rule] = &[(&[Mentions(&["mqtt"])], LIKELY)];
 const MQTT_RULES_GENERIC_IN_MQTT_LOG: &[Rule] = &[(&[Mentions(&["mqt", "mosquitto", "paho", "zigbee", "z2m", "zh:", "emq", "homeassistant", "iot", "client id:"])], LIKELY), (&[AnyNamed], REJECT), (&[OtherNamed], REJECT), (&[Segment], POSSIBLE), (&[WholeLine], POSSIBLE)];
 const MQTT_RULES_UNLESS_TLS_ERROR: &[Rule] = &[(&[Mentions(&["ssl routines"])], REJECT), (&[], LIKELY)];
-const MYSQL_LISTS_STATES: &[&str] = &[" (HY", " (42", " (SR", " (SU", " (23", " (40", " (08", " (22", " (28", " (70", " (3D", " (0A", " (21", " (25", " (XA", " (24", " (20", " (44", " (45", " (01", " (02"];
-const MYSQL_RULES_AFTER_EXCEPTION_CLASS: &[Rule] = &[(&[After(&["java.sql.sqlexception: ", "java.sql.sqlsyntaxerrorexception: ", "java.sql.sqlintegrityconstraintviolationexception: ", "java.sql.sqlnontransientconnectionexception: ", "java.sql.batchupdateexception: ", "mysqldatatruncation: ", "mysqli_sql_exception: ", "mysql2::error: ", "mysqlexception: ", "mysqlexception (0x80004005): ", "wordpress database error ", "dbd::mysql::st execute failed: "])], SURE)];
-const MYSQL_RULES_MYSQL_PHRASE: &[Rule] = &[(&[Numbered, Not(&OneWord)], SURE), (&[Named, Distinctive, Segment], SURE), (&[NamedBefore, Segment, Not(&OneWord)], SURE), (&[Not(&Named), Mentions(&["sqlite", "postgres", "mssql", "sqlserver", "clickhouse"])], REJECT), (&[Near(&["queryfailederror: ", "sequelizedatabaseerror: ", "(conn="]), StartsSegment, Not(&OneWord)], LIKELY), (&[Near(&["error code: 1", "general error: 1", "(conn="]), Distinctive], LIKELY), (&[Is(&["unknown column '", "data too long for column '", "out of range value for column '", "access denied for user '", "duplicate key name '", "duplicate column name '", "unknown database '"])], LIKELY), (&[Mentions(&["value: '"]), Mentions(&[" at row "])], LIKELY)];
-const MYSQL_RULES_GENERIC_TEXT: &[Rule] = &[(&[Is(&["unknown command"]), Not(&Named)], POSSIBLE)];
-const MYSQL_RULES_NEVER_CONNECTED: &[Rule] = &[(&[Mentions(&["successfully received"])], REJECT), (&[Mentions(&["connectexception", "unknownhostexception", "sslhandshakeexception", "connect timed out"])], SURE)];
 const NATS_RULES_NATS_JS_ERROR: &[Rule] = &[(&[Before(SHARED_LISTS_QUOTES), Mentions(&["natserror"])], LIKELY)];
 const NATS_RULES_CAUSE: &[Rule] = &[(&[OfVariant, Prefixed], LIKELY), (&[OfVariant, Segment, NamedBefore], LIKELY), (&[OfVariant, Named, Distinctive], LIKELY)];
 const NATS_RULES_STATUS: &[Rule] = &[(&[Numbered, Named], SURE), (&[Numbered, Not(&Mentions(&["request timeout", "bad request", "too many requests"]))], SURE)];
@@ -111,8 +99,6 @@ const NATS_RULES_AFTER_NUMBER_AND_DASH: &[Rule] = &[(&[Numbered, Named, After(&[
 const NATS_RULES_PYTHON_CLASS: &[Rule] = &[(&[ExactCase, OwnPath], SURE), (&[ExactCase, Before(&["('"])], LIKELY)];
 const NATS_RULES_SERVER_LOG: &[Rule] = &[(&[Named, Segment], SURE)];
 const NATS_RULES_IN_CLIENT_STACK_TRACE: &[Rule] = &[(&[Mentions(&["/@nats-io/", "/nats/aio/"])], LIKELY)];
-const QUIC_LISTS_AIOQUIC: &[&str] = &["quicconnectionerror: error={number}"];
-const QUIC_RULES_SHARED_ERROR_NAME: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[Before(&[": read ", ": write ", ": dial ", ": lookup "])], REJECT), (&[Constant, Not(&OneWord), Before(&[" (local)", " (remote)"])], SURE), (&[Named, Constant, Not(&OneWord)], SURE)];
 const REDIS_RULES_NUMBERED_TEXT: &[Rule] = &[(&[Numbered, Named, Not(&OneWord)], SURE)];
 const REDIS_RULES_ERROR_PREFIX: &[Rule] = &[(&[Not(&ExactCase)], REJECT), (&[After(&["(error) ", "ReplyError: ", "JedisDataException: ", "RedisCommandExecutionException: "])], SURE), (&[Named, Constant], LIKELY)];
 const REDIS_RULES_CONNECTION_LOST: &[Rule] = &[(&[Mentions(&["not possible to connect", "no connection is", "initializing"])], REJECT), (&[Mentions(&["/interactive", "/subscription"])], SURE), (&[Named], SURE)];
@@ -137,44 +123,6 @@ const ZOOKEEPER_RULES_ANY_CASE: &[Rule] = &[(&[Numbered, Between(i32::MIN, -1)],
 const ZOOKEEPER_RULES_IN_KAZOO_TRACEBACK: &[Rule] = &[(&[ExactCase, StartsSegment, Earlier(&["/kazoo/"])], SURE)];
 
 pub(crate) static GROUPS: &[Group] = &[
-// amqp: amqp
-Group { domains: &[Domain::AMQP], inside: &[], layer: Layer::System, derived: derived::amqp,
- words: &["amqp*", "rabbit*", "pika*", "kombu*", "celery*", "bunny", "spring-rabbit", "masstransit*", "easynetq*"], hosts: &[], prefixes: &[],
- codes: &[
-  CodeForm { domain: Domain::AMQP, context: 0, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["exception ({number}) reason: ", "caused a channel exception={name}", "caused a connection exception={name}", "amqp_error,{name}", "server connection error: {number}, message", "server channel error: {number}, message"] },],
- texts: &[
-  TextForm { domains: &[], clients: &[Client::new("librabbitmq")], prints: "{text}", number: readers::same, rules: &[SHARED_RULES_ONLY_IF_NAMED] },
-  TextForm { domains: &[], clients: &[], prints: "{text}", number: readers::same, rules: &[SHARED_RULES_SURE] },],
- names: &[
-  NameForm { domains: &[], names: Names::Prefixed(&["AMQP_"]), evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_UNIQUE_NAME] },
-  NameForm { domains: &[], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[AMQP_RULES_BEFORE_SERVER_TEXT] },],
- variants: &[
-  Variant { domain: Domain::AMQP, context: 16, conditions: &[Mentions(&["inequivalent arg ", " in exclusive use", "home node ", "command_invalid - unknown exchange type ", "' is down"])] },
-  Variant { domain: Domain::AMQP, context: 17, conditions: &[Mentions(&["unknown delivery tag ", " due to timeout", "connection limit ("])] },
-  Variant { domain: Domain::AMQP, context: 18, conditions: &[Mentions(&["delivery acknowledgement on channel ", "consumer ack timed out on channel "])] },
-  Variant { domain: Domain::AMQP, context: 19, conditions: &[Mentions(&["message size "])] },
-  Variant { domain: Domain::AMQP, context: 2, conditions: &[Mentions(&["login was refused", "handshake terminated by server", "username or password not allowed", "access to vhost ", "not_allowed - vhost "])] },],
- messages: &[
-  Messages { code: Status::new(Domain::ERRNO, 111), rules: &[SHARED_RULES_LIKELY], texts: &["error,econnrefused", "reason: econnrefused", "error, :econnrefused"] },
-  Messages { code: Status::new(Domain::ERRNO, 110), rules: &[SHARED_RULES_LIKELY], texts: &["error,etimedout", "inet_error,etimedout", "reason: etimedout", "error, :etimedout"] },
-  Messages { code: Status::new(Domain::ERRNO, 113), rules: &[SHARED_RULES_LIKELY], texts: &["error,ehostunreach", "reason: ehostunreach", "error, :ehostunreach"] },
-  Messages { code: Status::new(Domain::ERRNO, 13), rules: &[SHARED_RULES_LIKELY], texts: &["error,eacces", "reason: eacces", "error, :eacces"] },
-  Messages { code: Status::new(Domain::ERRNO, 2), rules: &[SHARED_RULES_LIKELY], texts: &["error,enoent", "reason: enoent", "error, :enoent"] },
-  Messages { code: Status::new(Domain::ERRNO, 98), rules: &[SHARED_RULES_LIKELY], texts: &["error,eaddrinuse", "reason: eaddrinuse", "error, :eaddrinuse"] },
-  Messages { code: Status::new(Domain::ERRNO, 28), rules: &[SHARED_RULES_LIKELY], texts: &["error,enospc", "reason: enospc", "error, :enospc"] },
-  Messages { code: Status::new(Domain::ERRNO, 24), rules: &[SHARED_RULES_LIKELY], texts: &["error,emfile", "reason: emfile", "error, :emfile"] },
-  Messages { code: Status::new(Domain::AMQP, -15), rules: &[SHARED_RULES_SURE], texts: &["missed heartbeats from client, timeout: ", "pika.exceptions.AMQPHeartbeatTimeout", "Heartbeat missing with heartbeat", "Missed server heartbeat"] },
-  Messages { code: Status::new(Domain::AMQP, -7), rules: &[SHARED_RULES_SURE], texts: &["pika.exceptions.StreamLostError", "pika.exceptions.ConnectionClosed: (-1,", "RecoverableConnectionError: connection already closed", "AMQPConnectionClosedException", "AMQP close-reason, initiated by Library, code=541", "{path}AlreadyClosedException: connection is already closed", "Attempt to use closed connection", "RabbitMQ.Client.Exceptions.AlreadyClosedException", "com.rabbitmq.client.ShutdownSignalException: connection error"] },
-  Messages { code: Status::new(Domain::AMQP, 406).with_context_number(18), rules: &[SHARED_RULES_SURE], texts: &["has timed out waiting for a consumer acknowledgement"] },
-  Messages { code: Status::new(Domain::AMQP, -7), rules: &[AMQP_RULES_GENERIC_IN_AMQP_LOG], texts: &["Server unexpectedly closed connection", "Error: Unexpected close", "Channel connection is closed."] },
-  Messages { code: Status::new(Domain::AMQP, -15), rules: &[AMQP_RULES_GENERIC_IN_AMQP_LOG], texts: &["Error: Heartbeat timeout", "Too many heartbeats missed"] },
-  Messages { code: Status::new(Domain::AMQP, 312), rules: &[SHARED_RULES_SURE], texts: &["pika.exceptions.UnroutableError"] },
-  Messages { code: Status::new(Domain::AMQP, 530), rules: &[SHARED_RULES_SURE], texts: &["negotiated frame_max = {n} is lower than"] },
-  Messages { code: Status::new(Domain::AMQP, -2), rules: &[SHARED_RULES_SURE], texts: &["Frame size exceeds frame max", "AMQPInvalidFrameException"] },
-  Messages { code: Status::new(Domain::AMQP, -9).with_context_number(2), rules: &[SHARED_RULES_SURE], texts: &["Socket error: could not connect to host"] },
-  Messages { code: Status::new(Domain::AMQP, -9), rules: &[SHARED_RULES_SURE], texts: &["Library error: a socket error occurred", "a socket error occurred"] },
-  Messages { code: Status::new(Domain::AMQP, -512), rules: &[SHARED_RULES_SURE], texts: &["Library error: a SSL error occurred", "a SSL error occurred"] },
-  Messages { code: Status::new(Domain::AMQP, 403).with_context_number(2), rules: &[SHARED_RULES_SURE], texts: &[".AmqpAuthenticationException", "can only connect via localhost", "login refused: user '", "no access to this vhost"] },] },
 // boot: boot
 Group { domains: &[Domain::BOOT], inside: &[], layer: Layer::System, derived: derived::none,
  words: &[], hosts: &[], prefixes: &[],
@@ -199,7 +147,6 @@ Group { domains: &[], inside: &[], layer: Layer::Protocol, derived: derived::non
   Messages { code: Status::new(Domain::ERRNO, 110), rules: &[SHARED_RULES_SURE], texts: &["net::ERR_TIMED_OUT"] },
   Messages { code: Status::new(Domain::ERRNO, 71).with_context_number(8), rules: &[SHARED_RULES_SURE], texts: &["SSL_ERROR_RX_RECORD_TOO_LONG"] },
   Messages { code: Status::new(Domain::GAI, -2), rules: &[SHARED_RULES_SURE], texts: &["ERR_NAME_NOT_RESOLVED", "DNS_PROBE_FINISHED_NXDOMAIN"] },
-  Messages { code: Status::new(Domain::HTTP2, 1), rules: &[SHARED_RULES_SURE], texts: &["ERR_HTTP2_PROTOCOL_ERROR"] },
   Messages { code: Status::new(Domain::X509, 20), rules: &[SHARED_RULES_SURE], texts: &["ERR_CERT_AUTHORITY_INVALID", "SEC_ERROR_UNKNOWN_ISSUER"] },
   Messages { code: Status::new(Domain::X509, 18), rules: &[SHARED_RULES_SURE], texts: &["MOZILLA_PKIX_ERROR_SELF_SIGNED_CERT"] },
   Messages { code: Status::new(Domain::X509, 9), rules: &[SHARED_RULES_SURE], texts: &["MOZILLA_PKIX_ERROR_NOT_YET_VALID_CERTIFICATE"] },
@@ -532,24 +479,6 @@ Group { domains: &[Domain::HTTP], inside: &[], layer: Layer::Protocol, derived: 
   Messages { code: Status::new(Domain::HTTP, 503), rules: &[SHARED_RULES_LIKELY], texts: &["(SlowDown) when calling", "Please reduce your request rate"] },
   Messages { code: Status::new(Domain::HTTP, 400), rules: &[SHARED_RULES_LIKELY], texts: &["redirect_uri_mismatch", "Invalid HTTP_HOST header", "The bucket does not allow ACLs"] },
   Messages { code: Status::new(Domain::HTTP, 413), rules: &[SHARED_RULES_LIKELY], texts: &["http: request body too large", "PayloadTooLargeError: request entity too large", "Request body too large. The max request body size is", "Request body exceeded settings.DATA_UPLOAD_MAX_MEMORY_SIZE", "Maximum upload size exceeded", "PHP Warning:  POST Content-Length of"] },] },
-// http2: http2
-Group { domains: &[Domain::HTTP2], inside: &[], layer: Layer::Transport, derived: derived::none,
- words: &["http2", "nghttp2*", "rst_stream", "goaway"], hosts: &[], prefixes: &[],
- codes: &[
-  CodeForm { domain: Domain::HTTP2, context: 2, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["stream closed with error code={name}", "rst_stream with error code={name}", "rst_stream with code={name}", "<streamreset stream_id{*}error_code={name}", "<streamreset stream_id{*}{name}", "stream error: stream id{*}{name}", "was not closed cleanly{*}{name}", "was not closed cleanly{*}(err={name}", "stream was reset{*}{name}", "error: got rst: {name}", "was reset by server={name}", "reset(streamid({*}{name}"] },
-  CodeForm { domain: Domain::HTTP2, context: 3, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["session closed with error code={name}", "goaway received{*}http2_error={name}", "server sent goaway and closed the connection{*}{name}", "goaway(b\"{*}{name}", "<connectionterminated{*}error_code={name}", "<connectionterminated{*}{name}"] },
-  CodeForm { domain: Domain::HTTP2, context: 0, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["http/2 error code={name}", "{:server_closed_connection,={name}", "{:server_closed_request,={name}"] },],
- texts: DEFAULT.texts,
- names: &[
-  NameForm { domains: &[], names: Names::Prefixed(&["NGHTTP2_"]), evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_UNIQUE_NAME] },
-  NameForm { domains: &[], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[HTTP2_RULES_SHARED_ERROR_NAME] },
-  NameForm { domains: &[], names: Names::First, evidence: Evidence::Name, prints: "{name}(0x{hex}", number: readers::same, has_status: false, rules: &[SHARED_RULES_UNIQUE_NAME] },],
- variants: &[
-  Variant { domain: Domain::HTTP2, context: 2, conditions: &[Mentions(&["stream error received: ", ":server_closed_request,"])] },],
- messages: &[
-  Messages { code: Status::new(Domain::HTTP2, 7).with_context_number(2), rules: &[SHARED_RULES_SURE], texts: &["ERR_HTTP2_SERVER_REFUSED_STREAM"] },
-  Messages { code: Status::new(Domain::HTTP2, 1), rules: &[SHARED_RULES_SURE], texts: &["PROTOCOL_ERROR invalid settings id:"] },
-  Messages { code: Status::new(Domain::HTTP2, 0).with_context_number(3), rules: &[SHARED_RULES_LIKELY], texts: &["Server's graceful shutdown GOAWAY", "upstream sent goaway with error 0"] },] },
 // kafka: kafka
 Group { domains: &[Domain::KAFKA], inside: &[], layer: Layer::System, derived: derived::kafka,
  words: &["kafka*", "kafkaerror*", "kafkaexception*", "rdkafka*", "librdkafka*", "rd_kafka*", "confluent_kafka*"], hosts: &[], prefixes: &["[error ", "kafka server: ", "kafka::"],
@@ -713,32 +642,6 @@ Group { domains: &[Domain::MBEDTLS], inside: &[], layer: Layer::Protocol, derive
   Messages { code: Status::new(Domain::MBEDTLS, -9984), rules: &[SHARED_RULES_SURE], texts: &["esp-tls-mbedtls: Failed to verify peer certificate", "esp-x509-crt-bundle: Failed to verify certificate", "X509 - Certificate verification failed", "No matching trusted root certificate found"] },
   Messages { code: Status::new(Domain::MBEDTLS, -29184), rules: &[SHARED_RULES_SURE], texts: &["ssl_tls.c:{line}: bad message length", "ssl_msg.c:{line}: bad message length"] },
   Messages { code: Status::new(Domain::MBEDTLS, -32512), rules: &[SHARED_RULES_SURE], texts: &["impl: alloc({n} bytes) failed"] },] },
-// memcached: memcached
-Group { domains: &[Domain::MEMCACHED], inside: &[], layer: Layer::System, derived: derived::none,
- words: &["memcache*", "libmemcached*", "pylibmc*", "pymemcache*", "dalli*", "spymemcached*", "xmemcached*", "memjs*"], hosts: &[], prefixes: &[],
- codes: &[
-  CodeForm { domain: Domain::MEMCACHED, context: 0, code: readers::listed, rules: &[MEMCACHED_RULES_NAMED], prints: &["error {number} from memcached"] },
-  CodeForm { domain: Domain::MEMCACHED, context: 0, code: readers::listed, rules: &[MEMCACHED_RULES_NAMED], prints: &["error {number} interacting with memcached"] },
-  CodeForm { domain: Domain::MEMCACHED, context: 0, code: readers::memcached_status, rules: &[MEMCACHED_RULES_DALLI], prints: &["response error {number}:"] },
-  CodeForm { domain: Domain::MEMCACHED, context: 0, code: readers::listed, rules: &[MEMCACHED_RULES_MEMCACHED_NUMBER], prints: SHARED_LISTS_CODE_KEYS },],
- texts: &[
-  TextForm { domains: &[], clients: &[Client::new("server")], prints: "{text}", number: readers::same, rules: &[MEMCACHED_RULES_SERVER_RESPONSE] },
-  TextForm { domains: &[], clients: &[], prints: "{text}", number: readers::same, rules: &[SHARED_RULES_ONLY_IF_NAMED] },],
- names: &[
-  NameForm { domains: &[], names: Names::Prefixed(&["MEMCACHED_", "PROTOCOL_BINARY_RESPONSE_"]), evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_UNIQUE_NAME] },],
- variants: &[],
- messages: &[
-  Messages { code: Status::new(Domain::MEMCACHED, 37), rules: &[SHARED_RULES_SURE], texts: &["object too large for cache", "Dalli::ValueOverMaxSize", "Value too large, memcached can only store "] },
-  Messages { code: Status::new(Domain::MEMCACHED, 48), rules: &[SHARED_RULES_SURE], texts: &["out of memory storing object", "Out of memory during read"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 9), rules: &[SHARED_RULES_SURE], texts: &["CLIENT_ERROR bad command line format"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 33), rules: &[SHARED_RULES_SURE], texts: &["{path}MemcachedKeyCharacterError", "{path}MemcachedKeyLengthError", "Key contains invalid characters", "will cause errors if used with memcached"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 9).with_context_number(16), rules: &[SHARED_RULES_SURE], texts: &["cannot increment or decrement non-numeric value"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 16), rules: &[SHARED_RULES_SURE], texts: &["memcache: cache miss"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 14), rules: &[SHARED_RULES_SURE], texts: &["memcache: item not stored"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 12), rules: &[SHARED_RULES_SURE], texts: &["memcache: compare-and-swap conflict"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 20), rules: &[SHARED_RULES_SURE], texts: &["memcache: no servers configured or available"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 31), rules: &[SHARED_RULES_SURE], texts: &["net.spy.memcached.OperationTimeoutException", "net.spy.memcached.internal.CheckedOperationTimeoutException", "socket timed out waiting on response", "udp 0) failed with: Network timeout"] },
-  Messages { code: Status::new(Domain::MEMCACHED, 3), rules: &[SHARED_RULES_SURE], texts: &["pymemcache.exceptions.MemcacheUnexpectedCloseError"] },] },
 // modem: modem
 Group { domains: &[Domain::MODEM], inside: &[], layer: Layer::System, derived: derived::none,
  words: &["modem*", "mmcli", "gammu*", "smsd", "at+c*", "+cme", "+cms"], hosts: &[], prefixes: &[],
@@ -858,50 +761,6 @@ Group { domains: &[Domain::MQTT, Domain::MOSQUITTO, Domain::PAHO], inside: &[], 
   Messages { code: Status::new(Domain::MQTT, 136), rules: &[SHARED_RULES_LIKELY], texts: &["disconnected: server unavailable"] },
   Messages { code: Status::new(Domain::MQTT, 148), rules: &[SHARED_RULES_LIKELY], texts: &["disconnected: topic alias invalid"] },
   Messages { code: Status::new(Domain::MOSQUITTO, 7), rules: &[SHARED_RULES_LIKELY], texts: &["Socket error on client {client}, disconnecting"] },] },
-// mysql: mysql
-Group { domains: &[Domain::MYSQL], inside: &[], layer: Layer::System, derived: derived::none,
- words: &["mysql*", "mariadb*", "pymysql*", "aiomysql*", "asyncmy*", "libmysql*", "innodb", "galera", "wsrep", "percona*", "proxysql", "maxscale", "tidb*", "tikv", "tiflash", "trilogy*", "xtrabackup*", "mariabackup*", "last_io_error", "last_sql_error"], hosts: &[], prefixes: &[],
- codes: &[
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::listed, rules: &[&[(&[Mentions(&["snowflake", "error: 00"])], REJECT)], &[(&[Mentions(&["windows could not", "process terminated unexpectedly"])], REJECT)], &[(&[Between(0, 999)], REJECT)], &[(&[Between(1045, 1045), Mentions(&["could not be loaded"])], REJECT)], &[(&[Between(1000, 4001), Before(MYSQL_LISTS_STATES)], SURE)], &[(&[Between(4002, 5999), Before(MYSQL_LISTS_STATES)], LIKELY)], &[(&[Before(MYSQL_LISTS_STATES)], SURE)], &[(&[Between(1000, 1999), StartsSegment, Before(&[": "])], POSSIBLE)]], prints: &["error {number}", "operationalerror: {number}", "integrityerror: {number}", "programmingerror: {number}", "internalerror: {number}", "databaseerror: {number}", "dataerror: {number}", "returned from database: {number}"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::listed, rules: &[&[(&[Between(1000, 9999), Before(&[", '", ", \""])], SURE)]], prints: &["operationalerror: ({number}", "integrityerror: ({number}", "programmingerror: ({number}", "internalerror: ({number}", "dataerror: ({number}", "operationalerror) ({number}", "integrityerror) ({number}", "programmingerror) ({number}", "internalerror) ({number}", "dataerror) ({number}"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::mysql_with_sqlstate, rules: &[&[(&[Between(2054, 2054)], REJECT)], &[(&[Between(1000, 5999)], SURE)]], prints: &["(hy000/{number}", "(28000/{number}", "(42000/{number}", "(08004/{number}", "sqlstate[{*}] [{number}", "sqlstate[{*}]: {*}: {number}"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::mysql_with_sqlstate, rules: &[&[(&[Between(1000, 5999), Before(&[", sqlstate", ", SQLState"])], SURE)]], prints: &["sql error: {number}"] },
-  CodeForm { domain: Domain::ERRNO, context: 0, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["operating system error number {number}"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::listed, rules: &[&[(&[Between(1000, 6199)], SURE)]], prints: &["mysqldump: got error: {number}", "mysqldump: error {number}", "mysqlcheck: got error: {number}", "mysqlimport: error: {number}", "error_code: my-00{number}", "error_code: {number}", "last_errno: {number}", "last_sql_errno: {number}", "last_io_errno: {number}", "error during query on ({*}): {number}", "myds:{*}) , {number}", "myds:{*}) : {number}", "failed to mysql_real_connect() on {*} , {number}", "raw query failed. code: `{number}", "database error code: {number}", "trilogy::protocolerror: {number}", "internal mariadb error code: {number}"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::listed, rules: &[&[(&[Between(1000, 6199)], SURE)]], prints: &["[my-00{number}"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::listed, rules: &[&[(&[Mentions(&["ora-", "sqlserver", "db2"])], REJECT)], &[(&[Between(1000, 6199), Before(&["] [HY", "] [42", "] [23", "] [28", "] [08", "] [40", "] [22"])], SURE)], &[(&[Between(1000, 6199), Before(&[", state", "]; ", ") "])], SURE)], &[(&[Between(1000, 6199), Mentions(&["sql state"])], SURE)]], prints: &["sql error [{number}", "errorcode {number}", "error code [{number}", "error code : {number}", "[failed sql: ({number}"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::mysql_connector_j, rules: &[SHARED_RULES_SURE], prints: &["sqlstate(08s01), errorcode({number}", "sql error: {number}, sqlstate: 08s01"] },
-  CodeForm { domain: Domain::MYSQL, context: 0, code: readers::mysql_with_sqlstate, rules: &[&[(&[Between(1000, 5999), Mentions(&["sqlstate"])], SURE)]], prints: &["errno: {number}", "error: (conn{*} no: {number}", "sqlerror: (conn{*} no: {number}", "(errno {number}) (sqlstate", "error code: {number}; sqlstate"] },],
- texts: &[
-  TextForm { domains: &[], clients: &[], prints: "{text}", number: readers::same, rules: &[SHARED_RULES_NUMBER, MYSQL_RULES_AFTER_EXCEPTION_CLASS, MYSQL_RULES_MYSQL_PHRASE, MYSQL_RULES_GENERIC_TEXT, SHARED_RULES_TEXT] },],
- names: &[
-  NameForm { domains: &[], names: Names::Prefixed(&["ER_", "CR_"]), evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_UNIQUE_NAME] },
-  NameForm { domains: &[], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_NAME] },],
- variants: &[
-  Variant { domain: Domain::MYSQL, context: 2, conditions: &[Mentions(&["when trying to connect", "-signed cert", "certificate verif", "ssl is required"])] },],
- messages: &[
-  Messages { code: Status::new(Domain::MYSQL, 2013), rules: &[SHARED_RULES_SURE], texts: &["Communications link failure", "The last packet successfully received from the server was {n} milliseconds ago", "PROTOCOL_CONNECTION_LOST", "Connection lost: The server closed the connection", "[mysql] {place}: unexpected EOF", "[mysql] {place}: invalid connection", "2055: Lost connection to MySQL server at '{host}', system error: {n}", "Lost connection to server during query", "Can not read response from server. Expected to read", "TRILOGY_CLOSED_CONNECTION", "Reading from the stream has failed", "(conn={n}) Socket error", "Error while sending QUERY packet", "Expected to read {n} header bytes but only received {n}", "unexpected end of stream, read {n} bytes from {n}", "expected to read 4 bytes, got {n} bytes at EOF"] },
-  Messages { code: Status::new(Domain::MYSQL, 2003), rules: &[SHARED_RULES_SURE], texts: &["The driver has not received any packets from the server", "Unable to connect to any of the specified MySQL hosts", ".MySqlException (0x80004005): Connect Timeout expired", "Socket fail to connect to"] },
-  Messages { code: Status::new(Domain::MYSQL, 2006), rules: &[SHARED_RULES_SURE], texts: &["[mysql] {place}: closing bad idle connection: EOF"] },
-  Messages { code: Status::new(Domain::MYSQL, 2014), rules: &[SHARED_RULES_SURE], texts: &["No statements may be issued when any streaming result sets are open", "Cannot execute queries while other unbuffered queries are active", "mysql.connector.errors.InternalError: Unread result found", "commands out of sync. You can't run this command now", "commands out of sync. Did you run multiple statements at once", "ResultsetRowsStreaming@{n} is still active", "This connection is still waiting for a result, try again once you have the result"] },
-  Messages { code: Status::new(Domain::MYSQL, 1156), rules: &[SHARED_RULES_SURE], texts: &["Packet sequence number wrong - got {n} expected {n}", "Packets out of order. Got: {n} Expected: {n}", "Packets out of order. Expected {n} received {n}", "Packet received out-of-order. Expected {n}; got {n}"] },
-  Messages { code: Status::new(Domain::MYSQL, 2002), rules: &[SHARED_RULES_SURE], texts: &["mysqli_sql_exception: No such file or directory", "mysqli_sql_exception: Connection refused", "mysqli_sql_exception: Connection timed out", "mysqli_sql_exception: No connection could be made", "mysqli_sql_exception: php_network_getaddresses"] },
-  Messages { code: Status::new(Domain::MYSQL, 4031), rules: &[SHARED_RULES_SURE], texts: &["The client was disconnected by the server because of inactivity"] },
-  Messages { code: Status::new(Domain::MYSQL, 1205), rules: &[SHARED_RULES_SURE_IF_NAMED], texts: &[": Lock wait timeout exceeded"] },
-  Messages { code: Status::new(Domain::MYSQL, 1153), rules: &[SHARED_RULES_SURE], texts: &["Packet for query is too large"] },
-  Messages { code: Status::new(Domain::MYSQL, 2061), rules: &[SHARED_RULES_SURE], texts: &["RSA public key is not available client side", "Public Key Retrieval is not allowed", "Retrieval of the RSA public key is not enabled for insecure connections", "specify the server's RSA public key with ServerRSAPublicKeyFile"] },
-  Messages { code: Status::new(Domain::MYSQL, 2059), rules: &[SHARED_RULES_SURE], texts: &["Plugin caching_sha2_password could not be loaded", "Unable to load authentication plugin '{name}'", "Authentication plugin '{name}' is not supported", "The server requested authentication method unknown to the client", "Server requests authentication using unknown plugin", "Unknown authentication plugin `", "this authentication plugin is not supported", "this user requires mysql native password authentication"] },
-  Messages { code: Status::new(Domain::MYSQL, 2013).with_context_number(2), rules: &[SHARED_RULES_SURE], texts: &["Lost connection to server at 'handshake: "] },
-  Messages { code: Status::new(Domain::MYSQL, 2003), rules: &[MYSQL_RULES_NEVER_CONNECTED], texts: &[": Communications link failure"] },
-  Messages { code: Status::new(Domain::MYSQL, 1048), rules: &[SHARED_RULES_LIKELY], texts: &["Column '{name}' cannot be null"] },
-  Messages { code: Status::new(Domain::MYSQL, 1045), rules: &[SHARED_RULES_SURE], texts: &["Access denied for user ''@'{host}' (using password"] },
-  Messages { code: Status::new(Domain::MYSQL, 1118), rules: &[SHARED_RULES_SURE], texts: &["Row size too large (> {n})", "because after adding it, the row size is"] },
-  Messages { code: Status::new(Domain::MYSQL, 1040), rules: &[SHARED_RULES_SURE], texts: &["message from server: \"Too many connections"] },
-  Messages { code: Status::new(Domain::MYSQL, 3159), rules: &[SHARED_RULES_SURE], texts: &["server does not allow insecure connections"] },
-  Messages { code: Status::new(Domain::MYSQL, 1021), rules: &[SHARED_RULES_SURE], texts: &["Disk is full writing '"] },
-  Messages { code: Status::new(Domain::MYSQL, 1081), rules: &[SHARED_RULES_SURE], texts: &["Can't start server: Bind on TCP/IP port", "Do you already have another server running on port", "Do you already have another mysqld server running on port"] },
-  Messages { code: Status::new(Domain::MYSQL, 1047), rules: &[SHARED_RULES_SURE], texts: &["WSREP has not yet prepared node for application use"] },
-  Messages { code: Status::new(Domain::MYSQL, 2026).with_context_number(2), rules: &[SHARED_RULES_SURE], texts: &["The host {host} does not support SSL connections", "Server does not support secure connection", "TLS requested but server does not support TLS"] },] },
 // nats: nats
 Group { domains: &[Domain::NATS, Domain::JETSTREAM, Domain::NATS_STATUS, Domain::NATS_ERR, Domain::NATS_CLIENT, Domain::NATS_MICRO], inside: &[], layer: Layer::System, derived: derived::nats,
  words: &["nats", "@nats-io*", "natserror*", "natsjs*", "natskv*", "natsobj*", "natsno*", "natsserver*", "natsstatus*", "natsexception*", "natsjetstream*", "jetstream*", "$js.api", "_inbox", "natsconnectionfailed*", "natspayload*", "natsprotocol*", "natstimeout*", "- cid:*", "- rid:*", "- gid:*", "- lid:*", "- wid:*"], hosts: &[], prefixes: &["nats: ", "natserror: "],
@@ -1024,24 +883,6 @@ Group { domains: &[], inside: &[], layer: Layer::System, derived: derived::none,
   Messages { code: Status::new(Domain::HTTP, 404).with_facts(derrno::Facts::from_bits(1)), rules: &[HTTP_RULES_SERVED_FILE], texts: &["open() \"{path}\" failed (2: No such file or directory), client: ", "is not found (2: No such file or directory), client: "] },
   Messages { code: Status::new(Domain::HTTP, 403), rules: &[HTTP_RULES_SERVED_FILE], texts: &["\" failed (13: Permission denied), client: "] },
   Messages { code: Status::new(Domain::HTTP, 504), rules: &[SHARED_RULES_SURE], texts: &["upstream timed out (110: Connection timed out) while connecting to upstream", "failed (110: Connection timed out) while connecting to upstream", "upstream timed out (110: Connection timed out) while reading response header from upstream", "upstream timed out (110: Connection timed out) while reading upstream", "upstream timed out (110: Operation timed out)"] },] },
-// quic: quic
-Group { domains: &[Domain::QUIC, Domain::HTTP3], inside: &[], layer: Layer::Transport, derived: derived::none,
- words: &["quic", "aioquic", "quinn"], hosts: &[], prefixes: &[],
- codes: &[
-  CodeForm { domain: Domain::TLS_ALERT, context: 0, code: readers::quic_tls_alert, rules: &[SHARED_RULES_SURE], prints: &["crypto_error 0x{hex}", "crypto_error (0x{hex}"] },
-  CodeForm { domain: Domain::HTTP3, context: 0, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["application error 0x{hex}"] },
-  CodeForm { domain: Domain::TLS_ALERT, context: 0, code: readers::listed, rules: &[SHARED_RULES_SURE], prints: &["the cryptographic handshake failed: error={number}"] },
-  CodeForm { domain: Domain::TLS_ALERT, context: 0, code: readers::quic_tls_alert, rules: &[&[(&[Mentions(&[", frame_type: "])], LIKELY)]], prints: QUIC_LISTS_AIOQUIC },
-  CodeForm { domain: Domain::HTTP3, context: 0, code: readers::http3_close, rules: &[SHARED_RULES_LIKELY], prints: QUIC_LISTS_AIOQUIC },
-  CodeForm { domain: Domain::QUIC, context: 0, code: readers::listed, rules: &[SHARED_RULES_LIKELY], prints: QUIC_LISTS_AIOQUIC },],
- texts: DEFAULT.texts,
- names: &[
-  NameForm { domains: &[Domain::QUIC], names: Names::Prefixed(&["NGTCP2_"]), evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_UNIQUE_NAME] },
-  NameForm { domains: &[Domain::QUIC], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[QUIC_RULES_SHARED_ERROR_NAME] },
-  NameForm { domains: &[Domain::HTTP3], names: Names::Prefixed(&["H3_", "QPACK_"]), evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_UNIQUE_NAME] },
-  NameForm { domains: &[Domain::HTTP3], names: Names::Others, evidence: Evidence::Name, prints: "{name}", number: readers::same, has_status: false, rules: &[SHARED_RULES_NAME] },],
- variants: &[],
- messages: &[] },
 // dqlite: raft
 Group { domains: &[Domain::RAFT], inside: &[], layer: Layer::System, derived: derived::none,
  words: &["raft", "libraft", "raft_start"], hosts: &[], prefixes: &[],

@@ -78,7 +78,10 @@ pub(crate) fn load(root: &Path, problems: &mut Problems) -> Data {
     data
 }
 
-/// Reports domains that have the same number or name.
+/// The numbers of removed domains. Old logs may contain them, so they are never assigned again.
+const RESERVED_DOMAINS: [u8; 6] = [24, 25, 26, 40, 41, 44];
+
+/// Reports domains that have a reserved number, or the same number or name.
 fn check_identities(domains: &[Definition], problems: &mut Problems) {
     let free = 1 + domains
         .iter()
@@ -88,6 +91,13 @@ fn check_identities(domains: &[Definition], problems: &mut Problems) {
     for domain in domains {
         let path = format!("systems/{}/codes.csv", domain.system);
         let line = domain.rows.iter().map(|row| row.line).min().unwrap_or(1);
+        if RESERVED_DOMAINS.contains(&domain.number) {
+            let message = format!(
+                "domain number {} is reserved; {free} is free",
+                domain.number
+            );
+            problems.add(&path, line, message);
+        }
         for other in domains.iter().filter(|other| other.system != domain.system) {
             if other.number == domain.number {
                 problems.add(

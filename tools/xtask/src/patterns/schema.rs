@@ -54,7 +54,7 @@ macro_rules! keywords {
 
 keywords! {
     Outcome { Sure, Likely, Possible, Reject }
-    Layer { Peer, System, Protocol, Transport, Kernel }
+    Layer { Peer, System, Protocol, Kernel }
     Evidence { Name, Class, Status, Text, Number }
     Select { Prefixed(Vec<String>), Classes, First, TwoWords, Others, All }
     Kind { Harmless, Warning, InDoubt }

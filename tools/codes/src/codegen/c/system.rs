@@ -20,9 +20,8 @@ pub fn systems(domains: &[Definition]) -> BTreeSet<&'static str> {
 #[must_use]
 pub fn required_systems(system: &str) -> &'static [&'static str] {
     match system {
-        "amqp" | "dqlite" | "redis" | "zookeeper" => &["errno"],
+        "dqlite" | "redis" | "zookeeper" => &["errno"],
         "curl" => &["errno", "http"],
-        "quic" => &["tls"],
         _ => &[],
     }
 }
