@@ -8,11 +8,13 @@ DERRNO = $(CARGO) run -q -p derrno-cli --
 QEMU = timeout 60 qemu-system-arm -M mps2-an385 -display none -serial stdio -icount shift=6,sleep=off \
 	-semihosting-config enable=on,target=native -kernel
 PUMP = $(abspath $(FIRMWARE))/$(BOARD)/release/pump
+# The example's rustflags are passed to its own crate only. That is enough with LTO, and saves another build of `core`.
 firmware: ## run an embassy board in Rust that panics and loses power, and print its log
 	@$(SETUP) firmware
 	@$(SETUP) $(call build_std,$(BOARD))
 	@$(MAKE) -s $(TOOLS)/bin/flip-link
-	@cd examples/firmware-embassy && PATH="$$PATH:$(abspath $(TOOLS))/bin" $(CROSS) rustc -q --release --locked -- -Clinker=flip-link
+	@cd examples/firmware-embassy && PATH="$$PATH:$(abspath $(TOOLS))/bin" RUSTFLAGS= $(CROSS) rustc -q --release --locked -- \
+		-Clinker=flip-link -Cllvm-args=-enable-tail-merge=false
 	@rm -rf $(FIRMWARE)/embassy && mkdir $(FIRMWARE)/embassy
 	@cd $(FIRMWARE)/embassy && { $(QEMU) $(PUMP) && $(QEMU) $(PUMP); } < /dev/null > serial
 	@$(DERRNO) decode --elf $(PUMP) $(FIRMWARE)/embassy/serial

@@ -6,12 +6,22 @@ use std::{env, fs, io, path::PathBuf};
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=derrno.x.in");
     println!("cargo::rustc-check-cfg=cfg(has_handlers, has_stack_limit, is_unoptimized)");
+    println!("cargo::rustc-check-cfg=cfg(has_frame_pointers)");
     let is = |key, value| env::var(key).is_ok_and(|actual| actual == value);
     if !is("CARGO_CFG_TARGET_OS", "none") {
         return Ok(());
     }
     if is("CARGO_CFG_TARGET_ARCH", "arm") || is("CARGO_CFG_TARGET_ARCH", "riscv32") {
         println!("cargo::rustc-cfg=has_handlers");
+    }
+    // Rust keeps frame pointers on Cortex-M, and elsewhere only if it is asked to.
+    let flags = env::var("CARGO_ENCODED_RUSTFLAGS").unwrap_or_default();
+    let is_forced = flags
+        .rsplit('\x1f')
+        .find_map(|flag| Some(flag.split_once("force-frame-pointers")?.1))
+        .is_some_and(|value| !["=n", "=no", "=off", "=false"].contains(&value));
+    if is_forced || is("CARGO_CFG_TARGET_ARCH", "arm") {
+        println!("cargo::rustc-cfg=has_frame_pointers");
     }
     if env::var("TARGET").is_ok_and(|target| target.starts_with("thumbv8m.main")) {
         println!("cargo::rustc-cfg=has_stack_limit");

@@ -76,7 +76,7 @@ struct derrno_text_frame {
 // this macro when an assertion fails, and then reset the processor.
 #define DERRNO_LOG_PANIC() \
     do { \
-        derrno_log_panic_(__LINE__); \
+        derrno_log_panic_(__LINE__, NULL); \
         DERRNO_KEEP_CALL_SITE_(); \
     } while (0)
 
@@ -93,9 +93,9 @@ static inline void derrno_log_boot(int32_t reason, uint32_t version, const uint8
 // becomes known; `derrno decode` uses it to date the other records of that boot.
 static inline void derrno_log_wall_clock(uint32_t unix_seconds);
 
-// Logs boot:FAULT with the address of the faulting instruction, the return address, a status
-// register and the address that was accessed. Pass 0 for any unknown value. The ports provide fault
-// handlers that also log a backtrace.
+// Logs boot:FAULT with the address of the faulting instruction, the return address, the status
+// (CFSR on Cortex-M, mcause on RISC-V) and the address that was accessed. Pass 0 for any unknown
+// value. The ports provide fault handlers that also log a backtrace.
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address);
 
 // Logs boot:WATCHDOG with the address at which the firmware hung and the task's identifier. Either
@@ -171,16 +171,13 @@ static inline void derrno_log_continue(const struct derrno_bookmark *bookmark);
     DERRNO_NOINLINE_ void derrno_log_here_(struct derrno_status code, const uint32_t *args) { \
         derrno_log_at_(code, args, DERRNO_CALL_SITE_()); \
     } \
-    DERRNO_NOINLINE_ void derrno_log_panic_(uint32_t line) { \
+    DERRNO_NOINLINE_ void derrno_log_panic_(uint32_t line, const char *file) { \
         struct derrno_backtrace_ backtrace; \
-        uint32_t args[5]; \
-        args[0] = DERRNO_UNSIGNED_ARGS_(2); \
-        args[1] = line; \
-        backtrace.length = backtrace.addresses[0] = args[3] = args[4] = 0; \
+        backtrace.length = 0; \
         DERRNO_SCAN_CALLERS_(&backtrace); \
-        args[2] = derrno_hash_callers_(&backtrace); \
-        derrno_log_crash_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), args, backtrace.addresses, \
-                          backtrace.length); \
+        derrno_log_exception_(DERRNO_BOOT_PANIC, DERRNO_CALL_SITE_(), line, \
+                              DERRNO_CAST(uint32_t, DERRNO_ADDRESS_(file)), 0, \
+                              DERRNO_ARCHITECTURE_, &backtrace); \
     } \
     typedef char derrno_a_journal_has_1_to_255_slots_[(slots) >= 1 && (slots) <= 255 ? 1 : -1]
 
@@ -245,7 +242,7 @@ uint32_t derrno_log_lock_(void);
 void derrno_log_unlock_(uint32_t state);
 void derrno_log_at_(struct derrno_status code, const uint32_t *args, uint32_t site);
 void derrno_log_here_(struct derrno_status code, const uint32_t *args);
-void derrno_log_panic_(uint32_t line);
+void derrno_log_panic_(uint32_t line, const char *file);
 // Repairs the journal, and logs a fatal boot code. `backtrace` may be NULL if `length` is 0.
 void derrno_log_crash_(int32_t native, uint32_t site, const uint32_t *args,
                        const uint32_t *backtrace, size_t length);
@@ -259,13 +256,15 @@ struct derrno_backtrace_ {
 #define DERRNO_SCAN_CALLERS_(backtrace) (void)0
 
 // What the status of a fault means.
-enum {
-    DERRNO_STATUS_UNKNOWN_,
-    DERRNO_STATUS_CFSR_,
-    DERRNO_STATUS_MCAUSE_,
-    DERRNO_STATUS_EXCCAUSE_,
-    DERRNO_STATUS_ZEPHYR_
-};
+enum { DERRNO_STATUS_UNKNOWN_, DERRNO_STATUS_CFSR_, DERRNO_STATUS_MCAUSE_, DERRNO_STATUS_ZEPHYR_ };
+
+#if defined __ARM_ARCH_PROFILE && __ARM_ARCH_PROFILE == 'M'
+#define DERRNO_ARCHITECTURE_ DERRNO_STATUS_CFSR_
+#elif defined __riscv
+#define DERRNO_ARCHITECTURE_ DERRNO_STATUS_MCAUSE_
+#else
+#define DERRNO_ARCHITECTURE_ DERRNO_STATUS_UNKNOWN_
+#endif
 
 #ifdef __cplusplus
 #define DERRNO_REINTERPRET_(type, value) reinterpret_cast<type>(value)
@@ -345,40 +344,31 @@ static inline void derrno_log_wall_clock(uint32_t unix_seconds) {
     derrno_log_notice_(DERRNO_BOOT_WALL_CLOCK, 1, unix_seconds, 0);
 }
 
-// Many assertions can share one handler, so a panic's column holds this hash to keep them apart.
-static inline uint32_t derrno_hash_callers_(const struct derrno_backtrace_ *backtrace) {
-    uint32_t hash = 0;
-    size_t i;
-    for (i = 0; i < backtrace->length; i++) hash = hash * 31 + backtrace->addresses[i];
-    return hash;
-}
-
-// Logs what an exception handler has found, with the arguments that the boot code `native` takes.
-static inline void derrno_log_exception_(int32_t native, uint32_t pc, uint32_t lr, uint32_t status,
-                                         uint32_t address, uint32_t architecture,
+// Logs a crash. `what` is the line, the status or the task, and `origin` is the file name or the
+// link register. Many crashes share one handler, so the first argument is a hash of the callers.
+static inline void derrno_log_exception_(int32_t native, uint32_t site, uint32_t what,
+                                         uint32_t origin, uint32_t address, uint32_t architecture,
                                          const struct derrno_backtrace_ *backtrace) {
-    uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(4), lr, status, address, architecture};
-    // The site and the first two arguments keep different crashes from being merged.
-    if (lr == 0 && backtrace->length != 0) args[1] = backtrace->addresses[0];
-    if (native == DERRNO_BOOT_PANIC || native == DERRNO_BOOT_WATCHDOG) {
-        args[0] = DERRNO_UNSIGNED_ARGS_(1);
-        args[1] = args[2] = args[3] = args[4] = 0; // the line or the task is not known
-    }
-    if (native == DERRNO_BOOT_PANIC) {
-        args[0] = DERRNO_UNSIGNED_ARGS_(2);
-        args[2] = derrno_hash_callers_(backtrace);
-    }
-    derrno_log_crash_(native, pc, args, backtrace->addresses, backtrace->length);
+    const uint32_t multiplier = 0x9e3779b1u, hash_mask = ~0xfu;
+    uint32_t args[5], hash = origin * multiplier;
+    size_t i;
+    for (i = 0; i < backtrace->length; i++) hash = (hash ^ backtrace->addresses[i]) * multiplier;
+    args[0] = DERRNO_UNSIGNED_ARGS_(native == DERRNO_BOOT_WATCHDOG ? 3 : 4);
+    args[1] = (hash & hash_mask) | architecture << 1;
+    args[2] = what;
+    args[3] = origin;
+    args[4] = address;
+    derrno_log_crash_(native, site, args, backtrace->addresses, backtrace->length);
 }
 
 static inline void derrno_log_fault(uint32_t pc, uint32_t lr, uint32_t status, uint32_t address) {
-    const uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(3), lr, status, address, 0};
-    derrno_log_crash_(DERRNO_BOOT_FAULT, pc, args, NULL, 0);
+    const struct derrno_backtrace_ none = {0, {0}};
+    derrno_log_exception_(DERRNO_BOOT_FAULT, pc, status, lr, address, DERRNO_ARCHITECTURE_, &none);
 }
 
 static inline void derrno_log_watchdog(uint32_t pc, uint32_t task) {
-    const uint32_t args[] = {DERRNO_UNSIGNED_ARGS_(1), task, 0, 0, 0};
-    derrno_log_crash_(DERRNO_BOOT_WATCHDOG, pc, args, NULL, 0);
+    const struct derrno_backtrace_ none = {0, {0}};
+    derrno_log_exception_(DERRNO_BOOT_WATCHDOG, pc, task, 0, 0, DERRNO_ARCHITECTURE_, &none);
 }
 
 static inline bool derrno_log_peek(struct derrno_frame *frame) {

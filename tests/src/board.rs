@@ -183,6 +183,11 @@ pub fn cross_library(triple: &str) -> PathBuf {
 }
 
 impl Board {
+    /// Returns the start of a shell command that emulates this board.
+    pub fn emulator(&self) -> String {
+        format!("{} -M {} {}", self.qemu, self.machine, self.flags.join(" "))
+    }
+
     /// Builds the programs in tests/programs/firmware/rust on the first call, and returns the
     /// directory that contains them.
     pub fn build(&self) -> PathBuf {

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 use crate::workspace::{root, run, target_path};
 
@@ -76,4 +76,28 @@ pub fn clients(subcommand: &str) -> Command {
         &rdkafka,
     ]);
     cargo
+}
+
+/// Returns the source directory of a crate, fetching it if necessary.
+pub fn crate_source(name: &str, version: &str) -> PathBuf {
+    static FETCHING: Mutex<()> = Mutex::new(());
+    let _guard = FETCHING.lock().unwrap_or_else(PoisonError::into_inner);
+    let package = format!("{name}-{version}");
+    cached_source(&package).unwrap_or_else(|| {
+        // `cargo info` fetches a crate without its dependencies.
+        let spec = format!("{name}@{version}");
+        run(Command::new(env!("CARGO"))
+            .current_dir(std::env::temp_dir())
+            .args(["info", "-q", &spec]));
+        cached_source(&package).unwrap_or_else(|| panic!("cargo info did not fetch {package}"))
+    })
+}
+
+/// Returns a crate's directory in cargo's cache, if the crate is cached.
+fn cached_source(package: &str) -> Option<PathBuf> {
+    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    let home = home.or_else(|| Some(PathBuf::from(std::env::var_os("HOME")?).join(".cargo")))?;
+    let registries = std::fs::read_dir(home.join("registry/src")).ok()?;
+    let sources = registries.filter_map(|registry| Some(registry.ok()?.path().join(package)));
+    sources.into_iter().find(|source| source.is_dir())
 }

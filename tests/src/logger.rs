@@ -94,7 +94,7 @@ pub fn reports_every_crash(board: &Board) {
     let image = u32::from_le_bytes(elf.section(".note.gnu.build-id").as_chunks().0[4]);
     assert_eq!(*records[3].args, [7, image]);
 
-    let [line, _, file, len] = *records[4].args else {
+    let [_, line, file, len] = *records[4].args else {
         panic!("{:?}", records[4])
     };
     assert_eq!(elf.bytes_at(file, len), Some(&b"src/bin/crash.rs"[..]));

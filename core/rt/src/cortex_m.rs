@@ -1,7 +1,7 @@
 //! The fault handler for Cortex-M.
 
 use crate::Fault;
-use crate::stack::{LAYOUT, read};
+use crate::stack::{LAYOUT, read, return_slot, stack};
 
 const CFSR: u32 = 0xe000_ed28;
 const MMFAR: u32 = 0xe000_ed34;
@@ -13,6 +13,9 @@ const BFARVALID: u32 = 1 << 15;
 /// STKOF, STKERR or MSTKERR in CFSR.
 const STACKING_FAILED: u32 = 0x10_1010;
 const LSPACT: u32 = 1;
+
+/// Every EXC_RETURN, which a handler has instead of a return address, is at least this.
+const MIN_EXC_RETURN: u32 = 0xff00_0000;
 
 // Bits of EXC_RETURN.
 const USED_PROCESS_STACK: u32 = 1 << 2;
@@ -63,15 +66,49 @@ pub unsafe fn fault(sp: u32, exc_return: u32, r7: u32) -> Fault {
         unsafe { FPCCR.write_volatile(FPCCR.read_volatile() & !LSPACT) };
     }
     fault.is_stack_overflow = is_full || fault.status & STACKING_FAILED != 0;
+    fault.stack.fp = r7;
     if is_full && sp < bottom {
-        // Rust keeps a frame pointer in r7 by default. Starting there skips the variables that did
-        // not fit, which are full of stale return addresses.
-        let is_in_stack = (LAYOUT.stack_bottom..LAYOUT.stack_top).contains(&r7);
-        fault.sp = if is_in_stack { r7 } else { LAYOUT.stack_bottom };
+        fault.stack.sp = LAYOUT.stack_bottom;
     } else if fault.status & STACKING_FAILED == 0 {
         // SAFETY: the processor has just pushed the frame.
         (fault.pc, fault.lr) = unsafe { (read(sp + PC_OFFSET), read(sp + LR_OFFSET)) };
-        fault.sp = sp.wrapping_add(frame_size);
+        fault.stack.sp = sp.wrapping_add(frame_size);
+    }
+    fault
+}
+
+/// Describes the code that the current interrupt has interrupted, by following the frame pointers
+/// to the start of the handler. Returns zeros if the caller is not in a handler.
+#[inline(never)] // so that it has a frame of its own
+#[must_use]
+pub fn interrupted() -> Fault {
+    let mut fault = Fault::default();
+    let stack = stack();
+    let (mut floor, mut fp) = (stack.sp, stack.fp);
+    if floor < LAYOUT.stack_bottom {
+        return fault; // a task with a stack of its own
+    }
+    while let Some(slot) = return_slot(fp, floor) {
+        // SAFETY: both words are aligned, and between the stack pointer and the top of the stack.
+        let link = unsafe {
+            fp = read(slot - 4);
+            read(slot)
+        };
+        floor = slot;
+        if link >= MIN_EXC_RETURN {
+            // The link register is the first word that a function pushes.
+            let mut sp = slot + 4;
+            // SAFETY: reading PSP has no side effects, and the processor has pushed its frame to
+            // the stack that EXC_RETURN names.
+            unsafe {
+                if link & USED_PROCESS_STACK != 0 {
+                    core::arch::asm!("mrs {}, PSP", out(reg) sp, options(nomem, nostack));
+                }
+                (fault.pc, fault.lr) = (read(sp + PC_OFFSET), read(sp + LR_OFFSET));
+            }
+            (fault.stack.sp, fault.stack.fp) = (sp + FRAME_SIZE, fp);
+            break;
+        }
     }
     fault
 }

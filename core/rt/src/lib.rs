@@ -15,15 +15,23 @@ mod stack;
 
 #[cfg(not(has_handlers))]
 mod stack {
-    /// Returns 0, because the stack cannot be scanned on this target.
+    use crate::{Fault, Stack};
+
+    /// Returns zeros, because the stack cannot be read on this target.
     #[must_use]
-    pub fn stack_pointer() -> u32 {
-        0
+    pub fn stack() -> Stack {
+        Stack::default()
     }
 
     /// Finds no return addresses on this target.
-    pub fn scan(_sp: u32, _found: &mut [u32]) -> usize {
-        0
+    pub fn callers(_: Stack, _found: &mut [u32]) -> (usize, bool) {
+        (0, false)
+    }
+
+    /// Returns zeros, because there are no interrupts on this target.
+    #[must_use]
+    pub fn interrupted() -> Fault {
+        Fault::default()
     }
 
     /// Defines no handler on this target.
@@ -34,11 +42,15 @@ mod stack {
 }
 
 #[cfg(all(has_handlers, target_arch = "arm"))]
-pub use cortex_m::{HAS_STACK_LIMIT, fault};
+pub use cortex_m::{HAS_STACK_LIMIT, fault, interrupted};
 pub use image::image_id;
 #[cfg(all(has_handlers, target_arch = "riscv32"))]
-pub use riscv::fault;
-pub use stack::{scan, stack_pointer};
+pub use riscv::{fault, interrupted};
+#[cfg(has_handlers)]
+pub use stack::HAS_FRAME_POINTERS;
+#[cfg(not(has_handlers))]
+pub use stack::interrupted;
+pub use stack::{callers, stack};
 
 unsafe extern "Rust" {
     /// Logs an event to the application's journal. `place` holds the domain in its low 16 bits and
@@ -80,7 +92,16 @@ pub fn site<const LINE: u32>() -> u32 {
 /// The size in bytes of the stack on which a fault is logged.
 pub const CRASH_STACK: usize = if cfg!(is_unoptimized) { 4096 } else { 768 };
 
-/// What the processor reports about a fault. Values that are not known are 0.
+/// Where the search for return addresses starts.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Stack {
+    /// The stack pointer.
+    pub sp: u32,
+    /// The register that holds the frame pointer, if there is one.
+    pub fp: u32,
+}
+
+/// What the processor reports about a fault or an interrupt. Values that are not known are 0.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Fault {
     /// Whether the stack had no more room.
@@ -89,8 +110,8 @@ pub struct Fault {
     pub pc: u32,
     /// The link register.
     pub lr: u32,
-    /// The address at which the search for return addresses starts.
-    pub sp: u32,
+    /// The stack of the interrupted code.
+    pub stack: Stack,
     /// CFSR on Cortex-M, or `mcause` on RISC-V.
     pub status: u32,
     /// The address that was accessed.

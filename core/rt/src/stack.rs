@@ -1,6 +1,15 @@
-//! Finds return addresses on the main stack, without frame pointers or unwinding tables.
+//! Finds return addresses on the main stack, without unwinding tables.
 
 use core::arch::{asm, global_asm};
+
+use crate::Stack;
+
+/// Whether the program was compiled with frame pointers.
+pub const HAS_FRAME_POINTERS: bool = cfg!(has_frame_pointers);
+
+/// The distance from a frame pointer to the saved return address, which directly follows the saved
+/// frame pointer of the caller.
+pub(crate) const RETURN_OFFSET: i32 = if cfg!(target_arch = "arm") { 4 } else { -4 };
 
 /// Addresses from the linker script of `cortex-m-rt` or `riscv-rt`. With another script, those
 /// that it does not define are 0, and nothing is scanned.
@@ -39,19 +48,20 @@ unsafe extern "C" {
     pub(crate) safe static LAYOUT: Layout;
 }
 
-/// Returns the caller's stack pointer.
+/// Returns the caller's stack. Pass the result directly to a function, so that the compiler has set
+/// up the caller's frame by then.
 #[inline(always)]
 #[must_use]
-pub fn stack_pointer() -> u32 {
-    let sp;
-    // SAFETY: the instruction only writes the output register.
+pub fn stack() -> Stack {
+    let (sp, fp);
+    // SAFETY: the instructions only write the output registers.
     unsafe {
         #[cfg(target_arch = "arm")]
-        asm!("mov {}, sp", out(reg) sp, options(nomem, preserves_flags));
+        asm!("mov {}, sp", "mov {}, r7", out(reg) sp, out(reg) fp, options(preserves_flags));
         #[cfg(target_arch = "riscv32")]
-        asm!("mv {}, sp", out(reg) sp, options(nomem, preserves_flags));
+        asm!("mv {}, sp", "mv {}, s0", out(reg) sp, out(reg) fp, options(preserves_flags));
     }
-    sp
+    Stack { sp, fp }
 }
 
 /// Reads a word in assembly, because Rust may not read uninitialized or borrowed memory.
@@ -91,24 +101,43 @@ fn is_return_address(word: u32) -> bool {
     }
 }
 
-/// Fills `found` with the return addresses from `sp` to the top of the main stack, and returns
-/// their number. Returns 0 if `sp` is not in that stack.
-///
-/// Consecutive duplicates are dropped, so that a recursion does not hide its caller.
+/// Returns the address of the return address that the frame pointer `fp` leads to, or `None` unless
+/// that is an aligned address above `floor` and below the top of the main stack.
 #[inline]
-pub fn scan(sp: u32, found: &mut [u32]) -> usize {
-    let (mut at, mut length, mut last) = (sp & !3, 0, 0);
-    if LAYOUT.stack_bottom == 0 || at < LAYOUT.stack_bottom {
-        return 0;
+pub(crate) fn return_slot(fp: u32, floor: u32) -> Option<u32> {
+    let slot = fp.wrapping_add_signed(RETURN_OFFSET);
+    (slot & 3 == 0 && slot > floor && slot < LAYOUT.stack_top).then_some(slot)
+}
+
+/// Fills `found` with return addresses, innermost first. Returns their number, which is 0 if
+/// `stack` is not the main stack, and whether they come from the chain of frame pointers.
+///
+/// Without a usable frame pointer, as in C code that Rust has called, the stack is searched for
+/// every word that could be a return address. Consecutive duplicates are dropped, so that a
+/// recursion does not hide its caller.
+#[inline]
+pub fn callers(stack: Stack, found: &mut [u32]) -> (usize, bool) {
+    let (sp, mut length, mut last) = (stack.sp & !3, 0, 0);
+    if LAYOUT.stack_bottom == 0 || sp < LAYOUT.stack_bottom {
+        return (0, false);
     }
+    let chain = return_slot(stack.fp, sp).filter(|_| HAS_FRAME_POINTERS);
+    let mut at = chain.unwrap_or(sp);
     while at < LAYOUT.stack_top && length < found.len() {
         // SAFETY: the address is aligned and inside the stack.
         let word = unsafe { read(at) };
-        if word != last && is_return_address(word) {
+        let is_return = is_return_address(word);
+        if is_return && word != last {
             (found[length], last) = (word, word);
             length += 1;
         }
-        at += 4;
+        at = match chain {
+            None => at + 4,
+            // The chain ends at the reset handler or at an interrupt handler.
+            Some(_) if !is_return => break,
+            // SAFETY: `at` is above `sp`, so the word before it is inside the stack too.
+            Some(_) => return_slot(unsafe { read(at - 4) }, at).unwrap_or(u32::MAX),
+        };
     }
-    length
+    (length, chain.is_some())
 }

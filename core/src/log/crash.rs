@@ -7,7 +7,7 @@ use core::panic::PanicInfo;
 use core::sync::atomic::AtomicBool;
 use core::sync::atomic::Ordering::Relaxed;
 
-use derrno_rt::{Fault, stack_pointer};
+use derrno_rt::{Fault, Stack, stack};
 
 use super::args::{Args, PackedArgs};
 use super::backtrace::MAX_BACKTRACE;
@@ -28,28 +28,31 @@ const ARCHITECTURE: u32 = if cfg!(target_arch = "arm") {
     0
 };
 
-/// Logs a panic with its location and a backtrace. The message is not logged.
-/// [`crash_handlers!`](crate::crash_handlers) calls this for you.
+// The first argument of every crash is its identity. WIRE.md specifies it.
+const IS_CHAINED: u32 = 1;
+const ARCHITECTURE_SHIFT: u32 = 1;
+const HASH_MASK: u32 = !0xf;
+const HASH_MULTIPLIER: u32 = 0x9e37_79b1;
+
+/// Logs a panic with its location and a backtrace. Call it from your own panic handler;
+/// [`crash_handlers!`](crate::crash_handlers) defines one that does.
 #[inline(always)] // saves a place in the backtrace
 pub fn log_panic(info: &PanicInfo<'_>) {
     let args = info.location().map_or([0; 4], |location| {
         let file = location.file();
         [
-            location.line(),
             location.column(),
+            location.line(),
             file.as_ptr().addr() as u32,
             file.len() as u32,
         ]
     });
-    log::<MAX_BACKTRACE>(
-        boot::PANIC.native(),
-        0,
-        &mut Args::new(args).pack(),
-        stack_pointer(),
-    );
+    let (site, mut args) = (derrno_rt::site::<0>(), Args::new(args).pack());
+    log::<MAX_BACKTRACE>(boot::PANIC.native(), site, &mut args, stack());
 }
 
-/// Logs a processor fault from your own fault handler, with a backtrace of the current stack.
+/// Logs a processor fault from your own fault handler, without a backtrace.
+/// [`fault_handler!`](crate::fault_handler) defines a handler that also logs a backtrace.
 ///
 /// `pc` is the address of the faulting instruction, `lr` the return address, `status` the CFSR on
 /// Cortex-M or `mcause` on RISC-V, and `address` the address that was accessed. Pass 0 for any
@@ -57,26 +60,28 @@ pub fn log_panic(info: &PanicInfo<'_>) {
 #[inline]
 pub fn log_fault(pc: u32, lr: u32, status: u32, address: u32) {
     fault(&Fault {
-        is_stack_overflow: false,
         pc,
         lr,
-        sp: stack_pointer(),
         status,
         address,
+        ..Fault::default()
     });
 }
 
-/// Logs that the watchdog is about to reset the device. Call it from a supervisor task, or from the
-/// watchdog's early-warning interrupt, where the backtrace shows the callers of the interrupted
-/// function. `task` is any number that identifies the stalled task.
-#[inline(always)]
+/// Logs that the watchdog is about to reset the device. `task` is any number that identifies the
+/// stalled task.
+///
+/// In an interrupt handler, such as the watchdog's early warning, this logs the interrupted
+/// instruction and its callers. In a supervisor task, it logs only `task`.
+///
+/// On RISC-V, the callers are found only with [`fault_handler!`](crate::fault_handler) and without
+/// vectored interrupts. A task must not call this function in a critical section there, which would
+/// be mistaken for the handler of the last interrupt.
+#[inline]
 pub fn log_watchdog(task: u32) {
-    log::<MAX_BACKTRACE>(
-        boot::WATCHDOG.native(),
-        derrno_rt::site::<0>(),
-        &mut Args::new([task, 0]).pack(),
-        stack_pointer(),
-    );
+    let hang = derrno_rt::interrupted();
+    let mut args = Args::new([0, task, hang.lr]).pack();
+    log::<MAX_BACKTRACE>(boot::WATCHDOG.native(), hang.pc, &mut args, hang.stack);
 }
 
 /// The body of the fault handler.
@@ -87,28 +92,24 @@ pub fn fault(fault: &Fault) {
     } else {
         boot::FAULT
     };
-    let args = Args::new([fault.lr, fault.status, fault.address, ARCHITECTURE]);
-    log::<MAX_BACKTRACE>(code.native(), fault.pc, &mut args.pack(), fault.sp);
+    let args = Args::new([0, fault.status, fault.lr, fault.address]);
+    log::<MAX_BACKTRACE>(code.native(), fault.pc, &mut args.pack(), fault.stack);
 }
 
-// This function is never inlined, so that its buffer is below `sp` and is not scanned.
-#[inline(never)]
-fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, sp: u32) {
+/// Replaces the first argument with the identity of the crash, and logs it. The hash covers that
+/// argument, the link register or the file name, and the callers.
+#[inline(never)] // its buffer must be below `stack`, so that it is not searched
+fn log<const DEPTH: usize>(native: i32, site: u32, args: &mut PackedArgs, stack: Stack) {
     SKIP_CLOCK.store(CRASHING.load(Relaxed), Relaxed);
     CRASHING.store(true, Relaxed);
     let mut found = [0; DEPTH];
-    let length = derrno_rt::scan(sp, &mut found);
-    // If the registers were lost, only this argument keeps different overflows from being merged.
-    let [_, lr, callers, ..] = args;
-    if native == boot::STACK_OVERFLOW.native() && *lr == 0 {
-        *lr = found[0];
-    }
-    // Every hang is logged from the same handler, so only the callers distinguish them.
-    if native == boot::WATCHDOG.native() {
-        *callers = found
-            .iter()
-            .fold(0, |hash, word| hash.rotate_left(1) ^ word);
-    }
+    let (length, is_chained) = derrno_rt::callers(stack, &mut found);
+    let [_, identity, _, origin, _] = args;
+    let mix = |hash: u32, word: &u32| (hash ^ word).wrapping_mul(HASH_MULTIPLIER);
+    let hash = found.iter().fold(mix(mix(0, identity), origin), mix);
+    *identity = hash & HASH_MASK
+        | ARCHITECTURE << ARCHITECTURE_SHIFT
+        | if is_chained { IS_CHAINED } else { 0 };
     derrno_rt::log_crash(native, site, args, found.get(..length).unwrap_or(&[]));
     CRASHING.store(false, Relaxed);
 }

@@ -99,33 +99,52 @@ macro_rules! log {
     };
 }
 
-/// Defines a panic handler and a fault handler that log the crash and then call the given
-/// `fn() -> !`, which usually resets the device.
+/// Defines a panic handler and a [fault handler](crate::fault_handler) that log the crash and then
+/// call the given `fn() -> !`, which usually resets the device.
 ///
 /// ```ignore
 /// derrno::crash_handlers!(cortex_m::peripheral::SCB::sys_reset);
 /// ```
 ///
-/// Each crash is logged with a backtrace. A stack overflow can be logged only if it causes a fault
-/// before it overwrites anything, so put the stack at the start of RAM, as `flip-link` does.
-///
-/// The fault handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`. On RISC-V, it is
-/// `ExceptionHandler` and `_start_trap`, which require `riscv-rt` and overwrite `mscratch`. The
-/// handler reserves a stack of 768 bytes (4 KiB in a debug build), on which it also calls the
-/// journal's clock. If you use another runtime, write your own handlers and call
-/// [`log_panic`](crate::log::log_panic) and [`log_fault`](crate::log::log_fault).
+/// If the program already has a panic handler, such as `panic-probe`, use
+/// [`fault_handler!`](crate::fault_handler) instead.
 #[macro_export]
 macro_rules! crash_handlers {
     ($reset:expr $(,)?) => {
-        mod derrno_crash_handlers {
+        #[panic_handler]
+        fn derrno_panic(info: &::core::panic::PanicInfo<'_>) -> ! {
+            $crate::log::log_panic(info);
+            ($reset)()
+        }
+
+        $crate::fault_handler!($reset);
+    };
+}
+
+/// Defines a handler that logs a fault or a stack overflow with a backtrace, and then calls the
+/// given `fn() -> !`, which usually resets the device.
+///
+/// ```ignore
+/// derrno::fault_handler!(cortex_m::peripheral::SCB::sys_reset);
+/// ```
+///
+/// It works with any panic handler. Your own can call [`log_panic`](crate::log::log_panic).
+/// `panic-probe` ends a panic with a fault, which is logged with the callers of the panic.
+///
+/// A stack overflow can be logged only if it causes a fault before it overwrites anything, so put
+/// the stack at the start of RAM, as `flip-link` does.
+///
+/// The handler is `HardFault` on Cortex-M, which requires `cortex-m-rt`. On RISC-V, it is
+/// `ExceptionHandler` and `_start_trap`, which require `riscv-rt` and overwrite `mscratch`. The
+/// handler reserves a stack of 768 bytes (4 KiB in a debug build), on which it also calls the
+/// journal's clock. If you use another runtime, write your own handler and call
+/// [`log_fault`](crate::log::log_fault).
+#[macro_export]
+macro_rules! fault_handler {
+    ($reset:expr $(,)?) => {
+        mod derrno_fault_handler {
             #[allow(unused_imports)]
             use super::*;
-
-            #[panic_handler]
-            fn derrno_panic(info: &::core::panic::PanicInfo<'_>) -> ! {
-                $crate::log::log_panic(info);
-                derrno_reset()
-            }
 
             extern "C" fn derrno_reset() -> ! {
                 ($reset)()

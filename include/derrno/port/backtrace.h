@@ -23,22 +23,16 @@ static inline bool derrno_is_return_address_(uint32_t word) {
 #endif
 }
 
-// Appends the return addresses among the words from `start` up to `end`. Consecutive duplicates
-// are dropped, so that a recursion does not hide its caller.
-static inline void derrno_scan_(struct derrno_backtrace_ *backtrace, uintptr_t start,
+// Appends the possible return addresses among the words from `start` up to `end`. `last` is the
+// link register, or 0. Consecutive duplicates are dropped, so that a recursion does not hide its
+// caller.
+static inline void derrno_scan_(struct derrno_backtrace_ *backtrace, uint32_t last, uintptr_t start,
                                 uintptr_t end) {
-    uint32_t last = backtrace->addresses[0]; // the link register, or 0
     for (; start < end && backtrace->length < DERRNO_MAX_BACKTRACE; start += sizeof(uint32_t)) {
         const uint32_t word = *DERRNO_REINTERPRET_(const volatile uint32_t *, start);
         if (word != last && derrno_is_return_address_(word))
             backtrace->addresses[backtrace->length++] = last = word;
     }
-}
-
-// Starts a backtrace with the link register, which a leaf function does not save on the stack.
-static inline void derrno_scan_link_register_(struct derrno_backtrace_ *backtrace, uint32_t lr) {
-    backtrace->addresses[0] = lr;
-    backtrace->length = derrno_is_return_address_(lr);
 }
 
 #endif

@@ -103,6 +103,21 @@ static inline void derrno_wait_for_ms_(uint32_t ms) {
 // processor.
 #define DERRNO_WATCHDOG_HANDLER(name) DERRNO_EXCEPTION_HANDLER_(name, DERRNO_BOOT_WATCHDOG)
 
+// Defines the function that assert() calls when it fails. With newlib, `name` must be
+// __assert_func. It logs boot:PANIC with the file, the line and a backtrace, and then resets the
+// processor.
+#define DERRNO_ASSERT_HANDLER(name) \
+    DERRNO_HANDLER_LINKAGE_ __attribute__((noreturn)) void name(const char *, int, const char *, \
+                                                                const char *); \
+    __attribute__((used, noinline)) void name(const char *file, int line, const char *function, \
+                                              const char *condition) { \
+        (void)function; \
+        (void)condition; \
+        derrno_log_panic_(DERRNO_CAST(uint32_t, line), file); \
+        derrno_system_reset_(); \
+    } \
+    struct derrno_semicolon_
+
 // The size in bytes of the stack that the handlers share, as a multiple of 8 without a suffix. They
 // have their own stack because the main stack may be full. DERRNO_NOW_MS() runs on it too.
 #ifndef DERRNO_CRASH_STACK
@@ -144,7 +159,8 @@ static inline bool derrno_is_in_code_(uintptr_t address) {
 #include <derrno/port/backtrace.h>
 
 // Scans the stack that `sp` points into. It reads only RAM that the linker script has described.
-static inline void derrno_scan_stack_(struct derrno_backtrace_ *backtrace, uintptr_t sp) {
+static inline void derrno_scan_stack_(struct derrno_backtrace_ *backtrace, uint32_t lr,
+                                      uintptr_t sp) {
     uintptr_t end = DERRNO_ADDRESS_(derrno_stack_top);
     if (sp < DERRNO_ADDRESS_(derrno_stack_bottom)) return;
     if (sp > end) {
@@ -152,12 +168,12 @@ static inline void derrno_scan_stack_(struct derrno_backtrace_ *backtrace, uintp
         end = DERRNO_ADDRESS_(derrno_ram_end);
         if (bound >= sp && bound < end) end = bound;
     }
-    derrno_scan_(backtrace, sp, end);
+    derrno_scan_(backtrace, lr, sp, end);
 }
 
 #undef DERRNO_SCAN_CALLERS_
 #define DERRNO_SCAN_CALLERS_(backtrace) \
-    derrno_scan_stack_(backtrace, DERRNO_ADDRESS_(__builtin_dwarf_cfa()))
+    derrno_scan_stack_(backtrace, 0, DERRNO_ADDRESS_(__builtin_dwarf_cfa()))
 
 static inline __attribute__((noreturn)) void derrno_system_reset_(void) {
     __asm__ volatile("dsb" : : : "memory");
@@ -195,9 +211,10 @@ static inline __attribute__((noreturn)) void derrno_exception_(uintptr_t sp, uin
         lr = frame->lr;
         sp += sizeof *frame + (exc_return & DERRNO_HAS_NO_FPU_FRAME_ ? 0 : DERRNO_FPU_FRAME_SIZE_);
     }
-    derrno_scan_link_register_(&backtrace, lr);
-    derrno_scan_stack_(&backtrace, sp);
-    derrno_log_exception_(code, pc, lr, status, address, DERRNO_STATUS_CFSR_, &backtrace);
+    if (code == DERRNO_BOOT_WATCHDOG) status = address = 0; // the task is not known
+    backtrace.length = 0;
+    derrno_scan_stack_(&backtrace, lr, sp);
+    derrno_log_exception_(code, pc, status, lr, address, DERRNO_STATUS_CFSR_, &backtrace);
     derrno_system_reset_();
 }
 

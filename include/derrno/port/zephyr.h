@@ -59,9 +59,12 @@ static inline int32_t derrno_reset_reason(void) {
     return cause & RESET_PIN ? DERRNO_BOOT_RESET_PIN : DERRNO_BOOT_RESET_UNKNOWN;
 }
 
-// Defines Zephyr's fatal error handler. `name` must be k_sys_fatal_error_handler. The handler logs
-// failed assertions, k_panic() and k_oops() as panics, a failed stack check as a stack overflow,
-// and everything else as a fault. It then reboots, or halts if CONFIG_REBOOT is not set.
+// Prefer Zephyr's core dump for crashes. For a device that has no room for one, this macro
+// defines Zephyr's fatal error handler.
+//
+// `name` must be k_sys_fatal_error_handler. The handler logs failed assertions, k_panic() and
+// k_oops() as panics, a failed stack check as a stack overflow, and everything else as a fault. It
+// then reboots, or halts if CONFIG_REBOOT is not set.
 //
 // Addresses are recorded on 32-bit Arm and RISC-V. A crash in a thread also has a backtrace on
 // Cortex-M and RISC-V, if CONFIG_THREAD_STACK_INFO is set. Set CONFIG_HW_STACK_PROTECTION too,
@@ -85,7 +88,7 @@ static inline bool derrno_is_in_code_(uintptr_t address) {
 
 // Scans the current thread's stack, unless the crash occurred on another stack.
 static inline void derrno_zephyr_scan_(struct derrno_backtrace_ *backtrace,
-                                       const struct arch_esf *esf, bool overflowed) {
+                                       const struct arch_esf *esf, uint32_t lr, bool overflowed) {
     const struct k_thread *thread = k_current_get();
     uintptr_t sp;
     if (!thread) return;
@@ -99,7 +102,7 @@ static inline void derrno_zephyr_scan_(struct derrno_backtrace_ *backtrace,
 #endif
     if (overflowed && sp < thread->stack_info.start) sp = thread->stack_info.start;
     if (sp >= thread->stack_info.start)
-        derrno_scan_(backtrace, sp, thread->stack_info.start + thread->stack_info.size);
+        derrno_scan_(backtrace, lr, sp, thread->stack_info.start + thread->stack_info.size);
 }
 #endif
 
@@ -123,8 +126,9 @@ static inline uint32_t derrno_zephyr_cfsr_(unsigned int reason) {
 
 static inline void derrno_zephyr_fatal_(unsigned int reason, const struct arch_esf *esf) {
     const bool overflowed = reason == K_ERR_STACK_CHK_FAIL;
+    const bool is_panic = reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS;
     const uint32_t cfsr = derrno_zephyr_cfsr_(reason);
-    int32_t code = overflowed ? DERRNO_BOOT_STACK_OVERFLOW : DERRNO_BOOT_FAULT;
+    const int32_t code = overflowed ? DERRNO_BOOT_STACK_OVERFLOW : DERRNO_BOOT_FAULT;
     struct derrno_backtrace_ backtrace = {0, {0}};
     uint32_t pc = 0, lr = 0;
     if (esf) {
@@ -137,17 +141,19 @@ static inline void derrno_zephyr_fatal_(unsigned int reason, const struct arch_e
         lr = esf->ra;
 #endif
 #ifdef DERRNO_ZEPHYR_HAS_BACKTRACE_
-        derrno_scan_link_register_(&backtrace, lr);
-        derrno_zephyr_scan_(&backtrace, esf, overflowed);
+        // The arguments of a panic have no room for the link register.
+        if (is_panic && derrno_is_return_address_(lr)) backtrace.addresses[backtrace.length++] = lr;
+        derrno_zephyr_scan_(&backtrace, esf, lr, overflowed);
 #endif
     }
-    if (reason == K_ERR_KERNEL_PANIC || reason == K_ERR_KERNEL_OOPS) {
-        code = DERRNO_BOOT_PANIC;
+    if (is_panic) {
         // These calls trap into the kernel, so pc points to the instruction after the call site.
-        if (pc) pc -= 2;
+        derrno_log_exception_(DERRNO_BOOT_PANIC, pc ? pc - 2 : 0, 0, 0, 0, DERRNO_STATUS_ZEPHYR_,
+                              &backtrace);
+    } else {
+        derrno_log_exception_(code, pc, cfsr ? cfsr : reason, lr, 0,
+                              cfsr ? DERRNO_STATUS_CFSR_ : DERRNO_STATUS_ZEPHYR_, &backtrace);
     }
-    derrno_log_exception_(code, pc, lr, cfsr ? cfsr : reason, 0,
-                          cfsr ? DERRNO_STATUS_CFSR_ : DERRNO_STATUS_ZEPHYR_, &backtrace);
 #ifdef CONFIG_REBOOT
     sys_reboot(SYS_REBOOT_WARM);
 #else

@@ -1,14 +1,14 @@
-//! Runs the programs that query upstream libraries, and fetches crate sources.
+//! Runs the programs that query upstream libraries.
 
 use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::sync::{Mutex, PoisonError};
 
 use derrno::Domain;
+pub(crate) use derrno_tests::cargo::crate_source;
 use derrno_tests::catalog::table;
-use derrno_tests::workspace::{missing, node_modules, prepared, python, root, run, stdout};
+use derrno_tests::workspace::{missing, node_modules, prepared, python, root, stdout};
 
 use crate::fact::{Compared, Fact};
 
@@ -172,28 +172,4 @@ pub(crate) fn go_module(path: &str) -> PathBuf {
         &format!("go/modules/{path}@{}", version.expect("a pinned module")),
         "setup-verify",
     )
-}
-
-/// Returns the source directory of a crate, fetching it if necessary.
-pub(crate) fn crate_source(name: &str, version: &str) -> PathBuf {
-    static FETCHING: Mutex<()> = Mutex::new(());
-    let _guard = FETCHING.lock().unwrap_or_else(PoisonError::into_inner);
-    let package = format!("{name}-{version}");
-    cached_source(&package).unwrap_or_else(|| {
-        // `cargo info` fetches a crate without its dependencies.
-        let spec = format!("{name}@{version}");
-        run(Command::new(env!("CARGO"))
-            .current_dir(std::env::temp_dir())
-            .args(["info", "-q", &spec]));
-        cached_source(&package).unwrap_or_else(|| panic!("cargo info did not fetch {package}"))
-    })
-}
-
-/// Returns a crate's directory in cargo's cache, if the crate is cached.
-fn cached_source(package: &str) -> Option<PathBuf> {
-    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(|| Some(PathBuf::from(std::env::var_os("HOME")?).join(".cargo")))?;
-    let registries = std::fs::read_dir(home.join("registry/src")).ok()?;
-    let sources = registries.filter_map(|registry| Some(registry.ok()?.path().join(package)));
-    sources.into_iter().find(|source| source.is_dir())
 }

@@ -1,6 +1,7 @@
 //! `derrno decode`: prints the records that a device logged, and reports what was lost.
 
 mod boots;
+mod callers;
 mod code;
 mod cpu;
 mod elf;

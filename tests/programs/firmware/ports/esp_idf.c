@@ -2,7 +2,6 @@
 #include <derrno/port/esp_idf.h>
 
 DERRNO_LOG_DEFINE(16);
-DERRNO_FAULT_HANDLER(esp_panic_handler);
 DERRNO_WATCHDOG_HANDLER(esp_task_wdt_isr_user_handler);
 
 void start(void) {

@@ -18,9 +18,9 @@ fn main() {
     println!("cargo::rustc-link-arg-bins=-Tlink.x");
     println!("cargo::rustc-link-arg-bins=-Tderrno.x");
     println!("cargo::rustc-link-arg-bins=--build-id");
-    println!("cargo::rustc-link-arg-bin=shared_uart=-Tdefmt.x");
-    println!("cargo::rustc-link-arg-bin=guide=-Tdefmt.x");
-    println!("cargo::rustc-link-arg-bin=log_cost=-Tdefmt.x");
+    for program in ["assertions", "guide", "log_cost", "probe", "shared_uart"] {
+        println!("cargo::rustc-link-arg-bin={program}=-Tdefmt.x");
+    }
     println!("cargo::rustc-cfg=board=\"{board}\"");
     println!(
         "cargo::rustc-check-cfg=cfg(board, values(\"microbit\", \"mps2-an385\", \"mps2-an386\", \"virt\"))"

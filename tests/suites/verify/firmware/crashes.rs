@@ -1,6 +1,6 @@
 //! Makes a Rust program and a C program fail in every way, and checks what `derrno decode` prints.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use derrno_tests::block;
@@ -57,7 +57,15 @@ fn assert_every_failure_is_explained(board: &Board, elf: &Path) -> String {
         if !functions.is_empty() {
             expected.extend([" at ", "failures."]);
         }
-        assert_in_order(next_boot(), &expected);
+        let lines = next_boot();
+        assert_in_order(lines, &expected);
+        if cause.contains("WATCHDOG") {
+            let record = lines.lines().find(|line| line.contains(&cause));
+            assert!(
+                record.is_some_and(|line| line.contains("hang at")),
+                "{lines}"
+            );
+        }
     }
     assert_in_order(next_boot(), &["RESET_WATCHDOG version 7"]);
     assert_in_order(next_boot(), &["RESET_POWER_ON version 7"]);
@@ -65,26 +73,44 @@ fn assert_every_failure_is_explained(board: &Board, elf: &Path) -> String {
     log
 }
 
-#[test]
-fn every_failure_in_rust_is_decoded_with_its_cause_version_and_callers() {
+/// Builds a Rust program with the options and the memory layout that the guide recommends.
+pub(super) fn as_recommended(board: &Board, name: &str) -> PathBuf {
+    with_debug_info(board, name, board.target.starts_with("riscv"))
+}
+
+/// Frame pointers apply to every crate, so forcing them costs another build of `core`.
+pub(super) fn with_debug_info(board: &Board, name: &str, force_frame_pointers: bool) -> PathBuf {
     let flip_link = prepared("tools/bin/flip-link", "setup-verify");
     let mut path = std::env::var_os("PATH").expect("PATH is set");
     path.push(":");
     path.push(flip_link.parent().expect("a directory"));
+    let mut cargo = cross_cargo(board.target, "rustc");
+    cargo
+        .current_dir(root("tests/programs/firmware/rust"))
+        .env("PATH", &path);
+    if force_frame_pointers {
+        cargo.env("RUSTFLAGS", "-Cforce-frame-pointers=yes");
+    }
+    let feature = if name == "probe" { name } else { "crashes" };
+    cargo.args(words(&format!(
+        "--release --bin {name} --features {feature} -- -g -Cstrip=none"
+    )));
+    // The RISC-V board's linker script puts the stack first.
+    if board.target.starts_with("thumb") {
+        cargo.arg("-Clinker=flip-link");
+    }
+    // The guide recommends this for defmt. With LTO, it is enough to pass it to the last crate.
+    if name == "assertions" {
+        cargo.arg("-Cllvm-args=-enable-tail-merge=false");
+    }
+    run(&mut cargo);
+    target().join(format!("firmware/{}/release/{name}", board.target))
+}
+
+#[test]
+fn every_failure_in_rust_is_decoded_with_its_cause_version_and_callers() {
     for board in &BOARDS {
-        let mut cargo = cross_cargo(board.target, "rustc");
-        cargo
-            .current_dir(root("tests/programs/firmware/rust"))
-            .env("PATH", &path);
-        cargo.args(words(
-            "--release --bin failures --features failures -- -g -Cstrip=none",
-        ));
-        // The RISC-V board's linker script puts the stack first.
-        if board.target.starts_with("thumb") {
-            cargo.arg("-Clinker=flip-link");
-        }
-        run(&mut cargo);
-        let elf = target().join(format!("firmware/{}/release/failures", board.target));
+        let elf = as_recommended(board, "failures");
         let log = assert_every_failure_is_explained(board, &elf);
         // A Cortex-M loses the address of the function with the large frame, but not its caller's.
         let (_, large_frame) = log.split_once("STACK_OVERFLOW").expect("checked above");

@@ -3,6 +3,8 @@
 //! The programs are in tests/programs/firmware/rust/src/bin and tests/programs/firmware/c. The
 //! `.txt` file next to a program contains its expected output.
 
+mod assertions;
+mod backtraces;
 mod c_logger;
 mod crashes;
 mod defmt;

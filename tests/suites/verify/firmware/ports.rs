@@ -50,20 +50,11 @@ fn the_zephyr_port_compiles() {
     );
 }
 
-/// Debian's Clang has no Xtensa target, so the code for Xtensa is compiled for RISC-V.
 #[test]
 fn the_esp_idf_port_compiles() {
     compile(
         "esp_idf",
-        "esp_debug_helpers.h esp_memory_utils.h esp_private/panic_internal.h esp_random.h \
-         esp_system.h esp_task_wdt.h esp_timer.h freertos/FreeRTOS.h freertos/task.h \
-         riscv/rvruntime-frames.h string.h xtensa_context.h",
-        &[
-            (RISCV, "ESP_SYSTEM_HW_STACK_GUARD"),
-            (
-                RISCV,
-                "IDF_TARGET_ARCH_XTENSA FREERTOS_WATCHPOINT_END_OF_STACK",
-            ),
-        ],
+        "esp_random.h esp_system.h esp_task_wdt.h esp_timer.h freertos/FreeRTOS.h freertos/task.h",
+        &[(RISCV, "")],
     );
 }

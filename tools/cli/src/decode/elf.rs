@@ -4,8 +4,10 @@ mod dwarf;
 #[cfg(all(test, target_os = "linux"))]
 mod tests;
 
-use std::collections::BTreeMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt::{self, Display, Write};
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use addr2line::{Context, Location};
@@ -16,7 +18,8 @@ use object::SectionKind::{self, Data, ReadOnlyData, ReadOnlyString, Text};
 use object::{Architecture, Object, ObjectSection, ObjectSymbol, SymbolKind};
 use serde_json::{Value, json};
 
-use super::cpu;
+use super::callers::{Call, Link, Program};
+use super::cpu::{self, Target};
 
 /// The maximum length of a function name, and of a panic's file name, in bytes.
 const MAX_NAME: usize = 1024;
@@ -36,6 +39,18 @@ const RUNTIMES: [&str; 11] = [
     "/zephyr/lib/os/",
 ];
 
+/// The prefixes of the functions through which a panic or a failed assertion reaches its handler.
+const PANIC_MACHINERY: [&str; 8] = [
+    "core::panicking::",
+    "__rustc::rust_begin_unwind",
+    "rust_begin_unwind",
+    "panic_probe::",
+    "_defmt_panic",
+    "__defmt_default_panic",
+    "__assert_func",
+    "__assert_fail",
+];
+
 /// A place in the program. Its strings are safe to print.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Frame {
@@ -46,6 +61,8 @@ pub(super) struct Frame {
     pub(super) address: u32,
     /// Whether the code belongs to derrno or to the language's runtime.
     pub(super) is_library: bool,
+    /// Whether this is a caller that may have returned before the crash.
+    pub(super) is_unconfirmed: bool,
 }
 
 impl Frame {
@@ -60,6 +77,10 @@ impl Frame {
         self.file.is_some() || self.function.is_some()
     }
 
+    pub(super) fn is_panic_machinery(&self) -> bool {
+        self.function.as_deref().is_some_and(is_panic_machinery)
+    }
+
     /// Describes the place as precisely as it is known, as in `at main.c:7`.
     pub(super) fn position(&self) -> String {
         match (&self.file, self.line, self.address) {
@@ -72,7 +93,13 @@ impl Frame {
 
     pub(super) fn json(&self) -> Value {
         let address = Some(self.address).filter(|address| *address != 0);
-        json!({"address": address, "function": self.function, "file": self.file, "line": self.line})
+        json!({
+            "address": address,
+            "function": self.function,
+            "file": self.file,
+            "line": self.line,
+            "confirmed": !self.is_unconfirmed,
+        })
     }
 }
 
@@ -93,6 +120,8 @@ pub(super) struct Elf {
     lines: Option<Context<dwarf::Reader>>,
     /// The size and the symbol of each function, by address.
     functions: BTreeMap<u64, (u64, &'static str)>,
+    /// The tail calls of the functions that have been examined, by address.
+    exits: RefCell<HashMap<u32, Vec<Target>>>,
     tables: Vec<(&'static Table, Definition)>,
     /// Paths are shown relative to this directory.
     directory: PathBuf,
@@ -140,6 +169,7 @@ impl Elf {
             file,
             lines,
             functions,
+            exits: RefCell::default(),
             tables,
             directory: std::env::current_dir().unwrap_or_default(),
         }
@@ -159,19 +189,23 @@ impl Elf {
             .find_map(|section| section.data_range(address.into(), len.into()).ok()?)
     }
 
-    /// Returns an address within the call instruction, if `word` is a return address.
-    pub(super) fn call_before(&self, word: u32) -> Option<u32> {
-        cpu::call_before(self.file.architecture(), word, |address, len| {
-            let bytes = self.read(&[Text], address, len)?.iter();
-            Some(bytes.rfold(0, |bits, byte| bits << 8 | u32::from(*byte)))
-        })
+    fn halfword(&self, address: u32) -> Option<u16> {
+        Some(u16::from_le_bytes(
+            *self.read(&[Text], address, 2)?.first_chunk()?,
+        ))
     }
 
-    /// Returns the location of a Rust panic, whose file name is stored in the firmware's flash.
+    /// Returns the location of a panic, whose file name is stored in the firmware's flash. If `len`
+    /// is 0, the name ends with a NUL.
     pub(super) fn panic_location(&self, line: u32, name: u32, len: u32) -> Option<Frame> {
-        let name = self
-            .read(&[Text, Data, ReadOnlyData, ReadOnlyString], name, len)
-            .filter(|name| (1..=MAX_NAME).contains(&name.len()))?;
+        let read = |at, len| self.read(&[Text, Data, ReadOnlyData, ReadOnlyString], at, len);
+        let is_end = |len: &u32| read(name.wrapping_add(*len), 1).is_none_or(|byte| byte == [0]);
+        let len = match (name, len) {
+            (0, _) => return None,
+            (_, 0) => (0..MAX_NAME as u32).find(is_end)?,
+            _ => len,
+        };
+        let name = read(name, len).filter(|name| (1..=MAX_NAME).contains(&name.len()))?;
         let location = Location {
             file: Some(std::str::from_utf8(name).ok()?),
             line: Some(line),
@@ -180,10 +214,11 @@ impl Elf {
         Some(self.frame(0, None, Some(location)))
     }
 
-    /// Returns the symbol of the function that contains an address.
-    pub(super) fn symbol(&self, address: u32) -> Option<&'static str> {
+    /// Returns the addresses and the symbol of the function that contains an address.
+    fn symbol(&self, address: u32) -> Option<(Range<u32>, &'static str)> {
         let (start, (size, name)) = self.functions.range(..=u64::from(address)).next_back()?;
-        (u64::from(address) - start < *size).then_some(name)
+        let range = *start as u32..u32::try_from(start.checked_add(*size)?).ok()?;
+        range.contains(&address).then_some((range, name))
     }
 
     /// Returns the function that contains an instruction, preceded by the application's functions
@@ -202,7 +237,8 @@ impl Elf {
             }
         }
         let (name, location) = found.pop().unwrap_or_default();
-        let outermost = self.frame(address, self.symbol(address).or(name), location);
+        let symbol = self.symbol(address).map(|(_, symbol)| symbol);
+        let outermost = self.frame(address, symbol.or(name), location);
         found
             .into_iter()
             .map(|(name, location)| self.frame(address, name, location))
@@ -220,7 +256,42 @@ impl Elf {
             line: line.filter(|line| *line != 0),
             function,
             address,
+            is_unconfirmed: false,
         }
+    }
+}
+
+impl Program for Elf {
+    fn function(&self, address: u32) -> Option<u32> {
+        Some(self.symbol(address)?.0.start)
+    }
+
+    fn entry(&self) -> Option<u32> {
+        self.function(self.file.entry() as u32)
+    }
+
+    fn call_before(&self, word: u32) -> Option<Call> {
+        let (address, target) =
+            cpu::call_before(self.file.architecture(), word, |at| self.halfword(at))?;
+        Some(Call { address, target })
+    }
+
+    fn link(&self, call: Call, function: u32) -> Link {
+        let (mut pending, mut seen, mut link) = (vec![call.target], HashSet::new(), Link::None);
+        let mut exits = self.exits.borrow_mut();
+        while let Some(target) = pending.pop() {
+            match target.map(|target| self.symbol(target)) {
+                None => link = Link::Indirect,
+                Some(Some((range, _))) if range.start == function => return Link::Direct,
+                Some(Some((range, _))) if seen.insert(range.start) => {
+                    pending.extend(&*exits.entry(range.start).or_insert_with(|| {
+                        cpu::exits(self.file.architecture(), range, |at| self.halfword(at))
+                    }));
+                }
+                Some(_) => {}
+            }
+        }
+        link
     }
 }
 
@@ -245,6 +316,12 @@ fn is_same(a: &Definition, b: &Definition) -> bool {
     a.name == b.name && a.rows.iter().map(names).eq(b.rows.iter().map(names))
 }
 
+fn is_panic_machinery(function: &str) -> bool {
+    PANIC_MACHINERY
+        .iter()
+        .any(|prefix| function.starts_with(prefix))
+}
+
 /// Whether code belongs to derrno's logger or to the language's runtime, not to the application.
 fn is_library(function: &str, file: &str) -> bool {
     let file = file.replace('\\', "/");
@@ -255,9 +332,14 @@ fn is_library(function: &str, file: &str) -> bool {
         "derrno_log_",
         "derrno_journal_",
         "core::",
+        "defmt::",
+        "cortex_m::asm::",
+        "__udf",
     ];
     prefixes.iter().any(|prefix| function.starts_with(prefix))
-        || function.ends_with("rust_begin_unwind")
+        || is_panic_machinery(function)
+        // All of defmt's panics have this one location.
+        || file.contains("/defmt-") && file.ends_with("/src/lib.rs")
         || function.contains(" as derrno::log::")
         // With `debug = "line-tables-only"`, the names of inlined functions have no path.
         || function.starts_with("site<") && file.ends_with("/src/lib.rs")

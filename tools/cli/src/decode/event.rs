@@ -6,11 +6,17 @@ use derrno::Severity;
 use derrno::codes::boot;
 
 use super::boots::is_reset;
+use super::callers::{self, Evidence};
 use super::code::{CodeInfo, Codes, Named};
-use super::cpu::describe_fault;
+use super::cpu::{describe_fault, may_be_deliberate};
 use super::elf::Frame;
 use super::history::Entry;
 use super::images::Images;
+
+// The fields of a crash's first argument; see WIRE.md.
+const IS_CHAINED: u32 = 1;
+const ARCHITECTURE_SHIFT: u32 = 1;
+const ARCHITECTURE_MASK: u32 = 7;
 
 /// What the first event of a record means.
 pub(super) struct Event {
@@ -55,32 +61,28 @@ impl Event {
             backtrace: frames.filter(|_| is_fatal).collect(),
             candidates: record.backtrace.to_vec(),
         };
+        let identity = record.args.first().copied().unwrap_or(0);
+        let (mut link_register, mut location, mut may_be_panic) = (0, None, false);
         match (record.status.code(), &record.args[..]) {
             (_, [_, _]) if is_reset(record.status) => {}
             (boot::WALL_CLOCK, [_]) => {}
-            (boot::WATCHDOG, &[task, _callers]) => event.unnamed = vec![task.into()],
-            (boot::PANIC, &[line, ref rest @ ..]) => {
-                if let (Some(elf), &[_, name, len]) = (elf, rest) {
-                    event.site = elf.panic_location(line, name, len).or(event.site);
-                }
-                if line != 0 {
-                    event.site.get_or_insert_default().line.get_or_insert(line);
-                }
+            (boot::WATCHDOG, &[_, task, link]) => {
+                (event.unnamed, link_register) = (vec![task.into()], link);
             }
-            (boot::FAULT | boot::STACK_OVERFLOW, &[link, status, address, architecture]) => {
-                event.fault = Some(describe_fault(architecture, status, address))
-                    .filter(|words| !words.is_empty());
-                // After a call has returned, the link register points into the function itself.
-                let is_stale = elf.is_some_and(|elf| {
-                    let caller = elf.call_before(link).and_then(|call| elf.symbol(call));
-                    caller.is_some() && caller == elf.symbol(record.site)
-                });
-                if event.candidates.first() == Some(&link) {
-                    event.candidates.remove(0);
-                }
-                if link != 0 && !is_stale {
-                    event.candidates.insert(0, link);
-                }
+            (boot::PANIC, &[_, line, name, len]) => {
+                let on_line = || Frame {
+                    line: Some(line).filter(|line| *line != 0),
+                    ..Frame::default()
+                };
+                let in_file = elf.and_then(|elf| elf.panic_location(line, name, len));
+                location = Some(in_file.unwrap_or_else(on_line));
+            }
+            (boot::FAULT | boot::STACK_OVERFLOW, &[_, status, link, address]) => {
+                let architecture = identity >> ARCHITECTURE_SHIFT & ARCHITECTURE_MASK;
+                event.fault = Some(describe_fault(architecture, status, address));
+                may_be_panic =
+                    record.status.code() == boot::FAULT && may_be_deliberate(architecture, status);
+                link_register = link;
             }
             _ => {
                 let values: Vec<_> = record.args.values().collect();
@@ -90,44 +92,77 @@ impl Event {
             }
         }
         if let Some(elf) = elf {
-            let calls = event
-                .candidates
-                .drain(..)
-                .filter_map(|word| elf.call_before(word));
-            event
-                .backtrace
-                .extend(calls.flat_map(|call| elf.frames(call)));
+            let evidence = Evidence {
+                site: record.site,
+                link_register,
+                words: &std::mem::take(&mut event.candidates),
+                is_chained: identity & IS_CHAINED != 0,
+            };
+            for caller in callers::find(elf, &evidence) {
+                let frames = elf.frames(caller.address).into_iter();
+                event.backtrace.extend(frames.map(|frame| Frame {
+                    is_unconfirmed: !caller.is_confirmed,
+                    ..frame
+                }));
+            }
+        } else if link_register != 0 && event.candidates.first() != Some(&link_register) {
+            event.candidates.insert(0, link_register);
         }
-        if record.status.code() == boot::PANIC {
-            event.place_panic();
+        if let Some(location) = location {
+            event.place_panic(location);
+        } else if may_be_panic && event.skip_panic_machinery() {
+            event.fault = Some("raised by the panic handler".to_owned());
         }
         event
     }
 
-    /// The location of a Rust panic has no function, but the backtrace usually passes through it.
-    fn place_panic(&mut self) {
-        let Some(Frame {
-            file: Some(file),
-            line,
-            function: function @ None,
-            ..
-        }) = &mut self.site
-        else {
+    /// If the site was reached by a panic, moves it to the application's function that panicked.
+    fn skip_panic_machinery(&mut self) -> bool {
+        let frames = Vec::from_iter(self.site.iter().chain(&self.backtrace));
+        let is_machinery = |frame: &&Frame| frame.is_panic_machinery() && !frame.is_unconfirmed;
+        let own = frames
+            .iter()
+            .rposition(is_machinery)
+            .and_then(|last| (last..frames.len()).find(|at| !frames[*at].is_library));
+        match own.filter(|own| self.site.is_some() && !frames[*own].is_unconfirmed) {
+            Some(own) => self.site = self.backtrace.drain(..own).next_back(),
+            None => return false,
+        }
+        true
+    }
+
+    /// Combines the location that a panic reported, which has no function, with its callers.
+    fn place_panic(&mut self, mut location: Frame) {
+        let is_in_application = self.skip_panic_machinery();
+        let Some(file) = &location.file else {
+            let site = self.site.get_or_insert_default();
+            site.line = site.line.or(location.line);
+            self.site.take_if(|site| *site == Frame::default());
             return;
         };
-        let is_site = |frame: &Frame| {
-            frame.line == *line
-                && frame
-                    .file
-                    .as_ref()
-                    .is_some_and(|path| path.ends_with(&**file))
-        };
-        if let Some(at) = self.backtrace.iter().position(is_site) {
-            function.clone_from(&self.backtrace[at].function);
-            // The calls that lead to the panic handler say nothing about the cause.
-            if self.backtrace[..at].iter().all(|frame| frame.is_library) {
-                self.backtrace.drain(..=at);
-            }
+        // The location of a panic inside a library says nothing about the cause.
+        if location.is_library && is_in_application {
+            return;
         }
+        let mut frames =
+            Vec::from_iter(self.site.take().into_iter().chain(self.backtrace.drain(..)));
+        let is_location = |frame: &Frame| {
+            frame.line == location.line
+                && frame.file.as_ref().is_some_and(|path| path.ends_with(file))
+        };
+        // The compiler may have merged the calls of several panics, which leaves only the function
+        // into which they were inlined.
+        let merged = || {
+            let is_first = |frame: &&Frame| frame.address == frames[0].address;
+            is_in_application.then(|| frames.iter().take_while(is_first).count() - 1)
+        };
+        let after = match frames.iter().position(is_location).or_else(merged) {
+            Some(at) => {
+                location.function = frames[at].function.take();
+                at + 1
+            }
+            None => frames.iter().take_while(|frame| frame.is_library).count(),
+        };
+        (self.site, self.backtrace) = (Some(location), frames.split_off(after));
     }
 }

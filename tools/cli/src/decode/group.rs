@@ -30,6 +30,8 @@ struct Key {
     code: Code,
     label: String,
     site: Option<Frame>,
+    /// The caller of a crash's site. Many assertions can share the function that logs them.
+    caller: Option<Frame>,
 }
 
 #[derive(Default)]
@@ -78,17 +80,22 @@ pub(super) fn decode(args: &Decode, images: &mut Images) -> Outcome {
     fleet::read(args, &Interrupt::register()?, groups, |_| false)
 }
 
-/// Returns the innermost place in the application's own code, or else the innermost known place.
-fn call_site(event: &Event) -> Option<Frame> {
+/// Returns the innermost place in the application's own code, or else the innermost known place,
+/// and the application's call that led there, if it is confirmed.
+fn call_site(event: &Event) -> [Option<Frame>; 2] {
     let frames = || event.site.iter().chain(&event.backtrace);
-    let own = frames().find(|frame| frame.file.is_some() && !frame.is_library);
+    let mut own = frames().filter(|frame| frame.file.is_some() && !frame.is_library);
     let unchecked = event.candidates.first().copied().map(Frame::at);
-    let mut site = own.or(frames().next()).cloned().or(unchecked)?;
-    if site.file.is_some() && site.line.is_some() {
-        // One line can have many addresses.
-        site.address = 0;
-    }
-    Some(site)
+    let site = own.next().or(frames().next()).cloned().or(unchecked);
+    let caller = own.next().filter(|frame| !frame.is_unconfirmed).cloned();
+    [site, caller].map(|frame| {
+        let mut frame = frame?;
+        if frame.file.is_some() && frame.line.is_some() {
+            // One line can have many addresses.
+            frame.address = 0;
+        }
+        Some(frame)
+    })
 }
 
 impl<W> Sink for Groups<'_, W> {
@@ -104,11 +111,13 @@ impl<W> Sink for Groups<'_, W> {
         if event.severity == Severity::INFO || entry.record.count == 0 {
             return Ok(());
         }
+        let [site, caller] = call_site(&event);
         let key = Key {
             severity: event.severity,
             code: entry.record.status.code(),
             label: event.code.label_without_facts.clone(),
-            site: call_site(&event),
+            site,
+            caller,
         };
         if is_full && !version.groups.contains_key(&key) {
             self.omitted += 1;
@@ -153,6 +162,7 @@ impl<W: Write> Collector for Groups<'_, W> {
                         "severity": key.severity.name(),
                         "code": key.label,
                         "location": key.site.as_ref().map(Frame::json),
+                        "caller": key.caller.as_ref().map(Frame::json),
                     });
                     writeln!(out, "{object}")?;
                 } else {
@@ -184,8 +194,13 @@ fn write_group(out: &mut impl Write, key: &Key, group: &Group, is_new: bool) -> 
         key.severity, key.label
     )?;
     match &key.site {
-        Some(site) if site.function.is_some() => writeln!(out, " in {site}"),
-        Some(site) => writeln!(out, " {}", site.position()),
+        Some(site) if site.is_unconfirmed => write!(out, " maybe in {site}")?,
+        Some(site) if site.function.is_some() => write!(out, " in {site}")?,
+        Some(site) => write!(out, " {}", site.position())?,
+        None => {}
+    }
+    match &key.caller {
+        Some(caller) => writeln!(out, ", from {caller}"),
         None => writeln!(out),
     }
 }

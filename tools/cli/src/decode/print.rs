@@ -142,7 +142,8 @@ impl<W: Write> Printer<W> {
         writeln!(out)?;
         let indent = INDENT + date.len();
         for frame in &event.backtrace {
-            writeln!(out, "{:indent$}from {frame}{}", "", mark(true))?;
+            let maybe = if frame.is_unconfirmed { "maybe " } else { "" };
+            writeln!(out, "{:indent$}{maybe}from {frame}{}", "", mark(true))?;
         }
         if !event.candidates.is_empty() {
             write!(out, "{:indent$}candidates", "")?;

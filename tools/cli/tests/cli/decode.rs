@@ -66,7 +66,7 @@ fn each_record_is_one_line() {
         Record::new(code("0x0081:-7"), u32::MAX, []),
         Record::new(code("zookeeper:-9999"), 1, []),
         Record::new(Status::from_code(boot::RESET_PIN), 2, [7, 0xabcd]),
-        Record::new(Status::from_code(boot::PANIC), 3, [42, 9, 0x1000, 11]),
+        Record::new(Status::from_code(boot::PANIC), 3, [0, 42, 0x1000, 11]),
         Record {
             site: 0x200,
             firmware: Some(Firmware {
@@ -77,7 +77,7 @@ fn each_record_is_one_line() {
             ..Record::new(
                 Status::from_code(boot::FAULT),
                 4,
-                [0x301, 0x8200, 0x5000_0000, 1],
+                [2, 0x8200, 0x301, 0x5000_0000],
             )
         },
     ];

@@ -110,12 +110,18 @@ pub fn reset() -> ! {
 const PERIOD: u32 = 3000;
 
 /// Starts a periodic timer interrupt.
-#[cfg(target_arch = "arm")]
 pub fn start_timer() {
+    // A timer tick is much longer than QEMU's 1 ns per instruction.
+    interrupt_after(PERIOD / if cfg!(target_arch = "arm") { 20 } else { 100 });
+}
+
+/// Starts the timer, whose first interrupt occurs after `ticks`.
+#[cfg(target_arch = "arm")]
+pub fn interrupt_after(ticks: u32) {
     // SAFETY: nothing else in these programs uses SysTick.
     let mut timer = unsafe { cortex_m::Peripherals::steal() }.SYST;
     timer.set_clock_source(cortex_m::peripheral::syst::SystClkSource::Core);
-    timer.set_reload(PERIOD / 20); // a timer tick is much longer than QEMU's 1 ns per instruction
+    timer.set_reload(ticks);
     timer.clear_current();
     timer.enable_interrupt();
     timer.enable_counter();
@@ -127,10 +133,10 @@ pub fn start_timer() {
 #[cfg(target_arch = "arm")]
 pub fn timer_handled() {}
 
-/// Starts a periodic timer interrupt.
+/// Starts the timer, whose first interrupt occurs after `ticks`.
 #[cfg(target_arch = "riscv32")]
-pub fn start_timer() {
-    timer_handled();
+pub fn interrupt_after(ticks: u32) {
+    schedule(ticks);
     // SAFETY: the program defines the handler, and nothing here relies on interrupts being
     // disabled.
     unsafe {
@@ -142,12 +148,17 @@ pub fn start_timer() {
 /// Schedules the next interrupt. Must be called from the timer's interrupt handler.
 #[cfg(target_arch = "riscv32")]
 pub fn timer_handled() {
+    schedule(PERIOD / 100);
+}
+
+#[cfg(target_arch = "riscv32")]
+fn schedule(ticks: u32) {
     const MTIMECMP: *mut u32 = 0x200_4000 as *mut u32;
     const MTIME: *const u32 = 0x200_bff8 as *const u32;
     // SAFETY: these are the board's timer registers. A tick is 100 ns. No program runs long enough
     // for the low word to wrap.
     unsafe {
-        MTIMECMP.write_volatile(MTIME.read_volatile().wrapping_add(PERIOD / 100));
+        MTIMECMP.write_volatile(MTIME.read_volatile().wrapping_add(ticks));
         MTIMECMP.add(1).write_volatile(0);
     }
 }
@@ -206,9 +217,7 @@ pub fn guard_stack() {
 
 /// Starts the watchdog, which raises an NMI and later resets the board.
 #[cfg(any(board = "mps2-an385", board = "mps2-an386"))]
-#[inline(never)]
-pub fn wait_for_watchdog() {
+pub fn start_watchdog() {
     write(0x4000_8000, 25_000); // LOAD: 1 ms
     write(0x4000_8008, 0b11); // CONTROL: enable the interrupt and the reset
-    while core::hint::black_box(true) {}
 }

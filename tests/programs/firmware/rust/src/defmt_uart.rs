@@ -1,7 +1,7 @@
 //! A defmt logger that writes to the serial port. Programs that use it include this file by path,
 //! because only those programs link defmt's sections.
 
-use derrno_firmware::board::send;
+use crate::send;
 
 static mut ENCODER: defmt::Encoder = defmt::Encoder::new();
 

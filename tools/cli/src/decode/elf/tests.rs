@@ -106,7 +106,7 @@ fn fault(site: u32, link: u32, candidates: &[u32]) -> Record {
     Record {
         status: Status::from_code(boot::FAULT),
         site,
-        args: Args::new([link, 0, 0, 1]),
+        args: Args::new([2, 0, link, 0]),
         firmware: Some(Firmware {
             version: 1,
             image: OLD.image(),
@@ -270,14 +270,14 @@ fn a_backtrace_has_only_the_candidates_that_follow_a_call() {
         (fault(start, 0xffff_fff9, &noise), 0),
         (fault(start, after_call, &noise), 1),
         (fault(start, after_call, &[after_call]), 1),
-        (fault(start, 0, &[1, after_call, after_call]), 2),
+        (fault(start, 0, &[1, after_call, after_call]), 1),
         (fault(after_call - 1, after_call, &[]), 0),
     ] {
         let decoded = decode(Style::Plain, &install(&[&OLD]).1, false, &[record]).unwrap();
         let lines: Vec<_> = decoded.output().lines().skip(2).map(str::trim).collect();
         assert_eq!(
             lines,
-            vec!["from caller at /src/pump\\u{1b}.c:8"; frames],
+            vec!["maybe from caller at /src/pump\\u{1b}.c:8"; frames],
             "{record:?}"
         );
     }
@@ -291,7 +291,7 @@ fn a_rust_panic_takes_its_function_from_the_backtrace() {
     ] {
         let panic = Record {
             status: Status::from_code(boot::PANIC),
-            args: Args::new([line, 1, OLD.address("file"), 7]),
+            args: Args::new([0, line, OLD.address("file"), 7]),
             ..fault(0, 0, &[OLD.address("call") + 3])
         };
         let decoded = decode(Style::Plain, &install(&[&OLD]).1, false, &[panic]).unwrap();

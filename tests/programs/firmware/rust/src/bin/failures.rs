@@ -75,17 +75,26 @@ unsafe fn NonMaskableInt() -> ! {
     }
 }
 
+// QEMU emulates no watchdog on the other boards, so their timers stand in for one.
+#[cfg(any(board = "microbit", board = "virt"))]
+#[cfg_attr(board = "microbit", cortex_m_rt::exception)]
+#[cfg_attr(
+    board = "virt",
+    riscv_rt::core_interrupt(riscv::interrupt::Interrupt::MachineTimer)
+)]
+#[allow(non_snake_case)]
+fn SysTick() {
+    derrno::log::log_watchdog(0);
+    board::reset()
+}
+
 #[inline(never)]
 fn hang() {
     #[cfg(any(board = "mps2-an385", board = "mps2-an386"))]
-    board::wait_for_watchdog();
-    // QEMU emulates no watchdog on the other boards.
+    board::start_watchdog();
     #[cfg(any(board = "microbit", board = "virt"))]
-    if black_box(true) {
-        derrno::log::log_watchdog(0);
-        board::reset();
-    }
-    black_box(()); // prevents a tail call
+    board::start_timer();
+    while black_box(true) {}
 }
 
 #[inline(never)]
