@@ -28,7 +28,7 @@ fn stable_numbers() -> Vec<String> {
             ok.with_severity(Severity::from_number(3)).bits(),
         ),
         ("origin", ok.with_origin(Origin::from_number(15)).bits()),
-        ("lost", ok.with_lost(Lost::from_number(7)).bits()),
+        ("lost", ok.with_lost(Lost::from_number(15)).bits()),
         (
             "doubt",
             ok.with_doubt(derrno::Doubt::from_bits(15)).bits()
