@@ -49,8 +49,8 @@ static void die(const char *what) {
     exit(2);
 }
 
-static void show(const char *what, struct derrno_status code, const char *message, size_t message_len,
-                 bool as_expected) {
+static void show(const char *what, struct derrno_status code, const char *message,
+                 size_t message_len, bool as_expected) {
     const derrno_verdict v = derrno_classify(code);
     char text[80];
     derrno_format(text, sizeof text, code);

@@ -105,7 +105,8 @@ static bool reconnect(struct client *client) {
 // An attempt that timed out may have been applied, and the next one then finds the role assigned.
 static bool join(struct client *client, int node) {
     const int rv = client_add_voter(client, node);
-    const struct derrno_status code = derrno_from_dqlite_client(rv, client->errcode, client->errmsg);
+    const struct derrno_status code =
+        derrno_from_dqlite_client(rv, client->errcode, client->errmsg);
     return rv == CLIENT_OK || derrno_kind(derrno_classify(code)) == DERRNO_KIND_ALREADY_EXISTS;
 }
 

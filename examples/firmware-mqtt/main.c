@@ -37,7 +37,8 @@ static void set_cause(struct derrno_status code) {
 }
 
 // Nothing is published until the connection is established.
-static struct derrno_status while_connecting(struct derrno_status code, struct derrno_context context) {
+static struct derrno_status while_connecting(struct derrno_status code,
+                                             struct derrno_context context) {
     return derrno_with_facts(derrno_with_context(code, context), DERRNO_FACT_NOT_SENT);
 }
 

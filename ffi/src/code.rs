@@ -48,7 +48,7 @@ impl From<derrno_status> for Status {
     }
 }
 
-/// Returns the verdict for a status in constant time. An unknown number or domain gets a conservative
+/// Returns the verdict for a status in constant time. An unknown number or domain gets a cautious
 /// verdict for which derrno_is_unlisted() is true. A context that does not apply to the number is
 /// ignored.
 #[unsafe(no_mangle)]

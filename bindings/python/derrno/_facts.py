@@ -39,8 +39,8 @@ class Doubt(enum.Flag):
     - `EARLIER_STEP`: an earlier step of the request may have been applied. See `Facts.SINGLE_STEP`.
     - `OTHER_REPLICA`: another replica may have applied the request. See `Facts.UNREPLICATED`.
     - `COMMIT`: the request may have included a commit. See `Facts.BEFORE_COMMIT`.
-    - `UNKNOWN`: any other reason, such as a missing response. Only `Facts.NOT_SENT` and `Facts.READ`
-      clear it, and it is never combined with another reason.
+    - `UNKNOWN`: any other reason, such as a missing response. Only `Facts.NOT_SENT` and
+      `Facts.READ` clear it, and it is never combined with another reason.
     """
 
     EARLIER_COPY = 1

@@ -39,8 +39,8 @@ def from_error(
     context: str | int | None = None,
     wrapped: bool = False,
 ) -> Status:
-    """Returns the status for an exception, for a domain name plus an error number or name, or for the
-    text form of a code. Error messages are not classified; use `derrno explain` for those.
+    """Returns the status for an exception, for a domain name plus an error number or name, or for
+    the text form of a status. Error messages are not classified; use `derrno explain` for those.
 
     An error that is not recognized never raises an exception, so the original error is not masked.
     The result is then a status without a domain: it is `unlisted`, its `may_retry()` method returns
@@ -407,7 +407,8 @@ def _asyncpg(error: Any, kind: type) -> Status | None:
         return from_sqlstate(
             "08006" if broken else state, getattr(error, "severity_en", None) or "", text
         )
-    return Status("sqlstate", "08003").with_facts(Facts.NOT_SENT) if _CLOSED.fullmatch(text) else None
+    is_closed = _CLOSED.fullmatch(text)
+    return Status("sqlstate", "08003").with_facts(Facts.NOT_SENT) if is_closed else None
 
 
 _TOO_MANY_REQUESTS = 429

@@ -323,7 +323,7 @@ class Decoded:
     """The result of a decoder."""
 
     @property
-    def status(self) -> str:
+    def result(self) -> str:
         """Either "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are
         needed, or "malformed" if the input is invalid.
         """
@@ -333,8 +333,8 @@ class Decoded:
         the offset of the first invalid byte if "malformed".
         """
     @property
-    def code(self) -> Status | None:
-        """If "failed", the code, including its context."""
+    def status(self) -> Status | None:
+        """If "failed", the status of the error."""
     @property
     def closes(self) -> bool:
         """If "failed", whether the peer closes the connection after this error."""

@@ -13,12 +13,12 @@ use crate::value_error;
 pub(crate) struct Decoded {
     /// Either "not_an_error" or "failed" for a complete message, "incomplete" if more bytes are
     /// needed, or "malformed" if the input is invalid.
-    status: &'static str,
+    result: &'static str,
     /// The length of a complete message, the minimum number of missing bytes if "incomplete", or
     /// the offset of the first invalid byte if "malformed".
     length: usize,
-    /// If "failed", the code, including its context.
-    code: Option<PyStatus>,
+    /// If "failed", the status of the error.
+    status: Option<PyStatus>,
     /// If "failed", whether the peer closes the connection after this error.
     closes: bool,
     /// If "failed", the peer's error message as raw bytes, which may not be valid UTF-8.
@@ -30,7 +30,7 @@ pub(crate) struct Decoded {
 
 impl Decoded {
     fn of(py: Python<'_>, decoded: wire::Decoded<'_>) -> Decoded {
-        let (status, length, failure) = match decoded {
+        let (result, length, failure) = match decoded {
             wire::Decoded::NotAnError(length) => ("not_an_error", length, None),
             wire::Decoded::Failed(failure) => ("failed", failure.length, Some(failure)),
             wire::Decoded::Incomplete(missing) => ("incomplete", missing, None),
@@ -41,9 +41,9 @@ impl Decoded {
             (failure.message, failure.detail)
         });
         Decoded {
-            status,
+            result,
             length,
-            code: failure.map(|failure| failure.status.into()),
+            status: failure.map(|failure| failure.status.into()),
             closes: failure.is_some_and(|failure| failure.closes),
             message: PyBytes::new(py, message).unbind(),
             detail: PyBytes::new(py, detail).unbind(),

@@ -14,7 +14,6 @@ import threading
 
 import derrno
 import scenario
-from derrno import wire
 from process import TIMEOUT, nginx, until, wait
 
 HOME, PORT = pathlib.Path(sys.argv[1]), int(sys.argv[2])
@@ -160,7 +159,7 @@ def receive(link):
         if not more:
             return None
         data += more
-        answer = wire.http(data)
+        answer = scenario.decode("http", data)
         if answer.status != "incomplete":
             return answer
 

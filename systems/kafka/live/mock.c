@@ -44,7 +44,8 @@ static void delivered(rd_kafka_t *rk, const rd_kafka_message_t *message, void *o
     // The adapter must derive the same code from the message.
     struct derrno_status read = derrno_from_rdkafka(message),
                        reported = derrno_from_kafka_delivery(report->err, report->status);
-    must("the header", read.table_domain == reported.table_domain && read.native == reported.native &&
+    must("the header", read.table_domain == reported.table_domain &&
+                           read.native == reported.native &&
                            read.context == reported.context &&
                            read.facts == reported.facts);
 #ifndef DERRNO_VENDORED // the vendored source does not include derrno_find()

@@ -73,7 +73,7 @@ class Link:
         """Returns the next packet, or None if the connection was closed."""
         while True:
             answer = wire.mqtt(self.version, self.data)
-            if answer.status != "incomplete":
+            if answer.result != "incomplete":
                 self.data, taken = self.data[answer.length :], self.data[: answer.length]
                 return scenario.Answer(answer, taken)
             try:

@@ -10,7 +10,7 @@ import signal
 import sys
 
 import scenario
-from derrno import Status, Facts
+from derrno import Facts, Status
 from postgres import Link, Postgres
 from process import freeze, until
 

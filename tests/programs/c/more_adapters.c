@@ -137,7 +137,8 @@ static void rdkafka(void) {
         if (!derrno_succeeded(derrno_from_native(DERRNO_DOMAIN_KAFKA, err))) {
             CHECK(effect(derrno_from_kafka_delivery(err, RD_KAFKA_MSG_STATUS_POSSIBLY_PERSISTED)) >=
                   DERRNO_EFFECT_MAYBE_APPLIED);
-            CHECK(!derrno_succeeded(derrno_from_kafka_delivery(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
+            CHECK(!derrno_succeeded(
+                derrno_from_kafka_delivery(err, RD_KAFKA_MSG_STATUS_NOT_PERSISTED)));
         }
     }
 }

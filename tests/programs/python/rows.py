@@ -91,9 +91,8 @@ def same(domain, number, native, context, facts):
         )
     for words in "name", "message":
         pairs.append((getattr(ours, words), getattr(lib, f"derrno_{words}")(theirs).decode()))
-    pairs.append(
-        (ours.grpc, lib.derrno_name(Status(NUMBERS["grpc"], 0, 0, lib.derrno_to_grpc(word))).decode())
-    )
+    grpc = Status(NUMBERS["grpc"], 0, 0, lib.derrno_to_grpc(word))
+    pairs.append((ours.grpc, lib.derrno_name(grpc).decode()))
     pairs.append(((ours.aliases + [""])[0], lib.derrno_alias(theirs, c.c_size_t(0)).decode()))
     pairs.append(
         (

@@ -6,17 +6,20 @@ import os
 import pathlib
 import subprocess
 
-from derrno import Status, Facts, from_error, wire
+from derrno import Facts, Status, from_error, wire
 
 _TARGET = pathlib.Path(__file__).parents[3] / os.environ.get("CARGO_TARGET_DIR", "target")
 _TOOL = os.environ.get("DERRNO_TOOL", _TARGET / "debug/derrno")
 
 
 class Answer:
-    """A decoded response together with its raw bytes."""
+    """A decoded response together with its raw bytes. As throughout the scenarios, `status` says
+    how the exchange ended, and `code` is the error.
+    """
 
     def __init__(self, decoded, data):
         self.decoded, self.data = decoded, data
+        self.status, self.code = decoded.result, decoded.status
 
     def __getattr__(self, name):
         return getattr(self.decoded, name)

@@ -3,7 +3,7 @@
 import sqlite3
 
 import derrno
-from derrno import NOT_FOUND, Status, Found, InDoubt, Verification, retry, wire
+from derrno import NOT_FOUND, Found, InDoubt, Status, Verification, retry, wire
 
 code: Status = derrno.from_error(ValueError())
 if code.kind == "not_found" and code.advice == "backoff" or code.lost == "session":
@@ -64,6 +64,6 @@ except InDoubt as error:
 except sqlite3.Error as error:
     pass
 for decoded in wire.zookeeper("reply", b""), wire.fauna(503, b"{}"):
-    if decoded.code is not None:
-        decoded.code.name.upper()
-    decoded.code.name  # wrong
+    if decoded.status is not None:
+        decoded.status.name.upper()
+    decoded.status.name  # wrong

@@ -70,7 +70,8 @@ fn a_context_cannot_be_mistaken_for_a_code() {
             context,
         ),
         ("*c = derrno_with_context(*c, @)", context, code),
-        ("c->context = @", context, code),
+        // Assigning the constant would bypass the check of its domain.
+        ("c->context = @", "0", context),
         ("(void)(c->native == @)", code, context),
     ] {
         assert!(compiles(&[], &statement.replace('@', right)), "{statement}");
