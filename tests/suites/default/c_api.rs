@@ -84,11 +84,11 @@ fn a_context_cannot_be_mistaken_for_a_code() {
     // 0, which often means success.
     let positional = "struct derrno_status code = {DERRNO_DOMAIN_DQLITE, @}; *c = code";
     assert!(compiles(
-        &["-Wall", "-Werror"],
-        &positional.replace('@', "{0}, 0, 5")
+        &["-Wextra", "-Werror"],
+        &positional.replace('@', "0, 0, 5")
     ));
     assert!(!compiles(
-        &["-Wall", "-Werror"],
+        &["-Wextra", "-Werror"],
         &positional.replace('@', "5")
     ));
 }
